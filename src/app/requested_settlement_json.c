@@ -1,12 +1,12 @@
 #include "app/requested_settlement_json.h"
 
-#include "app/judgment_orders_json.h"
+#include "app/operative_part_json.h"
 #include "host/json_object_builder.h"
 #include "litigation/loan_event.h"
 
 json_t *requested_settlement_plan_encode(const struct requested_settlement_plan *p)
 {
-    const struct judgment_orders *t = &p->terms;
+    const struct operative_part *t = &p->terms;
     return JSON_OBJECT_OF(PUT("agreed_on", p->agreed_on),
                           PUT("counted_until", date_of_days(t->counted_until)),
                           PUT("agreement", p->agreement_exhibit_no),
@@ -21,11 +21,11 @@ struct requested_settlement_plan requested_settlement_plan_decode(const json_t  
                                                                   struct memory_pool *pool)
 {
     struct requested_settlement_plan p = {
-        judgment_orders_make_empty(DECIDED_BY_SETTLEMENT),
+        operative_part_make_empty(DECIDED_BY_SETTLEMENT),
         .names_principal = json_object_get(stored, "principal") != NULL,
         .agreed_on = json_member_date(stored, "agreed_on"),
         .agreement_exhibit_no = json_member_int(stored, "agreement")};
-    struct judgment_orders *t = &p.terms;
+    struct operative_part *t = &p.terms;
     t->sums.principal = money_fen(json_member_money(stored, "principal"));
     t->counted_until = days_since_1970_or_zero(json_member_date(stored, "counted_until"));
     t->on_default = index_in_string_list(on_default_codes, json_member_str(stored, "on_default"));

@@ -47,7 +47,7 @@ static const struct docx_style *find_paragraph_style(struct bytes name)
 
 /* Numbers the court's orders in a judgment, one per line, with Chinese numerals. A single order
  * gets no number. */
-static enum gz_err add_numbers_to_judgment_orders(struct bytes lines, struct buf *out)
+static enum gz_err add_numbers_to_operative_part(struct bytes lines, struct buf *out)
 {
     const struct suit_field_schema numeral = {.type = FACT_NUMERAL};
     const bool                     is_single = bytes_find(lines, '\n') == lines.n;
@@ -70,7 +70,7 @@ static enum gz_err add_decision_paragraphs(struct buf *xml, const struct court_d
     if (text.n == 0) return GZ_OK;
     if (!bytes_eq(row->cells[ROW_STYLE], BYTES_LIT("orders")))
         return docx_add_paragraphs(xml, text, style);
-    TRY(add_numbers_to_judgment_orders(text, &orders));
+    TRY(add_numbers_to_operative_part(text, &orders));
     return docx_add_paragraphs(xml, buf_bytes(&orders), style);
 }
 

@@ -159,14 +159,14 @@ struct docket_entries_of_court_decision docket_find_standing_court_decision(cons
     DOCKET_EACH(e, d)
         if (e->code == DOCKET_OPERATIVE && found.newest_entry != NULL &&
             e->index > found.first_entry_index)
-            found.judgment_orders_entry = e;
+            found.operative_part_entry = e;
     return found;
 }
 
 struct date docket_stated_payment_deadline(const struct docket       *d,
                                            const struct docket_entry *in_force_entry)
 {
-    const struct docket_entry *part = docket_find_standing_court_decision(d).judgment_orders_entry;
+    const struct docket_entry *part = docket_find_standing_court_decision(d).operative_part_entry;
     const bool                 is_replaced =
         part != NULL && (part->first_instalment_due.year != 0 ||
                          (part->days >= 0 && part->index > in_force_entry->index));

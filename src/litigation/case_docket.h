@@ -107,7 +107,7 @@ struct docket_entries_of_court_decision {
     /* The docket index of the decision's first entry. */
     size_t                     first_entry_index;
     /* The newest entry that records what the decision orders (判项), or NULL. */
-    const struct docket_entry *judgment_orders_entry;
+    const struct docket_entry *operative_part_entry;
 };
 struct docket_entries_of_court_decision docket_find_standing_court_decision(const struct docket *d);
 

@@ -435,7 +435,7 @@ static bool convert_decision_entry_to_event(struct docket_conversion_state *c,
 {
     const struct docket_entry *e = c->entry;
     const struct docket_entry *part =
-        docket_find_standing_court_decision(&c->suit->docket).judgment_orders_entry;
+        docket_find_standing_court_decision(&c->suit->docket).operative_part_entry;
     const int  days = part != NULL && part->days >= 0 ? part->days : e->days;
     const bool has_days = days >= 0 && days <= EVENT_NUMBER_LIMIT;
     if (e->result == RESULT_MEDIATION && !c->suit->is_mediation_void)

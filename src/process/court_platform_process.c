@@ -15,7 +15,7 @@
 #include "api/court/filing_api_routes.h"
 #include "api/court/mediation_statement_page.h"
 #include "api/court/case_file_list_page.h"
-#include "api/court/judgment_orders_form.h"
+#include "api/court/operative_part_page.h"
 #include "api/court/judgment_drafting_page.h"
 #include "api/court/joint_hearing_page.h"
 #include "api/operation/alarm_control.h"

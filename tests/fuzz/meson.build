@@ -4,7 +4,7 @@ fuzz_targets = ['abci', 'backup', 'batch', 'certificate', 'certificate_zip', 'ch
   'cosign', 'deadline', 'disclosure', 'docket_bank', 'docket_court', 'entry', 'envelope',
   'file_name', 'filing', 'filing_receipt', 'flow', 'genesis', 'governance_wire', 'http_message',
   'http_signature', 'image_header', 'image_integrity', 'journal', 'json', 'json_item',
-  'judgment_orders', 'judgment_text', 'keeper_file', 'key', 'ledger', 'loan', 'mapping',
+  'operative_part', 'judgment_text', 'keeper_file', 'key', 'ledger', 'loan', 'mapping',
   'multipart', 'note', 'order', 'package', 'paper_form', 'pdf', 'pdf_changes', 'pdf_signature',
   'policy', 'printed_text', 'proof', 'receipt', 'reference', 'rows', 's3_xml', 'sealed', 'snapshot',
   'stream', 'submission', 'suit', 'tile', 'tripwire', 'workbook', 'yaml']

@@ -548,7 +548,7 @@ INSTALMENTS = [{"on": "2027-01-31", "amount": "100000.00"},
 LIABLE = [{"party": 3, "part": "debtor"}, {"party": 4, "part": "joint", "max": "200000.00"}]
 
 
-def from_judgment_orders():
+def from_operative_part():
     judgment = {"type": "guzheng/operative/v1", "case_number": "(2026)鲁9999民初12号",
                 "judgment": "0a" * 32, "principal": "300000.00", "interest": "3697.50",
                 "penalty": "0.00", "compound": "0.00", "costs": "8000.00",
@@ -560,11 +560,11 @@ def from_judgment_orders():
                         ({"rate_text": "LPR的1.5倍"}, "pay_by")):
         orders = {**judgment, "accrues": [{"on": "principal", "base": "300000.00", **rate}],
                   "accrues_until": until, "bases": INSTALMENTS[:1]}
-        put("judgment_orders", json.dumps(orders, ensure_ascii=False))
+        put("operative_part", json.dumps(orders, ensure_ascii=False))
     settlement = {**judgment, "kind": "settlement", "instalments": INSTALMENTS, "delay": False,
                   "on_default": "all_due", "late_sum": "500.00", "late_rate": "年利率12%",
                   "late_from": "2026-10-01", "damages": "1.00", "deducted_until": "2026-10-08"}
-    put("judgment_orders", json.dumps(settlement, ensure_ascii=False))
+    put("operative_part", json.dumps(settlement, ensure_ascii=False))
 
 
 def from_settlement_requests():
@@ -599,7 +599,7 @@ def main():
     from_certificate_zips()
     from_workbooks()
     from_judgment_texts()
-    from_judgment_orders()
+    from_operative_part()
     from_settlement_requests()
     from_typed_texts()
     from_suits()

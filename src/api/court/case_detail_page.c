@@ -1,7 +1,7 @@
 #include "api/court/case_detail_page.h"
 
 #include "api/court/case_appeals_json.h"
-#include "api/court/judgment_orders_json.h"
+#include "api/court/operative_part_view.h"
 #include "api/court/settlement_request_json.h"
 #include "app/court/comparison/suit_evidence_comparison.h"
 #include "app/court/desk/case_next_steps.h"
@@ -176,14 +176,14 @@ static enum gz_err add_operative_part_to_case_page(const struct decoded_suit *c,
     DEFER(case_operative_part_fini) struct case_operative_part confirmed = {0};
     if (case_operative_part_why_not_confirmable(c) != NULL) return GZ_OK;
     TRY(case_operative_part_read(
-        c, docket_find_standing_court_decision(&c->status.progress.docket).judgment_orders_entry,
+        c, docket_find_standing_court_decision(&c->status.progress.docket).operative_part_entry,
         &confirmed));
     return json_put(page, "operative",
                     JSON_OBJECT_OF(PUT("is_due", case_operative_part_needs_confirming(c)),
                                    PUT("can_confirm",
                                        judge_may_add_docket_entry_type(c, DOCKET_BIT(OPERATIVE))),
                                    PUT_IF(confirmed.stored != NULL, "confirmed",
-                                          judgment_orders_view_json(c, &confirmed.part, 0))));
+                                          operative_part_view_json(c, &confirmed.part, 0))));
 }
 
 static enum gz_err build_case_page_json(const struct decoded_suit *c, json_t **out)

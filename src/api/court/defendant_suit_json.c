@@ -1,7 +1,7 @@
 #include "api/court/defendant_suit_json.h"
 
 #include "api/court/case_appeals_json.h"
-#include "api/court/judgment_orders_json.h"
+#include "api/court/operative_part_view.h"
 #include "api/court/settlement_request_json.h"
 #include "app/court/comparison/suit_evidence_comparison.h"
 #include "app/court/filing_json_helpers.h"
@@ -151,16 +151,15 @@ static enum gz_err read_served_decision_terms(const struct case_with_defendants 
         docket_find_standing_court_decision(&c->decoded.status.progress.docket);
     const struct docket_entry      *served = newest_decision_open_to_defendant(c, d);
     const struct decision_finality *force = &c->decoded.case_status.finality;
-    const struct judgment_orders   *part = &out->confirmed_orders.part;
+    const struct operative_part    *part = &out->confirmed_orders.part;
     if (force->first_instalment_due.year == 0) out->pay_by = force->pay_by;
     if (served == NULL || newest.newest_entry == NULL || served->code != newest.newest_entry->code)
         return GZ_OK;
     if (settlement_find_refusal_still_in_effect(&c->decoded.status.progress) != NULL) return GZ_OK;
-    TRY(case_operative_part_read(&c->decoded, newest.judgment_orders_entry,
-                                 &out->confirmed_orders));
+    TRY(case_operative_part_read(&c->decoded, newest.operative_part_entry, &out->confirmed_orders));
     const struct dated_sum *next =
-        judgment_orders_next_instalment(part, days_since_1970_or_zero(c->decoded.today));
-    const struct liable_party *own = judgment_orders_find_liable_party(part, d->position);
+        operative_part_next_instalment(part, days_since_1970_or_zero(c->decoded.today));
+    const struct liable_party *own = operative_part_find_liable_party(part, d->position);
     if (next != NULL) out->pay_by = date_of_days(instalment_due_day(*next));
     if (own != NULL && own->liability == LIABLE_NONE) out->pay_by = (struct date){0};
     return GZ_OK;
@@ -209,16 +208,15 @@ static json_t *judgment_for_defendant_json(const struct case_with_defendants  *c
         e == c->decoded.status.progress.decision &&
         court_case_find_appeal_deadline(&c->decoded.status.progress, d->position, &appeal_by);
     const char *sm3 = docket_entry_file_hash(find_decision_pdf_readable_by_defendant(c, d));
-    return JSON_OBJECT_OF(PUT("word", decoded_suit_decision_label(&c->decoded)),
-                          PUT("on", docket_entry_event_date(e)), PUT("text", e->text),
-                          PUT_IF(sm3[0] != 0, "sm3", sm3),
-                          PUT_IF(may_appeal, "appeal_by", appeal_by),
-                          PUT_IF(is_in_force, "force_on", force->effective_on),
-                          PUT_IF(is_in_force && docket_entry_decides_claim(e), "pay_by",
-                                 json_of_date_unless_unset(orders->pay_by)),
-                          PUT_IF(orders->confirmed_orders.stored != NULL, "operative",
-                                 judgment_orders_view_json(
-                                     &c->decoded, &orders->confirmed_orders.part, d->position)));
+    return JSON_OBJECT_OF(
+        PUT("word", decoded_suit_decision_label(&c->decoded)),
+        PUT("on", docket_entry_event_date(e)), PUT("text", e->text),
+        PUT_IF(sm3[0] != 0, "sm3", sm3), PUT_IF(may_appeal, "appeal_by", appeal_by),
+        PUT_IF(is_in_force, "force_on", force->effective_on),
+        PUT_IF(is_in_force && docket_entry_decides_claim(e), "pay_by",
+               json_of_date_unless_unset(orders->pay_by)),
+        PUT_IF(orders->confirmed_orders.stored != NULL, "operative",
+               operative_part_view_json(&c->decoded, &orders->confirmed_orders.part, d->position)));
 }
 
 static json_t *defendant_number_and_name_json(const struct case_defendant *d)

@@ -96,7 +96,7 @@ static json_t *entered_judgment_json(const struct decoded_suit *c,
         PUT("has_paper",
             (bool)(docket_find_entry_with_decision_pdf(c->status.stored, docket) != NULL)),
         PUT("is_confirmed",
-            (bool)(docket_find_standing_court_decision(docket).judgment_orders_entry != NULL)),
+            (bool)(docket_find_standing_court_decision(docket).operative_part_entry != NULL)),
         PUT("parties", decision_service_dates_json(c)));
 }
 

@@ -5,7 +5,7 @@
 #include "app/court/evidence/bank_records_proved_by_evidence.h"
 #include "app/court/filing/settlement_request_filing.h"
 #include "app/court/party/documents_open_to_defendant.h"
-#include "app/judgment_orders_json.h"
+#include "app/operative_part_json.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -19,7 +19,7 @@ static const char *const stage_codes[] = {[SETTLEMENT_STAGE_OPEN] = "open",
 
 static json_t *repayment_plan_json(const struct requested_settlement_plan *p)
 {
-    const struct judgment_orders *t = &p->terms;
+    const struct operative_part *t = &p->terms;
     return JSON_OBJECT_OF(PUT("agreed_on", p->agreed_on),
                           PUT("counted_until", date_of_days(t->counted_until)),
                           PUT("total", money_of_fen(settlement_instalments_total_fen(t))),

@@ -32,7 +32,7 @@ static json_t *amount_to_pay_json(const struct payment_instructions *pay)
         PUT_IF(l->has_other_notes_due, "has_more", json_true()));
 }
 
-static json_t *instalments_json(const struct loan_history *h, const struct operative_part *part)
+static json_t *instalments_json(const struct loan_history *h, const struct entered_part *part)
 {
     static const char *const states[] = {[INSTALMENT_OPEN] = "open",
                                          [INSTALMENT_PAID] = "paid",

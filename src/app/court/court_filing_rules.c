@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "app/court/filing_json_helpers.h"
-#include "app/judgment_orders_json.h"
+#include "app/operative_part_json.h"
 #include "base/refusal.h"
 #include "host/file.h"
 #include "host/folder_list.h"

@@ -1,1 +1,1 @@
-app_sources += files('input_form.c', 'judgment_orders_form.c', 'judgment_orders_form_read.c')
+app_sources += files('input_form.c', 'operative_part_form.c', 'operative_part_form_read.c')

@@ -285,7 +285,7 @@ static struct decision_finality compute_decision_finality(const struct court_cas
 int court_case_days_to_pay_judgment(const struct court_case_progress *c)
 {
     const struct docket_entry *part =
-        docket_find_standing_court_decision(&c->docket).judgment_orders_entry;
+        docket_find_standing_court_decision(&c->docket).operative_part_entry;
     if (part != NULL && (part->days >= 0 || part->first_instalment_due.year != 0))
         return part->days;
     return c->decision == NULL ? -1 : c->decision->days;
@@ -313,7 +313,7 @@ struct decision_finality court_case_decision_finality(const struct court_case_pr
     const struct docket_entry *effective =
         docket_find_last_entry(&c->docket, DOCKET_BIT(EFFECTIVE), 0);
     const struct docket_entry *part =
-        docket_find_standing_court_decision(&c->docket).judgment_orders_entry;
+        docket_find_standing_court_decision(&c->docket).operative_part_entry;
     struct decision_finality f = {.stage = FINALITY_CONFIRMED};
     if (effective == NULL) f = compute_decision_finality(c);
     else f.effective_on = docket_entry_event_date(effective);

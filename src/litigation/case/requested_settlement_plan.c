@@ -3,16 +3,16 @@
 #include "base/money.h"
 #include "base/text.h"
 
-int64_t settlement_instalments_total_fen(const struct judgment_orders *t)
+int64_t settlement_instalments_total_fen(const struct operative_part *t)
 {
     int64_t total = 0;
     POOL_EACH(one, t->instalments) total += one->amount;
     return total;
 }
 
-struct liable_party settlement_liability_of_party(const struct judgment_orders *t, int party_number)
+struct liable_party settlement_liability_of_party(const struct operative_part *t, int party_number)
 {
-    const struct liable_party *named = judgment_orders_find_liable_party(t, party_number);
+    const struct liable_party *named = operative_part_find_liable_party(t, party_number);
     return named != NULL ? *named : (struct liable_party){"", .party_number = party_number};
 }
 
@@ -35,8 +35,8 @@ static bool are_same_clauses(struct bytes a, struct bytes b)
     return true;
 }
 
-bool settlement_terms_match_request(const struct judgment_orders     *requested,
-                                    const struct judgment_orders     *approved,
+bool settlement_terms_match_request(const struct operative_part      *requested,
+                                    const struct operative_part      *approved,
                                     const struct court_case_progress *c)
 {
     bool is_same =
@@ -61,7 +61,7 @@ bool settlement_terms_match_request(const struct judgment_orders     *requested,
     return is_same;
 }
 
-const char *settlement_missed_instalment_clause(const struct judgment_orders *t)
+const char *settlement_missed_instalment_clause(const struct operative_part *t)
 {
     return t->on_default == DEFAULT_ALL_DUE
                ? "任何一期未按时足额支付的，其余各期一并到期，原告可以就全部余款申请强制执行"

@@ -206,11 +206,11 @@ void award_compute_amounts_and_fee(const struct award_decision_input *c, struct 
 
 /* --- converting the award into a judgment's orders -------------------------------------------- */
 
-struct judgment_orders award_to_judgment_orders(const struct judgment_award         *a,
-                                                struct judge_payment_and_fee_choices choices,
-                                                struct memory_pool                  *pool)
+struct operative_part award_to_operative_part(const struct judgment_award         *a,
+                                              struct judge_payment_and_fee_choices choices,
+                                              struct memory_pool                  *pool)
 {
-    struct judgment_orders p = judgment_orders_make_empty(DECIDED_BY_JUDGMENT);
+    struct operative_part p = operative_part_make_empty(DECIDED_BY_JUDGMENT);
 
     const fen share =
         choices.court_fee > 0

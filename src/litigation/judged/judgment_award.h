@@ -3,7 +3,7 @@
 #pragma once
 #include "litigation/docket_entry_codes.h"
 #include "litigation/recalculated_claim.h"
-#include "litigation/judged/judgment_orders.h"
+#include "litigation/judged/operative_part.h"
 
 /* A defendant who has not been dropped from the case, with the liability claimed and found. */
 struct award_defendant {
@@ -86,6 +86,6 @@ struct judge_payment_and_fee_choices {
 enum { JUDGMENT_USUAL_DAYS = 10 };
 /* Converts a calculated award into a judgment's orders (operative part). Defendants whose liability
  * is undecided are left out. The caller must check `pool` for a failed allocation. */
-struct judgment_orders award_to_judgment_orders(const struct judgment_award         *a,
-                                                struct judge_payment_and_fee_choices choices,
-                                                struct memory_pool                  *pool);
+struct operative_part award_to_operative_part(const struct judgment_award         *a,
+                                              struct judge_payment_and_fee_choices choices,
+                                              struct memory_pool                  *pool);

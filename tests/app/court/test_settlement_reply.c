@@ -110,7 +110,7 @@ static void other_terms_need_the_plaintiffs_consent(void **state)
         "{'party':3,'part':'joint','max':'90000.00'}]}");
     struct settlement_filing  s = {.has_plan = true,
                                    .plan = requested_settlement_plan_decode(stored, &pool)};
-    struct judgment_orders    typed = requested_settlement_plan_decode(stored, &pool).terms;
+    struct operative_part     typed = requested_settlement_plan_decode(stored, &pool).terms;
     DEFER(json_unref) json_t *again = requested_settlement_plan_encode(&s.plan);
     (void)state;
     assert_true(json_equal(stored, again));

@@ -93,7 +93,7 @@ static inline enum gz_err try_step(struct judged_desk *d, judged_step step, cons
         .form = said,
         .why = &why};
     DEFER(json_unref)
-    json_t *form = judgment_form_fields_json(define_judgment_orders_form, &x.suit);
+    json_t *form = judgment_form_fields_json(define_operative_part_form, &x.suit);
     json_array_foreach(form, i, field)
         if (json_object_get(said, json_member_str(field, "key")) == NULL)
             json_object_set(said, json_member_str(field, "key"), json_object_get(field, "known"));

@@ -5,7 +5,7 @@
 #define PUT_FEN(name, fen)        PUT(name, money_of_fen(fen))
 #define PUT_FEN_IF_ANY(name, fen) PUT_IF((fen) > 0, name, money_of_fen(fen))
 
-static json_t *awarded_amounts_json(const struct operative_part *p)
+static json_t *awarded_amounts_json(const struct entered_part *p)
 {
     return JSON_OBJECT_OF(
         PUT_FEN("total", awarded_sums_total(p->sums)), PUT_FEN("fee", p->sums.fee),

@@ -17,7 +17,7 @@
 /* Returns the table that compares the claimed amounts with the awarded ones. `part` is what the
  * judgment orders, or NULL if that is not yet known. */
 static json_t *claimed_vs_awarded_json(const struct judgment_debt_summary *debt,
-                                       const struct operative_part        *part)
+                                       const struct entered_part          *part)
 {
     const bool                is_entered = part != NULL;
     const struct awarded_sums a = debt->claim.sums,
@@ -52,7 +52,7 @@ static json_t *claimed_vs_awarded_json(const struct judgment_debt_summary *debt,
 }
 
 static void add_rows_for_liable_parties(const struct decided_suit_context *s,
-                                        const struct operative_part       *part,
+                                        const struct entered_part         *part,
                                         struct post_judgment_stage        *stage)
 {
     POOL_EACH(as, part->liable) {
@@ -67,7 +67,7 @@ static void add_rows_for_liable_parties(const struct decided_suit_context *s,
     }
 }
 
-static enum gz_err describe_continuing_interest(const struct operative_part *part, struct buf *out)
+static enum gz_err describe_continuing_interest(const struct entered_part *part, struct buf *out)
 {
     const struct continuing_interest *single = find_sole_interest_accruing_on_whole_award(
         part->accruals, ACCRUES_ON_PRINCIPAL, part->sums);
@@ -81,9 +81,9 @@ static enum gz_err describe_continuing_interest(const struct operative_part *par
     return describe_interest_end_date(part, out);
 }
 
-static void add_rows_for_awarded_interest(const struct filed_claim    *asked,
-                                          const struct operative_part *part,
-                                          struct post_judgment_stage  *stage)
+static void add_rows_for_awarded_interest(const struct filed_claim   *asked,
+                                          const struct entered_part  *part,
+                                          struct post_judgment_stage *stage)
 {
     DEFER(buf_fini) struct buf description = {0};
     if (describe_continuing_interest(part, &description) == GZ_OK)
@@ -103,7 +103,7 @@ static void add_rows_for_awarded_interest(const struct filed_claim    *asked,
 /* Adds a line for each instalment that the judgment orders. A line also says whether the instalment
  * is paid, but only once staff have entered or accepted the judgment's terms. */
 static void add_rows_for_ordered_instalments(const struct decided_suit_context *s,
-                                             const struct operative_part       *part,
+                                             const struct entered_part         *part,
                                              struct post_judgment_stage        *stage)
 {
     static const char *const states[] = {[INSTALMENT_OPEN] = "",
@@ -124,9 +124,9 @@ static void add_rows_for_ordered_instalments(const struct decided_suit_context *
     }
 }
 
-static void add_rows_for_judgment_orders(const struct decided_suit_context *s,
-                                         const struct operative_part       *part,
-                                         struct post_judgment_stage        *stage)
+static void add_rows_for_operative_part(const struct decided_suit_context *s,
+                                        const struct entered_part         *part,
+                                        struct post_judgment_stage        *stage)
 {
     const struct late_payment_penalty *late = &part->terms.late;
     const char *const texts[][2] = {{"任一期未付", part->missed_instalment_effect},
@@ -149,7 +149,7 @@ static void add_rows_for_judgment_orders(const struct decided_suit_context *s,
 }
 
 static json_t *judgment_history_row_json(const struct post_judgment_context     *o,
-                                         const struct operative_part            *part,
+                                         const struct entered_part              *part,
                                          const struct judgment_entry_authorship *s)
 {
     char    text[TIME_TEXT_SIZE];
@@ -163,8 +163,8 @@ static json_t *judgment_history_row_json(const struct post_judgment_context     
 }
 
 /* Adds the history of who entered, corrected or revoked the operative part, newest first. */
-static void add_edit_history_of_judgment_orders(const struct post_judgment_context *o,
-                                                struct post_judgment_stage         *stage)
+static void add_edit_history_of_operative_part(const struct post_judgment_context *o,
+                                               struct post_judgment_stage         *stage)
 {
     json_t *story = json_array();
     POOL_EACH(e, o->suit.debt->suit->entries) {
@@ -176,9 +176,9 @@ static void add_edit_history_of_judgment_orders(const struct post_judgment_conte
     json_object_set_new(stage->json, "story", story);
 }
 
-static void add_button_to_enter_judgment_orders(const struct post_judgment_context *o,
-                                                enum decision_document_kind         document_kind,
-                                                bool is_main, struct post_judgment_stage *stage)
+static void add_button_to_enter_operative_part(const struct post_judgment_context *o,
+                                               enum decision_document_kind         document_kind,
+                                               bool is_main, struct post_judgment_stage *stage)
 {
     const struct judgment_entry *old =
         judgment_current_operative_part(o->suit.history, o->suit.reference);
@@ -197,7 +197,7 @@ static void add_button_to_enter_judgment_orders(const struct post_judgment_conte
     act.extra_body_fields = JSON_OBJECT_OF(PUT_IF(old != NULL, "replaces", old->record),
                                            PUT("operative", court_operative_part_digest(suit)));
     judgment_form_builder *ask =
-        is_agreed ? define_court_settlement_form : define_judgment_orders_form;
+        is_agreed ? define_court_settlement_form : define_operative_part_form;
     post_judgment_add_action_button(o, stage->actions, act,
                                     judgment_form_fields_json(ask, &o->suit));
 }
@@ -215,13 +215,13 @@ static void offer_judgment_entry_actions(const struct post_judgment_context *o,
     const struct suit_decision_summary j =
         suit_summarise_decision(o->suit.history, o->suit.reference);
     const bool is_agreed = j.document_kind == DECIDED_BY_SETTLEMENT;
-    if (!is_agreed) add_button_to_enter_judgment_orders(o, DECIDED_BY_JUDGMENT, true, stage);
+    if (!is_agreed) add_button_to_enter_operative_part(o, DECIDED_BY_JUDGMENT, true, stage);
     if (may_enter_judgment_granting_full_claim(&o->suit))
         post_judgment_add_action_button(o, stage->actions, in_full, NULL);
     if (may_enter_judgment_upheld_on_appeal(&o->suit))
         post_judgment_add_action_button(o, stage->actions, upheld, NULL);
     if (is_agreed || j.document_kind == DECIDED_BY_UNKNOWN || j.is_decided_on_appeal)
-        add_button_to_enter_judgment_orders(o, DECIDED_BY_SETTLEMENT, is_agreed, stage);
+        add_button_to_enter_operative_part(o, DECIDED_BY_SETTLEMENT, is_agreed, stage);
 }
 
 static const char *judgment_outcome_label(const struct judgment_debt_summary *debt)
@@ -300,13 +300,13 @@ static void offer_to_adopt_court_judgment_terms(const struct post_judgment_conte
                                     ? "未说明"
                                     : court_terms->confirmation_reason));
     json_object_set_new(stage->json, "sums", claimed_vs_awarded_json(debt, &court_terms->part));
-    add_rows_for_judgment_orders(&o->suit, &court_terms->part, stage);
+    add_rows_for_operative_part(&o->suit, &court_terms->part, stage);
     if (court_terms->fee_payable_to_court > 0)
         post_judgment_stage_add_labelled_row(
             stage, "诉讼费",
             sentence_with_yuan_json("被告负担的 ", court_terms->fee_payable_to_court,
                                     "向法院交纳，不计入欠款；本行预交的部分由法院退还"));
-    add_button_to_enter_judgment_orders(o, court_terms->part.document_kind, true, stage);
+    add_button_to_enter_operative_part(o, court_terms->part.document_kind, true, stage);
 }
 
 /* Returns the text that tells staff why the form for the judgment's operative part is not prefilled
@@ -324,9 +324,9 @@ static json_t *why_judgment_form_not_prefilled(const struct judgment_debt_summar
                         debt->plan_terms != NULL ? "调解书的分期已按和解方案预填。" : "");
 }
 
-static void fill_stage_with_entered_judgment_orders(const struct post_judgment_context *o,
-                                                    const struct judgment_entry        *entry,
-                                                    struct post_judgment_stage         *stage)
+static void fill_stage_with_entered_operative_part(const struct post_judgment_context *o,
+                                                   const struct judgment_entry        *entry,
+                                                   struct post_judgment_stage         *stage)
 {
     const struct judgment_debt_summary *debt = o->suit.debt;
     const struct court_operative_part  *court_terms = debt->suit->court_part;
@@ -343,9 +343,9 @@ static void fill_stage_with_entered_judgment_orders(const struct post_judgment_c
         post_judgment_stage_add_text(
             stage, json_string("法院已退还诉讼费，但判项仍登记为全部由被告向本行支付。"
                                "已退还部分不能再向被告主张：请更正判项中的诉讼费。"));
-    add_rows_for_judgment_orders(&o->suit, debt->operative_part, stage);
+    add_rows_for_operative_part(&o->suit, debt->operative_part, stage);
     if (entry->has_scan) json_object_set_new(stage->json, "scan", json_string(entry->record));
-    add_button_to_enter_judgment_orders(o, debt->decision_kind, is_due, stage);
+    add_button_to_enter_operative_part(o, debt->decision_kind, is_due, stage);
     post_judgment_add_button_to_revoke_entry(o, stage->actions, "撤销登记", entry->record);
 }
 
@@ -363,7 +363,7 @@ void post_judgment_fill_judgment_stage(const struct post_judgment_context *o,
                                      paper == DECIDED_BY_SETTLEMENT ? "调解书" : "判决"));
     json_object_set_new(stage->json, "sums", claimed_vs_awarded_json(debt, debt->operative_part));
     json_object_set_new(stage->json, "is_due", json_boolean(debt->suit->part_due_on.year != 0));
-    add_edit_history_of_judgment_orders(o, stage);
+    add_edit_history_of_operative_part(o, stage);
     if (court_operative_part_digest(debt->suit)[0] != 0)
         add_judgment_document_link(o, debt->suit->court_part, stage);
     if (debt->claim.has_unread_amendment)
@@ -374,7 +374,7 @@ void post_judgment_fill_judgment_stage(const struct post_judgment_context *o,
     if (court_terms != NULL) {
         offer_to_adopt_court_judgment_terms(o, court_terms, stage);
     } else if (entry != NULL) {
-        fill_stage_with_entered_judgment_orders(o, entry, stage);
+        fill_stage_with_entered_operative_part(o, entry, stage);
     } else {
         post_judgment_stage_set_status(stage, "warn", "判项待登记",
                                        iso_date_text_of(debt->decided_on).text);

@@ -8,7 +8,7 @@
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/loan_history.h"
 #include "app/litigation/history/suit_progress.h"
-#include "app/judgment_orders_json.h"
+#include "app/operative_part_json.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"

@@ -7,7 +7,7 @@
 #include "app/court/filing_status.h"
 #include "app/docket_decoding.h"
 #include "app/docket_text.h"
-#include "app/judgment_orders_json.h"
+#include "app/operative_part_json.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"

@@ -164,7 +164,7 @@ enum gz_err mediation_statement_parse_form(const struct decoded_suit *c, const j
                                            struct buf *why)
 {
     DEFER(decision_document_fini) struct decision_document paper = {.is_draft = pdf.n == 0};
-    const struct judgment_orders                          *terms = &out->prepared.part;
+    const struct operative_part                           *terms = &out->prepared.part;
     TRY(settlement_filing_load_newest_with_content(c, &out->request));
     out->form = (struct form){.body = answers, .today = c->today};
     add_mediation_effective_date_fields(&out->form, c, &out->request);

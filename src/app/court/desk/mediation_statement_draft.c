@@ -78,7 +78,7 @@ static void add_dated_sums_to_draft_list(struct memory_pool *pool, struct dated_
             (struct mediation_list_item){.on = date_of_days(one->day), money_of_fen(one->amount)});
 }
 
-static void fill_agreed_sums(struct memory_pool *pool, const struct judgment_orders *p,
+static void fill_agreed_sums(struct memory_pool *pool, const struct operative_part *p,
                              struct agreed_terms *t)
 {
     const struct {
@@ -101,7 +101,7 @@ static void fill_agreed_sums(struct memory_pool *pool, const struct judgment_ord
     POOL_EACH(one, p->instalments) t->has_rest_day |= instalment_due_day(*one) != one->day;
 }
 
-static void fill_agreed_interest(struct memory_pool *pool, const struct judgment_orders *p,
+static void fill_agreed_interest(struct memory_pool *pool, const struct operative_part *p,
                                  struct agreed_terms *t)
 {
     POOL_EACH(a, p->continuing_interest)
@@ -117,7 +117,7 @@ static void fill_agreed_interest(struct memory_pool *pool, const struct judgment
     if (p->interest_until != 0) t->interest_until = date_of_days(p->interest_until);
 }
 
-static void fill_late_payment_terms(struct memory_pool *pool, const struct judgment_orders *p,
+static void fill_late_payment_terms(struct memory_pool *pool, const struct operative_part *p,
                                     struct agreed_terms *t)
 {
     if (p->instalments.n > 1) t->on_default = bytes_str(settlement_missed_instalment_clause(p));
@@ -134,8 +134,8 @@ static enum gz_err fill_liable_parties(struct memory_pool                *pool,
                                        const struct case_with_defendants *c,
                                        const struct mediation_statement *m, struct agreed_terms *t)
 {
-    const struct judgment_orders *p = &m->prepared.part;
-    enum liability                heaviest = LIABLE_NONE;
+    const struct operative_part *p = &m->prepared.part;
+    enum liability               heaviest = LIABLE_NONE;
     POOL_EACH(one, p->liable)
         if (one->liability > heaviest) heaviest = one->liability;
     POOL_EACH(one, p->liable) {
@@ -160,7 +160,7 @@ static enum gz_err fill_liable_parties(struct memory_pool                *pool,
 /* Fills in the court fee and how the parties have agreed to share it. The fee is halved in a
  * mediated case (LAW 诉讼费用交纳办法#15, #31). If the judge has entered less than that half, the
  * draft omits the fee's calculation. */
-static void fill_agreed_fee(const struct case_with_defendants *c, const struct judgment_orders *p,
+static void fill_agreed_fee(const struct case_with_defendants *c, const struct operative_part *p,
                             struct agreed_terms *t)
 {
     struct money claimed = {0};
@@ -183,7 +183,7 @@ enum gz_err mediation_draft_write(const struct case_with_defendants *c,
                                   const struct mediation_statement *m, struct buf *out)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
-    const struct judgment_orders       *p = &m->prepared.part;
+    const struct operative_part        *p = &m->prepared.part;
     const json_t                       *elements = c->decoded.filing.elements;
 
     struct agreed_terms t = {

@@ -1,6 +1,6 @@
 /* Drafts a mediation statement (民事调解书) from the template data/forms/mediation.txt. The draft
  * states every agreed amount, because the final PDF is later checked for these amounts
- * (judgment_orders_pdf_check.h). */
+ * (operative_part_pdf_check.h). */
 #pragma once
 #include "app/court/desk/mediation_statement.h"
 #include "app/court/party/case_with_defendants.h"

@@ -8,8 +8,8 @@
 #include "app/court/docket_duplicate_detection.h"
 #include "app/court/filing/merge_later_filings.h"
 #include "app/court/court_chain_records.h"
-#include "app/form/judgment_orders_form.h"
-#include "app/judgment_orders_json.h"
+#include "app/form/operative_part_form.h"
+#include "app/operative_part_json.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/text.h"
@@ -54,7 +54,7 @@ static enum decision_document_kind classify_judgment_or_settlement(
     const bool is_second = d.newest_entry->code == DOCKET_APPEAL_DECISION;
     if (is_second && appeal_outcome_kind != DECIDED_BY_UNKNOWN) return appeal_outcome_kind;
     const struct docket_entry *e =
-        is_second && d.judgment_orders_entry != NULL ? d.judgment_orders_entry : d.newest_entry;
+        is_second && d.operative_part_entry != NULL ? d.operative_part_entry : d.newest_entry;
     return e->result == RESULT_MEDIATION ? DECIDED_BY_SETTLEMENT : DECIDED_BY_JUDGMENT;
 }
 
@@ -71,15 +71,15 @@ enum gz_err decision_document_load_from_case(const struct decoded_suit  *c,
     if (obstacle != NULL) return refuse(why, GZ_CONFLICT, obstacle);
     const enum gz_err e = case_docket_file_read(c, docket_entry_file_hash(paper), SIZE_MAX, &pdf);
     if (e != GZ_MISSING) TRY(e);
-    out->replaces_operative_part = d.judgment_orders_entry != NULL;
+    out->replaces_operative_part = d.operative_part_entry != NULL;
     return decision_document_from_pdf(classify_judgment_or_settlement(d, wanted),
                                       docket_entry_event_date(d.newest_entry), buf_bytes(&pdf),
                                       out);
 }
 
-enum gz_err operative_part_describe_pdf_comparison(const struct judgment_orders_pdf_check *check,
-                                                   const struct decision_document         *decision,
-                                                   struct buf                             *out)
+enum gz_err operative_part_describe_pdf_comparison(const struct operative_part_pdf_check *check,
+                                                   const struct decision_document        *decision,
+                                                   struct buf                            *out)
 {
     const bool is_agreed = decision->kind == DECIDED_BY_SETTLEMENT;
     if (check->match == ORDERS_MATCH_PDF)
@@ -126,15 +126,16 @@ static void add_judge_justification_fields(struct form *form, const struct decod
     form_declare_and_read_field(form, &uncompared, NULL);
 }
 
-static struct judgment_orders_form build_operative_part_form(
+static struct operative_part_form build_operative_part_form(
     const struct decoded_suit *c, const struct decision_document *decision,
     struct memory_pool *pool)
 {
-    struct judgment_orders_form f = {
-        decision->kind, days_since_1970_or_zero(decision->decided_on), .day_base = 360,
-        .fee_fields = fee_fields, .other_hint = "如优先受偿权、继承人的责任范围。请照文书填写。"};
+    struct operative_part_form f = {decision->kind, days_since_1970_or_zero(decision->decided_on),
+                                    .day_base = 360, .fee_fields = fee_fields,
+                                    .other_hint = "如优先受偿权、继承人的责任范围。请照文书填写。"};
     POOL_EACH(one, c->filing.parties) {
-        const struct judgment_form_defendant d = {one->position, one->label, "", LIABLE_UNNAMED};
+        const struct operative_part_form_defendant d = {one->position, one->label, "",
+                                                        LIABLE_UNNAMED};
         if (one->role == CASE_DEFENDANT && court_case_has_party(&c->status.progress, one->position))
             POOL_APPEND(pool, f.defendants, &d);
     }
@@ -159,17 +160,17 @@ enum gz_err prefilled_operative_form_build(const struct decoded_suit            
     const enum gz_err e = operative_part_propose(c, decision->kind, &proposed);
     if (e != GZ_MISSING) TRY(e);
     DEFER(json_unref)
-    json_t *known = e == GZ_OK ? judgment_orders_to_form_answers(&proposed.part) : NULL;
-    struct judgment_orders_form f = build_operative_part_form(c, decision, &out->pool);
+    json_t *known = e == GZ_OK ? operative_part_form_answers(&proposed.part) : NULL;
+    struct operative_part_form f = build_operative_part_form(c, decision, &out->pool);
     f.initial_values = known;
-    judgment_form_declare_fields(&form, &f);
+    operative_part_form_declare_fields(&form, &f);
     add_judge_justification_fields(&form, c, decision);
     TRY(form.failure);
     out->fields = json_incref(form.fields);
     out->is_checked = e == GZ_OK && proposed.part.counted_until != 0 && !decision->is_draft;
     if (out->is_checked)
-        TRY(judgment_orders_check_against_pdf(&proposed.part, buf_bytes(&decision->text),
-                                              &out->pool, &out->check));
+        TRY(operative_part_check_against_pdf(&proposed.part, buf_bytes(&decision->text), &out->pool,
+                                             &out->check));
     return pool_check_for_failed_allocation(&out->pool);
 }
 
@@ -185,8 +186,8 @@ static enum gz_err compare_operative_part_with_pdf_text(const struct decision_do
                                                         struct validated_operative_part *p,
                                                         struct buf                      *why)
 {
-    struct judgment_orders_pdf_check check;
-    TRY(judgment_orders_check_against_pdf(&p->part, buf_bytes(&decision->text), &p->pool, &check));
+    struct operative_part_pdf_check check;
+    TRY(operative_part_check_against_pdf(&p->part, buf_bytes(&decision->text), &p->pool, &check));
     p->part.is_compared = check.match == ORDERS_MATCH_PDF;
     if (p->part.is_compared) return GZ_OK;
     p->part.reason = json_member_str(p->form.values, UNCOMPARED_KEY);
@@ -200,14 +201,14 @@ enum gz_err operative_part_validate(const struct decoded_suit      *c,
                                     const struct decision_document *decision, const json_t *answers,
                                     struct validated_operative_part *out, struct buf *why)
 {
-    DEFER(wiped_buf_fini) struct buf  remark = {0};
-    const struct judgment_orders_form f = build_operative_part_form(c, decision, &out->pool);
+    DEFER(wiped_buf_fini) struct buf remark = {0};
+    const struct operative_part_form f = build_operative_part_form(c, decision, &out->pool);
     if (!account_role_allows(&c->desk->user, ACT_DESK_RULE))
         return refuse(why, GZ_DENIED, "判项须由法官确认");
     out->form = (struct form){.body = answers, .today = c->today};
-    judgment_form_declare_fields(&out->form, &f);
+    operative_part_form_declare_fields(&out->form, &f);
     add_judge_justification_fields(&out->form, c, decision);
-    out->part = judgment_form_read_orders(&out->form, &f, &out->pool);
+    out->part = operative_part_form_read(&out->form, &f, &out->pool);
     TRY(form_finish_and_report_errors(&out->form, why));
     out->part.case_number = pool_copy_string(&out->pool, bytes_str(c->status.case_number));
     out->part.pdf_hash = pool_copy_string(&out->pool, bytes_str(decision->sm3));
@@ -225,7 +226,7 @@ enum gz_err operative_part_validate(const struct decoded_suit      *c,
 
 /* The docket entry includes the payment period and instalment dates, so that deadlines can be
  * calculated from the docket alone. */
-static json_t *operative_part_docket_fields(const struct judgment_orders *p)
+static json_t *operative_part_docket_fields(const struct operative_part *p)
 {
     const struct dated_sums plan = p->instalments;
     return JSON_OBJECT_OF(
@@ -241,7 +242,7 @@ enum gz_err operative_part_store(const struct decoded_suit             *c,
 {
     DEFER(wiped_buf_fini) struct buf file = {0};
     DEFER(json_unref)
-    json_t *json = judgment_orders_to_json(&p->part),
+    json_t *json = operative_part_to_json(&p->part),
            *members = operative_part_docket_fields(&p->part);
     const struct court_staff_context *d = c->desk;
     char                              now[TIME_TEXT_SIZE];

@@ -7,7 +7,7 @@
 #pragma once
 #include "app/court/filing/confirmed_operative_part.h"
 #include "app/form/input_form.h"
-#include "litigation/judged/judgment_orders_pdf_check.h"
+#include "litigation/judged/operative_part_pdf_check.h"
 
 /* The judgment or mediation statement (调解书) whose operative part is being confirmed. */
 struct decision_document {
@@ -42,8 +42,8 @@ struct prefilled_operative_part_form {
     /* Whether the form's prefilled amounts were compared with the decision's PDF; `check` then
      * holds the result. An incomplete form is not compared. */
     bool    is_checked;
-    struct judgment_orders_pdf_check check;
-    struct memory_pool               pool;
+    struct operative_part_pdf_check check;
+    struct memory_pool              pool;
 };
 /* Frees its contents. Use with DEFER. */
 void        prefilled_operative_form_fini(struct prefilled_operative_part_form *o);
@@ -52,19 +52,19 @@ enum gz_err prefilled_operative_form_build(const struct decoded_suit            
                                            struct prefilled_operative_part_form *out);
 /* Appends a sentence that tells the judge whether the entered figures were found in the decision's
  * text. */
-enum gz_err operative_part_describe_pdf_comparison(const struct judgment_orders_pdf_check *check,
-                                                   const struct decision_document         *decision,
-                                                   struct buf                             *out);
+enum gz_err operative_part_describe_pdf_comparison(const struct operative_part_pdf_check *check,
+                                                   const struct decision_document        *decision,
+                                                   struct buf                            *out);
 
 /* An operative part that has passed validation and is ready to be stored. */
 struct validated_operative_part {
-    struct judgment_orders part;
+    struct operative_part part;
     /* The docket entry's remark: why the operative part is corrected, or why another judge confirms
      * it. */
-    const char            *remark;
-    uint64_t               version; /* the suit's change counter when the form was validated */
-    struct form            form;
-    struct memory_pool     pool;
+    const char           *remark;
+    uint64_t              version; /* the suit's change counter when the form was validated */
+    struct form           form;
+    struct memory_pool    pool;
 };
 /* Frees its contents. Use with DEFER. */
 void        validated_operative_part_fini(struct validated_operative_part *p);

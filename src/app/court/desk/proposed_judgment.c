@@ -149,7 +149,7 @@ static enum gz_err derive_operative_part(struct proposed_judgment *j)
     const struct filed_suit_defendant_view suit =
         case_data_for_defence_form(&j->award.dispute->court_case, 0);
     struct filed_collateral_item filed;
-    j->operative_part = award_to_judgment_orders(&j->award.award, j->choices, &j->pool);
+    j->operative_part = award_to_operative_part(&j->award.award, j->choices, &j->pool);
     if (j->award.award.total == 0) return GZ_OK;
     for (size_t i = 0; filed_suit_collateral_item_at(&suit, i, &filed); i++)
         decide_priority_and_add_collateral(j, i, filed);

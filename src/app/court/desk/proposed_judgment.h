@@ -34,8 +34,8 @@ struct proposed_judgment {
     /* Whether `operative_part` is set; false if the award cannot be calculated. The operative part
      * is provisional while the case is not ready for judgment, and has no case number or PDF yet.
      * Its texts and lists are allocated in `pool`. */
-    bool                   has_operative_part;
-    struct judgment_orders operative_part;
+    bool                  has_operative_part;
+    struct operative_part operative_part;
     struct {
         struct judged_collateral *all;
         size_t                    n;

@@ -37,8 +37,8 @@ static int64_t default_court_fee(const struct decoded_suit  *c,
 static void propose_continuing_interest(const struct filing_content *content,
                                         struct case_operative_part  *out)
 {
-    struct judgment_orders *p = &out->part;
-    int32_t                 ppm = 0;
+    struct operative_part *p = &out->part;
+    int32_t                ppm = 0;
     if (strstr(json_member_str(content->elements, "interest_method"), "365日") != NULL)
         p->day_base = 365;
     if (!json_member_is(content->elements, "interest_until_paid", "是")) return;
@@ -73,9 +73,9 @@ static enum gz_err propose_from_complaint(const struct decoded_suit  *c,
                                           struct case_operative_part *out)
 {
     const struct filing_content *line = &c->filing;
-    struct judgment_orders      *p = &out->part;
+    struct operative_part       *p = &out->part;
     struct date                  until = {0};
-    *p = judgment_orders_make_empty(decision_kind);
+    *p = operative_part_make_empty(decision_kind);
     p->sums = (struct awarded_sums){.principal = claimed_amount_in_fen(line, "principal"),
                                     .interest = claimed_amount_in_fen(line, "term_interest"),
                                     .penalty = claimed_amount_in_fen(line, "penalty_interest"),
@@ -118,8 +118,8 @@ static void apply_settlement_plan(const struct decoded_suit              *c,
                                   const struct requested_settlement_plan *plan,
                                   struct case_operative_part             *out)
 {
-    const struct judgment_orders *asked = &plan->terms;
-    struct judgment_orders       *p = &out->part;
+    const struct operative_part *asked = &plan->terms;
+    struct operative_part       *p = &out->part;
     if (plan->names_principal) p->sums.principal = asked->sums.principal;
     p->sums = split_total_into_awarded_sums(settlement_instalments_total_fen(asked), p->sums);
     p->fee_total = p->sums.fee;
@@ -136,7 +136,7 @@ static void apply_settlement_plan(const struct decoded_suit              *c,
 }
 
 static enum gz_err deduct_repayments(const struct decoded_suit *c, int32_t last_day,
-                                     struct judgment_orders *p)
+                                     struct operative_part *p)
 {
     struct remaining_claim rest;
     TRY(remaining_claim_calculate(c, last_day, &rest));

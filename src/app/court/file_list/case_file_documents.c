@@ -8,7 +8,7 @@
 #include "app/court/filing_status.h"
 #include "app/court/party/documents_open_to_defendant.h"
 #include "app/court/party/defendant_document_sharing.h"
-#include "app/judgment_orders_json.h"
+#include "app/operative_part_json.h"
 #include "base/text.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"

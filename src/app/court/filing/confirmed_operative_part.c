@@ -1,7 +1,7 @@
 #include "app/court/filing/confirmed_operative_part.h"
 
 #include "app/court/filing_file_storage.h"
-#include "app/judgment_orders_json.h"
+#include "app/operative_part_json.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/json_type_conversions.h"
@@ -37,7 +37,7 @@ enum gz_err case_operative_part_read(const struct decoded_suit *c, const struct 
         case_docket_file_read(c, docket_entry_file_hash(e), OPERATIVE_FILE_MAX, &text);
     if (result != GZ_OK) return result == GZ_MISSING || result == GZ_LIMIT ? GZ_OK : result;
     out->stored = json_parse(buf_bytes(&text));
-    result = judgment_orders_from_json(out->stored, &out->pool, &out->part);
+    result = operative_part_from_json(out->stored, &out->pool, &out->part);
     if (result != GZ_OK) case_operative_part_fini(out);
     return result == GZ_MEMORY ? result : GZ_OK;
 }
@@ -60,7 +60,7 @@ bool case_operative_part_needs_confirming(const struct decoded_suit *c)
     const struct docket_entries_of_court_decision decision =
         docket_find_standing_court_decision(docket);
     if (!c->status.asks_to_confirm_orders || case_operative_part_why_not_confirmable(c) != NULL ||
-        decision.judgment_orders_entry != NULL ||
+        decision.operative_part_entry != NULL ||
         settlement_find_refusal_still_in_effect(&c->status.progress) != NULL)
         return false;
     const bool is_second = decision.newest_entry->code == DOCKET_APPEAL_DECISION;

@@ -2,14 +2,14 @@
  * and says whether a confirmation is still due. */
 #pragma once
 #include "app/court/filing/decoded_suit.h"
-#include "litigation/judged/judgment_orders.h"
+#include "litigation/judged/operative_part.h"
 
 struct case_operative_part {
     /* The parsed JSON that owns the operative part's strings; NULL if there is no operative
      * part. */
-    json_t                *stored;
-    struct judgment_orders part;
-    struct memory_pool     pool;
+    json_t               *stored;
+    struct operative_part part;
+    struct memory_pool    pool;
 };
 void case_operative_part_fini(
     struct case_operative_part *p); /* Frees its contents. Use with DEFER. */

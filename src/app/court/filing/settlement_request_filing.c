@@ -65,7 +65,7 @@ bool settlement_filing_offers_plan(const struct settlement_filing *s)
 
 enum plaintiff_consent determine_plaintiff_settlement_consent(const struct settlement_filing *s,
                                                               const struct decoded_suit      *c,
-                                                              const struct judgment_orders   *terms)
+                                                              const struct operative_part    *terms)
 {
     const struct court_case_progress *progress = &c->status.progress;
     if (settlement_filing_offers_plan(s) &&

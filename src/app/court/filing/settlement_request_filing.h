@@ -54,7 +54,7 @@ enum plaintiff_consent {
  * settlement request. */
 enum plaintiff_consent determine_plaintiff_settlement_consent(const struct settlement_filing *s,
                                                               const struct decoded_suit      *c,
-                                                              const struct judgment_orders *terms);
+                                                              const struct operative_part *terms);
 
 /* Whether the current reply of the defendant at this position is a consent to the plaintiff's
  * settlement request. */

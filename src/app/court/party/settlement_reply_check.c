@@ -29,7 +29,7 @@ enum gz_err settlement_reply_check(const struct case_with_defendants       *c,
 }
 
 static enum gz_err append_settlement_terms(const struct case_with_defendants *c,
-                                           const struct judgment_orders *t, struct buf *out)
+                                           const struct operative_part *t, struct buf *out)
 {
     TRY(buf_addf(out, "\n分%zu期归还共计", t->instalments.n));
     TRY(money_add_grouped(money_of_fen(settlement_instalments_total_fen(t)), out));

@@ -195,7 +195,7 @@ static enum gz_err copy_events_with_payment_periods(const struct loan_history *h
         struct loan_event             e = *recorded;
         const struct suit_in_history *suit =
             loan_history_suit_by_reference(history, loan_event_text_as_c_string(e.suit));
-        const struct operative_part *part = suit->part;
+        const struct entered_part *part = suit->part;
         if (loan_event_kind_is_in(&e, ON(FILED) | ON(DECIDED)) &&
             staff_entered_days_to_pay(suit) >= 0) {
             e.number = staff_entered_days_to_pay(suit);

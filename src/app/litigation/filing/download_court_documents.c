@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "app/litigation/filing/filing_encryption.h"
-#include "app/judgment_orders_json.h"
+#include "app/operative_part_json.h"
 #include "base/text.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"

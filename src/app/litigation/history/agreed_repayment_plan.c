@@ -334,9 +334,9 @@ enum gz_err agreed_plan_add_to_history(const struct litigation_context *l,
     return pool_check_for_failed_allocation(&s.pool);
 }
 
-struct instalment_plan_status judgment_instalment_status(const struct loan_history   *h,
-                                                         const struct operative_part *part,
-                                                         struct instalment_status *per_instalment)
+struct instalment_plan_status judgment_instalment_status(const struct loan_history *h,
+                                                         const struct entered_part *part,
+                                                         struct instalment_status  *per_instalment)
 {
     return instalment_plan_status_on_day(&part->terms, part->recoveries.all, part->recoveries.n,
                                          h->open_day, per_instalment);

@@ -199,7 +199,7 @@ static enum gz_err collect_filed_suit(void *ctx, const struct suit *s)
     struct loaded_suit *loaded =
         loaded_suit_is_same_version(g->already_loaded, s) ? g->already_loaded : &other;
     const enum gz_err e = suit_as_filed_read(loaded, &g->all[g->n - 1]);
-    if (e == GZ_OK) return suit_as_filed_read_judgment_orders(loaded, &g->all[g->n - 1]);
+    if (e == GZ_OK) return suit_as_filed_read_operative_part(loaded, &g->all[g->n - 1]);
     g->n--;
     return e == GZ_MISSING ? GZ_OK : e;
 }

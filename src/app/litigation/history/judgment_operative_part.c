@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "app/judgment_orders_json.h"
+#include "app/operative_part_json.h"
 #include "host/json_object_builder.h"
 #include "litigation/daily_penalty_interest.h"
 
@@ -17,9 +17,9 @@ static struct dated_sums decode_dated_sums(const json_t *rows, struct memory_poo
     return list;
 }
 
-static struct judgment_debt_terms decode_debt_terms(const json_t                *stored,
-                                                    const struct operative_part *p,
-                                                    struct memory_pool          *pool)
+static struct judgment_debt_terms decode_debt_terms(const json_t              *stored,
+                                                    const struct entered_part *p,
+                                                    struct memory_pool        *pool)
 {
     const struct dated_sums bases = decode_dated_sums(json_object_get(stored, "bases"), pool);
     const int32_t counted = days_since_1970_or_zero(json_member_date(stored, "counted_until"));
@@ -72,7 +72,7 @@ static bool decode_annual_rate(const json_t *stored, const char *name, int64_t *
  * If the JSON has no list "accrues", the rate that the court named applies to the whole
  * principal. */
 static bool decode_interest_rates(const json_t *stored, struct memory_pool *pool,
-                                  struct operative_part *p)
+                                  struct entered_part *p)
 {
     struct judgment_debt_terms *t = &p->terms;
     const json_t               *accrues = json_object_get(stored, "accrues");
@@ -100,10 +100,10 @@ static bool decode_interest_rates(const json_t *stored, struct memory_pool *pool
     return true;
 }
 
-struct operative_part operative_part_decode(const json_t *stored, struct memory_pool *pool)
+struct entered_part entered_part_decode(const json_t *stored, struct memory_pool *pool)
 {
-    const char           *days = json_member_str(stored, "days");
-    struct operative_part p = {
+    const char         *days = json_member_str(stored, "days");
+    struct entered_part p = {
         .document_kind = index_in_string_list(decided_by_labels, json_member_str(stored, "paper")),
         .instance =
             index_in_string_list(court_instance_labels, json_member_str(stored, "instance")),
@@ -151,9 +151,8 @@ static void set_or_remove_json_text(json_t *stored, const char *name, const char
     json_member_set(stored, name, bytes_str(text));
 }
 
-static void store_weighted_annual_rate(const struct judgment_orders *p,
-                                       enum interest_base_kind base, const char *field,
-                                       json_t *stored)
+static void store_weighted_annual_rate(const struct operative_part *p, enum interest_base_kind base,
+                                       const char *field, json_t *stored)
 {
     struct judgment_rate rate;
     char                 text[RATE_TEXT_SIZE];
@@ -166,7 +165,7 @@ static void store_weighted_annual_rate(const struct judgment_orders *p,
 
 /* Stores the judgment's interest rates in its JSON. Their weighted averages are stored too, for
  * older releases that cannot read a list of rates. */
-static void store_interest_rates(const struct judgment_orders *p, json_t *stored)
+static void store_interest_rates(const struct operative_part *p, json_t *stored)
 {
     const struct continuing_interest *single = find_sole_interest_accruing_on_whole_award(
         p->continuing_interest, ACCRUES_ON_PRINCIPAL, p->sums);
@@ -177,7 +176,7 @@ static void store_interest_rates(const struct judgment_orders *p, json_t *stored
         json_object_set_new(stored, "accrues", continuing_interest_encode(p->continuing_interest));
 }
 
-enum gz_err operative_part_encode_form_answers(const struct judgment_orders *p, json_t *answers)
+enum gz_err entered_part_encode_form_answers(const struct operative_part *p, json_t *answers)
 {
     json_t *liable = json_array();
     TRY(json_put(answers, "liable", liable));

@@ -4,7 +4,7 @@
 #pragma once
 #include <jansson.h>
 
-#include "litigation/judged/judgment_orders.h"
+#include "litigation/judged/operative_part.h"
 #include "litigation/loan_event.h"
 
 enum deciding_court_instance {
@@ -16,7 +16,7 @@ enum deciding_court_instance {
  * they must not be reworded. */
 extern const char *const court_instance_labels[];
 
-struct operative_part {
+struct entered_part {
     enum decision_document_kind        document_kind;
     enum deciding_court_instance       instance;
     /* The sums awarded. The fee among them is the court fee that the defendants pay to the bank. */
@@ -56,7 +56,7 @@ struct operative_part {
 };
 /* Decodes a stored operative part. Its texts are borrowed from `stored`, and its lists are
  * allocated in the pool. */
-struct operative_part operative_part_decode(const json_t *stored, struct memory_pool *pool);
+struct entered_part entered_part_decode(const json_t *stored, struct memory_pool *pool);
 /* Converts `answers`, the submitted form with a judgment's orders, in place to the JSON format for
  * storage. `p` holds the parsed orders, with an identifier set for each liable party. */
-enum gz_err operative_part_encode_form_answers(const struct judgment_orders *p, json_t *answers);
+enum gz_err entered_part_encode_form_answers(const struct operative_part *p, json_t *answers);

@@ -14,7 +14,7 @@ static int64_t lesser_of(int64_t a, int64_t b)
 
 /* --- calculating the debt under a court's decision -------------------------------------------- */
 
-bool loan_debt_is_reduced_by_payment(const struct operative_part *part, struct dated_sum paid,
+bool loan_debt_is_reduced_by_payment(const struct entered_part *part, struct dated_sum paid,
                                      struct date day)
 {
     return paid.day > part->terms.deducted_until && paid.day <= days_since_1970_or_zero(day);
@@ -38,7 +38,7 @@ static int32_t find_bankruptcy_day(const struct loan_history *h, const char *par
 
 /* Returns the last day on which the judgment's ordinary interest accrues, or 0 if that interest has
  * no end or the end is not known yet. */
-static int32_t last_day_of_interest(const struct operative_part    *part,
+static int32_t last_day_of_interest(const struct entered_part      *part,
                                     struct judgment_effective_dates effective_dates)
 {
     const struct judgment_debt_terms *t = &part->terms;
@@ -68,9 +68,9 @@ static bool is_debt_estimated(const struct judgment_debt_terms *t, const struct 
 /* Gives an instalment that was due yesterday one more day, because the core banking system may not
  * have reported yesterday's payments yet. Returns true if there is such an instalment. `terms` then
  * points to the adjusted instalments in `buffer`. */
-static bool defer_due_date_until_payments_reported(const struct loan_history   *h,
-                                                   const struct operative_part *part,
-                                                   struct judgment_debt_terms  *terms,
+static bool defer_due_date_until_payments_reported(const struct loan_history  *h,
+                                                   const struct entered_part  *part,
+                                                   struct judgment_debt_terms *terms,
                                                    struct dated_sum buffer[OWED_INSTALMENTS_MAX])
 {
     if (h->open_day != days_since_1970_or_zero(h->day) - 1) return false;
@@ -96,7 +96,7 @@ static enum gz_err calculate_judgment_debt(const struct loan_history        *h,
                                            struct debt_calculation_steps *steps)
 {
     DEFER(wiped_buf_fini) struct buf memory = {0};
-    const struct operative_part     *part = loan_history_suit_by_reference(h, scope.suit)->part;
+    const struct entered_part       *part = loan_history_suit_by_reference(h, scope.suit)->part;
     const int granted = staff_entered_days_to_pay(loan_history_suit_by_reference(h, scope.suit));
     struct loan_event days = {EVENT_DECIDED, day, .suit = bytes_str(scope.suit)};
     days.has_number = true;
@@ -135,7 +135,7 @@ static enum gz_err calculate_judgment_debt(const struct loan_history        *h,
 /* Reduces the debt for a party whose liability cap applies only to principal. The party owes the
  * remaining principal up to the cap, a proportional share of interest and penalties, and all costs.
  * Court documents seldom state that share, so the result is an estimate. */
-static void apply_principal_liability_cap(const struct operative_part *part, struct loan_debt *d)
+static void apply_principal_liability_cap(const struct entered_part *part, struct loan_debt *d)
 {
     const int64_t         given = part->terms.awarded[OWED_PRINCIPAL];
     struct judgment_debt *s = &d->sums;
@@ -160,8 +160,8 @@ static void apply_principal_liability_cap(const struct operative_part *part, str
 
 /* Reduces the debt to what one party is liable for. Payments that the judgment has already deducted
  * do not count against the party's liability cap a second time. */
-static void limit_debt_to_party(const struct operative_part *part, const char *party,
-                                struct date day, struct loan_debt *d)
+static void limit_debt_to_party(const struct entered_part *part, const char *party, struct date day,
+                                struct loan_debt *d)
 {
     bool is_principal_limit = false;
     POOL_EACH(liable, part->liable) {
@@ -209,7 +209,7 @@ static enum gz_err calculate_debt_after_enforcement(const struct loan_history   
 {
     const struct date             ended_on = suit_enforcement_completed_event(h, scope.suit)->on;
     const struct suit_in_history *suit = loan_history_suit_by_reference(h, scope.suit);
-    const struct operative_part  *part = suit->part;
+    const struct entered_part    *part = suit->part;
     const int32_t                 last =
         (int32_t)lesser_of(days_since_1970_or_zero(day), days_since_1970_or_zero(ended_on));
     struct loan_debt then;
@@ -238,8 +238,8 @@ static enum gz_err calculate_decided_suit_debt(const struct loan_history        
                                                struct debt_suit_and_party_filter scope,
                                                struct date day, struct loan_debt *d)
 {
-    const struct operative_part *part = loan_history_suit_by_reference(h, scope.suit)->part;
-    const struct loan_event     *end = suit_enforcement_completed_event(h, scope.suit);
+    const struct entered_part *part = loan_history_suit_by_reference(h, scope.suit)->part;
+    const struct loan_event   *end = suit_enforcement_completed_event(h, scope.suit);
     TRY(calculate_judgment_debt(h, scope, day, d, NULL));
     if (end != NULL && d->sums.paid_on == OWED_NEVER)
         TRY(calculate_debt_after_enforcement(h, scope, day, d, NULL));

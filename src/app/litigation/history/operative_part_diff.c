@@ -22,9 +22,9 @@ static enum gz_err describe_day_difference(const char *label, int32_t court_day,
                     date_in_chinese(date_of_days(entered_day)).text);
 }
 
-static enum gz_err describe_awarded_sum_differences(const struct operative_part *court,
-                                                    const struct operative_part *entered,
-                                                    struct buf                  *out)
+static enum gz_err describe_awarded_sum_differences(const struct entered_part *court,
+                                                    const struct entered_part *entered,
+                                                    struct buf                *out)
 {
     TRY(describe_sum_difference("本金", court->sums.principal, entered->sums.principal, out));
     TRY(describe_sum_difference("利息", court->sums.interest, entered->sums.interest, out));
@@ -62,8 +62,8 @@ static bool are_dated_sums_equal(const struct dated_sum *a, size_t a_n, const st
 /* Returns whether the court's version of a judgment and the version that staff entered award the
  * same interest. The balances that bear interest are compared only if the court's version lists
  * them. */
-static bool awards_same_interest(const struct operative_part *court,
-                                 const struct operative_part *entered)
+static bool awards_same_interest(const struct entered_part *court,
+                                 const struct entered_part *entered)
 {
     const struct judgment_debt_terms *a = &court->terms, *b = &entered->terms;
     return (court->sums.principal == 0 ||
@@ -76,10 +76,10 @@ static bool awards_same_interest(const struct operative_part *court,
 }
 
 static enum gz_err describe_judgment_term_differences(const struct suit_in_history *suit,
-                                                      const struct operative_part  *court,
+                                                      const struct entered_part    *court,
                                                       struct buf                   *out)
 {
-    const struct operative_part      *entered = suit->part;
+    const struct entered_part        *entered = suit->part;
     const struct judgment_debt_terms *a = &court->terms, *b = &entered->terms;
     const struct {
         const char *name;
@@ -102,10 +102,10 @@ static enum gz_err describe_judgment_term_differences(const struct suit_in_histo
     return GZ_OK;
 }
 
-static enum gz_err describe_liability_difference(const char                  *party_name,
-                                                 const struct liable_party   *court,
-                                                 const struct operative_part *staff_part,
-                                                 struct buf                  *out)
+static enum gz_err describe_liability_difference(const char                *party_name,
+                                                 const struct liable_party *court,
+                                                 const struct entered_part *staff_part,
+                                                 struct buf                *out)
 {
     struct liable_party entered = {0};
     POOL_EACH(one, staff_part->liable)
@@ -122,7 +122,7 @@ static enum gz_err describe_liability_difference(const char                  *pa
 
 enum gz_err operative_part_describe_differences(const struct loan_history    *h,
                                                 const struct suit_in_history *suit,
-                                                const struct operative_part *court, struct buf *out)
+                                                const struct entered_part *court, struct buf *out)
 {
     TRY(describe_awarded_sum_differences(court, suit->part, out));
     TRY(describe_judgment_term_differences(suit, court, out));

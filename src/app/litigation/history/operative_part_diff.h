@@ -8,5 +8,4 @@
  * Rates are compared by value, so "the contract's rate" equals the same rate in figures. */
 enum gz_err operative_part_describe_differences(const struct loan_history    *h,
                                                 const struct suit_in_history *suit,
-                                                const struct operative_part  *court,
-                                                struct buf                   *out);
+                                                const struct entered_part *court, struct buf *out);

@@ -1,9 +1,9 @@
 #include "app/litigation/history/operative_part_from_court.h"
 
-#include "app/form/judgment_orders_form.h"
+#include "app/form/operative_part_form.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/operative_part_diff.h"
-#include "app/judgment_orders_json.h"
+#include "app/operative_part_json.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -14,7 +14,7 @@
 /* Sets the key of each party that the judgment's data names as liable. Returns false if one of them
  * is not a defendant whom the bank knows. */
 static bool assign_liable_party_keys(const struct participant_list_as_filed *participant_list,
-                                     struct judgment_orders                 *p)
+                                     struct operative_part                  *p)
 {
     POOL_EACH(one, p->liable) {
         if (one->party_number < 1 || (size_t)one->party_number > participant_list->n) return false;
@@ -30,7 +30,7 @@ static bool assign_liable_party_keys(const struct participant_list_as_filed *par
 static const char *find_operative_part_mismatch(const struct suit_as_filed             *on_file,
                                                 struct docket_entries_of_court_decision decision,
                                                 const struct court_operative_part      *court_part,
-                                                struct judgment_orders                 *p)
+                                                struct operative_part                  *p)
 {
     const bool is_agreed = decision.newest_entry->result == RESULT_MEDIATION;
     if (texts_compare_leniently(bytes_str(p->case_number),
@@ -49,18 +49,18 @@ static const char *find_operative_part_mismatch(const struct suit_as_filed      
 /* Converts the operative part that the court has sent to the form in which staff's entries are
  * stored. The defendants' share of the court fee counts as debt only if they pay it to the bank. */
 static enum gz_err convert_court_orders_to_staff_entry_format(
-    const struct judgment_orders *p, struct date decided_on, struct memory_pool *pool,
+    const struct operative_part *p, struct date decided_on, struct memory_pool *pool,
     struct court_operative_part *court_part)
 {
-    json_t *stored = court_part->entry_json = judgment_orders_to_form_answers(p);
+    json_t *stored = court_part->entry_json = operative_part_form_answers(p);
     if (stored == NULL) return GZ_MEMORY;
     court_part->fee_payable_to_court = p->is_fee_paid_to_plaintiff ? 0 : p->sums.fee;
-    TRY(operative_part_encode_form_answers(p, stored));
+    TRY(entered_part_encode_form_answers(p, stored));
     TRY(json_put(stored, "fee",
                  json_of_money(money_of_fen(p->sums.fee - court_part->fee_payable_to_court))));
     TRY(json_put(stored, "own_fee", json_of_money(money_of_fen(p->fee_total - p->sums.fee))));
     TRY(json_put(stored, "day", json_of_date(decided_on)));
-    court_part->part = operative_part_decode(stored, pool);
+    court_part->part = entered_part_decode(stored, pool);
     court_part->figures_match_pdf = p->is_compared;
     court_part->confirmation_reason = pool_copy_string(pool, bytes_str(p->reason));
     court_part->state = COURT_PART_READY;
@@ -74,11 +74,11 @@ static enum gz_err parse_operative_part_file(const struct suit_as_filed         
 {
     DEFER(pool_fini) struct memory_pool scratch = {0};
     DEFER(json_unref)
-    json_t                *json = on_file->judgment_orders.n > OPERATIVE_FILE_MAX
-                                      ? NULL
-                                      : json_parse(buf_bytes(&on_file->judgment_orders));
-    struct judgment_orders p;
-    const enum gz_err      e = judgment_orders_from_json(json, &scratch, &p);
+    json_t               *json = on_file->operative_part.n > OPERATIVE_FILE_MAX
+                                     ? NULL
+                                     : json_parse(buf_bytes(&on_file->operative_part));
+    struct operative_part p;
+    const enum gz_err     e = operative_part_from_json(json, &scratch, &p);
     if (e == GZ_MEMORY) return e;
     const char *misfit = e == GZ_MISMATCH ? "法院判项数据的格式版本无法识别，可请运维人员升级系统"
                          : e != GZ_OK
@@ -99,7 +99,7 @@ enum gz_err court_operative_part_add_to_suit(const struct suit_as_filed *on_file
     const struct docket                          *docket = &on_file->status.progress.docket;
     const struct docket_entries_of_court_decision decision =
         docket_find_standing_court_decision(docket);
-    const struct docket_entry *entry = decision.judgment_orders_entry;
+    const struct docket_entry *entry = decision.operative_part_entry;
     if (entry == NULL) return GZ_OK;
     struct court_operative_part *court_part = suit->court_part =
         pool_alloc(&h->pool, sizeof *court_part);
@@ -117,7 +117,7 @@ enum gz_err court_operative_part_add_to_suit(const struct suit_as_filed *on_file
         .unusable_reason = "",
         .confirmation_reason = "",
         .differences = ""};
-    return on_file->judgment_orders.n == 0
+    return on_file->operative_part.n == 0
                ? GZ_OK
                : parse_operative_part_file(on_file, decision, &h->pool, court_part);
 }

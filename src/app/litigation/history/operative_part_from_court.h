@@ -1,5 +1,5 @@
 /* A judgment's operative part, as a court has sent it in machine-readable form
- * (app/judgment_orders_json.h). It only prefills the officer's form: no debt is calculated from it
+ * (app/operative_part_json.h). It only prefills the officer's form: no debt is calculated from it
  * until the officer has accepted it. An absent text is "". */
 #pragma once
 #include "app/litigation/history/loan_history.h"
@@ -29,16 +29,16 @@ struct court_operative_part {
      * (COURT_PART_READY). */
     /* The court's operative part, converted to the JSON format in which staff's entries are stored
      * (staff_judgment_entries.h). This struct owns the JSON. */
-    json_t               *entry_json;
-    struct operative_part part;
+    json_t             *entry_json;
+    struct entered_part part;
     /* The court fee, in fen, that the defendants pay to the court instead of the bank. */
-    int64_t               fee_payable_to_court;
-    bool                  figures_match_pdf;
+    int64_t             fee_payable_to_court;
+    bool                figures_match_pdf;
     /* The judge's reason for confirming the machine-readable orders although some of their figures
      * are not in the judgment's PDF. */
-    const char           *confirmation_reason;
+    const char         *confirmation_reason;
     /* Sentences on how the operative part that staff entered differs from the court's. */
-    const char           *differences;
+    const char         *differences;
 };
 
 /* Sets suit->court_part if the court has sent the decision's operative part in machine-readable

@@ -70,7 +70,7 @@ struct judgment_entry judgment_entry_decode(const json_t *stored, struct memory_
     if (e.kind != ENTRY_IS_OPERATIVE_PART) return e;
     e.part = pool_alloc(pool, sizeof *e.part);
     if (e.part == NULL) e.kind = ENTRY_IS_OTHER;
-    else *e.part = operative_part_decode(stored, pool);
+    else *e.part = entered_part_decode(stored, pool);
     return e;
 }
 

@@ -7,7 +7,7 @@
  * - bases: [{"on", "amount"}], the principal that bears interest up to each day.
  * - rate_text: a named rate in the decision's words; older entries lack it. `rate` has it as a
  * yearly percentage, and is absent if the rate follows the loan prime rate (LPR).
- * - accrues: how interest accrues (app/judgment_orders_json.h), unless `rate` says everything.
+ * - accrues: how interest accrues (app/operative_part_json.h), unless `rate` says everything.
  * - operative: the SM3 of the court's file that the officer saw (operative_part_from_court.h).
  * - record, by, at: the entry's evidence number, the account that entered it, and when.
  * - scan: the same evidence number, if the record has a scan.
@@ -37,7 +37,7 @@ struct judgment_entry {
     struct date                      on, seized_on;
     int64_t                          amount; /* in fen */
     const char                      *party_name, *payment_channel, *voucher_no, *asset_lead;
-    struct operative_part
+    struct entered_part
                  *part;   /* the judgment's operative part; set for ENTRY_IS_OPERATIVE_PART only */
     const json_t *stored; /* the entry's JSON, to prefill the form for a correction */
 };

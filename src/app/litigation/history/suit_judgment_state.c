@@ -82,7 +82,7 @@ const struct judgment_entry *judgment_current_operative_part(const struct loan_h
  * from a seizure or an auction counts from the court's ruling instead, but not before the day after
  * the judgment's cutoff date for payments. */
 static int32_t day_payment_reduces_debt(const struct received_payment *m,
-                                        const struct operative_part   *part)
+                                        const struct entered_part     *part)
 {
     const int32_t seized = days_since_1970_or_zero(m->seized_on),
                   open = part->terms.deducted_until + 1;
@@ -104,7 +104,7 @@ size_t index_of_payment_in_recoveries_list(const struct suit_in_history *suit, s
 
 static void add_recovered_payment_to_operative_part(struct loan_history           *history,
                                                     const struct received_payment *m,
-                                                    struct operative_part         *part)
+                                                    struct entered_part           *part)
 {
     const char            *key = loan_history_find_party_key(history, bytes_str(m->payer));
     const struct bytes     payer = bytes_str(key == NULL ? "" : key);
@@ -127,7 +127,7 @@ static void set_current_operative_part(struct loan_history *history, struct suit
 {
     const struct judgment_entry *entry = judgment_current_operative_part(history, suit->reference);
     if (entry == NULL) return;
-    struct operative_part *part = suit->part = entry->part;
+    struct entered_part *part = suit->part = entry->part;
     JSON_EACH(row, json_object_get(suit->judgment_json, "lpr")) {
         struct prime_rate_announcement quote;
         if (suit_settings_decode_loan_prime_rate(row, &quote))

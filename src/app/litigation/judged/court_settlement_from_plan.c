@@ -21,10 +21,10 @@ enum gz_err court_settlement_terms_from_agreed_plan(const struct litigation_cont
     const struct settlement_offer due = add_reversed_payments_to_agreed_plan(&s, room);
     const struct settlement_offer plan =
         settlement_offer_deduct_paid(&due, history->plan.paid_before_cut_off, room);
-    struct awarded_sums     claimed = d->claim.sums;
-    struct judgment_orders *p = pool_alloc(&d->pool, sizeof *p);
+    struct awarded_sums    claimed = d->claim.sums;
+    struct operative_part *p = pool_alloc(&d->pool, sizeof *p);
     if (p == NULL) return GZ_MEMORY;
-    *p = judgment_orders_make_empty(DECIDED_BY_SETTLEMENT);
+    *p = operative_part_make_empty(DECIDED_BY_SETTLEMENT);
     p->day_base = d->claim.days_per_year;
     p->counted_until = history->plan.cut_off_day;
     claimed.principal = history->plan.overdue_principal;

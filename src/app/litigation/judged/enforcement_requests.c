@@ -18,7 +18,7 @@ enum gz_err append_prefixed_date(const char *prefix, int32_t day, const char *su
     return buf_addf(out, "%s%s%s", prefix, date_in_chinese(d).text, suffix);
 }
 
-enum gz_err describe_awarded_rates(const struct operative_part *part,
+enum gz_err describe_awarded_rates(const struct entered_part *part,
                                    const int64_t balances[OWED_BALANCES], struct buf *out)
 {
     static const char *const bases[] = {"未还本金", "欠付的期内利息"};
@@ -36,7 +36,7 @@ enum gz_err describe_awarded_rates(const struct operative_part *part,
     return GZ_OK;
 }
 
-enum gz_err describe_interest_end_date(const struct operative_part *part, struct buf *out)
+enum gz_err describe_interest_end_date(const struct entered_part *part, struct buf *out)
 {
     if (part->interest_end == UNTIL_NAMED_DAY)
         return append_prefixed_date("", part->terms.interest_until, "", out);

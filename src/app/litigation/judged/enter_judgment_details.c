@@ -130,7 +130,7 @@ bool may_enter_judgment_upheld_on_appeal(const struct decided_suit_context *s)
 enum gz_err enter_judgment_granting_full_claim(struct judgment_entry_request *x)
 {
     DEFER(json_unref)
-    json_t *form = judgment_form_fields_json(define_judgment_orders_form, &x->suit);
+    json_t *form = judgment_form_fields_json(define_operative_part_form, &x->suit);
     DEFER(json_unref) json_t *answers = json_object();
     if (!may_enter_judgment_granting_full_claim(&x->suit))
         return refuse(x->why, GZ_CONFLICT, "当前不能按全部支持登记：请刷新页面，对照文书逐项登记");

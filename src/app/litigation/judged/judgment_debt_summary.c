@@ -60,8 +60,8 @@ static bool is_awarded_rate_below_claimed(const char *claimed_rate, int64_t fixe
 
 /* Returns whether the court awarded less future interest than the bank claimed. Rates are compared
  * numerically, because a judgment may state the contract's own rate as a number. */
-bool court_awarded_less_future_interest(const struct filed_claim    *claim,
-                                        const struct operative_part *p)
+bool court_awarded_less_future_interest(const struct filed_claim  *claim,
+                                        const struct entered_part *p)
 {
     const struct judgment_debt_terms *t = &p->terms;
     if (p->interest_end != UNTIL_PAID) return true;
@@ -79,7 +79,7 @@ bool court_awarded_less_future_interest(const struct filed_claim    *claim,
  * sum. */
 static bool awards_less_than_claimed(const struct judgment_debt_summary *d)
 {
-    const struct operative_part *p = d->operative_part;
+    const struct entered_part *p = d->operative_part;
     POOL_EACH(one, d->liable)
         if (one->is_less_than_claimed) return true;
     return claimed_minus_awarded_fen(d) > 0 || p->sums.principal < d->claim.sums.principal ||
@@ -87,7 +87,7 @@ static bool awards_less_than_claimed(const struct judgment_debt_summary *d)
 }
 
 static enum gz_err set_debt_from_operative_part(const struct loan_history    *history,
-                                                const struct operative_part  *part,
+                                                const struct entered_part    *part,
                                                 struct judgment_debt_summary *d)
 {
     const struct judgment_debt *s = &d->calculated.sums;

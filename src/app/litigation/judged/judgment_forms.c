@@ -105,16 +105,16 @@ static void prefill_party_liabilities(const struct filed_claim *claim, struct li
         POOL_EACH(one, named)
             if (strcmp(one->key, sued->key) == 0) party = *one;
         party.party_number = (int)(sued - claim->liable.all) + 1;
-        judgment_form_prefill_party_liability(&party, answers);
+        operative_part_form_prefill_party_liability(&party, answers);
     }
 }
 
 static json_t *prefill_from_operative_part(const struct decided_suit_context *s,
-                                           const json_t *stored, const struct operative_part *part,
+                                           const json_t *stored, const struct entered_part *part,
                                            enum prefill_for_defendant_not_in_judgment unnamed)
 {
     json_t *known = json_deep_copy(stored);
-    judgment_form_prefill_interest_rates(part->accruals, part->sums, known);
+    operative_part_form_prefill_interest_rates(part->accruals, part->sums, known);
     prefill_party_liabilities(&s->debt->claim, part->liable, unnamed, known);
     return known;
 }
@@ -123,9 +123,9 @@ static json_t *prefill_from_operative_part(const struct decided_suit_context *s,
  * plan. */
 static json_t *prefill_from_repayment_plan(const struct decided_suit_context *s)
 {
-    struct judgment_orders planned = *s->debt->plan_terms;
+    struct operative_part planned = *s->debt->plan_terms;
     planned.liable.n = 0;
-    json_t *known = judgment_orders_to_form_answers(&planned);
+    json_t *known = operative_part_form_answers(&planned);
     prefill_party_liabilities(&s->debt->claim, s->debt->plan_terms->liable, UNNAMED_LEFT_OPEN,
                               known);
     return known;
@@ -180,34 +180,34 @@ static void add_correction_fields(struct form *form, const struct decided_suit_c
                             has_court_data ? "按法院确认的判项更正" : "");
 }
 
-struct judgment_orders judgment_form_read_operative_part(struct form                       *form,
-                                                         const struct decided_suit_context *s,
-                                                         enum decision_document_kind document_kind,
-                                                         struct memory_pool         *pool)
+struct operative_part judgment_form_read_operative_part(struct form                       *form,
+                                                        const struct decided_suit_context *s,
+                                                        enum decision_document_kind document_kind,
+                                                        struct memory_pool         *pool)
 {
-    const struct filed_claim   *asked = &s->debt->claim;
-    DEFER(json_unref) json_t   *known = prefill_operative_part_form(s, document_kind);
-    struct judgment_orders_form f = {document_kind,
-                                     days_since_1970_or_zero(s->debt->decided_on),
-                                     asked->days_per_year,
-                                     .has_contract_rates = asked->penalty_rate[0] != 0,
-                                     .fee_fields = fee_fields,
-                                     .other_hint =
-                                         "如优先受偿权。将原文写入执行申请书，未获支持的请删除。",
-                                     .initial_values = known};
+    const struct filed_claim  *asked = &s->debt->claim;
+    DEFER(json_unref) json_t  *known = prefill_operative_part_form(s, document_kind);
+    struct operative_part_form f = {document_kind,
+                                    days_since_1970_or_zero(s->debt->decided_on),
+                                    asked->days_per_year,
+                                    .has_contract_rates = asked->penalty_rate[0] != 0,
+                                    .fee_fields = fee_fields,
+                                    .other_hint =
+                                        "如优先受偿权。将原文写入执行申请书，未获支持的请删除。",
+                                    .initial_values = known};
     POOL_EACH(sued, asked->liable) {
-        const struct judgment_form_defendant d = {(int)f.defendants.n + 1, sued->name, sued->key,
-                                                  sued->liability};
+        const struct operative_part_form_defendant d = {(int)f.defendants.n + 1, sued->name,
+                                                        sued->key, sued->liability};
         POOL_APPEND(pool, f.defendants, &d);
     }
-    judgment_form_declare_fields(form, &f);
+    operative_part_form_declare_fields(form, &f);
     add_prefilled_field(
         form, FIELD("grounds", "裁判理由", TEXT, OPTIONAL, .hint = "与请求不一致的，请写明原因。"),
         json_member_str(known, "grounds"));
     form_declare_and_read_field(form, &proof_field, NULL);
     add_correction_fields(form, s);
     if (known == NULL) form->failure = GZ_MEMORY;
-    return judgment_form_read_orders(form, &f, pool);
+    return operative_part_form_read(form, &f, pool);
 }
 
 static void add_operative_part_fields(struct form *form, const struct decided_suit_context *s,
@@ -217,7 +217,7 @@ static void add_operative_part_fields(struct form *form, const struct decided_su
     (void)judgment_form_read_operative_part(form, s, document_kind, &pool);
 }
 
-void define_judgment_orders_form(struct form *form, const struct decided_suit_context *s)
+void define_operative_part_form(struct form *form, const struct decided_suit_context *s)
 {
     add_operative_part_fields(form, s, DECIDED_BY_JUDGMENT);
 }

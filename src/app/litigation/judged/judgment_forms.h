@@ -3,7 +3,7 @@
 #pragma once
 #include <jansson.h>
 
-#include "app/form/judgment_orders_form.h"
+#include "app/form/operative_part_form.h"
 #include "app/litigation/judged/judgment_debt_summary.h"
 
 #define MONEY_FROM_COURT "法院执行款"
@@ -20,7 +20,7 @@ struct decided_suit_context {
 /* Each function below defines the fields of one input form. The form for a judgment's orders is
  * prefilled from the first available source: the court's data, the orders entered earlier, the
  * agreed repayment plan, a lower court's orders, or the bank's claim. */
-void define_judgment_orders_form(struct form *form, const struct decided_suit_context *s);
+void define_operative_part_form(struct form *form, const struct decided_suit_context *s);
 void define_court_settlement_form(struct form *form, const struct decided_suit_context *s);
 void define_money_received_form(struct form *form, const struct decided_suit_context *s);
 void define_tip_on_debtor_assets_form(struct form *form, const struct decided_suit_context *s);
@@ -39,7 +39,7 @@ enum gz_err judgment_form_read(judgment_form_builder             *define_fields,
 
 /* Parses the form in which staff enter what a judgment or settlement orders, and returns those
  * orders. Also adds the field definitions to `form`. */
-struct judgment_orders judgment_form_read_operative_part(struct form                       *form,
-                                                         const struct decided_suit_context *s,
-                                                         enum decision_document_kind document_kind,
-                                                         struct memory_pool         *pool);
+struct operative_part judgment_form_read_operative_part(struct form                       *form,
+                                                        const struct decided_suit_context *s,
+                                                        enum decision_document_kind document_kind,
+                                                        struct memory_pool         *pool);

@@ -10,7 +10,7 @@
  * reason, or whose interest ends before the loan was paid out. The form cannot check this itself,
  * because it has no access to the loan or the suit. */
 static enum gz_err check_award_against_claim(const struct decided_suit_context *s,
-                                             const struct judgment_orders *p, const json_t *answers,
+                                             const struct operative_part *p, const json_t *answers,
                                              struct buf *why)
 {
     const struct court_operative_part *court_part = court_operative_part_to_prefill(s->debt->suit);
@@ -31,7 +31,7 @@ static enum gz_err check_award_against_claim(const struct decided_suit_context *
  * already deducted. Each balance is the awarded principal plus the repayments that followed, capped
  * at the principal claimed. */
 static json_t *principal_balances_before_repayments(const struct judgment_debt_summary *d,
-                                                    const struct judgment_orders       *p)
+                                                    const struct operative_part        *p)
 {
     const int64_t asked = d->claim.sums.principal;
     int64_t       base = p->sums.principal;
@@ -53,7 +53,7 @@ static json_t *principal_balances_before_repayments(const struct judgment_debt_s
 }
 
 static enum gz_err add_principal_balances_bearing_interest(const struct judgment_debt_summary *d,
-                                                           const struct judgment_orders       *p,
+                                                           const struct operative_part        *p,
                                                            json_t *entry, struct buf *why)
 {
     DEFER(json_unref) json_t *bases = principal_balances_before_repayments(d, p);
@@ -69,12 +69,12 @@ enum gz_err parse_operative_part_form(const struct decided_suit_context *s,
     const struct filed_claim           *asked = &s->debt->claim;
     DEFER(pool_fini) struct memory_pool pool = {0};
     DEFER(form_fini) struct form        form = {.body = submitted, .today = s->today};
-    const struct judgment_orders        p =
+    const struct operative_part         p =
         judgment_form_read_operative_part(&form, s, document_kind, &pool);
     TRY(form_finish_and_report_errors(&form, why));
     TRY(check_award_against_claim(s, &p, form.values, why));
     if (json_object_update(entry, form.values) != 0) return GZ_MEMORY;
-    TRY(operative_part_encode_form_answers(&p, entry));
+    TRY(entered_part_encode_form_answers(&p, entry));
     /* If the judgment refers to the contract's interest rates, store their values with it, so that
      * redrafting the suit later cannot change the judgment debt. */
     const enum continuing_interest_rate_kind runs =

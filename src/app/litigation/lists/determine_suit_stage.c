@@ -86,9 +86,9 @@ static enum gz_err add_judgment_debt_status_to_case_status(const struct loan_his
                                                            const char *suit, struct date day,
                                                            struct case_status_known_to_bank *facts)
 {
-    const struct operative_part *part = loan_history_suit_by_reference(h, suit)->part;
-    struct loan_debt             debt;
-    const enum gz_err            e =
+    const struct entered_part *part = loan_history_suit_by_reference(h, suit)->part;
+    struct loan_debt           debt;
+    const enum gz_err          e =
         loan_debt_on_day(h, (struct debt_suit_and_party_filter){.suit = suit}, day, &debt);
     if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
     facts->milestones.is_in_force = debt.is_in_force;

@@ -499,8 +499,8 @@ static enum gz_err add_fee_refund_todo(struct todo_list *l, const struct loan_de
 static enum gz_err add_instalment_todo(struct todo_list *l, const struct loan_deadlines_view *loan,
                                        const struct suit_in_history *suit, struct dated_sum unpaid)
 {
-    const struct operative_part *part = suit->part;
-    const int64_t                days = unpaid.day - date_to_days(l->today);
+    const struct entered_part *part = suit->part;
+    const int64_t              days = unpaid.day - date_to_days(l->today);
     if (days < 0 || days > INSTALMENT_NOTICE_DAYS || unpaid.amount == 0) return GZ_OK;
     const struct deadline_wording wording = {
         "instalment", "调解书分期付款", .required_action = "提醒对方按期付款，并核对到账",

@@ -179,8 +179,8 @@ int64_t letter_fingerprint_of_suit_status(const struct loan_history *history)
  * nothing else is overdue. */
 static bool is_mediated_debt_paid_on_schedule(const struct loan_history *h)
 {
-    const char                  *suit = reference_of_newest_suit_if_decided(h);
-    const struct operative_part *part =
+    const char                *suit = reference_of_newest_suit_if_decided(h);
+    const struct entered_part *part =
         suit == NULL ? NULL : loan_history_suit_by_reference(h, suit)->part;
     struct loan_debt d;
     return part != NULL &&
@@ -282,7 +282,7 @@ static void set_court_case_details_in_letter(const struct loan_history   *h,
 
 static struct money amount_paid_under_judgment(const struct loan_history *h)
 {
-    const struct operative_part *part =
+    const struct entered_part *part =
         loan_history_suit_by_reference(h, reference_of_newest_suit_if_decided(h))->part;
     int64_t paid = 0;
     if (part == NULL) return money_of_fen(0);

@@ -32,7 +32,7 @@ void suit_as_filed_fini(struct suit_as_filed *h)
 {
     POOL_EACH(participant_list, h->participant_lists) json_decref(participant_list->stored);
     court_status_fini(&h->status);
-    wiped_buf_fini(&h->judgment_orders);
+    wiped_buf_fini(&h->operative_part);
     pool_fini(&h->pool);
     *h = (struct suit_as_filed){0};
 }
@@ -319,12 +319,12 @@ enum gz_err suit_as_filed_read(struct loaded_suit *s, struct suit_as_filed *out)
     return GZ_OK;
 }
 
-enum gz_err suit_as_filed_read_judgment_orders(struct loaded_suit *s, struct suit_as_filed *h)
+enum gz_err suit_as_filed_read_operative_part(struct loaded_suit *s, struct suit_as_filed *h)
 {
     DEFER(court_document_fini) struct court_document paper = {0};
     const struct suit_filings                       *filings;
     const struct docket_entry                       *entry =
-        docket_find_standing_court_decision(&h->status.progress.docket).judgment_orders_entry;
+        docket_find_standing_court_decision(&h->status.progress.docket).operative_part_entry;
     const char *sm3 = docket_entry_file_hash(entry);
     struct hash digest;
     if (text_from_hex(bytes_str(sm3), digest.b, sizeof digest.b) != GZ_OK) return GZ_OK;
@@ -333,7 +333,7 @@ enum gz_err suit_as_filed_read_judgment_orders(struct loaded_suit *s, struct sui
     TRY(loaded_suit_get_filings_of_kinds(s, 0, &filings));
     return filing_attachment_decrypt(
         s->bank, s->db, (struct filing_attachment){&filings->first_instance->row, digest},
-        buf_bytes(&paper.encrypted_content), &h->judgment_orders);
+        buf_bytes(&paper.encrypted_content), &h->operative_part);
 }
 
 const struct participant_list_as_filed *suit_as_filed_participants_at(const struct suit_as_filed *h,

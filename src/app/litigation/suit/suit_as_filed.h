@@ -43,18 +43,18 @@ struct suit_as_filed {
         collateral;               /* the loan note numbers and the collateral claimed */
     struct money       costs;     /* the costs claimed */
     int64_t            filing_id; /* the ID of the filing that the court's documents belong to */
-    /* The file with what the judgment orders; empty until suit_as_filed_read_judgment_orders is
+    /* The file with what the judgment orders; empty until suit_as_filed_read_operative_part is
      * called. */
-    struct buf         judgment_orders;
+    struct buf         operative_part;
     struct memory_pool pool; /* owns the texts and lists */
 };
 void suit_as_filed_fini(struct suit_as_filed *h); /* Frees its contents. Use with DEFER. */
 
 /* Reads the suit as the court has it on file. GZ_MISSING: no court has received the suit. */
 enum gz_err suit_as_filed_read(struct loaded_suit *s, struct suit_as_filed *out);
-/* Reads the file with the orders of the court's current decision into h->judgment_orders, if the
+/* Reads the file with the orders of the court's current decision into h->operative_part, if the
  * bank has fetched that file. */
-enum gz_err suit_as_filed_read_judgment_orders(struct loaded_suit *s, struct suit_as_filed *h);
+enum gz_err suit_as_filed_read_operative_part(struct loaded_suit *s, struct suit_as_filed *h);
 /* Appends a list of the suit's participants that applies from the time `valid_from`. Takes
  * ownership of `participants`. */
 enum gz_err suit_as_filed_add_participants(struct suit_as_filed *h, const char *valid_from,

@@ -221,9 +221,9 @@ static void each_unpaid_instalment_of_a_settlement_has_its_row(void **state)
     const int32_t          today = days_since_1970_or_zero(w.today);
     const struct dated_sum plan[] = {
         {today, 500}, {today + 2, 500}, {today + 30, 500}, {today + 31, 500}};
-    struct dated_sum      paid = {today - 1, 600};
-    struct operative_part part = {.terms = {.instalments_n = COUNT_OF(plan), .instalments = plan},
-                                  .recoveries = {&paid, 1}};
+    struct dated_sum    paid = {today - 1, 600};
+    struct entered_part part = {.terms = {.instalments_n = COUNT_OF(plan), .instalments = plan},
+                                .recoveries = {&paid, 1}};
     give_loan(1, "2026-06-01", "");
     give_suit(1, SUIT_DROPPED);
     w.lives[1]->suits.all->part = &part;
@@ -238,8 +238,8 @@ static void a_settlement_without_a_day_of_effect_asks_for_it_and_keeps_its_insta
 {
     (void)state;
     const struct dated_sum plan = {days_since_1970_or_zero(w.today) + 2, 500};
-    struct operative_part  part = {
-         .terms = {.instalments_n = 1, .instalments = &plan, .is_accelerated = true}};
+    struct entered_part    part = {
+           .terms = {.instalments_n = 1, .instalments = &plan, .is_accelerated = true}};
     give_loan(1, "2026-06-01", "");
     give_suit(1, SUIT_DROPPED);
     w.lives[1]->suits.all->part = &part;

@@ -454,7 +454,7 @@ static void decide_suit(struct life *l, enum outcome outcome)
                    "'on_default':'只能执行到期的各期',"
                    "'instalments':'2025-04-30 30000\\n2025-05-30 50000'}");
     else
-        enter_step(l, define_judgment_orders_form, enter_judgment,
+        enter_step(l, define_operative_part_form, enter_judgment,
                    outcome == JUDGED_IN_PART ? "{" LESS ",'fee':'0','runs':'不再计息'}"
                                              : "{'fee':'0'}");
     /* The judgment in full is for the claim's sums, which do not allow for later payments. */

@@ -139,10 +139,10 @@ static void assert_offered_fee(struct judged_desk *d, judgment_form_builder *ask
 static void half_the_fee_is_offered_where_the_law_halves_it(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
-    assert_offered_fee(&d, define_judgment_orders_form, "2460.00");
+    assert_offered_fee(&d, define_operative_part_form, "2460.00");
     assert_offered_fee(&d, define_court_settlement_form, "1230.00");
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(SIMPLY_JUDGED));
-    assert_offered_fee(&d, define_judgment_orders_form, "1230.00");
+    assert_offered_fee(&d, define_operative_part_form, "1230.00");
     assert_offered_fee(&d, define_court_settlement_form, "1230.00");
     /* A court that has asked for half already does not halve it again. */
     set_status(&d.sued, COURT_KNOWS_ALL,

@@ -10,7 +10,7 @@
 #include "app/court/quoted_json.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
-#include "litigation/judged/judgment_orders_pdf_check.h"
+#include "litigation/judged/operative_part_pdf_check.h"
 
 #define BANK "云汀银行股份有限公司青棠支行"
 #define FIRM "云汀市禾丰食品有限公司"
@@ -247,13 +247,13 @@ static void keep_file(const char *name, struct bytes file)
     assert_int_equal(fclose(kept), 0);
 }
 
-static enum judgment_orders_pdf_match compare(const struct judgment_orders *part,
-                                              const struct buf             *text)
+static enum operative_part_pdf_match compare(const struct operative_part *part,
+                                             const struct buf            *text)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
-    struct judgment_orders_pdf_check    check;
-    assert_ok(judgment_orders_check_against_pdf(part, (struct bytes){text->p, text->n - 1}, &pool,
-                                                &check));
+    struct operative_part_pdf_check     check;
+    assert_ok(operative_part_check_against_pdf(part, (struct bytes){text->p, text->n - 1}, &pool,
+                                               &check));
     return check.match;
 }
 

@@ -260,7 +260,7 @@ static enum gz_err describe_awarded_sums(struct awarded_sums sums, struct buf *o
     return append_prefixed_yuan("，共计", items.total, out);
 }
 
-static json_t *format_judgment_instalments(const struct operative_part *part)
+static json_t *format_judgment_instalments(const struct entered_part *part)
 {
     json_t *lines = json_array();
     POOL_EACH(one, part->instalments)
@@ -287,9 +287,9 @@ static json_t *describe_payment(struct date arrived_on, const char *payer, struc
  * court's decision has not already deducted. */
 static void set_payments_made_in_template_fields(const struct motion_builder *d, json_t *facts)
 {
-    const struct operative_part *part = d->debt.operative_part;
-    json_t                      *lines = json_array();
-    int64_t                      paid = 0;
+    const struct entered_part *part = d->debt.operative_part;
+    json_t                    *lines = json_array();
+    int64_t                    paid = 0;
     POOL_EACH(m, d->debt.suit->received_payments) {
         const size_t i = index_of_payment_in_recoveries_list(
             d->debt.suit, (size_t)(m - d->debt.suit->received_payments.all));
@@ -311,8 +311,8 @@ static enum gz_err set_judgment_template_fields(const struct motion_builder *d, 
 {
     DEFER(wiped_buf_fini) struct buf    awarded = {0}, rates = {0};
     const struct judgment_debt_summary *debt = &d->debt;
-    const struct operative_part        *part = debt->operative_part;
-    struct judgment_orders              terms = {0};
+    const struct entered_part          *part = debt->operative_part;
+    struct operative_part               terms = {0};
     terms.on_default = index_in_string_list(on_default_labels, part->missed_instalment_effect);
     TRY(describe_awarded_sums(part->sums, &awarded));
     TRY(enforcement_describe_interest_rates(d, &rates));

@@ -34,7 +34,7 @@ static enum gz_err describe_loan_note_penalty_rates(const struct motion_builder 
 
 static enum gz_err describe_ordinary_interest(const struct motion_builder *d, struct buf *out)
 {
-    const struct operative_part      *part = d->debt.operative_part;
+    const struct entered_part        *part = d->debt.operative_part;
     const struct judgment_debt_terms *t = &part->terms;
     if (part->accruals.n == 0 && t->rate == 0) return GZ_OK;
     TRY(buf_add_str(out, "一般债务利息"));
@@ -55,8 +55,8 @@ static enum gz_err describe_ordinary_interest(const struct motion_builder *d, st
  * LAW 法释〔2014〕8号#1 */
 enum gz_err enforcement_describe_interest_rates(const struct motion_builder *d, struct buf *out)
 {
-    const struct operative_part *part = d->debt.operative_part;
-    const size_t                 start = out->n;
+    const struct entered_part *part = d->debt.operative_part;
+    const size_t               start = out->n;
     TRY(describe_ordinary_interest(d, out));
     if (part->late_rate[0] != 0)
         TRY(buf_add_all(out, out->n == start ? "" : "；", "逾期利息按", part->late_rate, "计算"));
@@ -205,7 +205,7 @@ static enum gz_err add_total_rows(struct calculation_sheet           *s,
 
 /* --- building the calculation sheet ----------------------------------------------------------- */
 
-static bool uses_weighted_average_rate(const struct operative_part *part)
+static bool uses_weighted_average_rate(const struct entered_part *part)
 {
     POOL_EACH(a, part->accruals)
         if (find_sole_interest_accruing_on_whole_award(part->accruals, a->base_kind, part->sums) ==

@@ -246,7 +246,7 @@ static struct liable_party read_defendant_liability_from_form(
  * the reviewer about each defendant but the borrower. */
 static enum gz_err write_liability_clauses(struct motion_builder         *d,
                                            struct settlement_motion_data *x,
-                                           struct judgment_orders *terms, json_t *clauses)
+                                           struct operative_part *terms, json_t *clauses)
 {
     bool has_payer = false;
     POOL_EACH(one, x->defendants) {
@@ -297,7 +297,7 @@ static enum gz_err write_settlement_terms(struct motion_builder         *d,
     if (other == NULL) return GZ_MEMORY;
     const struct agreed_repayment_plan *agreed = &d->context->history->plan;
     struct requested_settlement_plan    plan = {
-           judgment_orders_make_empty(DECIDED_BY_SETTLEMENT), .names_principal = true,
+           operative_part_make_empty(DECIDED_BY_SETTLEMENT), .names_principal = true,
            .agreed_on = x->settlement.agreed_on,
            .agreement_exhibit_no = court_case_file_next_item_number(d->file.evidence)};
     plan.terms.sums = split_total_into_awarded_sums(

@@ -1,5 +1,5 @@
 /* The orders (operative part, 判项) of a judgment or court settlement (调解书), as staff enter them
- * and the court sends them to the plaintiff (app/judgment_orders_json.h). Sums are fen. Days count
+ * and the court sends them to the plaintiff (app/operative_part_json.h). Sums are fen. Days count
  * from 1970; 0: none. Texts and lists are borrowed, and an absent text is "". Pure. */
 #pragma once
 #include "litigation/judged/awarded_sums.h"
@@ -55,7 +55,7 @@ struct liable_parties {
     size_t               n;
 };
 
-struct judgment_orders {
+struct operative_part {
     enum decision_document_kind document_kind;
     const char                 *case_number;
     const char                 *pdf_hash; /* the SM3 hash of the sealed decision's PDF, in hex */
@@ -93,14 +93,13 @@ struct judgment_orders {
     const char           *reason;
 };
 /* Returns a struct without any orders, for use as an initial value. */
-struct judgment_orders judgment_orders_make_empty(enum decision_document_kind document_kind);
+struct operative_part operative_part_make_empty(enum decision_document_kind document_kind);
 
 /* Returns the liable party with the number `party_number`, or NULL if the orders do not name one.
  */
-const struct liable_party *judgment_orders_find_liable_party(const struct judgment_orders *p,
-                                                             int party_number);
+const struct liable_party *operative_part_find_liable_party(const struct operative_part *p,
+                                                            int party_number);
 /* Returns the instalment's due day, moved to the next working day if necessary. LAW 民法典#203 */
 int32_t                    instalment_due_day(struct dated_sum instalment);
 /* Returns the first instalment due on or after this day, paid or not; NULL if there is none. */
-const struct dated_sum    *judgment_orders_next_instalment(const struct judgment_orders *p,
-                                                           int32_t                       day);
+const struct dated_sum *operative_part_next_instalment(const struct operative_part *p, int32_t day);

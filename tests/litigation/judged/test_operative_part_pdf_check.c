@@ -1,5 +1,5 @@
 /* An operative part against the text of its paper, as judges write it and as a PDF gives it. */
-#include "litigation/judged/judgment_orders_pdf_check.h"
+#include "litigation/judged/operative_part_pdf_check.h"
 
 #include "check.h"
 #include "litigation/judged/court_document_figures.h"
@@ -13,9 +13,9 @@ enum { SEPTEMBER_30 = 20726, JANUARY_20 = 20473, FEBRUARY_24 = 20508 }; /* of 20
 #define REST                  OTHER_SUMS RATE_WORDS "\n案件受理费2,965.84元，由被告负担。\f"
 #define WITH_PRINCIPAL(words) HEAD "一、被告偿还本金" words REST
 
-static struct judgment_orders first_example(struct memory_pool *pool)
+static struct operative_part first_example(struct memory_pool *pool)
 {
-    struct judgment_orders           p = judgment_orders_make_empty(DECIDED_BY_JUDGMENT);
+    struct operative_part            p = operative_part_make_empty(DECIDED_BY_JUDGMENT);
     const struct continuing_interest rate =
         continuing_interest_make_fixed_rate(ACCRUES_ON_PRINCIPAL, 30000000, 65250000000, pool);
     p.sums = (struct awarded_sums){30000000, 369750, 500250, 7804, .fee = 296584};
@@ -25,12 +25,12 @@ static struct judgment_orders first_example(struct memory_pool *pool)
     return p;
 }
 
-static void assert_missing(const struct judgment_orders *p, const char *pages, const char *expected)
+static void assert_missing(const struct operative_part *p, const char *pages, const char *expected)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
     DEFER(buf_fini) struct buf          all = {0};
-    struct judgment_orders_pdf_check    check;
-    assert_ok(judgment_orders_check_against_pdf(p, bytes_str(pages), &pool, &check));
+    struct operative_part_pdf_check     check;
+    assert_ok(operative_part_check_against_pdf(p, bytes_str(pages), &pool, &check));
     POOL_EACH(one, check.missing) assert_ok(buf_add_str(&all, *one));
     assert_ok(buf_add_byte(&all, 0));
     if (strcmp((const char *)all.p, expected) != 0) fail_msg("%s lacks %s", pages, all.p);
@@ -61,7 +61,7 @@ static void a_sum_is_found_however_it_is_written(void **state)
         "判 决 如 下\n项目 本金 利息 罚息 复利\n300000.00 3697.50 5002.50 78.04\n2965.84\n"
         "2026.9.30起百分之六点五二五\f"};
     DEFER(pool_fini) struct memory_pool pool = {0};
-    const struct judgment_orders        p = first_example(&pool);
+    const struct operative_part         p = first_example(&pool);
     for (size_t i = 0; i < COUNT_OF(papers); i++) assert_missing(&p, papers[i], "");
 }
 
@@ -78,7 +78,7 @@ static void only_a_whole_value_behind_the_last_lead_in_counts(void **state)
         WITH_PRINCIPAL("99999999999999999999999999999999999999999999999万亿亿亿亿元"),
         "一审判决如下：本金300,000.00元。\n" WITH_PRINCIPAL("250,000.00元")};
     DEFER(pool_fini) struct memory_pool pool = {0};
-    struct judgment_orders              p = first_example(&pool);
+    struct operative_part               p = first_example(&pool);
     for (size_t i = 0; i < COUNT_OF(papers); i++)
         assert_missing(&p, papers[i], "“本金”300,000.00元");
     p.sums.costs = 31000000;
@@ -126,7 +126,7 @@ static void a_rate_is_sought_as_the_judge_has_typed_it(void **state)
 {
     (void)state;
     DEFER(pool_fini) struct memory_pool pool = {0};
-    struct judgment_orders              p = first_example(&pool);
+    struct operative_part               p = first_example(&pool);
     assert_true(continuing_interest_parse_rate(p.continuing_interest.all, "万分之五", 360, &pool));
     assert_missing(&p, WITH_PRINCIPAL("30万元，按日0.05%计息"), "");
     assert_missing(&p, WITH_PRINCIPAL("30万元"), "“另定利率”日利率万分之五");
@@ -141,8 +141,8 @@ static void a_settlement_has_its_own_lead_in_and_its_instalments(void **state)
     (void)state;
     DEFER(pool_fini) struct memory_pool pool = {0};
     struct dated_sum                    plan[] = {{JANUARY_20, 3354199}, {FEBRUARY_24, 3354200}};
-    struct judgment_orders              p = judgment_orders_make_empty(DECIDED_BY_SETTLEMENT);
-    struct judgment_orders_pdf_check    check;
+    struct operative_part               p = operative_part_make_empty(DECIDED_BY_SETTLEMENT);
+    struct operative_part_pdf_check     check;
     p.sums.principal = 6708399;
     p.counted_until = JANUARY_20 - 9;
     p.instalments = (struct dated_sums){plan, COUNT_OF(plan)};
@@ -150,11 +150,11 @@ static void a_settlement_has_its_own_lead_in_and_its_instalments(void **state)
     assert_missing(&p, AGREED "于2月24日前付33542元。", "");
     assert_missing(&p, AGREED "于2月25日前付33541.99元。", "“分期”2026年2月24日“分期”33,542.00元");
     assert_ok(
-        judgment_orders_check_against_pdf(&p, BYTES_LIT(WITH_PRINCIPAL("30万元")), &pool, &check));
+        operative_part_check_against_pdf(&p, BYTES_LIT(WITH_PRINCIPAL("30万元")), &pool, &check));
     assert_int_equal(check.match, ORDERS_HEADING_NOT_IN_PDF);
-    assert_ok(judgment_orders_check_against_pdf(&p, BYTES_LIT("\f\f"), &pool, &check));
+    assert_ok(operative_part_check_against_pdf(&p, BYTES_LIT("\f\f"), &pool, &check));
     assert_int_equal(check.match, ORDERS_PDF_HAS_NO_TEXT);
-    assert_ok(judgment_orders_check_against_pdf(&p, (struct bytes){0}, &pool, &check));
+    assert_ok(operative_part_check_against_pdf(&p, (struct bytes){0}, &pool, &check));
     assert_int_equal(check.match, ORDERS_PDF_HAS_NO_TEXT);
 }
 

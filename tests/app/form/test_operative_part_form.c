@@ -1,8 +1,8 @@
 /* An operative part survives its file and its form, and the form names every wrong field. */
-#include "app/form/judgment_orders_form.h"
+#include "app/form/operative_part_form.h"
 
 #include "app/court/quoted_json.h"
-#include "app/judgment_orders_json.h"
+#include "app/operative_part_json.h"
 #include "check.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -30,30 +30,30 @@
     "'late_from':'2026-10-01','liable':[{'party':2,'part':'debtor'},"                              \
     "{'party':3,'part':'joint','max':'50000.00'}]}"
 
-static struct judgment_orders_form form_of(enum decision_document_kind paper, const json_t *known)
+static struct operative_part_form form_of(enum decision_document_kind paper, const json_t *known)
 {
-    static struct judgment_form_defendant defendants[] = {{2, "甲", "", LIABLE_UNNAMED},
-                                                          {3, "乙", "", LIABLE_UNNAMED}};
-    static const struct form_field        fees[] = {{"fee_total", "诉讼费", .type = TYPED_MONEY},
-                                                    {"fee", "被告负担", .type = TYPED_MONEY},
-                                                    {"fee_direct", "方式", .type = TYPED_TEXT},
-                                                    {0}};
-    return (struct judgment_orders_form){paper,
-                                         20804 /* 2026-12-17 */,
-                                         360,
-                                         .fee_fields = fees,
-                                         .initial_values = known,
-                                         .defendants = {defendants, COUNT_OF(defendants)}};
+    static struct operative_part_form_defendant defendants[] = {{2, "甲", "", LIABLE_UNNAMED},
+                                                                {3, "乙", "", LIABLE_UNNAMED}};
+    static const struct form_field fees[] = {{"fee_total", "诉讼费", .type = TYPED_MONEY},
+                                             {"fee", "被告负担", .type = TYPED_MONEY},
+                                             {"fee_direct", "方式", .type = TYPED_TEXT},
+                                             {0}};
+    return (struct operative_part_form){paper,
+                                        20804 /* 2026-12-17 */,
+                                        360,
+                                        .fee_fields = fees,
+                                        .initial_values = known,
+                                        .defendants = {defendants, COUNT_OF(defendants)}};
 }
 
 /* What a page sends if nobody changes the form. */
-static json_t *unchanged_answers(const struct judgment_orders *p)
+static json_t *unchanged_answers(const struct operative_part *p)
 {
-    DEFER(form_fini) struct form      form = {0};
-    DEFER(json_unref) json_t         *known = judgment_orders_to_form_answers(p);
-    const struct judgment_orders_form f = form_of(p->document_kind, known);
-    json_t                           *answers = json_object();
-    judgment_form_declare_fields(&form, &f);
+    DEFER(form_fini) struct form     form = {0};
+    DEFER(json_unref) json_t        *known = operative_part_form_answers(p);
+    const struct operative_part_form f = form_of(p->document_kind, known);
+    json_t                          *answers = json_object();
+    operative_part_form_declare_fields(&form, &f);
     JSON_EACH(field, form.fields)
         json_object_set(answers, json_member_str(field, "key"), json_object_get(field, "known"));
     return answers;
@@ -67,19 +67,19 @@ static void a_part_comes_back_from_its_file_and_its_form(void **state)
         DEFER(pool_fini) struct memory_pool pool = {0};
         DEFER(buf_fini) struct buf          why = {0};
         DEFER(json_unref) json_t           *file = read_quoted(files[i]);
-        struct judgment_orders              p;
-        assert_ok(judgment_orders_from_json(file, &pool, &p));
-        DEFER(json_unref) json_t         *answers = unchanged_answers(&p);
-        DEFER(form_fini) struct form      form = {.body = answers};
-        const struct judgment_orders_form f = form_of(p.document_kind, NULL);
-        judgment_form_declare_fields(&form, &f);
-        struct judgment_orders read = judgment_form_read_orders(&form, &f, &pool);
+        struct operative_part               p;
+        assert_ok(operative_part_from_json(file, &pool, &p));
+        DEFER(json_unref) json_t        *answers = unchanged_answers(&p);
+        DEFER(form_fini) struct form     form = {.body = answers};
+        const struct operative_part_form f = form_of(p.document_kind, NULL);
+        operative_part_form_declare_fields(&form, &f);
+        struct operative_part read = operative_part_form_read(&form, &f, &pool);
         if (form_finish_and_report_errors(&form, &why) != GZ_OK)
             fail_msg("%.*s", (int)why.n, (const char *)why.p);
         read.case_number = p.case_number;
         read.pdf_hash = p.pdf_hash;
         read.is_compared = true;
-        DEFER(json_unref) json_t *again = judgment_orders_to_json(&read);
+        DEFER(json_unref) json_t *again = operative_part_to_json(&read);
         if (!json_equal(again, file)) fail_msg("%s", json_dumps(again, 0));
     }
 }
@@ -104,9 +104,9 @@ static void a_file_that_cannot_be_read_whole_is_refused(void **state)
     for (size_t i = 0; i < COUNT_OF(changes); i++) {
         DEFER(pool_fini) struct memory_pool pool = {0};
         DEFER(json_unref) json_t           *file = read_quoted(FIRST_EXAMPLE);
-        struct judgment_orders              p;
+        struct operative_part               p;
         assert_int_equal(json_object_update_new(file, read_quoted(changes[i])), 0);
-        if (judgment_orders_from_json(file, &pool, &p) !=
+        if (operative_part_from_json(file, &pool, &p) !=
             (i + 1 == COUNT_OF(changes) ? GZ_MISMATCH : GZ_MALFORMED))
             fail_msg("%s", changes[i]);
     }
@@ -117,16 +117,16 @@ static void assert_wrong_fields(const char *file, const char *typed, const char 
     DEFER(pool_fini) struct memory_pool pool = {0};
     DEFER(buf_fini) struct buf          wrong = {0};
     DEFER(json_unref) json_t           *json = read_quoted(file);
-    struct judgment_orders              p;
+    struct operative_part               p;
     const char                         *key;
     json_t                             *sentence;
-    assert_ok(judgment_orders_from_json(json, &pool, &p));
+    assert_ok(operative_part_from_json(json, &pool, &p));
     DEFER(json_unref) json_t *answers = unchanged_answers(&p);
     assert_int_equal(json_object_update_new(answers, read_quoted(typed)), 0);
-    DEFER(form_fini) struct form      form = {.body = answers};
-    const struct judgment_orders_form f = form_of(p.document_kind, NULL);
-    judgment_form_declare_fields(&form, &f);
-    (void)judgment_form_read_orders(&form, &f, &pool);
+    DEFER(form_fini) struct form     form = {.body = answers};
+    const struct operative_part_form f = form_of(p.document_kind, NULL);
+    operative_part_form_declare_fields(&form, &f);
+    (void)operative_part_form_read(&form, &f, &pool);
     json_object_foreach(form.errors, key, sentence) assert_ok(buf_add_all(&wrong, key, " "));
     assert_ok(buf_add_byte(&wrong, 0));
     assert_string_equal((const char *)wrong.p, keys);
@@ -151,11 +151,11 @@ static void every_wrong_field_is_named_at_once(void **state)
 static void the_consequence_of_a_default_is_required_where_it_is_shown(void **state)
 {
     (void)state;
-    DEFER(form_fini) struct form      form = {0};
-    const struct judgment_orders_form f = form_of(DECIDED_BY_SETTLEMENT, NULL);
-    DEFER(json_unref) json_t         *when = read_quoted("{'key':'instalments','is':[]}");
-    size_t                            found = 0;
-    judgment_form_declare_fields(&form, &f);
+    DEFER(form_fini) struct form     form = {0};
+    const struct operative_part_form f = form_of(DECIDED_BY_SETTLEMENT, NULL);
+    DEFER(json_unref) json_t        *when = read_quoted("{'key':'instalments','is':[]}");
+    size_t                           found = 0;
+    operative_part_form_declare_fields(&form, &f);
     JSON_EACH(field, form.fields)
         found += json_member_is(field, "key", "on_default") &&
                  !json_member_bool(field, "optional") &&

@@ -1,4 +1,4 @@
-#include "litigation/judged/judgment_orders_pdf_check.h"
+#include "litigation/judged/operative_part_pdf_check.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -9,9 +9,9 @@
 #include "litigation/judged/pdf_continuous_text.h"
 
 struct pdf_figure_check_state {
-    struct document_figures           figures;
-    struct memory_pool               *pool;
-    struct judgment_orders_pdf_check *out;
+    struct document_figures          figures;
+    struct memory_pool              *pool;
+    struct operative_part_pdf_check *out;
 };
 
 static enum gz_err report_figure_missing_from_pdf(const struct pdf_figure_check_state *c,
@@ -63,7 +63,7 @@ static enum gz_err check_rate_is_in_pdf(const struct pdf_figure_check_state *c, 
 }
 
 static enum gz_err check_awarded_sums_are_in_pdf(const struct pdf_figure_check_state *c,
-                                                 const struct judgment_orders        *p)
+                                                 const struct operative_part         *p)
 {
     const struct {
         const char *label;
@@ -81,7 +81,7 @@ static enum gz_err check_awarded_sums_are_in_pdf(const struct pdf_figure_check_s
 }
 
 static enum gz_err check_payment_terms_are_in_pdf(const struct pdf_figure_check_state *c,
-                                                  const struct judgment_orders        *p)
+                                                  const struct operative_part         *p)
 {
     if (awarded_sums_total(p->sums) > p->sums.costs)
         TRY(check_date_is_in_pdf(c, "计息截止日", p->counted_until));
@@ -127,15 +127,15 @@ static struct bytes cut_off_appended_interest_calculation(struct bytes text)
     return text;
 }
 
-enum gz_err judgment_orders_check_against_pdf(const struct judgment_orders *p,
-                                              struct bytes pdf_text, struct memory_pool *pool,
-                                              struct judgment_orders_pdf_check *out)
+enum gz_err operative_part_check_against_pdf(const struct operative_part *p, struct bytes pdf_text,
+                                             struct memory_pool              *pool,
+                                             struct operative_part_pdf_check *out)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
     TRY(pdf_pages_to_continuous_text(pdf_text, &text));
     const struct bytes orders = text_of_court_orders(buf_bytes(&text), p->document_kind);
-    *out = (struct judgment_orders_pdf_check){.match = text.n == 0 ? ORDERS_PDF_HAS_NO_TEXT
-                                                                   : ORDERS_HEADING_NOT_IN_PDF};
+    *out = (struct operative_part_pdf_check){.match = text.n == 0 ? ORDERS_PDF_HAS_NO_TEXT
+                                                                  : ORDERS_HEADING_NOT_IN_PDF};
     if (orders.p == NULL) return GZ_OK;
     const struct pdf_figure_check_state c = {
         document_figures_in_text(cut_off_appended_interest_calculation(orders), pool), pool, out};

@@ -1,6 +1,6 @@
-#include "api/court/judgment_orders_json.h"
+#include "api/court/operative_part_view.h"
 
-#include "app/judgment_orders_json.h"
+#include "app/operative_part_json.h"
 #include "base/chinese_date.h"
 #include "host/json_object_builder.h"
 #include "litigation/loan_event.h"
@@ -22,7 +22,7 @@ static json_t *awarded_sums_json(struct awarded_sums s)
     return rows;
 }
 
-static json_t *continuing_interest_json(const struct judgment_orders *p)
+static json_t *continuing_interest_json(const struct operative_part *p)
 {
     json_t *rates = json_array();
     POOL_EACH(a, p->continuing_interest)
@@ -36,7 +36,7 @@ static json_t *continuing_interest_json(const struct judgment_orders *p)
                           PUT("rates", rates), PUT("bases", dated_amounts_encode(p->bases)));
 }
 
-static json_t *instalment_json(const struct judgment_orders *p, const struct dated_sum *instalment)
+static json_t *instalment_json(const struct operative_part *p, const struct dated_sum *instalment)
 {
     if (instalment == NULL) return NULL;
     const int32_t due = instalment_due_day(*instalment);
@@ -46,15 +46,15 @@ static json_t *instalment_json(const struct judgment_orders *p, const struct dat
                           PUT_FEN("amount", instalment->amount));
 }
 
-static json_t *late_penalty_json(const struct judgment_orders *p)
+static json_t *late_penalty_json(const struct operative_part *p)
 {
     return JSON_OBJECT_OF(PUT_IF(p->late_sum > 0, "sum", money_of_fen(p->late_sum)),
                           PUT_IF(p->late_rate[0] != 0, "rate", p->late_rate),
                           PUT_IF(p->late_from != 0, "from", date_of_days(p->late_from)));
 }
 
-json_t *judgment_orders_view_json(const struct decoded_suit *c, const struct judgment_orders *p,
-                                  int defendant_number)
+json_t *operative_part_view_json(const struct decoded_suit *c, const struct operative_part *p,
+                                 int defendant_number)
 {
     json_t *liable = json_array(), *instalments = json_array();
     POOL_EACH(one, p->liable)
@@ -75,7 +75,7 @@ json_t *judgment_orders_view_json(const struct decoded_suit *c, const struct jud
             JSON_OBJECT_OF(PUT_FEN("total", p->fee_total), PUT_FEN("defendants", p->sums.fee),
                            PUT("direct", p->is_fee_paid_to_plaintiff))),
         PUT("liable", liable), PUT("instalments", instalments),
-        PUT_IF_ANY("next", instalment_json(p, judgment_orders_next_instalment(
+        PUT_IF_ANY("next", instalment_json(p, operative_part_next_instalment(
                                                   p, days_since_1970_or_zero(c->today)))),
         PUT_IF(p->instalments.n > 1, "is_accelerated", (bool)(p->on_default == DEFAULT_ALL_DUE)),
         PUT_IF(p->delay == DELAY_INTEREST_REPLACED, "late_penalty", late_penalty_json(p)),

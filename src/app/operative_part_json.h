@@ -3,19 +3,19 @@
 #pragma once
 #include <jansson.h>
 
-#include "litigation/judged/judgment_orders.h"
+#include "litigation/judged/operative_part.h"
 
 #define OPERATIVE_TYPE "guzheng/operative/v1"
 #define OPERATIVE_SLOT "operative_part"
 enum { OPERATIVE_FILE_MAX = 256 * 1024 };
 
 /* Encodes what a judgment orders as a new JSON object. Returns NULL if out of memory. */
-json_t     *judgment_orders_to_json(const struct judgment_orders *p);
+json_t     *operative_part_to_json(const struct operative_part *p);
 /* Decodes what a judgment orders. Texts are borrowed from `json`, and lists are in the pool.
  * Unknown members are ignored. GZ_MISMATCH: the JSON's `type` is not OPERATIVE_TYPE. GZ_MALFORMED:
  * a member is missing or cannot be read. */
-enum gz_err judgment_orders_from_json(const json_t *json, struct memory_pool *pool,
-                                      struct judgment_orders *out);
+enum gz_err operative_part_from_json(const json_t *json, struct memory_pool *pool,
+                                     struct operative_part *out);
 
 /* These functions convert lists from a judgment's orders, such as continuing interest and
  * instalments, to and from JSON. The encoders return a new array. The decoders return false if a

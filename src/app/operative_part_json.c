@@ -1,4 +1,4 @@
-#include "app/judgment_orders_json.h"
+#include "app/operative_part_json.h"
 
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -59,7 +59,7 @@ json_t *liable_parties_encode(struct liable_parties list)
     return rows;
 }
 
-json_t *judgment_orders_to_json(const struct judgment_orders *p)
+json_t *operative_part_to_json(const struct operative_part *p)
 {
     const bool is_agreed = p->document_kind == DECIDED_BY_SETTLEMENT;
     return JSON_OBJECT_OF(
@@ -175,7 +175,7 @@ struct liable_party liable_party_decode(const json_t *row)
 }
 
 static bool decode_liable_parties(const json_t *rows, struct memory_pool *pool,
-                                  struct judgment_orders *p)
+                                  struct operative_part *p)
 {
     bool fits = rows != NULL && is_list_or_absent(rows, LIABLE_MAX);
     JSON_EACH(row, rows) {
@@ -183,7 +183,7 @@ static bool decode_liable_parties(const json_t *rows, struct memory_pool *pool,
         one.party_number = read_bounded_int_member(row, "party", INT16_MAX, &fits);
         fits &=
             one.liability != LIABLE_UNNAMED &&
-            judgment_orders_find_liable_party(p, one.party_number) == NULL &&
+            operative_part_find_liable_party(p, one.party_number) == NULL &&
             json_has_member(row, "max") + json_has_member(row, "max_principal") == (one.limit > 0);
         if (!fits) return false;
         POOL_APPEND(pool, p->liable, &one);
@@ -191,7 +191,7 @@ static bool decode_liable_parties(const json_t *rows, struct memory_pool *pool,
     return fits;
 }
 
-static bool decode_awarded_sums(const json_t *json, struct judgment_orders *p)
+static bool decode_awarded_sums(const json_t *json, struct operative_part *p)
 {
     const json_t *fee = json_object_get(json, "fee");
     bool          fits = json_is_boolean(json_object_get(fee, "direct"));
@@ -208,7 +208,7 @@ static bool decode_awarded_sums(const json_t *json, struct judgment_orders *p)
     return fits && p->sums.fee <= p->fee_total;
 }
 
-static bool decode_interest(const json_t *json, struct memory_pool *pool, struct judgment_orders *p)
+static bool decode_interest(const json_t *json, struct memory_pool *pool, struct operative_part *p)
 {
     bool fits = json_has_member(json, "accrues");
     p->counted_until = read_date_member_as_days(json, "counted_until", &fits);
@@ -225,7 +225,7 @@ static bool decode_interest(const json_t *json, struct memory_pool *pool, struct
 }
 
 static bool decode_settlement_terms(const json_t *json, struct memory_pool *pool,
-                                    struct judgment_orders *p)
+                                    struct operative_part *p)
 {
     struct judgment_rate rate;
     bool fits = dated_amounts_decode(json_object_get(json, "instalments"), pool, &p->instalments);
@@ -240,15 +240,15 @@ static bool decode_settlement_terms(const json_t *json, struct memory_pool *pool
                     judgment_rate_decode(bytes_str(p->late_rate), p->day_base, &rate));
 }
 
-enum gz_err judgment_orders_from_json(const json_t *json, struct memory_pool *pool,
-                                      struct judgment_orders *out)
+enum gz_err operative_part_from_json(const json_t *json, struct memory_pool *pool,
+                                     struct operative_part *out)
 {
     bool fits = true;
     if (!json_is_object(json)) return GZ_MALFORMED;
     if (!json_member_is(json, "type", OPERATIVE_TYPE)) return GZ_MISMATCH;
     const bool is_agreed = read_enum_code(json, "kind", kind_codes, &fits) == DECIDED_BY_SETTLEMENT;
-    struct judgment_orders p =
-        judgment_orders_make_empty(is_agreed ? DECIDED_BY_SETTLEMENT : DECIDED_BY_JUDGMENT);
+    struct operative_part p =
+        operative_part_make_empty(is_agreed ? DECIDED_BY_SETTLEMENT : DECIDED_BY_JUDGMENT);
     p.case_number = json_member_str(json, "case_number");
     p.pdf_hash = json_member_str(json, "judgment");
     p.other = json_member_str(json, "other");

@@ -1,8 +1,8 @@
-#include "app/form/judgment_orders_form.h"
+#include "app/form/operative_part_form.h"
 
 #include <stdio.h>
 
-#include "app/judgment_orders_json.h"
+#include "app/operative_part_json.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -19,7 +19,7 @@
         }                                                                                          \
     }
 
-struct party_form_field_key judgment_form_party_field_key(const char *name, int party_position)
+struct party_form_field_key operative_part_form_key(const char *name, int party_position)
 {
     struct party_form_field_key field;
     (void)snprintf(field.key, sizeof field.key, "%s.%d", name, party_position);
@@ -126,7 +126,7 @@ static void declare_choice_field(struct form *form, struct form_field field,
     declare_prefilled_field(form, &field, initial_values);
 }
 
-static void declare_interest_fields(struct form *form, const struct judgment_orders_form *f)
+static void declare_interest_fields(struct form *form, const struct operative_part_form *f)
 {
     const enum continuing_interest_rate_kind first =
         f->has_contract_rates ? CONTINUING_AT_CONTRACT_RATE : CONTINUING_AT_NAMED_RATE;
@@ -155,9 +155,9 @@ static void declare_settlement_fields(struct form *form, const json_t *initial_v
     declare_prefilled_fields(form, late_fields, initial_values);
 }
 
-static void declare_liability_limit_fields(struct form                          *form,
-                                           const struct judgment_form_defendant *d,
-                                           const json_t                         *initial_values)
+static void declare_liability_limit_fields(struct form                                *form,
+                                           const struct operative_part_form_defendant *d,
+                                           const json_t *initial_values)
 {
     static const struct {
         const char *name, *label, *hint;
@@ -167,7 +167,7 @@ static void declare_liability_limit_fields(struct form                          
     for (size_t i = 0; i < COUNT_OF(limits); i++) {
         DEFER(json_unref) json_t         *label = json_sprintf("%s的%s", d->name, limits[i].label);
         const struct party_form_field_key field =
-            judgment_form_party_field_key(limits[i].name, d->party_position);
+            operative_part_form_key(limits[i].name, d->party_position);
         if (d->sued_as == LIABLE_DEBTOR && json_object_get(initial_values, field.key) == NULL)
             continue;
         if (label == NULL) form->failure = GZ_MEMORY;
@@ -181,12 +181,12 @@ static void declare_liability_limit_fields(struct form                          
 
 /* Adds the fields for a defendant's liability and its limits. Kinds of liability that do not fit
  * his role in the suit are left out of the choices, unless already selected. */
-static void declare_defendant_fields(struct form *form, const struct judgment_form_defendant *d,
-                                     const json_t *initial_values)
+static void declare_defendant_fields(struct form                                *form,
+                                     const struct operative_part_form_defendant *d,
+                                     const json_t                               *initial_values)
 {
-    const struct party_form_field_key field =
-        judgment_form_party_field_key("liable", d->party_position);
-    const enum liability unfit =
+    const struct party_form_field_key field = operative_part_form_key("liable", d->party_position);
+    const enum liability              unfit =
         d->sued_as == LIABLE_COLLATERAL ? LIABLE_GENERAL : LIABLE_COLLATERAL;
     const char *labels[LIABLE_DEBTOR + 1] = {0};
     size_t      n = 0;
@@ -199,7 +199,7 @@ static void declare_defendant_fields(struct form *form, const struct judgment_fo
     declare_liability_limit_fields(form, d, initial_values);
 }
 
-void judgment_form_declare_fields(struct form *form, const struct judgment_orders_form *f)
+void operative_part_form_declare_fields(struct form *form, const struct operative_part_form *f)
 {
     declare_prefilled_fields(form, sum_fields, f->initial_values);
     declare_prefilled_fields(form, f->fee_fields, f->initial_values);
@@ -216,8 +216,8 @@ void judgment_form_declare_fields(struct form *form, const struct judgment_order
 
 /* --- converting an operative part to form answers --------------------------------------------- */
 
-void judgment_form_prefill_interest_rates(struct continuing_interest_list list,
-                                          struct awarded_sums sums, json_t *answers)
+void operative_part_form_prefill_interest_rates(struct continuing_interest_list list,
+                                                struct awarded_sums sums, json_t *answers)
 {
     static const char *const keys[] = {"rate", "interest_rate"};
     json_t                  *rows = json_array();
@@ -233,23 +233,22 @@ void judgment_form_prefill_interest_rates(struct continuing_interest_list list,
     json_object_set_new(answers, "rates", rows);
 }
 
-void judgment_form_prefill_party_liability(const struct liable_party *party, json_t *answers)
+void operative_part_form_prefill_party_liability(const struct liable_party *party, json_t *answers)
 {
     const char *limit = party->is_principal_limit ? "max_principal" : "max";
-    json_object_del(answers, judgment_form_party_field_key("max", party->party_number).key);
-    json_object_del(answers,
-                    judgment_form_party_field_key("max_principal", party->party_number).key);
-    json_object_set_new(answers, judgment_form_party_field_key("liable", party->party_number).key,
+    json_object_del(answers, operative_part_form_key("max", party->party_number).key);
+    json_object_del(answers, operative_part_form_key("max_principal", party->party_number).key);
+    json_object_set_new(answers, operative_part_form_key("liable", party->party_number).key,
                         json_string(liability_labels[party->liability]));
     if (party->limit > 0)
-        json_object_set_new(answers, judgment_form_party_field_key(limit, party->party_number).key,
+        json_object_set_new(answers, operative_part_form_key(limit, party->party_number).key,
                             json_of_money(money_of_fen(party->limit)));
 }
 
 #define PUT_FEN(name, fen)        PUT(name, money_of_fen(fen))
 #define PUT_DAY_IF_ANY(name, day) PUT_IF((day) != 0, name, date_of_days(day))
 
-json_t *judgment_orders_to_form_answers(const struct judgment_orders *p)
+json_t *operative_part_form_answers(const struct operative_part *p)
 {
     json_t *answers = JSON_OBJECT_OF(
         PUT_FEN("principal", p->sums.principal), PUT_FEN("interest", p->sums.interest),
@@ -273,7 +272,7 @@ json_t *judgment_orders_to_form_answers(const struct judgment_orders *p)
         PUT("late_rate", p->late_rate), PUT_DAY_IF_ANY("late_from", p->late_from),
         PUT("other", p->other));
     if (answers == NULL) return NULL;
-    judgment_form_prefill_interest_rates(p->continuing_interest, p->sums, answers);
-    POOL_EACH(party, p->liable) judgment_form_prefill_party_liability(party, answers);
+    operative_part_form_prefill_interest_rates(p->continuing_interest, p->sums, answers);
+    POOL_EACH(party, p->liable) operative_part_form_prefill_party_liability(party, answers);
     return answers;
 }

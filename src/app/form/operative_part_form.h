@@ -3,7 +3,7 @@
  * `max_principal.N`, where N is the party's position among the suit's participants. */
 #pragma once
 #include "app/form/input_form.h"
-#include "litigation/judged/judgment_orders.h"
+#include "litigation/judged/operative_part.h"
 
 enum {
     OPERATIVE_OTHER_MAX =
@@ -14,7 +14,7 @@ enum {
 #define FEE_TO_COURT     "向法院交纳"
 #define FEE_TO_PLAINTIFF "直接向原告支付"
 
-struct judgment_form_defendant {
+struct operative_part_form_defendant {
     int            party_position;
     const char    *name, *key;
     /* The liability for which this defendant was sued. With LIABLE_UNNAMED, the form offers every
@@ -24,7 +24,7 @@ struct judgment_form_defendant {
 
 /* The inputs from which the form for a decision's operative part is built. All pointers are
  * borrowed. */
-struct judgment_orders_form {
+struct operative_part_form {
     enum decision_document_kind document_kind;
     int32_t                     decided_on;
     /* The number of days in a year for calculating interest, unless the user enters another. */
@@ -37,32 +37,32 @@ struct judgment_orders_form {
     const char                 *other_hint;
     const json_t               *initial_values; /* the fields' initial values, by key */
     struct {
-        struct judgment_form_defendant *all;
-        size_t                          n;
+        struct operative_part_form_defendant *all;
+        size_t                                n;
     } defendants;
 };
 
 /* Adds the fields for a decision's operative part to the form (form_declare_and_read_field). The
  * caller may add more. */
-void judgment_form_declare_fields(struct form *form, const struct judgment_orders_form *f);
-/* Builds the judgment's orders from the form's values; call it after judgment_form_declare_fields.
- * Contradictory fields are added to form->errors. The result is valid only if
- * form_finish_and_report_errors succeeds, and borrows from the form and the pool. It lists no
- * interest rates if the judge chose interest "as in the contract". */
-struct judgment_orders judgment_form_read_orders(struct form                       *form,
-                                                 const struct judgment_orders_form *f,
-                                                 struct memory_pool                *pool);
+void operative_part_form_declare_fields(struct form *form, const struct operative_part_form *f);
+/* Builds the judgment's orders from the form's values; call it after
+ * operative_part_form_declare_fields. Contradictory fields are added to form->errors. The result is
+ * valid only if form_finish_and_report_errors succeeds, and borrows from the form and the pool. It
+ * lists no interest rates if the judge chose interest "as in the contract". */
+struct operative_part operative_part_form_read(struct form                      *form,
+                                               const struct operative_part_form *f,
+                                               struct memory_pool               *pool);
 
 /* Converts an operative part back to the form's answers, as the inverse of
- * judgment_form_read_orders. Returns a new object, or NULL if out of memory. */
-json_t *judgment_orders_to_form_answers(const struct judgment_orders *p);
+ * operative_part_form_read. Returns a new object, or NULL if out of memory. */
+json_t *operative_part_form_answers(const struct operative_part *p);
 /* These two functions write initial values into `answers`, replacing any that are there: one for
  * the form's interest rates, the other for a party's liability. */
-void    judgment_form_prefill_interest_rates(struct continuing_interest_list list,
-                                             struct awarded_sums sums, json_t *answers);
-void    judgment_form_prefill_party_liability(const struct liable_party *party, json_t *answers);
+void    operative_part_form_prefill_interest_rates(struct continuing_interest_list list,
+                                                   struct awarded_sums sums, json_t *answers);
+void operative_part_form_prefill_party_liability(const struct liable_party *party, json_t *answers);
 
 /* The key of a form field that concerns one party, such as "liable.2". */
 struct party_form_field_key {
     char key[40];
-} judgment_form_party_field_key(const char *name, int party_position);
+} operative_part_form_key(const char *name, int party_position);

@@ -2,8 +2,8 @@
  * checks that the fields agree with each other. */
 #include <stdlib.h>
 
-#include "app/form/judgment_orders_form.h"
-#include "app/judgment_orders_json.h"
+#include "app/form/operative_part_form.h"
+#include "app/operative_part_json.h"
 #include "base/wiped_buf.h"
 #include "host/json_type_conversions.h"
 #include "litigation/loan_event.h"
@@ -12,15 +12,15 @@
 #define HIGHER_RATE "文书确定的利率更高的，请写明年、月或日，如 年利率27%，最高 100%"
 #define RATE_ADVICE USUAL_RATE "；" HIGHER_RATE
 
-struct judgment_form_reader {
-    struct form                       *form;
-    const struct judgment_orders_form *definition;
-    struct memory_pool                *pool;
-    struct judgment_orders             orders;
+struct operative_part_form_reader {
+    struct form                      *form;
+    const struct operative_part_form *definition;
+    struct memory_pool               *pool;
+    struct operative_part             orders;
 };
 
 /* Sets the field's error message, unless the field already has one. */
-static void set_form_field_error(const struct judgment_form_reader *r, const char *key,
+static void set_form_field_error(const struct operative_part_form_reader *r, const char *key,
                                  const char *message)
 {
     if (json_object_get(r->form->errors, key) == NULL &&
@@ -28,31 +28,32 @@ static void set_form_field_error(const struct judgment_form_reader *r, const cha
         r->form->failure = GZ_MEMORY;
 }
 
-static const char *form_field_text(const struct judgment_form_reader *r, const char *key)
+static const char *form_field_text(const struct operative_part_form_reader *r, const char *key)
 {
     return json_member_str(r->form->values, key);
 }
 
-static int64_t form_amount_in_fen(const struct judgment_form_reader *r, const char *key)
+static int64_t form_amount_in_fen(const struct operative_part_form_reader *r, const char *key)
 {
     return money_fen(json_member_money(r->form->values, key));
 }
 
-static int32_t form_date_as_days_since_1970(const struct judgment_form_reader *r, const char *key)
+static int32_t form_date_as_days_since_1970(const struct operative_part_form_reader *r,
+                                            const char                              *key)
 {
     return days_since_1970_or_zero(json_member_date(r->form->values, key));
 }
 
-static bool field_has_error(const struct judgment_form_reader *r, const char *key)
+static bool field_has_error(const struct operative_part_form_reader *r, const char *key)
 {
     return json_object_get(r->form->errors, key) != NULL;
 }
 
 /* --- reading the awarded sums and payment periods --------------------------------------------- */
 
-static void read_awarded_sums(struct judgment_form_reader *r)
+static void read_awarded_sums(struct operative_part_form_reader *r)
 {
-    struct judgment_orders *p = &r->orders;
+    struct operative_part *p = &r->orders;
     p->sums =
         (struct awarded_sums){form_amount_in_fen(r, "principal"), form_amount_in_fen(r, "interest"),
                               form_amount_in_fen(r, "penalty"),   form_amount_in_fen(r, "compound"),
@@ -68,7 +69,7 @@ static void read_awarded_sums(struct judgment_form_reader *r)
 /* Reads and checks the cutoff dates for interest and repayments, and the days allowed for payment.
  * Only a settlement may count interest beyond its own date, since it may fix the interest up to its
  * last instalment. */
-static void read_cutoff_dates_and_days_to_pay(struct judgment_form_reader *r)
+static void read_cutoff_dates_and_days_to_pay(struct operative_part_form_reader *r)
 {
     const int32_t counted = r->orders.counted_until =
         form_date_as_days_since_1970(r, "counted_until");
@@ -89,8 +90,9 @@ static void read_cutoff_dates_and_days_to_pay(struct judgment_form_reader *r)
 
 /* --- reading the interest that continues to accrue -------------------------------------------- */
 
-static bool add_interest_accrual(struct judgment_form_reader *r, enum interest_base_kind base_kind,
-                                 int64_t base_fen, const char *rate)
+static bool add_interest_accrual(struct operative_part_form_reader *r,
+                                 enum interest_base_kind base_kind, int64_t base_fen,
+                                 const char *rate)
 {
     struct continuing_interest a = {.base_kind = base_kind, .base = base_fen};
     if (!continuing_interest_parse_rate(&a, rate, r->orders.day_base, r->pool)) return false;
@@ -99,7 +101,7 @@ static bool add_interest_accrual(struct judgment_form_reader *r, enum interest_b
     return true;
 }
 
-static void check_interest_base_amounts(const struct judgment_form_reader *r,
+static void check_interest_base_amounts(const struct operative_part_form_reader *r,
                                         enum interest_base_kind base_kind, const char *key)
 {
     int64_t              bases = 0;
@@ -116,7 +118,7 @@ static void check_interest_base_amounts(const struct judgment_form_reader *r,
                              "“分笔计息”不能同时使用一年期和五年期以上 LPR：请对照文书核对");
 }
 
-static void read_court_ordered_rates(struct judgment_form_reader *r)
+static void read_court_ordered_rates(struct operative_part_form_reader *r)
 {
     const char *rate = form_field_text(r, "rate"),
                *on_interest = form_field_text(r, "interest_rate");
@@ -137,7 +139,7 @@ static void read_court_ordered_rates(struct judgment_form_reader *r)
     check_interest_base_amounts(r, ACCRUES_ON_INTEREST, "interest");
 }
 
-static void reject_any_filled_in_custom_rate(const struct judgment_form_reader *r)
+static void reject_any_filled_in_custom_rate(const struct operative_part_form_reader *r)
 {
 #define UNFIT(key, label)                                                                          \
     {                                                                                              \
@@ -152,10 +154,10 @@ static void reject_any_filled_in_custom_rate(const struct judgment_form_reader *
             set_form_field_error(r, fields[i][0], fields[i][1]);
 }
 
-static void read_when_interest_stops_accruing(struct judgment_form_reader       *r,
+static void read_when_interest_stops_accruing(struct operative_part_form_reader *r,
                                               enum continuing_interest_rate_kind rule)
 {
-    struct judgment_orders *p = &r->orders;
+    struct operative_part *p = &r->orders;
     const int32_t day = p->interest_until = form_date_as_days_since_1970(r, "runs_until_day");
     p->interest_end = index_in_string_list(interest_end_labels, form_field_text(r, "runs_until"));
     if (p->interest_end == UNTIL_PAID && day != 0) p->interest_end = UNTIL_NAMED_DAY;
@@ -171,7 +173,7 @@ static void read_when_interest_stops_accruing(struct judgment_form_reader       
         set_form_field_error(r, "runs_until_day", "“指定日期”须晚于计息截止日：请对照文书核对日期");
 }
 
-static void read_dated_amounts_bearing_interest(struct judgment_form_reader       *r,
+static void read_dated_amounts_bearing_interest(struct operative_part_form_reader *r,
                                                 enum continuing_interest_rate_kind rule)
 {
     int32_t before = r->orders.counted_until;
@@ -186,7 +188,7 @@ static void read_dated_amounts_bearing_interest(struct judgment_form_reader     
     }
 }
 
-static void read_continuing_interest(struct judgment_form_reader *r)
+static void read_continuing_interest(struct operative_part_form_reader *r)
 {
     const enum continuing_interest_rate_kind runs =
         index_in_string_list(later_interest_labels, form_field_text(r, "runs"));
@@ -202,9 +204,9 @@ static void read_continuing_interest(struct judgment_form_reader *r)
 
 /* Reads a settlement's penalty for late payment. LAW 调解规定#15: such a penalty excludes the
  * statutory double interest for delay. */
-static void read_late_penalty(struct judgment_form_reader *r)
+static void read_late_penalty(struct operative_part_form_reader *r)
 {
-    struct judgment_orders    *p = &r->orders;
+    struct operative_part     *p = &r->orders;
     const char                *typed = form_field_text(r, "late_rate");
     struct continuing_interest late = {.rate_text = ""};
     p->delay = index_in_string_list(delay_labels, form_field_text(r, "delay"));
@@ -221,7 +223,7 @@ static void read_late_penalty(struct judgment_form_reader *r)
     p->late_rate = late.rate_text;
 }
 
-static enum gz_err describe_instalment_error(const struct judgment_orders *p, struct buf *out)
+static enum gz_err describe_instalment_error(const struct operative_part *p, struct buf *out)
 {
     const int64_t total = awarded_sums_total(p->sums);
     int64_t       sum = 0;
@@ -240,7 +242,7 @@ static enum gz_err describe_instalment_error(const struct judgment_orders *p, st
                        "：请对照调解书核对");
 }
 
-static bool has_invalid_awarded_amount(const struct judgment_form_reader *r)
+static bool has_invalid_awarded_amount(const struct operative_part_form_reader *r)
 {
     static const char *const keys[] = {"principal", "interest", "penalty", "compound",
                                        "damages",   "costs",    "fee"};
@@ -251,10 +253,10 @@ static bool has_invalid_awarded_amount(const struct judgment_form_reader *r)
 
 /* Reads and checks a settlement's instalments. If there are any, their due dates replace the number
  * of days allowed for payment. */
-static void read_instalment_plan(struct judgment_form_reader *r)
+static void read_instalment_plan(struct operative_part_form_reader *r)
 {
     DEFER(wiped_buf_fini) struct buf wrong = {0};
-    struct judgment_orders          *p = &r->orders;
+    struct operative_part           *p = &r->orders;
     (void)dated_amounts_decode(json_object_get(r->form->values, "instalments"), r->pool,
                                &p->instalments);
     if (p->instalments.n == 0) return;
@@ -270,18 +272,17 @@ static void read_instalment_plan(struct judgment_form_reader *r)
 
 /* --- reading the defendants' liabilities and the remaining fields ----------------------------- */
 
-static void read_defendant_liabilities(struct judgment_form_reader *r)
+static void read_defendant_liabilities(struct operative_part_form_reader *r)
 {
     bool has_any = r->definition->defendants.n == 0 || awarded_sums_total(r->orders.sums) == 0;
     POOL_EACH(d, r->definition->defendants) {
-        const struct party_form_field_key max =
-            judgment_form_party_field_key("max", d->party_position);
-        const int64_t principal = form_amount_in_fen(
-            r, judgment_form_party_field_key("max_principal", d->party_position).key);
+        const struct party_form_field_key max = operative_part_form_key("max", d->party_position);
+        const int64_t                     principal =
+            form_amount_in_fen(r, operative_part_form_key("max_principal", d->party_position).key);
         struct liable_party one = {
             d->key,
             liability_of_label(
-                form_field_text(r, judgment_form_party_field_key("liable", d->party_position).key)),
+                form_field_text(r, operative_part_form_key("liable", d->party_position).key)),
             .party_number = d->party_position};
         if (one.liability != LIABLE_NONE) {
             one.limit = principal + form_amount_in_fen(r, max.key);
@@ -311,12 +312,13 @@ static enum gz_err join_lines_with_semicolons(struct bytes text, struct buf *out
     return GZ_OK;
 }
 
-struct judgment_orders judgment_form_read_orders(struct form                       *form,
-                                                 const struct judgment_orders_form *f,
-                                                 struct memory_pool                *pool)
+struct operative_part operative_part_form_read(struct form                      *form,
+                                               const struct operative_part_form *f,
+                                               struct memory_pool               *pool)
 {
-    DEFER(wiped_buf_fini) struct buf other = {0};
-    struct judgment_form_reader r = {form, f, pool, judgment_orders_make_empty(f->document_kind)};
+    DEFER(wiped_buf_fini) struct buf  other = {0};
+    struct operative_part_form_reader r = {form, f, pool,
+                                           operative_part_make_empty(f->document_kind)};
     read_awarded_sums(&r);
     read_cutoff_dates_and_days_to_pay(&r);
     read_continuing_interest(&r);

@@ -7,5 +7,5 @@
 /* Returns the decision's operative part as a new JSON object, or NULL if out of memory. A
  * `defendant_number` of 0 gives the court's view. A defendant's view has only that defendant's
  * liability, and none of the judge's reasons. */
-json_t *judgment_orders_view_json(const struct decoded_suit *c, const struct judgment_orders *p,
-                                  int defendant_number);
+json_t *operative_part_view_json(const struct decoded_suit *c, const struct operative_part *p,
+                                 int defendant_number);

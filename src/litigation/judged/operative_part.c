@@ -1,4 +1,4 @@
-#include "litigation/judged/judgment_orders.h"
+#include "litigation/judged/operative_part.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -122,21 +122,21 @@ bool continuing_interest_average_rate(struct continuing_interest_list list,
 
 /* --- creating and querying the orders of a judgment or settlement ----------------------------- */
 
-struct judgment_orders judgment_orders_make_empty(enum decision_document_kind document_kind)
+struct operative_part operative_part_make_empty(enum decision_document_kind document_kind)
 {
-    return (struct judgment_orders){.document_kind = document_kind,
-                                    .case_number = "",
-                                    .pdf_hash = "",
-                                    .day_base = 360,
-                                    .days_to_pay = -1,
-                                    .late_sum = -1,
-                                    .late_rate = "",
-                                    .other = "",
-                                    .reason = ""};
+    return (struct operative_part){.document_kind = document_kind,
+                                   .case_number = "",
+                                   .pdf_hash = "",
+                                   .day_base = 360,
+                                   .days_to_pay = -1,
+                                   .late_sum = -1,
+                                   .late_rate = "",
+                                   .other = "",
+                                   .reason = ""};
 }
 
-const struct liable_party *judgment_orders_find_liable_party(const struct judgment_orders *p,
-                                                             int party_number)
+const struct liable_party *operative_part_find_liable_party(const struct operative_part *p,
+                                                            int party_number)
 {
     POOL_EACH(one, p->liable)
         if (one->party_number == party_number) return one;
@@ -149,8 +149,7 @@ int32_t instalment_due_day(struct dated_sum instalment)
         first_working_day_on_or_after(date_of_days(instalment.day)).date);
 }
 
-const struct dated_sum *judgment_orders_next_instalment(const struct judgment_orders *p,
-                                                        int32_t                       day)
+const struct dated_sum *operative_part_next_instalment(const struct operative_part *p, int32_t day)
 {
     POOL_EACH(one, p->instalments)
         if (instalment_due_day(*one) >= day) return one;

@@ -1,4 +1,4 @@
-#include "api/court/judgment_orders_form.h"
+#include "api/court/operative_part_page.h"
 
 #include "api/court/court_staff_commands.h"
 #include "app/court/desk/operative_part_confirmation.h"
@@ -90,7 +90,7 @@ static enum gz_err get_operative_part_form(void *ctx, struct page_call *call, js
             PUT_IF_ANY("comparison", comparison_of_form_with_pdf_json(&offer, &c.decision))));
 }
 
-static enum gz_err post_confirm_judgment_orders(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_confirm_operative_part(void *ctx, struct page_call *call, json_t **answer)
 {
     struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
@@ -110,6 +110,6 @@ static enum gz_err post_confirm_judgment_orders(void *ctx, struct page_call *cal
 
 const struct page_route operative_part_page_routes[] = {
     {"GET /api/cases/{organisation}/{reference}/operative", get_operative_part_form},
-    {"POST /api/cases/{organisation}/{reference}/operative", post_confirm_judgment_orders},
+    {"POST /api/cases/{organisation}/{reference}/operative", post_confirm_operative_part},
 };
 const size_t operative_part_page_routes_n = COUNT_OF(operative_part_page_routes);
