@@ -11,6 +11,7 @@ enum { LIABLE_MAX = 200 };
 static const char *const kind_codes[] = {"", "judgment", "settlement", NULL};
 static const char *const accrual_codes[] = {"principal", "interest", NULL};
 static const char *const end_codes[] = {"paid", "effective", "pay_by", NULL};
+static const char *const piece_codes[] = {"same", "wording", "material", NULL};
 
 #define PUT_FEN(name, fen)        PUT(name, money_of_fen(fen))
 #define PUT_DAY_IF_ANY(name, day) PUT_IF((day) != 0, name, date_of_days(day))
@@ -59,6 +60,26 @@ json_t *liable_parties_encode(struct liable_parties list)
     return rows;
 }
 
+static json_t *encode_priorities(struct collateral_priorities list)
+{
+    json_t *rows = json_array();
+    POOL_EACH(one, list)
+        json_array_append_new(rows, JSON_OBJECT_OF(PUT("item", json_integer(one->item)),
+                                                   PUT("granted", one->is_granted)));
+    return rows;
+}
+
+json_t *orders_differences_encode(struct orders_differences list)
+{
+    json_t *rows = json_array();
+    POOL_EACH(one, list)
+        json_array_append_new(rows,
+                              JSON_OBJECT_OF(PUT("kind", piece_codes[one->kind]),
+                                             PUT("sentence", json_integer(one->sentence)),
+                                             PUT("data", one->data), PUT("paper", one->paper)));
+    return rows;
+}
+
 json_t *operative_part_to_json(const struct operative_part *p)
 {
     const bool is_agreed = p->document_kind == DECIDED_BY_SETTLEMENT;
@@ -84,10 +105,20 @@ json_t *operative_part_to_json(const struct operative_part *p)
         PUT_IF(p->late_rate[0] != 0, "late_rate", p->late_rate),
         PUT_DAY_IF_ANY("late_from", p->late_from),
         PUT("fee",
-            JSON_OBJECT_OF(PUT_FEN("total", p->fee_total), PUT_FEN("defendants", p->sums.fee),
-                           PUT("direct", p->is_fee_paid_to_plaintiff))),
+            JSON_OBJECT_OF(
+                PUT_FEN("total", p->fee_total), PUT_FEN("defendants", p->sums.fee),
+                PUT("direct", p->is_fee_paid_to_plaintiff),
+                PUT_IF(p->preservation_fee > 0, "preservation", money_of_fen(p->preservation_fee)),
+                PUT_IF(p->publication_fee > 0, "publication", money_of_fen(p->publication_fee)))),
         PUT("liable", liable_parties_encode(p->liable)), PUT("other", p->other),
-        PUT("compared", p->is_compared), PUT_IF(p->reason[0] != 0, "reason", p->reason));
+        PUT_IF(p->priorities.n > 0, "priorities", encode_priorities(p->priorities)),
+        PUT_IF(p->is_collateral_first, "collateral_first", json_true()),
+        PUT_IF(p->terminates_contract, "terminates", json_true()),
+        PUT_IF(p->dismisses_rest, "dismisses_rest", json_true()), PUT("compared", p->is_compared),
+        PUT_IF(p->is_text_compared, "text_compared", json_true()),
+        PUT_IF(p->differences.n > 0, "differences", orders_differences_encode(p->differences)),
+        PUT_IF(p->further_orders[0] != 0, "further_orders", p->further_orders),
+        PUT_IF(p->reason[0] != 0, "reason", p->reason));
 }
 
 /* Each of the following read functions sets *is_valid to false if the JSON member is invalid. */
@@ -205,7 +236,39 @@ static bool decode_awarded_sums(const json_t *json, struct operative_part *p)
     p->sums.fee = read_amount_in_fen(fee, "defendants", &fits);
     p->fee_total = read_amount_in_fen(fee, "total", &fits);
     p->is_fee_paid_to_plaintiff = json_member_bool(fee, "direct");
-    return fits && p->sums.fee <= p->fee_total;
+    if (json_has_member(fee, "preservation"))
+        p->preservation_fee = read_amount_in_fen(fee, "preservation", &fits);
+    if (json_has_member(fee, "publication"))
+        p->publication_fee = read_amount_in_fen(fee, "publication", &fits);
+    return fits && p->sums.fee <= p->fee_total &&
+           p->preservation_fee + p->publication_fee <= p->fee_total;
+}
+
+static bool decode_priorities(const json_t *rows, struct memory_pool *pool,
+                              struct operative_part *p)
+{
+    bool fits = is_list_or_absent(rows, INT16_MAX);
+    JSON_EACH(row, rows) {
+        const struct collateral_priority one = {
+            read_bounded_int_member(row, "item", INT16_MAX, &fits),
+            json_member_bool(row, "granted")};
+        POOL_APPEND(pool, p->priorities, &one);
+    }
+    return fits;
+}
+
+static bool decode_differences(const json_t *rows, struct memory_pool *pool,
+                               struct operative_part *p)
+{
+    bool fits = is_list_or_absent(rows, INT16_MAX);
+    JSON_EACH(row, rows) {
+        const struct orders_piece one = {read_enum_code(row, "kind", piece_codes, &fits),
+                                         read_bounded_int_member(row, "sentence", INT16_MAX, &fits),
+                                         json_member_str(row, "data"),
+                                         json_member_str(row, "paper")};
+        POOL_APPEND(pool, p->differences, &one);
+    }
+    return fits;
 }
 
 static bool decode_interest(const json_t *json, struct memory_pool *pool, struct operative_part *p)
@@ -253,11 +316,18 @@ enum gz_err operative_part_from_json(const json_t *json, struct memory_pool *poo
     p.pdf_hash = json_member_str(json, "judgment");
     p.other = json_member_str(json, "other");
     p.is_compared = json_member_bool(json, "compared");
+    p.is_text_compared = json_member_bool(json, "text_compared");
+    p.is_collateral_first = json_member_bool(json, "collateral_first");
+    p.terminates_contract = json_member_bool(json, "terminates");
+    p.dismisses_rest = json_member_bool(json, "dismisses_rest");
+    p.further_orders = json_member_str(json, "further_orders");
     p.reason = json_member_str(json, "reason");
     if (json_has_member(json, "days"))
         p.days_to_pay = read_bounded_int_member(json, "days", OPERATIVE_DAYS_MAX, &fits);
     fits = fits && decode_awarded_sums(json, &p) && decode_interest(json, pool, &p) &&
            decode_liable_parties(json_object_get(json, "liable"), pool, &p) &&
+           decode_priorities(json_object_get(json, "priorities"), pool, &p) &&
+           decode_differences(json_object_get(json, "differences"), pool, &p) &&
            (!is_agreed || decode_settlement_terms(json, pool, &p));
     TRY(pool_check_for_failed_allocation(pool));
     if (fits) *out = p;

@@ -25,6 +25,7 @@ bool    continuing_interest_decode(const json_t *rows, int days_per_year, struct
                                    struct continuing_interest_list *out);
 json_t *dated_amounts_encode(struct dated_sums list);
 bool    dated_amounts_decode(const json_t *rows, struct memory_pool *pool, struct dated_sums *out);
+json_t *orders_differences_encode(struct orders_differences list);
 /* Encodes the liable parties, each identified by its position in the suit. */
 json_t *liable_parties_encode(struct liable_parties list);
 /* Adds the party's type of liability ("part") and its limit to `party_json`, a JSON object that

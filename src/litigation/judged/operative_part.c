@@ -132,7 +132,8 @@ struct operative_part operative_part_make_empty(enum decision_document_kind docu
                                    .late_sum = -1,
                                    .late_rate = "",
                                    .other = "",
-                                   .reason = ""};
+                                   .reason = "",
+                                   .further_orders = ""};
 }
 
 const struct liable_party *operative_part_find_liable_party(const struct operative_part *p,

@@ -6,6 +6,7 @@
 #include "litigation/judged/continuing_interest.h"
 #include "litigation/judged/defendant_liability.h"
 #include "litigation/judged/judgment_debt.h"
+#include "litigation/judged/orders_differences.h"
 #include "litigation/memory_pool.h"
 
 enum { OPERATIVE_DAYS_MAX = 1200, OPERATIVE_ACCRUALS_MAX = 30 };
@@ -43,24 +44,13 @@ extern const char
 /* Returns the index of `text` in a NULL-terminated list, or 0 if it is not in the list. */
 int        index_in_string_list(const char *const *list, const char *text);
 
-struct liable_party {
-    const char    *key; /* the bank's identifier for the party */
-    enum liability liability;
-    int64_t        limit;    /* the most that the party owes; 0: no limit */
-    bool is_principal_limit; /* the limit is on principal alone, and interest comes on top */
-    int  party_number; /* the party's number, from 1, in the court's participant list or a form */
-};
-struct liable_parties {
-    struct liable_party *all;
-    size_t               n;
-};
-
 struct operative_part {
     enum decision_document_kind document_kind;
     const char                 *case_number;
     const char                 *pdf_hash; /* the SM3 hash of the sealed decision's PDF, in hex */
     struct awarded_sums         sums;
     int64_t                     fee_total;
+    int64_t preservation_fee, publication_fee; /* 保全费 and 公告费, which fee_total includes */
     bool    is_fee_paid_to_plaintiff; /* the defendants pay their share of the court fee to the
                                          plaintiff */
     int32_t counted_until;
@@ -85,12 +75,21 @@ struct operative_part {
     const char                        *late_rate;
     int32_t                            late_from;
 
-    struct liable_parties liable;
-    const char           *other;
-    /* True if every amount, rate and date of the orders was found in the decision's PDF */
-    bool                  is_compared;
-    /* The judge's reason for confirming orders that were not checked against the PDF */
-    const char           *reason;
+    struct liable_parties        liable;
+    struct collateral_priorities priorities; /* empty if the decision is silent on collateral */
+    /* The guarantors owe only what the borrower's own collateral leaves. LAW 民法典#392 */
+    bool                         is_collateral_first;
+    bool                         terminates_contract;
+    bool        dismisses_rest; /* The judgment dismisses the plaintiff's other claims. */
+    const char *other;
+
+    bool        is_compared; /* The sealed paper agrees with this operative part. */
+    /* The platform compared the orders as text. Older releases only searched for each figure. */
+    bool        is_text_compared;
+    const char *reason; /* The judge's reason for confirming a part that is not compared. */
+    struct orders_differences differences;
+    /* The paper's differing sentences, if it orders something that the fields lack (另有判项). */
+    const char               *further_orders;
 };
 /* Returns a struct without any orders, for use as an initial value. */
 struct operative_part operative_part_make_empty(enum decision_document_kind document_kind);

@@ -1,0 +1,22 @@
+/* The sentences in which a sealed paper's orders differ from those that the operative part prints.
+ * Texts and lists are borrowed. Pure. */
+#pragma once
+#include <stddef.h>
+
+enum orders_piece_kind {
+    PIECE_SAME,
+    PIECE_WORDING,
+    /* The difference holds an amount, rate, period, date, party, kind of liability or end of
+     * interest, or it is a whole clause. */
+    PIECE_MATERIAL,
+};
+/* A run of words, as each side writes it. A side that lacks the words has "". */
+struct orders_piece {
+    enum orders_piece_kind kind;
+    int                    sentence; /* Pieces with the same number form one sentence. */
+    const char            *data, *paper;
+};
+struct orders_differences {
+    struct orders_piece *all;
+    size_t               n;
+};
