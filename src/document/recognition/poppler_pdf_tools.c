@@ -14,6 +14,8 @@
 #include <unistd.h>
 
 #include "base/content_type.h"
+#include "base/wiped_buf.h"
+#include "document/recognition/printed_lines.h"
 #include "host/file.h"
 #include "host/host.h"
 
@@ -226,6 +228,17 @@ enum gz_err pdf_tool_render_at_size(struct bytes file, unsigned page, unsigned s
 }
 
 enum gz_err pdf_tool_extract_plain_text(struct bytes file, struct buf *out)
+{
+    static const char *const         arguments[] = {"pdftotext", "-bbox",     "-raw", "-enc",
+                                                    "UTF-8",     "/dev/fd/3", "-",    NULL};
+    DEFER(wiped_buf_fini) struct buf xhtml = {0};
+    TRY(tool_spawn_and_wait(file, &(struct tool_command){arguments, &for_requests, TEXT_BYTES_MAX},
+                            &xhtml));
+    TRY(buf_add_byte(&xhtml, 0));
+    return printed_lines_read((const char *)xhtml.p, out);
+}
+
+enum gz_err pdf_tool_extract_drawn_text(struct bytes file, struct buf *out)
 {
     return run_pdf_tool(
         file, (const char *const[]){"pdftotext", "-raw", "-enc", "UTF-8", "/dev/fd/3", "-", NULL},

@@ -17,15 +17,20 @@ enum gz_err pdf_tool_render_page(struct bytes file, unsigned page, struct pictur
 /* Renders a page, counted from 0, with `side` pixels along its longer side. */
 enum gz_err pdf_tool_render_at_size(struct bytes file, unsigned page, unsigned side,
                                     struct picture *out);
-/* The memory limit for the two functions below. They run while a user waits, so Poppler gets only
+/* The memory limit for the three functions below. They run while a user waits, so Poppler gets only
  * ten seconds of CPU time. `jpeg` must be empty, and receives the page as a JPEG file, which this
  * process never decodes. */
 enum { PDF_QUICK_MEMORY_MAX = 512 * 1024 * 1024 };
 enum gz_err pdf_tool_count_pages_with_short_timeout(struct bytes file, unsigned *n);
 enum gz_err pdf_tool_render_jpeg_with_short_timeout(struct bytes file, unsigned page,
                                                     struct buf *jpeg);
-/* Appends the PDF's embedded text as lines, with a form feed after each page. */
+/* Appends the PDF's embedded text as valid UTF-8: one line for each printed line from top to
+ * bottom, and a form feed after each page. Overprinted characters come once, diagonal text is left
+ * out, and look-alikes such as Kangxi radicals become the usual characters. */
 enum gz_err pdf_tool_extract_plain_text(struct bytes file, struct buf *out);
+/* Appends the text in the order of drawing, with a form feed after each page. This suits only our
+ * own PDFs, where it keeps the lines of a table's cell together. */
+enum gz_err pdf_tool_extract_drawn_text(struct bytes file, struct buf *out);
 /* Extracts a page's embedded text, if any. Positions are in pixels of `p`, the result of
  * pdf_tool_render_page. The lines are neither sorted nor rotated. */
 enum gz_err pdf_tool_extract_page_lines(struct bytes file, unsigned page, const struct picture *p,

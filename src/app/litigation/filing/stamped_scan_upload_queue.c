@@ -145,7 +145,7 @@ static enum gz_err extract_printed_text(const struct scan_matching_thread_contex
 {
     DEFER(wiped_buf_fini) struct buf pdf = {0};
     TRY(document_render_for_sealing(w->l->fonts, p, &pdf));
-    return pdf_tool_extract_plain_text(buf_bytes(&pdf), out);
+    return pdf_tool_extract_drawn_text(buf_bytes(&pdf), out);
 }
 
 /* Marks where each printed page differs from the document's previous version. The document's pages

@@ -369,7 +369,7 @@ static void only_the_court_gets_the_number_of_a_notices_addressee(void **state)
     assert_ok(issue_record_certificate_for_party(x->l.bank, x->l.db, notice->id, &made));
     assert_false(discloses_party_number(&made));
     assert_ok(record_printout_pdf(&s.facts, "催收记录", &notice, 1, sued_fonts, &made));
-    assert_ok(pdf_tool_extract_plain_text(buf_bytes(&made), &text));
+    assert_ok(pdf_tool_extract_drawn_text(buf_bytes(&made), &text));
     assert_ok(buf_add_byte(&text, 0));
     assert_non_null(strstr((const char *)text.p, "周建"));
     assert_null(strstr((const char *)text.p, "19650410")); /* a cell may break the whole number */
