@@ -8,7 +8,6 @@ import time
 from support.consortium import Checks
 from support.court.court_client import PDF, SLOTS, CourtPlatform, build_filing, filing_document, sm3
 from support.court.court_commands import CourtCommands
-from support.waiting import until
 
 check = Checks()
 LATER, RULING = PDF + b"% filed later\n", PDF + b"% ruling\n"
@@ -72,10 +71,8 @@ def main():
         long_ago = time.time() - 31 * DAY_S
         for path in (unknown, known):
             os.utime(path, (long_ago, long_ago))
-        log = chain.folder / "court.log"
-        start = log.stat().st_size
         chain.start_platform()
-        until(lambda: b"the sweep has ended" in log.read_bytes()[start:])
+        chain.wait_for_jobs()
         check("what nobody has known for a month goes, and nothing else",
               known.exists() and not unknown.exists())
         check("it stops when asked", set(chain.stop_all()) == {0})

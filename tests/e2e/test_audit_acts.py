@@ -54,8 +54,8 @@ class Auditor(PageClient):
 
 def review(feng, auditor, check):
     """Returns one draft, approves those that need a close look, and the rest together."""
-    queue = until(lambda: feng.must_send("reviews"),
-                  lambda q: len(q["close"]["rows"] + q["usual"]["rows"]) == OVERDUE)
+    queue = feng.must_send("reviews")
+    assert len(queue["close"]["rows"] + queue["usual"]["rows"]) == OVERDUE, queue
     for place, row in enumerate(queue["close"]["rows"]):
         feng.must_send(f"reviews/{row['reference']}")
         feng.must_send(f"reviews/{row['reference']}",
@@ -195,6 +195,7 @@ def main():
         yu, feng = (BankStaffClient(courts.pages_port, name, PASSWORDS[name])
                     for name in ("yu", "feng"))
         desk.ask("yu", "draft", "--all")
+        chain.wait_for_jobs()
         suits, returned = review(feng, bank, check)
         assert not yu.must_send("filings/file", {"references": suits})["refused"]
         check("a batch filing names each suit", bank.objects(name="提交法院") == sorted(suits))

@@ -78,8 +78,9 @@ def main():
         cases = courts.cases()
         check("the case system has each once", len(cases) == len(references) and
               {case["number"] for case in cases} == set(numbers.values()), (cases, numbers))
-        # The deliveries of the loans' records still change the statuses for a while.
-        until(lambda: differences(desk, courts), lambda found: not found)
+        chain.wait_for_jobs()
+        found = differences(desk, courts)
+        check("both sides are equal", not found, found)
         check_deadlines_of_all_stages(desk, courts, followed, check)
         phone, served = check_whole_case_on_phones(desk, courts, check)
         check_route_access(doors, courts.pages_port, served, check)

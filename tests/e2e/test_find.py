@@ -4,7 +4,6 @@ import json
 import time
 
 from support.consortium import Checks, Consortium, rows, run
-from support.waiting import until
 
 
 def find(chain, *options, command="find"):
@@ -39,9 +38,8 @@ def main():
         chain.submit(folder)
         contracts, drawdowns = table(folder, "contract"), table(folder, "drawdown")
         number = contracts[2]["合同编号"]
-        # A background job notes the time of a publication after `submit` has seen it.
-        status, found = until(lambda: find(chain, "--contract", number),
-                              lambda answer: all(r["published_ms"] for r in answer[1]))
+        chain.wait_for_jobs()
+        status, found = find(chain, "--contract", number)
         belongs = [r for kind in ("contract", "drawdown", "repayment")
                    for r in table(folder, kind) if r["合同编号"] == number]
         check("by contract: the whole loan, in its order", status == 0

@@ -45,7 +45,7 @@ class Portfolio(BankWithoutLoans):
         self.loans = [ExampleLoan(n, habits[n % len(habits)]["input"]["records"])
                       for n in range(LOANS)]
         self.push(*self.loans)
-        assert until(lambda: (r := chain.status()["records"])["published"] == r["total"])
+        chain.wait_for_jobs()
 
     def push(self, *loans):
         push_example_loans(self.chain.api_port, list(loans))

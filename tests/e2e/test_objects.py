@@ -305,8 +305,9 @@ def sweep(bank, config, place):
         log = bank.chain.folder / "court.log"
         start = log.stat().st_size
         bank.chain.start_platform()
-        until(lambda: log.read_bytes()[start:],
-              lambda said: all(words in said for words in (b"the sweep has ended", *alarms)))
+        bank.chain.wait_for_jobs()
+        logged = log.read_bytes()[start:]
+        assert all(words in logged for words in (b"the sweep has ended", *alarms)), logged
         bank.chain.stop("court")
         return before - store.keys()
 

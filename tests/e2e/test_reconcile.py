@@ -21,14 +21,6 @@ def words(report):
     return sorted({d["difference"] for d in report["found"]})
 
 
-def settle(chain):
-    def is_settled(status):
-        log = status["log"]
-        sizes = {w["size"] for w in log["witnesses"]} | {log["published_size"], log["size"]}
-        return len(sizes) == 1 and status["records"]["published"] == status["records"]["total"]
-    until(chain.status, is_settled)
-
-
 def wait_court(chain, court=1):
     until(lambda: is_listening(chain.base_port + court))
 
@@ -49,7 +41,7 @@ def restore(chain, name, path, kept):
     chain.start(name)
     chain.wait_ready()
     wait_court(chain)
-    settle(chain)
+    chain.wait_for_jobs()
 
 
 def flip_entry(path):
@@ -82,7 +74,7 @@ def change_store(chain, statement, value):
 def restore_store(chain):
     with stopped_bank(chain) as database:
         database.restore()
-    settle(chain)
+    chain.wait_for_jobs()
 
 
 def store(chain, check):
@@ -151,7 +143,7 @@ def mirror(chain, check):
     status, report = reconcile(chain)
     check("a court is away: said, and no difference", status == 0 and report["silent"] == 1, report)
     chain.start("court-basic")
-    settle(chain)
+    chain.wait_for_jobs()
 
 
 def lost_store(chain, check):
@@ -160,7 +152,7 @@ def lost_store(chain, check):
         database.save("old")
     folder, _ = chain.batch(part=2, loans=1)
     chain.submit(folder)
-    settle(chain)
+    chain.wait_for_jobs()
     with stopped_bank(chain) as database:
         database.save()
         newer = {path: path.read_bytes() for path in chain.chain.glob("bank/identity.sqlite")}
@@ -188,7 +180,7 @@ def lost_store(chain, check):
 def recorded(chain, check):
     status, report = reconcile(chain, "--record")
     check("the result is put on the chain", status == 0, report)
-    settle(chain)
+    chain.wait_for_jobs()
     answer = run("find", "--socket", chain.socket, "--json", "--from",
                  time.strftime("%Y-%m-%d", time.gmtime(time.time() + 8 * 3600)), "--kind",
                  "reconciliation.report")
@@ -213,10 +205,7 @@ def main():
         chain.start_all()
         folder, _ = chain.batch(loans=5)
         chain.submit(folder)
-        settle(chain)
-        # A background job notes the time of a publication after the status has shown it.
-        until(lambda: reconcile(chain, "--sample")[1],
-              lambda sample: sample.get("published", {}).get("records") == rows(folder))
+        chain.wait_for_jobs()
         status, report = reconcile(chain)
         check("nothing differs", status == 0 and report["differences"] == 0
               and report["records"] == rows(folder) == report["entries"]
@@ -232,7 +221,7 @@ def main():
         mirror(chain, check)
         lost_store(chain, check)
         recorded(chain, check)
-        settle(chain)
+        chain.wait_for_jobs()
         people = run("reconcile", "--socket", chain.socket, "--sample")
         check("never says 「比对一致」: only a sample was compared", people.returncode == 0
               and "比对一致" not in people.stdout and "其余未比对" in people.stdout, people.stdout)

@@ -14,7 +14,7 @@ from pathlib import Path
 
 from support.databases import check_engine, open_databases
 from support.local_socket import read_status
-from support.waiting import until
+from support.waiting import until, until_jobs_rest
 
 ROOT = Path(__file__).resolve().parents[2]
 PROGRAM = os.environ.get("GUZHENG", str(ROOT / "build/guzheng"))
@@ -70,6 +70,12 @@ def verify(policy, *arguments):
         return answer.returncode, json.JSONDecoder().raw_decode(answer.stdout)[0]
     except ValueError:
         return answer.returncode, {"error": answer.stderr}
+
+
+def is_cosigned(status):
+    return (status and status["records"]["published"] == status["records"]["total"]
+            and all(court["size"] == status["log"]["size"] or court["state"] == "silent"
+                    for court in status["log"]["witnesses"]))
 
 
 def remove(folder):
@@ -137,6 +143,14 @@ class Consortium:
         until(lambda: self.status() or self.children["bank"].poll() is not None)
         if self.children["bank"].poll() is not None:
             sys.exit("the bank does not start: " + self.log("bank"))
+
+    def wait_for_jobs(self):
+        """Waits until the background jobs of bank and platform have dealt with all that happened so
+        far, and every court that answers has cosigned it. docs/dev/testing.md has the limits."""
+        assert PROGRAM.endswith("_for_tests"), "give this test with_hooks in tests/meson.build"
+        until_jobs_rest([self.children[name].pid for name in ("bank", "court")
+                         if name in self.children],
+                        lambda: "bank" not in self.children or is_cosigned(self.status()))
 
     def kill(self, name):
         """kill -9"""

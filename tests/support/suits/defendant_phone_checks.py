@@ -145,8 +145,8 @@ def check_moved_hearing(courts: Any, case_number: str, phone: DefendantPhone, ch
           and new["room"] == "第九法庭" and new["before"]["at"] == old["at"], new)
 
 
-def check_judgment_shown(staff: BankJsonClient, reference: str, phones: list[DefendantPhone],
-                         check: Any) -> None:
+def check_judgment_shown(chain: Any, staff: BankJsonClient, reference: str,
+                         phones: list[DefendantPhone], check: Any) -> None:
     """Checks a judgment that is served only on the first defendant. It awards less than the claim,
     and finds the second defendant not liable."""
     first, second = phones
@@ -160,8 +160,8 @@ def check_judgment_shown(staff: BankJsonClient, reference: str, phones: list[Def
         **known, "act": "judgment", "principal": "5000.00", "liable.2": "不承担责任"})
     assert "record" in answer, answer
     given = staff.ask(f"suits/{reference}/judged")["debt"]
-    # The phone shows an entry only once the courts have cosigned it.
-    shown = until(first.suit_status, lambda suit: suit["judged"])
+    chain.wait_for_jobs()
+    shown = first.suit_status()
     check("he reads what was judged, and owes what the bank counts",
           shown["judged"]["part"] == "debtor" and shown["owed"]["today"] == given["owed"]["total"]
           and shown["judged"]["total"] == given["given"]["total"] != shown["total"], (shown, given))
@@ -235,7 +235,7 @@ def check_whole_case_on_phones(desk: Any, courts: Any,
     check("each has his own last days, and not the bank's",
           [[day["code"] for day in phone.suit_status()["last_days"]] for phone in (first, second)]
           == [["appeal"], []], (first.suit_status(), second.suit_status()))
-    check_judgment_shown(staff, reference, [first, second], check)
+    check_judgment_shown(desk.chain, staff, reference, [first, second], check)
     advance_case("decision_served", "concluded", "effective", "enforcement")
     check("and the day for paying", [day["code"] for day in first.suit_status()["last_days"]]
           == ["perform"], first.suit_status())
