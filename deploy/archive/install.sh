@@ -93,6 +93,6 @@ add_folders
 put_files
 make_known
 echo "已安装到 $to；手册在 $to/share/doc/guzheng/"
-command -v pdftoppm >/dev/null || echo "识别 PDF 扫描件还需要本系统的 poppler-utils。"
+command -v pdftoppm >/dev/null || echo "识别 PDF 扫描件和登记法院的文书还需要本系统的 poppler-utils。"
 # Status 1: processes are left to restart, which it names.
 $to/bin/guzheng version || [ $? = 1 ]

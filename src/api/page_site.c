@@ -62,6 +62,17 @@ static enum gz_err refuse_for_database_outage(struct http_reply *reply)
                               bytes_str(sentence != NULL ? sentence : error_text(GZ_BUSY)), NULL);
 }
 
+/* Appends a refusal without its hints at a command's options, such as " (--file FILE.pdf)". */
+static enum gz_err add_refusal_without_options(struct bytes why, struct buf *out)
+{
+    for (size_t at = 0; at < why.n; at++) {
+        const struct bytes rest = bytes_slice(why, at, why.n);
+        if (bytes_starts(rest, BYTES_LIT(" (--"))) at += bytes_find(rest, ')');
+        else TRY(buf_add_byte(out, why.p[at]));
+    }
+    return GZ_OK;
+}
+
 enum gz_err page_write_error(struct http_reply *reply, enum gz_err e, struct bytes why)
 {
     if (outage_explains(e)) {
@@ -71,8 +82,9 @@ enum gz_err page_write_error(struct http_reply *reply, enum gz_err e, struct byt
             BYTES_LIT("数据库在办理过程中断开。恢复后请先确认是否已办理成功，未成功的请重新办理。"),
             NULL);
     }
-    const struct bytes detail = why.n > 0 ? why : bytes_str(error_text(e));
-    return page_write_problem(reply, err_status(e), err_name(e), detail, NULL);
+    DEFER(buf_fini) struct buf detail = {0};
+    TRY(add_refusal_without_options(why.n > 0 ? why : bytes_str(error_text(e)), &detail));
+    return page_write_problem(reply, err_status(e), err_name(e), buf_bytes(&detail), NULL);
 }
 
 /* --- session cookies, sign-in and sign-out ---------------------------------------------------- */

@@ -9,14 +9,13 @@
 #include "host/host.h"
 #include "intake/pdf_end.h"
 
-static const char broken[] = "文件不完整或已损坏，无法打开：请重新下载或导出，也可以改用截图或照片";
+static const char broken[] = "文件不完整或已损坏，无法打开：请重新下载或导出";
 static const char locked[] =
-    "该 PDF 需要密码才能打开：请输入密码打开后，另存或打印为不带密码的 PDF，也可以逐页截图";
-static const char pageless[] = "该 PDF 已损坏或没有页面：请重新下载或导出，也可以改用截图或照片";
-static const char too_heavy[] =
-    "文件的像素过多或内容过于复杂，无法打开：请降低分辨率后重新保存，也可以改用截图";
+    "该 PDF 需要密码才能打开：请输入密码打开后，另存或打印为不带密码的 PDF";
+static const char pageless[] = "该 PDF 已损坏或没有页面：请重新下载或导出";
+static const char too_heavy[] = "文件的像素过多或内容过于复杂，无法打开：请降低分辨率后重新保存";
 
-static enum gz_err check_pdf_opens(struct bytes pdf, struct buf *why)
+enum gz_err uploaded_pdf_check_can_be_opened(struct bytes pdf, struct buf *why)
 {
     struct original_reader reader;
     unsigned               pages;
@@ -40,12 +39,18 @@ static enum gz_err check_pdf_opens(struct bytes pdf, struct buf *why)
     }
 }
 
-enum gz_err uploaded_file_check_can_be_opened(struct bytes file, struct buf *why)
+static enum gz_err check_image_opens(struct bytes file, struct buf *why)
 {
-    if (content_is_pdf(file)) return check_pdf_opens(file, why);
     const bool        is_png = strcmp(content_type_of(file), "image/png") == 0;
     const enum gz_err e =
         is_png ? image_check_png_integrity(file) : image_check_jpeg_integrity(file);
     if (e != GZ_MALFORMED && e != GZ_LIMIT) return e;
     return refuse(why, GZ_MALFORMED, e == GZ_LIMIT ? too_heavy : broken);
+}
+
+enum gz_err uploaded_file_check_can_be_opened(struct bytes file, struct buf *why)
+{
+    const enum gz_err e = content_is_pdf(file) ? uploaded_pdf_check_can_be_opened(file, why)
+                                               : check_image_opens(file, why);
+    return e == GZ_MALFORMED ? refuse(why, e, "，也可以改用截图或照片") : e;
 }

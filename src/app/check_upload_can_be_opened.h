@@ -9,3 +9,5 @@
  * GZ_MALFORMED: the file does not open. GZ_BUSY: the machine was too busy to check. Both add advice
  * to *why. */
 enum gz_err uploaded_file_check_can_be_opened(struct bytes file, struct buf *why);
+/* The same where only a PDF will do, so the advice offers no picture in its place. */
+enum gz_err uploaded_pdf_check_can_be_opened(struct bytes pdf, struct buf *why);

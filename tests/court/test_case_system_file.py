@@ -18,6 +18,7 @@ from support.court.court_client import (
     record_contract, sm3, upload_status_as_file)
 from support.court.court_commands import PASSWORD, CourtCommands, SandboxCaseSystem
 from support.court.court_restore import restore_older_backup
+from support.court.judgment_pdfs import text_to_pdf
 from support.documents.minimal_files import pdf
 from support.page_client import PageClient
 from support.waiting import until
@@ -245,7 +246,7 @@ def papers(w):
     w.tell("A", "裁判", paper=True, **JUDGMENT)
     decision = w.told("A", "decision")
     wait_ms = w.sql("SELECT next_ms FROM owed_paper")[0][0] - time.time() * 1000
-    check("a paper that is no PDF delays no event, and is the clerk's task for an hour",
+    check("half a PDF delays no event, and is the clerk's task for an hour",
           "files" not in decision and "办案系统未传回民事判决书，待上传" in w.tasks("A")
           and HOUR_MS - 60_000 < wait_ms <= HOUR_MS, (decision, w.tasks("A"), wait_ms))
     w.sql("UPDATE owed_paper SET next_ms = 1")
@@ -272,6 +273,13 @@ def papers(w):
     until(lambda: not w.sql("SELECT 1 FROM file_list WHERE listed < changes"))
     check("and does not go back", len(w.items("B")) == 19)
 
+    w.tell("A", "二审裁判", paper=["民事判决书", w.number("B")])
+    is_attached = "files" in w.told("A", "appeal_decision")
+    w.sql("UPDATE owed_paper SET next_ms = 1")
+    until(lambda: not w.sql("SELECT 1 FROM owed_paper WHERE next_ms = 1"))
+    check("another case's decision counts as not fetched, also at the second try",
+          not is_attached and any("待上传" in task for task in w.tasks("A")), w.tasks("A"))
+
 
 def failing(w):
     w.behave({"do": "refuse", "at": "file 002"}, {"do": "other", "at": "file 006"},
@@ -292,8 +300,9 @@ def failing(w):
     path = "cases/ccb.sd/C/case-system"
     order = {"act": "upload", "paper": w.page("clerk", "GET", path)[1]["papers"][0]["id"]}
     tries = [w.page(user, "POST", path, order, paper)[0] for user, paper in
-             (("other", PDF), ("clerk", b"no PDF"), ("clerk", pdf("ruling")), ("clerk", PDF))]
-    check("the clerk uploads a paper that does not come, once", tries == [404, 400, 200, 409]
+             (("other", PDF), ("clerk", b"%PDF-"), ("clerk", text_to_pdf(w.number("A"))),
+              ("clerk", pdf("ruling")), ("clerk", PDF))]
+    check("the clerk uploads a paper that does not come, once", tries == [404, 400, 400, 200, 409]
           and w.status("C")["docket"][-1]["files"][0]["sm3"] == sm3(pdf("ruling"))
           and decisions_recorded(w) == 3, tries)
 

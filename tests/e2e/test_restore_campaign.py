@@ -14,6 +14,7 @@ from pathlib import Path
 
 from support.bank.case_commands import CaseCommands, run_with_stdin
 from support.consortium import COURTS, ROOT, Checks, Consortium, run
+from support.court.court_client import PDF
 from support.court.court_services import PASSWORD, CourtServices, filing_statuses
 from support.waiting import until
 
@@ -22,7 +23,6 @@ SEED = int(os.environ.get("GUZHENG_SEED", "20261222"))
 DAY_S, MINUTES_S, SETTLED_S = 86400, 600, 120
 ROUNDS = [(sides, age) for age in (DAY_S, MINUTES_S) for sides in (["bank"], ["court"],
                                                                    ["bank", "court"])]
-PDF = b"%PDF-1.4\n% a ruling\n"
 
 
 def set_clock(back_s):

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { readFileSync, readdirSync } from 'node:fs'
 import { after, afterEach, before, test } from 'node:test'
-import { addStaff, atDesk, file, ofAnotherPlaintiff, sm3, upload } from './filer.js'
+import { addStaff, atDesk, blankPdf, file, ofAnotherPlaintiff, sm3, upload } from './filer.js'
 import { until } from './wait.js'
 import {
   COURT,
@@ -195,7 +195,7 @@ test("another court's filing is not there, and a judge's act needs a ruling", as
   assert.equal(await page.getByRole('button', { name: /登记立案/ }).count(), 0)
   const send = page.getByRole('button', { name: /发出裁定书/ })
   assert.ok(await send.isDisabled())
-  const pdf = Buffer.concat([Buffer.from('%PDF-1.4\n'), randomBytes(3 << 20)])
+  const pdf = blankPdf(randomBytes(3 << 19).toString('hex'))
   await page.setInputFiles('input[type=file]', {
     name: 'a.txt',
     mimeType: 'text/plain',
@@ -225,7 +225,7 @@ const registered = async (name) => {
     return now.case_number && now
   })
 }
-const PDF = Buffer.from('%PDF-1.4\n% stamped\n%%EOF\n')
+const PDF = blankPdf('stamped')
 const pickPdf = (page, name) =>
   page.setInputFiles('input[type=file]', { name, mimeType: 'application/pdf', buffer: PDF })
 

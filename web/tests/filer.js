@@ -91,3 +91,14 @@ export const ofAnotherPlaintiff = (line) => {
     code + SIGNS[(31 - (sum % 31)) % 31]
   return copy
 }
+
+/** A PDF of one blank page, which the comment makes unique. */
+export const blankPdf = (comment) =>
+  Buffer.from(`%PDF-1.4
+% ${comment}
+1 0 obj <</Type/Catalog/Pages 2 0 R>> endobj
+2 0 obj <</Type/Pages/Kids[3 0 R]/Count 1>> endobj
+3 0 obj <</Type/Page/Parent 2 0 R/MediaBox[0 0 300 300]>> endobj
+trailer <</Root 1 0 R>>
+%%EOF
+`)

@@ -2,6 +2,7 @@
 
 #include "api/court/court_staff_commands.h"
 #include "api/page_form_upload.h"
+#include "app/court/court_paper.h"
 #include "app/court/desk/mediation_statement_draft.h"
 #include "app/court/filing_status.h"
 #include "base/refusal.h"
@@ -79,8 +80,9 @@ static enum gz_err post_issue_mediation_statement(void *ctx, struct page_call *c
                                           (uint64_t)json_member_int(call->body, "version")))
         return refuse(&call->why, GZ_CONFLICT, MEDIATION_OUTDATED);
     (void)page_call_get_uploaded_file(call, "paper", 1, &pdf);
-    if (!staff_upload_is_acceptable_pdf(pdf))
+    if (pdf.n == 0)
         return refuse(&call->why, GZ_MALFORMED, "请附已盖章的调解书，须为 20 MB 以内的 PDF");
+    TRY(court_paper_check(&c.desk, &c.court_case.suit, DOCKET_DECISION, pdf, &call->why));
     TRY(mediation_statement_parse_form(&c.court_case.decoded, call->body, pdf, &c.mediation,
                                        &call->why));
     TURN_TAKE(s->action_lock);

@@ -68,15 +68,21 @@ static bool copy_first_case_number(const char *text, char out[PAPER_NUMBER_SIZE]
 struct paper_head judgment_heading_read(struct bytes pages)
 {
     static const char *const body_words[] = {"原告", "被告", "申请人", "上诉人", "本院"};
-    struct paper_head        head = {0};
-    char                     text[HEAD_SIZE];
+    static const char *const titles[] = {
+        [TITLE_JUDGMENT] = "判决书", [TITLE_RULING] = "裁定书", [TITLE_MEDIATION] = "调解书"};
+    struct paper_head head = {0};
+    char              text[HEAD_SIZE];
     copy_normalised_text(pages, text, sizeof text);
     for (size_t i = 0; i < COUNT_OF(body_words); i++) {
         char *body = strstr(text, body_words[i]);
         if (body != NULL) *body = 0;
     }
-    const char *title = strstr(text, "判决书");
-    head.is_judgment = title != NULL;
+    copy_normalised_text(pages, head.opening, sizeof head.opening);
+    const char *title = NULL;
+    for (enum paper_title t = TITLE_JUDGMENT; t <= TITLE_MEDIATION && title == NULL; t++) {
+        title = strstr(text, titles[t]);
+        if (title != NULL) head.title = t;
+    }
     head.is_draft = strstr(text, "草稿") != NULL ||
                     (pages.n > 0 && memmem(pages.p, pages.n, GAP_MARK, strlen(GAP_MARK)) != NULL);
     if (title == NULL || !copy_first_case_number(title, head.case_number))
@@ -89,6 +95,32 @@ bool judgment_heading_has_case_number(const struct paper_head *head, const char 
     char folded[2 * PAPER_NUMBER_SIZE];
     copy_normalised_text(bytes_str(case_number), folded, sizeof folded);
     return folded[0] != 0 && strcmp(folded, head->case_number) == 0;
+}
+
+bool judgment_heading_is_numbered_in(const struct paper_head *head, const char *text)
+{
+    char        folded[HEAD_SIZE];
+    const char *end = strstr(head->case_number, "号");
+    if (end == NULL) return false;
+    copy_normalised_text(bytes_str(text), folded, sizeof folded);
+    const size_t n = (size_t)(end - head->case_number) + strlen("号");
+    return memmem(folded, strlen(folded), head->case_number, n) != NULL;
+}
+
+bool judgment_heading_mentions(const struct paper_head *head, const char *words)
+{
+    char folded[HEAD_SIZE];
+    copy_normalised_text(bytes_str(words), folded, sizeof folded);
+    return folded[0] != 0 && strstr(head->opening, folded) != NULL;
+}
+
+bool judgment_heading_text_has_number(const char *text, const char *kind)
+{
+    char folded[PAPER_OPENING_SIZE];
+    copy_normalised_text(bytes_str(text), folded, sizeof folded);
+    for (const char *at = strchr(folded, '('); at != NULL; at = strchr(at + 1, '('))
+        if (memmem(at, case_number_length(at), kind, strlen(kind)) != NULL) return true;
+    return false;
 }
 
 /* Returns an offset inside the judgment's first order, or 0 if none is found. The offset is a few

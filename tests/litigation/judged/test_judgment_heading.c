@@ -25,7 +25,7 @@ static void the_number_is_found_in_any_spelling(void **state)
         assert_true(is_named(texts[i], NUMBER));
         assert_false(is_named(texts[i], "（2025）鲁9902民初7号"));
         assert_false(is_named(texts[i], "（2026）鲁9902民初1号"));
-        assert_true(judgment_heading_read(bytes_str(texts[i])).is_judgment);
+        assert_true(judgment_heading_read(bytes_str(texts[i])).title == TITLE_JUDGMENT);
     }
 }
 
@@ -37,7 +37,8 @@ static void other_papers_are_told_apart(void **state)
     assert_false(is_named(TITLE NUMBER "之一" BODY, NUMBER));
     assert_false(is_named(TITLE "(2026", NUMBER));
     assert_false(is_named("", NUMBER));
-    assert_false(judgment_heading_read(BYTES_LIT("民事裁定书" NUMBER BODY)).is_judgment);
+    assert_false(judgment_heading_read(BYTES_LIT("民事裁定书" NUMBER BODY)).title ==
+                 TITLE_JUDGMENT);
     assert_true(judgment_heading_read(BYTES_LIT("草 稿\n" TITLE NUMBER BODY)).is_draft);
     assert_true(judgment_heading_read(BYTES_LIT(TITLE NUMBER BODY "理由：【请补充】")).is_draft);
     assert_false(judgment_heading_read(BYTES_LIT(TITLE NUMBER BODY "合同草稿")).is_draft);

@@ -159,7 +159,7 @@ test('obstacles, wrong files and a changed figure are named', async () => {
     别案: '不在本批案件中',
     无案号: '文首未找到案号',
     扫描件: '扫描件无法识别',
-    加密: '已加密',
+    加密: '需要密码',
     残缺: '不完整',
     裁定书: '不是判决书',
     未定稿: '“草稿”',

@@ -3,6 +3,7 @@
 #include <ctype.h>
 #include <stdio.h>
 
+#include "app/court/court_paper.h"
 #include "app/court/filing_file_storage.h"
 #include "app/court/desk/staff_filing_actions.h"
 #include "app/court/docket_duplicate_detection.h"
@@ -10,7 +11,6 @@
 #include "app/court/filing/merge_later_filings.h"
 #include "app/court/court_chain_records.h"
 #include "base/beijing.h"
-#include "base/content_type.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "core/base64.h"
@@ -31,8 +31,8 @@ enum {
 
 /* --- fetching court documents ----------------------------------------------------------------- */
 
-/* Decodes a court document from Base64, which may have line breaks as in MIME. GZ_DENIED: the
- * decoded file is not a PDF, or exceeds the size limit for staff uploads. */
+/* Decodes a court document from Base64, which may have line breaks as in MIME. GZ_DENIED: it is not
+ * Base64. */
 static enum gz_err decode_base64_pdf(struct bytes wire, struct buf *out)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
@@ -40,9 +40,7 @@ static enum gz_err decode_base64_pdf(struct bytes wire, struct buf *out)
     TRY(buf_reserve(out, base64_decoded_max(wire.n) + 1));
     for (size_t i = 0; i < wire.n; i++)
         if (wire.p[i] > ' ') text.p[text.n++] = wire.p[i];
-    if (base64_decode(BASE64_STD_PADDED, buf_bytes(&text), out->p, out->cap, &out->n) == GZ_OK &&
-        content_is_pdf(buf_bytes(out)) &&
-        staff_upload_is_acceptable_pdf(content_skip_to_pdf_header(buf_bytes(out))))
+    if (base64_decode(BASE64_STD_PADDED, buf_bytes(&text), out->p, out->cap, &out->n) == GZ_OK)
         return GZ_OK;
     out->n = 0;
     return GZ_DENIED;
@@ -87,21 +85,36 @@ static bool read_document_number(const struct announced_court_document *p,
     return json_is_integer(detail) || text.n > 0;
 }
 
+/* A paper that fails its check counts as not fetched, so a clerk is asked for it. */
+static enum gz_err deny_unusable_paper(enum gz_err checked)
+{
+    if (checked != GZ_MALFORMED && checked != GZ_BUSY) return checked;
+    log_line(LOG_WARNING, "court", "a paper of the case system %s",
+             checked == GZ_BUSY ? "cannot be checked now" : "does not open or is another case's");
+    return GZ_DENIED;
+}
+
 void announced_document_fini(struct announced_court_document *p)
 {
     wiped_buf_fini(&p->content);
+    wiped_buf_fini(&p->text);
 }
 
 enum gz_err announced_document_fetch(struct announced_court_document *p, struct http_client *http,
                                      bool *has_timed_out)
 {
+    DEFER(buf_fini) struct buf            why = {0};
     const struct case_system_call_options call = {.http = http, .timeout_ms = EVENT_WAIT_MS};
     char                                  number[UNFETCHED_NUMBER_MAX + 1];
     p->is_announced = json_member_str(p->rule, "paper")[0] != 0 && read_document_number(p, number);
     if (!p->is_announced) return GZ_OK;
-    const enum gz_err e =
+    enum gz_err e =
         *has_timed_out ? GZ_BUSY : download_court_document(p->system, call, number, &p->content);
     *has_timed_out = p->is_deferred = e == GZ_BUSY;
+    /* Notices come by the thousand and decide nothing, so their text is not read. */
+    struct buf *text = json_member_is(p->rule, "paper", "notice") ? NULL : &p->text;
+    if (e == GZ_OK) e = deny_unusable_paper(court_paper_read(buf_bytes(&p->content), text, &why));
+    if (e != GZ_OK) wiped_buf_fini(&p->content);
     return e == GZ_BUSY || e == GZ_DENIED ? GZ_OK : e;
 }
 
@@ -261,6 +274,18 @@ static enum gz_err has_judge_uploaded_decision(const struct filing_row   *suit,
     return GZ_OK;
 }
 
+/* GZ_DENIED: the paper was not fetched, or is another case's. */
+static enum gz_err check_announced_paper(const struct court_staff_context      *d,
+                                         const struct announced_court_document *p,
+                                         const struct filing_row               *suit,
+                                         const struct unfetched_document       *about)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    if (p->content.n == 0) return GZ_DENIED;
+    return deny_unusable_paper(court_paper_check_case(
+        d, suit, docket_code_from_name(about->entry_code), buf_bytes(&p->text), &why));
+}
+
 enum gz_err announced_document_attach_to_docket_entry(const struct court_staff_context      *d,
                                                       const struct announced_court_document *p,
                                                       const struct filing_row               *suit,
@@ -274,7 +299,9 @@ enum gz_err announced_document_attach_to_docket_entry(const struct court_staff_c
     const struct unfetched_document about = describe_document_announced_by_event(p, &e, suit->id);
     TRY(has_judge_uploaded_decision(suit, &e, &is_there));
     if (is_there) return GZ_OK;
-    if (p->content.n == 0) return unfetched_document_add(d->db, &about);
+    const enum gz_err checked = check_announced_paper(d, p, suit, &about);
+    if (checked == GZ_DENIED) return unfetched_document_add(d->db, &about);
+    TRY(checked);
     const struct received_document paper = build_received_document(about, buf_bytes(&p->content));
     TRY(record_decision_on_chain(d, &paper, suit, &e));
     return attach_fetched_document(d, &paper, suit, &draft->files);
@@ -288,7 +315,9 @@ enum gz_err announced_document_add_as_separate_entry(const struct court_staff_co
     if (!p->is_announced || (manual_entry != NULL && manual_entry->file_hash[0] != 0)) return GZ_OK;
     const struct unfetched_document about =
         describe_document_announced_by_event(p, manual_entry, suit->id);
-    if (p->content.n > 0) {
+    const enum gz_err checked = check_announced_paper(d, p, suit, &about);
+    if (checked != GZ_DENIED) {
+        TRY(checked);
         const struct received_document paper =
             build_received_document(about, buf_bytes(&p->content));
         return add_docket_entry_for_document(d, &paper, manual_entry, suit);
@@ -351,13 +380,15 @@ static enum gz_err fetch_missing_document(const struct file_exchange_job  *c,
 {
     DEFER(filing_row_fini) struct filing_row     suit = {0};
     DEFER(decoded_suit_fini) struct decoded_suit of = {0};
-    DEFER(wiped_buf_fini) struct buf             pdf = {0};
+    DEFER(wiped_buf_fini) struct buf             pdf = {0}, why = {0};
     struct court_staff_context      d = {.court = c->court, .db = c->db, .now = clock_now()};
     struct case_system_call_options call = c->call;
     call.timeout_ms = FETCH_MS;
     call.response_size_max = FETCHED_MAX;
     TRY(load_case_of_missing_document(&d, missing, &suit, &of));
     TRY(download_court_document(c->system, call, missing->case_system_id, &pdf));
+    TRY(deny_unusable_paper(court_paper_check(&d, &suit, docket_code_from_name(missing->entry_code),
+                                              buf_bytes(&pdf), &why)));
     d.now = clock_now();
     return add_missing_document_to_docket(&d, missing, buf_bytes(&pdf));
 }
@@ -380,14 +411,18 @@ enum gz_err missing_court_document_add_from_clerk(const struct court_staff_conte
                                                   int64_t suit_id, int64_t document_id,
                                                   struct bytes pdf, struct buf *why)
 {
-    struct unfetched_document owed = {0};
-    if (!staff_upload_is_acceptable_pdf(pdf))
-        return refuse(why, GZ_MALFORMED, "请附文书，须为 20 MB 以内的 PDF");
+    DEFER(filing_row_fini) struct filing_row suit = {0};
+    struct unfetched_document                owed = {0};
+    if (pdf.n == 0) return refuse(why, GZ_MALFORMED, "请附文书，须为 20 MB 以内的 PDF");
     enum gz_err e = document_id > 0
                         ? unfetched_document_next_in_suit(d->db, suit_id, document_id - 1, &owed)
                         : GZ_MISSING;
-    if (e == GZ_OK)
-        e = owed.id == document_id ? add_missing_document_to_docket(d, &owed, pdf) : GZ_MISSING;
+    if (e == GZ_OK && owed.id != document_id) e = GZ_MISSING;
+    if (e == GZ_OK) {
+        TRY(filing_row_get_by_id(d->db, suit_id, &suit));
+        TRY(court_paper_check(d, &suit, docket_code_from_name(owed.entry_code), pdf, why));
+        e = add_missing_document_to_docket(d, &owed, pdf);
+    }
     if (e != GZ_MISSING && e != GZ_CONFLICT) return e;
     return refuse(why, GZ_CONFLICT, "该文书已收到，或所属节点已撤销：请查看案件的最新情况");
 }

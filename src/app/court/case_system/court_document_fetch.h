@@ -13,6 +13,7 @@ struct announced_court_document {
     /* true if the download timed out, or was skipped after an earlier timeout */
     bool                             is_deferred;
     struct buf                       content; /* the document's PDF; empty if it was not fetched */
+    struct buf                       text;    /* the text of that PDF */
 };
 void announced_document_fini(
     struct announced_court_document *p); /* Frees its contents. Use with DEFER. */
@@ -39,7 +40,7 @@ enum gz_err announced_document_add_as_separate_entry(const struct court_staff_co
  * GZ_MISSING: no retry is due. */
 enum gz_err missing_documents_fetch_next(const struct file_exchange_job *c);
 /* Enters the PDF that a clerk uploads for an announced but missing court document. GZ_MALFORMED:
- * the file is no acceptable PDF. GZ_CONFLICT: the document is no longer missing. Both come with
+ * the file fails court_paper_check. GZ_CONFLICT: the document is no longer missing. Both come with
  * *why. */
 enum gz_err missing_court_document_add_from_clerk(const struct court_staff_context *d,
                                                   int64_t suit_id, int64_t document_id,

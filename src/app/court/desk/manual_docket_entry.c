@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "app/audit_note.h"
+#include "app/court/court_paper.h"
 #include "app/court/filing_file_storage.h"
 #include "app/court/desk/appeal_docket_entry.h"
 #include "app/court/desk/hearing_attendance_entry.h"
@@ -292,7 +293,6 @@ static enum gz_err update_suit_state_and_fee_from_entry(struct manual_entry_cont
 static enum gz_err check_entry_form_is_allowed(const struct manual_entry_context *e,
                                                const struct docket_entry_form    *form)
 {
-    const struct bytes paper = e->request->pdf;
     if (form == NULL)
         return refuse(e->why, GZ_MALFORMED,
                       "该节点不存在或不能在此登记：可登记的节点见 court case 的 forms");
@@ -300,8 +300,7 @@ static enum gz_err check_entry_form_is_allowed(const struct manual_entry_context
         return refuse(e->why, GZ_DENIED, "该节点须由法官登记");
     const char *obstacle = docket_form_blocking_reason(form, e->progress);
     if (obstacle != NULL) return refuse(e->why, GZ_CONFLICT, obstacle);
-    if ((paper.n > 0 || (form->flags & FORM_NEEDS_PDF) != 0) &&
-        !staff_upload_is_acceptable_pdf(paper))
+    if ((form->flags & FORM_NEEDS_PDF) != 0 && e->request->pdf.n == 0)
         return refuse(e->why, GZ_MALFORMED, "请附文书，须为 20 MB 以内的 PDF (--file FILE.pdf)");
     return GZ_OK;
 }
@@ -409,19 +408,20 @@ static enum gz_err load_suit_for_manual_entry(struct manual_entry_context *e)
     return read_and_mask_remark(e);
 }
 
-/* Stores the uploaded PDF before the transaction begins. An upload that is not an acceptable PDF is
- * ignored here and refused later. */
+/* Checks and stores the uploaded PDF before the transaction begins. */
 static enum gz_err stage_uploaded_pdf(struct manual_entry_context *e)
 {
     DEFER(filing_row_fini) struct filing_row suit = {0};
     const struct court_staff_context        *d = e->desk;
     const struct staff_action_request       *o = e->request;
-    if (!staff_upload_is_acceptable_pdf(o->pdf)) return GZ_OK;
+    const char                              *code = json_member_str(o->docket_fields, "code");
+    if (o->pdf.n == 0) return GZ_OK;
     TRY(find_suit_for_manual_entry(e, &suit));
+    TRY(court_paper_check(d, &suit, docket_code_from_name(code), o->pdf, e->why));
     e->paper = court_file_from_content(o->pdf);
     e->decision = court_attachment_of_decision(o->pdf);
     TRY(court_document_stage_file(d->court, d->db, &suit, &e->staged, &e->paper));
-    if (!is_decision_code(json_member_str(o->docket_fields, "code"))) return GZ_OK;
+    if (!is_decision_code(code)) return GZ_OK;
     return court_attachment_encrypt_and_store(d->court, d->db, &suit, &e->staged, &e->decision);
 }
 

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <strings.h>
 
+#include "app/court/court_paper.h"
 #include "app/court/filing_file_storage.h"
 #include "app/court/desk/filing_history.h"
 #include "app/court/desk/jurisdiction_docket_entry.h"
@@ -34,7 +35,7 @@
 #include "store/evidence/audit.h"
 #include "store/evidence/outbox.h"
 
-enum { SUPPLEMENT_DAYS = 7, PAPER_MAX = 20 * 1024 * 1024 };
+enum { SUPPLEMENT_DAYS = 7 };
 
 /* --- performing the actions of clerks and judges on a filing ---------------------------------- */
 
@@ -261,14 +262,9 @@ static enum gz_err apply_ruling_to_related_filing(struct staff_action_context *d
     return e == GZ_CONFLICT ? refuse(d->why, e, "原案已终结，不能再准许撤诉") : e;
 }
 
-bool staff_upload_is_acceptable_pdf(struct bytes content)
-{
-    return bytes_starts(content, BYTES_LIT("%PDF-")) && content.n <= PAPER_MAX;
-}
-
 static bool has_uploaded_pdf(const struct staff_action_context *d)
 {
-    return staff_upload_is_acceptable_pdf(d->request->pdf);
+    return d->request->pdf.n > 0;
 }
 
 /* Attaches the uploaded PDF to the docket entry, and makes it available to the filer. */
@@ -604,8 +600,11 @@ enum gz_err staff_action_run_and_commit(struct court_staff_context        *d,
     DEFER(staged_files_fini) struct staged_files staged = {0};
     DEFER(filing_row_fini) struct filing_row     filed = {0};
     struct court_file                            paper = court_file_from_content(o->pdf);
-    if (staff_upload_is_acceptable_pdf(o->pdf)) {
+    if (o->pdf.n > 0) {
+        /* The paper of every other action is a ruling, and all rulings are checked alike. */
+        const bool is_notice = strcmp(o->action, "notice") == 0;
         TRY(staff_find_accessible_filing(d, o->reference, &filed, why));
+        TRY(court_paper_check(d, &filed, is_notice ? DOCKET_NOTICE : DOCKET_REFUSED, o->pdf, why));
         TRY(court_document_stage_file(d->court, d->db, &filed, &staged, &paper));
     }
     DB_BEGIN(d->db);

@@ -16,8 +16,6 @@ enum gz_err staff_action_run_in_transaction(struct court_staff_context        *d
                                             struct filing_row *out, struct buf *why);
 /* Whether the user's role may perform the action with this name. */
 bool        staff_may_perform_action(const struct court_staff_context *d, const char *action_name);
-/* Whether the content is a PDF within the size limit for staff uploads. */
-bool        staff_upload_is_acceptable_pdf(struct bytes content);
 /* Writes the user's action to the audit trail. `case_number` is a case number, or empty. Call
  * inside a transaction. */
 enum gz_err staff_action_write_to_audit_log(const struct court_staff_context *d,
