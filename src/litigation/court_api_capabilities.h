@@ -18,6 +18,8 @@ enum court_capability {
     COURT_CAN_TAKE_PLANS,
     /* The court accepts several small files in one request, POST /v1/files. */
     COURT_CAN_TAKE_SMALL_FILES,
+    /* The court accepts the elements of award_elements.h. */
+    COURT_CAN_TAKE_AWARD_ELEMENTS,
     COURT_CAPABILITIES,
 };
 /* The limits of POST /v1/files: the most files in one request, and the most bytes in each. */

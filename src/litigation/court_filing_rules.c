@@ -2,6 +2,7 @@
 
 #include "base/text.h"
 #include "core/json_tree.h"
+#include "litigation/award_elements.h"
 
 enum { DEPTH_MAX = 16, NUMBER_MAX = 16, NUMBERS_END = 10000 };
 
@@ -202,7 +203,8 @@ static enum gz_err add_filing_field_error(struct filing_validation_errors *d,
 }
 
 /* Reports each fact in a filing's standard table of facts (要素) whose name the courts' rules do
- * not list. A number appended to a name, as in principal.2, is ignored. */
+ * not list. A number appended to a name, as in principal.2, is ignored. The elements of
+ * award_elements.h need not be listed, but must be well-formed. */
 static enum gz_err report_facts_unknown_to_court_rules(const struct court_filing_rules *p,
                                                        const struct json_node          *elements,
                                                        const struct json_location      *parent,
@@ -213,10 +215,15 @@ static enum gz_err report_facts_unknown_to_court_rules(const struct court_filing
          m = m->next) {
         const struct json_location here = {.parent = &at, .name = m->key};
         if (find_rules_row_by_field(p, "elements", "name",
-                                    bytes_slice(m->key, 0, bytes_find(m->key, '.'))) == NULL)
+                                    bytes_slice(m->key, 0, bytes_find(m->key, '.'))) != NULL)
+            continue;
+        const enum award_element e = award_elements_find(m->key);
+        if (e == AWARD_ELEMENTS || parent != NULL)
             TRY(filing_errors_add(d, &here, "element_unknown",
                                   "受理规则中没有这项要素：请核对名称，或写入其他说明",
                                   BLOCKS_ACCEPTANCE));
+        else if (award_elements_decode(e, m->text) < 0)
+            TRY(filing_errors_add(d, &here, "format", award_elements_hint(e), BLOCKS_RECEIPT));
     }
     return GZ_OK;
 }

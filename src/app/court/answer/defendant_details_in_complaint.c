@@ -2,10 +2,11 @@
 
 #include <stdio.h>
 
-#include "app/court/acceleration_notice_date.h"
 #include "app/court/filing_json_helpers.h"
+#include "app/court/pleaded_facts.h"
 #include "app/docket_decoding.h"
 #include "app/case_participant_roster.h"
+#include "base/chinese_date.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/json_value_parsers.h"
@@ -19,6 +20,18 @@ const json_t *filed_suit_defendant(const struct filed_suit_defendant_view *s)
                           (size_t)s->defendant_position - 1);
 }
 
+json_t *filed_suit_defendant_label(const struct filed_suit_defendant_view *s)
+{
+    const json_t *own = filed_suit_defendant(s);
+    if (own == NULL) return NULL;
+    return case_participant_display_name(json_object_get(s->filing_json, "participants"), own);
+}
+
+const char *filed_suit_element(const struct filed_suit_defendant_view *s, const char *name)
+{
+    return json_member_str(json_object_get(s->filing_json, "elements"), name);
+}
+
 /* Counts `name` in a list separated by 、. Only whole names match, because a shop that is named
  * after a person is not that person. */
 static size_t count_name_in_list(const char *names, const char *name)
@@ -30,6 +43,12 @@ static size_t count_name_in_list(const char *names, const char *name)
         if (end == NULL) return found;
         names = end + strlen("、");
     }
+}
+
+bool filed_suit_defendant_is_among(const struct filed_suit_defendant_view *s, const char *names)
+{
+    DEFER(json_unref) json_t *label = filed_suit_defendant_label(s);
+    return label != NULL && count_name_in_list(names, json_string_value(label)) > 0;
 }
 
 static size_t count_name_in_complaint_field(const struct filed_suit_defendant_view *s,
@@ -60,10 +79,8 @@ static size_t count_earlier_same_name_defendants(const struct filed_suit_defenda
  * with the same name are distinguished by their position. */
 const char *filed_suit_defendant_role(const struct filed_suit_defendant_view *s)
 {
-    const json_t             *parties_json = json_object_get(s->filing_json, "participants");
-    const json_t             *own = json_array_get(parties_json, (size_t)s->defendant_position - 1);
-    DEFER(json_unref) json_t *label = case_participant_display_name(parties_json, own);
-    const char               *name = json_member_str(own, "name");
+    DEFER(json_unref) json_t *label = filed_suit_defendant_label(s);
+    const char               *name = json_member_str(filed_suit_defendant(s), "name");
     const size_t              borrowers = count_name_in_complaint_field(s, "borrower", name);
     const size_t              before = count_earlier_same_name_defendants(s);
     if (before < borrowers) return "borrower";
@@ -74,6 +91,11 @@ const char *filed_suit_defendant_role(const struct filed_suit_defendant_view *s)
     /* The complaint lists a name only once even if two borrowers share it, so any match among the
      * borrowers makes this defendant a borrower. */
     return borrowers > 0 ? "borrower" : "other";
+}
+
+bool filed_suit_defendant_is_heir(const struct filed_suit_defendant_view *s)
+{
+    return pleaded_facts_heirship(s) == PLEADED_HEIR;
 }
 
 /* Returns the value of the complaint's field `field` that has the same numeric suffix as `key`.
@@ -120,20 +142,15 @@ static enum security_kind detect_mortgage_or_pledge(const char *claim_text, cons
 static struct filed_collateral_item decode_collateral_item(
     const struct filed_suit_defendant_view *s, const char *key)
 {
-    const json_t *parties_json = json_object_get(s->filing_json, "participants"),
-                 *own = filed_suit_defendant(s);
-    const json_t *elements = json_object_get(s->filing_json, "elements");
-    DEFER(json_unref)
-    json_t      *label = own == NULL ? NULL : case_participant_display_name(parties_json, own);
-    const char  *called = label == NULL ? json_member_str(own, "name") : json_string_value(label);
-    struct money limit = {0};
+    const json_t                *elements = json_object_get(s->filing_json, "elements");
+    struct money                 limit = {0};
     struct filed_collateral_item out = {
         .asset = complaint_field_with_same_number_suffix(elements, key, "collateral"),
         .provider = complaint_field_with_same_number_suffix(elements, key, "collateral_provider"),
         .registration =
             complaint_field_with_same_number_suffix(elements, key, "collateral_registration")};
-    out.kind = detect_mortgage_or_pledge(json_member_str(elements, "security_claim"), out.asset);
-    out.is_from_defendant = own != NULL && count_name_in_list(out.provider, called) > 0;
+    out.kind = detect_mortgage_or_pledge(filed_suit_element(s, "security_claim"), out.asset);
+    out.is_from_defendant = filed_suit_defendant_is_among(s, out.provider);
     (void)input_date_decode(bytes_str(complaint_field_with_same_number_suffix(
                                 elements, key, "collateral_contract_date")),
                             &out.signed_on);
@@ -186,9 +203,8 @@ struct defendant_collateral_summary filed_suit_defendant_collateral(
 
 json_t *filed_suit_acceleration_notice_day_json(const struct filed_suit_defendant_view *s)
 {
-    const struct bytes day =
-        acceleration_notice_day_text(json_object_get(s->filing_json, "elements"));
-    return json_of_bytes(day);
+    const struct date day = pleaded_facts_notice_day(json_object_get(s->filing_json, "elements"));
+    return json_string(day.year == 0 ? "" : date_in_chinese(day).text);
 }
 
 json_t *filed_suit_defendant_contact_json(const struct filed_suit_defendant_view *s)
@@ -217,7 +233,7 @@ static bool clause_has_address_for_name(const char *text, const char *end, const
 struct bytes filed_suit_service_address_clause(const struct filed_suit_defendant_view *s)
 {
     const char *name = json_member_str(filed_suit_defendant(s), "name");
-    const char *line = json_member_str(json_object_get(s->filing_json, "elements"), "other_facts");
+    const char *line = filed_suit_element(s, "other_facts");
     while (*line != 0) {
         line += strspn(line, "0123456789. \n");
         const char *end = line + strcspn(line, "\n"), *list = strstr(line, "送达地址：");

@@ -17,13 +17,22 @@ struct filed_suit_defendant_view {
 /* Returns the defendant's entry in the filing's participants, or NULL if no defendant is
  * selected. */
 const json_t *filed_suit_defendant(const struct filed_suit_defendant_view *s);
+/* Returns the defendant's name as documents print it, which tells namesakes apart, as a new JSON
+ * string. Returns NULL if no defendant is selected. */
+json_t       *filed_suit_defendant_label(const struct filed_suit_defendant_view *s);
+/* Whether a list of names, separated by 、, has the defendant's label. */
+bool filed_suit_defendant_is_among(const struct filed_suit_defendant_view *s, const char *names);
+/* Returns one of the complaint's elements, or "". */
+const char *filed_suit_element(const struct filed_suit_defendant_view *s, const char *name);
+/* Whether the defendant is known to be sued as an heir (pleaded_facts.h). */
+bool        filed_suit_defendant_is_heir(const struct filed_suit_defendant_view *s);
 /* Returns why the defendant is sued, according to the complaint: "borrower", "guarantor", "owner"
  * (of collateral) or "other", such as an heir. */
-const char   *filed_suit_defendant_role(const struct filed_suit_defendant_view *s);
+const char *filed_suit_defendant_role(const struct filed_suit_defendant_view *s);
 /* Returns one of the complaint's fields about the defendant's own guarantee, such as
  * "guarantee_mode", or "" if there is none. */
-const char   *filed_suit_guarantee_field(const struct filed_suit_defendant_view *s,
-                                         const char                             *element);
+const char *filed_suit_guarantee_field(const struct filed_suit_defendant_view *s,
+                                       const char                             *element);
 /* The collateral that the defendant has provided. */
 struct defendant_collateral_summary {
     size_t  assets_n;

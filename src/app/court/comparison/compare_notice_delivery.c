@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "app/court/comparison/complaint_evidence_comparison.h"
-#include "app/court/acceleration_notice_date.h"
+#include "app/court/pleaded_facts.h"
 #include "base/beijing.h"
 #include "base/chinese_date.h"
 #include "host/json_member.h"
@@ -88,11 +88,13 @@ static bool has_notice_returned_undelivered(const struct complaint_comparison_co
 
 enum gz_err comparison_check_notice_delivery(const struct complaint_comparison_context *c)
 {
-    char                              day[TEXT_SIZE], with[TEXT_SIZE];
+    char              day[TEXT_SIZE], with[TEXT_SIZE], filed[TEXT_SIZE] = "";
+    const struct date pleaded = pleaded_facts_notice_day(c->elements);
+    if (pleaded.year != 0) (void)snprintf(filed, sizeof filed, "%s", date_in_chinese(pleaded).text);
     struct complaint_field_comparison row = {.label = "提前到期通知的送达",
                                              .json_pointer = "/elements/early_maturity",
                                              .reason = "claims_unclear",
-                                             .filed = acceleration_notice_day_text(c->elements),
+                                             .filed = bytes_str(filed),
                                              .message = "未从证据中读取到送达记录，未核对"};
     if (!json_member_is(c->elements, "early_maturity", "是")) return GZ_OK;
     row.record = find_delivered_acceleration_notice(c, row.filed);

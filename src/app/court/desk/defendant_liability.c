@@ -1,25 +1,12 @@
 #include "app/court/desk/defendant_liability.h"
 
-#include <stdlib.h>
-
-#include "app/court/money_amount_in_text.h"
+#include "app/court/pleaded_facts.h"
 #include "base/beijing.h"
 #include "host/json_type_conversions.h"
 #include "litigation/lenient_text_compare.h"
 #include "litigation/working_day_calendar.h"
 
-enum {
-    STATUTORY_MONTHS = 6 /* the statutory guarantee period: LAW 民法典#692 */,
-    MONTHS_A_YEAR = 12,
-    PERIOD_MONTHS_MAX = 1200
-};
-
-static bool consume_prefix(const char **text, const char *prefix)
-{
-    if (strncmp(*text, prefix, strlen(prefix)) != 0) return false;
-    *text += strlen(prefix);
-    return true;
-}
+enum { STATUTORY_MONTHS = 6 }; /* the statutory guarantee period: LAW 民法典#692 */
 
 bool defendant_has_role(const struct case_dispute *c, const struct case_defendant *d,
                         const char *role)
@@ -31,41 +18,6 @@ bool defendant_has_role(const struct case_dispute *c, const struct case_defendan
 
 /* --- reading the liability that the complaint claims against a defendant ---------------------- */
 
-/* The complaint has no field for a guarantor's maximum liability, so the amount is read from the
- * text of the guarantee's terms, such as 最高债权额500,000.00元. */
-static void read_guarantee_limit(const char *terms, struct award_defendant *out)
-{
-    const char  *principal = strstr(terms, "本金"), *from = NULL;
-    struct money limit;
-    for (const char *at = terms; (at = strstr(at, "最高")) != NULL; at++) from = at;
-    if (from == NULL) return;
-    const char *end = from;
-    out->has_unread_limit = !parse_next_amount_in_text(&end, &limit);
-    if (out->has_unread_limit) return;
-    out->limit = money_fen(limit);
-    out->is_principal_limit = principal != NULL && principal < end;
-}
-
-/* Recognises a guarantor's heir by the complaint's wording
- * 被告某某（在所得某某遗产实际价值范围内）, meaning "up to the value of the inherited estate". */
-static bool is_guarantors_heir(const json_t *elements, const char *name)
-{
-    const char *claim = json_member_str(elements, "security_claim");
-    for (const char *at = claim; name[0] != 0 && (at = strstr(at, name)) != NULL;) {
-        at += strlen(name);
-        if (consume_prefix(&at, "（在所得")) return true;
-    }
-    return false;
-}
-
-/* Whether the words occur in the complaint's first claim, which is the claim for the principal. */
-static bool claim_for_principal_contains_text(const json_t *elements, const char *text)
-{
-    const char *claims = json_member_str(elements, "claims_text");
-    const char *at = strstr(claims, text);
-    return at != NULL && at < claims + strcspn(claims, "\n");
-}
-
 static enum liability find_guarantee_mode(const struct filed_suit_defendant_view *suit)
 {
     const char *mode = filed_suit_guarantee_field(suit, "guarantee_mode");
@@ -76,26 +28,26 @@ static enum liability find_guarantee_mode(const struct filed_suit_defendant_view
 struct award_defendant defendant_claimed_liability(const struct case_dispute   *c,
                                                    const struct case_defendant *d)
 {
-    const json_t                          *elements = c->court_case.decoded.filing.elements;
     const struct filed_suit_defendant_view suit =
         case_data_for_defence_form(&c->court_case, d->position);
     const struct defendant_collateral_summary collateral = filed_suit_defendant_collateral(&suit);
+    const enum pleaded_heirship               heirship = pleaded_facts_heirship(&suit);
     struct award_defendant                    out = {.party_number = d->position,
-                                                     .has_collateral = collateral.assets_n > 0};
+                                                     .has_collateral = collateral.assets_n > 0,
+                                                     .is_heir = heirship == PLEADED_HEIR};
     if (defendant_has_role(c, d, "borrower")) {
         out.claimed_liability = LIABLE_DEBTOR;
     } else if (defendant_has_role(c, d, "guarantor")) {
-        out.is_heir = is_guarantors_heir(elements, d->name);
+        const struct pleaded_limit limit = pleaded_facts_limit(&suit);
         out.claimed_liability = out.is_heir ? LIABLE_COLLATERAL : find_guarantee_mode(&suit);
-        read_guarantee_limit(filed_suit_guarantee_field(&suit, "guarantee_content"), &out);
-    } else if (claim_for_principal_contains_text(elements, "遗产") &&
-               (!out.has_collateral || claim_for_principal_contains_text(elements, d->name))) {
-        out.is_heir = true;
+        out.has_unread_limit = limit.amount_fen == PLEADED_UNREAD;
+        out.limit = out.has_unread_limit ? 0 : limit.amount_fen;
+        out.is_principal_limit = limit.is_principal;
+    } else if (out.is_heir || out.has_collateral) {
         out.claimed_liability = LIABLE_COLLATERAL;
-    } else if (out.has_collateral) {
-        out.claimed_liability = LIABLE_COLLATERAL;
-        out.limit = collateral.secured_limit_fen;
+        out.limit = out.is_heir ? 0 : collateral.secured_limit_fen;
     }
+    if (heirship == PLEADED_HEIR_UNREAD) out.claimed_liability = LIABLE_UNNAMED;
     return out;
 }
 
@@ -114,48 +66,6 @@ struct award_defendant defendant_liability_as_found_by_judge(const struct case_d
 }
 
 /* --- checking whether the bank acted within the guarantee period ------------------------------ */
-
-/* Parses a number in Arabic or Chinese numerals (24, 两, 十八, 一百二十) and advances *text past
- * it. Returns 0 if the text does not begin with a number. */
-static long consume_number(const char **text)
-{
-    static const char *const digits[] = {"零", "一", "二", "三", "四",
-                                         "五", "六", "七", "八", "九"};
-    char                    *end = NULL;
-    long                     sum = strtol(*text, &end, 10), digit = 0;
-    if (end != *text) {
-        *text = end;
-        return sum;
-    }
-    for (const char *before = NULL; before != *text;) {
-        before = *text;
-        digit = consume_prefix(text, "两") ? 2 : 0;
-        for (long i = 0; i < (long)COUNT_OF(digits) && digit == 0; i++)
-            if (consume_prefix(text, digits[i])) digit = i;
-        if (consume_prefix(text, "百")) sum += 100 * digit;
-        else if (consume_prefix(text, "十")) sum += 10 * (digit == 0 ? 1 : digit);
-        else sum += digit;
-    }
-    return sum;
-}
-
-/* Reads the length of the guarantee period from the guarantee's terms. They say either
- * 保证期间未约定 (none agreed) or, for example, 保证期间为主债务履行期限届满之日起三年 (three years
- * from maturity). */
-static void read_guarantee_months(struct guarantee_period *p)
-{
-    const char *period = strstr(p->terms, "保证期间");
-    if (period == NULL) return;
-    const char *length = strstr(period, "届满之日起");
-    p->is_statutory = consume_prefix(&period, "保证期间未约定");
-    if (p->is_statutory) p->months = STATUTORY_MONTHS;
-    if (length == NULL) return;
-    length += strlen("届满之日起");
-    const long n = consume_number(&length);
-    if (n <= 0 || n > PERIOD_MONTHS_MAX) return;
-    if (consume_prefix(&length, "年")) p->months = (int)n * MONTHS_A_YEAR;
-    else if (consume_prefix(&length, "个月")) p->months = (int)n;
-}
 
 /* Whether the bank's notice was addressed to this defendant. If the notice has no identity number,
  * it is matched by name, but only if no other defendant has the same name. */
@@ -222,7 +132,9 @@ struct guarantee_period guarantee_period_check_expiry(const struct case_dispute 
                                    .sued_on = joined == NULL || is_general
                                                   ? status->received_on
                                                   : docket_entry_event_date(joined)};
-    read_guarantee_months(&out);
+    const int               months = pleaded_facts_months(&suit);
+    out.is_statutory = months == 0;
+    if (months != PLEADED_UNREAD) out.months = out.is_statutory ? STATUTORY_MONTHS : months;
     if (out.months > 0 && out.from.year != 0)
         out.until =
             first_working_day_on_or_after(date_plus_months(out.from, (uint64_t)out.months)).date;

@@ -4,6 +4,7 @@
 
 #include "app/court/desk/defendant_liability.h"
 #include "app/court/filing_json_helpers.h"
+#include "app/court/pleaded_facts.h"
 #include "app/court/filing/filing_review_checklist.h"
 #include "litigation/statutory_rates.h"
 #include "litigation/lenient_text_compare.h"
@@ -314,8 +315,12 @@ static struct issue_outcome propose_liability_outcome(const struct inputs_for_de
                                                       int                         position,
                                                       const struct issue_outcome *topics)
 {
-    const struct case_dispute   *c = b->dispute;
-    const struct case_defendant *d = case_defendant_at_position(&c->court_case, position);
+    const struct case_dispute             *c = b->dispute;
+    const struct case_defendant           *d = case_defendant_at_position(&c->court_case, position);
+    const struct filed_suit_defendant_view suit =
+        case_data_for_defence_form(&c->court_case, position);
+    if (pleaded_facts_heirship(&suit) == PLEADED_HEIR_UNREAD)
+        return undecided_outcome("系统未能读取该被告是否仅以所得遗产为限承担责任，请查阅起诉状");
     if (defendant_has_role(c, d, "guarantor")) return undecided_outcome("保证责任须由法官审查");
     if (!defendant_has_role(c, d, "borrower")) return undecided_outcome("其责任须由法官审查");
     if (!is_borrower_in_contract(&b->evidence->proved, d) ||

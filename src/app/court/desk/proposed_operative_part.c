@@ -5,6 +5,7 @@
 #include "app/court/desk/claim_after_repayments.h"
 #include "app/court/filing_json_helpers.h"
 #include "app/court/filing/settlement_request_filing.h"
+#include "app/court/pleaded_facts.h"
 #include "litigation/court_fee.h"
 #include "litigation/json_value_parsers.h"
 #include "litigation/loan_event.h"
@@ -39,8 +40,6 @@ static void propose_continuing_interest(const struct filing_content *content,
 {
     struct operative_part *p = &out->part;
     int32_t                ppm = 0;
-    if (strstr(json_member_str(content->elements, "interest_method"), "365日") != NULL)
-        p->day_base = 365;
     if (!json_member_is(content->elements, "interest_until_paid", "是")) return;
     if (!input_rate_decode(json_member_bytes(content->elements, "penalty_rate"), &ppm) || ppm == 0)
         return;
@@ -88,6 +87,7 @@ static enum gz_err propose_from_complaint(const struct decoded_suit  *c,
     p->fee_total = p->sums.fee;
     (void)input_date_decode(json_member_bytes(line->elements, "interest_until"), &until);
     p->counted_until = days_since_1970_or_zero(until);
+    if (pleaded_facts_day_base(line->elements) == 365) p->day_base = 365;
     if (decision_kind == DECIDED_BY_SETTLEMENT) return GZ_OK;
     const int days = court_case_days_to_pay_judgment(&c->status.progress);
     p->days_to_pay = days >= 0 ? days : JUDGMENT_USUAL_DAYS;

@@ -4,7 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/filing/court_api_capabilities.h"
+#include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "litigation/award_elements.h"
+
+enum { ELEMENTS_MAX = 400 }; /* The most elements that the courts accept in one filing. */
 
 /* --- formatting field values ------------------------------------------------------------------ */
 
@@ -149,6 +154,25 @@ enum gz_err filing_add_suit_fields(struct parsed_suit *s, json_t *filing)
     return e;
 }
 
+static void remove_award_elements(json_t *elements)
+{
+    const char *key;
+    json_t     *value;
+    void       *next;
+    json_object_foreach_safe(elements, next, key, value)
+    {
+        if (award_elements_find(bytes_str(key)) != AWARD_ELEMENTS) json_object_del(elements, key);
+    }
+}
+
+enum gz_err filing_json_fit_elements(struct db *db, json_t *elements)
+{
+    bool is_taken;
+    TRY(court_api_has_capability(db, COURT_CAN_TAKE_AWARD_ELEMENTS, &is_taken));
+    if (!is_taken || json_object_size(elements) > ELEMENTS_MAX) remove_award_elements(elements);
+    return GZ_OK;
+}
+
 /* --- comparing and merging filings ------------------------------------------------------------ */
 
 static bool list_contains_file(const json_t *list, const json_t *item)
@@ -165,6 +189,14 @@ static bool is_file_list_member_name(const char *member)
     return strcmp(member, "documents") == 0 || strcmp(member, "evidence") == 0;
 }
 
+/* An upgrade of the bank or the platform adds elements, but gives the court nothing new. */
+static bool adds_only_award_elements(const json_t *sent, json_t *elements)
+{
+    DEFER(json_unref) json_t *rest = json_copy(elements);
+    remove_award_elements(rest);
+    return json_equal(sent, rest);
+}
+
 json_t *filing_json_parts_not_yet_sent(const json_t *already_sent, const json_t *filing)
 {
     static const char *const own[] = {"reference", "kind", "court", "about", "batch"};
@@ -176,6 +208,7 @@ json_t *filing_json_parts_not_yet_sent(const json_t *already_sent, const json_t 
         const json_t *had = json_object_get(already_sent, member);
         for (size_t i = 0; i < COUNT_OF(own); i++) is_own |= strcmp(member, own[i]) == 0;
         if (is_own || json_equal(had, value)) continue;
+        if (strcmp(member, "elements") == 0 && adds_only_award_elements(had, value)) continue;
         if (!is_file_list_member_name(member)) {
             json_object_set(out, member, value);
             continue;

@@ -164,7 +164,7 @@ static void a_delivery_matches_only_with_its_receipt(void **state)
     assert_row(what, "matches ok");
     add_call(6, "m", "file/1", "未送达");
     assert_row(what, "unchecked warn");
-    set_element("facts_text", "通知于2026年4月6日送达。");
+    set_element("facts_text", "提前到期通知于2026年4月6日送达。");
     assert_row(what, "differs bad");
 }
 
@@ -177,7 +177,7 @@ static void a_guarantors_receipt_is_not_the_borrowers(void **state)
 {
     (void)state;
     set_element("early_maturity", "是");
-    set_element("facts_text", "通知于2026年5月6日送达。");
+    set_element("facts_text", "提前到期通知于2026年5月6日送达。");
     add_call(4, "g", "file/2", "已签收");
     set_text(fields_of_item(3), "party.name", "罗春燕");
     assert_row("提前到期通知的送达", "unchecked wait");
@@ -202,7 +202,7 @@ static void records_with_a_day_alone_are_compared(void **state)
     set_element("contract_date", "2026-01-02");
     assert_rows("differs", "签订日期 ");
     set_element("early_maturity", "是");
-    set_element("facts_text", "通知于2026年5月6日送达。");
+    set_element("facts_text", "提前到期通知于2026年5月6日送达。");
     add_call(4, "n", "file/2", "已签收");
     replace_time_by_day(fields_of_item(3), "delivered_at", "delivered_on", "2026-05-06");
     assert_row("提前到期通知的送达", "matches ok");

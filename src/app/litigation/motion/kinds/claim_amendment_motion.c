@@ -4,6 +4,7 @@
 #include "app/case_participant_roster.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/draft/validate_suit_documents.h"
+#include "app/litigation/filing/court_filing_json.h"
 #include "app/litigation/motion/kinds/defendant_contact_changes.h"
 #include "app/litigation/motion/kinds/motion_document_json.h"
 #include "app/litigation/motion/kinds/unsubmitted_evidence.h"
@@ -412,6 +413,7 @@ static enum gz_err set_amendment_claim(struct motion_builder *d, const json_t *c
     json_t *elements = json_deep_copy(json_object_get(claim, "elements"));
     motion_set_filing_field(d, "amount", json_incref(json_object_get(claim, "amount")));
     motion_set_filing_field(d, "elements", elements);
+    TRY(filing_json_fit_elements(d->context->l->db, elements));
     json_object_set(d->text, "amount", json_object_get(claim, "amount"));
     return add_address_changes_to_remarks(&d->file, json_object_get(d->kind_data, "changed"),
                                           elements);
