@@ -35,7 +35,7 @@ static json_t *judgment_payment_terms_json(const struct proposed_judgment *j)
     return JSON_OBJECT_OF(
         PUT("days", json_integer(j->choices.days_to_pay)),
         PUT("direct", j->choices.is_fee_paid_to_plaintiff),
-        PUT_IF(j->choices.court_fee > 0, "fee", money_of_fen(j->operative_part.sums.fee)),
+        PUT_IF(j->choices.court_fee > 0, "fee", money_of_fen(j->defendants_court_fee)),
         PUT("total", money_of_fen((int64_t)j->award.award.total)));
 }
 

@@ -6,6 +6,7 @@
 #include "base/refusal.h"
 #include "document/docx_writer.h"
 #include "host/json_object_builder.h"
+#include "host/json_ref.h"
 #include "host/turn.h"
 
 struct judgment_page_context {
@@ -42,9 +43,9 @@ static enum gz_err load_judgment_page_context(const struct court *court, struct 
 static json_t *judgment_court_fee_json(const struct proposed_judgment *j)
 {
     const bool is_chosen = j->award.findings.choices.court_fee > 0;
-    return JSON_OBJECT_OF(PUT("total", money_of_fen(j->operative_part.fee_total)),
+    return JSON_OBJECT_OF(PUT("total", money_of_fen((int64_t)j->award.award.fee)),
                           PUT("proposed", money_of_fen((int64_t)j->award.award.defendants_fee)),
-                          PUT_IF(is_chosen, "chosen", money_of_fen(j->operative_part.sums.fee)));
+                          PUT_IF(is_chosen, "chosen", money_of_fen(j->defendants_court_fee)));
 }
 
 static enum gz_err get_judgment_drafting_status(void *ctx, struct page_call *call, json_t **answer)
@@ -62,6 +63,8 @@ static enum gz_err get_judgment_drafting_status(void *ctx, struct page_call *cal
                                PUT("is_locked", (bool)(stage >= FINDINGS_ENTERED)),
                                PUT("days", json_integer(j->choices.days_to_pay)),
                                PUT("direct", j->choices.is_fee_paid_to_plaintiff),
+                               PUT_IF(j->questions.n > 0 && j->award.undecided_issues_n == 0,
+                                      "questions", judgment_questions_json(&j->questions)),
                                PUT_IF(j->has_operative_part, "fee", judgment_court_fee_json(j))));
 }
 
@@ -71,10 +74,13 @@ static enum gz_err store_judgment_payment_terms(struct court_staff_api_context *
     DB_SESSION(db, s->court->records->pool);
     DEFER(judgment_page_context_fini) struct judgment_page_context c = {0};
     struct judge_payment_and_fee_choices                           choices;
+    DEFER(json_unref) json_t                                      *answers = NULL;
     TRY(load_judgment_page_context(s->court, db, call, &c));
     TRY(proposed_judgment_parse_choices(&c.judgment, call->body, &choices, &call->why));
+    TRY(judgment_questions_read(&c.judgment.questions, json_object_get(call->body, "answers"),
+                                &answers, &call->why));
     TURN_TAKE(s->action_lock);
-    return findings_store_judgment_choices(&c.desk, c.contest.court_case.suit.id, choices,
+    return findings_store_judgment_choices(&c.desk, c.contest.court_case.suit.id, choices, answers,
                                            &call->why);
 }
 

@@ -16,9 +16,9 @@ enum { NOTICE_DAYS = 3 };
 
 const char *judgment_obstacle_name(enum judgment_obstacle_kind kind)
 {
-    static const char *const names[] = {"unserved", "answer_open",      "unheard",
-                                        "summons",  "plaintiff_absent", "pending",
-                                        "finding",  "repayment",        "no_sum"};
+    static const char *const names[] = {"unserved",         "answer_open", "unheard", "summons",
+                                        "plaintiff_absent", "pending",     "finding", "repayment",
+                                        "no_sum",           "question"};
     return names[kind];
 }
 

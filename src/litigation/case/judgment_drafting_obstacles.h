@@ -16,6 +16,7 @@ enum judgment_obstacle_kind {
     OBSTACLE_FINDING,
     OBSTACLE_REPAYMENT,
     OBSTACLE_NO_AMOUNT,
+    OBSTACLE_QUESTION, /* The judge has yet to decide a part of the orders. */
 };
 /* Returns the API name, such as "answer_open". */
 const char *judgment_obstacle_name(enum judgment_obstacle_kind kind);

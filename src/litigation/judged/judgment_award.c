@@ -239,6 +239,7 @@ struct operative_part award_to_operative_part(const struct judgment_award       
         const struct liable_party party = {
             "", one->found_liability, is_limited ? (int64_t)one->limit : 0,
             is_limited && one->is_principal_limit, one->party_number};
+        if (one->has_unread_limit && one->found_liability != LIABLE_NONE && a->total > 0) continue;
         if (one->found_liability != LIABLE_UNNAMED) POOL_APPEND(pool, p.liable, &party);
     }
     return p;

@@ -85,7 +85,7 @@ struct judge_payment_and_fee_choices {
 };
 enum { JUDGMENT_USUAL_DAYS = 10 };
 /* Converts a calculated award into a judgment's orders (operative part). Defendants whose liability
- * is undecided are left out. The caller must check `pool` for a failed allocation. */
+ * or limit is undecided are left out. The caller must check `pool` for a failed allocation. */
 struct operative_part award_to_operative_part(const struct judgment_award         *a,
                                               struct judge_payment_and_fee_choices choices,
                                               struct memory_pool                  *pool);

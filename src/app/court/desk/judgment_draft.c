@@ -19,7 +19,7 @@ struct drafted_defendant {
     bool         is_debtor; /* the judgment orders this defendant to pay */
     bool         is_heir, is_guarantor, is_general;
     struct money limit;
-    bool         is_principal_limit, has_unread_limit;
+    bool         is_principal_limit;
     /* The terms of the guarantee. This member and the following ones are set only for a
      * guarantor. */
     struct bytes terms;
@@ -54,6 +54,9 @@ struct drafted_findings {
     struct bytes             annual_rate, penalty_rate;
     bool                     refuses_compound, is_moved, is_rejected;
     struct date              accelerated_on;
+    /* The judge's answers: "yes", "no" or "open", and empty if he was not asked. */
+    struct bytes             recourse, termination, other;
+    struct suit_struct_array open; /* List of struct draft_list_item: the open questions. */
 };
 struct drafted_fee {
     struct money full, total, plaintiffs, defendants;
@@ -79,21 +82,13 @@ static const struct suit_object_schema reason_group = DRAFT_GROUP(drafted_reason
 
 #define DEFENDANT(...) DRAFT_FACT(drafted_defendant, __VA_ARGS__)
 static const struct suit_field_schema defendant_facts[] = {
-    DEFENDANT(TEXT, who),
-    DEFENDANT(TEXT, part),
-    DEFENDANT(TEXT, text),
-    DEFENDANT(TRUTH, needs_text),
-    DEFENDANT(TRUTH, is_debtor),
-    DEFENDANT(TRUTH, is_heir),
-    DEFENDANT(TRUTH, is_guarantor),
-    DEFENDANT(TRUTH, is_general),
-    DEFENDANT(MONEY, limit),
-    DEFENDANT(TRUTH, is_principal_limit),
-    DEFENDANT(TRUTH, has_unread_limit),
-    DEFENDANT(TEXT, terms),
-    DEFENDANT(DATE, signed_on),
-    DEFENDANT(DATE, demanded_on),
-    DEFENDANT(DATE, period_until),
+    DEFENDANT(TEXT, who),           DEFENDANT(TEXT, part),
+    DEFENDANT(TEXT, text),          DEFENDANT(TRUTH, needs_text),
+    DEFENDANT(TRUTH, is_debtor),    DEFENDANT(TRUTH, is_heir),
+    DEFENDANT(TRUTH, is_guarantor), DEFENDANT(TRUTH, is_general),
+    DEFENDANT(MONEY, limit),        DEFENDANT(TRUTH, is_principal_limit),
+    DEFENDANT(TEXT, terms),         DEFENDANT(DATE, signed_on),
+    DEFENDANT(DATE, demanded_on),   DEFENDANT(DATE, period_until),
     DEFENDANT(TRUTH, is_missed),
 };
 static const struct suit_object_schema defendant_group =
@@ -146,6 +141,10 @@ static const struct suit_field_schema finding_facts[] = {
     FOUND(TRUTH, is_moved),
     FOUND(TRUTH, is_rejected),
     FOUND(DATE, accelerated_on),
+    FOUND(TEXT, recourse),
+    FOUND(TEXT, termination),
+    FOUND(TEXT, other),
+    FOUND(LIST, open, .group = &draft_list_item_group),
 };
 static const struct suit_object_schema findings_group =
     DRAFT_GROUP(drafted_findings, finding_facts);
@@ -216,9 +215,24 @@ static void add_recorded_repayment_to_draft(const struct recorded_repayment *r,
     else if (r->relation == REPAYMENT_OMITTED) DRAFT_APPEND(pool, out->repayments, &paid);
 }
 
-static struct drafted_findings build_findings_for_draft(const struct case_award_calculation *a,
-                                                        struct memory_pool                  *pool)
+static void add_question_to_draft(const struct judgment_question *q, struct memory_pool *pool,
+                                  struct drafted_findings *out)
 {
+    struct bytes answer = bytes_str(q->answer.is_yes ? "yes" : "no");
+    if (judgment_questions_is_open(q)) {
+        const struct draft_list_item open = {.what = draft_sanitise_line(pool, q->label)};
+        DRAFT_APPEND(pool, out->open, &open);
+        answer = BYTES_LIT("open");
+    }
+    if (q->kind == QUESTION_RECOURSE) out->recourse = answer;
+    if (q->kind == QUESTION_TERMINATION) out->termination = answer;
+    if (q->kind == QUESTION_OTHER) out->other = answer;
+}
+
+static struct drafted_findings build_findings_for_draft(const struct proposed_judgment *j,
+                                                        struct memory_pool             *pool)
+{
+    const struct case_award_calculation *a = &j->award;
     const struct judge_findings_of_fact *facts = &a->claim.facts;
 
     struct drafted_findings out = {.term = dispute_topic_result_code(a, TOPIC_TERM),
@@ -241,6 +255,7 @@ static struct drafted_findings build_findings_for_draft(const struct case_award_
     }
     POOL_EACH(r, a->compared.repayment_review.repayments)
         add_recorded_repayment_to_draft(r, pool, &out);
+    POOL_EACH(q, j->questions) add_question_to_draft(q, pool, &out);
     return out;
 }
 
@@ -268,14 +283,6 @@ static void add_issue_reasoning_to_draft(const struct case_award_calculation *a,
 }
 
 /* --- adding each defendant's liability and the collateral to the draft judgment --------------- */
-
-static bool is_principal_debtor(const struct case_dispute *c, const struct award_defendant *p)
-{
-    const struct case_defendant *d = case_defendant_at_position(&c->court_case, p->party_number);
-    return p->found_liability == LIABLE_DEBTOR ||
-           (p->found_liability == LIABLE_JOINT && defendant_has_role(c, d, "borrower")) ||
-           (award_party_is_liable_as_heir(p) && !defendant_has_role(c, d, "guarantor"));
-}
 
 static void add_guarantee_to_draft(const struct case_award_calculation *a,
                                    const struct case_defendant *d, struct memory_pool *pool,
@@ -313,12 +320,11 @@ static void add_defendant_to_draft(const struct case_award_calculation *a,
         .text =
             draft_sanitise_sentences(pool, findings_decode_for_issue(&a->findings, issue).reason),
         .needs_text = p->found_liability != p->claimed_liability,
-        .is_debtor = is_principal_debtor(a->dispute, p),
+        .is_debtor = defendant_liability_is_debtors(a->dispute, p),
         .is_heir = award_party_is_liable_as_heir(p),
         .is_general = p->found_liability == LIABLE_GENERAL,
         .limit = money_from_fen_amount(p->limit),
-        .is_principal_limit = p->is_principal_limit,
-        .has_unread_limit = p->has_unread_limit};
+        .is_principal_limit = p->is_principal_limit};
 
     if (defendant_has_role(a->dispute, d, "guarantor")) add_guarantee_to_draft(a, d, pool, &one);
     DRAFT_APPEND(pool, *out, &one);
@@ -330,7 +336,7 @@ static void add_collateral_provider_to_draft(const struct proposed_judgment *j,
                                              struct drafted_collateral      *out)
 {
     const struct case_with_defendants *c = &j->award.dispute->court_case;
-    out->is_debtors = is_principal_debtor(j->award.dispute, p);
+    out->is_debtors = defendant_liability_is_debtors(j->award.dispute, p);
     if (!out->is_debtors) out->surety = draft_party_label(pool, c, p->party_number);
     if (p->found_liability == LIABLE_COLLATERAL && !p->is_heir && money_fen(out->limit) != p->limit)
         out->surety_limit = money_from_fen_amount(p->limit);
@@ -482,7 +488,7 @@ enum gz_err judgment_draft_write(const struct proposed_judgment *j, struct buf *
     const struct case_with_defendants *c = &j->award.dispute->court_case;
     TRY(require_judgment_draftable(j, why));
     const struct judgment_pleadings trial = judgment_pleadings_collect(&j->award, &pool);
-    const struct drafted_findings   found = build_findings_for_draft(&j->award, &pool);
+    const struct drafted_findings   found = build_findings_for_draft(j, &pool);
     const struct drafted_sums       owed = build_awarded_sums_for_draft(j, &pool);
     const struct drafted_fee        fee = build_court_fee_for_draft(j);
     struct judgment_facts           f = {&trial,

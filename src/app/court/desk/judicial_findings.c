@@ -62,6 +62,7 @@ static enum gz_err decrypt_findings(const struct case_dispute *c, struct bytes e
     out->entered_with = (size_t)json_member_int(stored, "entered_with");
     out->choices = decode_judgment_choices(json_object_get(stored, "choices"));
     out->by_repayment = json_incref(json_object_get(stored, "repayments"));
+    out->answers = json_incref(json_object_get(stored, "answers"));
     return out->by_issue == NULL ? GZ_MEMORY : GZ_OK;
 }
 
@@ -115,6 +116,7 @@ void findings_fini(struct findings *f)
 {
     json_decref(f->by_issue);
     json_decref(f->by_repayment);
+    json_decref(f->answers);
 }
 
 json_t *findings_json_for_issue(const struct findings *f, const struct disputed_issue *issue)
@@ -183,6 +185,7 @@ static enum gz_err store_findings(const struct case_dispute *c, const struct fin
     stored = JSON_OBJECT_OF(
         PUT("issues", json_incref(f->by_issue)), PUT("entered_with", f->entered_with),
         PUT_IF_ANY("repayments", json_incref(f->by_repayment)),
+        PUT_IF_ANY("answers", json_incref(f->answers)),
         PUT_IF(f->choices.are_chosen, "choices", encode_judgment_choices(f->choices)));
     if (stored == NULL) return GZ_MEMORY;
     TRY(case_encrypt_party_json(&c->court_case, SEAL_USE, 0, stored, &sealed));
@@ -573,7 +576,7 @@ static enum gz_err read_editable_findings(const struct case_dispute *c, struct f
 
 enum gz_err findings_store_judgment_choices(const struct court_staff_context *d, int64_t suit_id,
                                             struct judge_payment_and_fee_choices choices,
-                                            struct buf                          *why)
+                                            json_t *answers, struct buf *why)
 {
     DEFER(dispute_fini) struct case_dispute c = {0};
     DEFER(findings_fini) struct findings    f = {0};
@@ -581,6 +584,8 @@ enum gz_err findings_store_judgment_choices(const struct court_staff_context *d,
     TRY(dispute_load(&c, d, suit_id));
     TRY(read_editable_findings(&c, &f, why));
     f.choices = choices;
+    json_decref(f.answers);
+    f.answers = json_incref(answers);
     TRY(store_findings(&c, &f));
     return db_commit(d->db);
 }

@@ -12,6 +12,7 @@ struct findings {
     size_t  entered_with;
     struct judge_payment_and_fee_choices choices;
     json_t *by_repayment; /* maps each recorded repayment to {"ruling", "text"}; may be NULL */
+    json_t *answers;      /* to the questions of judgment_questions.h; may be NULL */
 };
 /* Reads the findings of fact that the current judge has drafted. A user at the appellate court gets
  * instead those that were entered in the docket with the judgment. */
@@ -53,11 +54,11 @@ struct judge_findings_of_fact findings_to_calculation_inputs(const struct case_d
  * findings in the docket, or rules on repayments. Every refusal comes with a message in *why. */
 enum gz_err findings_handle_judges_request(const struct court_staff_context *d, int64_t suit_id,
                                            const json_t *request, struct buf *why);
-/* Stores the judge's choices of payment period and fee split along with his findings. GZ_CONFLICT,
+/* Stores the judge's choices and answers for the draft along with his findings. GZ_CONFLICT,
  * with a message in *why: the findings are already entered, or the case allows none. */
 enum gz_err findings_store_judgment_choices(const struct court_staff_context *d, int64_t suit_id,
                                             struct judge_payment_and_fee_choices choices,
-                                            struct buf                          *why);
+                                            json_t *answers, struct buf *why);
 /* Adds the current judge's findings, if any, to the docket after the suit's stored judgment, and
  * reloads *suit. The caller has begun a transaction, and notifies the filer afterwards. */
 enum gz_err findings_enter_in_docket(const struct court_staff_context *d, struct filing_row *suit);

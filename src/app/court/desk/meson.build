@@ -7,6 +7,7 @@ app_sources += files(
   'proposed_judgment.c',
   'case_next_steps.c',
   'judgment_obstacles.c',
+  'judgment_questions.c',
   'defendant_liability.c',
   'operative_part_confirmation.c',
   'case_disputed_issues.c',

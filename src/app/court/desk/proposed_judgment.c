@@ -2,12 +2,35 @@
 
 #include <stdlib.h>
 
+#include "app/court/desk/defendant_liability.h"
 #include "app/court/desk/judgment_obstacles.h"
+#include "app/court/filing_json_helpers.h"
+#include "app/court/pleaded_facts.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/json_type_conversions.h"
+#include "litigation/case/hearing_attendance.h"
+
+#define ASK(j, ...)                                                                                \
+    judgment_questions_ask(&(j)->questions, (struct judgment_question){.kind = __VA_ARGS__})
 
 /* --- listing the obstacles that prevent a judgment -------------------------------------------- */
+
+/* An open question only warns, except that no order against a guarantor can be worded without his
+ * limit. */
+static enum gz_err add_open_questions_to_obstacles(struct proposed_judgment *j)
+{
+    POOL_EACH(q, j->questions) {
+        DEFER(wiped_buf_fini) struct buf text = {0};
+        if (!judgment_questions_is_open(q)) continue;
+        TRY(buf_add_all(&text, "“", q->label, "”尚未决定：请在“判决书草稿”中填写"));
+        const struct judgment_obstacle o = {
+            OBSTACLE_QUESTION, .is_warning = q->kind != QUESTION_LIMIT,
+            .text = pool_copy_string(&j->obstacles.pool, buf_bytes(&text))};
+        POOL_APPEND(&j->obstacles.pool, j->obstacles, &o);
+    }
+    return pool_check_for_failed_allocation(&j->obstacles.pool);
+}
 
 static enum gz_err find_obstacles_to_judgment(struct proposed_judgment *j)
 {
@@ -26,6 +49,8 @@ static enum gz_err find_obstacles_to_judgment(struct proposed_judgment *j)
         unfound[gaps.undecided_issues_n++] = pool_copy_string(&j->pool, buf_bytes(&title));
     }
     TRY(judgment_obstacles_find(&c->court_case, gaps, &j->obstacles));
+    /* A missing finding may yet settle a question. */
+    if (gaps.undecided_issues_n == 0) TRY(add_open_questions_to_obstacles(j));
     j->is_ready = true;
     POOL_EACH(o, j->obstacles) j->is_ready &= o->is_warning;
     return GZ_OK;
@@ -94,7 +119,148 @@ static void decide_priority_and_add_collateral(struct proposed_judgment *j, size
                 filed, d->position, decide_collateral_priority(provider, security)};
     }
     if (!was_sued) collateral_item.verdict = decide_collateral_priority(NULL, security);
-    if (is_sued || !was_sued) POOL_APPEND(&j->pool, j->collateral, &collateral_item);
+    if (was_sued && !is_sued) return;
+    if (collateral_item.verdict == SECURITY_DOUBTFUL) {
+        const struct judgment_answer answer =
+            ASK(j, QUESTION_PRIORITY, (int)index + 1, filed.asset[0] != 0 ? filed.asset : "担保物",
+                .pleaded = filed.asset[0] != 0 ? NULL : filed.provider);
+        if (answer.is_given)
+            collateral_item.verdict = answer.is_yes ? SECURITY_GRANTED : SECURITY_REFUSED;
+    }
+    const struct collateral_priority priority = {(int)index + 1,
+                                                 collateral_item.verdict == SECURITY_GRANTED};
+    POOL_APPEND(&j->pool, j->collateral, &collateral_item);
+    if (collateral_item.verdict != SECURITY_DOUBTFUL)
+        POOL_APPEND(&j->pool, j->operative_part.priorities, &priority);
+    j->operative_part.dismisses_rest |= collateral_item.verdict == SECURITY_REFUSED;
+}
+
+/* --- the other parts of the orders that the findings may leave open --------------------------- */
+
+static void decide_unread_limit(struct proposed_judgment *j, struct award_defendant *p)
+{
+    const struct case_with_defendants *c = &j->award.dispute->court_case;
+    if (!p->has_unread_limit || p->found_liability <= LIABLE_NONE) return;
+    const struct filed_suit_defendant_view suit = case_data_for_defence_form(c, p->party_number);
+    const char                  *name = decoded_suit_party_name(&c->decoded, p->party_number);
+    const char                  *terms = filed_suit_guarantee_field(&suit, "guarantee_content");
+    const struct judgment_answer whole = ASK(j, QUESTION_LIMIT, p->party_number, name, terms);
+    const struct judgment_answer principal =
+        ASK(j, QUESTION_PRINCIPAL_LIMIT, p->party_number, name, terms);
+    p->has_unread_limit = !whole.is_given && !principal.is_given;
+    p->is_principal_limit = principal.is_given;
+    p->limit = principal.is_given ? principal.number : whole.number;
+}
+
+/* Until the judge answers, interest runs on as it was recalculated from the loan's records. */
+static void decide_day_base(struct proposed_judgment *j)
+{
+    struct operative_part *p = &j->operative_part;
+    if (p->continuing_interest.n == 0 ||
+        pleaded_facts_day_base(j->award.dispute->court_case.decoded.filing.elements) == p->day_base)
+        return;
+    const struct judgment_answer answer = ASK(j, QUESTION_DAY_BASE);
+    if (answer.is_given) p->day_base = (int)answer.number;
+}
+
+/* Until the judge answers, the statutory order applies, which grants less. LAW 民法典#392 */
+static void decide_order_of_recourse(struct proposed_judgment *j)
+{
+    const struct judgment_award *award = &j->award.award;
+    bool                         has_own_collateral = false, has_guarantor = false;
+    for (const struct award_defendant *p = award->parties; p < award->parties + award->parties_n;
+         p++) {
+        const bool is_debtor = defendant_liability_is_debtors(j->award.dispute, p);
+        has_guarantor |= !is_debtor &&
+                         (p->found_liability >= LIABLE_GENERAL || award_party_is_liable_as_heir(p));
+        POOL_EACH(item, j->collateral)
+            has_own_collateral |= is_debtor && item->provider_position == p->party_number &&
+                                  item->verdict == SECURITY_GRANTED;
+    }
+    if (!has_own_collateral || !has_guarantor) return;
+    const struct judgment_answer answer = ASK(j, QUESTION_RECOURSE);
+    j->operative_part.is_collateral_first = answer.is_yes || !answer.is_given;
+    j->operative_part.dismisses_rest |= answer.is_yes;
+}
+
+static bool is_anybody_found_liable(const struct judgment_award *award)
+{
+    for (size_t i = 0; i < award->parties_n; i++)
+        if (award->parties[i].found_liability != LIABLE_NONE) return true;
+    return false;
+}
+
+static void decide_termination(struct proposed_judgment               *j,
+                               const struct filed_suit_defendant_view *suit)
+{
+    struct operative_part *p = &j->operative_part;
+    if (strcmp(filed_suit_element(suit, "termination"), "是") != 0) return;
+    p->terminates_contract =
+        is_anybody_found_liable(&j->award.award) &&
+        case_award_finding_on_dispute_topic(&j->award, TOPIC_TERM) == RESULT_PROVED;
+    if (p->terminates_contract) return;
+    const struct judgment_answer answer = ASK(j, QUESTION_TERMINATION);
+    p->terminates_contract = answer.is_yes;
+    p->dismisses_rest |= answer.is_given && !answer.is_yes;
+}
+
+/* Appends what the complaint asks for in `element`, unless the finding on `topic` rejects it. */
+static enum gz_err add_unrejected_claims(const struct proposed_judgment *j, const char *element,
+                                         enum loan_dispute_topic topic, struct buf *out)
+{
+    const char *key;
+    json_t     *value;
+    if (case_award_finding_on_dispute_topic(&j->award, topic) == RESULT_NOT_PROVED) return GZ_OK;
+    json_object_foreach(j->award.dispute->court_case.decoded.filing.elements, key, value)
+        if (is_field_or_numbered_variant(key, element) && json_string_length(value) > 0 &&
+            strcmp(json_string_value(value), "无") != 0)
+            TRY(buf_add_all(out, out->n == 0 ? "" : "；", json_string_value(value)));
+    return GZ_OK;
+}
+
+static enum gz_err decide_other_orders(struct proposed_judgment *j)
+{
+    DEFER(wiped_buf_fini) struct buf claims = {0};
+    if (is_anybody_found_liable(&j->award.award))
+        TRY(add_unrejected_claims(j, "other_claims", TOPIC_COSTS, &claims));
+    if (j->award.award.total > 0)
+        TRY(add_unrejected_claims(j, "other_security", TOPIC_GUARANTEE, &claims));
+    if (claims.n == 0) return GZ_OK;
+    const struct judgment_answer answer =
+        ASK(j, QUESTION_OTHER, .pleaded = pool_copy_string(&j->pool, buf_bytes(&claims)));
+    if (answer.is_yes) j->operative_part.other = pool_copy_string(&j->pool, bytes_str(answer.text));
+    j->operative_part.dismisses_rest |= answer.is_given && !answer.is_yes;
+    return GZ_OK;
+}
+
+static bool was_served_by_publication(const struct docket *docket)
+{
+    DOCKET_EACH(e, docket) {
+        const bool is_in_text = e->code == DOCKET_SERVED && e->service_method[0] == 0;
+        if (docket_entry_has_code(e, DOCKET_BIT(SERVED) | DOCKET_BIT(HEARD)) &&
+            service_method_from_text(is_in_text ? e->text : e->service_method) ==
+                SERVICE_PUBLICATION)
+            return true;
+    }
+    return false;
+}
+
+/* The parties share 保全费 and 公告费 as they share 受理费. */
+static void decide_further_fees(struct proposed_judgment               *j,
+                                const struct filed_suit_defendant_view *suit)
+{
+    const struct docket   *docket = &j->award.dispute->court_case.decoded.status.progress.docket;
+    const char            *before_suit = filed_suit_element(suit, "preservation");
+    struct operative_part *p = &j->operative_part;
+    if (docket_find_last_entry(docket, DOCKET_BIT(PRESERVED), 0) != NULL ||
+        (before_suit[0] != 0 && strcmp(before_suit, "无") != 0 && strcmp(before_suit, "否") != 0))
+        p->preservation_fee = ASK(j, QUESTION_PRESERVATION_FEE).number;
+    if (was_served_by_publication(docket))
+        p->publication_fee = ASK(j, QUESTION_PUBLICATION_FEE).number;
+    j->defendants_court_fee = p->sums.fee;
+    p->fee_total += p->preservation_fee + p->publication_fee;
+    p->sums.fee =
+        (int64_t)divide_round_half_up((fen)p->fee_total * p->sums.fee, j->award.award.fee);
 }
 
 /* --- deriving the judgment's operative part from the award ------------------------------------ */
@@ -117,7 +283,8 @@ static enum gz_err describe_liability_limits_and_collateral(const struct propose
         const char *name = decoded_suit_party_name(c, p->party_number);
         bool        has_collateral_item = false;
         POOL_EACH(collateral_item, j->collateral)
-            has_collateral_item |= collateral_item->provider_position == p->party_number;
+            has_collateral_item |= collateral_item->provider_position == p->party_number &&
+                                   collateral_item->verdict == SECURITY_GRANTED;
         if (award_party_is_liable_as_heir(p))
             TRY(append_judgment_order_text(out, "", name, "在所得遗产实际价值范围内承担责任"));
         if (p->has_unread_limit && p->found_liability > LIABLE_NONE)
@@ -149,13 +316,23 @@ static enum gz_err derive_operative_part(struct proposed_judgment *j)
     const struct filed_suit_defendant_view suit =
         case_data_for_defence_form(&j->award.dispute->court_case, 0);
     struct filed_collateral_item filed;
-    j->operative_part = award_to_operative_part(&j->award.award, j->choices, &j->pool);
-    if (j->award.award.total == 0) return GZ_OK;
-    for (size_t i = 0; filed_suit_collateral_item_at(&suit, i, &filed); i++)
+    const struct judgment_award *award = &j->award.award;
+    j->questions.stored = j->award.findings.answers;
+    for (size_t i = 0; award->total > 0 && i < award->parties_n; i++)
+        decide_unread_limit(j, &j->award.parties[i]);
+    j->operative_part = award_to_operative_part(award, j->choices, &j->pool);
+    j->operative_part.dismisses_rest = award->is_less_than_claimed;
+    decide_day_base(j);
+    for (size_t i = 0; award->total > 0 && filed_suit_collateral_item_at(&suit, i, &filed); i++)
         decide_priority_and_add_collateral(j, i, filed);
-    TRY(describe_liability_limits_and_collateral(j, &other));
+    decide_order_of_recourse(j);
+    decide_termination(j, &suit);
+    TRY(decide_other_orders(j));
+    decide_further_fees(j, &suit);
+    TRY(buf_add_str(&other, j->operative_part.other));
+    if (award->total > 0) TRY(describe_liability_limits_and_collateral(j, &other));
     j->operative_part.other = pool_copy_string(&j->pool, buf_bytes(&other));
-    return GZ_OK;
+    return pool_check_for_failed_allocation(&j->questions.pool);
 }
 
 enum gz_err proposed_judgment_derive_operative_part(struct proposed_judgment *j)
@@ -177,6 +354,7 @@ enum gz_err proposed_judgment_calculate(const struct case_dispute *c, struct pro
 void proposed_judgment_fini(struct proposed_judgment *j)
 {
     pool_fini(&j->pool);
+    pool_fini(&j->questions.pool);
     judgment_obstacles_fini(&j->obstacles);
     case_award_fini(&j->award);
 }
@@ -187,9 +365,8 @@ static enum gz_err check_defendants_fee_share(struct form_value *v)
 {
     const struct proposed_judgment *j = v->form->ctx;
     if (!j->has_operative_part) return form_reject_value(v, "暂不能填写：判决金额尚无法确定");
-    return v->number <= j->operative_part.fee_total
-               ? GZ_OK
-               : form_reject_value(v, "多于本案的受理费：请核对");
+    return v->number <= j->award.award.fee ? GZ_OK
+                                           : form_reject_value(v, "多于本案的受理费：请核对");
 }
 
 enum gz_err proposed_judgment_parse_choices(const struct proposed_judgment *j, const json_t *body,
@@ -211,7 +388,7 @@ enum gz_err proposed_judgment_parse_choices(const struct proposed_judgment *j, c
         .are_chosen = true,
         .days_to_pay = (int)strtol(json_member_str(form.values, "days"), NULL, 10),
         .defendants_fee_share = money_fen(json_member_money(form.values, "fee")),
-        .court_fee = has_share ? j->operative_part.fee_total : 0,
+        .court_fee = has_share ? j->award.award.fee : 0,
         .is_fee_paid_to_plaintiff = json_is_true(direct)};
     return GZ_OK;
 }

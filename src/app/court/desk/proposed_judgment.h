@@ -3,6 +3,7 @@
  * confirms the orders. */
 #pragma once
 #include "app/court/desk/judgment_award_calculation.h"
+#include "app/court/desk/judgment_questions.h"
 #include "litigation/case/judgment_drafting_obstacles.h"
 
 /* An item of collateral over which the complaint claims priority, with the verdict on that claim.
@@ -14,8 +15,8 @@ struct judged_collateral {
     int                          provider_position;
     enum collateral_priority_verdict {
         SECURITY_REFUSED,
-        /* The findings do not settle the plaintiff's priority over the collateral, so the draft
-         * asks the judge. */
+        /* The findings do not settle the plaintiff's priority over the collateral, and the judge
+         * has not answered the question. */
         SECURITY_DOUBTFUL,
         SECURITY_GRANTED,
     } verdict;
@@ -30,6 +31,9 @@ struct proposed_judgment {
     bool                                 is_ready;
     /* Payment period and fee split: as the judge chose, or else the defaults. */
     struct judge_payment_and_fee_choices choices;
+    /* The operative part grants nothing that depends on a question which is still open. */
+    struct judgment_questions            questions;
+    int64_t defendants_court_fee; /* Their share of 受理费 alone, in fen. */
 
     /* Whether `operative_part` is set; false if the award cannot be calculated. The operative part
      * is provisional while the case is not ready for judgment, and has no case number or PDF yet.

@@ -10,6 +10,7 @@
 #include "app/court/quoted_json.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/json_type_conversions.h"
 #include "litigation/judged/operative_part_pdf_check.h"
 
 #define BANK "云汀银行股份有限公司青棠支行"
@@ -51,7 +52,7 @@ static const char usual_elements[] =
     "'drawdown_date':'2025-07-01','drawdown_amount':'300000.00','principal_paid':'0.00',"
     "'interest_paid':'9533.75','overdue_from':'2026-06-21','principal':'300000.00',"
     "'interest':'8778.04','interest_until':'2026-09-30','interest_until_paid':'是',"
-    "'court_fee_claimed':'是','other_claims':'无',"
+    "'court_fee_claimed':'是','other_claims':'无','day_base':'360',"
     "'facts_text':'原告依约发放借款300,000.00元。\\n借款人自2026年6月21日起未按约还款。'}";
 #define SURETIES                                                                                   \
     PERSON("李芳", "379999198005060021") PERSON("赵敏", "379999198005060048")                      \
@@ -82,6 +83,7 @@ struct trial {
     const char                          *answer;  /* of the borrower */
     struct claim_payment_split           claimed; /* {0}: all that the question gives */
     struct judge_payment_and_fee_choices choices;
+    const char                          *answers; /* to the questions of the draft's page */
 };
 
 enum { DEFENDANTS_MAX = 4 };
@@ -222,6 +224,24 @@ static void decide(const struct trial *t, struct drafted *d)
     d->judgment.is_ready = true;
 }
 
+static void derive_again(struct proposed_judgment *j)
+{
+    j->questions.n = j->collateral.n = 0;
+    assert_ok(proposed_judgment_derive_operative_part(j));
+}
+
+static enum gz_err answer_questions(const char *answers, struct proposed_judgment *j)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    DEFER(json_unref) json_t  *body = read_joined("{", answers, "}");
+    json_t                    *stored = NULL;
+    TRY(judgment_questions_read(&j->questions, body, &stored, &why));
+    json_decref(j->award.findings.answers);
+    j->award.findings.answers = stored;
+    derive_again(j);
+    return GZ_OK;
+}
+
 /* The ZIP is not packed, so the document's XML can be read in place. */
 static void read_docx(struct bytes file, struct buf *out)
 {
@@ -265,6 +285,7 @@ static void draft(struct trial t, struct drafted *d)
     open_suit(&t, d);
     list_issues(&t, d);
     decide(&t, d);
+    if (t.answers != NULL) assert_ok(answer_questions(t.answers, &d->judgment));
     assert_ok(judgment_draft_write(&d->judgment, &file, &why));
     keep_file(t.name, buf_bytes(&file));
     read_docx(buf_bytes(&file), &d->text);
@@ -399,6 +420,7 @@ static void things_and_estates_limit_the_orders(void **state)
 {
     DEFER(drafted_fini) struct drafted d = {0};
     struct trial t = {"things-and-heir", .more_parties = SURETIES, .elements = things_and_heir,
+                      .answers = "'max.4':'500000'",
                       .findings = "'party-4':{'result':'joint'},'party-5':{'result':'limited'},"
                                   "'party-6':{'result':'limited'}"};
     (void)state;
@@ -406,10 +428,10 @@ static void things_and_estates_limit_the_orders(void **state)
     ASSERT_SAYS(&d, "关于保证期间，【请补充】", "保证人承担责任的顺序，【请补充】",
                 "第四百二十五条", "第一千一百六十一条",
                 "被告孙丽（在所得遗产实际价值范围内）于本判决", "质押的存单",
-                "合计以250,000.00元为限", "被告李芳在最高额【请补充】元范围内", "!驳回");
+                "合计以250,000.00元为限", "被告李芳在最高债权额500,000.00元范围内", "!驳回");
     assert_non_null(
         strstr(d.judgment.operative_part.other, "孙丽在所得遗产实际价值范围内承担责任"));
-    t.name = NULL;
+    t.name = t.answers = NULL;
     t.findings = "'topic-7':{'result':'not_proved','text':'未交付'},'party-4':{'result':'none'},"
                  "'party-5':{'result':'none'},'party-6':{'result':'limited'}";
     draft(t, &d);
@@ -522,6 +544,68 @@ static void every_claim_is_answered(void **state)
                 "!第二百六十四条", "!利息计算表");
 }
 
+static const struct trial doubtful = {
+    .more_parties = PERSON("李芳", "379999198005060021"),
+    .elements = "'day_base':'','termination':'是','other_claims':'交还证书','collateral':'存单',"
+                "'collateral_provider':'" FIRM "','guarantor':'李芳',"
+                "'guarantee_mode':'连带责任保证','guarantee_content':'以伍拾万元为限'",
+    .steps = PROCEDURE("ordinary") STEP("10-20", "preserved", "")
+        STEP("10-21", "served", ",'party':4,'way':'publication'"),
+    .findings = FOUND(3, "'text':'略'") "," FOUND(7, "'text':'略'") ",'party-4':{'result':'joint'}",
+    .choices = {true, 10, 1, 2}};
+
+static void an_open_question_grants_nothing(void **state)
+{
+    DEFER(drafted_fini) struct drafted d = {0};
+    const struct operative_part       *p = &d.judgment.operative_part;
+    (void)state;
+    draft((struct trial){0}, &d);
+    assert_int_equal(d.judgment.questions.n, 0);
+    draft(doubtful, &d);
+    ASSERT_SAYS(&d, "草稿【尚未决定：李芳的最高额、一年的计息天数、存单的优先受偿权、解除合同、"
+                    "其他判项、保全费、公告费。");
+    assert_null(operative_part_find_liable_party(p, 4));
+    assert_true(p->priorities.n == 0 && !p->terminates_contract && p->fee_total == 593167);
+    assert_int_equal(answer_questions("'max.4':'1','max_principal.4':'2'", &d.judgment),
+                     GZ_MALFORMED);
+    assert_int_equal(answer_questions("'day_base':'366'", &d.judgment), GZ_MALFORMED);
+    assert_int_equal(answer_questions("'priority.2':'支持'", &d.judgment), GZ_MALFORMED);
+}
+
+static void the_answers_fill_the_operative_part(void **state)
+{
+    DEFER(drafted_fini) struct drafted d = {0};
+    const struct operative_part       *p = &d.judgment.operative_part;
+    struct trial                       t = doubtful;
+    (void)state;
+    t.answers = "'max.4':'0','priority.1':'不予支持','termination':'不予支持','other':'无'";
+    draft(t, &d);
+    ASSERT_SAYS(&d, "解除合同的请求，本院不予支持", "优先受偿的请求，本院不予支持", "!的顺序");
+    assert_true(p->dismisses_rest && !p->priorities.all->is_granted && p->other[0] == 0);
+    assert_int_equal(operative_part_find_liable_party(p, 4)->limit, 0);
+
+    t.answers =
+        "'max_principal.4':'500000','day_base':'365','priority.1':'支持',"
+        "'termination':'支持','other':'被告李芳交还证书。\\n注销登记。','fee_preservation':'2000',"
+        "'fee_publication':'260'";
+    draft(t, &d);
+    ASSERT_SAYS(&d, "【尚未决定：实现担保的顺序。", "解除合同的请求，本院予以支持",
+                "第三百九十二条");
+    assert_true(operative_part_find_liable_party(p, 4)->is_principal_limit);
+    assert_true(p->day_base == 365 && p->terminates_contract && p->priorities.all->is_granted);
+    assert_true(p->preservation_fee == 200000 && p->publication_fee == 26000);
+    assert_true(p->fee_total == 819167 && p->sums.fee == 409584 && p->is_collateral_first);
+    assert_non_null(strstr(p->other, "被告李芳交还证书；注销登记"));
+    assert_ok(answer_questions("'recourse':'不分先后'", &d.judgment));
+    assert_true(!p->is_collateral_first && p->terminates_contract);
+
+    /* After an amendment, the first item of collateral is another one. */
+    assert_ok(
+        json_put(d.contest.court_case.decoded.filing.elements, "collateral", json_string("汽车")));
+    derive_again(&d.judgment);
+    assert_int_equal(p->priorities.n, 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -534,6 +618,8 @@ int main(void)
         cmocka_unit_test(the_judges_last_word_gives_the_days),
         cmocka_unit_test(a_small_claim_is_short_and_final),
         cmocka_unit_test(every_claim_is_answered),
+        cmocka_unit_test(an_open_question_grants_nothing),
+        cmocka_unit_test(the_answers_fill_the_operative_part),
     };
     RUN_TESTS(tests);
 }

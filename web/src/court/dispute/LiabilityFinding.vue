@@ -46,7 +46,8 @@ const saveLiabilityFinding = (result: string, reason = props.liability.finding?.
  */
 const needsReason = computed(() => {
   const { finding, claimed } = props.liability
-  return finding && (finding.result !== claimed || !!finding.text || guarantee.value?.is_missed)
+  const isPeriodDoubtful = guarantee.value && (guarantee.value.is_missed || !guarantee.value.until)
+  return finding && (finding.result !== claimed || !!finding.text || isPeriodDoubtful)
 })
 const saveTypedFindingReason = (event: Event) =>
   saveLiabilityFinding(props.liability.finding!.result, (event.target as HTMLTextAreaElement).value)

@@ -1,6 +1,7 @@
 <script setup lang="ts">
-import { computed, reactive, watch } from 'vue'
+import { computed, reactive, useId, watch } from 'vue'
 import type { components } from '../../api/court'
+import FormField from '../../bank/ui/FormField.vue'
 import { sendAttemptCount } from '../../common/pending-actions'
 import { downloadResponseAsFile, getDataOrThrow } from '../../common/client'
 import { formatYuan } from '../../common/format'
@@ -37,19 +38,23 @@ const { data, error, reload } = useLoad(() =>
 )
 watch([sendAttemptCount, () => props.revision], reload)
 
+const id = useId()
+const questions = computed(() => data.value?.questions ?? [])
 const stored = computed(() => ({
   days: String(data.value?.days ?? ''),
   fee: data.value?.fee?.chosen ?? '',
   direct: data.value?.direct ?? false,
+  answers: Object.fromEntries(questions.value.map(({ key, known }) => [key, known ?? ''])),
 }))
-const choices = reactive({ ...stored.value })
+const copyOfStored = () => ({ ...stored.value, answers: { ...stored.value.answers } })
+const choices = reactive(copyOfStored())
 /**
  * Resets the form only when the saved drafting options change, so that reloading the case does not
  * discard what the judge has typed.
  */
 watch(
   () => JSON.stringify(stored.value),
-  () => Object.assign(choices, stored.value),
+  () => Object.assign(choices, copyOfStored()),
 )
 
 const linkToResolveObstacle = (
@@ -69,8 +74,12 @@ const linkToResolveObstacle = (
 }
 const obstacles = computed(() =>
   (data.value?.obstacles ?? [])
+    .filter((o) => o.code !== 'question')
     .filter((o) => props.isOnDisputePage || isObstacleListedSeparately(o))
     .map((o) => ({ ...o, panel: panelIdForJudgmentObstacle(o), remedy: linkToResolveObstacle(o) })),
+)
+const openQuestions = computed(
+  () => data.value?.obstacles.filter((o) => o.code === 'question') ?? [],
 )
 
 /**
@@ -78,12 +87,15 @@ const obstacles = computed(() =>
  * that the saved options always match the last draft.
  */
 const { isSending, refusal, attempt } = useFormSubmission()
+const saveChoices = async () => {
+  if (JSON.stringify(choices) !== JSON.stringify(stored.value))
+    data.value = await getDataOrThrow(
+      court.POST(ROUTE, { params: caseRequestParams(), body: choices }),
+    )
+}
 const downloadDraftJudgment = () =>
   attempt(async () => {
-    if (JSON.stringify(choices) !== JSON.stringify(stored.value))
-      data.value = await getDataOrThrow(
-        court.POST(ROUTE, { params: caseRequestParams(), body: choices }),
-      )
+    await saveChoices()
     const name = `${props.courtCase.case_number ?? props.courtCase.reference}判决书草稿.docx`
     await downloadResponseAsFile(
       `/api${casePagePath(props.courtCase)}/judgment.docx`,
@@ -111,7 +123,10 @@ const downloadDraftJudgment = () =>
         <RouterLink v-else-if="o.remedy" :to="o.remedy.to">{{ o.remedy.label }}</RouterLink>
       </li>
     </ul>
-    <form v-if="data.is_ready && data.fee" @submit.prevent="downloadDraftJudgment">
+    <form
+      v-if="data.fee && (data.is_ready || questions.length)"
+      @submit.prevent="downloadDraftJudgment"
+    >
       <fieldset class="fields" :disabled="data.is_locked">
         <label
           >履行天数（自判决生效之日起）
@@ -132,12 +147,43 @@ const downloadDraftJudgment = () =>
           >
         </p>
       </fieldset>
+      <fieldset
+        v-if="questions.length"
+        class="questions"
+        aria-label="待决定的判项"
+        :disabled="data.is_locked"
+      >
+        <p v-if="openQuestions.length">
+          <StatusBadge tone="warn" plain
+            >下列判项有 {{ openQuestions.length }} 项尚未决定，{{
+              openQuestions.every((o) => o.is_warning)
+                ? '草稿首部将予注明'
+                : '填写最高额并保存后才能生成草稿'
+            }}</StatusBadge
+          >
+        </p>
+        <FormField
+          v-for="field in questions"
+          :id="`${id}${field.key}`"
+          :key="field.key"
+          v-model="choices.answers[field.key]!"
+          :field="field"
+          :is-refused="refusal.includes(`“${field.label}”`)"
+        />
+      </fieldset>
       <p v-if="refusal" class="refusal" role="alert">{{ refusal }}</p>
       <el-button
         native-type="submit"
         :type="data.obstacles.length ? undefined : 'primary'"
         :loading="isSending"
+        :disabled="!data.is_ready"
         >生成判决书草稿</el-button
+      >
+      <el-button
+        v-if="questions.length && !data.is_locked"
+        :disabled="isSending"
+        @click="attempt(saveChoices)"
+        >保存决定</el-button
       >
       <el-button v-if="!isOnDisputePage && !data.obstacles.length" @click="emit('judge')"
         >登记判决</el-button
@@ -152,6 +198,12 @@ const downloadDraftJudgment = () =>
 
 <style scoped src="../ui/form-fields.css"></style>
 <style scoped>
+fieldset.questions {
+  container-type: inline-size;
+  display: grid;
+  gap: 10px;
+  margin-bottom: 12px;
+}
 section {
   padding: 14px 18px;
 }
@@ -159,6 +211,7 @@ li,
 .note {
   margin-top: 6px;
 }
+.questions .mark,
 li .mark {
   margin-right: 8px;
   white-space: normal;
