@@ -127,7 +127,8 @@ static enum gz_err get_draft_for_review(void *ctx, struct page_call *call, json_
      * the background thread has added it to the lists. */
     TRY(list_summaries_rebuild_for_loan(l, v.facts.matter_id));
     TRY(review_queue_mark_opened(&r, &v.row, &call->why));
-    TRY(suit_view_json(l, &call->who, &v, &page));
+    TRY(suit_view_prepare_page(l, &call->who, &v));
+    TRY(suit_view_json(l, &v, &page));
     DEFER(json_unref) json_t *shown = json_pack("{s:o}", "page", page);
     TRY(next_steps_panel_add_to_page(l, call, &v, page));
     TRY(add_draft_documents_to_json(&v.loaded, shown));

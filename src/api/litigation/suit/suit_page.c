@@ -33,7 +33,8 @@ struct suit_page_request {
 
 static enum gz_err build_suit_page_json(struct suit_page_request *c, json_t **answer)
 {
-    TRY(suit_view_json(c->l, &c->page->who, &c->view, answer));
+    TRY(suit_view_prepare_page(c->l, &c->page->who, &c->view));
+    TRY(suit_view_json(c->l, &c->view, answer));
     return next_steps_panel_add_to_page(c->l, c->page, &c->view, *answer);
 }
 

@@ -267,26 +267,26 @@ static bool needs_corrected_documents(const struct suit_view *v)
            !suit_documents_changed_since_sent(&v->row, &v->status);
 }
 
-/* Returns why the user cannot file the suit now, or "". One reason is that the court has asked for
- * corrected documents and they are still unchanged. */
-static const char *reason_cannot_file(const struct account *who, const struct suit_view *v)
+static const struct suit_permission granted = {.is_granted = true};
+
+static struct suit_permission refused_permission(struct bytes reason)
 {
-    if (v->row.state != SUIT_APPROVED) return "复核通过后方可提交";
-    if (v->problems.changes.rows != NULL) return outdated;
-    if (needs_corrected_documents(v))
-        return "请先按法院所列事项修改并重新起草，经另一人复核后再提交补正。";
-    return account_role_allows(who, ACT_SUIT_FILE) ? "" : "由经办人提交。";
+    struct suit_permission p = {0};
+    (void)snprintf(p.refusal, sizeof p.refusal, "%.*s", (int)reason.n, (const char *)reason.p);
+    return p;
 }
 
-/* Returns a permission that is granted if the text `refusal` is empty, and is otherwise denied with
- * that text as its reason. */
-static struct suit_permission suit_permission_from_refusal_reason(struct bytes refusal)
+static struct suit_permission filing_permission_of(const struct account   *who,
+                                                   const struct suit_view *v)
 {
-    struct suit_permission p = {.is_granted = refusal.n == 0};
-    if (!p.is_granted)
-        (void)snprintf(p.refusal, sizeof p.refusal, "%.*s", (int)refusal.n,
-                       (const char *)refusal.p);
-    return p;
+    if (v->row.state != SUIT_APPROVED) return refused_permission(BYTES_LIT("复核通过后方可提交"));
+    if (v->problems.changes.rows != NULL) return refused_permission(bytes_str(outdated));
+    if (needs_corrected_documents(v))
+        return refused_permission(
+            BYTES_LIT("请先按法院所列事项修改并重新起草，经另一人复核后再提交补正。"));
+    return account_role_allows(who, ACT_SUIT_FILE)
+               ? granted
+               : refused_permission(BYTES_LIT("由经办人提交。"));
 }
 
 static struct suit_permission review_permission_of(const struct account   *who,
@@ -294,21 +294,12 @@ static struct suit_permission review_permission_of(const struct account   *who,
                                                    enum suit_draft_action  act)
 {
     DEFER(buf_fini) struct buf why = {0};
-    if (v->row.id == 0) return suit_permission_from_refusal_reason(BYTES_LIT("尚未起草"));
-    (void)suit_check_review_allowed(v->loaded.db, who, act, &v->row, &why);
+    if (v->row.id == 0) return refused_permission(BYTES_LIT("尚未起草"));
+    if (suit_check_review_allowed(v->loaded.db, who, act, &v->row, &why) != GZ_OK)
+        return refused_permission(why.n > 0 ? buf_bytes(&why)
+                                            : BYTES_LIT("无法核对操作权限：请刷新页面"));
     const bool is_outdated = act == SUIT_APPROVE && v->problems.changes.rows != NULL;
-    return suit_permission_from_refusal_reason(why.n == 0 && is_outdated ? bytes_str(outdated)
-                                                                         : buf_bytes(&why));
-}
-
-static void compute_suit_permissions(const struct account *who, struct suit_view *v)
-{
-    v->may.approve = review_permission_of(who, v, SUIT_APPROVE);
-    v->may.give_back = review_permission_of(who, v, SUIT_RETURN);
-    v->may.drop = review_permission_of(who, v, SUIT_DROP);
-    v->may.draft = suit_permission_from_refusal_reason(
-        bytes_str(account_role_allows(who, ACT_SUIT_DRAFT) ? "" : "由经办人起草。"));
-    v->may.file = suit_permission_from_refusal_reason(bytes_str(reason_cannot_file(who, v)));
+    return is_outdated ? refused_permission(bytes_str(outdated)) : granted;
 }
 
 static json_t *refusal_reasons_json(const struct suit_view *v)
@@ -388,14 +379,25 @@ static enum gz_err create_suit_page_base_json(const struct litigation_context *l
     return GZ_OK;
 }
 
-enum gz_err suit_view_json(const struct litigation_context *l, const struct account *who,
-                           struct suit_view *v, json_t **out)
+enum gz_err suit_view_prepare_page(const struct litigation_context *l, const struct account *who,
+                                   struct suit_view *v)
+{
+    TRY(load_task_to_report_loan_change(l, v));
+    v->may.approve = review_permission_of(who, v, SUIT_APPROVE);
+    v->may.give_back = review_permission_of(who, v, SUIT_RETURN);
+    v->may.drop = review_permission_of(who, v, SUIT_DROP);
+    v->may.draft = account_role_allows(who, ACT_SUIT_DRAFT)
+                       ? granted
+                       : refused_permission(BYTES_LIT("由经办人起草。"));
+    v->may.file = filing_permission_of(who, v);
+    return GZ_OK;
+}
+
+enum gz_err suit_view_json(const struct litigation_context *l, struct suit_view *v, json_t **out)
 {
     DEFER(json_unref) json_t *page = NULL;
     json_t                   *suit = v->suit, *evidence, *balances;
     struct money              daily;
-    TRY(load_task_to_report_loan_change(l, v));
-    compute_suit_permissions(who, v);
     TRY(create_suit_page_base_json(l, v, &page));
     json_object_set_new(page, "id", json_string(v->facts.matter));
     DEFER(json_unref) json_t *items = suit_evidence_list_items(suit);

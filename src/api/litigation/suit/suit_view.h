@@ -27,7 +27,7 @@ struct suit_view {
     json_t              *suit;
     struct suit_problems problems;
 
-    /* The remaining members depend on the current user, and are set by suit_view_json. */
+    /* The remaining members depend on the current user, and are set by suit_view_prepare_page. */
     /* The to-do task of informing the court that the loan has changed. task.from_seq is 0 if there
      * is no such task. */
     struct changed_loan_task task;
@@ -46,9 +46,12 @@ enum gz_err suit_view_open(const struct litigation_context *l,
 /* Returns whether the record with this ID belongs to the view's loan. */
 bool        suit_view_has_record(const struct suit_view *v, struct bytes id);
 
-/* Returns the whole page as a new SuitPage object (data/api/pages/bank/suit.json). */
-enum gz_err suit_view_json(const struct litigation_context *l, const struct account *who,
-                           struct suit_view *v, json_t **out);
+/* Decides what `who` may do. If the loan has changed since the filing, this also creates the task
+ * of informing the court. */
+enum gz_err suit_view_prepare_page(const struct litigation_context *l, const struct account *who,
+                                   struct suit_view *v);
+/* Returns the prepared page as a new SuitPage object (data/api/pages/bank/suit.json). */
+enum gz_err suit_view_json(const struct litigation_context *l, struct suit_view *v, json_t **out);
 /* Appends the suit's documents to *out as {"papers":[{"name","paper"}],"sources":{…}}. The list is
  * empty if the suit is too incomplete. */
 enum gz_err suit_view_write_documents(const struct litigation_context *l, struct suit_view *v,

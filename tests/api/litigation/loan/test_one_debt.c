@@ -209,7 +209,8 @@ static void check_suit_page(struct life *l)
     DEFER(json_unref) json_t              *page = NULL, *course = NULL;
     const struct permission_request        all = {.act = ACT_SUIT_READ};
     assert_ok(suit_view_open(&x->l, &all, BYTES_LIT("S"), beijing_midnight(l->day), &v, &why));
-    assert_ok(suit_view_json(&x->l, &x->officer, &v, &page));
+    assert_ok(suit_view_prepare_page(&x->l, &x->officer, &v));
+    assert_ok(suit_view_json(&x->l, &v, &page));
     expect_same(l, BY_SUIT, text_in(page, "owed/total"));
     EXPECT(l, strcmp(text_in(page, "progress/code"), suit_stage_wording(l->stage).code) == 0);
     EXPECT(l,

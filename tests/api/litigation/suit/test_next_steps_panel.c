@@ -32,7 +32,8 @@ static void assert_page(struct sued *x, const char *path, const char *expected)
     DEFER(json_unref) json_t              *page = NULL;
     struct page_call                       call = call_of(x, NULL);
     assert_ok(suit_view_open(&x->l, &call.permit, BYTES_LIT("S"), call.now, &v, &call.why));
-    assert_ok(suit_view_json(&x->l, &call.who, &v, &page));
+    assert_ok(suit_view_prepare_page(&x->l, &call.who, &v));
+    assert_ok(suit_view_json(&x->l, &v, &page));
     assert_ok(next_steps_panel_add_to_page(&x->l, &call, &v, page));
     const char *shown = json_string_value(json_path_get(page, path));
     if (expected == NULL) assert_null(shown);

@@ -26,7 +26,8 @@ static void assert_page_reads_once(struct sued *x, size_t statements_max)
     publish_all(x);
     call_counts_reset();
     assert_ok(suit_view_open(&x->l, &call.permit, BYTES_LIT("S"), call.now, &v, &call.why));
-    assert_ok(suit_view_json(&x->l, &call.who, &v, &page));
+    assert_ok(suit_view_prepare_page(&x->l, &call.who, &v));
+    assert_ok(suit_view_json(&x->l, &v, &page));
     assert_ok(next_steps_panel_add_to_page(&x->l, &call, &v, page));
     print_message("%zu statements, %zu listings of filings, %zu decryptions of the suit\n",
                   count_statements(""), count_statements(LISTING), count_decryptions("S"));
