@@ -1,5 +1,6 @@
 #include "app/operative_part_json.h"
 
+#include "app/operative_part_fields.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "litigation/daily_penalty_interest.h"
@@ -13,8 +14,7 @@ static const char *const accrual_codes[] = {"principal", "interest", NULL};
 static const char *const end_codes[] = {"paid", "effective", "pay_by", NULL};
 static const char *const piece_codes[] = {"same", "wording", "material", NULL};
 
-#define PUT_FEN(name, fen)        PUT(name, money_of_fen(fen))
-#define PUT_DAY_IF_ANY(name, day) PUT_IF((day) != 0, name, date_of_days(day))
+#define PUT_FEN(name, fen) PUT(name, money_of_fen(fen))
 
 json_t *dated_amounts_encode(struct dated_sums list)
 {
@@ -83,42 +83,18 @@ json_t *orders_differences_encode(struct orders_differences list)
 json_t *operative_part_to_json(const struct operative_part *p)
 {
     const bool is_agreed = p->document_kind == DECIDED_BY_SETTLEMENT;
-    return JSON_OBJECT_OF(
-        PUT("type", OPERATIVE_TYPE), PUT_IF(is_agreed, "kind", kind_codes[p->document_kind]),
-        PUT("case_number", p->case_number), PUT_IF(p->pdf_hash[0] != 0, "judgment", p->pdf_hash),
-        PUT_FEN("principal", p->sums.principal), PUT_FEN("interest", p->sums.interest),
-        PUT_FEN("penalty", p->sums.penalty), PUT_FEN("compound", p->sums.compound),
-        PUT_IF(p->sums.damages > 0, "damages", money_of_fen(p->sums.damages)),
-        PUT_FEN("costs", p->sums.costs), PUT("counted_until", date_of_days(p->counted_until)),
-        PUT_DAY_IF_ANY("deducted_until", p->deducted_until),
-        PUT("day_base", json_integer(p->day_base)),
-        PUT_IF(p->days_to_pay >= 0, "days", json_integer(p->days_to_pay)),
-        PUT("accrues", continuing_interest_encode(p->continuing_interest)),
-        PUT_IF(p->interest_end != UNTIL_PAID, "accrues_until",
+    json_t    *json = JSON_OBJECT_OF(
+           PUT("type", OPERATIVE_TYPE), PUT_IF(is_agreed, "kind", kind_codes[p->document_kind]),
+           PUT("accrues", continuing_interest_encode(p->continuing_interest)),
+           PUT_IF(p->interest_end != UNTIL_PAID, "accrues_until",
                p->interest_end == UNTIL_NAMED_DAY ? json_of_date(date_of_days(p->interest_until))
-                                                  : json_string(end_codes[p->interest_end])),
-        PUT_IF(p->bases.n > 0, "bases", dated_amounts_encode(p->bases)),
-        PUT_IF(is_agreed, "instalments", dated_amounts_encode(p->instalments)),
-        PUT_IF(p->on_default != DEFAULT_UNSTATED, "on_default", on_default_codes[p->on_default]),
-        PUT_IF(is_agreed, "delay", (bool)(p->delay != DELAY_INTEREST_REPLACED)),
-        PUT_IF(p->late_sum >= 0, "late_sum", money_of_fen(p->late_sum)),
-        PUT_IF(p->late_rate[0] != 0, "late_rate", p->late_rate),
-        PUT_DAY_IF_ANY("late_from", p->late_from),
-        PUT("fee",
-            JSON_OBJECT_OF(
-                PUT_FEN("total", p->fee_total), PUT_FEN("defendants", p->sums.fee),
-                PUT("direct", p->is_fee_paid_to_plaintiff),
-                PUT_IF(p->preservation_fee > 0, "preservation", money_of_fen(p->preservation_fee)),
-                PUT_IF(p->publication_fee > 0, "publication", money_of_fen(p->publication_fee)))),
-        PUT("liable", liable_parties_encode(p->liable)), PUT("other", p->other),
-        PUT_IF(p->priorities.n > 0, "priorities", encode_priorities(p->priorities)),
-        PUT_IF(p->is_collateral_first, "collateral_first", json_true()),
-        PUT_IF(p->terminates_contract, "terminates", json_true()),
-        PUT_IF(p->dismisses_rest, "dismisses_rest", json_true()), PUT("compared", p->is_compared),
-        PUT_IF(p->is_text_compared, "text_compared", json_true()),
-        PUT_IF(p->differences.n > 0, "differences", orders_differences_encode(p->differences)),
-        PUT_IF(p->further_orders[0] != 0, "further_orders", p->further_orders),
-        PUT_IF(p->reason[0] != 0, "reason", p->reason));
+                                                     : json_string(end_codes[p->interest_end])),
+           PUT_IF(p->on_default != DEFAULT_UNSTATED, "on_default", on_default_codes[p->on_default]),
+           PUT_IF(is_agreed, "delay", (bool)(p->delay != DELAY_INTEREST_REPLACED)),
+           PUT("liable", liable_parties_encode(p->liable)),
+           PUT_IF(p->priorities.n > 0, "priorities", encode_priorities(p->priorities)),
+           PUT_IF(p->differences.n > 0, "differences", orders_differences_encode(p->differences)));
+    return operative_part_fields_encode(p, OPERATIVE_AS_FILE, json);
 }
 
 /* Each of the following read functions sets *is_valid to false if the JSON member is invalid. */
@@ -222,28 +198,6 @@ static bool decode_liable_parties(const json_t *rows, struct memory_pool *pool,
     return fits;
 }
 
-static bool decode_awarded_sums(const json_t *json, struct operative_part *p)
-{
-    const json_t *fee = json_object_get(json, "fee");
-    bool          fits = json_is_boolean(json_object_get(fee, "direct"));
-    p->sums.principal = read_amount_in_fen(json, "principal", &fits);
-    p->sums.interest = read_amount_in_fen(json, "interest", &fits);
-    p->sums.penalty = read_amount_in_fen(json, "penalty", &fits);
-    p->sums.compound = read_amount_in_fen(json, "compound", &fits);
-    if (json_has_member(json, "damages"))
-        p->sums.damages = read_amount_in_fen(json, "damages", &fits);
-    p->sums.costs = read_amount_in_fen(json, "costs", &fits);
-    p->sums.fee = read_amount_in_fen(fee, "defendants", &fits);
-    p->fee_total = read_amount_in_fen(fee, "total", &fits);
-    p->is_fee_paid_to_plaintiff = json_member_bool(fee, "direct");
-    if (json_has_member(fee, "preservation"))
-        p->preservation_fee = read_amount_in_fen(fee, "preservation", &fits);
-    if (json_has_member(fee, "publication"))
-        p->publication_fee = read_amount_in_fen(fee, "publication", &fits);
-    return fits && p->sums.fee <= p->fee_total &&
-           p->preservation_fee + p->publication_fee <= p->fee_total;
-}
-
 static bool decode_priorities(const json_t *rows, struct memory_pool *pool,
                               struct operative_part *p)
 {
@@ -274,31 +228,22 @@ static bool decode_differences(const json_t *rows, struct memory_pool *pool,
 static bool decode_interest(const json_t *json, struct memory_pool *pool, struct operative_part *p)
 {
     bool fits = json_has_member(json, "accrues");
-    p->counted_until = read_date_member_as_days(json, "counted_until", &fits);
-    p->deducted_until = read_date_member_as_days(json, "deducted_until", &fits);
-    p->day_base = read_bounded_int_member(json, "day_base", 365, &fits);
     p->interest_end = index_in_string_list(end_codes, json_member_str(json, "accrues_until"));
     if (!json_member_is(json, "accrues_until", end_codes[p->interest_end]))
         p->interest_until = read_date_member_as_days(json, "accrues_until", &fits);
     if (p->interest_until != 0) p->interest_end = UNTIL_NAMED_DAY;
     return fits && p->counted_until != 0 && (p->day_base == 360 || p->day_base == 365) &&
            continuing_interest_decode(json_object_get(json, "accrues"), p->day_base, pool,
-                                      &p->continuing_interest) &&
-           dated_amounts_decode(json_object_get(json, "bases"), pool, &p->bases);
+                                      &p->continuing_interest);
 }
 
-static bool decode_settlement_terms(const json_t *json, struct memory_pool *pool,
-                                    struct operative_part *p)
+static bool decode_settlement_terms(const json_t *json, struct operative_part *p)
 {
     struct judgment_rate rate;
-    bool fits = dated_amounts_decode(json_object_get(json, "instalments"), pool, &p->instalments);
+    bool                 fits = true;
     p->on_default = read_enum_code(json, "on_default", on_default_codes, &fits);
     p->delay = json_is_false(json_object_get(json, "delay")) ? DELAY_INTEREST_REPLACED
                                                              : DELAY_INTEREST_APPLIES;
-    if (json_has_member(json, "late_sum"))
-        p->late_sum = read_amount_in_fen(json, "late_sum", &fits);
-    p->late_rate = json_member_str(json, "late_rate");
-    p->late_from = read_date_member_as_days(json, "late_from", &fits);
     return fits && (p->late_rate[0] == 0 ||
                     judgment_rate_decode(bytes_str(p->late_rate), p->day_base, &rate));
 }
@@ -312,23 +257,13 @@ enum gz_err operative_part_from_json(const json_t *json, struct memory_pool *poo
     const bool is_agreed = read_enum_code(json, "kind", kind_codes, &fits) == DECIDED_BY_SETTLEMENT;
     struct operative_part p =
         operative_part_make_empty(is_agreed ? DECIDED_BY_SETTLEMENT : DECIDED_BY_JUDGMENT);
-    p.case_number = json_member_str(json, "case_number");
-    p.pdf_hash = json_member_str(json, "judgment");
-    p.other = json_member_str(json, "other");
-    p.is_compared = json_member_bool(json, "compared");
-    p.is_text_compared = json_member_bool(json, "text_compared");
-    p.is_collateral_first = json_member_bool(json, "collateral_first");
-    p.terminates_contract = json_member_bool(json, "terminates");
-    p.dismisses_rest = json_member_bool(json, "dismisses_rest");
-    p.further_orders = json_member_str(json, "further_orders");
-    p.reason = json_member_str(json, "reason");
-    if (json_has_member(json, "days"))
-        p.days_to_pay = read_bounded_int_member(json, "days", OPERATIVE_DAYS_MAX, &fits);
-    fits = fits && decode_awarded_sums(json, &p) && decode_interest(json, pool, &p) &&
+    fits = fits && operative_part_fields_decode(json, OPERATIVE_AS_FILE, pool, &p) &&
+           p.sums.fee <= p.fee_total && p.preservation_fee + p.publication_fee <= p.fee_total &&
+           decode_interest(json, pool, &p) &&
            decode_liable_parties(json_object_get(json, "liable"), pool, &p) &&
            decode_priorities(json_object_get(json, "priorities"), pool, &p) &&
            decode_differences(json_object_get(json, "differences"), pool, &p) &&
-           (!is_agreed || decode_settlement_terms(json, pool, &p));
+           (!is_agreed || decode_settlement_terms(json, &p));
     TRY(pool_check_for_failed_allocation(pool));
     if (fits) *out = p;
     return fits ? GZ_OK : GZ_MALFORMED;

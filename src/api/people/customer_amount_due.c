@@ -32,7 +32,8 @@ static json_t *amount_to_pay_json(const struct payment_instructions *pay)
         PUT_IF(l->has_other_notes_due, "has_more", json_true()));
 }
 
-static json_t *instalments_json(const struct loan_history *h, const struct entered_part *part)
+static json_t *instalments_json(const struct loan_history       *h,
+                                const struct judged_debt_inputs *judged)
 {
     static const char *const states[] = {[INSTALMENT_OPEN] = "open",
                                          [INSTALMENT_PAID] = "paid",
@@ -40,9 +41,9 @@ static json_t *instalments_json(const struct loan_history *h, const struct enter
                                          [INSTALMENT_OVERDUE] = "overdue"};
     struct instalment_status each[OWED_INSTALMENTS_MAX];
     json_t                  *list = json_array();
-    (void)judgment_instalment_status(h, part, each);
-    for (size_t i = 0; i < part->terms.instalments_n; i++) {
-        const struct dated_sum due = part->terms.instalments[i];
+    (void)judgment_instalment_status(h, judged, each);
+    for (size_t i = 0; i < judged->terms.instalments_n; i++) {
+        const struct dated_sum due = judged->terms.instalments[i];
         json_array_append_new(list, JSON_OBJECT_OF(PUT("on", date_of_days(due.day)),
                                                    PUT("amount", money_of_fen(due.amount)),
                                                    PUT("left", money_of_fen(each[i].unpaid)),

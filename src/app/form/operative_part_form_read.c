@@ -1,12 +1,9 @@
-/* Converts the judge's or officer's form input to the orders of a judgment or settlement, and
+/* Converts the judge's or officer's form input to an operative part, and
  * checks that the fields agree with each other. */
-#include <stdlib.h>
-
 #include "app/form/operative_part_form.h"
-#include "app/operative_part_json.h"
+#include "app/operative_part_fields.h"
 #include "base/wiped_buf.h"
 #include "host/json_type_conversions.h"
-#include "litigation/loan_event.h"
 
 #define USUAL_RATE  "须为折合年利率不超过 24% 的利率，如 4.35%、月利率16.1‰、日万分之五、LPR的1.5倍"
 #define HIGHER_RATE "文书确定的利率更高的，请写明年、月或日，如 年利率27%，最高 100%"
@@ -16,7 +13,7 @@ struct operative_part_form_reader {
     struct form                      *form;
     const struct operative_part_form *definition;
     struct memory_pool               *pool;
-    struct operative_part             orders;
+    struct operative_part             part;
 };
 
 /* Sets the field's error message, unless the field already has one. */
@@ -38,12 +35,6 @@ static int64_t form_amount_in_fen(const struct operative_part_form_reader *r, co
     return money_fen(json_member_money(r->form->values, key));
 }
 
-static int32_t form_date_as_days_since_1970(const struct operative_part_form_reader *r,
-                                            const char                              *key)
-{
-    return days_since_1970_or_zero(json_member_date(r->form->values, key));
-}
-
 static bool field_has_error(const struct operative_part_form_reader *r, const char *key)
 {
     return json_object_get(r->form->errors, key) != NULL;
@@ -51,14 +42,9 @@ static bool field_has_error(const struct operative_part_form_reader *r, const ch
 
 /* --- reading the awarded sums and payment periods --------------------------------------------- */
 
-static void read_awarded_sums(struct operative_part_form_reader *r)
+static void read_court_fee(struct operative_part_form_reader *r)
 {
-    struct operative_part *p = &r->orders;
-    p->sums =
-        (struct awarded_sums){form_amount_in_fen(r, "principal"), form_amount_in_fen(r, "interest"),
-                              form_amount_in_fen(r, "penalty"),   form_amount_in_fen(r, "compound"),
-                              form_amount_in_fen(r, "damages"),   form_amount_in_fen(r, "costs"),
-                              form_amount_in_fen(r, "fee")};
+    struct operative_part *p = &r->part;
     p->fee_total =
         form_field_text(r, "fee_total")[0] != 0 ? form_amount_in_fen(r, "fee_total") : p->sums.fee;
     p->is_fee_paid_to_plaintiff = strcmp(form_field_text(r, "fee_direct"), FEE_TO_COURT) != 0;
@@ -66,18 +52,14 @@ static void read_awarded_sums(struct operative_part_form_reader *r)
         set_form_field_error(r, "fee", "“被告负担的诉讼费”多于诉讼费总额：请对照文书核对");
 }
 
-/* Reads and checks the cutoff dates for interest and repayments, and the days allowed for payment.
+/* Checks the cutoff dates for interest and repayments.
  * Only a settlement may count interest beyond its own date, since it may fix the interest up to its
  * last instalment. */
-static void read_cutoff_dates_and_days_to_pay(struct operative_part_form_reader *r)
+static void check_cutoff_dates(const struct operative_part_form_reader *r)
 {
-    const int32_t counted = r->orders.counted_until =
-        form_date_as_days_since_1970(r, "counted_until");
-    const int32_t deducted = r->orders.deducted_until =
-        form_date_as_days_since_1970(r, "deducted_until");
+    const int32_t counted = r->part.counted_until;
+    const int32_t deducted = r->part.deducted_until;
     const int32_t decided = r->definition->decided_on;
-    if (form_field_text(r, "days")[0] != 0)
-        r->orders.days_to_pay = (int)strtol(form_field_text(r, "days"), NULL, 10);
     if (counted > decided && r->definition->document_kind == DECIDED_BY_JUDGMENT)
         set_form_field_error(r, "counted_until",
                              "“计息截止日”晚于判决日：请对照文书核对日期；"
@@ -95,9 +77,9 @@ static bool add_interest_accrual(struct operative_part_form_reader *r,
                                  const char *rate)
 {
     struct continuing_interest a = {.base_kind = base_kind, .base = base_fen};
-    if (!continuing_interest_parse_rate(&a, rate, r->orders.day_base, r->pool)) return false;
+    if (!continuing_interest_parse_rate(&a, rate, r->part.day_base, r->pool)) return false;
     if (base_fen > 0 || base_kind == ACCRUES_ON_PRINCIPAL)
-        POOL_APPEND(r->pool, r->orders.continuing_interest, &a);
+        POOL_APPEND(r->pool, r->part.continuing_interest, &a);
     return true;
 }
 
@@ -106,13 +88,12 @@ static void check_interest_base_amounts(const struct operative_part_form_reader 
 {
     int64_t              bases = 0;
     struct judgment_rate weighed;
-    POOL_EACH(a, r->orders.continuing_interest) bases += a->base_kind == base_kind ? a->base : 0;
-    if (bases > awarded_principal_or_interest(base_kind, r->orders.sums) &&
-        !field_has_error(r, key))
+    POOL_EACH(a, r->part.continuing_interest) bases += a->base_kind == base_kind ? a->base : 0;
+    if (bases > awarded_principal_or_interest(base_kind, r->part.sums) && !field_has_error(r, key))
         set_form_field_error(r, "rates",
                              "“分笔计息”的基数合计多于上述本金或利息：请核对；"
                              "分笔填写的，请删除对应的另定利率或欠息的利率");
-    if (!continuing_interest_average_rate(r->orders.continuing_interest, base_kind, r->orders.sums,
+    if (!continuing_interest_average_rate(r->part.continuing_interest, base_kind, r->part.sums,
                                           &weighed))
         set_form_field_error(r, "rates",
                              "“分笔计息”不能同时使用一年期和五年期以上 LPR：请对照文书核对");
@@ -125,7 +106,7 @@ static void read_court_ordered_rates(struct operative_part_form_reader *r)
     const json_t *rows = json_object_get(r->form->values, "rates");
     const bool    has_other = on_interest[0] != 0 || rows != NULL || field_has_error(r, "rates");
     if ((rate[0] != 0 || !has_other) &&
-        !add_interest_accrual(r, ACCRUES_ON_PRINCIPAL, r->orders.sums.principal, rate))
+        !add_interest_accrual(r, ACCRUES_ON_PRINCIPAL, r->part.sums.principal, rate))
         set_form_field_error(r, "rate", "“另定利率”" RATE_ADVICE);
     JSON_EACH(row, rows)
         if (!add_interest_accrual(
@@ -133,7 +114,7 @@ static void read_court_ordered_rates(struct operative_part_form_reader *r)
                 money_fen(json_member_money(row, "amount")), json_member_str(row, "rate")))
             set_form_field_error(r, "rates", "“分笔计息”的利率" RATE_ADVICE);
     if (on_interest[0] != 0 &&
-        !add_interest_accrual(r, ACCRUES_ON_INTEREST, r->orders.sums.interest, on_interest))
+        !add_interest_accrual(r, ACCRUES_ON_INTEREST, r->part.sums.interest, on_interest))
         set_form_field_error(r, "interest_rate", "“欠息的利率”" RATE_ADVICE);
     check_interest_base_amounts(r, ACCRUES_ON_PRINCIPAL, "principal");
     check_interest_base_amounts(r, ACCRUES_ON_INTEREST, "interest");
@@ -157,9 +138,8 @@ static void reject_any_filled_in_custom_rate(const struct operative_part_form_re
 static void read_when_interest_stops_accruing(struct operative_part_form_reader *r,
                                               enum continuing_interest_rate_kind rule)
 {
-    struct operative_part *p = &r->orders;
-    const int32_t day = p->interest_until = form_date_as_days_since_1970(r, "runs_until_day");
-    p->interest_end = index_in_string_list(interest_end_labels, form_field_text(r, "runs_until"));
+    struct operative_part *p = &r->part;
+    const int32_t          day = p->interest_until;
     if (p->interest_end == UNTIL_PAID && day != 0) p->interest_end = UNTIL_NAMED_DAY;
     if (rule == CONTINUING_NONE && p->interest_end != UNTIL_PAID)
         set_form_field_error(
@@ -173,13 +153,11 @@ static void read_when_interest_stops_accruing(struct operative_part_form_reader 
         set_form_field_error(r, "runs_until_day", "“指定日期”须晚于计息截止日：请对照文书核对日期");
 }
 
-static void read_dated_amounts_bearing_interest(struct operative_part_form_reader *r,
-                                                enum continuing_interest_rate_kind rule)
+static void check_interest_periods(const struct operative_part_form_reader *r,
+                                   enum continuing_interest_rate_kind       rule)
 {
-    int32_t before = r->orders.counted_until;
-    (void)dated_amounts_decode(json_object_get(r->form->values, "bases"), r->pool,
-                               &r->orders.bases);
-    POOL_EACH(base, r->orders.bases) {
+    int32_t before = r->part.counted_until;
+    POOL_EACH(base, r->part.bases) {
         if (rule == CONTINUING_NONE)
             set_form_field_error(r, "bases", "“分段计息”不适用：不再计息的，请删除");
         if (base->day <= before)
@@ -190,14 +168,11 @@ static void read_dated_amounts_bearing_interest(struct operative_part_form_reade
 
 static void read_continuing_interest(struct operative_part_form_reader *r)
 {
-    const enum continuing_interest_rate_kind runs =
-        index_in_string_list(later_interest_labels, form_field_text(r, "runs"));
-    const char *base = form_field_text(r, "day_base");
-    r->orders.day_base = base[0] == 0 ? r->definition->day_base : (int)strtol(base, NULL, 10);
+    const enum continuing_interest_rate_kind runs = r->part.interest_rule;
     if (runs == CONTINUING_AT_NAMED_RATE) read_court_ordered_rates(r);
     else if (runs != CONTINUING_UNSTATED) reject_any_filled_in_custom_rate(r);
     read_when_interest_stops_accruing(r, runs);
-    read_dated_amounts_bearing_interest(r, runs);
+    check_interest_periods(r, runs);
 }
 
 /* --- reading the terms of a settlement -------------------------------------------------------- */
@@ -206,12 +181,9 @@ static void read_continuing_interest(struct operative_part_form_reader *r)
  * statutory double interest for delay. */
 static void read_late_penalty(struct operative_part_form_reader *r)
 {
-    struct operative_part     *p = &r->orders;
+    struct operative_part     *p = &r->part;
     const char                *typed = form_field_text(r, "late_rate");
     struct continuing_interest late = {.rate_text = ""};
-    p->delay = index_in_string_list(delay_labels, form_field_text(r, "delay"));
-    if (form_field_text(r, "late_sum")[0] != 0) p->late_sum = form_amount_in_fen(r, "late_sum");
-    p->late_from = form_date_as_days_since_1970(r, "late_from");
     if ((typed[0] != 0 || p->late_sum > 0) && p->delay != DELAY_INTEREST_REPLACED)
         set_form_field_error(r, "delay",
                              "“迟延履行加倍利息”不能与调解书的违约责任同时主张：请选择不计");
@@ -244,11 +216,9 @@ static enum gz_err describe_instalment_error(const struct operative_part *p, str
 
 static bool has_invalid_awarded_amount(const struct operative_part_form_reader *r)
 {
-    static const char *const keys[] = {"principal", "interest", "penalty", "compound",
-                                       "damages",   "costs",    "fee"};
-    for (size_t i = 0; i < COUNT_OF(keys); i++)
-        if (field_has_error(r, keys[i])) return true;
-    return false;
+    POOL_EACH(f, operative_part_fields)
+        if (f->section == SECTION_SUMS && field_has_error(r, f->form.key)) return true;
+    return field_has_error(r, "fee");
 }
 
 /* Reads and checks a settlement's instalments. If there are any, their due dates replace the number
@@ -256,16 +226,16 @@ static bool has_invalid_awarded_amount(const struct operative_part_form_reader *
 static void read_instalment_plan(struct operative_part_form_reader *r)
 {
     DEFER(wiped_buf_fini) struct buf wrong = {0};
-    struct operative_part           *p = &r->orders;
-    (void)dated_amounts_decode(json_object_get(r->form->values, "instalments"), r->pool,
-                               &p->instalments);
-    if (p->instalments.n == 0) return;
+    struct operative_part           *p = &r->part;
+    if (p->instalments.n == 0) {
+        p->on_default = DEFAULT_UNSTATED;
+        return;
+    }
     p->days_to_pay = -1;
     if (!has_invalid_awarded_amount(r) && describe_instalment_error(p, &wrong) != GZ_OK)
         r->form->failure = GZ_MEMORY;
     if (wrong.n > 0)
         set_form_field_error(r, "instalments", pool_copy_string(r->pool, buf_bytes(&wrong)));
-    p->on_default = index_in_string_list(on_default_labels, form_field_text(r, "on_default"));
     if (p->on_default == DEFAULT_UNSTATED)
         set_form_field_error(r, "on_default", "“任一期未付”未选择：分期履行的，请对照调解书选择");
 }
@@ -274,7 +244,7 @@ static void read_instalment_plan(struct operative_part_form_reader *r)
 
 static void read_defendant_liabilities(struct operative_part_form_reader *r)
 {
-    bool has_any = r->definition->defendants.n == 0 || awarded_sums_total(r->orders.sums) == 0;
+    bool has_any = r->definition->defendants.n == 0 || awarded_sums_total(r->part.sums) == 0;
     POOL_EACH(d, r->definition->defendants) {
         const struct party_form_field_key max = operative_part_form_key("max", d->party_position);
         const int64_t                     principal =
@@ -292,7 +262,7 @@ static void read_defendant_liabilities(struct operative_part_form_reader *r)
         if (one.is_principal_limit && one.limit != principal)
             set_form_field_error(r, max.key,
                                  "同一被告的最高额和本金最高额只能填写一项：请对照文书删除另一项");
-        POOL_APPEND(r->pool, r->orders.liable, &one);
+        POOL_APPEND(r->pool, r->part.liable, &one);
     }
     if (!has_any)
         set_form_field_error(r, "liable", "无任何被告承担责任：请求被全部驳回的，各项金额请填 0");
@@ -319,17 +289,18 @@ struct operative_part operative_part_form_read(struct form                      
     DEFER(wiped_buf_fini) struct buf  other = {0};
     struct operative_part_form_reader r = {form, f, pool,
                                            operative_part_make_empty(f->document_kind)};
-    read_awarded_sums(&r);
-    read_cutoff_dates_and_days_to_pay(&r);
+    r.part.day_base = f->day_base;
+    (void)operative_part_fields_decode(form->values, OPERATIVE_AS_ANSWERS, pool, &r.part);
+    read_court_fee(&r);
+    check_cutoff_dates(&r);
     read_continuing_interest(&r);
     if (f->document_kind == DECIDED_BY_SETTLEMENT) {
         read_late_penalty(&r);
         read_instalment_plan(&r);
     }
     read_defendant_liabilities(&r);
-    const enum gz_err e =
-        join_lines_with_semicolons(bytes_str(form_field_text(&r, "other")), &other);
-    r.orders.other = pool_copy_string(pool, buf_bytes(&other));
+    const enum gz_err e = join_lines_with_semicolons(bytes_str(r.part.other), &other);
+    r.part.other = pool_copy_string(pool, buf_bytes(&other));
     if (e != GZ_OK || pool_check_for_failed_allocation(pool) != GZ_OK) form->failure = GZ_MEMORY;
-    return r.orders;
+    return r.part;
 }

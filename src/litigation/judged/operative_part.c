@@ -133,7 +133,9 @@ struct operative_part operative_part_make_empty(enum decision_document_kind docu
                                    .late_rate = "",
                                    .other = "",
                                    .reason = "",
-                                   .further_orders = ""};
+                                   .further_orders = "",
+                                   .own_fee = -1,
+                                   .grounds = ""};
 }
 
 const struct liable_party *operative_part_find_liable_party(const struct operative_part *p,
@@ -155,4 +157,60 @@ const struct dated_sum *operative_part_next_instalment(const struct operative_pa
     POOL_EACH(one, p->instalments)
         if (instalment_due_day(*one) >= day) return one;
     return NULL;
+}
+
+/* --- deriving the terms of the debt ----------------------------------------------------------- */
+
+static bool derive_rates(const struct operative_part *p, struct judgment_debt_terms *t)
+{
+    return continuing_interest_average_rate(p->continuing_interest, ACCRUES_ON_PRINCIPAL, p->sums,
+                                            &t->floating) &&
+           continuing_interest_average_rate(p->continuing_interest, ACCRUES_ON_INTEREST, p->sums,
+                                            &t->compound_floating) &&
+           (p->late_rate[0] == 0 ||
+            judgment_rate_decode(bytes_str(p->late_rate), p->day_base, &t->late.rate));
+}
+
+bool operative_part_has_usable_rates(const struct operative_part *p)
+{
+    return derive_rates(p, &(struct judgment_debt_terms){0});
+}
+
+struct judgment_debt_terms operative_part_debt_terms(const struct operative_part *p,
+                                                     int32_t decided_on, struct memory_pool *pool)
+{
+    const bool        has_own_penalty = p->delay == DELAY_INTEREST_REPLACED;
+    /* The sums cannot reflect payments after the decision's date, even if a settlement counts
+     * interest up to a future instalment. */
+    const int32_t     deducted = p->counted_until > decided_on ? decided_on - 1 : p->counted_until;
+    struct dated_sums plan = {0};
+    POOL_EACH(named, p->instalments) {
+        const struct dated_sum due = {instalment_due_day(*named), named->amount};
+        if (plan.n < OWED_INSTALMENTS_MAX) POOL_APPEND(pool, plan, &due);
+    }
+    struct judgment_debt_terms terms = {
+        .awarded = {[OWED_COURT_FEE] = p->is_fee_paid_to_plaintiff ? p->sums.fee : 0,
+                    [OWED_COSTS] = p->sums.costs,
+                    [OWED_INTEREST] = p->sums.interest,
+                    [OWED_PENALTY] = p->sums.penalty + p->sums.compound,
+                    [OWED_DAMAGES] = p->sums.damages,
+                    [OWED_PRINCIPAL] = p->sums.principal},
+        .counted_until = p->counted_until,
+        .deducted_until = p->deducted_until != 0 ? p->deducted_until : deducted,
+        .rate = p->contract_rate,
+        .compound_rate = p->contract_compound_rate,
+        .interest_until = p->interest_until,
+        .bases_n = p->bases.n,
+        .bases = p->bases.all,
+        /* A late penalty of 0 counts as entered: it means that the bank claims none. */
+        .late = {.fixed_amount = p->late_sum < 0 ? 0 : p->late_sum,
+                 .from = p->late_from,
+                 .lacks_figures = has_own_penalty && p->late_sum < 0 && p->late_rate[0] == 0},
+        .day_base = p->day_base,
+        .has_delay = !has_own_penalty,
+        .is_accelerated = p->on_default == DEFAULT_ALL_DUE,
+        .instalments_n = plan.n,
+        .instalments = plan.all};
+    (void)derive_rates(p, &terms);
+    return terms;
 }

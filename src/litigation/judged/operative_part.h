@@ -1,48 +1,16 @@
-/* The orders (operative part, 判项) of a judgment or court settlement (调解书), as staff enter them
- * and the court sends them to the plaintiff (app/operative_part_json.h). Sums are fen. Days count
- * from 1970; 0: none. Texts and lists are borrowed, and an absent text is "". Pure. */
+/* The operative part (判项): what a judgment or court settlement (调解书) orders, as data. Court
+ * and bank share it. A plain member needs one row in app/operative_part_fields.c. Sums are fen.
+ * Days count from 1970; 0: none. Texts and lists are borrowed, and an absent text is "". Pure. */
 #pragma once
 #include "litigation/judged/awarded_sums.h"
 #include "litigation/judged/continuing_interest.h"
 #include "litigation/judged/defendant_liability.h"
 #include "litigation/judged/judgment_debt.h"
+#include "litigation/judged/operative_part_choices.h"
 #include "litigation/judged/orders_differences.h"
 #include "litigation/memory_pool.h"
 
 enum { OPERATIVE_DAYS_MAX = 1200, OPERATIVE_ACCRUALS_MAX = 30 };
-
-enum decision_document_kind { DECIDED_BY_UNKNOWN, DECIDED_BY_JUDGMENT, DECIDED_BY_SETTLEMENT };
-/* The rate at which interest continues after the period that the awarded sums cover. */
-enum continuing_interest_rate_kind {
-    CONTINUING_UNSTATED,
-    CONTINUING_AT_CONTRACT_RATE,
-    CONTINUING_AT_PENALTY_RATE,
-    CONTINUING_AT_NAMED_RATE,
-    CONTINUING_NONE
-};
-enum interest_end_rule {
-    UNTIL_PAID,
-    UNTIL_JUDGMENT_IN_FORCE,
-    UNTIL_PAYMENT_DEADLINE,
-    UNTIL_NAMED_DAY
-};
-/* What can be enforced once an instalment is missed. */
-enum missed_instalment_effect { DEFAULT_UNSTATED, DEFAULT_ALL_DUE, DEFAULT_EACH_DUE };
-/* Whether a settlement's late penalty replaces the statutory delay interest (民诉法 264). */
-enum statutory_delay_interest_rule {
-    DELAY_INTEREST_UNSTATED,
-    DELAY_INTEREST_APPLIES,
-    DELAY_INTEREST_REPLACED
-};
-
-/* The Chinese labels of the enums' values, in enum order and ending with NULL. Forms show these
- * labels and records store them, so they must not be reworded. */
-extern const char *const decided_by_labels[], *const later_interest_labels[];
-extern const char *const interest_end_labels[], *const on_default_labels[], *const delay_labels[];
-extern const char
-    *const on_default_codes[]; /* the values of enum missed_instalment_effect in the filing API */
-/* Returns the index of `text` in a NULL-terminated list, or 0 if it is not in the list. */
-int        index_in_string_list(const char *const *list, const char *text);
 
 struct operative_part {
     enum decision_document_kind document_kind;
@@ -90,9 +58,24 @@ struct operative_part {
     struct orders_differences differences;
     /* The paper's differing sentences, if it orders something that the fields lack (另有判项). */
     const char               *further_orders;
+
+    /* Only the bank's entries use the remaining members. */
+    enum continuing_interest_rate_kind interest_rule;
+    /* The contract's annual rates in 10⁻¹², if the decision refers to them and names none. */
+    int64_t                            contract_rate, contract_compound_rate;
+    int64_t     own_fee;     /* the bank's share of the court fee; -1: not entered */
+    bool        has_damages; /* The officer entered liquidated damages, even if they are 0. */
+    const char *grounds;     /* why the court awarded something other than the claim */
 };
 /* Returns a struct without any orders, for use as an initial value. */
 struct operative_part operative_part_make_empty(enum decision_document_kind document_kind);
+
+/* Returns whether a debt can be calculated with the part's rates. */
+bool                       operative_part_has_usable_rates(const struct operative_part *p);
+/* Derives the terms of the debt, without the payment deadline and the day of bankruptcy, which
+ * depend on later events. They borrow from `p` and the pool. */
+struct judgment_debt_terms operative_part_debt_terms(const struct operative_part *p,
+                                                     int32_t decided_on, struct memory_pool *pool);
 
 /* Returns the liable party with the number `party_number`, or NULL if the orders do not name one.
  */

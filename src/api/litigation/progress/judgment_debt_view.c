@@ -5,11 +5,11 @@
 #define PUT_FEN(name, fen)        PUT(name, money_of_fen(fen))
 #define PUT_FEN_IF_ANY(name, fen) PUT_IF((fen) > 0, name, money_of_fen(fen))
 
-static json_t *awarded_amounts_json(const struct entered_part *p)
+static json_t *awarded_amounts_json(const struct operative_part *p)
 {
     return JSON_OBJECT_OF(
         PUT_FEN("total", awarded_sums_total(p->sums)), PUT_FEN("fee", p->sums.fee),
-        PUT("counted_until", date_of_days(p->terms.counted_until)),
+        PUT("counted_until", date_of_days(p->counted_until)),
         PUT_FEN("principal", p->sums.principal), PUT_FEN("interest", p->sums.interest),
         PUT_FEN("penalty", p->sums.penalty), PUT_FEN("compound", p->sums.compound),
         PUT_IF(p->has_damages, "damages", money_of_fen(p->sums.damages)),

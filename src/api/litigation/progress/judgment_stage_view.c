@@ -17,7 +17,7 @@
 /* Returns the table that compares the claimed amounts with the awarded ones. `part` is what the
  * judgment orders, or NULL if that is not yet known. */
 static json_t *claimed_vs_awarded_json(const struct judgment_debt_summary *debt,
-                                       const struct entered_part          *part)
+                                       const struct operative_part        *part)
 {
     const bool                is_entered = part != NULL;
     const struct awarded_sums a = debt->claim.sums,
@@ -52,7 +52,7 @@ static json_t *claimed_vs_awarded_json(const struct judgment_debt_summary *debt,
 }
 
 static void add_rows_for_liable_parties(const struct decided_suit_context *s,
-                                        const struct entered_part         *part,
+                                        const struct operative_part       *part,
                                         struct post_judgment_stage        *stage)
 {
     POOL_EACH(as, part->liable) {
@@ -67,23 +67,24 @@ static void add_rows_for_liable_parties(const struct decided_suit_context *s,
     }
 }
 
-static enum gz_err describe_continuing_interest(const struct entered_part *part, struct buf *out)
+static enum gz_err describe_continuing_interest(const struct operative_part *part, struct buf *out)
 {
     const struct continuing_interest *single = find_sole_interest_accruing_on_whole_award(
-        part->accruals, ACCRUES_ON_PRINCIPAL, part->sums);
-    TRY(append_prefixed_date("计至", part->terms.counted_until, "，此后", out));
-    if (part->accruals.n == 0) TRY(buf_add_str(out, later_interest_labels[part->interest_rule]));
-    else if (part->accruals.n == 1 && single != NULL)
+        part->continuing_interest, ACCRUES_ON_PRINCIPAL, part->sums);
+    TRY(append_prefixed_date("计至", part->counted_until, "，此后", out));
+    if (part->continuing_interest.n == 0)
+        TRY(buf_add_str(out, later_interest_labels[part->interest_rule]));
+    else if (part->continuing_interest.n == 1 && single != NULL)
         TRY(buf_add_all(out, "按", single->rate_text));
-    else TRY(describe_awarded_rates(part, part->terms.awarded, out));
+    else TRY(describe_awarded_rates(part, part->sums.interest, out));
     if (part->interest_end == UNTIL_PAID) return GZ_OK;
     TRY(buf_add_str(out, "，计至"));
     return describe_interest_end_date(part, out);
 }
 
-static void add_rows_for_awarded_interest(const struct filed_claim   *asked,
-                                          const struct entered_part  *part,
-                                          struct post_judgment_stage *stage)
+static void add_rows_for_awarded_interest(const struct filed_claim    *asked,
+                                          const struct operative_part *part,
+                                          struct post_judgment_stage  *stage)
 {
     DEFER(buf_fini) struct buf description = {0};
     if (describe_continuing_interest(part, &description) == GZ_OK)
@@ -91,8 +92,8 @@ static void add_rows_for_awarded_interest(const struct filed_claim   *asked,
             stage->facts, JSON_OBJECT_OF(PUT("name", "利息"), PUT("says", buf_bytes(&description)),
                                          PUT_IF(court_awarded_less_future_interest(asked, part),
                                                 "is_less", json_true())));
-    for (size_t i = 0; i < part->terms.bases_n; i++) {
-        const struct dated_sum base = part->terms.bases[i];
+    for (size_t i = 0; i < part->bases.n; i++) {
+        const struct dated_sum base = part->bases.all[i];
         DEFER(json_unref) json_t *sum = sentence_with_yuan_json("，按本金 ", base.amount, "计息");
         post_judgment_stage_add_labelled_row(
             stage, "分段计息",
@@ -103,7 +104,7 @@ static void add_rows_for_awarded_interest(const struct filed_claim   *asked,
 /* Adds a line for each instalment that the judgment orders. A line also says whether the instalment
  * is paid, but only once staff have entered or accepted the judgment's terms. */
 static void add_rows_for_ordered_instalments(const struct decided_suit_context *s,
-                                             const struct entered_part         *part,
+                                             const struct operative_part       *part,
                                              struct post_judgment_stage        *stage)
 {
     static const char *const states[] = {[INSTALMENT_OPEN] = "",
@@ -112,7 +113,7 @@ static void add_rows_for_ordered_instalments(const struct decided_suit_context *
                                          [INSTALMENT_OVERDUE] = "，逾期未付清"};
     struct instalment_status each[OWED_INSTALMENTS_MAX] = {0};
     if (part == s->debt->operative_part && part->instalments.n > 0)
-        (void)judgment_instalment_status(s->history, part, each);
+        (void)judgment_instalment_status(s->history, &s->debt->suit->judged, each);
     for (size_t i = 0; i < part->instalments.n && i < COUNT_OF(each); i++) {
         const struct dated_sum    due = part->instalments.all[i];
         DEFER(json_unref) json_t *name = json_sprintf("第 %zu 期", i + 1);
@@ -125,31 +126,31 @@ static void add_rows_for_ordered_instalments(const struct decided_suit_context *
 }
 
 static void add_rows_for_operative_part(const struct decided_suit_context *s,
-                                        const struct entered_part         *part,
+                                        const struct operative_part       *part,
                                         struct post_judgment_stage        *stage)
 {
-    const struct late_payment_penalty *late = &part->terms.late;
-    const char *const texts[][2] = {{"任一期未付", part->missed_instalment_effect},
-                                    {"加倍利息", part->delay_liability},
+    const char *const texts[][2] = {{"任一期未付", on_default_labels[part->on_default]},
+                                    {"加倍利息", delay_labels[part->delay]},
                                     {"逾期利率", part->late_rate},
-                                    {"其他判项", part->other_orders},
+                                    {"其他判项", part->other},
                                     {"裁判理由", part->grounds}};
     add_rows_for_awarded_interest(&s->debt->claim, part, stage);
     add_rows_for_liable_parties(s, part, stage);
     add_rows_for_ordered_instalments(s, part, stage);
-    if (part->has_late_penalty)
+    if (part->late_sum >= 0)
         post_judgment_stage_add_labelled_row(stage, "逾期违约金",
-                                             sentence_with_yuan_json("", late->fixed_amount, ""));
-    if (late->from != 0)
+                                             sentence_with_yuan_json("", part->late_sum, ""));
+    if (part->late_from != 0)
         post_judgment_stage_add_labelled_row(
-            stage, "逾期利息起算日", sentence_with_date_json("", date_of_days(late->from), ""));
+            stage, "逾期利息起算日",
+            sentence_with_date_json("", date_of_days(part->late_from), ""));
     for (size_t i = 0; i < COUNT_OF(texts); i++)
         post_judgment_stage_add_labelled_row(stage, texts[i][0],
                                              json_of_bytes_unless_empty(bytes_str(texts[i][1])));
 }
 
 static json_t *judgment_history_row_json(const struct post_judgment_context     *o,
-                                         const struct entered_part              *part,
+                                         enum deciding_court_instance            instance,
                                          const struct judgment_entry_authorship *s)
 {
     char    text[TIME_TEXT_SIZE];
@@ -157,7 +158,7 @@ static json_t *judgment_history_row_json(const struct post_judgment_context     
         json_stringn(time_encode(s->at, BEIJING_MINUTES, text), strlen("2026-03-01T09:00"));
     return JSON_OBJECT_OF(
         PUT("at", minute),
-        PUT("what", json_sprintf("%s%s", court_instance_labels[part->instance], s->title)),
+        PUT("what", json_sprintf("%s%s", court_instance_labels[instance], s->title)),
         PUT("by", post_judgment_staff_name_json(o, s->account)),
         PUT_IF(s->reason[0] != 0, "says", s->reason));
 }
@@ -169,9 +170,9 @@ static void add_edit_history_of_operative_part(const struct post_judgment_contex
     json_t *story = json_array();
     POOL_EACH(e, o->suit.debt->suit->entries) {
         if (e->kind != ENTRY_IS_OPERATIVE_PART) continue;
-        json_array_insert_new(story, 0, judgment_history_row_json(o, e->part, &e->entered));
+        json_array_insert_new(story, 0, judgment_history_row_json(o, e->instance, &e->entered));
         if (e->is_revoked)
-            json_array_insert_new(story, 0, judgment_history_row_json(o, e->part, &e->revoked));
+            json_array_insert_new(story, 0, judgment_history_row_json(o, e->instance, &e->revoked));
     }
     json_object_set_new(stage->json, "story", story);
 }
@@ -293,12 +294,11 @@ static void offer_to_adopt_court_judgment_terms(const struct post_judgment_conte
         post_judgment_stage_add_text(stage, json_string(court_terms->differences));
     if (court_terms->remark[0] != 0)
         post_judgment_stage_add_text(stage, json_sprintf("法院的说明：%s", court_terms->remark));
-    if (!court_terms->figures_match_pdf)
+    if (!court_terms->part.is_compared)
         post_judgment_stage_add_text(
-            stage, json_sprintf("法院未能将该判项与文书核对一致，请逐项核对。法院的理由：%s",
-                                court_terms->confirmation_reason[0] == 0
-                                    ? "未说明"
-                                    : court_terms->confirmation_reason));
+            stage,
+            json_sprintf("法院未能将该判项与文书核对一致，请逐项核对。法院的理由：%s",
+                         court_terms->part.reason[0] == 0 ? "未说明" : court_terms->part.reason));
     json_object_set_new(stage->json, "sums", claimed_vs_awarded_json(debt, &court_terms->part));
     add_rows_for_operative_part(&o->suit, &court_terms->part, stage);
     if (court_terms->fee_payable_to_court > 0)

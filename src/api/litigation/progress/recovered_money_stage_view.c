@@ -40,7 +40,7 @@ static void add_received_payment_items(const struct post_judgment_context *o, js
         const struct received_payment *m = &debt->received.all[i];
         const bool                     is_deducted =
             debt->operative_part != NULL &&
-            days_since_1970_or_zero(m->on) <= debt->operative_part->terms.deducted_until;
+            days_since_1970_or_zero(m->on) <= debt->suit->judged.terms.deducted_until;
         DEFER(json_unref) json_t *seized = sentence_with_date_json("，利息计至", m->seized_on, "");
         json_t                   *actions = json_array();
         json_t                   *description = json_sprintf(

@@ -29,9 +29,10 @@ json_t *suit_report_row_json(const struct suit_report_entry *s)
     return json_parse(buf_bytes(&text));
 }
 
-struct yuan_text format_fen_as_yuan(int64_t fen)
+struct yuan_text format_fen_as_yuan(int64_t amount_fen)
 {
     struct yuan_text t;
-    (void)snprintf(t.text, sizeof t.text, "%lld.%02d", (long long)(fen / 100), (int)(fen % 100));
+    (void)snprintf(t.text, sizeof t.text, "%lld.%02d", (long long)(amount_fen / 100),
+                   (int)(amount_fen % 100));
     return t;
 }

@@ -12,4 +12,4 @@ json_t     *suit_report_row_json(const struct suit_report_entry *s);
  * fen. */
 struct yuan_text {
     char text[24];
-} format_fen_as_yuan(int64_t fen);
+} format_fen_as_yuan(int64_t amount_fen);

@@ -195,14 +195,13 @@ static enum gz_err copy_events_with_payment_periods(const struct loan_history *h
         struct loan_event             e = *recorded;
         const struct suit_in_history *suit =
             loan_history_suit_by_reference(history, loan_event_text_as_c_string(e.suit));
-        const struct entered_part *part = suit->part;
         if (loan_event_kind_is_in(&e, ON(FILED) | ON(DECIDED)) &&
             staff_entered_days_to_pay(suit) >= 0) {
             e.number = staff_entered_days_to_pay(suit);
             e.has_number = true;
         }
-        if (part != NULL && e.kind == EVENT_EFFECTIVE && part->terms.instalments_n > 0)
-            TRY(start_enforcement_period_at_instalment_due(history, &part->terms, day, &e));
+        if (e.kind == EVENT_EFFECTIVE && suit->judged.terms.instalments_n > 0)
+            TRY(start_enforcement_period_at_instalment_due(history, &suit->judged.terms, day, &e));
         POOL_APPEND(&out->pool, *out, &e);
     }
     return pool_check_for_failed_allocation(&out->pool);

@@ -124,8 +124,8 @@ static bool is_plan_superseded(const struct agreed_repayment_plan *plan,
     const struct dated_sum             next = plan->standing.next_instalment;
     int64_t due = plan->paid_before_cut_off > 0 ? plan->paid_before_cut_off : 0;
     if (sent == NULL || sent->part.document_kind != DECIDED_BY_SETTLEMENT) return false;
-    for (size_t i = 0; i < sent->part.terms.instalments_n; i++) {
-        const struct dated_sum one = sent->part.terms.instalments[i];
+    for (size_t i = 0; i < sent->terms.instalments_n; i++) {
+        const struct dated_sum one = sent->terms.instalments[i];
         due += one.amount;
         if (one.day == next.day) return due != plan->standing.paid + next.amount;
     }
@@ -168,7 +168,7 @@ static enum gz_err gather_facts_for_payment_due(const struct loan_as_seen_by_deb
     c->decided_on = suit_summarise_decision(h, suit).on;
     c->plan = repayment_plan_status_after_judgment(&h->plan, held, c);
     if (!c->is_decision_served || held->part == NULL) return GZ_OK;
-    c->mediation_terms = judgment_instalment_status(h, held->part, NULL);
+    c->mediation_terms = judgment_instalment_status(h, &held->judged, NULL);
     POOL_EACH(e, h->events)
         c->has_no_assets |=
             e->choice == ENFORCEMENT_END_NO_ASSETS && bytes_equal_c_string(e->suit, suit);
@@ -261,7 +261,7 @@ static enum gz_err calculate_payment_due(const struct loan_as_seen_by_debtor *l,
     out->decision_deadline = payment_deadline_under_decision(&out->due, &c);
     if (out->due.ground == GROUND_MEDIATION_BROKEN ||
         (out->due.ground == GROUND_MEDIATION && c.mediation_terms.state != INSTALMENT_PLAN_NONE))
-        out->mediated_settlement = loan_history_suit_by_reference(h, suit)->part;
+        out->mediated_settlement = &loan_history_suit_by_reference(h, suit)->judged;
     POOL_EACH(note, h->notes) {
         const struct bytes key = bytes_str(note->key);
         if (is_loan_note_covered_by_suit_or_plan(h, &out->due, note, c.is_served))

@@ -20,13 +20,13 @@ struct payment_instructions {
     struct payee_account account;
     struct date decision_deadline; /* the deadline for paying under the decision; year 0 if none */
     /* The loan notes that are paid off under a repayment plan or a court's decision. */
-    struct identifier_list     settled_notes;
+    struct identifier_list           settled_notes;
     /* The loan notes whose repayment schedule no longer applies, including those that are
      * settled. */
-    struct identifier_list     notes_without_schedule;
+    struct identifier_list           notes_without_schedule;
     /* A mediated settlement (调解书) with instalments that binds the person, or NULL. */
-    const struct entered_part *mediated_settlement;
-    struct memory_pool         pool;
+    const struct judged_debt_inputs *mediated_settlement;
+    struct memory_pool               pool;
 };
 void payment_instructions_fini(
     struct payment_instructions *p); /* Frees its contents. Use with DEFER. */

@@ -334,12 +334,12 @@ enum gz_err agreed_plan_add_to_history(const struct litigation_context *l,
     return pool_check_for_failed_allocation(&s.pool);
 }
 
-struct instalment_plan_status judgment_instalment_status(const struct loan_history *h,
-                                                         const struct entered_part *part,
-                                                         struct instalment_status  *per_instalment)
+struct instalment_plan_status judgment_instalment_status(const struct loan_history       *h,
+                                                         const struct judged_debt_inputs *judged,
+                                                         struct instalment_status *per_instalment)
 {
-    return instalment_plan_status_on_day(&part->terms, part->recoveries.all, part->recoveries.n,
-                                         h->open_day, per_instalment);
+    return instalment_plan_status_on_day(&judged->terms, judged->recoveries.all,
+                                         judged->recoveries.n, h->open_day, per_instalment);
 }
 
 /* Returns the day, counted from 1970, on which the next unpaid instalment that is not yet overdue
@@ -356,8 +356,8 @@ struct date agreed_plan_next_breach_day(const struct loan_history *h)
     int32_t first = next_instalment_due_day(h->plan.standing, h->open_day);
     POOL_EACH(suit, h->suits) {
         if (suit->part == NULL) continue;
-        const int32_t day =
-            next_instalment_due_day(judgment_instalment_status(h, suit->part, NULL), h->open_day);
+        const int32_t day = next_instalment_due_day(
+            judgment_instalment_status(h, &suit->judged, NULL), h->open_day);
         if (day < first) first = day;
     }
     return first == OWED_NEVER ? (struct date){0} : date_of_days(first + 1);

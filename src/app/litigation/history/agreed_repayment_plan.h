@@ -6,7 +6,7 @@
 
 struct litigation_context;
 struct loan_history;
-struct entered_part;
+struct judged_debt_inputs;
 
 /* A loan's agreed repayment plan and how far it is fulfilled. A cached copy holds only the loan
  * notes covered, the plan's state, and when that state began. */
@@ -57,9 +57,9 @@ struct notes_and_payments_behind_offer notes_and_payments_for_new_offer(
 
 /* Returns how far the instalments ordered by a judgment or mediated settlement (调解书) are paid.
  * Unless `per_instalment` is NULL, that array receives the state of each instalment. */
-struct instalment_plan_status judgment_instalment_status(const struct loan_history *h,
-                                                         const struct entered_part *part,
-                                                         struct instalment_status  *per_instalment);
+struct instalment_plan_status judgment_instalment_status(const struct loan_history       *h,
+                                                         const struct judged_debt_inputs *judged,
+                                                         struct instalment_status *per_instalment);
 /* Returns the first day on which the repayment plan or a mediated settlement (调解书) is breached
  * if no further payment arrives; year 0 if there is none. The breach takes effect only after that
  * day's payment report is due (setting files_in_by). */

@@ -14,10 +14,10 @@ static int64_t lesser_of(int64_t a, int64_t b)
 
 /* --- calculating the debt under a court's decision -------------------------------------------- */
 
-bool loan_debt_is_reduced_by_payment(const struct entered_part *part, struct dated_sum paid,
+bool loan_debt_is_reduced_by_payment(const struct judged_debt_inputs *judged, struct dated_sum paid,
                                      struct date day)
 {
-    return paid.day > part->terms.deducted_until && paid.day <= days_since_1970_or_zero(day);
+    return paid.day > judged->terms.deducted_until && paid.day <= days_since_1970_or_zero(day);
 }
 
 /* Returns the first day on which a court accepted the party's bankruptcy, or 0. A NULL party means
@@ -38,10 +38,11 @@ static int32_t find_bankruptcy_day(const struct loan_history *h, const char *par
 
 /* Returns the last day on which the judgment's ordinary interest accrues, or 0 if that interest has
  * no end or the end is not known yet. */
-static int32_t last_day_of_interest(const struct entered_part      *part,
+static int32_t last_day_of_interest(const struct suit_in_history   *suit,
                                     struct judgment_effective_dates effective_dates)
 {
-    const struct judgment_debt_terms *t = &part->terms;
+    const struct judgment_debt_terms *t = &suit->judged.terms;
+    const struct operative_part      *part = suit->part;
     if (part->interest_end == UNTIL_PAID || part->interest_end == UNTIL_NAMED_DAY)
         return t->interest_until;
     if (effective_dates.effective_on.year == 0) return 0;
@@ -68,13 +69,13 @@ static bool is_debt_estimated(const struct judgment_debt_terms *t, const struct 
 /* Gives an instalment that was due yesterday one more day, because the core banking system may not
  * have reported yesterday's payments yet. Returns true if there is such an instalment. `terms` then
  * points to the adjusted instalments in `buffer`. */
-static bool defer_due_date_until_payments_reported(const struct loan_history  *h,
-                                                   const struct entered_part  *part,
-                                                   struct judgment_debt_terms *terms,
+static bool defer_due_date_until_payments_reported(const struct loan_history    *h,
+                                                   const struct suit_in_history *suit,
+                                                   struct judgment_debt_terms   *terms,
                                                    struct dated_sum buffer[OWED_INSTALMENTS_MAX])
 {
     if (h->open_day != days_since_1970_or_zero(h->day) - 1) return false;
-    const struct instalment_plan_status s = judgment_instalment_status(h, part, NULL);
+    const struct instalment_plan_status s = judgment_instalment_status(h, &suit->judged, NULL);
     if (s.first_missed_day != h->open_day &&
         (terms->is_accelerated || s.next_instalment.day != h->open_day))
         return false;
@@ -96,9 +97,10 @@ static enum gz_err calculate_judgment_debt(const struct loan_history        *h,
                                            struct debt_calculation_steps *steps)
 {
     DEFER(wiped_buf_fini) struct buf memory = {0};
-    const struct entered_part       *part = loan_history_suit_by_reference(h, scope.suit)->part;
-    const int granted = staff_entered_days_to_pay(loan_history_suit_by_reference(h, scope.suit));
-    struct loan_event days = {EVENT_DECIDED, day, .suit = bytes_str(scope.suit)};
+    const struct suit_in_history    *suit = loan_history_suit_by_reference(h, scope.suit);
+    const struct operative_part     *part = suit->part;
+    const int                        granted = staff_entered_days_to_pay(suit);
+    struct loan_event                days = {EVENT_DECIDED, day, .suit = bytes_str(scope.suit)};
     days.has_number = true;
     days.number = granted;
     const struct deadline_query     q = {day, &h->events, granted < 0 ? NULL : &days, scope.suit};
@@ -114,17 +116,17 @@ static enum gz_err calculate_judgment_debt(const struct loan_history        *h,
                                                days_since_1970_or_zero(day)};
     if (own != 0 && own <= days_since_1970_or_zero(day)) d->bankrupt_on = date_of_days(own);
     if (part == NULL) return GZ_OK;
-    if (part->is_unreadable) return GZ_CORRUPT;
-    struct judgment_debt_terms terms = part->terms;
+    if (suit->judged.is_unreadable) return GZ_CORRUPT;
+    struct judgment_debt_terms terms = suit->judged.terms;
     struct dated_sum           room[OWED_INSTALMENTS_MAX];
     d->awaits_nightly_files = d->is_in_force &&
                               days_since_1970_or_zero(day) == days_since_1970_or_zero(h->day) &&
-                              defer_due_date_until_payments_reported(h, part, &terms, room);
+                              defer_due_date_until_payments_reported(h, suit, &terms, room);
     terms.bankrupt_on = all == 0 || (own != 0 && own < all) ? own : all;
     terms.pay_by = d->is_in_force ? days_since_1970_or_zero(d->pay_by) : OWED_NEVER;
-    terms.interest_until = d->interest_until = last_day_of_interest(part, effective_dates);
+    terms.interest_until = d->interest_until = last_day_of_interest(suit, effective_dates);
     d->basis = part->document_kind == DECIDED_BY_SETTLEMENT ? DEBT_SETTLEMENT : DEBT_JUDGMENT;
-    d->sums = judgment_debt_with_calculation_steps(&terms, part->recoveries,
+    d->sums = judgment_debt_with_calculation_steps(&terms, suit->judged.recoveries,
                                                    days_since_1970_or_zero(day), steps);
     if (d->awaits_nightly_files) d->sums.pay_by = h->open_day;
     d->is_estimate = is_debt_estimated(&terms, &d->sums, days_since_1970_or_zero(day));
@@ -135,9 +137,9 @@ static enum gz_err calculate_judgment_debt(const struct loan_history        *h,
 /* Reduces the debt for a party whose liability cap applies only to principal. The party owes the
  * remaining principal up to the cap, a proportional share of interest and penalties, and all costs.
  * Court documents seldom state that share, so the result is an estimate. */
-static void apply_principal_liability_cap(const struct entered_part *part, struct loan_debt *d)
+static void apply_principal_liability_cap(const struct operative_part *part, struct loan_debt *d)
 {
-    const int64_t         given = part->terms.awarded[OWED_PRINCIPAL];
+    const int64_t         given = part->sums.principal;
     struct judgment_debt *s = &d->sums;
     if (d->liability_cap < given) {
         const int64_t whole = s->balances[OWED_PRINCIPAL] > 0 ? s->balances[OWED_PRINCIPAL] : given;
@@ -160,24 +162,24 @@ static void apply_principal_liability_cap(const struct entered_part *part, struc
 
 /* Reduces the debt to what one party is liable for. Payments that the judgment has already deducted
  * do not count against the party's liability cap a second time. */
-static void limit_debt_to_party(const struct entered_part *part, const char *party, struct date day,
-                                struct loan_debt *d)
+static void limit_debt_to_party(const struct suit_in_history *suit, const char *party,
+                                struct date day, struct loan_debt *d)
 {
     bool is_principal_limit = false;
-    POOL_EACH(liable, part->liable) {
+    POOL_EACH(liable, suit->part->liable) {
         if (strcmp(liable->key, party) != 0) continue;
         d->liability = liable->liability;
         d->liability_cap = d->liability_cap_left = liable->limit;
         is_principal_limit = liable->is_principal_limit;
         break;
     }
-    for (size_t i = 0; i < part->recoveries.n; i++) {
-        const struct dated_sum *paid = &part->recoveries.all[i];
-        if (bytes_equal_c_string(part->payers.all[i], party) &&
-            loan_debt_is_reduced_by_payment(part, *paid, day))
+    for (size_t i = 0; i < suit->judged.recoveries.n; i++) {
+        const struct dated_sum *paid = &suit->judged.recoveries.all[i];
+        if (bytes_equal_c_string(suit->judged.payers.all[i], party) &&
+            loan_debt_is_reduced_by_payment(&suit->judged, *paid, day))
             d->liability_cap_left -= lesser_of(d->liability_cap_left, paid->amount);
     }
-    if (is_principal_limit) apply_principal_liability_cap(part, d);
+    if (is_principal_limit) apply_principal_liability_cap(suit->part, d);
     if (d->liability == LIABLE_UNNAMED) d->basis = DEBT_UNKNOWN;
     int64_t room = d->liability <= LIABLE_NONE ? 0
                    : d->liability_cap > 0      ? d->liability_cap_left
@@ -209,7 +211,7 @@ static enum gz_err calculate_debt_after_enforcement(const struct loan_history   
 {
     const struct date             ended_on = suit_enforcement_completed_event(h, scope.suit)->on;
     const struct suit_in_history *suit = loan_history_suit_by_reference(h, scope.suit);
-    const struct entered_part    *part = suit->part;
+    const struct operative_part  *part = suit->part;
     const int32_t                 last =
         (int32_t)lesser_of(days_since_1970_or_zero(day), days_since_1970_or_zero(ended_on));
     struct loan_debt then;
@@ -218,8 +220,8 @@ static enum gz_err calculate_debt_after_enforcement(const struct loan_history   
     d->sums.overdue = d->sums.daily_increase = 0;
     d->is_estimate = then.is_estimate;
     if (part != NULL) {
-        POOL_EACH(paid, part->recoveries)
-            if (paid->day > last && loan_debt_is_reduced_by_payment(part, *paid, day))
+        POOL_EACH(paid, suit->judged.recoveries)
+            if (paid->day > last && loan_debt_is_reduced_by_payment(&suit->judged, *paid, day))
                 debt_steps_append(steps, debt_step_deduct_payment(&d->sums, *paid));
         if (d->sums.total == 0 && !d->sums.lacks_late_penalty_figures) return GZ_OK;
     }
@@ -238,12 +240,12 @@ static enum gz_err calculate_decided_suit_debt(const struct loan_history        
                                                struct debt_suit_and_party_filter scope,
                                                struct date day, struct loan_debt *d)
 {
-    const struct entered_part *part = loan_history_suit_by_reference(h, scope.suit)->part;
-    const struct loan_event   *end = suit_enforcement_completed_event(h, scope.suit);
+    const struct suit_in_history *suit = loan_history_suit_by_reference(h, scope.suit);
+    const struct loan_event      *end = suit_enforcement_completed_event(h, scope.suit);
     TRY(calculate_judgment_debt(h, scope, day, d, NULL));
     if (end != NULL && d->sums.paid_on == OWED_NEVER)
         TRY(calculate_debt_after_enforcement(h, scope, day, d, NULL));
-    if (part != NULL && scope.party != NULL) limit_debt_to_party(part, scope.party, day, d);
+    if (suit->part != NULL && scope.party != NULL) limit_debt_to_party(suit, scope.party, day, d);
     return GZ_OK;
 }
 

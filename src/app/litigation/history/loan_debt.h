@@ -97,7 +97,7 @@ const char *loan_newest_suit_reference(const struct loan_history *h);
 
 /* Returns whether the payment `paid` reduces the debt under a judgment as of `day`. Payments that
  * the judgment has already deducted do not. */
-bool loan_debt_is_reduced_by_payment(const struct entered_part *part, struct dated_sum paid,
+bool loan_debt_is_reduced_by_payment(const struct judged_debt_inputs *judged, struct dated_sum paid,
                                      struct date day);
 /* Fills *out with the calculation steps (debt_calculation_steps.h) that lead from what the court
  * ordered to the suit's debt on `day`. The steps ignore a fulfilled repayment plan. GZ_CORRUPT: the

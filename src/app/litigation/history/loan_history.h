@@ -5,6 +5,7 @@
 #include "app/litigation/history/court_fee_payments.h"
 #include "app/litigation/history/docket_date_conflicts.h"
 #include "app/litigation/history/history_item_keys.h"
+#include "app/litigation/history/judged_debt_inputs.h"
 #include "app/litigation/history/loan_party_lookup.h"
 #include "app/litigation/history/discrepancies_to_verify.h"
 #include "app/litigation/history/suit_recovered_payment.h"
@@ -16,10 +17,6 @@ struct loan_note_in_history {
     const char      *key;     /* events refer to the loan note by this key */
     struct loan_sums overdue; /* the arrears under the contract, after the day's payments */
     bool             is_sold, is_written_off;
-};
-struct received_payment_list {
-    struct received_payment *all; /* sorted by the day of receipt */
-    size_t                   n;
 };
 struct suit_in_history {
     const char            *reference, *court, *case_number;
@@ -48,7 +45,8 @@ struct suit_in_history {
     } entries;
     struct received_payment_list received_payments;
     int64_t                      waived_fen;
-    struct entered_part         *part;       /* the current operative part; NULL if not entered */
+    struct operative_part       *part;       /* the current operative part; NULL if not entered */
+    struct judged_debt_inputs    judged;     /* set together with `part` */
     struct court_operative_part *court_part; /* as the court sent it, or NULL; not cached */
     bool        are_days_overruled; /* the court's payment period overrides the one staff entered */
     struct date paid_on;            /* the day on which the debt under the judgment was cleared */

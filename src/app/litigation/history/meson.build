@@ -18,7 +18,7 @@ app_sources += files(
   'repayment_settlement_store.c',
   'flag_payments_to_verify.c',
   'discrepancies_to_verify.c',
-  'judgment_operative_part.c',
+  'operative_part_record.c',
   'operative_part_diff.c',
   'court_reported_appeal.c',
   'settlement_effective_date.c',

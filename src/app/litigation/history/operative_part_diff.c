@@ -1,5 +1,7 @@
 #include "app/litigation/history/operative_part_diff.h"
 
+#include "app/litigation/history/operative_part_from_court.h"
+#include "app/operative_part_fields.h"
 #include "base/chinese_date.h"
 
 static enum gz_err describe_sum_difference(const char *label, int64_t court_fen,
@@ -22,26 +24,23 @@ static enum gz_err describe_day_difference(const char *label, int32_t court_day,
                     date_in_chinese(date_of_days(entered_day)).text);
 }
 
-static enum gz_err describe_awarded_sum_differences(const struct entered_part *court,
-                                                    const struct entered_part *entered,
-                                                    struct buf                *out)
+static enum gz_err describe_awarded_sum_differences(const struct suit_in_history *suit,
+                                                    struct buf                   *out)
 {
-    TRY(describe_sum_difference("本金", court->sums.principal, entered->sums.principal, out));
-    TRY(describe_sum_difference("利息", court->sums.interest, entered->sums.interest, out));
-    TRY(describe_sum_difference("罚息", court->sums.penalty, entered->sums.penalty, out));
-    TRY(describe_sum_difference("复利", court->sums.compound, entered->sums.compound, out));
-    TRY(describe_sum_difference("违约金", court->sums.damages, entered->sums.damages, out));
-    TRY(describe_sum_difference("律师费等费用", court->sums.costs, entered->sums.costs, out));
+    const struct operative_part *court = &suit->court_part->part, *entered = suit->part;
+    POOL_EACH(f, operative_part_fields)
+        if (f->section == SECTION_SUMS)
+            TRY(describe_sum_difference(f->form.label, operative_part_field_number(f, court),
+                                        operative_part_field_number(f, entered), out));
     TRY(describe_sum_difference("被告向本行支付的诉讼费", court->sums.fee, entered->sums.fee, out));
-    TRY(describe_sum_difference("本行负担的诉讼费", court->bank_fee_share,
-                                entered->bank_fee_share < 0 ? 0 : entered->bank_fee_share, out));
-    TRY(describe_sum_difference("逾期违约金", court->terms.late.fixed_amount,
-                                entered->terms.late.fixed_amount, out));
-    TRY(describe_day_difference("计息截止日", court->terms.counted_until,
-                                entered->terms.counted_until, out));
-    if (court->entered_deducted_until == entered->entered_deducted_until) return GZ_OK;
-    return describe_day_difference("还款扣减截止日", court->terms.deducted_until,
-                                   entered->terms.deducted_until, out);
+    TRY(describe_sum_difference("本行负担的诉讼费", court->own_fee,
+                                entered->own_fee < 0 ? 0 : entered->own_fee, out));
+    TRY(describe_sum_difference("逾期违约金", suit->court_part->terms.late.fixed_amount,
+                                suit->judged.terms.late.fixed_amount, out));
+    TRY(describe_day_difference("计息截止日", court->counted_until, entered->counted_until, out));
+    if (court->deducted_until == entered->deducted_until) return GZ_OK;
+    return describe_day_difference("还款扣减截止日", suit->court_part->terms.deducted_until,
+                                   suit->judged.terms.deducted_until, out);
 }
 
 static bool is_same_rate(int64_t fixed_a, struct judgment_rate a, int64_t fixed_b,
@@ -62,10 +61,10 @@ static bool are_dated_sums_equal(const struct dated_sum *a, size_t a_n, const st
 /* Returns whether the court's version of a judgment and the version that staff entered award the
  * same interest. The balances that bear interest are compared only if the court's version lists
  * them. */
-static bool awards_same_interest(const struct entered_part *court,
-                                 const struct entered_part *entered)
+static bool awards_same_interest(const struct suit_in_history *suit)
 {
-    const struct judgment_debt_terms *a = &court->terms, *b = &entered->terms;
+    const struct operative_part      *court = &suit->court_part->part, *entered = suit->part;
+    const struct judgment_debt_terms *a = &suit->court_part->terms, *b = &suit->judged.terms;
     return (court->sums.principal == 0 ||
             is_same_rate(a->rate, a->floating, b->rate, b->floating)) &&
            (court->sums.interest == 0 || is_same_rate(a->compound_rate, a->compound_floating,
@@ -76,17 +75,16 @@ static bool awards_same_interest(const struct entered_part *court,
 }
 
 static enum gz_err describe_judgment_term_differences(const struct suit_in_history *suit,
-                                                      const struct entered_part    *court,
                                                       struct buf                   *out)
 {
-    const struct entered_part        *entered = suit->part;
-    const struct judgment_debt_terms *a = &court->terms, *b = &entered->terms;
+    const struct operative_part      *court = &suit->court_part->part, *entered = suit->part;
+    const struct judgment_debt_terms *a = &suit->court_part->terms, *b = &suit->judged.terms;
     const struct {
         const char *name;
         bool        is_same;
     } terms[] = {
         {"文书类型", court->document_kind == entered->document_kind},
-        {"后续利息", awards_same_interest(court, entered)},
+        {"后续利息", awards_same_interest(suit)},
         /* Skip a payment period that the court's docket has overridden, because that conflict is
          * reported separately. */
         {"履行天数", court->days_to_pay < 0 || entered->days_to_pay < 0 ||
@@ -96,16 +94,16 @@ static enum gz_err describe_judgment_term_differences(const struct suit_in_histo
         {"任一期未付的后果", a->instalments_n < 2 || a->is_accelerated == b->is_accelerated},
         {"逾期责任", a->has_delay == b->has_delay && a->late.from == b->late.from &&
                          is_same_rate(0, a->late.rate, 0, b->late.rate)},
-        {"其他判项", strcmp(court->other_orders, entered->other_orders) == 0}};
+        {"其他判项", strcmp(court->other, entered->other) == 0}};
     for (size_t i = 0; i < COUNT_OF(terms); i++)
         if (!terms[i].is_same) TRY(buf_add_all(out, terms[i].name, "与法院的判项不同。"));
     return GZ_OK;
 }
 
-static enum gz_err describe_liability_difference(const char                *party_name,
-                                                 const struct liable_party *court,
-                                                 const struct entered_part *staff_part,
-                                                 struct buf                *out)
+static enum gz_err describe_liability_difference(const char                  *party_name,
+                                                 const struct liable_party   *court,
+                                                 const struct operative_part *staff_part,
+                                                 struct buf                  *out)
 {
     struct liable_party entered = {0};
     POOL_EACH(one, staff_part->liable)
@@ -121,17 +119,17 @@ static enum gz_err describe_liability_difference(const char                *part
 }
 
 enum gz_err operative_part_describe_differences(const struct loan_history    *h,
-                                                const struct suit_in_history *suit,
-                                                const struct entered_part *court, struct buf *out)
+                                                const struct suit_in_history *suit, struct buf *out)
 {
-    TRY(describe_awarded_sum_differences(court, suit->part, out));
-    TRY(describe_judgment_term_differences(suit, court, out));
-    POOL_EACH(one, court->liable)
+    TRY(describe_awarded_sum_differences(suit, out));
+    TRY(describe_judgment_term_differences(suit, out));
+    POOL_EACH(one, suit->court_part->part.liable)
         TRY(describe_liability_difference(loan_history_party_by_key(h, one->key)->label, one,
                                           suit->part, out));
     POOL_EACH(one, suit->part->liable) {
         bool is_named = one->liability == LIABLE_NONE;
-        POOL_EACH(other, court->liable) is_named |= strcmp(other->key, one->key) == 0;
+        POOL_EACH(other, suit->court_part->part.liable)
+            is_named |= strcmp(other->key, one->key) == 0;
         if (!is_named)
             TRY(buf_add_all(out, "法院的判项未涉及", loan_history_party_by_key(h, one->key)->label,
                             "，本行登记其承担责任。"));

@@ -2,10 +2,9 @@
  * sent. */
 #pragma once
 #include "app/litigation/history/loan_history.h"
-#include "app/litigation/history/judgment_operative_part.h"
 
 /* Appends a sentence for each difference between the suit's entered operative part and the court's.
  * Rates are compared by value, so "the contract's rate" equals the same rate in figures. */
 enum gz_err operative_part_describe_differences(const struct loan_history    *h,
                                                 const struct suit_in_history *suit,
-                                                const struct entered_part *court, struct buf *out);
+                                                struct buf                   *out);

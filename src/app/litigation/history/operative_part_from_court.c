@@ -55,14 +55,15 @@ static enum gz_err convert_court_orders_to_staff_entry_format(
     json_t *stored = court_part->entry_json = operative_part_form_answers(p);
     if (stored == NULL) return GZ_MEMORY;
     court_part->fee_payable_to_court = p->is_fee_paid_to_plaintiff ? 0 : p->sums.fee;
-    TRY(entered_part_encode_form_answers(p, stored));
+    TRY(operative_part_record_encode(p, stored));
     TRY(json_put(stored, "fee",
                  json_of_money(money_of_fen(p->sums.fee - court_part->fee_payable_to_court))));
     TRY(json_put(stored, "own_fee", json_of_money(money_of_fen(p->fee_total - p->sums.fee))));
-    TRY(json_put(stored, "day", json_of_date(decided_on)));
-    court_part->part = entered_part_decode(stored, pool);
-    court_part->figures_match_pdf = p->is_compared;
-    court_part->confirmation_reason = pool_copy_string(pool, bytes_str(p->reason));
+    (void)operative_part_record_decode(stored, pool, &court_part->part);
+    court_part->terms =
+        operative_part_debt_terms(&court_part->part, days_since_1970_or_zero(decided_on), pool);
+    court_part->part.is_compared = p->is_compared;
+    court_part->part.reason = pool_copy_string(pool, bytes_str(p->reason));
     court_part->state = COURT_PART_READY;
     return GZ_OK;
 }
@@ -115,7 +116,6 @@ enum gz_err court_operative_part_add_to_suit(const struct suit_as_filed *on_file
         .filing_id = on_file->filing_id,
         .decision_digest = pool_copy_string(&h->pool, bytes_str(paper)),
         .unusable_reason = "",
-        .confirmation_reason = "",
         .differences = ""};
     return on_file->operative_part.n == 0
                ? GZ_OK
@@ -160,7 +160,7 @@ enum gz_err compare_staff_and_court_operative_parts(struct loan_history    *h,
     if (entry == NULL) suit->part_due_on = j.on;
     if (entry == NULL || is_operative_part_in_state(suit, COURT_PART_NOT_DOWNLOADED)) return GZ_OK;
     if (court_part != NULL && court_part->state == COURT_PART_READY) {
-        TRY(operative_part_describe_differences(h, suit, &court_part->part, &differences));
+        TRY(operative_part_describe_differences(h, suit, &differences));
         court_part->differences = pool_copy_string(&h->pool, buf_bytes(&differences));
     }
     const struct date since = court_part != NULL ? court_part->confirmed_on : entry->on;

@@ -3,7 +3,7 @@
  * until the officer has accepted it. An absent text is "". */
 #pragma once
 #include "app/litigation/history/loan_history.h"
-#include "app/litigation/history/judgment_operative_part.h"
+#include "app/litigation/history/operative_part_record.h"
 #include "app/litigation/suit/suit_as_filed.h"
 
 enum court_operative_part_state {
@@ -29,16 +29,13 @@ struct court_operative_part {
      * (COURT_PART_READY). */
     /* The court's operative part, converted to the JSON format in which staff's entries are stored
      * (staff_judgment_entries.h). This struct owns the JSON. */
-    json_t             *entry_json;
-    struct entered_part part;
+    json_t                    *entry_json;
+    struct operative_part      part;
+    struct judgment_debt_terms terms;
     /* The court fee, in fen, that the defendants pay to the court instead of the bank. */
-    int64_t             fee_payable_to_court;
-    bool                figures_match_pdf;
-    /* The judge's reason for confirming the machine-readable orders although some of their figures
-     * are not in the judgment's PDF. */
-    const char         *confirmation_reason;
+    int64_t                    fee_payable_to_court;
     /* Sentences on how the operative part that staff entered differs from the court's. */
-    const char         *differences;
+    const char                *differences;
 };
 
 /* Sets suit->court_part if the court has sent the decision's operative part in machine-readable

@@ -3,31 +3,51 @@
 #include <stdlib.h>
 
 #include "app/evidence/enter_record_by_hand.h"
+#include "app/operative_part_fields.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
+const char *const court_instance_labels[] = {"", "一审", "二审", NULL};
+
+/* The record's fields besides those of operative_part_fields. */
 // clang-format off
 static const char *const entry_texts[] = {
-    "event", "title", "suit", "paper", "instance", "principal", "interest", "penalty", "compound",
-    "costs", "fee", "counted_until", "deducted_until", "runs", "rate", "compound_rate", "day_base",
-    "days", "on_default", "delay", "other", "grounds", "day", "amount", "way", "voucher_no",
-    "party.name", "lead", "about", "reason", "damages", "rate_text", "runs_until",
-    "runs_until_day", "late_sum", "late_rate", "late_from", "seized_on", "own_fee", "operative"};
+    "event", "title", "suit", "paper", "instance", "rate", "compound_rate", "rate_text", "day",
+    "amount", "way", "voucher_no", "party.name", "lead", "about", "reason", "seized_on", "operative"};
 // clang-format on
-/* The list-valued fields of an entry about a judgment. A record stores each as a string that
- * contains JSON. */
-static const char *const entry_lists[] = {"liable", "instalments", "bases", "accrues"};
+static const char *const entry_lists[] = {"liable", "accrues"};
+
+struct entry_field {
+    const char *key;
+    bool        is_list; /* the record stores it as a text that contains JSON */
+};
+struct entry_fields {
+    struct entry_field all[COUNT_OF(entry_texts) + COUNT_OF(entry_lists) + OPERATIVE_FIELDS_MAX];
+    size_t             n;
+};
+
+static struct entry_fields list_entry_fields(void)
+{
+    struct entry_fields list = {0};
+    for (size_t i = 0; i < COUNT_OF(entry_texts); i++) list.all[list.n++].key = entry_texts[i];
+    for (size_t i = 0; i < COUNT_OF(entry_lists); i++)
+        list.all[list.n++] = (struct entry_field){entry_lists[i], true};
+    POOL_EACH(f, operative_part_fields)
+        if (operative_part_field_is_recorded(f))
+            list.all[list.n++] = (struct entry_field){f->form.key, f->type == MEMBER_DATED_SUMS};
+    return list;
+}
 
 /* Converts a stored record of the kind case.judgment to the JSON of a staff entry about a judgment.
  * Later corrections to single fields of the record are ignored, because they were not validated. */
 static json_t *record_to_judgment_entry_json(const struct voucher_record *r)
 {
-    json_t *entry = json_pack("{s:s}", "state", "counts");
-    for (size_t i = 0; i < COUNT_OF(entry_texts); i++)
-        json_member_set(entry, entry_texts[i], voucher_recorded(r, bytes_str(entry_texts[i])));
-    for (size_t i = 0; i < COUNT_OF(entry_lists); i++) {
-        const struct bytes text = voucher_recorded(r, bytes_str(entry_lists[i]));
-        if (text.n > 0) json_object_set_new(entry, entry_lists[i], json_parse(text));
+    json_t                   *entry = json_pack("{s:s}", "state", "counts");
+    const struct entry_fields known = list_entry_fields();
+    for (const struct entry_field *f = known.all; f < known.all + known.n; f++) {
+        const struct bytes text = voucher_recorded(r, bytes_str(f->key));
+        if (f->is_list && text.n > 0) json_object_set_new(entry, f->key, json_parse(text));
+        else json_member_set(entry, f->key, text);
     }
     json_member_set(entry, "record", r->id);
     if (voucher_recorded(r, BYTES_LIT("proof")).n > 0) json_member_set(entry, "scan", r->id);
@@ -68,9 +88,10 @@ struct judgment_entry judgment_entry_decode(const json_t *stored, struct memory_
                                   .stored = stored};
     while (e.kind > ENTRY_IS_OTHER && !json_member_is(stored, "event", events[e.kind])) e.kind--;
     if (e.kind != ENTRY_IS_OPERATIVE_PART) return e;
+    e.instance = index_in_string_list(court_instance_labels, json_member_str(stored, "instance"));
     e.part = pool_alloc(pool, sizeof *e.part);
     if (e.part == NULL) e.kind = ENTRY_IS_OTHER;
-    else *e.part = entered_part_decode(stored, pool);
+    else e.is_unreadable = !operative_part_record_decode(stored, pool, e.part);
     return e;
 }
 
@@ -116,13 +137,13 @@ json_t *judgment_entries_of_suit(const struct loan_facts *f, const char *suit)
 
 json_t *judgment_entry_to_record_fields(const json_t *entry)
 {
-    json_t *fields = json_object();
-    for (size_t i = 0; i < COUNT_OF(entry_texts); i++)
-        json_member_set(fields, entry_texts[i], json_member_bytes(entry, entry_texts[i]));
-    for (size_t i = 0; i < COUNT_OF(entry_lists); i++) {
-        char *text = json_dumps(json_object_get(entry, entry_lists[i]), JSON_COMPACT);
-        json_object_set_new(fields, entry_lists[i], json_string(text));
-        free(text);
+    json_t                   *fields = json_object();
+    const struct entry_fields known = list_entry_fields();
+    for (const struct entry_field *f = known.all; f < known.all + known.n; f++) {
+        char *list = f->is_list ? json_dumps(json_object_get(entry, f->key), JSON_COMPACT) : NULL;
+        json_member_set(fields, f->key,
+                        list != NULL ? bytes_str(list) : json_member_bytes(entry, f->key));
+        free(list);
     }
     return fields;
 }

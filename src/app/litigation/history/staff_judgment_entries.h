@@ -13,8 +13,16 @@
  * - scan: the same evidence number, if the record has a scan.
  * - state: "counts", "replaced" or "taken_back"; the last adds `answer`: {"by", "at", "reason"}. */
 #pragma once
-#include "app/litigation/history/judgment_operative_part.h"
+#include "app/litigation/history/operative_part_record.h"
 #include "app/loan/loan_facts_from_records.h"
+
+enum deciding_court_instance {
+    DECIDED_IN_UNKNOWN_INSTANCE,
+    DECIDED_IN_FIRST_INSTANCE,
+    DECIDED_IN_SECOND_INSTANCE
+};
+/* Records store these labels of the instances, so they must not be reworded. */
+extern const char *const court_instance_labels[];
 
 enum judgment_entry_kind {
     ENTRY_IS_OTHER,
@@ -37,8 +45,10 @@ struct judgment_entry {
     struct date                      on, seized_on;
     int64_t                          amount; /* in fen */
     const char                      *party_name, *payment_channel, *voucher_no, *asset_lead;
-    struct entered_part
-                 *part;   /* the judgment's operative part; set for ENTRY_IS_OPERATIVE_PART only */
+    /* The next three members are set for ENTRY_IS_OPERATIVE_PART only. */
+    struct operative_part           *part;
+    enum deciding_court_instance     instance;
+    bool                             is_unreadable; /* one of the part's rates cannot be parsed */
     const json_t *stored; /* the entry's JSON, to prefill the form for a correction */
 };
 /* Decodes one stored staff entry about a decided suit, such as the judgment's orders or a payment

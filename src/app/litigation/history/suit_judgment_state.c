@@ -43,7 +43,7 @@ static bool belongs_to_replaced_decision(const struct judgment_entry *entry,
 {
     if (decision.document_kind == DECIDED_BY_UNKNOWN ||
         decision.document_kind == entry->part->document_kind ||
-        entry->part->instance == DECIDED_IN_SECOND_INSTANCE ||
+        entry->instance == DECIDED_IN_SECOND_INSTANCE ||
         (decision.is_decided_on_appeal && decision.document_kind != DECIDED_BY_JUDGMENT))
         return false;
     return days_since_1970_or_zero(entry->on) < days_since_1970_or_zero(decision.on) ||
@@ -71,8 +71,7 @@ const struct judgment_entry *judgment_current_operative_part(const struct loan_h
     const struct suit_decision_summary j = suit_summarise_decision(history, suit);
     if (j.is_retried && days_since_1970_or_zero(last->on) < days_since_1970_or_zero(j.on))
         return NULL;
-    return last->part->instance == DECIDED_IN_FIRST_INSTANCE && j.is_decided_on_appeal ? NULL
-                                                                                       : last;
+    return last->instance == DECIDED_IN_FIRST_INSTANCE && j.is_decided_on_appeal ? NULL : last;
 }
 
 /* --- applying the money received to the operative part ---------------------------------------- */
@@ -81,11 +80,11 @@ const struct judgment_entry *judgment_current_operative_part(const struct loan_h
  * Returns the day from which recovered money reduces the debt, normally the day of arrival. Money
  * from a seizure or an auction counts from the court's ruling instead, but not before the day after
  * the judgment's cutoff date for payments. */
-static int32_t day_payment_reduces_debt(const struct received_payment *m,
-                                        const struct entered_part     *part)
+static int32_t day_payment_reduces_debt(const struct received_payment   *m,
+                                        const struct judged_debt_inputs *judged)
 {
     const int32_t seized = days_since_1970_or_zero(m->seized_on),
-                  open = part->terms.deducted_until + 1;
+                  open = judged->terms.deducted_until + 1;
     if (seized == 0 || days_since_1970_or_zero(m->on) < open) return days_since_1970_or_zero(m->on);
     return seized > open ? seized : open;
 }
@@ -93,49 +92,54 @@ static int32_t day_payment_reduces_debt(const struct received_payment *m,
 size_t index_of_payment_in_recoveries_list(const struct suit_in_history *suit, size_t payment_index)
 {
     const int32_t own =
-        day_payment_reduces_debt(&suit->received_payments.all[payment_index], suit->part);
+        day_payment_reduces_debt(&suit->received_payments.all[payment_index], &suit->judged);
     size_t place = 0;
     for (size_t i = 0; i < suit->received_payments.n; i++) {
-        const int32_t day = day_payment_reduces_debt(&suit->received_payments.all[i], suit->part);
+        const int32_t day =
+            day_payment_reduces_debt(&suit->received_payments.all[i], &suit->judged);
         place += day < own || (day == own && i < payment_index);
     }
     return place;
 }
 
-static void add_recovered_payment_to_operative_part(struct loan_history           *history,
-                                                    const struct received_payment *m,
-                                                    struct entered_part           *part)
+static void add_recovered_payment(struct loan_history *history, const struct received_payment *m,
+                                  struct judged_debt_inputs *judged)
 {
     const char            *key = loan_history_find_party_key(history, bytes_str(m->payer));
     const struct bytes     payer = bytes_str(key == NULL ? "" : key);
-    const struct dated_sum paid = {day_payment_reduces_debt(m, part), m->amount};
-    POOL_APPEND(&history->pool, part->recoveries, &paid);
-    POOL_APPEND(&history->pool, part->payers, &payer);
+    const struct dated_sum paid = {day_payment_reduces_debt(m, judged), m->amount};
+    POOL_APPEND(&history->pool, judged->recoveries, &paid);
+    POOL_APPEND(&history->pool, judged->payers, &payer);
     if (history->pool.has_failed) return;
-    size_t at = part->recoveries.n - 1;
-    for (; at > 0 && part->recoveries.all[at - 1].day > paid.day; at--) {
-        part->recoveries.all[at] = part->recoveries.all[at - 1];
-        part->payers.all[at] = part->payers.all[at - 1];
+    size_t at = judged->recoveries.n - 1;
+    for (; at > 0 && judged->recoveries.all[at - 1].day > paid.day; at--) {
+        judged->recoveries.all[at] = judged->recoveries.all[at - 1];
+        judged->payers.all[at] = judged->payers.all[at - 1];
     }
-    part->recoveries.all[at] = paid;
-    part->payers.all[at] = payer;
+    judged->recoveries.all[at] = paid;
+    judged->payers.all[at] = payer;
 }
 
-/* Sets suit->part to the judgment's current operative part, and adds to it the known loan prime
- * rate (LPR) quotes and the money received. */
+/* Sets suit->part to the judgment's current operative part, and suit->judged to its terms, the
+ * known loan prime rate (LPR) quotes and the money received. */
 static void set_current_operative_part(struct loan_history *history, struct suit_in_history *suit)
 {
     const struct judgment_entry *entry = judgment_current_operative_part(history, suit->reference);
     if (entry == NULL) return;
-    struct entered_part *part = suit->part = entry->part;
+    struct judged_debt_inputs *judged = &suit->judged;
+    suit->part = entry->part;
+    *judged = (struct judged_debt_inputs){
+        operative_part_debt_terms(entry->part, days_since_1970_or_zero(entry->on), &history->pool),
+        .is_unreadable = entry->is_unreadable};
     JSON_EACH(row, json_object_get(suit->judgment_json, "lpr")) {
         struct prime_rate_announcement quote;
         if (suit_settings_decode_loan_prime_rate(row, &quote))
-            POOL_APPEND(&history->pool, part->terms.floating.newer_announcements, &quote);
+            POOL_APPEND(&history->pool, judged->terms.floating.newer_announcements, &quote);
     }
-    part->terms.late.rate.newer_announcements = part->terms.compound_floating.newer_announcements =
-        part->terms.floating.newer_announcements;
-    POOL_EACH(m, suit->received_payments) add_recovered_payment_to_operative_part(history, m, part);
+    judged->terms.late.rate.newer_announcements =
+        judged->terms.compound_floating.newer_announcements =
+            judged->terms.floating.newer_announcements;
+    POOL_EACH(m, suit->received_payments) add_recovered_payment(history, m, judged);
 }
 
 static void decode_judgment_entries(struct suit_in_history *suit, struct memory_pool *pool)
@@ -249,7 +253,7 @@ static int32_t first_day_payments_count_for_suit(const struct loan_history *hist
     const int32_t filed =
         loan_event_days_since_1970(suit_last_event_of_kinds(history, suit, ON(FILED)));
     const struct judgment_entry *last = judgment_last_entered_operative_part(history, suit);
-    const int32_t                counted = last == NULL ? 0 : last->part->terms.counted_until;
+    const int32_t                counted = last == NULL ? 0 : last->part->counted_until;
     return counted != 0 && counted < filed ? counted + 1 : filed;
 }
 

@@ -46,7 +46,7 @@ struct suit_repayment_filter suit_repayment_filter_build(const struct loan_facts
                                                          const struct loan_history     *history,
                                                          const char                    *suit);
 
-/* Returns the index that a received payment has in the operative part's list `recoveries`, which is
+/* Returns the index that a received payment has in suit->judged.recoveries, which is
  * sorted by the day from which each payment reduces the debt. `payment_index` is the payment's
  * index in suit->received_payments. */
 size_t index_of_payment_in_recoveries_list(const struct suit_in_history *suit,

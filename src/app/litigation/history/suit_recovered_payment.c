@@ -81,8 +81,9 @@ static enum gz_err split_payments_into_judgment_debt_parts(
         loan_debt_list_calculation_steps(x->history, suit->reference, x->history->day, &steps);
     if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
     for (size_t i = 0, at = 0; i < n; i++) {
-        const struct dated_sum paid = suit->part->recoveries.all[i];
-        if (paid.amount > 0 && loan_debt_is_reduced_by_payment(suit->part, paid, x->history->day))
+        const struct dated_sum paid = suit->judged.recoveries.all[i];
+        if (paid.amount > 0 &&
+            loan_debt_is_reduced_by_payment(&suit->judged, paid, x->history->day))
             applied[i] = read_breakdown_of_next_payment_step(&steps, &at, paid.amount);
     }
     for (size_t i = 0; i < n; i++)

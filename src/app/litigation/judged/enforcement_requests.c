@@ -18,16 +18,16 @@ enum gz_err append_prefixed_date(const char *prefix, int32_t day, const char *su
     return buf_addf(out, "%s%s%s", prefix, date_in_chinese(d).text, suffix);
 }
 
-enum gz_err describe_awarded_rates(const struct entered_part *part,
-                                   const int64_t balances[OWED_BALANCES], struct buf *out)
+enum gz_err describe_awarded_rates(const struct operative_part *part, int64_t unpaid_interest,
+                                   struct buf *out)
 {
     static const char *const bases[] = {"未还本金", "欠付的期内利息"};
     const size_t             start = out->n;
-    POOL_EACH(a, part->accruals) {
-        if (a->base_kind == ACCRUES_ON_INTEREST && balances[OWED_INTEREST] == 0) continue;
+    POOL_EACH(a, part->continuing_interest) {
+        if (a->base_kind == ACCRUES_ON_INTEREST && unpaid_interest == 0) continue;
         TRY(buf_add_all(out, out->n == start ? "以" : "，并以", bases[a->base_kind]));
-        if (find_sole_interest_accruing_on_whole_award(part->accruals, a->base_kind, part->sums) ==
-            NULL) {
+        if (find_sole_interest_accruing_on_whole_award(part->continuing_interest, a->base_kind,
+                                                       part->sums) == NULL) {
             TRY(append_prefixed_yuan("（文书所定的", a->base, out));
             TRY(buf_add_str(out, "部分）"));
         }
@@ -36,10 +36,10 @@ enum gz_err describe_awarded_rates(const struct entered_part *part,
     return GZ_OK;
 }
 
-enum gz_err describe_interest_end_date(const struct entered_part *part, struct buf *out)
+enum gz_err describe_interest_end_date(const struct operative_part *part, struct buf *out)
 {
     if (part->interest_end == UNTIL_NAMED_DAY)
-        return append_prefixed_date("", part->terms.interest_until, "", out);
+        return append_prefixed_date("", part->interest_until, "", out);
     return buf_add_all(out, part->interest_end == UNTIL_JUDGMENT_IN_FORCE ? "文书" : "",
                        interest_end_labels[part->interest_end]);
 }
@@ -73,7 +73,7 @@ enum gz_err describe_bankruptcy_interest_stop(const struct judgment_debt_summary
 
 static bool is_interest_running(const struct judgment_debt_summary *d)
 {
-    POOL_EACH(a, d->operative_part->accruals)
+    POOL_EACH(a, d->operative_part->continuing_interest)
         if (d->calculated.sums
                 .balances[a->base_kind == ACCRUES_ON_INTEREST ? OWED_INTEREST : OWED_PRINCIPAL] > 0)
             return true;
@@ -89,14 +89,14 @@ static bool uses_loan_prime_rate(const struct judgment_debt_terms *t)
 static enum gz_err write_interest_request(const struct judgment_debt_summary *d, struct buf *out)
 {
     const int64_t sum = d->owed.interest;
-    const int32_t counted = d->operative_part->terms.counted_until;
+    const int32_t counted = d->operative_part->counted_until;
     const int32_t until =
         counted < days_since_1970_or_zero(d->day) ? days_since_1970_or_zero(d->day) - 1 : counted;
     const bool runs = is_interest_running(d);
     const bool is_stopped = d->interest_stopped_on.year != 0;
     const bool has_ended = d->calculated.interest_until != 0 &&
                            d->calculated.interest_until < days_since_1970_or_zero(d->day);
-    const bool is_estimate = d->is_estimate && uses_loan_prime_rate(&d->operative_part->terms);
+    const bool is_estimate = d->is_estimate && uses_loan_prime_rate(&d->suit->judged.terms);
     if (sum == 0 && (!runs || is_stopped || has_ended)) return GZ_OK;
     TRY(append_debtor_names(d, out));
     if (sum == 0) TRY(append_prefixed_date("支付自", until + 1, "起的利息，", out));
@@ -110,7 +110,8 @@ static enum gz_err write_interest_request(const struct judgment_debt_summary *d,
         TRY(append_prefixed_date(is_estimate ? "（估算，暂计至" : "（暂计至", until, "），此后",
                                  out));
     if (d->operative_part->interest_rule == CONTINUING_AT_NAMED_RATE)
-        TRY(describe_awarded_rates(d->operative_part, d->calculated.sums.balances, out));
+        TRY(describe_awarded_rates(d->operative_part, d->calculated.sums.balances[OWED_INTEREST],
+                                   out));
     else if (d->operative_part->interest_rule == CONTINUING_AT_PENALTY_RATE)
         TRY(buf_add_str(out, "以未还本金为基数，按合同约定的罚息利率"));
     else TRY(buf_add_str(out, sum > 0 ? "的罚息、复利按合同约定" : "按合同约定"));
@@ -137,7 +138,7 @@ static enum gz_err write_late_penalty_request(const struct judgment_debt_summary
                              d->calculated.sums.balances[OWED_LATE_PENALTY], out));
     if (rate[0] == 0 || d->owed.principal == 0) return GZ_OK;
     if (d->interest_stopped_on.year != 0) return describe_bankruptcy_interest_stop(d, out);
-    const bool is_on_all = d->operative_part->terms.late.from != 0;
+    const bool is_on_all = d->operative_part->late_from != 0;
     TRY(append_prefixed_date("（暂计至",
                              is_on_all ? days_since_1970_or_zero(d->day) - 1
                                        : days_since_1970_or_zero(d->day),
@@ -202,7 +203,7 @@ static enum gz_err write_guarantor_requests(const struct judgment_debt_summary *
 static enum gz_err write_other_relief_request(const struct judgment_debt_summary *d,
                                               struct buf                         *out)
 {
-    return buf_add_str(out, d->operative_part->other_orders);
+    return buf_add_str(out, d->operative_part->other);
 }
 
 static enum gz_err write_overdue_instalments_request(const struct judgment_debt_summary *d,

@@ -20,10 +20,10 @@ struct labelled_awarded_sums {
 } label_awarded_sums(struct awarded_sums sums);
 /* Appends each interest rate that the operative part names, with the amount to which it applies. An
  * example is "以未还本金为基数，按年利率4.35%" (4.35% a year on the unpaid principal). A rate on
- * unpaid interest is omitted if `balances` shows no unpaid interest. */
-enum gz_err describe_awarded_rates(const struct entered_part *part,
-                                   const int64_t balances[OWED_BALANCES], struct buf *out);
-enum gz_err describe_interest_end_date(const struct entered_part *part, struct buf *out);
+ * unpaid interest is omitted if `unpaid_interest` is 0. */
+enum gz_err describe_awarded_rates(const struct operative_part *part, int64_t unpaid_interest,
+                                   struct buf *out);
+enum gz_err describe_interest_end_date(const struct operative_part *part, struct buf *out);
 /* Appends, in brackets, that the borrower's bankruptcy has stopped interest. */
 enum gz_err describe_bankruptcy_interest_stop(const struct judgment_debt_summary *d,
                                               struct buf                         *out);

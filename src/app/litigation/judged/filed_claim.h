@@ -2,7 +2,7 @@
  * each amendment that the court has received and not refused. Amounts are in fen. */
 #pragma once
 #include "app/litigation/history/loan_history.h"
-#include "app/litigation/history/judgment_operative_part.h"
+#include "litigation/judged/operative_part.h"
 #include "litigation/daily_penalty_interest.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
 

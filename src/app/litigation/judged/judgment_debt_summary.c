@@ -49,29 +49,29 @@ static enum gz_err add_liable_parties(const struct loan_history    *history,
     return pool_check_for_failed_allocation(&d->pool);
 }
 
-static bool is_awarded_rate_below_claimed(const char *claimed_rate, int64_t fixed,
-                                          struct judgment_rate awarded)
+static bool is_awarded_rate_below_claimed(const char *claimed_rate, const struct operative_part *p,
+                                          enum interest_base_kind base)
 {
-    int64_t rate = 0;
+    int64_t              rate = 0;
+    struct judgment_rate awarded;
+    (void)continuing_interest_average_rate(p->continuing_interest, base, p->sums, &awarded);
     return awarded.term != LPR_NONE ||
            (rate_parse_percent(bytes_str(claimed_rate), &rate) == GZ_OK &&
-            fixed + awarded.fixed_rate < rate);
+            awarded.fixed_rate < rate);
 }
 
 /* Returns whether the court awarded less future interest than the bank claimed. Rates are compared
  * numerically, because a judgment may state the contract's own rate as a number. */
-bool court_awarded_less_future_interest(const struct filed_claim  *claim,
-                                        const struct entered_part *p)
+bool court_awarded_less_future_interest(const struct filed_claim    *claim,
+                                        const struct operative_part *p)
 {
-    const struct judgment_debt_terms *t = &p->terms;
     if (p->interest_end != UNTIL_PAID) return true;
     if (p->interest_rule != CONTINUING_AT_NAMED_RATE)
         return p->interest_rule != CONTINUING_AT_CONTRACT_RATE;
     return claim->penalty_rate[0] == 0 ||
-           is_awarded_rate_below_claimed(claim->penalty_rate, t->rate, t->floating) ||
+           is_awarded_rate_below_claimed(claim->penalty_rate, p, ACCRUES_ON_PRINCIPAL) ||
            (claim->sums.interest > 0 && claim->compound_rate[0] != 0 &&
-            is_awarded_rate_below_claimed(claim->compound_rate, t->compound_rate,
-                                          t->compound_floating));
+            is_awarded_rate_below_claimed(claim->compound_rate, p, ACCRUES_ON_INTEREST));
 }
 
 /* Returns whether the court awarded less than the bank claimed. Past interest is compared only as
@@ -79,7 +79,7 @@ bool court_awarded_less_future_interest(const struct filed_claim  *claim,
  * sum. */
 static bool awards_less_than_claimed(const struct judgment_debt_summary *d)
 {
-    const struct entered_part *p = d->operative_part;
+    const struct operative_part *p = d->operative_part;
     POOL_EACH(one, d->liable)
         if (one->is_less_than_claimed) return true;
     return claimed_minus_awarded_fen(d) > 0 || p->sums.principal < d->claim.sums.principal ||
@@ -87,7 +87,7 @@ static bool awards_less_than_claimed(const struct judgment_debt_summary *d)
 }
 
 static enum gz_err set_debt_from_operative_part(const struct loan_history    *history,
-                                                const struct entered_part    *part,
+                                                const struct operative_part  *part,
                                                 struct judgment_debt_summary *d)
 {
     const struct judgment_debt *s = &d->calculated.sums;

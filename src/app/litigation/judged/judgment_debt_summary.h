@@ -50,7 +50,7 @@ struct judgment_debt_summary {
 
     /* What the judgment orders (判项). Until staff have entered the orders, this is NULL, the
      * fields below are empty, and no amount may be shown as awarded. */
-    const struct entered_part   *operative_part;
+    const struct operative_part *operative_part;
     /* The court awarded less than claimed, or released a defendant. */
     bool                         is_less_than_claimed;
     /* True if the debt is an estimate, because a loan prime rate (LPR) or the penalty in a court
@@ -81,8 +81,8 @@ enum gz_err judgment_debt_summary_read(const struct litigation_context *l, struc
 bool        court_reduced_party_liability(const struct filed_claim  *claim,
                                           const struct liable_party *awarded);
 /* Returns whether the court awarded less future interest than the bank claimed. */
-bool        court_awarded_less_future_interest(const struct filed_claim  *claim,
-                                               const struct entered_part *p);
+bool        court_awarded_less_future_interest(const struct filed_claim    *claim,
+                                               const struct operative_part *p);
 /* Returns how many fen less the operative part awards than the bank claimed. */
 static inline int64_t claimed_minus_awarded_fen(const struct judgment_debt_summary *d)
 {

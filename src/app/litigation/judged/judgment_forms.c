@@ -110,11 +110,11 @@ static void prefill_party_liabilities(const struct filed_claim *claim, struct li
 }
 
 static json_t *prefill_from_operative_part(const struct decided_suit_context *s,
-                                           const json_t *stored, const struct entered_part *part,
+                                           const json_t *stored, const struct operative_part *part,
                                            enum prefill_for_defendant_not_in_judgment unnamed)
 {
     json_t *known = json_deep_copy(stored);
-    operative_part_form_prefill_interest_rates(part->accruals, part->sums, known);
+    operative_part_form_prefill_interest_rates(part->continuing_interest, part->sums, known);
     prefill_party_liabilities(&s->debt->claim, part->liable, unnamed, known);
     return known;
 }

@@ -74,11 +74,10 @@ enum gz_err parse_operative_part_form(const struct decided_suit_context *s,
     TRY(form_finish_and_report_errors(&form, why));
     TRY(check_award_against_claim(s, &p, form.values, why));
     if (json_object_update(entry, form.values) != 0) return GZ_MEMORY;
-    TRY(entered_part_encode_form_answers(&p, entry));
+    TRY(operative_part_record_encode(&p, entry));
     /* If the judgment refers to the contract's interest rates, store their values with it, so that
      * redrafting the suit later cannot change the judgment debt. */
-    const enum continuing_interest_rate_kind runs =
-        index_in_string_list(later_interest_labels, json_member_str(entry, "runs"));
+    const enum continuing_interest_rate_kind runs = p.interest_rule;
     if (runs == CONTINUING_AT_CONTRACT_RATE)
         json_member_set(entry, "compound_rate", bytes_str(asked->compound_rate));
     if (runs == CONTINUING_AT_CONTRACT_RATE || runs == CONTINUING_AT_PENALTY_RATE)

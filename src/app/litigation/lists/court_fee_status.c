@@ -56,12 +56,12 @@ static void set_court_fee_for_suit_deemed_withdrawn(const struct loan_history   
 /* Sets how much of the court fee the court will not refund after a judgment or settlement. If the
  * decision states the bank's share of the fee, that exact share is used instead of assuming half
  * the fee. */
-static void set_unrefunded_fee_from_judgment(const struct entered_part *part,
-                                             struct court_fee_status   *fee)
+static void set_unrefunded_fee_from_judgment(const struct operative_part *part,
+                                             struct court_fee_status     *fee)
 {
     fee->unrefunded = part == NULL ? -1 : part->sums.fee;
-    if (part == NULL || part->bank_fee_share < 0) return;
-    fee->unrefunded += part->bank_fee_share;
+    if (part == NULL || part->own_fee < 0) return;
+    fee->unrefunded += part->own_fee;
     fee->is_halved = false;
 }
 

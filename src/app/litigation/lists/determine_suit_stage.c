@@ -86,9 +86,9 @@ static enum gz_err add_judgment_debt_status_to_case_status(const struct loan_his
                                                            const char *suit, struct date day,
                                                            struct case_status_known_to_bank *facts)
 {
-    const struct entered_part *part = loan_history_suit_by_reference(h, suit)->part;
-    struct loan_debt           debt;
-    const enum gz_err          e =
+    const struct operative_part *part = loan_history_suit_by_reference(h, suit)->part;
+    struct loan_debt             debt;
+    const enum gz_err            e =
         loan_debt_on_day(h, (struct debt_suit_and_party_filter){.suit = suit}, day, &debt);
     if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
     facts->milestones.is_in_force = debt.is_in_force;
@@ -99,9 +99,7 @@ static enum gz_err add_judgment_debt_status_to_case_status(const struct loan_his
         facts->debt =
             loan_debt_awaits_enforcement_proceeds(&debt) ? CASE_DEBT_OPEN : CASE_DEBT_PAID;
     if (part == NULL || debt.is_enforced_with_shortfall) return GZ_OK;
-    bool awards_money = false;
-    for (size_t pot = 0; pot < COUNT_OF(part->terms.awarded); pot++)
-        awards_money |= pot != OWED_COURT_FEE && part->terms.awarded[pot] > 0;
+    const bool awards_money = awarded_sums_total(part->sums) > 0;
     facts->milestones.is_settlement = part->document_kind == DECIDED_BY_SETTLEMENT;
     facts->debt = !awards_money                     ? CASE_DEBT_DENIED
                   : debt.sums.paid_on != OWED_NEVER ? CASE_DEBT_PAID

@@ -48,7 +48,7 @@ static void add_decision_figures(const struct loan_history *h, const struct suit
     if (suit->part == NULL) return;
     values[SUIT_FIGURE_AWARDED] = 0;
     for (size_t pot = 0; pot < OWED_BALANCES; pot++)
-        if (pot != OWED_COURT_FEE) values[SUIT_FIGURE_AWARDED] += suit->part->terms.awarded[pot];
+        if (pot != OWED_COURT_FEE) values[SUIT_FIGURE_AWARDED] += suit->judged.terms.awarded[pot];
 }
 
 static void set_outstanding_debt_figures(const struct loan_debt *debt, struct suit_figures *out)

@@ -499,13 +499,12 @@ static enum gz_err add_fee_refund_todo(struct todo_list *l, const struct loan_de
 static enum gz_err add_instalment_todo(struct todo_list *l, const struct loan_deadlines_view *loan,
                                        const struct suit_in_history *suit, struct dated_sum unpaid)
 {
-    const struct entered_part *part = suit->part;
-    const int64_t              days = unpaid.day - date_to_days(l->today);
+    const int64_t days = unpaid.day - date_to_days(l->today);
     if (days < 0 || days > INSTALMENT_NOTICE_DAYS || unpaid.amount == 0) return GZ_OK;
     const struct deadline_wording wording = {
         "instalment", "调解书分期付款", .required_action = "提醒对方按期付款，并核对到账",
-        .consequence =
-            part->terms.is_accelerated ? "其余各期一并到期，可申请执行" : "可就该期申请执行"};
+        .consequence = suit->judged.terms.is_accelerated ? "其余各期一并到期，可申请执行"
+                                                         : "可就该期申请执行"};
     struct deadline              row = deadline_blank;
     struct deadline_todo_context r = {.loan = loan, .row = &row};
     row.wording = &wording;
@@ -529,12 +528,12 @@ static enum gz_err add_instalment_todos(struct todo_list *l, const struct loan_d
 {
     const bool is_in_force = suit->enforce_from.year != 0;
     if (suit->part == NULL || (!is_in_force && suit->effect_due_on.year == 0)) return GZ_OK;
-    if (is_in_force && suit->part->terms.is_accelerated &&
+    if (is_in_force && suit->judged.terms.is_accelerated &&
         date_to_days(suit->enforce_from) <= date_to_days(l->today))
         return GZ_OK;
-    const struct judgment_debt_terms *terms = &suit->part->terms;
+    const struct judgment_debt_terms *terms = &suit->judged.terms;
     struct instalment_status          each[OWED_INSTALMENTS_MAX];
-    (void)judgment_instalment_status(loan->history, suit->part, each);
+    (void)judgment_instalment_status(loan->history, &suit->judged, each);
     for (size_t i = 0; i < terms->instalments_n; i++)
         TRY(add_instalment_todo(l, loan, suit,
                                 (struct dated_sum){terms->instalments[i].day, each[i].unpaid}));

@@ -179,12 +179,11 @@ int64_t letter_fingerprint_of_suit_status(const struct loan_history *history)
  * nothing else is overdue. */
 static bool is_mediated_debt_paid_on_schedule(const struct loan_history *h)
 {
-    const char                *suit = reference_of_newest_suit_if_decided(h);
-    const struct entered_part *part =
-        suit == NULL ? NULL : loan_history_suit_by_reference(h, suit)->part;
+    const char      *suit = reference_of_newest_suit_if_decided(h);
     struct loan_debt d;
-    return part != NULL &&
-           judgment_instalment_status(h, part, NULL).state == INSTALMENT_PLAN_RUNNING &&
+    return suit != NULL &&
+           judgment_instalment_status(h, &loan_history_suit_by_reference(h, suit)->judged, NULL)
+                   .state == INSTALMENT_PLAN_RUNNING &&
            loan_debt_demandable_from_debtor(h, (struct debt_suit_and_party_filter){0}, h->day,
                                             &d) == GZ_OK &&
            d.sums.total > 0 && loan_sums_total(d.contract_debt) == 0;
@@ -282,12 +281,11 @@ static void set_court_case_details_in_letter(const struct loan_history   *h,
 
 static struct money amount_paid_under_judgment(const struct loan_history *h)
 {
-    const struct entered_part *part =
-        loan_history_suit_by_reference(h, reference_of_newest_suit_if_decided(h))->part;
+    const struct judged_debt_inputs *judged =
+        &loan_history_suit_by_reference(h, reference_of_newest_suit_if_decided(h))->judged;
     int64_t paid = 0;
-    if (part == NULL) return money_of_fen(0);
-    POOL_EACH(one, part->recoveries)
-        if (loan_debt_is_reduced_by_payment(part, *one, h->day)) paid += one->amount;
+    POOL_EACH(one, judged->recoveries)
+        if (loan_debt_is_reduced_by_payment(judged, *one, h->day)) paid += one->amount;
     return money_of_fen(paid);
 }
 

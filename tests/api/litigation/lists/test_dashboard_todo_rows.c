@@ -221,12 +221,14 @@ static void each_unpaid_instalment_of_a_settlement_has_its_row(void **state)
     const int32_t          today = days_since_1970_or_zero(w.today);
     const struct dated_sum plan[] = {
         {today, 500}, {today + 2, 500}, {today + 30, 500}, {today + 31, 500}};
-    struct dated_sum    paid = {today - 1, 600};
-    struct entered_part part = {.terms = {.instalments_n = COUNT_OF(plan), .instalments = plan},
-                                .recoveries = {&paid, 1}};
+    struct dated_sum                paid = {today - 1, 600};
+    struct operative_part           part = {0};
+    const struct judged_debt_inputs judged = {
+        .terms = {.instalments_n = COUNT_OF(plan), .instalments = plan}, .recoveries = {&paid, 1}};
     give_loan(1, "2026-06-01", "");
     give_suit(1, SUIT_DROPPED);
     w.lives[1]->suits.all->part = &part;
+    w.lives[1]->suits.all->judged = judged;
     w.lives[1]->suits.all->enforce_from = date_of_days(today + 3);
     CHECK_PAGE(&w.yu, SHOW_ALL,
                "instalment 2026-12-24 /suits/S1?view=course\n"
@@ -237,12 +239,14 @@ static void each_unpaid_instalment_of_a_settlement_has_its_row(void **state)
 static void a_settlement_without_a_day_of_effect_asks_for_it_and_keeps_its_instalments(void **state)
 {
     (void)state;
-    const struct dated_sum plan = {days_since_1970_or_zero(w.today) + 2, 500};
-    struct entered_part    part = {
-           .terms = {.instalments_n = 1, .instalments = &plan, .is_accelerated = true}};
+    const struct dated_sum          plan = {days_since_1970_or_zero(w.today) + 2, 500};
+    struct operative_part           part = {0};
+    const struct judged_debt_inputs judged = {
+        .terms = {.instalments_n = 1, .instalments = &plan, .is_accelerated = true}};
     give_loan(1, "2026-06-01", "");
     give_suit(1, SUIT_DROPPED);
     w.lives[1]->suits.all->part = &part;
+    w.lives[1]->suits.all->judged = judged;
     w.lives[1]->suits.all->effect_due_on = w.today;
     CHECK_PAGE(&w.yu, SHOW_ALL, "instalment /suits/S1?view=course\neffect_due /suits/S1\n", "code",
                "to");

@@ -272,7 +272,7 @@ static enum gz_err check_amount_to_freeze(struct motion_builder *d, struct money
 static json_t *debt_figures_for_motion_template(const struct motion_builder *d,
                                                 const json_t                *freeze_amount)
 {
-    const struct entered_part *part =
+    const struct operative_part *part =
         loan_history_suit_by_reference(d->context->history, d->context->suit->reference)->part;
     const struct optional_amount owed =
         debt_total_owed_on_day(d->context->history, d->context->suit->reference, d->day);

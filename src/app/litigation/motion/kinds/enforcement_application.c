@@ -260,7 +260,7 @@ static enum gz_err describe_awarded_sums(struct awarded_sums sums, struct buf *o
     return append_prefixed_yuan("，共计", items.total, out);
 }
 
-static json_t *format_judgment_instalments(const struct entered_part *part)
+static json_t *format_judgment_instalments(const struct operative_part *part)
 {
     json_t *lines = json_array();
     POOL_EACH(one, part->instalments)
@@ -287,17 +287,17 @@ static json_t *describe_payment(struct date arrived_on, const char *payer, struc
  * court's decision has not already deducted. */
 static void set_payments_made_in_template_fields(const struct motion_builder *d, json_t *facts)
 {
-    const struct entered_part *part = d->debt.operative_part;
-    json_t                    *lines = json_array();
-    int64_t                    paid = 0;
+    const struct judged_debt_inputs *judged = &d->debt.suit->judged;
+    json_t                          *lines = json_array();
+    int64_t                          paid = 0;
     POOL_EACH(m, d->debt.suit->received_payments) {
         const size_t i = index_of_payment_in_recoveries_list(
             d->debt.suit, (size_t)(m - d->debt.suit->received_payments.all));
-        const struct dated_sum one = part->recoveries.all[i];
-        const char            *key = loan_event_text_as_c_string(part->payers.all[i]);
+        const struct dated_sum one = judged->recoveries.all[i];
+        const char            *key = loan_event_text_as_c_string(judged->payers.all[i]);
         const char            *payer =
             key[0] == 0 ? "" : loan_history_party_by_key(d->context->history, key)->label;
-        if (!loan_debt_is_reduced_by_payment(part, one, d->day)) continue;
+        if (!loan_debt_is_reduced_by_payment(judged, one, d->day)) continue;
         paid += one.amount;
         json_array_append_new(lines, describe_payment(m->on, payer, one));
     }
@@ -311,9 +311,7 @@ static enum gz_err set_judgment_template_fields(const struct motion_builder *d, 
 {
     DEFER(wiped_buf_fini) struct buf    awarded = {0}, rates = {0};
     const struct judgment_debt_summary *debt = &d->debt;
-    const struct entered_part          *part = debt->operative_part;
-    struct operative_part               terms = {0};
-    terms.on_default = index_in_string_list(on_default_labels, part->missed_instalment_effect);
+    const struct operative_part        *part = debt->operative_part;
     TRY(describe_awarded_sums(part->sums, &awarded));
     TRY(enforcement_describe_interest_rates(d, &rates));
     set_payments_made_in_template_fields(d, facts);
@@ -323,11 +321,10 @@ static enum gz_err set_judgment_template_fields(const struct motion_builder *d, 
         PUT_IF(debt->is_decided_on_appeal, "instance", "second"),
         PUT("effective_on", debt->calculated.effective_on), PUT("pay_by", debt->calculated.pay_by),
         PUT("awarded", buf_bytes(&awarded)), PUT("rates", buf_bytes(&rates)),
-        PUT_IF(part->terms.counted_until != 0, "counted_until",
-               date_of_days(part->terms.counted_until)),
+        PUT_IF(part->counted_until != 0, "counted_until", date_of_days(part->counted_until)),
         PUT("instalments", format_judgment_instalments(part)),
-        PUT_IF(terms.on_default != DEFAULT_UNSTATED, "words",
-               settlement_missed_instalment_clause(&terms)));
+        PUT_IF(part->on_default != DEFAULT_UNSTATED, "words",
+               settlement_missed_instalment_clause(part)));
     return json_object_update_new(facts, grounds) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

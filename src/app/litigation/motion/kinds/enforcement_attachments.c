@@ -111,7 +111,7 @@ static json_t *find_files_of_court_decision(const struct enforcement_attachment_
     json_t    *sources = json_array();
     POOL_EACH(e, debt->suit->entries)
         if (e->kind == ENTRY_IS_OPERATIVE_PART && e->has_scan && !e->is_revoked &&
-            (e->part->instance == DECIDED_IN_SECOND_INSTANCE) ==
+            (e->instance == DECIDED_IN_SECOND_INSTANCE) ==
                 (instance == DECIDED_IN_SECOND_INSTANCE) &&
             (!is_last || e->part->document_kind == debt->decision_kind))
             json_array_insert_new(sources, 0, file_reference_of_scan(e->record));

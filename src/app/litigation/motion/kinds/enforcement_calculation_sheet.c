@@ -34,12 +34,12 @@ static enum gz_err describe_loan_note_penalty_rates(const struct motion_builder 
 
 static enum gz_err describe_ordinary_interest(const struct motion_builder *d, struct buf *out)
 {
-    const struct entered_part        *part = d->debt.operative_part;
-    const struct judgment_debt_terms *t = &part->terms;
-    if (part->accruals.n == 0 && t->rate == 0) return GZ_OK;
+    const struct operative_part      *part = d->debt.operative_part;
+    const struct judgment_debt_terms *t = &d->debt.suit->judged.terms;
+    if (part->continuing_interest.n == 0 && t->rate == 0) return GZ_OK;
     TRY(buf_add_str(out, "一般债务利息"));
-    if (part->accruals.n > 0) {
-        TRY(describe_awarded_rates(part, t->awarded, out));
+    if (part->continuing_interest.n > 0) {
+        TRY(describe_awarded_rates(part, part->sums.interest, out));
     } else {
         TRY(format_annual_rate("以未还本金为基数，按", t->rate, out));
         if (t->compound_rate > 0 && t->awarded[OWED_INTEREST] > 0)
@@ -55,12 +55,12 @@ static enum gz_err describe_ordinary_interest(const struct motion_builder *d, st
  * LAW 法释〔2014〕8号#1 */
 enum gz_err enforcement_describe_interest_rates(const struct motion_builder *d, struct buf *out)
 {
-    const struct entered_part *part = d->debt.operative_part;
-    const size_t               start = out->n;
+    const struct operative_part *part = d->debt.operative_part;
+    const size_t                 start = out->n;
     TRY(describe_ordinary_interest(d, out));
     if (part->late_rate[0] != 0)
         TRY(buf_add_all(out, out->n == start ? "" : "；", "逾期利息按", part->late_rate, "计算"));
-    if (part->terms.has_delay)
+    if (d->debt.suit->judged.terms.has_delay)
         TRY(buf_add_all(out, out->n == start ? "" : "；",
                         "加倍部分债务利息以逾期未付的本金和实现债权的费用为基数，"
                         "自履行期限届满的次日起按日万分之一点七五计算"));
@@ -205,11 +205,11 @@ static enum gz_err add_total_rows(struct calculation_sheet           *s,
 
 /* --- building the calculation sheet ----------------------------------------------------------- */
 
-static bool uses_weighted_average_rate(const struct entered_part *part)
+static bool uses_weighted_average_rate(const struct operative_part *part)
 {
-    POOL_EACH(a, part->accruals)
-        if (find_sole_interest_accruing_on_whole_award(part->accruals, a->base_kind, part->sums) ==
-            NULL)
+    POOL_EACH(a, part->continuing_interest)
+        if (find_sole_interest_accruing_on_whole_award(part->continuing_interest, a->base_kind,
+                                                       part->sums) == NULL)
             return true;
     return false;
 }
@@ -232,7 +232,7 @@ enum gz_err enforcement_sheet_make(const struct motion_builder *d, int64_t reque
     DEFER(debt_steps_fini) struct debt_calculation_steps steps = {0};
     DEFER(wiped_buf_fini) struct buf                     foot = {0};
     DEFER(json_unref) json_t                            *rows = json_array();
-    struct calculation_sheet s = {rows, .days_per_year = d->debt.operative_part->terms.day_base};
+    struct calculation_sheet s = {rows, .days_per_year = d->debt.operative_part->day_base};
     const char              *number = json_member_str(d->file.parties, "case_number");
     TRY(loan_debt_list_calculation_steps(d->context->history, d->context->suit->reference, d->day,
                                          &steps));
