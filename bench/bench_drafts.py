@@ -4,6 +4,9 @@ the evidence, recalculates the claim and writes the DOCX with its calculation sh
 have a guarantor. The peer is LibreOffice, which is given the finished texts as web pages and only
 saves them as DOCX, all in one call. Without soffice on the PATH it is left out.
 
+The drafts are then sealed as PDFs, and each is compared with its data as the page 确认判项 asks
+for it. That peer is pdftotext, which only reads the files.
+
     GUZHENG=build/guzheng bench/bench_drafts.py [CASES]
 """
 import html
@@ -18,7 +21,13 @@ from statistics import median
 from typing import Any
 
 from support.consortium import Consortium
-from support.court.judgment_pdfs import docx_paragraphs, unzip_drafts
+from support.court.judgment_pdfs import (
+    convert_with_libreoffice,
+    docx_paragraphs,
+    remove_draft_marks,
+    text_to_pdf,
+    unzip_drafts,
+)
 from support.court.undefended_cases import UndefendedCases
 
 from table import head, row
@@ -31,19 +40,6 @@ def timed(work: Any) -> tuple[float, Any]:
     begin = time.monotonic()
     result = work()
     return 1000 * (time.monotonic() - begin), result
-
-
-def clear_obstacles(court: Any) -> None:
-    """The attendance is entered as proposed, and each guarantor is found liable as claimed."""
-    for case in court.heard:
-        path = f"cases/ccb.sd/{case['reference']}"
-        state = court.judge.ask(f"{path}/sitting")
-        court.judge.ask("attendance", {"cases": [{
-            **case, "hearing_on": state["attendance"]["hearing_on"],
-            "parties": state["attendance"]["parties"]}]})
-        for one in state["liabilities"]:
-            court.judge.ask(f"{path}/findings",
-                            {"act": "save", "issue": one["key"], "result": one["claimed"]})
 
 
 def measure_peer(drafts: list[bytes], folder: Path) -> float:
@@ -68,11 +64,37 @@ def measure_peer(drafts: list[bytes], folder: Path) -> float:
     return spent
 
 
+def measure_comparison(court: Any, drafts: list[bytes], folder: Path) -> None:
+    folder.mkdir()
+    papers = [folder / f"{number}.pdf" for number in range(len(drafts))]
+    if shutil.which("soffice"):
+        convert_with_libreoffice(drafts, folder)
+    for paper, draft in zip(papers, drafts, strict=True):
+        if not paper.exists():
+            paper.write_bytes(text_to_pdf(remove_draft_marks("\n".join(docx_paragraphs(draft)))))
+        court.judge.ask("judgments/sealed", {"cases": court.heard}, "paper/1",
+                        (paper.name, paper.read_bytes()))
+
+    def compare_all() -> None:
+        for case in court.heard:
+            form = court.judge.ask(f"cases/ccb.sd/{case['reference']}/operative")
+            if not form["comparison"]["is_matching"]:
+                sys.exit(f"an unedited draft differs: {form['comparison']}")
+
+    def read_all() -> None:
+        for paper in papers:
+            subprocess.run(["pdftotext", str(paper), "-"], check=True, capture_output=True)
+    ours, peer = (median(timed(work)[0] for _ in range(TURNS)) for work in (compare_all, read_all))
+    head("sealed judgments, ms", "pdftotext")
+    row(f"{CASES} PDFs compared with their data", ours, peer,
+        "at most 10000" if CASES == 50 else "")
+
+
 def main() -> None:
     head("draft judgments, ms", "LibreOffice")
     with Consortium() as chain:
         court = UndefendedCases(chain, CASES)
-        clear_obstacles(court)
+        court.clear_obstacles()
         download = partial(court.judge.ask, "judgments/drafts", {"cases": court.heard})
         turns = [timed(download) for _ in range(TURNS)]
         drafts = unzip_drafts(turns[0][1])
@@ -87,6 +109,7 @@ def main() -> None:
         row(f"{CASES} drafts as one ZIP", median(spent for spent, _ in turns),
             measure_peer(drafts, chain.folder / "peer"), "at most 10000" if CASES == 50 else "")
         row("  a clerk's list meanwhile, worst wait", max(waits), 0, "at most 300")
+        measure_comparison(court, drafts, chain.folder / "sealed")
 
 
 if __name__ == "__main__":

@@ -287,6 +287,8 @@ const struct route     route_table[] = {
     {DESK, "GET " A_CASE "/mediation", ACT_DESK_RULE, ASKS_ROLE_WORDS},
     {DESK, "POST " A_CASE "/mediation/draft", ACT_DESK_RULE, ASKS_ROLE_WORDS},
     {DESK, "POST " A_CASE "/mediation", ACT_DESK_RULE, ASKS_ROLE_WORDS},
+    {DESK, "POST " A_CASE "/mediation/comparison", ACT_DESK_RULE, ASKS_ROLE_WORDS},
+    {DESK, "POST " A_CASE "/operative/comparison", ACT_DESK_RULE, ASKS_ROLE_WORDS},
     {DESK, "GET " A_CASE "/operative", ACT_DESK_RULE, ASKS_ROLE_WORDS},
     {DESK, "POST " A_CASE "/operative", ACT_DESK_RULE, ASKS_ROLE_WORDS},
     {DESK, "GET " A_CASE "/files", ACT_DESK_READ, ASKS_ROLE},

@@ -1,8 +1,6 @@
 #include "document/court_decision_docx.h"
 
 #include "base/wiped_buf.h"
-#include "document/court_pdf_layout_helpers.h"
-#include "litigation/suit_field_schema.h"
 
 #define SPACED(before, after, line)                                                                \
     "<w:spacing w:before='" #before "' w:after='" #after "' w:line='" #line "' "                   \
@@ -32,7 +30,6 @@ static const struct {
     {"title", {"宋体", SIZE_1, SPACED(0, 360, 760) DOCX_CENTERED}},
     {"number", {"仿宋", SIZE_3, SIGNED(0, 360)}},
     {"text", {"仿宋", SIZE_3, INDENTED}},
-    {"orders", {"仿宋", SIZE_3, INDENTED}},
     {"closing", {"仿宋", SIZE_3, DOCX_KEPT INDENTED}},
     {"gap", {"仿宋", SIZE_3, DOCX_KEPT SPACED(0, 0, 560)}},
     {"signed", {"仿宋", SIZE_3, DOCX_KEPT SIGNED(120, 0)}},
@@ -45,33 +42,12 @@ static const struct docx_style *find_paragraph_style(struct bytes name)
     return NULL;
 }
 
-/* Numbers the court's orders in a judgment, one per line, with Chinese numerals. A single order
- * gets no number. */
-static enum gz_err add_numbers_to_operative_part(struct bytes lines, struct buf *out)
-{
-    const struct suit_field_schema numeral = {.type = FACT_NUMERAL};
-    const bool                     is_single = bytes_find(lines, '\n') == lines.n;
-    uint64_t                       number = 1;
-    for (struct bytes line; court_pdf_take_text_line(&lines, &line); number++) {
-        if (number > 1) TRY(buf_add_str(out, "；\n"));
-        if (!is_single) TRY(suit_field_append_display_text(&numeral, &number, out));
-        if (!is_single) TRY(buf_add_str(out, "、"));
-        TRY(buf_add(out, line));
-    }
-    return buf_add_str(out, "。");
-}
-
 static enum gz_err add_decision_paragraphs(struct buf *xml, const struct court_document_row *row)
 {
-    DEFER(wiped_buf_fini) struct buf orders = {0};
-    const struct docx_style         *style = find_paragraph_style(row->cells[ROW_STYLE]);
-    const struct bytes               text = row->cells[ROW_TEXT];
+    const struct docx_style *style = find_paragraph_style(row->cells[ROW_STYLE]);
+    const struct bytes       text = row->cells[ROW_TEXT];
     if (style == NULL) return GZ_MALFORMED;
-    if (text.n == 0) return GZ_OK;
-    if (!bytes_eq(row->cells[ROW_STYLE], BYTES_LIT("orders")))
-        return docx_add_paragraphs(xml, text, style);
-    TRY(add_numbers_to_operative_part(text, &orders));
-    return docx_add_paragraphs(xml, buf_bytes(&orders), style);
+    return text.n == 0 ? GZ_OK : docx_add_paragraphs(xml, text, style);
 }
 
 static enum gz_err add_interest_table_annex(struct buf *xml, const struct paper *sheet)

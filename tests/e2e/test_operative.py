@@ -4,6 +4,7 @@ case system reports, and of a 调解书 that follows a repayment plan. All peopl
 import json
 from contextlib import suppress
 from decimal import Decimal
+from textwrap import wrap
 from types import SimpleNamespace
 
 from support import schemas
@@ -19,10 +20,6 @@ from support.waiting import until
 check = Checks()
 SUMS = ("principal", "interest", "penalty", "compound", "costs", "fee")
 DUE = "判项待确认"
-
-
-def in_chinese(day):
-    return "{}年{}月{}日".format(*map(int, day.split("-")))
 
 
 def faults_of(file):
@@ -100,22 +97,24 @@ def confirm_judgment(s):
     s.w.check_refused("a clerk confirms nothing", s.clerk.send(s.form, answers), 403, "")
     s.w.check_refused("without a PDF the judge gives a reason", s.judge.send(s.form, answers), 400,
                       "“未与文书核对一致的理由”未填写")
-    principal = f"{Decimal(answers['principal']):,}"
+    s.enter("decision", result="judgment", pdf=make_court_pdf(["判决如下：", "照数还钱。"]))
+    seen = s.judge.ask(f"{s.form}/comparison", answers)
+    check("orders in the judge's own words need a reason", seen["needs_reason"], seen)
+    s.strike("decision")
+    lines = wrap("".join(piece["data"] for piece in seen["differences"]), 40)
     s.enter("decision", result="judgment", pdf=make_court_pdf(
-        ["本院认为，原告的请求成立。判决如下：", f"一、被告偿还本金{principal[:-4]}"],
-        [f"{principal[-4:]}元，" + "".join(f"{answers[key]}元，" for key in SUMS[1:]),
-         f"计至{in_chinese(answers['counted_until'])}，此后按{answers['rate']}计算。"]))
+        ["本院认为，原告的请求成立。判决如下：", *lines[:2]], lines[2:]))
     s.w.check_refused("an outdated version is refused",
                       s.judge.send(s.form, {**answers, "version": form["version"]}), 409,
                       "已有变更")
-    check("the figures are found across a page break with a watermark",
-          s.judge.ask(s.form)["comparison"]["is_matching"], s.judge.ask(s.form)["comparison"])
+    check("nothing agrees while a liability is not chosen",
+          not s.judge.ask(s.form)["comparison"]["is_matching"])
     wrong = s.judge.send(s.form, {**answers, "penalty": "x", "rate": "36%"})
     check("each wrong field is named", wrong[0] == 400 and "“罚息”" in wrong[1]["detail"]
           and "“另定利率”" in wrong[1]["detail"], wrong)
-    s.w.check_refused("a figure that the paper lacks is named",
+    s.w.check_refused("a figure that the paper lacks is refused",
                       s.judge.send(s.form, {**answers, "costs": "12.34"}), 400,
-                      "“律师费等费用”12.34元")
+                      "与判项不同")
     done = s.judge.ask(s.form, answers)
     check("the confirmed case leaves 待处理", done["is_compared"] and not s.is_listed(), done)
     return answers

@@ -12,8 +12,8 @@ from support.case_system_events import report_case_event
 from support.consortium import Checks, Consortium, free_ports
 from support.court.court_client import PDF, FilingClient, SigningKey, evidence_item, filing_document
 from support.court.court_services import file_and_accept_suits, filing_statuses
-from support.court.judgment_files import (
-    docx_paragraphs, draft_to_pdf, make_court_pdf, prefilled_values)
+from support.court.judgment_files import docx_paragraphs, draft_to_pdf, prefilled_values
+from support.court.judgment_pdfs import text_to_pdf
 from support.defendant_portal import DefendantClient
 from support.loans.guaranteed_loan import GUARANTOR, PART, push_guaranteed_loan
 from support.loans.scripted_loan import CourtStaffClient
@@ -400,9 +400,12 @@ def check_issuing(s, motion, visitors):
     s.w.check_refused("other terms need the plaintiff's consent", s.issue(freed), 409,
                       "原告当庭同意")
     check("their draft says so", "尚未登记原告的同意" in str(docx_paragraphs(s.draft(freed))))
-    edited = [text.replace("1月20日", "1月21日") for text in docx_paragraphs(s.draft(answers))]
-    s.w.check_refused("an edited day is noticed", s.issue(answers, make_court_pdf(edited)), 400,
-                      "2026年1月20日")
+    drafted = "\n".join(docx_paragraphs(s.draft(answers)))
+    edited = text_to_pdf(drafted.replace("1月20日", "1月21日"))
+    s.w.check_refused("an edited day is noticed", s.issue(answers, edited), 400, "与判项不同")
+    seen = s.judge.ask(f"{s.case}/mediation/comparison", answers, "paper/1", ("调解书.pdf", edited))
+    check("and marked", [(piece["data"], piece["paper"]) for piece in seen["differences"]
+                         if piece["kind"] == "material"] == [("20", "21")], seen)
     s.w.check_refused("a day before the suit is refused",
                       s.issue({**answers, "on": s.w.date_in_days(-1)}), 400, "早于收件日期")
     check("a refusal enters nothing", s.codes() == before, s.codes())

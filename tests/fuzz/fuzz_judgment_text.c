@@ -1,11 +1,10 @@
 /* The text extracted from a judgment's PDF. Its case number, the position of its first order and
- * its figures are well-formed and within their bounds. */
+ * its orders are well-formed and within their bounds. */
 #include "base/text.h"
 #include "fuzz.h"
-#include "litigation/json_value_parsers.h"
-#include "litigation/judged/court_document_figures.h"
 #include "litigation/judged/judgment_heading.h"
-#include "litigation/judged/pdf_continuous_text.h"
+#include "litigation/judged/orders_comparison.h"
+#include "litigation/judged/paper_orders.h"
 
 static void check_heading(struct bytes pages)
 {
@@ -22,19 +21,18 @@ static void check_first_order_position(struct bytes pages)
     require(position.page <= pages_n && position.percent <= 100);
 }
 
-static void check_figures(struct bytes pages)
+static void check_orders(struct bytes pages, enum decision_document_kind kind)
 {
-    DEFER(buf_fini) struct buf          text = {0};
     DEFER(pool_fini) struct memory_pool pool = {0};
-    require(pdf_pages_to_continuous_text(pages, &text) == GZ_OK);
-    require(text_is_utf8(buf_bytes(&text)) && bytes_find(buf_bytes(&text), '\n') == text.n);
-    const struct document_figures figures = document_figures_in_text(buf_bytes(&text), &pool);
-    require(pool_check_for_failed_allocation(&pool) == GZ_OK);
-    POOL_EACH(figure, figures) {
-        require(figure->value >= 0);
-        if (figure->kind == FIGURE_DAY)
-            require(input_date_is_in_accepted_years(date_of_days((int32_t)figure->value)));
-    }
+    const struct bytes                  orders = paper_orders_find(pages, kind, &pool);
+    const struct orders_names           names = {&BYTES_LIT("张三"), 1};
+    struct orders_comparison            result;
+    require(text_is_utf8(orders) && bytes_find(orders, '\n') == orders.n);
+    require(orders_comparison_make(orders, orders, names, &pool, &result) == GZ_OK);
+    require(result.verdict == ORDERS_EQUAL || result.verdict == ORDERS_NOT_FOUND);
+    require(orders_comparison_make(BYTES_LIT("被告张三偿还本金100.00元；按5.4%计息。"), orders,
+                                   names, &pool, &result) == GZ_OK);
+    POOL_EACH(piece, result.differences) require(text_is_utf8(bytes_str(piece->paper)));
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
@@ -42,6 +40,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     const struct bytes pages = {data, size};
     check_heading(pages);
     check_first_order_position(pages);
-    check_figures(pages);
+    check_orders(pages, DECIDED_BY_JUDGMENT);
+    check_orders(pages, DECIDED_BY_SETTLEMENT);
     return 0;
 }

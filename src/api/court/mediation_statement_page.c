@@ -47,7 +47,7 @@ static enum gz_err get_mediation_form(void *ctx, struct page_call *call, json_t 
     DB_SESSION(db, s->court->records->pool);
     DEFER(mediation_page_context_fini) struct mediation_page_context c = {0};
     TRY(load_mediation_page_context(s->court, db, call, &c));
-    TRY(mediation_statement_prefilled_form(&c.court_case.decoded, answer));
+    TRY(mediation_statement_prefilled_form(&c.court_case, answer));
     return json_put(*answer, "version", json_integer((json_int_t)c.court_case.suit.version));
 }
 
@@ -59,12 +59,35 @@ static enum gz_err post_generate_mediation_statement_docx(void *ctx, struct page
     DEFER(mediation_page_context_fini) struct mediation_page_context c = {0};
     (void)answer;
     TRY(load_mediation_page_context(s->court, db, call, &c));
-    TRY(mediation_statement_parse_form(&c.court_case.decoded, call->body, (struct bytes){0},
-                                       &c.mediation, &call->why));
+    TRY(mediation_statement_parse_form(&c.court_case, call->body, (struct bytes){0}, &c.mediation,
+                                       &call->why));
     TRY(mediation_draft_write(&c.court_case, &c.mediation, &call->reply->body));
     call->reply->status = 200;
     call->reply->content_type = DOCX_MEDIA_TYPE;
     return GZ_OK;
+}
+
+static enum gz_err take_sealed_paper(const struct mediation_page_context *c, struct page_call *call,
+                                     struct bytes *pdf)
+{
+    (void)page_call_get_uploaded_file(call, "paper", 1, pdf);
+    if (pdf->n == 0)
+        return refuse(&call->why, GZ_MALFORMED, "请附已盖章的调解书，须为 20 MB 以内的 PDF");
+    return court_paper_check(&c->desk, &c->court_case.suit, DOCKET_DECISION, *pdf, &call->why);
+}
+
+static enum gz_err post_compare_mediation_statement(void *ctx, struct page_call *call,
+                                                    json_t **answer)
+{
+    const struct court_staff_api_context *s = ctx;
+    DB_SESSION(db, s->court->records->pool);
+    DEFER(mediation_page_context_fini) struct mediation_page_context c = {0};
+    DEFER(decision_document_fini) struct decision_document           paper = {0};
+    struct bytes                                                     pdf = {0};
+    TRY(load_mediation_page_context(s->court, db, call, &c));
+    TRY(take_sealed_paper(&c, call, &pdf));
+    TRY(decision_document_from_pdf(DECIDED_BY_SETTLEMENT, c.court_case.decoded.today, pdf, &paper));
+    return operative_part_compare(&c.court_case, &paper, call->body, answer, &call->why);
 }
 
 static enum gz_err post_issue_mediation_statement(void *ctx, struct page_call *call,
@@ -79,12 +102,8 @@ static enum gz_err post_issue_mediation_statement(void *ctx, struct page_call *c
         !filing_has_no_major_change_since(&c.court_case.suit,
                                           (uint64_t)json_member_int(call->body, "version")))
         return refuse(&call->why, GZ_CONFLICT, MEDIATION_OUTDATED);
-    (void)page_call_get_uploaded_file(call, "paper", 1, &pdf);
-    if (pdf.n == 0)
-        return refuse(&call->why, GZ_MALFORMED, "请附已盖章的调解书，须为 20 MB 以内的 PDF");
-    TRY(court_paper_check(&c.desk, &c.court_case.suit, DOCKET_DECISION, pdf, &call->why));
-    TRY(mediation_statement_parse_form(&c.court_case.decoded, call->body, pdf, &c.mediation,
-                                       &call->why));
+    TRY(take_sealed_paper(&c, call, &pdf));
+    TRY(mediation_statement_parse_form(&c.court_case, call->body, pdf, &c.mediation, &call->why));
     TURN_TAKE(s->action_lock);
     TRY(mediation_statement_issue(&c.desk, c.suit_name, &c.mediation, &call->why));
     s->court->changed(s->court->ctx);
@@ -97,5 +116,7 @@ const struct page_route mediation_page_routes[] = {
     {"POST /api/cases/{organisation}/{reference}/mediation/draft",
      post_generate_mediation_statement_docx},
     {"POST /api/cases/{organisation}/{reference}/mediation", post_issue_mediation_statement},
+    {"POST /api/cases/{organisation}/{reference}/mediation/comparison",
+     post_compare_mediation_statement},
 };
 const size_t mediation_page_routes_n = COUNT_OF(mediation_page_routes);

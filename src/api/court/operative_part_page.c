@@ -4,23 +4,22 @@
 #include "app/court/desk/operative_part_confirmation.h"
 #include "app/court/filing_status.h"
 #include "base/refusal.h"
-#include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
 #include "host/turn.h"
 #include "litigation/judged/judgment_heading.h"
 
 struct operative_part_page_context {
-    struct court_staff_context desk;
-    struct bytes               suit_name; /* The suit's name, as ORGANISATION/REFERENCE. */
-    struct filing_row          suit;
-    struct decoded_suit        court_case;
-    struct decision_document   decision;
+    struct court_staff_context  desk;
+    struct bytes                suit_name; /* The suit's name, as ORGANISATION/REFERENCE. */
+    struct filing_row           suit;
+    struct case_with_defendants court_case;
+    struct decision_document    decision;
 };
 
 static void operative_part_page_context_fini(struct operative_part_page_context *c)
 {
     decision_document_fini(&c->decision);
-    decoded_suit_fini(&c->court_case);
+    case_with_defendants_fini(&c->court_case);
     filing_row_fini(&c->suit);
 }
 
@@ -44,24 +43,14 @@ static enum gz_err load_operative_part_page_context(const struct court *court, s
     TRY(staff_find_accessible_filing(&out->desk, out->suit_name, &out->suit, &call->why));
     if (out->suit.parent_filing_id != 0)
         return refuse(&call->why, GZ_CONFLICT, "该申请属于另一案件：请打开原案");
+    TRY(case_with_defendants_load(&out->court_case, &out->desk, out->suit.id));
     if (json_object_get(call->body, "version") != NULL &&
-        !filing_has_no_major_change_since(&out->suit, (uint64_t)seen))
+        !filing_has_no_major_change_since(&out->court_case.suit, (uint64_t)seen))
         return refuse(&call->why, GZ_CONFLICT, OPERATIVE_OUTDATED);
     if (decision_kind != NULL && strcmp(kind_codes[wanted], decision_kind) != 0)
         return refuse(&call->why, GZ_MALFORMED, "文书类型（kind）须为 judgment 或 settlement");
-    TRY(decoded_suit_init(&out->court_case, &out->desk, &out->suit));
-    return decision_document_load_from_case(&out->court_case, wanted, &out->decision, &call->why);
-}
-
-static json_t *comparison_of_form_with_pdf_json(const struct prefilled_operative_part_form *form,
-                                                const struct decision_document *decision)
-{
-    DEFER(wiped_buf_fini) struct buf description = {0};
-    if (!form->is_checked ||
-        operative_part_describe_pdf_comparison(&form->check, decision, &description) != GZ_OK)
-        return NULL;
-    return JSON_OBJECT_OF(PUT("is_matching", (bool)(form->check.match == ORDERS_MATCH_PDF)),
-                          PUT("says", buf_bytes(&description)));
+    return decision_document_load_from_case(&out->court_case.decoded, wanted, &out->decision,
+                                            &call->why);
 }
 
 static enum gz_err get_operative_part_form(void *ctx, struct page_call *call, json_t **answer)
@@ -74,20 +63,31 @@ static enum gz_err get_operative_part_form(void *ctx, struct page_call *call, js
                                          &c));
     TRY(prefilled_operative_form_build(&c.court_case, &c.decision, &offer));
     const struct docket_entry *decision =
-        docket_find_standing_court_decision(&c.court_case.status.progress.docket).newest_entry;
+        docket_find_standing_court_decision(&c.court_case.decoded.status.progress.docket)
+            .newest_entry;
     const struct pdf_page_position orders =
         judgment_first_order_position(buf_bytes(&c.decision.text));
     return json_assign_or_fail_if_null(
         answer,
         JSON_OBJECT_OF(
-            PUT("version", c.suit.version), PUT("kind", kind_codes[c.decision.kind]),
+            PUT("version", c.court_case.suit.version), PUT("kind", kind_codes[c.decision.kind]),
             PUT("is_second", docket_entry_has_code(decision, DOCKET_BIT(APPEAL_DECISION))),
             PUT("is_replacing", c.decision.replaces_operative_part),
             PUT_IF(c.decision.sm3[0] != 0, "paper", c.decision.sm3),
             PUT_IF(orders.page > 0, "orders",
                    JSON_OBJECT_OF(PUT("page", orders.page), PUT("percent", orders.percent))),
             PUT("fields", json_incref(offer.fields)),
-            PUT_IF_ANY("comparison", comparison_of_form_with_pdf_json(&offer, &c.decision))));
+            PUT_IF(offer.is_checked, "comparison", paper_check_json(&offer.check))));
+}
+
+static enum gz_err post_compare_operative_part(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct court_staff_api_context *s = ctx;
+    DB_SESSION(db, s->court->records->pool);
+    DEFER(operative_part_page_context_fini) struct operative_part_page_context c = {0};
+    TRY(load_operative_part_page_context(s->court, db, call, json_member_str(call->body, "kind"),
+                                         &c));
+    return operative_part_compare(&c.court_case, &c.decision, call->body, answer, &call->why);
 }
 
 static enum gz_err post_confirm_operative_part(void *ctx, struct page_call *call, json_t **answer)
@@ -111,5 +111,7 @@ static enum gz_err post_confirm_operative_part(void *ctx, struct page_call *call
 const struct page_route operative_part_page_routes[] = {
     {"GET /api/cases/{organisation}/{reference}/operative", get_operative_part_form},
     {"POST /api/cases/{organisation}/{reference}/operative", post_confirm_operative_part},
+    {"POST /api/cases/{organisation}/{reference}/operative/comparison",
+     post_compare_operative_part},
 };
 const size_t operative_part_page_routes_n = COUNT_OF(operative_part_page_routes);

@@ -80,5 +80,8 @@ json_t *operative_part_view_json(const struct decoded_suit *c, const struct oper
         PUT_IF(p->instalments.n > 1, "is_accelerated", (bool)(p->on_default == DEFAULT_ALL_DUE)),
         PUT_IF(p->delay == DELAY_INTEREST_REPLACED, "late_penalty", late_penalty_json(p)),
         PUT("other", p->other), PUT_IF(defendant_number == 0, "is_compared", p->is_compared),
+        PUT_IF(p->further_orders[0] != 0, "further_orders", p->further_orders),
+        PUT_IF(defendant_number == 0 && p->differences.n > 0, "differences",
+               orders_differences_encode(p->differences)),
         PUT_IF(defendant_number == 0 && p->reason[0] != 0, "reason", p->reason));
 }

@@ -8,6 +8,19 @@ from reportlab.pdfbase import cidfonts, pdfmetrics
 from reportlab.pdfgen.canvas import Canvas
 
 
+def draw_line(canvas, x, y, line):
+    """The font lacks rare characters such as 𠮷. Each is drawn as a box that has its text."""
+    for number, run in enumerate(re.split("([\U00010000-\U0010ffff])", line)):
+        is_rare = number % 2
+        if is_rare:
+            canvas.addLiteral(f"/Span <</ActualText <FEFF{run.encode('utf-16-be').hex()}>>> BDC")
+        drawn = "口" if is_rare else run
+        canvas.drawString(x, y, drawn)
+        x += canvas.stringWidth(drawn)
+        if is_rare:
+            canvas.addLiteral("EMC")
+
+
 def make_court_pdf(*pages):
     """Builds a PDF from each page's lines, with a slanted watermark and page numbers, as a court's
     case management system prints them."""
@@ -17,7 +30,7 @@ def make_court_pdf(*pages):
     for number, lines in enumerate(pages, 1):
         canvas.setFont("STSong-Light", 9)
         for row, line in enumerate(lines):
-            canvas.drawString(30, 780 - 20 * row, line)
+            draw_line(canvas, 30, 780 - 20 * row, line)
         canvas.drawString(280, 30, f"— {number} —")
         canvas.rotate(30)
         canvas.drawString(300, 200, "人民法院 钟衡 2026-12-17")

@@ -15,6 +15,8 @@ from pathlib import Path
 from reportlab.pdfbase import cidfonts, pdfmetrics
 from reportlab.pdfgen.canvas import Canvas
 
+from support.court.judgment_files import draw_line
+
 BODY = "word/document.xml"
 LINE, PAGE = 36, 32  # characters per line, and lines per page
 
@@ -42,7 +44,7 @@ def text_to_pdf(text: str, password: str | None = None) -> bytes:
     for first in range(0, len(lines) or 1, PAGE):
         canvas.setFont("STSong-Light", 13)
         for row, line in enumerate(lines[first:first + PAGE]):
-            canvas.drawString(60, 780 - 22 * row, line)
+            draw_line(canvas, 60, 780 - 22 * row, line)
         canvas.drawString(280, 40, f"— {first // PAGE + 1} —" if lines else "")
         canvas.showPage()
     canvas.save()

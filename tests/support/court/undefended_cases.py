@@ -79,6 +79,18 @@ class UndefendedCases:
         until(lambda: self.clerk.ask("counts")["approved"] == 0, seconds=PATIENCE_S)
         return references
 
+    def clear_obstacles(self):
+        """The attendance is entered as proposed, and each guarantor is found liable as claimed."""
+        for case in self.heard:
+            path = f"cases/ccb.sd/{case['reference']}"
+            state = self.judge.ask(f"{path}/sitting")
+            self.judge.ask("attendance", {"cases": [{
+                **case, "hearing_on": state["attendance"]["hearing_on"],
+                "parties": state["attendance"]["parties"]}]})
+            for one in state["liabilities"]:
+                self.judge.ask(f"{path}/findings",
+                               {"act": "save", "issue": one["key"], "result": one["claimed"]})
+
     def defendant_numbers(self, reference):
         parties = self.clerk.ask(f"cases/ccb.sd/{reference}")["parties"]
         return [party["place"] for party in parties if party["role"] == "defendant"]

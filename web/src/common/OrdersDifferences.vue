@@ -55,12 +55,12 @@ th {
   font-weight: normal;
 }
 mark {
-  background: var(--warn-bg);
+  background: var(--warn-soft);
   color: inherit;
   text-decoration: underline dotted;
 }
 mark.material {
-  background: var(--bad-bg);
+  background: var(--bad-soft);
   color: var(--bad);
   font-weight: bold;
   text-decoration-style: solid;

@@ -229,7 +229,7 @@ export const giveJudgment = async (judge, reference, total) => {
   assert.equal((await panels(judge))[0], '判项')
   const part = region(judge, '判项')
   await press(part, '确认判项')
-  await part.getByText('均见于文书主文').waitFor()
+  await part.getByText('判项与文书主文一致').waitFor()
   await checkPage(judge, 'court-findings')
   await press(part, '显示全部栏目')
   await part.getByLabel('违约金').waitFor()

@@ -6,6 +6,7 @@
 #include "app/form/input_form.h"
 #include "base/wiped_buf.h"
 #include "document/court_decision_docx.h"
+#include "document/court_pdf_layout_helpers.h"
 #include "document/printed_text.h"
 #include "host/json_type_conversions.h"
 #include "litigation/case/hearing_attendance.h"
@@ -304,30 +305,54 @@ static void add_procedure_type_to_draft(const struct docket *docket, struct deci
     f->is_small = last == RESULT_SMALL;
 }
 
-/* --- writing the DOCX file -------------------------------------------------------------------- */
+/* --- writing the text or the DOCX ------------------------------------------------------------- */
 
-struct draft_docx_context {
-    const struct paper *interest_table;
-    struct buf         *out;
+struct draft_output {
+    const struct decision_draft *draft;
+    bool                         is_docx;
+    struct buf                  *out;
 };
 
-static enum gz_err write_draft_as_docx(void *ctx, const struct paper *form,
-                                       const struct paper *complaint)
+/* Numbers the court's orders in a judgment, one per line, with Chinese numerals. A single order
+ * gets no number. */
+static enum gz_err number_orders(struct bytes lines, struct buf *out)
 {
-    const struct draft_docx_context *p = ctx;
-    (void)complaint;
-    return decision_write_docx(form, p->interest_table, p->out);
+    const struct suit_field_schema numeral = {.type = FACT_NUMERAL};
+    const bool                     is_single = bytes_find(lines, '\n') == lines.n;
+    uint64_t                       number = 1;
+    for (struct bytes line; court_pdf_take_text_line(&lines, &line); number++) {
+        if (number > 1) TRY(buf_add_str(out, "；\n"));
+        if (!is_single) TRY(suit_field_append_display_text(&numeral, &number, out));
+        if (!is_single) TRY(buf_add_str(out, "、"));
+        TRY(buf_add(out, line));
+    }
+    return buf_add_str(out, "。");
 }
 
-enum gz_err decision_draft_write_docx(const struct case_with_defendants *c,
-                                      const struct decision_draft *draft, struct buf *out)
+static enum gz_err write_filled_draft(void *ctx, const struct paper *form,
+                                      const struct paper *complaint)
+{
+    const struct draft_output *o = ctx;
+    (void)complaint;
+    if (o->is_docx) return decision_write_docx(form, o->draft->interest_table, o->out);
+    for (size_t i = 0; i < form->rows_n; i++) {
+        const struct bytes style = form->rows[i].cells[0], text = form->rows[i].cells[1];
+        if (i > 0 && text.n > 0) TRY(buf_add_byte(o->out, '\n'));
+        TRY(bytes_eq(style, BYTES_LIT("orders")) ? number_orders(text, o->out)
+                                                 : buf_add(o->out, text));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err fill_draft(const struct case_with_defendants *c, struct draft_output printing)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
-    struct draft_docx_context           printing = {draft->interest_table, out};
-    struct decision_facts               f = {
-                      .case_number = draft_sanitise_line(&pool, c->decoded.status.case_number),
-                      .cause = draft_sanitise_line(&pool, c->decoded.filing.cause),
-                      .judge = draft_sanitise_line(&pool, c->desk.user.person),
+    const struct decision_draft        *draft = printing.draft;
+
+    struct decision_facts f = {
+        .case_number = draft_sanitise_line(&pool, c->decoded.status.case_number),
+        .cause = draft_sanitise_line(&pool, c->decoded.filing.cause),
+        .judge = draft_sanitise_line(&pool, c->desk.user.person),
     };
     fill_court_names(&pool, c, &f);
     add_procedure_type_to_draft(&c->decoded.status.progress.docket, &f);
@@ -337,9 +362,21 @@ enum gz_err decision_draft_write_docx(const struct case_with_defendants *c,
         &(struct filed_complaint){c->decoded.filing.stored, c->court_name},
         &(struct form_filled_from_complaint){
             .template_name = draft->template_name,
-            .on_filled = write_draft_as_docx,
+            .on_filled = write_filled_draft,
             .ctx = &printing,
             .snippets_file = "forms/decision-texts",
             .extra_scopes = {{.schema = &decision_group, .values = (const uint8_t *)&f},
                              {.schema = draft->schema, .values = draft->facts}}});
+}
+
+enum gz_err decision_draft_write_docx(const struct case_with_defendants *c,
+                                      const struct decision_draft *draft, struct buf *out)
+{
+    return fill_draft(c, (struct draft_output){draft, .is_docx = true, out});
+}
+
+enum gz_err decision_draft_write_text(const struct case_with_defendants *c,
+                                      const struct decision_draft *draft, struct buf *out)
+{
+    return fill_draft(c, (struct draft_output){draft, .is_docx = false, out});
 }

@@ -19,6 +19,9 @@ struct decision_draft {
  * where. */
 enum gz_err decision_draft_write_docx(const struct case_with_defendants *c,
                                       const struct decision_draft *draft, struct buf *out);
+/* Does the same for a template of orders, and appends its paragraphs as lines. */
+enum gz_err decision_draft_write_text(const struct case_with_defendants *c,
+                                      const struct decision_draft *draft, struct buf *out);
 
 /* Makes a struct member available to a draft decision's template, as a variable of the same
  * name. */

@@ -65,14 +65,6 @@ struct award_defendant defendant_liability_as_found_by_judge(const struct case_d
     return out;
 }
 
-bool defendant_liability_is_debtors(const struct case_dispute *c, const struct award_defendant *p)
-{
-    const struct case_defendant *d = case_defendant_at_position(&c->court_case, p->party_number);
-    return p->found_liability == LIABLE_DEBTOR ||
-           (p->found_liability == LIABLE_JOINT && defendant_has_role(c, d, "borrower")) ||
-           (award_party_is_liable_as_heir(p) && !defendant_has_role(c, d, "guarantor"));
-}
-
 /* --- checking whether the bank acted within the guarantee period ------------------------------ */
 
 /* Whether the bank's notice was addressed to this defendant. If the notice has no identity number,

@@ -17,8 +17,6 @@ struct award_defendant defendant_claimed_liability(const struct case_dispute   *
 struct award_defendant defendant_liability_as_found_by_judge(const struct case_dispute   *c,
                                                              const struct case_defendant *d,
                                                              enum liability               found);
-/* Whether the defendant was found to owe the debt itself, as a borrower or a borrower's heir. */
-bool defendant_liability_is_debtors(const struct case_dispute *c, const struct award_defendant *p);
 
 /* A guarantor's guarantee period, and whether the bank acted within it. A date with the year 0 is
  * unknown. */

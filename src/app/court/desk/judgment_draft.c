@@ -1,9 +1,11 @@
 #include "app/court/desk/judgment_draft.h"
 
+#include "app/court/desk/ancillary_orders.h"
+#include "app/court/desk/decision_orders.h"
 #include "app/court/desk/defendant_liability.h"
 #include "app/court/desk/judgment_draft_pleadings.h"
 #include "base/refusal.h"
-#include "litigation/court_fee.h"
+#include "base/wiped_buf.h"
 #include "litigation/json_value_parsers.h"
 #include "litigation/statutory_rates.h"
 
@@ -30,19 +32,11 @@ struct drafted_collateral {
     struct bytes what, provider, kind, registration, verdict;
     struct date  signed_on;
     struct money limit;
-    struct bytes surety; /* the defendant who provided the collateral without being a debtor */
-    /* If a defendant has provided several items of collateral and is liable only with them: the
-     * limit of his liability for all of them together. */
-    struct money surety_limit;
-    bool         is_debtors;
 };
 struct drafted_sums {
-    struct money             principal, interest, penalty, compound, costs, total, not_due, excess;
-    struct date              until, next;
-    uint64_t                 day_base;
-    /* Lists of struct draft_list_item: amounts that bear further interest, with their rates. */
-    struct suit_struct_array on_principal, on_interest;
-    bool                     is_over_limit, is_reduced;
+    struct money principal, interest, penalty, compound, costs, total, not_due, excess;
+    struct date  until;
+    bool         is_over_limit, is_reduced;
 };
 struct drafted_findings {
     /* The result code of the judge's finding on each subject: the loan's term, the interest rate,
@@ -58,20 +52,15 @@ struct drafted_findings {
     struct bytes             recourse, termination, other;
     struct suit_struct_array open; /* List of struct draft_list_item: the open questions. */
 };
-struct drafted_fee {
-    struct money full, total, plaintiffs, defendants;
-    bool         is_halved, is_direct, has_preservation;
-};
 struct judgment_facts {
     const struct judgment_pleadings *trial;
     const struct drafted_findings   *found;
     const struct drafted_sums       *owed;
-    const struct drafted_fee        *fee;
     struct suit_struct_array         reasons, defendants, things;
     /* List of struct draft_list_item: parties with their appeal periods. */
     struct suit_struct_array         appeals;
-    uint64_t                         days;
-    bool                             is_less, is_anybody_liable;
+    struct bytes                     orders;
+    bool                             is_anybody_liable;
 };
 
 #define REASON(...) DRAFT_FACT(drafted_reason, __VA_ARGS__)
@@ -96,32 +85,20 @@ static const struct suit_object_schema defendant_group =
 
 #define COLLATERAL_FACT(...) DRAFT_FACT(drafted_collateral, __VA_ARGS__)
 static const struct suit_field_schema collateral_fields[] = {
-    COLLATERAL_FACT(TEXT, what),          COLLATERAL_FACT(TEXT, provider),
-    COLLATERAL_FACT(TEXT, kind),          COLLATERAL_FACT(TEXT, registration),
-    COLLATERAL_FACT(TEXT, verdict),       COLLATERAL_FACT(DATE, signed_on),
-    COLLATERAL_FACT(MONEY, limit),        COLLATERAL_FACT(TEXT, surety),
-    COLLATERAL_FACT(MONEY, surety_limit), COLLATERAL_FACT(TRUTH, is_debtors),
+    COLLATERAL_FACT(TEXT, what),    COLLATERAL_FACT(TEXT, provider),
+    COLLATERAL_FACT(TEXT, kind),    COLLATERAL_FACT(TEXT, registration),
+    COLLATERAL_FACT(TEXT, verdict), COLLATERAL_FACT(DATE, signed_on),
+    COLLATERAL_FACT(MONEY, limit),
 };
 static const struct suit_object_schema collateral_schema =
     DRAFT_GROUP(drafted_collateral, collateral_fields);
 
 #define OWED(...) DRAFT_FACT(drafted_sums, __VA_ARGS__)
 static const struct suit_field_schema sum_facts[] = {
-    OWED(MONEY, principal),
-    OWED(MONEY, interest),
-    OWED(MONEY, penalty),
-    OWED(MONEY, compound),
-    OWED(MONEY, costs),
-    OWED(MONEY, total),
-    OWED(MONEY, not_due),
-    OWED(MONEY, excess),
-    OWED(DATE, until),
-    OWED(DATE, next),
-    OWED(NUMBER, day_base),
-    OWED(LIST, on_principal, .group = &draft_list_item_group),
-    OWED(LIST, on_interest, .group = &draft_list_item_group),
-    OWED(TRUTH, is_over_limit),
-    OWED(TRUTH, is_reduced),
+    OWED(MONEY, principal),     OWED(MONEY, interest),   OWED(MONEY, penalty),
+    OWED(MONEY, compound),      OWED(MONEY, costs),      OWED(MONEY, total),
+    OWED(MONEY, not_due),       OWED(MONEY, excess),     OWED(DATE, until),
+    OWED(TRUTH, is_over_limit), OWED(TRUTH, is_reduced),
 };
 static const struct suit_object_schema sums_group = DRAFT_GROUP(drafted_sums, sum_facts);
 
@@ -149,18 +126,6 @@ static const struct suit_field_schema finding_facts[] = {
 static const struct suit_object_schema findings_group =
     DRAFT_GROUP(drafted_findings, finding_facts);
 
-#define FEE(...) DRAFT_FACT(drafted_fee, __VA_ARGS__)
-static const struct suit_field_schema fee_facts[] = {
-    FEE(MONEY, full),
-    FEE(MONEY, total),
-    FEE(MONEY, plaintiffs),
-    FEE(MONEY, defendants),
-    FEE(TRUTH, is_halved),
-    FEE(TRUTH, is_direct),
-    FEE(TRUTH, has_preservation),
-};
-static const struct suit_object_schema fee_group = DRAFT_GROUP(drafted_fee, fee_facts);
-
 static const struct suit_field_schema appeal_facts[] = {
     DRAFT_FACT(draft_list_item, TEXT, what), DRAFT_FACT(draft_list_item, NUMERAL, number)};
 static const struct suit_object_schema appeal_group = DRAFT_GROUP(draft_list_item, appeal_facts);
@@ -170,13 +135,11 @@ static const struct suit_field_schema judgment_fact_list[] = {
     JUDGED(GROUP, trial, .group = &judgment_pleadings_group),
     JUDGED(GROUP, found, .group = &findings_group),
     JUDGED(GROUP, owed, .group = &sums_group),
-    JUDGED(GROUP, fee, .group = &fee_group),
     JUDGED(LIST, reasons, .group = &reason_group),
     JUDGED(LIST, defendants, .group = &defendant_group),
     JUDGED(LIST, things, .group = &collateral_schema),
     JUDGED(LIST, appeals, .group = &appeal_group),
-    JUDGED(NUMERAL, days),
-    JUDGED(TRUTH, is_less),
+    JUDGED(TEXT, orders),
     JUDGED(TRUTH, is_anybody_liable),
 };
 static const struct suit_object_schema judgment_group =
@@ -293,8 +256,6 @@ static void add_guarantee_to_draft(const struct case_award_calculation *a,
     const struct guarantee_period period =
         guarantee_period_check_expiry(a->dispute, &a->evidence, d, a->claim.all_due_on);
     out->is_guarantor = true;
-    out->is_general |=
-        out->is_heir && strstr(filed_suit_guarantee_field(&suit, "guarantee_mode"), "连带") == NULL;
     out->terms = draft_sanitise_sentences(pool, period.terms);
     (void)input_date_decode(bytes_str(filed_suit_guarantee_field(&suit, "guarantee_date")),
                             &out->signed_on);
@@ -313,6 +274,9 @@ static void add_defendant_to_draft(const struct case_award_calculation *a,
 {
     const struct case_defendant *d =
         case_defendant_at_position(&a->dispute->court_case, p->party_number);
+    const struct ordered_capacity capacity = ancillary_orders_capacity(
+        &a->dispute->court_case,
+        &(struct liable_party){.liability = p->found_liability, .party_number = p->party_number});
 
     struct drafted_defendant one = {
         .who = draft_party_label(pool, &a->dispute->court_case, p->party_number),
@@ -320,53 +284,35 @@ static void add_defendant_to_draft(const struct case_award_calculation *a,
         .text =
             draft_sanitise_sentences(pool, findings_decode_for_issue(&a->findings, issue).reason),
         .needs_text = p->found_liability != p->claimed_liability,
-        .is_debtor = defendant_liability_is_debtors(a->dispute, p),
-        .is_heir = award_party_is_liable_as_heir(p),
-        .is_general = p->found_liability == LIABLE_GENERAL,
+        .is_debtor = capacity.is_debtor,
+        .is_heir = capacity.is_heir,
+        .is_general = capacity.is_general,
         .limit = money_from_fen_amount(p->limit),
         .is_principal_limit = p->is_principal_limit};
 
-    if (defendant_has_role(a->dispute, d, "guarantor")) add_guarantee_to_draft(a, d, pool, &one);
+    if (capacity.is_guarantor) add_guarantee_to_draft(a, d, pool, &one);
     DRAFT_APPEND(pool, *out, &one);
 }
 
-static void add_collateral_provider_to_draft(const struct proposed_judgment *j,
-                                             const struct award_defendant   *p,
-                                             struct memory_pool             *pool,
-                                             struct drafted_collateral      *out)
-{
-    const struct case_with_defendants *c = &j->award.dispute->court_case;
-    out->is_debtors = defendant_liability_is_debtors(j->award.dispute, p);
-    if (!out->is_debtors) out->surety = draft_party_label(pool, c, p->party_number);
-    if (p->found_liability == LIABLE_COLLATERAL && !p->is_heir && money_fen(out->limit) != p->limit)
-        out->surety_limit = money_from_fen_amount(p->limit);
-}
-
-static void add_drafted_collateral(const struct proposed_judgment *j,
-                                   const struct judged_collateral *collateral,
+static void add_drafted_collateral(const struct judged_collateral *collateral,
                                    struct memory_pool *pool, struct suit_struct_array *out)
 {
-    static const char *const     kinds[] = {"", "抵押", "质押"};
-    static const char *const     verdicts[] = {"refused", "doubtful", "granted"};
-    const struct judgment_award *award = &j->award.award;
-    struct drafted_collateral    one = {
-           .what = draft_sanitise_line(pool, collateral->filed.asset),
-           .provider = draft_sanitise_line(pool, collateral->filed.provider),
-           .kind = bytes_str(kinds[collateral->filed.kind]),
-           .registration = draft_sanitise_line(pool, collateral->filed.registration),
-           .verdict = bytes_str(verdicts[collateral->verdict]),
-           .signed_on = collateral->filed.signed_on,
-           .limit = money_from_fen_amount(collateral->filed.secured_limit_fen)};
-    for (size_t i = 0; i < award->parties_n; i++)
-        if (award->parties[i].party_number == collateral->provider_position)
-            add_collateral_provider_to_draft(j, &award->parties[i], pool, &one);
+    static const char *const  kinds[] = {"", "抵押", "质押"};
+    static const char *const  verdicts[] = {"refused", "doubtful", "granted"};
+    struct drafted_collateral one = {
+        .what = draft_sanitise_line(pool, collateral->filed.asset),
+        .provider = draft_sanitise_line(pool, collateral->filed.provider),
+        .kind = bytes_str(kinds[collateral->filed.kind]),
+        .registration = draft_sanitise_line(pool, collateral->filed.registration),
+        .verdict = bytes_str(verdicts[collateral->verdict]),
+        .signed_on = collateral->filed.signed_on,
+        .limit = money_from_fen_amount(collateral->filed.secured_limit_fen)};
     DRAFT_APPEND(pool, *out, &one);
 }
 
 /* --- adding the awarded sums to the draft judgment -------------------------------------------- */
 
-static struct drafted_sums build_awarded_sums_for_draft(const struct proposed_judgment *j,
-                                                        struct memory_pool             *pool)
+static struct drafted_sums build_awarded_sums_for_draft(const struct proposed_judgment *j)
 {
     const int64_t                    highest = (int64_t)LEGAL_SUPPORTED_YEARLY_PPM * PPM;
     const struct awarded_sums        sums = j->operative_part.sums;
@@ -381,33 +327,11 @@ static struct drafted_sums build_awarded_sums_for_draft(const struct proposed_ju
                      .not_due = money_from_fen_amount(claim->not_due.principal),
                      .excess = money_from_fen_amount(claim_payment_split_total(claim->excess)),
                      .until = date_of_days(j->operative_part.counted_until),
-                     .next = date_of_days(j->operative_part.counted_until + 1),
-                     .day_base = (uint64_t)j->operative_part.day_base,
                      .is_reduced = recalculated_claim_is_reduced(claim),
     };
-    POOL_EACH(a, j->operative_part.continuing_interest) {
-        const struct draft_list_item row = {.text = rate_as_text(pool, a->rate.fixed_rate),
-                                            .amount = money_from_fen_amount(a->base)};
-        if (a->base_kind == ACCRUES_ON_PRINCIPAL) DRAFT_APPEND(pool, out.on_principal, &row);
-        else DRAFT_APPEND(pool, out.on_interest, &row);
+    POOL_EACH(a, j->operative_part.continuing_interest)
         out.is_over_limit |= a->rate.fixed_rate > highest;
-    }
     return out;
-}
-
-static struct drafted_fee build_court_fee_for_draft(const struct proposed_judgment *j)
-{
-    const struct docket *docket = &j->award.dispute->court_case.decoded.status.progress.docket;
-    const fen            full = court_fee_for_claim_amount(j->award.claim.claimed.total).full_fee;
-    return (struct drafted_fee){
-        .full = money_from_fen_amount(full),
-        .total = money_from_fen_amount(j->operative_part.fee_total),
-        .plaintiffs =
-            money_from_fen_amount(j->operative_part.fee_total - j->operative_part.sums.fee),
-        .defendants = money_from_fen_amount(j->operative_part.sums.fee),
-        .is_halved = j->operative_part.fee_total != full,
-        .is_direct = j->operative_part.is_fee_paid_to_plaintiff,
-        .has_preservation = docket_find_last_entry(docket, DOCKET_BIT(PRESERVED), 0) != NULL};
 }
 
 /* Groups the parties by the length of their appeal period. The list stays empty if all have the
@@ -450,10 +374,7 @@ static void add_issues_to_draft(const struct proposed_judgment *j, struct memory
         f->is_anybody_liable |= party->found_liability != LIABLE_NONE;
         add_defendant_to_draft(&j->award, issue, party++, pool, &f->defendants);
     }
-    POOL_EACH(collateral, j->collateral) {
-        add_drafted_collateral(j, collateral, pool, &f->things);
-        f->is_less |= collateral->verdict == SECURITY_REFUSED;
-    }
+    POOL_EACH(collateral, j->collateral) add_drafted_collateral(collateral, pool, &f->things);
 }
 
 const char *judgment_draft_refusal_reason(const struct proposed_judgment *j)
@@ -486,17 +407,13 @@ enum gz_err judgment_draft_write(const struct proposed_judgment *j, struct buf *
     DEFER(award_calculation_sheet_fini) struct award_calculation_sheet sheet = {0};
     DEFER(pool_fini) struct memory_pool                                pool = {0};
     const struct case_with_defendants *c = &j->award.dispute->court_case;
+    DEFER(wiped_buf_fini) struct buf   orders = {0};
     TRY(require_judgment_draftable(j, why));
+    TRY(decision_orders_write(c, &j->operative_part, &orders));
     const struct judgment_pleadings trial = judgment_pleadings_collect(&j->award, &pool);
     const struct drafted_findings   found = build_findings_for_draft(j, &pool);
-    const struct drafted_sums       owed = build_awarded_sums_for_draft(j, &pool);
-    const struct drafted_fee        fee = build_court_fee_for_draft(j);
-    struct judgment_facts           f = {&trial,
-                                         &found,
-                                         &owed,
-                                         &fee,
-                                         .days = (uint64_t)j->operative_part.days_to_pay,
-                                         .is_less = j->award.award.is_less_than_claimed};
+    const struct drafted_sums       owed = build_awarded_sums_for_draft(j);
+    struct judgment_facts           f = {&trial, &found, &owed, .orders = buf_bytes(&orders)};
     add_issues_to_draft(j, &pool, &f);
     add_appeal_periods_to_draft(c, &pool, &f.appeals);
     TRY(pool_check_for_failed_allocation(&pool));

@@ -117,14 +117,16 @@ static enum gz_err warn_of_uncounted_repayments(const struct decoded_suit      *
     return GZ_OK;
 }
 
-enum gz_err mediation_statement_prefilled_form(const struct decoded_suit *c, json_t **out)
+enum gz_err mediation_statement_prefilled_form(const struct case_with_defendants *court_case,
+                                               json_t                           **out)
 {
     DEFER(settlement_filing_fini) struct settlement_filing                    s = {0};
     DEFER(prefilled_operative_form_fini) struct prefilled_operative_part_form terms = {0};
     DEFER(form_fini) struct form                                              form = {0};
+    const struct decoded_suit     *c = &court_case->decoded;
     const struct decision_document paper = {DECIDED_BY_SETTLEMENT, c->today, .is_draft = true};
     TRY(settlement_filing_load_newest_with_content(c, &s));
-    TRY(prefilled_operative_form_build(c, &paper, &terms));
+    TRY(prefilled_operative_form_build(court_case, &paper, &terms));
     add_mediation_effective_date_fields(&form, c, &s);
     TRY(form.failure);
     if (json_array_extend(form.fields, terms.fields) != 0) return GZ_MEMORY;
@@ -159,12 +161,13 @@ static enum gz_err read_plaintiff_consent(const struct decoded_suit  *c,
     return pool_check_for_failed_allocation(&p->pool);
 }
 
-enum gz_err mediation_statement_parse_form(const struct decoded_suit *c, const json_t *answers,
-                                           struct bytes pdf, struct mediation_statement *out,
-                                           struct buf *why)
+enum gz_err mediation_statement_parse_form(const struct case_with_defendants *court_case,
+                                           const json_t *answers, struct bytes pdf,
+                                           struct mediation_statement *out, struct buf *why)
 {
     DEFER(decision_document_fini) struct decision_document paper = {.is_draft = pdf.n == 0};
     const struct operative_part                           *terms = &out->prepared.part;
+    const struct decoded_suit                             *c = &court_case->decoded;
     TRY(settlement_filing_load_newest_with_content(c, &out->request));
     out->form = (struct form){.body = answers, .today = c->today};
     add_mediation_effective_date_fields(&out->form, c, &out->request);
@@ -173,7 +176,7 @@ enum gz_err mediation_statement_parse_form(const struct decoded_suit *c, const j
     out->on = json_member_date(out->form.values, "on");
     out->is_in_force_at_once = json_member_is(out->form.values, "effect", BY_TRANSCRIPT);
     TRY(decision_document_from_pdf(DECIDED_BY_SETTLEMENT, out->on, pdf, &paper));
-    TRY(operative_part_validate(c, &paper, answers, &out->prepared, why));
+    TRY(operative_part_validate(court_case, &paper, answers, &out->prepared, why));
     if (awarded_sums_total(terms->sums) > 0 && terms->instalments.n == 0 && terms->days_to_pay < 0)
         return refuse(why, GZ_MALFORMED, "“分期”和“履行天数”均未填写：请写明付款的期限");
     return read_plaintiff_consent(c, out);

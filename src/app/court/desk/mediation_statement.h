@@ -10,7 +10,8 @@
 const char *mediation_statement_blocking_reason(const struct decoded_suit *c);
 /* Sets *out to the prefilled form for issuing a mediation statement, as a JSON object with the
  * form's "fields" and the "warnings" for the judge. */
-enum gz_err mediation_statement_prefilled_form(const struct decoded_suit *c, json_t **out);
+enum gz_err mediation_statement_prefilled_form(const struct case_with_defendants *court_case,
+                                               json_t                           **out);
 
 /* The validated terms of a mediation statement (调解书), ready to be drafted or issued. */
 struct mediation_statement {
@@ -30,10 +31,10 @@ void mediation_statement_fini(
     struct mediation_statement *m); /* Frees its contents. Use with DEFER. */
 /* Validates the judge's answers in the mediation form, and compares them with the sealed `pdf`,
  * which is empty for a draft. *out starts as {0}. GZ_DENIED: the user is not a judge. GZ_MALFORMED:
- * *why names the wrong fields, or the figures that the PDF lacks. */
-enum gz_err mediation_statement_parse_form(const struct decoded_suit *c, const json_t *answers,
-                                           struct bytes pdf, struct mediation_statement *out,
-                                           struct buf *why);
+ * *why names the wrong fields, or what he must declare about a difference. */
+enum gz_err mediation_statement_parse_form(const struct case_with_defendants *court_case,
+                                           const json_t *answers, struct bytes pdf,
+                                           struct mediation_statement *out, struct buf *why);
 /* Enters the mediation statement and its operative part in one transaction. GZ_CONFLICT, with a
  * message in *why: the plaintiff has not consented, or the case has changed since the terms were
  * validated. */

@@ -1,6 +1,8 @@
 #include "app/court/desk/operative_part_confirmation.h"
 
 #include "app/court/filing_file_storage.h"
+#include "app/court/desk/ancillary_form.h"
+#include "app/court/desk/ancillary_orders.h"
 #include "app/court/desk/staff_filing_actions.h"
 #include "app/court/desk/judicial_findings.h"
 #include "app/court/desk/proposed_operative_part.h"
@@ -19,11 +21,10 @@
 #include "host/json_ref.h"
 #include "host/json_text.h"
 #include "litigation/case/settlement_request_replies.h"
+#include "litigation/judged/paper_orders.h"
 #include "litigation/loan_event.h"
 #include "store/court/status_webhook_queue.h"
 
-#define UNCOMPARED_KEY   "uncompared_reason"
-#define UNCOMPARED_LABEL "未与文书核对一致的理由"
 enum { REASON_MAX = 200 /* the most characters in a judge's reason */ };
 
 /* --- loading the judgment or mediation statement and the text of its PDF ---------------------- */
@@ -77,35 +78,7 @@ enum gz_err decision_document_load_from_case(const struct decoded_suit  *c,
                                       out);
 }
 
-enum gz_err operative_part_describe_pdf_comparison(const struct operative_part_pdf_check *check,
-                                                   const struct decision_document        *decision,
-                                                   struct buf                            *out)
-{
-    const bool is_agreed = decision->kind == DECIDED_BY_SETTLEMENT;
-    if (check->match == ORDERS_MATCH_PDF)
-        return buf_add_str(out, "所填金额、利率和日期均见于文书主文；各被告的责任须人工核对");
-    if (check->match == ORDERS_PDF_HAS_NO_TEXT)
-        return buf_add_str(out, decision->sm3[0] == 0 ? "本案未上传文书，无法核对"
-                                                      : "文书为扫描件或无法读取，无法核对");
-    if (check->match == ORDERS_HEADING_NOT_IN_PDF)
-        return buf_add_all(out, "文书中未找到“", is_agreed ? "达成如下协议" : "判决如下",
-                           "”，无法核对");
-    TRY(buf_add_str(out, "文书主文中未找到"));
-    POOL_EACH(one, check->missing)
-        TRY(buf_add_all(out, one == check->missing.all ? "" : "、", *one));
-    return GZ_OK;
-}
-
 /* --- building the form in which a judge confirms the operative part --------------------------- */
-
-static const struct form_field fee_fields[] = {
-    {"fee_total", "诉讼费", TYPED_MONEY, .may_be_zero = true,
-     .hint = "本案应收的受理费、保全费合计。减半收取的，填减半后的金额。"},
-    {"fee", "被告负担的诉讼费", TYPED_MONEY, .may_be_zero = true},
-    {"fee_direct", "交纳方式", TYPED_CHOICE,
-     .choices = FORM_CHOICES({FEE_TO_COURT, NULL}, {FEE_TO_PLAINTIFF, NULL}),
-     .hint = "向法院交纳的，原告预交的该部分由法院退还。"},
-    {0}};
 
 /* Adds the form's fields for reasons. A judge who corrects an operative part, or confirms one in a
  * colleague's case, must say why. */
@@ -115,15 +88,10 @@ static void add_judge_justification_fields(struct form *form, const struct decod
     const struct form_field reason = {
         "reason", decision->replaces_operative_part ? "更正理由" : "代为确认的理由", TYPED_TEXT,
         .max = REASON_MAX, .hint = "记入流程记录，原告可见。"};
-    const struct form_field uncompared = {
-        UNCOMPARED_KEY,    UNCOMPARED_LABEL,
-        TYPED_TEXT,        .is_optional = decision->text.n > 0 || decision->is_draft,
-        .max = REASON_MAX, .hint = "系统无法核对，或文书的写法不同的，请填写。"};
-    if (decision->is_draft && form->body != NULL) return;
     if (decision->replaces_operative_part ||
         case_is_assigned_to_other_judge(c->desk, &c->status.progress.docket))
         form_declare_and_read_field(form, &reason, NULL);
-    form_declare_and_read_field(form, &uncompared, NULL);
+    paper_check_declare_fields(form, decision->text.n == 0 && !decision->is_draft);
 }
 
 static struct operative_part_form build_operative_part_form(
@@ -131,8 +99,9 @@ static struct operative_part_form build_operative_part_form(
     struct memory_pool *pool)
 {
     struct operative_part_form f = {decision->kind, days_since_1970_or_zero(decision->decided_on),
-                                    .day_base = 360, .fee_fields = fee_fields,
-                                    .other_hint = "如优先受偿权、继承人的责任范围。请照文书填写。"};
+                                    .day_base = 360,
+                                    .fee_fields = ancillary_form_fee_fields(decision->kind),
+                                    .other_hint = "其他栏目没有的判项，请照文书填写，每项一行。"};
     POOL_EACH(one, c->filing.parties) {
         const struct operative_part_form_defendant d = {one->position, one->label, "",
                                                         LIABLE_UNNAMED};
@@ -148,29 +117,51 @@ void prefilled_operative_form_fini(struct prefilled_operative_part_form *o)
     pool_fini(&o->pool);
 }
 
-/* Builds the form in which the judge confirms what a decision orders. The form is prefilled, and
- * the prefilled amounts are compared with the decision's text. Liabilities are not compared, so
- * this works even if a defendant's liability is still to be chosen. */
-enum gz_err prefilled_operative_form_build(const struct decoded_suit            *c,
+static void declare_order_fields(struct form *form, const struct case_with_defendants *c,
+                                 const struct operative_part_form *f)
+{
+    operative_part_form_declare_fields(form, f);
+    if (f->document_kind == DECIDED_BY_JUDGMENT) ancillary_form_declare(form, c, f->initial_values);
+}
+
+/* The proposal may be a stored part, which becomes an unconfirmed one again. */
+static enum gz_err propose_form_values(const struct case_with_defendants *c,
+                                       const struct decision_document    *decision,
+                                       struct case_operative_part        *out)
+{
+    struct operative_part *p = &out->part;
+    TRY(operative_part_propose(&c->decoded, decision->kind, out));
+    if (out->stored != NULL && !p->is_text_compared)
+        ancillary_orders_recover(
+            c, paper_orders_find(buf_bytes(&decision->text), decision->kind, &out->pool),
+            &out->pool, p);
+    p->other = ancillary_orders_own_words(c, p);
+    p->pdf_hash = decision->sm3;
+    p->is_compared = false;
+    return pool_check_for_failed_allocation(&out->pool);
+}
+
+enum gz_err prefilled_operative_form_build(const struct case_with_defendants    *c,
                                            const struct decision_document       *decision,
                                            struct prefilled_operative_part_form *out)
 {
     DEFER(case_operative_part_fini) struct case_operative_part proposed = {0};
     DEFER(form_fini) struct form                               form = {0};
-    const enum gz_err e = operative_part_propose(c, decision->kind, &proposed);
+    const enum gz_err e = propose_form_values(c, decision, &proposed);
     if (e != GZ_MISSING) TRY(e);
     DEFER(json_unref)
     json_t *known = e == GZ_OK ? operative_part_form_answers(&proposed.part) : NULL;
-    struct operative_part_form f = build_operative_part_form(c, decision, &out->pool);
+    if (e == GZ_OK) TRY(ancillary_form_prefill(&proposed.part, known));
+    struct operative_part_form f = build_operative_part_form(&c->decoded, decision, &out->pool);
     f.initial_values = known;
-    operative_part_form_declare_fields(&form, &f);
-    add_judge_justification_fields(&form, c, decision);
+    declare_order_fields(&form, c, &f);
+    add_judge_justification_fields(&form, &c->decoded, decision);
     TRY(form.failure);
     out->fields = json_incref(form.fields);
     out->is_checked = e == GZ_OK && proposed.part.counted_until != 0 && !decision->is_draft;
     if (out->is_checked)
-        TRY(operative_part_check_against_pdf(&proposed.part, buf_bytes(&decision->text), &out->pool,
-                                             &out->check));
+        TRY(paper_check_make(c, &proposed.part, buf_bytes(&decision->text), &out->pool,
+                             &out->check));
     return pool_check_for_failed_allocation(&out->pool);
 }
 
@@ -179,41 +170,66 @@ enum gz_err prefilled_operative_form_build(const struct decoded_suit            
 void validated_operative_part_fini(struct validated_operative_part *p)
 {
     form_fini(&p->form);
+    json_decref(p->answers);
     pool_fini(&p->pool);
 }
 
-static enum gz_err compare_operative_part_with_pdf_text(const struct decision_document  *decision,
-                                                        struct validated_operative_part *p,
-                                                        struct buf                      *why)
+/* A program that does not know the ancillary fields leaves them as they are proposed. */
+static enum gz_err begin_reading(const struct case_with_defendants *c,
+                                 const struct decision_document *decision, const json_t *answers,
+                                 struct validated_operative_part *out)
 {
-    struct operative_part_pdf_check check;
-    TRY(operative_part_check_against_pdf(&p->part, buf_bytes(&decision->text), &p->pool, &check));
-    p->part.is_compared = check.match == ORDERS_MATCH_PDF;
-    if (p->part.is_compared) return GZ_OK;
-    p->part.reason = json_member_str(p->form.values, UNCOMPARED_KEY);
-    if (p->part.reason[0] != 0) return GZ_OK;
-    TRY(operative_part_describe_pdf_comparison(&check, decision, why));
-    return refuse_all(why, GZ_MALFORMED, "：以文书为准，请更正；确实无误的，请填写“",
-                      UNCOMPARED_LABEL, "”");
+    DEFER(case_operative_part_fini) struct case_operative_part proposed = {0};
+    out->answers = json_is_object(answers) ? json_deep_copy(answers) : json_object();
+    out->form = (struct form){.body = out->answers, .today = c->decoded.today};
+    if (out->answers == NULL) return GZ_MEMORY;
+    if (decision->kind != DECIDED_BY_JUDGMENT || ancillary_form_is_answered(answers)) return GZ_OK;
+    const enum gz_err e = propose_form_values(c, decision, &proposed);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    return ancillary_form_prefill(&proposed.part, out->answers);
 }
 
-enum gz_err operative_part_validate(const struct decoded_suit      *c,
+static enum gz_err read_and_compare(const struct case_with_defendants *c,
+                                    const struct decision_document    *decision,
+                                    struct validated_operative_part *out, struct buf *why)
+{
+    const struct operative_part_form f =
+        build_operative_part_form(&c->decoded, decision, &out->pool);
+    struct operative_part *p = &out->part;
+    declare_order_fields(&out->form, c, &f);
+    *p = operative_part_form_read(&out->form, &f, &out->pool);
+    TRY(form_finish_and_report_errors(&out->form, why));
+    TRY(ancillary_form_read(&out->form, c, &out->pool, p, why));
+    ancillary_orders_finish(c, &out->pool, p);
+    p->case_number = pool_copy_string(&out->pool, bytes_str(c->decoded.status.case_number));
+    p->pdf_hash = pool_copy_string(&out->pool, bytes_str(decision->sm3));
+    return paper_check_make(c, p, buf_bytes(&decision->text), &out->pool, &out->check);
+}
+
+enum gz_err operative_part_compare(const struct case_with_defendants *c,
+                                   const struct decision_document *decision, const json_t *answers,
+                                   json_t **out, struct buf *why)
+{
+    DEFER(validated_operative_part_fini) struct validated_operative_part typed = {0};
+    TRY(begin_reading(c, decision, answers, &typed));
+    TRY(read_and_compare(c, decision, &typed, why));
+    return json_assign_or_fail_if_null(out, paper_check_json(&typed.check));
+}
+
+enum gz_err operative_part_validate(const struct case_with_defendants *court_case,
                                     const struct decision_document *decision, const json_t *answers,
                                     struct validated_operative_part *out, struct buf *why)
 {
     DEFER(wiped_buf_fini) struct buf remark = {0};
-    const struct operative_part_form f = build_operative_part_form(c, decision, &out->pool);
+    const struct decoded_suit       *c = &court_case->decoded;
     if (!account_role_allows(&c->desk->user, ACT_DESK_RULE))
         return refuse(why, GZ_DENIED, "判项须由法官确认");
-    out->form = (struct form){.body = answers, .today = c->today};
-    operative_part_form_declare_fields(&out->form, &f);
-    add_judge_justification_fields(&out->form, c, decision);
-    out->part = operative_part_form_read(&out->form, &f, &out->pool);
-    TRY(form_finish_and_report_errors(&out->form, why));
-    out->part.case_number = pool_copy_string(&out->pool, bytes_str(c->status.case_number));
-    out->part.pdf_hash = pool_copy_string(&out->pool, bytes_str(decision->sm3));
+    TRY(begin_reading(court_case, decision, answers, out));
+    if (!decision->is_draft) add_judge_justification_fields(&out->form, c, decision);
+    TRY(read_and_compare(court_case, decision, out, why));
     out->version = c->suit->version;
-    if (!decision->is_draft) TRY(compare_operative_part_with_pdf_text(decision, out, why));
+    if (!decision->is_draft)
+        TRY(paper_check_conclude(&out->check, &out->form, &out->pool, &out->part, why));
     /* The judge's reason is stored in the filing's status, which must not name anybody, so the
      * parties' names in it are masked. */
     TRY(buf_add(&remark, json_member_bytes(out->form.values, "reason")));

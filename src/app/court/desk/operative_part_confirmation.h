@@ -5,9 +5,8 @@
  * 2. operative_part_validate
  * 3. operative_part_store_and_commit, or operative_part_store in the new decision's transaction */
 #pragma once
+#include "app/court/desk/paper_check.h"
 #include "app/court/filing/confirmed_operative_part.h"
-#include "app/form/input_form.h"
-#include "litigation/judged/operative_part_pdf_check.h"
 
 /* The judgment or mediation statement (调解书) whose operative part is being confirmed. */
 struct decision_document {
@@ -38,23 +37,23 @@ enum gz_err decision_document_from_pdf(enum decision_document_kind kind, struct 
  * (proposed_operative_part.h), and the result of comparing that proposal with the decision's text.
  */
 struct prefilled_operative_part_form {
-    json_t *fields; /* the form's fields as a JSON array (schema ActField) */
-    /* Whether the form's prefilled amounts were compared with the decision's PDF; `check` then
+    json_t            *fields; /* the form's fields as a JSON array (schema ActField) */
+    /* Whether the form's prefilled values were compared with the decision's PDF; `check` then
      * holds the result. An incomplete form is not compared. */
-    bool    is_checked;
-    struct operative_part_pdf_check check;
-    struct memory_pool              pool;
+    bool               is_checked;
+    struct paper_check check;
+    struct memory_pool pool;
 };
 /* Frees its contents. Use with DEFER. */
 void        prefilled_operative_form_fini(struct prefilled_operative_part_form *o);
-enum gz_err prefilled_operative_form_build(const struct decoded_suit            *c,
+enum gz_err prefilled_operative_form_build(const struct case_with_defendants    *c,
                                            const struct decision_document       *decision,
                                            struct prefilled_operative_part_form *out);
-/* Appends a sentence that tells the judge whether the entered figures were found in the decision's
- * text. */
-enum gz_err operative_part_describe_pdf_comparison(const struct operative_part_pdf_check *check,
-                                                   const struct decision_document        *decision,
-                                                   struct buf                            *out);
+/* Compares the form's present answers with the paper, and stores nothing. *out is a PaperCheck.
+ * GZ_MALFORMED: *why names the invalid fields. */
+enum gz_err operative_part_compare(const struct case_with_defendants *c,
+                                   const struct decision_document *decision, const json_t *answers,
+                                   json_t **out, struct buf *why);
 
 /* An operative part that has passed validation and is ready to be stored. */
 struct validated_operative_part {
@@ -63,16 +62,17 @@ struct validated_operative_part {
      * it. */
     const char           *remark;
     uint64_t              version; /* the suit's change counter when the form was validated */
+    struct paper_check    check;
+    json_t               *answers;
     struct form           form;
     struct memory_pool    pool;
 };
 /* Frees its contents. Use with DEFER. */
 void        validated_operative_part_fini(struct validated_operative_part *p);
-/* Validates the operative part that the judge has entered, and compares its figures with the text
- * of the decision's PDF. *out starts as {0}. GZ_DENIED: the user is not a judge. GZ_MALFORMED: *why
- * names the invalid fields, or the figures missing from the PDF. Missing figures are allowed if the
- * judge gives a reason in `uncompared_reason`. */
-enum gz_err operative_part_validate(const struct decoded_suit      *c,
+/* Validates the operative part that the judge has entered, and compares it with the paper. *out
+ * starts as {0}. GZ_DENIED: the user is not a judge. GZ_MALFORMED: *why names the invalid fields,
+ * or what he must declare about a difference. */
+enum gz_err operative_part_validate(const struct case_with_defendants *court_case,
                                     const struct decision_document *decision, const json_t *answers,
                                     struct validated_operative_part *out, struct buf *why);
 /* Stores the confirmed orders of a decision: as a record for the chain, and as a docket entry in

@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "app/court/desk/ancillary_orders.h"
 #include "app/court/desk/defendant_liability.h"
 #include "app/court/desk/judgment_obstacles.h"
 #include "app/court/filing_json_helpers.h"
@@ -166,15 +167,14 @@ static void decide_day_base(struct proposed_judgment *j)
 /* Until the judge answers, the statutory order applies, which grants less. LAW 民法典#392 */
 static void decide_order_of_recourse(struct proposed_judgment *j)
 {
-    const struct judgment_award *award = &j->award.award;
-    bool                         has_own_collateral = false, has_guarantor = false;
-    for (const struct award_defendant *p = award->parties; p < award->parties + award->parties_n;
-         p++) {
-        const bool is_debtor = defendant_liability_is_debtors(j->award.dispute, p);
-        has_guarantor |= !is_debtor &&
-                         (p->found_liability >= LIABLE_GENERAL || award_party_is_liable_as_heir(p));
+    bool has_own_collateral = false, has_guarantor = false;
+    POOL_EACH(p, j->operative_part.liable) {
+        const struct ordered_capacity capacity =
+            ancillary_orders_capacity(&j->award.dispute->court_case, p);
+        has_guarantor |= capacity.is_surety;
         POOL_EACH(item, j->collateral)
-            has_own_collateral |= is_debtor && item->provider_position == p->party_number &&
+            has_own_collateral |= capacity.is_debtor &&
+                                  item->provider_position == p->party_number &&
                                   item->verdict == SECURITY_GRANTED;
     }
     if (!has_own_collateral || !has_guarantor) return;
@@ -265,36 +265,6 @@ static void decide_further_fees(struct proposed_judgment               *j,
 
 /* --- deriving the judgment's operative part from the award ------------------------------------ */
 
-static enum gz_err append_judgment_order_text(struct buf *out, const char *prefix,
-                                              const char *party_name, const char *suffix)
-{
-    return buf_add_all(out, out->n == 0 ? "" : "；", prefix, party_name, suffix);
-}
-
-/* Writes as free text the judgment's orders on limits of liability and on priority over collateral,
- * since these have no structured fields. The items of collateral are not listed. */
-static enum gz_err describe_liability_limits_and_collateral(const struct proposed_judgment *j,
-                                                            struct buf                     *out)
-{
-    const struct decoded_suit   *c = &j->award.dispute->court_case.decoded;
-    const struct judgment_award *award = &j->award.award;
-    for (const struct award_defendant *p = award->parties; p < award->parties + award->parties_n;
-         p++) {
-        const char *name = decoded_suit_party_name(c, p->party_number);
-        bool        has_collateral_item = false;
-        POOL_EACH(collateral_item, j->collateral)
-            has_collateral_item |= collateral_item->provider_position == p->party_number &&
-                                   collateral_item->verdict == SECURITY_GRANTED;
-        if (award_party_is_liable_as_heir(p))
-            TRY(append_judgment_order_text(out, "", name, "在所得遗产实际价值范围内承担责任"));
-        if (p->has_unread_limit && p->found_liability > LIABLE_NONE)
-            TRY(append_judgment_order_text(out, "", name, "在判决书载明的最高额内承担责任"));
-        if (has_collateral_item)
-            TRY(append_judgment_order_text(out, "原告就", name, "提供的担保物优先受偿"));
-    }
-    return GZ_OK;
-}
-
 /* Returns the payment period and fee split for the judgment. The payment period is the first of
  * these that exists: the days typed in with the decision's docket entry, the judge's saved choice,
  * the days that the case system reported, or the usual period. */
@@ -312,7 +282,6 @@ static struct judge_payment_and_fee_choices resolve_payment_and_fee_choices(
 
 static enum gz_err derive_operative_part(struct proposed_judgment *j)
 {
-    DEFER(wiped_buf_fini) struct buf       other = {0};
     const struct filed_suit_defendant_view suit =
         case_data_for_defence_form(&j->award.dispute->court_case, 0);
     struct filed_collateral_item filed;
@@ -329,9 +298,6 @@ static enum gz_err derive_operative_part(struct proposed_judgment *j)
     decide_termination(j, &suit);
     TRY(decide_other_orders(j));
     decide_further_fees(j, &suit);
-    TRY(buf_add_str(&other, j->operative_part.other));
-    if (award->total > 0) TRY(describe_liability_limits_and_collateral(j, &other));
-    j->operative_part.other = pool_copy_string(&j->pool, buf_bytes(&other));
     return pool_check_for_failed_allocation(&j->questions.pool);
 }
 

@@ -5,13 +5,13 @@
 #include <stdio.h>
 
 #include "app/court/court_filing_rules.h"
+#include "app/court/desk/decision_orders.h"
 #include "app/court/desk/defendant_liability.h"
 #include "app/court/filing_status.h"
 #include "app/court/quoted_json.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
 #include "host/json_type_conversions.h"
-#include "litigation/judged/operative_part_pdf_check.h"
 
 #define BANK "云汀银行股份有限公司青棠支行"
 #define FIRM "云汀市禾丰食品有限公司"
@@ -143,6 +143,7 @@ static void open_suit(const struct trial *t, struct drafted *d)
     c->decoded.today = (struct date){2026, 12, 17};
     c->decoded.status.received_on = (struct date){2026, 10, 9};
     c->decoded.status.case_number = "（2026）鲁9902民初1234号";
+    c->decoded.filing.amount = "308778.04";
     strcpy(c->court_name, "云汀市青棠区人民法院");
 }
 
@@ -267,14 +268,13 @@ static void keep_file(const char *name, struct bytes file)
     assert_int_equal(fclose(kept), 0);
 }
 
-static enum operative_part_pdf_match compare(const struct operative_part *part,
-                                             const struct buf            *text)
+static enum orders_verdict compare(const struct drafted *d)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
-    struct operative_part_pdf_check     check;
-    assert_ok(operative_part_check_against_pdf(part, (struct bytes){text->p, text->n - 1}, &pool,
-                                               &check));
-    return check.match;
+    struct orders_comparison            result;
+    assert_ok(decision_orders_compare(&d->contest.court_case, &d->judgment.operative_part,
+                                      (struct bytes){d->text.p, d->text.n - 1}, &pool, &result));
+    return result.verdict;
 }
 
 /* Every draft must pass the comparison with its own operative part. */
@@ -289,8 +289,7 @@ static void draft(struct trial t, struct drafted *d)
     assert_ok(judgment_draft_write(&d->judgment, &file, &why));
     keep_file(t.name, buf_bytes(&file));
     read_docx(buf_bytes(&file), &d->text);
-    if (compare(&d->judgment.operative_part, &d->text) != ORDERS_MATCH_PDF)
-        fail_msg("the comparison fails on %s", d->text.p);
+    if (compare(d) != ORDERS_EQUAL) fail_msg("the comparison fails on %s", d->text.p);
 }
 
 /* The phrases must occur in this order. One that begins with ! must not occur at all. */
@@ -330,7 +329,7 @@ static void an_absent_borrower_gets_all_nine_parts(void **state)
                 "!请补充", "!审　判　长", "!终审");
     /* The appended sheet has the figures too, and must not vouch for orders that were edited. */
     strstr(strstr((char *)d.text.p, "判决如下"), "5,002.50")[0] = '4';
-    assert_int_equal(compare(&d.judgment.operative_part, &d.text), ORDERS_DIFFER_FROM_PDF);
+    assert_int_equal(compare(&d), ORDERS_DIFFER_MATERIALLY);
 }
 
 static void the_other_examples_pass_the_comparison(void **state)
@@ -386,7 +385,6 @@ static void sureties_answer_as_found(void **state)
                 "追偿", "被告赵敏对", "强制执行后仍不能履行的部分", "六、驳回",
                 "被告孙丽可以在判决书送达之日起十五日内，被告赵敏可以在判决书送达之日起三十日内",
                 "审　判　长", "!请补充");
-    assert_string_equal(d.judgment.operative_part.other, "原告就孙丽提供的担保物优先受偿");
 
     t.name = "released-and-dropped";
     t.steps = PROCEDURE("simple") STEP("11-03", "dropped", ",'party':6") HEARING;
@@ -394,8 +392,8 @@ static void sureties_answer_as_found(void **state)
                  "'party-5':{'result':'none'}";
     draft(t, &d);
     ASSERT_SAYS(&d, "原告撤回对孙丽的起诉", "签名不是本人所签\n鉴定意见可以采信。",
-                "关于被告赵敏的责任。【请补充】", "三、驳回", "由被告" FIRM "负担", "!被告：孙丽",
-                "!追偿", "!第六百九十一条", "!有权在");
+                "关于被告赵敏的责任。【请补充】", "三、驳回原告" BANK "对被告李芳的诉讼请求；",
+                "由被告" FIRM "负担", "!被告：孙丽", "!追偿", "!第六百九十一条", "!有权在");
     assert_int_equal(d.judgment.operative_part.liable.n, 3);
 
     t.name = "borrower-not-sued";
@@ -429,14 +427,11 @@ static void things_and_estates_limit_the_orders(void **state)
                 "第四百二十五条", "第一千一百六十一条",
                 "被告孙丽（在所得遗产实际价值范围内）于本判决", "质押的存单",
                 "合计以250,000.00元为限", "被告李芳在最高债权额500,000.00元范围内", "!驳回");
-    assert_non_null(
-        strstr(d.judgment.operative_part.other, "孙丽在所得遗产实际价值范围内承担责任"));
     t.name = t.answers = NULL;
     t.findings = "'topic-7':{'result':'not_proved','text':'未交付'},'party-4':{'result':'none'},"
                  "'party-5':{'result':'none'},'party-6':{'result':'limited'}";
     draft(t, &d);
     ASSERT_SAYS(&d, "原告就存单优先受偿的请求，本院不予支持", "三、驳回", "!有权在");
-    assert_null(strstr(d.judgment.operative_part.other, "优先受偿"));
 }
 
 static void agents_and_amendments_are_named(void **state)
@@ -535,8 +530,8 @@ static void every_claim_is_answered(void **state)
     draft((struct trial){.elements = "'other_claims':'被告登报道歉','termination':'是'",
                          .steps = PROCEDURE("simple")},
           &d);
-    ASSERT_SAYS(&d, "于【请补充】公开开庭", "到庭情况：【请补充】", "判决如下", "三、解除",
-                "四、对原告的请求“被告登报道歉”，【请补充】", "!第一百四十七条");
+    ASSERT_SAYS(&d, "于【请补充】公开开庭", "到庭情况：【请补充】", "判决如下", "三、解除", "!四、",
+                "!第一百四十七条");
     draft((struct trial){"dismissed",
                          .findings = "'party-3':{'result':'none','text':'已过诉讼时效'}"},
           &d);

@@ -18,6 +18,7 @@ import { session } from '../../common/session'
 import { casePagePath, type CourtCase } from './case-actions'
 import { court } from '../client'
 import OperativePartForm from '../judgments/OperativePartForm.vue'
+import type { ComparePaper, PaperCheck } from '../judgments/paper-check'
 import PdfFilePicker from '../ui/PdfFilePicker.vue'
 
 /**
@@ -68,12 +69,23 @@ const downloadSettlementDraft = async (answers: Values) => {
   await downloadResponseAsFile(`/api${url.value}/draft`, answers, name)
   termsOfDownloadedDrafts.set(key.value, answers)
 }
+const postWithPaper = (route: string, event: object, file: File) => {
+  const body = new FormData()
+  body.append('event', JSON.stringify(event))
+  body.append('paper/1', file)
+  return postForm(`/api/with-files${route}`, body)
+}
+const compareWithPaper = computed<ComparePaper | undefined>(() => {
+  const file = paper.value
+  return (
+    file &&
+    ((answers) => postWithPaper(`${url.value}/comparison`, answers, file) as Promise<PaperCheck>)
+  )
+})
 const issueMediatedSettlement = async (answers: Values) => {
   if (!paper.value) throw new Error('请先选择已盖章的调解书（PDF）。')
-  const body = new FormData()
-  body.append('event', JSON.stringify({ ...answers, version: offered.value?.version }))
-  body.append('paper/1', paper.value)
-  await postForm(`/api/with-files${url.value}`, body).finally(() => sendAttemptCount.value++)
+  const event = { ...answers, version: offered.value?.version }
+  await postWithPaper(url.value, event, paper.value).finally(() => sendAttemptCount.value++)
   termsOfDownloadedDrafts.delete(key.value)
   scrollTo(0, 0)
 }
@@ -88,6 +100,7 @@ const issueMediatedSettlement = async (answers: Values) => {
       :form="form"
       name="出具调解书"
       :send="issueMediatedSettlement"
+      :compare="compareWithPaper"
       @done="emit('close')"
       @close="emit('close')"
     >

@@ -24,7 +24,7 @@ import {
 /**
  * Lets the judge confirm each judgment's operative part (the court's orders) beside its PDF, one
  * case at a time. The key Y confirms only after the PDF has been displayed. If the prefilled values
- * are incomplete or do not match the PDF, Y opens the form for editing instead.
+ * are incomplete or cannot be compared, Y opens the form instead. Differences open it at once.
  */
 const props = defineProps<{ cases: JointHearingCase[]; refresh: ReloadCasesCallback }>()
 const URL = '/api/cases/{organisation}/{reference}/operative'
@@ -50,7 +50,9 @@ const loadOperativePartForm = async () => {
     const answer = await getDataOrThrow(
       court.GET(URL, { params: { path: pickCaseKeyFields(courtCase.value) } }),
     )
-    if (requestId === latestRequestId) form.value = answer
+    if (requestId !== latestRequestId) return
+    form.value = answer
+    isEditing.value = !!answer.comparison?.differences.length
   } catch (refused) {
     if (requestId === latestRequestId) error.value = (refused as Error).message
   }
@@ -111,6 +113,11 @@ const submitOperativePart = async (answers: Values) => {
     await props.refresh([sent])
   }
 }
+const compareWithPaper = (answers: Values) => {
+  const params = { path: pickCaseKeyFields(courtCase.value!) }
+  const body = { ...answers, kind: form.value?.kind }
+  return getDataOrThrow(court.POST(`${URL}/comparison`, { params, body }))
+}
 const confirmOrEditOperativePart = () => {
   if (!form.value || isEditing.value) return
   if (!isConfirmable.value) isEditing.value = true
@@ -157,6 +164,7 @@ useKeyboardShortcuts({
         :form="form"
         name="确认判项"
         :send="submitOperativePart"
+        :compare="compareWithPaper"
         @close="isEditing = false"
       />
       <template v-else>
@@ -224,6 +232,7 @@ useKeyboardShortcuts({
 <style scoped src="./joint-hearing.css"></style>
 <style scoped>
 .confirm {
+  --check-top: -12px;
   display: grid;
   grid-template-columns: minmax(0, 4fr) minmax(0, 5fr);
 }

@@ -5,6 +5,7 @@ import type { Values } from '../../bank/ui/types'
 import { sendAttemptCount } from '../../common/pending-actions'
 import { getDataOrThrow } from '../../common/client'
 import { longDate, formatYuan } from '../../common/format'
+import OrdersDifferences from '../../common/OrdersDifferences.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { caseDocumentUrl, type CourtCase } from '../cases/case-actions'
 import { court } from '../client'
@@ -46,6 +47,10 @@ const submitOperativePart = (answers: Values) => {
   return getDataOrThrow(court.POST(URL, { params: { path: path.value }, body })).finally(
     () => sendAttemptCount.value++,
   )
+}
+const compareWithPaper = (answers: Values) => {
+  const body = { ...answers, kind: form.value?.kind }
+  return getDataOrThrow(court.POST(`${URL}/comparison`, { params: { path: path.value }, body }))
 }
 /** Closes the form and scrolls to the top of the page, where the case's next step is shown. */
 const closeFormAndScrollToTop = () => {
@@ -89,6 +94,7 @@ const facts = computed(() => {
     `${formatYuan(fee.total)} 元，被告负担 ${formatYuan(fee.defendants)} 元，${payee}`,
   ])
   if (part.value.other) rows.push(['其他判项', part.value.other])
+  if (part.value.further_orders) rows.push(['另有判项', part.value.further_orders])
   return rows
 })
 </script>
@@ -115,11 +121,12 @@ const facts = computed(() => {
       :form="form"
       :name="name"
       :send="submitOperativePart"
+      :compare="compareWithPaper"
       @done="closeFormAndScrollToTop"
       @close="form = undefined"
     >
       <p class="soft">
-        请对照文书逐项核对。确认后判项即发送原告，被告在文书送达后可见。
+        以文书为准，修改各栏目后系统重新核对。确认后判项即发送原告，被告在文书送达后可见。
         <a
           v-if="form.paper"
           :href="caseDocumentUrl(courtCase, form.paper)"
@@ -146,6 +153,7 @@ const facts = computed(() => {
         </template>
       </dl>
       <p v-if="part.reason" class="soft">理由：{{ part.reason }}</p>
+      <OrdersDifferences v-if="part.differences" :differences="part.differences" />
     </template>
     <p v-else class="soft">确认前，原告须自行登记判项，被告的页面不显示金额。</p>
   </section>

@@ -2,8 +2,10 @@
 import { computed, nextTick, reactive, ref, useId, watch } from 'vue'
 import type { components } from '../../api/court'
 import FormField from '../../bank/ui/FormField.vue'
-import { askedFields, type Values } from '../../bank/ui/types'
+import { askedFields, type Field, type Values } from '../../bank/ui/types'
+import OrdersDifferences from '../../common/OrdersDifferences.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
+import { usePaperCheck, type ComparePaper } from './paper-check'
 
 /**
  * The form for confirming a decision's operative part (the court's orders), prefilled by the
@@ -16,6 +18,8 @@ const props = defineProps<{
   name: string
   /** Sends the form's values to the server, and throws an error if the server rejects them. */
   send: (answers: Values) => Promise<unknown>
+  /** Compares the form's values with the sealed paper. It is absent while there is no paper. */
+  compare?: ComparePaper
 }>()
 const emit = defineEmits<{ done: []; close: [] }>()
 
@@ -35,16 +39,36 @@ watch(
   },
   { immediate: true },
 )
-const fields = computed(() => askedFields(props.form.fields, values))
+/** The judge's declarations stand below the orders, and print nothing. */
+const DECLARATION_KEYS = ['reason', 'difference', 'uncompared_reason']
+const answersTo = (list: Field[]) =>
+  Object.fromEntries(list.map(({ key }) => [key, values[key] ?? '']))
+const fields = computed(() =>
+  askedFields(props.form.fields, values).filter(({ key }) => !DECLARATION_KEYS.includes(key)),
+)
+const { check, isStale, failure } = usePaperCheck(props, () => answersTo(fields.value))
+const declarations = computed(() => {
+  const { choices = [], needs_reason: needsReason = false } = check.value ?? {}
+  return props.form.fields.flatMap((field): Field[] => {
+    if (field.key === 'difference')
+      return choices.length ? [{ ...field, choices, optional: needsReason }] : []
+    if (field.key === 'uncompared_reason')
+      return needsReason || !field.optional ? [{ ...field, optional: false }] : []
+    return field.key === 'reason' ? [field] : []
+  })
+})
+// A declaration holds only for the differences that the judge has seen.
+watch(
+  () => JSON.stringify(check.value?.differences),
+  () => (values.difference = ''),
+)
 
 /** Matches the keys of fields that few judgments need. Such fields are folded while empty. */
-const RARE_FIELD_KEYS = /^(damages|deducted_until|rates|runs_until|bases|late_)/
-const isRarelyNeededField = ({ key, known, optional }: (typeof fields.value)[number]) => {
+const RARE_FIELD_KEYS = /^(damages|deducted_until|rates|runs_until|bases|late_|fee_p|termination)/
+const isRarelyNeededField = ({ key, known, optional }: Field) => {
   const [, place] = /^max\w*\.(\d+)$/.exec(key) ?? []
   const isUnlimited = !!place && ['还款', '不承担责任'].includes(values[`liable.${place}`] ?? '')
-  const isNeedless =
-    (key === 'uncompared_reason' && props.form.comparison?.is_matching !== false) ||
-    (key === 'days' && !!values.instalments)
+  const isNeedless = key === 'days' && !!values.instalments
   return (
     !!optional && !known && !values[key] && (RARE_FIELD_KEYS.test(key) || isUnlimited || isNeedless)
   )
@@ -57,7 +81,7 @@ const callWithFormValues = async (call: (answers: Values) => Promise<unknown>) =
   isBusy.value = true
   refusal.value = ''
   try {
-    await call(Object.fromEntries(fields.value.map(({ key }) => [key, values[key] ?? ''])))
+    await call(answersTo([...fields.value, ...declarations.value]))
   } catch (refused) {
     refusal.value = (refused as Error).message
     showsAll.value ||= folded.value.some(({ label }) => refusal.value.includes(`“${label}”`))
@@ -76,11 +100,22 @@ defineExpose({ submit: submitOperativePart })
 
 <template>
   <form :aria-label="name" @submit.prevent="submitOperativePart" @keydown.esc.stop="emit('close')">
-    <p v-if="form.comparison">
-      <StatusBadge :tone="form.comparison.is_matching ? 'info' : 'warn'" plain class="says"
-        >预填内容：{{ form.comparison.says }}。</StatusBadge
-      >
-    </p>
+    <section v-if="check || failure" class="check" aria-label="与文书核对" tabindex="0">
+      <p aria-live="polite">
+        <StatusBadge v-if="isStale" tone="wait" plain>正在核对</StatusBadge>
+        <StatusBadge v-else-if="failure" tone="warn" plain class="says"
+          >暂无法核对：{{ failure }}</StatusBadge
+        >
+        <StatusBadge
+          v-else-if="check"
+          :tone="check.is_matching ? 'info' : 'warn'"
+          plain
+          class="says"
+          >{{ check.says }}</StatusBadge
+        >
+      </p>
+      <OrdersDifferences v-if="check?.differences.length" :differences="check.differences" />
+    </section>
     <slot />
     <FormField
       v-for="field in fields"
@@ -93,9 +128,17 @@ defineExpose({ submit: submitOperativePart })
     />
     <p v-if="folded.length">
       <el-button link type="primary" @click="showsAll = true">显示全部栏目</el-button>
-      <span class="note">违约金、分笔或分段计息等，文书未涉及的无须填写。</span>
+      <span class="note">保全费、公告费、违约金、计息的终点等，文书未涉及的无须填写。</span>
     </p>
     <slot name="end" :attempt="callWithFormValues" />
+    <FormField
+      v-for="field in declarations"
+      :id="`${id}${field.key}`"
+      :key="field.key"
+      v-model="values[field.key]!"
+      :field="field"
+      :is-refused="refusal.includes(`“${field.label}”`)"
+    />
     <p v-if="refusal" ref="alert" class="refusal" role="alert">{{ refusal }}</p>
     <p>
       <el-button native-type="submit" type="primary" :loading="isBusy">{{ name }}</el-button>
@@ -109,6 +152,23 @@ form {
   container-type: inline-size;
   display: grid;
   gap: 10px;
+}
+.check {
+  position: sticky;
+  top: var(--check-top, 0);
+  z-index: 2;
+  display: grid;
+  gap: 6px;
+  max-height: 34vh;
+  padding: 8px 0;
+  overflow-y: auto;
+  border-bottom: 1px solid var(--line);
+  background: var(--paper);
+  font-size: var(--t-table);
+}
+form :deep(input),
+form :deep(textarea) {
+  scroll-margin-top: 40vh;
 }
 .note {
   margin-left: 8px;

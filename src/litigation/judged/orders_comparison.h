@@ -1,0 +1,27 @@
+/* Compares the orders that an operative part prints with those of the sealed paper, word by word.
+ * It ignores only white space, character width and the way in which a number is written. Pure. */
+#pragma once
+#include "litigation/judged/orders_differences.h"
+#include "litigation/judged/orders_words.h"
+
+enum {
+    ORDERS_SIZE_MAX = 300 * 1000,      /* Longer orders, in bytes, count as not found. */
+    DIFFERENCES_SIZE_MAX = 120 * 1000, /* The list of differences is cut at about this size. */
+};
+
+enum orders_verdict {
+    ORDERS_UNREADABLE, /* There is no paper, or it has no text. */
+    ORDERS_NOT_FOUND,
+    ORDERS_REWRITTEN, /* The texts have so little in common that the judge wrote his own. */
+    ORDERS_DIFFER_MATERIALLY,
+    ORDERS_DIFFER_IN_WORDING,
+    ORDERS_EQUAL,
+};
+struct orders_comparison {
+    enum orders_verdict       verdict;
+    struct orders_differences differences;
+};
+
+/* `paper` comes from paper_orders_find. The result is in the pool. The only error is GZ_MEMORY. */
+enum gz_err orders_comparison_make(struct bytes data, struct bytes paper, struct orders_names names,
+                                   struct memory_pool *pool, struct orders_comparison *out);

@@ -1,0 +1,230 @@
+#include "litigation/judged/paper_orders.h"
+
+#include "base/text.h"
+
+#define PHRASES(...) ((const char *const[]){__VA_ARGS__, NULL})
+#define NOT_FOUND    SIZE_MAX
+enum {
+    MARGIN_LINES = 3,  /* Heads and page numbers stand within so many lines of a page's edge. */
+    NEARBY_PAGES = 2,  /* Left and right pages can have different heads. */
+    LEAD_IN_REST = 60, /* The most bytes between a lead-in and its colon. */
+};
+enum page_edge { PAGE_TOP, PAGE_BOTTOM };
+
+struct page_lines {
+    struct bytes *all;
+    size_t        n;
+};
+struct paper_pages {
+    struct page_lines *all;
+    size_t             n;
+};
+/* The paper's lines, joined. `ends_line` is indexed by the offset after a line's last byte. */
+struct paper_body {
+    struct bytes text;
+    bool        *ends_line;
+};
+
+/* Returns the length of the phrase that stands at this offset, or 0. */
+static size_t phrase_at(struct bytes text, size_t at, const char *const *phrases)
+{
+    for (; at < text.n && *phrases != NULL; phrases++)
+        if (text.p[at] == (uint8_t) * *phrases &&
+            bytes_starts(bytes_slice(text, at, text.n), bytes_str(*phrases)))
+            return strlen(*phrases);
+    return 0;
+}
+
+static size_t find_last_phrase(struct bytes text, size_t from, const char *const *phrases)
+{
+    for (size_t at = text.n; at-- > from;)
+        if (phrase_at(text, at, phrases) > 0) return at;
+    return NOT_FOUND;
+}
+
+static bool has_phrase(struct bytes text, const char *const *phrases)
+{
+    return find_last_phrase(text, 0, phrases) != NOT_FOUND;
+}
+
+/* --- page numbers and running heads ----------------------------------------------------------- */
+
+/* Drops white space and empty lines, and makes digits half-width. */
+static struct paper_pages split_into_lines(struct bytes text, struct memory_pool *pool)
+{
+    struct paper_pages pages = {0};
+    struct page_lines  page = {0};
+    uint8_t           *kept = pool_alloc(pool, text.n + 4);
+    size_t             n = 0;
+    for (size_t at = 0; kept != NULL && at < text.n;) {
+        uint32_t rune = text_next_rune(text, &at);
+        if (rune >= U'０' && rune <= U'９') rune -= U'０' - '0';
+        const size_t size = text_put_rune(rune, kept + n);
+        if (text_says_something((struct bytes){kept + n, size})) n += size;
+        const bool ends_page = rune == '\f' || at == text.n;
+        if (rune != '\n' && !ends_page) continue;
+        const struct bytes line = {kept, n};
+        if (n > 0) POOL_APPEND(pool, page, &line);
+        kept += n;
+        n = 0;
+        if (!ends_page) continue;
+        POOL_APPEND(pool, pages, &page);
+        page = (struct page_lines){0};
+    }
+    return pages;
+}
+
+static struct bytes line_from_edge(struct page_lines page, enum page_edge edge, size_t depth)
+{
+    if (depth >= page.n) return (struct bytes){0};
+    return page.all[edge == PAGE_TOP ? depth : page.n - 1 - depth];
+}
+
+static size_t skip_digits(struct bytes text, size_t at)
+{
+    while (at < text.n && text.p[at] >= '0' && text.p[at] <= '9') at++;
+    return at;
+}
+
+/* Accepts "—3—", "第3页，共5页" and "3/5". Bare digits could be part of an amount, so they must be
+ * the page's number, or one less after a cover. */
+static bool is_page_number(struct bytes line, size_t number)
+{
+    const char *const *marks = PHRASES("-", "－", "—", "–", "―", "─", "·", "页", "/", "／");
+    const char *const *fillers = PHRASES("第", "共", ",", "，", "(", ")", "（", "）");
+    uint64_t           bare = 0;
+    if (text_to_u64(line, number, &bare) == GZ_OK) return bare > 0 && bare + 1 >= number;
+    for (size_t at = 0, size = 0; (at = skip_digits(line, at)) < line.n; at += size) {
+        size = phrase_at(line, at, marks) + phrase_at(line, at, fillers);
+        if (size == 0) return false;
+    }
+    return has_phrase(line, marks);
+}
+
+/* A head can contain the page's number, so the digits may differ. */
+static bool is_same_head(struct bytes a, struct bytes b)
+{
+    size_t i = skip_digits(a, 0), k = skip_digits(b, 0);
+    if (i == a.n) return false;
+    while (i < a.n && k < b.n && a.p[i] == b.p[k]) {
+        i = skip_digits(a, i + 1);
+        k = skip_digits(b, k + 1);
+    }
+    return i == a.n && k == b.n;
+}
+
+/* A running head is repeated at its place on a nearby page. Orders repeat their words too, so a
+ * line that reads like part of one must stand unchanged on all nearby pages, and on two at least.
+ */
+static bool is_running_head(struct paper_pages pages, size_t index, enum page_edge edge,
+                            size_t depth)
+{
+    const struct bytes line = line_from_edge(pages.all[index], edge, depth);
+    const bool         is_prose =
+        has_phrase(line, PHRASES("。", "；", "、", "元", "%", "原告", "被告", "之日"));
+    size_t nearby = 0, repeats = 0;
+    for (size_t i = index < NEARBY_PAGES ? 0 : index - NEARBY_PAGES;
+         i < pages.n && i <= index + NEARBY_PAGES; i++) {
+        const struct bytes other = line_from_edge(pages.all[i], edge, depth);
+        if (i == index) continue;
+        nearby++;
+        repeats += is_prose ? bytes_eq(line, other) : is_same_head(line, other);
+    }
+    return is_prose ? repeats == nearby && repeats >= 2 : repeats > 0;
+}
+
+static size_t count_margin_lines(struct paper_pages pages, size_t index, enum page_edge edge,
+                                 bool *is_numbered)
+{
+    size_t depth = 0;
+    for (; depth < MARGIN_LINES && depth < pages.all[index].n; depth++) {
+        if (!*is_numbered &&
+            is_page_number(line_from_edge(pages.all[index], edge, depth), index + 1))
+            *is_numbered = true;
+        else if (!is_running_head(pages, index, edge, depth)) break;
+    }
+    return depth;
+}
+
+static struct paper_body join_body_lines(struct bytes text, struct memory_pool *pool)
+{
+    const struct paper_pages pages = split_into_lines(text, pool);
+    uint8_t                 *joined = pool_alloc(pool, text.n + 1);
+    struct paper_body        body = {{joined, 0}, pool_alloc(pool, text.n + 1)};
+    for (size_t i = 0; joined != NULL && body.ends_line != NULL && i < pages.n; i++) {
+        const struct page_lines page = pages.all[i];
+        bool                    is_numbered = false;
+        const size_t end = page.n - count_margin_lines(pages, i, PAGE_BOTTOM, &is_numbered);
+        for (size_t k = count_margin_lines(pages, i, PAGE_TOP, &is_numbered); k < end; k++) {
+            memcpy(joined + body.text.n, page.all[k].p, page.all[k].n);
+            body.text.n += page.all[k].n;
+            body.ends_line[body.text.n] = true;
+        }
+    }
+    return body;
+}
+
+/* --- where the orders begin and end ----------------------------------------------------------- */
+
+static size_t skip_to_colon(struct bytes text, size_t from)
+{
+    for (size_t at = from;
+         at <= from + LEAD_IN_REST && phrase_at(text, at, PHRASES("。", "；", "、")) == 0; at++) {
+        const size_t colon = phrase_at(text, at, PHRASES("：", ":"));
+        if (colon > 0) return at + colon;
+    }
+    return from;
+}
+
+/* A lead-in within a paragraph may quote another decision. The first one that ends its line counts,
+ * so that a later copy of the draft's orders cannot stand in for the judge's own. */
+static size_t find_first_order(struct paper_body body, enum decision_document_kind kind)
+{
+    const char *const *lead_ins =
+        kind == DECIDED_BY_SETTLEMENT
+            ? PHRASES("如下协议", "如下调解协议", "如下和解协议", "以下协议", "协议如下")
+            : PHRASES("判决如下");
+    size_t start = NOT_FOUND;
+    for (size_t at = 0; at < body.text.n; at++) {
+        const size_t size = phrase_at(body.text, at, lead_ins);
+        if (size == 0) continue;
+        start = skip_to_colon(body.text, at + size);
+        if (body.ends_line[start]) break;
+    }
+    return start;
+}
+
+/* Returns the offset of the closing formula, or else of the signatures. */
+static size_t find_closing(struct paper_body body, size_t start)
+{
+    const char *const *formulas = PHRASES("如不服", "本判决为终审", "本调解书经", "本调解协议经");
+    size_t at = start;
+    while (at < body.text.n &&
+           !(body.ends_line[at] && phrase_at(body.text, at, PHRASES("审判长", "审判员")) > 0))
+        at++;
+    const size_t formula = find_last_phrase(bytes_slice(body.text, 0, at), start, formulas);
+    return formula == NOT_FOUND ? at : formula;
+}
+
+/* Courts add notices of their own after the fee. A paragraph that could be an order stays. */
+static size_t find_last_order_end(struct paper_body body, size_t start)
+{
+    const struct bytes text = bytes_slice(body.text, 0, find_closing(body, start));
+    size_t             at = find_last_phrase(text, start, PHRASES("受理费", "诉讼费"));
+    while (at < text.n &&
+           !(body.ends_line[at] && bytes_ends(bytes_slice(text, 0, at), BYTES_LIT("。"))))
+        at++;
+    const char *const *subjects =
+        PHRASES("原告", "被告", "保证人", "借款", "上述", "元", "息", "费", "项");
+    return at >= text.n || has_phrase(bytes_slice(text, at, text.n), subjects) ? text.n : at;
+}
+
+struct bytes paper_orders_find(struct bytes pages, enum decision_document_kind kind,
+                               struct memory_pool *pool)
+{
+    pages.n = text_utf8_front(pages);
+    const struct paper_body body = join_body_lines(pages, pool);
+    const size_t            start = find_first_order(body, kind);
+    if (start == NOT_FOUND) return (struct bytes){0};
+    return bytes_slice(body.text, start, find_last_order_end(body, start));
+}

@@ -1,0 +1,10 @@
+/* Finds the orders (主文) in the text of a sealed judgment or 调解书. Pure. */
+#pragma once
+#include "litigation/judged/operative_part.h"
+
+/* Returns the text from 判决如下, or from a 调解书's first clause, to the end of the paragraph on
+ * the fee, without white space, page numbers and running heads. Paragraphs between the fee and the
+ * closing formula are included if they speak of a party or of money. `pages` is in reading order,
+ * with a form feed after each page. The result is in the pool, and empty if there are no orders. */
+struct bytes paper_orders_find(struct bytes pages, enum decision_document_kind kind,
+                               struct memory_pool *pool);

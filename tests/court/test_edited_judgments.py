@@ -1,0 +1,167 @@
+#!/usr/bin/python3
+"""A judge edits the draft's DOCX, and the data must follow the paper before one key confirms them:
+`test_edited_judgments.py [LibreOffice]`. With the argument, LibreOffice makes the PDFs. All people
+are invented."""
+import io
+import re
+import sys
+import zipfile
+from decimal import Decimal
+
+from support.consortium import Checks, Consortium
+from support.court.judgment_files import prefilled_values
+from support.court.judgment_pdfs import (
+    BODY,
+    convert_with_libreoffice,
+    docx_paragraphs,
+    remove_draft_marks,
+    text_to_pdf,
+)
+from support.court.undefended_cases import UndefendedCases
+
+check = Checks()
+AMOUNT = r"[\d,.]+元"
+FUTURE_COMPOUND = ("，以利息[^<]*?的复利", "")
+LAWYER = "被告于本判决生效之日起十日内支付律师费6,000元"
+
+
+def ordinary_edits(known, plaintiff, guarantor):
+    """{name: (the replacements in the orders, the answers that print the same text)}"""
+    name, place, fee = guarantor["name"], guarantor["place"], Decimal(known["fee"])
+    return {
+        "a freed guarantor": (
+            [(f"被告{name}[^<]*追偿", f"驳回原告{plaintiff}对被告{name}的诉讼请求"),
+             (f"、被告{name}共同负担", "负担")], {f"liable.{place}": "不承担责任"}),
+        "sixty days": ([("十日内", "六十日内")], {"days": "60"}),
+        "a lower principal in the first order only": (
+            [(f"借款本金{AMOUNT}", "借款本金46,500.00元")], None),
+        "interest until the effect": (
+            [("至实际清偿之日", "至本判决生效之日")], {"runs_until": "生效之日"}),
+        "no future compound interest": ([FUTURE_COMPOUND], {"interest_rate": ""}),
+        "a guarantor's cap in capitals": (
+            [(f"被告{name}[^<]*?对本判决", f"被告{name}在最高债权额壹拾万元范围内对本判决")],
+            {f"max.{place}": "100000", f"max_principal.{place}": ""}),
+        "a shared fee": (
+            [("，由(被告[^<]*?负担)。", rf"，由原告{plaintiff}负担1,000元，由\g<1>{fee - 1000}元。")],
+            {"fee": str(fee - 1000)}),
+        "a fee paid directly": (
+            [("，于本判决生效之日起七日内[^<]*退还",
+              "已由原告预交，由被告于本判决生效之日起十日内直接向原告支付")],
+            {"fee_direct": "直接向原告支付"}),
+        "another penalty interest": ([(f"罚息{AMOUNT}", "罚息1,234.00元")], {"penalty": "1234"}),
+        "no compound interest at all": (
+            [(f"、复利{AMOUNT}", ""), FUTURE_COMPOUND], {"compound": "0", "interest_rate": ""}),
+        "保全费 and 公告费": (
+            [("元，由被告", "元，保全费1,000元、公告费260元，由被告")],
+            {"fee_preservation": "1000", "fee_publication": "260", "fee": str(fee + 1260),
+             "fee_total": str(fee + 1260)}),
+    }
+
+
+def edit_orders(draft, replacements):
+    edited = io.BytesIO()
+    with zipfile.ZipFile(io.BytesIO(draft)) as old, zipfile.ZipFile(edited, "w") as new:
+        front, lead_in, rest = old.read(BODY).decode().partition("判决如下")
+        orders, closing, back = rest.partition("如不服")
+        for pattern, replacement in replacements:
+            orders, count = re.subn(pattern, replacement, orders)
+            assert count, (pattern, re.sub("<[^>]*>", "", orders))
+        for name in old.namelist():
+            new.writestr(name, front + lead_in + orders + closing + back if name == BODY
+                         else old.read(name))
+    return edited.getvalue()
+
+
+def convert(drafts, folder):
+    if sys.argv[1:] != ["LibreOffice"]:
+        return [text_to_pdf(remove_draft_marks("\n".join(docx_paragraphs(draft))))
+                for draft in drafts]
+    convert_with_libreoffice(drafts, folder)
+    return [(folder / f"{number}.pdf").read_bytes() for number in range(len(drafts))]
+
+
+class Case:
+    def __init__(self, judge, reference):
+        self.judge, self.path = judge, f"cases/ccb.sd/{reference}"
+        self.form = f"{self.path}/operative"
+
+    def seal(self, pdf):
+        """Replaces the case's judgment, and returns the form."""
+        for place, entry in enumerate(self.judge.ask(self.path)["docket"], 1):
+            if entry["code"] == "decision" and entry.get("can_strike"):
+                self.judge.ask(f"{self.path}/docket",
+                               {"code": "struck", "entry": place, "text": "登记有误"})
+        self.judge.ask(f"{self.path}/docket", {"code": "decision", "result": "judgment"},
+                       "paper/1", ("判决书.pdf", pdf))
+        return self.judge.ask(self.form)
+
+    def is_refused(self, answers):
+        return self.judge.send(self.form, answers)[0] == 400
+
+    def confirm(self, answers):
+        self.judge.ask(self.form, answers)
+        return self.judge.ask(self.path)["operative"]["confirmed"]
+
+
+def marked(form):
+    return [(piece["data"], piece["paper"]) for piece in form["comparison"]["differences"]
+            if piece["kind"] != "same"]
+
+
+def check_ordinary_edit(case, name, pdf, changes):
+    form = case.seal(pdf)
+    known, seen = prefilled_values(form), form["comparison"]
+    check(f"{name}: no key confirms it, and 仅文字不同 is not offered",
+          not seen["is_matching"] and seen["choices"] == ["另有判项"] and not seen["needs_reason"]
+          and case.is_refused(known) and case.is_refused(known | {"difference": "仅文字不同"}), seen)
+    if changes:
+        again = case.judge.ask(f"{case.form}/comparison", known | changes)
+        check(f"{name}: the changed form prints the paper's text",
+              again["is_matching"] and case.confirm(known | changes)["is_compared"], again)
+
+
+def check_declarations(case, reworded, extended):
+    form = case.seal(reworded)
+    known = prefilled_values(form)
+    check("another word is marked, and needs the judge's declaration",
+          marked(form) == [("偿还", "归还")] and "仅文字不同" in form["comparison"]["choices"]
+          and case.is_refused(known), form["comparison"])
+    part = case.confirm(known | {"difference": "仅文字不同"})
+    check("it is not stored as compared", not part["is_compared"] and part["differences"]
+          and "further_orders" not in part, part)
+    for declared in ({"difference": "另有判项"}, {"uncompared_reason": "已核对"}):
+        case.seal(extended)
+        check("an order to pay does not agree by being copied into 其他判项",
+              case.is_refused(known | {"other": LAWYER}))
+        part = case.confirm(known | declared)
+        check("the paper's added order is kept",
+              not part["is_compared"] and part["further_orders"] == f"四、{LAWYER}。", part)
+
+
+def main():
+    with Consortium() as chain:
+        court = UndefendedCases(chain, 5)
+        court.clear_obstacles()
+        case = Case(court.judge, next(one["reference"] for one in court.heard
+                                      if len(court.defendant_numbers(one["reference"])) > 1))
+        plaintiff, *_, guarantor = court.judge.ask(case.path)["parties"]
+        draft = court.judge.ask(f"{case.path}/judgment.docx")
+        form = case.seal(convert([draft], chain.folder)[0])
+        check("the unedited draft agrees", form["comparison"]["is_matching"], marked(form))
+        known = prefilled_values(form)
+        released = {key: value for key, value in known.items() if key != "other_claims"}
+        check("a program that knows only the released fields confirms it",
+              case.confirm(released)["is_compared"])
+        edits = ordinary_edits(known, plaintiff["name"], guarantor)
+        changes = [[("偿还", "归还")], [("追偿。", f"追偿；四、{LAWYER}。")],
+                   *(replacements for replacements, _ in edits.values())]
+        reworded, extended, *papers = convert([edit_orders(draft, one) for one in changes],
+                                              chain.folder)
+        for (name, (_, answers)), pdf in zip(edits.items(), papers, strict=True):
+            check_ordinary_edit(case, name, pdf, answers)
+        check_declarations(case, reworded, extended)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
