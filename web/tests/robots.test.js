@@ -39,16 +39,19 @@ const ask = (page, path) =>
 /** The first thing that `wanted` finds in an answer, however busy the machine is. */
 const until = (page, path, wanted) =>
   waitUntil(async () => wanted((await ask(page, path)).body), `${path}: ${wanted}`, PATIENCE_MS)
-/** A task that a robot has done, with a picture of its: it may still be on its way. */
-const doneTask = (page) =>
-  until(page, 'robots/rounds', async ({ rounds }) => {
-    for (const task of rounds.flatMap((round) => round.tasks)) {
-      if (task.state !== 'done') continue
-      const { steps } = (await ask(page, `robots/tasks/${task.id}`)).body
-      const picture = steps.flatMap((step) => step.pictures)[0]
-      if (picture) return { ...task, picture }
+/** A task that a robot has done, with a picture of its: it may still be on its way. Tasks are asked
+ * for by number, because the list forgets the finished ones at midnight. */
+const doneTask = (page) => {
+  const look = async () => {
+    for (let id = 1; ; id++) {
+      const { status, body } = await ask(page, `robots/tasks/${id}`)
+      if (status !== 200) return
+      const picture = body.steps.flatMap((step) => step.pictures)[0]
+      if (body.task.state === 'done' && picture) return { ...body.task, picture }
     }
-  })
+  }
+  return waitUntil(look, 'a finished task with a picture', PATIENCE_MS)
+}
 /** So many that the other robot does not take all their tasks at once. */
 const someContracts = async (page) => {
   const { loans } = (await ask(page, 'suits')).body
@@ -507,7 +510,8 @@ test('work may be put off till the evening', async () => {
   const { loans } = (await ask(page, 'suits')).body
   const contract = loans.at(-1).contract_no
   const hour = (new Date().getUTCHours() + 8) % 24
-  const from = hour < 20 ? '22:00' : '明天 18:00' // hours away
+  const tomorrow = hour < 23 ? '明天 ' : '(明天 )?' // Midnight may pass meanwhile.
+  const from = hour < 20 ? '22:00' : `${tomorrow}18:00` // hours away
   await page.clock.setFixedTime('2026-12-21T18:05:00+08:00')
   await page.getByRole('button', { name: '发起机器人采集' }).click()
   await page.getByRole('textbox', { name: '合同编号，每行一个' }).fill(contract)
@@ -515,11 +519,11 @@ test('work may be put off till the evening', async () => {
   assert.deepEqual(hours, ['立即执行', '明天 18:00 起', '20:00 起', '22:00 起'])
   await page.getByLabel('执行时间').selectOption(from.slice(-5))
   await page.getByRole('button', { name: '采集 1 份合同' }).click()
-  await page.getByText(`1 份合同已提交机器人采集，${from} 起执行`).waitFor()
+  await page.getByText(new RegExp(`1 份合同已提交机器人采集，${from} 起执行`)).waitFor()
   await checkPage(page, 'robots-ask-evening')
   await page.keyboard.press('Escape')
   const row = page.getByRole('row').filter({ hasText: contract }).first()
-  await row.getByText(`${from} 起执行`).waitFor()
+  await row.getByText(new RegExp(`${from} 起执行`)).waitFor()
 })
 
 /** A sub-branch that has lent nothing of it is not told that there is no robot. */
