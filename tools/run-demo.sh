@@ -182,7 +182,7 @@ drawn() { # name of the folder: waits until it is there
 set_clock() { # what `date -d` understands
     local library=(/usr/lib/*/faketime/libfaketimeMT.so.1)
     [ -f "${library[0]}" ] || fail "缺少 libfaketime：请先安装 Debian 软件包 libfaketime"
-    clock=(env "LD_PRELOAD=${library[0]}" FAKETIME_DONT_FAKE_MONOTONIC=1
+    clock=(env "LD_PRELOAD=${LD_PRELOAD:-} ${library[0]}" FAKETIME_DONT_FAKE_MONOTONIC=1
         FAKETIME_FORCE_MONOTONIC_FIX=0 "FAKETIME=-$(($(date +%s) - $(date -d "$1" +%s)))")
 }
 

@@ -16,6 +16,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from support.callers import SignedPort, date_in_days, ticket_request_body
+from support.clock import SCRIPT_CLOCK, WITH_FAKETIME
 from support.consortium import PROGRAM, Checks, Consortium, run
 from support.databases import ENGINE
 from support.evidence_client import (
@@ -382,7 +383,8 @@ def follow_the_guide(calls, core):
     def bash(*blocks):
         return subprocess.run(["bash", "-ec", "\n".join(blocks)], cwd=folder, text=True,
                               capture_output=True, timeout=240, check=False,
-                              env={"PATH": f"{Path(PROGRAM).parent}:{os.environ['PATH']}"})
+                              env={**SCRIPT_CLOCK,
+                                   "PATH": f"{Path(PROGRAM).parent}:{os.environ['PATH']}"})
     bash(keygen)
     calls.do_caller_action(core.name, "add_key", key=(folder / "core.vkey").read_text())
     calls.do_caller_action(core.name, "allow")
@@ -414,7 +416,7 @@ def check_stop_and_restart(calls, core, other):
     phone = visit(calls, core.get_sign_in_ticket(BORROWER))
     calls.chain.kill("bank")
     calls.configure("sandbox: true")
-    calls.chain.start("bank", {"LD_PRELOAD": "/usr/$LIB/faketime/libfaketimeMT.so.1",
+    calls.chain.start("bank", {"LD_PRELOAD": WITH_FAKETIME,
                                "FAKETIME": "+61", "FAKETIME_DONT_FAKE_MONOTONIC": "1",
                                "ASAN_OPTIONS": "verify_asan_link_order=0"})
     until(lambda: is_listening(calls.pages_port))

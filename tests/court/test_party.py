@@ -8,6 +8,7 @@ import shutil
 import subprocess
 from datetime import date
 
+from support.clock import WITH_FAKETIME
 from support.consortium import Checks, run
 from support.court.court_client import (
     COURT, PDF, CourtPlatform, FilingClient, evidence_item, filing_document, filing_party, sm3,
@@ -395,7 +396,7 @@ def check_session_limits(case):
     clock.write_text("+0\n")
     check("the court stops when asked", case.chain.stop("court") == 0)
     case.chain.start_program("court", "court", case.chain.place / "platform.yaml", {
-        "LD_PRELOAD": "/usr/$LIB/faketime/libfaketimeMT.so.1", "NO_FAKE_STAT": "1",
+        "LD_PRELOAD": WITH_FAKETIME, "NO_FAKE_STAT": "1",
         "FAKETIME_TIMESTAMP_FILE": str(clock), "FAKETIME_NO_CACHE": "1",
         "FAKETIME_DONT_FAKE_MONOTONIC": "1", "ASAN_OPTIONS": "verify_asan_link_order=0"})
     busy, idle = case.sign_in_shopkeeper(), case.page.sign_in_defendant(case.number, GUARANTOR)

@@ -5,6 +5,7 @@ import time
 from collections.abc import Callable
 from typing import Any
 
+from support.clock import WITH_FAKETIME
 from support.consortium import Checks, free_ports, run
 from support.court.court_client import CourtPlatform, FilingClient, build_filing
 from support.court.court_commands import CourtCommands, SandboxCaseSystem
@@ -47,7 +48,7 @@ def months_later(chain: CourtPlatform, desk: CourtCommands) -> list[str]:
     """What has become of a suit that nobody has decided, once its last day is over."""
     chain.stop("court")
     chain.start_program("court", "court", chain.place / "platform.yaml", {
-        "LD_PRELOAD": "/usr/$LIB/faketime/libfaketimeMT.so.1", "FAKETIME": "+60d",
+        "LD_PRELOAD": WITH_FAKETIME, "FAKETIME": "+60d",
         "ASAN_OPTIONS": "verify_asan_link_order=0"})  # libfaketime comes before it
     until(lambda: desk.act("clerk", "list") != 4)
     time.sleep(3)  # some rounds of the case system's job

@@ -3,8 +3,8 @@
 still change with the date and with their suits."""
 import time
 from datetime import date, datetime, timedelta
-from pathlib import Path
 
+from support.clock import WITH_FAKETIME
 from support.consortium import Checks, free_ports
 from support.court.court_client import COURT, CourtPlatform, build_filing, filing_party
 from support.court.court_commands import CourtCommands, configure_case_system
@@ -33,10 +33,9 @@ class Court:
         self.staff = CourtPageClient(self.port, user)
 
     def start_on(self, day):
-        library, = Path("/usr/lib").glob("*/faketime/libfaketimeMT.so.1")
         ahead_s = datetime.fromisoformat(f"{day}T12:00+08:00").timestamp() - time.time()
         self.chain.start_program("court", "court", self.chain.place / "platform.yaml", {
-            "LD_PRELOAD": str(library), "FAKETIME": f"{int(ahead_s):+d}",
+            "LD_PRELOAD": WITH_FAKETIME, "FAKETIME": f"{int(ahead_s):+d}",
             "FAKETIME_DONT_FAKE_MONOTONIC": "1", "FAKETIME_FORCE_MONOTONIC_FIX": "0",
             "ASAN_OPTIONS": "verify_asan_link_order=0"})
         self.sign_in("judge")

@@ -6,6 +6,7 @@ import os
 import re
 import subprocess
 
+from support.clock import SCRIPT_CLOCK
 from support.consortium import ROOT
 from support.loans.scripted_loan import PASSWORD, SCAN
 from support.waiting import until
@@ -42,7 +43,7 @@ class ClickHands:
     at_once = 1
 
     def __init__(self):
-        own = {**os.environ, "LD_PRELOAD": ""}
+        own = {**os.environ, **SCRIPT_CLOCK}
         node = subprocess.run([ROOT / "tools/node.sh"], capture_output=True, text=True, check=True,
                               env=own).stdout.strip()
         self.node = subprocess.Popen([f"{node}/node", ROOT / "web/tests/year/hands.js"], env=own,

@@ -7,6 +7,7 @@ import time
 import zipfile
 
 from support.bank.case_commands import run_with_stdin
+from support.clock import WITH_FAKETIME
 from support.consortium import Checks, Consortium, free_ports, run
 from support.databases import ENGINE
 from support.named_accounts import PASSWORD, NamedAccounts, StaffSession, totp
@@ -46,7 +47,7 @@ def wrong_code(person):
 
 def restart(chain, port, ahead_s=0):
     chain.kill("bank")
-    chain.start("bank", {"LD_PRELOAD": "/usr/$LIB/faketime/libfaketimeMT.so.1",
+    chain.start("bank", {"LD_PRELOAD": WITH_FAKETIME,
                          "FAKETIME": f"+{ahead_s}", "FAKETIME_DONT_FAKE_MONOTONIC": "1",
                          "FAKETIME_FORCE_MONOTONIC_FIX": "0",
                          "ASAN_OPTIONS": "verify_asan_link_order=0"} if ahead_s else None)

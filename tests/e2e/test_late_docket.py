@@ -2,12 +2,14 @@
 """The courts' case system is silent for seven weeks, and then tells everything: of one suit in its
 order, of another backwards and each step twice. The bank counts the same last days for both, from
 the steps' own days. A third suit still waits for its hearing, which was moved."""
+import os
 import subprocess
 import sys
 from datetime import date, timedelta
 
 from support.bank.case_commands import CaseCommands
 from support.case_system_events import report_case_event
+from support.clock import SCRIPT_CLOCK
 from support.consortium import ROOT, Checks, Consortium
 from support.court.court_services import CourtServices, draft_and_approve_all, file_and_accept_suits
 from support.suits.suit_progress import RIGHTS, SuitDeadlineChecker
@@ -57,9 +59,10 @@ def go_to_day(chain, courts, day):
     (courts.loans / "behaviour.json").write_text('{"settings": {"court_step_s": 0}}', "utf-8")
     with open(chain.folder / "cases.log", "ab") as log:
         chain.children["cases"] = subprocess.Popen(
-            ["env", "LD_PRELOAD=", sys.executable, "-c", SHIFTED_SANDBOX, "--port",
+            [sys.executable, "-c", SHIFTED_SANDBOX, "--port",
              str(courts.case_port), "--data", courts.loans, "--layout", "2", "--behaviour",
-             courts.loans / "behaviour.json"], stdout=log, stderr=log, cwd=ROOT / "sandbox")
+             courts.loans / "behaviour.json"], stdout=log, stderr=log, cwd=ROOT / "sandbox",
+            env=os.environ | SCRIPT_CLOCK)
     chain.start_all()
     courts.start("court")
     assert until(lambda: is_listening(courts.case_port)), chain.log("cases")

@@ -12,6 +12,7 @@ import sys
 import threading
 from concurrent.futures import ThreadPoolExecutor
 
+from support.clock import WITH_FAKETIME
 from support.consortium import PROGRAM, Checks, count, rows, run
 from support.court.court_client import PDF, CourtPlatform, sm3
 from support.destruction import Office, said
@@ -91,7 +92,7 @@ def wrong_settings(bank):
         ends("and a wrong clock", subprocess.run(
             [PROGRAM, "bank", "--config", bank.config], capture_output=True, text=True, check=False,
             timeout=WAIT_S, env={**os.environ, "FAKETIME": "+2h",
-                                 "LD_PRELOAD": "/usr/$LIB/faketime/libfaketimeMT.so.1"}), 1, "时钟")
+                                 "LD_PRELOAD": WITH_FAKETIME}), 1, "时钟")
     set_rows(bank.config, **right)
     bank.gateway.meddle = lambda p: p.command == "DELETE" and s3_error_response(403, "AccessDenied")
     ends("and a key that may not delete", bank.run("bank"), 1, "权限")

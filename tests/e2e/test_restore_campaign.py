@@ -10,9 +10,9 @@ import subprocess
 import sys
 import threading
 import time
-from pathlib import Path
 
 from support.bank.case_commands import CaseCommands, run_with_stdin
+from support.clock import SCRIPT_CLOCK, WITH_FAKETIME
 from support.consortium import COURTS, ROOT, Checks, Consortium, run
 from support.court.court_client import PDF
 from support.court.court_services import PASSWORD, CourtServices, filing_statuses
@@ -27,8 +27,7 @@ ROUNDS = [(sides, age) for age in (DAY_S, MINUTES_S) for sides in (["bank"], ["c
 
 def set_clock(back_s):
     """Of all that starts from now on."""
-    library, = Path("/usr/lib").glob("*/faketime/libfaketimeMT.so.1")
-    os.environ.update({"LD_PRELOAD": str(library), "FAKETIME": f"{-back_s:+d}",
+    os.environ.update({"LD_PRELOAD": WITH_FAKETIME, "FAKETIME": f"{-back_s:+d}",
                        "FAKETIME_DONT_FAKE_MONOTONIC": "1", "FAKETIME_FORCE_MONOTONIC_FIX": "0",
                        "ASAN_OPTIONS": "verify_asan_link_order=0"})
 
@@ -49,7 +48,7 @@ class CasesBack(CourtServices):
         if name != "cases":
             super().start(name)
             return
-        environment = {k: v for k, v in os.environ.items() if k != "LD_PRELOAD"}
+        environment = os.environ | SCRIPT_CLOCK
         with open(self.chain.folder / "cases.log", "ab") as log:
             self.chain.children["cases"] = subprocess.Popen(
                 [sys.executable, "-c", SHIFTED, str(-int(os.environ["FAKETIME"])),

@@ -5,6 +5,7 @@ import time
 from datetime import datetime, timedelta
 from types import SimpleNamespace
 
+from support.clock import WITH_FAKETIME
 from support.consortium import COURTS, Checks, Consortium
 from support.court import mock_court
 from support.loans.claim_examples import BankWithoutLoans, ExampleLoan, push_example_loans
@@ -74,7 +75,7 @@ class Office(BankWithoutLoans):
             timespec="milliseconds")
         for name in [*COURTS, "bank"]:
             self.chain.start(name, {
-                "LD_PRELOAD": "/usr/$LIB/faketime/libfaketimeMT.so.1", "FAKETIME": f"+{seconds}",
+                "LD_PRELOAD": WITH_FAKETIME, "FAKETIME": f"+{seconds}",
                 "FAKETIME_DONT_FAKE_MONOTONIC": "1", "FAKETIME_FORCE_MONOTONIC_FIX": "0",
                 "ASAN_OPTIONS": "verify_asan_link_order=0"})
         self.chain.wait_ready()

@@ -29,6 +29,7 @@ SETTLE_S = 120
 
 def need_engine(*options):
     """--test-clock: the one whose time can be shifted."""
+    assert "GUZHENG_TEST_SHIFT" not in os.environ, "add this test to real_clock in meson.build"
     done = subprocess.run([ROOT / "tools/install-cometbft.sh", *options, BIN], capture_output=True,
                           text=True, timeout=800, stdin=subprocess.DEVNULL)
     if done.returncode == SKIPPED:

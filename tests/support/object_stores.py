@@ -18,6 +18,7 @@ import time
 from pathlib import Path
 from urllib.parse import quote
 
+from support.clock import MACHINE_CLOCK, SCRIPT_CLOCK
 from support.consortium import ROOT, SKIPPED, free_ports
 
 MOTO = ["moto[s3]==5.2.7", "flask==3.1.3", "flask-cors==6.0.5"]
@@ -36,7 +37,8 @@ def install_once(name, *commands):
             return
         try:
             for command in commands:
-                subprocess.run(command, check=True, capture_output=True, timeout=INSTALL_S)
+                subprocess.run(command, check=True, capture_output=True, timeout=INSTALL_S,
+                               env=os.environ | MACHINE_CLOCK)
         except (OSError, subprocess.SubprocessError) as error:
             print(f"skipped: {name} cannot be installed: {error}")
             sys.exit(SKIPPED)
@@ -83,7 +85,7 @@ class S3Store:
         with open(self.folder / "log", "ab") as log:
             self.child = subprocess.Popen(
                 self.command(), stdin=subprocess.DEVNULL, stdout=log, stderr=log, cwd=self.folder,
-                env={"HOME": str(self.folder), "AWS_EC2_METADATA_DISABLED": "true"})
+                env={"HOME": str(self.folder), "AWS_EC2_METADATA_DISABLED": "true", **SCRIPT_CLOCK})
         end = time.monotonic() + START_S
         while time.monotonic() < end and self.child.poll() is None:
             try:

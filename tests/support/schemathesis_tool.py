@@ -4,6 +4,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+from support.clock import MACHINE_CLOCK
+
 
 VERSION = "4.32.5"
 VENV = Path(os.environ.get("SCHEMATHESIS_VENV", "build/schemathesis"))
@@ -24,7 +26,7 @@ def install():
         subprocess.run([sys.executable, "-m", "venv", VENV], check=True, capture_output=True,
                        timeout=INSTALL_S)
         subprocess.run([VENV / "bin/pip", "install", "-q", "--no-compile",
-                        f"schemathesis=={VERSION}"], check=True,
+                        f"schemathesis=={VERSION}"], check=True, env=os.environ | MACHINE_CLOCK,
                        capture_output=True, timeout=INSTALL_S)
     except (OSError, subprocess.SubprocessError) as e:
         print(f"skipped: schemathesis {VERSION} cannot be installed ({type(e).__name__})")

@@ -5,6 +5,8 @@ import shutil
 import subprocess
 from pathlib import Path
 
+from support.clock import MACHINE_CLOCK
+
 SOURCE = Path(__file__).resolve().parents[1] / "interop/verapdf"
 
 
@@ -20,7 +22,8 @@ def install(out: Path) -> str:
         shutil.copytree(SOURCE, out, dirs_exist_ok=True)
         got = subprocess.run(
             ["mvn", "-q", "-B", "dependency:copy-dependencies", "-DoutputDirectory=part"], cwd=out,
-            stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=600, check=False)
+            stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=600, check=False,
+            env=os.environ | MACHINE_CLOCK)
         if got.returncode != 0:
             raise NotInstalledError(got.stdout[-300:])
         (out / "part").rename(out / "jars")

@@ -27,7 +27,7 @@ MARCH, MAY = date(2026, 3, 19), date(2026, 5, 27)
 OCTOBER, LATER = date(2026, 10, 12), date(2026, 10, 26)
 SHOP, GUARANTOR = 4, 5  # places in the suit, after the bank and its two agents
 MARK = b"words that only the slip has"
-REAL_CLOCK = dict(os.environ)
+OWN_CLOCK = dict(os.environ)
 check = Checks()
 
 
@@ -75,11 +75,11 @@ class Story:
         return phone
 
     def play(self, scene, **facts):
-        node = subprocess.check_output([ROOT / "tools/node.sh"], text=True, env=REAL_CLOCK).strip()
+        node = subprocess.check_output([ROOT / "tools/node.sh"], text=True, env=OWN_CLOCK).strip()
         facts |= {"scene": scene, "number": self.numbers[SHOP], "password": PASSWORD}
         done = subprocess.run(
             [f"{node}/node", ROOT / "web/tests/year/borrower.js"], check=False,
-            env={**REAL_CLOCK, "BANK": f"http://127.0.0.1:{self.world.port}",
+            env={**OWN_CLOCK, "BANK": f"http://127.0.0.1:{self.world.port}",
                  "FOLDER": str(self.folder), "STORY": json.dumps(facts)})
         assert done.returncode == 0, self.chain.log("bank")
 

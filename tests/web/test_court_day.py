@@ -9,6 +9,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from urllib.parse import urlencode
 
 from support.bank.staff_ui import run_browser_test
+from support.clock import WITH_FAKETIME
 from support.consortium import Checks, free_ports
 from support.court.acceptable_suits import AcceptableSuits
 from support.court.court_client import (
@@ -170,7 +171,7 @@ def check_failed_sample(court):
 def pass_days(court, days):
     court.chain.stop("court")
     court.chain.start_program("court", "court", court.config, {
-        "LD_PRELOAD": "/usr/$LIB/faketime/libfaketimeMT.so.1", "FAKETIME": f"+{days}d",
+        "LD_PRELOAD": WITH_FAKETIME, "FAKETIME": f"+{days}d",
         "FAKETIME_DONT_FAKE_MONOTONIC": "1", "FAKETIME_FORCE_MONOTONIC_FIX": "0",
         "ASAN_OPTIONS": "verify_asan_link_order=0"})
 

@@ -15,6 +15,7 @@ import sys
 import tempfile
 from pathlib import Path
 
+from support.clock import MACHINE_CLOCK
 from support.consortium import PROGRAM, Checks, free_ports
 from support.waiting import until
 
@@ -76,7 +77,7 @@ def run_scripts(check, demo, names):
         if name == "engines":
             world["OLD_BROWSERS"] = str(Path(PROGRAM).parent / "old-browsers")
             subprocess.run([ROOT / "tools/install-old-browsers.sh", world["OLD_BROWSERS"]],
-                           check=True)
+                           check=True, env=os.environ | MACHINE_CLOCK)
         done = subprocess.run([node.stdout.strip() + "/node", "--test", "--test-reporter=spec",
                                script], env=world, text=True, capture_output=True, check=False,
                               timeout=SCRIPT_S)

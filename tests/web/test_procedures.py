@@ -21,7 +21,7 @@ from support.year.simulation import append_lines, set_simulated_date
 from add_borrowers import parties
 
 ROOT = Path(__file__).resolve().parents[2]
-REAL_CLOCK = dict(os.environ)
+OWN_CLOCK = dict(os.environ)
 FIRST_DAY = "2026-09-28"
 FIRST_MORNING = int(datetime.fromisoformat(f"{FIRST_DAY}T09:00+08:00").timestamp())
 INVENTED_STAFF = {"officer": "于雅静", "protection": "白若兰", "chief": "梁振宇",
@@ -65,9 +65,9 @@ class ProcedureSetup:
         self.signed_in.clear()
 
     def browse(self, part, **told):
-        node = subprocess.check_output([ROOT / "tools/node.sh"], text=True, env=REAL_CLOCK).strip()
+        node = subprocess.check_output([ROOT / "tools/node.sh"], text=True, env=OWN_CLOCK).strip()
         subprocess.run([f"{node}/node", ROOT / "web/tests/procedures/walk.js", part], check=True,
-                       env={**REAL_CLOCK, **told, "BANK": f"http://127.0.0.1:{self.port}",
+                       env={**OWN_CLOCK, **told, "BANK": f"http://127.0.0.1:{self.port}",
                             "PASSWORD": scripted_loan.PASSWORD, "CUSTOMER": self.customer.number,
                             "CUSTOMER_PASSWORD": defendant_phone_checks.PASSWORD})
         print(f"ok   in Chromium: {part}", flush=True)

@@ -5,6 +5,7 @@ import os
 from types import SimpleNamespace
 
 from support.bank.staff_ui import run_browser_test
+from support.clock import SCRIPT_CLOCK
 from support.consortium import Checks
 from support.court.court_commands import PASSWORD
 from support.court.dishonest_bank import BORROWER, DishonestBank, complaint_elements, example_loan
@@ -38,7 +39,7 @@ def main():
         environment = {
             "COURT": f"http://127.0.0.1:{world.desk_port}", "PASSWORD": PASSWORD.strip(),
             "PARTY": f"{world.page.url}#t={world.page.get_sign_in_ticket(number, BORROWER)}"}
-        del os.environ["LD_PRELOAD"]  # Node does not start under libfaketime.
+        os.environ.update(SCRIPT_CLOCK)  # Node does not start under libfaketime.
         check("the pages",
               run_browser_test(SimpleNamespace(environment=environment), "records", []))
     check.finish()

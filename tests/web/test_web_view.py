@@ -11,6 +11,7 @@ from urllib.parse import quote, unquote
 from PIL import Image
 from support.bank.audit_log import read_audit_entries
 from support.bank.case_commands import CaseCommands
+from support.clock import WITH_FAKETIME
 from support.consortium import ROOT, Checks, Consortium, free_ports
 from support.court.court_client import COURT, PDF, CourtPlatform, evidence_item, filing_document
 from support.court.registered_suit import GUARANTOR, KEEPER, SHOP, RegisteredSuit
@@ -170,7 +171,7 @@ def check_expiry(case, ledger):
 
     clock.write_text("+0\n")
     case.chain.start_program("court", "court", case.chain.place / "platform.yaml", {
-        "LD_PRELOAD": "/usr/$LIB/faketime/libfaketimeMT.so.1", "NO_FAKE_STAT": "1",
+        "LD_PRELOAD": WITH_FAKETIME, "NO_FAKE_STAT": "1",
         "FAKETIME_TIMESTAMP_FILE": str(clock), "FAKETIME_NO_CACHE": "1",
         "FAKETIME_DONT_FAKE_MONOTONIC": "1", "ASAN_OPTIONS": "verify_asan_link_order=0"})
     keeper = case.sign_in_shopkeeper()

@@ -1,5 +1,6 @@
 """A stage with the whole demonstration consortium: staff, loans, pages and the courts' platform."""
 import json
+import os
 import secrets
 import signal
 import subprocess
@@ -84,7 +85,8 @@ class DemoStage(Stage):
         if library is None:
             raise StepError("缺少 libfaketime：请安装同名的 Debian 软件包")
         self.stop_all()
-        self.clock = {"LD_PRELOAD": str(library), "FAKETIME": f"+{days}d",
+        self.clock = {"LD_PRELOAD": f"{os.environ.get('LD_PRELOAD', '')} {library}",
+                      "FAKETIME": f"+{days}d",
                       "FAKETIME_DONT_FAKE_MONOTONIC": "1", "FAKETIME_FORCE_MONOTONIC_FIX": "0"}
         self.start_chain()
 

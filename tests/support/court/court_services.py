@@ -7,6 +7,7 @@ import urllib.request
 
 
 from support.bank.case_commands import run_with_stdin
+from support.clock import SCRIPT_CLOCK
 from support.consortium import ROOT, free_ports
 from support.loans.generated_loans import write_loan_portfolio
 from support.waiting import until
@@ -58,7 +59,7 @@ class CourtServices:
                  "--port", str(self.case_port), "--data", self.loans, "--layout", "2",
                  "--behaviour", self.loans / "behaviour.json"],
                 stdout=log, stderr=log, cwd=ROOT / "sandbox",
-                env={**os.environ, "LD_PRELOAD": ""} if is_shifted else None)
+                env={**os.environ, **SCRIPT_CLOCK} if is_shifted else None)
 
     def run_as_clerk(self, court, *arguments):
         """Runs a command as this court's clerk, created on demand. Returns (exit status,

@@ -18,6 +18,7 @@ from dataclasses import dataclass
 from datetime import date, datetime, timedelta, timezone
 from itertools import pairwise
 
+from support.clock import WITH_FAKETIME
 from support.consortium import free_ports
 from support.court.court_client import (
     COURT, PDF, ROOT, CourtPlatform, FilingClient, SigningKey, build_filing, evidence_item,
@@ -52,7 +53,7 @@ class FakeClock:
     def __init__(self, folder, day):
         self.file = folder / "calendar"
         self.set_day(day)
-        os.environ.update(LD_PRELOAD="/usr/$LIB/faketime/libfaketimeMT.so.1",
+        os.environ.update(LD_PRELOAD=WITH_FAKETIME,
                           FAKETIME_TIMESTAMP_FILE=str(self.file), FAKETIME_NO_CACHE="1",
                           FAKETIME_DONT_FAKE_MONOTONIC="1", FAKETIME_FORCE_MONOTONIC_FIX="0",
                           NO_FAKE_STAT="1", ASAN_OPTIONS="verify_asan_link_order=0")

@@ -5,6 +5,7 @@ from datetime import date, datetime, timedelta
 
 from support.bank.bank_pages import BankPageClient
 from support.bank.case_commands import PASSWORDS, CaseCommands
+from support.clock import WITH_FAKETIME
 from support.consortium import free_ports
 from support.court.court_commands import configure_case_system
 from support.court.court_services import CourtServices, filing_statuses
@@ -107,7 +108,7 @@ class UndefendedCases:
         self.chain.stop_all()
         ahead_s = datetime.fromisoformat(f"{self.day}T12:00+08:00").timestamp() - time.time()
         self.chain.start_program("court", "court", self.config, {
-            "LD_PRELOAD": "/usr/$LIB/faketime/libfaketimeMT.so.1",
+            "LD_PRELOAD": WITH_FAKETIME,
             "FAKETIME": f"+{int(ahead_s)}", "FAKETIME_DONT_FAKE_MONOTONIC": "1",
             "FAKETIME_FORCE_MONOTONIC_FIX": "0", "ASAN_OPTIONS": "verify_asan_link_order=0"})
         self.clerk.sign_in()

@@ -3,6 +3,7 @@ import os
 import subprocess
 import time
 
+from support.clock import WITH_FAKETIME
 from support.consortium import ANSWER_S, PROGRAM
 
 LOOK_S = 1.3  # libcurl reads the clock once a second
@@ -25,7 +26,7 @@ class AdjustableClock:
         return subprocess.run(
             [PROGRAM, *map(str, arguments)], capture_output=True, text=True, check=False,
             timeout=ANSWER_S, stdin=subprocess.DEVNULL,
-            env={**os.environ, "LD_PRELOAD": "/usr/$LIB/faketime/libfaketimeMT.so.1",
+            env={**os.environ, "LD_PRELOAD": WITH_FAKETIME,
                  "FAKETIME_TIMESTAMP_FILE": str(self.file), "FAKETIME_NO_CACHE": "1",
                  "FAKETIME_DONT_FAKE_MONOTONIC": "0", "NO_FAKE_STAT": "1",
                  "ASAN_OPTIONS": "verify_asan_link_order=0"})  # libfaketime must load first

@@ -6,8 +6,8 @@ import subprocess
 import sys
 import time
 from datetime import date, datetime
-from pathlib import Path
 
+from support.clock import SCRIPT_CLOCK, WITH_FAKETIME
 from support.consortium import ROOT, count, free_ports
 from support.loans.scripted_loan import ScriptedLoan, export_new_events
 from support.services.message_sinks import write_secret_file
@@ -28,7 +28,7 @@ runpy.run_path("run.py", run_name="__main__")"""
 def set_simulated_date(day):
     """Sets the clock of all processes started from now on, as the demonstration does."""
     wanted = datetime.fromisoformat(f"{day}T09:30+08:00").timestamp()
-    os.environ.update(LD_PRELOAD=str(next(Path("/usr/lib").glob("*/faketime/libfaketimeMT.so.1"))),
+    os.environ.update(LD_PRELOAD=WITH_FAKETIME,
                       FAKETIME_DONT_FAKE_MONOTONIC="1", FAKETIME_FORCE_MONOTONIC_FIX="0",
                       FAKETIME=f"{int(wanted - time.time()):+}")
 
@@ -86,7 +86,7 @@ class YearSimulation:
                 [sys.executable, "-c", SHIFTED_SANDBOX, "--port", str(self.case_port), "--data",
                  self.cases, "--state", self.cases / "state", "--layout", str(self.layout),
                  "--behaviour", self.cases / "behaviour.json", "--clock", f"{day}T09:30"],
-                stdout=log, stderr=log, cwd=ROOT / "sandbox", env={**os.environ, "LD_PRELOAD": ""})
+                stdout=log, stderr=log, cwd=ROOT / "sandbox", env={**os.environ, **SCRIPT_CLOCK})
         assert until(lambda: is_listening(self.case_port)), self.chain.log("cases")
         # A bank that finds no platform tries again only after this short simulated day.
         self.chain.start_program("court", "court", self.high / "platform.yaml")
