@@ -3,11 +3,12 @@
 import csv
 import json
 import re
-from datetime import datetime, timedelta, timezone
+from datetime import timedelta
 
 from support.bank.audit_log import (
     add_staff_account, audit_entry_hash, open_sqlite, read_audit_entries)
 from support.bank.case_commands import OVERDUE, PASSWORDS, CaseCommands, run_with_stdin
+from support.callers import beijing_today
 from support.consortium import Checks, Consortium, free_ports
 from support.court.court_services import CourtServices, filing_statuses
 from support.page_client import PageClient
@@ -17,7 +18,6 @@ from support.waiting import until
 from support.year.simulation import append_lines
 
 PASSWORD = PASSWORDS["yu"]
-TODAY = datetime.now(timezone(timedelta(hours=8))).date()
 READABLE = ("操作", "对象", "理由", "结果", "操作类别", "事项", "合同编号", "案件编号", "案号")
 
 
@@ -75,7 +75,7 @@ def check_loan(yu, auditor, suit, check):
     shown = yu.must_send(f"suits/{suit}")
     contract = shown["suit"]["contract"]["no"]
     money = {"what": "loan.repayment", "note_no": shown["suit"]["notes"][0]["no"],
-             "occurred_at": str(TODAY), "principal": "0.00", "interest": "500.00",
+             "occurred_at": str(beijing_today()), "principal": "0.00", "interest": "500.00",
              "reason": "柜面还款"}
     yu.must_send(f"loans/{shown['id']}/events", {**money, "act": "preview"})
     yu.must_send(f"loans/{shown['id']}/events", {**money, "act": "add"},
@@ -97,7 +97,8 @@ def check_loan(yu, auditor, suit, check):
 
 def check_case(yu, auditor, suit, number, check):
     yu.must_send(f"suits/{suit}/days", {"act": "enter", "event": "hearing", "suit": suit,
-                                        "on": str(TODAY), "until": str(TODAY + timedelta(20)),
+                                        "on": str(beijing_today()),
+                                        "until": str(beijing_today() + timedelta(20)),
                                         "reason": "邮寄送达"})
     who = until(lambda: re.findall(r'"choices": \["([^"]+)"', json.dumps(
         yu.send(f"suits/{suit}/hearing")[1], ensure_ascii=False)))[0]
@@ -135,7 +136,7 @@ def check_counter_suits(yu, auditor, draft, check):
                    "enforcement_numbered": f"（2026）示0101执{serial}号"}
         for event in ("filed", "accepted", "decided", "effective", "enforcement",
                       "enforcement_numbered"):
-            entry = {"act": "enter", "event": event, "on": str(TODAY), "suit": suit,
+            entry = {"act": "enter", "event": event, "on": str(beijing_today()), "suit": suit,
                      "court": "示范县人民法院", "case_no": numbers.get(event, "")}
             suit = yu.must_send(f"suits/{draft}/days", entry, proof=proof)["suit"]
         lines = [line["n"] for line in auditor.find(thing=contract, account="yu")]

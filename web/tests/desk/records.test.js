@@ -19,7 +19,7 @@ const FINDINGS = [
   '起诉后还款：2026年10月9日，20,000.00元',
   '原告从未存证',
 ]
-let browser, judge
+let browser, judge, phone
 
 const enter = async (name, url) => {
   const page = await openPage(browser, url, 1366)
@@ -29,6 +29,7 @@ const enter = async (name, url) => {
 }
 before(async () => {
   browser = await openBrowser()
+  phone = await openPage(browser, PARTY, 360) // The ticket is valid for one minute.
   judge = await enter('judge', CASE)
 })
 after(() => closeBrowser(browser))
@@ -66,7 +67,6 @@ test('the judge reads the result, the uncovered period and the repayment', async
 })
 
 test('the defendant and the report have the same words', async () => {
-  const phone = await openPage(browser, PARTY, 360)
   await tap(phone, '法院查到 1 笔起诉状没有算上的还款')
   assertFindings(await textOn(phone))
   await phone.getByText('核对不能证明的事项').click()
