@@ -1,5 +1,6 @@
 /* What the debt of a decided suit is calculated from (loan_debt.h). */
 #pragma once
+#include "app/litigation/history/debt_stop.h"
 #include "litigation/judged/judgment_debt.h"
 #include "litigation/loan_event.h"
 
@@ -14,4 +15,7 @@ struct judged_debt_inputs {
     struct dated_sums      recoveries;
     /* For each of the recoveries, the payer's party identifier; empty if the payer is unknown. */
     struct identifier_list payers;
+    struct debt_stops stops; /* answered or not; a suit without an operative part can have some */
+    /* The newest confirmed balance, from which the calculation starts again, or NULL. */
+    const struct confirmed_balance *balance;
 };

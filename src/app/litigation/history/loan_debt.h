@@ -28,26 +28,29 @@ struct debt_suit_and_party_filter {
 };
 
 struct loan_debt {
-    enum debt_basis      basis;
+    enum debt_basis         basis;
     /* The amounts owed; all 0 if the debt is unknown. Their daily interest, payment deadline and
      * payoff date are set only after a court's decision. */
-    struct judgment_debt sums;
+    struct judgment_debt    sums;
     /* True if the amounts are only an estimate.
      * - Before a court's decision: the history was built for another day than the one asked for, or
      * the party is a guarantor, whose guarantee may cover less.
      * - After a decision: a loan prime rate (LPR) is unknown, staff have not entered a penalty, or
      * the party's liability cap applies only to principal. */
-    bool                 is_estimate;
+    bool                    is_estimate;
     /* Whether any selected loan note is sold, or written off. The amounts still include such
      * notes. */
-    bool                 is_sold, is_written_off;
-    bool                 is_all_sold; /* all notes are sold, so nothing is owed to the bank */
+    bool                    is_sold, is_written_off;
+    bool                    is_all_sold; /* all notes are sold, so nothing is owed to the bank */
     /* The part of the debt that is calculated from the contract, not from a court's decision. */
-    struct loan_sums     contract_debt;
+    struct loan_sums        contract_debt;
     /* True if the amounts calculated from the contract depend on unreliable records. */
-    bool                 has_unreliable_records;
+    bool                    has_unreliable_records;
     /* True if a fulfilled repayment plan has ended the debt on some of the selected loan notes. */
-    bool                 is_plan_fulfilled;
+    bool                    is_plan_fulfilled;
+    /* The earliest cause that stops the sum, or NULL. The debt is then DEBT_UNKNOWN, except in the
+     * result of stopped_debt_provisional (stopped_debt.h). */
+    const struct debt_stop *stop;
 
     /* The day on which the latest court decision takes effect, and its deadline for payment. Future
      * dates assume that nobody appeals. An unknown date has the year 0. The fields below describe

@@ -2,6 +2,7 @@ app_sources += files(
   'agreed_repayment_plan.c',
   'operative_part_from_court.c',
   'debt_json.c',
+  'debt_stop.c',
   'docket_to_history_events.c',
   'manual_loan_events.c',
   'manual_event_forms.c',

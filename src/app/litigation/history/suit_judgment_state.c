@@ -130,7 +130,7 @@ static void set_current_operative_part(struct loan_history *history, struct suit
     suit->part = entry->part;
     *judged = (struct judged_debt_inputs){
         operative_part_debt_terms(entry->part, days_since_1970_or_zero(entry->on), &history->pool),
-        .is_unreadable = entry->is_unreadable};
+        .is_unreadable = entry->is_unreadable, .stops = judged->stops};
     JSON_EACH(row, json_object_get(suit->judgment_json, "lpr")) {
         struct prime_rate_announcement quote;
         if (suit_settings_decode_loan_prime_rate(row, &quote))
