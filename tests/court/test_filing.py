@@ -65,6 +65,11 @@ def all_defects(filer):
     check("what only hinders the acceptance is received, and told", late["result"] == "received" and
           {(c, h) for _, c, h in codes(late)} ==
           {("slot_missing", "acceptance"), ("element_unknown", "acceptance")}, late)
+    facts = {"day_base": "366", "guarantee_limit.2": "50万", "guarantee_months": "36"}
+    result = filer.post(build_filing("D3", elements=facts))[0]
+    check("the elements for the award need no rule, but their format", set(codes(result)) == {
+        (f"/elements/{name}", "format", "receipt") for name in ("day_base", "guarantee_limit.2")},
+        result)
 
 
 def dry_run(filer):

@@ -115,6 +115,8 @@ def confirm_judgment(s):
     s.w.check_refused("a figure that the paper lacks is refused",
                       s.judge.send(s.form, {**answers, "costs": "12.34"}), 400,
                       "与判项不同")
+    s.w.check_refused("an empty day base has no default",
+                      s.judge.send(s.form, {**answers, "day_base": ""}), 400, "一年的计息天数")
     done = s.judge.ask(s.form, answers)
     check("the confirmed case leaves 待处理", done["is_compared"] and not s.is_listed(), done)
     return answers

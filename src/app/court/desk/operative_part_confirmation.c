@@ -153,6 +153,7 @@ enum gz_err prefilled_operative_form_build(const struct case_with_defendants    
     json_t *known = e == GZ_OK ? operative_part_form_answers(&proposed.part) : NULL;
     if (e == GZ_OK) TRY(ancillary_form_prefill(&proposed.part, known));
     struct operative_part_form f = build_operative_part_form(&c->decoded, decision, &out->pool);
+    if (proposed.part.day_base == 0) (void)json_object_del(known, "day_base");
     f.initial_values = known;
     declare_order_fields(&form, c, &f);
     add_judge_justification_fields(&form, &c->decoded, decision);
@@ -216,6 +217,17 @@ enum gz_err operative_part_compare(const struct case_with_defendants *c,
     return json_assign_or_fail_if_null(out, paper_check_json(&typed.check));
 }
 
+/* The page sends an empty answer if the complaint gave no day base and the judge chose none. A
+ * program that omits the field gets 360 days. */
+static enum gz_err check_day_base_is_chosen(const struct operative_part *p, const json_t *answers,
+                                            struct buf *why)
+{
+    const char *typed = json_string_value(json_object_get(answers, "day_base"));
+    if (typed == NULL || typed[0] != 0 || (p->continuing_interest.n == 0 && p->late_rate[0] == 0))
+        return GZ_OK;
+    return refuse(why, GZ_MALFORMED, "“一年的计息天数”未选择：请照文书或合同选择");
+}
+
 enum gz_err operative_part_validate(const struct case_with_defendants *court_case,
                                     const struct decision_document *decision, const json_t *answers,
                                     struct validated_operative_part *out, struct buf *why)
@@ -228,6 +240,7 @@ enum gz_err operative_part_validate(const struct case_with_defendants *court_cas
     if (!decision->is_draft) add_judge_justification_fields(&out->form, c, decision);
     TRY(read_and_compare(court_case, decision, out, why));
     out->version = c->suit->version;
+    TRY(check_day_base_is_chosen(&out->part, answers, why));
     if (!decision->is_draft)
         TRY(paper_check_conclude(&out->check, &out->form, &out->pool, &out->part, why));
     /* The judge's reason is stored in the filing's status, which must not name anybody, so the

@@ -87,7 +87,7 @@ static enum gz_err propose_from_complaint(const struct decoded_suit  *c,
     p->fee_total = p->sums.fee;
     (void)input_date_decode(json_member_bytes(line->elements, "interest_until"), &until);
     p->counted_until = days_since_1970_or_zero(until);
-    if (pleaded_facts_day_base(line->elements) == 365) p->day_base = 365;
+    p->day_base = pleaded_facts_day_base(line->elements);
     if (decision_kind == DECIDED_BY_SETTLEMENT) return GZ_OK;
     const int days = court_case_days_to_pay_judgment(&c->status.progress);
     p->days_to_pay = days >= 0 ? days : JUDGMENT_USUAL_DAYS;
