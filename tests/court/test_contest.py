@@ -295,6 +295,8 @@ def service_and_silence(case):
     case.enter_paper(case.guarantor, "answer")
     check("an answer that is only a scan sends the judge to it",
           "查阅原件" in case.issues()[RATE]["opinions"][1]["silence"])
+    check("never says 「起诉状与证据相符」: the program cannot read what the scan disputes",
+          RATE not in proposals(case.get("contest")))
     case.enter_paper(case.guarantor, "answer", answer={"rows": {
         "D1": {"agrees": True}, "D5": {"agrees": True},
         "D14": {"agrees": False, "text": "没有签过"}}})

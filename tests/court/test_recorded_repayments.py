@@ -138,10 +138,15 @@ def check_plan(case):
     """The plan's 260,000.00 are the principal after the omitted repayment, and penalty interest."""
     check("a settlement starts from the recalculation",
           case.settlement()[0] == ["255915.70", "0.00", "2412.01", "0.00", "2026-09-30"])
+    agreement = LoanEntryChain(case.world.writer, "HT-other").add("loan.settlement", {
+        "plan": "2026-12-21还260000.00元", "file/1": original_file_metadata("协议.pdf", PDF)})
+    case.world.writer.publish()
+    certificate = case.world.writer.certificate(agreement)
+    until(lambda: case.world.plaintiff.put(certificate)[0] != 503)
     answer = case.world.post_filing({
         "reference": "plan", "kind": "settlement", "about": case.reference, "court": COURT,
         "documents": [filing_document("settlement_request", PDF)],
-        "evidence": [evidence_item(3, PDF)],
+        "evidence": [evidence_item(3, PDF, certificate)],
         "settlement": {"agreed_on": "2026-11-16", "counted_until": "2026-11-15", "agreement": 3,
                        "instalments": [{"on": "2026-12-21", "amount": "260000.00"}],
                        "on_default": "all_due", "liable": [{"party": 2, "part": "debtor"}]}})
@@ -149,6 +154,18 @@ def check_plan(case):
     check("a plan keeps its total, and revives no interest that was paid",
           sums == ["255915.70", "0.00", "4084.30", "0.00", "2026-11-15"] and "未从" in warning,
           (answer, sums, warning))
+    panel = until(lambda: case.get()["settlement"], lambda s: s["comparison"] != "unchecked")
+    check("never says 「与存证的和解协议一致」: another loan's agreement has the same instalments",
+          panel["comparison"] == "differs", panel)
+
+
+def check_respelt(world):
+    world.file_suit("respelt", example_loan(world.writer, "ht later"))
+    row = until(lambda: next((
+        c for c in world.call_as_staff("clerk", f"filings/{BANK}/respelt")[1]["checks"]
+        if c["what"] == "重复起诉" and c["result"] != "unchecked"), None))
+    check("never says 「未发现」: the same contract and note, with a blank for a hyphen",
+          row["result"] == "differs", row)
 
 
 def check_later(case):
@@ -327,6 +344,7 @@ def main():
         until(lambda: world.plaintiff.get("/v1/filings")[0] == 200)
         check_amended(later)
         check_reopened(later)
+        check_respelt(world)
     check.finish()
 
 

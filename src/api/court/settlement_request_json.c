@@ -1,5 +1,6 @@
 #include "api/court/settlement_request_json.h"
 
+#include "app/court/comparison/complaint_evidence_comparison.h"
 #include "app/court/desk/staff_filing_actions.h"
 #include "app/court/evidence/verify_filed_evidence.h"
 #include "app/court/evidence/bank_records_proved_by_evidence.h"
@@ -70,7 +71,7 @@ static bool is_still_party_to_case(const struct case_with_defendants *c,
 /* --- the settlement as court staff see it ----------------------------------------------------- */
 
 /* Compares the instalments in the settlement request with those in the verified loan.settlement
- * record that was filed as its evidence. */
+ * record that was filed as its evidence. The record must be about a contract of this suit. */
 static enum gz_err compare_instalments_with_evidence(const struct case_with_defendants *c,
                                                      const struct settlement_filing    *s,
                                                      const char                       **verdict)
@@ -85,10 +86,16 @@ static enum gz_err compare_instalments_with_evidence(const struct case_with_defe
     for (size_t i = 0; i < proved.rows.records_n; i++) {
         const struct voucher_record *r = &proved.rows.records[i];
         const struct bytes           recorded = proved_record_field(&proved, r, "plan");
+        const struct bytes           contract = proved_record_field(&proved, r, "contract_no");
         if (proved_record_is_current_and_of_kind(&proved, r, "loan.settlement") && recorded.n > 0 &&
+            contract.n > 0 &&
             proved_record_find_evidence_source(&proved, r)->item_number ==
                 s->plan.agreement_exhibit_no)
-            *verdict = bytes_eq(recorded, buf_bytes(&asked)) ? "matches" : "differs";
+            *verdict =
+                bytes_eq(recorded, buf_bytes(&asked)) &&
+                        comparison_complaint_names_contract(c->decoded.filing.elements, contract)
+                    ? "matches"
+                    : "differs";
     }
     return GZ_OK;
 }

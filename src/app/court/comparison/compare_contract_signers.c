@@ -23,7 +23,8 @@ static enum gz_err check_borrower_signed_in_person(const struct complaint_compar
     } else if (checks.passed != NULL && checks.has_failure) {
         row.message = "签约时的身份核验已通过，但另有未通过的记录，请审查";
         row.record = checks.passed;
-    } else if (checks.passed != NULL) {
+    } else if (checks.passed != NULL &&
+               !comparison_record_is_for_other_contract(c, checks.passed)) {
         row.result = COMPARISON_MATCHES;
         row.message = "签约时通过身份核验的人与合同所载一致";
         row.source_label = "签约时的身份核验记录";

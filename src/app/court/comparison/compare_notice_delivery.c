@@ -32,6 +32,7 @@ static bool is_notice_with_delivery_result(const struct complaint_comparison_con
     const struct bank_records_proved_by_evidence *p = c->evidence;
     const struct bytes                            to = proved_record_field(p, r, "party.name");
     return proved_record_is_current_and_of_kind(p, r, "loan.notice") &&
+           !comparison_record_is_for_other_contract(c, r) &&
            (to.n == 0 ||
             texts_compare_leniently(proved_record_field(p, c->contract, "borrower.name"), to) !=
                 TEXTS_DIFFER) &&

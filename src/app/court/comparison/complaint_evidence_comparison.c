@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "app/court/filing_json_helpers.h"
 #include "base/folded_number.h"
 #include "host/json_object_builder.h"
 #include "litigation/lenient_text_compare.h"
@@ -55,16 +56,38 @@ enum gz_err comparison_append_check(const struct complaint_comparison_context *c
     return json_append(c->checks, check);
 }
 
+static bool contract_numbers_match(struct bytes a, struct bytes b)
+{
+    DEFER(buf_fini) struct buf folded_a = {0}, folded_b = {0};
+    return id_numbers_match(a, b) ||
+           (folded_number_add(a, &folded_a) == GZ_OK && folded_number_add(b, &folded_b) == GZ_OK &&
+            folded_a.n > 0 && bytes_eq(buf_bytes(&folded_a), buf_bytes(&folded_b)));
+}
+
 bool comparison_record_is_for_sued_contract(const struct complaint_comparison_context *c,
                                             const struct voucher_record               *r)
 {
-    DEFER(buf_fini) struct buf contract_number = {0}, record_number = {0};
-    const struct bytes number = proved_record_field(c->evidence, c->contract, "contract_no");
+    return contract_numbers_match(proved_record_field(c->evidence, c->contract, "contract_no"),
+                                  proved_record_field(c->evidence, r, "contract_no"));
+}
+
+bool comparison_complaint_names_contract(const json_t *elements, struct bytes number)
+{
+    const char *name;
+    json_t     *value;
+    json_object_foreach((json_t *)(uintptr_t)elements, name, value)
+        if (is_field_or_numbered_variant(name, "contract_number") && json_is_string(value) &&
+            contract_numbers_match(bytes_str(json_string_value(value)), number))
+            return true;
+    return false;
+}
+
+bool comparison_record_is_for_other_contract(const struct complaint_comparison_context *c,
+                                             const struct voucher_record               *r)
+{
     const struct bytes own = proved_record_field(c->evidence, r, "contract_no");
-    return id_numbers_match(own, number) ||
-           (folded_number_add(number, &contract_number) == GZ_OK &&
-            folded_number_add(own, &record_number) == GZ_OK && contract_number.n > 0 &&
-            bytes_eq(buf_bytes(&contract_number), buf_bytes(&record_number)));
+    return own.n > 0 && !comparison_record_is_for_sued_contract(c, r) &&
+           !comparison_complaint_names_contract(c->elements, own);
 }
 
 /* Returns the first contract record with the contract number in the complaint; later records only

@@ -44,6 +44,11 @@ struct complaint_field_comparison {
 /* Whether the record carries the number of the contract being sued on, ignoring formatting. */
 bool comparison_record_is_for_sued_contract(const struct complaint_comparison_context *c,
                                             const struct voucher_record               *r);
+/* Whether the complaint's fields name this contract, as the first or as a further one. */
+bool comparison_complaint_names_contract(const json_t *elements, struct bytes number);
+/* Whether the record carries the number of a contract outside the suit. It then proves nothing. */
+bool comparison_record_is_for_other_contract(const struct complaint_comparison_context *c,
+                                             const struct voucher_record               *r);
 /* Whether the evidence has every record that the plaintiff's calculation cites. */
 bool exhibits_include_all_records_cited_in_claim(const struct complaint_comparison_context *c);
 enum gz_err comparison_append_check(const struct complaint_comparison_context *c,

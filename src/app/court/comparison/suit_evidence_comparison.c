@@ -9,6 +9,7 @@
 #include "app/court/filing/merge_later_filings.h"
 #include "app/court/filing_status.h"
 #include "app/outage.h"
+#include "base/folded_number.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
@@ -53,6 +54,18 @@ static enum gz_err append_loan_number_hash(const struct court *c, char role, str
     return buf_add(hashes, BYTES_OF(hash));
 }
 
+/* The bank takes numbers that differ only in width and punctuation for one loan, so the folded
+ * number is hashed too. Suits that an earlier release compared have only the first hash. */
+static enum gz_err append_loan_number_hashes(const struct court *c, char role, struct bytes number,
+                                             struct buf *hashes)
+{
+    DEFER(buf_fini) struct buf folded = {0};
+    TRY(append_loan_number_hash(c, role, number, hashes));
+    TRY(folded_number_add(number, &folded));
+    if (bytes_eq(buf_bytes(&folded), number)) return GZ_OK;
+    return append_loan_number_hash(c, role, buf_bytes(&folded), hashes);
+}
+
 static enum gz_err hash_loan_numbers(const struct court                           *c,
                                      const struct bank_records_proved_by_evidence *p,
                                      struct buf                                   *hashes)
@@ -62,8 +75,8 @@ static enum gz_err hash_loan_numbers(const struct court                         
         if (!proved_record_is_current_and_of_kind(p, r, "loan.contract") &&
             !proved_record_is_current_and_of_kind(p, r, "loan.drawdown"))
             continue;
-        TRY(append_loan_number_hash(c, 'c', proved_record_field(p, r, "contract_no"), hashes));
-        TRY(append_loan_number_hash(c, 'n', proved_record_field(p, r, "note_no"), hashes));
+        TRY(append_loan_number_hashes(c, 'c', proved_record_field(p, r, "contract_no"), hashes));
+        TRY(append_loan_number_hashes(c, 'n', proved_record_field(p, r, "note_no"), hashes));
     }
     return GZ_OK;
 }

@@ -216,6 +216,7 @@ enum gz_err evidence_report_append_summary(const json_t *results, const char *se
         proved += evidence_result_proves_unaltered(verification_result_from_json(row));
         late += json_member_bool(json_object_get(row, "fixing"), "is_late");
     }
+    if (n == 0) return buf_add_str(out, "0 份证据。");
     if (proved == n) TRY(buf_addf(out, "%zu 份证据，存证后均未改动。", n));
     else TRY(buf_addf(out, "%zu 份证据，其中 %zu 份无法证明是存证时的文件。", n, n - proved));
     if (late == 0) return GZ_OK;

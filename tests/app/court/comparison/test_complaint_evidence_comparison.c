@@ -507,9 +507,93 @@ static void a_second_contracts_cited_repayment_is_not_omitted(void **state)
     assert_review(NULL, "omitted open b/2026-07-22/10000.00;");
 }
 
+/* --- values that occur in the evidence, but do not govern this claim -------------------------- */
+
+static void cite(const char *quoted)
+{
+    json_array_append_new(cited_records(), read_quoted(quoted));
+}
+
+static void superseded_terms_do_not_match(void **state)
+{
+    (void)state;
+    cite("{'id':'s','seq':4,'kind':'loan.contract','fields':{'contract_no':'HT-1','rate':'4',"
+         "'penalty_rate':'6','amount':'120000.00','term.start':'2026-01-01',"
+         "'term.end':'2026-07-10','occurred_at':'2026-03-01T09:00:00+08:00'}}");
+    NEVER_SAYS("相符", assert_row("到期日", "unchecked warn"));
+    NEVER_SAYS("相符", assert_row("合同金额", "unchecked warn"));
+    NEVER_SAYS("相符", assert_row("罚息年利率（%）", "unchecked warn"));
+    assert_row("签订日期", "matches ok");
+    set_element("term_until", "2026-07-10");
+    set_element("penalty_rate", "6");
+    assert_row("到期日", "matches ok");
+    assert_row("罚息年利率（%）", "matches ok");
+}
+
+static void one_notes_penalty_rate_is_not_every_notes(void **state)
+{
+    (void)state;
+    cite("{'id':'e','seq':4,'kind':'loan.drawdown','fields':{'contract_no':'HT-1','rate':'4',"
+         "'note_no':'JJ-2','amount':'50000.00','term.end':'2026-07-01',"
+         "'occurred_at':'2026-02-01T10:00:00+08:00'}}");
+    NEVER_SAYS("相符", assert_row("罚息年利率（%）", "unchecked warn"));
+    set_element("penalty_rate.2", "6");
+    assert_row("罚息年利率（%）", "matches ok");
+}
+
+static void another_contracts_rate_does_not_match(void **state)
+{
+    (void)state;
+    cite("{'id':'o','seq':4,'kind':'loan.rate','fields':{'contract_no':'HT-9','rate':'18'}}");
+    set_element("annual_rate", "18");
+    NEVER_SAYS("相符", assert_row("年利率（%）", "differs bad"));
+}
+
+static void another_contracts_signing_does_not_match(void **state)
+{
+    (void)state;
+    add_check(10, "11", "通过");
+    set_text(json_object_get(json_array_get(cited_records(), 2), "fields"), "contract_no", "HT-9");
+    NEVER_SAYS("相符", assert_row("借款人本人签署", "unchecked wait"));
+}
+
+static void another_contracts_notice_does_not_match(void **state)
+{
+    (void)state;
+    set_element("early_maturity", "是");
+    set_element("facts_text", "通知于2026年5月6日送达。");
+    add_call(4, "n", "file/2", "已签收");
+    set_text(fields_of_item(3), "contract_no", "HT-9");
+    NEVER_SAYS("相符", assert_row("提前到期通知的送达", "unchecked wait"));
+}
+
+static void a_second_contract_is_not_proved_by_the_first(void **state)
+{
+    (void)state;
+    set_element("contract_number.2", "HT-2");
+    set_element("agreed_amount.3", "900000.00");
+    NEVER_SAYS("相符", assert_row("合同编号", "unchecked wait"));
+    NEVER_SAYS("相符", assert_row("合同金额", "unchecked wait"));
+    set_text(fields_of_item(0), "contract_no", "ht 2");
+    assert_row("证据所属合同", "");
+    set_text(fields_of_item(0), "contract_no", "HT-9");
+    assert_row("证据所属合同", "differs bad");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(superseded_terms_do_not_match, read_suit, free_suit),
+        cmocka_unit_test_setup_teardown(one_notes_penalty_rate_is_not_every_notes, read_suit,
+                                        free_suit),
+        cmocka_unit_test_setup_teardown(another_contracts_rate_does_not_match, read_suit,
+                                        free_suit),
+        cmocka_unit_test_setup_teardown(another_contracts_signing_does_not_match, read_suit,
+                                        free_suit),
+        cmocka_unit_test_setup_teardown(another_contracts_notice_does_not_match, read_suit,
+                                        free_suit),
+        cmocka_unit_test_setup_teardown(a_second_contract_is_not_proved_by_the_first, read_suit,
+                                        free_suit),
         cmocka_unit_test_setup_teardown(an_honest_suit_matches, read_suit, free_suit),
         cmocka_unit_test_setup_teardown(only_whole_records_without_a_period_match, read_suit,
                                         free_suit),

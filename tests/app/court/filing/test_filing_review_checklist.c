@@ -1,6 +1,7 @@
 /* What a clerk is told to look at, and with which reason it would be sent back. */
 #include "app/court/filing/filing_review_checklist.h"
 
+#include "app/court/evidence/evidence_verification_report.h"
 #include "app/court/filing_json_helpers.h"
 #include "api/court/filing_review_summary_heading.h"
 #include "check.h"
@@ -141,9 +142,18 @@ static void only_a_check_digit_passes(void **state)
     assert_string_equal(json_member_str(heading, "says"), "2 处不符，1 份证据存证明显延迟");
 }
 
+static void no_evidence_is_not_unaltered_evidence(void **state)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    (void)state;
+    assert_ok(evidence_report_append_summary(NULL, "", &text));
+    NEVER_SAYS("存证后均未改动", assert_true(bytes_eq(buf_bytes(&text), BYTES_LIT("0 份证据。"))));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(no_evidence_is_not_unaltered_evidence),
         cmocka_unit_test(a_sound_filing_asks_for_nothing),
         cmocka_unit_test(all_that_does_not_fit_is_named),
         cmocka_unit_test(what_is_only_there_does_not_match),

@@ -26,7 +26,7 @@ defineEmits<{ enter: [known: DocketStep]; mediate: [] }>()
 type SettlementParty = MediatedSettlement['parties'][number]
 const COMPARISONS: Record<NonNullable<MediatedSettlement['comparison']>, [Tone, string]> = {
   matches: ['ok', '各期日期和金额与存证的和解协议一致'],
-  differs: ['warn', '各期日期或金额与存证的和解协议不一致，请对照申请书核实'],
+  differs: ['warn', '合同编号、各期日期或金额与存证的和解协议不一致，请对照申请书核实'],
   unchecked: ['wait', '未能与存证记录比对，请人工核对和解协议'],
 }
 const REPLY_METHODS = { online: '在线', paper: '书面', hearing: '当庭' }
