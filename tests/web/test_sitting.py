@@ -34,6 +34,9 @@ def check_before(w):
     seen = w.clerk.ask(f"{path_of(guaranteed)}/sitting")
     check("a clerk sees nothing of the findings", not seen["liabilities"] and "draft" not in seen
           and all(o["code"] != "finding" for o in seen["obstacles"]), seen)
+    check("never says 「可生成草稿」: the guarantor's liability has no finding",
+          "draft" not in w.judge.ask(f"{path_of(guaranteed)}/sitting")
+          and "draft" in w.judge.ask(f"{path_of(plain)}/sitting"))
     refuses("a clerk gets no drafts", drafts(w.clerk, [plain]), 403, "")
     refuses("nor does a colleague", drafts(other, [plain]), 409, "法官")
     refuses("without any draft the obstacles are the answer", drafts(w.judge, [guaranteed]), 409,

@@ -1,6 +1,7 @@
 /* What the court makes of a docket: the day of force, what is late, what stands twice, what is
  * struck, and what a person may enter. March 2026 has no holiday; 4 to 6 April are rest days. */
 #include "app/court/docket_duplicate_detection.h"
+#include "app/court/desk/cases_heard_together.h"
 #include "app/court/desk/docket_entry_form.h"
 #include "app/court/late_filing_warning.h"
 #include "app/docket_decoding.h"
@@ -9,6 +10,7 @@
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/remand_for_retrial.h"
+#include "never_says.h"
 
 #define JUDGED BEGUN STEP("03-02", "decision", ",'result':'judgment','days':10")
 
@@ -381,9 +383,27 @@ static void an_amendment_shifts_nobody(void **state)
     assert_int_equal(case_participant_position(after, json_array_get(amended, 1)), 4);
 }
 
+static enum hearing_stage hearing_stage_after(const char *steps)
+{
+    DEFER(sample_fini) struct sample s = sample_in("accepted", steps);
+    return hearing_stage_of_case(
+        &(struct decoded_suit){.status.progress = s.course,
+                               .case_status.finality = court_case_decision_finality(&s.course)});
+}
+
+static void one_partys_appeal_does_not_serve_another(void **state)
+{
+#define APPEALED STEP("03-09", "appeal", TO(3))
+    (void)state;
+    NEVER_SAYS("已办完", assert_int_equal(hearing_stage_after(JUDGED TWO_SERVED APPEALED),
+                                          HEARING_STAGE_JUDGED));
+    assert_int_equal(hearing_stage_after(JUDGED ALL_SERVED APPEALED), HEARING_STAGE_DONE);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(one_partys_appeal_does_not_serve_another),
         cmocka_unit_test(a_judgment_is_in_force_after_the_last_day_of_the_last_party),
         cmocka_unit_test(other_ends_have_days_of_their_own),
         cmocka_unit_test(a_remand_leaves_the_case_undecided),

@@ -19,14 +19,27 @@ const struct docket_entry *docket_find_current_judgment(const struct docket *d)
                                                                                            : NULL;
 }
 
+/* One party may appeal before the judgment has reached another. */
+static bool is_judgment_still_to_serve(const struct decoded_suit *c)
+{
+    const struct court_case_progress *progress = &c->status.progress;
+    if (c->case_status.finality.stage != FINALITY_APPEALED)
+        return c->case_status.finality.stage == FINALITY_UNSERVED;
+    for (int party = 1; party <= progress->participants_n; party++)
+        if (court_case_has_party(progress, party) &&
+            court_case_find_entry_since_decision(progress, DOCKET_BIT(DECISION_SERVED), party) ==
+                NULL)
+            return true;
+    return false;
+}
+
 enum hearing_stage hearing_stage_of_case(const struct decoded_suit *c)
 {
     const struct court_case_progress *progress = &c->status.progress;
     const struct docket_entry        *hearing = docket_find_last_dated_hearing(&progress->docket);
     if (progress->state > COURT_CONCLUDED) return HEARING_STAGE_NONE;
     if (docket_find_current_judgment(&progress->docket) != NULL)
-        return case_operative_part_needs_confirming(c) ||
-                       c->case_status.finality.stage == FINALITY_UNSERVED
+        return case_operative_part_needs_confirming(c) || is_judgment_still_to_serve(c)
                    ? HEARING_STAGE_JUDGED
                    : HEARING_STAGE_DONE;
     if (progress->state != COURT_ACCEPTED || progress->decision != NULL || hearing == NULL)

@@ -43,7 +43,13 @@ const { loaded, errors, refresh } = useJointHearingCaseLoader()
 const cases = computed(() => paths.flatMap((path) => loaded.get(caseKeyString(path)) ?? []))
 const failed = computed(() => paths.filter((path) => errors.has(caseKeyString(path))))
 const apart = computed(() => cases.value.filter((courtCase) => courtCase.stage === 'apart'))
-const done = computed(() => cases.value.filter((courtCase) => courtCase.stage === 'done').length)
+const done = computed(
+  () =>
+    cases.value.filter(
+      (courtCase) =>
+        courtCase.stage === 'done' && !STEPS.some(({ isNeededBy }) => isNeededBy(courtCase)),
+    ).length,
+)
 
 const steps = computed(() =>
   STEPS.filter(({ act }) => hasPermission(act)).map((step) => ({
