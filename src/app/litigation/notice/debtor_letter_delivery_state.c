@@ -20,6 +20,21 @@ static enum letter_delivery_status parse_letter_delivery_status(struct bytes del
     return LETTER_SENT;
 }
 
+/* Whether a party of this name has this number. It need not be the one on the letter: a sole trader
+ * has two, and a number may have been corrected since. */
+static bool is_number_of_party_named(const struct loan_facts *f, struct bytes number,
+                                     struct bytes name)
+{
+    for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
+         r++)
+        if (record_is_current_and_of_kind(f, r, "loan.party") &&
+            texts_compare_leniently(loan_field_value(f, r, "name"), name) == TEXTS_SAME &&
+            (id_numbers_match(loan_field_value(f, r, "id_number"), number) ||
+             id_numbers_match(loan_field_value(f, r, "credit_code"), number)))
+            return true;
+    return false;
+}
+
 /* Whether the delivery record `r` matches the letter's addressee and kind. A record that names
  * nobody is taken to be about the borrower. */
 static bool delivery_record_matches_letter(const struct loan_facts     *f,
@@ -29,10 +44,13 @@ static bool delivery_record_matches_letter(const struct loan_facts     *f,
                        number = record_party_id_number(f, r);
     const bool is_call = bytes_eq(loan_field_value(f, r, "notice_kind"), BYTES_LIT("宣布提前到期"));
     if (debtor_letter_kind_of_json(letter) == NOTICE_ACCELERATION && !is_call) return false;
-    if (id_numbers_match(json_member_bytes(letter, "party"), number) && number.n > 0) return true;
+    const struct bytes key = json_member_bytes(letter, "party"),
+                       to = json_member_bytes(letter, "to");
+    if (id_numbers_match(key, number) && number.n > 0) return true;
+    if (number.n > 0 && !bytes_eq(key, to) && !is_number_of_party_named(f, number, to))
+        return false;
     if (name.n == 0) return number.n == 0 && json_member_bool(letter, "is_borrower");
-    return texts_compare_leniently(json_member_bytes(letter, "to"), name) == TEXTS_SAME &&
-           !loan_has_two_parties_named(f, name);
+    return texts_compare_leniently(to, name) == TEXTS_SAME && !loan_has_two_parties_named(f, name);
 }
 
 struct date notice_delivery_or_record_date(const struct loan_facts     *f,

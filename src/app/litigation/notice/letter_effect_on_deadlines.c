@@ -178,6 +178,11 @@ enum gz_err describe_effect_of_delivered_letter(const struct loan_history *histo
     TRY(deadline_rows_calculate(history, today, NULL, &rows));
     const struct deadline *row = find_deadline_affected_by_letter(&rows, letter, today);
     if (row == &deadline_blank) return buf_add_str(out, "通知和回执已存证。");
+    /* Each loan note has its own guarantee period. One that the letter has not met comes first. */
+    POOL_EACH(other, rows)
+        if (row->code != LAST_DAY_GUARANTEE && other->code == LAST_DAY_GUARANTEE &&
+            letter_affects_deadline(letter, other))
+            row = other;
     if (row->code == LAST_DAY_GUARANTEE)
         TRY(buf_add_str(out, "仅凭本通知，尚不能确认其保证责任得以维持。"));
     if (row->code == LAST_DAY_GUARANTOR_LIMITATION)

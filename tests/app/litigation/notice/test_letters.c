@@ -428,6 +428,10 @@ static void a_gateways_report_counts_if_it_names_the_addressee(void **state)
     /* A report about somebody else. */
     record_on(o.loan, "2024-11-26", "loan.notice", report, o.number, "别人");
     NEVER_SAYS("已送达", assert_string_equal(listed_states(&o), "2"));
+    /* One with his name and the borrower's number. */
+    record_on(o.loan, "2024-11-26", "loan.notice", report, o.number,
+              "周建','party.id_number':'" LIN);
+    NEVER_SAYS("已送达", assert_string_equal(listed_states(&o), "2"));
     record_on(o.loan, "2024-11-26", "loan.notice", report, o.number, "周建");
     assert_string_equal(listed_states(&o), "5");
     assert_says(days_in(&o), "guarantor_limitation 2027-11-26;");
@@ -480,9 +484,26 @@ static void a_damaged_letter_hides_no_other(void **state)
     assert_string_equal(listed_states(&o), "1");
 }
 
+/* The guarantee period of the first note has ended on 2024-12-03. */
+static void a_letter_in_time_for_one_note_saves_no_other(void **state)
+{
+    DEFER(office_fini) struct office o = {0};
+    open_office_after_maturity(&o, state, "2024-12-20");
+    record_drawdown(o.loan, "2024-03-02", "JJ-2", "2024-09-03");
+    record_guarantor(o.loan, "2024-03-01", JOINT);
+    assert_string_equal(write_kind(&o, NOTICE_GUARANTOR), "new");
+    const struct letter_dispatch_details s = {LETTER_BY_HAND, day_of_text("2024-12-20"),
+                                              .receipt = buf_bytes(&o.receipt)};
+    assert_ok(debtor_letter_record_dispatch(&o.desk, bytes_str(o.number), &s, &o.why));
+    assert_says(days_in(&o), "guarantor_limitation 2027-12-20;");
+    NEVER_SAYS("已在保证期间内主张保证责任", assert_says(effect_reached(&o), "尚不能确认"));
+    assert_says(effect_reached(&o), "2024年12月3日");
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
+        INSTALLED_TEST(a_letter_in_time_for_one_note_saves_no_other),
         INSTALLED_TEST(a_call_lifts_not_due_when_it_has_arrived_and_not_before),
         INSTALLED_TEST(a_letter_is_one_reminder_and_is_fixed_as_it_was_written),
         INSTALLED_TEST(an_arrival_needs_a_receipt_that_opens),
