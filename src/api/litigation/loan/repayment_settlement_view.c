@@ -30,7 +30,7 @@ static struct settlement_status_texts settlement_status_texts_of(
         [SETTLEMENT_NONE] = {"暂无方案", "wait", "经办人或借款人均可提出还款方案。"},
         [SETTLEMENT_REFUSED] = {"未达成", "wait", "可以重新提出方案；诉讼不受影响。"},
         [SETTLEMENT_AGREED] = {"履行中", "info", "履行期间不能起诉。任何一期未还足即为违约。"},
-        [SETTLEMENT_KEPT] = {"已履行", "ok", "借款人和保证人均无欠款；案件未结的，申请撤诉。"},
+        [SETTLEMENT_KEPT] = {"已履行", "ok", "方案所含的借据已无欠款；案件未结的，申请撤诉。"},
         [SETTLEMENT_BROKEN] = {"已违约", "bad", "可以起诉、继续诉讼，或重新提出方案。"}};
     const struct settlement_offer *o = &s->state_machine.newest_offer;
     if (settlement_has_open_offer(s) && o->has_bank_agreed)
@@ -54,7 +54,7 @@ static struct settlement_status_texts settlement_status_texts_of(
                 : "还款被冲正，方案并未履行完毕：请冲正已入账的减免，撤回已向法院提交的申请。"};
     if (s->remainder_to_waive > 0)
         return (struct settlement_status_texts){
-            "已履行", "ok", "借款人和保证人均无欠款：请在核心系统减免余额；案件未结的，申请撤诉。"};
+            "已履行", "ok", "方案所含的借据已无欠款：请在核心系统减免余额；案件未结的，申请撤诉。"};
     if (settlement_plan_is_running(s) && s->progress.total > money_fen(s->agreed.sum))
         return (struct settlement_status_texts){
             "履行中", "warn",

@@ -229,6 +229,7 @@ static const char *judgment_outcome_label(const struct judgment_debt_summary *de
 {
     if (debt->decision_kind == DECIDED_BY_SETTLEMENT) return "调解结案";
     if (awarded_sums_total(debt->operative_part->sums) == 0) return "未获支持";
+    if (debt->claim.has_unread_amendment && !debt->is_less_than_claimed) return "判项已登记";
     return debt->is_less_than_claimed ? "部分支持" : "全部支持";
 }
 

@@ -430,20 +430,34 @@ static void add_arrears_of_notes_without_judgment(const struct loan_history     
         (scope.party != NULL && loan_history_party_by_key(h, scope.party)->is_guarantor);
 }
 
+static bool was_note_in_default_by(const struct loan_history *h, const char *note, int32_t day)
+{
+    POOL_EACH(e, h->events)
+        if (e->kind == EVENT_MISSED && bytes_equal_c_string(e->note, note) &&
+            loan_event_days_since_1970(e) <= day)
+            return true;
+    return false;
+}
+
 /* Clears the debt under a court's decision if the borrower has fulfilled an agreed repayment plan,
- * unless the court decided after the plan was fulfilled. */
+ * unless the court decided after the plan was fulfilled, or also on arrears outside the plan. */
 static void clear_debt_if_plan_fulfilled(const struct loan_history *h, const char *suit,
                                          struct date day, struct loan_debt *d)
 {
     const struct instalment_plan_status *plan = &h->plan.standing;
-    if (plan->state != INSTALMENT_PLAN_FULFILLED || plan->since > days_since_1970_or_zero(day) ||
-        days_since_1970_or_zero(suit_summarise_decision(h, suit).on) > plan->since ||
+    if (plan->state != INSTALMENT_PLAN_FULFILLED) return;
+    const int32_t decided_on = days_since_1970_or_zero(suit_summarise_decision(h, suit).on);
+    if (plan->since > days_since_1970_or_zero(day) || decided_on > plan->since ||
         d->sums.paid_on <= plan->since)
         return;
     bool is_covered = false;
-    POOL_EACH(note, h->notes)
-        is_covered |= is_note_claimed_by_suit(h, suit, note->key) &&
-                      agreed_plan_has_settled_note(&h->plan, note->key, day);
+    POOL_EACH(note, h->notes) {
+        if (!is_note_claimed_by_suit(h, suit, note->key)) continue;
+        if (agreed_plan_has_settled_note(&h->plan, note->key, day)) is_covered = true;
+        else if (loan_sums_total(note->overdue) > 0 &&
+                 was_note_in_default_by(h, note->key, decided_on))
+            return;
+    }
     if (!is_covered) return;
     if (d->basis == DEBT_UNKNOWN) d->basis = DEBT_JUDGMENT;
     d->sums = (struct judgment_debt){.pay_by = d->sums.pay_by, .paid_on = plan->since};

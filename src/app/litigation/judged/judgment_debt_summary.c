@@ -60,12 +60,39 @@ static bool is_awarded_rate_below_claimed(const char *claimed_rate, const struct
             awarded.fixed_rate < rate);
 }
 
+/* A court that counts interest to a later day than the claim must add the interest for those days.
+ * Only the least of it is expected: that on the principal, by 365 days, less a yuan for rounding.
+ */
+static bool lacks_interest_up_to_cutoff(const struct filed_claim    *claim,
+                                        const struct operative_part *p)
+{
+    const int64_t days = p->counted_until - days_since_1970_or_zero(claim->interest_until);
+    int64_t       rate = 0;
+    if (claim->interest_until.year == 0 || days <= 0 ||
+        rate_parse_percent(bytes_str(claim->penalty_rate), &rate) != GZ_OK)
+        return false;
+    const exact least = (exact)claim->sums.principal * rate * days / ((exact)365 * PPM * PPM) - 100;
+    return awarded_sums_total(p->sums) - p->sums.costs - (claim->total - claim->sums.costs) < least;
+}
+
+static bool lacks_a_defendant(const struct filed_claim *claim, const struct operative_part *p)
+{
+    POOL_EACH(sued, claim->liable) {
+        bool is_named = false;
+        POOL_EACH(one, p->liable) is_named |= strcmp(one->key, sued->key) == 0;
+        if (!is_named) return true;
+    }
+    return false;
+}
+
 /* Returns whether the court awarded less future interest than the bank claimed. Rates are compared
  * numerically, because a judgment may state the contract's own rate as a number. */
 bool court_awarded_less_future_interest(const struct filed_claim    *claim,
                                         const struct operative_part *p)
 {
-    if (p->interest_end != UNTIL_PAID) return true;
+    if (p->interest_end != UNTIL_PAID || p->day_base > claim->days_per_year) return true;
+    POOL_EACH(base, p->bases)
+        if (base->amount < p->sums.principal) return true;
     if (p->interest_rule != CONTINUING_AT_NAMED_RATE)
         return p->interest_rule != CONTINUING_AT_CONTRACT_RATE;
     return claim->penalty_rate[0] == 0 ||
@@ -80,6 +107,7 @@ bool court_awarded_less_future_interest(const struct filed_claim    *claim,
 static bool awards_less_than_claimed(const struct judgment_debt_summary *d)
 {
     const struct operative_part *p = d->operative_part;
+    if (lacks_a_defendant(&d->claim, p) || lacks_interest_up_to_cutoff(&d->claim, p)) return true;
     POOL_EACH(one, d->liable)
         if (one->is_less_than_claimed) return true;
     return claimed_minus_awarded_fen(d) > 0 || p->sums.principal < d->claim.sums.principal ||

@@ -5,6 +5,7 @@
 #include "app/litigation/history_fixture.h"
 #include "app/litigation/judged_fixture.h"
 #include "app/litigation/plan_fixture.h"
+#include "never_says.h"
 
 #define MEDIATED(on)                                                                               \
     ACCEPTED "," ENTRY("decision", on, ",'result':'mediation'") "," ENTRY("effective", on, "")
@@ -80,7 +81,7 @@ static void a_reversed_payment_that_the_offer_allowed_for_is_not_waived(void **s
     assert_int_equal(d.history->plan.standing.state, INSTALMENT_PLAN_FULFILLED);
     reverse(&d, "2025-04-11", "50000.00");
     read_debt(&d);
-    assert_int_equal(d.history->plan.standing.state, INSTALMENT_PLAN_RUNNING);
+    NEVER_SAYS("已履行", assert_int_equal(d.history->plan.standing.state, INSTALMENT_PLAN_RUNNING));
     assert_int_equal(d.history->plan.standing.next_instalment.amount, 5000000);
     DEFER(repayment_settlement_fini) struct repayment_settlement cached = judged_anew(&d);
     assert_int_equal(cached.progress.next_instalment.amount, 5000000);

@@ -2,15 +2,17 @@
 #include "api/litigation/progress/post_judgment_stage_views.h"
 
 #include "app/litigation/judged_fixture.h"
+#include "never_says.h"
 
 #define SERVED  JUDGED "," ENTRY("decision_served", "05-08", ",'party':1")
 #define FOUGHT  SERVED "," ENTRY("appeal", "05-12", ",'party':2")
 #define SECOND  FOUGHT "," ENTRY("appeal_decision", "07-01", "")
 #define APPLIED SECOND "," ENTRY("effective", "07-03", "") "," ENTRY("enforcement", "08-01", "")
 
-/* expected: each stage as "name state act act;". */
-static void assert_stages(struct judged_desk *d, enum role role, const char *expected)
+/* Returns each stage as "name state act act;". */
+static const char *stages_for(struct judged_desk *d, enum role role)
 {
+    static char                                      text[1024];
     DEFER(loan_deadlines_fini) struct loan_deadlines loan = {0};
     DEFER(json_unref) json_t                        *stages = json_array();
     DEFER(buf_fini) struct buf                       said = {0};
@@ -33,8 +35,18 @@ static void assert_stages(struct judged_desk *d, enum role role, const char *exp
             assert_ok(buf_add_all(&said, " ", json_member_str(act, "key")));
         assert_ok(buf_add_byte(&said, ';'));
     }
-    assert_ok(buf_add_byte(&said, 0));
-    assert_string_equal((const char *)said.p, expected);
+    (void)snprintf(text, sizeof text, "%.*s", (int)said.n, (const char *)said.p);
+    return text;
+}
+
+static void assert_stages(struct judged_desk *d, enum role role, const char *expected)
+{
+    assert_string_equal(stages_for(d, role), expected);
+}
+
+static bool says(struct judged_desk *d, const char *label)
+{
+    return strstr(stages_for(d, ROLE_OFFICER), label) != NULL;
 }
 
 static void a_judgment_goes_through_an_appeal_to_its_enforcement(void **state)
@@ -156,9 +168,76 @@ static void half_the_fee_is_offered_where_the_law_halves_it(void **state)
     assert_fee_in_form(&d, define_court_settlement_form, "1229.80");
 }
 
+/* The 61 days up to 30 April add 915.00 of penalty interest and 8.60 of compound interest. */
+static void a_later_cutoff_must_bring_its_interest(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(SERVED));
+    take_step(&d, enter_judgment, "{'counted_until':'2025-04-30','penalty':'4500'}");
+    NEVER_SAYS("全部支持", assert_true(says(&d, "部分支持")));
+    take_step(&d, enter_judgment,
+              "{'replaces':true,'reason':'错了','penalty':'4915','compound':'48.60'}");
+    assert_true(says(&d, "全部支持"));
+}
+
+static void interest_on_a_smaller_base_is_less(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(SERVED));
+    take_step(&d, enter_judgment, "{'bases':'2025-05-01 10000'}");
+    NEVER_SAYS("全部支持", assert_true(says(&d, "部分支持")));
+}
+
+static void interest_by_a_longer_year_is_less(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(SERVED));
+    take_step(&d, enter_judgment, "{'day_base':'365'}");
+    NEVER_SAYS("全部支持", assert_true(says(&d, "部分支持")));
+}
+
+/* The court had entered by mistake that the guarantor was no longer sued. */
+static void a_defendant_whom_the_entry_lacks_is_not_held_liable(void **state)
+{
+    DEFER(judged_desk_fini)
+    struct judged_desk d =
+        open_desk(state, "2025-05-10", DOCKET(SERVED "," ENTRY("dropped", "04-01", ",'party':3")));
+    take_step(&d, enter_judgment, "{}");
+    assert_true(says(&d, "全部支持"));
+    set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(SERVED));
+    NEVER_SAYS("全部支持", assert_true(says(&d, "部分支持")));
+}
+
+static void an_amendment_of_unknown_sums_is_not_granted(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(SERVED));
+    add_filing(&d.sued, "A1", "{}", STATUS("accepted", "04-03", ""));
+    take_step(&d, enter_judgment, "{}");
+    NEVER_SAYS("全部支持", assert_true(says(&d, "判项已登记")));
+}
+
+static void time_alone_ends_no_stage(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-09-10", DOCKET(SERVED));
+    take_step(&d, enter_judgment_granting_full_claim, "{}");
+    NEVER_SAYS("无人上诉", assert_false(says(&d, "无人上诉")));
+    set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(FOUGHT));
+    NEVER_SAYS("上诉已终结", assert_false(says(&d, "上诉已终结")));
+    NEVER_SAYS("二审结束，不能再上诉", assert_false(says(&d, "二审结束")));
+    set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(SERVED "," ENTRY("effective", "06-03", "")));
+    assert_true(says(&d, "无人上诉"));
+    record_repayment(d.sued.loan, "2025-06-10", "100000.00", "7980.00", "");
+    NEVER_SAYS("无需申请", assert_false(says(&d, "无需申请")));
+    record_repayment(d.sued.loan, "2025-06-11", "0.00", "5000.00", "");
+    assert_true(says(&d, "无需申请"));
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
+        INSTALLED_TEST(a_later_cutoff_must_bring_its_interest),
+        INSTALLED_TEST(interest_on_a_smaller_base_is_less),
+        INSTALLED_TEST(interest_by_a_longer_year_is_less),
+        INSTALLED_TEST(a_defendant_whom_the_entry_lacks_is_not_held_liable),
+        INSTALLED_TEST(an_amendment_of_unknown_sums_is_not_granted),
+        INSTALLED_TEST(time_alone_ends_no_stage),
         INSTALLED_TEST(a_judgment_goes_through_an_appeal_to_its_enforcement),
         INSTALLED_TEST(half_the_fee_is_offered_where_the_law_halves_it),
         INSTALLED_TEST(a_refunded_fee_is_not_also_asked_of_the_defendants_unremarked),

@@ -2,6 +2,7 @@
 #include "app/litigation/history/loan_debt.h"
 
 #include "app/litigation/history_fixture.h"
+#include "never_says.h"
 
 /* The judgment gives 900.00 on note A, with 0.1 % of interest a day from 1 June. B is the borrower,
  * G a guarantor up to 300.00, and F was freed. G has paid 100.00 on 1 June. */
@@ -143,9 +144,40 @@ static void one_estimated_judgment_makes_the_whole_debt_an_estimate(void **state
     assert_true(d.is_estimate);
 }
 
+/* The suit claims both notes, and a plan about A alone is fulfilled on 6 June. */
+static struct judgment_debt debt_after_plan(int overdue_on_n, const char *n_missed_on)
+{
+    struct bytes     note = BYTES_LIT("A");
+    struct loan_debt debt;
+    char             text[2048];
+    (void)snprintf(
+        text, sizeof text,
+        "{'borrower':'甲','day':'2025-06-11','is_counted':true,'parties':[{'key':'B','name':'甲'}],"
+        "'notes':[{'key':'A','principal':70000},{'key':'N','principal':%d}],'suits':{'S':{%s}},"
+        "'events':[{'event':'missed','on':'%s','note':'N'},"
+        "{'event':'filed','on':'2025-03-03','suit':'S','parties':['B']}%s]}",
+        overdue_on_n, JUDGED, n_missed_on, DECIDED);
+    DEFER(loan_history_free) struct loan_history *h = history_of_quoted(text);
+    h->plan.notes = (struct identifier_list){.all = &note, .n = 1};
+    h->plan.standing.state = INSTALMENT_PLAN_FULFILLED;
+    h->plan.standing.since = days_since_1970_or_zero((struct date){2025, 6, 6});
+    assert_ok(loan_debt_on_day(h, (struct debt_suit_and_party_filter){.suit = "S"}, today, &debt));
+    return debt.sums;
+}
+
+static void a_plan_about_one_note_does_not_pay_a_judgment_about_two(void **state)
+{
+    (void)state;
+    NEVER_SAYS("已清偿",
+               assert_int_equal(debt_after_plan(20000, "2025-03-01").paid_on, OWED_NEVER));
+    assert_int_equal(debt_after_plan(0, "2025-03-01").total, 0);
+    assert_int_equal(debt_after_plan(20000, "2025-06-09").total, 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_plan_about_one_note_does_not_pay_a_judgment_about_two),
         cmocka_unit_test(each_note_is_owed_by_its_contract_or_its_judgment),
         cmocka_unit_test(a_limit_on_principal_bears_its_own_interest),
         cmocka_unit_test(one_estimated_judgment_makes_the_whole_debt_an_estimate),
