@@ -65,13 +65,25 @@ static void set_next_instalment(const struct loan_calc_result *a, const struct l
         money_of_fen(loan_sums_total(next.sums) + (lead == 0 ? money_fen(out->next_sum) : 0));
 }
 
+/* Whether the newest balance, which later repayments do not repeat, agrees with the records either
+ * at the end of its day or right after its repayment. */
+static bool earlier_balance_agrees(const struct loan_note *n, int64_t outstanding_fen)
+{
+    const struct bank_balance_comparison *b = &n->bank_balances;
+    if (b->repayment == NULL || b->principal == b->our_principal) return true;
+    for (size_t i = n->payments_n - 1; n->payments[i] != b->repayment; i--)
+        outstanding_fen += loan_sums_of_repayment(n->payments[i]).principal;
+    return b->principal == outstanding_fen;
+}
+
 static bool loan_note_agrees_with_bank_balance(const struct loan_note *n, int64_t outstanding_fen)
 {
     const struct loan_entry *last = n->payments_n == 0 ? NULL : n->payments[n->payments_n - 1];
     const bool               has_balance = last != NULL && loan_entry_has_field(last, LOAN_BALANCE);
     const bool               agrees =
         has_balance && loan_entry_numeric_value(last, LOAN_BALANCE) == outstanding_fen;
-    return outstanding_fen <= 0 ? agrees : (agrees || !has_balance) && n->plans_n > 0;
+    if (outstanding_fen <= 0) return agrees;
+    return n->plans_n > 0 && (has_balance ? agrees : earlier_balance_agrees(n, outstanding_fen));
 }
 
 /* Returns whether the loan's records have a problem that may falsify the balance, such as a

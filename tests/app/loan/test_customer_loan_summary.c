@@ -2,6 +2,7 @@
 #include "app/loan/customer_loan_summary.h"
 
 #include "check.h"
+#include "never_says.h"
 
 #define FIELD(n, t)                                                                                \
     {                                                                                              \
@@ -18,7 +19,9 @@ struct stored_screening_report {
     uint64_t    unpublished;
 };
 
-static struct customer_loan_summary read_loan(struct stored_screening_report told)
+/* With `later_n` 1, another 10.00 are repaid later, by a record that states no balance. */
+static struct customer_loan_summary read_loan_with(struct stored_screening_report told,
+                                                   size_t                         later_n)
 {
     struct voucher_field drawn[] = {FIELD("occurred_at", "2026-01-05"),
                                     FIELD("amount", "100.00"),
@@ -32,13 +35,17 @@ static struct customer_loan_summary read_loan(struct stored_screening_report tol
     struct voucher_field paid[] = {
         FIELD("occurred_at", "2026-02-05"), FIELD("principal", ""),   FIELD("balance", ""),
         FIELD("interest", "0.00"),          FIELD("penalty", "0.00"), FIELD("note_no", "J")};
+    struct voucher_field later[] = {FIELD("occurred_at", "2026-02-09"), FIELD("principal", "10.00"),
+                                    FIELD("interest", "0.00"), FIELD("penalty", "0.00"),
+                                    FIELD("note_no", "J")};
     paid[1].text = bytes_str(told.repaid);
     paid[2].text = bytes_str(told.balance);
     const struct voucher_record records[] = {
         RECORD("loan.contract", drawn), RECORD("loan.drawdown", drawn),
-        RECORD("loan.repayment", paid), RECORD("loan.repayment_plan", plan)};
+        RECORD("loan.repayment", paid), RECORD("loan.repayment_plan", plan),
+        RECORD("loan.repayment", later)};
     const struct loan_facts      f = {.rows = {.records = records,
-                                               .records_n = COUNT_OF(records) - !told.has_plan,
+                                               .records_n = 3 + told.has_plan + later_n,
                                                .unpublished = told.unpublished}};
     struct customer_loan_summary loan;
     assert_ok(customer_loan_summary_as_of_today(&f, NULL, (struct date){2026, 3, 2}, &loan));
@@ -48,7 +55,7 @@ static struct customer_loan_summary read_loan(struct stored_screening_report tol
 
 static bool reaches_today(struct stored_screening_report told)
 {
-    return read_loan(told).is_up_to_date;
+    return read_loan_with(told, 0).is_up_to_date;
 }
 
 static void an_open_note_needs_its_plan_and_no_word_against_it(void **state)
@@ -73,13 +80,24 @@ static void the_next_instalment_leaves_out_what_was_prepaid(void **state)
 {
     (void)state;
     assert_int_equal(
-        money_fen(read_loan((struct stored_screening_report){"40.00", "60.00", true, 0}).next_sum),
+        money_fen(read_loan_with((struct stored_screening_report){"40.00", "60.00", true, 0}, 0)
+                      .next_sum),
         6000);
+}
+
+static void a_later_repayment_hides_no_differing_balance(void **state)
+{
+    struct stored_screening_report told = {"40.00", "60.00", true, 0};
+    (void)state;
+    assert_true(read_loan_with(told, 1).is_up_to_date);
+    told.balance = "70.00";
+    NEVER_SAYS("没有逾期", assert_false(read_loan_with(told, 1).is_up_to_date));
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_later_repayment_hides_no_differing_balance),
         cmocka_unit_test(an_open_note_needs_its_plan_and_no_word_against_it),
         cmocka_unit_test(the_next_instalment_leaves_out_what_was_prepaid),
         cmocka_unit_test(a_repaid_note_needs_a_balance_of_zero)};

@@ -12,9 +12,11 @@ import { who } from './suit'
  */
 const props = defineProps<{ orders: components['schemas']['OperativeView']; paper: string }>()
 const myLiability = computed(() => props.orders.liable[0])
-const owesNothing = computed(
-  () => myLiability.value?.part === 'none' || !Number(props.orders.total),
+/** Principal that was repaid during the suit may still bear interest up to that day. */
+const awardsNothing = computed(
+  () => !Number(props.orders.total) && !props.orders.later_interest?.bases.length,
 )
+const owesNothing = computed(() => myLiability.value?.part === 'none' || awardsNothing.value)
 const liability = computed(() => {
   if (!myLiability.value) return ''
   const { part, max, max_principal } = myLiability.value
@@ -42,7 +44,7 @@ const BASES = { 本金: '本金', 利息: '欠的利息' }
       :on="orders.next.on"
     />
   </template>
-  <p v-if="!Number(orders.total)">{{ paper }}没有要求还借款和利息。</p>
+  <p v-if="awardsNothing">{{ paper }}没有要求还借款和利息。</p>
   <p v-else-if="liability">{{ liability }}</p>
   <template v-if="!owesNothing">
     <ul class="parts">

@@ -44,7 +44,9 @@ const verifyUncheckedRecords = async () => {
     <section class="card">
       <h2 class="answer" aria-live="polite">
         <template v-if="failed.length">{{ failed.length }} 条记录没有通过核对</template>
-        <template v-else-if="open.length">和您有关的记录有 {{ records.length }} 条</template>
+        <template v-else-if="open.length || !records.length"
+          >和您有关的记录有 {{ records.length }} 条</template
+        >
         <template v-else>{{ records.length }} 条记录，存证以后都没有改过</template>
       </h2>
       <div class="body">

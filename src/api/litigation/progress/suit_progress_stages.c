@@ -222,8 +222,10 @@ static void fill_service_stage(struct suit_stage_builder *g)
     if (last_suit_event_of_kinds(g, ON(ACCEPTED) | ON(SERVED)) == NULL) return;
     json_object_foreach(sued, party, on) add_service_status_of_defendant(g, sued, party, &count);
     const size_t open = json_object_size(sued) - count.served;
-    if (open == 0) return set_stage_state(g, "ok", "已全部送达", count.last_served_on);
-    if (is_suit_decided_or_ended(g)) return set_stage_state(g, "wait", "无全部送达的记录", "");
+    if (open == 0 && count.served > 0)
+        return set_stage_state(g, "ok", "已全部送达", count.last_served_on);
+    if (open == 0 || is_suit_decided_or_ended(g))
+        return set_stage_state(g, "wait", "无全部送达的记录", "");
     if (count.failed > 0 && is_suit_amended_since_failed_service(g))
         return set_stage_state(g, "info", "已提交变更申请，待法院再次送达", "");
     DEFER(json_unref)

@@ -7,6 +7,7 @@
 #include "host/json_path.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "litigation/lenient_text_compare.h"
 
 static const char *json_string_at_path(const json_t *object, const char *path)
 {
@@ -130,6 +131,16 @@ static const struct {
     [ANSWER_UNKNOWN] = {"unknown", "系统无法判断所提交的材料是否已补正本项，请人工核对"},
 };
 
+/* As at the court, neither a deleted text nor a change of its blanks is a new value. */
+static bool is_new_value(const json_t *before, const json_t *now)
+{
+    if (!json_is_string(now)) return now != NULL && !json_equal(now, before);
+    const struct bytes text = bytes_str(json_string_value(now));
+    const char        *old = json_is_string(before) ? json_string_value(before) : "";
+    return texts_compare_leniently(text, BYTES_LIT("")) != TEXTS_SAME &&
+           texts_compare_leniently(bytes_str(old), text) != TEXTS_SAME;
+}
+
 static enum supplement_answer_status classify_answer_to_request(
     const struct supplement_build_input *a, const json_t *request)
 {
@@ -149,9 +160,8 @@ static enum supplement_answer_status classify_answer_to_request(
     if (pointer[0] != '/') return ANSWER_UNKNOWN;
     const json_t *now = json_path_get(a->approved_filing, pointer + 1);
     const bool    is_file = strncmp(pointer, "/documents", strlen("/documents")) == 0;
-    return is_file || now == NULL || json_equal(now, json_path_get(a->submitted, pointer + 1))
-               ? ANSWER_NONE
-               : ANSWER_NEW;
+    return is_file || !is_new_value(json_path_get(a->submitted, pointer + 1), now) ? ANSWER_NONE
+                                                                                   : ANSWER_NEW;
 }
 
 json_t *describe_how_supplement_meets_requests(const struct supplement_build_input *a)

@@ -3,6 +3,7 @@
 
 #include "app/litigation/entering_fixture.h"
 #include "held_fixture.h"
+#include "never_says.h"
 
 static const struct hearing_goer nobody;
 
@@ -164,9 +165,23 @@ static void a_hearing_is_not_green_because_its_day_has_passed(void **state)
     assert_non_null(strstr(lines_of(stages, "key", "state", "tone"), "hearing|开庭日已过|wait\n"));
 }
 
+static void no_stage_is_green_without_its_event(void **state)
+{
+    struct desk d = desk_open(state, "2026-03-20");
+    desk_enter(&d, "filed", "2026-03-02", "");
+    desk_enter(&d, "accepted", "2026-03-04", "");
+    desk_enter(&d, "fee_due", "2026-03-04", ",'until':'2026-03-11'");
+    desk_enter(&d, "dropped", "2026-03-19", ",'party':'周建'");
+    desk_enter(&d, "dropped", "2026-03-19", ",'party':'林晓岚'");
+    DEFER(json_unref) json_t *stages = stages_of(&d, &d.officer, NULL);
+    NEVER_SAYS("已缴", assert_null(strstr(lines_of(stages, "state", "", ""), "已缴")));
+    NEVER_SAYS("已全部送达", assert_null(strstr(lines_of(stages, "state", "", ""), "已全部送达")));
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
+        INSTALLED_TEST(no_stage_is_green_without_its_event),
         INSTALLED_TEST(what_was_entered_makes_the_stages_newest_first),
         INSTALLED_TEST(a_failed_service_leads_to_the_address_until_he_is_served),
         INSTALLED_TEST(a_service_that_overtook_its_judgment_stands_under_the_judgment),
