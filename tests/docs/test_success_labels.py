@@ -10,8 +10,11 @@ from support.consortium import Checks
 ROOT = Path(__file__).resolve().parents[2]
 
 COMMENT = re.compile(r"/\*.*?\*/|<!--.*?-->|(?<![:\"'])//[^\n]*", re.DOTALL)
-GREEN = [re.compile(r'<Mark\b[^>]*\stone="ok"[^>]*>(.*?)</Mark', re.DOTALL),
-         re.compile(r"\{[^{}]*tone: 'ok'[^{}]*\}")]
+# A green mark is a badge, an object or a pair in a page, or a label next to "ok" in the server.
+GREEN = [re.compile(r'<StatusBadge\b[^>]*\stone="ok"[^>]*>(.*?)</StatusBadge', re.DOTALL),
+         re.compile(r"\{[^{}]*tone: 'ok'[^{}]*\}"),
+         re.compile(r"\['ok', '[^']*'\]"),
+         re.compile(r'"[一-鿿]+", (?:\.\w+ = )?"ok"|"ok",\s+(?:\w+ \? )?"[^"]*"(?: : "[^"]*")?,')]
 CASE = re.compile(r"never says 「([一-鿿，]+)」: \w")
 HAN = re.compile("[一-鿿]")
 
@@ -97,11 +100,13 @@ def main():
     check("each word is said somewhere", not unsaid, unsaid)
     said = [(word, name) for word in never for name, text in sources.items() if word in text]
     check("what is never said stands nowhere", not said, said)
-    marks = [(name, mark) for name, text in sources.items() if name.startswith("web/")
-             for form in GREEN for mark in form.findall(text) if HAN.search(mark)]
-    strange = [(name, mark) for name, mark in marks
-               if not any(word in mark for word in earned | states)]
-    check("each green mark of a page is on the list", len(marks) > 10 and not strange, strange)
+    for form in GREEN:
+        marks = [(name, mark) for name, text in sources.items() for mark in form.findall(text)
+                 if HAN.search(mark)]
+        strange = [(name, mark) for name, mark in marks
+                   if not any(word in mark for word in earned | states)]
+        check(f"green marks of the form {form.pattern} exist, and are on the list",
+              marks and not strange, strange)
     check.finish()
 
 
