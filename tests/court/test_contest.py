@@ -519,6 +519,7 @@ def interest_as_claimed(case):
         known = prefilled_values(case.get("operative"))
         check(f"without an award, later interest is proposed only if claimed: {claimed}",
               known["runs"] == runs, known)
+        check("and no day base that the complaint lacks", "day_base" not in known, known)
 
 
 def main():

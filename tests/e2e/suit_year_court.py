@@ -258,6 +258,8 @@ class Trial:
         terms = {"days": str(PAYING_DAYS), "direct": is_direct}
         page = until(lambda: self.judge.ask(f"{case}/judgment", terms),
                      lambda seen: "还款和逾期" not in str(seen["obstacles"]))
+        if fees := {q["key"]: "0" for q in page.get("questions", []) if "fee_" in q["key"]}:
+            page = self.judge.ask(f"{case}/judgment", {**terms, "answers": fees})
         assert not page["obstacles"], page["obstacles"]
 
     def enter_draft(self):

@@ -2,7 +2,7 @@
  * (award_elements.h), or from the sentences if the filing lacks the element. It is unread if
  * neither gives it or if they contradict each other, and the judge must then be asked. */
 #pragma once
-#include "app/court/answer/defendant_details_in_complaint.h"
+#include "app/court/defendant_details_in_complaint.h"
 #include "app/court/complaint_prose.h"
 
 struct pleaded_limit  pleaded_facts_limit(const struct filed_suit_defendant_view *guarantor);

@@ -97,10 +97,9 @@ static void an_element_that_contradicts_the_sentence_is_unread(void **state)
     DEFER(json_unref) json_t *filing = file_with_bank_template();
     const json_t             *elements = json_object_get(filing, "elements");
     (void)state;
-    set_elements(
-        filing,
-        "{'guarantee_limit.2':'900000.00','guarantee_months.2':'48','heirs':'无',"
-        "'day_base':'360','acceleration_notice_date':'2026-10-01','guarantee_content':'《最高额保证合同》'}");
+    set_elements(filing, "{'guarantee_limit.2':'900000.00','guarantee_months.2':'48','heirs':'无',"
+                         "'day_base':'360','acceleration_notice_date':'2026-10-01',"
+                         "'guarantee_content':'《最高额保证合同》'}");
     assert_int_equal(pleaded_facts_limit(PARTY(GUARANTOR)).amount_fen, PLEADED_UNREAD);
     assert_int_equal(pleaded_facts_limit(PARTY(LIMITED_GUARANTOR)).amount_fen, PLEADED_UNREAD);
     assert_int_equal(pleaded_facts_months(PARTY(LIMITED_GUARANTOR)), PLEADED_UNREAD);

@@ -3,7 +3,7 @@
  * are installed. */
 #pragma once
 #include "app/court/answer/statement_of_defence.h"
-#include "app/court/answer/defendant_details_in_complaint.h"
+#include "app/court/defendant_details_in_complaint.h"
 #include "base/time.h"
 
 /* Who submits a defendant's document online (the defendant or his agent), and when. */

@@ -2,7 +2,7 @@
  * the complaint rows that each covers, are in data/forms/defence-questions.txt. */
 #pragma once
 #include "app/court/answer/statement_of_defence.h"
-#include "app/court/answer/defendant_details_in_complaint.h"
+#include "app/court/defendant_details_in_complaint.h"
 
 enum { DEFENCE_QUESTIONS_MAX = DEFENCE_ROWS + 3 };
 

@@ -4,5 +4,4 @@ app_sources += files(
   'defence_questionnaire.c',
   'questionnaire_to_defence.c',
   'filed_complaint_rendering.c',
-  'defendant_details_in_complaint.c',
 )

@@ -1,7 +1,7 @@
 #include "app/court/desk/decision_draft_docx.h"
 
 #include "app/court/answer/filed_complaint_rendering.h"
-#include "app/court/answer/defendant_details_in_complaint.h"
+#include "app/court/defendant_details_in_complaint.h"
 #include "app/court/court_filing_rules.h"
 #include "app/form/input_form.h"
 #include "base/wiped_buf.h"

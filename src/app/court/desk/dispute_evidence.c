@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "app/court/answer/defendant_details_in_complaint.h"
+#include "app/court/defendant_details_in_complaint.h"
 #include "app/court/evidence/verify_filed_evidence.h"
 #include "app/court/party/defendant_document_files.h"
 #include "app/verify/report_fixing.h"

@@ -161,7 +161,7 @@ static void decide_day_base(struct proposed_judgment *j)
         pleaded_facts_day_base(j->award.dispute->court_case.decoded.filing.elements) == p->day_base)
         return;
     const struct judgment_answer answer = ASK(j, QUESTION_DAY_BASE);
-    if (answer.is_given) p->day_base = (int)answer.number;
+    if (answer.is_given) p->day_base = j->award.award.day_base = (int)answer.number;
 }
 
 /* Until the judge answers, the statutory order applies, which grants less. LAW 民法典#392 */

@@ -1,6 +1,6 @@
 #include "app/court/desk/proposed_operative_part.h"
 
-#include "app/court/answer/defendant_details_in_complaint.h"
+#include "app/court/defendant_details_in_complaint.h"
 #include "app/court/desk/proposed_judgment.h"
 #include "app/court/desk/claim_after_repayments.h"
 #include "app/court/filing_json_helpers.h"

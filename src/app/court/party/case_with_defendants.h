@@ -1,7 +1,7 @@
 /* The defendants of a suit, with their documents and agents. When each was served, and whether his
  * case is closed, comes from the docket; the rest is stored in separate database tables. */
 #pragma once
-#include "app/court/answer/defendant_details_in_complaint.h"
+#include "app/court/defendant_details_in_complaint.h"
 #include "app/court/filer_encryption_key.h"
 #include "app/court/filing/decoded_suit.h"
 #include "app/court/party/defendant_submitted_document.h"

@@ -586,6 +586,7 @@ static void the_answers_fill_the_operative_part(void **state)
     draft(t, &d);
     ASSERT_SAYS(&d, "【尚未决定：实现担保的顺序。", "解除合同的请求，本院予以支持",
                 "第三百九十二条");
+    assert_int_equal(d.judgment.award.award.day_base, 365); /* for the appended sheet */
     assert_true(operative_part_find_liable_party(p, 4)->is_principal_limit);
     assert_true(p->day_base == 365 && p->terminates_contract && p->priorities.all->is_granted);
     assert_true(p->preservation_fee == 200000 && p->publication_fee == 26000);

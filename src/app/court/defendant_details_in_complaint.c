@@ -1,4 +1,4 @@
-#include "app/court/answer/defendant_details_in_complaint.h"
+#include "app/court/defendant_details_in_complaint.h"
 
 #include <stdio.h>
 
