@@ -56,4 +56,7 @@ fields:
   - {name: accrues, label: 各笔继续计息的基数和利率, type: text, max: 6000, class: C2, mask: hidden, store: business, required: false}
   - {name: own_fee, label: 本行负担的诉讼费, type: money, class: C2, mask: hidden, store: business, required: false}
   - {name: operative, label: 法院判项数据的哈希值, type: text, max: 64, class: C1, mask: none, required: false}
+  - {name: priorities, label: 各担保物的优先受偿权, type: text, max: 6000, class: C1, mask: none, required: false}
+  - {name: recourse, label: 实现担保的顺序, type: text, max: 32, class: C1, mask: none, required: false}
+  - {name: further_orders, label: 另有判项, type: text, max: 2000, class: C2, mask: hidden, required: false}
   - {name: file/1, label: 凭据, type: file, class: C2, mask: hidden, required: false}

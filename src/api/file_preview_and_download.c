@@ -7,9 +7,11 @@
 #include "api/request_limits.h"
 #include "base/refusal.h"
 #include "base/text.h"
+#include "base/wiped_buf.h"
 #include "document/recognition/poppler_pdf_tools.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "litigation/judged/judgment_heading.h"
 
 static bool route_returns_file(const struct route *route)
 {
@@ -86,6 +88,19 @@ static enum gz_err reply_with_pdf_page_image(struct page_call *call)
     return buf_add(&reply->body, buf_bytes(&jpeg));
 }
 
+/* The page is 0 if no orders can be read. */
+static enum gz_err reply_with_orders_position(struct http_reply *reply)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    struct pdf_page_position         at = {0};
+    if (pdf_tool_extract_plain_text(buf_bytes(&reply->body), &text) == GZ_OK)
+        at = judgment_first_order_position(buf_bytes(&text));
+    DEFER(json_unref)
+    json_t *position = json_pack("{si si}", "page", (int)at.page, "percent", (int)at.percent);
+    buf_fini(&reply->body);
+    return position == NULL ? GZ_MEMORY : page_write_json(reply, 200, position);
+}
+
 /* Makes the reply a download. Files other than PDFs and images are sent as octet-stream, because
  * Android's downloader changes an extension, such as .gzcert, that does not fit the media type. */
 static enum gz_err mark_reply_as_attachment(struct page_call *call)
@@ -103,6 +118,7 @@ static enum gz_err reply_with_file_info_image_or_download(const struct file_view
 {
     if (v->kind == FILE_VIEW_INFO) return reply_with_file_info(v, call);
     if (v->kind == FILE_VIEW_PAGE) return reply_with_pdf_page_image(call);
+    if (v->kind == FILE_VIEW_ORDERS) return reply_with_orders_position(call->reply);
     if (v->kind == FILE_VIEW_DOWNLOAD) return mark_reply_as_attachment(call);
     return refuse(&call->why, GZ_MALFORMED, "查看方式（view）须是 facts、page 或 download。");
 }
@@ -130,7 +146,9 @@ enum gz_err file_view_replace_pdf_with_preview(enum route_listener listener, str
 {
     const char *view = http_query(call->request, "view");
     if (view == NULL || !is_pdf_reply(call->reply)) return GZ_OK;
-    const enum file_view_kind kind = strcmp(view, "page") == 0 ? FILE_VIEW_PAGE : FILE_VIEW_INFO;
+    const enum file_view_kind kind = strcmp(view, "page") == 0     ? FILE_VIEW_PAGE
+                                     : strcmp(view, "orders") == 0 ? FILE_VIEW_ORDERS
+                                                                   : FILE_VIEW_INFO;
     return file_view_convert_reply_as_requested(
         &(struct file_view_request){kind, listener, NULL, call->reply->fields.n}, call);
 }

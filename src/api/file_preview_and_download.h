@@ -16,6 +16,7 @@ enum file_view_kind {
     FILE_VIEW_NONE,
     FILE_VIEW_INFO,
     FILE_VIEW_PAGE,
+    FILE_VIEW_ORDERS,
     FILE_VIEW_DOWNLOAD,
     FILE_VIEW_UNKNOWN
 };
@@ -33,9 +34,9 @@ struct file_view_request {
  * page, or a download. It may write a refusal instead. A reply other than 200 is left unchanged. */
 enum gz_err file_view_convert_reply_as_requested(const struct file_view_request *v,
                                                  struct page_call               *call);
-/* Replaces a PDF in the reply with its description (?view=facts) or with one page as an image
- * (?view=page), if the query asks for that. The staff's web pages need this because they may not
- * embed a PDF in a frame. */
+/* Replaces a PDF in the reply with its description (?view=facts), one page as an image (?view=page)
+ * or the place of a decision's orders (?view=orders), if the query asks for that. The staff's web
+ * pages need this because they may not embed a PDF in a frame. */
 enum gz_err file_view_replace_pdf_with_preview(enum route_listener listener,
                                                struct page_call   *call);
 /* Replaces a JSON error with its plain-text message, because a browser displays the response to a

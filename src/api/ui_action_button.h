@@ -3,7 +3,7 @@
 #pragma once
 #include <jansson.h>
 
-#include "app/form/form_field.h"
+#include "app/form_field.h"
 
 struct ui_action_button {
     const char *key; /* Identifies the action among those that a page offers. */

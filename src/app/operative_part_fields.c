@@ -97,14 +97,15 @@ static const struct operative_part_field fields[] = {
      FORM(SETTLEMENT, "late_from", "逾期利息起算日", TYPED_ANY_DAY, OPTIONAL,
           .hint = "一旦逾期，全部未还本金自该日起计息。不填的，仅就逾期的本金自逾期之日起计息。")},
 
-    {MEMBER(FLAG, is_collateral_first), "collateral_first"},
+    {MEMBER(FLAG, is_collateral_first), "collateral_first",
+     FORM(COLLATERAL, "recourse", "实现担保的顺序", OPTIONAL), recourse_labels},
     {MEMBER(FLAG, terminates_contract), "terminates"},
     {MEMBER(FLAG, dismisses_rest), "dismisses_rest"},
     {MEMBER(TEXT, other), "other", WRITTEN_ALWAYS, .form.key = "other"},
     {MEMBER(TEXT, grounds), .form.key = "grounds"},
     {MEMBER(FLAG, is_compared), "compared", WRITTEN_ALWAYS},
     {MEMBER(FLAG, is_text_compared), "text_compared"},
-    {MEMBER(TEXT, further_orders), "further_orders"},
+    {MEMBER(TEXT, further_orders), "further_orders", .form.key = "further_orders"},
     {MEMBER(TEXT, reason), "reason"}};
 static_assert(COUNT_OF(fields) <= OPERATIVE_FIELDS_MAX, "raise OPERATIVE_FIELDS_MAX");
 const struct operative_part_fields operative_part_fields = {fields, COUNT_OF(fields)};

@@ -2,7 +2,7 @@
  * file and the bank's record. The file's schema (`Operative` in data/api/court.openapi.json) and
  * the record's kind (data/kinds/case.judgment.yaml) must name it too. */
 #pragma once
-#include "app/form/form_field.h"
+#include "app/form_field.h"
 #include "litigation/judged/operative_part.h"
 
 enum { OPERATIVE_FIELDS_MAX = 64 };
@@ -17,8 +17,14 @@ enum operative_member_type {
     MEMBER_TEXT,
     MEMBER_DATED_SUMS
 };
-/* Where the form shows a field. The form's user declares those without a section himself. */
-enum operative_section { SECTION_NONE, SECTION_SUMS, SECTION_INTEREST, SECTION_SETTLEMENT };
+/* Where the form shows a field. Fields without a section are declared separately, if at all. */
+enum operative_section {
+    SECTION_NONE,
+    SECTION_SUMS,
+    SECTION_INTEREST,
+    SECTION_SETTLEMENT,
+    SECTION_COLLATERAL
+};
 /* A member is unset while it has its value from operative_part_make_empty. */
 enum operative_presence { WRITTEN_IF_SET, WRITTEN_ALWAYS, REQUIRED_IN_FILE };
 

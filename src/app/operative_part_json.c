@@ -60,7 +60,7 @@ json_t *liable_parties_encode(struct liable_parties list)
     return rows;
 }
 
-static json_t *encode_priorities(struct collateral_priorities list)
+json_t *collateral_priorities_encode(struct collateral_priorities list)
 {
     json_t *rows = json_array();
     POOL_EACH(one, list)
@@ -92,7 +92,7 @@ json_t *operative_part_to_json(const struct operative_part *p)
            PUT_IF(p->on_default != DEFAULT_UNSTATED, "on_default", on_default_codes[p->on_default]),
            PUT_IF(is_agreed, "delay", (bool)(p->delay != DELAY_INTEREST_REPLACED)),
            PUT("liable", liable_parties_encode(p->liable)),
-           PUT_IF(p->priorities.n > 0, "priorities", encode_priorities(p->priorities)),
+           PUT_IF(p->priorities.n > 0, "priorities", collateral_priorities_encode(p->priorities)),
            PUT_IF(p->differences.n > 0, "differences", orders_differences_encode(p->differences)));
     return operative_part_fields_encode(p, OPERATIVE_AS_FILE, json);
 }
@@ -198,15 +198,15 @@ static bool decode_liable_parties(const json_t *rows, struct memory_pool *pool,
     return fits;
 }
 
-static bool decode_priorities(const json_t *rows, struct memory_pool *pool,
-                              struct operative_part *p)
+bool collateral_priorities_decode(const json_t *rows, struct memory_pool *pool,
+                                  struct collateral_priorities *out)
 {
     bool fits = is_list_or_absent(rows, INT16_MAX);
     JSON_EACH(row, rows) {
         const struct collateral_priority one = {
             read_bounded_int_member(row, "item", INT16_MAX, &fits),
             json_member_bool(row, "granted")};
-        POOL_APPEND(pool, p->priorities, &one);
+        POOL_APPEND(pool, *out, &one);
     }
     return fits;
 }
@@ -261,7 +261,7 @@ enum gz_err operative_part_from_json(const json_t *json, struct memory_pool *poo
            p.sums.fee <= p.fee_total && p.preservation_fee + p.publication_fee <= p.fee_total &&
            decode_interest(json, pool, &p) &&
            decode_liable_parties(json_object_get(json, "liable"), pool, &p) &&
-           decode_priorities(json_object_get(json, "priorities"), pool, &p) &&
+           collateral_priorities_decode(json_object_get(json, "priorities"), pool, &p.priorities) &&
            decode_differences(json_object_get(json, "differences"), pool, &p) &&
            (!is_agreed || decode_settlement_terms(json, &p));
     TRY(pool_check_for_failed_allocation(pool));

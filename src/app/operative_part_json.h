@@ -25,6 +25,9 @@ bool    continuing_interest_decode(const json_t *rows, int days_per_year, struct
                                    struct continuing_interest_list *out);
 json_t *dated_amounts_encode(struct dated_sums list);
 bool    dated_amounts_decode(const json_t *rows, struct memory_pool *pool, struct dated_sums *out);
+json_t *collateral_priorities_encode(struct collateral_priorities list);
+bool    collateral_priorities_decode(const json_t *rows, struct memory_pool *pool,
+                                     struct collateral_priorities *out);
 json_t *orders_differences_encode(struct orders_differences list);
 /* Encodes the liable parties, each identified by its position in the suit. */
 json_t *liable_parties_encode(struct liable_parties list);

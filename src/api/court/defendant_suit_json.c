@@ -4,6 +4,7 @@
 #include "api/court/operative_part_view.h"
 #include "api/court/settlement_request_json.h"
 #include "app/court/comparison/suit_evidence_comparison.h"
+#include "app/court/desk/ancillary_orders.h"
 #include "app/court/filing_json_helpers.h"
 #include "app/court/party/party_litigation_agent.h"
 #include "app/court/party/defendant_document_draft.h"
@@ -165,6 +166,26 @@ static enum gz_err read_served_decision_terms(const struct case_with_defendants 
     return GZ_OK;
 }
 
+static json_t *own_orders_json(const struct case_with_defendants *c, const struct case_defendant *d,
+                               const struct operative_part *p)
+{
+    const struct liable_party *own = operative_part_find_liable_party(p, d->position);
+    json_t                    *view = operative_part_view_json(&c->decoded, p, d->position);
+    if (p->is_collateral_first && own != NULL && ancillary_orders_capacity(c, own).is_surety)
+        json_object_set_new(view, "is_behind_collateral", json_true());
+    return view;
+}
+
+/* After 另有判项 the data may not be what the paper orders, so only the fee is told. */
+static json_t *further_orders_json(const struct case_defendant *d, const struct operative_part *p)
+{
+    const struct liable_party *own = operative_part_find_liable_party(p, d->position);
+    const bool bears_fee = p->sums.fee > 0 && own != NULL && own->liability != LIABLE_NONE;
+    return JSON_OBJECT_OF(PUT("text", p->further_orders),
+                          PUT_IF(bears_fee, "fee", money_of_fen(p->sums.fee)),
+                          PUT("is_fee_direct", p->is_fee_paid_to_plaintiff));
+}
+
 /* Computes the defendant's deadlines, taking into account the extensions granted and the documents
  * that the court has not yet forwarded to the plaintiff. */
 static enum gz_err compute_party_deadlines(const struct case_with_defendants  *c,
@@ -208,6 +229,9 @@ static json_t *judgment_for_defendant_json(const struct case_with_defendants  *c
         e == c->decoded.status.progress.decision &&
         court_case_find_appeal_deadline(&c->decoded.status.progress, d->position, &appeal_by);
     const char *sm3 = docket_entry_file_hash(find_decision_pdf_readable_by_defendant(c, d));
+    const struct operative_part *part = &orders->confirmed_orders.part;
+    const bool                   is_confirmed = orders->confirmed_orders.stored != NULL;
+    const bool                   has_further = is_confirmed && part->further_orders[0] != 0;
     return JSON_OBJECT_OF(
         PUT("word", decoded_suit_decision_label(&c->decoded)),
         PUT("on", docket_entry_event_date(e)), PUT("text", e->text),
@@ -215,8 +239,8 @@ static json_t *judgment_for_defendant_json(const struct case_with_defendants  *c
         PUT_IF(is_in_force, "force_on", force->effective_on),
         PUT_IF(is_in_force && docket_entry_decides_claim(e), "pay_by",
                json_of_date_unless_unset(orders->pay_by)),
-        PUT_IF(orders->confirmed_orders.stored != NULL, "operative",
-               operative_part_view_json(&c->decoded, &orders->confirmed_orders.part, d->position)));
+        PUT_IF(is_confirmed && !has_further, "operative", own_orders_json(c, d, part)),
+        PUT_IF(has_further, "further_orders", further_orders_json(d, part)));
 }
 
 static json_t *defendant_number_and_name_json(const struct case_defendant *d)

@@ -3,7 +3,7 @@
 #pragma once
 #include "api/page_site.h"
 #include "app/evidence/enter_record_by_hand.h"
-#include "app/form/form_field.h"
+#include "app/form_field.h"
 #include "app/litigation/litigation_context.h"
 #include "app/loan/loan_facts_from_records.h"
 

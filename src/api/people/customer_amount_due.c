@@ -54,14 +54,21 @@ static json_t *instalments_json(const struct loan_history       *h,
 
 enum gz_err customer_app_add_amount_due(const struct customer_loan_with_suit *p, json_t *answer)
 {
-    static const char *const grounds[] = {
-        [GROUND_CONTRACT] = "contract",   [GROUND_PLAN] = "plan",
-        [GROUND_PLAN_KEPT] = "plan_kept", [GROUND_PLAN_BROKEN] = "plan_broken",
-        [GROUND_CLAIM] = "claim",         [GROUND_JUDGMENT] = "judgment",
-        [GROUND_MEDIATION] = "mediation", [GROUND_MEDIATION_BROKEN] = "mediation_broken",
-        [GROUND_ENFORCED] = "enforced",   [GROUND_SETTLED] = "settled",
-        [GROUND_FREED] = "freed",         [GROUND_SECONDARY] = "secondary",
-        [GROUND_ASSET] = "thing",         [GROUND_SOLD] = "sold"};
+    static const char *const           grounds[] = {[GROUND_CONTRACT] = "contract",
+                                                    [GROUND_PLAN] = "plan",
+                                                    [GROUND_PLAN_KEPT] = "plan_kept",
+                                                    [GROUND_PLAN_BROKEN] = "plan_broken",
+                                                    [GROUND_CLAIM] = "claim",
+                                                    [GROUND_JUDGMENT] = "judgment",
+                                                    [GROUND_MEDIATION] = "mediation",
+                                                    [GROUND_MEDIATION_BROKEN] = "mediation_broken",
+                                                    [GROUND_ENFORCED] = "enforced",
+                                                    [GROUND_SETTLED] = "settled",
+                                                    [GROUND_FREED] = "freed",
+                                                    [GROUND_SECONDARY] = "secondary",
+                                                    [GROUND_ASSET] = "thing",
+                                                    [GROUND_SOLD] = "sold",
+                                                    [GROUND_COLLATERAL_FIRST] = "collateral_first"};
     const struct payment_instructions *pay = &p->payment_due;
 
     json_t *members = JSON_OBJECT_OF(

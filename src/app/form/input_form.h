@@ -14,7 +14,7 @@
 #pragma once
 #include <jansson.h>
 
-#include "app/form/form_field.h"
+#include "app/form_field.h"
 #include "base/buf.h"
 #include "base/date.h"
 

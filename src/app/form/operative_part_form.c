@@ -112,6 +112,20 @@ static void declare_defendant_fields(struct form                                
     declare_liability_limit_fields(form, d, initial_values);
 }
 
+static void declare_collateral_fields(struct form *form, const struct operative_part_form *f)
+{
+    for (size_t i = 0; i < f->collateral.n; i++) {
+        DEFER(json_unref) json_t *label = json_sprintf("%s的优先受偿权", f->collateral.all[i]);
+        const struct party_form_field_key field = operative_part_form_key("priority", (int)i + 1);
+        if (label == NULL) form->failure = GZ_MEMORY;
+        else
+            declare_choice_field(
+                form, (struct form_field){field.key, json_string_value(label), .is_optional = true},
+                priority_labels, f->initial_values);
+    }
+    if (f->collateral.n > 0) declare_section(form, f, SECTION_COLLATERAL);
+}
+
 void operative_part_form_declare_fields(struct form *form, const struct operative_part_form *f)
 {
     declare_section(form, f, SECTION_SUMS);
@@ -120,6 +134,7 @@ void operative_part_form_declare_fields(struct form *form, const struct operativ
     declare_section(form, f, SECTION_INTEREST);
     if (f->document_kind == DECIDED_BY_SETTLEMENT) declare_section(form, f, SECTION_SETTLEMENT);
     POOL_EACH(d, f->defendants) declare_defendant_fields(form, d, f->initial_values);
+    if (f->document_kind == DECIDED_BY_JUDGMENT) declare_collateral_fields(form, f);
     declare_prefilled_field(form,
                             &(struct form_field){"other", "其他判项", TYPED_LONG,
                                                  .is_optional = true, .max = OPERATIVE_OTHER_MAX,
@@ -158,6 +173,13 @@ void operative_part_form_prefill_party_liability(const struct liable_party *part
                             json_of_money(money_of_fen(party->limit)));
 }
 
+void operative_part_form_prefill_priorities(struct collateral_priorities list, json_t *answers)
+{
+    POOL_EACH(one, list)
+        json_member_set(answers, operative_part_form_key("priority", one->item).key,
+                        bytes_str(priority_labels[one->is_granted]));
+}
+
 json_t *operative_part_form_answers(const struct operative_part *p)
 {
     json_t *answers = JSON_OBJECT_OF(
@@ -169,5 +191,6 @@ json_t *operative_part_form_answers(const struct operative_part *p)
     if (answers == NULL) return NULL;
     operative_part_form_prefill_interest_rates(p->continuing_interest, p->sums, answers);
     POOL_EACH(party, p->liable) operative_part_form_prefill_party_liability(party, answers);
+    operative_part_form_prefill_priorities(p->priorities, answers);
     return answers;
 }

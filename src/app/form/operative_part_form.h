@@ -40,6 +40,7 @@ struct operative_part_form {
         struct operative_part_form_defendant *all;
         size_t                                n;
     } defendants;
+    struct collateral_names collateral; /* A judgment has the field `priority.N` for each. */
 };
 
 /* Adds the fields for a decision's operative part to the form (form_declare_and_read_field). The
@@ -56,11 +57,11 @@ struct operative_part operative_part_form_read(struct form                      
 /* Converts an operative part back to the form's answers, as the inverse of
  * operative_part_form_read. Returns a new object, or NULL if out of memory. */
 json_t *operative_part_form_answers(const struct operative_part *p);
-/* These two functions write initial values into `answers`, replacing any that are there: one for
- * the form's interest rates, the other for a party's liability. */
+/* These functions write initial values into `answers`, replacing any that are there. */
 void    operative_part_form_prefill_interest_rates(struct continuing_interest_list list,
                                                    struct awarded_sums sums, json_t *answers);
 void operative_part_form_prefill_party_liability(const struct liable_party *party, json_t *answers);
+void operative_part_form_prefill_priorities(struct collateral_priorities list, json_t *answers);
 
 /* The key of a form field that concerns one party, such as "liable.2". */
 struct party_form_field_key {

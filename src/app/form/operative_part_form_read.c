@@ -268,6 +268,15 @@ static void read_defendant_liabilities(struct operative_part_form_reader *r)
         set_form_field_error(r, "liable", "无任何被告承担责任：请求被全部驳回的，各项金额请填 0");
 }
 
+static void read_priorities(struct operative_part_form_reader *r)
+{
+    for (int item = 1; (size_t)item <= r->definition->collateral.n; item++) {
+        const char *label = form_field_text(r, operative_part_form_key("priority", item).key);
+        const struct collateral_priority one = {item, strcmp(label, priority_labels[true]) == 0};
+        if (label[0] != 0) POOL_APPEND(r->pool, r->part.priorities, &one);
+    }
+}
+
 /* Joins the lines of a text with Chinese semicolons, because a text in a record must be a single
  * line. */
 static enum gz_err join_lines_with_semicolons(struct bytes text, struct buf *out)
@@ -299,6 +308,7 @@ struct operative_part operative_part_form_read(struct form                      
         read_instalment_plan(&r);
     }
     read_defendant_liabilities(&r);
+    read_priorities(&r);
     const enum gz_err e = join_lines_with_semicolons(bytes_str(r.part.other), &other);
     r.part.other = pool_copy_string(pool, buf_bytes(&other));
     if (e != GZ_OK || pool_check_for_failed_allocation(pool) != GZ_OK) form->failure = GZ_MEMORY;

@@ -38,6 +38,10 @@ struct collateral_priority {
     int  item; /* The item's number in the complaint, from 1. */
     bool is_granted;
 };
+struct collateral_names {
+    const char **all; /* in the order of the complaint */
+    size_t       n;
+};
 struct collateral_priorities {
     struct collateral_priority *all;
     size_t                      n;

@@ -124,17 +124,15 @@ bool judgment_heading_text_has_number(const char *text, const char *kind)
 }
 
 /* Returns an offset inside the judgment's first order, or 0 if none is found. The offset is a few
- * characters past the phrase 判决如下 (it is ordered as follows), because a page break may follow
- * that phrase. */
-static size_t find_offset_of_first_judgment_order(struct bytes pdf_text)
+ * characters past the last `lead_in`, because a page break may follow that phrase. */
+static size_t find_offset_of_first_order(struct bytes pdf_text, const uint32_t *lead_in)
 {
-    static const uint32_t lead_in[] = {U'判', U'决', U'如', U'下'};
-    size_t                found = 0, matched = 0, left = 0;
+    size_t found = 0, matched = 0, left = 0;
     for (size_t at = 0; at < pdf_text.n;) {
         const uint32_t rune = text_next_rune(pdf_text, &at);
         if (normalise_width_and_brackets(rune) == 0) continue;
         matched = rune == lead_in[matched] ? matched + 1 : rune == lead_in[0];
-        if (matched == COUNT_OF(lead_in)) {
+        if (lead_in[matched] == 0) {
             matched = 0;
             left = ORDER_START_RUNES;
         }
@@ -150,7 +148,9 @@ static size_t find_offset_of_first_judgment_order(struct bytes pdf_text)
 struct pdf_page_position judgment_first_order_position(struct bytes pages)
 {
     pages.n = text_utf8_front(pages);
-    const size_t order = find_offset_of_first_judgment_order(pages);
+    const size_t judged = find_offset_of_first_order(pages, U"判决如下");
+    const size_t agreed = find_offset_of_first_order(pages, U"如下协议");
+    const size_t order = judged > agreed ? judged : agreed;
     size_t       page = 1, above = 0, lines = 0, lines_before = 0;
     if (order == 0) return (struct pdf_page_position){0};
     for (size_t at = 0; at < pages.n && (at < order || pages.p[at] != '\f'); at++) {

@@ -30,5 +30,5 @@ struct pdf_page_position {
     size_t page;    /* the page number, from 1; 0: the position was not found */
     size_t percent; /* how far down the page the position is, in percent of its lines */
 };
-/* Finds where a judgment's first order is in its PDF: after the last 判决如下 (it is ordered). */
+/* Finds where a decision's first order is in its PDF: after the last 判决如下 or 如下协议. */
 struct pdf_page_position judgment_first_order_position(struct bytes pages);

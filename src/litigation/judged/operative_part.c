@@ -16,6 +16,8 @@ const char *const interest_end_labels[] = {"实际清偿之日", "生效之日",
 const char *const on_default_labels[] = {"", "其余各期一并到期", "只能执行到期的各期", NULL};
 const char *const on_default_codes[] = {"", "all_due", "due_only", NULL};
 const char *const delay_labels[] = {"", "照计", "不计，另有违约责任", NULL};
+const char *const priority_labels[] = {"不予支持", "支持", NULL};
+const char *const recourse_labels[] = {"不分先后", "先就借款人的担保物受偿", NULL};
 const char *const accrual_base_labels[] = {"本金", "利息", NULL};
 
 int index_in_string_list(const char *const *list, const char *text)
@@ -144,6 +146,13 @@ const struct liable_party *operative_part_find_liable_party(const struct operati
     POOL_EACH(one, p->liable)
         if (one->party_number == party_number) return one;
     return NULL;
+}
+
+bool operative_part_grants_priority(const struct operative_part *p, int item)
+{
+    POOL_EACH(one, p->priorities)
+        if (one->item == item) return one->is_granted;
+    return false;
 }
 
 int32_t instalment_due_day(struct dated_sum instalment)

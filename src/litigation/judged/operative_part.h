@@ -81,6 +81,7 @@ struct judgment_debt_terms operative_part_debt_terms(const struct operative_part
  */
 const struct liable_party *operative_part_find_liable_party(const struct operative_part *p,
                                                             int party_number);
+bool                       operative_part_grants_priority(const struct operative_part *p, int item);
 /* Returns the instalment's due day, moved to the next working day if necessary. LAW 民法典#203 */
 int32_t                    instalment_due_day(struct dated_sum instalment);
 /* Returns the first instalment due on or after this day, paid or not; NULL if there is none. */

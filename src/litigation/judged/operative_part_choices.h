@@ -31,5 +31,7 @@ extern const char *const decided_by_labels[], *const later_interest_labels[];
 extern const char *const interest_end_labels[], *const on_default_labels[], *const delay_labels[];
 extern const char
     *const on_default_codes[]; /* the values of enum missed_instalment_effect in the filing API */
+/* The labels for false and true of a priority's is_granted, and of is_collateral_first. */
+extern const char *const priority_labels[], *const recourse_labels[];
 /* Returns the index of `text` in a NULL-terminated list, or 0 if it is not in the list. */
-int        index_in_string_list(const char *const *list, const char *text);
+int index_in_string_list(const char *const *list, const char *text);

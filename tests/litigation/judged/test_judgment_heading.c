@@ -60,6 +60,8 @@ static void the_orders_page_follows_the_last_lead_in(void **state)
         judgment_first_order_position(BYTES_LIT("一\n二\n三\n四\n\f判决如下：\n" ORDER "\f"))
             .percent,
         25);
+    assert_int_equal(
+        judgment_first_order_position(BYTES_LIT("调解\f达成如下协议：" ORDER "\f附表\f")).page, 2);
     assert_int_equal(judgment_first_order_position(BYTES_LIT("裁定如下\f")).page, 0);
 }
 

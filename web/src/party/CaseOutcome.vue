@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { longDate } from '../common/format'
+import { formatYuan, longDate } from '../common/format'
 import { NoBreak } from '../common/NoBreak'
 import AppealPrompt from './AppealPrompt.vue'
 import Deadline from './Deadline.vue'
@@ -11,6 +11,7 @@ import { currentDefendantApiUrl, served, suit, who } from './suit'
 import { OUTCOME_HEADINGS } from './display-text'
 
 const judgment = computed(() => served.value.judgment)
+const further = computed(() => judgment.value?.further_orders)
 const paperName = computed(() => judgment.value?.word.replace(/书?$/, '书') ?? '')
 const title = computed(() => {
   const { stage, appeal } = served.value
@@ -45,6 +46,22 @@ const text = computed(() => {
         判决还没有生效，现在不用按它还钱。上级法院可能改判。
       </p>
       <JudgmentOrders v-if="judgment.operative" :orders="judgment.operative" :paper="paperName" />
+      <template v-if="further">
+        <p>
+          {{ paperName }}还有这里算不了的内容。{{ who }}要不要还、还多少，请看{{
+            paperName
+          }}，或者拨 12368 问法院。
+        </p>
+        <p class="quote">
+          <small>{{ paperName }}里的这些内容（另有判项）</small
+          ><NoBreak>{{ further.text }}</NoBreak>
+        </p>
+        <p v-if="further.fee">
+          按法院的登记，被告一方负担诉讼费 {{ formatYuan(further.fee) }} 元，{{
+            further.is_fee_direct ? '付给银行' : '交给法院'
+          }}，以{{ paperName }}为准。
+        </p>
+      </template>
       <p v-if="text" class="quote">
         <small
           >{{ longDate(judgment.on) }}的{{ paperName

@@ -22,7 +22,9 @@ const liability = computed(() => {
   const { part, max, max_principal } = myLiability.value
   const says = {
     debtor: `${props.paper}要${who.value}还下面的钱。`,
-    joint: `借款人不按时还的，银行可以直接找${who.value}要下面的钱（连带责任）。`,
+    joint: props.orders.is_behind_collateral
+      ? `先用借款人抵押或者质押的财产还下面的钱，不够的部分才由${who.value}还。`
+      : `借款人不按时还的，银行可以直接找${who.value}要下面的钱（连带责任）。`,
     general: `法院执行了借款人的财产还不够的，${who.value}要还剩下的部分（一般保证）。`,
     thing: `${who.value}只用担保的财产还下面的钱。不按时还的，这些财产可能被拍卖。`,
     none: `按${props.paper}，${who.value}不用还这笔钱。`,

@@ -59,7 +59,7 @@ const loanStatusBadge = (
   if (loan.pay_ground === 'plan') return { tone: 'wait', word: '按方案还款中' }
   if (loan.pay_ground === 'plan_kept') return { tone: 'wait', word: '方案已经还完' }
   if (loan.pay_ground === 'plan_broken') return { tone: 'bad', word: '方案已经终止' }
-  if (loan.judged || /^(judgment|mediation|enforced|freed)/.test(loan.pay_ground))
+  if (loan.judged || /^(judgment|mediation|enforced|freed|collateral_first)/.test(loan.pay_ground))
     return { tone: 'wait', word: '法院已有结果' }
   if (loan.pay_ground === 'settled') return { tone: 'wait', word: '没有要还的' }
   if (loan.overdue_days > 0) return { tone: 'bad', word: `逾期 ${loan.overdue_days} 天` }

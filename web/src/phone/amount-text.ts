@@ -31,12 +31,17 @@ const explainGuarantorLiability = (j: JudgmentTerms, debtor: string): string => 
   const left =
     j.limit_left === '0.00' ? '已经付足' : `还剩 ${formatYuan(j.limit_left ?? '0.00')} 元`
   const paid = j.limit_left ? `，按银行的记录${left}` : ''
-  const limit = j.limit ? `您最多承担 ${formatYuan(j.limit)} 元${paid}。` : ''
+  const principal = j.principal_limit
+    ? `本金您最多承担 ${formatYuan(j.principal_limit)} 元，利息和费用另算。`
+    : ''
+  const limit = j.limit ? `您最多承担 ${formatYuan(j.limit)} 元${paid}。` : principal
   const recourse = `您还了，可以再向${debtor}要回来。`
+  if (j.part === 'joint' && j.collateral_first)
+    return `先用${debtor}抵押或者质押的财产还，不够的部分才由您还。${limit}${recourse}`
   if (j.part === 'joint') return `您负连带责任：银行可以只找您一个人要。${limit}${recourse}`
   if (j.part === 'general')
     return `您负一般保证责任：${debtor}的财产被强制执行以后还不够的，才由您还。${limit}${recourse}`
-  return j.part === 'thing' ? `您只用抵押或者质押的财产承担。${limit}` : ''
+  return j.part === 'thing' ? `您只用抵押或者质押的财产承担。${limit}` : limit
 }
 
 /**
@@ -45,6 +50,8 @@ const explainGuarantorLiability = (j: JudgmentTerms, debtor: string): string => 
  */
 export const describeAwardedAmount = (s: SuitStatus, debtor: string, payer: string): string => {
   const j = s.judged
+  if (s.further_orders)
+    return `${decisionDocumentName(s)}还有这里算不了的内容：“${s.further_orders}”${payer}要不要还、还多少，请看${decisionDocumentName(s)}，或者问贷款的支行。`
   if (!j) {
     const text = s.judgment ? `法院写的是“${s.judgment}”。` : ''
     return `${text}${payer}要不要还、还多少，以${decisionDocumentName(s)}为准。`
@@ -85,7 +92,11 @@ export const waivedAmountWarning = ({ judged }: SuitStatus): string =>
 
 /** Whether this user may be liable for only part of the debt. */
 export const isPartlyLiable = ({ judged }: SuitStatus): boolean =>
-  !!judged && (!!judged.limit || judged.part === 'general' || judged.part === 'thing')
+  !!judged &&
+  (!!judged.limit ||
+    !!judged.collateral_first ||
+    judged.part === 'general' ||
+    judged.part === 'thing')
 
 /**
  * Returns a sentence saying that the debt is fully paid. If it is not, returns the warning about an

@@ -23,6 +23,10 @@ const NOTHING: Partial<Record<PaymentLegalBasis, HeadlineAndParagraphs>> = {
   settled: ['现在没有要您还的', '这是按银行到今天的记录。'],
   freed: ['没有要您还的', '这是银行按法院的文书录入的，以您收到的文书为准。'],
   secondary: ['现在不用您还', '您是一般保证人：借款人的财产被强制执行以后还不够的，才由您还。'],
+  collateral_first: [
+    '先用借款人的担保物还',
+    '借款人抵押或者质押的财产不够还的部分，才由您还。要还多少，请问银行或者法院。',
+  ],
   thing: ['不用您另外还钱', '借款没有还清，抵押或者质押的财产可能被拍卖。'],
 }
 

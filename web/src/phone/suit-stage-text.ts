@@ -246,7 +246,7 @@ const describeDecidedSuit = (facts: SuitStageFacts, today: string): HeadlineAndP
     appeal_decided: ['上级法院作出了裁判', judged || unserved],
     mediated: [
       '已经在法院达成调解',
-      s.judged ? judged : '',
+      s.judged || s.further_orders ? judged : '',
       isPaidUp(s) || facts.pay?.kind !== 'unknown'
         ? paidUpOrWaiverNote(s)
         : '请按调解书写的日期和金额还款。不按时还，银行可以申请强制执行。',

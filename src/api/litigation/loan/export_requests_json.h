@@ -1,6 +1,6 @@
 /* Encodes as JSON the staff's requests to export loan data, for the page that lists them. */
 #pragma once
-#include "app/form/form_field.h"
+#include "app/form_field.h"
 #include "api/litigation/loan/loan_export_archive.h"
 
 /* The purposes that a user can state for an export, ending with an empty element. Stored requests

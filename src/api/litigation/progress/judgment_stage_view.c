@@ -8,6 +8,7 @@
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/judged/enter_judgment_details.h"
 #include "app/litigation/judged/enforcement_requests.h"
+#include "app/operative_part_json.h"
 #include "base/beijing.h"
 #include "base/text.h"
 #include "host/json_object_builder.h"
@@ -65,6 +66,30 @@ static void add_rows_for_liable_parties(const struct decided_suit_context *s,
             "is_less", court_reduced_party_liability(&s->debt->claim, as));
         json_array_append_new(stage->facts, fact);
     }
+}
+
+static void add_rows_for_collateral(const struct filed_claim    *claim,
+                                    const struct operative_part *part,
+                                    struct post_judgment_stage  *stage)
+{
+    POOL_EACH(one, part->priorities)
+        if (one->item >= 1 && (size_t)one->item <= claim->collateral.n)
+            json_array_append_new(stage->facts,
+                                  json_pack("{s:s, s:s++, s:b}", "name", "优先受偿", "says",
+                                            claim->collateral.all[one->item - 1], "：",
+                                            priority_labels[one->is_granted], "is_less",
+                                            !one->is_granted));
+    if (part->is_collateral_first)
+        json_array_append_new(stage->facts,
+                              json_pack("{s:s, s:s, s:b}", "name", "实现担保的顺序", "says",
+                                        recourse_labels[true], "is_less", true));
+}
+
+static void add_fee_row(const char *label, int64_t fee, const char *note,
+                        struct post_judgment_stage *stage)
+{
+    if (fee > 0)
+        post_judgment_stage_add_labelled_row(stage, label, sentence_with_yuan_json("", fee, note));
 }
 
 static enum gz_err describe_continuing_interest(const struct operative_part *part, struct buf *out)
@@ -133,9 +158,15 @@ static void add_rows_for_operative_part(const struct decided_suit_context *s,
                                     {"加倍利息", delay_labels[part->delay]},
                                     {"逾期利率", part->late_rate},
                                     {"其他判项", part->other},
+                                    {"另有判项", part->further_orders},
                                     {"裁判理由", part->grounds}};
     add_rows_for_awarded_interest(&s->debt->claim, part, stage);
     add_rows_for_liable_parties(s, part, stage);
+    add_rows_for_collateral(&s->debt->claim, part, stage);
+    add_fee_row("保全费", part->preservation_fee, "，已计入诉讼费", stage);
+    add_fee_row("公告费", part->publication_fee, "，已计入诉讼费", stage);
+    if (part->document_kind == DECIDED_BY_JUDGMENT)
+        add_fee_row("本行负担的诉讼费", part->own_fee, "", stage);
     add_rows_for_ordered_instalments(s, part, stage);
     if (part->late_sum >= 0)
         post_judgment_stage_add_labelled_row(stage, "逾期违约金",
@@ -227,6 +258,7 @@ static void offer_judgment_entry_actions(const struct post_judgment_context *o,
 
 static const char *judgment_outcome_label(const struct judgment_debt_summary *debt)
 {
+    if (debt->operative_part->further_orders[0] != 0) return "另有判项";
     if (debt->decision_kind == DECIDED_BY_SETTLEMENT) return "调解结案";
     if (awarded_sums_total(debt->operative_part->sums) == 0) return "未获支持";
     if (debt->claim.has_unread_amendment && !debt->is_less_than_claimed) return "判项已登记";
@@ -280,6 +312,18 @@ static void add_judgment_document_link(const struct post_judgment_context *o,
             json_sprintf("/api/filings/papers/%s/%zu", o->suit.reference, s.number));
 }
 
+static json_t *describe_comparison(const struct operative_part *p)
+{
+    if (p->further_orders[0] != 0)
+        return json_string("法官确认文书另有判项，系统不计算该部分。请对照文书逐项核对。");
+    if (!p->is_compared)
+        return json_sprintf("法院未能将该判项与文书核对一致，请逐项核对。法院的理由：%s",
+                            p->reason[0] == 0 ? "未说明" : p->reason);
+    return json_string(p->is_text_compared ? "法院已将按该判项生成的主文与文书逐字比对，两者一致。"
+                                           : "法院仅查到各项数字见于文书，未比对主文的文字。"
+                                             "请逐项核对金额、期限和各被告的责任。");
+}
+
 static void offer_to_adopt_court_judgment_terms(const struct post_judgment_context *o,
                                                 const struct court_operative_part  *court_terms,
                                                 struct post_judgment_stage         *stage)
@@ -295,11 +339,10 @@ static void offer_to_adopt_court_judgment_terms(const struct post_judgment_conte
         post_judgment_stage_add_text(stage, json_string(court_terms->differences));
     if (court_terms->remark[0] != 0)
         post_judgment_stage_add_text(stage, json_sprintf("法院的说明：%s", court_terms->remark));
-    if (!court_terms->part.is_compared)
-        post_judgment_stage_add_text(
-            stage,
-            json_sprintf("法院未能将该判项与文书核对一致，请逐项核对。法院的理由：%s",
-                         court_terms->part.reason[0] == 0 ? "未说明" : court_terms->part.reason));
+    post_judgment_stage_add_text(stage, describe_comparison(&court_terms->part));
+    if (court_terms->part.differences.n > 0)
+        json_object_set_new(stage->json, "differences",
+                            orders_differences_encode(court_terms->part.differences));
     json_object_set_new(stage->json, "sums", claimed_vs_awarded_json(debt, &court_terms->part));
     add_rows_for_operative_part(&o->suit, &court_terms->part, stage);
     if (court_terms->fee_payable_to_court > 0)
@@ -335,9 +378,11 @@ static void fill_stage_with_entered_operative_part(const struct post_judgment_co
     const bool is_twice = is_refunded_fee_charged_to_defendants(o);
     const bool is_due = debt->suit->part_due_on.year != 0;
     const bool differs = court_terms != NULL && court_terms->differences[0] != 0;
-    post_judgment_stage_set_status(stage, is_less || is_twice || is_due || differs ? "warn" : "ok",
-                                   is_due ? "法院判项有变更" : judgment_outcome_label(debt),
-                                   iso_date_text_of(debt->decided_on).text);
+    const bool is_in_doubt = suit_judgment_is_in_doubt(debt->suit);
+    post_judgment_stage_set_status(
+        stage, is_less || is_twice || is_due || differs || is_in_doubt ? "warn" : "ok",
+        is_due ? "法院判项有变更" : judgment_outcome_label(debt),
+        iso_date_text_of(debt->decided_on).text);
     if (is_due) post_judgment_stage_add_text(stage, why_judgment_form_not_prefilled(debt));
     if (differs) post_judgment_stage_add_text(stage, json_string(court_terms->differences));
     if (is_twice)

@@ -7,8 +7,6 @@
 
 /* Each list has the label for yes, and then that for no. */
 static const struct form_choice verdicts[] = {{"支持", NULL}, {"不予支持", NULL}, {0}};
-static const struct form_choice sequences[] = {
-    {"先就借款人的担保物受偿", NULL}, {"不分先后", NULL}, {0}};
 static const struct form_choice dismissals[] = {{"驳回", NULL}, {"无", NULL}, {0}};
 static const struct form_choice payees[] = {{FEE_TO_COURT, NULL}, {FEE_TO_PLAINTIFF, NULL}, {0}};
 
@@ -37,19 +35,19 @@ static void declare_choice(struct form *form, const char *key, const char *label
         json_string_value(json_object_get(known, key)));
 }
 
-void ancillary_form_declare(struct form *form, const struct case_with_defendants *c,
-                            const json_t *known)
+struct collateral_names ancillary_form_collateral(const struct case_with_defendants *c,
+                                                  struct memory_pool                *pool)
 {
     const struct filed_suit_defendant_view suit = case_data_for_defence_form(c, 0);
     struct filed_collateral_item           item;
-    size_t                                 n = 0;
-    while (filed_suit_collateral_item_at(&suit, n, &item)) {
-        DEFER(json_unref) json_t         *label = json_sprintf("%s的优先受偿权", item.asset);
-        const struct party_form_field_key field = operative_part_form_key("priority", (int)++n);
-        if (label == NULL) form->failure = GZ_MEMORY;
-        else declare_choice(form, field.key, json_string_value(label), verdicts, known);
-    }
-    if (n > 0) declare_choice(form, "recourse", "实现担保的顺序", sequences, known);
+    struct collateral_names                names = {0};
+    for (size_t i = 0; filed_suit_collateral_item_at(&suit, i, &item); i++)
+        POOL_APPEND(pool, names, &item.asset);
+    return names;
+}
+
+void ancillary_form_declare(struct form *form, const json_t *known)
+{
     declare_choice(form, "termination", "解除合同", verdicts, known);
     declare_choice(form, "other_claims", "其他诉讼请求", dismissals, known);
 }
@@ -59,18 +57,8 @@ static bool is_chosen(const struct form *form, const char *key, const struct for
     return json_member_is(form->values, key, choice->word);
 }
 
-enum gz_err ancillary_form_read(const struct form *form, const struct case_with_defendants *c,
-                                struct memory_pool *pool, struct operative_part *p, struct buf *why)
+enum gz_err ancillary_form_read(const struct form *form, struct operative_part *p, struct buf *why)
 {
-    const struct filed_suit_defendant_view suit = case_data_for_defence_form(c, 0);
-    struct filed_collateral_item           item;
-    for (int n = 1; filed_suit_collateral_item_at(&suit, (size_t)n - 1, &item); n++) {
-        const struct party_form_field_key field = operative_part_form_key("priority", n);
-        const struct collateral_priority  one = {n, is_chosen(form, field.key, verdicts)};
-        if (one.is_granted || is_chosen(form, field.key, verdicts + 1))
-            POOL_APPEND(pool, p->priorities, &one);
-    }
-    p->is_collateral_first = is_chosen(form, "recourse", sequences);
     p->terminates_contract = is_chosen(form, "termination", verdicts);
     p->dismisses_rest = is_chosen(form, "other_claims", dismissals);
     p->preservation_fee = money_fen(json_member_money(form->values, "fee_preservation"));
@@ -85,12 +73,10 @@ enum gz_err ancillary_form_prefill(const struct operative_part *p, json_t *answe
     json_t *values = JSON_OBJECT_OF(
         PUT_IF(p->preservation_fee > 0, "fee_preservation", money_of_fen(p->preservation_fee)),
         PUT_IF(p->publication_fee > 0, "fee_publication", money_of_fen(p->publication_fee)),
-        PUT("recourse", sequences[!p->is_collateral_first].word),
+        PUT("recourse", recourse_labels[p->is_collateral_first]),
         PUT_IF(p->terminates_contract, "termination", verdicts->word),
         PUT("other_claims", dismissals[!p->dismisses_rest].word));
-    POOL_EACH(one, p->priorities)
-        TRY(json_put(values, operative_part_form_key("priority", one->item).key,
-                     json_string(verdicts[!one->is_granted].word)));
+    operative_part_form_prefill_priorities(p->priorities, values);
     return json_object_update_missing(answers, values) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

@@ -95,17 +95,20 @@ static void add_judge_justification_fields(struct form *form, const struct decod
 }
 
 static struct operative_part_form build_operative_part_form(
-    const struct decoded_suit *c, const struct decision_document *decision,
+    const struct case_with_defendants *c, const struct decision_document *decision,
     struct memory_pool *pool)
 {
-    struct operative_part_form f = {decision->kind, days_since_1970_or_zero(decision->decided_on),
+    struct operative_part_form f = {decision->kind,
+                                    days_since_1970_or_zero(decision->decided_on),
                                     .day_base = 360,
                                     .fee_fields = ancillary_form_fee_fields(decision->kind),
-                                    .other_hint = "其他栏目没有的判项，请照文书填写，每项一行。"};
-    POOL_EACH(one, c->filing.parties) {
+                                    .other_hint = "其他栏目没有的判项，请照文书填写，每项一行。",
+                                    .collateral = ancillary_form_collateral(c, pool)};
+    POOL_EACH(one, c->decoded.filing.parties) {
         const struct operative_part_form_defendant d = {one->position, one->label, "",
                                                         LIABLE_UNNAMED};
-        if (one->role == CASE_DEFENDANT && court_case_has_party(&c->status.progress, one->position))
+        if (one->role == CASE_DEFENDANT &&
+            court_case_has_party(&c->decoded.status.progress, one->position))
             POOL_APPEND(pool, f.defendants, &d);
     }
     return f;
@@ -117,11 +120,10 @@ void prefilled_operative_form_fini(struct prefilled_operative_part_form *o)
     pool_fini(&o->pool);
 }
 
-static void declare_order_fields(struct form *form, const struct case_with_defendants *c,
-                                 const struct operative_part_form *f)
+static void declare_order_fields(struct form *form, const struct operative_part_form *f)
 {
     operative_part_form_declare_fields(form, f);
-    if (f->document_kind == DECIDED_BY_JUDGMENT) ancillary_form_declare(form, c, f->initial_values);
+    if (f->document_kind == DECIDED_BY_JUDGMENT) ancillary_form_declare(form, f->initial_values);
 }
 
 /* The proposal may be a stored part, which becomes an unconfirmed one again. */
@@ -152,10 +154,10 @@ enum gz_err prefilled_operative_form_build(const struct case_with_defendants    
     DEFER(json_unref)
     json_t *known = e == GZ_OK ? operative_part_form_answers(&proposed.part) : NULL;
     if (e == GZ_OK) TRY(ancillary_form_prefill(&proposed.part, known));
-    struct operative_part_form f = build_operative_part_form(&c->decoded, decision, &out->pool);
+    struct operative_part_form f = build_operative_part_form(c, decision, &out->pool);
     if (proposed.part.day_base == 0) (void)json_object_del(known, "day_base");
     f.initial_values = known;
-    declare_order_fields(&form, c, &f);
+    declare_order_fields(&form, &f);
     add_judge_justification_fields(&form, &c->decoded, decision);
     TRY(form.failure);
     out->fields = json_incref(form.fields);
@@ -194,13 +196,12 @@ static enum gz_err read_and_compare(const struct case_with_defendants *c,
                                     const struct decision_document    *decision,
                                     struct validated_operative_part *out, struct buf *why)
 {
-    const struct operative_part_form f =
-        build_operative_part_form(&c->decoded, decision, &out->pool);
-    struct operative_part *p = &out->part;
-    declare_order_fields(&out->form, c, &f);
+    const struct operative_part_form f = build_operative_part_form(c, decision, &out->pool);
+    struct operative_part           *p = &out->part;
+    declare_order_fields(&out->form, &f);
     *p = operative_part_form_read(&out->form, &f, &out->pool);
     TRY(form_finish_and_report_errors(&out->form, why));
-    TRY(ancillary_form_read(&out->form, c, &out->pool, p, why));
+    TRY(ancillary_form_read(&out->form, p, why));
     ancillary_orders_finish(c, &out->pool, p);
     p->case_number = pool_copy_string(&out->pool, bytes_str(c->decoded.status.case_number));
     p->pdf_hash = pool_copy_string(&out->pool, bytes_str(decision->sm3));

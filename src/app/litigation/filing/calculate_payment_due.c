@@ -105,6 +105,8 @@ static struct payment_due payment_due_under_decision(const struct payer_liabilit
     if (own->liability == LIABLE_COLLATERAL) return no_payment_due(GROUND_ASSET);
     if (own->liability == LIABLE_GENERAL && !c->has_no_assets)
         return no_payment_due(GROUND_SECONDARY);
+    if (own->is_behind_collateral && !c->has_no_assets)
+        return no_payment_due(GROUND_COLLATERAL_FIRST);
     const enum payment_due_basis ground =
         own->basis == DEBT_SETTLEMENT ? GROUND_MEDIATION : GROUND_JUDGMENT;
     if (own->sums.total == 0) return (struct payment_due){.kind = PAY_UNKNOWN, ground};
@@ -167,7 +169,8 @@ struct date payment_deadline_under_decision(const struct payment_due           *
 {
     if (!c->is_decision_served || !c->debt.is_in_force) return (struct date){0};
     if (due->ground == GROUND_JUDGMENT || due->ground == GROUND_MEDIATION) return due->by;
-    const bool is_bound = due->ground == GROUND_SECONDARY || due->ground == GROUND_ASSET ||
+    const bool is_bound = due->ground == GROUND_SECONDARY ||
+                          due->ground == GROUND_COLLATERAL_FIRST || due->ground == GROUND_ASSET ||
                           due->ground == GROUND_PLAN_BROKEN || due->ground == GROUND_SOLD;
     return is_bound ? c->debt.pay_by : (struct date){0};
 }

@@ -26,11 +26,12 @@ enum payment_due_basis {
     GROUND_MEDIATION_BROKEN,
     /* The court has collected the debt, even if the bank still awaits the money */
     GROUND_ENFORCED,
-    GROUND_SETTLED,   /* the debt, or this person's maximum liability, is paid */
-    GROUND_FREED,     /* the decision asks nothing of this person */
-    GROUND_SECONDARY, /* a general guarantor need not pay until enforcement fails */
-    GROUND_ASSET,     /* this person is liable only up to the asset that he mortgaged or pledged */
-    GROUND_SOLD,      /* the debt is sold, and the bank does not see payments to the buyer */
+    GROUND_SETTLED,          /* the debt, or this person's maximum liability, is paid */
+    GROUND_FREED,            /* the decision asks nothing of this person */
+    GROUND_SECONDARY,        /* a general guarantor need not pay until enforcement fails */
+    GROUND_COLLATERAL_FIRST, /* a guarantor owes only what the borrower's collateral leaves */
+    GROUND_ASSET, /* this person is liable only up to the asset that he mortgaged or pledged */
+    GROUND_SOLD,  /* the debt is sold, and the bank does not see payments to the buyer */
 };
 
 struct payment_due {

@@ -138,13 +138,18 @@ enum gz_err defendant_debt_set_judgment_fields(const struct defendant_judgment_d
 {
     const struct judgment_debt_summary *now = judgment_debt->debt_today;
     const struct judgment_debtor       *debtor = find_defendant_liability(judgment_debt);
-    if (!status->may_see_decision || now->operative_part == NULL || debtor == NULL) return GZ_OK;
+    if (!status->may_see_decision || now->operative_part == NULL) return GZ_OK;
+    json_member_set(debt, "further_orders", bytes_str(now->operative_part->further_orders));
+    if (debtor == NULL || suit_judgment_is_in_doubt(now->suit)) return GZ_OK;
     const bool is_freed = debtor->judged.liability == LIABLE_NONE;
     const bool has_limit = debtor->judged.limit > 0 && !debtor->judged.is_principal_limit;
 
     json_t *judged = JSON_OBJECT_OF(
         PUT("part", liability_codes[debtor->judged.liability]),
         PUT("limit", has_limit ? json_of_money(money_of_fen(debtor->judged.limit)) : json_null()),
+        PUT_IF(debtor->judged.is_principal_limit, "principal_limit",
+               money_of_fen(debtor->judged.limit)),
+        PUT_IF(debtor->is_behind_collateral, "collateral_first", json_true()),
         PUT_IF(debtor->has_used_part_of_cap, "limit_left", money_of_fen(debtor->limit_left)),
         PUT("total", money_of_fen(awarded_sums_total(now->operative_part->sums))),
         PUT("asked", now->claim.has_unread_amendment

@@ -167,7 +167,8 @@ static enum gz_err gather_facts_for_payment_due(const struct loan_as_seen_by_deb
                                 : did_staff_record_service_of_decision(l, suit);
     c->decided_on = suit_summarise_decision(h, suit).on;
     c->plan = repayment_plan_status_after_judgment(&h->plan, held, c);
-    if (!c->is_decision_served || held->part == NULL) return GZ_OK;
+    if (!c->is_decision_served || held->part == NULL || suit_judgment_is_in_doubt(held))
+        return GZ_OK;
     c->mediation_terms = judgment_instalment_status(h, &held->judged, NULL);
     POOL_EACH(e, h->events)
         c->has_no_assets |=

@@ -243,9 +243,14 @@ static enum gz_err calculate_decided_suit_debt(const struct loan_history        
     const struct suit_in_history *suit = loan_history_suit_by_reference(h, scope.suit);
     const struct loan_event      *end = suit_enforcement_completed_event(h, scope.suit);
     TRY(calculate_judgment_debt(h, scope, day, d, NULL));
+    if (end == NULL && suit_judgment_is_in_doubt(suit)) d->sums.paid_on = OWED_NEVER;
     if (end != NULL && d->sums.paid_on == OWED_NEVER)
         TRY(calculate_debt_after_enforcement(h, scope, day, d, NULL));
-    if (suit->part != NULL && scope.party != NULL) limit_debt_to_party(suit, scope.party, day, d);
+    if (suit->part == NULL || scope.party == NULL) return GZ_OK;
+    limit_debt_to_party(suit, scope.party, day, d);
+    d->is_behind_collateral = suit->part->is_collateral_first &&
+                              (d->liability == LIABLE_JOINT || d->liability == LIABLE_GENERAL) &&
+                              loan_history_party_by_key(h, scope.party)->is_guarantor;
     return GZ_OK;
 }
 

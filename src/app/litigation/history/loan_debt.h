@@ -72,6 +72,7 @@ struct loan_debt {
     struct date    bankrupt_on;
     /* How the selected party is liable under the decision, for example as a joint guarantor. */
     enum liability liability;
+    bool           is_behind_collateral; /* He owes only what the borrower's collateral leaves. */
     /* The cap on the selected party's liability (0 if none), and the part of the cap that remains
      * after that party's payments. */
     int64_t        liability_cap, liability_cap_left;

@@ -74,6 +74,17 @@ static bool awards_same_interest(const struct suit_in_history *suit)
            (a->bases_n == 0 || are_dated_sums_equal(a->bases, a->bases_n, b->bases, b->bases_n));
 }
 
+/* An entry that states no priorities differs only if the court refuses one. */
+static bool grants_same_priorities(const struct operative_part *court,
+                                   const struct operative_part *entered)
+{
+    POOL_EACH(one, court->priorities)
+        if (one->is_granted !=
+            (entered->priorities.n == 0 || operative_part_grants_priority(entered, one->item)))
+            return false;
+    return true;
+}
+
 static enum gz_err describe_judgment_term_differences(const struct suit_in_history *suit,
                                                       struct buf                   *out)
 {
@@ -94,6 +105,9 @@ static enum gz_err describe_judgment_term_differences(const struct suit_in_histo
         {"任一期未付的后果", a->instalments_n < 2 || a->is_accelerated == b->is_accelerated},
         {"逾期责任", a->has_delay == b->has_delay && a->late.from == b->late.from &&
                          is_same_rate(0, a->late.rate, 0, b->late.rate)},
+        {"优先受偿权", grants_same_priorities(court, entered)},
+        {"实现担保的顺序", court->is_collateral_first == entered->is_collateral_first},
+        {"另有判项", court->further_orders[0] == 0 || entered->further_orders[0] != 0},
         {"其他判项", strcmp(court->other, entered->other) == 0}};
     for (size_t i = 0; i < COUNT_OF(terms); i++)
         if (!terms[i].is_same) TRY(buf_add_all(out, terms[i].name, "与法院的判项不同。"));

@@ -46,6 +46,23 @@ static const char *find_operative_part_mismatch(const struct suit_as_filed      
     return NULL;
 }
 
+static void copy_unrecorded_members(const struct operative_part *p, struct memory_pool *pool,
+                                    struct operative_part *out)
+{
+    out->dismisses_rest = p->dismisses_rest;
+    out->preservation_fee = p->preservation_fee;
+    out->publication_fee = p->publication_fee;
+    out->is_compared = p->is_compared;
+    out->is_text_compared = p->is_text_compared;
+    out->reason = pool_copy_string(pool, bytes_str(p->reason));
+    POOL_EACH(piece, p->differences) {
+        const struct orders_piece copy = {piece->kind, piece->sentence,
+                                          pool_copy_string(pool, bytes_str(piece->data)),
+                                          pool_copy_string(pool, bytes_str(piece->paper))};
+        POOL_APPEND(pool, out->differences, &copy);
+    }
+}
+
 /* Converts the operative part that the court has sent to the form in which staff's entries are
  * stored. The defendants' share of the court fee counts as debt only if they pay it to the bank. */
 static enum gz_err convert_court_orders_to_staff_entry_format(
@@ -62,8 +79,7 @@ static enum gz_err convert_court_orders_to_staff_entry_format(
     (void)operative_part_record_decode(stored, pool, &court_part->part);
     court_part->terms =
         operative_part_debt_terms(&court_part->part, days_since_1970_or_zero(decided_on), pool);
-    court_part->part.is_compared = p->is_compared;
-    court_part->part.reason = pool_copy_string(pool, bytes_str(p->reason));
+    copy_unrecorded_members(p, pool, &court_part->part);
     court_part->state = COURT_PART_READY;
     return GZ_OK;
 }
@@ -137,6 +153,11 @@ const char *court_operative_part_digest(const struct suit_in_history *suit)
     return is_seen ? suit->court_part->digest : "";
 }
 
+const struct operative_part *court_operative_part_if_ready(const struct suit_in_history *suit)
+{
+    return is_operative_part_in_state(suit, COURT_PART_READY) ? &suit->court_part->part : NULL;
+}
+
 const struct court_operative_part *court_operative_part_to_prefill(
     const struct suit_in_history *suit)
 {
@@ -163,8 +184,12 @@ enum gz_err compare_staff_and_court_operative_parts(struct loan_history    *h,
         TRY(operative_part_describe_differences(h, suit, &differences));
         court_part->differences = pool_copy_string(&h->pool, buf_bytes(&differences));
     }
-    const struct date since = court_part != NULL ? court_part->confirmed_on : entry->on;
-    const bool is_seen = strcmp(entry->court_file_digest, court_operative_part_digest(suit)) == 0;
+    const struct date            since = court_part != NULL ? court_part->confirmed_on : entry->on;
+    /* An older release may have accepted the court's file without its further orders. */
+    const struct operative_part *sent = court_operative_part_if_ready(suit);
+    const bool                   is_seen =
+        strcmp(entry->court_file_digest, court_operative_part_digest(suit)) == 0 &&
+        (sent == NULL || sent->further_orders[0] == 0 || entry->part->further_orders[0] != 0);
     if (!is_seen && (entry->court_file_digest[0] != 0 || differences.n > 0))
         suit->part_due_on = since;
     if (is_seen && differences.n > 0)

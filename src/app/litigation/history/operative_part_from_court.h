@@ -51,7 +51,9 @@ enum gz_err compare_staff_and_court_operative_parts(struct loan_history    *h,
 /* Returns the digest of the file in which the court has sent the operative part, or "" if no such
  * file is available. A new entry by staff stores this digest, to show which version the officer has
  * seen. */
-const char                        *court_operative_part_digest(const struct suit_in_history *suit);
+const char                  *court_operative_part_digest(const struct suit_in_history *suit);
+/* Returns the court's part for the standing decision, or NULL if there is no usable one. */
+const struct operative_part *court_operative_part_if_ready(const struct suit_in_history *suit);
 /* Returns the court's operative part that should prefill the officer's form now, or NULL if there
  * is none or the officer has dealt with it. */
 const struct court_operative_part *court_operative_part_to_prefill(

@@ -51,6 +51,8 @@ bool operative_part_record_decode(const json_t *stored, struct memory_pool *pool
         party.key = json_member_str(row, "key");
         POOL_APPEND(pool, out->liable, &party);
     }
+    (void)collateral_priorities_decode(json_object_get(stored, "priorities"), pool,
+                                       &out->priorities);
     return decode_interest_rates(stored, pool, out) && operative_part_has_usable_rates(out);
 }
 
@@ -94,6 +96,8 @@ enum gz_err operative_part_record_encode(const struct operative_part *p, json_t 
     TRY(json_put(answers, "liable", liable));
     POOL_EACH(one, p->liable)
         TRY(json_append(liable, liable_party_encode(one, json_pack("{s:s}", "key", one->key))));
+    if (p->priorities.n > 0)
+        TRY(json_put(answers, "priorities", collateral_priorities_encode(p->priorities)));
     store_interest_rates(p, answers);
     set_or_remove_json_text(answers, "paper", decided_by_labels[p->document_kind]);
     set_or_remove_json_text(answers, "runs_until",

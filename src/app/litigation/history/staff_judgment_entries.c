@@ -13,9 +13,10 @@ const char *const court_instance_labels[] = {"", "一审", "二审", NULL};
 // clang-format off
 static const char *const entry_texts[] = {
     "event", "title", "suit", "paper", "instance", "rate", "compound_rate", "rate_text", "day",
-    "amount", "way", "voucher_no", "party.name", "lead", "about", "reason", "seized_on", "operative"};
+    "amount", "way", "voucher_no", "party.name", "lead", "about", "reason", "seized_on",
+    "operative"};
 // clang-format on
-static const char *const entry_lists[] = {"liable", "accrues"};
+static const char *const entry_lists[] = {"liable", "accrues", "priorities"};
 
 struct entry_field {
     const char *key;

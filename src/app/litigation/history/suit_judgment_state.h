@@ -20,6 +20,13 @@ static inline bool suit_has_known_decision(const struct loan_history *history, c
     return suit_summarise_decision(history, suit).on.year != 0;
 }
 
+/* Whether the paper may order something other than the entered operative part. Customers are then
+ * told no sum, and payments alone do not settle the suit. */
+static inline bool suit_judgment_is_in_doubt(const struct suit_in_history *suit)
+{
+    return suit->part != NULL && suit->part->further_orders[0] != 0;
+}
+
 /* Restores a decided suit's staff entries and received payments from the cached JSON in
  * suit->judgment_json, because the debt calculation needs them. The history must already have its
  * events and parties. */

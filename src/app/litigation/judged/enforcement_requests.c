@@ -184,16 +184,22 @@ static enum gz_err write_guarantor_requests(const struct judgment_debt_summary *
     POOL_EACH(one, d->liable) {
         const struct liable_party *as = &one->judged;
         const bool                 is_general = as->liability == LIABLE_GENERAL;
-        if (!is_general && as->liability != LIABLE_JOINT) continue;
+        const bool                 is_surety = is_general || as->liability == LIABLE_JOINT;
+        if (!is_surety && as->limit == 0) continue;
         if (party_has_paid_liability_cap(one) || one->ceased_on.year != 0) continue;
         TRY(buf_add_all(out, out->n == 0 ? "" : "；", one->name, "对上述债务"));
+        if (one->is_behind_collateral)
+            TRY(buf_add_all(out, "中以借款人提供的担保物清偿后仍不足的部分",
+                            is_general ? "，" : ""));
         if (is_general) TRY(buf_add_str(out, "就债务人的财产依法强制执行仍不能履行的部分"));
         if (as->limit > 0) {
             TRY(append_prefixed_yuan(as->is_principal_limit ? "在本金最高额" : "在最高额",
                                      as->limit, out));
             TRY(buf_add_str(out, as->is_principal_limit ? "及相应的利息、费用范围内" : "内"));
         }
-        TRY(buf_add_str(out, is_general ? "承担保证责任" : "承担连带清偿责任"));
+        TRY(buf_add_str(out, is_general  ? "承担保证责任"
+                             : is_surety ? "承担连带清偿责任"
+                                         : "承担文书确定的责任"));
         if (one->has_used_part_of_cap)
             TRY(append_prefixed_yuan("，扣除其已经支付的，尚余", one->limit_left, out));
     }
@@ -204,6 +210,16 @@ static enum gz_err write_other_relief_request(const struct judgment_debt_summary
                                               struct buf                         *out)
 {
     return buf_add_str(out, d->operative_part->other);
+}
+
+/* Names the items, because the court's summary in `other` names only their providers. */
+static enum gz_err write_priority_request(const struct judgment_debt_summary *d, struct buf *out)
+{
+    for (size_t i = 0; i < d->claim.collateral.n; i++)
+        if (operative_part_grants_priority(d->operative_part, (int)i + 1))
+            TRY(buf_add_all(out, out->n == 0 ? "申请人在文书确定的范围内优先受偿的担保物为" : "、",
+                            d->claim.collateral.all[i]));
+    return GZ_OK;
 }
 
 static enum gz_err write_overdue_instalments_request(const struct judgment_debt_summary *d,
@@ -248,6 +264,7 @@ enum gz_err enforcement_requests_write_sentences(struct judgment_debt_summary *d
                                              write_instalments_due_sentence,
                                              write_guarantor_requests,
                                              write_other_relief_request,
+                                             write_priority_request,
                                              NULL};
     return write_request_sentences(d, sentences, &d->orders);
 }

@@ -60,14 +60,15 @@ static void read_claimed_sums(const json_t *suit, struct filed_claim *current_cl
         json_integer_value(json_path_get(suit, "claim/notes/0/day_base")) == 365 ? 365 : 360;
 }
 
-static enum gz_err read_collateral_claim_text(const json_t *suit, struct memory_pool *pool,
-                                              struct filed_claim *current_claim)
+static enum gz_err read_claimed_collateral(const json_t *suit, struct memory_pool *pool,
+                                           struct filed_claim *current_claim)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
-    const json_t                    *asset;
-    size_t                           i;
-    json_array_foreach(json_object_get(suit, "collateral"), i, asset)
-        TRY(buf_add_all(&text, i == 0 ? "原告对" : "、", json_member_str(asset, "object")));
+    JSON_EACH(asset, json_object_get(suit, "collateral")) {
+        const char *name = pool_copy_string(pool, json_member_bytes(asset, "object"));
+        POOL_APPEND(pool, current_claim->collateral, &name);
+        TRY(buf_add_all(&text, text.n == 0 ? "原告对" : "、", name));
+    }
     if (text.n > 0) TRY(buf_add_str(&text, "折价或者拍卖、变卖所得的价款优先受偿"));
     current_claim->collateral_claim = pool_copy_string(pool, buf_bytes(&text));
     return GZ_OK;
@@ -208,7 +209,7 @@ enum gz_err filed_claim_read(const struct litigation_context *l, struct loaded_s
         .days_to_pay = decided != NULL && decided->has_number ? decided->number : -1};
     read_sued_parties(history, s->row->reference, suit, pool, out);
     read_claimed_sums(suit, out);
-    TRY(read_collateral_claim_text(suit, pool, out));
+    TRY(read_claimed_collateral(suit, pool, out));
     struct filed_claim_reader x = {l, s->row, out};
     TRY(loaded_suit_get_filings(s, &filings));
     POOL_EACH(f, *filings) TRY(update_claim_from_filing(&x, f));

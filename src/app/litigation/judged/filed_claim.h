@@ -25,8 +25,9 @@ struct filed_claim {
     /* The wording of the claim to priority payment from the collateral, or "" if there is no
      * collateral. */
     const char *collateral_claim;
+    struct collateral_names collateral;
     /* An amendment was filed as a PDF only, so its amounts are unknown. */
-    bool        has_unread_amendment;
+    bool                    has_unread_amendment;
     struct {
         struct sued_party *all; /* the parties who are still sued */
         size_t             n;

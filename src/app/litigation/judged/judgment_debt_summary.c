@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/judged/enforcement_requests.h"
 #include "app/litigation/judged/court_settlement_from_plan.h"
 
@@ -41,6 +42,7 @@ static enum gz_err add_liable_parties(const struct loan_history    *history,
             .name = party->label,
             .is_less_than_claimed = court_reduced_party_liability(&d->claim, given),
             .has_used_part_of_cap = own.liability_cap_left < own.liability_cap,
+            .is_behind_collateral = own.is_behind_collateral,
             .limit_left = own.liability_cap_left,
             .ceased_on = party->gone_on,
             .bankrupt_on = own.bankrupt_on};
@@ -101,12 +103,25 @@ bool court_awarded_less_future_interest(const struct filed_claim    *claim,
             is_awarded_rate_below_claimed(claim->compound_rate, p, ACCRUES_ON_INTEREST));
 }
 
+/* An entry that states no priorities can grant them only in the words of its other orders. */
+static bool lacks_claimed_priority(const struct filed_claim *claim, const struct operative_part *p)
+{
+    if (p->priorities.n == 0) return claim->collateral.n > 0 && strstr(p->other, "优先") == NULL;
+    for (size_t i = 0; i < claim->collateral.n; i++)
+        if (!operative_part_grants_priority(p, (int)i + 1)) return true;
+    return false;
+}
+
 /* Returns whether the court awarded less than the bank claimed. Past interest is compared only as
  * part of the total, because courts often award ordinary, penalty and compound interest in one
  * sum. */
 static bool awards_less_than_claimed(const struct judgment_debt_summary *d)
 {
-    const struct operative_part *p = d->operative_part;
+    const struct operative_part *p = d->operative_part,
+                                *sent = court_operative_part_if_ready(d->suit);
+    if ((sent != NULL && sent->dismisses_rest) || p->is_collateral_first || p->own_fee > 0 ||
+        lacks_claimed_priority(&d->claim, p))
+        return true;
     if (lacks_a_defendant(&d->claim, p) || lacks_interest_up_to_cutoff(&d->claim, p)) return true;
     POOL_EACH(one, d->liable)
         if (one->is_less_than_claimed) return true;

@@ -12,8 +12,9 @@ struct judgment_debtor {
     bool                is_less_than_claimed;
     /* True if the party's liability is capped, and his payments have used up part of the cap. */
     bool                has_used_part_of_cap;
-    int64_t             limit_left;
-    struct date         ceased_on, bankrupt_on; /* ceased_on: the day of death or deregistration */
+    bool        is_behind_collateral; /* He owes only what the borrower's collateral leaves. */
+    int64_t     limit_left;
+    struct date ceased_on, bankrupt_on; /* ceased_on: the day of death or deregistration */
 };
 static inline bool party_has_paid_liability_cap(const struct judgment_debtor *p)
 {

@@ -115,6 +115,7 @@ static json_t *prefill_from_operative_part(const struct decided_suit_context *s,
 {
     json_t *known = json_deep_copy(stored);
     operative_part_form_prefill_interest_rates(part->continuing_interest, part->sums, known);
+    operative_part_form_prefill_priorities(part->priorities, known);
     prefill_party_liabilities(&s->debt->claim, part->liable, unnamed, known);
     return known;
 }
@@ -194,7 +195,8 @@ struct operative_part judgment_form_read_operative_part(struct form             
                                     .fee_fields = fee_fields,
                                     .other_hint =
                                         "如优先受偿权。将原文写入执行申请书，未获支持的请删除。",
-                                    .initial_values = known};
+                                    .initial_values = known,
+                                    .collateral = asked->collateral};
     POOL_EACH(sued, asked->liable) {
         const struct operative_part_form_defendant d = {(int)f.defendants.n + 1, sued->name,
                                                         sued->key, sued->liability};

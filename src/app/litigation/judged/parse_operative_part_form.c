@@ -23,6 +23,9 @@ static enum gz_err check_award_against_claim(const struct decided_suit_context *
         json_member_is(answers, "grounds", ""))
         return refuse(why, GZ_MALFORMED,
                       "“本金”多于请求金额：请核对；文书确实如此的，请写明裁判理由");
+    POOL_EACH(one, p->priorities)
+        if (!one->is_granted && strstr(p->other, s->debt->claim.collateral_claim) != NULL)
+            return refuse(why, GZ_MALFORMED, "“其他判项”仍列有未获支持的优先受偿权：请删除");
     return is_lent ? GZ_OK
                    : refuse(why, GZ_MALFORMED, "“计息截止日”早于放款日：请对照文书核对日期");
 }
@@ -75,6 +78,9 @@ enum gz_err parse_operative_part_form(const struct decided_suit_context *s,
     TRY(check_award_against_claim(s, &p, form.values, why));
     if (json_object_update(entry, form.values) != 0) return GZ_MEMORY;
     TRY(operative_part_record_encode(&p, entry));
+    /* The form has no field for the judge's 另有判项, so that an officer cannot drop it. */
+    const struct operative_part *sent = court_operative_part_if_ready(s->debt->suit);
+    if (sent != NULL) json_member_set(entry, "further_orders", bytes_str(sent->further_orders));
     /* If the judgment refers to the contract's interest rates, store their values with it, so that
      * redrafting the suit later cannot change the judgment debt. */
     const enum continuing_interest_rate_kind runs = p.interest_rule;

@@ -234,6 +234,9 @@ const char *why_no_letter_is_allowed_for_loan(const struct loan_data_for_letters
         return "本案已执行完毕，不能再向债务人催收：款项未到账的，请向法院领款";
     if (d.sums.lacks_late_penalty_figures && is_debt_fully_paid(&d))
         return "调解书的违约责任尚未登记：请先在案件中更正登记，填写逾期违约金或逾期利率";
+    if (is_decided && is_debt_fully_paid(&d) &&
+        suit_judgment_is_in_doubt(loan_history_suit_by_reference(loan->history, suit)))
+        return "已登记的款项已付清，文书的其他内容未计入欠款：请对照文书更正登记";
     if (is_decided && is_debt_fully_paid(&d)) return "按裁判文书已无欠款，无需起草通知";
     if (is_decided && kind == NOTICE_ACCELERATION && loan_sums_total(d.contract_debt) == 0)
         return "借款已经裁判，无需宣布提前到期：如需催收，请起草催收函";

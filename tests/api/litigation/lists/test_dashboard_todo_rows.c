@@ -222,7 +222,7 @@ static void each_unpaid_instalment_of_a_settlement_has_its_row(void **state)
     const struct dated_sum plan[] = {
         {today, 500}, {today + 2, 500}, {today + 30, 500}, {today + 31, 500}};
     struct dated_sum                paid = {today - 1, 600};
-    struct operative_part           part = {0};
+    struct operative_part           part = operative_part_make_empty(DECIDED_BY_SETTLEMENT);
     const struct judged_debt_inputs judged = {
         .terms = {.instalments_n = COUNT_OF(plan), .instalments = plan}, .recoveries = {&paid, 1}};
     give_loan(1, "2026-06-01", "");
@@ -240,7 +240,7 @@ static void a_settlement_without_a_day_of_effect_asks_for_it_and_keeps_its_insta
 {
     (void)state;
     const struct dated_sum          plan = {days_since_1970_or_zero(w.today) + 2, 500};
-    struct operative_part           part = {0};
+    struct operative_part           part = operative_part_make_empty(DECIDED_BY_SETTLEMENT);
     const struct judged_debt_inputs judged = {
         .terms = {.instalments_n = 1, .instalments = &plan, .is_accelerated = true}};
     give_loan(1, "2026-06-01", "");

@@ -7,8 +7,9 @@
 #include "base/text.h"
 #include "host/json_type_conversions.h"
 
-#define CLAIM                                                                                      \
-    "{'notes':[{'no':'JJ-1'}],'claim':{'cutoff':'2026-10-01'},'result':{'principal':'300000.00',"  \
+#define CLAIM_WITH(more)                                                                           \
+    "{" more                                                                                       \
+    "'notes':[{'no':'JJ-1'}],'claim':{'cutoff':'2026-10-01'},'result':{'principal':'300000.00',"   \
     "'interest':'3697.50','penalty':'5002.50','compound':'78.04','costs':'0.00',"                  \
     "'total':'308778.04','notes':[{'principal':'300000.00','interest':'3697.50',"                  \
     "'penalty_rate':'6.525','compound_rate':'6.525'}]}}"
@@ -32,21 +33,25 @@
     "'received_at':'2026-10-09T10:00:00+08:00',"                                                   \
     "'docket':[" REGISTERED "," JUDGMENT_STEP "," BANK_SERVED "," DEBTOR_SERVED "]}"
 
-static struct judged_desk open_claiming(void **state, const char *claim)
+static struct judged_desk open_against(void **state, const char *claim, const char *filing)
 {
     struct judged_desk d = {.sued = draft_suit_saying(state, claim),
                             .officer = {.name = "yu", .branch = "一支行", .role = ROLE_OFFICER},
                             .today = "2027-03-01",
                             .settings = json_object()};
-    add_filing(&d.sued, "S", "{'subject':['JJ-1']," AGAINST(PERSON("林晓岚", LIN)) "}",
-               SERVED_JUDGMENT);
+    add_filing(&d.sued, "S", filing, SERVED_JUDGMENT);
     await_trusted_clock(&d);
     return d;
 }
 
+static struct judged_desk open_claiming(void **state, const char *claim)
+{
+    return open_against(state, claim, "{'subject':['JJ-1']," AGAINST(PERSON("林晓岚", LIN)) "}");
+}
+
 static struct judged_desk open_judged(void **state)
 {
-    return open_claiming(state, CLAIM);
+    return open_claiming(state, CLAIM_WITH(""));
 }
 
 /* Takes the entry over. */
@@ -248,6 +253,116 @@ static void foreign_data_fill_in_no_form(void **state)
     assert_false(is_due(&d));
 }
 
+/* --- what the paper orders beside the sums ---------------------------------------------------- */
+
+#define SECURED(liability) "{'liable':[{'party':2,'part':'debtor'},{'party':3," liability "}],"
+#define JOINT              SECURED("'part':'joint'")
+#define PRIORITIES(second)                                                                         \
+    "'priorities':[{'item':1,'granted':true},{'item':2,'granted':" #second "}]"
+
+static struct judged_desk open_secured(void **state)
+{
+    return open_against(state, CLAIM_WITH("'collateral':[{'object':'房屋'},{'object':'货车'}],"),
+                        "{'subject':['JJ-1']," BOTH "}");
+}
+
+static void what_the_court_refuses_is_not_green_and_not_enforced(void **state)
+{
+    static const struct {
+        const char *part, *state, *requested, *not_requested;
+    } rows[] = {
+        {JOINT PRIORITIES(true) "}", "全部支持", "担保物为房屋、货车", "不足的部分"},
+        {JOINT PRIORITIES(false) "}", "部分支持", "担保物为房屋", "货车"},
+        {JOINT "'other':''}", "部分支持", "连带", "优先"},
+        {JOINT PRIORITIES(true) ",'collateral_first':true}", "部分支持",
+         "担保物清偿后仍不足的部分承担连带", "债务承担连带"},
+        {SECURED("'part':'none'") PRIORITIES(true) "}", "部分支持", "房屋", "连带"},
+        {SECURED("'part':'joint','max':'900.00'") PRIORITIES(true) "}", "部分支持",
+         "最高额900.00元内", "债务承担连带"},
+        {SECURED("'part':'thing','max':'900.00'") PRIORITIES(true) "}", "部分支持",
+         "最高额900.00元内", "连带"},
+        {JOINT PRIORITIES(true) ",'accrues_until':'2027-01-06'}", "部分支持",
+         "（计至2027年1月6日）", "实际清偿"},
+        {JOINT PRIORITIES(true) ",'dismisses_rest':true}", "部分支持", "连带", "驳回"},
+        {JOINT PRIORITIES(true) ",'fee':{'total':'9.00','defendants':'8.00','direct':true}}",
+         "部分支持", "诉讼费8.00元", "诉讼费9"}};
+    DEFER(judged_desk_fini) struct judged_desk d = open_secured(state);
+    size_t                                     wrong = 0;
+    for (size_t i = 0; i < COUNT_OF(rows); i++) {
+        confirm(&d, 10 + (int)i, rows[i].part);
+        assert_true(is_due(&d));
+        take_step(&d, enter_judgment, i == 0 ? "{}" : "{'replaces':true}");
+        DEFER(json_unref) json_t *stage = judgment_stage(&d);
+        char                     *requests = json_dumps(d.debt.orders, 0);
+        if (!json_member_is(stage, "state", rows[i].state) ||
+            json_member_is(stage, "tone", "ok") != (i == 0) || d.history->checks.n > 0 ||
+            strstr(requests, rows[i].requested) == NULL ||
+            strstr(requests, rows[i].not_requested) != NULL) {
+            print_error("error in row %zu: %s %s\n", i, json_member_str(stage, "state"), requests);
+            wrong++;
+        }
+        free(requests);
+    }
+    assert_int_equal(wrong, 0);
+}
+
+static void the_officer_enters_a_refused_priority_by_hand(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_secured(state);
+    take_step(&d, enter_judgment, "{'fee':'0'}");
+    assert_stage_has(&d, "\"state\":\"全部支持\"");
+    assert_int_equal(
+        try_step(&d, enter_judgment, "{'replaces':true,'reason':'看错','priority.2':'不予支持'}"),
+        GZ_MALFORMED);
+    take_step(
+        &d, enter_judgment,
+        "{'replaces':true,'reason':'看错','other':'','priority.1':'支持','priority.2':'不予支持'}");
+    assert_stage_has(&d, "货车：不予支持");
+    confirm(&d, 10, JOINT PRIORITIES(false) "}");
+    assert_false(is_due(&d));
+    confirm(&d, 11, JOINT PRIORITIES(true) ",'collateral_first':true}");
+    assert_stage_has(&d, "优先受偿权与法院的判项不同。实现担保的顺序与法院的判项不同。");
+}
+
+static void further_orders_stay_with_the_entry_and_nothing_is_green(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    take_step(&d, enter_judgment, "{'fee':'0'}");
+    confirm(&d, 10,
+            "{'compared':false,'text_compared':true,'further_orders':'四、支付评估费600元。'}");
+    assert_true(is_due(&d));
+    take_step(&d, enter_judgment, "{'replaces':true}");
+    take_step(&d, enter_judgment, "{'replaces':true,'reason':'删去','further_orders':''}");
+    assert_stage_has(&d, "\"state\":\"另有判项\"");
+    assert_stage_has(&d, "\"tone\":\"warn\"");
+    assert_stage_has(&d, "\"says\":\"四、支付评估费600元。\"");
+    DEFER(json_unref) json_t *replacing = json_sprintf("{'replaces':'%s'}", d.record);
+    take_step(&d, enter_received_enforcement_money,
+              "{'on':'2027-03-01','amount':'319294.86','way':'法院执行款'}");
+    read_debt(&d);
+    assert_true(d.debt.owed.total == 0 && !d.debt.is_paid);
+    confirm(&d, 11, "{}");
+    take_step(&d, enter_judgment, json_string_value(replacing));
+    read_debt(&d);
+    assert_true(d.debt.is_paid);
+}
+
+static void the_page_says_what_the_court_has_compared(void **state)
+{
+    static const char *const cases[][2] = {
+        {"{}", "未比对主文的文字"},
+        {"{'text_compared':true}", "逐字比对，两者一致"},
+        {"{'text_compared':true,'compared':false,'reason':'扫描件'}", "法院的理由：扫描件"},
+        {"{'text_compared':true,'compared':false,'differences':"
+         "[{'kind':'wording','sentence':0,'data':'偿还','paper':'归还'}]}",
+         "\"data\":\"偿还\",\"paper\":\"归还\""}};
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
+        confirm(&d, 10 + (int)i, cases[i][0]);
+        assert_stage_has(&d, cases[i][1]);
+    }
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
@@ -256,6 +371,10 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_difference_that_remains_goes_to_the_reviewer),
         INSTALLED_TEST(a_struck_settlement_gives_no_terms_to_a_later_judgment),
         INSTALLED_TEST(the_form_halves_the_fee_as_the_court_does),
+        INSTALLED_TEST(what_the_court_refuses_is_not_green_and_not_enforced),
+        INSTALLED_TEST(the_officer_enters_a_refused_priority_by_hand),
+        INSTALLED_TEST(further_orders_stay_with_the_entry_and_nothing_is_green),
+        INSTALLED_TEST(the_page_says_what_the_court_has_compared),
         INSTALLED_TEST(foreign_data_fill_in_no_form)};
     assert(argc > 1);
     (void)snprintf(installed_data, sizeof installed_data, "%s/../../data", argv[1]);

@@ -88,6 +88,9 @@ static void a_judgment_asks_each_for_his_own_share(void **state)
     ASSERT_LINE(payment_due_under_plan_or_suit(SURETY, &c), NOTHING, FREED, 0, 0);
     c = judged_case(LIABLE_COLLATERAL, 800);
     ASSERT_LINE(payment_due_under_plan_or_suit(SURETY, &c), NOTHING, ASSET, 0, 0);
+    c = judged_case(LIABLE_JOINT, 800);
+    c.party_share.is_behind_collateral = true;
+    ASSERT_LINE(payment_due_under_plan_or_suit(SURETY, &c), NOTHING, COLLATERAL_FIRST, 0, 0);
     c = judged_case(LIABLE_GENERAL, 800);
     ASSERT_LINE(payment_due_under_plan_or_suit(SURETY, &c), NOTHING, SECONDARY, 0, 0);
     c.has_no_assets = true;

@@ -16,7 +16,8 @@ static struct judgment_debtor liable[] = {
 static struct received_payment paid = {{2026, 5, 1}, 900, .payer = "丁"};
 static struct judgment_entry lead = {ENTRY_IS_ASSET_LEAD, .is_in_force = true, .asset_lead = "丙"};
 static const struct suit_in_history suit = {.entries = {&lead, 1}};
-static const struct operative_part part = {.sums = {.principal = 9000, .fee = 200}, .other = "乙"};
+static const struct operative_part  part = {
+     .sums = {.principal = 9000, .fee = 200}, .other = "乙", .further_orders = ""};
 static const struct judgment_debt_summary not_entered = {&suit, .claim.total = 10000};
 static const struct judgment_debt_summary entered = {&suit,
                                                      .claim.total = 10000,

@@ -2,6 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import EmptyState from '../../common/EmptyState.vue'
+import OrdersDifferences from '../../common/OrdersDifferences.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { getDataOrThrow } from '../../common/client'
 import { useLoad } from '../../common/use-load'
@@ -12,7 +13,7 @@ import EventHistory from '../ui/EventHistory.vue'
 import { formatShortDate } from '../ui/short-date'
 import { sendAction } from '../ui/send-action'
 import PaymentsAndAssets from './PaymentsAndAssets.vue'
-import PaperPages from './PaperPages.vue'
+import PaperAtOrders from './PaperAtOrders.vue'
 import JudgmentAmounts from './JudgmentAmounts.vue'
 import type { ActionHandler, JudgmentStage } from './types'
 
@@ -30,7 +31,8 @@ watch(() => [props.reference, props.reloadTrigger], reload)
 const scans = computed(() => `/api/suits/${props.reference}/evidence`)
 /** The keys of the stages that this component shows, or undefined while they are loading. */
 const stageKeys = computed(() => (error.value ? [] : data.value?.stages.map(({ key }) => key)))
-defineExpose({ stageKeys })
+const showsPaper = computed(() => data.value?.stages.some((stage) => stage.paper && stage.is_due))
+defineExpose({ stageKeys, showsPaper })
 
 /**
  * The URL parameter `?enter=STAGE` opens that stage's first form. The form opens one animation
@@ -92,6 +94,7 @@ const runIn =
           <a v-if="stage.paper" :href="stage.paper">下载文书</a>
         </p>
         <p v-for="words in stage.says" :key="words" class="soft">{{ words }}</p>
+        <OrdersDifferences v-if="stage.differences" :differences="stage.differences" />
         <JudgmentAmounts :stage="stage" />
         <dl v-if="stage.facts.length" class="pairs">
           <template v-for="(fact, i) in stage.facts" :key="i">
@@ -116,7 +119,12 @@ const runIn =
         </details>
         <slot name="stage" :stage="stage.key" />
       </div>
-      <PaperPages v-if="stage.paper && stage.is_due" :key="stage.paper" :url="stage.paper" />
+      <PaperAtOrders
+        v-if="stage.paper && stage.is_due"
+        :key="stage.paper"
+        class="sealed"
+        :url="stage.paper"
+      />
     </section>
   </div>
 </template>
@@ -158,16 +166,22 @@ summary {
   color: var(--ink-2);
   cursor: pointer;
 }
-.paper-pages {
+.sealed {
   grid-column: -2;
 }
 @media (min-width: 1200px) {
   .beside {
-    grid-template-columns: 104px minmax(0, 1fr) minmax(0, 1fr);
+    grid-template-columns: minmax(0, 4fr) minmax(0, 5fr);
   }
-  .paper-pages {
+  .beside h2 {
+    grid-column: 1 / -1;
+  }
+  .beside .what {
+    align-content: start;
+  }
+  .sealed {
     position: sticky;
-    top: 8px;
+    top: 64px;
     align-self: start;
   }
 }

@@ -46,7 +46,7 @@ const assignHearingAttendee = async (action: PageAction, values: Values) => {
 </script>
 
 <template>
-  <div class="stack course">
+  <div class="stack course" :class="{ wide: judgmentPanel?.showsPaper }">
     <DefendantSubmissions
       v-if="data?.defendant_papers"
       :reference="reference"
@@ -115,6 +115,10 @@ const assignHearingAttendee = async (action: PageAction, values: Values) => {
 <style scoped>
 .course {
   grid-template-columns: minmax(0, 1fr);
+}
+/* A decision's PDF needs the sidebar's room to be readable. */
+.wide {
+  grid-column: 1 / -1;
 }
 .stage {
   display: grid;

@@ -57,6 +57,9 @@ static enum gz_err check_enforceable(struct motion_builder              *d,
     if (debt->calculated.sums.lacks_late_penalty_figures && debt->owed.overdue == 0)
         return refuse(d->why, GZ_CONFLICT,
                       "调解书的违约责任尚未登记：请先更正登记，填写逾期违约金或逾期利率");
+    if (json_array_size(debt->orders) == 0 && debt->operative_part->further_orders[0] != 0)
+        return refuse(d->why, GZ_CONFLICT,
+                      "仅余另有判项：属于款项的，请更正登记后再申请；其他内容请由律师起草");
     if (json_array_size(debt->orders) == 0)
         return refuse(d->why, GZ_CONFLICT, "裁判未支持本行任何款项，无需执行");
     return GZ_OK;
@@ -130,6 +133,9 @@ static enum gz_err build_enforcement_form(struct motion_builder *d)
     TRY(check_some_respondent_still_exists(d));
     TRY(motion_watch_repayments_for_changes(d));
     motion_watch_fact_for_changes(d, "判项或者收回的钱", json_incref(d->debt.orders));
+    if (d->debt.operative_part->further_orders[0] != 0)
+        motion_watch_fact_for_changes(d, "另有判项",
+                                      json_string(d->debt.operative_part->further_orders));
     motion_watch_fact_for_changes(d, "裁判生效的日期",
                                   json_of_date(d->debt.calculated.effective_on));
     const struct loan_event *ended = motion_latest_suit_event(d, ON(ENFORCEMENT_ENDED));
@@ -376,6 +382,10 @@ static enum gz_err write_enforcement_application(struct motion_builder *d)
 {
     int64_t asked;
     TRY(calculate_requested_sum(d, &asked));
+    if (d->debt.operative_part->further_orders[0] != 0)
+        motion_add_reviewer_warning(
+            d, json_sprintf("文书另有判项，未写入申请书，请核对金额和被申请人：%s",
+                            d->debt.operative_part->further_orders));
     TRY(warn_of_enforcement_deadline(d));
     DEFER(json_unref)
     json_t *debtors = list_respondent_names(d), *names = motion_join_texts(debtors, NULL, "、");

@@ -1,0 +1,148 @@
+#!/usr/bin/python3
+"""What a judgment orders beside its sums reaches the officer, the enforcement application, the
+phone and /party: first as data, then as 另有判项. All people are invented."""
+import subprocess
+from types import SimpleNamespace
+
+from support.bank.case_commands import PASSWORDS
+from support.bank.staff_ui import run_browser_test
+from support.consortium import Checks, Consortium
+from support.court.court_services import file_and_accept_suits
+from support.court.judgment_files import prefilled_values
+from support.court.judgment_pdfs import PAGE, text_to_pdf
+from support.defendant_portal import DefendantClient
+from support.documents.minimal_files import pdf
+from support.loans.scripted_loan import PASSWORD, CourtStaffClient
+from support.suits import defendant_phone_checks, motions
+from support.suits.settlements import LoanToSettle, SettlementSetup
+from support.waiting import until
+
+check = Checks()
+HOUSE, SHOP, HAND_OVER = "望海街1号房屋", "望海街2号商铺", "被告向原告交还权属证书"
+
+
+def drafting_officer(w):
+    return motions.BankStaffClient(w.courts.pages_port, "yu", PASSWORDS["yu"])
+
+
+class MortgagedLoan(LoanToSettle):
+    def draft(self):
+        officer, path = drafting_officer(self.world), f"suits/{super().draft()['reference']}"
+        owner = officer.must_send(path)["suit"]["defendants"][0]["name"]
+        for thing in (HOUSE, SHOP):
+            officer.must_send(f"{path}/events", {
+                "act": "correct", "form": "thing", "source": "合同原件", "owner": owner,
+                "kind": "抵押", "object": thing, "signed_on": self.world.date_in_days(-400),
+                "registered": "正式登记"}, file=pdf(thing.encode().hex()))
+        return until(super().draft, lambda draft: draft["outcome"] == "drafted")
+
+
+class Suit:
+    def __init__(self, w):
+        self.w, self.loan = w, MortgagedLoan(w, 0)
+        status = file_and_accept_suits(w.desk, w.courts, [self.loan.suit])[self.loan.suit]
+        clerk, self.judge = (CourtStaffClient(w.court_port, w.platform, role, role, status["court"])
+                             for role in ("clerk", "judge"))
+        clerk.sign_in()
+        self.judge.sign_in()
+        self.case, self.judged = f"cases/ccb.sd/{self.loan.suit}", f"suits/{self.loan.suit}/judged"
+        self.form = f"{self.case}/operative"
+        self.places = [party["place"] for party in self.judge.ask(self.case)["parties"]]
+        for place in self.places[1:]:
+            self.enter("served", party=place)
+        self.phone, self.visitor = self.loan.guarantors[0], DefendantClient(w.court_port + 1)
+        code = clerk.ask(f"{self.case}/defendants/{self.places[2]}", {"act": "hand_out"})["code"]
+        self.access = {"case_number": status["case_number"], "number": self.phone.number,
+                       "code": code}
+
+    def enter(self, code, text_of_paper=None, **members):
+        paper = ("paper/1", ("判决书.pdf", text_to_pdf(text_of_paper))) if text_of_paper else ()
+        self.judge.ask(f"{self.case}/docket", {"code": code, **members}, *paper)
+
+    def await_stage(self, state):
+        return until(lambda: self.w.officer.ask(self.judged)["stages"],
+                     lambda stages: stages and stages[-1]["state"] == state)[-1]
+
+    def party_page(self):
+        self.visitor.start_session(**self.access)
+        return self.visitor.get("suit")[1]["served"]["judgment"]
+
+    def browse(self, step):
+        environment = {
+            "BANK": f"http://127.0.0.1:{self.w.courts.pages_port}", "PASSWORD": PASSWORD,
+            "PARTY": f"http://127.0.0.1:{self.w.court_port + 1}/party", "SUIT": self.loan.suit,
+            "PHONE_PASSWORD": defendant_phone_checks.PASSWORD, "STEP": step,
+            **{key.upper(): value for key, value in self.access.items()}}
+        assert run_browser_test(SimpleNamespace(environment=environment), "further_orders", [])
+        self.phone.sign_in()
+        self.w.officer.sign_in()
+
+
+def decide(s):
+    """Serves a judgment that prints the returned answers. A first paper elicits their text."""
+    s.enter("decision", "判决如下：\n照数还钱。", result="judgment")
+    answers = prefilled_values(s.judge.ask(s.form)) | {
+        f"liable.{s.places[2]}": "连带责任", f"max.{s.places[2]}": "1000", "days": "60",
+        "runs_until": "生效之日", "priority.1": "支持", "priority.2": "不予支持",
+        "recourse": "先就借款人的担保物受偿", "other": HAND_OVER}
+    pieces = s.judge.ask(f"{s.form}/comparison", answers)["differences"]
+    docket = [entry["code"] for entry in s.judge.ask(s.case)["docket"]]
+    s.enter("struck", entry=docket.index("decision") + 1, text="登记有误")
+    s.enter("decision", "\n".join([
+        *(f"本院查明第{n}项事实。" for n in range(PAGE + 12)), "判决如下：",
+        "".join(one["data"] for one in pieces),
+        "如不服本判决，可以上诉。", *(f"附表第{n}行" for n in range(40))]), result="judgment")
+    check("the paper agrees", s.judge.ask(s.form, answers)["is_compared"])
+    for place in s.places:
+        s.enter("decision_served", party=place)
+    return answers
+
+
+def check_data(s):
+    s.await_stage("法院判项待采用")
+    s.browse("data")
+    check("the guarantor is asked for nothing yet",
+          s.phone.ask("home")["loans"][0]["pay"] is None)
+
+
+def check_further_orders(s, answers):
+    s.judge.ask(s.form, answers | {"other": "", "difference": "另有判项", "reason": "登记有误"})
+    s.await_stage("法院判项有变更")
+    s.browse("further")
+    check("/party gets no sums", "operative" not in s.party_page())
+    s.enter("effective", on=s.w.date_in_days(0), text="各方放弃上诉")
+    pay = until(lambda: s.loan.phone.ask("home")["loans"][0]["pay"], lambda pay: pay["by"])
+    check("nor does the borrower, who still has his sixty days",
+          pay["amount"] is None and s.loan.phone.suit_status()["owed"] is None
+          and "owed" not in s.loan.phone.ask(s.loan.path)
+          and pay["by"] == s.visitor.get("suit")[1]["served"]["judgment"]["pay_by"]
+          >= s.w.date_in_days(60), pay)
+
+
+def check_enforcement(s):
+    debt = s.w.officer.ask(s.judged)["debt"]
+    check("enforcement waits for the sixty days", debt["enforce_from"] > s.w.date_in_days(60), debt)
+    s.w.restart_days_later(75)
+    officer = drafting_officer(s.w)
+    motion = motions.draft(officer, s.loan.suit, "enforcement")
+    check("the reviewer is warned", any(HAND_OVER in one for one in motion["notices"]), motion)
+    paper = officer.must_send(f"{motions.motion_api_path(motion)}/papers/1")
+    text = "".join(subprocess.check_output(["pdftotext", "-", "-"], input=paper).decode().split())
+    check("the application keeps to the judgment",
+          f"担保物为{HOUSE}" in text and "仍不足的部分在最高额1,000.00元内" in text
+          and SHOP not in text and "实际清偿之日" not in text, text)
+
+
+def main():
+    with Consortium() as chain:
+        port = chain.base_port + 5
+        s = Suit(SettlementSetup(chain, check, SimpleNamespace(court_port=port, port=port)))
+        answers = decide(s)
+        check_data(s)
+        check_further_orders(s, answers)
+        check_enforcement(s)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
