@@ -118,6 +118,7 @@ def looking(check, cluster):
     check("never says 「一切正常」: the members have no tunnel, as it was declared",
           "一切正常" not in text and "运行正常，但与申报不同" in text and
           "未使用国密隧道" in seen.stdout, text + seen.stdout)
+    check("it says what it does not check", "不含磁盘和内存的告警" in text, text)
     found = processes.get(f"{urls[2]}/chain?q={fingerprint}")[1].decode()
     check("it finds a fingerprint", "第 4 条" in found, found)
     text = processes.get(urls[2] + "/chain?q=%3Cscript%3E")[1].decode()

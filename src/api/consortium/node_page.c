@@ -138,7 +138,10 @@ static enum gz_err add_alarms(const struct seen *s, struct buf *out)
         const char *decided = standing_sentence(s, m->name);
         TRY(add_alarm(decided != NULL, m->name, decided, &n, out));
     }
-    return n > 0 ? GZ_OK : add_all_well(s, out);
+    if (n > 0) return GZ_OK;
+    TRY(add_all_well(s, out));
+    return buf_add_str(out, "<p class=\"note\">本页不检查区块是否落后，也不含磁盘和内存的告警："
+                            "请运行 guzheng chain status。</p>");
 }
 
 /* --- this node -------------------------------------------------------------------------------- */
