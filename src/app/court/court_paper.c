@@ -50,7 +50,7 @@ enum gz_err court_paper_check_case(const struct court_staff_context *d,
     struct decision_number_case known = {c.status.case_number, &c.status.progress.docket, false};
     POOL_EACH(party, c.filing.parties)
         if (party->role == CASE_DEFENDANT &&
-            judgment_heading_mentions(&head, decoded_suit_party_name(&c, party->position)))
+            judgment_heading_names_party(&head, decoded_suit_party_name(&c, party->position)))
             known.is_defendant_named = true;
     return decision_number_check(&head, code, &known, why);
 }

@@ -34,11 +34,12 @@ static enum gz_err check_appeal_number(const struct paper_head           *head,
     if (registered != NULL)
         return refuse_all(why, GZ_MALFORMED, "文书的案号", head->case_number, "与“二审立案”登记的“",
                           registered->text, "”不符：请核对文件；登记有误的，请先撤销该记录");
-    if (!judgment_heading_text_has_number(head->opening, "初")) return GZ_OK;
-    if (c->case_number[0] == 0 ? c->is_defendant_named
-                               : judgment_heading_mentions(head, c->case_number))
+    const bool cites_first =
+        c->case_number[0] != 0 && judgment_heading_text_has_number(head->opening, "初");
+    if (cites_first ? judgment_heading_mentions(head, c->case_number) : c->is_defendant_named)
         return GZ_OK;
-    return refuse_all(why, GZ_MALFORMED, "文书", head->case_number, "所列的一审案号不是本案的",
+    return refuse_all(why, GZ_MALFORMED, "文书", head->case_number,
+                      cites_first ? "所列的一审案号不是本案的" : "未写明本案的被告或案号",
                       c->case_number,
                       "：请核对文件；确属本案的，请先登记“二审立案”，在说明中填写二审案号");
 }

@@ -5,7 +5,7 @@
 #include "base/text.h"
 
 #define GAP_MARK "【请补充】"
-enum { HEAD_SIZE = 4096, ORDER_START_RUNES = 30 };
+enum { HEAD_SIZE = 4096, TITLE_OFFSET_MAX = 300, ORDER_START_RUNES = 30 };
 
 static bool is_character_in_set(uint32_t rune, const char *characters)
 {
@@ -63,6 +63,16 @@ static bool copy_first_case_number(const char *text, char out[PAPER_NUMBER_SIZE]
     return false;
 }
 
+/* A stamp above the title, such as 送达被告, does not end the heading. Returns the offset of a
+ * title's last character if it stands near the top and a case number follows it, and otherwise 0.
+ */
+static size_t find_numbered_title(const char *text)
+{
+    const char *end = strstr(text, "书(");
+    if (end == NULL || end - text > TITLE_OFFSET_MAX) return 0;
+    return case_number_length(end + strlen("书")) > 0 ? (size_t)(end - text) : 0;
+}
+
 /* Reads the title and case number of a court document. A case number below the title is preferred
  * to one above it. */
 struct paper_head judgment_heading_read(struct bytes pages)
@@ -73,8 +83,9 @@ struct paper_head judgment_heading_read(struct bytes pages)
     struct paper_head head = {0};
     char              text[HEAD_SIZE];
     copy_normalised_text(pages, text, sizeof text);
+    const size_t stamps = find_numbered_title(text);
     for (size_t i = 0; i < COUNT_OF(body_words); i++) {
-        char *body = strstr(text, body_words[i]);
+        char *body = strstr(text + stamps, body_words[i]);
         if (body != NULL) *body = 0;
     }
     copy_normalised_text(pages, head.opening, sizeof head.opening);
@@ -112,6 +123,20 @@ bool judgment_heading_mentions(const struct paper_head *head, const char *words)
     char folded[HEAD_SIZE];
     copy_normalised_text(bytes_str(words), folded, sizeof folded);
     return folded[0] != 0 && strstr(head->opening, folded) != NULL;
+}
+
+bool judgment_heading_names_party(const struct paper_head *head, const char *name)
+{
+    char folded[HEAD_SIZE];
+    copy_normalised_text(bytes_str(name), folded, sizeof folded);
+    for (const char *at = head->opening; folded[0] != 0 && (at = strstr(at, folded)) != NULL;) {
+        size_t size = 0;
+        at += strlen(folded);
+        if (*at == 0 ||
+            is_character_in_set(text_next_rune(bytes_str(at), &size), ",。、;:(-—与因名的住"))
+            return true;
+    }
+    return false;
 }
 
 bool judgment_heading_text_has_number(const char *text, const char *kind)

@@ -21,8 +21,10 @@ struct paper_head judgment_heading_read(struct bytes pages);
 bool judgment_heading_has_case_number(const struct paper_head *head, const char *case_number);
 /* Whether the short `text` holds the heading's case number, apart from a suffix such as 之一. */
 bool judgment_heading_is_numbered_in(const struct paper_head *head, const char *text);
-/* Whether the document's first pages hold this name or number. False for "". */
+/* Whether the document's first pages hold this number. False for "". */
 bool judgment_heading_mentions(const struct paper_head *head, const char *words);
+/* Whether they hold this name, and not only a longer one that begins with it. */
+bool judgment_heading_names_party(const struct paper_head *head, const char *name);
 /* Whether `text` holds a case number that contains `kind`, such as 终. */
 bool judgment_heading_text_has_number(const char *text, const char *kind);
 
