@@ -22,6 +22,7 @@ from support.court.undefended_cases import UndefendedCases
 check = Checks()
 AMOUNT = r"[\d,.]+元"
 FUTURE_COMPOUND = ("，以利息[^<]*?的复利", "")
+FREEING = "保证人对复利不承担责任"
 LAWYER = "被告于本判决生效之日起十日内支付律师费6,000元"
 
 
@@ -32,6 +33,7 @@ def ordinary_edits(known, plaintiff, guarantor):
         "a freed guarantor": (
             [(f"被告{name}[^<]*追偿", f"驳回原告{plaintiff}对被告{name}的诉讼请求"),
              (f"、被告{name}共同负担", "负担")], {f"liable.{place}": "不承担责任"}),
+        "a freeing order beside the guarantor's": ([("追偿。", f"追偿；四、{FREEING}。")], None),
         "sixty days": ([("十日内", "六十日内")], {"days": "60"}),
         "a lower principal in the first order only": (
             [(f"借款本金{AMOUNT}", "借款本金46,500.00元")], None),
@@ -114,6 +116,9 @@ def check_ordinary_edit(case, name, pdf, changes):
     check(f"{name}: no key confirms it, and 仅文字不同 is not offered",
           not seen["is_matching"] and seen["choices"] == ["另有判项"] and not seen["needs_reason"]
           and case.is_refused(known) and case.is_refused(known | {"difference": "仅文字不同"}), seen)
+    if name == "a freeing order beside the guarantor's":
+        check("it does not agree by being copied into 其他判项",
+              case.is_refused(known | {"other": FREEING}))
     if changes:
         again = case.judge.ask(f"{case.form}/comparison", known | changes)
         check(f"{name}: the changed form prints the paper's text",

@@ -3,14 +3,14 @@
 #include "base/text.h"
 
 enum {
-    /* The alignment prefers few long differences to many short ones, so a single character that
-     * happens to match does not split a difference. A number, name or term does. */
+    /* The alignment prefers few long differences to many short ones, so a single neutral word
+     * that happens to match does not split a difference. */
     PLAIN_GAIN = 2,
     MATERIAL_GAIN = 5,
     DIFFERENCE_COST = 3,
     ALIGNMENT_CELLS_MAX = 25 * 1000 * 1000, /* Beyond this, the middle is one difference. */
-    CLAUSE_WORDS = 8, /* A difference of so many words is a clause, whatever it says. */
-    /* Orders are rewritten if less than these shares of both texts, in per cent, are common. */
+    /* Orders are rewritten if less than all these shares, in per cent, are common. */
+    KEPT_OF_FIRST_ORDER = 88,
     KEPT_OF_DATA = 70,
     KEPT_OF_PAPER = 85,
     PIECE_OVERHEAD = 64, /* The bytes that a piece takes in JSON beside its texts. */
@@ -18,18 +18,12 @@ enum {
 
 static bool is_material_word(const struct orders_word *w)
 {
-    return w->kind >= WORD_TERM;
+    return w->kind >= WORD_CHARACTER;
 }
 
-static bool are_equal_words(const struct orders_word *a, const struct orders_word *b)
-{
-    return a->kind == b->kind && a->unit == b->unit && a->key == b->key;
-}
-
-/* The last order ends with 。 and the others with ；, so an added order changes its neighbour. */
 static bool can_align(const struct orders_word *a, const struct orders_word *b)
 {
-    return are_equal_words(a, b) || (a->kind == WORD_STOP && b->kind == WORD_STOP);
+    return a->kind == b->kind && a->unit == b->unit && a->key == b->key;
 }
 
 /* --- aligning the words ----------------------------------------------------------------------- */
@@ -124,16 +118,11 @@ static struct side take_unpaired(struct side *s)
     return take_words(s, n);
 }
 
-/* An unknown character can lengthen a name (李芳芳) or change the unit of a number (十个工作日). */
-static bool is_material_change(struct side changed, struct side whole)
+static bool is_material_change(struct side changed)
 {
-    for (const struct orders_word *w = changed.words; w < changed.words + changed.n; w++) {
-        const bool follows_value = w > whole.words && w[-1].kind >= WORD_NAME;
-        const bool precedes_name = w + 1 < whole.words + whole.n && w[1].kind == WORD_NAME;
-        if (is_material_word(w) || (w->kind == WORD_CHARACTER && (follows_value || precedes_name)))
-            return true;
-    }
-    return changed.n >= CLAUSE_WORDS;
+    for (size_t i = 0; i < changed.n; i++)
+        if (is_material_word(&changed.words[i])) return true;
+    return false;
 }
 
 /* Takes paired words up to the next difference or the end of the sentence. */
@@ -141,39 +130,51 @@ static struct run take_paired(struct side *data, struct side *paper)
 {
     size_t n = 0;
     while (n < data->n && n < paper->n && data->is_paired[n] && paper->is_paired[n] &&
-           are_equal_words(&data->words[n], &paper->words[n]))
+           data->words[n].spelling == paper->words[n].spelling)
         if (data->words[n++].kind == WORD_STOP) break;
     if (n == 0) return (struct run){PIECE_WORDING, take_words(data, 1), take_words(paper, 1)};
     return (struct run){PIECE_SAME, take_words(data, n), take_words(paper, n)};
 }
 
-static struct runs cut_into_runs(struct side all_data, struct side all_paper,
-                                 struct memory_pool *pool)
+static struct runs cut_into_runs(struct side data, struct side paper, struct memory_pool *pool)
 {
     struct runs runs = {0};
-    for (struct side data = all_data, paper = all_paper; data.n + paper.n > 0;) {
+    while (data.n + paper.n > 0) {
         struct run run = {PIECE_WORDING, take_unpaired(&data), take_unpaired(&paper)};
         if (run.data.n + run.paper.n == 0) run = take_paired(&data, &paper);
-        else if (is_material_change(run.data, all_data) || is_material_change(run.paper, all_paper))
+        else if (is_material_change(run.data) || is_material_change(run.paper))
             run.kind = PIECE_MATERIAL;
         POOL_APPEND(pool, runs, &run);
     }
     return runs;
 }
 
-static enum orders_verdict judge_runs(struct runs runs, size_t data_n, size_t paper_n)
+/* Whether less than this share of the words is paired. */
+static bool keeps_less_than(struct side s, size_t percent)
 {
-    enum orders_piece_kind worst = PIECE_SAME;
-    size_t                 common = 0;
+    size_t kept = 0;
+    for (size_t i = 0; i < s.n; i++) kept += s.is_paired[i];
+    return 100 * kept < percent * s.n;
+}
+
+/* A dismissal has little in common with an award, but the form can print it. */
+static bool is_rewritten(struct side data, struct side paper, struct bytes paper_text)
+{
+    struct side first = {data.words, data.is_paired, 0};
+    while (first.n < data.n && data.words[first.n].kind != WORD_STOP) first.n++;
+    return keeps_less_than(first, KEPT_OF_FIRST_ORDER) && keeps_less_than(data, KEPT_OF_DATA) &&
+           keeps_less_than(paper, KEPT_OF_PAPER) &&
+           !bytes_starts(paper_text, BYTES_LIT("驳回原告"));
+}
+
+static enum orders_verdict judge_runs(struct runs runs)
+{
+    enum orders_verdict verdict = ORDERS_EQUAL;
     POOL_EACH(run, runs) {
-        if (run->kind == PIECE_SAME) common += run->data.n;
-        if (run->kind > worst) worst = run->kind;
+        if (run->kind == PIECE_MATERIAL) return ORDERS_DIFFER_MATERIALLY;
+        if (run->kind == PIECE_WORDING) verdict = ORDERS_DIFFER_IN_WORDING;
     }
-    if (worst == PIECE_SAME) return ORDERS_EQUAL;
-    if (worst == PIECE_WORDING) return ORDERS_DIFFER_IN_WORDING;
-    return 100 * common < KEPT_OF_DATA * data_n && 100 * common < KEPT_OF_PAPER * paper_n
-               ? ORDERS_REWRITTEN
-               : ORDERS_DIFFER_MATERIALLY;
+    return verdict;
 }
 
 /* --- listing the sentences that differ -------------------------------------------------------- */
@@ -192,11 +193,12 @@ static struct runs take_sentence(struct runs *rest)
     return sentence;
 }
 
-/* A sentence's final mark is not worth a row beside material differences. */
+/* An added order turns its neighbour's 。 into ；, which is not worth a row. */
 static bool is_worth_showing(struct runs sentence, enum orders_verdict verdict)
 {
     POOL_EACH(run, sentence) {
-        const bool is_final_mark = run->data.n > 0 && run->data.is_paired[0];
+        const bool is_final_mark =
+            run->data.n > 0 && run->data.is_paired[0] && run->data.words->kind == WORD_STOP;
         if (run->kind != PIECE_SAME && (!is_final_mark || verdict == ORDERS_DIFFER_IN_WORDING))
             return true;
     }
@@ -252,7 +254,9 @@ enum gz_err orders_comparison_make(struct bytes data, struct bytes paper, struct
     pair_words(ours, theirs, &scratch);
     const struct runs runs = cut_into_runs(ours, theirs, &scratch);
     TRY(pool_check_for_failed_allocation(&scratch));
-    out->verdict = judge_runs(runs, ours.n, theirs.n);
+    out->verdict = judge_runs(runs);
+    if (out->verdict == ORDERS_DIFFER_MATERIALLY && is_rewritten(ours, theirs, paper))
+        out->verdict = ORDERS_REWRITTEN;
     out->differences = list_differences(runs, out->verdict, pool);
     return pool_check_for_failed_allocation(pool);
 }

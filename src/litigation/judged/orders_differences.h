@@ -6,8 +6,7 @@
 enum orders_piece_kind {
     PIECE_SAME,
     PIECE_WORDING,
-    /* The difference holds an amount, rate, period, date, party, kind of liability or end of
-     * interest, or it is a whole clause. */
+    /* The difference may change a right: it has more than synonyms and neutral words. */
     PIECE_MATERIAL,
 };
 /* A run of words, as each side writes it. A side that lacks the words has "". */

@@ -2,21 +2,18 @@
 
 #include "base/text.h"
 
-/* Each word of these lists ends with a blank. The longest word that fits is taken. */
+/* A blank ends each word of these lists, and a slash separates its synonyms. The longest word that
+ * fits is taken. A judge can add, drop or exchange a neutral word without changing a right. */
 static const uint32_t neutral_words[] =
-    U"偿还 归还 返还 偿付 清偿 支付 给付 付清 交纳 缴纳 负担 承担 应当 人民币 之日 本判决 期间 其间 "
-    U"应 须 于 在 自 向 对 就 的 与 和 及 、 , : ( ) ";
+    U"偿还 归还 返还 偿付 清偿 支付 给付 付清 还清 交纳 缴纳 负担 承担 一次性 人民币 借款 贷款 尚欠 所欠 "
+    U"应当 应该 应 必须 须 如果 如 若 则 依照 按照 依据 根据 依法 依约 按 规定 指定 确定 相应 予以 "
+    U"本判决书 本判决 判决书 判决 本案 案件 中华人民共和国 之日 期间 其间 期限 计算 计付 计收 计 标准 作为 为 "
+    U"于 在 自 从 起 后 止 向 对 就 以 的 之 其 与 和 及 以及 并 且 、 , . : ( ) 《 》 “ ” ";
+/* These words are marked as a whole. Only a synonym can replace one of them harmlessly. */
 static const uint32_t material_terms[] =
-    /* Sums and rates */
-    U"本金 利息 罚息 复利 息 违约金 律师 受理费 保全费 公告费 费 基数 利率 LPR 浮 倍 半 元 万 亿 千 百 % "
-    U"增加 减少 扣除 余款 退还 "
-    /* Periods, and the end of interest */
-    U"年 月 日 天 周 季 日内 日前 立即 生效 送达 作出 起诉 届满 实际清偿 到期 逾期 顺延 分期 暂 "
-    /* Parties */
-    U"原告 被告 第三人 借款人 保证人 案外人 配偶 本院 "
-    /* Kinds of liability */
-    U"连带 一般 补充 共同 按份 分别 各自 平均 赔偿 保证 担保 抵押 质押 优先 顺位 追偿 遗产 最高 为限 范围内 "
-    U"部分 全部 其他 驳回 解除 撤销 放弃 自愿 可以 有权 不 未 无 非 免 仅 只 先 但 除 ";
+    U"生效/发生法律效力 实现债权的费用/律师费/律师代理费 日内/天内/日之内 截至/截止/截止到 或者/或 "
+    U"实际清偿/实际付清/实际还清 退还/退回 预交/预缴 本金 利息 罚息 复利 违约金 原告 被告 借款人 连带 一般 "
+    U"其他 其中 ";
 
 /* A text without white space. */
 struct folded_text {
@@ -64,11 +61,14 @@ static size_t common_length(const uint32_t *text, const uint32_t *word)
 static void match_listed_word(const uint32_t *text, const uint32_t *list,
                               enum orders_word_kind kind, struct word_match *best)
 {
-    for (const uint32_t *word = list; *word != 0; word++) {
-        const size_t n = common_length(text, word);
-        if (word[n] == ' ' && n > best->length)
-            *best = (struct word_match){{kind, .key = word - list}, n};
-        while (*word != ' ') word++;
+    struct orders_word listed = {.kind = kind};
+    for (const uint32_t *at = list; *at != 0; at++, listed.spelling++) {
+        const uint32_t *word = at;
+        while (*at != ' ' && *at != '/') at++;
+        const size_t n = (size_t)(at - word);
+        if (n > best->length && common_length(text, word) >= n)
+            *best = (struct word_match){listed, n};
+        listed.key += *at == ' ';
     }
 }
 
@@ -82,7 +82,7 @@ static struct word_match match_word(const uint32_t *text, const struct folded_te
             best = (struct word_match){{WORD_NAME, .key = i}, names[i].n};
     match_listed_word(text, material_terms, WORD_TERM, &best);
     match_listed_word(text, neutral_words, WORD_NEUTRAL, &best);
-    match_listed_word(text, U"。 ; ", WORD_STOP, &best);
+    match_listed_word(text, U"。/; ", WORD_STOP, &best);
     return best.length > 0 ? best : (struct word_match){{WORD_CHARACTER, .key = *text}, 1};
 }
 

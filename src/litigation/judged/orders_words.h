@@ -4,19 +4,20 @@
 #include "litigation/memory_pool.h"
 
 enum orders_word_kind {
-    WORD_CHARACTER, /* One character that belongs to no known word. */
-    WORD_NEUTRAL,   /* Punctuation, or a known word that decides nothing, such as 偿还. */
-    WORD_STOP,      /* The end of a sentence. */
+    WORD_NEUTRAL, /* Punctuation, or a known word that decides nothing, such as 偿还. */
+    WORD_STOP,    /* The end of a sentence. */
     /* A difference in any of the following kinds is material. */
+    WORD_CHARACTER, /* One character that belongs to no known word. */
     WORD_TERM,
     WORD_NAME,
     WORD_NUMBER,
 };
 struct orders_word {
     enum orders_word_kind kind;
-    struct bytes          text; /* As it is written. The words' texts adjoin each other. */
-    int                   unit; /* A number's unit. */
-    exact                 key;  /* Equal words have the same kind, unit and key. */
+    struct bytes          text;     /* As it is written. The words' texts adjoin each other. */
+    int                   unit;     /* A number's unit. */
+    exact                 key;      /* Synonyms have the same kind, unit and key. */
+    int                   spelling; /* Equal words also have the same spelling. */
 };
 struct orders_words {
     struct orders_word *all;

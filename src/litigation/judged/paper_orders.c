@@ -6,8 +6,9 @@
 #define NOT_FOUND    SIZE_MAX
 enum {
     MARGIN_LINES = 3,  /* Heads and page numbers stand within so many lines of a page's edge. */
+    TITLE_LINES = 5,   /* A head can repeat one of the first lines, such as the case number. */
     NEARBY_PAGES = 2,  /* Left and right pages can have different heads. */
-    LEAD_IN_REST = 60, /* The most bytes between a lead-in and its colon. */
+    LEAD_IN_REST = 60, /* The most bytes between a 调解书's lead-in and its colon. */
 };
 enum page_edge { PAGE_TOP, PAGE_BOTTOM };
 
@@ -91,7 +92,8 @@ static size_t skip_digits(struct bytes text, size_t at)
 static bool is_page_number(struct bytes line, size_t number)
 {
     const char *const *marks = PHRASES("-", "－", "—", "–", "―", "─", "·", "页", "/", "／");
-    const char *const *fillers = PHRASES("第", "共", ",", "，", "(", ")", "（", "）");
+    const char *const *fillers = PHRASES("第", "共", ",", "，", "(", ")", "（", "）", "一", "二",
+                                         "三", "四", "五", "六", "七", "八", "九", "十");
     uint64_t           bare = 0;
     if (text_to_u64(line, number, &bare) == GZ_OK) return bare > 0 && bare + 1 >= number;
     for (size_t at = 0, size = 0; (at = skip_digits(line, at)) < line.n; at += size) {
@@ -130,6 +132,8 @@ static bool is_running_head(struct paper_pages pages, size_t index, enum page_ed
         nearby++;
         repeats += is_prose ? bytes_eq(line, other) : is_same_head(line, other);
     }
+    for (size_t i = 0; index > 0 && !is_prose && i < TITLE_LINES; i++)
+        repeats += bytes_eq(line, line_from_edge(pages.all[0], PAGE_TOP, i));
     return is_prose ? repeats == nearby && repeats >= 2 : repeats > 0;
 }
 
@@ -166,10 +170,10 @@ static struct paper_body join_body_lines(struct bytes text, struct memory_pool *
 
 /* --- where the orders begin and end ----------------------------------------------------------- */
 
-static size_t skip_to_colon(struct bytes text, size_t from)
+static size_t skip_to_colon(struct bytes text, size_t from, size_t max)
 {
-    for (size_t at = from;
-         at <= from + LEAD_IN_REST && phrase_at(text, at, PHRASES("。", "；", "、")) == 0; at++) {
+    for (size_t at = from; at <= from + max && phrase_at(text, at, PHRASES("。", "；", "、")) == 0;
+         at++) {
         const size_t colon = phrase_at(text, at, PHRASES("：", ":"));
         if (colon > 0) return at + colon;
     }
@@ -183,40 +187,67 @@ static size_t find_first_order(struct paper_body body, enum decision_document_ki
     const char *const *lead_ins =
         kind == DECIDED_BY_SETTLEMENT
             ? PHRASES("如下协议", "如下调解协议", "如下和解协议", "以下协议", "协议如下")
-            : PHRASES("判决如下");
+            : PHRASES("判决如下", "如下判决");
     size_t start = NOT_FOUND;
     for (size_t at = 0; at < body.text.n; at++) {
         const size_t size = phrase_at(body.text, at, lead_ins);
         if (size == 0) continue;
-        start = skip_to_colon(body.text, at + size);
+        start =
+            skip_to_colon(body.text, at + size, kind == DECIDED_BY_SETTLEMENT ? LEAD_IN_REST : 0);
         if (body.ends_line[start]) break;
     }
     return start;
 }
 
-/* Returns the offset of the closing formula, or else of the signatures. */
-static size_t find_closing(struct paper_body body, size_t start)
+static size_t find_signatures(struct paper_body body, size_t at)
 {
-    const char *const *formulas = PHRASES("如不服", "本判决为终审", "本调解书经", "本调解协议经");
-    size_t at = start;
     while (at < body.text.n &&
            !(body.ends_line[at] && phrase_at(body.text, at, PHRASES("审判长", "审判员")) > 0))
         at++;
-    const size_t formula = find_last_phrase(bytes_slice(body.text, 0, at), start, formulas);
-    return formula == NOT_FOUND ? at : formula;
+    return at;
 }
 
-/* Courts add notices of their own after the fee. A paragraph that could be an order stays. */
+/* Courts add a standard warning about enforcement after the fee. */
+static bool is_enforcement_notice(struct bytes paragraph)
+{
+    return has_phrase(paragraph, PHRASES("失信", "高消费", "执行通知", "申请执行的期")) &&
+           !has_phrase(paragraph, PHRASES("元", "驳回", "不承担", "延期", "被告"));
+}
+
+static size_t drop_final_notices(struct paper_body body, size_t start, size_t end)
+{
+    for (size_t at = end; at-- > start;) {
+        if (!body.ends_line[at] || !bytes_ends(bytes_slice(body.text, 0, at), BYTES_LIT("。")))
+            continue;
+        if (!is_enforcement_notice(bytes_slice(body.text, at, end))) break;
+        end = at;
+    }
+    return end;
+}
+
+/* Whether a sentence below the closing formula reads like an order. */
+static bool has_stray_order(struct bytes closing)
+{
+    for (size_t from = 0, at = 0; at < closing.n; at++) {
+        if (phrase_at(closing, at, PHRASES("。")) == 0) continue;
+        const struct bytes sentence = bytes_slice(closing, from, at);
+        if (has_phrase(sentence, PHRASES("元", "驳回", "不承担", "延期")) &&
+            !has_phrase(sentence, PHRASES("上诉")))
+            return true;
+        from = at;
+    }
+    return false;
+}
+
 static size_t find_last_order_end(struct paper_body body, size_t start)
 {
-    const struct bytes text = bytes_slice(body.text, 0, find_closing(body, start));
-    size_t             at = find_last_phrase(text, start, PHRASES("受理费", "诉讼费"));
-    while (at < text.n &&
-           !(body.ends_line[at] && bytes_ends(bytes_slice(text, 0, at), BYTES_LIT("。"))))
-        at++;
-    const char *const *subjects =
-        PHRASES("原告", "被告", "保证人", "借款", "上述", "元", "息", "费", "项");
-    return at >= text.n || has_phrase(bytes_slice(text, at, text.n), subjects) ? text.n : at;
+    const struct bytes text = bytes_slice(body.text, 0, find_signatures(body, start));
+    const size_t       closing = find_last_phrase(
+              text, start, PHRASES("如不服", "本判决为终审", "本调解书经", "本调解协议经"));
+    const bool is_signed = text.n < body.text.n;
+    if (closing == NOT_FOUND || (is_signed && has_stray_order(bytes_slice(text, closing, text.n))))
+        return text.n;
+    return drop_final_notices(body, start, closing);
 }
 
 struct bytes paper_orders_find(struct bytes pages, enum decision_document_kind kind,

@@ -3,8 +3,8 @@
 #include "litigation/judged/operative_part.h"
 
 /* Returns the text from 判决如下, or from a 调解书's first clause, to the end of the paragraph on
- * the fee, without white space, page numbers and running heads. Paragraphs between the fee and the
- * closing formula are included if they speak of a party or of money. `pages` is in reading order,
- * with a form feed after each page. The result is in the pool, and empty if there are no orders. */
+ * the fee, without white space, page numbers and running heads. What follows the fee is included
+ * unless it is a standard notice or the closing formula. `pages` is in reading order, with a form
+ * feed after each page. The result is in the pool, and empty if there are no orders. */
 struct bytes paper_orders_find(struct bytes pages, enum decision_document_kind kind,
                                struct memory_pool *pool);

@@ -95,6 +95,15 @@ static void other_figures_parties_and_liabilities_are_material(void **state)
         {"承担责任", "不承担责任"},
         {"的罚息", "的复利"},
         {"向本院交纳", "向原告交纳"},
+        {"LPR上浮50%", "LPR下浮50%"},
+        {"第一项至第三项", "第一项、第三项"},
+        {"的债务", "的主债务"},
+        {"并支付利息", "含利息"},
+        {"承担连带", "毋须承担连带"},
+        {"不能履行", "不履行"},
+        {"向原告", "由原告"},
+        {"判决生效之日", "判决之日"},
+        {"未按时", "连续多期未按时"},
         {"此外", "此外还要登报公开赔礼道歉"}};
     (void)state;
     NEVER_SAYS("判项与文书主文一致",
@@ -109,6 +118,11 @@ static void other_words_differ_only_in_wording(void **state)
                                            {"李芳于本判决", "李芳应于判决"},
                                            {"生效之日起十日内", "生效后十日内"},
                                            {"由李芳负担", "由李芳承担"},
+                                           {"二、被告", "2.被告"},
+                                           {"生效", "发生法律效力"},
+                                           {"1元为基数", "1元作为基数"},
+                                           {"偿还", "一次性偿还"},
+                                           {"实现债权的费用", "律师费"},
                                            {"甲，乙", "甲；乙"},
                                            {"甲；乙", "甲。乙"}};
     (void)state;
@@ -126,6 +140,10 @@ static void page_numbers_and_running_heads_are_left_out(void **state)
         "青棠区人民法院 第1页\n" PAPER_WITH("3000\n\f青棠区人民法院 第2页\n00元"),
         "被告称，另案判决如下：驳回。\n" PAPER_WITH(SUM),
         HEAD DATA "义务人拒不履行的，可被纳入失信名单。\n" FOOT,
+        HEAD DATA "义务人应主动履行，否则可被限制高消费。\n" FOOT,
+        HEAD DATA "如不服本判决，可以上诉。上诉费为50元。\n审判员",
+        "作出如下判决：\n" DATA FOOT,
+        "民事判决书\n民初1号\n" PAPER_WITH("3000\n第一页\n\f民初1号\n00元"),
         HEAD DATA "审判员 钟衡"};
     (void)state;
     for (size_t i = 0; i < COUNT_OF(papers); i++) assert_verdict(DATA, papers[i], ORDERS_EQUAL);
@@ -138,6 +156,10 @@ static void no_order_hides_at_an_edge(void **state)
         PAPER_WITH("300000\n1\n- 1 -\n\f元"),
         "被告李芳不承担责任\n" PAPER_WITH(SUM "\n\f被告李芳不承担责任\n"),
         HEAD DATA "保全费500元，由被告负担。\n" FOOT,
+        HEAD DATA "李芳不承担保证责任。\n" FOOT,
+        HEAD DATA "以上债务准予延期。\n否则限制高消费。\n" FOOT,
+        HEAD DATA "如不服本判决，可以上诉。\n保全费500元，由张三负担。\n审判员",
+        "判决如下（李芳除外）：\n" DATA FOOT,
         HEAD PAY "1元。\n原稿判决如下：\n" DATA FOOT,
         HEAD                                    DATA "如不服本判决\n" PAPER_WITH("1元")};
     (void)state;
@@ -147,6 +169,17 @@ static void no_order_hides_at_an_edge(void **state)
     assert_verdict("", HEAD FOOT, ORDERS_NOT_FOUND);
     assert_verdict(DATA, HEAD "驳回上诉，维持原判。\n二审案件受理费50元，由上诉人负担。" FOOT,
                    ORDERS_REWRITTEN);
+}
+
+static void a_large_edit_is_not_taken_for_the_judges_own_text(void **state)
+{
+    static const char data[] =
+        PAY           SUM "；二、被告张三支付此后按年利率5.4%计算的罚息和复利（一年按360日计）。" FEE;
+    (void)state;
+    assert_verdict(data, HEAD PAY "1元；二、驳回其余的全部诉讼请求。诉讼费由原告自理。" FOOT,
+                   ORDERS_DIFFER_MATERIALLY);
+    assert_verdict(data, HEAD "驳回原告的诉讼请求。诉讼费由原告自理。" FOOT,
+                   ORDERS_DIFFER_MATERIALLY);
 }
 
 static void only_the_differing_words_are_marked(void **state)
@@ -172,6 +205,7 @@ int main(void)
         cmocka_unit_test(other_words_differ_only_in_wording),
         cmocka_unit_test(page_numbers_and_running_heads_are_left_out),
         cmocka_unit_test(no_order_hides_at_an_edge),
+        cmocka_unit_test(a_large_edit_is_not_taken_for_the_judges_own_text),
         cmocka_unit_test(only_the_differing_words_are_marked),
     };
     RUN_TESTS(tests);

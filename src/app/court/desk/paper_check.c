@@ -17,7 +17,8 @@ static const char *describe_verdict(enum orders_verdict verdict, const struct op
     switch (verdict) {
     case ORDERS_EQUAL: return "判项与文书主文一致";
     case ORDERS_DIFFER_IN_WORDING: return "文书主文与判项的文字不同，请核对标出之处";
-    case ORDERS_DIFFER_MATERIALLY: return "文书主文与判项不同，涉及金额、期限、当事人或责任等内容";
+    case ORDERS_DIFFER_MATERIALLY:
+        return "文书主文与判项不同，可能涉及金额、期限、当事人或责任等内容";
     case ORDERS_REWRITTEN: return "文书主文未采用草稿的写法，无法核对";
     case ORDERS_NOT_FOUND:
         return p->document_kind == DECIDED_BY_SETTLEMENT ? "文书中未找到“达成如下协议”，无法核对"
@@ -36,7 +37,25 @@ static bool names_amount_or_rate(const char *text, struct memory_pool *pool)
     return false;
 }
 
-/* Copying an order to pay into 其他判项 makes the texts equal, but nobody calculates with it. */
+#define HAS_ANY(text, ...) has_any_phrase(text, (const char *const[]){__VA_ARGS__, NULL})
+static bool has_any_phrase(const char *text, const char *const *phrases)
+{
+    while (*phrases != NULL && strstr(text, *phrases) == NULL) phrases++;
+    return *phrases != NULL;
+}
+
+/* A 调解书 often has side terms with figures, such as a repayment that it has allowed for. */
+static bool may_change_debt(const char *own, enum decision_document_kind kind,
+                            struct memory_pool *pool)
+{
+    if (kind == DECIDED_BY_SETTLEMENT)
+        return names_amount_or_rate(own, pool) && HAS_ANY(own, "付", "承担", "负担", "赔偿", "免");
+    return names_amount_or_rate(own, pool) ||
+           HAS_ANY(own, "付", "偿还", "履行", "息", "驳回", "不承担", "免");
+}
+
+/* Copying an order on the debt into 其他判项 makes the texts equal, but nobody calculates with it.
+ */
 enum gz_err paper_check_make(const struct case_with_defendants *c, const struct operative_part *p,
                              struct bytes pdf_text, struct memory_pool *pool,
                              struct paper_check *out)
@@ -46,12 +65,12 @@ enum gz_err paper_check_make(const struct case_with_defendants *c, const struct 
     TRY(decision_orders_compare(c, p, pdf_text, pool, comparison));
     out->says = describe_verdict(comparison->verdict, p);
     if (comparison->verdict >= ORDERS_DIFFER_IN_WORDING &&
-        p->document_kind == DECIDED_BY_JUDGMENT && names_amount_or_rate(own, pool)) {
+        may_change_debt(own, p->document_kind, pool)) {
         const struct orders_piece piece = {PIECE_MATERIAL, (int)comparison->differences.n, "",
                                            pool_copy_string(pool, bytes_str(own))};
         POOL_APPEND(pool, comparison->differences, &piece);
         comparison->verdict = ORDERS_DIFFER_MATERIALLY;
-        out->says = "“其他判项”中的金额或利率不计入欠款，须填入对应的栏目";
+        out->says = "“其他判项”不参与欠款的计算，其中的金额、期限或责任须填入对应的栏目";
     }
     return pool_check_for_failed_allocation(pool);
 }
