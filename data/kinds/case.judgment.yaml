@@ -59,4 +59,7 @@ fields:
   - {name: priorities, label: 各担保物的优先受偿权, type: text, max: 6000, class: C1, mask: none, required: false}
   - {name: recourse, label: 实现担保的顺序, type: text, max: 32, class: C1, mask: none, required: false}
   - {name: further_orders, label: 另有判项, type: text, max: 2000, class: C2, mask: hidden, required: false}
+  - {name: delay_interest, label: 核定的加倍利息, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: base, label: 核定的计息本金, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: stops, label: 所处理的待核定事项, type: text, max: 8000, class: C2, mask: hidden, store: business, required: false}
   - {name: file/1, label: 凭据, type: file, class: C2, mask: hidden, required: false}

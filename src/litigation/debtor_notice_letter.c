@@ -56,6 +56,7 @@ static const struct suit_field_schema notice_fact_list[] = {
     NOTICE_FACT(TRUTH, is_in_force), NOTICE_FACT(TRUTH, is_enforcing),
     NOTICE_FACT(TEXT, paper),        NOTICE_FACT(TEXT, parts),
     NOTICE_FACT(MONEY, due),         NOTICE_FACT(TRUTH, has_undecided),
+    NOTICE_FACT(DATE, stopped_on),   NOTICE_FACT(TRUTH, is_confirmed),
     NOTICE_FACT(TRUTH, is_estimate), NOTICE_FACT(TEXT, rates),
     NOTICE_FACT(MONEY, paid),        NOTICE_FACT(MONEY, daily),
     NOTICE_FACT(TEXT, account_name), NOTICE_FACT(TEXT, account_number),

@@ -57,6 +57,8 @@ struct debtor_letter_values {
     struct money due;   /* the part of the total that is due now, if instalments defer the rest */
     struct money paid;  /* payments received that the judgment has not already deducted */
     struct money daily; /* what each further day adds to the total */
+    struct date  stopped_on;    /* the day of the total, if that is provisional */
+    bool         is_confirmed;  /* the total is calculated from a confirmed balance */
     bool         is_estimate;   /* the total is an estimate */
     bool         has_undecided; /* the total includes loan notes that the judgment does not cover */
 };

@@ -9,6 +9,15 @@
     X(AWAITING_MONEY, "awaiting_money", DAY_OFFICER, "件案件已执行完毕，款项待到账",               \
       "请向法院领款，到账后登记；确实不会到账的，由复核人确认差额。", "登记执行款", "", "办理",    \
       PLACE_DAYS, NULL, "款项待到账")                                                              \
+    X(SUM_STOPPED, "sum_stopped", DAY_OFFICER, "件案件的欠款待核定",                               \
+      "核定前，欠款暂停计算，客户页面不显示金额。", "核定余额", "", "办理", PLACE_PROGRESS,        \
+      "/suits?stage=stopped", "余额核定")                                                          \
+    X(OLD_STOPS, "old_stops", DAY_OFFICER, "件案件的欠款因升级前的登记而待核定",                   \
+      "核定前，欠款暂停计算，客户页面不显示金额。", "查看清单", "", "查看清单", PLACE_PAGE,        \
+      "/suits?stage=stopped", "余额核定")                                                          \
+    X(BALANCE_REVIEW, "balance_review", DAY_REVIEWER, "件案件的余额核定待复核",                    \
+      "请对照文书批准；登记有误的，请撤销。", "复核", "", "复核", PLACE_PROGRESS, NULL,            \
+      "余额核定")                                                                                  \
     X(ENDED_REVIEW, "ended_review", DAY_REVIEWER, "件案件手工登记为执行完毕，待复核",              \
       "请对照文书确认；登记有误的，请撤销。", "复核", "", "复核", PLACE_DAYS, NULL, "复核登记")    \
     X(SETTLED_REVIEW, "settled_review", DAY_REVIEWER, "笔欠款因手工登记而结清，待复核",            \

@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 """What a judgment orders beside its sums reaches the officer, the enforcement application, the
-phone and /party: first as data, then as 另有判项. All people are invented."""
+phone and /party: first as data, then as 另有判项, which stops the sum until a balance is
+confirmed. All people are invented."""
 import subprocess
 from types import SimpleNamespace
 
@@ -67,13 +68,14 @@ class Suit:
         self.visitor.start_session(**self.access)
         return self.visitor.get("suit")[1]["served"]["judgment"]
 
-    def browse(self, step):
+    def browse(self, step, script="further_orders"):
         environment = {
             "BANK": f"http://127.0.0.1:{self.w.courts.pages_port}", "PASSWORD": PASSWORD,
             "PARTY": f"http://127.0.0.1:{self.w.court_port + 1}/party", "SUIT": self.loan.suit,
             "PHONE_PASSWORD": defendant_phone_checks.PASSWORD, "STEP": step,
+            "TODAY": self.w.officer.ask("session")["today"],
             **{key.upper(): value for key, value in self.access.items()}}
-        assert run_browser_test(SimpleNamespace(environment=environment), "further_orders", [])
+        assert run_browser_test(SimpleNamespace(environment=environment), script, [])
         self.phone.sign_in()
         self.w.officer.sign_in()
 
@@ -119,6 +121,15 @@ def check_further_orders(s, answers):
           >= s.w.date_in_days(60), pay)
 
 
+def paper_text(officer, motion, number):
+    paper = officer.must_send(f"{motions.motion_api_path(motion)}/papers/{number}")
+    return "".join(subprocess.check_output(["pdftotext", "-", "-"], input=paper).decode().split())
+
+
+def await_task(person, code):
+    until(person.todo_items, lambda items: any(item["code"] == code for item in items))
+
+
 def check_enforcement(s):
     debt = s.w.officer.ask(s.judged)["debt"]
     check("enforcement waits for the sixty days", debt["enforce_from"] > s.w.date_in_days(60), debt)
@@ -126,11 +137,54 @@ def check_enforcement(s):
     officer = drafting_officer(s.w)
     motion = motions.draft(officer, s.loan.suit, "enforcement")
     check("the reviewer is warned", any(HAND_OVER in one for one in motion["notices"]), motion)
-    paper = officer.must_send(f"{motions.motion_api_path(motion)}/papers/1")
-    text = "".join(subprocess.check_output(["pdftotext", "-", "-"], input=paper).decode().split())
+    text = paper_text(officer, motion, 1)
     check("the application keeps to the judgment",
           f"担保物为{HOUSE}" in text and "仍不足的部分在最高额1,000.00元内" in text
           and SHOP not in text and "实际清偿之日" not in text, text)
+    return motion
+
+
+def check_stopped_sum(s, motion):
+    officer, reviewer, drafter = s.w.officer, s.w.reviewer, drafting_officer(s.w)
+    reviewer.sign_in()
+    s.loan.phone.sign_in()
+    debt = officer.ask(s.judged)["debt"]
+    day, last = s.w.today, debt["stopped"]["total"]
+    check("the application gives the last sum with its day, and a warning",
+          f"暂计至{day.year}年{day.month}月{day.day}日合计{float(last):,.2f}元"
+          in paper_text(drafter, motion, 1) and "本表为暂计" in paper_text(drafter, motion, 2)
+          and "待核定" in motion["notices"][0], motion)
+    await_task(officer, "sum_stopped")
+    listed = officer.ask("suits")["suits"][0]["owed"]
+    report = reviewer.ask("reports/recoveries")["total"]
+    check("no page gives it as today's sum",
+          "owed" not in debt and "total" not in listed and "owed" not in report
+          and listed["stopped"]["total"] == report["provisional"] == last, (listed, report))
+    s.browse("stopped", "stopped_sum")
+    await_task(reviewer, "balance_review")
+    balance = reviewer.ask(s.judged)["stages"][0]["items"][-1]["key"]
+    reviewer.ask(s.judged, {"act": "approve_balance", "record": balance})
+    report = until(lambda: reviewer.ask("reports/recoveries")["total"], lambda all: "owed" in all)
+    check("the balance is an adjustment, and no cash",
+          report["owed"] == "600.00" and "lowered" in report and "cash" not in report, report)
+    until(lambda: s.loan.phone.ask("home")["loans"][0]["pay"]["amount"] == "600.00")
+    motions.act(drafter, motion, "drop", reason="余额已核定")
+    motion = motions.draft(drafter, s.loan.suit, "enforcement")
+    sheet = paper_text(drafter, motion, 2)
+    check("the next application starts from it, and says who confirmed it",
+          "合计600.00元" in paper_text(drafter, motion, 1) and "复核人" in sheet, sheet)
+    today = officer.ask("session")["today"]
+    officer.ask(s.judged, {"act": "stop", "on": today, "reason": "抵销"})
+    s.w.check_refused("a new stop outdates the draft", drafter.send(
+        motions.motion_api_path(motion),
+        {"act": "submit", "version": motion["version"]}), 409, "余额核定")
+    motions.act(drafter, motion, "drop", reason="欠款待核定")
+    s.w.restart_days_later(76)
+    officer.ask(s.judged, {"act": "transfer", "on": s.w.date_in_days(76), "amount": "700",
+                           "way": "法院执行款"})
+    drafter = drafting_officer(s.w)
+    text = paper_text(drafter, motions.draft(drafter, s.loan.suit, "enforcement"), 1)
+    check("paying the provisional sum costs no right", "其余义务" in text and "合计0.00" in text, text)
 
 
 def main():
@@ -140,7 +194,7 @@ def main():
         answers = decide(s)
         check_data(s)
         check_further_orders(s, answers)
-        check_enforcement(s)
+        check_stopped_sum(s, check_enforcement(s))
     check.finish()
 
 

@@ -95,8 +95,6 @@ static json_t *refused_or_expired_offer_json(const struct repayment_settlement *
 static const char *why_cannot_propose_settlement(const struct customer_loan_with_suit  *p,
                                                  const struct settlement_being_updated *c)
 {
-    for (size_t i = 0; p->history != NULL && i < p->history->suits.n; i++)
-        if (suit_judgment_is_in_doubt(&p->history->suits.all[i])) return SETTLEMENT_ASK_BRANCH;
     const bool may_know = c->debt.basis == DEBT_CONTRACT ||
                           p->payment_due.due.ground == GROUND_PLAN_KEPT ||
                           p->served.party_status.may_see_decision;

@@ -28,6 +28,7 @@ static json_t *amount_to_pay_json(const struct payment_instructions *pay)
         PUT_IF(pay->account.phone.n > 0, "call", pay->account.phone),
         PUT_IF(l->debt_if_plan_broken > 0, "after_breach", money_of_fen(l->debt_if_plan_broken)),
         PUT_IF(l->is_estimate, "is_estimate", json_true()),
+        PUT_IF(l->is_stopped, "is_stopped", json_true()),
         PUT_IF(l->is_capped, "is_limited", json_true()),
         PUT_IF(l->has_other_notes_due, "has_more", json_true()));
 }

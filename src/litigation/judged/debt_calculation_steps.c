@@ -30,5 +30,5 @@ void debt_steps_append(struct debt_calculation_steps *s, struct debt_calculation
     if (s == NULL) return;
     step.interest_periods = s->pending_periods;
     s->pending_periods = (struct debt_interest_periods){0};
-    if (step.amount != 0) POOL_APPEND(&s->pool, *s, &step);
+    if (step.amount != 0 || step.kind == DEBT_STEP_RESTART) POOL_APPEND(&s->pool, *s, &step);
 }

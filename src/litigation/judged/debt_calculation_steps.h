@@ -20,7 +20,9 @@ enum debt_step_kind {
     DEBT_STEP_ORDINARY_INTEREST,
     DEBT_STEP_DELAY_INTEREST,
     DEBT_STEP_ACCRUED_LATE_PENALTY,
-    DEBT_STEP_PAYMENT
+    DEBT_STEP_PAYMENT,
+    DEBT_STEP_RESTART /* its amount and split are what a confirmed balance adds, or if negative,
+                         removes */
 };
 struct debt_calculation_step {
     enum debt_step_kind          kind;
@@ -28,7 +30,7 @@ struct debt_calculation_step {
     int64_t                      amount;
     /* If this step adds interest, the periods that it covers. Their total is rounded only once. */
     struct debt_interest_periods interest_periods;
-    int32_t                      day;                  /* the date, if the step is a payment */
+    int32_t                      day; /* the date, if the step is a payment or restart */
     int64_t                      split[OWED_BALANCES]; /* what a payment takes off each balance */
 };
 /* The steps of a debt's calculation. The awarded sums and the steps add up to the debt's total. {0}
@@ -58,5 +60,5 @@ void debt_steps_add_interest_periods(struct debt_calculation_steps *s,
                                      struct debt_interest_period    term,
                                      const struct judgment_rate    *floating);
 /* Appends a step, with the interest periods added since the previous step. Does nothing if s is
- * NULL, and leaves out a step whose amount is 0. */
+ * NULL, and leaves out a step whose amount is 0, except a restart. */
 void debt_steps_append(struct debt_calculation_steps *s, struct debt_calculation_step step);

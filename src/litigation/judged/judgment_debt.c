@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "litigation/judged/debt_calculation_steps.h"
+#include "litigation/judged/debt_restart.h"
 #include "litigation/statutory_rates.h"
 
 struct debt_calculation_state {
@@ -10,8 +11,13 @@ struct debt_calculation_state {
     struct judgment_debt              debt;
     int32_t                           all_due_on;   /* The whole debt is overdue after this day. */
     int32_t                           interest_day; /* interest has been counted up to this day */
-    int32_t penalty_day; /* the late penalty has been counted up to this day */
-    int64_t paid;
+    int32_t                    penalty_day; /* the late penalty has been counted up to this day */
+    int64_t                    paid;
+    int32_t                    first_missed_day; /* the first payment deadline that is not met */
+    /* After a restart, `terms` points to restarted_terms, whose only base is restarted_base. */
+    size_t                     restarts_done;
+    struct judgment_debt_terms restarted_terms;
+    struct dated_sum           restarted_base;
     struct debt_calculation_steps *steps; /* receives the calculation's steps; may be NULL */
 };
 
@@ -178,6 +184,7 @@ static int64_t record_debt_calculation_step(const struct debt_calculation_state 
 
 static void accrue_interest_until_day(struct debt_calculation_state *w, int32_t day)
 {
+    if (w->terms->stopped_on != 0 && day > w->terms->stopped_on) day = w->terms->stopped_on;
     const int64_t general = record_debt_calculation_step(w, DEBT_STEP_ORDINARY_INTEREST,
                                                          ordinary_interest_accrued_until(w, day));
     const int64_t delay = record_debt_calculation_step(w, DEBT_STEP_DELAY_INTEREST,
@@ -218,6 +225,55 @@ static void accrue_and_deduct_payment(struct debt_calculation_state *w, struct d
     w->paid += payment.amount;
 }
 
+static void restart_terms(struct debt_calculation_state    *w,
+                          const struct judgment_debt_terms *judged, const struct debt_restart *r)
+{
+    struct judgment_debt_terms *t = &w->restarted_terms;
+    *t = *judged;
+    w->terms = t;
+    w->restarted_base = (struct dated_sum){OWED_NEVER, r->base};
+    memcpy(t->awarded, r->balances, sizeof t->awarded);
+    t->bases = &w->restarted_base;
+    t->bases_n = r->base > 0;
+    t->has_delay = r->has_delay;
+    if (r->interest == RESTART_AS_JUDGED) return;
+    t->rate = t->compound_rate = t->interest_until = 0;
+    t->counted_until = r->day - 1;
+    t->floating = r->rate;
+    t->compound_floating = (struct judgment_rate){0};
+}
+
+/* Replaces the debt with each confirmed balance up to `day`. A balance cannot contain the penalty
+ * for a deadline that was missed only afterwards, so that penalty stays. */
+static void restart_until_day(struct debt_calculation_state *w, const struct judgment_debt_terms *t,
+                              int32_t day)
+{
+    while (w->restarts_done < t->restarts.n && t->restarts.all[w->restarts_done].day <= day) {
+        const struct debt_restart   *r = &t->restarts.all[w->restarts_done++];
+        struct debt_calculation_step step = {DEBT_STEP_RESTART, .day = r->day};
+        accrue_interest_until_day(w, r->day);
+        for (size_t i = 0; i < OWED_BALANCES; i++) {
+            const bool stays =
+                i == OWED_LATE_PENALTY && w->first_missed_day >= r->day && r->balances[i] == 0;
+            step.split[i] = stays ? 0 : r->balances[i] - w->debt.balances[i];
+            w->debt.balances[i] += step.split[i];
+        }
+        step.amount = sum_of_balances(step.split);
+        debt_steps_append(w->steps, step);
+        w->debt.overpaid = 0;
+        if (sum_of_balances(w->debt.balances) > 0) w->debt.paid_on = OWED_NEVER;
+        else if (w->debt.paid_on == OWED_NEVER) w->debt.paid_on = r->day;
+        restart_terms(w, t, r);
+    }
+}
+
+static int32_t first_deadline_not_met(const struct judgment_debt_terms *t,
+                                      const struct dated_sum *payments, size_t n)
+{
+    return t->instalments_n > 0 ? first_unpaid_instalment_day(t, payments, n, PAID_BY_DUE_DAY)
+                                : t->pay_by;
+}
+
 /* Applies the payments in order and returns the judgment debt on `day`, including any agreed
  * penalty for late payment. Do not pass payments that the judgment has already deducted. */
 static struct judgment_debt debt_after_payments(const struct judgment_debt_terms *t,
@@ -240,13 +296,22 @@ static struct judgment_debt debt_after_payments(const struct judgment_debt_terms
             t, payments, n, t->is_accelerated ? PAID_BY_DUE_DAY : PAID_AT_ANY_TIME);
         w.all_due_on = t->is_accelerated ? w.debt.pay_by : t->instalments[t->instalments_n - 1].day;
     }
-    for (size_t i = 0; i < n; i++) accrue_and_deduct_payment(&w, payments[i]);
+    if (t->restarts.n > 0) w.first_missed_day = first_deadline_not_met(t, payments, n);
+    for (size_t i = 0; i < n; i++) {
+        restart_until_day(&w, t, payments[i].day - 1);
+        accrue_and_deduct_payment(&w, payments[i]);
+    }
+    restart_until_day(&w, t, day);
     accrue_interest_until_day(&w, day);
     w.debt.total = sum_of_balances(w.debt.balances);
     w.debt.overdue = amount_overdue_on_day(&w, day);
     if (day <= w.all_due_on)
         w.debt.overdue += w.debt.balances[OWED_LATE_PENALTY] + w.debt.balances[OWED_DELAY_INTEREST];
     if (w.debt.overdue > w.debt.total) w.debt.overdue = w.debt.total;
+    w.debt.lacks_late_penalty_figures =
+        t->late.lacks_figures &&
+        (w.restarts_done == 0 || t->restarts.all[w.restarts_done - 1].day <= w.first_missed_day);
+    if (t->stopped_on != 0) return w.debt;
     w.steps = NULL;
     w.debt.daily_increase = ordinary_interest_accrued_until(&w, day + 1) +
                             statutory_delay_interest_until(&w, day + 1) +
@@ -258,9 +323,7 @@ static struct judgment_debt debt_after_payments(const struct judgment_debt_terms
 static bool missed_any_payment_deadline(const struct judgment_debt_terms *t,
                                         const struct dated_sum *payments, size_t n, int32_t day)
 {
-    const int32_t first = t->instalments_n > 0
-                              ? first_unpaid_instalment_day(t, payments, n, PAID_BY_DUE_DAY)
-                              : t->pay_by;
+    const int32_t first = first_deadline_not_met(t, payments, n);
     return first < day && debt_after_payments(t, payments, n, first, NULL).total > 0;
 }
 
@@ -275,7 +338,6 @@ static struct judgment_debt calculate_debt_under_judgment(const struct judgment_
     t.late = (struct late_payment_penalty){0};
     if (missed_any_payment_deadline(&t, payments, n, day)) t.late = terms->late;
     struct judgment_debt debt = debt_after_payments(&t, payments, n, day, steps);
-    debt.lacks_late_penalty_figures = t.late.lacks_figures;
     if (debt.lacks_late_penalty_figures) debt.paid_on = OWED_NEVER;
     return debt;
 }

@@ -40,6 +40,11 @@ struct late_payment_penalty {
     bool                 lacks_figures; /* the clause exists, but nobody has entered its figures */
 };
 
+struct debt_restarts {
+    struct debt_restart *all; /* sorted by day (debt_restart.h) */
+    size_t               n;
+};
+
 struct judgment_debt_terms {
     int64_t              awarded[OWED_BALANCES];
     int32_t              counted_until;
@@ -69,6 +74,9 @@ struct judgment_debt_terms {
     /* The number of instalments, which are sorted by day. The whole debt is due with the last. */
     size_t                      instalments_n;
     const struct dated_sum     *instalments;
+    struct debt_restarts        restarts;
+    /* Interest is counted as if this were the query day, but later payments count. 0: none. */
+    int32_t                     stopped_on;
 };
 
 struct judgment_debt {

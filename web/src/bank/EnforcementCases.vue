@@ -10,6 +10,7 @@ import { useLoad } from '../common/use-load'
 import { session } from '../common/session'
 import { caseStageLabel } from '../common/case-states'
 import { bank } from './api-client'
+import { describeStoppedSum } from './loan/amount-owed'
 import {
   COLUMNS,
   STAGES,
@@ -140,7 +141,16 @@ const repeated = computed(() => rows.value.filter((row) => row.is_debt_repeated)
             <p class="note">{{ row.suit.court }}</p>
           </td>
           <td class="right num nowrap">
-            {{ row.enforcement.owed.total ? formatYuan(row.enforcement.owed.total) : '不详' }}
+            {{
+              row.enforcement.owed.total
+                ? formatYuan(row.enforcement.owed.total)
+                : row.enforcement.owed.stopped
+                  ? '待核定'
+                  : '不详'
+            }}
+            <p v-if="row.enforcement.owed.stopped" class="note stopped">
+              {{ describeStoppedSum(row.enforcement.owed) }}
+            </p>
             <p v-if="row.enforcement.owed.is_estimate" class="note">估算</p>
             <p v-if="Number(row.enforcement.recovered)" class="note">
               已收回 {{ formatYuan(row.enforcement.recovered) }}
@@ -183,6 +193,9 @@ const repeated = computed(() => rows.value.filter((row) => row.is_debt_repeated)
 </template>
 
 <style scoped>
+.stopped {
+  white-space: normal;
+}
 .choices,
 .filters {
   display: flex;

@@ -21,6 +21,8 @@ import {
   PARTS,
   STEPS,
   STOCK,
+  STOPPED,
+  ADJUSTMENTS,
   buildFigureCells,
   figureToExportColumn,
   linkToFigureEvents,
@@ -83,8 +85,15 @@ const soFar = computed(() => {
 })
 
 const tables = computed((): { name: string; says: string; figures: RecoveryFigureKey[] }[] => {
+  const { stopped, raised, lowered } = report.value?.total ?? {}
   if (grouping.value === 'stage')
-    return [{ name: '在办案件', says: '截至今日，与所选期间无关', figures: STOCK }]
+    return [
+      {
+        name: '在办案件',
+        says: '截至今日，与所选期间无关',
+        figures: stopped ? [...STOCK, ...STOPPED] : STOCK,
+      },
+    ]
   const isOfOfficers = grouping.value === 'officer'
   return [
     {
@@ -93,6 +102,9 @@ const tables = computed((): { name: string; says: string; figures: RecoveryFigur
       figures: isOfOfficers ? ['receipts', ...PARTS] : ['receipts', ...PARTS, 'rate_cash'],
     },
     { name: '起诉、裁判和诉讼费', says: '按收件日、裁判日和缴费日统计', figures: STEPS },
+    ...(raised || lowered
+      ? [{ name: '余额核定的调整', says: '按核定基准日统计，不计入收回', figures: ADJUSTMENTS }]
+      : []),
   ]
 })
 const shown = computed(() =>

@@ -50,7 +50,7 @@ const explainGuarantorLiability = (j: JudgmentTerms, debtor: string): string => 
  */
 export const describeAwardedAmount = (s: SuitStatus, debtor: string, payer: string): string => {
   const j = s.judged
-  if (s.further_orders)
+  if (s.further_orders && !j)
     return `${decisionDocumentName(s)}还有这里算不了的内容：“${s.further_orders}”${payer}要不要还、还多少，请看${decisionDocumentName(s)}，或者问贷款的支行。`
   if (!j) {
     const text = s.judgment ? `法院写的是“${s.judgment}”。` : ''
@@ -62,7 +62,8 @@ export const describeAwardedAmount = (s: SuitStatus, debtor: string, payer: stri
   const asked =
     Number(j.asked) > Number(j.total) ? `（银行要的是 ${formatYuan(j.asked ?? '')} 元）` : ''
   const more = s.owed && s.owed.today !== s.owed.tomorrow ? '，以后的利息另算' : ''
-  return `${sum}${asked}${more}。${explainGuarantorLiability(j, debtor)}`
+  const further = s.further_orders ? `${decisionDocumentName(s)}还写了：“${s.further_orders}”` : ''
+  return `${sum}${asked}${more}。${explainGuarantorLiability(j, debtor)}${further}`
 }
 
 /**

@@ -82,6 +82,7 @@ const describeUnknownAmountDue = (
   const by = pay.by
     ? `还款日是 ${formatDateWithYearIfFar(today, pay.by)}（${daysLeftText(today, pay.by)}）。`
     : ''
+  if (pay.is_stopped) return ['要还多少，请问银行', `${by}银行正在核对金额，这里暂时不显示。`]
   return basis === 'judgment' || basis === 'mediation'
     ? ['要不要还、还多少，请看法院的文书', `${by}这里还算不出金额。`]
     : ['要还多少，这里暂时算不准', `${by}请打电话问银行。`]

@@ -210,7 +210,8 @@ void post_judgment_fill_enforcement_stage(const struct post_judgment_context *o,
                                        iso_date_text_of(loan_event_date(step)).text);
         return;
     }
-    if (debt->operative_part != NULL && debt->owed.total == 0) return;
+    if (debt->operative_part != NULL && debt->owed.total == 0 && debt->calculated.stop == NULL)
+        return;
     if (step == NULL && judgment_is_neither_final_nor_recorded(o)) return;
     if (debt->calculated.is_sold) {
         post_judgment_stage_set_status(stage, "wait", "债权已转让", NULL);

@@ -4,7 +4,7 @@
 #include "api/litigation/progress/judgment_debt_view.h"
 #include "api/litigation/record_edit_actions.h"
 #include "api/litigation/suit_list_page.h"
-#include "app/litigation/judged/enter_judgment_details.h"
+#include "app/litigation/judged/balance_entry.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/json_object_builder.h"
@@ -79,6 +79,10 @@ static const struct decided_suit_action {
      enter_received_enforcement_money},
     {"apart", "已记录，两笔均计入。", mark_repayment_not_duplicate},
     {"lead", "已记录，将写入执行申请书。", enter_tip_on_debtor_assets},
+    {"stop", "已登记，欠款待核定。", balance_entry_mark_stop},
+    {"no_change", "已确认该事项不影响欠款。", balance_entry_agree_no_change},
+    {"balance", "已提交，复核人批准后生效。", balance_entry_enter},
+    {"approve_balance", "已批准，欠款从该余额起算。", balance_entry_approve},
     {"take_back", "已撤销，原记录保留。", revoke_judgment_entry},
 };
 
@@ -93,7 +97,7 @@ static enum gz_err post_decided_suit_action(void *ctx, struct page_call *call, j
     if (act == judged_acts + COUNT_OF(judged_acts))
         return refuse(&call->why, GZ_MALFORMED,
                       "请写明 act：in_full、upheld、judgment、settlement、transfer、"
-                      "apart、lead、take_back");
+                      "apart、lead、stop、no_change、balance、approve_balance、take_back");
     if (!c.is_judged)
         return refuse(&call->why, GZ_CONFLICT,
                       "本案尚无判决或调解书：已收到的，请先在“期限”中登记");

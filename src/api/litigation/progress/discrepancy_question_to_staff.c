@@ -12,6 +12,7 @@ static const struct form_field paper_fields[] = {
 static const struct form_field reason_fields[] = {{"reason", "理由", .type = TYPED_LONG}, {0}};
 static const struct form_field remark_fields[] = {{"reason", "说明", .is_optional = true}, {0}};
 
+#define STOP_ADVICE "请处理该事项或核定余额；不影响欠款的，由复核人确认。"
 #define VERIFY_ACT                                                                                 \
     {                                                                                              \
         "verify", .name = "确认登记无误", .says = "已对照凭证或文书核实。",                        \
@@ -37,6 +38,9 @@ static const struct discrepancy_question_wording {
          {"difference", .name = "确认差额",
           .says = "该差额不再计入欠款，也不计入收回，案件显示已结清。可在“已登记事项”中撤销。",
           .fields = reason_fields}},
+    [CHECK_SUM_STOPPED] = {"欠款待核定", .advice = STOP_ADVICE},
+    [CHECK_OLD_STOP] = {"欠款待核定", .advice = STOP_ADVICE},
+    [CHECK_BALANCE] = {"余额核定待复核", .advice = "请复核人对照文书批准；登记有误的，请撤销。"},
     [CHECK_ENFORCEMENT_ENDED] = {"执行完毕的登记待复核",
                                  "请复核人对照文书确认；登记有误的，请撤销。", VERIFY_ACT},
     [CHECK_SETTLED] = {"结清欠款的登记待复核", "请复核人对照凭证确认；登记有误的，请更正或撤销。",

@@ -1,5 +1,6 @@
 #include "api/litigation/progress/judgment_debt_view.h"
 
+#include "app/litigation/history/debt_json.h"
 #include "host/json_object_builder.h"
 
 #define PUT_FEN(name, fen)        PUT(name, money_of_fen(fen))
@@ -44,6 +45,19 @@ static json_t *asset_leads_json(const struct suit_in_history *suit)
     return list;
 }
 
+static json_t *adjustments_json(const struct suit_in_history *suit)
+{
+    json_t *list = json_array();
+    POOL_EACH(one, suit->judged.adjustments)
+        json_array_append_new(list,
+                              JSON_OBJECT_OF(PUT("on", date_of_days(one->day)),
+                                             PUT_FEN_IF_ANY("raised", one->amount),
+                                             PUT_FEN_IF_ANY("lowered", -one->amount),
+                                             PUT_FEN_IF_ANY("principal_raised", one->principal),
+                                             PUT_FEN_IF_ANY("principal_lowered", -one->principal)));
+    return list;
+}
+
 /* Returns the JSON fields with the amounts awarded and still owed. They exist only once staff have
  * entered what the judgment orders. */
 static json_t *awarded_and_owed_amounts_json(const struct judgment_debt_summary *d)
@@ -59,7 +73,11 @@ static json_t *awarded_and_owed_amounts_json(const struct judgment_debt_summary 
         PUT_IF(d->is_estimate, "is_estimate", json_true()),
         PUT_IF(d->calculated.sums.lacks_late_penalty_figures, "is_penalty_open", json_true()),
         PUT_IF_ANY("stopped_on", json_of_date_unless_unset(d->interest_stopped_on)),
-        PUT("owed", owed), PUT_FEN("due", o->overdue), PUT_FEN_IF_ANY("overpaid", o->overpaid),
+        PUT(d->calculated.stop == NULL ? "owed" : "provisional", owed),
+        PUT_IF(d->calculated.stop == NULL, "due", money_of_fen(o->overdue)),
+        PUT_IF_ANY("stopped", debt_stop_json(&d->calculated)),
+        PUT_IF(d->suit->judged.adjustments.n > 0, "adjustments", adjustments_json(d->suit)),
+        PUT_FEN_IF_ANY("overpaid", o->overpaid),
         PUT("given", awarded_amounts_json(d->operative_part)),
         PUT("liable", liable_parties_json(d)), PUT("is_less", d->is_less_than_claimed),
         PUT("orders", json_incref(d->orders)));

@@ -9,7 +9,8 @@ enum gz_err post_judgment_append_stages(const struct post_judgment_context *o, j
     static const struct {
         const char *key, *name;
         void (*fill)(const struct post_judgment_context *o, struct post_judgment_stage *stage);
-    } all[] = {{"money", "回款", post_judgment_fill_recovery_stage},
+    } all[] = {{"balance", "余额核定", post_judgment_fill_balance_stage},
+               {"money", "回款", post_judgment_fill_recovery_stage},
                {"enforcement", "申请执行", post_judgment_fill_enforcement_stage},
                {"appeal", "上诉", post_judgment_fill_appeal_stage},
                {"judgment", "判决", post_judgment_fill_judgment_stage}};

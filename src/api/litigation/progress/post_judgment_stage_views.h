@@ -22,6 +22,8 @@ struct post_judgment_stage {
 };
 /* Each function fills one section, such as appeal, of a decided suit's page. The caller sets the
  * section's key and name. The section is shown only if the function gives it a status. */
+void post_judgment_fill_balance_stage(const struct post_judgment_context *o,
+                                      struct post_judgment_stage         *stage);
 void post_judgment_fill_recovery_stage(const struct post_judgment_context *o,
                                        struct post_judgment_stage         *stage);
 void post_judgment_fill_enforcement_stage(const struct post_judgment_context *o,
@@ -31,6 +33,8 @@ void post_judgment_fill_appeal_stage(const struct post_judgment_context *o,
 void post_judgment_fill_judgment_stage(const struct post_judgment_context *o,
                                        struct post_judgment_stage         *stage);
 
+/* Appends the button that marks an event as changing the debt. */
+void    post_judgment_offer_stop(const struct post_judgment_context *o, json_t *actions);
 /* Returns whether the judgment is not yet final and staff have not yet entered what it orders. The
  * suit's page then hides its sections about money, which would only push the judgment out of
  * view. */

@@ -160,16 +160,23 @@ void post_judgment_fill_recovery_stage(const struct post_judgment_context *o,
         add_notes_on_bankrupt_or_defunct_debtors(debt, stage);
         add_warnings_on_uncertain_debt_amount(debt, stage);
     }
+    if (debt->calculated.stop != NULL)
+        json_object_set_new(stage->json, "provisional_on",
+                            json_of_date(debt->calculated.stop->since));
     add_sentence_with_amount_to_stage(stage, "回款超出判决金额 ", debt->owed.overpaid,
                                       "：请核对，多收部分应予退还。");
     add_sentence_with_amount_to_stage(
         stage, "已执行完毕，按判项计算仍有 ", debt->calculated.shortfall,
         debt->is_paid ? "未到账，已经复核确认。此后到账的，仍请登记。"
                       : "未到账：到账后请登记；确实不会到账的，由复核人确认差额。");
-    add_sentence_with_amount_to_stage(stage, "另有减免 ", debt->suit->waived_fen,
-                                      "，不属于回款，未从欠款中扣除。确已免除的，请更正判项。");
+    add_sentence_with_amount_to_stage(
+        stage, "另有减免 ", debt->suit->waived_fen,
+        debt->suit->judged.balance != NULL
+            ? "，不属于回款。核定的余额未扣除该部分的，请重新核定。"
+            : "，不属于回款，未从欠款中扣除。确已免除的，请更正判项。");
     add_received_payment_items(o, stage->items);
     post_judgment_add_action_button(
         o, stage->actions, transfer,
         judgment_form_fields_json(define_money_received_form, &o->suit));
+    post_judgment_offer_stop(o, stage->actions);
 }

@@ -155,6 +155,8 @@ struct payment_due payment_due_under_plan_or_suit(const struct payer_liability  
     if (c->plan.state == INSTALMENT_PLAN_RUNNING && due.ground != GROUND_FREED) {
         struct payment_due next = next_instalment_due(payer, &c->plan, GROUND_PLAN);
         next.debt_if_plan_broken = due.amount;
+        if (c->debt.stop != NULL && next.kind != PAY_NOTHING)
+            return (struct payment_due){PAY_UNKNOWN, GROUND_PLAN, .by = next.by};
         return next;
     }
     const bool is_broken =

@@ -43,6 +43,7 @@ struct payment_due {
      * 0: unknown. */
     int64_t                debt_if_plan_broken;
     bool                   is_estimate;
+    bool                   is_stopped; /* the amount is unknown because the sum is stopped */
     bool is_capped;           /* the debt exceeds the guarantor's cap, so `amount` is that cap */
     bool has_other_notes_due; /* money is also due on other notes of the loan */
 };

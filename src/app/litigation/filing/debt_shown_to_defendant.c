@@ -164,8 +164,8 @@ enum gz_err defendant_debt_set_judgment_fields(const struct defendant_judgment_d
         JSON_OBJECT_OF(PUT("judged", judged),
                        PUT("payments", is_freed ? json_array() : received_payments_json(now)));
     if (json_object_update_new(debt, members) != 0) return GZ_CORRUPT;
-    if (is_freed || now->calculated.is_enforced_with_shortfall || is_enforced_in_full(status) ||
-        defendant_debt_differs_from_total(now, debtor))
+    if (is_freed || now->calculated.stop != NULL || now->calculated.is_enforced_with_shortfall ||
+        is_enforced_in_full(status) || defendant_debt_differs_from_total(now, debtor))
         return GZ_OK;
     json_t *owed = JSON_OBJECT_OF(PUT("today", money_of_fen(now->owed.total)),
                                   PUT("tomorrow", judgment_debt->total_tomorrow),

@@ -232,7 +232,9 @@ static enum gz_err amount_due_outside_suit_or_plan(const struct loan_as_seen_by_
     TRY(loan_debt_on_day(h, (struct debt_suit_and_party_filter){0}, h->day, &all));
     POOL_EACH(suit, h->suits) decided += is_suit_decided(h, suit);
     *out = (struct payment_due){
-        .kind = decided > 1 && all.sums.total > c->debt.sums.total ? PAY_UNKNOWN : PAY_NOTHING};
+        .kind = decided > 1 && (all.stop != NULL || all.sums.total > c->debt.sums.total)
+                    ? PAY_UNKNOWN
+                    : PAY_NOTHING};
     if (out->kind == PAY_UNKNOWN || (covered.n > 0 && covered.n == h->notes.n)) return GZ_OK;
     TRY(customer_loan_summary_calculate(&ask, &loan));
     if (loan.overdue_since.year != 0 && !all.is_sold && !all.has_unreliable_records) {
@@ -259,6 +261,7 @@ static enum gz_err calculate_payment_due(const struct loan_as_seen_by_debtor *l,
             l->facts, suit_settings_interest_rules(l->settings, l->facts), h->day, &loan));
     c.are_records_complete = loan.is_up_to_date;
     out->due = payment_due_under_plan_or_suit(&who, &c);
+    out->due.is_stopped = c.debt.stop != NULL && c.is_decision_served;
     out->decision_deadline = payment_deadline_under_decision(&out->due, &c);
     if (out->due.ground == GROUND_MEDIATION_BROKEN ||
         (out->due.ground == GROUND_MEDIATION && c.mediation_terms.state != INSTALMENT_PLAN_NONE))

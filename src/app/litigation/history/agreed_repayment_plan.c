@@ -1,7 +1,7 @@
 #include "app/litigation/history/agreed_repayment_plan.h"
 
 #include "app/litigation/history/money_received_for_suit.h"
-#include "app/litigation/history/loan_debt.h"
+#include "app/litigation/history/stopped_debt.h"
 #include "host/host.h"
 
 struct loan_under_repayment_plan {
@@ -322,10 +322,11 @@ enum gz_err agreed_plan_add_to_history(const struct litigation_context *l,
     TRY(repayment_settlement_read(l->bank, l->db, f->matter_id, &s));
     if (s.agreed.number == 0) return GZ_OK;
     const enum gz_err e =
-        loan_debt_on_day(h, (struct debt_suit_and_party_filter){0}, h->day, &debt);
+        stopped_debt_provisional(h, (struct debt_suit_and_party_filter){0}, h->day, &debt);
     if (e != GZ_CORRUPT) TRY(e);
-    evaluate_applicable_repayment_plan(f, calculation, &s,
-                                       debt.basis != DEBT_UNKNOWN && debt.sums.total == 0, h);
+    evaluate_applicable_repayment_plan(
+        f, calculation, &s, debt.basis != DEBT_UNKNOWN && debt.stop == NULL && debt.sums.total == 0,
+        h);
     h->plan.is_mediated = is_plan_replaced_by_mediation(h, &s, debt.basis);
     if (h->plan.is_mediated) mark_plan_replaced_by_mediation(h);
     if (h->plan.standing.state == INSTALMENT_PLAN_FULFILLED)

@@ -1,5 +1,7 @@
 #include "app/litigation/history/debt_json.h"
 
+#include "base/chinese_date.h"
+#include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
@@ -19,14 +21,15 @@ static struct loan_debt get_debt_or_unknown_on_error(const struct loan_history *
                                                      struct date day)
 {
     struct loan_debt d;
-    return loan_debt_on_day(h, (struct debt_suit_and_party_filter){.suit = suit}, day, &d) == GZ_OK
+    return stopped_debt_provisional(h, (struct debt_suit_and_party_filter){.suit = suit}, day,
+                                    &d) == GZ_OK
                ? d
                : (struct loan_debt){.basis = DEBT_UNKNOWN};
 }
 
 static bool is_debt_total_known(const struct loan_debt *d)
 {
-    return d->basis != DEBT_UNKNOWN && !d->is_all_sold;
+    return d->basis != DEBT_UNKNOWN && !d->is_all_sold && d->stop == NULL;
 }
 
 struct optional_amount debt_total_owed_on_day(const struct loan_history *h, const char *suit,
@@ -91,16 +94,38 @@ static struct date debt_calculation_date(const struct loan_history *h, const str
     return loan_sums_total(d->contract_debt) > 0 ? h->day : day;
 }
 
+json_t *debt_stop_json(const struct loan_debt *d)
+{
+    if (d->stop == NULL) return NULL;
+    const struct debt_stop_wording *cause = &debt_stop_wordings[d->stop->cause];
+    return JSON_OBJECT_OF(PUT("on", d->stop->since), PUT("cause", cause->code),
+                          PUT("says", cause->label),
+                          PUT_IF(d->basis != DEBT_UNKNOWN, "total", money_of_fen(d->sums.total)),
+                          PUT_IF(d->basis != DEBT_UNKNOWN, "principal",
+                                 money_of_fen(d->sums.balances[OWED_PRINCIPAL])));
+}
+
+enum gz_err debt_append_stop_text(const struct loan_debt *d, struct buf *out)
+{
+    TRY(buf_add_all(out, "欠款待核定：", debt_stop_wordings[d->stop->cause].label, "。"));
+    if (d->basis == DEBT_UNKNOWN) return GZ_OK;
+    TRY(buf_add_all(out, "暂计至", date_in_chinese(d->stop->since).text, "为 "));
+    TRY(money_add_grouped(money_of_fen(d->sums.total), out));
+    return buf_add_all(out, " 元，此后的回款已扣除",
+                       d->basis == DEBT_MIXED ? "，含照常计算的其他欠款。" : "。");
+}
+
 static json_t *debt_summary_json(const struct loan_history *h, const struct loan_debt *d,
                                  struct date day)
 {
-    return json_pack("{s:s, s:o, s:o*, s:o*, s:o*, s:o*}", "basis", debt_bases[d->basis].code, "on",
-                     json_of_date(debt_calculation_date(h, d, day)), "total",
-                     is_debt_total_known(d) ? json_of_money(money_of_fen(d->sums.total)) : NULL,
-                     "is_estimate",
-                     json_true_or_omitted(d->is_estimate || d->has_unreliable_records), "is_sold",
-                     json_true_or_omitted(d->is_all_sold), "is_written_off",
-                     json_true_or_omitted(d->is_written_off));
+    return json_pack(
+        "{s:s, s:o*, s:o, s:o*, s:o*, s:o*, s:o*}", "basis",
+        debt_bases[d->stop != NULL ? DEBT_UNKNOWN : d->basis].code, "stopped", debt_stop_json(d),
+        "on", json_of_date(debt_calculation_date(h, d, day)), "total",
+        is_debt_total_known(d) ? json_of_money(money_of_fen(d->sums.total)) : NULL, "is_estimate",
+        json_true_or_omitted(d->is_estimate || d->has_unreliable_records), "is_sold",
+        json_true_or_omitted(d->is_all_sold), "is_written_off",
+        json_true_or_omitted(d->is_written_off));
 }
 
 json_t *debt_brief_json(const struct loan_history *h, const char *suit, struct date day)
@@ -114,6 +139,7 @@ static enum gz_err explain_debt(const struct loan_history *h, const struct loan_
 {
     const char *suit = loan_newest_suit_reference(h);
     if (d->is_all_sold) return buf_add_str(out, "债权已转让，欠款请向受让人核对。");
+    if (d->stop != NULL) return debt_append_stop_text(d, out);
     if (d->basis == DEBT_UNKNOWN && suit != NULL &&
         (suit_has_known_decision(h, suit) ||
          loan_history_suit_by_reference(h, suit)->is_end_unknown))
@@ -122,6 +148,8 @@ static enum gz_err explain_debt(const struct loan_history *h, const struct loan_
         return buf_add_str(out, "和解方案已履行完毕，借款人和保证人均无欠款。");
     TRY(buf_add_str(out, debt_bases[d->basis].explanation));
     if (d->basis == DEBT_UNKNOWN) return GZ_OK;
+    if (suit != NULL && loan_history_suit_by_reference(h, suit)->judged.balance != NULL)
+        TRY(buf_add_str(out, "余额已经核定，从核定的余额起算。"));
     if (h->plan.standing.state == INSTALMENT_PLAN_RUNNING)
         TRY(buf_add_str(out, "和解方案履行中，此为违约后的应还金额。"));
     if (d->basis == DEBT_JUDGMENT && !d->is_in_force && !d->is_enforced_with_shortfall)

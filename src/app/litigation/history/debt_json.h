@@ -1,10 +1,10 @@
 /* Encodes a debt (loan_debt.h) as JSON for the bank's web UI. The schema `Owed` in
  * data/api/pages/bank/loans.json describes the fields. */
 #pragma once
-#include "app/litigation/history/loan_debt.h"
+#include "app/litigation/history/stopped_debt.h"
 
-/* Returns the total owed to the bank. It is unknown if the debt cannot be calculated or was sold.
- * `suit` is a suit's reference, or NULL for the whole loan. */
+/* Returns the total owed to the bank. It is unknown if the debt cannot be calculated, is stopped or
+ * was sold. `suit` is a suit's reference, or NULL for the whole loan. */
 struct optional_amount debt_total_owed_on_day(const struct loan_history *h, const char *suit,
                                               struct date day);
 
@@ -13,6 +13,11 @@ struct optional_amount debt_total_owed_on_day(const struct loan_history *h, cons
  * debt cannot be calculated, the JSON field "basis" is "unknown". */
 json_t *debt_brief_json(const struct loan_history *h, const char *suit, struct date day);
 json_t *debt_full_json(const struct loan_history *h, const char *suit, struct date day);
+
+/* Describes the stop of a provisional debt (the schema `StoppedSum`). NULL: it has none. */
+json_t     *debt_stop_json(const struct loan_debt *d);
+/* Appends the sentences that give a provisional debt's cause, and its sum with its day. */
+enum gz_err debt_append_stop_text(const struct loan_debt *d, struct buf *out);
 
 enum { DEBT_PARTS = 6 };
 struct debt_components {

@@ -1,10 +1,193 @@
 #include "app/litigation/history/debt_stop.h"
 
-#include "app/litigation/history/loan_history.h"
+#include <stdio.h>
+
+#include "app/litigation/history/confirmed_balance.h"
+#include "app/litigation/history/stopped_debt.h"
+#include "base/beijing.h"
+#include "litigation/suit_field_schema.h"
+#include "base/wiped_buf.h"
+#include "litigation/judged/debt_calculation_steps.h"
+
+const struct debt_stop_wording debt_stop_wordings[STOP_CAUSES] = {
+    [STOP_NONE] = {"", ""},
+    [STOP_FURTHER_ORDERS] = {"further_orders", "文书另有判项"},
+    [STOP_PAPER_DIFFERS] = {"paper_differs", "判项数据与文书不一致"},
+    [STOP_MARKED] = {"marked", "有影响欠款的事项"},
+    [STOP_EARLIER_MONEY] = {"earlier_money", "核定基准日及此前的回款有变化"},
+    [STOP_NEWER_PART] = {"newer_part", "核定余额后判项有变更"}};
 
 void debt_stop_add(struct loan_history *h, struct suit_in_history *suit, struct debt_stop stop)
 {
     stop.source = pool_copy_string(&h->pool, bytes_str(stop.source == NULL ? "" : stop.source));
     stop.detail = pool_copy_string(&h->pool, bytes_str(stop.detail == NULL ? "" : stop.detail));
     POOL_APPEND(&h->pool, suit->judged.stops, &stop);
+}
+
+struct debt_stop_key debt_stop_key_of(const struct debt_stop *stop)
+{
+    struct debt_stop_key key;
+    (void)snprintf(key.text, sizeof key.text, "%s:%s", debt_stop_wordings[stop->cause].code,
+                   stop->source);
+    return key;
+}
+
+const struct debt_stop *debt_stop_first(const struct suit_in_history *suit, struct date day)
+{
+    const struct debt_stop *first = NULL;
+    POOL_EACH(stop, suit->judged.stops)
+        if (first == NULL || date_to_days(stop->since) < date_to_days(first->since)) first = stop;
+    return first != NULL && date_to_days(first->since) <= date_to_days(day) ? first : NULL;
+}
+
+bool debt_stop_has_cause(const struct suit_in_history *suit, enum debt_stop_cause cause)
+{
+    POOL_EACH(stop, suit->judged.stops)
+        if (stop->cause == cause) return true;
+    return false;
+}
+
+bool debt_stop_are_all_old(const struct suit_in_history *suit)
+{
+    POOL_EACH(stop, suit->judged.stops)
+        if (!stop->is_from_old_data) return false;
+    return true;
+}
+
+/* --- deciding which causes are open ----------------------------------------------------------- */
+
+bool debt_stop_is_answered(const struct suit_in_history *suit, const struct debt_stop *stop)
+{
+    const struct debt_stop_key key = debt_stop_key_of(stop);
+    POOL_EACH(e, suit->entries) {
+        if (!e->is_in_force ||
+            !spaced_list_contains_word(bytes_str(e->answered_stops), bytes_str(key.text)))
+            continue;
+        if (e->kind == ENTRY_IS_NO_CHANGE ||
+            (suit->judged.balance != NULL && confirmed_balance_of_entry(suit, e).approval != NULL))
+            return true;
+    }
+    return false;
+}
+
+/* Only a person can tell whether a balance allows for money that was reported or reversed after it
+ * was entered. */
+static enum gz_err stop_for_earlier_money(struct loan_history *h, struct suit_in_history *suit)
+{
+    DEFER(wiped_buf_fini) struct buf detail = {0};
+    const struct judgment_entry     *entry = suit->judged.balance->entry;
+    const int64_t                    more =
+        confirmed_balance_money_until(suit, suit->judged.balance->restart.day) - entry->amount;
+    struct debt_stop_key source;
+    if (more == 0) return GZ_OK;
+    (void)snprintf(source.text, sizeof source.text, "%s/%lld", entry->record, (long long)more);
+    TRY(buf_add_str(&detail, more > 0 ? "比核定时多 " : "比核定时少 "));
+    TRY(money_add_grouped(money_of_fen(more > 0 ? more : -more), &detail));
+    TRY(buf_add_str(&detail, " 元，暂计金额未作增减"));
+    TRY(buf_add_byte(&detail, 0));
+    debt_stop_add(h, suit,
+                  (struct debt_stop){STOP_EARLIER_MONEY, entry->on, source.text,
+                                     .detail = (const char *)detail.p});
+    return GZ_OK;
+}
+
+static enum gz_err add_stops_of_entries(struct loan_history *h, struct suit_in_history *suit)
+{
+    const struct judgment_entry *part = judgment_current_operative_part(h, suit->reference);
+    const struct judgment_entry *balance = NULL;
+    POOL_EACH(e, suit->entries) {
+        if (judgment_entry_is_in_force(e, ENTRY_IS_STOP))
+            debt_stop_add(
+                h, suit,
+                (struct debt_stop){STOP_MARKED, e->on, e->record, .detail = e->entered.reason});
+        if (judgment_entry_is_in_force(e, ENTRY_IS_BALANCE) &&
+            confirmed_balance_of_entry(suit, e).approval != NULL)
+            balance = e;
+    }
+    if (part != NULL && part->part->further_orders[0] != 0)
+        debt_stop_add(h, suit,
+                      (struct debt_stop){STOP_FURTHER_ORDERS, part->on, part->record,
+                                         .detail = part->part->further_orders});
+    if (part != NULL && balance != NULL && strcmp(balance->related_record, part->record) != 0)
+        debt_stop_add(h, suit,
+                      (struct debt_stop){STOP_NEWER_PART, balance->on, .source = part->record});
+    return suit->judged.balance == NULL ? GZ_OK : stop_for_earlier_money(h, suit);
+}
+
+/* No sum is stopped on a day before the figures from which it is calculated. */
+static enum gz_err keep_open_stops(const struct loan_history *h, struct suit_in_history *suit)
+{
+    struct debt_stops *stops = &suit->judged.stops;
+    struct loan_debt   debt = {0};
+    size_t             kept = 0;
+    if (stops->n == 0) return GZ_OK;
+    const enum gz_err e = stopped_debt_ignoring_stops(h, suit->reference, h->day, &debt);
+    if (e != GZ_CORRUPT) TRY(e);
+    const bool    is_paid = debt.basis != DEBT_UNKNOWN && debt.sums.total == 0;
+    const int32_t first =
+        suit->judged.balance != NULL
+            ? suit->judged.balance->restart.day
+            : days_since_1970_or_zero(suit_summarise_decision(h, suit->reference).on);
+    POOL_EACH(stop, *stops) {
+        if (suit->part == NULL || debt.is_all_sold || (is_paid && stop->is_from_old_data) ||
+            debt_stop_is_answered(suit, stop))
+            continue;
+        if (days_since_1970_or_zero(stop->since) < first) stop->since = date_of_days(first);
+        stops->all[kept++] = *stop;
+    }
+    stops->n = kept;
+    return GZ_OK;
+}
+
+enum gz_err debt_stop_resolve_all(struct loan_history *h, struct suit_in_history *suit)
+{
+    TRY(add_stops_of_entries(h, suit));
+    return keep_open_stops(h, suit);
+}
+
+/* --- tasks and adjustments -------------------------------------------------------------------- */
+
+/* The officer's task rests while a reviewer has the balance. */
+static enum gz_err add_task_about_stops(struct loan_history *h, const struct suit_in_history *suit)
+{
+    DEFER(buf_fini) struct buf   causes = {0};
+    const struct judgment_entry *pending = confirmed_balance_pending(suit);
+    const struct debt_stop      *first = debt_stop_first(suit, h->day);
+    if (pending != NULL)
+        discrepancy_add_to_history(
+            h,
+            (struct discrepancy_to_verify){CHECK_BALANCE, suit->reference, pending->record,
+                                           .since = date_in_beijing(pending->entered.at)},
+            BYTES_LIT(""));
+    if (pending != NULL || first == NULL) return GZ_OK;
+    for (enum debt_stop_cause cause = 0; cause < STOP_CAUSES; cause++)
+        if (debt_stop_has_cause(suit, cause))
+            TRY(buf_add_all(&causes, debt_stop_wordings[cause].label, "。"));
+    const enum discrepancy_kind kind =
+        debt_stop_are_all_old(suit) ? CHECK_OLD_STOP : CHECK_SUM_STOPPED;
+    discrepancy_add_to_history(
+        h, (struct discrepancy_to_verify){kind, suit->reference, "", .since = first->since},
+        buf_bytes(&causes));
+    return GZ_OK;
+}
+
+static enum gz_err add_adjustments(struct loan_history *h, struct suit_in_history *suit)
+{
+    DEFER(debt_steps_fini) struct debt_calculation_steps steps = {0};
+    const enum gz_err e = loan_debt_list_calculation_steps(h, suit->reference, h->day, &steps);
+    POOL_EACH(step, steps) {
+        const struct debt_adjustment one = {step->day, step->amount, step->split[OWED_PRINCIPAL]};
+        if (step->kind == DEBT_STEP_RESTART) POOL_APPEND(&h->pool, suit->judged.adjustments, &one);
+    }
+    return e == GZ_CORRUPT ? GZ_OK : e;
+}
+
+enum gz_err debt_stop_finish_history(struct loan_history *h)
+{
+    POOL_EACH(suit, h->suits) {
+        TRY(keep_open_stops(h, suit)); /* A kept plan may have paid the debt meanwhile. */
+        if (suit->part != NULL) TRY(add_task_about_stops(h, suit));
+        if (suit->judged.balance != NULL) TRY(add_adjustments(h, suit));
+    }
+    return GZ_OK;
 }

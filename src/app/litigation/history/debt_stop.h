@@ -7,17 +7,14 @@
 struct loan_history;
 struct suit_in_history;
 
-/* Caches and records store these numbers. */
+/* Caches store these numbers. */
 enum debt_stop_cause {
     STOP_NONE = 0,
-    STOP_FURTHER_ORDERS = 1,     /* the paper has orders that the data cannot hold (另有判项) */
-    STOP_PAPER_DIFFERS = 2,      /* a stored operative part was found to differ from its paper */
-    STOP_ENFORCEMENT_STAYED = 3, /* for a retrial, or a review that the debtor did not ask for */
-    STOP_SETTLEMENT_TERMS = 4,   /* the terms of an 执行和解 are not entered */
-    STOP_SETTLEMENT_PAID_LATE = 5, /* an 执行和解 was paid in full, but late */
-    STOP_PROPERTY_VALUE = 6,       /* the value of property taken in payment is not entered */
-    STOP_SAME_MONEY = 7,           /* a payment may or may not be a transfer already entered */
-    STOP_MARKED = 8,               /* staff have marked an event as changing the debt */
+    STOP_FURTHER_ORDERS = 1, /* the paper has orders that the data cannot hold (另有判项) */
+    STOP_PAPER_DIFFERS = 2,  /* a stored operative part was found to differ from its paper */
+    STOP_MARKED = 3,         /* staff have marked an event as changing the debt */
+    STOP_EARLIER_MONEY = 4,  /* the money up to a confirmed balance's day has changed since */
+    STOP_NEWER_PART = 5,     /* the operative part was entered again after a confirmed balance */
     STOP_CAUSES
 };
 struct debt_stop {
@@ -40,3 +37,25 @@ struct debt_stops {
  * whether a reviewer or a confirmed balance has answered it. It must be added before
  * judgments_add_to_history decides whether the suit is paid. */
 void debt_stop_add(struct loan_history *h, struct suit_in_history *suit, struct debt_stop stop);
+/* Adds the causes that follow from the suit's entries, and drops all that are answered. The suit
+ * must have its operative part and payments. */
+enum gz_err debt_stop_resolve_all(struct loan_history *h, struct suit_in_history *suit);
+/* Adds the tasks about stops and balances, and the adjustments, to an otherwise complete history.
+ */
+enum gz_err debt_stop_finish_history(struct loan_history *h);
+
+/* Returns the earliest cause that stops the suit's sum on `day`, or NULL. */
+const struct debt_stop *debt_stop_first(const struct suit_in_history *suit, struct date day);
+bool debt_stop_has_cause(const struct suit_in_history *suit, enum debt_stop_cause cause);
+bool debt_stop_are_all_old(const struct suit_in_history *suit);
+/* Whether a reviewer has agreed that the cause changes no sum, or approved a balance for it. */
+bool debt_stop_is_answered(const struct suit_in_history *suit, const struct debt_stop *stop);
+
+/* The word by which pages and stored answers name a stop. */
+struct debt_stop_key {
+    char text[160];
+};
+struct debt_stop_key debt_stop_key_of(const struct debt_stop *stop);
+extern const struct debt_stop_wording {
+    const char *code, *label; /* Records store the code. */
+} debt_stop_wordings[STOP_CAUSES];

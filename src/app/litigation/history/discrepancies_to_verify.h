@@ -17,6 +17,9 @@ enum discrepancy_kind {
     CHECK_SETTLED,           /* only a manual entry says that the debt is settled */
     /* The operative part that staff entered differs from the one that the court sent. */
     CHECK_OPERATIVE_PART,
+    CHECK_SUM_STOPPED, /* debt_stop.h */
+    CHECK_OLD_STOP,    /* only old data stops the sum; all such suits share one task */
+    CHECK_BALANCE,     /* a balance awaits its approval */
 };
 /* One discrepancy or manual entry that a person must verify. An absent text is "". */
 struct discrepancy_to_verify {
@@ -49,7 +52,7 @@ struct discrepancies_to_verify {
 static inline bool discrepancy_needs_reviewer(const struct discrepancy_to_verify *c)
 {
     return c->kind == CHECK_ENFORCEMENT_ENDED || c->kind == CHECK_SETTLED ||
-           c->kind == CHECK_OPERATIVE_PART;
+           c->kind == CHECK_OPERATIVE_PART || c->kind == CHECK_BALANCE;
 }
 
 /* Adds a discrepancy to the loan's history, with a copy of the display text `text`. The item's

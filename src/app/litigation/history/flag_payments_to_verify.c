@@ -195,14 +195,15 @@ static enum gz_err flag_suit_payments_for_review(const struct payment_verificati
     const enum gz_err e =
         loan_debt_on_day(x->history, (struct debt_suit_and_party_filter){.suit = suit->reference},
                          x->history->day, &debt);
-    if (e != GZ_OK || debt.is_all_sold) return e == GZ_CORRUPT ? GZ_OK : e;
+    if (e != GZ_OK || debt.is_all_sold || debt.stop != NULL) return e == GZ_CORRUPT ? GZ_OK : e;
     if (end != NULL && loan_debt_awaits_enforcement_proceeds(&debt))
         return flag_missing_enforcement_proceeds(x->history, suit, end, &debt);
     if (suit->part == NULL) return GZ_OK;
     const bool is_paid = debt.sums.paid_on != OWED_NEVER;
-    if (awarded_sums_total(suit->part->sums) == 0 ||
-        (is_paid && !debt.is_enforced_with_shortfall && !debt.is_plan_fulfilled &&
-         is_principal_overdue_after_suit_payments(x->history, suit)))
+    if (suit->judged.balance == NULL &&
+        (awarded_sums_total(suit->part->sums) == 0 ||
+         (is_paid && !debt.is_enforced_with_shortfall && !debt.is_plan_fulfilled &&
+          is_principal_overdue_after_suit_payments(x->history, suit))))
         TRY(flag_judgment_entered_as_leaving_no_debt(x->history, suit));
     return is_paid ? flag_manual_payments_if_payoff_needs_them(x, suit, debt.sums.overpaid) : GZ_OK;
 }

@@ -8,14 +8,24 @@ struct received_payment_list {
     struct received_payment *all; /* sorted by the day of receipt */
     size_t                   n;
 };
+/* What confirmed balances have added to the calculated debt, in fen; negative if they lowered it.
+ */
+struct debt_adjustments {
+    struct debt_adjustment {
+        int32_t day;
+        int64_t amount, principal;
+    } * all;
+    size_t n;
+};
 struct judged_debt_inputs {
     struct judgment_debt_terms terms; /* derived from the operative part */
     bool is_unreadable; /* a stored rate cannot be parsed, so the debt cannot be calculated */
     /* The payments received, sorted by the day from which each reduces the debt. */
-    struct dated_sums      recoveries;
+    struct dated_sums       recoveries;
     /* For each of the recoveries, the payer's party identifier; empty if the payer is unknown. */
-    struct identifier_list payers;
-    struct debt_stops stops; /* answered or not; a suit without an operative part can have some */
+    struct identifier_list  payers;
+    struct debt_stops       stops; /* in a complete history, only those that are not answered */
+    struct debt_adjustments adjustments;
     /* The newest confirmed balance, from which the calculation starts again, or NULL. */
     const struct confirmed_balance *balance;
 };

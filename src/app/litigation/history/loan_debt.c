@@ -1,5 +1,7 @@
 #include "app/litigation/history/loan_debt.h"
 
+#include "app/litigation/history/confirmed_balance.h"
+#include "app/litigation/history/stopped_debt.h"
 #include "app/litigation/history/suit_progress.h"
 #include "base/wiped_buf.h"
 #include "litigation/deadline/deadline_calculation.h"
@@ -88,15 +90,36 @@ static bool defer_due_date_until_payments_reported(const struct loan_history    
     return true;
 }
 
+/* The day for which a debt is asked, and the day up to which its interest is counted if that may be
+ * earlier, or else 0. */
+struct debt_days {
+    struct date day;
+    int32_t     stopped_on;
+};
+
+static struct debt_days debt_days_under_stop(struct date day, const struct debt_stop *stop)
+{
+    return (struct debt_days){day, stop == NULL ? 0 : days_since_1970_or_zero(stop->since)};
+}
+
+/* Returns the suit's newest confirmed balance, unless its day is after `day`. */
+static const struct debt_restart *restart_in_force(const struct suit_in_history *suit,
+                                                   struct date                   day)
+{
+    const struct confirmed_balance *b = suit->judged.balance;
+    return b != NULL && b->restart.day <= days_since_1970_or_zero(day) ? &b->restart : NULL;
+}
+
 /* Calculates when the court's decision takes effect, and what is owed under its operative part.
  * Interest stops when the borrower goes bankrupt. If the debt of one party is calculated, that
  * party's own bankruptcy stops it too. */
 static enum gz_err calculate_judgment_debt(const struct loan_history        *h,
-                                           struct debt_suit_and_party_filter scope, struct date day,
-                                           struct loan_debt              *d,
+                                           struct debt_suit_and_party_filter scope,
+                                           struct debt_days at, struct loan_debt *d,
                                            struct debt_calculation_steps *steps)
 {
     DEFER(wiped_buf_fini) struct buf memory = {0};
+    const struct date                day = at.day;
     const struct suit_in_history    *suit = loan_history_suit_by_reference(h, scope.suit);
     const struct operative_part     *part = suit->part;
     const int                        granted = staff_entered_days_to_pay(suit);
@@ -122,6 +145,7 @@ static enum gz_err calculate_judgment_debt(const struct loan_history        *h,
     d->awaits_nightly_files = d->is_in_force &&
                               days_since_1970_or_zero(day) == days_since_1970_or_zero(h->day) &&
                               defer_due_date_until_payments_reported(h, suit, &terms, room);
+    terms.stopped_on = at.stopped_on;
     terms.bankrupt_on = all == 0 || (own != 0 && own < all) ? own : all;
     terms.pay_by = d->is_in_force ? days_since_1970_or_zero(d->pay_by) : OWED_NEVER;
     terms.interest_until = d->interest_until = last_day_of_interest(suit, effective_dates);
@@ -129,6 +153,11 @@ static enum gz_err calculate_judgment_debt(const struct loan_history        *h,
     d->sums = judgment_debt_with_calculation_steps(&terms, suit->judged.recoveries,
                                                    days_since_1970_or_zero(day), steps);
     if (d->awaits_nightly_files) d->sums.pay_by = h->open_day;
+    const struct debt_restart *restart = restart_in_force(suit, day);
+    if (restart != NULL && restart->interest != RESTART_AS_JUDGED) {
+        terms = (struct judgment_debt_terms){.floating = restart->rate, .late = terms.late};
+        d->interest_until = 0;
+    }
     d->is_estimate = is_debt_estimated(&terms, &d->sums, days_since_1970_or_zero(day));
     if (d->is_in_force) d->pay_by = date_of_days(d->sums.pay_by);
     return GZ_OK;
@@ -206,16 +235,20 @@ static void mark_debt_cleared(struct loan_debt *d, int32_t paid_on)
  * confirms the shortfall. */
 static enum gz_err calculate_debt_after_enforcement(const struct loan_history        *h,
                                                     struct debt_suit_and_party_filter scope,
-                                                    struct date day, struct loan_debt *d,
+                                                    struct debt_days at, struct loan_debt *d,
                                                     struct debt_calculation_steps *steps)
 {
-    const struct date             ended_on = suit_enforcement_completed_event(h, scope.suit)->on;
+    const struct date day = at.day, ended_on = suit_enforcement_completed_event(h, scope.suit)->on;
     const struct suit_in_history *suit = loan_history_suit_by_reference(h, scope.suit);
     const struct operative_part  *part = suit->part;
-    const int32_t                 last =
+    const struct debt_restart    *restart = restart_in_force(suit, day);
+    int32_t                       last =
         (int32_t)lesser_of(days_since_1970_or_zero(day), days_since_1970_or_zero(ended_on));
     struct loan_debt then;
-    TRY(calculate_judgment_debt(h, scope, date_of_days(last), &then, steps));
+    if (at.stopped_on == 0 || at.stopped_on > last) at.stopped_on = last;
+    if (restart != NULL && restart->day > last) last = restart->day;
+    at.day = date_of_days(last);
+    TRY(calculate_judgment_debt(h, scope, at, &then, steps));
     d->sums = then.sums;
     d->sums.overdue = d->sums.daily_increase = 0;
     d->is_estimate = then.is_estimate;
@@ -238,33 +271,45 @@ static enum gz_err calculate_debt_after_enforcement(const struct loan_history   
 
 static enum gz_err calculate_decided_suit_debt(const struct loan_history        *h,
                                                struct debt_suit_and_party_filter scope,
-                                               struct date day, struct loan_debt *d)
+                                               struct debt_days at, struct loan_debt *d)
 {
     const struct suit_in_history *suit = loan_history_suit_by_reference(h, scope.suit);
     const struct loan_event      *end = suit_enforcement_completed_event(h, scope.suit);
-    TRY(calculate_judgment_debt(h, scope, day, d, NULL));
-    if (end == NULL && suit_judgment_is_in_doubt(suit)) d->sums.paid_on = OWED_NEVER;
+    TRY(calculate_judgment_debt(h, scope, at, d, NULL));
     if (end != NULL && d->sums.paid_on == OWED_NEVER)
-        TRY(calculate_debt_after_enforcement(h, scope, day, d, NULL));
+        TRY(calculate_debt_after_enforcement(h, scope, at, d, NULL));
     if (suit->part == NULL || scope.party == NULL) return GZ_OK;
-    limit_debt_to_party(suit, scope.party, day, d);
+    limit_debt_to_party(suit, scope.party, at.day, d);
     d->is_behind_collateral = suit->part->is_collateral_first &&
                               (d->liability == LIABLE_JOINT || d->liability == LIABLE_GENERAL) &&
                               loan_history_party_by_key(h, scope.party)->is_guarantor;
     return GZ_OK;
 }
 
-enum gz_err loan_debt_list_calculation_steps(const struct loan_history *h, const char *suit,
-                                             struct date day, struct debt_calculation_steps *out)
+static enum gz_err list_debt_steps(const struct loan_history *h, const char *suit,
+                                   struct debt_days at, struct debt_calculation_steps *out)
 {
     const struct debt_suit_and_party_filter scope = {.suit = suit};
     struct loan_debt                        debt;
-    TRY(calculate_judgment_debt(h, scope, day, &debt, out));
+    TRY(calculate_judgment_debt(h, scope, at, &debt, out));
     if (suit_enforcement_completed_event(h, suit) != NULL && debt.sums.paid_on == OWED_NEVER) {
         debt_steps_fini(out);
-        TRY(calculate_debt_after_enforcement(h, scope, day, &debt, out));
+        TRY(calculate_debt_after_enforcement(h, scope, at, &debt, out));
     }
     return pool_check_for_failed_allocation(&out->pool);
+}
+
+enum gz_err loan_debt_list_calculation_steps(const struct loan_history *h, const char *suit,
+                                             struct date day, struct debt_calculation_steps *out)
+{
+    return list_debt_steps(h, suit, debt_days_under_stop(day, NULL), out);
+}
+
+enum gz_err stopped_debt_list_steps(const struct loan_history *h, const char *suit, struct date day,
+                                    struct debt_calculation_steps *out)
+{
+    const struct debt_stop *stop = debt_stop_first(loan_history_suit_by_reference(h, suit), day);
+    return list_debt_steps(h, suit, debt_days_under_stop(day, stop), out);
 }
 
 /* --- adding up the debt over a loan's notes and suits ----------------------------------------- */
@@ -483,7 +528,33 @@ static bool was_enforced_without_reported_decision(const struct loan_history *h,
     return false;
 }
 
-enum debt_calculation_purpose { FOR_STATEMENT, FOR_DEMAND };
+enum debt_calculation_purpose { FOR_STATEMENT, FOR_DEMAND, FOR_COMPARISON /* ignores stops */ };
+
+/* A stop does not concern a party whom the decision frees, or a demand after 执行完毕. */
+static enum gz_err calculate_suit_debt_until_stop(const struct loan_history        *h,
+                                                  struct debt_suit_and_party_filter scope,
+                                                  struct date                       day,
+                                                  enum debt_calculation_purpose     purpose,
+                                                  struct loan_debt                 *d)
+{
+    const struct suit_in_history *suit = loan_history_suit_by_reference(h, scope.suit);
+    const struct debt_stop       *stop = debt_stop_first(suit, day);
+    if (purpose == FOR_COMPARISON ||
+        (purpose == FOR_DEMAND && suit_enforcement_completed_event(h, scope.suit) != NULL))
+        stop = NULL;
+    TRY(calculate_decided_suit_debt(h, scope, debt_days_under_stop(day, stop), d));
+    if (purpose == FOR_DEMAND && loan_debt_awaits_enforcement_proceeds(d))
+        mark_debt_cleared(d, OWED_NEVER);
+    clear_debt_if_plan_fulfilled(h, scope.suit, day, d);
+    if (stop == NULL || (d->is_plan_fulfilled && debt_stop_are_all_old(suit)) ||
+        (d->liability == LIABLE_NONE && !suit_judgment_is_in_doubt(suit)))
+        return GZ_OK;
+    d->stop = stop;
+    d->sums.paid_on = OWED_NEVER;
+    d->sums.overpaid = d->shortfall = 0;
+    d->is_plan_fulfilled = false;
+    return GZ_OK;
+}
 
 static enum gz_err calculate_debt(const struct loan_history        *h,
                                   struct debt_suit_and_party_filter scope, struct date day,
@@ -494,11 +565,10 @@ static enum gz_err calculate_debt(const struct loan_history        *h,
     POOL_EACH(suit, h->suits) {
         if (!decision_counts_towards_debt(h, suit, scope.suit)) continue;
         const struct loan_debt before = debt;
-        TRY(calculate_decided_suit_debt(
-            h, (struct debt_suit_and_party_filter){suit->reference, scope.party}, day, &debt));
-        if (purpose == FOR_DEMAND && loan_debt_awaits_enforcement_proceeds(&debt))
-            mark_debt_cleared(&debt, OWED_NEVER);
-        clear_debt_if_plan_fulfilled(h, suit->reference, day, &debt);
+        TRY(calculate_suit_debt_until_stop(
+            h, (struct debt_suit_and_party_filter){suit->reference, scope.party}, day, purpose,
+            &debt));
+        if (before.stop != NULL) debt.stop = before.stop;
         if (parts == 0) parts++;
         else add_to_total_debt(&debt, before.basis, before.sums, &parts);
         debt.is_estimate |= before.is_estimate;
@@ -515,15 +585,47 @@ static enum gz_err calculate_debt(const struct loan_history        *h,
     return GZ_OK;
 }
 
+enum gz_err stopped_debt_provisional(const struct loan_history        *h,
+                                     struct debt_suit_and_party_filter scope, struct date day,
+                                     struct loan_debt *out)
+{
+    return calculate_debt(h, scope, day, FOR_STATEMENT, out);
+}
+
+enum gz_err stopped_debt_demandable(const struct loan_history        *h,
+                                    struct debt_suit_and_party_filter scope, struct date day,
+                                    struct loan_debt *out)
+{
+    return calculate_debt(h, scope, day, FOR_DEMAND, out);
+}
+
+enum gz_err stopped_debt_ignoring_stops(const struct loan_history *h, const char *suit,
+                                        struct date day, struct loan_debt *out)
+{
+    return calculate_debt(h, (struct debt_suit_and_party_filter){.suit = suit}, day, FOR_COMPARISON,
+                          out);
+}
+
+static void withhold_stopped_sum(struct loan_debt *d)
+{
+    if (d->stop == NULL) return;
+    d->basis = DEBT_UNKNOWN;
+    d->sums = no_sums;
+}
+
 enum gz_err loan_debt_on_day(const struct loan_history *h, struct debt_suit_and_party_filter scope,
                              struct date day, struct loan_debt *out)
 {
-    return calculate_debt(h, scope, day, FOR_STATEMENT, out);
+    TRY(stopped_debt_provisional(h, scope, day, out));
+    withhold_stopped_sum(out);
+    return GZ_OK;
 }
 
 enum gz_err loan_debt_demandable_from_debtor(const struct loan_history        *h,
                                              struct debt_suit_and_party_filter scope,
                                              struct date day, struct loan_debt *out)
 {
-    return calculate_debt(h, scope, day, FOR_DEMAND, out);
+    TRY(stopped_debt_demandable(h, scope, day, out));
+    withhold_stopped_sum(out);
+    return GZ_OK;
 }

@@ -104,7 +104,7 @@ const char *loan_newest_suit_reference(const struct loan_history *h);
 bool loan_debt_is_reduced_by_payment(const struct judged_debt_inputs *judged, struct dated_sum paid,
                                      struct date day);
 /* Fills *out with the calculation steps (debt_calculation_steps.h) that lead from what the court
- * ordered to the suit's debt on `day`. The steps ignore a fulfilled repayment plan. GZ_CORRUPT: the
+ * ordered to the suit's debt on `day`. The steps ignore stops and a fulfilled plan. GZ_CORRUPT: the
  * operative part or the suit's events cannot be evaluated. */
 struct debt_calculation_steps;
 enum gz_err loan_debt_list_calculation_steps(const struct loan_history *h, const char *suit,

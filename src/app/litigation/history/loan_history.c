@@ -285,6 +285,7 @@ static enum gz_err build_loan_history(const struct litigation_context *l,
     TRY(judgments_add_to_history(l->settings, f, a, h));
     TRY(agreed_plan_add_to_history(l, f, a, h));
     TRY(add_recovered_payments_to_history(f, q, a, h));
+    TRY(debt_stop_finish_history(h));
     TRY(flag_payments_for_verification(f, q, a, h));
     find_records_naming_party_ambiguously(h, f, a);
     TRY(loan_history_check_out_of_memory(h));

@@ -93,6 +93,12 @@ static const struct json_field_to_member_mapping receipt_members[] = {
     OWN(suit_recovered_payment, record, TEXT), {0}};
 static const struct json_field_to_member_mapping payment_members[] = {
     OWN(dated_sum, day, SMALL), OWN(dated_sum, amount, NUMBER), {0}};
+static const struct json_field_to_member_mapping stop_members[] = {
+    OWN(debt_stop, cause, SMALL), OWN(debt_stop, since, DATE), OWN(debt_stop, source, TEXT),
+    OWN(debt_stop, is_from_old_data, FLAG), OWN(debt_stop, detail, TEXT), {0}};
+static const struct json_field_to_member_mapping adjustment_members[] = {
+    OWN(debt_adjustment, day, SMALL), OWN(debt_adjustment, amount, NUMBER),
+    OWN(debt_adjustment, principal, NUMBER), {0}};
 // clang-format on
 
 static const char *json_field_name_for_event_duration(enum loan_event_kind kind)
@@ -165,22 +171,25 @@ json_t *loan_event_encode(const struct loan_event *e)
     return encode_mapped_members_as_json(event_flags, e, json);
 }
 
+/* Encodes of->list as the array of the same name in `json`, unless it is empty. */
+#define ENCODE_LIST(of, list, table, json, failed)                                                 \
+    if ((of)->list.n > 0) {                                                                        \
+        json_t *items = json_array();                                                              \
+        POOL_EACH(item, (of)->list)                                                                \
+            (failed) |= json_array_append_new(                                                     \
+                items, encode_mapped_members_as_json(table, item, json_object()));                 \
+        (failed) |= json_object_set_new(json, #list, items);                                       \
+    }
+
 static json_t *encode_suit(const struct suit_in_history *s)
 {
-    DEFER(json_unref) json_t *receipts = json_array(), *payments = json_array();
+    DEFER(json_unref) json_t *json = json_pack("{s:O*}", "judged", s->judgment_json);
     int                       failed = 0;
-    POOL_EACH(r, s->receipts)
-        failed |= json_array_append_new(
-            receipts, encode_mapped_members_as_json(receipt_members, r, json_object()));
-    POOL_EACH(p, s->fee_entered.payments)
-        failed |= json_array_append_new(
-            payments, encode_mapped_members_as_json(payment_members, p, json_object()));
-    if (failed != 0) return NULL;
-    return encode_mapped_members_as_json(
-        suit_members, s,
-        json_pack("{s:O*, s:O*, s:O*}", "judged", s->judgment_json, "receipts",
-                  s->receipts.n > 0 ? receipts : NULL, "payments",
-                  s->fee_entered.payments.n > 0 ? payments : NULL));
+    ENCODE_LIST(s, receipts, receipt_members, json, failed);
+    ENCODE_LIST(&s->fee_entered, payments, payment_members, json, failed);
+    ENCODE_LIST(&s->judged, stops, stop_members, json, failed);
+    ENCODE_LIST(&s->judged, adjustments, adjustment_members, json, failed);
+    return failed != 0 ? NULL : encode_mapped_members_as_json(suit_members, s, json_incref(json));
 }
 
 json_t *loan_history_encode(const struct loan_history *h)
@@ -299,6 +308,10 @@ static void decode_cached_suit(const json_t *cached, struct loan_history *h,
     DECODE_LIST(h, &suit->fee_entered, payments, payment_members, cached);
     suit->judgment_json = json_incref(json_object_get(cached, "judged"));
     restore_judgment_details_from_json(h, suit);
+    DECODE_LIST(h, &suit->judged, stops, stop_members, cached);
+    DECODE_LIST(h, &suit->judged, adjustments, adjustment_members, cached);
+    POOL_EACH(stop, suit->judged.stops)
+        if (stop->cause >= STOP_CAUSES) stop->cause = STOP_MARKED; /* from a newer release */
 }
 
 enum gz_err loan_history_decode(const json_t *json, struct loan_history **out)

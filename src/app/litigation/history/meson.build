@@ -1,6 +1,7 @@
 app_sources += files(
   'agreed_repayment_plan.c',
   'operative_part_from_court.c',
+  'confirmed_balance.c',
   'debt_json.c',
   'debt_stop.c',
   'docket_to_history_events.c',

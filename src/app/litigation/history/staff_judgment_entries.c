@@ -12,6 +12,7 @@ const char *const court_instance_labels[] = {"", "一审", "二审", NULL};
 /* The record's fields besides those of operative_part_fields. */
 // clang-format off
 static const char *const entry_texts[] = {
+    "stops", "base", "delay_interest",
     "event", "title", "suit", "paper", "instance", "rate", "compound_rate", "rate_text", "day",
     "amount", "way", "voucher_no", "party.name", "lead", "about", "reason", "seized_on",
     "operative"};
@@ -68,25 +69,32 @@ static struct judgment_entry_authorship decode_entry_author(const json_t *stored
 
 struct judgment_entry judgment_entry_decode(const json_t *stored, struct memory_pool *pool)
 {
-    static const char *const events[] = {"", "part", "transfer", "apart", "lead"};
+    static const char *const events[] = {"",     "part",      "transfer", "apart",
+                                         "stop", "no_change", "balance",  "balance_approved",
+                                         "lead"};
     const json_t            *answer = json_object_get(stored, "answer");
     struct judgment_entry    e = {.kind = ENTRY_IS_ASSET_LEAD,
                                   .is_in_force = json_member_is(stored, "state", "counts"),
                                   .has_scan = json_object_get(stored, "scan") != NULL,
                                   .is_revoked = answer != NULL,
-                                  .record = json_member_str(stored, "record"),
-                                  .related_record = json_member_str(stored, "about"),
-                                  .court_file_digest = json_member_str(stored, "operative"),
                                   .entered = decode_entry_author(stored),
                                   .revoked = decode_entry_author(answer),
                                   .on = json_member_date(stored, "day"),
                                   .seized_on = json_member_date(stored, "seized_on"),
                                   .amount = money_fen(json_member_money(stored, "amount")),
-                                  .party_name = json_member_str(stored, "party.name"),
-                                  .payment_channel = json_member_str(stored, "way"),
-                                  .voucher_no = json_member_str(stored, "voucher_no"),
-                                  .asset_lead = json_member_str(stored, "lead"),
                                   .stored = stored};
+    const struct {
+        const char *key, **text;
+    } texts[] = {{"record", &e.record},
+                 {"about", &e.related_record},
+                 {"operative", &e.court_file_digest},
+                 {"stops", &e.answered_stops},
+                 {"party.name", &e.party_name},
+                 {"way", &e.payment_channel},
+                 {"voucher_no", &e.voucher_no},
+                 {"lead", &e.asset_lead}};
+    for (size_t i = 0; i < COUNT_OF(texts); i++)
+        *texts[i].text = json_member_str(stored, texts[i].key);
     while (e.kind > ENTRY_IS_OTHER && !json_member_is(stored, "event", events[e.kind])) e.kind--;
     if (e.kind != ENTRY_IS_OPERATIVE_PART) return e;
     e.instance = index_in_string_list(court_instance_labels, json_member_str(stored, "instance"));

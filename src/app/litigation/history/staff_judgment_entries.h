@@ -1,7 +1,8 @@
 /* What staff have entered about a decided suit: the loan's records of the kind case.judgment. An
  * entry is stored as a JSON object with the record's fields as texts, and these fields: *
  * - event: "part" (the operative part), "transfer" (money received), "lead", or "apart" (the
- * repayment that `about` names is not the same money as any transfer).
+ * repayment that `about` names is not the same money as any transfer). For "stop", "no_change",
+ * "balance" and "balance_approved", see balance_entry.h.
  * - liable: [{"key", "part", "max"?, "max_principal"?}], the liable parties.
  * - instalments: [{"on", "amount"}].
  * - bases: [{"on", "amount"}], the principal that bears interest up to each day.
@@ -29,6 +30,10 @@ enum judgment_entry_kind {
     ENTRY_IS_OPERATIVE_PART,
     ENTRY_IS_MONEY_RECEIVED,
     ENTRY_IS_NOT_DUPLICATE,
+    ENTRY_IS_STOP,
+    ENTRY_IS_NO_CHANGE,
+    ENTRY_IS_BALANCE,
+    ENTRY_IS_BALANCE_APPROVAL,
     ENTRY_IS_ASSET_LEAD
 };
 /* Who made or revoked a staff entry about a judgment, when and why. */
@@ -41,6 +46,7 @@ struct judgment_entry {
     enum judgment_entry_kind         kind;
     bool                             is_in_force, has_scan, is_revoked;
     const char                      *record, *related_record, *court_file_digest;
+    const char                      *answered_stops; /* keys (debt_stop.h), separated by spaces */
     struct judgment_entry_authorship entered, revoked;
     struct date                      on, seized_on;
     int64_t                          amount; /* in fen */

@@ -2,6 +2,7 @@
 
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/money_received_for_suit.h"
+#include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/loan_debt.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/settings/suit_settings.h"
@@ -139,6 +140,7 @@ static void set_current_operative_part(struct loan_history *history, struct suit
     judged->terms.late.rate.newer_announcements =
         judged->terms.compound_floating.newer_announcements =
             judged->terms.floating.newer_announcements;
+    confirmed_balance_apply_all(history, suit);
     POOL_EACH(m, suit->received_payments) add_recovered_payment(history, m, judged);
 }
 
@@ -216,8 +218,8 @@ static enum gz_err set_judgment_payment_dates(struct loan_history    *history,
         POOL_EACH(note, notes)
             loan_event_list_add(&history->events,
                                 (struct loan_event){EVENT_SETTLED, on, .note = *note});
-    } else if ((debt.sums.total > 0 || debt.sums.lacks_late_penalty_figures) && !debt.is_sold &&
-               !is_enforcement_waived(history, suit->reference) &&
+    } else if ((debt.sums.total > 0 || debt.stop != NULL || debt.sums.lacks_late_penalty_figures) &&
+               !debt.is_sold && !is_enforcement_waived(history, suit->reference) &&
                suit_last_event_of_kinds(history, suit->reference,
                                         ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED)) == NULL) {
         suit->enforce_from = loan_debt_first_enforceable_day(&debt);
@@ -315,6 +317,7 @@ enum gz_err judgments_add_to_history(const json_t *settings, const struct loan_f
         if (suit->part != NULL) {
             TRY(date_conflicts_resolve_days_to_pay(
                 history, suit, judgment_current_operative_part(history, reference)));
+            TRY(debt_stop_resolve_all(history, suit));
             TRY(set_judgment_payment_dates(history, suit));
         }
         TRY(compare_staff_and_court_operative_parts(history, suit));

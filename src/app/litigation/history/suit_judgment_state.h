@@ -21,10 +21,11 @@ static inline bool suit_has_known_decision(const struct loan_history *history, c
 }
 
 /* Whether the paper may order something other than the entered operative part. Customers are then
- * told no sum, and payments alone do not settle the suit. */
+ * not told what it says. */
 static inline bool suit_judgment_is_in_doubt(const struct suit_in_history *suit)
 {
-    return suit->part != NULL && suit->part->further_orders[0] != 0;
+    return debt_stop_has_cause(suit, STOP_FURTHER_ORDERS) ||
+           debt_stop_has_cause(suit, STOP_PAPER_DIFFERS);
 }
 
 /* Restores a decided suit's staff entries and received payments from the cached JSON in

@@ -52,11 +52,13 @@ static void move_fen_between_breakdowns(struct payment_breakdown *from, int64_t 
  * interest and costs. Advances *step_index past that step. A payment made when nothing was owed has
  * no step, and counts entirely as excess. */
 static struct payment_breakdown read_breakdown_of_next_payment_step(
-    const struct debt_calculation_steps *steps, size_t *step_index, int64_t amount)
+    const struct debt_calculation_steps *steps, size_t *step_index, struct dated_sum paid)
 {
+    const int64_t amount = paid.amount;
     while (*step_index < steps->n && steps->all[*step_index].kind != DEBT_STEP_PAYMENT)
         ++*step_index;
-    if (*step_index == steps->n) return (struct payment_breakdown){.excess = amount};
+    if (*step_index == steps->n || steps->all[*step_index].day != paid.day)
+        return (struct payment_breakdown){.excess = amount};
     const struct debt_calculation_step *step = &steps->all[(*step_index)++];
     const int64_t                       principal = step->split[OWED_PRINCIPAL];
     const int64_t costs = step->split[OWED_COURT_FEE] + step->split[OWED_COSTS];
@@ -84,7 +86,7 @@ static enum gz_err split_payments_into_judgment_debt_parts(
         const struct dated_sum paid = suit->judged.recoveries.all[i];
         if (paid.amount > 0 &&
             loan_debt_is_reduced_by_payment(&suit->judged, paid, x->history->day))
-            applied[i] = read_breakdown_of_next_payment_step(&steps, &at, paid.amount);
+            applied[i] = read_breakdown_of_next_payment_step(&steps, &at, paid);
     }
     for (size_t i = 0; i < n; i++)
         money->breakdowns[i] = applied[index_of_payment_in_recoveries_list(suit, i)];

@@ -1,5 +1,6 @@
 #include "app/litigation/judged/enforcement_requests.h"
 
+#include "app/litigation/history/confirmed_balance.h"
 #include "base/chinese_date.h"
 #include "base/wiped_buf.h"
 #include "host/json_type_conversions.h"
@@ -44,6 +45,11 @@ enum gz_err describe_interest_end_date(const struct operative_part *part, struct
                        interest_end_labels[part->interest_end]);
 }
 
+static int32_t day_of_sums(const struct judgment_debt_summary *d)
+{
+    return days_since_1970_or_zero(stopped_debt_day(&d->calculated, d->day));
+}
+
 /* Appends the names of the principal debtors. A guarantor who is sued alone is ordered to pay like
  * a principal debtor. */
 static enum gz_err append_debtor_names(const struct judgment_debt_summary *d, struct buf *out)
@@ -73,6 +79,9 @@ enum gz_err describe_bankruptcy_interest_stop(const struct judgment_debt_summary
 
 static bool is_interest_running(const struct judgment_debt_summary *d)
 {
+    const struct confirmed_balance *b = d->suit->judged.balance;
+    if (b != NULL && b->restart.interest != RESTART_AS_JUDGED)
+        return b->restart.interest == RESTART_AT_NAMED_RATE && d->owed.principal > 0;
     POOL_EACH(a, d->operative_part->continuing_interest)
         if (d->calculated.sums
                 .balances[a->base_kind == ACCRUES_ON_INTEREST ? OWED_INTEREST : OWED_PRINCIPAL] > 0)
@@ -90,12 +99,11 @@ static enum gz_err write_interest_request(const struct judgment_debt_summary *d,
 {
     const int64_t sum = d->owed.interest;
     const int32_t counted = d->operative_part->counted_until;
-    const int32_t until =
-        counted < days_since_1970_or_zero(d->day) ? days_since_1970_or_zero(d->day) - 1 : counted;
-    const bool runs = is_interest_running(d);
-    const bool is_stopped = d->interest_stopped_on.year != 0;
-    const bool has_ended = d->calculated.interest_until != 0 &&
-                           d->calculated.interest_until < days_since_1970_or_zero(d->day);
+    const int32_t until = counted < day_of_sums(d) ? day_of_sums(d) - 1 : counted;
+    const bool    runs = is_interest_running(d);
+    const bool    is_stopped = d->interest_stopped_on.year != 0;
+    const bool    has_ended =
+        d->calculated.interest_until != 0 && d->calculated.interest_until < day_of_sums(d);
     const bool is_estimate = d->is_estimate && uses_loan_prime_rate(&d->suit->judged.terms);
     if (sum == 0 && (!runs || is_stopped || has_ended)) return GZ_OK;
     TRY(append_debtor_names(d, out));
@@ -109,6 +117,8 @@ static enum gz_err write_interest_request(const struct judgment_debt_summary *d,
     if (sum > 0)
         TRY(append_prefixed_date(is_estimate ? "（估算，暂计至" : "（暂计至", until, "），此后",
                                  out));
+    if (d->suit->judged.balance != NULL)
+        return confirmed_balance_describe_interest(d->suit->judged.balance, out);
     if (d->operative_part->interest_rule == CONTINUING_AT_NAMED_RATE)
         TRY(describe_awarded_rates(d->operative_part, d->calculated.sums.balances[OWED_INTEREST],
                                    out));
@@ -139,9 +149,7 @@ static enum gz_err write_late_penalty_request(const struct judgment_debt_summary
     if (rate[0] == 0 || d->owed.principal == 0) return GZ_OK;
     if (d->interest_stopped_on.year != 0) return describe_bankruptcy_interest_stop(d, out);
     const bool is_on_all = d->operative_part->late_from != 0;
-    TRY(append_prefixed_date("（暂计至",
-                             is_on_all ? days_since_1970_or_zero(d->day) - 1
-                                       : days_since_1970_or_zero(d->day),
+    TRY(append_prefixed_date("（暂计至", is_on_all ? day_of_sums(d) - 1 : day_of_sums(d),
                              "），此后以", out));
     return buf_add_all(out, is_on_all ? "未还" : "逾期", "本金为基数，按", rate,
                        "计算至实际清偿之日");
@@ -166,9 +174,11 @@ static enum gz_err write_delay_interest_request(const struct judgment_debt_summa
     if (d->owed.delay_interest == 0) return GZ_OK;
     TRY(append_debtor_names(d, out));
     TRY(append_prefixed_yuan("支付迟延履行期间的加倍部分债务利息", d->owed.delay_interest, out));
-    if (d->owed.principal == 0) return GZ_OK;
+    if (d->owed.principal == 0 ||
+        (d->suit->judged.balance != NULL && !d->suit->judged.balance->restart.has_delay))
+        return GZ_OK;
     if (d->interest_stopped_on.year != 0) return describe_bankruptcy_interest_stop(d, out);
-    return append_prefixed_date("（暂计至", days_since_1970_or_zero(d->day),
+    return append_prefixed_date("（暂计至", day_of_sums(d),
                                 "），此后按日万分之一点七五计算至履行完毕之日", out);
 }
 
@@ -250,6 +260,11 @@ static enum gz_err write_request_sentences(const struct judgment_debt_summary *d
         TRY(buf_add_str(&sentence, "。"));
         TRY(json_append(*out, json_of_bytes(buf_bytes(&sentence))));
     }
+    if (d->calculated.stop != NULL)
+        TRY(json_append(
+            *out,
+            json_string(
+                "被申请人履行文书确定的其余义务，并依法承担迟延履行的责任，数额以人民法院核定为准。")));
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 

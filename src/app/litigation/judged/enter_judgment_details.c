@@ -15,11 +15,6 @@
 
 /* --- storing a case.judgment record with its audit entry -------------------------------------- */
 
-struct judgment_record_and_audit_labels {
-    const char                          *event, *title, *audit_action;
-    const struct judgment_entry_request *request;
-};
-
 static enum gz_err audit_judgment_record(void *labels, const char *record)
 {
     const struct judgment_record_and_audit_labels *s = labels;
@@ -33,8 +28,8 @@ static enum gz_err audit_judgment_record(void *labels, const char *record)
                                                .detail = bytes_str(detail)});
 }
 
-static enum gz_err store_judgment_record(struct judgment_entry_request *x, const json_t *entry,
-                                         struct judgment_record_and_audit_labels labels)
+enum gz_err store_judgment_record(struct judgment_entry_request *x, const json_t *entry,
+                                  struct judgment_record_and_audit_labels labels)
 {
     DEFER(json_unref) json_t *fields = judgment_entry_to_record_fields(entry);
     if (json_object_update_new(fields, json_pack("{s:s, s:s, s:s}", "event", labels.event, "title",
@@ -152,9 +147,8 @@ enum gz_err enter_judgment_upheld_on_appeal(struct judgment_entry_request *x)
 
 /* --- entering money received ------------------------------------------------------------------ */
 
-/* Reads the submitted form into *entry, which is a new reference even on failure. */
-static enum gz_err read_judgment_entry_form(const struct judgment_entry_request *x,
-                                            judgment_form_builder *build_form, json_t **entry)
+enum gz_err read_judgment_entry_form(const struct judgment_entry_request *x,
+                                     judgment_form_builder *build_form, json_t **entry)
 {
     *entry = json_object();
     TRY(judgment_form_read(build_form, &x->suit, x->form, *entry, x->why));

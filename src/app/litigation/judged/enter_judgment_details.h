@@ -18,6 +18,16 @@ struct judgment_entry_request {
     char record[ENTRY_ID_SIZE + 1]; /* output: the new record's evidence number */
 };
 
+struct judgment_record_and_audit_labels {
+    const char                          *event, *title, *audit_action;
+    const struct judgment_entry_request *request;
+};
+/* Reads the submitted form into *entry, which is a new reference even on failure. */
+enum gz_err read_judgment_entry_form(const struct judgment_entry_request *x,
+                                     judgment_form_builder *build_form, json_t **entry);
+enum gz_err store_judgment_record(struct judgment_entry_request *x, const json_t *entry,
+                                  struct judgment_record_and_audit_labels labels);
+
 /* Records what a judgment orders. To correct an earlier entry, the form gives that entry's evidence
  * number in "replaces", and a "reason". The optional field "operative" is the digest of the court's
  * data that staff saw, used to detect newer data. */

@@ -169,8 +169,9 @@ enum gz_err judgment_debt_summary_read(const struct litigation_context *l, struc
             j.document_kind == DECIDED_BY_UNKNOWN ? DECIDED_BY_JUDGMENT : j.document_kind,
         .is_decided_on_appeal = j.is_decided_on_appeal};
     TRY(filed_claim_read(l, s, history, &out->pool, &out->claim));
-    TRY(loan_debt_on_day(history, (struct debt_suit_and_party_filter){.suit = s->row->reference},
-                         day, &out->calculated));
+    TRY(stopped_debt_provisional(history,
+                                 (struct debt_suit_and_party_filter){.suit = s->row->reference},
+                                 day, &out->calculated));
     out->is_paid = out->calculated.sums.paid_on != OWED_NEVER;
     if (out->calculated.pay_by.year != 0)
         out->enforce_from = loan_debt_first_enforceable_day(&out->calculated);

@@ -2,7 +2,7 @@
  * is still owed on one day (loan_debt.h). Amounts are in fen. A date in the year 0 is absent. */
 #pragma once
 #include "app/litigation/history/money_received_for_suit.h"
-#include "app/litigation/history/loan_debt.h"
+#include "app/litigation/history/stopped_debt.h"
 #include "app/litigation/judged/filed_claim.h"
 
 struct judgment_debtor {
@@ -36,6 +36,7 @@ struct judgment_debt_summary {
     enum decision_document_kind   decision_kind;
     bool                          is_decided_on_appeal;
     struct filed_claim            claim;
+    /* If calculated.stop is set, this and `owed` are provisional (stopped_debt.h). */
     struct loan_debt              calculated;
     /* The first day on which the decision can be enforced, assuming that nobody appeals. */
     struct date                   enforce_from;

@@ -1,4 +1,5 @@
 app_sources += files(
+  'balance_entry.c',
   'filed_claim.c',
   'enter_judgment_details.c',
   'judgment_debt_summary.c',

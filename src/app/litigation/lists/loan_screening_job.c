@@ -225,7 +225,7 @@ static bool is_debt_ended_by_plan(const struct loan_history *history, struct dat
     return history != NULL && history->plan.standing.state == INSTALMENT_PLAN_FULFILLED &&
            loan_debt_on_day(history, (struct debt_suit_and_party_filter){0}, today, &debt) ==
                GZ_OK &&
-           debt.sums.total == 0;
+           debt.stop == NULL && debt.sums.total == 0;
 }
 
 static enum gz_err screen_loan_for_suit_if_in_default(

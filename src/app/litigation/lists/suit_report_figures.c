@@ -1,7 +1,7 @@
 #include "app/litigation/lists/suit_report_figures.h"
 
 #include "app/litigation/lists/determine_suit_stage.h"
-#include "app/litigation/history/loan_debt.h"
+#include "app/litigation/history/stopped_debt.h"
 #include "app/litigation/history/suit_progress.h"
 
 const struct report_figure_name_and_unit figure_shapes[SUIT_FIGURES_N] = {
@@ -37,8 +37,10 @@ static void add_decision_figures(const struct loan_history *h, const struct suit
     values[SUIT_FIGURE_DECIDED] = 1;
     values[SUIT_FIGURE_TRIAL_DAYS] = stage_duration_days(accepted_on, decided_on);
     if (debt == NULL) return;
+    out->is_stopped = debt->stop != NULL;
     if (!debt->is_all_sold)
-        values[SUIT_FIGURE_OWED] = figure_or_absent_if_not_positive(debt->sums.total);
+        values[debt->stop != NULL ? SUIT_FIGURE_PROVISIONAL : SUIT_FIGURE_OWED] =
+            figure_or_absent_if_not_positive(debt->sums.total);
     if (debt->is_in_force) {
         values[SUIT_FIGURE_FORCE_DAYS] = stage_duration_days(decided_on, debt->effective_on);
         if (!debt->is_enforced_with_shortfall)
@@ -53,7 +55,7 @@ static void add_decision_figures(const struct loan_history *h, const struct suit
 
 static void set_outstanding_debt_figures(const struct loan_debt *debt, struct suit_figures *out)
 {
-    const bool is_known = debt != NULL && debt->basis != DEBT_UNKNOWN;
+    const bool is_known = debt != NULL && debt->basis != DEBT_UNKNOWN && debt->stop == NULL;
     out->is_open = out->stage < STAGE_PAID || out->stage == STAGE_UNRECORDED;
     out->open_debt = is_known ? debt->sums.total : FIGURE_ABSENT;
     out->open_principal = is_known ? debt->sums.balances[OWED_PRINCIPAL] : FIGURE_ABSENT;
@@ -93,8 +95,8 @@ enum gz_err suit_figures_calculate(const struct loan_history *h, const struct su
                            ? paid_court_fee_of_suit(h, suit).first_paid_on
                            : loan_event_date(suit_last_event_of_kinds(h, reference, ON(FEE_PAID)));
     struct loan_debt  counted;
-    const enum gz_err e =
-        loan_debt_on_day(h, (struct debt_suit_and_party_filter){.suit = reference}, day, &counted);
+    const enum gz_err e = stopped_debt_provisional(
+        h, (struct debt_suit_and_party_filter){.suit = reference}, day, &counted);
     if (e != GZ_CORRUPT) TRY(e);
     const struct loan_debt *debt = e == GZ_OK ? &counted : NULL;
     set_outstanding_debt_figures(debt, out);

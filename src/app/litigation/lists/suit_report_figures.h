@@ -21,6 +21,7 @@ enum figure_unit { FIGURE_IN_SUITS, FIGURE_IN_FEN, FIGURE_IN_DAYS };
     X(PRICED_RECOVERED, "priced_recovered", FEN)                                                   \
     X(RATE_BASE, "rate_base", FEN)                                                                 \
     X(OWED, "owed", FEN)                                                                           \
+    X(PROVISIONAL, "provisional", FEN)                                                             \
     X(FEES, "fees", FEN)                                                                           \
     X(REFUNDS, "refunds", FEN)                                                                     \
     X(COSTS, "costs", FEN)                                                                         \
@@ -60,7 +61,8 @@ struct suit_figures {
     /* The fen recovered on this suit's debt, including by later suits, for calculating the recovery
      * rate. It is 0 if an earlier suit already claims this debt, and so counts that money. */
     int64_t                 recovered_for_rate;
-    bool                    is_open; /* the bank still pursues the suit or its debt */
+    bool                    is_stopped; /* the sum is stopped, so the debt counts as unknown */
+    bool                    is_open;    /* the bank still pursues the suit or its debt */
     /* The outstanding debt and principal, in fen, while the bank pursues the suit; FIGURE_ABSENT if
      * unknown. If two open suits claim the same debt, only the one with the larger amount reports
      * it, and the other has 0. */

@@ -421,9 +421,11 @@ static enum gz_err add_todo_about_judgment(struct todo_list                 *l,
 }
 
 static const enum daily_todo_kind task_of_check[] = {
-    [CHECK_DATE_CONFLICT] = DAY_TWO_SOURCES,    [CHECK_DOMICILE] = DAY_TWO_SOURCES,
-    [CHECK_MONEY_AWAITED] = DAY_AWAITING_MONEY, [CHECK_ENFORCEMENT_ENDED] = DAY_ENDED_REVIEW,
-    [CHECK_SETTLED] = DAY_SETTLED_REVIEW,       [CHECK_OPERATIVE_PART] = DAY_PART_REVIEW};
+    [CHECK_SUM_STOPPED] = DAY_SUM_STOPPED,        [CHECK_OLD_STOP] = DAY_OLD_STOPS,
+    [CHECK_BALANCE] = DAY_BALANCE_REVIEW,         [CHECK_DATE_CONFLICT] = DAY_TWO_SOURCES,
+    [CHECK_DOMICILE] = DAY_TWO_SOURCES,           [CHECK_MONEY_AWAITED] = DAY_AWAITING_MONEY,
+    [CHECK_ENFORCEMENT_ENDED] = DAY_ENDED_REVIEW, [CHECK_SETTLED] = DAY_SETTLED_REVIEW,
+    [CHECK_OPERATIVE_PART] = DAY_PART_REVIEW};
 
 /* Adds a to-do item that asks staff to verify a discrepancy or manual entry in a loan's data. A
  * loan's discrepancies that lead to the same task share one item. Any reviewer with access to the
@@ -565,7 +567,10 @@ enum gz_err todo_list_add_deadlines(void *list, const struct loan_deadlines_view
         TRY(add_instalment_todos(l, loan, suit));
         TRY(add_fee_refund_todo(l, loan, reference));
     }
-    POOL_EACH(check, loan->history->checks) TRY(add_discrepancy_todo(l, loan, check));
+    POOL_EACH(check, loan->history->checks) {
+        if (check->kind == CHECK_OLD_STOP) l->old_stops_n++;
+        else TRY(add_discrepancy_todo(l, loan, check));
+    }
     const struct daily_todo_group unclear = {DAY_PARTY_UNCLEAR,
                                              .waiting_since = loan->history->unclear_on};
     if (unclear.waiting_since.year != 0) TRY(add_todo_arising_from_docket(l, loan, "", unclear));
@@ -682,6 +687,8 @@ enum gz_err todo_list_sort_and_finish(struct todo_list *l)
     if (l->items.n > 0)
         qsort_r(l->items.p, todo_list_size(l), sizeof(struct todo_item), compare_todos, l);
     if (account_role_allows(l->viewer, ACT_SUIT_DRAFT)) TRY(sum_loans_ready_to_sue(l, &rest));
+    TRY(todo_list_add_summary_of_tasks(
+        l, &(struct daily_todo_group){.kind = DAY_OLD_STOPS, .tasks_n = l->old_stops_n}));
     return todo_list_add_summary_of_tasks(
         l,
         &(struct daily_todo_group){.kind = DAY_SUE, .tasks_n = rest.loans_n, .amount = rest.total});

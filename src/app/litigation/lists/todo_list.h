@@ -44,8 +44,9 @@ struct todo_list {
     /* Unsued loans in default (struct unsued_loan); not marked ready if a deadline says to sue. */
     struct buf unsued_loans;
     struct loans_ready_to_sue_summary
-         suable_summary; /* totals of the loans that could be sued today */
-    bool are_suits_sorted;
+           suable_summary; /* totals of the loans that could be sued today */
+    size_t old_stops_n;    /* the suits whose sum only old data stops */
+    bool   are_suits_sorted;
 };
 /* Builds the sorted to-do list. The caller sets l->viewer, l->today and l->assignees.context, and
  * zeroes the rest. */

@@ -3,6 +3,8 @@
 #include <stdio.h>
 
 #include "app/litigation/filing/court_api_capabilities.h"
+#include "app/litigation/history/confirmed_balance.h"
+#include "app/litigation/history/debt_json.h"
 #include "app/litigation/motion/kinds/motion_document_json.h"
 #include "app/litigation/motion/kinds/motion_builder.h"
 #include "app/litigation/motion/kinds/copy_attachment_as_pdf.h"
@@ -43,6 +45,42 @@ bool motion_kind_from_code(struct bytes code, enum motion_kind *out)
 
 /* --- building a motion's form and text -------------------------------------------------------- */
 
+static bool motion_states_judged_debt(enum motion_kind kind)
+{
+    return kind == MOTION_ENFORCEMENT || kind == MOTION_PRESERVATION;
+}
+
+/* A draft is checked as of its own day, on which a later stop or balance changes no figure. */
+static void watch_stops_and_balances(struct motion_builder *d)
+{
+    const struct suit_in_history *suit =
+        loan_history_suit_by_reference(d->context->history, d->context->suit->reference);
+    DEFER(json_unref) json_t *facts = json_array();
+    POOL_EACH(stop, suit->judged.stops)
+        json_array_append_new(facts, json_string(debt_stop_key_of(stop).text));
+    POOL_EACH(e, suit->entries)
+        if (e->kind == ENTRY_IS_BALANCE_APPROVAL || e->kind == ENTRY_IS_NO_CHANGE ||
+            e->kind == ENTRY_IS_STOP)
+            json_array_append_new(facts, json_boolean(e->is_in_force));
+    if (suit->judged.balance != NULL)
+        json_array_append_new(facts, json_string(suit->judged.balance->entry->record));
+    if (json_array_size(facts) > 0)
+        motion_watch_fact_for_changes(d, "余额核定", json_incref(facts));
+}
+
+static enum gz_err warn_of_stopped_sum(struct motion_builder *d)
+{
+    DEFER(wiped_buf_fini) struct buf        text = {0};
+    const struct debt_suit_and_party_filter scope = {.suit = d->context->suit->reference};
+    struct loan_debt                        debt;
+    const enum gz_err e = stopped_debt_provisional(d->context->history, scope, d->day, &debt);
+    if (e != GZ_OK || debt.stop == NULL) return e == GZ_CORRUPT ? GZ_OK : e;
+    TRY(debt_append_stop_text(&debt, &text));
+    TRY(buf_add_str(&text, "申请书按暂计金额起草，可能与实际欠款不符。"));
+    motion_add_reviewer_warning(d, json_of_bytes(buf_bytes(&text)));
+    return GZ_OK;
+}
+
 /* Checks that the suit allows this kind of motion, and builds its form. The caller sets d->context,
  * d->day, d->answers and d->why. */
 static enum gz_err build_form_for_motion_kind(struct motion_builder *d, enum motion_kind kind)
@@ -63,6 +101,7 @@ static enum gz_err build_form_for_motion_kind(struct motion_builder *d, enum mot
                                   json_incref(json_object_get(d->file.parties, "case_number")));
     motion_watch_fact_for_changes(d, "法院登记的被告",
                                   json_incref(json_object_get(d->file.parties, "defendants")));
+    if (motion_states_judged_debt(kind)) watch_stops_and_balances(d);
     TRY(kinds[kind]->build_form(d));
     return d->has_invalid_answers ? GZ_MALFORMED : GZ_OK;
 }
@@ -98,6 +137,7 @@ enum gz_err motion_compose(const struct motion_suit_context *m, enum motion_kind
     d.text = json_pack("{s:o, s:O, s:[], s:[], s:[], s:{}}", "day", json_of_date(d.day), "basis",
                        d.dependencies, "figures", "notices", "papers", "line");
     if (d.text == NULL) return GZ_MEMORY;
+    if (motion_states_judged_debt(kind)) TRY(warn_of_stopped_sum(&d));
     TRY(kinds[kind]->write_text(&d));
     *motion_json = json_incref(d.text);
     return GZ_OK;

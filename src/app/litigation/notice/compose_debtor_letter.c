@@ -149,14 +149,12 @@ static struct loan_debt debt_of_party(const struct loan_data_for_letters *loan, 
                                              bytes_str(defendant_name(party)))};
     struct loan_debt d;
     if (party != NULL && scope.party == NULL) scope.party = ""; /* a key that matches no party */
-    return loan_debt_demandable_from_debtor(h, scope, loan->today, &d) == GZ_OK
-               ? d
-               : (struct loan_debt){0};
+    return stopped_debt_demandable(h, scope, loan->today, &d) == GZ_OK ? d : (struct loan_debt){0};
 }
 
 static bool is_debt_fully_paid(const struct loan_debt *d)
 {
-    return d->basis != DEBT_UNKNOWN && d->sums.total == 0;
+    return d->basis != DEBT_UNKNOWN && d->sums.total == 0 && d->stop == NULL;
 }
 
 /* Returns the reference of the suit whose decision now determines the debt, or NULL if the loan
@@ -171,7 +169,9 @@ int64_t letter_fingerprint_of_suit_status(const struct loan_history *history)
 {
     const char *suit = loan_newest_suit_reference(history);
     if (suit == NULL) return 0;
-    return 1 + loan_history_suit_by_reference(history, suit)->is_end_unknown +
+    int64_t stops = 0;
+    POOL_EACH(one, history->suits) stops += (int64_t)one->judged.stops.n;
+    return 1 + (stops << 32) + loan_history_suit_by_reference(history, suit)->is_end_unknown +
            days_since_1970_or_zero(suit_summarise_decision(history, suit).on);
 }
 
@@ -197,7 +197,8 @@ static int64_t fingerprint_of_repayment_plan_status(const struct loan_history *h
 
 bool letter_needs_justification_from_staff(const struct loan_data_for_letters *loan)
 {
-    return fingerprint_of_repayment_plan_status(loan->history) != 0 && loan->reason[0] == 0;
+    return loan->reason[0] == 0 && (fingerprint_of_repayment_plan_status(loan->history) != 0 ||
+                                    debt_of_party(loan, NULL).stop != NULL);
 }
 
 const char *why_party_gets_no_letter(const struct loan_data_for_letters *loan, const json_t *party)
@@ -217,6 +218,8 @@ const char *why_no_letter_is_allowed_for_loan(const struct loan_data_for_letters
     if (loan_find_screening_result(a, SCREENING_LOAN_ASSIGNED) != NULL)
         return "债权已转让，由受让人通知";
     const enum instalment_plan_state plan = loan->history->plan.standing.state;
+    if (letter_needs_justification_from_staff(loan) && debt_of_party(loan, NULL).stop != NULL)
+        return "欠款待核定，通知只能载明暂计金额，可能与实际欠款不符：确需发函的，请说明理由";
     if (letter_needs_justification_from_staff(loan) &&
         !agreed_plan_is_in_force(&loan->history->plan))
         return "调解书的分期正在履行，尚无逾期：确需发函的，请说明理由";
@@ -234,9 +237,6 @@ const char *why_no_letter_is_allowed_for_loan(const struct loan_data_for_letters
         return "本案已执行完毕，不能再向债务人催收：款项未到账的，请向法院领款";
     if (d.sums.lacks_late_penalty_figures && is_debt_fully_paid(&d))
         return "调解书的违约责任尚未登记：请先在案件中更正登记，填写逾期违约金或逾期利率";
-    if (is_decided && is_debt_fully_paid(&d) &&
-        suit_judgment_is_in_doubt(loan_history_suit_by_reference(loan->history, suit)))
-        return "已登记的款项已付清，文书的其他内容未计入欠款：请对照文书更正登记";
     if (is_decided && is_debt_fully_paid(&d)) return "按裁判文书已无欠款，无需起草通知";
     if (is_decided && kind == NOTICE_ACCELERATION && loan_sums_total(d.contract_debt) == 0)
         return "借款已经裁判，无需宣布提前到期：如需催收，请起草催收函";
@@ -255,6 +255,7 @@ static const char *why_amounts_are_unknown(const struct loan_data_for_letters *l
 {
     const bool is_decided = reference_of_newest_suit_if_decided(loan->history) != NULL;
     if (d->is_plan_fulfilled && is_debt_fully_paid(d)) return "和解方案已履行完毕";
+    if (d->stop != NULL && (d->sums.total == 0 || !is_decided)) return "欠款待核定";
     if (d->basis == DEBT_UNKNOWN && is_decided) return "判项尚未登记，或未载明收件人的责任";
     if (d->basis != DEBT_UNKNOWN && !d->has_unreliable_records)
         return is_decided || loan->claim.result_json != NULL ? NULL : "无法计算欠款";
@@ -317,6 +318,8 @@ static enum gz_err set_amounts_from_judgment(const struct loan_history *h,
     out->parts = buf_bytes(parts);
     out->total = money_of_fen(d->sums.total);
     out->is_estimate = d->is_estimate;
+    if (d->stop != NULL) out->stopped_on = d->stop->since;
+    POOL_EACH(suit, h->suits) out->is_confirmed |= suit->judged.balance != NULL;
     if (!out->has_undecided && h->suits.n == 1) out->paid = amount_paid_under_judgment(h);
     if (!out->has_undecided) out->daily = money_of_fen(d->sums.daily_increase);
     if (d->sums.overdue < d->sums.total) out->due = money_of_fen(d->sums.overdue);
@@ -477,7 +480,8 @@ enum gz_err letter_compose(const struct loan_data_for_letters  *loan,
         PUT("amount", doubt == NULL ? facts.total : facts.amount), PUT_IF_ANY("doubt", doubt),
         PUT("records", f->rows.records_n),
         PUT("suit", (json_int_t)letter_fingerprint_of_suit_status(loan->history)),
-        PUT_IF(plan != 0, "plan", (json_int_t)plan), PUT_IF(plan != 0, "reason", loan->reason),
+        PUT_IF(plan != 0, "plan", (json_int_t)plan),
+        PUT_IF(plan != 0 || debt.stop != NULL, "reason", loan->reason),
         PUT("rows", json_incref(rows)));
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }

@@ -54,7 +54,13 @@ struct debt_recovery_report_figures report_figures_of_recovery_event(
     case RECOVERY_OF_FEE:
         f.values[e->on.year == 0 ? RECOVERY_UNDATED_FEES : RECOVERY_FEES] = e->fee;
         break;
+    case RECOVERY_OF_ADJUSTMENT:
+        if (e->adjustment > 0) f.values[RECOVERY_RAISED] = e->adjustment;
+        else f.values[RECOVERY_LOWERED] = -e->adjustment;
+        break;
     case RECOVERY_OF_OPEN_SUIT:
+        f.values[RECOVERY_STOPPED] = suit->is_stopped;
+        f.values[RECOVERY_PROVISIONAL] = zero_if_absent(suit->values[SUIT_FIGURE_PROVISIONAL]);
         f.values[RECOVERY_OPEN] = 1;
         f.values[RECOVERY_UNCOUNTED] = suit->open_debt == FIGURE_ABSENT;
         f.values[RECOVERY_OWED] = zero_if_absent(suit->open_debt);
@@ -120,6 +126,10 @@ static enum gz_err visit_suit_recovery_events(const struct recovery_event_visit_
     POOL_EACH(r, x->suit->receipts)
         TRY(visit_recovery_event(
             x, (struct debt_recovery_event){RECOVERY_OF_RECEIPT, .on = r->on, .receipt = r}));
+    POOL_EACH(a, x->suit->adjustments)
+        TRY(visit_recovery_event(x, (struct debt_recovery_event){RECOVERY_OF_ADJUSTMENT,
+                                                                 .on = date_of_days(a->day),
+                                                                 .adjustment = a->amount}));
     if (f->is_open)
         TRY(visit_recovery_event(x, (struct debt_recovery_event){.kind = RECOVERY_OF_OPEN_SUIT}));
     return visit_court_fee_events(x);

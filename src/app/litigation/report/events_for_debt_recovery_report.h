@@ -29,6 +29,10 @@
     X(UNCOUNTED, "uncounted", SUITS, TODAY)                                                        \
     X(OWED, "owed", FEN, TODAY)                                                                    \
     X(OWED_PRINCIPAL, "owed_principal", FEN, TODAY)                                                \
+    X(STOPPED, "stopped", SUITS, TODAY)                                                            \
+    X(PROVISIONAL, "provisional", FEN, TODAY)                                                      \
+    X(RAISED, "raised", FEN, PERIOD)                                                               \
+    X(LOWERED, "lowered", FEN, PERIOD)                                                             \
     X(RATE_CASH, "rate_cash", FEN, UNTIL)                                                          \
     X(RATE_BASE, "rate_base", FEN, UNTIL)
 
@@ -54,6 +58,7 @@ enum debt_recovery_event_kind {
     RECOVERY_OF_NEW_SUIT, /* the bank sued again for the unpaid rest of the debt */
     RECOVERY_OF_DECISION,
     RECOVERY_OF_FEE,
+    RECOVERY_OF_ADJUSTMENT,
     RECOVERY_OF_OPEN_SUIT
 };
 struct debt_recovery_event {
@@ -63,8 +68,9 @@ struct debt_recovery_event {
     struct date                      on;
     struct report_group_key_and_name officer; /* the suit's officer on the day of the event */
     const struct suit_recovered_payment
-           *receipt; /* the money received; only for RECOVERY_OF_RECEIPT */
-    int64_t fee;     /* the court fee paid, in fen; only for RECOVERY_OF_FEE */
+           *receipt;    /* the money received; only for RECOVERY_OF_RECEIPT */
+    int64_t fee;        /* the court fee paid, in fen; only for RECOVERY_OF_FEE */
+    int64_t adjustment; /* in fen, with its sign; only for RECOVERY_OF_ADJUSTMENT */
 };
 struct debt_recovery_report_figures report_figures_of_recovery_event(
     const struct debt_recovery_event *e);

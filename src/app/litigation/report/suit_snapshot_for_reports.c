@@ -52,6 +52,7 @@ static void copy_receipts_and_fee_payments(const struct suit_in_history *from,
             *texts[i] = copy_text_into_report_pool(to, *texts[i]);
     }
     POOL_EACH(paid, from->fee_entered.payments) POOL_APPEND(&to->pool, s->fee_payments, paid);
+    POOL_EACH(one, from->judged.adjustments) POOL_APPEND(&to->pool, s->adjustments, one);
 }
 
 static enum gz_err copy_suit_into_report(void                                          *ctx,

@@ -38,7 +38,8 @@ struct suit_report_entry {
     /* The money received and the court fees paid. Both are copied only if the query sets
      * `with_payments`. */
     struct suit_recovered_payments   receipts;
-    struct dated_sums fee_payments; /* the court fee payments that staff have entered */
+    struct dated_sums       fee_payments; /* the court fee payments that staff have entered */
+    struct debt_adjustments adjustments;  /* copied with the payments */
 };
 struct suit_report_snapshot {
     struct suit_report_entry **all;

@@ -156,7 +156,7 @@ static void start_agreed_repayment_plan(struct settlement_being_updated *c)
     s->agreed_on = c->today;
     s->agreed_basis = s->newest_basis;
     s->progress = settlement_offer_payment_status(&s->agreed, 0, NULL);
-    s->was_mediated = c->debt.basis == DEBT_SETTLEMENT;
+    s->was_mediated = c->is_debt_mediated;
     s->is_mediated = s->has_unacknowledged_outcome = false;
     s->state_change_count = s->state_changed_day = 0;
     s->misjudged = (struct period_with_wrong_repayment_plan_state){0};
@@ -241,6 +241,11 @@ static enum gz_err update_settlement_from_loan_history(struct settlement_being_u
 {
     struct repayment_settlement *s = &c->settlement;
     TRY(loan_debt_on_day(history, (struct debt_suit_and_party_filter){0}, c->today, &c->debt));
+    struct loan_debt last = c->debt;
+    if (last.stop != NULL)
+        TRY(stopped_debt_provisional(history, (struct debt_suit_and_party_filter){0}, c->today,
+                                     &last));
+    c->is_debt_mediated = last.basis == DEBT_SETTLEMENT;
     s->handle = pool_copy_string(&s->pool, bytes_str(history->id));
     s->borrower = pool_copy_string(&s->pool, bytes_str(history->borrower));
     s->contract_no = pool_copy_string(&s->pool, bytes_str(history->contract_no));

@@ -2,18 +2,19 @@
  * taken from the loan's history. Except where noted, callers must not be in a transaction or hold
  * the lock against encryption key changes (key_gate.h). */
 #pragma once
-#include "app/litigation/history/loan_debt.h"
+#include "app/litigation/history/stopped_debt.h"
 #include "app/litigation/settlement/payments_alleged_by_defendants.h"
 
 /* Hold this lock from reading a settlement until storing it, so that no event is lost. */
 extern pthread_mutex_t settlement_lock;
 
 struct settlement_being_updated {
-    const struct litigation_context       *l;
-    struct time                            now;
-    struct date                            today;
-    struct repayment_settlement            settlement;
-    struct loan_debt                       debt;
+    const struct litigation_context *l;
+    struct time                      now;
+    struct date                      today;
+    struct repayment_settlement      settlement;
+    struct loan_debt                 debt;
+    bool is_debt_mediated; /* the debt follows a 调解书, even if its sum is stopped */
     /* The loan notes and payments from which a new offer's debt is computed */
     struct notes_and_payments_behind_offer basis;
     struct alleged_payments                alleged_payments;

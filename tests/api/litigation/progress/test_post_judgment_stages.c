@@ -60,7 +60,7 @@ static void a_judgment_goes_through_an_appeal_to_its_enforcement(void **state)
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(FOUGHT));
     d.today = "2025-06-10";
     assert_stages(&d, ROLE_OFFICER,
-                  "回款 暂无回款 transfer;申请执行 尚未生效 lead;"
+                  "回款 暂无回款 transfer stop;申请执行 尚未生效 lead;"
                   "上诉 对方已上诉;判决 全部支持 judgment take_back;");
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(SECOND));
     d.today = "2025-09-10";
@@ -71,7 +71,7 @@ static void a_judgment_goes_through_an_appeal_to_its_enforcement(void **state)
     set_status(&d.sued, COURT_KNOWS_ALL,
                DOCKET(APPLIED "," ENTRY("enforcement_ended", "09-01", ",'result':'none'")));
     assert_stages(&d, ROLE_OFFICER,
-                  "回款 暂无回款 transfer;"
+                  "回款 暂无回款 transfer stop;"
                   "申请执行 终结本次执行 enforcement lead;"
                   "上诉 二审结束，不能再上诉;二审判决 全部支持 judgment take_back;");
 }
@@ -85,11 +85,11 @@ static void a_settlement_has_no_appeal_and_is_enforced_once_an_instalment_lacks(
                       "effective", "05-06", "")));
     take_step(&d, enter_court_settlement, PLAN("2025-06-30 50000\\n2025-12-31 57980"));
     assert_stages(&d, ROLE_OFFICER,
-                  "回款 暂无回款 transfer;申请执行 履行期未届满 lead;"
+                  "回款 暂无回款 transfer stop;申请执行 履行期未届满 lead;"
                   "调解书 调解结案 settlement take_back;");
     d.today = "2025-07-01";
     assert_stages(&d, ROLE_OFFICER,
-                  "回款 暂无回款 transfer;"
+                  "回款 暂无回款 transfer stop;"
                   "申请执行 可申请执行 enforcement waive lead;"
                   "调解书 调解结案 settlement take_back;");
 }

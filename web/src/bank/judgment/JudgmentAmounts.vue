@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { formatYuan } from '../../common/format'
+import { formatYuan, longDate } from '../../common/format'
 import type { JudgmentStage } from './types'
 
 /** A table of the claimed and awarded amounts side by side, or of the amounts owed today. */
@@ -33,7 +33,9 @@ defineProps<{ stage: JudgmentStage }>()
     <thead>
       <tr>
         <th><span class="sr">项目</span></th>
-        <th class="right">当前欠款（元）</th>
+        <th class="right">
+          {{ stage.provisional_on ? `暂计至${longDate(stage.provisional_on)}` : '当前欠款' }}（元）
+        </th>
       </tr>
     </thead>
     <tbody>

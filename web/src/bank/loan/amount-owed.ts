@@ -11,6 +11,13 @@ export const formatAmountOwed = (owed: AmountOwed): string => {
   return owed.is_sold ? '已转让' : '待核定'
 }
 
+/** The last calculated sum of a stopped debt, with its day and the cause; '' for any other debt. */
+export const describeStoppedSum = (owed?: AmountOwed): string => {
+  if (!owed?.stopped) return ''
+  const { on, total, says } = owed.stopped
+  return total ? `暂计至 ${on} 为 ${formatYuan(total)} 元，${says}` : says
+}
+
 /**
  * Whether the debt is still governed by the loan contract, and not by a judgment or a sale. Only
  * then is the principal in the bank's books what the borrower must repay.
@@ -28,6 +35,7 @@ export const judgmentDebtLabel = ({ owed }: Loan): string =>
 /** The loan's status badge. A sale, a judgment or a write-off overrides the days overdue. */
 export const loanStatusBadge = (loan: Loan): { word: string; tone: Tone } => {
   if (loan.owed?.is_sold) return { word: '已转让', tone: 'wait' }
+  if (loan.owed?.stopped) return { word: '欠款待核定', tone: 'warn' }
   if (!isOwedUnderContract(loan) && loan.owed?.total === '0.00')
     return { word: '已无欠款', tone: 'wait' }
   if (loan.owed?.is_written_off) return { word: '已核销', tone: 'warn' }

@@ -13,8 +13,10 @@ import type { Values } from '../ui/types'
 import { suitPagePath } from './suit-report'
 import {
   FIGURE_LABELS,
+  ADJUSTMENTS,
   PARTS,
   STOCK,
+  STOPPED,
   figureToExportColumn,
   formatRecoveryFigure,
   withoutUnusedColumns,
@@ -85,6 +87,19 @@ const LISTS: EventListLayout[] = [
     countUnit: '件',
     openedByFigures: STOCK,
     sumColumns: ['owed', 'owed_principal'],
+  },
+  {
+    name: '待核定案件明细',
+    countUnit: '件',
+    openedByFigures: STOPPED,
+    sumColumns: ['provisional'],
+  },
+  {
+    name: '核定调整明细',
+    countUnit: '笔',
+    dateHeader: '核定基准日',
+    openedByFigures: ADJUSTMENTS,
+    sumColumns: ADJUSTMENTS,
   },
 ]
 const list = LISTS.find(({ openedByFigures }) => openedByFigures.includes(figure)) ?? RECEIPTS

@@ -38,6 +38,10 @@ export const FIGURE_LABELS: Record<RecoveryFigureKey, string> = {
   uncounted: '欠款不明（件）',
   owed: '当前欠款（元）',
   owed_principal: '其中本金（元）',
+  stopped: '其中待核定（件）',
+  provisional: '待核定的暂计金额（元）',
+  raised: '核定调增（元）',
+  lowered: '核定调减（元）',
 }
 export const PARTS: RecoveryFigureKey[] = [
   'cash',
@@ -57,7 +61,11 @@ export const STEPS: RecoveryFigureKey[] = [
 ]
 export const STOCK: RecoveryFigureKey[] = ['open', 'owed', 'owed_principal', 'uncounted']
 
+export const STOPPED: RecoveryFigureKey[] = ['stopped', 'provisional']
+export const ADJUSTMENTS: RecoveryFigureKey[] = ['raised', 'lowered']
+
 const COUNTS: RecoveryFigureKey[] = [
+  'stopped',
   'receipts',
   'filed',
   'decided',

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { STAGES } from '../../common/case-states'
 import OfficerFilter from '../officers/OfficerFilter.vue'
-import { ANY_STAGE, VIEWS, type SuitListFilter, type SuitListRow } from './rows'
+import { ANY_STAGE, STOPPED_STAGE, VIEWS, type SuitListFilter, type SuitListRow } from './rows'
 
 /** The list's filters, and its tabs with their counts. */
 const props = defineProps<{ rows: SuitListRow[] }>()
@@ -20,8 +20,10 @@ const stages = computed(() => {
   for (const { code, label } of props.rows.flatMap((row) => row.suit?.progress ?? []))
     there.set(code, { name: label, n: (there.get(code)?.n ?? 0) + 1 })
   const n = props.rows.filter((row) => row.suit).length
+  const stopped = props.rows.filter((row) => row.suit?.owed?.stopped).length
   const offered = [
     { key: ANY_STAGE, name: '全部案件', n },
+    ...(stopped ? [{ key: STOPPED_STAGE, name: '欠款待核定', n: stopped }] : []),
     ...STAGES.flatMap((key) => (there.has(key) ? [{ key, ...there.get(key)! }] : [])),
   ]
   const { stage } = filter.value

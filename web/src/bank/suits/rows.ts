@@ -1,4 +1,5 @@
 import type { components } from '../../api/bank'
+import { describeStoppedSum } from '../loan/amount-owed'
 import type { Tone } from '../../common/StatusBadge.vue'
 import { daysBetween, formatYuan } from '../../common/format'
 import {
@@ -60,10 +61,16 @@ const amountCellForDebt = (
   owed: ApiSchemas['Owed'],
 ): Pick<SuitListRow, 'total' | 'totalLabel'> => ({
   total: owed.total,
-  totalLabel: owed.is_sold ? '已转让' : owed.is_written_off ? '已核销' : undefined,
+  totalLabel: owed.stopped
+    ? '待核定'
+    : owed.is_sold
+      ? '已转让'
+      : owed.is_written_off
+        ? '已核销'
+        : undefined,
 })
 const amountCellForSuit = (suit: ListedSuit): Pick<SuitListRow, 'total' | 'totalLabel'> =>
-  suit.owed?.total || suit.owed?.is_sold
+  suit.owed?.total || suit.owed?.is_sold || suit.owed?.stopped
     ? amountCellForDebt(suit.owed)
     : { total: suit.total, totalLabel: suit.total && (suit.filed ? '起诉时' : '起草时') }
 
@@ -115,6 +122,8 @@ export const suitToListRow = (suit: ListedSuit): SuitListRow => {
     state: suitStateBadge(suit) ?? { word: suit.label, tone: TONES[suit.state] ?? 'wait' },
     reason:
       recordsChangedNote(suit) ??
+      (suit.owed?.stopped &&
+        `${suit.filed?.case_number ?? suit.reference}，${describeStoppedSum(suit.owed)}`) ??
       suit.filed?.case_number ??
       `${suit.reference}，${suit.taken_over ? '依法院清单接管' : suit.drafted_by + '起草'}`,
   }
@@ -130,8 +139,14 @@ export const describeAmountTotal = (amounts: (string | null | undefined)[]): str
 
 /** The value of the stage filter that selects every suit and no loan. */
 export const ANY_STAGE = 'any'
+/** The value that selects the suits whose sum is stopped, whatever their stage. */
+export const STOPPED_STAGE = 'stopped'
 const isInStage = ({ suit }: SuitListRow, stage: string): boolean =>
-  stage === ANY_STAGE ? !!suit : suit?.progress?.code === stage
+  stage === ANY_STAGE
+    ? !!suit
+    : stage === STOPPED_STAGE
+      ? !!suit?.owed?.stopped
+      : suit?.progress?.code === stage
 
 export interface SuitListFilter {
   view: SuitListTab | 'all'

@@ -244,16 +244,30 @@ static struct money paid_since_claim_cutoff(const struct motion_builder *d)
                                        iso_date_text_of(date_of_days(date_to_days(last) + 1)).text);
 }
 
+/* Returns the suit's debt, which is provisional if *stop is set. */
+static struct optional_amount debt_to_secure(const struct motion_builder *d,
+                                             const struct debt_stop     **stop)
+{
+    const struct debt_suit_and_party_filter scope = {.suit = d->context->suit->reference};
+    struct loan_debt                        debt = {0};
+    const bool                              is_known =
+        stopped_debt_provisional(d->context->history, scope, d->day, &debt) == GZ_OK &&
+        debt.basis != DEBT_UNKNOWN && !debt.is_all_sold;
+    *stop = debt.stop;
+    return (struct optional_amount){is_known, money_of_fen(is_known ? debt.sums.total : 0)};
+}
+
 /* Rejects an excessive amount to freeze, because an applicant who freezes too much owes damages
  * (民诉法108). The limit is the higher of the claim and today's debt. After a judgment the limit is
- * today's debt. */
+ * today's debt, unless that is stopped. */
 static enum gz_err check_amount_to_freeze(struct motion_builder *d, struct money amount)
 {
     const int64_t                claimed = money_fen(json_member_money(d->file.claim, "amount"));
     const char                  *suit = d->context->suit->reference;
-    const struct optional_amount owed =
-        debt_total_owed_on_day(d->context->history, suit, d->context->today);
-    const bool is_judged = owed.is_known && suit_has_known_decision(d->context->history, suit);
+    const struct debt_stop      *stop;
+    const struct optional_amount owed = debt_to_secure(d, &stop);
+    const bool                   is_judged =
+        owed.is_known && stop == NULL && suit_has_known_decision(d->context->history, suit);
     const struct money paid = paid_since_claim_cutoff(d);
     const struct money most =
         is_judged || money_fen(owed.sum) > claimed ? owed.sum : money_of_fen(claimed);
@@ -274,12 +288,13 @@ static json_t *debt_figures_for_motion_template(const struct motion_builder *d,
 {
     const struct operative_part *part =
         loan_history_suit_by_reference(d->context->history, d->context->suit->reference)->part;
-    const struct optional_amount owed =
-        debt_total_owed_on_day(d->context->history, d->context->suit->reference, d->day);
+    const struct debt_stop      *stop;
+    const struct optional_amount owed = debt_to_secure(d, &stop);
     if (part != NULL && owed.is_known)
         return JSON_OBJECT_OF(PUT("amount", freeze_amount),
                               PUT("decision", decided_by_labels[part->document_kind]),
-                              PUT("total", owed.sum), PUT("counted_until", d->day));
+                              PUT("total", owed.sum), PUT_IF(stop == NULL, "counted_until", d->day),
+                              PUT_IF(stop != NULL, "stopped_on", stop->since));
     return JSON_OBJECT_OF(
         PUT("amount", freeze_amount),
         PUT_IF_ANY("total", json_member_as_const(d->file.claim, "amount")),

@@ -57,9 +57,6 @@ static enum gz_err check_enforceable(struct motion_builder              *d,
     if (debt->calculated.sums.lacks_late_penalty_figures && debt->owed.overdue == 0)
         return refuse(d->why, GZ_CONFLICT,
                       "调解书的违约责任尚未登记：请先更正登记，填写逾期违约金或逾期利率");
-    if (json_array_size(debt->orders) == 0 && debt->operative_part->further_orders[0] != 0)
-        return refuse(d->why, GZ_CONFLICT,
-                      "仅余另有判项：属于款项的，请更正登记后再申请；其他内容请由律师起草");
     if (json_array_size(debt->orders) == 0)
         return refuse(d->why, GZ_CONFLICT, "裁判未支持本行任何款项，无需执行");
     return GZ_OK;
@@ -144,8 +141,9 @@ static enum gz_err build_enforcement_form(struct motion_builder *d)
     d->kind_data = json_pack("{s:b}", "has_account", motion_watch_bank_account_for_changes(d));
     json_object_set_new(
         d->form, "says",
-        json_sprintf("按%s申请执行，扣除已收回的款项后，到期未付%s。%s",
+        json_sprintf("按%s申请执行，扣除已收回的款项后，%s%s。%s",
                      decided_by_labels[d->debt.decision_kind],
+                     d->debt.calculated.stop != NULL ? "欠款待核定，暂计" : "到期未付",
                      format_yuan_for_display(money_of_fen(d->debt.owed.overdue)).text,
                      json_member_bool(d->kind_data, "has_account") ? "" : ACCOUNT_ADVICE));
     DEFER(json_unref) json_t *leads = format_asset_leads(&d->debt);
@@ -221,7 +219,7 @@ static enum gz_err calculate_requested_sum(const struct motion_builder *d, int64
     POOL_EACH(one, d->debt.liable) {
         struct loan_debt own;
         if (!is_enforcement_respondent(one) || one->ceased_on.year != 0) continue;
-        TRY(loan_debt_on_day(
+        TRY(stopped_debt_provisional(
             d->context->history,
             (struct debt_suit_and_party_filter){d->context->suit->reference, one->judged.key},
             d->day, &own));
@@ -324,6 +322,7 @@ static enum gz_err set_judgment_template_fields(const struct motion_builder *d, 
     json_t *grounds = JSON_OBJECT_OF(
         PUT("decision", decided_by_labels[debt->decision_kind]),
         PUT("decided_on", debt->decided_on),
+        PUT_IF(debt->calculated.stop != NULL, "stopped_on", debt->calculated.stop->since),
         PUT_IF(debt->is_decided_on_appeal, "instance", "second"),
         PUT("effective_on", debt->calculated.effective_on), PUT("pay_by", debt->calculated.pay_by),
         PUT("awarded", buf_bytes(&awarded)), PUT("rates", buf_bytes(&rates)),

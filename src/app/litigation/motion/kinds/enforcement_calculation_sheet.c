@@ -1,5 +1,6 @@
 #include "app/litigation/motion/kinds/enforcement_calculation_sheet.h"
 
+#include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/judged/enforcement_requests.h"
 #include "base/wiped_buf.h"
 #include "host/json_path.h"
@@ -64,6 +65,15 @@ enum gz_err enforcement_describe_interest_rates(const struct motion_builder *d, 
         TRY(buf_add_all(out, out->n == start ? "" : "；",
                         "加倍部分债务利息以逾期未付的本金和实现债权的费用为基数，"
                         "自履行期限届满的次日起按日万分之一点七五计算"));
+    const struct confirmed_balance *b = d->debt.suit->judged.balance;
+    if (b != NULL) {
+        TRY(append_prefixed_date(out->n == start ? "" : "；", b->restart.day, "的余额经申请人核定",
+                                 out));
+        TRY(append_prefixed_yuan("为", b->total, out));
+        TRY(buf_add_str(out, "，此后从该余额起算，一般债务利息"));
+        TRY(confirmed_balance_describe_interest(b, out));
+        TRY(buf_add_all(out, "，加倍部分", confirmed_balance_delay_labels[b->restart.has_delay]));
+    }
     return out->n == start || d->debt.interest_stopped_on.year == 0
                ? GZ_OK
                : describe_bankruptcy_interest_stop(&d->debt, out);
@@ -157,15 +167,10 @@ static enum gz_err add_interest_row(struct calculation_sheet           *s,
 static enum gz_err describe_balances(const char *prefix, const int64_t balances[OWED_BALANCES],
                                      struct buf *out)
 {
-    static const char *const names[OWED_BALANCES] = {
-        [OWED_COURT_FEE] = "诉讼费",        [OWED_COSTS] = "实现债权的费用",
-        [OWED_INTEREST] = "期内利息",       [OWED_PENALTY] = "罚息和复利等",
-        [OWED_DAMAGES] = "违约金",          [OWED_PRINCIPAL] = "本金",
-        [OWED_LATE_PENALTY] = "逾期违约金", [OWED_DELAY_INTEREST] = "加倍部分债务利息"};
     for (size_t i = 0; i < OWED_BALANCES; i++) {
         if (balances[i] == 0) continue;
         TRY(buf_add_str(out, out->n == 0 ? prefix : "、"));
-        TRY(append_prefixed_yuan(names[i], balances[i], out));
+        TRY(append_prefixed_yuan(confirmed_balance_components[i].label, balances[i], out));
     }
     return GZ_OK;
 }
@@ -183,6 +188,27 @@ static enum gz_err add_calculation_step_row(struct calculation_sheet           *
     return add_sheet_row(s, (struct calculation_sheet_row){"已付款", step->day,
                                                            .formula = buf_bytes(&split),
                                                            .amount = -step->amount});
+}
+
+static enum gz_err add_balance_rows(struct calculation_sheet *s, const struct motion_builder *d,
+                                    const struct debt_calculation_step *step)
+{
+    DEFER(wiped_buf_fini) struct buf parts = {0};
+    struct confirmed_balance         b = *d->debt.suit->judged.balance;
+    POOL_EACH(e, d->debt.suit->entries) {
+        if (!judgment_entry_is_in_force(e, ENTRY_IS_BALANCE)) continue;
+        const struct confirmed_balance one = confirmed_balance_of_entry(d->debt.suit, e);
+        if (one.approval != NULL && one.restart.day == step->day) b = one;
+    }
+    TRY(add_sheet_row(s, (struct calculation_sheet_row){
+                             "核定调整", step->day, .formula = bytes_str(b.entry->entered.reason),
+                             .amount = step->amount}));
+    TRY(describe_balances("其中", b.restart.balances, &parts));
+    TRY(buf_add_str(&parts, parts.n > 0 ? "；" : ""));
+    TRY(confirmed_balance_name_authors(d->context->l->db, &b, &parts));
+    return add_sheet_row(s, (struct calculation_sheet_row){"核定的余额", step->day,
+                                                           .formula = buf_bytes(&parts), b.total,
+                                                           true});
 }
 
 static enum gz_err add_total_rows(struct calculation_sheet           *s,
@@ -220,6 +246,8 @@ static enum gz_err write_sheet_footer(const struct motion_builder *d, struct buf
     if (out->n > 0) TRY(buf_add_str(out, "。\n"));
     if (uses_weighted_average_rate(d->debt.operative_part))
         TRY(buf_add_str(out, "算式中的利率是各笔利率按其基数的加权平均。\n"));
+    if (d->debt.calculated.stop != NULL)
+        TRY(buf_add_str(out, "本表为暂计，暂计日以后的利息未计入，回款已扣除，以法院核定为准。\n"));
     if (d->debt.is_estimate) TRY(buf_add_str(out, "本表含估算的数额，以法院核定为准。\n"));
     return buf_add_str(out,
                        "一般债务利息计至付款或申请的前一日，加倍部分计至当日，每段四舍五入到分。"
@@ -234,18 +262,21 @@ enum gz_err enforcement_sheet_make(const struct motion_builder *d, int64_t reque
     DEFER(json_unref) json_t                            *rows = json_array();
     struct calculation_sheet s = {rows, .days_per_year = d->debt.operative_part->day_base};
     const char              *number = json_member_str(d->file.parties, "case_number");
-    TRY(loan_debt_list_calculation_steps(d->context->history, d->context->suit->reference, d->day,
-                                         &steps));
+    TRY(stopped_debt_list_steps(d->context->history, d->context->suit->reference, d->day, &steps));
     TRY(add_rows_for_awarded_sums(&s, &d->debt));
-    POOL_EACH(step, steps) TRY(add_calculation_step_row(&s, step));
+    POOL_EACH(step, steps)
+        TRY(step->kind == DEBT_STEP_RESTART ? add_balance_rows(&s, d, step)
+                                            : add_calculation_step_row(&s, step));
     TRY(add_total_rows(&s, &d->debt, requested_fen));
     TRY(write_sheet_footer(d, &foot));
     return json_assign_or_fail_if_null(
         out,
         json_pack("{s:i, s:s, s:o, s:o, s:[ssssss], s:O}", "kind", (int)PAPER_INTEREST, "title",
                   "执行标的计算表", "head",
-                  json_sprintf("%s%s%s暂计至：%s", number[0] == 0 ? "" : "案号：", number,
-                               number[0] == 0 ? "" : "　", format_date_for_display(d->day).text),
+                  json_sprintf(
+                      "%s%s%s暂计至：%s", number[0] == 0 ? "" : "案号：", number,
+                      number[0] == 0 ? "" : "　",
+                      format_date_for_display(stopped_debt_day(&d->debt.calculated, d->day)).text),
                   "foot", json_of_bytes(buf_bytes(&foot)), "columns", "序号", "项目", "起止",
                   "天数", "算式", "金额", "rows", rows));
 }

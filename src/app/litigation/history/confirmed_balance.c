@@ -1,0 +1,125 @@
+#include "app/litigation/history/confirmed_balance.h"
+
+#include "app/litigation/history/suit_judgment_state.h"
+#include "host/json_type_conversions.h"
+#include "store/people/user_account.h"
+
+const struct balance_component confirmed_balance_components[OWED_BALANCES] = {
+    [OWED_COURT_FEE] = {"fee", "诉讼费"},
+    [OWED_COSTS] = {"costs", "实现债权的费用"},
+    [OWED_INTEREST] = {"interest", "期内利息"},
+    [OWED_PENALTY] = {"penalty", "罚息和复利等"},
+    [OWED_DAMAGES] = {"damages", "违约金"},
+    [OWED_PRINCIPAL] = {"principal", "本金"},
+    [OWED_LATE_PENALTY] = {"late_sum", "逾期违约金"},
+    [OWED_DELAY_INTEREST] = {"delay_interest", "加倍部分债务利息"}};
+const char *const confirmed_balance_interest_labels[] = {"按判项", "按另定的利率", "不再计息",
+                                                         NULL};
+const char *const confirmed_balance_delay_labels[] = {"不计", "照计", NULL};
+
+static const char *balance_text(const struct judgment_entry *entry, const char *key)
+{
+    return json_member_str(entry->stored, key);
+}
+
+static int64_t balance_fen(const struct judgment_entry *entry, const char *key)
+{
+    return money_fen(json_member_money(entry->stored, key));
+}
+
+struct confirmed_balance confirmed_balance_of_entry(const struct suit_in_history *suit,
+                                                    const struct judgment_entry  *entry)
+{
+    struct confirmed_balance b = {entry, .rate_text = balance_text(entry, "rate_text")};
+    struct debt_restart     *r = &b.restart;
+    r->day = days_since_1970_or_zero(entry->on);
+    r->base = balance_fen(entry, "base");
+    r->interest =
+        index_in_string_list(confirmed_balance_interest_labels, balance_text(entry, "runs"));
+    r->has_delay =
+        index_in_string_list(confirmed_balance_delay_labels, balance_text(entry, "delay"));
+    for (size_t i = 0; i < OWED_BALANCES; i++) {
+        r->balances[i] = balance_fen(entry, confirmed_balance_components[i].key);
+        b.total += r->balances[i];
+    }
+    b.is_unreadable =
+        r->interest == RESTART_AT_NAMED_RATE &&
+        !judgment_rate_decode(bytes_str(b.rate_text), suit->judged.terms.day_base, &r->rate);
+    r->rate.newer_announcements = suit->judged.terms.floating.newer_announcements;
+    POOL_EACH(e, suit->entries)
+        if (judgment_entry_is_in_force(e, ENTRY_IS_BALANCE_APPROVAL) &&
+            strcmp(e->related_record, entry->record) == 0)
+            b.approval = e;
+    return b;
+}
+
+const struct judgment_entry *confirmed_balance_pending(const struct suit_in_history *suit)
+{
+    POOL_EACH(e, suit->entries)
+        if (judgment_entry_is_in_force(e, ENTRY_IS_BALANCE) &&
+            confirmed_balance_of_entry(suit, e).approval == NULL)
+            return e;
+    return NULL;
+}
+
+int32_t confirmed_balance_first_day(const struct loan_history    *h,
+                                    const struct suit_in_history *suit)
+{
+    const int32_t decided = days_since_1970_or_zero(suit_summarise_decision(h, suit->reference).on);
+    return decided > suit->judged.terms.deducted_until ? decided
+                                                       : suit->judged.terms.deducted_until;
+}
+
+int64_t confirmed_balance_money_until(const struct suit_in_history *suit, int32_t day)
+{
+    int64_t sum = 0;
+    POOL_EACH(paid, suit->judged.recoveries)
+        if (paid->day <= day) sum += paid->amount;
+    return sum;
+}
+
+void confirmed_balance_apply_all(struct loan_history *h, struct suit_in_history *suit)
+{
+    struct debt_restarts *restarts = &suit->judged.terms.restarts;
+    POOL_EACH(e, suit->entries) {
+        if (!judgment_entry_is_in_force(e, ENTRY_IS_BALANCE)) continue;
+        struct confirmed_balance *b = pool_alloc(&h->pool, sizeof *b);
+        if (b == NULL) return;
+        *b = confirmed_balance_of_entry(suit, e);
+        if (b->approval == NULL || b->restart.day < confirmed_balance_first_day(h, suit)) continue;
+        while (restarts->n > 0 && restarts->all[restarts->n - 1].day >= b->restart.day)
+            restarts->n--;
+        POOL_APPEND(&h->pool, *restarts, &b->restart);
+        suit->judged.balance = b;
+        suit->judged.is_unreadable |= b->is_unreadable;
+    }
+}
+
+enum gz_err confirmed_balance_describe_interest(const struct confirmed_balance *b, struct buf *out)
+{
+    const struct debt_restart *r = &b->restart;
+    if (r->interest == RESTART_WITHOUT_INTEREST) return buf_add_str(out, "不再计算");
+    if (r->base > 0) {
+        TRY(buf_add_str(out, "以本金中"));
+        TRY(money_add_grouped(money_of_fen(r->base), out));
+        TRY(buf_add_str(out, "元的未还部分为基数，"));
+    }
+    if (r->interest == RESTART_AS_JUDGED) return buf_add_str(out, "按文书确定的利率和期间计算");
+    return buf_add_all(out, r->base > 0 ? "按" : "以未还本金为基数，按", b->rate_text,
+                       "计算至实际清偿之日");
+}
+
+static enum gz_err name_author(struct db *db, const struct judgment_entry *e, const char *role,
+                               struct buf *out)
+{
+    struct account a;
+    const bool     is_known = account_get(db, bytes_str(e->entered.account), &a) == GZ_OK;
+    return buf_add_all(out, role, is_known ? a.person : e->entered.account);
+}
+
+enum gz_err confirmed_balance_name_authors(struct db *db, const struct confirmed_balance *b,
+                                           struct buf *out)
+{
+    TRY(name_author(db, b->entry, "经办人", out));
+    return b->approval == NULL ? GZ_OK : name_author(db, b->approval, "，复核人", out);
+}

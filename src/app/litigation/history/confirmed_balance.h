@@ -1,0 +1,42 @@
+/* A confirmed balance (余额核定): the debt of a suit on one day, as one person has entered it and a
+ * reviewer has approved it. It does not depend on the operative part's sums. Amounts are in fen. */
+#pragma once
+#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/staff_judgment_entries.h"
+#include "litigation/judged/debt_restart.h"
+
+/* The record's field and the label of each component. Records store the other labels too. */
+extern const struct balance_component {
+    const char *key, *label;
+} confirmed_balance_components[OWED_BALANCES];
+extern const char *const confirmed_balance_interest_labels[],
+    *const               confirmed_balance_delay_labels[];
+
+struct confirmed_balance {
+    /* The entry's `amount` is the money up to its day that was known when it was made, and its
+     * related record is the operative part of that time. `approval` is NULL until it is given. */
+    const struct judgment_entry *entry, *approval;
+    struct debt_restart          restart;
+    const char                  *rate_text;
+    bool                         is_unreadable; /* the named rate cannot be parsed */
+    int64_t                      total;
+};
+/* Decodes an entry of the kind ENTRY_IS_BALANCE. The result borrows from the entry and the suit. */
+struct confirmed_balance     confirmed_balance_of_entry(const struct suit_in_history *suit,
+                                                        const struct judgment_entry  *entry);
+/* Returns the suit's balance that awaits a reviewer, or NULL. */
+const struct judgment_entry *confirmed_balance_pending(const struct suit_in_history *suit);
+/* Returns the earliest day that a balance can have. A later decision ends the earlier balances. */
+int32_t                      confirmed_balance_first_day(const struct loan_history    *h,
+                                                         const struct suit_in_history *suit);
+/* Returns the total of the suit's recoveries up to and including `day`. */
+int64_t confirmed_balance_money_until(const struct suit_in_history *suit, int32_t day);
+/* Adds the approved balances to suit->judged, whose terms must be set. A balance replaces those
+ * entered before it for the same or a later day. */
+void    confirmed_balance_apply_all(struct loan_history *h, struct suit_in_history *suit);
+
+/* Appends which interest runs on, without a full stop. */
+enum gz_err confirmed_balance_describe_interest(const struct confirmed_balance *b, struct buf *out);
+/* Appends the names of those who entered and approved the balance. */
+enum gz_err confirmed_balance_name_authors(struct db *db, const struct confirmed_balance *b,
+                                           struct buf *out);
