@@ -471,6 +471,11 @@ class Life(SuedLoan):
         return self.is_decided and self.parts.entered is not None
 
     @property
+    def is_stopped(self):
+        """A miscounted part differs from its paper, so the judge has confirmed 另有判项."""
+        return self.is_counted and self.parts.entered == MISCOUNTED
+
+    @property
     def has_all_news(self):
         """Of what has happened until today. Nothing wrong is waiting to be undone."""
         ahead = self.steps[len(self.told):]
@@ -539,7 +544,10 @@ class Life(SuedLoan):
 
     @property
     def state(self):
-        """overdue; running, kept or broken under a plan; decided, judged, awaiting or paid."""
+        """overdue; running, kept or broken under a plan; decided, judged, stopped, awaiting or
+        paid."""
+        if self.is_stopped:
+            return "stopped"
         if self.news("transfer") or self.news("confirm_difference"):
             return "paid"
         if self.governing("ended"):
@@ -552,6 +560,8 @@ class Life(SuedLoan):
     def debts(self):
         """The sums in fen that a page may give as today's debt. None: the news does not say."""
         state, paid = self.state, self.payments
+        if state == "stopped":
+            return None
         if state in ("paid", "kept"):
             return {0}
         if state == "awaiting":  # interest may end with the enforcement
@@ -605,6 +615,7 @@ class Life(SuedLoan):
         is_entered = is_decided and (self.is_mediation or self.news("decided"))
         return {("officer", "part_due"): is_decided and parts.is_due,
                 ("reviewer", "part_review"): is_decided and parts.is_disputed,
+                ("officer", "sum_stopped"): self.is_stopped,
                 ("officer", "settlement_declined"): self.is_backed_out,
                 ("officer", "settlement_kept"): self.state == "kept",
                 ("judge", "operative"): is_entered and not parts.at_court
@@ -619,7 +630,8 @@ class Life(SuedLoan):
             "a broken plan": state == "broken" and not (self.is_counted and self.parts.is_due),
             "a remainder to waive": state == "kept",
             "money that has not arrived": state == "awaiting",
-            "a debt settled by hand": self.news("transfer") and not self.news("verify"),
+            "a debt settled by hand": state == "paid" and self.news("transfer")
+            and not self.news("verify"),
             "two days of service": self.differs("served", BORROWER),
             "two days of effect": self.differs("effective"),
             "a name that fits two parties": self.news("notice_by_name"),

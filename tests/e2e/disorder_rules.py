@@ -1,11 +1,11 @@
-"""The eight rules of test_disorder.py. Each compares the facts that the pages state with the
+"""The rules of test_disorder.py. Each compares the facts that the pages state with the
 account of a life, and yields (page, what is wrong, seen, right). The first two of these are the
 kind of a fault, so they hold no sums or days."""
 from typing import Any, NamedTuple
 
 from support.year.borrower import BORROWER, GUARANTOR
 
-from disorder_lives import MATURITY, NAMESAKE
+from disorder_lives import MATURITY, MISCOUNTED, NAMESAKE
 from disorder_pages import ABSENT
 from loans import add_months
 from suit_year_loan import yuan
@@ -46,8 +46,10 @@ def same_debt(life, facts):
 def same_orders(life, facts):
     """The court states what the judge has confirmed, whatever the officer has entered."""
     for page, fen in facts.ordered_sums.items():
-        if fen != life.ordered_sum:
-            yield page, "the sum of the operative part", fen, life.ordered_sum
+        is_withheld = page.startswith("/party") and life.parts.at_court == MISCOUNTED
+        right = None if is_withheld else life.ordered_sum
+        if fen != right:
+            yield page, "the sum of the operative part", fen, right
     for page, rows in facts.schedules.items():
         if rows != [(str(day), fen) for day, fen in life.plan.instalments]:
             yield page, "the instalments", rows, life.plan.instalments
@@ -89,6 +91,8 @@ def right_lines(life, party):
         return {"instalment"}, {fen}, day
     if state in NOTHING_TO_ASK:
         return {None}, None, None
+    if state == "stopped":
+        return {"unknown", None} if life.governing("ended") else {"unknown"}, None, None
     if state == "judged" and life.news("decision_served", party):
         effective = life.governing("effective")
         return ({"judged"}, life.debts, effective.until) if effective else (
@@ -263,10 +267,17 @@ def total_cash(lives, lists):
     return [wrong] * (lists.cash != right)
 
 
+# --- 11. A stopped sum is never given as today's sum, and stands on no customer's page ------------
+
+def stopped_sum_withheld(life, facts):
+    for page, fen in facts.debts.items() if life.is_stopped else ():
+        yield page, "gives a stopped sum", yuan(fen), None
+
+
 RULES = {1: [same_debt, same_orders, same_plan, same_days, one_line, same_guarantee_periods],
          2: [green_is_paid], 4: [no_demand, fee_asked_once], 5: [deadlines_shown],
          6: [tasks_follow_reasons, named_tasks_follow], 7: [papers_kept_back],
-         8: [cash_is_payments]}
+         8: [cash_is_payments], 11: [stopped_sum_withheld]}
 
 
 def faults_of(life, facts):

@@ -3,7 +3,7 @@
 
 Lives of loans (disorder_lives.py) run through the HTTP interfaces of bank and court
 (disorder_hands.py). After each step the script reads every page that speaks of the loan
-(disorder_pages.py) and checks eight rules (disorder_rules.py). Each life has a twin that is told in
+(disorder_pages.py) and checks its rules (disorder_rules.py). Each life has a twin that is told in
 order. A failure prints its rule, its seed and the steps so far, and the run goes on.
 
 To add a kind of news, give it a step in a life, a method of Hands, and its effect on the account.
