@@ -159,6 +159,11 @@ def check_defendants(s):
     borrower, guarantor = (s.visitor(place) for place in s.places)
     check("nobody reads the sums before service", "judgment" not in borrower(), borrower())
     s.enter("decision_served", party=s.places[0])
+    check("data that the paper does not bear out give him no sums",
+          "operative" not in borrower()["judgment"] and borrower()["judgment"]["further_orders"])
+    s.strike("operative")
+    check("striking the replacement brings the first one back",
+          s.page()["operative"]["confirmed"]["is_compared"], s.page()["operative"])
     judgment = borrower()["judgment"]
     check("the served defendant reads them, with the PDF and only his own liability",
           [one["part"] for one in judgment["operative"]["liable"]] == ["debtor"] and judgment["sm3"]
@@ -169,9 +174,6 @@ def check_defendants(s):
           borrower()["judgment"]["pay_by"] == s.page()["decision"]["pay_until"] >= s.w.date_in_days(
               10) and "pay_by" not in guarantor()["judgment"]
           and all(day["code"] != "perform" for day in guarantor()["last_days"]), guarantor())
-    s.strike("operative")
-    check("striking the replacement brings the first one back",
-          s.page()["operative"]["confirmed"]["is_compared"], s.page()["operative"])
     s.strike("decision")
     s.enter("decision", result="judgment", pdf=make_court_pdf(["判决如下：驳回原告的诉讼请求。"]))
     check("a struck decision takes its operative part along", s.is_listed()

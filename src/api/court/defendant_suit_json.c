@@ -173,6 +173,13 @@ static json_t *own_orders_json(const struct case_with_defendants *c, const struc
     json_t                    *view = operative_part_view_json(&c->decoded, p, d->position);
     if (p->is_collateral_first && own != NULL && ancillary_orders_capacity(c, own).is_surety)
         json_object_set_new(view, "is_behind_collateral", json_true());
+    const struct filed_suit_defendant_view suit = case_data_for_defence_form(c, d->position);
+    struct filed_collateral_item           item;
+    DEFER(json_unref) json_t              *refused = json_array();
+    POOL_EACH(one, p->priorities)
+        if (!one->is_granted && filed_suit_collateral_item_at(&suit, (size_t)one->item - 1, &item))
+            json_array_append_new(refused, json_string(item.asset));
+    if (json_array_size(refused) > 0) json_object_set(view, "refused_collateral", refused);
     return view;
 }
 

@@ -94,6 +94,9 @@ const BASES = { 本金: '本金', 利息: '欠的利息' }
   <p v-if="orders.other" class="quote">
     <small>其他内容</small><NoBreak>{{ orders.other }}</NoBreak>
   </p>
+  <p v-if="orders.refused_collateral">
+    银行要求先从{{ orders.refused_collateral.join('、') }}拿钱（优先受偿），法院没有支持。
+  </p>
   <p v-if="!owesNothing" class="small">
     以{{ paper }}的原文为准。法院看不到后来还了多少，现在还欠多少请问银行。
   </p>

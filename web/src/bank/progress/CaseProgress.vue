@@ -46,7 +46,7 @@ const assignHearingAttendee = async (action: PageAction, values: Values) => {
 </script>
 
 <template>
-  <div class="stack course" :class="{ wide: judgmentPanel?.showsPaper }">
+  <div class="stack course" :class="{ spread: judgmentPanel?.showsPaper }">
     <DefendantSubmissions
       v-if="data?.defendant_papers"
       :reference="reference"
@@ -117,7 +117,7 @@ const assignHearingAttendee = async (action: PageAction, values: Values) => {
   grid-template-columns: minmax(0, 1fr);
 }
 /* A decision's PDF needs the sidebar's room to be readable. */
-.wide {
+.spread {
   grid-column: 1 / -1;
 }
 .stage {
