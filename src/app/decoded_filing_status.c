@@ -3,6 +3,7 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/loan/loan_record_fields.h"
+#include "litigation/remand_for_retrial.h"
 
 void court_status_fini(struct court_status *s)
 {
@@ -41,6 +42,20 @@ static struct court_supplement_request decode_supplement_request(const json_t *r
                                              .reasons = json_object_get(request_json, "reasons")};
 }
 
+const struct docket_entry *court_status_newest_part(const struct court_status *s)
+{
+    const struct docket                          *docket = &s->progress.docket;
+    const struct docket_entries_of_court_decision d = docket_find_standing_court_decision(docket);
+    if (!docket_entry_has_code(d.newest_entry, DOCKET_BIT(APPEAL_DECISION)))
+        return d.operative_part_entry;
+    const struct docket_entry *newest = NULL;
+    DOCKET_EACH(e, docket) {
+        if (e->code == DOCKET_OPERATIVE) newest = e;
+        if (docket_entry_is_remand(e)) newest = NULL;
+    }
+    return newest;
+}
+
 enum gz_err court_status_decode(json_t *stored, const json_t *roster, struct court_status *out)
 {
     const json_t       *site = json_object_get(stored, "site");
@@ -58,6 +73,11 @@ enum gz_err court_status_decode(json_t *stored, const json_t *roster, struct cou
     if (time_decode(json_member_bytes(stored, "received_at"), &s.received_at) != GZ_OK)
         s.received_at = (struct time){0};
     TRY(court_progress_decode(stored, roster, &s.progress));
+    const json_t *differs = json_object_get(stored, "operative_differs");
+    s.differing_part = json_member_str(differs, "sm3");
+    if (differs != NULL && s.progress.state <= COURT_CONCLUDED &&
+        strcmp(s.differing_part, docket_entry_file_hash(court_status_newest_part(&s))) == 0)
+        s.part_differs_since = decode_date_member(differs, "on");
     s.stored = json_incref(stored);
     *out = s;
     return GZ_OK;

@@ -50,10 +50,16 @@ struct court_status {
     /* True if the court asks the judge to confirm what the case's decision orders (its operative
      * part). */
     bool                              asks_to_confirm_orders;
+    /* The day on which the court found that the sealed paper contradicts the newest operative part,
+     * although that is marked as compared. Otherwise the year is 0. */
+    struct date                       part_differs_since;
+    /* The hash of that part's file, also after a judge has replaced it. */
+    const char                       *differing_part;
 };
 #define COURT_STATUS_NONE                                                                          \
     {                                                                                              \
-        .court = "", .case_number = "", .receipt = "", .state_name = "", .fee.payment_code = ""    \
+        .court = "", .case_number = "", .receipt = "", .state_name = "", .differing_part = "",     \
+        .fee.payment_code = ""                                                                     \
     }
 void court_status_fini(struct court_status *s);
 
@@ -63,6 +69,10 @@ enum gz_err court_status_decode(json_t *stored, const json_t *roster, struct cou
 /* Parses a filing's status from JSON text and decodes it with court_status_decode. If the text is
  * empty or invalid, out->stored is NULL. */
 enum gz_err court_status_parse(struct bytes text, const json_t *roster, struct court_status *out);
+
+/* Returns the entry of the standing decision's operative part, or NULL. After an appeal decision
+ * without one it is that of the first instance, which may have been upheld. */
+const struct docket_entry *court_status_newest_part(const struct court_status *s);
 
 /* Returns the unpaid part of the fee, which may be 0.00. */
 struct money court_fee_unpaid_amount(const struct charged_fee *fee);

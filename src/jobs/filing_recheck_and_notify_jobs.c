@@ -2,6 +2,7 @@
 
 #include "app/court/evidence/recheck_pending_evidence.h"
 #include "app/court/filing_file_storage.h"
+#include "app/court/desk/operative_recheck.h"
 #include "app/court/desk/suit_list_row.h"
 #include "app/court/file_list/case_file_list_update.h"
 #include "app/court/court_chain_records.h"
@@ -29,6 +30,7 @@ struct filing_maintenance_state {
     uint64_t                              listed_change_number;
     int64_t                               listed_day;
     struct repayment_recheck_job_progress repayment_review;
+    struct operative_recheck              operative_recheck;
 };
 
 static int64_t log_error_and_get_sleep_ms(enum gz_err e, int64_t wait_ms, const char *task_name)
@@ -133,6 +135,7 @@ static int64_t recheck_filings_and_refresh_suit_lists(struct job *job)
     if (e == GZ_MISSING) e = cache_suit_lists_for_court_clerks(o->court, job->db, k);
     if (e == GZ_MISSING)
         e = repayment_review_update_next_suit(o->court, job->db, &k->repayment_review);
+    if (e == GZ_MISSING) e = operative_recheck_step(&k->operative_recheck, o->court, job->db);
     if (e != GZ_MISSING) return log_error_and_get_sleep_ms(e, 0, "comparing suits");
     return log_error_and_get_sleep_ms(forward_pending_exhibit_certificates(o->court, job->db),
                                       IDLE_MS, "sending defendants' certificates");

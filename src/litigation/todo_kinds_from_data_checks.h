@@ -3,6 +3,9 @@
 #pragma once
 
 #define DAY_TASKS_OF_CHECKS(X)                                                                     \
+    X(PART_DIFFERS, "part_differs", DAY_OFFICER, "件案件的判项数据与文书不一致",                   \
+      "欠款可能有误：请对照文书重新登记判项。", "核对", "", "核对判项", PLACE_PROGRESS, NULL,      \
+      "判决")                                                                                      \
     X(TWO_SOURCES, "two_sources", DAY_OFFICER, "件案件的登记与法院不一致",                         \
       "现按法院的登记计算：请更正或撤销本行的登记，或请复核人确认。", "核对", "", "核对",          \
       PLACE_DAYS, NULL, "登记不一致")                                                              \

@@ -67,7 +67,7 @@ def check_appeal():
     case.add_docket_entry("judge", "appeal", party=2)
     refuses("the review of another case", "一审案号",
             paper("裁定书", APPEAL, f"上诉人不服{STRANGER}民事判决"), **remand)
-    case.add_docket_entry("judge", "notice", paper("裁定书", APPEAL, f"上诉人不服{case.number}判决"),
+    case.add_docket_entry("judge", "notice", paper("裁定书", APPEAL, f"上诉人不服{case.number}"),
                           text="中止")
     case.add_docket_entry("judge", "appeal_accepted", text=f"案号{APPEAL}")
     refuses("another appeal", "二审立案", paper("裁定书", APPEAL.replace("5", "6")), **remand)

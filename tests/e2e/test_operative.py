@@ -15,7 +15,7 @@ from support.court.judgment_files import make_court_pdf, prefilled_values
 from support.defendant_portal import DefendantClient
 from support.loans.scripted_loan import CourtStaffClient
 from support.suits.settlements import LoanToSettle, SettlementSetup
-from support.waiting import until
+from support.waiting import is_listening, until
 
 check = Checks()
 SUMS = ("principal", "interest", "penalty", "compound", "costs", "fee")
@@ -57,9 +57,8 @@ class Suit:
     def visitor(self, place):
         code = self.clerk.ask(f"{self.case}/defendants/{place}", {"act": "hand_out"})["code"]
         visitor = DefendantClient(self.w.court_port + 1)
-        rows = [row for row in self.w.parties if row["合同编号"] == self.loan.contract]
-        row = rows[self.places.index(place)]
-        number = row["统一社会信用代码"] or row["证件号码"]
+        parties = self.judge.ask(f"{self.case}/defendants")["parties"]
+        number = next(party["number"] for party in parties if party["place"] == place)
         visitor.start_session(case_number=self.number, number=number, code=code)
         return lambda: visitor.get("suit")[1]["served"]
 
@@ -222,11 +221,88 @@ def check_settlement(s):
           (judgment, phone))
 
 
+def store_old_part(s, *edit):
+    """The bank adopts a part that is marked as compared (old_part_hook.c), although the paper has
+    this edit. Returns the judge's answers."""
+    s.enter("decision", result="judgment", pdf=make_court_pdf(["判决如下：", "照数还钱。"]))
+    answers = prefilled_values(s.judge.ask(s.form)) | {
+        f"liable.{place}": "连带责任" for place in s.places[1:]}
+    pieces = s.judge.ask(f"{s.form}/comparison", answers)["differences"]
+    orders = "".join(piece["data"] for piece in pieces)
+    assert edit[0] in orders, orders
+    s.strike("decision")
+    s.enter("decision", result="judgment",
+            pdf=make_court_pdf(["判决如下：", *wrap(orders.replace(*edit), 40)]))
+    s.judge.ask(s.form, answers | {"uncompared_reason": "old release"})
+    s.enter("decision_served", party=s.places[0])
+    s.w.chain.wait_for_jobs()
+    s.accept(s.stage()["acts"][0])
+    return answers
+
+
+def doubts_about(s, borrower):
+    """Returns who is told that the part cannot be relied on."""
+    s.w.chain.wait_for_jobs()
+    loan = s.loan.phone.ask("home")["loans"][0]
+    return {who for who, is_told in {
+        "judge's list": s.loan.suit in str(s.judge.ask("cases")["differing"]),
+        "case page": not s.page()["operative"]["confirmed"]["is_compared"],
+        "defendant": not {"operative", "pay_by"} & set(borrower()["judgment"]),
+        "bank's page": "法院重新核对" in str(s.stage()),
+        "badge": s.stage()["state"] == "判项待重新核对",
+        "task": "part_differs" in s.loan.officer_todos(),
+        "phone": loan["pay_ground"] != "settled" and not (loan.get("pay") or {}).get("amount"),
+    }.items() if is_told}
+
+
+def check_old_parts(s, paid, reworded):
+    w, sql = s.w, s.w.chain.databases["court"].sql
+    # Without its table, the second check fails until the restart that stands for the upgrade.
+    sql("ALTER TABLE rechecked_part RENAME TO held_back")
+    answers = store_old_part(s, "十日内", "六十日内")
+    store_old_part(paid, "十日内", "三十日内")
+    store_old_part(reworded, "偿还", "归还")
+    paid.loan.pay(w.officer.ask(f"suits/{paid.loan.suit}/judged")["debt"]["owed"]["total"])
+    sent, outdated = s.sent_file(), s.stage()["acts"][0]
+    w.chain.stop("court")
+    sql("ALTER TABLE held_back RENAME TO rechecked_part")
+    w.courts.start("court")
+    until(lambda: is_listening(w.court_port) and is_listening(w.court_port + 1))
+    borrowers = {}
+    for suit in s, paid, reworded:
+        suit.clerk.sign_in()
+        suit.judge.sign_in()
+        borrowers[suit] = suit.visitor(suit.places[0])
+        suit.enter("effective", on=w.date_in_days(0), text="各方放弃上诉")
+    of_the_data = {"judge's list", "case page", "defendant", "bank's page"}
+
+    def expect(description, expected, suit=s):
+        seen = doubts_about(suit, borrowers[suit])
+        check(description, seen == expected, seen)
+
+    expect("another period reaches everybody", of_the_data | {"badge", "task", "phone"})
+    expect("a paid case raises no task", of_the_data | {"badge"}, paid)
+    expect("another word reaches nobody", set(), reworded)
+    check("the stored part is unchanged", s.sent_file() == sent and sent["compared"])
+    w.check_refused("a form from before the warning does not answer it", w.officer.send(
+        f"suits/{s.loan.suit}/judged", {**outdated["with"], "act": outdated["key"]}), 409, "有变更")
+    s.accept(s.stage()["acts"][0], days="60", reason="按文书")
+    expect("the officer need not wait for the judge", of_the_data)
+    s.judge.ask(s.form, answers | {"days": "60", "reason": "按文书"})
+    expect("更正判项 clears the list", set())
+    s.strike("operative")
+    expect("until it is struck", of_the_data)
+    s.strike("effective")
+    s.enter("appeal", party=s.places[0])
+    s.enter("appeal_decision", text="维持原判")
+    check("an appeal's decision does not clear it", s.page()["operative"]["differs"])
+
+
 def main():
     with Consortium() as chain:
         port = chain.base_port + 5
         w = SettlementSetup(chain, check, SimpleNamespace(court_port=port, port=port))
-        loans, suits = [LoanToSettle(w, place) for place in range(2)], []
+        loans, suits = [LoanToSettle(w, place) for place in range(5)], []
         statuses = file_and_accept_suits(w.desk, w.courts, [loan.suit for loan in loans])
         for number, loan in enumerate(loans):
             status = statuses[loan.suit]
@@ -238,6 +314,7 @@ def main():
         check_bank(suits[0], confirm_judgment(suits[0]))
         check_defendants(suits[0])
         check_settlement(suits[1])
+        check_old_parts(*suits[2:])
     check.finish()
 
 

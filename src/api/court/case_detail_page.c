@@ -178,12 +178,14 @@ static enum gz_err add_operative_part_to_case_page(const struct decoded_suit *c,
     TRY(case_operative_part_read(
         c, docket_find_standing_court_decision(&c->status.progress.docket).operative_part_entry,
         &confirmed));
-    return json_put(page, "operative",
-                    JSON_OBJECT_OF(PUT("is_due", case_operative_part_needs_confirming(c)),
-                                   PUT("can_confirm",
-                                       judge_may_add_docket_entry_type(c, DOCKET_BIT(OPERATIVE))),
-                                   PUT_IF(confirmed.stored != NULL, "confirmed",
-                                          operative_part_view_json(c, &confirmed.part, 0))));
+    return json_put(
+        page, "operative",
+        JSON_OBJECT_OF(
+            PUT("is_due", case_operative_part_needs_confirming(c)),
+            PUT_IF(c->status.part_differs_since.year != 0, "differs", json_true()),
+            PUT("can_confirm", judge_may_add_docket_entry_type(c, DOCKET_BIT(OPERATIVE))),
+            PUT_IF(confirmed.stored != NULL, "confirmed",
+                   operative_part_view_json(c, &confirmed.part, 0))));
 }
 
 static enum gz_err build_case_page_json(const struct decoded_suit *c, json_t **out)

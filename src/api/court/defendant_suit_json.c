@@ -153,6 +153,8 @@ static enum gz_err read_served_decision_terms(const struct case_with_defendants 
     const struct docket_entry      *served = newest_decision_open_to_defendant(c, d);
     const struct decision_finality *force = &c->decoded.case_status.finality;
     const struct operative_part    *part = &out->confirmed_orders.part;
+    /* Neither the sums nor the day to pay may come from data that the paper contradicts. */
+    if (c->decoded.status.part_differs_since.year != 0) return GZ_OK;
     if (force->first_instalment_due.year == 0) out->pay_by = force->pay_by;
     if (served == NULL || newest.newest_entry == NULL || served->code != newest.newest_entry->code)
         return GZ_OK;

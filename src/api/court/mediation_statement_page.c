@@ -2,7 +2,7 @@
 
 #include "api/court/court_staff_commands.h"
 #include "api/page_form_upload.h"
-#include "app/court/court_paper.h"
+#include "app/court/filing/court_paper.h"
 #include "app/court/desk/mediation_statement_draft.h"
 #include "app/court/filing_status.h"
 #include "base/refusal.h"

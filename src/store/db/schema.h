@@ -26,7 +26,7 @@ extern const struct schema schema_bank, schema_court, schema_identity;
  * schema_court_filings.c. */
 extern const char schema_filings_1[], schema_filings_2[], schema_filings_3[], schema_filings_4[];
 extern const char schema_desk_steps[], schema_desk_indexes[];
-extern const char schema_compared_suits[], schema_filing_list_texts[];
+extern const char schema_compared_suits[], schema_filing_list_texts[], schema_rechecked_parts[];
 /* Migration steps for the exchange with the courts' case system
  * (schema_sync_with_court_case_system.c). */
 extern const char schema_case_requests[], schema_case_exchange[];

@@ -253,3 +253,10 @@ const char schema_filing_list_texts[] = "CREATE TABLE filing_list_text ("
                                         " ciphertext BLOB NOT NULL,"
                                         " PRIMARY KEY (filer_id, filed_id)"
                                         ") STRICT;";
+
+/* The operative parts that need no further check (store/court/rechecked_part.h). */
+const char schema_rechecked_parts[] = "CREATE TABLE rechecked_part ("
+                                      " filed_id INTEGER NOT NULL REFERENCES filed (id),"
+                                      " sm3 TEXT NOT NULL,"
+                                      " PRIMARY KEY (filed_id, sm3)"
+                                      ") STRICT;";

@@ -48,6 +48,8 @@ static const struct discrepancy_question_wording {
     [CHECK_OPERATIVE_PART] =
         {"登记的判项与法院的判项数据不一致",
          "现按本行的登记计算。请复核人对照文书确认，以文书为准；登记有误的，请更正。", VERIFY_ACT},
+    [CHECK_PART_DIFFERS] = {"法院的判项数据与文书不一致",
+                            .advice = "请对照文书重新登记判项。在此之前，所列欠款可能有误。"},
 };
 
 struct unresolved_suit_question question_to_staff_about_discrepancy(

@@ -339,7 +339,8 @@ static void offer_to_adopt_court_judgment_terms(const struct post_judgment_conte
         post_judgment_stage_add_text(stage, json_string(court_terms->differences));
     if (court_terms->remark[0] != 0)
         post_judgment_stage_add_text(stage, json_sprintf("法院的说明：%s", court_terms->remark));
-    post_judgment_stage_add_text(stage, describe_comparison(&court_terms->part));
+    if (court_terms->differs_since.year == 0)
+        post_judgment_stage_add_text(stage, describe_comparison(&court_terms->part));
     if (court_terms->part.differences.n > 0)
         json_object_set_new(stage->json, "differences",
                             orders_differences_encode(court_terms->part.differences));
@@ -377,12 +378,16 @@ static void fill_stage_with_entered_operative_part(const struct post_judgment_co
     const bool is_less = debt->decision_kind != DECIDED_BY_SETTLEMENT && debt->is_less_than_claimed;
     const bool is_twice = is_refunded_fee_charged_to_defendants(o);
     const bool is_due = debt->suit->part_due_on.year != 0;
+    const bool is_unchecked = court_operative_part_has_unseen_warning(debt->suit, entry);
     const bool differs = court_terms != NULL && court_terms->differences[0] != 0;
     const bool is_in_doubt = suit_judgment_is_in_doubt(debt->suit);
     post_judgment_stage_set_status(
         stage, is_less || is_twice || is_due || differs || is_in_doubt ? "warn" : "ok",
         is_due ? "法院判项有变更" : judgment_outcome_label(debt),
         iso_date_text_of(debt->decided_on).text);
+    if (is_unchecked)
+        post_judgment_stage_set_status(stage, "warn", "判项待重新核对",
+                                       iso_date_text_of(debt->decided_on).text);
     if (is_due) post_judgment_stage_add_text(stage, why_judgment_form_not_prefilled(debt));
     if (differs) post_judgment_stage_add_text(stage, json_string(court_terms->differences));
     if (is_twice)
@@ -391,7 +396,7 @@ static void fill_stage_with_entered_operative_part(const struct post_judgment_co
                                "已退还部分不能再向被告主张：请更正判项中的诉讼费。"));
     add_rows_for_operative_part(&o->suit, debt->operative_part, stage);
     if (entry->has_scan) json_object_set_new(stage->json, "scan", json_string(entry->record));
-    add_button_to_enter_operative_part(o, debt->decision_kind, is_due, stage);
+    add_button_to_enter_operative_part(o, debt->decision_kind, is_due || is_unchecked, stage);
     post_judgment_add_button_to_revoke_entry(o, stage->actions, "撤销登记", entry->record);
 }
 
@@ -408,7 +413,11 @@ void post_judgment_fill_judgment_stage(const struct post_judgment_context *o,
                         json_sprintf("%s%s", debt->is_decided_on_appeal ? "二审" : "",
                                      paper == DECIDED_BY_SETTLEMENT ? "调解书" : "判决"));
     json_object_set_new(stage->json, "sums", claimed_vs_awarded_json(debt, debt->operative_part));
-    json_object_set_new(stage->json, "is_due", json_boolean(debt->suit->part_due_on.year != 0));
+    json_object_set_new(stage->json, "is_due",
+                        json_boolean(debt->suit->part_due_on.year != 0 ||
+                                     debt_stop_has_cause(debt->suit, STOP_PAPER_DIFFERS)));
+    if (court_operative_part_has_unseen_warning(debt->suit, NULL))
+        post_judgment_stage_add_text(stage, json_string(PART_DIFFERS_WORDS "请以文书为准。"));
     add_edit_history_of_operative_part(o, stage);
     if (court_operative_part_digest(debt->suit)[0] != 0)
         add_judgment_document_link(o, debt->suit->court_part, stage);

@@ -3,7 +3,7 @@
 #include <ctype.h>
 #include <stdio.h>
 
-#include "app/court/court_paper.h"
+#include "app/court/filing/court_paper.h"
 #include "app/court/filing_file_storage.h"
 #include "app/court/desk/staff_filing_actions.h"
 #include "app/court/docket_duplicate_detection.h"

@@ -277,6 +277,8 @@ enum gz_err case_next_steps_list(const struct decoded_suit *c, struct next_steps
         add_tasks_for_current_stage_of_case(&r);
     if (case_operative_part_needs_confirming(c))
         next_steps_add(r.steps, NEXT_JUDGE, NO_DAY, "已裁判，判项待确认");
+    if (c->status.part_differs_since.year != 0)
+        next_steps_add(r.steps, NEXT_CORRECTION, NO_DAY, "判项与文书不一致，待更正");
     appeal_add_next_steps(c, out);
     add_domicile_check_tasks(&r);
     TRY(add_tasks_to_update_case_management_system(&r));
@@ -310,12 +312,13 @@ void next_steps_fini(struct next_steps *s)
 json_t *next_step_json(const struct next_step *s)
 {
     static const char *const groups[] = {[NEXT_JUDGE] = "decide",
+                                         [NEXT_CORRECTION] = "differing",
                                          [NEXT_CLERK] = "decide",
                                          [NEXT_HEARING] = "hearing",
                                          [NEXT_WAITING] = "others"};
     return JSON_OBJECT_OF(
         PUT("group", groups[s->kind]),
-        PUT_IF(s->kind <= NEXT_CLERK, "whose", s->kind == NEXT_JUDGE ? "judge" : "clerk"),
+        PUT_IF(s->kind <= NEXT_CLERK, "whose", s->kind == NEXT_CLERK ? "clerk" : "judge"),
         PUT("next", s->text), PUT_IF_ANY("on", json_of_date_unless_unset(s->on)),
         PUT_IF(s->at[0] != 0, "at", s->at));
 }

@@ -3,8 +3,9 @@
 #include "app/court/filing/decoded_suit.h"
 
 enum next_step_kind {
-    NEXT_JUDGE, /* the judge has to decide */
-    NEXT_CLERK, /* the clerk has to act */
+    NEXT_JUDGE,      /* the judge has to decide */
+    NEXT_CORRECTION, /* the judge has to correct an operative part that its paper contradicts */
+    NEXT_CLERK,      /* the clerk has to act */
     NEXT_HEARING,
     NEXT_WAITING, /* the court is waiting for a party or another outside body */
 };

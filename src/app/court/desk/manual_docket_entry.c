@@ -3,7 +3,7 @@
 #include <stdio.h>
 
 #include "app/audit_note.h"
-#include "app/court/court_paper.h"
+#include "app/court/filing/court_paper.h"
 #include "app/court/filing_file_storage.h"
 #include "app/court/desk/appeal_docket_entry.h"
 #include "app/court/desk/hearing_attendance_entry.h"

@@ -1,6 +1,6 @@
 #include "app/court/desk/match_judgment_to_case.h"
 
-#include "app/court/court_paper.h"
+#include "app/court/filing/court_paper.h"
 #include "app/court/desk/judicial_findings.h"
 #include "app/court/filing_status.h"
 #include "base/beijing.h"

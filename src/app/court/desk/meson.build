@@ -7,6 +7,7 @@ app_sources += files(
   'hearing_attendance_entry.c',
   'judgment_award_calculation.c',
   'paper_check.c',
+  'operative_recheck.c',
   'proposed_judgment.c',
   'case_next_steps.c',
   'judgment_orders.c',

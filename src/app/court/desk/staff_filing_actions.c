@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <strings.h>
 
-#include "app/court/court_paper.h"
+#include "app/court/filing/court_paper.h"
 #include "app/court/filing_file_storage.h"
 #include "app/court/desk/filing_history.h"
 #include "app/court/desk/jurisdiction_docket_entry.h"

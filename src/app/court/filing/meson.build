@@ -2,6 +2,7 @@ app_sources += files(
   'confirmed_operative_part.c',
   'case_pdf_writer.c',
   'missing_case_documents.c',
+  'court_paper.c',
   'decoded_suit.c',
   'filing_receipt_pdf.c',
   'clerk_case_corrections.c',

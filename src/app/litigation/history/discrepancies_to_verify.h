@@ -20,6 +20,8 @@ enum discrepancy_kind {
     CHECK_SUM_STOPPED, /* debt_stop.h */
     CHECK_OLD_STOP,    /* only old data stops the sum; all such suits share one task */
     CHECK_BALANCE,     /* a balance awaits its approval */
+    /* The court found that the paper contradicts its data, after staff had entered the part. */
+    CHECK_PART_DIFFERS,
 };
 /* One discrepancy or manual entry that a person must verify. An absent text is "". */
 struct discrepancy_to_verify {

@@ -4,6 +4,7 @@
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/operative_part_diff.h"
 #include "app/operative_part_json.h"
+#include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -116,14 +117,16 @@ enum gz_err court_operative_part_add_to_suit(const struct suit_as_filed *on_file
     const struct docket                          *docket = &on_file->status.progress.docket;
     const struct docket_entries_of_court_decision decision =
         docket_find_standing_court_decision(docket);
-    const struct docket_entry *entry = decision.operative_part_entry;
+    const bool                 differs = on_file->status.part_differs_since.year != 0;
+    const struct docket_entry *entry =
+        differs ? court_status_newest_part(&on_file->status) : decision.operative_part_entry;
     if (entry == NULL) return GZ_OK;
     struct court_operative_part *court_part = suit->court_part =
         pool_alloc(&h->pool, sizeof *court_part);
     if (court_part == NULL) return GZ_MEMORY;
     const char *paper = docket_entry_file_hash(docket_find_entry_with_decision_pdf(status, docket));
     *court_part = (struct court_operative_part){
-        COURT_PART_NOT_DOWNLOADED,
+        entry == decision.operative_part_entry ? COURT_PART_NOT_DOWNLOADED : COURT_PART_SUPERSEDED,
         .digest = pool_copy_string(&h->pool, bytes_str(entry->file_hash)),
         .confirmed_on = docket_entry_event_date(entry),
         .remark = pool_copy_string(&h->pool, bytes_str(entry->text)),
@@ -132,7 +135,13 @@ enum gz_err court_operative_part_add_to_suit(const struct suit_as_filed *on_file
         .filing_id = on_file->filing_id,
         .decision_digest = pool_copy_string(&h->pool, bytes_str(paper)),
         .unusable_reason = "",
+        .differs_since = on_file->status.part_differs_since,
+        .differing_digest = pool_copy_string(&h->pool, bytes_str(on_file->status.differing_part)),
         .differences = ""};
+    if (differs) {
+        const struct hash warned = hash_of(SUITE_GM, bytes_str(entry->file_hash));
+        text_to_hex(BYTES_OF(warned.b), court_part->warned_digest);
+    }
     return on_file->operative_part.n == 0
                ? GZ_OK
                : parse_operative_part_file(on_file, decision, &h->pool, court_part);
@@ -146,7 +155,7 @@ static bool is_operative_part_in_state(const struct suit_in_history   *suit,
     return suit->court_part != NULL && suit->court_part->state == state;
 }
 
-const char *court_operative_part_digest(const struct suit_in_history *suit)
+static const char *received_file_digest(const struct suit_in_history *suit)
 {
     const bool is_seen = is_operative_part_in_state(suit, COURT_PART_READY) ||
                          is_operative_part_in_state(suit, COURT_PART_UNUSABLE);
@@ -156,6 +165,38 @@ const char *court_operative_part_digest(const struct suit_in_history *suit)
 const struct operative_part *court_operative_part_if_ready(const struct suit_in_history *suit)
 {
     return is_operative_part_in_state(suit, COURT_PART_READY) ? &suit->court_part->part : NULL;
+}
+
+const char *court_operative_part_digest(const struct suit_in_history *suit)
+{
+    return court_operative_part_has_unseen_warning(suit, NULL) ? suit->court_part->warned_digest
+                                                               : received_file_digest(suit);
+}
+
+bool court_operative_part_has_unseen_warning(const struct suit_in_history *suit,
+                                             const struct judgment_entry  *entry)
+{
+    const char *warned = suit->court_part == NULL ? "" : suit->court_part->warned_digest;
+    return warned[0] != 0 && (entry == NULL || strcmp(entry->court_file_digest, warned) != 0);
+}
+
+/* An unpaid entry stays in doubt until staff make a new one, even if the judge corrects first. */
+static void flag_entry_that_paper_contradicts(struct loan_history *h, struct suit_in_history *suit,
+                                              const struct judgment_entry *entry)
+{
+    const struct court_operative_part *sent = suit->court_part;
+    if (sent == NULL || sent->differing_digest[0] == 0 || suit->paid_on.year != 0) return;
+    if (!court_operative_part_has_unseen_warning(suit, entry) &&
+        strcmp(entry->court_file_digest, sent->differing_digest) != 0)
+        return;
+    const struct discrepancy_to_verify doubt = {
+        CHECK_PART_DIFFERS, suit->reference, entry->record,
+        .since = sent->differs_since.year != 0 ? sent->differs_since : sent->confirmed_on};
+    const struct debt_stop stop = {STOP_PAPER_DIFFERS, doubt.since, entry->record,
+                                   .is_from_old_data = true};
+    if (debt_stop_is_answered(suit, &stop)) return;
+    debt_stop_add(h, suit, stop);
+    discrepancy_add_to_history(h, doubt, BYTES_LIT(PART_DIFFERS_WORDS));
 }
 
 const struct court_operative_part *court_operative_part_to_prefill(
@@ -179,6 +220,7 @@ enum gz_err compare_staff_and_court_operative_parts(struct loan_history    *h,
         (j.is_decided_on_appeal || j.document_kind == DECIDED_BY_SETTLEMENT))
         court_part->state = COURT_PART_SUPERSEDED;
     if (entry == NULL) suit->part_due_on = j.on;
+    else flag_entry_that_paper_contradicts(h, suit, entry);
     if (entry == NULL || is_operative_part_in_state(suit, COURT_PART_NOT_DOWNLOADED)) return GZ_OK;
     if (court_part != NULL && court_part->state == COURT_PART_READY) {
         TRY(operative_part_describe_differences(h, suit, &differences));
@@ -188,7 +230,8 @@ enum gz_err compare_staff_and_court_operative_parts(struct loan_history    *h,
     /* An older release may have accepted the court's file without its further orders. */
     const struct operative_part *sent = court_operative_part_if_ready(suit);
     const bool                   is_seen =
-        strcmp(entry->court_file_digest, court_operative_part_digest(suit)) == 0 &&
+        (strcmp(entry->court_file_digest, court_operative_part_digest(suit)) == 0 ||
+         strcmp(entry->court_file_digest, received_file_digest(suit)) == 0) &&
         (sent == NULL || sent->further_orders[0] == 0 || entry->part->further_orders[0] != 0);
     if (!is_seen && (entry->court_file_digest[0] != 0 || differences.n > 0))
         suit->part_due_on = since;

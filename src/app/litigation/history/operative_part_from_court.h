@@ -6,6 +6,9 @@
 #include "app/litigation/history/operative_part_record.h"
 #include "app/litigation/suit/suit_as_filed.h"
 
+#define PART_DIFFERS_WORDS                                                                         \
+    "法院重新核对后发现，文书的金额、期限或当事人与其此前发来的判项数据不同。"
+
 enum court_operative_part_state {
     /* The operative part belongs to a judgment that a later decision has replaced. */
     COURT_PART_SUPERSEDED,
@@ -24,6 +27,11 @@ struct court_operative_part {
     const char *decision_digest; /* The SM3 digest of the PDF that contains the court's decision. */
     /* A sentence on why this operative part cannot be used to prefill the form. */
     const char *unusable_reason;
+    /* As part_differs_since and differing_part in the court's status. */
+    struct date differs_since;
+    const char *differing_digest;
+    /* Stands for that file together with the court's warning; "" while there is no warning. */
+    char        warned_digest[2 * HASH_SIZE + 1];
 
     /* The remaining fields are set only if the court's file was parsed and matches the suit
      * (COURT_PART_READY). */
@@ -50,7 +58,7 @@ enum gz_err compare_staff_and_court_operative_parts(struct loan_history    *h,
 
 /* Returns the digest of the file in which the court has sent the operative part, or "" if no such
  * file is available. A new entry by staff stores this digest, to show which version the officer has
- * seen. */
+ * seen. A part that the court warns of counts as a new version. */
 const char                  *court_operative_part_digest(const struct suit_in_history *suit);
 /* Returns the court's part for the standing decision, or NULL if there is no usable one. */
 const struct operative_part *court_operative_part_if_ready(const struct suit_in_history *suit);
@@ -58,3 +66,7 @@ const struct operative_part *court_operative_part_if_ready(const struct suit_in_
  * is none or the officer has dealt with it. */
 const struct court_operative_part *court_operative_part_to_prefill(
     const struct suit_in_history *suit);
+/* Whether the court warns that the paper contradicts its part, and `entry` (which may be NULL) was
+ * not made in view of that warning. */
+bool court_operative_part_has_unseen_warning(const struct suit_in_history *suit,
+                                             const struct judgment_entry  *entry);

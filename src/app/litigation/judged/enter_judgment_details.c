@@ -117,8 +117,10 @@ bool may_enter_judgment_granting_full_claim(const struct decided_suit_context *s
 
 bool may_enter_judgment_upheld_on_appeal(const struct decided_suit_context *s)
 {
-    return may_use_judgment_entry_shortcuts(s) &&
-           judgment_last_entered_operative_part(s->history, s->reference) != NULL &&
+    const struct judgment_entry *last =
+        judgment_last_entered_operative_part(s->history, s->reference);
+    return may_use_judgment_entry_shortcuts(s) && last != NULL &&
+           !court_operative_part_has_unseen_warning(s->debt->suit, last) &&
            s->debt->is_decided_on_appeal;
 }
 

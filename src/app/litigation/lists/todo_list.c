@@ -425,7 +425,7 @@ static const enum daily_todo_kind task_of_check[] = {
     [CHECK_BALANCE] = DAY_BALANCE_REVIEW,         [CHECK_DATE_CONFLICT] = DAY_TWO_SOURCES,
     [CHECK_DOMICILE] = DAY_TWO_SOURCES,           [CHECK_MONEY_AWAITED] = DAY_AWAITING_MONEY,
     [CHECK_ENFORCEMENT_ENDED] = DAY_ENDED_REVIEW, [CHECK_SETTLED] = DAY_SETTLED_REVIEW,
-    [CHECK_OPERATIVE_PART] = DAY_PART_REVIEW};
+    [CHECK_OPERATIVE_PART] = DAY_PART_REVIEW,     [CHECK_PART_DIFFERS] = DAY_PART_DIFFERS};
 
 /* Adds a to-do item that asks staff to verify a discrepancy or manual entry in a loan's data. A
  * loan's discrepancies that lead to the same task share one item. Any reviewer with access to the

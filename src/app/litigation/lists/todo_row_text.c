@@ -117,7 +117,9 @@ enum gz_err todo_row_append_action_url(const struct todo_display_row *r, struct 
         return buf_add_all(out, "/suits/", suit, "?motion=", motion_kind_code(d->motion->kind));
     if (place == PLACE_PROGRESS || place == PLACE_MOTION)
         return buf_add_all(out, "/suits/", suit, "?view=course",
-                           strcmp(d->code, "part_due") == 0 ? "&enter=judgment" : "");
+                           strcmp(d->code, "part_due") == 0 || strcmp(d->code, "part_differs") == 0
+                               ? "&enter=judgment"
+                               : "");
     if (place == PLACE_LOAN || place == PLACE_LETTER || suit[0] == 0)
         return buf_add_all(out, "/loans/", loan, "?right=", d->code);
     if (place == PLACE_DAYS) return buf_add_all(out, "/suits/", suit, "?right=", d->code);

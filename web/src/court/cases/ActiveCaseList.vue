@@ -17,8 +17,8 @@ import { defendantsPagePath } from '../defendants/defendant-actions'
 import { abbreviatePartyNames } from '../filings/review-queue'
 
 /**
- * The user's active cases in three groups: those that need action, those with a scheduled hearing,
- * and those that are waiting for someone else.
+ * The user's active cases in groups: those that need action, those with a scheduled hearing, those
+ * whose operative part needs correcting, and those that are waiting for someone else.
  */
 const { data, error, isLoading, reload } = useLoad(
   () => getDataOrThrow(court.GET('/api/cases')),
@@ -29,15 +29,17 @@ const today = computed(() => session.value?.today ?? '')
 const GROUPS = [
   ['decide', hasPermission('desk.rule') ? '待处理' : '待处理'],
   ['hearing', '开庭'],
+  ['differing', '判项与文书不一致'],
   ['others', '待他方办理'],
 ] as const
 const groups = computed(() =>
   GROUPS.map(([key, name]) => ({ key, name, ...data.value![key] })).filter((g) => g.total),
 )
 const heading = computed(() => {
-  const { today: hearings, decide } = data.value!
+  const { today: hearings, decide, differing } = data.value!
   const waiting = `${decide.total} 件${GROUPS[0][1]}`
   if (hearings) return `今日开庭 ${hearings} 件${decide.total ? `，另有 ${waiting}` : ''}`
+  if (!decide.total && differing.total) return `${differing.total} 件判项待更正`
   return decide.total ? waiting : `暂无${GROUPS[0][1]}案件`
 })
 const dueDateBadgeTone = (groupKey: string, dueDate: string) => {

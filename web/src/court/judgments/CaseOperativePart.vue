@@ -103,18 +103,24 @@ const facts = computed(() => {
   <section class="panel operative" aria-label="判项">
     <div class="top">
       <h2>判项</h2>
-      <StatusBadge v-if="!part" :tone="operative.is_due ? 'warn' : 'wait'" plain>{{
+      <StatusBadge v-if="operative.differs" tone="bad" plain>与文书不一致</StatusBadge>
+      <StatusBadge v-else-if="!part" :tone="operative.is_due ? 'warn' : 'wait'" plain>{{
         operative.is_due ? '待确认' : '未确认'
       }}</StatusBadge>
       <StatusBadge v-else-if="!part.is_compared" tone="warn" plain>未与文书核对一致</StatusBadge>
       <el-button
         v-if="operative.can_confirm && !form"
         class="no-print"
-        :type="operative.is_due ? 'primary' : undefined"
+        :type="operative.is_due || operative.differs ? 'primary' : undefined"
         @click="openOperativePartForm()"
         >{{ name }}</el-button
       >
     </div>
+    <p v-if="operative.differs">
+      系统重新核对后发现，文书的金额、期限或当事人与此前确认的判项不同，须由法官{{
+        name
+      }}。在此之前，被告的页面不显示金额和付款期限。
+    </p>
     <p v-if="error" class="refusal" role="alert">{{ error }}</p>
     <OperativePartForm
       v-if="form"

@@ -1,4 +1,4 @@
-#include "app/court/court_paper.h"
+#include "app/court/filing/court_paper.h"
 
 #include "app/check_upload_can_be_opened.h"
 #include "app/court/filing/decoded_suit.h"

@@ -1,0 +1,17 @@
+/* Lets a test store an operative part as older releases did, which called it compared whatever the
+ * paper ordered. The judge asks for this with the reason "old release". */
+#include "app/operative_part_json.h"
+
+json_t *real_part_to_json(const struct operative_part *p) __asm__("__real_operative_part_to_json");
+json_t *old_part_to_json(const struct operative_part *p) __asm__("__wrap_operative_part_to_json");
+
+json_t *old_part_to_json(const struct operative_part *p)
+{
+    if (strcmp(p->reason, "old release") != 0) return real_part_to_json(p);
+    struct operative_part old = *p;
+    old.is_compared = true;
+    old.is_text_compared = false;
+    old.reason = old.further_orders = "";
+    old.differences.n = 0;
+    return real_part_to_json(&old);
+}
