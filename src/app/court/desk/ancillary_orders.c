@@ -133,9 +133,9 @@ void ancillary_orders_finish(const struct case_with_defendants *c, struct memory
     clear_unprinted_choices(c, granted, p);
     POOL_EACH(party, p->liable) {
         const struct ordered_capacity capacity = ancillary_orders_capacity(c, party);
-        bool                          applies[SUMMARY_KINDS] = {
-                                     [SUMMARY_HEIR] = capacity.is_heir && awarded_sums_total(p->sums) > 0,
-                                     [SUMMARY_RECOURSE] = capacity.is_surety && p->is_collateral_first};
+        bool                          applies[SUMMARY_KINDS] = {0};
+        applies[SUMMARY_HEIR] = capacity.is_heir && awarded_sums_total(p->sums) > 0;
+        applies[SUMMARY_RECOURSE] = capacity.is_surety && p->is_collateral_first;
         POOL_EACH(one, granted) applies[SUMMARY_PRIORITY] |= one->provider == party;
         for (enum summary_kind kind = 0; kind < SUMMARY_KINDS; kind++)
             if (applies[kind])
