@@ -21,6 +21,7 @@
 #   DECIDED=0       without the two earlier suits, of which one is judged and one settled in court
 #   COLLECT=N       the robot collects the facts of only N of the six loans that are left
 #   ONCE=1          ends with the status of the main job; else it stays until Ctrl-C
+#   LANG=zh_CN.UTF-8  Chinese in place of English; LC_ALL and LC_MESSAGES take precedence
 #   GUZHENG=P       the program; AGAIN=COMMAND: what started this, for what is said to people
 # A second start keeps everything and takes seconds. The terminal gets a line for each step. Their
 # output goes to steps.txt in the folder, and all addresses and accounts go to guide.txt.
@@ -30,24 +31,32 @@ export PYTHONDONTWRITEBYTECODE=1       # where it is installed, that belongs to 
 export GUZHENG_DISK_ENOUGH_MIB=512     # a bank would stop intake with gigabytes left
 export GUZHENG_NO_LOAD_ALARMS=1        # the machine may be busy with other work
 
+# Prints the first text if the locale is Chinese, and otherwise the second. The functions below that
+# show a text take both languages in this order.
+localized() {
+    [[ ${LC_ALL:-${LC_MESSAGES:-${LANG:-}}} == zh* ]] || shift
+    printf '%s\n' "${1:-}"
+}
+
 suite=${SUITE:-gm}
 case "$suite" in
     gm) folder=var/demo default_port=18080 ;;
     intl) folder=var/demo-intl default_port=18090 ;;
-    *) echo "SUITE 只能是 gm 或 intl" >&2; exit 2 ;;
+    *) localized "SUITE 只能是 gm 或 intl" "SUITE must be gm or intl" >&2; exit 2 ;;
 esac
 database=${DATABASE:-sqlite}
 case "$database" in
     sqlite) ;;
     postgres) folder+=-postgres default_port=$((default_port + 20)) ;;
-    *) echo "DATABASE 只能是 sqlite 或 postgres" >&2; exit 2 ;;
+    *) localized "DATABASE 只能是 sqlite 或 postgres" \
+        "DATABASE must be sqlite or postgres" >&2; exit 2 ;;
 esac
 ledger=${LEDGER:-log}
 ports=({0..8})
 case "$ledger" in
     log) ;;
     chain) folder+=-chain default_port=$((18200 + 2 * (default_port - 18080))) ports+=({10..18}) ;;
-    *) echo "LEDGER 只能是 log 或 chain" >&2; exit 2 ;;
+    *) localized "LEDGER 只能是 log 或 chain" "LEDGER must be log or chain" >&2; exit 2 ;;
 esac
 folder=${FOLDER:-$folder}
 program=${GUZHENG:-$home/build/guzheng}
@@ -75,26 +84,29 @@ stop_ticker() {
     printf %s "$clear_line" >&7
 }
 
-say() { stop_ticker && printf '%s\n' "$@" >&7; }
+say() { stop_ticker && localized "$@" >&7; }
 
 # On a terminal, the running step shows this text and counts its seconds.
 progress() {
     [ -t 7 ] || return 0
     stop_ticker
-    while printf '%s%s%s …… %d 秒' "$clear_line" "$step_title" "${1:+：$1}" $((SECONDS - step_began))
+    local text unit
+    text=$step_title$(localized "${1:+：$1} ……" "${2:+: $2} ...") unit=$(localized 秒 s)
+    while printf '%s%s %d %s' "$clear_line" "$text" $((SECONDS - step_began)) "$unit"
     do sleep 1; done >&7 9>&- &
     ticker=$!
 }
 
 begin_step() { # title
-    step_title=$1 step_began=$SECONDS
-    printf '\n== %s\n' "$1"
+    step_title=$(localized "$@") step_began=$SECONDS
+    printf '\n== %s\n' "$step_title"
     step_offset=$(stat -c %s "$folder/steps.txt")
     progress
 }
 
 end_step() { # result, which is optional
-    say "$step_title${1:+：$1}（$((SECONDS - step_began)) 秒）"
+    local seconds=$((SECONDS - step_began))
+    say "$step_title${1:+：$1}（$seconds 秒）" "$step_title${2:+: $2} ($seconds s)"
     step_title=
 }
 
@@ -102,10 +114,11 @@ end_step() { # result, which is optional
 fail() {
     stop_ticker
     [ -z "$step_title" ] || {
-        echo "$step_title：失败，完整输出见 $folder/steps.txt"
+        localized "$step_title：失败，完整输出见 $folder/steps.txt" \
+            "$step_title: failed; the whole output is in $folder/steps.txt"
         tail -c +$((step_offset + 1)) "$folder/steps.txt" | tail -n 60
     } >&6
-    echo "错误：$*" >&6
+    localized "错误：$1" "Error: $2" >&6
     exit 1
 }
 
@@ -131,7 +144,7 @@ stop() {
     [ ${#server[@]} -eq 0 ] || { kill "${server[@]}" && wait "${server[@]}"; } 2>/dev/null
 }
 trap stop EXIT
-trap 'say "" "正在停止……"; stop; exit 0' INT TERM
+trap 'say; say "正在停止……" "Stopping..."; stop; exit 0' INT TERM
 
 port_is_taken() { (exec 3<>"/dev/tcp/127.0.0.1/$1") 2>/dev/null; }
 
@@ -140,22 +153,26 @@ choose_port() {
     [ -f "$folder/base-port" ] && kept=$(cat "$folder/base-port")
     base_port=${BASE_PORT:-${kept:-$default_port}}
     [[ "$base_port" =~ ^[0-9]+$ ]] && [ "$base_port" -ge 1024 ] && [ "$base_port" -le 65500 ] ||
-        fail "BASE_PORT 须是 1024 到 65500 的整数"
+        fail "BASE_PORT 须是 1024 到 65500 的整数" "BASE_PORT must be an integer from 1024 to 65500"
     if [ -n "$kept" ] && [ "$kept" != "$base_port" ]; then
-        fail "$folder 建立时使用的端口为 $kept；请用 BASE_PORT=$kept，或先删去该目录"
+        fail "$folder 建立时使用的端口为 $kept；请用 BASE_PORT=$kept，或先删去该目录" \
+            "$folder was created with port $kept; use BASE_PORT=$kept, or delete the folder"
     fi
     for n in "${ports[@]}"; do
         port_is_taken $((base_port + n)) || continue
-        fail "端口 $((base_port + n)) 已被占用（另一份演示在运行?）。" \
-            "请更换端口范围和目录：BASE_PORT=$((base_port + 100)) FOLDER=var/demo-2 $again"
+        local port=$((base_port + n)) other="BASE_PORT=$((base_port + 100)) FOLDER=var/demo-2"
+        fail "端口 $port 已被占用（另一份演示在运行?）。 请更换端口范围和目录：$other $again" \
+            "port $port is taken, perhaps by another demonstration. Try: $other $again"
     done
 }
 
 # Only one of us in a folder: two would share keys and files.
 lock() {
-    mkdir -p "$folder" 2>/dev/null && [ -w "$folder" ] || fail "无法写入 $folder：请在可写的目录中启动"
+    mkdir -p "$folder" 2>/dev/null && [ -w "$folder" ] || fail "无法写入 $folder：请在可写的目录中启动" \
+        "cannot write to $folder: start in a folder that you may write to"
     exec 9>"$folder/.lock"
-    flock -n 9 || fail "该目录中的演示已在运行（$folder)"
+    flock -n 9 ||
+        fail "该目录中的演示已在运行（$folder)" "a demonstration is already running in $folder"
     XDG_CACHE_HOME=$(realpath "$folder")/cache # of the fonts
     export XDG_CACHE_HOME
 }
@@ -173,7 +190,8 @@ draw() { # name of the folder, program, its arguments
 
 drawn() { # name of the folder: waits until it is there
     [ -d "$folder/$1" ] && return
-    wait "${drawing[$1]}" && mv "$folder/$1.new" "$folder/$1" || fail "无法生成演示批量文件"
+    wait "${drawing[$1]}" && mv "$folder/$1.new" "$folder/$1" ||
+        fail "无法生成演示批量文件" "cannot generate the batch files"
     unset "drawing[$1]"
 }
 
@@ -181,7 +199,8 @@ drawn() { # name of the folder: waits until it is there
 # once, again and again.
 set_clock() { # what `date -d` understands
     local library=(/usr/lib/*/faketime/libfaketimeMT.so.1)
-    [ -f "${library[0]}" ] || fail "缺少 libfaketime：请先安装 Debian 软件包 libfaketime"
+    [ -f "${library[0]}" ] || fail "缺少 libfaketime：请先安装 Debian 软件包 libfaketime" \
+        "libfaketime is missing: install the Debian package libfaketime"
     clock=(env "LD_PRELOAD=${LD_PRELOAD:-} ${library[0]}" FAKETIME_DONT_FAKE_MONOTONIC=1
         FAKETIME_FORCE_MONOTONIC_FIX=0 "FAKETIME=-$(($(date +%s) - $(date -d "$1" +%s)))")
 }
@@ -189,7 +208,7 @@ set_clock() { # what `date -d` understands
 # The bank's electronic seal is one more of the other makers' systems (start_case_system).
 prepare_seal() {
     "${clock[@]}" "$home/sandbox/seal.py" --state "$folder/case-system" >/dev/null ||
-        fail "无法建立演示印章"
+        fail "无法建立演示印章" "cannot create the specimen seal"
     (umask 077 && echo qz-token-2026 >"$folder/bank/seal.token") # sandbox/README.md
     cat >>"$folder/bank/config.yaml" <<-END
 	seal_url: http://127.0.0.1:$((base_port + 6))/qz/seal  # 电子签章服务
@@ -203,9 +222,11 @@ check_ledger() {
     local kept=$ledger
     [ ! -f "$folder/policy" ] || kept=log
     [ ! -d "$folder/chain" ] || kept=chain
-    [ "$kept" = "$ledger" ] || fail "$folder 建立时用的账本是 $kept；请用 LEDGER=$kept，或换一个目录"
+    [ "$kept" = "$ledger" ] || fail "$folder 建立时用的账本是 $kept；请用 LEDGER=$kept，或换一个目录" \
+        "$folder was created with LEDGER=$kept; use that, or another folder"
     [ "$ledger" = chain ] || return
-    "$program" engine version || fail "缺少共识引擎，见上"
+    "$program" engine version ||
+        fail "缺少共识引擎，见上" "the consensus engine is missing; see above"
     mkdir -p "$folder/chain"
 }
 
@@ -213,19 +234,22 @@ prepare_chain() {
     [ "$ledger" = chain ] && [ ! -f "$folder/chain/ready" ] || return
     set_clock "7 months ago"
     "${clock[@]}" "$home/tools/drill/local_chain.py" "$program" "$folder" "$base_port" ||
-        fail "无法建立联盟链"
+        fail "无法建立联盟链" "cannot create the consortium chain"
     touch "$folder/chain/ready"
-    echo "  联盟链 (chain) 四家机构各有一个节点和一个共识引擎：$folder/chain"
+    localized "  联盟链 (chain) 四家机构各有一个节点和一个共识引擎：$folder/chain" \
+        "  Each of the chain's four members has a node and an engine: $folder/chain"
 }
 
 prepare() {
     if [ ! -f "$folder/policy" ]; then
-        "$home/tools/demo/electronic_signature.py" "$folder/signer" || fail "无法建立演示签章"
+        "$home/tools/demo/electronic_signature.py" "$folder/signer" ||
+            fail "无法建立演示签章" "cannot set up the signing of contracts"
         touch "$folder/past" # to be played back; gone when that is done
         set_clock "7 months ago" # before the first loan that make_overdue.py tells of
         "${clock[@]}" "$program" init-demo --suite "$suite" --folder "$folder" \
-            --base-port "$base_port" || fail "无法建立演示联盟"
-        cp "$folder/signer/root.pem" "$folder/bank/roots/" || fail "无法建立演示签章"
+            --base-port "$base_port" || fail "无法建立演示联盟" "cannot create the consortium"
+        cp "$folder/signer/root.pem" "$folder/bank/roots/" ||
+            fail "无法建立演示签章" "cannot set up the signing of contracts"
         prepare_seal
         echo "$base_port" >"$folder/base-port"
     fi
@@ -237,15 +261,17 @@ start_database() {
     [ ! -f "$folder/policy" ] || kept=sqlite
     [ ! -d "$folder/postgres" ] || kept=postgres
     [ "$kept" = "$database" ] ||
-        fail "$folder 建立时用的数据库是 $kept；请用 DATABASE=$kept，或换一个目录"
+        fail "$folder 建立时用的数据库是 $kept；请用 DATABASE=$kept，或换一个目录" \
+            "$folder was created with DATABASE=$kept; use that, or another folder"
     [ "$database" = postgres ] || return
     exec 8< <(exec setsid setpriv --pdeathsig TERM "$home/tools/demo/postgres.py" start \
         "$folder/postgres" bank court 6>&- 7>&- 9>&-)
     server=($!)
     while read -r name url <&8 && [ "$name" != ready ]; do database_urls[$name]=$url; done
     exec 8<&-
-    [ "$name" = ready ] || fail "无法启动 PostgreSQL，见上"
-    echo "数据库：PostgreSQL，在 $folder/postgres，随演示启动和停止"
+    [ "$name" = ready ] || fail "无法启动 PostgreSQL，见上" "cannot start PostgreSQL; see above"
+    localized "数据库：PostgreSQL，在 $folder/postgres，随演示启动和停止" \
+        "PostgreSQL is in $folder/postgres, and starts and stops with the demonstration."
 }
 
 add_database() { # configuration, name of the database
@@ -259,23 +285,25 @@ start() { # name command…
     mkdir -p "$folder/log"
     "${clock[@]}" "$@" >>"$folder/log/$name.log" 2>&1 6>&- 7>&- 9>&- &
     children+=($!)
-    echo "  $name  进程 $!  日志 $folder/log/$name.log"
+    localized "  $name  进程 $!  日志 $folder/log/$name.log" \
+        "  $name  process $!  log $folder/log/$name.log"
 }
 
 wait_for() { # what, command…: until it succeeds, at most 30 s, and all children live
-    local what=$1
-    shift
+    local what
+    what=$(localized "$1" "$2")
+    shift 2
     for _ in $(seq 300); do
         "$@" >/dev/null 2>&1 && return
         for child in "${children[@]}"; do
             kill -0 "$child" 2>/dev/null && continue
             tail -n 5 "$folder"/log/*.log >&2
-            fail "一个进程启动失败，见上"
+            fail "一个进程启动失败，见上" "a process failed to start; see above"
         done
         sleep 0.1
     done
     tail -n 5 "$folder"/log/*.log >&2
-    fail "等待超时：$what"
+    fail "等待超时：$what" "timed out waiting for $what"
 }
 
 # Filings that wait for a person do not hold up a start: he decides them on the pages. Nor do
@@ -298,20 +326,22 @@ start_validators() {
     for member in bank-node $courts; do
         start "$member" "$program" node --config "$folder/chain/$member/node.yaml"
     done
-    for n in 10 1 2 3; do wait_for "节点就绪" port_is_taken $((base_port + n)); done
+    for n in 10 1 2 3; do wait_for "节点就绪" "the nodes" port_is_taken $((base_port + n)); done
     local clock=()
     for member in bank-node $courts; do
         start "$member-engine" "$program" engine start --home "$folder/chain/$member/engine" \
             --proxy_app "unix://$folder/chain/$member/engine.sock"
     done
-    for n in {11..18}; do wait_for "共识引擎就绪" port_is_taken $((base_port + n)); done
+    for n in {11..18}; do
+        wait_for "共识引擎就绪" "the engines" port_is_taken $((base_port + n))
+    done
     validators=("${children[@]:before}") children=("${children[@]:0:before}")
 }
 
 start_all() {
     if [ "$ledger" = chain ]; then start_validators; else start_witnesses; fi
     start bank "$program" bank --config "$folder/bank/config.yaml"
-    wait_for "银行就绪" bank_is_ready
+    wait_for "银行就绪" "the bank" bank_is_ready
 }
 
 # How many the bank has, in a line.
@@ -322,7 +352,8 @@ all_is_cosigned() { records | grep -q '待共签 0，待入账 0'; }
 # Once: a loan whose keys were destroyed since would be refused.
 take() { # a folder of batch files
     [ -f "$1.taken" ] && return
-    "$program" submit --socket "$socket" --wait "$1" || fail "批量文件未全部载入"
+    "$program" submit --socket "$socket" --wait "$1" ||
+        fail "批量文件未全部载入" "some batch files were not loaded"
     touch "$1.taken"
 }
 
@@ -338,8 +369,8 @@ play_court_day() { # the day, its name in the plan
     start_all
     rm -f "$folder/accounts"
     make_suit_accounts
-    wait_for "法院办案系统就绪" port_is_taken $((base_port + 6))
-    wait_for "网页" port_is_taken $((base_port + 7))
+    wait_for "法院办案系统就绪" "the courts' case system" port_is_taken $((base_port + 6))
+    wait_for "网页" "the web pages" port_is_taken $((base_port + 7))
     decide "$2"
     rm "$folder/accounts"
     touch "$decided/$1.taken"
@@ -347,7 +378,7 @@ play_court_day() { # the day, its name in the plan
 
 decide() { # a step of decide_suits.py
     "${clock[@]}" "$home/tools/demo/decide_suits.py" "$program" "$folder" "$1" ||
-        fail "无法建立已判决和已调解的案件"
+        fail "无法建立已判决和已调解的案件" "cannot create the judged suit and the settled suit"
 }
 
 confirm_judgment() {
@@ -360,7 +391,8 @@ confirm_judgment() {
 # at which time of the day the bank recorded what had happened.
 play_back() {
     [ -f "$folder/past" ] || return
-    begin_step "拨回时钟，逐日存证违约贷款的各个事件"
+    begin_step "拨回时钟，逐日存证违约贷款的各个事件" \
+        "Recording the loans in default, on clocks set back"
     drawn overdue
     local days day played=0 batches step config=$folder/bank/config.yaml
     # A played day lasts seconds. A tally that began at its end would be cosigned weeks later.
@@ -368,7 +400,7 @@ play_back() {
     mapfile -t days < <(basename -a "$folder"/{overdue,decided}/*/ | grep '^[0-9]' | sort -u)
     for day in "${days[@]}"; do
         played=$((played + 1))
-        progress "第 $played/${#days[@]} 天"
+        progress "第 $played/${#days[@]} 天" "$played/${#days[@]}"
         batches=$folder/overdue/$day
         [ -d "$batches" ] || batches=$folder/decided/$day
         [ -f "$batches.taken" ] && continue
@@ -380,7 +412,7 @@ play_back() {
             [ ! -d "$folder/decided/$day" ] || take "$folder/decided/$day"
         fi
         [ ! -d "$folder/overdue/$day" ] || take "$batches"
-        wait_for "记录固证" all_is_cosigned
+        wait_for "记录固证" "the records to be cosigned" all_is_cosigned
         stop_children
     done
     sed -i '/^files_in_by:/d' "$config"
@@ -388,7 +420,7 @@ play_back() {
     rm -f "$folder/bank/compared.json" # the played days had no nights, and so no comparisons
     rm -f "$folder/bank/drills.json"   # nor drills
     clock=()
-    end_step "$played 天"
+    end_step "$played 天" "$played days"
 }
 
 add_pages() { # configuration, which port after the first
@@ -430,7 +462,7 @@ make_http_key() { # path without .pem and .vkey, name
     [ ! -s "$1.vkey" ] || return 0
     rm -f "$1.pem"
     "$program" keygen --suite intl --purpose http --name "$2" --out "$1.pem" \
-        >"$1.vkey" 2>/dev/null || fail "无法生成 $2 的密钥"
+        >"$1.vkey" 2>/dev/null || fail "无法生成 $2 的密钥" "cannot generate the key of $2"
 }
 
 # Defendants enter the court's page through this service. The ports may differ at each start, so the
@@ -457,7 +489,7 @@ start_identity_service() {
     start identity "$home/sandbox/identity.py" --port "$identity_port" --key "$key.pem" \
         --vkey "$key.vkey" --court "http://127.0.0.1:$((base_port + 5))" \
         --court-base https://court.example --party-url "$party_url" --firms "$folder/firms.json"
-    wait_for "身份核验服务就绪" port_is_taken "$identity_port"
+    wait_for "身份核验服务就绪" "the identity service" port_is_taken "$identity_port"
 }
 
 # Customers have a listener of their own. Its port may differ at each start.
@@ -493,10 +525,13 @@ start_app() {
 # A visitor may have given the source "core" to a caller of his own, which then keeps it.
 admit_callers() {
     local admit=("$home/tools/demo/admit_caller.py" "$folder" $((base_port + 7)) wanqing ren)
-    "${admit[@]}" app || fail "无法登记手机银行"
+    "${admit[@]}" app || fail "无法登记手机银行" "cannot register the bank's app"
     make_http_key "$folder/core" core.demo
     has_core_caller=1
-    "${admit[@]}" core || { has_core_caller= && say "演示接入方 core.demo 未登记，见 $folder/steps.txt"; }
+    "${admit[@]}" core && return
+    has_core_caller=
+    say "演示接入方 core.demo 未登记，见 $folder/steps.txt" \
+        "The caller core.demo was not registered; see $folder/steps.txt"
 }
 
 # The courts' platform, where the consortium has one.
@@ -513,7 +548,7 @@ start_platform() {
 	END
     fi
     start court "$program" court --config "$high/platform.yaml"
-    wait_for "法院受理平台就绪" port_is_taken $((base_port + 5))
+    wait_for "法院受理平台就绪" "the courts' platform" port_is_taken $((base_port + 5))
 }
 
 # Another maker's: the courts' case system behind the platform, which gives the case numbers, and
@@ -529,7 +564,7 @@ start_case_system() {
         --data "$folder/foreign" --state "$folder/case-system" \
         --planted "$home/tools/demo/planted.json" \
         --behaviour "${BEHAVIOUR:-$home/sandbox/demonstration.json}" # serves, then waits
-    wait_for "法院办案系统就绪" port_is_taken $((base_port + 6))
+    wait_for "法院办案系统就绪" "the courts' case system" port_is_taken $((base_port + 6))
 }
 
 # Of a folder that was begun without the loans in default: today, and shown as late.
@@ -539,23 +574,23 @@ take_overdue() {
 }
 
 load() {
-    begin_step "载入其余贷款的批量文件"
+    begin_step "载入其余贷款的批量文件" "Loading the batch files of the other loans"
     drawn batch
     take "$folder/batch"
     end_step
 }
 
 certify() {
-    begin_step "出具存证证书"
+    begin_step "出具存证证书" "Issuing certificates"
     local now
     now=$(records)
     if [ ! -d "$folder/certificates" ] || [ "$now" != "$(cat "$folder/certified")" ]; then
         "$program" certificate --socket "$socket" --all --every -o "$folder/certificates" ||
-            fail "无法出具证书"
+            fail "无法出具证书" "cannot issue the certificates"
         chmod -R a+rX "$folder/certificates" # of invented people: a browser may be another user's
         echo "$now" >"$folder/certified"
     fi
-    end_step "证书和原件在 $folder/certificates"
+    end_step "证书和原件在 $folder/certificates" "saved in $folder/certificates"
 }
 
 password_of() { sed -n "s/^$1 //p" "$folder/accounts" 2>/dev/null; }
@@ -570,7 +605,7 @@ add_account() { # name, role, person, branch, command…
         --branch "$branch" --by demo <<<"$password" >/dev/null 2>&1 ||
         "${clock[@]}" "$program" "$@" password --name "$name" --by demo \
             <<<"$password" >/dev/null ||
-        fail "无法建立演示账号 $name"
+        fail "无法建立演示账号 $name" "cannot create the account $name"
     (umask 077 && echo "$name $password" >>"$folder/accounts")
 }
 
@@ -623,7 +658,7 @@ for matter in json.load(open(sys.argv[1], encoding="utf-8"))["matters"][:4]:
 }
 
 sue() {
-    begin_step "起草并复核四件诉讼"
+    begin_step "起草并复核四件诉讼" "Drafting and approving four suits"
     local reference contracts
     if [ ! -d "$folder/cases" ]; then
         mkdir -p "$folder/cases.new"
@@ -631,32 +666,36 @@ sue() {
         as yu draft "${contracts[@]}" >"$folder/drafts" || cat "$folder/drafts"
         for reference in $(awk '$2 == "已起草" { print $3 }' "$folder/drafts"); do
             as feng approve "$reference" --confirm >/dev/null || continue # what stops it is told
-            as yu show "$reference" --files "$folder/cases.new/$reference" || fail "无法写出文书"
+            as yu show "$reference" --files "$folder/cases.new/$reference" ||
+                fail "无法写出文书" "cannot write the documents"
         done
         mv "$folder/cases.new" "$folder/cases"
     fi
-    [ "$(find "$folder/cases" -name complaint.pdf | wc -l)" -ge 4 ] || fail "起草的诉讼不足四件"
-    end_step "文书在 $folder/cases"
+    [ "$(find "$folder/cases" -name complaint.pdf | wc -l)" -ge 4 ] ||
+        fail "起草的诉讼不足四件" "fewer than four suits were drafted"
+    end_step "文书在 $folder/cases" "documents in $folder/cases"
 }
 
 file_suits() {
-    begin_step "盖章并提交法院"
+    begin_step "盖章并提交法院" "Sealing and filing them"
     if [ ! -f "$folder/court-high/platform.yaml" ]; then
-        end_step "跳过；$folder 建立较早，删除该目录后重新启动即可演示"
+        end_step "跳过；$folder 建立较早，删除该目录后重新启动即可演示" \
+            "skipped; an earlier version created $folder, so delete it and start again"
         return
     fi
-    "$home/tools/demo/file_suits.py" "$program" "$folder" || fail "诉讼未全部立案"
+    "$home/tools/demo/file_suits.py" "$program" "$folder" ||
+        fail "诉讼未全部立案" "the court did not register all suits"
     "$home/tools/demo/add_borrowers.py" "$program" "$folder" >"$folder/borrowers" ||
-        fail "无法建立借款人的账号"
-    end_step "证据核验通过，均已取得案号"
+        fail "无法建立借款人的账号" "cannot create the borrowers' accounts"
+    end_step "证据核验通过，均已取得案号" "evidence verified, case numbers received"
 }
 
 contest() {
     is_contested || return
     local court judge
-    begin_step "一名借款人答辩并提交收条"
+    begin_step "一名借款人答辩并提交收条" "A borrower files a defence with a receipt"
     "$home/tools/demo/contest_case.py" "$program" "$folder" "$party_port" "$identity_port" ||
-        fail "无法建立有争议的案件"
+        fail "无法建立有争议的案件" "cannot create the contested case"
     if [ -f "$folder/contested" ]; then
         read -r _ _ _ court judge <"$folder/contested"
         add_account judge judge "$judge" "$court" \
@@ -673,20 +712,23 @@ for matter in json.load(open(sys.argv[1], encoding="utf-8"))["matters"][4:10]:
 }
 
 start_robot() {
-    begin_step "启动 RPA 机器人"
+    begin_step "启动 RPA 机器人" "Starting the robot"
     if [ ! -x /usr/bin/chromedriver ] || [ ! -f "$folder/court-high/platform.yaml" ]; then
-        end_step "跳过；缺少软件包 chromium-driver，或该目录建立较早"
+        end_step "跳过；缺少软件包 chromium-driver，或该目录建立较早" \
+            "skipped; chromium-driver is missing, or an earlier version created the folder"
         return
     fi
     "$home/tools/demo/robot_accounts.sh" "$program" "$folder" $((base_port + 6)) ||
-        fail "无法登记机器人的账号"
+        fail "无法登记机器人的账号" "cannot register the robot's accounts"
     start robot "$program" robot --config "$folder/robot.yaml"
     local contracts
     mapfile -t contracts < <(to_collect)
     password_of yu | "$program" robot collect "${contracts[@]:0:${COLLECT:-6}}" --user yu \
         --socket "$socket"
-    end_step "它在后台采集其余贷款的立案信息"
-    "$program" status --socket "$socket" | grep '^识别 ' >&7 # only if scans cannot be read
+    end_step "它在后台采集其余贷款的立案信息" "it collects the other loans' details meanwhile"
+    local lacks
+    lacks=$("$program" status --socket "$socket" | grep '^识别 ')
+    [ -z "$lacks" ] || say "$lacks" "Scans cannot be read. \`guzheng status\` says what OCR lacks."
 }
 
 # The contract that was signed last: its number, which names its file, begins with the day.
@@ -694,7 +736,7 @@ pick() {
     original=$(find "$folder/certificates/files" -name '1-LS*.pdf' -printf '%f %p\n' |
         sort | tail -1)
     original=${original#* }
-    [ -n "$original" ] || fail "没有带合同文件的证书"
+    [ -n "$original" ] || fail "没有带合同文件的证书" "no certificate has a contract file"
     identity=$(basename "$(dirname "$original")")
     certificate=$folder/certificates/$identity.gzcert
     contract=$(basename "$original" .pdf)
@@ -706,21 +748,25 @@ verify() { # expected status, then the arguments of verify
     shift
     printf '\n$ %s\n' "$program verify --policy $folder/policy $*"
     "$program" verify --policy "$folder/policy" "$@"
-    [ $? -eq "$expected" ] || fail "核验的退出码应为 $expected"
+    [ $? -eq "$expected" ] ||
+        fail "核验的退出码应为 $expected" "verify should have exited with status $expected"
 }
 
 verify_and_alter() {
-    begin_step "离线核验一份证书"
+    begin_step "离线核验一份证书" "Verifying a certificate offline"
     pick
     local altered=$folder/altered
     mkdir -p "$altered"
     "$home/tools/demo/alter.py" "$certificate" "$altered/amount.gzcert" &&
-        "$home/tools/demo/flip-byte.py" "$original" "$altered/contract.pdf" || fail "无法改动副本"
+        "$home/tools/demo/flip-byte.py" "$original" "$altered/contract.pdf" ||
+            fail "无法改动副本" "cannot alter the copies"
     verify 0 "$certificate" "$original"
     verify 1 "$altered/amount.gzcert" "$original"
     verify 1 "$certificate" "$altered/contract.pdf"
     end_step
-    say "  证书与合同均未改动：有效" "  证书的金额后多一个零：无效" "  合同改动一个字节：无效"
+    say "  证书与合同均未改动：有效" "  Certificate and contract unchanged: valid"
+    say "  证书的金额后多一个零：无效" "  A zero added to the certificate's amount: invalid"
+    say "  合同改动一个字节：无效" "  One byte of the contract changed: invalid"
 }
 
 page_opens() { # port
@@ -733,91 +779,120 @@ page_opens() { # port
 }
 
 show_decided() {
-    local outcome number person
+    local outcome number person password
+    local -A english=([已判决、部分履行]="Judged and partly paid"
+        [已调解、分期履行]="Settled in instalments")
     [ -f "$folder/decided/cases" ] || return 0
     while read -r outcome number person; do
-        [ -z "$(password_of "$person")" ] ||
-            echo "  $outcome $number：法官 court-judge，借款人 $person $(password_of "$person")"
+        password=$(password_of "$person")
+        [ -n "$password" ] || continue
+        localized "  $outcome $number：法官 court-judge，借款人 $person $password" \
+            "  ${english[$outcome]} $number: judge court-judge, borrower $person $password"
     done <"$folder/decided/cases"
 }
 
 # Where people begin, with an account for each role.
 show_pages() {
     local desk=http://127.0.0.1:$((base_port + 7)) bench=http://127.0.0.1:$((base_port + 8))
-    echo "网页（人物均为虚构）："
-    row() { printf '  %s  %-29s  %-18s  %s\n' "$@"; }
-    echo "  角色            地址                           账号                密码"
-    row "银行 · 经办   " "$desk/" yu "$(password_of yu)"
-    row "银行 · 复核   " "$desk/" feng "$(password_of feng)"
-    row "银行 · 运维   " "$desk/alarms" ren "$(password_of ren)"
+    localized "网页（人物均为虚构）：" "Pages (all people are invented):"
+    row() { printf '  %-14s  %-29s  %-18s  %s\n' "$(localized "$1" "$2")" "${@:3}"; }
+    localized "  角色            地址                           账号                密码" \
+        "  Role            Address                        Account             Password"
+    row "银行 · 经办   " "Bank officer" "$desk/" yu "$(password_of yu)"
+    row "银行 · 复核   " "Bank reviewer" "$desk/" feng "$(password_of feng)"
+    row "银行 · 运维   " "Bank operator" "$desk/alarms" ren "$(password_of ren)"
     [ ! -f "$folder/court-high/platform.yaml" ] ||
-        row "法院 · 立案   " "$bench/" clerk-9922 "$(password_of clerk-9922)"
+        row "法院 · 立案   " "Court clerk" "$bench/" clerk-9922 "$(password_of clerk-9922)"
     [ ! -f "$folder/court-high/platform.yaml" ] ||
-        row "模拟办案系统  " "http://127.0.0.1:$((base_port + 6))/ajgl/" - -
+        row "模拟办案系统  " "Case system" "http://127.0.0.1:$((base_port + 6))/ajgl/" - -
     local borrower= other # the first is sued, and the second is not
     { read -r borrower && read -r other; } <"$folder/borrowers"
     if [ -n "$borrower" ]; then
-        row "借款人 · 被诉 " "$customer_url/phone" "$borrower" "$(password_of "$borrower")"
-        row "借款人 · 未诉 " "$customer_url/phone" "$other" "$(password_of "$other")"
-        row "模拟手机银行  " "http://127.0.0.1:$app_port/" "$borrower" -
+        row "借款人 · 被诉 " "Sued borrower" \
+            "$customer_url/phone" "$borrower" "$(password_of "$borrower")"
+        row "借款人 · 未诉 " "Other borrower" \
+            "$customer_url/phone" "$other" "$(password_of "$other")"
+        row "模拟手机银行  " "Bank's app" "http://127.0.0.1:$app_port/" "$borrower" -
     fi
-    row "任何人 · 核验 " "$customer_url/verify" - -
-    echo "  其他角色的密码见 $folder/accounts："
-    echo "    银行：负责人 liang，消保岗 ruolan，财务岗 huimin，安全管理员 wanqing，审计管理员 zhengping"
-    [ ! -f "$folder/court-high/platform.yaml" ] ||
-        printf '    %s\n' "法院：court-judge、court-operator、court-security、court-auditor" \
-            "二审（中级法院）：clerk-99、judge-99" \
-            "审判管理：court-supervisor（高级）、supervisor-99（中级）、supervisor-9922（基层）"
+    row "任何人 · 核验 " "Verifier" "$customer_url/verify" - -
+    localized "  其他角色的密码见 $folder/accounts：" \
+        "  The passwords of the other roles are in $folder/accounts:"
+    localized "    银行：负责人 liang，消保岗 ruolan，财务岗 huimin，安全管理员 wanqing，审计管理员 zhengping" \
+        "    Bank: liang (head), ruolan (consumer protection), huimin (finance),
+          wanqing (security), zhengping (auditor)"
+    [ ! -f "$folder/court-high/platform.yaml" ] || {
+        localized "    法院：court-judge、court-operator、court-security、court-auditor" \
+            "    Court: court-judge, court-operator, court-security, court-auditor"
+        localized "    二审（中级法院）：clerk-99、judge-99" \
+            "    Appeals (intermediate court): clerk-99, judge-99"
+        localized "    审判管理：court-supervisor（高级）、supervisor-99（中级）、supervisor-9922（基层）" \
+            "    Supervision: court-supervisor (high court), supervisor-99, supervisor-9922"
+    }
     show_decided
     is_contested && [ -f "$folder/contested" ] || return 0
     local number guarantor court
     read -r number borrower guarantor court _ <"$folder/contested"
-    echo "  有争议的案件 $number："
-    row "法院 · 法官   " "$bench/" judge "$(password_of judge)"
-    row "法院 · 转交   " "$bench/" "clerk-${court#鲁}" "$(password_of "clerk-${court#鲁}")"
-    row "银行 · 负责人 " "$desk/" liang "$(password_of liang)"
-    row "本案借款人    " "$customer_url/phone" "$borrower" "$(password_of "$borrower")"
-    row "本案保证人    " "$customer_url/phone" "$guarantor" "$(password_of "$guarantor")"
-    row "被告 · 答辩   " "$party_url" "上面的身份证号码  " "验证码见页面"
+    localized "  有争议的案件 $number：" "  The contested case $number:"
+    row "法院 · 法官   " "Judge" "$bench/" judge "$(password_of judge)"
+    row "法院 · 转交   " "Court clerk" \
+        "$bench/" "clerk-${court#鲁}" "$(password_of "clerk-${court#鲁}")"
+    row "银行 · 负责人 " "Bank head" "$desk/" liang "$(password_of liang)"
+    row "本案借款人    " "Borrower" "$customer_url/phone" "$borrower" "$(password_of "$borrower")"
+    row "本案保证人    " "Guarantor" \
+        "$customer_url/phone" "$guarantor" "$(password_of "$guarantor")"
+    row "被告 · 答辩   " "Defence" "$party_url" \
+        "$(localized "上面的身份证号码  " "an ID number above")" \
+        "$(localized 验证码见页面 "the code that the page shows")"
 }
+
+suggest() { echo "  $3  # $(localized "$1" "$2")"; } # what it does, command
 
 # What needs nothing that runs.
 next_offline() {
-    local digest=sm3
+    local digest=sm3 verify="$program verify --policy $folder/policy"
     [ "$suite" = intl ] && digest=sha256
+    echo
+    localized "可尝试的命令：" "Commands to try:"
+    suggest "整个文件夹，逐份核验并互相比对" "verifies and compares all certificates" \
+        "$verify $folder/certificates"
     cat <<EOF
-
-可尝试的命令：
-  $program verify --policy $folder/policy $folder/certificates        # 整个文件夹，逐份核验并互相比对
-  $program verify --policy $folder/policy --lang en $certificate $original
-  $program verify --policy $folder/policy --json $certificate $original
+  $verify --lang en $certificate $original
+  $verify --json $certificate $original
   openssl dgst -$digest $original
 EOF
 }
 
 # What asks the bank or a court.
 next_online() {
-    cat <<EOF
-  $program status --socket $socket
-  $program find --socket $socket --contract $contract          # 该笔贷款的全部记录
-  $program history --socket $socket --id $identity             # 该记录的历史
-  $program find --socket $socket --file $original              # 按原件查找
-  $program certificate --socket $socket --all --pdf --package -o $folder/one.gzcert $identity
-  $program receipt --socket $socket -o $folder/one.gzreceipt $identity   # 银行签名的回执
-  $program verify --policy $folder/policy --genesis $folder/genesis.json \\
-      $folder/one.gzreceipt $certificate
-  $program case list --user yu --socket $socket                # 诉讼；账号与密码见 $folder/accounts
-  $program case status --user yu --socket $socket              # 法院收件、立案、缴费的情况
-  $program robot tasks --user yu --socket $socket              # 机器人的任务
-  $program reconcile --socket $socket                          # 库、日志与各法院副本逐条比对
-  $program submit --socket $socket $folder/batch               # 再次提交：自动识别，不会重复登记
-  curl -s http://127.0.0.1:$base_port/checkpoint               # 法院共签的检查点
-  curl -s http://127.0.0.1:$((base_port + 4))/v1/kinds         # 推送接口：类别与字段；说明见 /docs
-EOF
-    [ "$ledger" = log ] || cat <<EOF
-  $program chain status http://127.0.0.1:$((base_port + 1))    # 联盟链；其网页在 /chain
-  kill ${validators[0]}    # 停止银行的节点：其余三家照常固证
-EOF
+    local bank="--socket $socket"
+    echo "  $program status $bank"
+    suggest "该笔贷款的全部记录" "all records of the loan" "$program find $bank --contract $contract"
+    suggest "该记录的历史" "the record's history" "$program history $bank --id $identity"
+    suggest "按原件查找" "finds the record of an original" "$program find $bank --file $original"
+    echo "  $program certificate $bank --all --pdf --package -o $folder/one.gzcert $identity"
+    suggest "银行签名的回执" "the bank's signed receipt" \
+        "$program receipt $bank -o $folder/one.gzreceipt $identity"
+    echo "  $program verify --policy $folder/policy --genesis $folder/genesis.json \\"
+    echo "      $folder/one.gzreceipt $certificate"
+    suggest "诉讼；账号与密码见 $folder/accounts" "suits; the password is in $folder/accounts" \
+        "$program case list --user yu $bank"
+    suggest "法院收件、立案、缴费的情况" "the court's receipts, case numbers and fees" \
+        "$program case status --user yu $bank"
+    suggest "机器人的任务" "the robot's tasks" "$program robot tasks --user yu $bank"
+    suggest "库、日志与各法院副本逐条比对" "compares the database, the log and the courts' copies" \
+        "$program reconcile $bank"
+    suggest "再次提交：自动识别，不会重复登记" "submits again, and records nothing twice" \
+        "$program submit $bank $folder/batch"
+    suggest "法院共签的检查点" "the checkpoint that the courts cosigned" \
+        "curl -s http://127.0.0.1:$base_port/checkpoint"
+    suggest "推送接口：类别与字段；说明见 /docs" "kinds and fields of the push API; see /docs" \
+        "curl -s http://127.0.0.1:$((base_port + 4))/v1/kinds"
+    if [ "$ledger" = chain ]; then
+        suggest "联盟链；其网页在 /chain" "the chain, whose page is /chain" \
+            "$program chain status http://127.0.0.1:$((base_port + 1))"
+        suggest "停止银行的节点：其余三家照常固证" "stops the bank's node; the other three go on" \
+            "kill ${validators[0]}"
+    fi
     [ "$database" = sqlite ] || echo "  psql '${database_urls[bank]}' -c '\\dt business.*'"
 }
 
@@ -826,37 +901,49 @@ show_signed_push() {
     local url=http://127.0.0.1:$calls_port push=$home/sandbox/core_push.py key
     key=$(realpath "$folder")/core
     echo
-    echo "签名接口：以接入方 core.demo 推送一笔还款；第二行供 C、Python、Java 客户端的示例使用"
+    localized "签名接口：以接入方 core.demo 推送一笔还款；第二行供 C、Python、Java 客户端的示例使用" \
+        "Signed port (签名接口): push a repayment as core.demo; set up the clients' examples"
     printf '  %q %s %q HK-DEMO-0001\n' "${push#"$PWD/"}" "$url" "$key.pem"
     printf '  export BANK_URL=%s SIGNING_KEY=%q VKEY=%s\n' "$url" "$key.pem" "$(cat "$key.vkey")"
 }
 
 show_first_step() {
-    say "" "核验报告和各步骤的输出：$folder/steps.txt" "其他网址、账号和可尝试的命令：$folder/guide.txt" ""
+    say
+    say "核验报告和各步骤的输出：$folder/steps.txt" \
+        "Verification reports and each step's output: $folder/steps.txt"
+    say "其他网址、账号和可尝试的命令：$folder/guide.txt" \
+        "Other addresses, accounts and commands to try: $folder/guide.txt"
+    say
     if ! page_opens $((base_port + 7)); then
-        say "网页不可用：编译时缺少 npm，程序不含网页。"
+        say "网页不可用：编译时缺少 npm，程序不含网页。" \
+            "The program has no web pages, because npm was missing when it was built."
         return
     fi
     say "$bold请先打开 http://127.0.0.1:$((base_port + 7))/ ，账号 yu，密码 $(password_of yu)$plain" \
-        "机器人采集完毕的贷款在“诉讼案件”中显示为“可起诉”；操作步骤见 README。"
+        "${bold}Open http://127.0.0.1:$((base_port + 7))/ as yu, password $(password_of yu)$plain"
+    say "机器人采集完毕的贷款在“诉讼案件”中显示为“可起诉”；操作步骤见 README。" \
+        "Under 诉讼案件 (suits), loans become 可起诉 (ready to sue). See the README."
 }
 
 courts="court-high court-intermediate court-basic"
 socket=$folder/bank/bank.sock
 
-[[ "${LOANS:-20}" =~ ^[1-9][0-9]{0,5}$ ]] || fail "LOANS 须是正整数"
-[[ "${COLLECT:-6}" =~ ^[1-6]$ ]] || fail "COLLECT 须是 1 到 6 的整数"
-command -v "$program" >/dev/null || fail "未找到 $program：请先执行 make build"
+[[ "${LOANS:-20}" =~ ^[1-9][0-9]{0,5}$ ]] ||
+    fail "LOANS 须是正整数" "LOANS must be a positive integer"
+[[ "${COLLECT:-6}" =~ ^[1-6]$ ]] ||
+    fail "COLLECT 须是 1 到 6 的整数" "COLLECT must be an integer from 1 to 6"
+command -v "$program" >/dev/null ||
+    fail "未找到 $program：请先执行 make build" "$program was not found: run make build first"
 lock
 choose_port
 : >"$folder/steps.txt"
 exec >>"$folder/steps.txt" 2>&1
-begin_step "建立演示联盟（一家银行、三家法院）"
+begin_step "建立演示联盟（一家银行、三家法院）" "Creating a bank and three courts"
 check_ledger
 start_database
 prepare
 prepare_chain
-end_step "数据在 $folder"
+end_step "数据在 $folder" "data in $folder"
 add_database "$folder/bank/config.yaml" bank
 add_database "$folder/court-high/platform.yaml" court
 # Versions that did not note what was taken made certificates of it.
@@ -867,7 +954,7 @@ decided=()
 draw overdue "$home/tools/demo/make_overdue.py" --archive "$folder/archive" "${decided[@]}"
 draw batch "$home/tools/demo/make_portfolio.py" --loans "${LOANS:-20}"
 play_back
-begin_step "启动各进程"
+begin_step "启动各进程" "Starting the processes"
 prepare_suits
 # It was off in the nights since its last start, so their comparisons are not missed.
 rm -f "$folder/bank/compared.json"
@@ -877,14 +964,16 @@ set_customer_pages
 start_app
 start_all
 make_accounts
-wait_for "网页" port_is_taken $((base_port + 7)) # the bank answers its commands before
+wait_for "网页" "the web pages" \
+    port_is_taken $((base_port + 7)) # the bank answers its commands before
 confirm_judgment
 admit_callers
 start_case_system
 take_overdue
 "$home/tools/demo/publish_agreements.py" "$program" "$folder" $((base_port + 7)) ||
-    say "授权文本未发布：请在“协议文本”页面起草并发布"
-end_step "仅监听本机，端口从 $base_port 起"
+    say "授权文本未发布：请在“协议文本”页面起草并发布" \
+        "The consent texts were not published: draft and publish them under 协议文本."
+end_step "仅监听本机，端口从 $base_port 起" "on loopback only, ports from $base_port"
 sue
 file_suits
 contest
@@ -895,13 +984,15 @@ verify_and_alter
 (umask 077 && { show_pages; next_offline; next_online; show_signed_push; } >"$folder/guide.txt")
 show_first_step
 if [ "${ONCE:-}" = 1 ]; then
-    say "演示已完成，各进程随即停止。打开网页前，请先执行 $again"
+    say "演示已完成，各进程随即停止。打开网页前，请先执行 $again" \
+        "The demonstration is done and stops now. To open the pages, run $again"
     exit 0
 fi
-say "各进程继续运行；按 Ctrl-C 停止。"
+say "各进程继续运行；按 Ctrl-C 停止。" "The processes keep running; press Ctrl-C to stop them."
 while :; do
     wait -n
     for child in "${children[@]}"; do
-        kill -0 "$child" 2>/dev/null || fail "进程 $child 已退出，见 $folder/log"
+        kill -0 "$child" 2>/dev/null ||
+            fail "进程 $child 已退出，见 $folder/log" "process $child has exited; see $folder/log"
     done
 done

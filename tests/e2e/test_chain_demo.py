@@ -47,7 +47,7 @@ def main():
                 [DEMO], env=environment, stdin=subprocess.DEVNULL, stdout=out, stderr=out) as demo:
             try:
                 said = until(lambda: log.read_text("utf-8", errors="replace"),
-                             lambda text: "按 Ctrl-C" in text or demo.poll() is not None,
+                             lambda text: "Ctrl-C" in text or demo.poll() is not None,
                              seconds=800)
                 if check("the demonstration runs to its end", demo.poll() is None, said[-3000:]):
                     check_suits(check, folder, port)

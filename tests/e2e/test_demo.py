@@ -7,6 +7,7 @@ earlier suits are decided."""
 import io
 import json
 import os
+import re
 import subprocess
 import sys
 import tempfile
@@ -212,19 +213,28 @@ def check_contested(check, folder, port):
           and shown["court"]["party_page"] == f"http://127.0.0.1:{port + 9}/party", shown)
 
 
-def check_screen(check, folder, said):
+def check_screen(check, folder, said, account):
     lines = said.replace(str(folder), "var/demo").splitlines()
     columns = max(sum(1 if c.isascii() else 2 for c in line) for line in lines)
     check("what it prints fits one screen", len(lines) < 24 and columns <= 80, said)
     passwords = dict(map(str.split, (folder / "accounts").read_text("utf-8").splitlines()))
     check("it ends with one address and its account", said.count("http://") == 1
-          and f"账号 yu，密码 {passwords['yu']}" in lines[-3], said)
+          and f"{account} {passwords['yu']}" in lines[-3], said)
     steps, guide = (folder / "steps.txt").read_text("utf-8"), folder / "guide.txt"
     check("the three reports are saved, and no password with them",
           steps.count(" verify --policy ") >= 3
           and not any(password in steps for password in passwords.values()), steps[-3000:])
     check("the other accounts are in a file that only its owner reads",
           passwords["judge"] in guide.read_text("utf-8") and guide.stat().st_mode & 0o777 == 0o600)
+
+
+def check_english(check, folder, said):
+    def chinese(text):
+        return re.findall(r"[^\x00-\x7f]+", text)
+    check("only the labels to look for on the page are Chinese",
+          chinese(said) == ["诉讼案件", "可起诉"], said)
+    guide = re.sub(r"\S+民初\d+号", "", (folder / "guide.txt").read_text("utf-8"))
+    check("the guide is English, apart from case numbers", chinese(guide) == ["签名接口"], guide)
 
 
 def check_signed_push(check, guide, port):
@@ -238,15 +248,17 @@ def check_signed_push(check, guide, port):
 
 def check_second_start(check, folder, environment):
     cases, log = statuses(folder), folder.with_name("again.log")
+    environment = {**environment, "ONCE": "", "LC_ALL": "", "LC_MESSAGES": ""}
     with open(log, "wb") as out, subprocess.Popen(
-            [ROOT / "tools/run-demo.sh"], env={**environment, "ONCE": ""}, stdout=out, stderr=out,
+            [ROOT / "tools/run-demo.sh"], env=environment, stdout=out, stderr=out,
             stdin=subprocess.DEVNULL) as demo:
         try:
             said = until(lambda: log.read_text("utf-8", errors="replace"),
-                         lambda text: "按 Ctrl-C" in text or demo.poll() is not None, seconds=600)
+                         lambda text: "Ctrl-C" in text or demo.poll() is not None, seconds=600)
             steps = (folder / "steps.txt").read_text("utf-8")
             if check("again: nothing is handed in twice", demo.poll() is None
                      and "已有" not in steps and statuses(folder) == cases, said[-2000:]):
+                check_screen(check, folder, said, "账号 yu，密码")
                 check_contested(check, folder, int(environment["BASE_PORT"]))
                 check_decided(check, folder, int(environment["BASE_PORT"]))
                 check_signed_push(check, folder / "guide.txt", int(environment["BASE_PORT"]))
@@ -259,6 +271,7 @@ def check_make_run(check, suite):
         folder = Path(name) / "demo"
         environment = {**os.environ, "GUZHENG": PROGRAM, "SUITE": suite, "ONCE": "1", "LOANS": "2",
                        "BASE_PORT": str(free_ports(30)), "FOLDER": str(folder), "DATABASE": ENGINE,
+                       "LC_ALL": "C.UTF-8", "LANG": "zh_CN.UTF-8",  # The second start has only LANG
                        "ASAN_OPTIONS": "verify_asan_link_order=0"}  # libfaketime comes before it
 
         def start():
@@ -266,7 +279,8 @@ def check_make_run(check, suite):
                                   capture_output=True, check=False, stdin=subprocess.DEVNULL)
         first = start()
         if check("make run", first.returncode == 0, first.stdout[-2000:] + first.stderr[-2000:]):
-            check_screen(check, folder, first.stdout + first.stderr)
+            check_screen(check, folder, first.stdout + first.stderr, "as yu, password")
+            check_english(check, folder, first.stdout + first.stderr)
             check_defaults(check, folder)
             check_cases(check, folder)
             check_second_start(check, folder, environment)

@@ -56,9 +56,9 @@ def check_demonstration(check, root, program):
     check("it says what it does", helped.returncode == 0 and "./var" in helped.stdout, helped)
     wrong = root.run(program, "--port")
     check("a wrong command is refused", wrong.returncode == 2, wrong)
-    wrong = root.run("sh", "-c", f"cd / && {program}")
+    wrong = root.run("sh", "-c", f"cd / && LC_ALL=C {program}")
     check("a folder that is not his is refused", wrong.returncode == 1
-          and "无法写入" in wrong.stderr, wrong)
+          and "cannot write" in wrong.stderr, wrong)
     listed = root.run(program.removesuffix("-demo"), "drill", "list")
     check("the drills' player is there", "key-stolen" in listed.stdout, listed)
     done = root.run(program, "--once", "--loans", "1")

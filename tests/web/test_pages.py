@@ -55,7 +55,7 @@ def start(folder, names):
 def is_ready(demo, folder):
     said = (folder / "run.log").read_text("utf-8", errors="replace")
     assert demo.poll() is None, f"the demonstration does not start: {said[-3000:]}"
-    return "按 Ctrl-C 停止" in said
+    return "Ctrl-C" in said
 
 
 def last_lines(folder):
