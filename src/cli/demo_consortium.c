@@ -4,13 +4,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "base/beijing.h"
 #include "cli/bank_folder.h"
 #include "host/file.h"
 #include "host/host.h"
 #include "process/process.h"
 #include "vault/vault.h"
 
-enum { FILE_MODE = 0644, BEIJING_MINUTES = 8 * 60, BANK = 0, HIGH_COURT = 1, PORT_MAX = 65535 };
+enum { FILE_MODE = 0644, BANK = 0, HIGH_COURT = 1, PORT_MAX = 65535 };
 
 static const struct member {
     const char *folder, *name, *role;

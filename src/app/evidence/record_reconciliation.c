@@ -4,10 +4,11 @@
 #include <string.h>
 
 #include "app/record/make_record.h"
+#include "base/beijing.h"
 #include "core/base64.h"
 #include "host/host.h"
 
-enum { BEIJING_MINUTES = 8 * 60, FIELDS = 17, TEXT_SIZE = 80 };
+enum { FIELDS = 17, TEXT_SIZE = 80 };
 
 /* A field's value as JSON text. */
 struct report {

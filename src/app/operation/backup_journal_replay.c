@@ -9,12 +9,13 @@
 
 #include "app/operation/backup_journal_file.h"
 #include "app/operation/outdated_database_check.h"
+#include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/time.h"
 #include "host/file.h"
 #include "host/host.h"
 
-enum { FOLDER_MODE = 0700, BEIJING_MINUTES = 8 * 60 };
+enum { FOLDER_MODE = 0700 };
 
 /* The result of checking one journal file before the replay. */
 struct examined_journal_file {

@@ -3,14 +3,13 @@
 #include <string.h>
 
 #include "app/record/seal_originals.h"
+#include "base/beijing.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "core/json.h"
 #include "document/signature/pdf_signature.h"
 #include "intake/item_value.h"
 #include "intake/kind_file.h"
-
-enum { BEIJING_MINUTES = 8 * 60 };
 
 void derived_values_fini(struct derived_values *d)
 {

@@ -6,6 +6,7 @@
 
 #include "app/verify/known_kinds.h"
 #include "app/verify/verify_input.h"
+#include "base/beijing.h"
 #include "base/date.h"
 #include "base/text.h"
 #include "base/time.h"
@@ -13,7 +14,7 @@
 #include "cli/commands.h"
 #include "host/json_ref.h"
 
-enum { BEIJING_MINUTES = 8 * 60, DAY_MS = 24 * 3600 * 1000 };
+enum { DAY_MS = 24 * 3600 * 1000 };
 
 static const char usage[] =
     "usage: guzheng find    [--socket PATH] [--json] 条件\n"

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "app/audit_entry.h"
+#include "base/beijing.h"
 #include "base/text.h"
 #include "base/time.h"
 #include "cli/command_permit.h"
@@ -20,7 +21,7 @@
 #include "store/evidence/record.h"
 #include "store/evidence/search.h"
 
-enum { STATUS_REFUSED = 1, BEIJING_MINUTES = 8 * 60 };
+enum { STATUS_REFUSED = 1 };
 
 static const char usage[] =
     "usage: guzheng hold add --config F (--matter H | --record ID) --reason TEXT --by NAME\n"

@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "base/beijing.h"
 #include "base/text.h"
 #include "cli/init_address.h"
 #include "host/host.h"
@@ -9,7 +10,7 @@
 #include "host/json_type_conversions.h"
 #include "process/process.h"
 
-enum { BEIJING_MINUTES = 8 * 60, COURTS_DECLARED = 3 };
+enum { COURTS_DECLARED = 3 };
 
 void init_members_fini(struct init_member_organisations *m)
 {

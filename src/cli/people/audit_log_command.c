@@ -12,7 +12,7 @@
 #include "host/json_type_conversions.h"
 #include "host/command_line_options.h"
 
-enum { LOG_REFUSED = 1, LOG_ALTERED = 3, LOG_FAILED = 4, EXPORT_MODE = 0600 };
+enum { EXIT_REFUSED = 1, EXIT_ALTERED = 3, EXIT_FAILED = 4, EXPORT_MODE = 0600 };
 
 static const char usage[] =
     "usage: guzheng log find [条件] [--before N] [--json] --user NAME\n"
@@ -116,7 +116,7 @@ static int save_audit_log_csv(const char *path, const json_t *answer)
 {
     if (file_create(path, json_member_bytes(answer, "csv"), EXPORT_MODE) != GZ_OK) {
         (void)fprintf(stderr, "guzheng log: 无法写入 %s：请检查目录和权限\n", path);
-        return LOG_FAILED;
+        return EXIT_FAILED;
     }
     printf("已导出 %lld 条：%s\n", json_member_int(answer, "count"), path);
     return STATUS_OK;
@@ -130,10 +130,10 @@ static int run_audit_log_command(int argc, char **argv, const char *default_sock
     if (c.help) return fputs(usage, stdout) < 0;
     if (c.out != NULL && access(c.out, F_OK) == 0) {
         (void)fprintf(stderr, "guzheng log: %s 已存在：请换一个文件名\n", c.out);
-        return LOG_REFUSED;
+        return EXIT_REFUSED;
     }
     const enum gz_err e = send_audit_log_request(&c, &answer);
-    if (e != GZ_OK) return e == GZ_IO ? LOG_FAILED : LOG_REFUSED;
+    if (e != GZ_OK) return e == GZ_IO ? EXIT_FAILED : EXIT_REFUSED;
     if (c.out != NULL) return save_audit_log_csv(c.out, answer);
     const bool is_check = json_member_is(request, "act", "check");
     if (c.as_json) {
@@ -146,7 +146,7 @@ static int run_audit_log_command(int argc, char **argv, const char *default_sock
     } else {
         print_audit_log_lines(answer);
     }
-    return is_check && !json_member_is(answer, "verdict", "whole") ? LOG_ALTERED : STATUS_OK;
+    return is_check && !json_member_is(answer, "verdict", "whole") ? EXIT_ALTERED : STATUS_OK;
 }
 
 int command_log(int argc, char **argv)
