@@ -133,8 +133,9 @@ static enum gz_err substitute_legacy_captions_recursively(json_t                
                                                           const struct json_field_path *path,
                                                           bool                         *is_changed)
 {
-    static const char *const of_judgments[] = {
-        "damages", "runs_until", "runs_until_day", "bases", "seized_on", "max_principal", NULL};
+    static const char *const of_judgments[] = {"damages", "runs_until", "runs_until_day",
+                                               "bases",   "seized_on",  "max_principal",
+                                               "not_due", NULL};
     static const char *const of_additions[] = {"total", "split", "buyer", "notified_on", NULL};
     static const char *const of_docket[] = {"reason", NULL};
     const char              *name;

@@ -25,6 +25,8 @@ static const struct form_field rate_columns[] = {
     {"rate", "利率", RATE},
     {0}};
 
+static const char *const presence_labels[] = {"", "有", NULL};
+
 static const struct operative_part_field fields[] = {
     {MEMBER(TEXT, case_number), "case_number", WRITTEN_ALWAYS},
     {MEMBER(TEXT, pdf_hash), "judgment"},
@@ -38,6 +40,10 @@ static const struct operative_part_field fields[] = {
     {MEMBER(FEN, sums.compound), "compound", REQUIRED_IN_FILE, FORM(SUMS, "compound", "复利", SUM)},
     {MEMBER(FEN, sums.damages), "damages", FORM(SUMS, "damages", "违约金", SUM, OPTIONAL)},
     {MEMBER(FEN, sums.costs), "costs", REQUIRED_IN_FILE, FORM(SUMS, "costs", "律师费等费用", SUM)},
+    {MEMBER(FEN, not_due), "not_due",
+     FORM(JUDGMENT, "not_due", "未到期本金", SUM, OPTIONAL,
+          .hint = "判决因尚未到期而未处理的本金，仍按合同履行。其余本金被驳回的，请填 0。")},
+    {MEMBER(FLAG, is_not_due_asked), .form.key = "not_due_asked", .labels = presence_labels},
 
     {MEMBER(FEN, fee_total), "fee/total", REQUIRED_IN_FILE},
     {MEMBER(FEN, sums.fee), "fee/defendants", REQUIRED_IN_FILE, .form.key = "fee"},

@@ -21,6 +21,7 @@ enum operative_member_type {
 enum operative_section {
     SECTION_NONE,
     SECTION_SUMS,
+    SECTION_JUDGMENT,
     SECTION_INTEREST,
     SECTION_SETTLEMENT,
     SECTION_COLLATERAL

@@ -65,6 +65,9 @@ enum daily_todo_staff_role { DAY_OFFICER = 1, DAY_REVIEWER = 2 };
     X(ENFORCEABLE, "enforceable", DAY_OFFICER, "件案件履行期已届满，对方未付清",                   \
       "申请越晚，查找财产越困难。", "申请执行", "履行期已届满，对方未付清。", "申请执行",          \
       PLACE_PROGRESS, "/suits?stage=enforceable", "执行")                                          \
+    X(REMAINDER, "remainder", DAY_OFFICER, "笔贷款判决未处理的部分已逾期",                         \
+      "该部分不能申请执行，须催收或另行起诉。", "另行起诉", "判决未处理的借款已逾期。",            \
+      "另行起诉", PLACE_DRAFT, NULL, "起诉")                                                       \
     X(REFUND, "refund", DAY_OFFICER | DAY_REVIEWER, "件案件的诉讼费待退回",                        \
       "请向法院申请退费并提交收款账户，到账后登记。金额以法院文书为准。", "办理退费", "",          \
       "办理退费", PLACE_DAYS, "/fees?list=refunds", "退费")                                        \

@@ -66,6 +66,7 @@ static enum gz_err check_outstanding_principal(const struct suit_facts       *s,
         DEFER(buf_fini) struct buf left = {0}, calculated = {0};
         struct money               owed = {0};
         const bool is_fine = money_subtract(n->amount, n->paid->principal, &owed) == GZ_OK &&
+                             money_subtract(owed, n->judged, &owed) == GZ_OK &&
                              money_cmp(owed, n->result->principal) == 0;
         if (is_fine) continue;
         TRY(money_add_grouped(owed, &left));

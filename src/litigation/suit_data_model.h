@@ -68,7 +68,7 @@ struct suit_collateral_item {
 struct suit_note {
     struct bytes at, no;
     struct date  drawn_on;
-    struct money amount;
+    struct money amount, judged /* the principal that an earlier judgment has awarded */;
     const struct suit_paid {
         struct bytes at;
         struct money principal, interest;

@@ -285,6 +285,7 @@ static const struct suit_field_schema  note_facts[] = {
      NEEDED(note, DATE, drawn_on, "借据发放日"),
      NEEDED(note, MONEY, amount, "借据金额", .flags = FACT_ABOVE_ZERO),
      NEEDED(note, GROUP, paid, "借据已还金额", .group = &paid_group),
+     OPTIONAL(note, MONEY, judged, "前案判决的本金"),
      FACT(note, GROUP, claim, .group = &claim_note_group),
      FACT(note, GROUP, result, .group = &result_note_group),
 };
@@ -354,8 +355,10 @@ static const struct suit_field_schema earlier_facts[] = {
     OPTIONAL(earlier, TEXT, case_no, "前案案号"),
     NEEDED(earlier, DATE, filed_on, "前案起诉日期"),
     NEEDED(earlier, TEXT, end, "前案结果",
-           .choices = "returned refused withdrawn deemed_withdrawn dismissed"),
+           .choices = "returned refused withdrawn deemed_withdrawn dismissed decided"),
     NEEDED(earlier, DATE, ended_on, "前案了结日期"),
+    OPTIONAL(earlier, MONEY, awarded, "前案判决的本金"),
+    OPTIONAL(earlier, MONEY, not_due, "前案未到期的本金"),
 };
 static const struct suit_object_schema earlier_group =
     GROUP(earlier, earlier_facts, .max = SUIT_EARLIER_MAX);

@@ -26,6 +26,9 @@
     X(SETTLED_REVIEW, "settled_review", DAY_REVIEWER, "笔欠款因手工登记而结清，待复核",            \
       "请对照凭证确认；登记有误的，请更正或撤销。", "复核", "", "复核", PLACE_DAYS, NULL,          \
       "复核登记")                                                                                  \
+    X(REMAINDER_CHECK, "remainder_check", DAY_OFFICER, "件已结清的案件可能留有未到期本金",         \
+      "核对前，其余本金不计欠款和期限。", "核对判项", "", "核对判项", PLACE_PROGRESS, NULL,        \
+      "判决")                                                                                      \
     X(PART_REVIEW, "part_review", DAY_REVIEWER, "件案件登记的判项与法院不一致，待复核",            \
       "现按本行的登记计算。请对照文书确认；登记有误的，请更正。", "复核", "", "复核", PLACE_DAYS,  \
       NULL, "复核登记")

@@ -1,5 +1,6 @@
 /* GET home lists the customer's loans and the suits that have been served on the customer. */
 #include "api/people/customer_app_handlers.h"
+#include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/loan/loan_claim_calculation.h"
 #include "app/loan/conflicting_borrowers.h"
@@ -110,6 +111,9 @@ static enum gz_err add_loan_row_to_home(struct customer_home_page_builder    *h,
         TRY(customer_app_add_settlement_summary(h->context, f, loan.overdue_since.year != 0, row));
     if (p->served.suit != NULL) TRY(json_put(row, "suit", json_string(p->served.reference)));
     if (!is_judged_on_merits(&p->served.party_status)) return GZ_OK;
+    if (p->history != NULL && judgment_remainder_is_all_left(
+                                  loan_history_suit_by_reference(p->history, p->served.reference)))
+        return GZ_OK;
     /* After a judgment, show the debt under the judgment, not the principal in the bank's books. */
     json_t *judged = json_pack("{s:O?}", "owed", json_path_get(p->debt, "owed/today"));
     return json_put(row, "judged", judged);

@@ -79,6 +79,7 @@ static void add_instalment_rows(const struct loan_calc_result     *calculation,
 }
 
 static enum gz_err add_loan_note_schedules_to_json(const struct loan_calc_result     *calculation,
+                                                   const struct loan_calc_result     *booked,
                                                    const struct payment_instructions *pay,
                                                    struct date today, json_t *loan)
 {
@@ -90,8 +91,9 @@ static enum gz_err add_loan_note_schedules_to_json(const struct loan_calc_result
         drawn += n->drawn;
         is_called |= n->accelerated_on <= days_since_1970_or_zero(today);
         add_instalment_rows(calculation, n, pay, today, plan);
-        for (size_t i = 0; i < n->payments_n; i++) {
-            const struct loan_entry *e = n->payments[i];
+        const struct loan_note *whole = &booked->notes[n - calculation->notes];
+        for (size_t i = 0; i < whole->payments_n; i++) {
+            const struct loan_entry *e = whole->payments[i];
             json_array_append_new(
                 payments, json_pack("{s:o, s:o, s:b}", "on", json_of_date(date_of_days(e->day)),
                                     "sums", loan_sums_json(loan_sums_of_repayment(e)),
@@ -140,7 +142,7 @@ enum gz_err customer_app_get_loan(void *site, struct page_call *call, json_t **a
 {
     DEFER(customer_app_loan_fini) struct customer_app_loan             l = {0};
     DEFER(customer_loan_with_suit_fini) struct customer_loan_with_suit p = {0};
-    DEFER(loan_claim_fini) struct loan_claim                           claim = {0};
+    DEFER(loan_claim_fini) struct loan_claim                           claim = {0}, booked = {0};
     const struct date            today = date_in_beijing(call->now);
     struct customer_loan_summary brief;
     TRY(customer_app_loan_open(site, call, RECORDS_PUBLISHED, &l));
@@ -152,7 +154,10 @@ enum gz_err customer_app_get_loan(void *site, struct page_call *call, json_t **a
     TRY(loan_claim_calculate(&p.facts, ask.interest_rules, date_of_days(date_to_days(today) + 1),
                              &claim));
     DEFER(json_unref) json_t *loan = json_pack("{s:o}", "contract", loan_contract_json(&p));
-    TRY(add_loan_note_schedules_to_json(&claim.calculation, &p.payment_due, today, loan));
+    if (p.facts.remainder != NULL) TRY(loan_claim_classify_records_by_loan_note(&p.facts, &booked));
+    TRY(add_loan_note_schedules_to_json(
+        &claim.calculation, p.facts.remainder != NULL ? &booked.calculation : &claim.calculation,
+        &p.payment_due, today, loan));
     TRY(customer_app_add_amount_due(&p, loan));
     if (brief.is_up_to_date && brief.overdue_since.year != 0) TRY(add_overdue_sum(&p, ask, loan));
     *answer = json_incref(loan);

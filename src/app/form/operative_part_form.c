@@ -129,6 +129,7 @@ static void declare_collateral_fields(struct form *form, const struct operative_
 void operative_part_form_declare_fields(struct form *form, const struct operative_part_form *f)
 {
     declare_section(form, f, SECTION_SUMS);
+    if (f->document_kind == DECIDED_BY_JUDGMENT) declare_section(form, f, SECTION_JUDGMENT);
     for (const struct form_field *fee = f->fee_fields; fee->key != NULL; fee++)
         declare_prefilled_field(form, fee, f->initial_values);
     declare_section(form, f, SECTION_INTEREST);

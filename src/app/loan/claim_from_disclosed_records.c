@@ -3,17 +3,22 @@
 #include "app/loan/loan_claim_calculation.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
+#include "litigation/loan/loan_remainder.h"
 
-/* Returns the lender's interest settings, as stated in the newest interest calculation exhibit
- * (利息计算表) among the disclosed records. */
-static json_t *interest_settings_from_disclosed_exhibit(const struct voucher *v)
+struct bytes claim_from_disclosed_exhibit_field(const struct voucher *v, const char *field)
 {
-    json_t      *terms = json_object();
     struct bytes text = {0};
     for (size_t i = 0; i < v->records_n; i++)
         if (bytes_eq(v->records[i].kind, BYTES_LIT("case.exhibit")) &&
             bytes_eq(voucher_value(v, &v->records[i], "title").text, BYTES_LIT(CALCULATION_TITLE)))
-            text = voucher_value(v, &v->records[i], "terms").text;
+            text = voucher_value(v, &v->records[i], field).text;
+    return text;
+}
+
+static json_t *interest_settings_from_disclosed_exhibit(const struct voucher *v)
+{
+    json_t      *terms = json_object();
+    struct bytes text = claim_from_disclosed_exhibit_field(v, "terms");
     while (text.n > 0) {
         const size_t end = bytes_find(text, ' '), sign = bytes_find(text, '=');
         if (sign < end)
@@ -55,7 +60,11 @@ static enum gz_err add_full_repayment_plan(const struct loan_note *n, json_t *no
 enum gz_err claim_from_disclosed_records(const struct voucher *records, struct date cutoff,
                                          json_t *costs, json_t **out)
 {
-    const struct loan_facts   facts = {.rows = *records};
+    const struct bytes    stated = claim_from_disclosed_exhibit_field(records, "remainder");
+    struct loan_remainder remainder;
+    if (stated.n > 0) TRY(loan_remainder_decode(stated, &remainder));
+    const struct loan_facts   facts = {.rows = *records,
+                                       .remainder = stated.n > 0 ? &remainder : NULL};
     DEFER(json_unref) json_t *terms = interest_settings_from_disclosed_exhibit(records);
     DEFER(loan_claim_fini) struct loan_claim claim = {0};
     DEFER(buf_fini) struct buf               why = {0};

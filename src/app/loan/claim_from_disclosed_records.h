@@ -11,5 +11,7 @@
  * calculation's input, and "drawn" is the sum lent on the claimed loan notes.
  * GZ_MISSING: the records give no claim. GZ_LIMIT: the loan is too large.
  * GZ_MALFORMED: the costs are invalid, or a record hides a needed field. */
-enum gz_err claim_from_disclosed_records(const struct voucher *records, struct date cutoff,
-                                         json_t *costs, json_t **out);
+enum gz_err  claim_from_disclosed_records(const struct voucher *records, struct date cutoff,
+                                          json_t *costs, json_t **out);
+/* Returns a field of the newest interest calculation exhibit (利息计算表) among the records. */
+struct bytes claim_from_disclosed_exhibit_field(const struct voucher *v, const char *field);

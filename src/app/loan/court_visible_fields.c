@@ -36,7 +36,7 @@ static const struct {
                           "read.id_number read.credit_code read.valid_until result"},
     {"case.scan", "image_kind subject.name subject.id_number subject.credit_code read.name "
                   "read.id_number read.credit_code read.valid_until result"},
-    {"case.exhibit", "title records records_n terms"},
+    {"case.exhibit", "title records records_n terms remainder"},
     /* A correction is sent to a court only if the corrected field is disclosed
      * (records_cited_by_exhibit.c). */
     {"evidence.correction", "corrects field value"},

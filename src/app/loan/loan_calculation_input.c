@@ -107,6 +107,7 @@ enum gz_err loan_calc_input_from_records(const struct loan_facts *f, const json_
     for (size_t i = 0; i < n; i++) records[i] = convert_record_to_calculation_input(&x, &rows[i]);
     out->records = records;
     out->records_n = n;
+    out->remainder = f->remainder;
     add_interest_rules_to_input(&x, interest_rules, out);
     return GZ_OK;
 }

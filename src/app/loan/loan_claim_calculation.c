@@ -15,6 +15,7 @@
 #include "litigation/loan/loan_calculation_json.h"
 #include "litigation/json_calculation_in_growing_arena.h"
 #include "litigation/lenient_text_compare.h"
+#include "litigation/loan/loan_remainder.h"
 
 void loan_claim_fini(struct loan_claim *c)
 {
@@ -49,7 +50,18 @@ enum gz_err loan_claim_calculate(const struct loan_facts *f, const json_t *inter
 enum gz_err loan_claim_classify_records_by_loan_note(const struct loan_facts *f,
                                                      struct loan_claim       *out)
 {
-    return loan_claim_calculate(f, NULL, (struct date){INPUT_YEAR_LAST, 12, 31}, out);
+    struct loan_facts whole = *f;
+    whole.remainder = NULL;
+    return loan_claim_calculate(&whole, NULL, (struct date){INPUT_YEAR_LAST, 12, 31}, out);
+}
+
+void loan_claim_drop_judged_costs(const struct loan_facts *f, json_t *costs)
+{
+    for (size_t i = json_array_size(costs); f->remainder != NULL && i-- > 0;) {
+        const struct date on = json_member_date(json_array_get(costs, i), "date");
+        if (on.year == 0 || date_to_days(on) <= f->remainder->decided_on)
+            json_array_remove(costs, i);
+    }
 }
 
 static enum gz_err parse_json_buffer(const struct buf *text, json_t **out)

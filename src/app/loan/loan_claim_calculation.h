@@ -41,6 +41,8 @@ enum gz_err loan_claim_calculate_and_encode_json(const struct loan_facts *f,
  * GZ_MALFORMED: the costs are invalid, as *why explains. */
 enum gz_err loan_claim_restrict_to_notes(struct loan_claim *c, const json_t *numbers, json_t *costs,
                                          struct buf *why);
+/* For a suit over a remainder, removes the costs that are not dated after the earlier judgment. */
+void        loan_claim_drop_judged_costs(const struct loan_facts *f, json_t *costs);
 /* Determines which of the loan's records count for the claim, and to which loan note each belongs,
  * whatever the records' dates. The amounts in *out are as of the latest supported date, not
  * today. */

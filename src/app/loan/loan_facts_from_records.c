@@ -8,6 +8,7 @@
 #include "app/record/correction_target.h"
 #include "core/base64.h"
 #include "litigation/loan/loan_record_fields.h"
+#include "litigation/loan/loan_remainder.h"
 
 /* One decrypted record in a linked list. A single allocation holds this struct, the record's fields
  * and then their texts. */
@@ -31,7 +32,17 @@ void loan_facts_fini(struct loan_facts *f)
         free(r);
     }
     free((void *)(uintptr_t)f->rows.records);
+    free(f->remainder);
     *f = (struct loan_facts){0};
+}
+
+enum gz_err loan_facts_set_remainder(struct loan_facts *f, const struct loan_remainder *r)
+{
+    if (r == NULL) return GZ_OK;
+    if (f->remainder == NULL) f->remainder = malloc(sizeof *r);
+    if (f->remainder == NULL) return GZ_MEMORY;
+    *f->remainder = *r;
+    return GZ_OK;
 }
 
 static struct bytes copy_text_and_advance(struct bytes text, uint8_t **at)

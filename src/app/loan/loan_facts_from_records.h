@@ -16,8 +16,12 @@ struct loan_facts {
     int64_t                  matter_id;
     struct bytes             source; /* The source system that assigned the contract number. */
     struct loan_record_node *list;   /* Owns the memory that `rows` points to. */
+    /* If set, calculations give only what a judgment has left open (loan_remainder.h). Owned. */
+    struct loan_remainder   *remainder;
 };
-void loan_facts_fini(struct loan_facts *f); /* Wipes and frees. Use with DEFER. */
+void        loan_facts_fini(struct loan_facts *f); /* Wipes and frees. Use with DEFER. */
+/* Sets f->remainder to a copy of `r`. Does nothing if `r` is NULL. */
+enum gz_err loan_facts_set_remainder(struct loan_facts *f, const struct loan_remainder *r);
 
 /* Reads the loan's records that are on the chain, and counts the others in rows.unpublished.
  * `contract_no_or_handle` is the contract number if by_contract is set, otherwise the loan's public

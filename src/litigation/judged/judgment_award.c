@@ -199,6 +199,7 @@ void award_compute_amounts_and_fee(const struct award_decision_input *c, struct 
     if (!is_anybody_liable(c)) return;
     out->amounts_by_component = claim->awarded;
     out->total = claim->total;
+    out->principal_not_due = claim->not_due.principal;
     out->defendants_fee =
         divide_round_half_up(out->fee * claim->total_as_of_claim, claim->claimed.total);
     add_all_continuing_interest_to_award(claim, out);
@@ -222,6 +223,7 @@ struct operative_part award_to_operative_part(const struct judgment_award       
                                    .compound = (int64_t)a->amounts_by_component.compound,
                                    .costs = (int64_t)a->amounts_by_component.costs,
                                    .fee = (int64_t)share};
+    if (a->principal_not_due > 0) p.not_due = (int64_t)a->principal_not_due;
     p.fee_total = (int64_t)a->fee;
     p.is_fee_paid_to_plaintiff = choices.is_fee_paid_to_plaintiff;
     p.counted_until = (int32_t)date_to_days(a->counted_until);

@@ -50,7 +50,7 @@ struct judgment_award {
     char why_no_amount[AWARD_NO_SUM_SIZE];
 
     struct claim_payment_split         amounts_by_component;
-    fen                                total;
+    fen                                total, principal_not_due;
     struct date                        counted_until, accrues_from;
     int                                day_base;
     /* The amounts that keep bearing interest. Principal comes before interest; within each, the

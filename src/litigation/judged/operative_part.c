@@ -132,6 +132,7 @@ struct operative_part operative_part_make_empty(enum decision_document_kind docu
                                    .day_base = 360,
                                    .days_to_pay = -1,
                                    .late_sum = -1,
+                                   .not_due = -1,
                                    .late_rate = "",
                                    .other = "",
                                    .reason = "",

@@ -17,6 +17,8 @@ struct operative_part {
     const char                 *case_number;
     const char                 *pdf_hash; /* the SM3 hash of the sealed decision's PDF, in hex */
     struct awarded_sums         sums;
+    /* The principal that a judgment leaves open because it was not yet due; -1: not stated. */
+    int64_t                     not_due;
     int64_t                     fee_total;
     int64_t preservation_fee, publication_fee; /* 保全费 and 公告费, which fee_total includes */
     bool    is_fee_paid_to_plaintiff; /* the defendants pay their share of the court fee to the
@@ -63,9 +65,10 @@ struct operative_part {
     enum continuing_interest_rate_kind interest_rule;
     /* The contract's annual rates in 10⁻¹², if the decision refers to them and names none. */
     int64_t                            contract_rate, contract_compound_rate;
-    int64_t     own_fee;     /* the bank's share of the court fee; -1: not entered */
-    bool        has_damages; /* The officer entered liquidated damages, even if they are 0. */
-    const char *grounds;     /* why the court awarded something other than the claim */
+    int64_t     own_fee;          /* the bank's share of the court fee; -1: not entered */
+    bool        has_damages;      /* The officer entered liquidated damages, even if they are 0. */
+    bool        is_not_due_asked; /* The form had the field `not_due`, which older ones lacked. */
+    const char *grounds;          /* why the court awarded something other than the claim */
 };
 /* Returns a struct without any orders, for use as an initial value. */
 struct operative_part operative_part_make_empty(enum decision_document_kind document_kind);

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "litigation/loan/loan_calculation_state.h"
+#include "litigation/loan/loan_remainder.h"
 
 enum { MEMORY_FIRST = 32 * 1024, MEMORY_A_RECORD = 1024 };
 
@@ -73,6 +74,7 @@ static enum gz_err calculate_and_check_note_claim(struct loan_calculation *c, st
 {
     TRY(note_load_repayments(c, n));
     TRY(note_load_repayment_plans(c, n));
+    TRY(loan_remainder_apply(c, n));
     TRY(note_compute_interest(c, n));
     note_find_default(c, n);
     TRY(note_calculate_claim(c, n));

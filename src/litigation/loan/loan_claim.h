@@ -18,6 +18,7 @@ struct loan_calc_input {
     /* The lender's defaults for fields that the contract's record lacks. A setting that fails
      * loan_contract_term_default_is_valid is ignored. */
     const struct loan_field_name_and_value *settings;
+    const struct loan_remainder            *remainder; /* what a judgment has left open, or NULL */
 };
 bool              loan_contract_term_default_is_valid(struct loan_field_name_and_value setting);
 extern const char loan_settings_hint[]; /* an error message that lists the valid settings */

@@ -1,6 +1,7 @@
 #include "litigation/loan/loan_events_from_records.h"
 
 #include "litigation/loan/loan_calculation_state.h"
+#include "litigation/loan/loan_remainder.h"
 #include "litigation/repayment_method_wording.h"
 
 struct loan_event_derivation_state {
@@ -224,6 +225,7 @@ static enum gz_err add_events_of_loan_note(struct loan_event_derivation_state *x
     int32_t missed_on = LOAN_NEVER;
     TRY(note_load_repayments(x->calculation, n));
     TRY(note_load_repayment_plans(x->calculation, n));
+    TRY(loan_remainder_apply(x->calculation, n));
     TRY(calculate_note_default_day(x->calculation, n, &missed_on));
     if (add_drawdown_and_maturity_events(x, n) > n->maturity) add_acceleration_notice_events(x, n);
     else if (n->acceleration != NULL) ADD_DERIVED(x, CALLED, n, .on = n->accelerated_on);

@@ -60,9 +60,13 @@ struct loan_note {
     int64_t                  drawn;
     int32_t                  drawn_on;
 
-    size_t                    payments_n;
-    const struct loan_entry **payments; /* the repayments that count, sorted by day */
-    struct value_timeline     repaid;   /* the principal repaid up to each day */
+    size_t                       payments_n;
+    const struct loan_entry    **payments; /* the repayments that count, sorted by day */
+    struct value_timeline        repaid;   /* the principal repaid up to each day */
+    /* If set, the note is only what a judgment has left open (loan_remainder.h). `repaid` then
+     * includes the judged principal, and `payments` lacks what was `paid_before` the judgment. */
+    const struct loan_remainder *remainder;
+    struct loan_sums             paid_before;
 
     size_t                      plans_n, rows_n;
     struct loan_repayment_plan *plans;

@@ -140,6 +140,6 @@ void note_report_data_warnings(struct loan_calculation *c, const struct loan_not
         are_default_or_maturity_dates_shifted(n))
         LOAN_REPORT(c, REST_DAY, .note = n);
     report_missing_prime_rate_reset(c, n);
-    report_conflicting_default_day(c, n);
+    if (n->remainder == NULL) report_conflicting_default_day(c, n);
     report_payments_by_guarantor(c, n);
 }

@@ -3,6 +3,7 @@
 #include "litigation/loan/loan_note_default.h"
 
 #include "litigation/loan/loan_calculation_state.h"
+#include "litigation/loan/loan_remainder.h"
 #include "litigation/working_day_calendar.h"
 
 /* Moves each due day by the grace days, and off rest days unless the contract excludes that.
@@ -46,7 +47,8 @@ static void find_acceleration_notice(struct loan_calculation *c, struct loan_not
         const struct loan_entry *e = notices->list[i];
         const int32_t            day =
             loan_entry_is_acceleration(e) ? notice_delivery_day(c, e, n) : LOAN_NEVER;
-        if (day < n->drawn_on) continue;
+        if (day < n->drawn_on || (n->remainder != NULL && day <= n->remainder->decided_on))
+            continue;
         is_called_off |= day < planned_on;
         if (day < planned_on || day >= n->moved_maturity || day >= c->day ||
             day >= n->accelerated_on)
@@ -104,7 +106,8 @@ static void update_arrears_for_day(struct arrears_calculation_state *w, int32_t 
     for (; w->instalment_index < n->rows_n && n->rows[w->instalment_index].adjusted_due == day;
          w->instalment_index++) {
         w->principal_due += n->rows[w->instalment_index].principal;
-        w->interest_due += n->rows[w->instalment_index].interest_due;
+        if (n->remainder == NULL || day > n->remainder->due_until)
+            w->interest_due += n->rows[w->instalment_index].interest_due;
     }
     for (; w->payment_index < n->payments_n && n->payments[w->payment_index]->day == day;
          w->payment_index++) {

@@ -68,6 +68,13 @@ bool loan_entry_set_field(struct loan_entry *e, enum loan_field field, struct by
     return text.n == 0 || loan_field_decode(field, text, &v->number);
 }
 
+void loan_entry_set_number(struct loan_entry *e, enum loan_field field, int64_t number)
+{
+    struct parsed_loan_field *v = find_entry_field_value(e, field);
+    assert(v != NULL);
+    v->number = number;
+}
+
 enum gz_err loan_entry_copy(const struct loan_entry *e, struct arena *arena, struct loan_entry *out)
 {
     const size_t size =

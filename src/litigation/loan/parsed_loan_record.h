@@ -52,6 +52,8 @@ enum gz_err loan_entry_copy(const struct loan_entry *e, struct arena *arena,
 /* Sets a field of a loan record; the field must exist for that kind of record. Returns false if the
  * text cannot be parsed. */
 bool        loan_entry_set_field(struct loan_entry *e, enum loan_field field, struct bytes text);
+/* Changes the value with which a field is calculated, and leaves its recorded text. */
+void        loan_entry_set_number(struct loan_entry *e, enum loan_field field, int64_t number);
 
 /* Returns a field's text, or an empty text if the field is absent. */
 struct bytes loan_entry_text(const struct loan_entry *e, enum loan_field field);

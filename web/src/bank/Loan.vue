@@ -53,10 +53,10 @@ const links = computed((): PageAction[] => {
 const bookedPrincipal = computed(() =>
   data.value && isOwedUnderContract(data.value.loan) ? data.value.loan.left : undefined,
 )
-/** The amount owed today, or undefined for a loan without arrears. */
+/** The amount owed today, or undefined for a loan without arrears or a judgment. */
 const owed = computed(() => {
   const now = data.value?.loan.owed
-  return now?.basis === 'contract' && now.total === '0.00' ? undefined : now
+  return now?.basis === 'contract' && now.total === '0.00' && !now.remainder ? undefined : now
 })
 
 const isAdding = ref(!!getQueryParam('add'))

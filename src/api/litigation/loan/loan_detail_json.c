@@ -2,6 +2,7 @@
 
 #include "api/litigation/loan/record_field_labels.h"
 #include "api/litigation/record_edit_actions.h"
+#include "app/litigation/draft/remainder_suit.h"
 #include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/draft/evidence_cosigning_dates.h"
 #include "app/litigation/history/debt_json.h"
@@ -92,9 +93,12 @@ json_t *loan_row_json(const struct litigation_context *l, const struct loan_fact
     const struct voucher_record *numbered =
         contract == NULL && f->rows.records_n > 0 ? &f->rows.records[0] : contract;
     struct customer_loan_summary m;
-    const bool                   is_counted =
-        has_all_records && customer_loan_summary_as_of_today(
-                               f, suit_settings_interest_rules(l->settings, f), today, &m) == GZ_OK;
+    struct loan_facts open = {.rows = f->rows, .matter_id = f->matter_id, .source = f->source};
+    const bool        is_counted =
+        has_all_records && remainder_suit_narrow_facts(l, "", today, &open) == GZ_OK &&
+        customer_loan_summary_as_of_today(&open, suit_settings_interest_rules(l->settings, f),
+                                          today, &m) == GZ_OK;
+    free(open.remainder);
     json_t *row = is_counted
                       ? loan_state_json(&m, today)
                       : json_pack("{s:s, s:s}", "state",

@@ -78,6 +78,7 @@ static const struct decided_suit_action {
     {"transfer", "已登记。核心系统再报送该笔款项时，不会重复计算。",
      enter_received_enforcement_money},
     {"apart", "已记录，两笔均计入。", mark_repayment_not_duplicate},
+    {"for_remainder", "已记录，该笔还款计入判决未处理的部分。", enter_repayment_for_remainder},
     {"lead", "已记录，将写入执行申请书。", enter_tip_on_debtor_assets},
     {"stop", "已登记，欠款待核定。", balance_entry_mark_stop},
     {"no_change", "已确认该事项不影响欠款。", balance_entry_agree_no_change},
@@ -97,7 +98,8 @@ static enum gz_err post_decided_suit_action(void *ctx, struct page_call *call, j
     if (act == judged_acts + COUNT_OF(judged_acts))
         return refuse(&call->why, GZ_MALFORMED,
                       "请写明 act：in_full、upheld、judgment、settlement、transfer、"
-                      "apart、lead、stop、no_change、balance、approve_balance、take_back");
+                      "apart、for_remainder、"
+                      "lead、stop、no_change、balance、approve_balance、take_back");
     if (!c.is_judged)
         return refuse(&call->why, GZ_CONFLICT,
                       "本案尚无判决或调解书：已收到的，请先在“期限”中登记");

@@ -2,6 +2,7 @@
 
 #include "api/ui_action_button.h"
 #include "app/litigation/deadline/enter_deadline_event.h"
+#include "app/litigation/history/judgment_remainder.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -39,6 +40,7 @@ static const struct discrepancy_question_wording {
           .says = "该差额不再计入欠款，也不计入收回，案件显示已结清。可在“已登记事项”中撤销。",
           .fields = reason_fields}},
     [CHECK_SUM_STOPPED] = {"欠款待核定", .advice = STOP_ADVICE},
+    [CHECK_REMAINDER] = {"判决是否留有未到期本金", .advice = REMAINDER_ADVICE},
     [CHECK_OLD_STOP] = {"欠款待核定", .advice = STOP_ADVICE},
     [CHECK_BALANCE] = {"余额核定待复核", .advice = "请复核人对照文书批准；登记有误的，请撤销。"},
     [CHECK_ENFORCEMENT_ENDED] = {"执行完毕的登记待复核",

@@ -14,7 +14,7 @@ static json_t *awarded_amounts_json(const struct operative_part *p)
         PUT_FEN("principal", p->sums.principal), PUT_FEN("interest", p->sums.interest),
         PUT_FEN("penalty", p->sums.penalty), PUT_FEN("compound", p->sums.compound),
         PUT_IF(p->has_damages, "damages", money_of_fen(p->sums.damages)),
-        PUT_FEN("costs", p->sums.costs));
+        PUT_FEN_IF_ANY("not_due", p->not_due), PUT_FEN("costs", p->sums.costs));
 }
 
 static json_t *liable_parties_json(const struct judgment_debt_summary *d)
@@ -94,6 +94,7 @@ json_t *judgment_debt_view_json(const struct judgment_debt_summary *d)
         PUT("asked", filed_claim_encode(&d->claim)), PUT_FEN_IF_ANY("unaccounted", c->shortfall),
         PUT("came_in", received_payment_list_encode(d->received)),
         PUT_FEN("recovered", d->recovered), PUT_FEN_IF_ANY("remitted", d->suit->waived_fen),
+        PUT_IF_ANY("remainder", debt_remainder_json(&d->suit->remainder)),
         PUT("leads", asset_leads_json(d->suit)),
         PUT_IF(c->is_in_force, "effective_on", c->effective_on),
         PUT_IF(c->is_in_force, "pay_by", c->pay_by),

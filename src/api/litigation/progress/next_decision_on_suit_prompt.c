@@ -4,6 +4,7 @@
 
 #include "api/litigation/progress/post_judgment_stage_views.h"
 #include "api/ui_action_button.h"
+#include "app/litigation/history/debt_json.h"
 #include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/history/court_fee_payments.h"
@@ -132,6 +133,21 @@ static json_t *prompt_to_enter_judgment_json(const struct next_decision_context 
                      "登记前无法计算对方当前欠款，也不能申请执行。", "acts", acts);
 }
 
+static json_t *prompt_for_remainder_json(const struct loan_history    *h,
+                                         const struct remainder_state *r)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    const bool                 is_overdue = r->overdue_since.year != 0;
+    DEFER(json_unref) json_t  *to = json_sprintf("/%s/%s", is_overdue ? "suits" : "loans", h->id);
+    const struct ui_action_button link = {.key = "remainder",
+                                          .name = is_overdue ? "另行起诉" : "查看贷款",
+                                          .link_path = json_string_value(to)};
+    if (debt_describe_remainder(r, &text) != GZ_OK) return NULL;
+    return json_pack("{s:s, s:o, s:[o]}", "title",
+                     is_overdue ? "判决未处理的借款已逾期" : "本案已结清，贷款尚未还清", "says",
+                     json_of_bytes(buf_bytes(&text)), "acts", ui_action_button_json(&link));
+}
+
 /* Chooses the prompt at the top of a suit's page. In order of priority, it is about: a deadline
  * within a week; an obstacle to calculating or enforcing the debt; a deadline within a month; an
  * unresolved question. */
@@ -154,6 +170,9 @@ static json_t *choose_next_decision_prompt(const struct next_decision_context *x
              account_role_allows(x->action_context->who, ACT_SUIT_CONFIRM)))
             return json_pack("{s:s, s:s, s:i}", "title", q->title, "says", q->message, "ask",
                              (int)(q - x->questions->all));
+    if (suit->remainder.principal > 0 &&
+        (stage == STAGE_PAID || suit->remainder.overdue_since.year != 0))
+        return prompt_for_remainder_json(x->action_context->loan->history, &suit->remainder);
     return json_pack("{s:s, s:s, s:b}", "title", outlooks[stage].title, "says",
                      outlooks[stage].message, "is_waiting", true);
 }

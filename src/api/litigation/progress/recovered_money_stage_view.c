@@ -1,5 +1,8 @@
 /* Builds the stage 收回的钱 (money recovered): the payments received and the amount still owed. */
 #include "api/litigation/progress/post_judgment_stage_views.h"
+#include "app/litigation/history/debt_json.h"
+#include "app/litigation/history/judgment_remainder.h"
+#include "app/litigation/judged/enter_judgment_details.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "litigation/case/case_status.h"
@@ -32,6 +35,39 @@ static void list_repayments_duplicating_court_payout(const struct post_judgment_
     }
 }
 
+static void add_button_for_remainder(const struct post_judgment_context *o,
+                                     const struct received_payment *m, json_t *actions)
+{
+    if (!may_enter_repayment_for_remainder(o->suit.debt->suit, m)) return;
+    const struct ui_action_button act = {.key = "for_remainder",
+                                         .extra_body_fields =
+                                             json_pack("{s:s}", "record", m->record),
+                                         .name = "改为归还未判决部分",
+                                         .says = "仅适用于还款人付款时指定了用途的还款。"};
+    post_judgment_add_action_button(o, actions, act,
+                                    judgment_form_fields_json(define_reason_only_form, &o->suit));
+}
+
+static void add_remainder_to_stage(const struct post_judgment_context *o,
+                                   struct post_judgment_stage         *stage)
+{
+    DEFER(buf_fini) struct buf    text = {0};
+    const struct suit_in_history *suit = o->suit.debt->suit;
+    if (debt_describe_remainder(&suit->remainder, &text) == GZ_OK && text.n > 0)
+        post_judgment_stage_add_text(stage, json_of_bytes(buf_bytes(&text)));
+    POOL_EACH(e, suit->entries) {
+        if (!judgment_entry_is_in_force(e, ENTRY_IS_FOR_REMAINDER) ||
+            !judgment_remainder_exists(suit))
+            continue;
+        const struct received_payment m = {e->on, e->amount, .record = e->record};
+        json_t                       *actions = json_array();
+        post_judgment_add_button_to_revoke_entry(o, actions, "撤销", e->record);
+        json_array_append_new(
+            stage->items,
+            payment_item_json(&m, json_string("还款人指定归还未判决部分，不计入本案"), actions));
+    }
+}
+
 /* Appends an item for each payment received, newest first. */
 static void add_received_payment_items(const struct post_judgment_context *o, json_t *items)
 {
@@ -51,6 +87,7 @@ static void add_received_payment_items(const struct post_judgment_context *o, js
         if (m->not_duplicate_record[0] != 0)
             post_judgment_add_button_to_revoke_entry(o, actions, "标记为同一笔执行款",
                                                      m->not_duplicate_record);
+        add_button_for_remainder(o, m, actions);
         json_array_append_new(items, payment_item_json(m, description, actions));
         list_repayments_duplicating_court_payout(o, m, items);
     }
@@ -175,6 +212,7 @@ void post_judgment_fill_recovery_stage(const struct post_judgment_context *o,
             ? "，不属于回款。核定的余额未扣除该部分的，请重新核定。"
             : "，不属于回款，未从欠款中扣除。确已免除的，请更正判项。");
     add_received_payment_items(o, stage->items);
+    add_remainder_to_stage(o, stage);
     post_judgment_add_action_button(
         o, stage->actions, transfer,
         judgment_form_fields_json(define_money_received_form, &o->suit));

@@ -5,6 +5,7 @@
 #include "app/audit_note.h"
 #include "app/docket_decoding.h"
 #include "app/docket_text.h"
+#include "app/litigation/draft/remainder_suit.h"
 #include "app/litigation/lists/loan_and_suit_list_summaries.h"
 #include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/collected/fill_suit_from_robot_data.h"
@@ -47,18 +48,21 @@ void suit_view_fini(struct suit_view *v)
 }
 
 /* Finds a suit by its reference number or by its loan's ID. A suit whose first draft was never
- * completed counts as absent. */
-static enum gz_err find_suit_or_loan_by_id(struct db *db, struct bytes id, struct suit *s,
-                                           struct matter *m)
+ * completed counts as absent. So does a loan's judged suit once its remainder is overdue. */
+static enum gz_err find_suit_or_loan_by_id(const struct litigation_context *l, struct bytes id,
+                                           struct date today, struct suit *s, struct matter *m)
 {
+    struct db  *db = l->db;
+    bool        needs_new_suit = false;
     enum gz_err e = suit_get(db, id, s);
     int64_t     matter_id = s->matter_id;
     if (e == GZ_MISSING) {
         TRY(search_matter(db, id, &matter_id));
         e = suit_get_newest_of_loan(db, matter_id, s);
+        needs_new_suit = e == GZ_OK && remainder_suit_is_due(l, s, today);
     }
     if (e != GZ_OK && e != GZ_MISSING) return e;
-    if (s->state == SUIT_DRAFTING) {
+    if (s->state == SUIT_DRAFTING || needs_new_suit) {
         suit_fini(s);
         *s = (struct suit){0};
     }
@@ -106,7 +110,7 @@ enum gz_err suit_view_open(const struct litigation_context *l,
     struct matter m;
     out->today = date_in_beijing(now);
     out->loaded = loaded_suit_init(l->bank, l->db, &out->row);
-    enum gz_err e = find_suit_or_loan_by_id(l->db, id, &out->row, &m);
+    enum gz_err e = find_suit_or_loan_by_id(l, id, out->today, &out->row, &m);
     audit_note_set_suit_for_next_loan(bytes_str(out->row.reference));
     /* Skip the access check if the loan's data were destroyed, because the page then reveals
      * nothing else. */

@@ -5,10 +5,12 @@
 #include "app/court/comparison/complaint_evidence_comparison.h"
 #include "app/court/money_amount_in_text.h"
 #include "app/court/filing_json_helpers.h"
+#include "app/loan/claim_from_disclosed_records.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/json_value_parsers.h"
 #include "litigation/lenient_text_compare.h"
+#include "litigation/loan/loan_remainder.h"
 
 enum { LABEL_SIZE = 256, COST_DAYS_MAX = 24 };
 
@@ -261,6 +263,32 @@ static enum gz_err compare_claimed_amount(const struct complaint_comparison_cont
     return comparison_append_check(c, &row);
 }
 
+/* A suit for what an earlier judgment has left open is recalculated on the plaintiff's word about
+ * that judgment, which a person must check. */
+static enum gz_err report_earlier_judgment(const struct complaint_comparison_context *c,
+                                           const struct voucher                      *rows)
+{
+    struct loan_remainder r;
+    char    message[4 * LABEL_SIZE], sums[3][MONEY_TEXT_SIZE], days[2][DATE_TEXT_SIZE];
+    int64_t paid = 0;
+    if (loan_remainder_decode(claim_from_disclosed_exhibit_field(rows, "remainder"), &r) != GZ_OK)
+        return GZ_OK;
+    for (size_t i = 0; i < r.judged_n; i++) paid += r.judged[i].amount;
+    (void)snprintf(message, sizeof message,
+                   "本院按原告所述重算：前案判决本金 %s 元，%s 之后到期的本金 %s 元未予处理；"
+                   "%s 及此前的还款已在前案扣除，另有 %s 元用于履行前案判决。请对照前案判决书核对",
+                   money_encode(money_of_fen(r.awarded), sums[0]),
+                   date_encode(date_of_days(r.due_until), days[0]),
+                   money_encode(money_of_fen(r.principal), sums[1]),
+                   date_encode(date_of_days(r.deducted_until), days[1]),
+                   money_encode(money_of_fen(paid), sums[2]));
+    const struct complaint_field_comparison row = {.label = "前案判决",
+                                                   .json_pointer = "/elements/principal",
+                                                   .result = COMPARISON_DOUBTFUL,
+                                                   .message = message};
+    return comparison_append_check(c, &row);
+}
+
 /* Compares the amount lent and the principal in the complaint with the evidence. If the claim was
  * not recalculated, the principal is checked against drawdowns minus repayments. */
 static enum gz_err compare_principal(const struct complaint_comparison_context *c,
@@ -343,5 +371,6 @@ enum gz_err comparison_check_claim_amounts(struct complaint_comparison_context *
         TRY(recalculate_claim(c, &used));
     TRY(compare_principal(c, &used));
     TRY(compare_interest(c));
+    TRY(report_earlier_judgment(c, &used));
     return comparison_check_repayments(c, &rows);
 }

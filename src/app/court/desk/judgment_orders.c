@@ -18,7 +18,7 @@ struct ordered_collateral {
     bool         is_principal_limit;
 };
 struct ordered_terms {
-    struct money             principal, interest, penalty, compound, damages, costs, total;
+    struct money             principal, interest, penalty, compound, damages, costs, total, not_due;
     struct date              until, next, deducted_until, interest_until;
     struct bytes             interest_end;
     uint64_t                 day_base, days;
@@ -53,7 +53,7 @@ static const struct suit_field_schema thing_facts[] = {
 };
 static const struct suit_field_schema term_facts[] = {
     OWED(MONEY, principal), OWED(MONEY, interest), OWED(MONEY, penalty), OWED(MONEY, compound),
-    OWED(MONEY, damages), OWED(MONEY, costs), OWED(MONEY, total),
+    OWED(MONEY, damages), OWED(MONEY, costs), OWED(MONEY, total), OWED(MONEY, not_due),
     OWED(DATE, until), OWED(DATE, next), OWED(DATE, deducted_until), OWED(DATE, interest_until),
     OWED(TEXT, interest_end), OWED(NUMBER, day_base), OWED(NUMERAL, days),
     ITEMS(rates), ITEMS(bases), ITEMS(others),
@@ -125,6 +125,7 @@ static struct ordered_terms describe_terms(const struct case_with_defendants *c,
         .penalty = money_of_fen(p->sums.penalty),
         .compound = money_of_fen(p->sums.compound),
         .damages = money_of_fen(p->sums.damages),
+        .not_due = money_of_fen(p->not_due > 0 ? p->not_due : 0),
         .costs = money_of_fen(p->sums.costs),
         .total = money_of_fen(awarded_sums_total(p->sums)),
         .until = date_of_days(p->counted_until),

@@ -5,6 +5,7 @@
 #include "app/litigation/collected/load_robot_and_scan_data.h"
 #include "app/litigation/correction/correction_history.h"
 #include "app/litigation/correction/loan_snapshot_diff.h"
+#include "app/litigation/draft/remainder_suit.h"
 #include "app/litigation/draft/screen_for_adverse_evidence.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/loan_history.h"
@@ -102,6 +103,7 @@ static enum gz_err load_loan_snapshot_as_of_record(const struct suit_change_dete
     DEFER(json_unref) json_t        *collected = NULL;
     TRY(loan_facts_read_up_to_record(l->bank, l->db, bytes_str(x->matter.handle), seq,
                                      &out->facts));
+    TRY(remainder_suit_narrow_facts(l, x->suit->row->reference, x->today, &out->facts));
     const json_t *terms = suit_settings_interest_rules(l->settings, &out->facts);
     TRY(loan_claim_calculate(&out->facts, terms, x->today, &out->claim_today));
     enum gz_err e = loan_claim_calculate_and_encode_json(

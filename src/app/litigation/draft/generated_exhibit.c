@@ -21,6 +21,7 @@ void generated_exhibit_fini(struct generated_exhibit *e)
 {
     buf_fini(&e->pdf);
     buf_fini(&e->interest_terms);
+    buf_fini(&e->remainder);
 }
 
 /* Supplies the exhibit's PDF to the parser of submitted records (json_item_read), as if the PDF
@@ -55,6 +56,7 @@ static char *build_record_json_for_exhibit(const struct loan_facts *f, const cha
                   "records_n", count, "occurred_at", time_encode(now, BEIJING_MINUTES, at));
     if (e->interest_terms.n > 0)
         json_object_set_new(fields, "terms", json_of_bytes(buf_bytes(&e->interest_terms)));
+    json_member_set(fields, "remainder", buf_bytes(&e->remainder));
     DEFER(json_unref)
     json_t *item = JSON_OBJECT_OF(
         PUT("event_number", event), PUT("source", f->source), PUT("kind", "case.exhibit"),

@@ -13,8 +13,9 @@ struct generated_exhibit {
                                    (litigation/exhibit_source_citation.h) */
     size_t       records_n;     /* the total number of source records */
     struct buf
-         interest_terms; /* for an interest calculation: the lender's terms that were used; owned */
-    char id[ENTRY_ID_SIZE + 1]; /* the exhibit's evidence number, once recorded */
+        interest_terms; /* for an interest calculation: the lender's terms that were used; owned */
+    struct buf remainder; /* for an interest calculation: loan_remainder_encode's text; owned */
+    char       id[ENTRY_ID_SIZE + 1]; /* the exhibit's evidence number, once recorded */
 };
 void generated_exhibit_fini(
     struct generated_exhibit *e); /* Frees the exhibit's buffers. Use with DEFER. */

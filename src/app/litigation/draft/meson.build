@@ -9,6 +9,7 @@ app_sources += files(
   'select_suit_evidence.c',
   'add_loan_problems_to_screening.c',
   'record_printout.c',
+  'remainder_suit.c',
   'screen_loan_for_suit.c',
   'passed_screening_rules.c',
   'shrink_oversized_evidence_file.c',

@@ -7,6 +7,7 @@
 #include "app/litigation/collected/load_robot_and_scan_data.h"
 #include "app/litigation/collected/match_scan_to_party.h"
 #include "app/litigation/deadline/screen_suit_for_expired_rights.h"
+#include "app/litigation/draft/remainder_suit.h"
 #include "app/litigation/draft/screen_for_adverse_evidence.h"
 #include "app/litigation/draft/screen_contract_signature.h"
 #include "app/litigation/draft/earlier_suits_in_complaint.h"
@@ -66,8 +67,12 @@ static enum gz_err screen_earlier_suits(struct screened_loan *s, struct db *db)
 {
     static const char *const     filed[] = {"case.complaint", "court.receipt", "court.decision"};
     DEFER(suit_fini) struct suit in_hand = {0};
-    const enum gz_err            e = suit_get_newest_of_loan(db, s->facts.matter_id, &in_hand);
+    const enum gz_err e = remainder_suit_get_current(db, s->history, s->facts.matter_id, &in_hand);
     if (e != GZ_MISSING) TRY(e);
+    const char *obstacle = remainder_suit_obstacle(s->history);
+    if (obstacle != NULL)
+        TRY(screening_results_add_with_reason(&s->findings, SCREENING_SCREEN_RECORDS,
+                                              bytes_str(obstacle), ""));
     TRY(screen_repayment_plan(s, in_hand.reference));
     TRY(earlier_suits_add_to_complaint(s->history, in_hand.reference, s->suit));
     bool is_sued = loan_has_other_suit_filed_on_paper(s->history, in_hand.reference);
@@ -170,6 +175,8 @@ static enum gz_err calculate_claim_for_screening(const struct litigation_context
         answered = json_object_get(suit_settings_for_loan(l->settings, &s->facts), "costs");
     DEFER(json_unref) json_t *costs = suit_manual_edits_apply_to_costs(s->manual_edits, answered);
     if (costs == NULL) return GZ_MEMORY;
+    TRY(remainder_suit_narrow_facts(l, "", today, &s->facts));
+    loan_claim_drop_judged_costs(&s->facts, costs);
     const enum gz_err e = loan_claim_calculate_and_encode_json(
         &s->facts, suit_settings_interest_rules(l->settings, &s->facts), today, costs, &s->claim,
         why);

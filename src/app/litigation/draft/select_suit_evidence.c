@@ -25,6 +25,7 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/lenient_text_compare.h"
+#include "litigation/loan/loan_remainder.h"
 #include "litigation/suit_derived_values.h"
 #include "litigation/suit_field_schema.h"
 #include "store/evidence/record.h"
@@ -587,6 +588,8 @@ static enum gz_err add_interest_calculation_to_evidence(struct evidence_selectio
     if (drawn != GZ_OK) return drawn == GZ_MALFORMED ? GZ_OK : drawn;
     TRY(start_exhibit_citing_records_of_kinds(x, CALCULATION_TITLE, kinds, &e));
     TRY(loan_claim_list_fallback_interest_terms(x->claim, &e->interest_terms));
+    if (x->claim->input.remainder != NULL)
+        TRY(loan_remainder_encode(x->claim->input.remainder, &e->remainder));
     e->pdf = pdf;
     pdf = (struct buf){0};
     return add_exhibit_to_evidence(x, "calculation", (struct bytes){NULL, 0}, BYTES_LIT("固证"), e);

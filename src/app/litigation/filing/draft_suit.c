@@ -7,6 +7,7 @@
 
 #include "app/litigation/correction/correction_history.h"
 #include "app/litigation/deadline/loan_work_during_business_suspension.h"
+#include "app/litigation/draft/remainder_suit.h"
 #include "app/litigation/draft/screen_for_adverse_evidence.h"
 #include "app/litigation/draft/validate_suit_documents.h"
 #include "app/litigation/draft/screen_contract_signature.h"
@@ -82,7 +83,8 @@ static enum gz_err load_or_create_suit(const struct litigation_context *l, const
 {
     struct suit *s = &d->suit;
     DB_BEGIN(l->db);
-    const enum gz_err e = suit_get_newest_of_loan(l->db, d->loan.facts.matter_id, s);
+    const enum gz_err e =
+        remainder_suit_get_current(l->db, d->loan.history, d->loan.facts.matter_id, s);
     if (e != GZ_MISSING) return e;
     *s = (struct suit){.matter_id = d->loan.facts.matter_id,
                        .state = SUIT_DRAFTING,

@@ -6,6 +6,7 @@
 
 #include "app/form/input_form.h"
 #include "app/litigation/correction/suit_changes_since_draft.h"
+#include "app/litigation/draft/remainder_suit.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
@@ -431,7 +432,8 @@ enum gz_err change_requests_apply_answers_to_draft(const struct litigation_conte
     DEFER(suit_fini) struct suit                             s = {0};
     DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_init(l->bank, l->db, &s);
     if (loan->suit == NULL) return GZ_OK;
-    const enum gz_err e = suit_get_newest_of_loan(l->db, loan->facts.matter_id, &s);
+    const enum gz_err e =
+        remainder_suit_get_current(l->db, loan->history, loan->facts.matter_id, &s);
     if (e != GZ_MISSING) TRY(e);
     TRY(change_requests_read_with_answers(l, loan->facts.matter_id, &loaded, &d));
     screening_apply_stored_overrides(&d, &loan->findings);

@@ -55,9 +55,18 @@ static struct dated_sums collect_plan_payments(const struct loan_under_repayment
         const int64_t            amount = fen_repaid_on_suit_notes(&loan, e);
         if (amount > 0) add_to_daily_sums(&paid, (struct dated_sum){e->day, amount}, x->pool);
     }
-    POOL_EACH(suit, x->history->suits)
+    POOL_EACH(suit, x->history->suits) {
+        /* A plan about a note's judged part alone is paid by what the judgment receives. */
+        const struct remainder_state *r = &suit->remainder;
+        const bool                    is_judged_part = r->judged_notes.n > 0 &&
+                                    identifier_list_contains(x->notes, r->judged_notes.all[0]) &&
+                                    !identifier_list_contains(x->notes, r->notes.all[0]);
         POOL_EACH(m, suit->received_payments)
-            if (m->is_staff_entered_transfer) add_staff_entered_payment(m, &paid, x->pool);
+            if (is_judged_part)
+                add_to_daily_sums(
+                    &paid, (struct dated_sum){days_since_1970_or_zero(m->on), m->amount}, x->pool);
+            else if (m->is_staff_entered_transfer) add_staff_entered_payment(m, &paid, x->pool);
+    }
     while (paid.n > 0 && paid.all[paid.n - 1].day > days_since_1970_or_zero(x->history->day))
         paid.n--;
     return paid;
@@ -138,6 +147,12 @@ static struct identifier_list loan_notes_of_plan(const struct loan_history      
         const struct bytes key = bytes_str(note->key);
         if (identifier_list_contains(named, key)) POOL_APPEND(pool, notes, &key);
     }
+    /* An offer from before a note was divided is about both of its parts. */
+    POOL_EACH(suit, h->suits)
+        POOL_EACH(key, suit->remainder.judged_notes)
+            if (identifier_list_contains(named, suit->remainder.notes.all[0]) &&
+                !identifier_list_contains(named, *key))
+                POOL_APPEND(pool, notes, key);
     return notes;
 }
 

@@ -115,6 +115,39 @@ enum gz_err debt_append_stop_text(const struct loan_debt *d, struct buf *out)
                        d->basis == DEBT_MIXED ? "，含照常计算的其他欠款。" : "。");
 }
 
+/* Returns the remainder that this suit has left, or with NULL the loan's, while it is owed. */
+static const struct remainder_state *find_open_remainder(const struct loan_history *h,
+                                                         const char                *suit)
+{
+    POOL_EACH(one, h->suits)
+        if (one->remainder.principal > 0 && (suit == NULL || strcmp(suit, one->reference) == 0))
+            return &one->remainder;
+    return NULL;
+}
+
+json_t *debt_remainder_json(const struct remainder_state *r)
+{
+    if (r == NULL || r->principal <= 0) return NULL;
+    return JSON_OBJECT_OF(PUT("principal", money_of_fen(r->principal)),
+                          PUT_IF(r->next_amount > 0, "next_due", r->next_due),
+                          PUT_IF(r->next_amount > 0, "next_amount", money_of_fen(r->next_amount)),
+                          PUT_IF_ANY("overdue_since", json_of_date_unless_unset(r->overdue_since)));
+}
+
+enum gz_err debt_describe_remainder(const struct remainder_state *r, struct buf *out)
+{
+    if (r == NULL || r->principal <= 0) return GZ_OK;
+    TRY(buf_add_str(out, "判决未处理的本金尚有 "));
+    TRY(money_add_grouped(money_of_fen(r->principal), out));
+    TRY(buf_add_str(out, " 元，仍按合同履行"));
+    if (r->overdue_since.year != 0)
+        return buf_add_all(out, "，自", date_in_chinese(r->overdue_since).text, "起逾期。");
+    if (r->next_amount == 0) return buf_add_str(out, "。");
+    TRY(buf_add_all(out, "，下一期于", date_in_chinese(r->next_due).text, "应还 "));
+    TRY(money_add_grouped(money_of_fen(r->next_amount), out));
+    return buf_add_str(out, " 元。");
+}
+
 static json_t *debt_summary_json(const struct loan_history *h, const struct loan_debt *d,
                                  struct date day)
 {
@@ -131,7 +164,9 @@ static json_t *debt_summary_json(const struct loan_history *h, const struct loan
 json_t *debt_brief_json(const struct loan_history *h, const char *suit, struct date day)
 {
     const struct loan_debt d = get_debt_or_unknown_on_error(h, suit, day);
-    return debt_summary_json(h, &d, day);
+    json_t                *owed = debt_summary_json(h, &d, day);
+    json_object_set_new(owed, "remainder", debt_remainder_json(find_open_remainder(h, suit)));
+    return owed;
 }
 
 static enum gz_err explain_debt(const struct loan_history *h, const struct loan_debt *d,
@@ -150,6 +185,7 @@ static enum gz_err explain_debt(const struct loan_history *h, const struct loan_
     if (d->basis == DEBT_UNKNOWN) return GZ_OK;
     if (suit != NULL && loan_history_suit_by_reference(h, suit)->judged.balance != NULL)
         TRY(buf_add_str(out, "余额已经核定，从核定的余额起算。"));
+    TRY(debt_describe_remainder(find_open_remainder(h, NULL), out));
     if (h->plan.standing.state == INSTALMENT_PLAN_RUNNING)
         TRY(buf_add_str(out, "和解方案履行中，此为违约后的应还金额。"));
     if (d->basis == DEBT_JUDGMENT && !d->is_in_force && !d->is_enforced_with_shortfall)
@@ -182,6 +218,7 @@ json_t *debt_full_json(const struct loan_history *h, const char *suit, struct da
     const struct loan_debt     d = get_debt_or_unknown_on_error(h, suit, day);
     DEFER(json_unref) json_t  *owed = debt_summary_json(h, &d, day);
     if (explain_debt(h, &d, &explanation) != GZ_OK) return NULL;
+    json_object_set_new(owed, "remainder", debt_remainder_json(find_open_remainder(h, suit)));
     json_t *more = json_pack("{s:o, s:s%, s:o*}", "parts", debt_breakdown_json(&d), "says",
                              (const char *)explanation.p, explanation.n, "principal",
                              is_debt_total_known(&d)

@@ -40,3 +40,7 @@ enum gz_err debt_statement_for_printing(const struct loan_history *h, struct dat
 /* Appends the parts of the debt that are not zero, as in "本金80,000.00元、利息940.00元" (principal
  * and interest). */
 enum gz_err debt_append_breakdown_text(const struct loan_debt *d, struct buf *out);
+
+/* Both state what a judgment has left open. They give nothing if `r` is NULL or not owed. */
+json_t     *debt_remainder_json(const struct remainder_state *r);
+enum gz_err debt_describe_remainder(const struct remainder_state *r, struct buf *out);

@@ -15,6 +15,8 @@ enum debt_stop_cause {
     STOP_MARKED = 3,         /* staff have marked an event as changing the debt */
     STOP_EARLIER_MONEY = 4,  /* the money up to a confirmed balance's day has changed since */
     STOP_NEWER_PART = 5,     /* the operative part was entered again after a confirmed balance */
+    STOP_REMAINDER_UNSTATED = 6, /* less principal is awarded than is open, and no reason given */
+    STOP_REMAINDER_UNCLEAR = 7,  /* what a judgment has left open cannot be calculated */
     STOP_CAUSES
 };
 struct debt_stop {

@@ -22,6 +22,7 @@ enum discrepancy_kind {
     CHECK_BALANCE,     /* a balance awaits its approval */
     /* The court found that the paper contradicts its data, after staff had entered the part. */
     CHECK_PART_DIFFERS,
+    CHECK_REMAINDER, /* an old judgment is paid, but may have left principal open */
 };
 /* One discrepancy or manual entry that a person must verify. An absent text is "". */
 struct discrepancy_to_verify {

@@ -1,5 +1,6 @@
 /* What the debt of a decided suit is calculated from (loan_debt.h). */
 #pragma once
+#include "app/litigation/history/remainder_state.h"
 #include "app/litigation/history/debt_stop.h"
 #include "litigation/judged/judgment_debt.h"
 #include "litigation/loan_event.h"

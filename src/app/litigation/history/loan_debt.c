@@ -2,6 +2,7 @@
 
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/stopped_debt.h"
+#include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/suit_progress.h"
 #include "base/wiped_buf.h"
 #include "litigation/deadline/deadline_calculation.h"
@@ -414,6 +415,7 @@ const char *loan_newest_suit_reference(const struct loan_history *h)
 {
     const char *decided = NULL, *pending = NULL;
     POOL_EACH(suit, h->suits) {
+        if (judgment_remainder_is_all_left(suit)) continue;
         if (is_suit_decided(h, suit)) decided = suit->reference;
         if (is_suit_pending(h, suit)) pending = suit->reference;
     }
@@ -429,7 +431,7 @@ static bool decision_counts_towards_debt(const struct loan_history    *h,
     if (!is_suit_decided(h, suit)) return false;
     if (scope_suit != NULL && is_suit_decided(h, loan_history_suit_by_reference(h, scope_suit)))
         return strcmp(suit->reference, scope_suit) == 0;
-    return !is_superseded_by_later_suits(h, suit) &&
+    return !judgment_remainder_is_all_left(suit) && !is_superseded_by_later_suits(h, suit) &&
            (scope_suit == NULL || loan_debt_suits_share_note(h, scope_suit, suit->reference));
 }
 

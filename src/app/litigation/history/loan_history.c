@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/docket_to_history_events.h"
 #include "app/litigation/history/manual_loan_events.h"
@@ -18,6 +19,7 @@
 #include "host/host.h"
 #include "litigation/json_value_parsers.h"
 #include "litigation/loan/loan_events_from_records.h"
+#include "litigation/loan/loan_remainder.h"
 #include "store/evidence/matter.h"
 
 enum {
@@ -237,8 +239,43 @@ static enum gz_err add_notes_and_arrears_to_history(const struct loan_calc_input
         if (n->is_sued && paid == 0) note.overdue = n->claimed;
         else if (n->is_sued && then->is_sued)
             note.overdue = debt_after_todays_payments(n->claimed, paid, then->claimed);
-        POOL_APPEND(&h->pool, h->notes, &note);
+        if (i < h->notes.n) h->notes.all[i] = note;
+        else POOL_APPEND(&h->pool, h->notes, &note);
     }
+    return GZ_OK;
+}
+
+/* Calculates the arrears, the default and the acceleration again for what a judgment has left. */
+static enum gz_err recalculate_remainder(const struct loan_facts *f, struct loan_calc_input q,
+                                         struct loan_history *h)
+{
+    DEFER(wiped_buf_fini) struct buf memory = {0};
+    const struct suit_in_history    *suit = judgment_remainder_newest_suit(h);
+    struct loan_calc_result          a;
+    struct derived_loan_events       derived;
+    const char                      *why;
+    size_t                           kept = 0;
+    q.remainder = judgment_remainder_terms(h);
+    if (q.remainder == NULL) {
+        if (suit != NULL) judgment_remainder_summarise(NULL, h);
+        return GZ_OK;
+    }
+    TRY(loan_calculate_claim(&q, &memory, &a, &why));
+    h->doubt = "";
+    TRY(add_notes_and_arrears_to_history(&q, &a, h));
+    TRY(loan_derive_events_from_records(&q, bytes_str(h->contract_no), &memory, &derived));
+    POOL_EACH(e, h->events)
+        if (!loan_event_kind_is_in(e, ON(MISSED) | ON(CALLED) | ON(PAID)) ||
+            !identifier_list_contains(suit->remainder.notes, e->note))
+            h->events.all[kept++] = *e;
+    h->events.n = kept;
+    for (const struct derived_loan_event *t = derived.events; t < derived.events + derived.n; t++)
+        if (((ON(MISSED) | ON(CALLED) | ON(PAID) | ON(SETTLED)) >> t->kind & 1) != 0 &&
+            bytes_equal_c_string(t->note, q.remainder->note))
+            add_event_derived_from_records(f, t, h);
+    h->look_again = q.day = date_of_days(date_to_days(q.day) + 1);
+    TRY(loan_calculate_claim(&q, &memory, &a, &why));
+    judgment_remainder_summarise(&a, h);
     return GZ_OK;
 }
 
@@ -283,7 +320,9 @@ static enum gz_err build_loan_history(const struct litigation_context *l,
     mark_closed_suits_with_unknown_outcome(h);
     loan_history_mark_demands_not_proved_served(h);
     TRY(judgments_add_to_history(l->settings, f, a, h));
+    TRY(recalculate_remainder(f, *q, h));
     TRY(agreed_plan_add_to_history(l, f, a, h));
+    if (judgment_remainder_release_after_plan(h)) TRY(recalculate_remainder(f, *q, h));
     TRY(add_recovered_payments_to_history(f, q, a, h));
     TRY(debt_stop_finish_history(h));
     TRY(flag_payments_for_verification(f, q, a, h));
@@ -305,6 +344,7 @@ static enum gz_err calculate_debt_and_build_history(const struct litigation_cont
     struct loan_calc_result          claim = {0};
     const char                      *why;
     TRY(loan_calc_input_from_records(f, suit_settings_interest_rules(l->settings, f), &given, &q));
+    q.remainder = NULL;
     if (loan_calculate_claim(&q, &memory, &claim, &why) == GZ_MEMORY) return GZ_MEMORY;
     return build_loan_history(l, f, already_loaded, &q, &claim, out);
 }
@@ -363,7 +403,7 @@ enum gz_err loan_history_build_for_claim(const struct litigation_context *l, str
 {
     DEFER(loan_facts_fini) struct loan_facts all = {0};
     const bool                               is_counted = c->input.day.year != 0;
-    if (is_counted && !were_records_awaiting_cosignature_omitted(f))
+    if (is_counted && c->input.remainder == NULL && !were_records_awaiting_cosignature_omitted(f))
         return build_loan_history(l, f, s, &c->input, &c->calculation, out);
     TRY(loan_history_read_records(l, f->matter_id, &all));
     return calculate_debt_and_build_history(

@@ -45,8 +45,9 @@ struct suit_in_history {
     } entries;
     struct received_payment_list received_payments;
     int64_t                      waived_fen;
-    struct operative_part       *part;       /* the current operative part; NULL if not entered */
-    struct judged_debt_inputs    judged;     /* set together with `part` */
+    struct operative_part       *part;   /* the current operative part; NULL if not entered */
+    struct judged_debt_inputs    judged; /* set together with `part` */
+    struct remainder_state       remainder;
     struct court_operative_part *court_part; /* as the court sent it, or NULL; not cached */
     bool        are_days_overruled; /* the court's payment period overrides the one staff entered */
     struct date paid_on;            /* the day on which the debt under the judgment was cleared */

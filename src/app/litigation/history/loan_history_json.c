@@ -83,6 +83,10 @@ static const struct json_field_to_member_mapping suit_members[] = {
     OWN(suit_in_history, fee_sent.voucher, TEXT), OWN(suit_in_history, fee_sent.amount, NUMBER),
     OWN(suit_in_history, fee_sent.is_whole, FLAG), OWN(suit_in_history, fee_entered.amount, NUMBER),
     OWN(suit_in_history, fee_entered.extra, NUMBER),
+    OWN(suit_in_history, remainder.principal, NUMBER),
+    OWN(suit_in_history, remainder.next_amount, NUMBER),
+    OWN(suit_in_history, remainder.next_due, DATE),
+    OWN(suit_in_history, remainder.overdue_since, DATE),
     OWN(suit_in_history, fee_entered.extra_open, NUMBER),
     OWN(suit_in_history, fee_entered.extra_on, DATE), OWN(suit_in_history, fee_credited, SUM), {0}};
 static const struct json_field_to_member_mapping receipt_members[] = {

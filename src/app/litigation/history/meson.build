@@ -19,6 +19,7 @@ app_sources += files(
   'liable_parties_and_collateral.c',
   'repayment_settlement_store.c',
   'flag_payments_to_verify.c',
+  'judgment_remainder.c',
   'discrepancies_to_verify.c',
   'operative_part_record.c',
   'operative_part_diff.c',

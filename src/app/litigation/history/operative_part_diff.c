@@ -32,6 +32,9 @@ static enum gz_err describe_awarded_sum_differences(const struct suit_in_history
         if (f->section == SECTION_SUMS)
             TRY(describe_sum_difference(f->form.label, operative_part_field_number(f, court),
                                         operative_part_field_number(f, entered), out));
+    if (court->not_due >= 0)
+        TRY(describe_sum_difference("未到期本金", court->not_due,
+                                    entered->not_due < 0 ? 0 : entered->not_due, out));
     TRY(describe_sum_difference("被告向本行支付的诉讼费", court->sums.fee, entered->sums.fee, out));
     TRY(describe_sum_difference("本行负担的诉讼费", court->own_fee,
                                 entered->own_fee < 0 ? 0 : entered->own_fee, out));

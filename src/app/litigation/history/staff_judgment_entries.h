@@ -30,6 +30,7 @@ enum judgment_entry_kind {
     ENTRY_IS_OPERATIVE_PART,
     ENTRY_IS_MONEY_RECEIVED,
     ENTRY_IS_NOT_DUPLICATE,
+    ENTRY_IS_FOR_REMAINDER, /* the payer named the repayment `about` for what is not judged */
     ENTRY_IS_STOP,
     ENTRY_IS_NO_CHANGE,
     ENTRY_IS_BALANCE,

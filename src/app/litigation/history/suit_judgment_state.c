@@ -1,5 +1,6 @@
 #include "app/litigation/history/suit_judgment_state.h"
 
+#include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/confirmed_balance.h"
@@ -265,9 +266,10 @@ struct suit_repayment_filter suit_repayment_filter_build(const struct loan_facts
                                                          const char                    *suit)
 {
     const struct loan_event *filed = suit_last_event_of_kinds(history, suit, ON(FILED));
-    return (struct suit_repayment_filter){
-        f, a, filed == NULL ? (struct identifier_list){0} : filed->notes,
-        first_day_payments_count_for_suit(history, suit)};
+    struct identifier_list   notes = loan_history_suit_by_reference(history, suit)->remainder.notes;
+    if (notes.n == 0 && filed != NULL) notes = filed->notes;
+    return (struct suit_repayment_filter){f, a, notes,
+                                          first_day_payments_count_for_suit(history, suit)};
 }
 
 /* Sets the day of death or deregistration (gone_on) of each party that a status record reports as
@@ -306,8 +308,12 @@ enum gz_err judgments_add_to_history(const json_t *settings, const struct loan_f
         const struct suit_repayment_filter loan =
             suit_repayment_filter_build(f, calculation, history, reference);
         suit_collect_received_money(&loan, suit, &history->pool);
-        TRY(json_put(suit->judgment_json, "came_in",
-                     received_payment_list_encode(suit->received_payments)));
+    }
+    /* One suit's payments depend on the transfers of later suits, so those are collected first. */
+    POOL_EACH(suit, history->suits) {
+        const char *reference = suit->reference;
+        if (suit->judgment_json == NULL) continue;
+        judgment_remainder_exclude_payments(history, suit);
         if (suit->waived_fen > 0)
             json_object_set_new(suit->judgment_json, "remitted",
                                 json_of_money(money_of_fen(suit->waived_fen)));
@@ -317,9 +323,13 @@ enum gz_err judgments_add_to_history(const json_t *settings, const struct loan_f
         if (suit->part != NULL) {
             TRY(date_conflicts_resolve_days_to_pay(
                 history, suit, judgment_current_operative_part(history, reference)));
+            TRY(judgment_remainder_split(calculation, history, suit));
+            if (judgment_remainder_exists(suit)) set_current_operative_part(history, suit);
             TRY(debt_stop_resolve_all(history, suit));
             TRY(set_judgment_payment_dates(history, suit));
         }
+        TRY(json_put(suit->judgment_json, "came_in",
+                     received_payment_list_encode(suit->received_payments)));
         TRY(compare_staff_and_court_operative_parts(history, suit));
         TRY(flag_settlement_lacking_effective_date(history, suit));
     }

@@ -1,5 +1,6 @@
 #include "app/litigation/history/suit_recovered_payment.h"
 
+#include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/loan_debt.h"
 #include "app/loan/repayment_allocation.h"
@@ -175,6 +176,20 @@ static void add_manual_transfer_to_recovered_payments(struct recovered_payments_
                           booked);
 }
 
+/* A suit that has left a remainder recovers only its own share of each repayment. */
+static void add_shares_of_repayments(struct recovered_payments_builder *x, size_t suit_index)
+{
+    const struct suit_payments_with_breakdowns *money = &x->suits[suit_index];
+    POOL_EACH(m, money->payments)
+        for (size_t i = 0; !m->is_staff_entered_transfer && i < x->calculation->entries_n; i++) {
+            struct payment_breakdown booked = {0};
+            if (!bytes_equal_c_string(x->facts->rows.records[i].id, m->record)) continue;
+            move_fen_between_breakdowns(&x->unassigned_repayments[i], m->amount, &booked);
+            add_recovered_payment(x, suit_index, m, money->breakdowns[m - money->payments.all],
+                                  booked);
+        }
+}
+
 /* Returns how a repayment is split into principal, interest and costs by the newest operative part
  * that covers the repayment. */
 static struct payment_breakdown find_repayment_split_under_judgment(
@@ -182,6 +197,7 @@ static struct payment_breakdown find_repayment_split_under_judgment(
 {
     for (size_t suit = x->history->suits.n; suit-- > 0;) {
         const struct suit_payments_with_breakdowns *money = &x->suits[suit];
+        if (judgment_remainder_exists(&x->history->suits.all[suit])) continue;
         for (size_t i = 0; i < money->payments.n; i++)
             if (strcmp(money->payments.all[i].record, record) == 0 &&
                 payment_breakdown_total(money->breakdowns[i]) > 0)
@@ -203,10 +219,17 @@ static void assign_repayment_to_suit(struct recovered_payments_builder *x,
         newest = i;
         since = scope->since_day;
     }
-    if (newest == SIZE_MAX) return;
+    if (newest == SIZE_MAX || judgment_remainder_exists(&x->history->suits.all[newest])) return;
     struct received_payment m = received_payment_from_repayment(
         &x->suits[newest].scope, e, &x->history->suits.all[newest], &x->scratch);
     m.amount = payment_breakdown_total(x->unassigned_repayments[e->record_index]);
+    const struct suit_in_history *earlier = judgment_remainder_newest_suit(x->history);
+    if (earlier != NULL && earlier->remainder.repaid != NULL) {
+        const struct loan_sums own = earlier->remainder.repaid[e->record_index];
+        if (loan_sums_total(own) == m.amount)
+            x->unassigned_repayments[e->record_index] =
+                (struct payment_breakdown){own.principal, .interest = m.amount - own.principal};
+    }
     add_recovered_payment(x, newest, &m, find_repayment_split_under_judgment(x, m.record),
                           x->unassigned_repayments[e->record_index]);
 }
@@ -234,6 +257,9 @@ enum gz_err add_recovered_payments_to_history(const struct loan_facts       *f,
         for (size_t i = 0; i < x.suits[suit].payments.n; i++)
             if (x.suits[suit].payments.all[i].is_staff_entered_transfer)
                 add_manual_transfer_to_recovered_payments(&x, suit, i);
+    for (size_t suit = 0; suit < history->suits.n; suit++)
+        if (judgment_remainder_exists(&history->suits.all[suit]))
+            add_shares_of_repayments(&x, suit);
     for (size_t i = 0; i < calculation->entries_n; i++)
         if (payment_breakdown_total(x.unassigned_repayments[i]) > 0)
             assign_repayment_to_suit(&x, &calculation->entries[i]);

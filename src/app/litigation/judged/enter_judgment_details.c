@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/judged/parse_operative_part_form.h"
@@ -159,6 +160,11 @@ enum gz_err read_judgment_entry_form(const struct judgment_entry_request *x,
     return GZ_OK;
 }
 
+static bool is_record_named(const struct judgment_entry_request *x, const char *record)
+{
+    return json_member_is(x->form, "record", record);
+}
+
 static bool is_duplicate_judgment_entry(const struct decided_suit_context *s,
                                         enum judgment_entry_kind           kind,
                                         const struct judgment_entry       *e)
@@ -200,7 +206,7 @@ enum gz_err mark_repayment_not_duplicate(struct judgment_entry_request *x)
 {
     POOL_EACH(m, x->suit.debt->received)
         POOL_EACH(booked, m->matching_repayments) {
-            if (!json_member_is(x->form, "record", booked->record)) continue;
+            if (!is_record_named(x, booked->record)) continue;
             DEFER(json_unref)
             json_t *entry = json_pack("{s:s}", "about", booked->record);
             return store_judgment_record(x, entry,
@@ -208,6 +214,32 @@ enum gz_err mark_repayment_not_duplicate(struct judgment_entry_request *x)
                                              "apart", "还款不是执行款", "repayment_set_apart", x});
         }
     return refuse(x->why, GZ_CONFLICT, "该笔还款未计入执行款：请刷新页面");
+}
+
+bool may_enter_repayment_for_remainder(const struct suit_in_history  *suit,
+                                       const struct received_payment *m)
+{
+    return judgment_remainder_exists(suit) && !m->is_staff_entered_transfer &&
+           days_since_1970_or_zero(m->on) > suit->judged.terms.deducted_until;
+}
+
+enum gz_err enter_repayment_for_remainder(struct judgment_entry_request *x)
+{
+    DEFER(json_unref) json_t *entry = NULL;
+    TRY(read_judgment_entry_form(x, define_reason_only_form, &entry));
+    POOL_EACH(m, x->suit.debt->received) {
+        if (!is_record_named(x, m->record) ||
+            !may_enter_repayment_for_remainder(x->suit.debt->suit, m))
+            continue;
+        TRY(json_put(entry, "about", json_string(m->record)));
+        TRY(json_put(entry, "day", json_of_date(m->on)));
+        TRY(json_put(entry, "amount", json_of_money(money_of_fen(m->amount))));
+        return store_judgment_record(
+            x, entry,
+            (struct judgment_record_and_audit_labels){"for_remainder", "还款人指定归还未判决部分",
+                                                      "repayment_named", x});
+    }
+    return refuse(x->why, GZ_CONFLICT, "该笔款项不是可以指定用途的还款：请刷新页面");
 }
 
 /* --- entering tips on a debtor's assets, and revoking earlier entries ------------------------- */
@@ -229,7 +261,7 @@ enum gz_err revoke_judgment_entry(struct judgment_entry_request *x)
     DEFER(json_unref) json_t *entry = NULL;
     TRY(read_judgment_entry_form(x, define_reason_only_form, &entry));
     POOL_EACH(old, x->suit.debt->suit->entries) {
-        if (!json_member_is(x->form, "record", old->record)) continue;
+        if (!is_record_named(x, old->record)) continue;
         if (!old->is_in_force) return refuse(x->why, GZ_CONFLICT, CHANGED_MEANWHILE);
         json_object_set_new(entry, "about", json_string(old->record));
         return store_judgment_record(x, entry,

@@ -44,6 +44,10 @@ enum gz_err enter_received_enforcement_money(struct judgment_entry_request *x);
 /* Records that a repayment in the bank's books is not the same money as any transfer that staff
  * have entered. The form's field "record" is the repayment's evidence number. */
 enum gz_err mark_repayment_not_duplicate(struct judgment_entry_request *x);
+/* Records that the payer named the repayment `record` for what the judgment has left open. */
+enum gz_err enter_repayment_for_remainder(struct judgment_entry_request *x);
+bool        may_enter_repayment_for_remainder(const struct suit_in_history  *suit,
+                                              const struct received_payment *m);
 enum gz_err enter_tip_on_debtor_assets(struct judgment_entry_request *x);
 /* Revokes an entry about a decided suit. The form's field "record" is the entry's evidence number,
  * and "reason" says why. */

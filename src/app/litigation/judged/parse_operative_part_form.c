@@ -78,6 +78,7 @@ enum gz_err parse_operative_part_form(const struct decided_suit_context *s,
     TRY(check_award_against_claim(s, &p, form.values, why));
     if (json_object_update(entry, form.values) != 0) return GZ_MEMORY;
     TRY(operative_part_record_encode(&p, entry));
+    json_member_set(entry, "not_due_asked", BYTES_LIT("有"));
     /* The form has no field for the judge's 另有判项, so that an officer cannot drop it. */
     const struct operative_part *sent = court_operative_part_if_ready(s->debt->suit);
     if (sent != NULL) json_member_set(entry, "further_orders", bytes_str(sent->further_orders));

@@ -341,7 +341,8 @@ static bool loan_has_todo_without_deadline(const struct loan_history *history)
 {
     POOL_EACH(suit, history->suits)
         if (suit->is_end_unknown || suit->part_due_on.year != 0 || suit->enforce_from.year != 0 ||
-            suit->effect_due_on.year != 0 || suit->course.unserved_on.year != 0)
+            suit->effect_due_on.year != 0 || suit->remainder.overdue_since.year != 0 ||
+            suit->course.unserved_on.year != 0)
             return true;
     return history->checks.n > 0 || history->unclear_on.year != 0 ||
            history->unreviewed_on.year != 0;

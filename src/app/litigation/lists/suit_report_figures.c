@@ -1,5 +1,6 @@
 #include "app/litigation/lists/suit_report_figures.h"
 
+#include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/history/stopped_debt.h"
 #include "app/litigation/history/suit_progress.h"
@@ -131,6 +132,14 @@ static bool is_debt_sued_again(const struct loan_history *h, const struct suit_f
            days_since_1970_or_zero(suit->paid_on) > days_since_1970_or_zero(all[later].filed_on);
 }
 
+/* The earlier suit's claim included the remainder, so the recovery rate counts it there alone. */
+static bool is_remainder_sued_again(const struct loan_history *h, const struct suit_figures *all,
+                                    size_t earlier, size_t later)
+{
+    return judgment_remainder_exists(&h->suits.all[earlier]) &&
+           is_suit_filed_later(&all[later], &all[earlier]);
+}
+
 static void avoid_counting_debt_of_two_suits_twice(bool                 is_later_manually_entered,
                                                    struct suit_figures *earlier,
                                                    struct suit_figures *later)
@@ -157,8 +166,9 @@ static size_t find_earlier_suit_covering_debt(const struct loan_history *h,
     size_t                        found = suit_index;
     for (size_t i = 0; i < h->suits.n; i++)
         if (!suits[i].is_entered &&
-            (suits[suit_index].is_entered || !is_suit_withdrawn_rejected_or_lost(&all[i])) &&
-            is_debt_sued_again(h, all, i, suit_index) &&
+            (is_remainder_sued_again(h, all, i, suit_index) ||
+             ((suits[suit_index].is_entered || !is_suit_withdrawn_rejected_or_lost(&all[i])) &&
+              is_debt_sued_again(h, all, i, suit_index))) &&
             (found == suit_index || is_suit_filed_later(&all[i], &all[found])))
             found = i;
     return found;

@@ -425,7 +425,8 @@ static const enum daily_todo_kind task_of_check[] = {
     [CHECK_BALANCE] = DAY_BALANCE_REVIEW,         [CHECK_DATE_CONFLICT] = DAY_TWO_SOURCES,
     [CHECK_DOMICILE] = DAY_TWO_SOURCES,           [CHECK_MONEY_AWAITED] = DAY_AWAITING_MONEY,
     [CHECK_ENFORCEMENT_ENDED] = DAY_ENDED_REVIEW, [CHECK_SETTLED] = DAY_SETTLED_REVIEW,
-    [CHECK_OPERATIVE_PART] = DAY_PART_REVIEW,     [CHECK_PART_DIFFERS] = DAY_PART_DIFFERS};
+    [CHECK_OPERATIVE_PART] = DAY_PART_REVIEW,     [CHECK_PART_DIFFERS] = DAY_PART_DIFFERS,
+    [CHECK_REMAINDER] = DAY_REMAINDER_CHECK};
 
 /* Adds a to-do item that asks staff to verify a discrepancy or manual entry in a loan's data. A
  * loan's discrepancies that lead to the same task share one item. Any reviewer with access to the
@@ -472,6 +473,13 @@ static enum gz_err add_todos_about_judgment(struct todo_list                 *l,
         date_to_days(unpaid.waiting_since) <= date_to_days(l->today) &&
         deadline_rows_find(&loan->todo_rows, LAST_DAY_ENFORCE, reference) == NULL;
     TRY(add_todo_about_judgment(l, loan, reference, effect));
+    const struct daily_todo_group    rest = {DAY_REMAINDER,
+                                             .waiting_since = suit->remainder.overdue_since};
+    const enum instalment_plan_state plan = loan->history->plan.standing.state;
+    if (rest.waiting_since.year != 0 && plan != INSTALMENT_PLAN_RUNNING &&
+        find_suit_todo_state(&l->suit_states, loan->loan_id, BYTES_LIT("")) ==
+            find_suit_todo_state(&l->suit_states, loan->loan_id, bytes_str(reference)))
+        TRY(add_todo_about_judgment(l, loan, reference, rest));
     return add_todo_about_judgment(l, loan, reference,
                                    is_unpaid && part.waiting_since.year == 0 ? unpaid : part);
 }

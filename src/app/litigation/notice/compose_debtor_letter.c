@@ -4,6 +4,7 @@
 
 #include "app/litigation/collected/load_robot_and_scan_data.h"
 #include "app/litigation/history/debt_json.h"
+#include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/suit/compose_suit.h"
@@ -112,11 +113,12 @@ enum gz_err letter_loan_data_load(const struct litigation_context *l, const char
     DEFER(buf_fini) struct buf   why = {0};
     TRY(loan_facts_read_without_size_limit(l->bank, l->db, bytes_str(handle), &loan.facts));
     const struct loan_facts *f = &loan.facts;
-    const enum gz_err        e = loan_claim_calculate_and_encode_json(
-               f, suit_settings_interest_rules(l->settings, f), today, NULL, &loan.claim, &why);
+    TRY(loan_history_build_from_records(l, f, today, &loan.history));
+    TRY(loan_facts_set_remainder(&loan.facts, judgment_remainder_terms(loan.history)));
+    const enum gz_err e = loan_claim_calculate_and_encode_json(
+        f, suit_settings_interest_rules(l->settings, f), today, NULL, &loan.claim, &why);
     if (e != GZ_LIMIT && e != GZ_MALFORMED) TRY(e);
     TRY(build_list_of_letter_addressees(l, &loan));
-    TRY(loan_history_build_from_records(l, f, today, &loan.history));
     loan.reason = "";
     *out = loan;
     loan = (struct loan_data_for_letters){0};
@@ -332,7 +334,6 @@ static enum gz_err set_amounts_from_contract(const struct loan_claim *c, const s
                                              struct buf *notes, struct debtor_letter_values *out)
 {
     const struct loan_calc_result *a = &c->calculation;
-    const json_t                  *results = json_object_get(c->result_json, "notes");
     int32_t                        since = LOAN_NEVER, called = LOAN_NEVER;
     bool                           are_all_called = true;
     for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++) {
@@ -355,11 +356,18 @@ static enum gz_err set_amounts_from_contract(const struct loan_claim *c, const s
     out->costs = money_of_fen(d->sums.balances[OWED_COSTS]);
     out->total = money_of_fen(d->sums.total);
     out->paid_today = money_of_fen(loan_sums_total(a->claimed) - loan_sums_total(d->contract_debt));
-    out->not_due = money_of_fen(a->claimed.principal);
-    JSON_EACH(result, results)
+    return GZ_OK;
+}
+
+static enum gz_err set_principal_not_due(const struct loan_claim *c, const struct loan_debt *d,
+                                         struct debtor_letter_values *out)
+{
+    out->not_due = money_of_fen(c->calculation.claimed.principal);
+    JSON_EACH(result, json_object_get(c->result_json, "notes"))
         TRY(money_subtract(out->not_due, money_or_zero(json_member_bytes(result, "overdue")),
                            &out->not_due));
-    if (money_cmp(out->not_due, out->principal) > 0) out->not_due = out->principal;
+    if (money_fen(out->not_due) > d->contract_debt.principal)
+        out->not_due = money_of_fen(d->contract_debt.principal);
     return GZ_OK;
 }
 
@@ -467,6 +475,8 @@ enum gz_err letter_compose(const struct loan_data_for_letters  *loan,
         TRY(facts.paper.n > 0
                 ? set_amounts_from_judgment(loan->history, &debt, &text_buffer, &facts)
                 : set_amounts_from_contract(&loan->claim, &debt, &text_buffer, &facts));
+    if (doubt == NULL && (facts.paper.n == 0 || f->remainder != NULL))
+        TRY(set_principal_not_due(&loan->claim, &debt, &facts));
     TRY(write_letter_sections(request->kind, &facts, rows));
     const int64_t plan = fingerprint_of_repayment_plan_status(loan->history);
     *out = JSON_OBJECT_OF(

@@ -13,6 +13,7 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/lenient_text_compare.h"
+#include "litigation/loan/loan_remainder.h"
 
 /* --- merging the data that staff have entered ------------------------------------------------- */
 
@@ -107,12 +108,13 @@ static enum gz_err merge_staff_input_into_suit(const struct loan_facts *f, json_
  * from rounding. Otherwise the booked principal is used. */
 static enum gz_err append_loan_note_to_suit(json_t *list, const struct loan_note *n)
 {
-    struct loan_sums paid = {0};
+    const int64_t    judged = n->remainder == NULL ? 0 : n->remainder->awarded;
+    struct loan_sums paid = n->paid_before;
     for (size_t i = 0; i < n->payments_n; i++)
         paid = loan_sums_add(paid, loan_sums_of_repayment(n->payments[i]));
-    const int64_t counted = n->drawn - n->claimed.principal;
-    const bool    is_as_counted =
-        last_repayment_states_balance(n) || llabs(counted - paid.principal) <= LOAN_LITTLE_FEN;
+    const int64_t counted = n->drawn - judged - n->claimed.principal;
+    const bool    is_as_counted = n->remainder != NULL || last_repayment_states_balance(n) ||
+                               llabs(counted - paid.principal) <= LOAN_LITTLE_FEN;
     const int64_t principal = is_as_counted ? counted : paid.principal;
     const int64_t interest = loan_sums_total(paid) - principal;
     json_t *note = json_pack("{s:s%, s:o, s:o, s:{s:o, s:o}}", "no", n->no.p, n->no.n, "drawn_on",
@@ -120,6 +122,7 @@ static enum gz_err append_loan_note_to_suit(json_t *list, const struct loan_note
                              json_of_money(money_of_fen(n->drawn)), "paid", "principal",
                              json_of_money(money_of_fen(principal)), "interest",
                              json_of_money(money_of_fen(interest > 0 ? interest : 0)));
+    if (judged > 0) json_object_set_new(note, "judged", json_of_money(money_of_fen(judged)));
     return json_append(list, note);
 }
 

@@ -93,6 +93,7 @@ static struct operative_part draw_part(struct memory_pool *pool)
     p.interest_end = draw(UNTIL_NAMED_DAY);
     p.terminates_contract = draw(2);
     p.dismisses_rest = draw(2);
+    if (seed % 3 == 1) p.not_due = draw_sum_or_none();
     const struct continuing_interest rate = continuing_interest_make_fixed_rate(
         ACCRUES_ON_PRINCIPAL, p.sums.principal, (1 + draw(2400)) * INT64_C(100000000), pool);
     POOL_APPEND(pool, p.continuing_interest, &rate);
@@ -262,7 +263,7 @@ static void no_edit_of_the_paper_is_equal(void **state)
 }
 
 /* Changes one member. Returns false if this part has no use for it. */
-enum { MEMBERS = 24 };
+enum { MEMBERS = 25 };
 static bool change_member(int member, struct memory_pool *pool, struct operative_part *p)
 {
     struct liable_party *guarantor = &p->liable.all[1], *owner = &p->liable.all[2];
@@ -290,6 +291,7 @@ static bool change_member(int member, struct memory_pool *pool, struct operative
     case 14:
         p->priorities.all->is_granted ^= true;
         return is_judgment && owner->liability != LIABLE_NONE;
+    case 15: p->not_due += 2; return is_judgment;
     default: ++*sums[member];
     }
     return true;

@@ -526,7 +526,8 @@ static void every_claim_is_answered(void **state)
                                      "'原告未能证明提前到期通知已经送达借款人'}"},
           &d);
     ASSERT_SAYS(&d, "通知已经送达借款人。原告关于借款提前到期的主张，本院不予支持",
-                "尚未到期的本金60,000.00元", "偿还借款本金60,000.00元", "驳回", "!请补充");
+                "尚未到期的本金60,000.00元", "偿还借款本金60,000.00元", "驳回",
+                "尚未到期的借款本金60,000.00元", "!请补充");
     draft((struct trial){.elements = "'other_claims':'被告登报道歉','termination':'是'",
                          .steps = PROCEDURE("simple")},
           &d);

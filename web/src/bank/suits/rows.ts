@@ -67,7 +67,7 @@ const amountCellForDebt = (
       ? '已转让'
       : owed.is_written_off
         ? '已核销'
-        : undefined,
+        : owed.remainder && '另有未判本金',
 })
 const amountCellForSuit = (suit: ListedSuit): Pick<SuitListRow, 'total' | 'totalLabel'> =>
   suit.owed?.total || suit.owed?.is_sold || suit.owed?.stopped

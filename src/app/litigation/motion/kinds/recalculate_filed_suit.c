@@ -6,6 +6,7 @@
 #include "app/litigation/draft/validate_suit_documents.h"
 #include "app/litigation/draft/generated_exhibit.h"
 #include "app/litigation/draft/add_loan_problems_to_screening.h"
+#include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/suit/compose_suit.h"
 #include "app/litigation/suit/suit_manual_edits.h"
@@ -213,6 +214,8 @@ static enum gz_err recalculate_filed_claim(struct motion_builder *d, struct date
 
     enum gz_err e = loan_facts_read_with_unpublished_records(
         l->bank, l->db, false, bytes_str(d->context->history->id), &r->facts, &sentence);
+    if (e == GZ_OK)
+        e = loan_facts_set_remainder(&r->facts, judgment_remainder_terms(d->context->history));
     if (e == GZ_OK)
         e = loan_claim_calculate(&r->facts, suit_settings_interest_rules(l->settings, &r->facts),
                                  cutoff, &r->claim);
