@@ -303,6 +303,12 @@ def heirs():
     del first["stands_for"]
     says("beside a living borrower only the heir is limited", rows(suit)["B0"],
          "判令被告沈思远、沈思·近（在所得沈怀𠮷遗产实际价值范围内）共同偿还")
+    suit = example("guarantee-ending")
+    surety = next(one for one in suit["defendants"] if "guarantee" in one)
+    surety.update(role="borrower", stands_for={"name": "沈怀𠮷", "why": "died", "on": "2026-05-01"})
+    claims = rows(suit)["B0"][0]
+    check("the estate does not limit the heir's own guarantee",
+          "遗产" in claims and "遗产" not in claims.partition("⏎3. ")[2], claims)
 
 
 def foreigners():
