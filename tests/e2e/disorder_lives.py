@@ -470,10 +470,13 @@ class Life(SuedLoan):
         """Whether the bank counts the debt by a decision."""
         return self.is_decided and self.parts.entered is not None
 
+    def has_further_orders(self, part):
+        """A miscounted part differs from its paper. The case system's paper cannot be compared."""
+        return part == MISCOUNTED and "by the case system" not in self.disorders
+
     @property
     def is_stopped(self):
-        """A miscounted part differs from its paper, so the judge has confirmed 另有判项."""
-        return self.is_counted and self.parts.entered == MISCOUNTED
+        return self.is_counted and self.has_further_orders(self.parts.entered)
 
     @property
     def has_all_news(self):

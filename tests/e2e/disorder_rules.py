@@ -5,7 +5,7 @@ from typing import Any, NamedTuple
 
 from support.year.borrower import BORROWER, GUARANTOR
 
-from disorder_lives import MATURITY, MISCOUNTED, NAMESAKE
+from disorder_lives import MATURITY, NAMESAKE
 from disorder_pages import ABSENT
 from loans import add_months
 from suit_year_loan import yuan
@@ -46,7 +46,7 @@ def same_debt(life, facts):
 def same_orders(life, facts):
     """The court states what the judge has confirmed, whatever the officer has entered."""
     for page, fen in facts.ordered_sums.items():
-        is_withheld = page.startswith("/party") and life.parts.at_court == MISCOUNTED
+        is_withheld = page.startswith("/party") and life.has_further_orders(life.parts.at_court)
         right = None if is_withheld else life.ordered_sum
         if fen != right:
             yield page, "the sum of the operative part", fen, right

@@ -2,10 +2,12 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { sees, tap } from '../party.js'
+import { typedByUsers } from '../screen_text.js'
 import { BANK, checkPage, closeBrowser, openBrowser } from '../world.js'
 import { openPage, signIn, signInPhone } from '../world.js'
 
 const { SUIT, PASSWORD, PHONE_PASSWORD, NUMBER, TODAY } = process.env
+typedByUsers('officer', 'feng')
 const browser = await openBrowser()
 after(() => closeBrowser(browser))
 

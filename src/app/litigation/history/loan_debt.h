@@ -48,8 +48,7 @@ struct loan_debt {
     bool                    has_unreliable_records;
     /* True if a fulfilled repayment plan has ended the debt on some of the selected loan notes. */
     bool                    is_plan_fulfilled;
-    /* The earliest cause that stops the sum, or NULL. The debt is then DEBT_UNKNOWN, except in the
-     * result of stopped_debt_provisional (stopped_debt.h). */
+    /* What stops the sum, or NULL. The debt is then DEBT_UNKNOWN, except in stopped_debt.h. */
     const struct debt_stop *stop;
 
     /* The day on which the latest court decision takes effect, and its deadline for payment. Future

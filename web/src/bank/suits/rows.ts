@@ -123,7 +123,7 @@ export const suitToListRow = (suit: ListedSuit): SuitListRow => {
     reason:
       recordsChangedNote(suit) ??
       (suit.owed?.stopped &&
-        `${suit.filed?.case_number ?? suit.reference}，${describeStoppedSum(suit.owed)}`) ??
+        `${describeStoppedSum(suit.owed)}，${suit.filed?.case_number ?? suit.reference}`) ??
       suit.filed?.case_number ??
       `${suit.reference}，${suit.taken_over ? '依法院清单接管' : suit.drafted_by + '起草'}`,
   }
