@@ -148,9 +148,6 @@ static void add_notes_on_bankrupt_or_defunct_debtors(const struct judgment_debt_
 static void add_warnings_on_uncertain_debt_amount(const struct judgment_debt_summary *debt,
                                                   struct post_judgment_stage         *stage)
 {
-    if (debt->operative_part != NULL && debt->operative_part->further_orders[0] != 0)
-        post_judgment_stage_add_text(
-            stage, json_string("欠款仅按已登记的各项计算，未考虑另有判项：请对照文书核对。"));
     if (debt->calculated.sums.lacks_late_penalty_figures) {
         post_judgment_stage_set_status(stage, "warn", "违约责任待登记", NULL);
         post_judgment_stage_add_text(
