@@ -155,7 +155,7 @@ form {
 }
 .check {
   position: sticky;
-  top: var(--check-top, 0);
+  top: var(--check-top, 52px);
   z-index: 2;
   display: grid;
   gap: 6px;
@@ -168,7 +168,7 @@ form {
 }
 form :deep(input),
 form :deep(textarea) {
-  scroll-margin-top: 40vh;
+  scroll-margin-top: calc(34vh + 60px);
 }
 .note {
   margin-left: 8px;
