@@ -68,14 +68,16 @@ class Suit:
         self.visitor.start_session(**self.access)
         return self.visitor.get("suit")[1]["served"]["judgment"]
 
-    def browse(self, step, script="further_orders"):
+    def browse(self, step):
         environment = {
             "BANK": f"http://127.0.0.1:{self.w.courts.pages_port}", "PASSWORD": PASSWORD,
             "PARTY": f"http://127.0.0.1:{self.w.court_port + 1}/party", "SUIT": self.loan.suit,
             "PHONE_PASSWORD": defendant_phone_checks.PASSWORD, "STEP": step,
             "TODAY": self.w.officer.ask("session")["today"],
             **{key.upper(): value for key, value in self.access.items()}}
-        assert run_browser_test(SimpleNamespace(environment=environment), script, [])
+        world = SimpleNamespace(environment=environment)
+        assert (run_browser_test(world, "stopped_sum", []) if step == "stopped"
+                else run_browser_test(world, "further_orders", []))
         self.phone.sign_in()
         self.w.officer.sign_in()
 
@@ -160,7 +162,7 @@ def check_stopped_sum(s, motion):
     check("no page gives it as today's sum",
           "owed" not in debt and "total" not in listed and "owed" not in report
           and listed["stopped"]["total"] == report["provisional"] == last, (listed, report))
-    s.browse("stopped", "stopped_sum")
+    s.browse("stopped")
     await_task(reviewer, "balance_review")
     balance = reviewer.ask(s.judged)["stages"][0]["items"][-1]["key"]
     reviewer.ask(s.judged, {"act": "approve_balance", "record": balance})
