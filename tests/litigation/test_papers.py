@@ -434,6 +434,8 @@ def own_sentences():
           and new["D18"][0].endswith(". 戊。"), [new[key] for key in ("D0", "B7", "B0", "D18")])
     check("the form of 2024 loses none of them", old["B6"][0].endswith("负担；丙；丁")
           and re.fullmatch("甲。乙{date}。⏎.*戊。", old["D17"][0]), (old["B6"], old["D17"]))
+    check("the printed filing has no element that an older platform refuses",
+          "elements.day_base" not in rows(suit, "filing"))
     check("the court's elements have them", rows(suit, "filing")["elements.other_claims"]
           == ["text|丙；丁"])
 

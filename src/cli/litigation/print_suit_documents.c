@@ -12,6 +12,7 @@
 #include "host/memory.h"
 #include "host/command_line_options.h"
 #include "host/stream.h"
+#include "litigation/award_elements.h"
 #include "litigation/court_document_generator.h"
 #include "litigation/suit_check_rules.h"
 #include "litigation/suit_json_reader.h"
@@ -200,6 +201,24 @@ static int write_court_document_pdf_file(const struct paper *p, const char *path
     return STATUS_FAILED;
 }
 
+/* Only some platforms take these elements, and the command does not know where its rows go. */
+static enum gz_err drop_award_elements(struct arena *arena, struct paper *filing)
+{
+    const struct bytes         prefix = BYTES_LIT("elements.");
+    struct court_document_row *kept = arena_array(arena, filing->rows_n, sizeof *kept);
+    size_t                     n = 0;
+    if (kept == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < filing->rows_n; i++) {
+        const struct bytes key = filing->rows[i].cells[0];
+        if (!bytes_starts(key, prefix) ||
+            award_elements_find(bytes_slice(key, prefix.n, key.n)) == AWARD_ELEMENTS)
+            kept[n++] = filing->rows[i];
+    }
+    filing->rows = kept;
+    filing->rows_n = n;
+    return GZ_OK;
+}
+
 static int output_court_document(struct parsed_suit_input                    *s,
                                  const struct suit_documents_command_options *o)
 {
@@ -215,6 +234,8 @@ static int output_court_document(struct parsed_suit_input                    *s,
         e = document_template_check(&form, &s->arena, &fault);
     if (e == GZ_OK) e = document_make_for_suit(kind, &form, &s->facts, &s->arena, &paper, &fault);
     if (e == GZ_MISSING || e == GZ_MALFORMED) return report_bad_complaint_template(s, o, &fault);
+    if (e == GZ_OK && kind == PAPER_FILING && own.n == 0)
+        e = drop_award_elements(&s->arena, &paper);
     if (e == GZ_OK && o->pdf_path == NULL)
         e = o->json ? court_document_to_json(&paper, &out)
                     : court_document_to_plain_text(&paper, &out);
