@@ -104,9 +104,15 @@ bool court_awarded_less_future_interest(const struct filed_claim    *claim,
 }
 
 /* An entry that states no priorities can grant them only in the words of its other orders. */
+static bool words_grant_priority(const char *other)
+{
+    return strstr(other, "优先受偿") != NULL && strstr(other, "不") == NULL &&
+           strstr(other, "无") == NULL && strstr(other, "驳回") == NULL;
+}
+
 static bool lacks_claimed_priority(const struct filed_claim *claim, const struct operative_part *p)
 {
-    if (p->priorities.n == 0) return claim->collateral.n > 0 && strstr(p->other, "优先") == NULL;
+    if (p->priorities.n == 0) return claim->collateral.n > 0 && !words_grant_priority(p->other);
     for (size_t i = 0; i < claim->collateral.n; i++)
         if (!operative_part_grants_priority(p, (int)i + 1)) return true;
     return false;

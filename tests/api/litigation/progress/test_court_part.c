@@ -273,6 +273,7 @@ static void what_the_court_refuses_is_not_green_and_not_enforced(void **state)
     } rows[] = {
         {JOINT PRIORITIES(true) "}", "全部支持", "担保物为房屋、货车", "不足的部分"},
         {JOINT PRIORITIES(false) "}", "部分支持", "担保物为房屋", "货车"},
+        {JOINT "'other':'原告不享有优先受偿权'}", "部分支持", "连带", "担保物为"},
         {JOINT "'other':''}", "部分支持", "连带", "优先"},
         {JOINT PRIORITIES(true) ",'collateral_first':true}", "部分支持",
          "担保物清偿后仍不足的部分承担连带", "债务承担连带"},
