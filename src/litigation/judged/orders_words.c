@@ -25,6 +25,7 @@ struct folded_text {
 
 static uint32_t fold_width(uint32_t rune)
 {
+    if (rune == U'・' || rune == U'･') return U'·';
     if (rune == U'｡') return U'。';
     if (rune == U'､') return U'、';
     return rune >= U'！' && rune <= U'～' ? rune - (U'！' - '!') : rune;

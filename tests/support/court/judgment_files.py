@@ -9,8 +9,8 @@ from reportlab.pdfgen.canvas import Canvas
 
 
 def draw_line(canvas, x, y, line):
-    """The font lacks rare characters such as 𠮷. Each is drawn as a box that has its text."""
-    for number, run in enumerate(re.split("([\U00010000-\U0010ffff])", line)):
+    """The font lacks the dot of names and characters such as 𠮷. A box with their text stands in."""
+    for number, run in enumerate(re.split("([·\U00010000-\U0010ffff])", line)):
         is_rare = number % 2
         if is_rare:
             canvas.addLiteral(f"/Span <</ActualText <FEFF{run.encode('utf-16-be').hex()}>>> BDC")
