@@ -212,6 +212,17 @@ const char *why_party_gets_no_letter(const struct loan_data_for_letters *loan, c
                : NULL;
 }
 
+static const char *ask_for_justification(const struct loan_data_for_letters *loan)
+{
+    if (debt_of_party(loan, NULL).stop != NULL)
+        return "欠款待核定，通知只能载明暂计金额，可能与实际欠款不符：确需发函的，请说明理由";
+    if (!agreed_plan_is_in_force(&loan->history->plan))
+        return "调解书的分期正在履行，尚无逾期：确需发函的，请说明理由";
+    return loan->history->plan.standing.state == INSTALMENT_PLAN_FULFILLED
+               ? "和解方案已履行完毕，借款人和保证人均无欠款：确需发函的，请说明理由"
+               : "和解方案履行中，请按方案提醒还款：为保全保证期间等确需发函的，请说明理由";
+}
+
 const char *why_no_letter_is_allowed_for_loan(const struct loan_data_for_letters *loan,
                                               enum debtor_letter_kind             kind)
 {
@@ -220,15 +231,7 @@ const char *why_no_letter_is_allowed_for_loan(const struct loan_data_for_letters
     if (loan_find_screening_result(a, SCREENING_LOAN_ASSIGNED) != NULL)
         return "债权已转让，由受让人通知";
     const enum instalment_plan_state plan = loan->history->plan.standing.state;
-    if (letter_needs_justification_from_staff(loan) && debt_of_party(loan, NULL).stop != NULL)
-        return "欠款待核定，通知只能载明暂计金额，可能与实际欠款不符：确需发函的，请说明理由";
-    if (letter_needs_justification_from_staff(loan) &&
-        !agreed_plan_is_in_force(&loan->history->plan))
-        return "调解书的分期正在履行，尚无逾期：确需发函的，请说明理由";
-    if (letter_needs_justification_from_staff(loan))
-        return plan == INSTALMENT_PLAN_FULFILLED
-                   ? "和解方案已履行完毕，借款人和保证人均无欠款：确需发函的，请说明理由"
-                   : "和解方案履行中，请按方案提醒还款：为保全保证期间等确需发函的，请说明理由";
+    if (letter_needs_justification_from_staff(loan)) return ask_for_justification(loan);
     if (plan == INSTALMENT_PLAN_FULFILLED && kind != NOTICE_ACCELERATION) return NULL;
     const char            *suit = loan_newest_suit_reference(loan->history);
     const struct loan_debt d = debt_of_party(loan, NULL);
