@@ -259,8 +259,9 @@ def papers(w):
           and sm3(w.filer.get(f"/v1/files/{file['sm3']}")[2]) == file["sm3"]
           and not any("待上传" in task for task in w.tasks("A")), notice)
     form = w.page("judge", "GET", f"{case}/operative")[1]
-    check("确认判项 compares with it",
-          form["paper"] == file["sm3"] and form["comparison"]["is_matching"], form)
+    check("确认判项 compares with it, and finds orders in the case system's own words",
+          form["paper"] == file["sm3"] and form["comparison"]["differences"]
+          and form["comparison"]["needs_reason"], form)
     is_shown_early = file["sm3"] in json.dumps(visitor.call("GET", "suit")[1])
     w.tell("A", "裁判送达", who="李四", result="已签收")
     w.told("A", "decision_served")
