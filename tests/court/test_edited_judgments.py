@@ -44,7 +44,8 @@ def ordinary_edits(known, plaintiff, guarantor):
             [(f"被告{name}[^<]*?对本判决", f"被告{name}在最高债权额壹拾万元范围内对本判决")],
             {f"max.{place}": "100000", f"max_principal.{place}": ""}),
         "a shared fee": (
-            [("，由(被告[^<]*?负担)。", rf"，由原告{plaintiff}负担1,000元，由\g<1>{fee - 1000}元。")],
+            [("，由(被告[^<]*?负担)。",
+              rf"，由原告{plaintiff}负担1,000元，由\g<1>{fee - 1000}元。")],
             {"fee": str(fee - 1000)}),
         "a fee paid directly": (
             [("，于本判决生效之日起七日内[^<]*退还",
@@ -115,7 +116,8 @@ def check_ordinary_edit(case, name, pdf, changes):
     known, seen = prefilled_values(form), form["comparison"]
     check(f"{name}: no key confirms it, and 仅文字不同 is not offered",
           not seen["is_matching"] and seen["choices"] == ["另有判项"] and not seen["needs_reason"]
-          and case.is_refused(known) and case.is_refused(known | {"difference": "仅文字不同"}), seen)
+          and case.is_refused(known) and case.is_refused(known | {"difference": "仅文字不同"}),
+          seen)
     if name == "a freeing order beside the guarantor's":
         check("it does not agree by being copied into 其他判项",
               case.is_refused(known | {"other": FREEING}))

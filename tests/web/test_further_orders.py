@@ -186,7 +186,8 @@ def check_stopped_sum(s, motion):
                            "way": "法院执行款"})
     drafter = drafting_officer(s.w)
     text = paper_text(drafter, motions.draft(drafter, s.loan.suit, "enforcement"), 1)
-    check("paying the provisional sum costs no right", "其余义务" in text and "合计0.00" in text, text)
+    check("paying the provisional sum costs no right",
+          "其余义务" in text and "合计0.00" in text, text)
 
 
 def main():

@@ -220,7 +220,7 @@ static struct orders_differences list_differences(struct runs runs, enum orders_
 {
     struct orders_differences list = {0};
     size_t                    size = 0;
-    for (int number = 0; runs.n > 0;) {
+    for (int number = 0; runs.all != NULL && runs.n > 0;) {
         const struct runs sentence = take_sentence(&runs);
         if (!is_worth_showing(sentence, verdict)) continue;
         POOL_EACH(run, sentence) {

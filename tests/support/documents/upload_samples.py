@@ -12,7 +12,8 @@ from support.documents.minimal_files import pdf
 
 OPENS = ""
 BROKEN = "文件不完整或已损坏，无法打开：请重新下载或导出，也可以改用截图或照片"
-LOCKED = "该 PDF 需要密码才能打开：请输入密码打开后，另存或打印为不带密码的 PDF，也可以改用截图或照片"
+LOCKED = ("该 PDF 需要密码才能打开：请输入密码打开后，另存或打印为不带密码的 PDF，"
+          "也可以改用截图或照片")
 PAGELESS = "该 PDF 已损坏或没有页面：请重新下载或导出，也可以改用截图或照片"
 TOO_HEAVY = "文件的像素过多或内容过于复杂，无法打开：请降低分辨率后重新保存，也可以改用截图或照片"
 NOISE = Image.frombytes("RGB", (200, 150), random.Random(1).randbytes(90_000))

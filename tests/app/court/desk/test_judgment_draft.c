@@ -548,7 +548,7 @@ static const struct trial doubtful = {
     .steps = PROCEDURE("ordinary") STEP("10-20", "preserved", "")
         STEP("10-21", "served", ",'party':4,'way':'publication'"),
     .findings = FOUND(3, "'text':'略'") "," FOUND(7, "'text':'略'") ",'party-4':{'result':'joint'}",
-    .choices = {true, 10, 1, 2}};
+    .choices = {true, 10, 1, 2, false}};
 
 static void an_open_question_grants_nothing(void **state)
 {

@@ -115,7 +115,7 @@ const submitOperativePart = async (answers: Values) => {
 }
 const compareWithPaper = (answers: Values) => {
   const params = { path: pickCaseKeyFields(courtCase.value!) }
-  const body = { ...answers, kind: form.value?.kind }
+  const body = { ...answers, kind: form.value!.kind }
   return getDataOrThrow(court.POST(`${URL}/comparison`, { params, body }))
 }
 const confirmOrEditOperativePart = () => {

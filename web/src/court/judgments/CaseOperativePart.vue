@@ -49,7 +49,7 @@ const submitOperativePart = (answers: Values) => {
   )
 }
 const compareWithPaper = (answers: Values) => {
-  const body = { ...answers, kind: form.value?.kind }
+  const body = { ...answers, kind: form.value!.kind }
   return getDataOrThrow(court.POST(`${URL}/comparison`, { params: { path: path.value }, body }))
 }
 /** Closes the form and scrolls to the top of the page, where the case's next step is shown. */
