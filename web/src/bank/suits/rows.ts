@@ -122,8 +122,7 @@ export const suitToListRow = (suit: ListedSuit): SuitListRow => {
     state: suitStateBadge(suit) ?? { word: suit.label, tone: TONES[suit.state] ?? 'wait' },
     reason:
       recordsChangedNote(suit) ??
-      (suit.owed?.stopped &&
-        `${describeStoppedSum(suit.owed)}，${suit.filed?.case_number ?? suit.reference}`) ??
+      (suit.owed?.stopped && describeStoppedSum(suit.owed)) ??
       suit.filed?.case_number ??
       `${suit.reference}，${suit.taken_over ? '依法院清单接管' : suit.drafted_by + '起草'}`,
   }
