@@ -44,7 +44,7 @@ def versions(chain: CourtPlatform, desk: CourtCommands, filer: FilingClient,
     check("and stands behind it in the list", [f["reference"] for f in after] == ["R1"], after)
 
 
-def months_later(chain: CourtPlatform, desk: CourtCommands) -> list[str]:
+def months_later(chain: CourtPlatform, desk: CourtCommands, awaited: str) -> list[str]:
     """What has become of a suit that nobody has decided, once its last day is over."""
     chain.stop("court")
     chain.start_program("court", "court", chain.place / "platform.yaml", {
@@ -52,8 +52,8 @@ def months_later(chain: CourtPlatform, desk: CourtCommands) -> list[str]:
         "ASAN_OPTIONS": "verify_asan_link_order=0"})  # libfaketime comes before it
     until(lambda: desk.act("clerk", "list") != 4)
     time.sleep(3)  # some rounds of the case system's job
-    shown = desk.act("clerk", "show", "R5")
-    return [entry["code"] for entry in shown["status"]["docket"]]
+    return until(lambda: [e["code"] for e in desk.act("clerk", "show", "R5")["status"]["docket"]],
+                 lambda codes: awaited in codes)
 
 
 def chain_again(chain: CourtPlatform, desk: CourtCommands, filer: FilingClient) -> None:
@@ -111,11 +111,11 @@ def main() -> None:
         filer = restore_older_backup(chain, lost(chain, desk, held))
         versions(chain, desk, filer, held)
         check("nothing is registered first while nobody knows what was decided",
-              months_later(chain, desk) == ["received"])
+              months_later(chain, desk, "received") == ["received"])
         chain.stop("court")
         chain_again(chain, desk, chain.start_platform())
         button(chain, port)
-        codes = months_later(chain, desk)
+        codes = months_later(chain, desk, "approved")
         check("and again once it is known", "approved" in codes, codes)
         chain.kill("cases")
         check("it stops when asked", set(chain.stop_all()) == {0})
