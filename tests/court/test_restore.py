@@ -49,6 +49,7 @@ def months_later(chain: CourtPlatform, desk: CourtCommands, awaited: str) -> lis
     chain.stop("court")
     chain.start_program("court", "court", chain.place / "platform.yaml", {
         "LD_PRELOAD": WITH_FAKETIME, "FAKETIME": "+60d",
+        "FAKETIME_DONT_FAKE_MONOTONIC": "1", "FAKETIME_FORCE_MONOTONIC_FIX": "0",
         "ASAN_OPTIONS": "verify_asan_link_order=0"})  # libfaketime comes before it
     until(lambda: desk.act("clerk", "list") != 4)
     time.sleep(3)  # some rounds of the case system's job
