@@ -9,7 +9,7 @@ from reportlab.pdfgen.canvas import Canvas
 
 
 def draw_line(canvas, x, y, line):
-    """The font lacks the dot of names and characters such as 𠮷. A box with their text stands in."""
+    """The font lacks the dot of names, and 𠮷. A box with their text stands in."""
     for number, run in enumerate(re.split("([·\U00010000-\U0010ffff])", line)):
         is_rare = number % 2
         if is_rare:
