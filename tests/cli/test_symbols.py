@@ -9,7 +9,7 @@ from pathlib import Path
 
 where = defaultdict(set)
 for library in sorted((Path(sys.argv[1]) / "src").rglob("*.a")):
-    if "guzheng" in library.name or library.name.endswith(("libnumbers.a", "liblanes.a", "_cold.a")):
+    if "guzheng" in library.name or library.name.endswith(("numbers.a", "lanes.a", "_cold.a")):
         continue
     listed = subprocess.run(["nm", "-g", "--defined-only", library], capture_output=True, text=True,
                             timeout=60, check=True)
