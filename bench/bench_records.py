@@ -56,7 +56,7 @@ def main() -> None:
         loan = loans["long"]
         while len(loan.entries) < count - 1:
             loan.add_repayment("1.00", occurred_at="2026-08-10T08:00:00+08:00")
-        loan.add_chain_end_marker()
+        loan.add_tally()
         log.publish()
         digests, results = upload(world, loan), list[str]()
         page_ms(world, "other")  # signs in

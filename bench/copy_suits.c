@@ -85,7 +85,7 @@ static enum gz_err print_own_line(struct filing *f, struct buf *line)
 static enum gz_err mark_records_as_delivered(struct db *db, int64_t filing_id)
 {
     const struct progress_of_sending_records_to_court d = {
-        .filing_id = filing_id, .delivered_end_marker_id = INT64_MAX, .delivered_s = clock_now().s};
+        .filing_id = filing_id, .delivered_tally_id = INT64_MAX, .delivered_s = clock_now().s};
     return put_progress_of_sending_records_to_court(db, &d);
 }
 

@@ -4,7 +4,7 @@
 #include "app/litigation/lists/loan_and_suit_list_summaries.h"
 #include "app/litigation/settings_shelf.h"
 #include "app/litigation/settlement/refresh_settlement_status.h"
-#include "app/loan/prove_no_loan_record_is_missing.h"
+#include "app/loan/loan_tally.h"
 #include "base/beijing.h"
 #include "host/alarm.h"
 #include "host/host.h"
@@ -36,7 +36,7 @@ struct pre_suit_screening_state {
     int64_t next_settlement_check_ms; /* When the open settlement offers are next refreshed. */
     /* When the job next records how many evidence records each loan has. The counts let a court
      * detect missing records. */
-    int64_t next_marker_check_ms;
+    int64_t next_tally_check_ms;
 };
 
 /* Rebuilds outdated cached suit summaries. This checks all suits, which is costly, so it normally
@@ -65,24 +65,23 @@ static enum gz_err refresh_settlement_offers_if_due(struct litigation_context   
 /* For a batch of loans, records how many evidence records each loan has, so that a court can detect
  * missing ones. Returns whether more loans are waiting. A failure does not delay the job's other
  * work. */
-static bool write_due_completeness_markers(const struct litigation_context *l,
-                                           struct pre_suit_screening_state *s)
+static bool record_due_tallies(const struct litigation_context *l,
+                               struct pre_suit_screening_state *s)
 {
-    struct completeness_marker_batch_result r;
-    if (!job_is_due(s->next_marker_check_ms) || !completeness_marker_is_allowed_now(l->bank))
-        return false;
-    const enum gz_err e = add_completeness_markers_to_due_loans(l->bank, l->db, &r);
+    struct loan_tally_result r;
+    if (!job_is_due(s->next_tally_check_ms) || !loan_tally_is_allowed(l->bank)) return false;
+    const enum gz_err e = loan_tally_record_due(l->bank, l->db, &r);
     if (e == GZ_OK) {
         alarm_clear(ALARM_SCREENING_FAILED, "tallies");
         if (r.recorded > 0 && l->on_new_records != NULL) l->on_new_records(l->ctx);
-        s->next_marker_check_ms = r.has_more ? 0 : clock_monotonic_ms() + TALLIES_MS;
+        s->next_tally_check_ms = r.has_more ? 0 : clock_monotonic_ms() + TALLIES_MS;
         return r.has_more;
     }
     const bool is_passing = e == GZ_BUSY || outage_explains(e);
     if (!is_passing)
         alarm_raise(ALARM_SCREENING_FAILED, "tallies", "screening", "tallies are not recorded: %s",
                     err_name(e));
-    s->next_marker_check_ms = clock_monotonic_ms() + (is_passing ? BUSY_MS : TROUBLE_MS);
+    s->next_tally_check_ms = clock_monotonic_ms() + (is_passing ? BUSY_MS : TROUBLE_MS);
     return false;
 }
 
@@ -104,7 +103,7 @@ static enum gz_err screen_loans_and_refresh_caches(struct screening_job_options 
     /* For loans in default, the bank records how many records the loan has, so that a court can
      * detect missing ones. This waits until all new records have been checked, because one of them
      * may show that the default has ended. */
-    const bool has_tallies = !r.has_more && write_due_completeness_markers(l, s);
+    const bool has_tallies = !r.has_more && record_due_tallies(l, s);
     const bool has_work = r.loans_due_n + suits > 0 || has_days || has_tallies;
     *wait_ms = r.has_more || (has_work && r.new_records_n < STREAM_RECORDS) ? 0 : POLL_MS;
     if (o->suit_list == NULL) return GZ_OK;

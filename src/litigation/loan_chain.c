@@ -7,8 +7,7 @@
 
 /* --- writing and parsing the bank's list of a loan's newest records --------------------------- */
 
-enum gz_err append_newest_record_id_and_hash_as_line(const struct newest_loan_record_id_and_hash *m,
-                                                     struct buf *lines)
+enum gz_err tally_line_append(const struct tally_line *m, struct buf *lines)
 {
     char fingerprint[2 * HASH_SIZE + 1];
     text_to_hex(BYTES_OF(m->fingerprint.b), fingerprint);
@@ -24,14 +23,13 @@ static struct bytes pop_text_until_separator(struct bytes *rest, uint8_t separat
     return head;
 }
 
-enum gz_err pop_newest_record_id_and_hash_from_text(struct bytes                          *lines,
-                                                    struct newest_loan_record_id_and_hash *out)
+enum gz_err tally_line_take(struct bytes *lines, struct tally_line *out)
 {
     if (lines->n == 0) return GZ_MISSING;
     struct bytes       line = pop_text_until_separator(lines, '\n');
     const struct bytes handle = pop_text_until_separator(&line, ' '),
                        seq = pop_text_until_separator(&line, ' ');
-    struct newest_loan_record_id_and_hash m = {0};
+    struct tally_line m = {0};
     if (handle.n != ENTRY_MATTER_SIZE || !text_is_plain(handle)) return GZ_MALFORMED;
     memcpy(m.group_id, handle.p, handle.n);
     TRY(text_to_u64(seq, INT64_MAX, &m.seq));

@@ -1,7 +1,7 @@
 /* Describes whether a court holds all records of a sued loan (还款记录完整性). Records are numbered
  * consecutively, so a gap reveals a missing one. Records attached to the loan later have their own
  * number sequences. Omitting the newest records would leave no gap, so the bank regularly records
- * the last number of each sequence as evidence (记录清点). Pure. */
+ * the last number of each sequence in a tally (记录清点). Pure. */
 #pragma once
 #include "base/date.h"
 #include "core/verify_set.h"
@@ -22,29 +22,25 @@ enum {
  * calculation. False for correction records. */
 bool record_kind_affects_claim(struct bytes kind);
 
-/* Identifies the last record of one numbered sequence of a loan's records. The bank regularly
- * records these as evidence, so that a court can tell if the newest records are missing. */
-struct newest_loan_record_id_and_hash {
+/* One line of a tally: the last record of a joined matter. */
+struct tally_line {
     char        group_id[ENTRY_MATTER_SIZE + 1];
     uint64_t    seq;
     struct hash fingerprint;
 };
 /* Appends a line with a loan record's group id, sequence number and hash in hex. The record is the
  * newest in its group. Lines are separated by line feeds. */
-enum gz_err append_newest_record_id_and_hash_as_line(const struct newest_loan_record_id_and_hash *m,
-                                                     struct buf *lines);
+enum gz_err tally_line_append(const struct tally_line *m, struct buf *lines);
 /* Removes the first line from `lines` and parses it as a loan record's group id, sequence number
  * and hash. GZ_MISSING: no line is left. GZ_MALFORMED: the line has another format. */
-enum gz_err pop_newest_record_id_and_hash_from_text(struct bytes                          *lines,
-                                                    struct newest_loan_record_id_and_hash *out);
+enum gz_err tally_line_take(struct bytes *lines, struct tally_line *out);
 
 /* Whether a court has all of a loan's records. If several values apply, the first one is the
  * verdict. The values' numbers are stored, so they must not change. */
 enum loan_records_completeness_verdict {
     CHAIN_NONE,         /* the bank has delivered none of the loan's records */
     CHAIN_CONTRADICTED, /* two of the loan's records contradict each other */
-    /* The numbering of the loan's records has a gap, or the bank never declared which record is the
-     * last. */
+    /* The numbering of the loan's records has a gap, or there is no tally. */
     CHAIN_GAP,
     /* A record hides a field that is needed to calculate the claim or to check completeness. */
     CHAIN_WITHHELD,
@@ -74,16 +70,14 @@ struct record_number_range {
     size_t   group_number;
     uint64_t from, to;
 };
-/* A period after the borrower's default for which the loan has no record, so that the court cannot
- * rule out omissions. Records that were attached to the loan only later do not count. */
+/* A period after the borrower's default in which the court cannot rule out omissions. */
 struct period_without_records {
     struct date from, to;
     int         length_days;
 };
 struct loan_records_completeness {
     enum loan_records_completeness_verdict verdict;
-    /* The last date on which the bank provably declared which of the loan's records are the newest;
-     * year 0: never. */
+    /* The newest tally's proven day; year 0: there is none. */
     struct date                            as_of;
     size_t                                 entries_n;
     /* How many of the loan's records play no part in calculating the claim. */

@@ -16,7 +16,7 @@
  * loan is merged into this one. */
 #define LOAN_SIZE(loan)                                                                            \
     "(SELECT sum(lm.last_seq) FROM matter lm WHERE lm.id IN " MATTERS_OF(loan) ")"
-/* SQL for the number of a loan's records, not counting the "end of records" markers (kind
+/* SQL for the number of a loan's records, not counting the tallies (kind
  * loan.tally), which carry no data. It works only in a bank's database. */
 #define LOAN_REVISION(loan)                                                                        \
     "(SELECT sum(lm.last_seq - coalesce(lt.tallies, 0)) FROM matter lm"                            \

@@ -39,7 +39,7 @@ class Case:
         return [e for e in self.status()["docket"] if e["code"] == code]
 
     def deliver(self):
-        self.loan.add_chain_end_marker()
+        self.loan.add_tally()
         answer = self.world.deliver_loan_records(self.reference, self.loan.entries)
         assert answer[0] == 200, answer
 
@@ -124,7 +124,7 @@ def check_omitted(case):
 
     case.act("clear", issue="topic-5")
     case.loan.add("evidence.note")
-    world.deliver_loan_records(case.reference, [case.loan.add_chain_end_marker()])
+    world.deliver_loan_records(case.reference, [case.loan.add_tally()])
     check("a chain that breaks afterwards does not hide the repayment",
           case.rulings() == [("50000.00", "open")] and ("repayment", "topic-5") in case.obstacles())
     case.act("adopt", keys=case.open_keys())
@@ -253,7 +253,7 @@ def check_reopened(case):
 
     def repay_and_deliver(amount):
         case.loan.add_repayment(amount)
-        case.loan.add_chain_end_marker()
+        case.loan.add_tally()
         return world.deliver_loan_records(case.reference, case.loan.entries)[0]
 
     world = case.world
@@ -304,7 +304,7 @@ def check_batch(world):
     batch = world.call_as_staff("clerk", "batches")[1]["batches"][0]
     rest = [row["reference"] for row in batch["rest"]]
     cases[rest[0]].loan.add("evidence.note")
-    world.deliver_loan_records(rest[0], [cases[rest[0]].loan.add_chain_end_marker()])
+    world.deliver_loan_records(rest[0], [cases[rest[0]].loan.add_tally()])
     for reference in cases.keys() - {rest[0]}:
         cases[reference].deliver()
     check("clean deliveries leave the versions that the clerk has seen valid", all(

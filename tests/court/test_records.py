@@ -178,7 +178,7 @@ def check_replaced(world, loan, other):
         f"{loan.handle}-27.gzcert": log.certificate(forged.entries[-1], is_redated=True)})
     check("an old tally under a new checkpoint keeps its day",
           (result(answer), answer[1]["as_of"]) == ("stale", "2026-08-07"), answer)
-    answer = world.deliver_loan_records("forging", [forged.add_chain_end_marker()])
+    answer = world.deliver_loan_records("forging", [forged.add_tally()])
     shown = records_of(world, "forging")
     check("a replaced repayment leaves an uncovered period", result(answer) == "whole" and
           (shown["entries"], shown["is_green"], shown["uncovered"]) ==
@@ -221,7 +221,7 @@ def check_joined(world, loan):
     answer = world.deliver_loan_records("honest", joined.entries)
     check("a matter that no tally names does not belong", is_refused(answer, 400, "不属于本案"))
     answer = world.deliver_loan_records("honest",
-                                        [loan.add_chain_end_marker(joined), *joined.entries[:2]])
+                                        [loan.add_tally(joined), *joined.entries[:2]])
     check("a joined matter without its last entry is a gap", result(answer) == "gap" and
           held(answer) == {loan.handle: 37, joined.handle: 2}, answer)
     check("its numbers do not conflict with the head's",
@@ -230,15 +230,15 @@ def check_joined(world, loan):
 
 
 def check_restore_and_lag(world, loan, joined):
-    lost = loan.add_chain_end_marker(joined)
+    lost = loan.add_tally(joined)
     world.writer.publish()
     world.plaintiff = restore_older_backup(
         world, lambda filer: world.deliver_loan_records("honest", [lost], filer))
-    answer = world.deliver_loan_records("honest", [loan.add_chain_end_marker(joined)])
+    answer = world.deliver_loan_records("honest", [loan.add_tally(joined)])
     check("a restored court asks for what it has lost", held(answer)[loan.handle] == 37, answer)
     check("and is whole with it", result(world.deliver_loan_records("honest", [lost])) == "whole")
     world.stop("court-high")  # the platform copies the log from this witness
-    ahead = [loan.add_chain_end_marker(joined)]
+    ahead = [loan.add_tally(joined)]
     answer = world.post_loan_records("honest", ahead)
     check("an entry beyond the court's copy is put off", is_refused(answer, 503, "尚未同步"),
           answer)
@@ -317,7 +317,7 @@ def main():
         world.start_court()
         world.simulate_default_period(loans.values(), repaying_loans=loans.values())
         for reference, loan in loans.items():
-            loan.add_chain_end_marker()
+            loan.add_tally()
             world.file_suit(reference, loan, batch="sandbox:accept" if loan is not showing else "B")
         world.case_number("honest")
         check("the rules announce deliveries",

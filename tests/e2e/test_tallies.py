@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """A running bank tallies its loans in default until the court decides, and nobody else can.
-tests/app/loan/test_completeness_marker.c checks the schedule day by day."""
+tests/app/loan/test_loan_tally.c checks the schedule day by day."""
 from datetime import datetime, timedelta
 
 from support.bank.reminding_bank import set_clock

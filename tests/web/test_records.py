@@ -23,7 +23,7 @@ def main():
         world.simulate_default_period([loans["clean"], loans["omitting"]], [loans["omitting"]])
         for reference, loan in loans.items():
             world.file_suit(reference, loan, elements=complaint_elements(loan))
-            loan.add_chain_end_marker()
+            loan.add_tally()
             answer = world.deliver_loan_records(reference, loan.entries)
             assert answer[0] == 200, answer
         number = world.case_number("later")
@@ -33,7 +33,7 @@ def main():
         world.advance_to_day("10-09")
         until(lambda: world.plaintiff.get("/v1/filings")[0] == 200)
         loans["later"].add_repayment("10781.59", "3697.50", "5437.50", compound="83.41")
-        loans["later"].add_chain_end_marker()
+        loans["later"].add_tally()
         answer = world.deliver_loan_records("later", loans["later"].entries)
         assert answer[0] == 200, answer
         environment = {

@@ -13,7 +13,7 @@ app_sources += files(
   'loan_access_scope.c',
   'conflicting_borrowers.c',
   'loan_calculation_input.c',
-  'prove_no_loan_record_is_missing.c',
+  'loan_tally.c',
   'customer_loan_summary.c',
   'opened_rows.c',
   'party_visible_records.c',

@@ -31,27 +31,25 @@ static void add_record_group(struct loan_record_groups *m, struct bytes handle, 
     memcpy(m->all[m->n++].handle, handle.p, handle.n);
 }
 
-static bool declares_last_record_of_group(const struct loan_record_at_court *last_records_list,
+static bool declares_last_record_of_group(const struct loan_record_at_court *tally,
                                           const struct loan_record_group    *group)
 {
-    struct newest_loan_record_id_and_hash named;
-    for (struct bytes rest = last_records_list->listed_groups;
-         pop_newest_record_id_and_hash_from_text(&rest, &named) == GZ_OK;)
+    struct tally_line named;
+    for (struct bytes rest = tally->listed_groups; tally_line_take(&rest, &named) == GZ_OK;)
         if (strcmp(named.group_id, group->handle) == 0) return true;
-    return bytes_eq(last_records_list->group_handle, bytes_str(group->handle));
+    return bytes_eq(tally->group_handle, bytes_str(group->handle));
 }
 
 static void add_record_groups_declared_by_bank(struct loan_record_groups         *groups,
-                                               const struct loan_record_at_court *last_records_list)
+                                               const struct loan_record_at_court *tally)
 {
-    struct newest_loan_record_id_and_hash named;
-    bool                                  is_of_suit = false;
+    struct tally_line named;
+    bool              is_of_suit = false;
     for (size_t i = 0; i < groups->n && groups->all[i].is_in_evidence && !is_of_suit; i++)
-        is_of_suit = declares_last_record_of_group(last_records_list, &groups->all[i]);
+        is_of_suit = declares_last_record_of_group(tally, &groups->all[i]);
     if (!is_of_suit) return;
-    add_record_group(groups, last_records_list->group_handle, false);
-    for (struct bytes rest = last_records_list->listed_groups;
-         pop_newest_record_id_and_hash_from_text(&rest, &named) == GZ_OK;)
+    add_record_group(groups, tally->group_handle, false);
+    for (struct bytes rest = tally->listed_groups; tally_line_take(&rest, &named) == GZ_OK;)
         add_record_group(groups, bytes_str(named.group_id), false);
 }
 
@@ -67,7 +65,7 @@ void loan_record_groups_of_suit(const struct loan_record_at_court *records, size
     }
     if (!has_contract) out->n = 0;
     for (const struct loan_record_at_court *l = records; l < records + n; l++)
-        if (l->role == COURT_RECORD_LAST_RECORDS_LIST) add_record_groups_declared_by_bank(out, l);
+        if (l->role == COURT_RECORD_TALLY) add_record_groups_declared_by_bank(out, l);
 }
 
 /* --- sorting the suit's records --------------------------------------------------------------- */
@@ -83,7 +81,7 @@ struct completeness_check_state {
     struct loan_record_groups             *groups;
     /* From time to time the bank writes a record that declares which of the loan's records are the
      * newest. This is the latest such declaration that the court has received, or NULL. */
-    const struct loan_record_at_court     *last_records_list;
+    const struct loan_record_at_court     *tally;
     /* A loan's records may be split into several groups; this is the index of the main one */
     size_t                                 main_group_index;
     size_t                                 n;
@@ -115,12 +113,11 @@ static void sort_suit_records_by_group(struct completeness_check_state *c)
 {
     const struct loan_record_at_court *end = c->input->records + c->input->records_n;
     for (const struct loan_record_at_court *l = c->input->records; l < end; l++)
-        if (l->role == COURT_RECORD_LAST_RECORDS_LIST && l->is_delivered &&
-            l->proven_on.year != 0 && loan_record_groups_contain(c->groups, l->group_handle))
-            c->last_records_list = l;
-    if (c->last_records_list != NULL)
-        c->main_group_index =
-            find_record_group_index(c->groups, c->last_records_list->group_handle);
+        if (l->role == COURT_RECORD_TALLY && l->is_delivered && l->proven_on.year != 0 &&
+            loan_record_groups_contain(c->groups, l->group_handle))
+            c->tally = l;
+    if (c->tally != NULL)
+        c->main_group_index = find_record_group_index(c->groups, c->tally->group_handle);
     for (const struct loan_record_at_court *l = c->input->records; l < end; l++) {
         const size_t position = find_record_group_index(c->groups, l->group_handle);
         if (position < c->groups->n)
@@ -197,12 +194,11 @@ struct last_record_declared_by_bank {
 };
 
 static void collect_last_records_declared_by_bank(
-    const struct completeness_check_state *c, const struct loan_record_at_court *last_records_list,
+    const struct completeness_check_state *c, const struct loan_record_at_court *tally,
     struct last_record_declared_by_bank *last_record_by_group)
 {
-    struct newest_loan_record_id_and_hash named;
-    for (struct bytes rest = last_records_list->listed_groups;
-         pop_newest_record_id_and_hash_from_text(&rest, &named) == GZ_OK;) {
+    struct tally_line named;
+    for (struct bytes rest = tally->listed_groups; tally_line_take(&rest, &named) == GZ_OK;) {
         const size_t position = find_record_group_index(c->groups, bytes_str(named.group_id));
         if (position == c->groups->n) continue;
         const size_t joined = group_index_to_group_number(c, position),
@@ -224,7 +220,7 @@ static void list_missing_record_numbers(const struct completeness_check_state *c
     struct last_record_declared_by_bank ends[CHAIN_MATTERS_MAX] = {0};
     size_t                              i = 0;
     for (size_t k = 0; k < c->n; k++)
-        if (c->sorted_records[k].record->role == COURT_RECORD_LAST_RECORDS_LIST)
+        if (c->sorted_records[k].record->role == COURT_RECORD_TALLY)
             collect_last_records_declared_by_bank(c, c->sorted_records[k].record, ends);
     for (size_t joined = 0; joined < c->groups->n; joined++) {
         uint64_t next = 1;
@@ -242,24 +238,23 @@ static void list_missing_record_numbers(const struct completeness_check_state *c
     }
 }
 
-static bool is_newest_records_statement_readable(
-    const struct loan_record_at_court *last_records_list)
+static bool is_tally_readable(const struct loan_record_at_court *tally)
 {
-    struct newest_loan_record_id_and_hash named;
-    struct bytes                          rest = last_records_list->listed_groups;
-    enum gz_err                           e = GZ_OK;
-    while (e == GZ_OK) e = pop_newest_record_id_and_hash_from_text(&rest, &named);
-    return e == GZ_MISSING && !last_records_list->hides_listed_groups;
+    struct tally_line named;
+    struct bytes      rest = tally->listed_groups;
+    enum gz_err       e = GZ_OK;
+    while (e == GZ_OK) e = tally_line_take(&rest, &named);
+    return e == GZ_MISSING && !tally->hides_listed_groups;
 }
 
 /* Whether the bank has failed to declare the last record of each of the loan's record groups. Also
  * true if the list of groups is full, because further groups may have been left out. */
 static bool bank_did_not_declare_where_records_end(const struct completeness_check_state *c)
 {
-    if (c->last_records_list == NULL || c->groups->n == CHAIN_MATTERS_MAX) return true;
+    if (c->tally == NULL || c->groups->n == CHAIN_MATTERS_MAX) return true;
     for (size_t i = 0; i < c->groups->n; i++)
-        if (!declares_last_record_of_group(c->last_records_list, &c->groups->all[i]))
-            return is_newest_records_statement_readable(c->last_records_list);
+        if (!declares_last_record_of_group(c->tally, &c->groups->all[i]))
+            return is_tally_readable(c->tally);
     return false;
 }
 
@@ -268,7 +263,7 @@ static bool bank_did_not_declare_where_records_end(const struct completeness_che
  * that the bank has dropped since. */
 static bool record_hides_required_field(const struct loan_record_at_court *l)
 {
-    if (l->role == COURT_RECORD_LAST_RECORDS_LIST) return !is_newest_records_statement_readable(l);
+    if (l->role == COURT_RECORD_TALLY) return !is_tally_readable(l);
     if (l->role != COURT_RECORD_AFFECTS_CLAIM) return false;
     const uint64_t needed = loan_kinds[l->kind].required_fields |
                             (l->must_disclose_new_value ? LOAN_FIELD_BIT(LOAN_VALUE) : 0);
@@ -322,8 +317,8 @@ static bool record_proves_none_omitted_earlier(const struct completeness_check_s
                                                size_t                                 group_index,
                                                struct record_group_listing_tracker   *t)
 {
-    struct newest_loan_record_id_and_hash named;
-    const bool                            is_loan =
+    struct tally_line named;
+    const bool        is_loan =
         l->is_evidence && (l->kind == LOAN_KIND_CONTRACT || l->kind == LOAN_KIND_DRAWDOWN);
     t->has_contract_or_drawdown |= is_loan;
     if (group_index != c->main_group_index) {
@@ -332,14 +327,13 @@ static bool record_proves_none_omitted_earlier(const struct completeness_check_s
         t->unlisted_groups_n++;
         return false;
     }
-    for (struct bytes rest = l->listed_groups;
-         pop_newest_record_id_and_hash_from_text(&rest, &named) == GZ_OK;) {
+    for (struct bytes rest = l->listed_groups; tally_line_take(&rest, &named) == GZ_OK;) {
         const size_t other = find_record_group_index(c->groups, bytes_str(named.group_id));
         if (other == c->groups->n) continue;
         t->unlisted_groups_n -= t->group_listing[other] == GROUP_UNLISTED;
         t->group_listing[other] = GROUP_LISTED;
     }
-    return l == c->last_records_list || (t->has_contract_or_drawdown && t->unlisted_groups_n == 0);
+    return l == c->tally || (t->has_contract_or_drawdown && t->unlisted_groups_n == 0);
 }
 
 /* Lists the periods in which the loan has no records, since the bank may have omitted records
@@ -393,8 +387,8 @@ enum gz_err record_completeness_check(const struct completeness_check_input *q,
     for (size_t i = 0; i < c.n; i++)
         out->non_claim_entries_n += placed[i].record->role != COURT_RECORD_AFFECTS_CLAIM;
     find_last_record_received_without_gap(&c);
-    if (c.last_records_list != NULL) {
-        out->as_of = c.last_records_list->proven_on;
+    if (c.tally != NULL) {
+        out->as_of = c.tally->proven_on;
         list_periods_without_records(&c);
     }
     TRY(detect_conflicting_records(&c, &has_conflict));

@@ -11,7 +11,7 @@ enum record_role_in_completeness_check {
     COURT_RECORD_OTHER,
     COURT_RECORD_AFFECTS_CLAIM, /* a record that claims are calculated from, or a correction of one
                                  */
-    COURT_RECORD_LAST_RECORDS_LIST,
+    COURT_RECORD_TALLY,
 };
 /* One of a loan's records as the court sees it, with only the fields that the bank has
  * disclosed. */
@@ -29,11 +29,9 @@ struct loan_record_at_court {
     bool         is_delivered; /* the bank has delivered the record to the court */
     bool         is_evidence;  /* a party has submitted the record as evidence */
     bool         has_undelivered_correction;
-    /* The last record of each of the loan's other record groups, one per line. Set only in the
-     * special record with which the bank declares a loan's newest records. */
+    /* A tally's lines, each with the last record of a joined matter. */
     struct bytes listed_groups;
-    /* True if this record lists the loan's newest records, but the bank may have withheld part of
-     * that list from the court. */
+    /* The record is a tally whose lines the bank may have withheld. */
     bool         hides_listed_groups;
 };
 

@@ -70,9 +70,7 @@ const char schema_screening_queue[] =
     ") STRICT;"
     "INSERT INTO look_feed SELECT 1, coalesce(max(id), 0), 0, 0, 0, 0 FROM record;";
 
-/* Creates the schedule for adding "end of records" markers to loans
- * (end_of_loan_records_marker_schedule.h). Such a marker proves to a court that the bank has
- * withheld none of the loan's latest records. */
+/* Creates the schedule of tallies (tally_plan.h). */
 const char schema_tally_plans[] = "CREATE TABLE tally_plan ("
                                   " loan_id INTEGER PRIMARY KEY REFERENCES matter (id),"
                                   " default_day INTEGER NOT NULL,"

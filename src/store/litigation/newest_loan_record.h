@@ -1,5 +1,5 @@
 /* Finds out whether a loan has received records since a given time or sequence number, without
- * decrypting anything. The "end of records" markers that the program adds for courts are
+ * decrypting anything. The tallies that the program adds for courts are
  * ignored. */
 #pragma once
 #include "store/db/db.h"

@@ -45,7 +45,7 @@ static enum gz_err store_screening_queue_progress(struct db                     
 }
 
 /* Queues a check of whether the bank can sue for each loan that is affected by the records, changes
- * and settings between the progress marks `from` and `to`. "End of records" markers and the
+ * and settings between the progress marks `from` and `to`. Tallies and the
  * exhibits that a draft suit creates are ignored. If the clock was set back to an earlier date, all
  * loans are queued, because their checks were scheduled too late. */
 enum gz_err screening_queue_enqueue_changed_loans(struct db                             *db,

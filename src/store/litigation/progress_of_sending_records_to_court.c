@@ -16,9 +16,9 @@ enum gz_err get_progress_of_sending_records_to_court(
     out->filing_version = column_u64(&q, 0);
     out->loan_record_count = column_u64(&q, 1);
     out->due_s = column_i64(&q, 2);
-    out->delivered_end_marker_id = column_i64(&q, 3);
+    out->delivered_tally_id = column_i64(&q, 3);
     out->delivered_s = column_i64(&q, 4);
-    out->pending_end_marker_id = column_i64(&q, 5);
+    out->pending_tally_id = column_i64(&q, 5);
     TRY(column_text(&q, 6, out->audited_zip_hash, sizeof out->audited_zip_hash));
     out->failing_since_s = column_i64(&q, 7);
     return column_text(&q, 8, out->last_error, sizeof out->last_error);
@@ -31,8 +31,8 @@ enum gz_err put_progress_of_sending_records_to_court(
                               ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
     TRY(DB_RUN(db, "DELETE FROM record_delivery WHERE filing_id = ?", d->filing_id));
     return DB_RUN(db, sql, d->filing_id, d->filing_version, d->loan_record_count, d->due_s,
-                  d->delivered_end_marker_id, d->delivered_s, d->pending_end_marker_id,
-                  d->audited_zip_hash, d->failing_since_s, d->last_error);
+                  d->delivered_tally_id, d->delivered_s, d->pending_tally_id, d->audited_zip_hash,
+                  d->failing_since_s, d->last_error);
 }
 
 enum gz_err next_suit_with_records_to_send_to_court(struct db *db, int64_t now_s,

@@ -18,13 +18,13 @@ struct progress_of_sending_records_to_court {
      * has changed since, sending is due again. */
     uint64_t filing_version, loan_record_count;
     int64_t  due_s;
-    /* The ID of the newest "end of records" marker that the court has accepted. Such a marker
+    /* The ID of the newest tally that the court has accepted. Such a tally
      * closes each transfer of a loan's records. */
-    int64_t  delivered_end_marker_id;
+    int64_t  delivered_tally_id;
     /* The time up to which the court last received the loan's complete records. */
     int64_t  delivered_s;
-    /* The ID of the "end of records" marker that closes the transfer now in progress. */
-    int64_t  pending_end_marker_id;
+    /* The ID of the tally that closes the transfer now in progress. */
+    int64_t  pending_tally_id;
     /* The SM3 hash of the last ZIP of records whose sending was written to the audit log. */
     char     audited_zip_hash[2 * HASH_SIZE + 1];
     /* Since when sending records to the court has been failing. */

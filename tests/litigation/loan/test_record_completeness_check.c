@@ -66,12 +66,11 @@ static struct loan_record_at_court *add_tally_to(const char *head, const char *n
     DEFER(buf_fini) struct buf         text = {0};
     const struct loan_record_at_court *joined = last_of(named);
     struct loan_record_at_court       *tally = add_link(head, LOAN_KINDS, day);
-    tally->role = COURT_RECORD_LAST_RECORDS_LIST;
+    tally->role = COURT_RECORD_TALLY;
     if (joined == NULL) return tally;
-    struct newest_loan_record_id_and_hash line = {.seq = joined->item.seq,
-                                                  .fingerprint = joined->item.fingerprint};
+    struct tally_line line = {.seq = joined->item.seq, .fingerprint = joined->item.fingerprint};
     memcpy(line.group_id, named, ENTRY_MATTER_SIZE);
-    assert_ok(append_newest_record_id_and_hash_as_line(&line, &text));
+    assert_ok(tally_line_append(&line, &text));
     tally->listed_groups = (struct bytes){memcpy(loan.matters[loan.n - 1], text.p, text.n), text.n};
     return tally;
 }
@@ -341,14 +340,14 @@ static void a_matter_beyond_the_limit_is_not_lost(void **state)
     add_tally(day_in_2026(7, 2));
     leave_out(20);
     for (size_t i = 1; i < CHAIN_MATTERS_MAX; i++) {
-        struct newest_loan_record_id_and_hash line = {.seq = 1};
+        struct tally_line line = {.seq = 1};
         (void)snprintf(handles[i], sizeof handles[i], "%022zu", i);
         struct loan_record_at_court *filler =
             add_link(handles[i], LOAN_KIND_NOTICE, day_in_2026(7, 3));
         filler->is_evidence = true;
         line.fingerprint = filler->item.fingerprint;
         memcpy(line.group_id, handles[i], ENTRY_MATTER_SIZE);
-        assert_ok(append_newest_record_id_and_hash_as_line(&line, &named));
+        assert_ok(tally_line_append(&line, &named));
     }
     add_tally(day_in_2026(7, 3))->listed_groups = buf_bytes(&named);
     assert_int_equal(result_on(day_in_2026(7, 3)), CHAIN_GAP);

@@ -201,7 +201,7 @@ class LoanEntryChain:
         self.log.waiting.append(self.entries[-1])
         return self.entries[-1]
 
-    def add_chain_end_marker(self, *related_loans):
+    def add_tally(self, *related_loans):
         lines = [f"{m.handle} {len(m.entries)} {m.entries[-1].fingerprint.hex()}"
                  for m in related_loans]
         return self.add(TALLY, {"matters": "\n".join(lines)} if related_loans else {})
@@ -314,7 +314,7 @@ class DishonestBank(CourtPlatform):
                 if day == "07-10":
                     loan.add("loan.notice", {"notice_kind": "催收函", "delivery": "已签收"})
                 elif day != "08-10":
-                    loan.add_chain_end_marker()
+                    loan.add_tally()
                 elif loan in repaying_loans:
                     loan.add_repayment("44084.30", "3697.50", "2175.00", compound="43.20")
                 else:

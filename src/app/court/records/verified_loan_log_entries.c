@@ -354,8 +354,7 @@ static struct loan_record_at_court convert_log_entry_for_completeness_check(
                                          has_correction_not_submitted_to_court(h, e),
                                      .listed_groups = verified_entry_field(e, "matters")};
     if (record_kind_affects_claim(e->entry.kind)) l.role = COURT_RECORD_AFFECTS_CLAIM;
-    if (bytes_eq(e->entry.kind, BYTES_LIT(LOAN_TALLY_KIND)))
-        l.role = COURT_RECORD_LAST_RECORDS_LIST;
+    if (bytes_eq(e->entry.kind, BYTES_LIT(LOAN_TALLY_KIND))) l.role = COURT_RECORD_TALLY;
     l.hides_listed_groups = l.listed_groups.p == NULL && !e->is_fully_disclosed;
     json_object_foreach(e->fields, name, value)
         if (json_string_length(value) > 0)

@@ -31,8 +31,7 @@ static enum gz_err add_records_court_lacks_to_delivery(struct loan_certificate_z
     memcpy(m.handle, stored.handle, sizeof m.handle);
     TRY(loan_sequence_number_as_of_record_id(z->db, matter_id, last_delivered_record_id,
                                              &m.last_seq_at_court));
-    TRY(loan_sequence_number_as_of_record_id(z->db, matter_id, z->end_marker_record.id - 1,
-                                             &m.last_seq));
+    TRY(loan_sequence_number_as_of_record_id(z->db, matter_id, z->tally.id - 1, &m.last_seq));
     m.first_seq = m.next_seq = m.last_seq_at_court + 1;
     POOL_APPEND(&z->pool, z->matters, &m);
     return pool_check_for_failed_allocation(&z->pool);
@@ -42,8 +41,7 @@ enum gz_err certificate_zips_begin(struct loan_certificate_zip_packer *z,
                                    int64_t                             last_delivered_record_id)
 {
     enum gz_err e;
-    for (int64_t id = 0;
-         (e = joined_matter_next(z->db, z->end_marker_record.matter_id, &id)) == GZ_OK;)
+    for (int64_t id = 0; (e = joined_matter_next(z->db, z->tally.matter_id, &id)) == GZ_OK;)
         TRY(add_records_court_lacks_to_delivery(z, id, last_delivered_record_id));
     return e == GZ_MISSING ? GZ_OK : e;
 }
@@ -112,11 +110,10 @@ static enum gz_err add_certificates_of_record_range_to_zip(
 enum gz_err certificate_zips_pack_next(struct loan_certificate_zip_packer *z, struct buf *zip,
                                        size_t *certificate_count)
 {
-    DEFER(zip_writer_fini) struct zip_writer w = {.at.s = z->end_marker_record.received_ms / 1000};
+    DEFER(zip_writer_fini) struct zip_writer w = {.at.s = z->tally.received_ms / 1000};
     enum gz_err                              e = GZ_OK;
     if (z->packed_n++ == 0)
-        TRY(pack_record_certificate(z, z->end_marker_record.matter_id, z->end_marker_record.seq, &w,
-                                    zip));
+        TRY(pack_record_certificate(z, z->tally.matter_id, z->tally.seq, &w, zip));
     for (size_t i = 0; e == GZ_OK && i < z->matters.n; i++)
         e = add_certificates_of_record_range_to_zip(z, &z->matters.all[i], &w, zip);
     if (e != GZ_LIMIT) TRY(e);

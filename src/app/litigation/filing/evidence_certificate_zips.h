@@ -1,6 +1,5 @@
 /* Packs the certificates of a loan's records into ZIP files for a court. Only records that the
- * court lacks are included, plus a final record which states that the loan has no later records so
- * far. */
+ * court lacks are included, plus a tally. */
 #pragma once
 #include <jansson.h>
 
@@ -9,11 +8,11 @@
 #include "store/evidence/record.h"
 
 struct loan_certificate_zip_packer {
-    /* The caller sets `bank`, `db`, `end_marker_record` and `bytes_max`. */
+    /* The caller sets `bank`, `db`, `tally` and `bytes_max`. */
     const struct bank *bank;
     struct db         *db;
     /* The record that marks the end of this delivery; loaded without its content. */
-    struct record      end_marker_record;
+    struct record      tally;
     uint64_t           bytes_max; /* the size limit of one ZIP */
 
     size_t packed_n; /* how many ZIPs were packed */

@@ -12,7 +12,7 @@
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/loan/record_certificate_for_court.h"
-#include "app/loan/prove_no_loan_record_is_missing.h"
+#include "app/loan/loan_tally.h"
 #include "app/record/intake_closed.h"
 #include "app/record/publish_stop.h"
 #include "base/beijing.h"
@@ -50,7 +50,7 @@ static enum gz_err save_delivery_row(struct db                                  
 
 static void reset_delivery_retries(struct progress_of_sending_records_to_court *d)
 {
-    d->pending_end_marker_id = d->failing_since_s = 0;
+    d->pending_tally_id = d->failing_since_s = 0;
     d->last_error[0] = 0;
 }
 
@@ -147,14 +147,13 @@ static enum gz_err calculate_delivery_due_time(const struct filing_sender       
     bool                                is_ended = false;
     TRY(joined_matter_loan(s->db, f->matter_id, &loan_id));
     TRY(loan_count_records(s->db, loan_id, &d->loan_record_count));
-    TRY(has_undelivered_records(s->db, loan_id, d->delivered_end_marker_id,
-                                &facts.has_new_records));
+    TRY(has_undelivered_records(s->db, loan_id, d->delivered_tally_id, &facts.has_new_records));
     TRY(court_status_parse(buf_bytes(&f->status), NULL, &status));
     const int64_t due_s = next_time_to_send_loan_records_to_court(&status.progress, &facts);
     if (due_s != DELIVERY_NEVER) TRY(is_suit_ended_by_staff_entry(s, f, loan_id, &is_ended));
     d->filing_version = f->context.version;
     if (due_s == DELIVERY_NEVER || is_ended) reset_delivery_retries(d);
-    if (d->pending_end_marker_id == 0 && d->failing_since_s <= d->delivered_s)
+    if (d->pending_tally_id == 0 && d->failing_since_s <= d->delivered_s)
         d->due_s = is_ended ? DELIVERY_SUSPENDED : due_s;
     return GZ_OK;
 }
@@ -168,20 +167,18 @@ static enum gz_err ensure_record_marking_end_of_delivery(
 {
     DEFER(record_fini) struct record tally = {0};
     char                             id[ENTRY_ID_SIZE + 1];
-    if (d->pending_end_marker_id != 0)
-        TRY(record_get_head(s->db, d->pending_end_marker_id, &tally));
-    if (d->pending_end_marker_id != 0 && clock_now().s - tally.received_ms / 1000 < DAY_S)
-        return GZ_OK;
-    TRY(completeness_marker_append_to_loan(s->bank, s->db, f->matter_id, id));
+    if (d->pending_tally_id != 0) TRY(record_get_head(s->db, d->pending_tally_id, &tally));
+    if (d->pending_tally_id != 0 && clock_now().s - tally.received_ms / 1000 < DAY_S) return GZ_OK;
+    TRY(loan_tally_record(s->bank, s->db, f->matter_id, id));
     TRY(record_get(s->db, bytes_str(id), &tally));
-    d->pending_end_marker_id = tally.id;
+    d->pending_tally_id = tally.id;
     return GZ_OK;
 }
 
 /* Schedules the next delivery of a sued loan's records to the court. If the delivery is due now,
- * sets *end_marker_id to the ID of the record that marks the end of the records to deliver. */
+ * sets *tally_id to the ID of the record that marks the end of the records to deliver. */
 static enum gz_err schedule_record_delivery(const struct filing_sender *s, int64_t filing_id,
-                                            int64_t *end_marker_id)
+                                            int64_t *tally_id)
 {
     DEFER(filing_fini) struct filing            f = {0};
     struct progress_of_sending_records_to_court d;
@@ -191,7 +188,7 @@ static enum gz_err schedule_record_delivery(const struct filing_sender *s, int64
     const bool is_due = d.due_s > 0 && d.due_s <= clock_now().s;
     if (e == GZ_OK && is_due) e = ensure_record_marking_end_of_delivery(s, &f, &d);
     if (e != GZ_OK) return retry_or_stop_delivery_on_local_error(s->db, &d, e);
-    if (is_due) *end_marker_id = d.pending_end_marker_id;
+    if (is_due) *tally_id = d.pending_tally_id;
     return save_delivery_row(s->db, &d);
 }
 
@@ -224,9 +221,8 @@ static enum gz_err begin_record_delivery_attempt(struct record_delivery_attempt 
     court_name_from_code(sync_state, bytes_str(status.court), x->court_name);
     const uint64_t file_max = court_file_size_limit(sync_state, "code", bytes_str(status.court));
     x->zips.bytes_max = file_max < ZIP_BYTES_MAX ? file_max : ZIP_BYTES_MAX;
-    TRY(record_get_head(x->sender->db, x->delivery.pending_end_marker_id,
-                        &x->zips.end_marker_record));
-    return certificate_zips_begin(&x->zips, x->delivery.delivered_end_marker_id);
+    TRY(record_get_head(x->sender->db, x->delivery.pending_tally_id, &x->zips.tally));
+    return certificate_zips_begin(&x->zips, x->delivery.delivered_tally_id);
 }
 
 /* Writes an audit log entry that loan records were disclosed to the court in an uploaded ZIP file,
@@ -260,10 +256,10 @@ static enum gz_err send_next_records_zip(struct record_delivery_attempt *x)
     struct court_client             *client = &x->sender->client;
     char                             sm3[2 * HASH_SIZE + 1];
     size_t                           count;
-    /* A retry starts with a ZIP file that holds only the delivery's final record. The court's
+    /* A retry starts with a ZIP file that holds only the delivery's tally. The court's
      * response to that file tells the bank which records the court already has. */
-    const bool                       is_query = x->zips.packed_n == 0 &&
-                          x->delivery.delivered_end_marker_id == x->zips.end_marker_record.id;
+    const bool                       is_query =
+        x->zips.packed_n == 0 && x->delivery.delivered_tally_id == x->zips.tally.id;
     TRY(certificate_zips_pack_next(&x->zips, &zip, &count));
     const struct hash digest = hash_of(SUITE_GM, buf_bytes(&zip));
     TRY(upload_file_in_chunks(client, digest, buf_bytes(&zip), x->sender->limits.piece, &x->answer,
@@ -277,7 +273,7 @@ static enum gz_err send_next_records_zip(struct record_delivery_attempt *x)
                                &x->answer));
     x->is_accepted = x->answer.outcome == COURT_DONE;
     if (!x->is_accepted) return GZ_OK;
-    x->delivery.delivered_end_marker_id = x->zips.end_marker_record.id;
+    x->delivery.delivered_tally_id = x->zips.tally.id;
     certificate_zips_skip_to_missing_records(&x->zips, json_object_get(x->answer.body, "matters"));
     return GZ_OK;
 }
@@ -315,7 +311,7 @@ static enum gz_err mark_records_delivered(struct record_delivery_attempt *x)
 {
     struct progress_of_sending_records_to_court *d = &x->delivery;
     const int64_t                                failing_s = d->failing_since_s;
-    d->delivered_s = x->zips.end_marker_record.received_ms / 1000;
+    d->delivered_s = x->zips.tally.received_ms / 1000;
     reset_delivery_retries(d);
     if (!certificate_zips_are_all_received(&x->zips)) {
         d->failing_since_s =
@@ -364,14 +360,13 @@ static enum gz_err postpone_sending_records_if_filings_due(struct loan_record_se
 
 /* Waits up to COSIGN_WAIT_MS for the courts to cosign the record that marks the end of a delivery.
  * If that record is still not cosigned afterwards, the delivery fails and is retried. */
-static enum gz_err wait_until_final_record_cosigned(const struct filing_sender *s,
-                                                    int64_t                     end_marker_id)
+static enum gz_err wait_until_tally_cosigned(const struct filing_sender *s, int64_t tally_id)
 {
     const struct timespec pause = {.tv_nsec = 50 * 1000000};
     const int64_t         until_ms = clock_monotonic_ms() + COSIGN_WAIT_MS;
     while (!s->client.is_stopping && clock_monotonic_ms() < until_ms) {
         struct record tally = {0};
-        TRY(record_get_head(s->db, end_marker_id, &tally));
+        TRY(record_get_head(s->db, tally_id, &tally));
         if (tally.published_ms != 0) break;
         (void)nanosleep(&pause, NULL);
     }
@@ -396,7 +391,7 @@ static enum gz_err send_loan_records_for_next_due_suits(struct loan_record_sende
         if (tally_id > newest_tally) newest_tally = tally_id;
     }
     if (n > 0) s->request_cosigning(s->ctx);
-    if (n > 0) TRY(wait_until_final_record_cosigned(&s->filing_sender, newest_tally));
+    if (n > 0) TRY(wait_until_tally_cosigned(&s->filing_sender, newest_tally));
     for (size_t i = 0; i < n; i++) {
         TRY(postpone_sending_records_if_filings_due(s));
         TRY(deliver_records_of_filing(&s->filing_sender, sync_state, due[i]));

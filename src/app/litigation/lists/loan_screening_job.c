@@ -26,7 +26,7 @@
 #include "store/litigation/loan_change_feed.h"
 #include "store/litigation/pre_suit_screening_queue.h"
 #include "store/litigation/newest_loan_record.h"
-#include "store/litigation/end_of_loan_records_marker_schedule.h"
+#include "store/litigation/tally_plan.h"
 
 enum {
     BATCH_LOANS = 100,
@@ -95,7 +95,7 @@ static enum gz_err queue_changed_loans_for_screening(struct db                  
     open = db;
     TRY(find_changes_since_last_screening(db, hashes, &from, &to, out));
     TRY(screening_queue_enqueue_changed_loans(db, &from, &to));
-    TRY(set_time_when_completeness_markers_began(db, time_to_ms(clock_now())));
+    TRY(tally_plan_set_start(db, time_to_ms(clock_now())));
     open = NULL;
     return db_commit(db);
 }
@@ -448,8 +448,7 @@ static enum gz_err store_screening_batch(struct db *db, struct screening_batch *
         /* A loan in default gets records which prove that none of its evidence is missing. Update
          * their schedule from the day of default, unless the loan's data is unreadable. */
         if (x->needs_history && !x->has_history_failed)
-            TRY(schedule_completeness_markers_for_loan(db, batch->due_loans[i].loan_id,
-                                                       x->default_day));
+            TRY(tally_plan_set_default(db, batch->due_loans[i].loan_id, x->default_day));
         if (x->should_store_history)
             TRY(cached_history_put(db, &(struct cached_loan_history){
                                            .loan_id = batch->due_loans[i].loan_id,

@@ -4,7 +4,7 @@
  * - stores the list summary of each loan in default and of its suits;
  * - stores the history of any loan that may have deadlines (deadline_cache.h);
  * - schedules the records that prove a loan's evidence complete
- *   (app/loan/prove_no_loan_record_is_missing.h).
+ *   (app/loan/loan_tally.h).
  * store/litigation/pre_suit_screening_queue.h defines the order in which loans are screened. */
 #pragma once
 #include "app/litigation/litigation_context.h"

@@ -1,11 +1,10 @@
-#include "store/litigation/end_of_loan_records_marker_schedule.h"
+#include "store/litigation/tally_plan.h"
 
 #include "store/db/sql_query_helpers.h"
 
 #define INSERT_PLAN "INSERT INTO tally_plan (loan_id, default_day, due_day, last_day, tallies)"
 
-enum gz_err schedule_completeness_markers_for_loan(struct db *db, int64_t loan_id,
-                                                   int64_t in_default_since_day)
+enum gz_err tally_plan_set_default(struct db *db, int64_t loan_id, int64_t in_default_since_day)
 {
     static const char start[] =
         INSERT_PLAN " VALUES (?1, ?2, ?2, 0, 0) ON CONFLICT (loan_id) DO UPDATE SET"
@@ -17,24 +16,21 @@ enum gz_err schedule_completeness_markers_for_loan(struct db *db, int64_t loan_i
                                      : DB_RUN(db, start, loan_id, in_default_since_day);
 }
 
-enum gz_err postpone_completeness_marker_of_loan(struct db *db, int64_t loan_id,
-                                                 int64_t next_due_day)
+enum gz_err tally_plan_postpone(struct db *db, int64_t loan_id, int64_t next_due_day)
 {
     return DB_RUN(db, "UPDATE tally_plan SET due_day = ? WHERE loan_id = ?", next_due_day, loan_id);
 }
 
-enum gz_err increment_count_of_completeness_markers(struct db *db, int64_t loan_id,
-                                                    int64_t marker_day)
+enum gz_err tally_plan_count(struct db *db, int64_t loan_id, int64_t tally_day)
 {
     static const char sql[] =
         INSERT_PLAN " VALUES (?, 0, 0, ?, 1) ON CONFLICT (loan_id) DO UPDATE SET"
                     " last_day = excluded.last_day, tallies = tally_plan.tallies + 1";
-    return DB_RUN(db, sql, loan_id, marker_day);
+    return DB_RUN(db, sql, loan_id, tally_day);
 }
 
-enum gz_err list_loans_due_for_completeness_marker(struct db *db, int64_t day, int64_t now_ms,
-                                                   struct end_of_loan_records_marker_schedule *list,
-                                                   size_t max, size_t *n)
+enum gz_err tally_plan_list_due(struct db *db, int64_t day, int64_t now_ms, struct tally_plan *list,
+                                size_t max, size_t *n)
 {
     static const char sql[] =
         "SELECT t.loan_id, t.default_day, t.last_day FROM tally_plan t"
@@ -44,12 +40,11 @@ enum gz_err list_loans_due_for_completeness_marker(struct db *db, int64_t day, i
     DB_QUERY(q, db, sql, day, now_ms, max);
     *n = 0;
     DB_EACH_ROW(q)
-        list[(*n)++] = (struct end_of_loan_records_marker_schedule){
-            column_i64(&q, 0), column_i64(&q, 1), column_i64(&q, 2)};
+        list[(*n)++] = (struct tally_plan){column_i64(&q, 0), column_i64(&q, 1), column_i64(&q, 2)};
     return GZ_OK;
 }
 
-enum gz_err set_time_when_completeness_markers_began(struct db *db, int64_t now_ms)
+enum gz_err tally_plan_set_start(struct db *db, int64_t now_ms)
 {
     static const char sql[] = "INSERT INTO tally_start (id, at_ms) VALUES (1, ?) ON CONFLICT (id)"
                               " DO UPDATE SET at_ms = excluded.at_ms"
@@ -57,19 +52,19 @@ enum gz_err set_time_when_completeness_markers_began(struct db *db, int64_t now_
     return DB_RUN(db, sql, now_ms);
 }
 
-enum gz_err get_time_when_completeness_markers_began(struct db *db, int64_t *at_ms)
+enum gz_err tally_plan_get_start(struct db *db, int64_t *at_ms)
 {
     return DB_VALUE(at_ms, db, "SELECT at_ms FROM tally_start WHERE id = 1");
 }
 
-enum gz_err loan_record_arrival_times_get(struct db *db, int64_t matter_id,
-                                          struct loan_record_arrival_times *out)
+enum gz_err tally_plan_get_arrivals(struct db *db, int64_t matter_id,
+                                    struct tally_plan_arrivals *out)
 {
     static const char sql[] = "SELECT a.received_ms, z.received_ms FROM matter m"
                               " JOIN record a ON a.matter_id = m.id AND a.seq = 1"
                               " JOIN record z ON z.matter_id = m.id AND z.seq = m.last_seq"
                               " WHERE m.id = ?";
     DB_FIRST_ROW(q, db, sql, matter_id);
-    *out = (struct loan_record_arrival_times){column_i64(&q, 0), column_i64(&q, 1)};
+    *out = (struct tally_plan_arrivals){column_i64(&q, 0), column_i64(&q, 1)};
     return GZ_OK;
 }

@@ -1,5 +1,5 @@
 /* When a loan gets tallies, what they hold, and that nothing else notices them. */
-#include "app/loan/prove_no_loan_record_is_missing.h"
+#include "app/loan/loan_tally.h"
 
 #include <sqlite3.h>
 #include <unistd.h>
@@ -62,13 +62,13 @@ static size_t run_job(const struct desk *d)
 {
     const struct litigation_context l = {
         .bank = &d->b->f.bank, .db = d->b->f.db, .settings = d->settings};
-    struct loan_screening_run_result        looks;
-    struct completeness_marker_batch_result tallies;
-    size_t                                  n = 0;
+    struct loan_screening_run_result looks;
+    struct loan_tally_result         tallies;
+    size_t                           n = 0;
     do {
         assert_ok(
             screen_next_batch_of_loans(&l, screening_settings_hashes_of(d->settings), &looks));
-        assert_ok(add_completeness_markers_to_due_loans(l.bank, l.db, &tallies));
+        assert_ok(loan_tally_record_due(l.bank, l.db, &tallies));
         n += tallies.recorded;
     } while (tallies.has_more || count_due_looks(d) > 0);
     return n;
@@ -123,14 +123,14 @@ static void run_sql(const struct desk *d, const char *sql)
 static void use_real_time(const struct installed_bank *b)
 {
     clock_shift_s(0);
-    while (!completeness_marker_is_allowed_now(&b->f.bank)) (void)usleep(1000);
+    while (!loan_tally_is_allowed(&b->f.bank)) (void)usleep(1000);
 }
 
 static void tally_now(struct test_loan x, struct record *out)
 {
     char id[ENTRY_ID_SIZE + 1];
     use_real_time(x.b);
-    assert_ok(completeness_marker_append_to_loan(&x.b->f.bank, x.b->f.db, id_of_loan(x), id));
+    assert_ok(loan_tally_record(&x.b->f.bank, x.b->f.db, id_of_loan(x), id));
     assert_ok(record_get(x.b->f.db, bytes_str(id), out));
 }
 
@@ -216,9 +216,9 @@ static void an_upgrade_or_an_import_is_tallied_on_the_next_morning(void **state)
 
 static void a_destroyed_or_damaged_loan_does_not_block_the_others(void **state)
 {
-    DEFER(desk_fini) struct desk            d;
-    struct completeness_marker_batch_result r;
-    char                                    id[ENTRY_ID_SIZE + 1];
+    DEFER(desk_fini) struct desk d;
+    struct loan_tally_result     r;
+    char                         id[ENTRY_ID_SIZE + 1];
     open_desk(state, "2026-06-30", &d);
     const int64_t gone = id_of_loan(add_defaulted_loan(&d, "HT-1"));
     (void)add_defaulted_loan(&d, "HT-2");
@@ -231,12 +231,12 @@ static void a_destroyed_or_damaged_loan_does_not_block_the_others(void **state)
     run_sql(&d, "UPDATE record SET received_ms = 1 WHERE matter_id = 2 AND seq = 1;"
                 "UPDATE loan_look SET due_ms = 9000000000000");
     set_time(&d, d.day + 7, 7 * 60);
-    do assert_ok(add_completeness_markers_to_due_loans(&d.b->f.bank, d.b->f.db, &r));
+    do assert_ok(loan_tally_record_due(&d.b->f.bank, d.b->f.db, &r));
     while (r.has_more);
     expect_tallies(x, "07-02#3 07-09#4 ");
-    assert_err(completeness_marker_append_to_loan(&d.b->f.bank, d.b->f.db, gone, id), GZ_BUSY);
+    assert_err(loan_tally_record(&d.b->f.bank, d.b->f.db, gone, id), GZ_BUSY);
     use_real_time(d.b);
-    assert_err(completeness_marker_append_to_loan(&d.b->f.bank, d.b->f.db, gone, id), GZ_ERASED);
+    assert_err(loan_tally_record(&d.b->f.bank, d.b->f.db, gone, id), GZ_ERASED);
 }
 
 /* A missed tally cannot be made up for when the record is repaired. */
@@ -302,9 +302,9 @@ static void a_tally_names_the_end_of_each_joined_matter(void **state)
     tally_now(x, &tally);
     assert_true(tally.matter_id == 1 && tally.seq == 3);
     assert_ok(matter_get_id(d.b->f.db, 2, &joined));
-    struct newest_loan_record_id_and_hash line = {.seq = 3, .fingerprint = joined.last_fingerprint};
+    struct tally_line line = {.seq = 3, .fingerprint = joined.last_fingerprint};
     memcpy(line.group_id, joined.handle, sizeof line.group_id);
-    assert_ok(append_newest_record_id_and_hash_as_line(&line, &expected));
+    assert_ok(tally_line_append(&line, &expected));
     expect_field(&d, &tally, "matters", buf_bytes(&expected));
     expect_field(&d, &tally, "contract_no", BYTES_LIT("HT-1"));
     assert_true(news_behind(x, 4) == 5 && news_behind(x, 5) == 0);
