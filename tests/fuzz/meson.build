@@ -6,8 +6,8 @@ fuzz_targets = ['abci', 'backup', 'batch', 'certificate', 'certificate_zip', 'ch
   'http_signature', 'image_header', 'image_integrity', 'journal', 'json', 'json_item',
   'operative_part', 'judgment_text', 'keeper_file', 'key', 'ledger', 'loan', 'mapping',
   'multipart', 'note', 'order', 'package', 'paper_form', 'pdf', 'pdf_changes', 'pdf_signature',
-  'policy', 'printed_text', 'proof', 'receipt', 'reference', 'rows', 's3_xml', 'sealed', 'snapshot',
-  'stream', 'submission', 'suit', 'tile', 'tripwire', 'workbook', 'yaml']
+  'policy', 'printed_lines', 'printed_text', 'proof', 'receipt', 'reference', 'remainder', 'rows',
+  's3_xml', 'sealed', 'snapshot', 'stream', 'submission', 'suit', 'tile', 'tripwire', 'workbook', 'yaml']
 # No decoder needs the web pages, so the fuzzers build without them.
 fuzz_libraries = declare_dependency(dependencies: api_deps,
   link_with: static_library('api_without_pages', build_by_default: false,

@@ -541,6 +541,12 @@ def from_judgment_texts():
                    "1.2026-09-30前付30.5万元，12月31日后按LPR的1.5倍加50个基点、月16.1‰计算。"):
         put("judgment_text", f"{heading}副本\n- 1 -\n\f判决如下：\n{orders}\n2\n\f")
     put("judgment_text", "民事判决书（草稿）\n〔2026〕鲁9999民初1号\n判决如下：【请补充】\f")
+    words = [(10, 10, "判决"), (10.4, 10, "判决"), (10, 40, "本金"), (70, 40, "元&amp;"),
+             (40, 41, "30")]
+    put("printed_lines", '<page width="595" height="842">' + "".join(
+        f'<word xMin="{x}" yMin="{y}" xMax="{x + 28}" yMax="{y + 14}">{word}</word>'
+        for x, y, word in words) + "</page>")
+    put("remainder", "2025-05-06 2025-02-28 20000.00 2025-03-01 80000.00 2025-06-10 5.00 #J 1")
 
 
 INSTALMENTS = [{"on": "2027-01-31", "amount": "100000.00"},
