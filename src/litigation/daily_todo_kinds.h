@@ -90,7 +90,7 @@ enum daily_todo_staff_role { DAY_OFFICER = 1, DAY_REVIEWER = 2 };
       PLACE_PAGE, "/review", "贷款状态")                                                           \
     X(PARTY_UNCLEAR, "party_unclear", DAY_OFFICER, "笔贷款的记录无法确定当事人",                   \
       "指明前，该记录不影响任何人的期限，也不向客户显示。", "指明当事人",                          \
-      "记录所写的姓名或名称对应多名当事人。", "指明当事人", PLACE_LOAN, NULL, "同名当事人")        \
+      "记录所写的姓名对应多人，或证件号码不符。", "指明当事人", PLACE_LOAN, NULL, "当事人不明")    \
     DAY_TASKS_OF_DRAFTS(X)                                                                         \
     X(SUE, "sue", DAY_OFFICER, "笔逾期贷款可起诉", "起诉前，诉讼时效和保证期间照常计算。",         \
       "办理起诉", "", "办理起诉", PLACE_PAGE, "/suits?view=ready", "起诉")                         \

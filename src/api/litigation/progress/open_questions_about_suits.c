@@ -156,7 +156,8 @@ static void add_ambiguous_party_question(struct suit_question_builder        *x,
 {
     DEFER(wiped_buf_fini) struct buf message = {0};
     x->pool->has_failed |=
-        buf_addf(&message, "%s的“%s”记录写的是“%s”，有多名当事人使用该姓名或名称。%s",
+        buf_addf(&message,
+                 "%s的“%s”记录写的是“%s”，有多名当事人使用该姓名或名称，或所写的证件号码不符。%s",
                  date_in_chinese(r->on).text, r->kind_label, r->name,
                  r->is_transfer ? "请在“案件进展”中撤销该笔款项，选择付款人后重新登记。"
                                 : "指明前，该记录不影响任何人的期限，也不向客户显示。") != GZ_OK;

@@ -73,12 +73,32 @@ const char *loan_history_borrower_key(const struct loan_history *h)
     return m.first_debtor_key != NULL ? m.first_debtor_key : m.first_key;
 }
 
+/* Whether the record has a party's name with a whole number that is not that party's, nor its
+ * representative's. */
+static bool has_strangers_number(const struct loan_history *h, const struct loan_facts *f,
+                                 const struct voucher_record *r)
+{
+    const struct bytes number = record_party_id_number(f, r);
+    if (number.n == 0 || bytes_find(number, '*') < number.n ||
+        match_parties_by_name_or_id(h, number).n > 0)
+        return false;
+    const char *key = loan_history_find_party_key(h, loan_field_value(f, r, "party.name"));
+    if (key == NULL || strcmp(key, loan_history_party_by_key(h, key)->name) == 0) return false;
+    for (const struct voucher_record *p = f->rows.records; p < f->rows.records + f->rows.records_n;
+         p++)
+        if (id_numbers_match(loan_field_value(f, p, "credit_code"), bytes_str(key)) &&
+            id_numbers_match(loan_field_value(f, p, "id_number"), number))
+            return false;
+    return true;
+}
+
 const char *key_of_party_named_in_record(const struct loan_history *h, const struct loan_facts *f,
                                          const struct voucher_record *r)
 {
     const struct bytes number = record_party_id_number(f, r),
                        name = loan_field_value(f, r, "party.name");
     if (number.n == 0 && name.n == 0) return "";
+    if (has_strangers_number(h, f, r)) return NULL;
     return party_key_by_number_or_name(h, number,
                                        loan_has_two_parties_named(f, name) ? BYTES_LIT("") : name);
 }
@@ -126,7 +146,8 @@ void find_records_naming_party_ambiguously(struct loan_history *h, const struct 
         if (!record_effect_depends_on_party(e) || key_of_party_named_in_record(h, f, r) != NULL)
             continue;
         const struct bytes name = loan_field_value(f, r, "party.name");
-        if (match_parties_by_name_or_id(h, name).n < 2 && !loan_has_two_parties_named(f, name))
+        if (match_parties_by_name_or_id(h, name).n < 2 && !loan_has_two_parties_named(f, name) &&
+            !has_strangers_number(h, f, r))
             continue;
         add_ambiguous_party_record(
             h, (struct ambiguous_party_record){

@@ -21,8 +21,8 @@ struct party_in_history {
     /* The party's aliases: other and former names and identity numbers. */
     struct identifier_list                known_as;
 };
-/* A record that names a party by a name that several parties share. Since it is unclear who is
- * meant, the record does not restart any limitation period. */
+/* A record that names a party by a name that several parties share, or with a stranger's number.
+ * Since it is unclear who is meant, the record does not restart any limitation period. */
 struct ambiguous_party_record {
     /* The record's evidence number, the display name of the record's kind, and the party's name
      * that is ambiguous. */

@@ -80,6 +80,22 @@ static void a_due_day_is_missed_once_it_is_over(void **state)
     assert_events(x, "2024-07-01", LENT "settled 2024-07-01 JJ-1;paid 2024-07-01 JJ-1;");
 }
 
+static void a_notice_with_a_strangers_number_is_a_question(void **state)
+{
+    const struct test_loan x = lend_once(state, "HT-1");
+    record_guarantor(x, "2024-03-01", "");
+    record_notice(x, "2024-07-01", "短信催收", "已送达",
+                  ",'party.name':'周建','party.id_number':'999999198001010011'");
+    record_notice(x, "2024-07-02", "短信催收", "已送达",
+                  ",'party.name':'周建','party.id_number':'" ZHOU "'");
+    DEFER(loan_history_free) struct loan_history *h = read_life(x, "2024-07-10", "{}");
+    size_t                                        demands_n = 0;
+    POOL_EACH(e, h->events) demands_n += e->kind == EVENT_DEMAND;
+    assert_int_equal(demands_n, 1);
+    assert_int_equal(h->ambiguous_party_records.n, 1);
+    assert_int_equal(h->unclear_on.day, 1);
+}
+
 static void who_has_caught_up_has_neither_missed_nor_settled(void **state)
 {
     const struct test_loan x = lend_once(state, "HT-1");
@@ -238,6 +254,7 @@ int main(int argc, char **argv)
     const struct CMUnitTest tests[] = {
         INSTALLED_TEST(a_due_day_is_missed_once_it_is_over),
         INSTALLED_TEST(who_has_caught_up_has_neither_missed_nor_settled),
+        INSTALLED_TEST(a_notice_with_a_strangers_number_is_a_question),
         INSTALLED_TEST(who_pays_all_after_a_call_stays_settled),
         INSTALLED_TEST(plans_and_agreements_move_the_maturity),
         INSTALLED_TEST(notices_and_repayments_name_their_party),
