@@ -1,6 +1,7 @@
 #include "litigation/claim_interest_account.h"
 
 #include "litigation/statutory_rates.h"
+#include "litigation/loan_claim_calculation.h"
 
 enum { NEVER = INT32_MAX, MONTHS_A_QUARTER = 3 };
 
@@ -99,9 +100,7 @@ int64_t claim_account_interest_not_due(const struct claim_interest_account *a)
 
 /* --- updating an account's rates and balances for the current day ----------------------------- */
 
-/* Returns the penalty rate: the note's fixed rate, or the current contract rate plus a
- * surcharge. */
-static int64_t claim_penalty_rate(const struct claim_loan_note *note, int64_t contract_rate)
+int64_t claim_penalty_rate(const struct claim_loan_note *note, int64_t contract_rate)
 {
     const int32_t surcharge = note->penalty_surcharge_ppm;
     if (note->penalty_rate_ppm != CLAIM_RATE_NONE) return (int64_t)note->penalty_rate_ppm * PPM;

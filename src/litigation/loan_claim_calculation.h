@@ -102,3 +102,5 @@ struct claim_result {
  * error. */
 enum gz_err claim_calculate(const struct claim_input *in, struct json_input_errors *refusals,
                             struct claim_result *out);
+/* Returns the note's fixed penalty rate, or the contract rate plus the surcharge, in 10⁻¹². */
+int64_t     claim_penalty_rate(const struct claim_loan_note *note, int64_t contract_rate);

@@ -169,7 +169,9 @@ def accelerate_again(life):
 def sue_for_the_rest(life, first):
     life.go_to(date(2026, 5, 25))
     suit = life.sue()
-    claim = life.officer.ask(f"suits/{suit}")["suit"]
+    page = life.officer.ask(f"suits/{suit}")
+    check("the reviewer is told to attach the first judgment", "earlier_judgment" in str(page))
+    claim = page["suit"]
     # Interest from 21 March is 1,198.67 + 913.50, penalty interest 195.75 + 406.00, and compound
     # interest 6.59.
     check("a new suit claims the rest alone", suit != first and "remainder" not in life.tasks()

@@ -2,6 +2,8 @@
 
 #include "app/evidence/enter_record_by_hand.h"
 #include "app/litigation/history/loan_debt.h"
+#include "base/wiped_buf.h"
+#include "litigation/loan_claim_calculation.h"
 
 enum gz_err remainder_suit_narrow_facts(const struct litigation_context *l, const char *suit,
                                         struct date today, struct loan_facts *f)
@@ -49,4 +51,59 @@ const char *remainder_suit_obstacle(const struct loan_history *h)
         debt.basis == DEBT_UNKNOWN)
         return "前案欠款待核定，无法确定还款的归属：请先在前案中核定";
     return debt.is_in_force ? NULL : "前案判决尚未生效：生效后方可就其余本金另行起诉";
+}
+
+static enum gz_err add_refusal(struct buf *list, const char *party, const char *refusal)
+{
+    return buf_add_all(list, list->n == 0 ? "" : "；", party, refusal);
+}
+
+static enum gz_err list_refused_security(const struct loan_history   *h,
+                                         const struct operative_part *part, struct buf *list)
+{
+    POOL_EACH(liable, part->liable) {
+        const struct party_in_history *party = loan_history_party_by_key(h, liable->key);
+        if (liable->liability == LIABLE_NONE) TRY(add_refusal(list, party->label, "不承担责任"));
+        else if (liable->limit > 0) TRY(add_refusal(list, party->label, "的责任有限额"));
+        else if (party->is_guarantor &&
+                 liable->liability <
+                     (party->mode == GUARANTEE_MODE_JOINT ? LIABLE_JOINT : LIABLE_GENERAL))
+            TRY(add_refusal(list, party->label, "的责任轻于合同约定"));
+    }
+    if (part->is_collateral_first) TRY(add_refusal(list, "", "须先以借款人的担保物清偿"));
+    POOL_EACH(priority, part->priorities)
+        if (!priority->is_granted) return add_refusal(list, "", "有担保物不能优先受偿");
+    return GZ_OK;
+}
+
+static enum gz_err list_refused_interest(const struct loan_note       *n,
+                                         const struct suit_in_history *suit, struct buf *list)
+{
+    const struct judgment_debt_terms *t = &suit->judged.terms;
+    const int64_t rate = value_timeline_value_on_day(&n->rates, t->counted_until) * PPM;
+    if (t->rate < claim_penalty_rate(&n->claim_input, rate) ||
+        suit->part->interest_end != UNTIL_PAID)
+        TRY(add_refusal(list, "", "未按合同支持罚息"));
+    if (n->claim_input.compound_mode != COMPOUND_NONE && suit->part->sums.interest > 0 &&
+        t->compound_rate < rate)
+        TRY(add_refusal(list, "", "未按合同支持复利"));
+    return GZ_OK;
+}
+
+enum gz_err remainder_suit_screen(const struct loan_history *h, const struct loan_calc_result *a,
+                                  struct screening_results *f)
+{
+    DEFER(wiped_buf_fini) struct buf list = {0};
+    const struct suit_in_history    *suit = judgment_remainder_newest_suit(h);
+    const char                      *obstacle = remainder_suit_obstacle(h);
+    if (suit == NULL) return GZ_OK;
+    if (obstacle != NULL)
+        return screening_results_add_with_reason(f, SCREENING_SCREEN_RECORDS, bytes_str(obstacle),
+                                                 "");
+    TRY(list_refused_security(h, suit->part, &list));
+    for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++)
+        if (n->remainder != NULL && n->is_sued) TRY(list_refused_interest(n, suit, &list));
+    const struct bytes refused = buf_bytes(&list);
+    if (refused.n > 0) TRY(screening_results_add(f, SCREENING_SCREEN_EARLIER_REFUSAL, &refused));
+    return screening_results_add(f, SCREENING_SCREEN_EARLIER_JUDGMENT, NULL);
 }

@@ -1,6 +1,7 @@
 /* A new suit for the principal that a judgment has left open (judgment_remainder.h). */
 #pragma once
 #include "app/litigation/history/judgment_remainder.h"
+#include "app/litigation/screening_results.h"
 #include "store/litigation/suit_table.h"
 
 /* Makes every calculation from `f` give the remainder alone, if the loan has one and `suit` is not
@@ -16,3 +17,7 @@ bool        remainder_suit_is_due(const struct litigation_context *l, const stru
                                   struct date today);
 /* Returns why the loan's remainder cannot be sued for, or NULL. */
 const char *remainder_suit_obstacle(const struct loan_history *h);
+/* Adds the obstacle, and what the first judgment has refused. Only the judgment's reasons tell
+ * whether a refusal holds for the remainder too, so the officer must decide that. */
+enum gz_err remainder_suit_screen(const struct loan_history *h, const struct loan_calc_result *a,
+                                  struct screening_results *f);

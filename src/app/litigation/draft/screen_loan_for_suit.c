@@ -69,10 +69,7 @@ static enum gz_err screen_earlier_suits(struct screened_loan *s, struct db *db)
     DEFER(suit_fini) struct suit in_hand = {0};
     const enum gz_err e = remainder_suit_get_current(db, s->history, s->facts.matter_id, &in_hand);
     if (e != GZ_MISSING) TRY(e);
-    const char *obstacle = remainder_suit_obstacle(s->history);
-    if (obstacle != NULL)
-        TRY(screening_results_add_with_reason(&s->findings, SCREENING_SCREEN_RECORDS,
-                                              bytes_str(obstacle), ""));
+    TRY(remainder_suit_screen(s->history, &s->claim.calculation, &s->findings));
     TRY(screen_repayment_plan(s, in_hand.reference));
     TRY(earlier_suits_add_to_complaint(s->history, in_hand.reference, s->suit));
     bool is_sued = loan_has_other_suit_filed_on_paper(s->history, in_hand.reference);

@@ -210,6 +210,34 @@ static void a_remainder_of_several_notes_is_not_calculated(void **state)
     assert_non_null(remainder_suit_obstacle(d.history));
 }
 
+static void assert_second_suit_stops_for(struct judged_desk *d, const char *reason)
+{
+    DEFER(screening_results_fini) struct screening_results findings = {0};
+    DEFER(loan_facts_fini) struct loan_facts               f = {0};
+    DEFER(loan_claim_fini) struct loan_claim               claim = {0};
+    const struct litigation_context                        l = litigation_of(d);
+    read_debt(d);
+    assert_ok(loan_history_read_records(&l, d->sued.suit.matter_id, &f));
+    assert_ok(remainder_suit_narrow_facts(&l, "", d->history->day, &f));
+    assert_ok(loan_claim_calculate(&f, NULL, d->history->day, &claim));
+    assert_ok(remainder_suit_screen(d->history, &claim.calculation, &findings));
+    const char *found = "";
+    POOL_EACH(one, findings)
+        if (one->level == SCREENING_STOP && strstr(one->reason, "前案判决") != NULL)
+            found = one->reason;
+    assert_string_equal(found, reason);
+}
+
+static void what_the_first_judgment_refused_stops_the_second_suit(void **state)
+{
+    DESK("2025-07-11", PARTIAL);
+    assert_second_suit_stops_for(&d, "前案判决：未按合同支持罚息；未按合同支持复利");
+    take_step(&d, enter_judgment, "{'replaces':true,'reason':'更正','runs':'按合同约定'}");
+    assert_second_suit_stops_for(&d, "");
+    take_step(&d, enter_judgment, "{'replaces':true,'reason':'更正','liable.2':'不承担责任'}");
+    assert_second_suit_stops_for(&d, "前案判决：周建不承担责任");
+}
+
 static void the_terms_survive_as_text_and_a_cut_text_is_refused(void **state)
 {
     DEFER(buf_fini) struct buf text = {0};
@@ -237,6 +265,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(an_old_judgment_is_listed_and_stays_paid),
         INSTALLED_TEST(a_judgment_that_does_not_fit_the_plan_is_not_calculated),
         INSTALLED_TEST(a_remainder_of_several_notes_is_not_calculated),
+        INSTALLED_TEST(what_the_first_judgment_refused_stops_the_second_suit),
         cmocka_unit_test(the_terms_survive_as_text_and_a_cut_text_is_refused)};
     assert(argc > 1);
     (void)snprintf(installed_data, sizeof installed_data, "%s/../../data", argv[1]);
