@@ -53,6 +53,7 @@ struct docket_entry docket_entry_decode(const json_t *stored)
                              .text = json_member_str(stored, "text"),
                              .judge = json_member_str(stored, "judge"),
                              .room = json_member_str(stored, "room"),
+                             .panel = json_member_str(stored, "panel"),
                              .court = json_member_str(stored, "court"),
                              .file_hash =
                                  json_member_str(first_file_of_docket_entry(stored), "sm3"),

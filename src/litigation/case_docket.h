@@ -34,6 +34,7 @@ struct docket_entry {
     const char               *text, *judge, *room;
     const char               *court; /* the name of the court to which a ruling sends the case */
     const char               *file_hash; /* the SM3 hash of the entry's first file, in hex */
+    const char               *panel;     /* the panel (合议庭) that an assignment names */
     const char *service_method;          /* how a document or summons was served, such as by post */
     /* The day on which the court received a defendant's document. In an entry about a party's
      * absence from a hearing, the day on which that party received the summons. */
