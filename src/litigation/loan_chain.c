@@ -90,6 +90,20 @@ void extend_unverified_period_to_default_date(struct loan_records_completeness *
     s->default_on = default_on;
 }
 
+void loan_chain_uncover_until(struct loan_records_completeness *s, struct date last)
+{
+    struct date from = s->as_of;
+    if (from.year == 0 || date_to_days(last) <= date_to_days(from)) return;
+    for (; s->periods_n > 0; s->periods_n--) {
+        const struct period_without_records *p = &s->periods_without_records[s->periods_n - 1];
+        if (s->periods_n < CHAIN_PERIODS_MAX && date_to_days(p->to) <= date_to_days(from)) break;
+        if (date_to_days(p->from) < date_to_days(from)) from = p->from;
+        if (date_to_days(p->to) > date_to_days(last)) last = p->to;
+    }
+    s->periods_without_records[s->periods_n++] =
+        (struct period_without_records){from, last, (int)(date_to_days(last) - date_to_days(from))};
+}
+
 bool loan_records_are_proved_complete(const struct loan_records_completeness *completeness)
 {
     return completeness->verdict == CHAIN_COMPLETE && completeness->periods_n == 0;

@@ -100,6 +100,8 @@ struct loan_records_completeness {
  * be missing. */
 void        extend_unverified_period_to_default_date(struct loan_records_completeness *s,
                                                      struct date                       default_on);
+/* Lists the days between the as-of day and the complaint's last day as uncovered. */
+void        loan_chain_uncover_until(struct loan_records_completeness *s, struct date last);
 /* Whether the court has all records, and there is no period in which some may have been omitted. */
 bool        loan_records_are_proved_complete(const struct loan_records_completeness *completeness);
 /* Appends the completeness verdict as Chinese text, such as 缺少第28条记录 (record 28 is

@@ -4,19 +4,20 @@
 
 const char *repayment_relation_name(enum repayment_relation_to_claim relation)
 {
-    static const char *const names[] = {"cited", "omitted", "later"};
+    static const char *const names[] = {"cited", "omitted", "later", "uncounted"};
     return names[relation];
 }
 
 const char *repayment_relation_label(enum repayment_relation_to_claim kind)
 {
-    static const char *const labels[] = {"起诉状已计入", "起诉状未计入", "起诉后还款"};
+    static const char *const labels[] = {"起诉状已计入", "起诉状未计入", "起诉后还款",
+                                         "未按原记录计入"};
     return labels[kind];
 }
 
 const char *repayment_ruling_name(enum judge_ruling_on_repayment ruling)
 {
-    static const char *const names[] = {"open", "counted", "adopted", "declined"};
+    static const char *const names[] = {"open", "counted", "adopted", "declined", "cancelled"};
     return names[ruling];
 }
 
@@ -38,15 +39,25 @@ static void mark_as_entered_by_judge(struct recorded_repayment *r)
     if (r->ruling != REPAYMENT_COUNTED) r->ruling = REPAYMENT_ADOPTED;
 }
 
+/* What the judge types is matched with the repayments that stand before those that the bank has
+ * cancelled. Otherwise one that was reversed and booked anew would be deducted twice. */
+enum { RANK_STANDING, RANK_DOUBTFUL, RANK_CANCELLED, RANKS };
+
+static bool can_match(const struct recorded_repayment *r, int rank)
+{
+    const int own = r->needs_ruling ? RANK_DOUBTFUL : RANK_CANCELLED;
+    return !r->is_entered_by_judge && (r->relation != REPAYMENT_UNCOUNTED || own <= rank);
+}
+
 /* Looks for a repayment record with the day and amount that the judge entered, and marks it as
  * entered by the judge. Returns false if there is none. Among equal records, it prefers one that
  * the complaint has not deducted. */
 static bool match_judge_entered_repayment_to_record(struct recorded_repayments *recorded,
-                                                    struct claim_payment        entered)
+                                                    struct claim_payment entered, int rank)
 {
     struct recorded_repayment *found = NULL;
     POOL_EACH(r, *recorded)
-        if (!r->is_entered_by_judge && is_same_payment(r->paid, entered) &&
+        if (can_match(r, rank) && is_same_payment(r->paid, entered) &&
             (found == NULL || found->relation == REPAYMENT_IN_COMPLAINT))
             found = r;
     if (found != NULL) mark_as_entered_by_judge(found);
@@ -57,18 +68,19 @@ static bool match_judge_entered_repayment_to_record(struct recorded_repayments *
  * total. A bank may book one payment as several records, such as one for each loan note. */
 static bool match_entered_and_recorded_daily_totals(struct recorded_repayments          *recorded,
                                                     const struct judge_findings_of_fact *facts,
-                                                    struct claim_payment payment_of_day)
+                                                    struct claim_payment payment_of_day, int rank)
 {
     fen rest = 0;
     for (size_t i = 0; i < facts->repayments_n; i++)
         if (payments_are_on_same_day(facts->repayments[i], payment_of_day))
             rest += money_fen(facts->repayments[i].amount);
     POOL_EACH(r, *recorded)
-        if (!r->is_entered_by_judge && payments_are_on_same_day(r->paid, payment_of_day))
+        if (can_match(r, rank) && payments_are_on_same_day(r->paid, payment_of_day))
             rest -= money_fen(r->paid.amount);
     if (rest != 0) return false;
     POOL_EACH(r, *recorded)
-        if (payments_are_on_same_day(r->paid, payment_of_day)) mark_as_entered_by_judge(r);
+        if (can_match(r, rank) && payments_are_on_same_day(r->paid, payment_of_day))
+            mark_as_entered_by_judge(r);
     return true;
 }
 
@@ -82,19 +94,26 @@ static void remove_judge_entered_repayments_of_day(struct judge_findings_of_fact
     facts->repayments_n = kept;
 }
 
-void repayments_merge_into_judge_findings(struct recorded_repayments    *recorded,
-                                          struct judge_findings_of_fact *facts)
+static void match_entered_repayments(struct recorded_repayments    *recorded,
+                                     struct judge_findings_of_fact *facts, int rank)
 {
     size_t kept = 0;
     for (size_t i = 0; i < facts->repayments_n; i++)
-        if (!match_judge_entered_repayment_to_record(recorded, facts->repayments[i]))
+        if (!match_judge_entered_repayment_to_record(recorded, facts->repayments[i], rank))
             facts->repayments[kept++] = facts->repayments[i];
     facts->repayments_n = kept;
     for (size_t i = 0; i < facts->repayments_n;) {
-        if (match_entered_and_recorded_daily_totals(recorded, facts, facts->repayments[i]))
+        if (match_entered_and_recorded_daily_totals(recorded, facts, facts->repayments[i], rank))
             remove_judge_entered_repayments_of_day(facts, facts->repayments[i]);
         else i++;
     }
+}
+
+void repayments_merge_into_judge_findings(struct recorded_repayments    *recorded,
+                                          struct judge_findings_of_fact *facts)
+{
+    for (int rank = RANK_STANDING; rank < RANKS; rank++)
+        match_entered_repayments(recorded, facts, rank);
     POOL_EACH(r, *recorded) {
         if (r->ruling != REPAYMENT_ADOPTED) continue;
         if (facts->repayments_n == COUNT_OF(facts->repayments)) {
@@ -112,9 +131,22 @@ bool recorded_repayments_contain(const struct recorded_repayments *recorded,
     fen of_day = 0;
     POOL_EACH(r, *recorded) {
         if (is_same_payment(r->paid, paid)) return true;
-        if (payments_are_on_same_day(r->paid, paid)) of_day += money_fen(r->paid.amount);
+        if (r->relation != REPAYMENT_UNCOUNTED && payments_are_on_same_day(r->paid, paid))
+            of_day += money_fen(r->paid.amount);
     }
     return of_day > 0 && of_day == money_fen(paid.amount);
+}
+
+bool recorded_repayments_are_doubled(const struct recorded_repayments *recorded)
+{
+    POOL_EACH(r, *recorded) {
+        if (!r->is_counted_otherwise || r->ruling != REPAYMENT_ADOPTED) continue;
+        POOL_EACH(now, *recorded)
+            if (now->relation != REPAYMENT_UNCOUNTED && now->ruling != REPAYMENT_DECLINED &&
+                strncmp(now->key, r->key, strcspn(r->key, "/") + 1) == 0)
+                return true;
+    }
+    return false;
 }
 
 /* --- adding up the repayments found in a loan's records --------------------------------------- */
@@ -124,7 +156,7 @@ struct repayment_total recorded_repayments_total(const struct recorded_repayment
 {
     struct repayment_total total = {0};
     POOL_EACH(r, *recorded)
-        if (r->relation == relation &&
+        if (r->relation == relation && (relation != REPAYMENT_UNCOUNTED || r->needs_ruling) &&
             money_add(total.amount, r->paid.amount, &total.amount) == GZ_OK)
             total.n++;
     return total;

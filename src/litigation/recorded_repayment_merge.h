@@ -3,28 +3,42 @@
 #pragma once
 #include "litigation/recalculated_claim.h"
 
-enum { REPAYMENT_KEY_SIZE = 80 };
+enum { REPAYMENT_KEY_SIZE = 96 };
 
 enum repayment_relation_to_claim {
     REPAYMENT_IN_COMPLAINT, /* the complaint has deducted the repayment */
     REPAYMENT_OMITTED,      /* the complaint has not deducted the repayment (起诉状未计入) */
     REPAYMENT_LATER,        /* repaid after the complaint's calculation date */
+    REPAYMENT_UNCOUNTED,    /* the recalculation does not count it as it was recorded */
 };
 /* Returns the API name, such as "omitted", for how the complaint treats a repayment. */
 const char *repayment_relation_name(enum repayment_relation_to_claim relation);
 const char *repayment_relation_label(enum repayment_relation_to_claim kind);
+
+/* Why a repayment is uncounted. The numbers are part of its stored key. */
+enum repayment_cause {
+    REPAYMENT_AS_RECORDED,
+    REPAYMENT_REVERSED,
+    REPAYMENT_CORRECTED,
+    REPAYMENT_MOVED, /* to another note */
+    REPAYMENT_REDATED,
+    REPAYMENT_SPLIT, /* principal was rebooked as interest */
+    REPAYMENT_UNKNOWN_NOTE,
+    REPAYMENT_UNREADABLE,
+    REPAYMENT_UNCITED, /* the evidence does not show whether the complaint has counted it */
+};
 
 enum judge_ruling_on_repayment {
     REPAYMENT_UNDECIDED, /* the judge has yet to decide whether to deduct the repayment */
     REPAYMENT_COUNTED,   /* already deducted from the award, so the judge need not decide */
     REPAYMENT_ADOPTED,
     REPAYMENT_DECLINED,
+    REPAYMENT_CANCELLED, /* the bank changed it promptly, so the judge may but need not decide */
 };
 /* Returns the API name, such as "adopted", of the judge's decision on a repayment. */
 const char *repayment_ruling_name(enum judge_ruling_on_repayment ruling);
 
-/* A repayment as the loan's records show it after corrections. Duplicate and reversed repayments
- * are left out. */
+/* A repayment as the loan's records show it after corrections, or an uncounted part of one. */
 struct recorded_repayment {
     /* A key made of the repayment's record, day and amount. If the day or amount is corrected, the
      * key changes, so the judge's earlier decision on the repayment no longer applies. */
@@ -34,6 +48,13 @@ struct recorded_repayment {
     enum judge_ruling_on_repayment   ruling;
     const char *reason;              /* why the judge declined to deduct the repayment; else NULL */
     bool        is_entered_by_judge; /* the judge has also typed this repayment into the findings */
+    /* Empty if not disclosed. Only the judge reads the payer. */
+    struct bytes         channel, payer;
+    /* The rest is set only for REPAYMENT_UNCOUNTED. */
+    enum repayment_cause cause;
+    struct date          changed_on; /* the proven day of the bank's act; year 0: there is none */
+    bool                 needs_ruling;
+    bool is_counted_otherwise; /* the same money is also listed as the bank now books it */
 };
 struct recorded_repayments {
     struct recorded_repayment *all; /* sorted by day */
@@ -50,6 +71,10 @@ void repayments_merge_into_judge_findings(struct recorded_repayments    *recorde
 bool recorded_repayments_contain(const struct recorded_repayments *recorded,
                                  struct claim_payment              paid);
 
+/* Whether a payment is adopted as it was first recorded, and not declined as it is now booked. */
+bool recorded_repayments_are_doubled(const struct recorded_repayments *recorded);
+
+/* A total of uncounted repayments leaves out those that need no ruling. */
 struct repayment_total {
     size_t       n;
     struct money amount;

@@ -1,8 +1,10 @@
 #!/usr/bin/python3
 """What the court makes of a loan's delivered records: an omitted repayment and a later one, from
-the clerk's comparison to the draft judgment. Deliveries do not disturb a batch of clean suits."""
+the clerk's comparison to the draft judgment. Deliveries do not disturb a batch of clean suits.
+Whatever a bank does to one repayment, the judge sees its amount or a warning; SEED varies this."""
 import io
 import os
+import random
 import re
 import subprocess
 import zipfile
@@ -12,13 +14,14 @@ from support.consortium import Checks
 from support.court.court_client import COURT, PDF, evidence_item, filing_document, filing_party
 from support.court.court_commands import filing_status
 from support.court.dishonest_bank import (
-    BANK, BORROWER, CONTRACT_PDF, CORRECTION, DishonestBank, LoanEntryChain, complaint_elements,
-    example_loan, original_file_metadata)
+    BANK, BORROWER, CONTRACT_PDF, CORRECTION, TALLY_DAYS, DishonestBank, LoanEntryChain,
+    complaint_elements, example_loan, original_file_metadata)
 from support.court.judgment_files import prefilled_values
 from support.waiting import until
 
 check = Checks()
 ROW = "还款记录完整性"
+SEED = int(os.environ.get("SEED", "1"))
 
 
 class Case:
@@ -52,6 +55,9 @@ class Case:
 
     def rulings(self):
         return [(r["amount"], r["ruling"]) for r in self.get("/contest")["recorded_repayments"]]
+
+    def standing(self):
+        return [one for one in self.rulings() if one[1] != "cancelled"]
 
     def open_keys(self):
         return [r["key"] for r in self.get("/contest")["recorded_repayments"]
@@ -115,7 +121,7 @@ def check_omitted(case):
     case.act("save", issue="topic-6", result="partly", text="按全部记录重算")
     draft = case.draft()
     check("the draft names it once, with the result", "借款本金255,915.70元" in draft and
-          draft.count("于2026年8月10日还款50,000.00元，原告未予计入") == 1 and
+          draft.count("于2026年8月10日收到还款50,000.00元，未予计入") == 1 and
           records["words"] in draft, draft)
     case.deliver()
     check("a mere tally changes the count and adds no entry",
@@ -196,7 +202,7 @@ def check_later(case):
     draft = case.draft()
     check("adopted, it gives 291,362.93", case.total() == "291362.93" and all(
         words in draft for words in (
-            "借款人于2026年11月16日还款20,000.00元", "借款本金291,310.13元",
+            "原告于2026年11月16日收到还款20,000.00元", "借款本金291,310.13元",
             "截至2026年11月16日的罚息52.80元", "已计入本表")), draft)
     case.type_repayment("2026-11-16", "20000.00")
     check("the defendant's same claim adds nothing", case.total() == "291362.93")
@@ -208,13 +214,15 @@ def check_later(case):
     case.loan.add(CORRECTION, {"corrects": "E1", "field": "principal", "value": "690.00"}, paid)
     case.deliver()
     check("a correction voids the ruling",
-          case.rulings() == [("12000.00", "open")] and case.total() == "308778.04")
+          case.rulings() == [("12000.00", "open"), ("8000.00", "cancelled")] and
+          case.total() == "308778.04")
     case.act("adopt", keys=case.open_keys())
     case.loan.add_repayment("690.00", "3697.50", "7612.50", reverses="T1")
     case.deliver()
-    check("a reversal removes it", case.rulings() == [] and case.total() == "308778.04" and
-          case.status()["records"]["repayments"] == [] and
-          "2026年11月16日的还款所作的冲正或更正" in str(case.get()["records"]["unproved"]))
+    check("a reversal on the same day is listed, and needs no ruling",
+          case.rulings() == [("12000.00", "cancelled"), ("8000.00", "cancelled")] and
+          case.total() == "308778.04" and not case.obstacles() and
+          case.status()["records"]["repayments"] == [], case.rulings())
 
 
 def check_amended(case):
@@ -222,6 +230,9 @@ def check_amended(case):
     case.loan.add_repayment("8690.00", "3697.50", "7612.50",
                             occurred_at="2026-11-16T15:00:00+08:00")
     case.deliver()
+    case.type_repayment("2026-11-16", "20000.00")
+    check("one that was reversed and booked anew counts once", case.total() == "291362.93")
+    case.act("clear", issue="topic-5")
     case.act("adopt", keys=case.open_keys())
     world.post_filing({
         "reference": "less", "kind": "amendment", "about": case.reference, "court": COURT,
@@ -232,7 +243,7 @@ def check_amended(case):
     (world.folder / "ruling.pdf").write_bytes(PDF)
     world.commands.act("judge", "grant", "less", "--ruling", world.folder / "ruling.pdf")
     check("an amendment that includes it does not deduct it again",
-          case.total() == "291362.93" and case.rulings() == [])
+          case.total() == "291362.93" and case.standing() == [])
     until(lambda: case.status()["records"]["repayments"] == [])
 
     case.loan.add_repayment("1000.00", occurred_at="2026-11-17T08:00:00+08:00")
@@ -264,7 +275,7 @@ def check_reopened(case):
                          "text": "登记有误"})
     case.deliver()
     check("once it is struck they go on, and the adoption stays",
-          case.rulings() == [("1000.00", "adopted"), ("200.00", "open")], case.rulings())
+          case.standing() == [("1000.00", "adopted"), ("200.00", "open")], case.rulings())
     case.act("adopt", keys=case.open_keys())
     enter("judge", "decision", PDF + b"%again", result="judgment", reason="当庭宣判")
     enter("clerk", "appeal", party=2)
@@ -273,12 +284,12 @@ def check_reopened(case):
     above = world.call_as_staff("above", case.path + "/contest")[1]
     check("the higher court reads the same result, adoptions and sum, but gets no ZIP",
           above["records"] == case.get()["records"] and
-          [r["ruling"] for r in above["recorded_repayments"]] == ["adopted"] * 2 and
+          [r["ruling"] for r in above["recorded_repayments"]][2:] == ["adopted"] * 2 and
           above["award"]["result"]["parts"]["total"] == case.total() and
           world.call_as_staff("above", case.path + "/deliveries.zip")[0] == 403, above)
     enter("above", "appeal_decision", PDF + b"%remand", result="remanded")
     check("a remand opens the deliveries again", repay_and_deliver("30.00") == 200 and
-          case.rulings()[1:] == [("200.00", "adopted"), ("30.00", "open")], case.rulings())
+          case.standing()[1:] == [("200.00", "adopted"), ("30.00", "open")], case.rulings())
 
 
 def sue_cleanly(world, reference):
@@ -321,13 +332,123 @@ def check_batch(world):
     check("which the clerk can still register, once he has seen the gap", accept == [409, 200])
 
 
+class Cheat(Case):
+    """A bank that records a repayment, plays one trick on it, and claims the whole loan."""
+    CHANGES = ("reversed", "corrected", "replaced", "moved", "redated", "unknown_note")
+    WITHHOLDINGS = ("left_out", "closed", "forked", "stopped", "undelivered")
+
+    def __init__(self, world, trick, draw):
+        super().__init__(world, trick, example_loan(world.writer, f"HT-{trick}"))
+        self.trick, self.paid = trick, None
+        self.paid_on, self.changed_on = sorted(draw.sample(TALLY_DAYS[2:], 2))
+        self.yuan = draw.randrange(10000, 90000)
+        self.left = draw.choice((0, draw.randrange(5000))) * (trick in ("corrected", "replaced"))
+        self.fields = {
+            "note_no": "JJ-9" if trick == "unknown_note" else f"JJ-HT-{trick}", "interest": "0.00",
+            "principal": f"{self.yuan}.00", "penalty": "0.00", "transaction_no": "T1",
+            "occurred_at": f"2026-{self.paid_on}T08:00:00+08:00", "channel": "柜面"}
+
+    def live(self, day):
+        add, rest = self.loan.add, f"{self.left}.00"
+        if day == self.paid_on:
+            self.paid = add("loan.repayment", self.fields)
+        if day != self.changed_on:
+            return
+        if self.trick == "reversed":  # It is backdated to the day of the payment.
+            add("loan.repayment", {**self.fields, "transaction_no": "T2", "reverses": "T1"})
+        if self.trick == "replaced":
+            add("loan.repayment", {**self.fields, "principal": rest}, self.paid)
+        if change := {"corrected": ("principal", rest), "moved": ("note_no", "JJ-9"),
+                      "redated": ("occurred_at", "2026-10-01T08:00:00+08:00")}.get(self.trick):
+            add(CORRECTION, {"corrects": "E1", "field": change[0], "value": change[1]}, self.paid)
+
+    def sue(self):
+        log = self.world.writer
+        if self.trick in ("forked", "stopped"):
+            self.loan = self.loan.fork(self.paid.seq - 1)
+        if self.trick != "stopped":
+            self.loan.add_tally()
+        self.world.file_suit(self.reference, self.loan, elements=complaint_elements(self.loan))
+        self.world.case_number(self.reference)
+        files = log.certificate_files([e for e in self.loan.entries
+                                       if e is not self.paid or self.trick in self.CHANGES])
+        if self.trick == "closed":
+            files["closed.gzcert"] = log.certificate(self.paid, ())
+        if self.trick != "undelivered":
+            assert self.world.deliver_loan_records(self.reference, files)[0] == 200
+
+
+def check_cheat(case):
+    case.sue()
+    page, name = case.get("/contest"), f"SEED={SEED}, {case.trick}"
+    records, codes = page["records"], [o["code"] for o in case.get("/judgment")["obstacles"]]
+    check(f"{name}: the result is not green", not records["is_green"], records)
+    if case.trick == "forked":
+        check(f"{name}: its day is uncovered",
+              any(p["from"] <= f"2026-{case.paid_on}" <= p["to"] for p in records["uncovered"]))
+        return
+    check(f"{name}: the judge must find on repayment", ("finding", "topic-5") in case.obstacles())
+    if case.trick in case.WITHHOLDINGS:
+        check(f"{name}: he is warned", records["is_mismatch"] or "records" in codes, codes)
+        return
+    listed = [r for r in page["recorded_repayments"] if r["kind"] == "uncounted"]
+    check(f"{name}: he sees the amount, the cause and both days, and must rule", [
+        (r["amount"], r["cause"], r["on"], r.get("changed_on"), r["channel"]) for r in listed] == [(
+            f"{case.yuan - case.left}.00", case.trick.replace("replaced", "corrected"),
+            f"2026-{case.paid_on}",
+            None if case.trick == "unknown_note" else f"2026-{case.changed_on}", "柜面")]
+          and "repayment" in codes and case.status()["records"] == records, listed)
+    case.act("adopt", keys=[r["key"] for r in listed])
+    if case.trick == "redated":
+        check(f"{name}: it cannot count on both days", ("no_sum", None) in case.obstacles())
+        case.act("decline", keys=case.open_keys(), text="日期不实")
+    adopted = case.total()
+    case.type_repayment(f"2026-{case.paid_on}", f"{case.yuan}.00")
+    check(f"{name}: adopted, and typed as well, it is deducted once with its interest",
+          case.total() == adopted and 1 < (308778.04 - float(adopted)) / case.yuan < 1.02, adopted)
+
+
+def check_handed_in(case):
+    borrower = case.world.serve_and_sign_in_borrower(case.reference)
+    borrower.submit("hand_in", case.world.writer.certificate(case.paid), name="证书", text="已还")
+    check("without a delivery, the defendant's certificate is listed",
+          case.rulings() == [(f"{case.yuan}.00", "open")], case.rulings())
+    until(lambda: case.status().get("records", {}).get("repayments"))
+    case.act("adopt", keys=case.open_keys())
+    for issue in (issue for _, issue in case.obstacles() if issue.startswith("topic")):
+        case.act("save", issue=issue, result="proved")
+    check("and the draft has it, and says that the records never came", all(
+        words in case.draft() for words in (f"收到还款{case.yuan:,}.00元", "原告未提交全部记录")))
+
+
+def check_payers(case):
+    case.loan.add_repayment("30000.00", channel="代偿", **{"party.name": "罗春燕"})
+    case.loan.add_repayment("500.00", channel="代偿")
+    case.loan.add_repayment("0.00", "240.00", channel="减免")
+    case.deliver()
+    case.act("adopt", keys=case.open_keys())
+    draft = case.draft()
+    check("the draft names the channel and the reversal, and only a payer who is known", all(
+        words in draft for words in ("收到罗春燕的代偿款30,000.00元", "收到代偿款500.00元",
+                                     "日减免240.00元", "日登记冲正），未予计入")), draft)
+    check("the status names nobody", "罗春燕" not in str(case.status()))
+
+
 def main():
     with DishonestBank() as world:
         log = world.start_evidence_log()
         omitting, later = (Case(world, name, example_loan(log, f"HT-{name}"))
                            for name in ("omitting", "later"))
+        draw = random.Random(SEED)
+        cheats = {trick: Cheat(world, trick, draw) for trick in Cheat.CHANGES + Cheat.WITHHOLDINGS}
         world.start_court()
-        world.simulate_default_period([omitting.loan, later.loan], repaying_loans=[omitting.loan])
+        world.simulate_default_period(
+            [case.loan for case in (omitting, later, *cheats.values())], [omitting.loan],
+            lambda day: [case.live(day) for case in cheats.values()])
+        for case in cheats.values():
+            check_cheat(case)
+        check_handed_in(cheats["undelivered"])
+        check_payers(cheats["reversed"])
         for case in (omitting, later):
             world.file_suit(case.reference, case.loan, elements=complaint_elements(case.loan))
             world.case_number(case.reference)

@@ -103,6 +103,7 @@ class Life:
     def decide(self, suit):
         """Seals the draft, confirms the form as it is, and has the bank accept the data."""
         case = f"cases/ccb.sd/{suit}"
+        until(lambda: self.judge.ask(case)["records"]["result"] == "whole")
         state = self.judge.ask(f"{case}/sitting")
         self.judge.ask("attendance", {"cases": [{
             "organisation": "ccb.sd", "reference": suit, "hearing_on": str(self.today),

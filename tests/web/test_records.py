@@ -17,10 +17,15 @@ check = Checks()
 def main():
     with DishonestBank() as world:
         log = world.start_evidence_log()
-        loans = {name: example_loan(log, f"HT-{name}") for name in ("clean", "omitting", "later")}
+        loans = {name: example_loan(log, f"HT-{name}")
+                 for name in ("clean", "omitting", "later", "reversing")}
         world.start_court()
         # The third loan gets no tallies, as if it had defaulted before the bank's upgrade.
-        world.simulate_default_period([loans["clean"], loans["omitting"]], [loans["omitting"]])
+        world.simulate_default_period([loans["clean"], loans["omitting"], loans["reversing"]],
+                                      [loans["omitting"]])
+        for fields in ({"transaction_no": "T1"}, {"reverses": "T1"}):
+            loans["reversing"].add_repayment("40000.00", channel="柜面", **fields,
+                                             occurred_at="2026-08-10T08:00:00+08:00")
         for reference, loan in loans.items():
             world.file_suit(reference, loan, elements=complaint_elements(loan))
             loan.add_tally()

@@ -144,6 +144,7 @@ def judge_in_default(suit: Suit) -> None:
                          if key in row} for row in rows]}])
         judge.ask(f"{case}/findings", act="save", issue=f"party-{suit.parties[-1]['place']}",
                   result="joint", text=GUARANTEE_FOUND)
+        wait_until(lambda: judge.ask(case)["records"]["result"] == "whole", "银行更新贷款的记录")
         paper = issue(judge.download(f"{case}/judgment.docx"), COURT, suit.day)
         judge.upload(f"{case}/docket", "paper/1", paper, code="decision", result="judgment")
     if not suit.count("operative"):

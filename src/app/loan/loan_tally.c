@@ -20,7 +20,7 @@
 #include "store/litigation/tally_plan.h"
 
 enum {
-    TALLY_DAYS = 7,
+    TALLY_DAYS = 5, /* With a weekend's outage, this stays within CHAIN_QUIET_DAYS_MAX. */
     BATCH_TALLIES = 100,
     BATCH_MS = 20, /* The time limit of one batch, during which other database writers wait. */
 };
@@ -149,12 +149,14 @@ struct due_loans {
     struct tally_plan plans[BATCH_TALLIES];
 };
 
-/* A loan whose first record arrived today waits until tomorrow, because more records may follow. */
+/* A loan whose first record arrived today waits until tomorrow, because more records may follow.
+ * Only tallies cover a joined matter, so the head's other records do not postpone them. */
 static int64_t next_tally_day(const struct due_loans *batch, const struct tally_plan *p,
                               struct tally_plan_arrivals arrivals)
 {
     if (p->last_tally_day >= p->overdue_since_day)
-        return beijing_day_of_time_ms(arrivals.newest_ms) + TALLY_DAYS;
+        return TALLY_DAYS + (arrivals.has_joined ? p->last_tally_day
+                                                 : beijing_day_of_time_ms(arrivals.newest_ms));
     return beijing_day_of_time_ms(arrivals.first_ms) < batch->today ? batch->today
                                                                     : batch->today + 1;
 }

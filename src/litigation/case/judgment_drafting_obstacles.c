@@ -18,7 +18,7 @@ const char *judgment_obstacle_name(enum judgment_obstacle_kind kind)
 {
     static const char *const names[] = {"unserved",         "answer_open", "unheard", "summons",
                                         "plaintiff_absent", "pending",     "finding", "repayment",
-                                        "no_sum",           "question"};
+                                        "no_sum",           "question",    "records"};
     return names[kind];
 }
 

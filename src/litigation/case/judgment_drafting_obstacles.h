@@ -17,6 +17,7 @@ enum judgment_obstacle_kind {
     OBSTACLE_REPAYMENT,
     OBSTACLE_NO_AMOUNT,
     OBSTACLE_QUESTION, /* The judge has yet to decide a part of the orders. */
+    OBSTACLE_RECORDS,  /* The loan's records are missing or stale. It only warns. */
 };
 /* Returns the API name, such as "answer_open". */
 const char *judgment_obstacle_name(enum judgment_obstacle_kind kind);

@@ -74,6 +74,9 @@ static const char *explain_why_findings_prevent_award(const struct award_decisio
 
 static const char *explain_why_claim_was_not_recalculated(const struct award_decision_input *c)
 {
+    if (c->has_doubled_repayment)
+        return "同一笔还款不能按更正前后的记录重复扣减。请对更正后的一笔不予采纳；"
+               "该笔已计入重算的，请责令原告恢复原记录，或自行拟写判项。";
     if (c->has_omitted_repayments)
         return "计入起诉状未计入的还款后，按全部记录算不出逾期欠款。请责令原告说明，或自行拟写判项。";
     return "通过核验的记录不足，或本案涉及多份合同。请查阅利息计算表，或责令原告补充记录。";

@@ -34,6 +34,7 @@ struct award_decision_input {
     const struct award_defendant *parties;
     size_t                        parties_n;
     bool has_omitted_repayments; /* the recalculation has repayments that the complaint lacks */
+    bool has_doubled_repayment;  /* see recorded_repayments_are_doubled */
 };
 
 /* Interest that continues until payment. Notes with the same rate share one row. */

@@ -79,8 +79,7 @@ struct record_with_group_number {
 struct completeness_check_state {
     const struct completeness_check_input *input;
     struct loan_record_groups             *groups;
-    /* From time to time the bank writes a record that declares which of the loan's records are the
-     * newest. This is the latest such declaration that the court has received, or NULL. */
+    /* The newest tally that the bank has delivered, or NULL. */
     const struct loan_record_at_court     *tally;
     /* A loan's records may be split into several groups; this is the index of the main one */
     size_t                                 main_group_index;
@@ -299,41 +298,34 @@ static void add_period_without_records(struct loan_records_completeness *s, stru
         (struct period_without_records){from, to, (int)(date_to_days(to) - date_to_days(from))};
 }
 
-/* A loan's records may be split into a main group and further groups. This tracks whether the main
- * group refers to every other group that holds a contract or drawdown submitted as evidence. */
 struct record_group_listing_tracker {
-    enum { GROUP_NOT_SEEN, GROUP_UNLISTED, GROUP_LISTED } group_listing[CHAIN_MATTERS_MAX];
-    size_t unlisted_groups_n;
-    bool   has_contract_or_drawdown;
+    bool is_seen[CHAIN_MATTERS_MAX]; /* the joined matters that have a record so far */
+    bool has_contract_or_drawdown;
 };
 
 /* Whether this record proves that the bank has omitted no earlier record of the loan. Call this for
- * each record, oldest first.
- * A loan's records may be split into groups, and only records of the main group count as proof.
- * That group must already contain, or refer to, the contract and the drawdowns. Otherwise the bank
- * could later pass off another group as the main group. */
+ * each record, oldest first. Only the head's records do, and once a joined matter has a record,
+ * only the tallies that name it. The loan must already exist, or the bank could later pass off any
+ * busy matter as its head. */
 static bool record_proves_none_omitted_earlier(const struct completeness_check_state *c,
                                                const struct loan_record_at_court     *l,
                                                size_t                                 group_index,
                                                struct record_group_listing_tracker   *t)
 {
     struct tally_line named;
-    const bool        is_loan =
+    bool              is_named[CHAIN_MATTERS_MAX + 1] = {0};
+    t->has_contract_or_drawdown |=
         l->is_evidence && (l->kind == LOAN_KIND_CONTRACT || l->kind == LOAN_KIND_DRAWDOWN);
-    t->has_contract_or_drawdown |= is_loan;
     if (group_index != c->main_group_index) {
-        if (!is_loan || t->group_listing[group_index] != GROUP_NOT_SEEN) return false;
-        t->group_listing[group_index] = GROUP_UNLISTED;
-        t->unlisted_groups_n++;
+        t->is_seen[group_index] = true;
         return false;
     }
-    for (struct bytes rest = l->listed_groups; tally_line_take(&rest, &named) == GZ_OK;) {
-        const size_t other = find_record_group_index(c->groups, bytes_str(named.group_id));
-        if (other == c->groups->n) continue;
-        t->unlisted_groups_n -= t->group_listing[other] == GROUP_UNLISTED;
-        t->group_listing[other] = GROUP_LISTED;
-    }
-    return l == c->tally || (t->has_contract_or_drawdown && t->unlisted_groups_n == 0);
+    if (l == c->tally) return true;
+    for (struct bytes rest = l->listed_groups; tally_line_take(&rest, &named) == GZ_OK;)
+        is_named[find_record_group_index(c->groups, bytes_str(named.group_id))] = true;
+    for (size_t i = 0; i < c->groups->n; i++)
+        if (t->is_seen[i] && !is_named[i]) return false;
+    return t->has_contract_or_drawdown;
 }
 
 /* Lists the periods in which the loan has no records, since the bank may have omitted records

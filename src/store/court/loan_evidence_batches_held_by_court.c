@@ -57,6 +57,22 @@ enum gz_err store_whether_suit_has_all_loan_records(struct db *db,
     return DB_RUN(db, sql, w->filed_id, w->verdict, w->change_number);
 }
 
+enum gz_err loan_evidence_watch(struct db *db, int64_t filed_id)
+{
+    return DB_RUN(db,
+                  "INSERT INTO record_watch (filed_id, result, place) VALUES (?, 0, 0)"
+                  " ON CONFLICT DO NOTHING",
+                  filed_id);
+}
+
+enum gz_err loan_evidence_is_held(struct db *db, int64_t filed_id, bool *out)
+{
+    return DB_HAS_ROW(out, db,
+                      "SELECT 1 FROM record_watch WHERE filed_id = ?1"
+                      " UNION ALL SELECT 1 FROM record_part WHERE filed_id = ?1",
+                      filed_id);
+}
+
 enum gz_err next_suit_id_with_loan_records(struct db *db, int64_t *filed_id)
 {
     return DB_VALUE(

@@ -35,8 +35,12 @@ struct loan_records_completeness_check {
      * new check: more records have arrived since, or the check is still pending. */
     uint64_t change_number;
 };
+/* Has the suit's records checked from now on, even without a delivery. Requires a transaction. */
+enum gz_err loan_evidence_watch(struct db *db, int64_t filed_id);
+/* Whether the suit is watched, or anybody has handed in records of its loan. */
+enum gz_err loan_evidence_is_held(struct db *db, int64_t filed_id, bool *out);
 /* Reads the outcome of the last check of whether the bank has sent all records of a suit's loan.
- * GZ_MISSING: the bank has sent no loan records for the suit. */
+ * GZ_MISSING: the suit is not watched. */
 enum gz_err get_whether_suit_has_all_loan_records(struct db *db, int64_t filed_id,
                                                   struct loan_records_completeness_check *out);
 /* Stores the outcome of checking whether the bank has sent all records of a suit's loan. Requires a

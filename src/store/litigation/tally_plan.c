@@ -1,6 +1,7 @@
 #include "store/litigation/tally_plan.h"
 
 #include "store/db/sql_query_helpers.h"
+#include "store/loan_matters.h"
 
 #define INSERT_PLAN "INSERT INTO tally_plan (loan_id, default_day, due_day, last_day, tallies)"
 
@@ -60,11 +61,15 @@ enum gz_err tally_plan_get_start(struct db *db, int64_t *at_ms)
 enum gz_err tally_plan_get_arrivals(struct db *db, int64_t matter_id,
                                     struct tally_plan_arrivals *out)
 {
-    static const char sql[] = "SELECT a.received_ms, z.received_ms FROM matter m"
-                              " JOIN record a ON a.matter_id = m.id AND a.seq = 1"
-                              " JOIN record z ON z.matter_id = m.id AND z.seq = m.last_seq"
-                              " WHERE m.id = ?";
+    static const char sql[] =
+        "SELECT a.received_ms, z.received_ms,"
+        " (SELECT count(*) FROM matter j WHERE j.id IN " MATTERS_OF(
+            "?1") ") FROM matter m"
+                  " JOIN record a ON a.matter_id = m.id AND a.seq = 1"
+                  " JOIN record z ON z.matter_id = m.id AND z.seq = m.last_seq"
+                  " WHERE m.id = ?1";
     DB_FIRST_ROW(q, db, sql, matter_id);
-    *out = (struct tally_plan_arrivals){column_i64(&q, 0), column_i64(&q, 1)};
+    *out =
+        (struct tally_plan_arrivals){column_i64(&q, 0), column_i64(&q, 1), column_i64(&q, 2) > 1};
     return GZ_OK;
 }

@@ -30,6 +30,7 @@ enum gz_err tally_plan_get_start(struct db *db, int64_t *at_ms);
 /* When the first and the newest record of a loan's head matter were received. */
 struct tally_plan_arrivals {
     int64_t first_ms, newest_ms;
+    bool    has_joined; /* The loan has a joined matter. */
 };
 enum gz_err tally_plan_get_arrivals(struct db *db, int64_t matter_id,
                                     struct tally_plan_arrivals *out);

@@ -16,6 +16,7 @@
 #include "base/beijing.h"
 #include "litigation/loan_chain.h"
 #include "store/db/sql_query_helpers.h"
+#include "store/evidence/joined_matter.h"
 #include "store/evidence/search.h"
 #include "store/litigation/pre_suit_screening_queue.h"
 #include "store/litigation/newest_loan_record.h"
@@ -136,7 +137,7 @@ static void tally_now(struct test_loan x, struct record *out)
 
 /* --- the schedule ----------------------------------------------------------------------------- */
 
-static void tallies_begin_with_the_default_and_follow_seven_quiet_days(void **state)
+static void tallies_begin_with_the_default_and_follow_five_quiet_days(void **state)
 {
     DEFER(desk_fini) struct desk     d;
     DEFER(record_fini) struct record delivered = {0};
@@ -147,11 +148,11 @@ static void tallies_begin_with_the_default_and_follow_seven_quiet_days(void **st
     record_notice(x, "2026-07-10", "催收函", "已签收", "");
     live_through(&d, "2026-08-10");
     record_repayment(x, "2026-08-10", "50000.00", "0.00", "");
-    live_through(&d, "2026-10-01");
-    expect_tallies(x, "07-02#21 07-09#22 07-17#24 07-24#25 07-31#26 08-07#27 08-17#29 08-24#30 "
-                      "08-31#31 09-07#32 09-14#33 09-21#34 09-28#35 ");
+    live_through(&d, "2026-08-24");
+    expect_tallies(x, "07-02#21 07-07#22 07-15#24 07-20#25 07-25#26 07-30#27 08-04#28 08-09#29 "
+                      "08-15#31 08-20#32 ");
     tally_now(x, &delivered);
-    assert_int_equal(delivered.seq, 36);
+    assert_int_equal(delivered.seq, 33);
 }
 
 static void tallies_end_with_payment_sale_or_write_off_and_may_begin_again(void **state)
@@ -171,7 +172,7 @@ static void tallies_end_with_payment_sale_or_write_off_and_may_begin_again(void 
     record_on(sold, "2026-07-20", "loan.status", "'status':'债权转回'");
     live_through(&d, "2026-07-28");
     expect_tallies(paid, "07-02#3 ");
-    expect_tallies(sold, "07-02#3 07-27#6 ");
+    expect_tallies(sold, "07-02#3 07-25#6 ");
     expect_tallies(lost, "07-02#3 ");
     expect_tallies(sound, "");
 }
@@ -188,7 +189,7 @@ static void one_tally_catches_up_after_downtime(void **state)
     assert_int_equal(run_job(&d), 1);
     json_object_set_new(d.settings, "matters", json_array()); /* Screens the loan again. */
     live_through(&d, "2026-08-08");
-    expect_tallies(x, "07-02#3 08-01#4 08-08#5 ");
+    expect_tallies(x, "07-02#3 08-01#4 08-06#5 ");
 }
 
 static void an_upgrade_or_an_import_is_tallied_on_the_next_morning(void **state)
@@ -250,7 +251,7 @@ static void tallies_go_on_while_a_record_is_damaged(void **state)
     run_sql(&d, "UPDATE record SET received_ms = received_ms + 1 WHERE seq = 4");
     live_through(&d, "2026-07-10");
     run_sql(&d, "UPDATE record SET received_ms = received_ms - 1 WHERE seq = 4");
-    expect_tallies(x, "07-02#3 07-09#5 ");
+    expect_tallies(x, "07-02#3 07-07#5 ");
 }
 
 /* The service stays closed in this process, so this test is the last. */
@@ -310,6 +311,21 @@ static void a_tally_names_the_end_of_each_joined_matter(void **state)
     assert_true(news_behind(x, 4) == 5 && news_behind(x, 5) == 0);
     record_repayment(x, "2026-06-30", "1.00", "0.00", "");
     assert_int_equal(news_behind(x, 5), 7);
+}
+
+static void a_busy_head_postpones_no_tally_of_a_joined_matter(void **state)
+{
+    DEFER(desk_fini) struct desk d;
+    open_desk(state, "2026-06-30", &d);
+    const struct test_loan x = add_defaulted_loan(&d, "HT-1");
+    record_repayment((struct test_loan){d.b, "HT-2"}, "2026-06-30", "1.00", "0.00", "");
+    assert_ok(db_begin(d.b->f.db));
+    assert_ok(merge_duplicate_loans(d.b->f.db, 1, 2));
+    assert_ok(db_commit(d.b->f.db));
+    live_through(&d, "2026-07-06");
+    record_notice(x, "2026-07-06", "催收函", "已签收", "");
+    live_through(&d, "2026-07-08");
+    expect_tallies(x, "07-02#3 07-07#5 ");
 }
 
 static void no_source_may_send_a_tally(void **state)
@@ -380,13 +396,14 @@ static void a_tally_of_a_loan_without_a_contract_is_not_unmatched(void **state)
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
-        INSTALLED_TEST(tallies_begin_with_the_default_and_follow_seven_quiet_days),
+        INSTALLED_TEST(tallies_begin_with_the_default_and_follow_five_quiet_days),
         INSTALLED_TEST(tallies_end_with_payment_sale_or_write_off_and_may_begin_again),
         INSTALLED_TEST(one_tally_catches_up_after_downtime),
         INSTALLED_TEST(an_upgrade_or_an_import_is_tallied_on_the_next_morning),
         INSTALLED_TEST(a_destroyed_or_damaged_loan_does_not_block_the_others),
         INSTALLED_TEST(tallies_go_on_while_a_record_is_damaged),
         INSTALLED_TEST(a_tally_names_the_end_of_each_joined_matter),
+        INSTALLED_TEST(a_busy_head_postpones_no_tally_of_a_joined_matter),
         INSTALLED_TEST(no_source_may_send_a_tally),
         INSTALLED_TEST(a_tally_is_no_news_of_its_loan),
         INSTALLED_TEST(a_tally_of_a_loan_without_a_contract_is_not_unmatched),

@@ -318,16 +318,20 @@ static void nor_does_it_once_the_contract_is_recorded_in_it_again(void **state)
     assert_only_period(day_in_2026(7, 2), day_in_2026(10, 1), 91);
 }
 
-static void a_head_covers_the_drawdown_that_its_tallies_name(void **state)
+static void only_tallies_cover_a_joined_matter(void **state)
 {
     (void)state;
     begin_loan();
     add_link(JOINED, LOAN_KIND_DRAWDOWN, day_in_2026(1, 21))->is_evidence = true;
     add_tally(day_in_2026(7, 2));
-    add_link(HEAD, LOAN_KIND_NOTICE, day_in_2026(7, 8));
-    add_tally(day_in_2026(7, 15));
-    assert_int_equal(result_on(day_in_2026(7, 15)), CHAIN_COMPLETE);
+    add_tally(day_in_2026(7, 8));
+    assert_int_equal(result_on(day_in_2026(7, 8)), CHAIN_COMPLETE);
     assert_true(loan_records_are_proved_complete(&standing));
+    add_link(HEAD, LOAN_KIND_NOTICE, day_in_2026(7, 14));
+    add_tally_to(HEAD, OTHER, day_in_2026(7, 15));
+    add_tally(day_in_2026(7, 20));
+    assert_int_equal(result_on(day_in_2026(7, 20)), CHAIN_COMPLETE);
+    assert_only_period(day_in_2026(7, 8), day_in_2026(7, 20), 12);
 }
 
 static void a_matter_beyond_the_limit_is_not_lost(void **state)
@@ -364,7 +368,8 @@ static struct date make_life(unsigned *seed)
         add_link(JOINED, LOAN_KIND_REPAYMENT, day_in_2026(1, 21));
     for (int64_t day = first; day < last; day++) {
         const enum loan_record_kind kind = (enum loan_record_kind)(rand_r(seed) % (LOAN_KINDS + 1));
-        if (day == first || day - date_to_days(last_of(HEAD)->proven_on) >= 7)
+        if (day == first || day - date_to_days(last_of(HEAD)->proven_on) >= 5 ||
+            (last_of(JOINED) != NULL && (day - first) % 5 == 0))
             add_tally(date_of_days(day));
         if (rand_r(seed) % 6 == 0) add_link(HEAD, kind, date_of_days(day));
     }
@@ -419,7 +424,7 @@ int main(void)
         cmocka_unit_test(an_older_tally_counts_however_it_is_shown),
         cmocka_unit_test(a_busy_matter_of_something_else_covers_no_period),
         cmocka_unit_test(nor_does_it_once_the_contract_is_recorded_in_it_again),
-        cmocka_unit_test(a_head_covers_the_drawdown_that_its_tallies_name),
+        cmocka_unit_test(only_tallies_cover_a_joined_matter),
         cmocka_unit_test(a_matter_beyond_the_limit_is_not_lost),
         cmocka_unit_test(no_omission_is_green),
     };

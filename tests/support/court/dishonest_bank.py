@@ -303,11 +303,11 @@ class DishonestBank(CourtPlatform):
         self.calendar.set_day(day)
         self.page.ahead_s, self.staff = self.calendar.ahead_s, {}
 
-    def simulate_default_period(self, loans, repaying_loans):
-        """Simulates the loans' default until 1 October, with 15 more entries for each: 13 tallies
-        (records that mark the end of the loan's chain), a demand letter on 10 July, and one entry
-        on 10 August. That entry, number 28, repays 50,000.00 for the loans in `repaying_loans`, and
-        is a note for the others."""
+    def simulate_default_period(self, loans, repaying_loans, each_day=lambda day: None):
+        """Simulates the loans' default until 1 October, with 15 more entries for each: 13 tallies,
+        a demand letter on 10 July, and one entry on 10 August. That entry, number 28, repays
+        50,000.00 for the loans in `repaying_loans`, and is a note for the others. `each_day` is
+        called with each of these days."""
         for day in sorted([*TALLY_DAYS, "07-10", "08-10"]):
             self.advance_to_day(day)
             for loan in loans:
@@ -319,6 +319,7 @@ class DishonestBank(CourtPlatform):
                     loan.add_repayment("44084.30", "3697.50", "2175.00", compound="43.20")
                 else:
                     loan.add("evidence.note")
+            each_day(day)
         self.advance_to_day("10-01")
 
     def file_suit(self, reference, loan, **changes):

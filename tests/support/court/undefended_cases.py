@@ -1,12 +1,13 @@
 """Undefended suits of one court on the day of their hearing. Two in five have a guarantor. The bank
 files them today, and the court then starts again with its clock at noon of that day."""
+import json
 import time
 from datetime import date, datetime, timedelta
 
 from support.bank.bank_pages import BankPageClient
 from support.bank.case_commands import PASSWORDS, CaseCommands
 from support.clock import WITH_FAKETIME
-from support.consortium import free_ports
+from support.consortium import ROOT, free_ports
 from support.court.court_commands import configure_case_system
 from support.court.court_services import CourtServices, filing_statuses
 from support.loans.generated_loans import copy_generator_output
@@ -104,8 +105,15 @@ class UndefendedCases:
 
     def restart_on_hearing_day(self):
         """Restarts the court with its clock at noon of the hearing day. The other processes stay
-        stopped, because they would refuse signatures dated in the future."""
+        stopped, because they would refuse signatures dated in the future. The bank thus cannot keep
+        the loans' records current, so the court no longer takes them."""
         self.chain.stop_all()
+        rules = json.loads((ROOT / "data/court/policy-1.json").read_bytes())
+        del rules["takes_records"]
+        (self.courts.place / "rules").mkdir()
+        (self.courts.place / "rules/1.json").write_text(json.dumps(rules), "utf-8")
+        with open(self.config, "a", encoding="utf-8") as config:
+            config.write("policies: rules\n")
         ahead_s = datetime.fromisoformat(f"{self.day}T12:00+08:00").timestamp() - time.time()
         self.chain.start_program("court", "court", self.config, {
             "LD_PRELOAD": WITH_FAKETIME,

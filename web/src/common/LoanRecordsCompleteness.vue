@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { components } from '../api/court'
-import { longDate, formatYuan } from './format'
+import { longDate } from './format'
+import { describeRecordedRepayment, listRecordedRepayments } from './recorded-repayments'
 import StatusBadge, { type Tone } from './StatusBadge.vue'
 
 /**
@@ -11,14 +12,15 @@ import StatusBadge, { type Tone } from './StatusBadge.vue'
 const props = defineProps<{
   records: components['schemas']['FilingApiRecords']
 }>()
+const repayments = computed(() => listRecordedRepayments(props.records))
 
 /**
  * The badge's colour. `is_mismatch` is tested before `is_green`, because `is_green` only says that
- * no record is missing. It is true even if the complaint omits a repayment.
+ * no record is missing or cancelled. It is true even if the complaint omits a repayment.
  */
 const tone = computed((): Tone => {
   if (props.records.is_mismatch) return 'bad'
-  if (props.records.result === 'none') return 'wait'
+  if (props.records.result === 'none' && !repayments.value.length) return 'wait'
   return props.records.is_green ? 'ok' : 'warn'
 })
 const periods = computed(() =>
@@ -34,12 +36,8 @@ const periods = computed(() =>
     <p v-if="records.remark" class="aside">{{ records.remark }}</p>
     <p v-if="periods" class="uncovered">{{ periods }}：{{ records.uncovered_words }}</p>
     <slot>
-      <ul v-if="records.repayments.length">
-        <li v-for="repayment in records.repayments" :key="repayment.key">
-          {{ repayment.kind_label }}：{{ longDate(repayment.on) }}，<span class="num"
-            >{{ formatYuan(repayment.amount) }} 元</span
-          >
-        </li>
+      <ul v-if="repayments.length">
+        <li v-for="r in repayments" :key="r.key">{{ describeRecordedRepayment(r) }}</li>
       </ul>
     </slot>
     <details class="aside">

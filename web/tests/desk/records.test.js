@@ -66,6 +66,19 @@ test('the judge reads the result, the uncovered period and the repayment', async
   await sees(judge, /记录连续.*该期间无法排除遗漏.*20,000.00 元/)
 })
 
+test('a repayment that the bank has reversed waits for the judge', async () => {
+  await judge.goto(`${COURT}/cases/ccb.sd/reversing/contest`)
+  assert.match(
+    await textOn(judge),
+    /8月10日，40,000.00元（柜面），原告于2026年10月1日登记冲正待认定/,
+  )
+  assert.equal(await toneOn(judge), 'warn', 'never says 「法院核对结果」: green despite a reversal')
+  await resultOn(judge).scrollIntoViewIfNeeded()
+  await checkPage(judge, 'records-reversed')
+  await press(resultOn(judge), '采纳')
+  await sees(judge, '已采纳')
+})
+
 test('the defendant and the report have the same words', async () => {
   await tap(phone, '法院查到 1 笔起诉状没有算上的还款')
   assertFindings(await textOn(phone))
@@ -85,5 +98,5 @@ test('the judge adopts the repayment with one click, and the draft deducts it', 
   const saved = judge.waitForEvent('download')
   await press(judge, '生成判决书草稿')
   const draft = docxText(await (await saved).path())
-  assert.match(draft, /借款人于2026年10月9日还款20,000.00元.*借款本金289,218.41元/)
+  assert.match(draft, /原告于2026年10月9日收到还款20,000.00元.*借款本金289,218.41元/)
 })

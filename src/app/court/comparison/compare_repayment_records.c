@@ -1,9 +1,9 @@
 /* Checks whether the complaint has counted all repayments that the bank's loan records show, and
  * lists those that it has left out. */
-#include <stdio.h>
 #include <stdlib.h>
 
 #include "app/court/comparison/complaint_evidence_comparison.h"
+#include "app/court/comparison/uncounted_repayments.h"
 #include "app/court/filing_json_helpers.h"
 #include "app/loan/loan_claim_calculation.h"
 #include "host/json_type_conversions.h"
@@ -21,6 +21,7 @@ struct credited_repayment {
 struct credited_repayments {
     struct credited_repayment *all;
     size_t                     n;
+    bool                       has_unreadable;
 };
 
 static int compare_repayments_for_sorting(const void *a, const void *b)
@@ -31,58 +32,25 @@ static int compare_repayments_for_sorting(const void *a, const void *b)
     return (x->record > y->record) - (x->record < y->record);
 }
 
-static void add_day_of_reversed_or_corrected_repayment(struct repayment_review *review,
-                                                       struct date              day)
-{
-    POOL_EACH(known, review->altered_days)
-        if (date_to_days(*known) == date_to_days(day)) return;
-    POOL_APPEND(&review->pool, review->altered_days, &day);
-}
-
-static void add_uncounted_repayment_to_review(struct repayment_review *review,
-                                              const struct loan_entry *repayment)
-{
-    review->unmatched_n += repayment->use == LOAN_USE_UNMATCHED;
-    review->has_unreadable |= repayment->use == LOAN_USE_UNREADABLE;
-    if (repayment->use == LOAN_USE_REVERSED)
-        add_day_of_reversed_or_corrected_repayment(review, date_of_days(repayment->day));
-}
-
-/* Adds to the review the dates of repayments that the bank later corrected. Loan notes outside the
- * suit are searched too, because a correction can move a repayment to such a note. */
-static void add_corrected_repayments_to_review(struct repayment_review *review,
-                                               const struct voucher    *all)
-{
-    for (const struct voucher_record *r = all->records; r < all->records + all->records_n; r++) {
-        struct date day;
-        if (loan_record_kind_from_name(r->kind) == LOAN_KIND_REPAYMENT && r->corrected_by.n > 0 &&
-            loan_parse_beijing_date(voucher_recorded(r, BYTES_LIT("occurred_at")), &day) == GZ_OK)
-            add_day_of_reversed_or_corrected_repayment(review, day);
-    }
-}
-
-/* Lists the repayments that reduce the debt, sorted by day. Other repayments that a judge should
- * know of are added to `review`, unless it is NULL. */
+/* Classifies the records, and lists the repayments that reduce the debt, sorted by day. *sorted
+ * stays empty if the calculator rejects the loan, for example as too large. */
 static enum gz_err list_repayments_that_reduce_debt(const struct voucher       *rows,
                                                     struct memory_pool         *pool,
-                                                    struct credited_repayments *out,
-                                                    struct repayment_review    *review)
+                                                    struct loan_claim          *sorted,
+                                                    struct credited_repayments *out)
 {
-    DEFER(loan_claim_fini) struct loan_claim sorted = {0};
     if (rows->records_n == 0) return GZ_OK;
     const enum gz_err e =
-        loan_claim_classify_records_by_loan_note(&(struct loan_facts){.rows = *rows}, &sorted);
+        loan_claim_classify_records_by_loan_note(&(struct loan_facts){.rows = *rows}, sorted);
     if (e == GZ_MEMORY) return e;
-    /* If the claim calculator rejects the loan, for example as too large, tell the judge that some
-     * repayments could not be read. */
-    if (review != NULL) review->has_unreadable = e != GZ_OK;
-    for (size_t i = 0; i < sorted.calculation.entries_n; i++) {
-        const struct loan_entry *entry = &sorted.calculation.entries[i];
+    out->has_unreadable = e != GZ_OK;
+    for (size_t i = 0; i < sorted->calculation.entries_n; i++) {
+        const struct loan_entry *entry = &sorted->calculation.entries[i];
         if (entry->kind != LOAN_KIND_REPAYMENT) continue;
-        if (review != NULL) add_uncounted_repayment_to_review(review, entry);
+        out->has_unreadable |= entry->use == LOAN_USE_UNREADABLE;
         if (entry->use != LOAN_USE_COUNTS) continue;
         const struct credited_repayment one = {
-            loan_claim_source_record_of_entry(&sorted, entry),
+            loan_claim_source_record_of_entry(sorted, entry),
             .paid = {date_of_days(entry->day),
                      money_of_fen(loan_sums_total(loan_sums_of_repayment(entry)))}};
         POOL_APPEND(pool, *out, &one);
@@ -184,22 +152,28 @@ static enum repayment_relation_to_claim classify_repayment_against_claim(
         return REPAYMENT_IN_COMPLAINT;
     if (exhibits_include_all_records_cited_in_claim(c)) return REPAYMENT_OMITTED;
     review->has_unexplained = true;
-    return REPAYMENT_IN_COMPLAINT;
+    return review->is_recalculated ? REPAYMENT_IN_COMPLAINT : REPAYMENT_UNCOUNTED;
+}
+
+/* Returns all verified records of the loan, whoever has handed them in. */
+static const struct bank_records_proved_by_evidence *known_records(
+    const struct complaint_comparison_context *c)
+{
+    return c->loan_records->counted.rows.records_n > 0 ? &c->loan_records->counted : c->evidence;
 }
 
 static void add_repayment_to_review(const struct complaint_comparison_context *c,
                                     const struct credited_repayment *p, int64_t cutoff_day,
                                     struct repayment_review *out)
 {
-    struct recorded_repayment one = {
-        .paid = p->paid, .relation = classify_repayment_against_claim(c, p, cutoff_day, out)};
-    char day[DATE_TEXT_SIZE], amount[MONEY_TEXT_SIZE];
+    struct recorded_repayment one =
+        repayment_review_read(out, &known_records(c)->rows, p->record, p->paid);
+    one.relation = classify_repayment_against_claim(c, p, cutoff_day, out);
+    one.needs_ruling = one.relation == REPAYMENT_UNCOUNTED;
+    if (one.needs_ruling) one.cause = REPAYMENT_UNCITED;
     if (one.relation == REPAYMENT_IN_COMPLAINT ||
         (one.relation == REPAYMENT_OMITTED && out->is_recalculated))
         one.ruling = REPAYMENT_COUNTED;
-    (void)snprintf(one.key, sizeof one.key, "%.*s/%s/%s", (int)p->record->id.n,
-                   (const char *)p->record->id.p, date_encode(p->paid.date, day),
-                   money_encode(p->paid.amount, amount));
     POOL_APPEND(&out->pool, out->repayments, &one);
 }
 
@@ -211,26 +185,33 @@ static enum gz_err review_repayment_records(const struct complaint_comparison_co
                                             const struct suit_loan_records            *rows,
                                             struct repayment_review                   *out)
 {
-    DEFER(pool_fini) struct memory_pool pool = {0};
-    struct credited_repayments          held = {0}, cited = {0};
-    struct date                         last;
+    DEFER(pool_fini) struct memory_pool      pool = {0};
+    struct credited_repayments               held = {0}, cited = {0};
+    DEFER(loan_claim_fini) struct loan_claim held_claim = {0}, cited_claim = {0};
+    struct date                              last;
     out->completeness = c->loan_records->completeness;
-    if (out->completeness.verdict == CHAIN_NONE) return GZ_OK;
+    const bool is_continuous = verdict_says_loan_records_have_no_gap(out->completeness.verdict);
+    const struct voucher *own =
+        known_records(c) == c->evidence ? &rows->in_evidence : &rows->delivered_by_bank;
     const int64_t last_day =
         input_date_decode(json_member_bytes(c->elements, "interest_until"), &last)
             ? date_to_days(last)
             : INT64_MAX;
     extend_unrecorded_periods_to_first_due_date(c->recalculated_claim, &out->completeness);
+    if (last_day != INT64_MAX) loan_chain_uncover_until(&out->completeness, last);
     set_claimed_and_recalculated_sums(c, out);
-    TRY(list_repayments_that_reduce_debt(&rows->delivered_by_bank, &pool, &held, out));
-    TRY(list_repayments_that_reduce_debt(&rows->in_evidence, &pool, &cited, NULL));
-    add_corrected_repayments_to_review(out, &c->loan_records->counted.rows);
+    TRY(list_repayments_that_reduce_debt(own, &pool, &held_claim, &held));
+    TRY(list_repayments_that_reduce_debt(&rows->in_evidence, &pool, &cited_claim, &cited));
     pair_cited_with_recorded_repayments(&held, &cited, last_day, is_same_repayment_record);
     pair_cited_with_recorded_repayments(&held, &cited, last_day, has_same_date_and_amount);
     POOL_EACH(p, held) add_repayment_to_review(c, p, last_day, out);
+    TRY(uncounted_repayments_find(
+        &(struct uncounted_repayments_input){known_records(c), &held_claim,
+                                             is_continuous ? &held_claim : &cited_claim},
+        out));
     /* Report unreadable records only if no record of the loan is missing. Otherwise a record that
      * the bank withheld would be reported twice: as missing and as unreadable. */
-    out->has_unreadable &= verdict_says_loan_records_have_no_gap(out->completeness.verdict);
+    out->has_unreadable = held.has_unreadable && is_continuous;
     return pool_check_for_failed_allocation(&out->pool);
 }
 
@@ -243,8 +224,6 @@ static enum gz_err write_repayment_check_message(const struct repayment_review *
         TRY(buf_add_str(out, "；仅依据起诉时的证据核对，无法获知是否另有还款"));
     if (r->completeness.verdict == CHAIN_CONTRADICTED)
         TRY(buf_add_str(out, "；原告从备份恢复时丢失过记录的，也会造成矛盾"));
-    if (r->unmatched_n > 0)
-        TRY(buf_addf(out, "；%zu条还款记录的借据号与放款记录不符", r->unmatched_n));
     if (r->has_unexplained) TRY(buf_add_str(out, "；无法核对起诉状计入了哪些还款"));
     if (r->completeness.periods_n > 0) {
         TRY(buf_add_str(out, "；"));
@@ -267,7 +246,7 @@ enum gz_err comparison_check_repayments(const struct complaint_comparison_contex
         row.reason = "claims_unclear";
     if (repayment_review_contradicts_complaint(c->review)) {
         row.result = COMPARISON_DIFFERS;
-    } else if (c->review->unmatched_n > 0) {
+    } else if (repayment_review_has_uncounted(c->review)) {
         row.result = COMPARISON_DOUBTFUL;
     } else if (loan_records_are_proved_complete(&c->review->completeness) &&
                !c->review->has_unexplained) {

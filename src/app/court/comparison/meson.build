@@ -9,4 +9,5 @@ app_sources += files(
   'repayment_review_update.c',
   'repayment_review.c',
   'suit_evidence_comparison.c',
+  'uncounted_repayments.c',
 )

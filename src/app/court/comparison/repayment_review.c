@@ -1,5 +1,6 @@
 #include "app/court/comparison/repayment_review.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "base/chinese_date.h"
@@ -9,11 +10,56 @@
 #define UNCOVERED_WORDS "该期间无法排除遗漏"
 #define RESTORE_REMARK  "原告从备份恢复时丢失过记录的，也会造成这一结果。"
 
-enum { ALTERED_NAMED_MAX = 20 };
+static const struct {
+    const char *name, *words;
+} causes[] = {
+    [REPAYMENT_AS_RECORDED] = {"", ""},
+    [REPAYMENT_REVERSED] = {"reversed", "登记冲正"},
+    [REPAYMENT_CORRECTED] = {"corrected", "更正记录，减去该金额"},
+    [REPAYMENT_MOVED] = {"moved", "改记到其他借据"},
+    [REPAYMENT_REDATED] = {"redated", "改记为其他日期的还款"},
+    [REPAYMENT_SPLIT] = {"split", "将其中的本金改记为利息"},
+    [REPAYMENT_UNKNOWN_NOTE] = {"unknown_note", "借据号与本案的放款记录不符"},
+    [REPAYMENT_UNREADABLE] = {"unreadable", "记录不全或无法读取"},
+    [REPAYMENT_UNCITED] = {"uncited", "无法核对起诉状是否计入"},
+};
 
 void repayment_review_fini(struct repayment_review *r)
 {
     pool_fini(&r->pool);
+}
+
+/* Only a known channel is kept, because any other text might name a person. */
+struct recorded_repayment repayment_review_read(struct repayment_review     *r,
+                                                const struct voucher        *rows,
+                                                const struct voucher_record *record,
+                                                struct claim_payment         paid)
+{
+    static const char *const  channels[] = {"手机银行", "网上银行", "柜面",
+                                            "自动扣款", "代偿",     "减免"};
+    const struct bytes        channel = voucher_value(rows, record, "channel").text;
+    const struct bytes        payer = voucher_value(rows, record, "party.name").text;
+    struct recorded_repayment one = {.paid = paid};
+    char                      day[DATE_TEXT_SIZE], amount[MONEY_TEXT_SIZE];
+    (void)snprintf(one.key, sizeof one.key, "%.*s/%s/%s", (int)record->id.n,
+                   (const char *)record->id.p, date_encode(paid.date, day),
+                   money_encode(paid.amount, amount));
+    for (size_t i = 0; i < COUNT_OF(channels); i++)
+        if (bytes_eq(channel, bytes_str(channels[i]))) one.channel = bytes_str(channels[i]);
+    if (payer.n > 0) one.payer = bytes_str(pool_copy_string(&r->pool, payer));
+    return one;
+}
+
+bool repayment_review_is_empty(const struct repayment_review *r)
+{
+    POOL_EACH(one, r->repayments)
+        if (one->relation != REPAYMENT_IN_COMPLAINT) return false;
+    return r->completeness.verdict == CHAIN_NONE;
+}
+
+bool repayment_review_has_uncounted(const struct repayment_review *r)
+{
+    return recorded_repayments_total(&r->repayments, REPAYMENT_UNCOUNTED).n > 0;
 }
 
 static int64_t overclaimed_amount_in_fen(const struct repayment_review *r)
@@ -58,6 +104,7 @@ enum gz_err repayment_review_describe_summary(const struct repayment_review *r, 
     if (r->has_unreadable) TRY(buf_add_str(out, "；有还款记录无法读取，未能重算"));
     TRY(append_repayment_total_of_one_kind(r, REPAYMENT_OMITTED, out));
     TRY(append_over_or_underclaimed_amount(r, out));
+    TRY(append_repayment_total_of_one_kind(r, REPAYMENT_UNCOUNTED, out));
     return append_repayment_total_of_one_kind(r, REPAYMENT_LATER, out);
 }
 
@@ -77,6 +124,17 @@ enum gz_err repayment_review_describe_record_gaps(const struct repayment_review 
     return GZ_OK;
 }
 
+struct repayment_words repayment_review_describe_cause(const struct recorded_repayment *r)
+{
+    struct repayment_words out;
+    if (r->changed_on.year == 0)
+        (void)snprintf(out.text, sizeof out.text, "%s", causes[r->cause].words);
+    else
+        (void)snprintf(out.text, sizeof out.text, "原告于%s%s", date_in_chinese(r->changed_on).text,
+                       causes[r->cause].words);
+    return out;
+}
+
 static enum gz_err describe_uncounted_repayments(const struct repayment_review *r, struct buf *out)
 {
     size_t n = 0;
@@ -85,7 +143,11 @@ static enum gz_err describe_uncounted_repayments(const struct repayment_review *
         TRY(buf_addf(out, "%s：%s，", repayment_relation_label(one->relation),
                      date_in_chinese(one->paid.date).text));
         TRY(money_add_grouped(one->paid.amount, out));
-        TRY(buf_add_str(out, "元。\n"));
+        TRY(buf_add_str(out, "元"));
+        if (one->channel.n > 0)
+            TRY(buf_addf(out, "（%.*s）", (int)one->channel.n, (const char *)one->channel.p));
+        const struct repayment_words cause = repayment_review_describe_cause(one);
+        TRY(buf_add_all(out, cause.text[0] == 0 ? "" : "，", cause.text, "。\n"));
     }
     if (n <= RECORDS_LISTED_MAX) return GZ_OK;
     return buf_addf(out, "另有%zu笔未逐笔列出。\n", n - RECORDS_LISTED_MAX);
@@ -101,19 +163,9 @@ enum gz_err repayment_review_describe_in_full(const struct repayment_review *r, 
         TRY(buf_add_str(out, "：" UNCOVERED_WORDS "。\n"));
     }
     TRY(describe_uncounted_repayments(r, out));
+    if (s->verdict == CHAIN_NONE) return GZ_OK;
     return buf_addf(out, "法院持有的%zu条记录中，%zu条不用于计算欠款，只计条数。\n", s->entries_n,
                     s->non_claim_entries_n);
-}
-
-static enum gz_err append_reversed_or_corrected_days(const struct repayment_review *r,
-                                                     struct buf                    *out)
-{
-    if (r->altered_days.n == 0) return GZ_OK;
-    for (size_t i = 0; i < r->altered_days.n && i < ALTERED_NAMED_MAX; i++)
-        TRY(buf_add_all(out, i == 0 ? "原告对" : "、",
-                        date_in_chinese(r->altered_days.all[i]).text));
-    if (r->altered_days.n > ALTERED_NAMED_MAX) TRY(buf_addf(out, "等%zu天", r->altered_days.n));
-    return buf_add_str(out, "的还款所作的冲正或更正是否属实；核对以冲正、更正后的记录为准。\n");
 }
 
 enum gz_err repayment_review_describe_doubts(const struct repayment_review *r, struct buf *out)
@@ -127,12 +179,9 @@ enum gz_err repayment_review_describe_doubts(const struct repayment_review *r, s
     if (r->has_unexplained)
         TRY(buf_add_str(out,
                         "起诉状计入了哪些还款，因为利息计算表所依据的记录未全部作为证据提交。\n"));
-    TRY(append_reversed_or_corrected_days(r, out));
-    if (r->unmatched_n > 0)
-        TRY(buf_addf(out, "借据号与放款记录不符的%zu条还款记录是否属于本案；重算未计入。\n",
-                     r->unmatched_n));
     return buf_add_str(out,
-                       "是否有原告从未存证、记在其他合同编号下，或自始记在另一套记录中的还款。\n"
+                       "是否有原告从未存证、记在其他合同或借据下、记为其他类别，"
+                       "或自始记在另一套记录中的还款。\n"
                        "是否有还款在存证后8日内即被原告撤下；"
                        "在起诉状所载的逾期日之前存证的，这8日自该逾期日起算。\n"
                        "已披露的记录是否另有未披露的可选项目，因为未披露的项目连名称也不可见。\n");
@@ -142,18 +191,25 @@ enum gz_err repayment_review_describe_doubts(const struct repayment_review *r, s
 
 json_t *recorded_repayment_json(const struct recorded_repayment *r)
 {
+    const bool                   is_uncounted = r->relation == REPAYMENT_UNCOUNTED;
+    const struct repayment_words cause = repayment_review_describe_cause(r);
     return JSON_OBJECT_OF(PUT("key", r->key), PUT("on", r->paid.date),
                           PUT("amount", r->paid.amount),
                           PUT("kind", repayment_relation_name(r->relation)),
                           PUT("kind_label", repayment_relation_label(r->relation)),
-                          PUT("is_counted", (bool)(r->ruling == REPAYMENT_COUNTED)));
+                          PUT("is_counted", (bool)(r->ruling == REPAYMENT_COUNTED)),
+                          PUT_IF(r->channel.n > 0, "channel", r->channel),
+                          PUT_IF(is_uncounted, "cause", causes[r->cause].name),
+                          PUT_IF(is_uncounted, "cause_words", cause.text),
+                          PUT_IF_ANY("changed_on", json_of_date_unless_unset(r->changed_on)),
+                          PUT_IF(is_uncounted, "needs_ruling", r->needs_ruling));
 }
 
 static enum gz_err add_gaps_and_uncounted_repayments_to_json(const struct repayment_review *r,
                                                              json_t                        *out)
 {
     DEFER(buf_fini) struct buf text = {0};
-    json_t                    *repayments = json_object_get(out, "repayments");
+    DEFER(json_unref) json_t  *repayments = json_array(), *uncounted = json_array();
     struct bytes               line;
     for (size_t i = 0; i < r->completeness.periods_n; i++) {
         const struct period_without_records *p = &r->completeness.periods_without_records[i];
@@ -161,10 +217,13 @@ static enum gz_err add_gaps_and_uncounted_repayments_to_json(const struct repaym
                         JSON_OBJECT_OF(PUT("from", p->from), PUT("to", p->to),
                                        PUT("days", json_integer(p->length_days)))));
     }
-    POOL_EACH(one, r->repayments)
-        if (one->relation != REPAYMENT_IN_COMPLAINT &&
-            json_array_size(repayments) < RECORDS_LISTED_MAX)
-            TRY(json_append(repayments, recorded_repayment_json(one)));
+    POOL_EACH(one, r->repayments) {
+        json_t *list = one->relation == REPAYMENT_UNCOUNTED ? uncounted : repayments;
+        if (one->relation != REPAYMENT_IN_COMPLAINT && json_array_size(list) < RECORDS_LISTED_MAX)
+            TRY(json_append(list, recorded_repayment_json(one)));
+    }
+    TRY(json_put(out, "repayments", json_incref(repayments)));
+    if (json_array_size(uncounted) > 0) TRY(json_put(out, "uncounted", json_incref(uncounted)));
     TRY(repayment_review_describe_doubts(r, &text));
     for (struct bytes rest = buf_bytes(&text); bytes_take_line(&rest, &line);)
         TRY(json_append(json_object_get(out, "unproved"), json_of_bytes(line)));
@@ -182,13 +241,13 @@ json_t *repayment_review_json(const struct repayment_review *r)
     json_t *out = JSON_OBJECT_OF(
         PUT("result", completeness_verdict_name(s->verdict)),
         PUT("words", buf_bytes(&completeness_text)), PUT("summary", buf_bytes(&summary)),
-        PUT("is_green", loan_records_are_proved_complete(s)),
+        PUT("is_green",
+            (bool)(loan_records_are_proved_complete(s) && !repayment_review_has_uncounted(r))),
         PUT("is_mismatch", repayment_review_contradicts_complaint(r)),
         PUT_IF(s->verdict == CHAIN_CONTRADICTED, "remark", RESTORE_REMARK),
         PUT_IF_ANY("as_of", json_of_date_unless_unset(s->as_of)), PUT("entries", s->entries_n),
         PUT("other_entries", s->non_claim_entries_n), PUT("uncovered", json_array()),
         PUT_IF(s->periods_n > 0, "uncovered_words", UNCOVERED_WORDS), PUT("unproved", json_array()),
-        PUT("repayments", json_array()),
         PUT_IF(r->is_recalculated, "recalculated", r->recalculated),
         PUT_IF(overclaimed_amount_in_fen(r) > 0, "overclaimed",
                money_of_fen(overclaimed_amount_in_fen(r))));

@@ -3,6 +3,7 @@
 #pragma once
 #include <jansson.h>
 
+#include "document/voucher_rows.h"
 #include "litigation/loan_chain.h"
 #include "litigation/memory_pool.h"
 #include "litigation/recorded_repayment_merge.h"
@@ -17,17 +18,13 @@ struct repayment_review {
     /* The recorded repayments on the loan notes being sued on, including those that the complaint
      * has counted. */
     struct recorded_repayments       repayments;
-    /* The number of repayments whose loan note number matches no recorded drawdown. */
-    size_t                           unmatched_n;
-    bool has_unreadable; /* true if a repayment's values cannot be read */
+    /* The court is still taking this loan's records, and they are missing or stale. Only the
+     * judge's award sets it. */
+    bool                             is_overdue;
+    bool               has_unreadable; /* true if a repayment's values cannot be read */
     /* True if, for some repayment, the evidence does not show whether the complaint has counted
      * it. */
-    bool has_unexplained;
-    /* The original dates of the repayments that the bank later reversed or corrected. */
-    struct {
-        struct date *all;
-        size_t       n;
-    } altered_days;
+    bool               has_unexplained;
     /* Whether the two sums below are set. Each is principal plus interest up to the complaint's
      * cutoff date: `claimed` as the complaint states it, `recalculated` from all the loan's
      * records. */
@@ -36,6 +33,16 @@ struct repayment_review {
     struct memory_pool pool;
 };
 void repayment_review_fini(struct repayment_review *r); /* Frees its contents. Use with DEFER. */
+
+/* Returns a repayment with the key, channel and payer of `record`. Its texts are in r->pool. */
+struct recorded_repayment repayment_review_read(struct repayment_review     *r,
+                                                const struct voucher        *rows,
+                                                const struct voucher_record *record,
+                                                struct claim_payment         paid);
+/* Whether there was no delivery, and no repayment is listed either. */
+bool                      repayment_review_is_empty(const struct repayment_review *r);
+/* Whether an uncounted repayment needs a ruling, or has needed one. */
+bool                      repayment_review_has_uncounted(const struct repayment_review *r);
 
 /* Whether the loan's records contradict the complaint. They do if:
  * - the records that the plaintiff submitted fail the completeness check,
@@ -54,6 +61,11 @@ enum gz_err repayment_review_describe_record_gaps(const struct repayment_review 
 /* Appends the report's lines: the summary, each period in which repayments may be missing, and each
  * repayment that the complaint does not count. */
 enum gz_err repayment_review_describe_in_full(const struct repayment_review *r, struct buf *out);
+/* Says why a repayment is uncounted, as in 原告于2026年10月1日登记冲正. Empty for any other. */
+struct repayment_words {
+    char text[128];
+};
+struct repayment_words repayment_review_describe_cause(const struct recorded_repayment *r);
 /* Appends one line for each question that the loan's records cannot settle. */
 enum gz_err repayment_review_describe_doubts(const struct repayment_review *r, struct buf *out);
 

@@ -60,16 +60,28 @@ static bool have_same_json_field(const json_t *a, const json_t *b, const char *m
     return json_equal(json_object_get(a, member), json_object_get(b, member));
 }
 
-/* Whether the new check of the loan's repayments lists different repayments from the stored check.
- * If the list is too long and was truncated, the totals are compared as well. */
-static bool repayment_list_differs_from_stored(const struct repayment_review_update_context *n)
+static bool list_differs_from_stored(const struct repayment_review_update_context *n,
+                                     const char                                   *member)
 {
     const json_t *old = stored_repayment_review_json(n->decoded.status.stored);
-    const size_t  listed_n = json_array_size(json_object_get(n->review_json, "repayments"));
-    if (old == NULL) return listed_n > 0;
-    return !have_same_json_field(old, n->review_json, "repayments") ||
-           (listed_n == RECORDS_LISTED_MAX && have_same_json_field(old, n->review_json, "words") &&
-            !have_same_json_field(old, n->review_json, "summary"));
+    const json_t *before = json_object_get(old, member),
+                 *now = json_object_get(n->review_json, member);
+    if (json_array_size(before) != json_array_size(now)) return true;
+    for (size_t i = 0; i < json_array_size(now); i++) {
+        const json_t *a = json_array_get(before, i), *b = json_array_get(now, i);
+        if (!have_same_json_field(a, b, "key") || !have_same_json_field(a, b, "kind") ||
+            !have_same_json_field(a, b, "is_counted"))
+            return true;
+    }
+    /* Of a list that was cut short, the totals are compared as well. */
+    return json_array_size(now) == RECORDS_LISTED_MAX &&
+           have_same_json_field(old, n->review_json, "words") &&
+           !have_same_json_field(old, n->review_json, "summary");
+}
+
+static bool repayment_list_differs_from_stored(const struct repayment_review_update_context *n)
+{
+    return list_differs_from_stored(n, "repayments") || list_differs_from_stored(n, "uncounted");
 }
 
 /* --- writing the report on the repayment review ----------------------------------------------- */
@@ -183,11 +195,12 @@ static enum gz_err try_updating_repayment_review(const struct court *c, struct d
     TRY(loan_evidence_batch_count(db, suit_id, &n.submissions_n));
     TRY(load_suit_for_repayment_review(&n, suit_id));
     TRY(suit_comparison_compute(&n.decoded, &n.comparison));
-    if (n.comparison.outcome.repayment_review.completeness.verdict == CHAIN_NONE) return GZ_OK;
+    const json_t *old = stored_repayment_review_json(n.decoded.status.stored);
+    if (old == NULL && repayment_review_is_empty(&n.comparison.outcome.repayment_review))
+        return GZ_OK;
     TRY(json_assign_or_fail_if_null(&n.review_json,
                                     repayment_review_json(&n.comparison.outcome.repayment_review)));
-    const json_t *old = stored_repayment_review_json(n.decoded.status.stored);
-    const bool    is_changed = !json_equal(old, n.review_json);
+    const bool is_changed = !json_equal(old, n.review_json);
     if (!have_same_json_field(old, n.review_json, "result") ||
         repayment_list_differs_from_stored(&n))
         TRY(prepare_repayment_review_docket_entry(&n));

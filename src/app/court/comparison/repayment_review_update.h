@@ -6,9 +6,8 @@
 
 #define RECORDS_REPORT_SLOT "records_report"
 
-/* Reviews the loan's records against the suit now, in its own transaction. Does nothing if the
- * plaintiff has not submitted the loan's full records. GZ_BUSY: the suit kept changing
- * meanwhile. */
+/* Reviews the loan's records against the suit now, in its own transaction. Does nothing while the
+ * review is empty. GZ_BUSY: the suit kept changing meanwhile. */
 enum gz_err repayment_review_update_suit(const struct court *c, struct db *db, int64_t suit_id);
 
 /* The progress of the background job that repeats each suit's repayment review. A review becomes

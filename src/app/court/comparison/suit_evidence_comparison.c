@@ -14,6 +14,7 @@
 #include "host/json_ref.h"
 #include "host/json_text.h"
 #include "host/json_type_conversions.h"
+#include "store/court/loan_evidence_batches_held_by_court.h"
 #include "store/court/suit_evidence_comparison.h"
 #include "vault/object_store.h"
 
@@ -101,6 +102,9 @@ enum gz_err suit_comparison_store(struct db *db, int64_t suit_id, const json_t *
 {
     DEFER(buf_fini) struct buf open = {0};
     TRY(write_flagged_checks(s->outcome.checks, &open));
+    /* If the evidence alone shows such a repayment, both sides must learn of it too. */
+    if (repayment_review_has_uncounted(&s->outcome.repayment_review))
+        TRY(loan_evidence_watch(db, suit_id));
     const struct suit_evidence_comparison_row now = {
         suit_id, count_entries_affecting_comparison(status), buf_bytes(&open)};
     return suit_evidence_comparison_store(db, &now, buf_bytes(&s->loan_number_hashes));
@@ -237,7 +241,7 @@ enum gz_err suit_compute_repayment_review(const struct decoded_suit *c,
     DEFER(loan_records_fini) struct sued_loan_records_and_completeness held = {0};
     DEFER(suit_comparison_fini) struct suit_evidence_comparison_result s = {0};
     TRY(loan_records_read(c->desk, c->suit, &c->filing, &held));
-    if (held.completeness.verdict == CHAIN_NONE) return GZ_OK;
+    if (held.stored == NULL) return GZ_OK;
     TRY(compare_with_loan_records(c, &held, &s));
     *out = s.outcome.repayment_review;
     s.outcome.repayment_review.pool = (struct memory_pool){0};

@@ -14,6 +14,10 @@ static enum gz_err deduct_recorded_repayments(const struct case_award_calculatio
         if (r->relation == REPAYMENT_IN_COMPLAINT || r->ruling == REPAYMENT_DECLINED ||
             (last_day != 0 && date_to_days(r->paid.date) > last_day))
             continue;
+        if (r->relation == REPAYMENT_UNCOUNTED && r->ruling != REPAYMENT_ADOPTED) {
+            out->undecided_n += r->ruling == REPAYMENT_UNDECIDED;
+            continue;
+        }
         TRY(money_add(total->amount, r->paid.amount, &total->amount));
         total->n++;
         if (++n <= FOUND_REPAYMENTS_MAX && r->ruling != REPAYMENT_COUNTED)
@@ -36,9 +40,9 @@ enum gz_err remaining_claim_calculate(const struct decoded_suit *c, int32_t last
     DEFER(dispute_fini) struct case_dispute              contest = {0};
     DEFER(case_award_fini) struct case_award_calculation award = {0};
     *out = (struct remaining_claim){0};
-    const enum gz_err e = get_whether_suit_has_all_loan_records(
-        c->desk->db, c->suit->id, &(struct loan_records_completeness_check){0});
-    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    bool is_held = false;
+    TRY(loan_evidence_is_held(c->desk->db, c->suit->id, &is_held));
+    if (!is_held) return GZ_OK;
     TRY(dispute_load(&contest, c->desk, c->suit->id));
     TRY(case_award_calculate(&contest, &award));
     return deduct_recorded_repayments(&award, last_day, out);

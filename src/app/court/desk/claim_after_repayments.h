@@ -6,11 +6,12 @@
 #include "litigation/recorded_repayment_merge.h"
 
 struct remaining_claim {
-    /* Totals of the repayments, indexed by kind: omitted from the complaint, or made after it. */
-    struct repayment_total     totals[REPAYMENT_LATER + 1];
+    /* Totals of the repayments, indexed by kind: omitted, later, or uncounted and adopted. */
+    struct repayment_total totals[REPAYMENT_UNCOUNTED + 1];
+    size_t undecided_n; /* uncounted repayments without a ruling, which are not deducted */
     /* Whether repayments were deducted from the claim. False if there are none to deduct, or if the
      * remainder cannot be calculated. */
-    bool                       is_deducted;
+    bool   is_deducted;
     struct claim_payment_split remaining_amounts;
     struct date                counted_until;
 };

@@ -121,11 +121,35 @@ static const char *reason_issue_needs_judges_finding(const struct inputs_for_dec
                                                          : NULL;
 }
 
+static bool has_uncounted_repayment(const struct inputs_for_deciding_issues *b,
+                                    enum judge_ruling_on_repayment           ruling)
+{
+    POOL_EACH(r, b->repayment_review->repayments)
+        if (r->relation == REPAYMENT_UNCOUNTED && r->ruling == ruling) return true;
+    return false;
+}
+
+/* Records that never came leave the finding to the judge, just as one missing entry does. */
+static const char *reason_records_are_doubtful(const struct inputs_for_deciding_issues *b,
+                                               enum loan_dispute_topic                  topic)
+{
+    if (topic == TOPIC_SUM && has_uncounted_repayment(b, REPAYMENT_UNDECIDED))
+        return "有还款尚待采纳或不予采纳，见" RECORDS_TITLE;
+    if (topic != TOPIC_REPAYMENT) return NULL;
+    if (repayment_review_contradicts_complaint(b->repayment_review))
+        return "原告的全部记录有问题或与起诉状不符，见" RECORDS_TITLE;
+    if (repayment_review_has_uncounted(b->repayment_review) ||
+        has_uncounted_repayment(b, REPAYMENT_ADOPTED))
+        return "有还款未按原记录计入，见" RECORDS_TITLE;
+    return b->repayment_review->is_overdue ? "原告未提交或未更新全部记录，见" RECORDS_TITLE : NULL;
+}
+
 static const char *reason_to_recheck_judges_finding(const struct inputs_for_deciding_issues *b,
                                                     const struct disputed_issue             *topic)
 {
     if (issue_is_about_dispute_topic(topic, TOPIC_REPAYMENT) &&
-        repayment_review_contradicts_complaint(b->repayment_review))
+        (repayment_review_contradicts_complaint(b->repayment_review) ||
+         has_uncounted_repayment(b, REPAYMENT_ADOPTED)))
         return "原告的全部记录有问题或与起诉状不符，请核对本项认定";
     for (size_t i = 0; i < b->evidence->exhibits_n; i++)
         if (dispute_exhibit_concerns_issue(&b->evidence->exhibits[i], topic) &&
@@ -280,9 +304,8 @@ static struct issue_outcome propose_disputed_issue_outcome(
     if (topic == TOPIC_COSTS)
         return issue->rows_n == 0 ? (struct issue_outcome){.source = OUTCOME_NOT_NEEDED}
                                   : undecided_outcome("费用和其他请求须由法官审查");
-    if (topic == TOPIC_REPAYMENT && repayment_review_contradicts_complaint(b->repayment_review))
-        return undecided_outcome("原告的全部记录有问题或与起诉状不符，见" RECORDS_TITLE);
-    doubt = reason_complaint_fields_are_unconfirmed(b, topic);
+    doubt = reason_records_are_doubtful(b, topic);
+    if (doubt == NULL) doubt = reason_complaint_fields_are_unconfirmed(b, topic);
     if (doubt == NULL && topic == TOPIC_TERM) doubt = reason_judge_must_review_loan_term(b);
     if (doubt != NULL) return undecided_outcome(doubt);
     if (topic == TOPIC_RATE && b->claim != NULL && exceeds_legal_interest_cap(b->claim))

@@ -78,7 +78,9 @@ static enum gz_err recalculate_claim(struct case_award_calculation *a)
     const struct claimed_sums claimed = decode_claimed_sums(&a->dispute->court_case.decoded.filing);
     const struct judge_findings_of_fact facts = findings_to_calculation_inputs(
         a->dispute, &a->findings, &a->compared.repayment_review.repayments);
-    if (a->compared.recalculated_claim == NULL) return GZ_OK;
+    if (a->compared.recalculated_claim == NULL ||
+        recorded_repayments_are_doubled(&a->compared.repayment_review.repayments))
+        return GZ_OK;
     TRY(json_add_text(json_object_get(a->compared.recalculated_claim, "question"),
                       &a->calculation_input));
     TRY(claim_recalculate_with_findings(buf_bytes(&a->calculation_input), &claimed, &facts,
@@ -113,6 +115,8 @@ static void decide_award_from_issue_outcomes(struct case_award_calculation *a)
                                      verdict_says_loan_records_have_no_gap(
                                          a->compared.repayment_review.completeness.verdict);
     }
+    in.has_doubled_repayment =
+        recorded_repayments_are_doubled(&a->compared.repayment_review.repayments);
     award_compute_amounts_and_fee(&in, &a->award);
 }
 
@@ -131,6 +135,7 @@ static enum gz_err derive_award_from_findings(const struct case_dispute     *c,
         &(struct complaint_comparison_input){open->filing.stored, &out->evidence.proved, &held,
                                              open->desk->court->recalculate},
         &out->compared));
+    out->compared.repayment_review.is_overdue = sued_loan_records_are_overdue(&held, open);
     TRY(recalculate_claim(out));
     issue_outcomes_determine(
         &(struct inputs_for_deciding_issues){

@@ -38,6 +38,11 @@ struct drafted_sums {
     struct date  until;
     bool         is_over_limit, is_reduced;
 };
+struct drafted_repayment {
+    struct date  on;
+    struct money amount;
+    struct bytes channel, payer, cause, text;
+};
 struct drafted_findings {
     /* The result code of the judge's finding on each subject: the loan's term, the interest rate,
      * repayments, costs and security. */
@@ -102,6 +107,13 @@ static const struct suit_field_schema sum_facts[] = {
 };
 static const struct suit_object_schema sums_group = DRAFT_GROUP(drafted_sums, sum_facts);
 
+#define PAID(...) DRAFT_FACT(drafted_repayment, __VA_ARGS__)
+static const struct suit_field_schema repayment_facts[] = {PAID(DATE, on),      PAID(MONEY, amount),
+                                                           PAID(TEXT, channel), PAID(TEXT, payer),
+                                                           PAID(TEXT, cause),   PAID(TEXT, text)};
+static const struct suit_object_schema repayment_group =
+    DRAFT_GROUP(drafted_repayment, repayment_facts);
+
 #define FOUND(...) DRAFT_FACT(drafted_findings, __VA_ARGS__)
 static const struct suit_field_schema finding_facts[] = {
     FOUND(TEXT, term),
@@ -109,9 +121,9 @@ static const struct suit_field_schema finding_facts[] = {
     FOUND(TEXT, repayment),
     FOUND(TEXT, costs),
     FOUND(TEXT, security),
-    FOUND(LIST, repayments, .group = &draft_list_item_group),
-    FOUND(LIST, later, .group = &draft_list_item_group),
-    FOUND(LIST, declined, .group = &draft_list_item_group),
+    FOUND(LIST, repayments, .group = &repayment_group),
+    FOUND(LIST, later, .group = &repayment_group),
+    FOUND(LIST, declined, .group = &repayment_group),
     FOUND(TEXT, annual_rate),
     FOUND(TEXT, penalty_rate),
     FOUND(TRUTH, refuses_compound),
@@ -170,12 +182,17 @@ static struct bytes dispute_topic_result_code(const struct case_award_calculatio
 static void add_recorded_repayment_to_draft(const struct recorded_repayment *r,
                                             struct memory_pool *pool, struct drafted_findings *out)
 {
-    struct draft_list_item paid = {.on = r->paid.date, .amount = r->paid.amount};
+    const struct repayment_words cause = repayment_review_describe_cause(r);
+    struct drafted_repayment     paid = {
+            r->paid.date, r->paid.amount, r->channel,
+            .payer = draft_sanitise_line(pool, pool_copy_string(pool, r->payer)),
+            .cause = bytes_str(pool_copy_string(pool, bytes_str(cause.text)))};
     if (r->ruling == REPAYMENT_DECLINED) {
         paid.text = draft_sanitise_sentences(pool, r->reason);
         DRAFT_APPEND(pool, out->declined, &paid);
     } else if (r->relation == REPAYMENT_LATER) DRAFT_APPEND(pool, out->later, &paid);
-    else if (r->relation == REPAYMENT_OMITTED) DRAFT_APPEND(pool, out->repayments, &paid);
+    else if (r->relation == REPAYMENT_OMITTED || r->ruling == REPAYMENT_ADOPTED)
+        DRAFT_APPEND(pool, out->repayments, &paid);
 }
 
 static void add_question_to_draft(const struct judgment_question *q, struct memory_pool *pool,
@@ -212,8 +229,8 @@ static struct drafted_findings build_findings_for_draft(const struct proposed_ju
     if (facts->has_penalty_rate)
         out.penalty_rate = rate_as_text(pool, (int64_t)facts->penalty_rate_ppm * PPM);
     for (size_t i = 0; i < facts->repayments_n - facts->adopted_n; i++) {
-        const struct draft_list_item paid = {.on = facts->repayments[i].date,
-                                             .amount = facts->repayments[i].amount};
+        const struct drafted_repayment paid = {.on = facts->repayments[i].date,
+                                               .amount = facts->repayments[i].amount};
         DRAFT_APPEND(pool, out.repayments, &paid);
     }
     POOL_EACH(r, a->compared.repayment_review.repayments)

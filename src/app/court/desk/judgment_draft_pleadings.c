@@ -195,7 +195,7 @@ static void add_completeness_of_loan_records_to_draft(const struct repayment_rev
                                                       struct judgment_pleadings     *out)
 {
     DEFER(buf_fini) struct buf text = {0}, periods = {0};
-    if (review->completeness.verdict == CHAIN_NONE) return;
+    if (review->completeness.verdict == CHAIN_NONE && !review->is_overdue) return;
     pool->has_failed |=
         loan_records_completeness_append_text(&review->completeness, &text) != GZ_OK ||
         repayment_review_describe_record_gaps(review, &periods) != GZ_OK;

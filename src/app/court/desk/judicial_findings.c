@@ -247,7 +247,7 @@ static void apply_repayment_rulings(const struct findings *f, struct recorded_re
 {
     POOL_EACH(r, *recorded) {
         const json_t *stored = json_object_get(f->by_repayment, r->key);
-        if (stored == NULL || r->ruling != REPAYMENT_UNDECIDED) continue;
+        if (stored == NULL || r->ruling == REPAYMENT_COUNTED) continue;
         const bool is_adopted = json_member_is(stored, "ruling", "adopt");
         r->ruling = is_adopted ? REPAYMENT_ADOPTED : REPAYMENT_DECLINED;
         r->reason = is_adopted ? NULL : json_member_str(stored, "text");
@@ -358,7 +358,7 @@ static enum gz_err check_repayment_undecided(const struct recorded_repayments *r
 {
     POOL_EACH(r, *recorded) {
         if (strcmp(r->key, key) != 0) continue;
-        return r->ruling == REPAYMENT_UNDECIDED
+        return r->ruling != REPAYMENT_COUNTED
                    ? GZ_OK
                    : refuse(why, GZ_CONFLICT, "该笔还款已计入重算的金额，无须另行采纳");
     }
@@ -519,19 +519,18 @@ static bool may_enter_findings(const struct case_dispute *c, const struct findin
 
 static enum gz_err add_all_findings_to_docket(struct case_dispute *c, struct findings *f)
 {
-    DEFER(repayment_review_fini) struct repayment_review review = {0};
+    DEFER(suit_comparison_fini) struct suit_evidence_comparison_result compared = {0};
+    struct recorded_repayments *recorded = &compared.outcome.repayment_review.repayments;
     if (json_object_size(f->by_repayment) > 0)
-        TRY(suit_compute_repayment_review(&c->court_case.decoded, &review));
-    (void)findings_to_calculation_inputs(c, f, &review.repayments);
+        TRY(suit_comparison_compute(&c->court_case.decoded, &compared));
+    (void)findings_to_calculation_inputs(c, f, recorded);
     for (size_t i = 0; i < c->issues_n; i++) {
         const json_t *finding = findings_json_for_issue(f, &c->issues[i]);
         if (finding != NULL)
             TRY(add_finding_to_docket(&c->court_case, &c->issues[i], decode_finding(finding)));
     }
-    TRY(add_repayments_with_ruling_to_docket(&c->court_case, &review.repayments,
-                                             REPAYMENT_ADOPTED));
-    TRY(add_repayments_with_ruling_to_docket(&c->court_case, &review.repayments,
-                                             REPAYMENT_DECLINED));
+    TRY(add_repayments_with_ruling_to_docket(&c->court_case, recorded, REPAYMENT_ADOPTED));
+    TRY(add_repayments_with_ruling_to_docket(&c->court_case, recorded, REPAYMENT_DECLINED));
     f->entered_with = c->court_case.decoded.status.progress.decision->index;
     TRY(store_findings(c, f));
     return filing_row_update(c->court_case.desk.db, &c->court_case.suit);
@@ -596,15 +595,16 @@ static enum gz_err store_judges_rulings_on_repayments(const struct court_staff_c
                                                       int64_t suit_id, const json_t *request,
                                                       struct buf *why)
 {
-    DEFER(dispute_fini) struct case_dispute              before = {0}, c = {0};
-    DEFER(findings_fini) struct findings                 f = {0};
-    DEFER(repayment_review_fini) struct repayment_review review = {0};
+    DEFER(dispute_fini) struct case_dispute                            before = {0}, c = {0};
+    DEFER(findings_fini) struct findings                               f = {0};
+    DEFER(suit_comparison_fini) struct suit_evidence_comparison_result compared = {0};
+    struct recorded_repayments *recorded = &compared.outcome.repayment_review.repayments;
     TRY(dispute_load(&before, d, suit_id));
-    TRY(suit_compute_repayment_review(&before.court_case.decoded, &review));
+    TRY(suit_comparison_compute(&before.court_case.decoded, &compared));
     DB_BEGIN(d->db);
     TRY(dispute_load(&c, d, suit_id));
     TRY(read_editable_findings(&c, &f, why));
-    TRY(rule_on_repayments(&review.repayments, &f, request, why));
+    TRY(rule_on_repayments(recorded, &f, request, why));
     TRY(store_findings(&c, &f));
     return db_commit(d->db);
 }

@@ -105,7 +105,7 @@ static enum gz_err warn_of_uncounted_repayments(const struct decoded_suit      *
     const char *effect = rest.is_deducted && !settlement_filing_offers_plan(s)
                              ? "：已从预填的诉讼请求中扣减，请勿重复扣减。"
                              : "：系统未从预填的金额中扣减，请核实调解的金额是否已经计入。";
-    for (enum repayment_relation_to_claim kind = REPAYMENT_OMITTED; kind <= REPAYMENT_LATER;
+    for (enum repayment_relation_to_claim kind = REPAYMENT_OMITTED; kind <= REPAYMENT_UNCOUNTED;
          kind++) {
         DEFER(buf_fini) struct buf text = {0};
         if (rest.totals[kind].n == 0) continue;
@@ -114,7 +114,11 @@ static enum gz_err warn_of_uncounted_repayments(const struct decoded_suit      *
         TRY(buf_add_str(&text, effect));
         TRY(json_append(warnings, json_of_bytes(buf_bytes(&text))));
     }
-    return GZ_OK;
+    if (rest.undecided_n == 0) return GZ_OK;
+    return json_append(warnings,
+                       json_sprintf("另有 %zu 笔还款未按原记录计入，也未从预填的金额中扣减："
+                                    "请先在“争议焦点”中采纳或不予采纳。",
+                                    rest.undecided_n));
 }
 
 enum gz_err mediation_statement_prefilled_form(const struct case_with_defendants *court_case,

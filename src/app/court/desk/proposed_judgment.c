@@ -33,6 +33,21 @@ static enum gz_err add_open_questions_to_obstacles(struct proposed_judgment *j)
     return pool_check_for_failed_allocation(&j->obstacles.pool);
 }
 
+/* LAW 最高人民法院关于民事诉讼证据的若干规定#95 */
+static enum gz_err warn_of_overdue_records(struct proposed_judgment *j)
+{
+    DEFER(buf_fini) struct buf     text = {0};
+    const struct repayment_review *review = &j->award.compared.repayment_review;
+    if (!review->is_overdue) return GZ_OK;
+    TRY(loan_records_completeness_append_text(&review->completeness, &text));
+    TRY(buf_add_str(&text, "，可能另有还款未扣减：请责令原告提交该笔贷款截至目前的全部记录"));
+    const struct judgment_obstacle o = {OBSTACLE_RECORDS, .is_warning = true,
+                                        .text =
+                                            pool_copy_string(&j->obstacles.pool, buf_bytes(&text))};
+    POOL_APPEND(&j->obstacles.pool, j->obstacles, &o);
+    return pool_check_for_failed_allocation(&j->obstacles.pool);
+}
+
 static enum gz_err find_obstacles_to_judgment(struct proposed_judgment *j)
 {
     DEFER(wiped_buf_fini) struct buf title = {0};
@@ -52,6 +67,7 @@ static enum gz_err find_obstacles_to_judgment(struct proposed_judgment *j)
     TRY(judgment_obstacles_find(&c->court_case, gaps, &j->obstacles));
     /* A missing finding may yet settle a question. */
     if (gaps.undecided_issues_n == 0) TRY(add_open_questions_to_obstacles(j));
+    TRY(warn_of_overdue_records(j));
     j->is_ready = true;
     POOL_EACH(o, j->obstacles) j->is_ready &= o->is_warning;
     return GZ_OK;

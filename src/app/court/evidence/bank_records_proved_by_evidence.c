@@ -16,6 +16,16 @@ void proved_records_fini(struct bank_records_proved_by_evidence *p)
 
 /* --- collecting the verified records ---------------------------------------------------------- */
 
+/* `dated` is the object that has the record's proven day. */
+static void set_record(const json_t *record, const json_t *dated,
+                       struct evidence_source_of_record *o)
+{
+    o->record = record;
+    o->seq = json_member_int(record, "seq");
+    o->fields = json_object_get(record, "fields");
+    o->proven_on = json_member_date(dated, "fixed");
+}
+
 /* Adds a verified bank record to the list. If it is listed already, only updates which item of
  * evidence it came from. A record without "fields" has failed verification and is skipped. */
 static void add_record_with_its_evidence_number(const json_t *item, const json_t *record,
@@ -35,9 +45,7 @@ static void add_record_with_its_evidence_number(const json_t *item, const json_t
         o->is_evidence_item = record == item;
         o->item_number = number;
         o->is_late = json_member_bool(recording_delay, "is_late");
-        o->record = record;
-        o->seq = json_member_int(record, "seq");
-        o->fields = fields;
+        set_record(record, record == item ? recording_delay : record, o);
     }
     if (record == item && json_member_is(item, "file", "file/2"))
         o->second_file_item_number = number;
@@ -171,12 +179,10 @@ enum gz_err proved_records_from_json_array(const json_t                         
     DEFER(proved_records_fini) struct bank_records_proved_by_evidence p = {0};
     p.origins = calloc(json_array_size(records) + 1, sizeof *p.origins);
     if (p.origins == NULL) return GZ_MEMORY;
-    JSON_EACH(record, records)
-        p.origins[p.rows.records_n++] =
-            (struct evidence_source_of_record){.has_all_cited_records = true,
-                                               .record = record,
-                                               .seq = json_member_int(record, "seq"),
-                                               .fields = json_object_get(record, "fields")};
+    JSON_EACH(record, records) {
+        set_record(record, record, &p.origins[p.rows.records_n]);
+        p.origins[p.rows.records_n++].has_all_cited_records = true;
+    }
     return convert_json_records_to_structs(&p, out);
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 #include <jansson.h>
 
+#include "base/date.h"
 #include "document/voucher_rows.h"
 
 /* The item of evidence that a record came from. */
@@ -19,8 +20,9 @@ struct evidence_source_of_record {
      * submitted to the court. */
     bool          has_all_cited_records;
     const json_t *record;
-    json_int_t    seq;    /* the record's sequence number among the records of its loan */
-    json_t       *fields; /* the record's disclosed values */
+    json_int_t    seq;       /* the record's sequence number among the records of its loan */
+    json_t       *fields;    /* the record's disclosed values */
+    struct date   proven_on; /* the day by which it provably existed; year 0: unknown */
 };
 struct bank_records_proved_by_evidence {
     /* The verified bank records without duplicates, sorted by sequence number. */

@@ -207,7 +207,7 @@ static enum gz_err write_section_on_recorded_repayments(struct writing          
                                                         const struct repayment_review *review)
 {
     DEFER(buf_fini) struct buf findings = {0}, unproved = {0};
-    if (review->completeness.verdict == CHAIN_NONE) return GZ_OK;
+    if (repayment_review_is_empty(review)) return GZ_OK;
     TRY(repayment_review_describe_in_full(review, &findings));
     TRY(buf_add_str(&unproved, "本节于下载时核对，不在二维码所指的记录之内。以下事项不能证明：\n"));
     TRY(repayment_review_describe_doubts(review, &unproved));
@@ -224,14 +224,18 @@ static enum gz_err write_overall_verification_result(const struct decoded_suit  
 {
     TRY(buf_add_str(out, "原告提交 "));
     TRY(evidence_report_append_summary(c->results.stored, "\n", out));
-    if (!repayment_review_contradicts_complaint(review)) return GZ_OK;
+    const bool has_uncounted = repayment_review_has_uncounted(review);
+    if (!repayment_review_contradicts_complaint(review) && !has_uncounted) return GZ_OK;
+    const enum repayment_relation_to_claim kind =
+        has_uncounted && recorded_repayments_total(&review->repayments, REPAYMENT_OMITTED).n == 0
+            ? REPAYMENT_UNCOUNTED
+            : REPAYMENT_OMITTED;
     TRY(buf_add_str(out, "\n" RECORDS_TITLE "："));
     if (verdict_says_loan_records_are_faulty(review->completeness.verdict))
         TRY(loan_records_completeness_append_text(&review->completeness, out));
     else
         TRY(repayment_total_append_chinese_text(
-            recorded_repayments_total(&review->repayments, REPAYMENT_OMITTED), REPAYMENT_OMITTED,
-            out));
+            recorded_repayments_total(&review->repayments, kind), kind, out));
     return buf_add_str(out, "。");
 }
 

@@ -69,5 +69,6 @@ enum gz_err defendant_certificate_store_log_entry(const struct court_staff_conte
     if (ciphertext.n == 0) return GZ_OK;
     TRY(loan_evidence_batch_add(
         d->db, &(struct loan_evidence_batch){suit->id, 0, time_to_ms(d->now), ciphertext}));
+    TRY(loan_evidence_watch(d->db, suit->id));
     return filing_row_update(d->db, suit);
 }

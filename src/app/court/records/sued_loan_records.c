@@ -1,5 +1,6 @@
 #include "app/court/records/sued_loan_records.h"
 
+#include "app/court/filing/decoded_suit.h"
 #include "app/court/filing_json_helpers.h"
 #include "app/court/records/verified_loan_log_entries.h"
 #include "app/decoded_filing_status.h"
@@ -82,17 +83,24 @@ enum gz_err loan_records_read(const struct court_staff_context *d, const struct 
 {
     DEFER(verified_entries_fini) struct verified_loan_log_entries entries = {0};
     struct loan_record_groups                                     matters;
-    bool                                                          is_pending = false;
+    bool is_pending = false, is_held = false;
     *out = (struct sued_loan_records_and_completeness){0};
-    const enum gz_err e = get_whether_suit_has_all_loan_records(
-        d->db, suit->id, &(struct loan_records_completeness_check){0});
-    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    TRY(loan_evidence_is_held(d->db, suit->id, &is_held));
+    if (!is_held) return GZ_OK;
     TRY(verified_entries_load_for_suit(&entries, d, suit));
     TRY(verified_entries_add_from_evidence(&entries, filing, &is_pending));
     TRY(loan_records_check_completeness(&entries, filing, &matters, &out->completeness));
     TRY(json_assign_or_fail_if_null(&out->stored, json_array()));
     TRY(list_records_affecting_claim(&entries, &matters, out->stored));
     return proved_records_from_json_array(out->stored, &out->counted);
+}
+
+bool sued_loan_records_are_overdue(const struct sued_loan_records_and_completeness *r,
+                                   const struct decoded_suit                       *c)
+{
+    return (r->completeness.verdict == CHAIN_NONE || r->completeness.verdict == CHAIN_STALE) &&
+           court_rules_in_force_on(c->desk->court->rules, c->today)->accepts_loan_records &&
+           !court_no_longer_takes_loan_records(&c->status.progress);
 }
 
 enum gz_err loan_records_save_entries_from_evidence(const struct court_staff_context *d,

@@ -11,7 +11,7 @@ struct sued_loan_records_and_completeness {
         completeness; /* whether the court holds all of the loan's records up to today */
     /* The loan's records that affect the claimed amount, with their corrections, in the order in
      * which they were recorded. Each is marked as part of a complete set, and none is tied to an
-     * exhibit. The list is empty only if the bank has delivered none of the loan's records. */
+     * exhibit. The list is empty if the court has nothing but the plaintiff's evidence. */
     struct bank_records_proved_by_evidence counted;
     json_t                                *stored; /* the JSON that owns the records' strings */
 };
@@ -24,6 +24,11 @@ void loan_records_fini(
 enum gz_err loan_records_read(const struct court_staff_context *d, const struct filing_row *suit,
                               const struct filing_content               *filing,
                               struct sued_loan_records_and_completeness *out);
+
+/* Whether the court takes this suit's records, and has none or only stale ones. */
+struct decoded_suit;
+bool sued_loan_records_are_overdue(const struct sued_loan_records_and_completeness *r,
+                                   const struct decoded_suit                       *c);
 
 /* Adds the loan records that the plaintiff's exhibits prove to the court's stored history of the
  * loan. They then need no second verification, and remain if an exhibit is replaced. Does nothing

@@ -39,6 +39,9 @@ void verified_entries_fini(struct verified_loan_log_entries *h)
 static bool should_store_entry_field(struct bytes kind, struct bytes name)
 {
     if (bytes_eq(kind, BYTES_LIT(LOAN_TALLY_KIND))) return bytes_eq(name, BYTES_LIT("matters"));
+    /* No bank has to disclose who paid, but a certificate may. */
+    if (bytes_eq(kind, BYTES_LIT("loan.repayment")) && bytes_eq(name, BYTES_LIT("party.name")))
+        return true;
     return loan_record_kind_from_name(kind) != LOAN_KINDS && court_may_see_record_field(kind, name);
 }
 

@@ -356,6 +356,30 @@ static void assert_review(const char *says, const char *listed)
             says);
 }
 
+/* Dates the delivered records that have no proven day yet. */
+static void prove_on(const char *day)
+{
+    JSON_EACH(record, delivered)
+        json_object_update_missing_new(record, json_pack("{s:s+}", "fixed", "2026-", day));
+}
+
+/* `listed` has "cause ruling day yuan;" for each uncounted repayment. */
+static void assert_uncounted(const char *listed)
+{
+    DEFER(complaint_comparison_outcome_fini) struct complaint_comparison_outcome compared = {0};
+    DEFER(buf_fini) struct buf                                                   found = {0};
+    compare_filing(&compared);
+    POOL_EACH(r, compared.repayment_review.repayments) {
+        DEFER(json_unref) json_t *row = recorded_repayment_json(r);
+        if (r->relation != REPAYMENT_UNCOUNTED) continue;
+        assert_ok(buf_addf(&found, "%s %s %s %d;", json_member_str(row, "cause"),
+                           repayment_ruling_name(r->ruling), json_member_str(row, "on") + 5,
+                           (int)(money_fen(r->paid.amount) / 100)));
+    }
+    assert_ok(buf_add_byte(&found, 0));
+    assert_string_equal((const char *)found.p, listed);
+}
+
 static void only_whole_records_without_a_period_match(void **state)
 {
     static const char *const rows[] = {
@@ -392,7 +416,8 @@ static void an_omitted_repayment_counts_once_and_is_a_mismatch(void **state)
     assert_rows("differs", "还款记录完整性 ");
     standing.verdict = CHAIN_COMPLETE;
     add_repayment(delivered, "c", "08-05", "'transaction_no':'T2','reverses':'T1'");
-    assert_review(WHOLE, "");
+    prove_on("08-05");
+    assert_uncounted("reversed open 07-21 10000;");
     assert_rows("differs", "");
 }
 
@@ -422,7 +447,9 @@ static void a_correction_gives_a_repayment_another_key(void **state)
     deliver_cited_records(CHAIN_STALE);
     add_repayment(delivered, "a", "08-03", "'transaction_no':'T1'");
     deliver_correction("a", "principal", "1000.00");
-    assert_review(NULL, "later open a/2026-08-03/1000.00;");
+    prove_on("08-03");
+    assert_review(NULL, "later open a/2026-08-03/1000.00;"
+                        "uncounted cancelled a/2026-08-03/9000.00/2.20668;");
 }
 
 static void another_notes_repayment_is_not_listed(void **state)
@@ -437,6 +464,13 @@ static void another_notes_repayment_is_not_listed(void **state)
     json_object_set_new(line, "subject", read_quoted("['JJ-1']"));
     assert_review(WHOLE, "");
     assert_rows("differs", "");
+    add_repayment(delivered, "b", "07-22", "'transaction_no':'T1'");
+    prove_on("07-22");
+    deliver_correction("b", "note_no", "JJ-2");
+    prove_on("08-05");
+    assert_uncounted("moved open 07-22 10000;");
+    set_text(other, "fixed", "2026-08-05");
+    assert_uncounted("unknown_note open 07-21 10000;moved open 07-22 10000;");
 }
 
 static void assert_unproved(const char *words)
@@ -449,23 +483,95 @@ static void assert_unproved(const char *words)
     if (strstr((const char *)text.p, words) == NULL) fail_msg("%s", (const char *)text.p);
 }
 
+static void deliver_one_repayment(void)
+{
+    deliver_cited_records(CHAIN_COMPLETE);
+    add_repayment(delivered, "a", "07-21", "'transaction_no':'T1'");
+    prove_on("07-21");
+}
+
 static void a_repayment_does_not_vanish_without_a_word(void **state)
+{
+    static const char *const changes[][3] = {
+        {"principal", "0.00", "corrected open 07-21 10000;"},
+        {"还本金额", "4000.00", "corrected open 07-21 6000;"},
+        {"principal", "12000.00", ""},
+        {"channel", "柜面", ""},
+        {"note_no", "XX-9", "moved open 07-21 10000;"},
+        {"reverses", "T9", "corrected open 07-21 10000;"},
+        {"occurred_at", "2026-07-25T10:00:00+08:00", "redated open 07-21 10000;"},
+        {"balance", "不详", "unreadable open 07-21 10000;"}};
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(changes); i++) {
+        deliver_one_repayment();
+        deliver_correction("a", changes[i][0], changes[i][1]);
+        prove_on("07-25");
+        assert_uncounted(changes[i][2]);
+    }
+    assert_row(RECORDS_TITLE, "differs bad");
+    deliver_one_repayment();
+    deliver_correction("a", "interest", "10000.00");
+    deliver_correction("a", "principal", "0.00");
+    prove_on("07-25");
+    assert_uncounted("split open 07-21 10000;");
+    deliver_one_repayment();
+    add_repayment(delivered, "b", "07-21", "'principal':'1000.00'");
+    set_text(json_array_get(delivered, 3), "corrects", "a");
+    prove_on("07-25");
+    assert_uncounted("corrected open 07-21 9000;");
+}
+
+static void only_an_act_within_three_days_needs_no_ruling(void **state)
+{
+    (void)state;
+    deliver_one_repayment();
+    add_repayment(delivered, "b", "07-21", "'reverses':'T1'");
+    prove_on("07-24");
+    assert_uncounted("reversed cancelled 07-21 10000;");
+    assert_row(RECORDS_TITLE, "matches ok");
+    set_text(json_array_get(delivered, 3), "fixed", "2026-07-25");
+    NEVER_SAYS("相符", assert_row(RECORDS_TITLE, "unchecked warn"));
+    deliver_one_repayment();
+    deliver_correction("a", "principal", "1000.00");
+    add_repayment(delivered, "b", "07-21", "'principal':'1000.00','reverses':'T7'");
+    prove_on("07-22");
+    deliver_correction("b", "reverses", "T1");
+    prove_on("08-05");
+    assert_uncounted("reversed open 07-21 1000;corrected cancelled 07-21 9000;");
+    deliver_one_repayment();
+    add_repayment(delivered, "b", "07-21", "'transaction_no':'T2','note_no':'XX-9'");
+    prove_on("07-21");
+    assert_uncounted("unknown_note open 07-21 10000;");
+    deliver_correction("b", "note_no", "JJ-1");
+    prove_on("08-05");
+    assert_uncounted("");
+    deliver_correction("a", "transaction_no", "T2");
+    prove_on("08-05");
+    assert_uncounted("corrected open 07-21 10000;");
+}
+
+static void the_evidence_counts_where_the_delivery_does_not(void **state)
+{
+    (void)state;
+    add_repayment(cited_records(), "a", "07-21", "'transaction_no':'T1','channel':'柜面'");
+    deliver_cited_records(CHAIN_GAP);
+    add_repayment(delivered, "b", "08-05", "'reverses':'T1'");
+    prove_on("08-05");
+    assert_uncounted(""); /* The recalculation from the evidence still counts it. */
+    json_array_append(cited_records(), json_array_get(delivered, 3));
+    json_array_clear(delivered);
+    standing = (struct loan_records_completeness){0};
+    assert_uncounted("reversed open 07-21 10000;");
+}
+
+static void the_days_after_the_last_tally_are_uncovered(void **state)
 {
     (void)state;
     deliver_cited_records(CHAIN_COMPLETE);
-    add_repayment(delivered, "a", "07-21", "'transaction_no':'T1'");
-    add_repayment(delivered, "b", "08-05", "'transaction_no':'T2','reverses':'T1'");
-    assert_unproved("2026年7月21日的还款所作的冲正或更正");
-    add_repayment(delivered, "p", "07-22", "'transaction_no':'T3'");
-    deliver_correction("p", "principal", "0.00");
-    assert_unproved("2026年7月21日、2026年7月22日的还款所作的冲正或更正");
+    standing.as_of = (struct date){2026, 7, 30};
     assert_row(RECORDS_TITLE, "matches ok");
-    add_repayment(delivered, "q", "07-23", "'transaction_no':'T4'");
-    deliver_correction("q", "note_no", "XX-9");
-    assert_row(RECORDS_TITLE, "unchecked warn");
-    deliver_correction("q", "balance", "不详");
-    assert_row(RECORDS_TITLE, "differs bad");
-    assert_review(WHOLE "；有还款记录无法读取，未能重算", "");
+    standing.as_of.day--;
+    NEVER_SAYS("相符", assert_row(RECORDS_TITLE, "unchecked wait"));
 }
 
 static void a_complaint_gains_nothing_by_leaving_out_its_basis(void **state)
@@ -479,6 +585,8 @@ static void a_complaint_gains_nothing_by_leaving_out_its_basis(void **state)
     json_object_del(json_array_get(evidence, 2), "fixing");
     assert_row(RECORDS_TITLE, "differs bad");
     assert_unproved("起诉状计入了哪些还款");
+    standing.verdict = CHAIN_NONE;
+    assert_uncounted("uncited open 07-21 10000;");
 }
 
 /* The principal fell due on 07-01. */
@@ -593,6 +701,12 @@ int main(void)
         cmocka_unit_test_setup_teardown(another_contracts_notice_does_not_match, read_suit,
                                         free_suit),
         cmocka_unit_test_setup_teardown(a_second_contract_is_not_proved_by_the_first, read_suit,
+                                        free_suit),
+        cmocka_unit_test_setup_teardown(only_an_act_within_three_days_needs_no_ruling, read_suit,
+                                        free_suit),
+        cmocka_unit_test_setup_teardown(the_evidence_counts_where_the_delivery_does_not, read_suit,
+                                        free_suit),
+        cmocka_unit_test_setup_teardown(the_days_after_the_last_tally_are_uncovered, read_suit,
                                         free_suit),
         cmocka_unit_test_setup_teardown(an_honest_suit_matches, read_suit, free_suit),
         cmocka_unit_test_setup_teardown(only_whole_records_without_a_period_match, read_suit,

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed, onMounted, onUnmounted } from 'vue'
 import EmptyState from '../../common/EmptyState.vue'
-import { longDate, formatYuan } from '../../common/format'
+import { longDate } from '../../common/format'
+import { describeRecordedRepayment, listRecordedRepayments } from '../../common/recorded-repayments'
 import { useLoad } from '../../common/use-load'
 import { session } from '../../common/session'
 import { casePagePath } from '../cases/case-actions'
@@ -32,11 +33,11 @@ const silent = computed(() => {
 })
 const recordsLine = computed(() => {
   if (!data.value) return ''
-  const { summary, uncovered, uncovered_words, repayments } = data.value.records
+  const { summary, uncovered, uncovered_words } = data.value.records
   return [
     summary,
     ...uncovered.map(({ from, to }) => `${longDate(from)}至${longDate(to)}，${uncovered_words}`),
-    ...repayments.map((r) => `${r.kind_label}：${longDate(r.on)}，${formatYuan(r.amount)} 元`),
+    ...listRecordedRepayments(data.value.records).map(describeRecordedRepayment),
     '原告从未存证的还款无法查知',
   ].join('；')
 })
@@ -109,7 +110,9 @@ onUnmounted(() => document.querySelector('.desk > header')?.classList.remove('no
         </tbody>
       </table>
       <div class="end">
-        <p v-if="data.records.result !== 'none'"><b>还款记录完整性</b> {{ recordsLine }}。</p>
+        <p v-if="data.records.result !== 'none' || listRecordedRepayments(data.records).length">
+          <b>还款记录完整性</b> {{ recordsLine }}。
+        </p>
         <p><b>未发表意见，待当庭询问</b> {{ silent.join('；') || '无' }}。</p>
         <p><b>无争议事实</b> {{ agreed.join('、') || '无' }}。</p>
         <p class="sign"><span>审判员</span><span>书记员</span><span>原告</span><span>被告</span></p>

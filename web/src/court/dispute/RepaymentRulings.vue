@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, ref } from 'vue'
-import { longDate, formatYuan } from '../../common/format'
+import { describeRecordedRepayment } from '../../common/recorded-repayments'
 import StatusBadge from '../../common/StatusBadge.vue'
 import type { JudicialFindingRequest, RepaymentWithRuling } from './disputed-issues'
 import { useFormSubmission } from '../ui/form-submission'
@@ -16,6 +16,7 @@ const RULINGS = {
   counted: '已计入重算的金额',
   adopted: '已采纳',
   declined: '不予采纳',
+  cancelled: '还款后 3 日内改动，无须认定',
 }
 /** The most repayments that the server accepts in one request. */
 const REPAYMENTS_PER_REQUEST_MAX = 400
@@ -33,8 +34,6 @@ const canUndoRepaymentRuling = (repayment: RepaymentWithRuling) =>
   props.canFind &&
   !repayment.remark &&
   (repayment.ruling === 'adopted' || repayment.ruling === 'declined')
-const repaymentLabel = (repayment: RepaymentWithRuling) =>
-  `${repayment.kind_label}：${longDate(repayment.on)}，${formatYuan(repayment.amount)} 元`
 
 const list = ref<HTMLElement>()
 const decliningKey = ref('')
@@ -57,8 +56,8 @@ const sendRepaymentRuling = (request: JudicialFindingRequest) =>
   <div class="rulings">
     <ul ref="list">
       <li v-for="r in repayments" :key="r.key">
-        <div class="choices" role="group" :aria-label="repaymentLabel(r)">
-          <span class="what">{{ repaymentLabel(r) }}</span>
+        <div class="choices" role="group" :aria-label="describeRecordedRepayment(r)">
+          <span class="what">{{ describeRecordedRepayment(r) }}</span>
           <template v-if="canFind && r.ruling === 'open'">
             <StatusBadge tone="warn" plain>待认定</StatusBadge>
             <el-button type="primary" @click="sendRepaymentRuling({ act: 'adopt', keys: [r.key] })"
@@ -70,11 +69,19 @@ const sendRepaymentRuling = (request: JudicialFindingRequest) =>
           </template>
           <b v-else>{{ RULINGS[r.ruling] }}</b>
           <el-button
+            v-if="canFind && r.ruling === 'cancelled'"
+            @click="sendRepaymentRuling({ act: 'adopt', keys: [r.key] })"
+            >仍予采纳</el-button
+          >
+          <el-button
             v-if="canUndoRepaymentRuling(r)"
             @click="sendRepaymentRuling({ act: 'reopen', keys: [r.key] })"
             >重新认定</el-button
           >
         </div>
+        <p v-if="r.has_twin" class="note">
+          原告另记有一笔还款，可能是同一笔款项：请核对，避免重复扣减。
+        </p>
         <p v-if="r.text" class="soft">理由：{{ r.text }}</p>
         <p v-if="r.remark" class="note">{{ r.remark }}</p>
         <form

@@ -321,7 +321,10 @@ useKeyboardShortcuts({
           :highlighted="highlightedChecks"
           @pick="pickCheck"
         />
-        <div v-if="data.records && data.records.result !== 'none'" class="records">
+        <div
+          v-if="data.records && (data.records.result !== 'none' || data.records.uncounted)"
+          class="records"
+        >
           <h3>还款记录完整性</h3>
           <LoanRecordsCompleteness :records="data.records" />
         </div>
