@@ -39,4 +39,5 @@ fields:
   - {name: court_days, label: 复核时法院登记的日期和天数, type: text, max: 32, class: C2, mask: none, required: false}
   - {name: occurred_at, label: 发生日, type: time, class: C2, mask: none, store: business, required: true}
   - {name: measure, label: 执行措施, type: text, max: 16, class: C2, mask: none, store: business, required: false}
+  - {name: result, label: 二审结果, type: text, max: 16, class: C2, mask: none, store: business, required: false}
   - {name: file/1, label: 凭据, type: file, class: C2, mask: hidden, required: false}

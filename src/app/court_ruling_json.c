@@ -24,3 +24,28 @@ json_t *court_ruling_to_json(const struct court_case_progress *c,
                           PUT_IF_ANY("appealed_on", json_of_date_unless_unset(r->appealed_on)),
                           PUT("is_appealed", r->is_appealed), PUT("is_moved", is_moved));
 }
+
+json_t *court_ruling_further_papers(const struct docket *d, const struct docket_entry *seen)
+{
+    const struct case_decisions decisions = case_decisions_read(d);
+    DEFER(json_unref) json_t   *list = json_array();
+    DOCKET_EACH(e, d) {
+        const bool is_correction = e->code == DOCKET_CORRECTING_RULING;
+        if (!case_decisions_is_further_paper(&decisions, seen, e)) continue;
+        json_array_append_new(
+            list, JSON_OBJECT_OF(PUT("name", is_correction ? "补正裁定书" : "一审的文书"),
+                                 PUT("on", docket_entry_event_date(e)),
+                                 PUT("is_correction", is_correction),
+                                 PUT_IF(e->file_hash[0] != 0, "sm3", e->file_hash)));
+    }
+    return json_array_size(list) == 0 ? NULL : json_incref(list);
+}
+
+const char *court_ruling_appeal_result(const struct court_case_progress *c,
+                                       const struct docket_entry        *seen)
+{
+    return docket_entry_has_code(seen, DOCKET_BIT(APPEAL_DECISION)) &&
+                   case_decisions_is_appeal_result(c->appeal_result)
+               ? docket_outcome_name(c->appeal_result)
+               : NULL;
+}

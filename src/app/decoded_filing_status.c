@@ -3,7 +3,6 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/loan/loan_record_fields.h"
-#include "litigation/remand_for_retrial.h"
 
 void court_status_fini(struct court_status *s)
 {
@@ -44,16 +43,7 @@ static struct court_supplement_request decode_supplement_request(const json_t *r
 
 const struct docket_entry *court_status_newest_part(const struct court_status *s)
 {
-    const struct docket                          *docket = &s->progress.docket;
-    const struct docket_entries_of_court_decision d = docket_find_standing_court_decision(docket);
-    if (!docket_entry_has_code(d.newest_entry, DOCKET_BIT(APPEAL_DECISION)))
-        return d.operative_part_entry;
-    const struct docket_entry *newest = NULL;
-    DOCKET_EACH(e, docket) {
-        if (e->code == DOCKET_OPERATIVE) newest = e;
-        if (docket_entry_is_remand(e)) newest = NULL;
-    }
-    return newest;
+    return case_decisions_read(&s->progress.docket).orders.operative_part_entry;
 }
 
 enum gz_err court_status_decode(json_t *stored, const json_t *roster, struct court_status *out)

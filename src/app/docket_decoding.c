@@ -55,6 +55,10 @@ struct docket_entry docket_entry_decode(const json_t *stored)
                              .room = json_member_str(stored, "room"),
                              .panel = json_member_str(stored, "panel"),
                              .court = json_member_str(stored, "court"),
+                             .case_number = json_member_str(stored, "case_number"),
+                             .former_number = json_member_str(stored, "former_number"),
+                             .served_paper = json_member_str(stored, "serves"),
+                             .names_paper = json_object_get(stored, "serves") != NULL,
                              .file_hash =
                                  json_member_str(first_file_of_docket_entry(stored), "sm3"),
                              .service_method = json_member_str(stored, "way"),
@@ -70,6 +74,8 @@ struct docket_entry docket_entry_decode(const json_t *stored)
      * recognised by the word 调解 (mediation) in its text. */
     if (e.code == DOCKET_DECISION && e.result == RESULT_ABSENT && strstr(e.text, "调解") != NULL)
         e.result = RESULT_MEDIATION;
+    if (e.code == DOCKET_APPEAL_DECISION && e.result == RESULT_ABSENT)
+        e.result = case_decisions_result_of_text(e.text);
     e.has_recorded_at = time_decode(json_member_bytes(stored, "at"), &e.recorded_at) == GZ_OK;
     e.has_occurs_at = time_decode(json_member_bytes(stored, "when"), &e.occurs_at) == GZ_OK;
     const bool is_earlier = e.recorded_on.year != 0 && e.occurs_on.year != 0 &&
@@ -167,6 +173,7 @@ enum gz_err docket_decode(const json_t *status, struct docket *out)
     for (size_t i = 0; i < n; i++)
         if (!all[i].is_struck && !all[i].is_void && all[i].code != DOCKET_STRUCK)
             docket_insert_entry(out, &all[i]);
+    case_decisions_number_trials(out);
     remand_drop_void_entries(out);
     return GZ_OK;
 }
@@ -210,6 +217,15 @@ const struct docket_entry *docket_find_entry_with_decision_pdf(const json_t     
     return found;
 }
 
+const struct docket_entry *docket_find_entry_with_orders_pdf(const json_t        *status,
+                                                             const struct docket *d)
+{
+    const struct case_decisions list = case_decisions_read(d);
+    return list.orders.newest_entry == list.title.newest_entry
+               ? docket_find_entry_with_decision_pdf(status, d)
+               : list.orders.paper;
+}
+
 enum case_party_role case_role_decode(const json_t *participant)
 {
     if (json_member_is(participant, "role", "plaintiff")) return CASE_PLAINTIFF;
@@ -237,8 +253,7 @@ enum gz_err court_progress_decode(const json_t *status, const json_t *roster,
         c.roles[i] = case_role_decode(json_array_get(roster, (size_t)i));
     if (court_filing_state_from_name(json_member_str(status, "state"), &c.state) != GZ_OK)
         c.state = 0;
-    if (c.state == COURT_CONCLUDED && remand_is_pending(&c.docket)) c.state = COURT_ACCEPTED;
-    c.decision = court_case_find_first_instance_end(&c.docket);
+    court_case_read_decisions(&c);
     c.is_fee_unpaid = decode_fee_fen(status, "paid") < decode_fee_fen(status, "amount");
     *out = c;
     c = (struct court_case_progress){0};

@@ -19,6 +19,9 @@ json_t             *docket_entry_stored_json(const json_t *status, const struct 
  * no PDF has arrived. */
 const struct docket_entry *docket_find_entry_with_decision_pdf(const json_t        *status,
                                                                const struct docket *d);
+/* The same for the decision that has the orders, such as a judgment that was upheld. */
+const struct docket_entry *docket_find_entry_with_orders_pdf(const json_t        *status,
+                                                             const struct docket *d);
 
 enum case_party_role case_role_decode(const json_t *participant);
 /* Decodes a filing's status, and the roles in `roster`, its list of participants, which may be

@@ -66,7 +66,8 @@ static bool docket_entry_text_states_result(const struct docket_entry *e, const 
 {
     const uint64_t worded = DOCKET_BIT(JURISDICTION_DECIDED) | DOCKET_BIT(JURISDICTION_FINAL) |
                             DOCKET_BIT(HEARD) | DOCKET_BIT(NOTICE);
-    if (e->result == RESULT_REMANDED) return strstr(e->text, result) != NULL;
+    if (e->code == DOCKET_APPEAL_DECISION) return strstr(e->text, result) != NULL;
+    if (e->code == DOCKET_CORRECTED) return true; /* Its label does. */
     return strcmp(result, e->text) == 0 || (e->is_entered && docket_entry_has_code(e, worded));
 }
 
@@ -82,7 +83,10 @@ static enum gz_err append_docket_entry_details(const struct docket_entry *e,
     TRY(append_detail_if_set(out, "", party_label, ""));
     TRY(append_detail_if_set(out, "第", e->asset_number, "项财产"));
     if (!docket_entry_text_states_result(e, result))
-        TRY(append_detail_if_set(out, "", result, e->court));
+        TRY(append_detail_if_set(out, "", result,
+                                 e->code == DOCKET_APPEAL_DECISION ? "" : e->court));
+    TRY(append_detail_if_set(out, "案号", e->case_number, ""));
+    TRY(append_detail_if_set(out, "原案号", e->former_number, ""));
     if (e->code == DOCKET_SERVED)
         TRY(append_detail_if_set(
             out, "", service_method_label(service_method_from_text(e->service_method)), "送达"));

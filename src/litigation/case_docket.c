@@ -48,6 +48,11 @@ enum docket_entry_outcome docket_outcome_from_name(const char *name)
     return RESULT_UNKNOWN;
 }
 
+const char *docket_outcome_name(enum docket_entry_outcome result)
+{
+    return result_labels[result].name;
+}
+
 const char *docket_outcome_label(enum docket_entry_outcome result)
 {
     return result_labels[result].label;
@@ -128,49 +133,6 @@ void docket_void_entries_obsoleted_by_transfer(struct docket_entry *entries, siz
         is_ordered = false;
         first_here = e;
     }
-}
-
-static bool is_same_decision(const struct docket_entry *a, const struct docket_entry *b)
-{
-    return a != NULL && a->code == b->code &&
-           (a->result == RESULT_MEDIATION) == (b->result == RESULT_MEDIATION);
-}
-
-/* Finds the judgment or settlement that currently stands. Appeal decisions on mere procedural
- * rulings are ignored. */
-struct docket_entries_of_court_decision docket_find_standing_court_decision(const struct docket *d)
-{
-    struct docket_entries_of_court_decision found = {0};
-    bool                                    is_appealed = false;
-    DOCKET_EACH(e, d) {
-        if (docket_entry_has_code(e, DOCKET_BIT(DISMISSED) | DOCKET_BIT(REFUSED)) ||
-            docket_entry_is_remand(e))
-            found.newest_entry = NULL;
-        is_appealed |= e->code == DOCKET_APPEAL;
-        if (!docket_entry_decides_claim(e) ||
-            (e->code == DOCKET_APPEAL_DECISION && found.newest_entry == NULL))
-            continue;
-        if (is_appealed || !is_same_decision(found.newest_entry, e) ||
-            e->index < found.first_entry_index)
-            found.first_entry_index = e->index;
-        found.newest_entry = e;
-        is_appealed = false;
-    }
-    DOCKET_EACH(e, d)
-        if (e->code == DOCKET_OPERATIVE && found.newest_entry != NULL &&
-            e->index > found.first_entry_index)
-            found.operative_part_entry = e;
-    return found;
-}
-
-struct date docket_stated_payment_deadline(const struct docket       *d,
-                                           const struct docket_entry *in_force_entry)
-{
-    const struct docket_entry *part = docket_find_standing_court_decision(d).operative_part_entry;
-    const bool                 is_replaced =
-        part != NULL && (part->first_instalment_due.year != 0 ||
-                         (part->days >= 0 && part->index > in_force_entry->index));
-    return is_replaced ? (struct date){0} : in_force_entry->until;
 }
 
 bool docket_entry_starts_enforcement(const struct docket_entry *e)
@@ -276,23 +238,38 @@ static void mark_jurisdiction_appeals(const struct docket *d)
 }
 
 /* Whether `e` is the case management system's automatic report of a decision that the judge has
- * already entered by hand as `first`. */
+ * already entered by hand as `first`, or adds the result to an appeal decision. */
 static bool is_duplicate_decision_report(const struct docket_entry *e,
                                          const struct docket_entry *first)
 {
-    return e->code == DOCKET_DECISION && first->code == e->code && first->result == e->result &&
-           first->is_entered && !e->is_entered &&
+    const bool may_repeat = e->code == DOCKET_APPEAL_DECISION
+                                ? !docket_entry_is_remand(first)
+                                : e->code == DOCKET_DECISION && first->result == e->result &&
+                                      first->is_entered && !e->is_entered;
+    return may_repeat && first->code == e->code &&
            days_since_1970_or_zero(first->on) == days_since_1970_or_zero(e->on);
+}
+
+/* A step that is recorded after a remand, and not dated before it, never moves ahead of it. */
+static size_t first_place_after_remand(const struct docket *d, const struct docket_entry *e)
+{
+    const int32_t day = days_since_1970_or_zero(e->code == DOCKET_HEARING ? e->occurs_on : e->on);
+    for (size_t i = d->n; i-- > 0;)
+        if (docket_entry_is_remand(&d->entries[i]) &&
+            days_since_1970_or_zero(d->entries[i].on) <= day)
+            return i + 1;
+    return 0;
 }
 
 static void insert_entry_in_trial_order(struct docket *d, const struct docket_entry *e)
 {
-    size_t   place = rank_in_usual_trial_order(e) == 0 ? d->n : 0;
-    uint64_t before = 0;
+    size_t       place = rank_in_usual_trial_order(e) == 0 ? d->n : 0;
+    uint64_t     before = 0;
+    const size_t earliest = place == d->n ? place : first_place_after_remand(d, e);
     for (; place < d->n; place++) {
         const struct docket_entry *other = &d->entries[place];
         const bool                 is_ranked = rank_in_usual_trial_order(other) != 0;
-        if (is_ranked && should_insert_entry_before(other, e, before)) break;
+        if (is_ranked && place >= earliest && should_insert_entry_before(other, e, before)) break;
         if (is_duplicate_decision_report(e, other)) continue;
         /* Collect in `before` the kinds of entry that precede the new one. A procedural ruling
          * counts too if the new entry is a decision of the same day. Otherwise the entry for

@@ -32,10 +32,14 @@ struct docket_entry {
     const char               *code_name, *result_name;
     const char               *asset_number; /* the number of a frozen asset */
     const char               *text, *judge, *room;
-    const char               *court; /* the name of the court to which a ruling sends the case */
-    const char               *file_hash; /* the SM3 hash of the entry's first file, in hex */
-    const char               *panel;     /* the panel (合议庭) that an assignment names */
-    const char *service_method;          /* how a document or summons was served, such as by post */
+    /* The court to which a ruling sends the case, or which hears an appeal. */
+    const char               *court;
+    /* An appeal decision's number, or a retrial's together with the number that it replaces. */
+    const char               *case_number, *former_number;
+    const char               *served_paper; /* the SM3 hash of the paper that a service names */
+    const char               *file_hash;    /* the SM3 hash of the entry's first file, in hex */
+    const char               *panel;        /* the panel (合议庭) that an assignment names */
+    const char *service_method; /* how a document or summons was served, such as by post */
     /* The day on which the court received a defendant's document. In an entry about a party's
      * absence from a hearing, the day on which that party received the summons. */
     struct date received_on;
@@ -47,7 +51,9 @@ struct docket_entry {
     bool        is_entered;
     bool        has_unreadable_fields; /* some of the entry's stored fields could not be parsed */
     bool        is_from_bank;          /* entered by the bank's staff, not by a court */
-    size_t      index;                 /* the entry's position in the stored docket */
+    bool        names_paper; /* a service says which paper it served, even one without a PDF */
+    int         trial; /* from 0; each decision that follows an appeal decision begins the next */
+    size_t      index; /* the entry's position in the stored docket */
 };
 
 struct docket {
@@ -99,20 +105,3 @@ bool        docket_is_small_claim(const struct docket *d);
 const char *docket_entry_file_hash(const struct docket_entry *e);
 /* Counts the entries of the kinds in the bit set `code_mask`, except cancelled ones. */
 size_t      docket_count_entries(const struct docket *d, uint64_t code_mask);
-
-/* The judgment or settlement that currently stands. It has several docket entries if both court
- * staff and the court's case management system reported it. */
-struct docket_entries_of_court_decision {
-    /* The decision's newest entry; NULL: the claim is not decided. */
-    const struct docket_entry *newest_entry;
-    /* The docket index of the decision's first entry. */
-    size_t                     first_entry_index;
-    /* The newest entry that records what the decision orders (判项), or NULL. */
-    const struct docket_entry *operative_part_entry;
-};
-struct docket_entries_of_court_decision docket_find_standing_court_decision(const struct docket *d);
-
-/* Returns the payment deadline from the docket entry that declares a decision final. The date is
- * unset (year 0) if the entry has none, or if instalments or a later payment period replace it. */
-struct date docket_stated_payment_deadline(const struct docket       *d,
-                                           const struct docket_entry *in_force_entry);

@@ -41,6 +41,8 @@
     X(DECISION, "decision", "作出裁判")                                                            \
     X(OPERATIVE, "operative", "确认判项")                                                          \
     X(DECISION_SERVED, "decision_served", "裁判文书送达")                                          \
+    X(CORRECTING_RULING, "correcting_ruling", "补正裁定")                                          \
+    X(RULING_SERVED, "ruling_served", "裁定送达")                                                  \
     X(APPEAL, "appeal", "当事人上诉")                                                              \
     X(APPEAL_SERVED, "appeal_served", "上诉状送达")                                                \
     X(APPEAL_ANSWERED, "appeal_answered", "提出二审答辩状")                                        \
@@ -66,9 +68,7 @@
     X(NOTICE, "notice", "")                                                                        \
     X(AMENDMENT, "amendment", "")                                                                  \
     X(EVIDENCE, "evidence", "")                                                                    \
-    X(PRESERVATION, "preservation", "")                                                            \
     X(SETTLEMENT, "settlement", "")                                                                \
-    X(WITHDRAWAL, "withdrawal", "")                                                                \
     X(SUPPLEMENT, "supplement", "")
 
 enum docket_entry_code {

@@ -26,12 +26,17 @@
     X(REJECTED, "rejected", "驳回异议")                                                            \
     X(TRANSFERRED, "transferred", "移送")                                                          \
     X(REMANDED, "remanded", "发回重审")                                                            \
+    X(UPHELD, "upheld", "维持原判")                                                                \
+    X(CHANGED, "changed", "改判")                                                                  \
+    X(SETTLED, "settled", "二审调解")                                                              \
+    X(SUIT_DISMISSED, "suit_dismissed", "撤销原判，驳回起诉")                                      \
+    X(SUIT_WITHDRAWN, "suit_withdrawn", "撤销原判，准许撤回起诉")                                  \
+    X(RESTARTS, "restarts", "上诉期自本裁定送达后重新起算")                                        \
     X(PRESENT, "present", "到庭")                                                                  \
     X(NOT_PRESENT, "absent", "未到庭")                                                             \
     X(DATA, "data", "")                                                                            \
     X(TRANSFER, "transfer", "")                                                                    \
-    X(REFERRED, "referred", "")                                                                    \
-    X(UPHELD, "upheld", "")
+    X(REFERRED, "referred", "")
 
 enum docket_entry_outcome {
     RESULT_ABSENT,
@@ -44,3 +49,4 @@ enum docket_entry_outcome {
 
 enum docket_entry_outcome docket_outcome_from_name(const char *name);
 const char               *docket_outcome_label(enum docket_entry_outcome result);
+const char               *docket_outcome_name(enum docket_entry_outcome result);

@@ -27,6 +27,7 @@ struct docket_conversion_state {
     struct memory_pool                         *pool;
     struct loan_event_list                     *events;
     struct docket_summary                       summary;
+    struct case_decisions                       decisions;
     const struct docket_entry                  *entry; /* the entry being read */
     struct date                                 on;    /* the day of the entry being read */
     /* The earliest date that the next loan events may have: the day of filing at first, and the day
@@ -186,7 +187,9 @@ static bool add_events_for_served_decision(struct docket_conversion_state *c,
                                            enum loan_event_kind            kind)
 {
     bool has_judgment = false, has_other = false;
+    if (case_decisions_is_service_outdated(&c->suit->docket, c->entry)) return true;
     for (const struct docket_entry *e = c->suit->docket.entries; e < c->entry; e++) {
+        if (e->trial != c->entry->trial) continue;
         has_judgment |= e->code == DOCKET_DECISION && e->result != RESULT_RULING &&
                         e->result != RESULT_MEDIATION;
         has_other |= docket_entry_has_code(e, DOCKET_BIT(DECISION) | DOCKET_ENDS);
@@ -203,11 +206,8 @@ static bool add_events_for_served_decision(struct docket_conversion_state *c,
 static bool add_events_for_served_appeal_decision(struct docket_conversion_state *c,
                                                   enum loan_event_kind            kind)
 {
-    const struct docket_entry *newest =
-        docket_find_standing_court_decision(&c->suit->docket).newest_entry;
-    const bool is_remanded = docket_entry_has_code(newest, DOCKET_BIT(DECISION)) &&
-                             c->summary.appeal_decided_on.year != 0 &&
-                             docket_entry_precedes(c->entry, newest);
+    const struct docket_entry *first = c->decisions.first.newest_entry;
+    const bool                 is_remanded = first != NULL && first->trial > c->entry->trial;
     if (is_remanded && !bytes_equal_c_string(party_id_of_docket_entry(c, c->entry), EVENT_BANK))
         return true;
     return add_events_for_served_document(c, kind);
@@ -264,6 +264,47 @@ static bool convert_appeal_entry_to_event(struct docket_conversion_state *c,
 {
     if (!convert_entry_to_event_for_party(c, kind))
         add_loan_event_for_party(c, kind, BYTES_LIT("unnamed"));
+    return true;
+}
+
+/* Adds an event for each appeal that the entry withdraws, under the name that the appeal has. */
+static bool convert_appeal_withdrawal(struct docket_conversion_state *c, enum loan_event_kind kind)
+{
+    DOCKET_EACH(e, &c->suit->docket) {
+        if (e->code != DOCKET_APPEAL || e->is_interlocutory ||
+            appeal_find_withdrawal(&c->suit->docket, e) != c->entry)
+            continue;
+        const struct bytes key = party_id_of_docket_entry(c, e);
+        ADD_EVENT(c, kind, .party = key.n > 0 ? key : BYTES_LIT("unnamed"));
+    }
+    return true;
+}
+
+struct loan_event docket_event_of_ending_appeal(enum docket_entry_outcome result)
+{
+    return result == RESULT_SUIT_DISMISSED
+               ? (struct loan_event){EVENT_DISMISSED, .choice = APPEAL_SUIT_DISMISSED}
+               : (struct loan_event){EVENT_WITHDRAWN, .choice = APPEAL_SUIT_WITHDRAWN};
+}
+
+static bool convert_appeal_decision(struct docket_conversion_state *c, enum loan_event_kind kind)
+{
+    const struct docket_entry *e = c->entry, *first = c->decisions.first.newest_entry;
+    (void)kind;
+    c->summary.appeal_decided_on = c->on;
+    if (docket_entry_is_remand(e) || (first != NULL && first->trial > e->trial)) {
+        c->summary.remanded_on = c->on;
+        c->summary.remanded_s = e->recorded_at.s;
+        return true;
+    }
+    const struct appeal_citation cited = case_decisions_cite_appeal(&c->suit->docket, e);
+    if (cited.court[0] != 0)
+        c->summary.appeal_court = pool_copy_string(c->pool, bytes_str(cited.court));
+    if (cited.number[0] != 0)
+        c->summary.appeal_number = pool_copy_string(c->pool, bytes_str(cited.number));
+    c->summary.is_result_asked = e->court[0] != 0;
+    if (case_decisions_ends_suit(c->decisions.result))
+        add_loan_event_for_suit(c, docket_event_of_ending_appeal(c->decisions.result));
     return true;
 }
 
@@ -434,10 +475,10 @@ static bool convert_decision_entry_to_event(struct docket_conversion_state *c,
                                             enum loan_event_kind            kind)
 {
     const struct docket_entry *e = c->entry;
-    const struct docket_entry *part =
-        docket_find_standing_court_decision(&c->suit->docket).operative_part_entry;
-    const int  days = part != NULL && part->days >= 0 ? part->days : e->days;
-    const bool has_days = days >= 0 && days <= EVENT_NUMBER_LIMIT;
+    const int                  days = c->decisions.title.newest_entry == NULL
+                                          ? e->days
+                                          : case_decisions_days_to_pay(&c->suit->docket);
+    const bool                 has_days = days >= 0 && days <= EVENT_NUMBER_LIMIT;
     if (e->result == RESULT_MEDIATION && !c->suit->is_mediation_void)
         c->summary.mediated_on = c->on;
     if (e->result != RESULT_ABSENT && e->result != RESULT_JUDGMENT)
@@ -452,7 +493,7 @@ static bool convert_judgment_in_force_to_event(struct docket_conversion_state *c
 {
     ADD_EVENT(c, kind,
               .until = date_if_in_accepted_years(
-                  docket_stated_payment_deadline(&c->suit->docket, c->entry)));
+                  case_decisions_stated_deadline(&c->suit->docket, c->entry)));
     c->summary.unserved.n = 0;
     return true;
 }
@@ -550,7 +591,6 @@ static bool update_docket_summary_from_entry(struct docket_conversion_state *c,
     const enum docket_entry_code code = c->entry->code;
     (void)kind;
     if (code == DOCKET_CONCLUDED) c->summary.concluded_on = c->on;
-    if (code == DOCKET_APPEAL_DECISION) c->summary.appeal_decided_on = c->on;
     if (code == DOCKET_ASSIGNED) copy_judge_name_to_docket_summary(c);
     if (code == DOCKET_SERVICE_FAILED) record_failure_to_serve_defendant(c);
     c->has_amended |= code == DOCKET_AMENDMENT;
@@ -596,7 +636,8 @@ static const struct docket_entry_converter {
     SAME(PRESERVED, convert_asset_freeze_to_event),
     SAME(RELEASED, convert_asset_release_to_event),
     [DOCKET_CONCLUDED] = {.convert = update_docket_summary_from_entry},
-    [DOCKET_APPEAL_DECISION] = {.convert = update_docket_summary_from_entry},
+    [DOCKET_APPEAL_DECISION] = {convert_appeal_decision, EVENT_APPEAL_DECIDED},
+    SAME(APPEAL_WITHDRAWN, convert_appeal_withdrawal),
     [DOCKET_ASSIGNED] = {.convert = update_docket_summary_from_entry},
     [DOCKET_SERVICE_FAILED] = {.convert = update_docket_summary_from_entry},
     [DOCKET_AMENDMENT] = {.convert = update_docket_summary_from_entry},
@@ -685,13 +726,19 @@ struct docket_summary docket_to_loan_events(const struct suit_as_recorded_by_cou
                                         pool,
                                         events,
                                         .summary = {.room = "", .judge = ""},
+                                        .decisions = case_decisions_read(&suit->docket),
                                         .earliest_day =
                                             date_if_in_accepted_years(suit->received_on)};
 
-    struct date                                    latest = c.earliest_day;
-    const size_t                                   first = events->n;
-    const struct remand_and_retrial_docket_entries remand =
-        remand_find_newest_in_docket(&suit->docket);
+    struct date                              latest = c.earliest_day;
+    const size_t                             first = events->n;
+    struct remand_and_retrial_docket_entries remand = remand_find_newest_in_docket(&suit->docket);
+    /* A ruling that ends the suit on appeal sets aside the same steps as a remand. */
+    if (case_decisions_ends_suit(c.decisions.result))
+        remand.remand_entry = c.decisions.appeal.newest_entry;
+    if (c.decisions.orders.correction != NULL)
+        c.summary.corrected_on = c.decisions.orders.correction->on;
+    c.summary.appeal_result = c.decisions.result;
     c.summary.unread = c.earliest_day.year == 0;
     if (c.earliest_day.year == 0) return c.summary;
     add_events_for_filing_and_party_changes(&c);

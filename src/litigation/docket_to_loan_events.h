@@ -72,14 +72,21 @@ struct unserved_party {
  * An unknown text is "". */
 struct docket_summary {
     const char               *room, *judge;
-    struct date               concluded_on, mediated_on, appeal_decided_on;
+    struct date               concluded_on, mediated_on, appeal_decided_on, corrected_on;
+    enum docket_entry_outcome appeal_result;                /* `result` in struct case_decisions */
+    const char               *appeal_court, *appeal_number; /* These two are NULL if unknown. */
+    bool        is_result_asked; /* The court's platform has offered every result of an appeal. */
+    /* The day on which the case last went back to the first instance, and the second at which the
+     * court recorded that. */
+    struct date remanded_on;
+    int64_t     remanded_s;
     /* If the court has asked for missing material without setting a deadline, the deadline that is
      * assumed instead. */
-    struct date               assumed_until;
-    int64_t                   unread; /* the number of docket entries that were not understood */
+    struct date assumed_until;
+    int64_t     unread; /* the number of docket entries that were not understood */
     /* The result of the newest ruling on jurisdiction. */
-    enum docket_entry_outcome jurisdiction_outcome;
-    bool                      is_jurisdiction_final;
+    enum docket_entry_outcome      jurisdiction_outcome;
+    bool                           is_jurisdiction_final;
     struct frozen_asset_label_list frozen_assets;
     struct {
         struct unserved_party *all; /* the defendants on whom the latest service failed */
@@ -90,6 +97,8 @@ struct docket_summary {
     struct date unserved_on;
 };
 
+/* Returns the event by which an appeal's result ends a suit, without its day and suit. */
+struct loan_event     docket_event_of_ending_appeal(enum docket_entry_outcome result);
 /* Appends a loan event for the suit's filing and for each step in its docket. Appends nothing if
  * the day on which the court received the suit is unknown. The summary is allocated in `pool`. The
  * caller must check `pool` and the event list for failed allocations. */

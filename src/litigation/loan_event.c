@@ -30,7 +30,11 @@ const struct json_field_and_value_of_event_choice event_choices[EVENT_CHOICES] =
     {"kind", "deposit"},
     {"kind", "movable"},
     {"kind", "other"},
-    ENFORCEMENT_MEASURES(MEASURE_NAME)};
+    // clang-format off
+    ENFORCEMENT_MEASURES(MEASURE_NAME)
+    {"result", "remanded"}, {"result", "upheld"}, {"result", "changed"}, {"result", "settled"},
+    {"result", "suit_dismissed"}, {"result", "suit_withdrawn"}};
+// clang-format on
 
 enum loan_event_kind loan_event_kind_from_name(struct bytes name)
 {

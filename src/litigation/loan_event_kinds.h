@@ -49,6 +49,8 @@
     X(APPEAL_SERVED, "appeal_served", M(SUIT) | M(PARTY), 0, true)                                 \
     X(FINAL_SERVED, "final_served", M(SUIT) | M(PARTY), 0, true)                                   \
     X(APPEAL_ACCEPTED, "appeal_accepted", M(SUIT), 0, false)                                       \
+    X(APPEAL_WITHDRAWN, "appeal_withdrawn", M(SUIT) | M(PARTY), 0, true)                           \
+    X(APPEAL_DECIDED, "appeal_decided", M(SUIT), 0, false)                                         \
     X(EFFECTIVE, "effective", M(SUIT), M(UNTIL), false)                                            \
     X(ENFORCEMENT, "enforcement", M(SUIT), 0, false)                                               \
     X(ENFORCEMENT_ENDED, "enforcement_ended", M(SUIT) | M(HOW), 0, false)                          \
@@ -63,10 +65,8 @@ enum loan_event_kind {
 #undef LOAN_EVENT_ENUM
         EVENT_KINDS, /* the number of event kinds above, which are the input for deadlines */
     EVENT_IN_FORCE = EVENT_KINDS, /* a judgment takes effect; derived from other events */
-    /* Staff sent the court an inquiry about a deadline. The event changes no deadline. */
-    EVENT_ASKED,
-    /* An enforcement got its case number. This event and the two enforcement events below change no
-     * deadline. */
+    EVENT_ASKED,                  /* Staff asked the court about a deadline, which changes none. */
+    /* An enforcement got its case number. This and the next two events change no deadline. */
     EVENT_ENFORCEMENT_NUMBERED,
     EVENT_MEASURE,
     EVENT_MEASURE_LIFTED,
@@ -105,8 +105,7 @@ enum loan_event_json_field {
     MEMBER_MODE, MEMBER_WAY, MEMBER_HOW, MEMBER_KIND, MEMBER_MONTHS, MEMBER_DAYS, MEMBER_SURE,
     MEMBER_EACH, MEMBER_MAX, EVENT_MEMBERS
 };
-/* The values of a loan event's multiple-choice field, such as the type of guarantee or of court
- * procedure. An event has at most one such field. */
+/* The values of a loan event's one multiple-choice field, such as the type of guarantee. */
 enum loan_event_multiple_choice_value {
     CHOICE_NONE, GUARANTEE_MODE_JOINT, GUARANTEE_MODE_GENERAL, PROCEDURE_TYPE_ORDINARY,
     PROCEDURE_TYPE_SUMMARY, PROCEDURE_TYPE_SMALL_CLAIM, ENFORCEMENT_END_PAID,
@@ -115,6 +114,7 @@ enum loan_event_multiple_choice_value {
 #define MEASURE_ENUM(constant, code, words) MEASURE_##constant,
     ENFORCEMENT_MEASURES(MEASURE_ENUM)
 #undef MEASURE_ENUM
-    EVENT_CHOICES
+    APPEAL_REMANDED, APPEAL_UPHELD, APPEAL_CHANGED, APPEAL_SETTLED, APPEAL_SUIT_DISMISSED,
+    APPEAL_SUIT_WITHDRAWN, EVENT_CHOICES
 };
 // clang-format on

@@ -27,6 +27,8 @@ const struct suit_field_schema motion_fact_list[MOTION_FACTS_N] = {
     ASKED(TEXT, debtors),
     ASKED(TEXT, above),
     ASKED(TEXT, enforcement_number),
+    ASKED(TEXT, appeal_number),
+    ASKED(DATE, corrected_on),
     ASKED(TEXT, instance),
     ASKED(TEXT, awarded),
     ASKED(TEXT, rates),

@@ -1,9 +1,13 @@
 #include "litigation/remand_for_retrial.h"
 
+#include "litigation/lenient_text_compare.h"
+#include "litigation/loan_event.h"
+
 #define DECISION_STEPS                                                                             \
     (DOCKET_BIT(DECISION_SERVED) | DOCKET_BIT(CONCLUDED) | DOCKET_BIT(APPEAL) |                    \
      DOCKET_BIT(APPEAL_SERVED) | DOCKET_BIT(APPEAL_ANSWERED) | DOCKET_BIT(APPEAL_ACCEPTED) |       \
-     DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(FINAL_SERVED) | DOCKET_BIT(EFFECTIVE))
+     DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(FINAL_SERVED) | DOCKET_BIT(EFFECTIVE) |              \
+     DOCKET_BIT(APPEAL_WITHDRAWN))
 
 bool docket_entry_is_remand(const struct docket_entry *e)
 {
@@ -29,28 +33,45 @@ struct remand_and_retrial_docket_entries remand_find_newest_in_docket(const stru
     return r;
 }
 
-bool remand_is_pending(const struct docket *d)
+struct remand_case_numbers remand_case_numbers(const struct docket *d, const char *case_number)
 {
-    const struct remand_and_retrial_docket_entries r = remand_find_newest_in_docket(d);
-    return r.remand_entry != NULL && r.new_decision == NULL;
+    const struct docket_entry *remand = remand_find_newest_in_docket(d).remand_entry;
+    struct remand_case_numbers numbers = {case_number, "", ""};
+    if (remand == NULL) return numbers;
+    const struct appeal_citation cited = case_decisions_cite_appeal(d, remand);
+    memcpy(numbers.appeal, cited.number, sizeof cited.number);
+    DOCKET_EACH(e, d) {
+        if (e->former_number[0] == 0 || !docket_entry_precedes(remand, e)) continue;
+        if (numbers.retrial[0] == 0) numbers.first = e->former_number;
+        numbers.retrial = e->case_number;
+    }
+    return numbers;
 }
 
-/* Finds the docket entry for the service of the remand ruling on the party. The search includes
- * entries listed before the ruling, because a court may report the service first. It stops at an
- * appeal decision on the retried case, because later services belong to that decision. */
+bool remand_is_former_number(const struct docket *d, const char *number)
+{
+    for (size_t i = 0; i < d->stored_entries_n; i++) {
+        const struct bytes former = bytes_str(d->stored_entries[i].former_number);
+        if (former.n > 0 && texts_compare_leniently(former, bytes_str(number)) == TEXTS_SAME)
+            return true;
+    }
+    return false;
+}
+
+bool remand_is_pending(const struct docket *d)
+{
+    return case_decisions_read(d).result == RESULT_REMANDED;
+}
+
 const struct docket_entry *remand_find_service_on_party(const struct docket       *d,
                                                         const struct docket_entry *remand,
                                                         int                        party_number)
 {
-    bool is_retried = false;
-    DOCKET_EACH(e, d) {
-        if (e->is_interlocutory) continue;
-        is_retried |= e > remand && ends_first_instance(e);
-        if (is_retried && e->code == DOCKET_APPEAL_DECISION) break;
-        if (e->code == DOCKET_FINAL_SERVED && e->party == party_number &&
-            docket_entry_precedes(remand, e))
+    DOCKET_EACH(e, d)
+        if (e->code == DOCKET_FINAL_SERVED && !e->is_interlocutory && e->party == party_number &&
+            e->trial == remand->trial &&
+            days_since_1970_or_zero(e->on) >= days_since_1970_or_zero(remand->on))
             return e;
-    }
     return NULL;
 }
 
@@ -58,7 +79,7 @@ bool remand_sets_aside_entry(struct remand_and_retrial_docket_entries r,
                              const struct docket_entry               *e)
 {
     if (r.remand_entry == NULL || e->is_interlocutory) return false;
-    return (r.new_decision == NULL || e < r.new_decision) &&
+    return e->trial <= r.remand_entry->trial &&
            (ends_first_instance(e) || docket_entry_has_code(e, DECISION_STEPS));
 }
 

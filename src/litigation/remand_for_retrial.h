@@ -1,7 +1,7 @@
 /* A remand (发回重审) is an `appeal_decision` that sets the decision aside. The case is then
  * undecided until the first instance decides it again. LAW 民事诉讼法#177. Pure. */
 #pragma once
-#include "litigation/case_docket.h"
+#include "litigation/case_decisions.h"
 
 bool docket_entry_is_remand(const struct docket_entry *e);
 
@@ -10,6 +10,15 @@ struct remand_and_retrial_docket_entries {
     const struct docket_entry *new_decision; /* the retrial's decision; NULL: there is none yet */
 };
 struct remand_and_retrial_docket_entries remand_find_newest_in_docket(const struct docket *d);
+
+/* The numbers of the remanded trial, of its appeal and of the retrial. Each is "" if unknown. */
+struct remand_case_numbers {
+    const char *first, *retrial;
+    char        appeal[CASE_NUMBER_SIZE];
+};
+struct remand_case_numbers remand_case_numbers(const struct docket *d, const char *case_number);
+/* Whether the case had this number before a retrial. */
+bool                       remand_is_former_number(const struct docket *d, const char *number);
 
 /* Whether the case is remanded and has no new decision yet. */
 bool                       remand_is_pending(const struct docket *d);

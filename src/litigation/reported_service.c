@@ -60,10 +60,37 @@ static bool is_made_before_service(const struct docket_entry *decision,
            (!is_earlier_day(service->on, decision->on) && is_earlier_day(ruling->on, decision->on));
 }
 
+/* A party who had the decision before it was corrected can only have got the correcting ruling. */
+static bool serves_correcting_ruling(const struct docket_entry *stored, size_t n,
+                                     const struct docket_entry *service)
+{
+    const struct docket_entry *decision = NULL, *correction = NULL;
+    for (const struct docket_entry *e = stored; e < stored + n; e++) {
+        if (e->is_struck || is_earlier_day(service->on, e->on)) continue;
+        if (e->code == DOCKET_CORRECTING_RULING) correction = e;
+        if ((docket_entry_decides_claim(e) || e->code == DOCKET_DISMISSED) &&
+            (decision == NULL || docket_entry_precedes(decision, e)))
+            decision = e;
+    }
+    if (decision == NULL || correction == NULL || correction->result == RESULT_RESTARTS ||
+        docket_entry_precedes(correction, decision))
+        return false;
+    for (const struct docket_entry *e = stored; e < stored + n; e++)
+        if (!e->is_struck && e->code == service->code && e->party == service->party &&
+            !is_earlier_day(e->on, decision->on) && docket_entry_precedes(e, service) &&
+            (e->party > 0 || docket_entry_precedes(e, correction)))
+            return true;
+    return false;
+}
+
 enum docket_entry_code reported_service_code(const struct docket_entry *stored, size_t n,
                                              const struct docket_entry *service)
 {
-    if (!docket_entry_has_code(service, SERVICES) || service->is_entered) return service->code;
+    if (service->is_entered || service->names_paper) return service->code;
+    if (docket_entry_has_code(service, DOCKET_BIT(DECISION_SERVED) | DOCKET_BIT(FINAL_SERVED)) &&
+        serves_correcting_ruling(stored, n, service))
+        return DOCKET_RULING_SERVED;
+    if (!docket_entry_has_code(service, SERVICES)) return service->code;
     const struct docket_entry *ruling = find_newest_ruling_until(stored, n, service->on);
     bool                       is_decided_later = false, has_other_ruling = false;
     if (ruling == NULL) return service->code;

@@ -228,7 +228,8 @@ def check_higher_court(s):
     refuses("it is sent up once", s.try_add_docket_entry(s.clerk, "sent_up"), 409, "已报送")
     page, filing = judge.ask(s.case), s.case.replace("cases/", "filings/")
     check("the higher court is offered only its own steps",
-          [form["code"] for form in page["forms"]] == ["appeal_accepted", "appeal_decision"]
+          [form["code"] for form in page["forms"]]
+          == ["appeal_withdrawn", "appeal_accepted", "appeal_decision"]
           and not any(e.get("can_strike") for e in page["docket"])
           and not page["operative"]["can_confirm"] and not clerk.ask(filing)["acts"], page["forms"])
     check("and is refused the others",

@@ -53,8 +53,9 @@ static json_t *late_appeals_json(const struct case_with_defendants *c)
 
 json_t *appeals_for_staff_json(const struct case_with_defendants *c)
 {
-    const struct appeal_status s = appeal_status_of(&c->decoded.status.progress);
-    json_t                    *late = late_appeals_json(c);
+    const struct appeal_status      s = appeal_status_of(&c->decoded.status.progress);
+    const enum docket_entry_outcome result = c->decoded.status.progress.appeal_result;
+    json_t                         *late = late_appeals_json(c);
     if (s.stage == APPEAL_STAGE_NONE && json_array_size(late) == 0) {
         json_decref(late);
         return NULL;
@@ -67,6 +68,8 @@ json_t *appeals_for_staff_json(const struct case_with_defendants *c)
                           PUT_IF(s.stage == APPEAL_STAGE_DECIDED &&
                                      remand_is_pending(&c->decoded.status.progress.docket),
                                  "is_remanded", json_true()),
+                          PUT_IF(result != RESULT_ABSENT && result != RESULT_DATA, "result_label",
+                                 docket_outcome_label(result)),
                           PUT("is_provisional", s.send_by.is_provisional),
                           PUT("parties", appeal_parties_json(&c->decoded)), PUT("late", late));
 }

@@ -17,6 +17,7 @@
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "litigation/case/settlement_request_replies.h"
+#include "app/court_ruling_json.h"
 
 /* Returns the docket entry's date as a new reference, or NULL if `entry` is NULL. */
 static json_t *docket_entry_date_json(const struct docket_entry *entry)
@@ -72,6 +73,7 @@ static json_t *parties_json(const struct decoded_suit *c)
 static bool is_finality_confirmation_due(const struct decoded_suit *c)
 {
     return c->case_status.finality.stage == FINALITY_COMPUTED &&
+           !case_decisions_ends_suit(c->status.progress.appeal_result) &&
            first_party_with_unchecked_domicile(c) == 0 && c->waiting_appeals == 0 &&
            date_to_days(c->case_status.finality.effective_on) <= date_to_days(c->today);
 }
@@ -95,8 +97,9 @@ static json_t *case_decision_json(const struct decoded_suit *c)
                                                 [FINALITY_CONFIRMED] = "confirmed"};
     const struct decision_finality *f = &c->case_status.finality;
     const bool                      has_day = f->stage >= FINALITY_COMPUTED;
-    const bool awards = docket_entry_has_code(c->status.progress.decision, DOCKET_BIT(DECISION));
-    const int  days = court_case_days_to_pay_judgment(&c->status.progress);
+    const struct case_decisions     list = case_decisions_read(&c->status.progress.docket);
+    const bool                      awards = list.title.newest_entry != NULL;
+    const int                       days = case_decisions_days_to_pay(&c->status.progress.docket);
     if (c->status.progress.decision == NULL) return NULL;
     return JSON_OBJECT_OF(
         PUT("word", decoded_suit_decision_label(c)), PUT("is_enforceable", awards),
@@ -108,6 +111,10 @@ static json_t *case_decision_json(const struct decoded_suit *c)
             (bool)(court_case_find_entry_since_decision(
                        &c->status.progress, DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(FINAL_SERVED),
                        0) != NULL)),
+        PUT_IF_ANY("appeal_result",
+                   court_ruling_appeal_result(&c->status.progress, list.appeal.newest_entry)),
+        PUT_IF_ANY("papers", court_ruling_further_papers(&c->status.progress.docket,
+                                                         list.title.newest_entry)),
         PUT("stage", stages[f->stage]), PUT_IF(has_day, "force_on", f->effective_on),
         PUT_IF(awards && f->pay_by.year != 0, "pay_until", f->pay_by),
         PUT("is_provisional", f->is_provisional),
@@ -126,6 +133,8 @@ static json_t *case_page_heading_json(const struct decoded_suit *c,
     const int                       asked = first_party_with_unchecked_domicile(c);
     const struct docket_entry      *refusal =
         settlement_find_refusal_still_in_effect(&c->status.progress);
+    if (case_decisions_ends_suit(c->status.progress.appeal_result))
+        return json_sprintf("二审裁定%s", docket_outcome_label(c->status.progress.appeal_result));
     if (refusal != NULL && c->status.progress.decision != NULL)
         return json_sprintf("%s在调解书生效前反悔", decoded_suit_party_name(c, refusal->party));
     for (int place = 1; place <= c->status.progress.participants_n; place++)

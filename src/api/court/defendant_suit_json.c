@@ -19,6 +19,7 @@
 #include "litigation/case/settlement_request_replies.h"
 #include "litigation/json_value_parsers.h"
 #include "litigation/loan_event.h"
+#include "app/court_ruling_json.h"
 
 static json_t *load_filing_rules_json(const struct court *c, struct date today)
 {
@@ -242,7 +243,12 @@ static json_t *judgment_for_defendant_json(const struct case_with_defendants  *c
     const bool                   is_confirmed = orders->confirmed_orders.stored != NULL;
     const bool                   has_further = is_confirmed && part->further_orders[0] != 0;
     return JSON_OBJECT_OF(
-        PUT("word", decoded_suit_decision_label(&c->decoded)),
+        PUT("word", e->code == DOCKET_DECISION && e->result != RESULT_MEDIATION
+                        ? "判决"
+                        : decoded_suit_decision_label(&c->decoded)),
+        PUT_IF(force->stage == FINALITY_APPEALED, "is_appealed", json_true()),
+        PUT_IF_ANY("appeal_result", court_ruling_appeal_result(&c->decoded.status.progress, e)),
+        PUT_IF_ANY("papers", court_ruling_further_papers(&c->decoded.status.progress.docket, e)),
         PUT("on", docket_entry_event_date(e)), PUT("text", e->text),
         PUT_IF(sm3[0] != 0, "sm3", sm3), PUT_IF(may_appeal, "appeal_by", appeal_by),
         PUT_IF(is_in_force, "force_on", force->effective_on),

@@ -62,16 +62,14 @@ static enum gz_err get_operative_part_form(void *ctx, struct page_call *call, js
     TRY(load_operative_part_page_context(s->court, db, call, http_query(call->request, "kind"),
                                          &c));
     TRY(prefilled_operative_form_build(&c.court_case, &c.decision, &offer));
-    const struct docket_entry *decision =
-        docket_find_standing_court_decision(&c.court_case.decoded.status.progress.docket)
-            .newest_entry;
-    const struct pdf_page_position orders =
+    const enum docket_entry_outcome result = c.court_case.decoded.status.progress.appeal_result;
+    const struct pdf_page_position  orders =
         judgment_first_order_position(buf_bytes(&c.decision.text));
     return json_assign_or_fail_if_null(
         answer,
         JSON_OBJECT_OF(
             PUT("version", c.court_case.suit.version), PUT("kind", kind_codes[c.decision.kind]),
-            PUT("is_second", docket_entry_has_code(decision, DOCKET_BIT(APPEAL_DECISION))),
+            PUT("is_second", (bool)(result == RESULT_UNKNOWN || result == RESULT_DATA)),
             PUT("is_replacing", c.decision.replaces_operative_part),
             PUT_IF(c.decision.sm3[0] != 0, "paper", c.decision.sm3),
             PUT_IF(orders.page > 0, "orders",

@@ -77,7 +77,8 @@ static json_t *ruling_with_service_json(const struct decoded_suit *c, const stru
         PUT_IF(e->court[0] != 0, "court", e->court),
         PUT_IF(e->code == DOCKET_JURISDICTION_DECIDED && e->party > 0, "party",
                json_integer(e->party)),
-        PUT("text", kind == RULING_OTHER ? e->text : ""), PUT_IF_ANY("sm3", paper),
+        PUT_IF(ruling_follows_decision(&c->status.progress, e), "paper", e->index + 1),
+        PUT("text", kind >= RULING_CORRECTION ? e->text : ""), PUT_IF_ANY("sm3", paper),
         PUT("is_complete", (bool)(!is_jurisdiction || jurisdiction_ruling_has_outcome_and_pdf(e))),
         PUT("service",
             docket_code_name(is_jurisdiction ? DOCKET_JURISDICTION_RULED : DOCKET_DECISION_SERVED)),
@@ -85,19 +86,20 @@ static json_t *ruling_with_service_json(const struct decoded_suit *c, const stru
 }
 
 /* Lists an undecided case's rulings, newest first, each with the dates on which the parties were
- * served. The list is empty for a decided case. Remands are left out, because the appeal court
- * serves them. Of the miscellaneous rulings (RULING_OTHER) only the newest is listed, because
- * service is not tracked for older ones. */
+ * served. Of a decided case, only the later rulings are listed. Remands are left out, because the
+ * appeal court serves them. Of the miscellaneous rulings (RULING_OTHER) only the newest is listed,
+ * because service is not tracked for older ones. */
 static json_t *rulings_with_service_json(const struct decoded_suit *c)
 {
     const struct court_case_progress *progress = &c->status.progress;
     const struct docket_entry        *last =
         docket_find_last_entry(&progress->docket, DOCKET_BIT(DECISION), 0);
     json_t *list = json_array();
-    if (progress->decision != NULL) return list;
     DOCKET_EACH(e, &progress->docket) {
         const enum ruling_kind kind = ruling_kind_of(progress, e);
-        if (kind != RULING_NONE && kind != RULING_REMAND && (kind != RULING_OTHER || e == last))
+        if (progress->decision != NULL ? ruling_follows_decision(progress, e)
+                                       : kind != RULING_NONE && !ruling_is_of_appeal_court(kind) &&
+                                             (kind != RULING_OTHER || e == last))
             (void)json_array_insert_new(list, 0, ruling_with_service_json(c, e, kind));
     }
     return list;

@@ -150,7 +150,8 @@ static enum gz_err send_served_document(const struct customer_app_request     *v
     struct buf       *body = &call->reply->body;
     const enum gz_err e = resource == RESOURCE_COMPLAINT
                               ? served_complaint_read_pdf(v->bank, v->db, suit, body)
-                              : served_decision_read_pdf(v->bank, v->db, suit, body);
+                              : served_decision_read_pdf(v->bank, v->db, suit,
+                                                         http_query(call->request, "paper"), body);
     if (e == GZ_MISSING) TRY(buf_add_str(&call->why, "这里还没有这份文书，请向法院索取。"));
     TRY(e);
     const char *type = content_type_of(buf_bytes(body));

@@ -74,6 +74,8 @@ json_t *customer_app_suit_status_json(const struct customer_loan_with_suit *p)
     const struct suit_served_on_defendant *s = &p->served;
     const struct defendant_case_status    *at = &s->party_status;
     const struct docket_entry since = at->entry != NULL ? *at->entry : docket_entry_decode(NULL);
+    const struct court_case_progress *progress = &s->on_file.status.progress;
+    const struct docket_entry        *seen = defendant_case_seen_decision(progress, at);
     const bool  is_counted = since.until.year != 0 && p->payment_due.decision_deadline.year != 0;
     const char *judgment = at->may_see_decision && at->judgment != NULL ? at->judgment->text : "";
     DEFER(json_unref)
@@ -86,10 +88,13 @@ json_t *customer_app_suit_status_json(const struct customer_loan_with_suit *p)
         PUT("appeal_by", json_of_date_or_null(at->appeal_by)),
         PUT("until",
             json_of_date_or_null(is_counted ? p->payment_due.decision_deadline : since.until)),
-        PUT("result", json_of_bytes_or_null(bytes_str(since.result_name))),
+        PUT("result", json_of_bytes_or_null(bytes_str(
+                          since.code == DOCKET_APPEAL_DECISION ? "" : since.result_name))),
         PUT("judgment", json_of_bytes_or_null(bytes_str(judgment))),
         PUT("is_decided", at->is_decided), PUT("has_decision", at->may_see_decision),
         PUT("earlier", service_date_of_earlier_suit_json(s)),
+        PUT_IF_ANY("appeal_result", court_ruling_appeal_result(progress, seen)),
+        PUT_IF_ANY("papers", court_ruling_further_papers(&progress->docket, seen)),
         PUT_IF_ANY("ruling", latest_served_ruling_json(s)));
     if (json_object_update(all, s->case_updates) != 0 || json_object_update(all, p->debt) != 0)
         return NULL;

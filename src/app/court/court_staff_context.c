@@ -42,7 +42,9 @@ uint64_t staff_allowed_docket_codes(const struct court_staff_context *d,
 {
     if (!staff_court_is_appeal_court_for(d, suit)) return UINT64_MAX;
     if (appeal_status_of(progress).sent_up == NULL) return 0;
-    return DOCKET_BIT(APPEAL_ACCEPTED) | DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(FINAL_SERVED);
+    return DOCKET_BIT(APPEAL_ACCEPTED) | DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(FINAL_SERVED) |
+           DOCKET_BIT(APPEAL_WITHDRAWN) |
+           (progress->appeal_result != RESULT_ABSENT ? DOCKET_BIT(CORRECTING_RULING) : 0);
 }
 
 /* Reads the suit's status. For a follow-up filing, such as a motion, it reads the status of the

@@ -29,10 +29,13 @@ static bool texts_conflict(const char *a, const char *b)
  * not. */
 static bool entry_adds_nothing_new(const struct docket_entry *e, const struct docket_entry *old)
 {
-    return (e->result_name[0] == 0 || strcmp(e->result_name, old->result_name) == 0) &&
+    return (e->result_name[0] == 0 || strcmp(e->result_name, old->result_name) == 0 ||
+            (e->code == DOCKET_APPEAL_DECISION && e->result == old->result)) &&
            (e->until.year == 0 || memcmp(&e->until, &old->until, sizeof e->until) == 0) &&
            (e->days < 0 || e->days == old->days) && !texts_conflict(e->room, old->room) &&
-           !texts_conflict(e->judge, old->judge);
+           (e->code != DOCKET_RULING_SERVED ||
+            !texts_conflict(e->served_paper, old->served_paper)) &&
+           e->former_number[0] == 0 && !texts_conflict(e->judge, old->judge);
 }
 
 static bool is_same_step_time(const struct docket_entry *e, const struct docket_entry *old)
@@ -62,6 +65,11 @@ static bool earlier_entry_lets_step_happen_again(const struct docket_entry *new_
 {
     static const uint64_t openers[DOCKET_CODES_N] = {
         [DOCKET_JURISDICTION_RULED] = RULINGS,
+        [DOCKET_DECISION] = DOCKET_BIT(APPEAL_DECISION),
+        [DOCKET_DECISION_SERVED] = DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(CORRECTING_RULING),
+        [DOCKET_CORRECTING_RULING] = DOCKET_BIT(APPEAL_DECISION),
+        [DOCKET_APPEAL_DECISION] = DOCKET_BIT(DECISION) | DOCKET_BIT(DISMISSED),
+        [DOCKET_FINAL_SERVED] = DOCKET_BIT(APPEAL_DECISION),
         [DOCKET_APPEAL] = DOCKET_BIT(DECISION) | DOCKET_BIT(DISMISSED) | RULINGS,
         [DOCKET_APPEAL_ACCEPTED] = DOCKET_BIT(DECISION) | DOCKET_BIT(DISMISSED),
         [DOCKET_APPEAL_SERVED] = DOCKET_BIT(DECISION) | DOCKET_BIT(DISMISSED),

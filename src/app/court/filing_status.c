@@ -8,6 +8,7 @@
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "store/court/court_staff_action_history.h"
+#include "litigation/remand_for_retrial.h"
 
 #define QUIET_SINCE "quiet_since"
 
@@ -59,6 +60,26 @@ json_t *docket_entry_json(const struct docket_entry_draft *e)
     return entry;
 }
 
+/* Sets the members of the status that follow from appeals: the number of a retrial, and the mark by
+ * which the database finds a suit that no longer bars a new one. */
+static enum gz_err apply_appeals_to_status(json_t *status)
+{
+    DEFER(docket_fini) struct docket d = {0};
+    const char                      *number = "";
+    TRY(docket_decode(status, &d));
+    const bool was_remanded = remand_find_newest_in_docket(&d).remand_entry != NULL;
+    for (const struct docket_entry *e = d.stored_entries; e < d.stored_entries + d.stored_entries_n;
+         e++) {
+        if (number[0] == 0) number = e->former_number;
+        if (e->former_number[0] != 0 && !e->is_struck && was_remanded) number = e->case_number;
+    }
+    json_member_set(status, "case_number", bytes_str(number));
+    (void)json_object_del(status, "dismissed_on_appeal");
+    return case_decisions_read(&d).result == RESULT_SUIT_DISMISSED
+               ? json_put(status, "dismissed_on_appeal", json_true())
+               : GZ_OK;
+}
+
 /* Appends the entry to the filing's docket. If the entry decides the claim, the flag
  * "takes_operative" is set too, which asks a judge to confirm what the decision orders. Decisions
  * entered by older releases lack the flag, so no judge is asked about them. */
@@ -68,6 +89,9 @@ static enum gz_err append_docket_entry(json_t *status, const struct docket_entry
     const struct docket_entry added = docket_entry_decode(entry);
     json_decref(e->files);
     TRY(json_append(json_object_get(status, "docket"), entry));
+    if (added.former_number[0] != 0 ||
+        docket_entry_has_code(&added, DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(STRUCK)))
+        TRY(apply_appeals_to_status(status));
     return docket_entry_decides_claim(&added) ? json_put(status, "takes_operative", json_true())
                                               : GZ_OK;
 }

@@ -84,7 +84,8 @@ static bool entry_concerns_appeals(const struct appeals_against_decision *appeal
     if (appeals->preceding_entry == NULL) return true;
     return appeals->is_interlocutory
                ? docket_entry_precedes(appeals->preceding_entry, e)
-               : day_of_docket_entry(e) >= day_of_docket_entry(appeals->preceding_entry);
+               : e->trial == appeals->preceding_entry->trial &&
+                     day_of_docket_entry(e) >= day_of_docket_entry(appeals->preceding_entry);
 }
 
 static bool is_decision_on_appeals(const struct appeals_against_decision *appeals,

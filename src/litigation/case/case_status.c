@@ -53,12 +53,15 @@ static struct case_milestones case_milestones_from_docket(const struct court_cas
         .is_fee_open = c->is_fee_unpaid,
         .is_served = are_all_defendants_served(c),
         .hearing_on = hearing == NULL ? (struct date){0} : hearing->occurs_on,
-        .is_withdrawn = c->state == COURT_WITHDRAWN || c->state == COURT_DEEMED_WITHDRAWN,
+        .is_withdrawn = c->state == COURT_WITHDRAWN || c->state == COURT_DEEMED_WITHDRAWN ||
+                        c->appeal_result == RESULT_SUIT_WITHDRAWN,
         .is_rejected = c->state == COURT_RETURNED || c->state == COURT_REFUSED ||
+                       c->appeal_result == RESULT_SUIT_DISMISSED ||
                        docket_entry_has_code(c->decision, DOCKET_BIT(DISMISSED)),
         .is_concluded = c->state == COURT_CONCLUDED,
         .is_decided = is_decided,
-        .is_settlement = is_decided && c->decision->result == RESULT_MEDIATION,
+        .is_settlement = is_decided && (c->decision->result == RESULT_MEDIATION ||
+                                        c->appeal_result == RESULT_SETTLED),
         .is_on_appeal = finality.stage == FINALITY_APPEALED,
         .is_in_force = finality.stage >= FINALITY_COMPUTED &&
                        date_to_days(finality.effective_on) <= date_to_days(day),

@@ -13,16 +13,12 @@ enum { LAST_YEAR = 9979 };
 
 /* --- finding docket entries ------------------------------------------------------------------- */
 
-const struct docket_entry *court_case_find_first_instance_end(const struct docket *d)
+void court_case_read_decisions(struct court_case_progress *c)
 {
-    const struct docket_entry                     *found = NULL;
-    const struct remand_and_retrial_docket_entries remand = remand_find_newest_in_docket(d);
-    DOCKET_EACH(e, d)
-        if (docket_entry_has_code(e, DOCKET_BIT(DECISION) | DOCKET_BIT(DISMISSED) |
-                                         DOCKET_BIT(REFUSED)) &&
-            e->result != RESULT_RULING && !remand_sets_aside_entry(remand, e))
-            found = e;
-    return found;
+    const struct case_decisions list = case_decisions_read(&c->docket);
+    c->decision = list.first.newest_entry;
+    c->appeal_result = list.result;
+    if (c->state == COURT_CONCLUDED && list.result == RESULT_REMANDED) c->state = COURT_ACCEPTED;
 }
 
 struct date docket_entry_event_date(const struct docket_entry *e)
@@ -41,7 +37,7 @@ static const struct docket_entry *find_last_entry_since_day(const struct court_c
     const struct docket_entry *found = NULL;
     DOCKET_EACH(e, &c->docket)
         if (docket_entry_has_code(e, codes) && !e->is_interlocutory &&
-            (party == 0 || e->party == party) &&
+            e->trial == c->decision->trial && (party == 0 || e->party == party) &&
             date_to_days(docket_entry_event_date(e)) >= first_day)
             found = e;
     return found;
@@ -134,6 +130,7 @@ static const char *why_appeal_is_barred(const struct court_case_progress *c)
 static const char *why_enforcement_is_barred(const struct court_case_progress *c)
 {
     if (!court_filing_state_bars_new_suit(c->state)) return ENDED;
+    if (case_decisions_ends_suit(c->appeal_result)) return "二审已撤销原判，无可执行的裁判";
     if (was_debt_paid_through_enforcement(c)) return "所指案件已执行完毕";
     if (docket_entry_has_code(c->decision, DOCKET_BIT(DISMISSED)))
         return "起诉已被驳回，无可执行的裁判";
@@ -235,7 +232,9 @@ static struct decision_finality finality_from_service_dates(const struct court_c
         struct date day;
         if (!court_case_has_party(c, party_number)) continue;
         if (!find_latest_service_date(c, code, party_number, &day) ||
-            settlement_party_has_backed_out(c, party_number))
+            settlement_party_has_backed_out(c, party_number) ||
+            case_decisions_is_service_outdated(
+                &c->docket, find_last_entry_since_day(c, code, party_number, date_to_days(day))))
             return (struct decision_finality){.stage = FINALITY_UNSERVED,
                                               .unserved_party = party_number};
         if (date_to_days(day) > date_to_days(f.effective_on)) f.effective_on = day;
@@ -282,20 +281,11 @@ static struct decision_finality compute_decision_finality(const struct court_cas
     return f;
 }
 
-int court_case_days_to_pay_judgment(const struct court_case_progress *c)
-{
-    const struct docket_entry *part =
-        docket_find_standing_court_decision(&c->docket).operative_part_entry;
-    if (part != NULL && (part->days >= 0 || part->first_instalment_due.year != 0))
-        return part->days;
-    return c->decision == NULL ? -1 : c->decision->days;
-}
-
 /* LAW 民事诉讼法#250. The payment period that the decision sets runs from its effective day. */
 struct date court_case_payment_deadline(const struct court_case_progress *c,
                                         struct date                       effective_on)
 {
-    const int days = court_case_days_to_pay_judgment(c);
+    const int days = case_decisions_days_to_pay(&c->docket);
     if (days < 0 || days > PERIOD_DAYS_MAX) return (struct date){0};
     return days == 0 ? effective_on : period_end_moved_to_working_day(effective_on, days).date;
 }
@@ -317,9 +307,9 @@ struct decision_finality court_case_decision_finality(const struct court_case_pr
     struct decision_finality f = {.stage = FINALITY_CONFIRMED};
     if (effective == NULL) f = compute_decision_finality(c);
     else f.effective_on = docket_entry_event_date(effective);
-    if (f.stage < FINALITY_COMPUTED) return f;
+    if (f.stage < FINALITY_COMPUTED || case_decisions_ends_suit(c->appeal_result)) return f;
     const struct date counted = court_case_payment_deadline(c, f.effective_on);
-    if (effective != NULL) f.pay_by = docket_stated_payment_deadline(&c->docket, effective);
+    if (effective != NULL) f.pay_by = case_decisions_stated_deadline(&c->docket, effective);
     /* Older versions of the court platform report the judgment's effective day as its payment
      * deadline when they know no payment period. Replace such a deadline with the computed one. */
     if (f.pay_by.year == 0 || date_to_days(f.pay_by) <= date_to_days(f.effective_on))

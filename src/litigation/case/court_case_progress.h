@@ -2,7 +2,7 @@
  * the parties' appeal periods and the day on which the decision takes effect. A party is identified
  * by its participant number in the case, counted from 1. Pure. */
 #pragma once
-#include "litigation/case_docket.h"
+#include "litigation/case_decisions.h"
 
 enum case_party_role { CASE_NO_PARTY, CASE_PLAINTIFF, CASE_DEFENDANT, CASE_THIRD_PARTY };
 
@@ -14,14 +14,14 @@ struct court_case_progress {
     struct docket              docket;
     /* The judgment, settlement, dismissal or refusal that ended the first instance, or NULL. */
     const struct docket_entry *decision;
+    enum docket_entry_outcome  appeal_result; /* `result` in struct case_decisions */
     enum case_party_role      *roles; /* each participant's role; participant 1 is roles[0] */
     int                        participants_n;
     bool                       is_fee_unpaid; /* the court fee is not paid in full */
 };
 
-/* Returns the docket entry that ended the first instance: a judgment, a settlement, a dismissal or
- * a refusal. NULL: there is none. */
-const struct docket_entry *court_case_find_first_instance_end(const struct docket *d);
+/* Sets `decision` and `appeal_result` from the docket, and reopens a remanded case. */
+void                       court_case_read_decisions(struct court_case_progress *c);
 /* Returns the Beijing date on which the docket entry's step happened, or on which its hearing is
  * held. The result is always a valid date to which legal periods can be added. */
 struct date                docket_entry_event_date(const struct docket_entry *e);
@@ -74,9 +74,6 @@ struct decision_finality {
     bool                         is_provisional;
 };
 struct decision_finality court_case_decision_finality(const struct court_case_progress *c);
-/* Returns how many days the decision allows for payment, or -1 if it sets no period. The recorded
- * orders of the judgment (判项) take precedence over the decision's own docket entry. */
-int                      court_case_days_to_pay_judgment(const struct court_case_progress *c);
 
 /* Returns the payment deadline if the decision takes effect on `effective_on`. The year is 0 if the
  * decision sets no payment period. */

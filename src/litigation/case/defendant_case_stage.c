@@ -285,6 +285,20 @@ static void revert_stage_if_appeals_withdrawn(const struct court_case_progress *
     else status->stage = status->may_see_decision ? PARTY_PAST_APPEAL : PARTY_JUDGED;
 }
 
+/* An appeal's result decides the stage only once the defendant may see it. */
+static void apply_appeal_result(const struct court_case_progress *c,
+                                struct defendant_case_status     *status)
+{
+    if (!status->may_see_decision || status->stage == PARTY_DROPPED) return;
+    if (c->appeal_result == RESULT_SETTLED && status->stage <= PARTY_IN_FORCE)
+        status->stage = PARTY_MEDIATED;
+    if (!case_decisions_ends_suit(c->appeal_result)) return;
+    status->stage = c->appeal_result == RESULT_SUIT_DISMISSED ? PARTY_DISMISSED : PARTY_WITHDRAWN;
+    status->entry = status->judgment;
+    status->judgment = NULL;
+    status->may_see_decision = false;
+}
+
 /* Returns the docket entry that dates the suit's withdrawal. Older court platforms record no such
  * entry, so the docket's last entry is used instead. */
 static const struct docket_entry *find_suit_withdrawal_entry(const struct court_case_progress *c)
@@ -316,6 +330,7 @@ enum gz_err defendant_case_status_on_day(const struct court_case_progress       
     out->may_answer &= !w.status.is_decided && out->stage <= PARTY_HEARING;
     if (out->stage == PARTY_WITHDRAWN || out->stage == PARTY_DEEMED_WITHDRAWN)
         out->entry = find_suit_withdrawal_entry(c);
+    apply_appeal_result(c, out);
     if (out->stage != PARTY_MAY_APPEAL) out->appeal_by = (struct date){0};
     return GZ_OK;
 }

@@ -74,6 +74,12 @@ struct defendant_case_status {
 enum gz_err defendant_case_status_on_day(const struct court_case_progress           *c,
                                          struct participant_numbers_of_one_defendant person,
                                          struct date today, struct defendant_case_status *out);
+/* Returns the newest decision if the defendant may see it, or NULL. */
+static inline const struct docket_entry *defendant_case_seen_decision(
+    const struct court_case_progress *c, const struct defendant_case_status *s)
+{
+    return !s->may_see_decision ? NULL : s->judgment != NULL ? s->judgment : c->decision;
+}
 /* Whether the docket entry names one of the participants in party_mask, in which bit n stands for
  * participant number n. */
-bool        docket_entry_names_party_in_mask(const struct docket_entry *e, uint64_t party_mask);
+bool docket_entry_names_party_in_mask(const struct docket_entry *e, uint64_t party_mask);

@@ -18,6 +18,9 @@ const char *ruling_kind_name(enum ruling_kind kind)
                                         [RULING_WITHDRAWAL] = "withdrawal",
                                         [RULING_DEEMED_WITHDRAWAL] = "deemed_withdrawal",
                                         [RULING_REMAND] = "remand",
+                                        [RULING_APPEAL_DISMISSAL] = "appeal_dismissal",
+                                        [RULING_APPEAL_WITHDRAWAL] = "appeal_withdrawal",
+                                        [RULING_CORRECTION] = "correction",
                                         [RULING_OTHER] = "other"};
     return names[kind];
 }
@@ -34,8 +37,14 @@ static const struct docket_entry *find_entry_recorded_at_same_time(const struct 
     return NULL;
 }
 
-/* Classifies the ruling in a docket entry. A ruling of unknown type is ignored if it follows the
- * case's decision, because the docket does not show which of the two a later service refers to. */
+bool ruling_follows_decision(const struct court_case_progress *c, const struct docket_entry *e)
+{
+    return (e->code == DOCKET_CORRECTING_RULING ||
+            (e->code == DOCKET_DECISION && e->result == RESULT_RULING &&
+             find_entry_recorded_at_same_time(&c->docket, e, WITHDRAWALS) == NULL)) &&
+           c->decision != NULL && docket_entry_precedes(c->decision, e);
+}
+
 enum ruling_kind ruling_kind_of(const struct court_case_progress *c, const struct docket_entry *e)
 {
     if (entry_is_jurisdiction_ruling(&c->docket, e))
@@ -44,8 +53,13 @@ enum ruling_kind ruling_kind_of(const struct court_case_progress *c, const struc
     if (e->code == DOCKET_WITHDRAWN && e->actor != BY_PLATFORM) return RULING_WITHDRAWAL;
     if (e->code == DOCKET_DEEMED_WITHDRAWN) return RULING_DEEMED_WITHDRAWAL;
     if (docket_entry_is_remand(e)) return RULING_REMAND;
+    if (e->code == DOCKET_APPEAL_DECISION && case_decisions_ends_suit(e->result))
+        return e->result == RESULT_SUIT_DISMISSED ? RULING_APPEAL_DISMISSAL
+                                                  : RULING_APPEAL_WITHDRAWAL;
+    if (e->code == DOCKET_CORRECTING_RULING)
+        return ruling_follows_decision(c, e) ? RULING_CORRECTION : RULING_NONE;
     const bool is_other = e->code == DOCKET_DECISION && e->result == RESULT_RULING &&
-                          (c->decision == NULL || docket_entry_precedes(e, c->decision)) &&
+
                           find_entry_recorded_at_same_time(&c->docket, e, WITHDRAWALS) == NULL;
     return is_other ? RULING_OTHER : RULING_NONE;
 }
@@ -67,7 +81,8 @@ static const struct docket_entry *find_entry_for_serving_of_ruling(
     const struct docket *d, const struct party_ruling_status *r, int party_number)
 {
     const struct docket_entry *found = NULL;
-    if (r->kind == RULING_REMAND) return remand_find_service_on_party(d, r->entry, party_number);
+    if (ruling_is_of_appeal_court(r->kind))
+        return remand_find_service_on_party(d, r->entry, party_number);
     if (r->kind <= RULING_JURISDICTION_FINAL)
         return jurisdiction_find_ruling_service(d, r->entry, party_number);
     DOCKET_EACH(e, d) {
@@ -80,6 +95,27 @@ static const struct docket_entry *find_entry_for_serving_of_ruling(
         if (is_its && (found == NULL || docket_entry_precedes(found, e))) found = e;
     }
     return found;
+}
+
+/* A service without a paper's hash is that of the last such ruling before it. */
+static const struct docket_entry *find_service_of_later_ruling(const struct court_case_progress *c,
+                                                               const struct docket_entry *ruling,
+                                                               int party_number)
+{
+    const enum docket_entry_code code =
+        ruling->result == RESULT_RESTARTS ? DOCKET_DECISION_SERVED : DOCKET_RULING_SERVED;
+    DOCKET_EACH(e, &c->docket) {
+        const struct docket_entry *last = NULL;
+        if (e->code != code || e->party != party_number) continue;
+        DOCKET_EACH(other, &c->docket)
+            if (ruling_follows_decision(c, other) &&
+                days_since_1970_or_zero(other->on) <= days_since_1970_or_zero(e->on) &&
+                (e->names_paper || other->code == DOCKET_CORRECTING_RULING) &&
+                (e->served_paper[0] == 0 || strcmp(e->served_paper, other->file_hash) == 0))
+                last = other;
+        if (last == ruling) return e;
+    }
+    return NULL;
 }
 
 /* Returns the hash of the ruling's PDF, or "". If the docket has no entry for the ruling itself,
@@ -118,7 +154,9 @@ struct party_ruling_status ruling_status_for_party(const struct court_case_progr
     const struct docket       *d = &c->docket;
     struct party_ruling_status r = {.kind = ruling_kind_of(c, e), .entry = e, .pdf_hash = ""};
     if (r.kind == RULING_NONE) return r;
-    const struct docket_entry *service = find_entry_for_serving_of_ruling(d, &r, party_number);
+    const struct docket_entry *service =
+        ruling_follows_decision(c, e) ? find_service_of_later_ruling(c, e, party_number)
+                                      : find_entry_for_serving_of_ruling(d, &r, party_number);
     const bool                 is_dismissal = r.kind == RULING_DISMISSAL;
     const enum case_party_role role =
         party_number <= c->participants_n ? c->roles[party_number - 1] : CASE_DEFENDANT;
@@ -128,9 +166,9 @@ struct party_ruling_status ruling_status_for_party(const struct court_case_progr
                       (is_dismissal ||
                        (r.kind == RULING_JURISDICTION &&
                         (role != CASE_PLAINTIFF || jurisdiction_ruling_lets_plaintiff_appeal(e))));
-    r.is_visible_to_party =
-        service != NULL || r.appealed_on.year != 0 ||
-        (is_dismissal && docket_find_last_entry(d, DOCKET_BIT(EFFECTIVE), 0) != NULL);
+    r.is_visible_to_party = service != NULL || r.appealed_on.year != 0 ||
+                            ((is_dismissal || case_decisions_ends_suit(e->result)) &&
+                             docket_find_last_entry(d, DOCKET_BIT(EFFECTIVE), 0) != NULL);
     if (service == NULL) return r;
     r.served_on = service->on;
     const enum deadline_code deadline_kind =
@@ -163,7 +201,7 @@ struct party_ruling_status ruling_find_newest_visible_to_party(const struct cour
     struct party_ruling_status newest = {.pdf_hash = ""};
     DOCKET_EACH(e, &c->docket) {
         const struct party_ruling_status r = ruling_status_for_party_mask(c, e, party_mask);
-        if (r.is_visible_to_party && r.kind != RULING_OTHER &&
+        if (r.is_visible_to_party && r.kind < RULING_CORRECTION &&
             (!newest.is_visible_to_party || docket_entry_precedes(newest.entry, e)))
             newest = r;
     }

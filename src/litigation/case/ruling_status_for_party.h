@@ -11,11 +11,20 @@ enum ruling_kind {
     RULING_WITHDRAWAL,
     RULING_DEEMED_WITHDRAWAL,
     RULING_REMAND,
+    RULING_APPEAL_DISMISSAL, /* These two also set the first judgment aside. */
+    RULING_APPEAL_WITHDRAWAL,
+    RULING_CORRECTION,
     RULING_OTHER, /* any other ruling; only its text and PDF say what it is about */
 };
 enum ruling_kind ruling_kind_of(const struct court_case_progress *c, const struct docket_entry *e);
+/* Whether `e` is a ruling that follows the standing decision, and whose service names it. */
+bool ruling_follows_decision(const struct court_case_progress *c, const struct docket_entry *e);
+static inline bool ruling_is_of_appeal_court(enum ruling_kind kind)
+{
+    return kind >= RULING_REMAND && kind <= RULING_APPEAL_WITHDRAWAL;
+}
 /* Returns the API name, such as "jurisdiction". */
-const char      *ruling_kind_name(enum ruling_kind kind);
+const char *ruling_kind_name(enum ruling_kind kind);
 
 /* A court ruling as it concerns one party. A date in the year 0 is absent. The pointers point into
  * the docket. */

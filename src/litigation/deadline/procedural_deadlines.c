@@ -19,6 +19,7 @@ static bool event_starts_procedural_duty(const struct loan_timeline *c,
     /* A small claim cannot be appealed, but a refusal to accept the suit can, because the refusal
      * precedes the choice of procedure. */
     case DUTY_IF_APPEALABLE:
+        if (e->choice == APPEAL_SUIT_DISMISSED) return false;
         return suit->procedure != PROCEDURE_TYPE_SMALL_CLAIM || e->kind == EVENT_REFUSED;
     case DUTY_IF_FEE_PAID: return suit->fee_paid_on <= e->on;
     case DUTY_IF_NO_SUIT: return e->suit == 0;

@@ -65,14 +65,19 @@ static struct latest_service_dates latest_service_dates_of_all_parties(
     return latest;
 }
 
-static bool was_appealed(const struct timeline_suit *s)
+/* Returns the day from which no appeal remains, or NO_DAY while one does. LAW 民事诉讼法#180 */
+static int32_t day_appeals_ended(const struct timeline_suit *s)
 {
-    bool is_served = false;
+    bool    is_served = false;
+    int32_t ended = INT32_MIN;
     for (const struct past_event *e = s->first_event; e != NULL; e = e->next_of_suit) {
-        if (e->kind == EVENT_APPEALED && is_served) return true;
         is_served |= e->kind == EVENT_DECISION_SERVED;
+        if (e->kind == EVENT_APPEAL_DECIDED && e->choice != APPEAL_REMANDED) return NO_DAY;
+        if (e->kind != EVENT_APPEALED || !is_served) continue;
+        const int32_t withdrawn = day_of_service(s, EVENT_APPEAL_WITHDRAWN, e->party);
+        ended = later_day(ended, withdrawn < e->on ? NO_DAY : withdrawn);
     }
-    return false;
+    return ended;
 }
 
 /* Computes the effective day from the service dates, for when the court has not reported it.
@@ -88,8 +93,8 @@ static int32_t compute_judgment_effective_day(const struct loan_timeline *c,
         latest_service_dates_of_all_parties(c, s, EVENT_DECISION_SERVED);
     if (latest.last_served_on == NO_DAY || s->procedure == PROCEDURE_TYPE_SMALL_CLAIM)
         return latest.last_served_on;
-    if (was_appealed(s)) return NO_DAY;
-    return working_day_on_or_after(&c->calendar, latest.last_appeal_deadline) + 1;
+    return later_day(day_appeals_ended(s),
+                     working_day_on_or_after(&c->calendar, latest.last_appeal_deadline) + 1);
 }
 
 /* Creates the event "the judgment takes effect" for a suit, including the deadline for paying the

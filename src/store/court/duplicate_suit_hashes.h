@@ -24,6 +24,7 @@ enum gz_err duplicate_suit_hashes_replace(struct db *db, int64_t filed_id,
  * more dismissals ("code":"dismissed") than cancellations of a dismissal ("result":"dismissed"). To
  * count a phrase, the SQL appends one character to each occurrence and measures the length. */
 #define SUIT_NOT_DISMISSED                                                                         \
+    " instr(f.status, '\"dismissed_on_appeal\":') = 0 AND"                                         \
     " (instr(f.status, '\"code\":\"dismissed\"') = 0"                                              \
     " OR length(replace(f.status, '\"code\":\"dismissed\"', '\"code\":\"dismissed\"+'))"           \
     " <= length(replace(f.status, '\"result\":\"dismissed\"', '\"result\":\"dismissed\"+')))"

@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import { formatYuan, longDate } from '../common/format'
 import { NoBreak } from '../common/NoBreak'
+import { explainAppealResult, explainCorrection } from '../phone/appeal-text'
 import AppealPrompt from './AppealPrompt.vue'
 import Deadline from './Deadline.vue'
 import DownloadButton from './DownloadButton.vue'
@@ -42,9 +43,11 @@ const text = computed(() => {
   <section class="card">
     <h2 class="title">{{ title }}</h2>
     <div v-if="judgment" class="body">
-      <p v-if="served.stage === 'appealed' && judgment.word === '判决'" class="limits">
-        判决还没有生效，现在不用按它还钱。上级法院可能改判。
+      <p v-if="judgment.is_appealed && judgment.word === '判决'" class="limits">
+        有人上诉，判决还没有生效，现在不用按它还钱。上级法院可能改判。
       </p>
+      <p v-if="judgment.appeal_result">{{ explainAppealResult(judgment.appeal_result) }}</p>
+      <p v-if="explainCorrection(judgment.papers)">{{ explainCorrection(judgment.papers) }}</p>
       <JudgmentOrders v-if="judgment.operative" :orders="judgment.operative" :paper="paperName" />
       <template v-if="further">
         <p>
@@ -73,6 +76,13 @@ const text = computed(() => {
         :url="currentDefendantApiUrl(`suit/papers/${judgment.sm3}`)"
         :name="paperName"
         >打开{{ paperName }}</DownloadButton
+      >
+      <DownloadButton
+        v-for="paper in judgment.papers?.filter((one) => one.sm3)"
+        :key="paper.sm3"
+        :url="currentDefendantApiUrl(`suit/papers/${paper.sm3}`)"
+        :name="paper.name"
+        >打开{{ paper.name }}</DownloadButton
       >
       <Deadline
         v-if="judgment.pay_by && !judgment.operative?.instalments.length"

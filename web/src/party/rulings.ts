@@ -24,13 +24,18 @@ export const leadingRulings = computed(() => {
   const { rulings, stage } = served.value
   const forum = rulings.find((r) => r.kind.startsWith('jurisdiction'))
   if (stage === 'concluded' && forum?.result === 'transferred') return [forum]
-  if (OUTCOME_HEADINGS[stage]) return rulings.filter((r) => r.kind === RULING_KIND_BY_STAGE[stage])
+  if (OUTCOME_HEADINGS[stage])
+    return rulings.filter(
+      (r) => r.kind === RULING_KIND_BY_STAGE[stage] || r.kind.startsWith('appeal_'),
+    )
   return rulings.filter((r, i) => i === 0 || r === forum || canStillAppealRuling(r))
 })
 /**
  * The rulings that are not shown at the top of the home page. Dismissals are left out, because
- * CaseOutcome.vue shows a dismissal that is under appeal.
+ * CaseOutcome.vue shows a dismissal that is under appeal. It shows correcting rulings too.
  */
 export const earlierRulings = computed(() =>
-  served.value.rulings.filter((r) => !leadingRulings.value.includes(r) && r.kind !== 'dismissal'),
+  served.value.rulings.filter(
+    (r) => !leadingRulings.value.includes(r) && !['dismissal', 'correction'].includes(r.kind),
+  ),
 )

@@ -165,6 +165,14 @@ const printPage = () => window.print()
       >
         <span>{{ suit.standing.stage === 'mediated' ? '打开调解书' : '打开法院的裁判文书' }}</span>
       </OpenFileButton>
+      <OpenFileButton
+        v-for="paper in suit.standing.papers?.filter((one) => one.sm3)"
+        :key="paper.sm3"
+        class="link"
+        :url="`${papers}/decision?paper=${paper.sm3}`"
+        :name="paper.name"
+        ><span>打开{{ paper.name }}</span></OpenFileButton
+      >
       <OpenFileButton class="link" :url="`${papers}/complaint`" name="起诉状"
         ><span>打开起诉状</span></OpenFileButton
       >

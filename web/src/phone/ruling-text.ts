@@ -17,6 +17,9 @@ const TITLES: Record<string, string> = {
   withdrawal: '银行撤诉了，法院已经准许',
   deemed_withdrawal: '法院按银行撤诉处理',
   remand: '上级法院撤销了原来的裁判，案件发回重审',
+  appeal_dismissal: '上级法院撤销了原来的判决，驳回了银行的起诉',
+  appeal_withdrawal: '上级法院撤销了原来的判决，准许银行撤诉',
+  correction: '法院改正了文书里写错的地方（补正裁定）',
   other: '法院作出了一份裁定',
 }
 
@@ -42,6 +45,11 @@ export const explainRulingEffects = (r: Ruling): string[] => {
     return r.result === 'granted' ? ['日子有变化的，以法院另行通知的为准。'] : ['原来的日子不变。']
   if (r.kind === 'other') return ['内容和能不能上诉，请看裁定书。']
   const final = r.is_appealable ? [] : ['这份裁定不能上诉。']
+  if (r.kind === 'correction') return ['请和原来的文书一起看，以改正后的为准。', ...final]
+  if (r.kind.startsWith('appeal_')) {
+    const again = r.kind === 'appeal_dismissal' ? '银行还可以再起诉' : '但银行不能为同一件事再起诉'
+    return [`原来的判决不再算数。没有还清的钱不会因此免掉，${again}。`, ...final]
+  }
   if (r.kind === 'remand') return ['原来的裁判不再算数，以重新审理后的裁判为准。', ...final]
   if (r.kind.startsWith('jurisdiction')) return [explainJurisdictionRuling(r), ...final]
   const appeal = r.is_appealed ? ['有人对这份裁定提出了上诉，以上级法院的裁定为准。'] : final

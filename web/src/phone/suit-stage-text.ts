@@ -1,4 +1,5 @@
 import { formatDateWithYearIfFar, daysLeftText, monthDay } from '../common/format'
+import { explainAppealResult, explainCorrection } from './appeal-text'
 import { rulingTitle, explainRulingEffects } from './ruling-text'
 import {
   describeClaimedAmount,
@@ -283,7 +284,8 @@ const describeEndWithoutJudgment = (s: SuitStatus, payer: string): HeadlineAndPa
     dropped: [`银行在这个案件里不再起诉${payer}`, again],
     dismissed: ['法院作出了裁定', '法院把裁定书送给您以后，这里才显示结果。'],
   }
-  if (s.ruling?.kind === 'dismissal' && ['dismissed', 'appealed'].includes(s.stage))
+  const isDismissed = s.ruling?.kind === 'dismissal' && ['dismissed', 'appealed'].includes(s.stage)
+  if (s.ruling && (isDismissed || s.ruling.kind.startsWith('appeal_')))
     return [rulingTitle(s.ruling), ...explainRulingEffects(s.ruling)]
   return textsByStage[s.stage] ?? null
 }
@@ -303,7 +305,11 @@ export const buildSuitStageText = (facts: SuitStageFacts, today: string): SuitSt
   const [headline, ...paragraphs] = describeSuitStage(facts, today)
   return {
     headline,
-    paragraphs: paragraphs.filter(Boolean),
+    paragraphs: [
+      explainAppealResult(facts.standing.appeal_result),
+      ...paragraphs,
+      explainCorrection(facts.standing.papers),
+    ].filter(Boolean),
     keyDates: listHearingAndDeadlines(facts, today),
   }
 }

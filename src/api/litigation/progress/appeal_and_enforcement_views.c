@@ -86,6 +86,7 @@ void post_judgment_fill_appeal_stage(const struct post_judgment_context *o,
     const struct loan_event            *own = find_suit_event(o, EVENT_APPEALED, EVENT_BANK);
     const struct loan_event            *waiver = find_suit_event(o, EVENT_WAIVED, "appeal");
     const bool is_appealed = suit_judgment_is_appealed(o->suit.history, o->suit.reference);
+    const bool is_pending = suit_appeal_is_pending(o->suit.history, o->suit.reference);
     const bool is_in_force = debt->calculated.is_in_force;
     if (debt->is_decided_on_appeal)
         post_judgment_stage_set_status(stage, "ok", "二审结束，不能再上诉", NULL);
@@ -93,6 +94,8 @@ void post_judgment_fill_appeal_stage(const struct post_judgment_context *o,
     else if (row != NULL) add_appeal_decision_prompt(o, row, stage);
     else if (is_in_force)
         post_judgment_stage_set_status(stage, "ok", is_appealed ? "上诉已终结" : "无人上诉", NULL);
+    else if (is_appealed && !is_pending)
+        post_judgment_stage_set_status(stage, "wait", "上诉已撤回", NULL);
     else if (is_appealed)
         post_judgment_stage_set_status(stage, "info", own != NULL ? "本行已上诉" : "对方已上诉",
                                        iso_date_text_of(loan_event_date(own)).text);
@@ -102,8 +105,7 @@ void post_judgment_fill_appeal_stage(const struct post_judgment_context *o,
     else if (find_suit_event(o, EVENT_DECISION_SERVED, EVENT_BANK) != NULL)
         post_judgment_stage_set_status(stage, "wait", "本行上诉期已届满", NULL);
     else post_judgment_stage_set_status(stage, "wait", "自收到判决书后起算", NULL);
-    if (row != NULL && is_appealed)
-        post_judgment_stage_add_text(stage, json_string("对方已上诉。"));
+    if (row != NULL && is_pending) post_judgment_stage_add_text(stage, json_string("对方已上诉。"));
 }
 
 static void add_debtor_asset_leads_to_stage(const struct post_judgment_context *o,

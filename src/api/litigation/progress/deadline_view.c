@@ -178,10 +178,9 @@ static json_t *suits_ended_without_judgment_json(const struct loan_history *hist
         const char              *reference = suit->reference;
         const struct loan_event *end = suit_event_ending_without_judgment(history, reference);
         if (end == NULL) continue;
-        json_object_set_new(
-            ends, reference,
-            json_pack("{s:s, s:s}", "on", iso_date_text_of(end->on).text, "title",
-                      manual_entry_form_of_event(event_shapes[end->kind].name)->title));
+        json_object_set_new(ends, reference,
+                            json_pack("{s:s, s:s}", "on", iso_date_text_of(end->on).text, "title",
+                                      suit_end_title(end)));
     }
     return ends;
 }

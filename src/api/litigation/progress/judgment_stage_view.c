@@ -212,8 +212,7 @@ static void add_button_to_enter_operative_part(const struct post_judgment_contex
                                                enum decision_document_kind         document_kind,
                                                bool is_main, struct post_judgment_stage *stage)
 {
-    const struct judgment_entry *old =
-        judgment_current_operative_part(o->suit.history, o->suit.reference);
+    const struct judgment_entry *old = judgment_part_to_correct(o->suit.history, o->suit.reference);
     const struct suit_in_history *suit = o->suit.debt->suit;
     const bool                    is_agreed = document_kind == DECIDED_BY_SETTLEMENT;
     struct ui_action_button       act = {.key = is_agreed ? "settlement" : "judgment",
@@ -252,7 +251,8 @@ static void offer_judgment_entry_actions(const struct post_judgment_context *o,
         post_judgment_add_action_button(o, stage->actions, in_full, NULL);
     if (may_enter_judgment_upheld_on_appeal(&o->suit))
         post_judgment_add_action_button(o, stage->actions, upheld, NULL);
-    if (is_agreed || j.document_kind == DECIDED_BY_UNKNOWN || j.is_decided_on_appeal)
+    if (is_agreed || j.document_kind == DECIDED_BY_UNKNOWN || j.appeal_result == RESULT_UNKNOWN ||
+        j.appeal_result == RESULT_DATA)
         add_button_to_enter_operative_part(o, DECIDED_BY_SETTLEMENT, is_agreed, stage);
 }
 
@@ -363,6 +363,10 @@ static json_t *why_judgment_form_not_prefilled(const struct judgment_debt_summar
         return json_sprintf("%s：未据此预填，请对照文书登记。", court_terms->unusable_reason);
     if (court_terms != NULL && court_terms->state == COURT_PART_NOT_DOWNLOADED)
         return json_string("法院已确认判项，系统正在接收。请稍后刷新页面，或对照文书登记。");
+    if (debt->operative_part != NULL && debt->suit->part_due_on.year == 0)
+        return json_string(
+            "二审结果未登记，所列为一审判项。请对照二审文书登记；发回重审或撤销原判的，"
+            "请在“期限”中登记“二审裁判结果”。");
     if (debt->operative_part != NULL)
         return json_string("法院已撤销此前发来的判项：请对照文书核对，并通过“更正登记”重新确认。");
     return json_sprintf("法院尚未发来判项。请对照文书登记，以计算对方当前欠款。%s",
@@ -400,12 +404,26 @@ static void fill_stage_with_entered_operative_part(const struct post_judgment_co
     post_judgment_add_button_to_revoke_entry(o, stage->actions, "撤销登记", entry->record);
 }
 
+static void add_appeal_and_correction(const struct docket_summary *course,
+                                      struct post_judgment_stage  *stage)
+{
+    if (course->appeal_result > RESULT_REMANDED &&
+        case_decisions_is_appeal_result(course->appeal_result))
+        post_judgment_stage_add_labelled_row(
+            stage, "二审结果", json_string(docket_outcome_label(course->appeal_result)));
+    if (course->corrected_on.year != 0)
+        post_judgment_stage_add_text(
+            stage,
+            sentence_with_date_json("法院于", course->corrected_on,
+                                    "作出补正裁定，见流程记录。判项以补正后的为准，请一并核对。"));
+}
+
 void post_judgment_fill_judgment_stage(const struct post_judgment_context *o,
                                        struct post_judgment_stage         *stage)
 {
     const struct judgment_debt_summary *debt = o->suit.debt;
     const struct judgment_entry        *entry =
-        judgment_current_operative_part(o->suit.history, o->suit.reference);
+        judgment_part_to_correct(o->suit.history, o->suit.reference);
     const struct court_operative_part *court_terms = court_operative_part_to_prefill(debt->suit);
     const enum decision_document_kind  paper =
         court_terms != NULL ? court_terms->part.document_kind : debt->decision_kind;
@@ -415,9 +433,11 @@ void post_judgment_fill_judgment_stage(const struct post_judgment_context *o,
     json_object_set_new(stage->json, "sums", claimed_vs_awarded_json(debt, debt->operative_part));
     json_object_set_new(stage->json, "is_due",
                         json_boolean(debt->suit->part_due_on.year != 0 ||
+                                     debt_stop_has_cause(debt->suit, STOP_APPEAL_UNSTATED) ||
                                      debt_stop_has_cause(debt->suit, STOP_PAPER_DIFFERS)));
     if (court_operative_part_has_unseen_warning(debt->suit, NULL))
         post_judgment_stage_add_text(stage, json_string(PART_DIFFERS_WORDS "请以文书为准。"));
+    add_appeal_and_correction(&debt->suit->course, stage);
     add_edit_history_of_operative_part(o, stage);
     if (court_operative_part_digest(debt->suit)[0] != 0)
         add_judgment_document_link(o, debt->suit->court_part, stage);

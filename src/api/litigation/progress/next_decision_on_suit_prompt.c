@@ -35,7 +35,7 @@ static const struct suit_stage_guidance {
     [STAGE_JUDGED] = {"decision_served appealed appeal_served appeal_accepted effective",
                       "待判决生效", "各方上诉期届满且无人上诉的，判决生效。"},
     [STAGE_APPEAL] = {"appealed appeal_served appeal_accepted answered hearing final_served "
-                      "settlement_served effective",
+                      "settlement_served effective appeal_withdrawn appeal_decided",
                       "待二审法院裁判", "二审期间，一审判决不生效。"},
     [STAGE_PAYING] = {IN_FORCE_EVENTS, "待对方履行判决", "履行期届满仍未付清的，可申请执行。"},
     [STAGE_SETTLEMENT] = {"settlement_served effective " IN_FORCE_EVENTS, "待对方履行调解书",
@@ -209,6 +209,13 @@ enum gz_err append_possible_event_names(const struct deadline_action_context *o,
                 .stage;
         if (outlooks[stage].possible_events != NULL)
             TRY(buf_add_all(names, " ", outlooks[stage].possible_events));
+        const struct suit_decision_summary j =
+            suit_summarise_decision(loan->history, suit->reference);
+        if (j.appeal_result == RESULT_UNKNOWN) TRY(buf_add_str(names, " appeal_decided"));
+        if (j.is_decided_on_appeal && stage == STAGE_JUDGED)
+            TRY(buf_add_str(names, " final_served"));
+        if (suit->course.appeal_result == RESULT_REMANDED && j.on.year == 0)
+            TRY(buf_add_str(names, " accepted"));
         is_sued |=
             facts.milestones.is_received && stage != STAGE_WITHDRAWN && stage != STAGE_REJECTED;
     }

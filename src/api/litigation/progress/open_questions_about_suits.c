@@ -23,10 +23,9 @@ static enum gz_err add_suit_to_list_of_loan_suits(void *ctx, const struct suit_m
     const struct loan_event *end = suit_event_ending_without_judgment(x->history, s->reference);
     const bool               is_in_hand = s->state != SUIT_DROPPED && s->state != SUIT_DRAFTING;
     if (!is_in_hand && end == NULL) return GZ_OK;
-    const char *title =
-        end == NULL ? NULL : manual_entry_form_of_event(event_shapes[end->kind].name)->title;
     json_t *row = json_pack("{s:s, s:s, s:s*}", "reference", s->reference, "name",
-                            suit_case_number_or_reference(x->history, s->reference), "end", title);
+                            suit_case_number_or_reference(x->history, s->reference), "end",
+                            end == NULL ? NULL : suit_end_title(end));
     json_member_set(row, "paid_on",
                     bytes_str(iso_date_text_of(
                                   loan_history_suit_by_reference(x->history, s->reference)->paid_on)

@@ -327,8 +327,7 @@ static void fill_suit_ended_stage(struct suit_stage_builder *g)
     const struct loan_event *end =
         suit_event_ending_without_judgment(g->history, g->source->reference);
     if (end == NULL) return;
-    set_stage_state(g, "bad", manual_entry_form_of_event(event_shapes[end->kind].name)->title,
-                    iso_date_text_of(end->on).text);
+    set_stage_state(g, "bad", suit_end_title(end), iso_date_text_of(end->on).text);
     const struct deadline *refusal = find_suit_deadline(g, LAST_DAY_REFUSAL, NULL);
     if (refusal != NULL)
         json_array_append_new(

@@ -22,10 +22,11 @@ static const struct {
 } staged_codes[] = {
     {"enforcement", "enforcement enforcement_numbered measure measure_lifted enforcement_ended "
                     "enforce difference"},
-    {"appeal", "appeal appealed appeal_served appeal_accepted appeal_decision final_served "
-               "retrial_asked retrial appeal_answer appeal_answered appeal_withdrawn sent_up"},
+    {"appeal",
+     "appeal appealed appeal_served appeal_accepted appeal_decision final_served "
+     "appeal_decided retrial_asked retrial appeal_answer appeal_answered appeal_withdrawn sent_up"},
     {"judgment", "decided decision operative decision_served settlement_served finding effective "
-                 "concluded"},
+                 "concluded correcting_ruling ruling_served"},
     {"ended", SUIT_ENDS " withdrawal refusal"},
     {"hearing", "hearing proof_due evidence party_evidence objection mediation settlement_offer "
                 "party_request settlement settlement_reply settlement_consent amendment proof "

@@ -10,7 +10,7 @@
 #include "app/court/case_system/send_suit_corrections.h"
 #include "app/court/case_system/case_request_builder.h"
 #include "app/court/case_system/case_system_protocol.h"
-#include "app/court/case_system/jurisdiction_ruling_events.h"
+#include "app/court/case_system/ruling_events.h"
 #include "app/court/case_system/queued_event_encryption.h"
 #include "app/court/docket_duplicate_detection.h"
 #include "app/court/filing/clerk_case_corrections.h"
@@ -306,7 +306,6 @@ static enum gz_err add_event_to_docket(const struct incoming_case_event *n, stru
     const struct case_system_config *s = n->system;
     DEFER(json_unref) json_t        *status = filing_status_load(f);
     DEFER(converted_event_details_fini) struct converted_event_details parts = {0};
-    DEFER(docket_fini) struct docket                                   docket = {0};
     const char *code = docket_code_or_suit_state_for_event(s, n->rule, n->event, "codes", "code");
     const char *by = json_string_value(json_object_get(n->rule, "by"));
     if (status == NULL || code == NULL || by == NULL) return GZ_CORRUPT;
@@ -314,12 +313,14 @@ static enum gz_err add_event_to_docket(const struct incoming_case_event *n, stru
                                    .code = code,
                                    .at = clock_now()};
     TRY(fill_docket_entry_from_event(n, f, &parts, &e));
-    TRY(adapt_jurisdiction_or_remand_event(s, n->event, status, &e, parts.fields));
-    TRY(docket_decode(status, &docket));
-    const struct docket_entry       *known = docket_find_duplicate_manual_entry(&docket, &e);
-    const struct court_staff_context desk = staff_context_for_event(n);
-    DEFER(json_unref) json_t        *before = known != NULL ? json_deep_copy(status) : NULL;
-    const enum court_filing_state    was = f->state;
+    const struct court_staff_context             desk = staff_context_for_event(n);
+    DEFER(decoded_suit_fini) struct decoded_suit suit = {&desk, f, .today = date_in_beijing(e.at)};
+    TRY(court_status_decode(status, NULL, &suit.status));
+    TRY(ruling_events_complete(s, n->event, &suit, &e, parts.fields));
+    const struct docket_entry *known =
+        docket_find_duplicate_manual_entry(&suit.status.progress.docket, &e);
+    DEFER(json_unref) json_t     *before = known != NULL ? json_deep_copy(status) : NULL;
+    const enum court_filing_state was = f->state;
     TRY(apply_event_state_change(n, &e, status, f));
     TRY(store_assigned_case_number(
         n, json_string_value(case_system_get_event_detail(s, n->event, "number")), status, f));

@@ -128,7 +128,7 @@ static const char *decision_type_label(const struct announced_court_document *p,
 {
     const uint64_t rulings = DOCKET_BIT(DISMISSED) | DOCKET_BIT(JURISDICTION_DECIDED) |
                              DOCKET_BIT(JURISDICTION_FINAL) | DOCKET_BIT(WITHDRAWN) |
-                             DOCKET_BIT(DEEMED_WITHDRAWN);
+                             DOCKET_BIT(DEEMED_WITHDRAWN) | DOCKET_BIT(CORRECTING_RULING);
     const char *detail =
         json_string_value(case_system_get_event_detail(p->system, p->event, "kind"));
     enum docket_entry_outcome result = docket_outcome_from_name(
@@ -148,7 +148,8 @@ static void set_document_file_name(const struct announced_court_document *p,
                                    const struct docket_entry *e, struct unfetched_document *out)
 {
     const char *name = json_member_str(p->rule, "paper_name"), *prefix = "";
-    if (name[0] == 0 && e != NULL && e->code == DOCKET_APPEAL_DECISION)
+    if (name[0] == 0 &&
+        docket_entry_has_code(e, DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(CORRECTING_RULING)))
         name = docket_code_label(e->code);
     if (name[0] == 0 && out->decision_kind[0] != 0) {
         prefix = "民事";

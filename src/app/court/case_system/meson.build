@@ -12,6 +12,6 @@ app_sources += files(
   'case_zip_download.c',
   'case_excel_export.c',
   'case_dossier_access.c',
-  'jurisdiction_ruling_events.c',
+  'ruling_events.c',
   'queued_event_encryption.c',
 )

@@ -16,4 +16,5 @@ bool        appeal_docket_entry_may_name_party(enum docket_entry_code           
  * there, and adds "remanded" to the text if the case is sent back. entry->text then points into
  * `fields`. */
 enum gz_err appeal_docket_entry_add_details(const struct decoded_suit *c,
-                                            struct docket_entry_draft *entry, json_t *fields);
+                                            struct docket_entry_draft *entry, json_t *fields,
+                                            struct buf *why);

@@ -1,6 +1,7 @@
 #include "app/court/desk/appeal_next_steps.h"
 
 #include "litigation/case/appeal_status.h"
+#include "litigation/case/ruling_status_for_party.h"
 
 #define NO_DAY ((struct date){0})
 
@@ -54,6 +55,20 @@ static void add_task_if_final_despite_appeal(const struct decoded_suit  *c,
         next_steps_add(steps, NEXT_JUDGE, NO_DAY, "被告已上诉，判决未生效，已立案的执行待处理");
 }
 
+static void add_tasks_after_decision(const struct decoded_suit *c, struct next_steps *steps)
+{
+    const struct court_case_progress *progress = &c->status.progress;
+    const struct docket_entry        *correction =
+        case_decisions_read(&progress->docket).orders.correction;
+    if (progress->state == COURT_ACCEPTED && case_decisions_ends_suit(progress->appeal_result))
+        next_steps_add(steps, NEXT_JUDGE, NO_DAY, "二审已撤销原判，待登记结案");
+    for (int place = 1; correction != NULL && place <= progress->participants_n; place++)
+        if (court_case_has_party(progress, place) &&
+            ruling_status_for_party(progress, correction, place).served_on.year == 0)
+            next_steps_add(steps, NEXT_CLERK, NO_DAY, "补正裁定待送达%s",
+                           decoded_suit_party_name(c, place));
+}
+
 void appeal_add_next_steps(const struct decoded_suit *c, struct next_steps *steps)
 {
     const struct court_case_progress *progress = &c->status.progress;
@@ -62,6 +77,7 @@ void appeal_add_next_steps(const struct decoded_suit *c, struct next_steps *step
         if ((c->waiting_appeals >> place & 1) != 0)
             next_steps_add(steps, NEXT_JUDGE, NO_DAY, "%s逾期上诉，待决定是否准许",
                            decoded_suit_party_name(c, place));
+    add_tasks_after_decision(c, steps);
     if (!appeal_is_pending(&s)) return;
     add_task_if_final_despite_appeal(c, &s, steps);
     if (c->case_status.finality.stage == FINALITY_CONFIRMED || progress->state == COURT_WITHDRAWN ||

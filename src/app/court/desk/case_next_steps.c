@@ -105,7 +105,8 @@ static void add_tasks_to_retry_failed_service(const struct next_steps_builder *r
         const struct docket_entry *last = docket_find_last_entry(
             &c->status.progress.docket,
             DOCKET_BIT(SERVICE_FAILED) | DOCKET_BIT(SERVED) | DOCKET_BIT(JURISDICTION_RULED) |
-                DOCKET_BIT(DECISION_SERVED) | DOCKET_BIT(APPEAL_SERVED) | DOCKET_BIT(FINAL_SERVED),
+                DOCKET_BIT(DECISION_SERVED) | DOCKET_BIT(APPEAL_SERVED) |
+                DOCKET_BIT(RULING_SERVED) | DOCKET_BIT(FINAL_SERVED),
             place);
         if (docket_entry_has_code(last, DOCKET_BIT(SERVICE_FAILED)) &&
             court_case_has_party(&c->status.progress, place))
@@ -234,6 +235,7 @@ static void add_task_for_decision_to_become_final(const struct next_steps_builde
     if (f->stage == FINALITY_UNSERVED)
         next_steps_add(r->steps, NEXT_WAITING, NO_DAY, "%s尚未送达%s", word,
                        decoded_suit_party_name(c, f->unserved_party));
+    else if (case_decisions_ends_suit(c->status.progress.appeal_result)) return;
     else if (f->stage == FINALITY_APPEALED)
         next_steps_add(r->steps, NEXT_WAITING, NO_DAY, "当事人已上诉，待二审");
     else if (first_party_with_unchecked_domicile(c) != 0 || c->waiting_appeals != 0) return;
@@ -276,7 +278,10 @@ enum gz_err case_next_steps_list(const struct decoded_suit *c, struct next_steps
     if (state == COURT_ACCEPTED || state == COURT_CONCLUDED)
         add_tasks_for_current_stage_of_case(&r);
     if (case_operative_part_needs_confirming(c))
-        next_steps_add(r.steps, NEXT_JUDGE, NO_DAY, "已裁判，判项待确认");
+        next_steps_add(r.steps, NEXT_JUDGE, NO_DAY, "%s",
+                       c->status.progress.appeal_result == RESULT_UNKNOWN ? "二审结果或判项待登记"
+                       : court_status_newest_part(&c->status) != NULL ? "已补正，判项待更正"
+                                                                      : "已裁判，判项待确认");
     if (c->status.part_differs_since.year != 0)
         next_steps_add(r.steps, NEXT_CORRECTION, NO_DAY, "判项与文书不一致，待更正");
     appeal_add_next_steps(c, out);

@@ -12,6 +12,8 @@
 #include "host/json_type_conversions.h"
 #include "litigation/case/hearing_attendance.h"
 #include "litigation/suit_field_schema.h"
+#include "litigation/remand_for_retrial.h"
+#include "app/court/desk/decision_papers.h"
 
 #define DECIDED "decision dismissed concluded"
 
@@ -20,7 +22,7 @@
 static const struct docket_entry_form forms[] = {
     {"assigned", "judge", "", "", NULL, 0},
     {"fee_paid", "", "", "", NULL, 0},
-    {"accepted", "result", "", "ordinary simple small", NULL, 0},
+    {"accepted", "result", "case_number", "ordinary simple small", NULL, 0},
     {"served", "party", "way", "", NULL, FORM_DEFENDANT},
     {"domicile", "party result", "", "abroad mainland", NULL,
      FORM_DEFENDANT | FORM_AFTER_CASE_ENDED},
@@ -51,7 +53,9 @@ static const struct docket_entry_form forms[] = {
     {"dismissed", "", "reason", "", NULL, FORM_JUDGE_ONLY | FORM_NEEDS_PDF},
     {"finding", "result text", "rows items", "proved partly not_proved", "decision",
      FORM_JUDGE_ONLY},
-    {"decision_served", "party", "", "", DECIDED " refused withdrawn deemed_withdrawn",
+    {"correcting_ruling", "", "result", "restarts", "decision dismissed",
+     FORM_JUDGE_ONLY | FORM_NEEDS_PDF},
+    {"decision_served", "party", "paper", "", DECIDED " refused withdrawn deemed_withdrawn",
      FORM_AFTER_CASE_ENDED},
     {"appeal", "party", "", "", DECIDED " refused jurisdiction_decided jurisdiction_ruled",
      FORM_AFTER_CASE_ENDED},
@@ -60,8 +64,10 @@ static const struct docket_entry_form forms[] = {
     {"sent_up", "", "", "", "appeal", FORM_AFTER_CASE_ENDED},
     {"appeal_withdrawn", "party", "", "", "appeal", FORM_AFTER_CASE_ENDED},
     {"appeal_accepted", "", "", "", "appeal", FORM_AFTER_CASE_ENDED},
-    {"appeal_decision", "", "result", "remanded", "appeal appeal_accepted", FORM_AFTER_CASE_ENDED},
-    {"final_served", "party", "", "", "appeal_decision", FORM_AFTER_CASE_ENDED},
+    {"appeal_decision", "", "result case_number",
+     "upheld changed settled remanded suit_dismissed suit_withdrawn", "appeal appeal_accepted",
+     FORM_AFTER_CASE_ENDED},
+    {"final_served", "party", "paper", "", "appeal_decision", FORM_AFTER_CASE_ENDED},
     {"effective", "", "until", "", DECIDED, FORM_JUDGE_ONLY},
     {"concluded", "", "", "", "decision dismissed", FORM_JUDGE_ONLY},
     {"enforcement", "", "", "", "decision concluded", 0},
@@ -148,12 +154,21 @@ static enum gz_err check_deadline_field(struct form_value *v)
     return refuse_field_unless_valid(v, ahead >= 0 && ahead <= DOCKET_AHEAD_DAYS_MAX);
 }
 
+/* An appeal against a ruling has no other result than a remand. LAW 民事诉讼法#178 */
+static const char *allowed_results(const struct docket_form_context *r)
+{
+    const bool is_judged =
+        docket_entry_has_code(r->court_case->progress->decision, DOCKET_BIT(DECISION));
+    return strcmp(r->form->code, "appeal_decision") == 0 && !is_judged ? "remanded"
+                                                                       : r->form->allowed_results;
+}
+
 static enum gz_err check_outcome_is_allowed_for_entry(struct form_value *v)
 {
     const struct docket_form_context *r = v->form->ctx;
     return refuse_field_unless_valid(
         v, bytes_find(v->text, ' ') == v->text.n &&
-               spaced_list_contains_word(bytes_str(r->form->allowed_results), v->text));
+               spaced_list_contains_word(bytes_str(allowed_results(r)), v->text));
 }
 
 static enum gz_err check_summons_not_before_filing(struct form_value *v)
@@ -226,6 +241,13 @@ static enum gz_err parse_list_of_disputed_rows_or_exhibits(struct form_value *v)
     return refuse_field_unless_valid(v, json_array_size(v->json) <= LIST_ITEMS_MAX);
 }
 
+static enum gz_err check_case_number(struct form_value *v)
+{
+    TRY(check_plain_text(v));
+    return refuse_field_unless_valid(v, case_decisions_number_in(json_string_value(v->json)).n ==
+                                            v->text.n);
+}
+
 static enum gz_err refuse_unexpected_field(struct form_value *v)
 {
     return form_reject_value(v, "该节点无此项，请勿填写");
@@ -245,6 +267,10 @@ static const struct docket_field_spec {
                 .error_message = "请填写保全申请中的序号；解除保全的，须为已保全的财产"}},
     {"choice", {"result", "结果", TYPED_TEXT, .check = check_outcome_is_allowed_for_entry,
                 .error_message = "请从该节点的可选结果中选择一项"}},
+    {"text", {"case_number", "案号", TYPED_TEXT, .max = CASE_NUMBER_SIZE, .check = check_case_number,
+              .error_message = "请照文书填写，如（2027）鲁99民终1号"}},
+    {"choice", {"paper", "所送达的文书", TYPED_WHOLE, .max = DOCKET_NUMBER_MAX,
+                .check = store_field_as_integer}},
     {"date", {"until", "截止日期", TYPED_ANY_DAY, .check = check_deadline_field,
               .error_message = "格式应为 2027-03-05，且不早于该节点的日期"}},
     {"number", {"days", "履行期限（生效后日数）", TYPED_WHOLE, .max = DOCKET_DAYS_MAX,
@@ -369,10 +395,10 @@ static json_t *party_choices_json(const struct docket_form_context *r)
     return choices;
 }
 
-static json_t *outcome_choices_json(const struct docket_entry_form *f)
+static json_t *outcome_choices_json(const struct docket_form_context *r)
 {
     json_t *choices = json_array();
-    for (const char *rest = f->allowed_results; rest[0] != 0;) {
+    for (const char *rest = allowed_results(r); rest[0] != 0;) {
         const size_t n = strcspn(rest, " ");
         json_t      *value = json_stringn(rest, n);
         const char  *label =
@@ -396,14 +422,22 @@ static json_t *service_method_choices_json(void)
 
 static json_t *form_fields_json(const struct docket_form_context *r)
 {
-    json_t *fields = json_array();
+    const struct court_case_progress *progress = r->court_case->progress;
+    const enum docket_entry_code      code = docket_code_from_name(r->form->code);
+    const bool was_remanded = remand_find_newest_in_docket(&progress->docket).remand_entry != NULL;
+    json_t    *fields = json_array();
     for (const struct docket_field_spec *m = member_rows; m < member_rows + COUNT_OF(member_rows);
          m++) {
         const struct form_field *f = &m->field;
         if (!form_has_field_key(r->form, f->key)) continue;
-        json_t *choices = f->check == read_party_field ? party_choices_json(r)
-                          : f->check == check_outcome_is_allowed_for_entry
-                              ? outcome_choices_json(r->form)
+        const bool is_paper = strcmp(f->key, "paper") == 0;
+        json_t    *papers = is_paper ? decision_papers_choices(progress, code) : NULL;
+        if ((is_paper && papers == NULL) ||
+            (f->check == check_case_number && code == DOCKET_ACCEPTED && !was_remanded))
+            continue;
+        json_t *choices = is_paper                                         ? papers
+                          : f->check == read_party_field                   ? party_choices_json(r)
+                          : f->check == check_outcome_is_allowed_for_entry ? outcome_choices_json(r)
                           : f->check == read_service_method ? service_method_choices_json()
                                                             : NULL;
         (void)json_array_append_new(fields,
@@ -417,12 +451,14 @@ static json_t *form_fields_json(const struct docket_form_context *r)
 
 /* Returns the title of a docket entry form. It is normally the label of the docket code, but a few
  * forms have their own title because the label would not make clear what is being entered. */
-static const char *form_label(const struct docket_entry_form *f)
+static const char *form_label(const struct docket_entry_form   *f,
+                              const struct court_case_progress *c)
 {
     static const char *const labels[][2] = {
         {"accepted", "变更审理程序"},  {"appeal", "收到上诉状"}, {"enforcement", "执行立案"},
         {"dismissed", "裁定驳回起诉"}, {"finding", "法官认定"},  {"joined", "恢复列为被告"},
         {"notice", "其他文书"}};
+    if (strcmp(f->code, "accepted") == 0 && c->appeal_result == RESULT_REMANDED) return "重审立案";
     for (size_t i = 0; i < COUNT_OF(labels); i++)
         if (strcmp(labels[i][0], f->code) == 0) return labels[i][1];
     return docket_code_label(docket_code_from_name(f->code));
@@ -439,9 +475,9 @@ json_t *docket_available_forms_json(const struct docket_form_case_context *c,
             (allowed_codes >> docket_code_from_name(f->code) & 1) == 0)
             continue;
         (void)json_array_append_new(list, json_pack("{s:s, s:s, s:b, s:o}", "code", f->code,
-                                                    "label", form_label(f), "needs_paper",
-                                                    (f->flags & FORM_NEEDS_PDF) != 0, "fields",
-                                                    form_fields_json(&r)));
+                                                    "label", form_label(f, c->progress),
+                                                    "needs_paper", (f->flags & FORM_NEEDS_PDF) != 0,
+                                                    "fields", form_fields_json(&r)));
     }
     return list;
 }

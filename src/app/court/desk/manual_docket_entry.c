@@ -7,7 +7,6 @@
 #include "app/court/filing_file_storage.h"
 #include "app/court/desk/appeal_docket_entry.h"
 #include "app/court/desk/hearing_attendance_entry.h"
-#include "app/court/desk/operative_part_confirmation.h"
 #include "app/court/desk/staff_filing_actions.h"
 #include "app/court/desk/docket_entry_form.h"
 #include "app/court/desk/mainland_domicile_check.h"
@@ -28,6 +27,9 @@
 #include "host/json_type_conversions.h"
 #include "store/court/status_webhook_queue.h"
 #include "store/court/pending_acceptance_notices.h"
+#include "app/court/desk/decision_papers.h"
+#include "litigation/judged/judgment_heading.h"
+#include "base/wiped_buf.h"
 
 struct manual_entry_context {
     struct court_staff_context        *desk;
@@ -48,6 +50,8 @@ struct manual_entry_context {
     struct court_file         paper;
     /* A court decision's PDF, prepared for attaching to the decision's record on the chain. */
     struct court_record_attachment decision;
+    bool is_correction;                   /* The PDF is a ruling in the words of a 补正裁定. */
+    char paper_number[PAPER_NUMBER_SIZE]; /* the case number in its heading, or "" */
 };
 static void manual_entry_context_fini(struct manual_entry_context *e)
 {
@@ -88,6 +92,7 @@ bool docket_user_may_strike_entry(const struct court_staff_context *d, const str
     const struct docket_entry_form *form = docket_form_for_code(entry->code_name);
     bool                            was_accepted = false;
     if (entry->code == DOCKET_OPERATIVE) return is_user_a_judge(d);
+    if (entry->code == DOCKET_RULING_SERVED) return true;
     /* A judge may strike out an online appeal, because a corrected date of service may show that it
      * was late. */
     if (entry->code == DOCKET_APPEAL && entry->actor == BY_PLATFORM) return is_user_a_judge(d);
@@ -119,7 +124,7 @@ static enum gz_err strike_docket_entry(struct manual_entry_context *e)
     e->entry.extra_fields = e->entry_fields =
         docket_fields_to_cancel_entry(docket_entry_stored_json(e->status, wrong));
     if (e->entry_fields == NULL) return GZ_MEMORY;
-    TRY(operative_part_strike_if_decision_struck(&e->decoded, wrong, e->suit));
+    TRY(decision_papers_strike_dependents(&e->decoded, e->suit, wrong, &e->entry));
     return filing_status_apply_change(e->suit, e->status, &e->entry);
 }
 
@@ -160,7 +165,8 @@ static enum gz_err fill_effective_date(struct manual_entry_context *e)
 
 static bool is_decision_code(const char *code)
 {
-    return strcmp(code, "decision") == 0 || strcmp(code, "dismissed") == 0;
+    return strcmp(code, "decision") == 0 || strcmp(code, "dismissed") == 0 ||
+           strcmp(code, "correcting_ruling") == 0;
 }
 
 static bool is_jurisdiction_ruling(const struct manual_entry_context *e)
@@ -198,6 +204,9 @@ static enum gz_err attach_pdf_to_entry(struct manual_entry_context *e)
                                             .when = e->entry.when,
                                             .attachment = e->decision};
     if (kind != NULL) TRY(court_decision_put_on_chain(c, e->desk->db, e->suit, &decision));
+    if (manual_entry_has_code(e, "correcting_ruling"))
+        return court_document_link_to_filing(c, e->desk->db, e->suit, e->paper, "ruling",
+                                             "补正裁定书.pdf", &e->entry.files);
     return court_document_link_to_filing(c, e->desk->db, e->suit, e->paper,
                                          kind != NULL ? "judgment" : "other", name,
                                          &e->entry.files);
@@ -215,9 +224,15 @@ static enum gz_err attach_pdf_to_existing_entry_or_refuse(struct manual_entry_co
         memmem(e->suit->status.p, e->suit->status.n, hex, strlen(hex)) != NULL)
         return refuse(e->why, GZ_CONFLICT, "该节点已登记：如登记有误，请先撤销原记录");
     TRY(attach_pdf_to_entry(e));
+    DEFER(json_unref)
+    json_t *owner = json_pack("{s:{s:s, s:o}}", "paper_of", "code", e->entry.code, "at",
+                              json_of_time(docket_entry_decode(known).recorded_at));
+    e->entry.extra_fields =
+        manual_entry_has_code(e, "correcting_ruling") || manual_entry_has_code(e, "appeal_decision")
+            ? owner
+            : NULL;
     e->entry.code = "notice";
     e->entry.when = NULL;
-    e->entry.extra_fields = NULL;
     return filing_status_apply_change(e->suit, e->status, &e->entry);
 }
 
@@ -225,7 +240,12 @@ static enum gz_err attach_pdf_to_existing_entry_or_refuse(struct manual_entry_co
  * remanded and decided again. */
 static enum gz_err check_no_second_decision(const struct manual_entry_context *e)
 {
-    if (decision_type_label(e) == NULL || e->result == RESULT_RULING) return GZ_OK;
+    const bool has_result = case_decisions_is_appeal_result(e->progress->appeal_result);
+    if (manual_entry_has_code(e, "appeal_decision") && has_result)
+        return refuse(e->why, GZ_CONFLICT, "二审结果已登记：如登记有误，请先撤销原记录");
+    if (decision_type_label(e) == NULL || e->result == RESULT_RULING ||
+        manual_entry_has_code(e, "correcting_ruling"))
+        return GZ_OK;
     if (e->progress->decision == NULL ||
         court_case_find_entry_since_decision(e->progress, DOCKET_BIT(APPEAL_DECISION), 0) != NULL)
         return GZ_OK;
@@ -239,7 +259,8 @@ static enum gz_err require_reason_for_irregular_decision(const struct manual_ent
 {
     DEFER(buf_fini) struct buf unusual = {0};
     const struct date          hearing = court_case_hearing_date(e->progress);
-    if (decision_type_label(e) == NULL || json_object_get(e->entry_fields, "reason") != NULL)
+    if (decision_type_label(e) == NULL || manual_entry_has_code(e, "correcting_ruling") ||
+        json_object_get(e->entry_fields, "reason") != NULL)
         return GZ_OK;
     if (case_is_assigned_to_other_judge(e->desk, &e->progress->docket))
         TRY(buf_add_str(&unusual, "本案由其他法官承办"));
@@ -321,6 +342,21 @@ static enum gz_err find_duplicate_of_manual_entry(const struct manual_entry_cont
     return GZ_OK;
 }
 
+/* A correcting ruling may be entered as a plain 裁定, and an appeal decision without its number. */
+static void complete_entry_from_paper(struct manual_entry_context *e)
+{
+    const bool says_so =
+        e->entry.text != NULL && bytes_starts(bytes_str(e->entry.text), BYTES_LIT("补正"));
+    if (e->result == RESULT_RULING && e->progress->decision != NULL &&
+        (e->is_correction || says_so)) {
+        e->entry.code = docket_code_name(DOCKET_CORRECTING_RULING);
+        (void)json_object_del(e->entry_fields, "result");
+    }
+    if (manual_entry_has_code(e, "appeal_decision") && strstr(e->paper_number, "终") != NULL)
+        (void)json_object_update_missing_new(e->entry_fields,
+                                             json_pack("{s:s}", "case_number", e->paper_number));
+}
+
 static enum gz_err validate_and_add_manual_entry(struct manual_entry_context *e)
 {
     const struct docket_entry_form       *form = docket_form_for_code(e->entry.code);
@@ -338,7 +374,9 @@ static enum gz_err validate_and_add_manual_entry(struct manual_entry_context *e)
     if (manual_entry_has_code(e, "domicile") && e->entry.text == NULL)
         e->entry.text = docket_outcome_label(e->result);
     TRY(jurisdiction_entry_validate_and_fill(&e->decoded, &e->entry, e->entry_fields, e->why));
-    TRY(appeal_docket_entry_add_details(&e->decoded, &e->entry, e->entry_fields));
+    complete_entry_from_paper(e);
+    TRY(appeal_docket_entry_add_details(&e->decoded, &e->entry, e->entry_fields, e->why));
+    TRY(decision_papers_name_served(e->progress, &e->entry, e->entry_fields, e->why));
     TRY(hearing_attendance_validate_and_fill(e->progress, &e->entry, e->entry_fields, e->why));
     const struct docket_entry *known;
     TRY(find_duplicate_of_manual_entry(e, &known));
@@ -417,7 +455,15 @@ static enum gz_err stage_uploaded_pdf(struct manual_entry_context *e)
     const char                              *code = json_member_str(o->docket_fields, "code");
     if (o->pdf.n == 0) return GZ_OK;
     TRY(find_suit_for_manual_entry(e, &suit));
-    TRY(court_paper_check(d, &suit, docket_code_from_name(code), o->pdf, e->why));
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    TRY(court_paper_read(o->pdf, &text, e->why));
+    TRY(court_paper_check_case(d, &suit, docket_code_from_name(code), buf_bytes(&text), e->why));
+    const struct paper_head head = judgment_heading_read(buf_bytes(&text));
+    memcpy(e->paper_number, head.case_number, sizeof e->paper_number);
+    e->is_correction =
+        head.title == TITLE_RULING && (judgment_heading_mentions(&head, "应予补正") ||
+                                       judgment_heading_mentions(&head, "补正为") ||
+                                       judgment_heading_mentions(&head, "补正如下"));
     e->paper = court_file_from_content(o->pdf);
     e->decision = court_attachment_of_decision(o->pdf);
     TRY(court_document_stage_file(d->court, d->db, &suit, &e->staged, &e->paper));

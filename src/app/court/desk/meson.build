@@ -19,6 +19,7 @@ app_sources += files(
   'dispute_evidence.c',
   'decision_draft_docx.c',
   'decision_orders.c',
+  'decision_papers.c',
   'loan_records_download.c',
   'staff_filing_actions.c',
   'suit_batch_acceptance.c',

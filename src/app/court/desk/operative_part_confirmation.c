@@ -52,7 +52,9 @@ enum gz_err decision_document_from_pdf(enum decision_document_kind kind, struct 
 static enum decision_document_kind classify_judgment_or_settlement(
     struct docket_entries_of_court_decision d, enum decision_document_kind appeal_outcome_kind)
 {
-    const bool is_second = d.newest_entry->code == DOCKET_APPEAL_DECISION;
+    if (d.result == RESULT_SETTLED) return DECIDED_BY_SETTLEMENT;
+    const bool is_second =
+        d.newest_entry->code == DOCKET_APPEAL_DECISION && d.result != RESULT_CHANGED;
     if (is_second && appeal_outcome_kind != DECIDED_BY_UNKNOWN) return appeal_outcome_kind;
     const struct docket_entry *e =
         is_second && d.operative_part_entry != NULL ? d.operative_part_entry : d.newest_entry;
@@ -63,15 +65,19 @@ enum gz_err decision_document_load_from_case(const struct decoded_suit  *c,
                                              enum decision_document_kind wanted,
                                              struct decision_document *out, struct buf *why)
 {
-    DEFER(wiped_buf_fini) struct buf              pdf = {0};
-    const struct docket                          *docket = &c->status.progress.docket;
-    const struct docket_entries_of_court_decision d = docket_find_standing_court_decision(docket);
-    const struct docket_entry                    *paper =
-        docket_find_entry_with_decision_pdf(c->status.stored, docket);
+    DEFER(wiped_buf_fini) struct buf pdf = {0};
+    const struct docket             *docket = &c->status.progress.docket;
+    const struct case_decisions      list = case_decisions_read(docket);
+    const struct case_decision       d = list.result == RESULT_UPHELD ? list.orders : list.title;
+    const struct docket_entry       *paper =
+        list.result == RESULT_UPHELD
+                  ? d.paper
+                  : docket_find_entry_with_decision_pdf(c->status.stored, docket);
     const char *obstacle = case_operative_part_why_not_confirmable(c);
     if (obstacle != NULL) return refuse(why, GZ_CONFLICT, obstacle);
     const enum gz_err e = case_docket_file_read(c, docket_entry_file_hash(paper), SIZE_MAX, &pdf);
     if (e != GZ_MISSING) TRY(e);
+    if (d.correction != NULL) out->correction = d.correction->file_hash;
     out->replaces_operative_part = d.operative_part_entry != NULL;
     return decision_document_from_pdf(classify_judgment_or_settlement(d, wanted),
                                       docket_entry_event_date(d.newest_entry), buf_bytes(&pdf),
@@ -126,6 +132,16 @@ static void declare_order_fields(struct form *form, const struct operative_part_
     if (f->document_kind == DECIDED_BY_JUDGMENT) ancillary_form_declare(form, f->initial_values);
 }
 
+static enum gz_err compare_with_papers(const struct case_with_defendants *c,
+                                       const struct decision_document    *decision,
+                                       const struct operative_part *p, struct memory_pool *pool,
+                                       struct paper_check *out)
+{
+    TRY(paper_check_make(c, p, buf_bytes(&decision->text), pool, out));
+    if (decision->correction != NULL) paper_check_allow_for_correction(out);
+    return GZ_OK;
+}
+
 /* The proposal may be a stored part, which becomes an unconfirmed one again. */
 static enum gz_err propose_form_values(const struct case_with_defendants *c,
                                        const struct decision_document    *decision,
@@ -163,8 +179,7 @@ enum gz_err prefilled_operative_form_build(const struct case_with_defendants    
     out->fields = json_incref(form.fields);
     out->is_checked = e == GZ_OK && proposed.part.counted_until != 0 && !decision->is_draft;
     if (out->is_checked)
-        TRY(paper_check_make(c, &proposed.part, buf_bytes(&decision->text), &out->pool,
-                             &out->check));
+        TRY(compare_with_papers(c, decision, &proposed.part, &out->pool, &out->check));
     return pool_check_for_failed_allocation(&out->pool);
 }
 
@@ -205,7 +220,7 @@ static enum gz_err read_and_compare(const struct case_with_defendants *c,
     ancillary_orders_finish(c, &out->pool, p);
     p->case_number = pool_copy_string(&out->pool, bytes_str(c->decoded.status.case_number));
     p->pdf_hash = pool_copy_string(&out->pool, bytes_str(decision->sm3));
-    return paper_check_make(c, p, buf_bytes(&decision->text), &out->pool, &out->check);
+    return compare_with_papers(c, decision, p, &out->pool, &out->check);
 }
 
 enum gz_err operative_part_compare(const struct case_with_defendants *c,
@@ -311,45 +326,5 @@ enum gz_err operative_part_store_and_commit(const struct court_staff_context    
     TRY(operative_part_store(&c, p, out));
     TRY(db_commit(d->db));
     d->court->recorded(d->court->ctx);
-    return GZ_OK;
-}
-
-/* --- striking out operative parts ------------------------------------------------------------- */
-
-/* Whether the entry to be struck has no PDF and merely repeats a decision that stays in the
- * docket. */
-static bool is_duplicate_entry_of_decision(const struct decoded_suit *c,
-                                           const struct docket_entry *entry)
-{
-    if (entry->file_hash[0] != 0) return false;
-    const struct docket *docket = &c->status.progress.docket;
-    const size_t         since = docket_find_standing_court_decision(docket).first_entry_index;
-    DOCKET_EACH(e, docket)
-        if (e->index >= since && e->index != entry->index && e->code == entry->code &&
-            e->result == entry->result)
-            return true;
-    return false;
-}
-
-enum gz_err operative_part_strike_if_decision_struck(const struct decoded_suit *c,
-                                                     const struct docket_entry *struck,
-                                                     struct filing_row         *suit)
-{
-    if (!docket_entry_decides_claim(struck) || is_duplicate_entry_of_decision(c, struck))
-        return GZ_OK;
-    const bool is_void = settlement_is_void(&c->status.progress);
-    DOCKET_EACH(e, &c->status.progress.docket) {
-        const bool is_signature = is_void && e->code == DOCKET_DECISION_SERVED;
-        if ((e->code != DOCKET_OPERATIVE && !is_signature) || e->index < struck->index) continue;
-        DEFER(json_unref)
-        json_t *members =
-            docket_fields_to_cancel_entry(docket_entry_stored_json(c->status.stored, e));
-        const struct docket_entry_draft strike = {
-            account_role_allows(&c->desk->user, ACT_DESK_RULE) ? BY_JUDGE : BY_CLERK,
-            docket_code_name(DOCKET_STRUCK), c->desk->now, .text = "所属裁判的登记已撤销",
-            .extra_fields = members};
-        TRY(members == NULL ? GZ_MEMORY
-                            : filing_status_apply_change(suit, c->status.stored, &strike));
-    }
     return GZ_OK;
 }

@@ -17,7 +17,8 @@ struct decision_document {
      * judge need not give a reason. */
     bool is_draft;
     char sm3[2 * HASH_SIZE + 1]; /* the PDF's hash in hex; "": there is no PDF */
-    struct buf text;             /* the PDF's text; empty for a scan or an unreadable PDF */
+    const char *correction;      /* the hash of a correcting ruling, or ""; NULL: there is none */
+    struct buf  text;            /* the PDF's text; empty for a scan or an unreadable PDF */
 };
 /* Frees its contents. Use with DEFER. */
 void        decision_document_fini(struct decision_document *p);
@@ -86,12 +87,5 @@ enum gz_err operative_part_store_and_commit(const struct court_staff_context    
                                             struct bytes                           reference,
                                             const struct validated_operative_part *p,
                                             struct filing_row *out, struct buf *why);
-
-/* If the docket entry `struck` is a decision, also strikes out the entries that hold its orders. If
- * a defendant has backed out of a mediation statement (调解书), the parties' signatures on it are
- * struck out too, so that they are not reused. Call in the transaction that strikes the entry. */
-enum gz_err operative_part_strike_if_decision_struck(const struct decoded_suit *c,
-                                                     const struct docket_entry *struck,
-                                                     struct filing_row         *suit);
 
 #define OPERATIVE_OUTDATED "本案在打开后已有变更：请查看最新情况后再确认判项"

@@ -70,9 +70,17 @@ enum gz_err paper_check_make(const struct case_with_defendants *c, const struct 
                                            pool_copy_string(pool, bytes_str(own))};
         POOL_APPEND(pool, comparison->differences, &piece);
         comparison->verdict = ORDERS_DIFFER_MATERIALLY;
+        out->has_debt_in_other = true;
         out->says = "“其他判项”不参与欠款的计算，其中的金额、期限或责任须填入对应的栏目";
     }
     return pool_check_for_failed_allocation(pool);
+}
+
+void paper_check_allow_for_correction(struct paper_check *check)
+{
+    if (check->has_debt_in_other) return;
+    check->comparison.verdict = ORDERS_REWRITTEN;
+    check->says = "本案有补正裁定，判项以补正后的为准，系统无法核对";
 }
 
 json_t *paper_check_json(const struct paper_check *check)

@@ -7,11 +7,15 @@
 struct paper_check {
     struct orders_comparison comparison;
     const char              *says;
+    bool has_debt_in_other; /* 其他判项 holds an order that changes the debt. */
 };
 /* `p` has the PDF's hash, if there is a PDF. The result is in the pool. */
 enum gz_err paper_check_make(const struct case_with_defendants *c, const struct operative_part *p,
                              struct bytes pdf_text, struct memory_pool *pool,
                              struct paper_check *out);
+/* After a correcting ruling the first paper alone proves nothing, so the judge reads both. The
+ * differences stay, to show him what the data changes. */
+void        paper_check_allow_for_correction(struct paper_check *check);
 /* Returns a new PaperCheck (data/api/pages/court/operative.json). */
 json_t     *paper_check_json(const struct paper_check *check);
 

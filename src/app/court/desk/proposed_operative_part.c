@@ -89,7 +89,7 @@ static enum gz_err propose_from_complaint(const struct decoded_suit  *c,
     p->counted_until = days_since_1970_or_zero(until);
     p->day_base = pleaded_facts_day_base(line->elements);
     if (decision_kind == DECIDED_BY_SETTLEMENT) return GZ_OK;
-    const int days = court_case_days_to_pay_judgment(&c->status.progress);
+    const int days = case_decisions_days_to_pay(&c->status.progress.docket);
     p->days_to_pay = days >= 0 ? days : JUDGMENT_USUAL_DAYS;
     propose_continuing_interest(line, out);
     propose_borrowers_as_liable(c, out);
@@ -161,7 +161,8 @@ static enum gz_err propose_from_settlement_plan(const struct decoded_suit  *c,
     const enum gz_err e = propose_from_complaint(c, DECIDED_BY_SETTLEMENT, out);
     if (e != GZ_MISSING) TRY(e);
     out->part.delay = DELAY_INTEREST_APPLIES;
-    if (docket_find_last_entry(&c->status.progress.docket, DOCKET_BIT(APPEAL_DECISION), 0) == NULL)
+    if (c->status.progress.appeal_result == RESULT_ABSENT ||
+        c->status.progress.appeal_result == RESULT_REMANDED)
         TRY(settlement_filing_load_newest_with_content(c, &s));
     const bool has_plan = settlement_filing_offers_plan(&s);
     if (e == GZ_OK)
@@ -171,30 +172,14 @@ static enum gz_err propose_from_settlement_plan(const struct decoded_suit  *c,
     return pool_check_for_failed_allocation(&out->pool);
 }
 
-/* Returns the docket entry of the newest confirmed operative part, or NULL. If the case was decided
- * again after an appeal, operative parts from before that retrial are ignored. */
-static const struct docket_entry *find_newest_operative_part_entry(const struct docket *docket)
-{
-    const struct docket_entry *part = NULL;
-    bool                       is_reviewed = false;
-    DOCKET_EACH(e, docket) {
-        if (e->code == DOCKET_OPERATIVE) part = e;
-        if (e->code == DOCKET_APPEAL_DECISION) is_reviewed = true;
-        if (e->code != DOCKET_DECISION || !is_reviewed) continue;
-        part = NULL;
-        is_reviewed = false;
-    }
-    return part;
-}
-
 enum gz_err operative_part_propose(const struct decoded_suit  *c,
                                    enum decision_document_kind decision_kind,
                                    struct case_operative_part *out)
 {
-    TRY(case_operative_part_read(c, find_newest_operative_part_entry(&c->status.progress.docket),
-                                 out));
+    TRY(case_operative_part_read(c, court_status_newest_part(&c->status), out));
     if (out->stored != NULL && out->part.document_kind == decision_kind) return GZ_OK;
     case_operative_part_fini(out);
+    if (c->status.progress.appeal_result == RESULT_CHANGED) return GZ_MISSING;
     if (decision_kind == DECIDED_BY_SETTLEMENT) return propose_from_settlement_plan(c, out);
     const enum gz_err e = propose_from_draft_judgment(c, out);
     return e == GZ_MISSING ? propose_from_complaint(c, decision_kind, out) : e;

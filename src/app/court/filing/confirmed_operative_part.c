@@ -46,21 +46,25 @@ const char *case_operative_part_why_not_confirmable(const struct decoded_suit *c
 {
     const struct court_case_progress *progress = &c->status.progress;
     if (progress->state > COURT_CONCLUDED) return "本案已撤诉或退回，没有可确认的判项";
+    if (case_decisions_ends_suit(progress->appeal_result))
+        return "二审已撤销原判，没有可确认的判项";
     return docket_find_standing_court_decision(&progress->docket).newest_entry == NULL
                ? "本案尚无判决书或调解书：请先登记裁判，再确认判项"
                : NULL;
 }
 
 /* Whether the judge still has to confirm what the decision orders. No confirmation is needed once
- * enforcement has begun. An appellate decision needs it only if court staff entered the decision
- * and no retrial has followed. */
+ * enforcement has begun. A correcting ruling needs a new one. An appellate decision without a
+ * result needs it only if court staff entered the decision and no retrial has followed. */
 bool case_operative_part_needs_confirming(const struct decoded_suit *c)
 {
-    const struct docket                          *docket = &c->status.progress.docket;
-    const struct docket_entries_of_court_decision decision =
-        docket_find_standing_court_decision(docket);
+    const struct docket        *docket = &c->status.progress.docket;
+    const struct case_decisions list = case_decisions_read(docket);
+    const struct case_decision  decision = list.title;
+    if (decision.operative_part_entry != NULL)
+        return list.orders.correction != NULL &&
+               list.orders.correction->index > decision.operative_part_entry->index;
     if (!c->status.asks_to_confirm_orders || case_operative_part_why_not_confirmable(c) != NULL ||
-        decision.operative_part_entry != NULL ||
         settlement_find_refusal_still_in_effect(&c->status.progress) != NULL)
         return false;
     const bool is_second = decision.newest_entry->code == DOCKET_APPEAL_DECISION;
@@ -68,5 +72,5 @@ bool case_operative_part_needs_confirming(const struct decoded_suit *c)
         if (e > decision.newest_entry &&
             (docket_entry_starts_enforcement(e) || (is_second && e->code == DOCKET_HEARING)))
             return false;
-    return !is_second || decision.newest_entry->is_entered;
+    return list.result != RESULT_UNKNOWN || decision.newest_entry->is_entered;
 }

@@ -39,6 +39,8 @@ const char *decoded_suit_plaintiff_name(const struct decoded_suit *c)
 
 const char *decoded_suit_decision_label(const struct decoded_suit *c)
 {
+    if (c->status.progress.appeal_result == RESULT_SETTLED) return "调解书";
+    if (case_decisions_ends_suit(c->status.progress.appeal_result)) return "裁定";
     if (!docket_entry_has_code(c->status.progress.decision, DOCKET_BIT(DECISION))) return "裁定";
     return c->status.progress.decision->result == RESULT_MEDIATION ? "调解书" : "判决";
 }

@@ -32,7 +32,7 @@ void        decoded_suit_fini(struct decoded_suit *c); /* Frees its contents. Us
 const char  *decoded_suit_party_name(const struct decoded_suit *c, json_int_t party_position);
 /* The first plaintiff's name. */
 const char  *decoded_suit_plaintiff_name(const struct decoded_suit *c);
-/* Returns the Chinese name of the first instance's decision: 判决 (judgment), 调解书 (mediation
+/* Returns the Chinese name of the newest decision: 判决 (judgment), 调解书 (mediation
  * statement) or 裁定 (ruling). */
 const char  *decoded_suit_decision_label(const struct decoded_suit *c);
 /* Returns the name of the court that hears appeals in this case, or "" if the acceptance rules name

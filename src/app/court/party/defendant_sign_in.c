@@ -49,9 +49,16 @@ static enum gz_err select_suit_if_case_number_matches(void *ctx, int64_t suit_id
     DEFER(filing_row_fini) struct filing_row suit = {0};
     DEFER(buf_fini) struct buf               number = {0};
     TRY(filing_row_get_by_id(s->db, suit_id, &suit));
-    DEFER(json_unref) json_t *status = filing_status_load(&suit);
-    TRY(append_normalised_case_number(json_member_bytes(status, "case_number"), &number));
-    if (number.n > 0 && bytes_eq(buf_bytes(&number), s->case_number)) s->found_suit_id = suit_id;
+    DEFER(court_status_fini) struct court_status status = {0};
+    TRY(court_status_parse(buf_bytes(&suit.status), NULL, &status));
+    /* His papers may still bear the number from before a remand. */
+    const struct docket *d = &status.progress.docket;
+    for (size_t i = 0; i <= d->n; i++, number.n = 0) {
+        TRY(append_normalised_case_number(
+            bytes_str(i < d->n ? d->entries[i].former_number : status.case_number), &number));
+        if (number.n > 0 && bytes_eq(buf_bytes(&number), s->case_number))
+            s->found_suit_id = suit_id;
+    }
     return GZ_OK;
 }
 

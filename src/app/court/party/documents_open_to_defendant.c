@@ -17,7 +17,9 @@ const struct docket_entry *newest_decision_open_to_defendant(const struct case_w
 {
     const struct court_case_progress *progress = &c->decoded.status.progress;
     if (d->service_status.may_see_decision)
-        return d->service_status.judgment != NULL ? d->service_status.judgment : progress->decision;
+        return defendant_case_seen_decision(progress, &d->service_status);
+    if (case_decisions_ends_suit(progress->appeal_result) && d->service_status.judgment == NULL)
+        return NULL;
     const bool has_first = court_case_find_entry_since_decision(
                                progress, DOCKET_BIT(DECISION_SERVED), d->position) != NULL;
     return has_first ? progress->decision : NULL;
@@ -62,7 +64,8 @@ bool docket_entry_is_hidden_from_defendants(const struct docket_entry *e)
                                            "和解", "调解方案", "还款方案"};
     const uint64_t withheld = DOCKET_BIT(PRESERVED) | DOCKET_BIT(RELEASED) | DOCKET_BIT(SERVED) |
                               DOCKET_BIT(SERVICE_FAILED) | DOCKET_BIT(DECISION_SERVED) |
-                              DOCKET_BIT(APPEAL_SERVED) | DOCKET_BIT(FINAL_SERVED);
+                              DOCKET_BIT(APPEAL_SERVED) | DOCKET_BIT(RULING_SERVED) |
+                              DOCKET_BIT(FINAL_SERVED);
     if (e->code != DOCKET_NOTICE) return docket_entry_has_code(e, withheld);
     for (size_t i = 0; i < COUNT_OF(keywords); i++)
         if (strstr(e->text, keywords[i]) != NULL) return true;
@@ -165,6 +168,9 @@ static bool is_entry_visible_to_defendant(const struct case_with_defendants *c,
 {
     const uint64_t for_all = DOCKET_BIT(HEARING) | DOCKET_BIT(PROOF_DUE);
     if (decision != NULL && (e == decision || e == c->decoded.status.progress.decision))
+        return true;
+    const struct case_decisions list = case_decisions_read(&c->decoded.status.progress.docket);
+    if (case_decisions_is_further_paper(&list, newest_decision_open_to_defendant(c, d), e))
         return true;
     if (e->party != d->position) return e->party == 0 && docket_entry_has_code(e, for_all);
     return docket_entry_has_code(e, for_all | DOCKET_BIT(JURISDICTION_RULED) |

@@ -92,9 +92,8 @@ bool entry_has_ruling_pdf_for_party(const struct case_with_defendants *c,
 static json_t *defendant_ruling_json(const struct case_with_defendants *c,
                                      const struct party_ruling_status  *r)
 {
-    const bool has_text =
-        r->kind == RULING_DISMISSAL || r->kind == RULING_REMAND || r->kind == RULING_OTHER;
-    json_t *ruling = court_ruling_to_json(&c->decoded.status.progress, r);
+    const bool has_text = r->kind == RULING_DISMISSAL || r->kind >= RULING_REMAND;
+    json_t    *ruling = court_ruling_to_json(&c->decoded.status.progress, r);
     json_member_set(ruling, "sm3", bytes_str(r->pdf_hash));
     json_member_set(ruling, "text", bytes_str(has_text ? r->entry->text : ""));
     return ruling;

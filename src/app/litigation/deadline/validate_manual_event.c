@@ -6,6 +6,8 @@
 #include "app/litigation/history/manual_event_forms.h"
 #include "app/litigation/history/suit_progress.h"
 #include "base/refusal.h"
+#include "app/litigation/history/suit_judgment_state.h"
+#include "app/litigation/history/court_reported_appeal.h"
 
 struct entered_event_check_context {
     const struct loan_history *history;
@@ -80,6 +82,35 @@ static enum gz_err check_enforcement_event(const struct entered_event_check_cont
                   "解除日之前未登记过该项措施：请核对措施、被执行人和财产，或先登记“执行措施”");
 }
 
+static enum gz_err check_appeal_withdrawal(const struct entered_event_check_context *x)
+{
+    POOL_EACH(e, x->history->events)
+        if (e->kind == EVENT_APPEALED && bytes_eq(e->suit, x->event->suit) &&
+            bytes_eq(e->party, x->event->party) &&
+            loan_event_days_since_1970(e) <= loan_event_days_since_1970(x->event))
+            return GZ_OK;
+    return refuse(x->why, GZ_CONFLICT,
+                  "该日之前没有此人的上诉：请核对上诉人和日期，或先登记“提起上诉”");
+}
+
+static enum gz_err check_appeal_result(const struct entered_event_check_context *x,
+                                       const char                               *suit)
+{
+    const struct suit_decision_summary j = suit_summarise_decision(x->history, suit);
+    if (suit_last_event_of_kinds(x->history, suit, ON(DECIDED) | ON(DECISION_SERVED)) == NULL)
+        return refuse(x->why, GZ_CONFLICT,
+                      "本案没有待二审的判决：请先登记“法院作出判决”，或撤销有误的二审结果");
+    if (loan_event_days_since_1970(x->event) < days_since_1970_or_zero(j.first_on))
+        return refuse_event_date(x, "on", "早于判决日 ", j.first_on);
+    if (j.appeal_result <= RESULT_UNKNOWN ||
+        (j.appeal_result == RESULT_DATA && x->event->choice >= APPEAL_UPHELD &&
+         x->event->choice <= APPEAL_SETTLED) ||
+        j.appeal_result == reported_appeal_result_of(x->event))
+        return GZ_OK;
+    return refuse(x->why, GZ_CONFLICT,
+                  "二审结果已登记：法院登记有误的，请联系法院更正；本行登记有误的，请撤销原记录");
+}
+
 static enum gz_err check_event_fits_suit_stage(const struct entered_event_check_context *x)
 {
     const char   *suit = loan_event_text_as_c_string(x->event->suit);
@@ -94,6 +125,8 @@ static enum gz_err check_event_fits_suit_stage(const struct entered_event_check_
         return refuse_event_date(x, "on", "早于法院收件日 ", filed->on);
     if (loan_event_kind_is_in(x->event, ON_ENFORCEMENT_STEPS))
         return check_enforcement_event(x, suit);
+    if (x->event->kind == EVENT_APPEAL_WITHDRAWN) return check_appeal_withdrawal(x);
+    if (x->event->kind == EVENT_APPEAL_DECIDED) return check_appeal_result(x, suit);
     if (x->event->kind == EVENT_ABROAD &&
         suit_party_domicile_event(x->history, x->event->suit, x->event->party) != NULL)
         return refuse(x->why, GZ_CONFLICT,

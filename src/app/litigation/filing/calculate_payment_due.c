@@ -87,6 +87,8 @@ static struct payment_due payment_due_under_decision(const struct payer_liabilit
                                                      const struct facts_for_payment_due *c)
 {
     const struct loan_debt *own = &c->party_share;
+    if (c->is_appealed && (c->is_served || c->is_decision_served))
+        return no_payment_due(GROUND_APPEALED);
     if (!c->is_decision_served) return (struct payment_due){.kind = PAY_UNKNOWN};
     const struct date by = c->debt.is_in_force ? c->debt.pay_by : (struct date){0};
     /* If staff have not entered the judgment's terms, the payment period is unknown, and the

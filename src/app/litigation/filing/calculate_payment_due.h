@@ -26,6 +26,7 @@ enum payment_due_basis {
     GROUND_MEDIATION_BROKEN,
     /* The court has collected the debt, even if the bank still awaits the money */
     GROUND_ENFORCED,
+    GROUND_APPEALED,         /* nothing is due under a judgment while an appeal is pending */
     GROUND_SETTLED,          /* the debt, or this person's maximum liability, is paid */
     GROUND_FREED,            /* the decision asks nothing of this person */
     GROUND_SECONDARY,        /* a general guarantor need not pay until enforcement fails */
@@ -65,7 +66,7 @@ struct facts_for_payment_due {
     bool             are_records_complete; /* true if the loan's records are complete up to today */
     /* The person was served with the complaint and is still a defendant. */
     bool             is_served;
-    bool             is_decided, is_decision_served;
+    bool             is_decided, is_decision_served, is_appealed;
     struct date      decided_on;
     /* The remaining fields are read only if the person has been served with the decision
      * (is_decision_served). */

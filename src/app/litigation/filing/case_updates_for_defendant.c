@@ -10,6 +10,7 @@
 #include "litigation/loan/loan_record_fields.h"
 #include "litigation/remand_for_retrial.h"
 #include "litigation/suit_field_schema.h"
+#include "litigation/appeal_withdrawal.h"
 
 bool filing_kind_affects_defendant_updates(const char *kind)
 {
@@ -105,7 +106,8 @@ static json_t *appellants_of_newest_judgment_json(
     const char               *who;
     DOCKET_EACH(e, f->docket) {
         if (docket_entry_decides_claim(e)) json_object_clear(seen);
-        who = e->code == DOCKET_APPEAL && !e->is_interlocutory
+        who = e->code == DOCKET_APPEAL && !e->is_interlocutory &&
+                      appeal_find_withdrawal(f->docket, e) == NULL
                   ? appellant_as_seen_by_defendant(f, e)
                   : NULL;
         if (who != NULL) json_object_set_new(seen, who, json_true());

@@ -4,6 +4,7 @@
 
 #include "app/litigation/history/suit_judgment_state.h"
 #include "base/beijing.h"
+#include "litigation/remand_for_retrial.h"
 
 static const enum docket_entry_code code_of_event[EVENT_UNKNOWN + 1] = {
     [EVENT_SERVED] = DOCKET_SERVED,
@@ -13,6 +14,8 @@ static const enum docket_entry_code code_of_event[EVENT_UNKNOWN + 1] = {
     [EVENT_SETTLEMENT_SERVED] = DOCKET_DECISION_SERVED,
     [EVENT_APPEALED] = DOCKET_APPEAL,
     [EVENT_APPEAL_SERVED] = DOCKET_APPEAL_SERVED,
+    [EVENT_APPEAL_WITHDRAWN] = DOCKET_APPEAL_WITHDRAWN,
+    [EVENT_APPEAL_DECIDED] = DOCKET_APPEAL_DECISION,
     [EVENT_FINAL_SERVED] = DOCKET_FINAL_SERVED,
     [EVENT_EFFECTIVE] = DOCKET_EFFECTIVE,
     [EVENT_ENFORCEMENT_ENDED] = DOCKET_ENFORCEMENT_ENDED};
@@ -54,11 +57,8 @@ static struct docket_entry new_staff_docket_entry(enum docket_entry_code code, s
 static struct docket_entry docket_entry_from_event(const struct loan_event *event,
                                                    int party_position, const struct loan_history *h)
 {
-    static const char *const results[EVENT_CHOICES] = {[ENFORCEMENT_END_PAID] = "paid",
-                                                       [ENFORCEMENT_END_NO_ASSETS] = "none",
-                                                       [ENFORCEMENT_END_WITHDRAWN] = "withdrawn"};
-    struct docket_entry      e = new_staff_docket_entry(code_of_event[event->kind], event->on, h);
-    if (results[event->choice] != NULL) e.result_name = results[event->choice];
+    struct docket_entry e = new_staff_docket_entry(code_of_event[event->kind], event->on, h);
+    e.result_name = event_choices[event->choice].json_value;
     e.result = docket_outcome_from_name(e.result_name);
     e.party = party_position;
     e.until = event->until;
@@ -123,9 +123,27 @@ static void add_missing_decision_to_docket(struct docket *d, const struct loan_h
                                            const char *suit)
 {
     const struct suit_decision_summary j = suit_summarise_decision(h, suit);
-    struct docket_entry                e = new_staff_docket_entry(DOCKET_DECISION, j.on, h);
-    e.result = j.document_kind == DECIDED_BY_SETTLEMENT ? RESULT_MEDIATION : RESULT_JUDGMENT;
-    if (j.on.year != 0 && court_case_find_first_instance_end(d) == NULL) docket_insert_entry(d, &e);
+    struct docket_entry                e = new_staff_docket_entry(DOCKET_DECISION, j.first_on, h);
+    e.result = j.document_kind == DECIDED_BY_SETTLEMENT && !j.is_decided_on_appeal
+                   ? RESULT_MEDIATION
+                   : RESULT_JUDGMENT;
+    if (j.on.year != 0 && case_decisions_read(d).first.newest_entry == NULL)
+        docket_insert_entry(d, &e);
+}
+
+/* Adds the remands that staff have entered, or the services of a ruling that set a judgment aside.
+ */
+static void add_steps_that_set_aside(struct suit_as_filed *suit, const struct loan_history *h,
+                                     const struct loan_event_list *list)
+{
+    POOL_EACH(e, *list) {
+        if (e->record == NULL || !bytes_equal_c_string(e->suit, suit->reference) ||
+            (list == &h->remarks ? e->kind != EVENT_FINAL_SERVED : e->choice != APPEAL_REMANDED))
+            continue;
+        const struct docket_entry own =
+            docket_entry_from_event(e, participant_position(suit, h, e->party), h);
+        docket_insert_entry(&suit->status.progress.docket, &own);
+    }
 }
 
 enum gz_err defendant_docket_add_staff_entries(struct suit_as_filed      *suit,
@@ -134,6 +152,7 @@ enum gz_err defendant_docket_add_staff_entries(struct suit_as_filed      *suit,
 {
     struct docket *d = &suit->status.progress.docket;
     size_t         entered = 0;
+    POOL_EACH(e, history->remarks) entered += e->kind == EVENT_FINAL_SERVED;
     POOL_EACH(e, history->events)
         entered += e->record != NULL && code_of_event[e->kind] != DOCKET_OTHER &&
                    bytes_equal_c_string(e->suit, suit->reference);
@@ -142,17 +161,21 @@ enum gz_err defendant_docket_add_staff_entries(struct suit_as_filed      *suit,
     struct docket_entry *room = pool_alloc(&suit->pool, (d->n + entered + 1) * sizeof *room);
     if (room == NULL) return GZ_MEMORY;
     d->entries = memcpy(room, d->entries, d->n * sizeof *room);
+    add_steps_that_set_aside(suit, history, &history->events);
+    add_steps_that_set_aside(suit, history, &history->remarks);
+    add_missing_decision_to_docket(d, history, suit->reference);
     POOL_EACH(e, history->events) {
         const int place = participant_position(suit, history, e->party);
         if (code_of_event[e->kind] == DOCKET_OTHER || e->kind == EVENT_DECIDED || place < 0 ||
-            !bytes_equal_c_string(e->suit, suit->reference))
+            e->choice == APPEAL_REMANDED || !bytes_equal_c_string(e->suit, suit->reference))
             continue;
         const struct docket_entry own = docket_entry_from_event(e, place, history);
         if (e->record == NULL && has_overruled) override_docket_dates_with_staff_dates(d, e, place);
         if (e->record != NULL && !court_contradicts_service(court_docket, &own))
             docket_insert_entry(d, &own);
     }
-    add_missing_decision_to_docket(d, history, suit->reference);
-    suit->status.progress.decision = court_case_find_first_instance_end(d);
+    case_decisions_number_trials(d);
+    remand_drop_void_entries(d);
+    court_case_read_decisions(&suit->status.progress);
     return GZ_OK;
 }

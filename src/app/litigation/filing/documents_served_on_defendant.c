@@ -67,14 +67,29 @@ bool served_decision_has_document(const struct suit_served_on_defendant *s)
     return find_decision_digest(s, &digest);
 }
 
+static bool find_further_paper(const struct suit_served_on_defendant *s, const char *sm3,
+                               struct hash *out)
+{
+    const struct court_case_progress *progress = &s->on_file.status.progress;
+    const struct case_decisions       list = case_decisions_read(&progress->docket);
+    DOCKET_EACH(e, &progress->docket)
+        if (strcmp(e->file_hash, sm3) == 0 &&
+            case_decisions_is_further_paper(
+                &list, defendant_case_seen_decision(progress, &s->party_status), e))
+            return text_from_hex(bytes_str(sm3), out->b, HASH_SIZE) == GZ_OK;
+    return false;
+}
+
 enum gz_err served_decision_read_pdf(const struct bank *bank, struct db *db,
-                                     const struct suit_served_on_defendant *s, struct buf *out)
+                                     const struct suit_served_on_defendant *s, const char *sm3,
+                                     struct buf *out)
 {
     DEFER(key_gate_leave) struct key_gate           *gate = key_gate_enter(bank->gate);
     DEFER(filing_fini) struct filing                 first = {0};
     DEFER(court_document_fini) struct court_document paper = {0};
     struct hash                                      digest;
-    if (!find_decision_digest(s, &digest)) return GZ_MISSING;
+    if (sm3 == NULL ? !find_decision_digest(s, &digest) : !find_further_paper(s, sm3, &digest))
+        return GZ_MISSING;
     TRY(filing_get(db, bytes_str(s->reference), &first));
     TRY(court_document_get(db, first.id, digest, &paper));
     return court_issued_document_decrypt(bank, db, &first, &paper, out);

@@ -65,7 +65,8 @@ const struct judgment_entry *confirmed_balance_pending(const struct suit_in_hist
 int32_t confirmed_balance_first_day(const struct loan_history    *h,
                                     const struct suit_in_history *suit)
 {
-    const int32_t decided = days_since_1970_or_zero(suit_summarise_decision(h, suit->reference).on);
+    const int32_t decided =
+        days_since_1970_or_zero(suit_summarise_decision(h, suit->reference).orders_on);
     return decided > suit->judged.terms.deducted_until ? decided
                                                        : suit->judged.terms.deducted_until;
 }

@@ -7,9 +7,12 @@
 #include "litigation/case/appeal_status.h"
 #include "litigation/remand_for_retrial.h"
 #include "litigation/suit_field_schema.h"
+#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/operative_part_from_court.h"
 
 #define ON_DECISION (ON(DECIDED) | ON(DECISION_SERVED) | ON(SETTLEMENT_SERVED))
-#define ON_APPEAL   (ON(APPEALED) | ON(APPEAL_SERVED) | ON(APPEAL_ACCEPTED) | ON(FINAL_SERVED))
+#define ON_APPEAL   (ON(APPEALED) | ON(APPEAL_SERVED) | ON(APPEAL_ACCEPTED) | ON(APPEAL_WITHDRAWN))
+#define ON_RESULT   (ON(APPEAL_DECIDED) | ON(FINAL_SERVED))
 
 static struct date entry_date_unless_interlocutory(const struct docket_entry *e)
 {
@@ -65,11 +68,42 @@ static bool has_event_between(const struct loan_history *h, uint64_t kinds, stru
     return false;
 }
 
+/* Returns the first sign of a decision after a remand, or NULL. On the day of the remand it can
+ * only be a judgment other than `remanded`, which is NULL if the history no longer has that. */
+static const struct loan_event *find_retrial_decision(const struct loan_history *h,
+                                                      struct bytes suit, struct date remanded_on,
+                                                      const struct loan_event *remanded)
+{
+    const struct loan_event *found = NULL;
+    POOL_EACH(e, h->events) {
+        const int32_t day = loan_event_days_since_1970(e),
+                      lead = day - days_since_1970_or_zero(remanded_on);
+        if (loan_event_kind_is_in(e, ON_DECISION) && bytes_eq(e->suit, suit) &&
+            (lead > 0 || (lead == 0 && e->kind == EVENT_DECIDED && e != remanded)) &&
+            (found == NULL || day < loan_event_days_since_1970(found)))
+            found = e;
+    }
+    return found;
+}
+
+/* An appeal court's paper is still the remand until the retrial's decision is appealed. */
+static bool precedes_retrial(const struct loan_history *h, const struct loan_event *retrial,
+                             const struct loan_event *e)
+{
+    const int32_t lead = loan_event_days_since_1970(retrial) - loan_event_days_since_1970(e);
+    if (retrial == NULL || lead > 0 || (lead == 0 && e < retrial)) return true;
+    return (e->kind == EVENT_FINAL_SERVED || (e->choice == APPEAL_REMANDED && lead == 0)) &&
+           !has_event_between(h, ON_APPEAL, date_of_days(loan_event_days_since_1970(retrial) - 1),
+                              e) &&
+           !has_event_between(h, ON(APPEAL_DECIDED), retrial->on, e);
+}
+
 static bool is_event_before_retrial_decision(const struct loan_history    *h,
                                              const struct reported_appeal *a,
                                              const struct loan_event      *e)
 {
-    return a->remanded_on.year != 0 && !has_event_between(h, ON_DECISION, a->remanded_on, e);
+    return a->remanded_on.year != 0 &&
+           precedes_retrial(h, find_retrial_decision(h, e->suit, a->remanded_on, NULL), e);
 }
 
 /* Returns whether a manually entered event no longer applies, because the case was remanded or the
@@ -82,7 +116,7 @@ static bool is_event_voided_by_docket(const struct loan_history *h, const struct
         return true;
     if (e->kind == EVENT_HEARING)
         return loan_event_days_since_1970(e) < days_since_1970_or_zero(a->remanded_on);
-    return loan_event_kind_is_in(e, ON_DECISION | ON_APPEAL) &&
+    return loan_event_kind_is_in(e, ON_DECISION | ON_APPEAL | ON_RESULT) &&
            is_event_before_retrial_decision(h, a, e);
 }
 
@@ -113,7 +147,10 @@ static struct step_contradicting_effective_date find_step_contradicting_effectiv
                                                           docket_outcome_label(RESULT_REMANDED)};
     if (end.on.year != 0)
         return loan_event_days_since_1970(entered) < days_since_1970_or_zero(end.on) ? end : none;
-    if (a->lodged_on.year == 0 || has_event_between(h, ON(FINAL_SERVED), a->lodged_on, entered))
+    if (a->lodged_on.year == 0 || has_event_between(h, ON(FINAL_SERVED), a->lodged_on, entered) ||
+        has_event_between(h, ON(APPEAL_DECIDED), date_of_days(date_to_days(a->lodged_on) - 1),
+                          entered) ||
+        suit_appeals_are_withdrawn(h, a->suit))
         return none;
     return (struct step_contradicting_effective_date){a->lodged_on, "有上诉"};
 }
@@ -145,6 +182,90 @@ static bool docket_overrules_effective_date(struct loan_history *h, const struct
     return true;
 }
 
+/* --- applying the results that staff have entered --------------------------------------------- */
+
+enum docket_entry_outcome reported_appeal_result_of(const struct loan_event *e)
+{
+    return docket_outcome_from_name(event_choices[e->choice].json_value);
+}
+
+/* Drops the steps of a judgment that was set aside. The ruling's services become remarks, because
+ * they make nothing final, but let a defendant see the ruling. */
+static void drop_steps_before(const struct loan_event *retrial, const struct suit_in_history *suit,
+                              struct loan_history *h)
+{
+    POOL_EACH(e, h->events) {
+        const bool is_past_hearing =
+            e->kind == EVENT_HEARING &&
+            loan_event_days_since_1970(e) < days_since_1970_or_zero(suit->course.remanded_on);
+        const bool is_step =
+            loan_event_kind_is_in(e, ON_DECISION | ON_APPEAL | ON(FINAL_SERVED) | ON(EFFECTIVE));
+        if (!bytes_equal_c_string(e->suit, suit->reference) ||
+            !(is_past_hearing || (is_step && precedes_retrial(h, retrial, e))))
+            continue;
+        if (e->kind == EVENT_FINAL_SERVED) loan_event_list_add(&h->remarks, *e);
+        e->kind = EVENT_UNKNOWN;
+    }
+}
+
+/* Returns false if the court has stated another result for the same judgment. */
+static bool apply_entered_remand(const struct loan_event *remand, struct suit_in_history *suit,
+                                 struct loan_history *h)
+{
+    struct docket_summary   *course = &suit->course;
+    const struct loan_event *judgment = NULL;
+    POOL_EACH(e, h->events)
+        if (judgment == NULL && e->kind == EVENT_DECIDED && bytes_eq(e->suit, remand->suit))
+            judgment = e;
+    const struct loan_event *retrial = find_retrial_decision(h, remand->suit, remand->on, judgment);
+    if (retrial == NULL || retrial->record != NULL) {
+        if (course->appeal_result > RESULT_REMANDED) return false;
+        if (suit->court_part != NULL) suit->court_part->state = COURT_PART_SUPERSEDED;
+        if (suit->state[0] != 0) suit->state = court_filing_state_name(COURT_ACCEPTED);
+        course->appeal_result = RESULT_REMANDED;
+        course->appeal_decided_on = remand->on;
+        course->corrected_on = (struct date){0};
+    }
+    course->remanded_on = remand->on;
+    drop_steps_before(retrial, suit, h);
+    return true;
+}
+
+static void forget_days_to_pay(struct bytes suit, struct loan_history *h)
+{
+    POOL_EACH(e, h->events) {
+        if (e->kind != EVENT_DECIDED || !bytes_eq(e->suit, suit)) continue;
+        e->has_number = false;
+        e->number = 0;
+    }
+}
+
+static void apply_entered_results(struct suit_in_history *suit, struct loan_history *h)
+{
+    struct docket_summary *course = &suit->course;
+    const bool             has_court_ended = case_decisions_ends_suit(course->appeal_result);
+    POOL_EACH(e, h->events) {
+        if (e->kind != EVENT_APPEAL_DECIDED || !bytes_equal_c_string(e->suit, suit->reference))
+            continue;
+        if (e->choice == APPEAL_REMANDED) {
+            if (!apply_entered_remand(e, suit, h)) e->kind = EVENT_UNKNOWN;
+        } else if (course->appeal_result > RESULT_REMANDED) {
+            e->kind = EVENT_UNKNOWN;
+        } else {
+            if (course->appeal_result == RESULT_UNKNOWN) e->on = course->appeal_decided_on;
+            course->appeal_decided_on = e->on;
+            course->appeal_result = reported_appeal_result_of(e);
+            if (e->choice != APPEAL_UPHELD) forget_days_to_pay(e->suit, h);
+        }
+    }
+    if (!case_decisions_ends_suit(course->appeal_result)) return;
+    struct loan_event end = docket_event_of_ending_appeal(course->appeal_result);
+    end.on = course->appeal_decided_on;
+    end.suit = bytes_str(suit->reference);
+    drop_steps_before(NULL, suit, h);
+    if (!has_court_ended) loan_event_list_add(&h->events, end);
+}
+
 enum gz_err drop_staff_events_contradicted_by_appeals(struct reported_appeals appeals,
                                                       struct loan_history    *h)
 {
@@ -155,6 +276,7 @@ enum gz_err drop_staff_events_contradicted_by_appeals(struct reported_appeals ap
                 (e->kind == EVENT_EFFECTIVE ? docket_overrules_effective_date(h, a, e)
                                             : is_event_voided_by_docket(h, a, e)))
                 e->kind = EVENT_UNKNOWN;
+    POOL_EACH(suit, h->suits) apply_entered_results(suit, h);
     POOL_EACH(e, h->events)
         if (e->kind != EVENT_UNKNOWN) h->events.all[kept++] = *e;
     h->events.n = kept;

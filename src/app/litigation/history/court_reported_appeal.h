@@ -21,9 +21,12 @@ struct reported_appeals {
 
 /* Reads the dates of a suit's appeal from the court's docket. The result borrows `suit`, the suit's
  * reference. */
-struct reported_appeal reported_appeal_from_docket(const char                 *suit,
-                                                   const struct suit_as_filed *on_file);
+struct reported_appeal    reported_appeal_from_docket(const char                 *suit,
+                                                      const struct suit_as_filed *on_file);
+/* Returns the result that an EVENT_APPEAL_DECIDED states. */
+enum docket_entry_outcome reported_appeal_result_of(const struct loan_event *e);
 /* Removes from the history the manually entered events that the reported appeals contradict or
- * supersede. Call this before date_conflicts_resolve. */
-enum gz_err            drop_staff_events_contradicted_by_appeals(struct reported_appeals appeals,
-                                                                 struct loan_history    *h);
+ * supersede, and applies the results that staff have entered where the court states none. Call this
+ * before date_conflicts_resolve. */
+enum gz_err               drop_staff_events_contradicted_by_appeals(struct reported_appeals appeals,
+                                                                    struct loan_history    *h);

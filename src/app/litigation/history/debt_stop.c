@@ -12,6 +12,7 @@
 const struct debt_stop_wording debt_stop_wordings[STOP_CAUSES] = {
     [STOP_NONE] = {"", ""},
     [STOP_FURTHER_ORDERS] = {"further_orders", "文书另有判项"},
+    [STOP_APPEAL_UNSTATED] = {"appeal_unstated", "二审结果未登记"},
     [STOP_PAPER_DIFFERS] = {"paper_differs", "判项数据与文书不一致"},
     [STOP_REMAINDER_UNSTATED] = {"remainder_unstated", "判决的本金少于未还本金"},
     [STOP_REMAINDER_UNCLEAR] = {"remainder_unclear", "判决未处理的部分须人工核算"},
@@ -106,6 +107,13 @@ static enum gz_err add_stops_of_entries(struct loan_history *h, struct suit_in_h
             confirmed_balance_of_entry(suit, e).approval != NULL)
             balance = e;
     }
+    if (part != NULL && suit_lacks_appeal_result(h, suit->reference))
+        debt_stop_add(
+            h, suit,
+            (struct debt_stop){STOP_APPEAL_UNSTATED, suit_summarise_decision(h, suit->reference).on,
+                               part->record,
+                               .is_from_old_data = suit->course.appeal_result == RESULT_UNKNOWN &&
+                                                   !suit->course.is_result_asked});
     if (part != NULL && part->part->further_orders[0] != 0)
         debt_stop_add(h, suit,
                       (struct debt_stop){STOP_FURTHER_ORDERS, part->on, part->record,
@@ -129,9 +137,10 @@ static enum gz_err keep_open_stops(const struct loan_history *h, struct suit_in_
     const int32_t first =
         suit->judged.balance != NULL
             ? suit->judged.balance->restart.day
-            : days_since_1970_or_zero(suit_summarise_decision(h, suit->reference).on);
+            : days_since_1970_or_zero(suit_summarise_decision(h, suit->reference).orders_on);
     POOL_EACH(stop, *stops) {
-        if (suit->part == NULL || debt.is_all_sold || (is_paid && stop->is_from_old_data) ||
+        if (suit->part == NULL || debt.is_all_sold ||
+            (is_paid && (stop->is_from_old_data || stop->cause == STOP_APPEAL_UNSTATED)) ||
             debt_stop_is_answered(suit, stop))
             continue;
         if (days_since_1970_or_zero(stop->since) < first) stop->since = date_of_days(first);

@@ -17,6 +17,7 @@ enum debt_stop_cause {
     STOP_NEWER_PART = 5,     /* the operative part was entered again after a confirmed balance */
     STOP_REMAINDER_UNSTATED = 6, /* less principal is awarded than is open, and no reason given */
     STOP_REMAINDER_UNCLEAR = 7,  /* what a judgment has left open cannot be calculated */
+    STOP_APPEAL_UNSTATED,        /* nobody has said what an appeal has left of the judgment */
     STOP_CAUSES
 };
 struct debt_stop {

@@ -168,7 +168,8 @@ static struct court_payment_period find_court_payment_period(const struct loan_h
     struct court_payment_period        t = {0};
     if (decided != NULL)
         decided = find_court_event_for_step(&h->events, suit, step_of_decision, decided);
-    if (decided != NULL && j.document_kind == DECIDED_BY_JUDGMENT && !j.is_decided_on_appeal)
+    if (decided != NULL && j.document_kind == DECIDED_BY_JUDGMENT &&
+        (!j.is_decided_on_appeal || j.appeal_result == RESULT_UPHELD))
         t = (struct court_payment_period){decided->has_number, .days = decided->number};
     POOL_EACH(e, h->events) {
         if (e->kind != EVENT_EFFECTIVE || !is_reported_by_court(e) ||

@@ -73,6 +73,7 @@ static const struct json_field_to_member_mapping suit_members[] = {
     OWN(suit_in_history, state, TEXT), OWN(suit_in_history, fee, SUM), PROGRESS(room, TEXT),
     PROGRESS(judge, TEXT), PROGRESS(concluded_on, DATE), PROGRESS(mediated_on, DATE),
     PROGRESS(appeal_decided_on, DATE), PROGRESS(assumed_until, DATE), PROGRESS(unread, NUMBER),
+    PROGRESS(appeal_result, SMALL), PROGRESS(remanded_on, DATE), PROGRESS(remanded_s, NUMBER),
     PROGRESS(unserved_on, DATE), OWN(suit_in_history, is_at_counter, FLAG),
     OWN(suit_in_history, is_entered, FLAG), OWN(suit_in_history, is_end_unknown, FLAG),
     OWN(suit_in_history, paid_on, DATE), OWN(suit_in_history, part_due_on, DATE),

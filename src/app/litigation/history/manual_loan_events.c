@@ -158,15 +158,20 @@ static size_t event_insertion_index(const struct loan_event_list *events,
                            : e->kind == EVENT_DECIDED          ? ON(DECISION_SERVED) | ON(APPEALED)
                            : e->kind == EVENT_DECISION_SERVED  ? ON(APPEALED)
                                                                : 0;
-    POOL_EACH(other, *events)
-        if (loan_event_kind_is_in(other, later) &&
-            loan_event_days_since_1970(other) == loan_event_days_since_1970(e) &&
-            bytes_eq(other->suit, e->suit))
-            return (size_t)(other - events->all);
-    return events->n;
+    size_t         at = events->n;
+    POOL_EACH(other, *events) {
+        if (loan_event_days_since_1970(other) != loan_event_days_since_1970(e) ||
+            !bytes_eq(other->suit, e->suit))
+            continue;
+        if (at == events->n && loan_event_kind_is_in(other, later))
+            at = (size_t)(other - events->all);
+        if (other->choice == APPEAL_REMANDED && e->kind != EVENT_FILED) at = events->n;
+    }
+    return at;
 }
 
-static void set_suit_details_from_entry(const json_t *entry, struct loan_history *history)
+static void set_suit_details_from_entry(const json_t *entry, const struct loan_event *event,
+                                        struct loan_history *history)
 {
     const struct bytes court = json_member_bytes(entry, "court"),
                        number = json_member_bytes(entry, "case_no");
@@ -177,9 +182,15 @@ static void set_suit_details_from_entry(const json_t *entry, struct loan_history
     if (suit == NULL) return;
     if (history->suits.n > known)
         suit->is_entered = bytes_starts(bytes_str(reference), BYTES_LIT(ENTERED_SUIT_FRONT));
-    suit->is_at_counter |= json_member_is(entry, "event", "filed");
-    if (court.n > 0) suit->court = pool_copy_string(&history->pool, court);
-    if (number.n > 0) suit->case_number = pool_copy_string(&history->pool, number);
+    suit->is_at_counter |= event->kind == EVENT_FILED;
+    if (event->choice == APPEAL_REMANDED) return;
+    const bool is_above = event->kind == EVENT_APPEAL_DECIDED;
+    if (court.n > 0)
+        *(is_above ? &suit->course.appeal_court : &suit->court) =
+            pool_copy_string(&history->pool, court);
+    if (number.n > 0)
+        *(is_above ? &suit->course.appeal_number : &suit->case_number) =
+            pool_copy_string(&history->pool, number);
 }
 
 static bool is_court_fee_entry(const struct manual_entry *e)
@@ -270,7 +281,7 @@ static enum gz_err add_manual_entry_to_history(const struct manual_entry *record
                    : GZ_OK;
     const bool is_remark = event.kind == EVENT_ASKED || recorded->state == ENTERED_AWAITS_REVIEW;
     struct loan_event_list *list = is_remark ? &history->remarks : &history->events;
-    set_suit_details_from_entry(entry, history);
+    set_suit_details_from_entry(entry, &event, history);
     POOL_EACH(suit, history->suits)
         if (event.kind == EVENT_SETTLEMENT_SERVED &&
             bytes_equal_c_string(event.suit, suit->reference))

@@ -9,6 +9,7 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/lenient_text_compare.h"
+#include "litigation/remand_for_retrial.h"
 
 /* --- parsing the operative part that the court has sent --------------------------------------- */
 
@@ -33,11 +34,17 @@ static const char *find_operative_part_mismatch(const struct suit_as_filed      
                                                 const struct court_operative_part      *court_part,
                                                 struct operative_part                  *p)
 {
-    const bool is_agreed = decision.newest_entry->result == RESULT_MEDIATION;
+    const struct docket *docket = &on_file->status.progress.docket;
+    const bool           is_agreed = decision.result == RESULT_MEDIATION;
+    /* Older platforms tie an upheld judgment's part to the appeal court's paper. */
+    const char          *newest =
+        docket_entry_file_hash(docket_find_entry_with_decision_pdf(on_file->status.stored, docket));
     if (texts_compare_leniently(bytes_str(p->case_number),
-                                bytes_str(on_file->status.case_number)) != TEXTS_SAME)
+                                bytes_str(on_file->status.case_number)) != TEXTS_SAME &&
+        !remand_is_former_number(docket, p->case_number))
         return "法院判项数据的案号与本案不符";
-    if (p->pdf_hash[0] != 0 && strcmp(p->pdf_hash, court_part->decision_digest) != 0)
+    if (p->pdf_hash[0] != 0 && strcmp(p->pdf_hash, court_part->decision_digest) != 0 &&
+        strcmp(p->pdf_hash, newest) != 0)
         return "法院判项数据所对应的文书不是本案现有的裁判文书";
     if (decision.newest_entry->code == DOCKET_DECISION &&
         is_agreed != (p->document_kind == DECIDED_BY_SETTLEMENT))
@@ -115,18 +122,16 @@ enum gz_err court_operative_part_add_to_suit(const struct suit_as_filed *on_file
 {
     const json_t                                 *status = on_file->status.stored;
     const struct docket                          *docket = &on_file->status.progress.docket;
-    const struct docket_entries_of_court_decision decision =
-        docket_find_standing_court_decision(docket);
+    const struct docket_entries_of_court_decision decision = case_decisions_read(docket).orders;
     const bool                 differs = on_file->status.part_differs_since.year != 0;
-    const struct docket_entry *entry =
-        differs ? court_status_newest_part(&on_file->status) : decision.operative_part_entry;
+    const struct docket_entry *entry = decision.operative_part_entry;
     if (entry == NULL) return GZ_OK;
     struct court_operative_part *court_part = suit->court_part =
         pool_alloc(&h->pool, sizeof *court_part);
     if (court_part == NULL) return GZ_MEMORY;
-    const char *paper = docket_entry_file_hash(docket_find_entry_with_decision_pdf(status, docket));
+    const char *paper = docket_entry_file_hash(docket_find_entry_with_orders_pdf(status, docket));
     *court_part = (struct court_operative_part){
-        entry == decision.operative_part_entry ? COURT_PART_NOT_DOWNLOADED : COURT_PART_SUPERSEDED,
+        COURT_PART_NOT_DOWNLOADED,
         .digest = pool_copy_string(&h->pool, bytes_str(entry->file_hash)),
         .confirmed_on = docket_entry_event_date(entry),
         .remark = pool_copy_string(&h->pool, bytes_str(entry->text)),
@@ -217,11 +222,14 @@ enum gz_err compare_staff_and_court_operative_parts(struct loan_history    *h,
     const struct judgment_entry       *entry = judgment_current_operative_part(h, suit->reference);
     struct court_operative_part       *court_part = suit->court_part;
     if (court_part != NULL && court_part->is_of_first_judgment &&
-        (j.is_decided_on_appeal || j.document_kind == DECIDED_BY_SETTLEMENT))
+        ((j.is_decided_on_appeal && j.appeal_result != RESULT_UPHELD) ||
+         j.document_kind == DECIDED_BY_SETTLEMENT))
         court_part->state = COURT_PART_SUPERSEDED;
     if (entry == NULL) suit->part_due_on = j.on;
     else flag_entry_that_paper_contradicts(h, suit, entry);
-    if (entry == NULL || is_operative_part_in_state(suit, COURT_PART_NOT_DOWNLOADED)) return GZ_OK;
+    if (entry == NULL || is_operative_part_in_state(suit, COURT_PART_NOT_DOWNLOADED) ||
+        suit_lacks_appeal_result(h, suit->reference))
+        return GZ_OK;
     if (court_part != NULL && court_part->state == COURT_PART_READY) {
         TRY(operative_part_describe_differences(h, suit, &differences));
         court_part->differences = pool_copy_string(&h->pool, buf_bytes(&differences));

@@ -8,34 +8,95 @@
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "host/json_type_conversions.h"
+#include "litigation/case_decisions.h"
 
 /* --- determining when and how a suit was decided ---------------------------------------------- */
+
+static void add_decision(struct docket *d, enum docket_entry_code code,
+                         enum docket_entry_outcome result, struct date on)
+{
+    d->entries[d->n] =
+        (struct docket_entry){code, result, .on = on, .file_hash = "", .index = d->n};
+    d->n++;
+}
+
+/* Lists the decisions of the current trial, as the court and the bank's staff together know them. A
+ * service shows that a decision exists. */
+static void list_known_decisions(const struct loan_history *h, const char *suit, struct docket *d)
+{
+    const struct docket_summary *course = &loan_history_suit_by_reference(h, suit)->course;
+    const bool                   has_result =
+        course->appeal_result != RESULT_ABSENT && course->appeal_result != RESULT_REMANDED;
+    struct date first = loan_event_date(suit_last_event_of_kinds(h, suit, ON(DECIDED)));
+    if (first.year == 0)
+        first = loan_event_date(suit_last_event_of_kinds(h, suit, ON(DECISION_SERVED)));
+    if (first.year != 0) {
+        const struct date second =
+            has_result ? course->appeal_decided_on
+                       : loan_event_date(suit_last_event_of_kinds(h, suit, ON(FINAL_SERVED)));
+        const int32_t day = days_since_1970_or_zero(second);
+        add_decision(d, DOCKET_DECISION, RESULT_JUDGMENT, first);
+        if (day >= days_since_1970_or_zero(first) &&
+            (has_result || day > days_since_1970_or_zero(course->remanded_on)))
+            add_decision(d, DOCKET_APPEAL_DECISION,
+                         has_result ? course->appeal_result : RESULT_ABSENT, second);
+    }
+    if (course->mediated_on.year == 0 ||
+        days_since_1970_or_zero(course->mediated_on) < days_since_1970_or_zero(first))
+        return;
+    if (d->n == 0) add_decision(d, DOCKET_DECISION, RESULT_MEDIATION, course->mediated_on);
+    else add_decision(d, DOCKET_APPEAL_DECISION, RESULT_SETTLED, course->mediated_on);
+}
 
 struct suit_decision_summary suit_summarise_decision(const struct loan_history *history,
                                                      const char                *suit)
 {
-    const struct docket_summary *docket_summary =
-        &loan_history_suit_by_reference(history, suit)->course;
-    struct date first = loan_event_date(suit_last_event_of_kinds(history, suit, ON(DECIDED)));
-    struct date second = docket_summary->appeal_decided_on;
+    struct docket_entry entries[3];
+    struct docket       known = {.entries = entries};
     if (suit_event_ending_without_judgment(history, suit) != NULL)
         return (struct suit_decision_summary){0};
-    if (first.year == 0)
-        first = loan_event_date(suit_last_event_of_kinds(history, suit, ON(DECISION_SERVED)));
-    if (second.year == 0)
-        second = loan_event_date(suit_last_event_of_kinds(history, suit, ON(FINAL_SERVED)));
-    if (docket_summary->mediated_on.year != 0 &&
-        days_since_1970_or_zero(docket_summary->mediated_on) >= days_since_1970_or_zero(first))
-        return (struct suit_decision_summary){docket_summary->mediated_on, DECIDED_BY_SETTLEMENT,
-                                              first.year != 0, false};
-    if (first.year == 0)
-        return (struct suit_decision_summary){
-            .on = loan_event_date(suit_last_event_of_kinds(history, suit, ON(EFFECTIVE)))};
-    /* The appeal court's decision is the current one unless the first-instance judgment is newer.
-     * In that case the appeal concerned a ruling, or led to a remand. */
-    const bool is_second = days_since_1970_or_zero(second) >= days_since_1970_or_zero(first);
-    return (struct suit_decision_summary){is_second ? second : first, DECIDED_BY_JUDGMENT,
-                                          is_second, second.year != 0 && !is_second};
+    list_known_decisions(history, suit, &known);
+    const struct case_decisions list = case_decisions_read(&known);
+    if (list.title.newest_entry == NULL) {
+        const struct date on =
+            loan_event_date(suit_last_event_of_kinds(history, suit, ON(EFFECTIVE)));
+        return (struct suit_decision_summary){on, .first_on = on, .orders_on = on,
+                                              .has_first_orders = true};
+    }
+    const bool is_agreed = list.title.result == RESULT_MEDIATION || list.result == RESULT_SETTLED;
+    return (struct suit_decision_summary){list.title.newest_entry->on,
+                                          is_agreed ? DECIDED_BY_SETTLEMENT : DECIDED_BY_JUDGMENT,
+                                          .is_decided_on_appeal = list.result != RESULT_ABSENT,
+                                          .appeal_result = list.result,
+                                          .first_on = list.first.newest_entry->on,
+                                          .orders_on = list.orders.newest_entry->on,
+                                          .has_first_orders =
+                                              list.orders.newest_entry == list.first.newest_entry};
+}
+
+bool suit_appeal_is_pending(const struct loan_history *history, const char *suit)
+{
+    return suit_judgment_is_appealed(history, suit) && !suit_appeals_are_withdrawn(history, suit) &&
+           !suit_summarise_decision(history, suit).is_decided_on_appeal;
+}
+
+/* Whether the entered orders are those of a trial before the case went back to the first instance.
+ * If both trials ended on one day, only the time of the entry tells. */
+static bool belongs_to_earlier_trial(const struct loan_history    *h,
+                                     const struct suit_in_history *suit,
+                                     const struct judgment_entry *entry, struct date first_on)
+{
+    const int32_t day = days_since_1970_or_zero(entry->on),
+                  first = days_since_1970_or_zero(first_on);
+    if (day <= days_since_1970_or_zero(suit->course.remanded_on))
+        return day < first || entry->entered.at.s < suit->course.remanded_s;
+    if (day >= first) return false;
+    POOL_EACH(e, h->events)
+        if (e->kind == EVENT_FINAL_SERVED && bytes_equal_c_string(e->suit, suit->reference) &&
+            loan_event_days_since_1970(e) >= day && loan_event_days_since_1970(e) < first)
+            return true;
+    return suit->course.appeal_result != RESULT_ABSENT &&
+           days_since_1970_or_zero(suit->course.appeal_decided_on) < first;
 }
 
 /* Returns true if the orders that staff entered belong to a decision that has been replaced: a
@@ -57,12 +118,14 @@ const struct judgment_entry *judgment_last_entered_operative_part(
 {
     const struct suit_in_history *own = loan_history_suit_by_reference(history, suit);
     const struct judgment_entry  *last = NULL;
+    if (own->entries.n == 0) return NULL;
+    const struct suit_decision_summary j = suit_summarise_decision(history, suit);
     POOL_EACH(entry, own->entries)
-        if (judgment_entry_is_in_force(entry, ENTRY_IS_OPERATIVE_PART)) last = entry;
-    return last != NULL &&
-                   belongs_to_replaced_decision(last, suit_summarise_decision(history, suit))
-               ? NULL
-               : last;
+        if (judgment_entry_is_in_force(entry, ENTRY_IS_OPERATIVE_PART) &&
+            (j.is_decided_on_appeal || entry->instance != DECIDED_IN_SECOND_INSTANCE))
+            last = entry;
+    if (last == NULL || belongs_to_replaced_decision(last, j)) return NULL;
+    return belongs_to_earlier_trial(history, own, last, j.first_on) ? NULL : last;
 }
 
 const struct judgment_entry *judgment_current_operative_part(const struct loan_history *history,
@@ -71,9 +134,17 @@ const struct judgment_entry *judgment_current_operative_part(const struct loan_h
     const struct judgment_entry *last = judgment_last_entered_operative_part(history, suit);
     if (last == NULL) return NULL;
     const struct suit_decision_summary j = suit_summarise_decision(history, suit);
-    if (j.is_retried && days_since_1970_or_zero(last->on) < days_since_1970_or_zero(j.on))
-        return NULL;
-    return last->instance == DECIDED_IN_FIRST_INSTANCE && j.is_decided_on_appeal ? NULL : last;
+    if (j.has_first_orders) return last;
+    const bool is_overruled =
+        j.appeal_result != RESULT_DATA && strcmp(last->entered.reason, JUDGMENT_UPHELD_REASON) == 0;
+    return last->instance == DECIDED_IN_FIRST_INSTANCE || is_overruled ? NULL : last;
+}
+
+bool suit_lacks_appeal_result(const struct loan_history *history, const char *suit)
+{
+    const struct judgment_entry *entry = judgment_current_operative_part(history, suit);
+    return entry != NULL && entry->instance == DECIDED_IN_FIRST_INSTANCE &&
+           suit_summarise_decision(history, suit).appeal_result == RESULT_UNKNOWN;
 }
 
 /* --- applying the money received to the operative part ---------------------------------------- */

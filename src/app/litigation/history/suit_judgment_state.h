@@ -9,9 +9,11 @@ struct suit_decision_summary {
     /* Whether the decision is a judgment or a court settlement; DECIDED_BY_UNKNOWN if only its
      * effective date was reported. */
     enum decision_document_kind document_kind;
-    bool is_decided_on_appeal; /* true if the appeal court made this decision */
-    /* True if the first-instance court decided the case again after an appeal */
-    bool is_retried;
+    bool is_decided_on_appeal;               /* true if the appeal court made this decision */
+    enum docket_entry_outcome appeal_result; /* `result` in struct case_decisions */
+    /* The days of the first instance's decision, and of the decision that has the orders. */
+    struct date               first_on, orders_on;
+    bool                      has_first_orders; /* No appeal is known to have replaced them. */
 };
 struct suit_decision_summary suit_summarise_decision(const struct loan_history *history,
                                                      const char                *suit);
@@ -20,18 +22,27 @@ static inline bool suit_has_known_decision(const struct loan_history *history, c
     return suit_summarise_decision(history, suit).on.year != 0;
 }
 
+/* Whether an appeal against the judgment is neither decided nor withdrawn. */
+bool suit_appeal_is_pending(const struct loan_history *history, const char *suit);
+
 /* Whether the paper may order something other than the entered operative part. Customers are then
  * not told what it says. */
 static inline bool suit_judgment_is_in_doubt(const struct suit_in_history *suit)
 {
     return debt_stop_has_cause(suit, STOP_FURTHER_ORDERS) ||
-           debt_stop_has_cause(suit, STOP_PAPER_DIFFERS);
+           debt_stop_has_cause(suit, STOP_PAPER_DIFFERS) ||
+           debt_stop_has_cause(suit, STOP_APPEAL_UNSTATED);
 }
 
 /* Restores a decided suit's staff entries and received payments from the cached JSON in
  * suit->judgment_json, because the debt calculation needs them. The history must already have its
  * events and parties. */
 void restore_judgment_details_from_json(struct loan_history *history, struct suit_in_history *suit);
+
+/* Records store this reason when an officer enters that the judgment was upheld. */
+#define JUDGMENT_UPHELD_REASON "驳回上诉，维持原判"
+/* Whether the first judgment's entered part counts only because the appeal's result is unknown. */
+bool suit_lacks_appeal_result(const struct loan_history *history, const char *suit);
 
 /* Both functions return staff's newest entry of what the court ordered, or NULL if there is none or
  * its decision is void. They differ after an appeal has replaced the decision:
@@ -40,6 +51,14 @@ const struct judgment_entry *judgment_last_entered_operative_part(
     const struct loan_history *history, const char *suit);
 const struct judgment_entry *judgment_current_operative_part(const struct loan_history *history,
                                                              const char                *suit);
+
+/* Returns the entry that a new one would correct, or NULL. */
+static inline const struct judgment_entry *judgment_part_to_correct(
+    const struct loan_history *history, const char *suit)
+{
+    return suit_lacks_appeal_result(history, suit) ? NULL
+                                                   : judgment_current_operative_part(history, suit);
+}
 
 /* Adds the operative part, the money received and the payment state to each decided suit. The
  * history must already have all other events. Once a final judgment is paid, EVENT_SETTLED is added

@@ -6,6 +6,7 @@
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/host.h"
+#include "app/litigation/history/manual_event_forms.h"
 
 const char suit_progress_stop[] =
     "本案已进入二审：二审中撤回起诉后不能再起诉"
@@ -50,6 +51,30 @@ bool suit_judgment_is_appealed(const struct loan_history *history, const char *s
     if (judgment == NULL)
         return appeal != NULL && suit_last_event_of_kinds(history, suit, ON(DECISION_SERVED));
     return loan_event_days_since_1970(appeal) >= loan_event_days_since_1970(judgment);
+}
+
+bool suit_appeals_are_withdrawn(const struct loan_history *history, const char *suit)
+{
+    if (suit_last_event_of_kinds(history, suit, ON(APPEAL_WITHDRAWN)) == NULL) return false;
+    const int32_t judged =
+        loan_event_days_since_1970(suit_last_event_of_kinds(history, suit, ON(DECIDED)));
+    POOL_EACH(appeal, history->events) {
+        const int32_t day = loan_event_days_since_1970(appeal);
+        bool stands = appeal->kind == EVENT_APPEALED && bytes_equal_c_string(appeal->suit, suit) &&
+                      day >= judged;
+        POOL_EACH(e, history->events)
+            stands &= e->kind != EVENT_APPEAL_WITHDRAWN || !bytes_eq(e->suit, appeal->suit) ||
+                      !bytes_eq(e->party, appeal->party) || loan_event_days_since_1970(e) < day;
+        if (stands) return false;
+    }
+    return true;
+}
+
+const char *suit_end_title(const struct loan_event *end)
+{
+    if (end->choice == APPEAL_SUIT_DISMISSED) return "二审撤销原判并驳回起诉，不能再上诉";
+    if (end->choice == APPEAL_SUIT_WITHDRAWN) return "二审撤销原判并准许撤回起诉，不能再起诉";
+    return manual_entry_form_of_event(event_shapes[end->kind].name)->title;
 }
 
 bool suit_has_current_defendant(const struct loan_history *history, const char *suit,

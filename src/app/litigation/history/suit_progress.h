@@ -23,12 +23,16 @@ const struct loan_event *suit_event_ending_without_judgment(const struct loan_hi
 const struct loan_event *suit_enforcement_completed_event(const struct loan_history *history,
                                                           const char                *suit);
 /* Whether the suit's judgment was appealed. An appeal against a ruling does not count. */
-bool suit_judgment_is_appealed(const struct loan_history *history, const char *suit);
+bool        suit_judgment_is_appealed(const struct loan_history *history, const char *suit);
+/* Whether an appeal against the judgment was lodged, and every appellant has withdrawn. */
+bool        suit_appeals_are_withdrawn(const struct loan_history *history, const char *suit);
+/* Returns the name of an event that has ended a suit without a judgment. */
+const char *suit_end_title(const struct loan_event *end);
 /* Returns whether the party is a defendant in the suit, and has not been dropped from it. */
-bool suit_has_current_defendant(const struct loan_history *history, const char *suit,
-                                const char *party_key);
+bool        suit_has_current_defendant(const struct loan_history *history, const char *suit,
+                                       const char *party_key);
 /* Whether staff have entered that the suit was filed at the court's counter. */
-bool suit_was_filed_at_counter(const struct loan_history *history, const char *suit);
+bool        suit_was_filed_at_counter(const struct loan_history *history, const char *suit);
 /* Returns whether the loan has a pending or decided suit, other than `suit`, that was filed at the
  * court's counter. `suit` may be "" to include all suits. */
 bool loan_has_other_suit_filed_on_paper(const struct loan_history *history, const char *suit);

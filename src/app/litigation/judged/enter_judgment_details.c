@@ -54,13 +54,14 @@ enum gz_err store_judgment_record(struct judgment_entry_request *x, const json_t
 static enum gz_err store_operative_part_record(struct judgment_entry_request *x, json_t *entry)
 {
     const struct judgment_debt_summary *debt = x->suit.debt;
-    const struct judgment_entry        *old =
-        judgment_current_operative_part(x->suit.history, x->suit.reference);
-    json_object_set_new(
-        entry, "instance",
-        json_string(court_instance_labels[debt->is_decided_on_appeal ? DECIDED_IN_SECOND_INSTANCE
-                                                                     : DECIDED_IN_FIRST_INSTANCE]));
-    json_object_set_new(entry, "day", json_of_date(debt->decided_on));
+    const struct judgment_entry *old = judgment_part_to_correct(x->suit.history, x->suit.reference);
+    const struct suit_decision_summary j =
+        suit_summarise_decision(x->suit.history, x->suit.reference);
+    const bool is_second = j.is_decided_on_appeal && j.appeal_result != RESULT_UPHELD;
+    json_object_set_new(entry, "instance",
+                        json_string(court_instance_labels[is_second ? DECIDED_IN_SECOND_INSTANCE
+                                                                    : DECIDED_IN_FIRST_INSTANCE]));
+    json_object_set_new(entry, "day", json_of_date(is_second ? j.on : j.orders_on));
     json_object_set_new(entry, "operative", json_string(court_operative_part_digest(debt->suit)));
     json_object_del(entry, "about");
     if (old != NULL) json_object_set_new(entry, "about", json_string(old->record));
@@ -77,8 +78,7 @@ static enum gz_err validate_and_store_operative_part(struct judgment_entry_reque
                                                      const json_t                  *form)
 {
     DEFER(json_unref) json_t    *entry = json_object();
-    const struct judgment_entry *old =
-        judgment_current_operative_part(x->suit.history, x->suit.reference);
+    const struct judgment_entry *old = judgment_part_to_correct(x->suit.history, x->suit.reference);
     if (!json_member_is(form, "replaces", old == NULL ? "" : old->record))
         return refuse(x->why, GZ_CONFLICT, CHANGED_MEANWHILE);
     if (json_object_get(form, "operative") != NULL &&
@@ -102,7 +102,8 @@ enum gz_err enter_court_settlement(struct judgment_entry_request *x)
  * data. Only then may staff use the shortcuts "granted in full" and "upheld on appeal". */
 static bool may_use_judgment_entry_shortcuts(const struct decided_suit_context *s)
 {
-    return s->debt->operative_part == NULL &&
+    return (s->debt->operative_part == NULL ||
+            suit_lacks_appeal_result(s->history, s->reference)) &&
            court_operative_part_to_prefill(s->debt->suit) == NULL &&
            suit_summarise_decision(s->history, s->reference).document_kind == DECIDED_BY_JUDGMENT;
 }
@@ -122,7 +123,7 @@ bool may_enter_judgment_upheld_on_appeal(const struct decided_suit_context *s)
         judgment_last_entered_operative_part(s->history, s->reference);
     return may_use_judgment_entry_shortcuts(s) && last != NULL &&
            !court_operative_part_has_unseen_warning(s->debt->suit, last) &&
-           s->debt->is_decided_on_appeal;
+           suit_lacks_appeal_result(s->history, s->reference);
 }
 
 enum gz_err enter_judgment_granting_full_claim(struct judgment_entry_request *x)
@@ -144,7 +145,7 @@ enum gz_err enter_judgment_upheld_on_appeal(struct judgment_entry_request *x)
     DEFER(json_unref)
     json_t *entry = json_deep_copy(
         judgment_last_entered_operative_part(x->suit.history, x->suit.reference)->stored);
-    json_object_set_new(entry, "reason", json_string("驳回上诉，维持原判"));
+    json_object_set_new(entry, "reason", json_string(JUDGMENT_UPHELD_REASON));
     return store_operative_part_record(x, entry);
 }
 

@@ -161,6 +161,8 @@ static json_t *prefill_operative_part_form(const struct decided_suit_context *s,
     if (court_part != NULL && court_part->part.document_kind == document_kind)
         return prefill_from_operative_part(s, court_part->entry_json, &court_part->part,
                                            UNNAMED_LEFT_OPEN);
+    if (s->debt->operative_part == NULL && s->debt->suit->course.appeal_result == RESULT_CHANGED)
+        return json_object();
     if (is_agreed && s->debt->plan_terms != NULL) return prefill_from_repayment_plan(s);
     json_t *known = last != NULL
                         ? prefill_from_operative_part(s, last->stored, last->part, UNNAMED_AS_SUED)
@@ -176,7 +178,7 @@ static json_t *prefill_operative_part_form(const struct decided_suit_context *s,
 static void add_correction_fields(struct form *form, const struct decided_suit_context *s)
 {
     const bool has_court_data = court_operative_part_to_prefill(s->debt->suit) != NULL;
-    if (judgment_current_operative_part(s->history, s->reference) != NULL)
+    if (judgment_part_to_correct(s->history, s->reference) != NULL)
         add_prefilled_field(form, FIELD("reason", "理由", TEXT),
                             has_court_data ? "按法院确认的判项更正" : "");
 }

@@ -76,7 +76,7 @@ static struct case_milestones completed_case_steps(const struct loan_history *h,
         .is_concluded = strcmp(loan_history_suit_by_reference(h, suit)->state, "concluded") == 0,
         .is_decided = j.on.year != 0,
         .is_settlement = j.document_kind == DECIDED_BY_SETTLEMENT,
-        .is_on_appeal = suit_judgment_is_appealed(h, suit) && !j.is_decided_on_appeal,
+        .is_on_appeal = suit_appeal_is_pending(h, suit),
         .enforcement = enforcement_state_of_suit(h, suit)};
 }
 

@@ -26,18 +26,20 @@ static enum gz_err add_staff_entered_outcome_to_json(const struct litigation_con
     DEFER(manual_entries_fini) struct manual_entries entries = {0};
     DEFER(loan_history_free) struct loan_history    *history = NULL;
     const uint64_t                                   judged = ON(DECIDED) | ON(EFFECTIVE);
+    const uint64_t outcomes = judged | ON_SUIT_ENDS | ON(APPEAL_DECIDED);
     TRY(loan_facts_read_without_size_limit(l->bank, l->db, bytes_str(m->handle), &f));
     TRY(manual_entries_read(l->db, &f, &entries));
     uint64_t entered = 0;
     POOL_EACH(e, entries) {
         if (e->state != ENTERED_IN_FORCE || strcmp(e->suit, s->reference) != 0) continue;
         entered |= UINT64_C(1) << e->kind;
-        json_member_set(to, "entered_case_number", bytes_str(e->case_no));
+        if (e->kind != EVENT_APPEAL_DECIDED)
+            json_member_set(to, "entered_case_number", bytes_str(e->case_no));
     }
-    if ((entered & (judged | ON_SUIT_ENDS | ON(FEE_PAID))) == 0) return GZ_OK;
+    if ((entered & (outcomes | ON(FEE_PAID))) == 0) return GZ_OK;
     TRY(loan_history_build_from_records(l, &f, date_in_beijing(clock_now()), &history));
     add_fee_payment_to_json(&loan_history_suit_by_reference(history, s->reference)->fee_sent, to);
-    if ((entered & (judged | ON_SUIT_ENDS)) == 0) return GZ_OK;
+    if ((entered & outcomes) == 0) return GZ_OK;
     const struct loan_event *end = suit_event_ending_without_judgment(history, s->reference);
     if (end == NULL && (entered & judged) != 0)
         end = suit_last_event_of_kinds(history, s->reference, judged);

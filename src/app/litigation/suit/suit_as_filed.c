@@ -324,7 +324,7 @@ enum gz_err suit_as_filed_read_operative_part(struct loaded_suit *s, struct suit
     DEFER(court_document_fini) struct court_document paper = {0};
     const struct suit_filings                       *filings;
     const struct docket_entry                       *entry =
-        docket_find_standing_court_decision(&h->status.progress.docket).operative_part_entry;
+        case_decisions_read(&h->status.progress.docket).orders.operative_part_entry;
     const char *sm3 = docket_entry_file_hash(entry);
     struct hash digest;
     if (text_from_hex(bytes_str(sm3), digest.b, sizeof digest.b) != GZ_OK) return GZ_OK;

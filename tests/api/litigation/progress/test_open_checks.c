@@ -201,7 +201,7 @@ static void a_remanded_suit_is_undecided_until_its_new_judgment(void **state)
     assert_checks(&d, "生效日：法院登记2025年9月1日发回重审，本行登记为2025年9月2日。");
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(REMANDED "," ENTRY("decision", "11-10", "")));
     assert_string_equal(last_day_of(&d, LAST_DAY_ENFORCE), "");
-    assert_true(suit_summarise_decision(d.history, "S").is_retried);
+    assert_true(suit_has_known_decision(d.history, "S"));
     assert_null(loan_history_suit_by_reference(d.history, "S")->part);
 }
 

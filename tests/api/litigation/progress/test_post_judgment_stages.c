@@ -65,6 +65,7 @@ static void a_judgment_goes_through_an_appeal_to_its_enforcement(void **state)
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(SECOND));
     d.today = "2025-09-10";
     assert_stages(&d, ROLE_OFFICER,
+                  "余额核定 待核定 balance;回款 暂无回款 transfer stop;申请执行 尚未生效 lead;"
                   "上诉 二审结束，不能再上诉;"
                   "二审判决 判项待登记 judgment upheld settlement;");
     take_step(&d, enter_judgment_upheld_on_appeal, "{}");

@@ -62,7 +62,9 @@ const stepButtons = computed(() =>
   STEP_BUTTONS.filter(
     ([code, , stage]) =>
       canEnterDocketStep(code) &&
-      (code === 'sent_up' || (props.courtCase.is_above && stage === props.appeals.stage)),
+      (code === 'sent_up' ||
+        (code === 'appeal_decision' && props.appeals.result_label === '') ||
+        (props.courtCase.is_above && stage === props.appeals.stage)),
   ),
 )
 const dueDocketStepsForParty = (party: AppealProgress['parties'][number]) => {
@@ -95,6 +97,10 @@ const dueDocketStepsForParty = (party: AppealProgress['parties'][number]) => {
     <header>
       <h2>上诉</h2>
       <StatusBadge v-if="appeals.is_remanded" tone="warn">已发回重审</StatusBadge>
+      <StatusBadge v-else-if="appeals.result_label" tone="info">{{
+        appeals.result_label
+      }}</StatusBadge>
+      <StatusBadge v-else-if="appeals.result_label === ''" tone="warn">二审结果未登记</StatusBadge>
       <StatusBadge v-else-if="daysLate > 0" tone="bad" clock
         >报送二审已超期 {{ daysLate }} 日</StatusBadge
       >
@@ -113,7 +119,11 @@ const dueDocketStepsForParty = (party: AppealProgress['parties'][number]) => {
         >{{ name }}</el-button
       >
       <p v-if="fileTransferText">{{ fileTransferText }}</p>
-      <p v-if="appeals.is_remanded">原判决已撤销，由{{ appeals.first_court }}重新审理。</p>
+      <p v-if="appeals.is_remanded">
+        原判决已撤销，由{{
+          appeals.first_court
+        }}重新审理，新案号在“补录流程节点”的“重审立案”中登记。
+      </p>
     </header>
     <LateAppealDecision
       v-for="late in appeals.late"

@@ -142,7 +142,10 @@ const issueRulingOnMotion = (action: RulingOrNoticeOption, note: string, pdf: Fi
       <b class="num">{{ data.case_number ?? data.reference }}</b>
       <span>{{ abbreviatePartyNames(data.defendants) }}</span>
       <span v-if="data.amount" class="num">标的额 {{ formatYuan(data.amount) }} 元</span>
-      <span v-if="data.decision">{{ monthDay(data.decision.on) }}{{ data.decision.word }}</span>
+      <span v-if="data.decision"
+        >{{ monthDay(data.decision.on)
+        }}{{ data.decision.appeal_result ? '一审判决' : data.decision.word }}</span
+      >
       <span>{{ data.judge ? `法官 ${data.judge}` : '未分案' }}</span>
       <span>{{ data.state_label }}</span>
       <b v-if="data.is_above">本院为二审法院，以下为一审案卷</b>

@@ -51,12 +51,19 @@ watch(
   () => partyWithUnknownDomicile.value?.place,
   () => (domicile.value = ''),
 )
+/** The server lets older programs omit the served paper and the result of an appeal. */
+const isNeeded = ({
+  name,
+  is_needed,
+  choices = [],
+}: CourtCase['forms'][number]['fields'][number]) =>
+  is_needed || name === 'paper' || (code.value === 'appeal_decision' && choices.length > 1)
 const isComplete = computed(
   () =>
     !!form.value &&
     !!input.on &&
     (!!paper.value || !form.value.needs_paper) &&
-    form.value.fields.every((f) => !f.is_needed || `${input[f.name] ?? ''}`.trim()),
+    form.value.fields.every((f) => !isNeeded(f) || `${input[f.name] ?? ''}`.trim()),
 )
 /** Whether the entered result is a court-mediated settlement (调解书), which has its own form. */
 const isMediation = computed(() => props.canMediate && input.result === 'mediation')
@@ -92,9 +99,9 @@ useKeyboardShortcuts({ Escape: () => emit('close') })
           }}<DayField v-model="input.on" :latest="isHearing ? undefined : today"
         /></label>
         <label v-for="f in form.fields" :key="f.name" :class="{ wide: f.name === 'text' }"
-          >{{ f.label }}{{ f.is_needed ? '' : '（选填）' }}
+          >{{ f.label }}{{ isNeeded(f) ? '' : '（选填）' }}
           <select v-if="f.choices" v-model="input[f.name]">
-            <option v-if="!f.is_needed && f.choices.every((c) => c.value)" value="">不选</option>
+            <option v-if="!isNeeded(f) && f.choices.every((c) => c.value)" value="">不选</option>
             <option v-for="c in f.choices" :key="c.value" :value="c.value">{{ c.label }}</option>
           </select>
           <DayField v-else-if="f.kind === 'date'" v-model="input[f.name]" />
@@ -113,6 +120,15 @@ useKeyboardShortcuts({ Escape: () => emit('close') })
     </p>
     <p v-if="code === 'appeal_withdrawn'" class="soft">
       日期请填二审法院准许撤回或按撤回上诉处理的裁定送达之日。
+    </p>
+    <p v-if="code === 'correcting_ruling'" class="soft">
+      不选“结果”的，上诉期和履行期不变。登记后请更正判项，并向各方送达。
+    </p>
+    <p
+      v-if="input.result === 'ruling' && forms.some((f) => f.code === 'correcting_ruling')"
+      class="soft"
+    >
+      补正笔误的，请改选流程节点“补正裁定”。
     </p>
     <p v-if="input.result === 'judgment'" class="soft">
       本人在“争议焦点”中保存的认定将随判决记入流程记录，当事人可见。

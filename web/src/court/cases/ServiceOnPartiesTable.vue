@@ -33,6 +33,7 @@ const confirmDecisionIsFinal = () =>
 const nextSteps = computed(() => {
   const { word, stage, days, pay_until, is_final, has_second } = decision.value!
   const lines: [string, string][] = []
+  if (decision.value!.appeal_result?.startsWith('suit_')) return lines
   const once = is_final || has_second ? '全部送达' : '全部送达且上诉期均届满'
   if (stage === 'appealed') lines.push(['二审裁判全部送达', '裁判生效。'])
   else if (stage !== 'confirmed') lines.push([once, `${word}生效。生效日期由系统计算，法官确认。`])
@@ -60,7 +61,9 @@ const nextSteps = computed(() => {
     <thead>
       <tr>
         <th scope="col">当事人</th>
-        <th scope="col">{{ decision?.word ?? '起诉状' }}送达</th>
+        <th scope="col">
+          {{ decision?.appeal_result ? '一审判决' : (decision?.word ?? '起诉状') }}送达
+        </th>
         <th v-if="canAppeal" scope="col">上诉期届满日</th>
         <th v-if="canAppeal" scope="col">上诉</th>
         <th v-if="decision?.has_second" scope="col">二审裁判送达</th>

@@ -121,6 +121,16 @@ const facts = computed(() => {
         name
       }}。在此之前，被告的页面不显示金额和付款期限。
     </p>
+    <p v-for="(paper, i) in courtCase.decision?.papers" :key="i">
+      <a
+        v-if="paper.sm3"
+        :href="caseDocumentUrl(courtCase, paper.sm3)"
+        target="_blank"
+        rel="noopener"
+        >{{ longDate(paper.on) }}{{ paper.name }}</a
+      >
+      <span v-if="paper.is_correction && operative.is_due">（请据此核对并{{ name }}）</span>
+    </p>
     <p v-if="error" class="refusal" role="alert">{{ error }}</p>
     <OperativePartForm
       v-if="form"

@@ -26,6 +26,7 @@ const KINDS = {
   jurisdiction_final: '管辖权异议二审裁定',
   withdrawal: '准许撤诉的裁定',
   deemed_withdrawal: '按撤诉处理的裁定',
+  correction: '补正裁定',
   other: '裁定',
 }
 const rulingTitle = ({ kind, result, court = '其他法院' }: CourtRuling) =>

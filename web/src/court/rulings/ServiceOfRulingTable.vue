@@ -12,6 +12,7 @@ const canAppeal = computed(() => props.ruling.parties.some((p) => p.is_appealabl
 const docketStepForParty = (stepCode: string, party: { place: number }) => ({
   code: stepCode,
   party: `${party.place}`,
+  ...(props.ruling.paper ? { paper: `${props.ruling.paper}` } : {}),
 })
 </script>
 

@@ -66,6 +66,7 @@ static const struct appealable_decision *find_appealable_decision(const struct m
 {
     const struct loan_event *end =
         suit_event_ending_without_judgment(d->context->history, d->context->suit->reference);
+    if (loan_event_has_choice_value(end, APPEAL_SUIT_DISMISSED)) return NULL;
     if (end != NULL)
         return end->kind == EVENT_REFUSED     ? &appealables[1]
                : end->kind == EVENT_DISMISSED ? &appealables[2]

@@ -135,6 +135,9 @@ static enum gz_err build_enforcement_form(struct motion_builder *d)
                                       json_string(d->debt.operative_part->further_orders));
     motion_watch_fact_for_changes(d, "裁判生效的日期",
                                   json_of_date(d->debt.calculated.effective_on));
+    if (d->debt.suit->course.corrected_on.year != 0)
+        motion_watch_fact_for_changes(d, "补正裁定",
+                                      json_of_date(d->debt.suit->course.corrected_on));
     const struct loan_event *ended = motion_latest_suit_event(d, ON(ENFORCEMENT_ENDED));
     motion_watch_fact_for_changes(d, "执行的进展", ended == NULL ? NULL : loan_event_encode(ended));
     if (is_resumed) json_object_set_new(d->form, "name", json_string("申请恢复执行"));
@@ -316,6 +319,7 @@ static enum gz_err set_judgment_template_fields(const struct motion_builder *d, 
     DEFER(wiped_buf_fini) struct buf    awarded = {0}, rates = {0};
     const struct judgment_debt_summary *debt = &d->debt;
     const struct operative_part        *part = debt->operative_part;
+    const struct docket_summary        *course = &debt->suit->course;
     TRY(describe_awarded_sums(part->sums, &awarded));
     TRY(enforcement_describe_interest_rates(d, &rates));
     set_payments_made_in_template_fields(d, facts);
@@ -323,7 +327,11 @@ static enum gz_err set_judgment_template_fields(const struct motion_builder *d, 
         PUT("decision", decided_by_labels[debt->decision_kind]),
         PUT("decided_on", debt->decided_on),
         PUT_IF(debt->calculated.stop != NULL, "stopped_on", debt->calculated.stop->since),
-        PUT_IF(debt->is_decided_on_appeal, "instance", "second"),
+        PUT_IF(debt->is_decided_on_appeal, "instance",
+               course->appeal_result == RESULT_UPHELD ? "upheld" : "second"),
+        PUT_IF_ANY("above", course->appeal_court),
+        PUT_IF_ANY("appeal_number", course->appeal_number),
+        PUT_IF(course->corrected_on.year != 0, "corrected_on", course->corrected_on),
         PUT("effective_on", debt->calculated.effective_on), PUT("pay_by", debt->calculated.pay_by),
         PUT("awarded", buf_bytes(&awarded)), PUT("rates", buf_bytes(&rates)),
         PUT_IF(part->counted_until != 0, "counted_until", date_of_days(part->counted_until)),
@@ -377,6 +385,19 @@ static enum gz_err add_enforcement_documents(struct motion_builder *d, int64_t r
     return GZ_OK;
 }
 
+static void warn_about_title(struct motion_builder *d)
+{
+    const struct docket_summary *course = &d->debt.suit->course;
+    if (course->corrected_on.year != 0)
+        motion_add_reviewer_warning(
+            d, json_string("本案有补正裁定：请核对申请金额与补正后的判项一致。"));
+    if (d->debt.is_decided_on_appeal &&
+        (course->appeal_court == NULL || course->appeal_number == NULL))
+        motion_add_reviewer_warning(
+            d, json_string(
+                   "申请书缺少二审法院或二审案号：请在“期限”中登记“二审裁判结果”后重新起草。"));
+}
+
 static enum gz_err write_enforcement_application(struct motion_builder *d)
 {
     int64_t asked;
@@ -385,6 +406,7 @@ static enum gz_err write_enforcement_application(struct motion_builder *d)
         motion_add_reviewer_warning(
             d, json_sprintf("文书另有判项，未写入申请书，请核对金额和被申请人：%s",
                             d->debt.operative_part->further_orders));
+    warn_about_title(d);
     TRY(warn_of_enforcement_deadline(d));
     DEFER(json_unref)
     json_t *debtors = list_respondent_names(d), *names = motion_join_texts(debtors, NULL, "、");

@@ -107,10 +107,17 @@ static json_t *find_files_of_court_decision(const struct enforcement_attachment_
     const struct docket                          *docket = &x->on_file.status.progress.docket;
     const struct docket_entries_of_court_decision holds =
         docket_find_standing_court_decision(docket);
-    const bool is_last = debt->is_decided_on_appeal == (instance == DECIDED_IN_SECOND_INSTANCE);
-    json_t    *sources = json_array();
+    const bool    is_last = debt->is_decided_on_appeal == (instance == DECIDED_IN_SECOND_INSTANCE);
+    const int32_t remanded = days_since_1970_or_zero(debt->suit->course.remanded_on);
+    json_t       *sources = json_array();
+    POOL_EACH(e, x->entries)
+        if (e->kind == EVENT_APPEAL_DECIDED && e->state == ENTERED_IN_FORCE &&
+            instance == DECIDED_IN_SECOND_INSTANCE && days_since_1970_or_zero(e->on) > remanded &&
+            strcmp(e->suit, debt->suit->reference) == 0)
+            json_array_append_new(sources, file_reference_of_scan(e->scan_record));
     POOL_EACH(e, debt->suit->entries)
         if (e->kind == ENTRY_IS_OPERATIVE_PART && e->has_scan && !e->is_revoked &&
+            days_since_1970_or_zero(e->on) >= remanded &&
             (e->instance == DECIDED_IN_SECOND_INSTANCE) ==
                 (instance == DECIDED_IN_SECOND_INSTANCE) &&
             (!is_last || e->part->document_kind == debt->decision_kind))
@@ -121,8 +128,10 @@ static json_t *find_files_of_court_decision(const struct enforcement_attachment_
             is_last
                 ? is_of_last && (instance == DECIDED_IN_FIRST_INSTANCE ||
                                  e->code == DOCKET_APPEAL_DECISION || e->result == RESULT_MEDIATION)
-                : e->code == DOCKET_DECISION && e->result != RESULT_MEDIATION;
-        if (docket_entry_decides_claim(e) && is_wanted)
+                : e->code == DOCKET_DECISION && e->result != RESULT_MEDIATION &&
+                      holds.newest_entry != NULL && e->trial == holds.newest_entry->trial;
+        if (docket_entry_decides_claim(e) && is_wanted &&
+            days_since_1970_or_zero(e->on) >= remanded)
             json_array_insert_new(sources, 0, file_reference_of_docket_entry(x, e));
     }
     return sources;
@@ -141,6 +150,13 @@ static enum gz_err attach_court_documents(struct enforcement_attachment_search *
         TRY(attach_first_usable_file_or_list_missing(
             x, "other", json_string_value(second),
             find_files_of_court_decision(x, DECIDED_IN_SECOND_INSTANCE)));
+    const struct docket        *docket = &x->on_file.status.progress.docket;
+    const struct case_decisions list = case_decisions_read(docket);
+    DOCKET_EACH(e, docket)
+        if (e->code == DOCKET_CORRECTING_RULING &&
+            case_decisions_is_further_paper(&list, list.title.newest_entry, e))
+            TRY(attach_first_usable_file_or_list_missing(
+                x, "other", "补正裁定书", json_pack("[o*]", file_reference_of_docket_entry(x, e))));
     if (!is_resumed)
         return attach_first_usable_file_or_list_missing(
             x, "other", "生效证明材料",

@@ -1,0 +1,137 @@
+#include "app/court/desk/decision_papers.h"
+
+#include "app/docket_decoding.h"
+#include "base/refusal.h"
+#include "host/json_type_conversions.h"
+#include "litigation/case/ruling_status_for_party.h"
+#include "litigation/loan_event.h"
+#include "host/json_object_builder.h"
+#include "base/chinese_date.h"
+
+static struct case_decision decision_served_by(const struct court_case_progress *c,
+                                               enum docket_entry_code            code)
+{
+    const struct case_decisions list = case_decisions_read(&c->docket);
+    return code == DOCKET_FINAL_SERVED ? list.appeal : list.first;
+}
+
+static bool may_be_served(const struct court_case_progress *c, const struct docket_entry *decision,
+                          const struct docket_entry *e)
+{
+    return decision != NULL &&
+           (e == decision || (ruling_follows_decision(c, e) && docket_entry_precedes(decision, e)));
+}
+
+json_t *decision_papers_choices(const struct court_case_progress *c, enum docket_entry_code code)
+{
+    const struct docket_entry *decision = decision_served_by(c, code).newest_entry;
+    DEFER(json_unref) json_t  *choices = json_array();
+    DOCKET_EACH(e, &c->docket) {
+        if (!may_be_served(c, decision, e)) continue;
+        const char *name = e->code == DOCKET_DECISION ? docket_outcome_label(e->result)
+                                                      : docket_code_label(e->code);
+        json_array_append_new(
+            choices, JSON_OBJECT_OF(
+                         PUT("value", json_sprintf("%zu", e->index + 1)),
+                         PUT("label", json_sprintf("%s的%s",
+                                                   date_in_chinese(docket_entry_event_date(e)).text,
+                                                   name[0] != 0 ? name : "裁判"))));
+    }
+    return json_array_size(choices) > 1 ? json_incref(choices) : NULL;
+}
+
+/* Older programs name no paper. A party who has the decision then gets the ruling that he lacks. */
+static const struct docket_entry *infer_served_paper(const struct court_case_progress *c,
+                                                     const struct docket_entry        *decision,
+                                                     const struct docket_entry        *service)
+{
+    const struct docket_entry *paper = decision;
+    if (court_case_find_entry_since_decision(c, UINT64_C(1) << service->code, service->party) ==
+        NULL)
+        return paper;
+    DOCKET_EACH(e, &c->docket) {
+        if (e == decision || !may_be_served(c, decision, e) ||
+            days_since_1970_or_zero(e->on) > days_since_1970_or_zero(service->on))
+            continue;
+        const struct date served = ruling_status_for_party(c, e, service->party).served_on;
+        if (served.year == 0) return e;
+        if (e->code == DOCKET_CORRECTING_RULING ||
+            days_since_1970_or_zero(served) == days_since_1970_or_zero(service->on))
+            paper = e;
+    }
+    return paper;
+}
+
+enum gz_err decision_papers_name_served(const struct court_case_progress *c,
+                                        struct docket_entry_draft *entry, json_t *fields,
+                                        struct buf *why)
+{
+    DEFER(json_unref) json_t *stored = docket_entry_json(entry);
+    const struct docket_entry service = docket_entry_decode(stored);
+    if (service.code != DOCKET_DECISION_SERVED && service.code != DOCKET_FINAL_SERVED) return GZ_OK;
+    const struct case_decision decision = decision_served_by(c, service.code);
+    const size_t               chosen = (size_t)json_member_int(fields, "paper");
+    const struct docket_entry *paper =
+        chosen == 0 ? infer_served_paper(c, decision.newest_entry, &service) : NULL;
+    (void)json_object_del(fields, "paper");
+    DOCKET_EACH(e, &c->docket)
+        if (e->index + 1 == chosen && may_be_served(c, decision.newest_entry, e)) paper = e;
+    if (paper == NULL || days_since_1970_or_zero(service.on) < days_since_1970_or_zero(paper->on))
+        return chosen == 0
+                   ? GZ_OK
+                   : refuse(why, GZ_MALFORMED,
+                            "“所送达的文书”须为送达日及此前作出的裁判或裁定：请核对文书和日期");
+    if (paper == decision.newest_entry) paper = decision.paper;
+    else if (paper->result != RESULT_RESTARTS) entry->code = docket_code_name(DOCKET_RULING_SERVED);
+    return json_put(fields, "serves", json_string(docket_entry_file_hash(paper)));
+}
+
+/* --- striking --------------------------------------------------------------------------------- */
+
+/* Returns the decision that goes with the struck entry. It stays if that entry has no PDF and only
+ * repeats another. */
+static const struct case_decision *find_struck_decision(const struct case_decisions *list,
+                                                        const struct docket_entry   *struck)
+{
+    for (const struct case_decision *one = list->all; one < list->all + list->n; one++)
+        if ((one->paper != NULL && one->paper->index == struck->index) ||
+            (one->first_entry_index == struck->index && one->newest_entry->index == struck->index))
+            return one;
+    return NULL;
+}
+
+static bool rests_on(const struct case_decisions *list, const struct docket_entry *struck,
+                     const struct docket_entry *e)
+{
+    const struct case_decision *decision = find_struck_decision(list, struck);
+    if (decision != NULL)
+        return e->code != DOCKET_DECISION && case_decisions_owner(list, e) == decision;
+    if (e->index < struck->index ||
+        (struck->code != DOCKET_CORRECTING_RULING && struck->result != RESULT_RULING))
+        return false;
+    if (e->code == DOCKET_OPERATIVE)
+        return struck->code == DOCKET_CORRECTING_RULING &&
+               case_decisions_owner(list, e) == case_decisions_owner(list, struck);
+    return e->served_paper[0] == 0
+               ? e->code == DOCKET_RULING_SERVED
+               : strcmp(e->served_paper, struck->file_hash) == 0 &&
+                     (e->code == DOCKET_RULING_SERVED || struck->result == RESULT_RESTARTS);
+}
+
+enum gz_err decision_papers_strike_dependents(const struct decoded_suit *c, struct filing_row *suit,
+                                              const struct docket_entry       *struck,
+                                              const struct docket_entry_draft *strike)
+{
+    const struct case_decisions list = case_decisions_read(&c->status.progress.docket);
+    DOCKET_EACH(e, &c->status.progress.docket) {
+        if (!rests_on(&list, struck, e)) continue;
+        DEFER(json_unref)
+        json_t *members =
+            docket_fields_to_cancel_entry(docket_entry_stored_json(c->status.stored, e));
+        struct docket_entry_draft own = *strike;
+        own.text = "所属裁判的登记已撤销";
+        own.extra_fields = members;
+        TRY(members == NULL ? GZ_MEMORY : filing_status_apply_change(suit, c->status.stored, &own));
+    }
+    return GZ_OK;
+}

@@ -1,0 +1,244 @@
+#include "litigation/case_decisions.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "litigation/loan_event.h"
+
+#define APPEAL_BEGINS (DOCKET_BIT(APPEAL) | DOCKET_BIT(APPEAL_ACCEPTED))
+
+static bool is_appeal_decision(const struct docket_entry *e)
+{
+    return docket_entry_has_code(e, DOCKET_BIT(APPEAL_DECISION)) && !e->is_interlocutory;
+}
+
+static bool is_ending_ruling(const struct docket_entry *e)
+{
+    return docket_entry_has_code(e, DOCKET_BIT(DISMISSED) | DOCKET_BIT(REFUSED));
+}
+
+static bool ends_first_instance(const struct docket_entry *e)
+{
+    return (e->code == DOCKET_DECISION || is_ending_ruling(e)) && e->result != RESULT_RULING;
+}
+
+/* A remand may be served after the retrial's decision. An appeal against a ruling has no result but
+ * a remand. LAW 民事诉讼法#178 */
+void case_decisions_number_trials(struct docket *d)
+{
+    const struct docket_entry *first = NULL;
+    bool                       is_reviewed = false, is_remanded = false, is_appealed = true;
+    int                        trial = 0;
+    for (struct docket_entry *e = d->entries; e < d->entries + d->n; e++) {
+        if (ends_first_instance(e)) first = e;
+        if (e == first && (is_remanded || (is_reviewed && e->result != RESULT_MEDIATION))) {
+            trial++;
+            is_reviewed = is_remanded = is_appealed = false;
+        }
+        is_reviewed |= is_appeal_decision(e);
+        is_remanded |= is_appeal_decision(e) && e->result == RESULT_REMANDED;
+        is_appealed |= is_reviewed || docket_entry_has_code(e, APPEAL_BEGINS);
+        e->trial = trial - (e->code == DOCKET_FINAL_SERVED && !is_appealed);
+        if (e->code == DOCKET_APPEAL_DECISION && e->result > RESULT_REMANDED &&
+            (e->is_interlocutory || is_ending_ruling(first)))
+            e->result = RESULT_ABSENT;
+    }
+}
+
+/* --- listing the decisions -------------------------------------------------------------------- */
+
+static bool is_same_decision(const struct docket_entry *a, const struct docket_entry *b)
+{
+    return a->code == b->code && (a->result == RESULT_MEDIATION) == (b->result == RESULT_MEDIATION);
+}
+
+static void list_decisions(const struct docket *d, struct case_decisions *list)
+{
+    struct case_decision *last = NULL;
+    bool                  is_appealed = false;
+    DOCKET_EACH(e, d) {
+        is_appealed |= e->code == DOCKET_APPEAL;
+        if (!ends_first_instance(e) && !is_appeal_decision(e)) continue;
+        if (last == NULL || !is_same_decision(last->newest_entry, e) ||
+            (is_appealed && !is_appeal_decision(e))) {
+            if (list->n == CASE_DECISIONS_MAX)
+                memmove(list->all, list->all + 1, --list->n * sizeof *last);
+            last = &list->all[list->n++];
+            *last = (struct case_decision){.first_entry_index = e->index};
+        }
+        last->newest_entry = e;
+        if (e->index < last->first_entry_index) last->first_entry_index = e->index;
+        if (e->file_hash[0] != 0) last->paper = e;
+        if (e->result > RESULT_UNKNOWN && last->result != RESULT_REMANDED) last->result = e->result;
+        is_appealed = false;
+    }
+}
+
+static bool may_rest_on(const struct docket_entry *e, const struct case_decision *decision)
+{
+    const struct docket_entry *made = decision->newest_entry;
+    const bool                 is_entered_later = e->index > decision->first_entry_index;
+    const int32_t lead = days_since_1970_or_zero(e->on) - days_since_1970_or_zero(made->on);
+    switch (e->code) {
+    case DOCKET_OPERATIVE: return is_entered_later;
+    case DOCKET_EFFECTIVE: return true;
+    case DOCKET_FINAL_SERVED:
+    case DOCKET_DECISION_SERVED:
+        return is_appeal_decision(made) == (e->code == DOCKET_FINAL_SERVED) &&
+               !e->is_interlocutory && e->trial == made->trial && lead >= 0;
+    case DOCKET_RULING_SERVED:
+    case DOCKET_CORRECTING_RULING: return lead > 0 || (lead == 0 && is_entered_later);
+    case DOCKET_DECISION: return e->result == RESULT_RULING && docket_entry_precedes(made, e);
+    default: return false;
+    }
+}
+
+const struct case_decision *case_decisions_owner(const struct case_decisions *list,
+                                                 const struct docket_entry   *e)
+{
+    for (size_t i = list->n; i-- > 0;)
+        if (may_rest_on(e, &list->all[i])) return &list->all[i];
+    return NULL;
+}
+
+/* --- the state that follows from them --------------------------------------------------------- */
+
+static void apply_appeal_decision(struct case_decisions *list, struct case_decision appeal)
+{
+    const struct case_decision none = {0}, reviewed = list->title;
+    list->appeal = appeal;
+    if (is_ending_ruling(list->first.newest_entry) && appeal.result != RESULT_REMANDED) return;
+    list->result = case_decisions_is_appeal_result(appeal.result) ? appeal.result
+                   : appeal.operative_part_entry != NULL || appeal.result == RESULT_DATA
+                       ? RESULT_DATA
+                       : RESULT_UNKNOWN;
+    if (list->result == RESULT_REMANDED) list->first = none;
+    if (list->first.newest_entry == NULL || case_decisions_ends_suit(list->result)) appeal = none;
+    list->title = list->orders = appeal;
+    if (list->result != RESULT_UPHELD && list->result != RESULT_UNKNOWN) return;
+    list->orders = reviewed;
+    if (appeal.correction != NULL) list->orders.correction = appeal.correction;
+    if (appeal.operative_part_entry != NULL)
+        list->orders.operative_part_entry = appeal.operative_part_entry;
+    if (list->result == RESULT_UPHELD)
+        list->title.operative_part_entry = list->orders.operative_part_entry;
+}
+
+struct case_decisions case_decisions_read(const struct docket *d)
+{
+    struct case_decisions list = {0};
+    list_decisions(d, &list);
+    DOCKET_EACH(e, d) {
+        if (e->code != DOCKET_OPERATIVE && e->code != DOCKET_CORRECTING_RULING) continue;
+        const struct case_decision *owner = case_decisions_owner(&list, e);
+        if (owner == NULL) continue;
+        if (e->code == DOCKET_OPERATIVE) list.all[owner - list.all].operative_part_entry = e;
+        else list.all[owner - list.all].correction = e;
+    }
+    for (const struct case_decision *one = list.all; one < list.all + list.n; one++) {
+        if (is_appeal_decision(one->newest_entry)) {
+            apply_appeal_decision(&list, *one);
+            continue;
+        }
+        list.first = *one;
+        list.result = RESULT_ABSENT;
+        list.title = list.orders =
+            is_ending_ruling(one->newest_entry) ? (struct case_decision){0} : *one;
+    }
+    return list;
+}
+
+struct case_decision docket_find_standing_court_decision(const struct docket *d)
+{
+    return case_decisions_read(d).title;
+}
+
+int case_decisions_days_to_pay(const struct docket *d)
+{
+    const struct case_decision orders = case_decisions_read(d).orders;
+    const struct docket_entry *part = orders.operative_part_entry;
+    if (part != NULL && (part->days >= 0 || part->first_instalment_due.year != 0))
+        return part->days;
+    return orders.newest_entry == NULL ? -1 : orders.newest_entry->days;
+}
+
+struct date case_decisions_stated_deadline(const struct docket       *d,
+                                           const struct docket_entry *in_force_entry)
+{
+    const struct docket_entry *part = case_decisions_read(d).title.operative_part_entry;
+    const bool                 is_replaced =
+        part != NULL && (part->first_instalment_due.year != 0 ||
+                         (part->days >= 0 && part->index > in_force_entry->index));
+    return is_replaced ? (struct date){0} : in_force_entry->until;
+}
+
+/* --- papers and numbers ----------------------------------------------------------------------- */
+
+bool case_decisions_is_further_paper(const struct case_decisions *list,
+                                     const struct docket_entry *seen, const struct docket_entry *e)
+{
+    if (seen == NULL) return false;
+    if (e->code != DOCKET_CORRECTING_RULING)
+        return e == list->first.paper && is_appeal_decision(seen);
+    const struct case_decision *owner = case_decisions_owner(list, e);
+    return owner != NULL && owner->newest_entry->trial == seen->trial &&
+           owner->newest_entry <= seen;
+}
+
+bool case_decisions_is_service_outdated(const struct docket *d, const struct docket_entry *service)
+{
+    bool is_outdated = false;
+    DOCKET_EACH(e, d) {
+        if (e->trial != service->trial || e->is_interlocutory) continue;
+        if (e->code == DOCKET_APPEAL) return false;
+        is_outdated |= e->code == DOCKET_CORRECTING_RULING && e->result == RESULT_RESTARTS &&
+                       docket_entry_precedes(service, e);
+    }
+    return is_outdated;
+}
+
+enum docket_entry_outcome case_decisions_result_of_text(const char *text)
+{
+    static const struct {
+        const char               *words;
+        enum docket_entry_outcome result;
+    } known[] = {{"维持原判", RESULT_UPHELD},
+                 {"驳回上诉，维持原判", RESULT_UPHELD},
+                 {"发回重审", RESULT_REMANDED},
+                 {"撤销原判，发回重审", RESULT_REMANDED}};
+    for (size_t i = 0; i < COUNT_OF(known); i++) {
+        const size_t n = strlen(known[i].words);
+        if (strncmp(text, known[i].words, n) == 0 && (text[n] == 0 || strcmp(text + n, "。") == 0))
+            return known[i].result;
+    }
+    return RESULT_ABSENT;
+}
+
+struct bytes case_decisions_number_in(const char *text)
+{
+    const char  *wide = strstr(text, "（2"), *narrow = strstr(text, "(2");
+    const char  *start = wide == NULL || (narrow != NULL && narrow < wide) ? narrow : wide;
+    const char  *end = start == NULL ? NULL : strstr(start, "号");
+    const size_t n = end == NULL ? 0 : (size_t)(end - start) + strlen("号");
+    return n == 0 || n >= CASE_NUMBER_SIZE ? BYTES_LIT("") : bytes_slice(bytes_str(start), 0, n);
+}
+
+/* Older dockets have the court only in 报送二审, and the number only in the text of 二审立案. */
+struct appeal_citation case_decisions_cite_appeal(const struct docket       *d,
+                                                  const struct docket_entry *decision)
+{
+    const uint64_t steps =
+        DOCKET_BIT(SENT_UP) | DOCKET_BIT(APPEAL_ACCEPTED) | DOCKET_BIT(APPEAL_DECISION);
+    struct appeal_citation cited = {.court = ""};
+    DOCKET_EACH(e, d) {
+        if (!docket_entry_has_code(e, steps) || e->is_interlocutory || e->trial != decision->trial)
+            continue;
+        const struct bytes number =
+            case_decisions_number_in(e->code == DOCKET_APPEAL_ACCEPTED ? e->text : e->case_number);
+        if (e->court[0] != 0) cited.court = e->court;
+        if (number.n > 0)
+            (void)snprintf(cited.number, sizeof cited.number, "%.*s", (int)number.n,
+                           (const char *)number.p);
+    }
+    return cited;
+}

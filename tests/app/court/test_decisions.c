@@ -1,0 +1,98 @@
+/* The court and a defendant's deadlines, which the bank calculates too, follow from one docket. */
+#include "app/decoded_filing_status.h"
+#include "app/litigation/filing/defendant_deadlines.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "litigation/loan_event.h"
+#include "quoted_json.h"
+
+#define DATED(day, code, more) ",{'code':'" code "','at':'" day "T10:00:00+08:00'" more "}"
+#define ON_ALL(day, code)      DATED(day, code, ",'party':1") DATED(day, code, ",'party':2")
+#define JUDGMENT(day)                                                                              \
+    DATED(day, "decision", ",'result':'judgment'")                                                 \
+    DATED(day, "operative", ",'days':10") ON_ALL(day, "decision_served")
+#define JUDGED   JUDGMENT("2026-11-10")
+#define APPEALED JUDGED ON_ALL("2026-11-20", "appeal")
+#define SECOND(more)                                                                               \
+    APPEALED DATED("2027-03-01", "appeal_decision", more) ON_ALL("2027-03-02", "final_served")
+
+/* `right` is the defendant's last day to appeal or to pay, as seen on `today`. */
+static void assert_day(const char *steps, struct date today, enum deadline_code code,
+                       const char *right)
+{
+    char text[4096];
+    (void)snprintf(
+        text, sizeof text,
+        "{'state':'accepted','received_at':'2026-10-12T09:00:00+08:00','roster':[{'role':"
+        "'plaintiff'},{'role':'defendant','id_number':'1'}],'docket':[{}%s%s]}",
+        DATED("2026-10-13", "served", ",'party':2"), steps);
+    for (char *c = text; *c != 0; c++)
+        if (*c == '\'') *c = '"';
+    DEFER(json_unref) json_t                    *stored = json_parse(bytes_str(text));
+    DEFER(court_status_fini) struct court_status s = {0};
+    json_t                                      *roster = json_object_get(stored, "roster");
+    struct defendant_case_status                 status;
+    struct defendant_deadlines                   days;
+    struct date                                  at_court = {0};
+    assert_ok(court_status_decode(stored, roster, &s));
+    assert_ok(defendant_case_status_on_day(
+        &s.progress, (struct participant_numbers_of_one_defendant){1 << 2, 1}, today, &status));
+    assert_ok(defendant_deadlines_from_court_status(&s, roster, 2, &status, today, &days));
+    if (code == LAST_DAY_PERFORM) at_court = court_case_decision_finality(&s.progress).pay_by;
+    else (void)court_case_find_appeal_deadline(&s.progress, 2, &at_court);
+    assert_string_equal(iso_date_text_of(at_court).text, right);
+    assert_string_equal(iso_date_text_of(days.by_deadline_code[code].date).text, right);
+}
+
+static void a_correcting_ruling_starts_no_period_unasked(void **state)
+{
+#define CORRECTED(more)                                                                            \
+    JUDGED DATED("2026-11-20", "correcting_ruling", more) ON_ALL("2026-11-20", "decision_served")
+    const struct date before = {2026, 11, 21}, after = {2026, 11, 27};
+    (void)state;
+    assert_day(CORRECTED(""), before, LAST_DAY_APPEAL, "2026-11-25");
+    assert_day(CORRECTED(""), after, LAST_DAY_PERFORM, "2026-12-07");
+    assert_day(JUDGED ON_ALL("2026-11-20", "decision_served")
+                   DATED("2026-11-20", "correcting_ruling", ""),
+               before, LAST_DAY_APPEAL, "2026-11-25");
+    assert_day(CORRECTED(",'result':'restarts'"), after, LAST_DAY_APPEAL, "2026-12-07");
+    assert_day(CORRECTED("") DATED("2026-11-20", "decision_served", ",'party':2,'serves':''"),
+               after, LAST_DAY_APPEAL, "2026-12-07");
+}
+
+static void the_days_to_pay_follow_the_result(void **state)
+{
+    const struct date today = {2027, 3, 3};
+    (void)state;
+    assert_day(SECOND(",'result':'upheld'"), today, LAST_DAY_PERFORM, "2027-03-12");
+    assert_day(SECOND(",'result':'changed'"), today, LAST_DAY_PERFORM, "");
+    assert_day(SECOND(",'result':'suit_withdrawn'")
+                   DATED("2027-03-02", "effective", ",'until':'2027-03-12'"),
+               today, LAST_DAY_PERFORM, "");
+    assert_day(APPEALED DATED("2027-03-01", "appeal_decision", ",'text':'发回重审'")
+                   JUDGMENT("2027-03-01") ON_ALL("2027-03-02", "final_served"),
+               today, LAST_DAY_APPEAL, "2027-03-16");
+    assert_int_equal(case_decisions_result_of_text("驳回上诉，维持原判。"), RESULT_UPHELD);
+    assert_int_equal(case_decisions_result_of_text("维持原判第一项，撤销第二项"), RESULT_ABSENT);
+}
+
+static void a_judgment_takes_effect_with_the_last_withdrawal(void **state)
+{
+    const struct date today = {2026, 12, 11};
+    (void)state;
+    assert_day(APPEALED DATED("2026-12-10", "appeal_withdrawn", ",'party':1"), today,
+               LAST_DAY_PERFORM, "");
+    assert_day(APPEALED ON_ALL("2026-12-10", "appeal_withdrawn"), today, LAST_DAY_PERFORM,
+               "2026-12-21");
+    assert_day(APPEALED ON_ALL("2026-11-23", "appeal_withdrawn"), (struct date){2026, 11, 27},
+               LAST_DAY_PERFORM, "2026-12-07");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_correcting_ruling_starts_no_period_unasked),
+        cmocka_unit_test(the_days_to_pay_follow_the_result),
+        cmocka_unit_test(a_judgment_takes_effect_with_the_last_withdrawal)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

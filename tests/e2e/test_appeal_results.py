@@ -1,0 +1,309 @@
+#!/usr/bin/python3
+"""One judgment is struck, corrected and appealed. Each result of the appeal comes from the appeal
+court, the case system or the bank's officer, is read on all sides, and is taken back for the next.
+Everything happens on one day. All people are invented."""
+from contextlib import contextmanager, suppress
+
+from support.case_system_events import report_case_event
+from support.consortium import Checks, Consortium
+from support.court.court_client import sm3
+from support.court.judgment_files import make_court_pdf, prefilled_values
+from support.suits.served_suit import BANK, ServedSuit
+from support.waiting import until
+
+check = Checks()
+SECOND, RETRIAL = "（2026）鲁99民终7号", "（2026）鲁9902民初900号"
+WORDS = {"upheld": "驳回上诉，维持原判", "changed": "改判", "settled": "调解",
+         "remanded": "发回重审",
+         "suit_dismissed": "驳回起诉", "suit_withdrawn": "准许撤回起诉"}
+NO_SUMS = {"court_sum": None, "party_sum": None, "bank_sum": None, "phone_sum": None}
+
+
+def dig(page, *path):
+    for key in path:
+        page = (page or {}).get(key)
+    return page
+
+
+class Suit(ServedSuit):
+    def __init__(self, chain):
+        super().__init__(chain)
+        self.chain, self.route = chain, f"suits/{self.reference}"
+        self.above = self.add_court_staff("judge", "鲁99")
+
+    def facts(self):
+        self.chain.wait_for_jobs()
+        case, party = self.judge.ask(self.case), self.defendant_page()
+        judged, [phone] = self.officer.ask(f"{self.route}/judged"), self.phone.ask("home")["suits"]
+        standing, days = phone["standing"], self.officer.ask(f"{self.route}/days")
+        stage = (judged["stages"] or [{}])[-1]
+
+        def day(rows, code):
+            return next((row["last"] for row in rows if row["code"] == code), None)
+
+        return {
+            "court": case["progress"]["code"], "party": party["stage"], "phone": standing["stage"],
+            "bank": self.officer.ask(f"{self.route}/course")["progress"]["code"],
+            "court_sum": dig(case, "operative", "confirmed", "total"),
+            "party_sum": dig(party, "judgment", "operative", "total"),
+            "bank_sum": dig(judged, "debt", "owed", "total") and next(
+                row.get("given") for row in stage["sums"] if row["what"] == "合计"),
+            "phone_sum": dig(standing, "judged", "total"), "phone_ground": phone["pay_ground"],
+            "court_day": dig(case, "decision", "pay_until"),
+            "bank_day": day(days["rows"], "perform"),
+            "party_day": day(party["last_days"], "perform"),
+            "phone_day": day(standing["last_days"], "perform"),
+            "party_appeal": day(party["last_days"], "appeal"),
+            "bank_appeal": day(days["rows"], "appeal"),
+            "party_appealed": dig(party, "judgment", "is_appealed"),
+            "party_ruling": next((r["kind"] for r in party["rulings"]), None),
+            "phone_ruling": dig(standing, "ruling", "kind"),
+            "court_due": bool(dig(case, "operative", "is_due")),
+            "bank_acts": [act["key"] for act in stage.get("acts", [])],
+            "bank_rights": {row["code"] for row in days["rows"]}
+            & {"enforce", "limitation", "refusal"},
+            "bank_tasks": self.officer_todo_codes() & {"part_due", "sum_stopped"}}
+
+    def expect(self, what, sides="", **right):
+        facts = self.facts()
+        wrong = {key: (facts[key], value) for key, value in right.items()
+                 if key.startswith(sides) and facts[key] != value}
+        check(what, not wrong, wrong)
+
+    def docket(self):
+        return self.judge.ask(self.case)["docket"]
+
+    def serve(self, code, **members):
+        for place in BANK, self.him, self.other:
+            self.add_docket_entry(code, party=place, **members)
+
+    def report(self, what, **details):
+        before = len(self.docket())
+        with suppress(ConnectionError):  # The case system drops some of its answers.
+            report_case_event(self.courts.case_port, self.number, what, on=self.today, **details)
+        until(lambda: len(self.docket()) > before)
+
+    def decide(self, words):
+        paper = make_court_pdf(["判决如下：", words])
+        self.add_docket_entry("decision", paper, result="judgment", reason="当庭宣判")
+        return paper
+
+    def confirm(self, **typed):
+        """The judge confirms the operative part, and the officer accepts it. Returns the sums."""
+        route = f"{self.case}/operative"
+        self.judge.ask(route, {**prefilled_values(self.judge.ask(route)), "reason": "按文书",
+                               f"liable.{self.other}": "还款", f"liable.{self.him}": "连带责任",
+                               "uncompared_reason": "已核对文书", **typed})
+        self.chain.wait_for_jobs()
+        act = self.officer.ask(f"{self.route}/judged")["stages"][-1]["acts"][0]
+        assert act["name"] == "采用法院判项", act
+        self.press(act)
+        return dict.fromkeys(NO_SUMS, self.judge.ask(self.case)["operative"]["confirmed"]["total"])
+
+    def press(self, act):
+        self.officer.ask(f"{self.route}/judged", {**prefilled_values({"fields": [], **act}),
+                                                  **act.get("with", {}), "act": act["key"]})
+
+    def enter_at_bank(self, event, **members):
+        return self.officer.send(f"{self.route}/days", {
+            "act": "enter", "event": event, "on": self.today, "suit": self.reference,
+            "reason": "见文书", **members})
+
+    @contextmanager
+    def by_form(self, result):
+        paper = make_court_pdf(["云汀市中级人民法院", "民事判决书", SECOND,
+                                f"上诉人：{self.name}，{result}"])
+        said = self.try_add_docket_entry(self.above, "appeal_decision", paper, result=result)
+        assert said[0] == 200, said
+        self.serve("final_served")
+        yield ""
+        self.strike_docket_entry("appeal_decision")
+
+    @contextmanager
+    def by_case_system(self, result):
+        self.report("二审裁判", result=WORDS[result], number=SECOND)
+        self.serve("final_served")
+        yield ""
+        self.strike_docket_entry("appeal_decision")
+
+    @contextmanager
+    def by_hand(self, result):
+        self.chain.wait_for_jobs()
+        said = [self.enter_at_bank("appeal_decided", result=result, case_no=SECOND),
+                *(self.enter_at_bank("final_served", party=party)
+                  for party in ("bank", self.name, self.defendant_details(self.other)["name"]))]
+        assert all(status == 200 for status, _ in said), said
+        yield "bank", "phone"
+        for entry in self.officer.ask(f"{self.route}/days")["entered"]:
+            for act in (act for act in entry["acts"] if act["key"].startswith("take_back")):
+                self.officer.ask(f"{self.route}/days",
+                                 {"act": "take_back", **act["with"], "reason": "有误"})
+
+
+def check_striking(s):
+    struck = s.decide("错误的文书。")
+    s.serve("decision_served")
+    s.add_docket_entry("effective", on=s.today, text="各方均表示不上诉")
+    s.strike_docket_entry("decision")
+    paper = s.decide("照数还钱。")
+    s.expect("a judgment that replaces a struck one is unserved, and no period runs",
+             court="judged",
+             bank="judged", party="judged", phone="judged", party_appeal=None, bank_appeal=None)
+    check("and the defendant cannot read it", not s.defendant_can_download(paper))
+    s.serve("decision_served")
+    check("a service names its paper", s.docket()[-1].get("serves") == sm3(paper), s.docket()[-1])
+    s.confirm()
+    return struck
+
+
+def check_correction(s, struck):
+    ruling = make_court_pdf(["民事裁定书", f"{s.number}之一", "原告：某银行",
+                             "存在笔误，应予补正。"])
+    appeal_by = s.facts()["party_appeal"]
+    s.add_docket_entry("correcting_ruling", ruling, result="restarts")
+    s.expect("a judge can restart the time to appeal", court_day=None, bank_appeal=None)
+    s.serve("decision_served")
+    s.expect("which then runs from the ruling's service", bank_appeal=appeal_by)
+    s.strike_docket_entry("correcting_ruling")
+    s.add_docket_entry("decision", ruling, result="ruling")
+    s.expect("a correcting ruling asks the judge for the data", court_due=True)
+    [listed] = s.rulings_page()["rulings"]
+    s.add_docket_entry("decision_served", party=BANK)
+    assert s.judge.send(f"{s.case}/docket",
+                        {"code": "decision_served", "party": s.other, "paper": 1})[0] == 400
+    s.judge.ask(f"{s.case}/docket",
+                {"code": "decision_served", "party": s.other, "paper": listed["paper"]})
+    s.report("裁判送达", who=s.name)
+    check("its services are not the judgment's", [e["code"] for e in s.docket()[-3:]]
+          == ["ruling_served"] * 3
+          and all("served_on" in p for p in s.rulings_page()["rulings"][0]["parties"]),
+          s.docket()[-3:])
+    sums = s.confirm(penalty="4410")
+    s.expect("all sides have the corrected sums", **sums, court_due=False, bank_tasks=set())
+    check("and the defendant opens the ruling on both pages", s.defendant_can_download(ruling)
+          and s.defendant_page()["judgment"]["papers"] == s.phone.suit_status()["papers"]
+          and s.phone.call("GET", f"{s.route}/decision?paper={sm3(ruling)}")[1] == ruling)
+    check("but no other file", s.phone.call("GET", f"{s.route}/decision?paper={sm3(struck)}")[0]
+          == 404)
+    return sums
+
+
+def check_results(s, sums):
+    no_days = dict.fromkeys(("court_day", "party_day", "phone_day"))
+    new_part = {**NO_SUMS, **no_days, "court_due": True, "bank_tasks": {"part_due"}}
+    no_title = {**NO_SUMS, **no_days, "bank_day": None, "court_due": False, "bank_acts": [],
+                "bank_rights": {"limitation"}, "phone_ground": "claim"}
+
+    def ended(stage, own, ruling):
+        return {**no_title, "court": stage, "bank": stage, "party": own, "phone": own,
+                "party_ruling": ruling, "phone_ruling": ruling}
+
+    table = {
+        "upheld": {**sums, **dict.fromkeys([*no_days, "bank_day"], "2027-01-11"),
+                   "court_due": False,
+                   "bank_tasks": set(), "bank": "paying", "phone_ground": "judgment"},
+        "changed": {**new_part, "bank_acts": ["judgment"]},
+        "settled": {**new_part, "bank_acts": ["settlement"], "party": "mediated",
+                    "phone": "mediated"},
+        "remanded": {**no_title, "party_ruling": "remand", "phone_ruling": "remand"},
+        "suit_dismissed": ended("rejected", "dismissed", "appeal_dismissal"),
+        "suit_withdrawn": ended("withdrawn", "withdrawn", "appeal_withdrawal")}
+    for result, right in table.items():
+        for way in s.by_form, s.by_case_system, s.by_hand:
+            with way(result) as sides:
+                s.expect(f"{result}, {way.__name__}", sides, **right)
+    with s.by_form("suit_withdrawn"):
+        s.chain.wait_for_jobs()
+        check("a judgment that was set aside takes no effect, and the bank cannot sue again",
+              s.try_add_docket_entry(s.judge, "effective", on=s.today, text="已送达")[0] == 409
+              and "不能再起诉" in str(s.officer.ask(f"{s.route}/course"))
+              and not s.bank_may_appeal())
+    s.expect("once the results are taken back, the appeal is pending", **sums, bank="appeal",
+             court="appeal")
+
+
+def check_new_parts(s):
+    first = prefilled_values(s.judge.ask(f"{s.case}/operative"))
+    with s.by_form(""):
+        s.expect("without a result the sum is stopped", **NO_SUMS, bank_tasks={"sum_stopped"},
+                 bank_acts=["judgment", "upheld", "settlement"], phone_day="2027-01-11")
+        s.press({"key": "upheld"})
+        s.expect("until the officer answers", bank_tasks=set(), bank="paying")
+        s.add_docket_entry("appeal_decision", result="changed")
+        s.expect("the court's result prevails", **NO_SUMS, bank_tasks={"part_due"},
+                 party="appeal_decided")
+        check("a changed judgment's form has no old sum, and nobody enters a second result",
+              "principal" not in prefilled_values(s.judge.ask(f"{s.case}/operative"))
+              and s.try_add_docket_entry(s.above, "appeal_decision", result="upheld")[0] == 409
+              and s.enter_at_bank("appeal_decided", result="upheld")[0] == 409)
+        s.expect("the new part counts on all sides",
+                 **s.confirm(**first | {"penalty": "1", "days": "30"}),
+                 **dict.fromkeys(("court_day", "bank_day", "party_day", "phone_day"), "2027-01-29"))
+    s.strike_docket_entry("appeal_decision")
+    with s.by_form("settled"):
+        terms = {**dict.fromkeys(("interest", "penalty", "compound", "costs"), "0"),
+                 "principal": "9000",
+                 "instalments": "2027-02-01 4000\n2027-03-01 5000",
+                 "on_default": "其余各期一并到期"}
+        s.expect("as do the terms of a 调解书", **s.confirm(**terms), bank="settlement",
+                 party_day="2027-02-01", phone_day="2027-02-01", bank_day="2027-03-01",
+                 court_day="2027-03-01")
+
+
+def check_retrial(s):
+    def register(number, result="ordinary"):
+        return s.try_add_docket_entry(s.clerk, "accepted", result=result, case_number=number)[0]
+
+    def numbers():
+        s.chain.wait_for_jobs()
+        return {s.judge.ask(s.case)["case_number"], s.visitor.get("suit")[1]["case_number"],
+                s.phone.ask(s.route)["case_number"]}
+
+    early = register(RETRIAL)
+    s.add_docket_entry("appeal_decision", result="remanded")
+    check("only a retrial in ordinary procedure takes a new number",
+          [early, register(RETRIAL, "simple"), register(s.number), register("九百"),
+           register(RETRIAL)]
+          == [400] * 4 + [200] and numbers() == {RETRIAL})
+    s.strike_docket_entry("accepted")
+    check("which can be struck", numbers() == {s.number})
+    s.report("程序转换", procedure="普通程序", number=RETRIAL)
+    s.visitor = s.sign_in_party(s.him, s.defendant_details(s.him)["number"])
+    check("the case system can report it, and the old one still signs in", numbers() == {RETRIAL})
+    s.decide("重审以后还钱。")
+    s.serve("final_served")
+    s.expect("the retrial's judgment starts afresh", **NO_SUMS, court="judged", bank="judged",
+             party="judged", bank_appeal=None, bank_rights={"limitation"})
+    s.serve("decision_served")
+    sums = s.confirm(penalty="2")
+    s.expect("and has its own sums and periods", **sums, party="may_appeal",
+             bank_appeal="2027-01-14")
+    check("both sides can appeal against it", s.bank_may_appeal()
+          and s.visitor.submit("appeal", relief="改判", text="不服")[0] == 200)
+    s.add_docket_entry("sent_up")
+    s.expect("that appeal is pending", court="appeal", bank="appeal",
+             phone_ground="judgment_appealed")
+    with s.by_form("upheld"):
+        s.expect("and has a result", **sums, bank="paying", bank_day="2027-01-11")
+
+
+def main():
+    with Consortium() as chain:
+        s = Suit(chain)
+        sums = check_correction(s, check_striking(s))
+        s.add_docket_entry("appeal", party=s.other)
+        s.add_docket_entry("sent_up")
+        s.expect("nothing is due while another defendant's appeal is pending", party_appealed=True,
+                 phone_ground="judgment_appealed", bank="appeal")
+        s.report("二审裁判", result="准许撤回上诉")
+        s.expect("its withdrawal leaves the judgment", **sums, party_appealed=None, court="judged",
+                 phone_ground="judgment", bank="judged")
+        s.strike_docket_entry("appeal_withdrawn")
+        check_results(s, sums)
+        check_new_parts(s)
+        check_retrial(s)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
