@@ -71,8 +71,7 @@ void        case_with_defendants_fini(
 void case_set_user_time_and_database(struct case_with_defendants      *c,
                                      const struct court_staff_context *d);
 
-/* Whether the suit is pending or may still be appealed. Until it ends, access codes work and agents
- * can be appointed. */
+/* Whether the suit is pending or may still be appealed. Until it ends, agents can be appointed. */
 bool case_is_pending_or_appealable(const struct case_with_defendants *c);
 
 /* Returns the defendant at this position among the participants, or NULL. The functions below that

@@ -24,7 +24,7 @@ enum { NUMBER_SIZE = 72 };
 #define NO_TICKET "身份核验已过期：请重新输入案号并核验身份"
 #define NO_CODE                                                                                    \
     "案号、证件号码或访问码有误：请核对。"                                       \
-    "连续输错 5 次或案件终结后，访问码失效，请联系法院或拨打 12368"
+    "连续输错 5 次后，访问码失效，请联系法院或拨打 12368"
 
 struct hash party_id_number_hash(const struct court *c, struct bytes id_number)
 {
@@ -110,9 +110,7 @@ static enum event_refusal grant_access_to_defendant(struct party_session        
     char number[NUMBER_SIZE] = "";
     for (size_t i = 0; i + 1 < sizeof number && d->id_number[i] != 0; i++)
         number[i] = (char)toupper((unsigned char)d->id_number[i]);
-    const struct loan_or_case_party  party = {.id_number = bytes_str(number),
-                                              .is_closed =
-                                                  !case_is_pending_or_appealable(&v->party_case)};
+    const struct loan_or_case_party  party = {.id_number = bytes_str(number)};
     const struct party_sign_in_event e = {ENTRY_OPEN_SESSION,
                                           .by = {.at = v->party_case.desk.now, .role = ROLE_TIMER}};
     struct authorised_agent          agents[PARTY_AGENTS_MAX];
@@ -268,8 +266,6 @@ enum gz_err party_access_code_issue(const struct court_staff_context      *d,
     DB_BEGIN(d->db);
     TRY(defendant_action_load_case(d, o, &c, &defendant, why));
     const struct party_agent *agent = party_agent_find(defendant, o->agent_id);
-    if (!case_is_pending_or_appealable(&c))
-        return refuse(why, GZ_CONFLICT, "本案已终结，不能再发放访问码");
     if (o->agent_id != 0 && (agent == NULL || !party_agent_may_act(agent, c.decoded.today)))
         return refuse(why, GZ_CONFLICT, "该代理人尚未通过审核，或委托已经终止");
     const char *number = agent != NULL ? agent->id_number : defendant->id_number;

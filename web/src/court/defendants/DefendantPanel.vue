@@ -42,8 +42,8 @@ const hasPermissionInCase = (permission: string) => mayActInCase(props.courtCase
 const hasPermissionInOpenCase = (permission: string) =>
   hasPermissionInCase(permission) && !props.defendant.is_closed
 /**
- * Whether the user may register or approve a defendant's agent, or issue an access code. A closed
- * case does not rule this out, because a defendant also needs an agent and a code to appeal.
+ * Whether the user may register or approve a defendant's agent. A closed case does not rule this
+ * out, because a defendant may need an agent to appeal.
  */
 const canGrantCaseAccess = (permission: string) =>
   hasPermissionInCase(permission) && props.defendant.takes_agents
@@ -87,7 +87,7 @@ const submittedDocumentUrl = (documentNumber: number, part?: string) =>
           @click="$emit('open', 'paper')"
           >录入纸质材料</el-button
         >
-        <el-button v-if="canGrantCaseAccess('desk.pass')" @click="$emit('open', 'code')"
+        <el-button v-if="hasPermissionInCase('desk.pass')" @click="$emit('open', 'code')"
           >发放访问码</el-button
         >
         <el-button v-if="canGrantCaseAccess('agent.enter')" @click="$emit('open', 'agent')"
@@ -190,7 +190,7 @@ const submittedDocumentUrl = (documentNumber: number, part?: string) =>
               :order="{ act: 'allow', agent: a.id }"
             />
             <el-button
-              v-if="canGrantCaseAccess('desk.pass') && a.state === 'live'"
+              v-if="hasPermissionInCase('desk.pass') && a.state === 'live'"
               size="small"
               @click="$emit('open', 'code', a)"
               >发放访问码</el-button
