@@ -84,6 +84,9 @@ def check_concessions(case, guarantor):
     check("a notice that did not arrive is a disputed issue",
           "否认原告的通知于2026年10月24日送达" in text and said["topic-3"]["stance"] == "objects"
           and said["topic-3"]["objections"][0]["what"] == "提前到期通知的送达", said)
+    shown, text, said = answer(facts | {5: "no", 14: "yes", 6: "yes"})
+    check("he concedes no sum after he has disputed the repayments", shown == ["B3"]
+          and "对本金有无异议无□有□" in text and said["topic-6"]["stance"] != "agrees", said)
     shown, text, said = answer(facts | {14: "yes", 6: "yes", 16: "no"})
     check("the claims that he accepts are listed before he signs, and ticked",
           shown == ["B1", "B2", "B3", "B8"] and "解除合同有无异议无☑有□" in text

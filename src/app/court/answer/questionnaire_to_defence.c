@@ -57,14 +57,11 @@ static enum gz_err apply_reply_to_complaint_rows(const struct defence_question *
 static enum gz_err apply_reply_to_defence(const struct defence_question *q, const json_t *reply,
                                           json_t *answer, struct buf *why)
 {
-    const bool is_yes = json_member_is(reply, "choice", "yes");
-    const bool is_unsure = json_member_is(reply, "choice", "unsure");
-    if (!is_yes && !is_unsure && !json_member_is(reply, "choice", "no"))
+    const char *choice = json_member_str(reply, "choice");
+    const bool  is_yes = strcmp(choice, "yes") == 0, is_unsure = strcmp(choice, "unsure") == 0;
+    if (!is_yes && !is_unsure && strcmp(choice, "no") != 0)
         return reject_questionnaire_reply(q, "的回答无法识别：请重新选择", why);
-    if (q->subject == QUESTION_MEDIATION)
-        return json_object_set(answer, "mediation", json_object_get(reply, "choice")) == 0
-                   ? GZ_OK
-                   : GZ_MEMORY;
+    if (q->subject == QUESTION_MEDIATION) return json_put(answer, "mediation", json_string(choice));
     if (is_unsure) return GZ_OK;
     if (is_yes && !json_member_is(reply, "claim", q->full_bank_statement))
         return refuse_all(why, GZ_CONFLICT, "银行在“", q->text,
@@ -75,20 +72,37 @@ static enum gz_err apply_reply_to_defence(const struct defence_question *q, cons
     return json_put(answer, q->subject == QUESTION_NOTICE ? "notice" : "other", row);
 }
 
-/* Removes a defendant's admission of an amount if the defendant has not admitted the claim on which
- * it rests. For example, admitting the total would otherwise concede the loan's acceleration (row
- * B3) and the costs (row B5). */
-static void drop_sums_admitted_without_their_claims(const struct defence_questionnaire *q,
-                                                    json_t                             *answer)
+static bool is_denial(const json_t *replies, const char *key)
 {
+    return json_is_false(json_object_get(json_object_get(replies, key), "agrees"));
+}
+
+/* Removes the concession of a claim that rests on a fact which the defendant denies, or on a claim
+ * which he has not conceded. For example, the total (B8) includes the costs (B5), and is wrong if a
+ * repayment is missing (D8). A claim comes after those on which it rests. */
+static void drop_unfounded_concessions(const struct defence_questionnaire *q, json_t *answer)
+{
+    static const char *const contract[] = {"D1", "D2", NULL};
+    static const char *const breach[] = {"D1", "D2", "D4", "D7", "D9", NULL};
+    static const char *const security[] = {"D1",  "D2",  "D10", "D11", "D12",
+                                           "D13", "D14", "D15", "D16", NULL};
+    static const char *const debt[] = {"D1", "D2", "D3", "D4",     "D5",    "D6",
+                                       "D7", "D8", "D9", "notice", "other", NULL};
     static const struct {
-        const char *row, *rests_on;
-    } pairs[] = {{"B1", "B3"}, {"B2", "B3"}, {"B8", "B3"}, {"B8", "B5"}};
-    for (size_t i = 0; i < COUNT_OF(pairs); i++)
-        if (q->bank_statements[defence_find_complaint_row_index(pairs[i].rests_on)] != NULL &&
-            !defence_json_admits_complaint_row(answer, pairs[i].rests_on) &&
-            defence_json_admits_complaint_row(answer, pairs[i].row))
-            (void)json_object_del(json_object_get(answer, "rows"), pairs[i].row);
+        const char *row, *const *facts, *claims[3];
+    } grounds[] = {{"B3", breach, {0}},  {"B4", security, {0}}, {"B5", contract, {0}},
+                   {"B1", debt, {"B3"}}, {"B2", debt, {"B3"}},  {"B8", debt, {"B3", "B5"}}};
+    json_t *rows = json_object_get(answer, "rows");
+    for (size_t i = 0; i < COUNT_OF(grounds); i++) {
+        bool is_open = false;
+        for (const char *const *fact = grounds[i].facts; *fact != NULL; fact++)
+            is_open |= is_denial(rows, *fact) || is_denial(answer, *fact);
+        for (const char *const *claim = grounds[i].claims; *claim != NULL; claim++)
+            is_open |= q->bank_statements[defence_find_complaint_row_index(*claim)] != NULL &&
+                       !defence_json_admits_complaint_row(answer, *claim);
+        if (is_open && defence_json_admits_complaint_row(answer, grounds[i].row))
+            (void)json_object_del(rows, grounds[i].row);
+    }
 }
 
 enum gz_err defence_from_questionnaire_replies(const struct defence_questionnaire *q, json_t *input,
@@ -118,7 +132,7 @@ enum gz_err defence_from_questionnaire_replies(const struct defence_questionnair
             return reject_questionnaire_reply(NULL, "含有本案没有的问题：请刷新页面后重试", why);
         TRY(apply_reply_to_defence(question, reply, answer, why));
     }
-    drop_sums_admitted_without_their_claims(q, answer);
+    drop_unfounded_concessions(q, answer);
     *out = json_incref(answer);
     return GZ_OK;
 }

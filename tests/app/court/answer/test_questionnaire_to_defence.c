@@ -65,9 +65,17 @@ static enum defence_stance expected_stance(const enum defence_stance *said, cons
 {
     size_t i = 0;
     while (!ticks(i, row)) i++;
-    const bool rests_on_open_claim = said[ACCELERATION] != DEFENCE_AGREES ||
-                                     (strcmp(row, "B8") == 0 && said[COSTS] != DEFENCE_AGREES);
-    return i == SUMS && said[i] == DEFENCE_AGREES && rests_on_open_claim ? DEFENCE_SILENT : said[i];
+    /* For each claim, the numbers of the questions whose denial leaves it open. */
+    static const char *const grounds[COUNT_OF(table)] = {" 1 3 10 ", " 1 ", " 1 2 3 4 5 8 10 11 ",
+                                                         " 1 7 12 13 "};
+    bool                     is_open = i == SUMS && (said[ACCELERATION] != DEFENCE_AGREES ||
+                                 (strcmp(row, "B8") == 0 && said[COSTS] != DEFENCE_AGREES));
+    for (size_t fact = 0; grounds[i] != NULL && fact < COUNT_OF(table); fact++) {
+        char word[8];
+        (void)snprintf(word, sizeof word, " %s ", table[fact].number);
+        is_open |= said[fact] == DEFENCE_OBJECTS && strstr(grounds[i], word) != NULL;
+    }
+    return said[i] == DEFENCE_AGREES && is_open ? DEFENCE_SILENT : said[i];
 }
 
 static void assert_combination(const struct defence_questionnaire *q,
