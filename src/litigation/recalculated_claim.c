@@ -266,7 +266,8 @@ static enum gz_err recalculate_claim_from_json(struct bytes              claim_j
     struct claim_recalculation_state r = *(const struct claim_recalculation_state *)ctx;
     *r.out = (struct recalculated_claim){.facts = *r.facts, .claimed = *r.claimed};
     TRY(claim_input_decode(claim_json, errors, &r.in));
-    r.claim_cutoff = r.found_cutoff = claim_cutoff_date(&r.in, r.in.notes);
+    r.claim_cutoff = claim_cutoff_date(&r.in, r.in.notes);
+    r.found_cutoff = later_date(r.claim_cutoff, r.facts->cutoff);
     r.out->claimed_until = r.out->counted_until = add_days(r.claim_cutoff, -1);
     TRY(apply_judge_findings_to_loan_notes(&r, errors->arena));
     TRY(apply_judge_findings_to_costs(&r, errors->arena));

@@ -25,6 +25,8 @@ struct judge_findings_of_fact {
      * complaint's. If the judge rejected it: the last due date of the instalments to award (year 0:
      * none). */
     struct date                   due_on;
+    /* The first day without interest, for a settlement that counts further than the complaint. */
+    struct date                   cutoff;
 };
 
 /* The amounts that the complaint asks for, with interest up to its last calculated day. */

@@ -23,7 +23,9 @@ static enum gz_err deduct_recorded_repayments(const struct case_award_calculatio
         if (++n <= FOUND_REPAYMENTS_MAX && r->ruling != REPAYMENT_COUNTED)
             facts.repayments[facts.repayments_n++] = r->paid;
     }
-    if (n == 0 || n > FOUND_REPAYMENTS_MAX || a->calculation_input.n == 0) return GZ_OK;
+    if (last_day != 0) facts.cutoff = date_of_days(last_day + 1);
+    if ((n == 0 && last_day == 0) || n > FOUND_REPAYMENTS_MAX || a->calculation_input.n == 0)
+        return GZ_OK;
     TRY(claim_recalculate_with_findings(buf_bytes(&a->calculation_input), &a->claim.claimed, &facts,
                                         &rest));
     /* Keep the original claim if part of the principal is not due yet. A recalculation would drop
@@ -42,7 +44,7 @@ enum gz_err remaining_claim_calculate(const struct decoded_suit *c, int32_t last
     *out = (struct remaining_claim){0};
     bool is_held = false;
     TRY(loan_evidence_is_held(c->desk->db, c->suit->id, &is_held));
-    if (!is_held) return GZ_OK;
+    if (!is_held && last_day == 0) return GZ_OK;
     TRY(dispute_load(&contest, c->desk, c->suit->id));
     TRY(case_award_calculate(&contest, &award));
     return deduct_recorded_repayments(&award, last_day, out);

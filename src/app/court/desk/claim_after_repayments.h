@@ -9,14 +9,13 @@ struct remaining_claim {
     /* Totals of the repayments, indexed by kind: omitted, later, or uncounted and adopted. */
     struct repayment_total totals[REPAYMENT_UNCOUNTED + 1];
     size_t undecided_n; /* uncounted repayments without a ruling, which are not deducted */
-    /* Whether repayments were deducted from the claim. False if there are none to deduct, or if the
-     * remainder cannot be calculated. */
+    /* False if there is nothing to count, or if the remainder cannot be calculated. */
     bool   is_deducted;
     struct claim_payment_split remaining_amounts;
     struct date                counted_until;
 };
-/* Deducts from the claim the recorded repayments up to `last_day` (in days since 1970), or all of
- * them if it is 0. Costs only one query if the plaintiff has not submitted the loan's full
- * records. */
+/* Counts the recorded repayments and the interest up to `last_day` (in days since 1970). If it is
+ * 0, deducts all repayments, which costs only one query if the plaintiff has not submitted the
+ * loan's full records. */
 enum gz_err remaining_claim_calculate(const struct decoded_suit *c, int32_t last_day,
                                       struct remaining_claim *out);

@@ -1,5 +1,6 @@
 #include "app/court/desk/mediation_orders.h"
 
+#include "app/court/desk/ancillary_orders.h"
 #include "app/court/desk/judgment_draft_pleadings.h"
 #include "app/court/filing/settlement_request_filing.h"
 #include "base/wiped_buf.h"
@@ -110,6 +111,18 @@ static void fill_late_payment_terms(struct memory_pool *pool, const struct opera
     if (p->late_from != 0) t->late_from = date_of_days(p->late_from);
 }
 
+/* LAW 民法典#392, #700. A part that an older release compared was printed without the recourse. */
+static bool prints_recourse(const struct case_with_defendants *c, const struct operative_part *p,
+                            const struct liable_party *party)
+{
+    const struct filed_suit_defendant_view suit =
+        case_data_for_defence_form(c, party->party_number);
+    const char *role = filed_suit_defendant_role(&suit);
+    return (p->is_text_compared || !p->is_compared) && party->liability > LIABLE_NONE &&
+           !ancillary_orders_capacity(c, party).is_debtor &&
+           (strcmp(role, "guarantor") == 0 || strcmp(role, "owner") == 0);
+}
+
 /* Lists the liable parties for the draft mediation statement. The parties with the most direct
  * liability are named as paying the instalments: for example, the guarantors if the borrower is not
  * sued. */
@@ -123,6 +136,8 @@ static enum gz_err fill_liable_parties(struct memory_pool                *pool,
     POOL_EACH(one, p->liable) {
         DEFER(wiped_buf_fini) struct buf clause = {0};
         TRY(liable_party_append_liability_text(*one, &clause));
+        if (prints_recourse(c, p, one))
+            TRY(buf_add_str(&clause, "，其承担责任后，有权向借款人追偿"));
         const struct draft_list_item party = {
             draft_party_label(pool, c, one->party_number),
             .text = bytes_str(pool_copy_string(pool, buf_bytes(&clause)))};

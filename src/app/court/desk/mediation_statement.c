@@ -8,6 +8,7 @@
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "litigation/loan_event.h"
+#include "litigation/recalculated_claim.h"
 
 #define BY_SERVICE    "各方签收调解书后生效"
 #define BY_TRANSCRIPT "各方已在笔录上签名，本院确认后即生效"
@@ -121,6 +122,19 @@ static enum gz_err warn_of_uncounted_repayments(const struct decoded_suit      *
                                     rest.undecided_n));
 }
 
+/* A plan names only its principal and its total, so the other items are the court's calculation. */
+static enum gz_err warn_of_assumed_split(const struct decoded_suit   *c,
+                                         const struct operative_part *plan, json_t *warnings)
+{
+    struct remaining_claim rest;
+    TRY(remaining_claim_calculate(c, plan->counted_until, &rest));
+    if (rest.is_deducted &&
+        claim_payment_split_total(rest.remaining_amounts) == settlement_instalments_total_fen(plan))
+        return GZ_OK;
+    return json_append(warnings, json_string("方案的总额与本院重算的欠款不同，或者无法重算："
+                                             "预填的利息、罚息和复利由总额倒推，请核对。"));
+}
+
 enum gz_err mediation_statement_prefilled_form(const struct case_with_defendants *court_case,
                                                json_t                           **out)
 {
@@ -136,6 +150,7 @@ enum gz_err mediation_statement_prefilled_form(const struct case_with_defendants
     if (json_array_extend(form.fields, terms.fields) != 0) return GZ_MEMORY;
     DEFER(json_unref) json_t *warnings = mediation_form_warnings_json(c, &s);
     TRY(warn_of_uncounted_repayments(c, &s, warnings));
+    if (settlement_filing_offers_plan(&s)) TRY(warn_of_assumed_split(c, &s.plan.terms, warnings));
     return json_assign_or_fail_if_null(out, JSON_OBJECT_OF(PUT("fields", json_incref(form.fields)),
                                                            PUT("warnings", json_incref(warnings))));
 }

@@ -1,5 +1,21 @@
 #include "app/litigation/judged/court_settlement_from_plan.h"
 
+/* Replaces the complaint's interest with that of the plan's notes on its cut-off day. */
+static enum gz_err count_interest_to_cutoff(const struct litigation_context *l, int64_t loan_id,
+                                            const struct agreed_repayment_plan *plan,
+                                            struct awarded_sums                *sums)
+{
+    DEFER(loan_history_free) struct loan_history *then = NULL;
+    TRY(loan_history_read(l, loan_id, date_of_days(plan->cut_off_day + 1), &then));
+    sums->interest = sums->compound = 0;
+    POOL_EACH(note, then->notes) {
+        if (!identifier_list_contains(plan->notes, bytes_str(note->key))) continue;
+        sums->interest += note->overdue.interest;
+        sums->compound += note->overdue.compound;
+    }
+    return GZ_OK;
+}
+
 enum gz_err court_settlement_terms_from_agreed_plan(const struct litigation_context *l,
                                                     int64_t                          loan_id,
                                                     const struct loan_history       *history,
@@ -29,6 +45,8 @@ enum gz_err court_settlement_terms_from_agreed_plan(const struct litigation_cont
     p->counted_until = history->plan.cut_off_day;
     claimed.principal = history->plan.overdue_principal;
     claimed.fee = 0;
+    if (d->decided_on.year != 0)
+        TRY(count_interest_to_cutoff(l, loan_id, &history->plan, &claimed));
     p->sums = split_total_into_awarded_sums(money_fen(plan.sum), claimed);
     const struct dated_sums dues = settlement_offer_instalments(&plan, days);
     POOL_EACH(one, dues) POOL_APPEND(&d->pool, p->instalments, one);
