@@ -28,6 +28,7 @@ enum file_view_kind file_view_requested_kind(enum route_listener        listener
         return FILE_VIEW_NONE;
     if (strcmp(view, "facts") == 0) return FILE_VIEW_INFO;
     if (strcmp(view, "page") == 0) return FILE_VIEW_PAGE;
+    if (strcmp(view, "text") == 0) return FILE_VIEW_TEXT;
     return strcmp(view, "download") == 0 ? FILE_VIEW_DOWNLOAD : FILE_VIEW_UNKNOWN;
 }
 
@@ -88,6 +89,21 @@ static enum gz_err reply_with_pdf_page_image(struct page_call *call)
     return buf_add(&reply->body, buf_bytes(&jpeg));
 }
 
+static enum gz_err reply_with_pdf_text(struct page_call *call)
+{
+    struct http_reply               *reply = call->reply;
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    if (!is_pdf_reply(reply))
+        return refuse(&call->why, GZ_MALFORMED, "这个文件不是 PDF，读不出文字。");
+    const enum gz_err e = pdf_tool_extract_paragraphs(buf_bytes(&reply->body), &text);
+    if (e == GZ_MALFORMED || e == GZ_LIMIT)
+        return refuse(&call->why, e, "这个文件太长或者已经损坏，读不出文字。请保存文件后再打开。");
+    if (e != GZ_OK) return refuse(&call->why, GZ_BUSY, "现在读不出文字。请再试一次。");
+    buf_fini(&reply->body);
+    reply->content_type = "text/plain; charset=utf-8";
+    return buf_add(&reply->body, buf_bytes(&text));
+}
+
 /* The page is 0 if no orders can be read. */
 static enum gz_err reply_with_orders_position(struct http_reply *reply)
 {
@@ -118,9 +134,10 @@ static enum gz_err reply_with_file_info_image_or_download(const struct file_view
 {
     if (v->kind == FILE_VIEW_INFO) return reply_with_file_info(v, call);
     if (v->kind == FILE_VIEW_PAGE) return reply_with_pdf_page_image(call);
+    if (v->kind == FILE_VIEW_TEXT) return reply_with_pdf_text(call);
     if (v->kind == FILE_VIEW_ORDERS) return reply_with_orders_position(call->reply);
     if (v->kind == FILE_VIEW_DOWNLOAD) return mark_reply_as_attachment(call);
-    return refuse(&call->why, GZ_MALFORMED, "查看方式（view）须是 facts、page 或 download。");
+    return refuse(&call->why, GZ_MALFORMED, "查看方式（view）须是 facts、page、text 或 download。");
 }
 
 enum gz_err file_view_convert_reply_as_requested(const struct file_view_request *v,

@@ -4,6 +4,7 @@
  *
  *   ?view=facts&name=TITLE: the type, name and number of pages, and a download token
  *   ?view=page&page=N: that page of a PDF, as a JPEG
+ *   ?view=text: the text of a PDF
  *   ?view=download&name=TITLE&token=TOKEN: the file as an attachment, without a cookie
  *
  * The route's handler and access check run for each view. The handler must put the file into the
@@ -16,6 +17,7 @@ enum file_view_kind {
     FILE_VIEW_NONE,
     FILE_VIEW_INFO,
     FILE_VIEW_PAGE,
+    FILE_VIEW_TEXT,
     FILE_VIEW_ORDERS,
     FILE_VIEW_DOWNLOAD,
     FILE_VIEW_UNKNOWN

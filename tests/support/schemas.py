@@ -135,7 +135,7 @@ class Api:
         operation = self.operation(method, target.partition("?")[0])
         if operation is None and not may_be_unknown:
             return ["the route is not described"]
-        if operation and re.search("[?&]view=(facts|page|download)(&|$)", target):
+        if operation and re.search("[?&]view=(facts|page|text|download)(&|$)", target):
             operation = file_view_operation()
         responses = operation["responses"] if operation else self.unknown_route_responses()
         response = responses.get(str(status), responses.get("default") if status >= 400 else None)
@@ -212,7 +212,7 @@ PROBLEM = {"content": {"application/problem+json": {
 @functools.cache
 def file_view_operation() -> Any:
     """Returns the OpenAPI operation that applies when a request for a file has `view=facts`,
-    `view=page` or `view=download` in its query."""
+    `view=page`, `view=text` or `view=download` in its query."""
     return json.loads((DOCUMENTS / "file-views.json").read_bytes())["paths"]["/{file}"]["get"]
 
 

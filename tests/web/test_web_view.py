@@ -88,7 +88,7 @@ def check_pictures(case, keeper, ledger):
         keeper.get(f"{poster}&view=page&page=1")[1])).size == (1754, 1754))
     case.add_docket_entry("clerk", "served", party=3)
     guarantor = case.page.sign_in_defendant(case.number, GUARANTOR)
-    for view in ("facts", "page&page=1"):
+    for view in ("facts", "page&page=1", "text"):
         asked = [(DefendantClient(keeper.port), ledger), (guarantor, ledger),
                  (keeper, "suit/evidence/3?place=2")]
         codes = [who.get(f"{path}&view={view}")[0] for who, path in asked]

@@ -30,7 +30,7 @@ export const checkAnswer = (method, url, status, contentType, body) => {
   const side = path.match(PAGE_API)[1] ?? (courts.has(origin) ? 'court' : 'bank')
   const type = (contentType ?? '').split(';')[0]
   const answer = { side, method, path, status, type, body, isUnknown: unknownPaths.has(path) }
-  const isView = ['facts', 'page', 'download'].includes(searchParams.get('view'))
+  const isView = ['facts', 'page', 'text', 'download'].includes(searchParams.get('view'))
   const faults = faultsOf({ ...answer, isView })
   const log = process.env.GUZHENG_ANSWERS_LOG
   if (faults.length && log)

@@ -65,3 +65,17 @@ export const checkPhone = async (page, name) => {
     assert.deepEqual(await page.evaluate(clippedAt, ['100%', '200%']), [], name)
   }
 }
+
+/** Returns a paper's text as the viewer shows it. Enlarged at 360 px, it must still wrap. */
+export const readAsText = async (page, button, name) => {
+  await page.setViewportSize({ width: 360, height: 844 })
+  await tap(page, button)
+  await tap(viewerOf(page), '看文字')
+  const article = viewerOf(page).getByRole('article')
+  const text = await article.innerText()
+  await tap(viewerOf(page), '放大')
+  assert.ok(await article.evaluate((box) => box.parentElement.scrollWidth <= 360))
+  await checkPhone(page, `text-${name}`)
+  await closeViewer(page)
+  return text
+}

@@ -88,6 +88,8 @@ const defendant = () => {
     assert.equal((await last.boundingBox()).width, 1080)
     assert.ok(!drawn.includes('6'), 'the reader keeps his place')
     await look('enlarged')
+    await tap(page, '看文字')
+    await sees(page, '这一页读不出文字')
   })
 
   test('it is saved under its name, and the back key returns to the page', async () => {

@@ -227,15 +227,27 @@ enum gz_err pdf_tool_render_at_size(struct bytes file, unsigned page, unsigned s
     return pix == NULL && errno == ENOMEM ? GZ_MEMORY : picture_replace_image(out, pix);
 }
 
+static enum gz_err extract_words(struct bytes file, struct buf *xhtml)
+{
+    static const char *const arguments[] = {"pdftotext", "-bbox",     "-raw", "-enc",
+                                            "UTF-8",     "/dev/fd/3", "-",    NULL};
+    TRY(tool_spawn_and_wait(file, &(struct tool_command){arguments, &for_requests, TEXT_BYTES_MAX},
+                            xhtml));
+    return buf_add_byte(xhtml, 0);
+}
+
 enum gz_err pdf_tool_extract_plain_text(struct bytes file, struct buf *out)
 {
-    static const char *const         arguments[] = {"pdftotext", "-bbox",     "-raw", "-enc",
-                                                    "UTF-8",     "/dev/fd/3", "-",    NULL};
     DEFER(wiped_buf_fini) struct buf xhtml = {0};
-    TRY(tool_spawn_and_wait(file, &(struct tool_command){arguments, &for_requests, TEXT_BYTES_MAX},
-                            &xhtml));
-    TRY(buf_add_byte(&xhtml, 0));
+    TRY(extract_words(file, &xhtml));
     return printed_lines_read((const char *)xhtml.p, out);
+}
+
+enum gz_err pdf_tool_extract_paragraphs(struct bytes file, struct buf *out)
+{
+    DEFER(wiped_buf_fini) struct buf xhtml = {0};
+    TRY(extract_words(file, &xhtml));
+    return printed_lines_read_paragraphs((const char *)xhtml.p, out);
 }
 
 enum gz_err pdf_tool_extract_drawn_text(struct bytes file, struct buf *out)

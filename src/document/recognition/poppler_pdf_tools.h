@@ -28,6 +28,8 @@ enum gz_err pdf_tool_render_jpeg_with_short_timeout(struct bytes file, unsigned 
  * bottom, and a form feed after each page. Overprinted characters come once, diagonal text is left
  * out, and look-alikes such as Kangxi radicals become the usual characters. */
 enum gz_err pdf_tool_extract_plain_text(struct bytes file, struct buf *out);
+/* Does the same with one line for each paragraph, for a page that wraps the text itself. */
+enum gz_err pdf_tool_extract_paragraphs(struct bytes file, struct buf *out);
 /* Appends the text in the order of drawing, with a form feed after each page. This suits only our
  * own PDFs, where it keeps the lines of a table's cell together. */
 enum gz_err pdf_tool_extract_drawn_text(struct bytes file, struct buf *out);

@@ -157,10 +157,9 @@ static size_t overprinted_length(const struct printed_word *before, const struct
     return length;
 }
 
-static enum gz_err add_line(struct printed_word *words, size_t n, struct buf *out)
+static enum gz_err add_line(const struct printed_word *words, size_t n, struct buf *out)
 {
     const struct printed_word *before = NULL;
-    qsort(words, n, sizeof *words, compare_words_rightwards);
     for (const struct printed_word *w = words; w < words + n; w++) {
         const size_t repeated = before == NULL ? 0 : overprinted_length(before, w);
         if (repeated == w->text.n) continue;
@@ -169,24 +168,61 @@ static enum gz_err add_line(struct printed_word *words, size_t n, struct buf *ou
         TRY(add_word(bytes_slice(w->text, repeated, w->text.n), out));
         before = w;
     }
-    return buf_add_byte(out, '\n');
+    return GZ_OK;
 }
 
-static enum gz_err add_page(struct printed_word *words, size_t n, struct buf *out)
+enum text_layout { AS_LINES, AS_PARAGRAPHS, AS_DRAWN_PARAGRAPHS };
+
+/* Whether the line of `n` words fills the page up to `margin`, and goes on with `next`. A table's
+ * row does not, and two figures are never joined. */
+static bool is_wrapped(const struct printed_word *line, size_t n, const struct printed_word *next,
+                       double margin)
 {
-    n = drop_diagonal_words(words, n);
-    if (n > 0) qsort(words, n, sizeof *words, compare_words_downwards);
-    for (size_t first = 0, end = 1; end <= n; end++) {
-        const struct printed_word *last = &words[end - 1], *next = last + 1;
-        if (end < n && next->middle - last->middle < line_gap * fmin(last->height, next->height))
-            continue;
-        TRY(add_line(words + first, end - first, out));
-        first = end;
-    }
-    return buf_add_byte(out, '\f');
+    const struct printed_word *last = &line[n - 1];
+    const double               size = last->height, indent = line->left - next->left,
+                 drop = next->middle - last->middle;
+    for (size_t i = 1; i < n; i++)
+        if (line[i].left - line[i - 1].right > size) return false;
+    if (last->text.n == 0 || bytes_ends(last->text, BYTES_LIT("。")) ||
+        (last->text.p[last->text.n - 1] < 0x80 && next->text.p[0] < 0x80))
+        return false;
+    /* A figure moves to the next line whole, and leaves more room than a character. */
+    const double room =
+        size * (1 + 0.4 * (double)strspn((const char *)next->text.p, "0123456789,."));
+    return last->right > margin - room && indent > -size && indent < 3 * size && drop > 0 &&
+           drop < 3 * size;
 }
 
-enum gz_err printed_lines_read(const char *xhtml, struct buf *out)
+static size_t count_line_words(const struct printed_word *words, size_t n)
+{
+    size_t end = 1;
+    while (end < n && fabs(words[end].middle - words[end - 1].middle) <
+                          line_gap * fmin(words[end - 1].height, words[end].height))
+        end++;
+    return end;
+}
+
+static enum gz_err add_page(struct printed_word *words, size_t n, enum text_layout layout,
+                            struct buf *out)
+{
+    double margin = 0;
+    n = drop_diagonal_words(words, n);
+    if (n > 0 && layout != AS_DRAWN_PARAGRAPHS)
+        qsort(words, n, sizeof *words, compare_words_downwards);
+    for (size_t i = 0; i < n; i++) margin = fmax(margin, words[i].right);
+    for (size_t first = 0, before = 0; first < n; first += before) {
+        struct printed_word *line = words + first;
+        const size_t         length = count_line_words(line, n - first);
+        qsort(line, length, sizeof *line, compare_words_rightwards);
+        if (first > 0 && (layout == AS_LINES || !is_wrapped(line - before, before, line, margin)))
+            TRY(buf_add_byte(out, '\n'));
+        TRY(add_line(line, length, out));
+        before = length;
+    }
+    return buf_add_str(out, n > 0 ? "\n\f" : "\f");
+}
+
+static enum gz_err read_pages(const char *xhtml, enum text_layout layout, struct buf *out)
 {
     DEFER(buf_fini) struct buf words = {0};
     struct printed_word        word;
@@ -195,9 +231,23 @@ enum gz_err printed_lines_read(const char *xhtml, struct buf *out)
             TRY(read_word(at, &word));
             TRY(buf_add(&words, (struct bytes){(const uint8_t *)&word, sizeof word}));
         } else if (strncmp(at, "</page>", strlen("</page>")) == 0) {
-            TRY(add_page((void *)words.p, words.n / sizeof word, out));
+            TRY(add_page((void *)words.p, words.n / sizeof word, layout, out));
             words.n = 0;
         }
     }
     return GZ_OK;
+}
+
+enum gz_err printed_lines_read(const char *xhtml, struct buf *out)
+{
+    return read_pages(xhtml, AS_LINES, out);
+}
+
+enum gz_err printed_lines_read_paragraphs(const char *xhtml, struct buf *out)
+{
+    /* Cairo draws our PDFs, and the archival ones name no program at all. */
+    const bool is_ours = strstr(xhtml, "content=\"cairo ") != NULL ||
+                         (strstr(xhtml, "<meta name=\"Producer") == NULL &&
+                          strstr(xhtml, "<meta name=\"Creator") == NULL);
+    return read_pages(xhtml, is_ours ? AS_DRAWN_PARAGRAPHS : AS_PARAGRAPHS, out);
 }

@@ -46,6 +46,25 @@ static void lines_are_read_as_printed(void **state)
                 {AT(150, 676), "费用"});
 }
 
+#define WORD(left, top, right, text)                                                               \
+    "<word a=\"" #left "\" b=\"" #top "0\" c=\"" #right "\" d=\"" #top "9\">" text "</word>"
+#define CELLS                                                                                      \
+    WORD(0, 1, 20, "借款")                                                                         \
+    WORD(0, 2, 20, "本金") WORD(50, 1, 90, "尚欠十万") WORD(50, 2, 90, "元，另欠12")               \
+        WORD(50, 3, 60, "34") "</page>"
+
+static void paragraphs_keep_cells_together_and_figures_apart(void **state)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    (void)state;
+    assert_ok(printed_lines_read_paragraphs(CELLS, &text));
+    assert_ok(
+        printed_lines_read_paragraphs("<meta name=\"Creator\" content=\"WPS\"/>" CELLS, &text));
+    assert_ok(buf_add_byte(&text, 0));
+    assert_string_equal((const char *)text.p, "借款\n本金\n尚欠十万元，另欠12\n34\n\f"
+                                              "借款 尚欠十万\n本金 元，另欠12\n34\n\f");
+}
+
 static void overprinted_characters_are_read_once(void **state)
 {
     (void)state;
@@ -91,6 +110,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(lines_are_read_as_printed),
+        cmocka_unit_test(paragraphs_keep_cells_together_and_figures_apart),
         cmocka_unit_test(overprinted_characters_are_read_once),
         cmocka_unit_test(a_watermark_is_left_out_and_italics_are_not),
         cmocka_unit_test(lookalikes_and_entities_become_usual_characters),

@@ -14,6 +14,7 @@ export const fileMetadataUrl = (url: string, title: string): string =>
   appendQuery(url, `view=facts&name=${encodeURIComponent(title)}`)
 export const pageImageUrl = (url: string, page: number): string =>
   appendQuery(url, `view=page&page=${page}`)
+export const fileTextUrl = (url: string): string => appendQuery(url, 'view=text')
 /** Returns a download URL that works without a cookie. A public file needs no token either. */
 export const downloadUrl = (url: string, title: string, token?: string): string =>
   appendQuery(

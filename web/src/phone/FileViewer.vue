@@ -5,8 +5,9 @@ import { isSignInShown } from '../common/session'
 import { fetchFileMetadata, isPhoto, startDownload, type StartedDownload } from './file-download'
 import { useLazyPageImages } from './file-page-images'
 import DownloadHint from './DownloadHint.vue'
+import FileText from './FileText.vue'
 
-/** A full-screen viewer that shows a document's pages as images. The phone's back key closes it. */
+/** A full-screen viewer of a document's pages, as images or text. The phone's back key closes it. */
 const { url, title, facts } = defineProps<{ url: string; title: string; facts: FileMetadata }>()
 const emit = defineEmits<{ close: [] }>()
 
@@ -29,6 +30,13 @@ const zoomBy = async (step: number) => {
   zoom.value += step
   await nextTick()
   box.scrollTo(middle * box.scrollWidth - box.clientWidth / 2, top * box.scrollHeight)
+}
+
+const isText = ref(false)
+const toggleText = () => {
+  isText.value = !isText.value
+  sheets.value!.scrollTo(0, 0)
+  sheets.value!.focus()
 }
 
 const saving = shallowRef<StartedDownload>()
@@ -91,13 +99,19 @@ onBeforeUnmount(() => {
       <header>
         <button type="button" @click="goBackInHistory">关闭</button>
         <h2>{{ title }}</h2>
+        <button v-if="facts.pages" type="button" @click="toggleText">
+          {{ isText ? '看原样' : '看文字' }}
+        </button>
       </header>
       <div ref="sheets" class="sheets" tabindex="0" role="group" aria-label="文件内容">
         <p v-if="!count" class="partial" role="alert">
           这个文件无法在本页显示。请保存文件后再打开。
         </p>
+        <FileText v-if="isText" :url="url" :style="{ fontSize: `${75 + 25 * zoom}%` }" />
+        <p v-else-if="facts.pages" class="sr">下面是图片。要朗读，请点上面的“看文字”。</p>
         <figure
           v-for="(page, i) in pages"
+          v-show="!isText"
           :key="i"
           :data-index="i"
           :style="{ width: `${100 * zoom}%` }"
@@ -117,7 +131,7 @@ onBeforeUnmount(() => {
           </div>
           <figcaption class="small">第 {{ i + 1 }} 页，共 {{ count }} 页</figcaption>
         </figure>
-        <p v-if="count > pages.length" class="partial">后面的内容，请保存文件后再看。</p>
+        <p v-if="!isText && count > pages.length" class="partial">后面的内容，请保存文件后再看。</p>
       </div>
       <div class="notes">
         <p v-if="saveError" class="partial" role="alert">{{ saveError }}</p>
@@ -186,6 +200,7 @@ footer button:disabled {
   color: var(--line-strong);
 }
 h2 {
+  flex: 1;
   overflow: hidden;
   padding-right: 16px;
   font-size: var(--body);
