@@ -10,6 +10,8 @@ static const struct {
     [AWARD_ELEMENT_PRINCIPAL_LIMIT] = {"guarantee_principal_limit", "须为金额，如 500000.00"},
     [AWARD_ELEMENT_MONTHS] = {"guarantee_months", "须为 0 至 1200 的月数；未约定的填 0"},
     [AWARD_ELEMENT_HEIRS] = {"heirs", "须为被告的姓名，以顿号分隔；没有的填“无”"},
+    [AWARD_ELEMENT_PAYEE_ACCOUNT] = {"payee_account", "须写明收款的户名、账号和开户行"},
+    [AWARD_ELEMENT_PAYEE_PHONE] = {"payee_phone", "须为被告询问还款事项的电话"},
     [AWARD_ELEMENT_DAY_BASE] = {"day_base", "须为 360 或 365"},
     [AWARD_ELEMENT_NOTICE_DAY] = {"acceleration_notice_date", "须为日期，如 2026-10-24"},
 };
@@ -37,7 +39,9 @@ int64_t award_elements_decode(enum award_element e, struct bytes text)
     struct money sum;
     struct date  day;
     uint64_t     n;
-    if (e == AWARD_ELEMENT_HEIRS) return text.n > 0 ? 0 : -1;
+    if (e == AWARD_ELEMENT_HEIRS || e == AWARD_ELEMENT_PAYEE_ACCOUNT ||
+        e == AWARD_ELEMENT_PAYEE_PHONE)
+        return text.n > 0 ? 0 : -1;
     if (e == AWARD_ELEMENT_LIMIT || e == AWARD_ELEMENT_PRINCIPAL_LIMIT)
         return input_money_decode(text, &sum) ? money_fen(sum) : -1;
     if (e == AWARD_ELEMENT_NOTICE_DAY)

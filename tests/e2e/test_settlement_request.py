@@ -401,6 +401,7 @@ def check_issuing(s, motion, visitors):
                       "原告当庭同意")
     check("their draft says so", "尚未登记原告的同意" in str(docx_paragraphs(s.draft(freed))))
     drafted = "\n".join(docx_paragraphs(s.draft(answers)))
+    check("only the guarantor gets recourse", drafted.count("有权向借款人追偿") == 1, drafted)
     edited = text_to_pdf(drafted.replace("1月20日", "1月21日"))
     s.w.check_refused("an edited day is noticed", s.issue(answers, edited), 400, "与判项不同")
     seen = s.judge.ask(f"{s.case}/mediation/comparison", answers, "paper/1", ("调解书.pdf", edited))
@@ -472,6 +473,34 @@ def check_example(s):
     check("it is in force on 15 January, and every side gives the same next instalment",
           {(one["on"], one["amount"]) for one in shown} == {NEXT} and debt["pay_by"] == NEXT[0]
           and page["decision"]["force_on"] == debt["effective_on"] == "2026-01-15", (shown, debt))
+    fees = [one["judgment"].get("court_fee") for one in served]
+    fees += [phone.ask("home")["loans"][0].get("court_fee")
+             for phone in (s.loan.phone, *s.loan.guarantors)]
+    check("the phones and /party give the fee, its day and its payee",
+          fees == 4 * [{"payee": "court", "amount": "1000.00", "days": 7, "by": "2026-01-22"}],
+          fees)
+    late = s.visitor(s.guarantor)
+    check("a new code still opens the case, but nothing can be handed in",
+          late.get("suit")[1]["served"]["judgment"] == served[1]["judgment"]
+          and late.submit("answer", answer={"remarks": "不同意"})[0] == 409)
+
+
+def check_split(s):
+    """The plan counts 24 days of default at 5.4 %, three more than the complaint."""
+    def split(form):
+        return [prefilled_values(form)[key] for key in ("interest", "penalty", "compound")]
+
+    s.request()
+    form = s.form()
+    check("the court counts each kind of interest up to the plan's day",
+          split(form) == ["310.00", "360.00", "1.12"] and "倒推" not in str(form["warnings"]),
+          (split(form), form["warnings"]))
+    s.enter("decision", "paper/1", ("调解书.pdf", text_to_pdf("调解")), result="mediation")
+    s.enter("decision_served", party=1)
+    s.wait_for_bank()
+    [act] = (act for stage in s.at_bank()["stages"] for act in stage["acts"]
+             if act["key"] == "settlement")
+    check("and so does the bank", split(act) == ["310.00", "360.00", "1.12"], split(act))
 
 
 def main():
@@ -481,14 +510,15 @@ def main():
         append_lines(chain.chain / "court-high/platform.yaml", f"  - key: {key.vkey}")
         w = SettlementSetup(chain, check, line)
         loans = [LoanToSettle(w, place) for place in range(2)]
-        pushed = push_guaranteed_loan(chain.api_port, 0)
-        w.parties = [{"合同编号": pushed.no, "证件号码": number}
-                     for number in (pushed.who, GUARANTOR["id_number"])]
-        loans.append(LoanToSettle(w, 0))
+        for n, guarantor in enumerate((GUARANTOR, {**GUARANTOR, "id_number": LAWYER})):
+            pushed = push_guaranteed_loan(chain.api_port, n, f"JJ-{n + 1}", guarantor)
+            w.parties = [{"合同编号": pushed.no, "证件号码": number}
+                         for number in (pushed.who, guarantor["id_number"])]
+            loans.append(LoanToSettle(w, 0))
         filed = file_and_accept_suits(w.desk, w.courts, [loan.suit for loan in loans])
         plans = [{"first": "1234.56"}, {"first": "1234.56"}, {"ahead": 8}]
         online, on_paper, example = (Suit(w, loan, filed[loan.suit]["court"], **plan)
-                                     for loan, plan in zip(loans, plans, strict=True))
+                                     for loan, plan in zip(loans[:3], plans, strict=True))
         check_on_paper(on_paper)
         check_typed_terms(on_paper)
         line.is_upgraded = True
@@ -499,6 +529,9 @@ def main():
         borrower = check_replies(online, first)
         check_backing_out(online, check_new_requests(online, first, borrower), borrower)
         check_example(example)
+        for person in (w.reviewer, loans[3].phone):
+            person.sign_in()
+        check_split(Suit(w, loans[3], filed[loans[3].suit]["court"], ahead=8))
     check.finish()
 
 

@@ -121,6 +121,11 @@ def check_further_orders(s, answers):
           and "owed" not in s.loan.phone.ask(s.loan.path)
           and pay["by"] == s.visitor.get("suit")[1]["served"]["judgment"]["pay_by"]
           >= s.w.date_in_days(60), pay)
+    fee, page = s.loan.phone.ask("home")["loans"][0]["court_fee"], s.party_page()
+    check("his code still works, and both pages keep the fee with its day, and where to pay",
+          fee == page["court_fee"] and fee["by"] >= s.w.date_in_days(7)
+          and page["payee"]["phone"] == pay["call"]
+          and pay["account"]["number"] in page["payee"]["account"], (fee, page, pay))
 
 
 def paper_text(officer, motion, number):

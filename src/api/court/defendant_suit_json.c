@@ -12,10 +12,12 @@
 #include "app/court/party/rulings_for_defendant.h"
 #include "app/court/party/documents_open_to_defendant.h"
 #include "app/court/party/defendant_document_sharing.h"
+#include "app/fee_order_json.h"
 #include "app/litigation/filing/defendant_deadlines.h"
 #include "app/loan/loan_claim_calculation.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
+#include "litigation/award_elements.h"
 #include "litigation/case/settlement_request_replies.h"
 #include "litigation/json_value_parsers.h"
 #include "litigation/loan_event.h"
@@ -186,14 +188,31 @@ static json_t *own_orders_json(const struct case_with_defendants *c, const struc
     return view;
 }
 
-/* After 另有判项 the data may not be what the paper orders, so only the fee is told. */
-static json_t *further_orders_json(const struct case_defendant *d, const struct operative_part *p)
+static json_t *own_fee_json(const struct case_with_defendants *c, const struct case_defendant *d,
+                            const struct operative_part *p)
 {
     const struct liable_party *own = operative_part_find_liable_party(p, d->position);
-    const bool bears_fee = p->sums.fee > 0 && own != NULL && own->liability != LIABLE_NONE;
-    return JSON_OBJECT_OF(PUT("text", p->further_orders),
-                          PUT_IF(bears_fee, "fee", money_of_fen(p->sums.fee)),
-                          PUT("is_fee_direct", p->is_fee_paid_to_plaintiff));
+    const struct date          effective_on = c->decoded.case_status.finality.effective_on;
+    const bool has_come = days_since_1970_or_zero(effective_on) <= date_to_days(c->decoded.today);
+    return fee_order_json(fee_order_of(p, own == NULL ? LIABLE_UNNAMED : own->liability,
+                                       has_come ? effective_on : (struct date){0}));
+}
+
+/* A filing without a telephone for payments has the plaintiff's own, as the complaint prints it. */
+static json_t *payee_json(const struct case_with_defendants *c)
+{
+    const struct filed_suit_defendant_view suit = case_data_for_defence_form(c, 0);
+    const char                            *account =
+        filed_suit_element(&suit, award_elements_name(AWARD_ELEMENT_PAYEE_ACCOUNT));
+    const char *phone = filed_suit_element(&suit, award_elements_name(AWARD_ELEMENT_PAYEE_PHONE));
+    POOL_EACH(party, c->decoded.filing.parties)
+        if (phone[0] == 0 && party->role == CASE_PLAINTIFF)
+            phone = json_member_str(
+                json_array_get(c->decoded.filing.participants_json, (size_t)party->position - 1),
+                "phone");
+    return JSON_OBJECT_OF(PUT_IF(account[0] != 0, "account", account),
+                          PUT_IF(phone[0] != 0, "phone", phone),
+                          PUT("contract_no", filed_suit_element(&suit, "contract_number")));
 }
 
 /* Computes the defendant's deadlines, taking into account the extensions granted and the documents
@@ -255,7 +274,9 @@ static json_t *judgment_for_defendant_json(const struct case_with_defendants  *c
         PUT_IF(is_in_force && docket_entry_decides_claim(e), "pay_by",
                json_of_date_unless_unset(orders->pay_by)),
         PUT_IF(is_confirmed && !has_further, "operative", own_orders_json(c, d, part)),
-        PUT_IF(has_further, "further_orders", further_orders_json(d, part)));
+        PUT_IF(has_further, "further_orders", JSON_OBJECT_OF(PUT("text", part->further_orders))),
+        PUT_IF(is_confirmed, "court_fee", own_fee_json(c, d, part)),
+        PUT_IF(is_confirmed || docket_entry_decides_claim(e), "payee", payee_json(c)));
 }
 
 static json_t *defendant_number_and_name_json(const struct case_defendant *d)

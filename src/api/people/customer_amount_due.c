@@ -1,5 +1,6 @@
 /* Encodes the amount that the customer should pay now, which every phone page shows. */
 #include "api/people/customer_app_handlers.h"
+#include "app/fee_order_json.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 
@@ -75,6 +76,7 @@ enum gz_err customer_app_add_amount_due(const struct customer_loan_with_suit *p,
 
     json_t *members = JSON_OBJECT_OF(
         PUT("pay", amount_to_pay_json(pay)), PUT("pay_ground", grounds[pay->due.ground]),
+        PUT_IF_ANY("court_fee", fee_order_json(pay->fee)),
         PUT_IF(pay->mediated_settlement != NULL, "instalments",
                instalments_json(p->history, pay->mediated_settlement)));
     return json_object_update_new(answer, members) == 0 ? GZ_OK : GZ_MEMORY;

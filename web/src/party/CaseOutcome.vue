@@ -1,18 +1,25 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { formatYuan, longDate } from '../common/format'
+import { longDate } from '../common/format'
 import { NoBreak } from '../common/NoBreak'
 import { explainAppealResult, explainCorrection } from '../phone/appeal-text'
+import CourtFee from '../phone/CourtFee.vue'
 import AppealPrompt from './AppealPrompt.vue'
 import Deadline from './Deadline.vue'
 import DownloadButton from './DownloadButton.vue'
 import OtherDeadlines from './OtherDeadlines.vue'
 import JudgmentOrders from './JudgmentOrders.vue'
 import { currentDefendantApiUrl, served, suit, who } from './suit'
-import { OUTCOME_HEADINGS } from './display-text'
+import { OUTCOME_HEADINGS, ordersNoPayment } from './display-text'
+import WhereToPay from './WhereToPay.vue'
 
 const judgment = computed(() => served.value.judgment)
 const further = computed(() => judgment.value?.further_orders)
+const mayHaveToPay = computed(() => {
+  const { operative, court_fee } = judgment.value ?? {}
+  if (served.value.stage === 'appealed') return false
+  return !operative || !ordersNoPayment(operative) || court_fee?.payee === 'bank'
+})
 const paperName = computed(() => judgment.value?.word.replace(/书?$/, '书') ?? '')
 const title = computed(() => {
   const { stage, appeal } = served.value
@@ -59,11 +66,6 @@ const text = computed(() => {
           <small>{{ paperName }}里的这些内容（另有判项）</small
           ><NoBreak>{{ further.text }}</NoBreak>
         </p>
-        <p v-if="further.fee">
-          按法院的登记，被告一方负担诉讼费 {{ formatYuan(further.fee) }} 元，{{
-            further.is_fee_direct ? '付给银行' : '交给法院'
-          }}，以{{ paperName }}为准。
-        </p>
       </template>
       <p v-if="text" class="quote">
         <small
@@ -91,6 +93,8 @@ const text = computed(() => {
       />
       <AppealPrompt v-if="served.appeal" :appeal="served.appeal" />
       <OtherDeadlines />
+      <WhereToPay v-if="judgment.payee && mayHaveToPay" :payee="judgment.payee" />
+      <CourtFee v-if="judgment.court_fee" :fee="judgment.court_fee" :today="suit.today" />
     </div>
     <div v-else class="body">
       <p>详情以法院送给您的文书为准。有疑问请拨 12368。</p>

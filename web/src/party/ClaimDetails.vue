@@ -3,7 +3,9 @@ import { computed } from 'vue'
 import LoanRecordsCompleteness from '../common/LoanRecordsCompleteness.vue'
 import { longDate, formatYuan } from '../common/format'
 import { NoBreak } from '../common/NoBreak'
+import { describeRecords } from './display-text'
 import DownloadButton from './DownloadButton.vue'
+import FoundRepayments from './FoundRepayments.vue'
 import { isOpen, currentDefendantApiUrl, served } from './suit'
 
 const claim = computed(() => served.value.claim)
@@ -54,22 +56,20 @@ const parts = computed(() => {
   <section v-if="served.records" class="card">
     <h2>银行的还款记录全不全</h2>
     <div class="body">
-      <p v-if="served.records.result !== 'none'" class="small">
-        银行（原告）要把这笔贷款的全部记录交给法院，法院核对中间有没有缺少。
+      <p>
+        <NoBreak>{{ describeRecords(served.records) }}</NoBreak>
       </p>
-      <LoanRecordsCompleteness :records="served.records" />
-      <p v-if="served.records.uncovered.length" class="small">
-        “无法排除遗漏”是说这段时间没有记录，查不出有没有漏掉还款。
-      </p>
-      <p v-if="served.records.repayments.length" class="small">
-        上面的还款法官也看得到，扣不扣以法院的裁判为准。
-      </p>
+      <FoundRepayments />
       <p class="small">
         银行没有记下的还款，法院查不出来。<template v-if="isOpen"
           >有漏掉的，请交上转账截图或收据。</template
         >
       </p>
       <RouterLink v-if="isOpen" class="button quiet" to="/mine">交还款的证据</RouterLink>
+      <details>
+        <summary>法官看到的详细结果</summary>
+        <LoanRecordsCompleteness :records="served.records" />
+      </details>
     </div>
   </section>
   <section class="card">
@@ -87,3 +87,10 @@ const parts = computed(() => {
     </div>
   </section>
 </template>
+
+<style scoped>
+summary {
+  min-height: var(--target);
+  padding: 10px 0;
+}
+</style>

@@ -4,11 +4,13 @@ import { NoBreak } from '../common/NoBreak'
 import ChoiceGroup from './ChoiceGroup.vue'
 import type { Schemas } from './client'
 import { draft, useDraftFields } from './form-draft'
+import FoundRepayments from './FoundRepayments.vue'
 import LongTextField from './LongTextField.vue'
 import {
   CHOICES,
   deniedDefenceFormRows,
   PAID_ROW,
+  REPAYMENT_ROWS,
   draftKeyForQuestion,
   readReplyFromDraft,
 } from './defence-replies'
@@ -52,6 +54,7 @@ const exhibits = computed(() =>
       <p v-if="typed.claim" class="quote">
         <small>银行说</small><NoBreak>{{ typed.claim }}</NoBreak>
       </p>
+      <FoundRepayments v-if="rows.some(({ key }) => REPAYMENT_ROWS.includes(key))" />
       <p v-if="question.subject === 'other'">
         银行没有说到的事也可以写，比如过了很多年才来要（诉讼时效）。
       </p>

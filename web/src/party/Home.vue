@@ -11,6 +11,7 @@ import { earlierRulings, leadingRulings } from './rulings'
 import DefendantSwitcher from './DefendantSwitcher.vue'
 import SettlementPrompt from './SettlementPrompt.vue'
 import {
+  foundRepayments,
   isAskedToSettle,
   isOpen,
   submittedDocuments,
@@ -27,7 +28,7 @@ const demand = computed(() => {
   return role === 'borrower' ? `银行要${who.value}还` : `银行起诉了${who.value}，说${borrower}欠`
 })
 const claimSummary = computed(() => {
-  const count = served.value.records?.repayments.length
+  const count = foundRepayments.value.length
   return count ? `法院查到 ${count} 笔起诉状没有算上的还款` : '银行要什么，这笔钱是怎么算的'
 })
 const onlineSteps = computed(() => suit.value.ways.filter((step) => step.way === 'on').length)

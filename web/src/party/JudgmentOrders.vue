@@ -4,6 +4,7 @@ import type { components } from '../api/party'
 import { longDate, formatYuan } from '../common/format'
 import { NoBreak } from '../common/NoBreak'
 import Deadline from './Deadline.vue'
+import { awardsNothing, ordersNoPayment } from './display-text'
 import { who } from './suit'
 
 /**
@@ -12,11 +13,7 @@ import { who } from './suit'
  */
 const props = defineProps<{ orders: components['schemas']['OperativeView']; paper: string }>()
 const myLiability = computed(() => props.orders.liable[0])
-/** Principal that was repaid during the suit may still bear interest up to that day. */
-const awardsNothing = computed(
-  () => !Number(props.orders.total) && !props.orders.later_interest?.bases.length,
-)
-const owesNothing = computed(() => myLiability.value?.part === 'none' || awardsNothing.value)
+const owesNothing = computed(() => ordersNoPayment(props.orders))
 const liability = computed(() => {
   if (!myLiability.value) return ''
   const { part, max, max_principal } = myLiability.value
@@ -40,13 +37,13 @@ const BASES = { 本金: '本金', 利息: '欠的利息' }
 <template>
   <template v-if="orders.next && !owesNothing">
     <Deadline
-      :label="`第 ${orders.next.number} 期 ${formatYuan(orders.next.amount)} 元，${
+      :label="`${paper}的第 ${orders.next.number} 期 ${formatYuan(orders.next.amount)} 元，${
         myLiability?.part === 'debtor' ? '' : '借款人'
       }最晚在这天还`"
       :on="orders.next.on"
     />
   </template>
-  <p v-if="awardsNothing">{{ paper }}没有要求还借款和利息。</p>
+  <p v-if="awardsNothing(orders)">{{ paper }}没有要求还借款和利息。</p>
   <p v-else-if="liability">{{ liability }}</p>
   <template v-if="!owesNothing">
     <ul class="parts">
@@ -57,6 +54,10 @@ const BASES = { 本金: '本金', 利息: '欠的利息' }
         <span>合计</span><b class="num">{{ formatYuan(orders.total) }} 元</b>
       </li>
     </ul>
+    <p class="limits">
+      <b>这是{{ paper }}写的金额，不是今天还欠的。</b
+      >后来还的钱和别的变化，这里看不到。还过的不用再还。
+    </p>
     <template v-if="orders.later_interest">
       <p>
         利息算到{{ longDate(orders.counted_until) }}。从{{
@@ -86,20 +87,13 @@ const BASES = { 本金: '本金', 利息: '欠的利息' }
     <p v-if="orders.late_penalty?.rate">不按时还的，要按{{ orders.late_penalty.rate }}另付利息。</p>
     <p v-if="!orders.late_penalty">不按时还的，还要另付迟延的利息（加倍部分债务利息）。</p>
   </template>
-  <p v-if="Number(orders.fee.defendants) && myLiability?.part !== 'none'">
-    被告一方还要负担诉讼费 {{ formatYuan(orders.fee.defendants) }} 元，{{
-      orders.fee.direct ? '付给银行' : '交给法院'
-    }}。
-  </p>
   <p v-if="orders.other" class="quote">
     <small>其他内容</small><NoBreak>{{ orders.other }}</NoBreak>
   </p>
   <p v-if="orders.refused_collateral">
     银行要求先从{{ orders.refused_collateral.join('、') }}拿钱（优先受偿），法院没有支持。
   </p>
-  <p v-if="!owesNothing" class="small">
-    以{{ paper }}的原文为准。法院看不到后来还了多少，现在还欠多少请问银行。
-  </p>
+  <p v-if="!owesNothing" class="small">以{{ paper }}的原文为准。</p>
 </template>
 
 <style scoped>

@@ -11,9 +11,12 @@ import ActionButton from './ActionButton.vue'
 import { party, type Schemas } from './client'
 import DownloadButton from './DownloadButton.vue'
 import { draft, saveDraft, unprintable, useDraftFields } from './form-draft'
+import FoundRepayments from './FoundRepayments.vue'
 import LongTextField from './LongTextField.vue'
 import {
   CHOICES,
+  REPAYMENT_ROWS,
+  describePaymentMistake,
   paymentsClaimedInReply,
   buildRepliesPayload,
   readReplyFromDraft,
@@ -98,6 +101,14 @@ const leftOpen = computed(() =>
 const submitDefence = async () => {
   if (lines.every((line) => !line.choice) && !typed.value.grounds && !typed.value.remarks)
     throw new Error('您还没有回答任何问题。请点上面的问题，答完再送出。')
+  for (const one of questions) {
+    const mistake = describePaymentMistake(
+      one,
+      readReplyFromDraft(one, draft.value),
+      suit.value.today,
+    )
+    if (mistake) throw new Error(`请点上面的“${one.asks}”修改：${mistake}`)
+  }
   const path = await submitDocument({ act: 'answer', answer: answer.value })
   await router.push({
     path,
@@ -140,6 +151,7 @@ const submitDefence = async () => {
       <p v-for="one in concessions" :key="one.row" class="quote">
         <small>{{ one.what }}</small><NoBreak>{{ one.bank }}</NoBreak>
       </p>
+      <FoundRepayments v-if="concessions.some(({ row }) => REPAYMENT_ROWS.includes(row))" />
       <p v-if="concessions.length && suit.agent?.powers === 'general'" class="small">
         您没有特别授权，这些同意不算{{ who }}承认。
       </p>
@@ -147,7 +159,7 @@ const submitDefence = async () => {
         法院可以照这样判。不是这个意思的，请点上面的问题修改。
       </p>
       <p v-if="leftOpen.length" class="small">
-        {{ leftOpen.join('、') }}里算上了您没有同意的要求，所以在答辩状上留空。
+        {{ leftOpen.join('、') }}和您说不对或者没有同意的事有关，所以在答辩状上留空，不算您同意。
       </p>
     </div>
   </section>

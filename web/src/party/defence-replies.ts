@@ -18,6 +18,8 @@ export interface DefenceReply {
   paid: { on: string; amount: string }[]
 }
 export const PAID_ROW = 'D8'
+/** The rows whose figures change with a repayment. */
+export const REPAYMENT_ROWS = [PAID_ROW, 'B1', 'B2', 'B8']
 const TOPIC_OF_OTHER = 8
 
 const UNSURE = { key: 'unsure', says: '不清楚', note: '开庭时法官会再问您' }
@@ -84,6 +86,29 @@ export const paymentsClaimedInReply = (question: DefenceQuestion, reply: Defence
   deniedDefenceFormRows(question, reply).includes(PAID_ROW)
     ? reply.paid.filter((one) => one.on || one.amount)
     : []
+
+/** Accepts no amount that parse_money_field in src/app/form/input_form.c would refuse. */
+const isAmount = (typed: string): boolean => {
+  const text = typed.replace(/[！-～\s]/g, (wide) => wide.normalize('NFKC'))
+  return (
+    /^(0|[1-9]\d{0,11}|[1-9]\d{0,2}([, ]\d{3}){1,3})(\.\d\d?)?$/.test(text) && /[1-9]/.test(text)
+  )
+}
+
+/** Says what is wrong with the repayments in a reply, in the words of its screen, or returns ''. */
+export const describePaymentMistake = (
+  question: DefenceQuestion,
+  reply: DefenceReply,
+  today: string,
+): string => {
+  for (const paid of paymentsClaimedInReply(question, reply)) {
+    const which = reply.paid.length > 1 ? `第 ${reply.paid.indexOf(paid) + 1} 笔的` : ''
+    if (!isAmount(paid.amount)) return `${which}“多少元”请只填数字，比如两万元填 20000。`
+    if (!/^20\d\d-/.test(paid.on) || paid.on > today)
+      return `${which}“哪天还的”请选今天或者以前的日期。记不清的，请不填这一笔，写在“怎么还的”里。`
+  }
+  return ''
+}
 
 /**
  * Builds the replies in the server's format. Fields that no longer apply are left out, such as the

@@ -25,6 +25,31 @@ export const evidenceSummary = (list: Schemas['Evidence'][]): string => {
   return parts.filter(Boolean).join('，')
 }
 
+/** Principal that was repaid during the suit may still bear interest up to that day. */
+export const awardsNothing = (orders: Schemas['OperativeView']): boolean =>
+  !Number(orders.total) && !orders.later_interest?.bases.length
+export const ordersNoPayment = (orders: Schemas['OperativeView']): boolean =>
+  orders.liable[0]?.part === 'none' || awardsNothing(orders)
+
+/** The result of the court's check of the bank's records, in one plain sentence. */
+export const describeRecords = (records: NonNullable<Schemas['ServedSuit']['records']>): string => {
+  const day = records.as_of ? ` ${longDate(records.as_of)}` : '银行交记录那天'
+  if (records.result !== 'whole')
+    return {
+      none: '银行没有交全部记录，法院查不出有没有漏算还款。',
+      contradicted: '银行的记录前后对不上，可能漏算了还款。',
+      gap: '银行交的记录中间有缺少，可能漏算了还款。',
+      withheld: '有的记录银行没有给法院看内容，可能漏算了还款。',
+      stale: `银行没有交最近的记录，${day}以后的还款法院查不出来。`,
+    }[records.result]
+  if (records.uncovered.length) return '有一段时间银行没有记录，法院查不出那时有没有漏掉还款。'
+  if (records.repayments.length || records.uncounted?.some((one) => one.needs_ruling))
+    return '银行的记录里，有起诉状没有算上的还款。'
+  if (records.is_mismatch || records.overclaimed || !records.is_green)
+    return '银行的记录或者算出的金额有疑问，要由法官查明。'
+  return `到${day}为止，银行交的记录中间没有缺少。`
+}
+
 export const submissionStatusText = (paper: Schemas['Paper']): string => {
   if (paper.kind === 'address') return '只给法院看'
   if (paper.ruling) return paper.ruling === 'granted' ? '法官已准许' : '法官没有准许'

@@ -75,6 +75,18 @@ export const chooseOnlineOrInPerson = async (step: Schemas['Way']['step'], isOnl
   )
 }
 
+const CHANNEL_NOTES: Record<string, string> = { 代偿: '（别人代还）', 减免: '（银行减免）' }
+/** The recorded repayments that the complaint does not count, each with a plain note. */
+export const foundRepayments = computed(() => {
+  const { repayments = [], uncounted = [] } = served.value.records ?? {}
+  return [
+    ...repayments.map((one) => ({ ...one, note: CHANNEL_NOTES[one.channel ?? ''] })),
+    ...uncounted
+      .filter((one) => one.needs_ruling)
+      .map((one) => ({ ...one, note: '（银行记过，但是取消、改动或者记到了别处）' })),
+  ]
+})
+
 export const isAskedToSettle = computed(
   () => suit.value.settlement?.stage === 'open' && !suit.value.settlement.reply,
 )

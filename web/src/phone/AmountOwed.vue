@@ -38,8 +38,9 @@ const note = computed(() => {
       : `其中 ${formatYuan(s.owed?.delay ?? '')} 元是过了期限没有还而加收的利息（迟延履行利息）。`
   const later = isGrowing.value || hasInterestAccrued(s) ? '，加上以后的利息' : ''
   const limit = isPartlyLiable(s) ? '这是整笔欠款，不一定都由您还。' : ''
+  const apart = props.paying.court_fee?.payee === 'court' ? '不含交给法院的诉讼费。' : ''
   const open = isDecisionFinal(s) ? '' : '这里还没有判决生效的消息。'
-  return `${open}银行按${decisionDocumentName(s)}算的：${formatYuan(s.judged.total)} 元${fee}${later}，减去已经还的钱。${delay}${waivedAmountWarning(s)}${limit}以${decisionDocumentName(s)}和法院算的为准。`
+  return `${open}银行按${decisionDocumentName(s)}算的：${formatYuan(s.judged.total)} 元${fee}${later}，减去已经还的钱。${apart}${delay}${waivedAmountWarning(s)}${limit}以${decisionDocumentName(s)}和法院算的为准。`
 })
 </script>
 

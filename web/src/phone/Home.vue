@@ -43,8 +43,8 @@ const hasNothingOverdue = computed(() => {
  */
 const loansWithPaymentSummary = computed(() =>
   (home.value?.loans ?? [])
-    .filter((loan) => buildPaymentSummary(loan.pay, loan.pay_ground, today.value))
-    .filter((loan) => !loan.suit || loan.pay_ground !== 'freed')
+    .filter((loan) => loan.court_fee || buildPaymentSummary(loan.pay, loan.pay_ground, today.value))
+    .filter((loan) => loan.court_fee || !loan.suit || loan.pay_ground !== 'freed')
     .sort((a, b) => (a.pay?.by ?? 'z').localeCompare(b.pay?.by ?? 'z')),
 )
 const cards = computed(() => {

@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import { NoBreak } from '../common/NoBreak'
 import { session } from '../common/session'
+import CourtFee from './CourtFee.vue'
 import { buildPaymentSummary } from './payment-text'
 import { BANK_PHONE, type LoanPaymentInfo } from './display-text'
 
@@ -16,13 +17,13 @@ const groupDigitsInFours = (accountNumber: string) => accountNumber.replace(/.{4
 </script>
 
 <template>
-  <div v-if="summary" class="pay">
+  <div v-if="summary || of.court_fee" class="pay">
     <p v-if="label" class="small">{{ label }}</p>
-    <p v-if="summary.alert" class="partial">{{ summary.alert }}</p>
-    <h2 class="answer">
+    <p v-if="summary?.alert" class="partial">{{ summary.alert }}</p>
+    <h2 v-if="summary" class="answer">
       <NoBreak>{{ summary.headline }}</NoBreak>
     </h2>
-    <p v-for="says in summary.paragraphs" :key="says">
+    <p v-for="says in summary?.paragraphs" :key="says">
       <NoBreak>{{ says }}</NoBreak>
     </p>
     <p v-if="account?.tail" class="account">
@@ -42,6 +43,7 @@ const groupDigitsInFours = (accountNumber: string) => accountNumber.replace(/.{4
       {{ account ? '有疑问' : '还到哪个账户' }}，请拨
       <a :href="`tel:${call}`">{{ call }}</a> 问银行。
     </p>
+    <CourtFee v-if="of.court_fee" :fee="of.court_fee" :today="session?.today ?? ''" />
     <slot />
   </div>
 </template>

@@ -198,7 +198,11 @@ const printPage = () => window.print()
       </ul>
     </section>
 
-    <section v-if="!isPaymentShownFirst(suit) && suit.pay" id="pay" class="card no-print">
+    <section
+      v-if="!isPaymentShownFirst(suit) && (suit.pay || suit.court_fee)"
+      id="pay"
+      class="card no-print"
+    >
       <PaymentSummary :of="suit" />
     </section>
     <MediationInstalments :of="suit" />

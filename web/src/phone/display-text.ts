@@ -9,7 +9,10 @@ export type CourtSyncStatus = Schemas['CourtNews']
 export type Suit = Schemas['Suit']
 export type PaymentDue = NonNullable<Schemas['PayLine']>
 export type PaymentLegalBasis = Schemas['PayGround']
-export type LoanPaymentInfo = Pick<CustomerLoanSummary, 'pay' | 'pay_ground' | 'instalments'>
+export type LoanPaymentInfo = Pick<
+  CustomerLoanSummary,
+  'pay' | 'pay_ground' | 'instalments' | 'court_fee'
+>
 export type Claim = Schemas['PhoneClaim']
 export type EvidenceItem = Schemas['PhoneEvidence']
 

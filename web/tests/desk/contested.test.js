@@ -7,7 +7,7 @@ import { execFileSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { addStaff } from '../filer.js'
-import { checkPhone, download, identify, pdfText, sees, tap } from '../party.js'
+import { checkPhone, download, identify, pdfText, readAsText, sees, tap } from '../party.js'
 import { reloadUntil } from '../wait.js'
 import { BANK, COURT, FOLDER, openPage, signIn, signInPhone } from '../world.js'
 import { callsOf } from './calls.js'
@@ -17,6 +17,7 @@ import { GUARANTEE, draftProved, feng, guaranteed, open, playRows, yu } from './
 import { typedByUsers } from '../screen_text.js'
 
 typedByUsers('name', 'sound.jpg', 'answer.txt')
+typedByUsers('word', 'HB-sued') // The complaint's own text.
 
 const { PARTY, WORLD_PID, GUZHENG } = process.env
 const FIRST_SCREEN_MAX = 120 * 1024
@@ -122,6 +123,7 @@ step('once served, the first screen shows sum and deadline within 120 KB', async
   await checkPhone(phone, 'home')
   await tap(phone, '起诉状和金额')
   assert.match(pdfText(await download(phone, /打开.*起诉状/)), /民事起诉状.*林晓蓝/)
+  assert.match(await readAsText(phone, /打开.*起诉状/, 'complaint'), /姓名：林晓蓝/)
   const parts = (await phone.locator('.parts li:not(.all)').allInnerTexts()).map(amountOf)
   assert.equal(parts.reduce((sum, part) => sum + part).toFixed(2), claimed.toFixed(2))
   await checkPhone(phone, 'claim')
@@ -147,7 +149,11 @@ step('what is typed after the session has ended survives the identity check', as
   }
   await reply('还过的钱', '不对')
   await type('哪天还的', day(20))
-  await type('多少元', '五千')
+  await type('多少元', '２万')
+  await tap(phone, '下一个')
+  await refusal(phone, '“多少元”请只填数字')
+  await checkPhone(phone, 'wrong-amount')
+  await type('多少元', '５,000')
   await phone.getByLabel('怎么还的').evaluate(async (field, text) => {
     const { csrf } = await (await fetch('/party/api/session')).json()
     await fetch('/party/api/session/end', { method: 'POST', headers: { 'X-Csrf-Token': csrf } })
@@ -214,12 +220,16 @@ step('the answer becomes a 答辩状 in which silence is not consent', async () 
     await reply(asks, choice)
   }
   await next()
+  await tap(phone, '还过的钱')
+  await type('多少元', '五千')
+  await phone.goBack()
   await tap(phone, '签名，送到法院')
-  await refusal(phone, '还款金额')
+  await refusal(phone, '“多少元”请只填数字')
   await tap(phone, '还过的钱')
   await type('多少元', '5,000')
   await phone.goBack()
   assert.match(pdfText(await download(phone, '先看看答辩状')), /答辩人（签字、盖章）/)
+  assert.match(await readAsText(phone, '先看看答辩状', 'answer'), /无（已勾选）\s*有（未勾选）/)
   await phone.reload()
   await sees(phone, '2 处不对或不同意，1 处不清楚')
   await sees(phone, '您就同意了银行的 1 项要求')

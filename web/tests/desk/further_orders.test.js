@@ -33,23 +33,27 @@ test('the officer reads the orders beside the data', async () => {
 
 const checkGuarantor = async (page, name) => {
   await sees(page, isFurther ? '交还权属证书' : /不够的部分才由您还.*1,000\.00/)
+  await sees(page, /诉讼费.*交给法院\s文书生效后\s7\s日内/)
   const text = await page.locator('body').innerText()
   assert.doesNotMatch(text, isFurther ? /合计|还清需要|1,000\.00/ : /直接找您|只找您/)
   await checkPage(page, `${STEP}-${name}`)
 }
 
 test('the guarantor reads it on the phone', async () => {
-  const page = await openPage(browser, `${BANK}/phone/suits/${SUIT}`, 390)
+  const page = await openPage(browser, `${BANK}/phone/suits/${SUIT}`, 360)
   await signInPhone(page, NUMBER, PHONE_PASSWORD)
   await checkGuarantor(page, 'phone')
 })
 
 test('and at the court', async () => {
-  const page = await openPage(browser, PARTY, 390)
+  const page = await openPage(browser, PARTY, 360)
   await page.getByLabel('案号').fill(CASE_NUMBER)
   await page.getByLabel('身份证号码').fill(NUMBER)
   await page.getByLabel('访问码').fill(CODE)
   await tap(page, '查看案件')
   await checkGuarantor(page, 'party')
-  if (!isFurther) await sees(page, /望海街2号商铺.*法院没有支持/)
+  await sees(page, '拨银行电话')
+  if (isFurther) return
+  await sees(page, /望海街2号商铺.*法院没有支持/)
+  await sees(page, '不是今天还欠的')
 })

@@ -81,11 +81,28 @@ test('a repayment that the bank has reversed waits for the judge', async () => {
 
 test('the defendant and the report have the same words', async () => {
   await tap(phone, '法院查到 1 笔起诉状没有算上的还款')
+  await sees(phone, '有一段时间银行没有记录')
+  assert.doesNotMatch(await phone.innerText('main'), /冲正|清点|披露|无法排除/)
+  await checkPhone(phone, 'records-plain')
+  await phone.getByText('法官看到的详细结果').click()
   assertFindings(await textOn(phone))
   await phone.getByText('核对不能证明的事项').click()
   await checkPhone(phone, 'records')
   await phone.goto(new URL('/party/evidence', PARTY).href)
   assertFindings(pdfText(await download(phone, '打开法院的核验报告')))
+})
+
+test('the questions on repayments and sums show what the court has found', async () => {
+  const { questions } = await phone.evaluate(async () =>
+    (await fetch('/party/api/suit/questions')).json(),
+  )
+  await phone.setViewportSize({ width: 360, height: 844 })
+  for (const number of [5, 6]) {
+    const place = questions.findIndex((one) => one.number === number) + 1
+    await phone.goto(new URL(`/party/answer/${place}`, PARTY).href)
+    await sees(phone, /10月9日，20,000.00/)
+  }
+  await checkPhone(phone, 'found-repayment')
 })
 
 test('the judge adopts the repayment with one click, and the draft deducts it', async () => {

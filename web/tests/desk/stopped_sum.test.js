@@ -12,10 +12,13 @@ const browser = await openBrowser()
 after(() => closeBrowser(browser))
 
 test('the phone names no sum, and says whom to ask', async () => {
-  const page = await openPage(browser, `${BANK}/phone/`, 390)
+  const page = await openPage(browser, `${BANK}/phone/`, 360)
   await signInPhone(page, NUMBER, PHONE_PASSWORD)
   await sees(page, '银行正在核对金额')
-  assert.doesNotMatch(await page.locator('.pay').first().innerText(), /\d\.\d\d/)
+  const fee = await page.locator('.fee').innerText()
+  assert.match(fee, /诉讼费.*\d\.\d\d.*交给法院\s期限是/)
+  const line = await page.locator('.pay').first().innerText()
+  assert.doesNotMatch(line.replace(fee, ''), /\d\.\d\d/)
   await checkPage(page, 'stopped-phone')
 })
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "app/litigation/filing/court_api_capabilities.h"
+#include "app/litigation/settings/suit_settings.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/award_elements.h"
@@ -165,10 +166,24 @@ static void remove_award_elements(json_t *elements)
     }
 }
 
-enum gz_err filing_json_fit_elements(struct db *db, json_t *elements)
+static enum gz_err add_payee_elements(struct branch_repayment_account a, json_t *elements)
+{
+    if (a.phone.n > 0)
+        TRY(json_put(elements, award_elements_name(AWARD_ELEMENT_PAYEE_PHONE),
+                     json_of_bytes(a.phone)));
+    if (a.number.n == 0) return GZ_OK;
+    return json_put(elements, award_elements_name(AWARD_ELEMENT_PAYEE_ACCOUNT),
+                    json_sprintf("户名：%.*s；账号：%.*s%s%.*s", (int)a.name.n, a.name.p,
+                                 (int)a.number.n, a.number.p, a.bank.n > 0 ? "；开户行：" : "",
+                                 (int)a.bank.n, a.bank.p));
+}
+
+enum gz_err filing_json_fit_elements(const struct litigation_context *l, const struct loan_facts *f,
+                                     json_t *elements)
 {
     bool is_taken;
-    TRY(court_api_has_capability(db, COURT_CAN_TAKE_AWARD_ELEMENTS, &is_taken));
+    TRY(add_payee_elements(suit_settings_repayment_account(l->settings, f), elements));
+    TRY(court_api_has_capability(l->db, COURT_CAN_TAKE_AWARD_ELEMENTS, &is_taken));
     if (!is_taken || json_object_size(elements) > ELEMENTS_MAX) remove_award_elements(elements);
     return GZ_OK;
 }

@@ -4,6 +4,8 @@
 #pragma once
 #include <jansson.h>
 
+#include "app/litigation/litigation_context.h"
+#include "app/loan/loan_facts_from_records.h"
 #include "app/litigation/draft/render_suit_documents.h"
 #include "store/db/db.h"
 
@@ -13,9 +15,11 @@ enum { FILING_LINE_MAX = 256 * 1024 };
 /* Adds the suit's cause, amount, subject, participants and elements (standard facts) to the
  * filing's JSON. GZ_MALFORMED: the suit is too incomplete to generate its documents. */
 enum gz_err filing_add_suit_fields(struct parsed_suit *s, json_t *filing);
-/* Removes the elements of award_elements.h if the platform would not take them. Call it on any
- * elements that are to be sent. */
-enum gz_err filing_json_fit_elements(struct db *db, json_t *elements);
+/* Adds where the defendants of the loan `f` should pay, and removes the elements of
+ * award_elements.h if the platform would not take them. Call it on any elements that are to be
+ * sent. */
+enum gz_err filing_json_fit_elements(const struct litigation_context *l, const struct loan_facts *f,
+                                     json_t *elements);
 /* Converts one field of a filing template (data/forms/filing.txt or site.txt) to the JSON value
  * that the court expects. Returns a new reference, or NULL if the value is unknown or empty. */
 json_t     *filing_json_value_for_template_row(const struct paper              *complaint,

@@ -281,7 +281,11 @@ enum gz_err filing_package_build_for_suit(const struct litigation_context *l, st
                          "first_instance", "court", court_code);
     if (p.filing == NULL) return GZ_MEMORY;
     TRY(filing_add_suit_fields(s, p.filing));
-    TRY(filing_json_fit_elements(l->db, json_object_get(p.filing, "elements")));
+    DEFER(loan_facts_fini) struct loan_facts contract = {0};
+    struct matter                            loan;
+    TRY(matter_get_id(l->db, stored->matter_id, &loan));
+    TRY(loan_facts_read_contract(l->bank, l->db, false, bytes_str(loan.handle), &contract));
+    TRY(filing_json_fit_elements(l, &contract, json_object_get(p.filing, "elements")));
     TRY(suit_for_each_sealed_or_plain_pdf(l, stored, add_generated_suit_document, &p));
     TRY(add_suit_exhibits_to_package(l, s, &p));
     *out = p;

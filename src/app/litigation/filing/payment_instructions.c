@@ -177,6 +177,40 @@ static enum gz_err gather_facts_for_payment_due(const struct loan_as_seen_by_deb
     return calculate_party_share_of_debt(l, suit, &c->party_share);
 }
 
+static enum liability heaviest_liability(const struct operative_part *p,
+                                         struct party_keys_of_person  keys)
+{
+    enum liability own = LIABLE_UNNAMED;
+    for (size_t i = 0; i < keys.n; i++)
+        POOL_EACH(one, p->liable)
+            if (strcmp(one->key, keys.keys[i]) == 0 && one->liability > own) own = one->liability;
+    return own;
+}
+
+/* A fee that goes to the court is no debt to the bank. Only the court's data have it, and neither
+ * a stop nor the debt's payment ends it. */
+static struct fee_order find_fee_order(const struct loan_as_seen_by_debtor *l, const char *suit,
+                                       const struct facts_for_payment_due *c)
+{
+    if (!c->is_decision_served) return (struct fee_order){0};
+    const struct suit_in_history *held = loan_history_suit_by_reference(l->history, suit);
+    const struct operative_part  *sent = court_operative_part_if_ready(held);
+    const bool                    is_direct = held->part != NULL && held->part->sums.fee > 0;
+    const bool is_over = c->debt.sums.paid_on != OWED_NEVER || c->debt.is_enforced_with_shortfall ||
+                         c->party_share.liability == LIABLE_NONE;
+    if ((sent == NULL && !is_direct) || debt_stop_has_cause(held, STOP_PAPER_DIFFERS) ||
+        (sent != NULL && held->court_part->differs_since.year != 0))
+        return (struct fee_order){.payee = is_over ? FEE_PAYEE_NONE : FEE_PAYEE_UNKNOWN};
+    struct operative_part part = is_direct ? *held->part : *sent;
+    if (!is_direct && held->court_part->fee_payable_to_court > 0) {
+        part.sums.fee = held->court_part->fee_payable_to_court;
+        part.is_fee_paid_to_plaintiff = false;
+    }
+    if (part.is_fee_paid_to_plaintiff && is_over) return (struct fee_order){0};
+    return fee_order_of(&part, heaviest_liability(&part, history_party_keys_of_person(l, suit)),
+                        c->debt.is_in_force ? c->debt.effective_on : (struct date){0});
+}
+
 /* --- calculating what is due on loan notes outside the suit or repayment plan ----------------- */
 
 static bool is_loan_note_claimed_by_suit(const struct loan_history *h, const char *suit,
@@ -263,6 +297,7 @@ static enum gz_err calculate_payment_due(const struct loan_as_seen_by_debtor *l,
     c.are_records_complete = loan.is_up_to_date;
     out->due = payment_due_under_plan_or_suit(&who, &c);
     out->due.is_stopped = c.debt.stop != NULL && c.is_decision_served;
+    out->fee = find_fee_order(l, suit, &c);
     out->decision_deadline = payment_deadline_under_decision(&out->due, &c);
     if (out->due.ground == GROUND_MEDIATION_BROKEN ||
         (out->due.ground == GROUND_MEDIATION && c.mediation_terms.state != INSTALMENT_PLAN_NONE))

@@ -3,6 +3,7 @@
 #pragma once
 #include "app/litigation/filing/calculate_payment_due.h"
 #include "app/litigation/filing/suit_served_on_defendant.h"
+#include "litigation/judged/fee_order.h"
 
 /* Where to pay. Texts are borrowed from the loan's records and the settings, and are empty if
  * unknown. */
@@ -18,6 +19,7 @@ struct payee_account {
 struct payment_instructions {
     struct payment_due   due;
     struct payee_account account;
+    struct fee_order     fee;
     struct date decision_deadline; /* the deadline for paying under the decision; year 0 if none */
     /* The loan notes that are paid off under a repayment plan or a court's decision. */
     struct identifier_list           settled_notes;

@@ -413,7 +413,7 @@ static enum gz_err set_amendment_claim(struct motion_builder *d, const json_t *c
     json_t *elements = json_deep_copy(json_object_get(claim, "elements"));
     motion_set_filing_field(d, "amount", json_incref(json_object_get(claim, "amount")));
     motion_set_filing_field(d, "elements", elements);
-    TRY(filing_json_fit_elements(d->context->l->db, elements));
+    TRY(filing_json_fit_elements(d->context->l, d->context->facts, elements));
     json_object_set(d->text, "amount", json_object_get(claim, "amount"));
     return add_address_changes_to_remarks(&d->file, json_object_get(d->kind_data, "changed"),
                                           elements);
