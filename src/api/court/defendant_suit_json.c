@@ -258,9 +258,13 @@ static json_t *judgment_for_defendant_json(const struct case_with_defendants  *c
         e == c->decoded.status.progress.decision &&
         court_case_find_appeal_deadline(&c->decoded.status.progress, d->position, &appeal_by);
     const char *sm3 = docket_entry_file_hash(find_decision_pdf_readable_by_defendant(c, d));
-    const struct operative_part *part = &orders->confirmed_orders.part;
-    const bool                   is_confirmed = orders->confirmed_orders.stored != NULL;
-    const bool                   has_further = is_confirmed && part->further_orders[0] != 0;
+    const struct operative_part      *part = &orders->confirmed_orders.part;
+    const bool                        is_confirmed = orders->confirmed_orders.stored != NULL;
+    const bool                        has_further = is_confirmed && part->further_orders[0] != 0;
+    const struct court_case_progress *progress = &c->decoded.status.progress;
+    const bool is_payable = force->stage != FINALITY_APPEALED && docket_entry_decides_claim(e) &&
+                            case_decisions_read(&progress->docket).title.newest_entry != NULL &&
+                            settlement_find_refusal_still_in_effect(progress) == NULL;
     return JSON_OBJECT_OF(
         PUT("word", e->code == DOCKET_DECISION && e->result != RESULT_MEDIATION
                         ? "判决"
@@ -275,8 +279,8 @@ static json_t *judgment_for_defendant_json(const struct case_with_defendants  *c
                json_of_date_unless_unset(orders->pay_by)),
         PUT_IF(is_confirmed && !has_further, "operative", own_orders_json(c, d, part)),
         PUT_IF(has_further, "further_orders", JSON_OBJECT_OF(PUT("text", part->further_orders))),
-        PUT_IF(is_confirmed, "court_fee", own_fee_json(c, d, part)),
-        PUT_IF(is_confirmed || docket_entry_decides_claim(e), "payee", payee_json(c)));
+        PUT_IF(is_payable && is_confirmed, "court_fee", own_fee_json(c, d, part)),
+        PUT_IF(is_payable, "payee", payee_json(c)));
 }
 
 static json_t *defendant_number_and_name_json(const struct case_defendant *d)

@@ -50,8 +50,8 @@ static void lines_are_read_as_printed(void **state)
     "<word a=\"" #left "\" b=\"" #top "0\" c=\"" #right "\" d=\"" #top "9\">" text "</word>"
 #define CELLS                                                                                      \
     WORD(0, 1, 20, "借款")                                                                         \
-    WORD(0, 2, 20, "本金") WORD(50, 1, 90, "尚欠十万") WORD(50, 2, 90, "元，另欠12")               \
-        WORD(50, 3, 60, "34") "</page>"
+    WORD(0, 2, 20, "本金")                                                                         \
+    WORD(50, 1, 90, "尚欠十万") WORD(50, 2, 90, "元，另欠12") WORD(50, 3, 60, "34") "</page>"
 
 static void paragraphs_keep_cells_together_and_figures_apart(void **state)
 {

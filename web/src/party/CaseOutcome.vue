@@ -17,7 +17,6 @@ const judgment = computed(() => served.value.judgment)
 const further = computed(() => judgment.value?.further_orders)
 const mayHaveToPay = computed(() => {
   const { operative, court_fee } = judgment.value ?? {}
-  if (served.value.stage === 'appealed') return false
   return !operative || !ordersNoPayment(operative) || court_fee?.payee === 'bank'
 })
 const paperName = computed(() => judgment.value?.word.replace(/书?$/, '书') ?? '')

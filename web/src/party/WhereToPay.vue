@@ -9,7 +9,7 @@ defineProps<{ payee: NonNullable<NonNullable<Schemas['ServedSuit']['judgment']>[
 <template>
   <p v-if="served.stage === 'enforced'">法院正在执行。钱交到哪里，请看执行通知，或者问法院。</p>
   <template v-else-if="payee.account">
-    <p class="quote account">
+    <p class="quote">
       <small>要还钱的，还到银行告诉法院的账户</small>{{ payee.account.replace(/；/g, '\n') }}
     </p>
     <p class="small">
@@ -23,7 +23,7 @@ defineProps<{ payee: NonNullable<NonNullable<Schemas['ServedSuit']['judgment']>[
 </template>
 
 <style scoped>
-.account {
-  overflow-wrap: anywhere;
+a.button {
+  white-space: normal;
 }
 </style>

@@ -192,7 +192,7 @@ static enum liability heaviest_liability(const struct operative_part *p,
 static struct fee_order find_fee_order(const struct loan_as_seen_by_debtor *l, const char *suit,
                                        const struct facts_for_payment_due *c)
 {
-    if (!c->is_decision_served) return (struct fee_order){0};
+    if (!c->is_decision_served || c->is_appealed) return (struct fee_order){0};
     const struct suit_in_history *held = loan_history_suit_by_reference(l->history, suit);
     const struct operative_part  *sent = court_operative_part_if_ready(held);
     const bool                    is_direct = held->part != NULL && held->part->sums.fee > 0;
