@@ -288,8 +288,30 @@ def check_keys(check, world, readme):
     check("a key on another curve is refused", is_refused(done, "SM2 or Ed25519"), done)
 
 
+def check_without_openssl(check, world, readme):
+    """An unloadable library's name stands for a system without OpenSSL 3."""
+    module = next(readme.folder.glob("venv/lib/*/site-packages/guzheng_client/sm2.py"))
+    module.write_text(module.read_text("utf-8").replace("libcrypto.so.3", "absent.so"), "utf-8")
+    done = readme.run(f"{readme.example} push NO-OPENSSL")
+    check("python: it signs with SM2 without OpenSSL 3", done.returncode == 0, done)
+    headers, body = world.receiver.callbacks[readme.reference]
+    check("it tells true callbacks from false ones", readme.verify(headers, body).returncode == 0
+          and is_refused(readme.verify(headers, body, CALLBACK_URL=f"{world.receiver.url}/other"),
+                         "signature_wrong"))
+    done = readme.run(f"{readme.example} keygen gm new.bank tongsuo.pem\n"
+                      f'PYTHONDONTWRITEBYTECODE=1 PYTHONPATH="$CLIENTS/python" {readme.example} '
+                      "vkey new.bank tongsuo.pem")
+    check("OpenSSL reads its keys", done.returncode == 0 and len(set(done.stdout.split())) == 1,
+          done)
+    done = readme.run(f'{readme.example} vkey core.bank "$TLS_KEY"')
+    check("it refuses a key on another curve", is_refused(done, "SM2 or Ed25519"), done)
+
+
 def check_arm64(check, readme):
-    done = readme.run("venv/bin/pip install --no-compile --target arm64 --only-binary :all: "
+    """pip chooses dependencies by the machine that it runs on, whatever --platform says."""
+    pip = ("venv/bin/python -c \"import platform, runpy; platform.machine = lambda: 'aarch64'; "
+           "runpy.run_module('pip', run_name='__main__')\"")
+    done = readme.run(f"{pip} install --no-compile --target arm64 --only-binary :all: "
                       '--platform manylinux2014_aarch64 --platform manylinux_2_28_aarch64 '
                       '"$CLIENTS/python"')
     check("python: it installs for arm64 Linux", done.returncode == 0, done)
@@ -339,6 +361,8 @@ def main():
                              check_callbacks):
                     step(check, world, readme)
                 if language == "python":
+                    if os.uname().machine == "x86_64":
+                        check_without_openssl(check, world, readme)
                     check_arm64(check, readme)
     check.finish()
 

@@ -4,16 +4,31 @@ import hashlib
 import os
 import re
 from contextlib import suppress
+from functools import cache
+from importlib import import_module
 from pathlib import Path
+from typing import Any
 
 from cryptography.exceptions import InvalidSignature, UnsupportedAlgorithm
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey, Ed25519PublicKey
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 
-from .sm2 import Sm2Key, generate_pem
+from . import sm2
 
 SM2, ED25519 = b"\xffsm2-sm3/http/v1", b"\xffed25519/http/v1"
+
+
+@cache
+def sm2_library() -> Any:
+    """Prefers the system's OpenSSL 3, which gets security updates."""
+    try:
+        sm2.generate_pem()
+    except (OSError, ValueError):
+        with suppress(ImportError):
+            return import_module(".sm2_tongsuo", __package__)
+        raise
+    return sm2
 
 
 def sm3(content: bytes) -> bytes:
@@ -22,21 +37,22 @@ def sm3(content: bytes) -> bytes:
     return bytes(digest.finalize())
 
 
-def load_private_key(pem: bytes) -> Sm2Key | Ed25519PrivateKey:
+def load_private_key(pem: bytes) -> Any:
     with suppress(UnsupportedAlgorithm, TypeError, ValueError):
         if isinstance(key := serialization.load_pem_private_key(pem, None), Ed25519PrivateKey):
             return key
-    return Sm2Key.from_pem(pem)
+    return sm2_library().Sm2Key.from_pem(pem)
 
 
 def encode_public_line(pem: bytes, name: str) -> str:
     if not re.fullmatch(r"[A-Za-z0-9._-]{1,128}", name):
         raise ValueError("the name must be 1 to 128 letters, digits, dots, hyphens or underscores")
     key = load_private_key(pem)
-    typed = (SM2 + b"\0" + key.point() if isinstance(key, Sm2Key)
+    is_sm2 = not isinstance(key, Ed25519PrivateKey)
+    typed = (SM2 + b"\0" + key.point() if is_sm2
              else ED25519 + b"\0" + key.public_key().public_bytes_raw())
     named = f"{name}\n".encode() + typed
-    digest = sm3(named) if isinstance(key, Sm2Key) else hashlib.sha256(named).digest()
+    digest = sm3(named) if is_sm2 else hashlib.sha256(named).digest()
     return f"{name}+{digest[:4].hex()}+{base64.b64encode(typed).decode()}"
 
 
@@ -50,8 +66,9 @@ def generate_key(key_file: str | Path, name: str, suite: str) -> str:
     returns its public line. Raises FileExistsError rather than overwrite anything."""
     if suite not in ("gm", "intl"):
         raise ValueError("the suite must be gm or intl")
-    pem = generate_pem() if suite == "gm" else Ed25519PrivateKey.generate().private_bytes(
-        Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
+    pem = (sm2_library().generate_pem() if suite == "gm" else
+           Ed25519PrivateKey.generate().private_bytes(Encoding.PEM, PrivateFormat.PKCS8,
+                                                      NoEncryption()))
     line = encode_public_line(pem, name)
     with open(key_file, "xb", opener=lambda path, flags: os.open(path, flags, 0o600)) as file:
         try:
@@ -78,7 +95,7 @@ class PublicKey:
 
     def verifies(self, message: bytes, signature: bytes) -> bool:
         if self.is_sm2:
-            return Sm2Key.from_point(self.raw).verifies(message, signature)
+            return bool(sm2_library().Sm2Key.from_point(self.raw).verifies(message, signature))
         try:
             Ed25519PublicKey.from_public_bytes(self.raw).verify(signature, message)
         except InvalidSignature:
