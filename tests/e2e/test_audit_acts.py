@@ -18,7 +18,7 @@ from support.waiting import until
 from support.year.simulation import append_lines
 
 PASSWORD = PASSWORDS["yu"]
-READABLE = ("操作", "对象", "理由", "结果", "操作类别", "事项", "合同编号", "案件编号", "案号")
+READABLE = ("操作", "结果", "操作类别", "事项", "合同编号", "案件编号", "案号")
 
 
 class Auditor(PageClient):
@@ -48,6 +48,9 @@ class Auditor(PageClient):
                  and row["操作类别"] != "账号"}
         check("the export's readable columns have no code, only a login that was searched for",
               codes <= {"feng"}, codes)
+        changed = [row for row in rows for column, key in (("对象", "thing"), ("理由", "reason"))
+                   if row[column].lstrip("'") != json.loads(row["原文"]).get(key, "")]
+        check("对象 and 理由 hold the stored values", not changed, changed[:3])
         check("the filter offers each act of the log",
               {row["操作"] for row in rows} <= self.offered(), {row["操作"] for row in rows})
 

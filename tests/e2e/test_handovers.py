@@ -142,8 +142,10 @@ def export(house):
 def check_staff_file(house):
     units = act_of(house.sec, "sun", "move")["fields"][1]["choices"]
     check("a form offers the known units", {HOUSE, "青棠支行", "澜屿支行"} < set(units), units)
-    for unit in "青堂支行", "云汀分行青棠支行", "青棠":
-        expect(f"{unit} is refused", upload(house, f"1,甲,经办,{unit}"), 400, "是否应为“青棠支行”")
+    for number, unit in enumerate(("青堂支行", "云汀分行青棠支行", "青棠"), 91):
+        expect(f"{unit} is taken", upload(house, f"{number},甲,经办,{unit}"), 200, "申请开立 1 人")
+        check("with the nearest name for its approver",
+              "最接近的是“青棠支行”" in house.ops.accounts()[str(number)]["staff"]["unit_warning"])
     expect("a new sub-branch is possible", upload(
         house, "2,乙,经办,青松支行（新设）\r\n,,,\r\n3,丙,复核,青松支行"), 200, "申请开立 2 人")
     check("and its approver is warned",

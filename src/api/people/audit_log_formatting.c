@@ -103,9 +103,9 @@ enum gz_err audit_line_display_json(struct audit_log_case_number_lookup *objects
 }
 
 static const struct audit_label csv_columns[] = {
-    {"at", "时间"},     {"by", "登录名"},         {"person", "姓名"},      {"role_label", "角色"},
-    {"unit", "机构"},   {"act_label", "操作"},    {"door_label", "渠道"},  {"from", "来源地址"},
-    {"object", "对象"}, {"reason_label", "理由"}, {"result_label", "结果"}};
+    {"at", "时间"},    {"by", "登录名"},      {"person", "姓名"},      {"role_label", "角色"},
+    {"unit", "机构"},  {"act_label", "操作"}, {"door_label", "渠道"},  {"from", "来源地址"},
+    {"thing", "对象"}, {"reason", "理由"},    {"result_label", "结果"}};
 /* These CSV columns come last, after the hashes and the stored text, because programs read the
  * earlier columns by position. */
 static const struct audit_label csv_last_columns[] = {{"group_label", "操作类别"},

@@ -141,8 +141,8 @@ static size_t rank_name_similarity(struct bytes unit, struct bytes name)
     return 2 * edits <= typed.n ? RANK_FURTHER + edits : SIZE_MAX;
 }
 
-struct nearest_branch_name known_branches_find_nearest(const struct known_branches *u,
-                                                       struct bytes                 unit)
+/* Returns NULL if no known name is similar. */
+static const char *find_nearest_branch(const struct known_branches *u, struct bytes unit)
 {
     const char *name, *nearest = NULL;
     json_t     *value;
@@ -153,14 +153,14 @@ struct nearest_branch_name known_branches_find_nearest(const struct known_branch
         best = rank;
         nearest = name;
     }
-    return (struct nearest_branch_name){nearest, best < RANK_FURTHER};
+    return nearest;
 }
 
 enum gz_err known_branches_warn_if_unknown(const struct known_branches *u, struct bytes unit,
                                            struct buf *out)
 {
     if (known_branches_is_in_contracts_or_config(u, unit)) return GZ_OK;
-    const char *nearest = known_branches_find_nearest(u, unit).name;
+    const char *nearest = find_nearest_branch(u, unit);
     TRY(buf_addf(out, "“%.*s”未见于借款合同或诉讼设置", (int)unit.n, (const char *)unit.p));
     if (nearest != NULL) TRY(buf_add_all(out, "（最接近的是“", nearest, "”）"));
     return buf_add_str(out, "，其人员暂时看不到贷款，请核对名称。");

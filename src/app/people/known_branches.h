@@ -32,15 +32,6 @@ enum gz_err known_branches_read(struct known_branches *u, struct db *db, const j
 bool known_branches_is_in_contracts_or_config(const struct known_branches *u,
                                               struct bytes                 branch_name);
 
-struct nearest_branch_name {
-    /* The name of the known branch or sub-branch that is closest to the typed name. NULL: none is
-     * similar. */
-    const char *name;
-    /* The typed and the known name differ in one character, or one contains the other. */
-    bool        is_misspelt;
-};
-struct nearest_branch_name known_branches_find_nearest(const struct known_branches *u,
-                                                       struct bytes                 unit);
 /* Appends a warning if no loan contract or setting mentions the branch or sub-branch `unit`. */
 enum gz_err known_branches_warn_if_unknown(const struct known_branches *u, struct bytes unit,
                                            struct buf *out);

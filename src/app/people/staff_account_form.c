@@ -45,11 +45,10 @@ static enum gz_err check_name_length_and_characters(struct form_value *v)
     return GZ_OK;
 }
 
-/* Refuses a sub-branch that was closed, or whose name is probably a misspelling of a known one. Any
- * other unknown name is accepted, and the approver sees a warning. */
-static enum gz_err reject_closed_or_misspelt_sub_branch(struct form_value           *v,
-                                                        const struct known_branches *units,
-                                                        bool                         is_new)
+/* Any other unknown name is accepted, because real names often differ by one character. The
+ * approver sees a warning with the nearest known name. */
+static enum gz_err reject_closed_sub_branch(struct form_value           *v,
+                                            const struct known_branches *units)
 {
     DEFER(buf_fini) struct buf message = {0};
     const int                  n = (int)v->text.n;
@@ -59,35 +58,26 @@ static enum gz_err reject_closed_or_misspelt_sub_branch(struct form_value       
         return GZ_OK;
     const struct bytes successor =
         sub_branch_successor(&closed_sub_branch_registry_get()->closed, v->text);
-    const struct nearest_branch_name nearest = known_branches_find_nearest(units, v->text);
-    if (!bytes_eq(successor, v->text))
-        TRY(buf_addf(&message, "%.*s已撤并：请填写%.*s", n, unit, (int)successor.n,
-                     (const char *)successor.p));
-    else if (nearest.is_misspelt && !is_new)
-        TRY(buf_addf(
-            &message,
-            "%.*s未见于借款合同或诉讼设置：是否应为“%s”？确属新设的，请写作“%.*s" NEW_UNIT_MARK "”",
-            n, unit, nearest.name, n, unit));
-    else return GZ_OK;
+    if (bytes_eq(successor, v->text)) return GZ_OK;
+    TRY(buf_addf(&message, "%.*s已撤并：请填写%.*s", n, unit, (int)successor.n,
+                 (const char *)successor.p));
     TRY(buf_add_byte(&message, 0));
     return form_reject_value(v, (const char *)message.p);
 }
 
-static bool strip_new_sub_branch_suffix(struct bytes *unit)
+static void strip_new_sub_branch_suffix(struct bytes *unit)
 {
     static const char *const marks[] = {NEW_UNIT_MARK, "(新设)"};
     for (size_t i = 0; i < COUNT_OF(marks); i++) {
         if (unit->n <= strlen(marks[i]) || !bytes_ends(*unit, bytes_str(marks[i]))) continue;
         *unit = form_trim_whitespace(bytes_slice(*unit, 0, unit->n - strlen(marks[i])));
-        return true;
     }
-    return false;
 }
 
 /* Validates the name of a staff member's branch, sub-branch or court. A shortened name of the
  * top-level branch also grants branch-wide access, so it is replaced by that branch's standard name
  * for the approver to see. */
-static enum gz_err validate_branch_or_court_name(struct form_value *v, bool is_new)
+static enum gz_err validate_branch_or_court_name(struct form_value *v)
 {
     const struct staff_organisation *site = v->form->ctx;
     TRY(check_name_length_and_characters(v));
@@ -98,23 +88,22 @@ static enum gz_err validate_branch_or_court_name(struct form_value *v, bool is_n
         return form_reject_value(v, "不是本平台的法院代字：请填写如 鲁9902");
     if (!site->is_court && bytes_ends(name, v->text) && bytes_ends(name, site->top_unit))
         return form_set_value(v, json_stringn((const char *)site->top_unit.p, site->top_unit.n));
-    return site->units == NULL ? GZ_OK
-                               : reject_closed_or_misspelt_sub_branch(v, site->units, is_new);
+    return site->units == NULL ? GZ_OK : reject_closed_sub_branch(v, site->units);
 }
 
 static enum gz_err validate_staff_branch_field(struct form_value *v)
 {
     const struct staff_organisation *site = v->form->ctx;
-    if (site->units == NULL) return validate_branch_or_court_name(v, false);
+    if (site->units == NULL) return validate_branch_or_court_name(v);
     if (bytes_eq(v->text, BYTES_LIT(OTHER_UNIT))) return GZ_OK;
-    const bool is_new = strip_new_sub_branch_suffix(&v->text);
-    return validate_branch_or_court_name(v, is_new);
+    strip_new_sub_branch_suffix(&v->text);
+    return validate_branch_or_court_name(v);
 }
 
 static enum gz_err validate_new_sub_branch_name(struct form_value *v)
 {
-    (void)strip_new_sub_branch_suffix(&v->text);
-    return validate_branch_or_court_name(v, true);
+    strip_new_sub_branch_suffix(&v->text);
+    return validate_branch_or_court_name(v);
 }
 
 static void add_staff_identity_fields(struct form *form, const struct staff_member *existing_staff)
