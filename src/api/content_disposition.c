@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "document/file_name.h"
 
 static const char *file_extension_of(struct bytes title, const char *media_type)
 {
@@ -15,11 +16,6 @@ static const char *file_extension_of(struct bytes title, const char *media_type)
     return ".bin";
 }
 
-static bool is_unsafe_in_file_name(uint32_t rune)
-{
-    return text_is_hidden_rune(rune) || (rune < 0x80 && strchr("/\\:*?\"<>|%", (int)rune) != NULL);
-}
-
 enum gz_err download_make_safe_file_name(struct bytes title, const char *media_type,
                                          struct buf *name)
 {
@@ -27,14 +23,12 @@ enum gz_err download_make_safe_file_name(struct bytes title, const char *media_t
     const size_t       before = name->n;
     if (!text_is_utf8(title)) return GZ_MALFORMED;
     if (bytes_ends(title, ending)) title.n -= ending.n;
-    for (size_t at = 0; at < title.n && name->n - before < ATTACHMENT_STEM_MAX;) {
-        const size_t   from = at;
-        const uint32_t rune = text_next_rune(title, &at);
-        /* Skips leading dots and spaces. A leading dot would make the saved file a hidden file. */
-        if (name->n == before && (rune == '.' || rune == ' ')) continue;
-        TRY(buf_add(name,
-                    is_unsafe_in_file_name(rune) ? BYTES_LIT("_") : bytes_slice(title, from, at)));
-    }
+    /* A leading dot would hide the saved file, and some downloaders decode '%' once more. */
+    while (title.n > 0 && (title.p[0] == '.' || title.p[0] == ' '))
+        title = bytes_slice(title, 1, title.n);
+    TRY(file_name_append(title, ATTACHMENT_STEM_MAX, name));
+    for (size_t i = before; i < name->n; i++)
+        if (name->p[i] == '%') name->p[i] = '_';
     if (name->n == before) TRY(buf_add_str(name, "文件"));
     return buf_add(name, ending);
 }

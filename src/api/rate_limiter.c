@@ -10,7 +10,7 @@ enum { COUNTER_BUCKETS = 4096, SLOTS_PER_BUCKET = 16, SHORT_WAIT_S = 2 };
 
 struct rate_limit_counter {
     uint64_t key;
-    int64_t  period_ends_s;
+    int64_t  period_ends_s, held_bytes;
     int      requests, running;
 };
 
@@ -55,6 +55,15 @@ static bool has_reached_rate_limit(struct rate_limit_counter *c, int limit,
     return true;
 }
 
+/* A customer or defendant must leave as much memory free as he then holds. So he gets at most half,
+ * and a few people's large transfers leave room for small ones. */
+static bool has_memory_for(const struct rate_limit_request *r, const struct rate_limit_counter *own)
+{
+    const int64_t left = budget_of(r->kind)->held_bytes - held_bytes[r->kind] - r->memory_bytes;
+    const bool    is_used_by_staff = r->kind == BUDGET_STAFF_UPLOAD || r->kind == BUDGET_PICTURE;
+    return left >= (is_used_by_staff ? 0 : own->held_bytes + r->memory_bytes);
+}
+
 enum rate_limit_verdict rate_limiter_admit_request(const struct rate_limit_request *r,
                                                    struct rate_limit_reservation   *reservation,
                                                    int64_t                         *wait_s)
@@ -73,10 +82,10 @@ enum rate_limit_verdict rate_limiter_admit_request(const struct rate_limit_reque
         return BUDGET_TOO_OFTEN;
     struct rate_limit_counter *runs = b->requests_of_all > 0 ? all : own;
     if (b->at_once > 0 && runs->running >= b->at_once) return BUDGET_TOO_MANY_CONCURRENT;
-    if (b->held_bytes > 0 && held_bytes[r->kind] + r->memory_bytes > b->held_bytes)
-        return BUDGET_NO_MEMORY;
+    if (b->held_bytes > 0 && !has_memory_for(r, runs)) return BUDGET_NO_MEMORY;
     own->requests++;
     all->requests++;
+    runs->held_bytes += r->memory_bytes;
     held_bytes[r->kind] += r->memory_bytes;
     *reservation = (struct rate_limit_reservation){runs, r->kind, r->memory_bytes, runs->running++};
     return BUDGET_GRANTED;
@@ -85,8 +94,9 @@ enum rate_limit_verdict rate_limiter_admit_request(const struct rate_limit_reque
 void rate_limiter_charge_memory(struct rate_limit_reservation *reservation, int64_t bytes)
 {
     TURN_TAKE(counters_lock);
-    reservation->bytes += bytes;
-    held_bytes[reservation->kind] += bytes;
+    reservation->counter->held_bytes += bytes - reservation->bytes;
+    held_bytes[reservation->kind] += bytes - reservation->bytes;
+    reservation->bytes = bytes;
 }
 
 void rate_limiter_release_request(struct rate_limit_reservation *reservation)
@@ -94,6 +104,7 @@ void rate_limiter_release_request(struct rate_limit_reservation *reservation)
     if (reservation->counter == NULL) return;
     TURN_TAKE(counters_lock);
     reservation->counter->running--;
+    reservation->counter->held_bytes -= reservation->bytes;
     held_bytes[reservation->kind] -= reservation->bytes;
     *reservation = (struct rate_limit_reservation){0};
 }

@@ -34,8 +34,7 @@ struct rate_limit_reservation {
 enum rate_limit_verdict rate_limiter_admit_request(const struct rate_limit_request *r,
                                                    struct rate_limit_reservation   *reservation,
                                                    int64_t                         *wait_s);
-/* Counts the `bytes` of an already built response against the memory limit. This never fails, but
- * may cause later requests to be refused. */
+/* Replaces the memory that was reserved for a response by its real size. */
 void rate_limiter_charge_memory(struct rate_limit_reservation *reservation, int64_t bytes);
 /* Releases the request's share of the concurrency and memory limits, and clears *reservation. Use
  * with DEFER. */

@@ -8,7 +8,7 @@
 #include "host/http_public.h"
 #include "store/people/quota_usage.h"
 
-enum { MINUTE_S = 60, DAY_S = 86400, MB_SHIFT = 20 };
+enum { MINUTE_S = 60, DAY_S = 86400, MB_SHIFT = 20, FILE_MB = 20, ARCHIVE_MB = 36 };
 
 const char *request_limits_offline_alternative(enum route_listener listener)
 {
@@ -38,6 +38,13 @@ static enum gz_err refuse_over_limit(const struct request_limit_check *b, const 
     return GZ_DENIED;
 }
 
+/* A download's size is known only once it is built, so the usual maximum is reserved first. */
+static int64_t memory_to_reserve(const struct request_limit_check *b)
+{
+    if (b->kind == BUDGET_ARCHIVE) return (int64_t)ARCHIVE_MB << MB_SHIFT;
+    return b->kind == BUDGET_FILE ? (int64_t)FILE_MB << MB_SHIFT : b->upload_bytes;
+}
+
 static enum gz_err check_rate_and_concurrency(struct request_limit_check *b)
 {
     const struct budget       *limits = budget_of(b->kind);
@@ -49,7 +56,7 @@ static enum gz_err check_rate_and_concurrency(struct request_limit_check *b)
     const struct rate_limit_request r = {
         .kind = b->kind,
         .caller_id = call->who.name[0] != 0 ? bytes_str(call->who.name) : stranger,
-        .memory_bytes = limits->held_bytes > 0 ? b->upload_bytes : 0,
+        .memory_bytes = limits->held_bytes > 0 ? memory_to_reserve(b) : 0,
         .now_s = call->now.s};
     const enum rate_limit_verdict verdict =
         rate_limiter_admit_request(&r, &b->reservation, &wait_s);

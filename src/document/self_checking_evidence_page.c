@@ -1,7 +1,10 @@
 #include "document/self_checking_evidence_page.h"
 
 #include "core/base64.h"
+#include "document/file_name.h"
 #include "document/package_write.h"
+
+enum { PATH_PART_MAX = FILE_NAME_BYTES_MAX - 15 }; /* leaves room for a number or ".gzcert" */
 
 struct embedded_file {
     struct buf path, content;
@@ -52,6 +55,12 @@ enum gz_err self_checking_page_add_cover_section(struct self_checking_page *s, c
     return buf_add_str(&s->cover_text, "\n\n");
 }
 
+size_t self_checking_page_room(const struct self_checking_page *s)
+{
+    const size_t max = s->is_public_download ? SELF_CHECKING_PUBLIC_MAX : SELF_CHECKING_SIZE_MAX;
+    return s->size < max ? max - s->size : 0;
+}
+
 static enum gz_err embed_file(struct self_checking_page *s, struct bytes path, struct bytes content)
 {
     TRY(buf_reserve(&s->embedded_files, sizeof(struct embedded_file)));
@@ -67,13 +76,9 @@ static enum gz_err embed_file(struct self_checking_page *s, struct bytes path, s
 
 static enum gz_err add_sanitised_path_part(struct buf *path, const char *prefix, const char *name)
 {
-    TRY(buf_add_str(path, prefix));
-    for (size_t i = 0; name[i] != 0; i++) {
-        const uint8_t c = (uint8_t)name[i];
-        const bool is_unfit = c < ' ' || strchr("/\\:*?\"<>|", c) != NULL || (c == '.' && i == 0);
-        TRY(buf_add_byte(path, is_unfit ? '_' : c));
-    }
-    return GZ_OK;
+    const bool is_hidden = name[0] == '.';
+    TRY(buf_add_all(path, prefix, is_hidden ? "_" : ""));
+    return file_name_append(bytes_str(name + is_hidden), PATH_PART_MAX, path);
 }
 
 enum gz_err self_checking_page_add_certificate(struct self_checking_page       *s,
@@ -92,7 +97,7 @@ enum gz_err self_checking_page_add_original_file(struct self_checking_page      
                                                  const char *name, struct bytes content)
 {
     DEFER(buf_fini) struct buf path = {0};
-    if (s->size + content.n > SELF_CHECKING_SIZE_MAX) return GZ_LIMIT;
+    if (content.n > self_checking_page_room(s)) return GZ_LIMIT;
     TRY(add_sanitised_path_part(&path, "证据/", item.group));
     TRY(add_sanitised_path_part(&path, "/files/", item.name));
     TRY(buf_addf(&path, "/%u", n));
@@ -104,7 +109,7 @@ enum gz_err self_checking_page_embed_unverified_file(struct self_checking_page *
                                                      struct bytes content)
 {
     DEFER(buf_fini) struct buf path = {0};
-    if (s->size + content.n > SELF_CHECKING_SIZE_MAX) return GZ_LIMIT;
+    if (content.n > self_checking_page_room(s)) return GZ_LIMIT;
     TRY(add_sanitised_path_part(&path, "文书/", name));
     return embed_file(s, buf_bytes(&path), content);
 }

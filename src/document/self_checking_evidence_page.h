@@ -10,15 +10,21 @@
 /* The most bytes of files that one HTML page may embed. A phone's browser must hold several copies
  * of them in memory. */
 enum { SELF_CHECKING_SIZE_MAX = 128 * 1024 * 1024 };
+/* The limit for a download from the public pages, whose memory all visitors share. */
+enum { SELF_CHECKING_PUBLIC_MAX = 24 * 1024 * 1024 };
 
 /* An HTML page under construction, which embeds certificates and verifies them offline. Initialise
  * it with {.title = …}. */
 struct self_checking_page {
     const char *title;
+    bool        is_public_download;
     struct buf  cover_html, cover_text, embedded_files;
     size_t      size; /* The total bytes of all embedded files. */
 };
 void self_checking_page_fini(struct self_checking_page *s); /* Frees the page. Use with DEFER. */
+
+/* Returns how many more bytes of files the page can take. */
+size_t self_checking_page_room(const struct self_checking_page *s);
 
 /* Adds a heading and plain text to the page's cover section, which is readable without scripts. */
 enum gz_err self_checking_page_add_cover_section(struct self_checking_page *s, const char *heading,

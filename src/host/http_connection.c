@@ -17,7 +17,8 @@ enum {
     IDLE_MS = 30000, /* between two requests, for a head, and while nothing moves */
     LINGER_MS = 5000,
     SILENT_MS = 1000,
-    READ_SIZE = 16 * 1024, /* of a large body or head HTTP_HEAD_MAX */
+    BUFFERED_MAX = 16 * 1024 * 1024, /* bytes of an answer that kernel and gateway may hold */
+    READ_SIZE = 16 * 1024,           /* of a large body or head HTTP_HEAD_MAX */
 };
 
 /* What a step returns: what comes next can be done at once, when others have had their turn, or
@@ -193,12 +194,19 @@ static enum move read_body(struct http_connection *c)
 
 /* --- answering -------------------------------------------------------------------------------- */
 
+/* While a slow reader drains the buffers on the way to him, nothing moves here. */
+static int64_t answer_idle_ms(const struct http_connection *c)
+{
+    const uint64_t size = http_reply_size(&c->call.reply);
+    return IDLE_MS + (int64_t)((size < BUFFERED_MAX ? size : BUFFERED_MAX) / HTTP_PACE_BYTES);
+}
+
 static enum move answer(struct http_connection *c)
 {
     const enum gz_err e = http_sending_go(&c->sending, c->fd);
     if (e == GZ_IO) return CLOSE;
     if (e == GZ_OK) c->step = HTTP_HEAD;
-    be_patient(c, IDLE_MS);
+    be_patient(c, e == GZ_OK ? IDLE_MS : answer_idle_ms(c));
     if (e != GZ_OK) return WAIT;
     http_sending_end(&c->sending);
     http_call_end(&c->call);

@@ -48,11 +48,15 @@ static void memory_is_shared_and_given_back(void **state)
     struct rate_limit_reservation held = {0}, second = {0};
     int64_t                       wait_s;
     struct rate_limit_request     r = {BUDGET_UPLOAD, BYTES_LIT("d"),
-                                       budget_of(BUDGET_UPLOAD)->held_bytes, 300000};
+                                       budget_of(BUDGET_UPLOAD)->held_bytes / 2, 300000};
     (void)state;
     assert_int_equal(rate_limiter_admit_request(&r, &held, &wait_s), BUDGET_GRANTED);
-    r.caller_id = bytes_str("e");
     r.memory_bytes = 1;
+    assert_int_equal(rate_limiter_admit_request(&r, &second, &wait_s), BUDGET_NO_MEMORY);
+    r.caller_id = bytes_str("e");
+    assert_int_equal(rate_limiter_admit_request(&r, &second, &wait_s), BUDGET_GRANTED);
+    rate_limiter_release_request(&second);
+    r.memory_bytes = held.bytes;
     assert_int_equal(rate_limiter_admit_request(&r, &second, &wait_s), BUDGET_NO_MEMORY);
     rate_limiter_release_request(&held);
     assert_int_equal(rate_limiter_admit_request(&r, &second, &wait_s), BUDGET_GRANTED);

@@ -145,7 +145,7 @@ def check_first_items(court):
         "001_民事起诉状.pdf", "002_案件要素表.pdf", "003_新利息计算表.pdf", "004_本息计算书.pdf",
         "005_证据清单.pdf", "006_财产保全申请书.pdf", "007_费用计算书.pdf", "008_借款合同.pdf",
         "009_借据.jpg", "010_宋海涛身份证.jpg", "011_罗春燕身份证.jpg", "012_照片.jpg",
-        "013_a_b_c_______.jpg", f"014_{'长' * 92}.jpg", "015_=HYPERLINK(_x_).jpg",
+        "013_a_b_c_______.jpg", f"014_{'长' * 82}.jpg", "015_=HYPERLINK(_x_).jpg",
         "016_催收函.JPEG", "017_收件回执.pdf", "018_证据核验报告.pdf", "019_存证证书.zip"], names)
     check("five are restricted, and all are manual",
           [i["number"] for i in listed["items"] if i["is_restricted"]] == [6, 10, 11, 17, 19]

@@ -16,7 +16,7 @@ static void require_safe_name(struct bytes name, size_t characters_max)
         require(!text_is_hidden_rune(rune));
         require(rune >= 0x80 || strchr("/\\:*?\"<>|", (int)rune) == NULL);
     }
-    require(characters <= characters_max);
+    require(characters <= characters_max && name.n <= 255);
 }
 
 static void check_download_name(struct bytes title, const char *media_type)

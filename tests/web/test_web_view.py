@@ -3,6 +3,7 @@
 downloader has no cookie. web/tests/web_view.js plays the browser. All people are invented."""
 import io
 import os
+import struct
 import subprocess
 import urllib.request
 import zlib
@@ -95,6 +96,27 @@ def check_pictures(case, keeper, ledger):
         check(f"view={view} has the route's own access check", codes == [401, 404, 403], codes)
 
 
+def check_lost_images(keeper):
+    """The second page's JPEG claims 108 megapixels, and the third's is none."""
+    file = io.BytesIO()
+    Image.new("RGB", (64, 64)).save(file, "JPEG", progressive=True, subsampling=0)
+    small = file.getvalue()
+    huge = small.replace(struct.pack(">BHH", 8, 64, 64), struct.pack(">BHH", 8, 9000, 12000))
+    objects = [b"<< /Type /Catalog /Pages 2 0 R >>",
+               b"<< /Type /Pages /Kids [4 0 R 6 0 R 8 0 R] /Count 3 >>",
+               stream(b"500 0 0 500 0 0 cm /I Do")]
+    for jpeg, size in (small, (64, 64)), (huge, (12000, 9000)), (b"none", (64, 64)):
+        objects += [b"<< /Type /Page /Parent 2 0 R /MediaBox [0 0 500 500] /Contents 3 0 R "
+                    b"/Resources << /XObject << /I %d 0 R >> >> >>" % (len(objects) + 2),
+                    stream(jpeg, b"/Subtype /Image /Width %d /Height %d /ColorSpace /DeviceRGB "
+                           b"/BitsPerComponent 8 /Filter /DCTDecode " % size)]
+    path = hand_in(keeper, pdf_of(objects), "照片")
+    shown = [keeper.get(f"{path}&view=page&page={page}") for page in (1, 2, 3)]
+    check("a page whose image cannot be drawn is no white sheet", shown[0][0] == 200 and all(
+        status != 200 and "无法显示" in said["detail"] for status, said in shown[1:]),
+        [status for status, _ in shown])
+
+
 def check_damaged(case, keeper):
     cut_off = LEDGER[:40]
     case.filer.put(cut_off)
@@ -156,7 +178,7 @@ def check_logs(chain, token):
     lines = read_audit_entries(chain.databases["court"].path)
     reads = [line for line in lines if line.get("route") == "GET /party/api/papers/{number}/file"
              and line["result"] == "done"]
-    check("the audit log has one line for each paper that was read", len(reads) == 3, reads)
+    check("the audit log has one line for each paper that was read", len(reads) == 4, reads)
     check("no log has the token", token[-32:] not in str(lines)
           and token[-32:] not in (chain.folder / "court.log").read_text())
 
@@ -198,6 +220,7 @@ def check_court(chain):
     until(lambda: keeper.get("papers/1/certificate")[0] == 200)
     check_pictures(case, keeper, ledger)
     check_damaged(case, keeper)
+    check_lost_images(keeper)
     check_names(keeper, ledger)
     token = check_tokens(case, keeper, ledger)
     play("defendant",

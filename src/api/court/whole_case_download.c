@@ -10,14 +10,14 @@ enum gz_err reply_with_whole_case_as_html_file(const struct case_with_defendants
                                                const struct case_defendant       *d,
                                                struct page_call                  *call)
 {
-    /* Building the download of a large case takes several hundred megabytes, so this lock allows
-     * only one build at a time. */
+    /* The court's copy of a large case takes several hundred megabytes, so only one is built at a
+     * time. A defendant's is smaller, and its memory is already reserved. */
     static pthread_mutex_t     making = PTHREAD_MUTEX_INITIALIZER;
     DEFER(buf_fini) struct buf blank_page = {0};
     TRY(web_files_read_uncompressed(SELF_CHECKING_TEMPLATE, &blank_page));
-    pthread_mutex_lock(&making);
+    if (d == NULL) pthread_mutex_lock(&making);
     const enum gz_err e = case_html_write(c, d, buf_bytes(&blank_page), &call->reply->body);
-    pthread_mutex_unlock(&making);
+    if (d == NULL) pthread_mutex_unlock(&making);
     TRY(e);
     call->reply->status = 200;
     /* Forces a download, so that the file's scripts never run in our origin. */

@@ -77,7 +77,7 @@ static enum gz_err get_customer_evidence_package(void *ctx, struct page_call *ca
     (void)answer;
     DB_SESSION(db, bank->pool);
     DEFER(shutdown_package_inputs_fini)
-    struct shutdown_package_inputs p = {.bank = bank, .db = db};
+    struct shutdown_package_inputs p = {.bank = bank, .db = db, .is_for_phone = true};
     TRY(text_from_hex(bytes_str(call->who.name), person, sizeof person));
     TRY(count_customers_by_shutdown_notice_state(db, person, &customer_counts));
     /* Refuse customers who have not yet been notified of the service's shutdown. The package

@@ -115,7 +115,9 @@ enum gz_err service_shutdown_write_customer_package(const struct shutdown_packag
 {
     DEFER(customer_evidence_package_fini)
     struct customer_evidence_package c = {
-        .inputs = p, .person = person, .page.title = "我的证据包"};
+        .inputs = p,
+        .person = person,
+        .page = {"我的证据包", .is_public_download = p->is_for_phone}};
     TRY(person_list_loan_roles(p->db, person, collect_customer_loan, &c));
     for (size_t i = 0; i < c.loans_n; i++) TRY(add_loan_to_package(&c, i));
     /* The cover page says why retained data cannot be deleted yet. LAW 个人信息保护法#47 */

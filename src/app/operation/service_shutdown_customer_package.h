@@ -12,6 +12,7 @@ struct shutdown_package_inputs {
     /* The HTML template of a customer's evidence package, which verifies itself in a browser. */
     struct buf         html_template;
     struct buf         notice, trust_policy;
+    bool               is_for_phone; /* The package then has less room for originals. */
 };
 /* Frees the buffers in *p. Use with DEFER. */
 void shutdown_package_inputs_fini(struct shutdown_package_inputs *p);

@@ -24,6 +24,8 @@ enum {
     NOT_FOUND = 127,
     PICTURE_HEAD_MAX = 64,
     JPEG_BYTES_MAX = 4 * 1024 * 1024,
+    JPEG_MEMORY_MAX = PDF_QUICK_MEMORY_MAX / 4 * 3, /* Poppler itself needs the rest. */
+    LARGE_JPEGS_MAX = 1000,
     TEXT_BYTES_MAX = 16 * 1024 * 1024,
     INFO_BYTES_MAX = 64 * 1024,
     COMPLAINTS_MAX = 64 * 1024, /* Bytes of the tool's stderr to read: the capacity of a pipe. */
@@ -42,6 +44,7 @@ struct tool_command {
     const char *const        *arguments;
     const struct tool_limits *limits;
     size_t                    output_max;
+    bool                      needs_every_image;
 };
 
 /* --- Running a Poppler tool in a child process ------------------------------------------------ */
@@ -113,9 +116,16 @@ static enum gz_err reap_tool_process(pid_t pid, enum gz_err earlier_error)
 
 /* Returns GZ_IO if the tool's stderr reports that poppler-data is missing. The tool then omits all
  * Chinese text in fonts that are not embedded, but still exits with status 0. A PDF cannot forge
- * this message, because the tool escapes line breaks in text that it quotes. */
-static enum gz_err check_for_missing_poppler_data(int stderr_fd)
+ * this message, because the tool escapes line breaks in text that it quotes. The status is
+ * also 0 if an image was left out, which gives GZ_MALFORMED where the command needs them all. */
+static enum gz_err check_tool_complaints(int stderr_fd, const struct tool_command *o)
 {
+    static const char *const lost_images[] = {
+        "\nSyntax Error: Could not find start of jpeg data",
+        "\nSyntax Error: Did no succeed opening JPX Stream",
+        "\nOut of memory",
+        "\nBogus memory allocation size",
+    };
     static const char *const   collections[] = {"GB1", "CNS1", "Japan1", "Korea1"};
     DEFER(buf_fini) struct buf stderr_text = {0};
     TRY(buf_add_byte(&stderr_text, '\n'));
@@ -129,6 +139,10 @@ static enum gz_err check_for_missing_poppler_data(int stderr_fd)
         if (memmem(stderr_text.p, stderr_text.n + (size_t)n, line, strlen(line)) != NULL)
             return GZ_IO;
     }
+    for (size_t i = 0; n > 0 && o->needs_every_image && i < COUNT_OF(lost_images); i++)
+        if (memmem(stderr_text.p, stderr_text.n + (size_t)n, lost_images[i],
+                   strlen(lost_images[i])) != NULL)
+            return GZ_MALFORMED;
     return GZ_OK;
 }
 
@@ -153,13 +167,14 @@ static enum gz_err tool_spawn_and_wait(struct bytes file, const struct tool_comm
     if (pid < 0) return errno == ENOMEM ? GZ_MEMORY : GZ_IO;
     file_close(&to);
     TRY(reap_tool_process(pid, read_tool_output(from, o, out)));
-    return check_for_missing_poppler_data(heard);
+    return check_tool_complaints(heard, o);
 }
 
 static enum gz_err run_pdf_tool(struct bytes file, const char *const *arguments, size_t max,
                                 struct buf *out)
 {
-    return tool_spawn_and_wait(file, &(struct tool_command){arguments, &for_jobs, max}, out);
+    return tool_spawn_and_wait(
+        file, &(struct tool_command){arguments, &for_jobs, .output_max = max}, out);
 }
 
 /* --- Running Poppler's tools to count pages, render them and extract text --------------------- */
@@ -169,7 +184,8 @@ static enum gz_err count_pdf_pages(struct bytes file, const struct tool_limits *
     static const char *const   arguments[] = {"pdfinfo", "/dev/fd/3", NULL};
     static const char          head[] = "\nPages:";
     DEFER(buf_fini) struct buf out = {0};
-    TRY(tool_spawn_and_wait(file, &(struct tool_command){arguments, limits, INFO_BYTES_MAX}, &out));
+    TRY(tool_spawn_and_wait(
+        file, &(struct tool_command){arguments, limits, .output_max = INFO_BYTES_MAX}, &out));
     TRY(buf_add_byte(&out, 0));
     const char *at = strstr((const char *)out.p, head);
     const long  pages = at == NULL ? 0 : strtol(at + strlen(head), NULL, 10);
@@ -192,6 +208,45 @@ enum gz_err pdf_tool_count_pages_with_short_timeout(struct bytes file, unsigned 
     return count_pdf_pages(file, &for_requests, n);
 }
 
+/* Returns the memory that decoding needs if `at` begins with the frame header of a progressive JPEG
+ * (ITU-T T.81, B.2.2), and otherwise 0. The decoder keeps two bytes for each sample. */
+static uint64_t progressive_jpeg_memory(struct bytes at, unsigned *width, unsigned *height)
+{
+    unsigned samples = 0, most = 1;
+    if (at.n < 10 || at.p[3] != 8 + 3 * at.p[9] || at.n < 2U + at.p[3]) return 0;
+    *height = at.p[5] * 256U + at.p[6];
+    *width = at.p[7] * 256U + at.p[8];
+    for (size_t i = 0; i < at.p[9]; i++) {
+        const unsigned factors = at.p[11 + 3 * i], n = (factors >> 4) * (factors & 15);
+        samples += n;
+        if (n > most) most = n;
+    }
+    return UINT64_C(2) * *width * *height * samples / most;
+}
+
+/* GZ_LIMIT: the page has a JPEG that Poppler lacks the memory for. It would draw a white area, and
+ * report nothing. */
+static enum gz_err check_page_jpegs_fit(struct bytes file, const char *page)
+{
+    const char *const          arguments[] = {"pdfimages", "-list", "-f",        page,
+                                              "-l",        page,    "/dev/fd/3", NULL};
+    const struct tool_command  list = {arguments, &for_requests, .output_max = INFO_BYTES_MAX};
+    DEFER(buf_fini) struct buf images = {0};
+    const uint8_t             *at = file.p, *end = file.p + file.n;
+    for (int large = 0; (at = memmem(at, (size_t)(end - at), "\xff\xc2\0", 3)) != NULL; at++) {
+        unsigned width = 0, height = 0;
+        char     columns[32];
+        if (progressive_jpeg_memory((struct bytes){at, (size_t)(end - at)}, &width, &height) <=
+            JPEG_MEMORY_MAX)
+            continue;
+        if (large++ == 0) TRY(tool_spawn_and_wait(file, &list, &images));
+        (void)snprintf(columns, sizeof columns, " %5u %5u ", width, height);
+        if (large > LARGE_JPEGS_MAX || memmem(images.p, images.n, columns, strlen(columns)) != NULL)
+            return GZ_LIMIT;
+    }
+    return GZ_OK;
+}
+
 enum gz_err pdf_tool_render_jpeg_with_short_timeout(struct bytes file, unsigned page,
                                                     struct buf *jpeg)
 {
@@ -201,8 +256,11 @@ enum gz_err pdf_tool_render_jpeg_with_short_timeout(struct bytes file, unsigned 
     const char *const arguments[] = {"pdftoppm", "-f",        number, "-l",
                                      number,     "-scale-to", pixels, "-cropbox",
                                      "-jpeg",    "/dev/fd/3", NULL};
-    TRY(tool_spawn_and_wait(file, &(struct tool_command){arguments, &for_requests, JPEG_BYTES_MAX},
-                            jpeg));
+    TRY(check_page_jpegs_fit(file, number));
+    TRY(tool_spawn_and_wait(
+        file,
+        &(struct tool_command){arguments, &for_requests, JPEG_BYTES_MAX, .needs_every_image = true},
+        jpeg));
     return jpeg->n == 0 ? GZ_MALFORMED : GZ_OK;
 }
 
@@ -231,8 +289,9 @@ static enum gz_err extract_words(struct bytes file, struct buf *xhtml)
 {
     static const char *const arguments[] = {"pdftotext", "-bbox",     "-raw", "-enc",
                                             "UTF-8",     "/dev/fd/3", "-",    NULL};
-    TRY(tool_spawn_and_wait(file, &(struct tool_command){arguments, &for_requests, TEXT_BYTES_MAX},
-                            xhtml));
+    TRY(tool_spawn_and_wait(
+        file, &(struct tool_command){arguments, &for_requests, .output_max = TEXT_BYTES_MAX},
+        xhtml));
     return buf_add_byte(xhtml, 0);
 }
 

@@ -9,6 +9,7 @@
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "app/loan/verify_evidence.h"
 #include "base/wiped_buf.h"
+#include "document/file_name.h"
 #include "document/package_write.h"
 #include "document/court_pdf_layout_helpers.h"
 #include "document/spreadsheet.h"
@@ -50,19 +51,6 @@ static void suit_archive_fini(struct suit_archive *a)
     spreadsheet_free(&a->index);
 }
 
-/* Appends a sanitised file name. Staff and courts choose the names, which must not escape the
- * folder or be invalid on Windows. */
-static enum gz_err append_sanitised_file_name(struct buf *path, struct bytes name)
-{
-    for (size_t at = 0; at < name.n && at < ARCHIVED_NAME_MAX;) {
-        const uint32_t rune = text_next_rune(name, &at);
-        const bool     is_reserved =
-            rune < ' ' || (rune < 0x80 && strchr("/\\:*?\"<>|", (int)rune) != NULL);
-        TRY(office_xml_append_character(path, is_reserved ? '_' : rune));
-    }
-    return GZ_OK;
-}
-
 /* Adds a file to the archive and its index. Takes ownership of the content, unless the file is
  * skipped. */
 static enum gz_err add_file_to_archive(struct suit_archive *a, struct archive_entry e,
@@ -83,7 +71,7 @@ static enum gz_err add_file_to_archive(struct suit_archive *a, struct archive_en
     const char *ending =
         e.extension != NULL ? e.extension : original_suffix(buf_bytes(&f->content));
     TRY(buf_addf(&f->path, "%s/%03zu_", e.folder, a->n));
-    TRY(append_sanitised_file_name(&f->path, e.name));
+    TRY(file_name_append(e.name, ARCHIVED_NAME_MAX, &f->path));
     if (!court_pdf_text_ends_with(buf_bytes(&f->path), ending)) TRY(buf_add_str(&f->path, ending));
     text_to_hex(BYTES_OF(sm3.b), hex);
     const struct bytes cells[] = {bytes_str(text_of_u64(a->n, number)), buf_bytes(&f->path),

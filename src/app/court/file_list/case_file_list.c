@@ -5,6 +5,7 @@
 #include "app/audit_entry.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
+#include "document/file_name.h"
 
 enum { BINDING_SIZE = 64 };
 
@@ -61,6 +62,11 @@ static enum gz_err decrypt_file_list_item(const struct court_filer        *filer
     TRY(vault_unseal(&filer->encryption_key, aead_associated_data_of_file_item(r, buffer), name,
                      &text));
     audit_copy_text(buf_bytes(&text), out->name, sizeof out->name);
+    if (text.n > FILE_NAME_BYTES_MAX) { /* Earlier versions stored such names. */
+        const struct bytes old = buf_bytes(&text);
+        safe_numbered_file_name(out->row.number, bytes_slice(old, bytes_find(old, '_') + 1, old.n),
+                                "", out->name);
+    }
     if (note.n == 0) return GZ_OK;
     text.n = 0;
     TRY(vault_unseal(&filer->encryption_key, bytes_str(buffer), note, &text));

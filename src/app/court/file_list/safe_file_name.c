@@ -5,6 +5,7 @@
 #include <strings.h>
 
 #include "base/text.h"
+#include "document/file_name.h"
 
 enum { ENDING_MAX = 8 }; /* the longest file extension, including its dot */
 
@@ -49,13 +50,12 @@ static const char *extension_to_append(struct bytes current_extension, const cha
 static void write_sanitised_file_name(struct bytes title, struct bytes extension,
                                       size_t prefix_length, char *out)
 {
-    size_t characters = prefix_length + extension.n;
-    for (size_t at = 0; at < title.n && characters < FILE_NAME_CHARACTERS; characters++) {
-        uint32_t rune = text_next_rune(title, &at);
-        if (text_is_hidden_rune(rune) || (rune < 0x80 && strchr("<>:\"/\\|?*", (int)rune) != NULL))
-            rune = '_';
-        prefix_length += text_put_rune(rune, (uint8_t *)out + prefix_length);
-    }
+    const size_t taken = prefix_length + extension.n;
+    size_t       end = 0;
+    for (size_t n = taken; end < title.n && n < FILE_NAME_CHARACTERS; n++)
+        (void)text_next_rune(title, &end);
+    prefix_length += file_name_clean(bytes_slice(title, 0, end), FILE_NAME_BYTES_MAX - taken,
+                                     (uint8_t *)out + prefix_length);
     if (extension.n == 0 && prefix_length > 0 &&
         (out[prefix_length - 1] == '.' || out[prefix_length - 1] == ' '))
         out[prefix_length - 1] = '_';

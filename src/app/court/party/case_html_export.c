@@ -16,6 +16,8 @@
 
 enum { FILE_TITLE_MAX = 150 }; /* in bytes; file systems limit names to 255 */
 
+#define TOO_LARGE "超出本文件的容量，请单独下载"
+
 struct case_html_builder {
     const struct case_with_defendants *party_case;
     const struct case_defendant       *defendant;
@@ -77,7 +79,7 @@ static enum gz_err embed_or_omit_attachment(struct case_html_builder          *f
                                             const struct case_html_attachment *item)
 {
     const enum gz_err e = embed_attachment(f, item);
-    return e == GZ_LIMIT ? list_omitted_attachment(f, item, "超出本文件的容量，请单独下载") : e;
+    return e == GZ_LIMIT ? list_omitted_attachment(f, item, TOO_LARGE) : e;
 }
 
 static enum gz_err add_case_documents(struct case_html_builder *f)
@@ -120,6 +122,8 @@ static enum gz_err add_defendant_document(struct case_html_builder *f, const cha
     struct case_html_attachment item = {group, p->machine_state.number,
                                         .title = json_string_value(title),
                                         .is_certificate = p->is_certificate};
+    if (p->file.size > self_checking_page_room(&f->page))
+        return list_omitted_attachment(f, &item, TOO_LARGE);
     TRY(defendant_file_read(&f->party_case->desk, p, &item.content));
     if (p->exhibit_id[0] != 0 && !p->is_certificate) {
         const enum gz_err e = defendant_document_issue_certificate(
@@ -210,7 +214,8 @@ enum gz_err case_html_write(const struct case_with_defendants *c, const struct c
     const struct bank         *records = c->desk.court->records;
     TRY(buf_addf(&title, "%s案件材料%c", c->decoded.status.case_number, 0));
     DEFER(case_html_builder_fini)
-    struct case_html_builder f = {c, d, .page.title = (const char *)title.p};
+    struct case_html_builder f = {c, d,
+                                  .page = {(const char *)title.p, .is_public_download = d != NULL}};
     TRY(add_case_cover(&f));
     TRY(add_chain_member_names(&f));
     TRY(add_verification_report(&f));
