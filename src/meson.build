@@ -50,6 +50,7 @@ hot_sources = {
     'litigation/loan_event.c',
     'litigation/memory_pool.c',
     'litigation/namesake_party_labels.c',
+    'litigation/reference_data.c',
     'litigation/remand_for_retrial.c',
     'litigation/reported_service.c',
     'litigation/struct_schema_validation.c',

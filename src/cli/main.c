@@ -64,6 +64,7 @@ static const struct command {
     {"restore", "由备份恢复；确认无其他副本在运行 (restore a backup)", command_restore},
     {"database", "在 SQLite 与 PostgreSQL 之间迁移 (move the database)", command_database},
     {"pair", "主机与备机的状态 (the active and the standby machine)", command_pair},
+    {"reference", "补充节假日安排和 LPR (holidays and the loan prime rate)", command_reference},
     {"import", "旧备份恢复后接续链上交易 (go on behind the chain)", command_import},
     {"init-chain", "汇总生成联盟链的共同文件 (make what the members share)", command_init_chain},
     {"ledger", "账本的接续：更换密钥或两个副本并行之后 (new keys; after two copies)",

@@ -12,6 +12,7 @@
 #include "app/court/saved_filing_texts.h"
 #include "base/beijing.h"
 #include "host/host.h"
+#include "litigation/reference_data.h"
 #include "vault/object_store.h"
 
 enum { IDLE_MS = 10 * 1000, AGAIN_MS = 1000, WATCH_EVERY_MS = 5 * 60 * 1000 };
@@ -29,6 +30,7 @@ struct filing_maintenance_state {
      * the suit lists that court clerks see. */
     uint64_t                              listed_change_number;
     int64_t                               listed_day;
+    uint64_t                              listed_calendar;
     struct repayment_recheck_job_progress repayment_review;
     struct operative_recheck              operative_recheck;
 };
@@ -113,8 +115,10 @@ static int64_t load_clerk_suit_lists(const struct court *c, struct db *db,
 static enum gz_err cache_suit_lists_for_court_clerks(const struct court *c, struct db *db,
                                                      struct filing_maintenance_state *k)
 {
-    const int64_t today = date_to_days(date_in_beijing(clock_now()));
-    if (today != k->listed_day) k->listed_change_number = 0;
+    const int64_t  today = date_to_days(date_in_beijing(clock_now()));
+    const uint64_t calendar = reference_data_now()->calendar_version;
+    if (today != k->listed_day || calendar != k->listed_calendar) k->listed_change_number = 0;
+    k->listed_calendar = calendar;
     k->listed_day = today;
     const enum gz_err e =
         listed_suits_fill_cache(c, db, k->compared_change_number, &k->listed_change_number);

@@ -1,15 +1,8 @@
 #include "litigation/working_day_calendar.h"
 
+#include "litigation/reference_data.h"
+
 enum { WEEK = 7, THURSDAY = 4 /* the weekday of 1970-01-01; Sunday is 0 */, SATURDAY = 6 };
-static const int known_years[] = {
-#define REST_YEAR(year, announced, source) year,
-#define REST_DAYS(first, last, name)
-#define WORKED_DAY(day)
-#include "../../data/legal/rest-days.tbl"
-#undef REST_YEAR
-#undef REST_DAYS
-#undef WORKED_DAY
-};
 
 /* The holidays and make-up working days. Dates are ISO texts, which sort chronologically. */
 static const struct holiday_or_makeup_workday {
@@ -27,9 +20,7 @@ static const struct holiday_or_makeup_workday {
 
 bool holidays_are_known_for_year(int year)
 {
-    for (size_t i = 0; i < COUNT_OF(known_years); i++)
-        if (known_years[i] == year) return true;
-    return false;
+    return reference_data_has_year(reference_data_now(), year);
 }
 
 bool date_is_weekend(struct date d)
@@ -40,6 +31,8 @@ bool date_is_weekend(struct date d)
 
 bool date_is_working_day(struct date d)
 {
+    const enum reference_day added = reference_data_day(reference_data_now(), d);
+    if (added != REFERENCE_DAY_USUAL) return added == REFERENCE_DAY_WORKED;
     char text[DATE_TEXT_SIZE];
     (void)date_encode(d, text);
     for (size_t i = 0; i < COUNT_OF(exceptions); i++)

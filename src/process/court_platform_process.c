@@ -52,6 +52,7 @@
 #include "process/process_journal.h"
 #include "process/process_people.h"
 #include "process/process_store.h"
+#include "process/reference_file.h"
 #include "process/reminder_ways.h"
 #include "store/court/filing_list_index.h"
 #include "store/court/filing_file_upload.h"
@@ -75,6 +76,7 @@ struct court_platform_process {
     size_t                             admissions_n;
     struct identity_provider_keys      identity_keys;
     struct expiry_watch               *expiries;
+    struct worker                     *reference_watch;
     struct catalog                    *catalog;
     struct court_filing_rule_versions *rules;
     struct pair                *pair; /* The active/standby pair; NULL on a single machine. */
@@ -123,6 +125,7 @@ static void court_platform_process_fini(struct court_platform_process *p)
     journal_watch_stop(&p->journal);
     job_close(&p->sweeping);
     expiry_watch_close(&p->expiries);
+    worker_stop(&p->reference_watch);
     process_backup_stop(&p->backup);
     defendant_listener_close(&p->parties);
     pages_close(&p->pages);
@@ -570,6 +573,7 @@ static enum gz_err start_court_platform(struct court_platform_process *p)
     TRY(expiry_watch_open_for_filer_keys(
         p->config, (struct admitted_filer_keys){p->admissions_n, p->admissions}, &p->expiries));
     TRY(open_database_and_encrypted_file_stores(p));
+    TRY(reference_file_watch(p->config, &p->reference_watch));
     TRY(process_say("court", "实名管理 (people)",
                     process_people_open(p->config, p->pool, p->vaults[SIDE_IDENTITY]), &why));
     TRY(lock_chain_submission_file(p));

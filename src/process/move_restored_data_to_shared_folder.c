@@ -8,6 +8,7 @@
 #include "base/refusal.h"
 #include "host/file.h"
 #include "host/folder_list.h"
+#include "litigation/reference_data.h"
 #include "log/comeback.h"
 #include "process/pair_config.h"
 
@@ -69,6 +70,17 @@ static enum gz_err move_uploads_to_shared_folder(const struct config *c)
     return folder_remove(from);
 }
 
+static enum gz_err move_reference_data_to_shared_folder(const struct config *c)
+{
+    char from[PATH_MAX], to[PATH_MAX];
+    TRY(path_join(config_text(c, "folder"), REFERENCE_DATA_FILE, from, sizeof from));
+    TRY(path_join(pair_state_folder(c), REFERENCE_DATA_FILE, to, sizeof to));
+    if (access(from, F_OK) != 0) return GZ_OK;
+    TRY(copy_uploads_recursively(from, to));
+    TRY(folder_sync(pair_state_folder(c)));
+    return unlink(from) == 0 ? GZ_OK : GZ_IO;
+}
+
 static enum gz_err move_restore_state_to_shared_folder(const struct config *c)
 {
     struct comeback restored;
@@ -91,6 +103,7 @@ enum gz_err failover_move_restored_data_to_shared_folder(const struct config *c,
         (own.st_dev == shared.st_dev && own.st_ino == shared.st_ino))
         return GZ_OK;
     if (move_uploads_to_shared_folder(c) == GZ_OK &&
+        move_reference_data_to_shared_folder(c) == GZ_OK &&
         move_restore_state_to_shared_folder(c) == GZ_OK)
         return GZ_OK;
     return refusef(why, GZ_IO,

@@ -170,9 +170,11 @@ class Consortium:
         return (self.folder / f"{name}.log").read_text(errors="replace")[-2000:]
 
     def complaints(self, name):
-        """The errors in its log, and the alarms but for those that a probe tells of slowness."""
+        """The errors in its log, and the alarms but for those that a probe tells of slowness,
+        or of a test's date beyond the table of holidays."""
         return [line for line in (self.folder / f"{name}.log").read_text().splitlines()
                 if " alarm " in line or " error " in line
+                if not line.endswith("code=reference_data")
                 if " alarm alarms " not in line or line.rpartition("code=")[2] not in OF_SLOWNESS]
 
     def status(self):

@@ -3,10 +3,12 @@
 #include <stdlib.h>
 
 #include "host/turn.h"
+#include "litigation/reference_data.h"
 
 /* The header before each text. It has no padding, because it is saved as it is. */
 struct text_header {
     struct hash inputs_hash;
+    uint64_t    calendar_version;
     int64_t     first_day, last_day;
     uint32_t    kind, size;
 };
@@ -22,6 +24,10 @@ struct filing_text_cache {
     /* Indexed by filing ID. An array suffices, as filing IDs have no gaps. */
     struct filing_texts *filings;
 };
+
+/* The version of the holidays when this thread last looked for a text. A text that it then builds
+ * is stored under that version, in case the holidays change meanwhile. */
+static _Thread_local uint64_t calendar_seen[CACHED_KINDS];
 
 static void filing_texts_fini(struct filing_texts *t)
 {
@@ -72,11 +78,13 @@ enum gz_err filing_text_cache_get(struct filing_text_cache *k, const struct text
 {
     struct text_header header;
     struct bytes       text;
+    calendar_seen[key->kind] = reference_data_now()->calendar_version;
     TURN_TAKE(k->lock);
     if ((size_t)key->filed_id >= k->capacity) return GZ_MISSING;
     for (size_t at = 0; filing_texts_next(&k->filings[key->filed_id], &at, &header, &text);)
-        if (header.kind == key->kind && header.first_day <= key->day &&
-            key->day <= header.last_day && hash_eq(header.inputs_hash, key->inputs_hash))
+        if (header.kind == key->kind && header.calendar_version == calendar_seen[key->kind] &&
+            header.first_day <= key->day && key->day <= header.last_day &&
+            hash_eq(header.inputs_hash, key->inputs_hash))
             return buf_add(out, text);
     return GZ_MISSING;
 }
@@ -106,8 +114,9 @@ enum gz_err filing_text_cache_put_until(struct filing_text_cache    *k,
                                         int64_t last_day)
 {
     assert(last_day >= key->day && text.n <= UINT32_MAX);
-    const struct text_header added = {key->inputs_hash, key->day, last_day, key->kind,
-                                      (uint32_t)text.n};
+    const struct text_header added = {key->inputs_hash, calendar_seen[key->kind],
+                                      key->day,         last_day,
+                                      key->kind,        (uint32_t)text.n};
     struct text_header       old;
     struct bytes             old_text;
     TURN_TAKE(k->lock);

@@ -10,6 +10,7 @@
 #include "host/json_type_conversions.h"
 #include "host/version.h"
 #include "host/yaml.h"
+#include "litigation/reference_data.h"
 
 enum { MANIFEST_MAX = 1024 * 1024 };
 enum {
@@ -56,6 +57,7 @@ struct always_backed_up_file {
  * log's entries, but not the first checkpoint that covered each, so checkpoints are copied. */
 static const struct always_backed_up_file data_parts[] = {
     {OF_BANK | OF_COURT, "database-engine"},
+    {OF_BANK | OF_COURT, REFERENCE_DATA_FILE},
     {OF_BANK, "handed-in"},
     {OF_BANK, "log/checkpoints"},
     {OF_BANK, "log/chain/submissions"},
@@ -279,12 +281,13 @@ static void strip_file_name(char *path)
 static enum gz_err add_data_folder_files(const struct backup_plan_builder     *p,
                                          const struct source_and_restore_path *folder)
 {
-    if (p->shared_folder != NULL && p->role == BACKUP_BANK) {
-        /* With a standby server, uploaded files are kept in a shared folder. Add that folder first,
+    if (p->shared_folder != NULL) {
+        /* With a standby server, these files are kept in a shared folder. Add that folder first,
          * because the first source of a path wins. */
         struct source_and_restore_path shared = *folder;
         TRY(resolve_path(p->config_folder, p->shared_folder, shared.source));
-        TRY(add_subpath_to_plan(p->plan, &shared, "handed-in"));
+        TRY(add_subpath_to_plan(p->plan, &shared, REFERENCE_DATA_FILE));
+        if (p->role == BACKUP_BANK) TRY(add_subpath_to_plan(p->plan, &shared, "handed-in"));
     }
     return add_always_backed_up_files(p, folder, data_parts, COUNT_OF(data_parts));
 }

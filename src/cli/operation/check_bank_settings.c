@@ -271,6 +271,7 @@ void check_bank_config(const struct config_check_context *c)
     check_signed_api_settings(c);
     check_web_ui_url_setting(c);
     check_staff_ldap_settings(c);
+    check_reference_data(c);
     check_customer_website_settings(c);
     check_clock_is_synchronised(c);
     if (get_valid_setting_text(c, "node_url")[0] != 0) check_node_urls_respond(c, g);

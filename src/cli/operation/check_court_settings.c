@@ -144,6 +144,7 @@ void check_court_platform_config(const struct config_check_context *c)
     check_web_ui_url_setting(c);
     check_mail_and_chat_settings(c);
     check_staff_ldap_settings(c);
+    check_reference_data(c);
     check_clock_is_synchronised(c);
     check_node_or_log_mirror_urls(c, g);
     check_case_management_system_settings(c);

@@ -15,5 +15,7 @@ void check_ocr_settings(const struct config_check_context *c);
 void check_robot_script_files(const struct config_check_context *c);
 /* Checks the settings for the directory service that verifies staff passwords. */
 void check_staff_ldap_settings(const struct config_check_context *c);
+/* Checks the added holidays and LPR quotes, and that the holidays have not run out. */
+void check_reference_data(const struct config_check_context *c);
 /* Checks the backup settings of any process that has them. */
 void check_backup_settings(const struct config_check_context *c);

@@ -24,6 +24,7 @@ cli_sources += files(
   'move_original_files_command.c',
   'failover_status_command.c',
   'compliance_procedure_commands.c',
+  'reference_command.c',
   'restore_backup_command.c',
   'restore_backup_file.c',
   'running_services.c',

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "litigation/daily_penalty_interest.h"
+#include "litigation/reference_data.h"
 #include "litigation/statutory_rates.h"
 
 enum { MONTHS_OF_A_YEAR = 12, PER_CENT = 100, PER_MILLE = 1000, PER_MYRIAD = 10000 };
@@ -11,13 +12,6 @@ enum { LPR_EVE = 19 }; /* the loan prime rate (LPR) is announced on the 20th of 
 #define LPR(year, month, day, one, five) {{year, month, day}, one, five},
 #define LPR_KNOWN_UNTIL(...)
 static const struct prime_rate_announcement lpr_changes[] = {
-#include "../../../data/legal/lpr.tbl"
-};
-#undef LPR
-#undef LPR_KNOWN_UNTIL
-#define LPR(...)
-#define LPR_KNOWN_UNTIL(...) __VA_ARGS__
-static const struct date lpr_known_until = {
 #include "../../../data/legal/lpr.tbl"
 };
 
@@ -30,22 +24,31 @@ static int64_t annual_rate_given_lpr_announcement(const struct judgment_rate    
            r->lpr_multiple_ppm * (r->term == LPR_FIVE_YEARS ? c->five_years : c->one_year);
 }
 
-/* Days before the first announcement of the loan prime rate (LPR) use the first announced rate. */
+static struct prime_rate_announcement known_quote(const struct reference_data *added, size_t i)
+{
+    if (i < COUNT_OF(lpr_changes)) return lpr_changes[i];
+    const struct reference_quote *q = &added->quotes[i - COUNT_OF(lpr_changes)];
+    return (struct prime_rate_announcement){q->from, q->one_year, q->five_years};
+}
+
+/* The built-in table comes first, then the reference data, and for later days the quotes in the
+ * suit settings. Days before the first announcement use the first announced rate. */
 exact judgment_rate_sum_of_daily_values(const struct judgment_rate *r, int32_t first_day,
                                         int32_t end_day)
 {
-    const size_t built_in = COUNT_OF(lpr_changes);
-    exact        sum = 0;
     if (r->term == LPR_NONE)
         return end_day > first_day ? (exact)r->fixed_rate * (end_day - first_day) : 0;
-    for (size_t i = built_in + r->newer_announcements.n; i-- > 0 && end_day > first_day;) {
-        const struct prime_rate_announcement *q =
-            i < built_in ? &lpr_changes[i] : &r->newer_announcements.all[i - built_in];
-        const int32_t changed = (int32_t)date_to_days(q->from);
+    const struct reference_data *added = reference_data_now();
+    const size_t                 known = COUNT_OF(lpr_changes) + added->quotes_n;
+    const int64_t                known_until = date_to_days(reference_data_last_lpr_day(added));
+    exact                        sum = 0;
+    for (size_t i = known + r->newer_announcements.n; i-- > 0 && end_day > first_day;) {
+        const struct prime_rate_announcement q =
+            i < known ? known_quote(added, i) : r->newer_announcements.all[i - known];
+        const int32_t changed = (int32_t)date_to_days(q.from);
         const int32_t from = i == 0 || changed < first_day ? first_day : changed;
-        if (from >= end_day || (i >= built_in && changed <= date_to_days(lpr_known_until)))
-            continue;
-        sum += (exact)annual_rate_given_lpr_announcement(r, q) * (end_day - from);
+        if (from >= end_day || (i >= known && changed <= known_until)) continue;
+        sum += (exact)annual_rate_given_lpr_announcement(r, &q) * (end_day - from);
         end_day = from;
     }
     return sum;
@@ -53,7 +56,9 @@ exact judgment_rate_sum_of_daily_values(const struct judgment_rate *r, int32_t f
 
 bool judgment_rate_is_estimate(const struct judgment_rate *r, int32_t day)
 {
-    if (r->term == LPR_NONE || day <= date_to_days(lpr_known_until)) return false;
+    if (r->term == LPR_NONE ||
+        day <= date_to_days(reference_data_last_lpr_day(reference_data_now())))
+        return false;
     if (r->newer_announcements.n == 0) return true;
     const struct date last = r->newer_announcements.all[r->newer_announcements.n - 1].from;
     const struct date known = {last.year + last.month / MONTHS_OF_A_YEAR,

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
+import HolidayNote from '../common/HolidayNote.vue'
 import EmptyState from '../common/EmptyState.vue'
 import ListExportButtons from '../common/ListExportButtons.vue'
 import StatusBadge from '../common/StatusBadge.vue'
@@ -176,7 +177,10 @@ const repeated = computed(() => rows.value.filter((row) => row.is_debt_repeated)
                   daysLeftText(today, row.enforcement.next.on)
                 }}）</span
               >
-              <p class="note">{{ row.enforcement.next.name }} {{ row.enforcement.next.about }}</p>
+              <p class="note">
+                {{ row.enforcement.next.name }} {{ row.enforcement.next.about
+                }}<HolidayNote :on="row.enforcement.next.on" short />
+              </p>
             </template>
             <span v-else class="note">暂无</span>
           </td>

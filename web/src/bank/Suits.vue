@@ -244,6 +244,12 @@ const conditions = computed(() => {
     </EmptyState>
     <EmptyState v-if="!data && !error" kind="loading" />
     <table v-if="found.length" :aria-rowcount="found.length + 1">
+      <caption v-if="visibleColumns.end && session?.holidays_until" class="note">
+        {{
+          session.holidays_until + 1
+        }}
+        年起的节假日安排尚未公布，其间的届满日可能顺延。
+      </caption>
       <colgroup>
         <col v-if="hasTicks" class="c-tick" />
         <col class="c-name" />

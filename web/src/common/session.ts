@@ -12,6 +12,8 @@ export interface Session {
   place: string
   csrf: string
   today: string
+  /** The last year whose holidays are known. */
+  holidays_until?: number
   /**
    * The permissions of the user's role. Their names are the x-act values in the OpenAPI documents.
    */

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import HolidayNote from '../common/HolidayNote.vue'
 import { formatDateWithYearIfFar, daysLeftText } from '../common/format'
 import { suit } from './suit'
 
@@ -8,6 +9,7 @@ defineProps<{ label: string; on: string }>()
 <template>
   <p class="by">
     <small>{{ label }}</small><b class="num">{{ formatDateWithYearIfFar(suit.today, on) }}</b
-    ><i>{{ daysLeftText(suit.today, on) }}</i>
+    ><i>{{ daysLeftText(suit.today, on) }}</i
+    ><HolidayNote :on="on" />
   </p>
 </template>

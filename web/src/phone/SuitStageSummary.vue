@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import HolidayNote from '../common/HolidayNote.vue'
 import { session } from '../common/session'
 import { NoBreak } from '../common/NoBreak'
 import { buildSuitStageText, type SuitStageFacts } from './suit-stage-text'
@@ -22,7 +23,7 @@ const frozen = computed(() => props.facts.standing.preserved.filter((p) => !p.re
     <p v-for="must in stage.keyDates" :key="must.label" class="must">
       <small>{{ must.label }}</small><b class="num">{{ must.date }}</b
       ><i>{{ must.daysLeftText }}</i
-      ><small v-if="must.note">{{ must.note }}</small>
+      ><HolidayNote :on="must.lastDay" /><small v-if="must.note">{{ must.note }}</small>
     </p>
     <p v-for="(p, i) in frozen" :key="i" class="frozen">
       <NoBreak>{{ describeAssetPreservation(p, today, payerName(facts)) }}</NoBreak>

@@ -25,6 +25,7 @@ export interface KeyDate {
   label: string
   date: string
   daysLeftText: string
+  lastDay?: string
   note?: string
 }
 /** The state of a suit for this user, in plain language. */
@@ -80,6 +81,7 @@ const listHearingAndDeadlines = (facts: SuitStageFacts, today: string): KeyDate[
     label,
     date: formatDateWithYearIfFar(today, day),
     daysLeftText: daysLeftText(today, day),
+    lastDay: day,
   })
   const keyDates: KeyDate[] = []
   if (stage === 'hearing' && hearing?.at) {

@@ -6,8 +6,10 @@
 #include "api/litigation/progress/post_judgment_stage_views.h"
 #include "app/litigation/deadline/enforcement_progress.h"
 #include "app/litigation/history/suit_progress.h"
+#include "base/chinese_date.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "litigation/reference_data.h"
 
 /* Finds the bank's own deadline with this code in the suit, or returns NULL. */
 static const struct deadline *find_bank_deadline(const struct post_judgment_context *o,
@@ -125,6 +127,13 @@ static void add_debtor_asset_leads_to_stage(const struct post_judgment_context *
         judgment_form_fields_json(define_tip_on_debtor_assets_form, &o->suit));
 }
 
+static json_t *deadline_sentence_json(struct date day, const char *ending)
+{
+    if (day.year == 0) return NULL;
+    return json_sprintf("%s%s%s", date_in_chinese(day).text, reference_data_holiday_note(day),
+                        ending);
+}
+
 static void add_enforcement_dates(const struct post_judgment_context *o,
                                   struct date                         application_deadline,
                                   struct post_judgment_stage         *stage)
@@ -136,11 +145,10 @@ static void add_enforcement_dates(const struct post_judgment_context *o,
             stage, "生效", sentence_with_date_json("", debt->calculated.effective_on, ""));
     post_judgment_stage_add_labelled_row(
         stage, "最早申请日",
-        sentence_with_date_json("", debt->enforce_from,
-                                is_sure ? "，即履行期届满次日" : "，以无人上诉为前提"));
+        deadline_sentence_json(debt->enforce_from,
+                               is_sure ? "，即履行期届满次日" : "，以无人上诉为前提"));
     post_judgment_stage_add_labelled_row(
-        stage, "截止日期",
-        sentence_with_date_json("", application_deadline, "，逾期对方可提出异议"));
+        stage, "截止日期", deadline_sentence_json(application_deadline, "，逾期对方可提出异议"));
 }
 
 /* Fills the page's enforcement stage for a suit in which no enforcement is running. `step` is the

@@ -15,6 +15,7 @@
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "litigation/case/case_status.h"
+#include "litigation/reference_data.h"
 
 /* The working data while one stage of a suit is encoded as JSON. The stage is shown only if it has
  * a status or at least one step. */
@@ -204,8 +205,9 @@ static void add_service_status_of_defendant(struct suit_stage_builder *g,
                                                NULL);
     const struct deadline *row = find_suit_deadline(g, LAST_DAY_ANSWER, party);
     DEFER(json_unref)
-    json_t *answer =
-        row == NULL ? json_string("") : format_day_phrase(g, "，答辩期至", row->last, "");
+    json_t *answer = row == NULL ? json_string("")
+                                 : format_day_phrase(g, "，答辩期至", row->last,
+                                                     reference_data_holiday_note(row->last));
     tally->served++;
     if (strcmp(on, tally->last_served_on) > 0) tally->last_served_on = on;
     DEFER(json_unref) json_t *rest = json_sprintf("送达%s", json_string_value(answer));
@@ -261,8 +263,10 @@ static void fill_preservation_stage(struct suit_stage_builder *g)
     const bool is_near = first->level != DEADLINE_QUIET;
     DEFER(json_unref)
     json_t *state = is_near ? json_string("待申请续行保全") : json_sprintf("%zu 项保全中", frozen);
+    char ending[64];
+    (void)snprintf(ending, sizeof ending, "申请%s。", reference_data_holiday_note(first->last));
     DEFER(json_unref)
-    json_t *text = format_day_phrase(g, "需续行的，最迟于", first->last, "申请。");
+    json_t *text = format_day_phrase(g, "需续行的，最迟于", first->last, ending);
     set_stage_state(g, is_near ? "warn" : "ok", json_string_value(state), "");
     set_stage_message(g, json_string_value(text));
     json_array_append_new(g->actions,
@@ -316,8 +320,9 @@ static void fill_hearing_stage(struct suit_stage_builder *g)
         set_stage_state(g, "info", "尚未排期", "");
     }
     if (proof == NULL) return;
-    add_labelled_text_to_suit_stage(g, "举证期限", format_day_phrase(g, "至", proof->last, ""),
-                                    NULL);
+    add_labelled_text_to_suit_stage(
+        g, "举证期限",
+        format_day_phrase(g, "至", proof->last, reference_data_holiday_note(proof->last)), NULL);
     json_array_append_new(g->actions,
                           link_to_motion_for_deadline_json(&g->source->action_context, proof));
 }

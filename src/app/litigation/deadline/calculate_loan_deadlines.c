@@ -11,6 +11,7 @@
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
 #include "litigation/json_value_parsers.h"
+#include "litigation/reference_data.h"
 
 const struct deadline deadline_blank = {.code = LAST_DAY_CODES,
                                         .wording = &(const struct deadline_wording){0},
@@ -65,6 +66,8 @@ enum gz_err deadline_describe(const struct deadline *row, struct buf *out)
     }
     TRY(buf_add_all(out, row->asset_name, has_asset ? "的" : "", row->wording->label, "："));
     TRY(describe_deadline_dates(row, out));
+    if (row->code != LAST_DAY_HEARING)
+        TRY(buf_add_str(out, reference_data_holiday_note(row->last)));
     return row->fee_sent[0] == 0 ? GZ_OK : buf_add_all(out, "。", row->fee_sent);
 }
 

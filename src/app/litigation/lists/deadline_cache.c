@@ -558,7 +558,8 @@ enum gz_err deadline_cache_each_suit(struct deadline_cache *b, const struct perm
         const struct cached_loan  *h = b->loans[i];
         const struct buf          *kept = &h->days[day % DAYS_HELD].figures;
         const struct suit_figures *all = (const void *)kept->p;
-        if (kept->n == 0 || !loan_branch_is_in_user_scope(who, &h->lent_by)) continue;
+        if (kept->n == 0 || (who != NULL && !loan_branch_is_in_user_scope(who, &h->lent_by)))
+            continue;
         for (size_t k = 0; k < kept->n / sizeof *all; k++) {
             struct suit_report_figures_with_history m = {h->history, &h->history->suits.all[k],
                                                          &h->lent_by, .figures = &all[k]};

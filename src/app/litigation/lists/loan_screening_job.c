@@ -21,6 +21,7 @@
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "litigation/reference_data.h"
 #include "store/evidence/matter.h"
 #include "store/litigation/loan_history_cache.h"
 #include "store/litigation/loan_change_feed.h"
@@ -66,8 +67,11 @@ static enum gz_err find_changes_since_last_screening(struct db                  
                                                      struct screening_queue_progress  *to,
                                                      struct loan_screening_run_result *out)
 {
-    *to = (struct screening_queue_progress){.default_rules_hash = hashes.loan_terms,
-                                            .settings_hash = hashes.all_settings,
+    /* Holidays can move any loan's due days, but the LPR changes only judged debts. */
+    const struct reference_data *added = reference_data_now();
+    *to = (struct screening_queue_progress){.default_rules_hash =
+                                                hashes.loan_terms + added->calendar_version,
+                                            .settings_hash = hashes.all_settings + added->version,
                                             .day = date_to_days(date_in_beijing(clock_now()))};
     TRY(screening_queue_get_progress(db, from));
     TRY(newest_record_id_get(db, &to->last_record_id));

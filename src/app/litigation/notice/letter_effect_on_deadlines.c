@@ -3,6 +3,7 @@
 #include "app/litigation/notice/compose_debtor_letter.h"
 #include "base/chinese_date.h"
 #include "host/json_type_conversions.h"
+#include "litigation/reference_data.h"
 #include "litigation/suit_field_schema.h"
 
 /* An absent date counts as infinitely far in the future. */
@@ -73,7 +74,7 @@ static enum gz_err append_date_between_texts(const char *prefix, struct date day
 {
     TRY(buf_add_str(out, prefix));
     TRY(date_append_in_chinese(day, out));
-    return buf_add_str(out, suffix);
+    return buf_add_all(out, reference_data_holiday_note(day), suffix);
 }
 
 /* --- the effect that a letter would have if delivered ----------------------------------------- */

@@ -56,7 +56,7 @@ const other = computed(() => {
         }}</StatusBadge>
       </p>
       <p v-if="other" class="note">{{ other }}</p>
-      <p v-if="row.provisional" class="note">该年度节假日安排尚未公布</p>
+      <p v-if="row.provisional && !isNear" class="note">该年度节假日安排尚未公布</p>
     </div>
     <div>
       <p v-if="row.state !== 'held'">{{ row.who === 'party' ? '对方：' : '' }}{{ row.todo }}</p>

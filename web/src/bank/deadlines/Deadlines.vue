@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, watch } from 'vue'
 import { useRoute } from 'vue-router'
+import HolidayNote from '../../common/HolidayNote.vue'
 import EmptyState from '../../common/EmptyState.vue'
 import { getDataOrThrow } from '../../common/client'
 import { daysBetween, longDate } from '../../common/format'
@@ -205,8 +206,9 @@ const run: ActionHandler = async (action: PageAction, values, files) => {
         <details v-if="far.length">
           <summary>
             较远的期限 {{ far.length }} 项<template v-if="firstFar"
-              >，最早为{{ firstFar.kind }} {{ longDate(firstFar.last!) }}</template
-            >
+              >，最早为{{ firstFar.kind }} {{ longDate(firstFar.last!)
+              }}<HolidayNote :on="firstFar.last"
+            /></template>
           </summary>
           <ul>
             <DeadlineRow v-for="row in far" :key="deadlineKey(row)" :row="row" :run="run" />

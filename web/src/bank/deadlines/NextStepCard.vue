@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import HolidayNote from '../../common/HolidayNote.vue'
 import { expandLawCitations } from '../../common/law-citation'
 import { daysBetween, longDate } from '../../common/format'
 import { session } from '../../common/session'
@@ -31,7 +32,9 @@ const isNear = computed(
       <div class="head">
         <h2>{{ next.title }}</h2>
         <DeadlineBadge v-if="isNear" :on="row!.last!" :hour="row!.time" long />
-        <span v-else-if="row?.last" class="soft num">截止日期 {{ longDate(row.last) }}</span>
+        <span v-else-if="row?.last" class="soft num"
+          >截止日期 {{ longDate(row.last) }}<HolidayNote :on="row.last"
+        /></span>
         <span v-if="row?.thing" class="soft">{{ row.thing }}</span>
       </div>
       <p class="soft">{{ next.says }}</p>

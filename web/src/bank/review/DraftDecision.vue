@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import HolidayNote from '../../common/HolidayNote.vue'
 import EmptyState from '../../common/EmptyState.vue'
 import CourtDocument from '../../common/CourtDocument.vue'
 import { getDataOrThrow } from '../../common/client'
@@ -113,7 +114,9 @@ useKeyboardShortcuts({
           </p>
         </div>
         <p v-if="draft.due" class="last">
-          <span class="note">截止日期&ensp;</span><DeadlineBadge :on="draft.due" />
+          <span class="note">截止日期&ensp;</span><DeadlineBadge :on="draft.due" /><HolidayNote
+            :on="draft.due"
+          />
         </p>
       </div>
       <ActionButtons

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import HolidayNote from '../../common/HolidayNote.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { daysBetween, formatYuan } from '../../common/format'
 import { session } from '../../common/session'
@@ -78,7 +79,9 @@ const buttonType = computed(() =>
             {{ duty.loans ? '收起' : '逐件查看' }}<span class="sr">：{{ name }}</span>
           </button>
         </h3>
-        <p v-if="!isMember || duty.at_stake || duty.hour">{{ duty.says }}</p>
+        <p v-if="!isMember || duty.at_stake || duty.hour">
+          {{ duty.says }}<HolidayNote v-if="!duty.hour" :on="duty.on" />
+        </p>
       </div>
       <span class="sum num">
         <template v-if="duty.amount">

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import HolidayNote from '../../common/HolidayNote.vue'
 import StatusBadge, { type Tone } from '../../common/StatusBadge.vue'
 import { daysBetween, daysLeftText, chineseWeekday } from '../../common/format'
 import { session } from '../../common/session'
@@ -22,7 +23,7 @@ const says = computed(() => {
 </script>
 
 <template>
-  <StatusBadge :tone="tone" plain clock :title="daysLeftText(session!.today, on)" class="num">{{
-    says
-  }}</StatusBadge>
+  <StatusBadge :tone="tone" plain clock :title="daysLeftText(session!.today, on)" class="num"
+    >{{ says }}<HolidayNote v-if="long && !hour" :on="on" short
+  /></StatusBadge>
 </template>

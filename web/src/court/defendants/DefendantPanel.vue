@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import HolidayNote from '../../common/HolidayNote.vue'
 import { hasPendingAction } from '../../common/pending-actions'
 import { monthDay } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
@@ -64,7 +65,10 @@ const submittedDocumentUrl = (documentNumber: number, part?: string) =>
           <StatusBadge v-else-if="defendant.domicile_question" tone="warn" plain
             >住所待确认</StatusBadge
           >
-          <span v-if="defendant.answer_by">答辩期至{{ monthDay(defendant.answer_by) }}</span>
+          <span v-if="defendant.answer_by"
+            >答辩期至{{ monthDay(defendant.answer_by)
+            }}<HolidayNote :on="defendant.answer_by" short
+          /></span>
           <span v-if="defendant.proof_by">举证期限至{{ monthDay(defendant.proof_by) }}</span>
           <span v-if="defendant.is_closed">{{
             defendant.takes_appeal ? '只接收上诉状' : '已停止接收材料'

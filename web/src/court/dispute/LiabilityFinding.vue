@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import HolidayNote from '../../common/HolidayNote.vue'
 import { longDate, formatYuan } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
 import {
@@ -87,7 +88,7 @@ const saveSelectedLiability = async (event: Event) => {
       <dd v-if="guarantee.from && guarantee.until">
         {{ longDate(guarantee.from) }}起算，{{ longDate(guarantee.until) }}届满{{
           guarantee.is_statutory ? '（未约定，按六个月）' : ''
-        }}
+        }}<HolidayNote :on="guarantee.until" />
       </dd>
       <dd v-else>系统无法推算，请查阅保证合同</dd>
       <dt>催告记录</dt>

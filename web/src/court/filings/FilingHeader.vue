@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, watchEffect } from 'vue'
+import HolidayNote from '../../common/HolidayNote.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { daysLeftText, longDate, monthDay, formatYuan } from '../../common/format'
 import { joinClauses } from '../ui/join-clauses'
@@ -72,7 +73,10 @@ watchEffect((onCleanup) => {
       </div>
       <div v-if="filing.due">
         <dt>7 日审查期</dt>
-        <dd class="num">至{{ monthDay(filing.due) }}，{{ daysLeftText(today, filing.due) }}</dd>
+        <dd class="num">
+          至{{ monthDay(filing.due) }}，{{ daysLeftText(today, filing.due)
+          }}<HolidayNote :on="filing.due" short />
+        </dd>
       </div>
       <div v-if="filing.supplement">
         <dt>待补正</dt>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import HolidayNote from '../../common/HolidayNote.vue'
 import { monthDay } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { isDocketStepPending, type DocketStep } from '../cases/case-actions'
@@ -43,7 +44,8 @@ const docketStepForParty = (stepCode: string, party: { place: number }) => ({
         <template v-if="canAppeal">
           <td v-if="p.appealed_on">{{ monthDay(p.appealed_on) }}上诉</td>
           <td v-else-if="p.is_appealable">
-            {{ p.appeal_by ? monthDay(p.appeal_by) : '送达后起算' }}
+            {{ p.appeal_by ? monthDay(p.appeal_by) : '送达后起算'
+            }}<HolidayNote :on="p.appeal_by" short />
             <button
               type="button"
               class="plainlink"
