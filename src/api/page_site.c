@@ -23,9 +23,11 @@
 #include "base/refusal.h"
 #include "host/error_text.h"
 #include "host/host.h"
+#include "host/http_public.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "litigation/reference_data.h"
 
 /* --- writing JSON and error responses --------------------------------------------------------- */
 
@@ -134,6 +136,7 @@ static json_t *session_json(const struct page_site *s, const struct account *who
         PUT("user", who->name), PUT("person", who->person), PUT("role", role_name(who->role)),
         PUT("role_label", role_label(who->role)), PUT("house", organisation),
         PUT("place", who->branch), PUT("csrf", session->csrf), PUT("today", date_in_beijing(now)),
+        PUT("holidays_until", (int64_t)reference_data_last_year(reference_data_now())),
         PUT("may", allowed_actions_json(s, who)));
 }
 
@@ -511,12 +514,34 @@ enum gz_err page_site_run_request(const struct page_site *s, const struct http_r
     return e == GZ_DENIED && reply->status != 0 ? GZ_OK : e;
 }
 
+/* Finds the customer's account, or a party's visit, of which he has one in each case. This is
+ * much cheaper than identify_caller, which loads a defendant's case. */
+static enum gz_err find_public_caller(const struct page_site *s, const struct http_request *r,
+                                      uint64_t *out)
+{
+    const struct time    now = clock_now();
+    struct login_session session;
+    struct hash          token;
+    DB_SESSION(db, s->pool);
+    TRY(download_token_check(r, now, &token) == GZ_OK &&
+                file_view_requested_kind(s->listener, r) == FILE_VIEW_DOWNLOAD
+            ? login_session_find_by_token(db, s->listener, token, now, &session)
+            : login_session_find(db, s->listener, request_cookie_value(r, s->cookie_name), now,
+                                 &session));
+    *out = (uint64_t)session.row.user_id;
+    return GZ_OK;
+}
+
 enum gz_err page_site_handle_request(void *ctx, const struct http_request *r,
                                      struct http_reply *reply)
 {
     const struct page_site *s = ctx;
     const struct bytes      path = bytes_slice(r->path, strlen(s->prefix), r->path.n);
     const bool              is_post = strcmp(r->method, "POST") == 0;
+    uint64_t                caller;
+    if (!is_staff_web_ui(s) && find_public_caller(s, r, &caller) == GZ_OK &&
+        !http_take_turn(r, caller))
+        return GZ_OK;
     TRY(page_add_security_headers(reply, "no-store"));
     if (is_post) audit_request_arrived(s->listener, r);
     if (is_post && is_cross_site_request(r)) return refuse_cross_site(reply);

@@ -266,7 +266,7 @@ bool http_call_run(struct http_call *call)
     }
     if (observer != NULL) observer->leave();
     if (is_later) return false;
-    if (is_refused || is_handled) http_call_finish(call, e);
+    if ((is_refused || is_handled) && !call->is_postponed) http_call_finish(call, e);
     return true;
 }
 

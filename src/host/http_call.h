@@ -11,8 +11,9 @@ struct http_call {
     struct http_head           head;
     const struct http_route   *route; /* NULL: reply stands already */
     uint64_t                   body_max, received, discarded;
-    bool                       has_all; /* the whole body is here */
-    const struct http_upload  *upload;  /* NULL: the body is kept whole */
+    bool                       has_all;      /* the whole body is here */
+    const struct http_upload  *upload;       /* NULL: the body is kept whole */
+    bool                       is_postponed; /* by http_take_turn */
     bool                       is_open;
     void                      *state; /* of the upload */
     struct buf                 body;  /* of an upload, the piece */

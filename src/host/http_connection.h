@@ -20,6 +20,8 @@ struct http_connection {
     struct http_connection *next, *before; /* the server's own, as the next */
     struct http_connection *waiting;
     struct http_server     *server;
+    uint64_t                caller; /* whose turn it has or waits for; 0: nobody's */
+    int64_t                 dequeued_ms;
     bool                    has_waited; /* all workers were at work when its call came */
 
     int                 fd, epoll;

@@ -19,6 +19,11 @@ enum {
     HTTP_SMALL_BODY = 16 * 1024,
 };
 
+/* Lets the requests of one caller (not 0) run one after another, so that he occupies one thread.
+ * If this returns false, the handler must return GZ_OK at once, having done nothing. It is called
+ * again when it is the request's turn. Not for routes with an upload. */
+bool http_take_turn(const struct http_request *r, uint64_t caller);
+
 /* Calls over(ctx) when the response has been sent or the connection is lost. Use it at most once
  * per request. */
 void http_when_over(const struct http_request *r, void (*over)(void *ctx), void *ctx);

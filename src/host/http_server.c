@@ -1,5 +1,6 @@
 /* A few loops move the bytes (epoll), each those of its connections; handlers run on a pool of
  * workers, so that a slow handler or a slow client delays nobody else. */
+#include "host/http_public.h"
 #include "host/http_server.h"
 
 #include <errno.h>
@@ -17,6 +18,7 @@
 #include "host/host.h"
 #include "host/http_connection.h"
 #include "host/http_listen.h"
+#include "host/turn.h"
 
 enum {
     THREADS_MAX = 128,
@@ -26,6 +28,8 @@ enum {
     FULL_MS = 10,    /* without descriptors or memory, a while until the next try */
     CLOSE_GRACE_MS = 2000,
     CLOSE_STEP_MS = 5,
+    BACKLOG_MIN = 4, /* waiting requests of one caller */
+    PAUSE_MS_MAX = 1000,
 };
 
 struct loop {
@@ -51,14 +55,95 @@ struct http_server {
     struct http_connection *all;           /* by next and before */
     struct http_connection *first, **last; /* by waiting: for a worker */
     size_t                  running;       /* away: waiting, in a handler, or answered later */
+    uint64_t turns[THREADS_MAX];           /* the callers who have a handler running; 0: free */
 };
 
 /* --- requests --------------------------------------------------------------------------------- */
 
+/* find_turn, take_turn, enqueue and dequeue need the mutex. */
+static uint64_t *find_turn(struct http_server *s, uint64_t caller)
+{
+    for (unsigned i = 0; i < s->threads_n; i++)
+        if (s->turns[i] == caller) return &s->turns[i];
+    return NULL;
+}
+
+static bool take_turn(struct http_server *s, uint64_t caller)
+{
+    uint64_t *turn = find_turn(s, caller) == NULL ? find_turn(s, 0) : NULL;
+    if (turn != NULL) *turn = caller;
+    return turn != NULL;
+}
+
+static void enqueue(struct http_server *s, struct http_connection *c)
+{
+    c->waiting = NULL;
+    *s->last = c;
+    s->last = &c->waiting;
+    (void)pthread_cond_signal(&s->more);
+}
+
+/* Takes the first request that need not wait for another of its caller. */
+static struct http_connection *dequeue(struct http_server *s)
+{
+    struct http_connection **at = &s->first;
+    while (*at != NULL && (*at)->caller != 0 && !take_turn(s, (*at)->caller)) at = &(*at)->waiting;
+    struct http_connection *c = *at;
+    if (c != NULL) *at = c->waiting;
+    if (*at == NULL) s->last = at;
+    return c;
+}
+
+bool http_take_turn(const struct http_request *r, uint64_t caller)
+{
+    struct http_connection *c = http_connection_of(r->internal);
+    assert(caller != 0 && c->call.upload == NULL);
+    if (c->caller != 0) return true;
+    TURN_TAKE(c->server->mutex);
+    c->caller = caller;
+    c->call.is_postponed = !take_turn(c->server, caller);
+    return !c->call.is_postponed;
+}
+
+static void postpone(struct http_server *s, struct http_connection *c)
+{
+    TURN_TAKE(s->mutex);
+    c->call.is_postponed = false;
+    c->has_waited = true;
+    enqueue(s, c);
+}
+
+static bool has_backlog(struct http_server *s, uint64_t caller)
+{
+    size_t n = 0;
+    TURN_TAKE(s->mutex);
+    for (const struct http_connection *c = s->first; c != NULL; c = c->waiting)
+        n += c->caller == caller;
+    return n >= BACKLOG_MIN && !s->closing;
+}
+
+/* A caller with a backlog pauses twice as long as he has run, which leaves processor time for the
+ * others even on a small machine. */
+static void end_turn(struct http_server *s, uint64_t caller, int64_t ran_ms)
+{
+    if (caller == 0) return;
+    if (has_backlog(s, caller))
+        (void)usleep(1000 * (unsigned)(2 * ran_ms < PAUSE_MS_MAX ? 2 * ran_ms : PAUSE_MS_MAX));
+    TURN_TAKE(s->mutex);
+    uint64_t *turn = find_turn(s, caller);
+    assert(turn != NULL);
+    *turn = 0;
+    if (s->first != NULL) (void)pthread_cond_signal(&s->more);
+}
+
 /* The connection goes on, and is no longer ours. */
 static void give_back(struct http_server *s, struct http_connection *c)
 {
+    const uint64_t caller = c->caller;
+    const int64_t  ran_ms = caller == 0 ? 0 : clock_monotonic_ms() - c->dequeued_ms;
+    c->caller = 0;
     http_connection_back(c, s->closing);
+    end_turn(s, caller, ran_ms);
     (void)pthread_mutex_lock(&s->mutex);
     if (--s->running == 0) (void)pthread_cond_broadcast(&s->idle);
     (void)pthread_mutex_unlock(&s->mutex);
@@ -66,7 +151,9 @@ static void give_back(struct http_server *s, struct http_connection *c)
 
 static void run(struct http_server *s, struct http_connection *c)
 {
-    if (http_call_run(&c->call)) give_back(s, c);
+    if (!http_call_run(&c->call)) return;
+    if (c->call.is_postponed) postpone(s, c);
+    else give_back(s, c);
 }
 
 void http_answer(const struct http_request *r, enum gz_err e)
@@ -92,12 +179,12 @@ static void *work(void *ctx)
     struct http_server *s = ctx;
     (void)pthread_mutex_lock(&s->mutex);
     for (;;) {
-        while (s->first == NULL && !s->closing) (void)pthread_cond_wait(&s->more, &s->mutex);
-        struct http_connection *c = s->first;
+        struct http_connection *c;
+        while ((c = dequeue(s)) == NULL && !s->closing)
+            (void)pthread_cond_wait(&s->more, &s->mutex);
         if (c == NULL) break;
-        s->first = c->waiting;
-        if (s->first == NULL) s->last = &s->first;
         (void)pthread_mutex_unlock(&s->mutex);
+        c->dequeued_ms = clock_monotonic_ms();
         run_if_wanted(s, c);
         (void)pthread_mutex_lock(&s->mutex);
     }
@@ -113,11 +200,8 @@ static void hand_over(struct http_server *s, struct http_connection *c)
     const bool is_open = !s->closing;
     s->running++;
     if (is_open && !is_short) {
-        c->waiting = NULL;
         c->has_waited = s->running > s->threads_n;
-        *s->last = c;
-        s->last = &c->waiting;
-        (void)pthread_cond_signal(&s->more);
+        enqueue(s, c);
     }
     (void)pthread_mutex_unlock(&s->mutex);
     if (is_open && is_short) run(s, c);

@@ -2,22 +2,21 @@
 """The budgets of the public pages: every public route has one, and each holds against an invented
 customer, defendant or stranger who signs in again or changes his address."""
 import http.client
-import io
 import json
 import re
 from collections import Counter
 from contextlib import closing
 from itertools import count
 
-from PIL import Image
 from support.bank.audit_log import read_audit_entries
 from support.bank.case_commands import CaseCommands
 from support.consortium import ROOT, Checks, Consortium, free_ports
 from support.court.court_client import CourtPlatform
 from support.court.registered_suit import GUARANTOR, RegisteredSuit, date_in_days
+from support.documents.self_checking_html import open_embedded_archive
 from support.http_api.route_table import BUDGETS, ROUTES
 from support.http_api.unfinished_requests import (
-    MIB, begin_download, begin_upload, send_request_headers)
+    MIB, begin_download, begin_upload, photo, send_request_headers)
 from support.page_client import BOUNDARY, PageClient, multipart_body
 from support.suits.defendant_phone_checks import PASSWORD, DefendantPhone
 from support.waiting import until
@@ -29,13 +28,6 @@ OTHER_WAY = {"phone": "客服电话", "party": "邮寄给法院", "open": "窗�
 ADDRESSES = (f"10.{n >> 16}.{n >> 8 & 255}.{n & 255}" for n in count(1))
 NAMES = count(1000)
 check = Checks()
-
-
-def photo(size, mark=0):
-    """A real picture, followed by as many bytes as make up the size."""
-    file = io.BytesIO()
-    Image.new("L", (8, 8), mark).save(file, "JPEG")
-    return file.getvalue().ljust(size, b"\0")
 
 
 def is_public(route):
@@ -125,7 +117,7 @@ def walk_stranger(client, doors):
           Flood(client).use_up(file, 2 * file.budget.requests_of_all + 1))
 
 
-def check_uploads(clients, path):
+def check_uploads(clients, path, newcomer=None):
     first = clients[0]
     begun = [begin_upload(first, path) for _ in range(BUDGETS["upload"].at_once + 1)]
     refusals = [refusal for _, refusal in begun]
@@ -135,7 +127,10 @@ def check_uploads(clients, path):
     begun += [begin_upload(client, path) for client in clients[1:] for _ in range(2)]
     held = sum(20 * MIB for _, refusal in begun if not refusal)
     check(f"{first.side}: all of them share one amount of memory",
-          held == min(BUDGETS["upload"].held_bytes, 40 * MIB * len(clients)), held)
+          held == 20 * MIB * (len(clients) + 1), held)
+    if newcomer:
+        begun.append(begin_upload(newcomer, path, 3 * MIB))
+        check("which keeps room for another's photograph", not begun[-1][1], begun[-1])
     for link, _ in begun:
         link.close()
     link, _ = until(lambda: begin_upload(first, path), lambda begun: not begun[1])
@@ -198,8 +193,8 @@ def check_bank(chain):
     append_lines(desk.config, f"pages_port: {port}")
     desk.set_up()
     numbers = list(dict.fromkeys(row["证件号码"] for row in parties(chain.folder / "overdue")))
-    phones = [DefendantPhone(desk, port, number) for number in numbers[:3]]
-    check_uploads(phones, "grievances")
+    phones = [DefendantPhone(desk, port, number) for number in numbers[:4]]
+    check_uploads(phones[:3], "grievances", phones[3])
     check_stored_budgets(chain, *phones[:2])
     check_many_consents(phones[2])
     walk_person(phones[0], phones[0].sign_in)
@@ -217,6 +212,23 @@ def check_downloads(keeper):
     for link, _ in begun:
         link.close()
     until(lambda: keeper.get(path)[0] == 200)
+
+
+def check_whole_case(case, keeper):
+    for mark in range(1, 5):
+        assert keeper.submit("hand_in", photo(19 * MIB, mark), name="流水", text="还款")[0] == 200
+    cover = open_embedded_archive(keeper.get("suit/case.html")[1]).read("说明.txt").decode()
+    check("the whole case names the files that it leaves out", cover.count("请单独下载") == 4)
+    case.add_docket_entry("clerk", "served", party=3)
+    other = case.page.sign_in_defendant(case.number, GUARANTOR)
+    begun = [begin_download(who, "suit/case.html") for who in (keeper, keeper, other)]
+    check("one defendant's slow downloads leave room for another's",
+          [status for _, status in begun] == [200] * 3, begun)
+    links = [send_request_headers(keeper, "GET", "suit/report.pdf") for _ in range(12)]
+    check("his parallel requests wait their turn, and none is refused",
+          {link.recv(12) for link in links} == {b"HTTP/1.1 200"})
+    for link in links + [link for link, _ in begun]:
+        link.close()
 
 
 def check_bodies(keeper):
@@ -269,7 +281,6 @@ def vary_accepted_requests(keeper):
 
 def check_endless_sign_ins(case):
     """The guarantor has used up her sign-ins. Each check of her right code is still a write."""
-    case.add_docket_entry("clerk", "served", party=3)
     code = case.post_defendant_action("clerk", 3, "hand_out")[1]["code"]
     client = PageClient(case.page.port, "party")
     client.headers["X-Forwarded-For"] = next(ADDRESSES)
@@ -285,6 +296,7 @@ def check_court(chain):
     keeper = case.sign_in_shopkeeper()
     check_uploads([keeper], "papers")
     check_downloads(keeper)
+    check_whole_case(case, keeper)
     check_bodies(keeper)
     check_full_memory(keeper)
     vary_accepted_requests(keeper)
@@ -293,7 +305,7 @@ def check_court(chain):
                                         on=date_in_days(0))
     check("the clerk still enters what he hands in on paper", answer[0] == 200, answer)
     entries = [case.try_defendant_sign_in(ticket=case.page.get_sign_in_ticket(
-        case.number, GUARANTOR)) for _ in range(BUDGETS["sign_in"].requests + 1)]
+        case.number, GUARANTOR)) for _ in range(BUDGETS["sign_in"].requests)]  # one is used
     check("sign-ins are limited too", {status for status, _ in entries[:-1]} == {200}
           and OTHER_WAY["party"] in entries[-1][1].get("detail", ""), entries[-1])
     check_endless_sign_ins(case)

@@ -1,4 +1,5 @@
 /* The limits of a server that strangers can reach: deadlines, and memory for bodies. */
+#include "host/http_connection.h"
 #include "host/http_public.h"
 
 #include <arpa/inet.h>
@@ -12,8 +13,10 @@
 
 enum { GRACE_MS = 200, STEP_MS = 20, PATIENCE_MS = 20000, MEGABYTE = 1024 * 1024 };
 
-static struct http_server *server;
-static _Atomic int         answers_over;
+static struct http_server             *server;
+static _Atomic int                     answers_over, turns_begun;
+static _Atomic bool                    is_held;
+static struct http_connection *_Atomic last_connection;
 
 static void count_over(void *ctx)
 {
@@ -24,6 +27,12 @@ static void count_over(void *ctx)
 static enum gz_err answer_done(void *ctx, const struct http_request *r, struct http_reply *reply)
 {
     (void)ctx;
+    const char *caller = http_query(r, "caller");
+    if (caller != NULL && !http_take_turn(r, (uint8_t)caller[0])) return GZ_OK;
+    turns_begun += caller != NULL;
+    while (caller != NULL && caller[0] == 'a' && is_held) (void)usleep(1000);
+    last_connection = http_connection_of(r->internal);
+    if (http_query(r, "large") != NULL) TRY(buf_addf(&reply->body, "%*s", 19 * MEGABYTE, ""));
     http_when_over(r, count_over, NULL);
     if (http_query(r, "slow") != NULL) (void)usleep(1500 * 1000); /* past deadline and sweep */
     return buf_add_str(&reply->body, "done");
@@ -44,6 +53,7 @@ static int open_server(int64_t grace_ms)
 static int close_server(void **state)
 {
     (void)state;
+    is_held = false;
     http_server_close(&server);
     return 0;
 }
@@ -110,9 +120,40 @@ static void large_bodies_cannot_shut_out_small_ones(void **state)
     for (size_t i = 0; i < HELD; i++) (void)close(held[i]);
 }
 
+static void one_caller_occupies_one_thread(void **state)
+{
+    int waiting[16];
+    (void)state;
+    assert_int_equal(open_server(HTTP_GRACE_MS), 0);
+    is_held = true;
+    for (size_t i = 0; i < COUNT_OF(waiting); i++) waiting[i] = begin_post("/?caller=a", 0, 0);
+    struct pollfd other = {.fd = begin_post("/?caller=b", 0, 0), .events = POLLIN};
+    assert_int_equal(poll(&other, 1, PATIENCE_MS), 1);
+    assert_true(is_answered_with(other.fd, "200"));
+    assert_true(turns_begun <= 2);
+    is_held = false;
+    for (size_t i = 0; i < COUNT_OF(waiting); i++) assert_true(is_answered_with(waiting[i], "200"));
+    assert_int_equal(turns_begun, COUNT_OF(waiting) + 1);
+}
+
+static void a_slow_reader_has_time_to_drain_the_buffers(void **state)
+{
+    (void)state;
+    assert_int_equal(open_server(HTTP_GRACE_MS), 0);
+    struct pollfd reader = {.fd = begin_post("/?large=1", 0, 0), .events = POLLIN};
+    assert_int_equal(poll(&reader, 1, PATIENCE_MS), 1);
+    assert_true(http_connection_is_busy(last_connection));
+    assert_in_range(last_connection->until_ms - clock_monotonic_ms(),
+                    10 * MEGABYTE / HTTP_PACE_BYTES,
+                    HTTP_GRACE_MS + 19 * MEGABYTE / HTTP_PACE_BYTES);
+    (void)close(reader.fd);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test_teardown(one_caller_occupies_one_thread, close_server),
+        cmocka_unit_test_teardown(a_slow_reader_has_time_to_drain_the_buffers, close_server),
         cmocka_unit_test_teardown(a_trickling_body_is_cut_off, close_server),
         cmocka_unit_test_teardown(the_handlers_time_does_not_count, close_server),
         cmocka_unit_test_teardown(large_bodies_cannot_shut_out_small_ones, close_server)};

@@ -1,11 +1,20 @@
 """Starts page API requests and leaves them unfinished."""
+import io
 import json
 import select
 import socket
 
+from PIL import Image
 from support.page_client import BOUNDARY, PREFIXES
 
 MIB = 1024 * 1024
+
+
+def photo(size, mark=0):
+    """A real picture, followed by as many bytes as make up the size."""
+    file = io.BytesIO()
+    Image.new("L", (8, 8), mark).save(file, "JPEG")
+    return file.getvalue().ljust(size, b"\0")
 
 
 def send_request_headers(client, method, path, *fields):
