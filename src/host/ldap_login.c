@@ -19,6 +19,11 @@ enum { SECRET_MAX = 2048, ROOTS_MAX = 4 * 1024 * 1024, OTHERS_MODE = 077, PORT_M
 #define SILENT      "无法连接或未按时响应：请检查目录服务器、防火墙和 ldap_url 中的端口"
 #define BAD_ROOTS   "ldap_roots 无法读取：请填写目录服务器的根证书文件 (PEM)"
 
+#define EXPIRED    "统一身份密码已过期：请先在本单位的统一身份认证系统中修改"
+#define TEMPORARY  "统一身份密码是临时密码：请先在本单位的统一身份认证系统中修改"
+#define BARRED     "统一身份账号已锁定、停用或到期：请联系统一身份认证的管理员"
+#define RESTRICTED "统一身份账号限制了登录时间或设备：请联系统一身份认证的管理员"
+
 /* --- validating the LDAP settings ------------------------------------------------------------- */
 
 /* Appends the pattern, with the name in place of each %s, and a NUL. A login name has no character
@@ -266,28 +271,6 @@ static enum gz_err open_ldap_connection(struct ldap_connection *l, const struct 
 
 /* --- looking up a user and checking the password ---------------------------------------------- */
 
-/* Binds as `name` and returns libldap's result code. The password must not be empty, because a
- * server would accept that as an anonymous bind. */
-static int bind_as(const struct ldap_connection *l, const char *name, struct bytes password)
-{
-    assert(name[0] != 0 && password.n > 0);
-    struct berval secret = {password.n, (char *)(uintptr_t)password.p}; /* NOLINT: only read */
-    set_remaining_timeout(l);
-    return ldap_sasl_bind_s(l->ld, name, LDAP_SASL_SIMPLE, &secret, NULL, NULL, NULL);
-}
-
-static enum gz_err bind_as_search_account(const struct ldap_connection *l)
-{
-    DEFER(wiped_buf_fini) struct buf kept = {0};
-    struct bytes                     password;
-    const char *defect = read_search_password(l->settings->search_password_file, &kept, &password);
-    if (defect != NULL) return fail_with_cause(l, GZ_IO, defect);
-    const int code = bind_as(l, l->settings->search_user, password);
-    if (code == LDAP_SUCCESS) return GZ_OK;
-    return report_ldap_failure(
-        l, code, "查询账号被拒绝：请核对 ldap_search_user 和 ldap_search_password_file");
-}
-
 static void free_ldap_message(LDAPMessage **answer)
 {
     (void)ldap_msgfree(*answer);
@@ -296,6 +279,60 @@ static void free_ldap_message(LDAPMessage **answer)
 static void free_ldap_text(char **text)
 {
     ldap_memfree(*text);
+}
+
+/* Returns what keeps a person out besides a wrong password, or NULL. Active Directory says it in
+ * the diagnostic message, and other servers in the password policy control. */
+static const char *find_account_obstacle(LDAP *ld, const char *message, LDAPControl **controls)
+{
+    static const char *const reasons[][2] = {{"data 532", EXPIRED},   {"data 773", TEMPORARY},
+                                             {"data 775", BARRED},    {"data 533", BARRED},
+                                             {"data 701", BARRED},    {"data 530", RESTRICTED},
+                                             {"data 531", RESTRICTED}};
+    LDAPControl *policy = ldap_control_find(LDAP_CONTROL_PASSWORDPOLICYRESPONSE, controls, NULL);
+    LDAPPasswordPolicyError error = PP_noError;
+    if (policy != NULL) (void)ldap_parse_passwordpolicy_control(ld, policy, NULL, NULL, &error);
+    if (error == PP_passwordExpired) return EXPIRED;
+    if (error == PP_changeAfterReset) return TEMPORARY;
+    if (error == PP_accountLocked) return BARRED;
+    for (size_t i = 0; message != NULL && i < COUNT_OF(reasons); i++)
+        if (strstr(message, reasons[i][0]) != NULL) return reasons[i][1];
+    return NULL;
+}
+
+/* Binds as `name` and returns libldap's result code. The password must not be empty, because a
+ * server would accept that as an anonymous bind. */
+static int bind_as(const struct ldap_connection *l, const char *name, struct bytes password,
+                   const char **obstacle)
+{
+    assert(name[0] != 0 && password.n > 0);
+    DEFER(free_ldap_message) LDAPMessage *answer = NULL;
+    DEFER(free_ldap_text) char           *message = NULL;
+    struct berval secret = {password.n, (char *)(uintptr_t)password.p}; /* NOLINT: only read */
+    char          oid[] = LDAP_CONTROL_PASSWORDPOLICYREQUEST;
+    LDAPControl   policy = {.ldctl_oid = oid}, *asked[] = {&policy, NULL}, **given = NULL;
+    int           id = 0;
+    set_remaining_timeout(l);
+    int code = ldap_sasl_bind(l->ld, name, LDAP_SASL_SIMPLE, &secret, asked, NULL, &id);
+    if (code != LDAP_SUCCESS) return code;
+    if (ldap_result(l->ld, id, LDAP_MSG_ALL, NULL, &answer) != LDAP_RES_BIND)
+        return LDAP_SERVER_DOWN;
+    const int parsed = ldap_parse_result(l->ld, answer, &code, NULL, &message, NULL, &given, 0);
+    *obstacle = find_account_obstacle(l->ld, message, given);
+    ldap_controls_free(given);
+    return parsed == LDAP_SUCCESS ? code : parsed;
+}
+
+static enum gz_err bind_as_search_account(const struct ldap_connection *l)
+{
+    DEFER(wiped_buf_fini) struct buf kept = {0};
+    struct bytes                     password;
+    const char *defect = read_search_password(l->settings->search_password_file, &kept, &password);
+    if (defect != NULL) return fail_with_cause(l, GZ_IO, defect);
+    const int code = bind_as(l, l->settings->search_user, password, &defect);
+    if (code == LDAP_SUCCESS) return GZ_OK;
+    return report_ldap_failure(
+        l, code, "查询账号被拒绝：请核对 ldap_search_user 和 ldap_search_password_file");
 }
 
 /* Appends the person's distinguished name and a NUL. GZ_DENIED: not exactly one entry matches. */
@@ -336,7 +373,8 @@ enum gz_err ldap_login_verify_password(const struct ldap_settings *s,
     TRY(open_ldap_connection(&l, server));
     TRY(s->bind_name_pattern[0] != 0 ? substitute_login_name(s->bind_name_pattern, name, &person)
                                      : search_user_dn(&l, name, &person));
-    const int code = bind_as(&l, (const char *)person.p, password);
+    const int code = bind_as(&l, (const char *)person.p, password, cause);
+    if (*cause != NULL) return GZ_CONFLICT;
     switch (code) {
     case LDAP_SUCCESS: return GZ_OK;
     case LDAP_INVALID_CREDENTIALS:

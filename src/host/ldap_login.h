@@ -35,7 +35,9 @@ enum gz_err ldap_server_parse_url(const char *url, struct ldap_server *out);
  * for the operator, with the remedy. */
 
 /* Checks a user's password at the server. Returns GZ_DENIED if the password is wrong or empty, the
- * name is not a login name, or the directory does not have exactly one such person. */
+ * name is not a login name, or the directory does not have exactly one such person. Returns
+ * GZ_CONFLICT if the directory gives another reason, such as expiry; *cause then tells the person.
+ */
 enum gz_err ldap_login_verify_password(const struct ldap_settings *s,
                                        const struct ldap_server *server, const char *name,
                                        struct bytes password, const char **cause);

@@ -10,7 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 from support.bank.case_commands import run_with_stdin
 from support.consortium import Checks, Consortium, free_ports, run
-from support.named_accounts import PASSWORD, NamedAccounts, StaffSession
+from support.named_accounts import PASSWORD, NamedAccounts, StaffSession, totp
 from support.object_stores import set_rows
 from support.page_client import PageClient
 from support.services.ldap_directory import (
@@ -184,7 +184,13 @@ def activate(house, name, role, unit="", invitation=None):
 
 def check_named(bank, directory, house):
     li = activate(house, "li", "officer", "青棠支行")
+    before = directory.bound_user_names()
     expect("the one-time code is still needed", bank.attempt_as(li, code=""), 403)
+    for _ in range(20):
+        run_with_stdin("guess\n000000", "sign-in", "--socket", bank.chain.socket, "--user", "li")
+    check("guesses without it never reach the directory", directory.bound_user_names() == before)
+    expect("after so many, one lucky code is not enough", bank.attempt_as(li), 403, "下一个动态口令")
+    expect("but two in a row are", bank.attempt("li", code=totp(li.secret, time.time() + 30)), 200)
     house.database.sql(f"UPDATE staff SET password_on = {int(time.time()) // 86400 - 91}"
                        " WHERE number = 'LI'")
     rows = li.sign_in().call("GET", "me")[1]["rows"]
@@ -261,6 +267,26 @@ def check_switch_back(bank, house, li):
            "修改密码")
 
 
+def check_reasons(directory, clerk):
+    def attempt(password=clerk.password):
+        return clerk.call("POST", "session", {"user": clerk.name, "password": password,
+                                              "code": clerk.one_time_code()})
+
+    for reason, status, words in (("52e", 403, "错误"), ("532", 400, "已过期"),
+                                  ("773", 400, "临时密码"), ("775", 400, "统一身份账号已锁定")):
+        directory.refuse_as_active_directory("li", reason)
+        expect(f"Active Directory's reason {reason}", attempt(), status, words)
+    directory.refuse_as_active_directory("li", None)
+    directory.set_policy_state("li", pwdChangedTime="20000101000000Z")
+    expect("a wrong password learns nothing of expiry", attempt("wrong"), 403, "错误")
+    for _ in range(5):
+        expect("OpenLDAP's expired password", attempt(), 400, "已过期")
+    directory.set_policy_state("li", pwdChangedTime=None, pwdReset="TRUE")
+    expect("a temporary password does not sign in", attempt(), 400, "临时密码")
+    directory.set_policy_state("li", pwdReset=None)
+    expect("those tries have locked nothing", attempt(), 200)
+
+
 def check_platform(chain, directory):
     config, port = chain.chain / "court-high/platform.yaml", free_ports(1)
     set_rows(config, pages_port=port, staff_passwords="directory", ldap_url=directory.tls_url,
@@ -270,7 +296,8 @@ def check_platform(chain, directory):
     house.sign_in_administrators(port)
     clerk = activate(house, "li", "clerk", "鲁9922").sign_in()
     expect("a clerk signs in at the platform", clerk.call("GET", "counts"), 200)
-    check("which stops when asked", chain.stop("court") == 0)
+    check_reasons(directory, clerk)
+    check("the platform stops when asked", chain.stop("court") == 0)
 
 
 def main():

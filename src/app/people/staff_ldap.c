@@ -149,7 +149,8 @@ static enum gz_err try_password_on_servers(const size_t *order, const char *name
         const char       *cause = NULL;
         const enum gz_err e = ldap_login_verify_password(
             &directory.settings, &directory.servers[order[i]], name, password, &cause);
-        if (e != GZ_MEMORY) set_server_health(order[i], cause);
+        if (e != GZ_MEMORY) set_server_health(order[i], e == GZ_CONFLICT ? NULL : cause);
+        if (e == GZ_CONFLICT) return refuse_all(why, GZ_MALFORMED, cause, "。本次不计为输错");
         if (cause == NULL) return e;
         if (prober != NULL) worker_wake(prober);
     }

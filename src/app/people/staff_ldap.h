@@ -37,6 +37,7 @@ bool staff_lacks_local_password(const struct account *a);
 
 /* Checks the password at the first LDAP server that works. Call it outside any transaction. The
  * thread releases its sign-in lock (sign_in_lock_handling.h) while it waits. GZ_DENIED, without a
- * sentence: the password is wrong. GZ_BUSY with *why: the password could not be checked. */
+ * sentence: the password is wrong. GZ_BUSY with *why: the password could not be checked.
+ * GZ_MALFORMED with *why: the person must first see to something in the directory. */
 enum gz_err staff_ldap_verify_password(const struct account *a, struct bytes password,
                                        struct buf *why);

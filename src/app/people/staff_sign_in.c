@@ -7,6 +7,8 @@
 #include "app/people/staff_password.h"
 #include "base/refusal.h"
 
+enum { GUESSED_CODES_MAX = 20, SECOND_CODE_STEPS = 4 };
+
 #define SIGN_IN_REFUSED                                                                            \
     "登录名、密码或动态口令错误，或账号已锁定、停用。连续错误 5 次将锁定 30 分钟"
 #define INVITATION_REFUSED    "登录名或激活码错误，或激活码已失效：请核对，或联系安全管理员重置"
@@ -132,15 +134,35 @@ static bool may_account_sign_in(const struct sign_in_attempt *t)
            !staff_is_locked(&t->staff, t->now);
 }
 
-/* The LDAP directory is not asked about an account that cannot sign in, so that guesses at a locked
- * account do not also lock the person's directory account. */
+/* The LDAP directory is not asked without a valid one-time code, nor about an account that cannot
+ * sign in, so that a stranger's guesses do not lock the person's directory account. */
 static enum gz_err verify_password(const struct sign_in_attempt *t)
 {
     const struct account *a = &t->staff.account;
     if (!staff_ldap_checks_password_of(a))
         return password_verify(t->credentials->password, a->is_disabled ? NULL : a->password);
-    if (!may_account_sign_in(t)) return password_verify(t->credentials->password, NULL);
-    return staff_ldap_verify_password(a, t->credentials->password, t->why);
+    if (may_account_sign_in(t) && has_valid_one_time_code(t))
+        return staff_ldap_verify_password(a, t->credentials->password, t->why);
+    if (t->credentials->code.n > 0 && a->failures < GUESSED_CODES_MAX)
+        TRY(password_update_failure_count(t->db, a, false, t->now));
+    return password_verify(t->credentials->password, NULL);
+}
+
+/* Wrong codes cannot lock an account whose password the directory keeps, so a thief of that
+ * password could guess on. After many wrong codes, a sign-in therefore takes two valid codes within
+ * two minutes, and the first counts as a failure. A refusal commits the caller's transaction. */
+static enum gz_err check_code_was_not_guessed(struct sign_in_attempt *t, int64_t previous_step)
+{
+    struct account *a = &t->staff.account;
+    if (!staff_ldap_checks_password_of(a) || a->failures == 0) return GZ_OK;
+    if (a->failures < GUESSED_CODES_MAX ||
+        t->staff.last_totp_step - previous_step <= SECOND_CODE_STEPS) {
+        a->failures = 0;
+        return account_update(t->db, a);
+    }
+    TRY(staff_record_sign_in_attempt(t->db, &t->staff, false, t->now));
+    TRY(db_commit(t->db));
+    return refuse(t->why, GZ_DENIED, "本账号的动态口令曾被多次输错：请用下一个动态口令再登录一次");
 }
 
 /* Checks the password's age. GZ_CONFLICT: the user must choose a new password first. */
@@ -169,12 +191,14 @@ static enum gz_err authenticate_by_password_and_totp(struct sign_in_attempt *t)
     DB_BEGIN(t->db);
     TRY(load_account_by_login_name(t));
     if (!may_account_sign_in(t)) return refuse(t->why, GZ_DENIED, SIGN_IN_REFUSED);
+    const int64_t previous_step = t->staff.last_totp_step;
     if (e != GZ_OK || strcmp(tried.password, t->staff.account.password) != 0 ||
         staff_verify_totp_code(&t->staff, t->credentials->code, t->now) != TOTP_GOOD) {
         TRY(staff_record_sign_in_attempt(t->db, &t->staff, false, t->now));
         TRY(db_commit(t->db));
         return refuse(t->why, GZ_DENIED, SIGN_IN_REFUSED);
     }
+    TRY(check_code_was_not_guessed(t, previous_step));
     if (t->credentials->new_password.n > 0) return GZ_OK;
     TRY(check_password_not_expired(t));
     TRY(staff_record_sign_in_attempt(t->db, &t->staff, true, t->now));

@@ -6,13 +6,15 @@ import subprocess
 from support.consortium import free_ports
 from support.waiting import is_listening, until
 
-PEOPLE = "ou=people,dc=bank"
+PEOPLE, POLICY = "ou=people,dc=bank", "cn=policy,dc=bank"
 SEARCH_USER, SEARCH_PASSWORD = "cn=guzheng,dc=bank", "the search account's secret"
 SETTINGS = """\
 include /etc/ldap/schema/core.schema
 include /etc/ldap/schema/cosine.schema
 modulepath /usr/lib/ldap
 moduleload back_mdb
+moduleload ppolicy
+moduleload retcode
 allow bind_anon_dn
 referral ldap://127.0.0.1:{referred_port}
 {tls}
@@ -22,6 +24,9 @@ directory {folder}
 dbnosync
 access to attrs=userPassword by anonymous auth
 access to * by users read by anonymous auth
+overlay ppolicy
+ppolicy_use_lockout
+{refusal}
 """
 
 
@@ -53,10 +58,13 @@ class LdapServer:
         self.tls_url = f"ldaps://127.0.0.1:{self.port}"
         self.start_tls_url = f"ldap://127.0.0.1:{self.port + 1}"
         self.referred_port = self.port + 2
+        self.refusal = ""
         folder.mkdir()
         self.roots = make_self_signed_certificate(folder, "server")
         entries = ("dn: dc=bank\nobjectClass: domain\n\n"
                    f"dn: {PEOPLE}\nobjectClass: organizationalUnit\n\n"
+                   f"dn: {POLICY}\nobjectClass: device\nobjectClass: pwdPolicy\npwdMaxAge: 86400\n"
+                   "pwdAttribute: userPassword\npwdMustChange: TRUE\npwdLockout: TRUE\n\n"
                    + ldif_entry(SEARCH_USER, "-", SEARCH_PASSWORD)
                    + ldif_entry(f"cn=twin,{PEOPLE}", "twin", password_of("twin"))
                    + "".join(ldif_entry(f"uid={n},{PEOPLE}", n, password_of(n)) for n in names))
@@ -74,7 +82,7 @@ class LdapServer:
         tls = certificate and (f"TLSCertificateFile {certificate}\n{extra_tls_settings}\n"
                                f"TLSCertificateKeyFile {certificate.with_suffix('.key')}")
         path = self.folder / "slapd.conf"
-        path.write_text(SETTINGS.format(tls=tls or "", folder=self.folder,
+        path.write_text(SETTINGS.format(tls=tls or "", folder=self.folder, refusal=self.refusal,
                                         referred_port=self.referred_port))
         return path
 
@@ -88,6 +96,24 @@ class LdapServer:
                  self.write_slapd_config(certificate, extra_tls_settings)], stderr=log)
         until(lambda: is_listening(self.port + 1) or self.child.poll() is not None)
         assert self.child.poll() is None, self.log()
+
+    def set_policy_state(self, name, **values):
+        """Puts a person under the password policy, with these attributes. None removes one."""
+        self.stop()
+        changes = "".join(f"replace: {key}\n" + (f"{key}: {value}\n" if value else "") + "-\n"
+                          for key, value in {"pwdPolicySubentry": POLICY, **values}.items())
+        subprocess.run(["slapmodify", "-f", self.folder / "slapd.conf"], check=True,
+                       executable="/usr/sbin/slapd",
+                       input=f"dn: uid={name},{PEOPLE}\nchangetype: modify\n{changes}".encode())
+        self.start(self.roots)
+
+    def refuse_as_active_directory(self, name, reason):
+        """Refuses the person's binds with this reason in the diagnostic message. None ends it."""
+        self.refusal = "" if reason is None else (
+            f'overlay retcode\nretcode-parent "{PEOPLE}"\nretcode-item "uid={name}" 49 op=bind '
+            '"text=80090308: LdapErr: DSID-0C09044E, comment: AcceptSecurityContext error, '
+            f'data {reason}, v4563"')
+        self.start(self.roots)
 
     def stop(self):
         if self.child:
