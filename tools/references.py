@@ -93,7 +93,7 @@ def commands(program: Path, config: dict[str, list[Row]]) -> str:
         return re.findall(r"^  ([a-z][a-z-]+) +(\S.*)$", text, re.M)
 
     names = listed(output(program, "--help"))
-    more = {"court": [["--config", "FILE"], ["account"], ["people"]],
+    more = {"court": [["--config", "FILE"], ["account"], ["people"], ["events"]],
             "robot": [[word] for word, _ in listed(usage("robot"))]}
     text = table("命令 用途", ([f"[`{name}`](#{name})", sentence] for name, sentence in names))
     for name, _ in names:

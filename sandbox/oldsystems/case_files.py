@@ -84,11 +84,17 @@ class CaseFiles:
         return self.brief(file)
 
     def brief(self, file: Record) -> Record:
+        named = {self.field["ref"]: file.get("ref")} if self.system.habits.get("names_files") else {}
         return {self.field["file_number"]: file["number"], self.field["file_sm3"]: file["sm3"],
-                self.field["file_slot"]: file.get("code", "")}
+                self.field["file_slot"]: file.get("code", ""), **named}
 
-    def find(self, ref: str, number: str) -> list[Record]:
-        """Without a number, all files of the case."""
+    def find(self, ref: str | None, number: str | None) -> list[Record]:
+        """Without a number, all files of the case. Without a reference, those of all cases."""
+        if ref is None:
+            return [self.brief(file) for file in self.state.all("file")
+                    if not number or str(file["number"]) == number]
+        if not self.numbers.get(ref) and not self.state.where("case", "ref", ref):
+            return []
         if not number:
             return [self.brief(file) for file in self.of_case(ref)]
         if self.system.faults.strike("cases", f"file {number:0>3}_", "other"):

@@ -61,8 +61,9 @@ class CaseRequests:
         return {self.field["request"]: request["ref"], self.field["request_state"]: request["state"],
                 self.field["at"]: request["decided"]}
 
-    def find(self, ref: str) -> list[Record]:
-        return [self.brief(request) for request in self.state.where("request", "ref", ref)]
+    def find(self, ref: str | None) -> list[Record]:
+        found = self.state.all("request") if ref is None else self.state.where("request", "ref", ref)
+        return [self.brief(request) for request in found]
 
     def waiting(self, number: str, kind: str) -> Record | None:
         return next((request for request in self.state.where("request", "number", number)

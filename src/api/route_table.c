@@ -478,6 +478,8 @@ const struct route     route_table[] = {
     {ROBOTS, "POST /control/robots:file", ACT_SUIT_FILE, ASKS_ROLE_WORDS},
 
     /* The commands on the court platform's local socket. */
+    {COURT, "GET /control/events", ACT_ALARM_READ, ASKS_NOTHING},
+    {COURT, "POST /control/events", ACT_ALARM_NOTE, ASKS_NOTHING},
     {COURT, "POST /control/court:list", ACT_DESK_READ, ASKS_NAME},
     {COURT, "POST /control/court:show", ACT_DESK_READ, ASKS_NAME},
     {COURT, "POST /control/court:case", ACT_DESK_READ, ASKS_NAME},

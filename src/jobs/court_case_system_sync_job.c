@@ -1,5 +1,6 @@
 #include "jobs/court_platform_jobs.h"
 
+#include "app/court/case_system/case_feed.h"
 #include "app/court/case_system/motion_forwarding.h"
 #include "app/court/case_system/outbound_backlog_monitor.h"
 #include "app/court/desk/staff_filing_actions.h"
@@ -9,33 +10,47 @@
 enum { ROUND_MS = 2000, AGAIN_MS = 10 * 1000, CATCH_UP_MS = 30 * 1000 };
 
 struct case_system_job_state {
-    struct http_client *http;
+    struct case_feed feed;
+    bool             has_caught_up; /* the feed was read to its end since the start */
     /* When to check next (on the monotonic clock) whether anything has waited too long to be sent
      * to the court's case management system. */
-    int64_t             next_backlog_check_ms;
+    int64_t          next_backlog_check_ms;
 };
 
-/* Fetches the events of the court's case management system before sending suits to it. After a
- * restore from backup, this reveals suits that were already sent. */
+static enum gz_err send_next_filings(const struct case_feed *f, bool *was_due)
+{
+    bool sent = false, asked = false, handed = false;
+    TRY(case_system_send_next_suit(f->court, f->system, f->db, f->call.http, &sent));
+    TRY(case_system_poll_case_number(f->court, f->system, f->db, f->call.http, &asked));
+    TRY(motion_send_or_poll_next(f->court, f->system, f->db, f->call.http, &handed));
+    *was_due = sent || asked || handed;
+    return GZ_OK;
+}
+
+/* After a start, a feed that works is read to its end before anything is sent. After a restore from
+ * backup, this reveals suits that were already sent. */
 static enum gz_err sync_with_court_case_system(struct job *job, bool *did_work)
 {
-    const struct case_system_job_options *o = job->options;
-    struct case_system_job_state         *link = job->state;
-    bool                                  sent = false, asked = false, handed = false;
-    size_t                                events = 0;
-    if (clock_monotonic_ms() >= link->next_backlog_check_ms) {
+    struct case_system_job_state *link = job->state;
+    struct case_feed             *feed = &link->feed;
+    const int64_t                 begun_ms = clock_monotonic_ms();
+    bool                          was_due = false;
+    if (begun_ms >= link->next_backlog_check_ms) {
         TRY(outbound_backlog_update_alarm(job->db, clock_now()));
-        link->next_backlog_check_ms = clock_monotonic_ms() + ALARM_PROBE_MS;
+        link->next_backlog_check_ms = begun_ms + ALARM_PROBE_MS;
     }
-    TRY(case_system_fetch_and_apply_events(o->court, o->system, job->db, link->http, &events));
-    TRY(case_system_apply_queued_events(o->court, o->system, job->db, link->http));
-    *did_work = events > 0;
-    if (events >= CASE_EVENTS_MAX) return GZ_OK;
-    TRY(staff_auto_register_overdue_suits(o->court, job->db, clock_now()));
-    TRY(case_system_send_next_suit(o->court, o->system, job->db, link->http, &sent));
-    TRY(case_system_poll_case_number(o->court, o->system, job->db, link->http, &asked));
-    TRY(motion_send_or_poll_next(o->court, o->system, job->db, link->http, &handed));
-    *did_work = *did_work || sent || asked || handed;
+    feed->db = job->db;
+    TRY(case_feed_run_round(feed));
+    *did_work = feed->result == GZ_OK && feed->has_worked;
+    if (job->is_ending || (*did_work && feed->has_more && !link->has_caught_up)) return GZ_OK;
+    link->has_caught_up |= feed->result == GZ_OK;
+    /* Sending gets as much time as reading took, so that a slow feed cannot starve it. */
+    const int64_t until_ms = 2 * clock_monotonic_ms() - begun_ms;
+    TRY(staff_auto_register_overdue_suits(feed->court, job->db, clock_now()));
+    do {
+        TRY(send_next_filings(feed, &was_due));
+        *did_work |= was_due;
+    } while (was_due && !job->is_ending && clock_monotonic_ms() < until_ms);
     return GZ_OK;
 }
 
@@ -53,15 +68,17 @@ static int64_t sync_court_case_system_and_log_errors(struct job *job)
  * that were queued while the server was down would raise an alarm at once. */
 static enum gz_err open_case_system_client(struct job *job)
 {
-    struct case_system_job_state *link = job->state;
+    const struct case_system_job_options *o = job->options;
+    struct case_system_job_state         *link = job->state;
     link->next_backlog_check_ms = clock_monotonic_ms() + CATCH_UP_MS;
-    return http_client_new(&link->http);
+    link->feed = (struct case_feed){o->court, o->system, .call.is_stopping = &job->is_ending};
+    return http_client_new(&link->feed.call.http);
 }
 
 static void close_case_system_client(struct job *job)
 {
     struct case_system_job_state *link = job->state;
-    http_client_free(&link->http);
+    http_client_free(&link->feed.call.http);
 }
 
 const struct background_job_definition case_system_job = {

@@ -442,6 +442,8 @@ static enum gz_err open_local_command_socket(struct court_platform_process *p)
         {"GET", "/control/status", alarm_handle_status_request, 0},
         {"GET", "/control/alarms", alarm_handle_control_request, 0},
         {"POST", "/control/alarms", alarm_handle_control_request, ALARM_REQUEST_MAX},
+        {"GET", "/control/events", case_system_handle_events_command, 0},
+        {"POST", "/control/events", case_system_handle_events_command, COURT_DESK_BODY_MAX},
         {"POST", "/control/log", handle_court_audit_log_command, 0},
         {"GET", "/control/progress", handle_backup_command, 0},
         {"POST", "/control/accounts", handle_accounts_command, ACCOUNTS_COMMAND_MAX},

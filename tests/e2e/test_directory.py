@@ -189,7 +189,7 @@ def check_named(bank, directory, house):
     for _ in range(20):
         run_with_stdin("guess\n000000", "sign-in", "--socket", bank.chain.socket, "--user", "li")
     check("guesses without it never reach the directory", directory.bound_user_names() == before)
-    expect("after so many, one lucky code is not enough", bank.attempt_as(li), 403, "下一个动态口令")
+    expect("then one lucky code is not enough", bank.attempt_as(li), 403, "下一个动态口令")
     expect("but two in a row are", bank.attempt("li", code=totp(li.secret, time.time() + 30)), 200)
     house.database.sql(f"UPDATE staff SET password_on = {int(time.time()) // 86400 - 91}"
                        " WHERE number = 'LI'")

@@ -2,6 +2,9 @@
 
 #include "api/court/court_staff_commands.h"
 #include "api/page_form_upload.h"
+#include "api/socket_command_helpers.h"
+#include "app/court/case_system/case_dispatch.h"
+#include "app/court/case_system/case_feed.h"
 #include "app/court/case_system/send_suit_corrections.h"
 #include "app/court/case_system/court_document_fetch.h"
 #include "app/court/file_list/case_file_list.h"
@@ -45,11 +48,14 @@ static enum gz_err build_manual_case_system_tasks_json(const struct court_staff_
 {
     DEFER(decoded_suit_fini) struct decoded_suit c = {0};
     DEFER(json_unref) json_t                    *papers = json_array(), *unmarked = json_array();
+    DEFER(json_unref) json_t                    *filings = json_array(), *events = json_array();
     struct case_system_sync_state                update;
     struct unfetched_document                    paper = {0};
     enum gz_err                                  e;
     TRY(case_system_sync_get_state(d->db, suit->id, &update));
     TRY(list_files_awaiting_access_restriction(d, suit, unmarked));
+    TRY(case_dispatch_list(d, suit->id, filings));
+    TRY(case_feed_list_skipped(d->db, SKIPPED_OPEN, suit->id, events));
     TRY(decoded_suit_init(&c, d, suit));
     while ((e = next_missing_case_document(&c, &paper)) == GZ_OK)
         TRY(json_append(papers, JSON_OBJECT_OF(PUT("id", paper.id), PUT("name", paper.name),
@@ -58,6 +64,7 @@ static enum gz_err build_manual_case_system_tasks_json(const struct court_staff_
     return json_assign_or_fail_if_null(
         out,
         JSON_OBJECT_OF(PUT("papers", json_incref(papers)), PUT("unmarked", json_incref(unmarked)),
+                       PUT("filings", json_incref(filings)), PUT("events", json_incref(events)),
                        PUT_IF(update.needs_manual_update, "changes", update.change_count)));
 }
 
@@ -71,18 +78,40 @@ static enum gz_err get_manual_case_system_tasks(void *ctx, struct page_call *cal
     return build_manual_case_system_tasks_json(&desk, &suit, answer);
 }
 
+static enum gz_err decide_skipped_events(struct db *db, int64_t suit_id, const json_t *request,
+                                         struct buf *why)
+{
+    const json_t *names = json_object_get(request, "events");
+    const bool    is_retry = json_member_is(request, "act", "retry");
+    if (json_array_size(names) == 0) return refuse(why, GZ_MALFORMED, "请指明节点（events）");
+    DB_BEGIN(db);
+    JSON_EACH(name, names)
+        TRY(case_feed_decide_skipped(db, json_is_string(name) ? json_string_value(name) : "",
+                                     suit_id, is_retry ? SKIPPED_RETRY : SKIPPED_CLOSED, why));
+    return db_commit(db);
+}
+
 static enum gz_err complete_manual_case_system_task(const struct court_staff_context *d,
                                                     int64_t suit_id, struct page_call *call)
 {
     struct bytes pdf = {0};
-    if (json_member_is(call->body, "act", "corrected"))
+    const char  *act = json_member_str(call->body, "act");
+    if (strcmp(act, "retry") == 0 || strcmp(act, "close") == 0)
+        return decide_skipped_events(d->db, suit_id, call->body, &call->why);
+    if (strcmp(act, "resend") == 0 || strcmp(act, "handled") == 0)
+        return case_dispatch_decide(
+            d,
+            (struct case_dispatch_key){json_member_int(call->body, "filing"), .suit_id = suit_id},
+            strcmp(act, "resend") == 0 ? DISPATCH_SEND_AGAIN : DISPATCH_DONE_BY_HAND, &call->why);
+    if (strcmp(act, "corrected") == 0)
         return suit_correction_confirm_done_by_hand(
             d, suit_id, json_member_int(call->body, "changes"), &call->why);
-    if (json_member_is(call->body, "act", "marked"))
+    if (strcmp(act, "marked") == 0)
         return case_file_record_marked_do_not_serve(d, suit_id, json_member_int(call->body, "item"),
                                                     &call->why);
-    if (!json_member_is(call->body, "act", "upload"))
-        return refuse(&call->why, GZ_MALFORMED, "操作（act）须为 upload、corrected 或 marked");
+    if (strcmp(act, "upload") != 0)
+        return refuse(&call->why, GZ_MALFORMED,
+                      "操作（act）须为 upload、corrected、marked、resend、handled、retry 或 close");
     (void)page_call_get_uploaded_file(call, "paper", 1, &pdf);
     return missing_court_document_add_from_clerk(d, suit_id, json_member_int(call->body, "paper"),
                                                  pdf, &call->why);
@@ -98,8 +127,40 @@ static enum gz_err post_complete_manual_case_system_task(void *ctx, struct page_
     TURN_TAKE(s->action_lock);
     TRY(find_requested_suit(s->court, db, call, &desk, &suit));
     TRY(complete_manual_case_system_task(&desk, suit.id, call));
+    s->on_case_system_work(s->ctx);
     TRY(filing_row_get_by_id(db, suit.id, &suit));
     return build_manual_case_system_tasks_json(&desk, &suit, answer);
+}
+
+static enum gz_err run_events_command(const struct court_staff_api_context *s,
+                                      const struct http_request *r, json_t **answer,
+                                      struct buf *why)
+{
+    DEFER(json_unref) json_t *request = json_parse(r->body);
+    DEFER(json_unref) json_t *open = json_array(), *retry = json_array(), *passed = json_array();
+    struct routed             found;
+    TRY(route_enter(AT_COURT_SOCKET, r, ROLE_NOBODY, &found));
+    DB_SESSION(db, s->court->records->pool);
+    if (!route_is(found.route, "GET /control/events")) {
+        if (!json_member_is(request, "act", "retry") && !json_member_is(request, "act", "close"))
+            return refuse(why, GZ_MALFORMED, "操作（act）须为 retry 或 close");
+        TRY(decide_skipped_events(db, 0, request, why));
+    }
+    TRY(case_feed_list_skipped(db, SKIPPED_RETRY, 0, retry));
+    TRY(case_feed_list_skipped(db, SKIPPED_OPEN, 0, open));
+    TRY(case_feed_list_skipped(db, SKIPPED_PASSED, 0, passed));
+    s->on_case_system_work(s->ctx);
+    return json_assign_or_fail_if_null(
+        answer, json_pack("{s:O, s:O, s:O}", "open", open, "retry", retry, "passed", passed));
+}
+
+enum gz_err case_system_handle_events_command(void *ctx, const struct http_request *r,
+                                              struct http_reply *reply)
+{
+    DEFER(json_unref) json_t  *answer = NULL;
+    DEFER(buf_fini) struct buf why = {0};
+    const enum gz_err          e = run_events_command(ctx, r, &answer, &why);
+    return command_write_reply(e, answer, &why, reply);
 }
 
 const struct page_route case_system_page_routes[] = {

@@ -7,3 +7,8 @@
 /* The handlers of these routes take a struct court_staff_api_context * as ctx. */
 extern const struct page_route case_system_page_routes[];
 extern const size_t            case_system_page_routes_n;
+
+/* Serves /control/events on the local socket. GET lists the case system's skipped events, and POST
+ * with {"act": "retry" or "close", "events": [names]} decides them first. */
+enum gz_err case_system_handle_events_command(void *ctx, const struct http_request *r,
+                                              struct http_reply *reply);

@@ -49,6 +49,7 @@ static const char usage[] =
     "       guzheng court dismiss REFERENCE --ruling FILE.pdf --user NAME   (审查后驳回起诉)\n"
     "       guzheng court uphold REFERENCE --text 理由 --user NAME          (审查后继续审理)\n"
     "       guzheng court enter|reject REFERENCE [--entry N] --user NAME\n"
+    "       guzheng court events …                         (--help: the case system's events)\n"
     "       guzheng court backup …                         (--help: back up while it runs)\n"
     "       guzheng court account …                        (--help: accounts of staff)\n"
     "       guzheng court people …                         (--help: first administrators)\n"
@@ -245,6 +246,7 @@ int command_court(int argc, char **argv)
     struct court_command_options o = {.reasons = json_array(), .changes = json_object()};
     if (argc > 1 && strcmp(argv[1], "--config") == 0) return command_court_process(argc, argv);
     if (argc > 1 && strcmp(argv[1], "log") == 0) return command_court_log(argc - 1, argv + 1);
+    if (argc > 1 && strcmp(argv[1], "events") == 0) return command_court_events(argc - 1, argv + 1);
     if (argc > 1 && strcmp(argv[1], "backup") == 0) return command_court_backup(argc - 1, argv + 1);
     if (argc > 1 && strcmp(argv[1], "people") == 0) return command_court_people(argc - 1, argv + 1);
     if (argc > 1 && strcmp(argv[1], "account") == 0)

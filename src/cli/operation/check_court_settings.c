@@ -1,6 +1,6 @@
 #include <string.h>
 
-#include "app/court/case_system/case_system_sync.h"
+#include "app/court/case_system/case_feed.h"
 #include "app/court/court_filing_rules.h"
 #include "base/beijing.h"
 #include "cli/operation/check_remote_addresses.h"
@@ -70,6 +70,23 @@ static void check_filing_rules_file(const struct config_check_context *c)
     check_report_mark_as_checked(c, "受理规则");
 }
 
+static void check_case_system_feed(const struct config_check_context *c,
+                                   const struct case_system_config   *system)
+{
+    DEFER(http_client_free) struct http_client *http = NULL;
+    DEFER(buf_fini) struct buf                  why = {0};
+    enum gz_err                                 e = http_client_new(&http);
+    if (e == GZ_OK)
+        e = case_feed_check(system,
+                            (struct case_system_call_options){http, CHECK_ANSWER_MS, .why = &why});
+    if (e == GZ_OK) check_report_mark_as_checked(c, "办案系统的流程节点查询");
+    else
+        check_report_add_problemf(
+            c, e == GZ_BUSY ? CHECK_UNREACHABLE : CHECK_ERROR, "case_system_url",
+            "无法读取流程节点，%.*s：请检查办案系统，核对 case_system_key 和对照文件", (int)why.n,
+            why.n > 0 ? (const char *)why.p : "");
+}
+
 static void check_case_management_system_settings(const struct config_check_context *c)
 {
     DEFER(case_system_config_fini) struct case_system_config system = {0};
@@ -86,8 +103,11 @@ static void check_case_management_system_settings(const struct config_check_cont
     check_report_add_if_error(c, "case_system", e, &why,
                               "请核对 case_system 和 case_system_key (docs/ops/court-rules.md)");
     check_report_mark_as_checked(c, "案件系统的对应关系");
-    if (check_base_url(c, "case_system_url"))
-        check_peer_responds(c, "case_system_url", PEER_ANY, NULL);
+    if (!check_base_url(c, "case_system_url")) return;
+    const size_t silent_n = json_array_size(c->problems[CHECK_UNREACHABLE]);
+    check_peer_responds(c, "case_system_url", PEER_ANY, NULL);
+    if (e == GZ_OK && !c->is_offline && json_array_size(c->problems[CHECK_UNREACHABLE]) == silent_n)
+        check_case_system_feed(c, &system);
 }
 
 static void check_node_or_log_mirror_urls(const struct config_check_context *c,

@@ -58,3 +58,10 @@ enum gz_err lost_case_get_original_receipt_id(struct db *db, int64_t filed_id,
     DB_EACH_ROW(q) TRY(column_text(&q, 0, receipt_id, ENTRY_ID_SIZE + 1));
     return GZ_OK;
 }
+
+enum gz_err lost_case_find_suit(struct db *db, struct bytes receipt_id, int64_t *suit_id)
+{
+    static const char sql[] = "SELECT coalesce((SELECT id FROM filed WHERE receipt_id = ?),"
+                              " (SELECT filed_id FROM adopted_case WHERE receipt_id = ?), 0)";
+    return DB_VALUE(suit_id, db, sql, receipt_id, receipt_id);
+}

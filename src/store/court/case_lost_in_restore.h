@@ -33,3 +33,5 @@ enum gz_err lost_case_link_to_suit(struct db *db, const struct case_lost_in_rest
  * unchanged. */
 enum gz_err lost_case_get_original_receipt_id(struct db *db, int64_t filed_id,
                                               char receipt_id[ENTRY_ID_SIZE + 1]);
+/* Finds the suit that the case system knows by this receipt ID, or gives 0. */
+enum gz_err lost_case_find_suit(struct db *db, struct bytes receipt_id, int64_t *suit_id);

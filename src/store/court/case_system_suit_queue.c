@@ -67,7 +67,18 @@ enum gz_err case_event_feed_get_position(struct db *db, uint64_t *last_event_seq
     return DB_VALUE(last_event_seq, db, "SELECT after_event FROM case_feed WHERE id = 1");
 }
 
-enum gz_err case_event_feed_set_position(struct db *db, uint64_t last_event_seq)
+enum gz_err case_event_feed_advance(struct db *db, uint64_t last_event_seq)
 {
-    return DB_RUN(db, "UPDATE case_feed SET after_event = ? WHERE id = 1", last_event_seq);
+    return DB_RUN(db, "UPDATE case_feed SET after_event = ?1 WHERE id = 1 AND after_event < ?1",
+                  last_event_seq);
+}
+
+enum gz_err case_event_feed_get_failing_since(struct db *db, int64_t *since_ms)
+{
+    return DB_VALUE(since_ms, db, "SELECT failing_since_ms FROM case_feed WHERE id = 1");
+}
+
+enum gz_err case_event_feed_set_failing_since(struct db *db, int64_t since_ms)
+{
+    return DB_RUN(db, "UPDATE case_feed SET failing_since_ms = ? WHERE id = 1", since_ms);
 }

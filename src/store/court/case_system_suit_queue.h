@@ -31,7 +31,8 @@ enum gz_err case_system_queue_next_due_suit(struct db *db, bool is_received,
 enum gz_err any_suit_awaits_case_number(struct db *db, int64_t approved_from_ms,
                                         int64_t approved_until_ms, bool *out);
 enum gz_err case_event_feed_get_position(struct db *db, uint64_t *last_event_seq);
-enum gz_err case_event_feed_set_position(struct db *db,
-                                         /* Stores the read position in the case system's event
-                                          * feed. Requires a transaction. */
-                                         uint64_t   last_event_seq);
+/* Moves the read position forward, never back. Requires a transaction. */
+enum gz_err case_event_feed_advance(struct db *db, uint64_t last_event_seq);
+/* Since when the feed could not be read; 0 while it can. Setting it requires a transaction. */
+enum gz_err case_event_feed_get_failing_since(struct db *db, int64_t *since_ms);
+enum gz_err case_event_feed_set_failing_since(struct db *db, int64_t since_ms);

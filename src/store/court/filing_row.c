@@ -261,3 +261,10 @@ enum gz_err filing_row_next_with_evidence_to_verify(struct db *db, int64_t after
     DB_FIRST_ROW(q, db, sql, after);
     return read_filing_row(&q, out);
 }
+
+enum gz_err filing_row_touch(struct db *db, int64_t id)
+{
+    DEFER(filing_row_fini) struct filing_row f = {0};
+    TRY(filing_row_get_by_id(db, id, &f));
+    return filing_row_update(db, &f);
+}

@@ -85,3 +85,6 @@ enum gz_err filing_row_oldest_pending_follow_up(struct db *db, int64_t parent_fi
  * is none. */
 enum gz_err filing_row_next_with_evidence_to_verify(struct db *db, int64_t after,
                                                     struct filing_row *out);
+/* Stores the filing unchanged, so that the staff's cached lists refresh (filing_list_index.h).
+ * Requires a transaction. */
+enum gz_err filing_row_touch(struct db *db, int64_t id);

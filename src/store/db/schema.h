@@ -29,7 +29,7 @@ extern const char schema_desk_steps[], schema_desk_indexes[];
 extern const char schema_compared_suits[], schema_filing_list_texts[], schema_rechecked_parts[];
 /* Migration steps for the exchange with the courts' case system
  * (schema_sync_with_court_case_system.c). */
-extern const char schema_case_requests[], schema_case_exchange[];
+extern const char schema_case_requests[], schema_case_exchange[], schema_case_troubles[];
 extern const char schema_staff[];
 extern const char schema_record_deliveries[];
 extern const char schema_parties[], schema_party_addresses[], schema_settlement_replies[];

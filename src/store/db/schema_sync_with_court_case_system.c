@@ -47,3 +47,27 @@ const char schema_case_exchange[] =
     ") STRICT;"
     "CREATE INDEX owed_paper_of ON owed_paper (filed_id);"
     "CREATE INDEX owed_paper_next ON owed_paper (next_ms);";
+
+/* See store/court/case_dispatch_row.h and skipped_event.h. */
+const char schema_case_troubles[] =
+    "ALTER TABLE case_feed ADD COLUMN failing_since_ms INTEGER NOT NULL DEFAULT 0;"
+    "CREATE TABLE case_dispatch ("
+    " filed_id INTEGER NOT NULL,"
+    " item INTEGER NOT NULL,"
+    " suit_id INTEGER NOT NULL,"
+    " stage INTEGER NOT NULL,"
+    " stage_ms INTEGER NOT NULL,"
+    " note TEXT NOT NULL,"
+    " PRIMARY KEY (filed_id, item)"
+    ") STRICT;"
+    "CREATE INDEX case_dispatch_of ON case_dispatch (suit_id, filed_id);"
+    "CREATE TABLE skipped_event ("
+    " name TEXT NOT NULL PRIMARY KEY,"
+    " after_event INTEGER NOT NULL,"
+    " suit_id INTEGER NOT NULL,"
+    " state INTEGER NOT NULL,"
+    " cause TEXT NOT NULL,"
+    " changed_ms INTEGER NOT NULL"
+    ") STRICT;"
+    "CREATE INDEX skipped_event_of ON skipped_event (state, suit_id);"
+    "CREATE INDEX skipped_event_age ON skipped_event (state, changed_ms);";

@@ -1,9 +1,8 @@
 #include "app/court/case_system/case_file_upload.h"
 
-#include <stdio.h>
-#include <stdlib.h>
 #include <strings.h>
 
+#include "app/court/case_system/case_dispatch.h"
 #include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
@@ -126,17 +125,18 @@ struct file_upload_attempt {
     struct file_exchange_job *job;
     struct case_file_item     item;
     struct filing_row         suit;
-    enum case_file_item_state state; /* the file's new state after the attempt; 0 if undecided */
-    struct buf                note;
+    enum case_file_item_state state;    /* the file's new state after the attempt; 0 if undecided */
+    struct case_dispatch      dispatch; /* its `why` becomes the note that the clerk sees */
 };
 static void file_upload_attempt_fini(struct file_upload_attempt *a)
 {
     filing_row_fini(&a->suit);
-    wiped_buf_fini(&a->note);
+    case_dispatch_fini(&a->dispatch);
 }
 
-static enum gz_err post_file_to_case_system(struct file_upload_attempt *a)
+static enum gz_err post_file_to_case_system(void *ctx)
 {
+    struct file_upload_attempt                              *a = ctx;
     const struct file_exchange_job                          *c = a->job;
     const struct upload                                     *file = &a->item.row.file;
     DEFER(court_filer_fini) struct court_filer               filer = {0};
@@ -156,7 +156,7 @@ static enum gz_err post_file_to_case_system(struct file_upload_attempt *a)
         sources[i] = (struct http_body_source){size, read_upload_body_chunk, bodies[i]};
     }
     call.timeout_ms = (unsigned)(UPLOAD_MS + size / SLOWEST_BYTES_PER_MS);
-    call.refusal_text = &a->note;
+    call.why = &a->dispatch.why;
     TRY(db_exit_if_standby_has_taken_over(c->db));
     return case_system_http_post_stream(c->system, call, "file_path", sources);
 }
@@ -171,10 +171,8 @@ struct remote_file {
 
 static struct remote_file remote_file_decode(const struct case_system_config *s, const json_t *row)
 {
-    const json_t *number = case_system_get_field_by_platform_name(s, row, "file_number");
     return (struct remote_file){
-        json_is_string(number) ? strtoull(json_string_value(number), NULL, 10)
-                               : (uint64_t)json_integer_value(number),
+        case_system_answer_number(case_system_get_field_by_platform_name(s, row, "file_number")),
         json_member_str(row, case_system_translate_name(s, "fields", "file_sm3")),
         json_member_str(row, case_system_translate_name(s, "fields", "file_slot"))};
 }
@@ -194,44 +192,36 @@ static enum gz_err check_if_case_system_has_same_file(struct file_upload_attempt
 {
     const struct remote_file held = remote_file_decode(a->job->system, row);
     if (held.number == 0 && held.sm3[0] == 0)
-        return refuse(&a->note, GZ_DENIED, "办案系统对查询的答复无法识别，请联系运维人员");
+        return refuse(&a->dispatch.why, GZ_DENIED, "办案系统对查询的答复无法识别，请联系运维人员");
     if (held.number != 0 && held.number != (uint64_t)a->item.row.number) return GZ_OK;
     a->state =
         held.sm3[0] == 0 || has_same_content_hash(held, &a->item.row) ? FILE_SENT : FILE_MANUAL;
-    return a->state == FILE_SENT ? GZ_OK
-                                 : buf_add_str(&a->note, "办案系统中该序号下已有另一份文件");
+    return a->state == FILE_SENT
+               ? GZ_OK
+               : buf_add_str(&a->dispatch.why, "办案系统中该序号下已有另一份文件");
 }
 
-static enum gz_err look_up_remote_file_by_number(struct file_upload_attempt *a)
+/* Asks for the suit's file with this number, or with 0 for all its files. */
+static enum gz_err look_up_remote_files(const struct file_upload_attempt *a, int number,
+                                        struct case_system_rows *out, struct buf *why)
 {
-    const struct case_system_config *s = a->job->system;
-    DEFER(json_unref) json_t        *data = NULL;
-    struct case_system_call_options  call = a->job->call;
-    char                             target[2 * CASE_TARGET_MAX];
-    (void)snprintf(target, sizeof target, "%s?%s=%s&%s=%d",
-                   json_member_str(s->mapping, "file_path"),
-                   case_system_translate_name(s, "fields", "ref"), a->suit.receipt_id,
-                   case_system_translate_name(s, "fields", "file_number"), a->item.row.number);
-    call.refusal_text = &a->note;
-    TRY(case_system_http_get(s, call, target, &data));
-    if (data == NULL || json_is_null(data) || (json_is_object(data) && json_object_size(data) == 0))
-        return GZ_OK;
-    if (!json_is_array(data)) return check_if_case_system_has_same_file(a, data);
-    JSON_EACH(row, data)
-        if (a->state == 0) TRY(check_if_case_system_has_same_file(a, row));
-    return GZ_OK;
+    struct case_system_call_options call = a->job->call;
+    call.why = why;
+    return case_system_look_up(
+        a->job->system, call, (struct case_system_lookup){LOOKUP_FILES, a->suit.receipt_id, number},
+        out);
 }
 
 /* The files that the case system has for a suit, together with the platform's own list of the
  * suit's files. */
 struct remote_and_local_file_lists {
     const struct case_system_config *system;
-    json_t                          *remote_rows;
+    struct case_system_rows          remote;
     struct case_file_items           local_files;
 };
 static void remote_and_local_file_lists_fini(struct remote_and_local_file_lists *h)
 {
-    json_decref(h->remote_rows);
+    case_system_rows_fini(&h->remote);
     case_file_items_fini(&h->local_files);
 }
 
@@ -247,7 +237,7 @@ static bool has_same_file_number_in_both_systems(const struct remote_and_local_f
 static struct remote_file remote_file_by_number(const struct remote_and_local_file_lists *h,
                                                 uint64_t                                  number)
 {
-    JSON_EACH(row, h->remote_rows) {
+    JSON_EACH(row, h->remote.all) {
         const struct remote_file held = remote_file_decode(h->system, row);
         if (held.number == number) return held;
     }
@@ -267,7 +257,7 @@ static uint64_t find_other_file_number_in_case_system(const struct remote_and_lo
                    hash_eq(other->row.file.sm3, item->file.sm3) &&
                    !has_same_file_number_in_both_systems(
                        h, remote_file_by_number(h, (uint64_t)other->row.number));
-    JSON_EACH(row, h->remote_rows) {
+    JSON_EACH(row, h->remote.all) {
         const struct remote_file held = remote_file_decode(h->system, row);
         if (has_same_file_number_in_both_systems(h, held) || !has_same_content_hash(held, item))
             continue;
@@ -302,24 +292,23 @@ static enum gz_err check_if_file_sent_under_other_number(struct file_upload_atte
     DEFER(remote_and_local_file_lists_fini)
     struct remote_and_local_file_lists         h = {.system = c->system};
     DEFER(court_filer_fini) struct court_filer filer = {0};
-    char                                       target[CASE_TARGET_MAX];
+    DEFER(wiped_buf_fini) struct buf           why = {0};
     bool                                       is_aligned = true;
-    (void)snprintf(target, sizeof target, "%s?%s=%s",
-                   json_member_str(c->system->mapping, "file_path"),
-                   case_system_translate_name(c->system, "fields", "ref"), a->suit.receipt_id);
-    const enum gz_err e = case_system_http_get(c->system, c->call, target, &h.remote_rows);
+    const enum gz_err                          e = look_up_remote_files(a, 0, &h.remote, &why);
+    if (e == GZ_MALFORMED) TRY(buf_add(&a->dispatch.why, buf_bytes(&why)));
     if (e != GZ_DENIED) TRY(e);
     TRY(court_filer_load_by_id(c->court, c->db, a->item.row.file.filer_id, &filer));
     TRY(case_file_items_read(c->db, &filer, a->suit.id, &h.local_files));
-    JSON_EACH(row, h.remote_rows)
+    JSON_EACH(row, h.remote.all)
         is_aligned &= has_same_file_number_in_both_systems(&h, remote_file_decode(c->system, row));
     if (is_aligned) c->same_numbering_suit_id = a->suit.id;
     uint64_t number = find_other_file_number_in_case_system(&h, &a->item.row);
     if (number == 0) number = find_receipt_number_in_case_system(&h, &a->item.row);
     if (number == 0) return GZ_OK;
     a->state = FILE_SENT;
-    a->note.n = 0;
-    return buf_addf(&a->note, "办案系统已有该材料，其序号为 %llu", (unsigned long long)number);
+    a->dispatch.why.n = 0;
+    return buf_addf(&a->dispatch.why, "办案系统已有该材料，其序号为 %llu",
+                    (unsigned long long)number);
 }
 
 /* Sets *out to whether the file is still the next one to send. While the case system was being
@@ -345,9 +334,11 @@ static enum gz_err try_uploading_file(struct file_upload_attempt *a)
     bool                             is_due = false;
     if (obstacle != NULL) {
         a->state = FILE_MANUAL;
-        return buf_add_str(&a->note, obstacle);
+        return buf_add_str(&a->dispatch.why, obstacle);
     }
-    TRY(look_up_remote_file_by_number(a));
+    TRY(look_up_remote_files(a, r->number, &a->dispatch.found, &a->dispatch.why));
+    JSON_EACH(row, a->dispatch.found.all)
+        if (a->state == 0) TRY(check_if_case_system_has_same_file(a, row));
     if (a->state != FILE_SENT && c->same_numbering_suit_id != r->filed_id)
         TRY(check_if_file_sent_under_other_number(a));
     if (a->state == 0) TRY(check_file_still_next_to_send(a, &is_due));
@@ -357,7 +348,7 @@ static enum gz_err try_uploading_file(struct file_upload_attempt *a)
     if (c->synced_suit_id != r->filed_id || c->synced_ms != r->added_ms) TRY(db_sync(c->db));
     c->synced_suit_id = r->filed_id;
     c->synced_ms = r->added_ms;
-    TRY(post_file_to_case_system(a));
+    TRY(case_dispatch_post(&a->dispatch, GZ_OK, post_file_to_case_system, a));
     a->state = FILE_SENT;
     return GZ_OK;
 }
@@ -368,12 +359,15 @@ static enum gz_err store_upload_outcome(const struct file_upload_attempt *a)
 {
     const struct file_exchange_job *c = a->job;
     const int64_t                   now_ms = time_to_ms(clock_now());
-    const int64_t wait_ms = a->state == FILE_REFUSED ? CASE_REFUSED_MS : CASE_UNANSWERED_MS;
+    const int64_t                   wait_ms =
+        a->state == FILE_REFUSED ? CASE_REFUSED_MS : case_dispatch_wait_ms(&a->dispatch, GZ_BUSY);
     TRY(db_begin_early(c->db));
     DEFER(db_rollback) struct db *open = c->db;
-    TRY(case_file_item_set_state(c->court, c->db, &a->item,
-                                 (struct case_file_item_state_change){
-                                     a->state, now_ms, now_ms + wait_ms, buf_bytes(&a->note)}));
+    if (a->state == FILE_SENT) TRY(case_dispatch_row_remove(c->db, a->dispatch.key));
+    TRY(case_file_item_set_state(
+        c->court, c->db, &a->item,
+        (struct case_file_item_state_change){a->state, now_ms, now_ms + wait_ms,
+                                             buf_bytes(&a->dispatch.why)}));
     return db_commit(c->db);
 }
 
@@ -385,15 +379,20 @@ enum gz_err case_files_send_next_to_case_system(struct file_exchange_job *c)
     TRY(case_file_item_next_to_send(c->court, c->db, clock_now(), &a.item));
     TRY(filing_row_get_by_id(c->db, a.item.row.filed_id, &a.suit));
     TRY(lost_case_get_original_receipt_id(c->db, a.suit.id, a.suit.receipt_id));
+    a.dispatch =
+        (struct case_dispatch){c->court, c->db, .key = {a.suit.id, a.suit.id, a.item.row.number}};
     const enum gz_err e = try_uploading_file(&a);
     const bool        is_damaged = e == GZ_MISSING || e == GZ_MISMATCH || e == GZ_CORRUPT;
     if (is_damaged) {
         log_line(LOG_ERROR, "court", "a file cannot be read reference=%s number=%d",
                  a.suit.reference, a.item.row.number);
-        TRY(buf_add_str(&a.note, "平台无法读取该文件，请联系运维人员"));
+        TRY(buf_add_str(&a.dispatch.why, "平台无法读取该文件，请联系运维人员"));
     }
-    if (e == GZ_DENIED && a.note.n == 0) TRY(buf_add_str(&a.note, "办案系统未说明原因"));
-    if (e != GZ_OK) a.state = e == GZ_DENIED || is_damaged ? FILE_REFUSED : FILE_WAITING;
+    /* After a post with an unknown answer, the next lookup decides. */
+    const bool is_unknown = e == GZ_MALFORMED && a.dispatch.posted_ms == 0;
+    if (e != GZ_OK)
+        a.state = e == GZ_DENIED || is_damaged || is_unknown ? FILE_REFUSED : FILE_WAITING;
+    if (a.state == FILE_WAITING) a.dispatch.why.n = 0;
     if (a.state != 0) TRY(store_upload_outcome(&a));
     return a.state == FILE_WAITING ? e : GZ_OK;
 }

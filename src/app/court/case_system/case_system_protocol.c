@@ -5,11 +5,14 @@
 #include "base/heap_cleanup.h"
 #include "base/refusal.h"
 #include "base/text.h"
+#include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
-enum { URL_MAX = 1024, ANSWER_MS = 30 * 1000, ANSWER_MAX = 4 * 1024 * 1024, HTTP_TOO_LARGE = 413 };
+enum { URL_MAX = 1024, ANSWER_MS = 30 * 1000, ANSWER_MAX = 4 * 1024 * 1024, PAGES_MAX = 200 };
+
+#define NOBODYS_RECEIPT "00000000-0000-7000-8000-000000000000"
 
 const char *case_system_translate_name(const struct case_system_config *s,
                                        const char *mapping_table, const char *name)
@@ -30,6 +33,17 @@ const json_t *case_system_get_event_detail(const struct case_system_config *s, c
 {
     return json_object_get(case_system_get_field_by_platform_name(s, event, "says"),
                            case_system_translate_name(s, "says", name));
+}
+
+const json_t *case_system_event_rule(const struct case_system_config *s, const json_t *event)
+{
+    const char *sort = json_string_value(case_system_get_field_by_platform_name(s, event, "sort"));
+    return sort == NULL ? NULL : json_object_get(json_object_get(s->mapping, "events"), sort);
+}
+
+const char *case_system_path(const struct case_system_config *s, const char *path_key)
+{
+    return json_member_str(s->mapping, path_key);
 }
 
 const char *case_system_time_to_rfc3339(const json_t *time_text, char out[TIME_TEXT_SIZE])
@@ -105,56 +119,112 @@ static enum gz_err sign_request(struct signed_request *r)
     return GZ_OK;
 }
 
-/* Interprets the case system's HTTP response. For a file's upload, 413 counts as a refusal and not
- * as an outage, because the gateway would refuse the same large body again. */
-static enum gz_err parse_case_system_response(const struct case_system_config *s,
-                                              const struct signed_request *r, json_t **data)
+/* `sent` is the HTTP client's result. `body` may be NULL. */
+static enum gz_err read_response(const struct case_system_config *s, const struct signed_request *r,
+                                 enum gz_err sent, json_t **body)
 {
-    struct buf *refusal = r->call.refusal_text;
-    if (r->answer.status == HTTP_TOO_LARGE && refusal != NULL)
-        return refuse(refusal, GZ_DENIED, "文件超过办案系统的大小限制");
-    if (r->answer.status != 200) return GZ_BUSY;
-    DEFER(json_unref) json_t *answer = json_parse(buf_bytes(&r->answer.body));
-    const json_t             *rules = json_object_get(s->mapping, "answer");
-    const json_t *code = json_object_get(answer, case_system_translate_name(s, "answer", "code"));
-    if (answer == NULL || code == NULL) return GZ_BUSY;
-    if (data != NULL)
-        *data =
-            json_incref(json_object_get(answer, case_system_translate_name(s, "answer", "data")));
-    if (json_equal(code, json_object_get(rules, "done"))) return GZ_OK;
-    log_line(LOG_ERROR, "court", "the case system refuses code=%lld",
-             (long long)json_integer_value(code));
-    if (refusal == NULL) return GZ_DENIED;
-    return refuse(refusal, GZ_DENIED,
-                  json_member_str(answer, case_system_translate_name(s, "answer", "text")));
+    DEFER(wiped_buf_fini) struct buf unused_why = {0};
+    DEFER(json_unref) json_t        *unused_body = NULL;
+    struct buf                      *why = r->call.why != NULL ? r->call.why : &unused_why;
+    if (sent == GZ_LIMIT) return refuse(why, GZ_MALFORMED, "办案系统的答复过长，无法读取");
+    if (sent != GZ_OK) return refuse(why, GZ_BUSY, "办案系统无响应");
+    return case_system_answer_read(s, &r->answer, body != NULL ? body : &unused_body, why);
 }
 
 static enum gz_err send_request(const struct case_system_config *s, struct signed_request *r,
-                                json_t **data)
+                                json_t **body)
 {
     TRY(sign_request(r));
-    if (http_client_send(r->call.http, &r->request, &r->answer) != GZ_OK) return GZ_BUSY;
-    return parse_case_system_response(s, r, data);
+    return read_response(s, r, http_client_send(r->call.http, &r->request, &r->answer), body);
 }
 
 enum gz_err case_system_http_get(const struct case_system_config *s,
                                  struct case_system_call_options call, const char *target,
-                                 json_t **data)
+                                 json_t **body)
 {
     DEFER(signed_request_fini) struct signed_request r = {.call = call};
     TRY(init_signed_request(s, "GET", target, &r));
-    return send_request(s, &r, data);
+    return send_request(s, &r, body);
 }
 
-enum gz_err case_system_find_by_receipt_id(const struct case_system_config *s,
-                                           struct http_client *http, const char *path_key,
-                                           const char *query_field, const char *receipt_id,
-                                           json_t **found)
+enum gz_err case_system_get_next_page(const struct case_system_config *s,
+                                      struct case_system_call_options call, const char *target,
+                                      const char *key, struct case_system_rows *rows)
 {
-    char target[CASE_TARGET_MAX];
-    (void)snprintf(target, sizeof target, "%s?%s=%s", json_member_str(s->mapping, path_key),
-                   case_system_translate_name(s, "fields", query_field), receipt_id);
-    return case_system_http_get(s, (struct case_system_call_options){.http = http}, target, found);
+    DEFER(json_unref) json_t *body = NULL;
+    const char               *parameter = case_system_translate_name(s, "answer", "page");
+    const size_t              before = json_array_size(rows->all);
+    const bool                is_first = rows->pages_n == 0;
+    char                      paged[URL_MAX];
+    if (!is_first && (!rows->is_partial || parameter[0] == 0 || rows->pages_n == PAGES_MAX))
+        return GZ_MISSING;
+    (void)snprintf(paged, sizeof paged, "%s&%s=%d", target, parameter, rows->pages_n + 1);
+    TRY(case_system_http_get(s, call, is_first ? target : paged, &body));
+    TRY(case_system_answer_add_rows(s, body, key, rows, call.why));
+    if (is_first || json_array_size(rows->all) > before) return GZ_OK;
+    rows->is_partial = true;
+    return GZ_MISSING;
+}
+
+/* For each kind of lookup: its path, the field of the receipt ID, and a field of every row. */
+static const struct {
+    const char *path_key, *receipt, *key;
+} lookups[] = {[LOOKUP_SUIT] = {"case_path", "ref", "ref"},
+               [LOOKUP_FOLLOW_UP] = {"request_path", "request", "request"},
+               [LOOKUP_FILES] = {"file_path", "ref", "file_number"}};
+
+static enum gz_err get_all_pages(const struct case_system_config *s,
+                                 struct case_system_call_options call, struct case_system_lookup l,
+                                 struct case_system_rows *out)
+{
+    DEFER(buf_fini) struct buf target = {0};
+    const int64_t              end_ms = clock_monotonic_ms() + ANSWER_MS;
+    enum gz_err                e;
+    TRY(buf_add_all(&target, case_system_path(s, lookups[l.kind].path_key), "?",
+                    case_system_translate_name(s, "fields", lookups[l.kind].receipt), "=",
+                    l.receipt_id));
+    if (l.file_number != 0)
+        TRY(buf_addf(&target, "&%s=%d", case_system_translate_name(s, "fields", "file_number"),
+                     l.file_number));
+    TRY(buf_add_byte(&target, 0));
+    do e = case_system_get_next_page(s, call, (const char *)target.p, lookups[l.kind].key, out);
+    while (e == GZ_OK && clock_monotonic_ms() < end_ms);
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+/* Rows that name no receipt ID prove nothing. The interface of files does not require one, so
+ * their rows count if the case system shows that it filters: it has none for nobody's receipt. */
+static enum gz_err check_nameless_rows(const struct case_system_config *s,
+                                       struct case_system_call_options  call,
+                                       struct case_system_lookup        l)
+{
+    DEFER(case_system_rows_fini) struct case_system_rows control = {0};
+    l.receipt_id = NOBODYS_RECEIPT;
+    const enum gz_err e =
+        l.kind == LOOKUP_FILES ? get_all_pages(s, call, l, &control) : GZ_MALFORMED;
+    if (e == GZ_BUSY) return e;
+    call.why->n = 0;
+    if ((e == GZ_OK || e == GZ_DENIED) && json_array_size(control.all) == 0) return GZ_OK;
+    return refuse(call.why, GZ_MALFORMED, "办案系统的查询结果未写明收件编号，无法确定是否属于本案");
+}
+
+enum gz_err case_system_look_up(const struct case_system_config *s,
+                                struct case_system_call_options  call,
+                                struct case_system_lookup lookup, struct case_system_rows *out)
+{
+    const char *field = lookups[lookup.kind].receipt;
+    enum gz_err e = get_all_pages(s, call, lookup, out);
+    bool        are_named = json_array_size(out->all) == 0;
+    JSON_EACH(row, out->all) {
+        const json_t *receipt = case_system_get_field_by_platform_name(s, row, field);
+        /* A case that was filed at the counter has null. */
+        are_named |=
+            lookup.kind == LOOKUP_FILES ? json_string_length(receipt) > 0 : receipt != NULL;
+    }
+    if (are_named) case_system_answer_keep_own(s, field, lookup.receipt_id, out);
+    else if (e == GZ_OK) e = check_nameless_rows(s, call, lookup);
+    if (e != GZ_OK) (void)json_array_clear(out->all);
+    return e;
 }
 
 enum gz_err case_system_http_post(const struct case_system_config *s,
@@ -164,7 +234,7 @@ enum gz_err case_system_http_post(const struct case_system_config *s,
     DEFER(free_secret_text) char                    *text = json_dumps(object, JSON_COMPACT);
     DEFER(signed_request_fini) struct signed_request r = {.call = call};
     if (text == NULL) return GZ_MEMORY;
-    TRY(init_signed_request(s, "POST", json_member_str(s->mapping, path_key), &r));
+    TRY(init_signed_request(s, "POST", case_system_path(s, path_key), &r));
     r.request.body = bytes_str(text);
     return send_request(s, &r, NULL);
 }
@@ -175,13 +245,12 @@ enum gz_err case_system_http_post_stream(const struct case_system_config *s,
 {
     DEFER(signed_request_fini) struct signed_request r = {.call = call};
     struct bytes                                     piece;
-    TRY(init_signed_request(s, "POST", json_member_str(s->mapping, path_key), &r));
+    TRY(init_signed_request(s, "POST", case_system_path(s, path_key), &r));
     for (uint64_t n = 0; n < bodies[0].size; n += piece.n) {
         TRY(bodies[0].next(bodies[0].ctx, &piece));
         hmac_add(&r.signature, piece);
     }
     TRY(sign_request(&r));
-    if (http_client_stream(r.single_use_client, &r.request, bodies[1], &r.answer) != GZ_OK)
-        return GZ_BUSY;
-    return parse_case_system_response(s, &r, NULL);
+    return read_response(
+        s, &r, http_client_stream(r.single_use_client, &r.request, bodies[1], &r.answer), NULL);
 }

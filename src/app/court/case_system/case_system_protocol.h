@@ -1,7 +1,7 @@
 /* The protocol of the courts' case system: field names translated by the mapping, and signed HTTP
- * calls. Such systems always answer 200 and put the result code in the body. */
+ * calls. Their errors are those of case_system_answer.h. */
 #pragma once
-#include "app/court/case_system/case_system_sync.h"
+#include "app/court/case_system/case_system_answer.h"
 #include "app/court/filing_content.h"
 #include "base/time.h"
 #include "host/http_client_stream.h"
@@ -20,6 +20,10 @@ const json_t *case_system_get_field_by_platform_name(const struct case_system_co
  * this platform's name for the value. The result is borrowed. */
 const json_t *case_system_get_event_detail(const struct case_system_config *s, const json_t *event,
                                            const char *name);
+/* Returns the mapping's rule for the event's type, or NULL. */
+const json_t *case_system_event_rule(const struct case_system_config *s, const json_t *event);
+/* Returns the URL path in the mapping's setting `path_key`, or "". */
+const char   *case_system_path(const struct case_system_config *s, const char *path_key);
 /* Converts a Beijing time such as "2026-12-24 09:30:00" or "2026-12-24 09:30" to RFC 3339. Returns
  * NULL if `time_text` is not such a time. */
 const char   *case_system_time_to_rfc3339(const json_t *time_text, char out[TIME_TEXT_SIZE]);
@@ -31,21 +35,27 @@ struct case_system_call_options {
     unsigned            timeout_ms;
     size_t              response_size_max;
     const _Atomic bool *is_stopping; /* once the flag is set, the wait for an answer is abandoned */
-    /* Receives the case system's error text if it refuses; the text may name a party */
-    struct buf         *refusal_text;
+    struct buf         *why; /* receives the reason of a failure; lists and lookups need it */
 };
-/* Sends a GET to the case system, and sets *data to the response's data (a new reference). GZ_BUSY:
- * no answer. GZ_DENIED: the system refused. */
+/* Sends a GET, and sets *body to a new reference, also on failure. */
 enum gz_err case_system_http_get(const struct case_system_config *s,
                                  struct case_system_call_options call, const char *target,
-                                 json_t **data);
-/* Asks the case system for its records of the filing with this receipt ID. `path_key` names the
- * setting that holds the URL path, and `query_field` the query parameter. The caller releases the
- * array *found. */
-enum gz_err case_system_find_by_receipt_id(const struct case_system_config *s,
-                                           struct http_client *http, const char *path_key,
-                                           const char *query_field, const char *receipt_id,
-                                           json_t **found);
+                                 json_t **body);
+/* Adds the first or next page of a list to *rows (case_system_answer_add_rows). GZ_MISSING: no
+ * further page can be had. */
+enum gz_err case_system_get_next_page(const struct case_system_config *s,
+                                      struct case_system_call_options call, const char *target,
+                                      const char *key, struct case_system_rows *rows);
+
+struct case_system_lookup {
+    enum { LOOKUP_SUIT, LOOKUP_FOLLOW_UP, LOOKUP_FILES } kind;
+    const char *receipt_id;
+    int         file_number; /* 0 asks for all files; the answer may hold others in any case */
+};
+/* Gives the case system's rows for this receipt ID, and none on failure. */
+enum gz_err case_system_look_up(const struct case_system_config *s,
+                                struct case_system_call_options  call,
+                                struct case_system_lookup lookup, struct case_system_rows *out);
 /* Posts `object` to the case system at most once, even if the connection breaks. `path_key` names
  * the mapping file's setting that holds the URL path. */
 enum gz_err case_system_http_post(const struct case_system_config *s,

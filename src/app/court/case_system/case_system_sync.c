@@ -4,6 +4,8 @@
 #include <stdlib.h>
 
 #include "app/court/case_event_to_docket.h"
+#include "app/court/case_system/case_dispatch.h"
+#include "app/court/case_system/case_feed.h"
 #include "app/court/case_system/stale_event_detection.h"
 #include "app/court/case_system/court_document_fetch.h"
 #include "app/court/case_system/motion_forwarding.h"
@@ -19,6 +21,7 @@
 #include "app/court/filing_status.h"
 #include "app/court/party/defendant_appeal.h"
 #include "app/court/cases_lost_in_restore.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
@@ -32,89 +35,12 @@
 #include "store/db/db_server.h"
 
 enum {
-    AGAIN_MS = 10 * 1000,
-    AGAIN_MS_MAX = 3600 * 1000,
     /* How long to wait for the case system to report a suit's case number before polling for it */
     SILENCE_MS = 10 * 1000,
     /* how long to delay notifying the filer while more events are queued, so that one callback
      * covers several steps */
     GATHER_S = 5,
 };
-
-/* --- sending suits to the case system --------------------------------------------------------- */
-
-/* Sends the suit to the case system, unless that system has it already. If the suit is sent, *sent
- * receives a hash of the values sent. */
-static enum gz_err send_suit_if_not_in_case_system(const struct court_staff_context *d,
-                                                   const struct case_system_config  *s,
-                                                   struct http_client               *http,
-                                                   const struct filing_row          *f,
-                                                   struct case_system_sync_state    *sent)
-{
-    DEFER(json_unref) json_t                        *cases = NULL;
-    DEFER(filing_content_fini) struct filing_content line = {0};
-    TRY(case_system_find_by_receipt_id(s, http, "case_path", "ref", f->receipt_id, &cases));
-    if (json_array_size(cases) > 0) return GZ_OK;
-    TRY(case_system_sync_get_state(d->db, f->id, sent));
-    TRY(merged_filing_decode(d, f, &line));
-    TRY(suit_hash_values_sent_to_case_system(s, f, &line, &sent->sent_values_hash));
-    sent->next_ms = 0;
-    DEFER(json_unref) json_t *request = case_request_build_for_suit(s, f, &line);
-    TRY(db_exit_if_standby_has_taken_over(d->db));
-    return case_system_http_post(s, (struct case_system_call_options){0}, "case_path", request);
-}
-
-static enum gz_err save_suit_in_case_system_queue(struct db *db, struct case_system_queued_suit *l)
-{
-    DB_BEGIN(db);
-    TRY(case_system_queue_put_suit(db, l));
-    return db_commit(db);
-}
-
-/* Cancels the clerk's approval of a suit, so that the clerk decides again. This is used when the
- * case system has since reported a case that may be this same suit. */
-static enum gz_err cancel_clerk_approval_of_suit(const struct court *c, struct db *db,
-                                                 int64_t filed_id)
-{
-    DEFER(filing_row_fini) struct filing_row f = {0};
-    DB_BEGIN(db);
-    TRY(case_system_queue_remove_suit(db, filed_id));
-    TRY(filing_row_get_by_id(db, filed_id, &f));
-    TRY(filing_row_update(db, &f)); /* Storing the suit's row again, unchanged, makes the staff's
-                                       cached lists refresh (filing_list_index.h). */
-    TRY(db_commit(db));
-    log_line(LOG_WARNING, "court", "an approved suit may have a case already: its clerk is asked");
-    c->changed(c->ctx);
-    return GZ_OK;
-}
-
-enum gz_err case_system_send_next_suit(const struct court *c, const struct case_system_config *s,
-                                       struct db *db, struct http_client *http, bool *was_due)
-{
-    DEFER(filing_row_fini) struct filing_row f = {0};
-    struct case_system_queued_suit           l;
-    bool                                     is_untold = false;
-    const int64_t                            now_ms = time_to_ms(clock_now());
-    const enum gz_err                        found = case_system_queue_next_due_suit(db, false, &l);
-    *was_due = found == GZ_OK && l.next_ms <= now_ms;
-    if (found == GZ_MISSING) return GZ_OK;
-    TRY(found);
-    if (!*was_due) return GZ_OK;
-    TRY(filing_row_get_by_id(db, l.filed_id, &f));
-    TRY(lost_cases_check_for_new_match_to_suit(db, &f, &l, &is_untold));
-    if (is_untold) return cancel_clerk_approval_of_suit(c, db, f.id);
-    struct case_system_sync_state sent = {0};
-    const enum gz_err             e = send_suit_if_not_in_case_system(
-                    &(struct court_staff_context){.court = c, .db = db}, s, http, &f, &sent);
-    if (e != GZ_OK && e != GZ_BUSY && e != GZ_DENIED) return e;
-    l.is_received = e == GZ_OK;
-    l.tries++;
-    l.next_ms = now_ms + (e == GZ_OK ? SILENCE_MS : e == GZ_DENIED ? AGAIN_MS_MAX : AGAIN_MS);
-    DB_BEGIN(db);
-    TRY(case_system_queue_put_suit(db, &l));
-    if (sent.filed_id != 0) TRY(case_system_sync_set_state(db, &sent));
-    return db_commit(db);
-}
 
 /* --- entering the case system's events in the docket ------------------------------------------ */
 
@@ -163,8 +89,6 @@ struct incoming_case_event {
     /* `event` is the case system's event, and `rule` is the mapping file's entry for its type */
     const json_t                    *rule, *event;
     struct announced_court_document  document;
-    /* true once a document download has timed out in the current batch of events */
-    bool                            *has_timed_out;
     /* True if the case system returned the maximum number of events, so more may follow */
     bool                             has_more_events;
 };
@@ -178,6 +102,7 @@ static enum gz_err store_assigned_case_number(const struct incoming_case_event *
     if (number == NULL || json_object_get(status, "case_number") != NULL) return GZ_OK;
     TRY(json_put(status, "case_number", json_string(number)));
     TRY(case_file_list_create_for_suit(n->db, f->id));
+    TRY(case_dispatch_row_remove(n->db, (struct case_dispatch_key){.filed_id = f->id}));
     return acceptance_notice_mark_due(n->db, f->id);
 }
 
@@ -323,7 +248,8 @@ static enum gz_err add_event_to_docket(const struct incoming_case_event *n, stru
     const enum court_filing_state was = f->state;
     TRY(apply_event_state_change(n, &e, status, f));
     TRY(store_assigned_case_number(
-        n, json_string_value(case_system_get_event_detail(s, n->event, "number")), status, f));
+        n, case_system_answer_case_number(case_system_get_event_detail(s, n->event, "number")),
+        status, f));
     TRY(copy_event_fee_to_status(s, n->event, code, status));
     TRY(grant_motions_fulfilled_by_event(n, f, &e));
     /* If staff have already entered this procedural step by hand, and the event changes nothing
@@ -388,17 +314,16 @@ static const char *assigned_case_number(const struct incoming_case_event *n)
     const char *code =
         docket_code_or_suit_state_for_event(n->system, n->rule, n->event, "codes", "code");
     if (code == NULL || strcmp(code, "accepted") != 0) return NULL;
-    return json_string_value(case_system_get_event_detail(n->system, n->event, "number"));
+    return case_system_answer_case_number(
+        case_system_get_event_detail(n->system, n->event, "number"));
 }
 
-/* Queues a case system event that cannot be entered in the docket yet. The event is dropped if
- * `receipt_id` is malformed, because no filing can ever match it. */
+/* Queues a case system event that cannot be entered in the docket yet. */
 static enum gz_err queue_event_until_suit_ready(const struct incoming_case_event *n, uint64_t seq,
                                                 const char *receipt_id)
 {
     const char   *number = assigned_case_number(n);
     const json_t *at = case_system_get_field_by_platform_name(n->system, n->event, "at");
-    if (!entry_id_has_form(bytes_str(receipt_id))) return GZ_OK;
     DEFER(buf_fini) struct buf sealed = {0};
     TRY(queued_event_encrypt(n->court, seq, n->event, &sealed));
     struct new_case_system_event early = {.seq = seq,
@@ -408,33 +333,14 @@ static enum gz_err queue_event_until_suit_ready(const struct incoming_case_event
     return lost_cases_queue_event_of_unknown_filing(n->db, &early, json_string_value(at));
 }
 
-static enum gz_err fetch_document_announced_by_event(struct http_client         *http,
-                                                     struct incoming_case_event *n)
-{
-    n->document =
-        (struct announced_court_document){.system = n->system, .rule = n->rule, .event = n->event};
-    return announced_document_fetch(&n->document, http, n->has_timed_out);
-}
-
-static enum gz_err add_event_to_docket_or_queue_it(struct incoming_case_event *n,
-                                                   struct http_client         *http)
+static enum gz_err add_event_to_docket_or_queue_it(const struct incoming_case_event *n,
+                                                   uint64_t                          seq)
 {
     DEFER(filing_row_fini) struct filing_row f = {0};
-    const struct case_system_config         *s = n->system;
-    const json_t                            *event = n->event;
-    const char *ref = json_string_value(case_system_get_field_by_platform_name(s, event, "ref"));
-    const char *sort = json_string_value(case_system_get_field_by_platform_name(s, event, "sort"));
-    const json_int_t seq =
-        json_integer_value(case_system_get_field_by_platform_name(s, event, "seq"));
-    bool waits = false;
-    if (ref == NULL || sort == NULL || seq <= 0) return GZ_MALFORMED;
-    n->rule = json_object_get(json_object_get(s->mapping, "events"), sort);
-    TRY(fetch_document_announced_by_event(http, n));
-    /* The transaction need not be synced to disk yet: an event that a crash undoes is fetched
-     * again, and no filer has been notified of it. */
-    TRY(db_begin_early(n->db));
-    DEFER(db_rollback) struct db *open = n->db;
-    const enum gz_err             e = filing_row_get_by_receipt_id(n->db, bytes_str(ref), &f);
+    const char                              *ref =
+        json_string_value(case_system_get_field_by_platform_name(n->system, n->event, "ref"));
+    bool              waits = false;
+    const enum gz_err e = filing_row_get_by_receipt_id(n->db, bytes_str(ref), &f);
     if (e != GZ_OK && e != GZ_MISSING) return e;
     /* If earlier events of this filing are still queued, for example because it was just
      * resubmitted, queue this event too, to keep their order. */
@@ -443,12 +349,18 @@ static enum gz_err add_event_to_docket_or_queue_it(struct incoming_case_event *n
      * fee to settle, and a closing event no case to close. */
     if (f.state == COURT_RECEIVED || f.state == COURT_SUPPLEMENT_DUE)
         waits = assigned_case_number(n) == NULL;
-    if (n->rule != NULL)
-        TRY(e == GZ_OK && !waits ? apply_incoming_event(n, &f)
-                                 : queue_event_until_suit_ready(n, (uint64_t)seq, ref));
-    if (n->rule == NULL) log_line(LOG_WARNING, "court", "an event of the case system has no rule");
-    TRY(case_event_feed_set_position(n->db, (uint64_t)seq));
-    return db_commit(n->db);
+    TRY(e == GZ_OK && !waits ? apply_incoming_event(n, &f)
+                             : queue_event_until_suit_ready(n, seq, ref));
+    return case_event_feed_advance(n->db, seq);
+}
+
+static enum gz_err apply_queued_event(const struct incoming_case_event *n, uint64_t seq,
+                                      int64_t suit_id)
+{
+    DEFER(filing_row_fini) struct filing_row f = {0};
+    TRY(filing_row_get_by_id(n->db, suit_id, &f));
+    TRY(apply_incoming_event(n, &f));
+    return case_event_dequeue(n->db, seq);
 }
 
 static void incoming_case_event_fini(struct incoming_case_event *n)
@@ -456,91 +368,30 @@ static void incoming_case_event_fini(struct incoming_case_event *n)
     announced_document_fini(&n->document);
 }
 
-/* Notifies the rest of the server that filings have changed, and that a new court decision may be
- * waiting to be recorded on the chain. */
-static void signal_docket_changes(const struct court *c)
+enum gz_err case_system_enter_event(struct case_feed *feed, const json_t *event, uint64_t seq,
+                                    int64_t queued_for)
 {
-    c->recorded(c->ctx);
-    c->changed(c->ctx);
+    const json_t *rule = case_system_event_rule(feed->system, event);
+    DEFER(incoming_case_event_fini)
+    struct incoming_case_event n = {
+        feed->court,
+        feed->system,
+        feed->db,
+        rule,
+        event,
+        .document = {.system = feed->system, .rule = rule, .event = event},
+        .has_more_events = feed->has_more};
+    TRY(announced_document_fetch(&n.document, feed->call.http, &feed->has_slow_papers));
+    /* The transaction need not be synced to disk yet: an event that a crash undoes is read again,
+     * and no filer has been notified of it. */
+    TRY(db_begin_early(n.db));
+    DEFER(db_rollback) struct db *open = n.db;
+    TRY(queued_for == 0 ? add_event_to_docket_or_queue_it(&n, seq)
+                        : apply_queued_event(&n, seq, queued_for));
+    return db_commit(n.db);
 }
 
-enum gz_err case_system_fetch_and_apply_events(const struct court              *c,
-                                               const struct case_system_config *s, struct db *db,
-                                               struct http_client *http, size_t *n)
-{
-    DEFER(json_unref) json_t *events = NULL;
-    const json_t             *event;
-    size_t                    i;
-    uint64_t                  after = 0;
-    bool                      is_slow = false;
-    char                      target[CASE_TARGET_MAX];
-    TRY(case_event_feed_get_position(db, &after));
-    (void)snprintf(target, sizeof target, "%s?after=%llu&limit=%d",
-                   json_string_value(json_object_get(s->mapping, "events_path")),
-                   (unsigned long long)after, CASE_EVENTS_MAX);
-    *n = 0;
-    const enum gz_err e =
-        case_system_http_get(s, (struct case_system_call_options){.http = http}, target, &events);
-    /* The case system is unreachable or refused; try again later */
-    if (e == GZ_BUSY || e == GZ_DENIED) return GZ_OK;
-    TRY(e);
-    json_array_foreach(events, i, event) {
-        DEFER(incoming_case_event_fini)
-        struct incoming_case_event incoming = {c, s, db, .event = event, .has_timed_out = &is_slow};
-        incoming.has_more_events = json_array_size(events) >= CASE_EVENTS_MAX;
-        TRY(add_event_to_docket_or_queue_it(&incoming, http));
-    }
-    TRY(db_sync(db));
-    *n = i;
-    if (i > 0) signal_docket_changes(c);
-    return GZ_OK;
-}
-
-/* --- applying queued events once their suit is ready for them --------------------------------- */
-
-static enum gz_err apply_queued_event(struct incoming_case_event *n, struct http_client *http,
-                                      const struct queued_case_system_event *queued)
-{
-    DEFER(filing_row_fini) struct filing_row f = {0};
-    const char *sort = case_system_translate_name(n->system, "fields", "sort");
-    const char *code = json_string_value(json_object_get(n->event, sort));
-    if (code != NULL)
-        n->rule = json_object_get(json_object_get(n->system->mapping, "events"), code);
-    if (n->rule != NULL) TRY(fetch_document_announced_by_event(http, n));
-    DB_BEGIN(n->db);
-    TRY(filing_row_get_by_id(n->db, queued->filed_id, &f));
-    if (n->rule != NULL) TRY(apply_incoming_event(n, &f));
-    TRY(case_event_dequeue(n->db, queued->seq));
-    return db_commit(n->db);
-}
-
-enum gz_err case_system_apply_queued_events(const struct court              *c,
-                                            const struct case_system_config *s, struct db *db,
-                                            struct http_client *http)
-{
-    bool is_slow = false;
-    for (bool was_due = false;; was_due = true) {
-        DEFER(queued_case_system_event_fini) struct queued_case_system_event kept = {0};
-        const enum gz_err e = case_event_get_next_ready_to_apply(db, &kept);
-        if (e == GZ_MISSING && was_due) signal_docket_changes(c);
-        if (e == GZ_MISSING) return GZ_OK;
-        TRY(e);
-        DEFER(json_unref) json_t *event = NULL;
-        const enum gz_err         opened =
-            queued_event_decrypt(c, kept.seq, buf_bytes(&kept.encrypted_event), &event);
-        if (opened == GZ_MEMORY) return opened;
-        /* Log and skip a queued event that cannot be decrypted, so that it does not block other
-         * cases' events. */
-        if (opened != GZ_OK)
-            log_line(LOG_ERROR, "court", "a waiting event cannot be read and is left out seq=%llu",
-                     (unsigned long long)kept.seq);
-        DEFER(incoming_case_event_fini)
-        struct incoming_case_event n = {c, s, db, .event = event, .has_timed_out = &is_slow};
-        TRY(apply_queued_event(&n, http, &kept));
-    }
-}
-
-/* --- polling for case numbers whose event was lost -------------------------------------------- */
+/* --- sending suits, and polling for case numbers whose event was lost ------------------------- */
 
 /* Returns the mapping's rule for the event that assigns the case number. */
 static const json_t *find_acceptance_event_rule(const struct case_system_config *s)
@@ -573,40 +424,113 @@ static enum gz_err store_polled_case_number(const struct court              *c,
     return db_commit(db);
 }
 
-/* Asks the case system for the suit's number. If the system no longer knows the suit, it is marked
- * to be sent again. */
-static enum gz_err query_case_number(const struct court *c, const struct case_system_config *s,
-                                     struct db *db, struct http_client *http,
-                                     const struct filing_row *f, struct case_system_queued_suit *l)
+struct suit_attempt {
+    struct case_dispatch             dispatch;
+    const struct case_system_config *system;
+    struct http_client              *http;
+    struct filing_row                suit;
+    struct case_system_sync_state    sent; /* set if the suit is posted */
+};
+static void suit_attempt_fini(struct suit_attempt *a)
 {
-    DEFER(json_unref) json_t *cases = NULL;
-    const enum gz_err         e =
-        case_system_find_by_receipt_id(s, http, "case_path", "ref", f->receipt_id, &cases);
-    /* The case system is unreachable or refused; try again later */
-    if (e == GZ_BUSY || e == GZ_DENIED) return GZ_OK;
-    TRY(e);
-    l->is_received = json_array_size(cases) > 0;
-    const json_t *found = json_array_get(cases, 0);
-    if (!json_is_string(case_system_get_field_by_platform_name(s, found, "number"))) return GZ_OK;
-    return store_polled_case_number(c, s, db, found, f->id);
+    case_dispatch_fini(&a->dispatch);
+    filing_row_fini(&a->suit);
+}
+
+static enum gz_err post_suit(void *ctx)
+{
+    DEFER(filing_content_fini) struct filing_content line = {0};
+    struct suit_attempt                             *a = ctx;
+    struct case_dispatch                            *d = &a->dispatch;
+    TRY(case_system_sync_get_state(d->db, a->suit.id, &a->sent));
+    TRY(merged_filing_decode(&(struct court_staff_context){.court = d->court, .db = d->db},
+                             &a->suit, &line));
+    TRY(suit_hash_values_sent_to_case_system(a->system, &a->suit, &line,
+                                             &a->sent.sent_values_hash));
+    a->sent.next_ms = 0;
+    DEFER(json_unref) json_t *request = case_request_build_for_suit(a->system, &a->suit, &line);
+    TRY(db_exit_if_standby_has_taken_over(d->db));
+    return case_system_http_post(a->system, (struct case_system_call_options){.why = &d->why},
+                                 "case_path", request);
+}
+
+static enum gz_err send_suit_or_take_its_number(struct suit_attempt *a)
+{
+    struct case_dispatch *d = &a->dispatch;
+    const json_t         *numbered = NULL;
+    const char           *number = NULL;
+    const enum gz_err     e = case_system_look_up(
+            a->system, (struct case_system_call_options){a->http, .why = &d->why},
+            (struct case_system_lookup){LOOKUP_SUIT, .receipt_id = a->suit.receipt_id}, &d->found);
+    if (json_array_size(d->found.all) == 0) return case_dispatch_post(d, e, post_suit, a);
+    if (!d->was_taken) return GZ_OK; /* The event, which also brings the fee, gets time to come. */
+    JSON_EACH(row, d->found.all) {
+        const char *own = case_system_answer_case_number(
+            case_system_get_field_by_platform_name(a->system, row, "number"));
+        if (own == NULL) continue;
+        if (number != NULL && strcmp(own, number) != 0)
+            return refuse(&d->why, GZ_MALFORMED, "办案系统中该收件编号下有多个案号");
+        number = own;
+        numbered = row;
+    }
+    return number == NULL
+               ? GZ_OK
+               : store_polled_case_number(d->court, a->system, d->db, numbered, a->suit.id);
+}
+
+/* Cancels the clerk's approval of a suit, so that the clerk decides again. This is used when the
+ * case system has since reported a case that may be this same suit. */
+static enum gz_err cancel_clerk_approval_of_suit(const struct case_dispatch *d)
+{
+    DB_BEGIN(d->db);
+    TRY(case_system_queue_remove_suit(d->db, d->key.suit_id));
+    TRY(case_dispatch_row_set_note(d->db, d->key, BYTES_LIT("")));
+    TRY(filing_row_touch(d->db, d->key.suit_id));
+    TRY(db_commit(d->db));
+    log_line(LOG_WARNING, "court", "an approved suit may have a case already: its clerk is asked");
+    d->court->changed(d->court->ctx);
+    return GZ_OK;
+}
+
+/* Attends to the next due suit among those that the case system has taken, or has not. */
+static enum gz_err attempt_next_suit(struct suit_attempt *a, bool *was_due)
+{
+    struct case_dispatch          *d = &a->dispatch;
+    struct case_system_queued_suit l;
+    bool                           is_untold = false;
+    enum gz_err                    e = case_system_queue_next_due_suit(d->db, d->was_taken, &l);
+    *was_due = e == GZ_OK && l.next_ms <= time_to_ms(clock_now());
+    if (!*was_due) return e == GZ_MISSING ? GZ_OK : e;
+    d->key = (struct case_dispatch_key){l.filed_id, .suit_id = l.filed_id};
+    TRY(filing_row_get_by_id(d->db, l.filed_id, &a->suit));
+    const bool waits = a->suit.state == COURT_RECEIVED || a->suit.state == COURT_SUPPLEMENT_DUE;
+    if (waits && !l.is_received)
+        TRY(lost_cases_check_for_new_match_to_suit(d->db, &a->suit, &l, &is_untold));
+    if (is_untold) return cancel_clerk_approval_of_suit(d);
+    if (waits) e = send_suit_or_take_its_number(a);
+    l.is_received = e == GZ_OK || (l.is_received && d->posted_ms == 0);
+    l.tries += d->posted_ms != 0;
+    l.next_ms = time_to_ms(clock_now()) + (e == GZ_OK ? SILENCE_MS : case_dispatch_wait_ms(d, e));
+    if (!waits) l.next_ms = INT64_MAX;
+    DB_BEGIN(d->db);
+    TRY(case_system_queue_put_suit(d->db, &l));
+    TRY(case_dispatch_store_result(d, e));
+    if (a->sent.filed_id != 0) TRY(case_system_sync_set_state(d->db, &a->sent));
+    TRY(db_commit(d->db));
+    if (waits && d->was_taken) d->court->changed(d->court->ctx);
+    return GZ_OK;
+}
+
+enum gz_err case_system_send_next_suit(const struct court *c, const struct case_system_config *s,
+                                       struct db *db, struct http_client *http, bool *was_due)
+{
+    DEFER(suit_attempt_fini) struct suit_attempt a = {{c, db, .was_taken = false}, s, .http = http};
+    return attempt_next_suit(&a, was_due);
 }
 
 enum gz_err case_system_poll_case_number(const struct court *c, const struct case_system_config *s,
                                          struct db *db, struct http_client *http, bool *was_due)
 {
-    DEFER(filing_row_fini) struct filing_row f = {0};
-    struct case_system_queued_suit           l;
-    const int64_t                            now_ms = time_to_ms(clock_now());
-    const enum gz_err                        found = case_system_queue_next_due_suit(db, true, &l);
-    *was_due = found == GZ_OK && l.next_ms <= now_ms;
-    if (found == GZ_MISSING) return GZ_OK;
-    TRY(found);
-    if (!*was_due) return GZ_OK;
-    TRY(filing_row_get_by_id(db, l.filed_id, &f));
-    const bool is_silent = f.state == COURT_RECEIVED;
-    l.next_ms = is_silent ? now_ms + SILENCE_MS : INT64_MAX;
-    if (is_silent) TRY(query_case_number(c, s, db, http, &f, &l));
-    TRY(save_suit_in_case_system_queue(db, &l));
-    if (is_silent) c->changed(c->ctx);
-    return GZ_OK;
+    DEFER(suit_attempt_fini) struct suit_attempt a = {{c, db, .was_taken = true}, s, .http = http};
+    return attempt_next_suit(&a, was_due);
 }

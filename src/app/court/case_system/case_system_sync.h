@@ -1,8 +1,7 @@
 /* Exchanges suits and events with the courts' case system, another vendor's product that alone
  * assigns case numbers. Each province has a different one, so a mapping file translates its names
  * and codes (data/court/case-system-*.json). A suit that a clerk has approved is sent exactly once.
- * Some systems accept a case twice, so before every attempt the platform asks whether the case
- * exists. */
+ * Some systems accept a case twice, so sending follows the rule of case_dispatch.h. */
 #pragma once
 #include <jansson.h>
 
@@ -15,6 +14,7 @@ struct case_system_config {
                                       owned */
     struct buf  signing_secret;    /* the shared secret for signing requests; owned */
     const char *url;               /* base address, without final '/' */
+    bool        has_other_cases;   /* the feed also reports cases that have no receipt ID */
 };
 void case_system_config_fini(
     struct case_system_config *s); /* Frees its contents. Use with DEFER. */
@@ -29,17 +29,11 @@ enum gz_err case_system_load_config(const char *url, const char *mapping_path, c
  * to the clerk instead. */
 enum gz_err case_system_send_next_suit(const struct court *c, const struct case_system_config *s,
                                        struct db *db, struct http_client *http, bool *was_due);
-enum { CASE_EVENTS_MAX = 50 };
-/* Fetches the case system's new events and enters them in order. *n is their number. If it is
- * CASE_EVENTS_MAX, there may be more. */
-enum gz_err case_system_fetch_and_apply_events(const struct court              *c,
-                                               const struct case_system_config *s, struct db *db,
-                                               struct http_client *http, size_t *n);
-/* Enters the stored events that were waiting for their filing to be resubmitted or to get its case
- * number. */
-enum gz_err case_system_apply_queued_events(const struct court              *c,
-                                            const struct case_system_config *s, struct db *db,
-                                            struct http_client *http);
+struct case_feed;
+/* Enters an event that has a receipt ID and a rule, or queues it until its suit is ready.
+ * `queued_for` is the suit of an event that comes from that queue, and otherwise 0. */
+enum gz_err case_system_enter_event(struct case_feed *feed, const json_t *event, uint64_t seq,
+                                    int64_t queued_for);
 /* Asks the case system for a suit's case number if none was reported within ten seconds of sending
  * the suit. The report can be lost when the case system crashes. *was_due is set if a suit was
  * waiting. */

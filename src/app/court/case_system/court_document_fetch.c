@@ -46,22 +46,27 @@ static enum gz_err decode_base64_pdf(struct bytes wire, struct buf *out)
     return GZ_DENIED;
 }
 
-/* Downloads the court document with this number from the case system. GZ_BUSY: no answer came, or
- * it exceeded the call's size limit. GZ_DENIED: the case system gave no usable document. */
+/* Downloads the court document with this number from the case system. GZ_BUSY: no known answer
+ * came, or it exceeded the call's size limit. GZ_DENIED: the case system gave no usable document.
+ */
 static enum gz_err download_court_document(const struct case_system_config *s,
                                            struct case_system_call_options call, const char *number,
                                            struct buf *out)
 {
     DEFER(buf_fini) struct buf target = {0};
-    DEFER(json_unref) json_t  *data = NULL;
-    const char                *path = json_member_str(s->mapping, "paper_path");
+    DEFER(json_unref) json_t  *body = NULL;
+    const char                *path = case_system_path(s, "paper_path");
     if (number[0] == 0 || path[0] == 0) return GZ_DENIED;
     TRY(buf_add_all(&target, path, "?", case_system_translate_name(s, "fields", "paper"), "="));
     for (const unsigned char *c = (const unsigned char *)number; *c != 0; c++)
         TRY(isalnum(*c) || strchr("-._", *c) != NULL ? buf_add_byte(&target, *c)
                                                      : buf_addf(&target, "%%%02X", *c));
     TRY(buf_add_byte(&target, 0));
-    enum gz_err e = case_system_http_get(s, call, (const char *)target.p, &data);
+    enum gz_err   e = case_system_http_get(s, call, (const char *)target.p, &body);
+    const json_t *data = case_system_answer_data(s, body);
+    const char *named = json_string_value(case_system_get_field_by_platform_name(s, data, "paper"));
+    if (e == GZ_MALFORMED) e = GZ_BUSY;
+    if (e == GZ_OK && named != NULL && named[0] != 0 && strcmp(named, number) != 0) e = GZ_DENIED;
     if (e == GZ_OK)
         e = decode_base64_pdf(
             json_string_bytes(case_system_get_field_by_platform_name(s, data, "content")), out);

@@ -10,6 +10,7 @@
 #include "app/court/file_list/case_file_list.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
+#include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/file.h"
 #include "host/host.h"
@@ -175,7 +176,7 @@ static void validate_field_mappings(struct mapping_file_validator *c)
 
 static void validate_url_path_setting(struct mapping_file_validator *c, const char *name)
 {
-    const char *path = json_member_str(c->system->mapping, name);
+    const char *path = case_system_path(c->system, name);
     bool        fits = path[0] == '/' && strlen(path) < CASE_TARGET_MAX / 2;
     for (const char *p = path; *p != 0; p++)
         fits &= *p > ' ' && *p < 0x7f && *p != '?' && *p != '#';
@@ -250,6 +251,16 @@ static void validate_document_names(struct mapping_file_validator *c)
 
 /* --- validating and loading the whole mapping ------------------------------------------------- */
 
+static void validate_list_settings(struct mapping_file_validator *c)
+{
+    const json_t *others = mapping_file_member(c, "other_cases");
+    const char   *page = case_system_translate_name(c->system, "answer", "page");
+    if (others != NULL && !json_is_boolean(others))
+        add_mapping_error(c, "other_cases: 须为 true 或 false");
+    if (!text_is_plain(bytes_str(page)) || strpbrk(page, " ?&=#") != NULL)
+        add_mapping_error(c, "answer/page: 须为页码参数的名称，如 pageNum");
+}
+
 static enum gz_err validate_mapping(const struct case_system_config *s, const char *path,
                                     const struct court_filing_rule_versions *rules, struct buf *why)
 {
@@ -269,6 +280,7 @@ static enum gz_err validate_mapping(const struct case_system_config *s, const ch
         load_field_and_document_names(&c, court_rules_next_version(rules, today));
     }
     validate_field_mappings(&c);
+    validate_list_settings(&c);
     validate_url_path_setting(&c, "update_path");
     validate_file_upload_settings(&c);
     validate_document_names(&c);
@@ -283,6 +295,7 @@ enum gz_err case_system_load_config(const char *url, const char *mapping_path, c
     out->complaint_field_rules = json_object();
     TRY(handwritten_json_read_file(mapping_path, MAPPING_MAX, &out->mapping, why));
     TRY(validate_mapping(out, mapping_path, rules, why));
+    out->has_other_cases = json_member_bool(out->mapping, "other_cases");
     const enum gz_err e = file_read(key_path, KEY_FILE_MAX, &out->signing_secret);
     if (e != GZ_OK) (void)buf_addf(why, "%s: %s\n", key_path, err_sentence(e));
     for (size_t n = out->signing_secret.n;

@@ -1,4 +1,7 @@
 app_sources += files(
+  'case_dispatch.c',
+  'case_feed.c',
+  'case_system_answer.c',
   'case_file_upload.c',
   'mapping_file_validation.c',
   'stale_event_detection.c',

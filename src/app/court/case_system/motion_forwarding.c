@@ -2,10 +2,12 @@
 
 #include <stdio.h>
 
+#include "app/court/case_system/case_dispatch.h"
 #include "app/court/case_system/case_request_builder.h"
 #include "app/court/case_system/case_system_protocol.h"
 #include "app/court/court_staff_context.h"
 #include "app/court/filing/plaintiff_requests_in_suit.h"
+#include "base/refusal.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -116,13 +118,13 @@ struct motion_send_attempt {
     const struct case_system_config *system;
     struct queued_follow_up_filing   queue_entry;
     struct filing_row                motion, suit;
-    json_t *remote_entries; /* the case system's entries for the filing's receipt ID */
+    struct case_dispatch             dispatch;
 };
 static void motion_send_attempt_fini(struct motion_send_attempt *h)
 {
     filing_row_fini(&h->motion);
     filing_row_fini(&h->suit);
-    json_decref(h->remote_entries);
+    case_dispatch_fini(&h->dispatch);
 }
 
 /* Returns whether a follow-up filing, such as a motion, should be sent to the case system. If court
@@ -132,7 +134,7 @@ static bool should_send_motion(const struct motion_send_attempt *h)
     DEFER(json_unref) json_t *own = filing_status_load(&h->motion);
     DEFER(json_unref) json_t *suit = filing_status_load(&h->suit);
     const json_t             *first = json_array_get(json_object_get(own, "docket"), 0);
-    return json_is_string(json_object_get(h->system->mapping, "request_path")) &&
+    return case_system_path(h->system, "request_path")[0] != 0 &&
            case_system_translate_name(h->system, "requests", h->motion.kind)[0] != 0 &&
            json_object_get(suit, "case_number") != NULL &&
            (h->motion.state == COURT_RECEIVED || json_member_is(first, "code", "accepted"));
@@ -152,8 +154,9 @@ static json_t *mapped_assets_json(const struct case_system_config *s,
     return list;
 }
 
-static enum gz_err post_motion_to_case_system(const struct motion_send_attempt *h)
+static enum gz_err post_motion_to_case_system(void *ctx)
 {
+    struct motion_send_attempt                      *h = ctx;
     const struct case_system_config                 *s = h->system;
     DEFER(filing_content_fini) struct filing_content line = {0};
     TRY(filing_content_read(&h->desk, &h->motion, &line));
@@ -169,23 +172,34 @@ static enum gz_err post_motion_to_case_system(const struct motion_send_attempt *
     TRY(json_put(request, case_system_translate_name(s, "fields", "things"),
                  mapped_assets_json(s, &line)));
     TRY(db_exit_if_standby_has_taken_over(h->desk.db));
-    return case_system_http_post(s, (struct case_system_call_options){0}, "request_path", request);
+    return case_system_http_post(s, (struct case_system_call_options){.why = &h->dispatch.why},
+                                 "request_path", request);
 }
 
 /* Applies a ruling that polling has found. If the event with the same ruling arrives later, it
- * changes nothing. Call inside a transaction. */
+ * changes nothing. */
 static enum gz_err apply_polled_ruling(struct motion_send_attempt *h, bool *is_ruled)
 {
-    const json_t             *found = json_array_get(h->remote_entries, 0);
     char                      when[TIME_TEXT_SIZE];
     struct case_motion_ruling a = {.receipt_id = h->motion.receipt_id};
-    *is_ruled = case_system_parse_ruling_code(
-        h->system, case_system_get_field_by_platform_name(h->system, found, "request_state"),
-        &a.new_state);
-    if (!*is_ruled) return GZ_OK;
-    a.when = case_system_time_to_rfc3339(
-        case_system_get_field_by_platform_name(h->system, found, "at"), when);
-    return motion_apply_case_system_ruling(h->desk.court, h->desk.db, h->suit.id, &a);
+    JSON_EACH(row, h->dispatch.found.all) {
+        enum court_filing_state ruling;
+        if (!case_system_parse_ruling_code(
+                h->system, case_system_get_field_by_platform_name(h->system, row, "request_state"),
+                &ruling))
+            continue;
+        if (a.new_state != 0 && a.new_state != ruling)
+            return refuse(&h->dispatch.why, GZ_MALFORMED, "办案系统中该申请有不同的处理结果");
+        a.new_state = ruling;
+        a.when = case_system_time_to_rfc3339(
+            case_system_get_field_by_platform_name(h->system, row, "at"), when);
+    }
+    if (a.new_state == 0) return GZ_OK;
+    DB_BEGIN(h->desk.db);
+    TRY(motion_apply_case_system_ruling(h->desk.court, h->desk.db, h->suit.id, &a));
+    TRY(db_commit(h->desk.db));
+    *is_ruled = true;
+    return GZ_OK;
 }
 
 /* Stores the outcome of an attempt to send or poll a motion, and schedules the next poll if one is
@@ -195,12 +209,12 @@ static enum gz_err store_motion_attempt_result(struct motion_send_attempt *h,
 {
     struct db *db = h->desk.db;
     bool       is_ruled = false;
+    if (call_result == GZ_OK) call_result = apply_polled_ruling(h, &is_ruled);
+    if (h->dispatch.posted_ms != 0) h->queue_entry.poll_count = 0;
     DB_BEGIN(db);
-    TRY(apply_polled_ruling(h, &is_ruled));
-    const int64_t wait_ms = call_result == GZ_DENIED ? POLL_MS_MAX
-                            : call_result == GZ_BUSY
-                                ? POLL_MS
-                                : (int64_t)POLL_MS << h->queue_entry.poll_count;
+    TRY(case_dispatch_store_result(&h->dispatch, call_result));
+    const int64_t wait_ms = call_result == GZ_OK ? (int64_t)POLL_MS << h->queue_entry.poll_count
+                                                 : case_dispatch_wait_ms(&h->dispatch, call_result);
     if (call_result == GZ_OK && h->queue_entry.poll_count < DOUBLINGS_MAX)
         h->queue_entry.poll_count++;
     if (h->queue_entry.poll_count > 0) h->queue_entry.failing_since_ms = 0;
@@ -216,11 +230,12 @@ static enum gz_err store_motion_attempt_result(struct motion_send_attempt *h,
     return GZ_OK;
 }
 
-static enum gz_err remove_motion_from_send_queue(struct db *db, int64_t filed_id)
+static enum gz_err remove_motion_from_send_queue(struct case_dispatch *d)
 {
-    DB_BEGIN(db);
-    TRY(follow_up_queue_remove(db, filed_id));
-    return db_commit(db);
+    DB_BEGIN(d->db);
+    TRY(follow_up_queue_remove(d->db, d->key.filed_id));
+    TRY(case_dispatch_store_result(d, GZ_OK));
+    return db_commit(d->db);
 }
 
 enum gz_err motion_send_or_poll_next(const struct court *c, const struct case_system_config *s,
@@ -233,11 +248,17 @@ enum gz_err motion_send_or_poll_next(const struct court *c, const struct case_sy
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     TRY(filing_row_get_by_id(db, h.queue_entry.filed_id, &h.motion));
     TRY(filing_row_get_by_id(db, h.motion.parent_filing_id, &h.suit));
-    if (!should_send_motion(&h)) return remove_motion_from_send_queue(db, h.motion.id);
+    struct case_dispatch *d = &h.dispatch;
+    *d = (struct case_dispatch){
+        c, db, {h.motion.id, .suit_id = h.suit.id}, .was_taken = h.queue_entry.poll_count > 0};
+    if (!should_send_motion(&h)) return remove_motion_from_send_queue(d);
     TRY(lost_case_get_original_receipt_id(db, h.suit.id, h.suit.receipt_id));
     TRY(db_sync(db)); /* never send a filing that a crash could still undo */
-    e = case_system_find_by_receipt_id(s, http, "request_path", "request", h.motion.receipt_id,
-                                       &h.remote_entries);
-    if (e == GZ_OK && json_array_size(h.remote_entries) == 0) e = post_motion_to_case_system(&h);
-    return e == GZ_OK || e == GZ_BUSY || e == GZ_DENIED ? store_motion_attempt_result(&h, e) : e;
+    e = case_system_look_up(
+        s, (struct case_system_call_options){http, .why = &d->why},
+        (struct case_system_lookup){LOOKUP_FOLLOW_UP, .receipt_id = h.motion.receipt_id},
+        &d->found);
+    if (json_array_size(d->found.all) == 0)
+        e = case_dispatch_post(d, e, post_motion_to_case_system, &h);
+    return store_motion_attempt_result(&h, e);
 }

@@ -5,7 +5,7 @@
 #include "store/db/db.h"
 
 /* Raises the alarm `case_system_fails` for each kind of work (suits, files and so on) that has
- * waited an hour to be sent to the case system, and clears it for the other kinds. */
+ * waited an hour for the case system, and `case_system_unclear` for what needs a person. */
 enum gz_err outbound_backlog_update_alarm(struct db *db, struct time now);
 
 enum { CASE_FILES_PAUSE_MS = 1000 };

@@ -41,13 +41,11 @@ enum gz_err suit_hash_values_sent_to_case_system(const struct case_system_config
 static enum gz_err store_correction_sync_state(struct db                           *db,
                                                const struct case_system_sync_state *u)
 {
-    DEFER(filing_row_fini) struct filing_row suit = {0};
-    struct case_system_sync_state            old;
+    struct case_system_sync_state old;
     TRY(case_system_sync_get_state(db, u->filed_id, &old));
     TRY(case_system_sync_set_state(db, u));
     if (old.needs_manual_update == u->needs_manual_update) return GZ_OK;
-    TRY(filing_row_get_by_id(db, u->filed_id, &suit));
-    return filing_row_update(db, &suit);
+    return filing_row_touch(db, u->filed_id);
 }
 
 static enum gz_err post_updated_suit_values(const struct file_exchange_job *c,
@@ -76,6 +74,7 @@ enum gz_err suit_correction_send_next_to_case_system(const struct file_exchange_
     const bool  is_owed = u.needs_manual_update || !hash_eq(mark, u.sent_values_hash);
     const bool  is_posted = is_owed && case_system_accepts_updates(c->system);
     enum gz_err e = is_posted ? post_updated_suit_values(c, &suit, &line) : GZ_OK;
+    if (e == GZ_MALFORMED) e = GZ_DENIED; /* The clerk checks it, and a repetition does no harm. */
     if (e != GZ_OK && e != GZ_BUSY && e != GZ_DENIED) return e;
     if (e != GZ_BUSY) u.needs_manual_update = e == GZ_DENIED || (is_owed && !is_posted);
     u.sent_values_hash = e == GZ_OK ? mark : (struct hash){0};

@@ -21,6 +21,8 @@
 #include "litigation/loan_event.h"
 #include "store/court/case_system_sync_state.h"
 #include "store/court/case_file_documents.h"
+#include "store/court/case_dispatch_row.h"
+#include "store/court/skipped_event.h"
 
 enum { NEXT_TEXT_SIZE = 2048 }; /* enough for a party's name of 200 characters */
 
@@ -151,7 +153,11 @@ static enum gz_err add_tasks_to_update_case_management_system(const struct next_
     struct case_system_sync_state update;
     struct unfetched_document     paper = {0};
     enum gz_err                   e;
-    bool                          has_unmarked = false;
+    bool                          has_unmarked = false, has_doubt = false, has_skipped = false;
+    TRY(case_dispatch_row_has_notes(r->suit->desk->db, r->suit->suit->id, &has_doubt));
+    if (has_doubt) next_steps_add(r->steps, NEXT_CLERK, NO_DAY, "核对办案系统是否收到申请");
+    TRY(skipped_event_has_open(r->suit->desk->db, r->suit->suit->id, &has_skipped));
+    if (has_skipped) next_steps_add(r->steps, NEXT_CLERK, NO_DAY, "办案系统的节点未能登记，待核对");
     TRY(case_file_has_pending_access_restriction(r->suit->desk->db, r->suit->suit->id,
                                                  &has_unmarked));
     if (has_unmarked)

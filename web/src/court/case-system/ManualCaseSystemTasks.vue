@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { computed, ref } from 'vue'
 import { sendAttemptCount } from '../../common/pending-actions'
 import { postForm, getDataOrThrow } from '../../common/client'
 import StatusBadge from '../../common/StatusBadge.vue'
@@ -11,10 +11,15 @@ import { useManualCaseSystemTasks } from '../cases/case-queries'
 
 /**
  * Lists the tasks that staff must do by hand, because the court's case management system did not
- * return a document or did not accept a change.
+ * return a document, did not accept a filing or a change, or reported an unusable event.
  */
 const props = defineProps<{ organisation: string; reference: string }>()
 const { data, error } = useManualCaseSystemTasks(props)
+const hasTasks = computed(() => {
+  if (!data.value) return false
+  const { papers, unmarked, filings, events, changes } = data.value
+  return changes !== undefined || [papers, unmarked, filings, events].some((list) => list.length)
+})
 const files = ref<Record<number, File | undefined>>({})
 const refusal = ref('')
 const isSending = ref(false)
@@ -39,7 +44,9 @@ const uploadMissingDocument = (documentId: number) => {
   )
 }
 const confirmManualTaskDone = (body: {
-  act: 'corrected' | 'marked'
+  act: 'corrected' | 'marked' | 'resend' | 'handled' | 'retry' | 'close'
+  filing?: number
+  events?: string[]
   changes?: number
   item?: number
 }) =>
@@ -58,11 +65,50 @@ const stripPdfExtension = (fileName: string) => fileName.replace(/\.pdf$/, '')
   <p v-if="error">
     <StatusBadge tone="warn">办案系统的待办事项加载失败：{{ error }}</StatusBadge>
   </p>
-  <section
-    v-else-if="data && (data.papers.length || data.unmarked.length || data.changes !== undefined)"
-    class="panel tasks"
-    aria-label="办案系统"
-  >
+  <section v-else-if="data && hasTasks" class="panel tasks" aria-label="办案系统">
+    <div v-for="filing in data.filings" :key="filing.id">
+      <h2>核对办案系统是否收到{{ filing.is_suit ? '本案' : `申请 ${filing.reference}` }}</h2>
+      <p>
+        <StatusBadge tone="warn">{{ filing.reason }}</StatusBadge>
+      </p>
+      <p class="soft">
+        请在办案系统中查找收件编号
+        {{ filing.receipt_id }}。确实没有的才重新发送，以免重复登记。<template v-if="filing.is_suit"
+          >已有本案而案号未传回的，请联系运维人员。</template
+        >
+      </p>
+      <p v-if="hasPermission('desk.enter')">
+        <el-button
+          :disabled="isSending"
+          @click="confirmManualTaskDone({ act: 'resend', filing: filing.id })"
+          >确认未收到，重新发送</el-button
+        >
+        <el-button
+          v-if="!filing.is_suit"
+          :disabled="isSending"
+          @click="confirmManualTaskDone({ act: 'handled', filing: filing.id })"
+          >已在办案系统中登记</el-button
+        >
+      </p>
+    </div>
+    <div v-for="{ event, cause } in data.events" :key="event">
+      <h2>办案系统的节点 {{ event }} 未能登记</h2>
+      <p class="soft">
+        原因：{{ cause }}。请对照办案系统核对流程记录，在办案系统改正后重新读取，或补录该节点。
+      </p>
+      <p v-if="hasPermission('desk.enter')">
+        <el-button
+          :disabled="isSending"
+          @click="confirmManualTaskDone({ act: 'retry', events: [event] })"
+          >重新读取</el-button
+        >
+        <el-button
+          :disabled="isSending"
+          @click="confirmManualTaskDone({ act: 'close', events: [event] })"
+          >已补录或无须登记</el-button
+        >
+      </p>
+    </div>
     <div v-for="item in data.unmarked" :key="item.number">
       <h2>在办案系统中标记 {{ item.name }}</h2>
       <p class="soft">

@@ -24,6 +24,7 @@ import ExistingCaseNumberForm from './ExistingCaseNumberForm.vue'
 import TransferFiling from './TransferFiling.vue'
 import LostDocketEntries from './LostDocketEntries.vue'
 import LetCaseProceedForm from './LetCaseProceedForm.vue'
+import ManualCaseSystemTasks from '../case-system/ManualCaseSystemTasks.vue'
 import { describeFilingProblems } from './filing-problems'
 import { casePagePath } from '../cases/case-actions'
 import { court } from '../client'
@@ -303,6 +304,11 @@ useKeyboardShortcuts({
       <StatusBadge :tone="data.heading.tone" plain>{{ data.heading.says }}</StatusBadge>
     </p>
 
+    <ManualCaseSystemTasks
+      v-if="data.view === 'approved'"
+      :key="`${organisation}/${reference}`"
+      v-bind="path"
+    />
     <RegistrationCorrections :filing="data" />
     <LostDocketEntries
       v-if="data.told.length"

@@ -1,0 +1,32 @@
+/* Reads the case system's feed of events in order. An event that cannot be entered is skipped and
+ * named, and can be read again. */
+#pragma once
+#include "app/court/case_system/case_system_protocol.h"
+#include "store/court/skipped_event.h"
+
+/* Makes one signed query, and checks that its answer is a list of events. Errors are those of
+ * case_system_answer.h. */
+enum gz_err case_feed_check(const struct case_system_config *s,
+                            struct case_system_call_options  call);
+
+struct case_feed {
+    const struct court              *court;
+    const struct case_system_config *system;
+    struct db                       *db;
+    struct case_system_call_options  call;
+    /* What the last round found: */
+    enum gz_err                      result;
+    bool                             has_worked, has_more;
+    bool has_slow_papers; /* a paper's download has timed out, so the others are put off */
+};
+/* Enters the new events, those that have waited for their suit, and one that is to be read again.
+ * A failure is logged when it begins, and its time is stored for the alarm. */
+enum gz_err case_feed_run_round(struct case_feed *feed);
+
+/* Appends a row for each skipped event in this state. The suit 0 stands for all events. */
+enum gz_err case_feed_list_skipped(struct db *db, enum skipped_event_state state, int64_t suit_id,
+                                   json_t *out);
+/* Has a skipped event read again, or closes it. GZ_CONFLICT with *why: the suit has no such open
+ * event. With the suit 0, any skipped event may be named. Call inside a transaction. */
+enum gz_err case_feed_decide_skipped(struct db *db, const char *name, int64_t suit_id,
+                                     enum skipped_event_state to, struct buf *why);
