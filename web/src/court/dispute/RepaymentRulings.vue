@@ -126,7 +126,7 @@ li {
   border-bottom: 1px solid var(--line);
 }
 .what {
-  margin-right: auto;
+  flex: 1 1 16em;
 }
 .choices .el-button {
   margin-left: 0;
