@@ -337,11 +337,13 @@ class Trial:
         yield 2
         result = "改判" if "appeal" in self.detours else "驳回上诉，维持原判"
         if self.is_by_clerk:
-            self.enter("appeal_decision", text=result)
+            self.enter("appeal_decision", result="changed" if result == "改判" else "upheld")
         else:
             self.tell("二审裁判", kind="民事判决书", result=result)
-        self.loan.tasks.add("part_due")
-        self.suit.is_final, self.loan.debt = True, None
+        self.suit.is_final = True
+        if "appeal" in self.detours:
+            self.loan.tasks.add("part_due")
+            self.loan.debt = None
         self.serve_all("final_served", "appeal_decided")
 
     def collect(self):

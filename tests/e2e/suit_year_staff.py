@@ -208,12 +208,12 @@ class Office:
         suit = loan.suit
         if "appeal" in loan.detours:
             self.press_judged(loan, "judgment", penalty=yuan(suit.claim.penalty * suit.is_final))
-        elif loan.gets_data and not suit.is_final:
+        elif loan.gets_data:
             assert until(lambda: self.has_court_part(loan)), "the court's operative part comes"
             self.press_judged(loan, "judgment")
             self.done["accepted operative part"] += 1
         else:
-            self.press_judged(loan, "upheld" if suit.is_final else "in_full")
+            self.press_judged(loan, "in_full")
         if suit.is_final or "appeal" not in loan.detours:
             loan.debt = JudgedDebt(loan.note, suit)
         suit.awarded = suit.claim.total - (0 if loan.debt else suit.claim.penalty)

@@ -196,7 +196,7 @@ def check_results(s, sums):
 
     def ended(stage, own, ruling):
         return {**no_title, "court": stage, "bank": stage, "party": own, "phone": own,
-                "party_ruling": ruling, "phone_ruling": ruling}
+                "party_ruling": ruling, "phone_ruling": ruling, "phone_ground": "contract"}
 
     table = {
         "upheld": {**sums, **dict.fromkeys([*no_days, "bank_day"], "2027-01-11"),
@@ -208,8 +208,9 @@ def check_results(s, sums):
         "remanded": {**no_title, "party_ruling": "remand", "phone_ruling": "remand"},
         "suit_dismissed": ended("rejected", "dismissed", "appeal_dismissal"),
         "suit_withdrawn": ended("withdrawn", "withdrawn", "appeal_withdrawal")}
-    for result, right in table.items():
-        for way in s.by_form, s.by_case_system, s.by_hand:
+    # By hand first: the phone ignores a service that the court has struck out for the same day.
+    for way in s.by_hand, s.by_form, s.by_case_system:
+        for result, right in table.items():
             with way(result) as sides:
                 s.expect(f"{result}, {way.__name__}", sides, **right)
     with s.by_form("suit_withdrawn"):

@@ -127,10 +127,11 @@ static void the_operative_part_gives_the_time_to_pay(void **state)
                  "2026-04-13");
     assert_force(JUDGED ALL_SERVED ORDERED("03-09", 20) EFFECTIVE, FINALITY_CONFIRMED, "2026-03-24",
                  "2026-04-03");
-    /* A second instance has orders of its own. */
+    /* A judgment that changes the first has orders of its own. */
     assert_force(JUDGED ORDERED("03-02", 20) STEP("03-09", "appeal", TO(4))
-                     STEP("06-01", "appeal_decision", "") STEP("06-05", "effective", ""),
-                 FINALITY_CONFIRMED, "2026-06-05", "2026-06-15");
+                     STEP("06-01", "appeal_decision", ",'result':'changed'")
+                         STEP("06-05", "effective", ""),
+                 FINALITY_CONFIRMED, "2026-06-05", "");
     assert_force(SETTLED STEP("03-06", "effective", ",'until':'2026-03-06'"), FINALITY_CONFIRMED,
                  "2026-03-06", "");
     assert_force(SETTLED EFFECTIVE STEP("03-25", "operative",

@@ -97,7 +97,8 @@ class ServedSuit:
     def strike_docket_entry(self, code):
         """Strikes out the newest docket entry with this code."""
         docket = self.judge.ask(self.case)["docket"]
-        entry = max(i for i, e in enumerate(docket, 1) if e["code"] == code)
+        entry = max(i for i, e in enumerate(docket, 1)
+                    if e["code"] == code and not e.get("is_struck"))
         self.add_docket_entry("struck", entry=entry, text="登记有误")
 
     def pending_court_tasks(self, staff):

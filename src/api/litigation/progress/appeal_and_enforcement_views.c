@@ -35,6 +35,9 @@ static const struct loan_event *find_suit_event(const struct post_judgment_conte
             bytes_equal_c_string(kind == EVENT_WAIVED ? e->code : e->party,
                                  party_or_deadline_code) &&
             bytes_equal_c_string(e->suit, o->suit.reference) &&
+            (kind != EVENT_WAIVED ||
+             loan_event_days_since_1970(e) >=
+                 days_since_1970_or_zero(o->suit.debt->suit->course.remanded_on)) &&
             (kind != EVENT_APPEALED ||
              loan_event_days_since_1970(e) >= days_since_1970_or_zero(o->suit.debt->decided_on)))
             last = e;

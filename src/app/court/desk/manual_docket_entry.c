@@ -236,8 +236,8 @@ static enum gz_err attach_pdf_to_existing_entry_or_refuse(struct manual_entry_co
     return filing_status_apply_change(e->suit, e->status, &e->entry);
 }
 
-/* Refuses a second final decision in the same instance. After an appeal decision the case may be
- * remanded and decided again. */
+/* Refuses a second final decision in the same instance. An appeal decision without a result may
+ * have been a remand. */
 static enum gz_err check_no_second_decision(const struct manual_entry_context *e)
 {
     const bool has_result = case_decisions_is_appeal_result(e->progress->appeal_result);
@@ -246,8 +246,10 @@ static enum gz_err check_no_second_decision(const struct manual_entry_context *e
     if (decision_type_label(e) == NULL || e->result == RESULT_RULING ||
         manual_entry_has_code(e, "correcting_ruling"))
         return GZ_OK;
+    const struct docket_entry *appeal =
+        court_case_find_entry_since_decision(e->progress, DOCKET_BIT(APPEAL_DECISION), 0);
     if (e->progress->decision == NULL ||
-        court_case_find_entry_since_decision(e->progress, DOCKET_BIT(APPEAL_DECISION), 0) != NULL)
+        (appeal != NULL && (!has_result || appeal->result_name[0] == 0)))
         return GZ_OK;
     return refuse(e->why, GZ_CONFLICT, "本案已有裁判：如登记有误，请先撤销原记录");
 }

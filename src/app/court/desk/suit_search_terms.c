@@ -5,6 +5,7 @@
 #include "base/name_character_variants.h"
 #include "base/wiped_buf.h"
 #include "host/json_type_conversions.h"
+#include "app/docket_decoding.h"
 
 enum { NUMBER_PART_MIN = 6, IDENTITY_NUMBER_LENGTH = 18 };
 /* The kinds of search term. Each term is stored as its kind, its normalised text and a NUL. */
@@ -59,6 +60,11 @@ enum gz_err suit_search_write_terms(const struct filing_row *f, const json_t *fi
 {
     TRY(add_search_term(SEARCH_NAME, f->reference, out));
     TRY(add_search_term(SEARCH_NAME, json_member_str(status, "case_number"), out));
+    DEFER(docket_fini) struct docket d = {0};
+    if (memmem(f->status.p, f->status.n, "former_number", strlen("former_number")) != NULL)
+        TRY(docket_decode(status, &d));
+    DOCKET_EACH(e, &d)
+        if (e->former_number[0] != 0) TRY(add_search_term(SEARCH_NAME, e->former_number, out));
     TRY(add_search_term(SEARCH_NUMBER, f->receipt_id, out));
     JSON_EACH(one, json_object_get(filing_json, "participants")) {
         TRY(add_search_term(SEARCH_NAME, json_member_str(one, "name"), out));

@@ -72,9 +72,7 @@ static enum gz_err screen_earlier_suits(struct screened_loan *s, struct db *db)
     TRY(remainder_suit_screen(s->history, &s->claim.calculation, &s->findings));
     POOL_EACH(suit, s->history->suits) /* LAW 民诉解释#336 */
         if (suit->course.appeal_result == RESULT_SUIT_WITHDRAWN)
-            TRY(screening_results_add_with_reason(
-                &s->findings, SCREENING_SCREEN_RECORDS,
-                BYTES_LIT("本行已在二审中撤回起诉，不能再就同一请求起诉（民诉解释第336条）"), ""));
+            TRY(screening_results_add(&s->findings, SCREENING_SCREEN_WITHDRAWN_ON_APPEAL, NULL));
     TRY(screen_repayment_plan(s, in_hand.reference));
     TRY(earlier_suits_add_to_complaint(s->history, in_hand.reference, s->suit));
     bool is_sued = loan_has_other_suit_filed_on_paper(s->history, in_hand.reference);

@@ -309,6 +309,10 @@ static void decode_cached_suit(const json_t *cached, struct loan_history *h,
                                struct suit_in_history *suit)
 {
     decode_json_into_mapped_members(suit_members, cached, &h->pool, suit);
+    /* An older release's cache has no result, and no stop for the lack of one. */
+    if (suit->course.appeal_decided_on.year != 0 && suit->course.remanded_on.year == 0 &&
+        suit->course.appeal_result == RESULT_ABSENT)
+        suit->course.appeal_result = RESULT_DATA;
     DECODE_LIST(h, suit, receipts, receipt_members, cached);
     DECODE_LIST(h, &suit->fee_entered, payments, payment_members, cached);
     suit->judgment_json = json_incref(json_object_get(cached, "judged"));

@@ -162,7 +162,7 @@ static json_t *prefill_operative_part_form(const struct decided_suit_context *s,
         return prefill_from_operative_part(s, court_part->entry_json, &court_part->part,
                                            UNNAMED_LEFT_OPEN);
     if (s->debt->operative_part == NULL && s->debt->suit->course.appeal_result == RESULT_CHANGED)
-        return json_object();
+        last = NULL;
     if (is_agreed && s->debt->plan_terms != NULL) return prefill_from_repayment_plan(s);
     json_t *known = last != NULL
                         ? prefill_from_operative_part(s, last->stored, last->part, UNNAMED_AS_SUED)

@@ -211,9 +211,10 @@ static void a_second_instance_takes_the_place_of_the_first(void **state)
     take_step(&d, enter_judgment, "{'costs':'0'}");
     assert_refused(&d, enter_judgment_upheld_on_appeal, "{}", "二审");
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(JUDGED "," ENTRY("appeal_decision", "09-01", "")));
-    assert_debt(&d, "given/total", "");
-    assert_string_equal(suit_fact(&d, "part_due_on"), "2025-09-01");
+    assert_true(debt_stop_has_cause(d.debt.suit, STOP_APPEAL_UNSTATED));
+    assert_true(debt_stop_are_all_old(d.debt.suit));
     take_step(&d, enter_judgment_upheld_on_appeal, "{}");
+    assert_null(d.debt.calculated.stop);
     assert_debt(&d, "given/total", "104980.00");
     take_step(&d, revoke_judgment_entry, "{'record':true,'reason':'改判了'}");
     take_step(&d, enter_judgment, "{'costs':'2000'}");
