@@ -12,6 +12,8 @@ static const struct {
     [AWARD_ELEMENT_HEIRS] = {"heirs", "须为被告的姓名，以顿号分隔；没有的填“无”"},
     [AWARD_ELEMENT_PAYEE_ACCOUNT] = {"payee_account", "须写明收款的户名、账号和开户行"},
     [AWARD_ELEMENT_PAYEE_PHONE] = {"payee_phone", "须为被告询问还款事项的电话"},
+    [AWARD_ELEMENT_ACCELERATION_CLAUSE] = {"acceleration_clause", "须为条款的序号，如“第六条”"},
+    [AWARD_ELEMENT_COSTS_CLAUSE] = {"costs_clause", "须为条款的序号，如“第六条”"},
     [AWARD_ELEMENT_DAY_BASE] = {"day_base", "须为 360 或 365"},
     [AWARD_ELEMENT_NOTICE_DAY] = {"acceleration_notice_date", "须为日期，如 2026-10-24"},
 };
@@ -39,9 +41,7 @@ int64_t award_elements_decode(enum award_element e, struct bytes text)
     struct money sum;
     struct date  day;
     uint64_t     n;
-    if (e == AWARD_ELEMENT_HEIRS || e == AWARD_ELEMENT_PAYEE_ACCOUNT ||
-        e == AWARD_ELEMENT_PAYEE_PHONE)
-        return text.n > 0 ? 0 : -1;
+    if (e >= AWARD_ELEMENT_HEIRS && e <= AWARD_ELEMENT_COSTS_CLAUSE) return text.n > 0 ? 0 : -1;
     if (e == AWARD_ELEMENT_LIMIT || e == AWARD_ELEMENT_PRINCIPAL_LIMIT)
         return input_money_decode(text, &sum) ? money_fen(sum) : -1;
     if (e == AWARD_ELEMENT_NOTICE_DAY)

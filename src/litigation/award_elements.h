@@ -9,9 +9,11 @@ enum award_element {
     AWARD_ELEMENT_LIMIT,           /* A guarantee's limit in fen; 0: it has none. */
     AWARD_ELEMENT_PRINCIPAL_LIMIT, /* The same, if interest and costs come on top. */
     AWARD_ELEMENT_MONTHS,          /* The guarantee period; 0: none was agreed. */
-    AWARD_ELEMENT_HEIRS,           /* Names, which have no number. */
+    AWARD_ELEMENT_HEIRS,           /* Names. From here to the clauses, the values are texts. */
     AWARD_ELEMENT_PAYEE_ACCOUNT,   /* Text that tells a defendant where to pay the award. */
     AWARD_ELEMENT_PAYEE_PHONE,
+    AWARD_ELEMENT_ACCELERATION_CLAUSE, /* This and the next name a clause of the contract. */
+    AWARD_ELEMENT_COSTS_CLAUSE,
     AWARD_ELEMENT_DAY_BASE,
     AWARD_ELEMENT_NOTICE_DAY, /* The day on which the acceleration notice arrived, from 1970. */
     AWARD_ELEMENTS,

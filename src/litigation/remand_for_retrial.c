@@ -33,6 +33,16 @@ struct remand_and_retrial_docket_entries remand_find_newest_in_docket(const stru
     return r;
 }
 
+const struct docket_entry *remand_find_voided_decision(const struct docket *d)
+{
+    const struct docket_entry *last = NULL, *voided = NULL;
+    DOCKET_EACH(e, d) {
+        if (ends_first_instance(e)) last = e;
+        if (docket_entry_is_remand(e)) voided = last;
+    }
+    return voided;
+}
+
 struct remand_case_numbers remand_case_numbers(const struct docket *d, const char *case_number)
 {
     const struct docket_entry *remand = remand_find_newest_in_docket(d).remand_entry;
@@ -88,9 +98,18 @@ void remand_drop_void_entries(struct docket *d)
     const struct remand_and_retrial_docket_entries r = remand_find_newest_in_docket(d);
     size_t                                         kept = 0;
     if (r.remand_entry == NULL) return;
-    DOCKET_EACH(e, d) {
-        const bool is_void = (e->code == DOCKET_HEARING && e < r.remand_entry) ||
-                             (e->code == DOCKET_EFFECTIVE && remand_sets_aside_entry(r, e));
+    const struct docket_entry remand = *r.remand_entry;
+    for (struct docket_entry *e = d->entries; e < d->entries + d->n; e++) {
+        const bool is_earlier = docket_entry_precedes(e, &remand);
+        const bool is_void =
+            (e->code == DOCKET_HEARING && e < r.remand_entry) ||
+            (is_earlier && docket_entry_has_code(e, DOCKET_BIT(ASSIGNED) | DOCKET_BIT(HEARD))) ||
+            (e->code == DOCKET_EFFECTIVE && remand_sets_aside_entry(r, e));
+        /* A retrial is never a small claim, whatever was entered, so it can be appealed. */
+        if (e->code == DOCKET_ACCEPTED && (is_earlier || e->result == RESULT_SMALL)) {
+            e->result = is_earlier ? RESULT_ABSENT : RESULT_SIMPLE;
+            e->result_name = is_earlier ? "" : e->result_name;
+        }
         if (!is_void) d->entries[kept++] = *e;
     }
     d->n = kept;

@@ -20,6 +20,8 @@ struct remand_case_numbers remand_case_numbers(const struct docket *d, const cha
 /* Whether the case had this number before a retrial. */
 bool                       remand_is_former_number(const struct docket *d, const char *number);
 
+/* Returns the decision that the newest remand has set aside, or NULL. */
+const struct docket_entry *remand_find_voided_decision(const struct docket *d);
 /* Whether the case is remanded and has no new decision yet. */
 bool                       remand_is_pending(const struct docket *d);
 /* Returns the docket entry for the service of the remand ruling on this party, or NULL. `remand`
@@ -32,7 +34,7 @@ const struct docket_entry *remand_find_service_on_party(const struct docket     
  * `e` must point into the docket's `entries`. */
 bool                       remand_sets_aside_entry(struct remand_and_retrial_docket_entries r,
                                                    const struct docket_entry               *e);
-/* Removes the docket entries that a remand for retrial makes void. These are earlier hearings, and
- * any "decision took effect" entry before the retrial's decision. A court's system may send such an
- * entry for the remand ruling itself. */
+/* Removes the docket entries that a remand for retrial makes void. These are the earlier judges,
+ * procedure, hearings and attendance, and any "decision took effect" entry before the retrial's
+ * decision. A court's system may send such an entry for the remand ruling itself. */
 void                       remand_drop_void_entries(struct docket *d);

@@ -120,9 +120,9 @@ def check_omitted(case):
     check("typing it as well deducts it once", case.total() == "258327.71")
     case.act("save", issue="topic-6", result="partly", text="按全部记录重算")
     draft = case.draft()
-    check("the draft names it once, with the result", "借款本金255,915.70元" in draft and
+    check("the draft names it once, and quotes no check", "借款本金255,915.70元" in draft and
           draft.count("于2026年8月10日收到还款50,000.00元，未予计入") == 1 and
-          records["words"] in draft, draft)
+          "无法排除遗漏" not in draft, draft)
     case.deliver()
     check("a mere tally changes the count and adds no entry",
           case.status()["records"]["entries"] == records["entries"] + 1 and

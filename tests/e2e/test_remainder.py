@@ -94,7 +94,7 @@ class Life:
     def register(self, suit, heard_on):
         self.clerk.ask(f"filings/ccb.sd/{suit}/acts", {"act": "accept"})
         until(lambda: self.clerk.ask("counts")["approved"] == 0)
-        for step in ({"code": "assigned", "judge": JUDGE},
+        for step in ({"code": "assigned", "judge": JUDGE}, {"code": "fee_paid"},
                      {"code": "hearing", "on": str(heard_on), "time": "09:00", "room": "第一法庭"},
                      *({"code": "served", "party": place, "way": "post"}
                        for place in self.places(suit)[1:])):

@@ -160,7 +160,12 @@ def check_attendance(s):
           and all(words in said["detail"] for words in (s.name, "传票送达日期", "NONE"))
           and not any(row["is_entered"] for row in page()["parties"]), said)
     number = s.visitor.submit("request", what="appraisal", text="签名不是我的")[1]["number"]
+    answer = s.visitor.submit("answer", answer={"rows": {"D1": {"agrees": True}}})[1]["number"]
     attend(absent(BANK), absent(s.other), present(s.him))
+    check("an unpaid fee and an answer that the bank has not seen are obstacles",
+          {("fee", None), ("unforwarded", s.him)} <= set(obstacles()), page())
+    s.add_docket_entry("fee_paid")
+    s.clerk.ask(f"{s.case}/defendants/{s.him}", {"act": "forward", "paper": answer})
     check("the obstacles follow", obstacles() == [
         ("answer_open", s.other), ("plaintiff_absent", BANK), ("pending", s.him)], page())
     check("the bank is told of its absence", until(lambda: "absent" in s.officer_todo_codes()))

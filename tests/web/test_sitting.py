@@ -1,18 +1,24 @@
 #!/usr/bin/python3
-"""Undefended cases go from their hearing to confirmed and served judgments in Chromium:
+"""Undefended cases go from their hearing to the bank and to their effect in Chromium:
 `test_sitting.py [CASES]`. CASES is a multiple of 5. With 50, LibreOffice makes the PDFs. All people
 are invented."""
 import sys
+from datetime import timedelta
 from types import SimpleNamespace
 
+from support.bank.bank_pages import BankPageClient
+from support.bank.case_commands import PASSWORDS
 from support.bank.staff_ui import run_browser_test
 from support.consortium import Checks, Consortium
-from support.court.judgment_pdfs import text_to_pdf
-from support.court.undefended_cases import COURT, UndefendedCases
+from support.court.judgment_pdfs import docx_paragraphs, text_to_pdf, unzip_drafts
+from support.court.undefended_cases import COURT, JUDGE, UndefendedCases
 from support.loans.scripted_loan import PASSWORD, CourtStaffClient
+from support.waiting import is_listening, until
 
 check = Checks()
 CASES = int(sys.argv[1]) if len(sys.argv) > 1 else 5
+FULL_SITTING, INPUTS_MAX, IN_FORCE_AFTER_DAYS = 50, 250, 30
+APPEAL_NUMBER, RETRIAL_NUMBER = "（2027）鲁99民终8号", "（2027）鲁9922民初9号"
 
 
 def refuses(what, answer, status, words):
@@ -44,6 +50,11 @@ def check_before(w):
     refuses("a sitting has at most 50 cases", drafts(w.judge, [plain] * 51), 400, "至多 50 件")
     refuses("an unknown case is named", drafts(w.judge, [{**plain, "reference": "NONE"}]), 404,
             "NONE")
+    for on, clerk, status, words in ((w.day, " ", 400, "书记员"),
+                                     (w.day + timedelta(1), "安然", 400, "判决日期"),
+                                     (w.day, "安然", 409, "早于开庭日")):
+        refuses(f"a final text is refused: {words}", w.judge.send("judgments/drafts", {
+            "cases": [plain], "signing": {"on": str(on), "clerk": clerk}}), status, words)
 
 
 def check_after(w):
@@ -64,15 +75,115 @@ def check_after(w):
             409, "尚未开庭")
 
 
+def check_case_file(w):
+    case = next(one for one in w.heard if len(w.defendant_numbers(one["reference"])) > 1)
+    items = w.clerk.ask(f"{path_of(case)}/files")["items"]
+    names = [item["name"] for item in items]
+    check("a clerk imports each identity card once, under its holder's name, and no judgment",
+          len({item["sm3"] for item in items}) == len(items) and "判决书" not in str(names)
+          and f"居民身份证（{w.clerk.ask(path_of(case))['defendants'][-1]}）" in str(names), names)
+
+
+def check_bank(w, run_pages):
+    w.start_bank()
+    until(lambda: is_listening(w.courts.pages_port))
+    officer = BankPageClient(w.courts.pages_port, "yu", PASSWORDS["yu"])
+
+    def stages(case):
+        page = officer.call("GET", f"suits/{case['reference']}/judged")[1]
+        return {stage["state"]: stage for stage in page["stages"]}
+
+    for case in (*w.heard, w.later[0]):
+        offered = until(lambda case=case: stages(case),
+                        lambda seen: {"法院判项待采用", "待本行决定"} <= set(seen))
+    officer.call("POST", f"suits/{w.later[0]['reference']}/days", {
+        **offered["待本行决定"]["acts"][0]["with"], "act": "waive", "reason": "差额另行追索"})
+    until(lambda: sum(duty["n"] for duty in officer.call("GET", "today")[1]["duties"]
+                      if duty["code"] == "part_due") == CASES + 1)
+    run_pages("bank")
+    check("the full wins are accepted, and not appealed",
+          all({"全部支持", "本行决定不上诉"} <= set(stages(case)) for case in w.heard))
+    check("the reduced judgment still waits for officer and reviewer",
+          {"法院判项待采用", "不上诉，待复核"} <= set(stages(w.later[0])))
+
+
+def judge_and_remand(w):
+    path, guarantor = path_of(w.later[1]), w.defendant_numbers(w.later[1]["reference"])[-1]
+    w.judge.ask(f"{path}/findings",
+                {"act": "save", "issue": f"party-{guarantor}", "result": "joint"})
+    w.judge.ask(f"{path}/docket", {"code": "decision", "result": "judgment", "reason": "提前开庭"},
+                "paper/1", ("判决书.pdf", text_to_pdf("民事判决书")))
+    for step in ({"code": "appeal", "party": guarantor},
+                 {"code": "appeal_accepted", "text": APPEAL_NUMBER},
+                 {"code": "appeal_decision", "result": "remanded"}):
+        w.judge.ask(f"{path}/docket", step)
+
+
+def check_retrial(w):
+    case, path = w.later[1], path_of(w.later[1])
+    first_number = w.clerk.ask(path)["case_number"]
+    other = CourtStaffClient(w.port, w.config, "second", "judge", COURT, person="周正")
+    other.sign_in()
+    w.clerk.ask(f"{path}/docket", {"code": "assigned", "judge": JUDGE})
+    w.clerk.ask(f"{path}/docket",
+                {"code": "hearing", "on": str(w.day), "time": "09:00", "room": "第二法庭"})
+    for words in ("重审的案号", "另行组成合议庭", f"{JUDGE}参加过原审", "尚未认定", "出庭情况"):
+        refuses(f"the retrial has no draft: {words}", w.judge.send(f"{path}/judgment.docx"), 409,
+                words)
+    panel = {"code": "assigned", "panel": "审判长吴平、审判员周正、人民陪审员郑直"}
+    refuses("the panel includes the judge",
+            w.clerk.send(f"{path}/docket", {**panel, "judge": JUDGE}), 400, "合议庭")
+    w.clerk.ask(f"{path}/docket", {**panel, "judge": "周正"})
+    w.clerk.ask(f"{path}/docket", {"code": "accepted", "result": "ordinary",
+                                   "case_number": RETRIAL_NUMBER, "on": str(w.day - timedelta(20))})
+    state = other.ask(f"{path}/sitting")
+    other.ask("attendance", {"cases": [{**case, "hearing_on": str(w.day), "parties": [
+        {**row, "came_on": str(w.day - timedelta(9)), "way": "post"}
+        for row in state["attendance"]["parties"]]}]})
+    other.ask(f"{path}/findings",
+              {"act": "save", "issue": state["liabilities"][0]["key"], "result": "joint"})
+    [final] = unzip_drafts(other.ask("judgments/drafts", {
+        "cases": [case], "signing": {"on": str(w.day), "clerk": "安然"}}))
+    (w.chain.folder / "retrial.docx").write_bytes(final)
+    text = "\n".join(docx_paragraphs(final))
+    check("its final text recites the first judgment and the remand", all(
+        words in text for words in (
+            f"\n{RETRIAL_NUMBER}\n", f"作出{first_number}民事判决", f"{state['defendants'][-1]}不服",
+            f"作出{APPEAL_NUMBER}民事裁定", "依法适用普通程序，另行组成合议庭", "人民陪审员　　郑直"))
+          and not any(words in text for words in ("草稿", "减半", JUDGE)), text)
+    other.ask("judgments/sealed", {"cases": [case]}, "paper/1", ("判决书.pdf", text_to_pdf(text)))
+    check("and agrees with the new operative part",
+          other.ask(f"{path}/operative")["comparison"]["is_matching"])
+
+
 def main():
     with Consortium() as chain:
         w = UndefendedCases(chain, CASES, has_later=True)
+
+        def run_pages(phase):
+            check(f"the pages: {phase}", run_browser_test(SimpleNamespace(environment={
+                "COURT": f"http://127.0.0.1:{w.port}", "PASSWORD": PASSWORD, "PHASE": phase,
+                "BANK": f"http://127.0.0.1:{w.courts.pages_port}", "CASES": str(CASES),
+                "OFFICER_PASSWORD": PASSWORDS["yu"], "REVIEWER_PASSWORD": PASSWORDS["feng"],
+                "FOLDER": str(chain.folder)}), "sitting", []))
+
         check_before(w)
-        environment = {"COURT": f"http://127.0.0.1:{w.port}", "PASSWORD": PASSWORD,
-                       "CASES": str(CASES), "FOLDER": str(chain.folder)}
-        check("the pages",
-              run_browser_test(SimpleNamespace(environment=environment), "sitting", []))
+        w.clerk.ask(f"{path_of(w.heard[0])}/docket", {"code": "accepted", "result": "ordinary"})
+        run_pages("hearing")
         check_after(w)
+        check_case_file(w)
+        check_bank(w, run_pages)
+        judge_and_remand(w)
+        w.day += timedelta(IN_FORCE_AFTER_DAYS)
+        w.restart_court()
+        run_pages("effect")
+        check("every effect is confirmed", all(
+            w.judge.ask(path_of(case))["decision"]["stage"] == "confirmed" for case in w.heard))
+        check_retrial(w)
+        counts = [int(word) for word in (chain.folder / "inputs").read_text().split()]
+        inputs = sum(counts[::2]) + sum(counts[1::2]) * FULL_SITTING // CASES
+        print(f"{inputs} clicks and keys for fifty cases")
+        check(f"they are at most {INPUTS_MAX}", inputs <= INPUTS_MAX, counts)
     check.finish()
 
 

@@ -5,6 +5,7 @@
 #include "api/court/settlement_request_json.h"
 #include "app/court/comparison/suit_evidence_comparison.h"
 #include "app/court/desk/case_next_steps.h"
+#include "app/court/desk/cases_heard_together.h"
 #include "app/court/desk/filing_history.h"
 #include "app/court/desk/manual_docket_entry.h"
 #include "app/court/desk/docket_entry_form.h"
@@ -70,14 +71,6 @@ static json_t *parties_json(const struct decoded_suit *c)
     return list;
 }
 
-static bool is_finality_confirmation_due(const struct decoded_suit *c)
-{
-    return c->case_status.finality.stage == FINALITY_COMPUTED &&
-           !case_decisions_ends_suit(c->status.progress.appeal_result) &&
-           first_party_with_unchecked_domicile(c) == 0 && c->waiting_appeals == 0 &&
-           date_to_days(c->case_status.finality.effective_on) <= date_to_days(c->today);
-}
-
 static uint64_t docket_entry_types_staff_may_add(const struct decoded_suit *c)
 {
     return staff_allowed_docket_codes(c->desk, c->suit, &c->status.progress);
@@ -118,9 +111,9 @@ static json_t *case_decision_json(const struct decoded_suit *c)
         PUT("stage", stages[f->stage]), PUT_IF(has_day, "force_on", f->effective_on),
         PUT_IF(awards && f->pay_by.year != 0, "pay_until", f->pay_by),
         PUT("is_provisional", f->is_provisional),
-        PUT("can_confirm",
-            (bool)(is_finality_confirmation_due(c) && c->status.progress.state <= COURT_CONCLUDED &&
-                   judge_may_add_docket_entry_type(c, DOCKET_BIT(EFFECTIVE)))));
+        PUT("can_confirm", (bool)(case_effect_awaits_confirmation(c) &&
+                                  c->status.progress.state <= COURT_CONCLUDED &&
+                                  judge_may_add_docket_entry_type(c, DOCKET_BIT(EFFECTIVE)))));
 }
 
 /* Returns the page's heading: the next step or, after a decision, whether the decision is final and
@@ -153,8 +146,8 @@ static json_t *case_page_heading_json(const struct decoded_suit *c,
     if (f->stage == FINALITY_CONFIRMED)
         return json_sprintf("%s已于%s生效", word, date_in_chinese(f->effective_on).text);
     if (f->stage == FINALITY_COMPUTED)
-        return json_sprintf(is_finality_confirmation_due(c) ? "%s于%d月%d日生效，待法官确认"
-                                                            : "如无人上诉，%s于%d月%d日生效",
+        return json_sprintf(case_effect_awaits_confirmation(c) ? "%s于%d月%d日生效，待法官确认"
+                                                               : "如无人上诉，%s于%d月%d日生效",
                             word, f->effective_on.month, f->effective_on.day);
     if (first_step == NULL) return json_string(court_filing_state_label(c->status.progress.state));
     const struct date day = first_step->on;

@@ -3,6 +3,7 @@
 #include "api/court/defendant_liability_json.h"
 #include "api/court/contested_case_page.h"
 #include "api/court/rulings_and_attendance_json.h"
+#include "app/court/desk/decision_draft_docx.h"
 #include "app/court/desk/proposed_judgment.h"
 #include "app/court/desk/cases_heard_together.h"
 #include "host/json_object_builder.h"
@@ -32,7 +33,10 @@ static json_t *issue_with_finding_json(const struct case_award_calculation *a,
 
 static json_t *judgment_payment_terms_json(const struct proposed_judgment *j)
 {
+    const struct case_with_defendants *c = &j->award.dispute->court_case;
     return JSON_OBJECT_OF(
+        PUT("attendees", draft_possible_attendees(c)),
+        PUT("lacks_panel", draft_lacks_panel(&c->decoded.status.progress.docket)),
         PUT("days", json_integer(j->choices.days_to_pay)),
         PUT("direct", j->choices.is_fee_paid_to_plaintiff),
         PUT_IF(j->choices.court_fee > 0, "fee", money_of_fen(j->defendants_court_fee)),
@@ -90,8 +94,13 @@ static json_t *decision_service_dates_json(const struct decoded_suit *c)
 static json_t *entered_judgment_json(const struct decoded_suit *c,
                                      const struct docket_entry *judgment)
 {
-    const struct docket *docket = &c->status.progress.docket;
+    const struct docket            *docket = &c->status.progress.docket;
+    const struct decision_finality *f = &c->case_status.finality;
     return JSON_OBJECT_OF(
+        PUT_IF(f->stage >= FINALITY_COMPUTED, "force_on", f->effective_on),
+        PUT("is_effect_provisional", f->is_provisional),
+        PUT("is_effect_due", (bool)(hearing_stage_of_case(c) == HEARING_STAGE_EFFECT_DUE)),
+        PUT("is_effect_confirmed", (bool)(f->stage == FINALITY_CONFIRMED)),
         PUT("on", docket_entry_event_date(judgment)),
         PUT("has_paper",
             (bool)(docket_find_entry_with_decision_pdf(c->status.stored, docket) != NULL)),
@@ -105,7 +114,8 @@ enum gz_err joint_hearing_remaining_work_json(const struct case_dispute *c, json
     DEFER(json_unref) json_t  *page = NULL;
     const struct decoded_suit *open = &c->court_case.decoded;
     const struct docket       *docket = &open->status.progress.docket;
-    const enum hearing_stage   stage = hearing_stage_of_case(open);
+    enum hearing_stage         stage = hearing_stage_of_case(open);
+    if (stage == HEARING_STAGE_EFFECT_DUE) stage = HEARING_STAGE_DONE; /* as it was released */
     TRY(decoded_suit_summary_json(open, &page));
     json_t *members = JSON_OBJECT_OF(
         PUT("plaintiffs", filing_content_party_names(&open->filing, CASE_PLAINTIFF)),

@@ -7,6 +7,7 @@
 #include "api/page_form_upload.h"
 #include "app/audit_note.h"
 #include "app/court/desk/match_judgment_to_case.h"
+#include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -59,13 +60,18 @@ static enum gz_err load_joint_hearing_from_request(const struct court_staff_api_
 static enum gz_err post_download_judgment_drafts_zip(void *ctx, struct page_call *call,
                                                      json_t **answer)
 {
-    const struct court_staff_api_context *s = ctx;
-    DB_SESSION(db, s->court->records->pool);
+    const struct court_staff_api_context                        *s = ctx;
     DEFER(cases_heard_together_fini) struct cases_heard_together sitting = {0};
-    const struct court_staff_context d = staff_context_for_request(s, db, call);
+    DEFER(judgment_signing_fini) struct judgment_signing         signing = {0};
+    const json_t *asked = json_object_get(call->body, "signing");
     (void)answer;
-    TRY(cases_heard_together_load(&d, json_object_get(call->body, "cases"), &sitting, &call->why));
-    TRY(judgment_drafts_write_zip(&d, &sitting, &call->reply->body, &call->why));
+    TRY(load_joint_hearing_from_request(s, call, &sitting));
+    if (asked != NULL)
+        TRY(judgment_signing_read(asked, date_in_beijing(call->now), &signing, &call->why));
+    DB_SESSION(db, s->court->records->pool);
+    const struct court_staff_context d = staff_context_for_request(s, db, call);
+    TRY(judgment_drafts_write_zip(&d, &sitting, asked == NULL ? NULL : &signing, &call->reply->body,
+                                  &call->why));
     call->reply->status = 200;
     call->reply->content_type = "application/zip";
     return GZ_OK;

@@ -35,7 +35,8 @@ static bool entry_adds_nothing_new(const struct docket_entry *e, const struct do
            (e->days < 0 || e->days == old->days) && !texts_conflict(e->room, old->room) &&
            (e->code != DOCKET_RULING_SERVED ||
             !texts_conflict(e->served_paper, old->served_paper)) &&
-           e->former_number[0] == 0 && !texts_conflict(e->judge, old->judge);
+           e->former_number[0] == 0 && !texts_conflict(e->judge, old->judge) &&
+           (e->panel[0] == 0 || strcmp(e->panel, old->panel) == 0);
 }
 
 static bool is_same_step_time(const struct docket_entry *e, const struct docket_entry *old)

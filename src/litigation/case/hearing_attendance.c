@@ -4,6 +4,7 @@
 
 #include "base/beijing.h"
 #include "litigation/loan_event.h"
+#include "litigation/remand_for_retrial.h"
 
 static const struct {
     /* `name` is the API name of a method of serving documents. `keywords` are the Chinese words
@@ -38,6 +39,12 @@ enum service_method service_method_from_text(const char *text)
             if (strstr(text, *word) != NULL) return method;
     }
     return SERVICE_UNSTATED;
+}
+
+enum service_method service_method_of_entry(const struct docket_entry *e)
+{
+    const bool is_in_text = e->code == DOCKET_SERVED && e->service_method[0] == 0;
+    return service_method_from_text(is_in_text ? e->text : e->service_method);
 }
 
 const struct docket_entry *docket_find_last_dated_hearing(const struct docket *d)
@@ -99,9 +106,10 @@ struct summons_service hearing_find_summons_service(const struct docket       *d
     if (heard != NULL && heard->result == RESULT_NOT_PRESENT)
         return (struct summons_service){heard->received_on,
                                         service_method_from_text(heard->service_method)};
-    if (served == NULL) return (struct summons_service){0};
+    const struct docket_entry *remand = remand_find_newest_in_docket(d).remand_entry;
+    if (served == NULL || (remand != NULL && docket_entry_precedes(served, remand)))
+        return (struct summons_service){0};
     return (struct summons_service){
         summons_came_with_complaint(d, hearing, served) ? served->on : (struct date){0},
-        service_method_from_text(served->service_method[0] != 0 ? served->service_method
-                                                                : served->text)};
+        service_method_of_entry(served)};
 }

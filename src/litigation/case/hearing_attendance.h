@@ -18,6 +18,8 @@ const char         *service_method_label(enum service_method method);
 /* Returns the method of serving a document that the text names. The text is an API name, or a
  * court's free-text description of the service. */
 enum service_method service_method_from_text(const char *text);
+/* A service that has no member for its method may name it in its text. */
+enum service_method service_method_of_entry(const struct docket_entry *e);
 
 /* Returns the docket's last hearing that has a date, or NULL if there is none. */
 const struct docket_entry *docket_find_last_dated_hearing(const struct docket *d);

@@ -8,17 +8,23 @@
 #include "litigation/case/hearing_attendance.h"
 #include "litigation/case/jurisdiction_dispute_status.h"
 #include "litigation/case/defendant_case_stage.h"
+#include "litigation/case/party_domicile.h"
+#include "litigation/case/trial_panel.h"
 #include "litigation/loan_event.h"
+#include "litigation/remand_for_retrial.h"
 
 enum { OBSTACLE_TEXT_SIZE = 4096 };
 /* A summons must arrive three days before the hearing. LAW 民事诉讼法#139 */
 enum { NOTICE_DAYS = 3 };
+/* LAW 民事诉讼法#95, #283 */
+enum { PUBLICATION_DAYS = 30, PUBLICATION_DAYS_ABROAD = 60 };
 
 const char *judgment_obstacle_name(enum judgment_obstacle_kind kind)
 {
-    static const char *const names[] = {"unserved",         "answer_open", "unheard", "summons",
-                                        "plaintiff_absent", "pending",     "finding", "repayment",
-                                        "no_sum",           "question",    "records"};
+    static const char *const names[] = {
+        "unserved", "answer_open", "unheard", "summons",          "publication",
+        "fee",      "unforwarded", "retrial", "plaintiff_absent", "pending",
+        "finding",  "repayment",   "no_sum",  "question",         "records"};
     return names[kind];
 }
 
@@ -31,6 +37,7 @@ struct judgment_obstacle_scan_state {
     const struct judgment_obstacle_input *input;
     const struct docket                  *docket;
     const struct docket_entry            *hearing; /* the case's last hearing, or NULL */
+    const struct docket_entry            *remand;  /* the newest remand, or NULL */
     bool                                  has_hearing_begun;
     struct date                           today;
     struct judgment_obstacles            *found;
@@ -56,7 +63,7 @@ struct judgment_obstacle_scan_state {
     (void)vsnprintf(text + strlen(text), sizeof text / 2, format, values);
     va_end(values);
     const struct judgment_obstacle o = {kind, party_number,
-                                        !s->has_hearing_begun && kind <= OBSTACLE_SUMMONS,
+                                        !s->has_hearing_begun && kind <= OBSTACLE_UNFORWARDED,
                                         pool_copy_string(&s->found->pool, bytes_str(text))};
     POOL_APPEND(&s->found->pool, *s->found, &o);
 }
@@ -173,11 +180,67 @@ static void check_summons_was_valid(const struct judgment_obstacle_scan_state *s
         if (s->has_hearing_begun)
             add_judgment_obstacle(s, OBSTACLE_SUMMONS, party_number,
                                   "的传票送达日期未登记：请补填");
+    } else if (s->remand != NULL && days_since_1970_or_zero(summons.received_on) <
+                                        days_since_1970_or_zero(s->remand->on)) {
+        add_judgment_obstacle(s, OBSTACLE_SUMMONS, party_number,
+                              "的传票于%s送达，早于发回重审：请重新传唤并开庭",
+                              date_in_chinese(summons.received_on).text);
     } else if (days < 0 || (days < NOTICE_DAYS && procedure == RESULT_ORDINARY)) {
         add_judgment_obstacle(
             s, OBSTACLE_SUMMONS, party_number, "的传票于%s送达，%s：请重新传唤并开庭",
             date_in_chinese(summons.received_on).text, days < 0 ? "晚于开庭日" : "距开庭不足 3 日");
     }
+}
+
+/* Reports a publication that cannot have run its time, since none is issued before `start`. */
+static bool report_short_publication(const struct judgment_obstacle_scan_state *s, int party_number,
+                                     struct summons_service     service,
+                                     const struct docket_entry *start)
+{
+    const int days = domicile_of_party(s->docket, party_number) == DOMICILE_ABROAD
+                         ? PUBLICATION_DAYS_ABROAD
+                         : PUBLICATION_DAYS;
+    if (start == NULL || service.method != SERVICE_PUBLICATION || service.received_on.year == 0 ||
+        days_since_1970_or_zero(service.received_on) >= days_since_1970_or_zero(start->on) + days)
+        return false;
+    add_judgment_obstacle(s, OBSTACLE_PUBLICATION, party_number,
+                          "的公告送达日期为%s，距%s不足 %d 日：请改登公告期满之日",
+                          date_in_chinese(service.received_on).text,
+                          start == s->remand             ? "发回重审"
+                          : start->code == DOCKET_JOINED ? "追加为被告"
+                                                         : "立案",
+                          days);
+    return true;
+}
+
+static void check_publication_ran_its_time(const struct judgment_obstacle_scan_state *s,
+                                           int                                        party_number)
+{
+    const struct docket_entry *served =
+        docket_find_last_entry(s->docket, DOCKET_BIT(SERVED), party_number);
+    const struct docket_entry *start =
+        docket_find_last_entry(s->docket, DOCKET_BIT(JOINED), party_number);
+    if (s->has_hearing_begun && !party_missed_hearing(s, party_number)) return;
+    DOCKET_EACH(e, s->docket)
+        if (start == NULL && e->code == DOCKET_ACCEPTED) start = e;
+    if (served != NULL &&
+        report_short_publication(
+            s, party_number, (struct summons_service){served->on, service_method_of_entry(served)},
+            start))
+        return;
+    if (s->hearing != NULL)
+        (void)report_short_publication(
+            s, party_number, hearing_find_summons_service(s->docket, s->hearing, party_number),
+            s->remand != NULL ? s->remand : start);
+}
+
+/* LAW 民事诉讼法#128, #71 */
+static void check_papers_were_forwarded(const struct judgment_obstacle_scan_state *s,
+                                        int                                        party_number)
+{
+    if (s->input->parties[party_number - 1].has_unforwarded_paper)
+        add_judgment_obstacle(s, OBSTACLE_UNFORWARDED, party_number,
+                              "的答辩状、证据或质证意见尚未转送原告：请转送并听取原告的意见");
 }
 
 /* Reports a plaintiff who missed the hearing, because the suit may then be deemed withdrawn.
@@ -206,6 +269,45 @@ static void check_hearing_was_held(const struct judgment_obstacle_scan_state *s)
     else if (!s->has_hearing_begun)
         add_judgment_obstacle(s, OBSTACLE_NO_HEARING, 0, "定于%s开庭：请在开庭后登记出庭情况",
                               date_in_chinese(s->hearing->occurs_on).text);
+}
+
+/* LAW 最高人民法院关于适用民事诉讼法的解释#213 */
+static void check_fee_was_paid(const struct judgment_obstacle_scan_state *s)
+{
+    if (s->input->progress->is_fee_unpaid)
+        add_judgment_obstacle(s, OBSTACLE_FEE, 0,
+                              "原告未交清受理费：已交纳的请补录缴费，逾期未交的可以裁定按撤诉处理");
+}
+
+static void check_judge_is_new(const struct judgment_obstacle_scan_state *s, struct bytes name)
+{
+    if (name.n > 0 && trial_panel_had_member_before_remand(s->docket, name))
+        add_judgment_obstacle(s, OBSTACLE_RETRIAL, 0, "%.*s参加过原审，不能参加重审：请重新分案",
+                              (int)name.n, (const char *)name.p);
+}
+
+/* LAW 民事诉讼法#41, LAW 最高人民法院关于适用民事诉讼法的解释#257 */
+static void check_retrial_is_lawful(const struct judgment_obstacle_scan_state *s)
+{
+    const struct docket_entry *assigned =
+        docket_find_last_entry(s->docket, DOCKET_BIT(ASSIGNED), 0);
+    const struct trial_panel panel = trial_panel_of_case(s->docket);
+    bool                     is_simple = false;
+    if (remand_case_numbers(s->docket, "").retrial[0] == 0)
+        add_judgment_obstacle(s, OBSTACLE_RETRIAL, 0, "重审的案号未登记：请补录“重审立案”");
+    if (panel.n == 0)
+        add_judgment_obstacle(s, OBSTACLE_RETRIAL, 0,
+                              "重审须另行组成合议庭：请补录“分案”，填写承办法官和合议庭");
+    if (panel.n == 0 && assigned != NULL) check_judge_is_new(s, bytes_str(assigned->judge));
+    for (size_t i = 0; i < panel.n; i++) check_judge_is_new(s, panel.members[i].name);
+    if (s->hearing != NULL && !trial_panel_has_member(&panel, bytes_str(s->hearing->judge)) &&
+        panel.n > 0)
+        check_judge_is_new(s, bytes_str(s->hearing->judge));
+    DOCKET_EACH(e, s->docket)
+        if (e->code == DOCKET_ACCEPTED && e->result != RESULT_ABSENT)
+            is_simple = e->result == RESULT_SIMPLE;
+    if (is_simple || (s->hearing != NULL && procedure_type_at_hearing(s) != RESULT_ORDINARY))
+        add_judgment_obstacle(s, OBSTACLE_RETRIAL, 0, "重审须适用普通程序：请转为普通程序后开庭");
 }
 
 static void check_jurisdiction_is_settled(const struct judgment_obstacle_scan_state *s)
@@ -251,6 +353,7 @@ enum gz_err judgment_obstacles_collect(const struct judgment_obstacle_input *f,
     const struct judgment_obstacle_scan_state s = {f,
                                                    d,
                                                    docket_find_last_dated_hearing(d),
+                                                   remand_find_newest_in_docket(d).remand_entry,
                                                    last_hearing_has_begun(d, f->now),
                                                    date_in_beijing(f->now),
                                                    out};
@@ -259,6 +362,10 @@ enum gz_err judgment_obstacles_collect(const struct judgment_obstacle_input *f,
     check_hearing_was_held(&s);
     run_obstacle_check_for_each_party(&s, check_attendance_is_recorded);
     run_obstacle_check_for_each_party(&s, check_summons_was_valid);
+    run_obstacle_check_for_each_party(&s, check_publication_ran_its_time);
+    check_fee_was_paid(&s);
+    run_obstacle_check_for_each_party(&s, check_papers_were_forwarded);
+    if (s.remand != NULL) check_retrial_is_lawful(&s);
     run_obstacle_check_for_each_party(&s, check_plaintiff_attended);
     report_undecided_requests(&s);
     check_jurisdiction_is_settled(&s);

@@ -4,13 +4,17 @@
 #include "litigation/case/court_case_progress.h"
 #include "litigation/memory_pool.h"
 
-/* The reasons why a judgment cannot be drafted yet. Before the hearing, those about service, the
- * answer period, the hearing and the summons are only warnings. */
+/* The reasons why a judgment cannot be drafted yet. Before the hearing, those up to
+ * OBSTACLE_UNFORWARDED are only warnings. */
 enum judgment_obstacle_kind {
     OBSTACLE_UNSERVED,
     OBSTACLE_ANSWER_OPEN,
     OBSTACLE_NO_HEARING,
     OBSTACLE_SUMMONS,
+    OBSTACLE_PUBLICATION,
+    OBSTACLE_FEE,
+    OBSTACLE_UNFORWARDED,
+    OBSTACLE_RETRIAL,
     OBSTACLE_PLAINTIFF_ABSENT,
     OBSTACLE_PENDING,
     OBSTACLE_FINDING,
@@ -26,6 +30,8 @@ struct trial_party {
     const char *name;
     /* The party has filed an answer, even if the docket does not show it yet. */
     bool        has_answered;
+    /* The plaintiff has not been sent his answer, evidence or objection to evidence. */
+    bool        has_unforwarded_paper;
 };
 /* A party's request that awaits the judge's decision, but that the case's docket does not show as
  * pending. */

@@ -2,6 +2,7 @@
 #include "docket_sample.h"
 #include "litigation/case/hearing_attendance.h"
 #include "litigation/case/judgment_drafting_obstacles.h"
+#include "litigation/case/trial_panel.h"
 #include "litigation/loan_event.h"
 
 #define PROCEDURE(day, way)     STEP(day, "accepted", ",'result':'" way "'")
@@ -18,7 +19,7 @@
 #define CLEAR                   SIMPLE DEFAULT("12-17", "12-01", "post")
 
 static const struct trial_party parties[] = {
-    {"银行", false}, {"", false}, {"甲", false}, {"乙", false}};
+    {.name = "银行"}, {.name = ""}, {.name = "甲"}, {.name = "乙"}};
 
 /* Each as its code and place, with ? for a warning; or with is_worded, as its text. */
 static void assert_found(const char *steps, struct judgment_obstacle_input facts, bool is_worded,
@@ -50,7 +51,7 @@ static void a_default_needs_the_answer_period_to_have_ended(void **state)
 {
 #define EARLY SIMPLE                DEFAULT("12-16", "12-01", "post")
     static const struct trial_party answered[] = {
-        {"", false}, {"", false}, {"", true}, {"", false}};
+        {.name = ""}, {.name = ""}, {"", .has_answered = true}, {.name = ""}};
     (void)state;
     assert_obstacles(EARLY, "answer_open3");
     assert_obstacles(CLEAR, "");
@@ -141,10 +142,72 @@ static void the_first_summons_is_taken_to_come_with_the_complaint(void **state)
     assert_int_equal(service_method_from_text("邮寄退回后公告"), SERVICE_PUBLICATION);
 }
 
+static void a_publication_takes_its_time(void **state)
+{
+#define PUBLISHED(day)                                                                             \
+    BEGUN STEP(day, "served", TO(3) ",'way':'publication'") STEP("11-02", "served", TO(4))
+    (void)state;
+    assert_obstacles(PUBLISHED("02-04") DEFAULT("12-17", "12-01", "post"), "publication3");
+    assert_obstacles(PUBLISHED("02-05") DEFAULT("12-17", "02-05", "publication"), "");
+    assert_obstacles(PUBLISHED("02-05") STEP("02-06", "domicile", TO(3) ",'result':'abroad'"),
+                     "unheard0? publication3?");
+    assert_obstacles(PUBLISHED("01-10") HELD("12-17") PRESENT("12-17", 3), "");
+    assert_obstacles(ORDINARY DEFAULT("12-17", "01-10", "publication"), "publication3");
+}
+
+static void a_retrial_starts_afresh(void **state)
+{
+    /* clang-format off */
+#define PANEL(day, a, b, c) \
+    STEP(day, "assigned", ",'judge':'" a "','panel':'审判长" a "、审判员" b "、人民陪审员" c "'")
+#define REMANDED \
+    BEGUN PROCEDURE("01-06", "simple") STEP("01-07", "assigned", ",'judge':'周一'") \
+    PANEL("01-08", "赵一", "钱一", "孙一") STEP("01-09", "served", TO(3) ",'way':'post'") \
+    STEP("01-09", "served", TO(4)) STEP("03-02", "decision", ",'result':'judgment'") \
+    STEP("03-09", "appeal", TO(3)) STEP("11-10", "appeal_decision", ",'result':'remanded'")
+#define RENUMBERED \
+    REMANDED STEP("11-12", "accepted", ",'case_number':'（2026）鲁9902民初9号'," \
+                                       "'former_number':'（2026）鲁9902民初1号'")
+#define RETRIED RENUMBERED PANEL("11-13", "周一", "吴一", "郑一")
+    /* clang-format on */
+    (void)state;
+    assert_obstacles(REMANDED, "unheard0? retrial0 retrial0");
+    assert_obstacles(RENUMBERED, "unheard0? retrial0");
+    assert_obstacles(RETRIED DEFAULT("12-17", "12-01", "post"), "");
+    assert_obstacles(RETRIED DEFAULT("12-17", "01-09", "post"), "summons3");
+    assert_obstacles(RETRIED DEFAULT("12-17", "12-01", "publication"), "publication3");
+    assert_obstacles(RETRIED PROCEDURE("11-14", "simple"), "unheard0? retrial0");
+    assert_obstacles(RETRIED PROCEDURE("11-14", "small"), "unheard0? retrial0");
+    assert_found(
+        RENUMBERED PANEL("11-13", "周一", "吴一", "孙一") DEFAULT("12-17", "12-01", "post"),
+        (struct judgment_obstacle_input){0}, true, "孙一参加过原审，不能参加重审：请重新分案");
+    assert_summons(RETRIED HEARING("12-17"), "", SERVICE_UNSTATED);
+}
+
+static void a_panel_is_odd_and_has_one_presiding_judge(void **state)
+{
+    static const char *const wrong[] = {"审判长甲",
+                                        "审判长甲、审判员乙",
+                                        "甲、乙、丙",
+                                        "审判长甲、审判员乙、审判员乙",
+                                        "审判员甲、审判员乙、审判员丙",
+                                        "审判长甲、审判长乙、审判员丙",
+                                        "审判长甲、审判员乙、审判员"};
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(wrong); i++)
+        assert_int_equal(trial_panel_decode(bytes_str(wrong[i])).n, 0);
+    const struct trial_panel panel =
+        trial_panel_decode(BYTES_LIT("审判长：甲， 审判员 乙；人民陪审员丙"));
+    assert_true(panel.n == 3 && trial_panel_has_member(&panel, BYTES_LIT("乙")));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_default_needs_the_answer_period_to_have_ended),
+        cmocka_unit_test(a_publication_takes_its_time),
+        cmocka_unit_test(a_retrial_starts_afresh),
+        cmocka_unit_test(a_panel_is_odd_and_has_one_presiding_judge),
         cmocka_unit_test(an_absent_party_must_have_been_summoned),
         cmocka_unit_test(every_remaining_party_is_served_and_heard),
         cmocka_unit_test(before_the_hearing_the_first_four_only_warn),

@@ -7,7 +7,7 @@ from datetime import date, datetime, timedelta
 from support.bank.bank_pages import BankPageClient
 from support.bank.case_commands import PASSWORDS, CaseCommands
 from support.clock import WITH_FAKETIME
-from support.consortium import ROOT, free_ports
+from support.consortium import COURTS, ROOT, free_ports
 from support.court.court_commands import configure_case_system
 from support.court.court_services import CourtServices, filing_statuses
 from support.loans.generated_loans import copy_generator_output
@@ -42,6 +42,7 @@ class UndefendedCases:
         configure_case_system(chain, court_step_s=0)
         with open(self.config, "a", encoding="utf-8") as config:
             config.write(f"pages_port: {self.port}\n")
+        self.import_files_by_hand()
         self.courts.start("cases")
         self.courts.start("court")
         desk.set_up()
@@ -61,6 +62,14 @@ class UndefendedCases:
         self.later = [{"organisation": "ccb.sd", "reference": r} for r in later]
         self.heard = [{"organisation": "ccb.sd", "reference": r} for r in places if r not in later]
         self.restart_on_hearing_day()
+
+    def import_files_by_hand(self):
+        shipped, own = ROOT / "data/court/case-system-2020.json", self.courts.place / "mapping.json"
+        mapping = json.loads(shipped.read_bytes())
+        del mapping["file_path"]
+        own.write_text(json.dumps(mapping), "utf-8")
+        self.config.write_text(self.config.read_text("utf-8").replace(str(shipped), str(own)),
+                               "utf-8")
 
     def file_and_register_suits(self, desk):
         """Drafts, approves and files all suits, and has the clerk accept them. Returns their
@@ -98,7 +107,7 @@ class UndefendedCases:
         return [party["place"] for party in parties if party["role"] == "defendant"]
 
     def schedule_hearing_and_serve(self, reference, defendants, day):
-        for step in ({"code": "assigned", "judge": JUDGE},
+        for step in ({"code": "assigned", "judge": JUDGE}, {"code": "fee_paid"},
                      {"code": "hearing", "on": str(day), "time": "09:00", "room": "第一法庭"},
                      *({"code": "served", "party": place, "way": "post"} for place in defendants)):
             self.clerk.ask(f"cases/ccb.sd/{reference}/docket", step)
@@ -107,17 +116,27 @@ class UndefendedCases:
         """Restarts the court with its clock at noon of the hearing day. The other processes stay
         stopped, because they would refuse signatures dated in the future. The bank thus cannot keep
         the loans' records current, so the court no longer takes them."""
-        self.chain.stop_all()
         rules = json.loads((ROOT / "data/court/policy-1.json").read_bytes())
         del rules["takes_records"]
         (self.courts.place / "rules").mkdir()
         (self.courts.place / "rules/1.json").write_text(json.dumps(rules), "utf-8")
         with open(self.config, "a", encoding="utf-8") as config:
             config.write("policies: rules\n")
+        self.restart_court()
+
+    def restart_court(self):
+        self.chain.stop_all()
         ahead_s = datetime.fromisoformat(f"{self.day}T12:00+08:00").timestamp() - time.time()
-        self.chain.start_program("court", "court", self.config, {
+        self.clock = {
             "LD_PRELOAD": WITH_FAKETIME,
             "FAKETIME": f"+{int(ahead_s)}", "FAKETIME_DONT_FAKE_MONOTONIC": "1",
-            "FAKETIME_FORCE_MONOTONIC_FIX": "0", "ASAN_OPTIONS": "verify_asan_link_order=0"})
+            "FAKETIME_FORCE_MONOTONIC_FIX": "0", "ASAN_OPTIONS": "verify_asan_link_order=0"}
+        self.chain.start_program("court", "court", self.config, self.clock)
         self.clerk.sign_in()
         self.judge.sign_in()
+
+    def start_bank(self):
+        """Starts the bank and its witnesses with the court's clock."""
+        for name in (*COURTS, "bank"):
+            self.chain.start(name, self.clock)
+        self.chain.wait_ready()

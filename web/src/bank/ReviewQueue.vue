@@ -14,6 +14,7 @@ import { hasPendingMotionDecision, type Motion } from './motions/motions'
 import ActionButtons from './ui/ActionButtons.vue'
 import PageHeader from './ui/PageHeader.vue'
 import Worklist from './ui/Worklist.vue'
+import { sendAction } from './ui/send-action'
 import type { PageAction, WorklistGroup, WorklistEntry } from './ui/types'
 import DraftDecision from './review/DraftDecision.vue'
 import MotionDecision from './review/MotionDecision.vue'
@@ -215,6 +216,29 @@ const approveRoutineDrafts = () => {
   return Promise.resolve()
 }
 
+/** The requests not to appeal a judgment that grants the whole claim, with their approvals. */
+const fullWins = computed(() =>
+  waivers.value.flatMap(({ waiver }) => {
+    const confirm = waiver.entry.acts.find((action) => action.key === 'confirm' && !action.not)
+    return waiver.is_full_win && confirm ? [{ waiver, confirm }] : []
+  }),
+)
+const fullWinsAction = computed<PageAction>(() => ({
+  key: fullWins.value.map(({ waiver }) => waiver.entry.record).join(),
+  name: `同意 ${fullWins.value.length} 件不上诉`,
+  says: `${fullWins.value.map(({ waiver }) => waiver.borrower).join('、')}各案的判决均支持全部请求，且法院已将判项与文书主文逐字比对一致。每件均记录由您同意。`,
+}))
+const unapproved = ref('')
+const approveFullWins = async () => {
+  const refusals: string[] = []
+  for (const { waiver, confirm } of fullWins.value)
+    await sendAction(`/api/suits/${waiver.loan}/days`, confirm).catch((refused: Error) =>
+      refusals.push(`${waiver.borrower}：${refused.message}`),
+    )
+  unapproved.value = refusals.join('；')
+  await Promise.all([waiverQueue.reload(), menuCounts.reload()])
+}
+
 const title = computed(() => {
   if (!queue.data.value || !hasPermission('suit.review')) return '复核'
   return waiting.value ? `${waiting.value} 件待复核` : '暂无待复核的起诉材料'
@@ -247,7 +271,17 @@ const confirmationTasks = computed(() =>
     <template v-for="task in confirmationTasks" :key="task.link"
       >另有 <RouterLink :to="task.link">{{ task.title }}</RouterLink>。</template
     >
+    <template v-if="fullWins.length > 1" #do
+      ><ActionButtons :acts="[fullWinsAction]" :run="approveFullWins"
+    /></template>
   </PageHeader>
+  <EmptyState
+    v-if="unapproved"
+    class="panel above"
+    kind="partial"
+    title="部分不上诉申请未能同意"
+    :says="unapproved"
+  />
   <EmptyState
     v-if="notThere"
     class="panel above"

@@ -3,6 +3,7 @@ import { hasPermission } from '../common/session'
 
 /** Maps paths to chapters of the manuals. The first matching pattern wins. */
 const CHAPTERS: [RegExp, string][] = [
+  [/^\/today\/judgments/, 'judgments.html#批量采用判项'],
   [/^\/today/, 'officer.html#待办事项'],
   [/^\/accounts/, 'accounts.html#开立账号'],
   [/^\/me$/, 'accounts.html#我的账号'],

@@ -11,6 +11,7 @@ const PROCEDURES = {
 export const routes: RouteRecordRaw[] = [
   { path: '/', component: () => import('./Home.vue') },
   { path: '/today', component: () => import('./TodoListByRole.vue') },
+  { path: '/today/judgments', component: () => import('./judgment/FullWins.vue') },
   { path: '/hearings', component: () => import('./Hearings.vue') },
   { path: '/enforcement', component: () => import('./EnforcementCases.vue') },
   { path: '/fees', component: () => import('./CourtFees.vue') },

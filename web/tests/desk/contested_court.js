@@ -202,6 +202,7 @@ export const makeFindings = async (judge, reference) => {
 }
 
 export const enterAttendance = async (clerk, reference) => {
+  await enter(clerk, reference, { code: 'fee_paid' })
   await enter(clerk, reference, { code: 'hearing', on: day(0), time: '00:00', room: '第一法庭' })
   await open(clerk, reference)
   const hearing = region(clerk, '庭审')

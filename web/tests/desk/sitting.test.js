@@ -1,31 +1,46 @@
-// A judge takes undefended cases from their hearing to served judgments, and the page counts his
-// clicks and keys. Two further cases meet obstacles, wrong files and refusals. tests/web/
-// test_sitting.py makes the cases.
+// Undefended cases go from their hearing to the bank's accepted operative parts and to their effect,
+// and the pages count everybody's clicks and keys. Two further cases meet obstacles, wrong files and
+// refusals. tests/web/test_sitting.py makes the cases, runs each PHASE, and adds up the counts.
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
-import { readdirSync, readFileSync } from 'node:fs'
+import { appendFileSync, readdirSync, readFileSync } from 'node:fs'
 import { after, before, test } from 'node:test'
 import { fileURLToPath } from 'node:url'
-import { COURT, FOLDER, checkPage, closeBrowser, openBrowser, openPage, signIn } from '../world.js'
+import {
+  BANK,
+  COURT,
+  FOLDER,
+  checkPage,
+  closeBrowser,
+  openBrowser,
+  openPage,
+  signIn,
+} from '../world.js'
+import { typedByUsers } from '../screen_text.js'
 import { heading, press } from './calls.js'
 
 const CASES = Number(process.env.CASES)
 const GUARANTORS = (CASES * 2) / 5
-const [FULL_SITTING, INPUTS_MAX] = [50, 200]
+const FULL_SITTING = 50
+const testIn = (phase, name, run) => phase === process.env.PHASE && test(name, run)
+/** `growing` are the inputs that grow with the number of cases. */
+const report = (fixed, growing = 0) => appendFileSync(`${FOLDER}/inputs`, `${fixed} ${growing}\n`)
+/** The keys for 安然 in an input method: five letters and a space. */
+const CLERK_KEYS = 6
 /** The browser's own dialogues: saving the ZIP, and a click, Ctrl+A and Enter to choose the PDFs. */
 const [SAVE_DIALOGUE, OPEN_DIALOGUE] = [1, 3]
 let browser, judge
 
-const enter = async (name) => {
-  const page = await openPage(browser, `${COURT}/cases`, 1366)
+const enter = async (name, url = `${COURT}/cases`, password = process.env.PASSWORD) => {
+  const page = await openPage(browser, url, 1366)
   await page.setViewportSize({ width: 1366, height: 768 })
-  await signIn(page, name, process.env.PASSWORD)
+  await signIn(page, name, password)
   await page.locator('dialog[open]').waitFor({ state: 'hidden' })
   return page
 }
 before(async () => {
   browser = await openBrowser()
-  judge = await enter('judge')
+  if (process.env.PHASE !== 'bank') judge = await enter('judge')
 })
 after(() => closeBrowser(browser))
 
@@ -38,9 +53,9 @@ const chooseAll = async (page, count) => {
   await press(page, `批量办理 ${count} 件`)
 }
 /** Returns the ZIP's path. */
-const download = async (count) => {
+const download = async (count, what) => {
   const saved = judge.waitForEvent('download')
-  await press(judge, `下载 ${count} 份草稿`)
+  await press(judge, `下载 ${count} 份${what}`)
   return (await saved).path()
 }
 const seal = (zip, way) => {
@@ -71,7 +86,7 @@ const countInputs = async (page) => {
   return counted
 }
 
-test(`${CASES} cases go from the hearing to served judgments`, async (t) => {
+testIn('hearing', `${CASES} cases go from the hearing to served judgments`, async () => {
   const counted = await countInputs(judge)
   let growing = 0
   /** For the steps whose inputs grow with the number of cases. */
@@ -105,7 +120,13 @@ test(`${CASES} cases go from the hearing to served judgments`, async (t) => {
   })
   await next()
 
-  const zip = await download(CASES)
+  const signing = judge.getByRole('form', { name: '定稿' })
+  await signing.getByLabel('书记员').click()
+  await signing.getByLabel('书记员').fill('安然')
+  await signing.getByLabel(/到庭$/).first().check()
+  await signing.getByLabel('独任审理').check()
+  const zip = await download(CASES, '定稿')
+  assert.doesNotMatch(readFileSync(zip, 'utf8'), /草稿|请补充|＿|存证较晚|无法排除|结果为/)
   await checkPage(judge, 'sitting-drafts')
   await next()
   await upload(seal(zip, CASES === FULL_SITTING ? 'office' : 'printed'))
@@ -131,23 +152,24 @@ test(`${CASES} cases go from the hearing to served judgments`, async (t) => {
   await press(judge, `登记送达（${2 * CASES + GUARANTORS} 人）`)
   await heading(judge, `批量办理 ${CASES} 件，已办完 ${CASES} 件`)
 
-  const fixed = counted.inputs - growing + SAVE_DIALOGUE + OPEN_DIALOGUE
-  const all = fixed + (growing * FULL_SITTING) / CASES
-  t.diagnostic(`${fixed} + ${growing} clicks and keys for ${CASES} cases, ${all} for fifty`)
-  assert.ok(growing >= CASES + GUARANTORS && all <= INPUTS_MAX, `${all} clicks and keys`)
-  assert.equal(counted.typed, 0)
+  report(counted.inputs - growing + SAVE_DIALOGUE + OPEN_DIALOGUE + CLERK_KEYS, growing)
+  assert.ok(growing >= CASES + GUARANTORS)
+  assert.equal(counted.typed, 1)
+  await next()
+  await sees(judge, '无人上诉的')
+  assert.ok(await judge.getByRole('button', { name: '确认生效（0 件）' }).isDisabled())
 })
 
-test('obstacles, wrong files and a changed figure are named', async () => {
+testIn('hearing', 'obstacles, wrong files and a changed figure are named', async () => {
   await judge.goto(`${COURT}/cases/judgments?stage=scheduled`)
   await chooseAll(judge, 2)
-  await stepNamed(judge, '下载草稿').click()
+  await stepNamed(judge, '下载判决书').click()
   await sees(judge.getByRole('table', { name: '不能生成草稿的案件' }), '尚未认定')
   await press(judge, '修改履行期限和受理费交纳方式')
   await judge.getByLabel('履行天数').fill('15')
   await press(judge, '用于 1 件')
   await sees(judge, '生效后 15 日内')
-  const zip = await download(1)
+  const zip = await download(1, '草稿')
   assert.match(readFileSync(zip, 'utf8'), /未生成草稿的案件\.txt/)
   await checkPage(judge, 'sitting-obstacles')
   await next()
@@ -185,18 +207,55 @@ test('obstacles, wrong files and a changed figure are named', async () => {
   await sees(judge, '暂无待确认的判项')
 })
 
-test("a clerk's refused service keeps its input, and the others are entered", async () => {
-  const clerk = await enter('clerk')
-  await clerk.goto(`${COURT}/cases/judgments?stage=judged`)
-  await chooseAll(clerk, 1)
-  await press(clerk, '填入全部')
-  assert.equal(await stepNamed(clerk, /\d\./).count(), 2)
-  const row = clerk.getByRole('table', { name: '判决书送达' }).getByRole('row').last()
-  await row.getByLabel(/的送达日期$/).fill('2020-01-06')
-  await row.getByLabel(/的送达日期$/).blur()
-  await press(clerk, '登记送达（2 人）')
-  await sees(clerk, '已登记 1 人。1 人登记失败')
-  await sees(row, '早于')
-  assert.equal(await row.getByLabel(/的送达日期$/).inputValue(), '2020-01-06')
-  await checkPage(clerk, 'sitting-refused')
+testIn(
+  'hearing',
+  "a clerk's refused service keeps its input, and the others are entered",
+  async () => {
+    const clerk = await enter('clerk')
+    await clerk.goto(`${COURT}/cases/judgments?stage=judged`)
+    await chooseAll(clerk, 1)
+    await press(clerk, '填入全部')
+    assert.equal(await stepNamed(clerk, /\d\./).count(), 2)
+    const row = clerk.getByRole('table', { name: '判决书送达' }).getByRole('row').last()
+    await row.getByLabel(/的送达日期$/).fill('2020-01-06')
+    await row.getByLabel(/的送达日期$/).blur()
+    await press(clerk, '登记送达（2 人）')
+    await sees(clerk, '已登记 1 人。1 人登记失败')
+    await sees(row, '早于')
+    assert.equal(await row.getByLabel(/的送达日期$/).inputValue(), '2020-01-06')
+    await checkPage(clerk, 'sitting-refused')
+  },
+)
+
+testIn('bank', 'the full wins are accepted together, and the reduced one is not', async () => {
+  typedByUsers('yu', 'feng')
+  const officer = await enter('yu', `${BANK}/today`, process.env.OFFICER_PASSWORD)
+  const accepting = await countInputs(officer)
+  await officer.getByRole('link', { name: '批量办理' }).first().click()
+  await sees(officer, '已办理 0 件，须逐件核对 1 件')
+  await checkPage(officer, 'sitting-bank')
+  await press(officer, `办理 ${CASES} 件`)
+  await sees(officer, new RegExp(`^已办理 ${CASES} 件，须逐件核对 1 件$`))
+
+  const reviewer = await enter('feng', `${BANK}/review`, process.env.REVIEWER_PASSWORD)
+  const approving = await countInputs(reviewer)
+  const approve = reviewer.getByRole('button', { name: `同意 ${CASES} 件不上诉` })
+  await approve.click()
+  await checkPage(reviewer, 'sitting-review')
+  await reviewer.locator('main form button[type=submit]').click()
+  await heading(reviewer, /^1 件待复核/)
+  report(accepting.inputs + approving.inputs)
+})
+
+testIn('effect', 'the effects are confirmed together', async () => {
+  const counted = await countInputs(judge)
+  await judge.getByRole('link', { name: /^待判决/ }).click()
+  await judge.getByRole('radio', { name: `待确认生效 ${CASES}` }).click()
+  await sees(judge, '判项已确认，判决书已送达')
+  await chooseAll(judge, CASES)
+  await sees(judge, '生效，待确认')
+  await checkPage(judge, 'sitting-effect')
+  await press(judge, `确认生效（${CASES} 件）`)
+  await heading(judge, `批量办理 ${CASES} 件，已办完 ${CASES} 件`)
+  report(counted.inputs)
 })

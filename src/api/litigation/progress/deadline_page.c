@@ -9,6 +9,7 @@
 #include "app/audit_note.h"
 #include "app/litigation/deadline/enter_deadline_event.h"
 #include "app/litigation/history/manual_event_forms.h"
+#include "app/litigation/judged/judgment_debt_summary.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/json_type_conversions.h"
@@ -119,6 +120,19 @@ static enum gz_err post_deadline_action(void *ctx, struct page_call *call, json_
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 
+static bool waives_appeal_against_full_win(const struct litigation_context *l,
+                                           const struct loan_deadlines     *loan,
+                                           const struct manual_entry       *entry)
+{
+    DEFER(suit_fini) struct suit               suit = {0};
+    DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_init(l->bank, l->db, &suit);
+    DEFER(judgment_debt_summary_fini) struct judgment_debt_summary debt = {0};
+    return entry->kind == EVENT_WAIVED && strcmp(entry->code, "appeal") == 0 &&
+           suit_get(l->db, bytes_str(entry->suit), &suit) == GZ_OK &&
+           judgment_debt_summary_read(l, &loaded, loan->history, loan->today, &debt) == GZ_OK &&
+           judgment_debt_summary_full_win(&debt) != NULL;
+}
+
 static enum gz_err append_waiver_json(const struct litigation_context *l,
                                       const struct page_call *call, const struct waiver_request *w,
                                       json_t *list)
@@ -134,7 +148,9 @@ static enum gz_err append_waiver_json(const struct litigation_context *l,
     if (entry == NULL) return GZ_OK;
     json_t *shown = deadline_waiver_json(
         l->db, &(struct deadline_action_context){&loan, &call->who, NULL}, entry);
-    return json_append(list, shown);
+    TRY(json_append(list, shown));
+    return json_put(shown, "is_full_win",
+                    json_boolean(waives_appeal_against_full_win(l, &loan, entry)));
 }
 
 static enum gz_err get_deadline_waivers(void *ctx, struct page_call *call, json_t **answer)

@@ -51,6 +51,17 @@ static struct decided_suit_context decided_suit_context_of(const struct decided_
                                          c->loan.today};
 }
 
+static json_t *full_win_json(const struct judgment_debt_summary *debt)
+{
+    const struct operative_part *p =
+        debt->suit == NULL ? NULL : judgment_debt_summary_full_win(debt);
+    if (p == NULL) return NULL;
+    return JSON_OBJECT_OF(PUT("case_number", debt->suit->case_number),
+                          PUT("total", money_of_fen(awarded_sums_total(p->sums))),
+                          PUT_IF(p->days_to_pay >= 0, "days", json_integer(p->days_to_pay)),
+                          PUT("other", p->other));
+}
+
 static enum gz_err get_decided_suit(void *ctx, struct page_call *call, json_t **answer)
 {
     DEFER(decided_suit_request_fini) struct decided_suit_request c = {0};
@@ -63,6 +74,7 @@ static enum gz_err get_decided_suit(void *ctx, struct page_call *call, json_t **
                                         stages));
     *answer = JSON_OBJECT_OF(PUT("is_judged", c.is_judged),
                              PUT_IF(c.is_judged, "debt", judgment_debt_view_json(&c.debt)),
+                             PUT_IF_ANY("full_win", full_win_json(&c.debt)),
                              PUT("stages", json_incref(stages)));
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }

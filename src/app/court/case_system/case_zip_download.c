@@ -219,7 +219,10 @@ static enum gz_err list_case_system_documents(struct zip_builder *p, const struc
     int                                                        n = 0;
     TRY(case_file_documents_read(&c->court_case, &papers));
     POOL_EACH(paper, papers) {
-        if (paper->kind != CASE_DOCUMENT_FROM_CASE_SYSTEM || paper->is_struck) continue;
+        bool is_listed = false;
+        POOL_EACH(listed, c->items) is_listed |= strcmp(listed->row.origin, paper->unique_key) == 0;
+        if (paper->kind != CASE_DOCUMENT_FROM_CASE_SYSTEM || paper->is_struck || is_listed)
+            continue;
         struct case_file_item *item = pool_alloc(&p->pool, sizeof *item);
         if (item == NULL) return GZ_MEMORY;
         const enum gz_err e =

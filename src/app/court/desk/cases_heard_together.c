@@ -1,5 +1,6 @@
 #include "app/court/desk/cases_heard_together.h"
 
+#include "app/court/desk/mainland_domicile_check.h"
 #include "app/court/filing/confirmed_operative_part.h"
 #include "base/refusal.h"
 #include "host/json_type_conversions.h"
@@ -8,7 +9,8 @@
 
 const char *hearing_stage_name(enum hearing_stage stage)
 {
-    static const char *const names[] = {"scheduled", "heard", "judged", "done", "apart"};
+    static const char *const names[] = {"scheduled",  "heard", "judged",
+                                        "effect_due", "done",  "apart"};
     return names[stage];
 }
 
@@ -33,6 +35,14 @@ static bool is_judgment_still_to_serve(const struct decoded_suit *c)
     return false;
 }
 
+bool case_effect_awaits_confirmation(const struct decoded_suit *c)
+{
+    return c->case_status.finality.stage == FINALITY_COMPUTED &&
+           !case_decisions_ends_suit(c->status.progress.appeal_result) &&
+           first_party_with_unchecked_domicile(c) == 0 && c->waiting_appeals == 0 &&
+           date_to_days(c->case_status.finality.effective_on) <= date_to_days(c->today);
+}
+
 enum hearing_stage hearing_stage_of_case(const struct decoded_suit *c)
 {
     const struct court_case_progress *progress = &c->status.progress;
@@ -41,7 +51,8 @@ enum hearing_stage hearing_stage_of_case(const struct decoded_suit *c)
     if (docket_find_current_judgment(&progress->docket) != NULL)
         return case_operative_part_needs_confirming(c) || is_judgment_still_to_serve(c)
                    ? HEARING_STAGE_JUDGED
-                   : HEARING_STAGE_DONE;
+               : case_effect_awaits_confirmation(c) ? HEARING_STAGE_EFFECT_DUE
+                                                    : HEARING_STAGE_DONE;
     if (progress->state != COURT_ACCEPTED || progress->decision != NULL || hearing == NULL)
         return HEARING_STAGE_NONE;
     return days_since_1970_or_zero(hearing->occurs_on) > days_since_1970_or_zero(c->today)

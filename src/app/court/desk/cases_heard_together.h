@@ -1,4 +1,4 @@
-/* A set of similar cases that a judge handles together, from their hearing to the service of their
+/* A set of similar cases that a judge handles together, from their hearing to the effect of their
  * judgments. The set is not stored: each request names its cases, and their dockets show their
  * progress. */
 #pragma once
@@ -10,6 +10,8 @@ enum hearing_stage {
     HEARING_STAGE_HEARD,     /* the day of the hearing has come, and there is no judgment yet */
     /* Judgment is given, but its orders are unconfirmed or it is not served yet */
     HEARING_STAGE_JUDGED,
+    HEARING_STAGE_EFFECT_DUE, /* the judgment has taken effect, and the judge has yet to confirm it
+                               */
     HEARING_STAGE_DONE,
     HEARING_STAGE_NONE, /* no hearing is set, or the case has ended in another way */
 };
@@ -19,6 +21,8 @@ const char                *hearing_stage_name(enum hearing_stage stage);
 /* Returns the docket entry of the first-instance judgment if it is still the case's current
  * decision, else NULL. */
 const struct docket_entry *docket_find_current_judgment(const struct docket *d);
+/* Whether the calculated day of effect has come, and no open matter can still move it. */
+bool                       case_effect_awaits_confirmation(const struct decoded_suit *c);
 
 struct cases_heard_together {
     struct filing_row suits[SITTING_CASES_MAX];

@@ -10,8 +10,11 @@
 #include "document/printed_text.h"
 #include "host/json_type_conversions.h"
 #include "litigation/case/hearing_attendance.h"
+#include "litigation/case/trial_panel.h"
+#include "litigation/remand_for_retrial.h"
 
 #define HIGH_COURT "高级人民法院"
+#define GAP        "【请补充】"
 
 /* --- preparing texts for a draft -------------------------------------------------------------- */
 
@@ -73,10 +76,11 @@ struct bytes draft_party_label(struct memory_pool *pool, const struct case_with_
 
 struct drafted_agent {
     struct bytes name, employer, occupation;
+    bool         has_appeared;
 };
 struct drafted_party {
     struct bytes role, name, label, id_number, address;
-    bool         is_person, is_trader, is_joined, is_borrower, is_present;
+    bool is_person, is_trader, is_joined, is_borrower, is_present, is_in_person, is_appellant;
     struct bytes gender, ethnicity, representative, representative_title, operator_details;
     /* The party is not a legal person, so its head is not called 法定代表人 (legal
      * representative). */
@@ -84,16 +88,33 @@ struct drafted_party {
     struct date  birth_date;
     struct suit_struct_array agents;
 };
+struct drafted_remand {
+    struct bytes first_number, appeal_number;
+    struct date  decided_on, on, registered_on;
+    bool         is_of_ruling;
+};
 struct decision_facts {
     struct bytes             court, above, case_number, cause, judge, procedure, first_procedure;
     struct date              registered_on;
     bool                     is_ordinary, is_small;
-    struct suit_struct_array parties, dropped;
+    struct suit_struct_array parties, dropped, panel;
+    const struct drafted_remand *remand;
+    struct bytes                 clerk, signed_day;
+    bool                         sits_alone;
 };
 
+#define REMAND(...) DRAFT_FACT(drafted_remand, __VA_ARGS__)
+static const struct suit_field_schema remand_facts[] = {
+    REMAND(TEXT, first_number), REMAND(TEXT, appeal_number), REMAND(DATE, decided_on),
+    REMAND(DATE, on),           REMAND(DATE, registered_on), REMAND(TRUTH, is_of_ruling)};
+static const struct suit_object_schema remand_group = DRAFT_GROUP(drafted_remand, remand_facts);
+static const struct suit_field_schema  member_facts[] = {DRAFT_FACT(panel_member, TEXT, title),
+                                                         DRAFT_FACT(panel_member, TEXT, name)};
+static const struct suit_object_schema member_group = DRAFT_GROUP(panel_member, member_facts);
+
 #define AGENT(...) DRAFT_FACT(drafted_agent, __VA_ARGS__)
-static const struct suit_field_schema  agent_facts[] = {AGENT(TEXT, name), AGENT(TEXT, employer),
-                                                        AGENT(TEXT, occupation)};
+static const struct suit_field_schema agent_facts[] = {
+    AGENT(TEXT, name), AGENT(TEXT, employer), AGENT(TEXT, occupation), AGENT(TRUTH, has_appeared)};
 static const struct suit_object_schema agent_group = DRAFT_GROUP(drafted_agent, agent_facts);
 
 #define PARTY(...) DRAFT_FACT(drafted_party, __VA_ARGS__)
@@ -109,6 +130,8 @@ static const struct suit_field_schema drafted_party_facts[] = {
     PARTY(TRUTH, is_joined),
     PARTY(TRUTH, is_borrower),
     PARTY(TRUTH, is_present),
+    PARTY(TRUTH, is_in_person),
+    PARTY(TRUTH, is_appellant),
     PARTY(TRUTH, is_branch),
     PARTY(TEXT, gender),
     PARTY(TEXT, ethnicity),
@@ -133,6 +156,11 @@ static const struct suit_field_schema decision_fact_list[] = {
     DECISION(DATE, registered_on),
     DECISION(TRUTH, is_ordinary),
     DECISION(TRUTH, is_small),
+    DECISION(TRUTH, sits_alone),
+    DECISION(TEXT, clerk),
+    DECISION(TEXT, signed_day),
+    DECISION(GROUP, remand, .group = &remand_group),
+    DECISION(LIST, panel, .group = &member_group),
     DECISION(LIST, parties, .group = &drafted_party_group),
     DECISION(LIST, dropped, .group = &drafted_party_group),
 };
@@ -196,9 +224,9 @@ static void add_party_agents_to_draft(struct memory_pool                *pool,
         if (one->role != CASE_NO_PARTY ||
             p != filing_content_first_party(&c->decoded.filing, CASE_PLAINTIFF))
             continue;
-        const struct drafted_agent agent = {draft_sanitise_line(pool, one->name),
-                                            party_detail_text(pool, one, "employer"),
-                                            party_detail_text(pool, one, "occupation")};
+        const struct drafted_agent agent = {
+            draft_sanitise_line(pool, one->name), party_detail_text(pool, one, "employer"),
+            .occupation = party_detail_text(pool, one, "occupation")};
         DRAFT_APPEND(pool, *out, &agent);
     }
     for (size_t i = 0; d != NULL && i < d->agents_n; i++) {
@@ -209,6 +237,19 @@ static void add_party_agents_to_draft(struct memory_pool                *pool,
             date_to_days(one->until) >= date_to_days(c->decoded.today))
             DRAFT_APPEND(pool, *out, &agent);
     }
+}
+
+/* Whether the party appealed against the decision that the newest remand has set aside. */
+static bool is_appellant_before_remand(const struct docket *d, int position)
+{
+    const struct docket_entry *voided = remand_find_voided_decision(d);
+    const struct docket_entry *remand = remand_find_newest_in_docket(d).remand_entry;
+    bool                       is_appellant = false;
+    for (const struct docket_entry *e = voided; e != NULL && e < remand; e++)
+        if (e->party == position &&
+            docket_entry_has_code(e, DOCKET_BIT(APPEAL) | DOCKET_BIT(APPEAL_WITHDRAWN)))
+            is_appellant = e->code == DOCKET_APPEAL;
+    return is_appellant;
 }
 
 /* The draft prints the address from the complaint. The address for service that a defendant has
@@ -228,6 +269,7 @@ static struct drafted_party build_party_for_draft(struct memory_pool            
         .is_trader = bytes_starts(type, BYTES_LIT("个体工商户")),
         .is_joined = docket_find_last_entry(&c->decoded.status.progress.docket, DOCKET_BIT(JOINED),
                                             p->position) != NULL,
+        .is_appellant = is_appellant_before_remand(&c->decoded.status.progress.docket, p->position),
         .is_borrower = is_borrower(c, p),
         .is_present = draft_party_attendance(c, p->position) == RESULT_PRESENT,
         .gender = party_detail_text(pool, p, "gender"),
@@ -242,13 +284,44 @@ static struct drafted_party build_party_for_draft(struct memory_pool            
     return out;
 }
 
+/* Attendance is entered for a party, and not for each person who may speak for it. */
+static bool has_several_possible_attendees(const struct drafted_party *p)
+{
+    return p->is_present && p->agents.n + p->is_person > 1;
+}
+
+static void mark_attendees(const struct judgment_signing *signing, struct drafted_party *p)
+{
+    struct drafted_agent *agents = (void *)(uintptr_t)p->agents.first;
+    p->is_in_person = p->is_person && judgment_signing_names_attendee(signing, p->name);
+    for (size_t i = 0; i < p->agents.n; i++)
+        agents[i].has_appeared = !has_several_possible_attendees(p) ||
+                                 judgment_signing_names_attendee(signing, agents[i].name);
+}
+
+json_t *draft_possible_attendees(const struct case_with_defendants *c)
+{
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    json_t                             *names = json_array();
+    POOL_EACH(p, c->decoded.filing.parties) {
+        const struct drafted_party  party = build_party_for_draft(&pool, c, p);
+        const struct drafted_agent *agents = party.agents.first;
+        if (!has_several_possible_attendees(&party)) continue;
+        if (party.is_person) (void)json_array_append_new(names, json_of_bytes(party.name));
+        for (size_t i = 0; i < party.agents.n; i++)
+            (void)json_array_append_new(names, json_of_bytes(agents[i].name));
+    }
+    return names;
+}
+
 static void add_parties_to_draft(struct memory_pool *pool, const struct case_with_defendants *c,
-                                 struct decision_facts *f)
+                                 const struct judgment_signing *signing, struct decision_facts *f)
 {
     for (enum case_party_role role = CASE_PLAINTIFF; role <= CASE_THIRD_PARTY; role++) {
         POOL_EACH(p, c->decoded.filing.parties) {
             if (p->role != role) continue;
-            const struct drafted_party party = build_party_for_draft(pool, c, p);
+            struct drafted_party party = build_party_for_draft(pool, c, p);
+            mark_attendees(signing, &party);
             if (court_case_has_party(&c->decoded.status.progress, p->position))
                 DRAFT_APPEND(pool, f->parties, &party);
             else DRAFT_APPEND(pool, f->dropped, &party);
@@ -305,6 +378,48 @@ static void add_procedure_type_to_draft(const struct docket *docket, struct deci
     f->is_small = last == RESULT_SMALL;
 }
 
+bool draft_lacks_panel(const struct docket *docket)
+{
+    struct decision_facts f = {0};
+    add_procedure_type_to_draft(docket, &f);
+    return f.is_ordinary && trial_panel_of_case(docket).n == 0;
+}
+
+static const struct drafted_remand *describe_remand(struct memory_pool        *pool,
+                                                    const struct court_status *status)
+{
+    const struct docket       *d = &status->progress.docket;
+    const struct docket_entry *remand = remand_find_newest_in_docket(d).remand_entry;
+    const struct docket_entry *voided = remand_find_voided_decision(d);
+    struct drafted_remand     *out = remand == NULL ? NULL : pool_alloc(pool, sizeof *out);
+    if (out == NULL) return NULL;
+    const struct remand_case_numbers numbers = remand_case_numbers(d, status->case_number);
+    *out = (struct drafted_remand){
+        draft_sanitise_line(pool, numbers.first), draft_sanitise_line(pool, numbers.appeal),
+        .on = docket_entry_event_date(remand),
+        .is_of_ruling = docket_entry_has_code(voided, DOCKET_BIT(DISMISSED))};
+    if (voided != NULL) out->decided_on = docket_entry_event_date(voided);
+    DOCKET_EACH(e, d)
+        if (e->code == DOCKET_ACCEPTED && out->registered_on.year == 0 &&
+            docket_entry_precedes(remand, e))
+            out->registered_on = docket_entry_event_date(e);
+    return out;
+}
+
+/* A signature's date is written in numerals, as in 二〇二六年十二月十七日. */
+static enum gz_err add_day_in_numerals(struct date day, struct buf *out)
+{
+    static const char *const       digits[] = {"〇", "一", "二", "三", "四",
+                                               "五", "六", "七", "八", "九"};
+    const struct suit_field_schema numeral = {.type = FACT_NUMERAL};
+    for (int unit = 1000; unit > 0; unit /= 10) TRY(buf_add_str(out, digits[day.year / unit % 10]));
+    TRY(buf_add_str(out, "年"));
+    TRY(suit_field_append_display_text(&numeral, &(uint64_t){(uint64_t)day.month}, out));
+    TRY(buf_add_str(out, "月"));
+    TRY(suit_field_append_display_text(&numeral, &(uint64_t){(uint64_t)day.day}, out));
+    return buf_add_str(out, "日");
+}
+
 /* --- writing the text or the DOCX ------------------------------------------------------------- */
 
 struct draft_output {
@@ -329,12 +444,28 @@ static enum gz_err number_orders(struct bytes lines, struct buf *out)
     return buf_add_str(out, "。");
 }
 
+/* The form's first row is the mark 草稿. */
+static enum gz_err write_draft_or_final_docx(const struct decision_draft *draft, struct paper form,
+                                             struct buf *out)
+{
+    for (size_t i = 0; draft->is_final != NULL && i < form.rows_n; i++) {
+        const struct bytes text = form.rows[i].cells[1];
+        if (text.n > 0 && memmem(text.p, text.n, GAP, strlen(GAP)) != NULL)
+            *draft->is_final = false;
+    }
+    if (draft->is_final != NULL && *draft->is_final) {
+        form.rows++;
+        form.rows_n--;
+    }
+    return decision_write_docx(&form, draft->interest_table, out);
+}
+
 static enum gz_err write_filled_draft(void *ctx, const struct paper *form,
                                       const struct paper *complaint)
 {
     const struct draft_output *o = ctx;
     (void)complaint;
-    if (o->is_docx) return decision_write_docx(form, o->draft->interest_table, o->out);
+    if (o->is_docx) return write_draft_or_final_docx(o->draft, *form, o->out);
     for (size_t i = 0; i < form->rows_n; i++) {
         const struct bytes style = form->rows[i].cells[0], text = form->rows[i].cells[1];
         if (i > 0 && text.n > 0) TRY(buf_add_byte(o->out, '\n'));
@@ -348,15 +479,25 @@ static enum gz_err fill_draft(const struct case_with_defendants *c, struct draft
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
     const struct decision_draft        *draft = printing.draft;
+    DEFER(buf_fini) struct buf          day = {0};
+    const struct trial_panel panel = trial_panel_of_case(&c->decoded.status.progress.docket);
 
     struct decision_facts f = {
         .case_number = draft_sanitise_line(&pool, c->decoded.status.case_number),
         .cause = draft_sanitise_line(&pool, c->decoded.filing.cause),
         .judge = draft_sanitise_line(&pool, c->desk.user.person),
+        .remand = describe_remand(&pool, &c->decoded.status),
     };
+    if (draft->signing != NULL) {
+        TRY(add_day_in_numerals(draft->signing->on, &day));
+        f.signed_day = buf_bytes(&day);
+        f.clerk = draft_sanitise_line(&pool, draft->signing->clerk);
+        f.sits_alone = draft->signing->sits_alone;
+    }
     fill_court_names(&pool, c, &f);
     add_procedure_type_to_draft(&c->decoded.status.progress.docket, &f);
-    add_parties_to_draft(&pool, c, &f);
+    if (f.is_ordinary) f.panel = (struct suit_struct_array){panel.members, panel.n};
+    add_parties_to_draft(&pool, c, draft->signing, &f);
     TRY(pool_check_for_failed_allocation(&pool));
     return fill_other_form_from_filed_complaint(
         &(struct filed_complaint){c->decoded.filing.stored, c->court_name},

@@ -2,6 +2,7 @@
  * court, parties and agents, procedure and signatures. Their wording is in
  * data/forms/decision-texts.txt. */
 #pragma once
+#include "app/court/desk/judgment_signing.h"
 #include "app/court/party/case_with_defendants.h"
 #include "litigation/court_document_rows.h"
 #include "litigation/suit_field_schema.h"
@@ -12,7 +13,11 @@ struct decision_draft {
     const struct suit_object_schema *schema;
     /* The values specific to this template, laid out as `schema` describes. */
     const void                      *facts;
-    const struct paper *interest_table; /* an interest calculation table to append, or NULL */
+    const struct paper *interest_table;     /* an interest calculation table to append, or NULL */
+    const struct judgment_signing *signing; /* may be NULL */
+    /* If it points to true, the mark 草稿 is left out. A gap in the text sets it to false instead.
+     */
+    bool                          *is_final;
 };
 /* Fills in the template and appends the draft as DOCX. The template may also use the complaint's
  * fields (data/forms/filed.txt). GZ_MALFORMED: the template has an error, and the log says
@@ -51,6 +56,12 @@ struct bytes draft_concatenate_texts(struct memory_pool *pool, struct bytes firs
  * 被告李娜. */
 struct bytes draft_party_label(struct memory_pool *pool, const struct case_with_defendants *c,
                                int position);
+
+/* Returns a new array with the names of those who may have appeared for a party that was present,
+ * wherever there is more than one such person. */
+json_t *draft_possible_attendees(const struct case_with_defendants *c);
+/* Whether the procedure is ordinary and no panel is entered, so that the bench is unknown. */
+bool    draft_lacks_panel(const struct docket *docket);
 
 /* Returns the party's attendance at the last hearing. RESULT_ABSENT means that staff have not
  * entered it yet, not that the party was absent. */

@@ -11,6 +11,7 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/case/hearing_attendance.h"
+#include "litigation/case/trial_panel.h"
 #include "litigation/suit_field_schema.h"
 #include "litigation/remand_for_retrial.h"
 #include "app/court/desk/decision_papers.h"
@@ -20,7 +21,7 @@
 /* The forms for manual docket entries, in the order in which a case proceeds. The web page lists
  * them in this order. */
 static const struct docket_entry_form forms[] = {
-    {"assigned", "judge", "", "", NULL, 0},
+    {"assigned", "judge", "panel", "", NULL, 0},
     {"fee_paid", "", "", "", NULL, 0},
     {"accepted", "result", "case_number", "ordinary simple small", NULL, 0},
     {"served", "party", "way", "", NULL, FORM_DEFENDANT},
@@ -212,6 +213,14 @@ static enum gz_err check_plain_text(struct form_value *v)
     return refuse_field_unless_valid(v, v->text.n <= v->field->max);
 }
 
+static enum gz_err check_panel(struct form_value *v)
+{
+    const struct trial_panel panel = trial_panel_decode(v->text);
+    TRY(check_plain_text(v));
+    return refuse_field_unless_valid(
+        v, trial_panel_has_member(&panel, json_member_bytes(v->form->values, "judge")));
+}
+
 /* Parses a word as the number of an item of evidence if `key` is "items", and else as a row of the
  * complaint, such as "D5". Returns NULL if the word is invalid. */
 static json_t *parse_complaint_row_or_evidence_number(const char *key, struct bytes word)
@@ -279,6 +288,9 @@ static const struct docket_field_spec {
               .error_message = "内容过长或含有不可见字符"}},
     {"text", {"judge", "承办法官", TYPED_TEXT, .max = CASE_JUDGE_MAX, .check = check_plain_text,
               .error_message = "内容过长或含有不可见字符"}},
+    {"text", {"panel", "合议庭", TYPED_TEXT, .max = PANEL_TEXT_MAX, .check = check_panel,
+              .error_message = "须为包括承办法官在内的三、五或七人，"
+                               "如“审判长张三、审判员李四、人民陪审员王五”"}},
     {"text", {"court", "受移送法院", TYPED_TEXT, .max = CASE_COURT_MAX, .check = check_plain_text,
               .error_message = "内容过长或含有不可见字符"}},
     {"date", {"came_on", "传票送达日期", TYPED_DAY, .check = check_summons_not_before_filing}},

@@ -4,9 +4,11 @@
 #include "app/court/desk/decision_orders.h"
 #include "app/court/desk/defendant_liability.h"
 #include "app/court/desk/judgment_draft_pleadings.h"
+#include "base/chinese_date.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "litigation/json_value_parsers.h"
+#include "litigation/loan_event.h"
 #include "litigation/statutory_rates.h"
 
 /* --- the structs whose values fill the draft judgment's template ------------------------------ */
@@ -36,7 +38,7 @@ struct drafted_collateral {
 struct drafted_sums {
     struct money principal, interest, penalty, compound, costs, total, not_due, excess;
     struct date  until;
-    bool         is_over_limit, is_reduced;
+    bool         is_over_limit, is_reduced, has_penalty, has_compound;
 };
 struct drafted_repayment {
     struct date  on;
@@ -103,7 +105,8 @@ static const struct suit_field_schema sum_facts[] = {
     OWED(MONEY, principal),     OWED(MONEY, interest),   OWED(MONEY, penalty),
     OWED(MONEY, compound),      OWED(MONEY, costs),      OWED(MONEY, total),
     OWED(MONEY, not_due),       OWED(MONEY, excess),     OWED(DATE, until),
-    OWED(TRUTH, is_over_limit), OWED(TRUTH, is_reduced),
+    OWED(TRUTH, is_over_limit), OWED(TRUTH, is_reduced), OWED(TRUTH, has_penalty),
+    OWED(TRUTH, has_compound),
 };
 static const struct suit_object_schema sums_group = DRAFT_GROUP(drafted_sums, sum_facts);
 
@@ -240,8 +243,8 @@ static struct drafted_findings build_findings_for_draft(const struct proposed_ju
 }
 
 /* Adds the reasoning on one issue to the draft judgment. A finding needs written reasons if it
- * rejects part of the plaintiff's case or overrules a defendant's objection. A finding on costs is
- * always stated. */
+ * rejects part of the plaintiff's case, overrules a defendant's objection, or stands despite a
+ * doubt about its evidence. A finding on costs is always stated. */
 static void add_issue_reasoning_to_draft(const struct case_award_calculation *a,
                                          const struct disputed_issue         *issue,
                                          struct memory_pool *pool, struct suit_struct_array *out)
@@ -256,6 +259,7 @@ static void add_issue_reasoning_to_draft(const struct case_award_calculation *a,
         .text = draft_sanitise_sentences(pool, found.reason),
         .result = bytes_str(docket_outcome_label(found.result)),
         .needs_text = found.result != RESULT_PROVED ||
+                      case_award_issue_outcome(a, issue)->remark != NULL ||
                       dispute_combined_defendants_stance(a->dispute, issue) == DEFENCE_OBJECTS};
     if (found.result != RESULT_ABSENT && (reason.text.n > 0 || reason.needs_text ||
                                           issue_is_about_dispute_topic(issue, TOPIC_COSTS)))
@@ -345,9 +349,14 @@ static struct drafted_sums build_awarded_sums_for_draft(const struct proposed_ju
                      .excess = money_from_fen_amount(claim_payment_split_total(claim->excess)),
                      .until = date_of_days(j->operative_part.counted_until),
                      .is_reduced = recalculated_claim_is_reduced(claim),
+                     .has_penalty = sums.penalty > 0,
+                     .has_compound = sums.compound > 0,
     };
-    POOL_EACH(a, j->operative_part.continuing_interest)
+    POOL_EACH(a, j->operative_part.continuing_interest) {
         out.is_over_limit |= a->rate.fixed_rate > highest;
+        out.has_penalty |= a->base_kind == ACCRUES_ON_PRINCIPAL;
+        out.has_compound |= a->base_kind == ACCRUES_ON_INTEREST;
+    }
     return out;
 }
 
@@ -418,8 +427,35 @@ static enum gz_err require_judgment_draftable(const struct proposed_judgment *j,
     return GZ_CONFLICT;
 }
 
+/* Whether nothing is left to do or decide. A warning about the loan's records does not count. */
+static bool is_trial_over(const struct proposed_judgment *j)
+{
+    POOL_EACH(o, j->obstacles)
+        if (o->kind <= OBSTACLE_QUESTION) return false;
+    return true;
+}
+
+/* A judgment cannot be older than its hearing, or than the last repayment that it deducts. */
+static enum gz_err check_signing_day(const struct proposed_judgment *j, struct date heard_on,
+                                     struct date on, struct buf *why)
+{
+    if (days_since_1970_or_zero(on) < days_since_1970_or_zero(heard_on))
+        return refuse_all(why, GZ_CONFLICT, "判决日期早于开庭日", date_in_chinese(heard_on).text,
+                          "：请核对");
+    if (days_since_1970_or_zero(on) < j->operative_part.counted_until)
+        return refuse(why, GZ_CONFLICT, "判决日期早于判项的计息截止日：请核对");
+    return GZ_OK;
+}
+
 enum gz_err judgment_draft_write(const struct proposed_judgment *j, struct buf *out,
                                  struct buf *why)
+{
+    return judgment_draft_write_signed(j, NULL, out, &(bool){false}, why);
+}
+
+enum gz_err judgment_draft_write_signed(const struct proposed_judgment *j,
+                                        const struct judgment_signing *signing, struct buf *out,
+                                        bool *is_final, struct buf *why)
 {
     DEFER(award_calculation_sheet_fini) struct award_calculation_sheet sheet = {0};
     DEFER(pool_fini) struct memory_pool                                pool = {0};
@@ -427,10 +463,16 @@ enum gz_err judgment_draft_write(const struct proposed_judgment *j, struct buf *
     DEFER(wiped_buf_fini) struct buf   orders = {0};
     TRY(require_judgment_draftable(j, why));
     TRY(decision_orders_write(c, &j->operative_part, &orders));
-    const struct judgment_pleadings trial = judgment_pleadings_collect(&j->award, &pool);
-    const struct drafted_findings   found = build_findings_for_draft(j, &pool);
-    const struct drafted_sums       owed = build_awarded_sums_for_draft(j);
-    struct judgment_facts           f = {&trial, &found, &owed, .orders = buf_bytes(&orders)};
+    struct judgment_pleadings     trial = judgment_pleadings_collect(&j->award, &pool);
+    const struct drafted_findings found = build_findings_for_draft(j, &pool);
+    const struct drafted_sums     owed = build_awarded_sums_for_draft(j);
+    struct judgment_facts         f = {&trial, &found, &owed, .orders = buf_bytes(&orders)};
+    if (signing != NULL) TRY(check_signing_day(j, trial.hearing_on, signing->on, why));
+    *is_final = signing != NULL && is_trial_over(j);
+    /* A loan cannot fall due by a notice that arrives later. */
+    if (!found.is_moved && found.accelerated_on.year != 0 &&
+        days_since_1970_or_zero(trial.notified_on) > days_since_1970_or_zero(found.accelerated_on))
+        trial.notified_on = (struct date){0};
     add_issues_to_draft(j, &pool, &f);
     add_appeal_periods_to_draft(c, &pool, &f.appeals);
     TRY(pool_check_for_failed_allocation(&pool));
@@ -438,6 +480,6 @@ enum gz_err judgment_draft_write(const struct proposed_judgment *j, struct buf *
     return decision_draft_write_docx(
         c,
         &(struct decision_draft){"forms/judgment", &judgment_group, &f,
-                                 f.is_anybody_liable ? &sheet.paper : NULL},
+                                 f.is_anybody_liable ? &sheet.paper : NULL, signing, is_final},
         out);
 }

@@ -1,5 +1,6 @@
 /* The draft of a judgment (判决书草稿) as a Word document, worded by data/forms/judgment.txt. */
 #pragma once
+#include "app/court/desk/judgment_signing.h"
 #include "app/court/desk/proposed_judgment.h"
 
 /* Returns a sentence on why the user may not have a draft judgment at all, because the case is not
@@ -12,4 +13,9 @@ const char *judgment_draft_refusal_reason(const struct proposed_judgment *j);
  * in *why. */
 enum gz_err judgment_draft_write(const struct proposed_judgment *j, struct buf *out,
                                  struct buf *why);
+/* Does the same with date and clerk, unless `signing` is NULL. If the trial is over and no gap is
+ * left, the text is not marked 草稿, and *is_final is true. */
+enum gz_err judgment_draft_write_signed(const struct proposed_judgment *j,
+                                        const struct judgment_signing *signing, struct buf *out,
+                                        bool *is_final, struct buf *why);
 #define JUDGMENT_DRAFT_AUDITED "下载判决书草稿"

@@ -1,6 +1,6 @@
 #include "app/court/desk/judgment_draft_pleadings.h"
 
-#include "host/json_type_conversions.h"
+#include "app/court/pleaded_facts.h"
 #include "litigation/case/hearing_attendance.h"
 
 struct drafted_answer {
@@ -46,10 +46,13 @@ static const struct suit_field_schema pleading_facts[] = {
     PLEADED(LIST, answers, .group = &answer_group),
     PLEADED(LIST, exhibits, .group = &draft_list_item_group),
     PLEADED(NUMBER, verified_n),
-    PLEADED(LIST, late, .group = &draft_list_item_group),
     PLEADED(LIST, unverified, .group = &draft_list_item_group),
-    PLEADED(TEXT, records),
-    PLEADED(TEXT, uncovered),
+    PLEADED(DATE, records_until),
+    PLEADED(TRUTH, lacks_records),
+    PLEADED(TEXT, acceleration_clause),
+    PLEADED(TEXT, costs_clause),
+    PLEADED(DATE, notified_on),
+    PLEADED(TEXT, earlier_suit),
 };
 const struct suit_object_schema judgment_pleadings_group =
     DRAFT_GROUP(judgment_pleadings, pleading_facts);
@@ -179,39 +182,52 @@ static void add_evidence_check_results_to_draft(const struct dispute_evidence *e
                                                 struct judgment_pleadings     *out)
 {
     for (const struct dispute_exhibit *x = e->exhibits; x < e->exhibits + e->exhibits_n; x++) {
-        const struct draft_list_item item = {bytes_str(evidence_result_label(x->result)),
-                                             .number = (uint64_t)x->number};
+        const struct draft_list_item item = {.number = (uint64_t)x->number};
         if (x->submission != NULL) continue;
         out->verified_n += evidence_result_proves_unaltered(x->result);
         if (!evidence_result_proves_unaltered(x->result))
             append_draft_list_item(pool, &out->unverified, item);
-        else if (recording_delay_is_late(&x->recording_delay))
-            append_draft_list_item(pool, &out->late, item);
     }
 }
 
-static void add_completeness_of_loan_records_to_draft(const struct repayment_review *review,
-                                                      struct memory_pool            *pool,
-                                                      struct judgment_pleadings     *out)
+/* Takes a clause's number from the filing's element or the contract's verified record. If they
+ * contradict each other, the judge must look it up. */
+static struct bytes find_clause(const struct case_award_calculation *a, const char *element,
+                                const char *field, struct memory_pool *pool)
 {
-    DEFER(buf_fini) struct buf text = {0}, periods = {0};
-    if (review->completeness.verdict == CHAIN_NONE && !review->is_overdue) return;
-    pool->has_failed |=
-        loan_records_completeness_append_text(&review->completeness, &text) != GZ_OK ||
-        repayment_review_describe_record_gaps(review, &periods) != GZ_OK;
-    out->records = bytes_str(pool_copy_string(pool, buf_bytes(&text)));
-    out->uncovered = bytes_str(pool_copy_string(pool, buf_bytes(&periods)));
+    const struct bank_records_proved_by_evidence *p = &a->evidence.proved;
+    const struct filed_suit_defendant_view        suit =
+        case_data_for_defence_form(&a->dispute->court_case, 0);
+    const struct bytes contract = bytes_str(filed_suit_element(&suit, "contract_number"));
+    struct bytes       clause = bytes_str(filed_suit_element(&suit, element));
+    for (size_t i = 0; i < p->rows.records_n; i++) {
+        const struct voucher_record *r = &p->records[i];
+        const struct bytes           recorded = proved_record_field(p, r, field);
+        if (recorded.n == 0 || !proved_record_is_current_and_of_kind(p, r, "loan.contract") ||
+            !bytes_eq(proved_record_field(p, r, "contract_no"), contract))
+            continue;
+        if (clause.n > 0 && !bytes_eq(clause, recorded)) return (struct bytes){0};
+        clause = recorded;
+    }
+    return draft_sanitise_line(pool, pool_copy_string(pool, clause));
 }
 
 struct judgment_pleadings judgment_pleadings_collect(const struct case_award_calculation *a,
                                                      struct memory_pool                  *pool)
 {
-    const struct case_dispute *c = a->dispute;
-    const json_t              *elements = c->court_case.decoded.filing.elements;
-    struct judgment_pleadings  out = {
-         .is_amended = c->amended_ms > 0,
-         .claims = draft_sanitise_sentences(pool, json_member_str(elements, "claims_text")),
-         .story = draft_sanitise_sentences(pool, json_member_str(elements, "facts_text"))};
+    const struct case_dispute              *c = a->dispute;
+    const struct filed_suit_defendant_view  suit = case_data_for_defence_form(&c->court_case, 0);
+    const struct loan_records_completeness *records = &a->compared.repayment_review.completeness;
+
+    struct judgment_pleadings out = {
+        .lacks_records = a->compared.repayment_review.is_overdue,
+        .is_amended = c->amended_ms > 0,
+        .claims = draft_sanitise_sentences(pool, filed_suit_element(&suit, "claims_text")),
+        .story = draft_sanitise_sentences(pool, filed_suit_element(&suit, "facts_text")),
+        .acceleration_clause = find_clause(a, "acceleration_clause", "clause.acceleration", pool),
+        .costs_clause = find_clause(a, "costs_clause", "clause.costs", pool),
+        .notified_on = pleaded_facts_notice_day(c->court_case.decoded.filing.elements),
+        .earlier_suit = draft_sanitise_sentences(pool, c->court_case.decoded.filing.earlier_suit)};
     add_hearing_to_draft(&c->court_case, pool, &out);
     for (size_t i = 0; i < c->court_case.defendants_n; i++)
         if (dispute_defendant_is_still_party(c, &c->court_case.defendants[i]))
@@ -221,6 +237,6 @@ struct judgment_pleadings judgment_pleadings_collect(const struct case_award_cal
             pool, &out.exhibits,
             (struct draft_list_item){.what = draft_sanitise_line(pool, item->name)});
     add_evidence_check_results_to_draft(&a->evidence, pool, &out);
-    add_completeness_of_loan_records_to_draft(&a->compared.repayment_review, pool, &out);
+    if (loan_records_are_proved_complete(records)) out.records_until = records->as_of;
     return out;
 }

@@ -25,13 +25,15 @@ struct judgment_pleadings {
     struct bytes             claims, story;
     struct suit_struct_array answers;
     uint64_t                 verified_n;
-    /* Three lists for the judgment: the plaintiff's exhibits, those recorded on the chain late, and
-     * those that could not be verified. */
-    struct suit_struct_array exhibits, late, unverified;
-    /* Two sentences for the judgment: whether the bank's loan records are complete, and which
-     * periods they do not cover. Both are empty unless the plaintiff has submitted the loan's full
-     * history. */
-    struct bytes             records, uncovered;
+    /* The plaintiff's exhibits, and those of them that could not be verified. */
+    struct suit_struct_array exhibits, unverified;
+    /* The day up to which the loan's records are proved complete; year 0: they are not. */
+    struct date              records_until;
+    bool lacks_records; /* The plaintiff has not delivered them, or not kept them current. */
+    /* The numbers of two clauses of the contract. Each is empty if it is unknown or in doubt. */
+    struct bytes acceleration_clause, costs_clause;
+    struct date  notified_on;  /* when the notice of acceleration is said to have arrived */
+    struct bytes earlier_suit; /* what the plaintiff says of an earlier suit on this loan */
 };
 extern const struct suit_object_schema judgment_pleadings_group;
 

@@ -48,6 +48,17 @@ static void add_undecided_defendant_requests(struct judgment_obstacle_input_buil
                                   party_request_kind_label(p->content.request_kind));
 }
 
+static bool has_unforwarded_defence(const struct case_defendant *d)
+{
+    for (size_t i = 0; i < d->papers_n; i++) {
+        const struct defendant_document *p = &d->papers[i].machine_state;
+        if (!p->is_sent && (p->kind == PARTY_PAPER_ANSWER || p->kind == PARTY_PAPER_EVIDENCE ||
+                            p->kind == PARTY_PAPER_DISPUTE))
+            return true;
+    }
+    return false;
+}
+
 enum gz_err judgment_obstacles_find(const struct case_with_defendants     *c,
                                     struct inputs_missing_for_award_amount gaps,
                                     struct judgment_obstacles             *out)
@@ -64,6 +75,7 @@ enum gz_err judgment_obstacles_find(const struct case_with_defendants     *c,
     TRY(filing_row_list_follow_ups(c->desk.db, c->suit.id, add_undecided_plaintiff_request, &g));
     for (const struct case_defendant *d = c->defendants; d < c->defendants + c->defendants_n; d++) {
         parties[d->position - 1].has_answered = defendant_newest_answer(d) != NULL;
+        parties[d->position - 1].has_unforwarded_paper = has_unforwarded_defence(d);
         add_undecided_defendant_requests(&g, c, d);
     }
     TRY(pool_check_for_failed_allocation(&g.pool));

@@ -13,6 +13,7 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/json_value_parsers.h"
+#include "litigation/remand_for_retrial.h"
 #include "litigation/suit_field_schema.h"
 #include "store/court/status_webhook_queue.h"
 #include "store/court/judge_draft_findings.h"
@@ -51,15 +52,31 @@ static json_t *encode_judgment_choices(struct judge_payment_and_fee_choices c)
         PUT("fee", (int64_t)c.court_fee), PUT("is_direct", c.is_fee_paid_to_plaintiff));
 }
 
-/* Decrypts a judge's stored findings. Empty input gives an empty set of findings. */
+/* Identifies a retrial by the docket position of the decision that it replaces; 0: a first trial.
+ */
+static size_t current_retrial(const struct case_dispute *c)
+{
+    const struct docket_entry *voided =
+        remand_find_voided_decision(&c->court_case.decoded.status.progress.docket);
+    return voided == NULL ? 0 : voided->index;
+}
+
+/* Decrypts a judge's stored findings. Empty input gives an empty set, and so do findings from
+ * before a remand. */
 static enum gz_err decrypt_findings(const struct case_dispute *c, struct bytes encrypted,
                                     struct findings *out)
 {
     DEFER(json_unref) json_t *stored = NULL;
     if (encrypted.n > 0)
         TRY(case_decrypt_party_json(&c->court_case, SEAL_USE, 0, encrypted, &stored));
-    out->by_issue = stored == NULL ? json_object() : json_incref(json_object_get(stored, "issues"));
     out->entered_with = (size_t)json_member_int(stored, "entered_with");
+    const size_t retrial = current_retrial(c);
+    if ((size_t)json_member_int(stored, "retrial") < retrial && out->entered_with <= retrial) {
+        json_unref(&stored);
+        stored = NULL;
+        out->entered_with = 0;
+    }
+    out->by_issue = stored == NULL ? json_object() : json_incref(json_object_get(stored, "issues"));
     out->choices = decode_judgment_choices(json_object_get(stored, "choices"));
     out->by_repayment = json_incref(json_object_get(stored, "repayments"));
     out->answers = json_incref(json_object_get(stored, "answers"));
@@ -137,9 +154,9 @@ struct finding_form_input {
 
 static enum loan_acceleration_ruling decode_acceleration_ruling(const json_t *stored)
 {
-    if (json_member_is(stored, "acceleration", "rejected")) return ACCELERATION_REJECTED;
-    return json_member_is(stored, "acceleration", "moved") ? ACCELERATION_MOVED
-                                                           : ACCELERATION_AS_CLAIMED;
+    const char *ruling = json_member_str(stored, "acceleration");
+    if (strcmp(ruling, "rejected") == 0) return ACCELERATION_REJECTED;
+    return strcmp(ruling, "moved") == 0 ? ACCELERATION_MOVED : ACCELERATION_AS_CLAIMED;
 }
 
 static struct finding_form_input decode_finding(const json_t *stored)
@@ -184,7 +201,7 @@ static enum gz_err store_findings(const struct case_dispute *c, const struct fin
     const struct court_staff_context *d = &c->court_case.desk;
     stored = JSON_OBJECT_OF(
         PUT("issues", json_incref(f->by_issue)), PUT("entered_with", f->entered_with),
-        PUT_IF_ANY("repayments", json_incref(f->by_repayment)),
+        PUT("retrial", current_retrial(c)), PUT_IF_ANY("repayments", json_incref(f->by_repayment)),
         PUT_IF_ANY("answers", json_incref(f->answers)),
         PUT_IF(f->choices.are_chosen, "choices", encode_judgment_choices(f->choices)));
     if (stored == NULL) return GZ_MEMORY;
@@ -614,12 +631,11 @@ enum gz_err findings_handle_judges_request(const struct court_staff_context *d, 
 {
     DEFER(dispute_fini) struct case_dispute c = {0};
     DEFER(findings_fini) struct findings    f = {0};
-    const bool                              enters = json_member_is(request, "act", "enter");
-    if (spaced_list_contains_word(BYTES_LIT("adopt decline reopen"),
-                                  json_member_bytes(request, "act")))
+    const struct bytes                      act = json_member_bytes(request, "act");
+    const bool                              enters = bytes_eq(act, BYTES_LIT("enter"));
+    if (spaced_list_contains_word(BYTES_LIT("adopt decline reopen"), act))
         return store_judges_rulings_on_repayments(d, suit_id, request, why);
-    if (!enters && !json_member_is(request, "act", "save") &&
-        !json_member_is(request, "act", "clear"))
+    if (!spaced_list_contains_word(BYTES_LIT("enter save clear"), act))
         return refuse(why, GZ_MALFORMED, "不支持该操作");
     DB_BEGIN(d->db);
     TRY(dispute_load(&c, d, suit_id));

@@ -336,6 +336,7 @@ static enum gz_err find_duplicate_of_manual_entry(const struct manual_entry_cont
     DEFER(case_with_defendants_fini) struct case_with_defendants c = {0};
     const bool may_repeat = manual_entry_has_code(e, "notice") ||
                             manual_entry_has_code(e, "finding") ||
+                            (manual_entry_has_code(e, "fee_paid") && e->progress->is_fee_unpaid) ||
                             manual_entry_has_code(e, "heard") || is_jurisdiction_ruling(e);
     *out = may_repeat ? NULL : docket_find_duplicate_entry(&e->progress->docket, &e->entry);
     if (*out == NULL || (*out)->code != DOCKET_DOMICILE) return GZ_OK;

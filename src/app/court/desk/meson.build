@@ -13,6 +13,7 @@ app_sources += files(
   'judgment_orders.c',
   'judgment_obstacles.c',
   'judgment_questions.c',
+  'judgment_signing.c',
   'defendant_liability.c',
   'operative_part_confirmation.c',
   'case_disputed_issues.c',

@@ -181,9 +181,12 @@ static void decide_day_base(struct proposed_judgment *j)
 }
 
 /* Until the judge answers, the statutory order applies, which grants less. LAW 民法典#392 */
-static void decide_order_of_recourse(struct proposed_judgment *j)
+static void decide_order_of_recourse(struct proposed_judgment *j, const char *borrower)
 {
     bool has_own_collateral = false, has_guarantor = false;
+    POOL_EACH(item, j->collateral)
+        has_own_collateral |= item->provider_position == 0 && item->verdict == SECURITY_GRANTED &&
+                              strcmp(item->filed.provider, borrower) == 0;
     POOL_EACH(p, j->operative_part.liable) {
         const struct ordered_capacity capacity =
             ancillary_orders_capacity(&j->award.dispute->court_case, p);
@@ -251,13 +254,10 @@ static enum gz_err decide_other_orders(struct proposed_judgment *j)
 
 static bool was_served_by_publication(const struct docket *docket)
 {
-    DOCKET_EACH(e, docket) {
-        const bool is_in_text = e->code == DOCKET_SERVED && e->service_method[0] == 0;
+    DOCKET_EACH(e, docket)
         if (docket_entry_has_code(e, DOCKET_BIT(SERVED) | DOCKET_BIT(HEARD)) &&
-            service_method_from_text(is_in_text ? e->text : e->service_method) ==
-                SERVICE_PUBLICATION)
+            service_method_of_entry(e) == SERVICE_PUBLICATION)
             return true;
-    }
     return false;
 }
 
@@ -310,7 +310,7 @@ static enum gz_err derive_operative_part(struct proposed_judgment *j)
     decide_day_base(j);
     for (size_t i = 0; award->total > 0 && filed_suit_collateral_item_at(&suit, i, &filed); i++)
         decide_priority_and_add_collateral(j, i, filed);
-    decide_order_of_recourse(j);
+    decide_order_of_recourse(j, filed_suit_element(&suit, "borrower"));
     decide_termination(j, &suit);
     TRY(decide_other_orders(j));
     decide_further_fees(j, &suit);
@@ -365,11 +365,12 @@ enum gz_err proposed_judgment_parse_choices(const struct proposed_judgment *j, c
     TRY(form_read(&form, fields, why));
     if (direct != NULL && !json_is_boolean(direct))
         return refuse(why, GZ_MALFORMED, "“直接向原告支付”（direct）须为 true 或 false");
-    const bool has_share = json_object_get(form.values, "fee") != NULL;
+    struct money share = {0};
+    const bool   has_share = money_decode(json_member_bytes(form.values, "fee"), &share) == GZ_OK;
     *out = (struct judge_payment_and_fee_choices){
         .are_chosen = true,
         .days_to_pay = (int)strtol(json_member_str(form.values, "days"), NULL, 10),
-        .defendants_fee_share = money_fen(json_member_money(form.values, "fee")),
+        .defendants_fee_share = money_fen(share),
         .court_fee = has_share ? j->award.award.fee : 0,
         .is_fee_paid_to_plaintiff = json_is_true(direct)};
     return GZ_OK;

@@ -299,6 +299,18 @@ bool suit_belongs_in_active_case_list(const struct filing_list_row *r)
            r->state == COURT_ACCEPTED || r->state == COURT_CONCLUDED;
 }
 
+/* Puts its length before each run of digits, so that 民初9号 sorts before 民初10号. */
+static enum gz_err add_sortable_case_number(const char *number, struct buf *out)
+{
+    while (*number != 0) {
+        const int digits = (int)strspn(number, "0123456789");
+        const int n = digits + (int)strcspn(number + digits, "0123456789");
+        TRY(buf_addf(out, "%02d%.*s", digits, n, number));
+        number += n;
+    }
+    return GZ_OK;
+}
+
 /* Writes the members of struct cached_case_task in order, each terminated by a NUL. */
 enum gz_err case_task_serialise_for_cache(json_t *case_summary, json_t *task, struct buf *out)
 {
@@ -313,8 +325,9 @@ enum gz_err case_task_serialise_for_cache(json_t *case_summary, json_t *task, st
         TRY(buf_add_str(out, members[i]));
         TRY(buf_add_byte(out, 0));
     }
-    TRY(buf_add_all(out, on[0] == 0 ? "~" : on, " ", json_member_str(row, "at"), " ",
-                    json_member_str(row, "case_number"), " ", json_member_str(row, "reference")));
+    TRY(buf_add_all(out, on[0] == 0 ? "~" : on, " ", json_member_str(row, "at"), " "));
+    TRY(add_sortable_case_number(json_member_str(row, "case_number"), out));
+    TRY(buf_add_all(out, " ", json_member_str(row, "reference")));
     TRY(buf_add_byte(out, 0));
     TRY(json_add_text(row, out));
     return buf_add_byte(out, 0);
@@ -337,8 +350,8 @@ static enum gz_err write_task_row_for_joint_hearing(const struct decoded_suit *c
 {
     const struct docket     *docket = &c->status.progress.docket;
     const enum hearing_stage stage = hearing_stage_of_case(c);
-    if (stage > HEARING_STAGE_JUDGED) return GZ_OK;
-    const struct date on = stage == HEARING_STAGE_JUDGED
+    if (stage >= HEARING_STAGE_DONE) return GZ_OK;
+    const struct date on = stage >= HEARING_STAGE_JUDGED
                                ? docket_entry_event_date(docket_find_current_judgment(docket))
                                : docket_find_last_dated_hearing(docket)->occurs_on;
     DEFER(json_unref)

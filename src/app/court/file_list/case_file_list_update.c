@@ -111,6 +111,34 @@ static struct case_file_item *find_file_list_item_of_document(
     return NULL;
 }
 
+/* A bank files a defendant's identity paper both as a document and as evidence. Given either, this
+ * returns the evidence, and otherwise NULL. */
+static const struct filed_evidence_item *find_identity_evidence(
+    const struct case_file_documents *papers, const struct case_file_document *p)
+{
+    const struct filed_evidence_item *evidence = p->evidence;
+    bool                              is_identity = false;
+    if (p->evidence == NULL && strcmp(p->document_type, "identity") != 0) return NULL;
+    POOL_EACH(same, *papers) {
+        if (same->kind != CASE_DOCUMENT_STORED || same->filing_id != p->filing_id ||
+            strcmp(same->sm3, p->sm3) != 0)
+            continue;
+        is_identity |= strcmp(same->document_type, "identity") == 0;
+        if (evidence == NULL) evidence = same->evidence;
+    }
+    return is_identity ? evidence : NULL;
+}
+
+/* An identity paper is named with its holder, as in 居民身份证（张三）. */
+static enum gz_err write_item_title(const struct filed_evidence_item *identity, const char *title,
+                                    struct buf *out)
+{
+    const char *end = identity == NULL ? NULL : strstr(identity->proves, "的主体身份");
+    if (end == NULL) return buf_add_str(out, title);
+    return buf_addf(out, "%s（%.*s）", identity->name, (int)(end - identity->proves),
+                    identity->proves);
+}
+
 /* Prepares the document's item for the file list. Skips a missing file: after a restore, a docket
  * may name a file that the filer has not uploaded again. */
 static enum gz_err prepare_file_list_item(struct file_list_update_context *u,
@@ -120,6 +148,11 @@ static enum gz_err prepare_file_list_item(struct file_list_update_context *u,
     const struct court                *court = c->desk.court;
     struct new_file_list_item          one = {0};
     struct case_file_item_row         *r = &one.item.row;
+    DEFER(wiped_buf_fini) struct buf   title = {0};
+    const struct filed_evidence_item  *identity = find_identity_evidence(&u->papers, p);
+    /* A case system's interface wants the paper in both slots, but a clerk imports it once. */
+    if (identity != NULL && p->evidence == NULL && !court->sends_files) return GZ_OK;
+    TRY(write_item_title(identity, p->title, &title));
     *r = (struct case_file_item_row){
         .filed_id = c->suit.id,
         .number = (int)(u->items.n + u->n) + 1,
@@ -134,7 +167,7 @@ static enum gz_err prepare_file_list_item(struct file_list_update_context *u,
     const char *type = p->kind == CASE_DOCUMENT_CERTIFICATES ? "" : "application/pdf";
     memcpy(r->origin, p->unique_key, sizeof r->origin);
     (void)snprintf(r->slot, sizeof r->slot, "%s", p->document_type);
-    safe_numbered_file_name(r->number, bytes_str(p->title), is_stored ? r->file.media_type : type,
+    safe_numbered_file_name(r->number, buf_bytes(&title), is_stored ? r->file.media_type : type,
                             one.item.name);
     POOL_APPEND(&u->pool, *u, &one);
     TRY(pool_check_for_failed_allocation(&u->pool));

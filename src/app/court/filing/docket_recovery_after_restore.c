@@ -120,7 +120,7 @@ static bool is_valid_docket_field(const char *name, const json_t *value)
                    {"way", is_short_json_string, false},
                    {"court", is_court_code_within_max_length, false},
                    {"paper_of", is_docket_entry_reference, false}};
-    if (strcmp(name, "text") == 0 || strcmp(name, "reason") == 0)
+    if (strcmp(name, "text") == 0 || strcmp(name, "reason") == 0 || strcmp(name, "panel") == 0)
         return is_json_string_within_length(value, TEXT_MAX);
     for (size_t i = 0; i < COUNT_OF(members); i++)
         if (strcmp(members[i].name, name) == 0)
@@ -179,8 +179,8 @@ static bool docket_entries_have_same_time(const json_t *a, const json_t *b)
  * entry and enter it again with one field corrected; the two then count as different entries. */
 static bool docket_entries_differ_in_detail(const json_t *a, const json_t *b)
 {
-    static const char *const members[] = {"result", "until",   "days", "room",
-                                          "judge",  "came_on", "way",  "court"};
+    static const char *const members[] = {"result",  "until", "days",  "room", "judge",
+                                          "came_on", "way",   "court", "panel"};
     for (size_t i = 0; i < COUNT_OF(members); i++) {
         const json_t *x = json_object_get(a, members[i]), *y = json_object_get(b, members[i]);
         if (x != NULL && y != NULL && !json_equal(x, y)) return true;

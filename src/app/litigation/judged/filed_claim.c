@@ -206,6 +206,7 @@ enum gz_err filed_claim_read(const struct litigation_context *l, struct loaded_s
         suit_last_event_of_kinds(history, s->row->reference, ON(DECIDED));
     *out = (struct filed_claim){
         .sums.fee = money_fen(loan_history_suit_by_reference(history, s->row->reference)->fee.sum),
+        .has_own_claims = json_array_size(json_object_get(suit, "own_claims")) > 0,
         .days_to_pay = decided != NULL && decided->has_number ? decided->number : -1};
     read_sued_parties(history, s->row->reference, suit, pool, out);
     read_claimed_sums(suit, out);

@@ -28,6 +28,8 @@ struct filed_claim {
     struct collateral_names collateral;
     /* An amendment was filed as a PDF only, so its amounts are unknown. */
     bool                    has_unread_amendment;
+    /* Staff added a claim in their own words, which no operative part can be compared with. */
+    bool                    has_own_claims;
     struct {
         struct sued_party *all; /* the parties who are still sued */
         size_t             n;

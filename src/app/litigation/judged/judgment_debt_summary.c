@@ -121,18 +121,35 @@ static bool lacks_claimed_priority(const struct filed_claim *claim, const struct
 /* Returns whether the court awarded less than the bank claimed. Past interest is compared only as
  * part of the total, because courts often award ordinary, penalty and compound interest in one
  * sum. */
-static bool awards_less_than_claimed(const struct judgment_debt_summary *d)
+static bool awards_less_than_claimed(const struct judgment_debt_summary *d,
+                                     const struct operative_part        *p)
 {
-    const struct operative_part *p = d->operative_part,
-                                *sent = court_operative_part_if_ready(d->suit);
+    const struct operative_part *sent = court_operative_part_if_ready(d->suit);
     if ((sent != NULL && sent->dismisses_rest) || p->is_collateral_first || p->own_fee > 0 ||
         lacks_claimed_priority(&d->claim, p))
         return true;
     if (lacks_a_defendant(&d->claim, p) || lacks_interest_up_to_cutoff(&d->claim, p)) return true;
-    POOL_EACH(one, d->liable)
-        if (one->is_less_than_claimed) return true;
-    return claimed_minus_awarded_fen(d) > 0 || p->sums.principal < d->claim.sums.principal ||
-           p->sums.costs < d->claim.sums.costs || court_awarded_less_future_interest(&d->claim, p);
+    POOL_EACH(one, p->liable)
+        if (court_reduced_party_liability(&d->claim, one)) return true;
+    return awarded_sums_total(p->sums) < d->claim.total ||
+           p->sums.principal < d->claim.sums.principal || p->sums.costs < d->claim.sums.costs ||
+           court_awarded_less_future_interest(&d->claim, p);
+}
+
+const struct operative_part *judgment_debt_summary_full_win(const struct judgment_debt_summary *d)
+{
+    const struct operative_part *p = court_operative_part_if_ready(d->suit);
+    if (p == NULL || p->document_kind != DECIDED_BY_JUDGMENT || d->is_decided_on_appeal)
+        return NULL;
+    if (!p->is_compared || !p->is_text_compared || p->further_orders[0] != 0 ||
+        d->suit->course.corrected_on.year != 0 ||
+        court_operative_part_has_unseen_warning(d->suit, NULL))
+        return NULL;
+    if (d->operative_part != NULL && (d->suit->part_due_on.year != 0 || d->is_less_than_claimed ||
+                                      d->suit->court_part->differences[0] != 0))
+        return NULL;
+    if (d->claim.has_unread_amendment || d->claim.has_own_claims) return NULL;
+    return awards_less_than_claimed(d, p) ? NULL : p;
 }
 
 static enum gz_err set_debt_from_operative_part(const struct loan_history    *history,
@@ -155,7 +172,7 @@ static enum gz_err set_debt_from_operative_part(const struct loan_history    *hi
         .overdue = s->overdue,
         .overpaid = s->overpaid};
     TRY(add_liable_parties(history, d));
-    d->is_less_than_claimed = awards_less_than_claimed(d);
+    d->is_less_than_claimed = awards_less_than_claimed(d, part);
     return enforcement_requests_write_sentences(d);
 }
 

@@ -79,14 +79,18 @@ void judgment_debt_summary_fini(struct judgment_debt_summary *d);
 enum gz_err judgment_debt_summary_read(const struct litigation_context *l, struct loaded_suit *s,
                                        const struct loan_history *history, struct date day,
                                        struct judgment_debt_summary *out);
+/* Returns the court's operative part of a first judgment that grants the whole claim and whose text
+ * the court found equal to the paper's. NULL: there is none, or staff have entered something else.
+ */
+const struct operative_part *judgment_debt_summary_full_win(const struct judgment_debt_summary *d);
 /* Returns whether the court held the party liable for less than the bank claimed. */
-bool        court_reduced_party_liability(const struct filed_claim  *claim,
-                                          const struct liable_party *awarded);
+bool                         court_reduced_party_liability(const struct filed_claim  *claim,
+                                                           const struct liable_party *awarded);
 /* Returns whether the court awarded less future interest than the bank claimed. */
-bool        court_awarded_less_future_interest(const struct filed_claim    *claim,
-                                               const struct operative_part *p);
+bool                         court_awarded_less_future_interest(const struct filed_claim    *claim,
+                                                                const struct operative_part *p);
 /* Returns how many fen less the operative part awards than the bank claimed. */
-static inline int64_t claimed_minus_awarded_fen(const struct judgment_debt_summary *d)
+static inline int64_t        claimed_minus_awarded_fen(const struct judgment_debt_summary *d)
 {
     return d->claim.total - awarded_sums_total(d->operative_part->sums);
 }

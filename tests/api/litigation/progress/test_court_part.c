@@ -307,6 +307,29 @@ static void what_the_court_refuses_is_not_green_and_not_enforced(void **state)
     assert_int_equal(wrong, 0);
 }
 
+static void only_a_compared_judgment_for_the_whole_claim_is_a_full_win(void **state)
+{
+#define EQUAL ",'text_compared':true"
+    static const char *const parts[] = {
+        JOINT PRIORITIES(true) "}",
+        JOINT PRIORITIES(false) EQUAL "}",
+        JOINT PRIORITIES(true) EQUAL ",'compared':false}",
+        JOINT PRIORITIES(true) EQUAL ",'compound':'0.00'}",
+        SECURED("'part':'general'") PRIORITIES(true) EQUAL "}",
+        JOINT PRIORITIES(true) EQUAL "}",
+    };
+
+    DEFER(judged_desk_fini) struct judged_desk d = open_secured(state);
+    for (size_t i = 0; i < COUNT_OF(parts); i++) {
+        confirm(&d, 10 + (int)i, parts[i]);
+        read_debt(&d);
+        assert_int_equal(judgment_debt_summary_full_win(&d.debt) != NULL, i == COUNT_OF(parts) - 1);
+    }
+    take_step(&d, enter_judgment, "{'fee':'1'}");
+    read_debt(&d);
+    assert_null(judgment_debt_summary_full_win(&d.debt));
+}
+
 static void the_officer_enters_a_refused_priority_by_hand(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_secured(state);
@@ -373,6 +396,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_struck_settlement_gives_no_terms_to_a_later_judgment),
         INSTALLED_TEST(the_form_halves_the_fee_as_the_court_does),
         INSTALLED_TEST(what_the_court_refuses_is_not_green_and_not_enforced),
+        INSTALLED_TEST(only_a_compared_judgment_for_the_whole_claim_is_a_full_win),
         INSTALLED_TEST(the_officer_enters_a_refused_priority_by_hand),
         INSTALLED_TEST(further_orders_stay_with_the_entry_and_nothing_is_green),
         INSTALLED_TEST(the_page_says_what_the_court_has_compared),

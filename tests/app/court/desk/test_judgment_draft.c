@@ -53,6 +53,7 @@ static const char usual_elements[] =
     "'interest_paid':'9533.75','overdue_from':'2026-06-21','principal':'300000.00',"
     "'interest':'8778.04','interest_until':'2026-09-30','interest_until_paid':'是',"
     "'court_fee_claimed':'是','other_claims':'无','day_base':'360',"
+    "'penalty_clause':'第四条','compound_clause':'第五条',"
     "'facts_text':'原告依约发放借款300,000.00元。\\n借款人自2026年6月21日起未按约还款。'}";
 #define SURETIES                                                                                   \
     PERSON("李芳", "379999198005060021") PERSON("赵敏", "379999198005060048")                      \
@@ -84,6 +85,7 @@ struct trial {
     struct claim_payment_split           claimed; /* {0}: all that the question gives */
     struct judge_payment_and_fee_choices choices;
     const char                          *answers; /* to the questions of the draft's page */
+    const char                          *signing;
 };
 
 enum { DEFENDANTS_MAX = 4 };
@@ -286,7 +288,12 @@ static void draft(struct trial t, struct drafted *d)
     list_issues(&t, d);
     decide(&t, d);
     if (t.answers != NULL) assert_ok(answer_questions(t.answers, &d->judgment));
-    assert_ok(judgment_draft_write(&d->judgment, &file, &why));
+    DEFER(judgment_signing_fini) struct judgment_signing signing = {0};
+    DEFER(json_unref)
+    json_t *body = read_joined("{'on':'2026-12-20','clerk':'安然'", t.signing, "}");
+    assert_ok(judgment_signing_read(body, (struct date){2026, 12, 31}, &signing, &why));
+    assert_ok(judgment_draft_write_signed(&d->judgment, t.signing == NULL ? NULL : &signing, &file,
+                                          &(bool){false}, &why));
     keep_file(t.name, buf_bytes(&file));
     read_docx(buf_bytes(&file), &d->text);
     if (compare(d) != ORDERS_EQUAL) fail_msg("the comparison fails on %s", d->text.p);
@@ -368,8 +375,10 @@ static void sureties_answer_as_found(void **state)
         .more_parties = SURETIES,
         .elements = SECURITY,
         .steps = PROCEDURE("simple") STEP("11-02", "accepted", ",'result':'ordinary'")
-            STEP("11-03", "domicile", ",'party':5,'result':'abroad'") HEARING HEARD(3, "'present'")
-                ABSENT(4) HEARD(5, "'absent','came_on':'2026-12-01','way':'publication'") ABSENT(6),
+            STEP("11-02", "assigned", ",'panel':'审判长钟衡、审判员吴平、人民陪审员郑直'")
+                STEP("11-03", "domicile", ",'party':5,'result':'abroad'")
+                    HEARING HEARD(3, "'present'") ABSENT(4)
+                        HEARD(5, "'absent','came_on':'2026-12-01','way':'publication'") ABSENT(6),
         .findings = SECURED "," REPAID("2026-08-10", "50000.00"),
         .answer = "{'rows':{'D1':{'agrees':true},'D8':{'agrees':false,'text':'另还过{一笔}<款>',"
                   "'paid':[{'on':'2026-08-10','amount':'50000.00'}]}}}"};
@@ -603,6 +612,84 @@ static void the_answers_fill_the_operative_part(void **state)
     assert_int_equal(p->priorities.n, 0);
 }
 
+static void the_facts_carry_each_order(void **state)
+{
+#define CALLED "'early_maturity':'是','acceleration_notice_date':'2026-09-01'"
+#define COSTS  "'costs':'8000.00','costs_detail':'律师费8,000.00元'"
+    DEFER(drafted_fini) struct drafted d = {0};
+
+    struct trial t = {"final-costs", .claimed = {800000, 369750, 500250, 7804, 30000000},
+                      .elements = COSTS ",'costs_clause':'第九条'",
+                      .findings = FOUND(8, "'text':'酌定','costs':'3000.00'"), .signing = ""};
+    (void)state;
+    draft(t, &d);
+    ASSERT_SAYS(&d, "认定事实", "对未按期支付的利息计收复利（第五条）",
+                "费用由借款人负担（第九条）", "支出律师费8,000.00元", "本院认为",
+                "计收复利，有合同依据", "!草稿");
+    t.name = NULL;
+    t.elements = COSTS;
+    draft(t, &d);
+    ASSERT_SAYS(&d, "草稿", "费用由借款人负担（【请补充】）");
+    t = (struct trial){"final-accelerated", accelerated,
+                       .elements = CALLED ",'acceleration_clause':'第六条'", .signing = ""};
+    draft(t, &d);
+    ASSERT_SAYS(&d, "认定事实", "提前到期（第六条）",
+                "通知于2026年9月1日送达借款人。借款于2026年9月1日提前到期", "本院认为", "!草稿",
+                "!第五条");
+    t.name = NULL;
+    t.elements = "'acceleration_clause':'第六条','acceleration_notice_date':'2026-09-02'";
+    draft(t, &d);
+    ASSERT_SAYS(&d, "草稿", "通知于【请补充】送达");
+    t.elements = CALLED;
+    t.findings = "'topic-3':{'result':'not_proved','text':'回执上没有签名'}";
+    draft(t, &d);
+    ASSERT_SAYS(&d, "原告主张，其已宣布借款提前到期，通知于2026年9月1日", "!通知已经送达");
+}
+
+static void the_order_of_recourse_is_found_reasoned_and_ordered(void **state)
+{
+    DEFER(drafted_fini) struct drafted d = {0};
+
+    struct trial t = {
+        "final-recourse",
+        .more_parties = PERSON("李芳", "379999198005060021"),
+        .elements = "'collateral':'厂房','collateral_provider':'" FIRM "',"
+                    "'security_claim':'就" FIRM "提供抵押的厂房优先受偿',"
+                    "'collateral_registration':'正式','guarantor':'李芳','guarantee_months':'36',"
+                    "'guarantee_mode':'连带责任保证'",
+        .steps = PROCEDURE("simple") HEARING HEARD(3, "'present'") ABSENT(4),
+        .findings = "'party-4':{'result':'joint'}",
+        .answer = "{'rows':{'D1':{'agrees':true}}}",
+        .answers = "'recourse':'yes'",
+        .signing = ""};
+    (void)state;
+    draft(t, &d);
+    ASSERT_SAYS(&d, "为上述借款提供连带责任保证", "当事人未就实现担保的顺序", "本院认为",
+                "被告李芳应当就借款人的担保物清偿后仍不足的部分", "\n被告李芳未到庭",
+                "第三百九十二条", "判决如下", "清偿后仍不足的部分承担连带", "!草稿");
+    t.name = NULL;
+    t.answers = "'recourse':'no'";
+    draft(t, &d);
+    ASSERT_SAYS(&d, "当事人约定，原告可以不先", "本院认为", "第三百九十二条", "!不足");
+}
+
+static void a_final_text_names_only_who_is_known(void **state)
+{
+    DEFER(drafted_fini) struct drafted d = {0};
+
+    struct trial t = {.more_parties =
+                          ",{'role':'agent','type':'person','name':'韩律','id_number':'9'}",
+                      .steps = PROCEDURE("ordinary") HEARING ABSENT(3),
+                      .signing = ""};
+    (void)state;
+    draft(t, &d);
+    ASSERT_SAYS(&d, "草稿", "由【请补充】审理", BANK "到庭参加", "!合议庭");
+    t.signing = ",'sits_alone':true,'attendees':'韩律'";
+    draft(t, &d);
+    ASSERT_SAYS(&d, "独任审理", "的委托诉讼代理人韩律到庭",
+                "审　判　员　　钟衡\n二〇二六年十二月二十日\n书　记　员　　安然", "!草稿", "!＿");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -614,6 +701,9 @@ int main(void)
         cmocka_unit_test(interest_above_24_per_cent_needs_a_finding),
         cmocka_unit_test(the_judges_last_word_gives_the_days),
         cmocka_unit_test(a_small_claim_is_short_and_final),
+        cmocka_unit_test(the_facts_carry_each_order),
+        cmocka_unit_test(the_order_of_recourse_is_found_reasoned_and_ordered),
+        cmocka_unit_test(a_final_text_names_only_who_is_known),
         cmocka_unit_test(every_claim_is_answered),
         cmocka_unit_test(an_open_question_grants_nothing),
         cmocka_unit_test(the_answers_fill_the_operative_part),

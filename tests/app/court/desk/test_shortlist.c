@@ -1,4 +1,5 @@
 #include "app/court/desk/top_n_rows.h"
+#include "app/court/desk/suit_list_row.h"
 #include "check.h"
 #include "host/json_ref.h"
 
@@ -35,8 +36,25 @@ static void it_equals_the_beginning_of_a_stable_sort(void **state)
     for (size_t i = 0; i < COUNT_OF(limits); i++) check_first_rows(limits[i]);
 }
 
+static void case_numbers_sort_by_their_value(void **state)
+{
+    static const char *const numbers[] = {"（2026）鲁9902民初1号", "（2026）鲁9902民初9号",
+                                          "（2026）鲁9902民初10号", "（2027）鲁9902民初2号"};
+    DEFER(buf_fini) struct buf rows = {0};
+    struct cached_case_task    last = {.sort_key = ""}, next;
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(numbers); i++) {
+        DEFER(json_unref) json_t *row = json_pack("{s:s}", "case_number", numbers[i]);
+        assert_ok(case_task_serialise_for_cache(row, row, &rows));
+    }
+    for (struct bytes rest = buf_bytes(&rows); cached_case_task_read_next(&rest, &next);
+         last = next)
+        assert_true(strcmp(last.sort_key, next.sort_key) < 0);
+}
+
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(it_equals_the_beginning_of_a_stable_sort)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(it_equals_the_beginning_of_a_stable_sort),
+                                       cmocka_unit_test(case_numbers_sort_by_their_value)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import HolidayNote from '../../common/HolidayNote.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { daysBetween, formatYuan } from '../../common/format'
-import { session } from '../../common/session'
+import { hasPermission, session } from '../../common/session'
 import DeadlineBadge from '../ui/DeadlineBadge.vue'
 import { formatShortDate } from '../ui/short-date'
 import type { TodoItem, AssigneeFilter } from '../menu-counts'
@@ -78,6 +78,16 @@ const buttonType = computed(() =>
           >
             {{ duty.loans ? '收起' : '逐件查看' }}<span class="sr">：{{ name }}</span>
           </button>
+          <RouterLink
+            v-if="
+              duty.n > 1 &&
+              ['part_due', 'appeal'].includes(duty.code) &&
+              hasPermission('suit.waive')
+            "
+            class="link no-print"
+            :to="{ path: '/today/judgments', query: { duties: whose } }"
+            >批量办理</RouterLink
+          >
         </h3>
         <p v-if="!isMember || duty.at_stake || duty.hour">
           {{ duty.says }}<HolidayNote v-if="!duty.hour" :on="duty.on" />

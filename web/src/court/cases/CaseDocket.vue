@@ -70,6 +70,7 @@ const isEntryPostdated = (entry: CourtCase['docket'][number]) =>
             >
           </p>
           <p v-if="e.text || e.room">{{ [e.room, e.text].filter(Boolean).join('；') }}</p>
+          <p v-if="e.panel">合议庭：{{ e.panel }}</p>
           <p v-if="e.reason">代为或提前裁判的理由：{{ e.reason }}</p>
           <p class="soft">
             {{ describeDocketEntryAuthor(e) }}

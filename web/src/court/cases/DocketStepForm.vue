@@ -115,6 +115,9 @@ useKeyboardShortcuts({ Escape: () => emit('close') })
         />
       </template>
     </div>
+    <p v-if="code === 'assigned'" class="soft">
+      合议庭按署名顺序填写，如“审判长张三、审判员李四、人民陪审员王五”。独任审理的不填。
+    </p>
     <p v-if="code === 'sent_up'" class="soft">
       登记后，上一级法院的立案人员和法官即可查阅、下载本案案卷。撤销该记录的，不能再查阅。
     </p>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import EmptyState from '../../common/EmptyState.vue'
-import { hasPermission } from '../../common/session'
+import { hasPermission, session } from '../../common/session'
 import AttendanceTable from '../judgments/AttendanceTable.vue'
 import {
   parseCaseKeysFromQuery,
@@ -13,9 +13,11 @@ import {
   needsJudicialFinding,
   needsJudgmentUpload,
   hasUnservedJudgment,
+  hasUnconfirmedEffect,
   JOINT_HEARING_CASES_MAX,
   useJointHearingCaseLoader,
 } from './joint-hearing-cases'
+import ConfirmEffects from './ConfirmEffects.vue'
 import ConfirmOperativeParts from './ConfirmOperativeParts.vue'
 import DownloadDraftJudgments from './DownloadDraftJudgments.vue'
 import BulkJudicialFindings from './BulkJudicialFindings.vue'
@@ -30,10 +32,11 @@ import UploadSealedJudgments from './UploadSealedJudgments.vue'
 const STEPS = [
   { key: 'attendance', name: '登记出庭', act: 'desk.enter', isNeededBy: hasUnrecordedAttendance },
   { key: 'findings', name: '作出认定', act: 'desk.find', isNeededBy: needsJudicialFinding },
-  { key: 'drafts', name: '下载草稿', act: 'desk.rule', isNeededBy: isAwaitingJudgment },
+  { key: 'drafts', name: '下载判决书', act: 'desk.rule', isNeededBy: isAwaitingJudgment },
   { key: 'upload', name: '上传判决书', act: 'desk.rule', isNeededBy: needsJudgmentUpload },
   { key: 'confirm', name: '确认判项', act: 'desk.rule', isNeededBy: hasUnconfirmedOperativePart },
   { key: 'service', name: '登记送达', act: 'desk.enter', isNeededBy: hasUnservedJudgment },
+  { key: 'effect', name: '确认生效', act: 'desk.rule', isNeededBy: hasUnconfirmedEffect },
 ] as const
 const route = useRoute()
 const router = useRouter()
@@ -71,6 +74,10 @@ const loadCasesAndShowFirstStep = async () => {
   isReady.value = true
 }
 if (isValid) void loadCasesAndShowFirstStep()
+
+/** The day that the final texts bear is also that of their upload. The URL keeps it. */
+const judgedOn = ref(String(route.query.on ?? session.value?.today ?? ''))
+watch(judgedOn, (on) => router.replace({ query: { ...route.query, on: on || undefined } }))
 
 const attendances = computed(() =>
   cases.value.flatMap(({ attendance }) => (attendance?.is_due ? [attendance] : [])),
@@ -153,11 +160,13 @@ const reloadCasesAfterAttendance = async () => {
             />
             <DownloadDraftJudgments
               v-else-if="step.key === 'drafts'"
+              v-model:on="judgedOn"
               :cases="cases"
               :refresh="refresh"
             />
             <UploadSealedJudgments
               v-else-if="step.key === 'upload'"
+              v-model:on="judgedOn"
               :cases="cases"
               :refresh="refresh"
             />
@@ -166,6 +175,7 @@ const reloadCasesAfterAttendance = async () => {
               :cases="cases"
               :refresh="refresh"
             />
+            <ConfirmEffects v-else-if="step.key === 'effect'" :cases="cases" :refresh="refresh" />
           </KeepAlive>
         </div>
       </section>

@@ -26,6 +26,7 @@ const linkToResolveObstacle = (obstacle: JudgmentObstacle): [name: string, to: s
   if (panel) return ['前往认定', `${here}/contest#${panel}`]
   if (code === 'no_sum') return ['查看争议焦点', `${here}/contest`]
   if (code === 'pending') return ['前往决定', party ? defendantsPagePath(props.courtCase) : here]
+  if (code === 'unforwarded') return ['查看被告材料', defendantsPagePath(props.courtCase)]
   if (code === 'question') return ['前往决定', here]
   if (code === 'unserved') return ['登记送达', here]
   return [code === 'unheard' && party ? '前往登记' : '查看案件', here]

@@ -1,7 +1,9 @@
 <script setup lang="ts">
 import { computed, reactive, ref } from 'vue'
+import type { components } from '../../api/court'
 import EmptyState from '../../common/EmptyState.vue'
 import { downloadResponseAsFile, getDataOrThrow } from '../../common/client'
+import DayField from '../../common/DayField.vue'
 import { formatYuan } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { session } from '../../common/session'
@@ -19,7 +21,7 @@ import {
 import CaseJudgmentObstacles from './CaseJudgmentObstacles.vue'
 
 /**
- * Downloads the selected cases' draft judgments as one ZIP. Cases for which no draft can be
+ * Downloads the selected cases' drafts or final texts as one ZIP. Cases for which no draft can be
  * generated yet are listed first.
  */
 const props = defineProps<{ cases: JointHearingCase[]; refresh: ReloadCasesCallback }>()
@@ -32,20 +34,29 @@ const blocked = computed(() =>
 )
 
 const { isSending, refusal, attempt } = useFormSubmission()
-const isSaved = ref(false)
-const downloadDraftJudgmentsZip = () =>
+const saved = ref('')
+const downloadZip = (signing?: components['schemas']['JudgmentSigning']) =>
   attempt(async () => {
-    const name = `判决书草稿_${session.value?.today}.zip`
+    const name = `判决书${signing ? '' : '草稿'}_${session.value?.today}.zip`
     await downloadResponseAsFile(
       '/api/judgments/drafts',
-      { cases: undecided.value.map(pickCaseKeyFields) },
+      { cases: undecided.value.map(pickCaseKeyFields), signing },
       name,
     )
-    isSaved.value = true
+    saved.value = signing
+      ? '已下载。请审阅，签发盖章后上传 PDF。文件名仍带“草稿”的，须先补写。'
+      : '草稿已下载。请审阅修改，删去“草稿”字样，签发盖章后上传 PDF。'
     // Reload the cases. The server leaves a case out of the ZIP if something now blocks its
     // judgment, and the page must show this.
     await props.refresh(undecided.value)
   })
+
+const on = defineModel<string>('on', { required: true })
+const answers = reactive({ clerk: '', attendees: [] as string[], sits_alone: false })
+const attendees = computed(() => new Set(ready.value.flatMap(({ draft }) => draft!.attendees)))
+const withoutPanel = computed(() => ready.value.filter(({ draft }) => draft!.lacks_panel).length)
+const downloadFinalTexts = () =>
+  downloadZip({ ...answers, on: on.value, attendees: answers.attendees.join('\n') })
 
 const choices = reactive({ days: '10', direct: false })
 const isChoosing = ref(false)
@@ -67,7 +78,8 @@ const applyDraftOptionsToAllCases = () =>
       })
       await props.refresh([courtCase])
     }
-    isChoosing.value = isSaved.value = false
+    isChoosing.value = false
+    saved.value = ''
   })
 </script>
 
@@ -79,6 +91,21 @@ const applyDraftOptionsToAllCases = () =>
     says="本批案件均已登记判决，或不在此办理。"
   />
   <div v-else>
+    <form v-if="ready.length" class="bar" aria-label="定稿" @submit.prevent="downloadFinalTexts">
+      <label for="signed-on">判决日期</label>
+      <DayField id="signed-on" v-model="on" :latest="session?.today" />
+      <label>书记员<input v-model="answers.clerk" class="days" maxlength="30" required /></label>
+      <label v-for="name in attendees" :key="name"
+        ><input v-model="answers.attendees" type="checkbox" :value="name" />{{ name }}到庭</label
+      >
+      <label v-if="withoutPanel"
+        ><input v-model="answers.sits_alone" type="checkbox" />未登记合议庭的
+        {{ withoutPanel }} 件普通程序案件由本人独任审理</label
+      >
+      <el-button type="primary" native-type="submit" :loading="isSending"
+        >下载 {{ ready.length }} 份定稿</el-button
+      >
+    </form>
     <form v-if="isChoosing" class="bar" @submit.prevent="applyDraftOptionsToAllCases">
       <label
         >履行天数<input v-model="choices.days" class="days" inputmode="numeric" required
@@ -92,20 +119,14 @@ const applyDraftOptionsToAllCases = () =>
       <el-button text :disabled="isSending" @click="isChoosing = false">取消</el-button>
     </form>
     <div v-else class="bar">
-      <el-button
-        type="primary"
-        :disabled="!ready.length"
-        :loading="isSending"
-        @click="downloadDraftJudgmentsZip"
+      <el-button :disabled="!ready.length || isSending" @click="downloadZip()"
         >下载 {{ ready.length }} 份草稿</el-button
       >
       <el-button :disabled="!ready.length || isSending" @click="isChoosing = true"
         >修改履行期限和受理费交纳方式</el-button
       >
       <span class="soft" role="status">{{
-        isSaved
-          ? '草稿已下载。请审阅修改，删去“草稿”字样，签发盖章后上传 PDF。'
-          : '草稿仅本人可见，标有【请补充】之处须补写。'
+        saved || '文书仅本人可见。有【请补充】之处的不能定稿，仍为草稿。'
       }}</span>
     </div>
     <p v-if="refusal" class="bar refusal" role="alert">{{ refusal }}</p>

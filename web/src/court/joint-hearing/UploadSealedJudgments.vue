@@ -25,7 +25,7 @@ interface RejectedUpload {
   isDraft: boolean
 }
 const MB_MAX = 20
-const on = ref(session.value?.today ?? '')
+const on = defineModel<string>('on', { required: true })
 const reason = ref('')
 const waiting = computed(() => props.cases.filter(needsJudgmentUpload))
 const needsReason = computed(() =>

@@ -43,6 +43,8 @@ export const hasUnconfirmedOperativePart = (courtCase: JointHearingCase): boolea
   courtCase.judgment?.is_confirmed === false
 export const hasUnservedJudgment = (courtCase: JointHearingCase): boolean =>
   !!courtCase.judgment?.parties.some((party) => !party.served_on)
+export const hasUnconfirmedEffect = (courtCase: JointHearingCase): boolean =>
+  !!courtCase.judgment?.is_effect_due
 
 export type ReloadCasesCallback = (cases: CaseKey[]) => Promise<void>
 interface JointHearingCaseLoader {

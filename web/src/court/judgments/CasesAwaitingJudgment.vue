@@ -22,7 +22,12 @@ import CaseJudgmentObstacles from '../joint-hearing/CaseJudgmentObstacles.vue'
  * URL, so that they survive a visit to a case. The list is paged by the most cases that a judge can
  * decide in bulk, and the server recalculates only the claims on the current page.
  */
-const STAGES = { heard: '已开庭', scheduled: '未开庭', judged: '已判决，待确认或送达' }
+const STAGES = {
+  heard: '已开庭',
+  scheduled: '未开庭',
+  judged: '已判决，待确认或送达',
+  effect_due: '待确认生效',
+}
 const route = useRoute()
 const router = useRouter()
 const { data, error, isLoading, reload } = useLoad(() =>
@@ -31,9 +36,13 @@ const { data, error, isLoading, reload } = useLoad(() =>
 const today = computed(() => session.value?.today ?? '')
 
 const stage = computed(
-  () => (['scheduled', 'judged'] as const).find((one) => one === route.query.stage) ?? 'heard',
+  () =>
+    (['scheduled', 'judged', 'effect_due'] as const).find((one) => one === route.query.stage) ??
+    'heard',
 )
-const dateColumnTitle = computed(() => (stage.value === 'judged' ? '判决日期' : '开庭日期'))
+const dateColumnTitle = computed(() =>
+  ['judged', 'effect_due'].includes(stage.value) ? '判决日期' : '开庭日期',
+)
 const group = computed(() => data.value?.[stage.value] ?? { total: 0, rows: [] })
 const days = computed(() => [...new Set(group.value.rows.map((row) => row.on))])
 const judges = computed(() => [...new Set(group.value.rows.flatMap((row) => row.judge ?? []))])
@@ -126,7 +135,7 @@ const startBulkJudgment = () =>
         v-if="!rows.length"
         kind="empty"
         title="暂无案件"
-        says="案件排期开庭后列于此处，判项确认且判决书送达后移出。"
+        says="案件排期开庭后列于此处，判项确认且判决书送达后移出，生效日到来后再次列出。"
       />
       <template v-else>
         <table class="grid">

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, reactive, useId, watch } from 'vue'
+import { useRouter } from 'vue-router'
 import type { components } from '../../api/court'
 import FormField from '../../bank/ui/FormField.vue'
 import { sendAttemptCount } from '../../common/pending-actions'
@@ -11,6 +12,7 @@ import { casePagePath } from '../cases/case-actions'
 import { court } from '../client'
 import { panelIdForJudgmentObstacle } from '../dispute/disputed-issues'
 import { defendantsPagePath, type CaseKey } from '../defendants/defendant-actions'
+import { caseKeyString } from '../joint-hearing/joint-hearing-cases'
 import { useFormSubmission } from '../ui/form-submission'
 import { isObstacleListedSeparately } from '../cases/case-queries'
 
@@ -66,7 +68,7 @@ const linkToResolveObstacle = (
   if (panel) return { label: '作出认定', to: `${disputePagePath}#${panel}` }
   if (code === 'no_sum')
     return props.isOnDisputePage ? undefined : { label: '查看争议焦点', to: disputePagePath }
-  if (code === 'unserved' || (code === 'pending' && party))
+  if (code === 'unserved' || code === 'unforwarded' || (code === 'pending' && party))
     return { label: '查看被告材料', to: defendantsPagePath(props.courtCase) }
   return props.isOnDisputePage
     ? { label: '查看案件进展', to: casePagePath(props.courtCase) }
@@ -102,6 +104,13 @@ const downloadDraftJudgment = () =>
       undefined,
       name,
     )
+  })
+const router = useRouter()
+const openFinalText = () =>
+  attempt(async () => {
+    await saveChoices()
+    const query = { cases: caseKeyString(props.courtCase), step: 'drafts' }
+    await router.push({ path: '/cases/sitting', query })
   })
 </script>
 
@@ -184,6 +193,12 @@ const downloadDraftJudgment = () =>
         :disabled="isSending"
         @click="attempt(saveChoices)"
         >保存决定</el-button
+      >
+      <el-button
+        v-if="data.is_ready && !data.is_locked && data.obstacles.every((o) => o.code !== 'unheard')"
+        :disabled="isSending"
+        @click="openFinalText"
+        >前往定稿</el-button
       >
       <el-button v-if="!isOnDisputePage && !data.obstacles.length" @click="emit('judge')"
         >登记判决</el-button
