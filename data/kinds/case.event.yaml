@@ -40,4 +40,6 @@ fields:
   - {name: occurred_at, label: 发生日, type: time, class: C2, mask: none, store: business, required: true}
   - {name: measure, label: 执行措施, type: text, max: 16, class: C2, mask: none, store: business, required: false}
   - {name: result, label: 二审结果, type: text, max: 16, class: C2, mask: none, store: business, required: false}
+  - {name: effect_asked, label: 登记时有无核对对欠款的影响, type: enum, choices: [有], class: C1, mask: none, required: false}
+  - {name: stay_reason, label: 中止原因, type: text, max: 32, class: C2, mask: none, store: business, required: false}
   - {name: file/1, label: 凭据, type: file, class: C2, mask: hidden, required: false}

@@ -64,4 +64,7 @@ fields:
   - {name: stops, label: 所处理的待核定事项, type: text, max: 8000, class: C2, mask: hidden, store: business, required: false}
   - {name: not_due, label: 未到期本金, type: money, class: C2, mask: hidden, store: business, required: false}
   - {name: not_due_asked, label: 登记时有无未到期本金一栏, type: enum, choices: [有], class: C1, mask: none, required: false}
+  - {name: effect_asked, label: 登记时有无核对对欠款的影响, type: enum, choices: [有], class: C1, mask: none, required: false}
+  - {name: transfer, label: 所核对的执行款的证据编号, type: text, max: 64, class: C1, mask: none, required: false}
+  - {name: after_instalments, label: 执行和解付清后, type: text, max: 32, class: C1, mask: none, required: false}
   - {name: file/1, label: 凭据, type: file, class: C2, mask: hidden, required: false}

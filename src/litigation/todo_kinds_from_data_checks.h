@@ -2,6 +2,9 @@
  * payments. Each task starts with a message that says what looks wrong. Pure. */
 #pragma once
 
+#define MONEY_EXPECTED_ADVICE                                                                      \
+    "请向法院领款，到账后登记执行款；流拍或不再有款项的，登记“解除执行措施”。"
+
 #define DAY_TASKS_OF_CHECKS(X)                                                                     \
     X(PART_DIFFERS, "part_differs", DAY_OFFICER, "件案件的判项数据与文书不一致",                   \
       "欠款可能有误：请对照文书重新登记判项。", "核对", "", "核对判项", PLACE_PROGRESS, NULL,      \
@@ -12,6 +15,10 @@
     X(AWAITING_MONEY, "awaiting_money", DAY_OFFICER, "件案件已执行完毕，款项待到账",               \
       "请向法院领款，到账后登记；确实不会到账的，由复核人确认差额。", "登记执行款", "", "办理",    \
       PLACE_DAYS, NULL, "款项待到账")                                                              \
+    X(MONEY_EXPECTED, "money_expected", DAY_OFFICER, "件案件的执行措施应有款项到账",               \
+      MONEY_EXPECTED_ADVICE, "登记执行款", "", "办理", PLACE_PROGRESS, NULL, "款项待到账")         \
+    X(AGREEMENT, "agreement", DAY_OFFICER, "件案件的执行和解待处理", "各期情况见“案件进展”。",     \
+      "办理", "", "办理", PLACE_PROGRESS, NULL, "执行和解")                                        \
     X(SUM_STOPPED, "sum_stopped", DAY_OFFICER, "件案件的欠款待核定",                               \
       "核定前，欠款暂停计算，客户页面不显示金额。", "核定余额", "", "办理", PLACE_PROGRESS,        \
       "/suits?stage=stopped", "余额核定")                                                          \

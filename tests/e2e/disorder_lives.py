@@ -345,25 +345,28 @@ class Memory:
     tasks: set = field(default_factory=set)
     raised: dict = field(default_factory=dict)  # {reason: the tasks that came with it}
     reported: set = field(default_factory=set)  # kinds of faults
+    reading: tuple = (None, 0, None)  # the last one: its day, the steps told by then, its facts
 
 
 class Life(SuedLoan):
     """A loan that is overdue on the first day. A twin lives the same life in order."""
 
     twin = None
+    rules = range(1, 12)  # those that its account can check
+    matures_on = MATURITY
 
     def __init__(self, number, seed, *, is_twin=False):
         self.number, self.seed, self.is_twin = number, seed, is_twin
         rng = random.Random(f"disorder/{seed}/{number}")
-        self.story, self.disorders = draw_kind(number, rng)
+        self.story, self.disorders = self.draw_story(rng)
         parties = [BORROWER, *[GUARANTOR] * ("guarantor" in self.disorders)]
-        steps = tell_life(self.story, parties, self.disorders, rng)
+        steps = self.tell_story(parties, rng)
         self.steps = in_order(steps) if is_twin else sorted(steps, key=lambda one: one.arrives)
         # Lives with the same plot get the same terms, so that one twin serves them all.
         self.plot = str([seed, self.story, parties,
                          sorted(self.disorders & {"discount", "by the case system", "fee direct"}),
                          sorted(map(str, in_order(steps)))])
-        super().__init__(number + TWINS_FROM * is_twin, MATURITY, seed)
+        super().__init__(number + TWINS_FROM * is_twin, self.matures_on, seed)
         self.detours = set()
         self.people = {BORROWER: self.loan.party.person}
         if self.loan.guarantor:
@@ -382,6 +385,12 @@ class Life(SuedLoan):
     def last_day_to_pay(self):
         """Its code in `last_days`. Under a 调解书, "perform" is the day of the next instalment."""
         return "finish" if self.is_mediation else "perform"
+
+    def draw_story(self, rng):
+        return draw_kind(self.number, rng)
+
+    def tell_story(self, parties, rng):
+        return tell_life(self.story, parties, self.disorders, rng)
 
     def choose_months(self, _number):
         return random.Random(f"months/{self.plot}").choice([6, 12])

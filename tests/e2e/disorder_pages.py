@@ -3,7 +3,7 @@ facts. Each fact is kept under the name of the page that states it."""
 import json
 import os
 import re
-from collections import defaultdict
+from collections import Counter, defaultdict
 from dataclasses import dataclass, field
 from datetime import date
 
@@ -15,6 +15,7 @@ from suit_year_loan import fen_of, working_day_from
 FEE_SENT = "已付待到账"
 ABSENT = "no such member"
 REPORT = "reports/suits?from=2000-01-01&by=&key=&figure=suits&rows=all"
+RECOVERIES = "reports/recoveries/events?from=2000-01-01&rows=all&figure="
 
 
 def says(page, words):
@@ -51,6 +52,9 @@ class Facts:
     progress: dict = field(default_factory=dict)  # {page: (code, the code of its detail)}
     green: set = field(default_factory=set)  # pages
     cash: dict = field(default_factory=dict)
+    months: Counter = field(default_factory=Counter)  # {month: cash}
+    provisional: dict = field(default_factory=dict)  # {page: fen} of a stopped sum
+    principal: Counter = field(default_factory=Counter)  # {what has become of it: fen}
     fee_sent: dict = field(default_factory=dict)  # {page: whether it says that the fee is sent}
     fee_list: str | None = None  # due or sent
     deadlines: list = field(default_factory=list)  # (code, day) of the bank's own
@@ -87,6 +91,7 @@ class Facts:
             if progress["code"] == "paid":
                 self.green.add(page)
         self.add_sum(self.debts, page, dig(row, "owed", "total"))
+        self.add_sum(self.provisional, page, dig(row, "owed", "stopped", "total"))
 
 
 class Lists:
@@ -104,6 +109,7 @@ class Lists:
         report = staff["reviewer"].ask(REPORT)
         self.report = {row["suit"]["reference"]: row for row in report["rows"]}
         self.cash = fen_of(staff["reviewer"].ask("reports?from=2000-01-01")["total"]["recovered"])
+        self.recoveries = staff["reviewer"].ask(RECOVERIES + "receipts")["rows"]
         self.todos = defaultdict(list)  # {handle or reference: [(role, row)]}
         for role in ("officer", "reviewer"):
             for duty in staff[role].todo_items():
@@ -175,7 +181,7 @@ class Reader:
             facts.tasks.add((role, duty["code"], duty["key"].split(".")[3]))
             if duty["code"] == "fee":
                 facts.fee_sent["待办事项"] = says(duty, FEE_SENT)
-            if duty["code"] in ("settlement_instalment", "instalment"):
+            if duty["code"] in ("settlement_instalment", "instalment", "agreement_instalment"):
                 due = (duty["on"], fen_of(duty["amount"]))
                 facts.next_payments["待办事项"] = min(due, facts.next_payments.get("待办事项", due))
 
@@ -201,15 +207,33 @@ class Reader:
         facts.fee_list = lists.fees.get(reference)
         if reported:
             facts.add_sum(facts.cash, "report", reported["figures"].get("recovered", "0"))
+        for row in lists.recoveries:
+            if row["suit"]["reference"] == reference:
+                facts.months[row["on"][:7]] += fen_of(row["figures"]["cash"])
+                facts.principal["repaid"] += fen_of(row["figures"].get("principal", "0"))
         if not life.is_counted:
             return
         debt = self.officer.ask(f"suits/{reference}/judged")["debt"]
         facts.add_row("judgment", debt)
+        self.read_principal(facts, reference, debt)
         facts.add_sum(facts.debts, "report", dig(reported, "figures", "owed"))
         facts.add_sum(facts.cash, "judgment", debt.get("recovered"))
         facts.add_day(facts.bank_days, "judgment", "perform", None, debt.get("pay_by"))
         if debt.get("is_paid"):
             facts.green.add("judgment")
+
+    def read_principal(self, facts, reference, debt):
+        parts = facts.principal
+        facts.add_sum(parts, "open under the decision", dig(debt, "owed", "principal"))
+        facts.add_sum(parts, "open under the contract", dig(debt, "remainder", "principal"))
+        for one in debt.get("adjustments", []):
+            parts["adjusted"] += (fen_of(one.get("principal_lowered", "0"))
+                                  - fen_of(one.get("principal_raised", "0")))
+        if "in_kind" not in debt:
+            return
+        for row in self.staff["reviewer"].ask(RECOVERIES + "in_kind")["rows"]:
+            if row["suit"]["reference"] == reference:
+                parts["taken in kind"] += fen_of(row["figures"].get("in_kind_principal", "0"))
 
     def read_letters(self, facts, life):
         """A letter can be read only by writing it. None is sent."""

@@ -11,6 +11,8 @@ from loans import add_months
 from suit_year_loan import yuan
 
 NOTHING_TO_ASK = {"running", "kept", "awaiting", "paid"}
+# No number or equal amount matches any of these with another.
+PAYMENTS = {"pay", "transfer", "pay_at_counter", "transfer_part", "pay_agreed", "value_car"}
 
 
 class Fault(NamedTuple):
@@ -154,7 +156,8 @@ def green_is_paid(life, facts):
 def comparable(facts):
     found = {f"{name}: {key}": value
              for name in ("debts", "next_payments", "plan_states", "progress", "cash", "demands",
-                          "bank_days", "court_days", "ordered_sums", "schedules", "next_at_court")
+                          "bank_days", "court_days", "ordered_sums", "schedules", "next_at_court",
+                          "months", "principal")
              for key, value in getattr(facts, name).items()}
     for party, own in facts.parties.items():
         line = {**own.pay, "account": None} if isinstance(own.pay, dict) else own.pay
@@ -267,6 +270,36 @@ def total_cash(lives, lists):
     return [wrong] * (lists.cash != right)
 
 
+# --- 9. All principal that was lent is repaid, taken in kind, waived, adjusted or open ------------
+
+def principal_adds_up(life, facts):
+    """A kept plan and a confirmed difference waive whatever is left. A 调解书 waives the principal
+    beyond its total. No court here refuses any principal."""
+    if not life.is_counted or life.is_stopped:
+        return
+    lent, sued = life.loan.amount_fen, life.note.principal
+    parts = {"repaid before the suit": lent - sued, **facts.principal}
+    if life.is_mediation:
+        parts["waived"] = max(0, sued - life.plan.total)
+    elif life.state == "kept" or (life.news("confirm_difference") and not life.news("transfer")):
+        parts["waived"] = max(0, sued - facts.principal["repaid"])
+    if sum(parts.values()) != lent:
+        yield "all", "the principal does not add up", parts, lent
+
+
+# --- 10. A payment raises no debt, and lowers no month's cash -------------------------------------
+
+def payment_costs_nothing(life, facts):
+    day, told, before = life.memory.reading
+    if len(life.told) != told + 1 or life.told[-1].act not in PAYMENTS:
+        return
+    for page, fen in (facts.debts | facts.provisional).items() if day == life.today else ():
+        if fen > before.debts.get(page, fen):
+            yield page, "a payment has raised the debt", yuan(fen), yuan(before.debts[page])
+    if before.months - facts.months:
+        yield "report", "a payment has lowered a month's cash", facts.months, before.months
+
+
 # --- 11. A stopped sum is never given as today's sum, and stands on no customer's page ------------
 
 def stopped_sum_withheld(life, facts):
@@ -277,10 +310,11 @@ def stopped_sum_withheld(life, facts):
 RULES = {1: [same_debt, same_orders, same_plan, same_days, one_line, same_guarantee_periods],
          2: [green_is_paid], 4: [no_demand, fee_asked_once], 5: [deadlines_shown],
          6: [tasks_follow_reasons, named_tasks_follow], 7: [papers_kept_back],
-         8: [cash_is_payments], 11: [stopped_sum_withheld]}
+         8: [cash_is_payments], 9: [principal_adds_up], 10: [payment_costs_nothing],
+         11: [stopped_sum_withheld]}
 
 
 def faults_of(life, facts):
     """Against the rules that need no other life."""
     return [Fault(number, *found) for number, rules in RULES.items() for rule in rules
-            for found in rule(life, facts)]
+            if number in life.rules for found in rule(life, facts)]

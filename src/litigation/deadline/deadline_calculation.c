@@ -84,8 +84,13 @@ static enum deadline_warning_level warning_level_on_day(const struct unevaluated
      * because a timely demand letter would protect the right even if the suit failed. */
     if (row->is_suspended_by_suit) return left >= 0 ? DEADLINE_YELLOW : DEADLINE_QUIET;
     if (day > row->latest_end && deadline_wording(row->code)->is_right) return DEADLINE_YELLOW;
-    if (left <= RED_DAYS) return DEADLINE_RED;
-    return left <= ORANGE_DAYS ? DEADLINE_ORANGE : DEADLINE_YELLOW;
+    return deadline_level_for_days_left(left);
+}
+
+enum deadline_warning_level deadline_level_for_days_left(int32_t left)
+{
+    if (left > ORANGE_DAYS) return left > YELLOW_DAYS ? DEADLINE_QUIET : DEADLINE_YELLOW;
+    return left <= RED_DAYS ? DEADLINE_RED : DEADLINE_ORANGE;
 }
 
 static struct date day_number_to_date_or_zero(int32_t day)

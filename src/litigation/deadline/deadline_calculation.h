@@ -75,7 +75,8 @@ struct judgment_effective_dates {
 enum gz_err judgment_effective_dates_of(const struct deadline_query *q, struct buf *memory,
                                         struct judgment_effective_dates *out);
 
-const char *deadline_owner_name(enum deadline_owner who);
-const char *deadline_state_name(enum deadline_state state);
+const char                 *deadline_owner_name(enum deadline_owner who);
+const char                 *deadline_state_name(enum deadline_state state);
 /* Returns the warning colour, such as "red", or NULL for DEADLINE_QUIET. */
-const char *deadline_warning_level_name(enum deadline_warning_level level);
+const char                 *deadline_warning_level_name(enum deadline_warning_level level);
+enum deadline_warning_level deadline_level_for_days_left(int32_t left);

@@ -3,55 +3,102 @@
 #include "litigation/namesake_party_labels.h"
 #include "litigation/lenient_text_compare.h"
 
-enum duplicate_payment_criterion {
-    MATCH_BY_TRANSACTION_NO,
+enum pairing_round {
+    MATCH_BY_NUMBER,
+    MATCH_BY_ANSWER,
     MATCH_BY_AMOUNT,
-    MATCH_BY_DAYS,
-    MATCH_CRITERIA_N
+    MATCH_BY_PARTS,
+    DOUBT_BY_AMOUNT,
+    DOUBT_BY_DAYS,
+    PAIRING_ROUNDS
+};
+struct payment_pair {
+    size_t transfer, repayment;
 };
 
-static bool transaction_numbers_differ(struct bytes a, struct bytes b)
+static enum payment_pairing *pairing_of(const struct reported_payments *p, struct payment_pair at)
 {
-    return a.n > 0 && b.n > 0 && !id_numbers_match(a, b);
+    return &p->pairs[at.transfer * p->repayments_n + at.repayment];
 }
 
-static bool is_duplicate_payment(enum duplicate_payment_criterion criterion,
-                                 const struct reported_payment   *transfer,
-                                 const struct reported_payment   *repayment)
+static bool fits_round(const struct reported_payments *p, struct payment_pair at,
+                       enum pairing_round round)
 {
-    const int32_t later = repayment->day - transfer->day;
-    if (criterion == MATCH_BY_TRANSACTION_NO)
-        return transfer->transaction_no.n > 0 &&
-               id_numbers_match(transfer->transaction_no, repayment->transaction_no);
-    if (transaction_numbers_differ(transfer->transaction_no, repayment->transaction_no) ||
-        party_labels_differ(transfer->payer, repayment->payer))
+    const struct reported_payment *t = &p->transfers[at.transfer],
+                                  *r = &p->repayments[at.repayment];
+    const bool has_numbers = t->transaction_no.n > 0 && r->transaction_no.n > 0;
+    const bool is_near = r->day - t->day <= SAME_DAYS_AFTER;
+    if (r->is_marked_separate || *pairing_of(p, at) == PAIR_SAID_APART) return false;
+    if (round == MATCH_BY_NUMBER)
+        return has_numbers && id_numbers_match(t->transaction_no, r->transaction_no);
+    if (round == MATCH_BY_ANSWER) return *pairing_of(p, at) == PAIR_SAID_SAME;
+    if (has_numbers || t->day - r->day > SAME_DAYS_BEFORE || t->is_sent_by_payer ||
+        r->is_sent_by_payer || party_labels_differ(t->payer, r->payer))
         return false;
-    if (later < -SAME_DAYS_BEFORE || transfer->is_sent_by_payer || repayment->is_sent_by_payer)
-        return false;
-    if (criterion == MATCH_BY_DAYS) return later <= SAME_DAYS_AFTER;
-    return transfer->duplicate_amount == 0 && repayment->duplicate_amount == 0 &&
-           transfer->amount == repayment->amount;
+    if (round == DOUBT_BY_DAYS) return is_near && !t->is_in_kind;
+    /* The parts of a booking of property are answered one by one. */
+    if ((t->paired_amount > 0 && !t->is_in_kind) || r->paired_amount > 0) return false;
+    if (round == MATCH_BY_PARTS) return is_near;
+    return t->amount == r->amount && (round == DOUBT_BY_AMOUNT || (is_near && !t->is_in_kind));
 }
 
-static void mark_amount_reported_twice(struct reported_payment *transfers, size_t transfer_index,
-                                       struct reported_payment *repayment)
+static void pair_payments(const struct reported_payments *p, struct payment_pair at,
+                          enum pairing_round round)
 {
-    const int64_t open =
-        transfers[transfer_index].amount - transfers[transfer_index].duplicate_amount;
-    const int64_t rest = repayment->amount - repayment->duplicate_amount;
+    struct reported_payment *t = &p->transfers[at.transfer], *r = &p->repayments[at.repayment];
+    const int64_t open = t->amount - t->paired_amount, rest = r->amount - r->paired_amount;
     const int64_t both = open < rest ? open : rest;
-    if (repayment->duplicate_amount == 0) repayment->transfer_index = transfer_index;
-    transfers[transfer_index].duplicate_amount += both;
-    repayment->duplicate_amount += both;
+    if (both == 0) return;
+    t->paired_amount += both;
+    r->paired_amount += both;
+    if (round > (t->is_in_kind ? MATCH_BY_ANSWER : MATCH_BY_PARTS)) {
+        *pairing_of(p, at) = PAIR_DOUBTFUL;
+        if (!t->is_from_old_data) return;
+    }
+    if (r->duplicate_amount == 0) r->transfer_index = at.transfer;
+    if (t->duplicate_amount == 0 && r->day < t->day) t->booked_day = r->day;
+    t->duplicate_amount += both;
+    r->duplicate_amount += both;
 }
 
-void duplicate_payments_find(struct reported_payment *transfers, size_t transfers_n,
-                             struct reported_payment *repayments, size_t repayments_n)
+/* Matches one payment of the pair with parts of one day that add up to it. The parts are in `list`,
+ * and the pair's other payment is the first of them. */
+static void match_parts(const struct reported_payments *p, struct payment_pair at,
+                        const struct reported_payment *list)
 {
-    for (enum duplicate_payment_criterion round = 0; round < MATCH_CRITERIA_N; round++)
-        for (size_t t = 0; t < transfers_n; t++)
-            for (size_t r = 0; r < repayments_n; r++)
-                if (!repayments[r].is_marked_separate &&
-                    is_duplicate_payment(round, &transfers[t], &repayments[r]))
-                    mark_amount_reported_twice(transfers, t, &repayments[r]);
+    const bool                     is_booked_in_parts = list == p->repayments;
+    const struct reported_payment *whole =
+        is_booked_in_parts ? &p->transfers[at.transfer] : &p->repayments[at.repayment];
+    size_t *const       next = is_booked_in_parts ? &at.repayment : &at.transfer;
+    const size_t        end = is_booked_in_parts ? p->repayments_n : p->transfers_n;
+    struct payment_pair parts[SAME_DAY_PARTS_MAX];
+    int64_t             amounts[SAME_DAY_PARTS_MAX];
+    size_t              n = 0;
+    for (const int32_t day = list[*next].day;
+         *next < end && list[*next].day == day && n < SAME_DAY_PARTS_MAX; ++*next) {
+        if (!fits_round(p, at, MATCH_BY_PARTS)) continue;
+        amounts[n] = list[*next].amount;
+        parts[n++] = at;
+    }
+    for (unsigned chosen = 1; chosen < 1u << n; chosen += 2) {
+        int64_t sum = 0;
+        for (size_t i = 0; i < n; i++) sum += (chosen >> i & 1) * amounts[i];
+        if (sum != whole->amount - whole->paired_amount) continue;
+        for (size_t i = 0; i < n; i++)
+            if ((chosen >> i & 1) != 0) pair_payments(p, parts[i], MATCH_BY_PARTS);
+        return;
+    }
+}
+
+void duplicate_payments_find(const struct reported_payments *p)
+{
+    for (enum pairing_round round = 0; round < PAIRING_ROUNDS; round++)
+        for (size_t i = 0; i < p->transfers_n * p->repayments_n; i++) {
+            const struct payment_pair at = {i / p->repayments_n, i % p->repayments_n};
+            if (!fits_round(p, at, round)) continue;
+            if (round == MATCH_BY_PARTS) {
+                match_parts(p, at, p->repayments);
+                match_parts(p, at, p->transfers);
+            } else pair_payments(p, at, round);
+        }
 }

@@ -1,17 +1,16 @@
 /* Finds payments that are reported twice. Staff enter a transfer of money from the court, and the
  * core banking system may report the same money as a repayment. That repayment may be days earlier
- * or weeks later, in parts, or reduced by costs. In doubt the two count as the same money until a
- * person marks them as separate.
+ * or weeks later, in parts, or reduced by costs.
  *
- * Repayments are matched in three passes: first by transaction number, then by equal amount, and
- * last by date alone. In the last two passes a repayment may be at most SAME_DAYS_BEFORE days
- * before the transfer, and in the last at most SAME_DAYS_AFTER days after it. Money that the payer
- * sent directly is matched only by number. Different numbers or different payers mean different
- * payments. Amounts are fen, and days are counted since 1970. Pure. */
+ * The two are matched by transaction number, by a person's answer, or by an equal amount from
+ * SAME_DAYS_BEFORE days before the transfer to SAME_DAYS_AFTER days after it, to which parts of one
+ * day may add up. An equal amount after those days, or another amount within them, is doubtful, and
+ * both count. Different numbers or payers mean different money, and so does money that the payer
+ * sent directly. Amounts are fen, and days are counted since 1970. Pure. */
 #pragma once
 #include "base/bytes.h"
 
-enum { SAME_DAYS_BEFORE = 7, SAME_DAYS_AFTER = 45 };
+enum { SAME_DAYS_BEFORE = 7, SAME_DAYS_AFTER = 45, SAME_DAY_PARTS_MAX = 12 };
 
 struct reported_payment {
     int32_t      day;
@@ -19,13 +18,25 @@ struct reported_payment {
     struct bytes transaction_no; /* the transaction number; empty: none */
     struct bytes payer;          /* who paid; empty if unknown */
     bool is_sent_by_payer;   /* known to have come directly from the payer, not through a court */
-    bool is_marked_separate; /* for a repayment: a person has marked it as separate money */
+    bool is_marked_separate; /* for a repayment: a person has said that it is no transfer at all */
+    /* For a transfer of property: an equal amount is doubtful, and another one is other money. */
+    bool is_in_kind;
+    /* For a transfer stored by a release that matched by date: doubtful money stays matched. */
+    bool is_from_old_data;
 
     int64_t duplicate_amount; /* output: how much of the amount was reported twice */
-    size_t  transfer_index;   /* output, for a matched repayment: the index of its first transfer */
+    int64_t paired_amount;    /* output: the same with the doubtful amounts */
+    int32_t booked_day; /* output, for a transfer: the day of its first match if earlier, or 0 */
+    size_t  transfer_index; /* output, for a matched repayment: the index of its first transfer */
 };
-/* Matches court transfers with repayments, and fills in each payment's duplicate_amount and
- * transfer_index. Both lists must be sorted by day. The total received is then the transfers plus
- * the part of each repayment that is no duplicate. */
-void duplicate_payments_find(struct reported_payment *transfers, size_t transfers_n,
-                             struct reported_payment *repayments, size_t repayments_n);
+enum payment_pairing { PAIR_UNASKED, PAIR_SAID_SAME, PAIR_SAID_APART, PAIR_DOUBTFUL };
+struct reported_payments {
+    struct reported_payment *transfers, *repayments; /* each sorted by day */
+    size_t                   transfers_n, repayments_n;
+    /* One item for each pair, at transfer * repayments_n + repayment. It has staff's answers, and
+     * receives the doubts. */
+    enum payment_pairing    *pairs;
+};
+/* Fills in the outputs. The total received is then the transfers plus the part of each repayment
+ * that is no duplicate. */
+void duplicate_payments_find(const struct reported_payments *p);

@@ -22,12 +22,11 @@ static enum instalment_state state_of_instalment(int32_t due, int32_t paid_on,
 }
 
 static struct instalment_plan_status mark_plan_fulfilled_or_broken(struct instalment_plan_status s,
-                                                                   int32_t paid_on,
                                                                    int32_t first_unexpired_day)
 {
     if (s.first_missed_day == 0) {
         s.state = INSTALMENT_PLAN_FULFILLED;
-        s.since = paid_on;
+        s.since = s.paid_on;
     } else if (s.first_missed_day < first_unexpired_day) {
         s.state = INSTALMENT_PLAN_BREACHED;
         s.since = s.first_missed_day + 1;
@@ -41,7 +40,6 @@ struct instalment_plan_status instalment_plan_status_on_day(const struct judgmen
                                                             struct instalment_status *each_status)
 {
     struct instalment_plan_status s = {.state = INSTALMENT_PLAN_RUNNING};
-    int32_t                       paid_on = 0;
     if (t->instalments_n == 0)
         return (struct instalment_plan_status){.state = INSTALMENT_PLAN_NONE};
     for (; n > 0 && payments->day <= t->deducted_until; n--) payments++;
@@ -49,17 +47,17 @@ struct instalment_plan_status instalment_plan_status_on_day(const struct judgmen
     for (size_t i = 0; i < t->instalments_n; i++) {
         const struct dated_sum due = t->instalments[i];
         s.total += due.amount;
-        paid_on = day_payments_add_up_to_amount(payments, n, s.total);
+        s.paid_on = day_payments_add_up_to_amount(payments, n, s.total);
         const int64_t lacking = s.total > s.paid ? s.total - s.paid : 0;
         const int64_t left = lacking < due.amount ? lacking : due.amount;
-        if (paid_on > due.day && s.first_missed_day == 0) s.first_missed_day = due.day;
+        if (s.paid_on > due.day && s.first_missed_day == 0) s.first_missed_day = due.day;
         if (left > 0 && s.next_number == 0) {
             s.next_number = i + 1;
             s.next_instalment = (struct dated_sum){due.day, left};
         }
         if (each_status != NULL)
             each_status[i] = (struct instalment_status){
-                state_of_instalment(due.day, paid_on, first_unexpired_day), left};
+                state_of_instalment(due.day, s.paid_on, first_unexpired_day), left};
     }
-    return mark_plan_fulfilled_or_broken(s, paid_on, first_unexpired_day);
+    return mark_plan_fulfilled_or_broken(s, first_unexpired_day);
 }

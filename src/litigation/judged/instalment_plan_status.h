@@ -46,6 +46,7 @@ struct instalment_plan_status {
     size_t                     next_number;
     struct dated_sum           next_instalment;
     int32_t first_missed_day; /* the due day of the first instalment not paid on time; 0: none */
+    int32_t paid_on;          /* the day on which the payments reached the total, or OWED_NEVER */
 };
 
 /* Applies the payments to the instalments, earliest first. Payments must be sorted by day and

@@ -14,16 +14,24 @@ static void each_yuan_counts_once(void **state)
     const struct same_case {
         const char             *about;
         struct reported_payment transfers[LISTED], repayments[LISTED];
-        int64_t                 all;
+        int64_t                 all; /* negative if a person is asked */
     } cases[] = {
         {"the same", {SUM(100, 500)}, {SUM(102, 500)}, 500},
         {"booked earlier", {SUM(100, 500)}, {SUM(93, 500)}, 500},
         {"paid long before", {SUM(100, 500)}, {SUM(92, 500)}, 1000},
-        {"booked very late", {SUM(100, 500)}, {SUM(300, 500)}, 500},
-        {"less the costs", {SUM(100, 500)}, {SUM(145, 450)}, 500},
+        {"booked very late", {SUM(100, 500)}, {SUM(146, 500)}, -1000},
+        {"booked late", {SUM(100, 500)}, {SUM(145, 500)}, 500},
+        {"less the costs", {SUM(100, 500)}, {SUM(145, 450)}, -950},
+        {"stored as matched", {SUM(100, 500, .is_from_old_data = true)}, {SUM(145, 450)}, -500},
+        {"parts of two days", {SUM(100, 500)}, {SUM(101, 300), SUM(102, 200)}, -1000},
+        {"parts among others", {SUM(100, 500)}, {SUM(101, 300), SUM(101, 70), SUM(101, 200)}, 570},
+        {"entered in parts", {SUM(100, 500), SUM(100, 100)}, {SUM(111, 600)}, 600},
+        {"a car and cash", {SUM(100, 500, .is_in_kind = true)}, {SUM(101, 450)}, 950},
+        {"a car and as much", {SUM(100, 500, .is_in_kind = true)}, {SUM(101, 500)}, -1000},
+        {"the amount before the day", {SUM(100, 500)}, {SUM(100, 70), SUM(120, 500)}, 570},
         {"another, later", {SUM(100, 500)}, {SUM(146, 450)}, 950},
         {"note by note", {SUM(100, 500)}, {SUM(101, 300), SUM(101, 200), SUM(102, 70)}, 570},
-        {"two booked as one", {SUM(100, 500), SUM(110, 100)}, {SUM(111, 600)}, 600},
+        {"two booked as one", {SUM(100, 500), SUM(110, 100)}, {SUM(111, 600)}, -1200},
         {"twice, once entered", {SUM(100, 500)}, {SUM(101, 500), SUM(131, 500)}, 1000},
         {"from his own telephone", {SUM(100, 500)}, {SUM(101, 70, .is_sent_by_payer = true)}, 570},
         {"as much from his telephone",
@@ -59,30 +67,24 @@ static void each_yuan_counts_once(void **state)
     };
     (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
-        struct same_case c = cases[i];
-        int64_t          all = 0;
-        duplicate_payments_find(c.transfers, LISTED, c.repayments, LISTED);
+        struct same_case     c = cases[i];
+        int64_t              all = 0;
+        enum payment_pairing pairs[LISTED * LISTED] = {0};
+        duplicate_payments_find(
+            &(struct reported_payments){c.transfers, c.repayments, LISTED, LISTED, pairs});
         for (size_t k = 0; k < LISTED; k++)
             all +=
                 c.transfers[k].amount + c.repayments[k].amount - c.repayments[k].duplicate_amount;
+        for (size_t k = 0; k < COUNT_OF(pairs); k++)
+            if (pairs[k] == PAIR_DOUBTFUL && all > 0) all = -all;
         if (all != c.all) fail_msg("%s: %lld", c.about, (long long)all);
     }
-}
-
-static void the_same_amount_goes_before_a_nearer_day(void **state)
-{
-    struct reported_payment transfer = SUM(100, 500), repayments[] = {SUM(100, 70), SUM(120, 500)};
-    (void)state;
-    duplicate_payments_find(&transfer, 1, repayments, 2);
-    assert_int_equal(repayments[0].duplicate_amount, 0);
-    assert_int_equal(repayments[1].duplicate_amount, 500);
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_yuan_counts_once),
-        cmocka_unit_test(the_same_amount_goes_before_a_nearer_day),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -23,6 +23,7 @@ import {
   STOCK,
   STOPPED,
   ADJUSTMENTS,
+  IN_KIND,
   buildFigureCells,
   figureToExportColumn,
   linkToFigureEvents,
@@ -85,7 +86,7 @@ const soFar = computed(() => {
 })
 
 const tables = computed((): { name: string; says: string; figures: RecoveryFigureKey[] }[] => {
-  const { stopped, raised, lowered } = report.value?.total ?? {}
+  const { stopped, raised, lowered, in_kind } = report.value?.total ?? {}
   if (grouping.value === 'stage')
     return [
       {
@@ -101,6 +102,9 @@ const tables = computed((): { name: string; says: string; figures: RecoveryFigur
       says: isOfOfficers ? '计入到账当日的经办人' : '按到账日统计',
       figures: isOfOfficers ? ['receipts', ...PARTS] : ['receipts', ...PARTS, 'rate_cash'],
     },
+    ...(in_kind
+      ? [{ name: '以物抵债', says: '按裁定生效日统计，不计入收回', figures: IN_KIND }]
+      : []),
     { name: '起诉、裁判和诉讼费', says: '按收件日、裁判日和缴费日统计', figures: STEPS },
     ...(raised || lowered
       ? [{ name: '余额核定的调整', says: '按核定基准日统计，不计入收回', figures: ADJUSTMENTS }]

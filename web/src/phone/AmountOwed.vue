@@ -49,7 +49,9 @@ const note = computed(() => {
     <h2>{{ standing.payments.length ? '起诉以后还的钱' : '现在还清要多少' }}</h2>
     <ul class="parts">
       <li v-for="(p, i) in standing.payments" :key="i">
-        <span>{{ longDate(p.on) }}{{ p.is_remitted ? '银行减免' : '收到' }}</span
+        <span
+          >{{ longDate(p.on)
+          }}{{ p.is_remitted ? '银行减免' : p.is_in_kind ? '用财产抵债' : '收到' }}</span
         ><b class="num">{{ formatYuan(p.amount) }}</b>
       </li>
       <li v-if="owed" :class="{ all: true, first: !standing.payments.length }">

@@ -2,7 +2,7 @@
 import { longDate, formatYuan } from '../common/format'
 import type { LoanPaymentInfo } from './display-text'
 
-/** Lists the instalments of a mediation statement (调解书), each with its state. */
+/** Lists the instalments of a 调解书 or an 执行和解, each with its state. */
 const { of } = defineProps<{ of: LoanPaymentInfo }>()
 type MediationInstalment = NonNullable<LoanPaymentInfo['instalments']>[number]
 const instalmentStatusText = ({ state, amount, left }: MediationInstalment): string => {
@@ -16,7 +16,7 @@ const instalmentStatusText = ({ state, amount, left }: MediationInstalment): str
 
 <template>
   <section v-if="of.instalments" id="instalments" class="card">
-    <h2>调解书里的每一期</h2>
+    <h2>{{ of.pay_ground === 'plan' ? '执行和解协议' : '调解书' }}里的每一期</h2>
     <ul class="parts">
       <li v-for="row in of.instalments" :key="row.on">
         <span>{{ longDate(row.on) }}</span><b class="num">{{ formatYuan(row.amount) }} 元</b>

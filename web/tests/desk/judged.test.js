@@ -147,6 +147,30 @@ const checkEnforcementList = async (total) => {
   await stage('申请执行').getByText('（2026）鲁9902执7号').first().waitFor()
 }
 
+/** Stops the sum three times over, and answers each cause on the page. */
+const answerStops = async () => {
+  const [balance, agreement, money] = ['余额核定', '执行和解', '回款'].map(stage)
+  await enter('measure', 1, { measure: '以物抵债', thing: '轿车' })
+  await enter('measure', 1, { measure: '执行和解' })
+  await repay(2, '500.00')
+  await duty('auction')
+  await show()
+  await money.getByText('是否为同一笔').waitFor()
+  await checkPage(yu, 'judged-questions')
+  await act(money, '确认为同一笔', {})
+  await money.getByText('已核对').waitFor()
+  await act(balance, '登记抵债金额', { 裁定生效日: day(1), 抵债金额: '6000' })
+  await money.getByText('另有以物抵债 6,000.00 元').waitFor()
+  await act(agreement, '登记和解条款', {
+    分期: `${day(-9)} 40000\n${day(-40)} 1000`,
+    各期按时付清后: '其余债务不免除',
+    和解协议或笔录: SCAN,
+  })
+  await balance.waitFor({ state: 'detached' })
+  await money.getByText('已收回 60,000.00 元').waitFor()
+  await checkPage(yu, 'judged-agreement')
+}
+
 test('what the court transfers counts once, and the last yuan ends all reminders', async () => {
   await enter('effective', 8, { until: day(5) })
   await duty('enforceable')
@@ -178,7 +202,9 @@ test('what the court transfers counts once, and the last yuan ends all reminders
   const { debt } = await judged()
   await checkOneDebt(debt.owed.total)
   await checkEnforcementList(debt.owed.total)
-  await act(money, '登记执行款', { 到账日: day(0), 金额: debt.owed.principal })
+  await answerStops()
+  const { principal } = (await judged()).debt.owed
+  await act(money, '登记执行款', { 到账日: day(0), 金额: principal })
   const { owed } = (await judged()).debt
   assert.equal(owed.total, owed.delay)
   assert.equal(

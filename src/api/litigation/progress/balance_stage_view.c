@@ -16,7 +16,17 @@ static void add_stop_item(const struct post_judgment_context *o, const struct de
     bool                       has_scan = false;
     POOL_EACH(e, o->suit.debt->suit->entries)
         has_scan |= e->has_scan && strcmp(e->record, stop->source) == 0;
-    if (account_role_allows(o->who, ACT_SUIT_CONFIRM))
+    if (stop->cause == STOP_IN_KIND)
+        post_judgment_add_action_button(
+            o, actions,
+            (struct ui_action_button){
+                "in_kind", .event = "transfer",
+                .extra_body_fields =
+                    json_pack("{s:s, s:s}", "way", PAID_IN_KIND, "measure", stop->source),
+                .name = "登记抵债金额",
+                .says = "欠款自裁定生效日起扣减。已计入“回款”的，请勿重复登记。"},
+            judgment_form_fields_json(define_value_in_kind_form, &o->suit));
+    if (stop->cause != STOP_SAME_MONEY && account_role_allows(o->who, ACT_SUIT_CONFIRM))
         post_judgment_add_action_button(
             o, actions,
             (struct ui_action_button){"no_change",

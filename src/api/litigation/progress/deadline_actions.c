@@ -48,6 +48,8 @@ static const struct options_for_meeting_deadline {
     [LAST_DAY_CLAIMS] = {"claimed", .waiver_label = "不申报"},
     [LAST_DAY_SUE] = {"filed released", .waiver_label = "不起诉"},
     [LAST_DAY_RENEW] = {"preserved released", .waiver_label = "不续行"},
+    [LAST_DAY_AUCTION] = {.events = "measure_lifted"},
+    [LAST_DAY_MEASURE] = {.events = "measure measure_lifted"},
     [LAST_DAY_CALL] = {"filed", "call", .waiver_label = "不宣布提前到期"},
     [LAST_DAY_LIMITATION] = {"promised", "demand", .waiver_label = "放弃"},
     [LAST_DAY_MORTGAGE] = {"filed", "demand", .waiver_label = "放弃"},
@@ -144,9 +146,10 @@ static json_t *event_form_field_json(const struct deadline_action_context *o, co
                                      const struct manual_form_field_spec *field, json_t *choices,
                                      const json_t *previous_values)
 {
-    const struct manual_entry_field *m = field->definition;
-    const struct loan_history       *history = o->loan->history;
-    DEFER(json_unref) json_t        *known = manual_entry_value_text(history, previous_values, m);
+    static const struct form_field_display_condition if_stayed = {"measure", {"中止执行"}};
+    const struct manual_entry_field                 *m = field->definition;
+    const struct loan_history                       *history = o->loan->history;
+    DEFER(json_unref) json_t *known = manual_entry_value_text(history, previous_values, m);
     if (known == NULL && can_omit_event_form_field(o, field, choices)) return NULL;
     const bool is_optional = field->is_optional && !m->is_list && strcmp(m->key, "suit") != 0;
     const bool is_draft = strcmp(event, "filed") == 0 && choices != NULL;
@@ -159,7 +162,8 @@ static json_t *event_form_field_json(const struct deadline_action_context *o, co
                                                            : TYPED_TEXT;
     return form_field_to_json(&(struct form_field){
         m->key, field->label, type, is_optional, .options = choices,
-        .initial_value = json_string_value(known), .hint = form_field_hint(field)});
+        .initial_value = json_string_value(known), .hint = form_field_hint(field),
+        .when = strcmp(m->key, "stay_reason") == 0 ? &if_stayed : NULL});
 }
 
 /* Returns the value of a prefilled form field, as the browser will send it back. For an asset this

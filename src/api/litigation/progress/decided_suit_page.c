@@ -5,6 +5,7 @@
 #include "api/litigation/record_edit_actions.h"
 #include "api/litigation/suit_list_page.h"
 #include "app/litigation/judged/balance_entry.h"
+#include "app/litigation/judged/agreement_entry.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/json_object_builder.h"
@@ -87,8 +88,10 @@ static const struct decided_suit_action {
     {"upheld", "已登记：维持原判。", enter_judgment_upheld_on_appeal},
     {"judgment", "判项已登记，欠款已据此计算。", enter_judgment},
     {"settlement", "调解书已登记，欠款已据此计算。", enter_court_settlement},
-    {"transfer", "已登记。核心系统再报送该笔款项时，不会重复计算。",
+    {"transfer", "已登记。与核心系统报送的还款可能重复的，请按提示核对。",
      enter_received_enforcement_money},
+    {"agreement", "和解条款已登记，系统按期核对回款。", agreement_entry_enter},
+    {"same", "已记录，该款只计一次。", mark_repayment_duplicate},
     {"apart", "已记录，两笔均计入。", mark_repayment_not_duplicate},
     {"for_remainder", "已记录，该笔还款计入判决未处理的部分。", enter_repayment_for_remainder},
     {"lead", "已记录，将写入执行申请书。", enter_tip_on_debtor_assets},
@@ -110,7 +113,7 @@ static enum gz_err post_decided_suit_action(void *ctx, struct page_call *call, j
     if (act == judged_acts + COUNT_OF(judged_acts))
         return refuse(&call->why, GZ_MALFORMED,
                       "请写明 act：in_full、upheld、judgment、settlement、transfer、"
-                      "apart、for_remainder、"
+                      "agreement、same、apart、for_remainder、"
                       "lead、stop、no_change、balance、approve_balance、take_back");
     if (!c.is_judged)
         return refuse(&call->why, GZ_CONFLICT,

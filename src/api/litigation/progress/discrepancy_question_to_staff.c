@@ -7,6 +7,7 @@
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "litigation/case/case_status.h"
+#include "litigation/todo_kinds_from_data_checks.h"
 
 static const struct form_field paper_fields[] = {
     {"proof", "证明材料", .type = TYPED_FILE}, {"reason", "理由", .type = TYPED_LONG}, {0}};
@@ -39,6 +40,8 @@ static const struct discrepancy_question_wording {
          {"difference", .name = "确认差额",
           .says = "该差额不再计入欠款，也不计入收回，案件显示已结清。可在“已登记事项”中撤销。",
           .fields = reason_fields}},
+    [CHECK_MONEY_EXPECTED] = {"款项待到账", .advice = MONEY_EXPECTED_ADVICE},
+    [CHECK_AGREEMENT] = {"执行和解待处理", .advice = ""},
     [CHECK_SUM_STOPPED] = {"欠款待核定", .advice = STOP_ADVICE},
     [CHECK_REMAINDER] = {"判决是否留有未到期本金", .advice = REMAINDER_ADVICE},
     [CHECK_OLD_STOP] = {"欠款待核定", .advice = STOP_ADVICE},

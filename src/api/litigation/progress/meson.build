@@ -4,6 +4,7 @@ api_sources += files(
   'suit_progress_page.c',
   'suit_progress_stages.c',
   'suit_progress_steps.c',
+  'agreement_stage_view.c',
   'balance_stage_view.c',
   'deadline_actions.c',
   'deadline_page.c',

@@ -10,6 +10,7 @@ enum gz_err post_judgment_append_stages(const struct post_judgment_context *o, j
         const char *key, *name;
         void (*fill)(const struct post_judgment_context *o, struct post_judgment_stage *stage);
     } all[] = {{"balance", "余额核定", post_judgment_fill_balance_stage},
+               {"agreement", "执行和解", post_judgment_fill_agreement_stage},
                {"money", "回款", post_judgment_fill_recovery_stage},
                {"enforcement", "申请执行", post_judgment_fill_enforcement_stage},
                {"appeal", "上诉", post_judgment_fill_appeal_stage},

@@ -24,6 +24,8 @@ struct post_judgment_stage {
  * section's key and name. The section is shown only if the function gives it a status. */
 void post_judgment_fill_balance_stage(const struct post_judgment_context *o,
                                       struct post_judgment_stage         *stage);
+void post_judgment_fill_agreement_stage(const struct post_judgment_context *o,
+                                        struct post_judgment_stage         *stage);
 void post_judgment_fill_recovery_stage(const struct post_judgment_context *o,
                                        struct post_judgment_stage         *stage);
 void post_judgment_fill_enforcement_stage(const struct post_judgment_context *o,

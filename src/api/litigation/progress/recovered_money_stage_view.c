@@ -16,11 +16,59 @@ static json_t *payment_item_json(const struct received_payment *m, json_t *descr
                           PUT("acts", actions), PUT_IF(m->has_scan, "scan", m->record));
 }
 
+static bool is_doubtful(const struct received_payment *transfer, const char *repayment)
+{
+    POOL_EACH(m, transfer->doubtful_repayments)
+        if (strcmp(m->record, repayment) == 0) return true;
+    return false;
+}
+
+static void ask_whether_same_money(const struct post_judgment_context *o,
+                                   const struct received_payment      *transfer,
+                                   const struct received_payment *m, json_t *items)
+{
+    struct ui_action_button answers[] = {
+        {"same", .name = "确认为同一笔", .says = "重合的金额只计一次，计入所登记到账日的月份。"},
+        {"apart", .name = "标记为不同款项", .says = "该笔还款为另行支付：两笔均从欠款中扣除。"}};
+    json_t *actions = json_array();
+    for (size_t i = 0; i < COUNT_OF(answers); i++) {
+        answers[i].extra_body_fields =
+            json_pack("{s:s, s:s}", "record", m->record, "transfer", transfer->record);
+        post_judgment_add_action_button(o, actions, answers[i], NULL);
+    }
+    json_t *item = payment_item_json(
+        m,
+        json_sprintf("该笔还款与上列%s是否为同一笔？%s", transfer->channel,
+                     transfer->is_from_old_data ? "暂按同一笔计算。" : "暂按两笔计算。"),
+        actions);
+    json_object_set_new(item, "key", json_sprintf("%s/%s", transfer->record, m->record));
+    json_object_set_new(item, "is_counted_above", json_true());
+    json_array_append_new(items, item);
+}
+
+static void list_questions_and_answers(const struct post_judgment_context *o,
+                                       const struct received_payment *transfer, json_t *items)
+{
+    POOL_EACH(m, transfer->doubtful_repayments) ask_whether_same_money(o, transfer, m, items);
+    POOL_EACH(e, o->suit.debt->suit->entries) {
+        if (!e->is_in_force || strcmp(e->transfer_record, transfer->record) != 0) continue;
+        json_t *actions = json_array();
+        post_judgment_add_button_to_revoke_entry(o, actions, "撤销核对", e->record);
+        json_t *says = sentence_with_date_json("已核对：与", e->on,
+                                               e->kind == ENTRY_IS_DUPLICATE ? "的还款为同一笔"
+                                                                             : "的还款为不同款项");
+        json_array_append_new(items, JSON_OBJECT_OF(PUT("key", e->record), PUT("says", says),
+                                                    PUT("acts", actions),
+                                                    PUT("is_counted_above", json_true())));
+    }
+}
+
 static void list_repayments_duplicating_court_payout(const struct post_judgment_context *o,
                                                      const struct received_payment      *transfer,
                                                      json_t                             *items)
 {
     POOL_EACH(share, transfer->matching_repayments) {
+        if (is_doubtful(transfer, share->record)) continue;
         json_t                       *actions = json_array();
         const struct ui_action_button apart = {.key = "apart",
                                                .extra_body_fields =
@@ -90,6 +138,7 @@ static void add_received_payment_items(const struct post_judgment_context *o, js
         add_button_for_remainder(o, m, actions);
         json_array_append_new(items, payment_item_json(m, description, actions));
         list_repayments_duplicating_court_payout(o, m, items);
+        list_questions_and_answers(o, m, items);
     }
 }
 
@@ -166,11 +215,12 @@ void post_judgment_fill_recovery_stage(const struct post_judgment_context *o,
     static const struct ui_action_button transfer = {
         .key = "transfer",
         .name = "登记执行款",
-        .says = "法院划转的款项到账后在此登记。核心系统再报送为还款的，不会重复计算。"};
+        .says =
+            "法院划转的款项到账后在此登记。核心系统报送的还款与其流水号或金额相同的，只计一次。"};
     const struct judgment_debt_summary *debt = o->suit.debt;
     const int64_t                       recovered = debt->recovered;
     DEFER(json_unref) json_t           *sum = sentence_with_yuan_json("已收回 ", recovered, "");
-    if (recovered == 0 && judgment_is_neither_final_nor_recorded(o)) return;
+    if (debt->received.n == 0 && judgment_is_neither_final_nor_recorded(o)) return;
     if (debt->is_paid) {
         post_judgment_stage_set_status(
             stage, "ok",
@@ -206,6 +256,7 @@ void post_judgment_fill_recovery_stage(const struct post_judgment_context *o,
         debt->suit->judged.balance != NULL
             ? "，不属于回款。核定的余额未扣除该部分的，请重新核定。"
             : "，不属于回款，未从欠款中扣除。确已免除的，请更正判项。");
+    add_sentence_with_amount_to_stage(stage, "另有以物抵债 ", debt->in_kind, "，不计入现金收回。");
     add_received_payment_items(o, stage->items);
     add_remainder_to_stage(o, stage);
     post_judgment_add_action_button(

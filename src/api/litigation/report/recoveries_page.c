@@ -133,7 +133,7 @@ static json_t *recovery_event_json(const struct debt_recovery_event *e)
         PUT_IF(e->on.year != 0, "on", e->on),
         PUT("progress", suit_stage_json(suit->stage, suit->detail)),
         PUT("figures", recovery_figures_json(&own)),
-        PUT_IF(e->receipt != NULL, "receipt", recovered_payment_json(e->receipt)));
+        PUT_IF(e->kind == RECOVERY_OF_RECEIPT, "receipt", recovered_payment_json(e->receipt)));
 }
 
 static enum gz_err get_recovery_events(void *ctx, struct page_call *call, json_t **answer)

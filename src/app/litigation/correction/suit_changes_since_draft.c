@@ -541,9 +541,9 @@ static enum gz_err explain_if_settlement_plan_blocks_suit(const struct litigatio
     if (!filing_is_unsent(&filings->first_instance->row)) return GZ_OK;
     TRY(loan_history_build_for_suit(l, s, NULL, date_in_beijing(clock_now()), &history));
     if (suit_last_event_of_kinds(history, s->row->reference, ON(FILED)) != NULL) return GZ_OK;
-    if (history->plan.standing.state == INSTALMENT_PLAN_RUNNING)
-        *out = "和解方案履行中，借款人违约后方可起诉";
-    if (history->plan.standing.state != INSTALMENT_PLAN_FULFILLED) return GZ_OK;
+    const enum instalment_plan_state plan = agreed_plan_from_offers(&history->plan)->standing.state;
+    if (plan == INSTALMENT_PLAN_RUNNING) *out = "和解方案履行中，借款人违约后方可起诉";
+    if (plan != INSTALMENT_PLAN_FULFILLED) return GZ_OK;
     TRY(loaded_suit_read_pre_filing_checks(s, &decided));
     if (!is_screening_result_overridden(&decided, SCREENING_SCREEN_SETTLEMENT_KEPT))
         *out = "和解方案已履行完毕";

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/deadline/enforcement_progress.h"
 #include "app/litigation/deadline/fee_refund_deadlines.h"
 #include "app/litigation/history/court_fee_payments.h"
 #include "app/litigation/history/suit_judgment_state.h"
@@ -156,6 +157,21 @@ enum gz_err deadline_rows_copy(const struct deadline *all, size_t n, struct dead
     return GZ_OK;
 }
 
+bool deadline_rows_insert(const struct loan_history *h, struct deadline row,
+                          struct deadline_rows *rows)
+{
+    POOL_EACH(e, h->events)
+        if (e->kind == EVENT_WAIVED && deadline_matches_event_in_period(&row, e)) return false;
+    size_t at = rows->n++;
+    for (; at > 0; at--) {
+        const int32_t before = days_since_1970_or_zero(rows->all[at - 1].last);
+        if (before != 0 && before <= days_since_1970_or_zero(row.last)) break;
+        rows->all[at] = rows->all[at - 1];
+    }
+    rows->all[at] = row;
+    return true;
+}
+
 const struct deadline *deadline_rows_find(const struct deadline_rows *rows, enum deadline_code code,
                                           const char *suit)
 {
@@ -273,7 +289,8 @@ enum gz_err deadline_rows_calculate(const struct loan_history *history, struct d
     TRY(copy_events_with_payment_periods(history, day, &events));
     TRY(deadline_list_calculate(&(struct deadline_query){day, &events, extra_event, NULL}, &memory,
                                 &list));
-    struct deadline *rows = pool_alloc(pool, (list.n + history->suits.n) * sizeof *rows);
+    struct deadline *rows =
+        pool_alloc(pool, (list.n + history->suits.n + history->enforcement_steps.n) * sizeof *rows);
     if (rows == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < list.n; i++) {
         const struct deadline_row *r = &list.rows[i];
@@ -302,6 +319,7 @@ enum gz_err deadline_rows_calculate(const struct loan_history *history, struct d
     for (size_t i = 0; i < list.n; i++)
         if (!is_trial_deadline_of_remanded_case(history, &rows[i])) rows[all.n++] = rows[i];
     TRY(fee_refund_deadlines_add(history, day, &all));
+    TRY(enforcement_deadlines_add(history, day, pool, &all));
     POOL_EACH(row, all) mark_pending_waiver_or_court_inquiry(history, day, row);
     return deadline_rows_copy(all.all, all.n, out);
 }

@@ -47,6 +47,9 @@ enum gz_err deadline_rows_calculate(const struct loan_history *history, struct d
                                     struct deadline_rows    *out);
 /* Copies n deadlines, together with the strings that they point to, into one block of memory. */
 enum gz_err deadline_rows_copy(const struct deadline *all, size_t n, struct deadline_rows *out);
+/* Inserts the row in date order, or returns false if it was waived. The list must have room. */
+bool        deadline_rows_insert(const struct loan_history *h, struct deadline row,
+                                 struct deadline_rows *rows);
 /* Returns the first deadline with this code and suit, or NULL. A NULL `suit` matches any suit. */
 const struct deadline *deadline_rows_find(const struct deadline_rows *rows, enum deadline_code code,
                                           const char *suit);

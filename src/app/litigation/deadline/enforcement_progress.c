@@ -2,7 +2,10 @@
 
 #include <string.h>
 
+#include "app/litigation/history/enforcement_measure.h"
 #include "app/litigation/history/money_received_for_suit.h"
+#include "app/litigation/history/suit_progress.h"
+#include "base/wiped_buf.h"
 #include "litigation/deadline/procedural_deadlines.h"
 
 const char *enforcement_case_number(const struct loan_history *h, const char *suit)
@@ -13,25 +16,6 @@ const char *enforcement_case_number(const struct loan_history *h, const char *su
             loan_event_days_since_1970(e) >= loan_event_days_since_1970(newest))
             newest = e;
     return newest == NULL ? "" : loan_event_text_as_c_string(newest->code);
-}
-
-static const char *party_targeted_by_enforcement(const struct loan_history *h,
-                                                 const struct loan_event   *e)
-{
-    const char *borrower = loan_history_borrower_key(h);
-    return e->party.n > 0 || borrower == NULL ? loan_event_text_as_c_string(e->party) : borrower;
-}
-
-bool enforcement_measure_is_lifted_by(const struct loan_history *h,
-                                      const struct loan_event   *measure,
-                                      const struct loan_event   *lifting)
-{
-    return measure->kind == EVENT_MEASURE && lifting->kind == EVENT_MEASURE_LIFTED &&
-           measure->choice == lifting->choice && bytes_eq(measure->suit, lifting->suit) &&
-           loan_event_days_since_1970(measure) <= loan_event_days_since_1970(lifting) &&
-           strcmp(party_targeted_by_enforcement(h, measure),
-                  party_targeted_by_enforcement(h, lifting)) == 0 &&
-           (lifting->asset.n == 0 || bytes_eq(measure->asset, lifting->asset));
 }
 
 bool freeze_deadline_concerns_suit(const struct deadline *row, const char *suit)
@@ -103,15 +87,11 @@ static void add_freeze_measure(struct enforcement_measure_list_builder *x,
 static void add_manually_entered_measure(struct enforcement_measure_list_builder *x,
                                          const struct loan_event                 *e)
 {
-#define MEASURE_LABEL(constant, code, words) [MEASURE_##constant] = (words),
-    static const char *const labels[EVENT_CHOICES] = {ENFORCEMENT_MEASURES(MEASURE_LABEL)};
-#undef MEASURE_LABEL
-    /* Skip a kind of measure that this version does not know; a newer version has stored it. */
-    if (labels[e->choice] == NULL) return;
+    if (enforcement_measure_label(e) == NULL) return;
     const bool  is_personal = e->choice >= MEASURE_SPENDING && e->choice <= MEASURE_DETENTION;
-    const char *party = is_personal ? party_targeted_by_enforcement(x->h, e)
-                                    : loan_event_text_as_c_string(e->party);
-    struct enforcement_measure_row m = {labels[e->choice],
+    const char *party =
+        is_personal ? enforcement_measure_party(x->h, e) : loan_event_text_as_c_string(e->party);
+    struct enforcement_measure_row m = {enforcement_measure_label(e),
                                         loan_history_party_by_key(x->h, party)->label,
                                         name_of_asset(x->h, e->asset),
                                         e->on,
@@ -119,8 +99,7 @@ static void add_manually_entered_measure(struct enforcement_measure_list_builder
                                         e->choice == MEASURE_AUCTION ? "日" : "期限届满",
                                         e->until.year != 0 &&
                                             days_since_1970_or_zero(e->until) < x->day};
-    POOL_EACH(other, x->h->enforcement_steps)
-        m.has_ended |= enforcement_measure_is_lifted_by(x->h, e, other);
+    m.has_ended |= enforcement_measure_lifting(x->h, e) != NULL;
     insert_enforcement_measure(x, m);
 }
 
@@ -168,4 +147,48 @@ struct enforcement_measure_rows enforcement_measures_list(const struct loan_hist
     POOL_EACH(m, loan_history_suit_by_reference(h, suit)->received_payments)
         if (m->seized_on.year != 0) add_seizure_proceeds_as_measure(&x, m->seized_on);
     return x.list;
+}
+
+/* --- the measures' days as deadlines ---------------------------------------------------------- */
+
+static bool is_measure_renewed(const struct loan_history *h, const struct loan_event *e)
+{
+    POOL_EACH(next, h->enforcement_steps)
+        if (next->kind == EVENT_MEASURE && next->choice == e->choice &&
+            bytes_eq(next->suit, e->suit) && bytes_eq(next->asset, e->asset) &&
+            strcmp(enforcement_measure_party(h, next), enforcement_measure_party(h, e)) == 0 &&
+            days_since_1970_or_zero(next->until) > days_since_1970_or_zero(e->until))
+            return e->choice != MEASURE_AUCTION;
+    return false;
+}
+
+enum gz_err enforcement_deadlines_add(const struct loan_history *h, struct date day,
+                                      struct memory_pool *pool, struct deadline_rows *rows)
+{
+    POOL_EACH(e, h->enforcement_steps) {
+        DEFER(wiped_buf_fini) struct buf subject = {0};
+        struct deadline                  row = deadline_blank;
+        const int32_t left = days_since_1970_or_zero(e->until) - days_since_1970_or_zero(day);
+        row.suit = loan_event_text_as_c_string(e->suit);
+        if (left < 0 || enforcement_measure_label(e) == NULL ||
+            enforcement_measure_lifting(h, e) != NULL || is_measure_renewed(h, e) ||
+            loan_history_suit_by_reference(h, row.suit)->paid_on.year != 0 ||
+            suit_enforcement_completed_event(h, row.suit) != NULL)
+            continue;
+        row.code = e->choice == MEASURE_AUCTION ? LAST_DAY_AUCTION : LAST_DAY_MEASURE;
+        TRY(buf_add_all(&subject, name_of_asset(h, e->asset),
+                        row.code == LAST_DAY_AUCTION ? "" : enforcement_measure_label(e)));
+        row.wording = deadline_wording(row.code);
+        row.who = DEADLINE_OF_BANK;
+        row.state = DEADLINE_RUNNING;
+        row.level = deadline_level_for_days_left(left);
+        row.party = loan_event_text_as_c_string(e->party);
+        row.party_name = row.party_label = loan_history_party_by_key(h, row.party)->label;
+        row.asset = loan_event_text_as_c_string(e->asset);
+        row.asset_name = pool_copy_string(pool, buf_bytes(&subject));
+        row.from = e->on;
+        row.last = row.latest = e->until;
+        (void)deadline_rows_insert(h, row, rows);
+    }
+    return pool_check_for_failed_allocation(pool);
 }

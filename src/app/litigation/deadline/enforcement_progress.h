@@ -7,11 +7,10 @@
 /* Returns the case number (执行案号) of the suit's newest enforcement, or "" if none is entered. */
 const char *enforcement_case_number(const struct loan_history *h, const char *suit);
 
-/* Whether the event `lifting` ends this enforcement measure. An event without a party concerns the
- * borrower, and a lifting that names no asset applies to all assets. */
-bool enforcement_measure_is_lifted_by(const struct loan_history *h,
-                                      const struct loan_event   *measure,
-                                      const struct loan_event   *lifting);
+/* Adds the coming day of each measure in an unpaid suit. `rows` must have room for every
+ * enforcement step. Texts are borrowed or allocated in the pool. */
+enum gz_err enforcement_deadlines_add(const struct loan_history *h, struct date day,
+                                      struct memory_pool *pool, struct deadline_rows *rows);
 
 /* One enforcement measure that the court has taken. An absent text is "", and an absent date has
  * the year 0. */

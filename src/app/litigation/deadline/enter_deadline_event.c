@@ -39,6 +39,7 @@ struct deadline_action_to_store {
         *extra_record; /* a further evidence record to store in the same transaction, or NULL */
     /* The court's dates that a reviewer overrules with this action. NULL for any other action. */
     const char *overruled_court_dates;
+    bool        is_measure;
 };
 
 static enum gz_err store_waiver_state_and_audit(void *ctx, const char *record)
@@ -83,6 +84,7 @@ static enum gz_err record_staff_action_on_deadline(struct deadline_action_reques
             fields, "party.name",
             manual_entry_party_label(x->deadlines->history, json_member_str(x->entry, "party")));
     json_object_set(fields, "fee_asked", json_object_get(x->entry, "fee_asked"));
+    if (action_to_record.is_measure) json_object_set_new(fields, "effect_asked", json_string("有"));
     if (action_to_record.overruled_court_dates != NULL)
         json_object_set_new(fields, "court_days",
                             json_string(action_to_record.overruled_court_dates));
@@ -324,7 +326,8 @@ enum gz_err enter_manual_loan_event(struct deadline_action_request *x)
     return record_staff_action_on_deadline(
         x, (struct deadline_action_to_store){.audit_action = old == NULL ? "suit_event_entered"
                                                                          : "suit_event_corrected",
-                                             .title = form->title});
+                                             .title = form->title,
+                                             .is_measure = kind == EVENT_MEASURE});
 }
 
 /* --- revoking and reviewing the events that staff have entered -------------------------------- */

@@ -59,16 +59,7 @@ static bool add_pending_refund_deadline(const struct loan_history *h, struct dea
     if (from > days_since_1970_or_zero(day) ||
         from <= loan_event_days_since_1970(suit_last_event_of_kinds(h, row.suit, ON(REFUNDED))))
         return false;
-    POOL_EACH(e, h->events)
-        if (e->kind == EVENT_WAIVED && deadline_matches_event_in_period(&row, e)) return false;
-    size_t at = rows->n++;
-    for (; at > 0; at--) {
-        const int32_t before = days_since_1970_or_zero(rows->all[at - 1].last);
-        if (before != 0 && before <= days_since_1970_or_zero(row.last)) break;
-        rows->all[at] = rows->all[at - 1];
-    }
-    rows->all[at] = row;
-    return true;
+    return deadline_rows_insert(h, row, rows);
 }
 
 /* Adds the deadline for refunding an overpaid court fee. The court does not report when the

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "app/litigation/deadline/enforcement_progress.h"
+#include "app/litigation/history/enforcement_measure.h"
 #include "app/litigation/history/manual_event_forms.h"
 #include "app/litigation/history/suit_progress.h"
 #include "base/refusal.h"

@@ -50,7 +50,8 @@ static enum gz_err screen_for_other_debt_recovery_route(const struct litigation_
  * is exempt, because the court may ask for a supplement, which needs a new draft. */
 static enum gz_err screen_repayment_plan(struct screened_loan *s, const char *suit)
 {
-    const enum instalment_plan_state state = s->history->plan.standing.state;
+    const enum instalment_plan_state state =
+        agreed_plan_from_offers(&s->history->plan)->standing.state;
     if (suit_last_event_of_kinds(s->history, suit, ON(FILED)) != NULL &&
         suit_event_ending_without_judgment(s->history, suit) == NULL)
         return GZ_OK;

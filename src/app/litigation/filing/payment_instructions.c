@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/litigation/history/enforcement_agreement.h"
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/settings/suit_settings.h"
@@ -280,6 +281,20 @@ static enum gz_err amount_due_outside_suit_or_plan(const struct loan_as_seen_by_
     return GZ_OK;
 }
 
+/* Returns the instalments of the 执行和解 on paper that is the loan's plan, or NULL. */
+static const struct judged_debt_inputs *schedule_of_agreement(const struct loan_history *h,
+                                                              struct memory_pool        *pool)
+{
+    POOL_EACH(suit, h->suits) {
+        const struct enforcement_agreement a = enforcement_agreement_of(h, suit);
+        if (!enforcement_agreement_governs(h, &a)) continue;
+        struct judged_debt_inputs *copy = pool_alloc(pool, sizeof *copy);
+        if (copy != NULL) *copy = a.schedule;
+        return copy;
+    }
+    return NULL;
+}
+
 static enum gz_err calculate_payment_due(const struct loan_as_seen_by_debtor *l,
                                          struct payment_instructions         *out)
 {
@@ -302,6 +317,8 @@ static enum gz_err calculate_payment_due(const struct loan_as_seen_by_debtor *l,
     if (out->due.ground == GROUND_MEDIATION_BROKEN ||
         (out->due.ground == GROUND_MEDIATION && c.mediation_terms.state != INSTALMENT_PLAN_NONE))
         out->mediated_settlement = &loan_history_suit_by_reference(h, suit)->judged;
+    if (out->due.ground == GROUND_PLAN && c.debt.stop == NULL)
+        out->mediated_settlement = schedule_of_agreement(h, &out->pool);
     POOL_EACH(note, h->notes) {
         const struct bytes key = bytes_str(note->key);
         if (is_loan_note_covered_by_suit_or_plan(h, &out->due, note, c.is_served))

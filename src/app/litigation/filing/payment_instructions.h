@@ -26,7 +26,7 @@ struct payment_instructions {
     /* The loan notes whose repayment schedule no longer applies, including those that are
      * settled. */
     struct identifier_list           notes_without_schedule;
-    /* A mediated settlement (调解书) with instalments that binds the person, or NULL. */
+    /* A 调解书 or an 执行和解 on paper with instalments that binds the person, or NULL. */
     const struct judged_debt_inputs *mediated_settlement;
     struct memory_pool               pool;
 };

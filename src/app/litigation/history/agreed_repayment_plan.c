@@ -1,5 +1,6 @@
 #include "app/litigation/history/agreed_repayment_plan.h"
 
+#include "app/litigation/history/enforcement_agreement.h"
 #include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/stopped_debt.h"
 #include "host/host.h"
@@ -208,6 +209,7 @@ static void evaluate_repayment_plan(const struct loan_facts *f, const struct loa
                                     struct loan_history *h)
 {
     h->plan.offer_number = s->agreed.number;
+    h->plan.agreed_day = days_since_1970_or_zero(s->agreed_on);
     h->plan.notes = loan_notes_of_plan(h, s, &h->pool);
     const struct loan_under_repayment_plan x = {f, a, h, h->plan.notes, &s->pool};
     const struct dated_sums                all = collect_plan_payments(&x);
@@ -287,6 +289,9 @@ static void mark_notes_settled_by_fulfilled_plan(struct loan_history *h)
 {
     const struct date on = date_of_days(h->plan.standing.since);
     if (h->plan.standing.since > days_since_1970_or_zero(h->day)) return;
+    /* Deadlines run on while a sum is stopped: the plan may rest on money that counts twice. */
+    POOL_EACH(suit, h->suits)
+        if (debt_stop_has_cause(suit, STOP_SAME_MONEY) && !debt_stop_are_all_old(suit)) return;
     h->plan.remainder_to_waive = calculate_debt_to_waive_after_plan(h);
     POOL_EACH(note, h->plan.notes)
         if (day_loan_note_was_settled(h, *note) == 0)
@@ -327,10 +332,10 @@ int32_t earliest_due_day_not_overdue(const struct bank *bank, struct date day)
     return days_since_1970_or_zero(is_today ? earliest_due_date_not_overdue(bank, now) : day);
 }
 
-enum gz_err agreed_plan_add_to_history(const struct litigation_context *l,
-                                       const struct loan_facts         *f,
-                                       const struct loan_calc_result   *calculation,
-                                       struct loan_history             *h)
+static enum gz_err evaluate_plan_from_offers(const struct litigation_context *l,
+                                             const struct loan_facts         *f,
+                                             const struct loan_calc_result   *calculation,
+                                             struct loan_history             *h)
 {
     DEFER(repayment_settlement_fini) struct repayment_settlement s = {0};
     struct loan_debt                                             debt = {0};
@@ -344,10 +349,26 @@ enum gz_err agreed_plan_add_to_history(const struct litigation_context *l,
         h);
     h->plan.is_mediated = is_plan_replaced_by_mediation(h, &s, debt.basis);
     if (h->plan.is_mediated) mark_plan_replaced_by_mediation(h);
+    return pool_check_for_failed_allocation(&s.pool);
+}
+
+enum gz_err agreed_plan_add_to_history(const struct litigation_context *l,
+                                       const struct loan_facts         *f,
+                                       const struct loan_calc_result   *calculation,
+                                       struct loan_history             *h)
+{
+    TRY(evaluate_plan_from_offers(l, f, calculation, h));
+    enforcement_agreement_adopt(h);
     if (h->plan.standing.state == INSTALMENT_PLAN_FULFILLED)
         mark_notes_settled_by_fulfilled_plan(h);
     if (agreed_plan_is_in_force(&h->plan)) pause_enforcement_during_repayment_plan(h);
-    return pool_check_for_failed_allocation(&s.pool);
+    return GZ_OK;
+}
+
+const struct agreed_repayment_plan *agreed_plan_from_offers(const struct agreed_repayment_plan *p)
+{
+    static const struct agreed_repayment_plan none;
+    return p->paper_record.n == 0 ? p : p->offered != NULL ? p->offered : &none;
 }
 
 struct instalment_plan_status judgment_instalment_status(const struct loan_history       *h,

@@ -35,7 +35,16 @@ struct agreed_repayment_plan {
      * states the debt. */
     int64_t paid_before_cut_off;
     int64_t overdue_principal; /* the principal overdue on the settlement's cut-off day */
+
+    int32_t                             agreed_day;
+    /* If the plan is an 执行和解 on paper: the evidence number of its terms, which is cached, and
+     * the plan that the loan would have without it. */
+    struct bytes                        paper_record;
+    const struct agreed_repayment_plan *offered;
 };
+/* Returns the plan that comes from the loan's offers. An 执行和解 on paper concerns neither these
+ * nor a suit about another part of the loan. */
+const struct agreed_repayment_plan *agreed_plan_from_offers(const struct agreed_repayment_plan *p);
 
 /* Returns the earliest due date, in days since 1970, that is not yet overdue on `day`. That is
  * normally `day` itself. If `day` is today, it is yesterday until the hour by which the core

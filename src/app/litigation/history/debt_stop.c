@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/stopped_debt.h"
 #include "base/beijing.h"
@@ -16,6 +17,13 @@ const struct debt_stop_wording debt_stop_wordings[STOP_CAUSES] = {
     [STOP_PAPER_DIFFERS] = {"paper_differs", "判项数据与文书不一致"},
     [STOP_REMAINDER_UNSTATED] = {"remainder_unstated", "判决的本金少于未还本金"},
     [STOP_REMAINDER_UNCLEAR] = {"remainder_unclear", "判决未处理的部分须人工核算"},
+    [STOP_SAME_MONEY] = {"same_money", "两笔回款可能是同一笔"},
+    [STOP_IN_KIND] = {"in_kind", "以物抵债的金额未登记"},
+    [STOP_AGREEMENT] = {"agreement", "执行和解的条款未登记"},
+    [STOP_AGREEMENT_LATE] = {"agreement_late", "执行和解已付清，但有迟延"},
+    [STOP_STAY] = {"stay", "因再审或审查中止执行"},
+    [STOP_STAY_UNSTATED] = {"stay_unstated", "中止执行的原因未登记"},
+    [STOP_MEASURE_LIFTED] = {"measure_lifted", "影响欠款的措施已解除"},
     [STOP_MARKED] = {"marked", "有影响欠款的事项"},
     [STOP_EARLIER_MONEY] = {"earlier_money", "核定基准日及此前的回款有变化"},
     [STOP_NEWER_PART] = {"newer_part", "核定余额后判项有变更"}};
@@ -94,6 +102,20 @@ static enum gz_err stop_for_earlier_money(struct loan_history *h, struct suit_in
     return GZ_OK;
 }
 
+static void stop_for_doubtful_money(struct loan_history *h, struct suit_in_history *suit)
+{
+    POOL_EACH(transfer, suit->received_payments)
+        POOL_EACH(m, transfer->doubtful_repayments) {
+            struct debt_stop_key pair;
+            (void)snprintf(pair.text, sizeof pair.text, "%s/%s", transfer->record, m->record);
+            const struct date later =
+                date_to_days(m->on) > date_to_days(transfer->on) ? m->on : transfer->on;
+            debt_stop_add(h, suit,
+                          (struct debt_stop){STOP_SAME_MONEY, later, pair.text,
+                                             SAME_MONEY_ADVICE "。", transfer->is_from_old_data});
+        }
+}
+
 static enum gz_err add_stops_of_entries(struct loan_history *h, struct suit_in_history *suit)
 {
     const struct judgment_entry *part = judgment_current_operative_part(h, suit->reference);
@@ -152,6 +174,7 @@ static enum gz_err keep_open_stops(const struct loan_history *h, struct suit_in_
 
 enum gz_err debt_stop_resolve_all(struct loan_history *h, struct suit_in_history *suit)
 {
+    stop_for_doubtful_money(h, suit);
     TRY(add_stops_of_entries(h, suit));
     return keep_open_stops(h, suit);
 }

@@ -17,7 +17,14 @@ enum debt_stop_cause {
     STOP_NEWER_PART = 5,     /* the operative part was entered again after a confirmed balance */
     STOP_REMAINDER_UNSTATED = 6, /* less principal is awarded than is open, and no reason given */
     STOP_REMAINDER_UNCLEAR = 7,  /* what a judgment has left open cannot be calculated */
-    STOP_APPEAL_UNSTATED,        /* nobody has said what an appeal has left of the judgment */
+    STOP_SAME_MONEY = 8,         /* a repayment may be the booking of a transfer */
+    STOP_IN_KIND = 9,            /* property was taken in payment, and its value is not entered */
+    STOP_AGREEMENT = 10,         /* the terms of an 执行和解 are not entered */
+    STOP_AGREEMENT_LATE = 11,    /* an 执行和解 was paid in full, but late */
+    STOP_STAY = 12,              /* a stay during which no delay interest runs */
+    STOP_STAY_UNSTATED = 13,     /* a stay whose reason is not entered */
+    STOP_MEASURE_LIFTED = 14,    /* the debt still allows for a measure that has ended */
+    STOP_APPEAL_UNSTATED = 15,   /* nobody has said what an appeal has left of the judgment */
     STOP_CAUSES
 };
 struct debt_stop {

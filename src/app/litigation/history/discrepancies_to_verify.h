@@ -22,7 +22,9 @@ enum discrepancy_kind {
     CHECK_BALANCE,     /* a balance awaits its approval */
     /* The court found that the paper contradicts its data, after staff had entered the part. */
     CHECK_PART_DIFFERS,
-    CHECK_REMAINDER, /* an old judgment is paid, but may have left principal open */
+    CHECK_REMAINDER,      /* an old judgment is paid, but may have left principal open */
+    CHECK_MONEY_EXPECTED, /* a measure should have brought money */
+    CHECK_AGREEMENT,      /* an 执行和解 on paper is broken, or leaves a rest to waive */
 };
 /* One discrepancy or manual entry that a person must verify. An absent text is "". */
 struct discrepancy_to_verify {

@@ -3,6 +3,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "app/litigation/history/enforcement_agreement.h"
+#include "app/litigation/history/enforcement_measure.h"
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/docket_to_history_events.h"
@@ -324,6 +326,8 @@ static enum gz_err build_loan_history(const struct litigation_context *l,
     TRY(agreed_plan_add_to_history(l, f, a, h));
     if (judgment_remainder_release_after_plan(h)) TRY(recalculate_remainder(f, *q, h));
     TRY(add_recovered_payments_to_history(f, q, a, h));
+    TRY(enforcement_agreement_follow(f, h));
+    TRY(enforcement_measure_expect_money(h));
     TRY(debt_stop_finish_history(h));
     TRY(flag_payments_for_verification(f, q, a, h));
     find_records_naming_party_ambiguously(h, f, a);

@@ -50,7 +50,7 @@ static const struct json_field_to_member_mapping loan_members[] = {
     OWN(loan_history, look_again, DATE), OWN(loan_history, unreviewed_on, DATE),
     OWN(loan_history, unclear_on, DATE), OWN(loan_history, open_day, SMALL),
     OWN(loan_history, plan.standing.state, SMALL), OWN(loan_history, plan.standing.since, SMALL),
-    OWN(loan_history, plan.notes, NAMES), {0}};
+    OWN(loan_history, plan.notes, NAMES), OWN(loan_history, plan.paper_record, NAME), {0}};
 static const struct json_field_to_member_mapping party_members[] = {
     OWN(party_in_history, key, TEXT), OWN(party_in_history, name, TEXT),
     OWN(party_in_history, is_guarantor, FLAG), OWN(party_in_history, mode, CHOICE),
@@ -93,7 +93,7 @@ static const struct json_field_to_member_mapping suit_members[] = {
 static const struct json_field_to_member_mapping receipt_members[] = {
     OWN(suit_recovered_payment, on, DATE), PART(principal), PART(interest), PART(costs),
     PART(excess), PART(unsplit), OWN(suit_recovered_payment, is_judged, FLAG),
-    OWN(suit_recovered_payment, way, TEXT),
+    OWN(suit_recovered_payment, way, TEXT), OWN(suit_recovered_payment, is_in_kind, FLAG),
     OWN(suit_recovered_payment, payer, TEXT), OWN(suit_recovered_payment, number, TEXT),
     OWN(suit_recovered_payment, record, TEXT), {0}};
 static const struct json_field_to_member_mapping payment_members[] = {

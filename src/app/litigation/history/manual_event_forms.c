@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/history/enforcement_measure.h"
 #include "app/form/input_form.h"
 #include "app/litigation/history/loan_history_json.h"
 #include "base/refusal.h"
@@ -69,10 +70,11 @@ const struct manual_entry_form entered_forms[] = {
     {"enforcement", "已申请执行", "on=法院收件日 suit", NULL, true},
     {"enforcement_numbered", "执行立案", "on=立案日 suit case_no=执行案号",
      "请按执行案件受理通知书填写。恢复执行另有案号的，请再次登记。", false},
-    {"measure", "执行措施", "on=采取日 suit measure party?=被执行人 thing? until?=届满日或拍卖日",
-     "查封、冻结请登记“查封、冻结或者续行”，以便提醒续行。到账的款项请另行登记执行款。", false},
+    {"measure", "执行措施", "on=采取日 suit measure party?=被执行人 thing? until?=届满日或拍卖日 stay_reason?",
+     "查封、冻结请登记“查封、冻结或者续行”，以便提醒续行。"
+     "到账的款项、和解条款和抵债金额，请随后在“案件进展”中登记。", false},
     {"measure_lifted", "解除执行措施", "on=解除日 suit measure party?=被执行人 thing?",
-     "撤回拍卖、和解不再履行、中止后恢复执行的，也在此登记。", false},
+     "流拍、撤回拍卖、和解不再履行、中止后恢复执行的，也在此登记。", false},
     {"enforcement_ended", "执行结束", "on=结束日 suit how", NULL, true},
 };
 static const struct manual_entry_form row_forms[] = {
@@ -124,6 +126,9 @@ const struct manual_entry_field entered_members[] = {
     {"measure", "measure", "措施", .type = ENTERED_CHOICE,
      .choice_labels = {ENFORCEMENT_MEASURES(MEASURE_WORDS)},
      .choice_codes = {ENFORCEMENT_MEASURES(MEASURE_CODE)}},
+    {"stay_reason", "stay_reason", "中止原因", .type = ENTERED_CHOICE, .is_informational = true,
+     .choice_labels = {"再审", "非因被执行人申请而审查生效文书", STAY_FOR_OTHER_REASON},
+     .choice_codes = {"retrial", "review", "other"}},
 };
 // clang-format on
 const size_t entered_forms_n = COUNT_OF(entered_forms),

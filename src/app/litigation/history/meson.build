@@ -4,6 +4,8 @@ app_sources += files(
   'confirmed_balance.c',
   'debt_json.c',
   'debt_stop.c',
+  'enforcement_agreement.c',
+  'enforcement_measure.c',
   'docket_to_history_events.c',
   'manual_loan_events.c',
   'manual_event_forms.c',

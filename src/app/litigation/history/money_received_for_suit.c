@@ -82,7 +82,7 @@ struct received_payment received_payment_from_repayment(const struct suit_repaym
         .not_duplicate_record = ""};
     POOL_EACH(entry, suit->entries)
         if (judgment_entry_is_in_force(entry, ENTRY_IS_NOT_DUPLICATE) &&
-            strcmp(entry->related_record, m.record) == 0)
+            entry->transfer_record[0] == 0 && strcmp(entry->related_record, m.record) == 0)
             m.not_duplicate_record = entry->record;
     return m;
 }
@@ -98,6 +98,9 @@ static struct received_payment received_payment_from_transfer(const struct judgm
                                      .is_staff_entered_transfer = true,
                                      .has_scan = e->has_scan,
                                      .seized_on = e->seized_on,
+                                     .is_from_old_data = e->effect_asked[0] == 0,
+                                     .is_in_kind = strcmp(e->payment_channel, PAID_IN_KIND) == 0,
+                                     .measure_record = e->related_record,
                                      .not_duplicate_record = ""};
 }
 
@@ -118,9 +121,55 @@ static struct reported_payment *convert_payments_for_duplicate_check(
                                       .is_sent_by_payer = strcmp(m->channel, "手机银行") == 0 ||
                                                           strcmp(m->channel, "网上银行") == 0 ||
                                                           strcmp(m->channel, COSTS_FROM_PAYER) == 0,
-                                      .is_marked_separate = m->not_duplicate_record[0] != 0};
+                                      .is_marked_separate = m->not_duplicate_record[0] != 0,
+                                      .is_in_kind = m->is_in_kind,
+                                      .is_from_old_data = m->is_from_old_data};
     }
     return reported;
+}
+
+static enum payment_pairing answer_about_pair(const struct suit_in_history *suit,
+                                              const char *transfer, const char *repayment)
+{
+    POOL_EACH(e, suit->entries)
+        if (e->is_in_force && strcmp(e->transfer_record, transfer) == 0 &&
+            strcmp(e->related_record, repayment) == 0)
+            return e->kind == ENTRY_IS_DUPLICATE ? PAIR_SAID_SAME : PAIR_SAID_APART;
+    return PAIR_UNASKED;
+}
+
+/* Gives each transfer its doubtful and its matching repayments, and takes the matched amounts off
+ * the repayments. Money that was booked earlier keeps that day, so entering it raises no debt. */
+static void pair_received_money(const struct suit_in_history *suit,
+                                struct received_payment_list  transfers,
+                                struct received_payment_list repayments, struct memory_pool *pool)
+{
+    const size_t n = repayments.n;
+    if (transfers.n == 0 || n == 0) return;
+    const struct reported_payments p = {convert_payments_for_duplicate_check(transfers, pool),
+                                        convert_payments_for_duplicate_check(repayments, pool),
+                                        transfers.n, n,
+                                        pool_alloc(pool, transfers.n * n * sizeof *p.pairs)};
+    if (pool->has_failed) return;
+    for (size_t i = 0; i < transfers.n * n; i++)
+        p.pairs[i] =
+            answer_about_pair(suit, transfers.all[i / n].record, repayments.all[i % n].record);
+    duplicate_payments_find(&p);
+    for (size_t i = 0; i < transfers.n * n; i++)
+        if (p.pairs[i] == PAIR_DOUBTFUL)
+            POOL_APPEND(pool, transfers.all[i / n].doubtful_repayments, &repayments.all[i % n]);
+    for (size_t i = 0; i < n; i++) {
+        struct received_payment share = repayments.all[i];
+        share.amount = p.repayments[i].duplicate_amount;
+        repayments.all[i].amount -= share.amount;
+        if (share.amount > 0)
+            POOL_APPEND(pool, transfers.all[p.repayments[i].transfer_index].matching_repayments,
+                        &share);
+    }
+    POOL_EACH(m, transfers) {
+        const int32_t first = p.transfers[m - transfers.all].booked_day;
+        if (first != 0 && !m->is_from_old_data) m->booked_on = date_of_days(first);
+    }
 }
 
 void suit_collect_received_money(const struct suit_repayment_filter *scope,
@@ -138,20 +187,9 @@ void suit_collect_received_money(const struct suit_repayment_filter *scope,
     POOL_EACH(e, suit->entries)
         if (judgment_entry_is_in_force(e, ENTRY_IS_MONEY_RECEIVED))
             insert_payment_by_day(&transfers, received_payment_from_transfer(e), pool);
-    struct reported_payment *entered = convert_payments_for_duplicate_check(transfers, pool),
-                            *reported = convert_payments_for_duplicate_check(repayments, pool);
-    if (pool->has_failed) return;
-    duplicate_payments_find(entered, transfers.n, reported, repayments.n);
-    for (size_t i = 0; i < repayments.n; i++) {
-        struct received_payment share = repayments.all[i], rest = share;
-        share.amount = reported[i].duplicate_amount;
-        rest.amount -= share.amount;
-        assert(share.amount <= 0 || transfers.all != NULL);
-        if (share.amount > 0)
-            POOL_APPEND(pool, transfers.all[reported[i].transfer_index].matching_repayments,
-                        &share);
-        if (rest.amount > 0) insert_payment_by_day(&suit->received_payments, rest, pool);
-    }
+    pair_received_money(suit, transfers, repayments, pool);
+    POOL_EACH(m, repayments)
+        if (m->amount > 0) insert_payment_by_day(&suit->received_payments, *m, pool);
     POOL_EACH(m, transfers) insert_payment_by_day(&suit->received_payments, *m, pool);
 }
 
@@ -175,6 +213,7 @@ json_t *received_payment_list_encode(struct received_payment_list list)
             PUT("on", m->on), PUT("amount", money_of_fen(m->amount)), PUT("way", m->channel),
             PUT_IF(m->payer[0] != 0, "by", m->payer), PUT_IF(m->has_scan, "scan", m->record),
             PUT_IF_ANY("seized_on", json_of_date_unless_unset(m->seized_on)),
+            PUT_IF_ANY("booked_on", json_of_date_unless_unset(m->booked_on)),
             PUT("record", m->record),
             PUT_IF(m->is_staff_entered_transfer, "booked", json_incref(booked)),
             PUT_IF(!m->is_staff_entered_transfer, "principal", money_of_fen(m->principal)),

@@ -3,8 +3,12 @@
 #pragma once
 #include "app/litigation/history/loan_history.h"
 
-/* The payment channel that is recorded when a defendant has paid costs directly to the bank. */
+/* The stored kinds of transfer. */
+#define MONEY_FROM_COURT "法院执行款"
+#define PAID_IN_KIND     "以物抵债"
 #define COSTS_FROM_PAYER "对方直接付的费用"
+
+#define SAME_MONEY_ADVICE "请对照凭证，在“回款”中选择是否为同一笔"
 
 /* One sum that the bank has received: a repayment from its books, or a transfer that staff have
  * entered by hand. Amounts are in fen, and an absent text is "". */
@@ -13,20 +17,24 @@ struct received_payment {
     int64_t                      amount;
     const char                  *channel, *payer, *transaction_no, *record;
     bool                         is_staff_entered_transfer;
-    /* The fields has_scan, seized_on and matching_repayments are set only for a transfer that staff
-     * have entered by hand. */
+    /* The fields down to measure_record are set only for a transfer. */
     bool                         has_scan;
     /* The day on which the court seized the money or confirmed the auction. */
     struct date                  seized_on;
     /* The repayments in the bank's books that duplicate this hand-entered transfer, wholly or in
      * part. */
     struct received_payment_list matching_repayments;
+    /* Those about which the officer is asked, with their whole amounts (duplicate_payment.h). */
+    struct received_payment_list doubtful_repayments;
+    struct date booked_on; /* the day of a matching repayment, if that is before `on` */
+    bool        is_from_old_data, is_in_kind;
+    const char *measure_record; /* the 以物抵债 for which this value was entered */
     /* The two fields below are set only for a repayment from the bank's books. */
     /* The fen of the repayment that the bank's books applied to principal. */
-    int64_t                      principal;
+    int64_t     principal;
     /* The evidence number of the record in which staff declared that this repayment is not the same
      * money as any transfer; "" if there is no such record. */
-    const char                  *not_duplicate_record;
+    const char *not_duplicate_record;
 };
 /* Returns the list as a new JSON array, for the web UI and the cache. */
 json_t *received_payment_list_encode(struct received_payment_list list);

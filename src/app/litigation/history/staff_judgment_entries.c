@@ -4,6 +4,7 @@
 
 #include "app/evidence/enter_record_by_hand.h"
 #include "app/operative_part_fields.h"
+#include "app/operative_part_json.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
@@ -12,7 +13,7 @@ const char *const court_instance_labels[] = {"", "一审", "二审", NULL};
 /* The record's fields besides those of operative_part_fields. */
 // clang-format off
 static const char *const entry_texts[] = {
-    "stops", "base", "delay_interest",
+    "stops", "base", "delay_interest", "transfer", "effect_asked", "after_instalments",
     "event", "title", "suit", "paper", "instance", "rate", "compound_rate", "rate_text", "day",
     "amount", "way", "voucher_no", "party.name", "lead", "about", "reason", "seized_on",
     "operative"};
@@ -71,7 +72,7 @@ struct judgment_entry judgment_entry_decode(const json_t *stored, struct memory_
 {
     static const char *const events[] = {
         "",          "part",    "transfer",         "apart", "for_remainder", "stop",
-        "no_change", "balance", "balance_approved", "lead"};
+        "no_change", "balance", "balance_approved", "same",  "agreement",     "lead"};
     const json_t         *answer = json_object_get(stored, "answer");
     struct judgment_entry e = {.kind = ENTRY_IS_ASSET_LEAD,
                                .is_in_force = json_member_is(stored, "state", "counts"),
@@ -90,12 +91,19 @@ struct judgment_entry judgment_entry_decode(const json_t *stored, struct memory_
                  {"operative", &e.court_file_digest},
                  {"stops", &e.answered_stops},
                  {"party.name", &e.party_name},
+                 {"transfer", &e.transfer_record},
+                 {"effect_asked", &e.effect_asked},
+                 {"after_instalments", &e.after_instalments},
                  {"way", &e.payment_channel},
                  {"voucher_no", &e.voucher_no},
                  {"lead", &e.asset_lead}};
     for (size_t i = 0; i < COUNT_OF(texts); i++)
         *texts[i].text = json_member_str(stored, texts[i].key);
     while (e.kind > ENTRY_IS_OTHER && !json_member_is(stored, "event", events[e.kind])) e.kind--;
+    if (e.kind == ENTRY_IS_AGREEMENT &&
+        !dated_amounts_decode(json_object_get(stored, "instalments"), pool, &e.instalments))
+        e.kind = ENTRY_IS_OTHER;
+    POOL_EACH(one, e.instalments) one->day = instalment_due_day(*one);
     if (e.kind != ENTRY_IS_OPERATIVE_PART) return e;
     e.instance = index_in_string_list(court_instance_labels, json_member_str(stored, "instance"));
     e.part = pool_alloc(pool, sizeof *e.part);

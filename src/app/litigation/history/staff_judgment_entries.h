@@ -1,8 +1,8 @@
 /* What staff have entered about a decided suit: the loan's records of the kind case.judgment. An
  * entry is stored as a JSON object with the record's fields as texts, and these fields: *
- * - event: "part" (the operative part), "transfer" (money received), "lead", or "apart" (the
- * repayment that `about` names is not the same money as any transfer). For "stop", "no_change",
- * "balance" and "balance_approved", see balance_entry.h.
+ * - event: "part" (the operative part), "transfer" (money received), "lead", "agreement", "same" or
+ * "apart" (whether the repayment `about` is the same money as `transfer`, or without that field, as
+ * any transfer). For "stop", "no_change", "balance" and "balance_approved", see balance_entry.h.
  * - liable: [{"key", "part", "max"?, "max_principal"?}], the liable parties.
  * - instalments: [{"on", "amount"}].
  * - bases: [{"on", "amount"}], the principal that bears interest up to each day.
@@ -35,6 +35,8 @@ enum judgment_entry_kind {
     ENTRY_IS_NO_CHANGE,
     ENTRY_IS_BALANCE,
     ENTRY_IS_BALANCE_APPROVAL,
+    ENTRY_IS_DUPLICATE,
+    ENTRY_IS_AGREEMENT,
     ENTRY_IS_ASSET_LEAD
 };
 /* Who made or revoked a staff entry about a judgment, when and why. */
@@ -52,10 +54,15 @@ struct judgment_entry {
     struct date                      on, seized_on;
     int64_t                          amount; /* in fen */
     const char                      *party_name, *payment_channel, *voucher_no, *asset_lead;
+    const char                      *transfer_record;
+    const char *effect_asked; /* "" in a transfer from a release that matched payments by date */
+    /* The terms of an 执行和解. The days are moved off rest days. */
+    struct dated_sums            instalments;
+    const char                  *after_instalments;
     /* The next three members are set for ENTRY_IS_OPERATIVE_PART only. */
-    struct operative_part           *part;
-    enum deciding_court_instance     instance;
-    bool                             is_unreadable; /* one of the part's rates cannot be parsed */
+    struct operative_part       *part;
+    enum deciding_court_instance instance;
+    bool                         is_unreadable; /* one of the part's rates cannot be parsed */
     const json_t *stored; /* the entry's JSON, to prefill the form for a correction */
 };
 /* Decodes one stored staff entry about a decided suit, such as the judgment's orders or a payment

@@ -1,5 +1,6 @@
 #include "app/litigation/history/suit_judgment_state.h"
 
+#include "app/litigation/history/enforcement_measure.h"
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/money_received_for_suit.h"
@@ -158,7 +159,8 @@ static int32_t day_payment_reduces_debt(const struct received_payment   *m,
 {
     const int32_t seized = days_since_1970_or_zero(m->seized_on),
                   open = judged->terms.deducted_until + 1;
-    if (seized == 0 || days_since_1970_or_zero(m->on) < open) return days_since_1970_or_zero(m->on);
+    const int32_t arrived = days_since_1970_or_zero(m->booked_on.year != 0 ? m->booked_on : m->on);
+    if (seized == 0 || seized > arrived || arrived < open) return arrived;
     return seized > open ? seized : open;
 }
 
@@ -230,7 +232,8 @@ void restore_judgment_details_from_json(struct loan_history *history, struct sui
     JSON_EACH(row, json_object_get(suit->judgment_json, "came_in")) {
         const struct received_payment m = {
             json_member_date(row, "on"), money_fen(json_member_money(row, "amount")),
-            .payer = json_member_str(row, "by"), .seized_on = json_member_date(row, "seized_on")};
+            .payer = json_member_str(row, "by"), .seized_on = json_member_date(row, "seized_on"),
+            .booked_on = json_member_date(row, "booked_on")};
         POOL_APPEND(&history->pool, suit->received_payments, &m);
     }
     set_current_operative_part(history, suit);
@@ -396,6 +399,7 @@ enum gz_err judgments_add_to_history(const json_t *settings, const struct loan_f
                 history, suit, judgment_current_operative_part(history, reference)));
             TRY(judgment_remainder_split(calculation, history, suit));
             if (judgment_remainder_exists(suit)) set_current_operative_part(history, suit);
+            enforcement_measure_add_stops(f, history, suit);
             TRY(debt_stop_resolve_all(history, suit));
             TRY(set_judgment_payment_dates(history, suit));
         }

@@ -126,8 +126,8 @@ static enum gz_err find_payments_for_suit_without_judgment(
     if (entries == NULL) return GZ_MEMORY;
     JSON_EACH(stored, entries) {
         struct judgment_entry e = judgment_entry_decode(stored, &x->scratch);
-        const char **const    texts[] = {&e.record, &e.related_record, &e.party_name,
-                                         &e.payment_channel, &e.voucher_no};
+        const char **const    texts[] = {&e.record,          &e.related_record, &e.party_name,
+                                         &e.payment_channel, &e.voucher_no,     &e.transfer_record};
         for (size_t i = 0; i < COUNT_OF(texts); i++)
             *texts[i] = pool_copy_string(&x->scratch, bytes_str(*texts[i]));
         POOL_APPEND(&x->scratch, suit.entries, &e);
@@ -148,6 +148,7 @@ static void add_recovered_payment(struct recovered_payments_builder *x, size_t s
     struct memory_pool           *pool = &x->history->pool;
     struct suit_recovered_payment r = {.on = m->on,
                                        .is_judged = payment_breakdown_total(by_judgment) > 0,
+                                       .is_in_kind = m->is_in_kind,
                                        .way = pool_copy_string(pool, bytes_str(m->channel)),
                                        .payer = pool_copy_string(pool, bytes_str(m->payer)),
                                        .number =

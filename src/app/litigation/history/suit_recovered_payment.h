@@ -20,6 +20,7 @@ struct suit_recovered_payment {
     struct payment_breakdown parts;
     /* True if the court's operative part, not the contract, determined the split. */
     bool                     is_judged;
+    bool                     is_in_kind; /* property taken in payment, which is no cash */
     const char              *way, *payer, *number /* the transaction number */, *record;
 };
 struct suit_recovered_payments {

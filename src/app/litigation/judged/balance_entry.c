@@ -17,7 +17,7 @@ void balance_entry_define_stop_form(struct form *form, const struct decided_suit
     (void)s;
     ASK(form, NULL, "on", "发生日", TYPED_DAY, .hint = "欠款暂计至该日。");
     ASK(form, NULL, "reason", "事项", TYPED_TEXT, .max = JUDGED_LINE_MAX,
-        .hint = "如以物抵债、执行和解、抵销。");
+        .hint = "如抵销、债务免除。");
     ASK(form, NULL, "proof", "扫描件", TYPED_FILE, .is_optional = true);
 }
 
@@ -79,7 +79,8 @@ enum gz_err balance_entry_agree_no_change(struct judgment_entry_request *x)
     TRY(read_judgment_entry_form(x, define_reason_only_form, &entry));
     POOL_EACH(stop, x->suit.debt->suit->judged.stops) {
         const struct debt_stop_key key = debt_stop_key_of(stop);
-        if (!json_member_is(x->form, "stop", key.text)) continue;
+        if (!judgment_request_names(x, "stop", key.text)) continue;
+        if (stop->cause == STOP_SAME_MONEY) return refuse(x->why, GZ_CONFLICT, SAME_MONEY_ADVICE);
         TRY(json_put(entry, "stops", json_string(key.text)));
         return store_balance_act(x, entry, "no_change", "确认不影响欠款", "stop_ended");
     }
@@ -150,7 +151,7 @@ const char *balance_entry_approval_obstacle(const struct judgment_entry *balance
 enum gz_err balance_entry_approve(struct judgment_entry_request *x)
 {
     const struct judgment_entry *pending = confirmed_balance_pending(x->suit.debt->suit);
-    if (pending == NULL || !json_member_is(x->form, "record", pending->record))
+    if (pending == NULL || !judgment_request_names(x, "record", pending->record))
         return refuse(x->why, GZ_CONFLICT, "该余额核定已被批准或撤销：请刷新页面");
     const char *obstacle = balance_entry_approval_obstacle(pending, x->by.who);
     if (obstacle != NULL) return refuse(x->why, GZ_DENIED, obstacle);

@@ -26,7 +26,7 @@ enum gz_err court_settlement_terms_from_agreed_plan(const struct litigation_cont
     struct dated_sum                                             days[OWED_INSTALMENTS_MAX];
     /* Do not prefill the court settlement (调解书) from a repayment plan that was breached earlier,
      * because the settlement then has different terms. */
-    if (history->plan.offer_number == 0 ||
+    if (history->plan.offer_number == 0 || history->plan.paper_record.n > 0 ||
         (history->plan.standing.state == INSTALMENT_PLAN_BREACHED &&
          history->plan.standing.since <= days_since_1970_or_zero(d->decided_on)))
         return GZ_OK;

@@ -161,9 +161,10 @@ enum gz_err read_judgment_entry_form(const struct judgment_entry_request *x,
     return GZ_OK;
 }
 
-static bool is_record_named(const struct judgment_entry_request *x, const char *record)
+bool judgment_request_names(const struct judgment_entry_request *x, const char *key,
+                            const char *text)
 {
-    return json_member_is(x->form, "record", record);
+    return json_member_is(x->form, key, text);
 }
 
 static bool is_duplicate_judgment_entry(const struct decided_suit_context *s,
@@ -175,9 +176,22 @@ static bool is_duplicate_judgment_entry(const struct decided_suit_context *s,
             days_since_1970_or_zero(other->on) == days_since_1970_or_zero(e->on) &&
             other->amount == e->amount && strcmp(other->voucher_no, e->voucher_no) == 0 &&
             strcmp(other->party_name, e->party_name) == 0 &&
+            strcmp(other->related_record, e->related_record) == 0 &&
+            (strcmp(other->payment_channel, PAID_IN_KIND) == 0) ==
+                (strcmp(e->payment_channel, PAID_IN_KIND) == 0) &&
             strcmp(other->asset_lead, e->asset_lead) == 0)
             return true;
     return false;
+}
+
+static enum gz_err link_value_to_measure(const struct judgment_entry_request *x, json_t *entry)
+{
+    POOL_EACH(stop, x->suit.debt->suit->judged.stops)
+        if (stop->cause == STOP_IN_KIND && judgment_request_names(x, "measure", stop->source))
+            return json_put(entry, "about", json_string(stop->source));
+    return judgment_request_names(x, "measure", "")
+               ? GZ_OK
+               : refuse(x->why, GZ_CONFLICT, CHANGED_MEANWHILE);
 }
 
 enum gz_err enter_received_enforcement_money(struct judgment_entry_request *x)
@@ -186,6 +200,8 @@ enum gz_err enter_received_enforcement_money(struct judgment_entry_request *x)
     const struct loan_event  *filed =
         suit_last_event_of_kinds(x->suit.history, x->suit.reference, ON(FILED));
     TRY(read_judgment_entry_form(x, define_money_received_form, &entry));
+    TRY(json_put(entry, "effect_asked", json_string("有")));
+    TRY(link_value_to_measure(x, entry));
     const struct judgment_entry e = judgment_entry_decode(entry, NULL);
     if (days_since_1970_or_zero(e.on) < loan_event_days_since_1970(filed))
         return refuse(x->why, GZ_MALFORMED, "“到账日”早于法院收件日：请对照证明材料核对日期");
@@ -194,6 +210,9 @@ enum gz_err enter_received_enforcement_money(struct judgment_entry_request *x)
         (seized < loan_event_days_since_1970(filed) || seized > days_since_1970_or_zero(e.on)))
         return refuse(x->why, GZ_MALFORMED,
                       "“划拨或成交裁定日”须在法院收件日与到账日之间：请对照裁定核对日期");
+    if (seized != 0 && strcmp(e.payment_channel, PAID_IN_KIND) == 0)
+        return refuse(x->why, GZ_MALFORMED,
+                      "以物抵债的裁定生效日请填入“到账日”，“划拨或成交裁定日”留空");
     if (e.amount == 0) return refuse(x->why, GZ_MALFORMED, "“金额”为 0：请填写到账金额");
     if (is_duplicate_judgment_entry(&x->suit, ENTRY_IS_MONEY_RECEIVED, &e))
         return refuse(x->why, GZ_CONFLICT,
@@ -203,18 +222,43 @@ enum gz_err enter_received_enforcement_money(struct judgment_entry_request *x)
         (struct judgment_record_and_audit_labels){"transfer", "登记执行款", "transfer_entered", x});
 }
 
+static enum gz_err answer_doubt(struct judgment_entry_request          *x,
+                                struct judgment_record_and_audit_labels labels)
+{
+    POOL_EACH(transfer, x->suit.debt->received)
+        POOL_EACH(m, transfer->doubtful_repayments) {
+            if (!judgment_request_names(x, "record", m->record) ||
+                !(judgment_request_names(x, "transfer", transfer->record) ||
+                  judgment_request_names(x, "transfer", "")))
+                continue;
+            DEFER(json_unref)
+            json_t *entry = json_pack("{s:s, s:s, s:o, s:o}", "about", m->record, "transfer",
+                                      transfer->record, "day", json_of_date(m->on), "amount",
+                                      json_of_money(money_of_fen(m->amount)));
+            return entry == NULL ? GZ_MEMORY : store_judgment_record(x, entry, labels);
+        }
+    return refuse(x->why, GZ_CONFLICT, "该笔还款无须核对，或已由他人核对：请刷新页面");
+}
+
+enum gz_err mark_repayment_duplicate(struct judgment_entry_request *x)
+{
+    return answer_doubt(x, (struct judgment_record_and_audit_labels){"same", "还款就是执行款",
+                                                                     "repayment_matched", x});
+}
+
 enum gz_err mark_repayment_not_duplicate(struct judgment_entry_request *x)
 {
+    const struct judgment_record_and_audit_labels labels = {"apart", "还款不是执行款",
+                                                            "repayment_set_apart", x};
     POOL_EACH(m, x->suit.debt->received)
         POOL_EACH(booked, m->matching_repayments) {
-            if (!is_record_named(x, booked->record)) continue;
-            DEFER(json_unref)
-            json_t *entry = json_pack("{s:s}", "about", booked->record);
-            return store_judgment_record(x, entry,
-                                         (struct judgment_record_and_audit_labels){
-                                             "apart", "还款不是执行款", "repayment_set_apart", x});
+            if (!judgment_request_names(x, "record", booked->record) ||
+                !judgment_request_names(x, "transfer", ""))
+                continue;
+            DEFER(json_unref) json_t *entry = json_pack("{s:s}", "about", booked->record);
+            return store_judgment_record(x, entry, labels);
         }
-    return refuse(x->why, GZ_CONFLICT, "该笔还款未计入执行款：请刷新页面");
+    return answer_doubt(x, labels);
 }
 
 bool may_enter_repayment_for_remainder(const struct suit_in_history  *suit,
@@ -229,7 +273,7 @@ enum gz_err enter_repayment_for_remainder(struct judgment_entry_request *x)
     DEFER(json_unref) json_t *entry = NULL;
     TRY(read_judgment_entry_form(x, define_reason_only_form, &entry));
     POOL_EACH(m, x->suit.debt->received) {
-        if (!is_record_named(x, m->record) ||
+        if (!judgment_request_names(x, "record", m->record) ||
             !may_enter_repayment_for_remainder(x->suit.debt->suit, m))
             continue;
         TRY(json_put(entry, "about", json_string(m->record)));
@@ -262,7 +306,7 @@ enum gz_err revoke_judgment_entry(struct judgment_entry_request *x)
     DEFER(json_unref) json_t *entry = NULL;
     TRY(read_judgment_entry_form(x, define_reason_only_form, &entry));
     POOL_EACH(old, x->suit.debt->suit->entries) {
-        if (!is_record_named(x, old->record)) continue;
+        if (!judgment_request_names(x, "record", old->record)) continue;
         if (!old->is_in_force) return refuse(x->why, GZ_CONFLICT, CHANGED_MEANWHILE);
         json_object_set_new(entry, "about", json_string(old->record));
         return store_judgment_record(x, entry,

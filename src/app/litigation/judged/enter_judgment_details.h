@@ -22,6 +22,9 @@ struct judgment_record_and_audit_labels {
     const char                          *event, *title, *audit_action;
     const struct judgment_entry_request *request;
 };
+/* Whether the submitted field has this text. An absent one has "". */
+bool        judgment_request_names(const struct judgment_entry_request *x, const char *key,
+                                   const char *text);
 /* Reads the submitted form into *entry, which is a new reference even on failure. */
 enum gz_err read_judgment_entry_form(const struct judgment_entry_request *x,
                                      judgment_form_builder *build_form, json_t **entry);
@@ -40,9 +43,11 @@ enum gz_err enter_judgment_upheld_on_appeal(struct judgment_entry_request *x);
 bool        may_enter_judgment_granting_full_claim(const struct decided_suit_context *s);
 bool        may_enter_judgment_upheld_on_appeal(const struct decided_suit_context *s);
 
+/* With a value of property, the optional field "measure" names the 以物抵债 that lacked it. */
 enum gz_err enter_received_enforcement_money(struct judgment_entry_request *x);
-/* Records that a repayment in the bank's books is not the same money as any transfer that staff
- * have entered. The form's field "record" is the repayment's evidence number. */
+/* These two record whether the repayment "record" is the same money as the transfer "transfer".
+ * Without that field, the second sets a matched repayment apart from all transfers. */
+enum gz_err mark_repayment_duplicate(struct judgment_entry_request *x);
 enum gz_err mark_repayment_not_duplicate(struct judgment_entry_request *x);
 /* Records that the payer named the repayment `record` for what the judgment has left open. */
 enum gz_err enter_repayment_for_remainder(struct judgment_entry_request *x);

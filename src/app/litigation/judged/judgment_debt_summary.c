@@ -201,7 +201,7 @@ enum gz_err judgment_debt_summary_read(const struct litigation_context *l, struc
     out->received.all = out->suit->received_payments.all;
     POOL_EACH(m, out->suit->received_payments) {
         if (days_since_1970_or_zero(m->on) > days_since_1970_or_zero(day)) break;
-        out->recovered += m->amount;
+        *(m->is_in_kind ? &out->in_kind : &out->recovered) += m->amount;
         out->received.n++;
     }
     if (entry != NULL) return set_debt_from_operative_part(history, entry->part, out);

@@ -45,6 +45,7 @@ struct judgment_debt_summary {
     bool                          is_paid;
     struct received_payment_list  received;  /* the money received from the filing up to `day` */
     int64_t                       recovered; /* the total of the money received, in fen */
+    int64_t in_kind; /* the value of property taken in payment, which `recovered` lacks */
 
     /* The agreed repayment plan, as default terms for a court settlement (调解书) that staff have
      * yet to enter; NULL if there is no such plan. */

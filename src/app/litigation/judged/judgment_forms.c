@@ -254,13 +254,22 @@ void define_money_received_form(struct form *form, const struct decided_suit_con
         FIELD("seized_on", "划拨或成交裁定日", TYPED_DAY, OPTIONAL,
               .hint = "法院划拨存款或拍卖、变卖财产的，请填写。该笔款项的利息计至该日。"),
         "");
-    add_prefilled_choice(form, FIELD("way", .label = "款项类型"), MONEY_FROM_COURT,
-                         json_pack("[s, s]", MONEY_FROM_COURT, COSTS_FROM_PAYER));
+    add_prefilled_choice(
+        form, FIELD("way", "款项类型", .hint = "以物抵债的，到账日填裁定生效日，金额填抵债金额。"),
+        MONEY_FROM_COURT, json_pack("[s, s, s]", MONEY_FROM_COURT, COSTS_FROM_PAYER, PAID_IN_KIND));
     add_prefilled_choice(form, FIELD("party", "付款人", OPTIONAL), "", debtor_names(s));
     add_prefilled_field(form,
                         FIELD("voucher_no", "核心交易流水号", TEXT, OPTIONAL,
                               .hint = "已入账的请填写，以准确对应该笔款项。"),
                         "");
+    form_declare_and_read_field(form, &proof_field, NULL);
+}
+
+void define_value_in_kind_form(struct form *form, const struct decided_suit_context *s)
+{
+    add_prefilled_field(form, FIELD("on", "裁定生效日", .type = TYPED_DAY), "");
+    add_prefilled_field(form, FIELD("amount", "抵债金额", SUM), "");
+    add_prefilled_choice(form, FIELD("party", "财产所有人", OPTIONAL), "", debtor_names(s));
     form_declare_and_read_field(form, &proof_field, NULL);
 }
 

@@ -6,7 +6,6 @@
 #include "app/form/operative_part_form.h"
 #include "app/litigation/judged/judgment_debt_summary.h"
 
-#define MONEY_FROM_COURT "法院执行款"
 enum { JUDGED_LINE_MAX = 500 /* characters in one text field */ };
 
 /* The suit that a form is about. All fields are borrowed. */
@@ -23,6 +22,7 @@ struct decided_suit_context {
 void define_operative_part_form(struct form *form, const struct decided_suit_context *s);
 void define_court_settlement_form(struct form *form, const struct decided_suit_context *s);
 void define_money_received_form(struct form *form, const struct decided_suit_context *s);
+void define_value_in_kind_form(struct form *form, const struct decided_suit_context *s);
 void define_tip_on_debtor_assets_form(struct form *form, const struct decided_suit_context *s);
 void define_reason_only_form(struct form *form, const struct decided_suit_context *s);
 typedef void judgment_form_builder(struct form *form, const struct decided_suit_context *s);

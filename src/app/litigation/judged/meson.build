@@ -1,4 +1,5 @@
 app_sources += files(
+  'agreement_entry.c',
   'balance_entry.c',
   'filed_claim.c',
   'enter_judgment_details.c',

@@ -36,7 +36,7 @@ static enum gz_err print_recovered_payments_of_suit(struct writing              
                                                     struct date                   today)
 {
     DEFER(buf_fini) struct buf number = {0};
-    int64_t                    sum = 0;
+    int64_t                    sum = 0, in_kind = 0;
     TRY(write_heading(w, "起诉后的回款"));
     TRY(write_paragraph(
         w, PAGE_BODY,
@@ -46,9 +46,10 @@ static enum gz_err print_recovered_payments_of_suit(struct writing              
     if (number.n > 0) TRY(write_value(w, "案号", buf_bytes(&number), PAGE_BODY));
     POOL_EACH(m, suit->received_payments) {
         if (days_since_1970_or_zero(m->on) > days_since_1970_or_zero(today)) continue;
-        sum += m->amount;
+        *(m->is_in_kind ? &in_kind : &sum) += m->amount;
         TRY(write_received_payment(w, m));
     }
+    if (in_kind > 0) TRY(write_amount_in_yuan(w, "以物抵债（另计）", in_kind, PAGE_STRONG));
     return write_amount_in_yuan(w, "回款合计", sum, PAGE_STRONG);
 }
 

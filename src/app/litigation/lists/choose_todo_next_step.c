@@ -60,7 +60,7 @@ static const struct todo_next_step *next_step_for_deadline_to_sue(struct todo_li
         n == 0 ? NULL
                : bsearch(&r->todo.loan_id, l->unsued_loans.p, n, sizeof *loan, compare_loan_ids);
     if (r->todo.urgency == TODO_OVERDUE) return todo_next_step_by_id(NEXT_DECIDE);
-    if (r->loan->history->plan.standing.state == INSTALMENT_PLAN_RUNNING)
+    if (agreed_plan_from_offers(&r->loan->history->plan)->standing.state == INSTALMENT_PLAN_RUNNING)
         return todo_next_step_by_id(NEXT_SUIT_UNDER_PLAN);
     if (loan == NULL) return todo_next_step_by_id(NEXT_OF_LOAN);
     loan->is_ready_to_sue = false;

@@ -65,7 +65,8 @@ static void set_outstanding_debt_figures(const struct loan_debt *debt, struct su
 int64_t suit_recovered_fen(const struct suit_in_history *suit)
 {
     int64_t sum = 0;
-    POOL_EACH(receipt, suit->receipts) sum += payment_breakdown_total(receipt->parts);
+    POOL_EACH(receipt, suit->receipts)
+        if (!receipt->is_in_kind) sum += payment_breakdown_total(receipt->parts);
     return sum;
 }
 

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/history/enforcement_agreement.h"
 #include "app/litigation/lists/choose_todo_next_step.h"
 #include "app/litigation/lists/compliance_todos.h"
 #include "app/litigation/lists/settlement_todos.h"
@@ -426,6 +427,7 @@ static const enum daily_todo_kind task_of_check[] = {
     [CHECK_DOMICILE] = DAY_TWO_SOURCES,           [CHECK_MONEY_AWAITED] = DAY_AWAITING_MONEY,
     [CHECK_ENFORCEMENT_ENDED] = DAY_ENDED_REVIEW, [CHECK_SETTLED] = DAY_SETTLED_REVIEW,
     [CHECK_OPERATIVE_PART] = DAY_PART_REVIEW,     [CHECK_PART_DIFFERS] = DAY_PART_DIFFERS,
+    [CHECK_MONEY_EXPECTED] = DAY_MONEY_EXPECTED,  [CHECK_AGREEMENT] = DAY_AGREEMENT,
     [CHECK_REMAINDER] = DAY_REMAINDER_CHECK};
 
 /* Adds a to-do item that asks staff to verify a discrepancy or manual entry in a loan's data. A
@@ -475,7 +477,8 @@ static enum gz_err add_todos_about_judgment(struct todo_list                 *l,
     TRY(add_todo_about_judgment(l, loan, reference, effect));
     const struct daily_todo_group    rest = {DAY_REMAINDER,
                                              .waiting_since = suit->remainder.overdue_since};
-    const enum instalment_plan_state plan = loan->history->plan.standing.state;
+    const enum instalment_plan_state plan =
+        agreed_plan_from_offers(&loan->history->plan)->standing.state;
     if (rest.waiting_since.year != 0 && plan != INSTALMENT_PLAN_RUNNING &&
         find_suit_todo_state(&l->suit_states, loan->loan_id, BYTES_LIT("")) ==
             find_suit_todo_state(&l->suit_states, loan->loan_id, bytes_str(reference)))
@@ -507,14 +510,12 @@ static enum gz_err add_fee_refund_todo(struct todo_list *l, const struct loan_de
 }
 
 static enum gz_err add_instalment_todo(struct todo_list *l, const struct loan_deadlines_view *loan,
-                                       const struct suit_in_history *suit, struct dated_sum unpaid)
+                                       const struct suit_in_history *suit, struct dated_sum unpaid,
+                                       struct deadline_wording wording)
 {
     const int64_t days = unpaid.day - date_to_days(l->today);
     if (days < 0 || days > INSTALMENT_NOTICE_DAYS || unpaid.amount == 0) return GZ_OK;
-    const struct deadline_wording wording = {
-        "instalment", "调解书分期付款", .required_action = "提醒对方按期付款，并核对到账",
-        .consequence = suit->judged.terms.is_accelerated ? "其余各期一并到期，可申请执行"
-                                                         : "可就该期申请执行"};
+    wording.required_action = "提醒对方按期付款，并核对到账";
     struct deadline              row = deadline_blank;
     struct deadline_todo_context r = {.loan = loan, .row = &row};
     row.wording = &wording;
@@ -532,10 +533,20 @@ static enum gz_err add_instalment_todo(struct todo_list *l, const struct loan_de
 
 /* Adds a to-do item for each unpaid instalment of a court settlement (调解书) that is not yet
  * overdue. The task of applying for enforcement covers the overdue ones. Adds nothing if a missed
- * instalment has made the whole debt due. */
+ * instalment has made the whole debt due. A running 执行和解 has its next instalment instead. */
 static enum gz_err add_instalment_todos(struct todo_list *l, const struct loan_deadlines_view *loan,
                                         const struct suit_in_history *suit)
 {
+    static const struct deadline_wording agreed = {"agreement_instalment", "执行和解分期付款",
+                                                   .consequence = "可申请恢复执行"};
+    const struct deadline_wording        wording = {"instalment", "调解书分期付款",
+                                                    .consequence = suit->judged.terms.is_accelerated
+                                                                       ? "其余各期一并到期，可申请执行"
+                                                                       : "可就该期申请执行"};
+    const struct enforcement_agreement   a = enforcement_agreement_of(loan->history, suit);
+    if (enforcement_agreement_governs(loan->history, &a) &&
+        a.standing.state == INSTALMENT_PLAN_RUNNING)
+        return add_instalment_todo(l, loan, suit, a.standing.next_instalment, agreed);
     const bool is_in_force = suit->enforce_from.year != 0;
     if (suit->part == NULL || (!is_in_force && suit->effect_due_on.year == 0)) return GZ_OK;
     if (is_in_force && suit->judged.terms.is_accelerated &&
@@ -545,8 +556,8 @@ static enum gz_err add_instalment_todos(struct todo_list *l, const struct loan_d
     struct instalment_status          each[OWED_INSTALMENTS_MAX];
     (void)judgment_instalment_status(loan->history, &suit->judged, each);
     for (size_t i = 0; i < terms->instalments_n; i++)
-        TRY(add_instalment_todo(l, loan, suit,
-                                (struct dated_sum){terms->instalments[i].day, each[i].unpaid}));
+        TRY(add_instalment_todo(
+            l, loan, suit, (struct dated_sum){terms->instalments[i].day, each[i].unpaid}, wording));
     return GZ_OK;
 }
 

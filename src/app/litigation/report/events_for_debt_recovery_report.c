@@ -38,6 +38,10 @@ struct debt_recovery_report_figures report_figures_of_recovery_event(
     struct debt_recovery_report_figures f = {0};
     switch (e->kind) {
     case RECOVERY_OF_RECEIPT: return report_figures_of_recovered_payment(e->receipt->parts, suit);
+    case RECOVERY_OF_PROPERTY:
+        f.values[RECOVERY_IN_KIND] = payment_breakdown_total(e->receipt->parts);
+        f.values[RECOVERY_IN_KIND_PRINCIPAL] = e->receipt->parts.principal;
+        break;
     case RECOVERY_OF_FILING:
         f.values[RECOVERY_FILED] = 1;
         f.values[RECOVERY_CLAIMED] = claimed;
@@ -124,8 +128,9 @@ static enum gz_err visit_suit_recovery_events(const struct recovery_event_visit_
     for (size_t i = 0; i < COUNT_OF(steps); i++)
         if (steps[i].on.year != 0) TRY(visit_recovery_event(x, steps[i]));
     POOL_EACH(r, x->suit->receipts)
-        TRY(visit_recovery_event(
-            x, (struct debt_recovery_event){RECOVERY_OF_RECEIPT, .on = r->on, .receipt = r}));
+        TRY(visit_recovery_event(x, (struct debt_recovery_event){
+                                        r->is_in_kind ? RECOVERY_OF_PROPERTY : RECOVERY_OF_RECEIPT,
+                                        .on = r->on, .receipt = r}));
     POOL_EACH(a, x->suit->adjustments)
         TRY(visit_recovery_event(x, (struct debt_recovery_event){RECOVERY_OF_ADJUSTMENT,
                                                                  .on = date_of_days(a->day),

@@ -18,6 +18,8 @@
     X(COSTS, "costs", FEN, PERIOD)                                                                 \
     X(EXCESS, "excess", FEN, PERIOD)                                                               \
     X(UNSPLIT, "unsplit", FEN, PERIOD)                                                             \
+    X(IN_KIND, "in_kind", FEN, PERIOD)                                                             \
+    X(IN_KIND_PRINCIPAL, "in_kind_principal", FEN, PERIOD)                                         \
     X(FILED, "filed", SUITS, PERIOD)                                                               \
     X(CLAIMED, "claimed", FEN, PERIOD)                                                             \
     X(DECIDED, "decided", SUITS, PERIOD)                                                           \
@@ -54,6 +56,7 @@ struct debt_recovery_report_figures {
 
 enum debt_recovery_event_kind {
     RECOVERY_OF_RECEIPT,
+    RECOVERY_OF_PROPERTY,
     RECOVERY_OF_FILING,
     RECOVERY_OF_NEW_SUIT, /* the bank sued again for the unpaid rest of the debt */
     RECOVERY_OF_DECISION,
@@ -68,7 +71,7 @@ struct debt_recovery_event {
     struct date                      on;
     struct report_group_key_and_name officer; /* the suit's officer on the day of the event */
     const struct suit_recovered_payment
-           *receipt;    /* the money received; only for RECOVERY_OF_RECEIPT */
+           *receipt;    /* only for RECOVERY_OF_RECEIPT and RECOVERY_OF_PROPERTY */
     int64_t fee;        /* the court fee paid, in fen; only for RECOVERY_OF_FEE */
     int64_t adjustment; /* in fen, with its sign; only for RECOVERY_OF_ADJUSTMENT */
 };

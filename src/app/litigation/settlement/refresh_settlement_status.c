@@ -249,7 +249,7 @@ static enum gz_err update_settlement_from_loan_history(struct settlement_being_u
     s->handle = pool_copy_string(&s->pool, bytes_str(history->id));
     s->borrower = pool_copy_string(&s->pool, bytes_str(history->borrower));
     s->contract_no = pool_copy_string(&s->pool, bytes_str(history->contract_no));
-    copy_repayment_plan_status_to_settlement(c, &history->plan);
+    copy_repayment_plan_status_to_settlement(c, agreed_plan_from_offers(&history->plan));
     expire_offer_if_overdue(c);
     TRY(load_suit_and_its_stage(c, history, suit));
     if (s->misjudged.assumed_state == INSTALMENT_PLAN_NONE || s->misjudged.was_acted_on)

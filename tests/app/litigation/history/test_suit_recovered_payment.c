@@ -73,10 +73,10 @@ static void under_a_judgment_money_counts_once_and_pays_costs_first(void **state
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-08-20", DOCKET(JUDGED));
     take_step(&d, enter_received_enforcement_money,
-              "{'on':'2025-07-31','amount':'50000','way':'法院执行款'}");
+              "{'on':'2025-07-31','amount':'50000','voucher_no':'T1','way':'法院执行款'}");
     assert_receipts(&d, "S 07-31 0 0 0 0 5000000\n");
     take_step(&d, enter_judgment, "{'runs':'不再计息','days':'1200'}");
-    record_repayment(d.sued.loan, "2025-08-04", "44000.00", "540.00", "");
+    record_repayment(d.sued.loan, "2025-08-04", "44000.00", "540.00", ",'transaction_no':'T1'");
     assert_receipts(&d, "S 07-31 3956000 498000 546000 0 0\n");
     record_repayment(d.sued.loan, "2025-04-01", "1000.00", "0.00", "");
     take_step(&d, enter_received_enforcement_money,
@@ -102,8 +102,8 @@ static void entered_money_stays_when_the_judgment_is_gone(void **state)
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-08-20", DOCKET(JUDGED));
     take_step(&d, enter_judgment_granting_full_claim, "{}");
     take_step(&d, enter_received_enforcement_money,
-              "{'on':'2025-07-31','amount':'800','way':'法院执行款'}");
-    record_repayment(d.sued.loan, "2025-08-04", "500.00", "0.00", "");
+              "{'on':'2025-07-31','amount':'800','voucher_no':'T1','way':'法院执行款'}");
+    record_repayment(d.sued.loan, "2025-08-04", "500.00", "0.00", ",'transaction_no':'T1'");
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(ACCEPTED));
     assert_receipts(&d, "S 07-31 0 50000 0 0 30000\n");
 }

@@ -14,6 +14,7 @@ import { suitPagePath } from './suit-report'
 import {
   FIGURE_LABELS,
   ADJUSTMENTS,
+  IN_KIND,
   PARTS,
   STOCK,
   STOPPED,
@@ -93,6 +94,13 @@ const LISTS: EventListLayout[] = [
     countUnit: '件',
     openedByFigures: STOPPED,
     sumColumns: ['provisional'],
+  },
+  {
+    name: '以物抵债明细',
+    countUnit: '笔',
+    dateHeader: '裁定生效日',
+    openedByFigures: IN_KIND,
+    sumColumns: IN_KIND,
   },
   {
     name: '核定调整明细',

@@ -40,6 +40,8 @@ export const FIGURE_LABELS: Record<RecoveryFigureKey, string> = {
   owed_principal: '其中本金（元）',
   stopped: '其中待核定（件）',
   provisional: '待核定的暂计金额（元）',
+  in_kind: '以物抵债（元）',
+  in_kind_principal: '其中抵本金（元）',
   raised: '核定调增（元）',
   lowered: '核定调减（元）',
 }
@@ -62,6 +64,7 @@ export const STEPS: RecoveryFigureKey[] = [
 export const STOCK: RecoveryFigureKey[] = ['open', 'owed', 'owed_principal', 'uncounted']
 
 export const STOPPED: RecoveryFigureKey[] = ['stopped', 'provisional']
+export const IN_KIND: RecoveryFigureKey[] = ['in_kind', 'in_kind_principal']
 export const ADJUSTMENTS: RecoveryFigureKey[] = ['raised', 'lowered']
 
 const COUNTS: RecoveryFigureKey[] = [

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
+#include "app/litigation/history/enforcement_agreement.h"
 #include "app/litigation/history/loan_history_json.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/judged/enforcement_requests.h"
@@ -212,6 +213,9 @@ static void show_debt_figures_to_reviewer(struct motion_builder *d, int64_t requ
     if (!json_member_bool(d->kind_data, "has_account"))
         motion_add_reviewer_warning(d, json_string(ACCOUNT_ADVICE));
     if (d->debt.recovered > 0) show_amount_to_reviewer(d, "起诉后已收回", d->debt.recovered);
+    if (d->debt.in_kind > 0) show_amount_to_reviewer(d, PAID_IN_KIND, d->debt.in_kind);
+    if (debt_stop_has_cause(d->debt.suit, STOP_AGREEMENT_LATE))
+        motion_add_reviewer_warning(d, json_string(AGREEMENT_LATE_ADVICE));
 }
 
 /* Calculates the amount to enforce, in fen: the overdue debt, or the sum that the respondents owe
@@ -279,11 +283,14 @@ static json_t *format_judgment_instalments(const struct operative_part *part)
 
 /* Describes one payment for the application. Seized money reduces the debt on the day of the
  * court's ruling, which may be before the money arrived. */
-static json_t *describe_payment(struct date arrived_on, const char *payer, struct dated_sum applied)
+static json_t *describe_payment(const struct received_payment *m, const char *payer,
+                                struct dated_sum applied)
 {
-    const bool is_earlier = applied.day != days_since_1970_or_zero(arrived_on);
-    return json_sprintf("%s%s%s%s%s%s%s", format_date_for_display(arrived_on).text, payer,
-                        payer[0] == 0 ? "收到" : "支付",
+    const bool is_earlier = applied.day != days_since_1970_or_zero(m->on);
+    return json_sprintf("%s%s%s%s%s%s%s", format_date_for_display(m->on).text, payer,
+                        m->is_in_kind   ? PAID_IN_KIND
+                        : payer[0] == 0 ? "收到"
+                                        : "支付",
                         format_yuan_for_display(money_of_fen(applied.amount)).text,
                         is_earlier ? "（按" : "",
                         is_earlier ? format_date_for_display(date_of_days(applied.day)).text : "",
@@ -306,7 +313,7 @@ static void set_payments_made_in_template_fields(const struct motion_builder *d,
             key[0] == 0 ? "" : loan_history_party_by_key(d->context->history, key)->label;
         if (!loan_debt_is_reduced_by_payment(judged, one, d->day)) continue;
         paid += one.amount;
-        json_array_append_new(lines, describe_payment(m->on, payer, one));
+        json_array_append_new(lines, describe_payment(m, payer, one));
     }
     json_object_set_new(facts, "payments", lines);
     json_object_set_new(facts, "paid", json_of_money(money_of_fen(paid)));

@@ -248,6 +248,12 @@ static enum gz_err write_sheet_footer(const struct motion_builder *d, struct buf
         TRY(buf_add_str(out, "算式中的利率是各笔利率按其基数的加权平均。\n"));
     if (d->debt.calculated.stop != NULL)
         TRY(buf_add_str(out, "本表为暂计，暂计日以后的利息未计入，回款已扣除，以法院核定为准。\n"));
+    POOL_EACH(m, d->debt.received) {
+        if (!m->is_in_kind) continue;
+        TRY(append_prefixed_date("", days_since_1970_or_zero(m->on), "的", out));
+        TRY(append_prefixed_yuan("", m->amount, out));
+        TRY(buf_add_str(out, "为以物抵债，视同付款抵充。\n"));
+    }
     if (d->debt.is_estimate) TRY(buf_add_str(out, "本表含估算的数额，以法院核定为准。\n"));
     return buf_add_str(out,
                        "一般债务利息计至付款或申请的前一日，加倍部分计至当日，每段四舍五入到分。"

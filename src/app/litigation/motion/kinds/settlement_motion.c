@@ -157,7 +157,8 @@ static enum gz_err build_settlement_form(struct motion_builder *d)
     TRY(motion_check_suit_not_ended(d));
     if (motion_has_court_decided_suit(d))
         return refuse(d->why, GZ_CONFLICT, "法院已作出裁判或调解书，不能再申请调解");
-    if (d->context->history->plan.standing.state != INSTALMENT_PLAN_RUNNING)
+    if (agreed_plan_from_offers(&d->context->history->plan)->standing.state !=
+        INSTALMENT_PLAN_RUNNING)
         return refuse(d->why, GZ_CONFLICT, "没有履行中的和解方案：请先在“和解”中达成方案");
     if (motion_latest_suit_event(d, ON(ACCEPTED)) == NULL)
         return refuse(d->why, GZ_CONFLICT, "法院尚未立案：请在立案后申请，或撤回起诉");

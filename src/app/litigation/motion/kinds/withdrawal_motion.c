@@ -124,7 +124,8 @@ static enum gz_err build_withdrawal_form(struct motion_builder *d)
     motion_watch_fact_for_changes(d, "起诉状的送达", list_served_parties(d));
     TRY(describe_withdrawal_consequences(d, &d->kind_data));
     json_object_set_new(d->form, "says", motion_join_texts(d->kind_data, NULL, ""));
-    const bool is_kept = d->context->history->plan.standing.state == INSTALMENT_PLAN_FULFILLED;
+    const bool is_kept = agreed_plan_from_offers(&d->context->history->plan)->standing.state ==
+                         INSTALMENT_PLAN_FULFILLED;
     TRY(motion_add_form_field(
         d, &reason_field,
         are_defaulted_notes_settled(d->context->history) ? reasons[is_kept ? 1 : 0].word : NULL));

@@ -1,0 +1,30 @@
+/* What follows for a decided suit from the enforcement measures (执行措施) that staff have entered:
+ * stops of the sum, and money that the bank expects. enforcement_agreement.h covers 执行和解. */
+#pragma once
+#include "app/litigation/history/loan_history.h"
+
+/* The stored reason of a stay during which delay interest runs on. */
+#define STAY_FOR_OTHER_REASON "其他原因"
+
+/* Returns the key of the party whom a measure concerns: the borrower, unless it names another. */
+const char *enforcement_measure_party(const struct loan_history *h, const struct loan_event *e);
+bool        enforcement_measure_concerns_borrower(const struct loan_history *h,
+                                                  const struct loan_event   *e);
+/* Whether the event `lifting` ends the measure. One that names no asset applies to all assets. */
+bool        enforcement_measure_is_lifted_by(const struct loan_history *h,
+                                             const struct loan_event   *measure,
+                                             const struct loan_event   *lifting);
+/* Returns the first event that has lifted the measure, or NULL. */
+const struct loan_event *enforcement_measure_lifting(const struct loan_history *h,
+                                                     const struct loan_event   *measure);
+/* Returns NULL for a kind of measure that a newer release has stored. */
+const char              *enforcement_measure_label(const struct loan_event *measure);
+/* Whether the measure was stored by a release in which it had no consequences. */
+bool enforcement_measure_is_old(const struct loan_facts *f, const struct loan_event *measure);
+
+/* Stops the sum for stays, property without a value, and an agreement with a guarantor alone. The
+ * suit must have its payments. */
+void        enforcement_measure_add_stops(const struct loan_facts *f, struct loan_history *h,
+                                          struct suit_in_history *suit);
+/* Adds a task for each measure whose money has not arrived to an otherwise complete history. */
+enum gz_err enforcement_measure_expect_money(struct loan_history *h);

@@ -1,0 +1,281 @@
+/* Doubtful payments, property taken in payment, stays, expected money and 执行和解. */
+#include "app/litigation/history/enforcement_agreement.h"
+
+#include "app/litigation/deadline/enter_deadline_event.h"
+#include "app/litigation/history/loan_history_json.h"
+#include "app/litigation/history_fixture.h"
+#include "app/litigation/judged/agreement_entry.h"
+#include "app/litigation/judged/balance_entry.h"
+#include "app/litigation/judged_fixture.h"
+#include "app/litigation/lists/suit_report_figures.h"
+#include "app/litigation/plan_fixture.h"
+
+#define DESK                   DEFER(judged_desk_fini) struct judged_desk d = open_enforced(state)
+#define MONEY(on, amount, way) "{'on':'2025-" on "','amount':'" amount "','way':'" way "'}"
+#define PAY(on, amount)                                                                            \
+    take_step(&d, enter_received_enforcement_money, MONEY(on, amount, "法院执行款"))
+#define REPAY(on, amount) record_repayment(d.sued.loan, "2025-" on, amount, "0.00", "")
+#define TAKE_BACK         take_step(&d, revoke_judgment_entry, "{'record':true,'reason':'有误'}")
+#define STEP(event, on, kind, more)                                                                \
+    enter_step(&d, "{'event':'" event "','on':'2025-" on "','measure':'" kind "'" more "}")
+#define TERMS(lines, after) "{'instalments':'" lines "','after_instalments':'" after "'}"
+#define TWO_PARTS           "2025-07-05 40000\\n2025-07-15 50000"
+
+static struct judged_desk open_enforced(void **state)
+{
+    struct judged_desk d =
+        open_desk(state, "2025-07-11", DOCKET(IN_FORCE "," ENTRY("enforcement", "06-16", "")));
+    take_step(&d, enter_judgment_granting_full_claim, "{}");
+    return d;
+}
+
+static void enter_step(struct judged_desk *d, const char *typed)
+{
+    DEFER(loan_deadlines_fini) struct loan_deadlines days = {0};
+    DEFER(buf_fini) struct buf                       why = {0};
+    DEFER(json_unref) json_t                        *said = json_of_quoted(typed);
+    const struct litigation_context                  l = litigation_of(d);
+    const struct permission_request                  permit =
+        account_build_permission_request(&d->officer, ACT_SUIT_ENTER);
+    json_object_update_new(said, json_of_quoted("{'suit':'S','reason':'见裁定'}"));
+    assert_ok(
+        loan_deadlines_read(&l, &permit, d->sued.suit.matter_id, day_of_text(d->today), &days));
+    DEFER(deadline_action_request_fini)
+    struct deadline_action_request x = {
+        .context = {l.bank, l.db, &d->officer, &permit, clock_now()},
+        .deadlines = &days,
+        .input = said,
+        .why = &why};
+    if (enter_manual_loan_event(&x) != GZ_OK) fail_msg("%.*s", (int)why.n, (const char *)why.p);
+    memcpy(d->record, x.record, sizeof d->record);
+}
+
+/* Also checks that the cache of lists has the debt and the cash of the case page. */
+static enum debt_stop_cause stop_of(struct judged_desk *d)
+{
+    DEFER(loan_history_free) struct loan_history *cached = NULL;
+    struct loan_debt                              debt;
+    read_debt(d);
+    DEFER(json_unref) json_t *kept = loan_history_encode(d->history);
+    assert_ok(loan_history_decode(kept, &cached));
+    assert_ok(stopped_debt_provisional(cached, (struct debt_suit_and_party_filter){0}, cached->day,
+                                       &debt));
+    assert_int_equal(debt.sums.total, d->debt.owed.total);
+    assert_int_equal(suit_recovered_fen(cached->suits.all), d->debt.recovered);
+    return debt.stop == NULL ? STOP_NONE : debt.stop->cause;
+}
+
+static int64_t owed(struct judged_desk *d)
+{
+    assert_int_equal(stop_of(d), STOP_NONE);
+    return d->debt.owed.total;
+}
+
+static size_t tasks(struct judged_desk *d, enum discrepancy_kind kind)
+{
+    size_t n = 0;
+    read_debt(d);
+    POOL_EACH(check, d->history->checks) n += check->kind == kind;
+    return n;
+}
+
+static void answer(struct judged_desk *d, judged_step step)
+{
+    char typed[256] = "";
+    read_debt(d);
+    POOL_EACH(transfer, d->debt.received)
+        POOL_EACH(m, transfer->doubtful_repayments)
+            (void)snprintf(typed, sizeof typed, "{'record':'%s','transfer':'%s'}", m->record,
+                           transfer->record);
+    take_step(d, step, typed);
+    assert_int_equal(try_step(d, step, typed), GZ_CONFLICT);
+}
+
+static void both_payments_count_until_the_officer_answers(void **state)
+{
+    DESK;
+    REPAY("06-30", "15000.00");
+    PAY("07-04", "10000");
+    assert_true(stop_of(&d) == STOP_SAME_MONEY && d.debt.recovered == 2500000);
+    assert_int_equal(tasks(&d, CHECK_SUM_STOPPED), 1);
+    answer(&d, mark_repayment_duplicate);
+    assert_true(owed(&d) > 0 && d.debt.recovered == 1500000);
+    TAKE_BACK;
+    answer(&d, mark_repayment_not_duplicate);
+    const int64_t before = owed(&d);
+    assert_int_equal(d.debt.recovered, 2500000);
+    PAY("07-07", "15000");
+    assert_int_equal(owed(&d), before);
+}
+
+static enum gz_err pay_as_released(struct judgment_entry_request *x)
+{
+    DEFER(json_unref) json_t *entry = NULL;
+    TRY(read_judgment_entry_form(x, define_money_received_form, &entry));
+    return store_judgment_record(
+        x, entry,
+        (struct judgment_record_and_audit_labels){"transfer", "登记执行款", "transfer_entered", x});
+}
+
+static void a_stored_match_stays_until_somebody_answers(void **state)
+{
+    DESK;
+    REPAY("06-30", "15000.00");
+    take_step(&d, pay_as_released, MONEY("07-04", "10000", "法院执行款"));
+    assert_true(stop_of(&d) == STOP_SAME_MONEY && d.debt.recovered == 1500000);
+    assert_true(tasks(&d, CHECK_OLD_STOP) == 1 && tasks(&d, CHECK_SUM_STOPPED) == 0);
+    take_step(&d, pay_as_released, MONEY("07-10", "100000", "法院执行款"));
+    assert_true(owed(&d) == 0 && d.debt.is_paid);
+    answer(&d, mark_repayment_not_duplicate);
+    assert_true(owed(&d) == 0 && d.debt.recovered == 12500000);
+}
+
+static void a_car_lowers_the_debt_and_is_no_cash(void **state)
+{
+    DESK;
+    REPAY("07-10", "500.00");
+    const int64_t before = owed(&d);
+    STEP("measure", "07-11", "以物抵债", ",'thing':'轿车'");
+    assert_true(stop_of(&d) == STOP_IN_KIND && tasks(&d, CHECK_SUM_STOPPED) == 1);
+    take_step(&d, enter_received_enforcement_money, MONEY("07-11", "60000", "以物抵债"));
+    assert_int_equal(owed(&d), before - 6000000);
+    assert_true(d.debt.recovered == 50000 && d.debt.in_kind == 6000000);
+    REPAY("07-11", "60000.00");
+    assert_int_equal(stop_of(&d), STOP_SAME_MONEY);
+    answer(&d, mark_repayment_duplicate);
+    assert_true(owed(&d) == before - 6000000 && d.debt.recovered == 50000);
+    STEP("measure_lifted", "07-11", "以物抵债", "");
+    assert_int_equal(stop_of(&d), STOP_MEASURE_LIFTED);
+    STEP("measure", "07-11", "以物抵债", ",'thing':'货车'");
+    read_debt(&d);
+    assert_true(debt_stop_has_cause(d.debt.suit, STOP_IN_KIND));
+}
+
+static enum gz_err enter_balance(struct judgment_entry_request *x)
+{
+    x->scan = BYTES_LIT("%PDF-1.7 a");
+    return balance_entry_enter(x);
+}
+
+static void a_stay_stops_the_sum_unless_its_reason_lets_interest_run(void **state)
+{
+    DESK;
+    STEP("measure", "06-25", "中止执行", ",'stay_reason':'other'");
+    assert_int_equal(stop_of(&d), STOP_NONE);
+    STEP("measure", "06-23", "中止执行", "");
+    assert_int_equal(stop_of(&d), STOP_STAY_UNSTATED);
+    STEP("measure", "06-20", "中止执行", ",'stay_reason':'再审'");
+    assert_int_equal(stop_of(&d), STOP_STAY);
+    assert_int_equal(d.debt.owed.delay_interest, 12618); /* seven days on 103,000.00 */
+    take_step(
+        &d, enter_balance,
+        "{'on':'2025-07-01','principal':'9','runs':'不再计息','delay':'不计','reason':'再审'}");
+    d.officer = (struct account){.name = "feng", .branch = "一支行", .role = ROLE_REVIEWER};
+    take_step(&d, balance_entry_approve, "{'record':true}");
+    assert_true(owed(&d) > 0 && d.debt.owed.delay_interest == 0);
+    STEP("measure_lifted", "07-08", "中止执行", "");
+    assert_int_equal(stop_of(&d), STOP_MEASURE_LIFTED);
+}
+
+static int level_of(struct judged_desk *d, enum deadline_code code)
+{
+    DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
+    read_debt(d);
+    assert_ok(deadline_rows_calculate(d->history, d->history->day, NULL, &rows));
+    const struct deadline *row = deadline_rows_find(&rows, code, "S");
+    return row == NULL ? -1 : (int)row->level;
+}
+
+static void a_measure_has_its_deadline_and_then_its_money(void **state)
+{
+    DESK;
+    STEP("measure", "06-20", "限制出境", ",'until':'2025-07-12'");
+    assert_int_equal(level_of(&d, LAST_DAY_MEASURE), DEADLINE_RED);
+    STEP("measure", "07-11", "限制出境", ",'until':'2025-10-12'");
+    assert_int_equal(level_of(&d, LAST_DAY_MEASURE), DEADLINE_QUIET);
+    STEP("measure", "06-20", "拍卖", ",'until':'2025-07-16'");
+    STEP("measure", "07-01", "扣划", "");
+    PAY("06-30", "100");
+    assert_int_equal(level_of(&d, LAST_DAY_AUCTION), DEADLINE_ORANGE);
+    assert_int_equal(tasks(&d, CHECK_MONEY_EXPECTED), 1);
+    assert_string_equal(iso_date_text_of(d.history->look_again).text, "2025-07-16");
+    d.today = "2025-07-17";
+    assert_true(level_of(&d, LAST_DAY_AUCTION) == -1 && tasks(&d, CHECK_MONEY_EXPECTED) == 2);
+    PAY("07-17", "200");
+    assert_int_equal(tasks(&d, CHECK_MONEY_EXPECTED), 1);
+    STEP("measure_lifted", "07-17", "拍卖", "");
+    assert_int_equal(tasks(&d, CHECK_MONEY_EXPECTED), 0);
+}
+
+static enum gz_err enter_terms(struct judgment_entry_request *x)
+{
+    x->scan = BYTES_LIT("%PDF-1.7 a");
+    return agreement_entry_enter(x);
+}
+
+static void an_agreement_on_paper_runs_is_kept_or_is_paid_late(void **state)
+{
+    DESK;
+    assert_int_equal(try_step(&d, enter_terms, TERMS(TWO_PARTS, AGREEMENT_ENDS_DEBT)), GZ_CONFLICT);
+    PAY("06-30", "700");
+    STEP("measure", "07-01", "执行和解", "");
+    assert_int_equal(stop_of(&d), STOP_AGREEMENT);
+    assert_int_equal(try_step(&d, enter_terms, TERMS("2025-06-30 1", AGREEMENT_ENDS_DEBT)),
+                     GZ_MALFORMED);
+    assert_int_equal(try_step(&d, enter_terms, TERMS(" ", AGREEMENT_ENDS_DEBT)), GZ_MALFORMED);
+    take_step(&d, enter_terms, TERMS(TWO_PARTS, AGREEMENT_ENDS_DEBT));
+    assert_true(owed(&d) > 0 && tasks(&d, CHECK_AGREEMENT) == 1);
+    PAY("07-07", "40000"); /* 5 July is a Saturday. */
+    assert_int_equal(tasks(&d, CHECK_AGREEMENT), 0);
+    assert_int_equal(d.history->plan.standing.next_instalment.amount, 5000000);
+    d.today = "2025-07-25";
+    PAY("07-15", "50000");
+    assert_true(owed(&d) == 0 && d.debt.is_paid && tasks(&d, CHECK_AGREEMENT) == 1);
+    assert_int_equal(tasks(&d, CHECK_SETTLED), 4); /* the terms and three transfers */
+    TAKE_BACK;
+    PAY("07-21", "50000");
+    assert_int_equal(stop_of(&d), STOP_AGREEMENT_LATE);
+    STEP("measure_lifted", "07-18", "执行和解", "");
+    assert_true(owed(&d) > 0 && tasks(&d, CHECK_AGREEMENT) == 0);
+}
+
+static void an_agreement_may_leave_the_rest_owed(void **state)
+{
+    DESK;
+    STEP("measure", "07-01", "执行和解", "");
+    take_step(&d, enter_terms, TERMS(TWO_PARTS, AGREEMENT_LEAVES_REST));
+    PAY("07-01", "90000");
+    assert_true(owed(&d) > 2000000 && !agreed_plan_is_in_force(&d.history->plan));
+    STEP("measure", "07-02", "执行和解", ",'party':'周建'");
+    assert_int_equal(stop_of(&d), STOP_AGREEMENT);
+    assert_int_equal(try_step(&d, enter_terms, TERMS(TWO_PARTS, AGREEMENT_ENDS_DEBT)), GZ_CONFLICT);
+}
+
+static void a_plan_agreed_in_enforcement_is_an_agreement_too(void **state)
+{
+    DESK;
+    const struct litigation_context l = litigation_of(&d);
+    store_old_plan(&l, d.sued.suit.matter_id, SETTLEMENT_AGREED, "2025-06-20", "2025-07-01",
+                   9000000);
+    REPAY("07-04", "90000.00");
+    assert_int_equal(stop_of(&d), STOP_AGREEMENT_LATE);
+    STEP("measure", "06-23", "执行和解", "");
+    assert_true(stop_of(&d) == STOP_AGREEMENT_LATE && d.debt.suit->judged.stops.n == 1);
+}
+
+int main(int argc, char **argv)
+{
+    const struct CMUnitTest tests[] = {
+        INSTALLED_TEST(both_payments_count_until_the_officer_answers),
+        INSTALLED_TEST(a_stored_match_stays_until_somebody_answers),
+        INSTALLED_TEST(a_car_lowers_the_debt_and_is_no_cash),
+        INSTALLED_TEST(a_stay_stops_the_sum_unless_its_reason_lets_interest_run),
+        INSTALLED_TEST(a_measure_has_its_deadline_and_then_its_money),
+        INSTALLED_TEST(an_agreement_on_paper_runs_is_kept_or_is_paid_late),
+        INSTALLED_TEST(an_agreement_may_leave_the_rest_owed),
+        INSTALLED_TEST(a_plan_agreed_in_enforcement_is_an_agreement_too),
+    };
+    assert(argc > 1);
+    (void)snprintf(installed_data, sizeof installed_data, "%s/../../data", argv[1]);
+    RUN_TESTS(tests);
+}
