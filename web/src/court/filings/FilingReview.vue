@@ -308,6 +308,7 @@ useKeyboardShortcuts({
       v-if="data.view === 'approved'"
       :key="`${organisation}/${reference}`"
       v-bind="path"
+      class="case-system-tasks"
     />
     <RegistrationCorrections :filing="data" />
     <LostDocketEntries
