@@ -247,7 +247,7 @@ def check_new_parts(s):
                  "instalments": "2027-02-01 4000\n2027-03-01 5000",
                  "on_default": "其余各期一并到期"}
         s.expect("as do the terms of a 调解书", **s.confirm(**terms), bank="settlement",
-                 party_day="2027-02-01", phone_day="2027-02-01", bank_day="2027-03-01",
+                 party_day="2027-02-01", phone_ground="mediation", bank_day="2027-03-01",
                  court_day="2027-03-01")
 
 
@@ -262,10 +262,10 @@ def check_retrial(s):
 
     early = register(RETRIAL)
     s.add_docket_entry("appeal_decision", result="remanded")
+    said = [early, register(RETRIAL, "simple"), register(s.number), register("九百"),
+            register(RETRIAL), numbers()]
     check("only a retrial in ordinary procedure takes a new number",
-          [early, register(RETRIAL, "simple"), register(s.number), register("九百"),
-           register(RETRIAL)]
-          == [400] * 4 + [200] and numbers() == {RETRIAL})
+          said == [409, 400, 400, 400, 200, {RETRIAL}], said)
     s.strike_docket_entry("accepted")
     check("which can be struck", numbers() == {s.number})
     s.report("程序转换", procedure="普通程序", number=RETRIAL)

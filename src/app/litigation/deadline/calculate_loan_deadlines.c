@@ -1,5 +1,6 @@
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 
+#include "app/litigation/history/suit_progress.h"
 #include <stdlib.h>
 #include <string.h>
 
@@ -205,6 +206,26 @@ static enum gz_err start_enforcement_period_at_instalment_due(
     return GZ_OK;
 }
 
+/* An appeal court's 调解书 takes effect by its service, even if nobody enters that it did. */
+static enum gz_err add_effect_of_appeal_settlement(const struct loan_history    *history,
+                                                   const struct suit_in_history *suit,
+                                                   struct date day, struct loan_event_list *out)
+{
+    if (suit->judged.terms.instalments_n == 0 ||
+        suit_last_event_of_kinds(history, suit->reference, ON(EFFECTIVE)) != NULL ||
+        suit_last_event_of_kinds(history, suit->reference, ON(FINAL_SERVED)) == NULL)
+        return GZ_OK;
+    struct loan_debt  debt;
+    const enum gz_err e = loan_debt_on_day(
+        history, (struct debt_suit_and_party_filter){.suit = suit->reference}, day, &debt);
+    if (e != GZ_OK || !debt.is_in_force) return e == GZ_CORRUPT ? GZ_OK : e;
+    struct loan_event effective = {EVENT_EFFECTIVE, debt.effective_on,
+                                   .suit = bytes_str(suit->reference)};
+    TRY(start_enforcement_period_at_instalment_due(history, &suit->judged.terms, day, &effective));
+    loan_event_list_add(out, effective);
+    return GZ_OK;
+}
+
 /* Copies the history's events and adds the payment period that each judgment or settlement
  * grants. */
 static enum gz_err copy_events_with_payment_periods(const struct loan_history *history,
@@ -223,6 +244,7 @@ static enum gz_err copy_events_with_payment_periods(const struct loan_history *h
             TRY(start_enforcement_period_at_instalment_due(history, &suit->judged.terms, day, &e));
         POOL_APPEND(&out->pool, *out, &e);
     }
+    POOL_EACH(suit, history->suits) TRY(add_effect_of_appeal_settlement(history, suit, day, out));
     return pool_check_for_failed_allocation(&out->pool);
 }
 
