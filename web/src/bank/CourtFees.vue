@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, reactive, ref, watch } from 'vue'
 import { useRoute } from 'vue-router'
+import HolidayNote from '../common/HolidayNote.vue'
 import EmptyState from '../common/EmptyState.vue'
 import ListExportButtons from '../common/ListExportButtons.vue'
 import StatusBadge from '../common/StatusBadge.vue'
@@ -207,7 +208,7 @@ const recordPaymentsOrRefunds = async (_: PageAction, { on, voucher }: Values) =
           <th scope="rowgroup" colspan="3">
             {{ captions.day }} {{ formatShortDate(group.on)
             }}<span v-if="list !== 'sent'" :class="{ urgent: group.fees.some(isFeeLateOrDueToday) }"
-              >（{{ daysLeftText(today, group.on) }}）</span
+              >（{{ daysLeftText(today, group.on) }}）<HolidayNote :on="group.on" short /></span
             >，{{ group.fees.length }} 笔
           </th>
           <td class="right num">{{ group.total && formatYuan(group.total) }}</td>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
+import HolidayNote from '../common/HolidayNote.vue'
 import EmptyState from '../common/EmptyState.vue'
 import { hasPendingAction, sendAttemptCount } from '../common/pending-actions'
 import { getDataOrThrow } from '../common/client'
@@ -139,9 +140,8 @@ const documentLinks = computed(() => {
         <p class="once">
           <b>{{ data.defects.length }} 处问题须一并修改后一次提交。</b
           ><template v-if="filedCase.due_on"
-            >截止日期 {{ monthDay(filedCase.due_on) }}，{{
-              daysLeftText(today, filedCase.due_on)
-            }}。</template
+            >截止日期 {{ monthDay(filedCase.due_on) }}，{{ daysLeftText(today, filedCase.due_on)
+            }}<HolidayNote :on="filedCase.due_on" short />。</template
           >
         </p>
         <p v-if="data.clerk_says" class="once">法院意见：{{ data.clerk_says }}</p>
@@ -197,7 +197,7 @@ const documentLinks = computed(() => {
           <dd>
             {{ formatDateWithYearIfFar(today, filedCase.due_on) }}，{{
               daysLeftText(today, filedCase.due_on)
-            }}
+            }}<HolidayNote :on="filedCase.due_on" short />
           </dd>
         </template>
       </dl>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import HolidayNote from '../common/HolidayNote.vue'
 import { daysLeftText, monthDay } from '../common/format'
 import type { ApiSchemas } from './menu-counts'
 
@@ -32,7 +33,8 @@ const submitReasonToContinue = () => {
     <p>
       <b>{{ task.words }}。</b
       ><template v-if="task.due_on"
-        >截止日期 {{ monthDay(task.due_on) }}，{{ daysLeftText(today, task.due_on) }}。</template
+        >截止日期 {{ monthDay(task.due_on) }}，{{ daysLeftText(today, task.due_on)
+        }}<HolidayNote :on="task.due_on" short />。</template
       >
     </p>
     <p v-if="task.reason">

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, shallowRef, watch } from 'vue'
+import HolidayNote from '../../common/HolidayNote.vue'
 import { sendAttemptCount } from '../../common/pending-actions'
 import { getDataOrThrow } from '../../common/client'
 import { formatDateWithYearIfFar, daysLeftText } from '../../common/format'
@@ -100,7 +101,7 @@ const reloadAfterImportConfirmed = async () => {
         >导入办案系统：{{ formatDateWithYearIfFar(today, data.import_by) }}截止，{{
           daysLeftText(today, data.import_by)
         }}</StatusBadge
-      >
+      ><HolidayNote :on="data.import_by" short />
     </p>
     <p v-if="data.stage === 'unmade'" class="says soft">本案立案时未生成卷宗目录。</p>
     <p v-if="data.stage === 'growing'" class="says soft">卷宗目录更新中。</p>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
+import HolidayNote from '../../common/HolidayNote.vue'
 import type { components } from '../../api/court'
 import EmptyState from '../../common/EmptyState.vue'
 import { getDataOrThrow } from '../../common/client'
@@ -154,7 +155,7 @@ const COLUMNS: ExportColumn<CaseToImport>[] = [
                   plain
                   clock
                   >{{ daysLeftText(today, row.on) }}</StatusBadge
-                >
+                ><HolidayNote :on="row.on" short />
               </template>
             </td>
             <td>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, watch } from 'vue'
+import HolidayNote from '../../common/HolidayNote.vue'
 import { sendAttemptCount } from '../../common/pending-actions'
 import EmptyState from '../../common/EmptyState.vue'
 import { getDataOrThrow } from '../../common/client'
@@ -103,7 +104,7 @@ const COLUMNS: ExportColumn<Awaited<ReturnType<typeof fetchRowsForExport>>[numbe
                 :plain="!dueDateBadgeTone(g.key, one.on)"
                 clock
                 >{{ daysLeftText(today, one.on) }}</StatusBadge
-              ></template
+              ><HolidayNote v-if="g.key !== 'hearing'" :on="one.on" short /></template
             ><span v-else class="soft">无期限</span>
           </td>
           <td>

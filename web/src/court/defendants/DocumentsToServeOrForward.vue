@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, shallowRef, watch } from 'vue'
+import HolidayNote from '../../common/HolidayNote.vue'
 import type { components } from '../../api/court'
 import { hasPendingAction, sendAttemptCount } from '../../common/pending-actions'
 import EmptyState from '../../common/EmptyState.vue'
@@ -108,7 +109,7 @@ const COLUMNS: ExportColumn<components['schemas']['ForwardRow']>[] = [
                 plain
                 clock
                 >{{ daysLeftText(today, row.on) }}</StatusBadge
-              >
+              ><HolidayNote :on="row.on" short />
             </td>
             <td v-else class="soft">无期限</td>
             <td>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
+import HolidayNote from '../../common/HolidayNote.vue'
 import EmptyState from '../../common/EmptyState.vue'
 import { sendAttemptCount } from '../../common/pending-actions'
 import { getDataOrThrow } from '../../common/client'
@@ -251,9 +252,8 @@ const fetchRowsForExport = async () => filterAndSortFilings((await fetchFilings(
           <tbody v-for="d in days" :key="d.due">
             <tr v-if="d.due" class="day" :class="{ today: d.n <= 0, soon: d.n > 0 && d.n <= 2 }">
               <th colspan="7" scope="rowgroup">
-                <span>{{ dueDateHeading(d.due, d.n) }}</span><span v-if="d.n > 0">{{
-                  daysLeftText(today, d.due)
-                }}</span
+                <span>{{ dueDateHeading(d.due, d.n) }}</span><span v-if="d.n > 0"
+                  >{{ daysLeftText(today, d.due) }}<HolidayNote :on="d.due" short /></span
                 ><span class="num">{{ d.all }} 件</span>
               </th>
             </tr>
