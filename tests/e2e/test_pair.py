@@ -344,6 +344,8 @@ def check_node(bank, cluster):
 def check_backup(bank, server):
     server.sql("ALTER ROLE guzheng REPLICATION; DROP DATABASE court WITH (FORCE)")
     (bank.shared / "handed-in/waiting").write_text("an upload")
+    (bank.root / "added.txt").write_text("上班 2026-03-07\n", "utf-8")
+    must_run_guzheng("reference", "load", bank.root / "added.txt", "--config", bank.first.config)
     shelf, restored = bank.root / "backups", bank.root / "restored"
     must_run_guzheng("backup", "--config", bank.wait_for_active_machine().config, "--to", shelf)
     must_run_guzheng("restore", shelf, "--folder", restored, "--key", bank.root / "backup.pem",
@@ -351,6 +353,8 @@ def check_backup(bank, server):
     check("a backup restores one machine, with the shared uploads",
           "shared_folder" not in (restored / "config.yaml").read_text()
           and (restored / "handed-in/waiting").exists())
+    check("and the reference data, which both machines share",
+          all((folder / "reference-data.txt").exists() for folder in (bank.shared, restored)))
 
 
 def check_platform(court):
