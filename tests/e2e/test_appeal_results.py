@@ -55,6 +55,8 @@ class Suit(ServedSuit):
             "phone_day": day(standing["last_days"], "perform"),
             "party_appeal": day(party["last_days"], "appeal"),
             "bank_appeal": day(days["rows"], "appeal"),
+            "party_fee": dig(party, "judgment", "court_fee", "payee") == "court",
+            "phone_fee": dig(phone, "court_fee", "payee") == "court",
             "party_appealed": dig(party, "judgment", "is_appealed"),
             "party_ruling": next((r["kind"] for r in party["rulings"]), None),
             "phone_ruling": dig(standing, "ruling", "kind"),
@@ -66,6 +68,9 @@ class Suit(ServedSuit):
 
     def expect(self, what, sides="", **right):
         facts = self.facts()
+        for side in ("party", "phone"):  # The fee comes and goes with the judgment's sums.
+            if f"{side}_sum" in right and not facts["party_appealed"]:
+                right.setdefault(f"{side}_fee", bool(right[f"{side}_sum"]))
         wrong = {key: (facts[key], value) for key, value in right.items()
                  if key.startswith(sides) and facts[key] != value}
         check(what, not wrong, wrong)
@@ -295,7 +300,7 @@ def main():
         s.add_docket_entry("appeal", party=s.other)
         s.add_docket_entry("sent_up")
         s.expect("nothing is due while another defendant's appeal is pending", party_appealed=True,
-                 phone_ground="judgment_appealed", bank="appeal")
+                 phone_ground="judgment_appealed", bank="appeal", party_fee=False, phone_fee=False)
         s.report("二审裁判", result="准许撤回上诉")
         s.expect("its withdrawal leaves the judgment", **sums, party_appealed=None, court="judged",
                  phone_ground="judgment", bank="judged")
