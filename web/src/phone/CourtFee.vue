@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import HolidayNote from '../common/HolidayNote.vue'
 import { NoBreak } from '../common/NoBreak'
 import { describeCourtFee, type CourtFee } from './court-fee-text'
 
@@ -13,6 +14,7 @@ const text = computed(() => describeCourtFee(props.fee, props.today))
     <b
       ><NoBreak>{{ text[0] }}</NoBreak></b
     >
+    <HolidayNote :on="fee.by" />
     <p class="small">{{ text[1] }}</p>
   </div>
 </template>
