@@ -153,7 +153,10 @@ const answerStops = async () => {
   await enter('measure', 1, { measure: '以物抵债', thing: '轿车' })
   await enter('measure', 1, { measure: '执行和解' })
   await repay(2, '500.00')
-  await duty('auction')
+  await until(async () => {
+    const today = await must('yu', 'today?duties=all&open=all')
+    return today.duties.some((one) => one.code === 'auction')
+  }, 'the day of the auction')
   await show()
   await money.getByText('是否为同一笔').waitFor()
   await checkPage(yu, 'judged-questions')

@@ -30,7 +30,7 @@ void post_judgment_fill_agreement_stage(const struct post_judgment_context *o,
 {
     static const struct ui_action_button enter = {
         "agreement", .name = "登记和解条款",
-        .says = "和解当日及此后的回款计入各期。按期履行期间，系统只向客户提示下一期。",
+        .says = "和解当日及此后的回款和抵债金额均计入各期；约定在分期之外的，请各另填一行。",
         .is_primary = true};
     const struct enforcement_agreement a =
         enforcement_agreement_of(o->suit.history, o->suit.debt->suit);

@@ -48,7 +48,7 @@ static const struct options_for_meeting_deadline {
     [LAST_DAY_CLAIMS] = {"claimed", .waiver_label = "不申报"},
     [LAST_DAY_SUE] = {"filed released", .waiver_label = "不起诉"},
     [LAST_DAY_RENEW] = {"preserved released", .waiver_label = "不续行"},
-    [LAST_DAY_AUCTION] = {.events = "measure_lifted"},
+    [LAST_DAY_AUCTION] = {.events = "measure measure_lifted"},
     [LAST_DAY_MEASURE] = {.events = "measure measure_lifted"},
     [LAST_DAY_CALL] = {"filed", "call", .waiver_label = "不宣布提前到期"},
     [LAST_DAY_LIMITATION] = {"promised", "demand", .waiver_label = "放弃"},
