@@ -72,11 +72,11 @@ class Case:
             return re.sub("<[^>]+>", "", file.read("word/document.xml").decode())
 
     def settlement(self):
-        """The sums and the day that the form of a 调解书 proposes, and its last warning."""
+        """The sums and the day that the form of a 调解书 proposes, and its warnings."""
         form = self.get("/mediation")
         known = prefilled_values(form)
         return [known[key] for key in ("principal", "interest", "penalty", "compound",
-                                       "counted_until")], form["warnings"][-1]
+                                       "counted_until")], "".join(form["warnings"])
 
     def type_repayment(self, on, amount):
         answer = self.act("save", issue="topic-5", result="partly", text="有银行流水为证",
@@ -288,8 +288,8 @@ def check_reopened(case):
           above["award"]["result"]["parts"]["total"] == case.total() and
           world.call_as_staff("above", case.path + "/deliveries.zip")[0] == 403, above)
     enter("above", "appeal_decision", PDF + b"%remand", result="remanded")
-    check("a remand opens the deliveries again", repay_and_deliver("30.00") == 200 and
-          case.standing()[1:] == [("200.00", "adopted"), ("30.00", "open")], case.rulings())
+    check("a remand reopens deliveries and rulings", repay_and_deliver("30.00") == 200 and
+          case.standing()[1:] == [("200.00", "open"), ("30.00", "open")], case.rulings())
 
 
 def sue_cleanly(world, reference):
@@ -386,6 +386,7 @@ def check_cheat(case):
     if case.trick == "forked":
         check(f"{name}: its day is uncovered",
               any(p["from"] <= f"2026-{case.paid_on}" <= p["to"] for p in records["uncovered"]))
+        check(f"{name}: he is warned of it where he drafts", "records" in codes, codes)
         return
     check(f"{name}: the judge must find on repayment", ("finding", "topic-5") in case.obstacles())
     if case.trick in case.WITHHOLDINGS:
@@ -432,6 +433,12 @@ def check_payers(case):
         words in draft for words in ("收到罗春燕的代偿款30,000.00元", "收到代偿款500.00元",
                                      "日减免240.00元", "日登记冲正），未予计入")), draft)
     check("the status names nobody", "罗春燕" not in str(case.status()))
+    total = case.total()
+    case.act("clear", issue="topic-5")
+    case.loan.add("loan.repayment", {**case.fields, "transaction_no": "T3"})
+    case.deliver()
+    check("booked anew after its adoption, it counts once and the judge is asked again",
+          case.total() == total and len(case.open_keys()) == 1, (total, case.total()))
 
 
 def main():

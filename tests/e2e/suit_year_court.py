@@ -260,7 +260,7 @@ class Trial:
                      lambda seen: "还款和逾期" not in str(seen["obstacles"]))
         if fees := {q["key"]: "0" for q in page.get("questions", []) if "fee_" in q["key"]}:
             page = self.judge.ask(f"{case}/judgment", {**terms, "answers": fees})
-        assert not page["obstacles"], page["obstacles"]
+        assert all(o["code"] == "records" for o in page["obstacles"]), page["obstacles"]
 
     def enter_draft(self):
         """The unedited draft becomes the judgment."""

@@ -2,6 +2,7 @@
 
 #include "api/court/defendant_liability_json.h"
 #include "api/court/recalculated_claim_json.h"
+#include "app/court/comparison/uncounted_repayments.h"
 #include "app/court/desk/defendant_liability.h"
 #include "app/court/receive_plaintiff_responses.h"
 #include "app/verify/report_fixing.h"
@@ -95,22 +96,6 @@ static json_t *alleged_repayments_json(const struct case_award_calculation *a,
     return list;
 }
 
-/* A bank often reverses a repayment in order to book it anew, on a day up to the reversal's. */
-static bool has_standing_twin(const struct recorded_repayments *all,
-                              const struct recorded_repayment  *r)
-{
-    if (r->relation != REPAYMENT_UNCOUNTED) return false;
-    const int64_t last = date_to_days(r->changed_on.year != 0 ? r->changed_on : r->paid.date);
-    POOL_EACH(other, *all) {
-        const int64_t day = date_to_days(other->paid.date);
-        if (other->relation != REPAYMENT_UNCOUNTED &&
-            money_cmp(other->paid.amount, r->paid.amount) == 0 &&
-            day >= date_to_days(r->paid.date) && day <= last)
-            return true;
-    }
-    return r->is_counted_otherwise;
-}
-
 /* Lists the loan's recorded repayments with the judge's ruling on each. A repayment that the
  * complaint already mentions is listed only if the judge has also entered it in a finding. */
 static json_t *recorded_repayments_json(const struct case_award_calculation *a)
@@ -123,7 +108,7 @@ static json_t *recorded_repayments_json(const struct case_award_calculation *a)
             row, JSON_OBJECT_OF(
                      PUT("ruling", repayment_ruling_name(r->ruling)),
                      PUT_IF(r->payer.n > 0, "payer", r->payer),
-                     PUT_IF(has_standing_twin(&a->compared.repayment_review.repayments, r),
+                     PUT_IF(uncounted_repayments_count_twins(&a->compared.repayment_review, r) > 0,
                             "has_twin", json_true()),
                      PUT_IF(r->ruling == REPAYMENT_DECLINED, "text", r->reason),
                      PUT_IF(r->is_entered_by_judge, "remark", "与认定中填写的还款相同，只计一次")));

@@ -17,6 +17,7 @@ struct credited_repayment {
     /* True once this repayment has been found both in the filed evidence and in the bank's full
      * loan records */
     bool                         is_matched;
+    struct money                 cited_amount; /* what the evidence gives for a matched one */
 };
 struct credited_repayments {
     struct credited_repayment *all;
@@ -83,8 +84,10 @@ static void pair_cited_with_recorded_repayments(
     POOL_EACH(cited_payment, *cited) {
         if (date_to_days(cited_payment->paid.date) > cutoff_day) break;
         for (size_t i = 0; i < recorded->n && !cited_payment->is_matched; i++)
-            if (!recorded->all[i].is_matched && is_same(&recorded->all[i], cited_payment))
+            if (!recorded->all[i].is_matched && is_same(&recorded->all[i], cited_payment)) {
                 recorded->all[i].is_matched = cited_payment->is_matched = true;
+                recorded->all[i].cited_amount = cited_payment->paid.amount;
+            }
     }
 }
 
@@ -174,6 +177,16 @@ static void add_repayment_to_review(const struct complaint_comparison_context *c
     if (one.relation == REPAYMENT_IN_COMPLAINT ||
         (one.relation == REPAYMENT_OMITTED && out->is_recalculated))
         one.ruling = REPAYMENT_COUNTED;
+    /* A recalculation from the evidence alone lacks what a correction has added. */
+    const int64_t rest = money_fen(p->paid.amount) - money_fen(p->cited_amount);
+    if (p->is_matched && rest > 0 &&
+        !verdict_says_loan_records_have_no_gap(out->completeness.verdict)) {
+        one.paid.amount = p->cited_amount;
+        POOL_APPEND(&out->pool, out->repayments, &one);
+        one = repayment_review_read(out, &known_records(c)->rows, p->record,
+                                    (struct claim_payment){p->paid.date, money_of_fen(rest)});
+        one.relation = REPAYMENT_OMITTED;
+    }
     POOL_APPEND(&out->pool, out->repayments, &one);
 }
 

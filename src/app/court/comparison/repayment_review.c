@@ -18,7 +18,7 @@ static const struct {
     [REPAYMENT_CORRECTED] = {"corrected", "更正记录，减去该金额"},
     [REPAYMENT_MOVED] = {"moved", "改记到其他借据"},
     [REPAYMENT_REDATED] = {"redated", "改记为其他日期的还款"},
-    [REPAYMENT_SPLIT] = {"split", "将其中的本金改记为利息"},
+    [REPAYMENT_SPLIT] = {"split", "改记所还的本金、利息或罚息"},
     [REPAYMENT_UNKNOWN_NOTE] = {"unknown_note", "借据号与本案的放款记录不符"},
     [REPAYMENT_UNREADABLE] = {"unreadable", "记录不全或无法读取"},
     [REPAYMENT_UNCITED] = {"uncited", "无法核对起诉状是否计入"},

@@ -6,7 +6,7 @@
 #include "litigation/lenient_text_compare.h"
 
 /* The fields that decide whether and how a repayment counts. The amounts come first. */
-enum { PRINCIPAL, DAY = 4, NOTE, NUMBER, REVERSES, FIELDS };
+enum { PRINCIPAL, INTEREST, DAY = 4, NOTE, NUMBER, REVERSES, FIELDS };
 static const enum loan_field fields[FIELDS] = {LOAN_PRINCIPAL,      LOAN_INTEREST,    LOAN_PENALTY,
                                                LOAN_COMPOUND,       LOAN_OCCURRED_AT, LOAN_NOTE_NO,
                                                LOAN_TRANSACTION_NO, LOAN_REVERSES};
@@ -14,8 +14,9 @@ static const enum loan_field fields[FIELDS] = {LOAN_PRINCIPAL,      LOAN_INTERES
 /* What the records said of a repayment from the day `since` on. Days are counted since 1970. */
 struct version {
     struct bytes texts[FIELDS];
-    int64_t      since, day, principal;
-    int64_t      total; /* in fen; 0 for a reversal, and on a note outside the suit */
+    int64_t      since, day;
+    int64_t      up_to[DAY]; /* the sum of the amounts up to and including each */
+    int64_t      total;      /* in fen; 0 for a reversal, and on a note outside the suit */
     bool         is_on_sued_note;
 };
 struct history {
@@ -47,6 +48,13 @@ struct search {
         } * all;
         size_t n;
     } other_notes;
+    struct {
+        struct listed_loss {
+            const struct history *of;
+            int64_t               amount;
+        } * all;
+        size_t n;
+    } doubts; /* the money that is listed as lost and needs a ruling */
 };
 
 /* --- following a repayment through its changes ------------------------------------------------ */
@@ -98,7 +106,7 @@ static void decode_version(const struct search *s, struct version *v)
     v->total = 0;
     for (size_t i = PRINCIPAL; i < DAY; i++) {
         if (loan_field_decode(fields[i], v->texts[i], &number)) v->total += number;
-        if (i == PRINCIPAL) v->principal = v->total;
+        v->up_to[i] = v->total;
     }
     if (loan_field_decode(fields[DAY], v->texts[DAY], &number)) v->day = number;
     if (v->texts[REVERSES].n > 0 || v->day == LOAN_NEVER) v->total = 0;
@@ -176,18 +184,58 @@ static bool is_late(const struct history *h, int64_t act_day)
     return act_day - paid > REPAYMENT_PROMPT_DAYS;
 }
 
-static void add_loss(const struct search *s, const struct history *h, struct loss loss)
+unsigned uncounted_repayments_count_twins(const struct repayment_review   *review,
+                                          const struct recorded_repayment *r)
 {
+    if (r->relation != REPAYMENT_UNCOUNTED) return 0;
+    const int64_t first = date_to_days(r->paid.date), amount = money_fen(r->paid.amount),
+                  last = r->changed_on.year != 0 ? date_to_days(r->changed_on) : first;
+    int64_t  before = first, of_day = 0;
+    unsigned n = r->is_counted_otherwise;
+    POOL_EACH(other, review->repayments) {
+        const int64_t day = date_to_days(other->paid.date), paid = money_fen(other->paid.amount);
+        if (other->relation == REPAYMENT_UNCOUNTED || day < first || day > last) continue;
+        of_day = paid + (day == before ? of_day : 0);
+        before = day;
+        n += paid == amount || of_day == amount;
+    }
+    return n;
+}
+
+/* Whether the same payment was recorded twice, and the other record has brought up this doubt. */
+static bool is_listed(const struct search *s, const struct history *h, int64_t amount)
+{
+    POOL_EACH(doubt, s->doubts) {
+        const struct version *a = h->all, *b = doubt->of->all;
+        if (doubt->of != h && doubt->amount == amount && a->day == b->day &&
+            memcmp(a->up_to, b->up_to, sizeof a->up_to) == 0 && a->texts[NUMBER].n > 0 &&
+            bytes_eq(a->texts[NUMBER], b->texts[NUMBER]) &&
+            bytes_eq(a->texts[NOTE], b->texts[NOTE]))
+            return true;
+    }
+    return false;
+}
+
+static void add_loss(struct search *s, const struct history *h, struct loss loss)
+{
+    if (is_late(h, loss.act_day) && !loss.is_counted_otherwise) {
+        const struct listed_loss doubt = {h, loss.amount};
+        if (is_listed(s, h, loss.amount)) return;
+        POOL_APPEND(s->pool, s->doubts, &doubt);
+    }
     const struct claim_payment paid = {date_of_days(loss.day), money_of_fen(loss.amount)};
     struct recorded_repayment one = repayment_review_read(s->out, &s->in->all->rows, h->last, paid);
-    const size_t              n = strlen(one.key);
-    (void)snprintf(one.key + n, sizeof one.key - n, "/%d.%d", (int)loss.cause, (int)loss.act_day);
     one.relation = REPAYMENT_UNCOUNTED;
     one.cause = loss.cause;
     one.needs_ruling = is_late(h, loss.act_day);
     one.ruling = one.needs_ruling ? REPAYMENT_UNDECIDED : REPAYMENT_CANCELLED;
     one.is_counted_otherwise = loss.is_counted_otherwise;
     if (loss.act_day != LOAN_NEVER) one.changed_on = date_of_days(loss.act_day);
+    /* A new twin changes the key and so voids an adoption, which would now deduct it twice. */
+    const unsigned twins_n = uncounted_repayments_count_twins(s->out, &one);
+    const size_t   n = strlen(one.key);
+    (void)snprintf(one.key + n, sizeof one.key - n, twins_n > 0 ? "/%d.%d.%u" : "/%d.%d",
+                   (int)loss.cause, (int)loss.act_day, twins_n);
     struct recorded_repayments *list = &s->out->repayments;
     POOL_APPEND(&s->out->pool, *list, &one);
     for (size_t i = list->n; i > 1 && date_to_days(list->all[i - 2].paid.date) > loss.day; i--) {
@@ -231,9 +279,11 @@ static enum repayment_cause compare_booking(const struct version *from, const st
     if (from->is_on_sued_note && !id_numbers_match(from->texts[NOTE], to->texts[NOTE]))
         return REPAYMENT_MOVED;
     if (from->day != to->day) return REPAYMENT_REDATED;
-    const bool has_more_interest = to->total - to->principal > from->total - from->principal;
-    return has_more_interest && to->principal < from->principal ? REPAYMENT_SPLIT
-                                                                : REPAYMENT_AS_RECORDED;
+    for (size_t i = PRINCIPAL; i <= INTEREST; i++)
+        if (to->up_to[i] < from->up_to[i] &&
+            to->total - to->up_to[i] > from->total - from->up_to[i])
+            return REPAYMENT_SPLIT;
+    return REPAYMENT_AS_RECORDED;
 }
 
 /* Finds the version whose booking the first late change has undone, or else a prompt one. */
@@ -251,7 +301,7 @@ static struct loss find_rebooking(const struct history *h)
 }
 
 /* Goes back from what counts today, so that no yuan is listed twice. */
-static void list_losses(const struct search *s, const struct history *h)
+static void list_losses(struct search *s, const struct history *h)
 {
     const struct version *last = &h->all[h->n - 1];
     const struct loss     rebooked = find_rebooking(h);

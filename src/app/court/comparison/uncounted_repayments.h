@@ -18,3 +18,7 @@ struct uncounted_repayments_input {
 /* Inserts them into out->repayments by day. The only error is GZ_MEMORY. */
 enum gz_err uncounted_repayments_find(const struct uncounted_repayments_input *in,
                                       struct repayment_review                 *out);
+/* Counts the standing repayments that may be the uncounted `r` booked anew, on a day up to the
+ * bank's act. A day's repayments that add up to it count as one. */
+unsigned    uncounted_repayments_count_twins(const struct repayment_review   *review,
+                                             const struct recorded_repayment *r);

@@ -34,13 +34,17 @@ static enum gz_err add_open_questions_to_obstacles(struct proposed_judgment *j)
 }
 
 /* LAW 最高人民法院关于民事诉讼证据的若干规定#95 */
-static enum gz_err warn_of_overdue_records(struct proposed_judgment *j)
+static enum gz_err warn_of_lacking_records(struct proposed_judgment *j)
 {
     DEFER(buf_fini) struct buf     text = {0};
     const struct repayment_review *review = &j->award.compared.repayment_review;
-    if (!review->is_overdue) return GZ_OK;
-    TRY(loan_records_completeness_append_text(&review->completeness, &text));
-    TRY(buf_add_str(&text, "，可能另有还款未扣减：请责令原告提交该笔贷款截至目前的全部记录"));
+    if (review->is_overdue) {
+        TRY(loan_records_completeness_append_text(&review->completeness, &text));
+        TRY(buf_add_str(&text, "，可能另有还款未扣减：请责令原告提交该笔贷款截至目前的全部记录"));
+    } else if (review->completeness.periods_n > 0) {
+        TRY(repayment_review_describe_record_gaps(review, &text));
+        TRY(buf_add_str(&text, "无法排除遗漏：请向当事人核实该期间有无还款"));
+    } else return GZ_OK;
     const struct judgment_obstacle o = {OBSTACLE_RECORDS, .is_warning = true,
                                         .text =
                                             pool_copy_string(&j->obstacles.pool, buf_bytes(&text))};
@@ -67,7 +71,7 @@ static enum gz_err find_obstacles_to_judgment(struct proposed_judgment *j)
     TRY(judgment_obstacles_find(&c->court_case, gaps, &j->obstacles));
     /* A missing finding may yet settle a question. */
     if (gaps.undecided_issues_n == 0) TRY(add_open_questions_to_obstacles(j));
-    TRY(warn_of_overdue_records(j));
+    TRY(warn_of_lacking_records(j));
     j->is_ready = true;
     POOL_EACH(o, j->obstacles) j->is_ready &= o->is_warning;
     return GZ_OK;

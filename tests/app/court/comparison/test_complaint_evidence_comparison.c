@@ -564,6 +564,62 @@ static void the_evidence_counts_where_the_delivery_does_not(void **state)
     assert_uncounted("reversed open 07-21 10000;");
 }
 
+/* The judge's adoption is stored under the key, and must not deduct the money a second time. */
+static void booking_a_repayment_anew_voids_its_ruling(void **state)
+{
+    (void)state;
+    deliver_one_repayment();
+    add_repayment(delivered, "b", "08-05", "'reverses':'T1'");
+    add_repayment(delivered, "f", "07-21", "'principal':'4000.00'");
+    prove_on("08-05");
+    assert_review(NULL, "omitted counted f/2026-07-21/4000.00;"
+                        "uncounted open a/2026-07-21/10000.00/1.20670;");
+    add_repayment(delivered, "e", "07-21", "'principal':'6000.00'");
+    assert_review(NULL, "omitted counted f/2026-07-21/4000.00;omitted counted e/2026-07-21/6000.00;"
+                        "uncounted open a/2026-07-21/10000.00/1.20670.1;");
+}
+
+static void a_duplicate_is_not_listed_twice(void **state)
+{
+    (void)state;
+    deliver_one_repayment();
+    add_repayment(delivered, "b", "07-21", "'transaction_no':'T1'");
+    add_repayment(delivered, "f", "07-21", "'transaction_no':'T1'");
+    deliver_correction("a", "principal", "0.00");
+    prove_on("07-21");
+    deliver_correction("b", "principal", "0.00");
+    deliver_correction("f", "principal", "0.00");
+    prove_on("08-05");
+    assert_uncounted("corrected cancelled 07-21 10000;corrected open 07-21 10000;");
+    deliver_cited_records(CHAIN_COMPLETE);
+    add_repayment(delivered, "a", "07-21", "'transaction_no':'T1','note_no':'XX-9'");
+    add_repayment(delivered, "b", "07-21", "'transaction_no':'T1','note_no':'XX-9'");
+    add_repayment(delivered, "f", "07-21", "'transaction_no':'T2','note_no':'XX-9'");
+    assert_uncounted("unknown_note open 07-21 10000;unknown_note open 07-21 10000;");
+}
+
+static void a_gap_does_not_hide_that_a_repayment_was_raised(void **state)
+{
+    (void)state;
+    add_repayment(cited_records(), "a", "07-21", "'transaction_no':'T1'");
+    deliver_cited_records(CHAIN_GAP);
+    deliver_correction("a", "principal", "40000.00");
+    prove_on("07-22");
+    assert_review(NULL, "omitted open a/2026-07-21/30000.00;");
+}
+
+static void interest_rebooked_as_penalty_is_listed(void **state)
+{
+    (void)state;
+    deliver_cited_records(CHAIN_COMPLETE);
+    add_repayment(delivered, "a", "07-21", "'principal':'0.00','interest':'2000.00'");
+    prove_on("07-21");
+    deliver_correction("a", "penalty", "2000.00");
+    deliver_correction("a", "interest", "0.00");
+    prove_on("08-05");
+    assert_uncounted("split open 07-21 2000;");
+}
+
 static void the_days_after_the_last_tally_are_uncovered(void **state)
 {
     (void)state;
@@ -707,6 +763,13 @@ int main(void)
         cmocka_unit_test_setup_teardown(the_evidence_counts_where_the_delivery_does_not, read_suit,
                                         free_suit),
         cmocka_unit_test_setup_teardown(the_days_after_the_last_tally_are_uncovered, read_suit,
+                                        free_suit),
+        cmocka_unit_test_setup_teardown(booking_a_repayment_anew_voids_its_ruling, read_suit,
+                                        free_suit),
+        cmocka_unit_test_setup_teardown(a_duplicate_is_not_listed_twice, read_suit, free_suit),
+        cmocka_unit_test_setup_teardown(a_gap_does_not_hide_that_a_repayment_was_raised, read_suit,
+                                        free_suit),
+        cmocka_unit_test_setup_teardown(interest_rebooked_as_penalty_is_listed, read_suit,
                                         free_suit),
         cmocka_unit_test_setup_teardown(an_honest_suit_matches, read_suit, free_suit),
         cmocka_unit_test_setup_teardown(only_whole_records_without_a_period_match, read_suit,

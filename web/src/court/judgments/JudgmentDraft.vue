@@ -80,6 +80,8 @@ const obstacles = computed(() =>
     .filter((o) => props.isOnDisputePage || isObstacleListedSeparately(o))
     .map((o) => ({ ...o, panel: panelIdForJudgmentObstacle(o), remedy: linkToResolveObstacle(o) })),
 )
+/** A warning about the loan's records may never go away. */
+const isClear = computed(() => data.value?.obstacles.every((o) => o.code === 'records'))
 const openQuestions = computed(
   () => data.value?.obstacles.filter((o) => o.code === 'question') ?? [],
 )
@@ -183,7 +185,7 @@ const openFinalText = () =>
       <p v-if="refusal" class="refusal" role="alert">{{ refusal }}</p>
       <el-button
         native-type="submit"
-        :type="data.obstacles.length ? undefined : 'primary'"
+        :type="isClear ? 'primary' : undefined"
         :loading="isSending"
         :disabled="!data.is_ready"
         >生成判决书草稿</el-button
@@ -200,9 +202,7 @@ const openFinalText = () =>
         @click="openFinalText"
         >前往定稿</el-button
       >
-      <el-button v-if="!isOnDisputePage && !data.obstacles.length" @click="emit('judge')"
-        >登记判决</el-button
-      >
+      <el-button v-if="!isOnDisputePage && isClear" @click="emit('judge')">登记判决</el-button>
       <p class="note">
         草稿仅本人可见。请补写【请补充】之处，并对照庭审笔录核对到庭人员。确认判项时按相同的金额和天数填入。
       </p>
