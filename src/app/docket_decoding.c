@@ -195,8 +195,8 @@ json_t *docket_entry_stored_json(const json_t *status, const struct docket_entry
 const struct docket_entry *docket_find_entry_with_decision_pdf(const json_t        *status,
                                                                const struct docket *d)
 {
-    const struct docket_entries_of_court_decision decision = docket_find_standing_court_decision(d);
-    const struct docket_entry                    *found = NULL;
+    const struct case_decision decision = docket_find_standing_court_decision(d);
+    const struct docket_entry *found = NULL;
     if (decision.newest_entry == NULL) return NULL;
     const char *name = decision.newest_entry->code == DOCKET_APPEAL_DECISION ? "二审裁判.pdf"
                        : decision.newest_entry->result == RESULT_MEDIATION   ? "民事调解书.pdf"

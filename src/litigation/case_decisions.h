@@ -30,9 +30,9 @@ struct case_decisions {
 struct case_decisions case_decisions_read(const struct docket *d);
 /* Returns the title. */
 struct case_decision  docket_find_standing_court_decision(const struct docket *d);
-#define docket_entries_of_court_decision case_decision
 
-/* Sets `trial` in each entry of a docket that is otherwise complete. */
+/* Sets `trial` in each entry of a docket that is otherwise complete. It also clears a result that
+ * an appeal against a ruling cannot have. */
 void                        case_decisions_number_trials(struct docket *d);
 /* Returns the decision on which a service, later ruling, operative part or effect rests, or NULL.
  */

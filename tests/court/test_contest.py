@@ -261,8 +261,8 @@ def remand(case):
     check("a rate above 24 % is confirmed as the paper names it", answer[0] == 200, answer)
     enter("appeal", party=case.borrower)
     enter("appeal_decision", text="发回重审")
-    check("the second instance's form begins with the first one's part",
-          prefilled_values(case.get("operative"))["rate"] == first["rate"])
+    check("a remand in words leaves no part to confirm",
+          case.call("judge", "operative", first)[0] == 409)
     enter("assigned", judge="colleague2")
     case.find(f"party-{case.guarantor}", "colleague", result="none")
     enter("decision", RULING + b"%retrial", result="judgment", days="20")

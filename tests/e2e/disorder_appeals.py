@@ -207,7 +207,8 @@ class AppealHands(MoneyHands):
         [offer] = [one for one in self.officer.ask(route)["offers"] if one["kind"] == "enforcement"]
         assert "act" in offer, offer
         self.office.act(route, offer["act"])
-        text = str(self.officer.ask(f"{route}/{self.officer.ask(route)['motions'][0]['reference']}"))
+        motion = self.officer.ask(route)["motions"][0]["reference"]
+        text = str(self.officer.ask(f"{route}/{motion}"))
         is_corrected = "corrected" in life.disorders
         for words, is_right in {
             number_of(life, "02民初") if life.news("remand") else life.suit.number: True,

@@ -25,8 +25,8 @@ PAY_BY = EFFECTIVE + days(PAYING_DAYS)
 ANSWER_DAYS = APPEAL_DAYS = 15
 RULING_APPEAL_DAYS = 10
 # The versions of an operative part, and the fen that each adds to the penalty interest.
-RIGHT, MISCOUNTED, MISTYPED = "right", "miscounted", "mistyped"
-SLIPS = {RIGHT: 0, MISCOUNTED: 50_000, MISTYPED: 30_000}
+RIGHT, MISCOUNTED, MISTYPED, CORRECTED = "right", "miscounted", "mistyped", "corrected"
+SLIPS = {RIGHT: 0, MISCOUNTED: 50_000, MISTYPED: 30_000, CORRECTED: 27_000}
 NAMESAKE = "namesake"  # a second guarantor, who has the name of the first
 UNDOING = {"reverse", "strike", "take_back"}
 TWINS_FROM = 10_000
@@ -256,7 +256,8 @@ def tell_life(story, parties, disorders, rng):
 def in_order(steps):
     """The same facts, each reported once and on its day, and a judgment before its service."""
     facts = [replace(one, arrives=one.on) for one in steps if not one.is_noise]
-    return sorted(facts, key=lambda one: (one.on, one.act not in ("hear", "decided")))
+    return sorted(facts, key=lambda one: (
+        one.on, one.on != DECIDED or one.act not in ("hear", "decided")))
 
 
 # --- a life and its account -----------------------------------------------------------------------
@@ -352,6 +353,7 @@ class Life(SuedLoan):
     """A loan that is overdue on the first day. A twin lives the same life in order."""
 
     twin = None
+    is_appealed = False  # and neither decided nor withdrawn
     rules = range(1, 12)  # those that its account can check
     matures_on = MATURITY
 

@@ -296,7 +296,8 @@ class Reader:
         days = {"answer": served.get("answer_by"), "appeal": judgment.get("appeal_by"),
                 "perform": judgment.get("pay_by"),
                 "jurisdiction_appeal": ruling.get("appeal_by")}
-        own.first_page_days["/party"] = days
+        own.first_page_days["/party"] = days | {
+            one["code"]: one["last"] for one in served.get("last_days", [])}
         for paper, is_shown in [("complaint", served), ("decision", judgment), ("ruling", ruling)]:
             if is_shown:
                 own.sees[paper].add("/party")

@@ -91,7 +91,7 @@ def right_lines(life, party):
     if state == "running" and party == BORROWER:
         day, fen = life.plan.next_payment(life.payments)
         return {"instalment"}, {fen}, day
-    if state in NOTHING_TO_ASK:
+    if state in NOTHING_TO_ASK or life.is_appealed:
         return {None}, None, None
     if state == "stopped":
         return {"unknown", None} if life.governing("ended") else {"unknown"}, None, None

@@ -237,7 +237,7 @@ def check_new_parts(s):
         s.expect("until the officer answers", bank_tasks=set(), bank="paying")
         s.add_docket_entry("appeal_decision", result="changed")
         s.expect("the court's result prevails", **NO_SUMS, bank_tasks={"part_due"},
-                 party="appeal_decided")
+                 party="appeal_decided", phone_ground="judgment")
         check("a changed judgment's form has no old sum, and nobody enters a second result",
               "principal" not in prefilled_values(s.judge.ask(f"{s.case}/operative"))
               and s.try_add_docket_entry(s.above, "appeal_decision", result="upheld")[0] == 409

@@ -6,7 +6,8 @@ Lives of loans (disorder_lives.py) run through the HTTP interfaces of bank and c
 (disorder_pages.py) and checks its rules (disorder_rules.py). Each life has a twin that is told in
 order. A failure prints its rule, its seed and the steps so far, and the run goes on.
 
-disorder_money.py adds further lives, which are numbered from 1001.
+disorder_money.py adds further lives, which are numbered from 1001, and disorder_appeals.py those
+from 2001.
 
 To add a kind of news, give it a step in a life, a method of Hands, and its effect on the account.
 """
@@ -21,6 +22,7 @@ from support.defendant_portal import DefendantPortal
 from support.year.borrower import days
 from support.year.simulation import set_simulated_date
 
+from disorder_appeals import APPEALS_COVERING, APPEALS_FROM, make_appealed_life
 from disorder_lives import COVERING, DAYS, START, make_lives, with_twins
 from disorder_money import MONEY_COVERING, MONEY_FROM, make_money_life
 from disorder_play import Play
@@ -40,11 +42,14 @@ def read_options():
 def main():
     options = read_options()
     more = max(len(MONEY_COVERING), options.lives // 6)
-    numbers = options.life or [*range(1, options.lives + 1), *range(MONEY_FROM, MONEY_FROM + more)]
+    appealed = options.lives // 6 or len(APPEALS_COVERING)
+    numbers = options.life or [*range(1, options.lives + 1), *range(MONEY_FROM, MONEY_FROM + more),
+                               *range(APPEALS_FROM, APPEALS_FROM + appealed)]
     lives = make_lives([n for n in numbers if n < MONEY_FROM], options.seed)
-    lives += [make_money_life(n, options.seed) for n in numbers if n >= MONEY_FROM]
+    lives += [make_money_life(n, options.seed) for n in numbers if MONEY_FROM <= n < APPEALS_FROM]
+    lives += [make_appealed_life(n, options.seed) for n in numbers if n >= APPEALS_FROM]
     # The validator would take most of a long run's time, and the short run has the same routes.
-    schemas.Api.is_checking = len(lives) <= len(COVERING) + len(MONEY_COVERING)
+    schemas.Api.is_checking = len(lives) <= len(COVERING + MONEY_COVERING + APPEALS_COVERING)
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     set_simulated_date(START - days(1))
     with Consortium() as chain:

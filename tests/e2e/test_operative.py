@@ -175,8 +175,8 @@ def check_defendants(s):
           and all(day["code"] != "perform" for day in guarantor()["last_days"]), guarantor())
     s.strike("decision")
     s.enter("decision", result="judgment", pdf=make_court_pdf(["判决如下：驳回原告的诉讼请求。"]))
-    check("a struck decision takes its operative part along", s.is_listed()
-          and "operative" not in borrower()["judgment"]
+    check("a struck decision takes its operative part and services along", s.is_listed()
+          and "judgment" not in borrower()
           and not s.judge.ask(s.form)["is_replacing"], s.page()["docket"])
 
 

@@ -151,7 +151,7 @@ static enum gz_err read_served_decision_terms(const struct case_with_defendants 
                                               const struct case_defendant       *d,
                                               struct served_decision_terms      *out)
 {
-    const struct docket_entries_of_court_decision newest =
+    const struct case_decision newest =
         docket_find_standing_court_decision(&c->decoded.status.progress.docket);
     const struct docket_entry      *served = newest_decision_open_to_defendant(c, d);
     const struct decision_finality *force = &c->decoded.case_status.finality;

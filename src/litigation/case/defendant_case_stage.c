@@ -4,6 +4,7 @@
 #include "litigation/case/appeal_status.h"
 #include "litigation/case/party_domicile.h"
 #include "litigation/case/settlement_request_replies.h"
+#include "litigation/loan_event.h"
 #include "litigation/remand_for_retrial.h"
 
 const char *defendant_case_stage_name(enum defendant_case_stage s)
@@ -217,6 +218,14 @@ static enum gz_err apply_entry_to_defendant_stage(struct defendant_stage_scan_st
 {
     reset_stage_of_re_added_defendant(w, entry);
     if (w->status.stage == PARTY_DROPPED || entry->is_interlocutory) return GZ_OK;
+    /* An appeal decision that is reported again, or completed, keeps its service. */
+    if (entry->code == DOCKET_APPEAL_DECISION &&
+        docket_entry_has_code(w->status.judgment, DOCKET_BIT(APPEAL_DECISION)) &&
+        days_since_1970_or_zero(entry->on) == days_since_1970_or_zero(w->status.judgment->on)) {
+        if (w->status.entry == w->status.judgment) w->status.entry = entry;
+        w->status.judgment = entry;
+        return GZ_OK;
+    }
     /* The bank's application for enforcement is ignored until the court starts enforcing, so that
      * the defendant is not warned. */
     if (entry->code == DOCKET_ENFORCEMENT && !docket_entry_starts_enforcement(entry)) return GZ_OK;

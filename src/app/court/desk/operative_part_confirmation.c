@@ -50,7 +50,7 @@ enum gz_err decision_document_from_pdf(enum decision_document_kind kind, struct 
 }
 
 static enum decision_document_kind classify_judgment_or_settlement(
-    struct docket_entries_of_court_decision d, enum decision_document_kind appeal_outcome_kind)
+    struct case_decision d, enum decision_document_kind appeal_outcome_kind)
 {
     if (d.result == RESULT_SETTLED) return DECIDED_BY_SETTLEMENT;
     const bool is_second =

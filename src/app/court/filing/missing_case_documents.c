@@ -25,8 +25,8 @@ const struct docket_entry *docket_entry_of_missing_document(const struct docket 
  * decision again with the PDF. */
 static bool docket_entry_lacks_pdf(const struct court_status *status, const struct docket_entry *e)
 {
-    const struct docket                          *d = &status->progress.docket;
-    const struct docket_entries_of_court_decision decision = docket_find_standing_court_decision(d);
+    const struct docket       *d = &status->progress.docket;
+    const struct case_decision decision = docket_find_standing_court_decision(d);
     if (e == NULL || e->file_hash[0] != 0) return false;
     if (docket_entry_has_code(e, DOCKET_BIT(JURISDICTION_DECIDED) | DOCKET_BIT(JURISDICTION_FINAL)))
         return entry_is_jurisdiction_ruling(d, e);

@@ -29,10 +29,10 @@ static bool assign_liable_party_keys(const struct participant_list_as_filed *par
 
 /* Returns a message if the operative part that the court has sent does not belong to this suit and
  * this decision, or NULL if it does. */
-static const char *find_operative_part_mismatch(const struct suit_as_filed             *on_file,
-                                                struct docket_entries_of_court_decision decision,
-                                                const struct court_operative_part      *court_part,
-                                                struct operative_part                  *p)
+static const char *find_operative_part_mismatch(const struct suit_as_filed        *on_file,
+                                                struct case_decision               decision,
+                                                const struct court_operative_part *court_part,
+                                                struct operative_part             *p)
 {
     const struct docket *docket = &on_file->status.progress.docket;
     const bool           is_agreed = decision.result == RESULT_MEDIATION;
@@ -92,10 +92,10 @@ static enum gz_err convert_court_orders_to_staff_entry_format(
     return GZ_OK;
 }
 
-static enum gz_err parse_operative_part_file(const struct suit_as_filed             *on_file,
-                                             struct docket_entries_of_court_decision decision,
-                                             struct memory_pool                     *pool,
-                                             struct court_operative_part            *court_part)
+static enum gz_err parse_operative_part_file(const struct suit_as_filed  *on_file,
+                                             struct case_decision         decision,
+                                             struct memory_pool          *pool,
+                                             struct court_operative_part *court_part)
 {
     DEFER(pool_fini) struct memory_pool scratch = {0};
     DEFER(json_unref)
@@ -120,9 +120,9 @@ static enum gz_err parse_operative_part_file(const struct suit_as_filed         
 enum gz_err court_operative_part_add_to_suit(const struct suit_as_filed *on_file,
                                              struct loan_history *h, struct suit_in_history *suit)
 {
-    const json_t                                 *status = on_file->status.stored;
-    const struct docket                          *docket = &on_file->status.progress.docket;
-    const struct docket_entries_of_court_decision decision = case_decisions_read(docket).orders;
+    const json_t              *status = on_file->status.stored;
+    const struct docket       *docket = &on_file->status.progress.docket;
+    const struct case_decision decision = case_decisions_read(docket).orders;
     const bool                 differs = on_file->status.part_differs_since.year != 0;
     const struct docket_entry *entry = decision.operative_part_entry;
     if (entry == NULL) return GZ_OK;

@@ -211,11 +211,12 @@ static void a_second_instance_takes_the_place_of_the_first(void **state)
     take_step(&d, enter_judgment, "{'costs':'0'}");
     assert_refused(&d, enter_judgment_upheld_on_appeal, "{}", "二审");
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(JUDGED "," ENTRY("appeal_decision", "09-01", "")));
+    assert_debt(&d, "is_entered", "true");
     assert_true(debt_stop_has_cause(d.debt.suit, STOP_APPEAL_UNSTATED));
     assert_true(debt_stop_are_all_old(d.debt.suit));
     take_step(&d, enter_judgment_upheld_on_appeal, "{}");
-    assert_null(d.debt.calculated.stop);
     assert_debt(&d, "given/total", "104980.00");
+    assert_null(d.debt.calculated.stop);
     take_step(&d, revoke_judgment_entry, "{'record':true,'reason':'改判了'}");
     take_step(&d, enter_judgment, "{'costs':'2000'}");
     assert_debt(&d, "given/total", "106980.00");

@@ -103,10 +103,9 @@ static json_t *find_files_of_latest_docket_entry(const struct enforcement_attach
 static json_t *find_files_of_court_decision(const struct enforcement_attachment_search *x,
                                             enum deciding_court_instance                instance)
 {
-    const struct judgment_debt_summary           *debt = &x->d->debt;
-    const struct docket                          *docket = &x->on_file.status.progress.docket;
-    const struct docket_entries_of_court_decision holds =
-        docket_find_standing_court_decision(docket);
+    const struct judgment_debt_summary *debt = &x->d->debt;
+    const struct docket                *docket = &x->on_file.status.progress.docket;
+    const struct case_decision          holds = docket_find_standing_court_decision(docket);
     const bool    is_last = debt->is_decided_on_appeal == (instance == DECIDED_IN_SECOND_INSTANCE);
     const int32_t remanded = days_since_1970_or_zero(debt->suit->course.remanded_on);
     json_t       *sources = json_array();
