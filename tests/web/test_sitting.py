@@ -148,8 +148,9 @@ def check_retrial(w):
     text = "\n".join(docx_paragraphs(final))
     check("its final text recites the first judgment and the remand", all(
         words in text for words in (
-            f"\n{RETRIAL_NUMBER}\n", f"作出{first_number}民事判决", f"{state['defendants'][-1]}不服",
-            f"作出{APPEAL_NUMBER}民事裁定", "依法适用普通程序，另行组成合议庭", "人民陪审员　　郑直"))
+            f"\n{RETRIAL_NUMBER}\n", f"作出{first_number}民事判决",
+            f"{state['defendants'][-1]}不服", f"作出{APPEAL_NUMBER}民事裁定",
+            "依法适用普通程序，另行组成合议庭", "人民陪审员　　郑直"))
           and not any(words in text for words in ("草稿", "减半", JUDGE)), text)
     other.ask("judgments/sealed", {"cases": [case]}, "paper/1", ("判决书.pdf", text_to_pdf(text)))
     check("and agrees with the new operative part",
