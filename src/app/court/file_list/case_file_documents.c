@@ -241,9 +241,10 @@ static enum gz_err describe_court_document(const struct document_list_builder *x
     TRY(text_from_hex(bytes_str(p->sm3), sm3.b, sizeof sm3.b));
     TRY(is_document_from_case_system(x->party_case->desk.db, x->party_case->suit.id, &sm3,
                                      &is_fetched));
-    /* Decisions are sealed in the case system, so no clerk need import one into it. */
-    const bool is_sealed_there =
-        !x->party_case->desk.court->sends_files && strcmp(p->document_type, "judgment") == 0;
+    /* The decision that ends a case is sealed in the case system, so no clerk need import it. */
+    const bool is_sealed_there = !x->party_case->desk.court->sends_files &&
+                                 strcmp(p->document_type, "judgment") == 0 &&
+                                 e->result != RESULT_RULING;
     if (is_fetched || is_sealed_there || (e->actor == BY_CASE_SYSTEM && !e->is_entered))
         p->kind = CASE_DOCUMENT_FROM_CASE_SYSTEM;
     (void)snprintf(p->unique_key, sizeof p->unique_key, "paper %s", p->sm3);
