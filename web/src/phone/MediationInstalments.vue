@@ -16,7 +16,7 @@ const instalmentStatusText = ({ state, amount, left }: MediationInstalment): str
 
 <template>
   <section v-if="of.instalments" id="instalments" class="card">
-    <h2>{{ of.pay_ground === 'plan' ? '执行和解协议' : '调解书' }}里的每一期</h2>
+    <h2>{{ of.pay_ground === 'plan' ? '执行和解协议里的每一期' : '调解书里的每一期' }}</h2>
     <ul class="parts">
       <li v-for="row in of.instalments" :key="row.on">
         <span>{{ longDate(row.on) }}</span><b class="num">{{ formatYuan(row.amount) }} 元</b>
