@@ -7,24 +7,57 @@
 #include "host/alarm.h"
 #include "host/host.h"
 
-enum { ROUND_MS = 2000, AGAIN_MS = 10 * 1000, CATCH_UP_MS = 30 * 1000 };
+enum { ROUND_MS = 2000, TURN_MS = 1000, AGAIN_MS = 10 * 1000, CATCH_UP_MS = 30 * 1000 };
 
 struct case_system_job_state {
-    struct case_feed feed;
-    bool             has_caught_up; /* the feed was read to its end since the start */
+    struct case_feed    feed;
+    bool                has_caught_up; /* the feed was read to its end since the start */
+    struct http_client *sender;
+    int64_t             reading_since_ms;
     /* When to check next (on the monotonic clock) whether anything has waited too long to be sent
      * to the court's case management system. */
-    int64_t          next_backlog_check_ms;
+    int64_t             next_backlog_check_ms;
 };
 
-static enum gz_err send_next_filings(const struct case_feed *f, bool *was_due)
+static enum gz_err check_backlog_if_due(struct job *job)
 {
-    bool sent = false, asked = false, handed = false;
-    TRY(case_system_send_next_suit(f->court, f->system, f->db, f->call.http, &sent));
-    TRY(case_system_poll_case_number(f->court, f->system, f->db, f->call.http, &asked));
-    TRY(motion_send_or_poll_next(f->court, f->system, f->db, f->call.http, &handed));
-    *was_due = sent || asked || handed;
+    struct case_system_job_state *link = job->state;
+    if (clock_monotonic_ms() < link->next_backlog_check_ms) return GZ_OK;
+    link->next_backlog_check_ms = clock_monotonic_ms() + ALARM_PROBE_MS;
+    return outbound_backlog_update_alarm(job->db, clock_now());
+}
+
+/* Sending gets as much time as reading took, so that neither starves the other. */
+static enum gz_err send_due_filings(struct job *job, bool *did_work)
+{
+    const struct case_system_job_state *link = job->state;
+    const struct case_feed             *f = &link->feed;
+    const int64_t until_ms = 2 * clock_monotonic_ms() - link->reading_since_ms;
+    TRY(staff_auto_register_overdue_suits(f->court, f->db, clock_now()));
+    do {
+        bool sent = false, asked = false, handed = false;
+        TRY(case_system_send_next_suit(f->court, f->system, f->db, link->sender, &sent));
+        TRY(case_system_poll_case_number(f->court, f->system, f->db, link->sender, &asked));
+        TRY(motion_send_or_poll_next(f->court, f->system, f->db, link->sender, &handed));
+        if (!sent && !asked && !handed) break;
+        *did_work = true;
+    } while (!job->is_ending && clock_monotonic_ms() < until_ms);
     return GZ_OK;
+}
+
+/* One thread reads and sends in turns, so that an event and a lookup never change a suit at once.
+ */
+static void send_during_slow_read(void *ctx)
+{
+    struct job                   *job = ctx;
+    struct case_system_job_state *link = job->state;
+    bool                          did_work = false;
+    if (job->is_ending || (!link->has_caught_up && link->feed.result == GZ_OK) ||
+        clock_monotonic_ms() < link->reading_since_ms + TURN_MS)
+        return;
+    (void)check_backlog_if_due(job);
+    (void)send_due_filings(job, &did_work); /* The round's end reports an error that lasts. */
+    link->reading_since_ms = clock_monotonic_ms();
 }
 
 /* After a start, a feed that works is read to its end before anything is sent. After a restore from
@@ -33,25 +66,14 @@ static enum gz_err sync_with_court_case_system(struct job *job, bool *did_work)
 {
     struct case_system_job_state *link = job->state;
     struct case_feed             *feed = &link->feed;
-    const int64_t                 begun_ms = clock_monotonic_ms();
-    bool                          was_due = false;
-    if (begun_ms >= link->next_backlog_check_ms) {
-        TRY(outbound_backlog_update_alarm(job->db, clock_now()));
-        link->next_backlog_check_ms = begun_ms + ALARM_PROBE_MS;
-    }
+    link->reading_since_ms = clock_monotonic_ms();
+    TRY(check_backlog_if_due(job));
     feed->db = job->db;
     TRY(case_feed_run_round(feed));
     *did_work = feed->result == GZ_OK && feed->has_worked;
     if (job->is_ending || (*did_work && feed->has_more && !link->has_caught_up)) return GZ_OK;
     link->has_caught_up |= feed->result == GZ_OK;
-    /* Sending gets as much time as reading took, so that a slow feed cannot starve it. */
-    const int64_t until_ms = 2 * clock_monotonic_ms() - begun_ms;
-    TRY(staff_auto_register_overdue_suits(feed->court, job->db, clock_now()));
-    do {
-        TRY(send_next_filings(feed, &was_due));
-        *did_work |= was_due;
-    } while (was_due && !job->is_ending && clock_monotonic_ms() < until_ms);
-    return GZ_OK;
+    return send_due_filings(job, did_work);
 }
 
 static int64_t sync_court_case_system_and_log_errors(struct job *job)
@@ -71,13 +93,17 @@ static enum gz_err open_case_system_client(struct job *job)
     const struct case_system_job_options *o = job->options;
     struct case_system_job_state         *link = job->state;
     link->next_backlog_check_ms = clock_monotonic_ms() + CATCH_UP_MS;
-    link->feed = (struct case_feed){o->court, o->system, .call.is_stopping = &job->is_ending};
+    link->feed = (struct case_feed){
+        o->court, o->system,
+        .call = {.is_stopping = &job->is_ending, .meanwhile = send_during_slow_read, .ctx = job}};
+    TRY(http_client_new(&link->sender));
     return http_client_new(&link->feed.call.http);
 }
 
 static void close_case_system_client(struct job *job)
 {
     struct case_system_job_state *link = job->state;
+    http_client_free(&link->sender);
     http_client_free(&link->feed.call.http);
 }
 

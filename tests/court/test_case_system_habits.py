@@ -104,6 +104,16 @@ class Link:
         self.filer.post({"reference": name, "kind": "amendment", "court": COURT, "about": suit,
                          "documents": [filing_document("amendment_request", PDF)]})
 
+    def withdraw(self, suit):
+        self.filer.post({"reference": f"{suit}-W", "kind": "withdrawal", "court": COURT,
+                         "about": suit, "documents": [filing_document("withdrawal_request", PDF)]})
+
+    def delay_once(self, where, seconds):
+        """Returns a function that tells whether the delayed request has come."""
+        before = len(self.truth()["struck"])
+        self.behave({"do": "slow", "at": where, "seconds": seconds, "times": 1})
+        return lambda: len(self.truth()["struck"]) > before
+
     def held(self, name, kind="cases"):
         receipt = self.sql("SELECT receipt_id FROM filed WHERE reference = ?", name)[0][0]
         return [one for one in self.truth()[kind] if one["ref"] == receipt]
@@ -224,6 +234,29 @@ def failing_feed(w):
     check("until it works", until(lambda: not w.alarms("case_system_fails")))
 
 
+def withdrawals(w):
+    """H is withdrawn while the case system answers its lookup, and I while it waits behind H."""
+    has_come = w.delay_once(f"GET {CASES}$", 6)
+    w.approve("H")
+    until(has_come)
+    w.approve("I")
+    for name in "HI":
+        w.withdraw(name)
+    w.soon(lambda: not w.sql("SELECT 1 FROM case_link WHERE next_ms < ?", 2**62))
+    for name in "HI":
+        check(f"{name}, withdrawn before sending, is not sent", not w.held(name)
+              and w.status(name)["state"] == "withdrawn" and not w.tasks(name, "filings"))
+
+
+def hanging_feed(w):
+    until(w.delay_once(FEED, 60))
+    log = w.chain.folder / "court.log"
+    before = log.stat().st_size
+    w.approve("J")
+    check("a suit is sent while the feed hangs", w.has_own_number("J")
+          and b"the feed of events fails" not in log.read_bytes()[before:])
+
+
 def mixed_round(w, seed):
     rng = random.Random(seed)
     habits = {"page": rng.choice([0, 3, 40]), "order": rng.choice(["", "newest", "shuffled"]),
@@ -278,7 +311,7 @@ def too_slow(w):
 def main():
     with CourtPlatform() as chain:
         w = Link(chain)
-        for part in lookups, doubts, bad_events, failing_feed:
+        for part in lookups, doubts, bad_events, failing_feed, withdrawals, hanging_feed:
             part(w)
         w.start(answer=MAPPING["answer"] | {"page": "pageNum"})
         for seed in range(SEED, SEED + ROUNDS):

@@ -204,8 +204,10 @@ static enum gz_err take_new_events(struct case_feed *feed, struct case_system_ca
     TRY(case_event_feed_get_position(feed->db, &after));
     TRY(read_feed_page(feed->system, call, after, &p));
     feed->has_more = p.has_more;
-    for (size_t i = 0; i < p.n; i++)
+    for (size_t i = 0; i < p.n; i++) {
         TRY(take_feed_event(feed, &p.events[i], &(struct skipped_event){.after = after}));
+        call.meanwhile(call.ctx);
+    }
     return GZ_OK;
 }
 

@@ -20,7 +20,8 @@ struct case_feed {
     bool has_slow_papers; /* a paper's download has timed out, so the others are put off */
 };
 /* Enters the new events, those that have waited for their suit, and one that is to be read again.
- * A failure is logged when it begins, and its time is stored for the alarm. */
+ * A failure is logged when it begins, and its time is stored for the alarm. call.meanwhile is also
+ * called between new events, and never inside a transaction. */
 enum gz_err case_feed_run_round(struct case_feed *feed);
 
 /* Appends a row for each skipped event in this state. The suit 0 stands for all events. */

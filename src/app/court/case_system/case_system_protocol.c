@@ -11,6 +11,7 @@
 #include "host/json_type_conversions.h"
 
 enum { URL_MAX = 1024, ANSWER_MS = 30 * 1000, ANSWER_MAX = 4 * 1024 * 1024, PAGES_MAX = 200 };
+enum { LATE_MS = 1000 };
 
 #define NOBODYS_RECEIPT "00000000-0000-7000-8000-000000000000"
 
@@ -78,8 +79,13 @@ static void signed_request_fini(struct signed_request *r)
 
 static bool should_keep_waiting_for_response(void *ctx, uint64_t received)
 {
-    const struct signed_request *r = ctx;
+    struct signed_request *r = ctx;
+    const int64_t          now_ms = clock_monotonic_ms();
     (void)received;
+    if (r->call.meanwhile != NULL && now_ms >= r->deadline_ms - r->request.timeout_ms + LATE_MS) {
+        r->call.meanwhile(r->call.ctx);
+        r->deadline_ms += clock_monotonic_ms() - now_ms;
+    }
     return !*r->call.is_stopping && clock_monotonic_ms() < r->deadline_ms;
 }
 

@@ -36,6 +36,10 @@ struct case_system_call_options {
     size_t              response_size_max;
     const _Atomic bool *is_stopping; /* once the flag is set, the wait for an answer is abandoned */
     struct buf         *why; /* receives the reason of a failure; lists and lookups need it */
+    /* With is_stopping: called about once a second while an answer is late. It must not use `http`,
+     * and its time does not count towards the timeout. */
+    void (*meanwhile)(void *ctx);
+    void *ctx;
 };
 /* Sends a GET, and sets *body to a new reference, also on failure. */
 enum gz_err case_system_http_get(const struct case_system_config *s,

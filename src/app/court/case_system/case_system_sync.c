@@ -381,7 +381,7 @@ enum gz_err case_system_enter_event(struct case_feed *feed, const json_t *event,
         event,
         .document = {.system = feed->system, .rule = rule, .event = event},
         .has_more_events = feed->has_more};
-    TRY(announced_document_fetch(&n.document, feed->call.http, &feed->has_slow_papers));
+    TRY(announced_document_fetch(&n.document, feed->call, &feed->has_slow_papers));
     /* The transaction need not be synced to disk yet: an event that a crash undoes is read again,
      * and no filer has been notified of it. */
     TRY(db_begin_early(n.db));
@@ -454,6 +454,11 @@ static enum gz_err post_suit(void *ctx)
                                  "case_path", request);
 }
 
+static bool awaits_case_number(const struct filing_row *suit)
+{
+    return suit->state == COURT_RECEIVED || suit->state == COURT_SUPPLEMENT_DUE;
+}
+
 static enum gz_err send_suit_or_take_its_number(struct suit_attempt *a)
 {
     struct case_dispatch *d = &a->dispatch;
@@ -462,6 +467,9 @@ static enum gz_err send_suit_or_take_its_number(struct suit_attempt *a)
     const enum gz_err     e = case_system_look_up(
             a->system, (struct case_system_call_options){a->http, .why = &d->why},
             (struct case_system_lookup){LOOKUP_SUIT, .receipt_id = a->suit.receipt_id}, &d->found);
+    /* The suit may have been withdrawn or refused during the lookup. */
+    TRY(filing_row_get_by_id(d->db, d->key.suit_id, &a->suit));
+    if (!awaits_case_number(&a->suit)) return GZ_OK;
     if (json_array_size(d->found.all) == 0) return case_dispatch_post(d, e, post_suit, a);
     if (!d->was_taken) return GZ_OK; /* The event, which also brings the fee, gets time to come. */
     JSON_EACH(row, d->found.all) {
@@ -503,7 +511,7 @@ static enum gz_err attempt_next_suit(struct suit_attempt *a, bool *was_due)
     if (!*was_due) return e == GZ_MISSING ? GZ_OK : e;
     d->key = (struct case_dispatch_key){l.filed_id, .suit_id = l.filed_id};
     TRY(filing_row_get_by_id(d->db, l.filed_id, &a->suit));
-    const bool waits = a->suit.state == COURT_RECEIVED || a->suit.state == COURT_SUPPLEMENT_DUE;
+    const bool waits = awaits_case_number(&a->suit);
     if (waits && !l.is_received)
         TRY(lost_cases_check_for_new_match_to_suit(d->db, &a->suit, &l, &is_untold));
     if (is_untold) return cancel_clerk_approval_of_suit(d);

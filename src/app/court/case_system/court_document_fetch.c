@@ -105,14 +105,14 @@ void announced_document_fini(struct announced_court_document *p)
     wiped_buf_fini(&p->text);
 }
 
-enum gz_err announced_document_fetch(struct announced_court_document *p, struct http_client *http,
-                                     bool *has_timed_out)
+enum gz_err announced_document_fetch(struct announced_court_document *p,
+                                     struct case_system_call_options call, bool *has_timed_out)
 {
-    DEFER(buf_fini) struct buf            why = {0};
-    const struct case_system_call_options call = {.http = http, .timeout_ms = EVENT_WAIT_MS};
-    char                                  number[UNFETCHED_NUMBER_MAX + 1];
+    DEFER(buf_fini) struct buf why = {0};
+    char                       number[UNFETCHED_NUMBER_MAX + 1];
     p->is_announced = json_member_str(p->rule, "paper")[0] != 0 && read_document_number(p, number);
     if (!p->is_announced) return GZ_OK;
+    call.timeout_ms = EVENT_WAIT_MS;
     enum gz_err e =
         *has_timed_out ? GZ_BUSY : download_court_document(p->system, call, number, &p->content);
     *has_timed_out = p->is_deferred = e == GZ_BUSY;

@@ -20,8 +20,8 @@ void announced_document_fini(
 /* Downloads the court document that a case system event refers to, waiting at most two seconds. A
  * timeout sets *has_timed_out, and later calls with that flag set skip the download. Set p->system,
  * p->rule and p->event first, and call outside a transaction. */
-enum gz_err announced_document_fetch(struct announced_court_document *p, struct http_client *http,
-                                     bool *has_timed_out);
+enum gz_err announced_document_fetch(struct announced_court_document *p,
+                                     struct case_system_call_options call, bool *has_timed_out);
 /* Attaches the event's document to the new docket entry `draft`, or records the document as missing
  * if it was not fetched. Call inside a transaction, before the entry is added to the docket. */
 enum gz_err announced_document_attach_to_docket_entry(const struct court_staff_context      *d,
