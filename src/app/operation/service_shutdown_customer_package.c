@@ -17,7 +17,7 @@ struct customer_evidence_package {
     struct self_checking_page             page;
     /* The text for the package's cover page: the data that the bank retains, and what was left
      * out. */
-    struct buf                            retained_text, omitted_text;
+    struct buf                            retained_text, omitted_text, download_text;
     size_t                                rows_n, loans_n;
     int64_t                               loans[PERSON_LOANS_MAX];
 };
@@ -34,6 +34,7 @@ static void customer_evidence_package_fini(struct customer_evidence_package *c)
     self_checking_page_fini(&c->page);
     buf_fini(&c->retained_text);
     buf_fini(&c->omitted_text);
+    buf_fini(&c->download_text);
 }
 
 static enum gz_err add_original_to_package(struct customer_evidence_package *c,
@@ -42,10 +43,14 @@ static enum gz_err add_original_to_package(struct customer_evidence_package *c,
 {
     DEFER(buf_fini) struct buf content = {0};
     enum gz_err e = evidence_read_file(c->inputs->bank, c->inputs->db, id, file->n, &content);
+    const bool  is_on_phone = e == GZ_OK && c->page.is_public_download;
     if (e == GZ_OK)
         e = self_checking_page_add_original_file(&c->page, item, file->n, file->name,
                                                  buf_bytes(&content));
     if (e != GZ_LIMIT) return e;
+    if (is_on_phone)
+        return buf_addf(&c->download_text, "%s：%s的原件“%s”。\n", item.group, item.name,
+                        file->name);
     return buf_addf(&c->omitted_text, "%s：原件“%s”太大。\n", item.group, file->name);
 }
 
@@ -78,6 +83,15 @@ static enum gz_err add_loan_retention_note(struct customer_evidence_package *c,
     return buf_addf(&c->retained_text, "保存至%s。\n", date_in_chinese(r.last_day).text);
 }
 
+/* The phone cannot open a loan with too many records or notes. Its originals can be had only in the
+ * package, which therefore keeps its full room for them. */
+static bool can_phone_open_loan(const struct shutdown_package_inputs *p, const char *handle)
+{
+    DEFER(loan_facts_fini) struct loan_facts f = {0};
+    const char                              *why;
+    return loan_facts_read(p->bank, p->db, false, bytes_str(handle), &f, &why) != GZ_LIMIT;
+}
+
 static enum gz_err add_loan_to_package(struct customer_evidence_package *c, size_t index)
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
@@ -88,6 +102,7 @@ static enum gz_err add_loan_to_package(struct customer_evidence_package *c, size
     size_t                                   packed = 0;
     (void)snprintf(group, sizeof group, "贷款%zu", index + 1);
     TRY(matter_get_id(p->db, c->loans[index], &m));
+    c->page.is_public_download = p->is_for_phone && can_phone_open_loan(p, m.handle);
     TRY(loan_facts_read_without_size_limit(p->bank, p->db, bytes_str(m.handle), &f));
     /* A later correction has removed the person from this loan. */
     if (!loan_find_person_by_id_hash(p->bank, &f, c->person, &me)) return GZ_OK;
@@ -115,9 +130,7 @@ enum gz_err service_shutdown_write_customer_package(const struct shutdown_packag
 {
     DEFER(customer_evidence_package_fini)
     struct customer_evidence_package c = {
-        .inputs = p,
-        .person = person,
-        .page = {"我的证据包", .is_public_download = p->is_for_phone}};
+        .inputs = p, .person = person, .page.title = "我的证据包"};
     TRY(person_list_loan_roles(p->db, person, collect_customer_loan, &c));
     for (size_t i = 0; i < c.loans_n; i++) TRY(add_loan_to_package(&c, i));
     /* The cover page says why retained data cannot be deleted yet. LAW 个人信息保护法#47 */
@@ -128,6 +141,10 @@ enum gz_err service_shutdown_write_customer_package(const struct shutdown_packag
     TRY(self_checking_page_add_cover_section(&c.page, "服务终止通知", buf_bytes(&p->notice)));
     TRY(self_checking_page_add_cover_section(&c.page, "银行继续保存的资料",
                                              buf_bytes(&c.retained_text)));
+    if (c.download_text.n > 0)
+        TRY(self_checking_page_add_cover_section(
+            &c.page, "未能装入的原件：请在手机上打开该条记录保存，或到支行领取",
+            buf_bytes(&c.download_text)));
     *is_partial = c.omitted_text.n > 0;
     if (*is_partial)
         TRY(self_checking_page_add_cover_section(&c.page, "请到支行领取的资料",
