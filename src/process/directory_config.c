@@ -18,7 +18,9 @@ enum gz_err ldap_config_read(const struct config *c, struct staff_ldap_config *o
                      .search_filter = config_text(c, "ldap_search_filter"),
                      .search_user = config_text(c, "ldap_search_user"),
                      .search_password_file = config_text(c, "ldap_search_password_file"),
-                     .timeout_ms = config_integer(c, "ldap_timeout")}};
+                     .timeout_ms = config_integer(c, "ldap_timeout")},
+        .guesses = config_integer(c, "ldap_guesses"),
+        .guess_window_ms = config_integer(c, "ldap_guess_window")};
     if (n == 0 || n > DIRECTORY_SERVERS_MAX)
         TRY(buf_addf(defects,
                      "ldap_url 须有 1 至 %d 个地址：请填写目录服务器，主备两台机器应相同\n",

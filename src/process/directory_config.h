@@ -30,6 +30,18 @@
         DIRECTORY_ROW("ldap_search_user", CONFIG_STRING, "查询账号的名称，只需读取权限"),          \
         DIRECTORY_ROW("ldap_search_password_file", CONFIG_PATH,                                    \
                       "查询账号的密码所在的文件，权限 0600"),                                      \
+        {.name = "ldap_guesses",                                                                   \
+         .type = CONFIG_INTEGER,                                                                   \
+         .min = 1,                                                                                 \
+         .max = 1000,                                                                              \
+         .preset = "3",                                                                            \
+         .sentence = "未绑定动态口令的账号连续输错几次后暂停核对；须小于目录的锁定阈值"},          \
+        {.name = "ldap_guess_window",                                                              \
+         .type = CONFIG_DURATION,                                                                  \
+         .min = 1000,                                                                              \
+         .max = 24 * 3600 * 1000,                                                                  \
+         .preset = "30m",                                                                          \
+         .sentence = "暂停核对的时长；不得短于目录重置错误计数的时间"},                            \
     {                                                                                              \
         .name = "ldap_timeout", .type = CONFIG_DURATION, .min = 100, .max = 10 * 1000,             \
         .preset = "3s", .sentence = "每台目录服务器的时限，超过后改用下一台"    \

@@ -112,6 +112,28 @@ def check_switch(bank, directory):
     check("none of these reached the directory", before and directory.bound_user_names() == before)
 
 
+def check_guesses(bank, directory):
+    """An account without a second factor."""
+    def binds_of_guesses():
+        before = len(directory.bound_user_names())
+        with ThreadPoolExecutor(6) as pool:
+            list(pool.map(bank.attempt, ["yu"] * 6, "abcdef"))
+        return len(directory.bound_user_names()) - before
+
+    def let_pass(minutes):
+        bank.chain.databases["bank"].sql(
+            "UPDATE account SET failed_ms = failed_ms - ? WHERE name = 'yu'", minutes * 60000)
+
+    check("of six guesses at once, three reach the directory", binds_of_guesses() == 3)
+    let_pass(29)
+    check("none while the directory remembers them", binds_of_guesses() == 0)
+    let_pass(2)
+    check("and then one", binds_of_guesses() == 1)
+    expect("the owner is told to wait", bank.attempt("yu"), 503, "秒后重试")
+    bank.account("enable", "yu")
+    expect("unless the operator ends the wait", bank.attempt("yu"), 200)
+
+
 def check_settings(bank, directory):
     def finds(words, *options, **rows):
         found = bank.findings(*options, **rows)
@@ -307,6 +329,7 @@ def main():
         bank.restart()
         chain.start_all()
         check_switch(bank, directory)
+        check_guesses(bank, directory)
         check_settings(bank, directory)
         check_silence(bank, directory)
         house = NamedAccounts(bank.config, database=chain.databases["bank"])

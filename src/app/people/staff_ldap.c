@@ -1,6 +1,7 @@
 #include "app/people/staff_ldap.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 
 #include "app/people/sign_in_lock_handling.h"
 #include "base/refusal.h"
@@ -114,6 +115,14 @@ void staff_ldap_stop_monitoring(void)
 }
 
 /* --- checking a password ---------------------------------------------------------------------- */
+
+int64_t staff_ldap_guess_wait_s(const struct account *a, unsigned running)
+{
+    const int64_t past_ms = running > 0 ? 0 : llabs(time_to_ms(clock_now()) - a->failed_ms);
+    if (a->failures + running < (uint64_t)directory.guesses || past_ms > directory.guess_window_ms)
+        return 0;
+    return (directory.guess_window_ms - past_ms) / 1000 + 1;
+}
 
 /* Takes one of the limited slots for a password check. `order` receives the LDAP servers, the
  * working ones first. While all servers are down, only one check may run at a time, and further

@@ -17,6 +17,8 @@ struct staff_ldap_config {
      * settings, the directory counts as unavailable. */
     struct ldap_server   servers[DIRECTORY_SERVERS_MAX];
     size_t               servers_n;
+    /* How many wrong passwords in a row the directory may get, and how long it remembers one. */
+    int64_t              guesses, guess_window_ms;
 };
 /* Makes this process check staff passwords in the LDAP directory. Call it once, before any listener
  * starts. It copies *d, whose texts stay borrowed. */
@@ -34,6 +36,10 @@ bool staff_ldap_checks_password_of(const struct account *a);
 /* Returns whether the account needs a local password but is still marked as having its password in
  * LDAP. */
 bool staff_lacks_local_password(const struct account *a);
+
+/* Returns how long a password must be kept from the directory, lest it lock the account. `running`
+ * counts the account's checks whose result is not known yet. */
+int64_t staff_ldap_guess_wait_s(const struct account *a, unsigned running);
 
 /* Checks the password at the first LDAP server that works. Call it outside any transaction. The
  * thread releases its sign-in lock (sign_in_lock_handling.h) while it waits. GZ_DENIED, without a

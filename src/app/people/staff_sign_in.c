@@ -1,13 +1,18 @@
 #include "app/people/staff_sign_in.h"
 
+#include <unistd.h>
+
 #include "app/audit_note.h"
 #include "app/people/password_check.h"
+#include "app/people/sign_in_lock_handling.h"
 #include "app/people/staff_ldap.h"
 #include "app/people/staff_account_changes.h"
 #include "app/people/staff_password.h"
 #include "base/refusal.h"
+#include "host/host.h"
 
 enum { GUESSED_CODES_MAX = 20, SECOND_CODE_STEPS = 4 };
+enum { ACCOUNT_BUCKETS = 1024, TURN_TRIES = 100, TURN_PAUSE_US = 20 * 1000 };
 
 #define SIGN_IN_REFUSED                                                                            \
     "登录名、密码或动态口令错误，或账号已锁定、停用。连续错误 5 次将锁定 30 分钟"
@@ -86,17 +91,40 @@ static enum gz_err replace_local_password_by_ldap(struct sign_in_attempt *t)
     return db_commit(t->db);
 }
 
-/* Checks the password in the LDAP directory, with the same increasing delays after wrong passwords
- * as for a local account. */
+/* Checks the password in the LDAP directory, unless wrong passwords demand a wait. */
+static enum gz_err ask_directory_if_safe(struct sign_in_attempt *t, unsigned running,
+                                         int64_t *wait_s)
+{
+    const struct account *a = &t->staff.account;
+    *wait_s = 0;
+    TRY(load_account_by_login_name(t));
+    if (a->is_disabled || !staff_has_password(&t->staff)) return GZ_DENIED;
+    *wait_s = staff_ldap_guess_wait_s(a, running);
+    if (*wait_s == 0) *wait_s = password_retry_delay_s(a, t->now);
+    if (*wait_s > 0) return GZ_BUSY;
+    const enum gz_err e = staff_ldap_verify_password(a, t->credentials->password, t->why);
+    if (e != GZ_DENIED) TRY(e);
+    TRY(password_update_failure_count(t->db, a, e == GZ_OK, clock_now()));
+    return e;
+}
+
+/* A check counts as a wrong password until its result is stored, so that parallel guesses cannot
+ * pass the limit. An attempt that only such checks hold up waits for them. */
 static enum gz_err log_in_via_ldap(struct sign_in_attempt *t, int64_t *wait_s)
 {
-    *wait_s = password_retry_delay_s(&t->staff.account, t->now);
-    if (*wait_s > 0) return GZ_BUSY;
-    const enum gz_err e =
-        staff_ldap_verify_password(&t->staff.account, t->credentials->password, t->why);
-    if (e != GZ_DENIED) TRY(e);
-    TRY(password_update_failure_count(t->db, &t->staff.account, e == GZ_OK, t->now));
-    return e;
+    static _Atomic unsigned running[ACCOUNT_BUCKETS];
+    _Atomic unsigned       *own = &running[t->staff.account.id % ACCOUNT_BUCKETS];
+    for (int i = 0; i < TURN_TRIES; i++) {
+        const unsigned    others = (*own)++;
+        const enum gz_err e = ask_directory_if_safe(t, others, wait_s);
+        (*own)--;
+        if (*wait_s == 0 || others == 0) return e;
+        release_lock_held_for_sign_in();
+        (void)usleep(TURN_PAUSE_US);
+        retake_lock_held_for_sign_in();
+    }
+    *wait_s = 0;
+    return refuse(t->why, GZ_BUSY, "本账号另有登录正在核对，本次不计为输错。请过几秒再试");
 }
 
 static enum gz_err authenticate_by_password(struct sign_in_attempt *t)

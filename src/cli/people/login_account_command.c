@@ -215,6 +215,7 @@ static enum gz_err apply_subcommand_to_account(struct db *db, const struct accou
         return set_new_password(a, why);
     }
     a->is_disabled = strcmp(o->subcommand, "disable") == 0;
+    if (!a->is_disabled) a->failures = 0;
     (void)db;
     return GZ_OK;
 }
