@@ -122,6 +122,7 @@ static uint64_t todo_kinds_for_unfiled_suit(const struct suit_todo_input *suit)
     case SUIT_APPROVED:
         return suit->is_filed ? 0 : DAY_BIT(suit->have_records_changed ? DAY_REDRAFT : DAY_HAND_IN);
     case SUIT_RETURNED: return DAY_BIT(DAY_REVISE);
+    case SUIT_ENTERED:
     case SUIT_DROPPED:
     case SUIT_DRAFTING: return 0;
     }

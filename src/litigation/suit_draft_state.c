@@ -1,5 +1,7 @@
 #include "litigation/suit_draft_state.h"
 
+#include "base/bytes.h"
+
 static const struct {
     enum suit_draft_state number;
     const char           *name, *label;
@@ -20,7 +22,19 @@ static const struct {
     {SUIT_APPROVED, SUIT_DRAFT, SUIT_DRAFTED}, /* a new draft needs a new approval */
     {SUIT_APPROVED, SUIT_RETURN, SUIT_RETURNED}, {SUIT_APPROVED, SUIT_DROP, SUIT_DROPPED},
     {SUIT_RETURNED, SUIT_DRAFT, SUIT_DRAFTED},   {SUIT_RETURNED, SUIT_DROP, SUIT_DROPPED},
+    {SUIT_ENTERED, SUIT_DROP, SUIT_DROPPED},
 };
+
+bool suit_reference_is_imported(const char *reference)
+{
+    return bytes_starts(bytes_str(reference), BYTES_LIT(IMPORTED_SUIT_FRONT));
+}
+
+bool suit_reference_is_entered(const char *reference)
+{
+    return bytes_starts(bytes_str(reference), BYTES_LIT(ENTERED_SUIT_FRONT)) ||
+           suit_reference_is_imported(reference);
+}
 
 const char *suit_draft_state_name(enum suit_draft_state s)
 {

@@ -1,5 +1,7 @@
 /* The states of a suit's draft at the bank, and the allowed changes between them. Pure. */
 #pragma once
+#include <stdbool.h>
+
 #include "base/err.h"
 
 /* The states of a suit's draft. Columns: number, constant, API name, Chinese label. The numbers are
@@ -9,7 +11,8 @@
     X(2, APPROVED, "approved", "已复核")                                                           \
     X(3, RETURNED, "returned", "已退回")                                                           \
     X(4, DROPPED, "dropped", "已放弃")                                                             \
-    X(5, DRAFTING, "drafting", "起草中")
+    X(5, DRAFTING, "drafting", "起草中")                                                           \
+    X(6, ENTERED, "entered", "已起诉")
 
 enum suit_draft_state {
 #define SUIT_STATE_ENUM(number, constant, name, label) SUIT_##constant = number,
@@ -24,6 +27,12 @@ enum suit_draft_action {
     SUIT_RETURN,  /* sends the suit back to its drafter, with a reason */
     SUIT_DROP,    /* abandons the suit without filing it */
 };
+
+/* The references of suits that were not drafted here begin with one of these. */
+#define ENTERED_SUIT_FRONT  "窗口"
+#define IMPORTED_SUIT_FRONT "台账"
+bool suit_reference_is_imported(const char *reference);
+bool suit_reference_is_entered(const char *reference); /* also true for an imported suit */
 
 const char *suit_draft_state_name(enum suit_draft_state s);
 const char *suit_draft_state_label(enum suit_draft_state s);

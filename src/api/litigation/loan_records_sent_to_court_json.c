@@ -21,7 +21,7 @@ enum gz_err add_status_of_sending_records_to_court(const struct litigation_conte
     const bool is_on = l->has_court && l->delivers_records && record_delivery_is_enabled(&feed);
     if (suit->status.stored == NULL) {
         const bool is_announced =
-            is_on && s->row->state != SUIT_DROPPED &&
+            is_on && s->row->state != SUIT_DROPPED && s->row->state != SUIT_ENTERED &&
             court_find_code_by_name(&feed, json_member_bytes(answer, "court"), code) == GZ_OK;
         return is_announced ? json_put(answer, "delivery_notice", json_string(notice)) : GZ_OK;
     }

@@ -16,6 +16,7 @@
 #include "app/litigation/filing/court_api_capabilities.h"
 #include "app/litigation/litigation_context_pool.h"
 #include "app/litigation/suit/suit_content_encryption.h"
+#include "app/litigation/history/entered_suit.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "core/base64.h"
@@ -67,6 +68,7 @@ void suit_problems_fini(struct suit_problems *c)
 enum gz_err suit_problems_read(const struct litigation_context *l, struct loaded_suit *s,
                                struct suit_problems *out)
 {
+    if (suit_reference_is_entered(s->row->reference)) return entered_suit_complete(l, s, NULL);
     TRY(rescreen_draft_for_expired_rights(l, s, date_in_beijing(clock_now()), &out->findings));
     TRY(stored_suit_validate_documents(s, &out->findings));
     return find_changes_since_draft(l, s, &out->changes);

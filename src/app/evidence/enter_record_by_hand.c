@@ -11,6 +11,7 @@
 #include "app/record/make_record.h"
 #include "app/record/read_record_field.h"
 #include "app/record/pre_transaction_file_staging.h"
+#include "app/loan/loan_facts_from_records.h"
 #include "base/beijing.h"
 #include "base/content_type.h"
 #include "base/refusal.h"
@@ -103,7 +104,13 @@ static enum gz_err capture_first_record_id(void *first_id, const struct record *
     return GZ_OK;
 }
 
-/* Assigns the hand-entered record to this loan. If the loan has no contract record yet, only a
+static enum gz_err capture_ledger_record_id(void *id, const struct record *r)
+{
+    if (strcmp(r->kind, LEDGER_KIND) == 0) *(int64_t *)id = r->id;
+    return GZ_OK;
+}
+
+/* Assigns the hand-entered record to this loan. If it has no contract or imported case yet, only a
  * contract may be added, because the loan may have been created by a mistyped number. */
 static enum gz_err assign_manual_record_to_loan(const struct manual_record_context *x,
                                                 int64_t                             loan_id,
@@ -113,7 +120,8 @@ static enum gz_err assign_manual_record_to_loan(const struct manual_record_conte
     enum gz_err e = search_contract(x->db, loan_id, &beside);
     if (e == GZ_MISSING && bytes_eq(entry->kind->name, BYTES_LIT("loan.contract")))
         e = search_by_loan(x->db, loan_id, 0, capture_first_record_id, &beside);
-    TRY(e);
+    if (e == GZ_MISSING) TRY(search_by_loan(x->db, loan_id, 0, capture_ledger_record_id, &beside));
+    if (beside == 0) TRY(e);
     if (x->permit != NULL)
         TRY(loan_check_user_access_and_audit(x->bank, x->db, x->permit, loan_id));
     return copy_contract_no_from_record(x, beside, BYTES_LIT(ENTERED_SOURCE), entry);

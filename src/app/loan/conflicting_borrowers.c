@@ -54,5 +54,5 @@ struct bytes loan_lender_or_sub_branch_name(const struct loan_facts *f, const ch
             loan_field_value(f, r, field).n > 0 && !record_names_conflicting_borrower(f, r))
             return loan_field_value(f, r, field);
     }
-    return (struct bytes){0};
+    return loan_field_value(f, loan_contract_or_ledger(f), field);
 }

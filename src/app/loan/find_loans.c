@@ -42,6 +42,8 @@ static const struct searchable_record_field {
     {"loan.party", "credit_code", "信用代码", MASK_ID, false},
     {"loan.contract", "guarantor.name", "保证人", MASK_NONE, true},
     {"loan.drawdown", "note_no", "借据号", MASK_NONE, false},
+    {LEDGER_KIND, "borrower.name", "借款人", MASK_NONE, true},
+    {LEDGER_KIND, "contract_no", "合同号", MASK_NONE, false},
 };
 
 /* --- normalising names and numbers ------------------------------------------------------------ */

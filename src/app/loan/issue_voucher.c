@@ -265,7 +265,8 @@ static enum gz_err find_or_open_row(struct issuing *x, const struct loan_record_
 static bool is_wanted(const struct voucher_query *q, const char *kind)
 {
     if (q->is_contract_alone)
-        return strcmp(kind, "loan.contract") == 0 || strcmp(kind, CORRECTION_KIND) == 0;
+        return strcmp(kind, "loan.contract") == 0 || strcmp(kind, "case.ledger") == 0 ||
+               strcmp(kind, CORRECTION_KIND) == 0;
     for (size_t i = 0; i < COUNT_OF(kinds); i++)
         if (strcmp(kind, kinds[i]) == 0) return true;
     return false;

@@ -196,8 +196,8 @@ enum gz_err loan_facts_read_contract(const struct bank *bank, struct db *db, boo
 enum gz_err loan_facts_read_searchable_records(const struct bank *bank, struct db *db,
                                                struct bytes handle, struct loan_facts *out)
 {
-    static const char *const   kinds[] = {"loan.contract", "loan.party", "loan.drawdown",
-                                          CORRECTION_KIND, NULL};
+    static const char *const   kinds[] = {"loan.contract", "loan.party",    "loan.drawdown",
+                                          LEDGER_KIND,     CORRECTION_KIND, NULL};
     const struct voucher_query q = {
         .value = handle, .every_kind = true, .until_seq = UINT64_MAX, .kinds = kinds};
     const char *why;
@@ -233,6 +233,12 @@ const struct voucher_record *loan_newest_record_of_kind(const struct loan_facts 
             return r;
     }
     return NULL;
+}
+
+const struct voucher_record *loan_contract_or_ledger(const struct loan_facts *f)
+{
+    const struct voucher_record *contract = loan_newest_record_of_kind(f, "loan.contract", 0);
+    return contract != NULL ? contract : loan_newest_record_of_kind(f, LEDGER_KIND, 0);
 }
 
 const struct voucher_record *loan_first_contract(const struct loan_facts *f)

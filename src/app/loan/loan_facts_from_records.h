@@ -73,6 +73,9 @@ const struct voucher_record *loan_newest_record_of_kind(const struct loan_facts 
 /* Returns the contract that was signed first, or NULL. Court documents cite this contract; later
  * ones repeat or supplement it. */
 const struct voucher_record *loan_first_contract(const struct loan_facts *f);
+#define LEDGER_KIND "case.ledger"
+/* Returns the newest contract, or else what an imported ledger says about it, or NULL. */
+const struct voucher_record *loan_contract_or_ledger(const struct loan_facts *f);
 /* Returns whether r is of this kind and no later record replaces it. A correction of a single value
  * does not replace a record. */
 bool record_is_current_and_of_kind(const struct loan_facts *f, const struct voucher_record *r,

@@ -71,6 +71,7 @@ static struct case_milestones case_milestones_from_docket(const struct court_cas
 static enum suit_stage suit_stage_from_draft_state(enum suit_draft_state draft)
 {
     if (draft == SUIT_DROPPED) return STAGE_DROPPED;
+    if (draft == SUIT_ENTERED) return STAGE_RECEIVED;
     if (draft == SUIT_APPROVED) return STAGE_READY;
     return draft == SUIT_DRAFTED ? STAGE_REVIEW : STAGE_DRAFTING;
 }

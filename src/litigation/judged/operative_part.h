@@ -68,7 +68,10 @@ struct operative_part {
     int64_t     own_fee;          /* the bank's share of the court fee; -1: not entered */
     bool        has_damages;      /* The officer entered liquidated damages, even if they are 0. */
     bool        is_not_due_asked; /* The form had the field `not_due`, which older ones lacked. */
-    const char *grounds;          /* why the court awarded something other than the claim */
+    /* No orders are entered. The debt begins with a confirmed balance, the sums are 0, and the
+     * defendants are taken to be liable as they were sued. */
+    bool        is_stand_in;
+    const char *grounds; /* why the court awarded something other than the claim */
 };
 /* Returns a struct without any orders, for use as an initial value. */
 struct operative_part operative_part_make_empty(enum decision_document_kind document_kind);

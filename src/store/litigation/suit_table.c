@@ -116,12 +116,23 @@ enum gz_err suit_get_by_id(struct db *db, int64_t id, struct suit *out)
     return read_suit(&q, out);
 }
 
+static enum gz_err get_newest_suit(struct db *db, int64_t matter_id, struct suit *out,
+                                   enum suit_draft_state except)
+{
+    static const char sql[] = OF_LOAN
+        " AND state NOT IN (?2, ?3) ORDER BY " IS_JOINED("suit.matter_id") ", id DESC LIMIT 1";
+    DB_FIRST_ROW(q, db, sql, matter_id, SUIT_DROPPED, except);
+    return read_suit(&q, out);
+}
+
 enum gz_err suit_get_newest_of_loan(struct db *db, int64_t matter_id, struct suit *out)
 {
-    static const char sql[] =
-        OF_LOAN " AND state <> ?2 ORDER BY " IS_JOINED("suit.matter_id") ", id DESC LIMIT 1";
-    DB_FIRST_ROW(q, db, sql, matter_id, SUIT_DROPPED);
-    return read_suit(&q, out);
+    return get_newest_suit(db, matter_id, out, SUIT_ENTERED);
+}
+
+enum gz_err suit_get_shown_for_loan(struct db *db, int64_t matter_id, struct suit *out)
+{
+    return get_newest_suit(db, matter_id, out, SUIT_DRAFTING);
 }
 
 enum gz_err suit_save_copy_of_reviewed_draft(struct db *db, int64_t id)

@@ -32,9 +32,11 @@ enum gz_err suit_update(struct db *db, const struct suit *s);
  */
 enum gz_err suit_get(struct db *db, struct bytes reference, struct suit *out);
 enum gz_err suit_get_by_id(struct db *db, int64_t id, struct suit *out);
-/* Returns the loan's newest suit that was not dropped. If duplicate loans were merged into this
+/* Returns the loan's newest draft that was not dropped. If duplicate loans were merged into this
  * one, its own suits are preferred to theirs. GZ_MISSING: there is none. */
 enum gz_err suit_get_newest_of_loan(struct db *db, int64_t matter_id, struct suit *out);
+/* The same for the newest suit that has a page, whether it was drafted or entered. */
+enum gz_err suit_get_shown_for_loan(struct db *db, int64_t matter_id, struct suit *out);
 /* Keeps a copy of the suit's current version, if a reviewer has approved or returned it. Call it
  * before suit_update, in the transaction that redrafts the suit. */
 enum gz_err suit_save_copy_of_reviewed_draft(struct db *db, int64_t id);

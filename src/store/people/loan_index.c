@@ -108,7 +108,8 @@ enum gz_err loan_index_find_unindexed_loans(struct db *db, struct unindexed_loan
     // clang-format off
     static const char sql[] =
         "SELECT r.id, " LOAN_OF("r.matter_id") " FROM record r WHERE r.id > ? AND r.id <= ?"
-        " AND r.kind IN ('loan.contract', 'loan.party', 'loan.drawdown', 'evidence.correction')"
+        " AND r.kind IN ('loan.contract', 'loan.party', 'loan.drawdown', 'evidence.correction',"
+        " 'case.ledger')"
         " AND NOT EXISTS (SELECT 1 FROM loan_label l WHERE l.loan_id = " LOAN_OF("r.matter_id")
         " AND l.as_of >= r.id) ORDER BY r.id";
     // clang-format on

@@ -2,6 +2,7 @@
 waits until the court has them. A refusal raises an AssertionError with the response."""
 from collections.abc import Callable
 from typing import Any
+from urllib.parse import quote
 
 from support.page_client import PageClient
 from support.waiting import until
@@ -18,7 +19,7 @@ class BankStaffClient(PageClient):
 
     def send(self, path: str, body: Any = None, **files: bytes) -> tuple[int, Any]:
         """Returns (status, decoded JSON or raw bytes)."""
-        return self.call("POST" if body else "GET", path, body,
+        return self.call("POST" if body else "GET", quote(path, safe="/?&=%+,:"), body,
                          {f"{key}/1": (None, file) for key, file in files.items()})
 
     def must_send(self, path: str, body: Any = None, **files: bytes) -> Any:

@@ -31,8 +31,7 @@ const title = computed(() => {
   return hearings.value.length ? `${hearings.value.length} 场庭审均已指定出庭人员` : '暂无开庭安排'
 })
 const hearingKey = (hearing: Hearing) => `${hearing.loan} ${hearing.suit}`
-const hearingPagePath = (hearing: Hearing) =>
-  hearing.is_entered ? `/loans/${hearing.loan}?right=hearing` : `/suits/${hearing.suit}?view=course`
+const hearingPagePath = (hearing: Hearing) => `/suits/${hearing.suit}?view=course`
 
 /**
  * The open form for choosing an attendee. It is fetched on demand, since it depends on the suit.

@@ -16,6 +16,7 @@ import SueAgainButton from './deadlines/SueAgainButton.vue'
 import ActionButtons from './ui/ActionButtons.vue'
 import { sendAction } from './ui/send-action'
 import type { PageAction, FilesByField, Values } from './ui/types'
+import OwedToday from './loan/OwedToday.vue'
 import SuitSidebar from './suit/SuitSidebar.vue'
 import ClaimCalculation from './suit/ClaimCalculation.vue'
 import RobotCollectedData from './suit/RobotCollectedData.vue'
@@ -31,7 +32,7 @@ import Documents from './suit/Documents.vue'
 import ClaimAsReceivedByCourt from './suit/ClaimAsReceivedByCourt.vue'
 import { defendantLabel } from './suit/edit-helpers'
 import { isDraftAwaitingCosignatures } from './suit/cosigning'
-import { STATES } from './suit/types'
+import { STATES, suitOrigin } from './suit/types'
 import { listAddress } from './suits/url-filter'
 
 /**
@@ -84,6 +85,8 @@ const reloadAfterAction = (newReference?: string) =>
 const isAtCourt = computed(
   () => !!page.value?.filed && !/^(unsent|supplement)$/.test(page.value.filed.stage),
 )
+const origin = computed(() => suitOrigin(page.value?.reference))
+const caseNumber = computed(() => page.value?.filed?.case_number ?? page.value?.case_number)
 const isRegistered = computed(() => !!page.value?.filed?.case_number || !!page.value?.is_at_counter)
 const staysAtCourt = computed(() =>
   isRegistered.value
@@ -97,6 +100,7 @@ const staysAtCourt = computed(() =>
 const informCourtLinks = computed(() => {
   if (
     !isRegistered.value ||
+    origin.value ||
     isFilingFinished(page.value?.filed?.stage) ||
     !hasPermission('suit.draft')
   )
@@ -122,16 +126,22 @@ const saveSuitEdit = async (action: PageAction, values: Values, files: FilesByFi
  * The tab with the case's progress at court. It comes first once the court has registered the suit.
  */
 const PROGRESS_TAB = { key: 'course', name: '案件进展' }
-const views = computed(() => [
-  ...(isRegistered.value ? [PROGRESS_TAB] : []),
-  { key: 'claim', name: '欠款计算' },
-  { key: 'evidence', name: `证据 ${(page.value?.reference && page.value.evidence.length) || ''}` },
-  { key: 'papers', name: `文书 ${papers.value?.papers.length || ''}` },
-  { key: 'parties', name: '当事人' },
-  { key: 'collected', name: '机器人采集' },
-  ...(page.value?.filed && !isRegistered.value ? [PROGRESS_TAB] : []),
-  { key: 'settlement', name: '和解' },
-])
+const DRAFT_TABS = ['claim', 'evidence', 'papers', 'collected']
+const views = computed(() =>
+  [
+    ...(isRegistered.value ? [PROGRESS_TAB] : []),
+    { key: 'claim', name: '欠款计算' },
+    {
+      key: 'evidence',
+      name: `证据 ${(page.value?.reference && page.value.evidence.length) || ''}`,
+    },
+    { key: 'papers', name: `文书 ${papers.value?.papers.length || ''}` },
+    { key: 'parties', name: '当事人' },
+    { key: 'collected', name: '机器人采集' },
+    ...(page.value?.filed && !isRegistered.value ? [PROGRESS_TAB] : []),
+    { key: 'settlement', name: '和解' },
+  ].filter(({ key }) => !origin.value || !DRAFT_TABS.includes(key)),
+)
 const requestedTab = computed(() => (route.query.motion ? 'course' : route.query.view))
 const view = computed(
   () => views.value.find((v) => v.key === requestedTab.value)?.key ?? views.value[0]!.key,
@@ -189,9 +199,10 @@ const reloadAndShowReassignment = async (message: string) => {
         <h1>{{ page.borrower ?? '该笔贷款' }}</h1>
         <StatusBadge :tone="state!.tone">{{ state!.word }}</StatusBadge>
         <StatusBadge v-if="page.taken_over" tone="wait">依法院清单接管</StatusBadge>
+        <StatusBadge v-if="origin" tone="wait">{{ origin }}</StatusBadge>
       </div>
       <div class="soft facts">
-        <span v-if="page.filed?.case_number">{{ page.filed.case_number }}</span>
+        <span v-if="caseNumber">{{ caseNumber }}</span>
         <span v-if="page.court">{{ page.court }}</span>
         <span v-if="page.contract_no" class="num">合同 {{ page.contract_no }}</span>
         <span v-if="page.officer">经办 {{ page.officer }}</span>
@@ -212,6 +223,7 @@ const reloadAndShowReassignment = async (message: string) => {
       <StatusBadge tone="wait">待法院共签</StatusBadge>
       新记录尚未取得法院共签。共签完成后自动继续起草，无需重复操作；可浏览其他页面，但请勿关闭本窗口。
     </p>
+    <OwedToday v-if="origin && page.owed" class="owed-today" :owed="page.owed" />
     <Deadlines
       :key="`days ${page.id}`"
       ref="deadlinesPanel"
@@ -325,7 +337,7 @@ const reloadAndShowReassignment = async (message: string) => {
             :run="saveSuitEdit"
           />
           <EditableFactList
-            v-for="sheet in facts?.others"
+            v-for="sheet in origin ? [] : facts?.others"
             :key="sheet.title"
             :sheet="sheet"
             :run="saveSuitEdit"
@@ -362,6 +374,9 @@ h1 {
 }
 .waits {
   padding: 12px 20px;
+  margin-bottom: var(--s4);
+}
+.owed-today {
   margin-bottom: var(--s4);
 }
 .tell {

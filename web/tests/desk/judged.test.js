@@ -7,7 +7,7 @@ import { narrow } from './calls.js'
 import { SCAN, act, approve, ask, at, day, fill, must, press, push, until } from './mending.js'
 import { GUARANTEE, draftProved, goTo, guaranteed, open, playRows, yu } from './rows.js'
 
-const { won: loan } = playRows([], ['won'], ({ won }) => guaranteed(won, GUARANTEE))
+const { won: loan, old } = playRows([], ['won', 'old'], ({ won }) => guaranteed(won, GUARANTEE))
 
 const stage = (name) => yu.getByRole('region', { name, exact: true })
 const head = () => yu.locator('.top .line')
@@ -228,4 +228,34 @@ test('what the court transfers counts once, and the last yuan ends all reminders
   await listedAs('paid')
   assert.ok(await isUnderTab('已结束'))
   assert.ok(!(await isUnderTab('胜诉未结清')))
+})
+
+test('a suit that was not drafted here has a page, and a balance gives its debt', async () => {
+  await goTo(yu, `/loans/${old.id}`)
+  await press(stage('期限'), '登记')
+  await stage('期限').locator('.el-select').first().click()
+  await yu.getByRole('option', { name: '已在窗口起诉' }).click()
+  await fill(stage('期限'), { 法院收件日: day(25), 证明材料: SCAN })
+  await stage('期限').getByText('已登记，期限').waitFor()
+  const { suit } = await must('yu', `loans/${old.id}/records`)
+  for (const event of ['decided', 'effective'])
+    await must('yu', `suits/${suit}/days`, {
+      act: 'enter',
+      event,
+      on: day(20),
+      suit,
+      reason: '台账',
+    })
+  await goTo(yu, `/suits/${encodeURIComponent(suit)}`)
+  await head().getByText('手工登记').waitFor()
+  assert.deepEqual(await yu.getByRole('tab').allInnerTexts(), ['案件进展', '当事人', '和解'])
+  const balance = { 核定基准日: day(0), 本金: '60,000', 此后的利息: '不再计息', 理由: '按台账核定' }
+  await act(stage('回款'), '核定余额', { ...balance, 依据的文书: SCAN })
+  await stage('余额核定').getByText('待复核的余额').waitFor()
+  const { stages } = await must('feng', `suits/${suit}/judged`)
+  const approval = stages.flatMap(({ acts }) => acts).find(({ key }) => key === 'approve_balance')
+  await must('feng', `suits/${suit}/judged`, { act: approval.key, ...approval.with })
+  await yu.reload()
+  await stage('当前欠款').getByText('60,000.00 元').first().waitFor()
+  await checkPage(yu, 'judged-entered')
 })

@@ -82,14 +82,14 @@ static void add_debt_and_stage_to_loan_row(const struct litigation_context *l,
     if (json_member_bool(owed, "is_sold")) set_debt_sale_details(f, history, owed);
     json_object_set_new(row, "owed", owed);
     mark_loan_row_if_settlement_paid(history, today, row);
-    if (suit_get_newest_of_loan(l->db, f->matter_id, &s) == GZ_OK && s.state != SUIT_DRAFTING)
+    if (suit_get_shown_for_loan(l->db, f->matter_id, &s) == GZ_OK)
         (void)(add_suit_stage_to_page_json(&loaded, history, today, row) == GZ_OK);
 }
 
 json_t *loan_row_json(const struct litigation_context *l, const struct loan_facts *f,
                       bool has_all_records, struct date today)
 {
-    const struct voucher_record *contract = loan_newest_record_of_kind(f, "loan.contract", 0);
+    const struct voucher_record *contract = loan_contract_or_ledger(f);
     const struct voucher_record *numbered =
         contract == NULL && f->rows.records_n > 0 ? &f->rows.records[0] : contract;
     struct customer_loan_summary m;
@@ -273,9 +273,8 @@ json_t *loan_page_json(const struct litigation_context *l, const struct loan_fac
                        const struct account *who, struct date today)
 {
     DEFER(suit_fini) struct suit s = {0};
-    const bool                   has_suit =
-        suit_get_newest_of_loan(l->db, f->matter_id, &s) == GZ_OK && s.state != SUIT_DRAFTING;
-    json_t *records = json_array();
+    const bool has_suit = suit_get_shown_for_loan(l->db, f->matter_id, &s) == GZ_OK;
+    json_t    *records = json_array();
     for (size_t i = 0; i < f->rows.records_n; i++)
         json_array_append_new(records, record_list_row_json(l, f, &f->rows.records[i]));
     return JSON_OBJECT_OF(

@@ -192,7 +192,7 @@ static void add_enforcement_decision_prompt(const struct post_judgment_context *
         add_link_to_draft_a_motion(
             o, "enforcement",
             (struct ui_action_button){.name = "申请执行", .is_primary = !is_waived}, stage);
-    else post_judgment_stage_add_text(stage, json_string("登记判项后方可起草申请书。"));
+    else post_judgment_stage_add_text(stage, json_string("登记判项或核定余额后方可起草申请书。"));
     if (row != NULL && step == NULL) offer_deadline_waiver_action(o, row, stage);
 }
 

@@ -85,7 +85,8 @@ static void offer_approval(const struct post_judgment_context *o,
     struct loan_debt then;
     post_judgment_stage_set_status(stage, "warn", "待复核", NULL);
     if (stopped_debt_ignoring_stops(o->suit.history, o->suit.reference, pending->on, &then) ==
-        GZ_OK) {
+            GZ_OK &&
+        then.basis != DEBT_UNKNOWN) {
         const int64_t more =
             confirmed_balance_of_entry(o->suit.debt->suit, pending).total - then.sums.total;
         post_judgment_stage_add_text(
@@ -121,6 +122,9 @@ void post_judgment_offer_stop(const struct post_judgment_context *o, json_t *act
     static const struct ui_action_button stop = {
         "stop", .name = "登记影响欠款的事项",
         .says = "用于系统不计算的事项。登记后欠款标为待核定，客户页面不再显示金额，直至核定余额。"};
+    if (o->suit.debt->operative_part == NULL &&
+        confirmed_balance_pending(o->suit.debt->suit) == NULL)
+        offer_balance_form(o, actions);
     if (o->suit.debt->operative_part != NULL && !o->suit.debt->calculated.is_all_sold)
         post_judgment_add_action_button(
             o, actions, stop, judgment_form_fields_json(balance_entry_define_stop_form, &o->suit));
@@ -131,14 +135,13 @@ void post_judgment_fill_balance_stage(const struct post_judgment_context *o,
 {
     const struct suit_in_history *suit = o->suit.debt->suit;
     const struct judgment_entry  *pending = confirmed_balance_pending(suit);
-    if (suit->part == NULL) return;
     POOL_EACH(stop, suit->judged.stops) add_stop_item(o, stop, stage->items);
     for (size_t i = suit->entries.n; i-- > 0;) {
         const struct judgment_entry *e = &suit->entries.all[i];
         if (e->is_in_force && (e->kind == ENTRY_IS_BALANCE || e->kind == ENTRY_IS_NO_CHANGE))
             add_answer_item(o, e, stage->items);
     }
-    if (json_array_size(stage->items) == 0) return;
+    if (json_array_size(stage->items) == 0 || (suit->part == NULL && pending == NULL)) return;
     const bool is_stopped = suit->judged.stops.n > 0;
     post_judgment_stage_set_status(stage, is_stopped ? "warn" : "info",
                                    is_stopped ? "待核定" : "已核定", NULL);

@@ -301,16 +301,10 @@ json_t *link_to_motion_for_deadline_json(const struct deadline_action_context *o
         .key = "motion", .name = m->button_label, .link_path = json_string_value(to)});
 }
 
-static void add_hearing_link(const struct deadline_action_context *o, const struct deadline *row,
-                             json_t *actions)
+static void add_hearing_link(const struct deadline *row, json_t *actions)
 {
-    const char                   *reference = row->suit;
-    const struct suit_in_history *suit =
-        loan_history_suit_by_reference(o->loan->history, reference);
-
-    DEFER(json_unref)
-    json_t *to = suit->is_entered ? json_string("/hearings")
-                                  : json_sprintf("/suits/%s?view=course", reference);
+    const char               *reference = row->suit;
+    DEFER(json_unref) json_t *to = json_sprintf("/suits/%s?view=course", reference);
 
     const struct ui_action_button a = {
         .key = "goer", .name = "查看出庭人员", .link_path = json_string_value(to)};
@@ -420,7 +414,7 @@ json_t *actions_to_meet_or_extend_deadline(const struct deadline_action_context 
     if (remedies->letter_kind != NULL && account_role_allows(o->who, ACT_SUIT_DRAFT) && !is_general)
         add_link_to_write_debtor_letter(o, remedies, actions);
     json_array_insert_new(actions, 0, link_to_motion_for_deadline_json(o, row));
-    if (row->code == LAST_DAY_HEARING) add_hearing_link(o, row, actions);
+    if (row->code == LAST_DAY_HEARING) add_hearing_link(row, actions);
     if (row->who == DEADLINE_OF_COURT && row->state != DEADLINE_RUNNING &&
         row->rests_until.year == 0 && account_role_allows(o->who, ACT_SUIT_ENTER))
         add_button_to_record_inquiry_to_court(o, row, actions);

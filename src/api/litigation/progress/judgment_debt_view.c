@@ -78,7 +78,7 @@ static json_t *awarded_and_owed_amounts_json(const struct judgment_debt_summary 
         PUT_IF_ANY("stopped", debt_stop_json(&d->calculated)),
         PUT_IF(d->suit->judged.adjustments.n > 0, "adjustments", adjustments_json(d->suit)),
         PUT_FEN_IF_ANY("overpaid", o->overpaid),
-        PUT("given", awarded_amounts_json(d->operative_part)),
+        PUT_IF(!d->operative_part->is_stand_in, "given", awarded_amounts_json(d->operative_part)),
         PUT("liable", liable_parties_json(d)), PUT("is_less", d->is_less_than_claimed),
         PUT("orders", json_incref(d->orders)));
 }
@@ -90,7 +90,7 @@ json_t *judgment_debt_view_json(const struct judgment_debt_summary *d)
     json_t *debt = JSON_OBJECT_OF(
         PUT("paper", decided_by_labels[d->decision_kind]), PUT("decided_on", d->decided_on),
         PUT("is_second", d->is_decided_on_appeal),
-        PUT("is_entered", (bool)(d->operative_part != NULL)),
+        PUT("is_entered", (bool)(d->operative_part != NULL && !d->operative_part->is_stand_in)),
         PUT("asked", filed_claim_encode(&d->claim)), PUT_FEN_IF_ANY("unaccounted", c->shortfall),
         PUT("came_in", received_payment_list_encode(d->received)),
         PUT_FEN("recovered", d->recovered), PUT_FEN_IF_ANY("in_kind", d->in_kind),

@@ -20,7 +20,7 @@
 static json_t *claimed_vs_awarded_json(const struct judgment_debt_summary *debt,
                                        const struct operative_part        *part)
 {
-    const bool                is_entered = part != NULL;
+    const bool                is_entered = part != NULL && !part->is_stand_in;
     const struct awarded_sums a = debt->claim.sums,
                               g = is_entered ? part->sums : (struct awarded_sums){0};
     const struct {
@@ -43,7 +43,8 @@ static json_t *claimed_vs_awarded_json(const struct judgment_debt_summary *debt,
         if (lines[i].asked + lines[i].given <= 0) continue;
         json_array_append_new(
             rows,
-            JSON_OBJECT_OF(PUT("what", lines[i].label), PUT("asked", money_of_fen(lines[i].asked)),
+            JSON_OBJECT_OF(PUT("what", lines[i].label),
+                           PUT_IF(!debt->suit->is_entered, "asked", money_of_fen(lines[i].asked)),
                            PUT_IF(is_entered, "given", money_of_fen(lines[i].given)),
                            PUT_IF(is_below && lines[i].is_fee, "note",
                                   "仅计被告直接付给本行的部分，不含法院退费"),
@@ -261,7 +262,8 @@ static const char *judgment_outcome_label(const struct judgment_debt_summary *de
     if (debt->operative_part->further_orders[0] != 0) return "另有判项";
     if (debt->decision_kind == DECIDED_BY_SETTLEMENT) return "调解结案";
     if (awarded_sums_total(debt->operative_part->sums) == 0) return "未获支持";
-    if (debt->claim.has_unread_amendment && !debt->is_less_than_claimed) return "判项已登记";
+    if ((debt->claim.has_unread_amendment || debt->suit->is_entered) && !debt->is_less_than_claimed)
+        return "判项已登记";
     return debt->is_less_than_claimed ? "部分支持" : "全部支持";
 }
 
@@ -369,6 +371,9 @@ static json_t *why_judgment_form_not_prefilled(const struct judgment_debt_summar
             "请在“期限”中登记“二审裁判结果”。");
     if (debt->operative_part != NULL)
         return json_string("法院已撤销此前发来的判项：请对照文书核对，并通过“更正登记”重新确认。");
+    if (debt->suit->is_entered)
+        return json_string(
+            "请对照文书登记，以计算对方当前欠款。历年回款不全的，可在“回款”中核定余额。");
     return json_sprintf("法院尚未发来判项。请对照文书登记，以计算对方当前欠款。%s",
                         debt->plan_terms != NULL ? "调解书的分期已按和解方案预填。" : "");
 }
@@ -450,6 +455,14 @@ void post_judgment_fill_judgment_stage(const struct post_judgment_context *o,
         offer_to_adopt_court_judgment_terms(o, court_terms, stage);
     } else if (entry != NULL) {
         fill_stage_with_entered_operative_part(o, entry, stage);
+    } else if (debt->operative_part != NULL && debt->operative_part->is_stand_in) {
+        post_judgment_stage_set_status(stage, "info", "判项未登记",
+                                       iso_date_text_of(debt->decided_on).text);
+        post_judgment_stage_add_text(
+            stage,
+            json_string(
+                "欠款按核定的余额计算。文书约定分期履行，或免除、限制了被告责任的，请登记判项。"));
+        offer_judgment_entry_actions(o, stage);
     } else {
         post_judgment_stage_set_status(stage, "warn", "判项待登记",
                                        iso_date_text_of(debt->decided_on).text);

@@ -127,9 +127,12 @@ static void add_received_payment_items(const struct post_judgment_context *o, js
             days_since_1970_or_zero(m->on) <= debt->suit->judged.terms.deducted_until;
         DEFER(json_unref) json_t *seized = sentence_with_date_json("，利息计至", m->seized_on, "");
         json_t                   *actions = json_array();
-        json_t                   *description = json_sprintf(
-                              "%s%s%s%s%s", m->payer, m->payer[0] == 0 ? "" : "，", m->channel,
-            seized == NULL ? "" : json_string_value(seized), is_deducted ? "（文书已扣除）" : "");
+        json_t                   *description =
+            json_sprintf("%s%s%s%s%s", m->payer, m->payer[0] == 0 ? "" : "，", m->channel,
+                         seized == NULL ? "" : json_string_value(seized),
+                         !is_deducted                        ? ""
+                         : debt->operative_part->is_stand_in ? "（核定基准日及此前）"
+                                                             : "（文书已扣除）");
         if (m->is_staff_entered_transfer)
             post_judgment_add_button_to_revoke_entry(o, actions, "撤销", m->record);
         if (m->not_duplicate_record[0] != 0)

@@ -125,7 +125,8 @@ static enum gz_err reply_with_stamping_status_of_suits(const struct stamping_pag
 static enum gz_err collect_suit_awaiting_stamping(void *ctx, const struct cached_suit *s)
 {
     const bool is_wanted = filed_suit_needs_documents(s->derived.progress);
-    if (s->metadata.state != SUIT_APPROVED || !s->derived.is_included_in_lists || s->is_changed)
+    if (s->derived.task_facts.suit != SUIT_APPROVED || !s->derived.is_included_in_lists ||
+        s->is_changed)
         return GZ_OK;
     if (s->derived.task_facts.is_filed && !is_wanted) return GZ_OK;
     return buf_add(ctx, (struct bytes){(const uint8_t *)&s->metadata.id, sizeof s->metadata.id});

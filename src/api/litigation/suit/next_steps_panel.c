@@ -251,6 +251,7 @@ enum gz_err next_steps_panel_add_to_page(const struct litigation_context *l,
 {
     DEFER(next_steps_panel_fini)
     struct next_steps_panel_state n = {.l = l, .call = call, .view = v};
+    if (v->row.state == SUIT_ENTERED) return json_put(page, "is_at_counter", json_true());
     TRY(next_steps_panel_load(&n));
     const bool is_at_counter = is_filed_in_person(&n);
     if (is_at_counter) json_object_set_new(page, "is_at_counter", json_true());

@@ -98,9 +98,10 @@ static enum gz_err fill_view_from_suit(const struct litigation_context *l, const
     if (e != GZ_OK) (void)buf_add_str(why, sentence);
     TRY(e);
     json_t *suit;
+    TRY(suit_problems_read(l, &v->loaded, &v->problems));
     TRY(loaded_suit_get_json(&v->loaded, &suit));
     v->suit = json_incref(suit);
-    return suit_problems_read(l, &v->loaded, &v->problems);
+    return GZ_OK;
 }
 
 enum gz_err suit_view_open(const struct litigation_context *l,
@@ -366,6 +367,8 @@ static enum gz_err add_suit_stage_and_debt_to_page(const struct litigation_conte
                               : loan_history_read(l, v->facts.matter_id, v->today, &history);
     if (e != GZ_OK) return e == GZ_MEMORY || e == GZ_IO ? e : GZ_OK;
     if (v->row.id != 0) TRY(add_suit_stage_to_page_json(&v->loaded, history, v->today, page));
+    const struct suit_in_history *suit = loan_history_suit_by_reference(history, v->row.reference);
+    if (suit->is_at_counter) json_member_set(page, "case_number", bytes_str(suit->case_number));
     json_t *owed = debt_full_json(history, v->row.id == 0 ? NULL : v->row.reference, v->today);
     return json_put(page, "owed", owed);
 }

@@ -9,6 +9,7 @@
 #include "app/litigation/history/suit_progress.h"
 #include "app/loan/loan_claim_calculation.h"
 #include "app/loan/party_named_in_record.h"
+#include "app/litigation/history/entered_suit.h"
 #include "base/refusal.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -38,8 +39,10 @@ struct deadline_action_to_store {
     const struct manual_loan_record
         *extra_record; /* a further evidence record to store in the same transaction, or NULL */
     /* The court's dates that a reviewer overrules with this action. NULL for any other action. */
-    const char *overruled_court_dates;
-    bool        is_measure;
+    const char         *overruled_court_dates;
+    bool                is_measure;
+    struct entered_suit new_suit; /* Its reference is NULL unless the action begins a suit. */
+    const char         *revoked_suit;
 };
 
 static enum gz_err store_waiver_state_and_audit(void *ctx, const char *record)
@@ -53,6 +56,11 @@ static enum gz_err store_waiver_state_and_audit(void *ctx, const char *record)
     (void)snprintf(made.evidence_number, sizeof made.evidence_number, "%s", record);
     (void)snprintf(detail, sizeof detail, "%s %s%s%s", json_member_str(x->entry, "event"), record,
                    about[0] == 0 ? "" : " about ", about);
+    if (s->new_suit.reference != NULL) {
+        const enum gz_err added = entered_suit_add(x->context.bank, x->context.db, &s->new_suit);
+        TRY(added == GZ_CONFLICT ? refuse(x->why, added, DECIDED_MEANWHILE) : added);
+    }
+    if (s->revoked_suit != NULL) TRY(entered_suit_drop(x->context.db, s->revoked_suit));
     if (s->next_waiver_state == WAIVER_PENDING) TRY(waiver_request_add(x->context.db, &made));
     const enum gz_err e =
         s->next_waiver_state > WAIVER_PENDING
@@ -290,6 +298,23 @@ static void add_fee_asked_by_court_to_payment(const struct loan_history *history
                             json_of_money(is_kept ? old->court_fee_charged.sum : asked));
 }
 
+static struct entered_suit suit_begun_by_event(const struct deadline_action_request *x,
+                                               const struct loan_event              *event)
+{
+    const struct loan_history *h = x->deadlines->history;
+    const char                *reference = loan_event_text_as_c_string(event->suit);
+    if (event->kind != EVENT_FILED || !suit_reference_is_entered(reference) ||
+        suit_was_filed_at_counter(h, reference))
+        return (struct entered_suit){0};
+    return (struct entered_suit){x->deadlines->facts.matter_id,
+                                 x->context.who->id,
+                                 time_to_ms(x->context.now),
+                                 reference,
+                                 h->contract_no,
+                                 h->borrower,
+                                 json_member_str(x->entry, "court")};
+}
+
 bool event_kind_may_be_entered_by_hand(enum loan_event_kind kind)
 {
     return kind < EVENT_KINDS ? kind != EVENT_WAIVED : (ON_ENFORCEMENT_STEPS >> kind & 1) != 0;
@@ -327,6 +352,7 @@ enum gz_err enter_manual_loan_event(struct deadline_action_request *x)
         x, (struct deadline_action_to_store){.audit_action = old == NULL ? "suit_event_entered"
                                                                          : "suit_event_corrected",
                                              .title = form->title,
+                                             .new_suit = suit_begun_by_event(x, &event),
                                              .is_measure = kind == EVENT_MEASURE});
 }
 
@@ -365,6 +391,7 @@ enum gz_err revoke_manual_loan_event(struct deadline_action_request *x)
     if (old->loan_status != NULL && old->state != ENTERED_AWAITS_REVIEW)
         return refuse(x->why, GZ_CONFLICT,
                       "该状态已复核生效：请更正“贷款状态”记录，或补录债权转回");
+    if (old->kind == EVENT_FILED) step.revoked_suit = old->suit;
     if (old->kind != EVENT_WAIVED && old->loan_status == NULL)
         return record_staff_action_on_deadline(x, step);
     TRY(waiver_request_get(x->context.db, bytes_str(old->record), &step.waiver));

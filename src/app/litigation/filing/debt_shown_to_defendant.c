@@ -139,7 +139,9 @@ enum gz_err defendant_debt_set_judgment_fields(const struct defendant_judgment_d
 {
     const struct judgment_debt_summary *now = judgment_debt->debt_today;
     const struct judgment_debtor       *debtor = find_defendant_liability(judgment_debt);
-    if (!status->may_see_decision || now->operative_part == NULL) return GZ_OK;
+    if (!status->may_see_decision || now->operative_part == NULL ||
+        now->operative_part->is_stand_in)
+        return GZ_OK;
     json_member_set(debt, "further_orders", bytes_str(now->operative_part->further_orders));
     if (debtor == NULL || suit_judgment_is_in_doubt(now->suit)) return GZ_OK;
     const bool is_freed = debtor->judged.liability == LIABLE_NONE;

@@ -169,7 +169,8 @@ static enum gz_err gather_facts_for_payment_due(const struct loan_as_seen_by_deb
     c->is_appealed = suit_appeal_is_pending(h, suit) && !c->debt.is_in_force;
     c->decided_on = suit_summarise_decision(h, suit).on;
     c->plan = repayment_plan_status_after_judgment(&h->plan, held, c);
-    if (!c->is_decision_served || held->part == NULL || suit_judgment_is_in_doubt(held))
+    if (!c->is_decision_served || held->part == NULL || held->part->is_stand_in ||
+        suit_judgment_is_in_doubt(held))
         return GZ_OK;
     c->mediation_terms = judgment_instalment_status(h, &held->judged, NULL);
     POOL_EACH(e, h->events)

@@ -222,6 +222,8 @@ enum gz_err suit_apply_review(const struct litigation_context *l, const struct a
         TRY(validate_documents_for_approval(l, r, &s, &basis, why));
         TRY(suit_check_no_new_records(l->db, &s, basis.newest_record_seq, why));
     }
+    if (may_be_pending && s.state == SUIT_ENTERED)
+        return refuse(why, GZ_CONFLICT, "法院已收到本案：请申请撤诉；登记有误的，请在“期限”中撤销");
     bool is_free = true;
     if (may_be_pending) TRY(suit_abandon_filing(l->db, &s, &is_free, why));
     /* The court may have the suit, so it cannot be dropped. Commit anyway, because trying to

@@ -1,6 +1,7 @@
 #include "app/litigation/history/confirmed_balance.h"
 
 #include "app/litigation/history/suit_judgment_state.h"
+#include "app/litigation/history/suit_progress.h"
 #include "host/json_type_conversions.h"
 #include "store/people/user_account.h"
 
@@ -77,6 +78,39 @@ int64_t confirmed_balance_money_until(const struct suit_in_history *suit, int32_
     POOL_EACH(paid, suit->judged.recoveries)
         if (paid->day <= day) sum += paid->amount;
     return sum;
+}
+
+struct operative_part *confirmed_balance_stand_in(struct loan_history          *h,
+                                                  const struct suit_in_history *suit)
+{
+    const struct suit_decision_summary j = suit_summarise_decision(h, suit->reference);
+    const int32_t                      decided =
+        days_since_1970_or_zero(j.appeal_result == RESULT_UNKNOWN ? j.on : j.orders_on);
+    int32_t first = 0;
+    POOL_EACH(e, suit->entries) {
+        if (!judgment_entry_is_in_force(e, ENTRY_IS_BALANCE)) continue;
+        const struct confirmed_balance b = confirmed_balance_of_entry(suit, e);
+        if (b.approval == NULL || b.restart.day < decided) continue;
+        if (e->related_record[0] != 0) first = 0; /* It rests on a part that no longer counts. */
+        else if (first == 0 || b.restart.day < first) first = b.restart.day;
+    }
+    struct operative_part *p = first == 0 ? NULL : pool_alloc(&h->pool, sizeof *p);
+    if (p == NULL) return NULL;
+    *p = operative_part_make_empty(j.document_kind == DECIDED_BY_UNKNOWN ? DECIDED_BY_JUDGMENT
+                                                                         : j.document_kind);
+    p->is_stand_in = p->is_not_due_asked = true;
+    p->interest_rule = CONTINUING_NONE;
+    p->counted_until = first - 1;
+    p->deducted_until = first;
+    POOL_EACH(party, h->parties) {
+        struct liable_party one = {party->key, party->is_owner ? LIABLE_COLLATERAL : LIABLE_DEBTOR,
+                                   .limit = party->max_guarantee_fen};
+        if (party->is_guarantor)
+            one.liability = party->mode == GUARANTEE_MODE_JOINT ? LIABLE_JOINT : LIABLE_GENERAL;
+        if (suit_has_current_defendant(h, suit->reference, party->key))
+            POOL_APPEND(&h->pool, p->liable, &one);
+    }
+    return p;
 }
 
 void confirmed_balance_apply_all(struct loan_history *h, struct suit_in_history *suit)

@@ -31,9 +31,12 @@ int32_t                      confirmed_balance_first_day(const struct loan_histo
                                                          const struct suit_in_history *suit);
 /* Returns the total of the suit's recoveries up to and including `day`. */
 int64_t confirmed_balance_money_until(const struct suit_in_history *suit, int32_t day);
+/* Returns the stand-in for a suit that has a balance but no operative part, or else NULL. */
+struct operative_part *confirmed_balance_stand_in(struct loan_history          *h,
+                                                  const struct suit_in_history *suit);
 /* Adds the approved balances to suit->judged, whose terms must be set. A balance replaces those
  * entered before it for the same or a later day. */
-void    confirmed_balance_apply_all(struct loan_history *h, struct suit_in_history *suit);
+void confirmed_balance_apply_all(struct loan_history *h, struct suit_in_history *suit);
 
 /* Appends which interest runs on, without a full stop. */
 enum gz_err confirmed_balance_describe_interest(const struct confirmed_balance *b, struct buf *out);

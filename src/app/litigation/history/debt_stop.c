@@ -24,6 +24,7 @@ const struct debt_stop_wording debt_stop_wordings[STOP_CAUSES] = {
     [STOP_STAY] = {"stay", "因再审或审查中止执行"},
     [STOP_STAY_UNSTATED] = {"stay_unstated", "中止执行的原因未登记"},
     [STOP_MEASURE_LIFTED] = {"measure_lifted", "影响欠款的措施已解除"},
+    [STOP_UNMATCHED_MONEY] = {"unmatched_money", "还款记录可能重复、已冲正或未计入"},
     [STOP_MARKED] = {"marked", "有影响欠款的事项"},
     [STOP_EARLIER_MONEY] = {"earlier_money", "核定基准日及此前的回款有变化"},
     [STOP_NEWER_PART] = {"newer_part", "核定余额后判项有变更"}};
@@ -87,9 +88,15 @@ static enum gz_err stop_for_earlier_money(struct loan_history *h, struct suit_in
 {
     DEFER(wiped_buf_fini) struct buf detail = {0};
     const struct judgment_entry     *entry = suit->judged.balance->entry;
-    const int64_t                    more =
+    int64_t                          more =
         confirmed_balance_money_until(suit, suit->judged.balance->restart.day) - entry->amount;
     struct debt_stop_key source;
+    /* An import states no amount. It allows for what was recorded before it, and evidence numbers
+     * ascend with time. */
+    POOL_EACH(m, suit->received_payments)
+        if (entry->amount == 0 && suit_reference_is_imported(suit->reference) &&
+            date_to_days(m->on) <= date_to_days(entry->on) && strcmp(m->record, entry->record) < 0)
+            more -= m->amount;
     if (more == 0) return GZ_OK;
     (void)snprintf(source.text, sizeof source.text, "%s/%lld", entry->record, (long long)more);
     TRY(buf_add_str(&detail, more > 0 ? "比核定时多 " : "比核定时少 "));
@@ -211,6 +218,7 @@ static enum gz_err add_adjustments(struct loan_history *h, struct suit_in_histor
     const enum gz_err e = loan_debt_list_calculation_steps(h, suit->reference, h->day, &steps);
     POOL_EACH(step, steps) {
         const struct debt_adjustment one = {step->day, step->amount, step->split[OWED_PRINCIPAL]};
+        if (suit->part->is_stand_in && step->day == suit->part->deducted_until) continue;
         if (step->kind == DEBT_STEP_RESTART) POOL_APPEND(&h->pool, suit->judged.adjustments, &one);
     }
     return e == GZ_CORRUPT ? GZ_OK : e;
@@ -220,7 +228,7 @@ enum gz_err debt_stop_finish_history(struct loan_history *h)
 {
     POOL_EACH(suit, h->suits) {
         TRY(keep_open_stops(h, suit)); /* A kept plan may have paid the debt meanwhile. */
-        if (suit->part != NULL) TRY(add_task_about_stops(h, suit));
+        TRY(add_task_about_stops(h, suit));
         if (suit->judged.balance != NULL) TRY(add_adjustments(h, suit));
     }
     return GZ_OK;

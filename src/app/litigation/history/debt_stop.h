@@ -25,6 +25,7 @@ enum debt_stop_cause {
     STOP_STAY_UNSTATED = 13,     /* a stay whose reason is not entered */
     STOP_MEASURE_LIFTED = 14,    /* the debt still allows for a measure that has ended */
     STOP_APPEAL_UNSTATED = 15,   /* nobody has said what an appeal has left of the judgment */
+    STOP_UNMATCHED_MONEY = 16,   /* a repayment names a note that has no recorded drawdown */
     STOP_CAUSES
 };
 struct debt_stop {

@@ -7,6 +7,7 @@
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
 #include "app/loan/party_classification.h"
+#include "app/litigation/suit/suit_parties_from_records.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/json_path.h"
@@ -70,10 +71,10 @@ static void merge_parties_from_draft_suit(const struct loan_facts *f, const json
         if (at == json_array_size(defendants))
             at = defendant_find_index(f, defendants, defendant_name(d));
         json_t *known = json_array_get(defendants, at), *terms = json_object_get(d, "guarantee");
+        json_t *recorded = json_object_get(known, "guarantee");
         if (known == NULL) json_array_append(defendants, d);
-        else if (json_object_get(known, "guarantee") == NULL)
-            json_object_set(known, "guarantee", terms);
-        else json_object_update_missing(json_object_get(known, "guarantee"), terms);
+        else if (recorded == NULL) json_object_set(known, "guarantee", terms);
+        else json_object_update_missing(recorded, terms);
     }
     if (!json_is_array(json_object_get(liable_parties, "collateral")))
         json_object_set_new(liable_parties, "collateral", json_array());
@@ -81,9 +82,8 @@ static void merge_parties_from_draft_suit(const struct loan_facts *f, const json
                       json_object_get(draft_suit, "collateral"));
 }
 
-static enum gz_err build_liable_parties_json(const struct litigation_context *l,
-                                             const struct loan_facts         *f,
-                                             struct loaded_suit *already_loaded, json_t **out)
+enum gz_err liable_parties_compose(const struct litigation_context *l, const struct loan_facts *f,
+                                   struct loaded_suit *already_loaded, json_t **out)
 {
     DEFER(json_unref) json_t *corrections = NULL, *collected = NULL, *drafted = NULL;
     TRY(suit_manual_edits_read(l->bank, l->db, f->matter_id, &corrections));
@@ -148,14 +148,16 @@ static struct party_in_history party_of_defendant(const struct party_and_collate
 {
     const bool              is_person = json_member_is(defendant, "kind", "person");
     struct memory_pool     *pool = &x->history->pool;
+    const struct bytes      number = bytes_str(defendant_id_number_or_name(defendant));
+    const struct bytes      imported = json_member_bytes(defendant, LEDGER_PARTY_KEY);
     struct party_in_history party =
-        new_party(pool, bytes_str(defendant_id_number_or_name(defendant)),
-                  bytes_str(defendant_name(defendant)));
+        new_party(pool, imported.n > 0 ? imported : number, bytes_str(defendant_name(defendant)));
+    if (imported.n > 0) add_party_alias(pool, &party, number);
     party.is_guarantor = defendant_json_has_role(defendant, "guarantor");
-    add_party_alias(pool, &party,
-                    json_member_bytes(json_object_get(defendant, "operator"), "name"));
-    add_party_alias(pool, &party,
-                    json_member_bytes(json_object_get(defendant, "operator"), "id_number"));
+    party.is_owner = defendant_json_has_role(defendant, "owner");
+    const json_t *proprietor = json_object_get(defendant, "operator");
+    add_party_alias(pool, &party, json_member_bytes(proprietor, "name"));
+    add_party_alias(pool, &party, json_member_bytes(proprietor, "id_number"));
     for (size_t i = 0; i < x->facts->rows.records_n; i++) {
         const struct voucher_record *r = &x->facts->rows.records[i];
         if (!is_record_of_party(x->facts, r, defendant)) continue;
@@ -340,7 +342,7 @@ enum gz_err loan_history_add_parties_and_assets(const struct litigation_context 
 {
     DEFER(json_unref) json_t                   *liable = NULL;
     const struct party_and_collateral_collector x = {f, history, security_date};
-    TRY(build_liable_parties_json(l, f, already_loaded, &liable));
+    TRY(liable_parties_compose(l, f, already_loaded, &liable));
     JSON_EACH(d, json_object_get(liable, "defendants")) add_defendant_as_party(&x, d);
     add_contract_borrower(&x);
     return add_collateral_to_history(&x, json_object_get(liable, "collateral"));

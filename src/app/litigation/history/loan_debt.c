@@ -139,7 +139,8 @@ static enum gz_err calculate_judgment_debt(const struct loan_history        *h,
                                            days_since_1970_or_zero(effective_dates.effective_on) <=
                                                days_since_1970_or_zero(day)};
     if (own != 0 && own <= days_since_1970_or_zero(day)) d->bankrupt_on = date_of_days(own);
-    if (part == NULL) return GZ_OK;
+    if (part == NULL || (part->is_stand_in && days_since_1970_or_zero(day) < part->deducted_until))
+        return GZ_OK;
     if (suit->judged.is_unreadable) return GZ_CORRUPT;
     struct judgment_debt_terms terms = suit->judged.terms;
     struct dated_sum           room[OWED_INSTALMENTS_MAX];
@@ -263,7 +264,7 @@ static enum gz_err calculate_debt_after_enforcement(const struct loan_history   
     d->shortfall = d->sums.total;
     /* The debt counts as cleared once a reviewer has confirmed the amount that enforcement left
      * unpaid. For a suit drafted in this program, staff must also have entered the judgment's
-     * orders. For other suits they cannot enter any. */
+     * orders. An old case may never get any. */
     const bool is_confirmed = suit->difference.is_known && (part != NULL || suit->is_entered) &&
                               d->shortfall <= money_fen(suit->difference.sum);
     if (is_confirmed) mark_debt_cleared(d, days_since_1970_or_zero(ended_on));
@@ -547,6 +548,10 @@ static enum gz_err calculate_suit_debt_until_stop(const struct loan_history     
     TRY(calculate_decided_suit_debt(h, scope, debt_days_under_stop(day, stop), d));
     if (purpose == FOR_DEMAND && loan_debt_awaits_enforcement_proceeds(d))
         mark_debt_cleared(d, OWED_NEVER);
+    /* Only the orders show what a surety owes. */
+    if (purpose == FOR_DEMAND && scope.party != NULL && suit->part != NULL &&
+        suit->part->is_stand_in && d->liability != LIABLE_DEBTOR && d->sums.total > 0)
+        d->basis = DEBT_UNKNOWN;
     clear_debt_if_plan_fulfilled(h, scope.suit, day, d);
     if (stop == NULL || (d->is_plan_fulfilled && debt_stop_are_all_old(suit)) ||
         (d->liability == LIABLE_NONE && !suit_judgment_is_in_doubt(suit)))

@@ -37,7 +37,7 @@ struct suit_in_history {
     /* The unpaid rest after enforcement, if a reviewer confirmed it */
     struct optional_amount      difference;
 
-    /* The remaining fields are set only for a decided suit that was drafted in this program. */
+    /* The remaining fields are set only for a decided suit. */
     json_t *judgment_json; /* owns the JSON of the entries that staff made about the judgment */
     struct {
         struct judgment_entry *all; /* staff's entries about the judgment, oldest first */
@@ -45,7 +45,7 @@ struct suit_in_history {
     } entries;
     struct received_payment_list received_payments;
     int64_t                      waived_fen;
-    struct operative_part       *part;   /* the current operative part; NULL if not entered */
+    struct operative_part       *part;   /* the current operative part, its stand-in, or NULL */
     struct judged_debt_inputs    judged; /* set together with `part` */
     struct remainder_state       remainder;
     struct court_operative_part *court_part; /* as the court sent it, or NULL; not cached */

@@ -9,7 +9,8 @@ struct party_in_history {
     const char                           *key, *name; /* events refer to the party by `key` */
     const char                           *label; /* the display name, which tells namesakes apart */
     bool                                  is_guarantor;
-    enum loan_event_multiple_choice_value mode; /* joint or general guarantee */
+    bool                                  is_owner; /* He has only provided collateral. */
+    enum loan_event_multiple_choice_value mode;     /* joint or general guarantee */
     /* The guarantee's maximum amount in fen, or 0 if it has none. The field is not stored in the
      * history's cache. */
     int64_t                               max_guarantee_fen;

@@ -10,9 +10,6 @@
 
 #define ENTERED_BANK     "本行"
 #define ENTERED_NO_ASSET "无"
-/* A suit that was not drafted in this system gets a reference with this prefix, which means "court
- * counter". */
-#define ENTERED_SUIT_FRONT "窗口"
 enum { ENTERED_CHOICES_MAX = 12 };
 enum { ENTERED_TEXT_MAX = 64, ENTERED_REASON_MAX = 500 /* in characters */, ENTERED_LIST_MAX = 60 };
 

@@ -176,12 +176,10 @@ static void set_suit_details_from_entry(const json_t *entry, const struct loan_e
     const struct bytes court = json_member_bytes(entry, "court"),
                        number = json_member_bytes(entry, "case_no");
     const char             *reference = json_member_str(entry, "suit");
-    const size_t            known = history->suits.n;
     struct suit_in_history *suit =
         reference[0] == 0 ? NULL : loan_history_get_or_add_suit(history, reference);
     if (suit == NULL) return;
-    if (history->suits.n > known)
-        suit->is_entered = bytes_starts(bytes_str(reference), BYTES_LIT(ENTERED_SUIT_FRONT));
+    suit->is_entered = suit_reference_is_entered(reference);
     suit->is_at_counter |= event->kind == EVENT_FILED;
     if (event->choice == APPEAL_REMANDED) return;
     const bool is_above = event->kind == EVENT_APPEAL_DECIDED;

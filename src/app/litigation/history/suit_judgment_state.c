@@ -200,12 +200,14 @@ static void add_recovered_payment(struct loan_history *history, const struct rec
 static void set_current_operative_part(struct loan_history *history, struct suit_in_history *suit)
 {
     const struct judgment_entry *entry = judgment_current_operative_part(history, suit->reference);
-    if (entry == NULL) return;
-    struct judged_debt_inputs *judged = &suit->judged;
-    suit->part = entry->part;
+    struct judged_debt_inputs   *judged = &suit->judged;
+    suit->part = entry != NULL ? entry->part : confirmed_balance_stand_in(history, suit);
+    if (suit->part == NULL) return;
+    const int32_t day =
+        entry != NULL ? days_since_1970_or_zero(entry->on) : suit->part->deducted_until;
     *judged = (struct judged_debt_inputs){
-        operative_part_debt_terms(entry->part, days_since_1970_or_zero(entry->on), &history->pool),
-        .is_unreadable = entry->is_unreadable, .stops = judged->stops};
+        operative_part_debt_terms(suit->part, day, &history->pool),
+        .is_unreadable = entry != NULL && entry->is_unreadable, .stops = judged->stops};
     JSON_EACH(row, json_object_get(suit->judgment_json, "lpr")) {
         struct prime_rate_announcement quote;
         if (suit_settings_decode_loan_prime_rate(row, &quote))
@@ -271,6 +273,13 @@ static bool is_enforcement_waived(const struct loan_history *history, const char
     return false;
 }
 
+static bool are_all_judgments_paid(const struct loan_history *history)
+{
+    POOL_EACH(suit, history->suits)
+        if (suit->judgment_json != NULL && suit->paid_on.year == 0) return false;
+    return true;
+}
+
 /* Sets the day on which the judgment was paid, or else the day from which it can be enforced. A
  * paid judgment's loan notes are marked as settled, at the earliest on the judgment's effective
  * date. */
@@ -283,8 +292,11 @@ static enum gz_err set_judgment_payment_dates(struct loan_history    *history,
     if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
     const bool is_paid = debt.sums.paid_on != OWED_NEVER;
     if (is_paid) suit->paid_on = date_of_days(debt.sums.paid_on);
-    const struct identifier_list notes =
-        unsettled_loan_notes(history, suit->reference, &history->pool);
+    struct identifier_list notes = unsettled_loan_notes(history, suit->reference, &history->pool);
+    /* A loan without recorded notes counts as one note, which its last paid judgment settles. */
+    struct bytes           whole = BYTES_LIT("全部借款");
+    if (suit->is_entered && history->notes.n == 0 && (!is_paid || are_all_judgments_paid(history)))
+        notes = (struct identifier_list){&whole, 1};
     if (debt.effective_on.year == 0 || notes.n == 0) return GZ_OK;
     if (is_paid) {
         const struct date on = debt.sums.paid_on < days_since_1970_or_zero(debt.effective_on)
@@ -365,15 +377,52 @@ static void mark_dead_or_deregistered_parties(const struct loan_facts       *f,
     }
 }
 
+/* Without the drawdown, no calculation tells a repayment from its duplicate or its reversal. */
+static bool is_repayment_in_doubt(const struct loan_calc_result *a, const struct loan_entry *e)
+{
+    if (e->note != NULL || e->use != LOAN_USE_COUNTS) return e->use == LOAN_USE_UNMATCHED;
+    for (const struct loan_entry *other = a->entries; other < e; other++)
+        if (other->kind == e->kind && other->use == e->use && other->day == e->day &&
+            loan_sums_total(loan_sums_of_repayment(other)) ==
+                loan_sums_total(loan_sums_of_repayment(e)))
+            return true;
+    return loan_entry_has_field(e, LOAN_REVERSES);
+}
+
+static void stop_for_unmatched_repayments(const struct loan_facts       *f,
+                                          const struct loan_calc_result *a, struct loan_history *h,
+                                          struct suit_in_history *suit)
+{
+    const int32_t counted = suit->judged.balance != NULL ? suit->judged.balance->restart.day
+                                                         : suit->judged.terms.deducted_until;
+    for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++)
+        if (suit->is_entered && e->kind == LOAN_KIND_REPAYMENT && e->day > counted &&
+            is_repayment_in_doubt(a, e))
+            debt_stop_add(
+                h, suit,
+                (struct debt_stop){STOP_UNMATCHED_MONEY, date_of_days(e->day),
+                                   pool_copy_string(&h->pool, f->rows.records[e->record_index].id),
+                                   .detail = "该借据没有放款记录，请对照账务核对“回款”。"});
+}
+
+/* Nobody is asked to type the orders of a suit that has a balance, or of an entered one that is
+ * over. */
+static bool can_do_without_operative_part(struct loan_history          *h,
+                                          const struct suit_in_history *suit)
+{
+    if (suit->part != NULL) return suit->part->is_stand_in && suit->court_part == NULL;
+    if (!suit->is_entered) return false;
+    return suit->difference.is_known ||
+           (h->notes.n > 0 && unsettled_loan_notes(h, suit->reference, &h->pool).n == 0);
+}
+
 enum gz_err judgments_add_to_history(const json_t *settings, const struct loan_facts *f,
                                      const struct loan_calc_result *calculation,
                                      struct loan_history           *history)
 {
     POOL_EACH(suit, history->suits) {
         const char *reference = suit->reference;
-        /* A suit that was never drafted in this system has no web page for entering the judgment's
-         * operative part. */
-        if (!suit_has_known_decision(history, reference) || suit->is_entered) continue;
+        if (!suit_has_known_decision(history, reference)) continue;
         suit->judgment_json =
             json_pack("{s:o, s:O*}", "entries", judgment_entries_of_suit(f, reference), "lpr",
                       json_object_get(settings, "lpr"));
@@ -394,11 +443,14 @@ enum gz_err judgments_add_to_history(const json_t *settings, const struct loan_f
         mark_dead_or_deregistered_parties(f, calculation, history);
         set_current_operative_part(history, suit);
         TRY(loan_history_check_out_of_memory(history));
-        if (suit->part != NULL) {
+        if (suit->part != NULL && !suit->part->is_stand_in) {
             TRY(date_conflicts_resolve_days_to_pay(
                 history, suit, judgment_current_operative_part(history, reference)));
             TRY(judgment_remainder_split(calculation, history, suit));
             if (judgment_remainder_exists(suit)) set_current_operative_part(history, suit);
+        }
+        if (suit->part != NULL) {
+            stop_for_unmatched_repayments(f, calculation, history, suit);
             enforcement_measure_add_stops(f, history, suit);
             TRY(debt_stop_resolve_all(history, suit));
             TRY(set_judgment_payment_dates(history, suit));
@@ -406,6 +458,7 @@ enum gz_err judgments_add_to_history(const json_t *settings, const struct loan_f
         TRY(json_put(suit->judgment_json, "came_in",
                      received_payment_list_encode(suit->received_payments)));
         TRY(compare_staff_and_court_operative_parts(history, suit));
+        if (can_do_without_operative_part(history, suit)) suit->part_due_on = (struct date){0};
         TRY(flag_settlement_lacking_effective_date(history, suit));
     }
     return GZ_OK;

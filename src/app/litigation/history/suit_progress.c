@@ -111,7 +111,8 @@ bool suit_has_ended_without_judgment(const struct litigation_context *l, struct 
     DEFER(loan_history_free) struct loan_history *history = NULL;
     return suit_get(l->db, reference, &s) == GZ_OK &&
            loan_history_read(l, s.matter_id, date_in_beijing(clock_now()), &history) == GZ_OK &&
-           loan_history_suit_by_reference(history, s.reference)->state[0] != 0 &&
+           (s.state == SUIT_ENTERED ||
+            loan_history_suit_by_reference(history, s.reference)->state[0] != 0) &&
            suit_event_ending_without_judgment(history, s.reference) != NULL;
 }
 

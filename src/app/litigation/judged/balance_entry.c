@@ -6,7 +6,7 @@
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 
-#define NO_PART "判项尚未登记：请先在“判决”中对照裁判文书登记"
+#define NO_PART "本案尚无欠款金额：请先在“判决”中登记判项，或核定余额"
 #define ASK(form, known, ...)                                                                      \
     form_declare_and_read_field(form, &(struct form_field){__VA_ARGS__}, known)
 
@@ -29,6 +29,7 @@ void balance_entry_define_form(struct form *form, const struct decided_suit_cont
         OWED_COSTS,     OWED_COURT_FEE, OWED_DAMAGES, OWED_LATE_PENALTY};
     const char *const *runs = confirmed_balance_interest_labels, *const *delay =
                                                                      confirmed_balance_delay_labels;
+    const bool has_orders = judgment_current_operative_part(s->history, s->reference) != NULL;
     ASK(form, NULL, "on", "核定基准日", TYPED_DAY,
         .hint =
             "填写扣除该日及此前回款后的余额，利息计至前一日，加倍利息计至当日。未填的金额为 0。");
@@ -39,12 +40,15 @@ void balance_entry_define_form(struct form *form, const struct decided_suit_cont
                 .may_be_zero = true);
     }
     ASK(form, NULL, "runs", "此后的利息", TYPED_CHOICE,
-        .choices = FORM_CHOICES({.word = runs[0]}, {.word = runs[1]}, {.word = runs[2]}));
+        .choices = has_orders
+                       ? FORM_CHOICES({.word = runs[0]}, {.word = runs[1]}, {.word = runs[2]})
+                       : FORM_CHOICES({.word = runs[1]}, {.word = runs[2]}));
     ASK(form, NULL, "rate_text", "另定的利率", TYPED_TEXT, .is_optional = true,
         .max = JUDGED_RATE_TEXT_MAX, .hint = "如“年利率6%”。");
     ASK(form, NULL, "base", "计息本金", TYPED_MONEY, .is_optional = true,
         .hint = "仅部分本金继续计息的，请填写。");
-    ASK(form, delay[s->debt->suit->judged.terms.has_delay], "delay", "此后的加倍利息", TYPED_CHOICE,
+    ASK(form, delay[!has_orders || s->debt->suit->judged.terms.has_delay], "delay",
+        "此后的加倍利息", TYPED_CHOICE,
         .choices = FORM_CHOICES({.word = delay[true]}, {.word = delay[false]}));
     ASK(form, NULL, "reason", "理由", TYPED_TEXT, .hint = "将写入提交法院的执行标的计算表。");
     ASK(form, NULL, "proof", "依据的文书", .type = TYPED_FILE);
@@ -122,7 +126,6 @@ enum gz_err balance_entry_enter(struct judgment_entry_request *x)
     const struct suit_in_history *suit = x->suit.debt->suit;
     const struct judgment_entry  *part =
         judgment_current_operative_part(x->suit.history, x->suit.reference);
-    if (part == NULL) return refuse(x->why, GZ_CONFLICT, NO_PART);
     if (confirmed_balance_pending(suit) != NULL)
         return refuse(x->why, GZ_CONFLICT, "已有余额核定待复核：请等待复核，或先撤销");
     TRY(read_judgment_entry_form(x, balance_entry_define_form, &entry));
@@ -133,7 +136,8 @@ enum gz_err balance_entry_enter(struct judgment_entry_request *x)
         if (days_since_1970_or_zero(stop->since) <= b.restart.day)
             TRY(buf_add_all(&stops, stops.n == 0 ? "" : " ", debt_stop_key_of(stop).text));
     json_t *known = JSON_OBJECT_OF(
-        PUT_IF(stops.n > 0, "stops", buf_bytes(&stops)), PUT("about", part->record),
+        PUT_IF(stops.n > 0, "stops", buf_bytes(&stops)),
+        PUT_IF(part != NULL, "about", part->record),
         PUT("amount", money_of_fen(confirmed_balance_money_until(suit, b.restart.day))),
         PUT_IF(b.rate_text[0] != 0, "rate_text",
                json_sprintf("%s%s", b.restart.rate.assumed_period, b.rate_text)));

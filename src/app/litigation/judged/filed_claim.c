@@ -7,6 +7,7 @@
 #include "app/litigation/suit/filing_encryption.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
 #include "app/record/loan_text_encryption.h"
+#include "app/litigation/history/entered_suit.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
 #include "host/json_path.h"
@@ -198,6 +199,7 @@ enum gz_err filed_claim_read(const struct litigation_context *l, struct loaded_s
                              const struct loan_history *history, struct memory_pool *pool,
                              struct filed_claim *out)
 {
+    TRY(entered_suit_complete(l, s, history));
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
     const struct suit_filings             *filings;
     json_t                                *suit;

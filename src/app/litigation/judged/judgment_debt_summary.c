@@ -172,7 +172,8 @@ static enum gz_err set_debt_from_operative_part(const struct loan_history    *hi
         .overdue = s->overdue,
         .overpaid = s->overpaid};
     TRY(add_liable_parties(history, d));
-    d->is_less_than_claimed = awards_less_than_claimed(d, part);
+    d->is_less_than_claimed =
+        !part->is_stand_in && !d->suit->is_entered && awards_less_than_claimed(d, part);
     return enforcement_requests_write_sentences(d);
 }
 
@@ -181,8 +182,6 @@ enum gz_err judgment_debt_summary_read(const struct litigation_context *l, struc
                                        struct judgment_debt_summary *out)
 {
     const struct suit_decision_summary j = suit_summarise_decision(history, s->row->reference);
-    const struct judgment_entry       *entry =
-        judgment_current_operative_part(history, s->row->reference);
     if (j.on.year == 0) return GZ_MISSING;
     *out = (struct judgment_debt_summary){
         .suit = loan_history_suit_by_reference(history, s->row->reference),
@@ -204,7 +203,7 @@ enum gz_err judgment_debt_summary_read(const struct litigation_context *l, struc
         *(m->is_in_kind ? &out->in_kind : &out->recovered) += m->amount;
         out->received.n++;
     }
-    if (entry != NULL) return set_debt_from_operative_part(history, entry->part, out);
+    if (out->suit->part != NULL) return set_debt_from_operative_part(history, out->suit->part, out);
     const bool may_be_agreed = j.document_kind != DECIDED_BY_JUDGMENT || j.is_decided_on_appeal;
     return may_be_agreed
                ? court_settlement_terms_from_agreed_plan(l, s->row->matter_id, history, out)

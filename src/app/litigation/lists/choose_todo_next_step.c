@@ -90,7 +90,8 @@ static const struct todo_next_step *next_step_for_guarantee(struct todo_list    
 
 static const struct todo_next_step *next_step_for_supplement(struct deadline_todo_context *r)
 {
-    if (!r->has_suit_page) return todo_next_step_by_id(NEXT_OF_SUIT);
+    if (!r->has_suit_page || r->suit_state->task_facts.suit == SUIT_ENTERED)
+        return todo_next_step_by_id(NEXT_OF_SUIT);
     const struct todo_next_step *asked =
         merge_suit_tasks_into_deadline_todo(r, DAY_BIT(DAY_SUPPLEMENT));
     const struct todo_next_step *papers = merge_filing_tasks_into_deadline_todo(r);
@@ -121,7 +122,9 @@ static const struct todo_next_step *next_step_for_court_fee(struct deadline_todo
 
 int64_t todo_set_fee_refund_amount(struct deadline_todo_context *r)
 {
-    const int64_t claimed = r->has_suit_page ? money_fen(r->suit_state->task_facts.total) : -1;
+    const int64_t claimed = r->has_suit_page && !suit_reference_is_entered(r->row->suit)
+                                ? money_fen(r->suit_state->task_facts.total)
+                                : -1;
     const int64_t refund =
         suit_figures_expected_refund(find_suit_figures_in_loan(r->loan, r->row->suit), claimed);
     todo_set_amount(&r->todo, money_of_fen(refund > 0 ? refund : 0), "预计退费");

@@ -59,7 +59,7 @@ static void set_court_fee_for_suit_deemed_withdrawn(const struct loan_history   
 static void set_unrefunded_fee_from_judgment(const struct operative_part *part,
                                              struct court_fee_status     *fee)
 {
-    fee->unrefunded = part == NULL ? -1 : part->sums.fee;
+    fee->unrefunded = part == NULL || part->is_stand_in ? -1 : part->sums.fee;
     if (part == NULL || part->own_fee < 0) return;
     fee->unrefunded += part->own_fee;
     fee->is_halved = false;

@@ -99,8 +99,8 @@ static enum gz_err add_judgment_debt_status_to_case_status(const struct loan_his
         facts->debt =
             loan_debt_awaits_enforcement_proceeds(&debt) ? CASE_DEBT_OPEN : CASE_DEBT_PAID;
     if (part == NULL || debt.is_enforced_with_shortfall) return GZ_OK;
-    const bool awards_money =
-        awarded_sums_total(part->sums) > 0 || debt.stop != NULL || debt.sums.total > 0;
+    const bool awards_money = part->is_stand_in || awarded_sums_total(part->sums) > 0 ||
+                              debt.stop != NULL || debt.sums.total > 0;
     facts->milestones.is_settlement = part->document_kind == DECIDED_BY_SETTLEMENT;
     facts->debt = !awards_money                     ? CASE_DEBT_DENIED
                   : debt.sums.paid_on != OWED_NEVER ? CASE_DEBT_PAID

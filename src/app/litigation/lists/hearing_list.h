@@ -13,7 +13,7 @@ struct hearing {
     struct hearing_slot slot;
     struct hearing_goer attendee;
     bool                is_in_viewer_scope;
-    /* The suit is known only from manual entries, and so has no page in the web UI. */
+    /* The suit is known only from manual entries. */
     bool                is_manually_entered;
 
     /* These three texts are NULL in a zeroed struct, which means "no hearing". */

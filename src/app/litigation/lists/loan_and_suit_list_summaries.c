@@ -229,8 +229,13 @@ static enum gz_err set_limitation_expiry_in_suit_row(const struct litigation_con
     const struct date                             today = date_in_beijing(clock_now());
     const enum gz_err e = loan_history_build_for_suit(l, s, NULL, today, &history);
     if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
-    if (s->row->state == SUIT_APPROVED && suit_was_filed_at_counter(history, s->row->reference))
+    const struct suit_in_history *suit = loan_history_suit_by_reference(history, s->row->reference);
+    if (s->row->state == SUIT_ENTERED || (s->row->state == SUIT_APPROVED && suit->is_at_counter)) {
         json_object_set_new(row, "is_at_counter", json_true());
+        json_member_set(row, "case_number", bytes_str(suit->case_number));
+        json_member_set(row, "court", bytes_str(suit->court));
+    }
+    if (suit->is_entered) json_member_set(row, "borrower", bytes_str(history->borrower));
     return set_first_limitation_or_guarantee_expiry(row, history, today);
 }
 
@@ -300,7 +305,8 @@ static enum gz_err encrypt_suit_overview(const struct litigation_context *l, con
     TRY(set_suit_summary_total_to_amended_claim(s, row));
     TRY(set_sub_branch_in_row(l, m, row));
     TRY(rescreen_draft_awaiting_approval(l, s, suit, row));
-    TRY(flag_suit_if_loan_changed_since_draft(l, s, row));
+    if (!suit_reference_is_entered(s->row->reference))
+        TRY(flag_suit_if_loan_changed_since_draft(l, s, row));
     TRY(copy_staff_entered_suit_outcome(l, s->row, m, row));
     /* Read the suit's filings again, because they may have changed while the loan's records were
      * being read. */

@@ -15,6 +15,7 @@
 #include "app/loan/opened_rows.h"
 #include "app/loan/party_named_in_record.h"
 #include "app/record/loan_text_encryption.h"
+#include "app/litigation/history/entered_suit.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "host/alarm.h"
@@ -411,6 +412,7 @@ static enum gz_err screen_due_loan(const struct litigation_context *l, int64_t l
     if (flags.has_drawdown && !flags.is_sued) TRY(screen_loan_or_retry_tomorrow(l, &flags, x));
     TRY(prepare_history_for_deadline_cache(l, &flags, suit.row.id == 0 ? NULL : &suit.loaded, x));
     if (x->history != NULL) schedule_screening_at_next_instalment(l, x);
+    if (x->history != NULL) TRY(entered_suit_add_missing(l, loan_id, x->history));
     x->default_day = first_default_day_of_suable_notes(x->history);
     return x->needs_history ? settlement_refresh_if_stale(l, loan_id, x->history) : GZ_OK;
 }

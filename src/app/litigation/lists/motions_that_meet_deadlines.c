@@ -17,7 +17,7 @@ const struct motion_to_meet_deadline *motion_that_meets_deadline(const struct lo
 {
     const struct suit_in_history *suit =
         loan_history_suit_by_reference(history, deadline_suit_reference(row));
-    if (suit->reference[0] == 0 || suit->is_entered || row->who != DEADLINE_OF_BANK ||
+    if (suit->reference[0] == 0 || row->who != DEADLINE_OF_BANK ||
         row->state == DEADLINE_SUSPENDED_BY_SUIT)
         return NULL;
     for (size_t i = 0; i < COUNT_OF(row_motions); i++)

@@ -87,8 +87,7 @@ static enum gz_err collect_deadlines_to_remind(void *ctx, const struct loan_dead
         if (row->level == DEADLINE_QUIET || row->last.year == 0 ||
             reminder_reason_for_deadline(&d.reminder_input, x->clock) == REMINDER_NONE)
             continue;
-        const bool is_at_suit =
-            !d.reminder_input.is_preserved_by_suit && suit->reference[0] != 0 && !suit->is_entered;
+        const bool is_at_suit = !d.reminder_input.is_preserved_by_suit && suit->reference[0] != 0;
         d.suit = pool_copy_string(&x->pool, bytes_str(row->suit));
         d.urgency = todo_urgency_of(row);
         d.line = (struct reminder_message_deadline){

@@ -184,9 +184,6 @@ static enum gz_err derive_suit_state_and_list_row(const struct cached_suit *s, s
     if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
     DEFER(json_unref) json_t *brief = cached_suit_list_summary(s);
     if (brief == NULL) return GZ_MEMORY;
-    /* A suit filed on paper has no online filing from which to derive a state. */
-    out->is_filed_on_paper = json_member_bool(brief, "is_at_counter");
-    if (out->is_filed_on_paper) return GZ_OK;
     const struct filing_steps_not_yet_in_docket filing =
         filing_steps_not_yet_in_docket_of_suit(&at);
     override_suit_status_with_staff_entries(&at, brief);
@@ -196,6 +193,11 @@ static enum gz_err derive_suit_state_and_list_row(const struct cached_suit *s, s
         s->metadata.reference, &at, brief, {0}, s->is_changed && is_in_hand};
     if (s->claimed.is_known) row.total = s->claimed.sum;
     *out = derive_suit_state(s, &row);
+    if (json_member_bool(brief, "is_at_counter")) {
+        out->task_facts.suit = SUIT_ENTERED; /* Nothing is left to hand in, whoever drafted it. */
+        out->task_facts.told = 0;
+        return GZ_OK;
+    }
     out->filing = filing;
     if (!at.is_filed && s->metadata.state != SUIT_APPROVED) return GZ_OK;
     DEFER(json_unref) json_t *made = case_row_json(rules, &row);

@@ -46,7 +46,6 @@ struct cached_suit_state {
     /* For each kind of court event, the Unix time of its last occurrence; 0: never. */
     int64_t                    last_event_s[CASE_NEWS_N];
     bool                       is_at_court; /* a court has reported a status for the suit */
-    bool is_filed_on_paper;                 /* the suit was filed on paper; no other field is set */
     bool waits_for_bank;                    /* the suit is listed, and the bank has to act next */
     struct filing_steps_not_yet_in_docket filing;
     struct latest_motion_states           motions;

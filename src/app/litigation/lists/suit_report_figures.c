@@ -48,7 +48,7 @@ static void add_decision_figures(const struct loan_history *h, const struct suit
             values[SUIT_FIGURE_COLLECT_DAYS] =
                 stage_duration_days(debt->effective_on, suit->paid_on);
     }
-    if (suit->part == NULL) return;
+    if (suit->part == NULL || suit->part->is_stand_in) return;
     values[SUIT_FIGURE_AWARDED] = 0;
     for (size_t pot = 0; pot < OWED_BALANCES; pot++)
         if (pot != OWED_COURT_FEE) values[SUIT_FIGURE_AWARDED] += suit->judged.terms.awarded[pot];

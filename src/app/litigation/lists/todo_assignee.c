@@ -44,7 +44,7 @@ static enum gz_err find_suit_officer(struct db *db, int64_t loan_id, const char 
     DEFER(suit_fini) struct suit s = {0};
     const struct bytes           reference = bytes_str(suit);
     enum gz_err                  e = reference.n == 0 ? GZ_MISSING : suit_get(db, reference, &s);
-    if (e == GZ_MISSING) e = suit_get_newest_of_loan(db, loan_id, &s);
+    if (e == GZ_MISSING) e = suit_get_shown_for_loan(db, loan_id, &s);
     *out = 0;
     if (e == GZ_OK) e = suit_officer_get(db, s.id, out);
     return e == GZ_MISSING ? GZ_OK : e;

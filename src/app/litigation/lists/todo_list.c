@@ -32,7 +32,6 @@ void todo_list_fini(struct todo_list *l)
     hearing_list_fini(&l->hearings);
     buf_fini(&l->items);
     buf_fini(&l->suit_states);
-    buf_fini(&l->suits_filed_in_person);
     buf_fini(&l->calendar_items);
     buf_fini(&l->unsued_loans);
     wiped_buf_fini(&l->texts);
@@ -109,21 +108,10 @@ static uint64_t open_suit_tasks_for_officer_and_reviewer(const struct cached_sui
     return reviews | daily_todo_kinds_of_suit(&state, DAY_OFFICER, today);
 }
 
-static enum gz_err add_suit_filed_in_person(struct todo_list *l, const struct cached_suit *s)
-{
-    const struct suit_todo_state w = {
-        .loan_id = s->loan_id,
-        .suit_id = s->metadata.id,
-        .officer = s->metadata.officer_id,
-        .task_facts = {.reference = bytes_str(s->reference), .suit = s->metadata.state}};
-    return buf_add(&l->suits_filed_in_person, (struct bytes){(const uint8_t *)&w, sizeof w});
-}
-
 enum gz_err todo_list_add_suit_tasks(void *list, const struct cached_suit *s)
 {
     struct todo_list               *l = list;
     const struct cached_suit_state *c = &s->derived;
-    if (c->is_filed_on_paper) return add_suit_filed_in_person(l, s);
     if (!c->is_included_in_lists) return GZ_OK;
     struct suit_todo_state w = {.loan_id = s->loan_id,
                                 .suit_id = s->metadata.id,
@@ -156,11 +144,9 @@ static int compare_by_loan_newest_first(const void *a, const void *b)
 
 static void sort_suits_by_loan(struct todo_list *l)
 {
-    const struct buf *const arrays[] = {&l->suit_states, &l->suits_filed_in_person};
-    const size_t            size = sizeof(struct suit_todo_state);
-    for (size_t i = 0; i < COUNT_OF(arrays) && !l->are_suits_sorted; i++)
-        if (arrays[i]->n > 0)
-            qsort(arrays[i]->p, arrays[i]->n / size, size, compare_by_loan_newest_first);
+    const size_t size = sizeof(struct suit_todo_state);
+    if (!l->are_suits_sorted && l->suit_states.n > 0)
+        qsort(l->suit_states.p, l->suit_states.n / size, size, compare_by_loan_newest_first);
     l->are_suits_sorted = true;
 }
 
@@ -196,14 +182,8 @@ int64_t todo_list_suit_officer(struct todo_list *l, int64_t loan_id, const char 
 {
     const struct bytes named = bytes_str(reference);
     sort_suits_by_loan(l);
-    const struct suit_todo_state *online = find_suit_todo_state(&l->suit_states, loan_id, named);
-    const struct suit_todo_state *paper =
-        find_suit_todo_state(&l->suits_filed_in_person, loan_id, named);
-    if (paper == NULL) return online == NULL ? 0 : online->officer;
-    if (online == NULL || bytes_eq(paper->task_facts.reference, named)) return paper->officer;
-    const bool is_online =
-        bytes_eq(online->task_facts.reference, named) || online->suit_id > paper->suit_id;
-    return is_online ? online->officer : paper->officer;
+    const struct suit_todo_state *suit = find_suit_todo_state(&l->suit_states, loan_id, named);
+    return suit == NULL ? 0 : suit->officer;
 }
 
 /* --- to-do items for deadlines ---------------------------------------------------------------- */
@@ -455,8 +435,7 @@ static enum gz_err add_discrepancy_todo(struct todo_list *l, const struct loan_d
         d->assignee = 0;
     }
     d->text.suit = 0;
-    if (!loan_history_suit_by_reference(loan->history, discrepancy->suit)->is_entered)
-        TRY(todo_list_store_text(l, discrepancy->suit, &d->text.suit));
+    TRY(todo_list_store_text(l, discrepancy->suit, &d->text.suit));
     return todo_list_store_bytes(l, buf_bytes(&description), &d->text.details);
 }
 

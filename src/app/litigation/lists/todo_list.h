@@ -36,9 +36,6 @@ struct todo_list {
     struct hearing_list        hearings; /* the hearings of the whole bank */
 
     struct buf items, suit_states, texts;
-    /* The suits that were filed on paper at a court, as an array of struct suit_todo_state with no
-     * tasks. */
-    struct buf suits_filed_in_person;
     struct buf
         calendar_items; /* Array of struct todo_item: deadlines that only the calendar shows. */
     /* Unsued loans in default (struct unsued_loan); not marked ready if a deadline says to sue. */

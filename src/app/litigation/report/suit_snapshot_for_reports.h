@@ -33,7 +33,7 @@ struct suit_report_entry {
     bool        is_manually_entered;
     struct report_group_key_and_name groups[REPORT_GROUPINGS_N];
     struct suit_figures              figures;
-    /* The IDs of the suit and its officer; 0 for a suit that was not drafted in this system. */
+    /* The IDs of the suit and its officer. */
     int64_t                          id, officer_id;
     /* The money received and the court fees paid. Both are copied only if the query sets
      * `with_payments`. */

@@ -51,6 +51,7 @@ static enum gz_err load_suit_and_its_stage(struct settlement_being_updated *c,
 {
     DEFER(filing_fini) struct filing filing = {0};
     enum gz_err e = suit_get_newest_of_loan(c->l->db, c->settlement.loan_id, suit);
+    if (e == GZ_MISSING) e = suit_get_shown_for_loan(c->l->db, c->settlement.loan_id, suit);
     const char *reference = suit->reference;
     c->settlement.suit = pool_copy_string(&c->settlement.pool, bytes_str(reference));
     c->settlement.needs_confirmation_motion = false;

@@ -193,6 +193,7 @@ static void remove_unsued_defendants(json_t *defendants)
 {
     for (size_t i = json_array_size(defendants); i-- > 0;) {
         const json_t *sued = json_object_get(json_array_get(defendants, i), "sued");
+        json_object_del(json_array_get(defendants, i), LEDGER_PARTY_KEY);
         if (json_is_false(sued)) json_array_remove(defendants, i);
         else if (json_is_true(sued)) json_object_del(json_array_get(defendants, i), "sued");
     }

@@ -41,6 +41,7 @@ struct loaded_suit {
     struct suit_filings filings;
     struct buf          plain;
     json_t             *json;
+    bool                is_completed; /* by entered_suit_complete */
 };
 struct loaded_suit loaded_suit_init(const struct bank *bank, struct db *db, const struct suit *row);
 void               loaded_suit_fini(struct loaded_suit *s); /* Wipes and frees; use with DEFER. */

@@ -7,6 +7,7 @@
 #include "app/loan/loan_claim_calculation.h"
 #include "app/loan/party_classification.h"
 #include "base/text.h"
+#include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/repayment_method_wording.h"
 #include "litigation/lenient_text_compare.h"
@@ -142,6 +143,20 @@ static void add_or_update_defendant(json_t *defendants, json_t *defendant)
     json_array_append_new(defendants, defendant);
 }
 
+/* Adds the parties whom only an imported ledger names. It may know a party by name alone. */
+static void add_ledger_defendants(const struct loan_facts *f, const struct voucher_record *r,
+                                  json_t *list)
+{
+    DEFER(json_unref) json_t *named = json_parse(loan_field_value(f, r, "parties"));
+    JSON_EACH(d, named) {
+        const char *key = defendant_id_number_or_name(d);
+        bool is_known = key[0] == 0 || defendant_find_index(f, list, key) < json_array_size(list);
+        JSON_EACH(other, list) is_known |= strcmp(defendant_name(other), key) == 0;
+        json_object_set_new(d, LEDGER_PARTY_KEY, json_string(key));
+        if (!is_known) json_array_append(list, d);
+    }
+}
+
 json_t *suit_defendants_from_records(const struct loan_facts *f)
 {
     json_t                       *list = json_array();
@@ -153,6 +168,9 @@ json_t *suit_defendants_from_records(const struct loan_facts *f)
         if (d != NULL) add_or_update_defendant(list, d);
     }
     free((void *)rows);
+    for (size_t i = 0; i < f->rows.records_n; i++)
+        if (record_is_current_and_of_kind(f, &f->rows.records[i], LEDGER_KIND))
+            add_ledger_defendants(f, &f->rows.records[i], list);
     return list;
 }
 
@@ -215,6 +233,9 @@ enum gz_err suit_contract_from_record(const struct loan_facts *f, json_t **out)
     json_t     *c = json_object();
     *out = c;
     if (c == NULL) return GZ_MEMORY;
+    if (r == NULL && loan_contract_or_ledger(f) != NULL)
+        return json_put(
+            c, "no", json_of_bytes(loan_field_value(f, loan_contract_or_ledger(f), "contract_no")));
     json_member_set(c, "no", loan_field_value(f, r, "contract_no"));
     if (place != NULL) json_object_set_new(c, "place", json_string(place));
     json_member_set(c, "amount", loan_field_value(f, r, "amount"));

@@ -4,6 +4,9 @@
 
 #include "app/loan/loan_facts_from_records.h"
 
+/* The member that keeps how an imported ledger named a party, whatever staff correct later. */
+#define LEDGER_PARTY_KEY "ledger_key"
+
 /* Returns the defendants for a suit's JSON: borrowers, guarantors and owners of collateral, each
  * once, in the order of their records. The result is a new reference, or NULL if out of memory. */
 json_t     *suit_defendants_from_records(const struct loan_facts *f);

@@ -17,11 +17,8 @@ static json_t *stages_of(const struct desk *d, const struct account *who, const 
                    docket == NULL ? "" : docket);
     DEFER(json_unref) json_t *held = json_of_quoted(text), *papers = json_of_quoted("{'aa':2}");
     DEFER(loan_deadlines_fini) struct loan_deadlines days = desk_read(d);
-    /* As if it had been drafted here, and so had a page. */
     DEFER(suit_as_filed_fini) struct suit_as_filed   court_has = {0};
     assert_ok(held_of_json(held, &court_has));
-    POOL_EACH(suit, days.history->suits)
-        if (strcmp(suit->reference, d->suit) == 0) suit->is_entered = false;
     return suit_progress_stages_json(
         &(struct suit_progress_inputs){.action_context = {&days, who, NULL},
                                        .reference = d->suit,

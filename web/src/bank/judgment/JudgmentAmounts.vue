@@ -18,7 +18,7 @@ defineProps<{ stage: JudgmentStage }>()
     <tbody>
       <tr v-for="row in stage.sums" :key="row.what">
         <th scope="row">{{ row.what }}</th>
-        <td class="right num">{{ formatYuan(row.asked) }}</td>
+        <td class="right num">{{ row.asked ? formatYuan(row.asked) : '未登记' }}</td>
         <td class="right num" :class="{ less: row.is_less }">
           {{ row.given ? formatYuan(row.given) : '待登记'
           }}<span v-if="row.is_less" class="sr">，少于请求</span>

@@ -153,4 +153,4 @@ export const buildSuitReportTable = (
     }
   })
 export const suitPagePath = (suit: ApiSchemas['ReportedSuit']): string =>
-  suit.is_entered ? `/loans/${suit.loan}` : `/suits/${suit.reference}?view=course`
+  `/suits/${suit.reference}?view=course`

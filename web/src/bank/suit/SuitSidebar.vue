@@ -58,7 +58,7 @@ const events = computed(() => buildTimeline([...props.page.history, ...editEvent
       </div>
       <p v-if="!page.suit" class="nobody note">现有记录不足以确定被告。</p>
     </section>
-    <section class="panel side">
+    <section v-if="events.length" class="panel side">
       <h2>流程记录</h2>
       <ol class="time">
         <li v-for="(event, i) in events" :key="i" :class="{ warn: event.tone === 'warn' }">

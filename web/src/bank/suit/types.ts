@@ -30,7 +30,12 @@ export const STATES: Record<SuitPageData['state'], Tone> = {
   approved: 'ok',
   returned: 'bad',
   dropped: 'wait',
+  entered: 'info',
 }
+
+/** Says where a suit comes from that was not drafted here. */
+export const suitOrigin = (reference = ''): string | undefined =>
+  reference.startsWith('台账') ? '台账导入' : reference.startsWith('窗口') ? '手工登记' : undefined
 
 const AGENT_NAME = /^\/plaintiff\/agents\/\d+\/name$/
 /**

@@ -1,4 +1,5 @@
 import type { components } from '../../api/bank'
+import { suitOrigin } from '../suit/types'
 import { describeStoppedSum } from '../loan/amount-owed'
 import type { Tone } from '../../common/StatusBadge.vue'
 import { daysBetween, formatYuan } from '../../common/format'
@@ -124,7 +125,8 @@ export const suitToListRow = (suit: ListedSuit): SuitListRow => {
       recordsChangedNote(suit) ??
       (suit.owed?.stopped && describeStoppedSum(suit.owed)) ??
       suit.filed?.case_number ??
-      `${suit.reference}，${suit.taken_over ? '依法院清单接管' : suit.drafted_by + '起草'}`,
+      suit.case_number ??
+      `${suit.reference}，${suit.taken_over ? '依法院清单接管' : (suitOrigin(suit.reference) ?? suit.drafted_by + '起草')}`,
   }
 }
 

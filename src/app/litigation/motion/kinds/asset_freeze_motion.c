@@ -271,7 +271,10 @@ static enum gz_err check_amount_to_freeze(struct motion_builder *d, struct money
     const struct money paid = paid_since_claim_cutoff(d);
     const struct money most =
         is_judged || money_fen(owed.sum) > claimed ? owed.sum : money_of_fen(claimed);
-    if (money_cmp(amount, most) > 0)
+    if (!owed.is_known && suit_reference_is_entered(suit))
+        motion_add_reviewer_warning(
+            d, json_string("本案的请求金额和欠款不明：请对照文书核对保全金额。"));
+    else if (money_cmp(amount, most) > 0)
         return refuse_all(d->why, GZ_MALFORMED, "“保全金额”超过请求范围：最多",
                           format_yuan_for_display(most).text);
     if (money_fen(paid) > 0)
@@ -290,11 +293,12 @@ static json_t *debt_figures_for_motion_template(const struct motion_builder *d,
         loan_history_suit_by_reference(d->context->history, d->context->suit->reference)->part;
     const struct debt_stop      *stop;
     const struct optional_amount owed = debt_to_secure(d, &stop);
-    if (part != NULL && owed.is_known)
-        return JSON_OBJECT_OF(PUT("amount", freeze_amount),
-                              PUT("decision", decided_by_labels[part->document_kind]),
-                              PUT("total", owed.sum), PUT_IF(stop == NULL, "counted_until", d->day),
-                              PUT_IF(stop != NULL, "stopped_on", stop->since));
+    if (owed.is_known && (part != NULL || suit_reference_is_entered(d->context->suit->reference)))
+        return JSON_OBJECT_OF(
+            PUT("amount", freeze_amount),
+            PUT_IF(part != NULL, "decision", decided_by_labels[part->document_kind]),
+            PUT("total", owed.sum), PUT_IF(stop == NULL, "counted_until", d->day),
+            PUT_IF(stop != NULL, "stopped_on", stop->since));
     return JSON_OBJECT_OF(
         PUT("amount", freeze_amount),
         PUT_IF_ANY("total", json_member_as_const(d->file.claim, "amount")),

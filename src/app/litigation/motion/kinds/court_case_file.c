@@ -10,6 +10,7 @@
 #include "app/litigation/suit/lazy_loaded_suit.h"
 #include "app/litigation/suit/suit_evidence_list.h"
 #include "app/loan/loan_claim_calculation.h"
+#include "app/litigation/history/entered_suit.h"
 #include "base/wiped_buf.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
@@ -234,6 +235,8 @@ static enum gz_err complete_case_file_from_stored_suit(struct court_case_file_bu
         json_object_update_missing(file->assets, assets) != 0)
         return GZ_MEMORY;
     if (json_object_get(file->claim, "subject") != NULL) return GZ_OK;
+    if (suit_reference_is_entered(x->m->suit->reference))
+        return json_assign_or_fail_if_null(&x->participants, entered_suit_participants(file->sent));
     const enum gz_err e = suit_to_court_filing_json(file->sent, &line);
     if (e != GZ_OK) return e == GZ_MALFORMED ? GZ_OK : e;
     if (x->participants == NULL)
@@ -296,6 +299,7 @@ enum gz_err court_case_file_of_suit(const struct motion_suit_context *m,
                                    .evidence = json_object(),
                                    .assets = json_object()};
     DEFER(court_case_file_builder_fini) struct court_case_file_builder x = {.m = m, .file = &file};
+    TRY(entered_suit_complete(m->l, m->loaded, m->history));
     TRY(build_court_file_from_filings(&x));
     TRY(motions_of_suit(m->l, m->suit, apply_motion_filed_at_counter, &x));
     TRY(set_parties_in_court_case_file(&x));

@@ -52,7 +52,8 @@ static enum gz_err check_enforceable(struct motion_builder              *d,
         return refuse_all(d->why, GZ_CONFLICT, "付款期限尚未届满：",
                           format_date_for_display(debt->enforce_from).text, "起可以申请执行");
     if (debt->operative_part == NULL)
-        return refuse(d->why, GZ_CONFLICT, "判项尚未登记：请先在“判决”中对照裁判文书登记");
+        return refuse(d->why, GZ_CONFLICT,
+                      "判项尚未登记：请先在“判决”中对照裁判文书登记，或核定余额");
     if (debt->suit->part_due_on.year != 0)
         return refuse(d->why, GZ_CONFLICT, "法院的判项有变更：请先在“判决”中核对并重新登记");
     if (debt->calculated.sums.lacks_late_penalty_figures && debt->owed.overdue == 0)
@@ -327,7 +328,7 @@ static enum gz_err set_judgment_template_fields(const struct motion_builder *d, 
     const struct judgment_debt_summary *debt = &d->debt;
     const struct operative_part        *part = debt->operative_part;
     const struct docket_summary        *course = &debt->suit->course;
-    TRY(describe_awarded_sums(part->sums, &awarded));
+    if (!part->is_stand_in) TRY(describe_awarded_sums(part->sums, &awarded));
     TRY(enforcement_describe_interest_rates(d, &rates));
     set_payments_made_in_template_fields(d, facts);
     json_t *grounds = JSON_OBJECT_OF(
@@ -341,7 +342,8 @@ static enum gz_err set_judgment_template_fields(const struct motion_builder *d, 
         PUT_IF(course->corrected_on.year != 0, "corrected_on", course->corrected_on),
         PUT("effective_on", debt->calculated.effective_on), PUT("pay_by", debt->calculated.pay_by),
         PUT("awarded", buf_bytes(&awarded)), PUT("rates", buf_bytes(&rates)),
-        PUT_IF(part->counted_until != 0, "counted_until", date_of_days(part->counted_until)),
+        PUT_IF(part->counted_until != 0 && !part->is_stand_in, "counted_until",
+               date_of_days(part->counted_until)),
         PUT("instalments", format_judgment_instalments(part)),
         PUT_IF(part->on_default != DEFAULT_UNSTATED, "words",
                settlement_missed_instalment_clause(part)));
@@ -395,6 +397,11 @@ static enum gz_err add_enforcement_documents(struct motion_builder *d, int64_t r
 static void warn_about_title(struct motion_builder *d)
 {
     const struct docket_summary *course = &d->debt.suit->course;
+    if (d->debt.operative_part->is_stand_in)
+        motion_add_reviewer_warning(
+            d,
+            json_string(
+                "判项未登记，金额按核定的余额计算，被申请人按起诉的被告列出：请对照文书核对各人的身份、责任、履行期限和优先受偿权，不符的须先登记判项。"));
     if (course->corrected_on.year != 0)
         motion_add_reviewer_warning(
             d, json_string("本案有补正裁定：请核对申请金额与补正后的判项一致。"));

@@ -114,6 +114,11 @@ static json_t *find_files_of_court_decision(const struct enforcement_attachment_
             instance == DECIDED_IN_SECOND_INSTANCE && days_since_1970_or_zero(e->on) > remanded &&
             strcmp(e->suit, debt->suit->reference) == 0)
             json_array_append_new(sources, file_reference_of_scan(e->scan_record));
+    POOL_EACH(e, x->entries)
+        if (e->kind == EVENT_DECIDED && e->state == ENTERED_IN_FORCE && debt->suit->is_entered &&
+            instance == DECIDED_IN_FIRST_INSTANCE && days_since_1970_or_zero(e->on) > remanded &&
+            strcmp(e->suit, debt->suit->reference) == 0)
+            json_array_append_new(sources, file_reference_of_scan(e->scan_record));
     POOL_EACH(e, debt->suit->entries)
         if (e->kind == ENTRY_IS_OPERATIVE_PART && e->has_scan && !e->is_revoked &&
             days_since_1970_or_zero(e->on) >= remanded &&

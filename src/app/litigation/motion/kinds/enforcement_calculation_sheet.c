@@ -61,7 +61,8 @@ enum gz_err enforcement_describe_interest_rates(const struct motion_builder *d, 
     TRY(describe_ordinary_interest(d, out));
     if (part->late_rate[0] != 0)
         TRY(buf_add_all(out, out->n == start ? "" : "；", "逾期利息按", part->late_rate, "计算"));
-    if (d->debt.suit->judged.terms.has_delay)
+    if (part->is_stand_in ? d->debt.suit->judged.balance->restart.has_delay
+                          : d->debt.suit->judged.terms.has_delay)
         TRY(buf_add_all(out, out->n == start ? "" : "；",
                         "加倍部分债务利息以逾期未付的本金和实现债权的费用为基数，"
                         "自履行期限届满的次日起按日万分之一点七五计算"));
@@ -200,9 +201,11 @@ static enum gz_err add_balance_rows(struct calculation_sheet *s, const struct mo
         const struct confirmed_balance one = confirmed_balance_of_entry(d->debt.suit, e);
         if (one.approval != NULL && one.restart.day == step->day) b = one;
     }
-    TRY(add_sheet_row(s, (struct calculation_sheet_row){
-                             "核定调整", step->day, .formula = bytes_str(b.entry->entered.reason),
-                             .amount = step->amount}));
+    if (json_array_size(s->rows) > 0)
+        TRY(add_sheet_row(
+            s, (struct calculation_sheet_row){"核定调整", step->day,
+                                              .formula = bytes_str(b.entry->entered.reason),
+                                              .amount = step->amount}));
     TRY(describe_balances("其中", b.restart.balances, &parts));
     TRY(buf_add_str(&parts, parts.n > 0 ? "；" : ""));
     TRY(confirmed_balance_name_authors(d->context->l->db, &b, &parts));
@@ -269,7 +272,7 @@ enum gz_err enforcement_sheet_make(const struct motion_builder *d, int64_t reque
     struct calculation_sheet s = {rows, .days_per_year = d->debt.operative_part->day_base};
     const char              *number = json_member_str(d->file.parties, "case_number");
     TRY(stopped_debt_list_steps(d->context->history, d->context->suit->reference, d->day, &steps));
-    TRY(add_rows_for_awarded_sums(&s, &d->debt));
+    if (!d->debt.operative_part->is_stand_in) TRY(add_rows_for_awarded_sums(&s, &d->debt));
     POOL_EACH(step, steps)
         TRY(step->kind == DEBT_STEP_RESTART ? add_balance_rows(&s, d, step)
                                             : add_calculation_step_row(&s, step));

@@ -116,3 +116,4 @@ json_t *motion_form_field_as_sentence_fragment(const struct motion_builder *d,
 /* Returns a new array of the lines without their final punctuation, for a template that adds its
  * own. */
 json_t *strip_final_punctuation(const json_t *lines);
+json_t *motion_claimed_amount_text(const struct motion_builder *d);

@@ -344,9 +344,7 @@ static enum gz_err write_settlement_motion(struct motion_builder *d)
         x.adjusted_plan.plan_n, format_yuan_for_display(x.adjusted_plan.sum).text);
     json_object_set_new(d->text, "says",
                         json_pack("s+", "请求制作调解书：", json_string_value(terms)));
-    motion_show_figure_to_reviewer(
-        d, "诉讼请求", NULL,
-        json_string(format_yuan_for_display(json_member_money(d->file.claim, "amount")).text));
+    motion_show_figure_to_reviewer(d, "诉讼请求", NULL, motion_claimed_amount_text(d));
     motion_show_figure_to_reviewer(d, "和解方案", NULL, json_incref(terms));
     if (is_request_from_older_client(d))
         motion_add_reviewer_warning(

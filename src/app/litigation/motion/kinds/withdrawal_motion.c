@@ -142,9 +142,7 @@ static enum gz_err write_withdrawal_motion(struct motion_builder *d)
     const struct form_choice *chosen = reasons;
     while (strcmp(chosen->code, reason) != 0) chosen++;
     json_object_set_new(d->text, "says", json_sprintf("撤回起诉：%s", chosen->word));
-    motion_show_figure_to_reviewer(
-        d, "撤回的请求", NULL,
-        json_string(format_yuan_for_display(json_member_money(d->file.claim, "amount")).text));
+    motion_show_figure_to_reviewer(d, "撤回的请求", NULL, motion_claimed_amount_text(d));
     motion_show_figure_to_reviewer(d, "理由", NULL,
                                    is_other ? json_incref(wording) : json_string(chosen->word));
     if (strcmp(reason, "paid") == 0 && !are_defaulted_notes_settled(d->context->history))

@@ -1,0 +1,220 @@
+#!/usr/bin/python3
+"""A suit that was not drafted here, on a loan known only from a ledger: its page, officer, debt and
+motions, from the entered filing to the last yuan."""
+import http.client
+import json
+import shutil
+from datetime import datetime, timedelta, timezone
+
+from support.bank.case_commands import PASSWORDS, CaseCommands
+from support.consortium import Checks, Consortium, free_ports
+from support.court.judgment_files import make_court_pdf
+from support.suits import motions
+from support.suits.settlements import pdf_text
+from support.waiting import is_listening, until
+
+NUMBER = "（2025）示0101民初77号"
+PARTIES = [{"role": "borrower", "kind": "person", "name": "石青禾", "address": "云汀市槐安路3号"},
+           {"role": "guarantor", "kind": "person", "name": "石望川", "guarantee": {"mode": "joint"}}]
+# 100,000 at 3.6% for 100 days bear 1,000.00, and 1,750.00 for the delay.
+OWED = "107750.00"
+
+
+def today(days=0):
+    return (datetime.now(timezone(timedelta(hours=8))) + timedelta(days)).date().isoformat()
+
+
+class EmptyBank(CaseCommands):
+    branch = "云汀分行"
+
+    def __init__(self, chain, check):
+        super().__init__(chain)
+        self.check, self.port = check, free_ports(1)
+        with open(self.config, "a", encoding="utf-8") as config:
+            config.write(f"pages_port: {self.port}\n")
+        self.set_up()
+        self.sign_in()
+
+    def write_loans(self, folder, now):
+        super().write_loans(folder, now)
+        self.lender = json.loads((folder / "suit-facts.json").read_bytes())["branches"][0]
+        for records in [path for path in folder.iterdir() if path.is_dir()]:
+            shutil.rmtree(records)
+
+    def sign_in(self):
+        until(lambda: is_listening(self.port))
+        self.yu, self.feng = (motions.BankStaffClient(self.port, name, PASSWORDS[name])
+                              for name in ("yu", "feng"))
+
+
+class OldCase:
+    def __init__(self, w, contract):
+        self.w, self.contract, self.scan = w, contract, make_court_pdf(["民事判决书"])
+        self.push("case.ledger", {
+            "borrower.name": "石青禾", "lender": w.lender["plaintiff"]["name"],
+            "sub_branch": w.lender.get("sub_branch", "青棠支行"),
+            "parties": json.dumps(PARTIES, ensure_ascii=False)})
+        found = until(lambda: w.yu.must_send("loans/find", {"text": contract})["loans"])
+        self.loan = found[0]["id"]
+        self.suit = ""
+        self.filed = self.enter("filed", -400, court="示范县人民法院")
+        self.suit = self.filed["suit"]
+        self.path = f"suits/{self.suit}"
+
+    def push(self, kind, fields):
+        item = {"event_number": f"{len(fields)}-{self.contract}", "source": "core", "kind": kind,
+                "matter": self.contract, "fields": {
+                    "contract_no": self.contract, "occurred_at": f"{today()} 00:00:00", **fields}}
+        bank = http.client.HTTPConnection("127.0.0.1", self.w.chain.api_port, timeout=60)
+        bank.request("POST", "/v1/evidence", json.dumps(item), {"Content-Type": "application/json"})
+        answer = bank.getresponse()
+        assert answer.status < 300, answer.read().decode()
+        bank.close()
+
+    def enter(self, event, days, **more):
+        return self.w.yu.must_send(f"suits/{self.loan}/days", {
+            "act": "enter", "event": event, "on": today(days), "suit": self.suit, **more},
+            proof=self.scan)
+
+    def win(self):
+        self.enter("accepted", -395, case_no=NUMBER)
+        self.enter("decided", -300)
+        self.enter("effective", -280, until=today(-270))
+
+    def act(self, name, **fields):
+        return self.w.yu.send(f"{self.path}/judged", {"act": name, **fields}, proof=self.scan)
+
+    def review(self, name):
+        stages = self.w.feng.must_send(f"{self.path}/judged")["stages"]
+        offer = next(a for stage in stages for one in (stage, *stage.get("items", []))
+                     for a in one.get("acts", []) if a["key"] == name)
+        self.w.feng.must_send(f"{self.path}/judged",
+                              {"act": name, "reason": "已核对", **offer["with"]})
+
+    def debt(self):
+        return self.w.yu.must_send(f"{self.path}/judged")["debt"]
+
+    def row(self):
+        return next((row for row in self.w.yu.must_send("suits")["suits"]
+                     if row["reference"] == self.suit), {})
+
+    def tasks(self, who):
+        return {duty["code"] for duty in who.must_send("today?open=all")["duties"]
+                if self.suit in str(duty)}
+
+    def has_period(self):
+        return '"code": "enforce"' in json.dumps(self.w.yu.must_send(f"{self.path}/days"))
+
+
+def check_page(w, case):
+    page = w.yu.must_send(case.path)
+    w.check("it has a page at once", page["state"] == "entered" and page["officer"]
+            and len(page["suit"]["defendants"]) == 2, page)
+    for part in ("papers", "facts", "course", "motions"):
+        answer = w.yu.send(f"{case.path}/{part}")
+        w.check(f"with its {part}", answer[0] == 200, answer)
+    answer = w.yu.send(f"{case.path}/review", {"act": "drop", "version": 1, "reason": "不再起诉"})
+    w.check("it cannot be dropped while the court has it", answer[0] == 409, answer)
+    for label, value in (("姓名", "石望舒"), ("证件号码", "379999198001010016")):
+        entries = w.yu.must_send(f"{case.path}/facts")["defendants"][1]["entries"]
+        offer = next(entry for entry in entries if entry["label"] == label)["acts"][0]
+        answer = w.yu.send(f"{case.path}/events", {"act": offer["event"], **offer["with"],
+                                                   "value": value, "source": "合同原件"})
+        sued = w.yu.must_send(case.path)["suit"]["defendants"]
+        w.check(f"a defendant stays one with a new {label}",
+                len(sued) == 2 and value in str(sued), (answer, sued))
+    motion = motions.draft(w.yu, case.suit, "preservation", other="一处房产", amount="90000")
+    w.check("a freeze needs no known debt", "欠款不明" in str(motion), motion)
+    motions.act(w.yu, motion, "drop", reason="不再申请")
+
+
+def check_balance(w, case):
+    balance = {"on": today(-100), "principal": "100000", "interest": "5000", "delay": "照计",
+               "reason": "按台账核定"}
+    w.check("no interest runs by orders that nobody has entered",
+            case.act("balance", **balance, runs="按判项")[0] == 400)
+    answer = case.act("balance", **balance, runs="按另定的利率", rate_text="年利率3.6%")
+    w.check("a balance waits for its reviewer",
+            answer[0] == 200 and "owed" not in case.debt(), answer)
+    case.review("approve_balance")
+    debt = case.debt()
+    w.check("and is then the debt, but no award or adjustment", debt["owed"]["total"] == OWED
+            and not {"given", "adjustments"} & set(debt), debt)
+    w.check("also in the list", until(lambda: case.row().get("owed", {}).get("total") == OWED))
+    w.check("enforcement is the task", until(lambda: "enforce" in str(case.tasks(w.yu)))
+            and "part_due" not in case.tasks(w.yu) and case.has_period(), case.tasks(w.yu))
+
+
+def check_application(w, case):
+    motion = motions.act(w.yu, motions.draft(w.yu, case.suit, "enforcement"), "submit")
+    w.check("the reviewer has a task and a warning", "判项未登记" in str(motion)
+            and until(lambda: "申请待复核" in str(w.feng.must_send("today"))), motion)
+    motion = motions.act(w.feng, motion, "approve")
+    pdf = w.yu.must_send(f"{motions.motion_api_path(motion)}/papers/1")
+    text = "".join(pdf_text(pdf).split())
+    w.check("the application is printed for the counter", motion["is_for_counter"] and all(
+        words in text for words in (NUMBER, "107,750.00元", "石望舒对上述债务承担连带", "槐安路")), text)
+    w.check("and claims nothing about the years before",
+            "没有履行" not in text and "确定应付" not in text, text)
+
+
+def check_payment(w, case):
+    case.act("transfer", on=today(), amount="7750", way="法院执行款", voucher_no="ZX-1")
+    paid = {"note_no": "JJ-1", "principal": "100000.00", "interest": "0.00", "penalty": "0.00",
+            "transaction_no": "LS-1"}
+    case.push("loan.repayment", paid)
+    w.check("once paid, it has no period left", case.debt()["is_paid"] and not case.has_period()
+            and case.debt()["recovered"] == OWED, case.debt())
+    case.push("loan.repayment", {**paid, "transaction_no": "LS-2", "reverses": "LS-1"})
+    w.check("a reversal without the drawdown stops the sum",
+            "stopped" in case.debt() and case.has_period(), case.debt())
+
+
+def check_orders(w, case):
+    orders = {"principal": "100000", "interest": "5000", "penalty": "0", "compound": "0",
+              "costs": "0", "fee": "0", "counted_until": today(-400), "day_base": "360"}
+    stage = w.yu.must_send(f"{case.path}/judged")["stages"][0]
+    known = {f["key"]: f["known"] for f in stage["acts"][0]["fields"] if "known" in f}
+    answer = case.act("judgment", **{**known, **orders}, runs="不再计息")
+    w.check("orders are entered without a claim to compare with", answer[0] == 200
+            and "全部支持" not in str(w.yu.must_send(f"{case.path}/judged")["stages"])
+            and case.debt()["owed"]["principal"] == "100000.00", answer)
+
+
+def check_released(w, case):
+    """A release stored the entries, but no row."""
+    w.chain.stop("bank")
+    database = w.chain.databases["bank"]
+    database.sql("DELETE FROM overview")
+    database.sql("DELETE FROM suit WHERE reference = ?", case.suit)
+    database.sql("UPDATE look_feed SET settings = 1")
+    w.chain.start_all()
+    w.sign_in()
+    w.check("a stored suit keeps its reference and gets an officer",
+            until(lambda: case.row().get("officer")) and case.row()["case_number"] == NUMBER)
+    answer = w.feng.send("handovers/form", {"suits": [case.suit]})
+    w.check("who can be replaced", answer[0] == 200, answer)
+
+
+def main():
+    check = Checks()
+    with Consortium() as chain:
+        w = EmptyBank(chain, check)
+        first, second, mistaken = (OldCase(w, f"TZ-2025-00{n}") for n in (11, 22, 33))
+        check_page(w, first)
+        first.win()
+        check_balance(w, first)
+        check_application(w, first)
+        check_payment(w, first)
+        w.yu.must_send(f"{mistaken.path}/days", {
+            "act": "take_back", "record": mistaken.filed["record"], "reason": "登记错了贷款"})
+        check("a filing that is taken back ends its suit",
+              w.yu.must_send(mistaken.path)["state"] == "dropped")
+        second.win()
+        check_released(w, second)
+        check_orders(w, second)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
