@@ -4,6 +4,7 @@
 #include "app/court/desk/decision_orders.h"
 #include "app/court/desk/defendant_liability.h"
 #include "app/court/desk/judgment_draft_pleadings.h"
+#include "app/court/desk/mainland_domicile_check.h"
 #include "base/chinese_date.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
@@ -54,6 +55,7 @@ struct drafted_findings {
     struct suit_struct_array repayments, later, declined;
     struct bytes             annual_rate, penalty_rate;
     bool                     refuses_compound, is_moved, is_rejected;
+    bool                     is_lent; /* The contract and the drawdown are both found as claimed. */
     struct date              accelerated_on;
     /* The judge's answers: "yes", "no" or "open", and empty if he was not asked. */
     struct bytes             recourse, termination, other;
@@ -67,7 +69,7 @@ struct judgment_facts {
     /* List of struct draft_list_item: parties with their appeal periods. */
     struct suit_struct_array         appeals;
     struct bytes                     orders;
-    bool                             is_anybody_liable;
+    bool                             is_anybody_liable, lacks_domicile;
 };
 
 #define REASON(...) DRAFT_FACT(drafted_reason, __VA_ARGS__)
@@ -130,6 +132,7 @@ static const struct suit_field_schema finding_facts[] = {
     FOUND(TEXT, annual_rate),
     FOUND(TEXT, penalty_rate),
     FOUND(TRUTH, refuses_compound),
+    FOUND(TRUTH, is_lent),
     FOUND(TRUTH, is_moved),
     FOUND(TRUTH, is_rejected),
     FOUND(DATE, accelerated_on),
@@ -156,6 +159,7 @@ static const struct suit_field_schema judgment_fact_list[] = {
     JUDGED(LIST, appeals, .group = &appeal_group),
     JUDGED(TEXT, orders),
     JUDGED(TRUTH, is_anybody_liable),
+    JUDGED(TRUTH, lacks_domicile),
 };
 static const struct suit_object_schema judgment_group =
     DRAFT_GROUP(judgment_facts, judgment_fact_list);
@@ -228,6 +232,8 @@ static struct drafted_findings build_findings_for_draft(const struct proposed_ju
                                                a->claim.accelerated_on.year != 0,
                                    .is_rejected = facts->acceleration == ACCELERATION_REJECTED,
                                    .accelerated_on = a->claim.accelerated_on};
+    out.is_lent = bytes_eq(dispute_topic_result_code(a, TOPIC_CONTRACT), BYTES_LIT("proved")) &&
+                  bytes_eq(dispute_topic_result_code(a, TOPIC_DRAWDOWN), BYTES_LIT("proved"));
     if (facts->has_rate) out.annual_rate = rate_as_text(pool, (int64_t)facts->rate_ppm * PPM);
     if (facts->has_penalty_rate)
         out.penalty_rate = rate_as_text(pool, (int64_t)facts->penalty_rate_ppm * PPM);
@@ -475,6 +481,7 @@ enum gz_err judgment_draft_write_signed(const struct proposed_judgment *j,
         trial.notified_on = (struct date){0};
     add_issues_to_draft(j, &pool, &f);
     add_appeal_periods_to_draft(c, &pool, &f.appeals);
+    f.lacks_domicile = first_party_with_unchecked_domicile(&c->decoded) != 0;
     TRY(pool_check_for_failed_allocation(&pool));
     if (f.is_anybody_liable) TRY(award_calculation_sheet_make(&j->award, &sheet, why));
     return decision_draft_write_docx(

@@ -690,6 +690,51 @@ static void a_final_text_names_only_who_is_known(void **state)
                 "审　判　员　　钟衡\n二〇二六年十二月二十日\n书　记　员　　安然", "!草稿", "!＿");
 }
 
+static void a_text_that_an_appeal_would_overturn_stays_a_draft(void **state)
+{
+#define THING(claim)                                                                               \
+    "'collateral':'存单','collateral_provider':'" FIRM "','collateral_registration':'无',"        \
+    "'security_claim':'就" FIRM claim "的存单优先受偿'"
+#define TOO_LATE "{'rows':{},'grounds':'已过诉讼时效'}"
+#define FAR_AWAY                                                                                   \
+    .more_parties = ",{'role':'defendant','type':'person','name':'李芳','id_number':'3',"        \
+                    "'address':'香港特别行政区九龙某道1号'}",                                      \
+    .findings = "'party-4':{'result':'none','text':'不是借款人'}"
+    const struct {
+        struct trial trial;
+        const char  *gap; /* NULL: the text is final. */
+    } rows[] = {
+        {{.findings = FOUND(1, "'text':'印章不实'")}, "合同的成立、效力和借款的发放，【"},
+        {{.findings = FOUND(2, "'text':'预扣利息'")}, "合同的成立、效力和借款的发放，【"},
+        {{.elements = THING("提供质押")}, "质权的设立，【"},
+        {{.elements = THING("")}, "担保物权的设立，【"},
+        {{.elements = THING("提供质押"),
+          .findings = "'topic-7':{'result':'proved','text':'已交付'}"},
+         NULL},
+        {{.answer = TOO_LATE}, "的抗辩和证据，【"},
+        {{.answer = TOO_LATE, .findings = "'topic-6':{'result':'proved','text':'时效未届满'}"},
+         NULL},
+        {{FAR_AWAY}, "有无住所"},
+        {{FAR_AWAY, .steps = PROCEDURE("simple")
+                        STEP("11-03", "domicile", ",'party':4,'result':'abroad'") HEARING},
+         NULL}};
+    DEFER(drafted_fini) struct drafted d = {0};
+    size_t                             wrong = 0;
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(rows); i++) {
+        struct trial t = rows[i].trial;
+        t.signing = "";
+        draft(t, &d);
+        const char *text = (const char *)d.text.p;
+        if (strstr(text, "草稿") == NULL ? rows[i].gap == NULL
+                                         : rows[i].gap != NULL && strstr(text, rows[i].gap) != NULL)
+            continue;
+        print_error("error in row %zu: %.6s\n", i, text);
+        wrong++;
+    }
+    assert_int_equal(wrong, 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -704,6 +749,7 @@ int main(void)
         cmocka_unit_test(the_facts_carry_each_order),
         cmocka_unit_test(the_order_of_recourse_is_found_reasoned_and_ordered),
         cmocka_unit_test(a_final_text_names_only_who_is_known),
+        cmocka_unit_test(a_text_that_an_appeal_would_overturn_stays_a_draft),
         cmocka_unit_test(every_claim_is_answered),
         cmocka_unit_test(an_open_question_grants_nothing),
         cmocka_unit_test(the_answers_fill_the_operative_part),
