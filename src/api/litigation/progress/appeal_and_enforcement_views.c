@@ -5,6 +5,7 @@
 #include "api/litigation/progress/deadline_actions.h"
 #include "api/litigation/progress/post_judgment_stage_views.h"
 #include "app/litigation/deadline/enforcement_progress.h"
+#include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/suit_progress.h"
 #include "base/chinese_date.h"
 #include "host/json_ref.h"
@@ -83,6 +84,28 @@ static void add_appeal_decision_prompt(const struct post_judgment_context *o,
     add_link_to_draft_a_motion(o, "appeal", (struct ui_action_button){.name = "上诉"}, stage);
 }
 
+/* The bank gave up its appeal against the orders that it knew then. A part that replaces another
+ * always has a remark. */
+static void add_waived_appeal(const struct post_judgment_context *o, struct date on,
+                              struct post_judgment_stage *stage)
+{
+    const struct suit_in_history      *suit = o->suit.debt->suit;
+    const struct court_operative_part *sent = suit->court_part;
+    const int32_t                      day = days_since_1970_or_zero(on);
+    const bool is_corrected = days_since_1970_or_zero(suit->course.corrected_on) >= day ||
+                              (sent != NULL && sent->remark[0] != 0 &&
+                               days_since_1970_or_zero(sent->confirmed_on) >= day);
+    if (!is_corrected || judgment_debt_summary_full_win(o->suit.debt) != NULL) {
+        post_judgment_stage_set_status(stage, "ok", "本行决定不上诉", iso_date_text_of(on).text);
+        return;
+    }
+    post_judgment_stage_set_status(stage, "warn", "不上诉的决定待核对", iso_date_text_of(on).text);
+    post_judgment_stage_add_text(stage,
+                                 json_string("法院补正了判决或另行确认了判项，请核对是否仍不上诉。"
+                                             "上诉期仍自收到判决书起算，系统不再提醒。"));
+    add_link_to_draft_a_motion(o, "appeal", (struct ui_action_button){.name = "上诉"}, stage);
+}
+
 void post_judgment_fill_appeal_stage(const struct post_judgment_context *o,
                                      struct post_judgment_stage         *stage)
 {
@@ -104,9 +127,7 @@ void post_judgment_fill_appeal_stage(const struct post_judgment_context *o,
     else if (is_appealed)
         post_judgment_stage_set_status(stage, "info", own != NULL ? "本行已上诉" : "对方已上诉",
                                        iso_date_text_of(loan_event_date(own)).text);
-    else if (waiver != NULL)
-        post_judgment_stage_set_status(stage, "ok", "本行决定不上诉",
-                                       iso_date_text_of(loan_event_date(waiver)).text);
+    else if (waiver != NULL) add_waived_appeal(o, loan_event_date(waiver), stage);
     else if (find_suit_event(o, EVENT_DECISION_SERVED, EVENT_BANK) != NULL)
         post_judgment_stage_set_status(stage, "wait", "本行上诉期已届满", NULL);
     else post_judgment_stage_set_status(stage, "wait", "自收到判决书后起算", NULL);

@@ -5,6 +5,10 @@
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/judged/enforcement_requests.h"
 #include "app/litigation/judged/court_settlement_from_plan.h"
+#include "base/wiped_buf.h"
+
+/* A longer time to pay may be worth an appeal, so a person must look at the judgment. */
+enum { USUAL_DAYS_TO_PAY_MAX = 30 };
 
 void judgment_debt_summary_fini(struct judgment_debt_summary *d)
 {
@@ -136,6 +140,23 @@ static bool awards_less_than_claimed(const struct judgment_debt_summary *d,
            court_awarded_less_future_interest(&d->claim, p);
 }
 
+/* Whether `other` holds more than the platform's summary of the priorities. The rest is in the
+ * judge's words, which may burden the bank. */
+static bool has_worded_orders(const struct filed_claim *claim, const char *other)
+{
+    for (const char *before = NULL; other != before;) {
+        before = other;
+        POOL_EACH(sued, claim->liable) {
+            DEFER(wiped_buf_fini) struct buf summary = {0};
+            if (buf_add_all(&summary, "原告就", sued->name, "提供的担保物优先受偿") == GZ_OK &&
+                bytes_starts(bytes_str(other), buf_bytes(&summary)))
+                other += summary.n;
+        }
+        if (bytes_starts(bytes_str(other), BYTES_LIT("；"))) other += strlen("；");
+    }
+    return other[0] != 0;
+}
+
 const struct operative_part *judgment_debt_summary_full_win(const struct judgment_debt_summary *d)
 {
     const struct operative_part *p = court_operative_part_if_ready(d->suit);
@@ -149,6 +170,8 @@ const struct operative_part *judgment_debt_summary_full_win(const struct judgmen
                                       d->suit->court_part->differences[0] != 0))
         return NULL;
     if (d->claim.has_unread_amendment || d->claim.has_own_claims) return NULL;
+    if (p->days_to_pay > USUAL_DAYS_TO_PAY_MAX || has_worded_orders(&d->claim, p->other))
+        return NULL;
     return awards_less_than_claimed(d, p) ? NULL : p;
 }
 

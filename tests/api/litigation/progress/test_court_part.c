@@ -309,25 +309,54 @@ static void what_the_court_refuses_is_not_green_and_not_enforced(void **state)
 
 static void only_a_compared_judgment_for_the_whole_claim_is_a_full_win(void **state)
 {
-#define EQUAL ",'text_compared':true"
+#define PRIORITY "'other':'原告就林晓岚提供的担保物优先受偿"
+#define EQUAL    ",'text_compared':true"
     static const char *const parts[] = {
         JOINT PRIORITIES(true) "}",
         JOINT PRIORITIES(false) EQUAL "}",
         JOINT PRIORITIES(true) EQUAL ",'compared':false}",
         JOINT PRIORITIES(true) EQUAL ",'compound':'0.00'}",
         SECURED("'part':'general'") PRIORITIES(true) EQUAL "}",
-        JOINT PRIORITIES(true) EQUAL "}",
+        JOINT PRIORITIES(true) EQUAL ",'days':365}",
+        JOINT PRIORITIES(true) EQUAL "," PRIORITY "；原告退还服务费9,000元'}",
+        JOINT PRIORITIES(true) EQUAL "," PRIORITY "'}",
     };
 
     DEFER(judged_desk_fini) struct judged_desk d = open_secured(state);
+    unsigned                                   wins = 0;
     for (size_t i = 0; i < COUNT_OF(parts); i++) {
         confirm(&d, 10 + (int)i, parts[i]);
         read_debt(&d);
-        assert_int_equal(judgment_debt_summary_full_win(&d.debt) != NULL, i == COUNT_OF(parts) - 1);
+        if (judgment_debt_summary_full_win(&d.debt) != NULL) wins |= 1U << i;
     }
+    assert_int_equal(wins, 1U << (COUNT_OF(parts) - 1));
     take_step(&d, enter_judgment, "{'fee':'1'}");
     read_debt(&d);
     assert_null(judgment_debt_summary_full_win(&d.debt));
+}
+
+static void a_correction_puts_the_waived_appeal_in_doubt(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    d.today = "2026-12-28";
+    confirm(&d, 10, "{}");
+    add_to_docket(&d, json_of_quoted(STEP("correcting_ruling", "12-24", "")));
+    for (int day = 23; day <= 25; day += 2) {
+        DEFER(json_unref) json_t *stages = json_array();
+        read_debt(&d);
+        loan_event_list_add(&d.history->events, (struct loan_event){EVENT_WAIVED,
+                                                                    {2026, 12, day},
+                                                                    .suit = BYTES_LIT("S"),
+                                                                    .code = BYTES_LIT("appeal")});
+        assert_ok(post_judgment_append_stages(
+            &(struct post_judgment_context){{"S", d.history, &d.debt, day_of_text(d.today)},
+                                            &(struct loan_deadlines){.history = d.history},
+                                            &d.officer,
+                                            litigation_of(&d).db},
+            stages));
+        const json_t *appeal = json_array_get(stages, json_array_size(stages) - 2);
+        assert_string_equal(json_member_str(appeal, "tone"), day == 23 ? "warn" : "ok");
+    }
 }
 
 static void the_officer_enters_a_refused_priority_by_hand(void **state)
@@ -397,6 +426,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(the_form_halves_the_fee_as_the_court_does),
         INSTALLED_TEST(what_the_court_refuses_is_not_green_and_not_enforced),
         INSTALLED_TEST(only_a_compared_judgment_for_the_whole_claim_is_a_full_win),
+        INSTALLED_TEST(a_correction_puts_the_waived_appeal_in_doubt),
         INSTALLED_TEST(the_officer_enters_a_refused_priority_by_hand),
         INSTALLED_TEST(further_orders_stay_with_the_entry_and_nothing_is_green),
         INSTALLED_TEST(the_page_says_what_the_court_has_compared),
