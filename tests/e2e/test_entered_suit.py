@@ -84,12 +84,9 @@ class OldCase:
     def act(self, name, **fields):
         return self.w.yu.send(f"{self.path}/judged", {"act": name, **fields}, proof=self.scan)
 
-    def review(self, name):
-        stages = self.w.feng.must_send(f"{self.path}/judged")["stages"]
-        offer = next(a for stage in stages for one in (stage, *stage.get("items", []))
-                     for a in one.get("acts", []) if a["key"] == name)
-        self.w.feng.must_send(f"{self.path}/judged",
-                              {"act": name, "reason": "已核对", **offer["with"]})
+    def offer(self, who, name):
+        stages = who.must_send(f"{self.path}/judged")["stages"]
+        return next(a for stage in stages for a in stage["acts"] if a["key"] == name)
 
     def debt(self):
         return self.w.yu.must_send(f"{self.path}/judged")["debt"]
@@ -136,7 +133,8 @@ def check_balance(w, case):
     answer = case.act("balance", **balance, runs="按另定的利率", rate_text="年利率3.6%")
     w.check("a balance waits for its reviewer",
             answer[0] == 200 and "owed" not in case.debt(), answer)
-    case.review("approve_balance")
+    w.feng.must_send(f"{case.path}/judged",
+                     {"act": "approve_balance", **case.offer(w.feng, "approve_balance")["with"]})
     debt = case.debt()
     w.check("and is then the debt, but no award or adjustment", debt["owed"]["total"] == OWED
             and not {"given", "adjustments"} & set(debt), debt)
@@ -173,8 +171,8 @@ def check_payment(w, case):
 def check_orders(w, case):
     orders = {"principal": "100000", "interest": "5000", "penalty": "0", "compound": "0",
               "costs": "0", "fee": "0", "counted_until": today(-400), "day_base": "360"}
-    stage = w.yu.must_send(f"{case.path}/judged")["stages"][0]
-    known = {f["key"]: f["known"] for f in stage["acts"][0]["fields"] if "known" in f}
+    offer = case.offer(w.yu, "judgment")
+    known = {f["key"]: f["known"] for f in offer["fields"] if "known" in f}
     answer = case.act("judgment", **{**known, **orders}, runs="不再计息")
     w.check("orders are entered without a claim to compare with", answer[0] == 200
             and "全部支持" not in str(w.yu.must_send(f"{case.path}/judged")["stages"])
