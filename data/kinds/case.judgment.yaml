@@ -61,6 +61,7 @@ fields:
   - {name: further_orders, label: 另有判项, type: text, max: 2000, class: C2, mask: hidden, required: false}
   - {name: delay_interest, label: 核定的加倍利息, type: money, class: C2, mask: hidden, store: business, required: false}
   - {name: base, label: 核定的计息本金, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: credited, label: 抵作分期款的金额, type: money, class: C2, mask: hidden, store: business, required: false}
   - {name: stops, label: 所处理的待核定事项, type: text, max: 8000, class: C2, mask: hidden, store: business, required: false}
   - {name: not_due, label: 未到期本金, type: money, class: C2, mask: hidden, store: business, required: false}
   - {name: not_due_asked, label: 登记时有无未到期本金一栏, type: enum, choices: [有], class: C1, mask: none, required: false}

@@ -14,4 +14,6 @@ struct debt_restart {
     /* The part of the principal that bears interest and is repaid first; 0: all of it. */
     int64_t               base;
     bool                  has_delay; /* statutory delay interest runs on */
+    /* How much of the instalments was met without a payment. It counts like one on this day. */
+    int64_t               credited;
 };

@@ -1,6 +1,6 @@
 #include "litigation/judged/instalment_plan_status.h"
 
-#include "litigation/judged/judgment_debt.h"
+#include "litigation/judged/debt_restart.h"
 
 /* The day on which the payments reach the sum; OWED_NEVER if they do not. */
 static int32_t day_payments_add_up_to_amount(const struct dated_sum *payments, size_t n,
@@ -11,6 +11,19 @@ static int32_t day_payments_add_up_to_amount(const struct dated_sum *payments, s
         if (sum <= 0) return payments[i].day;
     }
     return OWED_NEVER;
+}
+
+/* The same with what confirmed balances have credited. */
+static int32_t day_amount_is_met(const struct judgment_debt_terms *t,
+                                 const struct dated_sum *payments, size_t n, int64_t sum)
+{
+    int32_t first = day_payments_add_up_to_amount(payments, n, sum);
+    for (size_t i = 0; i < t->restarts.n && t->restarts.all[i].day < first; i++) {
+        sum -= t->restarts.all[i].credited;
+        first = sum > 0 ? day_payments_add_up_to_amount(payments, n, sum) : 0;
+        if (first < t->restarts.all[i].day) first = t->restarts.all[i].day;
+    }
+    return first;
 }
 
 static enum instalment_state state_of_instalment(int32_t due, int32_t paid_on,
@@ -44,10 +57,11 @@ struct instalment_plan_status instalment_plan_status_on_day(const struct judgmen
         return (struct instalment_plan_status){.state = INSTALMENT_PLAN_NONE};
     for (; n > 0 && payments->day <= t->deducted_until; n--) payments++;
     for (size_t i = 0; i < n; i++) s.paid += payments[i].amount;
+    for (size_t i = 0; i < t->restarts.n; i++) s.paid += t->restarts.all[i].credited;
     for (size_t i = 0; i < t->instalments_n; i++) {
         const struct dated_sum due = t->instalments[i];
         s.total += due.amount;
-        s.paid_on = day_payments_add_up_to_amount(payments, n, s.total);
+        s.paid_on = day_amount_is_met(t, payments, n, s.total);
         const int64_t lacking = s.total > s.paid ? s.total - s.paid : 0;
         const int64_t left = lacking < due.amount ? lacking : due.amount;
         if (s.paid_on > due.day && s.first_missed_day == 0) s.first_missed_day = due.day;

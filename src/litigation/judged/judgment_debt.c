@@ -260,6 +260,7 @@ static void restart_until_day(struct debt_calculation_state *w, const struct jud
         }
         step.amount = sum_of_balances(step.split);
         debt_steps_append(w->steps, step);
+        w->paid += r->credited;
         w->debt.overpaid = 0;
         if (sum_of_balances(w->debt.balances) > 0) w->debt.paid_on = OWED_NEVER;
         else if (w->debt.paid_on == OWED_NEVER) w->debt.paid_on = r->day;
@@ -334,6 +335,7 @@ static struct judgment_debt calculate_debt_under_judgment(const struct judgment_
 {
     struct judgment_debt_terms t = *terms;
     for (; n > 0 && payments->day <= t.deducted_until; n--) payments++;
+    while (t.restarts.n > 0 && t.restarts.all[t.restarts.n - 1].day > day) t.restarts.n--;
     if (t.pay_by == OWED_NEVER) t.instalments_n = 0;
     t.late = (struct late_payment_penalty){0};
     if (missed_any_payment_deadline(&t, payments, n, day)) t.late = terms->late;

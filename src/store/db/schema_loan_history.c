@@ -13,3 +13,12 @@ const char schema_kept_lives[] =
     ") STRICT;"
     "INSERT OR IGNORE INTO loan_look SELECT DISTINCT matter_id, 1, 1 FROM record"
     " WHERE kind IN ('loan.notice', 'loan.status', 'case.event');";
+
+/* Notes the last record that a release saw which matched payments by date (duplicate_payment.h). A
+ * database that had no records then has no row. */
+const char schema_upgrade_mark[] =
+    "CREATE TABLE upgrade_mark ("
+    " id INTEGER PRIMARY KEY CHECK (id = 1),"
+    " last_record INTEGER NOT NULL"
+    ") STRICT;"
+    "INSERT INTO upgrade_mark SELECT 1, id FROM record WHERE id = (SELECT max(id) FROM record);";

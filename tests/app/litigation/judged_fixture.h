@@ -88,7 +88,7 @@ static inline enum gz_err try_step(struct judged_desk *d, judged_step step, cons
     read_debt(d);
     struct judgment_entry_request x = {
         .by = {&d->sued.loan.b->f.bank, d->sued.loan.b->f.db, &d->officer, &permit, clock_now()},
-        .suit = {"S", d->history, &d->debt, day_of_text(d->today)},
+        .suit = {d->sued.suit.reference, d->history, &d->debt, day_of_text(d->today)},
         .loan_id = d->sued.suit.matter_id,
         .form = said,
         .why = &why};

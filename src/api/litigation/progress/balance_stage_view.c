@@ -53,6 +53,11 @@ static enum gz_err describe_balance(const struct post_judgment_context *o,
     TRY(confirmed_balance_name_authors(o->db, b, out));
     TRY(buf_add_all(out, "）：", b->total == 0 ? "已无欠款" : ""));
     TRY(debt_append_breakdown_text(&debt, out));
+    if (b->restart.credited > 0) {
+        TRY(buf_add_str(out, "。抵作分期款"));
+        TRY(money_add_grouped(money_of_fen(b->restart.credited), out));
+        TRY(buf_add_str(out, "元"));
+    }
     TRY(buf_add_str(out, "。此后的利息"));
     TRY(confirmed_balance_describe_interest(b, out));
     return buf_add_all(out, "，加倍利息", confirmed_balance_delay_labels[b->restart.has_delay],

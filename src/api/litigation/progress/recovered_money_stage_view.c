@@ -39,7 +39,8 @@ static void ask_whether_same_money(const struct post_judgment_context *o,
     json_t *item = payment_item_json(
         m,
         json_sprintf("该笔还款与上列%s是否为同一笔？%s", transfer->channel,
-                     transfer->is_from_old_data ? "暂按同一笔计算。" : "暂按两笔计算。"),
+                     transfer->is_from_old_data && m->is_from_old_data ? "暂按同一笔计算。"
+                                                                       : "暂按两笔计算。"),
         actions);
     json_object_set_new(item, "key", json_sprintf("%s/%s", transfer->record, m->record));
     json_object_set_new(item, "is_counted_above", json_true());

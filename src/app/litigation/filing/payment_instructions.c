@@ -237,7 +237,7 @@ static bool is_judgment_on_loan_note_paid(const struct loan_history *h, const ch
 static bool is_loan_note_covered_by_suit_or_plan(const struct loan_history         *h,
                                                  const struct payment_due          *due,
                                                  const struct loan_note_in_history *note,
-                                                 bool                               is_served)
+                                                 bool                               is_for_one_suit)
 {
     const struct bytes key = bytes_str(note->key);
     POOL_EACH(suit, h->suits)
@@ -248,7 +248,8 @@ static bool is_loan_note_covered_by_suit_or_plan(const struct loan_history      
     if (due->ground == GROUND_SOLD) return true;
     if (due->ground == GROUND_CONTRACT || agreed_plan_is_in_force(&h->plan)) return false;
     return loan_sums_total(note->overdue) > 0 &&
-           (!is_served || is_loan_note_claimed_by_suit(h, loan_newest_suit_reference(h), key));
+           (!is_for_one_suit ||
+            is_loan_note_claimed_by_suit(h, loan_newest_suit_reference(h), key));
 }
 
 /* Calculates what the person must pay on the loan notes that are not in the list `covered`. The
@@ -322,7 +323,7 @@ static enum gz_err calculate_payment_due(const struct loan_as_seen_by_debtor *l,
         out->mediated_settlement = schedule_of_agreement(h, &out->pool);
     POOL_EACH(note, h->notes) {
         const struct bytes key = bytes_str(note->key);
-        if (is_loan_note_covered_by_suit_or_plan(h, &out->due, note, c.is_served))
+        if (is_loan_note_covered_by_suit_or_plan(h, &out->due, note, c.is_served || c.is_decided))
             POOL_APPEND(&out->pool, covered, &key);
         if (agreed_plan_has_settled_note(&h->plan, note->key, h->day) ||
             is_judgment_on_loan_note_paid(h, note->key))

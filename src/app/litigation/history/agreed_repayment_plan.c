@@ -1,5 +1,6 @@
 #include "app/litigation/history/agreed_repayment_plan.h"
 
+#include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/enforcement_agreement.h"
 #include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/stopped_debt.h"
@@ -56,17 +57,20 @@ static struct dated_sums collect_plan_payments(const struct loan_under_repayment
         const int64_t            amount = fen_repaid_on_suit_notes(&loan, e);
         if (amount > 0) add_to_daily_sums(&paid, (struct dated_sum){e->day, amount}, x->pool);
     }
+    bool omits_remainder = false;
     POOL_EACH(suit, x->history->suits) {
         /* A plan about a note's judged part alone is paid by what the judgment receives. */
         const struct remainder_state *r = &suit->remainder;
         const bool                    is_judged_part = r->judged_notes.n > 0 &&
                                     identifier_list_contains(x->notes, r->judged_notes.all[0]) &&
                                     !identifier_list_contains(x->notes, r->notes.all[0]);
+        omits_remainder |= is_judged_part;
         POOL_EACH(m, suit->received_payments)
             if (is_judged_part)
                 add_to_daily_sums(
                     &paid, (struct dated_sum){days_since_1970_or_zero(m->on), m->amount}, x->pool);
-            else if (m->is_staff_entered_transfer) add_staff_entered_payment(m, &paid, x->pool);
+            else if (m->is_staff_entered_transfer && !omits_remainder)
+                add_staff_entered_payment(m, &paid, x->pool);
     }
     while (paid.n > 0 && paid.all[paid.n - 1].day > days_since_1970_or_zero(x->history->day))
         paid.n--;
@@ -98,7 +102,7 @@ static int64_t fen_paid_but_not_deducted_in_offer(struct dated_sums             
 static bool has_debt_waiver_since(const struct loan_under_repayment_plan *x, struct date day)
 {
     const struct suit_repayment_filter loan = {x->facts, x->calculation, x->notes,
-                                               days_since_1970_or_zero(day)};
+                                               .since_day = days_since_1970_or_zero(day)};
     for (size_t i = 0; i < x->calculation->entries_n; i++)
         if (fen_waived_on_suit_notes(&loan, &x->calculation->entries[i]) > 0) return true;
     return false;
@@ -106,7 +110,8 @@ static bool has_debt_waiver_since(const struct loan_under_repayment_plan *x, str
 
 static int64_t overdue_principal_on_day(const struct loan_under_repayment_plan *x, int32_t day)
 {
-    const struct suit_repayment_filter later = {x->facts, x->calculation, x->notes, day + 1};
+    const struct suit_repayment_filter later = {x->facts, x->calculation, x->notes,
+                                                .since_day = day + 1};
     int64_t                            principal = 0;
     POOL_EACH(note, x->history->notes)
         if (identifier_list_contains(x->notes, bytes_str(note->key)))
@@ -289,9 +294,12 @@ static void mark_notes_settled_by_fulfilled_plan(struct loan_history *h)
 {
     const struct date on = date_of_days(h->plan.standing.since);
     if (h->plan.standing.since > days_since_1970_or_zero(h->day)) return;
-    /* Deadlines run on while a sum is stopped: the plan may rest on money that counts twice. */
-    POOL_EACH(suit, h->suits)
-        if (debt_stop_has_cause(suit, STOP_SAME_MONEY) && !debt_stop_are_all_old(suit)) return;
+    /* Deadlines run on while a sum is stopped, or a later balance is unpaid. */
+    POOL_EACH(suit, h->suits) {
+        if (suit->paid_on.year == 0 && confirmed_balance_outlasts_plan(h, suit, h->day)) return;
+        POOL_EACH(stop, suit->judged.stops)
+            if (!stop->is_from_old_data && stop->cause != STOP_APPEAL_UNSTATED) return;
+    }
     h->plan.remainder_to_waive = calculate_debt_to_waive_after_plan(h);
     POOL_EACH(note, h->plan.notes)
         if (day_loan_note_was_settled(h, *note) == 0)

@@ -35,6 +35,7 @@ struct confirmed_balance confirmed_balance_of_entry(const struct suit_in_history
     struct debt_restart     *r = &b.restart;
     r->day = days_since_1970_or_zero(entry->on);
     r->base = balance_fen(entry, "base");
+    r->credited = balance_fen(entry, "credited");
     r->interest =
         index_in_string_list(confirmed_balance_interest_labels, balance_text(entry, "runs"));
     r->has_delay =
@@ -70,6 +71,14 @@ int32_t confirmed_balance_first_day(const struct loan_history    *h,
         days_since_1970_or_zero(suit_summarise_decision(h, suit->reference).orders_on);
     return decided > suit->judged.terms.deducted_until ? decided
                                                        : suit->judged.terms.deducted_until;
+}
+
+bool confirmed_balance_outlasts_plan(const struct loan_history    *h,
+                                     const struct suit_in_history *suit, struct date day)
+{
+    const struct confirmed_balance *b = suit->judged.balance;
+    return b != NULL && b->total > 0 && b->restart.day >= h->plan.standing.since &&
+           b->restart.day <= date_to_days(day);
 }
 
 int64_t confirmed_balance_money_until(const struct suit_in_history *suit, int32_t day)

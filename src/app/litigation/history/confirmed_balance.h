@@ -29,6 +29,10 @@ const struct judgment_entry *confirmed_balance_pending(const struct suit_in_hist
 /* Returns the earliest day that a balance can have. A later decision ends the earlier balances. */
 int32_t                      confirmed_balance_first_day(const struct loan_history    *h,
                                                          const struct suit_in_history *suit);
+
+/* Whether a debt was confirmed for a day from the fulfilment of the loan's plan up to `day`. */
+bool    confirmed_balance_outlasts_plan(const struct loan_history    *h,
+                                        const struct suit_in_history *suit, struct date day);
 /* Returns the total of the suit's recoveries up to and including `day`. */
 int64_t confirmed_balance_money_until(const struct suit_in_history *suit, int32_t day);
 /* Returns the stand-in for a suit that has a balance but no operative part, or else NULL. */

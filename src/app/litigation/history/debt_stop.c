@@ -119,7 +119,8 @@ static void stop_for_doubtful_money(struct loan_history *h, struct suit_in_histo
                 date_to_days(m->on) > date_to_days(transfer->on) ? m->on : transfer->on;
             debt_stop_add(h, suit,
                           (struct debt_stop){STOP_SAME_MONEY, later, pair.text,
-                                             SAME_MONEY_ADVICE "。", transfer->is_from_old_data});
+                                             SAME_MONEY_ADVICE "。",
+                                             transfer->is_from_old_data && m->is_from_old_data});
         }
 }
 

@@ -56,13 +56,20 @@ const char *enforcement_measure_label(const struct loan_event *measure)
     return labels[measure->choice];
 }
 
+/* Returns the record's place in the order of arrival, or the number of records. */
+static size_t place_of_record(const struct loan_facts *f, const char *record)
+{
+    size_t i = 0;
+    while (i < f->rows.records_n && !bytes_equal_c_string(f->rows.records[i].id, record)) i++;
+    return i;
+}
+
 static struct bytes recorded_with_measure(const struct loan_facts *f,
                                           const struct loan_event *measure, const char *field)
 {
-    for (size_t i = 0; i < f->rows.records_n; i++)
-        if (bytes_equal_c_string(f->rows.records[i].id, measure->record))
-            return voucher_recorded(&f->rows.records[i], bytes_str(field));
-    return (struct bytes){0};
+    const size_t i = place_of_record(f, measure->record);
+    if (i == f->rows.records_n) return (struct bytes){0};
+    return voucher_recorded(&f->rows.records[i], bytes_str(field));
 }
 
 bool enforcement_measure_is_old(const struct loan_facts *f, const struct loan_event *measure)
@@ -138,7 +145,7 @@ static const bool *find_fruitful_measures(struct loan_history          *h,
 /* --- stops and tasks -------------------------------------------------------------------------- */
 
 /* LAW 法释〔2014〕8号#3
- * A balance that was confirmed during the stay cannot know when delay interest runs again. */
+ * A balance from before the stay's end was entered cannot know when delay interest runs again. */
 static void stop_for_stay(const struct loan_facts *f, struct loan_history *h,
                           struct suit_in_history *suit, const struct loan_event *e)
 {
@@ -151,8 +158,10 @@ static void stop_for_stay(const struct loan_facts *f, struct loan_history *h,
                            reason.n == 0 ? "请在“期限”的已登记事项中更正该条，选择中止原因。"
                                          : "中止期间不计加倍利息，请核定余额。",
                            enforcement_measure_is_old(f, e)});
-    const int32_t confirmed = suit->judged.balance == NULL ? 0 : suit->judged.balance->restart.day;
-    if (end != NULL && confirmed >= date_to_days(e->on) && confirmed < date_to_days(end->on))
+    const struct confirmed_balance *b = suit->judged.balance;
+    if (end == NULL || b == NULL || b->restart.day < date_to_days(e->on)) return;
+    if (b->restart.day < date_to_days(end->on) ||
+        place_of_record(f, b->entry->record) < place_of_record(f, end->record))
         debt_stop_add(
             h, suit,
             (struct debt_stop){STOP_MEASURE_LIFTED, end->on, end->record,

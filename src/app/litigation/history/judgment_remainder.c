@@ -7,6 +7,7 @@
 #include "app/litigation/history/stopped_debt.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/loan/customer_loan_summary.h"
+#include "litigation/judged/debt_restart.h"
 #include "litigation/loan/loan_remainder.h"
 
 const struct suit_in_history *judgment_remainder_newest_suit(const struct loan_history *h)
@@ -52,20 +53,37 @@ static int64_t share_of_repayment(const struct suit_in_history *suit, const char
     return sum;
 }
 
-/* Whether the payment is named for the remainder, or was entered as a court's money for a later
- * suit. */
-static bool is_meant_for_remainder(const struct loan_history *h, const struct suit_in_history *suit,
-                                   const struct received_payment *m)
+/* Returns how much of the payment is named for the remainder, or was entered as a court's money for
+ * a later suit. */
+static int64_t amount_meant_for_remainder(const struct loan_history     *h,
+                                          const struct suit_in_history  *suit,
+                                          const struct received_payment *m)
 {
+    int64_t sum = 0;
     POOL_EACH(e, suit->entries)
         if (judgment_entry_is_in_force(e, ENTRY_IS_FOR_REMAINDER) &&
             strcmp(e->related_record, m->record) == 0)
-            return true;
+            return m->amount;
     for (const struct suit_in_history *later = suit + 1; later < h->suits.all + h->suits.n; later++)
         POOL_EACH(transfer, later->received_payments)
             POOL_EACH(share, transfer->matching_repayments)
-                if (strcmp(share->record, m->record) == 0) return true;
-    return false;
+                if (strcmp(share->record, m->record) == 0) sum += share->amount;
+    return sum;
+}
+
+/* Nobody knows how much of a repayment is left after a judgment whose sum is stopped. */
+static void follow_earlier_stops(struct loan_history *h, struct suit_in_history *suit,
+                                 struct date repaid_on)
+{
+    for (const struct suit_in_history *earlier = h->suits.all; earlier < suit; earlier++) {
+        const struct debt_stop *stop = debt_stop_first(earlier, h->day);
+        if (stop != NULL && judgment_remainder_exists(earlier))
+            debt_stop_add(
+                h, suit,
+                (struct debt_stop){STOP_REMAINDER_UNCLEAR, repaid_on, debt_stop_key_of(stop).text,
+                                   "前案欠款待核定，无法确定还款的归属：请先在前案中处理。",
+                                   stop->is_from_old_data});
+    }
 }
 
 void judgment_remainder_exclude_payments(struct loan_history *h, struct suit_in_history *suit)
@@ -73,6 +91,7 @@ void judgment_remainder_exclude_payments(struct loan_history *h, struct suit_in_
     const struct judgment_entry *entry = judgment_current_operative_part(h, suit->reference);
     const struct operative_part *part = entry == NULL ? NULL : entry->part;
     bool                         may_count_twice = false;
+    struct date                  repaid_on = {0};
     if ((part == NULL || part->not_due <= 0) && judgment_remainder_newest_suit(h) == NULL) return;
     POOL_EACH(m, suit->received_payments) {
         const int64_t whole = m->amount;
@@ -83,33 +102,62 @@ void judgment_remainder_exclude_payments(struct loan_history *h, struct suit_in_
         if (part == NULL) continue;
         may_count_twice |=
             m->amount < whole && (day <= part->counted_until || day <= part->deducted_until);
-        if (part->not_due > 0 && is_meant_for_remainder(h, suit, m)) m->amount = 0;
+        if (part->not_due > 0) m->amount -= amount_meant_for_remainder(h, suit, m);
+        if (!m->is_staff_entered_transfer && repaid_on.year == 0) repaid_on = m->on;
     }
     drop_empty_payments(&suit->received_payments);
+    if (repaid_on.year != 0) follow_earlier_stops(h, suit, repaid_on);
     if (may_count_twice)
         stop_suit(h, suit, STOP_REMAINDER_UNCLEAR,
                   "本案审理期间有还款抵充了前案判决：请核对本案文书是否再次扣除了该款。");
 }
 
 /* The judged debt fell due first, so repayments go to it until it is paid. A court's money stays
- * with the judgment even beyond that. */
-static enum gz_err release_surplus(const struct loan_history *h, struct suit_in_history *suit)
+ * with the judgment even beyond that. This covers the days after `from` up to `to`. */
+static enum gz_err release_surplus_between(const struct loan_history *h,
+                                           struct suit_in_history *suit, int32_t from, int32_t to)
 {
     struct loan_debt  debt;
-    const enum gz_err e = stopped_debt_ignoring_stops(h, suit->reference, h->day, &debt);
+    const enum gz_err e = stopped_debt_ignoring_stops(
+        h, suit->reference, to < date_to_days(h->day) ? date_of_days(to) : h->day, &debt);
     if (e != GZ_OK || debt.sums.paid_on == OWED_NEVER) return e == GZ_CORRUPT ? GZ_OK : e;
     const int32_t paid_on = debt.sums.paid_on;
     TRY(stopped_debt_ignoring_stops(h, suit->reference, date_of_days(paid_on), &debt));
     for (size_t i = suit->received_payments.n; i-- > 0;) {
         struct received_payment *m = &suit->received_payments.all[i];
-        if (m->is_staff_entered_transfer || days_since_1970_or_zero(m->on) < paid_on) continue;
-        if (days_since_1970_or_zero(m->on) > paid_on) m->amount = 0;
+        const int32_t            day = days_since_1970_or_zero(m->on);
+        if (m->is_staff_entered_transfer || day < paid_on || day <= from || day > to) continue;
+        if (day > paid_on) m->amount = 0;
         const int64_t surplus = m->amount < debt.sums.overpaid ? m->amount : debt.sums.overpaid;
         m->amount -= surplus;
         debt.sums.overpaid -= surplus;
     }
     drop_empty_payments(&suit->received_payments);
     return GZ_OK;
+}
+
+/* A confirmed balance takes back no money that the remainder had received by its day. */
+static enum gz_err release_surplus(const struct loan_history *h, struct suit_in_history *suit)
+{
+    struct debt_restarts *r = &suit->judged.terms.restarts;
+    const size_t          n = r->n;
+    int32_t               from = 0;
+    for (r->n = 0; r->n < n; from = r->all[r->n++].day)
+        TRY(release_surplus_between(h, suit, from, r->all[r->n].day));
+    return release_surplus_between(h, suit, from, OWED_NEVER);
+}
+
+static void stop_for_later_doubts(struct loan_history *h, struct suit_in_history *suit)
+{
+    for (const struct suit_in_history *later = suit + 1; later < h->suits.all + h->suits.n; later++)
+        POOL_EACH(transfer, later->received_payments)
+            POOL_EACH(m, transfer->doubtful_repayments)
+                if (share_of_repayment(suit, m->record) > 0)
+                    debt_stop_add(
+                        h, suit,
+                        (struct debt_stop){STOP_SAME_MONEY, m->on, m->record,
+                                           .detail =
+                                               "还款可能是后案的执行款，请在后案的“回款”中选择。"});
 }
 
 static bool add_judged_payment(struct loan_remainder *r, const struct received_payment *m)
@@ -236,6 +284,7 @@ enum gz_err judgment_remainder_split(const struct loan_calc_result *a, struct lo
         ask_for_remainder(h, suit, unpaid);
     if (part->not_due <= 0) return GZ_OK;
     TRY(release_surplus(h, suit));
+    stop_for_later_doubts(h, suit);
     struct loan_remainder *terms = pool_alloc(&h->pool, sizeof *terms);
     if (terms == NULL) return GZ_MEMORY;
     const char *obstacle = derive_terms(h, suit, n, terms);

@@ -503,6 +503,7 @@ static void clear_debt_if_plan_fulfilled(const struct loan_history *h, const cha
     if (plan->since > days_since_1970_or_zero(day) || decided_on > plan->since ||
         d->sums.paid_on <= plan->since)
         return;
+    if (confirmed_balance_outlasts_plan(h, loan_history_suit_by_reference(h, suit), day)) return;
     bool is_covered = false;
     POOL_EACH(note, h->notes) {
         if (!is_note_claimed_by_suit(h, suit, note->key)) continue;

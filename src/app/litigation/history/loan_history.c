@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "app/evidence/enter_record_by_hand.h"
 #include "app/litigation/history/enforcement_agreement.h"
 #include "app/litigation/history/enforcement_measure.h"
 #include "app/litigation/history/judgment_remainder.h"
@@ -23,6 +24,7 @@
 #include "litigation/loan/loan_events_from_records.h"
 #include "litigation/loan/loan_remainder.h"
 #include "store/evidence/matter.h"
+#include "store/litigation/newest_loan_record.h"
 
 enum {
     KEY_RUNES_MAX = 64,
@@ -321,6 +323,8 @@ static enum gz_err build_loan_history(const struct litigation_context *l,
     TRY(set_costs_of_suits_filed_on_paper(l, h));
     mark_closed_suits_with_unknown_outcome(h);
     loan_history_mark_demands_not_proved_served(h);
+    if (loan_newest_record_of_kind(f, JUDGMENT_KIND, 0) != NULL)
+        TRY(newest_loan_record_before_upgrade(l->db, f->matter_id, &h->last_old_seq));
     TRY(judgments_add_to_history(l->settings, f, a, h));
     TRY(recalculate_remainder(f, *q, h));
     TRY(agreed_plan_add_to_history(l, f, a, h));

@@ -86,7 +86,8 @@ struct loan_history {
         struct ambiguous_party_record *all; /* records whose party name is ambiguous; not cached */
         size_t                         n;
     } ambiguous_party_records;
-    struct memory_pool pool; /* owns all of the history's memory except the event lists */
+    struct memory_pool pool;         /* owns all of the history's memory except the event lists */
+    uint64_t           last_old_seq; /* of the records from before the upgrade; not cached */
 };
 struct loan_history *loan_history_new(void);
 void                 loan_history_free(struct loan_history **h);

@@ -80,6 +80,7 @@ struct received_payment received_payment_from_repayment(const struct suit_repaym
         .transaction_no = pool_copy_string(pool, loan_entry_text(e, LOAN_TRANSACTION_NO)),
         .record = pool_copy_string(pool, r->id),
         .principal = loan_entry_numeric_value(e, LOAN_PRINCIPAL),
+        .is_from_old_data = r->seq <= scope->last_old_seq,
         .not_duplicate_record = ""};
     POOL_EACH(entry, suit->entries)
         if (judgment_entry_is_in_force(entry, ENTRY_IS_NOT_DUPLICATE) &&

@@ -27,7 +27,7 @@ struct received_payment {
     /* Those about which the officer is asked, with their whole amounts (duplicate_payment.h). */
     struct received_payment_list doubtful_repayments;
     struct date booked_on; /* the day of a matching repayment, if that is before `on` */
-    bool        is_from_old_data, is_in_kind;
+    bool        is_in_kind;
     const char *measure_record; /* the 以物抵债 for which this value was entered */
     /* The two fields below are set only for a repayment from the bank's books. */
     /* The fen of the repayment that the bank's books applied to principal. */
@@ -35,6 +35,8 @@ struct received_payment {
     /* The evidence number of the record in which staff declared that this repayment is not the same
      * money as any transfer; "" if there is no such record. */
     const char *not_duplicate_record;
+
+    bool is_from_old_data; /* duplicate_payment.h */
 };
 /* Returns the list as a new JSON array, for the web UI and the cache. */
 json_t *received_payment_list_encode(struct received_payment_list list);
@@ -46,6 +48,7 @@ struct suit_repayment_filter {
     struct identifier_list         notes;
     /* Repayments count for the suit from this day on, in days since 1970. */
     int32_t                        since_day;
+    uint64_t                       last_old_seq; /* as in the history */
 };
 /* Sets suit->received_payments to the money received for a decided suit, and suit->waived_fen to
  * the amount waived. The suit must already have the entries that staff made about its judgment. */

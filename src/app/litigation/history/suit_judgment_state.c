@@ -354,8 +354,8 @@ struct suit_repayment_filter suit_repayment_filter_build(const struct loan_facts
     const struct loan_event *filed = suit_last_event_of_kinds(history, suit, ON(FILED));
     struct identifier_list   notes = loan_history_suit_by_reference(history, suit)->remainder.notes;
     if (notes.n == 0 && filed != NULL) notes = filed->notes;
-    return (struct suit_repayment_filter){f, a, notes,
-                                          first_day_payments_count_for_suit(history, suit)};
+    return (struct suit_repayment_filter){
+        f, a, notes, first_day_payments_count_for_suit(history, suit), history->last_old_seq};
 }
 
 /* Sets the day of death or deregistration (gone_on) of each party that a status record reports as

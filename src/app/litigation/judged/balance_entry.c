@@ -39,6 +39,9 @@ void balance_entry_define_form(struct form *form, const struct decided_suit_cont
             ASK(form, NULL, c->key, c->label, TYPED_MONEY, .is_optional = i > 0,
                 .may_be_zero = true);
     }
+    if (s->debt->suit->judged.terms.instalments_n > 0)
+        ASK(form, NULL, "credited", "抵作分期款的金额", TYPED_MONEY, .may_be_zero = true,
+            .hint = "如抵销的金额，视为基准日付款。不含回款和此前各日已核定的；各期照付的填 0。");
     ASK(form, NULL, "runs", "此后的利息", TYPED_CHOICE,
         .choices = has_orders
                        ? FORM_CHOICES({.word = runs[0]}, {.word = runs[1]}, {.word = runs[2]})
@@ -93,6 +96,19 @@ enum gz_err balance_entry_agree_no_change(struct judgment_entry_request *x)
 
 /* --- entering and approving a balance --------------------------------------------------------- */
 
+/* Returns what a balance of this day can still credit. It replaces another of the same day. */
+static int64_t unmet_instalments(const struct judged_debt_inputs *judged, int32_t day)
+{
+    int64_t left = 0;
+    for (size_t i = 0; i < judged->terms.instalments_n; i++)
+        left += judged->terms.instalments[i].amount;
+    POOL_EACH(paid, judged->recoveries)
+        if (paid->day > judged->terms.deducted_until && paid->day <= day) left -= paid->amount;
+    POOL_EACH(r, judged->terms.restarts)
+        if (r->day < day) left -= r->credited;
+    return left;
+}
+
 static enum gz_err check_balance(const struct judgment_entry_request *x,
                                  const struct confirmed_balance      *b)
 {
@@ -116,6 +132,8 @@ static enum gz_err check_balance(const struct judgment_entry_request *x,
     if (r->base > (r->interest == RESTART_WITHOUT_INTEREST ? 0 : r->balances[OWED_PRINCIPAL]))
         return refuse(x->why, GZ_MALFORMED,
                       "“计息本金”大于本金，或已选择不再计息：请修改或清空该项");
+    if (r->credited > 0 && r->credited > unmet_instalments(&x->suit.debt->suit->judged, r->day))
+        return refuse(x->why, GZ_MALFORMED, "“抵作分期款的金额”大于未付的各期合计：请修改");
     return x->scan.n > 0 ? GZ_OK : refuse(x->why, GZ_MALFORMED, "请上传“依据的文书”");
 }
 

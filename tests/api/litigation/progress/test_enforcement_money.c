@@ -9,6 +9,8 @@
 #include "app/litigation/judged_fixture.h"
 #include "app/litigation/lists/suit_report_figures.h"
 #include "app/litigation/plan_fixture.h"
+#include "store/db/schema.h"
+#include "store/db/sql_query_helpers.h"
 
 #define DESK                   DEFER(judged_desk_fini) struct judged_desk d = open_enforced(state)
 #define MONEY(on, amount, way) "{'on':'2025-" on "','amount':'" amount "','way':'" way "'}"
@@ -117,11 +119,20 @@ static enum gz_err pay_as_released(struct judgment_entry_request *x)
         (struct judgment_record_and_audit_labels){"transfer", "登记执行款", "transfer_entered", x});
 }
 
+static void upgrade(struct judged_desk *d)
+{
+    struct db *db = litigation_of(d).db;
+    assert_ok(db_begin(db));
+    assert_ok(DB_RUN(db, strstr(schema_upgrade_mark, "INSERT")));
+    assert_ok(db_commit(db));
+}
+
 static void a_stored_match_stays_until_somebody_answers(void **state)
 {
     DESK;
     REPAY("06-30", "15000.00");
     take_step(&d, pay_as_released, MONEY("07-04", "10000", "法院执行款"));
+    upgrade(&d);
     assert_true(stop_of(&d) == STOP_SAME_MONEY && d.debt.recovered == 1500000);
     assert_true(tasks(&d, CHECK_OLD_STOP) == 1 && tasks(&d, CHECK_SUM_STOPPED) == 0);
     take_step(&d, pay_as_released, MONEY("07-10", "100000", "法院执行款"));
@@ -157,6 +168,15 @@ static enum gz_err enter_balance(struct judgment_entry_request *x)
     return balance_entry_enter(x);
 }
 
+static void confirm_nine_yuan(struct judged_desk *d)
+{
+    take_step(d, enter_balance,
+              "{'on':'2025-07-01','principal':'9','runs':'不再计息','delay':'不计','reason':'再审',"
+              "'interest':'0','penalty':'0','costs':'0','fee':'0'}");
+    d->officer = (struct account){.name = "feng", .branch = "一支行", .role = ROLE_REVIEWER};
+    take_step(d, balance_entry_approve, "{'record':true}");
+}
+
 static void a_stay_stops_the_sum_unless_its_reason_lets_interest_run(void **state)
 {
     DESK;
@@ -167,11 +187,7 @@ static void a_stay_stops_the_sum_unless_its_reason_lets_interest_run(void **stat
     STEP("measure", "06-20", "中止执行", ",'stay_reason':'再审'");
     assert_int_equal(stop_of(&d), STOP_STAY);
     assert_int_equal(d.debt.owed.delay_interest, 12618); /* seven days on 103,000.00 */
-    take_step(
-        &d, enter_balance,
-        "{'on':'2025-07-01','principal':'9','runs':'不再计息','delay':'不计','reason':'再审'}");
-    d.officer = (struct account){.name = "feng", .branch = "一支行", .role = ROLE_REVIEWER};
-    take_step(&d, balance_entry_approve, "{'record':true}");
+    confirm_nine_yuan(&d);
     assert_true(owed(&d) > 0 && d.debt.owed.delay_interest == 0);
     STEP("measure_lifted", "07-08", "中止执行", "");
     assert_int_equal(stop_of(&d), STOP_MEASURE_LIFTED);
@@ -263,9 +279,47 @@ static void a_plan_agreed_in_enforcement_is_an_agreement_too(void **state)
     assert_true(stop_of(&d) == STOP_AGREEMENT_LATE && d.debt.suit->judged.stops.n == 1);
 }
 
+static void a_repayment_after_the_upgrade_is_not_matched_by_date(void **state)
+{
+    DESK;
+    take_step(&d, pay_as_released, MONEY("07-04", "10000", "法院执行款"));
+    REPAY("07-05", "3000.00");
+    upgrade(&d);
+    REPAY("07-08", "5000.00");
+    assert_int_equal(stop_of(&d), STOP_SAME_MONEY);
+    assert_int_equal(d.debt.recovered, 1500000);
+    assert_int_equal(tasks(&d, CHECK_SUM_STOPPED), 1);
+}
+
+static void the_end_of_a_stay_may_be_entered_late(void **state)
+{
+    DESK;
+    STEP("measure", "06-20", "中止执行", ",'stay_reason':'再审'");
+    confirm_nine_yuan(&d);
+    STEP("measure_lifted", "06-27", "中止执行", "");
+    assert_int_equal(stop_of(&d), STOP_MEASURE_LIFTED);
+}
+
+static void a_kept_plan_clears_no_later_balance(void **state)
+{
+    DESK;
+    STEP("measure", "06-20", "执行和解", "");
+    take_step(&d, enter_terms, TERMS(TWO_PARTS, AGREEMENT_ENDS_DEBT));
+    PAY("06-23", "90000");
+    take_step(&d, balance_entry_mark_stop, "{'on':'2025-06-25','reason':'和解被撤销'}");
+    const size_t waivers = tasks(&d, CHECK_AGREEMENT);
+    confirm_nine_yuan(&d);
+    assert_int_equal(owed(&d), 900);
+    assert_int_equal(waivers + tasks(&d, CHECK_AGREEMENT), 0);
+    POOL_EACH(e, d.history->events) assert_int_not_equal(e->kind, EVENT_SETTLED);
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
+        INSTALLED_TEST(a_repayment_after_the_upgrade_is_not_matched_by_date),
+        INSTALLED_TEST(the_end_of_a_stay_may_be_entered_late),
+        INSTALLED_TEST(a_kept_plan_clears_no_later_balance),
         INSTALLED_TEST(both_payments_count_until_the_officer_answers),
         INSTALLED_TEST(a_stored_match_stays_until_somebody_answers),
         INSTALLED_TEST(a_car_lowers_the_debt_and_is_no_cash),

@@ -1,8 +1,10 @@
 /* A court awards the first of five instalments of 20,000.00, and rejects the acceleration. Each
  * instalment bears 2.00 of interest a day, and 3.00 once it is overdue. */
 #include "app/litigation/draft/remainder_suit.h"
+#include "app/litigation/filing/payment_instructions.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/loan_history_json.h"
+#include "app/litigation/judged/balance_entry.h"
 #include "app/litigation/judged_fixture.h"
 #include "app/litigation/notice/compose_debtor_letter.h"
 #include "app/litigation/plan_fixture.h"
@@ -252,9 +254,127 @@ static void the_terms_survive_as_text_and_a_cut_text_is_refused(void **state)
         assert_int_equal(loan_remainder_decode(bytes_slice(stated, 0, n), &r), GZ_MALFORMED);
 }
 
+static enum gz_err enter_balance(struct judgment_entry_request *x)
+{
+    x->scan = BYTES_LIT("%PDF-1.7 a");
+    return balance_entry_enter(x);
+}
+
+static void a_balance_takes_no_payment_back_from_the_remainder(void **state)
+{
+    DESK("2025-07-20", PARTIAL);
+    record_repayment(d.sued.loan, "2025-07-11", "44577.69", "0.00", "");
+    take_step(&d, enter_balance,
+              "{'on':'2025-07-15','principal':'0','costs':'600','runs':'不再计息','delay':'不计',"
+              "'penalty':'0','interest':'0','fee':'0','reason':'公告费'}");
+    d.officer = (struct account){.name = "feng", .branch = "一支行", .role = ROLE_REVIEWER};
+    take_step(&d, balance_entry_approve, "{'record':true}");
+    assert_int_equal(owed(&d, NULL), 60000);
+    assert_int_equal(d.debt.suit->remainder.principal, 6000000);
+    record_repayment(d.sued.loan, "2025-07-18", "1600.00", "0.00", "");
+    assert_int_equal(owed(&d, "S"), 0);
+    assert_int_equal(d.debt.suit->remainder.principal, 5900000);
+}
+
+#define SECOND_JUDGMENT ENTRY("decision", "08-20", ",'result':'judgment','days':10")
+
+/* Returns the desk of the suit "T", which is awarded the remainder. */
+static struct judged_desk judge_again(const struct judged_desk *first)
+{
+    struct judged_desk d = {
+        {first->sued.loan, {.reference = "T", .state = SUIT_APPROVED, .version = 1}},
+        first->officer,
+        first->today,
+        .settings = json_object()};
+    const struct litigation_context l = litigation_of(&d);
+    DEFER(json_unref) json_t       *text = json_of_quoted(SUIT);
+    json_object_set_new(text, "claim", json_of_quoted("{'cutoff':'2025-07-15'}"));
+    d.sued.suit.matter_id = first->sued.suit.matter_id;
+    d.sued.suit.drafted_by = first->sued.suit.drafted_by;
+    assert_ok(suit_content_encrypt(l.bank, l.db, &(struct suit_stored_content){.suit = text},
+                                   &d.sued.suit));
+    assert_ok(db_begin(l.db));
+    assert_ok(suit_add(l.db, &d.sued.suit));
+    assert_ok(db_commit(l.db));
+    add_filing(&d.sued, "T", "{'subject':['JJ-1']," BOTH "}",
+               STATUS("accepted", "07-15", SECOND_JUDGMENT "," ENTRY("effective", "09-08", "")));
+    take_step(&d, enter_judgment, AWARD("0", ",'principal':'80000'"));
+    return d;
+}
+#define TWO_SUITS                                                                                  \
+    DESK("2025-09-10", PARTIAL);                                                                   \
+    DEFER(judged_desk_fini) struct judged_desk second = judge_again(&d)
+
+static void two_unpaid_judgments_share_a_repayment(void **state)
+{
+    TWO_SUITS;
+    const int64_t first = 2276000 + 89 * 350;
+    assert_int_equal(owed(&d, NULL), first + 8000000);
+    take_step(&d, balance_entry_mark_stop, "{'on':'2025-09-01','reason':'抵销'}");
+    assert_int_equal(owed(&d, "T"), 8000000);
+    record_repayment(d.sued.loan, "2025-09-10", "30000.00", "0.00", "");
+    assert_int_equal(owed(&d, "T"), -1);
+    take_step(&d, revoke_judgment_entry, "{'record':true,'reason':'登记有误'}");
+    assert_int_equal(owed(&d, "S"), 0);
+    assert_int_equal(owed(&d, NULL), first + 5000000);
+    assert_int_equal(payment_breakdown_total(d.history->suits.all[1].receipts.all->parts),
+                     3000000 - first);
+}
+
+static void doubtful_money_of_the_second_suit_does_not_settle_the_first(void **state)
+{
+    TWO_SUITS;
+    char          pair[256] = "";
+    const int64_t before = owed(&d, "S");
+    take_step(&second, enter_received_enforcement_money,
+              "{'on':'2025-09-10','amount':'30000','way':'" MONEY_FROM_COURT "'}");
+    record_repayment(d.sued.loan, "2025-09-10", "30500.00", "0.00", "");
+    assert_int_equal(owed(&d, "S"), -1);
+    (void)snprintf(pair, sizeof pair, "{'record':'%s','transfer':'%s'}",
+                   d.debt.received.all->record, second.record);
+    take_step(&second, mark_repayment_duplicate, pair);
+    assert_int_equal(owed(&d, "S"), before - 50000);
+    assert_int_equal(owed(&d, "T"), 5000000);
+}
+
+static void money_for_the_second_suit_keeps_no_plan_about_the_first(void **state)
+{
+    TWO_SUITS;
+    const struct litigation_context l = litigation_of(&d);
+    const int64_t                   before = owed(&d, "S");
+    store_old_plan(&l, d.sued.suit.matter_id, SETTLEMENT_AGREED, "2025-06-10", "2025-09-22",
+                   2000000);
+    take_step(&second, enter_received_enforcement_money,
+              "{'on':'2025-09-10','amount':'30000','way':'" MONEY_FROM_COURT "'}");
+    assert_int_equal(owed(&d, "S"), before);
+}
+
+/* He was served with a second suit, say, or the first was filed on paper. */
+static void the_phone_names_the_remainder_without_the_first_suit_served(void **state)
+{
+    DESK("2025-07-11", PARTIAL);
+    DEFER(loan_facts_fini) struct loan_facts                     f = {0};
+    DEFER(payment_instructions_fini) struct payment_instructions pay = {0};
+    const struct litigation_context                              l = litigation_of(&d);
+    read_debt(&d);
+    assert_ok(loan_history_read_records(&l, d.sued.suit.matter_id, &f));
+    const struct person_role_in_loan             lin = {PERSON_BORROWER, BYTES_LIT(LIN),
+                                                        loan_first_contract(&f)};
+    static const struct suit_served_on_defendant none;
+    const struct loan_as_seen_by_debtor          view = {d.settings, &f, &lin, d.history, &none};
+    assert_ok(payment_instructions_calculate(&view, &pay));
+    assert_int_equal(pay.due.amount, 2285800);
+    assert_true(pay.due.has_other_notes_due);
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
+        INSTALLED_TEST(money_for_the_second_suit_keeps_no_plan_about_the_first),
+        INSTALLED_TEST(a_balance_takes_no_payment_back_from_the_remainder),
+        INSTALLED_TEST(two_unpaid_judgments_share_a_repayment),
+        INSTALLED_TEST(doubtful_money_of_the_second_suit_does_not_settle_the_first),
+        INSTALLED_TEST(the_phone_names_the_remainder_without_the_first_suit_served),
         INSTALLED_TEST(paying_the_judgment_settles_the_suit_and_not_the_loan),
         INSTALLED_TEST(a_payment_covers_the_judgment_first_and_then_the_arrears),
         INSTALLED_TEST(the_payer_may_name_the_remainder),

@@ -227,9 +227,38 @@ static void old_data_stops_only_an_unpaid_debt(void **state)
     assert_false(is_stopped_by_old_data(&d));
 }
 
+#define MEDIATED ACCEPTED "," ENTRY("decision", "05-06", ",'result':'mediation'")
+#define REST     "'principal':'57980','runs':'按判项'"
+
+static void a_balance_says_how_much_of_the_instalments_it_has_met(void **state)
+{
+    DEFER(judged_desk_fini)
+    struct judged_desk d =
+        open_desk(state, "2025-07-10", DOCKET(MEDIATED "," ENTRY("effective", "05-06", "")));
+    take_step(&d, enter_court_settlement, PLAN("2025-06-30 50000\\n2025-12-31 57980"));
+    confirm_balance(&d, BALANCE("06-23", REST ",'credited':'50000'"));
+    assert_int_equal(owed_today(&d), 5798000);
+    assert_int_equal(d.debt.calculated.sums.overdue, 0);
+    assert_string_equal(iso_date_text_of(d.debt.suit->enforce_from).text, "2026-01-01");
+    assert_int_equal(try_as(&d, &d.officer, balance_entry_enter, BALANCE("06-23", REST)),
+                     GZ_MALFORMED);
+    assert_int_equal(
+        try_as(&d, &d.officer, balance_entry_enter, BALANCE("06-24", REST ",'credited':'57981'")),
+        GZ_MALFORMED);
+    confirm_balance(&d, BALANCE("06-23", REST ",'credited':'0'"));
+    assert_int_equal(owed_today(&d), 5798000 + 10 * 875);
+    confirm_balance(&d, BALANCE("06-23", REST ",'credited':'30000'"));
+    assert_int_equal(owed_today(&d), 5798000 + 10 * 350);
+    PAY(&d, "06-30", "20000");
+    assert_int_equal(owed_today(&d), 3798000);
+    assert_int_equal(judgment_instalment_status(d.history, &d.debt.suit->judged, NULL).state,
+                     INSTALMENT_PLAN_RUNNING);
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
+        INSTALLED_TEST(a_balance_says_how_much_of_the_instalments_it_has_met),
         INSTALLED_TEST(a_stop_keeps_the_last_sum_and_is_never_paid),
         INSTALLED_TEST(a_letter_needs_a_reason_and_says_that_its_sum_is_provisional),
         INSTALLED_TEST(a_balance_counts_once_another_person_has_approved_it),
