@@ -42,4 +42,7 @@ fields:
   - {name: result, label: 二审结果, type: text, max: 16, class: C2, mask: none, store: business, required: false}
   - {name: effect_asked, label: 登记时有无核对对欠款的影响, type: enum, choices: [有], class: C1, mask: none, required: false}
   - {name: stay_reason, label: 中止原因, type: text, max: 32, class: C2, mask: none, store: business, required: false}
+  - {name: fee_kind, label: 费用种类, type: text, max: 16, class: C1, mask: none, required: false}
+  - {name: fee_sum, label: 缴费或退费的金额, type: money, class: C2, mask: none, store: business, required: false}
+  - {name: fee_rest, label: 是否退清, type: text, max: 16, class: C1, mask: none, required: false}
   - {name: file/1, label: 凭据, type: file, class: C2, mask: hidden, required: false}

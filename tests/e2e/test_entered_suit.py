@@ -152,6 +152,8 @@ def check_application(w, case):
     text = "".join(pdf_text(pdf).split())
     w.check("the application is printed for the counter", motion["is_for_counter"] and all(
         words in text for words in (NUMBER, "107,750.00元", "石望舒对上述债务承担连带", "槐安路")), text)
+    w.check("with newly written letters", "送达地址确认书" in str(motion["papers"])
+            and "与起诉时不同" not in str(motion), motion)
     w.check("and claims nothing about the years before",
             "没有履行" not in text and "确定应付" not in text, text)
 

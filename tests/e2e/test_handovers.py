@@ -67,7 +67,13 @@ def check_handing(house, approved):
     expect("a reason is needed", hand(yu, [far], "sun", " "), 400, "移交原因")
     expect("one unknown suit stops all", hand(feng, [far, "NO-SUIT"], "sun"), 404)
     check("nothing has moved", {row["officer"] for row in suits(feng).values()} == {"于雅静"})
-    expect("all move at once", hand(yu, list(rows), "sun"), 200, "9 件案件已移交给孙丽")
+    form = next(form["act"] for place in feng.call("GET", "settings")[1]["places"]
+                for form in place["forms"] if form["key"] == "service")
+    feng.call("POST", "settings", {
+        **{one["key"]: one.get("known", "") for one in form["fields"]}, **form["with"],
+        "act": "service", "plaintiff/service/receiver": "于雅静", "reason": "分工"})
+    expect("all move at once, but she is still the addressee", hand(yu, list(rows), "sun"), 200,
+           "9 件案件已移交给孙丽。于雅静仍是代理人或法院文书的收件人")
     check("the list keeps the drafter beside the officer",
           {(row["drafted_by"], row["officer"]) for row in suits(feng).values()}
           == {("于雅静", "孙丽")})

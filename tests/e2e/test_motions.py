@@ -212,6 +212,26 @@ def check_counter(w):
     check("and is in the suit's archive", "登记的材料" in folders_in_archive(w, suit, receipt))
 
 
+def check_new_head(w):
+    """The head changes, and so does the addressee, whose account is then disabled."""
+    suit, config = w.suits[1], ("--config", w.desk.config, "--name", "gone", "--by", "test")
+    run_with_stdin(PASSWORD, "account", "add", *config, "--person", "何平", "--role", "officer",
+                   "--branch", "云汀分行")
+    run_with_stdin("", "account", "disable", *config)
+    for key, field, name in ("head", "name", "梁振宇"), ("service", "receiver", "何平"):
+        form = next(form["act"] for place in w.feng.must_send("settings")["places"]
+                    for form in place["forms"] if form["key"] == key)
+        w.feng.must_send("settings", {
+            **{one["key"]: one.get("known", "") for one in form["fields"]}, **form["with"],
+            "act": key, f"plaintiff/{key}/{field}": name, "reach": "用于本行所有支行",
+            "reason": "人事变动"})
+    motion = motions.file(w.yu, w.feng, suit, "withdrawal", reason="settled")
+    w.check("the court gets the new head with his certificate", all(
+        "梁振宇" in text_of(w.yu.must_send(f"{motion_api_path(motion)}/papers/{n}"))
+        for n in (1, 2)))
+    w.check("the reviewer learns who has left", "何平的账号已停用" in str(motion), motion)
+
+
 def check_untaken(w):
     """The court is away, and has ended the suit by the time that a motion gets there."""
     suit, check = w.suits[0], w.check
@@ -255,6 +275,7 @@ def main():
         check_amendment(w)
         check_counter(w)
         check_untaken(w)
+        check_new_head(w)
         check_traces(w)
     check.finish()
 

@@ -33,7 +33,7 @@ class Office:
     def __init__(self, chain):
         self.desk = desk = BankWithWebUi(chain)
         drafts = desk.ask("yu", "draft", "--all")[1]["drafts"]
-        self.references = sorted(draft["reference"] for draft in drafts)[:5]
+        self.references = sorted(draft["reference"] for draft in drafts)[:7]
         for n in range(4):
             self.accept(n)
         self.officer, self.treasurer, self.chief = map(self.hire, ["officer", "treasurer", "chief"])
@@ -220,6 +220,12 @@ def check_refunds(office):
             office.officer.ask(route, {"act": "take_back", "record": entry["record"],
                                        "reason": "并未付款"})
         else:
+            [item] = batch([due])["items"]
+            part = item | {"sum": "7000", "rest": "open"}
+            said = office.treasurer.ask("fees/refunds", batch(
+                [], items=[part, part, item | {"rest": "open"}, item | {"sum": "-1"}]))
+            check("a part is entered once, and only with a sum", said["entered"] == 1, said)
+            await_refund(office, "the rest stays due", "210.50", "deemed_withdrawal")
             office.treasurer.ask("fees/refunds", batch([due]))
         await_refund(office, "unless it was not made, or has come back", None)
     first = office.references[0]
@@ -231,6 +237,53 @@ def check_refunds(office):
              if act["key"] == "fee_paid"]
     check("an officer can enter a second payment",
           "extra" in [field["key"] for field in act["fields"]], act)
+
+
+def expect_change(office, what, action, **changes):
+    def read():
+        total = office.chief.ask("reports/recoveries?from=2000-01-01")["total"]
+        return {name: Decimal(total.get(name, 0)) for name in changes}
+
+    right = {name: value + Decimal(changes[name]) for name, value in read().items()}
+    action()
+    check(what, until(read, lambda found: found == right))
+
+
+def check_fee_sums(office):
+    reference = office.references[1]
+    route, before = f"suits/{reference}/days", office.sheet()
+    paid = {"act": "enter", "event": "fee_paid", "on": day(0), "suit": reference, "reason": "收据",
+            "fee_kind": "保全费", "sum": "520"}
+    expect_change(office, "a freeze's fee counts apart", lambda: office.officer.ask(route, paid),
+                  other_fees=520, net_fees=520, fees=0)
+    check("and does not pay the suit's fee", office.sheet() == before)
+    for wrong, words in [({}, "已登记"), ({"sum": ""}, "未填写"), ({"fee_kind": ""}, "未选择"),
+                         ({"fee_kind": "一审受理费"}, "以法院通知")]:
+        said = office.officer.send(route, paid | wrong)
+        check(f"a fee is refused: {words}", said[0] >= 400 and words in str(said[1]), said)
+    route = f"suits/{office.references[3]}/days"
+    paid |= {"suit": before["refunds"][0]["suit"]["reference"], "on": day(-61)}
+    expect_change(office, "a suit on paper gets its fee's amount", lambda: office.officer.ask(
+        route, paid | {"fee_kind": "一审受理费"}), fees=520, other_fees=0)
+    expect_change(office, "a refund lowers the net fees", lambda: office.officer.ask(
+        route, paid | {"event": "refunded", "on": day(0), "sum": "100", "rest": "open"}),
+        refunded=100, net_fees=-100)
+
+
+def check_unsued_cash(office):
+    """Two loans whose drafts were never filed: one is overdue, and one is written off."""
+    def repay(suit, note, principal):
+        suit.push_record("loan.repayment", {"note_no": note["no"], "principal": principal,
+                                            "interest": "0.00", "penalty": "0.00"})
+
+    late, lost = (DraftedSuit(office.desk, one) for one in office.references[5:7])
+    expect_change(office, "cash without a suit counts, but not in the released figures",
+                  lambda: repay(late, late.text["notes"][0], "9000.00"),
+                  all_cash=9000, unsued_cash=9000, cash=0, rate_cash=0)
+    lost.push_record("loan.status", {"status": "核销"})
+    expect_change(office, "cash after a write-off stands apart",
+                  lambda: repay(lost, lost.text["notes"][0], "700.00"),
+                  all_cash=700, written_off_cash=700, unsued_cash=0)
 
 
 def check_enforcement(office):
@@ -262,7 +315,7 @@ def main():
     with Consortium() as chain:
         office = Office(chain)
         for step in (check_refusals, check_payments, check_waiting_cases, check_raised_fee,
-                     check_suit_on_paper, check_totals):
+                     check_suit_on_paper, check_totals, check_fee_sums, check_unsued_cash):
             step(office)
         if not os.environ.get("API_ONLY"):
             node = subprocess.check_output([ROOT / "tools/node.sh"], text=True).strip()

@@ -24,6 +24,7 @@ struct accounts_request {
     struct known_branches         units;
     struct staff_suit_assignments suit_assignments;
     struct buf                    reason, message;
+    struct settings_shelf        *settings;
 };
 
 static struct accounts_request accounts_request_of(const struct page_site *s, struct db *db,
@@ -54,6 +55,7 @@ static enum gz_err load_branch_names_and_staff_suits(const struct accounts_page_
     if (x->organisation.is_court) return GZ_OK;
     TRY(known_branches_init(&x->units, x->organisation.top_unit));
     TRY(known_branches_read(&x->units, x->change_context.db, settings_shelf_now(p->settings)));
+    x->settings = p->settings;
     x->organisation.units = &x->units;
     if (p->suit_cache == NULL) return GZ_OK;
     TRY(officer_caseloads_read(p->suit_cache, p->deadlines, permit, date_in_beijing(x->call->now),
@@ -169,7 +171,7 @@ static enum gz_err hand_over_staff_suits(struct accounts_request *x, const struc
         s,
         cause,
         call->body,
-        {.db = x->change_context.db, .by = &call->who, .now = call->now}};
+        {.db = x->change_context.db, .by = &call->who, .now = call->now, .settings = x->settings}};
     return suit_handover_to_successor(&succession, &x->message, &call->why);
 }
 

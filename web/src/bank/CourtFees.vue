@@ -17,9 +17,12 @@ import { formatShortDate } from './ui/short-date'
 import type { PageAction, Values } from './ui/types'
 import {
   FEE_LISTS,
+  IN_PART,
   describeFeeCountAndTotal,
   refundCauseOrPaymentReference,
   feeExportColumns,
+  feeSumFields,
+  statedFeeSum,
   totalFeeAmount,
   type CourtFee,
   type FeeListKind,
@@ -103,6 +106,7 @@ const acts = computed<PageAction[]>(() => [
         known: today.value,
       },
       { key: 'voucher', label: '凭证号' },
+      ...chosen.value.flatMap(feeSumFields),
     ],
   },
 ])
@@ -110,17 +114,18 @@ const acts = computed<PageAction[]>(() => [
  * Records the selected fees as paid or refunded. Fees that the server refuses stay selected, and
  * the form stays open and shows the reasons.
  */
-const recordPaymentsOrRefunds = async (_: PageAction, { on, voucher }: Values) => {
+const recordPaymentsOrRefunds = async (_: PageAction, { on, voucher, ...values }: Values) => {
   const [feeList, all] = [list.value, chosen.value]
   const path = feeList === 'due' ? '/api/fees/payments' : '/api/fees/refunds'
   const refusals: string[] = []
   if (!all.length) throw new Error('请先勾选要登记的案件')
   for (let at = 0; at < all.length; at += BATCH_MAX) {
     const batch = all.slice(at, at + BATCH_MAX)
-    const items = batch.map(({ suit: { loan, reference }, amount }) => ({
-      loan,
-      reference,
-      amount,
+    const items = batch.map((fee) => ({
+      loan: fee.suit.loan,
+      reference: fee.suit.reference,
+      amount: fee.amount,
+      ...statedFeeSum(fee, values),
     }))
     const { refused } = await getDataOrThrow(
       bank.POST(path, { body: { on: on!, voucher: voucher!, items } }),
@@ -129,7 +134,9 @@ const recordPaymentsOrRefunds = async (_: PageAction, { on, voucher }: Values) =
       const why = refused.find((one) => one.reference === fee.suit.reference)?.why
       if (why) refusals.push(`${fee.suit.borrower}：${why}。`)
       else {
-        justRecordedKeys.add(feeSelectionKey(fee, feeList))
+        // A partial refund of an unknown sum leaves its row as it is.
+        if (fee.amount || statedFeeSum(fee, values).rest !== IN_PART)
+          justRecordedKeys.add(feeSelectionKey(fee, feeList))
         selectedKeys.delete(feeSelectionKey(fee, feeList))
       }
     }

@@ -14,7 +14,7 @@ import Worklist from './ui/Worklist.vue'
 import { useReturnPath } from './ui/return-path'
 import { formatShortDate } from './ui/short-date'
 import { sendAction } from './ui/send-action'
-import type { PageAction, WorklistEntry, Values } from './ui/types'
+import type { FilesByField, PageAction, WorklistEntry, Values } from './ui/types'
 
 /**
  * The litigation settings (plaintiff, court, contract terms) of one sub-branch or one standard
@@ -110,8 +110,8 @@ const stop = watch(data, async () => {
     await openForm(({ key }) => key === 'court')
 })
 
-const saveSettingsForm = async (action: PageAction, values: Values) => {
-  await sendAction('/api/settings', action, values)
+const saveSettingsForm = async (action: PageAction, values: Values, files: FilesByField) => {
+  await sendAction('/api/settings', action, values, files)
   await reload()
 }
 const openNextIncompleteFormOrReturn = async () => {

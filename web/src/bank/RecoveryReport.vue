@@ -18,6 +18,8 @@ import { formatYearMonth } from './reports/suit-report'
 import {
   GROUPING_LABELS,
   FIGURE_LABELS,
+  CASH,
+  FEES,
   PARTS,
   STEPS,
   STOCK,
@@ -68,12 +70,19 @@ const period = computed(
   () => report.value && `${longDate(report.value.from)}至${longDate(report.value.to)}`,
 )
 const title = computed(() =>
-  report.value ? `期间收回 ${formatRecoveryFigure(report.value.total, 'cash')} 元` : '清收报表',
+  report.value ? `期间收回 ${formatRecoveryFigure(report.value.total, 'all_cash')} 元` : '清收报表',
 )
 const columnHeadersFor = (figures: RecoveryFigureKey[]) =>
   figures.map((figure) => ({ name: FIGURE_LABELS[figure] }))
 
-const SO_FAR: RecoveryFigureKey[] = ['cash', 'principal', 'filed', 'decided', 'awarded', 'fees']
+const SO_FAR: RecoveryFigureKey[] = [
+  'all_cash',
+  'all_principal',
+  'filed',
+  'decided',
+  'awarded',
+  'net_fees',
+]
 const soFar = computed(() => {
   const { to, month_so_far, year_so_far } = report.value!
   return [
@@ -97,15 +106,17 @@ const tables = computed((): { name: string; says: string; figures: RecoveryFigur
     ]
   const isOfOfficers = grouping.value === 'officer'
   return [
+    { name: '现金收回', says: '全部逾期贷款，按到账当日的状态分列', figures: CASH },
     {
-      name: '回款',
-      says: isOfOfficers ? '计入到账当日的经办人' : '按到账日统计',
+      name: '诉讼案件回款',
+      says: isOfOfficers ? '计入到账当日的经办人' : '按到账日统计，含已核销的案件',
       figures: isOfOfficers ? ['receipts', ...PARTS] : ['receipts', ...PARTS, 'rate_cash'],
     },
     ...(in_kind
       ? [{ name: '以物抵债', says: '按裁定生效日统计，不计入收回', figures: IN_KIND }]
       : []),
-    { name: '起诉、裁判和诉讼费', says: '按收件日、裁判日和缴费日统计', figures: STEPS },
+    { name: '起诉和裁判', says: '按收件日和裁判日统计', figures: STEPS },
+    { name: '诉讼费用', says: '按缴费日和退费到账日统计', figures: FEES },
     ...(raised || lowered
       ? [{ name: '余额核定的调整', says: '按核定基准日统计，不计入收回', figures: ADJUSTMENTS }]
       : []),
@@ -181,7 +192,7 @@ const columns = computed<ExportColumn<RecoveryReportRow>[]>(() => [
       v-if="!report[grouping].length"
       kind="empty"
       :title="grouping === 'stage' ? '暂无在办案件' : '该期间无回款、起诉和裁判'"
-      says="法院收件后，案件计入报表。"
+      says="逾期贷款有还款，或法院收件后，即计入报表。"
     />
     <template v-for="{ name, says, figures } in shown" v-else :key="name">
       <h2>

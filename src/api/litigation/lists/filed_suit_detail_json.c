@@ -12,6 +12,8 @@
 #include "app/litigation/filing/court_filing_rules.h"
 #include "app/litigation/filing/filing_encryption.h"
 #include "app/litigation/history/court_fee_payments.h"
+#include "app/litigation/motion/kinds/motion_document_json.h"
+#include "app/litigation/settings/bank_particulars.h"
 #include "app/litigation/suit/suit_as_filed.h"
 #include "app/loan/loan_access_scope.h"
 #include "base/beijing.h"
@@ -407,23 +409,29 @@ enum gz_err filed_suit_read_court_document(const struct suit_access_context *v, 
 enum gz_err withdrawal_motion_pdf(const struct suit_access_context *v, struct bytes reference,
                                   struct bytes reason, struct buf *content, struct buf *why)
 {
-    DEFER(suit_fini) struct suit                s = {0};
-    DEFER(loaded_suit_fini) struct loaded_suit  loaded = loaded_suit_init(v->l->bank, v->l->db, &s);
-    const struct suit_filings                  *filings;
-    struct bytes                                text;
-    DEFER(parsed_suit_free) struct parsed_suit *opened = NULL;
+    DEFER(suit_fini) struct suit               s = {0};
+    DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_init(v->l->bank, v->l->db, &s);
+    const struct suit_filings                 *filings;
+    json_t                                    *filed;
+    DEFER(loan_facts_fini) struct loan_facts   facts = {0};
+    DEFER(suit_parsed_for_printing_fini) struct suit_parsed_for_printing opened = {0};
     TRY(suit_check_access_by_reference(v, reference, why));
     if (!spaced_list_contains_word(BYTES_LIT("paid settled other"), reason))
         return refuse(why, GZ_MALFORMED, "未选择撤诉理由：请选择后再打印");
     TRY(suit_get(v->l->db, reference, &s));
     TRY(loaded_suit_get_filings_of_kinds(&loaded, 1u << FILING_OF_SUIT, &filings));
-    TRY(loaded_suit_get_json_text(&loaded, &text));
-    TRY(suit_parse(text, &opened));
+    TRY(loaded_suit_get_json(&loaded, &filed));
+    TRY(loan_history_read_records(v->l, s.matter_id, &facts));
+    DEFER(bank_particulars_fini)
+    struct bank_particulars   now = bank_particulars_read(v->l->settings, &facts, filed);
+    DEFER(json_unref) json_t *suit = json_copy(filed);
+    if (now.is_changed) TRY(json_put(suit, "plaintiff", json_incref(now.plaintiff)));
+    TRY(suit_parse_for_printing(suit, &opened));
     const struct motion_template_values w = {
         .reason = reason,
         .case_number = bytes_str(filings->first_instance->status.case_number),
         .asked_on = date_in_beijing(clock_now())};
-    const enum gz_err e = suit_withdrawal_pdf(opened, &w, v->l->fonts, content);
+    const enum gz_err e = suit_withdrawal_pdf(opened.suit, &w, v->l->fonts, content);
     if (e == GZ_MALFORMED)
         (void)buf_add_str(why,
                           "本行缺少本案完整的起诉材料，无法生成申请书：请自行起草，盖章后上传");

@@ -152,11 +152,16 @@ static enum gz_err post_hand_over_suits(void *ctx, struct page_call *call, json_
     DEFER(buf_fini) struct buf                           message = {0};
     TRY(read_handover_request(p, db, call, &x));
     TRY(form_finish_and_report_errors(&x.form, &call->why));
-    const struct assigned_suits    suits = assigned_suits_from_buffer(&x.suits);
-    const char                    *to = json_member_str(x.form.values, "to");
-    const struct suit_reassignment h = {db, &call->who,
+    const struct assigned_suits suits = assigned_suits_from_buffer(&x.suits);
+    const char                 *to = json_member_str(x.form.values, "to");
+    DEFER(litigation_context_release) struct litigation_context *l = NULL;
+    TRY(litigation_context_acquire(p->site->pool, &l, &call->why));
+    const struct suit_reassignment h = {db,
+                                        &call->who,
                                         new_officer_candidates_find_by_label(&x.successors, to),
-                                        json_member_bytes(x.form.values, "reason"), call->now};
+                                        json_member_bytes(x.form.values, "reason"),
+                                        call->now,
+                                        l->settings_store};
     DB_BEGIN(db);
     TRY(suits_reassign(&h, suits, &message, &call->why));
     TRY(json_assign_or_fail_if_null(answer, JSON_OBJECT_OF(PUT("says", buf_bytes(&message)))));

@@ -118,6 +118,10 @@ static const char *form_field_hint(const struct manual_form_field_spec *field)
         return field->definition->type == ENTERED_ASSET
                    ? "请对照起诉状删除未列入的项目；均未列入的，填“无”。"
                    : "请对照起诉状删除未列入的项目，以“、”分隔。";
+    if (strcmp(field->definition->key, "sum") == 0) return "计入报表。财务岗已登记金额的，请留空。";
+    if (strcmp(field->definition->key, "fee_kind") == 0)
+        return "法院在线通知的受理费，无需填写种类和金额。";
+    if (strcmp(field->definition->key, "rest") == 0) return "未选择时视为已退清。";
     if (field->definition->type == ENTERED_MONEY)
         return "仅在多付时填写，列入待退费。正常缴费请留空。";
     if (field->definition->type == ENTERED_HOUR) return "格式如 09:00。";
@@ -206,7 +210,7 @@ static json_t *button_to_enter_event_json(const struct deadline_action_context *
     struct manual_form_field_spec at;
     for (struct bytes rest = bytes_str(form->field_list);
          manual_entry_form_next_field(&rest, &at);) {
-        if (at.definition->type == ENTERED_MONEY &&
+        if (strcmp(at.definition->key, "extra") == 0 &&
             !form_asks_for_overpaid_amount(o, initial_values, corrected))
             continue;
         json_t *value =

@@ -147,6 +147,7 @@ static enum gz_err record_fee_payment_or_refund(const struct litigation_context 
     entry.loan = json_member_bytes(item, "loan");
     entry.suit = json_member_str(item, "reference");
     entry.displayed_due_fen = money_fen(json_member_money(item, "amount"));
+    entry.stated = item;
     audit_note_set_suit_for_next_loan(bytes_str(entry.suit));
     const struct manual_record_context by = {l->bank, l->db, &call->who, &call->permit, call->now};
     const enum gz_err                  e = record_court_fee_payment_or_refund(l, &by, &entry, &why);

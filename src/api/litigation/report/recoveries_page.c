@@ -57,7 +57,7 @@ static json_t *recovery_figures_json(const struct debt_recovery_report_figures *
 {
     DEFER(json_unref) json_t *all = json_object();
     for (size_t i = 0; i < RECOVERY_FIGURES_N; i++) {
-        if (f->values[i] <= 0) continue;
+        if (f->values[i] == 0 || (f->values[i] < 0 && i != RECOVERY_NET_FEES)) continue;
         json_t *value = recovery_figure_definitions[i].unit == FIGURE_IN_FEN
                             ? json_string(format_fen_as_yuan(f->values[i]).text)
                             : json_integer(f->values[i]);
@@ -131,7 +131,7 @@ static json_t *recovery_event_json(const struct debt_recovery_event *e)
     return JSON_OBJECT_OF(
         PUT("suit", suit_report_row_json(e->suit)), PUT("officer", e->officer.name),
         PUT_IF(e->on.year != 0, "on", e->on),
-        PUT("progress", suit_stage_json(suit->stage, suit->detail)),
+        PUT_IF(e->suit->reference[0] != 0, "progress", suit_stage_json(suit->stage, suit->detail)),
         PUT("figures", recovery_figures_json(&own)),
         PUT_IF(e->kind == RECOVERY_OF_RECEIPT, "receipt", recovered_payment_json(e->receipt)));
 }

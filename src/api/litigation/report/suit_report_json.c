@@ -1,6 +1,7 @@
 #include "api/litigation/report/suit_report_json.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 
 #include "core/json.h"
 #include "host/json_type_conversions.h"
@@ -32,7 +33,7 @@ json_t *suit_report_row_json(const struct suit_report_entry *s)
 struct yuan_text format_fen_as_yuan(int64_t amount_fen)
 {
     struct yuan_text t;
-    (void)snprintf(t.text, sizeof t.text, "%lld.%02d", (long long)(amount_fen / 100),
-                   (int)(amount_fen % 100));
+    (void)snprintf(t.text, sizeof t.text, "%s%lld.%02lld", amount_fen < 0 ? "-" : "",
+                   llabs(amount_fen / 100), llabs(amount_fen % 100));
     return t;
 }

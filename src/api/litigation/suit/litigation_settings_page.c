@@ -2,7 +2,9 @@
 
 #include <string.h>
 
+#include "api/litigation/record_edit_actions.h"
 #include "api/ui_action_button.h"
+#include "app/litigation/settings/bank_licence.h"
 #include "app/litigation/settings/change_suit_settings.h"
 #include "app/litigation/settings_shelf.h"
 #include "app/loan/find_loans.h"
@@ -175,16 +177,16 @@ static enum gz_err get_suit_settings(void *ctx, struct page_call *call, json_t *
 
 static enum gz_err post_suit_settings(void *ctx, struct page_call *call, json_t **answer)
 {
-    const json_t                        *body = call->body;
-    const struct settings_change_request c = {
-        .who = &call->who,
-        .form = setting_form_named(json_member_str(body, "act")),
-        .scope_names = json_object_get(body, "for"),
-        .is_for_all_branches = json_member_is(body, "reach", FOR_ALL),
-        .seen_version = (size_t)json_member_int(body, "seen"),
-        .values = body,
-        .reason = json_member_bytes(body, "reason"),
-        .now = call->now};
+    const json_t                  *body = call->body;
+    struct settings_change_request c = {.who = &call->who,
+                                        .form = setting_form_named(json_member_str(body, "act")),
+                                        .scope_names = json_object_get(body, "for"),
+                                        .is_for_all_branches =
+                                            json_member_is(body, "reach", FOR_ALL),
+                                        .seen_version = (size_t)json_member_int(body, "seen"),
+                                        .values = body,
+                                        .reason = json_member_bytes(body, "reason"),
+                                        .now = call->now};
 
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
     DEFER(json_unref) json_t                                    *places = NULL;
@@ -193,6 +195,7 @@ static enum gz_err post_suit_settings(void *ctx, struct page_call *call, json_t 
     TRY(settings_list_branches_and_templates(l, NULL, &places));
     if (!settings_user_may_change(&call->permit, places, c.scope_names))
         return refuse(&call->why, GZ_DENIED, permission_refusal(ACT_SETTING_CHANGE));
+    TRY(read_form_field_upload(call, BANK_LICENCE_FORM, &c.licence));
     if (c.form != NULL) return settings_apply_change(l, &c, &call->why);
     return refuse(&call->why, GZ_MALFORMED, "表单不存在：请刷新页面后重试");
 }

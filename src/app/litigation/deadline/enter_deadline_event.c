@@ -247,6 +247,32 @@ static enum gz_err check_fee_overpayment_entry(const struct deadline_action_requ
     return GZ_OK;
 }
 
+static enum gz_err check_fee_sum(const struct deadline_action_request *x,
+                                 const struct manual_entry *old, const struct loan_event *event,
+                                 struct entered_fee_sum sum)
+{
+    const struct suit_in_history *suit = loan_history_suit_by_reference(
+        x->deadlines->history, loan_event_text_as_c_string(event->suit));
+    if (sum.fen == 0) return refuse(x->why, GZ_MALFORMED, "“金额（元）”未填写：请按凭证填写");
+    if (event->kind == EVENT_FEE_PAID && sum.kind == FEE_KIND_UNSTATED)
+        return refuse(x->why, GZ_MALFORMED, "“费用种类”未选择：填写金额的，请一并选择");
+    if (sum.kind == FEE_KIND_FIRST_INSTANCE && money_fen(suit->fee.sum) > 0)
+        return refuse(x->why, GZ_CONFLICT, "一审受理费以法院通知的金额为准：请将种类和金额留空");
+    /* The court's receipt for a payment that is on its way is no second payment. */
+    POOL_EACH(e, x->deadlines->manual_entries) {
+        const int32_t day = days_since_1970_or_zero(e->on);
+        if (e != old && e->state == ENTERED_IN_FORCE && e->kind == event->kind &&
+            bytes_equal_c_string(event->suit, e->suit) && e->sum.fen == sum.fen &&
+            e->sum.kind == sum.kind && e->sum.is_part == sum.is_part &&
+            (day == loan_event_days_since_1970(event) ||
+             day == days_since_1970_or_zero(suit->fee_sent.on)))
+            return refuse(x->why, GZ_CONFLICT,
+                          "该笔金额已登记：登记法院收据的，请将种类和金额留空；"
+                          "同日确有数笔的，请更正为合计金额");
+    }
+    return GZ_OK;
+}
+
 static enum gz_err check_event_is_not_duplicate(const struct deadline_action_request *x,
                                                 const struct loan_history            *history,
                                                 const struct manual_entry            *old,
@@ -258,7 +284,12 @@ static enum gz_err check_event_is_not_duplicate(const struct deadline_action_req
             return refuse(x->why, GZ_CONFLICT, "该记录已存在，无需重复登记");
     /* The same event may be entered again in order to add the case number. */
     if (json_object_get(x->entry, "case_no") != NULL) return GZ_OK;
-    const struct money extra = json_member_money(x->entry, "extra");
+    const struct money           extra = json_member_money(x->entry, "extra");
+    const struct entered_fee_sum sum = manual_entry_fee_sum(x->entry);
+    if (sum.fen != 0 || sum.kind != FEE_KIND_UNSTATED || sum.is_part)
+        return money_fen(extra) == 0
+                   ? check_fee_sum(x, old, event, sum)
+                   : refuse(x->why, GZ_MALFORMED, "多缴的金额和其他费用请分两次登记");
     if (money_fen(extra) != 0) return check_fee_overpayment_entry(x, old, event, extra);
     const char                           *suit = loan_event_text_as_c_string(event->suit);
     const struct unconfirmed_fee_payment *sent =

@@ -108,13 +108,23 @@ bool fee_payment_apply_to_suit(const struct loan_history              *h,
     return false;
 }
 
+bool fee_notice_is_for_other_fee(const struct loan_history *h, const struct suit_in_history *suit,
+                                 struct date on)
+{
+    const struct court_fee_notice notice = find_fee_notice(h, suit->reference, on);
+    return notice.event != NULL && !notice.is_confirmed &&
+           (suit->fee_sent.covered > 0
+                ? !notice.is_first && suit->fee_sent.covered >= money_fen(suit->fee.sum)
+                : suit_last_event_of_kinds(h, suit->reference,
+                                           ON(FEE_PAID) | ON(DECIDED) | ON(APPEALED)) != NULL);
+}
+
 void fee_notice_apply_to_suit(struct suit_in_history *suit)
 {
     suit->fee_sent.is_whole = false;
 }
 
-/* Staff enter a refund of court fees without its amount. A refund therefore counts as returning
- * every overpayment made up to its date. */
+/* A complete refund counts as returning every overpayment made up to its date. */
 struct paid_court_fee paid_court_fee_of_suit(const struct loan_history    *h,
                                              const struct suit_in_history *suit)
 {

@@ -32,6 +32,18 @@ struct staff_entered_fee_payments {
     struct date       extra_on; /* the day of the last overpayment */
     /* For each entered payment, its day and the amount by which it raised the total paid. */
     struct dated_sums payments;
+    struct dated_sums other_fees;    /* paid for an appeal, a freeze and the like */
+    struct dated_sums refunds;       /* an amount of 0 is unknown */
+    int64_t           refunded_part; /* what has arrived of the refund that is still open */
+};
+
+#define FEE_OF_FIRST_INSTANCE "一审受理费"
+#define FEE_REFUND_IN_PART    "尚有余款待退"
+/* What staff have stated about the amount of a payment or refund. */
+struct entered_fee_sum {
+    int64_t fen; /* 0: not stated */
+    enum { FEE_KIND_UNSTATED, FEE_KIND_FIRST_INSTANCE, FEE_KIND_OTHER } kind;
+    bool is_part; /* more of the refund is to come */
 };
 
 /* When the accounting department enters a fee payment, the entry's reason consists of this prefix
@@ -53,6 +65,9 @@ struct entered_court_fee_payment {
 bool fee_payment_apply_to_suit(const struct loan_history              *h,
                                const struct entered_court_fee_payment *p,
                                struct suit_in_history                 *suit);
+/* Whether a fee notice is open on that day and cannot be about the first instance's fee. */
+bool fee_notice_is_for_other_fee(const struct loan_history *h, const struct suit_in_history *suit,
+                                 struct date on);
 /* Applies a fee notice that staff have entered. The notice demands a new fee, so an earlier
  * unconfirmed payment no longer counts as paying the fee in full. */
 void fee_notice_apply_to_suit(struct suit_in_history *suit);

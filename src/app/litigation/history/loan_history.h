@@ -70,6 +70,7 @@ struct loan_history {
     struct loan_event_list remarks; /* inquiries to a court, and waivers that await review */
     struct discrepancies_to_verify checks;
     struct frozen_asset_label_list things;
+    struct suit_recovered_payments unsued_receipts; /* paid in default, and outside every suit */
     struct {
         struct party_in_history *all;
         size_t                   n;
@@ -91,7 +92,6 @@ struct loan_history {
 };
 struct loan_history *loan_history_new(void);
 void                 loan_history_free(struct loan_history **h);
-/* Returns GZ_MEMORY if any allocation failed while the history was built. */
 enum gz_err          loan_history_check_out_of_memory(const struct loan_history *h);
 /* Reads a loan's history, including records that are not yet cosigned. The caller frees *out, and
  * must hold no transaction or key lock (key_gate.h). GZ_ERASED: the loan's data was destroyed. */

@@ -89,13 +89,15 @@ static const struct json_field_to_member_mapping suit_members[] = {
     OWN(suit_in_history, remainder.next_due, DATE),
     OWN(suit_in_history, remainder.overdue_since, DATE),
     OWN(suit_in_history, fee_entered.extra_open, NUMBER),
+    OWN(suit_in_history, fee_entered.refunded_part, NUMBER),
     OWN(suit_in_history, fee_entered.extra_on, DATE), OWN(suit_in_history, fee_credited, SUM), {0}};
 static const struct json_field_to_member_mapping receipt_members[] = {
     OWN(suit_recovered_payment, on, DATE), PART(principal), PART(interest), PART(costs),
     PART(excess), PART(unsplit), OWN(suit_recovered_payment, is_judged, FLAG),
     OWN(suit_recovered_payment, way, TEXT), OWN(suit_recovered_payment, is_in_kind, FLAG),
     OWN(suit_recovered_payment, payer, TEXT), OWN(suit_recovered_payment, number, TEXT),
-    OWN(suit_recovered_payment, record, TEXT), {0}};
+    OWN(suit_recovered_payment, record, TEXT), OWN(suit_recovered_payment, is_written_off, FLAG),
+    {0}};
 static const struct json_field_to_member_mapping payment_members[] = {
     OWN(dated_sum, day, SMALL), OWN(dated_sum, amount, NUMBER), {0}};
 static const struct json_field_to_member_mapping stop_members[] = {
@@ -192,6 +194,8 @@ static json_t *encode_suit(const struct suit_in_history *s)
     int                       failed = 0;
     ENCODE_LIST(s, receipts, receipt_members, json, failed);
     ENCODE_LIST(&s->fee_entered, payments, payment_members, json, failed);
+    ENCODE_LIST(&s->fee_entered, other_fees, payment_members, json, failed);
+    ENCODE_LIST(&s->fee_entered, refunds, payment_members, json, failed);
     ENCODE_LIST(&s->judged, stops, stop_members, json, failed);
     ENCODE_LIST(&s->judged, adjustments, adjustment_members, json, failed);
     return failed != 0 ? NULL : encode_mapped_members_as_json(suit_members, s, json_incref(json));
@@ -218,6 +222,7 @@ json_t *loan_history_encode(const struct loan_history *h)
     POOL_EACH(c, h->checks)
         APPEND("checks", encode_mapped_members_as_json(check_members, c, json_object()));
 #undef APPEND
+    ENCODE_LIST(h, unsued_receipts, receipt_members, json, failed);
     POOL_EACH(s, h->suits)
         failed |= json_object_set_new(json_object_get(json, "suits"), s->reference, encode_suit(s));
     return failed == 0 ? json_incref(json) : NULL;
@@ -315,6 +320,8 @@ static void decode_cached_suit(const json_t *cached, struct loan_history *h,
         suit->course.appeal_result = RESULT_DATA;
     DECODE_LIST(h, suit, receipts, receipt_members, cached);
     DECODE_LIST(h, &suit->fee_entered, payments, payment_members, cached);
+    DECODE_LIST(h, &suit->fee_entered, other_fees, payment_members, cached);
+    DECODE_LIST(h, &suit->fee_entered, refunds, payment_members, cached);
     suit->judgment_json = json_incref(json_object_get(cached, "judged"));
     restore_judgment_details_from_json(h, suit);
     DECODE_LIST(h, &suit->judged, stops, stop_members, cached);
@@ -339,6 +346,7 @@ enum gz_err loan_history_decode(const json_t *json, struct loan_history **out)
     DECODE_LIST(h, h, things, asset_members, json);
     DECODE_LIST(h, h, checks, check_members, json);
     DECODE_LIST(h, h, notes, note_members, json);
+    DECODE_LIST(h, h, unsued_receipts, receipt_members, json);
     json_object_foreach(json_object_get(json, "suits"), reference, cached) {
         struct suit_in_history *suit = loan_history_get_or_add_suit(h, reference);
         if (suit == NULL) return GZ_MEMORY;

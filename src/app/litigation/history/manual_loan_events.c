@@ -21,6 +21,17 @@ void manual_entries_fini(struct manual_entries *list)
     pool_fini(&list->pool);
 }
 
+struct entered_fee_sum manual_entry_fee_sum(const json_t *fields)
+{
+    const char *kind = json_member_str(fields, "fee_kind");
+    return (struct entered_fee_sum){money_fen(json_member_money(fields, "sum")),
+                                    kind[0] == 0 ? FEE_KIND_UNSTATED
+                                    : strcmp(kind, FEE_OF_FIRST_INSTANCE) == 0
+                                        ? FEE_KIND_FIRST_INSTANCE
+                                        : FEE_KIND_OTHER,
+                                    json_member_is(fields, "rest", FEE_REFUND_IN_PART)};
+}
+
 /* Decodes the record of a manual entry. If the record only revokes, confirms or sends back another
  * entry, the result's `form` is NULL. */
 static struct manual_entry decode_manual_entry_record(const struct voucher_record *r,
@@ -54,6 +65,7 @@ static struct manual_entry decode_manual_entry_record(const struct voucher_recor
         .overruled_court_dates =
             pool_copy_string(&list->pool, voucher_recorded(r, BYTES_LIT("court_days"))),
         .overpayment = json_member_money(members, "extra"),
+        .sum = manual_entry_fee_sum(members),
         .field_values = members};
     e.review = discrepancy_resolution_chosen_by_form(e.form);
     (void)(money_decode(voucher_recorded(r, BYTES_LIT("difference")), &e.shortfall) == GZ_OK);
@@ -193,7 +205,20 @@ static void set_suit_details_from_entry(const json_t *entry, const struct loan_e
 
 static bool is_court_fee_entry(const struct manual_entry *e)
 {
-    return e->kind == EVENT_FEE_DUE || e->kind == EVENT_FEE_PAID;
+    return e->kind == EVENT_FEE_DUE || e->kind == EVENT_FEE_PAID || e->sum.is_part;
+}
+
+/* Returns true if the refund is complete, and so ends its deadline. */
+static bool apply_refund_entry(const struct manual_entry *e, struct loan_history *history)
+{
+    struct suit_in_history *suit = loan_history_get_or_add_suit(history, e->suit);
+    const struct dated_sum  refund = {days_since_1970_or_zero(e->on), e->sum.fen};
+    if (suit == NULL) return false;
+    POOL_APPEND(&history->pool, suit->fee_entered.refunds, &refund);
+    if (e->sum.is_part && refund.day > loan_event_days_since_1970(suit_last_event_of_kinds(
+                                           history, e->suit, ON(REFUNDED))))
+        suit->fee_entered.refunded_part += refund.amount;
+    return !e->sum.is_part;
 }
 
 /* Applies a court fee notice or fee payment that staff have entered to its suit. Returns true if
@@ -209,10 +234,20 @@ static bool apply_fee_entry(const struct manual_entry *e, struct loan_history *h
     const char *voucher = pool_copy_string(&history->pool, bytes_str(e->voucher));
     struct staff_entered_fee_payments *fee = &suit->fee_entered;
     const int64_t                      before = fee->amount + fee->extra;
+    struct optional_amount             charged = e->court_fee_charged;
+    if (e->sum.kind == FEE_KIND_FIRST_INSTANCE)
+        charged = (struct optional_amount){true, money_of_fen(fee->amount + e->sum.fen)};
+    if (e->sum.kind == FEE_KIND_OTHER) {
+        const struct dated_sum other = {days_since_1970_or_zero(e->on), e->sum.fen};
+        POOL_APPEND(&history->pool, fee->other_fees, &other);
+        /* Accounting enters a voucher for the very notice that its sheet lists. */
+        const bool is_from_sheet = voucher[0] != 0 && !e->court_fee_charged.is_known;
+        if (!is_from_sheet && !fee_notice_is_for_other_fee(history, suit, e->on)) return false;
+        charged = (struct optional_amount){.is_known = true};
+    }
 
     const bool is_event = fee_payment_apply_to_suit(
-        history,
-        &(struct entered_court_fee_payment){e->on, voucher, e->court_fee_charged, e->overpayment},
+        history, &(struct entered_court_fee_payment){e->on, voucher, charged, e->overpayment},
         suit);
     const struct dated_sum paid = {days_since_1970_or_zero(e->on),
                                    fee->amount + fee->extra - before};
@@ -285,6 +320,7 @@ static enum gz_err add_manual_entry_to_history(const struct manual_entry *record
             bytes_equal_c_string(event.suit, suit->reference))
             suit->settlement_signature_record = event.record;
     if (loan_event_kind_is_in(&event, OF_FEES) && !apply_fee_entry(recorded, history)) return GZ_OK;
+    if (event.kind == EVENT_REFUNDED && !apply_refund_entry(recorded, history)) return GZ_OK;
     loan_event_list_insert(list, event_insertion_index(list, &event), event);
     return GZ_OK;
 }

@@ -29,16 +29,17 @@ struct manual_entry {
     const char *entered_by, *reason, *suit, *code, *case_no;
     struct optional_amount
         court_fee_charged; /* the fee that the court was charging when this payment was entered */
-    struct money  overpayment; /* the overpaid part of a fee payment (court_fee_payments.h) */
+    struct money overpayment; /* the overpaid part of a fee payment (court_fee_payments.h) */
+    struct entered_fee_sum sum;
     /* The evidence number of the record that a reviewer decides on with this entry, if any. */
-    const char   *related_record;
+    const char            *related_record;
     /* The amount that enforcement left unpaid, if this entry is a reviewer's confirmation of it. */
-    struct money  shortfall;
+    struct money           shortfall;
     /* The court's dates that a reviewer rejects with this entry, if any. */
-    const char   *overruled_court_dates;
+    const char            *overruled_court_dates;
     /* For a payment of a court fee, the accounting voucher's number. Correcting the entry keeps the
      * number. */
-    const char   *voucher;
+    const char            *voucher;
     const char   *answered_by /* who revoked or reviewed the entry, or NULL */, *answer_reason;
     const json_t *field_values; /* what staff entered in each field of the form */
 };
@@ -48,12 +49,14 @@ struct manual_entries {
     json_t *json_owner; /* Owns the JSON objects and strings to which the entries point. */
     struct memory_pool pool;
 };
+/* Decodes the amount of a fee or refund from the fields of its entry. */
+struct entered_fee_sum manual_entry_fee_sum(const json_t *fields);
 /* Frees the list. Use with DEFER. */
-void        manual_entries_fini(struct manual_entries *list);
-enum gz_err manual_entries_read(struct db *db, const struct loan_facts *f,
-                                struct manual_entries *out);
+void                   manual_entries_fini(struct manual_entries *list);
+enum gz_err            manual_entries_read(struct db *db, const struct loan_facts *f,
+                                           struct manual_entries *out);
 /* Adds the loan's manual entries to its history, as events, remarks, or details of a suit such as
  * its court. An entry that no longer fits the loan, such as one about a removed party, adds
  * nothing. */
-enum gz_err manual_entries_add_to_history(struct db *db, const struct loan_facts *f,
-                                          struct loan_history *history);
+enum gz_err            manual_entries_add_to_history(struct db *db, const struct loan_facts *f,
+                                                     struct loan_history *history);

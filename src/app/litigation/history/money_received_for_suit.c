@@ -23,8 +23,8 @@ static void insert_payment_by_day(struct received_payment_list *list, struct rec
 
 /* --- converting booked repayments and manually entered transfers to received payments --------- */
 
-static bool is_entry_for_claimed_loan_note(const struct suit_repayment_filter *scope,
-                                           const struct loan_entry            *e)
+bool is_entry_for_claimed_loan_note(const struct suit_repayment_filter *scope,
+                                    const struct loan_entry            *e)
 {
     if (scope->notes.n == 0) return true;
     return e->note != NULL &&

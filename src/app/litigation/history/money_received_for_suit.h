@@ -71,3 +71,6 @@ int64_t                 fen_waived_on_suit_notes(const struct suit_repayment_fil
                                                  const struct loan_entry            *e);
 /* Returns how many fen of the received sum `m` appear as repayments in the bank's books. */
 int64_t                 fen_of_payment_in_bank_books(const struct received_payment *m);
+/* Whether the record is about a loan note that the suit claims. */
+bool                    is_entry_for_claimed_loan_note(const struct suit_repayment_filter *scope,
+                                                       const struct loan_entry            *e);

@@ -7,6 +7,9 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/judged/debt_calculation_steps.h"
+#include "litigation/loan/loan_note_default.h"
+
+#define NO_SUIT SIZE_MAX
 
 struct suit_payments_with_breakdowns {
     struct suit_repayment_filter scope;
@@ -45,6 +48,44 @@ static void move_fen_between_breakdowns(struct payment_breakdown *from, int64_t 
         *in[i] += moved;
         amount -= moved;
     }
+}
+
+static bool is_repayment_in_default(const struct loan_entry *e)
+{
+    return e->note != NULL && fen_repaid_on_suit_notes(&(struct suit_repayment_filter){0}, e) > 0 &&
+           (e->day >= e->note->written_off_on || loan_note_was_overdue(e->note, e->day));
+}
+
+int32_t recovered_payment_first_day(const struct loan_calc_result *calculation)
+{
+    int32_t first = LOAN_NEVER;
+    for (size_t i = 0; i < calculation->entries_n; i++) {
+        const struct loan_entry *e = &calculation->entries[i];
+        if (e->day < first && is_repayment_in_default(e)) first = e->day;
+    }
+    return first;
+}
+
+/* A repayment follows its own loan note. A transfer names none, so it follows its suit's notes. */
+static bool was_debt_written_off(const struct recovered_payments_builder *x, size_t suit_index,
+                                 const struct received_payment *m)
+{
+    const struct loan_entry *all = x->calculation->entries;
+    const struct loan_note  *note = NULL;
+    for (size_t i = 0; i < x->calculation->entries_n; i++)
+        if (bytes_equal_c_string(x->facts->rows.records[i].id, m->record)) note = all[i].note;
+    for (size_t i = 0; i < x->calculation->entries_n; i++) {
+        const struct loan_entry *e = &all[i];
+        if (e->kind != LOAN_KIND_STATUS || e->day > date_to_days(m->on) ||
+            (e->use != LOAN_USE_COUNTS && e->use != LOAN_USE_AFTER_CALCULATION_DATE) ||
+            !loan_entry_text_is(e, LOAN_STATUS, "核销"))
+            continue;
+        if (e->note == NULL || e->note == note ||
+            (note == NULL && suit_index != NO_SUIT &&
+             is_entry_for_claimed_loan_note(&x->suits[suit_index].scope, e)))
+            return true;
+    }
+    return false;
 }
 
 /* --- splitting payments under the judgment or under the contract ------------------------------ */
@@ -99,7 +140,7 @@ static enum gz_err split_repayments_into_contract_debt_parts(struct recovered_pa
 {
     const size_t                 n = x->calculation->entries_n;
     struct repayment_allocation *applied = pool_alloc(&x->scratch, (n + 1) * sizeof *applied);
-    int32_t                      since = INT32_MAX;
+    int32_t                      since = recovered_payment_first_day(x->calculation);
     x->unassigned_repayments = pool_alloc(&x->scratch, (n + 1) * sizeof *x->unassigned_repayments);
     if (applied == NULL || x->unassigned_repayments == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < x->history->suits.n; i++)
@@ -157,7 +198,11 @@ static void add_recovered_payment(struct recovered_payments_builder *x, size_t s
     move_fen_between_breakdowns(&by_judgment, m->amount, &r.parts);
     move_fen_between_breakdowns(&by_books, m->amount - payment_breakdown_total(r.parts), &r.parts);
     r.parts.unsplit = m->amount - payment_breakdown_total(r.parts);
-    if (m->amount > 0) POOL_APPEND(pool, x->history->suits.all[suit_index].receipts, &r);
+    r.is_written_off = was_debt_written_off(x, suit_index, m);
+    struct suit_recovered_payments *to = suit_index == NO_SUIT
+                                             ? &x->history->unsued_receipts
+                                             : &x->history->suits.all[suit_index].receipts;
+    if (m->amount > 0) POOL_APPEND(pool, *to, &r);
 }
 
 /* Adds a hand-entered transfer to the payments that a suit has recovered. Matching repayments in
@@ -210,7 +255,7 @@ static struct payment_breakdown find_repayment_split_under_judgment(
 static void assign_repayment_to_suit(struct recovered_payments_builder *x,
                                      const struct loan_entry           *e)
 {
-    size_t  newest = SIZE_MAX;
+    size_t  newest = NO_SUIT;
     /* Assign the repayment to the most recent suit that covers it. `since` is the first day covered
      * by the best match so far. It starts at 1 to skip unfiled suits, whose day is 0. */
     int32_t since = 1;
@@ -220,9 +265,12 @@ static void assign_repayment_to_suit(struct recovered_payments_builder *x,
         newest = i;
         since = scope->since_day;
     }
-    if (newest == SIZE_MAX || judgment_remainder_exists(&x->history->suits.all[newest])) return;
+    if (newest == NO_SUIT && !is_repayment_in_default(e)) return;
+    if (newest != NO_SUIT && judgment_remainder_exists(&x->history->suits.all[newest]))
+        newest = NO_SUIT;
     struct received_payment m = received_payment_from_repayment(
-        &x->suits[newest].scope, e, &x->history->suits.all[newest], &x->scratch);
+        &(struct suit_repayment_filter){.facts = x->facts}, e,
+        loan_history_suit_by_reference(x->history, ""), &x->scratch);
     m.amount = payment_breakdown_total(x->unassigned_repayments[e->record_index]);
     const struct suit_in_history *earlier = judgment_remainder_newest_suit(x->history);
     if (earlier != NULL && earlier->remainder.repaid != NULL) {
@@ -242,8 +290,9 @@ enum gz_err add_recovered_payments_to_history(const struct loan_facts       *f,
 {
     DEFER(recovered_payments_builder_fini)
     struct recovered_payments_builder x = {f, calculation, .history = history};
-    if (history->suits.n == 0) return GZ_OK;
-    x.suits = pool_alloc(&x.scratch, history->suits.n * sizeof *x.suits);
+    if (history->suits.n == 0 && recovered_payment_first_day(calculation) == LOAN_NEVER)
+        return GZ_OK;
+    x.suits = pool_alloc(&x.scratch, (history->suits.n + 1) * sizeof *x.suits);
     if (x.suits == NULL) return GZ_MEMORY;
     POOL_EACH(suit, history->suits) {
         struct suit_payments_with_breakdowns *money = &x.suits[suit - history->suits.all];

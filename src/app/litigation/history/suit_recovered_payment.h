@@ -21,7 +21,8 @@ struct suit_recovered_payment {
     /* True if the court's operative part, not the contract, determined the split. */
     bool                     is_judged;
     bool                     is_in_kind; /* property taken in payment, which is no cash */
-    const char              *way, *payer, *number /* the transaction number */, *record;
+    bool        is_written_off;          /* the debt had been written off (核销) by that day */
+    const char *way, *payer, *number /* the transaction number */, *record;
 };
 struct suit_recovered_payments {
     struct suit_recovered_payment *all;
@@ -32,10 +33,14 @@ static inline int64_t payment_breakdown_total(struct payment_breakdown p)
     return p.principal + p.interest + p.costs + p.excess + p.unsplit;
 }
 
+/* Returns the day of the loan's first repayment in default, or LOAN_NEVER. */
+int32_t recovered_payment_first_day(const struct loan_calc_result *calculation);
+
 struct loan_history;
 /* Assigns each payment received to one of the loan's suits. A repayment goes to the newest suit
  * that was claiming its loan note at the time. Money that staff entered and that the bank's books
- * also show counts on the entered day. Call this after judgments_add_to_history. */
+ * also show counts on the entered day. Any other repayment in default, or on what a judgment has
+ * left, goes to the history's unsued receipts. Call this after judgments_add_to_history. */
 enum gz_err add_recovered_payments_to_history(const struct loan_facts       *f,
                                               const struct loan_calc_input  *input,
                                               const struct loan_calc_result *calculation,

@@ -78,6 +78,7 @@ static void set_refund_in_court_fee_status(const struct loan_history    *h,
     const struct loan_event *accepted = suit_last_event_of_kinds(h, suit->reference, ON(ACCEPTED));
     fee->refund_from = row->from;
     fee->refund_by = row->last;
+    fee->refunded_part = suit->fee_entered.refunded_part;
     fee->cause = row->is_overpaid ? REFUND_OVERPAYMENT : find_refund_cause(h, suit);
     fee->is_halved = fee->cause == REFUND_WITHDRAWAL || fee->cause == REFUND_SETTLEMENT;
     fee->is_simplified_procedure =
@@ -121,7 +122,7 @@ struct court_fee_status court_fee_status_of_suit(const struct loan_history    *h
     return fee;
 }
 
-int64_t court_fee_expected_refund(const struct court_fee_status *fee, int64_t claimed_fen)
+static int64_t estimate_whole_refund(const struct court_fee_status *fee, int64_t claimed_fen)
 {
     if (fee->cause == REFUND_OVERPAYMENT) return fee->unrefunded_overpayment;
     if (fee->paid_toward_fee == 0) return fee->is_sum_known ? fee->unrefunded_overpayment : -1;
@@ -132,6 +133,13 @@ int64_t court_fee_expected_refund(const struct court_fee_status *fee, int64_t cl
     return kept < 0 ? -1
                     : fee->unrefunded_overpayment +
                           (kept < fee->paid_toward_fee ? fee->paid_toward_fee - kept : 0);
+}
+
+/* If staff expect more although the estimate has arrived, the rest is unknown. */
+int64_t court_fee_expected_refund(const struct court_fee_status *fee, int64_t claimed_fen)
+{
+    const int64_t rest = estimate_whole_refund(fee, claimed_fen) - fee->refunded_part;
+    return rest > 0 || fee->refunded_part == 0 ? rest : -1;
 }
 
 /* LAW 诉讼费用交纳办法#16

@@ -40,6 +40,7 @@ struct court_fee_status {
     struct date                 refund_from, refund_by;
     enum court_fee_refund_cause cause;
     int64_t                     paid_toward_fee, unrefunded_overpayment;
+    int64_t                     refunded_part; /* what has arrived of this refund */
     /* False if the amount paid is not available as data, but appears only in a document. */
     bool                        is_sum_known;
     /* The part of the paid fee that the court keeps, or that the defendants must reimburse to the

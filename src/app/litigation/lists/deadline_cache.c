@@ -571,6 +571,27 @@ enum gz_err deadline_cache_each_suit(struct deadline_cache *b, const struct perm
     return GZ_OK;
 }
 
+enum gz_err deadline_cache_each_unsued(struct deadline_cache           *b,
+                                       const struct permission_request *who, struct date today,
+                                       suit_report_item_visitor visit, void *ctx)
+{
+    static const struct suit_figures              none;
+    DEFER(unlock_deadline_cache) pthread_mutex_t *held = &b->lock;
+    bool                                          has_more;
+    pthread_mutex_lock(held);
+    TRY(refresh_deadline_cache_until_timeout(b, date_to_days(today), 1, INT64_MAX, &has_more));
+    for (size_t i = 0; i < b->n; i++) {
+        const struct cached_loan *h = b->loans[i];
+        if (h->history->unsued_receipts.n == 0 ||
+            (who != NULL && !loan_branch_is_in_user_scope(who, &h->lent_by)))
+            continue;
+        const struct suit_in_history *empty = loan_history_suit_by_reference(h->history, "");
+        TRY(visit(ctx, &(struct suit_report_figures_with_history){h->history, empty, &h->lent_by,
+                                                                  .figures = &none}));
+    }
+    return GZ_OK;
+}
+
 /* Finds a loan's branch, from the database if necessary: a settlement may be offered on a loan that
  * is not in the cache yet. GZ_MISSING: the loan was destroyed. */
 static enum gz_err find_loan_branch(const struct deadline_cache *b, int64_t id,

@@ -74,6 +74,10 @@ typedef enum gz_err (*suit_report_item_visitor)(void                            
  * stays locked while `visit` runs. */
 enum gz_err deadline_cache_each_suit(struct deadline_cache *b, const struct permission_request *who,
                                      struct date today, suit_report_item_visitor visit, void *ctx);
+/* Likewise visits every loan that has unsued receipts, with an empty suit and no figures. */
+enum gz_err deadline_cache_each_unsued(struct deadline_cache           *b,
+                                       const struct permission_request *who, struct date today,
+                                       suit_report_item_visitor visit, void *ctx);
 
 typedef enum gz_err (*listed_settlement_visitor)(void *ctx, const struct repayment_settlement *s,
                                                  const struct loan_branch *lent_by);

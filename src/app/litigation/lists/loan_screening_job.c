@@ -59,7 +59,9 @@ static uint64_t hash_of_json(const json_t *value)
 struct screening_settings_hashes screening_settings_hashes_of(const json_t *settings)
 {
     DEFER(json_unref) json_t *terms = suit_settings_list_branch_interest_rules(settings);
-    return (struct screening_settings_hashes){hash_of_json(terms), hash_of_json(settings)};
+    DEFER(json_unref) json_t *values = json_copy((json_t *)(uintptr_t)settings);
+    (void)json_object_del(values, "page_change"); /* It may hold a large scan. */
+    return (struct screening_settings_hashes){hash_of_json(terms), hash_of_json(values)};
 }
 
 static enum gz_err find_changes_since_last_screening(struct db                        *db,
@@ -201,6 +203,7 @@ static enum gz_err check_if_loan_needs_full_screening(
         e == GZ_OK ? next_screening_ms_of_healthy_loan(l, &c.calculation) : SCREENING_NEVER;
     x->needs_history |=
         default_status != LOAN_IN_ORDER ||
+        recovered_payment_first_day(&c.calculation) != LOAN_NEVER ||
         loan_find_screening_result(&c.calculation, SCREENING_LOAN_NO_PLAN) != NULL ||
         loan_find_screening_result(&c.calculation, SCREENING_LOAN_RECORD) != NULL ||
         loan_has_manual_payment_entry(&f, &c.calculation) || loan_has_parties_with_same_name(&f);
@@ -321,7 +324,8 @@ static enum gz_err encrypt_loan_history_for_cache(
                                 : next_screening_time_ms(l, today, x->history->look_again);
     if (x->next_screening_ms == SCREENING_GONE || next_ms < x->next_screening_ms)
         x->next_screening_ms = next_ms;
-    if (!flags->has_suits && !flags->has_manual_events && !may_have_deadlines(x->history))
+    if (!flags->has_suits && !flags->has_manual_events && !may_have_deadlines(x->history) &&
+        x->history->unsued_receipts.n == 0)
         return GZ_OK;
     DEFER(json_unref) json_t *json = loan_history_encode(x->history);
     TRY(json == NULL ? GZ_MEMORY : json_add_text(json, &text));

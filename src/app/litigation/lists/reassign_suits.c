@@ -5,9 +5,13 @@
 #include <string.h>
 
 #include "app/audit_note.h"
+#include "app/litigation/settings/bank_particulars.h"
+#include "app/litigation/settings_shelf.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
 #include "store/litigation/todo_assignment.h"
 #include "store/litigation/hearing_goer.h"
 #include "store/litigation/loan_change_feed.h"
@@ -116,6 +120,39 @@ static enum gz_err reassign_suit(const struct suit_reassignment *h, const struct
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
+/* Tells if the settings of the suits, which have one officer, name him. Earlier versions count too,
+ * because the court has their papers. */
+static enum gz_err warn_of_former_agent(const struct suit_reassignment *h,
+                                        struct assigned_suits suits, struct buf *out)
+{
+    DEFER(json_unref) json_t *branches = json_object();
+    const size_t              newest = settings_version_number(settings_shelf_now(h->settings));
+    struct account            former;
+    const char               *name;
+    json_t                   *scope;
+    if (h->settings == NULL || suits.all->officer == h->to->id) return GZ_OK;
+    TRY(account_get_by_id(h->db, suits.all->officer, &former));
+    for (size_t i = 0; i < suits.n; i++) {
+        const struct loan_branch *b = &suits.all[i].lent_by;
+        char                      key[sizeof b->lender + sizeof b->sub_branch];
+        (void)snprintf(key, sizeof key, "%s%s", b->lender, b->sub_branch);
+        TRY(json_put(branches, key,
+                     json_pack("{s:s, s:s}", "lender", b->lender, "sub_branch", b->sub_branch)));
+    }
+    for (size_t version = newest + 1; version-- > 0;)
+        json_object_foreach(branches, name, scope) {
+            const json_t *row = settings_find_matching_row(
+                settings_at_version(h->settings, version), "branches", scope);
+            if (!bank_particulars_name_person(row, former.person)) continue;
+            return buf_add_all(
+                out, former.person,
+                version == newest ? "仍是代理人或法院文书的收件人：如需更换，请复核人修改诉讼设置，"
+                                    "并书面告知法院。"
+                                  : "曾是代理人或法院文书的收件人：请核对是否已将更换告知法院。");
+        }
+    return GZ_OK;
+}
+
 enum gz_err suits_reassign(const struct suit_reassignment *h, struct assigned_suits suits,
                            struct buf *result_text, struct buf *why)
 {
@@ -133,7 +170,14 @@ enum gz_err suits_reassign(const struct suit_reassignment *h, struct assigned_su
     }
     TRY(buf_addf(result_text, "%llu 件案件已移交给%s。", (unsigned long long)handed,
                  h->to->person));
-    if (hearings == 0) return GZ_OK;
-    return buf_addf(result_text, "其中 %llu 场庭审改由其出庭，请核对开庭安排和授权委托书。",
-                    (unsigned long long)hearings);
+    if (hearings > 0)
+        TRY(buf_addf(result_text, "其中 %llu 场庭审改由其出庭，请核对开庭安排和授权委托书。",
+                     (unsigned long long)hearings));
+    for (size_t first = 0, end = 1; end <= suits.n; end++) {
+        if (end < suits.n && suits.all[end].officer == suits.all[first].officer) continue;
+        TRY(warn_of_former_agent(h, (struct assigned_suits){suits.all + first, end - first},
+                                 result_text));
+        first = end;
+    }
+    return GZ_OK;
 }

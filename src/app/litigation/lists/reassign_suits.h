@@ -23,10 +23,11 @@ const struct account *new_officer_candidates_find_by_label(const struct new_offi
                                                            const char *label);
 
 struct suit_reassignment {
-    struct db            *db;
-    const struct account *by, *to;
-    struct bytes          reason;
-    struct time           now;
+    struct db             *db;
+    const struct account  *by, *to;
+    struct bytes           reason;
+    struct time            now;
+    struct settings_shelf *settings; /* tells who is agent or addressee; may be NULL */
 };
 /* Makes h->to, one of the eligible new officers, the officer of the suits, and appends a summary
  * sentence to *result_text. The former officer's to-do items and upcoming hearings in these suits

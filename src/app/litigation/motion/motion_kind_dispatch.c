@@ -6,7 +6,7 @@
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/motion/kinds/motion_document_json.h"
-#include "app/litigation/motion/kinds/motion_builder.h"
+#include "app/litigation/motion/kinds/motion_applicant.h"
 #include "app/litigation/motion/kinds/copy_attachment_as_pdf.h"
 #include "app/requested_settlement_json.h"
 #include "app/litigation/settings/suit_settings.h"
@@ -15,6 +15,8 @@
 #include "host/json_path.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+
+#define APPLICANT_FACT "本行的负责人、代理人或地址"
 
 static const struct motion_kind_definition *const kinds[MOTION_KINDS] = {
     [MOTION_AMENDMENT] = &amendment_rules,   [MOTION_EVIDENCE] = &evidence_rules,
@@ -112,12 +114,11 @@ static enum gz_err build_form_for_motion_kind(struct motion_builder *d, enum mot
     d->values = json_object();
     d->dependencies = json_object();
     if (d->form == NULL || d->values == NULL || d->dependencies == NULL) return GZ_MEMORY;
-    motion_watch_fact_for_changes(d, "受诉法院",
-                                  json_incref(json_object_get(d->file.parties, "court")));
-    motion_watch_fact_for_changes(d, "案号",
-                                  json_incref(json_object_get(d->file.parties, "case_number")));
-    motion_watch_fact_for_changes(d, "法院登记的被告",
-                                  json_incref(json_object_get(d->file.parties, "defendants")));
+    static const char *const watched[][2] = {
+        {"受诉法院", "court"}, {"案号", "case_number"}, {"法院登记的被告", "defendants"}};
+    for (size_t i = 0; i < COUNT_OF(watched); i++)
+        motion_watch_fact_for_changes(d, watched[i][0],
+                                      json_incref(json_object_get(d->file.parties, watched[i][1])));
     if (motion_states_judged_debt(kind)) watch_stops_and_balances(d);
     TRY(kinds[kind]->build_form(d));
     return d->has_invalid_answers ? GZ_MALFORMED : GZ_OK;
@@ -143,6 +144,12 @@ enum gz_err motion_build_form(const struct motion_suit_context *m, enum motion_k
     return motion_build_form_reusing_case_file(m, kind, &file, out, why);
 }
 
+static void read_applicant(struct motion_builder *d)
+{
+    d->applicant = bank_particulars_read(d->context->l->settings, d->context->facts, d->file.sent);
+    motion_watch_fact_for_changes(d, APPLICANT_FACT, json_incref(d->applicant.plaintiff));
+}
+
 enum gz_err motion_compose(const struct motion_suit_context *m, enum motion_kind kind,
                            const json_t *answers, json_t **motion_json, struct buf *why)
 {
@@ -151,11 +158,18 @@ enum gz_err motion_compose(const struct motion_suit_context *m, enum motion_kind
     struct motion_builder d = {
         .context = m, .day = m->today, .answers = answers != NULL ? answers : none, .why = why};
     TRY(build_form_for_motion_kind(&d, kind));
+    read_applicant(&d);
     d.text = json_pack("{s:o, s:O, s:[], s:[], s:[], s:{}}", "day", json_of_date(d.day), "basis",
                        d.dependencies, "figures", "notices", "papers", "line");
     if (d.text == NULL) return GZ_MEMORY;
     if (motion_states_judged_debt(kind)) TRY(warn_of_stopped_sum(&d));
     TRY(kinds[kind]->write_text(&d));
+    /* An application for enforcement has the letters among its listed attachments. */
+    DEFER(json_unref) json_t *letters = json_array();
+    if (d.applicant.is_changed && kind != MOTION_ENFORCEMENT)
+        TRY(motion_applicant_write_letters(&d, letters));
+    TRY(motion_add_documents(&d, letters));
+    TRY(motion_applicant_warn(&d));
     *motion_json = json_incref(d.text);
     return GZ_OK;
 }
@@ -185,9 +199,12 @@ static const char *find_fact_changed_since_draft(const struct motion_builder *d,
 {
     const char *key;
     json_t     *now;
-    json_object_foreach(d->dependencies, key, now)
-        if (!json_equal(now, json_object_get(json_object_get(motion_json, "basis"), key)))
-            return key;
+    json_object_foreach(d->dependencies, key, now) {
+        const json_t *then = json_object_get(json_object_get(motion_json, "basis"), key);
+        /* A draft of an older release states the suit's particulars without noting them. */
+        if (then == NULL && strcmp(key, APPLICANT_FACT) == 0 && !d->applicant.is_changed) continue;
+        if (!json_equal(now, then)) return key;
+    }
     if (is_item_number_taken_by_other_motion(json_path_get(motion_json, "line/evidence"),
                                              d->file.evidence, "sm3"))
         return "证据的序号";
@@ -210,6 +227,7 @@ enum gz_err motion_check_up_to_date(const struct motion_suit_context *m, enum mo
     DEFER(motion_builder_fini) struct motion_builder d = {.context = m, .why = why};
     if (date_decode(json_member_bytes(motion_json, "day"), &d.day) != GZ_OK) return GZ_CORRUPT;
     TRY(build_form_for_motion_kind(&d, kind));
+    read_applicant(&d);
     const char *key = find_fact_changed_since_draft(&d, motion_json);
     if (key == NULL) return GZ_OK;
     return refuse_all(why, GZ_CONFLICT, "起草后，", display_label_of_changed_fact(key),

@@ -55,6 +55,9 @@ enum gz_err record_court_fee_payment_or_refund(const struct litigation_context  
                               "suit", entry->suit, "on", json_of_date(entry->on), "reason",
                               FEE_VOUCHER_FRONT, entry->voucher_no);
     if (event == NULL) return GZ_MEMORY;
+    static const char *const stated[] = {"fee_kind", "sum", "rest"};
+    for (size_t i = 0; i < COUNT_OF(stated); i++)
+        json_object_set(event, stated[i], json_object_get(entry->stated, stated[i]));
     DEFER(deadline_action_request_fini)
     struct deadline_action_request x = {
         .context = *by, .deadlines = &loan, .input = event, .why = why};

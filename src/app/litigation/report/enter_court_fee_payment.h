@@ -9,6 +9,7 @@ struct court_fee_payment_or_refund {
     const char  *voucher_no, *suit;
     struct bytes loan;         /* the loan's public ID */
     int64_t displayed_due_fen; /* for a payment: the amount shown to the user as due; 0 if none */
+    const json_t *stated;      /* may have the fields fee_kind, sum and rest of the event's form */
 };
 /* Records that a court fee was paid or refunded; the caller then has the record put on the chain.
  * On refusal, *why has a message. GZ_MISSING: the loan does not exist or is outside the user's

@@ -36,8 +36,16 @@ struct debt_recovery_report_figures report_figures_of_recovery_event(
     const int64_t                       claimed = zero_if_absent(suit->values[SUIT_FIGURE_CLAIMED]);
     const int64_t                       base = suit->is_covered_by_earlier_suit ? 0 : claimed;
     struct debt_recovery_report_figures f = {0};
+    const bool                          is_sued = e->suit->reference[0] != 0;
     switch (e->kind) {
-    case RECOVERY_OF_RECEIPT: return report_figures_of_recovered_payment(e->receipt->parts, suit);
+    case RECOVERY_OF_RECEIPT:
+        if (is_sued) f = report_figures_of_recovered_payment(e->receipt->parts, suit);
+        f.values[RECOVERY_ALL_CASH] = payment_breakdown_total(e->receipt->parts);
+        f.values[RECOVERY_ALL_PRINCIPAL] = e->receipt->parts.principal;
+        f.values[e->receipt->is_written_off ? RECOVERY_WRITTEN_OFF_CASH
+                 : is_sued                  ? RECOVERY_SUED_CASH
+                                            : RECOVERY_UNSUED_CASH] = f.values[RECOVERY_ALL_CASH];
+        break;
     case RECOVERY_OF_PROPERTY:
         f.values[RECOVERY_IN_KIND] = payment_breakdown_total(e->receipt->parts);
         f.values[RECOVERY_IN_KIND_PRINCIPAL] = e->receipt->parts.principal;
@@ -58,6 +66,11 @@ struct debt_recovery_report_figures report_figures_of_recovery_event(
     case RECOVERY_OF_FEE:
         f.values[e->on.year == 0 ? RECOVERY_UNDATED_FEES : RECOVERY_FEES] = e->fee;
         break;
+    case RECOVERY_OF_OTHER_FEE: f.values[RECOVERY_OTHER_FEES] = e->fee; break;
+    case RECOVERY_OF_REFUND:
+        f.values[RECOVERY_REFUNDED] = e->fee;
+        f.values[RECOVERY_UNPRICED_REFUNDS] = e->fee == 0;
+        break;
     case RECOVERY_OF_ADJUSTMENT:
         if (e->adjustment > 0) f.values[RECOVERY_RAISED] = e->adjustment;
         else f.values[RECOVERY_LOWERED] = -e->adjustment;
@@ -71,6 +84,8 @@ struct debt_recovery_report_figures report_figures_of_recovery_event(
         f.values[RECOVERY_OWED_PRINCIPAL] = zero_if_absent(suit->open_principal);
         break;
     }
+    f.values[RECOVERY_NET_FEES] =
+        f.values[RECOVERY_FEES] + f.values[RECOVERY_OTHER_FEES] - f.values[RECOVERY_REFUNDED];
     return f;
 }
 
@@ -104,15 +119,22 @@ static enum gz_err visit_recovery_event(const struct recovery_event_visit_contex
     return x->visit(x->ctx, &e);
 }
 
+static enum gz_err visit_fees(const struct recovery_event_visit_context *x,
+                              enum debt_recovery_event_kind kind, struct dated_sums fees)
+{
+    POOL_EACH(one, fees)
+        TRY(visit_recovery_event(x, (struct debt_recovery_event){kind, .on = date_of_days(one->day),
+                                                                 .fee = one->amount}));
+    return GZ_OK;
+}
+
 static enum gz_err visit_court_fee_events(const struct recovery_event_visit_context *x)
 {
     int64_t rest = x->suit->figures.fee.paid;
-    POOL_EACH(paid, x->suit->fee_payments) {
-        rest -= paid->amount;
-        TRY(visit_recovery_event(x, (struct debt_recovery_event){RECOVERY_OF_FEE,
-                                                                 .on = date_of_days(paid->day),
-                                                                 .fee = paid->amount}));
-    }
+    POOL_EACH(paid, x->suit->fee_payments) rest -= paid->amount;
+    TRY(visit_fees(x, RECOVERY_OF_FEE, x->suit->fee_payments));
+    TRY(visit_fees(x, RECOVERY_OF_OTHER_FEE, x->suit->other_fees));
+    TRY(visit_fees(x, RECOVERY_OF_REFUND, x->suit->refunds));
     if (rest <= 0) return GZ_OK;
     return visit_recovery_event(x, (struct debt_recovery_event){RECOVERY_OF_FEE,
                                                                 .on = x->suit->figures.fee_paid_on,

@@ -18,6 +18,11 @@
     X(COSTS, "costs", FEN, PERIOD)                                                                 \
     X(EXCESS, "excess", FEN, PERIOD)                                                               \
     X(UNSPLIT, "unsplit", FEN, PERIOD)                                                             \
+    X(ALL_CASH, "all_cash", FEN, PERIOD)                                                           \
+    X(ALL_PRINCIPAL, "all_principal", FEN, PERIOD)                                                 \
+    X(UNSUED_CASH, "unsued_cash", FEN, PERIOD)                                                     \
+    X(SUED_CASH, "sued_cash", FEN, PERIOD)                                                         \
+    X(WRITTEN_OFF_CASH, "written_off_cash", FEN, PERIOD)                                           \
     X(IN_KIND, "in_kind", FEN, PERIOD)                                                             \
     X(IN_KIND_PRINCIPAL, "in_kind_principal", FEN, PERIOD)                                         \
     X(FILED, "filed", SUITS, PERIOD)                                                               \
@@ -26,6 +31,10 @@
     X(UNENTERED, "unentered", SUITS, PERIOD)                                                       \
     X(AWARDED, "awarded", FEN, PERIOD)                                                             \
     X(FEES, "fees", FEN, PERIOD)                                                                   \
+    X(OTHER_FEES, "other_fees", FEN, PERIOD)                                                       \
+    X(REFUNDED, "refunded", FEN, PERIOD)                                                           \
+    X(UNPRICED_REFUNDS, "unpriced_refunds", SUITS, PERIOD)                                         \
+    X(NET_FEES, "net_fees", FEN, PERIOD)                                                           \
     X(UNDATED_FEES, "undated_fees", FEN, TODAY)                                                    \
     X(OPEN, "open", SUITS, TODAY)                                                                  \
     X(UNCOUNTED, "uncounted", SUITS, TODAY)                                                        \
@@ -61,6 +70,8 @@ enum debt_recovery_event_kind {
     RECOVERY_OF_NEW_SUIT, /* the bank sued again for the unpaid rest of the debt */
     RECOVERY_OF_DECISION,
     RECOVERY_OF_FEE,
+    RECOVERY_OF_OTHER_FEE,
+    RECOVERY_OF_REFUND,
     RECOVERY_OF_ADJUSTMENT,
     RECOVERY_OF_OPEN_SUIT
 };
@@ -72,7 +83,7 @@ struct debt_recovery_event {
     struct report_group_key_and_name officer; /* the suit's officer on the day of the event */
     const struct suit_recovered_payment
            *receipt;    /* only for RECOVERY_OF_RECEIPT and RECOVERY_OF_PROPERTY */
-    int64_t fee;        /* the court fee paid, in fen; only for RECOVERY_OF_FEE */
+    int64_t fee;        /* the fee paid or refunded, in fen; 0 if unknown */
     int64_t adjustment; /* in fen, with its sign; only for RECOVERY_OF_ADJUSTMENT */
 };
 struct debt_recovery_report_figures report_figures_of_recovery_event(

@@ -38,20 +38,25 @@ static struct report_group_key_and_name report_group_for_sub_branch(struct suit_
     return group;
 }
 
-static void copy_receipts_and_fee_payments(const struct suit_in_history *from,
-                                           struct suit_report_snapshot  *to,
-                                           struct suit_report_entry     *s)
+static void copy_receipts_and_fee_payments(const struct suit_report_figures_with_history *m,
+                                           struct suit_report_snapshot                   *to,
+                                           struct suit_report_entry                      *s)
 {
-    if (from->receipts.n > 0)
-        s->receipts.all = pool_alloc(&to->pool, from->receipts.n * sizeof *s->receipts.all);
-    for (; s->receipts.all != NULL && s->receipts.n < from->receipts.n; s->receipts.n++) {
+    const struct suit_in_history        *from = m->suit;
+    const struct suit_recovered_payments received =
+        s->reference[0] == 0 ? m->history->unsued_receipts : from->receipts;
+    if (received.n > 0)
+        s->receipts.all = pool_alloc(&to->pool, received.n * sizeof *s->receipts.all);
+    for (; s->receipts.all != NULL && s->receipts.n < received.n; s->receipts.n++) {
         struct suit_recovered_payment *r = &s->receipts.all[s->receipts.n];
         const char **const             texts[] = {&r->way, &r->payer, &r->number, &r->record};
-        *r = from->receipts.all[s->receipts.n];
+        *r = received.all[s->receipts.n];
         for (size_t i = 0; i < COUNT_OF(texts); i++)
             *texts[i] = copy_text_into_report_pool(to, *texts[i]);
     }
     POOL_EACH(paid, from->fee_entered.payments) POOL_APPEND(&to->pool, s->fee_payments, paid);
+    POOL_EACH(one, from->fee_entered.other_fees) POOL_APPEND(&to->pool, s->other_fees, one);
+    POOL_EACH(one, from->fee_entered.refunds) POOL_APPEND(&to->pool, s->refunds, one);
     POOL_EACH(one, from->judged.adjustments) POOL_APPEND(&to->pool, s->adjustments, one);
 }
 
@@ -80,7 +85,7 @@ static enum gz_err copy_suit_into_report(void                                   
                    [REPORT_OFFICER] = {"", ""},
                    [REPORT_COURT] = report_group_for_name(to, m->suit->court)},
         .figures = *m->figures};
-    if (x->from->with_payments) copy_receipts_and_fee_payments(m->suit, to, s);
+    if (x->from->with_payments) copy_receipts_and_fee_payments(m, to, s);
     POOL_APPEND(&to->pool, *to, &s);
     return pool_check_for_failed_allocation(&to->pool);
 }
@@ -120,6 +125,10 @@ enum gz_err suit_report_snapshot_read(const struct suit_report_query *from,
 {
     TRY(deadline_cache_each_suit(from->deadlines, from->who, from->today, copy_suit_into_report,
                                  &(struct suit_snapshot_query_and_result){from, out}));
+    if (from->with_payments)
+        TRY(deadline_cache_each_unsued(from->deadlines, from->who, from->today,
+                                       copy_suit_into_report,
+                                       &(struct suit_snapshot_query_and_result){from, out}));
     if (out->n == 0) return GZ_OK;
     qsort((void *)out->all, out->n, sizeof(void *), compare_suits_by_reference);
     return suit_list_cache_for_each_suit(from->suit_cache, from->who,

@@ -21,7 +21,8 @@ struct report_period {
 struct report_group_key_and_name {
     const char *key, *name;
 };
-/* One filed suit as reports see it. Its strings are "" when unknown. */
+/* One filed suit as reports see it. Its strings are "" when unknown. A snapshot with payments
+ * also has an entry without a reference for each loan's unsued receipts. */
 struct suit_report_entry {
     const char *reference, *loan, *borrower, *contract_no, *case_number, *payment_code;
     /* The voucher number of a fee payment that the court has not confirmed. */
@@ -39,7 +40,8 @@ struct suit_report_entry {
      * `with_payments`. */
     struct suit_recovered_payments   receipts;
     struct dated_sums       fee_payments; /* the court fee payments that staff have entered */
-    struct debt_adjustments adjustments;  /* copied with the payments */
+    struct dated_sums       other_fees, refunds;
+    struct debt_adjustments adjustments; /* copied with the payments */
 };
 struct suit_report_snapshot {
     struct suit_report_entry **all;

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "app/litigation/settings_shelf.h"
+#include "app/litigation/settings/bank_licence.h"
 #include "app/loan/find_loans.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
@@ -257,8 +257,11 @@ enum gz_err settings_apply_change(const struct litigation_context      *l,
     DEFER(buf_fini) struct buf detail = {0};
     TRY(check_change_request(l, c, why));
     TRY(setting_form_values_to_json_patch(c->form, c->values, c->now, &patch, why));
-    DEFER(json_unref) json_t *change = encode_settings_change(l, c, patch);
-    if (change == NULL) return GZ_MEMORY;
+    DEFER(json_unref) json_t *change = json_object();
+    if (c->form == setting_form_named(BANK_LICENCE_FORM))
+        TRY(bank_licence_add(c->licence, settings_version_number(l->settings) + 1, patch, change,
+                             why));
+    if (json_object_update_new(change, encode_settings_change(l, c, patch)) != 0) return GZ_MEMORY;
     TRY(buf_add_all(&detail, json_member_str(change, "title"), "；",
                     json_member_str(change, "reason")));
     const struct audit a = {.at_ms = time_to_ms(c->now),

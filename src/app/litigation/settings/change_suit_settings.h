@@ -29,6 +29,7 @@ struct settings_change_request {
     const json_t *values;
     struct bytes  reason;
     struct time   now;
+    struct bytes  licence; /* the uploaded scan, for that form */
 };
 /* Validates and stores a change of the settings, with who made it, when and why, and the old and
  * new values. GZ_MALFORMED: a value is wrong or nothing changes. GZ_CONFLICT: somebody changed the

@@ -1,4 +1,6 @@
 app_sources += files(
+  'bank_licence.c',
+  'bank_particulars.c',
   'change_suit_settings.c',
   'suit_settings_form.c',
   'settings_file_errors.c',

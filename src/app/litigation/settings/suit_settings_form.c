@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/litigation/settings/bank_licence.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/json_path.h"
@@ -25,6 +26,7 @@ const struct settings_form_definition setting_forms[] = {
     {"account", "收款账户", "branches",
      "本行接收还款、执行款和退费的账户，写入执行、调解和撤诉申请书。"
      "通知和手机页面向担保人、有裁判的借款人和未记录还款账号的借款人显示。"},
+    {BANK_LICENCE_FORM, "营业执照", "branches", "随强制执行申请书提交。换发执照后请重新上传。"},
     {"text", "名称和条款", "texts", "条款编号按合同原文填写，例如“第五条”。"},
 };
 const size_t setting_forms_n = COUNT_OF(setting_forms);
@@ -77,6 +79,8 @@ const struct settings_form_field_definition setting_fields[] = {
     FIELD("account", "account/name", "户名", TEXT, .need = SETTING_TOGETHER),
     FIELD("account", "account/number", "账号", ACCOUNT, .need = SETTING_TOGETHER),
     FIELD("account", "account/bank", "开户行", TEXT, .need = SETTING_TOGETHER),
+    FIELD(BANK_LICENCE_FORM, BANK_LICENCE_PATH, "执照扫描件", FILE, MAY_LACK,
+          .hint = "加盖公章的复印件，PDF、JPEG 或 PNG，不超过 5 MB。"),
     FIELD("text", "contract/title", "合同名称", TEXT),
     FIELD("text", "contract/revolving", "是循环额度", TRUTH, .choices = "是、否"),
     FIELD("text", "contract/clauses/rate", "利率条款", TEXT),
@@ -243,6 +247,8 @@ json_t *setting_field_json(const struct settings_form_field_definition *f,
     struct form_field         field = form_field_for_setting(f, choices);
     field.is_optional = f->need != SETTING_REQUIRED;
     field.initial_value = initial_value;
+    if (f->type == SETTING_FILE)
+        field = (struct form_field){f->form, f->label, TYPED_FILE, .hint = f->hint};
     return form_field_to_json(&field);
 }
 

@@ -1,6 +1,6 @@
 /* The web forms in which staff view and change the settings for suits. Each form field is
  * identified by its JSON path within the settings of one sub-branch or contract template. Except
- * under "terms" and "account", a value has the same path in a suit's JSON. */
+ * under "terms", "account" and "licence", a value has the same path in a suit's JSON. */
 #pragma once
 #include <jansson.h>
 
@@ -22,6 +22,7 @@ enum setting_type {
     SETTING_CREDIT_CODE,
     SETTING_DAYS,
     SETTING_ACCOUNT,
+    SETTING_FILE, /* an upload, whose value only describes it (bank_licence.h) */
 };
 enum setting_requirement {
     SETTING_REQUIRED,

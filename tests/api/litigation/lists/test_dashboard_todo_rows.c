@@ -661,8 +661,9 @@ static void hand_suit_to(int n, const struct account *to, int day)
         assert_ok(suit_add(w.f.db, &s));
     one.id = kept->metadata.id = s.id;
     suit_fini(&s);
-    const struct suit_reassignment h = {w.f.db, &w.feng, to, BYTES_LIT("分工"),
-                                        beijing_midnight((struct date){2026, 12, day})};
+    const struct suit_reassignment h = {
+        w.f.db, &w.feng, to, BYTES_LIT("分工"), beijing_midnight((struct date){2026, 12, day}),
+        NULL};
     assert_ok(suits_reassign(&h, (struct assigned_suits){&one, 1}, &says, &why));
     assert_int_equal(suits_reassign(&h, (struct assigned_suits){&one, 1}, &says, &why),
                      GZ_CONFLICT);

@@ -82,6 +82,9 @@ static void a_payment_covers_the_judgment_first_and_then_the_arrears(void **stat
     assert_int_equal(d.debt.owed.overpaid, 0);
     assert_int_equal(d.debt.suit->receipts.n, 1);
     assert_int_equal(payment_breakdown_total(d.debt.suit->receipts.all->parts), 2285800);
+    assert_int_equal(d.history->unsued_receipts.n, 1);
+    assert_int_equal(d.history->unsued_receipts.all->parts.principal, 2000000);
+    assert_int_equal(d.history->unsued_receipts.all->parts.interest, 171969);
     assert_int_equal(d.debt.suit->remainder.principal, 6000000);
     assert_int_equal(d.debt.suit->remainder.next_amount, 2037200);
 }

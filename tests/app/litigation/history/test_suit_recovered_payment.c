@@ -119,6 +119,26 @@ static void a_repayment_counts_for_one_of_two_suits(void **state)
     assert_receipts(&d, "S 05-01 0 10000 0 0 0\nT 06-01 0 20000 0 0 0\n");
 }
 
+static void cash_before_the_suit_and_after_a_write_off_is_told_apart(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-08-20", DOCKET(JUDGED));
+    take_step(&d, enter_judgment_granting_full_claim, "{}");
+    record_repayment(d.sued.loan, "2024-06-03", "0.00", "40.00", "");
+    record_repayment(d.sued.loan, "2025-01-06", "0.00", "900.00", "");
+    record_repayment(d.sued.loan, "2025-01-07", "50.00", "0.00", ",'channel':'减免'");
+    record_repayment(d.sued.loan, "2025-06-30", "100.00", "0.00", "");
+    record_on(d.sued.loan, "2025-07-01", "loan.status", "'status':'核销'");
+    record_repayment(d.sued.loan, "2025-07-01", "200.00", "0.00", "");
+    take_step(&d, enter_received_enforcement_money,
+              "{'on':'2025-08-15','amount':'800','way':'法院执行款'}");
+    read_debt(&d);
+    assert_int_equal(d.history->unsued_receipts.n, 1);
+    assert_int_equal(d.history->unsued_receipts.all->parts.interest, 90000);
+    assert_int_equal(d.history->suits.all->receipts.n, 3);
+    POOL_EACH(r, d.history->suits.all->receipts)
+        assert_int_equal(r->is_written_off, r->on.month > 6);
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
@@ -126,6 +146,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_waiver_is_no_cash_and_keeps_its_own_share),
         INSTALLED_TEST(under_a_judgment_money_counts_once_and_pays_costs_first),
         INSTALLED_TEST(seized_money_is_applied_first_and_dated_when_it_arrives),
+        INSTALLED_TEST(cash_before_the_suit_and_after_a_write_off_is_told_apart),
         INSTALLED_TEST(entered_money_stays_when_the_judgment_is_gone),
         INSTALLED_TEST(a_repayment_counts_for_one_of_two_suits)};
     assert(argc > 1);

@@ -287,6 +287,29 @@ static void a_destroyed_loan_goes_at_once(void **state)
     assert_board(&d, NULL, "2024-12-01", "");
 }
 
+static enum gz_err add_unsued_cash(void *sum, const struct suit_report_figures_with_history *loan)
+{
+    POOL_EACH(r, loan->history->unsued_receipts)
+        *(int64_t *)sum += payment_breakdown_total(r->parts);
+    return GZ_OK;
+}
+
+static void a_loan_that_was_repaid_late_keeps_its_cash_and_has_no_deadline(void **state)
+{
+    DEFER(desk_fini) struct desk d = open_desk(state);
+    int64_t                      sum = 0;
+    set_today("2024-11-02");
+    record_repayment(lend_guaranteed(&d, "HT-1", "一支行"), "2024-06-03", "100000.00", "940.00",
+                     "");
+    record_repayment(lend_guaranteed(&d, "HT-2", "一支行"), "2024-06-05", "100000.00", "970.28",
+                     "");
+    look_at_all(&d);
+    assert_ok(deadline_cache_each_unsued(d.board, NULL, day_of_text("2024-11-02"), add_unsued_cash,
+                                         &sum));
+    assert_int_equal(sum, 10097028);
+    assert_board(&d, NULL, "2024-12-01", "");
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
@@ -298,6 +321,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(an_alarm_follows_the_nearest_day_of_its_kind),
         INSTALLED_TEST(a_suit_s_days_are_kept_before_they_are_listed),
         INSTALLED_TEST(one_screening_lists_a_suit_and_its_deadlines_however_many_loans_wait),
+        INSTALLED_TEST(a_loan_that_was_repaid_late_keeps_its_cash_and_has_no_deadline),
         INSTALLED_TEST(a_destroyed_loan_goes_at_once),
     };
     assert(argc > 1);

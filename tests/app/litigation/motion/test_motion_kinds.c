@@ -5,6 +5,8 @@
 #include "app/litigation/motion/cosigned_suit.h"
 #include "app/litigation/motion/kinds/motion_document_json.h"
 #include "app/litigation/plan_fixture.h"
+#include "app/litigation/settings/change_suit_settings.h"
+#include "app/litigation/settings_shelf.h"
 #include "document/court_document_pdf.h"
 #include "host/json_type_conversions.h"
 
@@ -639,7 +641,12 @@ static void enforcement_asks_for_what_was_judged_less_what_was_paid(void **state
     assert_string_equal(
         shown_at(x->text, "papers/1/rows/4"),
         "['4','一般债务利息','2025年3月3日至2025年5月5日','64','100,000.00×5.4%×64÷360','960.00元']");
+    assert_null(strstr(shown_at(x->text, "notices"), "申请执行时效"));
+    x->today = "2027-04-20";
+    compose_motion(x, MOTION_ENFORCEMENT, "{}");
     assert_says(shown_at(x->text, "notices"), "申请执行时效：按2027年5月6日办理");
+    x->today = "2025-05-06";
+    compose_motion(x, MOTION_ENFORCEMENT, "{}");
     DEFER(json_unref) json_t *line = batch_upload_submit(x, MOTION_ENFORCEMENT, "accepted");
     DEFER(json_unref) json_t *sm3 = json_of_hash(judgment);
     assert_string_equal(shown_at(line, "documents/2/name"), "'03_民事判决书.pdf'");
@@ -745,7 +752,7 @@ static void a_mediation_is_enforced_for_the_instalments_that_are_due(void **stat
     enter_judged(
         x, enter_court_settlement,
         "{" SUMS
-        "'runs':'不再计息','instalments':'2025-04-30 30000\\n2025-06-30 30000\\n2025-09-30 49235',"
+        "'runs':'不再计息','instalments':'2025-04-30 30000\\n2025-06-29 30000\\n2025-09-30 49235',"
         "'on_default':'只能执行到期的各期','delay':'不计，另有违约责任','late_sum':'500','late_rate':'日万分之五',"
         "'liable.1':'还款','liable.2':'连带责任'}");
     repay_note(x, "2025-04-28", "30000.00", "0.00");
@@ -754,11 +761,91 @@ static void a_mediation_is_enforced_for_the_instalments_that_are_due(void **stat
         text_at(x, LETTER),
         "\n1. 林晓岚支付已经到期未付的分期款项30,650.00元（含迟延履行的利息、违约金650.00元");
     assert_null(strstr(text_at(x, LETTER), "偿还借款本金"));
-    assert_says(text_at(x, LETTER), "2025年9月30日前支付49,235.00元。");
+    assert_says(text_at(x, LETTER),
+                "（该日为休息日，顺延至2025年6月30日）；2025年9月30日前支付49,235.00元。");
+    assert_says(text_at(x, LETTER), "\n2. 法院生效登记摘录\n");
+    assert_says(text_at(x, "papers/2/rows/0/1"), "生效日期：2025年4月3日");
     assert_says(text_at(x, LETTER),
                 "2025年6月30日到期的一期未按期足额支付，被申请人林晓岚、周建未全部履行。");
     assert_sheet_adds_up(x);
     json_decref(batch_upload_submit(x, MOTION_ENFORCEMENT, "accepted"));
+}
+
+static void set_plaintiff(struct sued *x, const char *members)
+{
+    DEFER(json_unref) json_t *patch = json_of_quoted(members);
+    assert_int_equal(
+        json_object_update_recursive(json_path_get(x->settings, "branches/0/plaintiff"), patch), 0);
+}
+
+static void a_new_paper_has_todays_head_agents_and_address(void **state)
+{
+    struct sued *x = sued_open(state);
+    compose_motion(x, MOTION_WITHDRAWAL, PAID);
+    json_object_del(json_object_get(x->text, "basis"), "本行的负责人、代理人或地址");
+    assert_string_equal(why_stale(x, MOTION_WITHDRAWAL), "");
+    set_plaintiff(x, "{'address':'云汀市新街1号','head':{'name':'梁振宇'},"
+                     "'service':{'receiver':'孙丽'},'agents':[{'name':'何平','employer':'本行',"
+                     "'post':'职员','phone':'15410000013','id_number':'" LIN "','special':true}]}");
+    assert_says(why_stale(x, MOTION_WITHDRAWAL), "本行的负责人");
+    compose_motion(x, MOTION_WITHDRAWAL, PAID);
+    assert_says(text_at(x, LETTER), "住所地云汀市新街1号，负责人梁振宇");
+    assert_says(text_at(x, "papers/2/rows/0/1"), "受委托人：何平");
+    assert_says(text_at(x, "papers/3/rows/0/1"), "收件人：孙丽");
+    assert_says(shown_at(x->text, "notices"), "与起诉时不同");
+
+    judge_case(x);
+    court_enters(x, "effective", "2025-04-19", "");
+    x->today = "2025-05-06";
+    enter_judged(x, enter_judgment_granting_full_claim, "{}");
+    compose_motion(x, MOTION_ENFORCEMENT, "{}");
+    assert_says(text_at(x, LETTER), "3. 负责人身份证明书\n4. 授权委托书\n5. 送达地址确认书\n");
+    assert_says(text_at(x, "papers/3/rows/0/1"), "梁振宇，男");
+    assert_says(text_at(x, "papers/3/rows/0/1"), "日期：2025年5月6日");
+    assert_true(json_is_true(json_path_get(x->text, "papers/3/needs_seal")));
+    set_plaintiff(x, "{'name':'新名称银行'}");
+    compose_motion(x, MOTION_ENFORCEMENT, "{}");
+    assert_says(text_at(x, LETTER), "申请人：" BANK);
+    assert_says(shown_at(x->text, "notices"), "名称变更证明");
+    set_plaintiff(x, "{'head':{'name':''}}");
+    compose_motion(x, MOTION_ENFORCEMENT, "{}");
+    assert_says(text_at(x, LETTER), "申请人：" WHO);
+    assert_says(shown_at(x->text, "notices"), "原告信息不全");
+}
+
+static void enforcement_brings_the_licence_from_the_settings(void **state)
+{
+    struct sued                                       *x = sued_open(state);
+    DEFER(settings_shelf_close) struct settings_shelf *shelf = NULL;
+    DEFER(json_unref) json_t  *names = json_of_quoted("{'lender':'','sub_branch':''}");
+    DEFER(buf_fini) struct buf pdf = {0}, why = {0};
+    judge_case(x);
+    x->today = "2025-05-06";
+    enter_judged(x, enter_judgment_granting_full_claim, "{}");
+    compose_motion(x, MOTION_ENFORCEMENT, "{}");
+    assert_ok(motion_document_to_pdf(x->l.fonts, json_path_get(x->text, "papers/1"), &pdf));
+    assert_ok(settings_shelf_open(x->l.bank, x->l.db, x->settings, &shelf));
+    x->l.settings_store = shelf;
+    struct settings_change_request c = {&x->officer,
+                                        setting_form_named("licence"),
+                                        names,
+                                        true,
+                                        .values = names,
+                                        .reason = BYTES_LIT("换照"),
+                                        .licence = BYTES_LIT("no scan")};
+    assert_int_equal(settings_apply_change(&x->l, &c, &why), GZ_MALFORMED);
+    c.licence = buf_bytes(&pdf);
+    assert_ok(settings_apply_change(&x->l, &c, &why));
+    settings_shelf_close(&shelf);
+    assert_ok(settings_shelf_open(x->l.bank, x->l.db, x->settings, &shelf));
+    x->l.settings_store = shelf;
+    x->l.settings = settings_shelf_now(shelf);
+    assert_says(why_stale(x, MOTION_ENFORCEMENT), "营业执照");
+    compose_motion(x, MOTION_ENFORCEMENT, "{}");
+    assert_says(text_at(x, LETTER), "\n4. 申请人营业执照复印件\n");
+    DEFER(json_unref) json_t *line = batch_upload_submit(x, MOTION_ENFORCEMENT, "accepted");
+    DEFER(json_unref) json_t *sm3 = json_of_hash(hash_of(SUITE_GM, c.licence));
+    assert_true(json_equal(json_path_get(line, "documents/4/sm3"), sm3));
 }
 
 static void a_shop_and_a_firm_are_named_as_in_the_complaint(void **state)
@@ -807,6 +894,8 @@ int main(int argc, char **argv)
         SUED_TEST(enforcement_names_each_rate_and_keeps_to_a_limit),
         SUED_TEST(enforcement_says_when_seized_money_arrived_and_interest_stopped),
         SUED_TEST(a_mediation_is_enforced_for_the_instalments_that_are_due),
+        SUED_TEST(a_new_paper_has_todays_head_agents_and_address),
+        SUED_TEST(enforcement_brings_the_licence_from_the_settings),
         cmocka_unit_test(a_shop_and_a_firm_are_named_as_in_the_complaint),
     };
     assert(argc > 1);

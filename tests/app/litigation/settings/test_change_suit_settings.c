@@ -60,7 +60,8 @@ static enum gz_err save_form(struct desk *d, const char *unit, const char *form,
                                                            : (size_t)json_integer_value(seen),
                                               said,
                                               BYTES_LIT("换了"),
-                                              clock_now()};
+                                              clock_now(),
+                                              .licence = {0}};
     d->why.n = 0;
     const enum gz_err e = settings_apply_change(&d->l, &c, &d->why);
     assert_ok(buf_add_byte(&d->why, 0));

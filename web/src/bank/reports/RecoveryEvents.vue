@@ -14,6 +14,8 @@ import { suitPagePath } from './suit-report'
 import {
   FIGURE_LABELS,
   ADJUSTMENTS,
+  CASH,
+  FEES,
   IN_KIND,
   PARTS,
   STOCK,
@@ -55,7 +57,9 @@ const RECEIPTS: EventListLayout = {
   openedByFigures: ['receipts', ...PARTS],
   sumColumns: PARTS,
 }
+const ALL_RECEIPTS = { ...RECEIPTS, openedByFigures: CASH, sumColumns: CASH }
 const LISTS: EventListLayout[] = [
+  ALL_RECEIPTS,
   {
     name: '起诉明细',
     countUnit: '件',
@@ -76,6 +80,13 @@ const LISTS: EventListLayout[] = [
     dateHeader: '缴费日',
     openedByFigures: ['fees'],
     sumColumns: ['fees'],
+  },
+  {
+    name: '缴费和退费明细',
+    countUnit: '笔',
+    dateHeader: '缴费或到账日',
+    openedByFigures: FEES,
+    sumColumns: FEES,
   },
   {
     name: '诉讼费明细',
@@ -111,13 +122,14 @@ const LISTS: EventListLayout[] = [
   },
 ]
 const list = LISTS.find(({ openedByFigures }) => openedByFigures.includes(figure)) ?? RECEIPTS
+const isOfReceipts = [RECEIPTS, ALL_RECEIPTS].includes(list)
 const filter = joinFilterLabels(
   list.dateHeader && from && to && `${from} 至 ${to}`,
   name,
   figure in FIGURE_LABELS && `指标：${FIGURE_LABELS[figure]}`,
 )
 const paymentAllocationBasis = ({ receipt, figures }: Partial<RecoveryEvent>) => {
-  if (!receipt || figures?.unsplit === figures?.cash) return ''
+  if (!receipt || figures?.unsplit === figures?.all_cash) return ''
   return receipt.is_judged ? '判项' : '合同'
 }
 
@@ -134,6 +146,7 @@ const OF_RECEIPT: ExportColumn<EventOrTotalRow>[] = [
   ['抵充依据', paymentAllocationBasis],
   ['核心交易流水号', (row) => row.receipt?.number],
   ['证据编号', (row) => row.receipt?.record],
+  ['核销后收回', (row) => row.receipt && (row.figures.written_off_cash ? '是' : '否')],
 ]
 const COLUMNS: ExportColumn<EventOrTotalRow>[] = [
   ['借款人', (row) => row.suit?.borrower],
@@ -145,7 +158,7 @@ const COLUMNS: ExportColumn<EventOrTotalRow>[] = [
   ['当前阶段', (row) => row.progress && caseStageLabel(row.progress)],
   ...DAY,
   ...list.sumColumns.map(figureToExportColumn),
-  ...(list === RECEIPTS ? OF_RECEIPT : []),
+  ...(isOfReceipts ? OF_RECEIPT : []),
 ]
 </script>
 
@@ -181,7 +194,7 @@ const COLUMNS: ExportColumn<EventOrTotalRow>[] = [
           <th>借款人</th>
           <th>法院和案号</th>
           <th v-if="list.dateHeader">{{ list.dateHeader }}</th>
-          <th>{{ list === RECEIPTS ? '款项类型' : '当前阶段' }}</th>
+          <th>{{ isOfReceipts ? '款项类型' : '当前阶段' }}</th>
           <th
             v-for="sum in withoutUnusedColumns(list.sumColumns, data.total)"
             :key="sum"
@@ -194,23 +207,25 @@ const COLUMNS: ExportColumn<EventOrTotalRow>[] = [
       <tbody>
         <tr v-for="(row, i) in data.rows" :key="i">
           <td>
-            <RouterLink :to="suitPagePath(row.suit)">{{
-              row.suit.borrower || row.suit.contract_no
-            }}</RouterLink>
+            <RouterLink
+              :to="row.suit.reference ? suitPagePath(row.suit) : `/loans/${row.suit.loan}`"
+              >{{ row.suit.borrower || row.suit.contract_no }}</RouterLink
+            >
             <p class="note">{{ row.suit.sub_branch }} {{ row.officer }}</p>
           </td>
           <td>
-            {{ row.suit.court }}
+            {{ row.suit.reference ? row.suit.court : '未起诉' }}
             <p class="note">{{ row.suit.case_number }}</p>
           </td>
           <td v-if="list.dateHeader" class="num">{{ row.on }}</td>
           <td v-if="row.receipt">
             {{ row.receipt.way }} {{ row.receipt.payer }}
+            <p v-if="row.figures.written_off_cash" class="note">核销后收回</p>
             <p v-if="paymentAllocationBasis(row)" class="note">
               按{{ paymentAllocationBasis(row) }}抵充
             </p>
           </td>
-          <td v-else class="nowrap">
+          <td v-else-if="row.progress" class="nowrap">
             <StatusBadge :tone="row.progress.tone" plain>{{
               caseStageLabel(row.progress)
             }}</StatusBadge>

@@ -2,6 +2,7 @@ import type { components } from '../../api/bank'
 import { formatYuan } from '../../common/format'
 import type { ExportColumn } from '../../common/list-export'
 import { sumAmounts } from '../suits/rows'
+import type { Field, Values } from '../ui/types'
 
 export type CourtFee = components['schemas']['FeeRow']
 export type FeeListKind = keyof components['schemas']['FeeSheet']
@@ -43,6 +44,39 @@ export const FEE_LISTS = {
     late: '逾期未退',
     says: '金额为估算，以法院文书为准。逾期未退的，请经办人催促法院。',
   },
+}
+
+export const IN_PART = '尚有余款待退'
+const FEE_KINDS = ['一审受理费', '上诉费', '保全费', '公告费', '其他费用']
+/** Asks for the amount of a refund, or of a fee that only a paper notice states. */
+export const feeSumFields = ({ suit, cause, amount }: CourtFee): Field[] => {
+  const field = (key: string, label: string) => ({
+    key: `${key}:${suit.reference}`,
+    label,
+    optional: true,
+  })
+  const heading = `${suit.borrower} ${suit.case_number}`
+  const sum: Field = { ...field('sum', '金额（元）'), kind: 'money', known: amount, heading }
+  if (!cause)
+    return amount ? [] : [sum, { ...field('kind', '费用种类'), kind: 'choice', choices: FEE_KINDS }]
+  const hint = '未选择时，少于预计金额的继续列入待退费。'
+  return [
+    sum,
+    {
+      ...field('rest', '是否退清'),
+      kind: 'choice',
+      choices: ['已退清', IN_PART],
+      hint,
+    },
+  ]
+}
+export const statedFeeSum = ({ suit, cause, amount }: CourtFee, values: Values) => {
+  const [sum, fee_kind, rest] = ['sum', 'kind', 'rest'].map(
+    (key) => values[`${key}:${suit.reference}`],
+  )
+  const isShort =
+    cause && parseFloat(sum?.normalize('NFKC').replace(/[^\d.]/g, '') ?? '') < Number(amount)
+  return { sum, fee_kind, rest: rest || (isShort ? IN_PART : undefined) }
 }
 
 export const refundCauseOrPaymentReference = (fee: Partial<CourtFee>) =>

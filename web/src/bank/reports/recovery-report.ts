@@ -20,6 +20,11 @@ export type RecoveryGrouping = keyof typeof GROUPING_LABELS
 /** The column header for each figure. `rate_cash` is an amount, but is shown as a recovery rate. */
 export const FIGURE_LABELS: Record<RecoveryFigureKey, string> = {
   receipts: '回款（笔）',
+  all_cash: '现金收回（元）',
+  unsued_cash: '未诉（元）',
+  sued_cash: '已诉（元）',
+  written_off_cash: '已核销（元）',
+  all_principal: '收回本金（元）',
   cash: '收回（元）',
   principal: '本金（元）',
   interest: '利息（元）',
@@ -33,6 +38,10 @@ export const FIGURE_LABELS: Record<RecoveryFigureKey, string> = {
   unentered: '判项未登记（件）',
   awarded: '裁判金额（元）',
   fees: '缴纳诉讼费（元）',
+  other_fees: '上诉费、保全费等（元）',
+  refunded: '退费（元）',
+  unpriced_refunds: '退费金额不明（笔）',
+  net_fees: '费用净支出（元）',
   undated_fees: '缴费日期不明（元）',
   open: '在办（件）',
   uncounted: '欠款不明（件）',
@@ -53,13 +62,20 @@ export const PARTS: RecoveryFigureKey[] = [
   'excess',
   'unsplit',
 ]
-export const STEPS: RecoveryFigureKey[] = [
-  'filed',
-  'claimed',
-  'decided',
-  'awarded',
-  'unentered',
+export const STEPS: RecoveryFigureKey[] = ['filed', 'claimed', 'decided', 'awarded', 'unentered']
+export const CASH: RecoveryFigureKey[] = [
+  'all_cash',
+  'unsued_cash',
+  'sued_cash',
+  'written_off_cash',
+  'all_principal',
+]
+export const FEES: RecoveryFigureKey[] = [
   'fees',
+  'other_fees',
+  'refunded',
+  'net_fees',
+  'unpriced_refunds',
 ]
 export const STOCK: RecoveryFigureKey[] = ['open', 'owed', 'owed_principal', 'uncounted']
 
@@ -68,6 +84,7 @@ export const IN_KIND: RecoveryFigureKey[] = ['in_kind', 'in_kind_principal']
 export const ADJUSTMENTS: RecoveryFigureKey[] = ['raised', 'lowered']
 
 const COUNTS: RecoveryFigureKey[] = [
+  'unpriced_refunds',
   'stopped',
   'receipts',
   'filed',
@@ -120,7 +137,8 @@ export const withoutUnusedColumns = (
 ): RecoveryFigureKey[] =>
   figures.filter(
     (figure) =>
-      figure in total || !['excess', 'unsplit', 'unentered', 'uncounted'].includes(figure),
+      figure in total ||
+      !['excess', 'unsplit', 'unentered', 'uncounted', 'unpriced_refunds'].includes(figure),
   )
 
 /**
@@ -132,7 +150,7 @@ export const sortedRecoveryRows = (
   grouping: RecoveryGrouping,
 ): RecoveryReportRow[] =>
   withDisplayNames(report[grouping], grouping).sort((a, b) =>
-    grouping === 'month' ? 0 : Number(b.figures.cash ?? 0) - Number(a.figures.cash ?? 0),
+    grouping === 'month' ? 0 : Number(b.figures.all_cash ?? 0) - Number(a.figures.all_cash ?? 0),
   )
 
 /**

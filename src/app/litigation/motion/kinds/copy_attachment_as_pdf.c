@@ -4,6 +4,7 @@
 
 #include "app/litigation/filing/filing_encryption.h"
 #include "app/litigation/filing/document_seal_status.h"
+#include "app/litigation/settings/bank_licence.h"
 #include "app/litigation/suit/suit_evidence_list.h"
 #include "base/content_type.h"
 #include "base/text.h"
@@ -70,6 +71,8 @@ enum gz_err attachment_copy_as_pdf(const struct litigation_context *l, const jso
     const struct bytes suit = json_member_bytes(source, "suit");
     const struct bytes sm3 = json_member_bytes(source, "court_paper");
     const char        *filed = json_member_str(source, "filed");
+    const size_t       licence = (size_t)json_member_int(source, "licence");
+    if (licence > 0) return bank_licence_read(l->settings_store, licence, out);
     if (sm3.n > 0) return copy_court_document_pdf(l, suit, sm3, out);
     if (filed[0] != 0) return copy_suit_document_as_pdf(l, suit, filed, out);
     return join_original_files_as_pdf(l, json_object_get(source, "records"), out);

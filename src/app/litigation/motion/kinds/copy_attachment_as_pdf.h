@@ -3,6 +3,7 @@
  *
  * - {"suit", "court_paper"}: the SM3 hash of a document that the court issued in that suit
  * - {"suit", "filed"}: the file name of a document that the bank filed, with its stamp
+ * - {"licence"}: the version of the settings that holds the bank's licence (bank_licence.h)
  * - {"records"}: original evidence files (suit_evidence_list.h), which are joined in order */
 #pragma once
 #include <jansson.h>

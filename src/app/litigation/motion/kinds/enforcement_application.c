@@ -90,14 +90,16 @@ static enum gz_err check_some_respondent_still_exists(struct motion_builder *d)
         "被执行人已死亡或注销：须以其遗产管理人、继承人或权利义务承受人为被申请人，请由律师起草");
 }
 
-/* Adds a warning about the deadline for applying for enforcement. A late application is not
+/* Warns if the deadline for applying is near, past or doubtful. A late application is not
  * blocked, because a court accepts it unless the debtor objects (民诉解释481). */
 static enum gz_err warn_of_enforcement_deadline(struct motion_builder *d)
 {
     DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
     TRY(deadline_rows_calculate(d->context->history, d->context->today, NULL, &rows));
     POOL_EACH(row, rows)
-        if (row->code == LAST_DAY_ENFORCE && strcmp(row->suit, d->context->suit->reference) == 0)
+        if (row->code == LAST_DAY_ENFORCE && strcmp(row->suit, d->context->suit->reference) == 0 &&
+            (row->level != DEADLINE_QUIET || row->state == DEADLINE_EXPIRED ||
+             row->state == DEADLINE_DOUBTFUL))
             motion_add_reviewer_warning(d, motion_describe_deadline("", row));
     return GZ_OK;
 }
@@ -142,15 +144,17 @@ static enum gz_err build_enforcement_form(struct motion_builder *d)
                                       json_of_date(d->debt.suit->course.corrected_on));
     const struct loan_event *ended = motion_latest_suit_event(d, ON(ENFORCEMENT_ENDED));
     motion_watch_fact_for_changes(d, "执行的进展", ended == NULL ? NULL : loan_event_encode(ended));
+    const json_int_t licence = enforcement_attachments_licence(d);
+    if (licence > 0) motion_watch_fact_for_changes(d, "营业执照", json_integer(licence));
     if (is_resumed) json_object_set_new(d->form, "name", json_string("申请恢复执行"));
-    d->kind_data = json_pack("{s:b}", "has_account", motion_watch_bank_account_for_changes(d));
+    const bool has_account = motion_watch_bank_account_for_changes(d);
     json_object_set_new(
         d->form, "says",
         json_sprintf("按%s申请执行，扣除已收回的款项后，%s%s。%s",
                      decided_by_labels[d->debt.decision_kind],
                      d->debt.calculated.stop != NULL ? "欠款待核定，暂计" : "到期未付",
                      format_yuan_for_display(money_of_fen(d->debt.owed.overdue)).text,
-                     json_member_bool(d->kind_data, "has_account") ? "" : ACCOUNT_ADVICE));
+                     has_account ? "" : ACCOUNT_ADVICE));
     DEFER(json_unref) json_t *leads = format_asset_leads(&d->debt);
     return motion_add_form_field(d, &field, json_string_value(leads));
 }
@@ -211,7 +215,7 @@ static void show_debt_figures_to_reviewer(struct motion_builder *d, int64_t requ
         motion_add_reviewer_warning(
             d, json_sprintf("本行已减免的%s未从申请金额中扣除：请核对是否放弃该部分。",
                             format_yuan_for_display(money_of_fen(d->debt.suit->waived_fen)).text));
-    if (!json_member_bool(d->kind_data, "has_account"))
+    if (suit_settings_repayment_account(d->context->l->settings, d->context->facts).number.n == 0)
         motion_add_reviewer_warning(d, json_string(ACCOUNT_ADVICE));
     if (d->debt.recovered > 0) show_amount_to_reviewer(d, "起诉后已收回", d->debt.recovered);
     if (d->debt.in_kind > 0) show_amount_to_reviewer(d, PAID_IN_KIND, d->debt.in_kind);
@@ -275,10 +279,17 @@ static enum gz_err describe_awarded_sums(struct awarded_sums sums, struct buf *o
 static json_t *format_judgment_instalments(const struct operative_part *part)
 {
     json_t *lines = json_array();
-    POOL_EACH(one, part->instalments)
+    POOL_EACH(one, part->instalments) {
+        const int32_t due = instalment_due_day(*one);
+        const bool    is_moved = due != one->day;
         json_array_append_new(
-            lines, json_sprintf("%s前支付%s", format_date_for_display(date_of_days(one->day)).text,
-                                format_yuan_for_display(money_of_fen(one->amount)).text));
+            lines,
+            json_sprintf("%s前支付%s%s%s%s", format_date_for_display(date_of_days(one->day)).text,
+                         format_yuan_for_display(money_of_fen(one->amount)).text,
+                         is_moved ? "（该日为休息日，顺延至" : "",
+                         is_moved ? format_date_for_display(date_of_days(due)).text : "",
+                         is_moved ? "）" : ""));
+    }
     return lines;
 }
 
@@ -386,11 +397,13 @@ static enum gz_err add_enforcement_documents(struct motion_builder *d, int64_t r
     TRY(motion_add_templated_document(d, "enforcement_request", "forms/motion-enforcement",
                                       json_incref(facts)));
     TRY(motion_add_document(d, "other", json_incref(sheet)));
-    JSON_EACH(paper, copies.documents)
-        TRY(motion_add_document(d, json_member_str(paper, "slot"), json_incref(paper)));
+    TRY(motion_add_documents(d, copies.documents));
+    if (json_array_size(copies.missing_titles) == 0) return GZ_OK;
     DEFER(json_unref) json_t *lacking = motion_join_texts(copies.missing_titles, NULL, "、");
     motion_add_reviewer_warning(
-        d, json_sprintf("系统中没有可随附的%s：请另行提交法院。", json_string_value(lacking)));
+        d, json_sprintf("系统中没有可随附的%s：请另行提交法院。%s", json_string_value(lacking),
+                        enforcement_attachments_licence(d) > 0 ? ""
+                                                               : "营业执照可在“诉讼设置”中上传。"));
     return GZ_OK;
 }
 

@@ -7,6 +7,8 @@
 #include "app/litigation/filing/electronic_seal_client.h"
 #include "app/litigation/history/manual_loan_events.h"
 #include "app/litigation/motion/kinds/copy_attachment_as_pdf.h"
+#include "app/litigation/motion/kinds/motion_applicant.h"
+#include "app/litigation/settings/bank_licence.h"
 #include "app/litigation/suit/suit_as_filed.h"
 #include "app/litigation/suit/suit_evidence_list.h"
 #include "base/wiped_buf.h"
@@ -141,6 +143,26 @@ static json_t *find_files_of_court_decision(const struct enforcement_attachment_
     return sources;
 }
 
+/* A court often enters the day of effect without issuing a certificate. */
+static enum gz_err attach_proof_of_effect(struct enforcement_attachment_search *x)
+{
+    DEFER(json_unref) json_t *extract = NULL;
+    DEFER(json_unref)
+    json_t *files = find_files_of_latest_docket_entry(x, DOCKET_EFFECTIVE, EVENT_EFFECTIVE);
+    const struct docket_entry *e =
+        docket_find_last_entry(&x->on_file.status.progress.docket, DOCKET_BIT(EFFECTIVE), 0);
+    if (json_array_size(files) > 0 || e == NULL || e->is_from_bank ||
+        days_since_1970_or_zero(e->on) !=
+            days_since_1970_or_zero(x->d->debt.calculated.effective_on))
+        return attach_first_usable_file_or_list_missing(x, "other", "生效证明材料",
+                                                        json_incref(files));
+    TRY(motion_fill_template(
+        x->d, "forms/motion-effect",
+        JSON_OBJECT_OF(PUT("effective_on", e->on), PUT("decided_on", e->recorded_on)), &extract));
+    TRY(json_put(extract, "slot", json_string("other")));
+    return json_append(x->out->documents, json_incref(extract));
+}
+
 static enum gz_err attach_court_documents(struct enforcement_attachment_search *x, bool is_resumed)
 {
     const struct judgment_debt_summary *debt = &x->d->debt;
@@ -161,10 +183,7 @@ static enum gz_err attach_court_documents(struct enforcement_attachment_search *
             case_decisions_is_further_paper(&list, list.title.newest_entry, e))
             TRY(attach_first_usable_file_or_list_missing(
                 x, "other", "补正裁定书", json_pack("[o*]", file_reference_of_docket_entry(x, e))));
-    if (!is_resumed)
-        return attach_first_usable_file_or_list_missing(
-            x, "other", "生效证明材料",
-            find_files_of_latest_docket_entry(x, DOCKET_EFFECTIVE, EVENT_EFFECTIVE));
+    if (!is_resumed) return attach_proof_of_effect(x);
     return attach_first_usable_file_or_list_missing(
         x, "other", "终结本次执行程序的裁定",
         find_files_of_latest_docket_entry(x, DOCKET_ENFORCEMENT_ENDED, EVENT_ENFORCEMENT_ENDED));
@@ -173,7 +192,8 @@ static enum gz_err attach_court_documents(struct enforcement_attachment_search *
 /* --- attaching the bank's and the debtors' documents ------------------------------------------ */
 
 /* Attaches copies of the bank's own documents that were filed with the suit. The bank's powers of
- * attorney and its address for service are valid for enforcement too. */
+ * attorney and its address for service are valid for enforcement too. If they are outdated, or the
+ * suit has none, they are written anew. */
 static enum gz_err attach_bank_powers_of_attorney_and_ids(struct enforcement_attachment_search *x)
 {
     static const struct {
@@ -183,6 +203,8 @@ static enum gz_err attach_bank_powers_of_attorney_and_ids(struct enforcement_att
     const struct motion_suit_context                          *m = x->d->context;
     DEFER(suit_seal_checklist_fini) struct suit_seal_checklist seals = {0};
     const enum gz_err e = suit_seal_checklist_read(m->l, m->suit, &seals);
+    if (x->d->applicant.is_changed || (e == GZ_MALFORMED && x->d->applicant.plaintiff != NULL))
+        return motion_applicant_write_letters(x->d, x->out->documents);
     if (e == GZ_MALFORMED)
         return attach_first_usable_file_or_list_missing(x, "identity",
                                                         "负责人身份证明书和授权委托书", NULL);
@@ -231,5 +253,15 @@ enum gz_err enforcement_attachments_find(const struct motion_builder *d, bool is
     TRY(attach_court_documents(&x, is_resumed));
     TRY(attach_bank_powers_of_attorney_and_ids(&x));
     TRY(attach_debtor_identity_documents(&x));
-    return attach_first_usable_file_or_list_missing(&x, "identity", "申请人营业执照复印件", NULL);
+    const json_int_t licence = enforcement_attachments_licence(d);
+    const bool       is_own = licence > 0 && d->applicant.plaintiff != NULL;
+    return attach_first_usable_file_or_list_missing(
+        &x, "identity", "申请人营业执照复印件",
+        is_own ? json_pack("[{s:I}]", "licence", licence) : NULL);
+}
+
+json_int_t enforcement_attachments_licence(const struct motion_builder *d)
+{
+    return (json_int_t)bank_licence_version(
+        suit_settings_for_branch(d->context->l->settings, d->context->facts));
 }

@@ -17,3 +17,5 @@ void enforcement_attachments_fini(struct enforcement_attachments *c);
  * enforcement is attached too. *out must be zeroed. */
 enum gz_err enforcement_attachments_find(const struct motion_builder *d, bool is_resumed,
                                          struct enforcement_attachments *out);
+/* Returns the version of the settings that holds the bank's licence, or 0. */
+json_int_t  enforcement_attachments_licence(const struct motion_builder *d);

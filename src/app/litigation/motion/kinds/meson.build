@@ -8,6 +8,7 @@ app_sources += files(
   'enforcement_calculation_sheet.c',
   'further_evidence_motion.c',
   'motion_document_json.c',
+  'motion_applicant.c',
   'motion_builder.c',
   'unsubmitted_evidence.c',
   'copy_attachment_as_pdf.c',

@@ -21,6 +21,7 @@ void motion_builder_fini(struct motion_builder *d)
 {
     json_t *owned[] = {d->form, d->values, d->dependencies, d->text, d->payments, d->kind_data};
     for (size_t i = 0; i < COUNT_OF(owned); i++) json_decref(owned[i]);
+    bank_particulars_fini(&d->applicant);
     court_case_file_fini(&d->file);
     judgment_debt_summary_fini(&d->debt);
     *d = (struct motion_builder){0};
@@ -182,6 +183,13 @@ enum gz_err motion_add_document(struct motion_builder *d, const char *slot, json
     return (failed | json_array_append_new(papers, document)) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
+enum gz_err motion_add_documents(struct motion_builder *d, const json_t *documents)
+{
+    JSON_EACH(paper, documents)
+        TRY(motion_add_document(d, json_member_str(paper, "slot"), json_incref(paper)));
+    return GZ_OK;
+}
+
 /* For a sole trader, the court's data have only the owner's name, so the owner's other particulars
  * are copied from the bank's stored suit. */
 json_t *motion_defendants_for_template(const struct motion_builder *d)
@@ -207,6 +215,7 @@ enum gz_err motion_fill_template(const struct motion_builder *d, const char *tem
     const char *number = enforcement_case_number(d->context->history, d->context->suit->reference);
 
     json_t *common = JSON_OBJECT_OF(
+        PUT_IF(d->applicant.is_changed, "applicant", json_incref(d->applicant.plaintiff)),
         PUT("asked_on", d->day), PUT("defendants", motion_defendants_for_template(d)),
         PUT("enforcement_number", number), PUT("account_name", account.name),
         PUT("account_number", account.number), PUT("account_bank", account.bank));

@@ -9,8 +9,8 @@
 #pragma once
 #include "app/litigation/judged/judgment_debt_summary.h"
 #include "app/litigation/motion/kinds/court_case_file.h"
+#include "app/litigation/settings/bank_particulars.h"
 #include "app/form/input_form.h"
-#include "base/money.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 
 /* The length limits of a multi-line form field whose text may fill several printed pages. */
@@ -21,6 +21,7 @@ struct motion_builder {
     /* The draft's date: today, or earlier when checking a stored draft. */
     struct date                       day;
     struct court_case_file            file;
+    struct bank_particulars           applicant;
     /* The submitted answers; NULL when only building the empty form */
     const json_t                     *answers;
     json_t                           *form, *values, *dependencies, *text;
@@ -86,8 +87,9 @@ void motion_set_filing_field(struct motion_builder *d, const char *member, json_
 /* Adds a document to the motion, under the court's document category `slot`. The file name comes
  * from the document's title. */
 enum gz_err motion_add_document(struct motion_builder *d, const char *slot, json_t *document);
-/* Returns a new array of the suit's defendants, in the format that motion templates take
- * (motion_document_from_template). */
+/* Adds the documents of an array, each of which names its "slot". */
+enum gz_err motion_add_documents(struct motion_builder *d, const json_t *documents);
+/* Returns a new array of the suit's defendants, as motion_document_from_template takes them. */
 json_t     *motion_defendants_for_template(const struct motion_builder *d);
 /* Fills in the document template `template_name` (motion_document_json.h) with `facts` and with the
  * facts common to all motions, such as the court and the parties. *out is a new reference.
@@ -113,7 +115,6 @@ json_t *motion_join_texts(const json_t *list, const char *member, const char *se
  * sentence, or "". The result is a new reference. */
 json_t *motion_form_field_as_sentence_fragment(const struct motion_builder *d,
                                                const char                  *field_name);
-/* Returns a new array of the lines without their final punctuation, for a template that adds its
- * own. */
+/* Returns a new array of the lines without their final punctuation, which the template adds. */
 json_t *strip_final_punctuation(const json_t *lines);
 json_t *motion_claimed_amount_text(const struct motion_builder *d);

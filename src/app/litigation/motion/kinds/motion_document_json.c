@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "document/court_document_pdf.h"
+#include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
 /* The memory for filling in one template, in bytes: enough for the longest answers and 100
@@ -127,16 +128,16 @@ static enum gz_err read_template_parties(const json_t *list, struct arena *arena
     if (parties == NULL || heads == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < n; i++) {
         const json_t *p = json_array_get(list, i);
-        const bool    is_trader =
-            json_member_is(json_object_get(p, "elements"), "representative_title", "经营者");
         heads[i] = legal_representative_of(p);
+        const bool         is_trader = bytes_eq(heads[i].post, BYTES_LIT("经营者"));
+        const struct bytes number = json_member_bytes(p, "id_number");
         parties[i] = (struct suit_party){
             .kind = bytes_str(is_trader ? "trader" : "firm"),
             .name = json_member_bytes(p, "name"),
             .address = json_member_bytes(p, "address"),
-            .id_number = json_member_bytes(p, "id_number"),
-            .credit_code = json_member_bytes(p, "id_number"),
-            .phone = json_member_bytes(p, "phone"),
+            .id_number = number,
+            .credit_code = number,
+            .phone = heads[i].phone,
             .people = json_member_bytes(json_object_get(p, "elements"), "ethnicity"),
             .head = &heads[i],
             .shop_operator = is_trader ? &heads[i] : NULL,
@@ -194,6 +195,14 @@ enum gz_err motion_document_from_template(const char *template_name, const json_
         if (value != NULL)
             TRY(read_template_field(f, value, &arena, (uint8_t *)&asked + f->offset));
     }
+    DEFER(suit_parsed_for_printing_fini) struct suit_parsed_for_printing today = {0};
+    DEFER(json_unref)
+    json_t *applicant = json_pack("{s:O*}", "plaintiff", json_object_get(facts, "applicant"));
+    if (json_object_size(applicant) > 0) {
+        TRY(suit_parse_for_printing(applicant, &today));
+        suit.plaintiff = parsed_suit_get_facts(today.suit)->plaintiff;
+    }
+    suit.date = asked.asked_on;
     TRY(motion_document_make(template_name, &suit, &asked, &arena, &p));
     return document_to_json(&p, out);
 }

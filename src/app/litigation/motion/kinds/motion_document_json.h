@@ -27,7 +27,8 @@ enum gz_err motion_document_from_suit(const json_t *suit, enum court_document_ki
 /* Fills in a motion's document template and returns the document as a new reference. `facts` holds
  * the fields of struct motion_template_values, plus "court", "plaintiff" and "defendants". A list
  * item is a string or an object. Parties use the JSON format of the courts' API, and a shop may
- * also have its "operator", as in a suit. */
+ * also have its "operator", as in a suit. An "applicant", in the format of a suit's plaintiff,
+ * replaces "plaintiff". */
 enum gz_err motion_document_from_template(const char *template_name, const json_t *facts,
                                           json_t **out);
 /* Appends the document as a PDF. */
