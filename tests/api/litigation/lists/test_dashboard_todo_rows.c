@@ -681,7 +681,9 @@ static void tasks_and_reminders_follow_a_hand_over(void **state)
     CHECK_PAGE(&w.cao, SHOW_MINE, "cao\n", "owner");
     CHECK_PAGE(&w.yu, SHOW_MINE, "", "code");
     assert_false(was_looked_at(&w.cao));
-    *c = (struct cached_suit_state){.is_filed_on_paper = true};
+    *c = (struct cached_suit_state){
+        .is_included_in_lists = true,
+        .task_facts = {.reference = c->task_facts.reference, .suit = SUIT_ENTERED}};
     CHECK_PAGE(&w.cao, SHOW_MINE, "cao\n", "owner");
 }
 
