@@ -15,7 +15,8 @@ from support.waiting import is_listening, until
 
 NUMBER = "（2025）示0101民初77号"
 PARTIES = [{"role": "borrower", "kind": "person", "name": "石青禾", "address": "云汀市槐安路3号"},
-           {"role": "guarantor", "kind": "person", "name": "石望川", "guarantee": {"mode": "joint"}}]
+           {"role": "guarantor", "kind": "person", "name": "石望川",
+            "guarantee": {"mode": "joint"}}]
 # 100,000 at 3.6% for 100 days bear 1,000.00, and 1,750.00 for the delay.
 OWED = "107750.00"
 
@@ -138,7 +139,11 @@ def check_balance(w, case):
     debt = case.debt()
     w.check("and is then the debt, but no award or adjustment", debt["owed"]["total"] == OWED
             and not {"given", "adjustments"} & set(debt), debt)
-    w.check("also in the list", until(lambda: case.row().get("owed", {}).get("total") == OWED))
+    w.check("no page claims what nobody has entered",
+            "按判项计算" not in str(w.yu.must_send(case.path))
+            and "无人上诉" not in str(w.yu.must_send(f"{case.path}/judged")))
+    w.check("the list has the same debt",
+            until(lambda: case.row().get("owed", {}).get("total") == OWED))
     w.check("enforcement is the task", until(lambda: "enforce" in str(case.tasks(w.yu)))
             and "part_due" not in case.tasks(w.yu) and case.has_period(), case.tasks(w.yu))
 
@@ -151,7 +156,8 @@ def check_application(w, case):
     pdf = w.yu.must_send(f"{motions.motion_api_path(motion)}/papers/1")
     text = "".join(pdf_text(pdf).split())
     w.check("the application is printed for the counter", motion["is_for_counter"] and all(
-        words in text for words in (NUMBER, "107,750.00元", "石望舒对上述债务承担连带", "槐安路")), text)
+        words in text for words in (NUMBER, "107,750.00元", "石望舒对上述债务承担连带", "槐安路")),
+        text)
     w.check("with newly written letters", "送达地址确认书" in str(motion["papers"])
             and "与起诉时不同" not in str(motion), motion)
     w.check("and claims nothing about the years before",
@@ -192,8 +198,9 @@ def check_released(w, case):
     w.sign_in()
     w.check("a stored suit keeps its reference and gets an officer",
             until(lambda: case.row().get("officer")) and case.row()["case_number"] == NUMBER)
-    answer = w.feng.send("handovers/form", {"suits": [case.suit]})
-    w.check("who can be replaced", answer[0] == 200, answer)
+    answer = w.feng.send("handovers", {"suits": [case.suit], "to": "xue（云汀分行）",
+                                       "reason": "岗位调整"})
+    w.check("who can be replaced", w.yu.must_send(case.path)["officer"] == "xue", answer)
 
 
 def main():

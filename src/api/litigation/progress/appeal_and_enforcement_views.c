@@ -120,6 +120,8 @@ void post_judgment_fill_appeal_stage(const struct post_judgment_context *o,
         post_judgment_stage_set_status(stage, "ok", "二审结束，不能再上诉", NULL);
     else if (debt->decision_kind == DECIDED_BY_SETTLEMENT) return;
     else if (row != NULL) add_appeal_decision_prompt(o, row, stage);
+    else if (is_in_force && !is_appealed && debt->suit->is_entered)
+        post_judgment_stage_set_status(stage, "info", "未登记上诉", NULL);
     else if (is_in_force)
         post_judgment_stage_set_status(stage, "ok", is_appealed ? "上诉已终结" : "无人上诉", NULL);
     else if (is_appealed && !is_pending)

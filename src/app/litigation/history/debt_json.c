@@ -181,7 +181,11 @@ static enum gz_err explain_debt(const struct loan_history *h, const struct loan_
         return buf_add_str(out, "裁判结果或判项尚未登记，欠款以裁判文书为准。");
     if (d->is_plan_fulfilled && d->sums.total == 0)
         return buf_add_str(out, "和解方案已履行完毕，借款人和保证人均无欠款。");
-    TRY(buf_add_str(out, debt_bases[d->basis].explanation));
+    const struct operative_part *part =
+        suit == NULL ? NULL : loan_history_suit_by_reference(h, suit)->part;
+    TRY(buf_add_str(out, d->basis == DEBT_JUDGMENT && part != NULL && part->is_stand_in
+                             ? "判项未登记，已扣除回款。"
+                             : debt_bases[d->basis].explanation));
     if (d->basis == DEBT_UNKNOWN) return GZ_OK;
     if (suit != NULL && loan_history_suit_by_reference(h, suit)->judged.balance != NULL)
         TRY(buf_add_str(out, "余额已经核定，从核定的余额起算。"));
