@@ -154,7 +154,16 @@ static enum gz_err add_stops_of_entries(struct loan_history *h, struct suit_in_h
     return suit->judged.balance == NULL ? GZ_OK : stop_for_earlier_money(h, suit);
 }
 
-/* No sum is stopped on a day before the figures from which it is calculated. */
+static bool has_money_since_upgrade(const struct loan_history    *h,
+                                    const struct suit_in_history *suit)
+{
+    POOL_EACH(m, suit->received_payments)
+        if (h->last_old_seq > 0 && !m->is_from_old_data) return true;
+    return false;
+}
+
+/* Only a debt that was paid before the upgrade is spared the old causes. No sum is stopped on a day
+ * before the figures from which it is calculated. */
 static enum gz_err keep_open_stops(const struct loan_history *h, struct suit_in_history *suit)
 {
     struct debt_stops *stops = &suit->judged.stops;
@@ -169,6 +178,7 @@ static enum gz_err keep_open_stops(const struct loan_history *h, struct suit_in_
             ? suit->judged.balance->restart.day
             : days_since_1970_or_zero(suit_summarise_decision(h, suit->reference).orders_on);
     POOL_EACH(stop, *stops) {
+        if (is_paid && has_money_since_upgrade(h, suit)) stop->is_from_old_data = false;
         if (suit->part == NULL || debt.is_all_sold ||
             (is_paid && (stop->is_from_old_data || stop->cause == STOP_APPEAL_UNSTATED)) ||
             debt_stop_is_answered(suit, stop))

@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "app/litigation/history/debt_stop.h"
+#include "app/litigation/history/enforcement_agreement.h"
 #include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/stopped_debt.h"
 #include "app/litigation/history/suit_progress.h"
@@ -71,13 +72,21 @@ static int64_t amount_meant_for_remainder(const struct loan_history     *h,
     return sum;
 }
 
-/* Nobody knows how much of a repayment is left after a judgment whose sum is stopped. */
+/* Nobody knows how much of a repayment is left after a judgment whose sum is stopped, or may be
+ * lowered by an 执行和解. */
 static void follow_earlier_stops(struct loan_history *h, struct suit_in_history *suit,
                                  struct date repaid_on)
 {
     for (const struct suit_in_history *earlier = h->suits.all; earlier < suit; earlier++) {
         const struct debt_stop *stop = debt_stop_first(earlier, h->day);
-        if (stop != NULL && judgment_remainder_exists(earlier))
+        if (!judgment_remainder_exists(earlier)) continue;
+        const struct enforcement_agreement agreement = enforcement_agreement_of(h, earlier);
+        if (agreement.measure != NULL && !agreement.is_lifted)
+            debt_stop_add(h, suit,
+                          (struct debt_stop){STOP_REMAINDER_UNCLEAR, repaid_on,
+                                             agreement.measure->record,
+                                             .detail = "前案有执行和解：请核对还款的归属。"});
+        if (stop != NULL)
             debt_stop_add(
                 h, suit,
                 (struct debt_stop){STOP_REMAINDER_UNCLEAR, repaid_on, debt_stop_key_of(stop).text,

@@ -264,9 +264,12 @@ static enum gz_err calculate_debt_after_enforcement(const struct loan_history   
     d->shortfall = d->sums.total;
     /* The debt counts as cleared once a reviewer has confirmed the amount that enforcement left
      * unpaid. For a suit drafted in this program, staff must also have entered the judgment's
-     * orders. An old case may never get any. */
-    const bool is_confirmed = suit->difference.is_known && (part != NULL || suit->is_entered) &&
-                              d->shortfall <= money_fen(suit->difference.sum);
+     * orders. An old case may never get any. A balance may be newer than the confirmation, which
+     * then covers no other amount. */
+    const int64_t confirmed = money_fen(suit->difference.sum);
+    const bool    is_confirmed =
+        suit->difference.is_known && (part != NULL || suit->is_entered) &&
+        (suit->judged.balance == NULL ? d->shortfall <= confirmed : d->shortfall == confirmed);
     if (is_confirmed) mark_debt_cleared(d, days_since_1970_or_zero(ended_on));
     return GZ_OK;
 }

@@ -1,7 +1,7 @@
 /* Doubtful payments, property taken in payment, stays, expected money and 执行和解. */
 #include "app/litigation/history/enforcement_agreement.h"
 
-#include "app/litigation/deadline/enter_deadline_event.h"
+#include "app/litigation/event_fixture.h"
 #include "app/litigation/history/loan_history_json.h"
 #include "app/litigation/history_fixture.h"
 #include "app/litigation/judged/agreement_entry.h"
@@ -29,27 +29,6 @@ static struct judged_desk open_enforced(void **state)
         open_desk(state, "2025-07-11", DOCKET(IN_FORCE "," ENTRY("enforcement", "06-16", "")));
     take_step(&d, enter_judgment_granting_full_claim, "{}");
     return d;
-}
-
-static void enter_step(struct judged_desk *d, const char *typed)
-{
-    DEFER(loan_deadlines_fini) struct loan_deadlines days = {0};
-    DEFER(buf_fini) struct buf                       why = {0};
-    DEFER(json_unref) json_t                        *said = json_of_quoted(typed);
-    const struct litigation_context                  l = litigation_of(d);
-    const struct permission_request                  permit =
-        account_build_permission_request(&d->officer, ACT_SUIT_ENTER);
-    json_object_update_new(said, json_of_quoted("{'suit':'S','reason':'见裁定'}"));
-    assert_ok(
-        loan_deadlines_read(&l, &permit, d->sued.suit.matter_id, day_of_text(d->today), &days));
-    DEFER(deadline_action_request_fini)
-    struct deadline_action_request x = {
-        .context = {l.bank, l.db, &d->officer, &permit, clock_now()},
-        .deadlines = &days,
-        .input = said,
-        .why = &why};
-    if (enter_manual_loan_event(&x) != GZ_OK) fail_msg("%.*s", (int)why.n, (const char *)why.p);
-    memcpy(d->record, x.record, sizeof d->record);
 }
 
 /* Also checks that the cache of lists has the debt and the cash of the case page. */
@@ -291,6 +270,17 @@ static void a_repayment_after_the_upgrade_is_not_matched_by_date(void **state)
     assert_int_equal(tasks(&d, CHECK_SUM_STOPPED), 1);
 }
 
+static void money_after_the_upgrade_answers_no_old_question(void **state)
+{
+    DESK;
+    take_step(&d, pay_as_released, MONEY("07-04", "10000", "法院执行款"));
+    REPAY("07-05", "3000.00");
+    upgrade(&d);
+    REPAY("06-20", "120000.00");
+    assert_int_equal(stop_of(&d), STOP_SAME_MONEY);
+    assert_int_equal(tasks(&d, CHECK_SUM_STOPPED), 1);
+}
+
 static void the_end_of_a_stay_may_be_entered_late(void **state)
 {
     DESK;
@@ -318,6 +308,7 @@ int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
         INSTALLED_TEST(a_repayment_after_the_upgrade_is_not_matched_by_date),
+        INSTALLED_TEST(money_after_the_upgrade_answers_no_old_question),
         INSTALLED_TEST(the_end_of_a_stay_may_be_entered_late),
         INSTALLED_TEST(a_kept_plan_clears_no_later_balance),
         INSTALLED_TEST(both_payments_count_until_the_officer_answers),

@@ -5,7 +5,7 @@
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/loan_history_json.h"
 #include "app/litigation/judged/balance_entry.h"
-#include "app/litigation/judged_fixture.h"
+#include "app/litigation/event_fixture.h"
 #include "app/litigation/notice/compose_debtor_letter.h"
 #include "app/litigation/plan_fixture.h"
 #include "litigation/loan/loan_remainder.h"
@@ -324,6 +324,16 @@ static void two_unpaid_judgments_share_a_repayment(void **state)
                      3000000 - first);
 }
 
+static void an_agreement_in_the_first_suit_leaves_a_repayment_unclear(void **state)
+{
+    TWO_SUITS;
+    enter_step(&d, "{'event':'enforcement','on':'2025-08-01'}");
+    enter_step(&d, "{'event':'measure','on':'2025-09-01','measure':'执行和解'}");
+    assert_int_equal(owed(&d, "T"), 8000000);
+    record_repayment(d.sued.loan, "2025-09-10", "30000.00", "0.00", "");
+    assert_int_equal(owed(&d, "T"), -1);
+}
+
 static void doubtful_money_of_the_second_suit_does_not_settle_the_first(void **state)
 {
     TWO_SUITS;
@@ -376,6 +386,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(money_for_the_second_suit_keeps_no_plan_about_the_first),
         INSTALLED_TEST(a_balance_takes_no_payment_back_from_the_remainder),
         INSTALLED_TEST(two_unpaid_judgments_share_a_repayment),
+        INSTALLED_TEST(an_agreement_in_the_first_suit_leaves_a_repayment_unclear),
         INSTALLED_TEST(doubtful_money_of_the_second_suit_does_not_settle_the_first),
         INSTALLED_TEST(the_phone_names_the_remainder_without_the_first_suit_served),
         INSTALLED_TEST(paying_the_judgment_settles_the_suit_and_not_the_loan),

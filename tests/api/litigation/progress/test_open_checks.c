@@ -4,6 +4,7 @@
 #include "app/litigation/deadline/enter_deadline_event.h"
 #include "app/litigation/history/loan_history_json.h"
 #include "app/litigation/history_fixture.h"
+#include "app/litigation/judged/balance_entry.h"
 #include "app/litigation/judged_fixture.h"
 #include "app/litigation/notice/compose_debtor_letter.h"
 
@@ -205,6 +206,25 @@ static void a_remanded_suit_is_undecided_until_its_new_judgment(void **state)
     assert_null(loan_history_suit_by_reference(d.history, "S")->part);
 }
 
+static enum gz_err enter_balance(struct judgment_entry_request *x)
+{
+    x->scan = BYTES_LIT("%PDF-1.7 a");
+    return balance_entry_enter(x);
+}
+
+static void a_confirmed_shortfall_clears_no_later_balance(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-09-20", DOCKET(ENFORCED));
+    take_step(&d, enter_judgment, "{'runs':'不再计息','fee':'0','costs':'0'}");
+    assert_ok(try_act(&d, &reviewer, confirm_debt_unrecovered_by_enforcement, ABOUT_LAST));
+    take_step(&d, enter_balance,
+              "{'on':'2025-09-15','principal':'600','costs':'0','runs':'不再计息','delay':'不计',"
+              "'penalty':'0','interest':'0','fee':'0','reason':'执行回转'}");
+    d.officer = reviewer;
+    take_step(&d, balance_entry_approve, "{'record':true}");
+    assert_checks(&d, "法院告知2025年8月19日执行完毕，仍有 600.00 元未到账。");
+}
+
 static void enforcement_is_no_money(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-09-20", DOCKET(ENFORCED));
@@ -284,6 +304,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_day_of_effect_after_the_appeal_has_ended_counts),
         INSTALLED_TEST(the_time_to_answer_an_appeal_ends_with_an_answer_or_a_withdrawal),
         INSTALLED_TEST(a_remanded_suit_is_undecided_until_its_new_judgment),
+        INSTALLED_TEST(a_confirmed_shortfall_clears_no_later_balance),
         INSTALLED_TEST(enforcement_is_no_money),
         INSTALLED_TEST(a_hand_entry_that_ends_a_debt_waits_for_a_reviewer),
         INSTALLED_TEST(a_repayment_by_hand_is_checked_once_nothing_is_overdue)};
