@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "litigation/appeal_withdrawal.h"
 #include "litigation/loan_event.h"
 
 #define APPEAL_BEGINS (DOCKET_BIT(APPEAL) | DOCKET_BIT(APPEAL_ACCEPTED))
@@ -52,6 +53,19 @@ static bool is_same_decision(const struct docket_entry *a, const struct docket_e
     return a->code == b->code && (a->result == RESULT_MEDIATION) == (b->result == RESULT_MEDIATION);
 }
 
+/* A judgment after an appeal is a retrial's, unless it has the same PDF, or the case system reports
+ * what staff had entered and nothing shows that either court has since taken up the case. */
+static bool repeats_appealed_decision(const struct case_decision *last,
+                                      const struct docket_entry  *e)
+{
+    const uint64_t signs = DOCKET_BIT(APPEAL_ACCEPTED) | DOCKET_BIT(FINAL_SERVED) |
+                           DOCKET_BIT(ACCEPTED) | DOCKET_BIT(HEARING);
+    if (e->file_hash[0] != 0) return strcmp(e->file_hash, docket_entry_file_hash(last->paper)) == 0;
+    for (const struct docket_entry *step = last->newest_entry; step < e; step++)
+        if (docket_entry_has_code(step, signs)) return false;
+    return last->newest_entry->is_entered && !e->is_entered;
+}
+
 static void list_decisions(const struct docket *d, struct case_decisions *list)
 {
     struct case_decision *last = NULL;
@@ -60,7 +74,7 @@ static void list_decisions(const struct docket *d, struct case_decisions *list)
         is_appealed |= e->code == DOCKET_APPEAL;
         if (!ends_first_instance(e) && !is_appeal_decision(e)) continue;
         if (last == NULL || !is_same_decision(last->newest_entry, e) ||
-            (is_appealed && !is_appeal_decision(e))) {
+            (is_appealed && !is_appeal_decision(e) && !repeats_appealed_decision(last, e))) {
             if (list->n == CASE_DECISIONS_MAX)
                 memmove(list->all, list->all + 1, --list->n * sizeof *last);
             last = &list->all[list->n++];
@@ -124,6 +138,18 @@ static void apply_appeal_decision(struct case_decisions *list, struct case_decis
         list->title.operative_part_entry = list->orders.operative_part_entry;
 }
 
+/* A part that was confirmed before the court said that the orders are new may repeat the old. */
+static bool precedes_new_orders(const struct docket *d, const struct case_decision *owner,
+                                const struct docket_entry *part)
+{
+    if (owner->result != RESULT_CHANGED && owner->result != RESULT_SETTLED) return false;
+    DOCKET_EACH(e, d)
+        if (is_appeal_decision(e) && e->result == owner->result &&
+            e->index >= owner->first_entry_index && (e->index < part->index || e->is_from_bank))
+            return false;
+    return true;
+}
+
 struct case_decisions case_decisions_read(const struct docket *d)
 {
     struct case_decisions list = {0};
@@ -131,7 +157,8 @@ struct case_decisions case_decisions_read(const struct docket *d)
     DOCKET_EACH(e, d) {
         if (e->code != DOCKET_OPERATIVE && e->code != DOCKET_CORRECTING_RULING) continue;
         const struct case_decision *owner = case_decisions_owner(&list, e);
-        if (owner == NULL) continue;
+        if (owner == NULL || (e->code == DOCKET_OPERATIVE && precedes_new_orders(d, owner, e)))
+            continue;
         if (e->code == DOCKET_OPERATIVE) list.all[owner - list.all].operative_part_entry = e;
         else list.all[owner - list.all].correction = e;
     }
@@ -185,33 +212,54 @@ bool case_decisions_is_further_paper(const struct case_decisions *list,
            owner->newest_entry <= seen;
 }
 
+/* An appeal counts only after a service, so it keeps the appellant's, or all if he had none. One
+ * who has withdrawn his appeal must get the ruling like anybody else. */
+static bool appeal_keeps_service(const struct docket *d, const struct docket_entry *appeal,
+                                 const struct docket_entry *service)
+{
+    const int party = appeal->party == 0 && appeal->actor == BY_FILER ? 1 : appeal->party;
+    for (const struct docket_entry *e = d->entries; e < appeal; e++)
+        if (e->code == service->code && e->trial == service->trial && e->party == party &&
+            party != service->party)
+            return false;
+    return appeal_find_withdrawal(d, appeal) == NULL ||
+           service != docket_find_last_entry(d, DOCKET_BIT(DECISION_SERVED), service->party);
+}
+
 bool case_decisions_is_service_outdated(const struct docket *d, const struct docket_entry *service)
 {
     bool is_outdated = false;
     DOCKET_EACH(e, d) {
         if (e->trial != service->trial || e->is_interlocutory) continue;
-        if (e->code == DOCKET_APPEAL) return false;
-        is_outdated |= e->code == DOCKET_CORRECTING_RULING && e->result == RESULT_RESTARTS &&
-                       docket_entry_precedes(service, e);
+        if (e->code == DOCKET_APPEAL_DECISION ||
+            (e->code == DOCKET_APPEAL && appeal_keeps_service(d, e, service)))
+            return false;
+        if (e->code != DOCKET_CORRECTING_RULING || e->result != RESULT_RESTARTS) continue;
+        const bool is_of_ruling = docket_code_from_name(service->code_name) == DOCKET_RULING_SERVED;
+        is_outdated |= is_of_ruling
+                           ? days_since_1970_or_zero(service->on) < days_since_1970_or_zero(e->on)
+                           : docket_entry_precedes(service, e);
     }
     return is_outdated;
 }
 
 enum docket_entry_outcome case_decisions_result_of_text(const char *text)
 {
-    static const struct {
-        const char               *words;
-        enum docket_entry_outcome result;
-    } known[] = {{"维持原判", RESULT_UPHELD},
-                 {"驳回上诉，维持原判", RESULT_UPHELD},
-                 {"发回重审", RESULT_REMANDED},
-                 {"撤销原判，发回重审", RESULT_REMANDED}};
-    for (size_t i = 0; i < COUNT_OF(known); i++) {
-        const size_t n = strlen(known[i].words);
-        if (strncmp(text, known[i].words, n) == 0 && (text[n] == 0 || strcmp(text + n, "。") == 0))
-            return known[i].result;
+    enum { UPHOLDS = 1, REJECTS = 2, REMANDS = 4, SETS_ASIDE = 8, MEANINGS = 15 };
+    /* The first four have these bits. The others say nothing. */
+    static const char *const words[] = {
+        "维持原判", "驳回上诉", "发回重审", "撤销原判", "二审", "判决", "裁定", "决", "，", "。",
+        "：",       "；",       "、",       "\u3000",   ",",    ".",    ":",    ";",  " "};
+    unsigned found = 0;
+    while (*text != 0) {
+        size_t i = 0;
+        while (strncmp(text, words[i], strlen(words[i])) != 0)
+            if (++i == COUNT_OF(words)) return RESULT_ABSENT;
+        found |= (1U << i) & MEANINGS;
+        text += strlen(words[i]);
     }
-    return RESULT_ABSENT;
+    if ((found | REJECTS) == (UPHOLDS | REJECTS)) return RESULT_UPHELD;
+    return (found | SETS_ASIDE) == (REMANDS | SETS_ASIDE) ? RESULT_REMANDED : RESULT_ABSENT;
 }
 
 struct bytes case_decisions_number_in(const char *text)

@@ -1,5 +1,6 @@
 #include "litigation/reported_service.h"
 
+#include "litigation/case_decisions.h"
 #include "litigation/loan_event.h"
 
 #define SERVICES (DOCKET_BIT(JURISDICTION_RULED) | DOCKET_BIT(DECISION_SERVED))
@@ -18,12 +19,13 @@ static bool is_valid_entry_of_kind(const struct docket_entry *e, uint64_t code_m
 }
 
 static const struct docket_entry *find_newest_ruling_until(const struct docket_entry *stored,
-                                                           size_t n, struct date day)
+                                                           size_t n, uint64_t code_mask,
+                                                           struct date day)
 {
     const struct docket_entry *ruling = NULL;
     for (const struct docket_entry *e = stored; e < stored + n; e++)
-        if (is_valid_entry_of_kind(e, DOCKET_BIT(JURISDICTION_DECIDED)) &&
-            !is_earlier_day(day, e->on) && (ruling == NULL || docket_entry_precedes(ruling, e)))
+        if (is_valid_entry_of_kind(e, code_mask) && !is_earlier_day(day, e->on) &&
+            (ruling == NULL || docket_entry_precedes(ruling, e)))
             ruling = e;
     return ruling;
 }
@@ -83,16 +85,40 @@ static bool serves_correcting_ruling(const struct docket_entry *stored, size_t n
     return false;
 }
 
+/* The report says only that it was a ruling, so it is the newest one that existed on that day.
+ * One that was entered later on that day does not displace an earlier ruling. */
+static enum docket_entry_code code_of_served_ruling(const struct docket_entry *stored, size_t n,
+                                                    const struct docket_entry *service)
+{
+    const struct docket_entry *ruling = find_newest_ruling_until(
+        stored, n, DECISIONS | DOCKET_BIT(CORRECTING_RULING) | DOCKET_BIT(APPEAL_DECISION),
+        service->on);
+    if (ruling == NULL) return service->code;
+    if (ruling->result == RESULT_RESTARTS) return DOCKET_DECISION_SERVED;
+    for (const struct docket_entry *e = stored; e < stored + n; e++)
+        if (!e->is_struck && (e->code == DOCKET_CORRECTING_RULING || e->result == RESULT_RULING) &&
+            docket_entry_precedes(e, service) && docket_entry_precedes(service, ruling))
+            return service->code;
+    if (ruling->code == DOCKET_DISMISSED) return DOCKET_DECISION_SERVED;
+    return ruling->result == RESULT_REMANDED || case_decisions_ends_suit(ruling->result)
+               ? DOCKET_FINAL_SERVED
+               : service->code;
+}
+
 enum docket_entry_code reported_service_code(const struct docket_entry *stored, size_t n,
                                              const struct docket_entry *service)
 {
+    if (service->code == DOCKET_RULING_SERVED && !service->is_entered &&
+        service->served_paper[0] == 0)
+        return code_of_served_ruling(stored, n, service);
     if (service->is_entered || service->names_paper) return service->code;
     if (docket_entry_has_code(service, DOCKET_BIT(DECISION_SERVED) | DOCKET_BIT(FINAL_SERVED)) &&
         serves_correcting_ruling(stored, n, service))
         return DOCKET_RULING_SERVED;
     if (!docket_entry_has_code(service, SERVICES)) return service->code;
-    const struct docket_entry *ruling = find_newest_ruling_until(stored, n, service->on);
-    bool                       is_decided_later = false, has_other_ruling = false;
+    const struct docket_entry *ruling =
+        find_newest_ruling_until(stored, n, DOCKET_BIT(JURISDICTION_DECIDED), service->on);
+    bool is_decided_later = false, has_other_ruling = false;
     if (ruling == NULL) return service->code;
     for (const struct docket_entry *e = stored; e < stored + n; e++) {
         if (!is_valid_entry_of_kind(e, DECISIONS)) continue;

@@ -139,6 +139,9 @@ class Suit(ServedSuit):
                   for party in ("bank", self.name, self.defendant_details(self.other)["name"]))]
         assert all(status == 200 for status, _ in said), said
         yield "bank", "phone"
+        self.take_back_at_bank()
+
+    def take_back_at_bank(self):
         for entry in self.officer.ask(f"{self.route}/days")["entered"]:
             for act in (act for act in entry["acts"] if act["key"].startswith("take_back")):
                 self.officer.ask(f"{self.route}/days",
@@ -147,13 +150,20 @@ class Suit(ServedSuit):
 
 def check_striking(s):
     struck = s.decide("错误的文书。")
+    s.confirm()
+    assert s.enter_at_bank("decision_served", party="bank")[0] == 200
     s.serve("decision_served")
     s.add_docket_entry("effective", on=s.today, text="各方均表示不上诉")
     s.strike_docket_entry("decision")
     paper = s.decide("照数还钱。")
     s.expect("a judgment that replaces a struck one is unserved, and no period runs",
-             court="judged",
+             **NO_SUMS, court="judged", bank_tasks={"part_due"},
              bank="judged", party="judged", phone="judged", party_appeal=None, bank_appeal=None)
+    check("the officer is told", "撤销该裁判的登记" in str(s.officer.ask(f"{s.route}/days")))
+    s.take_back_at_bank()
+    assert s.enter_at_bank("decision_served", party="bank")[0] == 200
+    s.expect("a service that he enters afterwards counts", bank_appeal="2027-01-14")
+    s.take_back_at_bank()
     check("and the defendant cannot read it", not s.defendant_can_download(paper))
     s.serve("decision_served")
     check("a service names its paper", s.docket()[-1].get("serves") == sm3(paper), s.docket()[-1])
@@ -256,6 +266,28 @@ def check_new_parts(s):
                  court_day="2027-03-01")
 
 
+def check_late_results(s, sums):
+    first = prefilled_values(s.judge.ask(f"{s.case}/operative"))
+    with s.by_form(""):
+        s.confirm(**first)
+        s.add_docket_entry("appeal_decision", result="changed")
+        s.expect("a late 改判 voids the part that was confirmed before it", **NO_SUMS,
+                 court_due=True)
+    s.strike_docket_entry("appeal_decision")
+    with s.by_hand("changed"):
+        act = s.officer.ask(f"{s.route}/judged")["stages"][-1]["acts"][0]
+        s.press(act | {"with": act.get("with", {}) | {"penalty": "3", "reason": "改判"}})
+        with s.by_form("upheld"):
+            s.expect("the court's 维持原判 voids the officer's changed sums", **sums)
+            s.add_docket_entry("correcting_ruling", make_court_pdf(["应予补正。"]))
+            sums = s.confirm(penalty="5")
+    s.expect("a struck 维持原判 leaves the corrected part", **sums)
+    s.add_docket_entry("struck", text="登记有误", entry=next(
+        i for i, e in enumerate(s.docket(), 1)
+        if e["code"] == "correcting_ruling" and not e.get("is_struck")))
+    s.expect("as does striking an earlier correcting ruling", **sums)
+
+
 def check_retrial(s):
     def register(number, result="ordinary"):
         return s.try_add_docket_entry(s.clerk, "accepted", result=result, case_number=number)[0]
@@ -307,6 +339,7 @@ def main():
         s.strike_docket_entry("appeal_withdrawn")
         check_results(s, sums)
         check_new_parts(s)
+        check_late_results(s, sums)
         check_retrial(s)
     check.finish()
 

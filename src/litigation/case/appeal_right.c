@@ -53,6 +53,8 @@ struct appeal_right appeal_right_of(const struct court_case_progress *c, int par
     if (court_case_find_entry_since_decision(
             c, DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(FINAL_SERVED), 0) != NULL)
         return make_barred_appeal_right(DECIDED);
+    if (!court_case_is_unappealable(c) && case_decisions_is_service_outdated(&c->docket, service))
+        return make_barred_appeal_right("上诉期自补正裁定送达后重新计算：请在收到裁定后上诉");
     struct appeal_right right = {
         .target = c->decision->code == DOCKET_DECISION ? APPEAL_OF_JUDGMENT : APPEAL_OF_DISMISSAL,
         .decision = c->decision,

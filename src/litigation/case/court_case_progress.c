@@ -213,7 +213,10 @@ bool court_case_find_appeal_deadline(const struct court_case_progress *c, int pa
 {
     struct date served;
     if (c->decision == NULL || court_case_is_unappealable(c)) return false;
-    if (!find_latest_service_date(c, DOCKET_BIT(DECISION_SERVED), party_number, &served))
+    if (!find_latest_service_date(c, DOCKET_BIT(DECISION_SERVED), party_number, &served) ||
+        case_decisions_is_service_outdated(
+            &c->docket, find_last_entry_since_day(c, DOCKET_BIT(DECISION_SERVED), party_number,
+                                                  date_to_days(served))))
         return false;
     *out = period_end_moved_to_working_day(served, court_case_appeal_period_days(c, party_number))
                .date;

@@ -88,11 +88,73 @@ static void a_judgment_takes_effect_with_the_last_withdrawal(void **state)
                LAST_DAY_PERFORM, "2026-12-07");
 }
 
+#define RESTART DATED("2026-11-18", "correcting_ruling", ",'result':'restarts'")
+
+static void a_restart_waits_for_the_service_on_each_party(void **state)
+{
+#define OTHER_APPEALS JUDGED RESTART DATED("2026-11-22", "appeal", ",'party':1")
+    (void)state;
+    assert_day(JUDGED RESTART, (struct date){2026, 11, 23}, LAST_DAY_APPEAL, "");
+    assert_day(OTHER_APPEALS, (struct date){2026, 11, 23}, LAST_DAY_APPEAL, "");
+}
+
+static void a_withdrawn_appeal_leaves_the_restart(void **state)
+{
+#define WITHDRAWN OTHER_APPEALS DATED("2026-12-10", "appeal_withdrawn", ",'party':1")
+    const struct date           today = {2026, 12, 11};
+    (void)state;
+    assert_day(WITHDRAWN, today, LAST_DAY_PERFORM, "");
+    assert_day(WITHDRAWN ON_ALL("2026-11-23", "decision_served"), today, LAST_DAY_PERFORM,
+               "2026-12-21");
+}
+
+static void a_service_may_be_reported_before_its_ruling(void **state)
+{
+    (void)state;
+    assert_day(JUDGED DATED("2026-11-18", "ruling_served", ",'party':2,'serves':''") RESTART,
+               (struct date){2026, 11, 23}, LAST_DAY_APPEAL, "2026-12-03");
+}
+
+static void a_late_change_needs_a_new_part(void **state)
+{
+    (void)state;
+    assert_day(SECOND("") DATED("2027-03-02", "operative", ",'days':10") DATED(
+                   "2027-03-03", "appeal_decision", ",'result':'changed','when':'2027-03-01'"),
+               (struct date){2027, 3, 3}, LAST_DAY_PERFORM, "");
+}
+
+static void a_judgment_that_is_reported_again_keeps_its_part(void **state)
+{
+    (void)state;
+    assert_day(DATED("2026-11-10", "decision", ",'result':'judgment','entered':true")
+                   DATED("2026-11-10", "operative", ",'days':10")
+                       ON_ALL("2026-11-10", "decision_served") ON_ALL("2026-11-20", "appeal")
+                           DATED("2026-11-23", "decision", ",'result':'judgment'")
+                               DATED("2027-03-01", "appeal_decision", ",'result':'upheld'")
+                                   ON_ALL("2027-03-02", "final_served"),
+               (struct date){2027, 3, 3}, LAST_DAY_PERFORM, "2027-03-12");
+}
+
+static void a_stored_result_may_be_worded_freely(void **state)
+{
+    (void)state;
+    assert_int_equal(case_decisions_result_of_text("二审判决：驳回上诉,维持原判"), RESULT_UPHELD);
+    assert_int_equal(case_decisions_result_of_text("裁定撤销原判 发回重审"), RESULT_REMANDED);
+    assert_int_equal(case_decisions_result_of_text("维持原判，发回重审"), RESULT_ABSENT);
+    assert_int_equal(case_decisions_result_of_text("撤销原判"), RESULT_ABSENT);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_correcting_ruling_starts_no_period_unasked),
         cmocka_unit_test(the_days_to_pay_follow_the_result),
+        cmocka_unit_test(a_restart_waits_for_the_service_on_each_party),
+        cmocka_unit_test(a_withdrawn_appeal_leaves_the_restart),
+        cmocka_unit_test(a_service_may_be_reported_before_its_ruling),
+        cmocka_unit_test(a_late_change_needs_a_new_part),
+        cmocka_unit_test(a_judgment_that_is_reported_again_keeps_its_part),
+        cmocka_unit_test(a_stored_result_may_be_worded_freely),
         cmocka_unit_test(a_judgment_takes_effect_with_the_last_withdrawal)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

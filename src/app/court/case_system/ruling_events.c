@@ -65,9 +65,11 @@ static void set_retrial_number(const char *number, const struct court_status *st
                                json_t *fields)
 {
     const struct docket *d = &status->progress.docket;
-    if (docket_find_last_entry(d, DOCKET_BIT(APPEAL) | DOCKET_BIT(APPEAL_DECISION), 0) == NULL ||
-        case_decisions_read(d).n == 0 || case_decisions_number_in(number).n == 0 ||
-        strstr(number, "终") != NULL || remand_is_former_number(d, number) ||
+    const uint64_t steps = DOCKET_BIT(APPEAL) | DOCKET_BIT(SENT_UP) | DOCKET_BIT(APPEAL_ACCEPTED) |
+                           DOCKET_BIT(APPEAL_DECISION);
+    if (docket_find_last_entry(d, steps, 0) == NULL || case_decisions_read(d).n == 0 ||
+        case_decisions_number_in(number).n == 0 || strstr(number, "终") != NULL ||
+        remand_is_former_number(d, number) ||
         texts_compare_leniently(bytes_str(number), bytes_str(status->case_number)) == TEXTS_SAME)
         return;
     json_member_set(fields, "case_number", case_decisions_number_in(number));

@@ -100,22 +100,37 @@ static const struct case_decision *find_struck_decision(const struct case_decisi
     return NULL;
 }
 
-static bool rests_on(const struct case_decisions *list, const struct docket_entry *struck,
-                     const struct docket_entry *e)
+/* Whether another correcting ruling was entered between the two entries. */
+static bool is_corrected_again(const struct docket *d, const struct docket_entry *struck,
+                               const struct docket_entry *e)
 {
+    DOCKET_EACH(other, d)
+        if (other->code == DOCKET_CORRECTING_RULING && other->index > struck->index &&
+            other->index < e->index)
+            return true;
+    return false;
+}
+
+/* The orders and their corrections stay the first judgment's when it is upheld. */
+static bool rests_on(const struct docket *d, const struct case_decisions *list,
+                     const struct docket_entry *struck, const struct docket_entry *e)
+{
+    const uint64_t of_orders =
+        DOCKET_BIT(OPERATIVE) | DOCKET_BIT(CORRECTING_RULING) | DOCKET_BIT(RULING_SERVED);
     const struct case_decision *decision = find_struck_decision(list, struck);
+    if (struck->result == RESULT_UPHELD && docket_entry_has_code(e, of_orders)) return false;
     if (decision != NULL)
         return e->code != DOCKET_DECISION && case_decisions_owner(list, e) == decision;
     if (e->index < struck->index ||
         (struck->code != DOCKET_CORRECTING_RULING && struck->result != RESULT_RULING))
         return false;
-    if (e->code == DOCKET_OPERATIVE)
-        return struck->code == DOCKET_CORRECTING_RULING &&
-               case_decisions_owner(list, e) == case_decisions_owner(list, struck);
-    return e->served_paper[0] == 0
-               ? e->code == DOCKET_RULING_SERVED
-               : strcmp(e->served_paper, struck->file_hash) == 0 &&
-                     (e->code == DOCKET_RULING_SERVED || struck->result == RESULT_RESTARTS);
+    if (e->served_paper[0] != 0)
+        return strcmp(e->served_paper, struck->file_hash) == 0 &&
+               (e->code == DOCKET_RULING_SERVED || struck->result == RESULT_RESTARTS);
+    if (is_corrected_again(d, struck, e)) return false;
+    return e->code == DOCKET_RULING_SERVED ||
+           (e->code == DOCKET_OPERATIVE && struck->code == DOCKET_CORRECTING_RULING &&
+            case_decisions_owner(list, e) == case_decisions_owner(list, struck));
 }
 
 enum gz_err decision_papers_strike_dependents(const struct decoded_suit *c, struct filing_row *suit,
@@ -124,7 +139,7 @@ enum gz_err decision_papers_strike_dependents(const struct decoded_suit *c, stru
 {
     const struct case_decisions list = case_decisions_read(&c->status.progress.docket);
     DOCKET_EACH(e, &c->status.progress.docket) {
-        if (!rests_on(&list, struck, e)) continue;
+        if (!rests_on(&c->status.progress.docket, &list, struck, e)) continue;
         DEFER(json_unref)
         json_t *members =
             docket_fields_to_cancel_entry(docket_entry_stored_json(c->status.stored, e));

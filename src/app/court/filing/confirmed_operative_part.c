@@ -61,10 +61,11 @@ bool case_operative_part_needs_confirming(const struct decoded_suit *c)
     const struct docket        *docket = &c->status.progress.docket;
     const struct case_decisions list = case_decisions_read(docket);
     const struct case_decision  decision = list.title;
+    if (case_operative_part_why_not_confirmable(c) != NULL) return false;
     if (decision.operative_part_entry != NULL)
         return list.orders.correction != NULL &&
                list.orders.correction->index > decision.operative_part_entry->index;
-    if (!c->status.asks_to_confirm_orders || case_operative_part_why_not_confirmable(c) != NULL ||
+    if (!c->status.asks_to_confirm_orders ||
         settlement_find_refusal_still_in_effect(&c->status.progress) != NULL)
         return false;
     const bool is_second = decision.newest_entry->code == DOCKET_APPEAL_DECISION;

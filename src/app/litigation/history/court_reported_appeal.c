@@ -155,6 +155,25 @@ static struct step_contradicting_effective_date find_step_contradicting_effectiv
     return (struct step_contradicting_effective_date){a->lodged_on, "有上诉"};
 }
 
+bool reported_appeal_overrules(struct loan_history *h, const struct reported_appeal *a,
+                               const struct loan_event *entered, struct date on, const char *text)
+{
+    const struct iso_date_text day = iso_date_text_of(on);
+    POOL_EACH(chosen, h->checks.date_overrides)
+        if (strcmp(chosen->entry_record, entered->record) == 0 &&
+            spaced_list_contains_word(bytes_str(chosen->overruled_court_dates),
+                                      bytes_str(day.text)))
+            return false;
+    const bool is_later = days_since_1970_or_zero(on) > loan_event_days_since_1970(entered);
+    discrepancy_add_to_history(h,
+                               (struct discrepancy_to_verify){
+                                   CHECK_DATE_CONFLICT, a->suit, entered->record,
+                                   .since = is_later ? on : entered->on,
+                                   .court_dates = pool_copy_string(&h->pool, bytes_str(day.text))},
+                               bytes_str(text));
+    return true;
+}
+
 /* Returns whether the court's docket overrules the judgment's effective date that staff have
  * entered. If so, adds the conflict to the items that a person must verify. */
 static bool docket_overrules_effective_date(struct loan_history *h, const struct reported_appeal *a,
@@ -162,24 +181,11 @@ static bool docket_overrules_effective_date(struct loan_history *h, const struct
 {
     const struct step_contradicting_effective_date step =
         find_step_contradicting_effective_date(h, a, entered);
-    const struct iso_date_text day = iso_date_text_of(step.on);
-    char                       text[256];
+    char text[256];
     if (step.label == NULL) return false;
-    POOL_EACH(chosen, h->checks.date_overrides)
-        if (strcmp(chosen->entry_record, entered->record) == 0 &&
-            spaced_list_contains_word(bytes_str(chosen->overruled_court_dates),
-                                      bytes_str(day.text)))
-            return false;
     (void)snprintf(text, sizeof text, "生效日：法院登记%s%s，本行登记为%s。",
                    date_in_chinese(step.on).text, step.label, date_in_chinese(entered->on).text);
-    const bool is_later = days_since_1970_or_zero(step.on) > loan_event_days_since_1970(entered);
-    discrepancy_add_to_history(h,
-                               (struct discrepancy_to_verify){
-                                   CHECK_DATE_CONFLICT, a->suit, entered->record,
-                                   .since = is_later ? step.on : entered->on,
-                                   .court_dates = pool_copy_string(&h->pool, bytes_str(day.text))},
-                               bytes_str(text));
-    return true;
+    return reported_appeal_overrules(h, a, entered, step.on, text);
 }
 
 /* --- applying the results that staff have entered --------------------------------------------- */

@@ -181,12 +181,34 @@ struct filed_suit_collector {
     struct memory_pool               pool;
     struct suit_as_filed *all; /* the loan's suits that a court has received, newest first */
     size_t                n;
+    struct memory_pool   *history_pool;
+    struct {
+        struct void_papers *all; /* one for each suit */
+        size_t              n;
+    } void_papers;
 };
 
 static void filed_suit_collector_fini(struct filed_suit_collector *g)
 {
     POOL_EACH(on_file, *g) suit_as_filed_fini(on_file);
     pool_fini(&g->pool);
+}
+
+/* A suit as filed lacks the struck entries. The few statuses that have any are decoded again. */
+static enum gz_err collect_void_papers(struct filed_suit_collector *g, struct loaded_suit *loaded)
+{
+    const struct docket       *docket = &g->all[g->n - 1].status.progress.docket;
+    const struct suit_filings *filings;
+    TRY(loaded_suit_get_filings_of_kinds(loaded, 0, &filings));
+    const struct bytes status = buf_bytes(&filings->first_instance->row.status),
+                       code = BYTES_LIT("struck");
+    if (status.n > 0 && memmem(status.p, status.n, code.p, code.n) != NULL) {
+        TRY(loaded_suit_get_filings_of_kinds(loaded, 1u << FILING_OF_SUIT, &filings));
+        docket = &filings->first_instance->status.progress.docket;
+    }
+    const struct void_papers papers = void_entries_read_docket(docket, g->history_pool);
+    POOL_APPEND(&g->pool, g->void_papers, &papers);
+    return pool_check_for_failed_allocation(&g->pool);
 }
 
 static enum gz_err collect_filed_suit(void *ctx, const struct suit *s)
@@ -199,6 +221,7 @@ static enum gz_err collect_filed_suit(void *ctx, const struct suit *s)
     struct loaded_suit *loaded =
         loaded_suit_is_same_version(g->already_loaded, s) ? g->already_loaded : &other;
     const enum gz_err e = suit_as_filed_read(loaded, &g->all[g->n - 1]);
+    if (e == GZ_OK) TRY(collect_void_papers(g, loaded));
     if (e == GZ_OK) return suit_as_filed_read_operative_part(loaded, &g->all[g->n - 1]);
     g->n--;
     return e == GZ_MISSING ? GZ_OK : e;
@@ -211,15 +234,17 @@ enum gz_err docket_events_add_to_history(const struct litigation_context *l, int
 {
     DEFER(court_sync_state_fini) struct court_sync_state feed = {0};
     DEFER(filed_suit_collector_fini)
-    struct filed_suit_collector g = {.litigation = l, .already_loaded = already_loaded};
+    struct filed_suit_collector g = {
+        .litigation = l, .already_loaded = already_loaded, .history_pool = &history->pool};
     TRY(suit_list_of_loan(l->db, matter_id, collect_filed_suit, &g));
     if (g.n > 0) TRY(court_sync_state_get(l->db, &feed));
     for (size_t i = g.n; i-- > 0;) {
         char name[COURT_NAME_MAX + 1];
         court_name_from_code(&feed, bytes_str(g.all[i].court), name);
         TRY(add_filed_suit_to_history(&g.all[i], name, history));
-        const struct reported_appeal appeal = reported_appeal_from_docket(
+        struct reported_appeal appeal = reported_appeal_from_docket(
             loan_history_suit_by_reference(history, g.all[i].reference)->reference, &g.all[i]);
+        appeal.void_papers = g.void_papers.all[i];
         POOL_APPEND(&history->pool, *appeals, &appeal);
     }
     return loan_history_check_out_of_memory(history);

@@ -317,6 +317,7 @@ static enum gz_err build_loan_history(const struct litigation_context *l,
     TRY(docket_events_add_to_history(l, f->matter_id, already_loaded, h, &appeals));
     loan_history_label_parties(h);
     TRY(manual_entries_add_to_history(l->db, f, h));
+    TRY(void_entries_mark_events(l->db, &appeals, h));
     TRY(drop_staff_events_contradicted_by_appeals(appeals, h));
     TRY(date_conflicts_resolve(h));
     settlement_derive_effective_dates(h);
@@ -325,6 +326,7 @@ static enum gz_err build_loan_history(const struct litigation_context *l,
     loan_history_mark_demands_not_proved_served(h);
     if (loan_newest_record_of_kind(f, JUDGMENT_KIND, 0) != NULL)
         TRY(newest_loan_record_before_upgrade(l->db, f->matter_id, &h->last_old_seq));
+    TRY(void_entries_load_judgments(f, &appeals, h));
     TRY(judgments_add_to_history(l->settings, f, a, h));
     TRY(recalculate_remainder(f, *q, h));
     TRY(agreed_plan_add_to_history(l, f, a, h));

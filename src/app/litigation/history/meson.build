@@ -29,5 +29,6 @@ app_sources += files(
   'court_reported_appeal.c',
   'settlement_effective_date.c',
   'suit_progress.c',
+  'void_entries.c',
   'suit_recovered_payment.c',
 )

@@ -422,11 +422,9 @@ enum gz_err judgments_add_to_history(const json_t *settings, const struct loan_f
 {
     POOL_EACH(suit, history->suits) {
         const char *reference = suit->reference;
-        if (!suit_has_known_decision(history, reference)) continue;
-        suit->judgment_json =
-            json_pack("{s:o, s:O*}", "entries", judgment_entries_of_suit(f, reference), "lpr",
-                      json_object_get(settings, "lpr"));
-        if (suit->judgment_json == NULL) return GZ_MEMORY;
+        json_t     *quotes = json_object_get(settings, "lpr");
+        if (suit->judgment_json == NULL) continue;
+        if (quotes != NULL) TRY(json_put(suit->judgment_json, "lpr", json_incref(quotes)));
         decode_judgment_entries(suit, &history->pool);
         const struct suit_repayment_filter loan =
             suit_repayment_filter_build(f, calculation, history, reference);

@@ -1,0 +1,28 @@
+/* Staff's entries that rest on a judgment whose PDF the court has struck, or on orders that the
+ * result of an appeal contradicts. They stay recorded, but give no period and no sum. */
+#pragma once
+#include "app/litigation/history/loan_history.h"
+
+struct struck_judgment {
+    bool        is_of_appeal;
+    struct date on, struck_on;
+    int64_t     struck_ms;
+};
+/* What a suit's docket has made void. */
+struct void_papers {
+    struct struck_judgment *all;
+    size_t                  n;
+    struct identifier_list  part_digests;
+};
+struct reported_appeals;
+
+struct void_papers void_entries_read_docket(const struct docket *d, struct memory_pool *pool);
+/* Gives the void events the kind EVENT_UNKNOWN and asks staff about each. Call this before
+ * drop_staff_events_contradicted_by_appeals, which removes them. */
+enum gz_err        void_entries_mark_events(struct db *db, const struct reported_appeals *appeals,
+                                            struct loan_history *h);
+/* Sets judgment_json of each decided suit to its entries, with void operative parts marked as
+ * replaced. Call this before judgments_add_to_history. */
+enum gz_err        void_entries_load_judgments(const struct loan_facts       *f,
+                                               const struct reported_appeals *appeals,
+                                               struct loan_history           *h);
