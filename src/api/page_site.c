@@ -14,6 +14,7 @@
 #include "app/audit_note.h"
 #include "app/loan/opened_rows.h"
 #include "app/outage.h"
+#include "app/litigation/import/case_import.h"
 #include "app/people/export_approval.h"
 #include "app/people/field_unmasking_limit.h"
 #include "app/people/second_factor.h"
@@ -152,6 +153,7 @@ static enum gz_err add_bank_warning_banners(const struct page_site *s, struct db
     struct permission_request decider = account_build_permission_request(who, ACT_EXPORT_ALLOW);
     decider.head_branch = s->house.name(s->house.ctx, permission_requester_unit(&decider));
     if (account_role_allows(who, ACT_ACCOUNT_ASK)) TRY(add_unmasking_limit_warnings(db, now, list));
+    if (account_role_allows(who, ACT_SUIT_CONFIRM)) TRY(case_import_remind(db, who, list));
     return account_role_allows(who, ACT_EXPORT_ALLOW)
                ? export_add_approval_reminder(db, &decider, now, list)
                : GZ_OK;

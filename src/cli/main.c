@@ -39,6 +39,7 @@ static const struct command {
     {"check-config", "核对配置，一次列出全部缺陷 (check a configuration)", command_check_config},
     {"fsck", "核查日志或副本的文件 (check the files of a log or a mirror)", command_fsck},
     {"case", "逾期贷款的诉讼：起草、复核 (suits: draft, approve)", command_case},
+    {"case-import", "导入存量案件的台账 (import existing cases)", command_case_import},
     {"robot", "机器人：按流程操作无接口的系统 (robots for old systems)", command_robot},
     {"account", "行员账号与角色 (accounts of staff)", command_account},
     {"people", "启用实名管理，应急重置管理员 (first administrators; rescue)", command_people},

@@ -146,7 +146,12 @@ static enum gz_err search_rows_for_header(struct header_search *s, struct bytes 
                 s, now,
                 (struct batch_header_location){.line = line, .rows_above = i, .header_rows = 1},
                 out, &is_found);
+        /* Where unknown columns are ignored, a valid row may be only the header's upper half. */
+        if (is_found && out->defect == CELL_NONE && s->m->ignores_unknown) continue;
         if (is_found && out->defect == CELL_NONE) return GZ_OK;
+        if (was_found && out->defect == CELL_NONE &&
+            !batch_header_has_column(s->m, now->cells, count_cells_up_to_row_capacity(now)))
+            return GZ_OK;
         if (i > 0 && is_two_line_header(s, before, now)) {
             *out = (struct batch_header_location){.line = line_before,
                                                   .rows_above = i - 1,

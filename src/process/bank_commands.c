@@ -1,5 +1,6 @@
 #include "process/bank_commands.h"
 
+#include "api/litigation/case_import_routes.h"
 #include "api/operation/alarm_control.h"
 #include "api/operation/shutdown_evidence_export.h"
 #include "api/people/staff_accounts_page.h"
@@ -27,6 +28,12 @@ static enum gz_err handle_suit_command(void *ctx, const struct http_request *r,
                                        struct http_reply *reply)
 {
     return suit_commands_handle_request(&cast_to_bank_commands(ctx)->litigation->site, r, reply);
+}
+
+static enum gz_err handle_case_import_command(void *ctx, const struct http_request *r,
+                                              struct http_reply *reply)
+{
+    return case_import_routes_command(&cast_to_bank_commands(ctx)->litigation->site, r, reply);
 }
 
 static enum gz_err handle_audit_log_command(void *ctx, const struct http_request *r,
@@ -85,6 +92,7 @@ enum gz_err bank_commands_listen(struct bank_commands *c, const struct config *c
     static const struct http_route control_routes[] = {
         {"POST", "/control/robots", handle_robot_command, ROBOT_BODY_MAX},
         {"POST", "/control/cases", handle_suit_command, CASES_BODY_MAX},
+        {"POST", "/control/case-imports", handle_case_import_command, CASES_BODY_MAX},
         {"POST", "/control/log", handle_audit_log_command, CONTROL_BODY_MAX},
         {"GET", "/control/alarms", alarm_handle_control_request, 0},
         {"POST", "/control/alarms", alarm_handle_control_request, ALARM_REQUEST_MAX},

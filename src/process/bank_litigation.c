@@ -12,6 +12,7 @@
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "jobs/case_import_job.h"
 #include "process/process_config.h"
 #include "process/reminder_ways.h"
 #include "robot/flow_library.h"
@@ -80,6 +81,7 @@ static enum gz_err start_litigation_jobs(const struct config             *config
     with_pool.pool = x->site.pool;
     TRY(JOB_OPEN(screening_job, l->bank, &x->job, .litigation = with_pool,
                  .suit_list = x->page.board, .days = x->page.days));
+    TRY(JOB_OPEN(case_import_job, l->bank, &x->case_imports, .pool = x->site.pool));
     if (!has_pages) return GZ_OK;
     TRY(job_open(&loan_index_job, l->bank, NULL, &x->index));
     return JOB_OPEN(recognition_job, l->bank, &x->reader, .litigation = *l,
@@ -177,6 +179,7 @@ struct bytes bank_litigation_house(void *l, struct bytes unit)
 
 void bank_litigation_close(struct bank_litigation *l)
 {
+    job_close(&l->case_imports);
     job_close(&l->reminders);
     reminder_channels_fini(&l->channels);
     job_close(&l->index);

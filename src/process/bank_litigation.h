@@ -21,6 +21,7 @@ struct bank_litigation {
     struct job                     *reader;
     /* The job that builds the loan search index; NULL without suits or without a web UI. */
     struct job                     *index;
+    struct job                     *case_imports;
     struct reminder_channels        channels;
     struct job                     *reminders; /* NULL if neither mail nor chat is configured. */
     struct settings_shelf          *shelf;

@@ -1,5 +1,6 @@
 #include "process/bank_litigation_pages.h"
 
+#include "api/litigation/case_import_routes.h"
 #include "api/litigation/lists/filed_suits_page.h"
 #include "api/litigation/lists/suit_handover_page.h"
 #include "api/litigation/lists/tasks_after_backup_restore_page.h"
@@ -33,6 +34,7 @@ void bank_litigation_add_pages(struct bank_litigation *l, struct pages *pages)
     pages_add(pages, &l->page, settlements_page_routes, settlements_page_routes_n);
     pages_add(pages, &l->site, settings_page_routes, settings_page_routes_n);
     pages_add(pages, &l->page, today_routes, today_routes_n);
+    pages_add(pages, &l->page, case_import_routes, case_import_routes_n);
     pages_add(pages, &l->page, handover_routes, handover_routes_n);
     pages_add(pages, &l->page, filing_batch_routes, filing_batch_routes_n);
     pages_add(pages, &l->page, deadline_page_routes, deadline_page_routes_n);

@@ -13,7 +13,7 @@ READMES = [ROOT / "README.md", ROOT / "README.zh.md", *sorted(ROOT.glob("docs/tu
 BANK = ["web/src/bank", "web/src/common", "src/api", "src/app", "src/litigation"]
 COURT = ["web/src/court", "web/src/common", "src/app", "src/litigation"]
 TOUR = [*BANK, *COURT, "web/src/phone"]
-SCREENS = {"personal-data": BANK, "privacy": BANK,
+SCREENS = {"case-import": BANK, "personal-data": BANK, "privacy": BANK,
            "officer": BANK, "reviewer": BANK, "robots": BANK, "court": COURT,
            "callers": BANK, "procedures": BANK, "judgments": BANK,
            "borrower": ["web/src/phone", "src/app/procedure"],

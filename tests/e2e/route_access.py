@@ -104,6 +104,8 @@ WITHOUT_THING = {"GET /api/cases", "GET /api/judgments", "GET /api/forwards", "G
 # test_procedures.py checks who reaches a complaint.
 WITHOUT_THING |= {route.name for route in ROUTES
                   if re.search("/api/(grievances|compensations|incidents|exit)", route.path)}
+# test_case_import.py checks who reaches an import.
+WITHOUT_THING |= {route.name for route in ROUTES if "/case-imports" in route.path}
 # test_reports.py checks who reaches a figure or a fee.
 WITHOUT_THING |= {route.name for route in ROUTES if route.act.act.startswith(("fee.", "report."))}
 GHOSTS = {"batch": NEVER, "loan": "A" * 22, "suit": "NO-SUIT", "contract": "NO-CONTRACT",

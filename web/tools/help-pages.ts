@@ -9,6 +9,7 @@ import type { Plugin } from 'vite'
 const MANUALS = {
   officer: '经办人员',
   judgments: '判决和回款',
+  'case-import': '导入存量案件',
   'personal-data': '客户信息',
   reviewer: '复核人员',
   reports: '报表与诉讼费',

@@ -11,6 +11,7 @@
 #include "store/evidence/identity.h"
 #include "store/evidence/record.h"
 #include "store/evidence/stray.h"
+#include "store/litigation/case_import_row.h"
 #include "store/litigation/setting_change.h"
 #include "store/people/consent_showing.h"
 #include "store/people/customer_message.h"
@@ -174,8 +175,9 @@ static enum gz_err change_both(struct change *c)
     DEFER(db_rollback) struct db *open = NULL;
     TRY(db_begin(c->db));
     open = c->db;
-    /* Refused rows may name whom the matter is about, and their keys are not wrapped anew. */
+    /* Refused rows and sheets of cases may name the borrower, and their keys are not rewrapped. */
     if (!is_of_platform(c)) TRY(delivery_forget_reports(c->db, INT64_MAX));
+    if (!is_of_platform(c)) TRY(case_import_row_forget_files(c->db));
     for (size_t i = 0; i < SIDES; i++) {
         const enum gz_err e = change_side(c, (enum vault_side)i);
         if (e == GZ_MISMATCH || e == GZ_CORRUPT) {

@@ -214,6 +214,7 @@ const conditions = computed(() => {
   <div class="top">
     <h1>{{ title }}</h1>
     <p class="soft context">逾期贷款每日自动筛查，按期限届满先后排序。</p>
+    <RouterLink to="/suits/import" class="no-print">导入存量案件</RouterLink>
     <el-button
       v-if="hasPermission('robot.collect') && lacking.length"
       class="no-print"

@@ -13,6 +13,7 @@ const CHAPTERS: [RegExp, string][] = [
   [/^\/reports/, 'reports.html#查看报表'],
   [/^\/fees/, 'reports.html#缴纳诉讼费'],
   [/^\/review/, 'reviewer.html#复核起诉材料'],
+  [/^\/suits\/import$/, 'case-import.html#导入台账'],
   [/^\/suits\/./, 'officer.html#核对和修改案件'],
   [/^\/suits/, 'officer.html#起诉逾期贷款'],
   [/^\/filings/, 'officer.html#跟踪立案和缴费'],

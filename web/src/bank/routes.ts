@@ -21,6 +21,7 @@ export const routes: RouteRecordRaw[] = [
   { path: '/reports/suits', component: () => import('./reports/SuitsBehindFigure.vue') },
   { path: '/review', component: () => import('./ReviewQueue.vue') },
   { path: '/suits', component: () => import('./Suits.vue') },
+  { path: '/suits/import', component: () => import('./CaseImport.vue') },
   { path: '/suits/:reference', component: () => import('./Suit.vue') },
   { path: '/loans', component: () => import('./LoanSearch.vue') },
   { path: '/exports', component: () => import('./ExportRequests.vue') },

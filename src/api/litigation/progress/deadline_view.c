@@ -10,6 +10,7 @@
 #include "app/litigation/history/manual_event_forms.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/loan/loan_claim_calculation.h"
+#include "app/litigation/history/unknown_days.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -111,6 +112,7 @@ enum gz_err manual_entry_describe_fields(const struct loan_history *history,
                                          const struct manual_entry *entry, struct buf *out)
 {
     struct bytes rest = bytes_str(entry->form->field_list);
+    if (strcmp(entry->code, UNKNOWN_DAY_CODE) == 0) TRY(buf_add_str(out, "日期不详（所示为占位）"));
     for (struct manual_form_field_spec at; manual_entry_form_next_field(&rest, &at);) {
         const char *key = at.definition->key;
         DEFER(json_unref)

@@ -9,6 +9,7 @@
 #include "app/litigation/history/court_fee_payments.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/loan_debt.h"
+#include "app/litigation/history/unknown_days.h"
 #include "base/chinese_date.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
@@ -301,6 +302,13 @@ static bool is_trial_deadline_of_remanded_case(const struct loan_history *histor
            loan_history_suit_by_reference(history, row->suit)->course.appeal_decided_on.year != 0;
 }
 
+/* A court's periods would be counted from a placeholder, or past a decision without a day. */
+static bool is_court_deadline_of_undated_case(const struct loan_history *history,
+                                              const struct deadline     *row)
+{
+    return row->who == DEADLINE_OF_COURT && unknown_days_exist(history, row->suit);
+}
+
 enum gz_err deadline_rows_calculate(const struct loan_history *history, struct date day,
                                     const struct loan_event *extra_event, struct deadline_rows *out)
 {
@@ -339,7 +347,9 @@ enum gz_err deadline_rows_calculate(const struct loan_history *history, struct d
     TRY(pool_check_for_failed_allocation(pool));
     struct deadline_rows all = {.all = rows};
     for (size_t i = 0; i < list.n; i++)
-        if (!is_trial_deadline_of_remanded_case(history, &rows[i])) rows[all.n++] = rows[i];
+        if (!is_trial_deadline_of_remanded_case(history, &rows[i]) &&
+            !is_court_deadline_of_undated_case(history, &rows[i]))
+            rows[all.n++] = rows[i];
     TRY(fee_refund_deadlines_add(history, day, &all));
     TRY(enforcement_deadlines_add(history, day, pool, &all));
     POOL_EACH(row, all) mark_pending_waiver_or_court_inquiry(history, day, row);

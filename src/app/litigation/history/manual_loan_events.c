@@ -6,6 +6,7 @@
 #include "app/litigation/history/court_fee_payments.h"
 #include "app/litigation/history/loan_history_json.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/unknown_days.h"
 #include "base/beijing.h"
 #include "base/time.h"
 #include "base/wiped_buf.h"
@@ -350,9 +351,11 @@ enum gz_err manual_entries_add_to_history(struct db *db, const struct loan_facts
     POOL_EACH(e, entries) {
         const bool waits = e->state == ENTERED_AWAITS_REVIEW;
         if ((!waits && e->state != ENTERED_IN_FORCE) || is_court_fee_entry(e)) continue;
+        if (unknown_days_hide_entry(e)) continue;
         if (e->review != REVIEW_NONE) add_reviewer_answer_to_history(e, history);
         else if (e->loan_status == NULL) TRY(add_manual_entry_to_history(e, history));
         else if (waits) history->unreviewed_on = e->on;
     }
+    unknown_days_find(&entries, history);
     return add_fee_entries_to_history(&entries, history);
 }

@@ -31,4 +31,5 @@ app_sources += files(
   'suit_progress.c',
   'void_entries.c',
   'suit_recovered_payment.c',
+  'unknown_days.c',
 )

@@ -7,6 +7,7 @@
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/loan_debt.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/unknown_days.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "host/json_type_conversions.h"
 #include "litigation/case_decisions.h"
@@ -326,6 +327,7 @@ static enum gz_err flag_settlement_lacking_effective_date(const struct loan_hist
         suit->part != NULL ? suit->part->document_kind : j.document_kind;
     struct loan_debt debt;
     if (paper != DECIDED_BY_SETTLEMENT || suit->paid_on.year != 0) return GZ_OK;
+    if (unknown_days_exist(history, suit->reference)) return GZ_OK;
     const enum gz_err e = loan_debt_on_day(
         history, (struct debt_suit_and_party_filter){.suit = suit->reference}, history->day, &debt);
     if (e == GZ_OK && debt.effective_on.year == 0 && !debt.is_all_sold &&

@@ -9,6 +9,7 @@
 #include "app/litigation/judged/enforcement_requests.h"
 #include "app/litigation/motion/kinds/enforcement_attachments.h"
 #include "app/litigation/motion/kinds/enforcement_calculation_sheet.h"
+#include "app/litigation/history/unknown_days.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
@@ -46,6 +47,10 @@ static enum gz_err check_enforceable(struct motion_builder              *d,
         return refuse(d->why, GZ_CONFLICT, "执行申请已提交：请等待法院办理");
     if (loan_event_kind_is_in(last, ON(ENFORCEMENT)))
         return refuse(d->why, GZ_CONFLICT, "已申请执行：如有新的财产线索，请告知执行法官");
+    const char *unknown = unknown_days_in_application(d->context->history, debt->suit->reference);
+    if (unknown != NULL)
+        return refuse_all(d->why, GZ_CONFLICT, "台账未载", unknown,
+                          "，而申请书须写明：请对照文书，在“期限”中登记或更正");
     if (!debt->calculated.is_in_force)
         return refuse(d->why, GZ_CONFLICT, "裁判尚未生效：生效且付款期限届满后，方可申请执行");
     if (days_since_1970_or_zero(d->context->today) < days_since_1970_or_zero(debt->enforce_from))

@@ -1,0 +1,174 @@
+#include "app/litigation/import/case_import_check.h"
+
+#include <stdio.h>
+
+#include "app/evidence/enter_record_by_hand.h"
+#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/import/imported_records.h"
+#include "app/loan/loan_access_scope.h"
+#include "app/record/loan_number.h"
+#include "base/beijing.h"
+#include "base/folded_number.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+
+#define FAULT(...)   IMPORTED_CASE_FAULT(c, __VA_ARGS__)
+#define TEXT(column) case_sheet_text(c->row, column)
+
+enum gz_err case_import_check_open(struct case_import_check *x, struct case_sheet_file file,
+                                   struct buf *why)
+{
+    x->line_by_contract = json_object();
+    TRY(case_sheet_read(file, x->now, &x->sheet, why));
+    TRY(known_branches_init(&x->branches, permission_requester_unit(&x->permit)));
+    TRY(known_branches_read(&x->branches, x->l->db, x->l->settings));
+    return new_officer_candidates_read(x->l->db, x->permit.head_branch, &x->officers);
+}
+
+void case_import_check_fini(struct case_import_check *x)
+{
+    case_sheet_fini(&x->sheet);
+    new_officer_candidates_fini(&x->officers);
+    known_branches_fini(&x->branches);
+    json_decref(x->line_by_contract);
+}
+
+static enum gz_err check_contract_is_unique(struct case_import_check *x, struct imported_case *c)
+{
+    DEFER(buf_fini) struct buf folded = {0};
+    int                        line;
+    TRY(folded_number_add(bytes_str(TEXT(COL_CONTRACT)), &folded));
+    const char *key = pool_copy_string(&x->sheet.pool, buf_bytes(&folded));
+    if (json_unpack(x->line_by_contract, "{s:i}", key, &line) != 0)
+        return json_put(x->line_by_contract, key, json_integer(c->row->line));
+    FAULT(COL_CONTRACT, "与第 %d 行重复：每个合同只导入一件案件，另案请导入后登记", line);
+    return GZ_OK;
+}
+
+/* The settings name the lender. An entry without a sub-branch holds for every known one. */
+static void find_branch(const struct case_import_check *x, struct imported_case *c)
+{
+    DEFER(json_unref)
+    json_t *name = json_string(TEXT(COL_SUB_BRANCH)),
+           *settings = json_copy((json_t *)(uintptr_t)x->l->settings);
+    json_t     *entries = NULL;
+    const char *lenders[2] = {0};
+    size_t      n[2] = {0};
+    (void)json_unpack(settings, "{s:o}", "branches", &entries);
+    JSON_EACH(entry, entries) {
+        const char *lender = "", *unit = "";
+        (void)json_unpack(entry, "{s?s, s?s}", "lender", &lender, "sub_branch", &unit);
+        const bool is_own = strcmp(unit, TEXT(COL_SUB_BRANCH)) == 0;
+        if (!is_own && (unit[0] != 0 || !json_array_contains(x->branches.form_options, name)))
+            continue;
+        lenders[is_own] = lender;
+        n[is_own]++;
+    }
+    const bool has_own = n[true] > 0;
+    if (n[has_own] != 1) {
+        FAULT(COL_SUB_BRANCH, "诉讼设置中没有该支行，或有同名支行：请核对名称，或先在“设置”中添加");
+        return;
+    }
+    (void)snprintf(c->lent_by.lender, sizeof c->lent_by.lender, "%s", lenders[has_own]);
+    (void)snprintf(c->lent_by.sub_branch, sizeof c->lent_by.sub_branch, "%s", TEXT(COL_SUB_BRANCH));
+    if (!loan_branch_is_in_user_scope(&x->permit, &c->lent_by))
+        FAULT(COL_SUB_BRANCH, "不在本人的权限范围内：请由该支行或分行的人员办理");
+}
+
+static void find_officer(const struct case_import_check *x, struct imported_case *c)
+{
+    const struct account *all = (const void *)x->officers.accounts.p;
+    size_t                found = 0;
+    for (size_t i = 0; i < x->officers.accounts.n / sizeof *all; i++) {
+        if (strcmp(all[i].person, TEXT(COL_OFFICER)) != 0 &&
+            strcmp(all[i].name, TEXT(COL_OFFICER)) != 0)
+            continue;
+        const struct permission_request permit =
+            account_build_permission_request(&all[i], ACT_SUIT_DRAFT);
+        if (!c->row->cells[COL_SUB_BRANCH].is_wrong &&
+            !loan_branch_is_in_user_scope(&permit, &c->lent_by))
+            continue;
+        c->officer_id = all[i].id;
+        found++;
+    }
+    if (found == 0) FAULT(COL_OFFICER, "此人没有可办理该支行案件的经办账号：请填写一名现任经办人");
+    if (found > 1) FAULT(COL_OFFICER, "有同名的经办人：请改填登录名");
+}
+
+/* Only a suit that has ended without a judgment, under another number, leaves room for this one. */
+static enum gz_err find_existing_suit(struct db *db, int64_t loan_id, const struct loan_history *h,
+                                      struct imported_case *c)
+{
+    DEFER(suit_fini) struct suit newest = {0};
+    const char                  *found = NULL;
+    const enum gz_err            e = suit_get_newest_of_loan(db, loan_id, &newest);
+    if (e != GZ_MISSING) TRY(e);
+    if (e == GZ_OK && suit_event_ending_without_judgment(h, newest.reference) == NULL)
+        found = newest.reference;
+    POOL_EACH(suit, h->suits) {
+        DEFER(buf_fini) struct buf known = {0}, given = {0};
+        if (suit_last_event_of_kinds(h, suit->reference, ON(FILED)) == NULL) continue;
+        TRY(append_normalised_case_number(bytes_str(suit->case_number), &known));
+        TRY(append_normalised_case_number(bytes_str(c->number), &given));
+        if (suit_event_ending_without_judgment(h, suit->reference) == NULL ||
+            bytes_eq(buf_bytes(&known), buf_bytes(&given)))
+            found = known.n > 0 ? suit->case_number : suit->reference;
+    }
+    if (found != NULL) c->existing = pool_copy_string(&c->sheet->pool, bytes_str(found));
+    return GZ_OK;
+}
+
+static void compare_with_records(const struct loan_history *h, struct imported_case *c)
+{
+    POOL_EACH(p, c->parties) {
+        const char *key = loan_history_find_party_key(h, bytes_str(p->key));
+        if (key != NULL) p->key = pool_copy_string(&c->sheet->pool, bytes_str(key));
+        else if (h->parties.n > 0)
+            FAULT(p->guarantee == NULL ? COL_BORROWERS : COL_GUARANTORS,
+                  "与该合同已存证的当事人不符：请核对名称和证件号码，漏记的先在贷款详情页补录");
+    }
+    bool has_drawdown = false, is_lent = false;
+    POOL_EACH(e, h->events) {
+        char day[DATE_TEXT_SIZE];
+        has_drawdown |= e->kind == EVENT_LENT;
+        is_lent |= e->kind == EVENT_LENT && strcmp(date_encode(e->on, day), c->first_day) <= 0;
+    }
+    if (has_drawdown && !is_lent) FAULT(COL_FILED, "早于已存证的放款日：请核对日期和合同编号");
+}
+
+static enum gz_err check_recorded_loan(const struct case_import_check *x, struct imported_case *c)
+{
+    DEFER(loan_history_free) struct loan_history *h = NULL;
+    const struct litigation_context              *l = x->l;
+    struct loan_branch                            branch;
+    int64_t                                       loan_id;
+    enum gz_err e = loan_number_search(l->bank, l->db, BYTES_LIT(ENTERED_SOURCE),
+                                       bytes_str(TEXT(COL_CONTRACT)), &loan_id);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    e = loan_branch_of(l->bank, l->db, loan_id, &branch);
+    if (e == GZ_OK) e = loan_history_read(l, loan_id, date_in_beijing(x->now), &h);
+    if (e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
+    if (e != GZ_OK || (h->parties.n > 0 && !loan_branch_is_in_user_scope(&x->permit, &branch))) {
+        FAULT(COL_CONTRACT, "该贷款属于其他支行、已销毁或无法读取：请核对编号，或删去本行");
+        return GZ_OK;
+    }
+    if (branch.sub_branch[0] != 0) c->lent_by = branch;
+    TRY(find_existing_suit(l->db, loan_id, h, c));
+    if (c->existing == NULL) compare_with_records(h, c);
+    return GZ_OK;
+}
+
+enum gz_err case_import_check_row(struct case_import_check *x, struct case_row *row,
+                                  struct imported_case *out)
+{
+    *out = imported_case_read(&x->sheet, row, date_in_beijing(x->now));
+    find_branch(x, out);
+    TRY(check_contract_is_unique(x, out));
+    if (!row->cells[COL_CONTRACT].is_wrong) TRY(check_recorded_loan(x, out));
+    if (out->existing == NULL) find_officer(x, out);
+    if (!row->is_wrong)
+        TRY(imported_records_add(
+            &(struct imported_records){x->l->bank, .now = x->now, .author = "", .reviewer = ""},
+            out));
+    return pool_check_for_failed_allocation(&x->sheet.pool);
+}

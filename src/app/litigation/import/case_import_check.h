@@ -1,0 +1,23 @@
+/* Compares the rows of a sheet of cases with the bank's sub-branches, officers, loans and suits. */
+#pragma once
+#include "app/litigation/import/imported_case.h"
+#include "app/litigation/lists/reassign_suits.h"
+#include "app/people/known_branches.h"
+
+struct case_import_check {
+    const struct litigation_context *l;
+    struct permission_request        permit;
+    struct time                      now;
+
+    struct case_sheet             sheet;
+    struct new_officer_candidates officers;
+    struct known_branches         branches;
+    json_t                       *line_by_contract;
+};
+/* The caller sets the first three members. It fails as case_sheet_read does. */
+enum gz_err case_import_check_open(struct case_import_check *x, struct case_sheet_file file,
+                                   struct buf *why);
+void        case_import_check_fini(struct case_import_check *x);
+/* Reads the row, and notes its faults in the sheet. Call it outside a transaction. */
+enum gz_err case_import_check_row(struct case_import_check *x, struct case_row *row,
+                                  struct imported_case *out);

@@ -1,0 +1,262 @@
+#include "app/litigation/import/case_sheet.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <wchar.h>
+
+#include "base/refusal.h"
+#include "base/text.h"
+#include "base/wiped_buf.h"
+#include "host/json_object_builder.h"
+#include "intake/field_value.h"
+
+enum { VALUES_MAX = 30, CONTRACT_MAX = 40, VALUE_MAX = 64 };
+#define WHOLE L""
+#define LINES L"\n\r;；"
+#define NAMES LINES L"、,，"
+#define WORD(text)                                                                                 \
+    {                                                                                              \
+        (const uint8_t *)(text), sizeof(text) - 1                                                  \
+    }
+#define FIELD(constant, header, kind, ...)                                                         \
+    {WORD(header),                                                                                 \
+     WORD(header),                                                                                 \
+     FIELD_##kind,                                                                                 \
+     .required = COL_##constant <= COL_COURT,                                                      \
+     .max = COL_##constant == COL_CONTRACT ? CONTRACT_MAX : VALUE_MAX,                             \
+     .not_before = -1,                                                                             \
+     .earliest = {1990, 1, 1},                                                                     \
+     .document = -1,                                                                               \
+     .when_field = -1},
+#define COLUMN(constant, header, ...)                                                              \
+    {WORD(header), COL_##constant, .is_optional = COL_##constant > COL_NUMBERS},
+#define HABIT(constant, header, kind, separators, example) {separators, example},
+
+static const struct kind_field     fields[] = {CASE_COLUMN_TABLE(FIELD)};
+static const struct mapping_column columns[] = {CASE_COLUMN_TABLE(COLUMN)};
+static const struct {
+    const wchar_t *separators;
+    const char    *example;
+} habits[] = {CASE_COLUMN_TABLE(HABIT)};
+static const struct kind_file row_kind = {
+    .kind = {WORD("case.import"), .fields_n = CASE_COLUMNS, .fields = fields}, .usable = true};
+static const struct mapping template_mapping = {.kind = &row_kind.kind,
+                                                .event_header = WORD("合同编号"),
+                                                .key = {.parts_n = 1},
+                                                .format = ROWS_CSV,
+                                                .delimiter = WORD(","),
+                                                .corrects_field = -1,
+                                                .spreadsheet = true,
+                                                .columns_n = CASE_COLUMNS,
+                                                .columns = columns,
+                                                .ignores_unknown = true};
+
+const char *case_sheet_header(enum case_column column)
+{
+    return (const char *)fields[column].name.p;
+}
+
+enum gz_err case_sheet_write_template(struct buf *xlsx)
+{
+    DEFER(buf_fini) struct buf sheet = {0};
+    TRY(workbook_begin_sheet(&sheet, CASE_COLUMNS));
+    for (size_t i = 0; i < CASE_COLUMNS; i++)
+        TRY(workbook_add_cell(&sheet, fields[i].name, WORKBOOK_HEADER));
+    TRY(workbook_end_row(&sheet));
+    for (size_t i = 0; i < CASE_COLUMNS; i++)
+        TRY(workbook_add_cell(&sheet, bytes_str(habits[i].example), WORKBOOK_PLAIN));
+    TRY(workbook_end_row(&sheet));
+    return workbook_write_xlsx(&sheet, (struct workbook_write_options){.sheet_name = "案件台账"},
+                               xlsx);
+}
+
+void case_sheet_fault(struct case_sheet *s, struct case_row *row, enum case_column column,
+                      const char *format, ...)
+{
+    const struct mapping *m = &s->text.mapping;
+    struct bytes          header = BYTES_LIT("");
+    char                  letters[3] = "";
+    row->is_wrong = true;
+    if (column < CASE_COLUMNS) {
+        if (row->cells[column].is_wrong) return;
+        row->cells[column].is_wrong = true;
+        header = fields[column].name;
+    }
+    for (size_t i = 0; i < m->columns_n && m->head != NULL; i++) {
+        const size_t at = m->head->header.cell[i];
+        if (m->columns[i].field != column || at == BATCH_NO_CELL) continue;
+        header = m->columns[i].header;
+        letters[0] = (char)('A' + at / 26 - 1);
+        letters[at >= 26] = (char)('A' + at % 26);
+    }
+    va_list arguments;
+    va_start(arguments, format);
+    json_t *cause = json_vsprintf(format, arguments);
+    va_end(arguments);
+    json_t *cell = letters[0] == 0 ? json_sprintf("第 %u 行", row->line)
+                                   : json_sprintf("%s%u", letters, row->line);
+    s->pool.has_failed |=
+        json_append(s->faults, JSON_OBJECT_OF(PUT("line", row->line), PUT("cell", cell),
+                                              PUT("column", header), PUT("cause", cause))) != GZ_OK;
+}
+
+struct row_reading {
+    struct case_sheet *sheet;
+    struct time        now;
+    struct arena       arena;
+    struct case_row    row;
+};
+
+/* Lets an amount name its own unit, and treats 无 and dashes in a text as no value. */
+static struct conversion conversion_of(const struct mapping_column *column, struct bytes *text)
+{
+    struct conversion c = column->conversion;
+    const size_t      unit = bytes_ends(*text, BYTES_LIT("万元")) ? strlen("万元")
+                             : bytes_ends(*text, BYTES_LIT("万")) ? strlen("万")
+                                                                  : 0;
+    if (c.sheet == SHEET_MONEY && unit > 0 && text->n > unit && !c.fen) {
+        text->n -= unit;
+        c.power = 4;
+    }
+    if (c.sheet == SHEET_TEXT) c.sheet = SHEET_NAME;
+    if (column->field == COL_BORROWER_IDS || column->field == COL_GUARANTOR_IDS)
+        c.sheet = SHEET_ID_NUMBER;
+    c.half_width |= c.sheet == SHEET_ID_NUMBER || column->field == COL_NUMBERS ||
+                    column->field == COL_ENFORCEMENT_NUMBERS;
+    return c;
+}
+
+static enum gz_err read_value(struct row_reading *r, const struct mapping_column *column,
+                              struct bytes text)
+{
+    const struct kind_field *field = &fields[column->field];
+    const struct conversion  conversion = conversion_of(column, &text);
+    struct field_value       value = {0};
+    struct money             amount, *sum = &r->sheet->reading.sums[column->field];
+    const bool is_nothing = bytes_eq(text, BYTES_LIT("无")) || bytes_eq(text, BYTES_LIT("/"));
+    TRY(conversion_apply(&conversion, text, &r->arena, &text, &value.defect));
+    if (value.defect == CELL_NONE && text.n > 0)
+        TRY(field_value_make(field, text, r->now, &r->arena, &value));
+    if (value.defect != CELL_NONE) {
+        case_sheet_fault(r->sheet, &r->row, column->field, "%s",
+                         value.hint != NULL ? value.hint : cell_defect_hint(value.defect));
+        text.n = 0;
+    }
+    if (field->type == FIELD_MONEY && text.n == 0 && !is_nothing)
+        case_sheet_fault(r->sheet, &r->row, column->field, "不是金额：请查明后填写，没有的填 0");
+    const char *kept = pool_copy_string(&r->sheet->pool, text);
+    POOL_APPEND(&r->sheet->pool, r->row.cells[column->field], &kept);
+    return field->type == FIELD_MONEY && money_decode(text, &amount) == GZ_OK
+               ? money_add(*sum, amount, sum)
+               : GZ_OK;
+}
+
+static enum gz_err read_cell(struct row_reading *r, const struct mapping_column *column,
+                             struct bytes text)
+{
+    struct case_cell *cell = &r->row.cells[column->field];
+    const bool        has_numbers =
+        column->field == COL_NUMBERS || column->field == COL_ENFORCEMENT_NUMBERS;
+    for (size_t from = 0, at = 0; at < text.n && cell->n <= VALUES_MAX;) {
+        const size_t  before = at;
+        const wchar_t rune = (wchar_t)text_next_rune(text, &at);
+        const bool    divides = rune != 0 && wcschr(habits[column->field].separators, rune) != NULL;
+        if (!divides && at < text.n && !(has_numbers && rune == L'号')) continue;
+        const struct bytes part = bytes_slice(text, from, divides ? before : at);
+        if (!field_is_blank_text(part)) TRY(read_value(r, column, part));
+        from = at;
+    }
+    if (cell->n == 1 && cell->all[0][0] == 0) cell->n = 0;
+    if (cell->n > VALUES_MAX)
+        case_sheet_fault(r->sheet, &r->row, column->field, "一格至多 %d 项：其余请导入后登记",
+                         VALUES_MAX);
+    return GZ_OK;
+}
+
+/* A sparse case can look like a line for signatures, but it has a number and no colon. */
+static bool is_beside_table(struct case_sheet *s, const struct row *row)
+{
+    const enum cell_defect what = row->defects_n == 0 ? CELL_NONE : row->defects[0].what;
+    const char            *contract = pool_copy_string(&s->pool, row->event.text);
+    if (what == CELL_SIGNATURE)
+        return strpbrk(contract, "0123456789") == NULL || strchr(contract, ':') != NULL ||
+               strstr(contract, "：") != NULL;
+    return what == CELL_TOTAL || what == CELL_HEADER_AGAIN ||
+           strcmp(contract, habits[COL_CONTRACT].example) == 0;
+}
+
+static enum gz_err read_row(struct row_reading *r, const struct row *row)
+{
+    struct case_sheet    *s = r->sheet;
+    const struct mapping *m = &s->text.mapping;
+    if (is_beside_table(s, row)) return json_append(s->passed_lines, json_integer(row->line));
+    r->row.line = row->line;
+    for (size_t i = 0; i < row->defects_n; i++)
+        case_sheet_fault(s, &r->row, CASE_COLUMNS, "%s", cell_defect_hint(row->defects[i].what));
+    if (!row->has_cells) return GZ_OK;
+    for (size_t i = 0; i < m->columns_n; i++)
+        if (m->columns[i].field != MAPPING_NO_FIELD)
+            TRY(read_cell(r, &m->columns[i], row->cells[i].text));
+    for (size_t i = 0; i < m->constants_n; i++)
+        TRY(read_cell(r, &columns[m->constants[i].field], m->constants[i].text));
+    for (enum case_column i = 0; fields[i].required; i++)
+        if (r->row.cells[i].n == 0)
+            case_sheet_fault(s, &r->row, i, "未填写：请补填，每件案件占一行");
+    POOL_APPEND(&s->pool, s->rows, &r->row);
+    s->reading.rows++;
+    return GZ_OK;
+}
+
+static enum gz_err open_rows(struct case_sheet_file file, struct case_sheet *s,
+                             struct row_reader **out, struct buf *why)
+{
+    const struct mapping *m = &template_mapping;
+    struct batch_refusal  refusal = {0};
+    struct row_defect     defect = {0};
+    if (file.mapping.n > 0) {
+        TRY(mapping_file_decode(file.mapping, "映射", &row_kind, 1, &s->own_mapping, why));
+        m = &s->own_mapping.mapping;
+        if (!s->own_mapping.usable) return GZ_MALFORMED;
+        if (!m->spreadsheet || m->control.from != CONTROL_NONE)
+            return refuse(why, GZ_MALFORMED, "台账的映射须有 spreadsheet: true，且不能有 control");
+    }
+    enum gz_err e = batch_text_open(m, file.content, &s->text, &refusal);
+    if (e == GZ_OK &&
+        (e = row_reader_open(&s->text.mapping, s->text.rows, out, &defect)) == GZ_MALFORMED)
+        e = batch_refuse_header(&s->text.mapping, s->text.rows, &defect, &refusal);
+    if (e == GZ_OK || refusal.hint == NULL) return e;
+    return refuse_all(why, e, "台账无法读取。", pool_copy_string(&s->pool, refusal.column),
+                      refusal.column.n > 0 ? "：" : "", refusal.hint);
+}
+
+enum gz_err case_sheet_read(struct case_sheet_file file, struct time now, struct case_sheet *out,
+                            struct buf *why)
+{
+    DEFER(row_reader_close) struct row_reader *reader = NULL;
+    DEFER(wiped_buf_fini) struct buf           memory = {0};
+    struct row                                 row;
+    out->faults = json_array();
+    out->passed_lines = json_array();
+    if (file.content.n == 0) return refuse(why, GZ_MALFORMED, "台账未上传或为空：请重新选择文件");
+    if (file.content.n + file.mapping.n > CASE_SHEET_MAX)
+        return refuse(why, GZ_LIMIT, CASE_SHEET_TOO_LARGE);
+    TRY(open_rows(file, out, &reader, why));
+    TRY(buf_reserve(&memory, ROW_MEMORY));
+    for (size_t n = 0; n <= CASE_SHEET_ROWS_MAX; n++) {
+        struct row_reading r = {out, now, .arena = {.p = memory.p, .cap = ROW_MEMORY}};
+        const enum gz_err  e = row_reader_next(reader, &r.arena, &row);
+        if (e == GZ_MISSING) return pool_check_for_failed_allocation(&out->pool);
+        TRY(e);
+        TRY(read_row(&r, &row));
+    }
+    return refuse(why, GZ_LIMIT, CASE_SHEET_TOO_LARGE);
+}
+
+void case_sheet_fini(struct case_sheet *s)
+{
+    batch_text_fini(&s->text);
+    mapping_file_fini(&s->own_mapping);
+    json_decref(s->faults);
+    json_decref(s->passed_lines);
+    pool_fini(&s->pool);
+}

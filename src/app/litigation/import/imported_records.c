@@ -1,0 +1,223 @@
+#include "app/litigation/import/imported_records.h"
+
+#include <stdio.h>
+
+#include "app/evidence/enter_record_by_hand.h"
+#include "app/litigation/history/confirmed_balance.h"
+#include "app/litigation/history/unknown_days.h"
+#include "app/litigation/history/entered_suit.h"
+#include "app/record/make_record.h"
+#include "base/beijing.h"
+#include "base/heap_cleanup.h"
+#include "base/wiped_buf.h"
+#include "host/host.h"
+#include "host/json_object_builder.h"
+#include "host/json_ref.h"
+#include "intake/item_builder.h"
+#include "store/evidence/joined_matter.h"
+#include "store/litigation/suit_table.h"
+
+#define TEXT(column) case_sheet_text(w->c->row, column)
+#define HAS(column)  (TEXT(column)[0] != 0)
+/* Names and values in turn. An empty value is left out. */
+#define FIELDS(...) ((const char *const[]){__VA_ARGS__, NULL})
+
+enum { RECORD_MEMORY = 96 * 1024 };
+
+struct case_writer {
+    const struct imported_records *x;
+    const struct imported_case    *c;
+    char                           reference[SUIT_REFERENCE_MAX + 1], origin[96];
+    const char                    *day; /* of the suit's latest step */
+    struct buf                     memory;
+    struct matter_session          matter;
+    struct intake_answer           answer; /* about the latest record */
+};
+
+static void case_writer_fini(struct case_writer *w)
+{
+    wiped_buf_fini(&w->memory);
+    matter_session_fini(&w->matter);
+}
+
+/* A field that is named twice keeps its first value. */
+static enum gz_err give_fields(struct item_builder *b, const char *const *fields)
+{
+    for (; fields != NULL && fields[0] != NULL; fields += 2) {
+        const size_t at = kind_find(b->kind, bytes_str(fields[0]));
+        assert(at < b->kind->fields_n);
+        if (!b->given[at])
+            TRY(item_builder_text(b, at, b->kind->fields[at].label, bytes_str(fields[1])));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err add_record(struct case_writer *w, const char *kind, const char *const *fields,
+                              const char *const *defaults)
+{
+    DEFER(item_disclosures_fini) struct item_disclosures made = {0};
+    const struct imported_records                       *x = w->x;
+    struct arena        arena = {.p = w->memory.p, .cap = RECORD_MEMORY};
+    struct item_builder builder;
+    char                number[ENTRY_ID_SIZE + 1], now[TIME_TEXT_SIZE];
+    uuid_v7(x->now, number);
+    struct intake_item item = {.source = BYTES_LIT(ENTERED_SOURCE),
+                               .is_typed = true,
+                               .event_number = bytes_str(number),
+                               .matter = bytes_str(TEXT(COL_CONTRACT))};
+    item_builder_start(&builder, 0, x->now, &arena);
+    builder.kind = catalog_kind(x->bank->catalog, bytes_str(kind));
+    TRY(give_fields(&builder, fields));
+    TRY(give_fields(&builder, defaults));
+    TRY(give_fields(&builder, FIELDS("contract_no", TEXT(COL_CONTRACT), "source_system", "台账导入",
+                                     "gen_mechanism", "人工", "collected_by", x->author,
+                                     "occurred_at", time_encode(x->now, BEIJING_MINUTES, now))));
+    item_builder_end(&builder, &item);
+    if (item.defects_n > 0 && !w->c->row->is_wrong)
+        IMPORTED_CASE_FAULT(w->c, CASE_COLUMNS, "%s：%s",
+                            pool_copy_string(&w->c->sheet->pool, item.defects[0].column),
+                            item.defects[0].hint);
+    if (x->db == NULL) return GZ_OK;
+    if (item.defects_n > 0) return GZ_CONFLICT;
+    TRY(record_make_of(x->bank, x->db, &item,
+                       &(struct record_help){.made = &made, .matter = &w->matter}, 0, x->now,
+                       &w->answer));
+    return w->answer.result == INTAKE_ACCEPTED ? GZ_OK : GZ_CONFLICT;
+}
+
+/* An event without a day is placed at the step before it, and marked (unknown_days.h). */
+static enum gz_err add_event(struct case_writer *w, const char *event, const char *day,
+                             const char *const *fields)
+{
+    DEFER(wiped_buf_fini) struct buf reason = {0};
+    char                             at[TIME_TEXT_SIZE];
+    const bool                       is_known = day[0] != 0;
+    if (is_known) w->day = day;
+    (void)snprintf(at, sizeof at, "%s 00:00:00", w->day);
+    TRY(buf_add_all(&reason, w->origin, is_known ? "" : "。查明日期后请更正"));
+    for (enum case_column i = COL_NUMBERS;
+         i <= COL_ENFORCEMENT_NUMBERS && strcmp(event, "filed") == 0; i++)
+        POOL_EACH(number, w->c->row->cells[i]) TRY(buf_add_all(&reason, "；", *number));
+    TRY(buf_add_byte(&reason, 0));
+    return add_record(w, ENTERED_KIND, fields,
+                      FIELDS("event", event, "title", manual_entry_form_of_event(event)->title,
+                             "suit", w->reference, "occurred_at", at, "reason",
+                             (const char *)reason.p, "right", is_known ? "" : UNKNOWN_DAY_CODE));
+}
+
+static enum gz_err add_parties_and_filing(struct case_writer *w)
+{
+    DEFER(json_unref) json_t        *parties = json_array();
+    DEFER(wiped_buf_fini) struct buf keys = {0};
+    POOL_EACH(p, w->c->parties) {
+        TRY(buf_add_all(&keys, keys.n > 0 ? "、" : "", p->key));
+        TRY(json_append(parties,
+                        JSON_OBJECT_OF(PUT("role", p->guarantee == NULL ? "borrower" : "guarantor"),
+                                       PUT("kind", p->is_firm ? "firm" : "person"),
+                                       PUT("name", p->name),
+                                       PUT_IF(p->number[0] != 0,
+                                              p->is_firm ? "credit_code" : "id_number", p->number),
+                                       PUT_IF(p->address[0] != 0, "address", p->address),
+                                       PUT_IF(p->guarantee != NULL, "guarantee",
+                                              json_pack("{s:s}", "mode", p->guarantee)))));
+    }
+    TRY(buf_add_byte(&keys, 0));
+    DEFER(free_secret_text) char *text = json_dumps(parties, JSON_COMPACT);
+    if (text == NULL) return GZ_MEMORY;
+    TRY(add_record(w, LEDGER_KIND,
+                   FIELDS("lender", w->c->lent_by.lender, "sub_branch", w->c->lent_by.sub_branch,
+                          "borrower.name", TEXT(COL_BORROWERS), "parties", text),
+                   NULL));
+    return add_event(w, "filed", TEXT(COL_FILED),
+                     FIELDS("court", TEXT(COL_COURT), "parties", (const char *)keys.p));
+}
+
+static enum gz_err add_trial(struct case_writer *w)
+{
+    const struct imported_case *c = w->c;
+    if (HAS(COL_ACCEPTED) || c->number[0] != 0 || HAS(COL_DECIDED) || HAS(COL_EFFECTIVE))
+        TRY(add_event(w, "accepted", TEXT(COL_ACCEPTED), FIELDS("case_no", c->number)));
+    if (c->is_settlement)
+        TRY(add_event(w, "settlement_served", TEXT(COL_DECIDED), FIELDS("party", "bank")));
+    else if (HAS(COL_DECIDED) || HAS(COL_PAPER))
+        TRY(add_event(w, "decided", TEXT(COL_DECIDED), NULL));
+    if (HAS(COL_APPEAL_DECIDED))
+        TRY(add_event(w, "appeal_decided", TEXT(COL_APPEAL_DECIDED),
+                      FIELDS("result", TEXT(COL_APPEAL_RESULT), "case_no", c->appeal_number)));
+    if (!HAS(COL_EFFECTIVE) && !HAS(COL_PAY_BY)) return GZ_OK;
+    return add_event(w, "effective", TEXT(COL_EFFECTIVE), FIELDS("until", TEXT(COL_PAY_BY)));
+}
+
+static enum gz_err add_enforcement(struct case_writer *w)
+{
+    const char *number = w->c->enforcement_number;
+    if (!HAS(COL_APPLIED) && !HAS(COL_ENFORCED) && !HAS(COL_END) && number[0] == 0) return GZ_OK;
+    if (HAS(COL_ENFORCED)) w->day = TEXT(COL_ENFORCED);
+    TRY(add_event(w, "enforcement", TEXT(COL_APPLIED), NULL));
+    if (number[0] != 0)
+        TRY(add_event(w, "enforcement_numbered", TEXT(COL_ENFORCED), FIELDS("case_no", number)));
+    return HAS(COL_END)
+               ? add_event(w, "enforcement_ended", TEXT(COL_ENDED), FIELDS("how", TEXT(COL_END)))
+               : GZ_OK;
+}
+
+static enum gz_err add_freezes(struct case_writer *w)
+{
+    const struct case_row *row = w->c->row;
+    for (size_t i = 0; i < row->cells[COL_ASSETS].n; i++) {
+        w->day = w->c->first_day;
+        TRY(add_event(w, "preserved", case_sheet_value(row, COL_FROZEN, i),
+                      FIELDS("thing", case_sheet_value(row, COL_ASSETS, i), "thing_kind",
+                             case_sheet_value(row, COL_ASSET_KINDS, i), "until",
+                             case_sheet_value(row, COL_FROZEN_UNTIL, i))));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err add_balance(struct case_writer *w)
+{
+    char rate[48] = "";
+    if (!HAS(COL_PRINCIPAL)) return GZ_OK;
+    if (w->c->bears_interest) (void)snprintf(rate, sizeof rate, "年利率%s%%", TEXT(COL_RATE));
+    const char *runs =
+        confirmed_balance_interest_labels[w->c->bears_interest ? RESTART_AT_NAMED_RATE
+                                                               : RESTART_WITHOUT_INTEREST];
+    TRY(add_record(w, JUDGMENT_KIND,
+                   FIELDS("day", TEXT(COL_BALANCE_DAY), "principal", TEXT(COL_PRINCIPAL),
+                          "interest", TEXT(COL_INTEREST), "penalty", TEXT(COL_PENALTY),
+                          "delay_interest", TEXT(COL_DELAY_INTEREST), "fee", TEXT(COL_FEE), "costs",
+                          TEXT(COL_COSTS), "runs", runs, "rate_text", rate, "delay",
+                          HAS(COL_DELAY) ? TEXT(COL_DELAY) : confirmed_balance_delay_labels[true]),
+                   FIELDS("event", "balance", "title", "余额核定", "suit", w->reference, "reason",
+                          "依据本行案件台账")));
+    const struct intake_record balance = w->answer.record;
+    return add_record(
+        w, JUDGMENT_KIND, FIELDS("about", balance.uuid, "collected_by", w->x->reviewer),
+        FIELDS("event", "balance_approved", "title", "批准余额核定", "suit", w->reference));
+}
+
+enum gz_err imported_records_add(const struct imported_records *x, const struct imported_case *c)
+{
+    DEFER(case_writer_fini) struct case_writer writer = {x, c, .day = c->first_day};
+    struct case_writer                        *w = &writer;
+    (void)snprintf(w->reference, sizeof w->reference, IMPORTED_SUIT_FRONT "%lld-%04u",
+                   (long long)x->import_id, c->row->line);
+    (void)snprintf(w->origin, sizeof w->origin, "台账导入（第 %lld 批第 %u 行）",
+                   (long long)x->import_id, c->row->line);
+    TRY(buf_reserve(&w->memory, RECORD_MEMORY));
+    TRY(add_parties_and_filing(w));
+    TRY(add_trial(w));
+    TRY(add_enforcement(w));
+    TRY(add_freezes(w));
+    TRY(add_balance(w));
+    if (x->db == NULL) return GZ_OK;
+    struct entered_suit suit = {.officer_id = c->officer_id,
+                                .at_ms = time_to_ms(x->now),
+                                .reference = w->reference,
+                                .contract_no = TEXT(COL_CONTRACT),
+                                .borrower = TEXT(COL_BORROWERS),
+                                .court = TEXT(COL_COURT)};
+    TRY(matter_session_keep(x->db, &w->matter));
+    TRY(joined_matter_loan(x->db, w->matter.matter.id, &suit.loan_id));
+    return entered_suit_add(x->bank, x->db, &suit);
+}

@@ -1,0 +1,7 @@
+app_sources += files(
+  'case_import.c',
+  'case_import_check.c',
+  'case_sheet.c',
+  'imported_case.c',
+  'imported_records.c',
+)

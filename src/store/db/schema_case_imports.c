@@ -1,0 +1,24 @@
+#include "store/db/schema.h"
+
+/* See store/litigation/case_import_row.h. */
+const char schema_case_imports[] =
+    "CREATE TABLE case_import ("
+    " id INTEGER PRIMARY KEY,"
+    " state INTEGER NOT NULL DEFAULT 0 CHECK (state BETWEEN 0 AND 4),"
+    " asked_by INTEGER NOT NULL REFERENCES account (id),"
+    " asked_ms INTEGER NOT NULL,"
+    " decided_by INTEGER NOT NULL DEFAULT 0,"
+    " total INTEGER NOT NULL,"
+    " imported INTEGER NOT NULL DEFAULT 0,"
+    " existing INTEGER NOT NULL DEFAULT 0,"
+    " refused INTEGER NOT NULL DEFAULT 0,"
+    " lender TEXT NOT NULL,"
+    " sub_branch TEXT NOT NULL,"
+    " reason TEXT NOT NULL DEFAULT ''"
+    ") STRICT;"
+    "CREATE INDEX case_import_state ON case_import (state, id);"
+    "CREATE TABLE case_import_file ("
+    " import_id INTEGER PRIMARY KEY REFERENCES case_import (id),"
+    " wrapped_key BLOB NOT NULL,"
+    " sealed BLOB NOT NULL"
+    ") STRICT;";

@@ -1,0 +1,296 @@
+#!/usr/bin/python3
+"""A bank imports its existing cases: how sheets are read, who approves them, a crash, and an
+imported case beside the same case lived here. All people are invented."""
+import io
+import json
+import re
+import zipfile
+from datetime import date
+from decimal import Decimal
+from urllib.parse import quote
+
+from support.bank.case_commands import run_with_stdin
+from support.consortium import Checks, Consortium
+from support.court.judgment_files import prefilled_values
+from support.loans.scripted_loan import PASSWORD, ScriptedLoan, StaffClient
+from support.suits.lived_suit import InstalmentLoan, Life
+from support.suits.motions import motion_api_path
+from support.suits.settlements import pdf_text
+from support.waiting import is_listening, until
+from support.year.simulation import set_simulated_date
+
+from old_cases import as_csv, old_case, table
+from suit_facts import COURTS
+
+check = Checks()
+ROUTE, TODAY, CRASHED = "case-imports", date(2026, 6, 1), 120
+WRONG = [("合同编号", "TZ-1、TZ-2", "多个合同"), ("合同编号", "tz—1", "重复"),
+         ("借款人", "石青禾等3人", "哪几人"), ("借款人", "", "未填写"),
+         ("保证人", "连知远 连知夏", "哪几人"), ("保证人", "连知远连知夏", "个人还是单位"),
+         ("借款人证件号码", "379999196005170010", "有效"), ("保证方式", "", "未填写"),
+         ("经办支行", "青堂支行", "没有该支行"), ("经办人", "reviewer", "经办账号"),
+         ("案号", "(2024)鲁9902民初1号(2024)鲁9902民初2号", "两个案号"),
+         ("案号", "(2024)鲁9902民初1、2号", "写全"), ("裁判日", "05/06/2024", "日"),
+         ("裁判日", "2024.2.30", "日"), ("生效日", "2020.1.1", "早于"),
+         ("余额基准日", "2026.6.2", "晚于"), ("余额基准日", "2024.1.1", "早于"),
+         ("本金", "约10", "金额"), ("本金", "-3", "金额"), ("本金", "1000元", "金额"),
+         ("年利率", "0.0435", "4.35"), ("年利率", "", "未填写"),
+         ("执行结果", "终结", "无法识别"), ("执行结果", "执行完毕", "仍有余额"),
+         ("查封到期日", "2027.1.1", "有 2 项"), ("利息", "N/A", "金额")]
+MAPPING = """{kind: case.import, file: cases, source: ledger, charset: utf-8, format: csv,
+spreadsheet: true, event_number: [借款合同], matter: 合同编号,
+columns: {借款合同: 合同编号, 客户: 借款人, 收案: {field: 立案日, date: DD/MM/YYYY}},
+constants: {经办支行: 青棠支行, 经办人: officer, 法院: 澜屿县人民法院}}"""
+
+
+def case(n, **cells):
+    return old_case(n, TODAY, "officer") | cells
+
+
+def plain(*rows):
+    return as_csv([list(rows[0]), *(list(row.values()) for row in rows)])
+
+
+def upload(who, sheet, act="preview"):
+    return who.ask(ROUTE, {"act": act}, "sheet/1", ("sheet", sheet))
+
+
+def command(life, user, *arguments):
+    return run_with_stdin(PASSWORD, "case-import", *arguments, "--user", user,
+                          "--socket", life.chain.socket)
+
+
+def approve(life, sheet):
+    kept = upload(life.officer, sheet, "submit")
+    assert "id" in kept, kept
+    assert "台账待复核" in str(life.reviewer.ask("session")["notices"])
+    life.reviewer.ask(ROUTE, {"act": "approve", "id": str(kept["id"])})
+    return [quote(f"台账{kept['id']}-{one['line']:04d}") for one in kept["cases"]]
+
+
+def finish(life):
+    newest = until(lambda: life.officer.ask(ROUTE)["imports"][0], lambda n: n["state"] != "running")
+    life.chain.wait_for_jobs()
+    return newest["state"], newest["imported"], newest["existing"]
+
+
+def as_workbook(template, lines):
+    rows = "".join("<row>" + "".join(f'<c t="inlineStr"><is><t>{cell}</t></is></c>'
+                                     for cell in line) + "</row>" for line in lines)
+    merged = "".join(f'<mergeCell ref="{ref}"/>' for ref in ("A1:Z1", "A2:A3", "V2:W2", "X2:Z2"))
+    data = f"<sheetData>{rows}</sheetData><mergeCells>{merged}</mergeCells>"
+    out = io.BytesIO()
+    with zipfile.ZipFile(io.BytesIO(template)) as old, zipfile.ZipFile(out, "w") as new:
+        for name in old.namelist():
+            new.writestr(name, re.sub("(?s)<sheetData>.*</sheetData>", data,
+                                      old.read(name).decode()))
+    return out.getvalue()
+
+
+def check_reading(life):
+    lines, template = table([case(0), case(1)]), life.officer.ask(f"{ROUTE}/template")
+    text, read = as_csv(lines).decode("utf-8-sig"), upload(life.officer, as_csv(lines))
+    check("a title, two header rows, 万元, lists and a total", read["cases"][1:] == [{
+        "line": 5, "contract_no": "TZ-000002", "parties": ["路望川", "连知远", "连知夏"],
+        "case_number": "（2024）鲁9902民初102号", "enforcement_number": "（2025）鲁9902执12号",
+        "officer": "officer", "effective_on": "2024-12-27", "balance_on": "2026-05-01",
+        "principal": "115000.00", "rate": "6.525", "freezes": 2}] and not read["faults"], read)
+    for way, sheet in {
+            "GB 18030": text.encode("gb18030"), "UTF-16": text.replace(",", "\t").encode("utf-16"),
+            "semicolons and CR": text.replace(",", ";").replace("\n", "").encode(),
+            "年月日": re.sub(r"(\d{4})\.(\d+)\.(\d+)", r"\1年\2月\3日", text).encode(),
+            "万 in cells": text.replace("（万元）", "").replace(".5,0.431", ".5万,4310").encode(),
+            "merged cells": as_workbook(template, [[cell.replace("、", "\n") for cell in line]
+                                                   for line in lines])}.items():
+        again = upload(life.officer, sheet)
+        check(f"the same with {way}", again["cases"] == read["cases"], again)
+    empty = upload(life.officer, template, "submit")
+    check("the template's example is no case", not empty["faults"] and "id" not in empty, empty)
+    wrong = upload(life.officer, as_csv(table([case(99), *(
+        case(n, **{column: value}) for n, (column, value, _) in enumerate(WRONG))])), "submit")
+    causes = {fault["cell"]: fault["cause"] for fault in wrong["faults"]}
+    for line, (column, value, cause) in enumerate(WRONG, 5):
+        cell = f"{chr(ord('A') + list(case(0)).index(column))}{line}"
+        check(f"{cell} {value}: {cause}", cause in causes.get(cell, ""), causes.get(cell))
+    firm = upload(life.officer, plain(case(0, 借款人="青禾商贸有限公司")))
+    check("a firm is not taken for its head", "是单位" in str(firm["faults"]), firm)
+    check("a sheet with faults is not kept", not life.officer.ask(ROUTE)["imports"])
+
+
+def check_review(life):
+    sheet, mapping = life.chain.folder / "own.csv", life.chain.folder / "own.yaml"
+    sheet.write_text("借款合同,客户,收案\nOWN-1,石青禾,20/05/2026\n")
+    mapping.write_text(MAPPING)
+    said = command(life, "reviewer", "submit", sheet, "--mapping", mapping)
+    check("a mapping reads other headers", "已提交复核：第 1 批" in said.stdout, said)
+    for user, cause in (("officer", "复核人"), ("reviewer", "另一人")):
+        said = command(life, user, "approve", "1")
+        check(f"this {user} cannot approve it", said.returncode == 1 and cause in said.stderr, said)
+    far = StaffClient(life.world.port, life.world.bank, "far", "reviewer", "白鹭支行")
+    far.sign_in()
+    check("another sub-branch reaches nothing", not far.ask(ROUTE)["imports"]
+          and far.send(ROUTE, {"act": "approve", "id": "1"})[0] == 404
+          and "权限范围" in str(upload(far, as_csv(table([case(0)])))["faults"]))
+    said = command(life, "reviewer", "return", "1", "--reason", "传错了", "--json")
+    check("a returned file is gone", json.loads(said.stdout)["imports"][0]["state"] == "returned"
+          and not life.chain.databases["bank"].sql("SELECT 1 FROM case_import_file"), said)
+    return far
+
+
+def check_unknown_days(life, far):
+    quiet = {"查封到期日": "2028.1.1；2027.5.1", "生效日": "", "履行期限届满日": ""}
+    suits = approve(life, as_csv(table([
+        case(300, **quiet), case(303, **quiet, 结案方式="调解", 此后的加倍利息="不计"),
+        case(306, **quiet, 起诉日="", 裁判日="", 结案方式="判决"),
+        case(302, 查封到期日="2028.1.1；无", 起诉日="", 立案日="", 裁判日="")])))
+    finish(life)
+
+    def lacking():
+        life.chain.wait_for_jobs()
+        return [one["lacks"] for one in life.officer.ask(ROUTE)["undated"]]
+
+    check("no application prints an unknown day",
+          "台账未载裁判日" in str(life.officer.ask(f"suits/{suits[3]}/motions")))
+    days = str(life.officer.ask(f"suits/{suits[3]}/days"))
+    check("entries name their origin, and placeholders", "台账导入" in days and "日期不详" in days)
+    check("unknown days form one list",
+          lacking() == [["生效日"], ["生效日"], ["裁判日", "生效日"], ["裁判日", "查封到期日"]]
+          and not far.ask(ROUTE)["undated"], lacking())
+    tasks = [task for task in life.officer.todo_items() if "台账2" in str(task)]
+    check("and no task", not tasks, tasks)
+    life.officer.ask(f"suits/{suits[0]}/days", {
+        "act": "enter", "event": "effective", "on": "2025-01-06", "suit": "台账2-0004"}, "proof/1")
+    check("the day ends this, and starts the period", len(lacking()) == 3
+          and ("enforce", "2027-01-06") in deadlines(life, suits[0]), deadlines(life, suits[0]))
+
+
+def deadlines(life, suit):
+    rows = life.officer.ask(f"suits/{suit}/days")["rows"]
+    return sorted((row["code"], row.get("last")) for row in rows
+                  if row["code"] in ("enforce", "renew", "retrial"))
+
+
+def application(life, suit):
+    route = f"suits/{suit}/motions"
+    offer = next(one for one in life.officer.ask(route)["offers"] if one["kind"] == "enforcement")
+    motion = life.officer.ask(route, {**prefilled_values(offer["act"]), "act": "draft",
+                                      "kind": "enforcement"})["motion"]
+    paper = life.officer.ask(f"{quote(motion_api_path(motion))}/papers/1")
+    return "".join(pdf_text(paper).split())
+
+
+def import_twin(life, lived):
+    life.officer.ask(f"suits/{lived}/days", {
+        "act": "enter", "event": "preserved", "on": "2026-04-01", "suit": lived,
+        "thing": "工资账户", "kind": "存款", "until": "2027-03-31"}, "proof/1")
+    life.chain.wait_for_jobs()
+    loan, debt = life.loan.loan, life.debt(lived)
+    owed = debt["owed"]
+    listed = next(one["suit"] for one in life.officer.ask("enforcement")["rows"]
+                  if one["suit"]["reference"] == lived)
+    row = {"合同编号": loan.number, "借款人": loan.party.name,
+           "借款人证件号码": loan.party.credit_code,
+           "保证人": loan.guarantor.name, "保证人证件号码": loan.guarantor.id_number,
+           "保证方式": "连带", "经办支行": loan.sub_branch, "经办人": "行员officer",
+           "法院": COURTS[loan.sub_branch], "案号": listed["case_number"], "起诉日": "2026.3.25",
+           "立案日": "2026.3.25", "裁判日": "2026.4.27", "生效日": "2026.5.13",
+           "履行期限届满日": "2026.5.25", "查封财产": "工资账户", "财产种类": "存款",
+           "查封到期日": "2027.3.31", "余额基准日": str(TODAY), "年利率": "6.525",
+           "本金": owed["principal"], "利息": owed["interest"], "诉讼费": owed["costs"],
+           "加倍利息": owed["delay"]}
+    _, twin = approve(life, plain(row, row | {"合同编号": "TWIN-1"}))
+    check("the case that is here is left alone", finish(life) == ("done", 1, 1)
+          and life.debt(lived) == debt)
+    return twin, row
+
+
+def check_twin(life, lived, twin, row):
+    life.go_to(date(2026, 7, 11))
+    ours, theirs = life.debt(lived)["owed"], life.debt(twin)["owed"]
+    check("forty days later the debts are equal", ours["total"] == theirs["total"], (ours, theirs))
+    days = deadlines(life, lived), deadlines(life, twin)
+    check("as are the deadlines", days[0] == days[1] and len(days[0]) >= 2, days)
+    papers = application(life, lived), application(life, twin)
+    requests = [re.search("执行依据.*计息标准", paper)[0] for paper in papers]
+    check("the applications have the same title and requests", requests[0] == requests[1], requests)
+    facts = [f"{Decimal(ours['total']):,}元", "6.525%", "2026年5月13日", *(row[name] for name in (
+        "借款人", "借款人证件号码", "保证人", "保证人证件号码", "法院", "案号"))]
+    check("and name the same parties and day of effect",
+          all(fact in paper for fact in facts for paper in papers), (facts, papers))
+
+
+def record_other_loan(life):
+    other = ScriptedLoan(2, date(2026, 1, 21), 2)
+    other.pay(date(2026, 5, 20), 100_000)
+    life.world.submit_nightly_batch([other], date(2026, 5, 31))
+    return other.loan
+
+
+def check_recorded_loan(life, loan):
+    row = {"合同编号": loan.number, "借款人": "石青禾", "经办支行": loan.sub_branch,
+           "经办人": "officer", "法院": "澜屿县人民法院", "案号": "(2026)鲁9921民初9号",
+           "起诉日": "2026.4.1", "裁判日": "2026.4.20", "生效日": "2026.5.8",
+           "余额基准日": "2026.5.22", "本金": "36000", "年利率": "10", "此后的加倍利息": "不计"}
+    check("recorded parties must agree", "不符" in str(upload(life.officer, plain(row))["faults"]))
+    suit, = approve(life, plain(row | {"借款人": loan.party.name}))
+    finish(life)
+    check("a repayment before the balance is not deducted again",
+          life.debt(suit).get("owed", {}).get("total") == "36100.00", life.debt(suit))
+
+
+def check_crash(life):
+    sql = life.chain.databases["bank"].sql
+    entries = "SELECT count(*) FROM record WHERE kind LIKE 'case.%'"
+    progress = "SELECT imported FROM case_import ORDER BY id DESC LIMIT 1"
+    before = sql(entries)[0][0]
+    sheet = as_csv(table([case(600 + 3 * n) for n in range(CRASHED)]))
+    approve(life, sheet)
+    assert any(sql(progress)[0][0] for _ in range(1_000_000))  # A pause could miss the import.
+    life.chain.kill("bank")
+    done = sql(progress)[0][0]
+    check("kill -9 leaves whole cases", done < CRASHED and sql(entries)[0][0] == before + 9 * done,
+          done)
+    life.chain.start("bank")
+    until(lambda: is_listening(life.world.port))
+    life.officer.sign_in()
+    check("the rest follows, once", finish(life) == ("done", CRASHED, 0)
+          and sql(entries)[0][0] == before + 9 * CRASHED)
+    check("the same file brings nothing new", upload(life.officer, sheet)["new"] == 0)
+
+
+def untouched(life):
+    life.chain.wait_for_jobs()
+    cash = life.reviewer.ask("reports/recoveries?from=2024-01-01")["total"]
+    return cash["all_cash"], len(life.phone.ask("home")["loans"]), [
+        life.chain.databases["bank"].sql(f"SELECT count(*) FROM {rows}") for rows in (
+            "customer_message", "filing", "record WHERE kind LIKE 'loan.%'")]
+
+
+def main():
+    set_simulated_date(date(2026, 3, 24))
+    with Consortium() as chain:
+        loan = InstalmentLoan()
+        for event in loan.diary.events:  # A confirmed balance bears no compound interest.
+            if "compound_rule" in event.values:
+                event.values["compound_rule"] = "不计收"
+        life = Life(chain, loan)
+        lived = life.sue()
+        life.register(lived, date(2026, 4, 27))
+        life.go_to(date(2026, 4, 27))
+        life.decide(lived)
+        life.go_to(TODAY)
+        other = record_other_loan(life)
+        before = untouched(life)
+        check_reading(life)
+        check_unknown_days(life, check_review(life))
+        twin, row = import_twin(life, lived)
+        check_recorded_loan(life, other)
+        after = untouched(life)
+        check("no cash, message, filing or evidence of a loan", after == before, (before, after))
+        check_twin(life, lived, twin, row)
+        check_crash(life)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,126 @@
+"""One loan that is sued on and judged, day by day, with a real bank and court platform."""
+import json
+from datetime import date, datetime, time
+from types import SimpleNamespace
+
+from support.consortium import ROOT, free_ports
+from support.court.judgment_files import prefilled_values
+from support.court.judgment_pdfs import docx_paragraphs, remove_draft_marks, text_to_pdf
+from support.loans.scripted_loan import CourtStaffClient, ScriptedLoan, StaffClient
+from support.suits.defendant_phone_checks import DefendantPhone
+from support.waiting import until
+from support.year.simulation import YearSimulation, append_lines
+
+from interest import EQUAL_PRINCIPAL
+from loan_life import ACCELERATION, notify, pay
+from suit_facts import COURTS
+
+POLICY = ROOT / "data/court/policy-1.json"
+JUDGE = "傅嘉懿"
+
+
+class InstalmentLoan(ScriptedLoan):
+    lacks_facts = False
+
+    def __init__(self):
+        super().__init__(1, date(2026, 1, 21), 10, {"mode": "joint", "months": 6})
+
+    def choose_amount_and_method(self, _rng):
+        return {"amount_fen": 40_000_000, "method": EQUAL_PRINCIPAL}
+
+    def pay(self, day, fen):
+        pay(self.rng, self.loan, self.diary, self.note_number, self.note,
+            datetime.combine(day, time(9)), fen)
+
+
+class Life:
+    def __init__(self, chain, loan):
+        self.loan = loan
+        notify(loan.rng, loan.loan, loan.diary, loan.note_number, loan.note,
+               datetime.combine(date(2026, 3, 10), time(9)), ACCELERATION)
+        self.chain, self.world, port = chain, YearSimulation(chain, [loan]), free_ports(1)
+        platform = self.world.high / "platform.yaml"
+        append_lines(platform, f"pages_port: {port}")
+        self.people = []
+        self.go_to(date(2026, 3, 25))
+        self.officer, self.reviewer = (StaffClient(self.world.port, self.world.bank, role, role)
+                                       for role in ("officer", "reviewer"))
+        court = next(one["code"] for one in json.loads(POLICY.read_text())["courts"]
+                     if one["name"] == COURTS[loan.loan.sub_branch])
+        self.clerk = CourtStaffClient(port, platform, "clerk", "clerk", court)
+        self.judge = CourtStaffClient(port, platform, "judge", "judge", court, person=JUDGE)
+        self.phone = DefendantPhone(SimpleNamespace(config=self.world.bank), self.world.port,
+                                    (loan.loan.party.person or loan.loan.party).id_number)
+        self.people = [self.officer, self.reviewer, self.clerk, self.judge, self.phone]
+        for one in self.people:
+            one.sign_in()
+        self.handle = self.on_phone()["id"]
+
+    def go_to(self, day):
+        self.today = day
+        self.world.restart_on_day(day)
+        self.submit()
+        for one in self.people:
+            one.sign_in()
+
+    def submit(self):
+        self.world.submit_nightly_batch([self.loan], self.today)
+        self.chain.wait_for_jobs()
+
+    def on_phone(self):
+        return self.phone.ask("home")["loans"][0]
+
+    def at_bank(self):
+        return self.officer.ask(f"loans/{self.handle}/records")["loan"]
+
+    def tasks(self):
+        self.chain.wait_for_jobs()
+        return {row["code"] for row in self.officer.todo_items()}
+
+    def sue(self):
+        draft = self.officer.ask(f"suits/{self.handle}/draft", {"decisions": {}})
+        assert draft["outcome"] == "drafted", draft
+        suit = draft["reference"]
+        self.reviewer.ask(f"suits/{suit}/review", {"act": "approve", "version": 1, "confirm": True})
+        assert not self.officer.ask("filings/site", {"references": [suit]})["refused"]
+        until(lambda: self.clerk.send(f"filings/ccb.sd/{suit}")[0] == 200)
+        self.chain.wait_for_jobs()
+        return suit
+
+    def places(self, suit):
+        return [one["place"] for one in self.clerk.ask(f"cases/ccb.sd/{suit}")["parties"]]
+
+    def register(self, suit, heard_on):
+        self.clerk.ask(f"filings/ccb.sd/{suit}/acts", {"act": "accept"})
+        until(lambda: self.clerk.ask("counts")["approved"] == 0)
+        for step in ({"code": "assigned", "judge": JUDGE}, {"code": "fee_paid"},
+                     {"code": "hearing", "on": str(heard_on), "time": "09:00", "room": "第一法庭"},
+                     *({"code": "served", "party": place, "way": "post"}
+                       for place in self.places(suit)[1:])):
+            self.clerk.ask(f"cases/ccb.sd/{suit}/docket", step)
+
+    def decide(self, suit):
+        """Seals the draft, confirms the form as it is, and has the bank accept the data."""
+        case = f"cases/ccb.sd/{suit}"
+        until(lambda: self.judge.ask(case)["records"]["result"] == "whole")
+        state = self.judge.ask(f"{case}/sitting")
+        self.judge.ask("attendance", {"cases": [{
+            "organisation": "ccb.sd", "reference": suit, "hearing_on": str(self.today),
+            "parties": state["attendance"]["parties"]}]})
+        for one in state["liabilities"]:
+            self.judge.ask(f"{case}/findings",
+                           {"act": "save", "issue": one["key"], "result": one["claimed"]})
+        text = remove_draft_marks("\n".join(docx_paragraphs(
+            self.judge.ask(f"{case}/judgment.docx"))))
+        self.judge.ask(f"{case}/docket", {"code": "decision", "result": "judgment"}, "paper/1",
+                       ("判决书.pdf", text_to_pdf(text)))
+        self.judge.ask(f"{case}/operative", prefilled_values(self.judge.ask(f"{case}/operative")))
+        for place in self.places(suit):
+            self.clerk.ask(f"{case}/docket", {"code": "decision_served", "party": place})
+        act = until(lambda: [stage for stage in self.officer.ask(f"suits/{suit}/judged")["stages"]
+                             if stage["state"] == "法院判项待采用"])[0]["acts"][0]
+        self.officer.ask(f"suits/{suit}/judged",
+                         {**prefilled_values(act), **act["with"], "act": act["key"]})
+
+    def debt(self, suit):
+        return self.officer.ask(f"suits/{suit}/judged")["debt"]
