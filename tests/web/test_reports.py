@@ -13,7 +13,7 @@ from support.loans.scripted_loan import PASSWORD, StaffClient
 from support.waiting import until
 
 TODAY = datetime.now(CHINA).date()
-NAMES = {"chief": "梁振宇", "treasurer": "许慧敏"}  # invented
+NAMES = {"chief": "梁振宇", "treasurer": "许慧敏", "officer": "孙丽"}  # invented
 check = Checks()
 
 
@@ -50,7 +50,7 @@ class Office:
 
     def hire(self, role, branch="云汀分行", name=None):
         person = StaffClient(self.desk.port, self.desk.config, name or role, role, branch,
-                             person=NAMES.get(role))
+                             person=NAMES.get(name or role))
         person.sign_in()
         return person
 
@@ -302,13 +302,13 @@ def check_enforcement(office):
           not office.hire("officer", "别处支行", "far-too").ask("enforcement")["rows"])
     before, head = open_by_officer(), office.hire("reviewer")
     choices = head.ask("handovers/form", {"suits": [reference]})["fields"][0]["choices"]
-    successor = next(one for one in choices if one.startswith("行员officer"))
+    successor = next(one for one in choices if one.startswith("孙丽"))
     head.ask("handovers", {"suits": [reference], "reason": "分工调整", "to": successor})
     check("the list of enforcement names the successor at once",
-          [one["officer"] for one in officer.ask("enforcement")["rows"]] == ["行员officer"])
+          [one["officer"] for one in officer.ask("enforcement")["rows"]] == ["孙丽"])
     after = open_by_officer()
     check("and the report moves the open suit to him",
-          (after[row["officer"]], after["行员officer"]) == (before[row["officer"]] - 1, 1), after)
+          (after[row["officer"]], after["孙丽"]) == (before[row["officer"]] - 1, 1), after)
 
 
 def main():
