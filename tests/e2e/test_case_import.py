@@ -36,7 +36,16 @@ WRONG = [("合同编号", "TZ-1、TZ-2", "多个合同"), ("合同编号", "tz�
          ("本金", "约10", "金额"), ("本金", "-3", "金额"), ("本金", "1000元", "金额"),
          ("年利率", "0.0435", "4.35"), ("年利率", "", "未填写"),
          ("执行结果", "终结", "无法识别"), ("执行结果", "执行完毕", "仍有余额"),
-         ("查封到期日", "2027.1.1", "有 2 项"), ("利息", "N/A", "金额")]
+         ("查封到期日", "2027.1.1", "有 2 项"), ("利息", "N/A", "金额"),
+         ("案号", "(2024)鲁9902民初101/102号", "写全"), ("案号", "(2024)鲁9902民初1-3号", "写全"),
+         ("保证人", "连远连夏", "个人还是单位"), ("保证人", "连知远、配偶", "哪几人"),
+         ("保证人", "青禾、有限公司", "哪几人"), ("保证人", "青禾有限公司连知远", "哪几人"),
+         ("保证人", "待补", "含义不明"), ("执行结果", "不详", "含义不明"),
+         ("查封到期日", "2026.9.1；2028.9.1", "最长期限")]
+ON_APPEAL = {"二审裁判日": "2024.12.20", "二审结果": "调解"}
+DOUBTFUL = [({"此后的加倍利息": "无"}, "此后的加倍利息"), (ON_APPEAL, "此后的加倍利息"),
+            (ON_APPEAL | {"结案方式": "调解"}, "结案方式"),
+            ({"案号": "(2025)鲁9902民初1号"}, "裁判日")]
 MAPPING = """{kind: case.import, file: cases, source: ledger, charset: utf-8, format: csv,
 spreadsheet: true, event_number: [借款合同], matter: 合同编号,
 columns: {借款合同: 合同编号, 客户: 借款人, 收案: {field: 立案日, date: DD/MM/YYYY}},
@@ -112,6 +121,12 @@ def check_reading(life):
     for line, (column, value, cause) in enumerate(WRONG, 5):
         cell = f"{chr(ord('A') + list(case(0)).index(column))}{line}"
         check(f"{cell} {value}: {cause}", cause in causes.get(cell, ""), causes.get(cell))
+    for cells, column in DOUBTFUL:
+        faults = upload(life.officer, plain(case(0, **cells)))["faults"]
+        check(f"{cells} is not guessed", column in [one["column"] for one in faults], faults)
+    sound = upload(life.officer, plain(case(0, 保证人="欧阳知远、青禾有限公司云汀分公司", 利息="0",
+                                            执行结果="无", 案号="(2024) 鲁9902 民初 100 号")))
+    check("clear cells of those kinds are read", sound["new"] == 1, sound)
     firm = upload(life.officer, plain(case(0, 借款人="青禾商贸有限公司")))
     check("a firm is not taken for its head", "是单位" in str(firm["faults"]), firm)
     check("a sheet with faults is not kept", not life.officer.ask(ROUTE)["imports"])

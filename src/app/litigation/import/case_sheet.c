@@ -8,7 +8,9 @@
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
+#include "intake/cell_sign.h"
 #include "intake/field_value.h"
+#include "litigation/suit_field_schema.h"
 
 enum { VALUES_MAX = 30, CONTRACT_MAX = 40, VALUE_MAX = 64 };
 #define WHOLE L""
@@ -126,6 +128,15 @@ static struct conversion conversion_of(const struct mapping_column *column, stru
     return c;
 }
 
+/* In these columns an empty cell states a fact, which a word such as 不详 does not. */
+static bool may_stand_for_empty(enum case_column column, struct bytes sign)
+{
+    if (column == COL_DELAY) return false;
+    return (column != COL_GUARANTORS && column != COL_PAPER && column != COL_APPEAL_RESULT &&
+            column != COL_END && column != COL_ASSETS) ||
+           cell_sign_is_line(sign) || spaced_list_contains_word(BYTES_LIT("无 暂无 没有 /"), sign);
+}
+
 static enum gz_err read_value(struct row_reading *r, const struct mapping_column *column,
                               struct bytes text)
 {
@@ -134,6 +145,7 @@ static enum gz_err read_value(struct row_reading *r, const struct mapping_column
     struct field_value       value = {0};
     struct money             amount, *sum = &r->sheet->reading.sums[column->field];
     const bool is_nothing = bytes_eq(text, BYTES_LIT("无")) || bytes_eq(text, BYTES_LIT("/"));
+    const bool may_be_empty = may_stand_for_empty(column->field, text);
     TRY(conversion_apply(&conversion, text, &r->arena, &text, &value.defect));
     if (value.defect == CELL_NONE && text.n > 0)
         TRY(field_value_make(field, text, r->now, &r->arena, &value));
@@ -144,6 +156,10 @@ static enum gz_err read_value(struct row_reading *r, const struct mapping_column
     }
     if (field->type == FIELD_MONEY && text.n == 0 && !is_nothing)
         case_sheet_fault(r->sheet, &r->row, column->field, "不是金额：请查明后填写，没有的填 0");
+    if (text.n == 0 && !may_be_empty)
+        case_sheet_fault(r->sheet, &r->row, column->field, "含义不明：%s",
+                         column->field == COL_DELAY ? "请填写照计或不计"
+                                                    : "请查明后填写，没有的留空");
     const char *kept = pool_copy_string(&r->sheet->pool, text);
     POOL_APPEND(&r->sheet->pool, r->row.cells[column->field], &kept);
     return field->type == FIELD_MONEY && money_decode(text, &amount) == GZ_OK

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "base/ascii.h"
 #include "base/check_digit.h"
 #include "litigation/suit_field_schema.h"
 
@@ -10,7 +11,7 @@
 #define TEXT(column) case_sheet_text(c->row, column)
 #define HAS(column)  (c->row->cells[column].n > 0)
 
-enum { YEARS_AHEAD_MAX = 20, RATE_PERCENT_MAX = 36 };
+enum { YEARS_AHEAD_MAX = 20, RATE_PERCENT_MAX = 36, RENEWED_EARLY_DAYS = 92 };
 
 static const struct {
     enum case_column column;
@@ -79,6 +80,28 @@ static bool contains_any(const char *text, const char *const *parts)
 }
 #define CONTAINS(text, ...) contains_any(text, (const char *const[]){__VA_ARGS__, NULL})
 
+/* Four characters may also be two people, a farm, or the first line of a firm's name. */
+static bool is_surely_one_person(const char *name)
+{
+    return strlen(name) <= strlen("张某某") || CONTAINS(name, "·") ||
+           (strlen(name) == strlen("欧阳某某") &&
+            CONTAINS(name, "欧阳", "司马", "上官", "诸葛", "皇甫", "司徒", "令狐"));
+}
+
+/* The end of a wrapped name, a remark, or a firm that runs into the next name. */
+static bool is_no_whole_name(const char *name)
+{
+    const char *firm = strstr(name, "公司");
+    if (firm != NULL && strcmp(firm, "公司") != 0 &&
+        !CONTAINS(firm, "分公司", "分店", "分厂", "部", "处", "中心"))
+        return true;
+    return CONTAINS(name, "配偶", "其妻", "其夫", "妻子", "丈夫") ||
+           spaced_list_contains_word(
+               BYTES_LIT("司 公司 限公司 有限公司 责任公司 有限责任公司 股份有限公司 合作社 "
+                         "专业合作社 抵押 质押 信用 保证 无担保"),
+               bytes_str(name));
+}
+
 static void read_parties(struct imported_case *c, enum case_column names, enum case_column numbers,
                          struct date today)
 {
@@ -100,11 +123,11 @@ static void read_parties(struct imported_case *c, enum case_column names, enum c
             CONTAINS(p.name, "公司", "社", "合伙", "厂", "店", "部", "场", "中心"))
             FAULT(numbers, "第 %zu 项是单位：请填写统一社会信用代码，不填负责人的身份证号码",
                   i + 1);
-        if (p.name[0] == 0 ||
+        if (p.name[0] == 0 || is_no_whole_name(p.name) ||
             CONTAINS(p.name, " ", "　", "/", "／", "夫妇", "夫妻", "公司及", "公司和", "公司等") ||
             (!p.is_firm && CONTAINS(p.name, "等", "(", "（")))
             FAULT(names, "无法确定有哪几人：请写出每人的全名，用顿号隔开，不加说明");
-        else if (!p.is_firm && !is_short && !has_number)
+        else if (!p.is_firm && !has_number && !is_surely_one_person(p.name))
             FAULT(names, "无法确定第 %zu 项是个人还是单位：请填写证件号码，多人用顿号隔开", i + 1);
         POOL_EACH(other, c->parties)
             if (strcmp(other->key, p.key) == 0)
@@ -118,15 +141,20 @@ static const char *standard_number(struct memory_pool *pool, const char *typed)
 {
     char   bare[256] = "", year[5], rest[200], whole[256];
     size_t n = 0;
-    for (; *typed != 0 && n + 1 < sizeof bare; typed++)
-        if (strchr(" /()[]", *typed) == NULL) bare[n++] = *typed;
+    for (; *typed != 0 && n + 1 < sizeof bare; typed++) {
+        /* 101/102 and 101-103 are several numbers. */
+        if (n > 0 && ascii_is_digit((uint8_t)*typed) && ascii_is_digit((uint8_t)bare[n - 1]) &&
+            typed[-1] != bare[n - 1])
+            return NULL;
+        if (strchr(" /()[]-~.+", *typed) == NULL) bare[n++] = *typed;
+    }
     if (sscanf(bare, "%4[0-9]%199s", year, rest) != 2 || strlen(year) != 4 ||
         (uint8_t)rest[0] < 0x80)
         return NULL;
     n = strlen(rest) - (bytes_ends(bytes_str(rest), BYTES_LIT("号")) ? strlen("号") : 0);
     if (n == 0 || rest[n - 1] < '0' || rest[n - 1] > '9' ||
         CONTAINS(rest, "初") + CONTAINS(rest, "终") + CONTAINS(rest, "执", "财保") != 1 ||
-        CONTAINS(rest, "执异", "执复", "刑"))
+        CONTAINS(rest, "执异", "执复", "刑", "至", "及", "—"))
         return NULL;
     (void)snprintf(whole, sizeof whole, "（%s）%.*s号", year, (int)n, rest);
     return pool_copy_string(pool, bytes_str(whole));
@@ -182,12 +210,14 @@ static void check_days(struct imported_case *c, struct date today)
     const struct date far = {today.year + YEARS_AHEAD_MAX, 12, 31};
     require_until(c, COL_BALANCE_DAY, today);
     require_until(c, COL_FROZEN, today);
-    require_until(c, COL_FROZEN_UNTIL, far);
     require_until(c, COL_PAY_BY, far);
     for (enum case_column day = COL_FILED; day <= COL_ENDED; day++) {
         require_until(c, day, today);
         for (enum case_column earlier = day; earlier-- > COL_FILED;) require_order(c, earlier, day);
         if (c->first_day[0] == 0) c->first_day = TEXT(day);
+        if ((day == COL_DECIDED || day == COL_EFFECTIVE) && HAS(day) &&
+            strtol(TEXT(day), NULL, 10) < year_of_number(c->number))
+            FAULT(day, "早于一审案号的年份：请核对，发回重审的按重审填写");
         if (day >= COL_ENFORCED && HAS(day) &&
             strtol(TEXT(day), NULL, 10) < year_of_number(c->enforcement_number))
             FAULT(day, "早于最新执行案号的年份：执行的日期和结果，请按最近一次执行填写");
@@ -201,17 +231,30 @@ static void check_days(struct imported_case *c, struct date today)
     require_with(c, COL_APPEAL_DECIDED, COL_APPEAL_RESULT);
     require_with(c, COL_APPEAL_RESULT, COL_APPEAL_DECIDED);
     require_with(c, COL_APPEAL_RESULT, COL_DECIDED);
+    if (c->is_settlement && HAS(COL_APPEAL_RESULT))
+        FAULT(COL_PAPER, "调解书不能上诉：此列请填一审的结案方式");
     if (c->appeal_number[0] != 0 && HAS(COL_EFFECTIVE) && !HAS(COL_APPEAL_RESULT))
         FAULT(COL_APPEAL_RESULT, "未填写：有二审案号的请填写，撤回上诉的请删去二审案号");
 }
 
-static void check_freezes(struct imported_case *c)
+static void check_freezes(struct imported_case *c, struct date today)
 {
     require_with(c, COL_ASSETS, COL_ASSET_KINDS);
     require_with(c, COL_FROZEN, COL_ASSETS);
     require_one_each(c, COL_ASSETS, COL_ASSET_KINDS);
     require_one_each(c, COL_ASSETS, COL_FROZEN_UNTIL);
     if (c->row->cells[COL_FROZEN].n > 1) require_one_each(c, COL_ASSETS, COL_FROZEN);
+    /* An end that even a fresh renewal cannot reach would let the freeze lapse unannounced. */
+    for (size_t i = 0; i < c->row->cells[COL_FROZEN_UNTIL].n; i++) {
+        const char *kind = case_sheet_value(c->row, COL_ASSET_KINDS, i);
+        const int   years = strcmp(kind, "存款") == 0 ? 1 : strcmp(kind, "动产") == 0 ? 2 : 3;
+        const struct date last =
+            date_of_days(date_to_days(today) + 365 * years + RENEWED_EARLY_DAYS);
+        char text[DATE_TEXT_SIZE];
+        if (strcmp(case_sheet_value(c->row, COL_FROZEN_UNTIL, i), date_encode(last, text)) > 0)
+            FAULT(COL_FROZEN_UNTIL, "第 %zu 项超过 %d 年的最长期限：请核对日期和顺序", i + 1,
+                  years);
+    }
     POOL_EACH(asset, c->row->cells[COL_ASSETS])
         POOL_EACH(other, c->row->cells[COL_ASSETS])
             if ((*asset)[0] == 0 || (other < asset && strcmp(*other, *asset) == 0))
@@ -232,7 +275,8 @@ static void check_balance(struct imported_case *c)
     require_with(c, COL_BALANCE_DAY, COL_PRINCIPAL);
     require_with(c, COL_PRINCIPAL, COL_BALANCE_DAY);
     require_with(c, COL_PRINCIPAL, COL_RATE);
-    if (c->is_settlement) require_with(c, COL_PRINCIPAL, COL_DELAY);
+    if (c->is_settlement || strcmp(TEXT(COL_APPEAL_RESULT), "调解") == 0)
+        require_with(c, COL_PRINCIPAL, COL_DELAY);
     require_order(c, HAS(COL_DECIDED) ? COL_DECIDED : COL_EFFECTIVE, COL_BALANCE_DAY);
     require_order(c, COL_APPEAL_DECIDED, COL_BALANCE_DAY);
 }
@@ -256,7 +300,7 @@ struct imported_case imported_case_read(struct case_sheet *sheet, struct case_ro
     read_numbers(c, COL_NUMBERS);
     read_numbers(c, COL_ENFORCEMENT_NUMBERS);
     check_days(c, today);
-    check_freezes(c);
+    check_freezes(c, today);
     check_balance(c);
     return read;
 }
