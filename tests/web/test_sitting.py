@@ -162,11 +162,12 @@ def main():
         w = UndefendedCases(chain, CASES, has_later=True)
 
         def run_pages(phase):
-            check(f"the pages: {phase}", run_browser_test(SimpleNamespace(environment={
+            servers = SimpleNamespace(environment={
                 "COURT": f"http://127.0.0.1:{w.port}", "PASSWORD": PASSWORD, "PHASE": phase,
                 "BANK": f"http://127.0.0.1:{w.courts.pages_port}", "CASES": str(CASES),
                 "OFFICER_PASSWORD": PASSWORDS["yu"], "REVIEWER_PASSWORD": PASSWORDS["feng"],
-                "FOLDER": str(chain.folder)}), "sitting", []))
+                "FOLDER": str(chain.folder)})
+            check(f"the pages: {phase}", run_browser_test(servers, "sitting", []))
 
         check_before(w)
         w.clerk.ask(f"{path_of(w.heard[0])}/docket", {"code": "accepted", "result": "ordinary"})
