@@ -127,6 +127,10 @@ def check_reading(life):
     sound = upload(life.officer, plain(case(0, 保证人="欧阳知远、青禾有限公司云汀分公司", 利息="0",
                                             执行结果="无", 案号="(2024) 鲁9902 民初 100 号")))
     check("clear cells of those kinds are read", sound["new"] == 1, sound)
+    unread = upload(life.officer, plain(case(0, 欠息="5", 担保人="路望川", 已收利息="1", 备注="无",
+                                             利息="0", 起诉本金不导入="9")))["faults"]
+    check("a debt or a party under another header is not passed over",
+          [one["cause"].split("”")[0] for one in unread] == ["“欠息", "“担保人"], unread)
     firm = upload(life.officer, plain(case(0, 借款人="青禾商贸有限公司")))
     check("a firm is not taken for its head", "是单位" in str(firm["faults"]), firm)
     check("a sheet with faults is not kept", not life.officer.ask(ROUTE)["imports"])

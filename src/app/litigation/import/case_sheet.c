@@ -245,6 +245,29 @@ static enum gz_err open_rows(struct case_sheet_file file, struct case_sheet *s,
                       refusal.column.n > 0 ? "：" : "", refusal.hint);
 }
 
+static bool has_any_word(const char *header, const char *const *words)
+{
+    while (*words != NULL && strstr(header, *words) == NULL) words++;
+    return *words != NULL;
+}
+
+/* A column that is passed over must not take a debt, a party or a freeze with it unnoticed. */
+static void check_unread_columns(struct case_sheet *s)
+{
+    static const char *const weighty[] = {"本金", "息",     "复利",   "费",     "欠",
+                                          "余额", "违约金", "担保人", "保证人", "抵押人",
+                                          "查封", "冻结",   "保全",   NULL};
+    static const char *const harmless[] = {"不导入", "已收", "已还", "合计", "信息", "消费", NULL};
+    const struct saved_head *head = s->text.head;
+    for (size_t i = 0; head != NULL && i < head->header.passed_n; i++) {
+        const char *header = pool_copy_string(&s->pool, head->names[head->header.passed[i]]);
+        if (has_any_word(header, weighty) && !has_any_word(header, harmless))
+            case_sheet_fault(s, &(struct case_row){.line = head->line}, CASE_COLUMNS,
+                             "“%s”列未读取：请改用模板的列名；无须导入的，在列名后注明“不导入”",
+                             header);
+    }
+}
+
 enum gz_err case_sheet_read(struct case_sheet_file file, struct time now, struct case_sheet *out,
                             struct buf *why)
 {
@@ -257,6 +280,7 @@ enum gz_err case_sheet_read(struct case_sheet_file file, struct time now, struct
     if (file.content.n + file.mapping.n > CASE_SHEET_MAX)
         return refuse(why, GZ_LIMIT, CASE_SHEET_TOO_LARGE);
     TRY(open_rows(file, out, &reader, why));
+    if (file.mapping.n == 0) check_unread_columns(out);
     TRY(buf_reserve(&memory, ROW_MEMORY));
     for (size_t n = 0; n <= CASE_SHEET_ROWS_MAX; n++) {
         struct row_reading r = {out, now, .arena = {.p = memory.p, .cap = ROW_MEMORY}};
