@@ -68,13 +68,19 @@ static bool serves_correcting_ruling(const struct docket_entry *stored, size_t n
 {
     const struct docket_entry *decision = NULL, *correction = NULL;
     for (const struct docket_entry *e = stored; e < stored + n; e++) {
-        if (e->is_struck || is_earlier_day(service->on, e->on)) continue;
+        if (is_earlier_day(service->on, e->on)) continue;
+        /* The service of a restart may still be reported after it was struck. */
+        if (correction == NULL && e->result == RESULT_RESTARTS &&
+            service->code == DOCKET_DECISION_SERVED)
+            correction = e;
+        if (e->is_struck) continue;
         if (e->code == DOCKET_CORRECTING_RULING) correction = e;
         if ((docket_entry_decides_claim(e) || e->code == DOCKET_DISMISSED) &&
             (decision == NULL || docket_entry_precedes(decision, e)))
             decision = e;
     }
-    if (decision == NULL || correction == NULL || correction->result == RESULT_RESTARTS ||
+    if (decision == NULL || correction == NULL ||
+        (correction->result == RESULT_RESTARTS && !correction->is_struck) ||
         docket_entry_precedes(correction, decision))
         return false;
     for (const struct docket_entry *e = stored; e < stored + n; e++)
@@ -83,6 +89,19 @@ static bool serves_correcting_ruling(const struct docket_entry *stored, size_t n
             (e->party > 0 || docket_entry_precedes(e, correction)))
             return true;
     return false;
+}
+
+/* Whether a ruling of that day has restarted the time to appeal, and the party still lacks it. */
+static bool awaits_restart_of_day(const struct docket_entry *stored, size_t n, struct date day,
+                                  const struct docket_entry *service)
+{
+    bool awaits = false;
+    for (const struct docket_entry *e = stored; e < stored + n; e++) {
+        if (e->is_struck || is_earlier_day(e->on, day)) continue;
+        if (e->result == RESULT_RESTARTS && !is_earlier_day(day, e->on)) awaits = true;
+        if (e->code == DOCKET_DECISION_SERVED && e->party == service->party) awaits = false;
+    }
+    return awaits;
 }
 
 /* The report says only that it was a ruling, so it is the newest one that existed on that day.
@@ -94,7 +113,10 @@ static enum docket_entry_code code_of_served_ruling(const struct docket_entry *s
         stored, n, DECISIONS | DOCKET_BIT(CORRECTING_RULING) | DOCKET_BIT(APPEAL_DECISION),
         service->on);
     if (ruling == NULL) return service->code;
-    if (ruling->result == RESULT_RESTARTS) return DOCKET_DECISION_SERVED;
+    if (ruling->result == RESULT_RESTARTS ||
+        (ruling->code == DOCKET_CORRECTING_RULING &&
+         awaits_restart_of_day(stored, n, ruling->on, service)))
+        return DOCKET_DECISION_SERVED;
     for (const struct docket_entry *e = stored; e < stored + n; e++)
         if (!e->is_struck && (e->code == DOCKET_CORRECTING_RULING || e->result == RESULT_RULING) &&
             docket_entry_precedes(e, service) && docket_entry_precedes(service, ruling))

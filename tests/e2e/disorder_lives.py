@@ -324,7 +324,7 @@ class Parts:
         elif one.act == "strike_part":
             self.confirmed.pop()
         elif one.act == "strike_decision":
-            self.confirmed, self.seen = [], self.seen and "of the struck decision"
+            self.confirmed, self.entered, self.seen = [], None, None
         elif one.act in ("accept_part", "accept_judgment", "type_part", "type_terms"):
             self.entered, self.seen = one.about or self.at_court, self.at_court
 

@@ -35,6 +35,7 @@ static bool entry_adds_nothing_new(const struct docket_entry *e, const struct do
            (e->days < 0 || e->days == old->days) && !texts_conflict(e->room, old->room) &&
            (e->code != DOCKET_RULING_SERVED ||
             !texts_conflict(e->served_paper, old->served_paper)) &&
+           (e->code != DOCKET_CORRECTING_RULING || !texts_conflict(e->file_hash, old->file_hash)) &&
            e->former_number[0] == 0 && !texts_conflict(e->judge, old->judge) &&
            (e->panel[0] == 0 || strcmp(e->panel, old->panel) == 0);
 }

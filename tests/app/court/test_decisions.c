@@ -1,4 +1,6 @@
 /* The court and a defendant's deadlines, which the bank calculates too, follow from one docket. */
+#include "app/court/desk/decision_papers.h"
+#include "app/court/docket_duplicate_detection.h"
 #include "app/decoded_filing_status.h"
 #include "app/litigation/filing/defendant_deadlines.h"
 #include "host/json_ref.h"
@@ -16,6 +18,15 @@
 #define SECOND(more)                                                                               \
     APPEALED DATED("2027-03-01", "appeal_decision", more) ON_ALL("2027-03-02", "final_served")
 
+static json_t *json_of_quoted(const char *quoted)
+{
+    char text[4096];
+    (void)snprintf(text, sizeof text, "%s", quoted);
+    for (char *c = text; *c != 0; c++)
+        if (*c == '\'') *c = '"';
+    return json_parse(bytes_str(text));
+}
+
 /* `right` is the defendant's last day to appeal or to pay, as seen on `today`. */
 static void assert_day(const char *steps, struct date today, enum deadline_code code,
                        const char *right)
@@ -26,9 +37,7 @@ static void assert_day(const char *steps, struct date today, enum deadline_code 
         "{'state':'accepted','received_at':'2026-10-12T09:00:00+08:00','roster':[{'role':"
         "'plaintiff'},{'role':'defendant','id_number':'1'}],'docket':[{}%s%s]}",
         DATED("2026-10-13", "served", ",'party':2"), steps);
-    for (char *c = text; *c != 0; c++)
-        if (*c == '\'') *c = '"';
-    DEFER(json_unref) json_t                    *stored = json_parse(bytes_str(text));
+    DEFER(json_unref) json_t                    *stored = json_of_quoted(text);
     DEFER(court_status_fini) struct court_status s = {0};
     json_t                                      *roster = json_object_get(stored, "roster");
     struct defendant_case_status                 status;
@@ -144,9 +153,64 @@ static void a_stored_result_may_be_worded_freely(void **state)
     assert_int_equal(case_decisions_result_of_text("撤销原判"), RESULT_ABSENT);
 }
 
+#define STATUS_OF(steps) "{'docket':[{}" steps "]}"
+
+static void a_struck_restart_takes_only_its_reported_services(void **state)
+{
+#define SERVED_AGAIN ON_ALL("2026-11-20", "decision_served")
+#define SERVED_FIRST DATED("2026-11-20", "decision_served", ",'party':3")
+    DEFER(json_unref)
+    json_t *stored = json_of_quoted(STATUS_OF(JUDGED RESTART SERVED_AGAIN SERVED_FIRST));
+    DEFER(filing_row_fini) struct filing_row     row = {.state = COURT_ACCEPTED};
+    DEFER(decoded_suit_fini) struct decoded_suit c = {0};
+    DEFER(docket_fini) struct docket             after = {0};
+    (void)state;
+    assert_ok(court_status_decode(stored, NULL, &c.status));
+    const struct docket_entry *ruling =
+        case_decisions_read(&c.status.progress.docket).first.correction;
+    assert_ok(decision_papers_strike_dependents(
+        &c, &row, ruling,
+        &(struct docket_entry_draft){BY_JUDGE, "struck", .at = ruling->recorded_at}));
+    assert_ok(docket_decode(stored, &after));
+    for (int party = 1; party <= 3; party++)
+        assert_int_equal(docket_find_last_entry(&after, DOCKET_BIT(DECISION_SERVED), party)->on.day,
+                         party == 3 ? 20 : 10);
+}
+
+static void a_service_reported_after_the_strike_restarts_nothing(void **state)
+{
+#define STRIKE                                                                                     \
+    DATED("2026-11-19", "struck",                                                                  \
+          ",'result':'correcting_ruling','strikes':'2026-11-18T10:00:00+08:00'")
+    (void)state;
+    assert_day(JUDGED RESTART STRIKE SERVED_AGAIN, (struct date){2026, 11, 23}, LAST_DAY_APPEAL,
+               "2026-11-25");
+}
+
+static void two_rulings_of_one_day_differ_by_their_papers(void **state)
+{
+#define RULING DATED("2026-11-18", "correcting_ruling", ",'files':[{'sm3':'ab'}]")
+    DEFER(json_unref) json_t        *stored = json_of_quoted(STATUS_OF(JUDGED RULING));
+    DEFER(json_unref) json_t        *same = json_of_quoted("[{'sm3':'ab'}]");
+    DEFER(json_unref) json_t        *other = json_of_quoted("[{'sm3':'cd'}]");
+    DEFER(docket_fini) struct docket d = {0};
+    (void)state;
+    assert_ok(docket_decode(stored, &d));
+    struct docket_entry_draft e = {BY_JUDGE, "correcting_ruling", d.entries[d.n - 1].recorded_at,
+                                   .files = same};
+    assert_non_null(docket_find_duplicate_entry(&d, &e));
+    e.files = other;
+    assert_null(docket_find_duplicate_entry(&d, &e));
+    assert_day(JUDGED RESTART RULING ON_ALL("2026-11-20", "ruling_served"),
+               (struct date){2026, 11, 23}, LAST_DAY_APPEAL, "2026-12-07");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_struck_restart_takes_only_its_reported_services),
+        cmocka_unit_test(a_service_reported_after_the_strike_restarts_nothing),
+        cmocka_unit_test(two_rulings_of_one_day_differ_by_their_papers),
         cmocka_unit_test(a_correcting_ruling_starts_no_period_unasked),
         cmocka_unit_test(the_days_to_pay_follow_the_result),
         cmocka_unit_test(a_restart_waits_for_the_service_on_each_party),

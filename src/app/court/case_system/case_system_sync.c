@@ -195,6 +195,18 @@ static enum gz_err fill_docket_entry_from_event(const struct incoming_case_event
     return GZ_OK;
 }
 
+/* Only their papers tell two correcting rulings of one day apart. */
+static const struct docket_entry *find_entry_by_staff(const struct incoming_case_event *n,
+                                                      const struct docket              *d,
+                                                      struct docket_entry_draft         e)
+{
+    DEFER(json_unref) json_t *files = NULL;
+    const struct bytes        pdf = buf_bytes(&n->document.content);
+    if (pdf.n > 0 && docket_code_from_name(e.code) == DOCKET_CORRECTING_RULING)
+        e.files = files = json_pack("[{s:o}]", "sm3", json_of_hash(hash_of(SUITE_GM, pdf)));
+    return docket_find_duplicate_manual_entry(d, &e);
+}
+
 /* Changes the suit's state to the one that the mapping file gives for this case system event. The
  * change gets a docket entry of its own, unless the event's entry already names the new state. */
 static enum gz_err apply_event_state_change(const struct incoming_case_event *n,
@@ -242,8 +254,7 @@ static enum gz_err add_event_to_docket(const struct incoming_case_event *n, stru
     DEFER(decoded_suit_fini) struct decoded_suit suit = {&desk, f, .today = date_in_beijing(e.at)};
     TRY(court_status_decode(status, NULL, &suit.status));
     TRY(ruling_events_complete(s, n->event, &suit, &e, parts.fields));
-    const struct docket_entry *known =
-        docket_find_duplicate_manual_entry(&suit.status.progress.docket, &e);
+    const struct docket_entry    *known = find_entry_by_staff(n, &suit.status.progress.docket, e);
     DEFER(json_unref) json_t     *before = known != NULL ? json_deep_copy(status) : NULL;
     const enum court_filing_state was = f->state;
     TRY(apply_event_state_change(n, &e, status, f));

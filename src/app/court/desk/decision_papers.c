@@ -111,6 +111,24 @@ static bool is_corrected_again(const struct docket *d, const struct docket_entry
     return false;
 }
 
+/* The case system names no paper. Its service was that of the ruling if the party already had the
+ * decision, or else the newest other ruling that restarted the time to appeal. */
+static bool is_reported_service_of(const struct docket *d, const struct docket_entry *restart,
+                                   const struct docket_entry *service)
+{
+    bool was_served = false;
+    if (service->code != DOCKET_DECISION_SERVED || service->is_entered || service->names_paper ||
+        days_since_1970_or_zero(service->on) < days_since_1970_or_zero(restart->on))
+        return false;
+    DOCKET_EACH(e, d) {
+        if (!docket_entry_precedes(e, service) || e->trial != service->trial) continue;
+        if (e->result == RESULT_RESTARTS && e->index != restart->index) was_served = false;
+        was_served |= e->code == service->code && e->party == service->party &&
+                      (e->party > 0 || docket_entry_precedes(e, restart));
+    }
+    return was_served;
+}
+
 /* The orders and their corrections stay the first judgment's when it is upheld. */
 static bool rests_on(const struct docket *d, const struct case_decisions *list,
                      const struct docket_entry *struck, const struct docket_entry *e)
@@ -121,6 +139,8 @@ static bool rests_on(const struct docket *d, const struct case_decisions *list,
     if (struck->result == RESULT_UPHELD && docket_entry_has_code(e, of_orders)) return false;
     if (decision != NULL)
         return e->code != DOCKET_DECISION && case_decisions_owner(list, e) == decision;
+    if (struck->result == RESULT_RESTARTS && is_reported_service_of(d, struck, e))
+        return case_decisions_owner(list, e) == case_decisions_owner(list, struck);
     if (e->index < struck->index ||
         (struck->code != DOCKET_CORRECTING_RULING && struck->result != RESULT_RULING))
         return false;

@@ -338,7 +338,10 @@ static enum gz_err find_duplicate_of_manual_entry(const struct manual_entry_cont
                             manual_entry_has_code(e, "finding") ||
                             (manual_entry_has_code(e, "fee_paid") && e->progress->is_fee_unpaid) ||
                             manual_entry_has_code(e, "heard") || is_jurisdiction_ruling(e);
-    *out = may_repeat ? NULL : docket_find_duplicate_entry(&e->progress->docket, &e->entry);
+    DEFER(json_unref) json_t *files = json_pack("[{s:o}]", "sm3", json_of_hash(e->paper.sm3));
+    struct docket_entry_draft with_paper = e->entry;
+    if (e->request->pdf.n > 0) with_paper.files = files;
+    *out = may_repeat ? NULL : docket_find_duplicate_entry(&e->progress->docket, &with_paper);
     if (*out == NULL || (*out)->code != DOCKET_DOMICILE) return GZ_OK;
     TRY(case_with_defendants_load(&c, e->desk, e->suit->id));
     if (reason_to_check_domicile(&c.decoded, (*out)->party) != NULL) *out = NULL;

@@ -296,13 +296,18 @@ static struct bytes find_field_in_loan_records(const struct loan_facts *f, const
 
 /* --- building a loan's complete history ------------------------------------------------------- */
 
+struct history_pass {
+    const struct loan_history *trial; /* see void_entries_spare_paid_suits */
+    struct loan_history       *built;
+    bool                       has_spared;
+};
+
 /* Builds the loan's history from its records and from `a`, the result of calculating its debt. That
  * calculation may be incomplete. */
-static enum gz_err build_loan_history(const struct litigation_context *l,
-                                      const struct loan_facts         *f,
-                                      struct loaded_suit              *already_loaded,
-                                      const struct loan_calc_input    *q,
-                                      const struct loan_calc_result *a, struct loan_history **out)
+static enum gz_err run_history_pass(const struct litigation_context *l, const struct loan_facts *f,
+                                    struct loaded_suit            *already_loaded,
+                                    const struct loan_calc_input  *q,
+                                    const struct loan_calc_result *a, struct history_pass *pass)
 {
     DEFER(loan_history_free) struct loan_history *h = loan_history_new();
     struct reported_appeals                       appeals = {0};
@@ -317,6 +322,9 @@ static enum gz_err build_loan_history(const struct litigation_context *l,
     TRY(docket_events_add_to_history(l, f->matter_id, already_loaded, h, &appeals));
     loan_history_label_parties(h);
     TRY(manual_entries_add_to_history(l->db, f, h));
+    if (loan_newest_record_of_kind(f, JUDGMENT_KIND, 0) != NULL)
+        TRY(newest_loan_record_before_upgrade(l->db, f->matter_id, &h->last_old_seq));
+    pass->has_spared = h->last_old_seq > 0 && void_entries_spare_paid_suits(&appeals, pass->trial);
     TRY(void_entries_mark_events(l->db, &appeals, h));
     TRY(drop_staff_events_contradicted_by_appeals(appeals, h));
     TRY(date_conflicts_resolve(h));
@@ -324,8 +332,6 @@ static enum gz_err build_loan_history(const struct litigation_context *l,
     TRY(set_costs_of_suits_filed_on_paper(l, h));
     mark_closed_suits_with_unknown_outcome(h);
     loan_history_mark_demands_not_proved_served(h);
-    if (loan_newest_record_of_kind(f, JUDGMENT_KIND, 0) != NULL)
-        TRY(newest_loan_record_before_upgrade(l->db, f->matter_id, &h->last_old_seq));
     TRY(void_entries_load_judgments(f, &appeals, h));
     TRY(judgments_add_to_history(l->settings, f, a, h));
     TRY(recalculate_remainder(f, *q, h));
@@ -338,8 +344,25 @@ static enum gz_err build_loan_history(const struct litigation_context *l,
     TRY(flag_payments_for_verification(f, q, a, h));
     find_records_naming_party_ambiguously(h, f, a);
     TRY(loan_history_check_out_of_memory(h));
-    *out = h;
+    pass->built = h;
     h = NULL;
+    return GZ_OK;
+}
+
+static enum gz_err build_loan_history(const struct litigation_context *l,
+                                      const struct loan_facts         *f,
+                                      struct loaded_suit              *already_loaded,
+                                      const struct loan_calc_input    *q,
+                                      const struct loan_calc_result *a, struct loan_history **out)
+{
+    DEFER(loan_history_free) struct loan_history *trial = NULL;
+    struct history_pass                           pass = {0};
+    TRY(run_history_pass(l, f, already_loaded, q, a, &pass));
+    if (pass.has_spared) {
+        pass.trial = trial = pass.built;
+        TRY(run_history_pass(l, f, already_loaded, q, a, &pass));
+    }
+    *out = pass.built;
     return GZ_OK;
 }
 

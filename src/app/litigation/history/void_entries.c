@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "app/litigation/history/court_reported_appeal.h"
+#include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/suit_progress.h"
 #include "base/chinese_date.h"
@@ -11,20 +12,48 @@
 #include "host/json_type_conversions.h"
 #include "store/evidence/record.h"
 
-/* Returns the entry that strikes the judgment `e`, or NULL if its PDF is still in the docket. */
+static bool is_settlement(const struct docket_entry *e)
+{
+    return e->result == RESULT_MEDIATION || e->result == RESULT_SETTLED;
+}
+
+/* Whether the struck entry only repeated another, or its judgment's PDF was entered again. A 调解书
+ * that is issued again must be signed again. */
+static bool still_stands(const struct docket *d, const struct docket_entry *e,
+                         const struct docket_entry *strike)
+{
+    const struct case_decisions list = case_decisions_read(d);
+    const struct case_decision *newest = e->code == DOCKET_DECISION ? &list.first : &list.appeal;
+    DOCKET_EACH(other, d) {
+        if (other->code != e->code || !docket_entry_decides_claim(other)) continue;
+        const bool stood = other->index < strike->index;
+        if (e->file_hash[0] == 0
+                ? stood && newest->newest_entry != NULL &&
+                      other->index >= newest->first_entry_index &&
+                      is_settlement(other) == is_settlement(e)
+                : strcmp(other->file_hash, e->file_hash) == 0 && (stood || !is_settlement(e)))
+            return true;
+    }
+    return false;
+}
+
+/* Returns the entry that strikes the decision `e`, or NULL if the decision still stands. */
 static const struct docket_entry *find_strike(const struct docket *d, const struct docket_entry *e)
 {
-    if (!e->is_struck || !docket_entry_decides_claim(e) || e->result == RESULT_MEDIATION ||
-        e->file_hash[0] == 0)
-        return NULL;
-    DOCKET_EACH(other, d)
-        if (other->code == e->code && strcmp(other->file_hash, e->file_hash) == 0) return NULL;
+    if (!e->is_struck || !docket_entry_decides_claim(e)) return NULL;
     for (const struct docket_entry *s = e; s < d->stored_entries + d->stored_entries_n; s++)
         if (s->code == DOCKET_STRUCK && strcmp(s->result_name, e->code_name) == 0 &&
             (!s->has_occurs_at ||
              time_cmp(s->occurs_at, e->has_occurs_at ? e->occurs_at : e->recorded_at) == 0))
-            return s;
+            return still_stands(d, e, s) ? NULL : s;
     return NULL;
+}
+
+static bool is_confirmed_again(const struct docket *d, const struct docket_entry *part)
+{
+    for (const struct docket_entry *e = part + 1; e < d->stored_entries + d->stored_entries_n; e++)
+        if (e->code == part->code && strcmp(e->file_hash, part->file_hash) == 0) return true;
+    return false;
 }
 
 struct void_papers void_entries_read_docket(const struct docket *d, struct memory_pool *pool)
@@ -40,21 +69,61 @@ struct void_papers void_entries_read_docket(const struct docket *d, struct memor
             stated_at = e->index;
     for (size_t i = 0; i < d->stored_entries_n; i++) {
         const struct docket_entry *e = &d->stored_entries[i], *strike = find_strike(d, e);
+        if (e->result == RESULT_RESTARTS && !e->is_struck)
+            papers.restarted_ms = time_to_ms(e->recorded_at);
         if (strike != NULL) {
-            const struct struck_judgment one = {e->code == DOCKET_APPEAL_DECISION, e->on,
-                                                strike->recorded_on,
+            const struct struck_judgment one = {e->code == DOCKET_APPEAL_DECISION, is_settlement(e),
+                                                e->on, strike->recorded_on,
                                                 time_to_ms(strike->recorded_at)};
             POOL_APPEND(pool, papers, &one);
             struck_until = strike->index;
         }
         const bool is_void = (e->is_struck && i < struck_until) ||
                              (i > list.appeal.first_entry_index && i < stated_at);
-        if (e->code != DOCKET_OPERATIVE || !is_void || strcmp(e->file_hash, standing) == 0)
+        if (e->code != DOCKET_OPERATIVE || !is_void || strcmp(e->file_hash, standing) == 0 ||
+            is_confirmed_again(d, e))
             continue;
         const struct bytes digest = bytes_str(pool_copy_string(pool, bytes_str(e->file_hash)));
         if (digest.n > 0) POOL_APPEND(pool, papers.part_digests, &digest);
     }
     return papers;
+}
+
+static bool was_paid_before_upgrade(const struct suit_in_history *suit)
+{
+    POOL_EACH(m, suit->received_payments)
+        if (!m->is_from_old_data &&
+            days_since_1970_or_zero(m->on) <= days_since_1970_or_zero(suit->paid_on))
+            return false;
+    return suit->paid_on.year != 0;
+}
+
+bool void_entries_spare_paid_suits(struct reported_appeals   *appeals,
+                                   const struct loan_history *trial)
+{
+    bool has_spared = false;
+    POOL_EACH(a, *appeals) {
+        if (a->void_papers.n == 0 ||
+            (trial != NULL &&
+             !was_paid_before_upgrade(loan_history_suit_by_reference(trial, a->suit))))
+            continue;
+        a->void_papers = (struct void_papers){0};
+        has_spared = true;
+    }
+    return has_spared;
+}
+
+/* The bank gave up only the period that it knew, even if the new one starts on the same day. */
+static enum gz_err mark_waiver(struct db *db, const struct void_papers *papers,
+                               struct loan_event *e)
+{
+    DEFER(record_fini) struct record r = {0};
+    if (papers->restarted_ms == 0 ||
+        !(bytes_equal_c_string(e->code, "appeal") || bytes_equal_c_string(e->code, "refusal")))
+        return GZ_OK;
+    TRY(record_get(db, bytes_str(e->record), &r));
+    if (r.received_ms < papers->restarted_ms) e->kind = EVENT_UNKNOWN;
+    return GZ_OK;
 }
 
 static bool rests_on(const struct struck_judgment *struck, struct date on, int64_t entered_ms)
@@ -66,10 +135,12 @@ static bool rests_on(const struct struck_judgment *struck, struct date on, int64
 static enum gz_err mark_event(struct db *db, const struct reported_appeal *a, struct loan_event *e,
                               struct loan_history *h)
 {
+    if (e->kind == EVENT_WAIVED) return mark_waiver(db, &a->void_papers, e);
     POOL_EACH(struck, a->void_papers) {
         DEFER(record_fini) struct record r = {0};
         const uint64_t                   steps =
-            struck->is_of_appeal ? ON(FINAL_SERVED) : ON(DECIDED) | ON(DECISION_SERVED);
+            (struck->is_of_appeal ? ON(FINAL_SERVED) : ON(DECIDED) | ON(DECISION_SERVED)) |
+            (struck->is_settlement ? ON(SETTLEMENT_SERVED) : 0);
         char text[256];
         if (!loan_event_kind_is_in(e, steps | ON(EFFECTIVE))) continue;
         TRY(record_get(db, bytes_str(e->record), &r));
@@ -99,7 +170,9 @@ enum gz_err void_entries_mark_events(struct db *db, const struct reported_appeal
 static bool is_void_part(const struct void_papers *papers, const struct judgment_entry *e)
 {
     POOL_EACH(struck, *papers)
-        if (struck->is_of_appeal == (e->instance == DECIDED_IN_SECOND_INSTANCE) &&
+        if ((struck->is_settlement
+                 ? e->part->document_kind == DECIDED_BY_SETTLEMENT
+                 : struck->is_of_appeal == (e->instance == DECIDED_IN_SECOND_INSTANCE)) &&
             rests_on(struck, e->on, time_to_ms(e->entered.at)))
             return true;
     return papers->part_digests.n > 0 &&

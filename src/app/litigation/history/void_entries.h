@@ -1,10 +1,10 @@
-/* Staff's entries that rest on a judgment whose PDF the court has struck, or on orders that the
+/* Staff's entries that rest on a decision that the court has struck, or on orders that the
  * result of an appeal contradicts. They stay recorded, but give no period and no sum. */
 #pragma once
 #include "app/litigation/history/loan_history.h"
 
 struct struck_judgment {
-    bool        is_of_appeal;
+    bool        is_of_appeal, is_settlement;
     struct date on, struck_on;
     int64_t     struck_ms;
 };
@@ -13,11 +13,16 @@ struct void_papers {
     struct struck_judgment *all;
     size_t                  n;
     struct identifier_list  part_digests;
+    int64_t                 restarted_ms; /* when the time to appeal was last restarted, or 0 */
 };
 struct reported_appeals;
 
 struct void_papers void_entries_read_docket(const struct docket *d, struct memory_pool *pool);
-/* Gives the void events the kind EVENT_UNKNOWN and asks staff about each. Call this before
+/* A suit that was paid before the upgrade keeps its entries. Only a history that counts them can
+ * tell: with `trial` NULL, all suits that may be such are spared. Returns whether any is spared. */
+bool               void_entries_spare_paid_suits(struct reported_appeals   *appeals,
+                                                 const struct loan_history *trial);
+/* Gives the void events the kind EVENT_UNKNOWN and asks staff about each day. Call this before
  * drop_staff_events_contradicted_by_appeals, which removes them. */
 enum gz_err        void_entries_mark_events(struct db *db, const struct reported_appeals *appeals,
                                             struct loan_history *h);

@@ -3,9 +3,13 @@
 #include "app/litigation/history/operative_part_from_court.h"
 
 #include "api/litigation/progress/post_judgment_stage_views.h"
+#include "app/litigation/deadline/enter_deadline_event.h"
+#include "app/litigation/judged/enter_judgment_details.h"
 #include "app/litigation/judged_fixture.h"
 #include "base/text.h"
 #include "host/json_type_conversions.h"
+#include "store/db/schema.h"
+#include "store/db/sql_query_helpers.h"
 
 #define CLAIM_WITH(more)                                                                           \
     "{" more                                                                                       \
@@ -416,9 +420,137 @@ static void the_page_says_what_the_court_has_compared(void **state)
     }
 }
 
+/* --- what the court does after staff have made their entries ---------------------------------- */
+
+#define AFTERWARDS(code, day, more)                                                                \
+    "{'code':'" code "','at':'2090-01-02T10:00:00+08:00','when':" AT(day) more "}"
+#define DECISION(result, more) ENTRY("decision", "05-06", ",'result':'" result "'" more)
+#define STRIKE                 AFTERWARDS("struck", "05-06", ",'result':'decision'")
+#define WITH_PDF(hash)         DECISION("judgment", ",'files':[{'sm3':'" hash "'}]")
+
+static void replace_decision(struct judged_desk *d, const char *decision)
+{
+    add_to_docket(d, json_of_quoted(STRIKE));
+    add_to_docket(d, json_of_quoted(decision));
+    read_debt(d);
+}
+
+static void act_on_days(struct judged_desk *d, struct account                             *who,
+                        enum gz_err (*step)(struct deadline_action_request *), const char *typed)
+{
+    DEFER(loan_deadlines_fini) struct loan_deadlines days = {0};
+    DEFER(buf_fini) struct buf                       why = {0};
+    DEFER(json_unref) json_t                        *said = json_of_quoted(typed);
+    const struct litigation_context                  l = litigation_of(d);
+    assert_ok(db_begin(l.db));
+    who->person[0] = 'x';
+    if (who->id == 0) assert_ok(account_add(l.db, who));
+    assert_ok(db_commit(l.db));
+    const struct permission_request permit = account_build_permission_request(who, ACT_SUIT_READ);
+    assert_ok(
+        loan_deadlines_read(&l, &permit, d->sued.suit.matter_id, day_of_text(d->today), &days));
+    if (who != &d->officer) json_member_set(said, "record", bytes_str(d->record));
+    DEFER(deadline_action_request_fini)
+    struct deadline_action_request x = {
+        .context = {&d->sued.loan.b->f.bank, l.db, who, &permit, clock_now()},
+        .deadlines = &days,
+        .input = said,
+        .why = &why};
+    if (step(&x) != GZ_OK) fail_msg("%s: %.*s", typed, (int)why.n, (const char *)why.p);
+    memcpy(d->record, x.record, sizeof d->record);
+}
+
+static void a_struck_settlement_leaves_no_terms_and_no_days(void **state)
+{
+    DEFER(judged_desk_fini)
+    struct judged_desk d =
+        open_desk(state, "2025-07-01", DOCKET(ACCEPTED "," DECISION("mediation", "")));
+    take_step(&d, enter_court_settlement, "{'penalty':'0','days':'30','delay':'照计'}");
+    act_on_days(
+        &d, &d.officer, enter_manual_loan_event,
+        "{'event':'settlement_served','on':'2025-05-07','suit':'S','party':'bank','reason':'见回证'}");
+    replace_decision(&d, DECISION("mediation", ""));
+    assert_true(is_due(&d));
+    assert_int_equal(d.debt.calculated.basis, DEBT_UNKNOWN);
+    assert_non_null(discrepancy_find_in_history(d.history, CHECK_DATE_CONFLICT, d.record));
+}
+
+static void a_struck_judgment_without_a_pdf_leaves_no_sum(void **state)
+{
+    DEFER(judged_desk_fini)
+    struct judged_desk d =
+        open_desk(state, "2025-07-01", DOCKET(JUDGED "," DECISION("judgment", "")));
+    take_step(&d, enter_judgment, "{}");
+    add_to_docket(&d, json_of_quoted(STRIKE)); /* That entry only repeated the first. */
+    assert_false(is_due(&d));
+    replace_decision(&d, DECISION("judgment", ""));
+    assert_true(is_due(&d));
+    assert_int_equal(d.debt.calculated.basis, DEBT_UNKNOWN);
+}
+
+static enum gz_err pay_as_released(struct judgment_entry_request *x)
+{
+    DEFER(json_unref) json_t *entry = NULL;
+    TRY(read_judgment_entry_form(x, define_money_received_form, &entry));
+    return store_judgment_record(
+        x, entry,
+        (struct judgment_record_and_audit_labels){"transfer", "登记执行款", "transfer_entered", x});
+}
+
+static bool keeps_part_on_upgrade(void **state, const char *payment)
+{
+    DEFER(judged_desk_fini)
+    struct judged_desk d = open_desk(state, "2025-07-01", DOCKET(ACCEPTED "," WITH_PDF("ab")));
+    struct db         *db = litigation_of(&d).db;
+    take_step(&d, enter_judgment, "{'fee':'0','runs':'不再计息','days':'10'}");
+    act_on_days(&d, &d.officer, enter_manual_loan_event,
+                "{'event':'effective','on':'2025-06-03','suit':'S','reason':'见证明'}");
+    take_step(&d, pay_as_released, payment);
+    assert_ok(db_begin(db));
+    assert_ok(DB_RUN(db, strstr(schema_upgrade_mark, "INSERT")));
+    assert_ok(db_commit(db));
+    replace_decision(&d, WITH_PDF("cd"));
+    assert_int_equal(d.debt.is_paid, d.debt.suit->part != NULL);
+    assert_int_equal(d.debt.is_paid, d.debt.calculated.effective_on.year != 0);
+    return !is_due(&d);
+}
+
+static void the_upgrade_leaves_a_paid_case_its_part(void **state)
+{
+    assert_true(
+        keeps_part_on_upgrade(state, "{'on':'2025-06-04','amount':'107980','way':'法院执行款'}"));
+}
+
+static void the_upgrade_does_not_spare_an_unpaid_case(void **state)
+{
+    assert_false(
+        keeps_part_on_upgrade(state, "{'on':'2025-06-04','amount':'100','way':'法院执行款'}"));
+}
+
+static void a_restart_brings_the_waived_appeal_back(void **state)
+{
+#define SERVED_ON(day) ENTRY("decision_served", day, ",'party':1")
+#define WAIVER         "{'code':'appeal','suit':'S','party':'bank','reason':'服判'}"
+    DEFER(judged_desk_fini)
+    struct judged_desk d = open_desk(state, "2025-05-12", DOCKET(JUDGED "," SERVED_ON("05-07")));
+    struct account     reviewer = {.name = "feng", .branch = "一支行", .role = ROLE_REVIEWER};
+    act_on_days(&d, &d.officer, request_waiver_of_right, WAIVER);
+    act_on_days(&d, &reviewer, approve_waiver_or_loan_status_change, "{}");
+    add_to_docket(&d,
+                  json_of_quoted(AFTERWARDS("correcting_ruling", "05-12", ",'result':'restarts'")));
+    add_to_docket(&d, json_of_quoted(SERVED_ON("05-12")));
+    d.today = "2025-05-27"; /* the new last day; only a listed deadline can be waived */
+    act_on_days(&d, &d.officer, request_waiver_of_right, WAIVER);
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
+        INSTALLED_TEST(a_struck_settlement_leaves_no_terms_and_no_days),
+        INSTALLED_TEST(a_struck_judgment_without_a_pdf_leaves_no_sum),
+        INSTALLED_TEST(the_upgrade_leaves_a_paid_case_its_part),
+        INSTALLED_TEST(the_upgrade_does_not_spare_an_unpaid_case),
+        INSTALLED_TEST(a_restart_brings_the_waived_appeal_back),
         INSTALLED_TEST(the_accepted_judgment_gives_the_debt_of_the_specification),
         INSTALLED_TEST(unpaid_interest_bears_its_own_named_rate),
         INSTALLED_TEST(a_difference_that_remains_goes_to_the_reviewer),
