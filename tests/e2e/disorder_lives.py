@@ -354,6 +354,8 @@ class Life(SuedLoan):
 
     twin = None
     is_appealed = False  # and neither decided nor withdrawn
+    is_at_court = True  # its suit is on the courts' platform
+    unreported_principal = 0  # repaid according to a ledger, and not yet by any record
     rules = range(1, 12)  # those that its account can check
     matures_on = MATURITY
 

@@ -22,7 +22,7 @@ OF_STORIES = {"recoveries": ["guarantor", "car", "stay", "same", "transfer of Ma
               "agreement": ["guarantor", "paid late"], "remainder": ["guarantor"]}
 # Of the principal that was sued for.
 PER_CENT = {"pay_at_counter": 15, "transfer_part": 10, "value_car": 30, "pay_agreed": 80,
-            "confirm_balance": 20}
+            "confirm_balance": 20, "pay_early": 12}
 
 
 def recovery_steps(disorders):
@@ -161,9 +161,9 @@ class MoneyHands(Hands):
         self.office.press_judged(life, "judgment", principal="80000", not_due="320000", fee="0",
                                  interest="0", penalty="0", compound="0", runs="不再计息")
 
-    def pay_at_counter(self, life, step):
+    def pay_at_counter(self, life, step, name="counter"):
         parts = life.books([]).pay(step.on, life.fen(step.act))
-        yield self.push(life, "loan.repayment", "counter", step.on, {"channel": "柜面", **dict(zip(
+        yield self.push(life, "loan.repayment", name, step.on, {"channel": "柜面", **dict(zip(
             ("interest", "penalty", "compound", "principal"), map(yuan, parts), strict=True))})
 
     def transfer_part(self, life, step, key="transfer"):

@@ -148,11 +148,12 @@ class Reader:
             self.read_plan(facts, "plan", self.officer.ask(f"settlements/{life.handle}")["terms"])
         if life.suits:
             self.read_case(facts, life, lists)
+        if life.suits and life.is_at_court:
             self.read_judge(facts, life)
         for party in life.people:
             facts.parties[party] = PartyFacts()
             self.read_phone(facts, life, party)
-            if life.suits:
+            if life.suits and life.is_at_court:
                 self.read_party(facts, life, party)
         if with_letters:
             self.read_letters(facts, life)

@@ -10,7 +10,7 @@ from support.loans.scripted_loan import StaffClient
 from support.waiting import until
 from support.year.simulation import SETTLED_S
 
-from disorder_appeals import AppealHands
+from disorder_imports import ImportHands
 from disorder_lives import END, START, with_twins
 from disorder_pages import Lists, Reader, Visitors
 from disorder_rules import (NOTHING_TO_ASK, Fault, faults_of, remember_tasks, same_as_in_order,
@@ -37,7 +37,7 @@ class Play:
         self.courts, self.phones = Courts(world, hands), Phones(world)
         self.office = Office(self.staff["officer"], self.staff["reviewer"], hands, lambda _: None)
         self.visitors = Visitors(party_page)
-        self.hands = AppealHands(world, self.office, self.courts, self.phones, self.visitors,
+        self.hands = ImportHands(world, self.office, self.courts, self.phones, self.visitors,
                                  self.staff)
         self.reader = Reader(self.staff, self.courts, self.phones, self.visitors)
         self.facts = {}  # of the lives that have not changed since they were read

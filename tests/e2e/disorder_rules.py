@@ -12,7 +12,8 @@ from suit_year_loan import yuan
 
 NOTHING_TO_ASK = {"running", "kept", "awaiting", "paid"}
 # No number or equal amount matches any of these with another.
-PAYMENTS = {"pay", "transfer", "pay_at_counter", "transfer_part", "pay_agreed", "value_car"}
+PAYMENTS = {"pay", "transfer", "pay_at_counter", "transfer_part", "pay_agreed", "value_car",
+            "pay_early"}
 
 
 class Fault(NamedTuple):
@@ -278,7 +279,8 @@ def principal_adds_up(life, facts):
     if not life.is_counted or life.is_stopped:
         return
     lent, sued = life.loan.amount_fen, life.note.principal
-    parts = {"repaid before the suit": lent - sued, **facts.principal}
+    parts = {"repaid before the suit": lent - sued, "unreported": life.unreported_principal,
+             **facts.principal}
     if life.is_mediation:
         parts["waived"] = max(0, sued - life.plan.total)
     elif life.state == "kept" or (life.news("confirm_difference") and not life.news("transfer")):

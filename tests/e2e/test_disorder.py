@@ -7,7 +7,7 @@ Lives of loans (disorder_lives.py) run through the HTTP interfaces of bank and c
 order. A failure prints its rule, its seed and the steps so far, and the run goes on.
 
 disorder_money.py adds further lives, which are numbered from 1001, and disorder_appeals.py those
-from 2001.
+from 2001. Those of disorder_imports.py, from 3001, run only with more --lives than the default.
 
 To add a kind of news, give it a step in a life, a method of Hands, and its effect on the account.
 """
@@ -23,6 +23,7 @@ from support.year.borrower import days
 from support.year.simulation import set_simulated_date
 
 from disorder_appeals import APPEALS_COVERING, APPEALS_FROM, make_appealed_life
+from disorder_imports import IMPORTS_FROM, make_imported_life
 from disorder_lives import COVERING, DAYS, START, make_lives, with_twins
 from disorder_money import MONEY_COVERING, MONEY_FROM, make_money_life
 from disorder_play import Play
@@ -43,11 +44,15 @@ def main():
     options = read_options()
     more = max(len(MONEY_COVERING), options.lives // 6)
     appealed = options.lives // 6 or len(APPEALS_COVERING)
+    imported = options.lives // 10 + 1 if options.lives > len(COVERING) else 0
     numbers = options.life or [*range(1, options.lives + 1), *range(MONEY_FROM, MONEY_FROM + more),
-                               *range(APPEALS_FROM, APPEALS_FROM + appealed)]
+                               *range(APPEALS_FROM, APPEALS_FROM + appealed),
+                               *range(IMPORTS_FROM, IMPORTS_FROM + imported)]
     lives = make_lives([n for n in numbers if n < MONEY_FROM], options.seed)
     lives += [make_money_life(n, options.seed) for n in numbers if MONEY_FROM <= n < APPEALS_FROM]
-    lives += [make_appealed_life(n, options.seed) for n in numbers if n >= APPEALS_FROM]
+    lives += [make_appealed_life(n, options.seed) for n in numbers
+              if APPEALS_FROM <= n < IMPORTS_FROM]
+    lives += [make_imported_life(n, options.seed) for n in numbers if n >= IMPORTS_FROM]
     # The validator would take most of a long run's time, and the short run has the same routes.
     schemas.Api.is_checking = len(lives) <= len(COVERING + MONEY_COVERING + APPEALS_COVERING)
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))

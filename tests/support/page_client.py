@@ -1,7 +1,9 @@
 """A client of the page API. It checks every response against data/api/pages (schemas.py)."""
 import http.client
 import json
+from string import punctuation
 from typing import Any, NamedTuple
+from urllib.parse import quote
 
 from support import schemas
 from support.waiting import is_listening, until
@@ -42,7 +44,7 @@ class PageClient:
                      media_type: str = "application/json", *,
                      is_unknown: bool = False) -> HttpResponse:
         """Sends a request. Set `is_unknown` if the route is not supposed to exist."""
-        target = PREFIXES[self.side] + path
+        target = PREFIXES[self.side] + quote(path, safe=punctuation)
         connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=ANSWER_S)
         try:
             connection.request(method, target, content,
