@@ -1,6 +1,7 @@
 #include "app/court_ruling_json.h"
 
 #include "host/json_object_builder.h"
+#include "host/json_ref.h"
 #include "litigation/jurisdiction_ruling.h"
 
 const char *court_ruling_outcome_name(const struct docket_entry *ruling)

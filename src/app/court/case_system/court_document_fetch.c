@@ -153,7 +153,7 @@ static void set_document_file_name(const struct announced_court_document *p,
                                    const struct docket_entry *e, struct unfetched_document *out)
 {
     const char *name = json_member_str(p->rule, "paper_name"), *prefix = "";
-    if (name[0] == 0 &&
+    if (name[0] == 0 && e != NULL &&
         docket_entry_has_code(e, DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(CORRECTING_RULING)))
         name = docket_code_label(e->code);
     if (name[0] == 0 && out->decision_kind[0] != 0) {

@@ -160,6 +160,7 @@ static enum gz_err follow_repayment(struct search *s, size_t at)
         apply_record(s, r, &h);
     }
     TRY(pool_check_for_failed_allocation(s->pool));
+    assert(h.n > 0);
     const struct bytes *texts = h.all[h.n - 1].texts;
     TRY(folded_number_add(texts[texts[REVERSES].n > 0 ? REVERSES : NUMBER], &folded));
     h.transaction = pool_copy_string(s->pool, buf_bytes(&folded));

@@ -1,5 +1,6 @@
 #include "app/court/desk/appeal_docket_entry.h"
 
+#include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/case/appeal_status.h"
 #include "litigation/remand_for_retrial.h"

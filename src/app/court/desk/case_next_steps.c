@@ -238,10 +238,11 @@ static void add_task_for_decision_to_become_final(const struct next_steps_builde
     /* If a defendant has refused the settlement, add_settlement_task_for_judge lists the task
      * instead. */
     if (settlement_find_refusal_still_in_effect(&c->status.progress) != NULL) return;
+    if (f->stage != FINALITY_UNSERVED && case_decisions_ends_suit(c->status.progress.appeal_result))
+        return;
     if (f->stage == FINALITY_UNSERVED)
         next_steps_add(r->steps, NEXT_WAITING, NO_DAY, "%s尚未送达%s", word,
                        decoded_suit_party_name(c, f->unserved_party));
-    else if (case_decisions_ends_suit(c->status.progress.appeal_result)) return;
     else if (f->stage == FINALITY_APPEALED)
         next_steps_add(r->steps, NEXT_WAITING, NO_DAY, "当事人已上诉，待二审");
     else if (first_party_with_unchecked_domicile(c) != 0 || c->waiting_appeals != 0) return;

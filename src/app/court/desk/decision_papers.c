@@ -2,6 +2,7 @@
 
 #include "app/docket_decoding.h"
 #include "base/refusal.h"
+#include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/case/ruling_status_for_party.h"
 #include "litigation/loan_event.h"

@@ -144,7 +144,8 @@ static bool awards_less_than_claimed(const struct judgment_debt_summary *d,
  * judge's words, which may burden the bank. */
 static bool has_worded_orders(const struct filed_claim *claim, const char *other)
 {
-    for (const char *before = NULL; other != before;) {
+    const char *before;
+    do {
         before = other;
         POOL_EACH(sued, claim->liable) {
             DEFER(wiped_buf_fini) struct buf summary = {0};
@@ -153,7 +154,7 @@ static bool has_worded_orders(const struct filed_claim *claim, const char *other
                 other += summary.n;
         }
         if (bytes_starts(bytes_str(other), BYTES_LIT("；"))) other += strlen("；");
-    }
+    } while (other != before);
     return other[0] != 0;
 }
 
