@@ -2,7 +2,7 @@
 import { session } from './session'
 
 /** Marks a last day that holidays still to be announced may move. */
-defineProps<{ on?: string; short?: boolean }>()
+defineProps<{ on?: string | null; short?: boolean }>()
 </script>
 
 <template>
