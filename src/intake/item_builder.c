@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/identity_document.h"
+#include "base/text.h"
 #include "base/twin_character.h"
 #include "host/alarm.h"
 #include "intake/cell_sign.h"
@@ -139,6 +140,14 @@ static void give(struct item_builder *m, size_t field, struct bytes column)
     m->by_field[field] = (struct intake_value){0};
 }
 
+/* By chance, a digest may have the form of a card's track. */
+static bool is_digest(const struct kind_field *field, struct bytes text)
+{
+    uint8_t digest[32];
+    return bytes_ends(field->name, BYTES_LIT("_sm3")) &&
+           text_from_hex(text, digest, sizeof digest) == GZ_OK;
+}
+
 enum gz_err item_builder_text(struct item_builder *m, size_t field, struct bytes column,
                               struct bytes text)
 {
@@ -150,7 +159,8 @@ enum gz_err item_builder_text(struct item_builder *m, size_t field, struct bytes
     if (text.n == 0) return GZ_OK;
     assert(about->type != FIELD_FILE);
     /* What is no text has a form of its own, which nothing of class C3 has. */
-    if (about->type == FIELD_TEXT) trip(m, column, about->name, tripwire_text(text));
+    if (about->type == FIELD_TEXT && !is_digest(about, text))
+        trip(m, column, about->name, tripwire_text(text));
     TRY(field_value_make(about, text, m->now, m->arena, made));
     if (made->defect != CELL_NONE) refuse_with(m, field, column, made->defect, made->hint);
     else m->by_field[field] = (struct intake_value){.field = about, .json = made->json};

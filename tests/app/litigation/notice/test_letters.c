@@ -437,6 +437,16 @@ static void a_gateways_report_counts_if_it_names_the_addressee(void **state)
     assert_says(days_in(&o), "guarantor_limitation 2027-11-26;");
 }
 
+static void a_digest_may_look_like_a_cards_track(void **state)
+{
+    DEFER(office_fini) struct office o = {0};
+    open_office_after_maturity(&o, state, "2024-07-02");
+    record_notice(
+        o.loan, "2024-07-01", "短信催收", "已送达",
+        ",'content_sm3':'4111111111111111d2712201abcdefababcdefababcdefababcdefababcdefab'");
+    assert_says(days_in(&o), "limitation 2027-07-01;");
+}
+
 static void another_sub_branch_has_no_part_in_a_letter(void **state)
 {
     DEFER(office_fini) struct office o = {0};
@@ -511,6 +521,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_joint_guarantee_is_saved_by_arrival_alone),
         INSTALLED_TEST(no_letter_promises_what_it_cannot_save),
         INSTALLED_TEST(a_gateways_report_counts_if_it_names_the_addressee),
+        INSTALLED_TEST(a_digest_may_look_like_a_cards_track),
         INSTALLED_TEST(another_sub_branch_has_no_part_in_a_letter),
         INSTALLED_TEST(a_letter_is_not_printed_for_what_was_paid_meanwhile),
         INSTALLED_TEST(a_damaged_letter_hides_no_other),
