@@ -311,13 +311,18 @@ def check_many_cases(court, number):
     court.file(build_filing("T", documents=[court.document("complaint", "起诉状")]))
     second = court.register("T")
     court.files("T")
-    for table in "file_item", "file_list":
-        court.chain.databases["court"].sql(
-            f"DELETE FROM {table} WHERE filed_id = (SELECT id FROM filed WHERE reference = 'T')")
+
+    def forget_list():
+        """A background update that is still under way makes the list again."""
+        for table in "file_item", "file_list":
+            court.chain.databases["court"].sql(f"DELETE FROM {table} WHERE filed_id = "
+                                               "(SELECT id FROM filed WHERE reference = 'T')")
+        return court.files("T")["stage"] == "unmade"
+
+    until(forget_list)
+    names = [i["name"] for i in court.clerk.call("POST", "cases/ccb.sd/T/files")[1]["items"]]
     check("a case of an earlier release gets its list when a clerk asks",
-          court.files("T")["stage"] == "unmade" and [i["name"] for i in court.clerk.call(
-              "POST", "cases/ccb.sd/T/files")[1]["items"]]
-          == ["001_起诉状.pdf", "002_收件回执.pdf"])
+          names == ["001_起诉状.pdf", "002_收件回执.pdf"], names)
     path, archive = court.download("open", "S", "T", "S")
     check("several cases have a folder each",
           {name.split("/")[0] for name in archive.namelist()} == {number, second}

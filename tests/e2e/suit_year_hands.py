@@ -58,6 +58,8 @@ class RouteHands:
 
         def is_done():
             status, said = person.send(route, body, *scan)
+            if status == 429 and said["code"] == "at_once":  # The pages repeat it too.
+                return False
             assert status < 300 or status == 503, (route, body, status, said)
             assert not isinstance(said, dict) or said.get("waits") or said.get(
                 "outcome", "drafted") == "drafted", said
