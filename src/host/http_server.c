@@ -75,7 +75,7 @@ static bool take_turn(struct http_server *s, uint64_t caller)
     return turn != NULL;
 }
 
-static void enqueue(struct http_server *s, struct http_connection *c)
+static void enqueue_request(struct http_server *s, struct http_connection *c)
 {
     c->waiting = NULL;
     *s->last = c;
@@ -84,7 +84,7 @@ static void enqueue(struct http_server *s, struct http_connection *c)
 }
 
 /* Takes the first request that need not wait for another of its caller. */
-static struct http_connection *dequeue(struct http_server *s)
+static struct http_connection *dequeue_request(struct http_server *s)
 {
     struct http_connection **at = &s->first;
     while (*at != NULL && (*at)->caller != 0 && !take_turn(s, (*at)->caller)) at = &(*at)->waiting;
@@ -105,12 +105,12 @@ bool http_take_turn(const struct http_request *r, uint64_t caller)
     return !c->call.is_postponed;
 }
 
-static void postpone(struct http_server *s, struct http_connection *c)
+static void postpone_request(struct http_server *s, struct http_connection *c)
 {
     TURN_TAKE(s->mutex);
     c->call.is_postponed = false;
     c->has_waited = true;
-    enqueue(s, c);
+    enqueue_request(s, c);
 }
 
 static bool has_backlog(struct http_server *s, uint64_t caller)
@@ -152,7 +152,7 @@ static void give_back(struct http_server *s, struct http_connection *c)
 static void run(struct http_server *s, struct http_connection *c)
 {
     if (!http_call_run(&c->call)) return;
-    if (c->call.is_postponed) postpone(s, c);
+    if (c->call.is_postponed) postpone_request(s, c);
     else give_back(s, c);
 }
 
@@ -180,7 +180,7 @@ static void *work(void *ctx)
     (void)pthread_mutex_lock(&s->mutex);
     for (;;) {
         struct http_connection *c;
-        while ((c = dequeue(s)) == NULL && !s->closing)
+        while ((c = dequeue_request(s)) == NULL && !s->closing)
             (void)pthread_cond_wait(&s->more, &s->mutex);
         if (c == NULL) break;
         (void)pthread_mutex_unlock(&s->mutex);
@@ -201,7 +201,7 @@ static void hand_over(struct http_server *s, struct http_connection *c)
     s->running++;
     if (is_open && !is_short) {
         c->has_waited = s->running > s->threads_n;
-        enqueue(s, c);
+        enqueue_request(s, c);
     }
     (void)pthread_mutex_unlock(&s->mutex);
     if (is_open && is_short) run(s, c);
