@@ -144,10 +144,7 @@ static enum gz_err set_todo_row_texts(const struct todo_display_row *r, json_t *
     json_object_set_new(row, "says", json_stringn((const char *)text.p, text.n));
     json_object_set_new(row, "act", json_string(todo_row_button_label(r)));
     json_object_set_new(row, "to", json_of_bytes_or_null(buf_bytes(&link)));
-    json_object_set_new(row, "kind",
-                        json_string(d->is_pending_task && d->task < DAY_TASK_KINDS
-                                        ? todo_next_step_for_task_kind(d->task)->title
-                                        : todo_list_text_at(r->list, d->text.kind)));
+    json_object_set_new(row, "kind", json_string(todo_row_kind(r)));
     json_object_set_new(row, "who",
                         r->n > 1 ? json_sprintf("%zu 件", r->n)
                                  : json_string(todo_list_text_at(r->list, d->text.party)));

@@ -11,6 +11,7 @@ app_sources += files(
   'todo_next_step.c',
   'choose_todo_next_step.c',
   'todo_row_text.c',
+  'todo_stake.c',
   'enforcement_list_row.c',
   'staff_entered_suit_outcome.c',
   'court_fee_status.c',

@@ -581,8 +581,7 @@ enum { RANKS = 6 };
 
 /* Orders to-do items by group, then tasks before deadlines, then by urgency and date. Today's items
  * come before overdue items, so that a long backlog cannot hide them. */
-static int compare_todo_display_rank(const struct todo_item *a, const struct todo_item *b,
-                                     struct date today)
+int todos_compare_rows(const struct todo_item *a, const struct todo_item *b, struct date today)
 {
     const struct todo_item *const both[] = {a, b};
     int64_t                       rank[2][RANKS];
@@ -602,14 +601,14 @@ static int compare_todo_display_rank(const struct todo_item *a, const struct tod
 
 bool todos_share_display_row(const struct todo_item *a, const struct todo_item *b)
 {
-    return compare_todo_display_rank(a, b, a->due_on) == 0;
+    return todos_compare_rows(a, b, a->due_on) == 0;
 }
 
 static int compare_todos(const void *x, const void *y, void *list)
 {
     const struct todo_list *l = list;
     const struct todo_item *a = x, *b = y;
-    int                     order = compare_todo_display_rank(a, b, l->today);
+    int                     order = todos_compare_rows(a, b, l->today);
     if (order == 0)
         order = strcmp(todo_list_text_at(l, a->text.time_of_day),
                        todo_list_text_at(l, b->text.time_of_day));
@@ -656,7 +655,7 @@ enum gz_err todo_list_add_summary_of_tasks(struct todo_list *l, const struct dai
     TRY(buf_addf(&l->texts, "%zu %s", t->tasks_n, daily_todo_title(t->kind)));
     TRY(buf_add_byte(&l->texts, 0));
     TRY(todo_list_add(l, &d));
-    for (; at > 0 && compare_todo_display_rank(todo_list_at(l, at - 1), &d, l->today) > 0; at--)
+    for (; at > 0 && todos_compare_rows(todo_list_at(l, at - 1), &d, l->today) > 0; at--)
         *todo_list_at(l, at) = *todo_list_at(l, at - 1);
     *todo_list_at(l, at) = d;
     return GZ_OK;

@@ -80,6 +80,8 @@ void todo_list_filter(struct todo_list *l,
 
 /* Counts the items that are due today or overdue: the viewer's, or everybody's. */
 size_t todo_list_count_due(const struct todo_list *l, bool of_everybody);
+/* Orders items by their groups and days. */
+int    todos_compare_rows(const struct todo_item *a, const struct todo_item *b, struct date today);
 /* Returns true if two items are displayed in one row. Such items are adjacent in the sorted
  * list. */
 bool   todos_share_display_row(const struct todo_item *a, const struct todo_item *b);

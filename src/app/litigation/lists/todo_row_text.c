@@ -82,6 +82,14 @@ static bool viewer_may_not_act_on_row(const struct todo_display_row *r)
            step == todo_next_step_for_task_kind(DAY_COMPLETE);
 }
 
+const char *todo_row_kind(const struct todo_display_row *r)
+{
+    const struct todo_item *d = r->first_item;
+    return d->is_pending_task && d->task < DAY_TASK_KINDS
+               ? todo_next_step_for_task_kind(d->task)->title
+               : todo_row_text_at(r, d->text.kind);
+}
+
 const char *todo_row_button_label(const struct todo_display_row *r)
 {
     const struct todo_item *d = r->first_item;

@@ -14,6 +14,8 @@ struct todo_display_row {
 /* Appends the row's text: the state of the bank's work, and the consequence of missing the
  * deadline. */
 enum gz_err todo_row_describe(const struct todo_display_row *r, struct buf *out);
+/* Returns the name of the row's deadline or task. */
+const char *todo_row_kind(const struct todo_display_row *r);
 /* Returns the label of the row's button. */
 const char *todo_row_button_label(const struct todo_display_row *r);
 /* Appends the URL of the page for the row's action. Appends nothing if the row's items must be
