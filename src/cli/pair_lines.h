@@ -4,7 +4,7 @@
 #include <jansson.h>
 #include <stdbool.h>
 
-/* Prints the status of the active and the standby machine, and the last failover. `padding` widens
+/* Prints the status of the active and the standby machine, and the last takeover. `padding` widens
  * the first column. */
 void pair_lines_print(const json_t *report, const char *padding);
 /* Prints whether the standby machine is ready to take over, and returns true if it is. */

@@ -168,7 +168,7 @@ enum gz_err alarm_watch_open(const struct alarm_watch_options *o, struct alarm_w
         disk_space_watch_path(*key, config_text(o->config, *key));
     (void)update_metrics_and_alarm_timers(
         w); /* Update the alarms once now, before any request or record can arrive. */
-    /* With an active and a standby machine, the failover monitor has already opened the metrics
+    /* With an active and a standby machine, the pair's monitor has already opened the metrics
      * port. */
     if (!pair_is_configured(o->config))
         TRY(alarm_watch_open_metrics(o->process, o->config, &w->metrics));

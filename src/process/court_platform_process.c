@@ -235,7 +235,7 @@ static enum gz_err open_database_and_encrypted_file_stores(struct court_platform
 }
 
 /* Locks the file that logs submissions to the chain, so that two processes cannot sign different
- * submissions with the same sequence number. An active/standby pair uses its failover lease
+ * submissions with the same sequence number. An active/standby pair uses its lease
  * instead, because a frozen process would never release the lock. */
 static enum gz_err lock_chain_submission_file(struct court_platform_process *p)
 {

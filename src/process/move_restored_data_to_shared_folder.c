@@ -90,7 +90,7 @@ static enum gz_err move_restore_state_to_shared_folder(const struct config *c)
     return comeback_clear_restore_state(config_text(c, "folder"));
 }
 
-enum gz_err failover_move_restored_data_to_shared_folder(const struct config *c, struct buf *why)
+enum gz_err pair_move_restored_data_to_shared_folder(const struct config *c, struct buf *why)
 {
     struct stat own, shared;
     if (!pair_is_configured(c)) return GZ_OK;

@@ -11,9 +11,9 @@
 #include "host/version.h"
 #include "host/worker.h"
 #include "process/alarm_watch.h"
-#include "process/failover_heartbeat.h"
+#include "process/pair_heartbeat.h"
 #include "process/pair_protections.h"
-#include "process/failover_monitor.h"
+#include "process/pair_monitor.h"
 #include "process/process.h"
 #include "process/process_store.h"
 #include "store/db/pg_lease.h"
@@ -32,13 +32,13 @@ enum {
 };
 
 struct pair {
-    struct failover_node     self;
-    struct pg_lease         *lease;
-    struct failover_monitor *watch;
-    struct config           *config; /* The process's configuration, which the caller owns. */
-    struct pair_demands      demands;
-    int64_t                  lease_ms;
-    char                     heartbeat_path[PATH_MAX];
+    struct pair_node     self;
+    struct pg_lease     *lease;
+    struct pair_monitor *watch;
+    struct config       *config; /* The process's configuration, which the caller owns. */
+    struct pair_demands  demands;
+    int64_t              lease_ms;
+    char                 heartbeat_path[PATH_MAX];
     struct master_key_mount_heartbeat identity;
     bool                              was_stopped;
     /* The lease's epoch, which grows with each takeover; 0 while this process is the standby. */
@@ -47,7 +47,7 @@ struct pair {
     int64_t                           away_since_ms, differs_since_ms;
 };
 
-/* --- Renewing the failover lease on the active machine ---------------------------------------- */
+/* --- Renewing the pair's lease on the active machine ---------------------------------------- */
 
 static void update_standby_alarms(struct pair *p, const struct lease_state *s)
 {
@@ -64,7 +64,7 @@ static void update_standby_alarms(struct pair *p, const struct lease_state *s)
 /* Renews the active process's lease. A process that cannot write to the shared folder stops
  * renewing, so that the standby takes over. If the database is unreachable, the heartbeat file in
  * that folder shows whether another machine has taken over. */
-static int64_t renew_failover_lease(void *ctx)
+static int64_t renew_pair_lease(void *ctx)
 {
     struct pair           *p = ctx;
     struct lease_state     state;
@@ -77,11 +77,11 @@ static int64_t renew_failover_lease(void *ctx)
     if (e == GZ_CONFLICT || (e == GZ_OK && state.epoch != p->epoch)) pg_lease_exit_after_takeover();
     if (e == GZ_OK) update_standby_alarms(p, &state);
     alarm_if_master_key_mount_is_unwritable(&p->identity);
-    failover_monitor_update_from_lease(p->watch, p->lease, e == GZ_OK ? &state : NULL);
+    pair_monitor_update_from_lease(p->watch, p->lease, e == GZ_OK ? &state : NULL);
     return p->lease_ms / RENEWALS_PER_LEASE;
 }
 
-/* Replaces the state file of the continuous backup with a fresh copy. After a failover, the
+/* Replaces the state file of the continuous backup with a fresh copy. After a takeover, the
  * previously active process may be frozen and still hold the lock on the old file. */
 static enum gz_err replace_backup_journal_state_file(const struct config *c)
 {
@@ -108,7 +108,7 @@ static enum gz_err register_as_standby(struct pair *p, struct standby_wait_state
 {
     struct lease_state state;
     TRY(pg_lease_create_tables(p->lease));
-    TRY(failover_publish_security_settings(p->lease, p->config));
+    TRY(pair_protections_publish(p->lease, p->config));
     TRY(pg_lease_read(p->lease, &state));
     if (state.standby.is_alive) w->yield_until_ms = clock_monotonic_ms() + YIELD_MS;
     w->is_registered = true;
@@ -146,7 +146,7 @@ static enum gz_err take_lease_if_available(struct pair *p, struct standby_wait_s
     if (!w->is_registered) TRY(register_as_standby(p, w));
     TRY(pg_lease_send_standby_heartbeat(p->lease, &state));
     const int64_t now_ms = clock_monotonic_ms();
-    failover_monitor_update_from_lease(p->watch, p->lease, &state);
+    pair_monitor_update_from_lease(p->watch, p->lease, &state);
     const bool is_renewed = state.renewals != w->renewals;
     if (is_renewed) verify_shared_folders_and_distinct_host_ids(p, &state, w);
     if (is_renewed || w->is_database_unreachable) w->unchanged_since_ms = now_ms;
@@ -156,7 +156,7 @@ static enum gz_err take_lease_if_available(struct pair *p, struct standby_wait_s
     int64_t           epoch;
     const enum gz_err e = pg_lease_acquire(p->lease, &state, &epoch);
     if (e != GZ_OK) return e == GZ_CONFLICT ? GZ_OK : e;
-    TRY(failover_adopt_stricter_peer_settings(p->lease, p->config, &p->demands));
+    TRY(pair_protections_adopt(p->lease, p->config, &p->demands));
     p->epoch = epoch;
     return GZ_OK;
 }
@@ -177,7 +177,7 @@ static enum gz_err wait_as_standby(struct pair *p, struct buf *why)
             log_line(LOG_WARNING, "pair", "waiting for the database: %s",
                      pg_lease_last_error(p->lease));
         w.is_database_unreachable = e != GZ_OK;
-        if (w.is_database_unreachable) failover_monitor_update_from_lease(p->watch, p->lease, NULL);
+        if (w.is_database_unreachable) pair_monitor_update_from_lease(p->watch, p->lease, NULL);
     }
     return GZ_BUSY;
 }
@@ -188,8 +188,8 @@ static enum gz_err wait_for_lease_and_activate(struct pair *p, const struct conf
     const struct db_server server = process_database_server(c), own = process_home_server(c);
     memcpy(p->self.installation_id, own.home, sizeof p->self.installation_id);
     (void)snprintf(p->self.version, sizeof p->self.version, "%s", version_own()->number);
-    TRY(failover_digest_settings(c, p->self.settings_digest));
-    TRY(failover_create_local_inbox_folders(c));
+    TRY(pair_digest_settings(c, p->self.settings_digest));
+    TRY(pair_create_local_inbox_folders(c));
     p->lease_ms = config_integer(c, "lease_time");
     TRY(path_join(pair_state_folder(c), "heartbeat", p->heartbeat_path, sizeof p->heartbeat_path));
     TRY(master_key_mount_heartbeat_init(&p->identity, c));
@@ -201,9 +201,9 @@ static enum gz_err wait_for_lease_and_activate(struct pair *p, const struct conf
         replace_backup_journal_state_file(c) != GZ_OK)
         return refusef(why, GZ_IO, "共享目录 %s 无法读写：请检查挂载；已丢失的，请按手册恢复主备\n",
                        pair_state_folder(c));
-    failover_monitor_become_active(p->watch, p->lease);
+    pair_monitor_become_active(p->watch, p->lease);
     TRY(master_key_mount_heartbeat_start(&p->identity, p->epoch, p->lease_ms / RENEWALS_PER_LEASE));
-    return worker_start(renew_failover_lease, p, &p->renewing);
+    return worker_start(renew_pair_lease, p, &p->renewing);
 }
 
 enum gz_err pair_await_lease(const char *command, struct config *c, struct pair **out)
@@ -212,14 +212,14 @@ enum gz_err pair_await_lease(const char *command, struct config *c, struct pair 
     *out = calloc(1, sizeof **out);
     if (*out == NULL) return GZ_MEMORY;
     (*out)->config = c;
-    TRY(failover_monitor_open(command, c, &(*out)->watch));
+    TRY(pair_monitor_open(command, c, &(*out)->watch));
     const enum gz_err e = wait_for_lease_and_activate(*out, c, &why);
     return (*out)->was_stopped ? e : process_say(command, "主备部署 (shared_folder)", e, &why);
 }
 
 void pair_begin_serving(const struct pair *pair)
 {
-    if (pair != NULL) failover_monitor_mark_serving(pair->watch);
+    if (pair != NULL) pair_monitor_mark_serving(pair->watch);
 }
 
 bool pair_was_stopped(const struct pair *pair)
@@ -237,7 +237,7 @@ static void publish_security_settings_to_peer(const struct pair *p)
     const struct config_source        source = config_source(p->config);
     if (p->epoch != 0 && pg_lease_is_connected(p->lease) &&
         config_read(source.path, source.rows, source.rows_n, &edited, &defects) == GZ_OK)
-        (void)!failover_publish_security_settings(p->lease, edited);
+        (void)!pair_protections_publish(p->lease, edited);
 }
 
 void pair_close(struct pair **pair)
@@ -246,9 +246,9 @@ void pair_close(struct pair **pair)
     if (p == NULL) return;
     worker_stop(&p->renewing);
     publish_security_settings_to_peer(p);
-    if (p->epoch != 0) failover_save_alarm_acknowledgements(p->watch, p->lease);
+    if (p->epoch != 0) pair_monitor_save_acknowledgements(p->watch, p->lease);
     if (p->lease != NULL) pg_lease_release(p->lease, p->epoch);
-    failover_monitor_close(&p->watch);
+    pair_monitor_close(&p->watch);
     pg_lease_close(&p->lease);
     master_key_mount_heartbeat_stop(&p->identity);
     free(p);

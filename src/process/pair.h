@@ -1,4 +1,4 @@
-/* Failover between an active and a standby machine (docs/ops/production.md). The active machine
+/* A pair is an active and a standby machine (docs/ops/production.md). The active machine
  * holds a lease in the database. The standby waits before it opens its data, so a takeover is like
  * an ordinary start after a crash.
  *
@@ -10,7 +10,7 @@
 #include "process/pair_config.h"
 
 struct pair;
-/* Waits until this process holds the failover lease, and prints its own errors. The caller closes
+/* Waits until this process holds the pair's lease, and prints its own errors. The caller closes
  * *out even after an error. *c must outlive *out. Settings in *c are replaced where the other
  * machine's are stricter (pair_protections.h), so the caller must read those again. */
 enum gz_err pair_await_lease(const char *command, struct config *c, struct pair **out);

@@ -62,7 +62,7 @@ bool is_identity_key_outside_shared_folder(const struct config *c)
            !is_path_within(config_text(c, "identity_master_key"), shared);
 }
 
-bool failover_master_keys_share_folder(const struct config *c)
+bool pair_master_keys_share_folder(const struct config *c)
 {
     return pair_is_configured(c) &&
            paths_have_same_parent_folder(config_text(c, "master_key"),
@@ -108,7 +108,7 @@ enum gz_err pair_check_config(const struct config *c, struct buf *why)
     return why->n == before ? GZ_OK : GZ_MALFORMED;
 }
 
-enum gz_err failover_create_local_inbox_folders(const struct config *c)
+enum gz_err pair_create_local_inbox_folders(const struct config *c)
 {
     static const struct {
         const char *setting, *below;
@@ -125,7 +125,7 @@ enum gz_err failover_create_local_inbox_folders(const struct config *c)
     return GZ_OK;
 }
 
-bool failover_setting_is_synced_file_path(const struct config *c, const struct config_row *setting)
+bool pair_setting_is_synced_file_path(const struct config *c, const struct config_row *setting)
 {
     return setting->type == CONFIG_PATH && has_setting(c, setting->name) &&
            (backup_plan_is_config_file_setting(setting->name) ||
@@ -155,7 +155,7 @@ static enum gz_err hash_settings_file_or_folder(struct hasher *h, const char *pa
     return GZ_OK;
 }
 
-enum gz_err failover_digest_settings(const struct config *c, char *hex_digest)
+enum gz_err pair_digest_settings(const struct config *c, char *hex_digest)
 {
     const struct config_source source = config_source(c);
     struct hasher              h;
@@ -168,7 +168,7 @@ enum gz_err failover_digest_settings(const struct config *c, char *hex_digest)
         at += line.n + 1;
     }
     for (const struct config_row *r = source.rows; r < source.rows + source.rows_n; r++)
-        if (failover_setting_is_synced_file_path(c, r))
+        if (pair_setting_is_synced_file_path(c, r))
             TRY(hash_settings_file_or_folder(&h, config_text(c, r->name), 0));
     const struct hash digest = hasher_end(&h);
     text_to_hex(BYTES_OF(digest.b), hex_digest);

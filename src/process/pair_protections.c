@@ -26,7 +26,7 @@ static bool has_config_setting(const struct config *c, const char *name)
     return config_row_named(c, name) != NULL;
 }
 
-/* --- Storing this machine's security settings for its failover peer --------------------------- */
+/* --- Storing this machine's security settings for its peer --------------------------- */
 
 static json_t *key_expiry_dates_to_json(const struct config *c, const char *setting)
 {
@@ -48,7 +48,7 @@ static json_t *operator_keys_to_json(const struct config *c)
     return keys;
 }
 
-enum gz_err failover_publish_security_settings(struct pg_lease *lease, const struct config *c)
+enum gz_err pair_protections_publish(struct pg_lease *lease, const struct config *c)
 {
     DEFER(json_unref) json_t  *own = json_object();
     DEFER(buf_fini) struct buf text = {0};
@@ -73,7 +73,7 @@ enum gz_err failover_publish_security_settings(struct pg_lease *lease, const str
     return pg_lease_publish_security_settings(lease, (const char *)text.p);
 }
 
-/* --- Adopting the failover peer's stricter security settings ---------------------------------- */
+/* --- Adopting the peer's stricter security settings ---------------------------------- */
 
 struct peer_security_settings_merge_state {
     struct config       *config;
@@ -141,8 +141,8 @@ static enum gz_err adopt_earlier_peer_key_expiry_dates(struct peer_security_sett
     return GZ_OK;
 }
 
-enum gz_err failover_adopt_stricter_peer_settings(struct pg_lease *lease, struct config *c,
-                                                  struct pair_demands *out)
+enum gz_err pair_protections_adopt(struct pg_lease *lease, struct config *c,
+                                   struct pair_demands *out)
 {
     DEFER(buf_fini) struct buf text = {0};
     TRY(pg_lease_read_peer_security_settings(lease, &text));
@@ -161,19 +161,19 @@ enum gz_err failover_adopt_stricter_peer_settings(struct pg_lease *lease, struct
     return GZ_OK;
 }
 
-static enum gz_err open_failover_lease_client(const struct config *c, struct pg_lease **out,
-                                              struct buf *why)
+static enum gz_err open_pair_lease_client(const struct config *c, struct pg_lease **out,
+                                          struct buf *why)
 {
     const struct db_server server = process_database_server(c), own = process_home_server(c);
-    struct failover_node   self = {0};
+    struct pair_node       self = {0};
     memcpy(self.installation_id, own.home, sizeof self.installation_id);
     return pg_lease_open(&server, &self, config_integer(c, "lease_time"), out, why);
 }
 
-enum gz_err failover_delete_peer_security_settings(const struct config *c, struct buf *why)
+enum gz_err pair_protections_forget_peer(const struct config *c, struct buf *why)
 {
     DEFER(pg_lease_close) struct pg_lease *lease = NULL;
-    TRY(open_failover_lease_client(c, &lease, why));
+    TRY(open_pair_lease_client(c, &lease, why));
     return pg_lease_delete_peer_security_settings(lease);
 }
 
@@ -182,8 +182,8 @@ enum gz_err pair_protections_adopt_in_command(struct config *c, struct pair_dema
 {
     DEFER(pg_lease_close) struct pg_lease *lease = NULL;
     if (!pair_is_configured(c)) return GZ_OK;
-    TRY(open_failover_lease_client(c, &lease, why));
-    const enum gz_err e = failover_adopt_stricter_peer_settings(lease, c, out);
+    TRY(open_pair_lease_client(c, &lease, why));
+    const enum gz_err e = pair_protections_adopt(lease, c, out);
     /* GZ_MISSING only means that no machine has stored its security settings in the database
      * yet. */
     if (e == GZ_OK || e == GZ_MISSING) return GZ_OK;

@@ -49,7 +49,7 @@ enum gz_err process_attach_journal(const struct config *c, const char *process_n
     struct vault_options          vaults[SIDES];
     process_vault_options(c, vaults);
     o.vault = vaults[SIDE_BUSINESS];
-    TRY(failover_move_restored_data_to_shared_folder(c, why));
+    TRY(pair_move_restored_data_to_shared_folder(c, why));
     if (o.folder[0] == 0)
         return backup_journal_request_data_folder_scan(config_text(c, "database"));
     (void)snprintf(owner, sizeof owner, "%s %s", process_name, config_text(c, "organisation"));

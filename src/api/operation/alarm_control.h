@@ -14,7 +14,7 @@ enum { ALARM_REQUEST_MAX = 16 * 1024 };
 enum gz_err alarm_handle_control_request(void *ctx, const struct http_request *r,
                                          struct http_reply *reply);
 /* Handles GET /control/status on a court's server or a standby server. Returns
- * {"version","alarms"}. A server set up for failover also reports its failover status, as
+ * {"version","alarms"}. A server of a pair also reports the pair's status, as
  * "pair". */
 enum gz_err alarm_handle_status_request(void *ctx, const struct http_request *r,
                                         struct http_reply *reply);

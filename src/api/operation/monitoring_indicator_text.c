@@ -112,9 +112,9 @@ static void copy_alarm_level_to_indicator(json_t *row, const struct alarm_list *
             (void)json_object_set_new(row, "level", json_string(alarm_level_name(a->cause)));
 }
 
-/* Returns whether this metric belongs in the alarms page's failover panel. All failover metrics do,
- * except the count of takeovers. */
-static bool is_in_failover_panel(enum metric m)
+/* Returns whether this metric belongs in the alarms page's pair panel. All of the pair's metrics
+ * do, except the count of takeovers. */
+static bool is_in_pair_panel(enum metric m)
 {
     return m != METRIC_PAIR_TAKEOVERS &&
            bytes_starts(bytes_str(metric_definition_of(m)->name), BYTES_LIT("pair_"));
@@ -130,7 +130,7 @@ json_t *indicator_rows_json(json_t *indicators)
     for (enum metric m = 0; m < METRICS; m++)
         json_object_foreach(indicators, key, value) {
             if (label_part_of_indicator_key(metric_definition_of(m), key) == NULL ||
-                is_in_failover_panel(m))
+                is_in_pair_panel(m))
                 continue;
             json_t *row = indicator_json(metric_definition_of(m), key, value);
             copy_alarm_level_to_indicator(row, &list);

@@ -445,7 +445,7 @@ enum gz_err backup_plan_init(struct backup_plan *plan, enum backed_up_process_ty
     TRY(yaml_tree_new(source.text, YAML_REFUSE_DUPLICATES, &tree, &unheard));
     DEFER(json_unref) json_t *map = json_of_yaml(yaml_tree_root(tree));
     if (map == NULL) return GZ_MEMORY;
-    /* A backup of a failover setup is restored as a single machine, so that a test restore can
+    /* A backup of a pair is restored as a single machine, so that a test restore can
      * never become the live system's standby. */
     DEFER(json_unref) json_t *shared = json_incref(json_object_get(map, "shared_folder"));
     if (json_string_length(shared) > 0) {

@@ -6,14 +6,14 @@
 #include "host/json_object_builder.h"
 
 static struct {
-    pthread_mutex_t        lock;
-    struct failover_status report;
+    pthread_mutex_t    lock;
+    struct pair_report report;
 } published = {.lock = PTHREAD_MUTEX_INITIALIZER};
 
-/* Returns the machine's role according to the failover lease in the database. After a crash and
+/* Returns the machine's role according to the pair's lease in the database. After a crash and
  * restart, the lease may name a machine as both active and standby; it then counts as the
  * standby. */
-enum failover_role failover_role_from_lease(const struct lease_state *s, const char *machine_id)
+enum pair_role pair_role_from_lease(const struct lease_state *s, const char *machine_id)
 {
     if (s->standby.is_alive && strcmp(s->standby.installation_id, machine_id) == 0)
         return PAIR_STANDBY;
@@ -21,11 +21,11 @@ enum failover_role failover_role_from_lease(const struct lease_state *s, const c
                                                                                     : PAIR_NONE;
 }
 
-const char *failover_status_problem_text(const struct failover_status *r)
+const char *pair_report_problem_text(const struct pair_report *r)
 {
     const struct lease_state *s = &r->lease;
     if (r->is_database_unreachable) return "无法连接数据库，所示为此前的状态：请检查数据库与网络";
-    if (failover_role_from_lease(s, s->active.installation_id) != PAIR_ACTIVE)
+    if (pair_role_from_lease(s, s->active.installation_id) != PAIR_ACTIVE)
         return "主机未运行：请等待备机接管，或启动服务";
     if (!s->standby.is_alive) return "备机未运行：请启动备机上的服务，并查看其日志";
     if (strcmp(s->active.settings_digest, s->standby.settings_digest) == 0) return NULL;
@@ -44,7 +44,7 @@ static json_t *host_name_json(const char *machine_id)
                : json_stringn(machine_id, (size_t)machine_id_host_name_length(machine_id));
 }
 
-static json_t *failover_machine_json(const struct failover_node *m, const char *own_machine_id)
+static json_t *pair_machine_json(const struct pair_node *m, const char *own_machine_id)
 {
     if (m->installation_id[0] == 0) return json_null();
     return JSON_OBJECT_OF(
@@ -53,7 +53,7 @@ static json_t *failover_machine_json(const struct failover_node *m, const char *
         PUT("is_this_machine", (bool)(strcmp(m->installation_id, own_machine_id) == 0)));
 }
 
-static json_t *encode_failover_takeover(const struct lease_takeover *t)
+static json_t *encode_takeover(const struct lease_takeover *t)
 {
     if (t->epoch == 0) return json_null();
     return JSON_OBJECT_OF(PUT("epoch", t->epoch), PUT("at", json_of_epoch_ms_or_null(t->at_ms)),
@@ -62,8 +62,7 @@ static json_t *encode_failover_takeover(const struct lease_takeover *t)
                           PUT("to", host_name_json(t->successor)));
 }
 
-static json_t *format_failover_machine_status(const struct failover_node *m,
-                                              const char                 *own_machine_id)
+static json_t *format_pair_machine_status(const struct pair_node *m, const char *own_machine_id)
 {
     if (m->installation_id[0] == 0) return json_string("无");
     return json_sprintf("%.*s%s  版本 %s%s", machine_id_host_name_length(m->installation_id),
@@ -72,7 +71,7 @@ static json_t *format_failover_machine_status(const struct failover_node *m,
                         m->version, m->is_alive ? "" : "  无响应");
 }
 
-static json_t *describe_last_failover(const struct lease_takeover *t)
+static json_t *describe_last_takeover(const struct lease_takeover *t)
 {
     char      at[TIME_TEXT_SIZE];
     const int successor_n = machine_id_host_name_length(t->successor);
@@ -90,31 +89,30 @@ static json_t *describe_last_failover(const struct lease_takeover *t)
                         successor_n, t->successor);
 }
 
-static json_t *failover_status_as_display_lines(const struct failover_status *r)
+static json_t *pair_report_as_display_lines(const struct pair_report *r)
 {
     return json_pack("[{ss so} {ss so} {ss so}]", "name", "主机", "says",
-                     format_failover_machine_status(&r->lease.active, r->own_machine_id), "name",
+                     format_pair_machine_status(&r->lease.active, r->own_machine_id), "name",
                      "备机", "says",
-                     format_failover_machine_status(&r->lease.standby, r->own_machine_id), "name",
-                     "切换", "says", describe_last_failover(&r->last_takeover));
+                     format_pair_machine_status(&r->lease.standby, r->own_machine_id), "name",
+                     "切换", "says", describe_last_takeover(&r->last_takeover));
 }
 
-json_t *failover_status_encode(const struct failover_status *r)
+json_t *pair_report_encode(const struct pair_report *r)
 {
     static const char *const roles[] = {
         [PAIR_NONE] = "none", [PAIR_STANDBY] = "standby", [PAIR_ACTIVE] = "active"};
-    const char *trouble = failover_status_problem_text(r);
-    return JSON_OBJECT_OF(
-        PUT("role", roles[r->role]), PUT("is_ready", (bool)(trouble == NULL)),
-        PUT_OR_NULL("trouble", trouble), PUT("epoch", r->lease.epoch),
-        PUT("takeovers", r->last_takeover.unplanned_count),
-        PUT("active", failover_machine_json(&r->lease.active, r->own_machine_id)),
-        PUT("standby", failover_machine_json(&r->lease.standby, r->own_machine_id)),
-        PUT("last_takeover", encode_failover_takeover(&r->last_takeover)),
-        PUT("lines", failover_status_as_display_lines(r)));
+    const char *trouble = pair_report_problem_text(r);
+    return JSON_OBJECT_OF(PUT("role", roles[r->role]), PUT("is_ready", (bool)(trouble == NULL)),
+                          PUT_OR_NULL("trouble", trouble), PUT("epoch", r->lease.epoch),
+                          PUT("takeovers", r->last_takeover.unplanned_count),
+                          PUT("active", pair_machine_json(&r->lease.active, r->own_machine_id)),
+                          PUT("standby", pair_machine_json(&r->lease.standby, r->own_machine_id)),
+                          PUT("last_takeover", encode_takeover(&r->last_takeover)),
+                          PUT("lines", pair_report_as_display_lines(r)));
 }
 
-void failover_status_set_current(const struct failover_status *r)
+void pair_report_publish(const struct pair_report *r)
 {
     pthread_mutex_lock(&published.lock);
     published.report = *r;
@@ -124,7 +122,7 @@ void failover_status_set_current(const struct failover_status *r)
 json_t *pair_report_encode_published(void)
 {
     pthread_mutex_lock(&published.lock);
-    const struct failover_status r = published.report;
+    const struct pair_report r = published.report;
     pthread_mutex_unlock(&published.lock);
-    return r.role == PAIR_NONE ? NULL : failover_status_encode(&r);
+    return r.role == PAIR_NONE ? NULL : pair_report_encode(&r);
 }

@@ -242,7 +242,7 @@ void check_databases_and_vaults(const struct config_check_context *c, enum db_ki
     check_paths_are_distinct(c, apart);
     DEFER(buf_fini) struct buf why = {0};
     check_report_add_if_error(c, "shared_folder", pair_check_config(c->config, &why), &why, "");
-    if (failover_master_keys_share_folder(c->config))
+    if (pair_master_keys_share_folder(c->config))
         check_report_add_problemf(c, CHECK_HINT, "identity_master_key",
                                   "两把主密钥在同一目录，能读取该存储的人可同时取得两把："
                                   "请按 docs/ops/keys.md 把身份库主密钥移至单独的存储");

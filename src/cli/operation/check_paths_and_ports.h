@@ -19,7 +19,7 @@ void check_paths_are_distinct(const struct config_check_context *c, const char *
 
 /* Checks that a listening address is a loopback address. */
 void check_listen_address(const struct config_check_context *c, const char *setting);
-/* Whether the configured process is stopped, a failover standby, or running.
+/* Whether the configured process is stopped, a standby, or running.
  * check_ports_distinct_and_free needs this, so that it does not report the process's own ports as
  * taken. A running process holds all its ports, and a standby only metrics_port. With --offline, it
  * checks only that the ports differ. */

@@ -22,7 +22,7 @@ cli_sources += files(
   'backup_command.c',
   'print_backup_summary.c',
   'move_original_files_command.c',
-  'failover_status_command.c',
+  'pair_command.c',
   'compliance_procedure_commands.c',
   'reference_command.c',
   'restore_backup_command.c',

@@ -59,7 +59,7 @@ static enum gz_err open_encrypted_file_stores(struct original_files_move_state *
     if (config_text(o->config, "object_store_url")[0] == 0)
         return refuse_to_move_original_files(
             o, "配置中缺少 object_store_url：请先填写；取回原件时同样需要该项");
-    /* A server that has only been a failover standby has no folder of encrypted files
+    /* A server that has only been a standby has no folder of encrypted files
      * (vault_folder) yet. */
     if (access(config_text(o->config, "vault_folder"), F_OK) != 0 &&
         (!pair_is_configured(o->config) || process_lacks_database(o->config)))

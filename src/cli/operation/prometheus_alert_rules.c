@@ -52,7 +52,7 @@ static void print_labels_of_process_down_alert(const char *summary, const char *
 /* Prints the Prometheus alert for an active/standby pair in which neither server is serving. If
  * only one is down, the other raises its own alarm (standby_away or unplanned_takeover). For an
  * unreachable server, its earlier metrics tell which pair it belongs to. The alert fires only after
- * a minute, so that a normal failover does not trigger it. */
+ * a minute, so that a normal takeover does not trigger it. */
 static void print_no_active_server_alert(const char *job)
 {
     printf("      - alert: GuzhengNoActiveMachine\n"

@@ -156,7 +156,7 @@ static enum gz_err record_that_old_server_is_off(const struct restore_command_op
     const char *by = o->confirmed_by != NULL ? o->confirmed_by : invoking_user_login_name();
     TRY(read_restored_bank_config(o->folder, &config, why));
     const char *folder = pair_state_folder(config);
-    TRY(failover_move_restored_data_to_shared_folder(config, why));
+    TRY(pair_move_restored_data_to_shared_folder(config, why));
     TRY(check_restore_awaits_operator_confirmation(folder, why));
     TRY(process_open_database(config, &db, why));
     TRY(journal_try(db, why));

@@ -53,7 +53,7 @@ static enum gz_err check_no_other_installation(struct pg_link *link, struct buf 
                    PQgetvalue(r, 0, 0));
 }
 
-/* Waits until no other installation is connected to the database. After a failover, the previous
+/* Waits until no other installation is connected to the database. After a takeover, the previous
  * process's sessions take a moment to end. */
 static enum gz_err wait_for_other_installations_to_end(struct pg_link *link, struct buf *why)
 {

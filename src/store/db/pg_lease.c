@@ -27,14 +27,14 @@ enum { ANSWER_MS = 5000, NUMBER_SIZE = 24, MEMBER_COLUMNS = 4 };
 
 struct pg_lease {
     struct pg_connection_settings login;
-    struct failover_node          self;
+    struct pair_node              self;
     char                          lease_ms[NUMBER_SIZE];
     PGconn                       *connection;
     size_t                        host;
     char                          cause[DB_SERVER_TEXT_SIZE];
 };
 
-enum gz_err pg_lease_open(const struct db_server *server, const struct failover_node *self,
+enum gz_err pg_lease_open(const struct db_server *server, const struct pair_node *self,
                           int64_t lease_ms, struct pg_lease **out, struct buf *why)
 {
     DEFER(pg_lease_close) struct pg_lease *lease = calloc(1, sizeof *lease);
@@ -86,9 +86,9 @@ static enum gz_err await_lease_answer(struct pg_lease *lease, int send_result, P
     return strcmp(state, "42501") == 0 ? GZ_DENIED : GZ_BUSY;
 }
 
-static struct failover_node read_failover_node(const PGresult *r, int column)
+static struct pair_node read_pair_node(const PGresult *r, int column)
 {
-    struct failover_node m;
+    struct pair_node m;
     (void)snprintf(m.installation_id, sizeof m.installation_id, "%s", PQgetvalue(r, 0, column));
     (void)snprintf(m.version, sizeof m.version, "%s", PQgetvalue(r, 0, column + 1));
     (void)snprintf(m.settings_digest, sizeof m.settings_digest, "%s", PQgetvalue(r, 0, column + 2));
@@ -103,9 +103,9 @@ static enum gz_err run_lease_statement(struct pg_lease *lease, const char *sql, 
 {
     char digits[NUMBER_SIZE];
     (void)snprintf(digits, sizeof digits, "%" PRId64, number);
-    const struct failover_node *m = &lease->self;
-    const char *const           values[] = {m->installation_id, m->version, m->settings_digest,
-                                            lease->lease_ms, digits};
+    const struct pair_node *m = &lease->self;
+    const char *const       values[] = {m->installation_id, m->version, m->settings_digest,
+                                        lease->lease_ms, digits};
     TRY(connect_to_lease_database(lease));
     const int sent =
         PQsendQueryParams(lease->connection, sql, COUNT_OF(values), NULL, values, NULL, NULL, 0);
@@ -123,8 +123,8 @@ static enum gz_err run_and_read_lease_state(struct pg_lease *lease, const char *
     if (PQntuples(r) == 0) return GZ_CONFLICT;
     *out = (struct lease_state){.epoch = pg_result_first_int64(r),
                                 .renewals = strtoll(PQgetvalue(r, 0, 1), NULL, 10),
-                                .active = read_failover_node(r, 2),
-                                .standby = read_failover_node(r, 2 + MEMBER_COLUMNS)};
+                                .active = read_pair_node(r, 2),
+                                .standby = read_pair_node(r, 2 + MEMBER_COLUMNS)};
     return GZ_OK;
 }
 
@@ -133,7 +133,7 @@ static enum gz_err run_and_read_lease_state(struct pg_lease *lease, const char *
 enum gz_err pg_lease_create_tables(struct pg_lease *lease)
 {
     static const char sql[] =
-        /* Both failover machines may start at once, so an advisory lock serialises them. Its key is
+        /* Both machines may start at once, so an advisory lock serialises them. Its key is
          * "GZLS" in ASCII. */
         "SELECT pg_advisory_xact_lock(1197100115);"
         "CREATE SCHEMA IF NOT EXISTS pair;"
@@ -256,7 +256,7 @@ static enum gz_err run_security_settings_query(struct pg_lease *lease, const cha
     return await_lease_answer(lease, sent, r);
 }
 
-/* Stores this machine's security settings for its failover partner to read. The settings of
+/* Stores this machine's security settings for its peer to read. The settings of
  * machines that have left the active/standby pair are deleted. */
 enum gz_err pg_lease_publish_security_settings(struct pg_lease *lease, const char *settings_json)
 {

@@ -6,12 +6,12 @@
 #include "store/db/db_server.h"
 
 #define PG_LEASE_EPOCH "SELECT epoch FROM pair.lease"
-/* The suffix that marks the installation ID of a machine in a failover pair. A takeover terminates
+/* The suffix that marks the installation ID of a machine in a pair. A takeover terminates
  * only the database sessions of installations with this suffix, because other sessions do not obey
  * the lease. */
 #define PG_LEASE_HOME_MARK "+"
 
-struct failover_node {
+struct pair_node {
     /* The ID of the installation that is active or on standby. "" if there is none. */
     char installation_id[sizeof((struct db_server){0}.home)];
     char version[32];
@@ -19,13 +19,13 @@ struct failover_node {
     bool is_alive;            /* The machine's last heartbeat was within the lease time. */
 };
 struct lease_state {
-    int64_t              epoch; /* The lease's generation number, which rises with each takeover. */
+    int64_t          epoch; /* The lease's generation number, which rises with each takeover. */
     /* How often the lease has been taken or renewed. */
-    int64_t              renewals;
-    struct failover_node active, standby;
+    int64_t          renewals;
+    struct pair_node active, standby;
 };
 
-/* A failover: the active role has passed from one process to another. The very first start does not
+/* A takeover: the active role has passed from one process to another. The very first start does not
  * count. */
 struct lease_takeover {
     int64_t epoch; /* The lease's generation number after the takeover; 0 if none happened. */
@@ -39,7 +39,7 @@ struct lease_takeover {
 
 struct pg_lease;
 /* Validates the URL and the password file. The connection is opened on first use. */
-enum gz_err pg_lease_open(const struct db_server *server, const struct failover_node *self,
+enum gz_err pg_lease_open(const struct db_server *server, const struct pair_node *self,
                           int64_t lease_ms, struct pg_lease **out, struct buf *why);
 /* Destructor, for scope-exit cleanup with DEFER. */
 void        pg_lease_close(struct pg_lease **lease);
@@ -61,13 +61,13 @@ enum gz_err pg_lease_renew(struct pg_lease *lease, int64_t epoch, struct lease_s
 void        pg_lease_release(struct pg_lease *lease, int64_t epoch);
 
 enum gz_err pg_lease_read_last_takeover(struct pg_lease *lease, struct lease_takeover *out);
-/* Reads the first unplanned failover that nobody has acknowledged, among those whose lease
+/* Reads the first unplanned takeover that nobody has acknowledged, among those whose lease
  * generation number (epoch) is above `after`. */
 enum gz_err pg_lease_next_unacked_takeover(struct pg_lease *lease, int64_t after,
                                            struct lease_takeover *out);
 enum gz_err pg_lease_acknowledge_takeover(struct pg_lease *lease, int64_t epoch);
 
-/* Stores this machine's data protection settings, as a JSON object, for the other failover machine
+/* Stores this machine's data protection settings, as a JSON object, for the other machine
  * to read (process/pair_protections.h). They stay stored until another machine replaces this
  * one. */
 enum gz_err pg_lease_publish_security_settings(struct pg_lease *lease, const char *settings_json);

@@ -12,7 +12,7 @@ struct pg_link {
     /* How many times the primary server had been lost when this connection was opened. If that
      * count has risen since, the connection is replaced. */
     uint64_t                   epoch;
-    /* In an active/standby pair of machines, the number of the failover by which this process
+    /* In an active/standby pair of machines, the number of the takeover by which this process
      * became active (pg_lease.h). 0 on a single machine. */
     int64_t                    lease_epoch;
     /* The number of times this link has connected. Prepared statements are lost at each

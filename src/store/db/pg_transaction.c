@@ -36,7 +36,7 @@ enum gz_err pg_transaction_admit(const struct pg_link *link)
  * taken over.
  * The check runs under the write lock. The new active machine records its takeover first and then
  * waits for that lock, so it sees every transaction that passed the check. */
-static enum gz_err begin_transaction_or_exit_on_failover(struct pg_link *link)
+static enum gz_err begin_transaction_or_exit_on_takeover(struct pg_link *link)
 {
     DEFER(pg_result_free) PGresult *r = NULL;
     if (link->lease_epoch == 0) return pg_link_run_sql(link, "BEGIN;" LOCK_WRITER, NULL);
@@ -48,8 +48,8 @@ static enum gz_err begin_transaction_or_exit_on_failover(struct pg_link *link)
 /* A connection that broke while idle is detected only on use, so BEGIN is retried once. */
 enum gz_err pg_transaction_begin(struct pg_link *link)
 {
-    enum gz_err e = begin_transaction_or_exit_on_failover(link);
-    if (link->was_cut) e = begin_transaction_or_exit_on_failover(link);
+    enum gz_err e = begin_transaction_or_exit_on_takeover(link);
+    if (link->was_cut) e = begin_transaction_or_exit_on_takeover(link);
     if (pg_primary_health(link->primary).state == DB_SERVER_LOST_COMMITS) e = GZ_IO;
     link->in_transaction = true;
     link->has_written = false;

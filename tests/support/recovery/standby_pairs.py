@@ -23,7 +23,7 @@ def must_run_guzheng(*arguments):
     return done.stdout
 
 
-class FailoverMachine:
+class PairMachine:
     def __init__(self, role, folder, port):
         self.role, self.folder, self.process = role, folder, None
         self.config, self.socket = folder / "config.yaml", folder / f"{role}.sock"
@@ -103,7 +103,7 @@ class ActiveStandbyPair:
         self.identity.mkdir(parents=True)
         must_run_guzheng(f"init-{role}", "--node", self.node.folder, "--clock-check", "peers",
                          *options, "--keys", self.shared, "--identity-keys", self.identity)
-        self.first = FailoverMachine(role, folder, port)
+        self.first = PairMachine(role, folder, port)
         self.machines = [self.first]
         rows = {"shared_folder": self.shared, "submitted": self.shared / "node/sent/submitted",
                 "database": self.shared / f"{role}.sqlite"}
@@ -119,7 +119,7 @@ class ActiveStandbyPair:
                 copy = folder / source.relative_to(self.first.folder)
                 copy.parent.mkdir(parents=True, exist_ok=True)
                 subprocess.run(["cp", "-aT", source, copy], check=True)
-        self.machines.append(FailoverMachine(self.role, folder, port))
+        self.machines.append(PairMachine(self.role, folder, port))
 
     def __enter__(self):
         return self

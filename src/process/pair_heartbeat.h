@@ -40,7 +40,7 @@ struct master_key_mount_heartbeat {
 enum gz_err master_key_mount_heartbeat_init(struct master_key_mount_heartbeat *h,
                                             const struct config               *c);
 /* Starts a thread that keeps rewriting the heartbeat file. It is a separate thread so that a
- * hanging network mount cannot delay the renewal of the failover lease. */
+ * hanging network mount cannot delay the renewal of the pair's lease. */
 enum gz_err master_key_mount_heartbeat_start(struct master_key_mount_heartbeat *h, int64_t epoch,
                                              int64_t interval_ms);
 /* Raises an alarm while writes of the heartbeat file fail or hang. Never blocks. */

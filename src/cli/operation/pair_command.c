@@ -10,7 +10,7 @@
 #include "host/json_ref.h"
 #include "process/court_config.h"
 #include "process/pair_config.h"
-#include "process/failover_synced_files.h"
+#include "process/pair_synced_files.h"
 #include "process/pair_protections.h"
 #include "process/process.h"
 #include "process/process_store.h"
@@ -26,21 +26,21 @@ static const char usage[] =
     "  --forget-other  另一台机器长期停用时使用：不再沿用它较严的保护性配置，重启本机服务后生效\n"
     "退出码：0 备机就绪、已列出或已清除，1 未就绪或失败，2 参数错误\n";
 
-static enum gz_err read_failover_status(const struct config *c, struct failover_status *out,
-                                        struct buf *why)
+static enum gz_err read_pair_report(const struct config *c, struct pair_report *out,
+                                    struct buf *why)
 {
     DEFER(pg_lease_close) struct pg_lease *lease = NULL;
     const struct db_server server = process_database_server(c), own = process_home_server(c);
     if (!pair_is_configured(c))
         return refuse(why, GZ_CONFLICT, "配置中没有 shared_folder，不是主备部署");
-    TRY(pg_lease_open(&server, &(struct failover_node){0}, config_integer(c, "lease_time"), &lease,
+    TRY(pg_lease_open(&server, &(struct pair_node){0}, config_integer(c, "lease_time"), &lease,
                       why));
     enum gz_err e = pg_lease_read(lease, &out->lease);
     if (e == GZ_OK) e = pg_lease_read_last_takeover(lease, &out->last_takeover);
     if (e != GZ_OK && e != GZ_MISSING)
         return refuse_all(why, e, "数据库不可用：", pg_lease_last_error(lease));
     memcpy(out->own_machine_id, own.home, sizeof out->own_machine_id);
-    out->role = failover_role_from_lease(&out->lease, own.home);
+    out->role = pair_role_from_lease(&out->lease, own.home);
     return GZ_OK;
 }
 
@@ -52,7 +52,7 @@ static enum gz_err delete_saved_settings_of_standby_server(const struct config  
     if (strcmp(s->active.installation_id, own.home) != 0 || s->standby.is_alive)
         return refuse(why, GZ_CONFLICT,
                       "须在主机上执行，且备机已停止。备机在运行的，请修改它的配置后重启");
-    TRY(failover_delete_peer_security_settings(c, why));
+    TRY(pair_protections_forget_peer(c, why));
     puts("已清除另一台机器的保护性配置：请重启本机的服务");
     return GZ_OK;
 }
@@ -60,30 +60,30 @@ static enum gz_err delete_saved_settings_of_standby_server(const struct config  
 static int print_files_to_sync_to_standby(const char *path)
 {
     DEFER(buf_fini) struct buf lines = {0}, why = {0};
-    if (process_say("pair", "无法列出文件", failover_list_files_to_sync(path, &lines, &why),
-                    &why) != GZ_OK)
+    if (process_say("pair", "无法列出文件", pair_synced_files_list(path, &lines, &why), &why) !=
+        GZ_OK)
         return PROCESS_FAILED;
     return fwrite(lines.p, 1, lines.n, stdout) == lines.n && fflush(stdout) == 0 ? STATUS_OK
                                                                                  : PROCESS_FAILED;
 }
 
-static int print_failover_status(const struct failover_status *r, const char *option)
+static int print_pair_report(const struct pair_report *r, const char *option)
 {
-    DEFER(json_unref) json_t *report = failover_status_encode(r);
+    DEFER(json_unref) json_t *report = pair_report_encode(r);
     if (report == NULL) return PROCESS_FAILED;
     if (strcmp(option, "--json") != 0) {
         pair_lines_print(report, "");
         return pair_lines_print_verdict(report) ? STATUS_OK : PROCESS_FAILED;
     }
     if (json_dumpf(report, stdout, JSON_INDENT(1)) == 0) putchar('\n');
-    return failover_status_problem_text(r) == NULL ? STATUS_OK : PROCESS_FAILED;
+    return pair_report_problem_text(r) == NULL ? STATUS_OK : PROCESS_FAILED;
 }
 
 int command_pair(int argc, char **argv)
 {
     DEFER(config_free) struct config *c = NULL;
     DEFER(buf_fini) struct buf        why = {0};
-    struct failover_status            report = {0};
+    struct pair_report                report = {0};
     const char                       *path = NULL, *option = "";
     for (int i = 1; i < argc; i++) {
         const char *word = argv[i];
@@ -97,9 +97,9 @@ int command_pair(int argc, char **argv)
     if (path == NULL) return print_usage_and_fail(usage);
     if (strcmp(option, "--files") == 0) return print_files_to_sync_to_standby(path);
     enum gz_err e = process_read_either_config(path, &c, &why);
-    if (e == GZ_OK) e = read_failover_status(c, &report, &why);
+    if (e == GZ_OK) e = read_pair_report(c, &report, &why);
     if (process_say("pair", "无法查询", e, &why) != GZ_OK) return PROCESS_FAILED;
-    if (strcmp(option, "--forget-other") != 0) return print_failover_status(&report, option);
+    if (strcmp(option, "--forget-other") != 0) return print_pair_report(&report, option);
     e = delete_saved_settings_of_standby_server(c, &report.lease, &why);
     return process_say("pair", "未能清除", e, &why) == GZ_OK ? STATUS_OK : PROCESS_FAILED;
 }

@@ -5,4 +5,4 @@
 /* Lists the configuration file and each existing file or folder of settings that it names, as one
  * absolute path per line. Data and the shared folder are left out. Errors in the configuration are
  * ignored unless they concern a path. */
-enum gz_err failover_list_files_to_sync(const char *config_path, struct buf *out, struct buf *why);
+enum gz_err pair_synced_files_list(const char *config_path, struct buf *out, struct buf *why);

@@ -1,4 +1,4 @@
-#include "process/failover_monitor.h"
+#include "process/pair_monitor.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,19 +14,19 @@
 
 enum { LABEL_SIZE = 96 };
 
-struct failover_monitor {
-    const struct config   *config;
+struct pair_monitor {
+    const struct config *config;
     /* Names the active/standby pair in the metrics, such as "bank:ccb.sd". */
-    char                   label[LABEL_SIZE];
-    struct http_server    *metrics, *standby_socket;
-    struct failover_status status;
-    /* The failover lease's epoch (term number) when this process last read the takeovers from the
+    char                 label[LABEL_SIZE];
+    struct http_server  *metrics, *standby_socket;
+    struct pair_report   status;
+    /* The takeover lease's epoch (term number) when this process last read the takeovers from the
      * database. */
-    int64_t                last_read_epoch;
-    /* The number (lease epoch) of the newest failover for which this process has raised an
+    int64_t              last_read_epoch;
+    /* The number (lease epoch) of the newest takeover for which this process has raised an
      * alarm. */
-    int64_t                last_alarmed_epoch;
-    bool                   has_unacknowledged_takeover;
+    int64_t              last_alarmed_epoch;
+    bool                 has_unacknowledged_takeover;
 };
 
 /* --- Raising alarms about unplanned takeovers ------------------------------------------------- */
@@ -53,10 +53,10 @@ static bool is_takeover_alarm_active(const char *subject)
     return false;
 }
 
-/* Raises an alarm for each failover that no operator has acknowledged, and stores acknowledgements
+/* Raises an alarm for each takeover that no operator has acknowledged, and stores acknowledgements
  * in the database. Keeping them only in the file of active alarms would not suffice: the next
  * active machine may fail before it opens that file, or may run a release without this alarm. */
-static enum gz_err update_takeover_alarms(struct failover_monitor *w, struct pg_lease *lease)
+static enum gz_err update_takeover_alarms(struct pair_monitor *w, struct pg_lease *lease)
 {
     struct lease_takeover t = {0};
     char                  subject[ALARM_SUBJECT_SIZE];
@@ -75,13 +75,13 @@ static enum gz_err update_takeover_alarms(struct failover_monitor *w, struct pg_
     return GZ_OK;
 }
 
-/* --- Publishing the failover status and metrics ----------------------------------------------- */
+/* --- Publishing the pair's status and metrics ----------------------------------------------- */
 
-static void publish_failover_status(const struct failover_monitor *w)
+static void publish_pair_report(const struct pair_monitor *w)
 {
-    const struct failover_status *r = &w->status;
-    failover_status_set_current(r);
-    metric_set(METRIC_PAIR_STANDBY_READY, "", failover_status_problem_text(r) == NULL);
+    const struct pair_report *r = &w->status;
+    pair_report_publish(r);
+    metric_set(METRIC_PAIR_STANDBY_READY, "", pair_report_problem_text(r) == NULL);
     if (w->last_read_epoch == 0) return;
     metric_set(METRIC_PAIR_EPOCH, "", r->lease.epoch);
     metric_set(METRIC_PAIR_TAKEOVERS, "", r->last_takeover.unplanned_count);
@@ -90,7 +90,7 @@ static void publish_failover_status(const struct failover_monitor *w)
 /* Updates the standby's alarms and metrics, because the standby runs no alarm-monitoring job. If
  * the active machine runs a different software version, the standby also publishes the "service is
  * up" metric, which that version may lack. */
-static void update_standby_metrics_and_alarms(const struct failover_monitor *w)
+static void update_standby_metrics_and_alarms(const struct pair_monitor *w)
 {
     const struct lease_state *s = &w->status.lease;
     metric_set(METRIC_PAIR_SERVED, w->label,
@@ -98,39 +98,38 @@ static void update_standby_metrics_and_alarms(const struct failover_monitor *w)
     alarm_end_resolved_alarms(config_integer(w->config, "test_alarm_quiet"));
 }
 
-void failover_monitor_update_from_lease(struct failover_monitor *w, struct pg_lease *lease,
-                                        const struct lease_state *state)
+void pair_monitor_update_from_lease(struct pair_monitor *w, struct pg_lease *lease,
+                                    const struct lease_state *state)
 {
-    struct failover_status *r = &w->status;
+    struct pair_report *r = &w->status;
     r->is_database_unreachable = state == NULL;
     if (state != NULL) r->lease = *state;
     if (state != NULL && state->epoch != w->last_read_epoch &&
         pg_lease_read_last_takeover(lease, &r->last_takeover) == GZ_OK)
         w->last_read_epoch = state->epoch;
-    publish_failover_status(w);
+    publish_pair_report(w);
     if (r->role == PAIR_STANDBY) update_standby_metrics_and_alarms(w);
     /* A failure to update the takeover alarms is ignored, because the next lease renewal tries
      * again. */
     else if (state != NULL) (void)!update_takeover_alarms(w, lease);
 }
 
-void failover_monitor_become_active(struct failover_monitor *w, struct pg_lease *lease)
+void pair_monitor_become_active(struct pair_monitor *w, struct pg_lease *lease)
 {
     struct lease_state state;
     http_server_close(&w->standby_socket);
     metric_set(METRIC_PAIR_SERVED, w->label, 0);
     w->status.role = PAIR_ACTIVE;
     w->has_unacknowledged_takeover = true;
-    failover_monitor_update_from_lease(w, lease,
-                                       pg_lease_read(lease, &state) == GZ_OK ? &state : NULL);
+    pair_monitor_update_from_lease(w, lease, pg_lease_read(lease, &state) == GZ_OK ? &state : NULL);
 }
 
-void failover_save_alarm_acknowledgements(struct failover_monitor *w, struct pg_lease *lease)
+void pair_monitor_save_acknowledgements(struct pair_monitor *w, struct pg_lease *lease)
 {
     if (pg_lease_is_connected(lease)) (void)!update_takeover_alarms(w, lease);
 }
 
-void failover_monitor_mark_serving(const struct failover_monitor *w)
+void pair_monitor_mark_serving(const struct pair_monitor *w)
 {
     metric_set(METRIC_PAIR_ACTIVE, "", 1);
     metric_set(METRIC_PAIR_SERVED, w->label, 1);
@@ -146,7 +145,7 @@ static enum gz_err refuse_command_on_standby(void *ctx, const struct http_reques
                               BYTES_LIT("本机是备机：请在主机上执行，主机见 guzheng status"), NULL);
 }
 
-static enum gz_err open_control_socket_on_standby(const char *command, struct failover_monitor *w)
+static enum gz_err open_control_socket_on_standby(const char *command, struct pair_monitor *w)
 {
     static const struct http_route routes[] = {
         {"GET", "/control/status", alarm_handle_status_request, 0},
@@ -161,18 +160,18 @@ static enum gz_err open_control_socket_on_standby(const char *command, struct fa
                        http_server_open(&o, &w->standby_socket), &(struct buf){0});
 }
 
-enum gz_err failover_monitor_open(const char *command, const struct config *c,
-                                  struct failover_monitor **out)
+enum gz_err pair_monitor_open(const char *command, const struct config *c,
+                              struct pair_monitor **out)
 {
-    DEFER(failover_monitor_close) struct failover_monitor *w = calloc(1, sizeof *w);
-    const struct db_server                                 own = process_home_server(c);
+    DEFER(pair_monitor_close) struct pair_monitor *w = calloc(1, sizeof *w);
+    const struct db_server                         own = process_home_server(c);
     if (w == NULL) return GZ_MEMORY;
     w->config = c;
     w->status.role = PAIR_STANDBY;
     memcpy(w->status.own_machine_id, own.home, sizeof own.home);
     (void)snprintf(w->label, sizeof w->label, "%s:%s", command, config_text(c, "organisation"));
     metric_set(METRIC_PAIR_ACTIVE, "", 0);
-    failover_monitor_update_from_lease(w, NULL, NULL);
+    pair_monitor_update_from_lease(w, NULL, NULL);
     TRY(alarm_watch_open_metrics(command, c, &w->metrics));
     TRY(open_control_socket_on_standby(command, w));
     *out = w;
@@ -180,7 +179,7 @@ enum gz_err failover_monitor_open(const char *command, const struct config *c,
     return GZ_OK;
 }
 
-void failover_monitor_close(struct failover_monitor **w)
+void pair_monitor_close(struct pair_monitor **w)
 {
     if (*w == NULL) return;
     http_server_close(&(*w)->standby_socket);

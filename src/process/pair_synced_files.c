@@ -1,4 +1,4 @@
-#include "process/failover_synced_files.h"
+#include "process/pair_synced_files.h"
 
 #include <limits.h>
 #include <stdio.h>
@@ -89,7 +89,7 @@ static enum gz_err read_bank_or_court_config(const char *path, struct config **o
     return refuse(why, e, "--config 须是银行或法院受理平台的配置，且其中的路径有效\n");
 }
 
-enum gz_err failover_list_files_to_sync(const char *config_path, struct buf *out, struct buf *why)
+enum gz_err pair_synced_files_list(const char *config_path, struct buf *out, struct buf *why)
 {
     DEFER(config_free) struct config *c = NULL;
     struct synced_file_list           list = {.lines = out};
@@ -100,7 +100,7 @@ enum gz_err failover_list_files_to_sync(const char *config_path, struct buf *out
     if (pair_is_configured(c)) TRY(normalise_path(pair_state_folder(c), list.shared_folder));
     TRY(add_file_to_sync_list(&list, config_path));
     for (const struct config_row *r = source.rows; r < source.rows + source.rows_n; r++)
-        if (failover_setting_is_synced_file_path(c, r))
+        if (pair_setting_is_synced_file_path(c, r))
             TRY(add_file_to_sync_list(&list, config_text(c, r->name)));
     for (size_t i = 0; backup_plan_nth_extra_config_file_name(role, i) != NULL; i++)
         TRY(add_file_in_same_folder_to_sync_list(&list, config_path,

@@ -1,4 +1,4 @@
-#include "process/failover_heartbeat.h"
+#include "process/pair_heartbeat.h"
 
 #include <fcntl.h>
 #include <stdio.h>
