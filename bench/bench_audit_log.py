@@ -26,9 +26,11 @@ lines AS (SELECT n + :last AS n, 19358 + n * 1095 / :lines AS day, 'L' || (n % 5
   iif(n % 3 = 0, 'filing.make', 'suit.read') AS act FROM numbers)
 INSERT INTO audit_line SELECT n, zeroblob(32), printf(
   '{"n":%d,"at":"%sT10:00:00.000+08:00","by":"%s","role":"officer","unit":"青棠支行","act":"%s",'
-  || '"door":"pages","route":"GET /api/suits/{id}",'
+  || '"door":"pages","route":"%s",'
   || '"from":"192.0.2.7","thing":"%s","result":"done","request":"%036d"}',
-  n, date(day * 86400, 'unixepoch'), actor, act, thing, n), day, actor, act, thing FROM lines
+  n, date(day * 86400, 'unixepoch'), actor, act,
+  iif(n % 3 = 0, 'POST /api/session', 'GET /api/suits/{id}'), thing, n), day, actor, act, thing
+FROM lines
 """
 SEARCHES: dict[str, dict[str, Any]] = {
     "the newest": {},
@@ -44,6 +46,7 @@ SEARCHES: dict[str, dict[str, Any]] = {
 BY_NAME: dict[str, dict[str, Any]] = {
     "an act": {"name": "查看案件"},
     "no match for an act": {"name": "退回起诉材料"},
+    "no match for an act that others did": {"account": "filer", "name": "查看案件"},
     "no match for an account's downloads": {"account": "filer", "group": "下载与导出"},
 }
 

@@ -4,9 +4,11 @@ and export, and changes to the stored log, which the comparison must find and na
 import csv
 import json
 import os
+import random
 import sqlite3
 import subprocess
 import sys
+from datetime import date, timedelta
 from urllib.parse import quote
 
 from support.bank.audit_log import (
@@ -319,6 +321,40 @@ def check_named_people(chain, check):
         lambda: "T03:0" in house.aud.call("GET", "log")[1].get("compared_at", "")))
 
 
+def check_search_over_years(chain, check):
+    """Compares searches by name, which skip days, with the lines themselves."""
+    bank = AuditedService("bank", chain.chain / "bank/config.yaml")
+    chain.start_all()
+    bank.open("云汀分行", chain.chain / "bank/bank.sqlite", chain.socket)
+    chain.stop("bank")
+    chance, reads = random.Random(1), []
+    with open_sqlite(bank.database) as db:
+        db.execute("BEGIN")
+        last, digest = db.execute("SELECT max(id), hash FROM audit_line").fetchone()
+        for n in range(last + 1, 30000):
+            # Around midnight, lines are not written in the order of their days.
+            day, by = 19000 + (n + chance.randrange(9)) // 150, chance.choice(("ann", "bo"))
+            is_read = day % 17 in (0, 1) and chance.random() < (0.2 if by == "ann" else 0.01)
+            text = json.dumps({
+                "n": n, "at": f"{date(1970, 1, 1) + timedelta(day)}T10:00:00.000+08:00", "by": by,
+                "act": "suit.read", "door": "pages", "result": "done",
+                "route": "GET /api/suits/{id}" if is_read else "POST /api/session"})
+            digest = audit_entry_hash(digest, text)
+            db.execute("INSERT INTO audit_line VALUES (?, ?, ?, ?, ?, 'suit.read', '')",
+                       (n, digest, text, day, by))
+            reads += [(day, n, by)] * is_read
+        db.execute("COMMIT")
+    chain.start("bank")
+    bank.auditor = bank.sign_in("fei")
+    until(lambda: bank.auditor.call("GET", "log")[1].get("compared_at"))
+    for account in ("", "ann", "bo", "fei"):
+        found = [0]
+        while page := bank.find(name="查看案件", account=account, before=found[-1]):
+            found += [line["n"] for line in page]
+        check(f"a search by name finds each line of '{account}' once, newest first",
+              found[1:] == [n for _, n, by in sorted(reads)[::-1] if account in ("", by)], found)
+
+
 def main():
     check = Checks()
     with CourtPlatform() as chain:
@@ -343,6 +379,8 @@ def main():
         check_against_the_chain(chain, bank, court, check)
     with Consortium() as chain:
         check_named_people(chain, check)
+    with Consortium() as chain:
+        check_search_over_years(chain, check)
     check.finish()
 
 

@@ -149,6 +149,8 @@ struct audit_search_state {
     const struct audit_search *search;
     struct buf                 found;    /* array of struct audit_line_position */
     bool                       is_match; /* whether the line examined last matches the search */
+    /* The days that can have a match, or NULL if every day must be read. */
+    const bool                *days;
 };
 
 static bool filters_by_action(const struct audit_search *s)
@@ -195,6 +197,17 @@ static enum gz_err check_audit_line_at_number(struct audit_search_state *run, in
     return GZ_OK;
 }
 
+/* Lets the query go on at the last day before `day` that can have a match. */
+static void skip_to_possible_day(const struct audit_search_state *run, int64_t day,
+                                 struct audit_query *query)
+{
+    if (run->days == NULL || day < 0 || day >= AUDIT_DAYS_N || run->days[day]) return;
+    while (day >= 0 && !run->days[day]) day--;
+    query->last_day = day;
+    query->before_line = 0;
+    query->limit = run->search->query.limit;
+}
+
 /* Adds the newest audit log lines that match both the query and the search to run->found, up to the
  * query's limit. */
 static enum gz_err collect_matching_lines(struct audit_search_state *run, struct audit_query query)
@@ -214,7 +227,25 @@ static enum gz_err collect_matching_lines(struct audit_search_state *run, struct
         }
         if ((int64_t)n < query.limit) break;
         if (query.limit * PLACES_GROWTH <= PLACES_PER_READ_MAX) query.limit *= PLACES_GROWTH;
+        skip_to_possible_day(run, places[n - 1].day, &query);
     }
+    return GZ_OK;
+}
+
+/* No database index has the actions' names, so the cache says which days are worth reading. */
+static enum gz_err find_possible_days(struct audit_search_state *run, bool days[AUDIT_DAYS_N])
+{
+    DEFER(buf_fini) struct buf wanted = {0};
+    struct audit_chain_head    head;
+    for (size_t i = 0; i < audit_names_n; i++) {
+        const bool is_wanted = action_matches_search(run->search, &audit_names[i]);
+        TRY(buf_add(&wanted, (struct bytes){(const uint8_t *)&is_wanted, sizeof is_wanted}));
+    }
+    TRY(audit_log_head_get(run->db, &head));
+    TRY(audit_action_cache_catch_up(run->action_cache, run->db));
+    if (audit_action_cache_mark_days(run->action_cache, head.lines_n, (const void *)wanted.p,
+                                     run->search->query.actor, days))
+        run->days = days;
     return GZ_OK;
 }
 
@@ -246,7 +277,9 @@ static int compare_audit_lines_newest_first(const void *left, const void *right)
 enum gz_err audit_search_run(struct db *db, struct audit_action_cache *action_cache,
                              const struct audit_search *s, audit_line_visitor visit, void *ctx)
 {
-    struct audit_search_state   run = {.db = db, .action_cache = action_cache, .search = s};
+    struct audit_search_state run = {.db = db, .action_cache = action_cache, .search = s};
+    bool                      days[AUDIT_DAYS_N] = {0};
+    if (filters_by_action(s) && s->object[0] == 0) TRY(find_possible_days(&run, days));
     const enum gz_err           e = collect_all_matching_audit_lines(&run);
     DEFER(buf_fini) struct buf  found = run.found;
     struct audit_line_position *places = (void *)found.p;

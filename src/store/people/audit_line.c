@@ -71,19 +71,21 @@ enum gz_err audit_line_append(struct db *db, const json_t *line,
 struct loaded_audit_line {
     struct audit_line line;
     struct hash       hash, previous;
-    struct buf        text;
+    struct buf        text, actor;
     json_t           *json;
 };
 
 static void loaded_audit_line_fini(struct loaded_audit_line *r)
 {
     buf_fini(&r->text);
+    buf_fini(&r->actor);
     json_decref(r->json);
 }
 
 static enum gz_err read_audit_line(const struct statement *q, struct loaded_audit_line *r)
 {
     TRY(buf_add(&r->text, column_bytes(q, 3)));
+    TRY(buf_add(&r->actor, column_bytes(q, 5)));
     const struct bytes text = buf_bytes(&r->text);
     r->json = json_parse(text);
     r->hash = hash_from_column(column_bytes(q, 1));
@@ -95,7 +97,8 @@ static enum gz_err read_audit_line(const struct statement *q, struct loaded_audi
         columns.day == column_i64(q, 4) && bytes_eq(columns.actor, column_bytes(q, 5)) &&
         bytes_eq(columns.act, column_bytes(q, 6)) && bytes_eq(columns.subject, column_bytes(q, 7));
     r->line = (struct audit_line){
-        column_i64(q, 0), BYTES_OF(r->hash.b), BYTES_OF(r->previous.b), text, r->json, is_intact};
+        column_i64(q, 0), BYTES_OF(r->hash.b), BYTES_OF(r->previous.b), text,
+        r->json,          is_intact,           column_i64(q, 4),        buf_bytes(&r->actor)};
     return GZ_OK;
 }
 

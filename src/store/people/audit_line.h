@@ -33,6 +33,8 @@ struct audit_line {
     const json_t *json; /* The parsed line. NULL if its text is damaged. */
     /* True if the line's hash continues the hash chain, and its indexed columns match its JSON. */
     bool          is_intact;
+    int64_t       day; /* The day and the caller by which searches find the line. */
+    struct bytes  actor;
 };
 typedef enum gz_err (*audit_line_visitor)(void *ctx, const struct audit_line *line);
 /* Returns which action an audit log line records. The result borrows from `line`, which may be
