@@ -10,6 +10,8 @@ enum {
     AUDIT_RETRY_MS = 10 * 1000,
     AUDIT_PATIENCE_MS = 5 * 60 * 1000,
     AUDIT_NIGHT_S = 3 * 3600, /* The nightly check is due at 03:00 Beijing time. */
+    /* By default, journald drops what a service sends beyond 10,000 lines in 30 seconds. */
+    AUDIT_SYSLOG_LINES_PER_S = 250,
 };
 
 struct audit_write_job_state {
@@ -96,4 +98,17 @@ const struct background_job_definition audit_watch_job = {
     .state_size = sizeof(struct audit_verification_job_state),
     .needs_no_db_session = true,
     .interrupt = interrupt_audit_verification,
+};
+
+static int64_t copy_audit_lines_to_syslog(struct job *job)
+{
+    struct audit_syslog_job_options *o = job->options;
+    const enum gz_err e = audit_syslog_send(&o->syslog, job->db, AUDIT_SYSLOG_LINES_PER_S);
+    if (e != GZ_BUSY && !outage_explains(e)) alarm_set_if(ALARM_AUDIT_UNSENT, "", e != GZ_OK);
+    return AUDIT_FOLLOW_MS;
+}
+
+const struct background_job_definition audit_syslog_job = {
+    .run_once = copy_audit_lines_to_syslog,
+    .options_size = sizeof(struct audit_syslog_job_options),
 };

@@ -2,6 +2,7 @@
 #pragma once
 #include "app/audit/audit_log_write_queue.h"
 #include "app/audit/audit_integrity_monitor.h"
+#include "app/audit/audit_syslog.h"
 #include "app/operation/backup_runner.h"
 #include "jobs/job.h"
 
@@ -17,6 +18,11 @@ struct audit_write_job_options {
 extern const struct background_job_definition audit_watch_job;
 struct audit_watch_job_options {
     struct audit_integrity_monitor *watch;
+};
+
+extern const struct background_job_definition audit_syslog_job;
+struct audit_syslog_job_options {
+    struct audit_syslog syslog;
 };
 
 /* The job that makes and checks backups when they are due. Call backup_runner_stop before closing

@@ -110,7 +110,7 @@ const struct config_row court_config[] = {
     PATH_ROW("master_pin_file", "", "该设备口令 (PIN) 的文件，权限 0600"),
     TEXT_ROW("identity_token", 32, "", "保护身份库主密钥的密码设备标签"),
     PATH_ROW("identity_pin_file", "", "该设备口令 (PIN) 的文件，权限 0600"),
-    AUDIT_ROW,
+    AUDIT_ROWS,
     DATABASE_SERVER_ROWS,
     OBJECT_STORE_ROWS,
     PAIR_ROWS,

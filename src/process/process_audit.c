@@ -1,6 +1,7 @@
 #include "process/process_audit.h"
 
 #include "api/audit_request.h"
+#include "process/pair_config.h"
 
 static void wake_job_to_publish_audit_log_hash(void *publisher)
 {
@@ -22,11 +23,15 @@ enum gz_err process_audit_open(struct process_audit *audit, const struct config 
     pages_add(pages, &audit->page, audit_page_routes, audit_page_routes_n);
     audit_request_start_logging(bank->pool, audit->queue);
     TRY(JOB_OPEN(audit_write_job, bank, &audit->writing, audit->queue));
+    const struct audit_syslog syslog = {.socket_path = config_text(config, "audit_syslog"),
+                                        .folder = pair_state_folder(config)};
+    if (syslog.socket_path[0] != 0) TRY(JOB_OPEN(audit_syslog_job, bank, &audit->sending, syslog));
     return JOB_OPEN(audit_watch_job, bank, &audit->watching, &audit->watch);
 }
 
 void process_audit_close(struct process_audit *audit)
 {
+    job_close(&audit->sending);
     job_close(&audit->watching);
     job_close(&audit->writing);
     audit_queue_close(&audit->queue);

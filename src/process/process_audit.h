@@ -8,7 +8,7 @@
 struct process_audit {
     struct audit_integrity_monitor watch;
     struct audit_queue            *queue;
-    struct job                    *writing, *watching;
+    struct job                    *writing, *watching, *sending;
     struct audit_log_page_context  page;
 };
 /* Starts the jobs that write and check the audit log. Call this before opening the listeners, and

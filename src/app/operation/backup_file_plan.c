@@ -45,7 +45,7 @@ static const struct {
      * rebuilt from the database after a restore, because an old copy would lack the changes
      * replayed since the backup. */
     {BACKUP_NOT_COPIED, " submitted socket robot_socket engine_socket inbox inbox_done token_module"
-                        " recognition backup_folder journal_folder shared_folder "},
+                        " recognition backup_folder journal_folder shared_folder audit_syslog "},
 };
 
 struct always_backed_up_file {
