@@ -19,6 +19,7 @@ from tidy import tracked
 
 INDEX = "docs/README.md"
 ENGLISH_WORDS_MAX = 45000
+MANUAL_CHARACTERS_MAX = {"user": 14000, "ops": 18000}
 CITATION = re.compile(r"(?<![a-z-])(docs/[A-Za-z0-9_/-]+\.md)(?:#([\w-]+))?")
 HTML_LINK = re.compile(r"""\b(?:href|src)=["']([^"']+)""")
 CODE = re.compile(r"```.*?```|`[^`]+`", re.S)
@@ -113,6 +114,12 @@ class Tree:
                 waiting += [target for _, target, _ in self.targets(path)]
         return sorted(str(path.relative_to(self.root)) for path in self.pages.keys() - reached)
 
+    def long_manuals(self):
+        return [f"{path.name} has over {most} characters: shorten it, or split it by reader"
+                for folder, most in MANUAL_CHARACTERS_MAX.items()
+                for path in (self.root / "docs" / folder).glob("*.md")
+                if len(path.read_text("utf-8")) > most]
+
     def english_words(self):
         """The bars of tables and the marks of lists and headings are not words."""
         return sum(any(map(str.isalnum, word)) for page in self.pages.values()
@@ -152,6 +159,7 @@ def main():
     for what, faults in {"links, anchors and pictures resolve": tree.broken_links(),
                          "cited pages exist": tree.broken_citations(),
                          "cited source paths exist": tree.missing_sources(),
+                         "the manuals keep their size": tree.long_manuals(),
                          f"{INDEX} leads to every page": tree.unreachable_pages()}.items():
         check(what, not faults, "".join(f"\n     {fault}" for fault in faults))
     words = tree.english_words()

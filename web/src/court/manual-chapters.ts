@@ -13,11 +13,11 @@ const CHAPTERS: [RegExp, string][] = [
   [/^\/(approved|notices|told|accepted)/, 'court.html#案号和受理通知书'],
   [/^\/forwards/, 'court.html#送达和转送'],
   [/^\/cases\/.+\/defendants$/, 'court.html#被告材料'],
-  [/^\/cases\/.+\/(contest|sheet)$/, 'court.html#审理有争议的案件'],
-  [/^\/cases\/(judgments|sitting)$/, 'court.html#批量判决'],
+  [/^\/cases\/.+\/(contest|sheet)$/, 'judge.html#审理有争议的案件'],
+  [/^\/cases\/(judgments|sitting)$/, 'judge.html#批量判决'],
   [/^\/cases\/imports$/, 'court.html#人工导入'],
   [/^\/appeals/, 'court.html#二审法院阅卷'],
-  [/^\/requests/, 'court.html#处理申请'],
+  [/^\/requests/, 'judge.html#处理申请'],
 ]
 
 /** The chapter of the manual for this page and the person who is signed in. */
@@ -25,6 +25,6 @@ export const manualChapterForPage = (pagePath: string): string => {
   const chapter = CHAPTERS.find(([pattern]) => pattern.test(pagePath))?.[1]
   if (chapter) return chapter
   if (pagePath.startsWith('/cases'))
-    return hasPermission('desk.rule') ? 'court.html#法官办理案件' : 'court.html#登记案件进展'
+    return hasPermission('desk.rule') ? 'judge.html#法官办理案件' : 'court.html#登记案件进展'
   return 'court.html'
 }
