@@ -29,8 +29,8 @@ INSERT INTO audit_line SELECT n, zeroblob(32), printf(
   || '"door":"pages","route":"%s",'
   || '"from":"192.0.2.7","thing":"%s","result":"done","request":"%036d"}',
   n, date(day * 86400, 'unixepoch'), actor, act,
-  iif(n % 3 = 0, 'POST /api/session', 'GET /api/suits/{id}'), thing, n), day, actor, act, thing
-FROM lines
+  iif(actor = 'filer', 'POST /api/session', 'GET /api/suits/{id}'), thing, n),
+  day, actor, act, thing FROM lines
 """
 SEARCHES: dict[str, dict[str, Any]] = {
     "the newest": {},

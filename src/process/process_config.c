@@ -31,7 +31,7 @@ enum { PORT_MAX = 65535, ADDRESS_MAX = 45 };
 #define URL_ROW(row)                                                                               \
     {                                                                                              \
         .name = row, .type = CONFIG_STRING, .min = 8, .max = PROCESS_URL_MAX,                      \
-        .sentence = "日志的地址，如 http://127.0.0.1:18080；仅从该地址获取交易"   \
+        .sentence = "日志的地址，如 http://127.0.0.1:18080；仅从该地址获取交易"                    \
     }
 #define ORGANISATION_ROW                                                                           \
     {                                                                                              \
@@ -299,9 +299,8 @@ const struct config_row bank_config[] = {
     OPTIONAL_ROW("customer_url", CONFIG_STRING, PROCESS_URL_MAX,
                  "客户网页的公开地址，如 https://m.bank.example，不带路径"),
     MESSAGE_ROWS,
-    MINUTE_ROW("remind_last_call", "14:00",
-               "当日到期且未办理的事项再次提醒的时刻，"
-               "不论是否已有人查看"),
+    MINUTE_ROW("remind_last_call", "14:00", "当日到期且未办理的事项再次提醒的时刻，"
+                                            "不论是否已有人查看"),
     REMIND_EVERY_ROW,
     EXPIRY_ROW,
     OPTIONAL_ROW("complaint_address", CONFIG_STRING, 300, "受理投诉的网点地址，向客户公示"),
@@ -318,8 +317,9 @@ const struct config_row bank_config[] = {
      .type = CONFIG_STRING,
      .max = PROCESS_URL_MAX - 1,
      .preset = "",
-     .sentence = "外部时间戳机构 (RFC 3161) 的地址，检查点由其另加时间戳；"
-                 "留空则不启用。启用须作为申报事项的变更办理"},
+     .sentence =
+         "外部时间戳机构 (RFC 3161) 的地址，检查点由其另加时间戳；"
+         "留空则不启用。启用须作为申报事项的变更办理"},
     {.name = "tsa_roots",
      .type = CONFIG_PATH,
      .max = PROCESS_PATH_MAX,
@@ -336,8 +336,9 @@ const struct config_row bank_config[] = {
      .min = 5,
      .max = 5,
      .preset = "07:00",
-     .sentence = "夜间文件到齐的时刻（北京时间 HH:MM）：此前收到的未匹配记录，自该时刻起提示；"
-                 "逾期贷款的记录清点也在该时刻登记"},
+     .sentence =
+         "夜间文件到齐的时刻（北京时间 HH:MM）：此前收到的未匹配记录，自该时刻起提示；"
+"逾期贷款的记录清点也在该时刻登记"},
     {.name = "inbox",
      .type = CONFIG_PATH,
      .max = PROCESS_PATH_MAX,
@@ -366,8 +367,9 @@ const struct config_row bank_config[] = {
      .type = CONFIG_STRING,
      .max = 5,
      .preset = "",
-     .sentence = "机器人自动到旧系统采集新增逾期贷款立案信息的开始时刻（如 20:00，北京时间）；"
-                 "留空则由人工交办"},
+     .sentence =
+         "机器人自动到旧系统采集新增逾期贷款立案信息的开始时刻（如 20:00，北京时间）；"
+         "留空则由人工交办"},
     {.name = "site_read_every",
      .type = CONFIG_DURATION,
      .min = 1000,
@@ -485,8 +487,9 @@ const struct config_row node_config[] = {
      .type = CONFIG_INTEGER,
      .max = INT32_MAX,
      .preset = "200000",
-     .sentence = "共识引擎保留的最近区块数量，至少 1000；0 为全部。更早的由引擎删去："
-                 "交易、联盟事务与检查点都在账本中，停机更久的成员改从快照开始"},
+     .sentence =
+         "共识引擎保留的最近区块数量，至少 1000；0 为全部。更早的由引擎删去："
+         "交易、联盟事务与检查点都在账本中，停机更久的成员改从快照开始"},
     {.name = "test_keep_blocks",
      .type = CONFIG_INTEGER,
      .max = INT32_MAX,

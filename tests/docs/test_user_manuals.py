@@ -18,7 +18,7 @@ SCREENS = {"case-import": BANK, "personal-data": BANK, "privacy": BANK,
            "callers": BANK, "procedures": BANK, "judgments": BANK,
            "borrower": ["web/src/phone", "src/app/procedure"],
            "defendant": ["web/src/party", "web/src/phone"],
-           "accounts": BANK, "reports": BANK,
+           "accounts": BANK, "reports": BANK, "judge": COURT,
            "verify": ["web/src/open"], "auditor": [*BANK, "web/src/open"],
            "README": TOUR, "README.zh": TOUR, "tutorial": TOUR, "tutorial.zh": TOUR}
 HAN = "[一-鿿]"

@@ -11,7 +11,7 @@ from support.bank.bank_pages import PASSWORD, BankPageClient
 from support.consortium import ROOT, Checks, Consortium, free_ports
 from support.waiting import until
 
-ID_NUMBER = "379999198704120115"  # invented
+TYPED = "wang-xiaoming"
 
 
 @contextmanager
@@ -55,13 +55,13 @@ def main():
             file.write(f"pages_port: {port}\naudit_syslog: {chain.folder}/syslog.sock\n")
         chain.start_all()
         add_staff_account(config, "yu", "于小禾", "officer", "云汀分行", PASSWORD)
-        BankPageClient(port, "yu").ask("GET", f"suits/{ID_NUMBER}")
+        BankPageClient(port, "yu").ask("GET", f"suits/{TYPED}")
 
         def has_alarm():
             return "audit_unsent" in [alarm["code"] for alarm in chain.status()["alarms"]]
 
         check("an alarm stands while nobody listens", until(has_alarm))
-        stored = until(lambda: read_audit_entries(database), lambda lines: ID_NUMBER in str(lines))
+        stored = until(lambda: read_audit_entries(database), lambda lines: TYPED in str(lines))
         with log_server(chain.folder) as messages:
             sent = read_through(messages, len(stored))
             check("the alarm ends by itself", until(lambda: not has_alarm()))
@@ -77,7 +77,7 @@ def main():
             check("a message says who did what",
                   ("yu", "查看案件") in [(one.get("by"), one.get("name")) for one in sent], sent)
             check("nothing that a person typed is sent",
-                  not re.search(f"{ID_NUMBER}|于小禾|'test'", str(sent)), sent)
+                  not re.search(f"{TYPED}|于小禾|'test'", str(sent)), sent)
             position, = config.parent.rglob("audit-syslog")
             position.write_bytes(position.read_bytes()[:8] + bytes(32))
             chain.start("bank")

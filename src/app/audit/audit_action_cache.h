@@ -22,7 +22,8 @@ enum { AUDIT_DAYS_N = UINT16_MAX + 1 };
 /* Sets days[d] for each day d since 1970 on which `actor` (anybody, if empty) may have done one of
  * the wanted actions. `wanted` parallels audit_names. Returns false if the cache cannot tell, as
  * when it has fewer than `lines_n` lines. */
-bool        audit_action_cache_mark_days(struct audit_action_cache *cache, int64_t lines_n,
-                                         const bool *wanted, struct bytes actor, bool days[AUDIT_DAYS_N]);
+bool audit_action_cache_mark_days(struct audit_action_cache *cache, int64_t lines_n,
+                                  const bool *wanted, struct bytes actor, bool days[AUDIT_DAYS_N]);
+
 /* Adds the lines that were written since the last verification, as far as one read goes. */
 enum gz_err audit_action_cache_catch_up(struct audit_action_cache *cache, struct db *db);

@@ -117,9 +117,10 @@ enum gz_err audit_syslog_send(struct audit_syslog *s, struct db *db, int64_t lin
     DEFER(file_close) int fd = socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
     if (fd < 0 || setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &patience, sizeof patience) != 0)
         return GZ_IO;
-    const int64_t                before = s->sent.lines_n;
-    const enum gz_err            e = audit_lines_visit_after(db, before, send_audit_line,
-                                                             &(struct syslog_round){s, fd, lines_max});
+    const int64_t       before = s->sent.lines_n;
+    struct syslog_round round = {s, fd, lines_max};
+    const enum gz_err   e = audit_lines_visit_after(db, before, send_audit_line, &round);
+
     const struct stored_position stored = {htobe64((uint64_t)s->sent.lines_n), s->sent.hash};
     if (s->sent.lines_n != before)
         TRY(file_replace(path, (struct bytes){(const uint8_t *)&stored, sizeof stored},
