@@ -74,6 +74,7 @@ const struct route     route_table[] = {
     {BANK, "GET /api/intake/strays", ACT_EVIDENCE_FIND, ASKS_ROLE},
     {BANK, "POST /api/intake/records", ACT_EVIDENCE_ADD, ASKS_ROLE},
     {BANK, "GET /api/today", ACT_SUIT_LIST, ASKS_ROLE},
+    {BANK, "GET /api/today/steps", ACT_SUIT_LIST, ASKS_ROLE},
     {BANK, "GET /api/today/colleagues", ACT_SUIT_ASSIGN, ASKS_ROLE},
     {BANK, "POST /api/today/hand", ACT_SUIT_ASSIGN, ASKS_ROLE},
     {BANK, "GET /api/case-imports", ACT_SUIT_LIST, ASKS_ROLE},

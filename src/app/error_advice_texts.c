@@ -9,7 +9,7 @@ static const struct {
                                      "有需要确认的提醒：见 guzheng case show；查看后加 --confirm"},
     [ADVICE_RIGHT_OVER] = {"仍需起诉的，请经办人在本案页面说明理由并重新起草，再由另一人复核",
                            "仍需起诉的，请用 guzheng case draft --decide 说明理由，再由另一人复核"},
-    [ADVICE_FILE_ON_WEBSITE] = {"本案在法院网站上办理：请在“批量立案”中打开本案后提交",
+    [ADVICE_FILE_ON_WEBSITE] = {"本案在法院网站上办理：请在“诉讼案件”中展开本案后提交",
                                 "本案在法院网站上办理：请用 guzheng case file --site"},
     [ADVICE_CORRECT_FOR_WEBSITE] = {"被告在“当事人”中更正，代理人在“设置”中修改，复核后再提交",
                                     "请补齐、复核后再提交"},
@@ -17,7 +17,7 @@ static const struct {
                                   "请用 --request 附上签章的撤诉申请书 (PDF)"},
     [ADVICE_WITHDRAW_IN_PERSON] =
         {"在法院网站上立案的案件，请向立案窗口递交撤诉申请书；法院裁定后，"
-         "在“批量立案”中点击“登记撤诉裁定”",
+         "在“诉讼案件”中展开本案，点击“登记撤诉裁定”",
          "在法院网站上立案的案件，请向立案窗口递交撤诉申请书；法院裁定后，"
          "用 guzheng case done --task withdrawn 登记"},
     [ADVICE_DROP_INSTEAD] = {"法院尚未收件：无需撤诉，请打开案件，点击“放弃起诉”",

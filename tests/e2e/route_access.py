@@ -94,6 +94,7 @@ WITHOUT_THING = {"GET /api/cases", "GET /api/judgments", "GET /api/forwards", "G
                  "GET /api/today/colleagues", "POST /api/today/hand", "POST /api/today/seen",
                  # test_handovers.py checks whose suits these reach.
                  "GET /api/officers", "POST /api/handovers/form", "POST /api/handovers",
+                 "GET /api/today/steps",  # desk/course.test.js checks whose suits it shows.
                  "GET /api/enforcement",  # web/test_reports.py checks whose suits it shows.
                  "GET /api/callers", "POST /api/callers", "POST /api/callers/{name}/events",
                  "GET /api/hearings", "GET /api/hearings/calendar", "GET /api/settlements",

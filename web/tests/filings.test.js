@@ -42,7 +42,7 @@ test('a suit is handed in, supplemented, registered and withdrawn', async () => 
   await page.getByLabel('批次名称').fill('测试批次')
   await sendNow(page, () => page.getByLabel('批次名称').press('Enter'))
   await stage('法院审查中')
-  await page.getByRole('link', { name: /测试批次/ }).waitFor()
+  await page.locator('[role=option]', { hasText: '测试批次' }).waitFor({ state: 'attached' })
 
   const reasons = ['identity_unclear', 'claims_unclear'].flatMap((r) => ['--reason', r])
   clerkOf(COURT_OF_WAITING, 'supplement', reference, ...reasons)
@@ -79,7 +79,7 @@ test('a suit is handed in, supplemented, registered and withdrawn', async () => 
 
 const withdraw = async (reference) => {
   const page = await open('feng', `/filings?case=${reference}`)
-  await page.getByRole('button', { name: '撤诉' }).click()
+  await page.getByRole('button', { name: '撤诉', exact: true }).click()
   const dialog = page.getByRole('dialog')
   const send = dialog.getByRole('button', { name: '向法院提交撤诉申请' })
   assert.ok(await send.isDisabled(), 'not without the request')
@@ -105,26 +105,15 @@ test('no answer came: the court is asked, and nothing files again', async () => 
     return route.fulfill({ response: answer, json: board })
   })
   await page.getByText('正在向法院查询，不会重复提交').first().waitFor()
-  await page.getByRole('button', { name: /结果待查/ }).click()
+  await page.getByRole('button', { name: /正在向法院查询/ }).click()
+  await page.locator('tr.on').getByText('结果待查').waitFor()
   assert.equal(await page.getByRole('button', { name: /^提交/ }).count(), 0)
-})
-
-test('never says 「暂无待本行处理的案件」: a withdrawn case still has a task', async () => {
-  const page = await open('yu', '/filings', 1440, async (route) => {
-    const answer = await route.fetch()
-    if (answer.status() !== 200) return route.fulfill({ response: answer })
-    const board = await answer.json()
-    const cases = [{ ...board.cases[0], stage: 'withdrawn', has_task: true, waits_for_bank: true }]
-    return route.fulfill({ response: answer, json: { ...board, cases } })
-  })
-  await page.getByRole('table').waitFor()
-  assert.equal(await page.innerText('main h1'), '1 件案件待本行处理')
 })
 
 for (const width of [768, 390])
   test(`it fits ${width} px`, async () => {
-    const page = await open('yu', '/filings', width)
-    await page.getByRole('table').waitFor()
+    const page = await open('yu', '/suits?view=trial', width)
+    await page.locator('tbody button').first().click()
     await page
       .getByRole('complementary', { name: '案件详情' })
       .getByRole('heading')
@@ -141,22 +130,22 @@ test('10,000 cases are drawn in part, and keys go through them', async () => {
     const [one] = board.cases
     const cases = Array.from({ length: 10000 }, (_, i) => ({
       ...one,
-      stage: 'filed',
+      stage: 'sending',
       reference: `${one.reference}-${String(i).padStart(5, '0')}`,
       borrower: '云汀市青棠区名字很长很长很长很长很长很长很长很长的农副产品经营部',
     }))
     return route.fulfill({ response: answer, json: { ...board, cases } })
   })
-  await page.getByText('10000').first().waitFor()
+  await page.getByRole('button', { name: /^批量立案 100\d\d$/ }).waitFor()
   assert.ok((await page.locator('tbody tr').count()) < 200)
   await page.keyboard.press('j')
-  await page.waitForURL(/case=.*-00001/)
+  await page.locator('tr.cursor[aria-rowindex="3"]').waitFor()
   const over = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)
   assert.ok(over <= 0)
 })
 
 test('a filter without cases says so and can be cleared', async () => {
-  const page = await open('yu', '/filings?stage=withdrawn&batch=no')
+  const page = await open('yu', '/filings?stage=withdrawn&officer=999')
   await page.getByText('暂无符合条件的案件').waitFor()
   await checkPage(page, 'filings-filtered')
   await page.getByRole('button', { name: '清除条件' }).click()

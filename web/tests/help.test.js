@@ -40,7 +40,7 @@ const followInNewTab = async (page, title, chapter) => {
 
 test('the desks open the chapter for the page and the role', async () => {
   for (const [address, user, title, chapter] of [
-    [`${BANK}/suits`, 'yu', /^经办/, '起诉逾期贷款'],
+    [`${BANK}/suits`, 'yu', /^经办/, '案件列表'],
     [`${BANK}/settings`, 'yu', /^经办/, '查看诉讼设置'],
     [`${BANK}/settings`, 'feng', /^复核/, '修改诉讼设置'],
     [`${BANK}/robots/recognitions`, 'yu', /机器人/, '确认扫描件'],

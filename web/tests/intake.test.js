@@ -230,7 +230,7 @@ test('a large file is read while nobody looks, and the list tells of every way',
   await page.getByText('可离开本页').waitFor()
   await checkPage(page, 'intake-running')
   await page.getByRole('link', { name: '待办事项' }).click()
-  await page.getByRole('navigation').getByRole('link', { name: '数据接入' }).click()
+  await page.getByRole('navigation', { name: '主菜单' }).getByRole('link', { name: '数据' }).click()
   const line = page.getByRole('row', { name: /repayment_large/ }).first()
   await line.getByText('已接收', { exact: true }).waitFor({ timeout: 120000 })
   assert.match(await line.innerText(), /12,000\s+12,000\s+0/)

@@ -193,7 +193,7 @@ test('an answer goes to the picture that it was typed for, whatever others do', 
 })
 
 test('who is signed out reads it in the title, and his page asks once', async () => {
-  const page = await open('/suits')
+  const page = await open('/intake')
   await page.clock.install()
   let asked = 0
   const end = { status: 401, json: { code: 'GZ_DENIED', detail: '请登录' } }
@@ -482,8 +482,8 @@ test('loans are handed to robots from the list of suits, which says what came of
   const page = await open('/suits')
   const isOpen = ({ state, n }) => n && ['waiting', 'running', 'asks'].includes(state)
   await until(page, 'robots', ({ counts }) => !counts.some(isOpen))
-  const row = page.locator('tr', { has: page.locator('input[type=checkbox]:enabled') }).nth(1)
-  const contract = await row.locator('td.num').first().innerText()
+  const row = page.locator('tbody tr', { has: page.locator('input[type=checkbox]') }).first()
+  const contract = await row.locator('td.name .note').first().innerText()
   const leased = leaseTask()
   const hand = async () => {
     await row.locator('input').check()

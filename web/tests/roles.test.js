@@ -38,11 +38,10 @@ const SERVED_MS = 150000 // the case system serves some steps after the case num
 test('officer, reviewer and clerk: an overdue loan gets a case number', async () => {
   const officer = await at(`${BANK}/suits`, 'yu')
   // No loan is ready before the robot, which starts with the demonstration, has collected its facts.
-  const ready = officer.getByRole('button', { name: /^可起诉 [1-9]\d*$/ })
+  const ready = officer.locator('tbody tr', { hasText: '可起诉' })
   await reloadUntil(officer, ready, COLLECTED_MS)
-  await ready.click()
-  await officer.locator('tbody input[type=checkbox]').first().check()
-  const borrower = (await officer.locator('tr.chosen td.name').innerText()).trim()
+  await ready.getByRole('checkbox').first().check()
+  const borrower = (await officer.locator('tr.chosen td.name a').innerText()).trim()
   await press(officer, '生成起诉材料')
   const drafted = officer.getByRole('region', { name: '生成起诉材料' })
   await drafted.getByText('已生成 1 件').waitFor(later)
@@ -106,7 +105,7 @@ test('the decided suits show the same debt to the officer and on the phone', asy
   const officer = await at(`${BANK}/suits`, 'yu')
   for (const [i, stage] of ['判决', '调解书'].entries()) {
     const [, number, person] = lines[i].split(' ')
-    await officer.locator('tr', { hasText: number }).locator('td.name').click()
+    await officer.locator('tr', { hasText: number }).locator('td.name a').click()
     await officer.getByRole('region', { name: stage }).getByText('不含法院退费').waitFor()
     const owed = await officer.locator('tr.total td').innerText()
     const phone = await openPage(browser, `${CUSTOMERS}/phone`, 390)

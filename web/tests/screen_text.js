@@ -4,6 +4,7 @@
 // a command, or text that a user supplied. Such elements are skipped, as are the keys in <kbd>.
 import assert from 'node:assert/strict'
 import { appendFileSync } from 'node:fs'
+import { layoutFindingsOn } from './screen_layout.js'
 
 /** A finding fails the test. If GUZHENG_SCREEN_TEXT names a file, each finding is appended to it as
  * one line of JSON instead. */
@@ -124,8 +125,9 @@ export const findingsOn = async (page) => {
 }
 
 export const checkScreenText = async (page, name, mode = MODE) => {
-  const found = await findingsOn(page)
-  if (mode === 'fail') return assert.deepEqual(found, [], `${name}: text that is not for people`)
+  const found = [...(await findingsOn(page)), ...(await layoutFindingsOn(page))]
+  if (mode === 'fail')
+    return assert.deepEqual(found, [], `${name}: text that is not for people, or hard to read`)
   const path = new URL(page.url()).pathname
   const lines = found.map((one) => `${JSON.stringify({ page: name, path, ...one })}\n`)
   if (lines.length) appendFileSync(mode, [...new Set(lines)].join(''))

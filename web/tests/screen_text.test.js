@@ -4,6 +4,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { after, before, test } from 'node:test'
 import { openPlainBrowser } from './browser.js'
+import { layoutFindingsOn } from './screen_layout.js'
 import { checkScreenText, findingsIn, findingsOn, typedByUsers } from './screen_text.js'
 
 let browser, page
@@ -91,6 +92,33 @@ test('a case number may not be cut, but the text after it may', async () => {
   const inWidth = (px) => partsOn(`<p style="${style};width:${px}px">${text}</p>`)
   assert.deepEqual(await inWidth(100), [text])
   assert.deepEqual(await inWidth(220), [])
+})
+
+test('overprinted and cut text and a table out of its frame are found', async () => {
+  const event = (column) => `<p style="display:grid;grid-template-columns:${column} 1fr">
+    <time style="white-space:nowrap">12月30日 10:00</time><span>提出还款方案</span></p>`
+  const name = (px) =>
+    `<p style="width:${px}px;overflow:hidden;white-space:nowrap">白鹭县吉祥水果店</p>`
+  const table = (wrap) => `<section style="width:160px"><table style="white-space:${wrap}">
+    <tr><td>白鹭县吉祥水果店</table></section>`
+  for (const [html, ...kinds] of [
+    [event('104px'), 'overprinted text'],
+    [event('auto')],
+    [name(70), 'cut text'],
+    [name(140)],
+    [table('nowrap'), 'table out of its frame'],
+    [table('normal')],
+    ['<p style="position:fixed;margin:0">浮层</p>正文<details>收起的内容</details><p>下文</p>'],
+  ]) {
+    await page.setContent(`<!doctype html><body style="font-size:13px">${html}`)
+    const before = await page.content()
+    assert.deepEqual(
+      (await layoutFindingsOn(page)).map(({ kind }) => kind),
+      kinds,
+      html,
+    )
+    assert.equal(await page.content(), before)
+  }
 })
 
 test('a finding fails the test or goes to a file', async (t) => {

@@ -32,6 +32,10 @@ const openList = async (name = 'yu') => {
   await desks[name].waitForSelector('main table tbody tr, main .blank')
   return desks[name]
 }
+const showLoans = async (page, result) => {
+  await page.goto(`${BANK}/suits?view=${result}`)
+  await page.waitForSelector('td.name')
+}
 const view = (page, name) => page.getByRole('button', { name: new RegExp(`^${name} \\d+$`) })
 const countOf = async (page, name) => Number((await view(page, name).innerText()).match(/\d+/)[0])
 /** As a page asks, but from here. */
@@ -111,17 +115,16 @@ test('rows are chosen by keys; the bar tells their sum, and which a filter hides
   const hasReady = async () => (await ask(desk, '/api/suits')).said.counts.ready >= 3
   await until(hasReady, 'the robots’ collection', 240000)
   const page = await openList()
-  assert.ok((await countOf(page, '可起诉')) >= 2, await page.locator('main').innerText())
-  await view(page, '可起诉').click()
+  await showLoans(page, 'ready')
   await page.keyboard.press('x')
   await page.keyboard.press('j')
   await page.keyboard.press('x')
   const bar = page.getByRole('region', { name: '批量操作' })
   await bar.getByText('已选 2 件').waitFor()
-  const [first, second] = await page.locator('tr.chosen td:nth-child(4)').allInnerTexts()
+  const [first, second] = await page.locator('tr.chosen td.sum').allInnerTexts()
   const fen = (text) => BigInt(text.replace(/\D/g, ''))
   assert.equal(fen(await bar.locator('b').nth(1).innerText()), fen(first) + fen(second))
-  await view(page, '暂不能起诉').click()
+  await view(page, '审理中').click()
   await bar.getByText('其中 2 件不在当前条件内').waitFor()
   await checkPage(page, 'suits-chosen')
   await bar.getByRole('button', { name: '取消选择' }).click()
@@ -130,11 +133,11 @@ test('rows are chosen by keys; the bar tells their sum, and which a filter hides
 
 test('a name that is asked for is listed, and nothing found says so', async () => {
   const page = await openList()
-  const name = (await page.locator('td.name').first().innerText()).trim()
+  const name = (await page.locator('td.name a').first().innerText()).trim()
   await page.getByLabel('借款人或合同号').fill(name)
   // Also a suit that was given up, of the same borrower.
   await page.waitForFunction(
-    (wanted) => [...document.querySelectorAll('td.name')].every((td) => td.innerText === wanted),
+    (wanted) => [...document.querySelectorAll('td.name a')].every((td) => td.innerText === wanted),
     name,
   )
   await page.getByLabel('借款人或合同号').fill('没有这个人')
@@ -146,24 +149,24 @@ test('a name that is asked for is listed, and nothing found says so', async () =
 
 test('a chosen loan is drafted by the server; when its suit is given up, it is back', async () => {
   const page = await openList()
-  const ready = await countOf(page, '可起诉')
-  const drafted = await countOf(page, '立案前')
-  await view(page, '可起诉').click()
+  const ready = await countOf(page, '待起诉')
+  const drafted = await countOf(page, '批量立案')
+  await showLoans(page, 'ready')
   await page.keyboard.press('x')
   await page.getByRole('button', { name: '生成起诉材料' }).click()
   const result = page.getByRole('region', { name: '生成起诉材料' })
   await result.getByText('已生成 1 件').waitFor()
   const reference = await result.getByRole('link').innerText()
   await checkPage(page, 'suits-drafted')
-  assert.equal(await countOf(page, '可起诉'), ready - 1)
-  assert.equal(await countOf(page, '立案前'), drafted + 1)
+  await until(async () => (await countOf(page, '待起诉')) === ready - 1)
+  assert.equal(await countOf(page, '批量立案'), drafted + 1)
 
   drop(reference)
   // The loan is screened anew.
   await until(async () => {
     await page.reload()
     await page.waitForSelector('td.name')
-    return (await countOf(page, '可起诉')) === ready
+    return (await countOf(page, '待起诉')) === ready
   })
 })
 
@@ -173,8 +176,7 @@ test('a new record changes the screening, over which a person goes on with a rea
   const loan = said.loans.find((row) => row.result === 'ready' && repay(row.contract_no, '1.00'))
   // Until the courts have cosigned the record, that is what stops it.
   const { reason } = await screened(page, loan.id, 'stop', '核心系统余额')
-  await page.reload()
-  await view(page, '暂不能起诉').click()
+  await showLoans(page, 'stop')
   const row = page.locator('tr', { hasText: loan.contract_no })
   // It is chosen for a letter, never for a draft without a reason.
   await row.locator('input[type=checkbox]').check()
@@ -217,21 +219,19 @@ test('who reviews drafts nothing, and who belongs to a sub-branch sees what it h
   assert.equal((await ask(own, '/api/drafts', { loans: 'all' })).status, 400)
 })
 
-test('ten thousand rows are listed and scrolled without a stall', async (t) => {
+test('20,000 suits are listed and scrolled without a stall', async (t) => {
   const page = await openList()
-  const loans = Array.from({ length: 10000 }, (_, i) => ({
-    id: `loan-${i}`,
-    contract_no: `LS${2026000000 + i}`,
+  const { said } = await ask(page, '/api/suits')
+  const filed = said.suits.find((suit) => suit.filed)
+  const suits = Array.from({ length: 20000 }, (_, i) => ({
+    ...filed,
+    reference: `S${i}`,
     borrower: `云汀市第 ${i} 家商店`,
-    total: `${1000 + i}.25`,
-    overdue_since: '2026-08-21',
-    sub_branch: '青棠支行',
-    result: i % 5 ? 'ready' : 'stop',
-    reason: i % 5 ? undefined : '有本金尚未到期',
-    expiry: { on: '2029-10-24' },
   }))
-  const counts = { ready: 8000, attention: 0, stop: 2000 }
-  const answer = { suits: [], loans, total: 10000, counts, left: 0 }
+  const step = { kind: '补正', act: '逐项答复', to: '/today', on: '2027-01-08' }
+  const steps = Object.fromEntries(suits.map(({ reference }) => [reference, step]))
+  const answer = { ...said, suits }
+  await page.route('**/api/today/steps', (route) => route.fulfill({ json: { steps } }))
   await page.route('**/api/suits', (route) => route.fulfill({ json: answer }))
   // The processor's time, since other tests may run beside this one.
   const devtools = await page.context().newCDPSession(page)
@@ -245,25 +245,29 @@ test('ten thousand rows are listed and scrolled without a stall', async (t) => {
   await page.getByText('云汀市第 0 家商店').waitFor()
   const shown = (await busy()) - before
   const jumps = []
-  for (let i = 0; i < 60; i++) {
+  for (let i = 0; i < 20; i++) {
     const from = await busy()
     await page.evaluate(
       async (top) => {
         scrollTo(0, top)
         await new Promise((done) => requestAnimationFrame(() => setTimeout(done)))
       },
-      ((i * 7919) % 10000) * 38,
+      ((i * 7919) % 20000) * 52,
     )
     jumps.push((await busy()) - from)
   }
   jumps.sort((a, b) => a - b)
   const nodes = await page.locator('tbody *').count()
   t.diagnostic(
-    `shown after ${shown.toFixed(0)} ms of work; a jump ${jumps[30].toFixed(0)} ms, the worst ` +
-      `${jumps[59].toFixed(0)} ms; ${nodes} nodes`,
+    `shown after ${shown.toFixed(0)} ms of work; a jump ${jumps[10].toFixed(0)} ms, the worst ` +
+      `${jumps[19].toFixed(0)} ms; ${nodes} nodes`,
   )
   assert.ok(nodes < 3000, `${nodes} nodes`)
-  assert.ok(jumps[30] < 250, `a jump takes ${jumps[30]} ms`) // a plain table: 728 ms
+  assert.ok(jumps[10] < 250, `a jump takes ${jumps[10]} ms`) // a plain table: 728 ms
   await page.evaluate(() => scrollTo(0, 1e9))
-  await page.getByText('云汀市第 9999 家商店').waitFor()
+  await page.getByText('云汀市第 19999 家商店').waitFor()
+  const from = await busy()
+  await page.getByLabel('借款人或合同号').fill('第12345家')
+  await page.getByText('云汀市第 12345 家商店').waitFor()
+  t.diagnostic(`the first search takes ${((await busy()) - from).toFixed(0)} ms`)
 })

@@ -173,8 +173,8 @@ const takeFiling = async (suit) => {
   await take('seals', officer, [suit.borrower])
   bankCase('yu', 'file', suit.reference)
   await until('the receipt', () => statusOf(suit))
-  await officer.goto('/filings')
-  await take('filings', officer, [suit.borrower, CASE_NUMBER])
+  await officer.goto(`/suits?view=filing&case=${suit.reference}`)
+  await take('filings', officer, [suit.borrower, officer.locator('main a[download]')])
   const clerk = await openDesk(COURT, `clerk-${statusOf(suit).court.slice(1)}`)
   const filing = clerk.locator('tbody').getByRole('link', { name: suit.borrower })
   await take('court-inbox', clerk, [filing])
@@ -188,7 +188,7 @@ const takeFiling = async (suit) => {
 }
 
 const takeCourse = async (suit) => {
-  await officer.goto('/hearings')
+  await officer.goto('/suits?view=hearing')
   await take('hearings', officer, [suit.filed.case_number])
   await officer.goto(`/suits/${suit.reference}?view=course`)
   await take('suit-course', officer, [ROOM])
@@ -305,7 +305,7 @@ const takeSettlement = async (suit, borrower) => {
   const { id } = await call(officer, `suits/${suit.reference}`)
   const events = `settlements/${id}/events`
   await call(officer, events, { act: 'propose', number: 0, parts: '8', from: dayIn(10) })
-  await reviewer.goto('/settlements')
+  await reviewer.goto(`/suits?view=settlement&case=${id}`)
   await take('settlements', reviewer, [suit.borrower, reviewer.locator('main .acts button')])
   await call(reviewer, events, { act: 'agree', number: 1 })
   await officer.goto(`/suits/${suit.reference}?view=settlement`)
@@ -392,7 +392,7 @@ const takeEnforcement = async () => {
   await until('the measures', async () =>
     JSON.stringify(await call(officer, 'enforcement')).includes(thing),
   )
-  await officer.goto('/enforcement')
+  await officer.goto(`/suits?view=enforcement&case=${reference}`)
   await take('enforcement', officer, [number, thing])
 }
 
@@ -403,7 +403,7 @@ const takeHandOver = async (suits) => {
   await reviewer.getByRole('button', { name: '审理中' }).click()
   for (const { borrower } of suits.slice(0, 2))
     await reviewer.locator('tbody tr', { hasText: borrower }).getByRole('checkbox').check()
-  const bar = reviewer.locator('.hand-bar')
+  const bar = reviewer.locator('.bulk')
   await bar.locator('.hand-cases button').click()
   await bar.getByLabel(successor).check()
   await bar.getByRole('textbox').fill('分工调整')

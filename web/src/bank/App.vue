@@ -28,14 +28,15 @@ const nav = computed<NavItem[]>(() => {
     },
     exports: { count: worklists },
     grievances: { count: worklists },
-    settlements: { count: counts?.settlements },
     today: {
       count: (hasPermission('suit.list') ? menuCounts : businessStatus).value?.due_now ?? 0,
       isUrgent: true,
     },
-    suits: { count: counts?.suits },
-    filings: { count: counts?.waiting_cases, isUrgent: counts?.is_hot, relatedPaths: ['/seals'] },
-    robots: { count: waiting.value, isUrgent: true },
+    suits: {
+      count: counts && counts.suits + (counts.waiting_cases ?? 0) + (counts.settlements ?? 0),
+      relatedPaths: ['/seals'],
+    },
+    intake: { count: waiting.value, isUrgent: true },
     alarms: { count: alarms.value, isUrgent: true },
   }
   return buildMenuForCurrentUser().map((entry) => ({ ...entry, ...beside[entry.key] }))

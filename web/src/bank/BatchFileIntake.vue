@@ -65,7 +65,7 @@ onUnmounted(() => clearTimeout(timer))
   <p class="soft context">核心系统导出的文件经逐行校验后封存、上链。校验通过的行不受错误行影响。</p>
   <BatchFileDropArea :kinds="known?.names ?? []" @handed="reload" />
   <p v-if="hasPermission('loan.find')" class="by-hand soft no-print">
-    系统未报送的还款、利率调整和通知，请在<RouterLink to="/loans">贷款与证据</RouterLink
+    系统未报送的还款、利率调整和通知，请在<RouterLink to="/loans">贷款查询</RouterLink
     >中打开该笔贷款补录。
   </p>
   <UnmatchedRecords />

@@ -207,7 +207,7 @@ const fetchAllSuitsToSeal = async () => {
   <PageHeader :title="title">
     <template #before
       ><p class="crumb no-print">
-        <RouterLink to="/filings">批量立案</RouterLink> / 盖章
+        <RouterLink to="/suits?view=filing">批量立案</RouterLink> / 盖章
       </p></template
     >
     <template v-if="suits.length"
@@ -229,7 +229,7 @@ const fetchAllSuitsToSeal = async () => {
     <EmptyState
       kind="empty"
       title="暂无材料"
-      says="起诉材料复核通过后在此列示；已提交法院的见“批量立案”。"
+      says="起诉材料复核通过后在此列示；已提交法院的见“诉讼案件”。"
     />
   </section>
 

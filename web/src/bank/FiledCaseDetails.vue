@@ -4,13 +4,7 @@ import HolidayNote from '../common/HolidayNote.vue'
 import EmptyState from '../common/EmptyState.vue'
 import { hasPendingAction, sendAttemptCount } from '../common/pending-actions'
 import { getDataOrThrow } from '../common/client'
-import {
-  formatDateWithYearIfFar,
-  daysLeftText,
-  monthDay,
-  stripErrorCode,
-  formatYuan,
-} from '../common/format'
+import { formatDateWithYearIfFar, daysLeftText, stripErrorCode, formatYuan } from '../common/format'
 import { useLoad } from '../common/use-load'
 import { hasPermission } from '../common/session'
 import { isFilingFinished } from '../common/case-states'
@@ -20,6 +14,7 @@ import { bank } from './api-client'
 import DeadlinesAfterSuit from './deadlines/DeadlinesAfterSuit.vue'
 import { queueCourtSubmission } from './queue-court-submission'
 import ActionButtons from './ui/ActionButtons.vue'
+import EventHistory from './ui/EventHistory.vue'
 import ChangesSinceDraft from './suit/ChangesSinceDraft.vue'
 import type { ApiSchemas } from './menu-counts'
 
@@ -35,7 +30,7 @@ const { data, error, reload } = useLoad(
   30,
 )
 watch([() => props.stage, sendAttemptCount], reload)
-const page = computed(() => `/filings?case=${props.reference}`)
+const page = computed(() => `/suits?view=filing&case=${props.reference}`)
 const filedCase = computed(() => data.value?.case)
 const isActionAvailable = (action: ApiSchemas['CaseDetail']['acts'][number]) =>
   !hasPendingAction(page.value) && data.value?.acts.includes(action)
@@ -118,182 +113,168 @@ const documentLinks = computed(() => {
   }
   return links
 })
+const history = computed(() =>
+  (data.value?.docket ?? []).map(({ happened_on, what, hour, room, says }) => ({
+    at: happened_on ?? '',
+    what: [what, hour, room].filter(Boolean).join(' '),
+    says,
+  })),
+)
 </script>
 
 <template>
-  <aside class="panel no-print" aria-live="polite" aria-label="案件详情">
+  <aside aria-live="polite" aria-label="案件详情">
     <EmptyState v-if="error" kind="error" title="案件加载失败" :says="error" />
     <EmptyState v-if="!data && !error" kind="loading" />
     <template v-if="data && filedCase">
-      <p class="note num numbers">
-        <span>{{ filedCase.reference }}</span>
-        <span v-if="data.case_number">{{ data.case_number }}</span>
-      </p>
-      <h2>{{ filedCase.borrower }}</h2>
-      <p class="soft">
-        {{ filedCase.court }}&emsp;<RouterLink :to="`/suits/${filedCase.reference}`"
-          >查看案件</RouterLink
-        >
-      </p>
-
-      <template v-if="data.defects.length">
-        <p class="once">
-          <b>{{ data.defects.length }} 处问题须一并修改后一次提交。</b
-          ><template v-if="filedCase.due_on"
-            >截止日期 {{ monthDay(filedCase.due_on) }}，{{ daysLeftText(today, filedCase.due_on)
-            }}<HolidayNote :on="filedCase.due_on" short />。</template
-          >
+      <div>
+        <p class="soft">
+          {{ filedCase.reference }} {{ data.case_number }} 合同 {{ filedCase.contract_no }}
+          <RouterLink :to="`/suits/${reference}`">查看案件</RouterLink>
         </p>
-        <p v-if="data.clerk_says" class="once">法院意见：{{ data.clerk_says }}</p>
-        <ol class="defects">
-          <li v-for="(defect, i) in data.defects" :key="i">
-            <span class="n num">{{ i + 1 }}</span>
-            <div>
-              <h3>{{ defect.place }}</h3>
-              <p v-if="defect.cause">{{ defect.cause }}</p>
-              <p class="fix">{{ defect.remedy }}</p>
-              <p v-if="data.replies?.[i]">答复：{{ data.replies[i] }}</p>
-              <p v-if="data.answers?.[i]" :class="{ lacks: data.answers[i].answer !== 'new' }">
-                {{ data.answers[i].says }}。
-              </p>
-            </div>
-          </li>
-        </ol>
-        <ActionButtons
-          v-if="!data.acts.some((act) => act === 'supplement' || act === 'file')"
-          :acts="toSuit"
+
+        <template v-if="data.defects.length">
+          <p class="once">
+            <b>{{ data.defects.length }} 处问题须一并修改后一次提交。</b
+            ><template v-if="filedCase.due_on"
+              >截止日期 {{ formatDateWithYearIfFar(today, filedCase.due_on) }}，{{
+                daysLeftText(today, filedCase.due_on)
+              }}<HolidayNote :on="filedCase.due_on" short />。</template
+            >
+          </p>
+          <p v-if="data.clerk_says" class="once">法院意见：{{ data.clerk_says }}</p>
+          <ol class="defects">
+            <li v-for="(defect, i) in data.defects" :key="i">
+              <span class="n num">{{ i + 1 }}</span>
+              <div>
+                <h3>{{ defect.place }}</h3>
+                <p v-if="defect.cause">{{ defect.cause }}</p>
+                <p class="fix">{{ defect.remedy }}</p>
+                <p v-if="data.replies?.[i]">答复：{{ data.replies[i] }}</p>
+                <p v-if="data.answers?.[i]" :class="{ lacks: data.answers[i].answer !== 'new' }">
+                  {{ data.answers[i].says }}。
+                </p>
+              </div>
+            </li>
+          </ol>
+          <ActionButtons
+            v-if="!data.acts.some((act) => act === 'supplement' || act === 'file')"
+            :acts="toSuit"
+          />
+        </template>
+
+        <template v-if="data.changes">
+          <h3 class="part">起草后记录有变更</h3>
+          <ChangesSinceDraft :changes="data.changes" :records="data.new_records" />
+        </template>
+        <RecordsChangedNotice
+          v-if="changed"
+          :task="changed"
+          :today="today"
+          :is-busy="isBusy"
+          @reason="markTaskDone(changed, $event)"
         />
-      </template>
 
-      <template v-if="data.changes">
-        <h3 class="part">起草后记录有变更</h3>
-        <ChangesSinceDraft :changes="data.changes" :records="data.new_records" />
-      </template>
-      <RecordsChangedNotice
-        v-if="changed"
-        :task="changed"
-        :today="today"
-        :is-busy="isBusy"
-        @reason="markTaskDone(changed, $event)"
-      />
+        <ActionButtons v-if="motionLinks.length" class="do" :acts="motionLinks" small />
 
-      <ActionButtons v-if="motionLinks.length" class="do" :acts="motionLinks" small />
+        <dl v-if="data.payment" class="pairs once">
+          <dt>诉讼费</dt>
+          <dd class="num">{{ formatYuan(data.payment.amount) }} 元</dd>
+          <dt>待缴金额</dt>
+          <dd class="num">{{ formatYuan(filedCase.fee_open) }} 元</dd>
+          <template v-if="filedCase.fee_sent">
+            <dt>付款</dt>
+            <dd>{{ filedCase.fee_sent }}</dd>
+          </template>
+          <template v-if="data.payment.payment_code && filedCase.fee_open !== '0.00'">
+            <dt>缴款码</dt>
+            <dd class="num code">{{ data.payment.payment_code }}</dd>
+          </template>
+          <template v-if="filedCase.due_on && (filedCase.stage === 'fee' || filedCase.fee_sent)">
+            <dt>截止日期</dt>
+            <dd>
+              {{ formatDateWithYearIfFar(today, filedCase.due_on) }}，{{
+                daysLeftText(today, filedCase.due_on)
+              }}<HolidayNote :on="filedCase.due_on" short />
+            </dd>
+          </template>
+        </dl>
 
-      <dl v-if="data.payment" class="pair">
-        <dt>诉讼费</dt>
-        <dd class="num">{{ formatYuan(data.payment.amount) }} 元</dd>
-        <dt>待缴金额</dt>
-        <dd class="num">{{ formatYuan(filedCase.fee_open) }} 元</dd>
-        <template v-if="filedCase.fee_sent">
-          <dt>付款</dt>
-          <dd>{{ filedCase.fee_sent }}</dd>
-        </template>
-        <template v-if="data.payment.payment_code && filedCase.fee_open !== '0.00'">
-          <dt>缴款码</dt>
-          <dd class="num code">{{ data.payment.payment_code }}</dd>
-        </template>
-        <template v-if="filedCase.due_on && (filedCase.stage === 'fee' || filedCase.fee_sent)">
-          <dt>截止日期</dt>
-          <dd>
-            {{ formatDateWithYearIfFar(today, filedCase.due_on) }}，{{
-              daysLeftText(today, filedCase.due_on)
-            }}<HolidayNote :on="filedCase.due_on" short />
-          </dd>
-        </template>
-      </dl>
+        <ul v-if="others.length" class="tasks">
+          <li v-for="task in others" :key="task.filing + task.task">
+            <p>{{ stripErrorCode(task.words) }}</p>
+            <el-button size="small" :disabled="isBusy" @click="markTaskDone(task)"
+              >标记已办结</el-button
+            >
+          </li>
+        </ul>
 
-      <ul v-if="others.length" class="tasks">
-        <li v-for="task in others" :key="task.filing + task.task">
-          <p>{{ stripErrorCode(task.words) }}</p>
-          <el-button size="small" :disabled="isBusy" @click="markTaskDone(task)"
-            >标记已办结</el-button
-          >
-        </li>
-      </ul>
-
-      <DeadlinesAfterSuit
-        v-if="filedCase.stage === 'withdrawn' || filedCase.stage === 'stopped'"
-        :key="reference"
-        :reference="reference"
-      />
-
-      <p v-if="data.guide" class="guide">{{ data.guide }}</p>
-      <p v-if="refusal" class="refusal" role="alert">{{ refusal }}</p>
-      <p v-if="isActionAvailable('amend') || isActionAvailable('withdraw')" class="guide note">
-        在案件页起草的申请书，复核通过后自动提交法院。如已另有签章的申请书，请在此提交：
-      </p>
-      <div v-if="data.acts.length" class="do">
-        <el-button
-          v-if="isActionAvailable('supplement')"
-          type="primary"
-          @click="queueCaseSubmission"
-          >提交补正材料</el-button
-        >
-        <el-button v-if="isActionAvailable('resend')" type="primary" @click="queueCaseSubmission"
-          >按原内容再次提交</el-button
-        >
-        <el-button v-if="isActionAvailable('file')" type="primary" @click="queueCaseSubmission"
-          >提交本案</el-button
-        >
-        <WithdrawOrAmendDialog
-          v-for="act in (['amend', 'withdraw'] as const).filter(isActionAvailable)"
-          :key="act"
-          :act="act"
+        <DeadlinesAfterSuit
+          v-if="filedCase.stage === 'withdrawn' || filedCase.stage === 'stopped'"
+          :key="reference"
           :reference="reference"
-          :borrower="filedCase.borrower"
-          @done="reloadAndEmitChanged"
+        />
+
+        <p v-if="data.guide" class="guide">{{ data.guide }}</p>
+        <p v-if="refusal" class="refusal" role="alert">{{ refusal }}</p>
+        <p v-if="isActionAvailable('amend') || isActionAvailable('withdraw')" class="guide note">
+          在案件页起草的申请书，复核通过后自动提交法院。如已另有签章的申请书，请在此提交：
+        </p>
+        <div v-if="data.acts.length" class="do">
+          <el-button
+            v-if="isActionAvailable('supplement')"
+            type="primary"
+            @click="queueCaseSubmission"
+            >提交补正材料</el-button
+          >
+          <el-button v-if="isActionAvailable('resend')" type="primary" @click="queueCaseSubmission"
+            >按原内容再次提交</el-button
+          >
+          <el-button v-if="isActionAvailable('file')" type="primary" @click="queueCaseSubmission"
+            >提交本案</el-button
+          >
+          <WithdrawOrAmendDialog
+            v-for="act in (['amend', 'withdraw'] as const).filter(isActionAvailable)"
+            :key="act"
+            :act="act"
+            :reference="reference"
+            :borrower="filedCase.borrower"
+            @done="reloadAndEmitChanged"
+          />
+        </div>
+
+        <ActionButtons
+          v-if="data.can_enter_withdrawal"
+          class="do"
+          :acts="[RULING]"
+          :run="recordWithdrawalRuling"
         />
       </div>
-
-      <ActionButtons
-        v-if="data.can_enter_withdrawal"
-        class="do"
-        :acts="[RULING]"
-        :run="recordWithdrawalRuling"
-      />
-
-      <template v-if="data.papers.length">
-        <h3 class="part">法院文书</h3>
-        <ul class="papers">
+      <div v-if="data.papers.length">
+        <h3>法院文书</h3>
+        <ul>
           <li v-for="[href, label] in documentLinks" :key="href">
             <a :href="href" download>{{ label }}</a>
           </li>
         </ul>
-      </template>
-      <template v-if="data.docket.length">
-        <h3 class="part">流程记录</h3>
-        <dl class="pair">
-          <template v-for="(step, i) in data.docket" :key="i">
-            <dt class="num">
-              {{ step.happened_on ? formatDateWithYearIfFar(today, step.happened_on) : '' }}
-            </dt>
-            <dd>
-              {{ [step.what, step.hour, step.room].filter(Boolean).join(' ')
-              }}<span v-if="step.says" class="note">&emsp;{{ step.says }}</span>
-            </dd>
-          </template>
-        </dl>
-      </template>
+      </div>
+      <div v-if="history.length" class="history" tabindex="0">
+        <h3>流程记录</h3>
+        <EventHistory :events="history" />
+      </div>
     </template>
   </aside>
 </template>
 
 <style scoped>
 aside {
-  padding: 14px 16px;
-  position: sticky;
-  top: 68px;
-  max-height: calc(100vh - 84px);
+  display: grid;
+  grid-template-columns: minmax(0, 5fr) minmax(0, 3fr) minmax(0, 4fr);
+  gap: var(--s5);
+}
+.history {
+  max-height: 320px;
   overflow-y: auto;
-  font-size: 13px;
-}
-h2 {
-  font-size: 15px;
-}
-.numbers {
-  display: flex;
-  flex-wrap: wrap;
-  column-gap: 1em;
 }
 .once {
   margin: 8px 0 4px;
@@ -323,15 +304,6 @@ h2 {
 .fix {
   color: var(--ok);
 }
-.pair {
-  display: grid;
-  grid-template-columns: 64px 1fr;
-  gap: 2px 8px;
-  margin: 8px 0;
-}
-.pair dt {
-  color: var(--ink-3);
-}
 .code {
   font-weight: 600;
   user-select: all;
@@ -357,6 +329,7 @@ h2 {
 }
 .do {
   display: flex;
+  flex-wrap: wrap;
   gap: 8px;
   padding-top: 10px;
 }
@@ -366,14 +339,9 @@ h2 {
   border-top: 1px solid var(--line);
   font-size: 13px;
 }
-.papers li {
-  padding: 2px 0;
-}
 @media (max-width: 900px) {
   aside {
-    position: static;
-    max-height: none;
-    order: -1;
+    grid-template-columns: minmax(0, 1fr);
   }
 }
 </style>

@@ -93,7 +93,7 @@ const addLoanRecord = async (action: PageAction, values: Values, files: FilesByF
     <PageHeader :title="data.loan.borrower || '借款人不详的贷款'">
       <template #before
         ><p class="crumb">
-          <RouterLink to="/loans">贷款与证据</RouterLink> / {{ data.loan.contract_no }}
+          <RouterLink to="/loans">贷款查询</RouterLink> / {{ data.loan.contract_no }}
         </p></template
       >
       <template #mark

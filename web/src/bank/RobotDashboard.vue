@@ -10,7 +10,6 @@ import RobotQuestionDialog from './robots/RobotQuestionDialog.vue'
 import StartCollectionDialog from './robots/StartCollectionDialog.vue'
 import ActiveRobots from './robots/ActiveRobots.vue'
 import CollectionTasks from './robots/CollectionTasks.vue'
-import RobotPageTabs from './robots/RobotPageTabs.vue'
 import TasksNeedingAttention from './robots/TasksNeedingAttention.vue'
 import { formatHoursAndMinutes, stopTasks, type TaskGroupState } from './robots/labels'
 
@@ -84,7 +83,6 @@ const stopAllRobotTasks = async () => {
       >
     </div>
   </div>
-  <RobotPageTabs />
   <EmptyState
     v-if="error || failed"
     class="panel gap"

@@ -13,7 +13,7 @@ watch(
   (next, before) => name.value === before && (name.value = next),
 )
 
-const PAGE = '/filings?stage=ready'
+const PAGE = '/suits?view=filing&stage=ready'
 const queueBatchSubmission = () => {
   const batch = name.value.trim()
   queueCourtSubmission(
@@ -28,10 +28,10 @@ const queueBatchSubmission = () => {
 </script>
 
 <template>
-  <form class="panel no-print" @submit.prevent="queueBatchSubmission">
+  <form class="bar no-print" @submit.prevent="queueBatchSubmission">
     <label for="batch-name">批次名称</label>
     <el-input id="batch-name" v-model="name" maxlength="20" />
-    <span class="soft">材料已复核，提交后法院将出具回执。</span>
+    <span class="soft">只提交部分案件的，请先勾选。</span>
     <UnsealedWarning :references="ready" />
     <el-button
       type="primary"
@@ -43,15 +43,6 @@ const queueBatchSubmission = () => {
 </template>
 
 <style scoped>
-form {
-  display: flex;
-  align-items: center;
-  flex-wrap: wrap;
-  gap: 8px 12px;
-  padding: 10px 16px;
-  margin-bottom: var(--s4);
-  font-size: var(--t-table);
-}
 .el-input {
   width: 220px;
 }

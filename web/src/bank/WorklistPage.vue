@@ -23,7 +23,6 @@ const props = defineProps<{
     | '/api/callers'
     | '/api/consents'
     | '/api/exports'
-    | '/api/settlements'
     | `/api/${'grievances' | 'compensations' | 'incidents' | 'exit'}`
   name: string
 }>()

@@ -7,16 +7,12 @@ const CHAPTERS: [RegExp, string][] = [
   [/^\/today/, 'officer.html#待办事项'],
   [/^\/accounts/, 'accounts.html#开立账号'],
   [/^\/me$/, 'accounts.html#我的账号'],
-  [/^\/hearings/, 'officer.html#安排出庭'],
-  [/^\/enforcement/, 'judgments.html#跟踪执行案件'],
   [/^\/reports\/(filed|suits)/, 'reports.html#按起诉时间统计'],
   [/^\/reports/, 'reports.html#查看报表'],
   [/^\/fees/, 'reports.html#缴纳诉讼费'],
   [/^\/review/, 'reviewer.html#复核起诉材料'],
   [/^\/suits\/import$/, 'case-import.html#导入台账'],
   [/^\/suits\/./, 'officer.html#核对和修改案件'],
-  [/^\/suits/, 'officer.html#起诉逾期贷款'],
-  [/^\/filings/, 'officer.html#跟踪立案和缴费'],
   [/^\/seals/, 'officer.html#盖章'],
   [/^\/exports/, 'personal-data.html#批量导出'],
   [/^\/loans/, 'officer.html#查询贷款和证据'],
@@ -26,7 +22,6 @@ const CHAPTERS: [RegExp, string][] = [
   [/^\/log/, 'auditor.html#查询操作日志'],
   [/^\/compliance/, 'auditor.html#查看合规对照'],
   [/^\/notices/, 'officer.html#发送通知'],
-  [/^\/settlements/, 'officer.html#与借款人和解'],
   [/^\/grievances/, 'procedures.html#办理投诉'],
   [/^\/compensations/, 'procedures.html#办理补偿'],
   [/^\/incidents/, 'procedures.html#处置应急事件'],
@@ -39,11 +34,19 @@ const CHAPTERS: [RegExp, string][] = [
   [/^\/robots\/flows/, 'robots.html#查看流程和账号'],
   [/^\/robots/, 'robots.html#处理机器人任务'],
 ]
+const CHAPTERS_OF_LIST: Record<string, string> = {
+  filing: 'officer.html#跟踪立案和缴费',
+  hearing: 'officer.html#安排出庭',
+  settlement: 'officer.html#与借款人和解',
+  enforcement: 'judgments.html#跟踪执行案件',
+  loans: 'officer.html#起诉逾期贷款',
+}
 
 /** The chapter of the manuals for this page and the person who is signed in. */
 export const helpChapterForRoute = ({ path, query }: Route): string => {
   if (path.startsWith('/settings') && hasPermission('suit.review'))
     return 'reviewer.html#修改诉讼设置'
+  if (path === '/suits') return CHAPTERS_OF_LIST[String(query.view)] ?? 'officer.html#案件列表'
   if (path.startsWith('/suits/')) {
     if (query.enter === 'judgment') return 'judgments.html#登记判项'
     if (query.motion) return 'officer.html#向法院提出申请'

@@ -1,27 +1,23 @@
 import { hasPermission, session } from '../common/session'
-import { routes } from './routes'
 
 /** All menu entries. An entry is shown only to users who have the permission in `act`. */
 const ENTRIES = {
   review: { to: '/review', name: '复核', act: 'suit.review' },
   today: { to: '/today', name: '待办事项', act: 'process.read' },
-  loans: { to: '/loans', name: '贷款与证据', act: 'loan.find' },
   notices: { to: '/notices', name: '通知函件', act: 'suit.list' },
   intake: { to: '/intake', name: '数据接入', act: 'evidence.add' },
   suits: { to: '/suits', name: '诉讼案件', act: 'suit.list' },
-  filings: { to: '/filings', name: '批量立案', act: 'suit.list' },
-  hearings: { to: '/hearings', name: '开庭安排', act: 'suit.list' },
-  enforcement: { to: '/enforcement', name: '强制执行', act: 'suit.list' },
   reports: { to: '/reports', name: '报表', act: 'report.read' },
   fees: { to: '/fees', name: '诉讼费用', act: 'fee.read' },
   robots: { to: '/robots', name: 'RPA 机器人', act: 'robot.read' },
+  scans: { to: '/robots/recognitions', name: '识别待确认', act: 'scan.read' },
+  flows: { to: '/robots/flows', name: '流程列表', act: 'robot.read' },
   settings: { to: '/settings', name: '设置', act: 'setting.read' },
   alarms: { to: '/alarms', name: '告警', act: 'alarm.read' },
   grievances: { to: '/grievances', name: '投诉', act: 'process.read' },
   compensations: { to: '/compensations', name: '补偿', act: 'process.read' },
   consents: { to: '/consents', name: '个人信息', act: 'consent.read' },
   agreements: { to: '/agreements', name: '协议文本', act: 'consent.read' },
-  settlements: { to: '/settlements', name: '和解', act: 'settlement.read' },
   exports: { to: '/exports', name: '导出', act: 'export.read' },
   incidents: { to: '/incidents', name: '应急', act: 'process.read' },
   exit: { to: '/exit', name: '业务退出', act: 'process.read' },
@@ -38,62 +34,41 @@ const SECTIONS: { name: string; tabs: MenuEntryKey[] }[] = [
     name: '工单',
     tabs: ['grievances', 'compensations', 'consents', 'agreements', 'exports', 'incidents', 'exit'],
   },
+  { name: '数据', tabs: ['intake', 'robots', 'scans', 'flows'] },
   { name: '人员与权限', tabs: ['accounts', 'callers'] },
 ]
 
-/** The menu entries for litigation, in the order in which a suit passes through them. */
-const LITIGATION_ENTRIES: MenuEntryKey[] = [
-  'suits',
-  'filings',
-  'hearings',
-  'settlements',
-  'enforcement',
-  'fees',
-]
+/** Tabs that are folded away for users who have none of these permissions, and so rarely need them. */
+const LED_WITH: { [key in MenuEntryKey]?: string[] } = {
+  agreements: ['text.write', 'text.publish'],
+  incidents: ['incident.lead'],
+  exit: ['exit.sign'],
+}
+
+const CASES: MenuEntryKey[] = ['suits', 'fees', 'notices']
 
 /** Each role's menu, in groups. The first entry is the start page. */
 const MENUS: Record<string, MenuEntryKey[][]> = {
-  officer: [
-    ['today'],
-    ['loans', 'notices', 'intake'],
-    LITIGATION_ENTRIES,
-    ['robots', 'grievances', 'settings'],
-  ],
-  reviewer: [
-    ['review', 'today'],
-    ['loans', 'notices'],
-    LITIGATION_ENTRIES,
-    ['reports', 'exports', 'settings'],
-  ],
-  chief: [
-    ['reports', 'today'],
-    ['loans', 'notices'],
-    LITIGATION_ENTRIES,
-    ['grievances', 'alarms', 'accounts', 'settings'],
-  ],
-  protection: [
-    ['grievances', 'today'],
-    ['loans', 'notices'],
-    LITIGATION_ENTRIES,
-    ['compliance', 'settings'],
-  ],
+  officer: [['today'], CASES, ['intake', 'grievances', 'settings']],
+  reviewer: [['review', 'today'], CASES, ['reports', 'exports', 'settings']],
+  chief: [['reports', 'today'], CASES, ['grievances', 'alarms', 'accounts', 'settings']],
+  protection: [['grievances', 'today'], CASES, ['compliance', 'settings']],
   treasurer: [['fees'], ['compensations', 'today']],
-  operator: [
-    ['alarms', 'today'],
-    ['intake', 'robots'],
-    ['incidents', 'accounts', 'compliance'],
-  ],
+  operator: [['alarms', 'today'], ['intake'], ['incidents', 'accounts', 'compliance']],
   security: [['accounts'], ['alarms', 'compliance']],
   auditor: [['log'], ['accounts', 'alarms', 'compliance']],
 }
 
-const isMenuEntryAvailable = (key: MenuEntryKey) =>
-  hasPermission(ENTRIES[key].act) && routes.some(({ path }) => path === ENTRIES[key].to)
+const isMenuEntryAvailable = (key: MenuEntryKey) => hasPermission(ENTRIES[key].act)
 const menuSectionForPath = (path: string) =>
   SECTIONS.find(({ tabs }) => tabs.some((key) => ENTRIES[key].to === path))
 
 export const sectionTabsForPath = (path: string) =>
-  (menuSectionForPath(path)?.tabs ?? []).filter(isMenuEntryAvailable).map((key) => ENTRIES[key])
+  (menuSectionForPath(path)?.tabs ?? []).filter(isMenuEntryAvailable).map((key) => ({
+    ...ENTRIES[key],
+    key,
+    isRare: LED_WITH[key]?.some((act) => hasPermission(act)) === false,
+  }))
 
 export const buildMenuForCurrentUser = () =>
   (MENUS[session.value?.role ?? ''] ?? []).flatMap((group, groupIndex) =>

@@ -8,12 +8,34 @@ const PROCEDURES = {
   exit: '退出计划',
 }
 
+/** The stages of /filings that have another name in the list of cases. */
+const STAGES: Record<string, string> = {
+  review: 'received',
+  stopped: 'rejected',
+  filed: 'any',
+  concluded: 'any',
+}
+/** An address that the server's links and bookmarks use for a view of the list of cases. */
+const viewOfList = (path: string, view: string): RouteRecordRaw => ({
+  path,
+  redirect: ({ query: { item, ...query } }) => {
+    const stage = STAGES[String(query.stage)] ?? query.stage?.toString()
+    const isInView =
+      !stage ||
+      query.batch ||
+      /^(ready|unsent|unknown|sending|received|supplement|fee)$/.test(stage)
+    return { path: '/suits', query: { view: isInView ? view : 'all', case: item, ...query, stage } }
+  },
+})
+
 export const routes: RouteRecordRaw[] = [
   { path: '/', component: () => import('./Home.vue') },
   { path: '/today', component: () => import('./TodoListByRole.vue') },
   { path: '/today/judgments', component: () => import('./judgment/FullWins.vue') },
-  { path: '/hearings', component: () => import('./Hearings.vue') },
-  { path: '/enforcement', component: () => import('./EnforcementCases.vue') },
+  viewOfList('/filings', 'filing'),
+  viewOfList('/hearings', 'hearing'),
+  viewOfList('/settlements', 'settlement'),
+  viewOfList('/enforcement', 'enforcement'),
   { path: '/fees', component: () => import('./CourtFees.vue') },
   { path: '/reports', component: () => import('./RecoveryReport.vue') },
   { path: '/reports/events', component: () => import('./reports/RecoveryEvents.vue') },
@@ -38,11 +60,6 @@ export const routes: RouteRecordRaw[] = [
     props: { source: '/api/agreements', name: '协议文本' },
   },
   { path: '/notices', component: () => import('./DebtorLetters.vue') },
-  {
-    path: '/settlements',
-    component: () => import('./WorklistPage.vue'),
-    props: { source: '/api/settlements', name: '和解' },
-  },
   ...Object.entries(PROCEDURES).map(([list, name]) => ({
     path: `/${list}`,
     component: () => import('./WorklistPage.vue'),
@@ -51,7 +68,6 @@ export const routes: RouteRecordRaw[] = [
   { path: '/settings', component: () => import('./LitigationSettings.vue') },
   { path: '/accounts', component: () => import('./Accounts.vue') },
   { path: '/me', component: () => import('./MyAccount.vue') },
-  { path: '/filings', component: () => import('./Filings.vue') },
   { path: '/seals', component: () => import('./BulkSealing.vue') },
   {
     path: '/callers',

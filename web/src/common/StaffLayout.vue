@@ -63,9 +63,9 @@ const route = useRoute()
 useRepeatedPressGuard()
 useKeyboardShortcuts({ '/': () => find.value?.focus(), '?': () => help.value?.showModal() })
 
-const isActiveNavItem = ({ to, relatedPaths }: NavItem) => {
+const isActiveNavItem = ({ to, relatedPaths = [] }: NavItem) => {
   const path = props.menuPath ?? route.path
-  return to === '/' ? path === '/' : path.startsWith(to) || !!relatedPaths?.includes(path)
+  return to === '/' ? path === '/' : [to, ...relatedPaths].some((one) => path.startsWith(one))
 }
 const openSearchResults = () => {
   const sought = text.value.trim()

@@ -31,7 +31,7 @@ const BEFORE_NUMBER = ['drafting', 'review', 'ready', 'received', 'supplement']
  * The codes of the detailed stages that a case passes through once the court has accepted it. They
  * subdivide the states `filed` and `concluded` of CASE_STATES.
  */
-export const STAGES_AT_COURT = `service hearing heard judged appeal paying settlement enforceable
+const STAGES_AT_COURT = `service hearing heard judged appeal paying settlement enforceable
   enforcing suspended unrecorded paid lost sold`.split(/\s+/)
 /** The codes of all stages, in the order in which a case passes through them. */
 export const STAGES = [
@@ -89,17 +89,3 @@ export const suitStateBadge = (suit: {
   if (suit.is_changed && !suit.filed) return RECORDS_CHANGED_BADGE
   return CASE_STATES[suit.filed?.stage ?? (suit.state === 'approved' ? 'ready' : '')]
 }
-
-/**
- * Returns a case's status badge for the list of filings, plus the key by which that list counts and
- * filters its rows.
- */
-export const filingListBadge = (filing: { stage: string; progress?: CaseStage }) =>
-  filing.progress?.detail ||
-  ((filing.stage === 'filed' || filing.stage === 'concluded') &&
-    STAGES_AT_COURT.includes(filing.progress?.code ?? ''))
-    ? {
-        key: filing.progress!.detail?.code ?? filing.progress!.code,
-        ...caseStageBadge(filing.progress!),
-      }
-    : { key: filing.stage, ...CASE_STATES[filing.stage]! }

@@ -10,9 +10,11 @@ export const formatYuanOrUnknown = (amount?: string | null): string =>
   amount ? `${formatYuan(amount)} 元` : '金额不明'
 /** Formats an ISO date as month and day: 2026-12-23 becomes 12月23日. */
 export const monthDay = (iso: string): string => `${+iso.slice(5, 7)}月${+iso.slice(8, 10)}日`
-/** Formats a date, with the year only if the date is more than 300 days ahead. */
+/** Formats a date, with the year only if it is over 300 days ahead or in an earlier year. */
 export const formatDateWithYearIfFar = (today: string, iso: string): string =>
-  daysBetween(today, iso) > 300 ? longDate(iso) : monthDay(iso)
+  daysBetween(today, iso) > 300 || iso.slice(0, 4) < today.slice(0, 4)
+    ? longDate(iso)
+    : monthDay(iso)
 /** Formats an ISO date with its year: 2026-12-23 becomes 2026年12月23日. */
 export const longDate = (iso: string): string => `${iso.slice(0, 4)}年${monthDay(iso)}`
 export const longDateTime = (iso: string): string => `${longDate(iso)} ${iso.slice(11, 16)}`

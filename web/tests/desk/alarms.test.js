@@ -27,8 +27,7 @@ test('the operator has alarms and indicators, and no way to a loan', async () =>
   assert.deepEqual(await entries(page), [
     '告警',
     '待办事项',
-    '数据接入',
-    'RPA 机器人',
+    '数据',
     '工单',
     '人员与权限',
     '合规对照',
@@ -49,14 +48,9 @@ test('a link leads the chief to its alarm, which his note ends', async () => {
   assert.deepEqual(await entries(chief), [
     '报表',
     '待办事项',
-    '贷款与证据',
-    '通知函件',
     '诉讼案件',
-    '批量立案',
-    '开庭安排',
-    '和解',
-    '强制执行',
     '诉讼费用',
+    '通知函件',
     '工单',
     '告警',
     '人员与权限',
@@ -81,7 +75,7 @@ test('a note on any other stands in its story, and bad ones are refused', async 
 
 test('the page does not look calm when the bank is silent', async () => {
   await page.route('**/api/alarms', (route) => route.abort())
-  await page.getByRole('link', { name: 'RPA 机器人' }).click()
+  await page.getByRole('link', { name: /^数据/ }).click()
   await page.getByRole('link', { name: '告警' }).click()
   await heading(page, '当前状态未知')
 })

@@ -83,7 +83,13 @@ test('who goes is chosen, and is told when a court moves a hearing into his way'
 
   await hears(two, -50, '09:30', '第一法庭')
   await goTo(yu, '/hearings')
-  await press(yu.getByRole('table'), '指定出庭人员')
+  const { steps } = await must('yu', 'today/steps')
+  const { duties: all } = await must('yu', 'today?duties=all&open=all&order=stake')
+  const first = all.flatMap((row) => row.loans ?? row).find(({ suit }) => suit === two.reference)
+  assert.deepEqual([steps[two.reference].act, steps[two.reference].to], [first.act, first.to])
+  assert.equal((await must('cao', 'today/steps')).steps[two.reference], undefined)
+  await yu.locator(`td.step a[href="${first.to}"]`).getByText(first.act).waitFor()
+  await press(yu.getByRole('table'), '未指定出庭人员')
   await fill(yu.getByRole('table'), { 出庭人员: '冯志强' })
   await yu.getByRole('heading', { name: '2 场庭审均已指定出庭人员' }).waitFor()
   await hears(two, -12, '09:30', '第一法庭')
@@ -93,7 +99,7 @@ test('who goes is chosen, and is told when a court moves a hearing into his way'
   )
   await yu.reload()
   await yu.getByText(/同日 09:00 在.*第三法庭另有开庭，时间冲突/).waitFor()
-  await press(yu.getByRole('table'), '更换出庭人员')
+  await press(yu.getByRole('table'), '冯志强出庭')
   await yu.getByText('冯志强同日 09:30').waitFor()
   await checkPage(yu, 'hearings')
   await narrow(yu, 'hearings')
@@ -198,9 +204,8 @@ test('a settlement asks for its day of effect, and the board sorts cases by stag
     async () => (await duties('effect_due')).length && duties('effect_due'),
     'its task',
   )
-  await goTo(yu, '/filings')
-  await press(yu, '1 调解履行中')
-  await yu.locator('tr.on').getByText(one.number).waitFor()
+  await goTo(yu, '/settlements')
+  await yu.locator('tr', { hasText: one.number }).getByText('调解履行中').waitFor()
   await checkPage(yu, 'course-board')
   await goTo(yu, task.to)
   await act(yu.locator('.ask', { hasText: '调解书自最后一方' }), '判决或调解书生效', {

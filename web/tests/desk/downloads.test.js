@@ -59,7 +59,7 @@ test('a list longer than the window is saved and printed in full, as filtered', 
 test('the other lists have the same buttons', async () => {
   for (const [path, column] of [
     ['today?duties=all', '事项'],
-    ['filings', '标的额（元）'],
+    ['filings?news=handed_in', '标的额（元）'],
     ['intake', '文件'],
     ['settings', '名称'],
     [`loans/${listed.loans[0].id}`, '存证编号'],

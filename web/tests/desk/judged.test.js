@@ -34,7 +34,7 @@ const isUnderTab = async (name) => {
   await goTo(yu, '/suits')
   await press(yu.getByRole('group', { name: '贷款和案件分类' }), name)
   await yu.getByRole('columnheader', { name: '案件阶段' }).or(yu.getByText('暂无符合')).waitFor()
-  return (await yu.locator(`tbody a[href$="${loan.reference}"]`).count()) === 1
+  return (await yu.locator(`td.name a[href$="${loan.reference}"]`).count()) === 1
 }
 const listedAs = (code) =>
   until(async () => {
@@ -133,15 +133,17 @@ const checkEnforcementList = async (total) => {
     return rows[0]?.enforcement.measures.length === 2
   }, 'both measures in the list')
   await goTo(yu, '/enforcement')
-  const row = stage('执行案件').getByRole('row', { name: /执7号/ })
+  const row = stage('诉讼案件').getByRole('row', { name: /执7号/ })
   const sum = Number(total).toLocaleString('en', { minimumFractionDigits: 2 })
-  assert.match(await row.innerText(), RegExp(`执行中.*${sum}.*限制消费.*还有 20 天.*拍卖日`, 's'))
+  assert.match(await row.innerText(), RegExp(`${sum}.*执行中.*限制消费.*还有 \\d+ 天`, 's'))
+  await press(row, '执7号')
+  await yu.getByText(`望海街2号的房屋 定于 ${day(-20)}`).waitFor()
   await checkPage(yu, 'enforcement-list')
   await narrow(yu, 'enforcement-list')
   const saved = yu.waitForEvent('download')
   await press(yu, '导出 Excel')
-  assert.match((await saved).suggestedFilename(), /^执行案件清单/)
-  await press(yu.getByRole('group', { name: '执行阶段' }), '终本')
+  assert.match((await saved).suggestedFilename(), /^强制执行/)
+  await goTo(yu, '/suits?view=enforcement&stage=suspended')
   await yu.getByText('无符合条件的案件').waitFor()
   await show()
   await stage('申请执行').getByText('（2026）鲁9902执7号').first().waitFor()

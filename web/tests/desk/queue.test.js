@@ -84,6 +84,7 @@ test('a reviewer lands on the queue, whose draw a reload does not change', async
   await heading(feng, '9 件待复核')
   assert.deepEqual((await menuOf(feng)).slice(0, 2), ['复核9', '待办事项'])
   assert.equal((await menuOf(yu))[0], '待办事项')
+  assert.equal((await menuOf(yu)).length, 7)
   assert.equal((await ask(yu, 'reviews')).close.n, 0)
   const queue = await ask(feng, 'reviews')
   const marked = (mark) => queue.close.rows.filter((row) => row.marks.includes(mark))
@@ -241,7 +242,7 @@ test('the usual ones go together once the others are decided', async () => {
 
 test('the way back from a suit keeps the filter; its claim prints whole', async () => {
   await yu.goto(`${BANK}/suits`)
-  await yu.getByRole('button', { name: /^立案前/ }).click()
+  await yu.getByRole('button', { name: /^批量立案/ }).click()
   await yu.getByLabel('借款人或合同号').fill(returned.contract_no)
   await yu.getByRole('link', { name: returned.borrower }).click()
   const amounts = yu.getByRole('region', { name: '逐段计算' }).locator('td.right:last-child')
@@ -250,35 +251,30 @@ test('the way back from a suit keeps the filter; its claim prints whole', async 
   for (const amount of await amounts.allInnerTexts())
     assert.ok(paper.includes(amount.split('\n')[0]), amount)
   await yu.getByRole('main').getByRole('link', { name: '诉讼案件' }).click()
-  await yu.getByRole('button', { name: /^立案前/, pressed: true }).waitFor()
+  await yu.getByRole('button', { name: /^批量立案/, pressed: true }).waitFor()
   assert.equal(await yu.locator('td.name').count(), 1)
 })
 
 test('a long list prints each row, with its name', async () => {
-  // A few more than each draws on the screen.
-  for (const [path, member, length] of [
-    ['suits', 'suits', 80],
-    ['filings', 'cases', 201],
-  ]) {
-    const names = Array.from({ length }, (_, i) => `云汀市青棠区第${i}号水果店`)
-    const json = await ask(yu, path)
-    json[member] = names.map((borrower, i) => ({
-      ...json[member][0],
-      borrower,
-      reference: `S${i}`,
-    }))
-    await yu.route(`**/api/${path}`, (route) => route.fulfill({ json }))
-    await yu.goto(`${BANK}/${path}`)
-    await yu.getByText(names[0]).first().waitFor()
-    const paper = await printed(yu, path)
-    assert.deepEqual(
-      names.filter((name) => !paper.includes(name)),
-      [],
-    )
-    assert.ok(paper.split('待提交').length > names.length, 'each with its state')
-    assert.ok((await yu.locator('tbody tr').count()) < names.length, 'the screen draws few again')
-    await yu.unroute(`**/api/${path}`)
-  }
+  // A few more than the screen draws.
+  const names = Array.from({ length: 80 }, (_, i) => `云汀市青棠区第${i}号水果店`)
+  const json = await ask(yu, 'suits')
+  json.suits = names.map((borrower, i) => ({
+    ...json.suits[0],
+    borrower,
+    reference: `S${i}`,
+  }))
+  await yu.route('**/api/suits', (route) => route.fulfill({ json }))
+  await yu.goto(`${BANK}/suits`)
+  await yu.getByText(names[0]).first().waitFor()
+  const paper = await printed(yu, 'suits')
+  assert.deepEqual(
+    names.filter((name) => !paper.includes(name)),
+    [],
+  )
+  assert.ok(paper.split('待提交').length > names.length, 'each with its state')
+  assert.ok((await yu.locator('tbody tr').count()) < names.length, 'the screen draws few again')
+  await yu.unroute('**/api/suits')
 })
 
 test('what happened since yesterday leads to its cases, which stay in sight when handed in', async () => {
@@ -295,12 +291,13 @@ test('what happened since yesterday leads to its cases, which stay in sight when
   )
   await yu.clock.install()
   await yu.goto(`${BANK}/filings?stage=ready`)
-  const one = yu.getByRole('complementary', { name: '案件详情' })
-  const [table, beside] = [await yu.locator('table').boundingBox(), await one.boundingBox()]
-  assert.ok(beside.x > table.x + table.width, 'the case stands beside the table')
+  await yu.getByRole('button', { name: '向法院提交 9 件' }).waitFor()
+  await yu.getByLabel(`选择${returned.borrower}一案`).check()
+  await yu.getByRole('button', { name: '向法院提交 1 件' }).waitFor()
+  await checkPage(yu, 'filing-chosen')
   for (const filed of json.cases) filed.stage = 'sending'
   await yu.clock.fastForward(5000)
-  await yu.waitForURL(`${BANK}/filings`)
+  await yu.waitForURL(`${BANK}/suits?view=filing`)
   await yu.unrouteAll({ behavior: 'ignoreErrors' })
 })
 

@@ -51,6 +51,7 @@ test('a deadline is never shown as a negative number, and past differs from futu
 })
 
 test('the year appears where the day could be mistaken', () => {
+  expect(formatDateWithYearIfFar('2026-01-01', '2025-10-09')).toBe('2025年10月9日')
   expect(formatDateWithYearIfFar('2026-01-01', '2026-10-28')).toBe('10月28日')
   expect(formatDateWithYearIfFar('2026-01-01', '2026-10-29')).toBe('2026年10月29日')
   session.value = { today: '2026-01-10' }

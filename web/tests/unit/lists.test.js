@@ -1,56 +1,93 @@
 // Filtering and sorting of the bank's list of suits and of the court's inbox.
 import { expect, test } from 'vitest'
-import { matchesSuitListFilter, loanToListRow, suitToListRow } from '../../src/bank/suits/rows'
-import {
-  CASE_STATES,
-  RECORDS_CHANGED_BADGE,
-  filingListBadge,
-  suitStateBadge,
-} from '../../src/common/case-states'
+import { joinRows, suitToListRow } from '../../src/bank/suits/rows'
+import { VIEWS, filterRows, isInStage, rowsOfView } from '../../src/bank/suits/views'
+import { CASE_STATES, RECORDS_CHANGED_BADGE, suitStateBadge } from '../../src/common/case-states'
 import { sortFilingsByUrgency, filingPagePath } from '../../src/court/filings/review-queue'
 
 const TODAY = '2026-03-01'
 const expiry = { on: '2026-03-31' }
-const loan = loanToListRow({
+const loan = {
   id: 'a',
   borrower: '王五',
   contract_no: 'LS2025-07',
   sub_branch: '东区',
   result: 'ready',
   expiry,
-})
-const suit = suitToListRow({
+}
+const suit = {
   reference: 'S1',
   state: 'approved',
   sub_branch: '西区',
   progress: { code: 'enforcing', label: '执行中', tone: 'info' },
   filed: { stage: 'filed', case_number: '（2026）鲁9922民初7号' },
+}
+const list = { loans: [loan], suits: [suit] }
+const viewOf = (key) => VIEWS.find((view) => view.key === key)
+const found = ({ view = 'all', stage, ...filter }, answers) =>
+  rowsOfView(
+    filterRows(joinRows({ list, ...answers }), { q: '', ...filter }, TODAY),
+    viewOf(view),
+    filter,
+    TODAY,
+  )
+    .filter((row) => !stage || isInStage(row, stage))
+    .map((row) => row.key)
+
+test("a pending suit is due on its step's day", () => {
+  const steps = { S1: { kind: '补正', on: '2026-03-08' } }
+  expect(found({ within: 7 }, { steps })).toEqual(['S1'])
+  expect(found({ within: 6 }, { steps })).toEqual([])
 })
-const found = (filter) =>
-  [loan, suit]
-    .filter((row) => matchesSuitListFilter(row, { view: 'all', ...filter }, TODAY))
-    .map((r) => r.key)
+
+test('a case in enforcement is among the filings only for its batch', () => {
+  const filing = { cases: [{ ...suit, stage: 'concluded', batch: '甲' }] }
+  expect(found({ view: 'filing' }, { filing })).toEqual([])
+  expect(found({ view: 'filing', batch: '甲' }, { filing })).toEqual(['S1'])
+  expect(found({ view: 'filing', news: 'served' }, { filing })).toEqual([])
+})
+
+test('an unpaid fee keeps a suit among the filings, although its hearing is set', () => {
+  const filing = { cases: [{ ...suit, stage: 'fee', progress: { code: 'hearing' } }] }
+  expect(found({ view: 'filing', stage: 'fee' }, { filing })).toEqual(['S1'])
+})
+
+test('the settlements include a running 调解书, and the plan of a loan that is repaid', () => {
+  const answers = {
+    list: { loans: [], suits: [{ ...suit, progress: { code: 'settlement' } }] },
+    settlement: { groups: [{ items: [{ key: 'repaid', number: 'LS1' }] }] },
+  }
+  expect(found({ view: 'settlement' }, answers)).toEqual(['S1', 'repaid'])
+  expect(found({ view: 'ended' }, answers)).toEqual([])
+  expect(found({}, answers)).toEqual(['S1'])
+})
+
+test('a debt that two suits in enforcement claim counts once', () => {
+  const row = (total, isDebtRepeated) => ({ enforcement: { owed: { total } }, isDebtRepeated })
+  const rows = [row('100.00'), row('60.00', true), row('5.50'), row()]
+  expect(viewOf('enforcement').heading(rows)[0]).toContain(' 105.50 元')
+})
 
 test.each([
   [{}, ['a', 'S1']],
-  [{ view: 'ready' }, ['a']],
+  [{ view: 'loans' }, ['a']],
   [{ stage: 'any' }, ['S1']],
   [{ stage: 'enforcing' }, ['S1']],
   [{ view: 'unpaid' }, ['S1']],
   [{ stage: 'paid' }, []],
   [{ branch: '西区' }, ['S1']],
-  [{ view: 'ready', branch: '西区' }, []],
+  [{ view: 'loans', branch: '西区' }, []],
   [{ within: 30 }, ['a']],
   [{ within: 29 }, []],
-  [{ text: '王' }, ['a']],
-  [{ text: 'ｌｓ２０２５' }, ['a']],
-  [{ text: '(2026) 鲁9922' }, ['S1']],
+  [{ q: '王' }, ['a']],
+  [{ q: 'ｌｓ２０２５' }, ['a']],
+  [{ q: '(2026) 鲁9922' }, ['S1']],
 ])('the filter %j finds %j', (filter, keys) => expect(found(filter)).toEqual(keys))
 
 test.each([
   ['review', undefined, 'filing'],
   ['supplement', undefined, 'filing'],
-  ['fee', undefined, 'trial'],
+  ['fee', undefined, 'filing'],
   ['heard', undefined, 'trial'],
   ['suspended', undefined, 'unpaid'],
   ['enforcing', { is_sold: true, total: '5.00' }, 'unpaid'],
@@ -81,12 +118,7 @@ test('a concluded case shows its stage, and is not green without one', () => {
   expect(suitStateBadge({ state: 'approved', filed: { stage: 'concluded' }, progress })).toEqual(
     shown,
   )
-  expect(filingListBadge({ stage: 'concluded', progress })).toEqual({
-    key: 'enforceable',
-    ...shown,
-  })
-  expect(filingListBadge({ stage: 'fee', progress }).key).toBe('fee')
-  expect(filingListBadge({ stage: 'concluded' }).tone).not.toBe('ok')
+  expect(suitStateBadge({ state: 'approved', filed: { stage: 'concluded' } }).tone).not.toBe('ok')
 })
 
 test('the inbox is sorted by deadline, then by warnings, then by arrival', () => {

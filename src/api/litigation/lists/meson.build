@@ -1,4 +1,5 @@
 api_sources += files(
+  'case_steps.c',
   'filing_batch_totals.c',
   'filed_suit_detail_json.c',
   'filed_suit_list_json.c',

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "api/litigation/lists/case_steps.h"
 #include "api/litigation/lists/filed_suits_page.h"
 #include "api/litigation/lists/dashboard_json.h"
 #include "app/litigation/lists/reassign_todos.h"
@@ -172,6 +173,37 @@ static enum gz_err get_dashboard(void *ctx, struct page_call *call, json_t **ans
     return page_reply_if_changed(call, mark);
 }
 
+/* Only a reviewer's steps depend on who he is, since he may not review his own work. */
+static enum gz_err build_case_steps(void *ctx, struct account_id_filter *excluded, struct buf *out)
+{
+    const struct dashboard_request        *x = ctx;
+    struct account                         viewer = x->call->who;
+    DEFER(todo_list_fini) struct todo_list l = {.viewer = &viewer};
+    if (excluded != NULL) viewer.id = INT64_MAX;
+    if (account_role_allows(&viewer, ACT_SUIT_REVIEW)) l.dependent_accounts = excluded;
+    TRY(read_todos(x->page, x->db, x->call, &l));
+    return case_steps_write_json(&l, out);
+}
+
+static enum gz_err get_case_steps(void *ctx, struct page_call *call, json_t **answer)
+{
+    struct litigation_pages_context *p = ctx;
+    struct hash                      digest;
+    (void)answer;
+    TRY(litigation_pages_require_feature_available(p, call));
+    DB_SESSION(db, p->bank->pool);
+    struct dashboard_request             x = {p, call, db, {.page = p, .permit = &call->permit}};
+    const struct cached_response_request q = {.route_key = BYTES_LIT("case steps"),
+                                              .permit = &call->permit,
+                                              .is_shared = true,
+                                              .is_poll = page_request_is_polling_for_changes(call),
+                                              .ctx = &x,
+                                              .read_version = compute_dashboard_cache_version,
+                                              .build = build_case_steps};
+    TRY(response_cache_get(&p->answers, &q, &call->reply->body, &digest));
+    return page_reply_if_changed(call, digest);
+}
+
 /* --- reassigning to-do items and marking them as seen ----------------------------------------- */
 
 struct todo_selection {
@@ -300,6 +332,7 @@ static enum gz_err post_mark_todos_seen(void *ctx, struct page_call *call, json_
 
 const struct page_route today_routes[] = {
     {"GET /api/today", get_dashboard},
+    {"GET /api/today/steps", get_case_steps},
     {"GET /api/today/colleagues", get_possible_todo_assignees},
     {"POST /api/today/hand", post_reassign_todos},
     {"POST /api/today/seen", post_mark_todos_seen},

@@ -3,7 +3,7 @@ import { computed, watch } from 'vue'
 import { getDataOrThrow } from '../../common/client'
 import { useLoad } from '../../common/use-load'
 import { bank } from '../api-client'
-import { reassignmentCount } from './suit-selection'
+import { reassignmentCount } from './reassignments'
 
 /** Chooses the officer whose suits a list shows. The value is an account ID, or 0 for all. */
 const officer = defineModel<number>({ required: true })

@@ -5,7 +5,7 @@ import { bank } from '../api-client'
 import ActionButtons from '../ui/ActionButtons.vue'
 import { sendAction } from '../ui/send-action'
 import type { PageAction, Values } from '../ui/types'
-import { reassignmentCount } from './suit-selection'
+import { reassignmentCount } from './reassignments'
 
 /**
  * The button and form for reassigning suits to another officer. The form is fetched on demand,

@@ -5,7 +5,6 @@ import StatusBadge, { type Tone } from '../../common/StatusBadge.vue'
 import { getDataOrThrow } from '../../common/client'
 import { useLoad } from '../../common/use-load'
 import { bank } from '../api-client'
-import RobotPageTabs from './RobotPageTabs.vue'
 import {
   nowInBeijing,
   formatDuration,
@@ -40,7 +39,6 @@ const flowStatusBadge = (flow: RobotFlow): { tone: Tone; word: string } => {
     <h1>{{ heading }}</h1>
     <p class="soft">每个流程对应一个流程文件，载明所用系统、操作顺序和读取内容。</p>
   </div>
-  <RobotPageTabs />
   <EmptyState v-if="error" class="panel" kind="error" title="流程加载失败" :says="error">
     <el-button size="small" @click="reload">重试</el-button>
   </EmptyState>

@@ -10,7 +10,6 @@ import { useLoad } from '../../common/use-load'
 import ListExportButtons from '../../common/ListExportButtons.vue'
 import type { ExportColumn } from '../../common/list-export'
 import { bank } from '../api-client'
-import RobotPageTabs from './RobotPageTabs.vue'
 import { scanReviewPath } from './scan-decisions'
 import { SCAN_BADGES, type ApiSchemas } from './labels'
 
@@ -95,7 +94,6 @@ const fetchAllScansForExport = async () => (await fetchScans('all')).recognition
     </div>
     <el-button v-if="first" type="primary" @click="openScanReview(first)">开始核对</el-button>
   </div>
-  <RobotPageTabs />
   <form class="seek no-print" @submit.prevent="applyContractFilter">
     <el-input
       v-model="sought"

@@ -1,4 +1,5 @@
 import { computed, onUnmounted, ref, watch, type Ref } from 'vue'
+import { useRoute } from 'vue-router'
 import { CURRENT_CAPTIONS } from '../../common/client'
 import { hasPermission, session } from '../../common/session'
 
@@ -30,14 +31,16 @@ const refreshAttentionCounts = async (): Promise<void> => {
  * again.
  */
 export const useRobotAttentionCount = (): Ref<number> => {
-  watch(session, () => void refreshAttentionCounts(), { immediate: true })
+  const route = useRoute()
+  const robotPage = () => route.path.startsWith('/robots') && route.path
+  watch([session, robotPage], () => void refreshAttentionCounts(), { immediate: true })
   const timer = setInterval(() => void refreshAttentionCounts(), EVERY_MS)
   onUnmounted(() => clearInterval(timer))
   return computed(() => waiting.value.questions + waiting.value.stopped + waiting.value.scans)
 }
 
-/** The number of scans that await confirmation, from the menu's last poll. */
-export const useUnconfirmedScanCount = (): Ref<number> => {
-  void refreshAttentionCounts()
-  return computed(() => waiting.value.scans)
-}
+/** The same number, divided between the tabs where the work is done. */
+export const robotTabCounts = computed<Record<string, number>>(() => ({
+  robots: waiting.value.questions + waiting.value.stopped,
+  scans: waiting.value.scans,
+}))

@@ -110,11 +110,6 @@ const unchecked = computed(() => {
   display: grid;
   grid-template-columns: minmax(0, 400px) minmax(0, 1fr);
   gap: var(--s5);
-  margin: 2px 10px 14px 0;
-  padding: 14px 16px;
-  background: var(--sunk);
-  border: 1px solid var(--line);
-  border-radius: var(--radius);
 }
 .findings {
   display: grid;
@@ -161,7 +156,6 @@ const unchecked = computed(() => {
 @media (max-width: 1000px) {
   .peek {
     grid-template-columns: minmax(0, 1fr);
-    margin-right: 0;
   }
   .passed {
     grid-template-columns: minmax(0, 1fr);

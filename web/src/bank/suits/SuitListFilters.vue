@@ -2,154 +2,84 @@
 import { computed } from 'vue'
 import { STAGES } from '../../common/case-states'
 import OfficerFilter from '../officers/OfficerFilter.vue'
-import { ANY_STAGE, STOPPED_STAGE, VIEWS, type SuitListFilter, type SuitListRow } from './rows'
+import type { SuitListRow } from './rows'
+import type { SuitListFilter } from './url-filter'
+import { NO_BATCH, isInStage } from './views'
 
-/** The list's filters, and its tabs with their counts. */
-const props = defineProps<{ rows: SuitListRow[] }>()
-const filter = defineModel<SuitListFilter>({ required: true })
+/** The list's filters. `rows` are the tab's rows in all stages. */
+const props = defineProps<{
+  filter: SuitListFilter
+  rows: SuitListRow[]
+  branches: string[]
+  batches?: { name: string }[]
+}>()
+const emit = defineEmits<{ change: [changes: Partial<SuitListFilter>] }>()
 
-const WITHIN = [7, 30, 90]
-const counts = computed(() => {
-  const n: Record<string, number> = { all: props.rows.length }
-  for (const row of props.rows) n[row.view] = (n[row.view] ?? 0) + 1
-  return n
-})
-/** The options of the stage filter: each stage that some suit is in, and the selected stage. */
 const stages = computed(() => {
-  const there = new Map<string, { name: string; n: number }>()
-  for (const { code, label } of props.rows.flatMap((row) => row.suit?.progress ?? []))
-    there.set(code, { name: label, n: (there.get(code)?.n ?? 0) + 1 })
-  const n = props.rows.filter((row) => row.suit).length
-  const stopped = props.rows.filter((row) => row.suit?.owed?.stopped).length
-  const offered = [
-    { key: ANY_STAGE, name: '全部案件', n },
-    ...(stopped ? [{ key: STOPPED_STAGE, name: '欠款待核定', n: stopped }] : []),
-    ...STAGES.flatMap((key) => (there.has(key) ? [{ key, ...there.get(key)! }] : [])),
-  ]
-  const { stage } = filter.value
-  const isEmptied = stage && !offered.some(({ key }) => key === stage)
-  return isEmptied ? [...offered, { key: stage, name: '所选阶段', n: 0 }] : offered
+  const there = new Map(props.rows.map((row) => [row.stage, row.stageName]))
+  const names = new Map([
+    ['any', '全部案件'],
+    ['stopped', '欠款待核定'],
+    ...[...there].sort(([a], [b]) => STAGES.indexOf(a) - STAGES.indexOf(b)),
+  ])
+  if (!names.has(props.filter.stage)) names.set(props.filter.stage, '所选阶段')
+  return [...names].flatMap(([value, name]) => {
+    const n = props.rows.filter((row) => isInStage(row, value)).length
+    return value && (n || value === props.filter.stage)
+      ? { value, label: `${name}（${n} 件）` }
+      : []
+  })
 })
-const branches = computed(() => [...new Set(props.rows.map((row) => row.branch))].filter(Boolean))
-const updateFilter = (changes: Partial<SuitListFilter>) =>
-  (filter.value = { ...filter.value, ...changes })
+type Option = { value: string | number; label?: string }
+const selects = computed<[keyof SuitListFilter, string, Option[]][]>(() => [
+  ['stage', '案件阶段', stages.value],
+  ['within', '截止日期', [7, 30, 90].map((value) => ({ value, label: `${value} 天内到期` }))],
+  ['batch', '批次', props.batches?.map(({ name }) => ({ value: name || NO_BATCH })) ?? []],
+  ['branch', '支行', props.branches.length > 1 ? props.branches.map((value) => ({ value })) : []],
+])
 </script>
 
 <template>
-  <div class="views">
-    <div class="tabs" role="group" aria-label="贷款和案件分类">
-      <button
-        v-for="view in VIEWS"
-        :key="view.key"
-        type="button"
-        :class="{ on: filter.view === view.key, first: view.key === 'filing' }"
-        :aria-pressed="filter.view === view.key"
-        @click="updateFilter({ view: view.key, stage: '' })"
-      >
-        {{ view.name }} <b class="num">{{ counts[view.key] ?? 0 }}</b>
-      </button>
-    </div>
-    <div class="filters no-print">
-      <el-input
-        :model-value="filter.text"
-        clearable
-        placeholder="借款人或合同号"
-        aria-label="借款人或合同号"
-        @update:model-value="(text: string) => updateFilter({ text: text.trim() })"
-      />
-      <el-select
-        class="stage"
-        :model-value="filter.stage"
-        clearable
-        placeholder="案件阶段"
-        aria-label="案件阶段"
-        :empty-values="['']"
-        @update:model-value="(stage: string) => updateFilter({ view: 'all', stage: stage ?? '' })"
-      >
-        <el-option
-          v-for="stage in stages"
-          :key="stage.key"
-          :value="stage.key"
-          :label="`${stage.name}（${stage.n} 件）`"
-        />
-      </el-select>
-      <el-select
-        v-if="branches.length > 1"
-        :model-value="filter.branch"
-        clearable
-        placeholder="全部支行"
-        aria-label="支行"
-        :empty-values="['']"
-        @update:model-value="(branch: string) => updateFilter({ branch: branch ?? '' })"
-      >
-        <el-option v-for="branch in branches" :key="branch" :value="branch" />
-      </el-select>
-      <OfficerFilter
-        :model-value="filter.officer"
-        @update:model-value="(officer) => updateFilter({ officer })"
-      />
-      <el-select
-        :model-value="filter.within"
-        clearable
-        placeholder="最早届满"
-        aria-label="最早届满"
-        :empty-values="[0]"
-        :value-on-clear="0"
-        @update:model-value="(within: number) => updateFilter({ within })"
-      >
-        <el-option v-for="days in WITHIN" :key="days" :value="days" :label="`${days} 天内到期`" />
-      </el-select>
-    </div>
+  <div class="bar no-print">
+    <el-input
+      :model-value="filter.q"
+      clearable
+      placeholder="借款人、合同号、案号"
+      aria-label="借款人或合同号、案号、法院"
+      @update:model-value="(text: string) => emit('change', { q: text.trim() })"
+    />
+    <el-select
+      v-for="[key, name, options] in selects.filter((one) => one[2].length)"
+      :key="key"
+      :class="key"
+      :model-value="filter[key] || undefined"
+      clearable
+      :placeholder="name"
+      :aria-label="name"
+      @update:model-value="(value: unknown) => emit('change', { [key]: value ?? '' })"
+    >
+      <el-option v-for="option in options" :key="option.value" v-bind="option" />
+    </el-select>
+    <OfficerFilter
+      :model-value="filter.officer"
+      @update:model-value="(officer) => emit('change', { officer })"
+    />
   </div>
 </template>
 
 <style scoped>
-.views {
-  border-bottom: 1px solid var(--line);
-}
-.tabs {
-  display: flex;
-  padding: 0 8px;
-  border-bottom: 1px solid var(--line);
-  overflow-x: auto;
-}
-.tabs button {
-  border: 0;
-  background: none;
-  padding: 0 14px;
-  height: 46px;
-  cursor: pointer;
-  border-bottom: 3px solid transparent;
-  color: var(--ink-2);
-  white-space: nowrap;
-}
-.tabs b {
-  font-weight: 500;
-  color: var(--ink-3);
-  margin-left: 2px;
-}
-.tabs .on {
-  border-color: var(--brand);
-  color: var(--brand-dark);
-  font-weight: 600;
-}
-.tabs .first {
-  margin-left: var(--s5);
-}
-.filters {
-  display: flex;
-  flex-wrap: wrap;
+.bar {
   gap: 8px;
-  align-items: center;
-  padding: 8px 18px;
+  border-top: 1px solid var(--line);
 }
-.filters .el-input {
+.el-select {
+  width: 124px;
+}
+.el-input {
   width: 190px;
 }
-.filters .el-select {
-  width: 130px;
-}
-.filters .stage {
-  width: 180px;
+.stage,
+.batch {
+  width: 164px;
 }
 </style>

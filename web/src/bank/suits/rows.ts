@@ -2,15 +2,16 @@ import type { components } from '../../api/bank'
 import { suitOrigin } from '../suit/types'
 import { describeStoppedSum } from '../loan/amount-owed'
 import type { Tone } from '../../common/StatusBadge.vue'
-import { daysBetween, formatYuan } from '../../common/format'
+import { formatYuan } from '../../common/format'
 import {
+  CASE_STATES,
+  caseStageLabel,
   hasCaseEnded,
   hasNoCaseNumberYet,
   isFilingFinished,
   isSuitWonButUnpaid,
   suitStateBadge,
 } from '../../common/case-states'
-import { normaliseVariantCharacters } from './character-variants'
 
 type ApiSchemas = components['schemas']
 export type ListedLoan = ApiSchemas['ListedLoan']
@@ -29,27 +30,33 @@ export interface SuitListRow {
   totalLabel?: string
   branch: string
   since?: string
-  expiry?: ApiSchemas['Expiry']
-  view: SuitListTab
+  court?: string
+  /** The case number. */
+  number?: string
+  /** The first limitation or guarantee period to end. */
+  expiry?: Deadline
+  /** The tab of the row's stage. A repaid loan that is listed only for its settlement has none. */
+  view?: 'loans' | 'filing' | 'trial' | 'unpaid' | 'ended'
+  /** The row's value in the filter of stages, and that value's name. */
+  stage: string
+  stageName: string
   state: { word: string; tone: Tone }
-  reason: string
+  reason?: string
+  /** The case's weightiest to-do item. */
+  step?: ApiSchemas['CaseStep']
+  /** The step's last day, or else the case's nearest deadline. */
+  due?: Deadline
+  filing?: ApiSchemas['FiledCase']
+  hearing?: ApiSchemas['Hearing']
+  settlement?: ApiSchemas['ProcessItem']
+  enforcement?: ApiSchemas['Enforcement']
+  /** Another suit carries the same debt, so a total leaves this one out. */
+  isDebtRepeated?: boolean
+  /** Made by the first search. */
+  searchText?: string
 }
+type Deadline = { on: string; name: string }
 
-/**
- * The tabs of the suit list. Each row is on exactly one: a loan on the tab for its screening
- * result, and a suit on the tab for its stage.
- */
-export type SuitListTab = ListedLoan['result'] | 'filing' | 'trial' | 'unpaid' | 'ended'
-export const VIEWS: { key: SuitListTab | 'all'; name: string; of?: 'loans' | 'suits' }[] = [
-  { key: 'all', name: '全部' },
-  { key: 'ready', name: '可起诉', of: 'loans' },
-  { key: 'attention', name: '待处理', of: 'loans' },
-  { key: 'stop', name: '暂不能起诉', of: 'loans' },
-  { key: 'filing', name: '立案前', of: 'suits' },
-  { key: 'trial', name: '审理中', of: 'suits' },
-  { key: 'unpaid', name: '胜诉未结清', of: 'suits' },
-  { key: 'ended', name: '已结束', of: 'suits' },
-]
 const RESULTS: Record<ListedLoan['result'], SuitListRow['state']> = {
   ready: { word: '可起诉', tone: 'ok' },
   attention: { word: '待处理', tone: 'warn' },
@@ -68,14 +75,22 @@ const amountCellForDebt = (
       ? '已转让'
       : owed.is_written_off
         ? '已核销'
-        : owed.remainder && '另有未判本金',
+        : owed.remainder
+          ? '另有未判本金'
+          : owed.is_estimate
+            ? '估算'
+            : undefined,
 })
 const amountCellForSuit = (suit: ListedSuit): Pick<SuitListRow, 'total' | 'totalLabel'> =>
   suit.owed?.total || suit.owed?.is_sold || suit.owed?.stopped
     ? amountCellForDebt(suit.owed)
     : { total: suit.total, totalLabel: suit.total && (suit.filed ? '起诉时' : '起草时') }
 
-export const loanToListRow = (loan: ListedLoan): SuitListRow => ({
+const deadline = (name: string, on?: string | null) => (on ? { on, name } : undefined)
+const expiryOf = ({ expiry }: ListedLoan | ListedSuit) =>
+  deadline(expiry?.guarantor ? '保证期间' : '诉讼时效', expiry?.on)
+
+const loanToListRow = (loan: ListedLoan): SuitListRow => ({
   key: loan.id,
   loan,
   borrower: loan.borrower,
@@ -83,8 +98,11 @@ export const loanToListRow = (loan: ListedLoan): SuitListRow => ({
   ...(loan.owed ? amountCellForDebt(loan.owed) : { total: loan.total }),
   branch: loan.sub_branch,
   since: loan.overdue_since,
-  expiry: loan.expiry,
-  view: loan.result,
+  court: loan.court,
+  expiry: expiryOf(loan),
+  view: 'loans',
+  stage: `loan_${loan.result}`,
+  stageName: RESULTS[loan.result].word,
   state: RESULTS[loan.result],
   reason: loan.reason ?? (loan.rules_unchecked ? `${loan.rules_unchecked} 项未检查` : ''),
 })
@@ -96,20 +114,27 @@ export const loanToListRow = (loan: ListedLoan): SuitListRow => ({
 const recordsChangedNote = (suit: ListedSuit): string | undefined => {
   if (!suit.is_changed || suit.state === 'dropped' || isFilingFinished(suit.filed?.stage))
     return undefined
-  return `${suit.filed?.case_number ?? suit.reference}，${suit.filed ? '记录有变更' : '不能复核和提交'}`
+  return suit.filed ? '记录有变更' : '不能复核和提交'
 }
 
 /**
  * Returns the tab on which a suit is listed. A suit whose whole claim was sold counts as ended,
  * because the bank can no longer collect it.
  */
-const tabForSuit = ({ state, progress, owed }: ListedSuit): SuitListTab => {
+const tabForSuit = ({ state, progress, owed }: ListedSuit): SuitListRow['view'] => {
   if (state === 'dropped' || hasCaseEnded(progress)) return 'ended'
   if (isSuitWonButUnpaid(progress)) return owed?.is_sold && !owed.total ? 'ended' : 'unpaid'
-  return hasNoCaseNumberYet(progress) ? 'filing' : 'trial'
+  return hasNoCaseNumberYet(progress) || progress?.code === 'fee' ? 'filing' : 'trial'
 }
 
 export const suitToListRow = (suit: ListedSuit): SuitListRow => {
+  const { progress, filed } = suit
+  // The suit's stage does not tell that papers are still on their way to the court.
+  const delivery = /^(unsent|unknown|sending)$/.exec(filed?.stage ?? '')?.[0] ?? ''
+  const state = CASE_STATES[delivery] ??
+    suitStateBadge(suit) ?? { word: suit.label, tone: TONES[suit.state] ?? 'wait' }
+  const number = filed?.case_number ?? suit.case_number ?? suit.entered_case_number
+  const origin = suit.taken_over ? '依法院清单接管' : suitOrigin(suit.reference)
   return {
     key: suit.reference,
     suit,
@@ -118,16 +143,86 @@ export const suitToListRow = (suit: ListedSuit): SuitListRow => {
     ...amountCellForSuit(suit),
     branch: suit.sub_branch,
     since: suit.overdue_since,
-    expiry: suit.state === 'dropped' ? undefined : suit.expiry,
-    view: tabForSuit(suit),
-    state: suitStateBadge(suit) ?? { word: suit.label, tone: TONES[suit.state] ?? 'wait' },
+    court: suit.court,
+    number,
+    expiry: suit.state === 'dropped' ? undefined : expiryOf(suit),
+    view: delivery ? 'filing' : tabForSuit(suit),
+    stage: delivery || ((progress?.detail ?? progress)?.code ?? ''),
+    stageName: progress && !delivery ? caseStageLabel(progress) : state.word,
+    state,
     reason:
       recordsChangedNote(suit) ??
       (suit.owed?.stopped && describeStoppedSum(suit.owed)) ??
-      suit.filed?.case_number ??
-      suit.case_number ??
-      `${suit.reference}，${suit.taken_over ? '依法院清单接管' : (suitOrigin(suit.reference) ?? suit.drafted_by + '起草')}`,
+      origin ??
+      (number ? '' : suit.reference),
   }
+}
+
+/** The answers from which the list is joined. Each is absent until it has arrived. */
+export interface ListAnswers {
+  list?: { loans: ListedLoan[]; suits: ListedSuit[] }
+  steps?: Record<string, ApiSchemas['CaseStep']>
+  filing?: { cases: ApiSchemas['FiledCase'][] }
+  hearing?: { hearings: ApiSchemas['Hearing'][] }
+  settlement?: ApiSchemas['Process']
+  enforcement?: ApiSchemas['EnforcementList']
+}
+
+export const joinRows = (answers: ListAnswers): SuitListRow[] => {
+  const rows = new Map(answers.list?.loans.map((loan) => [loan.id, loanToListRow(loan)]))
+  for (const suit of answers.list?.suits ?? []) rows.set(suit.reference, suitToListRow(suit))
+  /** Another answer may be newer than the list, and may have a suit that the list still lacks. */
+  const update = (reference: string, news: Partial<ListedSuit>, more: Partial<SuitListRow>) => {
+    const row = rows.get(reference)
+    const suit = { reference, label: '已起诉', ...row?.suit, ...news } as ListedSuit
+    rows.set(reference, { ...row, ...suitToListRow(suit), ...more })
+  }
+  for (const hearing of answers.hearing?.hearings ?? [])
+    update(hearing.suit, rows.has(hearing.suit) ? {} : hearing, { hearing })
+  for (const { suit, progress, enforcement, is_debt_repeated } of answers.enforcement?.rows ?? []) {
+    const { borrower, case_number, court } = suit
+    const news = { borrower, case_number, court, progress, owed: enforcement.owed }
+    update(suit.reference, news, { enforcement, isDebtRepeated: is_debt_repeated })
+  }
+  for (const filing of answers.filing?.cases ?? []) {
+    const { reference, stage, borrower, contract_no, progress } = filing
+    const known = rows.get(reference)?.suit
+    const filed = stage === 'ready' ? undefined : { state: '', label: '', ...known?.filed, stage }
+    const state = filed && known ? known.state : 'approved'
+    const is_changed = filed ? known?.is_changed : filing.is_changed
+    update(reference, { state, filed, is_changed, borrower, contract_no, progress }, { filing })
+  }
+  const byContract = new Map([...rows.values()].reverse().map((row) => [row.contractNo, row]))
+  for (const settlement of answers.settlement?.groups.flatMap(({ items }) => items) ?? []) {
+    const { key, title: borrower, number: contractNo, state: word, tone } = settlement
+    const row = rows.get(key) ?? byContract.get(contractNo)
+    const bare = { key, borrower, contractNo, branch: '', stage: '', stageName: '' }
+    if (row && !row.settlement) row.settlement = settlement
+    else rows.set(key, { ...bare, state: { word, tone }, settlement })
+  }
+  for (const row of rows.values()) {
+    row.step = answers.steps?.[row.key]
+    // The to-do list has one item for all loans that are ready.
+    if (row.loan?.result === 'ready')
+      row.step ??= { kind: '起诉', act: '办理起诉', to: `/suits/${row.key}` }
+    row.due = deadline(row.step?.kind ?? '', row.step?.on) ?? nearestDeadline(row)
+  }
+  return [...rows.values()]
+}
+
+const nearestDeadline = (row: SuitListRow) =>
+  [
+    row.expiry,
+    row.enforcement?.next,
+    deadline('开庭', row.hearing?.on),
+    deadline('和解', row.settlement?.due),
+    deadline('法院审查', row.stage === 'received' ? row.filing?.review_by : null),
+  ].reduce((first, one) => (one && (!first || one.on < first.on) ? one : first))
+
+export const describeMeasure = (one: ApiSchemas['EnforcementMeasure']): string => {
+  const until = one.until && `${one.name === '拍卖' ? '定于' : '至'} ${one.until}`
+  const parts = [one.on, one.name, one.party, one.thing, until, one.has_ended && '已结束']
+  return parts.filter(Boolean).join(' ')
 }
 
 /** Formats the sum of the known amounts in yuan, and says how many amounts are unknown. */
@@ -137,58 +232,6 @@ export const describeAmountTotal = (amounts: (string | null | undefined)[]): str
   const unknown = amounts.length - known.length
   return `${formatYuan(sumAmounts(known))} 元${unknown ? `（另有 ${unknown} 件金额不明）` : ''}`
 }
-
-/** The value of the stage filter that selects every suit and no loan. */
-export const ANY_STAGE = 'any'
-/** The value that selects the suits whose sum is stopped, whatever their stage. */
-export const STOPPED_STAGE = 'stopped'
-const isInStage = ({ suit }: SuitListRow, stage: string): boolean =>
-  stage === ANY_STAGE
-    ? !!suit
-    : stage === STOPPED_STAGE
-      ? !!suit?.owed?.stopped
-      : suit?.progress?.code === stage
-
-export interface SuitListFilter {
-  view: SuitListTab | 'all'
-  /**
-   * The code of the case stage to show, ANY_STAGE for all suits but no loans, or '' for no filter.
-   */
-  stage: string
-  text: string
-  branch: string
-  /**
-   * Shows only rows whose limitation or guarantee period ends within this many days. 0 means all.
-   */
-  within: number
-  /** The account ID of the officer whose suits to show, or 0 for no filter. */
-  officer: number
-}
-
-/**
- * Normalises text for searching, because people type the brackets in case numbers and the dots in
- * names in different ways.
- */
-const normaliseSearchText = (text = '') =>
-  normaliseVariantCharacters(text.normalize('NFKC'))
-    .replace(/[\s.·•‧∙⋅●・。]/g, '')
-    .toLowerCase()
-const rowContainsText = (row: SuitListRow, text: string) =>
-  [row.borrower, row.contractNo, row.suit?.reference, row.suit?.filed?.case_number].some((field) =>
-    normaliseSearchText(field).includes(text),
-  )
-
-export const matchesSuitListFilter = (
-  row: SuitListRow,
-  filter: SuitListFilter,
-  today: string,
-): boolean =>
-  (filter.view === 'all' || row.view === filter.view) &&
-  (!filter.stage || isInStage(row, filter.stage)) &&
-  (!filter.branch || row.branch === filter.branch) &&
-  (!filter.officer || row.suit?.officer_id === filter.officer) &&
-  (!filter.within || (!!row.expiry && daysBetween(today, row.expiry.on) <= filter.within)) &&
-  (!filter.text || rowContainsText(row, normaliseSearchText(filter.text)))
 
 /** Adds decimal strings exactly, without floating-point numbers. */
 export const sumAmounts = (amounts: string[]): string => {

@@ -1,44 +1,48 @@
-import { ref, watch, type Ref } from 'vue'
+import { ref, shallowRef, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
-import { ANY_STAGE, VIEWS, type SuitListFilter } from './rows'
 
 /** The last URL of the suit list, including its filter. A suit's page links back to it. */
 export const listAddress = ref('/suits')
 
-/**
- * Parses the tab and stage parameters of the URL. It also accepts `view=suit` (all suits) and
- * `stage=unpaid` (the tab of unpaid judgments), which links and bookmarks may use.
- */
-const parseTabAndStage = (tab: string, stage: string): Pick<SuitListFilter, 'view' | 'stage'> => {
-  if (stage === 'unpaid') return { view: stage, stage: '' }
-  if (tab === 'suit') return { view: 'all', stage: stage || ANY_STAGE }
-  return { view: VIEWS.find(({ key }) => key === tab)?.key ?? 'all', stage }
+/** The filters that end with a change of tabs. `news` is an event since yesterday. */
+export const WHOLE_TAB = { stage: '', batch: '', news: '' }
+/** `within` is in days, and `officer` an account. `case` is a row that a link opens at the top. */
+export const NO_FILTER = { ...WHOLE_TAB, q: '', branch: '', within: 0, officer: 0, case: '' }
+export type SuitListFilter = typeof NO_FILTER & { view: string }
+
+/** The names of tabs that only links and bookmarks still use. */
+const ALIASES: Record<string, Partial<SuitListFilter>> = {
+  ready: { view: 'loans', stage: 'loan_ready' },
+  attention: { view: 'loans', stage: 'loan_attention' },
+  stop: { view: 'loans', stage: 'loan_stop' },
 }
 
 /** The list's filter, kept in sync with the URL. */
-export const useUrlSyncedFilter = (): Ref<SuitListFilter> => {
+export const useUrlSyncedFilter = () => {
   const route = useRoute()
   const router = useRouter()
-  const getQueryParam = (name: string) => String(route.query[name] ?? '')
-  const read = (): SuitListFilter => ({
-    ...parseTabAndStage(getQueryParam('view'), getQueryParam('stage')),
-    text: getQueryParam('q'),
-    branch: getQueryParam('branch'),
-    within: Number(getQueryParam('within')) || 0,
-    officer: Number(getQueryParam('officer')) || 0,
-  })
-  const filter = ref(read())
-  const differs = () => JSON.stringify(read()) !== JSON.stringify(filter.value)
+  const read = (): SuitListFilter => {
+    const given = Object.fromEntries(
+      Object.entries({ view: 'all', ...NO_FILTER }).map(([name, none]) => [
+        name,
+        (none === 0 ? Number(route.query[name]) : route.query[name]?.toString()) || none,
+      ]),
+    ) as SuitListFilter
+    if (given.stage === 'unpaid') return { ...given, view: 'unpaid', stage: '' }
+    if (given.view === 'suit') return { ...given, view: 'all', stage: given.stage || 'any' }
+    return { ...given, ...ALIASES[given.view] }
+  }
+  const filter = shallowRef(read())
   const follow = () => {
     if (route.path !== '/suits') return
     listAddress.value = route.fullPath
-    if (differs()) filter.value = read()
+    if (JSON.stringify(read()) !== JSON.stringify(filter.value)) filter.value = read()
   }
   watch(() => route.fullPath, follow, { immediate: true })
-  watch(filter, ({ view, stage, text, ...rest }) => {
-    const all = Object.entries({ view: view === 'all' ? '' : view, stage, q: text, ...rest })
-    const query = Object.fromEntries(all.filter(([, value]) => value))
-    if (differs()) void router.replace({ query })
-  })
-  return filter
+  const change = (changes: Partial<SuitListFilter>) => {
+    filter.value = { ...filter.value, case: '', ...changes }
+    const given = Object.entries(filter.value).filter(([, value]) => value)
+    void router.replace({ query: Object.fromEntries(given) })
+  }
+  return { filter, change }
 }

@@ -1,27 +1,35 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
 import StatusBadge from '../../common/StatusBadge.vue'
 import DraftLetterButton from '../notices/DraftLetterButton.vue'
 import { MAX_LOANS_PER_LINK } from '../notices/letters'
+import ReassignCases from '../officers/ReassignCases.vue'
 import type { RobotCollectionRequest } from '../robots/collection-request'
 import { drafting } from './drafting'
-import { describeAmountTotal, type ListedLoan } from './rows'
+import { describeAmountTotal, type ListedLoan, type SuitListRow } from './rows'
 
 /**
- * The bar with bulk actions for the selected loans. After drafting, it lists each loan's result.
- * `stopped` is the number of selected loans that failed screening and so cannot be drafted.
+ * The bar with bulk actions for the chosen loans or suits, and afterwards their results. `hidden`
+ * counts the chosen rows that the filter hides.
  */
 const props = defineProps<{
-  chosen: ListedLoan[]
+  chosen: SuitListRow[]
   hidden: number
-  stopped: number
   robots: RobotCollectionRequest
 }>()
-defineEmits<{ draft: []; collect: []; clear: [] }>()
+const emit = defineEmits<{ draft: [loans: ListedLoan[]]; collect: []; changed: []; clear: [] }>()
 
-const sum = computed(() =>
-  describeAmountTotal(props.chosen.map((loan) => (loan.owed ?? loan).total)),
-)
+const keys = computed(() => props.chosen.map((row) => row.key))
+const loans = computed(() => props.chosen.flatMap((row) => row.loan ?? []))
+const draftable = computed(() => loans.value.filter((loan) => loan.result !== 'stop'))
+const stopped = computed(() => loans.value.length - draftable.value.length)
+const sum = computed(() => describeAmountTotal(props.chosen.map((row) => row.total)))
+const reassigned = ref('')
+const onReassigned = (says: string) => {
+  reassigned.value = says
+  emit('clear')
+  emit('changed')
+}
 const done = computed(() => drafting.results.filter((row) => row.outcome === 'drafted').length)
 const failed = computed(() => drafting.results.filter((row) => row.outcome !== 'drafted'))
 const clearDraftingResults = () => (drafting.results = [])
@@ -83,29 +91,36 @@ const clearDraftingResults = () => (drafting.results = [])
       </li>
     </ul>
   </section>
-  <section v-else-if="chosen.length" class="bulk no-print" aria-label="批量操作">
+  <section v-else-if="loans.length" class="bulk no-print" aria-label="批量操作">
     <span
       >已选 <b class="num">{{ chosen.length }}</b> 件，欠款合计 <b class="num">{{ sum }}</b><i
         v-if="hidden"
         >，其中 {{ hidden }} 件不在当前条件内</i
       ><i v-if="stopped">，{{ stopped }} 件暂不能起诉</i></span
     >
-    <el-button type="primary" :disabled="stopped === chosen.length" @click="$emit('draft')"
+    <el-button
+      type="primary"
+      :disabled="stopped === chosen.length"
+      @click="emit('draft', draftable)"
       >生成起诉材料</el-button
     >
-    <DraftLetterButton
-      v-if="chosen.length <= MAX_LOANS_PER_LINK"
-      :loans="chosen.map((loan) => loan.id)"
-    />
+    <DraftLetterButton v-if="chosen.length <= MAX_LOANS_PER_LINK" :loans="keys" />
     <span v-else class="note">起草通知每次最多 {{ MAX_LOANS_PER_LINK }} 件</span>
-    <el-button :loading="robots.isSending.value" @click="$emit('collect')"
-      >发起机器人采集</el-button
+    <el-button :loading="robots.isSending.value" @click="emit('collect')">发起机器人采集</el-button>
+    <el-button text @click="emit('clear')">取消选择</el-button>
+  </section>
+  <section v-else-if="chosen.length" class="bulk no-print" aria-label="批量移交">
+    <span
+      >已选 <b class="num">{{ chosen.length }}</b> 件案件<i v-if="hidden"
+        >，其中 {{ hidden }} 件不在当前条件内</i
+      ></span
     >
-    <el-button text @click="$emit('clear')">取消选择</el-button>
-    <span class="keys"
-      ><kbd>J</kbd><kbd>K</kbd> 上下 <kbd>X</kbd> 选中 <kbd>空格</kbd> 查看筛查结果
-      <kbd>Enter</kbd> 打开</span
-    >
+    <ReassignCases :suits="keys" @done="onReassigned" />
+    <el-button text @click="emit('clear')">取消选择</el-button>
+  </section>
+  <section v-else-if="reassigned" class="bulk run no-print" aria-label="批量移交">
+    <span role="status">{{ reassigned }}</span>
+    <el-button text @click="reassigned = ''">收起</el-button>
   </section>
 </template>
 
@@ -157,27 +172,9 @@ li {
 }
 li > :first-child {
   flex: none;
-  width: 220px;
-  overflow: hidden;
-}
-.keys {
-  margin-left: auto;
-  color: var(--ink-3);
-  font-size: 12px;
-}
-kbd {
-  font: 11px/18px var(--sans);
-  padding: 0 5px;
-  border: 1px solid var(--line-strong);
-  border-radius: 3px;
-  background: var(--sunk);
-  color: var(--ink-2);
-  margin: 0 2px 0 6px;
+  min-width: 220px;
 }
 @media (max-width: 1000px) {
-  .keys {
-    display: none;
-  }
   li {
     flex-wrap: wrap;
     gap: 0 12px;

@@ -1,0 +1,304 @@
+<script setup lang="ts">
+import { computed, ref, toRef, watch } from 'vue'
+import { useRouter } from 'vue-router'
+import StatusBadge from '../../common/StatusBadge.vue'
+import { daysBetween, daysLeftText, formatYuan } from '../../common/format'
+import { useKeyboardShortcuts } from '../../common/keyboard'
+import { hasPermission, session } from '../../common/session'
+import { useVirtualScroll } from '../../common/virtual-scroll'
+import { formatShortDate } from '../ui/short-date'
+import type { SuitListRow as Row } from './rows'
+import type { SuitListFilter } from './url-filter'
+import { linesOf, type ListView } from './views'
+
+/** The table of every tab. The slot holds the details of the open row. */
+const props = defineProps<{
+  rows: Row[]
+  view: ListView
+  filter: SuitListFilter
+  chosen: Set<string>
+  hasSteps: boolean
+}>()
+const emit = defineEmits<{ choose: [rows: Row[], isChosen: boolean] }>()
+const open = defineModel<string>('open')
+
+/** The height in px must match the CSS. The spare rows make up for the height of an open row. */
+const ROW_HEIGHT = 52,
+  SPARE_ROWS = 16
+const body = ref<HTMLElement>()
+const { first, shown, before, after } = useVirtualScroll(
+  toRef(props, 'rows'),
+  ROW_HEIGHT,
+  body,
+  SPARE_ROWS,
+)
+
+const mayChoose = (row: Row) => !!row.view && hasPermission(row.loan ? 'suit.draft' : 'suit.assign')
+const choose = (row: Row) => mayChoose(row) && emit('choose', [row], !props.chosen.has(row.key))
+const isOfLoans = computed(() => hasPermission('suit.draft') && props.rows.some((row) => row.loan))
+const choosable = computed(() =>
+  props.rows.filter((row) => (isOfLoans.value ? row.loan?.result === 'ready' : mayChoose(row))),
+)
+const hasAll = computed(() => choosable.value.every((row) => props.chosen.has(row.key)))
+const toggle = (row: Row) => (open.value = open.value === row.key ? undefined : row.key)
+const daysLeft = (on: string) => daysBetween(session.value!.today, on)
+const describeDay = (on: string) =>
+  formatShortDate(on) + (daysLeft(on) <= 90 ? `，${daysLeftText(session.value!.today, on)}` : '')
+
+const router = useRouter()
+const cursor = ref(0)
+const current = computed(() => props.rows[cursor.value] ?? props.rows[0]!)
+watch(toRef(props, 'filter'), () => (cursor.value = 0))
+const move = (by: number) => {
+  cursor.value = Math.max(0, Math.min(props.rows.length - 1, cursor.value + by))
+  open.value &&= current.value.key
+}
+const showCursor = () => body.value?.querySelector('.cursor')?.scrollIntoView({ block: 'nearest' })
+watch(cursor, showCursor, { flush: 'post' })
+useKeyboardShortcuts({
+  j: () => move(1),
+  k: () => move(-1),
+  x: () => choose(current.value),
+  ' ': () => toggle(current.value),
+  Enter: () => router.push(`/suits/${current.value.key}`),
+  Escape: () => (open.value = undefined),
+})
+</script>
+
+<template>
+  <div class="frame">
+    <table :aria-rowcount="rows.length + 1">
+      <caption v-if="session?.holidays_until" class="note right">
+        {{
+          `${session.holidays_until + 1} 年起的节假日安排尚未公布，其间的届满日可能顺延。`
+        }}
+      </caption>
+      <thead>
+        <tr aria-rowindex="1">
+          <th class="tick">
+            <input
+              type="checkbox"
+              :checked="choosable.length > 0 && hasAll"
+              :disabled="!choosable.length"
+              :aria-label="`全选当前列出的${isOfLoans ? '可起诉贷款' : '案件'}`"
+              @change="emit('choose', choosable, !hasAll)"
+            />
+          </th>
+          <th class="name">借款人</th>
+          <th class="sum right">欠款（元）</th>
+          <th class="stage">案件阶段</th>
+          <th>情况</th>
+          <th class="step">下一步</th>
+          <th class="officer">经办人</th>
+        </tr>
+      </thead>
+      <tbody ref="body">
+        <tr v-if="before" :style="{ height: `${before}px` }" aria-hidden="true" />
+        <template v-for="(row, i) in shown" :key="row.key">
+          <tr
+            :class="{ cursor: row === current, chosen: chosen.has(row.key), on: open === row.key }"
+            :aria-rowindex="first + i + 2"
+            @click="cursor = first + i"
+          >
+            <td class="tick">
+              <input
+                v-if="mayChoose(row)"
+                type="checkbox"
+                :checked="chosen.has(row.key)"
+                :aria-label="row.loan ? `选中${row.borrower}` : `选择${row.borrower}一案`"
+                @change="choose(row)"
+              />
+            </td>
+            <td class="name">
+              <p :title="row.borrower">
+                <RouterLink :to="`/suits/${row.key}`">{{
+                  row.borrower || row.contractNo
+                }}</RouterLink>
+              </p>
+              <p class="note" :title="row.contractNo">{{ row.number || row.contractNo }}</p>
+            </td>
+            <td class="sum right num">
+              {{ row.total && formatYuan(row.total) }}
+              <p class="note">{{ row.totalLabel }}</p>
+            </td>
+            <td class="stage">
+              <StatusBadge :tone="row.state.tone">{{ row.state.word }}</StatusBadge>
+            </td>
+            <td>
+              <button
+                type="button"
+                :class="{
+                  urgent: view.key === 'hearing' && (row.hearing?.clash || !row.hearing?.goer),
+                }"
+                :aria-expanded="open === row.key"
+                :title="linesOf(row, view).join('\n') || '详情'"
+                @click="toggle(row)"
+              >
+                <span v-for="(line, k) in linesOf(row, view)" :key="k" :class="{ note: k }">{{
+                  line
+                }}</span>
+              </button>
+            </td>
+            <td class="step">
+              <p v-if="row.step">
+                <RouterLink :to="row.step.to">{{ row.step.act }}</RouterLink>
+                <span v-if="!row.step.act.includes(row.step.kind)">&ensp;{{ row.step.kind }}</span>
+              </p>
+              <p v-else-if="hasSteps && !row.due" class="note">暂无待办</p>
+              <p v-if="row.due" class="note" :class="{ urgent: daysLeft(row.due.on) <= 7 }">
+                {{ row.step?.on ? '' : row.due.name }} {{ describeDay(row.due.on) }}
+              </p>
+            </td>
+            <td>
+              <p :title="row.suit?.officer">{{ row.suit?.officer }}</p>
+              <p class="note" :title="row.branch">{{ row.branch }}</p>
+            </td>
+          </tr>
+          <tr v-if="open === row.key" class="no-print">
+            <td colspan="7" class="detail">
+              <div class="stack"><slot :row="row" /></div>
+            </td>
+          </tr>
+        </template>
+        <tr v-if="after" :style="{ height: `${after}px` }" aria-hidden="true" />
+      </tbody>
+    </table>
+  </div>
+</template>
+
+<style scoped>
+table {
+  table-layout: fixed;
+  font-size: var(--t-table);
+}
+th {
+  height: 38px;
+  color: var(--ink-3);
+  background: var(--sunk);
+}
+th,
+td {
+  padding: 0 6px;
+  box-shadow: inset 0 -1px #e8ecef;
+}
+caption {
+  caption-side: bottom;
+  padding: 8px 16px;
+}
+tr {
+  scroll-margin: 100px 0;
+}
+.chosen {
+  background: #f3f8fb;
+}
+.cursor {
+  background: var(--brand-soft);
+}
+.cursor .tick {
+  box-shadow: inset 3px 0 var(--brand);
+}
+.tick {
+  width: 38px;
+  padding-left: 16px;
+}
+input {
+  display: block;
+  width: 15px;
+  height: 15px;
+  margin: 0;
+  accent-color: var(--brand);
+}
+.name,
+.step {
+  width: 20%;
+}
+.name a:not(:hover) {
+  color: var(--ink);
+  text-decoration: none;
+}
+.name a {
+  font-weight: 500;
+}
+.sum,
+.stage,
+.officer {
+  width: 11%;
+}
+.stage .mark {
+  white-space: normal;
+}
+button {
+  position: relative;
+  display: block;
+  width: 100%;
+  min-height: 24px;
+  padding: 0 0 0 16px;
+  border: 0;
+  background: none;
+  text-align: left;
+  cursor: pointer;
+}
+button::before {
+  content: '';
+  position: absolute;
+  top: calc(50% - 4px);
+  left: 1px;
+  padding: 3px;
+  border: solid var(--brand);
+  border-width: 0 1.5px 1.5px 0;
+  transform: rotate(-45deg);
+}
+.on button::before {
+  transform: rotate(45deg);
+}
+button span {
+  display: block;
+}
+.detail {
+  padding: 14px 16px 14px 44px;
+  background: var(--sunk);
+}
+.detail > div {
+  max-width: calc(100vw - 90px);
+  gap: 8px;
+}
+@media screen {
+  table {
+    min-width: 950px;
+  }
+  th {
+    position: sticky;
+    top: 52px;
+    z-index: 2;
+  }
+  td {
+    height: 52px;
+  }
+  p,
+  button span {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+}
+/* In the second range, the menu stands beside the page and takes the table's room. */
+@media screen and (max-width: 1015px), screen and (min-width: 1101px) and (max-width: 1200px) {
+  .frame {
+    position: relative;
+    overflow-x: auto;
+  }
+  th {
+    position: static;
+  }
+}
+@media print {
+  table,
+  .note {
+    font-size: 7.5pt;
+  }
+  th,
+  td {
+    padding: 2px;
+  }
+}
+</style>

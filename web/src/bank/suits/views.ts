@@ -1,0 +1,221 @@
+import { chineseWeekday, daysBetween, formatYuan } from '../../common/format'
+import type { ExportColumn } from '../../common/list-export'
+import { formatShortDate } from '../ui/short-date'
+import { normaliseVariantCharacters } from './character-variants'
+import { describeMeasure, sumAmounts, type ListAnswers, type SuitListRow as Row } from './rows'
+import type { SuitListFilter } from './url-filter'
+
+/** A tab of the list of cases. */
+export interface ListView {
+  key: string
+  name: string
+  /** Without it, the tab lists the rows whose `view` is its key. */
+  has?: (row: Row) => unknown
+  /** Returns the key by which the rows are sorted. Without it, they keep the server's order. */
+  order?: (row: Row) => string
+  /** The page's title, if there is more to say than the tab's name, and the line below it. */
+  heading?: (rows: Row[], answers: ListAnswers) => [string | undefined, string | undefined]
+  /** The two lines of the column 情况. */
+  lines?: (row: Row) => (string | undefined)[]
+  /** The columns that the tab adds to the export. */
+  columns?: ExportColumn<Row>[]
+}
+
+const join = (...parts: unknown[]) => parts.filter(Boolean).join('，')
+const sumOf = (rows: Row[], amount: (row: Row) => string | undefined) =>
+  formatYuan(sumAmounts(rows.map((row) => amount(row) ?? '0.00')))
+const counted = (rows: Row[], has: (row: Row) => unknown, words: string) => {
+  const n = rows.filter(has).length
+  return n ? `${n} ${words}` : undefined
+}
+const byNextStep = (row: Row) => `${+!row.step}${+(row.view === 'ended')}${row.due?.on ?? 9}`
+const screeningHeading: ListView['heading'] = (rows) => [
+  counted(rows, (row) => row.loan?.result === 'ready', '笔逾期贷款可起诉'),
+  '逾期贷款每日自动筛查，按期限届满先后排序。',
+]
+
+export const VIEWS: ListView[] = [
+  { key: 'all', name: '全部', has: (row) => row.view, heading: screeningHeading },
+  { key: 'loans', name: '待起诉', heading: screeningHeading },
+  {
+    key: 'filing',
+    name: '批量立案',
+    has: (row) => row.view === 'filing' || isInStage(row, 'fee') || isInStage(row, 'supplement'),
+    order: byNextStep,
+    heading: (rows) => [
+      counted(rows, (row) => row.filing?.waits_for_bank, '件案件待本行处理'),
+      `标的额 ${sumOf(rows, (row) => row.suit?.total)} 元，` +
+        `待缴诉讼费 ${sumOf(rows, (row) => row.filing?.fee_open)} 元。`,
+    ],
+    lines: ({ filing, reason, court, number }) => [
+      filing && filing.says !== number ? filing.says : reason,
+      join(filing?.received_on && `${formatShortDate(filing.received_on)}收件`, court),
+    ],
+    columns: [
+      ['批次', (row) => row.filing?.batch],
+      ['标的额（元）', (row) => row.suit?.total ?? '不明', 'money'],
+      ['本行期限', (row) => row.filing?.due_on, 'date'],
+      ['法院首次收件', (row) => row.filing?.received_on, 'date'],
+      ['法院审查截止日', (row) => row.filing?.review_by, 'date'],
+    ],
+  },
+  { key: 'trial', name: '审理中', order: byNextStep },
+  {
+    key: 'hearing',
+    name: '开庭安排',
+    has: (row) => row.hearing,
+    order: ({ hearing }) => `${hearing?.on}${hearing?.hour}`,
+    heading: (rows) => [
+      counted(rows, (row) => row.hearing?.clash, '场庭审冲突，须更换出庭人员') ??
+        counted(rows, (row) => !row.hearing?.goer, '场庭审未指定出庭人员') ??
+        counted(rows, Boolean, '场庭审均已指定出庭人员'),
+      '无人到庭的，按撤诉处理。展开一行即可指定出庭人员。',
+    ],
+    lines: ({ hearing: one }) =>
+      one
+        ? [
+            join(
+              `${formatShortDate(one.on)} 周${chineseWeekday(one.on)} ${one.hour ?? '时间见传票'}`,
+              one.goer ? `${one.goer}出庭` : '未指定出庭人员',
+            ),
+            join(one.clash, one.is_moved && '已改期，请告知出庭人员', one.court, one.room),
+          ]
+        : [],
+    columns: [
+      ['开庭日期', (row) => row.hearing?.on, 'date'],
+      ['时间', (row) => row.hearing?.hour ?? '见传票'],
+      ['法庭', (row) => row.hearing?.room],
+      ['审判员', (row) => row.hearing?.judge],
+      ['出庭人员', (row) => row.hearing?.goer ?? '未指定'],
+      ['冲突', (row) => row.hearing?.clash],
+    ],
+  },
+  {
+    key: 'settlement',
+    name: '和解',
+    has: (row) => row.settlement || row.stage === 'settlement',
+    order: byNextStep,
+    heading: (_, { settlement }) => [settlement?.title, settlement?.context],
+    lines: ({ settlement: one, court }) =>
+      one ? [join(one.state, one.says), one.next] : ['已出调解书', court],
+  },
+  { key: 'unpaid', name: '胜诉未结清', order: byNextStep },
+  {
+    key: 'enforcement',
+    name: '强制执行',
+    has: (row) => /^(enforceable|enforcing|suspended)$/.test(row.suit?.progress?.code ?? ''),
+    order: byNextStep,
+    heading: (rows) => [
+      `执行案件 ${rows.length} 件，欠款合计 ${sumOf(rows, (row) =>
+        row.isDebtRepeated ? undefined : row.enforcement?.owed.total,
+      )} 元`,
+      join(
+        counted(rows, (row) => !row.enforcement?.owed.total, '件的欠款不详，未计入合计'),
+        counted(rows, (row) => row.isDebtRepeated, '件的欠款与另案相同，未重复计入'),
+        '执行案号和执行措施请在该案的“期限”中登记。',
+      ),
+    ],
+    lines: ({ enforcement: one, court, reason }) => [
+      one?.number ?? (one?.since ? '执行案号未登记' : court),
+      join(
+        one?.owed.stopped && reason,
+        ...(one?.measures.map((measure) => !measure.has_ended && measure.name) ?? []),
+        Number(one?.recovered) && `已收回 ${formatYuan(one!.recovered)} 元`,
+      ),
+    ],
+    columns: [
+      ['执行案号', (row) => row.enforcement?.number],
+      ['申请或立案日', (row) => row.enforcement?.since, 'date'],
+      ['已收回（元）', (row) => row.enforcement?.recovered, 'money'],
+      ['执行措施', (row) => row.enforcement?.measures.map(describeMeasure).join('；')],
+      ['下一执行期限', (row) => row.enforcement?.next?.on, 'date'],
+      ['执行期限事项', ({ enforcement: one }) => join(one?.next?.name, one?.next?.about)],
+    ],
+  },
+  { key: 'ended', name: '已结束' },
+]
+
+export const isInView = (row: Row, view: ListView): boolean =>
+  view.has ? !!view.has(row) : row.view === view.key
+export const linesOf = (row: Row, view: ListView): string[] =>
+  (
+    view.lines?.(row) ?? [
+      row.reason,
+      row.loan ? row.since && `${formatShortDate(row.since)}起逾期` : row.court,
+    ]
+  ).flatMap((line) => line || [])
+
+export const printedColumns = (view: ListView): ExportColumn<Row>[] => [
+  ['借款人', (row) => row.borrower],
+  ['合同号', (row) => row.contractNo],
+  ['案号', (row) => row.number],
+  ['欠款（元）', (row) => row.total, 'money'],
+  ['金额说明', (row) => row.totalLabel],
+  ['状态', (row) => row.state.word],
+  ['情况', (row) => linesOf(row, view).join('；')],
+  ['下一步', (row) => row.step && `${row.step.kind}：${row.step.act}`],
+  ['期限事项', (row) => row.due?.name],
+  ['截止日期', (row) => row.due?.on, 'date'],
+  ['经办人', (row) => row.suit?.officer],
+]
+export const exportedColumns = (view: ListView): ExportColumn<Row>[] => [
+  ...printedColumns(view),
+  ['支行', (row) => row.branch],
+  ['法院', (row) => row.court],
+  ['案件编号', (row) => row.suit?.reference],
+  ['逾期起始日', (row) => row.since, 'date'],
+  ['最早届满', (row) => row.expiry?.on, 'date'],
+  ['届满事项', (row) => row.expiry?.name],
+  ...(view.columns ?? []),
+]
+
+/** People type the brackets in case numbers and the dots in names in different ways. */
+const normalise = (text: string) =>
+  normaliseVariantCharacters(text.normalize('NFKC'))
+    .replace(/[\s.·•‧∙⋅●・。()]/g, '')
+    .toLowerCase()
+const searchTextOf = (row: Row) => {
+  if (row.searchText) return row.searchText
+  const { borrower, contractNo, number, court, branch, suit, enforcement } = row
+  const measures = enforcement?.measures.filter((one) => !one.has_ended).map(describeMeasure)
+  const numbers = [contractNo, number, suit?.reference, enforcement?.number]
+  return (row.searchText = normalise(join(borrower, numbers, court, branch, measures)))
+}
+
+/** Applies the filters that all tabs share. */
+export const filterRows = (rows: Row[], filter: SuitListFilter, today: string): Row[] => {
+  const { branch, officer, within } = filter
+  const text = normalise(filter.q)
+  const isNear = (due: Row['due']) => due && daysBetween(today, due.on) <= within
+  return rows.filter(
+    (row) =>
+      (!branch || row.branch === branch) &&
+      (!officer || row.suit?.officer_id === officer) &&
+      (!within || isNear(row.due) || isNear(row.expiry)) &&
+      (!text || searchTextOf(row).includes(text)),
+  )
+}
+
+/** Besides a stage's code, `any` selects all suits, and `stopped` those whose sum is stopped. */
+export const isInStage = ({ suit, stage }: Row, wanted: string): boolean => {
+  if (wanted === 'any') return !!suit
+  if (wanted === 'stopped') return !!suit?.owed?.stopped
+  // A court may set the hearing while the fee is still unpaid.
+  return (
+    stage === wanted || (['fee', 'supplement'].includes(wanted) && suit?.filed?.stage === wanted)
+  )
+}
+
+/** The name of the batch of the suits that were filed singly. */
+export const NO_BATCH = '单件提交'
+/** The tab's rows. A batch, or an event since yesterday, selects its suits in whatever stage. */
+export const rowsOfView = (rows: Row[], view: ListView, filter: SuitListFilter, today: string) => {
+  const { batch, news } = filter
+  if (!batch && !news) return rows.filter((row) => isInView(row, view))
+  return rows.filter(
+    ({ filing }) =>
+      filing &&
+      (!batch || (filing.batch || NO_BATCH) === batch) &&
+      (!news || daysBetween(filing.news?.[news] ?? '', today) <= 1),
+  )
+}
