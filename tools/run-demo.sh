@@ -10,6 +10,7 @@
 #   SUITE=intl      SHA-256 and Ed25519 in place of SM3 and SM2, under var/demo-intl
 #   DATABASE=postgres  bank and platform on a PostgreSQL server of their own: var/demo-postgres
 #   LEDGER=chain    on four validators of the consortium chain: var/demo-chain, 19 ports from 18200
+#   DEVICE=1        in a checkout: the keys are in simulated SDF devices, under var/demo-device
 #   BASE_PORT=N     nine ports from N on (18080; 18090 with SUITE=intl; 20 more on PostgreSQL)
 #                   Customers' pages take N+29, which no other demonstration needs, or any free port
 #                   The signed port is N+19, above those of the chain, or else any free port
@@ -58,6 +59,7 @@ case "$ledger" in
     chain) folder+=-chain default_port=$((18200 + 2 * (default_port - 18080))) ports+=({10..18}) ;;
     *) localized "LEDGER 只能是 log 或 chain" "LEDGER must be log or chain" >&2; exit 2 ;;
 esac
+[ "${DEVICE:-}" != 1 ] || folder+=-device
 folder=${FOLDER:-$folder}
 program=${GUZHENG:-$home/build/guzheng}
 # Shorter to read; a name without a slash would be looked for on the PATH.
@@ -65,6 +67,7 @@ program=${GUZHENG:-$home/build/guzheng}
 again=${AGAIN:-make run}
 [ "$database" = sqlite ] || again="DATABASE=$database $again"
 [ "$ledger" = log ] || again="LEDGER=$ledger $again"
+[ "${DEVICE:-}" != 1 ] || again="DEVICE=1 $again"
 children=()
 validators=() # nodes and engines: the demonstration goes on when one of them is killed
 server=() # PostgreSQL, which outlasts the children
@@ -244,9 +247,17 @@ prepare() {
     if [ ! -f "$folder/policy" ]; then
         "$home/tools/demo/electronic_signature.py" "$folder/signer" ||
             fail "无法建立演示签章" "cannot set up the signing of contracts"
+        local devices=() simulator=${program%/*}/tests/libsdf_simulator.so
+        if [ "${DEVICE:-}" = 1 ]; then
+            [ -f "$simulator" ] || fail "DEVICE=1 须在源码目录中用 make run 启动" \
+                "DEVICE=1 needs make run in a checkout"
+            "$home/tools/demo/sdf_device.py" "$simulator" "$folder/devices" ||
+                fail "无法建立模拟密码设备" "cannot set up the simulated devices"
+            devices=(--devices "$(realpath "$folder/devices")")
+        fi
         touch "$folder/past" # to be played back; gone when that is done
         set_clock "7 months ago" # before the first loan that make_overdue.py tells of
-        "${clock[@]}" "$program" init-demo --suite "$suite" --folder "$folder" \
+        "${clock[@]}" "$program" init-demo --suite "$suite" --folder "$folder" "${devices[@]}" \
             --base-port "$base_port" || fail "无法建立演示联盟" "cannot create the consortium"
         cp "$folder/signer/root.pem" "$folder/bank/roots/" ||
             fail "无法建立演示签章" "cannot set up the signing of contracts"

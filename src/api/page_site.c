@@ -86,6 +86,8 @@ enum gz_err page_write_error(struct http_reply *reply, enum gz_err e, struct byt
             NULL);
     }
     DEFER(buf_fini) struct buf detail = {0};
+    const char                *trouble = e == GZ_BUSY && why.n == 0 ? outage_sentence() : NULL;
+    if (trouble != NULL) why = bytes_str(trouble);
     TRY(add_refusal_without_options(why.n > 0 ? why : bytes_str(error_text(e)), &detail));
     return page_write_problem(reply, err_status(e), err_name(e), buf_bytes(&detail), NULL);
 }

@@ -75,7 +75,8 @@ enum gz_err command_write_reply(enum gz_err e, const json_t *answer, const struc
 {
     if (e != GZ_OK) {
         DEFER(buf_fini) struct buf reworded = {0};
-        const char                *outage = e == GZ_BUSY ? outage_sentence() : NULL;
+        const char                *outage =
+            e == GZ_BUSY && (why->n == 0 || outage_is_on()) ? outage_sentence() : NULL;
         TRY(advice_reword_for_command_line(outage != NULL ? bytes_str(outage) : buf_bytes(why),
                                            &reworded));
         return write_problem_reply(e, &reworded, reply);

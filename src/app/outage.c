@@ -1,6 +1,7 @@
 #include "app/outage.h"
 
 #include "host/host.h"
+#include "host/sdf_signer.h"
 #include "store/evidence/record.h"
 
 /* Failures within this time after a database outage are still blamed on the outage, because blocked
@@ -65,7 +66,8 @@ bool outage_stops_reading(void)
 
 const char *outage_sentence(void)
 {
-    return states[outage_database_health().state].sentence;
+    const char *sentence = states[outage_database_health().state].sentence;
+    return sentence != NULL ? sentence : sdf_signer_trouble();
 }
 
 const char *outage_database_state_name(enum db_server_state state)

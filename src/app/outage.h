@@ -20,8 +20,8 @@ bool        outage_is_followed(void);
 struct db_server_health outage_database_health(void);
 bool                    outage_is_on(void);
 bool                    outage_stops_reading(void);
-/* Returns a Chinese message for requests refused during an outage, or NULL if there is no
- * outage. */
+/* Returns a Chinese message for requests refused during an outage of the database or of the
+ * signing device, or NULL if there is none. */
 const char             *outage_sentence(void);
 /* Returns the database server's health as a new JSON object {"state", "for_ms", "primary",
  * "cause"}. "state" is "well", "away" (unreachable), "waits" (for its standby) or "set_back"

@@ -6,8 +6,11 @@
 
 #include "base/beijing.h"
 #include "cli/bank_folder.h"
+#include "core/json.h"
 #include "host/file.h"
 #include "host/host.h"
+#include "host/stream.h"
+#include "process/device_keys.h"
 #include "process/process.h"
 #include "vault/vault.h"
 
@@ -33,6 +36,7 @@ struct demo {
     char        origin[32];
     struct key  log, receipt, filer, submissions[DEMO_MEMBERS], witnesses[DEMO_MEMBERS];
     struct buf  policy, genesis;
+    char        devices[DEMO_MEMBERS][DEMO_PATH]; /* "": the keys are files */
 };
 
 static void demo_fini(struct demo *d)
@@ -50,14 +54,21 @@ static enum gz_err path_of(const struct demo *d, const char *inner, const char *
     return n < 0 || n >= DEMO_PATH ? GZ_LIMIT : GZ_OK;
 }
 
+static const char *device_of(const struct demo *d, size_t member)
+{
+    return d->devices[member][0] == 0 ? NULL : d->devices[member];
+}
+
 static enum gz_err make_key(const struct demo *d, const struct member *m, enum key_purpose purpose,
                             const char *name, struct key *out)
 {
     char file[32], path[DEMO_PATH];
     snprintf(file, sizeof file, "%s.pem", process_purpose_word(purpose));
     TRY(path_of(d, m->folder, file, path));
-    return signer_create(path, purpose == KEY_SEAL ? SUITE_GM : d->suite, purpose, bytes_str(name),
-                         out);
+    if (purpose == KEY_SEAL) return signer_create(path, SUITE_GM, purpose, bytes_str(name), out);
+    const char *device = device_of(d, (size_t)(m - members));
+    return device_keys_create((struct wanted_key){device, d->suite, purpose, bytes_str(name)}, path,
+                              out);
 }
 
 /* With its public half beside it, to be registered with the other side. */
@@ -100,12 +111,17 @@ static enum gz_err make_keys(struct demo *d)
     return make_key(d, &members[BANK], KEY_RECEIPT, members[BANK].name, &d->receipt);
 }
 
-static enum gz_err make_master(const struct demo *d, const char *name)
+static enum gz_err make_master(const struct demo *d, const char *name, const char *purpose)
 {
     DEFER(buf_fini) struct buf why = {0};
     char                       path[DEMO_PATH];
     TRY(path_of(d, members[BANK].folder, name, path));
-    return master_create(&(struct master_source){.path = path}, &why);
+    const enum gz_err e = master_create(&(struct master_source){.path = path,
+                                                                .device = device_of(d, BANK),
+                                                                .device_purpose = purpose},
+                                        &why);
+    stream_write(stderr, &why);
+    return e;
 }
 
 /* --- policy and genesis ----------------------------------------------------------------------- */
@@ -173,6 +189,14 @@ static enum gz_err make_genesis(struct demo *d)
 
 /* --- configurations --------------------------------------------------------------------------- */
 
+static enum gz_err add_master_device(const struct demo *d, size_t member, struct buf *out)
+{
+    if (device_of(d, member) == NULL) return GZ_OK;
+    TRY(buf_add_str(out, "master_device: "));
+    TRY(json_add_string(bytes_str(d->devices[member]), out));
+    return buf_add_byte(out, '\n');
+}
+
 static enum gz_err bank_text(const struct demo *d, struct buf *out)
 {
     TRY(buf_addf(out,
@@ -187,6 +211,7 @@ static enum gz_err bank_text(const struct demo *d, struct buf *out)
                  "submitted: submitted\n"
                  "clock_check: peers\n",
                  members[BANK].name, d->base_port, d->base_port + DEMO_MEMBERS));
+    TRY(add_master_device(d, BANK, out));
     return buf_add_str(out, bank_folder_config);
 }
 
@@ -252,6 +277,7 @@ static enum gz_err write_platform(const struct demo *d)
     DEFER(buf_fini) struct buf text = {0};
     char                       path[DEMO_PATH];
     if (platform_port(d) > PORT_MAX) return GZ_OK;
+    TRY(add_master_device(d, HIGH_COURT, &text));
     TRY(platform_text(d, &text));
     TRY(path_of(d, members[HIGH_COURT].folder, "platform.yaml", path));
     return file_create(path, buf_bytes(&text), FILE_MODE);
@@ -286,12 +312,16 @@ static enum gz_err write_shared(const struct demo *d)
     return process_read_genesis(path, &read_back);
 }
 
-enum gz_err demo_make(const char *folder, enum suite suite, unsigned base_port)
+enum gz_err demo_make(const char *folder, enum suite suite, unsigned base_port, const char *devices)
 {
     DEFER(demo_fini)
     struct demo d = {.folder = folder, .suite = suite, .base_port = base_port};
     assert(base_port >= DEMO_PORT_MIN && base_port <= DEMO_PORT_MAX);
     snprintf(d.origin, sizeof d.origin, "guzheng/demo-%s", suite_name(suite));
+    for (size_t i = 0; devices != NULL && i < DEMO_MEMBERS; i++)
+        if (snprintf(d.devices[i], DEMO_PATH, "%s/%s.yaml", devices, members[i].folder) >=
+            DEMO_PATH)
+            return GZ_LIMIT;
     TRY(make_keys(&d));
     TRY(make_policy(&d));
     TRY(make_genesis(&d));
@@ -299,6 +329,6 @@ enum gz_err demo_make(const char *folder, enum suite suite, unsigned base_port)
     for (size_t i = 0; i < DEMO_MEMBERS; i++) TRY(write_config(&d, i));
     TRY(write_platform(&d));
     TRY(write_data(&d));
-    TRY(make_master(&d, "master.key"));
-    return make_master(&d, "identity-master.key");
+    TRY(make_master(&d, "master.key", "master"));
+    return make_master(&d, "identity-master.key", "identity_master");
 }

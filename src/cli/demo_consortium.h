@@ -15,5 +15,7 @@ enum {
 extern const char *const demo_pieces[];
 extern const size_t      demo_pieces_n;
 
-/* folder exists and is empty. On an error what is in it is of no use. */
-enum gz_err demo_make(const char *folder, enum suite suite, unsigned base_port);
+/* folder exists and is empty. On an error what is in it is of no use. `devices` is a folder with a
+ * device file for each member, such as bank.yaml, or NULL. */
+enum gz_err demo_make(const char *folder, enum suite suite, unsigned base_port,
+                      const char *devices);

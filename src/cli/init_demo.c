@@ -18,17 +18,18 @@
 enum { STATUS_FAILED = 1, FOLDER_MODE = 0755 };
 
 static const char usage[] =
-    "usage: guzheng init-demo --suite gm|intl --folder F --base-port P\n"
+    "usage: guzheng init-demo --suite gm|intl --folder F --base-port P [--devices 目录]\n"
     "  建立演示联盟：一家银行和高级、中级、基层三家法院的密钥、创世文件、策略与配置，均为新生成。\n"
     "  --suite      gm: SM2 与 SM3；intl: Ed25519 与 SHA-256\n"
     "  --folder     写入的目录；其中已有演示联盟的，不作改动\n"
     "  --base-port  银行用端口 P，三家法院用 P+1 至 P+3，推送接口用 P+4，\n"
     "               法院受理平台用 P+5，均只在 127.0.0.1（1024 至 65530）\n"
+    "  --devices    密钥取自密码设备：该目录（完整路径）中各方有一个设备文件，如 bank.yaml\n"
     "  仅供演示：各方私钥在同一台机器上。正式部署由各方各自用 guzheng keygen 生成密钥。\n"
     "退出码：0 已建立，1 建立失败（不留下任何文件），2 参数错误\n";
 
 struct options {
-    const char *folder;
+    const char *folder, *devices;
     bool        has_suite;
     enum suite  suite;
     uint64_t    base_port; /* 0: not given */
@@ -44,6 +45,7 @@ static bool take(struct options *o, int c)
 {
     if (c == 's') o->has_suite = suite_decode(bytes_str(optarg), &o->suite) == GZ_OK;
     else if (c == 'f') o->folder = optarg;
+    else if (c == 'd') return (o->devices = optarg)[0] == '/';
     else if (c == 'p')
         return text_to_u64(bytes_str(optarg), DEMO_PORT_MAX, &o->base_port) == GZ_OK &&
                o->base_port >= DEMO_PORT_MIN;
@@ -56,6 +58,7 @@ static int parse(int argc, char **argv, struct options *o)
     static const struct option longs[] = {{"suite", required_argument, NULL, 's'},
                                           {"folder", required_argument, NULL, 'f'},
                                           {"base-port", required_argument, NULL, 'p'},
+                                          {"devices", required_argument, NULL, 'd'},
                                           {"help", no_argument, NULL, 'h'},
                                           {NULL, 0, NULL, 0}};
     for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
@@ -133,7 +136,7 @@ static enum gz_err make(const struct options *o)
     char path[DEMO_PATH];
     TRY(path_join(o->folder, staging, path, sizeof path));
     enum gz_err e = folder_make(path, DEMO_FOLDER_MODE);
-    if (e == GZ_OK) e = demo_make(path, o->suite, (unsigned)o->base_port);
+    if (e == GZ_OK) e = demo_make(path, o->suite, (unsigned)o->base_port, o->devices);
     if (e == GZ_OK) e = move_out(o->folder, path);
     if (e == GZ_OK) return GZ_OK;
     undo(o->folder);

@@ -4,6 +4,7 @@
 
 #include "cli/commands.h"
 #include "host/error_text.h"
+#include "process/device_keys.h"
 #include "process/process.h"
 
 enum { STATUS_FAILED = 1 };
@@ -11,7 +12,7 @@ enum { STATUS_FAILED = 1 };
 static const char usage[] =
     "usage: guzheng keygen --suite gm|intl --purpose log|witness|submission|receipt|\n"
     "                                             operator|http|backup|seal\n"
-    "                      --name NAME --out FILE\n"
+    "                      --name NAME --out FILE [--device 设备文件]\n"
     "  生成一把私钥，写入 FILE（PKCS#8 PEM，权限 0600），并输出其公钥 "
     "(vkey)。已有的文件不会覆盖。\n"
     "  --suite    gm: SM2 与 SM3；intl: Ed25519 与 SHA-256\n"
@@ -20,10 +21,11 @@ static const char usage[] =
     "             backup 打开备份，总是 SM2（不必写 --suite），私钥须保管在别处；\n"
     "             seal 打开别人加密给本机构的文件，总是 SM2\n"
     "  --name     日志的来源名，或机构的名称，与创世文件所写相同\n"
+    "  --device   不生成私钥，改用 SDF 密码设备中该用途的密钥；FILE 只记其位置和公钥\n"
     "退出码：0 已生成，1 未生成（未写入任何文件），2 参数错误\n";
 
 struct options {
-    const char      *name, *out;
+    const char      *name, *out, *device;
     bool             has_suite, has_purpose;
     enum suite       suite;
     enum key_purpose purpose;
@@ -45,6 +47,7 @@ static bool take(struct options *o, int c)
         o->has_purpose = process_purpose_of(optarg, &o->purpose) == GZ_OK;
         return o->has_purpose;
     case 'n': o->name = optarg; return true;
+    case 'd': o->device = optarg; return true;
     case 'o': o->out = optarg; return true;
     default: return false;
     }
@@ -53,10 +56,13 @@ static bool take(struct options *o, int c)
 /* PROCESS_GO_ON or the exit status. */
 static int parse(int argc, char **argv, struct options *o)
 {
-    static const struct option longs[] = {
-        {"suite", required_argument, NULL, 's'}, {"purpose", required_argument, NULL, 'p'},
-        {"name", required_argument, NULL, 'n'},  {"out", required_argument, NULL, 'o'},
-        {"help", no_argument, NULL, 'h'},        {NULL, 0, NULL, 0}};
+    static const struct option longs[] = {{"suite", required_argument, NULL, 's'},
+                                          {"purpose", required_argument, NULL, 'p'},
+                                          {"name", required_argument, NULL, 'n'},
+                                          {"out", required_argument, NULL, 'o'},
+                                          {"device", required_argument, NULL, 'd'},
+                                          {"help", no_argument, NULL, 'h'},
+                                          {NULL, 0, NULL, 0}};
     for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
         if (c == 'h') {
             fputs(usage, stdout);
@@ -97,7 +103,8 @@ int command_keygen(int argc, char **argv)
     struct key                 key;
     const int                  status = parse(argc, argv, &o);
     if (status != PROCESS_GO_ON) return status;
-    const enum gz_err e = signer_create(o.out, o.suite, o.purpose, bytes_str(o.name), &key);
+    const enum gz_err e = device_keys_create(
+        (struct wanted_key){o.device, o.suite, o.purpose, bytes_str(o.name)}, o.out, &key);
     if (e != GZ_OK) return refuse(&o, e);
     if (key_encode(&key, &vkey) != GZ_OK) return STATUS_FAILED;
     printf("%.*s\n", (int)vkey.n, (const char *)vkey.p);

@@ -4,6 +4,7 @@
 
 #include "base/err.h"
 #include "cli/commands.h"
+#include "host/sdf_pool.h"
 #include "host/version.h"
 
 extern const char built_version[]; /* of built.c.in */
@@ -96,8 +97,12 @@ int main(int argc, char **argv)
         printf("guzheng %s\n", version_own()->number);
         return STATUS_OK;
     }
-    for (size_t i = 0; i < COUNT_OF(commands); i++)
-        if (strcmp(argv[1], commands[i].name) == 0) return commands[i].run(argc - 1, argv + 1);
+    for (size_t i = 0; i < COUNT_OF(commands); i++) {
+        if (strcmp(argv[1], commands[i].name) != 0) continue;
+        const int status = commands[i].run(argc - 1, argv + 1);
+        sdf_pool_close();
+        return status;
+    }
     fprintf(stderr, "guzheng: 子命令 %s 不存在 (no such command)\n", argv[1]);
     say_usage(stderr);
     return STATUS_USAGE;

@@ -14,14 +14,16 @@
 #include "core/note.h"
 #include "host/file.h"
 #include "host/host.h"
+#include "host/sdf_signer.h"
 
 enum { PEM_MAX = 16 * 1024, NONCES_MAX = 8, SIGNED_TOGETHER = 64 };
 
 /* Nothing of it is changed after open, so threads may share it. */
 struct signer {
-    struct key        key;
-    struct sm2_secret sm2;    /* suite gm */
-    EVP_PKEY         *secret; /* suite intl */
+    struct key         key;
+    struct sm2_secret  sm2;    /* suite gm */
+    EVP_PKEY          *secret; /* suite intl */
+    struct sdf_signer *device; /* in place of both */
 };
 
 /* Multiples of SM2's base point, for all signers. */
@@ -147,6 +149,16 @@ static enum gz_err read_key(struct bytes pem, enum suite suite, enum key_purpose
     return GZ_OK;
 }
 
+static enum gz_err read_device_key(struct bytes text, const char *path, enum key_purpose purpose,
+                                   struct bytes name, struct signer *s)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    uint8_t                    point[KEY_PUBLIC_MAX];
+    const enum gz_err          e = sdf_signer_open(text, path, &s->device, point, &why);
+    if (why.n > 0) log_line(LOG_ERROR, "signer", "%.*s", (int)why.n - 1, (const char *)why.p);
+    return e == GZ_OK ? key_init(&s->key, SUITE_GM, purpose, name, point) : e;
+}
+
 enum gz_err signer_open(const char *path, enum suite suite, enum key_purpose purpose,
                         struct bytes name, struct signer **out)
 {
@@ -156,7 +168,10 @@ enum gz_err signer_open(const char *path, enum suite suite, enum key_purpose pur
     TRY(check_mode(path));
     TRY(buf_reserve(&pem, PEM_MAX)); /* no growth that would leave copies behind */
     TRY(file_read(path, PEM_MAX, &pem));
-    const enum gz_err e = read_key(buf_bytes(&pem), suite, purpose, name, s);
+    const bool is_in_device = suite == SUITE_GM && purpose != KEY_SEAL && purpose != KEY_BACKUP &&
+                              sdf_key_is_text(buf_bytes(&pem));
+    const enum gz_err e = is_in_device ? read_device_key(buf_bytes(&pem), path, purpose, name, s)
+                                       : read_key(buf_bytes(&pem), suite, purpose, name, s);
     if (e != GZ_OK) {
         log_line(LOG_ERROR, "signer", "refused: %s holds no %s key", path, algorithm(suite));
         return e;
@@ -169,6 +184,7 @@ enum gz_err signer_open(const char *path, enum suite suite, enum key_purpose pur
 void signer_free(struct signer **s)
 {
     if (*s == NULL) return;
+    sdf_signer_close(&(*s)->device);
     EVP_PKEY_free((*s)->secret);
     sm2_secret_fini(&(*s)->sm2);
     free(*s);
@@ -178,6 +194,21 @@ void signer_free(struct signer **s)
 const struct key *signer_key(const struct signer *s)
 {
     return &s->key;
+}
+
+enum gz_err signer_check(const struct signer *s, struct buf *why)
+{
+    return s->device == NULL ? GZ_OK : sdf_signer_check(s->device, why);
+}
+
+enum gz_err signer_watch(struct signer *s)
+{
+    return s->device == NULL ? GZ_OK : sdf_signer_watch(s->device);
+}
+
+bool signer_is_down(const struct signer *s)
+{
+    return s != NULL && s->device != NULL && sdf_signer_is_down(s->device);
 }
 
 /* At most SIGNED_TOGETHER. A nonce that gives no signature has a chance of 2^-32. */
@@ -209,6 +240,7 @@ static enum gz_err sign_ed25519(EVP_PKEY *secret, struct bytes m, uint8_t out[KE
 static enum gz_err sign_some(struct signer *s, const struct bytes *messages, size_t n,
                              uint8_t (*signatures)[KEY_SIGNATURE_SIZE])
 {
+    if (s->device != NULL) return sdf_signer_sign(s->device, messages, n, signatures);
     if (s->key.suite == SUITE_GM) return sign_sm2(&s->sm2, messages, n, signatures);
     for (size_t i = 0; i < n; i++) TRY(sign_ed25519(s->secret, messages[i], signatures[i]));
     return GZ_OK;

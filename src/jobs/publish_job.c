@@ -217,7 +217,8 @@ static int64_t run_round(void *ctx)
     if (e == GZ_OK) e = j->state == PUBLISH_STARTING ? start(j, &ms) : step(j, &ms);
     tell_alarms(j, e);
     if (e == GZ_OK) return ms;
-    if (outage_explains(e)) return AGAIN_MS;
+    if (outage_explains(e) || (e == GZ_BUSY && signer_is_down(j->bank->submission_signer)))
+        return AGAIN_MS;
     alarm_raise(ALARM_PUBLISH_FAILS, "outbox", "publish", "failed: %s; tried again", err_name(e));
     return AGAIN_MS;
 }

@@ -15,6 +15,7 @@
 #include "host/machine_load_monitor.h"
 #include "host/metric_registry.h"
 #include "host/worker.h"
+#include "process/device_keys.h"
 #include "process/pair_config.h"
 #include "process/process.h"
 #include "process/process_config.h"
@@ -35,7 +36,7 @@ struct alarm_watch {
      * alarms. */
     int64_t                    silent_ms;
     struct load_monitor        load;
-    struct worker             *ticking, *probing, *relaying, *measuring;
+    struct worker             *ticking, *probing, *relaying, *measuring, *testing_device;
     struct http_server        *metrics;
 };
 
@@ -91,6 +92,13 @@ static int64_t measure_backup_disk_space(void *ctx)
     const struct alarm_watch *w = ctx;
     for (const char *const *key = w->o.backup_path_settings; *key != NULL; key++)
         disk_space_measure_path(*key, config_text(w->o.config, *key));
+    return ALARM_PROBE_MS;
+}
+
+static int64_t test_master_device(void *ctx)
+{
+    const struct alarm_watch *w = ctx;
+    device_keys_probe(w->o.config);
     return ALARM_PROBE_MS;
 }
 
@@ -176,6 +184,9 @@ enum gz_err alarm_watch_open(const struct alarm_watch_options *o, struct alarm_w
     TRY(worker_start(run_process_alarm_probe, w, &w->probing));
     if (o->backup_path_settings != NULL)
         TRY(worker_start(measure_backup_disk_space, w, &w->measuring));
+    if (config_row_named(o->config, "master_device") != NULL &&
+        config_text(o->config, "master_device")[0] != 0)
+        TRY(worker_start(test_master_device, w, &w->testing_device));
     if (o->relayed_url != NULL && o->relayed_url[0] != 0) {
         TRY(http_client_new(&w->http));
         TRY(worker_start(fetch_alarms_of_node_or_witness, w, &w->relaying));
@@ -189,6 +200,7 @@ void alarm_watch_close(struct alarm_watch **w)
 {
     if (*w == NULL) return;
     http_server_close(&(*w)->metrics);
+    worker_stop(&(*w)->testing_device);
     worker_stop(&(*w)->measuring);
     worker_stop(&(*w)->relaying);
     worker_stop(&(*w)->probing);

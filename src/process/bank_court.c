@@ -63,7 +63,7 @@ static enum gz_err load_keys_for_court_api(const struct config *config, const st
                                       bank->organisation, &out->signer);
     if (e != GZ_OK) return refuse(why, e, "court_key 不可用：须是本套件的私钥，权限 0600");
     out->court.signer = out->signer;
-    return GZ_OK;
+    return signer_watch(out->signer);
 }
 
 /* --- Callbacks from the court ----------------------------------------------------------------- */

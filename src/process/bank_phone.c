@@ -105,6 +105,7 @@ enum gz_err bank_phone_open_messages(const struct config *config, const struct b
                         signer_open(config_text(config, "app_key"), bank->suite, KEY_HTTP,
                                     bank->organisation, &p->signer),
                         &none));
+        TRY(process_say("bank", "app_key", signer_watch(p->signer), &none));
     }
     return JOB_OPEN(customer_reminder_job, bank, &p->messages, .settings_store = p->site.shelf,
                     .webhook = {url, base[0] == 0 ? url : base, p->signer, NULL},

@@ -105,6 +105,8 @@ const struct config_row court_config[] = {
     PATH_ROW("identity_master_key", "identity-master.key",
              "身份库主密钥文件，权限 0600，首次启用时自动生成；须另行备份"),
     PATH_ROW("identity_database", "data/identity.sqlite", "身份库的 SQLite 数据库文件"),
+    PATH_ROW("master_device", "",
+             "SDF 密码设备的设备文件；两把主密钥由该设备保护时填写，见 docs/ops/device.md"),
     PATH_ROW("token_module", "", "PKCS#11 模块（共享库）；主密钥由其中的密码设备保护时填写"),
     TEXT_ROW("master_token", 32, "", "保护业务库主密钥的密码设备标签"),
     PATH_ROW("master_pin_file", "", "该设备口令 (PIN) 的文件，权限 0600"),

@@ -37,6 +37,7 @@
 #include "log/sent_journal.h"
 #include "process/commands.h"
 #include "process/court_config.h"
+#include "process/device_keys.h"
 #include "process/expiry_watch.h"
 #include "process/node_urls.h"
 #include "process/outage_watch.h"
@@ -208,12 +209,12 @@ static enum gz_err open_platform_private_keys(struct court_platform_process *p)
 static enum gz_err create_master_key_on_first_start(const struct court_platform_process *p,
                                                     struct db *db, struct buf *why)
 {
-    const char        *path = config_text(p->config, "master_key");
-    struct vault_state state;
-    if (config_text(p->config, "master_token")[0] != 0 || access(path, F_OK) == 0 ||
+    const struct master_source master = process_master_source(p->config, SIDE_BUSINESS);
+    struct vault_state         state;
+    if (config_text(p->config, "master_token")[0] != 0 || access(master.path, F_OK) == 0 ||
         vault_state_get(db, SIDE_BUSINESS, &state) != GZ_MISSING)
         return GZ_OK;
-    return master_create(&(struct master_source){.path = path}, why);
+    return master_create(&master, why);
 }
 
 static enum gz_err open_database_and_encrypted_file_stores(struct court_platform_process *p)
@@ -555,6 +556,7 @@ static enum gz_err start_court_platform(struct court_platform_process *p)
     TRY(process_say("court", "主备部署", pair_check_config(p->config, &why), &why));
     TRY(process_read_genesis(config_text(p->config, "genesis"), &p->genesis));
     TRY(open_platform_private_keys(p));
+    TRY(device_keys_await("court", p->config));
     TRY(read_filer_and_identity_service_keys(p));
     TRY(process_say("court", "消息提醒不可用 (mail_url, chat_url_file)",
                     reminder_channels_read_config(p->config, &p->channels, &why), &why));

@@ -131,6 +131,8 @@ const struct config_row bank_config[] = {
              "身份库主密钥文件，权限 0600，首次启用时自动生成；与业务库主密钥分开保管、分开备份"),
     PATH_ROW("identity_database", "data/identity.sqlite",
              "身份库的 SQLite 数据库文件：姓名、证件号、电话、账号等字段，以身份库密钥加密"),
+    OPTIONAL_ROW("master_device", CONFIG_PATH, PROCESS_PATH_MAX,
+                 "SDF 密码设备的设备文件；两把主密钥由该设备保护时填写，见 docs/ops/device.md"),
     {.name = "token_module",
      .type = CONFIG_PATH,
      .max = PROCESS_PATH_MAX,

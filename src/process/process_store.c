@@ -137,18 +137,31 @@ enum gz_err process_open_court_database(const struct config *c, struct db **out,
     return open_with_journal(c, "court", out, why);
 }
 
+struct master_source process_master_source(const struct config *c, enum vault_side side)
+{
+    static const struct {
+        const char *key, *token, *pin, *purpose;
+    } names[SIDES] = {[SIDE_BUSINESS] = {"master_key", "master_token", "master_pin_file", "master"},
+                      [SIDE_IDENTITY] = {"identity_master_key", "identity_token",
+                                         "identity_pin_file", "identity_master"}};
+    const char *label = config_text(c, names[side].token),
+               *device = config_text(c, "master_device");
+    struct master_source s = {.path = config_text(c, names[side].key),
+                              .device = device[0] == 0 ? NULL : device,
+                              .device_purpose = names[side].purpose};
+    if (label[0] != 0)
+        s.token =
+            (struct token){config_text(c, "token_module"), label, config_text(c, names[side].pin)};
+    return s;
+}
+
 void process_vault_options(const struct config *c, struct vault_options out[SIDES])
 {
     object_store_share_ownership(config_text(c, "shared_folder"));
-    out[SIDE_BUSINESS] = (struct vault_options){.folder = config_text(c, "vault_folder"),
-                                                .master = {.path = config_text(c, "master_key")}};
-    out[SIDE_IDENTITY] =
-        (struct vault_options){.folder = config_text(c, "identity_folder"),
-                               .master = {.path = config_text(c, "identity_master_key")}};
-    static const char *const names[SIDES][2] = {
-        [SIDE_BUSINESS] = {"master_token", "master_pin_file"},
-        [SIDE_IDENTITY] = {"identity_token", "identity_pin_file"}};
+    out[SIDE_BUSINESS] = (struct vault_options){.folder = config_text(c, "vault_folder")};
+    out[SIDE_IDENTITY] = (struct vault_options){.folder = config_text(c, "identity_folder")};
     for (size_t i = 0; i < SIDES; i++) {
+        out[i].master = process_master_source(c, (enum vault_side)i);
         out[i].objects.s3 = (struct s3_settings){
             .url = config_text(c, "object_store_url"),
             .prefix = config_text(c, "object_store_prefix"),
@@ -157,11 +170,6 @@ void process_vault_options(const struct config *c, struct vault_options out[SIDE
             .roots = config_text(c, "object_store_roots"),
         };
         out[i].objects.subject = i == SIDE_IDENTITY ? "identity" : "business";
-        const char *label = config_text(c, names[i][0]);
-        if (label[0] == 0) continue;
-        out[i].master.token = (struct token){.module = config_text(c, "token_module"),
-                                             .label = label,
-                                             .pin_path = config_text(c, names[i][1])};
     }
 }
 

@@ -43,3 +43,5 @@ enum gz_err process_read_operators(const struct config *c, struct key out[DESTRO
                                    size_t *n, struct buf *why);
 /* Borrowed from c. It also tells the object store whether a pair owns the originals. */
 void        process_vault_options(const struct config *c, struct vault_options out[SIDES]);
+
+struct master_source process_master_source(const struct config *c, enum vault_side side);

@@ -11,12 +11,14 @@
 #include "base/text.h"
 #include "host/file.h"
 #include "host/host.h"
+#include "host/sdf_key.h"
+#include "vault/master_device.h"
 
 enum {
     MASTER_FILE_SIZE = 2 * MASTER_SIZE + 1, /* hex and LF */
     MASTER_MODE = 0600,
     MASTER_FOLDER_MODE = 0700,
-    WRAPPED_FILE_MAX = 256,
+    WRAPPED_FILE_MAX = SDF_KEY_FILE_MAX,
 };
 #define WRAPPED_TYPE "guzheng/token-master/v1"
 #define NO_MASTER    "holds no master key: 32 hexadecimal digits, LF"
@@ -78,8 +80,9 @@ static enum gz_err put_at(const struct master_source *s, const char *path,
 {
     const size_t before = why->n;
     if (access(path, F_OK) == 0) return say(why, GZ_CONFLICT, path, "there is a file of this name");
-    const enum gz_err e =
-        is_in_token(s) ? write_wrapped(s, path, master, why) : write_file(path, master);
+    const enum gz_err e = s->device != NULL ? master_device_write(s, path, master, why)
+                          : is_in_token(s)  ? write_wrapped(s, path, master, why)
+                                            : write_file(path, master);
     if (e == GZ_OK || why->n > before) return e;
     return say(why, e, path, "the master key cannot be written");
 }
@@ -158,6 +161,8 @@ static enum gz_err read_file(const struct master_source *s, const char *path,
     struct token_wrapped w;
     size_t               n = 0;
     TRY(read_text(path, text, &n, why));
+    if (sdf_key_is_text((struct bytes){text, n}))
+        return master_device_read((struct bytes){text, n}, path, out, why);
     if (is_in_token(s)) {
         if (parse_wrapped((struct bytes){text, n}, &w) != GZ_OK)
             return say(why, GZ_MALFORMED, path, "holds nothing that a token has wrapped");

@@ -1,6 +1,7 @@
 /* Where a vault's master key is: in a file (mode 0600, 32 lower-case hexadecimal digits and LF), or
  * wrapped by a key inside of a PKCS#11 token; then the file holds what the token unwraps:
- * "guzheng/token-master/v1 <CKA_ID in hex> <wrapped, in hex>" and LF. */
+ * "guzheng/token-master/v1 <CKA_ID in hex> <wrapped, in hex>" and LF. Or it is wrapped by an SDF
+ * device (master_device.h). */
 #pragma once
 #include "vault/token.h"
 
@@ -10,6 +11,8 @@ enum { MASTER_SIZE = 16, MASTER_PURPOSE_MAX = 64, MASTER_PATH_MAX = 4096 };
 struct master_source {
     const char  *path;
     struct token token; /* module NULL or "": the file holds the key itself */
+    /* The device file and its entry with which new keys are wrapped, before any token; or NULL. */
+    const char  *device, *device_purpose;
 };
 
 /* A new key. GZ_CONFLICT: there is one. */

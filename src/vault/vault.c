@@ -13,6 +13,7 @@
 #include "host/host.h"
 #include "vault/cipher.h"
 #include "vault/hmac.h"
+#include "vault/master_device.h"
 #include "vault/vault_peek.h"
 
 static_assert((int)VAULT_KEY_SIZE == (int)SM4_KEY_SIZE, "the sealed form is the cipher's");
@@ -31,9 +32,9 @@ struct constants {
 static_assert(sizeof(struct constants) + VAULT_OVERHEAD <= VAULT_STATE_SEALED_MAX, "has room");
 
 /* Of vault_keyed_hash. */
-static const char *const purposes[] = {"matter",          "event",  "file", "batch",  "suit",
-                                       "idempotency-key", "person", "loan", "sought", "case_event",
-                                       "totp", "journal"};
+static const char *const purposes[] = {"matter", "event",           "file",   "batch",
+                                       "suit",   "idempotency-key", "person", "loan",
+                                       "sought", "case_event",      "totp",   "journal"};
 
 struct vault {
     char                 folder[VAULT_PATH_MAX];
@@ -246,7 +247,8 @@ static enum gz_err open_at(struct vault *v, const struct vault_options *o,
     if ((size_t)snprintf(v->master_path, sizeof v->master_path, "%s", o->master.path) >=
         sizeof v->master_path)
         return say(why, GZ_LIMIT, o->master.path, "the path is too long");
-    v->master = (struct master_source){v->master_path, o->master.token};
+    v->master = o->master;
+    v->master.path = v->master_path;
     const bool is_there = access(o->folder, F_OK) == 0;
     if (is_there) TRY(take_lock(v, why));
     TRY(open_keys(v, o, state, why));
@@ -484,6 +486,11 @@ enum gz_err vault_read_master(const struct vault *v, uint8_t out[MASTER_SIZE], s
         memcmp(wrap_key, v->has_next ? v->next_wrap_key : v->wrap_key, sizeof wrap_key) == 0;
     explicit_bzero(wrap_key, sizeof wrap_key);
     return is_same ? GZ_OK : say(why, GZ_IO, v->master.path, "is no longer the key that is in use");
+}
+
+enum gz_err vault_check_device(const struct vault *v, struct buf *why)
+{
+    return master_device_check(&v->master, why);
 }
 
 bool vault_is_rotating(const struct vault *v)

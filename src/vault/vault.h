@@ -68,6 +68,7 @@ void        vault_rotate_abort(struct vault *v); /* instead, where nothing was c
 bool        vault_is_rotating(const struct vault *v);
 /* For its keepers: the master key, read anew; while it is rotating, the next. As master_read. */
 enum gz_err vault_read_master(const struct vault *v, uint8_t out[MASTER_SIZE], struct buf *why);
+enum gz_err vault_check_device(const struct vault *v, struct buf *why); /* master_device_check */
 bool        vault_is_master_of(const uint8_t master[MASTER_SIZE], const struct vault_state *state);
 
 /* Sealed bytes, bound to what they are about (the record's uuid; for a blob its name): appended to

@@ -93,7 +93,7 @@ static void sign_flight(struct publisher *p)
         alarm_clear(ALARM_LOG_STOPPED, "signing");
         return step(p, (struct round_event){.kind = ROUND_EV_SIGNED});
     }
-    if (!was_unsigned)
+    if (!was_unsigned && !signer_is_down(p->o.signer))
         alarm_raise(ALARM_LOG_STOPPED, "signing", "publisher", "cannot sign size=%llu",
                     (unsigned long long)size);
     p->retry_at_ms = clock_monotonic_ms() + RETRY_MS;

@@ -15,7 +15,7 @@ def main():
     check = Checks()
     text = (ROOT / "docs/ops/compliance.md").read_text(encoding="utf-8")
     rows = re.findall(r"^\| (\d\.\d+) \|[^|]+\| (\w+) \|[^|]+\|([^|]+)\|$", text, re.M)
-    check("all requirements have a row", len(rows) == 83, len(rows))
+    check("all requirements have a row", len(rows) == 96, len(rows))
     unproven = [number for number, state, tests in rows if state == "已实现" and "`" not in tests]
     check("what is met names a test", not unproven, unproven)
     unknown = {test for *_, tests in rows for test in re.findall("`(.+?)`", tests)

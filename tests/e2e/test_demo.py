@@ -20,6 +20,7 @@ from pathlib import Path
 from support.consortium import PROGRAM, ROOT, Checks, Consortium, count, free_ports, rows, run
 from support.databases import ENGINE
 from support.page_client import PageClient
+from support.sdf_device import plain_keys
 from support.tamper import Tamper, flip
 from support.waiting import until
 
@@ -266,11 +267,12 @@ def check_second_start(check, folder, environment):
             demo.terminate()
 
 
-def check_make_run(check, suite):
+def check_make_run(check, suite, device=""):
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name) / "demo"
         environment = {**os.environ, "GUZHENG": PROGRAM, "SUITE": suite, "ONCE": "1", "LOANS": "2",
                        "BASE_PORT": str(free_ports(30)), "FOLDER": str(folder), "DATABASE": ENGINE,
+                       "DEVICE": device,
                        "LC_ALL": "C.UTF-8", "LANG": "zh_CN.UTF-8",  # The second start has only LANG
                        "ASAN_OPTIONS": "verify_asan_link_order=0"}  # libfaketime comes before it
 
@@ -284,6 +286,9 @@ def check_make_run(check, suite):
             check_defaults(check, folder)
             check_cases(check, folder)
             check_second_start(check, folder, environment)
+            if device:
+                left = plain_keys(folder / "bank", *folder.glob("court-*"))
+                check("only the key that decrypts is a file", left == ["seal.pem"], left)
             check(f"it ran on {ENGINE}, and has left no server running",
                   any(folder.rglob("*.sqlite")) == (ENGINE == "sqlite")
                   and not any(folder.rglob("postmaster.pid")))
@@ -296,6 +301,9 @@ def check_make_run(check, suite):
 def main():
     check = Checks()
     suite = sys.argv[1] if len(sys.argv) > 1 else "gm"
+    if suite == "device":
+        check_make_run(check, "gm", device="1")
+        check.finish()
     with Consortium(suite) as chain, Consortium(suite) as stranger:
         chain.start_all()
         batch, spoilt = chain.batch(loans=12, spoil=5)

@@ -16,6 +16,8 @@ from support.databases import check_engine, open_databases
 from support.local_socket import read_status
 from support.waiting import until, until_jobs_rest
 
+from sdf_device import make_devices
+
 ROOT = Path(__file__).resolve().parents[2]
 PROGRAM = os.environ.get("GUZHENG", str(ROOT / "build/guzheng"))
 COURTS = ["court-high", "court-intermediate", "court-basic"]
@@ -91,7 +93,8 @@ def remove(folder):
 class Consortium:
     postgres, databases = None, {}
 
-    def __init__(self, suite="gm"):
+    def __init__(self, suite="gm", simulator=None):
+        """With the simulator's library, each member has its keys in one of `devices`."""
         self.folder = Path(tempfile.mkdtemp(prefix="guzheng-e2e-"))
         self.chain = self.folder / "demo"
         self.socket = self.chain / "bank/bank.sock"
@@ -99,8 +102,10 @@ class Consortium:
         self.children = {}
         self.base_port = free_ports(7)
         self.api_port = self.base_port + 4
+        self.devices = make_devices(simulator, self.folder / "devices") if simulator else {}
         made = run("init-demo", "--suite", suite, "--folder", self.chain,
-                   "--base-port", self.base_port)
+                   "--base-port", self.base_port,
+                   *(["--devices", self.folder / "devices"] if simulator else []))
         if made.returncode != 0:
             sys.exit(f"init-demo: {made.stderr}")
         self.postgres, self.databases = open_databases(self.chain)

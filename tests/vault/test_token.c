@@ -122,7 +122,7 @@ static enum gz_err open_in_token(struct vault_state *s)
 {
     DEFER(buf_fini) struct buf why = {0};
     const struct vault_options o = {.folder = in_folder("vault"),
-                                    .master = {master_path, token_of("guzheng")}};
+                                    .master = {.path = master_path, .token = token_of("guzheng")}};
     vault_close(&vault);
     return vault_open(&o, s, &vault, &why);
 }
@@ -131,7 +131,7 @@ static void a_vault_opens_by_a_token_and_changes_its_master(void **state)
 {
     (void)state;
     DEFER(buf_fini) struct buf why = {0}, before = {0}, after = {0};
-    const struct master_source source = {master_path, token_of("guzheng")};
+    const struct master_source source = {.path = master_path, .token = token_of("guzheng")};
     struct vault_state         s = {0}, next;
     struct vault_key           k, got;
     uint8_t                    wrapped[VAULT_WRAPPED_SIZE];
@@ -159,7 +159,7 @@ static void an_interrupted_change_is_undone_or_finished(void **state)
 {
     (void)state;
     DEFER(buf_fini) struct buf why = {0};
-    const struct master_source source = {master_path, token_of("guzheng")};
+    const struct master_source source = {.path = master_path, .token = token_of("guzheng")};
     struct vault_state         s = {0}, next;
     assert_ok(master_create(&source, &why));
     assert_ok(open_in_token(&s));

@@ -22,9 +22,12 @@ def create_nodes(run: Command, folder: Path, suite: str, members: dict[str, str]
     then those of the engines."""
     peer_ports, rpc_ports = ports[len(members)::2], ports[len(members) + 1::2]
     for i, (name, organisation) in enumerate(members.items()):
+        # The demonstration has device files with DEVICE=1.
+        device = folder.parent / f"devices/{name.removesuffix('-node')}.yaml"
         run("init-node", "--organisation", organisation, "--role", "court" if i else "bank",
             "--suite", suite, "--origin", f"guzheng/chain-{suite}", "--folder", folder / name,
-            "--url", f"http://127.0.0.1:{ports[i]}", "--peer", f"127.0.0.1:{peer_ports[i]}")
+            "--url", f"http://127.0.0.1:{ports[i]}", "--peer", f"127.0.0.1:{peer_ports[i]}",
+            *(["--device", device] if device.exists() else []))
     run("init-chain", "--folder", folder / "shared",
         *(folder / name / "member.json" for name in members))
     for name, port in zip(members, rpc_ports, strict=True):

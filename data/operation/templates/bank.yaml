@@ -33,6 +33,9 @@ identity_master_key: identity-master.key
 @else
 master_key: @master_key@
 identity_master_key: @identity_master_key@
+@if master_device
+master_device: @master_device@
+@end
 @end
 @if packaged
 socket: /run/guzheng/bank.sock

@@ -20,6 +20,9 @@ clock_check: @clock-check@
 # ==== 保存 ====
 master_key: @master_key@
 identity_master_key: @identity_master_key@
+@if master_device
+master_device: @master_device@
+@end
 @if packaged
 socket: /run/guzheng/court.sock
 #backup_folder: /mnt/guzheng-journal/court-backups

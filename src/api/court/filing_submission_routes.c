@@ -45,6 +45,7 @@ static enum gz_err process_filing_batch(struct filing_api_call *c, enum filing_m
                                      .now = clock_now()};
     /* The limitation period depends on the time of receipt, so the clock must be trusted. */
     if (!witness_clock_is_trusted(court->records->clock)) return GZ_BUSY;
+    if (mode == FILING_SUBMIT && signer_is_down(court->records->receipt_signer)) return GZ_BUSY;
     TRY(evidence_verifier_init(court, &gate));
     TRY(filings_receive_batch(&b, buf_bytes(&c->body), mode, clock_monotonic_ms() + COURT_ANSWER_MS,
                               out));

@@ -164,7 +164,8 @@ static const char *clock_name(enum witness_clock_state s)
 static const char *publishing_name(const struct control_site *s, const struct log_seen *seen)
 {
     const char *name = s->o.publish_state(s->o.ctx);
-    const bool  is_stuck = members_are_stuck(&seen->courts) || outage_is_on();
+    const bool  is_stuck = members_are_stuck(&seen->courts) || outage_is_on() ||
+                          signer_is_down(s->o.bank->submission_signer);
     return strcmp(name, "running") == 0 && is_stuck ? "waiting" : name;
 }
 
@@ -676,7 +677,7 @@ static const struct {
 static enum gz_err explain_refusal(enum gz_err e, struct http_reply *reply)
 {
     const char *trouble = e == GZ_BUSY ? object_store_trouble() : NULL;
-    if (outage_explains(e)) trouble = outage_sentence();
+    if (outage_explains(e) || (e == GZ_BUSY && trouble == NULL)) trouble = outage_sentence();
     if (trouble == NULL) return e;
     reply->body.n = 0;
     return reply_problem(e, trouble, reply);

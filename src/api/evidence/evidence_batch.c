@@ -216,7 +216,8 @@ static enum gz_err check(struct evidence_site *s, const struct http_request *r,
     if (receipts != NULL && !u->with_receipts && strcmp(receipts, "false") != 0)
         return refuse(r, PROBLEM_PARAMETER, "receipts 须为 true 或 false", reply);
     if (!witness_clock_is_trusted(s->o.bank->clock)) return refuse(r, PROBLEM_CLOCK, NULL, reply);
-    if (!disk_has_room() || outage_is_on()) return refuse(r, PROBLEM_BUSY, NULL, reply);
+    if (!disk_has_room() || outage_is_on() || signer_is_down(s->o.bank->receipt_signer))
+        return refuse(r, PROBLEM_BUSY, NULL, reply);
     return u->is_multipart ? evidence_body_begin(r, &form, s, &u->received, reply) : GZ_OK;
 }
 

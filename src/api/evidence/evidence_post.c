@@ -153,7 +153,8 @@ enum gz_err evidence_post_open(void *ctx, const struct http_request *r, struct h
     if (reply->status != 0) return GZ_OK;
     if (!is_multipart && r->declared > JSON_ITEM_MAX)
         return refuse(p, PROBLEM_TOO_LARGE, EVIDENCE_ITEM_TOO_LARGE);
-    if (outage_is_on()) return refuse(p, PROBLEM_BUSY, NULL);
+    if (outage_is_on() || signer_is_down(p->site->o.bank->receipt_signer))
+        return refuse(p, PROBLEM_BUSY, NULL);
     return evidence_body_begin(r, &form, ctx, &p->received, reply);
 }
 

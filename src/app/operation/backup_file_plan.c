@@ -29,7 +29,7 @@ static const struct {
     const char             *rows;
 } methods[] = {
     {BACKUP_SECRET, " master_key identity_master_key master_pin_file identity_pin_file"
-                    " object_store_key_file "},
+                    " master_device object_store_key_file "},
     {BACKUP_DATABASE, " database identity_database "},
     {BACKUP_DATA_FOLDER, " folder "},
     {BACKUP_REQUIRED, " vault_folder identity_folder genesis log_key witness_key submission_key"

@@ -364,6 +364,8 @@ static enum gz_err explain_backup_failure(const struct process_to_back_up *s, co
                                           enum gz_err e, struct buf *why)
 {
     if (*s->is_stopping) return buf_add_str(why, "进程正在结束，备份未完成");
+    if (signer_is_down(s->signer))
+        return buf_add_str(why, "密码设备不可用，无法为备份签名：请在其恢复后重试");
     if (e == GZ_CONFLICT) return buf_add_str(why, "主密钥反复更换：请待销毁全部完成后再备份");
     if (e == GZ_LIMIT) return buf_addf(why, "%s 的磁盘已满：请扩容或移走旧备份", folder);
     if (e == GZ_IO)

@@ -8,8 +8,10 @@
 #include "cli/consortium/ledger_command.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/sdf_key.h"
 #include "log/sent_journal.h"
 #include "process/court_config.h"
+#include "process/device_keys.h"
 #include "process/process_store.h"
 
 void consortium_member_fini(struct consortium_member_process *m)
@@ -130,21 +132,44 @@ enum gz_err consortium_member_open_database(const struct consortium_member_proce
 
 /* --- creating replacement keys (`guzheng ledger new-keys`) ------------------------------------ */
 
+static enum gz_err refuse_replacement(const char *path, const char *problem)
+{
+    fprintf(stderr, "guzheng ledger: %s %s\n", path, problem);
+    return GZ_CONFLICT;
+}
+
+/* A device's key is not new if the device file still has the index of the key in use. */
+static enum gz_err create_next_key(struct wanted_key w, const char *present, const char *next)
+{
+    DEFER(signer_free) struct signer *old = NULL;
+    struct key                        key;
+    const bool                        is_in_device = sdf_key_is_file(present);
+    if (is_in_device && w.device == NULL)
+        return refuse_replacement(present, "在密码设备中：请用 --device 指明新密钥");
+    TRY(process_say("ledger", next, device_keys_create(w, next, &key), &(struct buf){0}));
+    if (!is_in_device || signer_open(present, w.suite, w.purpose, w.name, &old) != GZ_OK ||
+        memcmp(signer_key(old)->public_key, key.public_key, key.public_n) != 0)
+        return GZ_OK;
+    (void)unlink(next);
+    return refuse_replacement(present, "已在使用这把密钥：请在设备文件中填写新密钥的索引");
+}
+
 /* Creates a new key to replace one of a member's keys, and appends its public key to `out`. If an
  * earlier run already created one that is still unused, that key is taken. */
 static enum gz_err make_replacement_key(const struct consortium_member_process *m,
-                                        const struct member_key *k, struct buf *out)
+                                        const struct member_key *k, const char *device,
+                                        struct buf *out)
 {
     DEFER(signer_free) struct signer *made = NULL;
-    DEFER(buf_fini) struct buf        none = {0};
     const struct genesis             *g = &m->genesis.genesis;
     const struct bytes name = k->purpose == KEY_LOG ? g->origin : bytes_str(m->organisation);
     char               path[LEDGER_PATH_SIZE];
-    struct key         key;
     TRY(path_append_suffix(k->path, NEXT_KEY_SUFFIX, path));
     if (access(path, F_OK) != 0)
-        TRY(process_say("ledger", path, signer_create(path, g->suite, k->purpose, name, &key),
-                        &none));
+        TRY(create_next_key((struct wanted_key){device, g->suite, k->purpose, name}, k->path,
+                            path));
+    if (device != NULL && !sdf_key_is_file(path))
+        return refuse_replacement(path, "是此前生成的私钥文件：不再需要的，请先删除");
     TRY(process_open_any_signer(g, k->purpose, m->organisation, path, &made));
     TRY(key_encode(signer_key(made), out));
     fprintf(stderr, "新的 %s 私钥：%s（尚未启用）\n", process_purpose_word(k->purpose), path);
@@ -154,7 +179,7 @@ static enum gz_err make_replacement_key(const struct consortium_member_process *
 /* Prints the node's description file (member.json) with its new keys. All members' descriptions are
  * later combined into the chain's new list of trusted keys. */
 static enum gz_err print_member_json_with_new_keys(const struct consortium_member_process *m,
-                                                   const char                             *config)
+                                                   const char *config, const char *device)
 {
     const char *slash = strrchr(config, '/');
     char        path[LEDGER_PATH_SIZE];
@@ -167,7 +192,7 @@ static enum gz_err print_member_json_with_new_keys(const struct consortium_membe
     }
     for (size_t i = 0; i < m->keys_n; i++) {
         DEFER(buf_fini) struct buf vkey = {0};
-        TRY(make_replacement_key(m, &m->keys[i], &vkey));
+        TRY(make_replacement_key(m, &m->keys[i], device, &vkey));
         json_member_set(member, process_purpose_word(m->keys[i].purpose), buf_bytes(&vkey));
     }
     return json_dumpf(member, stdout, JSON_INDENT(1)) == 0 && puts("") >= 0 ? GZ_OK : GZ_IO;
@@ -178,7 +203,7 @@ enum gz_err ledger_make_replacement_keys(const struct ledger_options *o)
     DEFER(consortium_member_fini) struct consortium_member_process m = {0};
     DEFER(buf_fini) struct buf                                     text = {0};
     TRY(consortium_member_read_config(o->config, &m));
-    if (m.process == MEMBER_NODE) return print_member_json_with_new_keys(&m, o->config);
+    if (m.process == MEMBER_NODE) return print_member_json_with_new_keys(&m, o->config, o->device);
     if (policy_count_logs(m.genesis.genesis.policy) > 1) {
         fputs("guzheng ledger: 联盟链上由成员表决换钥：见 guzheng gov --help (rotate-key, "
               "close-policy)\n",
@@ -186,7 +211,7 @@ enum gz_err ledger_make_replacement_keys(const struct ledger_options *o)
         return GZ_MISMATCH;
     }
     for (size_t i = 0; i < m.keys_n; i++) {
-        TRY(make_replacement_key(&m, &m.keys[i], &text));
+        TRY(make_replacement_key(&m, &m.keys[i], o->device, &text));
         TRY(buf_add_byte(&text, '\n'));
     }
     return fwrite(text.p, 1, text.n, stdout) == text.n ? GZ_OK : GZ_IO;

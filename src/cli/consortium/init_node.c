@@ -19,6 +19,7 @@
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/json_ref.h"
+#include "process/device_keys.h"
 #include "process/process.h"
 
 enum { STATUS_FAILED = 1, PATH_SIZE = 1024, FOLDER_MODE = 0700, FILE_MODE = 0644 };
@@ -26,7 +27,7 @@ enum { URL_MAX = 300, RPC_PORT = 26657, PORT_MAX = 65535, MEMBERS_SIZE_MAX = 102
 
 static const char usage[] =
     "usage: guzheng init-node --organisation N --role R --origin O --url U --peer H:P\n"
-    "                         [--suite gm|intl] --folder F\n"
+    "                         [--suite gm|intl] [--device 设备文件] --folder F\n"
     "       guzheng init-node --join C [--rpc-port P] [--import LOG | --snapshot]\n"
     "                         --folder F\n"
     "  第一步（各机构各自执行）：生成本机构的密钥，写出 F/member.json 交给联盟（其中没有私钥）。\n"
@@ -38,6 +39,7 @@ static const char usage[] =
     "  --url           其他成员获取检查点与账本的地址，"
     "如 http://10.1.0.2:19080（由隧道或网关转到本机）\n"
     "  --peer          共识引擎之间的地址，如 10.1.0.2:26656（应在国密隧道内）\n"
+    "  --device        签名密钥改用 SDF 密码设备中已有的密钥；引擎密钥仍是文件\n"
     "  --rpc-port      引擎 RPC 在本机回环地址上的端口，默认 26657\n"
     "  --import        "
     "链接续单机形式的日志时：其目录（或法院的副本），已签名的交易由此导入并逐笔重验\n"
@@ -48,7 +50,7 @@ static const char usage[] =
     "退出码：0 完成，1 未完成，2 参数错误\n";
 
 struct options {
-    const char *organisation, *role, *origin, *url, *peer, *folder, *join, *import;
+    const char *organisation, *role, *origin, *url, *peer, *folder, *join, *import, *device;
     enum suite  suite;
     uint64_t    rpc_port;
     bool        is_bad, with_snapshot;
@@ -77,7 +79,8 @@ static enum gz_err make_key(const struct options *o, size_t i, json_t *member)
     char                       path[PATH_SIZE];
     struct key                 key;
     key_path(o, keys[i].purpose, path);
-    TRY(signer_create(path, o->suite, keys[i].purpose, bytes_str(name), &key));
+    TRY(device_keys_create(
+        (struct wanted_key){o->device, o->suite, keys[i].purpose, bytes_str(name)}, path, &key));
     TRY(key_encode(&key, &text));
     const int e =
         json_object_set_new(member, keys[i].member, json_stringn((const char *)text.p, text.n));
@@ -361,6 +364,7 @@ static void take(struct options *o, int c)
     case 'u': o->url = optarg; return;
     case 'p': o->peer = optarg; return;
     case 'f': o->folder = optarg; return;
+    case 'd': o->device = optarg; return;
     case 'j': o->join = optarg; return;
     case 'i': o->import = optarg; return;
     case 'S': o->with_snapshot = true; return;
@@ -382,7 +386,7 @@ static bool is_whole(const struct options *o)
 {
     if (o->is_bad || o->folder == NULL) return false;
     if (o->import != NULL && o->with_snapshot) return false;
-    if (o->join != NULL) return o->organisation == NULL && o->rpc_port > 0;
+    if (o->join != NULL) return o->organisation == NULL && o->device == NULL && o->rpc_port > 0;
     return is_plain(o->organisation) && is_plain(o->origin) && is_plain(o->url) &&
            is_plain(o->peer) && is_plain(o->role) && strncmp(o->url, "http://", 7) == 0 &&
            strchr(o->url + 7, ':') != NULL && strchr(o->peer, ':') != NULL;
@@ -401,6 +405,7 @@ int command_init_node(int argc, char **argv)
                                           {"import", required_argument, NULL, 'i'},
                                           {"snapshot", no_argument, NULL, 'S'},
                                           {"rpc-port", required_argument, NULL, 'c'},
+                                          {"device", required_argument, NULL, 'd'},
                                           {"help", no_argument, NULL, 'h'},
                                           {NULL, 0, NULL, 0}};
     struct options             o = {.suite = SUITE_GM, .rpc_port = RPC_PORT};

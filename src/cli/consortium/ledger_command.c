@@ -15,7 +15,7 @@ enum { STATUS_FAILED = 1 };
 
 static const char usage[] =
     "usage: guzheng ledger heads --genesis G [--json] LOG…\n"
-    "       guzheng ledger new-keys --config F\n"
+    "       guzheng ledger new-keys --config F [--device 设备文件]\n"
     "       guzheng ledger adopt C --config F --by NAME [--take-over] [--no-quorum SIZE]\n"
     "       guzheng ledger merge --config F --other F2 --by NAME [--json]\n"
     "  账本在法院共签过的一个检查点之后换用新密钥继续，此前的证书仍然有效。用于更换密钥，\n"
@@ -25,6 +25,7 @@ static const char usage[] =
     "  new-keys  为 F 所配置的进程（银行、法院共签、受理平台）生成新密钥，存为 原文件.next，\n"
     "            输出公钥，交给 guzheng init-chain --continues LOG --at SIZE --new-keys\n"
     "            F 为联盟链节点的配置时，输出换了日志与共签密钥的 member.json，供 init-chain --policy\n"
+    "            --device  新密钥改用 SDF 密码设备中已有的密钥\n"
     "  adopt     改用 init-chain 写出的目录 C：核对后换上账本、创世文件与新密钥，旧的改名留存；\n"
     "            接续点之后的记录以原哈希值重新上链。可以重复执行\n"
     "            --take-over  账本中有以本机构名义、"
@@ -81,6 +82,7 @@ int command_ledger(int argc, char **argv)
         {"genesis", .text = &o.genesis},
         {"other", .text = &o.other_config},
         {"by", .text = &o.operator_name},
+        {"device", .text = &o.device},
         {"json", .flag = &o.as_json},
         {"take-over", .flag = &o.takes_over},
         {"no-quorum", .number = &o.no_quorum_size, .max = INT64_MAX},

@@ -3,7 +3,7 @@
 #include "cli/consortium/log_sides.h"
 
 struct ledger_options {
-    const char  *config, *genesis, *other_config, *operator_name;
+    const char  *config, *genesis, *other_config, *operator_name, *device;
     bool         as_json, takes_over;
     /* With --no-quorum, the operator confirms that the checkpoint with this many log entries never
      * got enough cosignatures, and so may be dropped. */

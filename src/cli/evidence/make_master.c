@@ -24,10 +24,12 @@ enum { STATUS_FAILED = 1 };
 static const char usage[] =
     "usage: guzheng make-master --config F\n"
     "       guzheng make-master --replace --config F --by NAME [--keys-to FOLDER]\n"
-    "  按配置为业务库与身份库各生成一把主密钥：写入文件，或由密码设备 (token_module) 保护。\n"
+    "  按配置为业务库与身份库各生成一把主密钥：写入文件，"
+    "或由密码设备 (master_device、token_module) 保护。\n"
     "  已有的不会改动。之后请分开保管、分开备份：丢失则内容无法解密。\n"
     "  --replace  更换银行或受理平台的两把主密钥，须先停止其进程。此前的备份将无法打开："
     "请立即备份\n"
+    "             新主密钥按现在的 master_device 保存，可借此迁入或迁出密码设备\n"
     "  --keys-to  配置有 keeper_keys 而没有 journal_folder 时，上一份封存的主密钥所在的目录\n"
     "退出码：0 已生成或已有，1 未生成，2 参数错误\n";
 

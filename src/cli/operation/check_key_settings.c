@@ -9,8 +9,10 @@
 #include "cli/operation/check_database_settings.h"
 #include "cli/operation/check_paths_and_ports.h"
 #include "host/error_text.h"
+#include "host/sdf_key.h"
 #include "process/pair_config.h"
 #include "process/process_store.h"
+#include "vault/master_device.h"
 
 enum { OTHERS_MODE = 0177 };
 
@@ -97,6 +99,23 @@ static void check_key_listed_in_genesis(const struct config_check_context *c,
             path, k->name, purpose);
 }
 
+/* Tests the device of a signing key, or else of a master key. Returns true if it works. */
+static bool check_device(const struct config_check_context *c, const char *setting,
+                         const struct signer *signer, const struct master_source *master)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    if (c->is_offline) {
+        check_report_mark_as_skipped(c, "密码设备");
+        return false;
+    }
+    check_report_mark_as_checked(c, "密码设备");
+    const enum gz_err e =
+        signer != NULL ? signer_check(signer, &why) : master_device_check(master, &why);
+    if (e == GZ_BUSY) check_report_add_error_lines(c, CHECK_UNREACHABLE, setting, &why, "");
+    else check_report_add_if_error(c, setting, e, &why, "请对照 docs/ops/device.md 改正");
+    return e == GZ_OK;
+}
+
 void check_signing_key_setting(const struct config_check_context *c, const struct genesis *g,
                                struct key_setting_to_check key, struct signer **out)
 {
@@ -125,6 +144,7 @@ void check_signing_key_setting(const struct config_check_context *c, const struc
         return;
     }
     check_key_listed_in_genesis(c, g, key, signer_key(s));
+    if (sdf_key_is_file(path) && !check_device(c, key.setting, s, NULL)) return;
     if (out == NULL) return;
     *out = s;
     s = NULL;
@@ -190,6 +210,10 @@ static void check_master_key(const struct config_check_context *c, enum db_kind 
         side == SIDE_IDENTITY ||
         (kind == DB_OF_COURT && get_valid_setting_text(c, rows->pkcs11_token)[0] == 0);
     if (path[0] == 0 || !check_pkcs11_settings(c, rows)) return;
+    const struct master_source source = process_master_source(c->config, side);
+    if ((source.device != NULL || sdf_key_is_file(path)) &&
+        !check_device(c, rows->master_key, NULL, &source))
+        return;
     if (is_new && is_made && access(path, F_OK) != 0)
         return check_file_is_writable(c, rows->master_key);
     check_report_mark_as_checked(c, "主密钥");

@@ -28,11 +28,11 @@ enum { CHAIN_COURT_PORT = 8700 };
 static const char usage[] =
     "usage: guzheng init-bank --name N --url U [--pages U [--customers U]] [--calls U] [--push U]\n"
     "                         [--origin O] [--suite gm|intl] [--clock-check kernel|peers]\n"
-    "                         [--folder F] [--keys 目录] [--identity-keys 目录]\n"
+    "                         [--folder F] [--keys 目录] [--identity-keys 目录] [--device 文件]\n"
     "       guzheng init-bank --join C [--folder F]\n"
     "       guzheng init-bank --node 节点目录 [--port P] [--platform U] [--pages U [--customers U]]\n"
     "                         [--calls U] [--push U | --api-port P] [--clock-check kernel|peers]\n"
-    "                         [--folder F] [--keys 目录] [--identity-keys 目录]\n"
+    "                         [--folder F] [--keys 目录] [--identity-keys 目录] [--device 文件]\n"
     "  新建自行保存账本、由法院共签的银行。第一步生成密钥，"
     "写出交给各方的 N.json（不含私钥）；\n"
     "  guzheng init-chain --witnessed 汇总生成共同目录 C 之后，"
@@ -54,6 +54,7 @@ static const char usage[] =
     "  --folder       默认 " INIT_STATE_FOLDER "/bank，主密钥在 " INIT_MASTER_FOLDER
     "，收件目录为 " INIT_DROP_FOLDER "；\n"
     "                 另行指定目录的，全部文件均在其中\n" INIT_MASTER_KEYS_USAGE
+    "  --device       设备文件：签名密钥取自 SDF 密码设备，主密钥也由其保护\n"
     "  --node         联盟链的成员：在本行节点旁一步完成，沿用节点的名称和密钥\n"
     "  --port         银行进程的端口，默认 18080；另用其后的五个端口\n"
     "  --platform     法院受理平台的地址，用于生成网关配置\n"
@@ -62,8 +63,9 @@ static const char usage[] =
     "退出码：0 完成，1 未完成（不留下任何文件），2 参数错误\n";
 
 static const char *const bank_options[] = {
-    "name", "url",  "pages",    "push",     "origin",    "suite", "clock-check",   "calls",
-    "node", "port", "api-port", "platform", "customers", "keys",  "identity-keys", NULL};
+    "name",        "url",   "pages",         "push",   "origin",   "suite",
+    "clock-check", "calls", "node",          "port",   "api-port", "platform",
+    "customers",   "keys",  "identity-keys", "device", NULL};
 static const struct init_command_syntax bank_form = {"init-bank", usage, INIT_STATE_FOLDER "/bank",
                                                      bank_options};
 static const enum key_purpose bank_keys[] = {KEY_LOG, KEY_SUBMISSION, KEY_RECEIPT, KEY_HTTP};
@@ -226,8 +228,8 @@ static enum gz_err add_urls_for_consortium_bank(struct init_transaction   *r,
  * existed. */
 static bool has_only_legacy_options(const struct init_options *o)
 {
-    static const char *const newer[] = {"pages",       "calls", "push",         "platform",
-                                        "clock-check", "keys",  "identity-keys"};
+    static const char *const newer[] = {"pages",       "calls", "push",          "platform",
+                                        "clock-check", "keys",  "identity-keys", "device"};
     for (size_t i = 0; i < COUNT_OF(newer); i++)
         if (is_option_given(o, newer[i])) return false;
     return true;
@@ -294,6 +296,7 @@ static int check_bank_options(const struct init_options *o)
 static enum gz_err set_up_bank(struct init_transaction *r, const struct init_options *o,
                                struct buf *output)
 {
+    r->device = json_string_value(json_object_get(o->values, "device"));
     TRY(init_check_installed_folders(r, o));
     TRY(init_master_keys_check_folders(r, o->values));
     if (o->join_folder != NULL) return configure_bank_to_join_consortium(r, o, output);

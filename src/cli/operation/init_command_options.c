@@ -19,7 +19,7 @@
 #include "process/process_config.h"
 
 enum {
-    OPTIONS_MAX = 20,
+    OPTIONS_MAX = 24,
     NAME_SIZE = 40,
     /* Besides the port in --url, the process uses this many ports directly after it. */
     PORTS_BEHIND = 5
@@ -102,6 +102,11 @@ static bool is_valid_path_option(const char *text)
     return text[0] != 0 && strlen(text) <= PROCESS_PATH_MAX;
 }
 
+static bool is_absolute_path(const char *text)
+{
+    return text[0] == '/' && is_valid_path_option(text);
+}
+
 #define GUARDED_FORM "须为 https://主机名[:端口]（只在本机用的：http://127.0.0.1:端口），不带路径"
 
 static const struct init_option_rule {
@@ -136,6 +141,7 @@ static const struct init_option_rule {
     {"folder", is_valid_path_option, "须为一个目录", false},
     {"keys", is_valid_path_option, "须为一个目录", false},
     {"identity-keys", is_valid_path_option, "须为一个目录", false},
+    {"device", is_absolute_path, "须为设备文件的完整路径", false},
     {"join", is_valid_path_option, "须为 init-chain --witnessed 写出的目录", false},
 };
 

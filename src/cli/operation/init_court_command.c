@@ -17,7 +17,7 @@
 
 static const char usage[] =
     "usage: guzheng init-court --name N --url U [--suite gm|intl] [--clock-check kernel|peers]\n"
-    "                          [受理平台的选项] [--folder F]\n"
+    "                          [受理平台的选项] [--folder F] [--device 文件]\n"
     "       guzheng init-court --join C [--folder F]\n"
     "       guzheng init-court --node 节点目录 --filer 公钥… 受理平台的选项 [--folder F]\n"
     "  新建为银行账本共签的法院 (F/witness)。第一步生成密钥，"
@@ -31,6 +31,7 @@ static const char usage[] =
     "  --clock-check  默认 kernel；peers 只用于内核不报告校时的试验环境\n"
     "  --folder       默认 " INIT_STATE_FOLDER "，主密钥在 " INIT_MASTER_FOLDER
     "；另行指定目录的，全部文件均在其中\n"
+    "  --device       设备文件：签名密钥取自 SDF 密码设备，主密钥也由其保护\n"
     "  --node         联盟链的成员：只在本院节点旁建立受理平台，一步完成；\n"
     "                 --filer 为银行的请求签名公钥 (http.vkey)，可给多个；\n"
     "                 银行须加入其配置的各行写在 F/court/for-bank.yaml 中\n"
@@ -44,9 +45,9 @@ static const char usage[] =
     "退出码：0 完成，1 未完成（不留下任何文件），2 参数错误\n";
 
 static const char *const court_options[] = {
-    "name",          "url",         "suite",           "clock-check", "platform", "court",
-    "pages",         "case-system", "case-system-key", "node",        "filer",    "keys",
-    "identity-keys", NULL};
+    "name",  "url",   "suite",         "clock-check",     "platform",
+    "court", "pages", "case-system",   "case-system-key", "node",
+    "filer", "keys",  "identity-keys", "device",          NULL};
 static const struct init_command_syntax court_form = {"init-court", usage, INIT_STATE_FOLDER,
                                                       court_options};
 
@@ -198,6 +199,7 @@ static int check_court_options(const json_t *given)
 
 static enum gz_err set_up_court(struct court_setup *c)
 {
+    c->run.device = json_string_value(json_object_get(c->options.values, "device"));
     TRY(init_check_installed_folders(&c->run, &c->options));
     TRY(init_master_keys_check_folders(&c->run, c->options.values));
     TRY(path_join(c->options.folder, "witness", c->witness_folder, sizeof c->witness_folder));

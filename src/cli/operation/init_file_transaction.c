@@ -15,6 +15,7 @@
 #include "host/json_text.h"
 #include "host/json_type_conversions.h"
 #include "process/commands.h"
+#include "process/device_keys.h"
 #include "process/process.h"
 
 enum { FILE_MODE = 0644, SECRET_MODE = 0600 };
@@ -204,12 +205,14 @@ enum gz_err init_create_signing_key_file(struct init_transaction *r, const char 
     const char                *word = process_purpose_word(purpose);
     const char                *named_by = purpose == KEY_LOG ? "origin" : "organisation";
     char                       path[INIT_PATH_SIZE];
+    const char                *device = purpose == KEY_SEAL ? NULL : r->device;
     enum suite                 suite;
     struct key                 key;
     TRY(suite_decode(json_member_bytes(description, "suite"), &suite));
     if (snprintf(path, sizeof path, "%s/%s.pem", folder, word) >= (int)sizeof path) return GZ_LIMIT;
-    const enum gz_err e =
-        signer_create(path, suite, purpose, json_member_bytes(description, named_by), &key);
+    const enum gz_err e = device_keys_create(
+        (struct wanted_key){device, suite, purpose, json_member_bytes(description, named_by)}, path,
+        &key);
     if (e != GZ_CONFLICT) TRY(init_track_path_for_rollback(r, path));
     TRY(e);
     TRY(key_encode(&key, &vkey));

@@ -11,6 +11,7 @@ enum { INIT_PRIVATE = 0700, INIT_PUBLIC = 0755 }; /* File modes for private and 
 
 struct init_transaction {
     const char *command;       /* The set-up command's name, such as "init-bank". */
+    const char *device;        /* The device file that has the signing keys, or NULL. */
     json_t     *created_paths; /* The paths created so far, in order. */
     struct init_locked_folder {
         const char *folder;

@@ -345,6 +345,8 @@ static enum gz_err prepare_submitted_document(struct defendant_action_context *a
 {
     if (!witness_clock_is_trusted(a->desk->court->records->clock))
         return refuse(a->why, GZ_BUSY, "法院的系统正在校对时间，暂时无法出具回执：请稍后重新提交");
+    if (signer_is_down(a->desk->court->records->receipt_signer))
+        return refuse(a->why, GZ_BUSY, "法院的设备出现故障，暂时无法出具回执：请稍后重新提交");
     if (!has_uploaded_document(a) && a->request->file.n > 0)
         return refuse(a->why, GZ_MALFORMED, "该材料不能附带文件：请将文件作为证据另行提交");
     TRY(has_uploaded_document(a) ? validate_uploaded_file(a) : generate_new_document_pdf(a));
