@@ -57,10 +57,10 @@ def processor_ms(chain: Consortium) -> float:
     return used(chain)[0] * 1000
 
 
-def call_page(desk: Any) -> tuple[float, float]:
+def call_page(desk: Any, page: str = PAGE) -> tuple[float, float]:
     """What the caller waits, and what all threads of the bank use meanwhile."""
     browser, before_ms = Browser(desk, "yu"), processor_ms(desk.chain)
-    browser.get(PAGE)
+    browser.get(page)
     return browser.waits_ms[0], processor_ms(desk.chain) - before_ms
 
 
@@ -90,6 +90,7 @@ def measure(desk: Any) -> None:
     report("first call after a start", [call_page(desk)])
     time.sleep(5)
     report(f"at rest, median of {CALLS}", [call_page(desk) for _ in range(CALLS)])
+    report("the next steps of all cases, first call", [call_page(desk, "today/steps")])
     groups = json.loads(Browser(desk, "yu").get(PAGE))["duty_groups"]
     row("duties on the page", sum(group["n"] for group in groups))
     status = Path(f"/proc/{chain.children['bank'].pid}/status").read_text(encoding="utf-8")
