@@ -75,6 +75,8 @@ def main():
     shown = set(re.findall(r"^([a-z_]+):", lines_in_blocks(text, "yaml"), re.M))
     known = (help_of("bank") + help_of("witness") + help_of("node")
              + help_of("court", "--config", "FILE"))
+    device_rows = re.findall(r'ROWS?\("(\w+)"', (ROOT / "src/host/sdf_key.c").read_text("utf-8"))
+    known += "".join(f"\n{name}:" for name in device_rows)
     unknown = [name for name in shown if not re.search(rf"^ *{name}:", known, re.M)]
     check("examples of a configuration have known settings", shown and not unknown, unknown)
     # `guzheng init-node` writes the two units of a chain's member.

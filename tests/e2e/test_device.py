@@ -247,6 +247,24 @@ def check_restore(chain, office, house):
           office.fsck().returncode == 0 and not plain_keys(office.bank), plain_keys(office.bank))
 
 
+def check_lost_device(office, house, device):
+    device.put("seed", "a new device")
+    check_refused("master keys of the lost device", "密码设备", "fsck", "--config", office.config)
+    for path in office.bank.glob("*master.key"):
+        path.unlink()
+    must_run_guzheng("keepers", "recover", "--config", office.config, "--key", house.key_path("k1"))
+    check("a keeper brings them into a new device", office.fsck().returncode == 0)
+    must_run_guzheng("ledger", "new-keys", "--config", office.config, "--device", device.file)
+    replace = ["make-master", "--replace", "--config", office.config, *BY]
+    device.describe(first=11)
+    must_run_guzheng(*replace)
+    check("they move to other indexes", "index: 16" in (office.bank / "master.key").read_text())
+    set_rows(office.config, master_device=None)
+    must_run_guzheng(*replace)
+    with device.having("down"):
+        check("and back into files", office.fsck().returncode == 0)
+
+
 def check_life():
     with CourtPlatform() as chain:
         devices = make_devices(SIMULATOR, chain.folder / "devices")
@@ -271,6 +289,7 @@ def check_life():
         start_later(chain)
         check_destruction(chain, office, devices["bank"], record)
         check_restore(chain, office, house)
+        check_lost_device(office, house, devices["bank"])
 
 
 def check_suits():

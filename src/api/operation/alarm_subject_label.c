@@ -46,6 +46,8 @@ static const char *const names[][2] = {
     {"key-stolen", "密钥被盗用"},
     {"keys-to", "主密钥副本"},
     {"log", "账本"},
+    {"master_device", "保护主密钥的设备"},
+    {"master_key", "主密钥"},
     {"message_roots", "消息服务根证书"},
     {"node", "节点进程"},
     {"not_checked", "备份未通过检验"},

@@ -239,13 +239,13 @@ static enum gz_err destroy_locked(struct job *j)
     alarm_clear(ALARM_DESTROY_UNFINISHED, "keys-to");
     alarm_clear(ALARM_DESTROY_UNFINISHED, "database");
     alarm_clear(ALARM_DESTROY_UNFINISHED, "journal");
-    alarm_clear(ALARM_DESTROY_UNFINISHED, "device");
+    alarm_clear(ALARM_DESTROY_UNFINISHED, "master_key");
     TRY(find_matter(j));
     TRY(decide(j));
     const enum gz_err e = destroy_finish_locked(vaults, j->bank->keepers, j->db, j->now, j->why);
     if (e == GZ_BUSY && !outage_explains(e) &&
         alarm_cause_of(ALARM_DESTROY_UNFINISHED) == ALARM_NONE) {
-        alarm_raise(ALARM_DESTROY_UNFINISHED, "device", "vault",
+        alarm_raise(ALARM_DESTROY_UNFINISHED, "master_key", "vault",
                     "an order to destroy waits: run destroy-matter again");
         return refuse(j, GZ_IO, "指令已登记，但主密钥未能更换，销毁未完成：恢复后请重新执行");
     }
