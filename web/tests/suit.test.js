@@ -56,7 +56,7 @@ test('claim, evidence and papers stand on every screen, and keys change between 
   for (const width of [1440, 768, 390]) {
     const page = await openAt(`/suits/${suit.reference}?view=claim`, 'yu', width)
     await page.getByText('欠款合计').waitFor()
-    await page.locator('.time li', { hasText: '法院' }).first().waitFor()
+    await page.getByRole('region', { name: '当前欠款' }).waitFor()
     assert.equal(
       (await page.locator('.total .figure').innerText()).replace(/[^\d.]/g, ''),
       suit.total,

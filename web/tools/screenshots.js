@@ -191,7 +191,9 @@ const takeCourse = async (suit) => {
   await officer.goto('/suits?view=hearing')
   await take('hearings', officer, [suit.filed.case_number])
   await officer.goto(`/suits/${suit.reference}?view=course`)
-  await take('suit-course', officer, [ROOM])
+  await take('suit-course', officer, [officer.locator('.stage').getByText(ROOM)], {
+    from: officer.getByRole('tablist'),
+  })
   await officer.goto(`/suits/${suit.reference}?motion=preservation`)
   const form = officer.locator('main .acts form')
   await take('suit-motion', officer, [form.locator('textarea')], { from: form })
@@ -237,9 +239,8 @@ const takeJudgment = async (suit) => {
   await call(officer, `${path}/judged`, { act: 'in_full' }, scan)
   await officer.goto(`/${path}`)
   await take('suit-deadlines', officer, [officer.locator('a[href$="motion=appeal"]')])
-  const [owed, judged] = [0, 1].map((i) => officer.locator('main table').nth(i))
-  await take('suit-judgment', officer, [owed, judged], {
-    from: owed.locator('xpath=ancestor::section[1]'),
+  await take('suit-judgment', officer, [officer.locator('.stage table')], {
+    from: officer.getByRole('tablist'),
   })
   await officer.goto('/today')
   await take('today', officer, [suit.borrower])
@@ -412,7 +413,11 @@ const takeHandOver = async (suits) => {
 
 const takeReports = async () => {
   const chief = await openDesk(BANK, 'liang')
-  await take('reports', chief, [chief.getByRole('region', { name: '回款' })])
+  await take(
+    'reports',
+    chief,
+    [0, 1].map((i) => chief.locator('figure canvas').nth(i)),
+  )
   await chief.locator('.so-far tbody a').first().click()
   await take('report-receipts', chief, [CASE_NUMBER, chief.locator('tr.sum')])
 }

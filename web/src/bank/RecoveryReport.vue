@@ -14,6 +14,8 @@ import ViewTabs from './ui/ViewTabs.vue'
 import type { Values } from './ui/types'
 import FigureTable from './reports/FigureTable.vue'
 import PeriodForm from './reports/PeriodForm.vue'
+import ReportChart from './reports/ReportChart.vue'
+import { monthlyCashBars, openDebtBars } from './reports/report-bars'
 import { formatYearMonth } from './reports/suit-report'
 import {
   GROUPING_LABELS,
@@ -182,6 +184,18 @@ const columns = computed<ExportColumn<RecoveryReportRow>[]>(() => [
         {{ formatRecoveryFigure(report.total, 'undated_fees') }} 元诉讼费的缴费日期不明</RouterLink
       >，未计入任何期间。
     </p>
+    <ReportChart
+      v-if="report.monthly_cash.some(Number)"
+      title="各月收回现金"
+      head="月份"
+      :bars="monthlyCashBars(report)"
+    />
+    <ReportChart
+      v-if="report.stage.length"
+      title="各阶段今日欠款"
+      head="阶段"
+      :bars="openDebtBars(report)"
+    />
     <ViewTabs
       :model-value="grouping"
       :views="VIEWS"

@@ -1,23 +1,25 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, onUnmounted, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import EmptyState from '../common/EmptyState.vue'
 import StatusBadge from '../common/StatusBadge.vue'
 import { sendAttemptCount } from '../common/pending-actions'
 import { getDataOrThrow } from '../common/client'
-import { digitShortcuts, useKeyboardShortcuts } from '../common/keyboard'
 import { useLoad } from '../common/use-load'
 import { hasPermission } from '../common/session'
 import { isFilingFinished, suitStateBadge } from '../common/case-states'
 import { bank } from './api-client'
 import CaseProgress from './progress/CaseProgress.vue'
+import StageRow from './progress/StageRow.vue'
+import StageSteps from './progress/StageSteps.vue'
 import Deadlines from './deadlines/Deadlines.vue'
 import SueAgainButton from './deadlines/SueAgainButton.vue'
 import ActionButtons from './ui/ActionButtons.vue'
+import ViewTabs from './ui/ViewTabs.vue'
 import { sendAction } from './ui/send-action'
+import { provideSoleActions } from './ui/sole-actions'
 import type { PageAction, FilesByField, Values } from './ui/types'
 import OwedToday from './loan/OwedToday.vue'
-import SuitSidebar from './suit/SuitSidebar.vue'
 import ClaimCalculation from './suit/ClaimCalculation.vue'
 import RobotCollectedData from './suit/RobotCollectedData.vue'
 import RecordDeliveryStatus from './suit/RecordDeliveryStatus.vue'
@@ -32,11 +34,12 @@ import Documents from './suit/Documents.vue'
 import ClaimAsReceivedByCourt from './suit/ClaimAsReceivedByCourt.vue'
 import { defendantLabel } from './suit/edit-helpers'
 import { isDraftAwaitingCosignatures } from './suit/cosigning'
+import { buildTimeline } from './suit/timeline'
 import { STATES, suitOrigin } from './suit/types'
 import { listAddress } from './suits/url-filter'
 
 /**
- * This page shows one suit: the claim, the evidence, the court documents and the next step. For a
+ * This page shows one suit: its debt, its next step, its history and its documents. For a
  * loan that has no suit yet, it previews the suit as it would be drafted today.
  */
 const route = useRoute()
@@ -68,6 +71,7 @@ startPolling(2, () => page.value?.filed?.stage === 'sending')
 watch(isDrafting, (now) => now || reloadSuitData())
 watch(params, (now, before) => now.path.id !== before.path.id && reloadSuitData())
 watch(sendAttemptCount, reloadSuitData)
+provideSoleActions(() => page.value?.reference)
 
 /**
  * Reloads the suit after an action. Drafting a suit for the first time gives it a reference number,
@@ -88,6 +92,7 @@ const isAtCourt = computed(
 const origin = computed(() => suitOrigin(page.value?.reference))
 const caseNumber = computed(() => page.value?.filed?.case_number ?? page.value?.case_number)
 const isRegistered = computed(() => !!page.value?.filed?.case_number || !!page.value?.is_at_counter)
+const isFiled = computed(() => !!page.value?.filed || isRegistered.value)
 const staysAtCourt = computed(() =>
   isRegistered.value
     ? '法院已收到的材料不会同步变更：如需告知法院，请起草申请书或补充证据清单。'
@@ -122,9 +127,7 @@ const saveSuitEdit = async (action: PageAction, values: Values, files: FilesByFi
   return isAtCourt.value ? `已保存。${staysAtCourt.value}` : says
 }
 
-/**
- * The tab with the case's progress at court. It comes first once the court has registered the suit.
- */
+/** The tab with the case's history. It comes first once the court has registered the suit. */
 const PROGRESS_TAB = { key: 'course', name: '案件进展' }
 const DRAFT_TABS = ['claim', 'evidence', 'papers', 'collected']
 const views = computed(() =>
@@ -138,38 +141,41 @@ const views = computed(() =>
     { key: 'papers', name: `文书 ${papers.value?.papers.length || ''}` },
     { key: 'parties', name: '当事人' },
     { key: 'collected', name: '机器人采集' },
-    ...(page.value?.filed && !isRegistered.value ? [PROGRESS_TAB] : []),
+    ...(isRegistered.value ? [] : [PROGRESS_TAB]),
     { key: 'settlement', name: '和解' },
   ].filter(({ key }) => !origin.value || !DRAFT_TABS.includes(key)),
 )
 const requestedTab = computed(() => (route.query.motion ? 'course' : route.query.view))
-const view = computed(
-  () => views.value.find((v) => v.key === requestedTab.value)?.key ?? views.value[0]!.key,
-)
 let isChosenHere = false
-const switchToTab = (key?: string) => {
-  if (!key) return
-  isChosenHere = key !== requestedTab.value
-  void router.replace({ query: { view: key } })
-}
-useKeyboardShortcuts(digitShortcuts((place) => switchToTab(views.value[place]?.key)))
+const view = computed({
+  get: () => views.value.find((v) => v.key === requestedTab.value)?.key ?? views.value[0]!.key,
+  set: (key) => {
+    isChosenHere = key !== requestedTab.value
+    if (isChosenHere) void router.replace({ query: { view: key } })
+  },
+})
 
 /**
  * The deadlines panel above the tabs. It may fill the window, so when the URL names a tab, the page
- * scrolls down to the tabs once this panel has loaded.
+ * scrolls down to the tabs once this panel has loaded, unless that would hide the next step's motion.
  */
 const deadlinesPanel = ref<InstanceType<typeof Deadlines>>()
 const tabs = ref<HTMLElement>()
 watch(
   [() => !!page.value && !!deadlinesPanel.value?.isLoaded, () => route.fullPath],
-  ([isShown]) => {
+  ([isShown], [wasShown]) => {
+    if (!wasShown && view.value === 'course' && deadlinesPanel.value?.offersMotion) return
     const isLow = (tabs.value?.getBoundingClientRect().top ?? 0) > innerHeight / 2
     if (isShown && requestedTab.value && !isChosenHere && isLow) tabs.value?.scrollIntoView()
     isChosenHere = false
   },
   { flush: 'post' },
 )
+onUnmounted(
+  router.afterEach((to, from) => to.fullPath === from.fullPath && tabs.value?.scrollIntoView()),
+)
 
+const timeline = computed(() => buildTimeline(page.value?.history ?? [], facts.value?.story))
 const state = computed(() => {
   const suit = page.value
   if (!suit) return undefined
@@ -218,12 +224,12 @@ const reloadAndShowReassignment = async (message: string) => {
         {{ reassignmentMessage }}
       </p>
     </div>
-    <CurrentTasks :key="page.id" :page="page" @done="reloadAfterAction" />
-    <p v-if="isDrafting" class="panel waits no-print" role="status">
-      <StatusBadge tone="wait">待法院共签</StatusBadge>
-      新记录尚未取得法院共签。共签完成后自动继续起草，无需重复操作；可浏览其他页面，但请勿关闭本窗口。
-    </p>
-    <OwedToday v-if="origin && page.owed" class="owed-today" :owed="page.owed" />
+    <OwedToday
+      v-if="page.owed"
+      :owed="page.owed"
+      :recovered="isFiled ? page.recovered : undefined"
+      >{{ origin ? '已登记回款' : '已收回' }}</OwedToday
+    >
     <Deadlines
       :key="`days ${page.id}`"
       ref="deadlinesPanel"
@@ -233,26 +239,19 @@ const reloadAndShowReassignment = async (message: string) => {
       :reload-trigger="page"
       @changed="reloadSuitData"
     >
+      <template #card>
+        <CurrentTasks :page="page" @done="reloadAfterAction" />
+        <p v-if="isDrafting" class="panel waits no-print" role="status">
+          <StatusBadge tone="wait">待法院共签</StatusBadge>
+          新记录尚未取得法院共签。共签完成后自动继续起草，无需重复操作；可浏览其他页面，但请勿关闭本窗口。
+        </p>
+      </template>
       <template #ended><SueAgainButton :page="page" /></template>
     </Deadlines>
-    <div ref="tabs" class="tabs no-print" role="tablist" aria-label="本案">
-      <button
-        v-for="(v, i) in views"
-        :id="`tab-${v.key}`"
-        :key="v.key"
-        role="tab"
-        type="button"
-        aria-controls="view"
-        :aria-selected="view === v.key"
-        :class="{ on: view === v.key }"
-        :aria-keyshortcuts="`${i + 1}`"
-        :title="`快捷键 ${i + 1}`"
-        @click="switchToTab(v.key)"
-      >
-        {{ v.name }}
-      </button>
+    <div ref="tabs" class="tabs">
+      <ViewTabs v-model="view" :views="views" label="本案" panel="view" />
     </div>
-    <div id="view" role="tabpanel" :aria-labelledby="`tab-${view}`">
+    <div id="view" role="tabpanel" :aria-label="views.find(({ key }) => key === view)!.name">
       <EmptyState v-if="noPapers" kind="error" title="文书加载失败" :says="noPapers">
         <el-button size="small" @click="reloadPapers">重试</el-button>
       </EmptyState>
@@ -282,68 +281,70 @@ const reloadAndShowReassignment = async (message: string) => {
         :reload-trigger="page"
         @changed="reloadSuitData"
       />
-      <div v-else class="cols">
-        <CaseProgress
-          v-if="view === 'course'"
-          :key="`course ${page.reference}`"
-          :reference="page.reference"
-          :loan="page.id"
-          :reload-trigger="page"
-          @changed="reloadSuitData"
+      <CaseProgress
+        v-else-if="view === 'course' && isFiled"
+        :key="`course ${page.reference}`"
+        :reference="page.reference"
+        :loan="page.id"
+        :reload-trigger="page"
+        @changed="reloadSuitData"
+      >
+        <StageRow v-if="timeline.length" name="其他记录"
+          ><template #beside><StageSteps :steps="timeline" /></template
+        ></StageRow>
+      </CaseProgress>
+      <StageSteps v-else-if="view === 'course'" class="panel waits" :steps="timeline" is-whole />
+      <div v-else-if="view === 'claim'" :key="`claim ${page.id}`" class="stack">
+        <ClaimAsReceivedByCourt v-if="page.taken_over" :page="page" />
+        <ClaimCalculation v-else :page="page" />
+        <RecordDeliveryStatus :records="page.records" :delivery="page.delivery" />
+        <EditableFactList
+          v-if="facts?.costs"
+          class="no-print"
+          :sheet="facts.costs"
+          :run="saveSuitEdit"
         />
-        <div v-else-if="view === 'claim'" :key="`claim ${page.id}`" class="stack">
-          <ClaimAsReceivedByCourt v-if="page.taken_over" :page="page" />
-          <ClaimCalculation v-else :page="page" />
-          <RecordDeliveryStatus :records="page.records" :delivery="page.delivery" />
-          <EditableFactList
-            v-if="facts?.costs"
-            class="no-print"
-            :sheet="facts.costs"
-            :run="saveSuitEdit"
-          />
+      </div>
+      <div v-else-if="view === 'evidence'" :key="`evidence ${page.id}`" class="stack">
+        <EditableFactList
+          v-if="facts?.evidence"
+          class="no-print"
+          :sheet="facts.evidence"
+          :run="saveSuitEdit"
+        />
+        <div v-if="informCourtLinks.length" class="tell no-print">
+          <p class="note">法院已立案：补充的证据将列入清单，复核通过后提交法院。</p>
+          <ActionButtons :acts="informCourtLinks" small place="tab" />
         </div>
-        <div v-else-if="view === 'evidence'" :key="`evidence ${page.id}`" class="stack">
-          <EditableFactList
-            v-if="facts?.evidence"
-            class="no-print"
-            :sheet="facts.evidence"
-            :run="saveSuitEdit"
-          />
-          <div v-if="informCourtLinks.length" class="tell no-print">
-            <p class="note">法院已立案：补充的证据将列入清单，复核通过后提交法院。</p>
-            <ActionButtons :acts="informCourtLinks" small />
-          </div>
-          <EvidenceList
-            :page="page"
-            :papers="papers"
-            :editable-items="facts?.items"
-            :run="saveSuitEdit"
-          />
+        <EvidenceList
+          :page="page"
+          :papers="papers"
+          :editable-items="facts?.items"
+          :run="saveSuitEdit"
+        />
+      </div>
+      <div v-else :key="`parties ${page.id}`" class="stack">
+        <EmptyState v-if="!facts && !noFacts" kind="loading" />
+        <section v-else-if="facts && !facts.others.length" class="panel">
+          <EmptyState kind="empty" title="暂无法列出当事人" says="原因和处理方法见上方提示。" />
+        </section>
+        <div v-else-if="isAtCourt" class="tell">
+          <p class="note">以下为下一版本的内容。{{ staysAtCourt }}</p>
+          <ActionButtons :acts="informCourtLinks" small place="tab" />
         </div>
-        <div v-else :key="`parties ${page.id}`" class="stack">
-          <EmptyState v-if="!facts && !noFacts" kind="loading" />
-          <section v-else-if="facts && !facts.others.length" class="panel">
-            <EmptyState kind="empty" title="暂无法列出当事人" says="原因和处理方法见上方提示。" />
-          </section>
-          <div v-else-if="isAtCourt" class="tell">
-            <p class="note">以下为下一版本的内容。{{ staysAtCourt }}</p>
-            <ActionButtons :acts="informCourtLinks" small />
-          </div>
-          <EditableFactList
-            v-for="(sheet, i) in facts?.defendants"
-            :key="i"
-            :role="defendantLabel(i, facts!.defendants.length)"
-            :sheet="sheet"
-            :run="saveSuitEdit"
-          />
-          <EditableFactList
-            v-for="sheet in origin ? [] : facts?.others"
-            :key="sheet.title"
-            :sheet="sheet"
-            :run="saveSuitEdit"
-          />
-        </div>
-        <SuitSidebar :page="page" :story="facts?.story" :has-parties="view !== 'parties'" />
+        <EditableFactList
+          v-for="(sheet, i) in facts?.defendants"
+          :key="i"
+          :role="defendantLabel(i, facts!.defendants.length)"
+          :sheet="sheet"
+          :run="saveSuitEdit"
+        />
+        <EditableFactList
+          v-for="sheet in origin ? [] : facts?.others"
+          :key="sheet.title"
+          :sheet="sheet"
+          :run="saveSuitEdit"
+        />
       </div>
     </div>
   </template>
@@ -376,9 +377,6 @@ h1 {
   padding: 12px 20px;
   margin-bottom: var(--s4);
 }
-.owed-today {
-  margin-bottom: var(--s4);
-}
 .tell {
   display: flex;
   flex-wrap: wrap;
@@ -389,35 +387,6 @@ h1 {
   grid-template-columns: minmax(0, 1fr);
 }
 .tabs {
-  display: flex;
-  gap: 4px;
-  overflow-x: auto;
   scroll-margin-top: 60px;
-}
-.tabs button {
-  border: 0;
-  background: none;
-  cursor: pointer;
-  height: 42px;
-  padding: 0 16px;
-  border-bottom: 3px solid transparent;
-  color: var(--ink-2);
-  white-space: nowrap;
-}
-.tabs .on {
-  border-color: var(--brand);
-  color: var(--brand-dark);
-  font-weight: 600;
-}
-.cols {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr) 340px;
-  gap: var(--s4);
-  align-items: start;
-}
-@media (max-width: 1240px) {
-  .cols {
-    grid-template-columns: minmax(0, 1fr);
-  }
 }
 </style>

@@ -16,12 +16,17 @@ import WorklistDeadlines from './todos/WorklistDeadlines.vue'
 import { useSeenDeadlineReporting } from './todos/report-seen-deadlines'
 import { usePolledData } from './polling'
 import PageHeader from './ui/PageHeader.vue'
+import ViewTabs from './ui/ViewTabs.vue'
 import { useMenuCounts, type TodoItem, type TodoOverview } from './menu-counts'
 
 /** The number of to-do rows, or of loans in a grouped row, that each click on "show more" adds. */
 const ROWS_PER_LOAD = 100
 const LISTED_MAX = 100_000
 const LISTED_DAYS = 30
+const WHOSE = [
+  { key: 'mine', name: '我的' },
+  { key: 'all', name: '全部' },
+]
 const route = useRoute()
 const router = useRouter()
 const menuCounts = useMenuCounts()
@@ -31,12 +36,22 @@ const menuCounts = useMenuCounts()
 const getQueryParam = (name: string) => route.query[name]?.toString()
 const updateUrlQuery = (change: Record<string, string | undefined>) =>
   void router.replace({ query: { ...route.query, ...change } })
-const whose = computed(() => (getQueryParam('duties') === 'all' ? 'all' : 'mine'))
+const whose = computed<'mine' | 'all', string>({
+  get: () => (getQueryParam('duties') === 'all' ? 'all' : 'mine'),
+  set: (to) => updateUrlQuery({ duties: to === 'all' ? to : undefined }),
+})
 const day = computed(() => getQueryParam('on'))
 const opened = computed(() => getQueryParam('open'))
 const limits = ref<{ rows?: number; loans?: number }>({})
 const query = computed(
-  () => ({ duties: whose.value, on: day.value, open: opened.value, ...limits.value }) as const,
+  () =>
+    ({
+      order: 'stake',
+      duties: whose.value,
+      on: day.value,
+      open: opened.value,
+      ...limits.value,
+    }) as const,
 )
 const loaded = usePolledData<TodoOverview>(
   () => `/api/today?${new URLSearchParams(JSON.parse(JSON.stringify(query.value)) as never)}`,
@@ -47,13 +62,9 @@ const markReloadAsUserTriggered = useSeenDeadlineReporting(loaded)
 const reloadTodoList = () => (markReloadAsUserTriggered(), loaded.reload())
 watch(query, () => route.path === '/today' && reloadTodoList())
 
-/**
- * The to-do items in the server's groups, by due date. Suits whose records have changed come right
- * after today's deadlines, because they must not proceed unchanged.
- */
 const groups = computed(() =>
   (today.value?.duty_groups ?? []).map((group) => {
-    const duties = today.value!.duties!.filter((duty) => duty.group === group.name)
+    const duties = today.value!.duties!.filter((duty) => duty.stake === group.name)
     return { ...group, duties, unlisted: group.rows - duties.length }
   }),
 )
@@ -66,16 +77,13 @@ const heading = computed(() => {
   return whose.value === 'mine' ? '本人今日无到期事项' : '今日无到期事项'
 })
 const context = computed(() => {
-  const { today: now, duty_counts, next } = today.value!
-  const changed = duty_counts!.changed ? `${duty_counts!.changed} 件案件的记录有变更。` : ''
-  const showsNextDeadline = !duty_counts!.must && next && next.date > now
-  // Far ahead, the server knows only the deadlines for fees, supplements and hearings. The text for
-  // a distant deadline therefore names these three kinds.
-  const of = next && daysBetween(now, next.date) > LISTED_DAYS ? '缴费、补正、开庭的' : ''
-  const coming = showsNextDeadline
-    ? `${of}下一期限为 ${formatDateWithYearIfFar(now, next.date)}。`
-    : ''
-  return `${monthDay(now)}，星期${chineseWeekday(now)}。${changed}${coming}`
+  const { today: now, duty_counts: counts, due_now, next } = today.value!
+  const ofWork = due_now! > counts!.must ? `其中工单 ${due_now! - counts!.must} 项。` : ''
+  // Beyond the list, the server knows only the days of fees, supplements and hearings.
+  const on = counts!.next_on ?? (next && daysBetween(now, next.date) > LISTED_DAYS && next.date)
+  const of = counts!.next_on ? '' : '缴费、补正、开庭的'
+  const coming = on && !due_now ? `${of}下一期限为 ${formatDateWithYearIfFar(now, on)}。` : ''
+  return `${monthDay(now)}，星期${chineseWeekday(now)}。${ofWork}${coming}`
 })
 
 const reassigningKey = ref('')
@@ -85,8 +93,6 @@ const onTodosReassigned = (message: string) => {
   statusMessage.value = message
   void Promise.all([reloadTodoList(), menuCounts.reload()])
 }
-const setAssigneeFilter = (showsEveryone: boolean) =>
-  updateUrlQuery({ duties: showsEveryone ? 'all' : undefined })
 const toggleTodoExpanded = (todo: TodoItem) => {
   limits.value = { rows: limits.value.rows }
   updateUrlQuery({ open: opened.value === todo.key ? undefined : todo.key })
@@ -107,7 +113,7 @@ const moveRowCursor = async (step: number) => {
 useKeyboardShortcuts({
   j: () => moveRowCursor(1),
   k: () => moveRowCursor(-1),
-  m: () => setAssigneeFilter(whose.value === 'mine'),
+  m: () => (whose.value = whose.value === 'mine' ? 'all' : 'mine'),
   ' ': () => chosen.value && chosen.value.n > 1 && toggleTodoExpanded(chosen.value),
   Enter: () => {
     if (chosen.value?.to) void router.push(chosen.value.to)
@@ -127,7 +133,7 @@ const COLUMNS: ExportColumn<Partial<TodoItem>>[] = [
   ['合同号', (duty) => duty.contract_no],
   ['金额类别', (duty) => duty.amount_label],
   ['金额（元）', (duty) => duty.amount, 'money'],
-  ['说明', (duty) => duty.says],
+  ['说明', (duty) => [duty.missed, duty.says].filter(Boolean).join('。')],
   ['处理人', (duty) => duty.owner],
 ]
 /** Fetches the full to-do list for export, with grouped items expanded to one row for each loan. */
@@ -165,13 +171,7 @@ const fetchAllTodosForExport = async (): Promise<Partial<TodoItem>[]> => {
           joinFilterLabels(whose === 'mine' ? '本人' : '全部', day, today?.unseen && '尚不完整')
         "
       />
-      <div class="whose" role="group" aria-label="待办范围">
-        <button type="button" :aria-pressed="whose === 'mine'" @click="setAssigneeFilter(false)">
-          我的</button
-        ><button type="button" :aria-pressed="whose === 'all'" @click="setAssigneeFilter(true)">
-          全部 <kbd>M</kbd>
-        </button>
-      </div>
+      <ViewTabs v-model="whose" :views="WHOSE" label="待办范围" />
     </template>
   </PageHeader>
   <EmptyState
@@ -214,7 +214,7 @@ const fetchAllTodosForExport = async (): Promise<Partial<TodoItem>[]> => {
       <WorklistDeadlines v-if="work.length" :items="work" />
       <section v-if="groups.length" class="panel">
         <template v-for="group in groups" :key="group.name">
-          <h2>{{ group.title }}</h2>
+          <h2 class="band">{{ group.title }}</h2>
           <ul :aria-label="group.title">
             <TodoRow
               v-for="duty in group.duties"
@@ -289,54 +289,14 @@ const fetchAllTodosForExport = async (): Promise<Partial<TodoItem>[]> => {
 .above {
   margin-bottom: var(--s4);
 }
-.list h2:not(.sr) {
-  padding: 9px var(--s4) 7px;
+.band:not(:first-child) {
   border-top: 1px solid var(--line);
-  border-bottom: 1px solid var(--line);
-  font-size: var(--t-table);
-  color: var(--ink-2);
-  background: var(--sunk);
-}
-.list h2:not(.sr):first-child {
-  border-top: 0;
-  border-radius: var(--radius-panel) var(--radius-panel) 0 0;
 }
 .rest {
   padding: 9px var(--s4);
   border-top: 1px solid var(--line);
   color: var(--ink-2);
   font-size: var(--t-table);
-}
-.whose {
-  display: flex;
-  margin-left: var(--s2);
-}
-.whose button {
-  height: 32px;
-  padding: 0 14px;
-  border: 1px solid var(--line-strong);
-  background: var(--paper);
-  cursor: pointer;
-}
-.whose button:first-child {
-  border-radius: var(--radius) 0 0 var(--radius);
-}
-.whose button:last-child {
-  border-left: 0;
-  border-radius: 0 var(--radius) var(--radius) 0;
-}
-.whose [aria-pressed='true'] {
-  background: var(--brand-soft);
-  color: var(--brand-dark);
-  font-weight: 600;
-}
-kbd {
-  padding: 0 4px;
-  border: 1px solid var(--line-strong);
-  border-radius: 3px;
-  background: var(--paper);
-  color: var(--ink-3);
-  font: 11px/16px var(--sans);
 }
 @media (max-width: 1100px) {
   .day {

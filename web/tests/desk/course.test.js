@@ -40,8 +40,7 @@ const hears = async (loan, ago, hour, room) => {
 }
 const duties = async (code) =>
   (await must('yu', 'today?open=all')).duties.filter((duty) => duty.code === code)
-const stage = (name) =>
-  yu.locator('#view li', { has: yu.getByRole('heading', { name, exact: true }) })
+const stage = (name) => yu.getByRole('region', { name, exact: true })
 
 test('the course comes first, with who was served and who was not', async () => {
   const { one, two } = loans
@@ -67,8 +66,9 @@ test('the course comes first, with who was served and who was not', async () => 
     .evaluate((it) => it.getBoundingClientRect().bottom + scrollY)
   assert.ok(tabs <= 768, `the tabs end ${tabs} px below the top`)
   await yu.setViewportSize({ width: 1440, height: 900 })
-  await press(stage('送达'), '更正地址')
-  await yu.getByRole('link', { name: '起草申请书告知法院' }).waitFor()
+  await press(yu, '更正地址')
+  await yu.getByText('以下为下一版本的内容').waitFor()
+  assert.equal(await yu.getByRole('link', { name: '告知法院' }).count(), 1)
 })
 
 test('who goes is chosen, and is told when a court moves a hearing into his way', async () => {

@@ -5,12 +5,22 @@ import { test } from 'node:test'
 import { checkPage } from '../world.js'
 import { narrow } from './calls.js'
 import { SCAN, act, approve, ask, at, day, fill, must, press, push, until } from './mending.js'
-import { GUARANTEE, draftProved, goTo, guaranteed, open, playRows, yu } from './rows.js'
+import {
+  GUARANTEE,
+  draftProved,
+  goTo,
+  guaranteed,
+  hasNextStep,
+  open,
+  playRows,
+  yu,
+} from './rows.js'
 
 const { won: loan, old } = playRows([], ['won', 'old'], ({ won }) => guaranteed(won, GUARANTEE))
 
 const stage = (name) => yu.getByRole('region', { name, exact: true })
 const head = () => yu.locator('.top .line')
+const buttons = (hasText) => yu.locator('main .el-button', { hasText }).allInnerTexts()
 const judged = () => must('yu', `suits/${loan.reference}/judged`)
 const enter = (event, ago, more) => {
   const said = { act: 'enter', event, on: day(ago), suit: loan.reference, reason: '邮寄', ...more }
@@ -99,12 +109,31 @@ test('a judgment waits for its operative part, which stands beside what was aske
   assert.equal((await ask('cao', `suits/${loan.reference}/judged`)).http, 404)
   await stage('上诉').getByText('少 10,000.00 元').waitFor()
   await stage('下一步').getByText('少 10,000.00 元，是否上诉').waitFor()
-  const appeal = await stage('上诉').getByRole('link', { name: '上诉' }).getAttribute('href')
+  await hasNextStep(loan.reference, '上诉期')
+  assert.deepEqual(await buttons(/^不?上诉$|上诉状/), ['起草上诉状', '不上诉'])
+  const appeal = await stage('下一步').getByRole('link', { name: '上诉' }).getAttribute('href')
   assert.equal(appeal, `/suits/${loan.reference}?motion=appeal`)
   await checkPage(yu, 'judged')
   await act(stage('下一步'), '不上诉', { 理由: '差额是另案的' })
   await stage('上诉').getByText('待复核').waitFor()
 })
+
+/** Two clicks lead from 待办事项 to the form, and debt and button are in sight between them. */
+const checkWayToEnforcement = async () => {
+  await hasNextStep(loan.reference, '执行')
+  await goTo(yu, '/today')
+  await yu.getByRole('list', { name: '款项待收回' }).getByRole('link', { name: '申请执行' }).click()
+  for (const name of ['下一步', '向法院申请', '申请执行']) await stage(name).waitFor()
+  const { y } = await stage('当前欠款').boundingBox()
+  assert.ok(y > 0 && y < 250, `the debt is ${y} px below the top`)
+  assert.deepEqual(await buttons(/^不?申请(强制)?执行|执行申请书/), [
+    '起草执行申请书',
+    '不申请执行',
+  ])
+  assert.doesNotMatch(await yu.locator('main').innerText(), /民事诉讼法|流程记录/)
+  await press(stage('下一步'), '起草执行申请书')
+  await press(stage('向法院申请').getByRole('form'), '取消')
+}
 
 /** Enters an enforcement with an auction, and finds it in the list. */
 const checkEnforcementList = async (total) => {
@@ -161,6 +190,8 @@ const answerStops = async () => {
   }, 'the day of the auction')
   await show()
   await money.getByText('是否为同一笔').waitFor()
+  assert.equal(await stage('当前欠款').locator('b').first().innerText(), '待核定')
+  await hasNextStep(loan.reference, '拍卖日')
   await checkPage(yu, 'judged-questions')
   await act(money, '确认为同一笔', {})
   await money.getByText('已核对').waitFor()
@@ -187,7 +218,7 @@ test('what the court transfers counts once, and the last yuan ends all reminders
   await head().getByText('待申请执行').waitFor()
   await stage('下一步').getByText('是否申请执行').waitFor()
   const [enforcing, money] = [stage('申请执行'), stage('回款')]
-  await enforcing.getByRole('link', { name: '申请执行' }).waitFor()
+  await checkWayToEnforcement()
   for (const 财产线索 of ['望海街2号的房屋', '鲁B00000 货车'])
     await act(enforcing, '登记财产线索', { 财产所有人: '冯远山', 财产线索 })
   await act(enforcing.locator('li', { hasText: '货车' }), '删除线索', { 理由: '已经报废' })
@@ -198,6 +229,9 @@ test('what the court transfers counts once, and the last yuan ends all reminders
   await show()
   await money.getByText('视为同一笔款项').waitFor()
   await money.getByText('已收回 30,000.00 元').waitFor()
+  await stage('当前欠款')
+    .getByText(/已收回\s*30,000.00 元/)
+    .waitFor()
   await checkPage(yu, 'judged-enforcement')
   await narrow(yu, 'judged-enforcement')
   assert.equal((await must('yu', `suits/${loan.reference}`)).changes, undefined)
@@ -226,6 +260,7 @@ test('what the court transfers counts once, and the last yuan ends all reminders
   await money.getByText('已清偿').waitFor()
   await head().getByText('已结清').waitFor()
   await until(async () => (await duties()).length === 0, 'the end of all duties')
+  await hasNextStep(loan.reference, undefined)
   await checkPage(yu, 'judged-paid')
   await listedAs('paid')
   assert.ok(await isUnderTab('已结束'))
@@ -250,6 +285,7 @@ test('a suit that was not drafted here has a page, and a balance gives its debt'
     })
   await goTo(yu, `/suits/${encodeURIComponent(suit)}`)
   await head().getByText('手工登记').waitFor()
+  await hasNextStep(suit, '判决')
   assert.deepEqual(await yu.getByRole('tab').allInnerTexts(), ['案件进展', '当事人', '和解'])
   const balance = { 核定基准日: day(0), 本金: '60,000', 此后的利息: '不再计息', 理由: '按台账核定' }
   await act(stage('回款'), '核定余额', { ...balance, 依据的文书: SCAN })

@@ -20,6 +20,18 @@ export const open = async (page, loan) => {
   await goTo(page, `/suits/${loan.id}`)
   await now(page).waitFor()
 }
+/** Waits until 待办事项, the case's page and the list of cases agree on this next step. */
+export const hasNextStep = (reference, kind) =>
+  until(async () => {
+    const { duties } = await must('yu', 'today?order=stake&duties=all&open=all')
+    const first = duties.flatMap((row) => row.loans ?? row).find((row) => row.suit === reference)
+    const { next } = await must('yu', `suits/${reference}/days?next=todo`)
+    const { steps } = await must('yu', 'today/steps')
+    const said = [first, next.todo, steps[reference]].map((step) =>
+      [step?.kind, step?.act, step?.to, step?.on].join(),
+    )
+    return first?.kind === kind && new Set(said).size === 1
+  }, `the next step ${kind}`)
 export const title = (page, name) => now(page).getByRole('heading', { name, level: 2 }).waitFor()
 export const draftButton = (page) =>
   now(page).getByRole('button', { name: /^(起草诉讼|提交复核|重新起草)$/ })

@@ -68,7 +68,7 @@ test('what ends today comes first, as one row that opens to its loans', async ()
   await heading(yu, '2 项待办须今日办结')
   assert.equal(await dutyOf('later'), undefined)
   assert.equal((await dutyOf('over')).group, 'open')
-  const due = group(yu, '今日到期')
+  const due = group(yu, '须今日办结')
   assert.match(await due.innerText(), /保证期间\s+未分配\s+2 件[^]*保证人免责/)
   const ids = [(await dutyOf('a')).loan, (await dutyOf('b')).loan]
   const letters = await due.getByRole('link', { name: '起草催告函' }).getAttribute('href')
@@ -85,7 +85,7 @@ test('what ends today comes first, as one row that opens to its loans', async ()
   assert.ok((await weeks.boundingBox()).y < (await list.boundingBox()).y)
   const input = await yu.pdf({ preferCSSPageSize: true, path: shot('today.pdf') })
   const paper = execFileSync('pdftotext', ['-raw', '-', '-'], { input, encoding: 'utf8' })
-  assert.match(paper.normalize('NFKC'), /今日到期[^]*HB-a[^]*7\s*天内到期/)
+  assert.match(paper.normalize('NFKC'), /须今日办结[^]*HB-a[^]*权利可能丧失/)
   assert.doesNotMatch(paper, /起草催告函|近两周/)
   await yu.setViewportSize({ width: 1440, height: 900 })
   await yu.keyboard.press('Escape')
@@ -107,7 +107,7 @@ test('a day narrows the list, a draft keeps its row, and Enter leads to the work
   const { on, loan } = await dutyOf('week')
   const name = new RegExp(`月\\s*${+on.slice(8)}\\s*日`)
   await yu.getByRole('region', { name: '近两周' }).getByRole('button', { name }).click()
-  await group(yu, '今日到期').waitFor({ state: 'detached' })
+  await group(yu, '须今日办结').waitFor({ state: 'detached' })
   await yu.keyboard.press('j')
   await yu.keyboard.press('Enter')
   await yu.waitForURL(`${BANK}/suits/${loan}`)
@@ -122,11 +122,11 @@ test('a day narrows the list, a draft keeps its row, and Enter leads to the work
   await yu.goBack()
   await yu.getByText(drafted.says).waitFor()
   await yu.keyboard.press('Escape')
-  await group(yu, '今日到期').waitFor()
+  await group(yu, '须今日办结').waitFor()
 })
 
 test('work is handed to who reaches the loan, and leaves 我的', async () => {
-  await group(yu, '今日到期').getByRole('button', { name: '处理人' }).click()
+  await group(yu, '须今日办结').getByRole('button', { name: '处理人' }).click()
   await yu.getByLabel('将 2 项待办转办给').selectOption({ label: '于雅静（云汀分行）' })
   assert.equal(await yu.getByRole('option', { name: '冯志强' }).count(), 0, 'he writes no letters')
   await yu.getByRole('button', { name: '转办', exact: true }).click()
@@ -139,7 +139,7 @@ test('work is handed to who reaches the loan, and leaves 我的', async () => {
   assert.deepEqual(far, { ...far, http: 404 })
   assert.equal((await ask('cao', `today/colleagues?duties=all&key=${key}`)).http, 404)
   assert.equal((await ask('yu', 'today/hand', { key, to: owner_id + 1000 })).http, 409)
-  for (const bad of ['duties=x', 'on=2026-02-30', 'rows=-1'])
+  for (const bad of ['duties=x', 'on=2026-02-30', 'rows=-1', 'order=day'])
     assert.equal((await ask('yu', `today?${bad}`)).http, 400, bad)
 
   const added = ['--name', 'meng', '--person', '孟凡', '--branch', '云汀分行', '--role', 'officer']
@@ -151,7 +151,7 @@ test('work is handed to who reaches the loan, and leaves 我的', async () => {
   await yu.getByRole('button', { name: '转办', exact: true }).click()
   await heading(yu, '本人今日无到期事项')
   await yu.keyboard.press('m')
-  await group(yu, '今日到期').getByRole('button', { name: '孟凡' }).click()
+  await group(yu, '须今日办结').getByRole('button', { name: '孟凡' }).click()
   await yu.getByLabel('待办转办给').waitFor()
   await checkPage(yu, 'today-all')
   await yu.keyboard.press('Escape')
@@ -161,7 +161,7 @@ test('a page that only stands open is no look; a touch is', async () => {
   let looks = 0
   yu.on('request', (request) => (looks += request.url().endsWith('/today/seen')))
   await push([ending('new', 15, '连带责任保证')])
-  await group(yu, '30 天内到期').getByRole('heading', { name: '的保证人' }).nth(1).waitFor()
+  await group(yu, '权利可能丧失').getByRole('heading', { name: '的保证人' }).nth(2).waitFor()
   assert.equal(looks, 0)
   const [answer] = await Promise.all([seen(yu), yu.keyboard.press('j')])
   assert.equal(answer.status(), 200)
@@ -169,12 +169,12 @@ test('a page that only stands open is no look; a touch is', async () => {
 
 test('what is not listed is counted and reached, and no all-clear comes too early', async () => {
   let unseen = 0
-  await yu.route(/api\/today\?duties=(mine|all)$/, async (route) => {
+  await yu.route(/api\/today\?order=stake&duties=(mine|all)$/, async (route) => {
     const response = await route.fetch({ url: `${route.request().url()}&rows=1` })
     await route.fulfill({ response, json: { ...(await response.json()), unseen } })
   })
   await yu.goto(`${BANK}/today?duties=all`)
-  const rows = group(yu, '30 天内到期').getByRole('listitem')
+  const rows = group(yu, '权利可能丧失').getByRole('listitem')
   await yu.getByRole('button', { name: '再显示' }).first().waitFor()
   assert.equal(await rows.count(), 1)
   unseen = 7

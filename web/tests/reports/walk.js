@@ -28,11 +28,22 @@ const enterAll = async (page, action, count) => {
   await page.getByText(`已登记 ${count} 笔`, { exact: true }).waitFor()
 }
 
+const hasLoadedECharts = (page) =>
+  page.evaluate(async () => {
+    const scripts = performance
+      .getEntriesByType('resource')
+      .filter(({ name }) => /\.js$/.test(name))
+    const texts = await Promise.all(scripts.map(async ({ name }) => (await fetch(name)).text()))
+    return texts.some((text) => text.includes('_echarts_instance_'))
+  })
+
 const readRecoveries = async (page) => {
   await heading(page, '期间收回')
   await page.goto(`${BANK}/reports?from=2000-01-01`)
   const cash = page.getByRole('region', { name: '现金收回' })
   await cash.waitFor()
+  await page.locator('figure:has(table) canvas').nth(1).waitFor()
+  assert.ok(await hasLoadedECharts(page))
   await checkWidths(page, 'reports')
   const total = (await savedRows(page)).at(-1)
   const parts = ['本金', '利息', '费用', '多收', '待分配'].map((part) => total[`${part}（元）`])
@@ -45,7 +56,10 @@ const readRecoveries = async (page) => {
   await checkPage(page, 'report-written-off')
   await page.goBack()
   await press(page, '在办案件')
-  await page.getByRole('rowheader', { name: '待缴费' }).waitFor()
+  await page
+    .getByRole('region', { name: '在办案件' })
+    .getByRole('rowheader', { name: '待缴费' })
+    .waitFor()
   await checkWidths(page, 'reports-stock')
   await press(page, '按经办')
   await page.getByRole('region', { name: '回款' }).getByText('25,000.00').last().click()
@@ -91,7 +105,12 @@ try {
   await press(chief, '更改期间')
   await chief.getByText('该期间无起诉案件').waitFor()
 
-  await chief.goto(`${BANK}/settings`)
+  const { suits } = await (await chief.request.get(`${BANK}/api/suits`)).json()
+  for (const path of ['today', 'suits', `suits/${suits[0].reference}`, 'settings']) {
+    await chief.goto(`${BANK}/${path}`)
+    await heading(chief, /./)
+    assert.ok(!(await hasLoadedECharts(chief)), `${path} loads ECharts`)
+  }
   await press(chief, '修改营业执照')
   const scan = { name: '执照.png', mimeType: 'image/png', buffer: await chief.screenshot() }
   await chief.locator('#form-licence input[type=file]').setInputFiles(scan)

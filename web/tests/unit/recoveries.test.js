@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest'
 import { formatPercentage } from '../../src/bank/reports/suit-report'
 import { formatRecoveryFigure, presetReportPeriods } from '../../src/bank/reports/recovery-report'
+import { monthlyCashBars, openDebtBars, rowsOfBars } from '../../src/bank/reports/report-bars'
 
 test('a rate has two decimals and is rounded half up', () => {
   expect(formatPercentage('30000.00', '3614457.83')).toBe('0.83')
@@ -14,6 +15,27 @@ test('a sum whose amounts are all unknown is not shown as zero', () => {
   expect(formatRecoveryFigure({ decided: 2, unentered: 2 }, 'awarded')).toBe('—')
   expect(formatRecoveryFigure({ filed: 1 }, 'claimed')).toBe('—')
   expect(formatRecoveryFigure({ decided: 2, unentered: 1 }, 'awarded')).toBe('0.00')
+})
+
+const lines = (bars) =>
+  rowsOfBars(bars).map(({ name, cells }) => [name, ...cells.map(({ text }) => text)].join(' '))
+
+test('a stopped or unknown debt has no bar, and its stage says so', () => {
+  const stage = [
+    { name: '执行中', figures: { open: 1, uncounted: 1, stopped: 1, provisional: '9.00' } },
+    { name: '终本', figures: { open: 3, uncounted: 2, owed: '5.00' } },
+  ]
+  expect(lines(openDebtBars({ stage }))).toEqual([
+    '执行中（1 件欠款不明，未计入） —',
+    '终本（2 件欠款不明，未计入） 5.00',
+  ])
+})
+
+test('a month stands beside last year’s, and has no sum before the first cash or after the period', () => {
+  const monthly_cash = ['0.00', '7.00', ...Array(10).fill('0.00'), '8.00']
+  const bars = monthlyCashBars({ to: '2027-01-15', monthly_cash })
+  expect(bars.series.map(({ name }) => name)).toEqual(['2026年', '2027年'])
+  expect(lines(bars).slice(0, 3)).toEqual(['1月 — 8.00', '2月 7.00 —', '3月 0.00 —'])
 })
 
 test('last month crosses the new year and knows leap days', () => {

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "app/litigation/lists/todo_row_text.h"
+#include "app/litigation/lists/todo_stake.h"
 #include "app/litigation/lists/compliance_todos.h"
 #include "base/refusal.h"
 #include "base/text.h"
@@ -11,13 +12,21 @@
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 
-static const struct {
+/* Up to this many alike items about money get a row each, which says what happened in that case. */
+enum { MONEY_ROWS_APART = 5 };
+
+static const struct group_wording {
     const char *name, *title;
 } groups[TODO_GROUPS_N] = {
 #define TODO_GROUP_ROW(constant, name, title) {name, title},
     TODO_GROUPS(TODO_GROUP_ROW)
 #undef TODO_GROUP_ROW
 };
+static const struct group_wording stakes[STAKES_N] = {{"today", "须今日办结"},
+                                                      {"right", "权利可能丧失"},
+                                                      {"money", "款项待收回"},
+                                                      {"work", "其他待办"},
+                                                      {"reminder", "退费和催办"}};
 
 /* --- parsing the query parameters that filter the to-do list ---------------------------------- */
 
@@ -45,6 +54,10 @@ enum gz_err todo_display_options_parse(const struct http_request   *r,
     *out = (struct todo_display_options){.expanded_row_key = open == NULL ? "" : open,
                                          .max_rows = TODO_ROWS_LISTED,
                                          .max_loans = TODO_LOANS_LISTED};
+    const char *order = http_query(r, "order");
+    out->is_by_stake = order != NULL;
+    if (order != NULL && strcmp(order, "stake") != 0)
+        return refuse(why, GZ_MALFORMED, "order 请写 stake，或者不写");
     TRY(todo_owner_filter_parse(http_query(r, "duties"), &out->owner_filter, why));
     TRY(parse_limit_parameter(r, "rows", &out->max_rows, why));
     TRY(parse_limit_parameter(r, "loans", &out->max_loans, why));
@@ -98,16 +111,19 @@ static void set_todo_row_totals(const struct todo_display_row *r, json_t *row)
 {
     struct money sum = {0};
     struct date  since = r->first_item->since;
-    size_t       at_stake = 0;
+    size_t       at_stake = 0, missed = 0;
     const char  *label = NULL;
     for (const struct todo_item *d = r->first_item; d < r->first_item + r->n; d++) {
         (void)(money_add(sum, d->amount, &sum) == GZ_OK);
         if (money_fen(d->amount) != 0) label = d->amount_label;
         at_stake += d->rights_at_risk_n;
+        missed += d->text.missed != 0;
         if (d->since.year != 0 && (since.year == 0 || date_to_days(d->since) < date_to_days(since)))
             since = d->since;
     }
     json_object_set_new(row, "at_stake", json_integer((json_int_t)at_stake));
+    if (missed > 0 && r->n > 1)
+        json_object_set_new(row, "missed", json_sprintf("%zu 件未按期支付分期款", missed));
     if (money_fen(sum) != 0) {
         json_object_set_new(row, "amount", json_of_money(sum));
         json_object_set_new(row, "amount_label", json_string(label));
@@ -149,6 +165,7 @@ static enum gz_err set_todo_row_texts(const struct todo_display_row *r, json_t *
                         r->n > 1 ? json_sprintf("%zu 件", r->n)
                                  : json_string(todo_list_text_at(r->list, d->text.party)));
     if (r->n > 1) return GZ_OK;
+    copy_todo_text_to_json_field(row, "missed", r->list, d->text.missed);
     copy_todo_text_to_json_field(row, "hour", r->list, d->text.time_of_day);
     copy_todo_text_to_json_field(row, "loan", r->list, d->text.loan);
     copy_todo_text_to_json_field(row, "suit", r->list, d->text.suit);
@@ -170,7 +187,8 @@ static enum gz_err append_todo_row_json(const struct todo_display_row *r, json_t
         PUT("on", json_of_date_or_null(d->due_on)), PUT_OR_NULL("level", levels[d->urgency]),
         PUT("n", r->n), PUT("is_change", (bool)(d->group == TODOS_CHANGE)),
         PUT("is_court", (bool)(d->group == TODOS_COURT)), PUT("is_waiting", d->is_pending_task),
-        PUT("is_shared", d->is_for_whole_role));
+        PUT("is_shared", d->is_for_whole_role),
+        PUT("stake", stakes[todo_stake_of(d, r->list->today)].name));
     TRY(json_append(rows, row));
     set_todo_row_totals(r, row);
     set_todo_row_assignee(r, row);
@@ -193,25 +211,35 @@ static enum gz_err append_todo_row_with_loans(const struct todo_display_row     
     return json_object_set(row, "loans", loans) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
+static const struct group_wording *group_of_todo(const struct todo_list            *l,
+                                                 const struct todo_display_options *v, size_t index)
+{
+    const struct todo_item *d = todo_list_at(l, index);
+    return v->is_by_stake ? &stakes[todo_stake_of(d, l->today)] : &groups[d->group];
+}
+
 /* Appends the group of to-do items that begins at *index, with its rows, and advances *index to the
  * next group. */
 static enum gz_err append_todo_group_and_rows(const struct todo_list            *l,
                                               const struct todo_display_options *v, size_t *index,
                                               json_t *rows_out, json_t *groups_out)
 {
-    const size_t          size = todo_list_size(l), begin = *index;
-    const enum todo_group g = todo_list_at(l, begin)->group;
-    size_t                rows = 0;
-    while (*index < size && todo_list_at(l, *index)->group == g) {
+    const size_t                size = todo_list_size(l), begin = *index;
+    const struct group_wording *g = group_of_todo(l, v, begin);
+    size_t                      rows = 0;
+    while (*index < size && group_of_todo(l, v, *index) == g) {
         struct todo_display_row r = {l, todo_list_at(l, *index), 1};
         while (*index + r.n < size && todos_share_display_row(r.first_item, r.first_item + r.n))
             r.n++;
+        /* Judgments stay together, because their row leads to the page that enters them at once. */
+        if (g == &stakes[STAKE_MONEY] && r.n <= MONEY_ROWS_APART &&
+            r.first_item->task != DAY_PART_DUE)
+            r.n = 1;
         if (rows++ < v->max_rows) TRY(append_todo_row_with_loans(&r, v, rows_out));
         *index += r.n;
     }
-    json_t *group =
-        json_pack("{s:s, s:s, s:I, s:I}", "name", groups[g].name, "title", groups[g].title, "rows",
-                  (json_int_t)rows, "n", (json_int_t)(*index - begin));
+    json_t *group = json_pack("{s:s, s:s, s:I, s:I}", "name", g->name, "title", g->title, "rows",
+                              (json_int_t)rows, "n", (json_int_t)(*index - begin));
     return json_append(groups_out, group);
 }
 
@@ -226,13 +254,19 @@ static bool is_todo_displayed(const void *options, const struct todo_item *d)
 static json_t *todo_summary_counts_json(const struct todo_list *l, enum todo_owner_filter filter)
 {
     json_int_t own = 0, changed = 0;
+    int64_t    next = INT64_MAX;
     for (size_t i = 0; i < todo_list_size(l); i++) {
         const struct todo_item *d = todo_list_at(l, i);
         own += todo_list_is_viewer_account(l, d->assignee);
-        changed += d->group == TODOS_CHANGE && (filter == SHOW_ALL || d->is_mine);
+        if (filter != SHOW_ALL && !d->is_mine) continue;
+        changed += d->group == TODOS_CHANGE;
+        const int64_t day = days_since_1970_or_zero(d->due_on);
+        if (day > date_to_days(l->today) && day < next) next = day;
     }
     const size_t must = todo_count_between_days(l, filter, INT64_MIN, date_to_days(l->today)).items;
-    return json_pack("{s:I, s:I, s:I}", "must", (json_int_t)must, "changed", changed, "own", own);
+    return json_pack("{s:I, s:I, s:I, s:o*}", "must", (json_int_t)must, "changed", changed, "own",
+                     own, "next_on",
+                     next == INT64_MAX ? NULL : json_of_date_or_null(date_of_days(next)));
 }
 
 enum gz_err dashboard_add_todos_to_json(struct todo_list *l, const struct todo_display_options *v,
@@ -248,6 +282,7 @@ enum gz_err dashboard_add_todos_to_json(struct todo_list *l, const struct todo_d
                           todo_summary_counts_json(l, v->owner_filter))) != 0)
         return GZ_MEMORY;
     todo_list_filter(l, is_todo_displayed, v);
+    if (v->is_by_stake) todo_stake_sort(l);
     for (size_t at = 0; at < todo_list_size(l);)
         TRY(append_todo_group_and_rows(l, v, &at, todo_rows, listed));
     return GZ_OK;

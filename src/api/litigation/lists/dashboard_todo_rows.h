@@ -19,6 +19,7 @@ struct todo_display_options {
     /* The key of the to-do row whose loans are listed; "all" for every row, "" for none. */
     const char            *expanded_row_key;
     uint64_t               max_rows, max_loans;
+    bool is_by_stake; /* Groups the rows by what is at stake instead of by their days. */
 };
 /* todo_owner_filter_parse parses whose to-do items the page shows; a NULL text means the user's
  * own. todo_display_options_parse parses all of the page's parameters. Both may return

@@ -124,8 +124,8 @@ static enum gz_err get_cached_dashboard(struct dashboard_request *x, struct buf 
 {
     DEFER(buf_fini) struct buf         name = {0};
     const struct todo_display_options *v = &x->sources.view;
-    TRY(buf_addf(&name, "today %d %d-%d-%d %llu %llu ", (int)v->owner_filter, v->due_on.year,
-                 v->due_on.month, v->due_on.day, (unsigned long long)v->max_rows,
+    TRY(buf_addf(&name, "today %d %d %d-%d-%d %llu %llu ", v->is_by_stake, (int)v->owner_filter,
+                 v->due_on.year, v->due_on.month, v->due_on.day, (unsigned long long)v->max_rows,
                  (unsigned long long)v->max_loans));
     TRY(buf_add_str(&name, v->expanded_row_key));
     const struct cached_response_request q = {.route_key = buf_bytes(&name),

@@ -10,6 +10,7 @@
 #include "app/litigation/deadline/enter_deadline_event.h"
 #include "app/litigation/history/manual_event_forms.h"
 #include "app/litigation/judged/judgment_debt_summary.h"
+#include "app/litigation/lists/todo_stake.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/json_type_conversions.h"
@@ -54,7 +55,21 @@ static enum gz_err get_deadlines(void *ctx, struct page_call *call, json_t **ans
     TRY(load_requested_deadlines(ctx, call, &c));
     DEFER(json_unref) json_t            *unfiled = unfiled_draft_suit_reference(c.l->db, &c.loan);
     const struct deadline_action_context offer = {&c.loan, &call->who, unfiled};
-    return deadline_view_json(c.l, c.suit.id != 0 ? &c.loaded : NULL, &offer, answer);
+    const char                          *next = http_query(call->request, "next");
+    if (next != NULL && strcmp(next, "todo") != 0)
+        return refuse(&call->why, GZ_MALFORMED, "next 请写 todo，或者不写");
+    if (c.suit.id == 0 || next == NULL)
+        return deadline_view_json(c.l, c.suit.id != 0 ? &c.loaded : NULL, &offer, NULL, answer);
+    const struct litigation_pages_context *p = ctx;
+    DEFER(todo_list_fini)
+    struct todo_list todos = {.viewer = &call->who,
+                              .today = c.loan.today,
+                              .only_loan = c.suit.matter_id,
+                              .assignees.context = {p->bank, c.l->db, call->permit.head_branch}};
+    TRY(litigation_pages_require_feature_available(p, call));
+    TRY(todo_list_read_loan(&todos, p->board, p->days, &call->permit, &c.loan));
+    todo_stake_sort(&todos);
+    return deadline_view_json(c.l, &c.loaded, &offer, &todos, answer);
 }
 
 static enum gz_err get_deadlines_if_withdrawn(void *ctx, struct page_call *call, json_t **answer)

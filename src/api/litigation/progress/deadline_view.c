@@ -189,7 +189,8 @@ static json_t *suits_ended_without_judgment_json(const struct loan_history *hist
 }
 
 enum gz_err deadline_view_json(const struct litigation_context *l, struct loaded_suit *s,
-                               const struct deadline_action_context *o, json_t **out)
+                               const struct deadline_action_context *o,
+                               const struct todo_list *todos, json_t **out)
 {
     DEFER(pool_fini) struct memory_pool    pool = {0};
     DEFER(buf_fini) struct buf             events = {0};
@@ -198,7 +199,9 @@ enum gz_err deadline_view_json(const struct litigation_context *l, struct loaded
     json_t *next = NULL;
     TRY(pool_check_for_failed_allocation(&pool));
     TRY(append_possible_event_names(o, &events));
-    if (s != NULL) TRY(prompt_for_next_decision_on_suit_json(l, s, o, &questions, &next));
+    if (s != NULL)
+        TRY(prompt_for_next_decision_on_suit_json(
+            &(struct next_decision_context){l, s, o, &questions, todos}, &next));
     json_t *asks = json_array(), *entered = json_array(), *possible = json_array();
     POOL_EACH(q, questions) json_array_append_new(asks, question_to_staff_about_suit_json(o, q));
     POOL_EACH(entry, o->loan->manual_entries)

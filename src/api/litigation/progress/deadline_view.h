@@ -3,12 +3,15 @@
 #pragma once
 #include "api/litigation/progress/deadline_actions.h"
 #include "app/litigation/history/loan_history.h"
+#include "app/litigation/lists/todo_list.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
 
 /* Encodes the loan's deadlines with their actions (API schema LoanDays). `s` is the suit whose page
- * shows them, or NULL. */
+ * shows them, or NULL. `todos` is the loan's to-do list, which then decides the next step, or NULL.
+ */
 enum gz_err deadline_view_json(const struct litigation_context *l, struct loaded_suit *s,
-                               const struct deadline_action_context *o, json_t **out);
+                               const struct deadline_action_context *o,
+                               const struct todo_list *todos, json_t **out);
 /* Encodes a staff member's request to waive a deadline, which awaits a reviewer (API schema
  * Waiver). */
 json_t     *deadline_waiver_json(struct db *db, const struct deadline_action_context *o,

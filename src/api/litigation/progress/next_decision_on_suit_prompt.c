@@ -6,9 +6,13 @@
 #include "api/ui_action_button.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/lists/determine_suit_stage.h"
+#include "app/litigation/lists/todo_row_text.h"
+#include "app/litigation/lists/todo_stake.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/history/court_fee_payments.h"
 #include "app/litigation/judged/judgment_debt_summary.h"
+#include "base/wiped_buf.h"
+#include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
@@ -57,13 +61,6 @@ static const struct suit_stage_guidance {
     [STAGE_UNRECORDED] =
         {"decided decision_served settlement_served effective withdrawn dismissed enforcement",
          "结果待登记", "请对照裁判文书登记。"},
-};
-
-struct next_decision_context {
-    const struct litigation_context        *litigation;
-    struct loaded_suit                     *suit;
-    const struct deadline_action_context   *action_context;
-    const struct unresolved_suit_questions *questions;
 };
 
 /* The first urgent deadline, the first approaching deadline and the enforcement deadline that the
@@ -148,6 +145,21 @@ static json_t *prompt_for_remainder_json(const struct loan_history    *h,
                      json_of_bytes(buf_bytes(&text)), "acts", ui_action_button_json(&link));
 }
 
+static json_t *prompt_to_enforce_json(const struct next_decision_context *x,
+                                      const struct deadline              *row)
+{
+    return json_pack("{s:s, s:s, s:i}", "title", "履行期已届满，是否申请执行", "says",
+                     "对方未付清。申请越晚，查找财产越困难。", "row",
+                     (int)(row - x->action_context->loan->rows.all));
+}
+
+static json_t *prompt_for_question_json(const struct next_decision_context    *x,
+                                        const struct unresolved_suit_question *q)
+{
+    return json_pack("{s:s, s:s, s:i}", "title", q->title, "says", q->message, "ask",
+                     (int)(q - x->questions->all));
+}
+
 /* Chooses the prompt at the top of a suit's page. In order of priority, it is about: a deadline
  * within a week; an obstacle to calculating or enforcing the debt; a deadline within a month; an
  * unresolved question. */
@@ -160,16 +172,13 @@ static json_t *choose_next_decision_prompt(const struct next_decision_context *x
     if (open.urgent != NULL) return prompt_for_approaching_deadline_json(x, open.urgent);
     if (suit->part_due_on.year != 0) return prompt_to_enter_judgment_json(x, suit);
     if (stage == STAGE_ENFORCEABLE && suit->enforce_from.year != 0 && open.enforcement != NULL)
-        return json_pack("{s:s, s:s, s:i}", "title", "履行期已届满，是否申请执行", "says",
-                         "对方未付清。申请越晚，查找财产越困难。", "row",
-                         (int)(open.enforcement - x->action_context->loan->rows.all));
+        return prompt_to_enforce_json(x, open.enforcement);
     if (open.approaching != NULL) return prompt_for_approaching_deadline_json(x, open.approaching);
     POOL_EACH(q, *x->questions)
         if (strcmp(q->suit, x->suit->row->reference) == 0 &&
             (q->fact_to_verify == NULL || !discrepancy_needs_reviewer(q->fact_to_verify) ||
              account_role_allows(x->action_context->who, ACT_SUIT_CONFIRM)))
-            return json_pack("{s:s, s:s, s:i}", "title", q->title, "says", q->message, "ask",
-                             (int)(q - x->questions->all));
+            return prompt_for_question_json(x, q);
     if (suit->remainder.principal > 0 &&
         (stage == STAGE_PAID || suit->remainder.overdue_since.year != 0))
         return prompt_for_remainder_json(x->action_context->loan->history, &suit->remainder);
@@ -177,18 +186,85 @@ static json_t *choose_next_decision_prompt(const struct next_decision_context *x
                      outlooks[stage].message, "is_waiting", true);
 }
 
-enum gz_err prompt_for_next_decision_on_suit_json(const struct litigation_context        *l,
-                                                  struct loaded_suit                     *s,
-                                                  const struct deadline_action_context   *o,
-                                                  const struct unresolved_suit_questions *questions,
-                                                  json_t                                **out)
+static bool is_question_of_task(const struct unresolved_suit_question *q, enum daily_todo_kind task)
 {
-    struct case_status status;
-    TRY(suit_stage_read(s, s->row->reference, o->loan->history, o->loan->today, &status));
+    if (q->fact_to_verify != NULL) return todo_task_of_check[q->fact_to_verify->kind] == task;
+    if (q->is_about_end) return task == DAY_END_UNKNOWN || task == DAY_EFFECT_DUE;
+    return (task == DAY_UNSERVED && q->unserved_party_key != NULL) ||
+           (task == DAY_PARTY_UNCLEAR && q->ambiguous_record != NULL);
+}
+
+/* Finds the deadline or question that has the item's buttons. */
+static json_t *prompt_for_todo_json(const struct next_decision_context *x,
+                                    const struct todo_item             *d)
+{
+    const struct loan_deadlines *loan = x->action_context->loan;
+    const char                  *reference = x->suit->row->reference;
+    const struct deadline       *enforcement = find_pending_bank_deadlines(x).enforcement;
+    if (d->task == DAY_PART_DUE)
+        return prompt_to_enter_judgment_json(
+            x, loan_history_suit_by_reference(loan->history, reference));
+    if (d->task == DAY_ENFORCEABLE && enforcement != NULL)
+        return prompt_to_enforce_json(x, enforcement);
+    POOL_EACH(q, *x->questions)
+        if ((q->suit[0] == 0 || strcmp(q->suit, reference) == 0) && is_question_of_task(q, d->task))
+            return prompt_for_question_json(x, q);
+    POOL_EACH(row, loan->rows) {
+        const char *suit = deadline_suit_reference(row);
+        if (strcmp(row->wording->api_name, d->code) != 0 || row->who == DEADLINE_OF_PARTY ||
+            (suit[0] != 0 && strcmp(suit, reference) != 0) ||
+            (d->due_on.year != 0 && days_since_1970_or_zero(row->last) != date_to_days(d->due_on)))
+            continue;
+        return row->code == LAST_DAY_APPEAL && !row->waits_for_review
+                   ? prompt_for_approaching_deadline_json(x, row)
+                   : json_pack("{s:i}", "row", (int)(row - loan->rows.all));
+    }
+    return json_object();
+}
+
+/* Whether the panel about the complaint (next_steps_panel.h) already offers this step. */
+static bool is_step_about_complaint(const struct todo_item *d)
+{
+    for (enum daily_todo_kind k = DAY_APPROVE; k <= DAY_COMPLETE; k++)
+        if (d->next_step == todo_next_step_for_task_kind(k)) return true;
+    return d->task == DAY_CHANGED || d->task == DAY_UNTAKEN || strcmp(d->code, "supplement") == 0 ||
+           d->next_step == todo_next_step_by_id(NEXT_AWAIT_REVIEW);
+}
+
+static enum gz_err describe_next_todo(const struct next_decision_context *x,
+                                      const struct todo_item *d, json_t **out)
+{
+    DEFER(wiped_buf_fini) struct buf says = {0}, to = {0};
+    const struct todo_display_row    r = {x->todos, d, 1};
+    TRY(todo_row_describe(&r, &says));
+    TRY(todo_row_append_action_url(&r, &to));
+    json_t *todo = JSON_OBJECT_OF(
+        PUT("kind", todo_row_kind(&r)), PUT("act", todo_row_button_label(&r)),
+        PUT("to", buf_bytes(&to)), PUT_IF(d->due_on.year != 0, "on", d->due_on),
+        PUT_IF(d->text.missed != 0, "missed", todo_list_text_at(x->todos, d->text.missed)),
+        PUT("is_about_complaint", is_step_about_complaint(d)));
+    DEFER(json_unref)
+    json_t *next = JSON_OBJECT_OF(PUT("title", todo_row_kind(&r)), PUT("says", buf_bytes(&says)),
+                                  PUT("todo", todo));
+    if (json_object_update_new(next, prompt_for_todo_json(x, d)) != 0) return GZ_MEMORY;
+    *out = json_incref(next);
+    return GZ_OK;
+}
+
+enum gz_err prompt_for_next_decision_on_suit_json(const struct next_decision_context *x,
+                                                  json_t                            **out)
+{
+    const struct loan_deadlines *loan = x->action_context->loan;
+    const struct suit           *suit = x->suit->row;
+    struct case_status           status;
+    for (size_t i = 0; x->todos != NULL && i < todo_list_size(x->todos); i++) {
+        const struct todo_item *d = todo_list_at(x->todos, i);
+        if (todo_stake_is_of_case(x->todos, d, suit->matter_id, suit->reference))
+            return describe_next_todo(x, d, out);
+    }
+    TRY(suit_stage_read(x->suit, suit->reference, loan->history, loan->today, &status));
     if (outlooks[status.stage].title == NULL) return GZ_OK;
-    return json_assign_or_fail_if_null(
-        out, choose_next_decision_prompt(&(struct next_decision_context){l, s, o, questions},
-                                         status.stage));
+    return json_assign_or_fail_if_null(out, choose_next_decision_prompt(x, status.stage));
 }
 
 /* Appends the names of the events that can happen next. Events that can happen at any stage of a

@@ -123,6 +123,7 @@ static bool lacks_finality_date(const struct loan_deadlines *loan, const char *s
 
 static void add_question_on_how_suit_ended(struct suit_question_builder *x)
 {
+    const size_t at = x->list.n;
     if (x->suit->is_end_unknown)
         add_question_to_staff_about_suit(
             x, "请登记结案方式",
@@ -138,6 +139,7 @@ static void add_question_on_how_suit_ended(struct suit_question_builder *x)
             x, "请确认判决生效日",
             "判决生效日尚不明确。登记生效日或各方收到判决书的日期后，方可计算申请执行的期限。",
             "effective decision_served appeal_accepted");
+    if (at < x->list.n) x->list.all[at].is_about_end = true;
 }
 
 static bool has_frozen_assets_but_no_suit(const struct loan_deadlines *loan)

@@ -26,6 +26,7 @@ struct unresolved_suit_question {
     /* Set if the question asks staff which party a loan record means, because the name in the
      * record fits several parties. */
     const struct ambiguous_party_record *ambiguous_record;
+    bool is_about_end; /* It asks how the suit ended, or when its decision took effect. */
 };
 struct unresolved_suit_questions {
     struct unresolved_suit_question *all;

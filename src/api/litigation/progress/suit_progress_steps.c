@@ -155,6 +155,7 @@ json_t *suit_progress_step_json(const struct suit_progress_inputs *s,
         PUT_IF_ANY("on", json_of_date_unless_unset(entry->on)),
         PUT("what", label[0] != 0 ? label : entry->code_name),
         PUT("says", docket_entry_details(s->court_record->status.stored, entry, roster)),
+        PUT_IF(entry->code == DOCKET_RECORDS, "is_records_check", json_true()),
         PUT("papers", docket_entry_documents_json(s, entry)));
     if (entry->code == DOCKET_HEARING) set_hearing_time(s, entry, step);
     return step;

@@ -93,6 +93,10 @@ static enum gz_err get_recoveries(void *ctx, struct page_call *call, json_t **an
                                   PUT("year_so_far", recovery_figures_json(&report.year_so_far)));
     for (enum recovery_report_grouping axis = 0; axis < RECOVERY_GROUPINGS_N; axis++)
         TRY(json_put(json, axis_names[axis], recovery_report_rows_json(report.lines[axis])));
+    json_t *cash = json_array();
+    TRY(json_put(json, "monthly_cash", cash));
+    for (int i = 0; i < 12 + r.period.to.month; i++)
+        TRY(json_append(cash, json_string(format_fen_as_yuan(report.monthly_cash[i]).text)));
     *answer = json_incref(json);
     return GZ_OK;
 }

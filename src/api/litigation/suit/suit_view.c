@@ -8,6 +8,7 @@
 #include "app/litigation/draft/remainder_suit.h"
 #include "app/litigation/lists/loan_and_suit_list_summaries.h"
 #include "app/litigation/lists/determine_suit_stage.h"
+#include "app/litigation/lists/suit_report_figures.h"
 #include "app/litigation/collected/fill_suit_from_robot_data.h"
 #include "app/litigation/collected/load_robot_and_scan_data.h"
 #include "app/litigation/draft/validate_suit_documents.h"
@@ -212,6 +213,7 @@ static enum gz_err add_docket_to_history(const struct court_status *status, cons
                       json_object_get(docket_entry_stored_json(status->stored, e), "at"), "what",
                       label, docket_entry_suffix_if_cancelled(e), "tone", "", "by", "法院");
         if (!is_hearing && e->on.year != 0) json_object_set_new(event, "on", json_of_date(e->on));
+        if (!e->is_struck) json_object_set_new(event, "is_in_course", json_true());
         TRY(json_append(list, event));
     }
     return GZ_OK;
@@ -369,6 +371,7 @@ static enum gz_err add_suit_stage_and_debt_to_page(const struct litigation_conte
     if (v->row.id != 0) TRY(add_suit_stage_to_page_json(&v->loaded, history, v->today, page));
     const struct suit_in_history *suit = loan_history_suit_by_reference(history, v->row.reference);
     if (suit->is_at_counter) json_member_set(page, "case_number", bytes_str(suit->case_number));
+    TRY(json_put(page, "recovered", json_of_money(money_of_fen(suit_recovered_fen(suit)))));
     json_t *owed = debt_full_json(history, v->row.id == 0 ? NULL : v->row.reference, v->today);
     return json_put(page, "owed", owed);
 }

@@ -504,6 +504,26 @@ enum gz_err deadline_cache_version(struct deadline_cache *b, struct date today, 
     return GZ_OK;
 }
 
+static enum gz_err visit_cached_day(const struct cached_loan *h, const struct loan_history *history,
+                                    int64_t day, listed_deadlines_visitor visit, void *ctx)
+{
+    const struct cached_deadlines_for_day *d = &h->days[day % DAYS_HELD];
+    return visit(ctx, &(struct loan_deadlines_view){h->id, history, d->todo_rows, &h->lent_by,
+                                                    d->calendar_rows, d->owed,
+                                                    (const void *)d->figures.p});
+}
+
+enum gz_err deadline_cache_visit_history(int64_t loan_id, const struct loan_history *history,
+                                         struct date today, listed_deadlines_visitor visit,
+                                         void *ctx)
+{
+    DEFER(cached_loan_free) struct cached_loan *h = calloc(1, sizeof *h);
+    if (h == NULL) return GZ_MEMORY;
+    h->id = loan_id;
+    TRY(cache_deadlines_and_debts_for_day(h, history, date_to_days(today)));
+    return visit_cached_day(h, history, date_to_days(today), visit, ctx);
+}
+
 enum gz_err deadline_cache_each_loan(struct deadline_cache *b, const struct permission_request *who,
                                      struct date today, listed_deadlines_visitor visit, void *ctx)
 {
@@ -518,9 +538,7 @@ enum gz_err deadline_cache_each_loan(struct deadline_cache *b, const struct perm
         if (d->todo_rows.n + d->calendar_rows.n == 0 && !h->has_undated_task && !d->has_refund)
             continue;
         if (who == NULL || loan_branch_is_in_user_scope(who, &h->lent_by))
-            TRY(visit(ctx, &(struct loan_deadlines_view){h->id, h->history, d->todo_rows,
-                                                         &h->lent_by, d->calendar_rows, d->owed,
-                                                         (const void *)d->figures.p}));
+            TRY(visit_cached_day(h, h->history, day, visit, ctx));
     }
     return GZ_OK;
 }

@@ -14,16 +14,14 @@
 #include "store/people/loan_branch.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 
-/* Returns the placeholder deadline for a loan whose deadlines cannot be calculated. It has the
- * highest urgency and is due today. Callers recognise it by its code LAST_DAY_CODES, which no real
- * deadline has. */
+/* Returns the placeholder for a loan whose deadlines cannot be calculated. It has the highest
+ * urgency, is due today, and has the code LAST_DAY_CODES, which no real deadline has. */
 struct deadline placeholder_for_incalculable_deadlines(struct date today);
 
 struct deadline_cache;
 /* Creates an empty cache. It borrows `bank`, which must have a connection pool. */
 enum gz_err deadline_cache_new(const struct bank *bank, struct deadline_cache **out);
-void        deadline_cache_free(
-           struct deadline_cache **b); /* Wipes and frees the cache. Use with DEFER. */
+void        deadline_cache_free(struct deadline_cache **b); /* Wipes it. Use with DEFER. */
 
 /* Loads changes and precalculates tomorrow's deadlines for about `ms` milliseconds, so that the
  * next query does not have to. Thread-safe. */
@@ -56,16 +54,18 @@ typedef enum gz_err (*listed_deadlines_visitor)(void *ctx, const struct loan_dea
  * stays locked while `visit` runs. */
 enum gz_err deadline_cache_each_loan(struct deadline_cache *b, const struct permission_request *who,
                                      struct date today, listed_deadlines_visitor visit, void *ctx);
+/* Visits a history as if it were cached, but without its branch. */
+enum gz_err deadline_cache_visit_history(int64_t loan_id, const struct loan_history *history,
+                                         struct date today, listed_deadlines_visitor visit,
+                                         void *ctx);
 
-/* One suit's figures for reports, as passed to the callback of deadline_cache_each_suit. The
- * pointers are valid only during that callback. */
+/* One suit's figures for reports. The pointers are valid only during a visitor's callback. */
 struct suit_report_figures_with_history {
     const struct loan_history    *history; /* The loan's history, without its events. */
     const struct suit_in_history *suit;
     const struct loan_branch     *lent_by;
     const struct suit_figures    *figures;
-    /* The suit's row in the list of cases in enforcement, as JSON text; NULL if the suit is at
-     * another stage. */
+    /* The suit's row in the list of cases in enforcement, as JSON text; NULL at other stages. */
     const char                   *enforcement_row_json;
 };
 typedef enum gz_err (*suit_report_item_visitor)(void                                          *ctx,

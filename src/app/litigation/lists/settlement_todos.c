@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "app/litigation/lists/todo_row_text.h"
 #include "app/litigation/settlement/settlement_repayment_plan.h"
 #include "base/beijing.h"
 
@@ -47,6 +48,7 @@ static enum gz_err add_settlement_todo(const struct settlement_todo_context *x, 
 {
     struct todo_list *l = x->list;
     d.loan_id = x->s->loan_id;
+    if (l->only_loan != 0 && d.loan_id != l->only_loan) return GZ_OK;
     d.task = DAY_TASK_KINDS;
     d.is_pending_task = d.due_on.year == 0;
     d.group = TODOS_OPEN;
@@ -71,6 +73,7 @@ static enum gz_err add_settlement_todo(const struct settlement_todo_context *x, 
     TRY(todo_list_store_text(l, x->s->contract_no, &d.text.contract_no));
     TRY(todo_list_store_text(l, x->s->handle, &d.text.loan));
     TRY(todo_list_store_text(l, consequence, &d.text.consequence));
+    if (d.next_step == &broken_step) TRY(todo_row_name_missed(l, x->s->progress, &d));
     return todo_list_add(l, &d);
 }
 

@@ -30,6 +30,7 @@ struct todo_item_text_offsets {
     /* Offsets of four texts: what staff must do, what happens if they miss the deadline, the time
      * of day, and further details, such as a hearing's courtroom. */
     size_t action, consequence, time_of_day, details;
+    size_t missed; /* names the instalment that the debtor has missed */
 };
 
 /* One item of the to-do list. A date with the year 0 is absent. */
@@ -57,6 +58,9 @@ struct todo_item {
     const char                           *amount_label;
     struct todo_item_text_offsets         text;
 };
+
+/* The task that each kind of discrepancy_to_verify raises. */
+extern const enum daily_todo_kind todo_task_of_check[];
 
 #define TODO_DEBT_LABEL "当前欠款"
 static inline void todo_set_amount(struct todo_item *d, struct money amount, const char *label)

@@ -8,6 +8,7 @@
 #include "app/litigation/lists/choose_todo_next_step.h"
 #include "app/litigation/lists/compliance_todos.h"
 #include "app/litigation/lists/settlement_todos.h"
+#include "app/litigation/lists/todo_row_text.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "base/chinese_date.h"
@@ -112,7 +113,7 @@ enum gz_err todo_list_add_suit_tasks(void *list, const struct cached_suit *s)
 {
     struct todo_list               *l = list;
     const struct cached_suit_state *c = &s->derived;
-    if (!c->is_included_in_lists) return GZ_OK;
+    if (!c->is_included_in_lists || (l->only_loan != 0 && s->loan_id != l->only_loan)) return GZ_OK;
     struct suit_todo_state w = {.loan_id = s->loan_id,
                                 .suit_id = s->metadata.id,
                                 .officer = s->metadata.officer_id,
@@ -273,6 +274,11 @@ static enum gz_err store_todo_texts(struct todo_list *l, struct deadline_todo_co
     TRY(todo_list_store_text(l, history->contract_no, &t->contract_no));
     TRY(todo_list_store_text(l, suit_reference_for_todo_url(r), &t->suit));
     TRY(todo_list_store_text(l, r->row->fee_sent, &t->details));
+    if (suit->part != NULL && (r->todo.task == DAY_ENFORCEABLE || r->row->code == LAST_DAY_ENFORCE))
+        TRY(todo_row_name_missed(l, judgment_instalment_status(history, &suit->judged, NULL),
+                                 &r->todo));
+    if (r->todo.task == DAY_AGREEMENT)
+        TRY(todo_row_name_missed(l, enforcement_agreement_of(history, suit).standing, &r->todo));
     if (r->todo.group != TODOS_COURT && r->row->code != LAST_DAY_HEARING) return GZ_OK;
     t->details = l->texts.n;
     const char *court = suit->court;
@@ -401,7 +407,7 @@ static enum gz_err add_todo_about_judgment(struct todo_list                 *l,
     return todo_list_store_text(l, reference, &todo_list_at(l, todo_list_size(l) - 1)->text.suit);
 }
 
-static const enum daily_todo_kind task_of_check[] = {
+const enum daily_todo_kind todo_task_of_check[] = {
     [CHECK_SUM_STOPPED] = DAY_SUM_STOPPED,        [CHECK_OLD_STOP] = DAY_OLD_STOPS,
     [CHECK_BALANCE] = DAY_BALANCE_REVIEW,         [CHECK_DATE_CONFLICT] = DAY_TWO_SOURCES,
     [CHECK_DOMICILE] = DAY_TWO_SOURCES,           [CHECK_MONEY_AWAITED] = DAY_AWAITING_MONEY,
@@ -417,12 +423,12 @@ static enum gz_err add_discrepancy_todo(struct todo_list *l, const struct loan_d
                                         const struct discrepancy_to_verify *discrepancy)
 {
     DEFER(wiped_buf_fini) struct buf description = {0};
-    struct daily_todo_group          t = {task_of_check[discrepancy->kind],
+    struct daily_todo_group          t = {todo_task_of_check[discrepancy->kind],
                                           .waiting_since = discrepancy->since};
     const bool                       is_review = discrepancy_needs_reviewer(discrepancy);
     if (is_review && !account_role_allows(l->viewer, ACT_SUIT_CONFIRM)) return GZ_OK;
     POOL_EACH(alike, loan->history->checks) {
-        if (task_of_check[alike->kind] != t.kind) continue;
+        if (todo_task_of_check[alike->kind] != t.kind) continue;
         if (alike < discrepancy) return GZ_OK;
         TRY(buf_add_str(&description, alike->says));
         TRY(money_add(t.amount, alike->amount.sum, &t.amount));
@@ -721,6 +727,22 @@ enum gz_err todo_list_read(struct todo_list *l, struct suit_list_cache *suits,
     TRY(todo_list_add_settlements(l, deadlines, who));
     TRY(todo_list_sort_and_finish(l));
     return todo_list_add_compliance_items(l, who);
+}
+
+enum gz_err todo_list_read_loan(struct todo_list *l, struct suit_list_cache *suits,
+                                struct deadline_cache           *deadlines,
+                                const struct permission_request *who,
+                                const struct loan_deadlines     *loan)
+{
+    TRY(todo_list_begin(l));
+    if (deadline_rows_find(&loan->rows, LAST_DAY_HEARING, NULL) != NULL)
+        TRY(hearing_list_read(&l->hearings, deadlines, l->today));
+    TRY(suit_list_cache_for_each_suit(suits, who, &(struct list_cache_cursor){0},
+                                      todo_list_add_suit_tasks, l));
+    TRY(deadline_cache_visit_history(l->only_loan, loan->history, l->today, todo_list_add_deadlines,
+                                     l));
+    TRY(todo_list_add_settlements(l, deadlines, who));
+    return todo_list_sort_and_finish(l);
 }
 
 enum gz_err todo_list_read_compliance_only(struct todo_list                *l,

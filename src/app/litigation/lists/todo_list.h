@@ -2,6 +2,7 @@
  * and the suits' open tasks. A task is not listed separately if a deadline's item already covers
  * it. */
 #pragma once
+#include "app/litigation/deadline/loan_deadlines.h"
 #include "app/litigation/lists/deadline_cache.h"
 #include "app/litigation/lists/todo_item.h"
 #include "app/litigation/lists/todo_assignee_cache.h"
@@ -32,6 +33,7 @@ struct todo_list {
      * list. May be NULL. */
     struct account_id_filter  *dependent_accounts;
     struct date                today;
+    int64_t                    only_loan; /* 0: the list is of all loans */
     struct todo_assignee_cache assignees;
     struct hearing_list        hearings; /* the hearings of the whole bank */
 
@@ -49,14 +51,19 @@ struct todo_list {
  * zeroes the rest. */
 enum gz_err todo_list_read(struct todo_list *l, struct suit_list_cache *suits,
                            struct deadline_cache *deadlines, const struct permission_request *who);
+/* Builds the list of one loan from its current history, which the cache gets only a moment later.
+ * The caller also sets l->only_loan. */
+enum gz_err todo_list_read_loan(struct todo_list *l, struct suit_list_cache *suits,
+                                struct deadline_cache           *deadlines,
+                                const struct permission_request *who,
+                                const struct loan_deadlines     *loan);
 /* Builds a to-do list that has only the deadlines of compliance procedures, such as customers'
  * grievances. */
 enum gz_err todo_list_read_compliance_only(struct todo_list                *l,
                                            const struct permission_request *who);
 void        todo_list_fini(struct todo_list *l); /* Wipes and frees the list. Use with DEFER. */
 
-/* Starts an empty to-do list that is built step by step. The caller then fills l->hearings and
- * calls the next three functions in order. */
+/* Starts an empty list. The caller fills l->hearings and calls the next three in order. */
 enum gz_err todo_list_begin(struct todo_list *l);
 enum gz_err todo_list_add_suit_tasks(void *list, const struct cached_suit *s);
 enum gz_err todo_list_add_deadlines(void *list, const struct loan_deadlines_view *loan);
@@ -66,8 +73,7 @@ enum gz_err todo_list_sort_and_finish(struct todo_list *l);
  * it has none. Call this after the last todo_list_add_suit_tasks. */
 int64_t todo_list_suit_officer(struct todo_list *l, int64_t loan_id, const char *reference);
 
-/* Copies a text into l->texts and sets *offset to its position. Does nothing if the text is NULL or
- * empty. */
+/* Copies a text into l->texts and sets *offset to its position, unless it is NULL or empty. */
 enum gz_err todo_list_store_text(struct todo_list *l, const char *text, size_t *offset);
 enum gz_err todo_list_store_bytes(struct todo_list *l, struct bytes text, size_t *offset);
 enum gz_err todo_list_add(struct todo_list *l, const struct todo_item *d);
@@ -82,8 +88,7 @@ void todo_list_filter(struct todo_list *l,
 size_t todo_list_count_due(const struct todo_list *l, bool of_everybody);
 /* Orders items by their groups and days. */
 int    todos_compare_rows(const struct todo_item *a, const struct todo_item *b, struct date today);
-/* Returns true if two items are displayed in one row. Such items are adjacent in the sorted
- * list. */
+/* Returns true if two items are displayed in one row. The sorted list has them side by side. */
 bool   todos_share_display_row(const struct todo_item *a, const struct todo_item *b);
 
 /* Returns true if the account is the current user's. Never compare the IDs directly: this function

@@ -13,6 +13,23 @@ static enum gz_err add_date_text(struct date d, struct date today, struct buf *o
     return buf_addf(out, "%d月%d日", d.month, d.day);
 }
 
+enum gz_err todo_row_name_missed(struct todo_list *l, struct instalment_plan_status plan,
+                                 struct todo_item *d)
+{
+    const long long late = date_to_days(l->today) - plan.next_instalment.day;
+    if (plan.state != INSTALMENT_PLAN_BREACHED) return GZ_OK;
+    d->text.missed = l->texts.n;
+    if (plan.next_number != 0 && late > 0) {
+        TRY(buf_addf(&l->texts, "第 %zu 期 ", plan.next_number));
+        TRY(money_add_grouped(money_of_fen(plan.next_instalment.amount), &l->texts));
+        TRY(buf_addf(&l->texts, " 元逾期 %lld 天", late));
+    } else {
+        TRY(add_date_text(date_of_days(plan.first_missed_day), l->today, &l->texts));
+        TRY(buf_add_str(&l->texts, "到期的一期曾逾期"));
+    }
+    return buf_add_byte(&l->texts, 0);
+}
+
 static enum gz_err describe_consequence(const struct todo_display_row *r, struct buf *out)
 {
     const struct todo_item *d = r->first_item;

@@ -14,6 +14,9 @@ struct todo_display_row {
 /* Appends the row's text: the state of the bank's work, and the consequence of missing the
  * deadline. */
 enum gz_err todo_row_describe(const struct todo_display_row *r, struct buf *out);
+/* If the plan is breached, sets d->text.missed to its oldest overdue instalment. */
+enum gz_err todo_row_name_missed(struct todo_list *l, struct instalment_plan_status plan,
+                                 struct todo_item *d);
 /* Returns the name of the row's deadline or task. */
 const char *todo_row_kind(const struct todo_display_row *r);
 /* Returns the label of the row's button. */

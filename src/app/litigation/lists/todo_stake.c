@@ -60,6 +60,7 @@ static int compare_by_stake(const void *x, const void *y, void *list)
     if (order == 0)
         order = strcmp(todo_list_text_at(l, a->text.time_of_day),
                        todo_list_text_at(l, b->text.time_of_day));
+    if (order == 0) order = (b->text.missed != 0) - (a->text.missed != 0);
     if (order == 0) order = money_cmp(b->amount, a->amount);
     return order != 0 ? order : (a->loan_id > b->loan_id) - (a->loan_id < b->loan_id);
 }

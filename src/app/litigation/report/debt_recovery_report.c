@@ -108,6 +108,8 @@ static enum gz_err add_event_to_report(void *ctx, const struct debt_recovery_eve
                 ? 0
                 : months_since_year_zero(e->on) - months_since_year_zero(x->period.from) + 1;
         accumulate_recovery_figures(&f, spans, &x->months[month]);
+        const int charted = months_since_year_zero(e->on) - (x->period.to.year - 1) * 12;
+        if (charted >= 0) x->out->monthly_cash[charted] += f.values[RECOVERY_ALL_CASH];
         if (e->on.year == x->period.to.year)
             accumulate_recovery_figures(&f, 1u << SPAN_PERIOD, &x->out->year_so_far);
         if (months_since_year_zero(e->on) == months_since_year_zero(x->period.to))

@@ -27,6 +27,9 @@ struct recovery_report {
     struct debt_recovery_report_figures total;
     /* The totals since the first day of the month, and of the year, in which the period ends. */
     struct debt_recovery_report_figures month_so_far, year_so_far;
+    /* The fen of cash in each month, from January of the year before that one to the period's end.
+     */
+    int64_t                             monthly_cash[24];
     /* The report's rows, grouped by month, stage, officer and so on. Months and stages are in their
      * natural order, and no month is skipped. A month's recovery rate is as of the month's end.
      * Rows for officers have no recovery rate, because a suit may change hands between filing and

@@ -16,6 +16,7 @@
 #include "base/beijing.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_type_conversions.h"
 #include "store/evidence/audit.h"
 #include "store/litigation/suit_handover.h"
 
@@ -26,6 +27,7 @@ static struct {
     struct bank_fixture  f;
     struct account       yu, cao, far, feng; /* feng reviews; far is of another sub-branch */
     struct date          today;
+    bool                 is_by_stake;
     struct loan_history *lives[LOANS + 1]; /* by the loan's id */
     struct cached_suit   suits[LOANS + 1];
 } w;
@@ -167,7 +169,8 @@ static json_t *page_in_view(const struct account *who, struct todo_display_optio
 }
 
 #define VIEW(whose)                                                                                \
-    ((struct todo_display_options){whose, {0}, "", TODO_ROWS_LISTED, TODO_LOANS_LISTED})
+    ((struct todo_display_options){                                                                \
+        whose, {0}, "", TODO_ROWS_LISTED, TODO_LOANS_LISTED, w.is_by_stake})
 
 /* These members of each row, a line a row. */
 #define CHECK_PAGE(who, whose, wanted, ...)                                                        \
@@ -250,6 +253,60 @@ static void a_settlement_without_a_day_of_effect_asks_for_it_and_keeps_its_insta
     w.lives[1]->suits.all->effect_due_on = w.today;
     CHECK_PAGE(&w.yu, SHOW_ALL, "instalment /suits/S1?view=course\neffect_due /suits/S1\n", "code",
                "to");
+}
+
+static void rights_come_before_money_and_money_before_reminders(void **state)
+{
+    (void)state;
+    const int32_t          today = days_since_1970_or_zero(w.today);
+    const struct dated_sum plan[] = {{today - 30, 500}, {today - 3, 9315519}, {today + 40, 500}};
+    struct dated_sum       paid[] = {{today - 30, 500}, {today - 1, 9315519}};
+    struct operative_part  part = operative_part_make_empty(DECIDED_BY_SETTLEMENT);
+    w.is_by_stake = true;
+    give_loan(1, "2026-06-01", ",{'event':'filed','on':'2026-12-01','suit':'S1','parties':['B']}");
+    give_loan(3, "2024-01-15", "");
+    give_loan(4, ENDS_TODAY, "");
+    for (int n = 5; n <= 7; n++) {
+        give_loan(n, "2026-06-01", "");
+        w.lives[n]->open_day = today;
+        w.lives[n]->suits.all->enforce_from = date_of_days(today - 2);
+        if (n == 5) continue;
+        w.lives[n]->suits.all->part = &part;
+        w.lives[n]->suits.all->judged = (struct judged_debt_inputs){
+            .terms = {.instalments_n = COUNT_OF(plan), .instalments = plan, .is_accelerated = true},
+            .recoveries = {paid, n == 6 ? 1 : 2}};
+    }
+    CHECK_PAGE(&w.yu, SHOW_ALL,
+               "today due limitation -\n"
+               "right month limitation -\n"
+               "money open enforceable 第 2 期 93,155.19 元逾期 3 天\n"
+               "money open enforceable 12月19日到期的一期曾逾期\n"
+               "money open enforceable -\n"
+               "work open sue -\n"
+               "reminder court accept -\n",
+               "stake", "group", "code", "missed");
+    w.is_by_stake = false;
+    CHECK_PAGE(&w.yu, SHOW_ALL, "due -\nmonth -\ncourt -\nopen 2 件未按期支付分期款\nopen -\n",
+               "group", "missed");
+}
+
+static void the_title_counts_the_first_group_and_names_the_nearest_day(void **state)
+{
+    (void)state;
+    w.is_by_stake = true;
+    give_loan(3, "2024-01-15", "");
+    for (int n = 1; n <= 2; n++) {
+        struct suit_todo_input *c = &give_suit(n, SUIT_APPROVED)->task_facts;
+        c->is_filed = true;
+        c->told = 1u << FILING_TASK_CHANGED;
+        c->change_due = (struct date){2026, 12, n == 1 ? 21 : 25};
+    }
+    CHECK_PAGE(&w.yu, SHOW_MINE, "today changed\nright changed\nright limitation\n", "stake",
+               "code");
+    DEFER(json_unref) json_t *page = page_in_view(&w.yu, VIEW(SHOW_MINE));
+    const json_t             *counts = json_object_get(page, "duty_counts");
+    assert_int_equal(json_member_int(counts, "must"), 1);
+    assert_string_equal(json_member_str(counts, "next_on"), "2026-12-25");
 }
 
 static void what_only_waits_has_no_day(void **state)
@@ -348,7 +405,7 @@ static void many_are_counted_and_few_listed(void **state)
         json_integer_value(json_object_get(json_object_get(page, "duty_counts"), "must")), 3);
     assert_int_equal(number_at(page, "days", 1, "n"), 3);
 
-    v = (struct todo_display_options){SHOW_MINE, w.today,
+    v = (struct todo_display_options){SHOW_MINE, .due_on = w.today,
                                       json_member_str(json_array_get(rows, 0), "key"), 100, 2};
     DEFER(json_unref) json_t *day = page_in_view(&w.yu, v);
     rows = json_object_get(day, "duties");
@@ -732,6 +789,8 @@ int main(void)
         WITH_BANK(our_work_changes_the_act_and_never_the_row),
         WITH_BANK(each_unpaid_instalment_of_a_settlement_has_its_row),
         WITH_BANK(a_settlement_without_a_day_of_effect_asks_for_it_and_keeps_its_instalments),
+        WITH_BANK(rights_come_before_money_and_money_before_reminders),
+        WITH_BANK(the_title_counts_the_first_group_and_names_the_nearest_day),
         WITH_BANK(what_only_waits_has_no_day),
         WITH_BANK(a_suit_s_duties_say_what_hangs_on_it),
         WITH_BANK(a_letter_is_offered_against_joint_guarantors_alone),

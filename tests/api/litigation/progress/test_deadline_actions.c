@@ -8,7 +8,7 @@ static json_t *page_of_days(const struct desk *d, const struct loan_deadlines *d
 {
     json_t *page;
     assert_ok(deadline_view_json(&(struct litigation_context){.db = d->loan.b->f.db}, NULL,
-                                 &(struct deadline_action_context){days, who, NULL}, &page));
+                                 &(struct deadline_action_context){days, who, NULL}, NULL, &page));
     return page;
 }
 

@@ -97,6 +97,8 @@ static void each_event_counts_in_its_own_month(void **state)
                   "2025-12:10000 2026-01:10200 2026-02:10200 2026-03:10200 ");
     assert_column(r.lines[RECOVERY_BY_OFFICER], RECOVERY_PRINCIPAL, "A:2000 B:3000 ");
     assert_column(r.lines[RECOVERY_BY_STAGE], RECOVERY_OWED, "hearing:3600 ");
+    const int64_t monthly[24] = {[11] = 3000, [14] = 3100};
+    assert_memory_equal(r.monthly_cash, monthly, sizeof monthly);
     assert_int_equal(r.total.values[RECOVERY_FILED], 1);
     assert_int_equal(r.year_so_far.values[RECOVERY_CASH], 3100);
     assert_int_equal(r.year_so_far.values[RECOVERY_FEES], 500);

@@ -1,19 +1,24 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import StatusBadge from '../../common/StatusBadge.vue'
-import { expandLawCitations } from '../../common/law-citation'
 import { daysBetween, longDate } from '../../common/format'
 import { session } from '../../common/session'
 import ActionButtons from '../ui/ActionButtons.vue'
 import DeadlineBadge from '../ui/DeadlineBadge.vue'
 import { formatShortDate } from '../ui/short-date'
+import LegalBasis from './LegalBasis.vue'
 import { NEAR_DAYS, type Deadline, type ActionHandler } from './types'
 
 /**
  * Shows one deadline: its kind, its date, the consequence of missing it, and the actions that meet
  * or extend it.
  */
-const props = defineProps<{ row: Deadline; run?: ActionHandler; isMarked?: boolean }>()
+const props = defineProps<{
+  row: Deadline
+  run?: ActionHandler
+  isMarked?: boolean
+  isOpen?: boolean
+}>()
 
 const acts = computed(() => props.row.acts?.filter((action) => !action.is_past) ?? [])
 const about = computed(() => {
@@ -60,7 +65,7 @@ const other = computed(() => {
     </div>
     <div>
       <p v-if="row.state !== 'held'">{{ row.who === 'party' ? '对方：' : '' }}{{ row.todo }}</p>
-      <p class="note">逾期后果：{{ row.loss }}。依据：{{ expandLawCitations(row.law) }}</p>
+      <p v-if="row.who !== 'court'" class="note">逾期后果：{{ row.loss }}。</p>
       <p v-if="row.at_stake" class="urgent">
         如本案撤诉或被驳回起诉，{{ row.at_stake }}项权利的期限已届满。
       </p>
@@ -69,8 +74,15 @@ const other = computed(() => {
       <p v-if="row.rests_until" class="soft">
         已询问，{{ formatShortDate(row.rests_until) }}再次询问。
       </p>
+      <LegalBasis :law="row.law" />
     </div>
-    <ActionButtons v-if="run && acts.length" :acts="acts" quiet :run="run" />
+    <ActionButtons
+      v-if="run && acts.length"
+      :acts="acts"
+      quiet
+      :place="isOpen ? 'near' : 'folded'"
+      :run="run"
+    />
   </li>
 </template>
 

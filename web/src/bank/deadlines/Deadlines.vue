@@ -20,7 +20,7 @@ import { NEAR_DAYS, deadlineKey, type Deadline, type ActionHandler } from './typ
 /**
  * Lists a loan's deadlines and the manually entered events that affect them. The URL parameter
  * `?right=CODE` highlights the deadlines with that code. A card with the suit's next step comes
- * first, unless the parent already shows one (`hasCard`). A change of `reloadTrigger` reloads the
+ * first, unless the parent's card (`hasCard`) offers it. A change of `reloadTrigger` reloads the
  * list.
  */
 const props = defineProps<{
@@ -33,24 +33,27 @@ const emit = defineEmits<{ changed: [] }>()
 const route = useRoute()
 const { data, error, reload } = useLoad(() =>
   getDataOrThrow(
-    bank.GET('/api/suits/{id}/days', { params: { path: { id: props.suit || props.loan } } }),
+    bank.GET('/api/suits/{id}/days', {
+      params: { path: { id: props.suit || props.loan }, query: { next: 'todo' } },
+    }),
   ),
 )
 watch(() => props.reloadTrigger, reload)
 
 const isHighlightedByUrl = (row: Deadline) => row.code === route.query.right
 const WEEK_DAYS = 7
-const next = computed(() => (props.hasCard ? undefined : data.value?.next))
+const next = computed(() =>
+  !props.hasCard || data.value?.next?.todo?.is_about_complaint === false
+    ? data.value?.next
+    : undefined,
+)
 const nextRow = computed(() => data.value?.rows[next.value?.row ?? -1])
 const nextAsk = computed(() => data.value?.asks[next.value?.ask ?? -1])
 const asks = computed(() => data.value?.asks.filter((ask) => ask !== nextAsk.value) ?? [])
 
-/**
- * Whether the bank must act on this deadline. It need not if the deadline is the opposing party's,
- * or if it is the court's and has not passed yet.
- */
-const needsBankAction = (row: Deadline) =>
-  row.who === 'bank' || (row.who === 'court' && row.state !== 'running')
+/** A case's page folds the court's overdue deadlines away, since they only call for a reminder. */
+const isCourtLate = (row: Deadline) => row.who === 'court' && row.state !== 'running'
+const needsBankAction = (row: Deadline) => row.who === 'bank' || (!props.suit && isCourtLate(row))
 /**
  * Deadlines more than this many days ahead are collapsed. If the card with the case's next step is
  * shown, the limit is one week, so that the page's tabs stay visible without scrolling.
@@ -84,7 +87,8 @@ const maySueAgain = computed(
     data.value?.rows.some((row) => row.code === 'limitation') &&
     data.value.suits.at(-1)?.reference === props.suit,
 )
-defineExpose({ isLoaded: computed(() => !!data.value) })
+const offersMotion = computed(() => nextRow.value?.acts?.[0]?.to?.includes('?motion='))
+defineExpose({ isLoaded: computed(() => !!data.value), offersMotion })
 
 const section = ref<HTMLElement>()
 watch(
@@ -122,6 +126,13 @@ watch(chosen, async () => {
  */
 const statusMessage = ref('')
 const hasEntered = ref(false)
+/** A case's history has the entries too, so its page opens them only if one needs this user. */
+const isEnteredOpen = computed(() =>
+  entered.value.some(
+    ({ state, misfit, acts }) =>
+      misfit || (props.suit ? acts[0]?.key === 'confirm' : hasEntered.value || state === 'waits'),
+  ),
+)
 const run: ActionHandler = async (action: PageAction, values, files) => {
   statusMessage.value = ''
   const { says } = await sendAction(`/api/suits/${props.loan}/days`, action, values, files)
@@ -139,10 +150,12 @@ const run: ActionHandler = async (action: PageAction, values, files) => {
     v-if="next"
     class="no-print"
     :next="next"
+    :suit="suit"
     :row="nextRow"
     :acts="next.acts ?? nextRow?.acts ?? nextAsk?.acts ?? []"
     :run="run"
   />
+  <slot name="card" />
   <section
     ref="section"
     class="panel days"
@@ -191,7 +204,7 @@ const run: ActionHandler = async (action: PageAction, values, files) => {
       <OtherSuitsOfLoan class="part" :suits="data.suits" :current-suit="suit" />
       <div v-for="ask in asks" :key="ask.suit + ask.says" class="part ask">
         <p>{{ ask.says }}</p>
-        <ActionButtons :acts="ask.acts" small :run="run" />
+        <ActionButtons :acts="ask.acts" small place="near" :run="run" />
       </div>
       <ul>
         <DeadlineRow
@@ -199,6 +212,7 @@ const run: ActionHandler = async (action: PageAction, values, files) => {
           :key="deadlineKey(row)"
           :row="row"
           :run="run"
+          is-open
           :is-marked="isHighlightedByUrl(row)"
         />
       </ul>
@@ -215,15 +229,16 @@ const run: ActionHandler = async (action: PageAction, values, files) => {
           </ul>
         </details>
         <details v-if="theirs.length">
-          <summary>法院和对方的期限 {{ theirs.length }} 项</summary>
+          <summary>
+            法院和对方的期限 {{ theirs.length }} 项{{
+              theirs.some(isCourtLate) ? '，法院有逾期' : ''
+            }}
+          </summary>
           <ul>
             <DeadlineRow v-for="row in theirs" :key="deadlineKey(row)" :row="row" :run="run" />
           </ul>
         </details>
-        <details
-          v-if="entered.length"
-          :open="hasEntered || entered.some((one) => one.state === 'waits' || one.misfit)"
-        >
+        <details v-if="entered.length" :open="isEnteredOpen">
           <summary>已登记事项 {{ entered.length }} 条</summary>
           <ul>
             <ManualDeadlineEvent
@@ -242,7 +257,7 @@ const run: ActionHandler = async (action: PageAction, values, files) => {
 
 <style scoped>
 .days {
-  margin-bottom: var(--s4);
+  margin-bottom: var(--s2);
   scroll-margin: 80px;
 }
 .top {
@@ -288,6 +303,5 @@ summary {
   padding: 7px 20px;
   color: var(--ink-2);
   font-size: var(--t-table);
-  cursor: pointer;
 }
 </style>

@@ -2,8 +2,10 @@
 import { formatYuan, longDate } from '../../common/format'
 import type { JudgmentStage } from './types'
 
-/** A table of the claimed and awarded amounts side by side, or of the amounts owed today. */
+/** The claimed and awarded amounts side by side. The page's heading has today's debt. */
 defineProps<{ stage: JudgmentStage }>()
+const listAmounts = (rows: JudgmentStage['owed'] = []) =>
+  rows.map((row) => `${row.what} ${formatYuan(row.owed)} 元`).join('；')
 </script>
 
 <template>
@@ -29,22 +31,12 @@ defineProps<{ stage: JudgmentStage }>()
   <template v-for="row in stage.sums" :key="row.what">
     <p v-if="row.note" class="note">{{ row.what }}{{ row.note }}。</p>
   </template>
-  <table v-if="stage.owed?.length">
-    <thead>
-      <tr>
-        <th><span class="sr">项目</span></th>
-        <th class="right">
-          {{ stage.provisional_on ? `暂计至${longDate(stage.provisional_on)}` : '当前欠款' }}（元）
-        </th>
-      </tr>
-    </thead>
-    <tbody>
-      <tr v-for="row in stage.owed" :key="row.code" :class="{ total: row.code === 'total' }">
-        <th scope="row">{{ row.what }}</th>
-        <td class="right num">{{ formatYuan(row.owed) }}</td>
-      </tr>
-    </tbody>
-  </table>
+  <p v-if="stage.provisional_on && stage.owed?.length" class="soft">
+    暂计至{{ longDate(stage.provisional_on) }}：{{ listAmounts(stage.owed) }}。
+  </p>
+  <p v-else-if="stage.owed?.at(-1)?.code === 'daily'" class="soft">
+    欠款{{ listAmounts(stage.owed.slice(-1)) }}。
+  </p>
 </template>
 
 <style scoped>
@@ -65,8 +57,5 @@ thead th {
 }
 tbody tr > * {
   border-top: 1px solid var(--line);
-}
-.total > * {
-  font-weight: 600;
 }
 </style>

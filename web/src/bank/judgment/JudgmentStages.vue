@@ -7,6 +7,7 @@ import StatusBadge from '../../common/StatusBadge.vue'
 import { getDataOrThrow } from '../../common/client'
 import { useLoad } from '../../common/use-load'
 import { bank } from '../api-client'
+import StageRow from '../progress/StageRow.vue'
 import ActionButtons from '../ui/ActionButtons.vue'
 import DeadlineBadge from '../ui/DeadlineBadge.vue'
 import EventHistory from '../ui/EventHistory.vue'
@@ -31,8 +32,9 @@ watch(() => [props.reference, props.reloadTrigger], reload)
 const scans = computed(() => `/api/suits/${props.reference}/evidence`)
 /** The keys of the stages that this component shows, or undefined while they are loading. */
 const stageKeys = computed(() => (error.value ? [] : data.value?.stages.map(({ key }) => key)))
-const showsPaper = computed(() => data.value?.stages.some((stage) => stage.paper && stage.is_due))
-defineExpose({ stageKeys, showsPaper })
+defineExpose({ stageKeys })
+/** Motions are drafted from the next step or from their own panel. */
+const ownActions = ({ acts }: JudgmentStage) => acts.filter(({ to }) => !to?.includes('?motion='))
 
 /**
  * The URL parameter `?enter=STAGE` opens that stage's first form. The form opens one animation
@@ -71,123 +73,65 @@ const runIn =
 </script>
 
 <template>
-  <EmptyState v-if="error" class="panel" kind="error" title="判决和回款加载失败" :says="error">
+  <EmptyState v-if="error" kind="error" title="判决和回款加载失败" :says="error">
     <el-button size="small" @click="reload">重试</el-button>
   </EmptyState>
-  <div v-else-if="data?.is_judged" class="panel judged">
-    <section
-      v-for="stage in data.stages"
-      :key="stage.key"
-      class="stage"
-      :class="{ beside: stage.paper && stage.is_due }"
-      :aria-label="stage.name"
-    >
-      <h2>{{ stage.name }}</h2>
-      <div class="what">
-        <p class="state">
-          <StatusBadge :tone="stage.tone">{{ stage.state }}</StatusBadge>
-          <b v-if="stage.on" class="num">{{ formatShortDate(stage.on) }}</b>
-          <DeadlineBadge v-if="stage.until" :on="stage.until" long />
-          <a v-if="stage.scan" :href="`${scans}/${stage.scan}`" target="_blank" rel="noopener"
-            >扫描件</a
-          >
-          <a v-if="stage.paper" :href="stage.paper">下载文书</a>
-        </p>
-        <p v-for="words in stage.says" :key="words" class="soft">{{ words }}</p>
-        <OrdersDifferences v-if="stage.differences" :differences="stage.differences" />
-        <JudgmentAmounts :stage="stage" />
-        <dl v-if="stage.facts.length" class="pairs">
-          <template v-for="(fact, i) in stage.facts" :key="i">
-            <dt>{{ fact.name }}</dt>
-            <dd :class="{ less: fact.is_less }">{{ fact.says }}</dd>
-          </template>
-        </dl>
-        <PaymentsAndAssets :items="stage.items" :scans="scans" :run="runIn(stage)" />
-        <ActionButtons
-          v-if="stage.acts.length"
-          :ref="(form) => forms.set(stage.key, form)"
-          :acts="stage.acts"
-          small
-          :run="runIn(stage)"
-        />
-        <p v-if="statusMessage?.stage === stage.key" class="soft" role="status">
-          {{ statusMessage.words }}
-        </p>
-        <details v-if="stage.story?.length">
-          <summary>登记记录</summary>
-          <EventHistory :events="stage.story" />
-        </details>
-        <slot name="stage" :stage="stage.key" />
-      </div>
+  <StageRow v-for="stage in data?.stages" v-else :key="stage.key" :name="stage.name">
+    <template #state>
+      <StatusBadge :tone="stage.tone">{{ stage.state }}</StatusBadge>
+      <b v-if="stage.on" class="num">{{ formatShortDate(stage.on) }}</b>
+      <DeadlineBadge v-if="stage.until" :on="stage.until" long />
+      <a v-if="stage.scan" :href="`${scans}/${stage.scan}`" target="_blank" rel="noopener"
+        >扫描件</a
+      >
+      <a v-if="stage.paper" :href="stage.paper">下载文书</a>
+    </template>
+    <p v-for="words in stage.says" :key="words" class="soft">{{ words }}</p>
+    <OrdersDifferences v-if="stage.differences" :differences="stage.differences" />
+    <JudgmentAmounts :stage="stage" />
+    <dl v-if="stage.facts.length" class="pairs">
+      <template v-for="(fact, i) in stage.facts" :key="i">
+        <dt>{{ fact.name }}</dt>
+        <dd :class="{ less: fact.is_less }">{{ fact.says }}</dd>
+      </template>
+    </dl>
+    <PaymentsAndAssets :items="stage.items" :scans="scans" :run="runIn(stage)" />
+    <ActionButtons
+      v-if="stage.acts.length"
+      :ref="(form) => forms.set(stage.key, form)"
+      :acts="ownActions(stage)"
+      place="tab"
+      small
+      :run="runIn(stage)"
+    />
+    <p v-if="statusMessage?.stage === stage.key" class="soft" role="status">
+      {{ statusMessage.words }}
+    </p>
+    <details v-if="stage.story?.length">
+      <summary class="soft">登记记录</summary>
+      <EventHistory :events="stage.story" />
+    </details>
+    <slot v-if="stage.paper && stage.is_due" name="stage" :stage="stage.key" />
+    <template #beside>
       <PaperAtOrders
         v-if="stage.paper && stage.is_due"
         :key="stage.paper"
         class="sealed"
         :url="stage.paper"
       />
-    </section>
-  </div>
+      <slot v-else name="stage" :stage="stage.key" />
+    </template>
+  </StageRow>
 </template>
 
 <style scoped>
-.stage {
-  display: grid;
-  grid-template-columns: 104px minmax(0, 1fr);
-  gap: 4px 16px;
-  padding: 14px 20px;
-}
-.stage + .stage {
-  border-top: 1px solid var(--line);
-}
-h2 {
-  font-size: var(--t-body);
-}
-.what {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
-  gap: 8px;
-  font-size: var(--t-table);
-}
-.state {
-  display: flex;
-  flex-wrap: wrap;
-  gap: 4px 12px;
-  align-items: center;
-}
-.pairs dt {
-  max-width: 16em;
-  white-space: normal;
-}
-.what :deep(.less) {
-  color: var(--bad);
-  font-weight: 600;
-}
-summary {
-  color: var(--ink-2);
-  cursor: pointer;
-}
 .sealed {
-  grid-column: -2;
+  position: sticky;
+  top: 64px;
 }
-@media (min-width: 1200px) {
-  .beside {
-    grid-template-columns: minmax(0, 4fr) minmax(0, 5fr);
-  }
-  .beside h2 {
-    grid-column: 1 / -1;
-  }
-  .beside .what {
-    align-content: start;
-  }
+@media (max-width: 1200px) {
   .sealed {
-    position: sticky;
-    top: 64px;
-    align-self: start;
-  }
-}
-@media (max-width: 600px) {
-  .stage {
-    grid-template-columns: minmax(0, 1fr);
+    grid-column: 2 / -1;
   }
 }
 </style>

@@ -1,17 +1,16 @@
 <script setup lang="ts">
 import { longDate, formatYuan } from '../../common/format'
-import type { AmountOwed } from './amount-owed'
+import { formatAmountOwed, type AmountOwed } from './amount-owed'
 
-/** Shows the amount owed today. `booked` is the principal in the bank's books, if also shown. */
-defineProps<{ owed: AmountOwed; booked?: string }>()
+/** Today's debt. `booked` is the principal in the bank's books. The slot names `recovered`. */
+defineProps<{ owed: AmountOwed; booked?: string; recovered?: string }>()
 </script>
 
 <template>
   <section class="panel owed" aria-label="当前欠款">
-    <p v-if="owed.total">
-      <span class="soft">{{ longDate(owed.on) }}欠款</span>&ensp;<b class="num"
-        >{{ formatYuan(owed.total) }} 元</b
-      >
+    <p>
+      <span class="soft">{{ longDate(owed.on) }}欠款</span>
+      <b class="num">{{ formatAmountOwed(owed) }}{{ owed.total && ' 元' }}</b>
     </p>
     <dl v-if="owed.parts?.length">
       <div v-for="part in owed.parts" :key="part.name">
@@ -19,6 +18,9 @@ defineProps<{ owed: AmountOwed; booked?: string }>()
         <dd class="num">{{ formatYuan(part.amount) }}</dd>
       </div>
     </dl>
+    <p v-if="recovered" class="push">
+      <span class="soft"><slot /></span><b class="num">{{ formatYuan(recovered) }} 元</b>
+    </p>
     <p class="note says">
       {{ owed.says }}<template v-if="owed.buyer">受让人：{{ owed.buyer }}。</template
       ><template v-if="owed.notified_on"
@@ -38,18 +40,20 @@ dl {
   display: flex;
   flex-wrap: wrap;
   align-items: baseline;
-  gap: 4px 24px;
+  gap: 2px 16px;
 }
 .owed {
-  padding: 12px 16px;
-  margin-bottom: var(--s4);
+  padding: 10px 20px;
+  margin-bottom: var(--s3);
 }
 b {
+  margin-left: 8px;
   font-size: 20px;
 }
 dl > div {
   display: flex;
   gap: 6px;
+  font-size: var(--t-table);
 }
 .says {
   flex: 1 0 100%;

@@ -45,15 +45,12 @@ const fromCourt = computed(() => {
     ...(counter_record
       ? [{ name: '收件凭证', url: `/api/suits/${suit}/evidence/${counter_record}` }]
       : []),
-    ...(has_receipt
-      ? [
-          { name: '收件回执', url: `${at}/receipt.pdf` },
-          { name: '回执文本', url: `${at}/0` },
-        ]
-      : []),
+    ...(has_receipt ? [{ name: '收件回执', url: `${at}/receipt.pdf` }] : []),
     ...court_papers.map((name, i) => ({ name, url: `${at}/${i + 1}` })),
   ]
 })
+/** The court's technical reports are folded away with the history. */
+const reports = computed(() => fromCourt.value.filter(({ name }) => name.endsWith('.txt')))
 </script>
 
 <template>
@@ -114,7 +111,7 @@ const fromCourt = computed(() => {
           />
         </template>
       </li>
-      <li v-for="paper in fromCourt" :key="paper.url">
+      <li v-for="paper in fromCourt.filter((one) => !reports.includes(one))" :key="paper.url">
         <a :href="paper.url" target="_blank" rel="noopener"
           >{{ paper.name }}<span class="sr">（新窗口）</span></a
         >
@@ -128,8 +125,9 @@ const fromCourt = computed(() => {
       @done="$emit('done')"
     />
     <details v-if="!showsSuit" class="no-print">
-      <summary class="note">流程记录</summary>
+      <summary class="note">办理记录</summary>
       <EventHistory :events="motion.story" />
+      <a v-for="{ name, url } in reports" :key="url" :href="url" download>{{ name }}</a>
     </details>
   </article>
 </template>
@@ -167,9 +165,5 @@ p {
 }
 .doubt {
   white-space: normal;
-}
-summary {
-  cursor: pointer;
-  width: fit-content;
 }
 </style>

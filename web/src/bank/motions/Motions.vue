@@ -83,18 +83,25 @@ watch([data, () => route.query.motion], openMotionFormFromUrl)
     class="panel"
     aria-label="向法院申请"
   >
-    <div class="bar"><h2>向法院申请</h2></div>
     <EmptyState v-if="error" kind="error" title="申请加载失败" :says="error">
       <el-button size="small" @click="reload">重试</el-button>
     </EmptyState>
-    <div v-if="acts.length || wanted?.why" class="new no-print">
+    <div class="new">
+      <h2>向法院申请</h2>
       <p v-if="wanted?.why" class="urgent" role="alert">
         暂无法起草{{ wanted.title }}。{{ wanted.why }}
         <RouterLink v-if="kind === 'amendment'" :to="`/loans/${loan}?back=/suits/${reference}`"
           >查看并更正记录</RouterLink
         >
       </p>
-      <ActionButtons ref="forms" :key="formResetKey" small :acts="acts" :run="draftMotion" />
+      <ActionButtons
+        ref="forms"
+        :key="formResetKey"
+        small
+        place="tab"
+        :acts="acts"
+        :run="draftMotion"
+      />
     </div>
     <ScanUploadProgress v-if="data?.piles.length" class="piles" :piles="data.piles" />
     <MotionCard v-for="motion in motions" :key="motion.reference" :motion="motion" @done="reload" />
@@ -104,11 +111,21 @@ watch([data, () => route.query.motion], openMotionFormFromUrl)
 <style scoped>
 .new {
   display: grid;
+  grid-template-columns: 74px minmax(0, 1fr);
   gap: 10px;
-  padding: 12px 16px;
+  padding: 12px 20px;
+}
+h2 {
+  font-size: var(--t-body);
+}
+h2 ~ * {
+  grid-column: 2;
 }
 .new:not(:last-child) {
   border-bottom: 1px solid var(--line);
+}
+.panel:has(> .new:only-child > h2 + .acts:empty) {
+  display: none;
 }
 .piles {
   padding: 0 16px;

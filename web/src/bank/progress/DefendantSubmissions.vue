@@ -45,6 +45,11 @@ const markTodoTaskDone = async ({ key }: PageAction) => {
   emit('changed')
 }
 const RESPONSES = { evidence_opinion: '质证意见', jurisdiction_reply: '答辩意见' }
+const linkToResponse = (key: keyof typeof RESPONSES) => ({
+  key,
+  name: `起草${RESPONSES[key]}`,
+  to: `/suits/${props.reference}?motion=${key}`,
+})
 </script>
 
 <template>
@@ -73,11 +78,12 @@ const RESPONSES = { evidence_opinion: '质证意见', jurisdiction_reply: '答�
       <StatusBadge v-if="paper.response?.is_given" tone="ok" plain
         >本行已提交{{ RESPONSES[paper.response.kind] }}</StatusBadge
       >
-      <p v-else-if="paper.response && hasPermission('suit.draft')" class="no-print">
-        <RouterLink :to="`/suits/${reference}?motion=${paper.response.kind}`"
-          >起草{{ RESPONSES[paper.response.kind] }}</RouterLink
-        >
-      </p>
+      <ActionButtons
+        v-else-if="paper.response && hasPermission('suit.draft')"
+        :acts="[linkToResponse(paper.response.kind)]"
+        small
+        place="near"
+      />
     </article>
   </section>
 </template>
@@ -93,10 +99,6 @@ article {
 }
 article + article {
   border-top: 1px solid var(--line);
-}
-article .steps {
-  padding: 0;
-  border: 0;
 }
 dd {
   white-space: pre-line;

@@ -6,11 +6,18 @@ import type { CaseProgressStep } from './types'
 /**
  * The steps of one stage, newest first. A long list is folded, except for steps with a document.
  */
-const props = defineProps<{ steps: CaseProgressStep[] }>()
-const FEW = 4
-const isOpen = ref(false)
+const props = defineProps<{ steps: CaseProgressStep[]; isWhole?: boolean }>()
+const FEW = 3
+const isOpen = ref(props.isWhole)
+/** Only the court's newest check of the records counts. Its report is part of 证据核验报告. */
+const all = computed(() => {
+  const newest = props.steps.find((step) => step.is_records_check)
+  return props.steps.flatMap((step) =>
+    step === newest ? { ...step, says: '', papers: [] } : step.is_records_check ? [] : step,
+  )
+})
 const shown = computed(() =>
-  props.steps.filter((step, i) => isOpen.value || i < FEW || step.papers.length),
+  all.value.filter((step, i) => isOpen.value || i < FEW || step.papers.length),
 )
 </script>
 
@@ -31,9 +38,9 @@ const shown = computed(() =>
         </template>
       </p>
     </li>
-    <li v-if="shown.length < steps.length">
+    <li v-if="shown.length < all.length">
       <button type="button" class="link" @click="isOpen = true">
-        更早的 {{ steps.length - shown.length }} 条
+        其余 {{ all.length - shown.length }} 条
       </button>
     </li>
   </ol>
@@ -58,6 +65,9 @@ p {
 }
 p > * {
   margin-left: 8px;
+}
+a {
+  display: inline-block;
 }
 button {
   grid-column: 1 / -1;

@@ -104,7 +104,7 @@ const EVENT_COUNTS_BY_SUM: Partial<
   owed: ['uncounted', 'open'],
   owed_principal: ['uncounted', 'open'],
 }
-const recoveryFigureValue = (
+export const recoveryFigureValue = (
   figures: RecoveryFigures,
   figure: RecoveryFigureKey,
 ): string | number | undefined => {

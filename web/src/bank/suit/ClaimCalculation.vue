@@ -2,7 +2,6 @@
 import { computed, ref } from 'vue'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { longDate, monthDay, formatYuan } from '../../common/format'
-import OwedToday from '../loan/OwedToday.vue'
 import { compareWithBookedPrincipal, lastInterestDay } from './balance-comparison'
 import type { SuitPageData, ClaimCalculationStep } from './types'
 
@@ -91,7 +90,6 @@ const base = computed(() => props.page.suit?.claim?.notes?.[0]?.day_base ?? 360)
 </script>
 
 <template>
-  <OwedToday v-if="page.owed && isAmountOutdated" :owed="page.owed" />
   <section class="panel claim">
     <template v-if="result">
       <div class="total">

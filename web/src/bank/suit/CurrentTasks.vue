@@ -158,6 +158,7 @@ const dispatchSuitAction = async (
       v-if="page.now.acts.length"
       v-show="!hasPendingAction(here)"
       :key="id"
+      place="top"
       :acts="page.now.acts"
       :run="dispatchSuitAction"
     />

@@ -1,29 +1,15 @@
-interface TimelineEvent {
-  at: string
-  on?: string
-  what: string
-  by?: string
-}
+import type { CaseProgressStep } from '../progress/types'
+import type { SuitEdit, SuitPageData } from './types'
 
-type TimelineRow<T> = T & { on: string; count: number }
-
-/**
- * Sorts events by the day on which they happened, newest first. Adjacent identical events, such as
- * serving a document on several parties, are merged into one row with a count.
- */
-export const buildTimeline = <T extends TimelineEvent>(events: T[]): TimelineRow<T>[] => {
-  const rows = events.map((event) => ({
-    ...event,
-    on: event.on ?? event.at.slice(0, 10),
-    count: 1,
-  }))
-  const keyOf = (row: TimelineRow<T>) => row.on + row.at
-  rows.sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : keyOf(a) > keyOf(b) ? 1 : 0))
-  const merged: TimelineRow<T>[] = []
-  for (const row of rows.reverse()) {
-    const last = merged[merged.length - 1]
-    if (last?.on === row.on && last.what === row.what && last.by === row.by) last.count++
-    else merged.push(row)
-  }
-  return merged
-}
+/** The events of the loan and the bank's own steps, newest first. The stages have the court's. */
+export const buildTimeline = (
+  history: SuitPageData['history'],
+  edits: SuitEdit[] = [],
+): CaseProgressStep[] =>
+  [
+    ...history.filter((event) => !event.is_in_course),
+    ...edits.map(({ at, name, by }) => ({ at, on: undefined, what: `修改${name}`, by })),
+  ]
+    .map(({ at, on = at.slice(0, 10), what, by = '' }) => ({ at, on, what, says: by, papers: [] }))
+    .reverse()
+    .sort((a, b) => (b.on + b.at).localeCompare(a.on + a.at))

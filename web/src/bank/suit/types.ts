@@ -12,7 +12,6 @@ export type DryRunResponse = SuitEndpointResponse<'check'>
 export type DraftSuitResponse = SuitEndpointResponse<'draft'>
 export type SuitEvidenceItem = ApiSchemas['SuitEvidence']
 export type SuitContent = ApiSchemas['SuitText']
-export type Defendant = ApiSchemas['SuitDefendant']
 export type EditableSuitFacts = ApiSchemas['SuitFacts']
 export type SuitFactSection = ApiSchemas['FactSheet']
 export type SuitEdit = ApiSchemas['Mended']
@@ -50,5 +49,3 @@ export const courtDocumentTitle = (doc: CourtDocumentData): string => {
     row && splitCellIntoSegments(row, 1).find((piece) => AGENT_NAME.test(piece.sources ?? ''))?.text
   return agent ? `${title}（${agent}）` : title
 }
-
-export const defendantName = (d: Defendant): string => d.name ?? d.operator?.name ?? ''

@@ -12,7 +12,7 @@ const percentDone = (job: ApiSchemas['Job']) => (job.of ? (job.done / job.of) * 
 <template>
   <div class="stack">
     <section v-if="today.jobs.length" class="panel side">
-      <h2>系统处理中</h2>
+      <h2 class="band">系统处理中</h2>
       <div v-for="job in today.jobs" :key="job.name" class="job">
         <p>
           <span>{{ job.name }}</span><span v-if="job.of" class="num"
@@ -30,7 +30,7 @@ const percentDone = (job: ApiSchemas['Job']) => (job.of ? (job.done / job.of) * 
       </div>
     </section>
     <section v-if="today.since.length" class="panel side">
-      <h2>昨日以来</h2>
+      <h2 class="band">昨日以来</h2>
       <dl class="since">
         <template v-for="item in today.since" :key="item.what">
           <dt>
@@ -44,14 +44,6 @@ const percentDone = (job: ApiSchemas['Job']) => (job.of ? (job.done / job.of) * 
 </template>
 
 <style scoped>
-h2 {
-  padding: 9px var(--s4) 7px;
-  border-bottom: 1px solid var(--line);
-  border-radius: var(--radius-panel) var(--radius-panel) 0 0;
-  background: var(--sunk);
-  color: var(--ink-2);
-  font-size: var(--t-table);
-}
 .side {
   padding-bottom: var(--s3);
 }

@@ -18,6 +18,8 @@ const props = defineProps<{
   whose: AssigneeFilter
   cursor: string
   isMember?: boolean
+  /** What the row above already says for all of its members. */
+  said?: string
 }>()
 const reassigningKey = defineModel<string>('reassigningKey', { required: true })
 defineEmits<{ toggle: []; more: []; handed: [says: string] }>()
@@ -34,7 +36,7 @@ const owner = computed(() => {
   return owner ?? (unowned < n ? `${unowned} 件未分配` : '未分配')
 })
 const buttonType = computed(() =>
-  props.duty.group === 'due' && !props.isMember ? 'primary' : undefined,
+  props.duty.stake === 'today' && !props.isMember ? 'primary' : undefined,
 )
 </script>
 
@@ -45,7 +47,7 @@ const buttonType = computed(() =>
       <span v-else-if="!duty.on" class="when note">{{ waited }}</span>
       <DeadlineBadge v-else-if="!isPast" class="when" :on="duty.on" :hour="duty.hour" />
       <span v-else class="when">
-        <StatusBadge v-if="duty.group === 'due' || duty.is_change" tone="bad" plain clock
+        <StatusBadge v-if="duty.stake === 'today'" tone="bad" plain clock
           >已过 {{ daysSince(duty.on) }} 天</StatusBadge
         >
         <span v-else class="note">已过 {{ daysSince(duty.on) }} 天</span>
@@ -89,7 +91,8 @@ const buttonType = computed(() =>
             >批量办理</RouterLink
           >
         </h3>
-        <p v-if="!isMember || duty.at_stake || duty.hour">
+        <b v-if="duty.missed" class="urgent">{{ duty.missed }}</b>
+        <p v-if="duty.says !== said">
           {{ duty.says }}<HolidayNote v-if="!duty.hour" :on="duty.on" />
         </p>
       </div>
@@ -135,6 +138,7 @@ const buttonType = computed(() =>
         :duty="loan"
         :whose="whose"
         :cursor="cursor"
+        :said="duty.says"
         is-member
         @handed="$emit('handed', $event)"
       />

@@ -10,7 +10,7 @@ defineEmits<{ choose: [day: string | undefined] }>()
 
 <template>
   <section class="panel no-print" aria-label="近两周">
-    <h2>近两周</h2>
+    <h2 class="band">近两周</h2>
     <ol>
       <li v-for="name in '一二三四五六日'" :key="name" class="dow">{{ name }}</li>
       <li v-for="day in today.days" :key="day.date">
@@ -33,14 +33,6 @@ defineEmits<{ choose: [day: string | undefined] }>()
 </template>
 
 <style scoped>
-h2 {
-  padding: 9px var(--s4) 7px;
-  border-bottom: 1px solid var(--line);
-  border-radius: var(--radius-panel) var(--radius-panel) 0 0;
-  background: var(--sunk);
-  color: var(--ink-2);
-  font-size: var(--t-table);
-}
 ol {
   display: grid;
   grid-template-columns: repeat(7, 1fr);

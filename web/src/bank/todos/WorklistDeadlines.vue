@@ -8,7 +8,7 @@ defineProps<{ items: ApiSchemas['WorkDue'][] }>()
 
 <template>
   <section class="panel" aria-label="工单期限">
-    <h2>工单期限</h2>
+    <h2 class="band">工单期限</h2>
     <ul>
       <li v-for="due in items" :key="due.list + due.key">
         <DeadlineBadge :on="due.on" :hour="due.hour" />
@@ -22,10 +22,6 @@ defineProps<{ items: ApiSchemas['WorkDue'][] }>()
 </template>
 
 <style scoped>
-h2 {
-  padding: 8px 16px;
-  font-size: var(--t-table);
-}
 li {
   display: grid;
   grid-template-columns: 140px 1fr auto;
@@ -33,6 +29,8 @@ li {
   align-items: center;
   justify-items: start;
   padding: 10px 16px;
+}
+li + li {
   border-top: 1px solid var(--line);
 }
 </style>

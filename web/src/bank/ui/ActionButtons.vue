@@ -2,6 +2,7 @@
 import { computed, nextTick, reactive, ref, useId, watch } from 'vue'
 import StatusBadge from '../../common/StatusBadge.vue'
 import FormField from './FormField.vue'
+import { useSoleActions, type ActionPlace } from './sole-actions'
 import { askedFields, type PageAction, type FilesByField, type Values } from './types'
 
 /**
@@ -13,6 +14,7 @@ const props = defineProps<{
   acts: PageAction[]
   small?: boolean
   quiet?: boolean
+  place?: ActionPlace
   /**
    * Performs the action and may return a message. If it throws, the form shows the error and keeps
    * its input.
@@ -26,6 +28,8 @@ const props = defineProps<{
 const emit = defineEmits<{ done: [act: PageAction, values: Values]; close: [] }>()
 
 const id = useId()
+const isShownElsewhere = useSoleActions(props)
+const buttons = computed(() => props.acts.filter((action) => !isShownElsewhere(action)))
 /**
  * The key of the action whose form is open. Storing the key keeps the form open when a reload
  * replaces the action objects. A parent that switches between items must therefore set a different
@@ -151,14 +155,16 @@ defineExpose({ toggleFormOrRunAction, ensureActionFormOpen })
       </p>
       <p v-if="refusal" class="refusal" role="alert">{{ refusal }}</p>
       <div class="row" :class="{ foot: fields.length }">
-        <el-button native-type="submit" type="primary" :disabled="!isReady" :loading="isBusy">{{
-          open.name
-        }}</el-button>
+        <el-button native-type="submit" type="primary" :disabled="!isReady" :loading="isBusy"
+          ><span v-if="isExternalEventEntry(open)" class="record" aria-hidden="true" />{{
+            open.name
+          }}</el-button
+        >
         <el-button text @click="closeActionForm">取消</el-button>
       </div>
     </form>
-    <div v-else-if="acts.length || $slots.default" class="row">
-      <template v-for="act in acts" :key="act.key">
+    <div v-else-if="buttons.length || $slots.default" class="row">
+      <template v-for="act in buttons" :key="act.key">
         <RouterLink v-if="act.to" v-slot="{ href, navigate }" :to="act.to" custom>
           <el-button tag="a" :href="href" v-bind="actionButtonProps(act)" @click="navigate">{{
             act.name
@@ -175,7 +181,7 @@ defineExpose({ toggleFormOrRunAction, ensureActionFormOpen })
         >
       </template>
       <slot />
-      <span v-for="act in acts.filter((one) => one.not)" :key="act.key" class="note">{{
+      <span v-for="act in buttons.filter((one) => one.not)" :key="act.key" class="note">{{
         act.not
       }}</span>
     </div>

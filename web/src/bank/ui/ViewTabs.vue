@@ -1,22 +1,23 @@
 <script setup lang="ts">
-import { useKeyboardShortcuts } from '../../common/keyboard'
+import { digitShortcuts, useKeyboardShortcuts } from '../../common/keyboard'
 
-/** Tabs that switch between a few views. The keys 1, 2, 3 … select them. */
-const props = defineProps<{ views: { key: string; name: string; n?: number }[]; label: string }>()
+/** Tabs for a few views, chosen with the keys 1, 2, 3 …. `panel` is the ID of their tab panel. */
+type View = { key: string; name: string; n?: number }
+const props = defineProps<{ views: View[]; label: string; panel?: string }>()
 const at = defineModel<string>({ required: true })
-useKeyboardShortcuts(
-  Object.fromEntries(props.views.map((view, i) => [`${i + 1}`, () => (at.value = view.key)])),
-)
+useKeyboardShortcuts(digitShortcuts((i) => (at.value = props.views[i]?.key ?? at.value)))
 </script>
 
 <template>
-  <div class="views no-print" role="group" :aria-label="label">
+  <div class="views no-print" :role="panel ? 'tablist' : 'group'" :aria-label="label">
     <button
       v-for="(view, i) in views"
       :key="view.key"
       type="button"
       :class="{ on: at === view.key }"
-      :aria-pressed="at === view.key"
+      :role="panel && 'tab'"
+      :aria-controls="panel"
+      v-bind="{ [panel ? 'aria-selected' : 'aria-pressed']: at === view.key }"
       :aria-keyshortcuts="`${i + 1}`"
       :title="`快捷键 ${i + 1}`"
       @click="at = view.key"
