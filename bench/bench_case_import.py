@@ -1,22 +1,24 @@
 #!/usr/bin/python3
 """How long a bank takes to preview a sheet of existing cases, and to list them with their deadlines
-after the approval, while an officer polls his to-do page. There is no peer.
+after the approval: a tenth of them and all of them at an idle bank, and then all of them at the
+bank of bench_pages.py, while its staff work. There is no peer.
 
-    GUZHENG=build/guzheng bench/bench_case_import.py [CASES…]
+    GUZHENG=build/guzheng bench/bench_case_import.py [CASES [SUITS [PAGES [PLANS]]]]
 """
 import sys
 import time
 from datetime import date
 from typing import Any
 
+from support.bank.suit_corrections import BankWithWebUi
 from support.consortium import Consortium
 from support.loans.claim_examples import BankWithoutLoans
 
+from bench_pages import add_copies, add_plans, make_originals, staff_at_work, wait_until
 from old_cases import as_csv, old_case, table
 from table import head, row
 
-SIZES = (500, 5000)
-GIVE_UP_S = 900
+SIZES = [5000, 5000, 400, 1000]
 
 
 def is_listed(desk: Any, cases: int) -> bool:
@@ -24,42 +26,49 @@ def is_listed(desk: Any, cases: int) -> bool:
     if (desk.get_page("case-imports")["imports"][0]["state"] != "done"
             or desk.get_page("today")["unseen"]):
         return False
-    rows = desk.get_page("enforcement")["rows"]
+    rows, suits = desk.get_page("enforcement")["rows"], desk.get_page("suits")["suits"]
     return (sum(bool(one["enforcement"].get("next")) for one in rows) == cases
-            and len(desk.get_page("suits")["suits"]) == cases)
+            and sum(one["reference"].startswith("台账") for one in suits) == cases)
 
 
-def measure(cases: int) -> float:
-    sheet = as_csv(table([old_case(n, date.today()) for n in range(cases)]))
-    with Consortium() as chain:
-        desk = BankWithoutLoans(chain)
-        begin = time.monotonic()
-        _, kept = desk.pages["yu"].call("POST", "case-imports", {"act": "submit"},
-                                        {"sheet/1": ("sheet", sheet)})
-        approved = time.monotonic()
-        assert kept["new"] == cases, kept["faults"][:3]
-        desk.pages["feng"].call("POST", "case-imports", {"act": "approve", "id": str(kept["id"])})
-        mark, worst = "", 0.0
-        while not is_listed(desk, cases):
-            time.sleep(0.25)
-            asked = time.monotonic()
-            assert asked < approved + GIVE_UP_S
-            mark, _ = desk.poll_changes("today", mark)
-            worst = max(worst, time.monotonic() - asked)
-        end = time.monotonic()
-        desk.court.close()
-    row(f"{cases} cases previewed, s", f"{approved - begin:.1f}", 0, "at most 30")
-    row(f"{cases} cases listed with deadlines, s", f"{end - approved:.1f}", 0, "at most 120")
-    row(f"{cases} cases: slowest poll meanwhile, ms", worst * 1000, 0, "at most 300")
+def make_sheet(cases: int) -> bytes:
+    return as_csv(table([old_case(n, date.today()) for n in range(cases)]))
+
+
+def measure(desk: Any, sheet: bytes, name: str) -> float:
+    begin = time.monotonic()
+    _, kept = desk.pages["yu"].call("POST", "case-imports", {"act": "submit"},
+                                    {"sheet/1": ("sheet", sheet)})
+    approved = time.monotonic()
+    assert not kept["faults"], kept["faults"][:3]
+    desk.pages["feng"].call("POST", "case-imports", {"act": "approve", "id": str(kept["id"])})
+    wait_until(lambda: is_listed(desk, kept["new"]), 0.25)
+    end = time.monotonic()
+    row(f"{name} previewed, s", f"{approved - begin:.1f}", 0, "at most 30")
+    row(f"{name} listed with deadlines, s", f"{end - approved:.1f}", 0, "at most 120")
     return end - begin
 
 
+def measure_idle(cases: int) -> float:
+    with Consortium() as chain:
+        desk = BankWithoutLoans(chain)
+        seconds = measure(desk, make_sheet(cases), f"{cases} cases")
+        desk.court.close()
+    return seconds
+
+
 def main() -> None:
-    sizes = tuple(map(int, sys.argv[1:])) or SIZES
-    head("import of existing cases", "")
-    seconds = [measure(cases) for cases in sizes]
-    if sizes == SIZES:
-        row("5000 cases, times as long as 500", f"{seconds[1] / seconds[0]:.1f}", 0, "at most 12")
+    cases, suits, pages, plans = [*map(int, sys.argv[1:]), *SIZES[len(sys.argv) - 1:]]
+    head(f"import of existing cases; ms of {pages} pages, {suits} suits", "")
+    tenth, whole = measure_idle(cases // 10), measure_idle(cases)
+    row(f"{cases} cases, times as long as {cases // 10}", f"{whole / tenth:.1f}", 0, "at most 12")
+    with Consortium() as chain:
+        desk, sheet = BankWithWebUi(chain), make_sheet(cases)
+        suit = make_originals(desk)
+        add_copies(desk, suits)
+        add_plans(desk, plans)
+        with staff_at_work(desk, suit, pages):
+            measure(desk, sheet, f"busy bank: {cases} cases")
 
 
 if __name__ == "__main__":

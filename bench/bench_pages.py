@@ -20,8 +20,9 @@ import sys
 import threading
 import time
 import urllib.request
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
@@ -212,8 +213,9 @@ def logged_readers(desk: Any) -> set[str]:
     return {line["by"] for line in lines if line["act"] == "suit.list"}
 
 
-def measure(desk: Any, suit: Any, pages: int, rows: int, tallies: int = 0) -> None:
-    folder = repayments.write(desk.chain.folder / "month", "month", rows)
+@contextmanager
+def staff_at_work(desk: Any, suit: Any, pages: int) -> Iterator[None]:
+    """Reports how long the pages wait while the caller's block runs."""
     with ThreadPoolExecutor(2) as pool:
         browsers = list(pool.map(lambda number: sign_in_staff(desk, number), range(pages)))
     desk.sign_in_staff()  # the connections have been idle for long
@@ -225,22 +227,28 @@ def measure(desk: Any, suit: Any, pages: int, rows: int, tallies: int = 0) -> No
             time.sleep(TICK_S)  # until each is open
             jobs.append(pool.submit(click_through, person, suit.reference, over))
             lags = pool.submit(correct_names, Browser(desk, "yu"), suit, over)
-            begin, tallied = time.monotonic(), count_tallies(desk.chain)
-            start_tallies(desk.chain, tallies)
-            taken = count(desk.chain.submit(folder), "accepted")
-            took = time.monotonic() - begin
-            wait_until(lambda: not desk.chain.databases["bank"].sql(
-                "SELECT 1 FROM tally_plan WHERE due_day = 1 LIMIT 1"), 0.2)
+            yield
         finally:
             over.set()
     for job in jobs:
         job.result()
-    if taken != rows:
-        sys.exit(f"{taken} of {rows} rows were taken")
     wait_until(lambda: len(logged_readers(desk)) > pages, 0.5)
     report("open pages", [ms for b in browsers for ms in b.waits_ms], 300)
     report("pages that are opened", person.waits_ms, 300)
     report("a record until it is listed", lags.result(), 1000)
+
+
+def measure(desk: Any, suit: Any, pages: int, rows: int, tallies: int = 0) -> None:
+    folder = repayments.write(desk.chain.folder / "month", "month", rows)
+    with staff_at_work(desk, suit, pages):
+        begin, tallied = time.monotonic(), count_tallies(desk.chain)
+        start_tallies(desk.chain, tallies)
+        taken = count(desk.chain.submit(folder), "accepted")
+        took = time.monotonic() - begin
+        wait_until(lambda: not desk.chain.databases["bank"].sql(
+            "SELECT 1 FROM tally_plan WHERE due_day = 1 LIMIT 1"), 0.2)
+    if taken != rows:
+        sys.exit(f"{taken} of {rows} rows were taken")
     row("rows of the file a second, meanwhile", rows / took)
     row("tallies recorded meanwhile", count_tallies(desk.chain) - tallied)
     status = Path(f"/proc/{desk.chain.children['bank'].pid}/status").read_text(encoding="utf-8")

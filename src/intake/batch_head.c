@@ -50,9 +50,9 @@ size_t batch_head_merge_two_rows(const struct bytes *upper, size_t upper_n,
 {
     const size_t n = upper_n > lower_n ? upper_n : lower_n;
     for (size_t i = 0; i < n; i++)
-        out[i] = i < lower_n && lower[i].n > 0 ? lower[i]
-                 : i < upper_n                 ? upper[i]
-                                               : (struct bytes){0};
+        out[i] = i < lower_n && !field_is_blank_text(lower[i]) ? lower[i]
+                 : i < upper_n                                 ? upper[i]
+                                                               : (struct bytes){0};
     return n;
 }
 

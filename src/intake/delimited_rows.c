@@ -290,13 +290,13 @@ static void take_cells(struct delimited_reader *r, size_t n, struct row *out)
     const struct bytes     whole_row = {0};
     const enum cell_defect lost = r->lost, what = look_behind(r, n, row_as_a_whole(r, n));
     if (n > r->header.event) out->event.text = r->cells[r->header.event];
-    if (what != CELL_NONE || lost != CELL_NONE) {
-        row_refuse(out, whole_row, what != CELL_NONE ? what : lost);
-        return;
-    }
-    out->has_cells = true;
+    out->has_cells = what == CELL_NONE && lost == CELL_NONE;
+    if (!out->has_cells) row_refuse(out, whole_row, what != CELL_NONE ? what : lost);
+    /* A row of totals keeps its cells, for a reader that compares them. */
+    if (!out->has_cells && what != CELL_TOTAL) return;
     for (size_t i = 0; i < r->base.m->columns_n; i++)
-        if (r->header.cell[i] != BATCH_NO_CELL) out->cells[i].text = r->cells[r->header.cell[i]];
+        if (r->header.cell[i] != BATCH_NO_CELL && r->header.cell[i] < n)
+            out->cells[i].text = r->cells[r->header.cell[i]];
 }
 
 static enum gz_err read_row(struct delimited_reader *r, struct bytes line, struct arena *arena,

@@ -5,6 +5,7 @@
 
 #include "intake/cell_split.h"
 #include "intake/charset.h"
+#include "intake/field_value.h"
 #include "intake/header_text.h"
 #include "intake/row_reader.h"
 #include "intake/table_row.h"
@@ -52,9 +53,10 @@ static void read_currency_units_of_headers(const struct bytes *upper_row, size_t
 {
     struct sheet_unit group = {0};
     for (size_t i = 0; i < n; i++) {
-        const bool is_below = lower_row != NULL && lower_row[i].n > 0;
+        const bool is_below = lower_row != NULL && !field_is_blank_text(lower_row[i]);
         if (!is_below) group = (struct sheet_unit){0};
-        else if (i < upper_n && upper_row[i].n > 0) group = header_text_read(upper_row[i]).unit;
+        else if (i < upper_n && !field_is_blank_text(upper_row[i]))
+            group = header_text_read(upper_row[i]).unit;
         h->units[i] = header_text_read(h->names[i]).unit;
         if (is_below) h->units[i] = sheet_unit_join(h->units[i], group);
     }
@@ -174,7 +176,7 @@ static void find_currency_unit_in_title(struct stated_currency_unit *combined, s
 static size_t count_filled_row_cells(const struct spreadsheet_row_reader *r)
 {
     size_t n = 0;
-    for (size_t i = 0; i < r->n; i++) n += r->cells[i].n > 0;
+    for (size_t i = 0; i < r->n; i++) n += !field_is_blank_text(r->cells[i]);
     return n;
 }
 

@@ -353,7 +353,7 @@ static const struct suit_object_schema reply_group = GROUP(word, reply_facts, .m
 static const struct suit_field_schema earlier_facts[] = {
     OPTIONAL(earlier, TEXT, court, "前案法院"),
     OPTIONAL(earlier, TEXT, case_no, "前案案号"),
-    NEEDED(earlier, DATE, filed_on, "前案起诉日期"),
+    OPTIONAL(earlier, DATE, filed_on, "前案起诉日期"),
     NEEDED(earlier, TEXT, end, "前案结果",
            .choices = "returned refused withdrawn deemed_withdrawn dismissed decided"),
     NEEDED(earlier, DATE, ended_on, "前案了结日期"),

@@ -55,7 +55,11 @@ class ImportedLife(EnforcedLife):
 
     @property
     def cash(self):
-        return super().cash + self.fen("pay_early") * bool(self.news("pay_early"))
+        return super().cash + self.cash_before_import
+
+    @property
+    def cash_before_import(self):
+        return self.fen("pay_early") * bool(self.news("pay_early"))
 
     @property
     def is_stopped(self):
@@ -64,7 +68,7 @@ class ImportedLife(EnforcedLife):
 
     @property
     def unreported_principal(self):
-        return self.books([]).principal - self.ledger_books().principal
+        return super().books([]).principal - self.ledger_books().principal
 
 
 def make_imported_life(number, seed):
@@ -87,7 +91,8 @@ class ImportHands(AppealHands):
                "法院": COURTS[loan.sub_branch], "案号": number_of(life, "02民初"), "起诉日": START,
                "立案日": START, "裁判日": DECIDED, "生效日": EFFECTIVE, "履行期限届满日": PAY_BY,
                "申请执行日": ENFORCED, "余额基准日": PAY_BY, "本金": yuan(principal),
-               "利息": yuan(sum(interest)), "年利率": life.note.penalty_rate / 10_000}
+               "利息": yuan(sum(interest)), "年利率": life.note.penalty_rate / 10_000,
+               "复利年利率": 0}
         kept = self.officer.ask("case-imports", {"act": "submit"}, "sheet/1",
                                 ("台账.csv", as_csv([list(row), list(map(str, row.values()))])))
         assert "id" in kept, kept

@@ -355,7 +355,8 @@ class Life(SuedLoan):
     twin = None
     is_appealed = False  # and neither decided nor withdrawn
     is_at_court = True  # its suit is on the courts' platform
-    unreported_principal = 0  # repaid according to a ledger, and not yet by any record
+    unreported_principal = 0  # repaid according to a ledger, and so not under the suit
+    cash_before_import = 0  # which the case page shows, but no report counts for the suit
     rules = range(1, 12)  # those that its account can check
     matures_on = MATURITY
 

@@ -261,12 +261,13 @@ def papers_kept_back(life, facts):
 
 def cash_is_payments(life, facts):
     for page in {"report", *facts.cash} if life.suits else ():
-        if facts.cash.get(page) != life.cash:
-            yield page, "the money recovered", facts.cash.get(page), life.cash
+        right = life.cash - life.cash_before_import * (page == "report")
+        if facts.cash.get(page) != right:
+            yield page, "the money recovered", facts.cash.get(page), right
 
 
 def total_cash(lives, lists):
-    right = sum(life.cash for life in lives if life.suits)
+    right = sum(life.cash - life.cash_before_import for life in lives if life.suits)
     wrong = Fault(8, "report", "the total recovered", yuan(lists.cash), yuan(right))
     return [wrong] * (lists.cash != right)
 

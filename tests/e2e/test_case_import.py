@@ -3,13 +3,17 @@
 imported case beside the same case lived here. All people are invented."""
 import io
 import json
+import os
 import re
 import zipfile
 from datetime import date
 from decimal import Decimal
-from urllib.parse import quote
+from types import SimpleNamespace
+from unittest.mock import patch
+from urllib.parse import quote, unquote
 
 from support.bank.case_commands import run_with_stdin
+from support.bank.staff_ui import run_browser_test
 from support.consortium import Checks, Consortium
 from support.court.judgment_files import prefilled_values
 from support.loans.scripted_loan import PASSWORD, ScriptedLoan, StaffClient
@@ -41,11 +45,17 @@ WRONG = [("合同编号", "TZ-1、TZ-2", "多个合同"), ("合同编号", "tz�
          ("保证人", "连远连夏", "个人还是单位"), ("保证人", "连知远、配偶", "哪几人"),
          ("保证人", "青禾、有限公司", "哪几人"), ("保证人", "青禾有限公司连知远", "哪几人"),
          ("保证人", "待补", "含义不明"), ("执行结果", "不详", "含义不明"),
-         ("查封到期日", "2026.9.1；2028.9.1", "最长期限")]
+         ("查封到期日", "2026.9.1；2028.9.1", "最长期限"), ("复利年利率", "", "不计复利的填 0"),
+         ("罚息复利", "", "分出")]
 ON_APPEAL = {"二审裁判日": "2024.12.20", "二审结果": "调解"}
 DOUBTFUL = [({"此后的加倍利息": "无"}, "此后的加倍利息"), (ON_APPEAL, "此后的加倍利息"),
             (ON_APPEAL | {"结案方式": "调解"}, "结案方式"),
-            ({"案号": "(2025)鲁9902民初1号"}, "裁判日")]
+            ({"案号": "(2025)鲁9902民初1号"}, "裁判日"), ({"年利率": "0"}, "复利年利率"),
+            ({"二审结果": "改判"}, "二审裁判日"), ({"判决生效时间": "2025.1.1"}, ""),
+            ({"生效日": "", "案号": "(2024)鲁9902民初1号、(2024)鲁99民终2号"}, "二审结果"),
+            ({"生效日": "", "履行期限届满日": "2024.1.1"}, "履行期限届满日")]
+NO_EFFECT = {"生效日": "", "履行期限届满日": ""}
+NO_FILING = {"起诉日": "", "立案日": ""}
 MAPPING = """{kind: case.import, file: cases, source: ledger, charset: utf-8, format: csv,
 spreadsheet: true, event_number: [借款合同], matter: 合同编号,
 columns: {借款合同: 合同编号, 客户: 借款人, 收案: {field: 立案日, date: DD/MM/YYYY}},
@@ -86,7 +96,7 @@ def finish(life):
 def as_workbook(template, lines):
     rows = "".join("<row>" + "".join(f'<c t="inlineStr"><is><t>{cell}</t></is></c>'
                                      for cell in line) + "</row>" for line in lines)
-    merged = "".join(f'<mergeCell ref="{ref}"/>' for ref in ("A1:Z1", "A2:A3", "V2:W2", "X2:Z2"))
+    merged = "".join(f'<mergeCell ref="{ref}"/>' for ref in ("A1:Z1", "A2:A3", "W2:Y2", "Z2:AB2"))
     data = f"<sheetData>{rows}</sheetData><mergeCells>{merged}</mergeCells>"
     out = io.BytesIO()
     with zipfile.ZipFile(io.BytesIO(template)) as old, zipfile.ZipFile(out, "w") as new:
@@ -103,23 +113,28 @@ def check_reading(life):
         "line": 5, "contract_no": "TZ-000002", "parties": ["路望川", "连知远", "连知夏"],
         "case_number": "（2024）鲁9902民初102号", "enforcement_number": "（2025）鲁9902执12号",
         "officer": "officer", "effective_on": "2024-12-27", "balance_on": "2026-05-01",
-        "principal": "115000.00", "rate": "6.525", "freezes": 2}] and not read["faults"], read)
+        "principal": "115000.00", "rate": "6.525", "compound_rate": "6.525", "freezes": 2}]
+          and not read["faults"], read)
     for way, sheet in {
             "GB 18030": text.encode("gb18030"), "UTF-16": text.replace(",", "\t").encode("utf-16"),
             "semicolons and CR": text.replace(",", ";").replace("\n", "").encode(),
+            "spaces": text.replace(",", ", ").encode(),
+            "a space under 万元": text.replace("（万元）,", "（万元）, ").encode(),
             "年月日": re.sub(r"(\d{4})\.(\d+)\.(\d+)", r"\1年\2月\3日", text).encode(),
             "万 in cells": text.replace("（万元）", "").replace(".5,0.431", ".5万,4310").encode(),
             "merged cells": as_workbook(template, [[cell.replace("、", "\n") for cell in line]
                                                    for line in lines])}.items():
         again = upload(life.officer, sheet)
-        check(f"the same with {way}", again["cases"] == read["cases"], again)
+        check(f"the same with {way}", again["cases"] == read["cases"]
+              and "8620.00" in str(again["read_as"]["sums"]), again)
     empty = upload(life.officer, template, "submit")
     check("the template's example is no case", not empty["faults"] and "id" not in empty, empty)
     wrong = upload(life.officer, as_csv(table([case(99), *(
         case(n, **{column: value}) for n, (column, value, _) in enumerate(WRONG))])), "submit")
     causes = {fault["cell"]: fault["cause"] for fault in wrong["faults"]}
     for line, (column, value, cause) in enumerate(WRONG, 5):
-        cell = f"{chr(ord('A') + list(case(0)).index(column))}{line}"
+        at = list(case(0)).index(column)
+        cell = f"{'A' * (at // 26)}{chr(ord('A') + at % 26)}{line}"
         check(f"{cell} {value}: {cause}", cause in causes.get(cell, ""), causes.get(cell))
     for cells, column in DOUBTFUL:
         faults = upload(life.officer, plain(case(0, **cells)))["faults"]
@@ -134,6 +149,18 @@ def check_reading(life):
     firm = upload(life.officer, plain(case(0, 借款人="青禾商贸有限公司")))
     check("a firm is not taken for its head", "是单位" in str(firm["faults"]), firm)
     check("a sheet with faults is not kept", not life.officer.ask(ROUTE)["imports"])
+
+
+def check_totals(life):
+    def faults(*rows):
+        rows = [case(n, 本金=row) if isinstance(row, int)
+                else dict.fromkeys(case(0), "") | {"合同编号": row[:2], "本金": row[2:]}
+                for n, row in enumerate(rows)]
+        return [one["cell"] for one in upload(life.officer, as_csv(table(rows)))["faults"]]
+
+    check("totals and subtotals agree", not faults(1, 2, "小计3", 4, "小计4", "合计7")
+          and not faults("合计3", 1, 2))
+    check("a wrong total is named", faults(1, 2, "合计4") == faults(1, 2, "合计0") == ["W6"])
 
 
 def check_review(life):
@@ -156,31 +183,113 @@ def check_review(life):
     return far
 
 
-def check_unknown_days(life, far):
-    quiet = {"查封到期日": "2028.1.1；2027.5.1", "生效日": "", "履行期限届满日": ""}
-    suits = approve(life, as_csv(table([
-        case(300, **quiet), case(303, **quiet, 结案方式="调解", 此后的加倍利息="不计"),
-        case(306, **quiet, 起诉日="", 裁判日="", 结案方式="判决"),
-        case(302, 查封到期日="2028.1.1；无", 起诉日="", 立案日="", 裁判日="")])))
+def import_cases(life, *rows):
+    """No freeze ends soon enough to be a task."""
+    rows = [row if "无" in row["查封到期日"] else row | {"查封到期日": "2028.1.1；2027.5.1"}
+            for row in rows]
+    suits = approve(life, as_csv(table(rows)))
     finish(life)
+    return suits
 
-    def lacking():
-        life.chain.wait_for_jobs()
-        return [one["lacks"] for one in life.officer.ask(ROUTE)["undated"]]
 
-    check("no application prints an unknown day",
-          "台账未载裁判日" in str(life.officer.ask(f"suits/{suits[3]}/motions")))
-    days = str(life.officer.ask(f"suits/{suits[3]}/days"))
-    check("entries name their origin, and placeholders", "台账导入" in days and "日期不详" in days)
-    check("unknown days form one list",
-          lacking() == [["生效日"], ["生效日"], ["裁判日", "生效日"], ["裁判日", "查封到期日"]]
-          and not far.ask(ROUTE)["undated"], lacking())
+def lacking(life, suit):
+    life.chain.wait_for_jobs()
+    return next((one["lacks"] for one in life.officer.ask(ROUTE)["undated"]
+                 if quote(one["reference"]) == suit), [])
+
+
+def supply(life, suit, event, **days):
+    """Corrects the imported entry, or else makes one."""
+    route = f"suits/{suit}/days"
+    known = next(({**prefilled_values(act), **act["with"]}
+                  for one in life.officer.ask(route)["entered"] for act in one["acts"]
+                  if act["key"] == event), {"event": event, "suit": unquote(suit)})
+    life.officer.ask(route, {**known, **days, "act": "enter", "reason": "查阅案卷"}, "proof/1")
+
+
+def stop_of(life, suit):
+    return life.debt(suit).get("stopped", {}).get("cause")
+
+
+def check_unknown_days(life, far):
+    suits = judged, _, blank, ended, agreed = import_cases(
+        life, case(300, **NO_EFFECT),
+        case(303, **NO_EFFECT, 结案方式="调解", 此后的加倍利息="不计"),
+        case(306, **NO_EFFECT, 起诉日="", 裁判日="", 结案方式="判决"),
+        case(302, 查封到期日="2028.1.1；无", **NO_FILING, 裁判日=""),
+        case(198, 履行期限届满日="", 生效日="2024.5.28", 结案方式="调解", 此后的加倍利息="照计"))
+    lacks = [lacking(life, suit) for suit in suits]
+    check("unknown days form one list", not far.ask(ROUTE)["undated"] and lacks == [
+        ["生效日"], ["生效日"], ["裁判日", "生效日"], ["裁判日", "查封到期日"],
+        ["履行期限届满日"]], lacks)
     tasks = [task for task in life.officer.todo_items() if "台账2" in str(task)]
     check("and no task", not tasks, tasks)
-    life.officer.ask(f"suits/{suits[0]}/days", {
-        "act": "enter", "event": "effective", "on": "2025-01-06", "suit": "台账2-0004"}, "proof/1")
-    check("the day ends this, and starts the period", len(lacking()) == 3
-          and ("enforce", "2027-01-06") in deadlines(life, suits[0]), deadlines(life, suits[0]))
+    check("no application prints an unknown day",
+          "裁判日不详" in str(life.officer.ask(f"suits/{ended}/motions"))
+          and "履行期限已届满" in application(life, agreed))
+    check("no period is over by a guess", "enforce" not in dict(deadlines(life, agreed)))
+    check("a sum that needs the day is stopped", [stop_of(life, one) for one in (
+        judged, agreed, ended)] == ["effect_unknown", "pay_by_unknown", None])
+    supply(life, judged, "effective", on="2025-01-06")
+    check("the period's earliest end is a reminder", not stop_of(life, judged)
+          and ("enforce", "2027-01-06") in deadlines(life, judged), deadlines(life, judged))
+    supply(life, blank, "decided", on="2025-01-06")
+    for suit in (blank, agreed):
+        supply(life, suit, "effective", on="2025-02-06", until="2026-05-22")
+        owed = life.debt(suit)["owed"]
+        check("the supplied days give ten days of delay", not lacking(life, suit)
+              and Decimal(owed["delay"]) == Decimal(owed["principal"]) * Decimal("0.00175"), owed)
+
+
+def check_placeholders(life):
+    """The one known day of `dark` is the placeholder of all its steps."""
+    bare = {**NO_FILING, "裁判日": "", "申请执行日": "", "执行立案日": "", "执行结束日": "",
+            "案号": "(2019)鲁9902民初1号、(2019)鲁9902执1号"}
+    paid, dark, suit = import_cases(
+        life, case(317, 执行结果="执行完毕", 执行结束日="", 本金="0", 利息="0"),
+        case(311, **bare, **NO_EFFECT, 余额基准日="2019.9.9"),
+        case(314, **bare, 生效日="2019.8.8", 结案方式="调解", 此后的加倍利息="不计"))
+    for route in ("suits", "enforcement", "filings", "today?open=all", *(
+            f"suits/{dark}{part}" for part in ("", "/days", "/course", "/judged", "/motions"))):
+        shown = re.findall(".{60}2019(?:-09|年9月)", str(life.officer.ask(route)))
+        check(f"{route} shows no placeholder", not shown, shown)
+    check("no page claims a day of payment, or that nobody was served",
+          "核定时已无欠款" in str(life.officer.ask(f"suits/{paid}/judged"))
+          and "尚未送达" not in str(life.officer.ask(f"suits/{paid}/course")))
+    period = "?from=2019-01-01&to=2019-12-31"
+    total = life.reviewer.ask(f"reports/recoveries{period}")["total"]
+    check("no report counts one", not total.get("filed") and not total.get("decided")
+          and not life.reviewer.ask(f"reports{period}")["month"], total)
+    debt = life.debt(suit)
+    check("an undated 调解书 stays one", debt["paper"] == "民事调解书" and "decided_on" not in debt)
+    supply(life, suit, "settlement_served", on="2019-07-07")
+    supply(life, suit, "enforcement", on="2025-01-06")
+    check("days are supplied one by one", lacking(life, suit) == ["执行结束日"]
+          and "终结本次执行" in str(life.officer.ask(f"suits/{suit}/judged")), lacking(life, suit))
+
+
+def check_appeals(life):
+    numbers = {"案号": "(2024)鲁9902民初7号、(2024)鲁99民终8号", "此后的加倍利息": "照计"}
+    results = {"维持原判": "民事判决书", "改判": "民事判决书", "调解": "民事调解书"}
+    plain_suit, pending, *suits = import_cases(
+        life, case(0, 合同编号="A"), case(0, 合同编号="B", **numbers, **NO_EFFECT),
+        *(case(0, 合同编号=one, **numbers, 二审裁判日="2024.12.20", 二审结果=one)
+          for one in results))
+    for suit, (result, paper) in zip(suits, results.items(), strict=True):
+        debt, text = life.debt(suit), application(life, suit)
+        check(f"{result} on appeal", debt["owed"] == life.debt(plain_suit)["owed"]
+              and debt["is_second"] and deadlines(life, suit) == deadlines(life, plain_suit)
+              and all(one in text for one in (paper, "鲁99民终8号", "2024年12月20日")), text)
+    check("a pending appeal is one", "二审中" in str(life.officer.ask(f"suits/{pending}/judged"))
+          and not lacking(life, pending))
+
+
+def check_page(life):
+    sheet = as_csv(table([case(400, **NO_EFFECT, **NO_FILING), case(401), case(402)]))
+    world = SimpleNamespace(environment={"BANK": f"http://127.0.0.1:{life.world.port}",
+                                         "PASSWORD": PASSWORD, "SHEET": sheet.decode()})
+    with patch.dict(os.environ, LD_PRELOAD=""):  # Node does not start under libfaketime.
+        check("the page", run_browser_test(world, "case_import", []))
 
 
 def deadlines(life, suit):
@@ -215,7 +324,9 @@ def import_twin(life, lived):
            "立案日": "2026.3.25", "裁判日": "2026.4.27", "生效日": "2026.5.13",
            "履行期限届满日": "2026.5.25", "查封财产": "工资账户", "财产种类": "存款",
            "查封到期日": "2027.3.31", "余额基准日": str(TODAY), "年利率": "6.525",
-           "本金": owed["principal"], "利息": owed["interest"], "诉讼费": owed["costs"],
+           "本金": owed["principal"], "利息": debt["given"]["interest"], "诉讼费": owed["costs"],
+           "罚息复利": Decimal(owed["interest"]) - Decimal(debt["given"]["interest"]),
+           "复利年利率": "6.525",
            "加倍利息": owed["delay"]}
     _, twin = approve(life, plain(row, row | {"合同编号": "TWIN-1"}))
     check("the case that is here is left alone", finish(life) == ("done", 1, 1)
@@ -224,16 +335,18 @@ def import_twin(life, lived):
 
 
 def check_twin(life, lived, twin, row):
-    life.go_to(date(2026, 7, 11))
+    """A balance is rounded, so on some days the two differ by one fen."""
+    life.go_to(date(2026, 7, 12))
     ours, theirs = life.debt(lived)["owed"], life.debt(twin)["owed"]
-    check("forty days later the debts are equal", ours["total"] == theirs["total"], (ours, theirs))
+    check("41 days later the debts are equal", ours["total"] == theirs["total"], (ours, theirs))
     days = deadlines(life, lived), deadlines(life, twin)
     check("as are the deadlines", days[0] == days[1] and len(days[0]) >= 2, days)
     papers = application(life, lived), application(life, twin)
     requests = [re.search("执行依据.*计息标准", paper)[0] for paper in papers]
     check("the applications have the same title and requests", requests[0] == requests[1], requests)
-    facts = [f"{Decimal(ours['total']):,}元", "6.525%", "2026年5月13日", *(row[name] for name in (
-        "借款人", "借款人证件号码", "保证人", "保证人证件号码", "法院", "案号"))]
+    facts = [f"{Decimal(ours['total']):,}元", "期内利息为基数，按年利率6.525%", "2026年5月13日"]
+    facts += [row[name] for name in (
+        "借款人", "借款人证件号码", "保证人", "保证人证件号码", "法院", "案号")]
     check("and name the same parties and day of effect",
           all(fact in paper for fact in facts for paper in papers), (facts, papers))
 
@@ -241,6 +354,7 @@ def check_twin(life, lived, twin, row):
 def record_other_loan(life):
     other = ScriptedLoan(2, date(2026, 1, 21), 2)
     other.pay(date(2026, 5, 20), 100_000)
+    other.pay(date(2026, 5, 27), 5_000)
     life.world.submit_nightly_batch([other], date(2026, 5, 31))
     return other.loan
 
@@ -253,8 +367,8 @@ def check_recorded_loan(life, loan):
     check("recorded parties must agree", "不符" in str(upload(life.officer, plain(row))["faults"]))
     suit, = approve(life, plain(row | {"借款人": loan.party.name}))
     finish(life)
-    check("a repayment before the balance is not deducted again",
-          life.debt(suit).get("owed", {}).get("total") == "36100.00", life.debt(suit))
+    check("only the repayment after the balance is deducted",
+          life.debt(suit).get("owed", {}).get("total") == "36050.00", life.debt(suit))
 
 
 def check_crash(life):
@@ -280,7 +394,8 @@ def check_crash(life):
 def untouched(life):
     life.chain.wait_for_jobs()
     cash = life.reviewer.ask("reports/recoveries?from=2024-01-01")["total"]
-    return cash["all_cash"], len(life.phone.ask("home")["loans"]), [
+    figures = [cash.get(name) for name in ("cash", "all_cash", "all_principal", "unsued_cash")]
+    return figures, len(life.phone.ask("home")["loans"]), [
         life.chain.databases["bank"].sql(f"SELECT count(*) FROM {rows}") for rows in (
             "customer_message", "filing", "record WHERE kind LIKE 'loan.%'")]
 
@@ -288,11 +403,7 @@ def untouched(life):
 def main():
     set_simulated_date(date(2026, 3, 24))
     with Consortium() as chain:
-        loan = InstalmentLoan()
-        for event in loan.diary.events:  # A confirmed balance bears no compound interest.
-            if "compound_rule" in event.values:
-                event.values["compound_rule"] = "不计收"
-        life = Life(chain, loan)
+        life = Life(chain, InstalmentLoan())
         lived = life.sue()
         life.register(lived, date(2026, 4, 27))
         life.go_to(date(2026, 4, 27))
@@ -301,13 +412,18 @@ def main():
         other = record_other_loan(life)
         before = untouched(life)
         check_reading(life)
+        check_totals(life)
         check_unknown_days(life, check_review(life))
+        check_placeholders(life)
+        check_appeals(life)
         twin, row = import_twin(life, lived)
         check_recorded_loan(life, other)
         after = untouched(life)
         check("no cash, message, filing or evidence of a loan", after == before, (before, after))
         check_twin(life, lived, twin, row)
         check_crash(life)
+        if os.environ.get("GUZHENG_TEST_DATABASE") != "postgres":
+            check_page(life)
     check.finish()
 
 

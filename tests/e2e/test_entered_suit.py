@@ -131,7 +131,10 @@ def check_balance(w, case):
                "reason": "按台账核定"}
     w.check("no interest runs by orders that nobody has entered",
             case.act("balance", **balance, runs="按判项")[0] == 400)
-    answer = case.act("balance", **balance, runs="按另定的利率", rate_text="年利率3.6%")
+    balance |= {"runs": "按另定的利率", "rate_text": "年利率3.6%"}
+    w.check("compound interest is not dropped unasked",
+            "复利的利率”未填写" in str(case.act("balance", **balance)))
+    answer = case.act("balance", **balance, compound_rate="不计")
     w.check("a balance waits for its reviewer",
             answer[0] == 200 and "owed" not in case.debt(), answer)
     w.feng.must_send(f"{case.path}/judged",

@@ -52,7 +52,8 @@ class PostgresDatabase:
         with closing(psycopg2.connect(self.url, options="-csearch_path=business,identity")) as db:
             db.autocommit = True
             rows = db.cursor()
-            rows.execute(text.replace("%", "%%").replace("?", "%s") if values else text, values)
+            rows.execute(text.replace("%", "%%").replace("?", "%s") if values else text,
+                         values or None)
             return [tuple(bytes(v) if isinstance(v, memoryview) else v for v in row)
                     for row in (rows if rows.description else [])]
 

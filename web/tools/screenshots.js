@@ -154,6 +154,14 @@ const takeIntake = async () => {
   await take('intake', officer, [/-02-30/])
 }
 
+const takeCaseImport = async () => {
+  await officer.goto('/suits/import')
+  await officer.locator('main .acts button').first().click()
+  await officer.locator('input[type=file]').first().setInputFiles(`${FOLDER}/old-cases.csv`)
+  await officer.locator('main button[type=submit]').click()
+  await take('case-import', officer, [CASE_NUMBER])
+}
+
 const takeDrafting = async (filed, returned) => {
   await reviewer.goto('/review')
   await take('review', reviewer, [filed.borrower, returned.borrower, reviewer.locator('main kbd')])
@@ -472,6 +480,7 @@ try {
   const waiting = loans.toSorted((a, b) => a.contract_no.localeCompare(b.contract_no))
   await takeLoans(waiting[0])
   await takeIntake()
+  await takeCaseImport()
   await takeCallers()
   const [filed, returned, judged] = [waiting[1], waiting[2], waiting[4]].map(draft)
   await takeDrafting(filed, returned)

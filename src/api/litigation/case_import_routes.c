@@ -49,14 +49,16 @@ static enum gz_err post_import_act(void *ctx, struct page_call *call, json_t **a
 
 static enum gz_err add_undated_suit(void *list, const struct suit_report_figures_with_history *s)
 {
-    if (!unknown_days_exist(s->history, s->suit->reference) || s->suit->paid_on.year != 0)
-        return GZ_OK;
-    return json_append(
-        list,
-        JSON_OBJECT_OF(PUT("reference", s->suit->reference), PUT("borrower", s->history->borrower),
-                       PUT("case_number", s->suit->case_number),
-                       PUT("sub_branch", s->lent_by->sub_branch),
-                       PUT("lacks", unknown_days_labels(s->history, s->suit->reference))));
+    unsigned days = s->figures->needed_days;
+    if (days == 0) return GZ_OK;
+    json_t *lacks = json_array();
+    for (; days != 0; days &= days - 1)
+        json_array_append_new(lacks, json_string(unknown_days_label(days)));
+    return json_append(list, JSON_OBJECT_OF(PUT("reference", s->suit->reference),
+                                            PUT("borrower", s->history->borrower),
+                                            PUT("case_number", s->suit->case_number),
+                                            PUT("sub_branch", s->lent_by->sub_branch),
+                                            PUT("lacks", lacks)));
 }
 
 static enum gz_err get_imports(void *ctx, struct page_call *call, json_t **answer)

@@ -10,7 +10,8 @@ struct debt_restart {
     int32_t               day;
     int64_t               balances[OWED_BALANCES];
     enum restart_interest interest;
-    struct judgment_rate  rate; /* on the principal, for RESTART_AT_NAMED_RATE */
+    struct judgment_rate  rate;          /* on the principal, for RESTART_AT_NAMED_RATE */
+    struct judgment_rate  compound_rate; /* likewise on OWED_INTEREST */
     /* The part of the principal that bears interest and is repaid first; 0: all of it. */
     int64_t               base;
     bool                  has_delay; /* statutory delay interest runs on */

@@ -240,7 +240,7 @@ static void restart_terms(struct debt_calculation_state    *w,
     t->rate = t->compound_rate = t->interest_until = 0;
     t->counted_until = r->day - 1;
     t->floating = r->rate;
-    t->compound_floating = (struct judgment_rate){0};
+    t->compound_floating = r->compound_rate;
 }
 
 /* Replaces the debt with each confirmed balance up to `day`. A balance cannot contain the penalty

@@ -7,6 +7,7 @@
 #include "app/litigation/deadline/enforcement_progress.h"
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/unknown_days.h"
 #include "base/chinese_date.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -120,14 +121,18 @@ void post_judgment_fill_appeal_stage(const struct post_judgment_context *o,
         post_judgment_stage_set_status(stage, "ok", "二审结束，不能再上诉", NULL);
     else if (debt->decision_kind == DECIDED_BY_SETTLEMENT) return;
     else if (row != NULL) add_appeal_decision_prompt(o, row, stage);
-    else if (is_in_force && !is_appealed && debt->suit->is_entered)
+    else if ((is_in_force || (debt->unknown_days & UNKNOWN_EFFECT)) && !is_appealed &&
+             debt->suit->is_entered)
         post_judgment_stage_set_status(stage, "info", "未登记上诉", NULL);
     else if (is_in_force)
         post_judgment_stage_set_status(stage, "ok", is_appealed ? "上诉已终结" : "无人上诉", NULL);
     else if (is_appealed && !is_pending)
         post_judgment_stage_set_status(stage, "wait", "上诉已撤回", NULL);
     else if (is_appealed)
-        post_judgment_stage_set_status(stage, "info", own != NULL ? "本行已上诉" : "对方已上诉",
+        post_judgment_stage_set_status(stage, "info",
+                                       own != NULL              ? "本行已上诉"
+                                       : debt->suit->is_entered ? "二审中"
+                                                                : "对方已上诉",
                                        iso_date_text_of(loan_event_date(own)).text);
     else if (waiver != NULL) add_waived_appeal(o, loan_event_date(waiver), stage);
     else if (find_suit_event(o, EVENT_DECISION_SERVED, EVENT_BANK) != NULL)
@@ -169,10 +174,11 @@ static void add_enforcement_dates(const struct post_judgment_context *o,
     if (is_sure)
         post_judgment_stage_add_labelled_row(
             stage, "生效", sentence_with_date_json("", debt->calculated.effective_on, ""));
-    post_judgment_stage_add_labelled_row(
-        stage, "最早申请日",
-        deadline_sentence_json(debt->enforce_from,
-                               is_sure ? "，即履行期届满次日" : "，以无人上诉为前提"));
+    if (!(debt->unknown_days & UNKNOWN_PAY_BY))
+        post_judgment_stage_add_labelled_row(
+            stage, "最早申请日",
+            deadline_sentence_json(debt->enforce_from,
+                                   is_sure ? "，即履行期届满次日" : "，以无人上诉为前提"));
     post_judgment_stage_add_labelled_row(
         stage, "截止日期", deadline_sentence_json(application_deadline, "，逾期对方可提出异议"));
 }
@@ -191,12 +197,14 @@ static void add_enforcement_decision_prompt(const struct post_judgment_context *
     add_enforcement_dates(o, row == NULL ? (struct date){0} : row->last, stage);
     if (loan_event_has_choice_value(step, ENFORCEMENT_END_NO_ASSETS)) {
         post_judgment_stage_set_status(stage, "wait", "终结本次执行",
-                                       iso_date_text_of(loan_event_date(step)).text);
+                                       iso_date_text_of(unknown_days_event_date(step)).text);
         post_judgment_stage_add_text(stage,
                                      json_string("法院未查到财产。发现财产后可随时申请恢复执行。"));
     } else if (is_waived) post_judgment_stage_set_status(stage, "wait", "本行决定不申请", NULL);
     else if (row != NULL && row->waits_for_review)
         post_judgment_stage_set_status(stage, "info", "不申请，待复核", NULL);
+    else if (debt->unknown_days & (UNKNOWN_EFFECT | UNKNOWN_PAY_BY))
+        post_judgment_stage_set_status(stage, "warn", is_due ? "履行期限不详" : "生效日不详", NULL);
     else if (is_due)
         post_judgment_stage_set_status(
             stage, "warn", step == NULL ? "可申请执行" : "申请已撤回，可再次申请", NULL);
@@ -207,7 +215,8 @@ static void add_enforcement_decision_prompt(const struct post_judgment_context *
         post_judgment_stage_add_text(
             stage, json_string("调解书自最后一方签收起生效：法院未告知的，请在“期限”中登记。"));
     if (!is_due) return;
-    if (row == NULL && !is_waived)
+    if (row == NULL && !is_waived &&
+        !(debt->unknown_days & (UNKNOWN_PAY_BY | UNKNOWN_APPLICATION | UNKNOWN_END)))
         post_judgment_stage_add_text(
             stage,
             json_string("贷款账面已结清，不再提醒。判决中尚未履行的部分，两年内仍可申请执行。"));
@@ -243,7 +252,7 @@ void post_judgment_fill_enforcement_stage(const struct post_judgment_context *o,
     }
     if (debt->calculated.is_enforced_with_shortfall) {
         post_judgment_stage_set_status(stage, "info", "执行完毕",
-                                       iso_date_text_of(loan_event_date(step)).text);
+                                       iso_date_text_of(unknown_days_event_date(step)).text);
         return;
     }
     if (debt->operative_part != NULL && debt->owed.total == 0 && debt->calculated.stop == NULL)
@@ -257,7 +266,7 @@ void post_judgment_fill_enforcement_stage(const struct post_judgment_context *o,
     }
     if (is_running)
         post_judgment_stage_set_status(stage, "info", "执行中",
-                                       iso_date_text_of(loan_event_date(step)).text);
+                                       iso_date_text_of(unknown_days_event_date(step)).text);
     else add_enforcement_decision_prompt(o, step, stage);
     add_debtor_asset_leads_to_stage(o, stage);
 }

@@ -26,7 +26,8 @@ static void add_stop_item(const struct post_judgment_context *o, const struct de
                 .name = "登记抵债金额",
                 .says = "欠款自裁定生效日起扣减。已计入“回款”的，请勿重复登记。"},
             judgment_form_fields_json(define_value_in_kind_form, &o->suit));
-    if (stop->cause != STOP_SAME_MONEY && account_role_allows(o->who, ACT_SUIT_CONFIRM))
+    if (stop->cause != STOP_SAME_MONEY && stop->cause != STOP_EFFECT_UNKNOWN &&
+        account_role_allows(o->who, ACT_SUIT_CONFIRM))
         post_judgment_add_action_button(
             o, actions,
             (struct ui_action_button){"no_change",
@@ -118,7 +119,8 @@ static void offer_balance_form(const struct post_judgment_context *o, json_t *ac
         (struct ui_action_button){
             "balance", .name = "核定余额",
             .says = "复核人批准后，欠款从该余额起算。差额在报表中列为调整，不计入收回。",
-            .is_primary = o->suit.debt->calculated.stop != NULL},
+            .is_primary = o->suit.debt->calculated.stop != NULL &&
+                          !debt_stop_has_cause(o->suit.debt->suit, STOP_EFFECT_UNKNOWN)},
         judgment_form_fields_json(balance_entry_define_form, &o->suit));
 }
 
@@ -150,7 +152,10 @@ void post_judgment_fill_balance_stage(const struct post_judgment_context *o,
     const bool is_stopped = suit->judged.stops.n > 0;
     post_judgment_stage_set_status(stage, is_stopped ? "warn" : "info",
                                    is_stopped ? "待核定" : "已核定", NULL);
-    if (is_stopped)
+    if (debt_stop_has_cause(suit, STOP_EFFECT_UNKNOWN))
+        post_judgment_stage_add_text(stage,
+                                     json_string("补齐生效日后，方可计算欠款和申请执行的期间。"));
+    else if (is_stopped)
         post_judgment_stage_add_text(
             stage,
             json_string(

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "api/ui_action_button.h"
+#include "app/litigation/history/unknown_days.h"
 #include "app/litigation/lists/motions_that_meet_deadlines.h"
 #include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
@@ -204,7 +205,9 @@ static json_t *button_to_enter_event_json(const struct deadline_action_context *
                                           const json_t                         *initial_values,
                                           const struct manual_entry            *corrected)
 {
-    const json_t *old = corrected == NULL ? NULL : corrected->field_values;
+    DEFER(json_unref)
+    json_t *old = corrected == NULL ? NULL : json_deep_copy(corrected->field_values);
+    if (old != NULL && unknown_days_entry_date(corrected).year == 0) json_object_del(old, "on");
     DEFER(json_unref)
     json_t *fields = json_array(), *with = json_pack("{s:s}", "event", form->event);
     struct manual_form_field_spec at;

@@ -1,6 +1,7 @@
 #include "api/litigation/progress/judgment_debt_view.h"
 
 #include "app/litigation/history/debt_json.h"
+#include "app/litigation/history/unknown_days.h"
 #include "host/json_object_builder.h"
 
 #define PUT_FEN(name, fen)        PUT(name, money_of_fen(fen))
@@ -86,9 +87,11 @@ static json_t *awarded_and_owed_amounts_json(const struct judgment_debt_summary 
 json_t *judgment_debt_view_json(const struct judgment_debt_summary *d)
 {
     const struct loan_debt *c = &d->calculated;
+    const bool              has_period = !(d->unknown_days & UNKNOWN_PAY_BY);
 
     json_t *debt = JSON_OBJECT_OF(
-        PUT("paper", decided_by_labels[d->decision_kind]), PUT("decided_on", d->decided_on),
+        PUT("paper", decided_by_labels[d->decision_kind]),
+        PUT_IF(!(d->unknown_days & UNKNOWN_DECISION), "decided_on", d->decided_on),
         PUT("is_second", d->is_decided_on_appeal),
         PUT("is_entered", (bool)(d->operative_part != NULL && !d->operative_part->is_stand_in)),
         PUT("asked", filed_claim_encode(&d->claim)), PUT_FEN_IF_ANY("unaccounted", c->shortfall),
@@ -98,8 +101,8 @@ json_t *judgment_debt_view_json(const struct judgment_debt_summary *d)
         PUT_IF_ANY("remainder", debt_remainder_json(&d->suit->remainder)),
         PUT("leads", asset_leads_json(d->suit)),
         PUT_IF(c->is_in_force, "effective_on", c->effective_on),
-        PUT_IF(c->is_in_force, "pay_by", c->pay_by),
-        PUT_IF_ANY("enforce_from", json_of_date_unless_unset(d->enforce_from)),
+        PUT_IF(c->is_in_force && has_period, "pay_by", c->pay_by),
+        PUT_IF(d->enforce_from.year != 0 && has_period, "enforce_from", d->enforce_from),
         PUT("is_paid", d->is_paid), PUT_IF(d->is_paid, "paid_on", date_of_days(c->sums.paid_on)),
         PUT_IF(c->is_sold, "is_sold", json_true()));
     if (d->operative_part == NULL ||

@@ -6,6 +6,7 @@
 #include "app/litigation/history/agreed_repayment_plan.h"
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/unknown_days.h"
 #include "app/litigation/judged/enter_judgment_details.h"
 #include "app/litigation/judged/enforcement_requests.h"
 #include "app/operative_part_json.h"
@@ -332,8 +333,9 @@ static void offer_to_adopt_court_judgment_terms(const struct post_judgment_conte
 {
     const struct judgment_debt_summary *debt = o->suit.debt;
     const bool                          is_new = debt->operative_part == NULL;
-    post_judgment_stage_set_status(stage, "warn", is_new ? "法院判项待采用" : "法院判项有变更",
-                                   iso_date_text_of(debt->decided_on).text);
+    post_judgment_stage_set_status(
+        stage, "warn", is_new ? "法院判项待采用" : "法院判项有变更",
+        iso_date_text_of(unknown_days_decision_date(o->suit.history, o->suit.reference)).text);
     post_judgment_stage_add_text(
         stage, json_string(is_new ? "以下为法院确认的判项。采用前，系统不据此计算欠款。"
                                   : "以下为法院最新确认的判项。采用前，欠款仍按原登记计算。"));
@@ -393,10 +395,11 @@ static void fill_stage_with_entered_operative_part(const struct post_judgment_co
     post_judgment_stage_set_status(
         stage, is_less || is_twice || is_due || differs || is_in_doubt ? "warn" : "ok",
         is_due ? "法院判项有变更" : judgment_outcome_label(debt),
-        iso_date_text_of(debt->decided_on).text);
+        iso_date_text_of(unknown_days_decision_date(o->suit.history, o->suit.reference)).text);
     if (is_unchecked)
-        post_judgment_stage_set_status(stage, "warn", "判项待重新核对",
-                                       iso_date_text_of(debt->decided_on).text);
+        post_judgment_stage_set_status(
+            stage, "warn", "判项待重新核对",
+            iso_date_text_of(unknown_days_decision_date(o->suit.history, o->suit.reference)).text);
     if (is_due) post_judgment_stage_add_text(stage, why_judgment_form_not_prefilled(debt));
     if (differs) post_judgment_stage_add_text(stage, json_string(court_terms->differences));
     if (is_twice)
@@ -456,16 +459,18 @@ void post_judgment_fill_judgment_stage(const struct post_judgment_context *o,
     } else if (entry != NULL) {
         fill_stage_with_entered_operative_part(o, entry, stage);
     } else if (debt->operative_part != NULL && debt->operative_part->is_stand_in) {
-        post_judgment_stage_set_status(stage, "info", "判项未登记",
-                                       iso_date_text_of(debt->decided_on).text);
+        post_judgment_stage_set_status(
+            stage, "info", "判项未登记",
+            iso_date_text_of(unknown_days_decision_date(o->suit.history, o->suit.reference)).text);
         post_judgment_stage_add_text(
             stage,
             json_string(
                 "欠款按核定的余额计算。文书约定分期履行，或免除、限制了被告责任的，请登记判项。"));
         offer_judgment_entry_actions(o, stage);
     } else {
-        post_judgment_stage_set_status(stage, "warn", "判项待登记",
-                                       iso_date_text_of(debt->decided_on).text);
+        post_judgment_stage_set_status(
+            stage, "warn", "判项待登记",
+            iso_date_text_of(unknown_days_decision_date(o->suit.history, o->suit.reference)).text);
         post_judgment_stage_add_text(stage, why_judgment_form_not_prefilled(debt));
         offer_judgment_entry_actions(o, stage);
     }

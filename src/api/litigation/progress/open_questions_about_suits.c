@@ -124,7 +124,11 @@ static bool lacks_finality_date(const struct loan_deadlines *loan, const char *s
 static void add_question_on_how_suit_ended(struct suit_question_builder *x)
 {
     const size_t at = x->list.n;
-    if (x->suit->is_end_unknown)
+    if (x->suit->is_end_unknown && x->suit->is_entered)
+        add_question_to_staff_about_suit(x, "请补齐裁判日和生效日",
+                                         "台账未载这两个日期。登记后方可计算欠款和申请执行的期限。",
+                                         "decided settlement_served effective");
+    else if (x->suit->is_end_unknown)
         add_question_to_staff_about_suit(
             x, "请登记结案方式",
             "法院告知本案已结案，但未说明结案方式。登记后方可计算上诉和执行的期限。",

@@ -225,7 +225,10 @@ void post_judgment_fill_recovery_stage(const struct post_judgment_context *o,
     const int64_t                       recovered = debt->recovered;
     DEFER(json_unref) json_t           *sum = sentence_with_yuan_json("已收回 ", recovered, "");
     if (debt->received.n == 0 && judgment_is_neither_final_nor_recorded(o)) return;
-    if (debt->is_paid) {
+    if (debt->is_paid && debt->operative_part != NULL && debt->operative_part->is_stand_in &&
+        debt->calculated.sums.paid_on == debt->operative_part->deducted_until) {
+        post_judgment_stage_set_status(stage, "info", "核定时已无欠款", NULL);
+    } else if (debt->is_paid) {
         post_judgment_stage_set_status(
             stage, "ok",
             debt->calculated.is_enforced_with_shortfall ? "已结清，差额已确认" : "已清偿",

@@ -4,6 +4,7 @@
 
 #include "api/litigation/progress/hearing_view.h"
 #include "api/ui_action_button.h"
+#include "app/litigation/history/unknown_days.h"
 #include "app/litigation/lists/court_fee_status.h"
 #include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
@@ -108,11 +109,11 @@ static void fill_filing_stage(struct suit_stage_builder *g)
     const char *number = g->suit->case_number;
     if (accepted != NULL)
         set_stage_state(g, "ok", number[0] == 0 ? "已立案" : number,
-                        iso_date_text_of(accepted->on).text);
+                        iso_date_text_of(unknown_days_event_date(accepted)).text);
     else if (filed != NULL)
         set_stage_state(g, is_suit_decided_or_ended(g) ? "wait" : "info",
                         is_suit_decided_or_ended(g) ? "法院曾收件" : "法院已收件，尚未立案",
-                        iso_date_text_of(filed->on).text);
+                        iso_date_text_of(unknown_days_event_date(filed)).text);
     add_labelled_text_to_suit_stage(g, "法院", json_string(g->suit->court), NULL);
     add_labelled_text_to_suit_stage(g, "审判员", json_string(g->suit->course.judge), NULL);
 }
@@ -201,8 +202,9 @@ static void add_service_status_of_defendant(struct suit_stage_builder *g,
         return;
     }
     if (on[0] == 0)
-        return add_labelled_text_to_suit_stage(g, json_string_value(name), json_string("尚未送达"),
-                                               NULL);
+        return add_labelled_text_to_suit_stage(
+            g, json_string_value(name),
+            json_string(g->suit->is_entered ? "未登记送达" : "尚未送达"), NULL);
     const struct deadline *row = find_suit_deadline(g, LAST_DAY_ANSWER, party);
     DEFER(json_unref)
     json_t *answer = row == NULL ? json_string("")

@@ -8,6 +8,7 @@
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/loan_history.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/unknown_days.h"
 #include "app/operative_part_json.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
@@ -183,7 +184,9 @@ static void add_manual_event_to_suit_steps(const struct suit_progress_inputs *s,
         json_pack("{s:s, s:o, s:s, s:o, s:b}", "on", iso_date_text_of(entry->on).text, "what",
                   manual_entry_title_json(entry), "says", "", "papers", papers, "is_entered", 1);
     json_member_set(step, "says", is_waiver ? bytes_str(entry->reason) : buf_bytes(&description));
-    insert_step_by_date(stages, suit_stage_of_event_code(code), step);
+    insert_step_by_date(stages, suit_stage_of_event_code(code), json_incref(step));
+    if (unknown_days_entry_date(entry).year == 0) json_object_del(step, "on");
+    json_decref(step);
 }
 
 json_t *suit_progress_steps_json(const struct suit_progress_inputs *s)

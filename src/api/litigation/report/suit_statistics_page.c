@@ -19,7 +19,7 @@ static bool is_suit_filed_in_period(const void *ctx, const struct suit_figures *
 {
     const struct report_period *period = ctx;
     const int32_t               filed = days_since_1970_or_zero(f->filed_on);
-    return days_since_1970_or_zero(period->from) <= filed &&
+    return filed != 0 && days_since_1970_or_zero(period->from) <= filed &&
            filed <= days_since_1970_or_zero(period->to);
 }
 

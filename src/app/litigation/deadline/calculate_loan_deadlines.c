@@ -50,6 +50,8 @@ static enum gz_err describe_deadline_dates(const struct deadline *row, struct bu
     const bool is_bank_deadline = row->who == DEADLINE_OF_BANK && row->code != LAST_DAY_KEEP;
     TRY(append_date_between_texts(is_bank_deadline ? "按" : "至", row->last,
                                   is_bank_deadline ? "办理" : "为止", out));
+    if (row->latest.year == 0 && row->code == LAST_DAY_ENFORCE)
+        return buf_add_str(out, "（起算日不详，此为最早可能的届满日）");
     if (row->latest.year == 0)
         return buf_add_str(out, is_bank_deadline ? "（另有观点认为此后仍未届满）" : "（可能延长）");
     if (date_to_days(row->latest) == date_to_days(row->last)) return GZ_OK;
@@ -302,11 +304,28 @@ static bool is_trial_deadline_of_remanded_case(const struct loan_history *histor
            loan_history_suit_by_reference(history, row->suit)->course.appeal_decided_on.year != 0;
 }
 
-/* A court's periods would be counted from a placeholder, or past a decision without a day. */
-static bool is_court_deadline_of_undated_case(const struct loan_history *history,
-                                              const struct deadline     *row)
+enum { OF_ENFORCEMENT_PERIOD = UNKNOWN_PAY_BY | UNKNOWN_APPLICATION | UNKNOWN_END };
+
+/* Without a day of the enforcement period, only its earliest possible end is known. That is worth a
+ * reminder, but its passing shows nothing. Nor is a right lost before a filing of unknown day. */
+static bool rests_on_unknown_day(const struct loan_history *h, struct date day,
+                                 const struct deadline *row)
 {
-    return row->who == DEADLINE_OF_COURT && unknown_days_exist(history, row->suit);
+    const unsigned days = unknown_days_of(h, row->suit);
+    const int32_t  last = days_since_1970_or_zero(row->last);
+    if (row->code == LAST_DAY_SLOW) return days & UNKNOWN_APPLICATION;
+    if (row->code == LAST_DAY_APPEAL_TRIAL)
+        return unknown_days_is_placeholder(h, row->suit, ON(APPEAL_ACCEPTED), row->from);
+    if (row->who == DEADLINE_OF_COURT && row->code != LAST_DAY_REFUND)
+        return days & (UNKNOWN_ACCEPTANCE | UNKNOWN_DECISION | UNKNOWN_EFFECT);
+    if (last == 0 || last >= date_to_days(day) || row->state == DEADLINE_SUSPENDED_BY_SUIT)
+        return false;
+    if (row->code == LAST_DAY_ENFORCE) return days & OF_ENFORCEMENT_PERIOD;
+    POOL_EACH(e, h->events)
+        if (e->kind == EVENT_FILED && unknown_days_event_date(e).year == 0 && row->note[0] != 0 &&
+            last < loan_event_days_since_1970(e))
+            return true;
+    return false;
 }
 
 enum gz_err deadline_rows_calculate(const struct loan_history *history, struct date day,
@@ -343,12 +362,15 @@ enum gz_err deadline_rows_calculate(const struct loan_history *history, struct d
                                     .is_provisional = r->is_provisional};
         set_deadline_display_names(history, &rows[i]);
         set_fee_payment_status(history, pool, &rows[i]);
+        if (r->code == LAST_DAY_ENFORCE &&
+            (unknown_days_of(history, rows[i].suit) & OF_ENFORCEMENT_PERIOD))
+            rows[i].latest = (struct date){0};
     }
     TRY(pool_check_for_failed_allocation(pool));
     struct deadline_rows all = {.all = rows};
     for (size_t i = 0; i < list.n; i++)
         if (!is_trial_deadline_of_remanded_case(history, &rows[i]) &&
-            !is_court_deadline_of_undated_case(history, &rows[i]))
+            !rests_on_unknown_day(history, day, &rows[i]))
             rows[all.n++] = rows[i];
     TRY(fee_refund_deadlines_add(history, day, &all));
     TRY(enforcement_deadlines_add(history, day, pool, &all));

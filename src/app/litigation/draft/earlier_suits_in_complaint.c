@@ -5,6 +5,7 @@
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/unknown_days.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/earlier_suit_on_loan.h"
@@ -25,11 +26,11 @@ enum gz_err earlier_suits_add_to_complaint(const struct loan_history *history,
         if (judgment_remainder_exists(earlier)) end = &judged;
         if (filed == NULL || end == NULL || strcmp(reference, current_reference) == 0) continue;
         if (json_array_size(named) == SUIT_EARLIER_MAX) json_array_remove(named, 0);
-        json_t *one = json_pack("{s:s*, s:s*, s:o, s:s, s:o}", "court",
-                                earlier->court[0] == 0 ? NULL : earlier->court, "case_no",
-                                earlier->case_number[0] == 0 ? NULL : earlier->case_number,
-                                "filed_on", json_of_date(filed->on), "end",
-                                event_shapes[end->kind].name, "ended_on", json_of_date(end->on));
+        json_t *one = json_pack(
+            "{s:s*, s:s*, s:o*, s:s, s:o}", "court", earlier->court[0] == 0 ? NULL : earlier->court,
+            "case_no", earlier->case_number[0] == 0 ? NULL : earlier->case_number, "filed_on",
+            json_of_date_unless_unset(unknown_days_event_date(filed)), "end",
+            event_shapes[end->kind].name, "ended_on", json_of_date(end->on));
         TRY(json_append(named, one));
         if (end != &judged) continue;
         TRY(json_put(one, "awarded", json_of_money(money_of_fen(earlier->part->sums.principal))));

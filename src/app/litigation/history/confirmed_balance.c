@@ -28,10 +28,16 @@ static int64_t balance_fen(const struct judgment_entry *entry, const char *key)
     return money_fen(json_member_money(entry->stored, key));
 }
 
+static bool has_compound_rate(const struct confirmed_balance *b)
+{
+    return b->compound_text[0] != 0 && strcmp(b->compound_text, BALANCE_NO_COMPOUND) != 0;
+}
+
 struct confirmed_balance confirmed_balance_of_entry(const struct suit_in_history *suit,
                                                     const struct judgment_entry  *entry)
 {
-    struct confirmed_balance b = {entry, .rate_text = balance_text(entry, "rate_text")};
+    struct confirmed_balance b = {entry, .rate_text = balance_text(entry, "rate_text"),
+                                  .compound_text = balance_text(entry, "compound_rate")};
     struct debt_restart     *r = &b.restart;
     r->day = days_since_1970_or_zero(entry->on);
     r->base = balance_fen(entry, "base");
@@ -47,7 +53,11 @@ struct confirmed_balance confirmed_balance_of_entry(const struct suit_in_history
     b.is_unreadable =
         r->interest == RESTART_AT_NAMED_RATE &&
         !judgment_rate_decode(bytes_str(b.rate_text), suit->judged.terms.day_base, &r->rate);
-    r->rate.newer_announcements = suit->judged.terms.floating.newer_announcements;
+    if (has_compound_rate(&b))
+        b.is_unreadable |= !judgment_rate_decode(bytes_str(b.compound_text),
+                                                 suit->judged.terms.day_base, &r->compound_rate);
+    r->compound_rate.newer_announcements = r->rate.newer_announcements =
+        suit->judged.terms.floating.newer_announcements;
     POOL_EACH(e, suit->entries)
         if (judgment_entry_is_in_force(e, ENTRY_IS_BALANCE_APPROVAL) &&
             strcmp(e->related_record, entry->record) == 0)
@@ -149,8 +159,11 @@ enum gz_err confirmed_balance_describe_interest(const struct confirmed_balance *
         TRY(buf_add_str(out, "元的未还部分为基数，"));
     }
     if (r->interest == RESTART_AS_JUDGED) return buf_add_str(out, "按文书确定的利率和期间计算");
-    return buf_add_all(out, r->base > 0 ? "按" : "以未还本金为基数，按", b->rate_text,
-                       "计算至实际清偿之日");
+    TRY(buf_add_all(out, r->base > 0 ? "按" : "以未还本金为基数，按", b->rate_text));
+    if (has_compound_rate(b) && r->balances[OWED_INTEREST] > 0)
+        TRY(buf_add_all(out, "，并以欠付的期内利息为基数，按", r->compound_rate.assumed_period,
+                        b->compound_text));
+    return buf_add_str(out, "计算至实际清偿之日");
 }
 
 static enum gz_err name_author(struct db *db, const struct judgment_entry *e, const char *role,

@@ -17,10 +17,11 @@ struct confirmed_balance {
      * related record is the operative part of that time. `approval` is NULL until it is given. */
     const struct judgment_entry *entry, *approval;
     struct debt_restart          restart;
-    const char                  *rate_text;
-    bool                         is_unreadable; /* the named rate cannot be parsed */
+    const char                  *rate_text, *compound_text;
+    bool                         is_unreadable; /* a named rate cannot be parsed */
     int64_t                      total;
 };
+#define BALANCE_NO_COMPOUND "不计"
 /* Decodes an entry of the kind ENTRY_IS_BALANCE. The result borrows from the entry and the suit. */
 struct confirmed_balance     confirmed_balance_of_entry(const struct suit_in_history *suit,
                                                         const struct judgment_entry  *entry);

@@ -25,6 +25,8 @@ const struct debt_stop_wording debt_stop_wordings[STOP_CAUSES] = {
     [STOP_STAY_UNSTATED] = {"stay_unstated", "中止执行的原因未登记"},
     [STOP_MEASURE_LIFTED] = {"measure_lifted", "影响欠款的措施已解除"},
     [STOP_UNMATCHED_MONEY] = {"unmatched_money", "还款记录可能重复、已冲正或未计入"},
+    [STOP_EFFECT_UNKNOWN] = {"effect_unknown", "生效日不详"},
+    [STOP_PAY_BY_UNKNOWN] = {"pay_by_unknown", "履行期限届满日不详"},
     [STOP_MARKED] = {"marked", "有影响欠款的事项"},
     [STOP_EARLIER_MONEY] = {"earlier_money", "核定基准日及此前的回款有变化"},
     [STOP_NEWER_PART] = {"newer_part", "核定余额后判项有变更"}};
@@ -72,7 +74,7 @@ bool debt_stop_is_answered(const struct suit_in_history *suit, const struct debt
 {
     const struct debt_stop_key key = debt_stop_key_of(stop);
     POOL_EACH(e, suit->entries) {
-        if (!e->is_in_force ||
+        if (!e->is_in_force || stop->cause == STOP_EFFECT_UNKNOWN ||
             !spaced_list_contains_word(bytes_str(e->answered_stops), bytes_str(key.text)))
             continue;
         if (e->kind == ENTRY_IS_NO_CHANGE ||
@@ -212,6 +214,10 @@ static enum gz_err add_task_about_stops(struct loan_history *h, const struct sui
                                            .since = date_in_beijing(pending->entered.at)},
             BYTES_LIT(""));
     if (pending != NULL || first == NULL) return GZ_OK;
+    /* Imported cases that lack a day have their own list. */
+    if (suit->judged.stops.n == 1 && suit_reference_is_imported(suit->reference) &&
+        (first->cause == STOP_EFFECT_UNKNOWN || first->cause == STOP_PAY_BY_UNKNOWN))
+        return GZ_OK;
     for (enum debt_stop_cause cause = 0; cause < STOP_CAUSES; cause++)
         if (debt_stop_has_cause(suit, cause))
             TRY(buf_add_all(&causes, debt_stop_wordings[cause].label, "。"));

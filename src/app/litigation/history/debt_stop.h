@@ -26,6 +26,8 @@ enum debt_stop_cause {
     STOP_MEASURE_LIFTED = 14,    /* the debt still allows for a measure that has ended */
     STOP_APPEAL_UNSTATED = 15,   /* nobody has said what an appeal has left of the judgment */
     STOP_UNMATCHED_MONEY = 16,   /* a repayment names a note that has no recorded drawdown */
+    STOP_EFFECT_UNKNOWN = 17,    /* only the day itself answers this (unknown_days.h) */
+    STOP_PAY_BY_UNKNOWN = 18,    /* the time to pay may have ended after the balance's day */
     STOP_CAUSES
 };
 struct debt_stop {

@@ -3,6 +3,8 @@
 #pragma once
 #include "app/litigation/history/loan_history.h"
 
+#define IMPORT_SOURCE_SYSTEM "台账导入" /* in each record that an import makes */
+
 struct entered_suit {
     int64_t     loan_id, officer_id, at_ms;
     const char *reference, *contract_no, *borrower, *court;

@@ -157,7 +157,9 @@ static enum gz_err calculate_judgment_debt(const struct loan_history        *h,
     if (d->awaits_nightly_files) d->sums.pay_by = h->open_day;
     const struct debt_restart *restart = restart_in_force(suit, day);
     if (restart != NULL && restart->interest != RESTART_AS_JUDGED) {
-        terms = (struct judgment_debt_terms){.floating = restart->rate, .late = terms.late};
+        terms = (struct judgment_debt_terms){.floating = restart->rate,
+                                             .compound_floating = restart->compound_rate,
+                                             .late = terms.late};
         d->interest_until = 0;
     }
     d->is_estimate = is_debt_estimated(&terms, &d->sums, days_since_1970_or_zero(day));

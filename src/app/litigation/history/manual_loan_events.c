@@ -313,11 +313,12 @@ static enum gz_err add_manual_entry_to_history(const struct manual_entry *record
         return domicile->kind == EVENT_MAINLAND
                    ? flag_domicile_differing_from_docket(&event, history)
                    : GZ_OK;
-    const bool is_remark = event.kind == EVENT_ASKED || recorded->state == ENTERED_AWAITS_REVIEW;
+    const bool is_remark = unknown_days_mark_event(recorded, &event) || event.kind == EVENT_ASKED ||
+                           recorded->state == ENTERED_AWAITS_REVIEW;
     struct loan_event_list *list = is_remark ? &history->remarks : &history->events;
     set_suit_details_from_entry(entry, &event, history);
     POOL_EACH(suit, history->suits)
-        if (event.kind == EVENT_SETTLEMENT_SERVED &&
+        if (event.kind == EVENT_SETTLEMENT_SERVED && !is_remark &&
             bytes_equal_c_string(event.suit, suit->reference))
             suit->settlement_signature_record = event.record;
     if (loan_event_kind_is_in(&event, OF_FEES) && !apply_fee_entry(recorded, history)) return GZ_OK;
@@ -351,11 +352,10 @@ enum gz_err manual_entries_add_to_history(struct db *db, const struct loan_facts
     POOL_EACH(e, entries) {
         const bool waits = e->state == ENTERED_AWAITS_REVIEW;
         if ((!waits && e->state != ENTERED_IN_FORCE) || is_court_fee_entry(e)) continue;
-        if (unknown_days_hide_entry(e)) continue;
         if (e->review != REVIEW_NONE) add_reviewer_answer_to_history(e, history);
         else if (e->loan_status == NULL) TRY(add_manual_entry_to_history(e, history));
         else if (waits) history->unreviewed_on = e->on;
     }
-    unknown_days_find(&entries, history);
+    unknown_days_place_events(history);
     return add_fee_entries_to_history(&entries, history);
 }

@@ -307,7 +307,8 @@ static enum gz_err set_judgment_payment_dates(struct loan_history    *history,
             loan_event_list_add(&history->events,
                                 (struct loan_event){EVENT_SETTLED, on, .note = *note});
     } else if ((debt.sums.total > 0 || debt.stop != NULL || debt.sums.lacks_late_penalty_figures) &&
-               !debt.is_sold && !is_enforcement_waived(history, suit->reference) &&
+               !debt.is_sold && !debt_stop_has_cause(suit, STOP_PAY_BY_UNKNOWN) &&
+               !is_enforcement_waived(history, suit->reference) &&
                suit_last_event_of_kinds(history, suit->reference,
                                         ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED)) == NULL) {
         suit->enforce_from = loan_debt_first_enforceable_day(&debt);
@@ -327,7 +328,7 @@ static enum gz_err flag_settlement_lacking_effective_date(const struct loan_hist
         suit->part != NULL ? suit->part->document_kind : j.document_kind;
     struct loan_debt debt;
     if (paper != DECIDED_BY_SETTLEMENT || suit->paid_on.year != 0) return GZ_OK;
-    if (unknown_days_exist(history, suit->reference)) return GZ_OK;
+    if (unknown_days_of(history, suit->reference) & UNKNOWN_EFFECT) return GZ_OK;
     const enum gz_err e = loan_debt_on_day(
         history, (struct debt_suit_and_party_filter){.suit = suit->reference}, history->day, &debt);
     if (e == GZ_OK && debt.effective_on.year == 0 && !debt.is_all_sold &&
@@ -452,6 +453,7 @@ enum gz_err judgments_add_to_history(const json_t *settings, const struct loan_f
         if (suit->part != NULL) {
             stop_for_unmatched_repayments(f, calculation, history, suit);
             enforcement_measure_add_stops(f, history, suit);
+            unknown_days_stop_sum(history, suit);
             TRY(debt_stop_resolve_all(history, suit));
             TRY(set_judgment_payment_dates(history, suit));
         }

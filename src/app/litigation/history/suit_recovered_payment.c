@@ -1,5 +1,6 @@
 #include "app/litigation/history/suit_recovered_payment.h"
 
+#include "app/litigation/history/entered_suit.h"
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/loan_debt.h"
@@ -236,6 +237,27 @@ static void add_shares_of_repayments(struct recovered_payments_builder *x, size_
         }
 }
 
+/* An import adds no cash to any month, so its suit does not take over a repayment that was recorded
+ * before it, or that its balance allows for. Evidence numbers ascend with time. */
+static bool is_from_before_import(const struct recovered_payments_builder *x, size_t suit_index,
+                                  const struct received_payment *m)
+{
+    const char *reference = x->history->suits.all[suit_index].reference;
+    for (size_t i = 0; suit_reference_is_imported(reference) && i < x->facts->rows.records_n; i++) {
+        const struct voucher_record *r = &x->facts->rows.records[i];
+        struct date                  balanced;
+        if (!bytes_equal_c_string(voucher_recorded(r, BYTES_LIT("suit")), reference) ||
+            !bytes_equal_c_string(voucher_recorded(r, BYTES_LIT("source_system")),
+                                  IMPORT_SOURCE_SYSTEM))
+            continue;
+        if (strncmp(m->record, (const char *)r->id.p, r->id.n) < 0 ||
+            (date_decode(voucher_recorded(r, BYTES_LIT("day")), &balanced) == GZ_OK &&
+             date_to_days(m->on) <= date_to_days(balanced)))
+            return true;
+    }
+    return false;
+}
+
 /* Returns how a repayment is split into principal, interest and costs by the newest operative part
  * that covers the repayment. */
 static struct payment_breakdown find_repayment_split_under_judgment(
@@ -246,7 +268,8 @@ static struct payment_breakdown find_repayment_split_under_judgment(
         if (judgment_remainder_exists(&x->history->suits.all[suit])) continue;
         for (size_t i = 0; i < money->payments.n; i++)
             if (strcmp(money->payments.all[i].record, record) == 0 &&
-                payment_breakdown_total(money->breakdowns[i]) > 0)
+                payment_breakdown_total(money->breakdowns[i]) > 0 &&
+                !is_from_before_import(x, suit, &money->payments.all[i]))
                 return money->breakdowns[i];
     }
     return (struct payment_breakdown){0};
@@ -255,6 +278,9 @@ static struct payment_breakdown find_repayment_split_under_judgment(
 static void assign_repayment_to_suit(struct recovered_payments_builder *x,
                                      const struct loan_entry           *e)
 {
+    struct received_payment m = received_payment_from_repayment(
+        &(struct suit_repayment_filter){.facts = x->facts}, e,
+        loan_history_suit_by_reference(x->history, ""), &x->scratch);
     size_t  newest = NO_SUIT;
     /* Assign the repayment to the most recent suit that covers it. `since` is the first day covered
      * by the best match so far. It starts at 1 to skip unfiled suits, whose day is 0. */
@@ -262,15 +288,13 @@ static void assign_repayment_to_suit(struct recovered_payments_builder *x,
     for (size_t i = 0; i < x->history->suits.n; i++) {
         const struct suit_repayment_filter *scope = &x->suits[i].scope;
         if (scope->since_day < since || fen_repaid_on_suit_notes(scope, e) == 0) continue;
+        if (is_from_before_import(x, i, &m)) continue;
         newest = i;
         since = scope->since_day;
     }
     if (newest == NO_SUIT && !is_repayment_in_default(e)) return;
     if (newest != NO_SUIT && judgment_remainder_exists(&x->history->suits.all[newest]))
         newest = NO_SUIT;
-    struct received_payment m = received_payment_from_repayment(
-        &(struct suit_repayment_filter){.facts = x->facts}, e,
-        loan_history_suit_by_reference(x->history, ""), &x->scratch);
     m.amount = payment_breakdown_total(x->unassigned_repayments[e->record_index]);
     const struct suit_in_history *earlier = judgment_remainder_newest_suit(x->history);
     if (earlier != NULL && earlier->remainder.repaid != NULL) {

@@ -1,95 +1,176 @@
 #include "app/litigation/history/unknown_days.h"
 
+#include "app/litigation/history/confirmed_balance.h"
+#include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/suit_progress.h"
-#include "host/json_type_conversions.h"
 
-#define DECISION_DAY "裁判日"
-#define EFFECT_DAY   "生效日"
-#define END_DAY      "执行结束日"
-#define ON_DECISION  (ON(DECIDED) | ON(SETTLEMENT_SERVED) | ON(EFFECTIVE))
+#define ON_DECISION  (ON(DECIDED) | ON(SETTLEMENT_SERVED))
+#define ON_ENFORCING (ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED))
 
-static bool has_placeholder(const struct manual_entry *e)
+/* Judgments allow days or weeks for payment. A 调解书 may allow years. */
+enum { JUDGMENT_SURELY_DUE_DAYS = 365 };
+
+static bool is_undated(const struct loan_event *e)
 {
-    return strcmp(e->code, UNKNOWN_DAY_CODE) == 0;
+    return e != NULL && bytes_equal_c_string(e->code, UNKNOWN_DAY_CODE);
 }
 
-bool unknown_days_hide_entry(const struct manual_entry *e)
+struct date unknown_days_event_date(const struct loan_event *e)
 {
-    DEFER(pool_fini) struct memory_pool pool = {0};
-    if (!has_placeholder(e)) return false;
-    const struct loan_event event = manual_entry_to_event(e->field_values, &pool);
-    return e->kind == EVENT_PRESERVED ? event.until.year == 0
-                                      : loan_event_kind_is_in(&event, ON_DECISION);
+    return loan_event_date(is_undated(e) ? NULL : e);
 }
 
-static void remark_on_suit(const struct manual_entries *entries, struct loan_history *h,
-                           const char *suit)
+struct date unknown_days_entry_date(const struct manual_entry *e)
 {
-    uint64_t dated = 0, undated = 0;
-    POOL_EACH(e, *entries) {
-        if (e->state != ENTERED_IN_FORCE || strcmp(e->suit, suit) != 0) continue;
-        const bool is_undated =
-            e->kind == EVENT_PRESERVED ? unknown_days_hide_entry(e) : has_placeholder(e);
-        *(is_undated ? &undated : &dated) |= UINT64_C(1) << e->kind;
-    }
-    const bool is_decided = (dated | undated) & (ON_DECISION | ON(ENFORCEMENT));
-    const struct {
-        const char *label;
-        bool        is_unknown;
-    } days[] = {{"立案日",
-                 !is_decided && (undated & (ON(FILED) | ON(ACCEPTED))) && !(dated & ON(ACCEPTED))},
-                {DECISION_DAY, is_decided && !(dated & (ON(DECIDED) | ON(SETTLEMENT_SERVED)))},
-                {EFFECT_DAY, is_decided && !(dated & (ON(EFFECTIVE) | ON(DECISION_SERVED) |
-                                                      ON(APPEALED) | ON(FINAL_SERVED)))},
-                {"申请执行日", (undated & ON(ENFORCEMENT)) &&
-                                   !(dated & (ON(ENFORCEMENT_NUMBERED) | ON(ENFORCEMENT_ENDED)))},
-                {END_DAY, undated & ~dated & ON(ENFORCEMENT_ENDED)},
-                {"查封到期日", undated & ON(PRESERVED)}};
-    for (size_t i = 0; i < COUNT_OF(days); i++)
-        if (days[i].is_unknown)
-            loan_event_list_add(&h->remarks,
-                                (struct loan_event){EVENT_ASKED, entries->all[0].on,
-                                                    .suit = bytes_str(suit),
-                                                    .code = BYTES_LIT(UNKNOWN_DAY_CODE),
-                                                    .asset = bytes_str(days[i].label)});
+    return strcmp(e->code, UNKNOWN_DAY_CODE) == 0 ? (struct date){0} : e->on;
 }
 
-void unknown_days_find(const struct manual_entries *entries, struct loan_history *h)
+struct date unknown_days_decision_date(const struct loan_history *h, const char *suit)
 {
-    POOL_EACH(suit, h->suits)
-        if (suit_reference_is_imported(suit->reference) &&
-            suit_event_ending_without_judgment(h, suit->reference) == NULL &&
-            suit_enforcement_completed_event(h, suit->reference) == NULL)
-            remark_on_suit(entries, h, suit->reference);
+    return unknown_days_of(h, suit) & UNKNOWN_DECISION ? (struct date){0}
+                                                       : suit_summarise_decision(h, suit).on;
 }
 
-static bool names_unknown_day(const struct loan_event *remark, const char *suit)
+bool unknown_days_is_placeholder(const struct loan_history *h, const char *suit, uint64_t kinds,
+                                 struct date day)
 {
-    return bytes_equal_c_string(remark->code, UNKNOWN_DAY_CODE) &&
-           bytes_equal_c_string(remark->suit, suit);
-}
-
-bool unknown_days_exist(const struct loan_history *h, const char *suit)
-{
-    POOL_EACH(remark, h->remarks)
-        if (names_unknown_day(remark, suit)) return true;
+    POOL_EACH(e, h->events)
+        if (is_undated(e) && loan_event_kind_is_in(e, kinds) &&
+            bytes_equal_c_string(e->suit, suit) &&
+            loan_event_days_since_1970(e) == days_since_1970_or_zero(day))
+            return true;
     return false;
 }
 
-const char *unknown_days_in_application(const struct loan_history *h, const char *suit)
+bool unknown_days_mark_event(const struct manual_entry *entry, struct loan_event *event)
 {
-    static const char *const printed[] = {DECISION_DAY, EFFECT_DAY, END_DAY};
-    POOL_EACH(remark, h->remarks)
-        for (size_t i = 0; i < COUNT_OF(printed) && names_unknown_day(remark, suit); i++)
-            if (bytes_equal_c_string(remark->asset, printed[i])) return printed[i];
-    return NULL;
+    if (strcmp(entry->code, UNKNOWN_DAY_CODE) != 0) return false;
+    event->code = BYTES_LIT(UNKNOWN_DAY_CODE);
+    return event->kind == EVENT_PRESERVED
+               ? event->until.year == 0
+               : loan_event_kind_is_in(event, ON_DECISION | ON(EFFECTIVE));
 }
 
-json_t *unknown_days_labels(const struct loan_history *h, const char *suit)
+/* The import enters the steps in their order, and a correction takes its entry's place. */
+static void place_undated_event(const struct loan_history *h, struct loan_event *e)
 {
-    json_t *list = json_array();
-    POOL_EACH(remark, h->remarks)
-        if (names_unknown_day(remark, suit))
-            json_array_append_new(list, json_of_bytes(remark->asset));
-    return list;
+    POOL_EACH(other, h->events) {
+        const int32_t later = loan_event_days_since_1970(other) - loan_event_days_since_1970(e);
+        const bool    is_same = other->kind == e->kind && bytes_eq(other->asset, e->asset);
+        if (!bytes_eq(other->suit, e->suit) || (!is_same && other->asset.n + e->asset.n > 0))
+            continue;
+        if (other < e
+                ? later > 0
+                : later < 0 && (is_same || loan_event_kind_is_in(e, ON(FILED) | ON(ACCEPTED))))
+            e->on = other->on;
+    }
+}
+
+void unknown_days_place_events(struct loan_history *h)
+{
+    POOL_EACH(e, h->events)
+        if (is_undated(e)) place_undated_event(h, e);
+    /* A 调解书 of an unknown day must not pass for a judgment. */
+    POOL_EACH(e, h->remarks)
+        POOL_EACH(suit, h->suits)
+            if (e->kind == EVENT_SETTLEMENT_SERVED &&
+                bytes_equal_c_string(e->suit, suit->reference) &&
+                suit_last_event_of_kinds(h, suit->reference, ON_DECISION) == NULL)
+                suit->course.mediated_on =
+                    loan_event_date(suit_last_event_of_kinds(h, suit->reference, ON(EFFECTIVE)));
+}
+
+/* Returns the kinds of the suit's steps that are only remarks, without freezes entered since. */
+static uint64_t kinds_of_undated_remarks(const struct loan_history *h, const char *suit)
+{
+    uint64_t kinds = 0;
+    POOL_EACH(remark, h->remarks) {
+        bool is_open = is_undated(remark) && bytes_equal_c_string(remark->suit, suit);
+        POOL_EACH(e, h->events)
+            is_open &= !loan_event_kind_is_in(e, ON(PRESERVED) | ON(RELEASED)) ||
+                       !bytes_eq(e->asset, remark->asset);
+        if (is_open) kinds |= UINT64_C(1) << remark->kind;
+    }
+    return kinds;
+}
+
+unsigned unknown_days_of(const struct loan_history *h, const char *suit)
+{
+#define LAST(kinds) suit_last_event_of_kinds(h, suit, kinds)
+    const struct operative_part *part = loan_history_suit_by_reference(h, suit)->part;
+    if (!suit_reference_is_imported(suit) && (part == NULL || !suit_reference_is_entered(suit)))
+        return 0;
+    const uint64_t           hidden = kinds_of_undated_remarks(h, suit);
+    const struct loan_event *decision = LAST(ON_DECISION), *effect = LAST(ON(EFFECTIVE)),
+                            *step = LAST(ON_ENFORCING);
+    const bool is_served = LAST(ON(DECISION_SERVED) | ON(FINAL_SERVED)) != NULL;
+    const bool lacks_effect = effect == NULL && !suit_appeal_is_pending(h, suit) &&
+                              ((hidden & ON(EFFECTIVE)) || (step != NULL && !is_served));
+    const bool has_period = (part != NULL && !part->is_stand_in) ||
+                            (decision != NULL && decision->has_number) ||
+                            (effect != NULL && effect->until.year != 0);
+    const bool is_decided = effect != NULL || lacks_effect || (hidden & ON_DECISION);
+    return (is_undated(LAST(ON(FILED))) ? UNKNOWN_FILING : 0) |
+           (is_undated(LAST(ON(FILED) | ON(ACCEPTED))) ? UNKNOWN_ACCEPTANCE : 0) |
+           (is_decided && decision == NULL ? UNKNOWN_DECISION : 0) |
+           (lacks_effect ? UNKNOWN_EFFECT : 0) |
+           (!has_period && (effect != NULL || (is_served && part != NULL)) ? UNKNOWN_PAY_BY : 0) |
+           (is_undated(LAST(ON(ENFORCEMENT))) ? UNKNOWN_APPLICATION : 0) |
+           (is_undated(step) && step->kind == EVENT_ENFORCEMENT_ENDED ? UNKNOWN_END : 0) |
+           (hidden & ON(PRESERVED) ? UNKNOWN_FREEZE_END : 0);
+}
+
+unsigned unknown_days_needed(const struct loan_history *h, const char *suit)
+{
+    const struct suit_in_history *own = loan_history_suit_by_reference(h, suit);
+    unsigned                      days = unknown_days_of(h, suit);
+    if (days == 0 || own->paid_on.year != 0 || suit_event_ending_without_judgment(h, suit) != NULL)
+        return 0;
+    const struct loan_event *step = LAST(ON_ENFORCING);
+    const bool has_no_limit = loan_event_has_choice_value(step, ENFORCEMENT_END_NO_ASSETS);
+    if (h->notes.n == 0) days &= ~(unsigned)UNKNOWN_FILING;
+    if (own->is_end_unknown || suit_has_known_decision(h, suit))
+        days &= ~(unsigned)UNKNOWN_ACCEPTANCE;
+    if (has_no_limit) days &= ~(unsigned)UNKNOWN_APPLICATION;
+    if ((has_no_limit || loan_event_kind_is_in(step, ON(ENFORCEMENT))) &&
+        !debt_stop_has_cause(own, STOP_PAY_BY_UNKNOWN))
+        days &= ~(unsigned)UNKNOWN_PAY_BY;
+    return days;
+}
+
+const char *unknown_days_label(unsigned days)
+{
+    static const char *const labels[] = {"起诉日",     "立案日",         "裁判日",
+                                         "生效日",     "履行期限届满日", "申请执行日",
+                                         "执行结束日", "查封到期日"};
+    assert(days != 0);
+    return labels[__builtin_ctz(days)];
+}
+
+/* Delay interest then runs from the balance's day, whenever the time to pay ended. */
+static bool was_balance_overdue(const struct loan_history *h, const struct suit_in_history *suit)
+{
+    const struct debt_restart *r = &suit->judged.balance->restart;
+    POOL_EACH(e, h->events) {
+        const int32_t days = r->day - loan_event_days_since_1970(e);
+        if (is_undated(e) || !bytes_equal_c_string(e->suit, suit->reference)) continue;
+        if ((loan_event_kind_is_in(e, ON_ENFORCING) && days >= 0) ||
+            (e->kind == EVENT_EFFECTIVE && days > JUDGMENT_SURELY_DUE_DAYS &&
+             suit->part->document_kind == DECIDED_BY_JUDGMENT))
+            return true;
+    }
+    return r->balances[OWED_DELAY_INTEREST] > 0;
+}
+
+void unknown_days_stop_sum(struct loan_history *h, struct suit_in_history *suit)
+{
+    const struct confirmed_balance *b = suit->judged.balance;
+    const unsigned                  days = unknown_days_of(h, suit->reference);
+    struct debt_stop stop = {.detail = "请在“期限”中登记或更正“判决或调解书生效”。"};
+    if (b != NULL && b->total == 0) return;
+    if (days & UNKNOWN_EFFECT) stop.cause = STOP_EFFECT_UNKNOWN;
+    else if ((days & UNKNOWN_PAY_BY) && b != NULL && b->restart.has_delay &&
+             !was_balance_overdue(h, suit))
+        stop.cause = STOP_PAY_BY_UNKNOWN;
+    if (stop.cause != STOP_NONE) debt_stop_add(h, suit, stop);
 }

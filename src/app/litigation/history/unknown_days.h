@@ -1,16 +1,40 @@
-/* The days that an imported suit lacks. An entry always has a day, so an imported one whose day is
- * unknown has a placeholder and the code below, until staff correct it. */
+/* The days that an entered or imported suit lacks. An entry always has a day, so an imported one
+ * whose day is unknown has a placeholder, and it and its event have the code below. A placeholder
+ * only keeps the steps in order: nothing may show it, or count from it. */
 #pragma once
 #include "app/litigation/history/manual_loan_events.h"
 
 #define UNKNOWN_DAY_CODE "day_unknown"
 
-/* Whether the entry stays out of the history, because a period would run from its placeholder. */
-bool        unknown_days_hide_entry(const struct manual_entry *e);
-/* Adds a remark with that code for each unknown day that a deadline or a paper needs. */
-void        unknown_days_find(const struct manual_entries *entries, struct loan_history *h);
-bool        unknown_days_exist(const struct loan_history *h, const char *suit);
-/* Returns the name of an unknown day that an application for enforcement would print, or NULL. */
-const char *unknown_days_in_application(const struct loan_history *h, const char *suit);
-/* Returns a new array with the names of the suit's unknown days. */
-json_t     *unknown_days_labels(const struct loan_history *h, const char *suit);
+enum unknown_day {
+    UNKNOWN_FILING = 1 << 0,
+    UNKNOWN_ACCEPTANCE = 1 << 1,
+    UNKNOWN_DECISION = 1 << 2,
+    UNKNOWN_EFFECT = 1 << 3,
+    UNKNOWN_PAY_BY = 1 << 4,
+    UNKNOWN_APPLICATION = 1 << 5,
+    UNKNOWN_END = 1 << 6,
+    UNKNOWN_FREEZE_END = 1 << 7
+};
+
+/* Gives the entry's event the code if its day is unknown. Returns true if it must then be a remark,
+ * because a period would run from its placeholder. */
+bool unknown_days_mark_event(const struct manual_entry *entry, struct loan_event *event);
+/* Keeps the placeholders in order with the days that staff have supplied since the import. */
+void unknown_days_place_events(struct loan_history *h);
+/* Stops the sum of a suit with an operative part or a balance, if an unknown day may change it. */
+void unknown_days_stop_sum(struct loan_history *h, struct suit_in_history *suit);
+
+/* These return the day to show, which is absent if it is unknown or the event is NULL. */
+struct date unknown_days_event_date(const struct loan_event *e);
+struct date unknown_days_entry_date(const struct manual_entry *e);
+struct date unknown_days_decision_date(const struct loan_history *h, const char *suit);
+/* Whether `day` is the placeholder of a step of this suit, of one of these kinds. */
+bool unknown_days_is_placeholder(const struct loan_history *h, const char *suit, uint64_t kinds,
+                                 struct date day);
+
+/* These return sets of enum unknown_day: all, or those that a sum, deadline or paper needs. */
+unsigned    unknown_days_of(const struct loan_history *h, const char *suit);
+unsigned    unknown_days_needed(const struct loan_history *h, const char *suit);
+/* Returns the name of the first day of a set that is not empty. */
+const char *unknown_days_label(unsigned days);

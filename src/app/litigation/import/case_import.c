@@ -23,13 +23,13 @@ static json_t *previewed_case(const struct imported_case *c)
     json_t *names = json_array();
     POOL_EACH(p, c->parties) json_array_append_new(names, json_string(p->name));
 #define CELL(name, column) PUT(name, case_sheet_text(c->row, column))
-    return JSON_OBJECT_OF(PUT("line", c->row->line), CELL("contract_no", COL_CONTRACT),
-                          PUT("parties", names), PUT("case_number", c->number),
-                          PUT("enforcement_number", c->enforcement_number),
-                          CELL("officer", COL_OFFICER), CELL("effective_on", COL_EFFECTIVE),
-                          CELL("balance_on", COL_BALANCE_DAY), CELL("principal", COL_PRINCIPAL),
-                          CELL("rate", COL_RATE), PUT("freezes", c->row->cells[COL_ASSETS].n),
-                          PUT_IF_ANY("existing", c->existing));
+    return JSON_OBJECT_OF(
+        PUT("line", c->row->line), CELL("contract_no", COL_CONTRACT), PUT("parties", names),
+        PUT("case_number", c->number), PUT("enforcement_number", c->enforcement_number),
+        CELL("officer", COL_OFFICER), CELL("effective_on", COL_EFFECTIVE),
+        CELL("balance_on", COL_BALANCE_DAY), CELL("principal", COL_PRINCIPAL),
+        CELL("rate", COL_RATE), CELL("compound_rate", COL_COMPOUND_RATE),
+        PUT("freezes", c->row->cells[COL_ASSETS].n), PUT_IF_ANY("existing", c->existing));
 }
 
 /* *summary gets the sheet's branch, and its number of rows only if it can be imported. */

@@ -2,6 +2,7 @@
 
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <wchar.h>
 
 #include "base/refusal.h"
@@ -201,12 +202,64 @@ static bool is_beside_table(struct case_sheet *s, const struct row *row)
            strcmp(contract, habits[COL_CONTRACT].example) == 0;
 }
 
+/* A row of totals, and the sums of the cases above it. */
+struct case_total {
+    struct case_row row;
+    size_t          cases_above;
+    struct money    above[CASE_COLUMNS];
+};
+
+static enum gz_err read_total(struct row_reading *r, const struct row *row)
+{
+    struct case_sheet    *s = r->sheet;
+    const struct mapping *m = &s->text.mapping;
+    struct case_total     total = {.cases_above = s->rows.n};
+    memcpy(total.above, s->reading.sums, sizeof total.above);
+    for (size_t i = 0; i < m->columns_n; i++)
+        if (m->columns[i].field >= COL_PRINCIPAL && m->columns[i].field <= COL_COSTS &&
+            strpbrk(pool_copy_string(&s->pool, row->cells[i].text), "0123456789") != NULL)
+            TRY(read_cell(r, &m->columns[i], row->cells[i].text));
+    memcpy(s->reading.sums, total.above, sizeof total.above);
+    total.row = r->row;
+    POOL_APPEND(&s->pool, s->totals, &total);
+    return GZ_OK;
+}
+
+/* A total or subtotal covers the cases between it and another total, or either end of the sheet. */
+static void check_total(struct case_sheet *s, struct case_total *total, enum case_column column)
+{
+    struct money stated;
+    char         text[MONEY_TEXT_SIZE];
+    if (money_decode(bytes_str(case_sheet_text(&total->row, column)), &stated) != GZ_OK) return;
+    const int64_t above = money_fen(total->above[column]), fen = money_fen(stated);
+    if ((fen == above && total->cases_above > 0) ||
+        (fen == money_fen(s->reading.sums[column]) - above && total->cases_above < s->rows.n))
+        return;
+    POOL_EACH(other, s->totals)
+        if (other->cases_above != total->cases_above &&
+            fen == llabs(above - money_fen(other->above[column])))
+            return;
+    case_sheet_fault(s, &total->row, column,
+                     "与各行之和不符，全表各行共 %s 元：请核对有无漏行、舍入或单位错误",
+                     money_encode(s->reading.sums[column], text));
+}
+
+static enum gz_err check_totals(struct case_sheet *s)
+{
+    const bool is_whole = json_array_size(s->faults) == 0 && s->rows.n > 0;
+    POOL_EACH(total, s->totals)
+        for (enum case_column i = COL_PRINCIPAL; is_whole && i <= COL_COSTS; i++)
+            check_total(s, total, i);
+    return pool_check_for_failed_allocation(&s->pool);
+}
+
 static enum gz_err read_row(struct row_reading *r, const struct row *row)
 {
     struct case_sheet    *s = r->sheet;
     const struct mapping *m = &s->text.mapping;
-    if (is_beside_table(s, row)) return json_append(s->passed_lines, json_integer(row->line));
     r->row.line = row->line;
+    if (row->defects_n > 0 && row->defects[0].what == CELL_TOTAL) TRY(read_total(r, row));
+    if (is_beside_table(s, row)) return json_append(s->passed_lines, json_integer(row->line));
     for (size_t i = 0; i < row->defects_n; i++)
         case_sheet_fault(s, &r->row, CASE_COLUMNS, "%s", cell_defect_hint(row->defects[i].what));
     if (!row->has_cells) return GZ_OK;
@@ -251,13 +304,14 @@ static bool has_any_word(const char *header, const char *const *words)
     return *words != NULL;
 }
 
-/* A column that is passed over must not take a debt, a party or a freeze with it unnoticed. */
+/* A column that is passed over must not take a debt, party, freeze or decision with it. */
 static void check_unread_columns(struct case_sheet *s)
 {
-    static const char *const weighty[] = {"本金", "息",     "复利",   "费",     "欠",
-                                          "余额", "违约金", "担保人", "保证人", "抵押人",
-                                          "查封", "冻结",   "保全",   NULL};
-    static const char *const harmless[] = {"不导入", "已收", "已还", "合计", "信息", "消费", NULL};
+    static const char *const weighty[] = {
+        "本金", "息",   "复利", "费",   "欠",   "余额", "违约金", "担保人", "保证人", "抵押人",
+        "查封", "冻结", "保全", "生效", "判决", "调解", "终本",   "执行",   "二审",   NULL};
+    static const char *const harmless[] = {"不导入", "已收", "已还", "合计", "信息",
+                                           "消费",   "法官", "法院", NULL};
     const struct saved_head *head = s->text.head;
     for (size_t i = 0; head != NULL && i < head->header.passed_n; i++) {
         const char *header = pool_copy_string(&s->pool, head->names[head->header.passed[i]]);
@@ -285,7 +339,7 @@ enum gz_err case_sheet_read(struct case_sheet_file file, struct time now, struct
     for (size_t n = 0; n <= CASE_SHEET_ROWS_MAX; n++) {
         struct row_reading r = {out, now, .arena = {.p = memory.p, .cap = ROW_MEMORY}};
         const enum gz_err  e = row_reader_next(reader, &r.arena, &row);
-        if (e == GZ_MISSING) return pool_check_for_failed_allocation(&out->pool);
+        if (e == GZ_MISSING) return check_totals(out);
         TRY(e);
         TRY(read_row(&r, &row));
     }

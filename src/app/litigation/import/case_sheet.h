@@ -48,6 +48,7 @@ enum { CASE_SHEET_MAX = 10 * 1024 * 1024, CASE_SHEET_ROWS_MAX = 20000 };
     X(FEE, "诉讼费", MONEY, WHOLE, "1197.00")                                                      \
     X(COSTS, "其他费用", MONEY, WHOLE, "")                                                         \
     X(RATE, "年利率", RATE, WHOLE, "6.525%")                                                       \
+    X(COMPOUND_RATE, "复利年利率", RATE, WHOLE, "6.525%")                                          \
     X(DELAY, "此后的加倍利息", TEXT, WHOLE, "照计")
 
 enum case_column {
@@ -77,6 +78,10 @@ struct case_sheet {
         struct case_row *all;
         size_t           n;
     } rows;
+    struct {
+        struct case_total *all;
+        size_t             n;
+    } totals;
     json_t *faults, *passed_lines; /* for the preview */
 };
 /* `mapping` is the text of a mapping file, or empty for the template's headers. */

@@ -225,7 +225,8 @@ static void check_days(struct imported_case *c, struct date today)
     if (c->first_day[0] == 0) c->first_day = TEXT(COL_BALANCE_DAY);
     if (c->first_day[0] == 0)
         FAULT(COL_FILED, "本案没有任何日期：请至少填写一个诉讼日期或余额基准日");
-    require_order(c, COL_EFFECTIVE, COL_PAY_BY);
+    for (enum case_column day = COL_EFFECTIVE; day >= COL_FILED; day--)
+        require_order(c, day, COL_PAY_BY);
     require_order(c, COL_FROZEN, COL_FROZEN_UNTIL);
     require_with(c, COL_ENDED, COL_END);
     require_with(c, COL_APPEAL_DECIDED, COL_APPEAL_RESULT);
@@ -233,7 +234,11 @@ static void check_days(struct imported_case *c, struct date today)
     require_with(c, COL_APPEAL_RESULT, COL_DECIDED);
     if (c->is_settlement && HAS(COL_APPEAL_RESULT))
         FAULT(COL_PAPER, "调解书不能上诉：此列请填一审的结案方式");
-    if (c->appeal_number[0] != 0 && HAS(COL_EFFECTIVE) && !HAS(COL_APPEAL_RESULT))
+    c->is_enforced =
+        HAS(COL_APPLIED) || HAS(COL_ENFORCED) || HAS(COL_END) || c->enforcement_number[0] != 0;
+    const bool is_final = c->is_enforced || HAS(COL_EFFECTIVE) || HAS(COL_PAY_BY);
+    c->is_decided = is_final || HAS(COL_DECIDED) || HAS(COL_PAPER);
+    if (c->appeal_number[0] != 0 && is_final && !HAS(COL_APPEAL_RESULT))
         FAULT(COL_APPEAL_RESULT, "未填写：有二审案号的请填写，撤回上诉的请删去二审案号");
 }
 
@@ -261,15 +266,37 @@ static void check_freezes(struct imported_case *c, struct date today)
                 FAULT(COL_ASSETS, "名称重复或空缺：请写明各项财产的区别");
 }
 
+static bool is_above_zero(const struct imported_case *c, enum case_column column)
+{
+    return strpbrk(TEXT(column), "123456789") != NULL;
+}
+
+static void check_rates(struct imported_case *c)
+{
+    c->bears_interest = is_above_zero(c, COL_RATE);
+    for (enum case_column rate = COL_RATE; rate <= COL_COMPOUND_RATE; rate++) {
+        const long percent = strtol(TEXT(rate), NULL, 10);
+        if (is_above_zero(c, rate) && (percent == 0 || percent > RATE_PERCENT_MAX))
+            FAULT(rate, "不在 1%% 至 36%% 之间：请按“6.525%%”填写年利率，不再计息的填 0");
+    }
+    if (c->bears_interest && is_above_zero(c, COL_INTEREST) && !HAS(COL_COMPOUND_RATE))
+        FAULT(COL_COMPOUND_RATE, "未填写：请按文书填写“利息”此后计收复利的年利率，不计复利的填 0");
+    c->bears_compound = is_above_zero(c, COL_COMPOUND_RATE);
+    if (!c->bears_compound) return;
+    if (HAS(COL_RATE) && !c->bears_interest)
+        FAULT(COL_COMPOUND_RATE, "本金已不再计息：请核对这两个利率");
+    if (is_above_zero(c, COL_INTEREST) && !HAS(COL_PENALTY))
+        FAULT(COL_PENALTY,
+              "未填写：只有期内利息计收复利，请将罚息和复利从“利息”中分出，没有的填 0");
+}
+
 static void check_balance(struct imported_case *c)
 {
-    const long percent = strtol(TEXT(COL_RATE), NULL, 10);
-    c->bears_interest = strpbrk(TEXT(COL_RATE), "123456789") != NULL;
-    if (c->bears_interest && (percent == 0 || percent > RATE_PERCENT_MAX))
-        FAULT(COL_RATE, "不在 1%% 至 36%% 之间：请按“6.525%%”填写年利率，不再计息的填 0");
+    if (strcmp(TEXT(COL_END), "执行完毕") == 0 && !HAS(COL_PRINCIPAL))
+        FAULT(COL_PRINCIPAL, "未填写：已执行完毕的，请填 0");
     for (enum case_column sum = COL_PRINCIPAL; sum <= COL_COSTS; sum++) {
         require_with(c, sum, COL_PRINCIPAL);
-        if (strcmp(TEXT(COL_END), "执行完毕") == 0 && strpbrk(TEXT(sum), "123456789") != NULL)
+        if (strcmp(TEXT(COL_END), "执行完毕") == 0 && is_above_zero(c, sum))
             FAULT(COL_END, "已执行完毕，但仍有余额：请核对");
     }
     require_with(c, COL_BALANCE_DAY, COL_PRINCIPAL);
@@ -301,6 +328,7 @@ struct imported_case imported_case_read(struct case_sheet *sheet, struct case_ro
     read_numbers(c, COL_ENFORCEMENT_NUMBERS);
     check_days(c, today);
     check_freezes(c, today);
+    check_rates(c);
     check_balance(c);
     return read;
 }

@@ -18,7 +18,7 @@ struct imported_case {
     } parties;
     const char *number, *appeal_number, *enforcement_number;
     const char *first_day; /* the earliest day that the row gives */
-    bool        is_settlement, bears_interest;
+    bool        is_settlement, is_decided, is_enforced, bears_interest, bears_compound;
 
     /* These are set by case_import_check_row. */
     struct loan_branch lent_by;

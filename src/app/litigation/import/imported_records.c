@@ -69,9 +69,10 @@ static enum gz_err add_record(struct case_writer *w, const char *kind, const cha
     builder.kind = catalog_kind(x->bank->catalog, bytes_str(kind));
     TRY(give_fields(&builder, fields));
     TRY(give_fields(&builder, defaults));
-    TRY(give_fields(&builder, FIELDS("contract_no", TEXT(COL_CONTRACT), "source_system", "台账导入",
-                                     "gen_mechanism", "人工", "collected_by", x->author,
-                                     "occurred_at", time_encode(x->now, BEIJING_MINUTES, now))));
+    TRY(give_fields(&builder,
+                    FIELDS("contract_no", TEXT(COL_CONTRACT), "source_system", IMPORT_SOURCE_SYSTEM,
+                           "gen_mechanism", "人工", "collected_by", x->author, "occurred_at",
+                           time_encode(x->now, BEIJING_MINUTES, now))));
     item_builder_end(&builder, &item);
     if (item.defects_n > 0 && !w->c->row->is_wrong)
         IMPORTED_CASE_FAULT(w->c, CASE_COLUMNS, "%s：%s",
@@ -135,25 +136,31 @@ static enum gz_err add_parties_and_filing(struct case_writer *w)
 static enum gz_err add_trial(struct case_writer *w)
 {
     const struct imported_case *c = w->c;
-    if (HAS(COL_ACCEPTED) || c->number[0] != 0 || HAS(COL_DECIDED) || HAS(COL_EFFECTIVE))
+    if (HAS(COL_ACCEPTED) || c->number[0] != 0 || c->is_decided)
         TRY(add_event(w, "accepted", TEXT(COL_ACCEPTED), FIELDS("case_no", c->number)));
     if (c->is_settlement)
         TRY(add_event(w, "settlement_served", TEXT(COL_DECIDED), FIELDS("party", "bank")));
-    else if (HAS(COL_DECIDED) || HAS(COL_PAPER))
+    else if (HAS(COL_DECIDED) || HAS(COL_PAPER) || c->appeal_number[0] != 0)
         TRY(add_event(w, "decided", TEXT(COL_DECIDED), NULL));
     if (HAS(COL_APPEAL_DECIDED))
         TRY(add_event(w, "appeal_decided", TEXT(COL_APPEAL_DECIDED),
                       FIELDS("result", TEXT(COL_APPEAL_RESULT), "case_no", c->appeal_number)));
-    if (!HAS(COL_EFFECTIVE) && !HAS(COL_PAY_BY)) return GZ_OK;
+    if (c->appeal_number[0] != 0 && !HAS(COL_APPEAL_RESULT))
+        return add_event(w, "appeal_accepted", "", NULL);
+    if (!c->is_decided) return GZ_OK;
     return add_event(w, "effective", TEXT(COL_EFFECTIVE), FIELDS("until", TEXT(COL_PAY_BY)));
 }
 
 static enum gz_err add_enforcement(struct case_writer *w)
 {
     const char *number = w->c->enforcement_number;
-    if (!HAS(COL_APPLIED) && !HAS(COL_ENFORCED) && !HAS(COL_END) && number[0] == 0) return GZ_OK;
-    if (HAS(COL_ENFORCED)) w->day = TEXT(COL_ENFORCED);
-    TRY(add_event(w, "enforcement", TEXT(COL_APPLIED), NULL));
+    if (!w->c->is_enforced) return GZ_OK;
+    /* As in a court's docket, the registration stands for the application. */
+    if (HAS(COL_APPLIED) || !HAS(COL_ENFORCED))
+        TRY(add_event(w, "enforcement", TEXT(COL_APPLIED), NULL));
+    else
+        TRY(add_event(w, "enforcement", TEXT(COL_ENFORCED),
+                      FIELDS("reason", "台账导入：未载申请执行日，此为执行立案日")));
     if (number[0] != 0)
         TRY(add_event(w, "enforcement_numbered", TEXT(COL_ENFORCED), FIELDS("case_no", number)));
     return HAS(COL_END)
@@ -176,9 +183,11 @@ static enum gz_err add_freezes(struct case_writer *w)
 
 static enum gz_err add_balance(struct case_writer *w)
 {
-    char rate[48] = "";
+    char rate[48] = "", compound[48] = BALANCE_NO_COMPOUND;
     if (!HAS(COL_PRINCIPAL)) return GZ_OK;
     if (w->c->bears_interest) (void)snprintf(rate, sizeof rate, "年利率%s%%", TEXT(COL_RATE));
+    if (w->c->bears_compound)
+        (void)snprintf(compound, sizeof compound, "年利率%s%%", TEXT(COL_COMPOUND_RATE));
     const char *runs =
         confirmed_balance_interest_labels[w->c->bears_interest ? RESTART_AT_NAMED_RATE
                                                                : RESTART_WITHOUT_INTEREST];
@@ -186,7 +195,8 @@ static enum gz_err add_balance(struct case_writer *w)
                    FIELDS("day", TEXT(COL_BALANCE_DAY), "principal", TEXT(COL_PRINCIPAL),
                           "interest", TEXT(COL_INTEREST), "penalty", TEXT(COL_PENALTY),
                           "delay_interest", TEXT(COL_DELAY_INTEREST), "fee", TEXT(COL_FEE), "costs",
-                          TEXT(COL_COSTS), "runs", runs, "rate_text", rate, "delay",
+                          TEXT(COL_COSTS), "runs", runs, "rate_text", rate, "compound_rate",
+                          compound, "delay",
                           HAS(COL_DELAY) ? TEXT(COL_DELAY) : confirmed_balance_delay_labels[true]),
                    FIELDS("event", "balance", "title", "余额核定", "suit", w->reference, "reason",
                           "依据本行案件台账")));

@@ -48,6 +48,8 @@ void balance_entry_define_form(struct form *form, const struct decided_suit_cont
                        : FORM_CHOICES({.word = runs[1]}, {.word = runs[2]}));
     ASK(form, NULL, "rate_text", "另定的利率", TYPED_TEXT, .is_optional = true,
         .max = JUDGED_RATE_TEXT_MAX, .hint = "如“年利率6%”。");
+    ASK(form, NULL, "compound_rate", "复利的利率", TYPED_TEXT, .is_optional = true, .max = 16,
+        .hint = "另定利率且有期内利息的须填写。不计复利的填“" BALANCE_NO_COMPOUND "”。");
     ASK(form, NULL, "base", "计息本金", TYPED_MONEY, .is_optional = true,
         .hint = "仅部分本金继续计息的，请填写。");
     ASK(form, delay[!has_orders || s->debt->suit->judged.terms.has_delay], "delay",
@@ -88,6 +90,7 @@ enum gz_err balance_entry_agree_no_change(struct judgment_entry_request *x)
         const struct debt_stop_key key = debt_stop_key_of(stop);
         if (!judgment_request_names(x, "stop", key.text)) continue;
         if (stop->cause == STOP_SAME_MONEY) return refuse(x->why, GZ_CONFLICT, SAME_MONEY_ADVICE);
+        if (stop->cause == STOP_EFFECT_UNKNOWN) return refuse(x->why, GZ_CONFLICT, stop->detail);
         TRY(json_put(entry, "stops", json_string(key.text)));
         return store_balance_act(x, entry, "no_change", "确认不影响欠款", "stop_ended");
     }
@@ -126,9 +129,13 @@ static enum gz_err check_balance(const struct judgment_entry_request *x,
                           date_in_chinese(date_of_days(first)).text, "或此后的日期");
     if (b->is_unreadable)
         return refuse(x->why, GZ_MALFORMED,
-                      "“另定的利率”未填写或无法识别：请按“年利率6%”的格式填写");
-    if (r->interest != RESTART_AT_NAMED_RATE && b->rate_text[0] != 0)
-        return refuse(x->why, GZ_MALFORMED, "已填写“另定的利率”：请选择“按另定的利率”，或清空该项");
+                      "“另定的利率”未填写，或利率无法识别：请按“年利率6%”的格式填写");
+    if (r->interest == RESTART_AT_NAMED_RATE && r->balances[OWED_INTEREST] > 0 &&
+        b->compound_text[0] == 0)
+        return refuse(x->why, GZ_MALFORMED,
+                      "“复利的利率”未填写：请按文书填写，不计复利的填“" BALANCE_NO_COMPOUND "”");
+    if (r->interest != RESTART_AT_NAMED_RATE && (b->rate_text[0] != 0 || b->compound_text[0] != 0))
+        return refuse(x->why, GZ_MALFORMED, "已填写利率：请选择“按另定的利率”，或清空该项");
     if (r->base > (r->interest == RESTART_WITHOUT_INTEREST ? 0 : r->balances[OWED_PRINCIPAL]))
         return refuse(x->why, GZ_MALFORMED,
                       "“计息本金”大于本金，或已选择不再计息：请修改或清空该项");

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "app/litigation/history/operative_part_from_court.h"
+#include "app/litigation/history/unknown_days.h"
 #include "app/litigation/judged/enforcement_requests.h"
 #include "app/litigation/judged/court_settlement_from_plan.h"
 #include "base/wiped_buf.h"
@@ -211,6 +212,7 @@ enum gz_err judgment_debt_summary_read(const struct litigation_context *l, struc
         .suit = loan_history_suit_by_reference(history, s->row->reference),
         .day = day,
         .decided_on = j.on,
+        .unknown_days = unknown_days_of(history, s->row->reference),
         .decision_kind =
             j.document_kind == DECIDED_BY_UNKNOWN ? DECIDED_BY_JUDGMENT : j.document_kind,
         .is_decided_on_appeal = j.is_decided_on_appeal};

@@ -32,6 +32,7 @@ struct judgment_debt_amounts {
 struct judgment_debt_summary {
     const struct suit_in_history *suit; /* NULL if the debt has not been read */
     struct date                   day, decided_on;
+    unsigned                      unknown_days; /* not to be shown (unknown_days.h) */
     /* The kind of decision: a judgment, unless it is known to be a court settlement. */
     enum decision_document_kind   decision_kind;
     bool                          is_decided_on_appeal;

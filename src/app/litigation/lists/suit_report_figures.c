@@ -1,6 +1,7 @@
 #include "app/litigation/lists/suit_report_figures.h"
 
 #include "app/litigation/history/judgment_remainder.h"
+#include "app/litigation/history/unknown_days.h"
 #include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/history/stopped_debt.h"
 #include "app/litigation/history/suit_progress.h"
@@ -33,7 +34,7 @@ static void add_decision_figures(const struct loan_history *h, const struct suit
     int64_t                 *values = out->values;
     const struct loan_event *first = suit_last_event_of_kinds(h, suit->reference, ON(DECIDED));
     const struct date        decided_on =
-        first != NULL ? first->on : suit_summarise_decision(h, suit->reference).on;
+        first != NULL ? first->on : unknown_days_decision_date(h, suit->reference);
     out->decided_on = decided_on;
     values[SUIT_FIGURE_DECIDED] = 1;
     values[SUIT_FIGURE_TRIAL_DAYS] = stage_duration_days(accepted_on, decided_on);
@@ -44,7 +45,9 @@ static void add_decision_figures(const struct loan_history *h, const struct suit
             figure_or_absent_if_not_positive(debt->sums.total);
     if (debt->is_in_force) {
         values[SUIT_FIGURE_FORCE_DAYS] = stage_duration_days(decided_on, debt->effective_on);
-        if (!debt->is_enforced_with_shortfall)
+        /* A first balance of zero does not say when the debt was paid. */
+        if (!debt->is_enforced_with_shortfall && (suit->part == NULL || !suit->part->is_stand_in ||
+                                                  debt->sums.paid_on > suit->part->deducted_until))
             values[SUIT_FIGURE_COLLECT_DAYS] =
                 stage_duration_days(debt->effective_on, suit->paid_on);
     }
@@ -76,11 +79,13 @@ enum gz_err suit_figures_calculate(const struct loan_history *h, const struct su
 {
     const char       *reference = suit->reference;
     const struct date accepted_on =
-        loan_event_date(suit_last_event_of_kinds(h, reference, ON(ACCEPTED)));
+        unknown_days_event_date(suit_last_event_of_kinds(h, reference, ON(ACCEPTED)));
     int64_t *values = out->values;
     out->filed_on = loan_event_date(suit_last_event_of_kinds(h, reference, ON(FILED)));
     const struct case_status at = suit_stage_from_facts(
         *facts, SUIT_APPROVED, (struct filing_steps_not_yet_in_docket){0}, day);
+    out->unknown_days = unknown_days_of(h, reference);
+    out->needed_days = unknown_days_needed(h, reference);
     out->stage = at.stage;
     out->detail = at.detail;
     for (size_t i = 0; i < SUIT_FIGURES_N; i++) values[i] = FIGURE_ABSENT;
@@ -92,7 +97,8 @@ enum gz_err suit_figures_calculate(const struct loan_history *h, const struct su
     values[SUIT_FIGURE_REFUNDS] =
         figure_or_absent_if_not_positive(suit_figures_expected_refund(out, -1));
     values[SUIT_FIGURE_COSTS] = figure_or_absent_if_not_positive(suit->costs);
-    values[SUIT_FIGURE_ACCEPT_DAYS] = stage_duration_days(out->filed_on, accepted_on);
+    if (!(out->unknown_days & UNKNOWN_FILING))
+        values[SUIT_FIGURE_ACCEPT_DAYS] = stage_duration_days(out->filed_on, accepted_on);
     out->fee_paid_on = suit->fee_entered.payments.n == 0
                            ? paid_court_fee_of_suit(h, suit).first_paid_on
                            : loan_event_date(suit_last_event_of_kinds(h, reference, ON(FEE_PAID)));

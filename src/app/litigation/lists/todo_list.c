@@ -564,7 +564,8 @@ enum gz_err todo_list_add_deadlines(void *list, const struct loan_deadlines_view
                                              .waiting_since = suit->course.concluded_on};
         const struct daily_todo_group unserved = {DAY_UNSERVED,
                                                   .waiting_since = suit->course.unserved_on};
-        if (suit->is_end_unknown) TRY(add_todo_arising_from_docket(l, loan, reference, end));
+        if (suit->is_end_unknown && !suit->is_entered)
+            TRY(add_todo_arising_from_docket(l, loan, reference, end));
         if (unserved.waiting_since.year != 0)
             TRY(add_todo_arising_from_docket(l, loan, reference, unserved));
         TRY(add_todos_about_judgment(l, loan, suit));

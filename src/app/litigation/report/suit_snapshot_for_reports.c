@@ -1,4 +1,5 @@
 #include "app/litigation/report/suit_snapshot_for_reports.h"
+#include "app/litigation/history/unknown_days.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -65,10 +66,12 @@ static enum gz_err copy_suit_into_report(void                                   
 {
     const struct suit_snapshot_query_and_result *x = ctx;
     struct suit_report_snapshot                 *to = x->to;
-    if (!x->from->is_wanted(x->from->ctx, m->figures)) return GZ_OK;
+    struct suit_figures                          figures = *m->figures;
+    if (figures.unknown_days & UNKNOWN_FILING) figures.filed_on = (struct date){0};
+    if (!x->from->is_wanted(x->from->ctx, &figures)) return GZ_OK;
     struct suit_report_entry *s = pool_alloc(&to->pool, sizeof *s);
     if (s == NULL) return GZ_MEMORY;
-    struct iso_date_text month = iso_date_text_of(m->figures->filed_on);
+    struct iso_date_text month = iso_date_text_of(figures.filed_on);
     month.text[strlen("2026-01")] = 0;
     *s = (struct suit_report_entry){
         .reference = copy_text_into_report_pool(to, m->suit->reference),
@@ -84,7 +87,7 @@ static enum gz_err copy_suit_into_report(void                                   
                    [REPORT_BRANCH] = report_group_for_sub_branch(to, m->lent_by),
                    [REPORT_OFFICER] = {"", ""},
                    [REPORT_COURT] = report_group_for_name(to, m->suit->court)},
-        .figures = *m->figures};
+        .figures = figures};
     if (x->from->with_payments) copy_receipts_and_fee_payments(m, to, s);
     POOL_APPEND(&to->pool, *to, &s);
     return pool_check_for_failed_allocation(&to->pool);

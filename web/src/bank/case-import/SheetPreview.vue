@@ -86,6 +86,9 @@ const sums = computed(() =>
             <td class="right num nowrap">
               {{ one.principal ? formatYuan(one.principal) : '未填' }}
               <p v-if="one.principal" class="note">{{ one.balance_on }} 起年利率 {{ one.rate }}%</p>
+              <p v-if="one.principal" class="note">
+                {{ Number(one.compound_rate) ? `复利年利率 ${one.compound_rate}%` : '不计复利' }}
+              </p>
             </td>
             <td>{{ one.freezes }} 项</td>
             <td>{{ one.officer }}</td>

@@ -15,7 +15,7 @@ const GONE: Partial<Record<ManualDeadlineEventData['state'], string>> = {
 
 <template>
   <li class="entered">
-    <time class="num soft" :datetime="entry.on">{{ formatShortDate(entry.on) }}</time>
+    <time class="num soft" :datetime="entry.on">{{ entry.on && formatShortDate(entry.on) }}</time>
     <div>
       <p class="line">
         <component :is="GONE[entry.state] ? 's' : 'span'"

@@ -47,10 +47,11 @@ static enum gz_err check_enforceable(struct motion_builder              *d,
         return refuse(d->why, GZ_CONFLICT, "执行申请已提交：请等待法院办理");
     if (loan_event_kind_is_in(last, ON(ENFORCEMENT)))
         return refuse(d->why, GZ_CONFLICT, "已申请执行：如有新的财产线索，请告知执行法官");
-    const char *unknown = unknown_days_in_application(d->context->history, debt->suit->reference);
-    if (unknown != NULL)
-        return refuse_all(d->why, GZ_CONFLICT, "台账未载", unknown,
-                          "，而申请书须写明：请对照文书，在“期限”中登记或更正");
+    const unsigned unknown = unknown_days_of(d->context->history, debt->suit->reference) &
+                             (UNKNOWN_DECISION | UNKNOWN_EFFECT | UNKNOWN_END);
+    if (unknown != 0)
+        return refuse_all(d->why, GZ_CONFLICT, unknown_days_label(unknown),
+                          "不详，而申请书须写明：请对照文书，在“期限”中登记或更正");
     if (!debt->calculated.is_in_force)
         return refuse(d->why, GZ_CONFLICT, "裁判尚未生效：生效且付款期限届满后，方可申请执行");
     if (days_since_1970_or_zero(d->context->today) < days_since_1970_or_zero(debt->enforce_from))
@@ -356,7 +357,9 @@ static enum gz_err set_judgment_template_fields(const struct motion_builder *d, 
         PUT_IF_ANY("above", course->appeal_court),
         PUT_IF_ANY("appeal_number", course->appeal_number),
         PUT_IF(course->corrected_on.year != 0, "corrected_on", course->corrected_on),
-        PUT("effective_on", debt->calculated.effective_on), PUT("pay_by", debt->calculated.pay_by),
+        PUT("effective_on", debt->calculated.effective_on),
+        PUT_IF(!(unknown_days_of(d->context->history, debt->suit->reference) & UNKNOWN_PAY_BY),
+               "pay_by", debt->calculated.pay_by),
         PUT("awarded", buf_bytes(&awarded)), PUT("rates", buf_bytes(&rates)),
         PUT_IF(part->counted_until != 0 && !part->is_stand_in, "counted_until",
                date_of_days(part->counted_until)),
@@ -420,6 +423,9 @@ static void warn_about_title(struct motion_builder *d)
             d,
             json_string(
                 "判项未登记，金额按核定的余额计算，被申请人按起诉的被告列出：请对照文书核对各人的身份、责任、履行期限和优先受偿权，不符的须先登记判项。"));
+    if (unknown_days_needed(d->context->history, d->debt.suit->reference) & UNKNOWN_PAY_BY)
+        motion_add_reviewer_warning(
+            d, json_string("履行期限届满日不详：请核对该期限已届满，且未超过申请执行的期间。"));
     if (course->corrected_on.year != 0)
         motion_add_reviewer_warning(
             d, json_string("本案有补正裁定：请核对申请金额与补正后的判项一致。"));
