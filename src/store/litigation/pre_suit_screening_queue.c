@@ -7,7 +7,8 @@
 
 /* The queue is sorted by due_ms, lowest first. Values that are not real times act as priorities:
  * - minus the newest record's ID: the loan has new records;
- * - 0: all loans are being rechecked, and this one is in the staff's lists;
+ * - 0: all loans are being rechecked, and this one is in the staff's lists; or it has just been
+ *   imported with thousands of others, which must not hold up the day's work;
  * - 1: all loans are being rechecked.
  * WATCHED (2^50) is subtracted from a negative value to put listed or sued loans first. */
 #define WATCHED "1125899906842624"
@@ -55,9 +56,11 @@ enum gz_err screening_queue_enqueue_changed_loans(struct db                     
     // clang-format off
     static const char records[] =
         "INSERT INTO loan_look (loan_id, due_ms, turn) SELECT n.id,"
+        " CASE WHEN n.is_imported THEN 0 ELSE"
         " -n.last - CASE WHEN " IS_LISTED("n.id") " OR " HAS_SUITS("n.id")
-        " THEN " WATCHED " ELSE 0 END, 1 FROM"
+        " THEN " WATCHED " ELSE 0 END END, 1 FROM"
         " (SELECT " LOAN_OF("r.matter_id") " AS id, max(r.id) AS last,"
+        "  count(*) FILTER (WHERE r.kind = 'case.ledger') > 0 AS is_imported,"
         "  count(*) FILTER"
         "  (WHERE r.kind IN ('loan.drawdown', 'loan.notice', 'loan.status', 'case.event')) > 0"
         "  AS is_telling FROM record r"

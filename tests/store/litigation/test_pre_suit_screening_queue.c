@@ -87,6 +87,18 @@ static void news_come_first_for_loans_that_are_listed_then_the_newest(void **sta
     assert_ok(db_commit(db));
 }
 
+static void imported_loans_wait_for_older_news(void **state)
+{
+    struct matter m[3];
+    (void)state;
+    add_loans(m);
+    take_kind(&m[1], "loan.repayment");
+    take_kind(&m[0], "case.ledger");
+    const struct due d = due_now();
+    assert_true(d.n == 2 && d.list[0].loan_id == m[1].id);
+    assert_ok(db_commit(db));
+}
+
 static void what_comes_during_a_look_gets_another(void **state)
 {
     struct matter m[3];
@@ -159,6 +171,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         STORE_TEST(news_come_first_for_loans_that_are_listed_then_the_newest),
+        STORE_TEST(imported_loans_wait_for_older_news),
         STORE_TEST(what_comes_during_a_look_gets_another),
         STORE_TEST(one_that_waits_for_the_courts_goes_before_a_night_s_work),
         STORE_TEST(other_answers_are_about_listed_loans_and_other_terms_about_all),

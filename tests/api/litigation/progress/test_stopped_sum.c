@@ -141,7 +141,8 @@ static void a_balance_counts_once_another_person_has_approved_it(void **state)
     take_step(&d, balance_entry_mark_stop, STOP);
     for (size_t i = 0; i < COUNT_OF(wrong); i++)
         assert_int_equal(try_as(&d, &d.officer, balance_entry_enter, wrong[i]), GZ_MALFORMED);
-    assert_int_equal(try_step(&d, balance_entry_enter, BALANCE("07-01", HALF)), GZ_MALFORMED);
+    assert_int_equal(try_step(&d, balance_entry_enter, BALANCE("07-01", HALF ",'interest':'0'")),
+                     GZ_MALFORMED);
     assert_non_null(strstr(d.why, "依据的文书"));
     assert_ok(try_as(&d, &reviewer, balance_entry_enter, BALANCE("07-01", HALF)));
     assert_int_equal(try_as(&d, &d.officer, balance_entry_enter, BALANCE("07-01", HALF)),
