@@ -8,10 +8,8 @@ fewer. There is no peer.
 """
 import json
 import os
-import sqlite3
 import sys
 import time
-from contextlib import closing
 from datetime import date, datetime, timedelta
 from pathlib import Path
 from typing import Any
@@ -55,9 +53,8 @@ def clock_ahead(seconds: int) -> dict[str, str]:
 
 
 def due(chain: Consortium, ahead_s: int = 0) -> int:
-    with closing(sqlite3.connect(f"file:{chain.chain}/bank/bank.sqlite?mode=ro", uri=True)) as db:
-        return int(db.execute("SELECT count(*) FROM loan_look WHERE due_ms <= ?",
-                              [(time.time() + ahead_s + 60) * 1000]).fetchone()[0])
+    return int(chain.databases["bank"].sql("SELECT count(*) FROM loan_look WHERE due_ms <= ?",
+                                           int(time.time() + ahead_s + 60) * 1000)[0][0])
 
 
 def used(chain: Consortium) -> tuple[float, int]:

@@ -26,7 +26,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-from support.bank.audit_log import add_staff_account, read_audit_entries
+from support.bank.audit_log import add_staff_account
 from support.bank.bank_pages import PASSWORD, BankPageClient
 from support.bank.suit_corrections import BankWithWebUi, DraftedSuit
 from support.consortium import PROGRAM, Consortium, count
@@ -209,7 +209,8 @@ def hand_out_duties(desk: Any, people: int) -> None:
 
 
 def logged_readers(desk: Any) -> set[str]:
-    lines = read_audit_entries(desk.config.parent / "bank.sqlite")
+    rows = desk.chain.databases["bank"].sql("SELECT json FROM audit_line")
+    lines = [json.loads(text) for text, in rows]
     return {line["by"] for line in lines if line["act"] == "suit.list"}
 
 
@@ -255,16 +256,21 @@ def measure(desk: Any, suit: Any, pages: int, rows: int, tallies: int = 0) -> No
     row("the bank's memory afterwards, MB", int(re.findall(r"RssAnon:\s*(\d+)", status)[0]) / 1024)
 
 
+def fill_and_measure(chain: Any, unit: str, when_filled: Callable[[], None], *sizes: int) -> None:
+    suits, pages, rows, plans, tallies = [*sizes, *SIZES[len(sizes):]]
+    head(f"{unit}, {suits} suits, {pages} pages, {rows} rows, {plans} plans", "")
+    desk = BankWithWebUi(chain)
+    suit = make_originals(desk)
+    add_copies(desk, suits)
+    add_plans(desk, plans)
+    hold_tallies(desk)
+    when_filled()
+    measure(desk, suit, pages, rows, tallies)
+
+
 def main() -> None:
-    suits, pages, rows, plans, tallies = [*map(int, sys.argv[1:]), *SIZES[len(sys.argv) - 1:]]
-    head(f"ms, {suits} suits, {pages} pages, {rows} rows, {plans} plans", "")
     with Consortium() as chain:
-        desk = BankWithWebUi(chain)
-        suit = make_originals(desk)
-        add_copies(desk, suits)
-        add_plans(desk, plans)
-        hold_tallies(desk)
-        measure(desk, suit, pages, rows, tallies)
+        fill_and_measure(chain, "ms", lambda: None, *map(int, sys.argv[1:]))
 
 
 if __name__ == "__main__":

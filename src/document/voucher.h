@@ -22,6 +22,7 @@ struct voucher_record {
     uint64_t              seq, index; /* seq: in the loan */
     int64_t               matter_id;  /* of its entry, as the next: a loan may have several */
     uint64_t              entry_seq;
+    int64_t               received_ms; /* by this bank; 0 where it was read from a certificate */
     uint64_t              note; /* records with the same number are of one loan note; 0: of none */
     const char           *uncounted; /* why a repayment is left out of the sums; NULL: it is not */
     size_t                fields_n;

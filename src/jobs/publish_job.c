@@ -9,6 +9,7 @@
 #include "host/host.h"
 #include "jobs/job.h"
 #include "log/comeback.h"
+#include "store/db/db_bulk.h"
 #include "store/evidence/record.h"
 
 /* How long it sleeps: while records wait for a quorum; when the log does not accept or something
@@ -82,7 +83,7 @@ static enum gz_err mark(struct publish_job *j, uint64_t size)
 {
     DEFER(db_rollback) struct db *open = NULL;
     const struct time             now = clock_now();
-    TRY(db_begin_early(j->db)); /* after a crash it is noted again */
+    TRY(db_begin_pipelined(j->db, DB_SYNCED_LATER)); /* after a crash it is noted again */
     open = j->db;
     TRY(record_mark_published(j->db, size, now.s * 1000 + now.ns / 1000000));
     open = NULL;

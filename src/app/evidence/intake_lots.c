@@ -39,13 +39,13 @@ enum gz_err intake_lots_record(const struct intake_lots *l, struct intake_reques
     struct intake_requests_with_idempotency_keys        g = {l->db, group};
     DEFER(key_gate_leave) struct key_gate              *gate = key_gate_enter(l->bank->gate);
     DEFER(record_pipeline_drop) struct record_pipeline *pipeline = l->pipeline;
-    DB_BEGIN(l->db);
-    TRY(db_read_ahead(l->db, n, check_idempotency_key_is_new, &g));
-    for (size_t i = 0; i < n; i++) TRY(check_idempotency_key_is_new(&g, i));
-    const struct coming_items coming = {.ctx = &g, .n = n, .item = intake_item_at_index};
+    TRY(db_begin_pipelined(l->db, DB_SYNCED_AT_COMMIT));
+    DEFER(db_rollback) struct db *open = l->db;
+    const struct coming_items coming = {&g, n, intake_item_at_index, check_idempotency_key_is_new};
     for (size_t i = 0; i < n; i++) {
         struct intake_request *r = group[i];
         TRY(record_pipeline_foresee(pipeline, &coming, i));
+        TRY(check_idempotency_key_is_new(&g, i));
         TRY(record_pipeline_add_pushed(pipeline, r->item, &r->made, clock_now(), &r->answer));
         if (r->answer.result != INTAKE_ACCEPTED && r->answer.record_id != 0) return GZ_CONFLICT;
     }

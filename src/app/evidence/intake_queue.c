@@ -162,7 +162,10 @@ static enum gz_err record_at_once(struct intake_queue *q, struct intake_request 
                                   size_t *at)
 {
     const struct intake_lots lots = {q->o.bank, q->db, q->lots};
-    if (q->lots != NULL && n > 1 && intake_lots_record(&lots, group, n) == GZ_OK) return GZ_OK;
+    if (q->lots != NULL) {
+        const enum gz_err e = intake_lots_record(&lots, group, n);
+        if (e == GZ_OK || (n == 1 && e != GZ_CONFLICT)) return e;
+    }
     return record_together(q, group, n, n > 1 ? q->check : NULL, at);
 }
 

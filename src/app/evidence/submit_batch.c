@@ -21,6 +21,7 @@
 #include "host/settled_file.h"
 #include "intake/control_total.h"
 #include "intake/workbook.h"
+#include "store/db/db_bulk.h"
 #include "store/evidence/identity.h"
 
 enum { CLOCK_STEP_MS = 50, NAMES_SIZE = 800 };
@@ -158,7 +159,7 @@ static enum gz_err take_group(struct job *j, bool *more)
     DEFER(key_gate_leave) struct key_gate              *gate = key_gate_enter(j->bank->gate);
     DEFER(record_pipeline_drop) struct record_pipeline *lots = j->lots;
     DEFER(db_rollback) struct db                       *open = NULL;
-    TRY(db_begin(j->db));
+    TRY(db_begin_pipelined(j->db, DB_SYNCED_AT_COMMIT));
     open = j->db;
     const int64_t begun_ms = clock_monotonic_ms();
     TRY(take_rows_of(j, group));

@@ -5,12 +5,14 @@
 #include "app/error_advice_texts.h"
 #include "app/litigation/settings_shelf.h"
 #include "base/refusal.h"
+#include "store/db/db_bulk.h"
 
 struct litigation_pool_entry {
     /* The context must be the first field, because litigation_context_release casts its pointer to
      * the enclosing pool entry. */
     struct litigation_context     l;
     struct litigation_pool_entry *next;
+    struct db                    *keeps_reads;
 };
 struct litigation_pool {
     struct litigation_context     common;
@@ -85,12 +87,21 @@ enum gz_err litigation_context_acquire(struct litigation_pool *p, struct litigat
     return GZ_OK;
 }
 
+bool litigation_context_keep_reads(struct litigation_context *l)
+{
+    struct litigation_pool_entry *place = (struct litigation_pool_entry *)(void *)l;
+    assert(place->keeps_reads == NULL);
+    place->keeps_reads = db_keep_reads(l->db);
+    return place->keeps_reads != NULL;
+}
+
 void litigation_context_release(struct litigation_context **l)
 {
     if (*l == NULL) return;
     struct litigation_pool_entry *place = (struct litigation_pool_entry *)(void *)*l;
     struct litigation_pool       *p = place->l.pool;
     place->l.serial_lock = NULL;
+    db_forget_reads(&place->keeps_reads);
     pthread_mutex_lock(&p->lock);
     place->next = p->idle;
     p->idle = place;

@@ -30,3 +30,5 @@ void litigation_run_jobs_in_parallel(
     const struct litigation_context *l,
     const struct litigation_context *worker_contexts[PARALLEL_THREADS_MAX],
     const struct parallel_work *jobs, size_t jobs_n);
+/* Applies db_keep_reads until the context is released. Returns whether reads are kept. */
+bool litigation_context_keep_reads(struct litigation_context *l);

@@ -10,6 +10,7 @@
 #include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
+#include "store/db/db_bulk.h"
 #include "store/evidence/joined_matter.h"
 #include "store/evidence/matter.h"
 
@@ -206,7 +207,7 @@ static enum gz_err store_search_index_batch(struct db                           
                                             const struct loan_search_index_batch *batch)
 {
     /* The commit is not synced at once. If a crash loses it, the loans are simply indexed again. */
-    TRY(db_begin_early(db));
+    TRY(db_begin_pipelined(db, DB_SYNCED_LATER));
     DEFER(db_rollback) struct db *open = db;
     for (size_t i = 0; i < batch->next.n; i++) {
         const struct indexed_loan loan = {batch->next.loan_ids[i], batch->next.newest_record_id,

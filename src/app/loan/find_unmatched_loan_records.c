@@ -10,6 +10,7 @@
 #include "base/folded_number.h"
 #include "base/wiped_buf.h"
 #include "litigation/loan_chain.h"
+#include "store/db/db_bulk.h"
 #include "store/evidence/delivery.h"
 #include "store/evidence/contract_number_index.h"
 #include "store/evidence/matter.h"
@@ -105,7 +106,7 @@ static enum gz_err store_unmatched_records_of_loan(struct db *db, const struct l
         enum gz_err  result;
     } known[VOUCHER_NOTES_MAX + 1] = {0};
     /* The commit is not synced at once. If a crash loses it, this batch is simply repeated. */
-    TRY(db_begin_early(db));
+    TRY(db_begin_pipelined(db, DB_SYNCED_LATER));
     DEFER(db_rollback) struct db *open = db;
     TRY(stray_remove_loan(db, f->matter_id));
     for (size_t i = 0; i < f->rows.records_n; i++) {
@@ -258,7 +259,7 @@ static enum gz_err match_record_to_contract_and_loan_note(
 static enum gz_err store_unmatched_records_of_batch(
     struct db *db, const struct batch_of_records_to_match_to_loans *batch)
 {
-    TRY(db_begin_early(db));
+    TRY(db_begin_pipelined(db, DB_SYNCED_LATER));
     DEFER(db_rollback) struct db *open = db;
     for (size_t i = 0; i < batch->n; i++) {
         const struct record_to_check_for_unknown_contract *r = &batch->records[i];
@@ -284,6 +285,7 @@ enum gz_err unmatched_records_check_next_batch(const struct bank *bank, struct d
     if (e != GZ_MISSING) return e;
     TRY(read_records_to_check_for_unknown_contract(db, batch.records, &batch.n));
     if (batch.n == 0 || batch.records[0].received_ms >= until_ms) return GZ_OK;
+    DEFER(db_forget_reads) struct db *keeps_reads = db_keep_reads(db);
     for (size_t i = 0; i < batch.n; i++) {
         e = match_record_to_contract_and_loan_note(bank, db, &batch, i);
         if (e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;

@@ -4,6 +4,7 @@
 #include "app/loan/loan_facts_from_records.h"
 #include "app/loan/conflicting_borrowers.h"
 #include "app/individual_staff_login_setting.h"
+#include "store/db/db_bulk.h"
 #include "store/evidence/joined_matter.h"
 #include "store/evidence/matter.h"
 
@@ -82,7 +83,7 @@ static enum gz_err store_loan_branch_batch(struct db                            
                                            const struct loan_branch_cache_batch *batch)
 {
     /* The commit is not synced at once. If a crash loses it, this batch is simply repeated. */
-    TRY(db_begin_early(db));
+    TRY(db_begin_pipelined(db, DB_SYNCED_LATER));
     DEFER(db_rollback) struct db *open = db;
     for (size_t i = 0; i < batch->n; i++) {
         struct matter m;

@@ -90,6 +90,7 @@ static enum gz_err append_loan_record_node(void *ctx, const struct issued_row *r
                                 .seq = row->seq,
                                 .matter_id = r->matter_id,
                                 .entry_seq = r->seq,
+                                .received_ms = r->received_ms,
                                 .index = r->index,
                                 .note = row->note,
                                 .fields_n = row->values_n,

@@ -14,6 +14,7 @@
 #include "host/disk_room.h"
 #include "host/host.h"
 #include "litigation/loan_chain.h"
+#include "store/db/db_bulk.h"
 #include "store/evidence/joined_matter.h"
 #include "store/evidence/search.h"
 #include "store/evidence/stray.h"
@@ -198,8 +199,9 @@ static enum gz_err record_batch(const struct bank *bank, struct db *db, struct d
                                 struct loan_tally_result *out)
 {
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
-    DB_BEGIN(db);
-    const int64_t until_ms = clock_monotonic_ms() + BATCH_MS;
+    TRY(db_begin_pipelined(db, DB_SYNCED_AT_COMMIT));
+    DEFER(db_rollback) struct db *open = db;
+    const int64_t                 until_ms = clock_monotonic_ms() + BATCH_MS;
     TRY(tally_plan_list_due(db, batch->today, time_to_ms(clock_now()), batch->plans, BATCH_TALLIES,
                             &batch->n));
     for (size_t i = 0; i < batch->n && (i == 0 || clock_monotonic_ms() < until_ms); i++)

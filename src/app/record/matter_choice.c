@@ -6,7 +6,9 @@
 #include "intake/item_value.h"
 #include "intake/masked_text.h"
 #include "litigation/loan_chain.h"
+#include "store/evidence/identity.h"
 #include "store/evidence/joined_matter.h"
+#include "store/evidence/matter.h"
 #include "store/evidence/search.h"
 
 struct bytes matter_choice_number(const struct intake_item *item)
@@ -137,4 +139,27 @@ enum gz_err matter_choose(const struct bank *bank, struct db *db, const struct i
     out->is_parted = loan.joined_size > 0;
     if (out->is_parted) TRY(choose_where_in_loan_to_store_record(db, item, loan.id, matter));
     return is_of_loan ? warn_of_similar_contract_number(bank, db, item, loan.id, out) : GZ_OK;
+}
+
+/* The first round tries every way to the loan at once, and the second reads what hangs on its ID.
+ */
+enum gz_err matter_choice_rehearse(const struct bank *bank, struct db *db,
+                                   const struct intake_item *item)
+{
+    struct matter_choice c = {0};
+    struct matter        m = {0};
+    int64_t              id;
+    TRY(lookup_hash_matter(bank, item->source, item->matter, c.reference));
+    enum gz_err e = matter_get(db, c.reference, &m);
+    if (e != GZ_OK && record_kind_belongs_to_loan(item->kind)) {
+        e = find_loan_by_contract_number(bank, db, item, &c, &m);
+        (void)!contract_number_backfill_get_range(db, &(struct contract_number_backfill_range){0});
+        (void)!contract_number_index_find_similar(db, &c.name, &id);
+        if (contract_number_index_get(db, c.name.normalised_hash, &c.name) == GZ_OK)
+            m.id = c.name.matter_id;
+    }
+    if (m.id == 0) return e;
+    (void)!joined_matter_loan(db, m.id, &id);
+    (void)!search_contract(db, m.id, &id);
+    return identity_rehearse_key(db, m.id);
 }

@@ -27,3 +27,6 @@ enum gz_err  matter_choose(const struct bank *bank, struct db *db, const struct 
  * contract number, sending system (`source`) and reference (`matter`) are stored together. The
  * exception is a loan whose records are split into separately encrypted groups. */
 struct bytes matter_choice_number(const struct intake_item *item);
+/* For db_read_ahead: asks what matter_choose usually asks, and for the keys of the loan. */
+enum gz_err  matter_choice_rehearse(const struct bank *bank, struct db *db,
+                                    const struct intake_item *item);

@@ -6,7 +6,6 @@
 #include "core/base64.h"
 #include "host/alarm.h"
 #include "host/host.h"
-#include "store/evidence/search.h"
 
 enum { MATTER_RANDOM = 16 };
 
@@ -64,21 +63,6 @@ enum gz_err matter_session_find(const struct bank *bank, struct db *db,
     matter_session_fini(m);
     *m = found;
     found = (struct matter_session){0};
-    return GZ_OK;
-}
-
-enum gz_err matter_session_rehearse(const struct bank *bank, struct db *db,
-                                    const struct intake_item *item)
-{
-    struct matter_choice   choice;
-    struct matter          matter;
-    struct identity_link   at;
-    struct identity_matter key;
-    const enum gz_err      chosen = matter_choose(bank, db, item, &choice, &matter);
-    if (!choice.is_stored) return chosen;
-    (void)!search_contract(db, matter.id, &(int64_t){0}); /* a round sooner than matter_choose */
-    TRY(identity_matter_link(db, matter.id, &at));
-    (void)!identity_get_matter(db, &at, &key);
     return GZ_OK;
 }
 

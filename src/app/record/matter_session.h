@@ -38,6 +38,3 @@ enum gz_err matter_session_complete(const struct bank *bank, struct db *db,
                                     struct matter_session *m);
 /* Its row says what was added. Before the transaction ends, or m is used for another. */
 enum gz_err matter_session_keep(struct db *db, struct matter_session *m);
-/* For db_read_ahead: asks what matter_session_find asks, and opens no key. */
-enum gz_err matter_session_rehearse(const struct bank *bank, struct db *db,
-                                    const struct intake_item *item);

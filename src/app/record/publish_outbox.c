@@ -8,6 +8,7 @@
 #include "host/host.h"
 #include "log/comeback.h"
 #include "log/sent_journal.h"
+#include "store/db/db_bulk.h"
 #include "store/evidence/outbox.h"
 #include "store/evidence/record.h"
 
@@ -21,7 +22,7 @@ static void free_pointer(void *p)
  * before; an answer that a crash takes back is given again. */
 static enum gz_err begin(struct db *db, struct db **open)
 {
-    TRY(db_begin_early(db));
+    TRY(db_begin_pipelined(db, DB_SYNCED_LATER));
     *open = db;
     return GZ_OK;
 }
@@ -55,6 +56,14 @@ enum gz_err publish_sign(const struct bank *bank, struct outbox_submission *s,
     return submission_encode(buf_bytes(&body), signature, &s->wire);
 }
 
+static enum gz_err foresee_submission(void *db, size_t step)
+{
+    (void)step;
+    (void)!outbox_next(db, NULL, 0, &(size_t){0});
+    (void)!outbox_last_seq(db, &(uint64_t){0});
+    return GZ_OK;
+}
+
 /* The oldest rows become a submission whose bytes are stored. *count may be 0. */
 static enum gz_err store_next(const struct bank *bank, struct db *db, size_t *count)
 {
@@ -63,6 +72,7 @@ static enum gz_err store_next(const struct bank *bank, struct db *db, size_t *co
     DEFER(free_pointer) struct submission_item *items = calloc(SUBMISSION_ITEMS_MAX, sizeof *items);
     uint64_t                                    last;
     if (rows == NULL || items == NULL) return GZ_MEMORY;
+    TRY(db_read_ahead(db, 1, foresee_submission, db));
     TRY(outbox_next(db, rows, SUBMISSION_ITEMS_MAX, count));
     if (*count == 0) return GZ_OK;
     TRY(outbox_last_seq(db, &last));

@@ -64,12 +64,9 @@ enum gz_err record_parts_foresee(struct db *db, const struct record *r)
 {
     DEFER(buf_fini) struct buf sealed = {0};
     struct matter              m;
-    struct identity_link       at;
-    struct identity_matter     side;
     (void)!matter_get_id(db, r->matter_id, &m);
     if (r->has_identity) (void)!identity_get_part(db, &r->identity, &sealed);
-    TRY(identity_matter_link(db, r->matter_id, &at));
-    return identity_get_matter(db, &at, &side);
+    return identity_rehearse_key(db, r->matter_id);
 }
 
 /* --- against the entry ------------------------------------------------------------------------ */

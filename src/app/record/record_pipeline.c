@@ -214,6 +214,8 @@ enum gz_err record_pipeline_add_pushed(struct record_pipeline *l, const struct i
 
 struct foresight {
     const struct record_pipeline *pipeline;
+    const struct coming_items    *coming;
+    size_t                        places[RECORD_LOT_ON_SERVER]; /* among the coming items */
     const struct intake_item     *items[RECORD_LOT_ON_SERVER];
 };
 
@@ -223,9 +225,13 @@ static enum gz_err foresee_item(void *ctx, size_t step)
     const struct foresight   *f = ctx;
     const size_t              i = step / 2;
     const struct intake_item *item = f->items[i];
+    if (step % 2 == 0 && f->coming->read != NULL)
+        (void)!f->coming->read(f->coming->ctx, f->places[i]);
     if (step % 2 == 0) return event_recognition_rehearse(f->pipeline->db, item);
     if (i > 0 && bytes_eq(item->matter, f->items[i - 1]->matter)) return GZ_OK;
-    return matter_session_rehearse(f->pipeline->bank, f->pipeline->db, item);
+    if (i == 0 && matter_session_is_of(&f->pipeline->matters[f->pipeline->matter], item))
+        return GZ_OK;
+    return matter_choice_rehearse(f->pipeline->bank, f->pipeline->db, item);
 }
 
 /* No further than the lot that is filled: storing one makes the answers stale. */
@@ -233,10 +239,11 @@ enum gz_err record_pipeline_foresee(struct record_pipeline *l, const struct comi
                                     size_t next)
 {
     if (next < l->foreseen) return GZ_OK;
-    struct foresight f = {.pipeline = l};
+    struct foresight f = {.pipeline = l, .coming = coming};
     const size_t     room = l->lot_size - l->lots[l->given % LOTS].n;
     size_t           n = 0;
     for (l->foreseen = next; l->foreseen < coming->n && n < room; l->foreseen++) {
+        f.places[n] = l->foreseen;
         f.items[n] = coming->item(coming->ctx, l->foreseen);
         n += f.items[n]->defects_n == 0;
     }

@@ -4,7 +4,7 @@
 #pragma once
 #include "app/record/record_draft.h"
 
-enum { RECORD_LOT = 32, RECORD_LOT_ON_SERVER = 128 };
+enum { RECORD_LOT = 32, RECORD_LOT_ON_SERVER = 256 };
 
 struct record_pipeline;
 /* check: readback_check.h, the caller's. */
@@ -27,6 +27,8 @@ struct coming_items {
     void  *ctx;
     size_t n;
     const struct intake_item *(*item)(void *ctx, size_t i);
+    /* Optional: the caller's own read for item i, which is prefetched with the others. */
+    enum gz_err (*read)(void *ctx, size_t i);
 };
 /* Before item `next` is added: a database server is asked about a lot of them at once. */
 enum gz_err record_pipeline_foresee(struct record_pipeline *l, const struct coming_items *coming,

@@ -11,6 +11,7 @@
 #include "host/file.h"
 #include "host/host.h"
 #include "store/db/commit_hook.h"
+#include "store/db/db_bulk.h"
 #include "store/db/db_follower.h"
 #include "store/db/deferred_sync.h"
 #include "store/db/migration.h"
@@ -448,13 +449,14 @@ static void mark_on_server(struct db *db, bool is_open)
 }
 
 /* None is early: a process would outlive the loss of such a commit, and go on as if it stood. */
-static enum gz_err begin_on_server(struct db *db)
+static enum gz_err begin_on_server(struct db *db, bool is_pipelined)
 {
     assert(!db->in_transaction);
     TRY(pg_transaction_admit(db->writer->link));
     TRY(write_turn_take(db->turn, DB_BUSY_MS));
     db->settled = *write_turn_settled(db->turn);
-    const enum gz_err e = pg_transaction_begin(db->writer->link);
+    if (is_pipelined) pg_transaction_begin_pipelined(db->writer->link);
+    const enum gz_err e = is_pipelined ? GZ_OK : pg_transaction_begin(db->writer->link);
     mark_on_server(db, e == GZ_OK);
     return e;
 }
@@ -474,11 +476,11 @@ static enum gz_err commit_files(struct db *db)
     return commit_one(db);
 }
 
-static enum gz_err begin(struct db *db, bool is_early)
+static enum gz_err begin(struct db *db, bool is_early, bool is_pipelined)
 {
     struct db_follower *follower = db_follower(db);
     if (follower != NULL) TRY(follower->admit(follower));
-    if (db_is_on_server(db)) return begin_on_server(db);
+    if (db_is_on_server(db)) return begin_on_server(db, is_pipelined);
     TRY(begin_one(db, is_early));
     /* The identity store is synced always: no record may be without its part. */
     const enum gz_err e = db->identity == NULL ? GZ_OK : begin_one(db->identity, false);
@@ -489,13 +491,18 @@ static enum gz_err begin(struct db *db, bool is_early)
 
 enum gz_err db_begin(struct db *db)
 {
-    return begin(db, false);
+    return begin(db, false, false);
 }
 
 enum gz_err db_begin_early(struct db *db)
 {
     assert(db->log >= 0 || db_is_on_server(db));
-    return begin(db, true);
+    return begin(db, true, false);
+}
+
+enum gz_err db_begin_pipelined(struct db *db, enum db_durability durability)
+{
+    return begin(db, durability == DB_SYNCED_LATER, true);
 }
 
 static _Thread_local const struct commit_hook *thread_hook;

@@ -84,25 +84,45 @@ struct bytes pg_values_take_first(struct bytes *encoded_values)
     return value;
 }
 
-/* --- receiving result rows and unescaping their text ------------------------------------------ */
+/* --- sending a statement ---------------------------------------------------------------------- */
 
-static enum gz_err unescape_text_column(PGresult *r, int column)
+enum gz_err pg_plan_prepare(struct pg_link *link, struct pg_prepared_or_cursor_name *name,
+                            const struct buf *text, int n, const Oid *types)
 {
-    for (int row = 0; row < PQntuples(r); row++) {
-        const struct bytes stored = {(const uint8_t *)PQgetvalue(r, row, column),
-                                     (size_t)PQgetlength(r, row, column)};
-        if (pg_text_has_no_escapes(stored)) continue;
-        DEFER(buf_fini) struct buf text = {0};
-        TRY(pg_text_decode(stored, &text));
-        if (!PQsetvalue(r, row, column, (char *)text.p, (int)text.n)) return GZ_MEMORY;
-    }
-    return GZ_OK;
+    TRY(pg_link_queue(link, (struct pg_queued){.prepared = &name->connection_number}));
+    pg_statement_name_generate(name, link);
+    name->connection_number = link->connections;
+    return pg_link_check_sent(link, PQsendPrepare(link->c, name->text, (char *)text->p, n, types));
 }
 
-enum gz_err pg_await_rows_and_unescape(struct pg_link *link, int send_result, PGresult **out)
+/* A plain INSERT gets ON CONFLICT DO NOTHING, because a conflict would abort PostgreSQL's
+ * transaction, whereas SQLite continues. */
+static enum gz_err prepare_for_one(struct pg_plan *plan, struct pg_link *link, int n)
 {
-    TRY(pg_link_await_result(link, send_result, out));
-    for (int column = 0; column < PQnfields(*out); column++)
-        if (PQftype(*out, column) == PG_TEXT) TRY(unescape_text_column(*out, column));
-    return GZ_OK;
+    DEFER(buf_fini) struct buf text = {0};
+    if (plan->for_one.connection_number == link->connections) return GZ_OK;
+    TRY(buf_add(&text, buf_bytes(&plan->text)));
+    TRY(buf_addf(&text, "%s%s%c", plan->verb == PG_SIMPLE_INSERT ? " ON CONFLICT DO NOTHING" : "",
+                 plan->wants_id ? " RETURNING id" : "", 0));
+    return pg_plan_prepare(link, &plan->for_one, &text, n, plan->types);
+}
+
+enum gz_err pg_plan_queue(struct pg_plan *plan, struct pg_link *link, struct bytes values,
+                          const char *cursor_sql, PGresult **out)
+{
+    const char *starts[PG_PARAMETERS_MAX] = {0};
+    int         lengths[PG_PARAMETERS_MAX] = {0}, formats[PG_PARAMETERS_MAX] = {0}, n = 0;
+    for (; values.n > 0; n++) {
+        const struct bytes value = pg_values_take_first(&values);
+        lengths[n] = (int32_t)read_be32(value.p);
+        starts[n] = lengths[n] < 0 ? NULL : (const char *)value.p + LENGTH_SIZE;
+        formats[n] = PG_BINARY;
+    }
+    if (cursor_sql == NULL) TRY(prepare_for_one(plan, link, n));
+    TRY(pg_link_queue(link, (struct pg_queued){.result = out}));
+    const int sent = cursor_sql == NULL ? PQsendQueryPrepared(link->c, plan->for_one.text, n,
+                                                              starts, lengths, formats, PG_BINARY)
+                                        : PQsendQueryParams(link->c, cursor_sql, n, plan->types,
+                                                            starts, lengths, formats, PG_BINARY);
+    return pg_link_check_sent(link, sent);
 }

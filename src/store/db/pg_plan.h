@@ -6,9 +6,6 @@
 
 enum { PG_PARAMETERS_MAX = 24, PG_NAME_SIZE = 24, PG_BINARY = 1 };
 
-/* PostgreSQL's type OIDs. */
-enum pg_type { PG_NULL = 0, PG_BYTEA = 17, PG_INT8 = 20, PG_TEXT = 25 };
-
 enum pg_statement_kind {
     PG_SELECT,
     PG_SIMPLE_INSERT, /* INSERT … VALUES without a conflict clause. */
@@ -33,6 +30,7 @@ struct pg_plan {
     const char            *schema;
     struct bytes           table; /* The first table in the SQL. For a write, the target. */
     bool                   wants_id;
+    bool                   is_keyed; /* See db_mark_keyed. */
     Oid                    types[PG_PARAMETERS_MAX];
     struct pg_prepared_or_cursor_name for_one, for_many;
 };
@@ -57,6 +55,11 @@ struct pg_result_row_range {
     const PGresult *result;
     int             first, end;
 };
-/* Waits for the binary-format rows of a PQsend… call that returned `send_result`, and unescapes
- * their text columns (pg_text_escape.h). */
-enum gz_err pg_await_rows_and_unescape(struct pg_link *link, int send_result, PGresult **out);
+
+/* Queues the preparation of `text` under a new name. `types` has n items. */
+enum gz_err pg_plan_prepare(struct pg_link *link, struct pg_prepared_or_cursor_name *name,
+                            const struct buf *text, int n, const Oid *types);
+/* Queues one execution of the statement, or of `cursor_sql` with its parameters if that is not
+ * NULL. `values` are encoded as above. out may be NULL. */
+enum gz_err pg_plan_queue(struct pg_plan *plan, struct pg_link *link, struct bytes values,
+                          const char *cursor_sql, PGresult **out);

@@ -33,8 +33,8 @@ enum gz_err pg_primary_connection_string(struct pg_primary_tracker *p, struct bu
  * pg_xact_status cannot show this, because a new primary reuses transaction IDs. */
 struct pg_commit_counters {
     int64_t         process_id;
-    /* The number of the last commit that was sent. Protected by the write lock. */
-    int64_t         last_sent;
+    /* The number of the last commit that was sent. Changed only under the write lock. */
+    _Atomic int64_t last_sent;
     _Atomic int64_t last_confirmed;   /* The number of the last commit that the server confirmed. */
     _Atomic int64_t pending_since_ms; /* When the pending commit was sent, or 0. */
 };

@@ -7,6 +7,7 @@
 
 #include "host/alarm.h"
 #include "host/host.h"
+#include "store/db/pg_text_escape.h"
 #include "store/db/statement.h"
 
 enum { CANCEL_CHECK_MS = 100 }; /* How often a waiting call checks whether it was cancelled. */
@@ -63,6 +64,7 @@ void pg_link_close(struct pg_link **link)
 
 static enum gz_err close_and_mark_primary_lost(struct pg_link *link)
 {
+    link->queued_n = 0;
     pg_connection_close(&link->c);
     pg_primary_mark_lost(link->primary, link->epoch);
     return GZ_BUSY;
@@ -72,7 +74,7 @@ enum gz_err pg_link_ensure_connected(struct pg_link *link)
 {
     link->was_warned = link->was_cut = false;
     if (link->is_over != NULL && *link->is_over) return GZ_BUSY;
-    if (link->in_transaction) return link->c == NULL ? GZ_BUSY : GZ_OK;
+    if (link->in_transaction) return link->c == NULL ? GZ_BUSY : link->failure;
     if (link->c != NULL && link->epoch == pg_primary_times_lost(link->primary)) return GZ_OK;
     pg_connection_close(&link->c);
     TRY(pg_primary_search_if_lost(link->primary));
@@ -149,11 +151,11 @@ static enum gz_err map_and_log_server_error(struct pg_link *link, const PGresult
     return e;
 }
 
-enum gz_err pg_link_await_result(struct pg_link *link, int send_result, PGresult **out)
+/* Reads the next result, which may be a server error. After any other error link->c is NULL. */
+static enum gz_err await_next_result(struct pg_link *link, PGresult **out)
 {
-    DEFER(pg_result_free) PGresult *r = NULL;
-    const int64_t                   sent_ms = clock_monotonic_ms();
-    enum pg_wait_result             w = send_result ? PG_TIMED_OUT : PG_CONNECTION_LOST;
+    const int64_t       sent_ms = clock_monotonic_ms();
+    enum pg_wait_result w = PG_TIMED_OUT;
     for (int64_t ms = CANCEL_CHECK_MS; w == PG_TIMED_OUT; ms += CANCEL_CHECK_MS) {
         if (ms > DB_SERVER_PATIENCE_MS && !link->is_patient)
             return close_and_mark_primary_lost(link);
@@ -161,10 +163,25 @@ enum gz_err pg_link_await_result(struct pg_link *link, int send_result, PGresult
             pg_connection_close(&link->c);
             return GZ_BUSY;
         }
-        w = pg_connection_await(link->c, sent_ms + ms, &r);
+        w = pg_connection_await(link->c, sent_ms + ms, out);
     }
-    link->was_cut = w == PG_CONNECTION_LOST;
-    if (link->was_cut) return close_and_mark_primary_lost(link);
+    return pg_link_check_sent(link, w == PG_ANSWERED);
+}
+
+enum gz_err pg_link_check_sent(struct pg_link *link, int send_result)
+{
+    link->was_cut = !send_result;
+    return link->was_cut ? close_and_mark_primary_lost(link) : GZ_OK;
+}
+
+enum gz_err pg_link_run_sql(struct pg_link *link, const char *sql, PGresult **out)
+{
+    DEFER(pg_result_free) PGresult *r = NULL;
+    assert(!link->is_begin_due);
+    TRY(pg_link_flush(link));
+    TRY(pg_link_ensure_connected(link));
+    TRY(pg_link_check_sent(link, PQsendQuery(link->c, sql)));
+    TRY(await_next_result(link, &r));
     if (PQresultStatus(r) == PGRES_FATAL_ERROR) return map_and_log_server_error(link, r);
     if (out == NULL) return GZ_OK;
     *out = r;
@@ -172,8 +189,69 @@ enum gz_err pg_link_await_result(struct pg_link *link, int send_result, PGresult
     return GZ_OK;
 }
 
-enum gz_err pg_link_run_sql(struct pg_link *link, const char *sql, PGresult **out)
+/* --- the pipeline ----------------------------------------------------------------------------- */
+
+enum gz_err pg_link_queue(struct pg_link *link, struct pg_queued statement)
 {
-    TRY(pg_link_ensure_connected(link));
-    return pg_link_await_result(link, PQsendQuery(link->c, sql), out);
+    if (link->queued_n == PG_QUEUE_MAX) TRY(pg_link_flush(link));
+    link->queue[link->queued_n++] = statement;
+    return pg_link_check_sent(link, PQenterPipelineMode(link->c));
+}
+
+enum gz_err pg_link_queue_sql(struct pg_link *link, const char *sql, PGresult **out)
+{
+    TRY(pg_link_queue(link, (struct pg_queued){.result = out}));
+    return pg_link_check_sent(link, PQsendQueryParams(link->c, sql, 0, NULL, NULL, NULL, NULL, 1));
+}
+
+static enum gz_err unescape_text_column(PGresult *r, int column)
+{
+    for (int row = 0; row < PQntuples(r); row++) {
+        const struct bytes stored = {(const uint8_t *)PQgetvalue(r, row, column),
+                                     (size_t)PQgetlength(r, row, column)};
+        if (pg_text_has_no_escapes(stored)) continue;
+        DEFER(buf_fini) struct buf text = {0};
+        TRY(pg_text_decode(stored, &text));
+        if (!PQsetvalue(r, row, column, (char *)text.p, (int)text.n)) return GZ_MEMORY;
+    }
+    return GZ_OK;
+}
+
+static enum gz_err deliver_result(const struct pg_queued *q, PGresult **r)
+{
+    if (q->changes != 0 && strtoull(PQcmdTuples(*r), NULL, 10) != q->changes) return GZ_CONFLICT;
+    if (q->result == NULL) return GZ_OK;
+    for (int column = 0; column < PQnfields(*r); column++)
+        if (PQftype(*r, column) == PG_TEXT) TRY(unescape_text_column(*r, column));
+    PQclear(*q->result);
+    *q->result = *r;
+    *r = NULL;
+    return GZ_OK;
+}
+
+enum gz_err pg_link_flush(struct pg_link *link)
+{
+    DEFER(pg_result_free) PGresult *refusal = NULL, *end = NULL;
+    const size_t                    n = link->queued_n;
+    enum gz_err                     e = GZ_OK;
+    if (n == 0) return GZ_OK;
+    link->queued_n = 0;
+    TRY(pg_link_check_sent(link, PQpipelineSync(link->c)));
+    for (const struct pg_queued *q = link->queue; q < link->queue + n; q++) {
+        DEFER(pg_result_free) PGresult *r = NULL;
+        TRY(await_next_result(link, &r));
+        if (refusal == NULL && PQresultStatus(r) == PGRES_FATAL_ERROR) refusal = r, r = NULL;
+        if (refusal != NULL && q->prepared != NULL) *q->prepared = 0;
+        if (refusal == NULL && e == GZ_OK) e = deliver_result(q, &r);
+    }
+    TRY(await_next_result(link, &end));
+    /* Outside a transaction, the implicit commit can fail too: it fills a held cursor. */
+    if (refusal == NULL && PQresultStatus(end) == PGRES_FATAL_ERROR) {
+        refusal = end, end = NULL;
+        TRY(await_next_result(link, &end));
+    }
+    TRY(pg_link_check_sent(link, PQresultStatus(end) == PGRES_PIPELINE_SYNC &&
+                                     PQexitPipelineMode(link->c)));
+    if (e != GZ_OK && link->is_pipelined) link->failure = GZ_IO;
+    return refusal == NULL ? e : map_and_log_server_error(link, refusal);
 }

@@ -3,7 +3,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "host/host.h"
 #include "store/db/pg_bulk_write_and_prefetch.h"
+#include "store/db/pg_transaction.h"
 
 enum { SQL_SIZE = 64, TYPE_BOOL = 16, TYPE_INT2 = 21, TYPE_INT4 = 23 };
 
@@ -27,7 +29,7 @@ void pg_statement_free(struct pg_statement **statement)
     if (has_cursor(s) && PQtransactionStatus(s->link->c) != PQTRANS_INERROR) {
         char sql[SQL_SIZE];
         (void)snprintf(sql, sizeof sql, "CLOSE %s", s->cursor.text);
-        (void)!pg_link_await_result(s->link, PQsendQuery(s->link->c, sql), NULL);
+        if (pg_link_queue_sql(s->link, sql, NULL) == GZ_OK) (void)!pg_link_flush(s->link);
     }
     pg_result_free(&s->answer);
     buf_fini(&s->values.encoded_values);
@@ -37,123 +39,89 @@ void pg_statement_free(struct pg_statement **statement)
 
 /* --- executing a statement on the PostgreSQL server ------------------------------------------- */
 
-struct libpq_parameters {
-    const char *values[PG_PARAMETERS_MAX];
-    int         lengths[PG_PARAMETERS_MAX], formats[PG_PARAMETERS_MAX];
-};
-
-static struct libpq_parameters build_libpq_parameters(const struct pg_statement *s)
+static enum gz_err queue_cursor_fetch(struct pg_statement *s)
 {
-    struct libpq_parameters p = {0};
-    struct bytes            wire = buf_bytes(&s->values.encoded_values);
-    for (int i = 0; i < s->values.n; i++) {
-        const struct bytes value = pg_values_take_first(&wire);
-        p.lengths[i] = (int32_t)read_be32(value.p);
-        p.values[i] = p.lengths[i] < 0 ? NULL : (const char *)value.p + sizeof(int32_t);
-        p.formats[i] = PG_BINARY;
-    }
-    return p;
-}
-
-/* Prepares the statement on the server. A plain INSERT gets ON CONFLICT DO NOTHING, because a
- * conflict would abort PostgreSQL's transaction, whereas SQLite continues. */
-static enum gz_err prepare_statement_on_server(const struct pg_statement *s)
-{
-    DEFER(buf_fini) struct buf text = {0};
-    struct pg_plan            *plan = s->plan;
-    TRY(buf_add(&text, buf_bytes(&plan->text)));
-    TRY(buf_addf(&text, "%s%s%c", plan->verb == PG_SIMPLE_INSERT ? " ON CONFLICT DO NOTHING" : "",
-                 plan->wants_id ? " RETURNING id" : "", 0));
-    pg_statement_name_generate(&plan->for_one, s->link);
-    const int sent =
-        PQsendPrepare(s->link->c, plan->for_one.text, (char *)text.p, s->values.n, plan->types);
-    TRY(pg_link_await_result(s->link, sent, NULL));
-    plan->for_one.connection_number = s->link->connections;
-    return GZ_OK;
-}
-
-static enum gz_err receive_result_rows(struct pg_statement *s, int send_result)
-{
-    pg_result_free(&s->answer);
-    const enum gz_err e = pg_await_rows_and_unescape(s->link, send_result, &s->answer);
-    s->rows = (struct pg_result_row_range){.result = s->answer, .end = PQntuples(s->answer)};
-    return e;
+    char sql[SQL_SIZE];
+    (void)snprintf(sql, sizeof sql, "FETCH %d FROM %s", PG_FETCH_ROWS, s->cursor.text);
+    return pg_link_queue_sql(s->link, sql, &s->answer);
 }
 
 static enum gz_err fetch_next_rows_from_cursor(struct pg_statement *s)
 {
-    char sql[SQL_SIZE];
     if (!has_cursor(s)) return GZ_BUSY;
-    (void)snprintf(sql, sizeof sql, "FETCH %d FROM %s", PG_FETCH_ROWS, s->cursor.text);
-    return receive_result_rows(s, PQsendQuery(s->link->c, sql));
+    TRY(queue_cursor_fetch(s));
+    TRY(pg_link_flush(s->link));
+    s->rows = (struct pg_result_row_range){.result = s->answer, .end = PQntuples(s->answer)};
+    return GZ_OK;
 }
 
-/* The cursor is WITH HOLD, because the connection runs other statements and transactions between
+/* A cursor is WITH HOLD, because the connection runs other statements and transactions between
  * fetches. */
-static enum gz_err open_cursor(struct pg_statement *s, const struct libpq_parameters *p)
+static enum gz_err queue_statement(void *ctx)
 {
     DEFER(buf_fini) struct buf text = {0};
+    struct pg_statement       *s = ctx;
+    const struct bytes         values = buf_bytes(&s->values.encoded_values);
+    if (!s->is_long) return pg_plan_queue(s->plan, s->link, values, NULL, &s->answer);
     pg_statement_name_generate(&s->cursor, s->link);
     TRY(buf_add_all(&text, "DECLARE ", s->cursor.text, " BINARY NO SCROLL CURSOR WITH HOLD FOR "));
     TRY(buf_add(&text, buf_bytes(&s->plan->text)));
     TRY(buf_add_byte(&text, 0));
-    const int sent = PQsendQueryParams(s->link->c, (char *)text.p, s->values.n, s->plan->types,
-                                       p->values, p->lengths, p->formats, PG_BINARY);
-    TRY(pg_link_await_result(s->link, sent, NULL));
-    s->cursor.connection_number = s->link->connections;
-    return fetch_next_rows_from_cursor(s);
+    TRY(pg_plan_queue(s->plan, s->link, values, (char *)text.p, NULL));
+    return queue_cursor_fetch(s);
 }
 
 static enum gz_err execute_on_server(struct pg_statement *s)
 {
-    const struct libpq_parameters p = build_libpq_parameters(s);
-    TRY(pg_link_ensure_connected(s->link));
-    if (s->is_long) return open_cursor(s, &p);
-    if (s->plan->for_one.connection_number != s->link->connections)
-        TRY(prepare_statement_on_server(s));
-    return receive_result_rows(s,
-                               PQsendQueryPrepared(s->link->c, s->plan->for_one.text, s->values.n,
-                                                   p.values, p.lengths, p.formats, PG_BINARY));
+    TRY(pg_transaction_exchange(s->link, queue_statement, s));
+    if (s->is_long) s->cursor.connection_number = s->link->connections;
+    s->rows = (struct pg_result_row_range){.result = s->answer, .end = PQntuples(s->answer)};
+    return GZ_OK;
 }
 
-/* A connection that broke while idle is detected only on use, so a read outside a transaction is
- * retried once. */
 static enum gz_err execute_read_statement(struct pg_statement *s)
 {
-    struct pg_bulk_state *bulk = s->link->bulk;
-    enum gz_err           e =
-        bulk == NULL ? GZ_MISSING : pg_bulk_read_prefetched(bulk, s->plan, &s->values, &s->rows);
-    if (e != GZ_MISSING) return e;
-    e = execute_on_server(s);
-    return e != GZ_OK && s->link->was_cut && !s->link->in_transaction ? execute_on_server(s) : e;
+    enum gz_err e = pg_bulk_read_prefetched(s);
+    if (e == GZ_MISSING) e = execute_on_server(s);
+    if (e != GZ_CONFLICT && e != GZ_MALFORMED) return e;
+    /* The caller must not take the error of a deferred write for a fault of the row that it reads.
+     */
+    log_line(LOG_ERROR, "store", "database: a deferred write failed code=%s", err_name(e));
+    return GZ_IO;
 }
 
+/* `changed` is NULL if the caller needs no result. */
 static enum gz_err execute_write_statement(struct pg_statement *s, uint64_t *changed, int64_t *id)
 {
-    struct pg_bulk_state *bulk = s->link->bulk;
-    const enum gz_err     e =
-        bulk == NULL ? GZ_MISSING : pg_bulk_buffer_write(bulk, s->plan, &s->values, id);
-    if (e == GZ_OK) *changed = 1;
+    TRY(pg_transaction_ensure_begun(s->link));
+    const enum gz_err e = pg_bulk_buffer_write(s, id);
+    if (e == GZ_OK && changed != NULL) *changed = 1;
     if (e != GZ_MISSING) return e;
+    if (changed == NULL && s->link->is_pipelined) {
+        s->link->has_written = true;
+        return pg_plan_queue(s->plan, s->link, buf_bytes(&s->values.encoded_values), NULL, NULL);
+    }
     TRY(execute_on_server(s));
-    *changed = strtoull(PQcmdTuples(s->answer), NULL, 10);
-    if (*changed == 0 && s->plan->verb == PG_SIMPLE_INSERT) return GZ_CONFLICT;
-    s->link->has_written |= *changed > 0;
-    *id = s->plan->wants_id && *changed > 0 ? pg_statement_number(s, 0) : 0;
+    const uint64_t n = strtoull(PQcmdTuples(s->answer), NULL, 10);
+    if (changed != NULL) *changed = n;
+    if (n == 0 && s->plan->verb == PG_SIMPLE_INSERT) return GZ_CONFLICT;
+    s->link->has_written |= n > 0;
+    *id = s->plan->wants_id && n > 0 ? pg_statement_number(s, 0) : 0;
     return GZ_OK;
 }
 
 enum gz_err pg_statement_row(struct pg_statement *s)
 {
     if (s->rows.result == NULL)
-        TRY(s->plan->verb == PG_SELECT ? execute_read_statement(s) : pg_statement_run(s, NULL));
+        TRY(s->plan->verb == PG_SELECT ? execute_read_statement(s)
+                                       : pg_statement_run(s, &(uint64_t){0}));
     else if (++s->rows.first == PG_FETCH_ROWS && s->is_long) TRY(fetch_next_rows_from_cursor(s));
     return s->rows.first < s->rows.end ? GZ_OK : GZ_MISSING;
 }
 
 enum gz_err pg_statement_run(struct pg_statement *s, uint64_t *changed)
 {
-    return execute_write_statement(s, changed == NULL ? &(uint64_t){0} : changed, &(int64_t){0});
+    return execute_write_statement(s, changed, &(int64_t){0});
 }
 
 enum gz_err pg_statement_insert(struct pg_statement *s, int64_t *id)

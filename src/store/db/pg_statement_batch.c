@@ -109,18 +109,13 @@ static enum gz_err prepare_batched_statement(const struct pg_batch *b, struct pg
     if (b->plan->verb == PG_SIMPLE_INSERT) TRY(write_batch_insert_sql(b, sql, &text));
     if (b->plan->verb == PG_SIMPLE_UPDATE) TRY(write_batch_update_sql(b, sql, &text));
     TRY(buf_add_byte(&text, 0));
-    pg_statement_name_generate(name, link);
-    TRY(pg_link_await_result(link, PQsendPrepare(link->c, name->text, (char *)text.p, 0, NULL),
-                             NULL));
-    name->connection_number = link->connections;
-    return GZ_OK;
+    return pg_plan_prepare(link, name, &text, 0, NULL);
 }
 
-enum gz_err pg_batch_run(struct pg_batch *b, struct pg_link *link, PGresult **out)
+enum gz_err pg_batch_queue(struct pg_batch *b, struct pg_link *link, PGresult **out)
 {
     const char *values[COUNT_OF(b->arrays)];
     int         lengths[COUNT_OF(b->arrays)], formats[COUNT_OF(b->arrays)];
-    TRY(pg_link_ensure_connected(link));
     if (b->plan->for_many.connection_number != link->connections)
         TRY(prepare_batched_statement(b, link));
     for (int i = 0; i <= b->parameter_count; i++) {
@@ -130,7 +125,9 @@ enum gz_err pg_batch_run(struct pg_batch *b, struct pg_link *link, PGresult **ou
         lengths[i] = (int)b->arrays[i].n;
         formats[i] = PG_BINARY;
     }
+    const size_t changes = b->plan->verb == PG_SIMPLE_UPDATE ? b->n : 0;
+    TRY(pg_link_queue(link, (struct pg_queued){.result = out, .changes = changes}));
     const int sent = PQsendQueryPrepared(link->c, b->plan->for_many.text, 1 + b->parameter_count,
                                          values, lengths, formats, PG_BINARY);
-    return pg_await_rows_and_unescape(link, sent, out);
+    return pg_link_check_sent(link, sent);
 }

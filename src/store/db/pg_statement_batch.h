@@ -18,6 +18,6 @@ struct pg_batch {
 void pg_batch_fini(struct pg_batch *b);
 
 enum gz_err pg_batch_add(struct pg_batch *b, const struct pg_parameter_values *values);
-/* Runs the batch as one statement. Result rows come in the order in which their parameter values
+/* Queues the batch as one statement. Result rows come in the order in which their parameter values
  * were added. */
-enum gz_err pg_batch_run(struct pg_batch *b, struct pg_link *link, PGresult **out);
+enum gz_err pg_batch_queue(struct pg_batch *b, struct pg_link *link, PGresult **out);

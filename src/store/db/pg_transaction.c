@@ -32,35 +32,67 @@ enum gz_err pg_transaction_admit(const struct pg_link *link)
     return pg_primary_health(link->primary).state == DB_SERVER_COMMIT_STALLED ? GZ_BUSY : GZ_OK;
 }
 
-/* Begins a transaction, or exits the process if the other machine of an active/standby pair has
- * taken over.
- * The check runs under the write lock. The new active machine records its takeover first and then
- * waits for that lock, so it sees every transaction that passed the check. */
-static enum gz_err begin_transaction_or_exit_on_takeover(struct pg_link *link)
+static enum gz_err queue_begin(struct pg_link *link, PGresult **epoch)
 {
-    DEFER(pg_result_free) PGresult *r = NULL;
-    if (link->lease_epoch == 0) return pg_link_run_sql(link, "BEGIN;" LOCK_WRITER, NULL);
-    TRY(pg_link_run_sql(link, "BEGIN;" LOCK_WRITER PG_LEASE_EPOCH, &r));
-    if (pg_result_first_int64(r) != link->lease_epoch) pg_lease_exit_after_takeover();
-    return GZ_OK;
+    TRY(pg_link_queue_sql(link, "BEGIN", NULL));
+    TRY(pg_link_queue_sql(link, LOCK_WRITER, NULL));
+    return link->lease_epoch == 0
+               ? GZ_OK
+               : pg_link_queue_sql(link, "SELECT (" PG_LEASE_EPOCH ")::text", epoch);
 }
 
-/* A connection that broke while idle is detected only on use, so BEGIN is retried once. */
+/* With a BEGIN, this exits the process if the other machine of an active/standby pair has taken
+ * over. The check runs under the write lock. The new active machine records its takeover first and
+ * then waits for that lock, so it sees every transaction that passed the check. */
+static enum gz_err exchange_once(struct pg_link *link, enum gz_err (*queue)(void *), void *ctx)
+{
+    DEFER(pg_result_free) PGresult *epoch = NULL;
+    TRY(pg_link_ensure_connected(link));
+    enum gz_err e = link->is_begin_due ? queue_begin(link, &epoch) : GZ_OK;
+    if (e == GZ_OK && queue != NULL) e = queue(ctx);
+    const enum gz_err flushed = pg_link_flush(link);
+    if (epoch != NULL && pg_result_first_int64(epoch) != link->lease_epoch)
+        pg_lease_exit_after_takeover();
+    return e == GZ_OK ? flushed : e;
+}
+
+enum gz_err pg_transaction_exchange(struct pg_link *link, enum gz_err (*queue)(void *), void *ctx)
+{
+    enum gz_err e = exchange_once(link, queue, ctx);
+    if (link->was_cut && !link->in_transaction) e = exchange_once(link, queue, ctx);
+    if (!link->is_begin_due) return e;
+    link->is_begin_due = link->has_written = false;
+    link->in_transaction = true;
+    link->failure = pg_primary_health(link->primary).state == DB_SERVER_LOST_COMMITS ? GZ_IO : e;
+    return link->failure;
+}
+
+enum gz_err pg_transaction_ensure_begun(struct pg_link *link)
+{
+    return link->is_begin_due ? pg_transaction_exchange(link, NULL, NULL)
+                              : pg_link_ensure_connected(link);
+}
+
 enum gz_err pg_transaction_begin(struct pg_link *link)
 {
-    enum gz_err e = begin_transaction_or_exit_on_takeover(link);
-    if (link->was_cut) e = begin_transaction_or_exit_on_takeover(link);
-    if (pg_primary_health(link->primary).state == DB_SERVER_LOST_COMMITS) e = GZ_IO;
-    link->in_transaction = true;
-    link->has_written = false;
+    link->is_begin_due = true;
+    const enum gz_err e = pg_transaction_ensure_begun(link);
     if (e != GZ_OK) pg_transaction_roll_back(link);
     return e;
+}
+
+void pg_transaction_begin_pipelined(struct pg_link *link)
+{
+    link->is_begin_due = link->is_pipelined = true;
 }
 
 /* If ROLLBACK fails, closing the connection has the same effect. */
 void pg_transaction_roll_back(struct pg_link *link)
 {
+    (void)!pg_link_flush(link);
     pg_bulk_free(&link->bulk);
+    link->is_begin_due = link->is_pipelined = false;
+    link->failure = GZ_OK;
     if (link->c != NULL && PQtransactionStatus(link->c) != PQTRANS_IDLE &&
         pg_link_run_sql(link, "ROLLBACK", NULL) != GZ_OK)
         pg_connection_close(&link->c);
@@ -88,10 +120,12 @@ static enum gz_err commit_write_transaction(struct pg_link *link)
 {
     struct pg_commit_counters *commits = pg_primary_commit_counters(link->primary);
     char                       sql[SQL_SIZE];
-    (void)snprintf(sql, sizeof sql, "SELECT note_commit(%lld, %lld); COMMIT",
+    commits->pending_since_ms = clock_monotonic_ms(); /* first, for those who keep their reads */
+    (void)snprintf(sql, sizeof sql, "SELECT note_commit(%lld, %lld)",
                    (long long)commits->process_id, (long long)++commits->last_sent);
-    commits->pending_since_ms = clock_monotonic_ms();
-    enum gz_err e = pg_link_run_sql(link, sql, NULL);
+    enum gz_err e = pg_link_queue_sql(link, sql, NULL);
+    if (e == GZ_OK) e = pg_link_queue_sql(link, "COMMIT", NULL);
+    if (e == GZ_OK) e = pg_link_flush(link);
     if (link->c == NULL || (e == GZ_OK && link->was_warned)) {
         link->in_transaction = false;
         e = check_if_interrupted_commit_took_effect(
@@ -103,14 +137,17 @@ static enum gz_err commit_write_transaction(struct pg_link *link)
 }
 
 /* Commits the transaction. Its status is checked first, because COMMIT after a failed statement
- * rolls back without reporting an error. */
+ * rolls back without reporting an error. Deferred writes travel with the COMMIT, which the server
+ * skips if one fails. Only this side checks a number of changed rows, so that must come before. */
 enum gz_err pg_transaction_commit(struct pg_link *link)
 {
     pg_bulk_free(&link->bulk);
-    TRY(pg_link_ensure_connected(link));
-    if (PQtransactionStatus(link->c) != PQTRANS_INTRANS) return GZ_IO;
+    TRY(pg_transaction_ensure_begun(link));
+    for (size_t i = 0; i < link->queued_n; i++)
+        if (link->queue[i].changes != 0) TRY(pg_link_flush(link));
+    if (link->queued_n == 0 && PQtransactionStatus(link->c) != PQTRANS_INTRANS) return GZ_IO;
     TRY(link->has_written ? commit_write_transaction(link) : pg_link_run_sql(link, "COMMIT", NULL));
-    link->in_transaction = false;
+    link->in_transaction = link->is_pipelined = false;
     return GZ_OK;
 }
 

@@ -16,6 +16,14 @@ enum gz_err pg_await_standby_caught_up(struct pg_link *link);
 enum gz_err pg_transaction_admit(const struct pg_link *link);
 /* The caller must hold the process's write lock to begin, commit or roll back a transaction. */
 enum gz_err pg_transaction_begin(struct pg_link *link);
+/* The same for db_begin_pipelined: BEGIN travels with the first exchange. */
+void        pg_transaction_begin_pipelined(struct pg_link *link);
+/* Call this before queueing a write, which must not be sent before the lease has been checked. */
+enum gz_err pg_transaction_ensure_begun(struct pg_link *link);
+/* Makes one round trip with the statements that `queue` adds, inside a transaction or outside. A
+ * connection that broke while idle is detected only on use, so unless a transaction was already
+ * running on it, `queue` is called once more on a new one. */
+enum gz_err pg_transaction_exchange(struct pg_link *link, enum gz_err (*queue)(void *), void *ctx);
 /* Commits durably. If the connection breaks, the next primary is asked whether the commit took
  * effect (GZ_OK) or not (GZ_BUSY). Without an answer the result is GZ_IO. After an error, the
  * caller rolls back. */

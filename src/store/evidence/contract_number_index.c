@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "store/db/db_bulk.h"
 #include "store/db/row_sum.h"
 #include "store/db/sql_query_helpers.h"
 #include "store/loan_matters.h"
@@ -20,8 +21,10 @@ static struct row_sum contract_number_row_checksum(const struct contract_number_
 enum gz_err contract_number_index_get(struct db *db, const uint8_t normalised_hash[HASH_SIZE],
                                       struct contract_number_index_row *out)
 {
-    DB_FIRST_ROW(q, db, "SELECT matter_id, typed, parts, row_sum FROM loan_name WHERE folded = ?",
-                 BLOB((struct bytes){normalised_hash, HASH_SIZE}));
+    DB_QUERY(q, db, "SELECT matter_id, typed, parts, row_sum FROM loan_name WHERE folded = ?",
+             BLOB((struct bytes){normalised_hash, HASH_SIZE}));
+    db_mark_keyed(&q);
+    TRY(statement_row(&q));
     struct contract_number_index_row name = {.matter_id = column_i64(&q, 0),
                                              .original_hash_prefix = column_i64(&q, 1),
                                              .similarity_hash_prefix = column_i64(&q, 2)};
@@ -52,8 +55,11 @@ enum gz_err contract_number_index_find_similar(struct db                        
         " ON r.kind = 'loan.contract' AND r.matter_id = " LOAN_OF("n.matter_id")
         " WHERE n.parts = ? AND n.folded <> ? LIMIT 1";
     // clang-format on
-    return DB_VALUE(loan_id, db, sql, row->similarity_hash_prefix,
-                    BLOB(BYTES_OF(row->normalised_hash)));
+    DB_QUERY(q, db, sql, row->similarity_hash_prefix, BLOB(BYTES_OF(row->normalised_hash)));
+    db_mark_keyed(&q);
+    TRY(statement_row(&q));
+    *loan_id = column_i64(&q, 0);
+    return GZ_OK;
 }
 
 /* --- indexing the loans that existed before an upgrade ---------------------------------------- */

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "store/db/db_bulk.h"
 #include "store/db/row_sum.h"
 
 /* --- rows ------------------------------------------------------------------------------------- */
@@ -46,6 +47,7 @@ static enum gz_err get_part(struct db *identity, const char *sql, const char *ta
 {
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(identity, sql, &q));
+    db_mark_keyed(&q);
     bind_i64(&q, at->id);
     TRY(statement_row(&q));
     if (!bytes_eq(column_bytes(&q, 0), BYTES_OF(at->link))) return GZ_MISSING;
@@ -160,6 +162,7 @@ enum gz_err identity_matter_link(struct db *db, int64_t matter_id, struct identi
     DEFER(statement_end) struct statement q = {0};
     struct identity_link                  at;
     TRY(statement_read(db, sql, &q));
+    db_mark_keyed(&q);
     bind_i64(&q, matter_id);
     TRY(read_link(&q, &at));
     struct row_sum sum = sum_of_link(matter_id, &at);
@@ -198,4 +201,14 @@ enum gz_err identity_is_unused(struct db *db, bool *out)
     TRY(statement_row(&q));
     *out = column_i64(&q, 0) != 0;
     return GZ_OK;
+}
+
+/* Both rows are added together and nearly always have the same ID. Guessing it saves a round. */
+enum gz_err identity_rehearse_key(struct db *db, int64_t matter_id)
+{
+    struct identity_link   at = {.id = matter_id};
+    struct identity_matter side;
+    const enum gz_err      e = identity_matter_link(db, matter_id, &at);
+    (void)!identity_get_matter(db, &at, &side);
+    return e;
 }

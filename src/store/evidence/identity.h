@@ -49,3 +49,5 @@ enum gz_err identity_sweep(struct db *db, struct time now, uint64_t *removed);
 enum gz_err identity_mark(struct db *db);
 /* A matter was removed, whose number another may get: the next start looks at all of them. */
 enum gz_err identity_unmark_matters(struct db *db);
+/* For a dry run (db_bulk.h): asks for the matter's link and its wrapped key. */
+enum gz_err identity_rehearse_key(struct db *db, int64_t matter_id);

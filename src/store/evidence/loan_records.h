@@ -15,7 +15,8 @@ struct loan_record_row {
 typedef enum gz_err (*loan_record_visitor)(void *ctx, const struct loan_record_row *row);
 
 /* Visits the records of all the loan's matters (joined_matter.h) in the order of their IDs. `kinds`
- * is a list that ends with NULL and selects the records, or NULL for all records. */
+ * is a list that ends with NULL and selects the records, or NULL for all records. Their keys,
+ * identity parts and corrections are prefetched (db_read_many), so the visitor must not write. */
 enum gz_err loan_records_visit(struct db *db, int64_t loan_id, const char *const *kinds,
                                loan_record_visitor visit, void *ctx);
 /* Returns the record's entry and its encrypted fields. GZ_CORRUPT: the row fails its checksum. */

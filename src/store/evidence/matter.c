@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "store/db/db_bulk.h"
 #include "store/db/row_sum.h"
 
 #define SELECT_MATTER                                                                              \
@@ -44,6 +45,7 @@ enum gz_err matter_get(struct db *db, const uint8_t reference[HASH_SIZE], struct
 {
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, SELECT_MATTER "WHERE reference = ?", &q));
+    db_mark_keyed(&q);
     bind_blob(&q, (struct bytes){reference, HASH_SIZE});
     return read_matter(&q, out);
 }
@@ -52,6 +54,7 @@ enum gz_err matter_get_id(struct db *db, int64_t id, struct matter *out)
 {
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, SELECT_MATTER "WHERE id = ?", &q));
+    db_mark_keyed(&q);
     bind_i64(&q, id);
     return read_matter(&q, out);
 }

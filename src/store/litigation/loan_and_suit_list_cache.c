@@ -134,10 +134,10 @@ static enum gz_err visit_list_entry_rows(struct statement *q, cached_list_entry_
 enum gz_err list_cache_visit_changed_entries(struct db *db, uint64_t after_change_number,
                                              cached_list_entry_visitor visit, void *ctx)
 {
-    static const char sql[] = "SELECT " COLUMNS " FROM overview WHERE place > ? ORDER BY place";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read_long(db, sql, &q));
-    bind_u64(&q, after_change_number);
+    enum { PAGE = 200 };
+    static const char sql[] =
+        "SELECT " COLUMNS " FROM overview WHERE place > ? ORDER BY place LIMIT ?";
+    DB_QUERY(q, db, sql, after_change_number, PAGE);
     return visit_list_entry_rows(&q, visit, ctx);
 }
 

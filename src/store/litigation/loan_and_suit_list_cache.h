@@ -37,8 +37,8 @@ enum gz_err list_cache_invalidate_suits_awaiting_filing(struct db *db);
 /* Returns GZ_MISSING if the loan or suit has no cached list entry. */
 enum gz_err list_cache_get(struct db *db, int64_t matter_id, int64_t suit_id,
                            struct cached_list_entry *out);
-/* The callback for visiting cached list entries. list_cache_visit_changed_entries visits those
- * whose change number is above after_change_number, in that order. */
+/* The callback for visiting cached list entries. list_cache_visit_changed_entries visits the first
+ * 200 of those whose change number is above after_change_number, in that order. */
 typedef enum gz_err (*cached_list_entry_visitor)(void *ctx, const struct cached_list_entry *o);
 enum gz_err list_cache_visit_changed_entries(struct db *db, uint64_t after_change_number,
                                              cached_list_entry_visitor visit, void *ctx);

@@ -1,7 +1,9 @@
 /* What only a database on a server can meet: refusals at the door, and connections that break. */
 #include <pthread.h>
 #include <sys/socket.h>
+#include <sys/wait.h>
 
+#include "store/db/db_bulk.h"
 #include "store/db/pg_statement.h"
 #include "store/evidence/audit.h"
 #include "store/store_fixture.h"
@@ -166,6 +168,55 @@ static void a_commit_without_an_answer_is_asked_about(void **state)
     assert_err(matter_get(db, hash_n(1).b, &m), GZ_MISSING);
 }
 
+static void a_pipelined_transaction_meets_the_same_losses(void **state)
+{
+    struct matter m;
+    (void)state;
+    end_sessions();
+    assert_ok(db_begin_pipelined(db, DB_SYNCED_AT_COMMIT));
+    assert_err(matter_next(db, 0, &m), GZ_MISSING);
+    add_matter(0, &m);
+    assert_int_equal(shutdown(PQsocket(db->link->c), SHUT_RD), 0);
+    const enum gz_err e = db_commit(db);
+    assert_true(e == GZ_OK || e == GZ_BUSY);
+    assert_err(matter_get(db, hash_n(0).b, &m), e == GZ_OK ? GZ_OK : GZ_MISSING);
+
+    assert_ok(db_begin_pipelined(db, DB_SYNCED_AT_COMMIT));
+    add_matter(1, &m);
+    end_sessions();
+    assert_err(db_commit(db), GZ_BUSY);
+    assert_err(matter_get(db, hash_n(1).b, &m), GZ_MISSING);
+}
+
+/* Returns whether a process with this epoch outlives the first statement of its transaction. */
+static bool survives_with_epoch(int64_t epoch, bool writes)
+{
+    enum { SURVIVED = 42 };
+    struct matter m = matter_n(0);
+    int           status;
+    const pid_t   child = fork();
+    if (child == 0) {
+        struct db *own = server_open(&on_server, DB_OF_BANK);
+        own->link->lease_epoch = epoch;
+        (void)!db_begin_pipelined(own, DB_SYNCED_AT_COMMIT);
+        (void)!(writes ? matter_add(own, hash_n(0).b, &m) : matter_next(own, 0, &m));
+        _exit(SURVIVED);
+    }
+    assert_int_equal(waitpid(child, &status, 0), child);
+    assert_true(WIFEXITED(status));
+    return WEXITSTATUS(status) == SURVIVED;
+}
+
+static void a_pipelined_transaction_checks_the_lease_first(void **state)
+{
+    (void)state;
+    assert_ok(alter_rows(db, "CREATE SCHEMA pair; CREATE TABLE pair.lease AS SELECT 12 AS epoch"));
+    for (int writes = 0; writes < 2; writes++) {
+        assert_true(survives_with_epoch(12, writes));
+        assert_false(survives_with_epoch(11, writes));
+    }
+}
+
 static void a_server_that_is_away_is_told_and_found_again(void **state)
 {
     (void)state;
@@ -240,6 +291,8 @@ int main(void)
         STORE_TEST(an_idle_connection_that_broke_is_not_felt),
         STORE_TEST(a_transaction_does_not_go_on_over_a_new_connection),
         STORE_TEST(a_commit_without_an_answer_is_asked_about),
+        STORE_TEST(a_pipelined_transaction_meets_the_same_losses),
+        STORE_TEST(a_pipelined_transaction_checks_the_lease_first),
         STORE_TEST(a_server_that_is_away_is_told_and_found_again),
         STORE_TEST(nothing_is_written_to_a_server_that_lacks_a_commit),
         STORE_TEST(writers_that_share_no_turn_go_one_at_a_time)};

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "api/litigation/case_prefetch.h"
 #include "api/table_export.h"
 #include "api/litigation/progress/deadline_view.h"
 #include "api/litigation/record_edit_actions.h"
@@ -37,7 +38,7 @@ static void deadline_request_fini(struct deadline_request *c)
 static enum gz_err load_requested_deadlines(const struct litigation_pages_context *p,
                                             struct page_call *call, struct deadline_request *out)
 {
-    TRY(litigation_context_acquire(p->site->pool, &out->l, &call->why));
+    TRY(case_prefetch_acquire(p->site->pool, call, &out->l));
     out->loaded = loaded_suit_init(out->l->bank, out->l->db, &out->suit);
     enum gz_err e = suit_get(out->l->db, call->path_values[0], &out->suit);
     int64_t     matter_id = out->suit.matter_id;

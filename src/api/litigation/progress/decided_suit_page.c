@@ -1,5 +1,6 @@
 #include "api/litigation/progress/decided_suit_page.h"
 
+#include "api/litigation/case_prefetch.h"
 #include "api/litigation/progress/post_judgment_stage_views.h"
 #include "api/litigation/progress/judgment_debt_view.h"
 #include "api/litigation/record_edit_actions.h"
@@ -33,7 +34,7 @@ static enum gz_err load_decided_suit(const struct litigation_pages_context *p,
                                      struct page_call *call, struct decided_suit_request *out)
 {
     const struct date today = date_in_beijing(call->now);
-    TRY(litigation_context_acquire(p->site->pool, &out->l, &call->why));
+    TRY(case_prefetch_acquire(p->site->pool, call, &out->l));
     out->loaded = loaded_suit_init(out->l->bank, out->l->db, &out->suit);
     enum gz_err e = suit_get(out->l->db, call->path_values[0], &out->suit);
     if (e == GZ_OK)

@@ -1,5 +1,6 @@
 #include "api/litigation/progress/suit_progress_request_context.h"
 
+#include "api/litigation/case_prefetch.h"
 #include "app/litigation/lists/choose_hearing_attendee.h"
 #include "base/beijing.h"
 #include "store/evidence/search.h"
@@ -57,7 +58,7 @@ enum gz_err suit_progress_request_open(const struct litigation_pages_context *p,
                                        struct suit_progress_request *out)
 {
     TRY(litigation_pages_require_feature_available(p, call));
-    TRY(litigation_context_acquire(p->site->pool, &out->l, &call->why));
+    TRY(case_prefetch_acquire(p->site->pool, call, &out->l));
     const enum gz_err e = load_suit_by_reference(out, call, suit_reference);
     if (e == GZ_MISSING) (void)buf_add_str(&call->why, "案件不存在，或属于其他支行");
     TRY(e);

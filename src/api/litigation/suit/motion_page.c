@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "api/litigation/case_prefetch.h"
 #include "api/table_export.h"
 #include "api/litigation/record_edit_actions.h"
 #include "api/litigation/document_seal_status_json.h"
@@ -38,7 +39,7 @@ static enum gz_err begin_motion_request(void *ctx, struct page_call *call, struc
 {
     const struct litigation_pages_context *p = ctx;
     TRY(litigation_pages_require_feature_available(p, call));
-    TRY(litigation_context_acquire(p->site->pool, &c->l, &call->why));
+    TRY(case_prefetch_acquire(p->site->pool, call, &c->l));
     c->site = p->site;
     c->call = call;
     c->action_context = (struct motion_action_context){c->l, &call->who, &c->suit, &p->site->robots,

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "api/litigation/case_prefetch.h"
 #include "api/table_export.h"
 #include "api/litigation/suit_command_json.h"
 #include "api/litigation/suit/suit_facts_correction_page.h"
@@ -221,7 +222,7 @@ static enum gz_err load_suit_and_run_operation(void *ctx, struct page_call *call
                                                json_t                     **answer)
 {
     DEFER(suit_page_request_fini) struct suit_page_request c = {.site = ctx, .page = call};
-    TRY(litigation_context_acquire(c.site->pool, &c.l, &call->why));
+    TRY(case_prefetch_acquire(c.site->pool, call, &c.l));
     TRY(suit_view_open(c.l, &call->permit, call->path_values[0], call->now, &c.view, &call->why));
     if (requirement == SUIT_IS_OPTIONAL || c.view.row.id != 0) return run(&c, answer);
     return refuse(&call->why, GZ_MISSING, "地址不存在，或该笔贷款尚未起草诉讼");

@@ -73,11 +73,9 @@ static json_t *corrected_party_fact_json(const struct loan_facts *f, const struc
 static enum gz_err add_record_correction_to_history(struct db *db, const struct loan_facts *f,
                                                     const struct voucher_record *c, json_t *list)
 {
-    DEFER(record_fini) struct record whole = {0};
-    const struct voucher_record     *target = loan_record_by_evidence_number(f, c->corrects);
-    const struct bytes               label = label_of_corrected_field(c);
+    const struct voucher_record *target = loan_record_by_evidence_number(f, c->corrects);
+    const struct bytes           label = label_of_corrected_field(c);
     if (!is_record_kind_used_in_suit(target)) return GZ_OK;
-    TRY(record_get(db, c->id, &whole));
     json_t *entry = JSON_OBJECT_OF(
         PUT("slot", json_sprintf("%.*s %.*s", (int)target->id.n, (const char *)target->id.p,
                                  (int)label.n, (const char *)label.p)),
@@ -87,7 +85,7 @@ static enum gz_err add_record_correction_to_history(struct db *db, const struct 
                          (const char *)target->kind_label.p, (int)label.n, (const char *)label.p)),
         PUT("before", value_before_correction(f, c, target)),
         PUT("after", voucher_recorded(c, BYTES_LIT("value"))),
-        PUT("by", correction_author_name(db, c)), PUT("at_ms", whole.received_ms),
+        PUT("by", correction_author_name(db, c)), PUT("at_ms", c->received_ms),
         PUT("why", voucher_recorded(c, BYTES_LIT("reason"))));
     DEFER(json_unref) json_t *place = corrected_party_fact_json(f, c, target);
     if (place != NULL) (void)json_object_update(entry, place);

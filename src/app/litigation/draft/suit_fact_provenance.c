@@ -17,7 +17,6 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/json_value_parsers.h"
-#include "store/evidence/record.h"
 
 enum { POINTER_MAX = 128 };
 
@@ -182,23 +181,20 @@ struct evidence_recording_lag {
     bool                             is_late;
 };
 
-static enum gz_err update_max_recording_lag(struct evidence_recording_lag *t,
-                                            const struct voucher_record   *r)
+static void update_max_recording_lag(struct evidence_recording_lag *t,
+                                     const struct voucher_record   *r)
 {
-    DEFER(record_fini) struct record stored = {0};
-    const struct bytes               at = voucher_recorded(r, BYTES_LIT("occurred_at"));
-    const struct kind               *kind = catalog_kind(t->l->bank->catalog, r->kind);
-    struct time                      then;
-    struct date                      day;
+    const struct bytes at = voucher_recorded(r, BYTES_LIT("occurred_at"));
+    const struct kind *kind = catalog_kind(t->l->bank->catalog, r->kind);
+    struct time        then;
+    struct date        day;
     if (date_decode(at, &day) == GZ_OK) then = fixing_latest_time(day);
-    else if (time_decode(at, &then) != GZ_OK) return GZ_OK;
-    TRY(record_get(t->l->db, r->id, &stored));
-    const int64_t lag = stored.received_ms / 1000 - then.s;
+    else if (time_decode(at, &then) != GZ_OK) return;
+    const int64_t lag = r->received_ms / 1000 - then.s;
     if (lag > t->max_lag_s) t->max_lag_s = lag;
     t->is_late = t->is_late || (kind != NULL && lag > (int64_t)kind->late_after_s);
     t->occurred_at = at;
     t->records_n++;
-    return GZ_OK;
 }
 
 static enum gz_err add_event_time_and_lag_to_evidence_item(const struct litigation_context *l,
@@ -213,8 +209,8 @@ static enum gz_err add_event_time_and_lag_to_evidence_item(const struct litigati
     TRY(evidence_event_and_cosigning_dates(l->bank, f, r, &dates));
     json_object_set_new(item, "fixing", recording_delay_to_json(&dates));
     TRY(cited_records_find(f, r, &cited));
-    for (size_t i = 0; i < cited.n; i++) TRY(update_max_recording_lag(&t, cited.rows[i]));
-    if (cited.n == 0) TRY(update_max_recording_lag(&t, r));
+    for (size_t i = 0; i < cited.n; i++) update_max_recording_lag(&t, cited.rows[i]);
+    if (cited.n == 0) update_max_recording_lag(&t, r);
     if (t.records_n == 0) return GZ_OK;
     json_object_set_new(item, "happened", json_of_bytes(t.occurred_at));
     json_object_set_new(item, "lag_s", json_integer(t.max_lag_s));

@@ -18,6 +18,8 @@
 #include "host/json_ref.h"
 #include "host/json_text.h"
 #include "host/json_type_conversions.h"
+#include "store/db/db_bulk.h"
+#include "store/evidence/identity.h"
 #include "store/evidence/matter.h"
 #include "store/litigation/loan_history_cache.h"
 #include "store/litigation/loan_change_feed.h"
@@ -403,6 +405,27 @@ static enum gz_err load_changed_loan_history(void *ctx, const struct cached_loan
     return GZ_OK;
 }
 
+static enum gz_err foresee_history_keys(void *db, const struct cached_loan_history *stored)
+{
+    (void)!matter_get_id(db, stored->loan_id, &(struct matter){0});
+    (void)!identity_rehearse_key(db, stored->loan_id);
+    return GZ_OK;
+}
+
+static enum gz_err foresee_next_histories(void *ctx, size_t)
+{
+    const struct deadline_cache *b = ((struct changed_history_loader *)ctx)->b;
+    return cached_history_list_changed(b->db, b->history_log_position, BATCH_HISTORIES,
+                                       foresee_history_keys, b->db);
+}
+
+static enum gz_err load_next_histories(void *ctx, size_t)
+{
+    const struct deadline_cache *b = ((struct changed_history_loader *)ctx)->b;
+    return cached_history_list_changed(b->db, b->history_log_position, BATCH_HISTORIES,
+                                       load_changed_loan_history, ctx);
+}
+
 /* Loads new and changed loan histories in batches. *has_more is set if until_ms passed before all
  * were loaded. */
 static enum gz_err load_changed_loan_histories(struct deadline_cache *b, int64_t today,
@@ -411,8 +434,7 @@ static enum gz_err load_changed_loan_histories(struct deadline_cache *b, int64_t
     do {
         DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(b->bank->gate);
         struct changed_history_loader          x = {b, today, 0};
-        TRY(cached_history_list_changed(b->db, b->history_log_position, BATCH_HISTORIES,
-                                        load_changed_loan_history, &x));
+        TRY(db_read_many(b->db, 1, foresee_next_histories, load_next_histories, &x));
         *has_more = x.n == BATCH_HISTORIES;
     } while (*has_more && clock_monotonic_ms() < until_ms);
     return GZ_OK;
@@ -459,14 +481,40 @@ static enum gz_err refresh_loan_branch(const struct deadline_cache *b, struct ca
     return GZ_OK;
 }
 
+struct feed_reading {
+    struct deadline_cache *b;
+    int64_t                today, until_ms;
+    bool                   has_more;
+};
+
+/* Every poll waits for the feeds under the lock, so they are asked together. */
+static enum gz_err foresee_feeds(void *ctx, size_t)
+{
+    struct deadline_cache *b = ((struct feed_reading *)ctx)->b;
+    struct branch_record   records[LOAN_BRANCH_BATCH];
+    (void)!foresee_next_histories(&(struct changed_history_loader){.b = b}, 0);
+    (void)!mark_changed_loans_stale(b);
+    (void)!list_contracts_and_corrections_after_id(b->db, b->branch_record_position, records,
+                                                   &(size_t){0});
+    return GZ_OK;
+}
+
+static enum gz_err read_feeds(void *ctx, size_t)
+{
+    struct feed_reading *r = ctx;
+    TRY(load_changed_loan_histories(r->b, r->today, r->until_ms, &r->has_more));
+    return mark_changed_loans_stale(r->b);
+}
+
 /* Loads changed loans from the database, then calculates each loan's deadlines for `days` days from
  * today. Stops at the time until_ms. After an error the next call resumes where this one
  * stopped. */
 static enum gz_err refresh_deadline_cache_until_timeout(struct deadline_cache *b, int64_t today,
                                                         int days, int64_t until_ms, bool *has_more)
 {
-    TRY(load_changed_loan_histories(b, today, until_ms, has_more));
-    TRY(mark_changed_loans_stale(b));
+    struct feed_reading reading = {b, today, until_ms, false};
+    TRY(db_read_many(b->db, 1, foresee_feeds, read_feeds, &reading));
+    *has_more = reading.has_more;
     if (b->last_refresh.changes == b->changes && b->last_refresh.first_day == today &&
         b->last_refresh.days >= days)
         return GZ_OK;

@@ -23,6 +23,7 @@
 #include "host/json_ref.h"
 #include "host/json_text.h"
 #include "litigation/reference_data.h"
+#include "store/db/db_bulk.h"
 #include "store/evidence/matter.h"
 #include "store/litigation/loan_history_cache.h"
 #include "store/litigation/loan_change_feed.h"
@@ -402,6 +403,7 @@ static enum gz_err screen_due_loan(const struct litigation_context *l, int64_t l
                                    struct loan_screening_outcome *x)
 {
     KEEP_OPENED_ROWS;
+    DEFER(db_forget_reads) struct db                    *keeps_reads = db_keep_reads(l->db);
     DEFER(last_loaded_suit_fini) struct last_loaded_suit suit = {0};
     struct loan_facts_for_pre_suit_screening             flags;
     TRY(get_loan_facts_for_pre_suit_screening(l->db, loan_id, &flags));
@@ -445,7 +447,7 @@ static enum gz_err store_screening_batch(struct db *db, struct screening_batch *
 {
     DEFER(db_rollback) struct db *open = NULL;
     if (batch->screened_n == 0) return GZ_OK;
-    TRY(db_begin_early(db));
+    TRY(db_begin_pipelined(db, DB_SYNCED_LATER));
     open = db;
     for (size_t i = 0; i < batch->screened_n; i++) {
         struct loan_screening_outcome *x = &batch->outcomes[i];

@@ -11,7 +11,13 @@
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "store/db/db_bulk.h"
+#include "store/evidence/identity.h"
+#include "store/evidence/joined_matter.h"
+#include "store/evidence/matter.h"
 #include "store/litigation/bank_sync_state_with_court.h"
+#include "store/litigation/filing.h"
+#include "store/litigation/filing_todo.h"
 #include "store/litigation/loan_change_feed.h"
 #include "host/json_type_conversions.h"
 
@@ -271,11 +277,34 @@ static enum gz_err load_list_summary_into_cache(void *ctx, const struct cached_l
     return GZ_OK;
 }
 
+static enum gz_err foresee_summary_keys(void *db, const struct cached_list_entry *o)
+{
+    (void)!matter_get_id(db, o->matter_id, &(struct matter){0});
+    (void)!identity_rehearse_key(db, o->matter_id);
+    return GZ_OK;
+}
+
+static enum gz_err foresee_next_summaries(void *ctx, size_t)
+{
+    const struct suit_list_cache *b = ctx;
+    return list_cache_visit_changed_entries(b->db, b->overview_log_position, foresee_summary_keys,
+                                            b->db);
+}
+
+static enum gz_err load_next_summaries(void *ctx, size_t)
+{
+    struct suit_list_cache *b = ctx;
+    return list_cache_visit_changed_entries(b->db, b->overview_log_position,
+                                            load_list_summary_into_cache, b);
+}
+
 static enum gz_err load_changed_list_summaries(struct suit_list_cache *b)
 {
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(b->bank->gate);
-    TRY(list_cache_visit_changed_entries(b->db, b->overview_log_position,
-                                         load_list_summary_into_cache, b));
+    for (uint64_t before = UINT64_MAX; before != b->overview_log_position;) {
+        before = b->overview_log_position;
+        TRY(db_read_many(b->db, 1, foresee_next_summaries, load_next_summaries, b));
+    }
     return b->is_unsorted ? sort_and_deduplicate_loans(b) : GZ_OK;
 }
 
@@ -392,6 +421,35 @@ static bool is_drafted_and_not_dropped(const struct cached_suit *s)
     return s->metadata.state != SUIT_DRAFTING && s->metadata.state != SUIT_DROPPED;
 }
 
+/* Some neighbouring suits, whose stale rows are rebuilt together. */
+struct suit_range {
+    struct suit_list_cache *cache;
+    struct suit_list_row  **rows;
+};
+
+static enum gz_err foresee_filing_todos(void *db, const struct filing *f)
+{
+    (void)!filing_todo_list(db, f->id, NULL, NULL);
+    return GZ_OK;
+}
+
+static enum gz_err foresee_stale_suit(void *ctx, size_t i)
+{
+    const struct suit_range *r = ctx;
+    if (r->rows[i] == NULL || !r->rows[i]->is_stale) return GZ_OK;
+    const struct suit_metadata *s = &r->rows[i]->cached.metadata;
+    (void)!joined_matter_loan(r->cache->db, s->matter_id, &(int64_t){0});
+    (void)!loan_branch_get(r->cache->db, s->matter_id, &(struct loan_branch){0});
+    return filing_list_of_suit(r->cache->db, s->id, foresee_filing_todos, r->cache->db);
+}
+
+static enum gz_err rebuild_suit_if_stale(void *ctx, size_t i)
+{
+    const struct suit_range *r = ctx;
+    return r->rows[i] != NULL && r->rows[i]->is_stale ? rebuild_listed_suit(r->cache, r->rows[i])
+                                                      : GZ_OK;
+}
+
 static enum gz_err rebuild_stale_rows(struct suit_list_cache *b)
 {
     for (size_t i = 0; i < b->loans_n; i++) {
@@ -400,9 +458,13 @@ static enum gz_err rebuild_stale_rows(struct suit_list_cache *b)
         l->is_stale = l->is_sued = false;
     }
     for (size_t i = 0; i < b->suits_n; i++) {
+        enum { TOGETHER = 200 };
         struct suit_list_row *s = b->suits[i];
         if (s == NULL) continue;
-        if (s->is_stale) TRY(rebuild_listed_suit(b, s));
+        if (s->is_stale)
+            TRY(db_read_many(b->db, b->suits_n - i < TOGETHER ? b->suits_n - i : TOGETHER,
+                             foresee_stale_suit, rebuild_suit_if_stale,
+                             &(struct suit_range){b, &b->suits[i]}));
         struct loan_list_row *l = find_cached_loan_row(b, s->cached.metadata.matter_id);
         if (l != NULL && is_drafted_and_not_dropped(&s->cached)) l->is_sued = true;
     }
@@ -414,15 +476,37 @@ static enum gz_err rebuild_stale_rows(struct suit_list_cache *b)
 /* Loads all changes from the database into the cache. Each suit's summary is read before the suit
  * itself, so that no summary is cached without its suit. After an error, the next call resumes
  * where this call stopped. */
-static enum gz_err load_changes_into_cache(struct suit_list_cache *b)
+static enum gz_err read_changes(void *ctx, size_t)
 {
+    struct suit_list_cache *b = ctx;
+    const uint64_t          before = b->overview_log_position;
     TRY(load_changed_list_summaries(b));
+    /* The last summaries may be newer than the prefetched changes of their suits. */
+    if (before != b->overview_log_position) db_discard_prefetched(b->db);
     if (!b->is_loaded) TRY(fill_suit_list_cache_initially(b));
     TRY(loan_change_feed_visit_after(b->db, &b->loan_change_position, mark_loan_and_suits_stale,
                                      b));
     TRY(mark_loans_stale_on_branch_change(b));
     TRY(reload_court_rules(b));
     return b->has_stale ? rebuild_stale_rows(b) : GZ_OK;
+}
+
+/* Every poll waits for this under the lock, so the feeds are asked together. In the dry run, each
+ * call ends at its first query. */
+static enum gz_err foresee_changes(void *ctx, size_t)
+{
+    struct suit_list_cache *b = ctx;
+    (void)!load_next_summaries(b, 0);
+    (void)!loan_change_feed_visit_after(b->db, &b->loan_change_position, mark_loan_and_suits_stale,
+                                        b);
+    (void)!mark_loans_stale_on_branch_change(b);
+    (void)!reload_court_rules(b);
+    return GZ_OK;
+}
+
+static enum gz_err load_changes_into_cache(struct suit_list_cache *b)
+{
+    return db_read_many(b->db, 1, foresee_changes, read_changes, b);
 }
 
 enum gz_err suit_list_cache_refresh(struct suit_list_cache *b)

@@ -13,6 +13,8 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/exhibit_source_citation.h"
+#include "store/db/db_bulk.h"
+#include "store/evidence/record.h"
 
 enum { PUBLISH_WAIT_MS = 30000 };
 
@@ -97,12 +99,35 @@ static json_t *evidence_item_summary_json(const struct suit_evidence_item *item)
     return json_incref(summary);
 }
 
+struct coming_records {
+    struct db                   *db;
+    const struct voucher_record *all;
+};
+
+static enum gz_err ignore_file(void *, const struct record_file *)
+{
+    return GZ_OK;
+}
+
+/* For a page that keeps its reads. Repayments and their plan are printed without their files. */
+static enum gz_err foresee_record_files(void *ctx, size_t i)
+{
+    const struct coming_records     *c = ctx;
+    DEFER(record_fini) struct record whole = {0};
+    if (bytes_starts(c->all[i].kind, BYTES_LIT("loan.repayment"))) return GZ_OK;
+    TRY(record_get(c->db, c->all[i].id, &whole));
+    (void)!record_get_file(c->db, whole.id, 1, &(struct record_file){0});
+    return record_list_files(c->db, whole.id, ignore_file, NULL);
+}
+
 enum gz_err unsubmitted_evidence_find(struct motion_builder *d, const struct recalculated_suit *r,
                                       json_t **out)
 {
     DEFER(suit_evidence_list_free) struct suit_evidence_list *links = NULL;
     struct litigation_context                                 undrawn = *d->context->l;
     undrawn.fonts = NULL;
+    TRY(db_read_many(undrawn.db, r->facts.rows.records_n, foresee_record_files, NULL,
+                     &(struct coming_records){undrawn.db, r->facts.rows.records}));
     TRY(select_unsubmitted_evidence(d, &undrawn, r, WITHOUT_CALCULATION, &links));
     *out = json_array();
     for (size_t i = 0; i < links->n; i++)
