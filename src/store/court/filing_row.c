@@ -106,7 +106,7 @@ enum gz_err filing_row_add(struct db *db, struct filing_row *f, struct bytes enc
     return statement_insert(&q, &f->id);
 }
 
-enum gz_err filing_row_update(struct db *db, struct filing_row *f)
+enum gz_err filing_row_update_keeping_files(struct db *db, struct filing_row *f)
 {
     static const char sql[] = "UPDATE filed SET court = ?, state = ?, version = ?, place = ?,"
                               " accept_by = ?, status = ?, row_sum = ? WHERE id = ?";
@@ -119,7 +119,12 @@ enum gz_err filing_row_update(struct db *db, struct filing_row *f)
     bind_updatable_filing_fields(&q, f, &end);
     bind_i64(&q, f->id);
     TRY(statement_run(&q, &changed));
-    if (changed != 1) return GZ_MISSING;
+    return changed == 1 ? GZ_OK : GZ_MISSING;
+}
+
+enum gz_err filing_row_update(struct db *db, struct filing_row *f)
+{
+    TRY(filing_row_update_keeping_files(db, f));
     return case_file_list_mark_outdated(db, f->parent_filing_id != 0 ? f->parent_filing_id : f->id);
 }
 

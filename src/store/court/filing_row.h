@@ -35,6 +35,8 @@ enum gz_err filing_row_add(struct db *db, struct filing_row *f, struct bytes enc
 /* Updates the filing's state, version, court, review deadline and status, and raises
  * f->change_number above all other change numbers. Requires a transaction. */
 enum gz_err filing_row_update(struct db *db, struct filing_row *f);
+/* Does the same without marking the list of the case's files as outdated. */
+enum gz_err filing_row_update_keeping_files(struct db *db, struct filing_row *f);
 /* Finds a filing by its filer and reference. This function and filing_row_get_by_id return
  * GZ_MISSING if there is no such filing. */
 enum gz_err filing_row_get_by_reference(struct db *db, int64_t filer_id, struct bytes reference,

@@ -34,6 +34,10 @@
 #include "store/court/pending_acceptance_notices.h"
 #include "store/db/db_server.h"
 
+/* Unless they come with a paper, these steps leave the list of a case's files as it is. */
+#define SCHEDULING_STEPS                                                                           \
+    (DOCKET_BIT(ASSIGNED) | DOCKET_BIT(SERVED) | DOCKET_BIT(PROOF_DUE) | DOCKET_BIT(HEARING))
+
 enum {
     /* How long to wait for the case system to report a suit's case number before polling for it */
     SILENCE_MS = 10 * 1000,
@@ -268,8 +272,10 @@ static enum gz_err add_event_to_docket(const struct incoming_case_event *n, stru
     if (known != NULL && f->state == was && json_equal(before, status))
         return announced_document_add_as_separate_entry(&desk, &n->document, known, f);
     TRY(announced_document_attach_to_docket_entry(&desk, &n->document, f, &e));
+    const bool keeps_files = e.files == NULL && f->state == was &&
+                             (SCHEDULING_STEPS >> docket_code_from_name(e.code) & 1) != 0;
     TRY(filing_status_apply_change(f, status, &e));
-    TRY(filing_row_update(n->db, f));
+    TRY(keeps_files ? filing_row_update_keeping_files(n->db, f) : filing_row_update(n->db, f));
     TRY(recheck_appeals_after_docket_entry(&desk, docket_code_from_name(e.code), f));
     /* Delay the webhook that notifies the filer while more events are waiting, so that one call
      * covers them all. Each call makes the filer recalculate the loan's deadlines, which is

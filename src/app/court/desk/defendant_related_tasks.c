@@ -126,8 +126,9 @@ static enum gz_err write_defendant_task_row(void *out, const struct party_staff_
 
 /* Replaces *out with the suit's cached rows. The date affects them only once a defendant has
  * acted and until the case is over: an agent's appointment and the right to appeal both expire. */
-static enum gz_err read_cached_suit_tasks(const struct court_staff_context  *d,
-                                          const struct suit_change_counters *r, struct buf *out)
+static enum gz_err read_or_build_suit_tasks(const struct court_staff_context  *d,
+                                            const struct suit_change_counters *r,
+                                            struct case_with_defendants *c, struct buf *out)
 {
     struct text_cache_key key = {.filed_id = r->id,
                                  .kind = CACHED_STAFF_TASKS,
@@ -137,12 +138,18 @@ static enum gz_err read_cached_suit_tasks(const struct court_staff_context  *d,
     out->n = 0;
     const enum gz_err e = filing_text_cache_get(d->court->kept, &key, out);
     if (e != GZ_MISSING) return e;
-    DEFER(case_with_defendants_fini) struct case_with_defendants c = {0};
-    TRY(case_with_defendants_load(&c, d, r->id));
-    TRY(staff_tasks_for_defendants_each(&c, write_defendant_task_row, out));
-    const bool depends_on_date = r->defendant_changes_n > 0 && case_is_pending_or_appealable(&c);
+    TRY(case_with_defendants_load(c, d, r->id));
+    TRY(staff_tasks_for_defendants_each(c, write_defendant_task_row, out));
+    const bool depends_on_date = r->defendant_changes_n > 0 && case_is_pending_or_appealable(c);
     return filing_text_cache_put_until(d->court->kept, &key, buf_bytes(out),
                                        depends_on_date ? key.day : INT64_MAX);
+}
+
+static enum gz_err read_cached_suit_tasks(const struct court_staff_context  *d,
+                                          const struct suit_change_counters *r, struct buf *out)
+{
+    DEFER(case_with_defendants_fini) struct case_with_defendants c = {0};
+    return read_or_build_suit_tasks(d, r, &c, out);
 }
 
 /* In a concluded suit, the only task about a defendant that can remain is approving his agent for
@@ -154,13 +161,15 @@ static bool may_have_defendant_tasks(const struct filing_list_row      *r,
 }
 
 enum gz_err defendant_tasks_precache(const struct court_staff_context *d,
-                                     const struct filing_list_row     *r)
+                                     const struct filing_list_row     *r,
+                                     struct case_with_defendants      *c)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
     struct suit_change_counters      suit = {.id = r->id, .change_position = r->change_number};
     if (r->state < COURT_ACCEPTED || r->state > COURT_CONCLUDED) return GZ_OK;
     TRY(count_changes_to_defendants_of_suit(d->db, r->id, &suit.defendant_changes_n));
-    return may_have_defendant_tasks(r, &suit) ? read_cached_suit_tasks(d, &suit, &text) : GZ_OK;
+    return may_have_defendant_tasks(r, &suit) ? read_or_build_suit_tasks(d, &suit, c, &text)
+                                              : GZ_OK;
 }
 
 /* --- listing a court's tasks that concern defendants ------------------------------------------ */

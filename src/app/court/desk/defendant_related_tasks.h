@@ -16,9 +16,12 @@ enum defendant_task_category {
  * deadline first. */
 enum gz_err defendant_tasks_list(const struct court_staff_context *d,
                                  enum defendant_task_category list, size_t max, json_t **out);
-/* Builds and caches in advance the task rows that concern an accepted suit's defendants. */
+/* Builds and caches in advance the task rows that concern an accepted suit's defendants. If that
+ * needs the case, it stays loaded in *c for the caller. */
+struct case_with_defendants;
 enum gz_err defendant_tasks_precache(const struct court_staff_context *d,
-                                     const struct filing_list_row     *r);
+                                     const struct filing_list_row     *r,
+                                     struct case_with_defendants      *c);
 
 typedef enum gz_err (*overdue_work_visitor)(void *ctx, int64_t suit_id,
                                             enum defendant_task_category list, int64_t due_day);

@@ -49,8 +49,9 @@ enum gz_err suit_list_context_begin(struct suit_list_context *l, struct bytes co
 }
 
 struct decrypted_suit {
-    struct filing_row row;
-    json_t           *filing_json, *status; /* NULL until the suit has been decrypted */
+    struct filing_row          row;
+    json_t                    *filing_json, *status; /* NULL until the suit has been decrypted */
+    const struct decoded_suit *decoded; /* borrowed; NULL unless the caller has loaded the case */
 };
 static void decrypted_suit_fini(struct decrypted_suit *s)
 {
@@ -79,6 +80,11 @@ static enum gz_err decrypt_listed_suit(struct suit_list_context *l, int64_t id,
 {
     if (s->filing_json != NULL) return GZ_OK;
     TRY(load_suit_row_and_filer_key(l, id, s));
+    if (s->decoded != NULL) {
+        s->status = json_incref(s->decoded->status.stored);
+        s->filing_json = json_incref(s->decoded->filing.stored);
+        return GZ_OK;
+    }
     s->status = filing_status_load(&s->row);
     return s->status == NULL ? GZ_CORRUPT : merged_filing_json(&l->desk, &s->row, &s->filing_json);
 }
@@ -406,7 +412,8 @@ static enum gz_err read_cached_case_tasks(struct suit_list_context     *l,
     const enum gz_err e = filing_text_cache_get(l->desk.court->kept, &key, &l->text);
     if (e != GZ_MISSING) return e;
     TRY(load_suit_row_and_filer_key(l, r->id, s));
-    TRY(load_case_and_write_next_steps(l, &s->row, &l->text, &last_valid_day));
+    TRY(s->decoded != NULL ? write_case_task_list_rows(s->decoded, &l->text, &last_valid_day)
+                           : load_case_and_write_next_steps(l, &s->row, &l->text, &last_valid_day));
     return filing_text_cache_put_until(l->desk.court->kept, &key, buf_bytes(&l->text),
                                        r->has_pending_follow_up ? key.day : last_valid_day);
 }
@@ -424,16 +431,18 @@ enum gz_err listed_suit_read_next_steps(struct suit_list_context     *l,
 
 static enum gz_err precache_all_list_rows_of_suit(struct suit_list_context *l, int64_t id)
 {
-    DEFER(decrypted_suit_fini) struct decrypted_suit s = {0};
-    DEFER(filing_row_fini) struct filing_row         f = {0};
-    struct filing_list_row                           r;
+    DEFER(decrypted_suit_fini) struct decrypted_suit             s = {0};
+    DEFER(case_with_defendants_fini) struct case_with_defendants whole = {0};
+    DEFER(filing_row_fini) struct filing_row                     f = {0};
+    struct filing_list_row                                       r;
     TRY(filing_list_row_get(l->desk.db, id, &r));
     TRY(filing_row_get_by_id(l->desk.db, id, &f));
     if (strcmp(f.court, l->court) != 0) TRY(suit_list_context_begin(l, bytes_str(f.court)));
+    TRY(defendant_tasks_precache(&l->desk, &r, &whole));
+    if (whole.suit.id != 0) s.decoded = &whole.decoded;
     TRY(read_cached_search_terms(l, &r, &s));
     TRY(read_cached_list_row(l, &r, &s));
     TRY(supervision_precache_suit_events(&l->desk, &r));
-    TRY(defendant_tasks_precache(&l->desk, &r));
     TRY(appeal_list_precache_row(&l->desk, &r));
     return suit_belongs_in_active_case_list(&r) ? read_cached_case_tasks(l, &r, &s) : GZ_OK;
 }
