@@ -34,8 +34,7 @@ struct suit_in_history {
     /* The ID of the newest record of a party signing the court settlement, or NULL; not cached. */
     const char           *settlement_signature_record;
     struct court_payment_period court_payment_period;
-    /* The unpaid rest after enforcement, if a reviewer confirmed it */
-    struct optional_amount      difference;
+    struct optional_amount      difference; /* unpaid after enforcement, as a reviewer confirmed */
 
     /* The remaining fields are set only for a decided suit. */
     json_t *judgment_json; /* owns the JSON of the entries that staff made about the judgment */
@@ -53,8 +52,7 @@ struct suit_in_history {
     struct date paid_on;            /* the day on which the debt under the judgment was cleared */
     struct date part_due_on;        /* since when the judgment's orders await entry by staff */
     struct date effect_due_on;      /* a settlement's date, while its effective date is unknown */
-    /* The first day on which the judgment can be enforced; absent if no enforcement is to start. */
-    struct date enforce_from;
+    struct date enforce_from;       /* when enforcement can start; absent if none is to start */
 };
 struct loan_history {
     const char *id, *contract_no, *borrower; /* id is the loan's random identifier */
@@ -65,6 +63,7 @@ struct loan_history {
     struct date unreviewed_on; /* the day of a sale or write-off that awaits a reviewer */
     int32_t     open_day;      /* the earliest due day (days since 1970) that is not yet overdue */
     struct agreed_repayment_plan plan;
+    struct identifier_list participants; /* the last suit's, as keys; none if they ever changed */
     struct date            unclear_on; /* the day of the earliest record with an ambiguous party */
     struct loan_event_list events, enforcement_steps;
     struct loan_event_list remarks; /* inquiries to a court, and waivers that await review */
@@ -89,6 +88,7 @@ struct loan_history {
     } ambiguous_party_records;
     struct memory_pool pool;         /* owns all of the history's memory except the event lists */
     uint64_t           last_old_seq; /* of the records from before the upgrade; not cached */
+    int64_t            replay_key;   /* see lists/docket_replay.h; 0: none */
 };
 struct loan_history *loan_history_new(void);
 void                 loan_history_free(struct loan_history **h);
