@@ -3,7 +3,7 @@
 into the bank's statuses and last days. Each suit gets a hearing and, if more entries are asked for,
 its judge, a service and the day for proof. Bank, platform, three courts and the case system share
 this machine. Nine suits are drafted and filed; the others are their copies (copy_suits.c), each
-with a receipt of its own and a loan of 29 records. The peer is the program of commit 413e2156,
+with a receipt of its own and a loan of 29 records. The peer is the program of commit 7e9f391f,
 which run-bench.sh builds. Each program's suits are copied by the copy_suits of its own build.
 
     GUZHENG=build/guzheng BENCH_EARLIER=PROGRAM bench/bench_docket.py [ENTRIES [ENTRIES_A_SUIT]]
@@ -31,9 +31,10 @@ from support.suits.defendant_phone_checks import sign_in_officer
 from bench_looks import TODAY, due, life
 from bench_pages import wait_until
 from bench_province import CaseSystem, configure
-from earlier import IS_EARLIER, NAME, compare, measure_earlier
+from earlier import compare, measure_earlier
 from table import head
 
+PEER = "7e9f391f"
 SIZES, LOT = [10_000, 1], 100
 HEARING = TODAY + timedelta(days=30)
 Suit = tuple[str, str, str]  # reference, the receipt's number, a defendant
@@ -167,9 +168,9 @@ def measure(entries: int, each: int) -> dict[str, float]:
         suits = add_suits(chain, desk, entries // each)
         take_over(chain, [("N010", receipt, {"number": f"（2026）鲁9902民初{n}号", "fee": "50.00"})
                           for n, (_, receipt, _) in enumerate(suits, 1)])
-        if not IS_EARLIER:  # A case number makes the platform list the suit's files.
-            wait_until(lambda: not ask(chain, "court", "SELECT 1 FROM file_list"
-                                       " WHERE listed < changes LIMIT 1"), 1)
+        # A case number makes the platform list the suit's files.
+        wait_until(lambda: not ask(chain, "court", "SELECT 1 FROM file_list"
+                                   " WHERE listed < changes LIMIT 1"), 1)
         staff = sign_in_officer(desk, bank)
         wait_until(partial(is_list_current, staff), 2)
         seconds = measure_morning(chain, staff, suits, each)
@@ -180,12 +181,12 @@ def measure(entries: int, each: int) -> dict[str, float]:
 def main() -> None:
     schemas.Api.is_checking = False
     entries, each = [*map(int, sys.argv[1:]), *SIZES[len(sys.argv) - 1:]]
-    head(f"docket: {entries} entries, {each} a suit, seconds", NAME)
+    head(f"docket: {entries} entries, {each} a suit, seconds", PEER)
     earlier, ours = measure_earlier(partial(measure, entries, each)), measure(entries, each)
     for name, work, bar in (("platform", "until the platform has them", ""),
                             ("statuses", "until the bank's statuses have them", ""),
-                            ("today", "until the page of today has them", "at most 60"),
-                            ("list", "until the list of suits has them", "at most 0.33 x"),
+                            ("today", "until the page of today has them", "at most 0.5 x"),
+                            ("list", "until the list of suits has them", "at most 0.5 x"),
                             ("court", "  of processor, platform", ""),
                             ("bank", "  of processor, bank", "")):
         compare(work, ours[name], earlier.get(name), bar)

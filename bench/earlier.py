@@ -1,4 +1,4 @@
-"""Runs a benchmark's measurement on the program of commit 413e2156, which run-bench.sh builds."""
+"""Runs a benchmark's measurement on an earlier release, which run-bench.sh builds."""
 import json
 import os
 import subprocess
@@ -8,7 +8,7 @@ from typing import Any
 
 from table import LINE
 
-NAME = "413e2156"
+NAME = "413e2156"  # the peer of every benchmark that names no PEER of its own
 IS_EARLIER = "BENCH_IS_EARLIER" in os.environ
 
 

@@ -20,22 +20,21 @@ else
     echo
 fi
 
-# The benchmarks that import bench/earlier.py compare with an earlier release. It is built once.
-earlier=$build/bench-413e2156
-needs_earlier() {
-    local noun
-    for noun; do grep -qs '^from earlier ' "bench/bench_$noun.py" && return; done
-    [ $# -eq 0 ]
-}
-if [ -z "${BENCH_EARLIER:-}" ] && needs_earlier "$@"; then
-    mkdir -p "$earlier"
-    if [ -x "$earlier/build/guzheng" ] || { git archive 413e2156 | tar -x -C "$earlier" &&
-        make -C "$earlier" build BUILD=build; } >"$data/earlier" 2>&1; then
-        export BENCH_EARLIER=$earlier/build/guzheng
+# A benchmark that imports bench/earlier.py compares with an earlier release: the commit in its PEER,
+# or else 413e2156. This prints the path of that program, which is built once.
+earlier_program() {
+    local commit tree
+    grep -qs '^from earlier ' "$1" || return 0
+    commit=$(sed -n 's/^PEER = "\(.*\)"$/\1/p' "$1")
+    tree=$build/bench-${commit:=413e2156}
+    mkdir -p "$tree"
+    if [ -x "$tree/build/guzheng" ] || { git archive "$commit" | tar -x -C "$tree" &&
+        command make -C "$tree" build BUILD=build; } >"$data/earlier" 2>&1; then
+        echo "$tree/build/guzheng"
     else
-        echo "Commit 413e2156 is left out, it cannot be built: $(tail -1 "$data/earlier")"
+        echo "Commit $commit is left out, it cannot be built: $(tail -1 "$data/earlier")" >&2
     fi
-fi
+}
 
 echo "$(nproc) cores,$(grep -m1 'model name' /proc/cpuinfo | cut -d: -f2-), $(uname -sr)"
 echo
@@ -48,7 +47,7 @@ core_speed()
 # A benchmark that fails does not stop the others.
 measure() # each noun in turn
 {
-    local source noun begun command failed=()
+    local source noun begun command earlier failed=()
     for source in bench/bench_*.c bench/bench_*.py; do
         noun=$(basename "${source%.*}" | cut -d_ -f2-)
         [ $# -eq 0 ] || [[ " $* " == *" $noun "* ]] || continue
@@ -59,9 +58,11 @@ measure() # each noun in turn
             make guzheng
             command=("$source")
         fi
+        earlier=${BENCH_EARLIER:-$(earlier_program "$source")}
         BENCH_SM2=$(core_speed)
         begun=$SECONDS
-        GUZHENG=$build/guzheng "${command[@]}" </dev/null || failed+=("$noun")
+        BENCH_EARLIER=$earlier GUZHENG=$build/guzheng "${command[@]}" </dev/null ||
+            failed+=("$noun")
         echo "The benchmark $noun took $((SECONDS - begun)) s."
     done
     [ ${#failed[@]} -eq 0 ] || { echo "These benchmarks failed: ${failed[*]}"; return 1; }
