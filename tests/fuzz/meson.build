@@ -7,8 +7,9 @@ fuzz_targets = ['abci', 'backup', 'batch', 'certificate', 'certificate_zip', 'ch
   'operative_part', 'judgment_text', 'keeper_file', 'key', 'ledger', 'loan', 'mapping',
   'multipart', 'note', 'order', 'package', 'paper_form', 'pdf', 'pdf_changes', 'pdf_signature',
   'policy', 'printed_lines', 'printed_text', 'proof', 'receipt', 'reference', 'remainder', 'rows',
-  'reference_data',
-  's3_xml', 'sealed', 'snapshot', 'stream', 'submission', 'suit', 'tile', 'tripwire', 'workbook', 'yaml']
+  'case_answer', 'case_sheet', 'complaint_prose', 'device_key', 'orders', 'reference_data',
+  's3_xml', 'sealed', 'snapshot', 'stream', 'submission', 'suit', 'tile', 'tripwire', 'workbook',
+  'yaml']
 # No decoder needs the web pages, so the fuzzers build without them.
 fuzz_libraries = declare_dependency(dependencies: api_deps,
   link_with: static_library('api_without_pages', build_by_default: false,

@@ -597,7 +597,75 @@ def from_typed_texts():
         put("printed_text", text)
 
 
+def from_case_sheets():
+    head = "合同编号,借款人,经办支行,经办人,法院,案号"
+    row = "HT-1,张三,一支行,yu,青棠区人民法院,（2023）鲁9902民初101号"
+    for headers, cells in (
+            ("起诉日,立案日", "2023年3月1日,44991"),
+            ("二审裁判日,二审结果,裁判日,结案方式", "2023/8/1,维持,2023.5.6,判决"),
+            ("借款人证件号码,借款人住所,保证人,保证方式",
+             "379999198307262646,某路1号,李四、某某有限公司,连带、一般"),
+            ("查封财产,财产种类,查封日,查封到期日",
+             '"房产\n账户",不动产；存款,2026-03-02,2029-03-01；2027-03-01'),
+            ("裁判日,生效日,执行案号,执行立案日,执行结束日,执行结果",
+             "20230506,不详,（2023）鲁9902执55号(2024)鲁9902执恢1号,2023-07-05,2023-12-20,终本"),
+            ("裁判日,生效日,余额基准日,本金,利息,年利率,此后的加倍利息",
+             '2023-05-06,2023-05-26,2026-09-30,10万元,"1,310.00",6.525%,照计\n'
+             "合计,,,,,,,,,100000,1310,,")):
+        put("case_sheet", f"{head},{headers}\n{row},{cells}\n")
+    put("case_sheet", f"案件台账\n{head},欠费\n{row},无\n制表人：王\n".encode("gb18030"))
+    put("case_sheet", f"{head},本金\n" + f"{row},999999999999.99\n" * 12)
+    put("case_sheet", "a,b,c\nHT-1,张三,06/03/2023\n\0kind: case.import\nfile: cases\n"
+        "source: ledger\ncharset: utf-8\nformat: csv\nspreadsheet: true\nevent_number: [a]\n"
+        "matter: 合同编号\ncolumns:\n  a: 合同编号\n  b: 借款人\n"
+        "  c: {field: 立案日, date: DD/MM/YYYY}\n"
+        "constants: {经办支行: 一支行, 经办人: yu, 法院: 青棠区人民法院}\n")
+
+
+def from_case_answers():
+    mapping = json.loads((DATA / "court/case-system-2020.json").read_text(encoding="utf-8"))
+    suits, results = list(dockets()), list(mapping["results"])
+    for n, code in enumerate(mapping["events"]):
+        state, docket = suits[n % len(suits)]
+        row = {"outerCaseId": "R1", "offset": "007", "nodeCode": code,
+               "nodeTime": "2026-11-24 09:30", "status": {"state": state, "docket": docket},
+               "nodeData": {"number": "（2026）鲁99民终2号", "kind": results[n % 3],
+                            "result": results[n % len(results)]}}
+        data = (row, [row, {"outerCaseId": "r2"}], {"total": "3", "list": [row]})[n % 3]
+        put("case_answer", json.dumps({"status": 200, "result": data}, ensure_ascii=False))
+    for body in (b'{"status":200,"result":null}', b'{"status":"200","result":{"total":0}}',
+                 b'{"status":200,"result":["\xff\\u0000\\\\"]}', b"<html>",
+                 '{"status":500,"message":"a' + "案由有误" * 60 + '"}'):
+        put("case_answer", body)
+
+
+def from_court_sentences():
+    for text in ("被告张三在最高债权额500,000.00元范围内承担连带保证责任；保证期间三年。\n张三",
+                 "最高本金余额伍拾万元，保证期间为主债务履行期限届满之日起24个月",
+                 "被告张三在继承李四遗产的范围内清偿。一年按360天计，日利率＝年利率÷365",
+                 "原告宣布贷款提前到期，通知于2026年3月2日送达被告。未约定保证期间。\n"):
+        put("complaint_prose", text)
+    orders = ("一、被告张三于十日内偿还本金100,000.00元，自2026年3月1日起按年利率6.525%计息。"
+              "案件受理费50.50元，由被告张三负担。")
+    for old, new in (("", ""), ("100,000.00", "壹拾万"), ("6.525%", "百分之六点五二五"),
+                     ("偿还", "归还"), ("张三", "张三丰"), ("50.50元", "伍拾元伍角整"),
+                     ("2026", "二〇\n- 1 -\f二六"), ("计息。", "计息；二、日万分之五。")):
+        put("orders", f"{orders}\0民事判决书\n（2026）鲁9902民初1号之一\n判决如下：\n"
+            f"{orders.replace(old, new)}\n如不服本判决，可以上诉。\n审判员 王")
+
+
+def from_device_files():
+    common = 'library: "/opt/厂商/lib\\x73df.so"\npassword_file: /etc/guzheng/device.password\n'
+    put("device_key", f"{common}sessions: 8\nlog: 1\nmaster: 2\nlog_password_file: '/a b'\n")
+    put("device_key", f"type: guzheng/sdf-key/v1\n{common}layout: compact\nindex: 3\n"
+        'public: "00ff10ab"\n')
+
+
 def main():
+    from_device_files()
+    from_case_sheets()
+    from_case_answers()
+    from_court_sentences()
     from_envelopes()
     from_backups()
     from_journals()
