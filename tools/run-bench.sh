@@ -20,8 +20,8 @@ else
     echo
 fi
 
-# A benchmark that imports bench/earlier.py compares with an earlier release: the commit in its PEER,
-# or else 413e2156. This prints the path of that program, which is built once.
+# A benchmark that imports bench/earlier.py compares with an earlier release: the commit in its
+# PEER, or else 413e2156. This prints the path of that program, which is built once.
 earlier_program() {
     local commit tree
     grep -qs '^from earlier ' "$1" || return 0

@@ -20,10 +20,11 @@ static void read_as_event(const json_t *row)
     DEFER(json_unref) json_t                    *fields = json_object();
     char                                         when[TIME_TEXT_SIZE];
     struct time                                  time;
-    struct docket_entry_draft                    entry = {
-                           .code = json_member_str(case_system_event_rule(&config, row), "code"),
-                           .at = beijing_midnight(suit.today),
-                           .when = case_system_time_to_rfc3339(json_object_get(row, "nodeTime"), when)};
+
+    struct docket_entry_draft entry = {
+        .code = json_member_str(case_system_event_rule(&config, row), "code"),
+        .at = beijing_midnight(suit.today),
+        .when = case_system_time_to_rfc3339(json_object_get(row, "nodeTime"), when)};
     require(entry.when == NULL || time_decode(bytes_str(entry.when), &time) == GZ_OK);
     require(case_system_answer_number(json_object_get(row, "offset")) <= INT64_MAX);
     (void)case_system_answer_case_number(case_system_get_event_detail(&config, row, "number"));

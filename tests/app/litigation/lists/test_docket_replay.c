@@ -10,7 +10,8 @@
 #include "store/litigation/loan_history_cache.h"
 #include "store/litigation/replay_basis.h"
 
-#define ROUTINE      "assigned served service_failed defence objection party_evidence proof_due hearing"
+#define ROUTINE "assigned served service_failed defence objection party_evidence proof_due hearing"
+
 #define HEARING(day) ENTRY("hearing", "04-01", ",'when':" AT(day))
 
 struct trial {
