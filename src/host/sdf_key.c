@@ -38,6 +38,17 @@ static const struct config_row device_rows[] = {
     PURPOSE_ROWS("identity_master"),
 };
 
+/* Whether the path has a character that YAML would not read back from a key file. */
+static bool has_control_character(struct bytes path)
+{
+    for (size_t at = 0; at < path.n;) {
+        const uint32_t r = text_next_rune(path, &at);
+        if (r < ' ' || (r >= 0x7f && r < 0xa0) || (r | 1) == 0x2029 || (r | 1) == 0xffff)
+            return true;
+    }
+    return false;
+}
+
 /* Paths must be absolute, because key files are copied to other folders and machines. */
 static enum gz_err read_device_rows(const struct config *c, const char *password_row,
                                     struct sdf_key *out, struct buf *why)
@@ -46,6 +57,10 @@ static enum gz_err read_device_rows(const struct config *c, const char *password
     (void)snprintf(out->password_file, SDF_PATH_SIZE, "%s", config_text(c, password_row));
     out->sessions = (unsigned)config_integer(c, "sessions");
     out->is_compact = strcmp(config_text(c, "layout"), "compact") == 0;
+    if (has_control_character(bytes_str(out->library)) ||
+        has_control_character(bytes_str(out->password_file)))
+        return refusef(why, GZ_MALFORMED, "密码设备的 library 或 %s 含有控制字符：请删除\n",
+                       password_row);
     if (out->library[0] == '/' && out->password_file[0] == '/') return GZ_OK;
     return refusef(why, GZ_MALFORMED, "密码设备的 library 或 %s 是相对路径：请填写完整路径\n",
                    password_row);
