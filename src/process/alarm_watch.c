@@ -98,7 +98,7 @@ static int64_t measure_backup_disk_space(void *ctx)
 static int64_t test_master_device(void *ctx)
 {
     const struct alarm_watch *w = ctx;
-    device_keys_probe(w->o.config);
+    (void)device_keys_probe(w->o.config);
     return ALARM_PROBE_MS;
 }
 

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <unistd.h>
 
+#include "api/page_site.h"
 #include "base/refusal.h"
 #include "host/alarm.h"
 #include "host/sdf_signer.h"
@@ -53,19 +54,40 @@ static enum gz_err test_masters(const struct config *c,
     return before = e;
 }
 
-enum gz_err device_keys_await(const char *process, const struct config *c)
+static enum gz_err refuse_while_waiting(void *ctx, const struct http_request *r,
+                                        struct http_reply *reply)
 {
-    while (config_text(c, "master_device")[0] != 0) {
-        DEFER(buf_fini) struct buf why = {0};
-        const enum gz_err          e = test_masters(c, master_device_check, &why);
-        if ((e != GZ_BUSY && e != GZ_DENIED) || process_is_ended_within(1))
-            return process_say(process, "密码设备 (master_device)", e, &why);
-    }
-    return GZ_OK;
+    (void)ctx, (void)r;
+    return page_write_problem(reply, 503, err_name(GZ_BUSY),
+                              BYTES_LIT("进程正在等待密码设备 (device_down)，恢复后自动启动："
+                                        "请用 guzheng check-config 查看原因"),
+                              NULL);
 }
 
-void device_keys_probe(const struct config *c)
+enum gz_err device_keys_await(const char *process, const struct config *c)
+{
+    static const struct http_route routes[] = {{"GET", "/", refuse_while_waiting, 0},
+                                               {"POST", "/", refuse_while_waiting, 0}};
+
+    const struct http_options o = {.socket_path = config_text(c, "socket"),
+                                   .threads = 1,
+                                   .routes = routes,
+                                   .routes_n = COUNT_OF(routes)};
+
+    DEFER(http_server_close) struct http_server *commands = NULL;
+    for (bool is_first = true;; is_first = false) {
+        DEFER(buf_fini) struct buf why = {0};
+        const enum gz_err          e = test_masters(c, master_device_check, &why);
+        const bool                 waits = e == GZ_BUSY || e == GZ_DENIED;
+        /* At the very first start, the socket's folder may not exist yet. */
+        if (waits && is_first) (void)!http_server_open(&o, &commands);
+        if (!waits || process_is_ended_within(1))
+            return process_say(process, "密码设备 (master_device)", e, &why);
+    }
+}
+
+bool device_keys_probe(const struct config *c)
 {
     DEFER(buf_fini) struct buf why = {0};
-    (void)!test_masters(c, master_device_probe, &why);
+    return test_masters(c, master_device_probe, &why) == GZ_OK;
 }

@@ -16,5 +16,5 @@ enum gz_err device_keys_create(struct wanted_key w, const char *path, struct key
 /* Before a bank or platform opens its vaults: waits until the device of `master_device` works, or
  * the process is told to end. Prints the cause of an error. */
 enum gz_err device_keys_await(const char *process, const struct config *c);
-/* Tests that device, and raises or clears its alarm. */
-void        device_keys_probe(const struct config *c);
+/* Tests that device, if any, and raises or clears its alarm. Returns false if it fails. */
+bool        device_keys_probe(const struct config *c);

@@ -8,9 +8,11 @@
 #include "host/alarm.h"
 #include "host/file.h"
 #include "host/host.h"
+#include "host/sdf_signer.h"
 #include "host/version.h"
 #include "host/worker.h"
 #include "process/alarm_watch.h"
+#include "process/device_keys.h"
 #include "process/pair_heartbeat.h"
 #include "process/pair_protections.h"
 #include "process/pair_monitor.h"
@@ -144,13 +146,18 @@ static enum gz_err take_lease_if_available(struct pair *p, struct standby_wait_s
 {
     struct lease_state state;
     if (!w->is_registered) TRY(register_as_standby(p, w));
-    TRY(pg_lease_send_standby_heartbeat(p->lease, &state));
+    /* A standby whose device fails does not report itself ready. If it only cannot sign, it still
+     * replaces a dead machine, because it can answer queries and take batch files. */
+    const bool can_open_vaults = device_keys_probe(p->config);
+    const bool is_ready = can_open_vaults && sdf_signer_trouble() == NULL;
+    TRY((is_ready ? pg_lease_send_standby_heartbeat : pg_lease_read)(p->lease, &state));
     const int64_t now_ms = clock_monotonic_ms();
     pair_monitor_update_from_lease(p->watch, p->lease, &state);
     const bool is_renewed = state.renewals != w->renewals;
     if (is_renewed) verify_shared_folders_and_distinct_host_ids(p, &state, w);
     if (is_renewed || w->is_database_unreachable) w->unchanged_since_ms = now_ms;
     if (w->refusal_reason != NULL) return GZ_CONFLICT;
+    if (!can_open_vaults) return GZ_OK;
     const bool is_free = state.active.installation_id[0] == 0;
     if (now_ms < (is_free ? w->yield_until_ms : w->unchanged_since_ms + p->lease_ms)) return GZ_OK;
     int64_t           epoch;

@@ -7,7 +7,7 @@ enum gz_err master_device_write(const struct master_source *s, const char *path,
                                 const uint8_t master[MASTER_SIZE], struct buf *why);
 enum gz_err master_device_read(struct bytes text, const char *path, uint8_t out[MASTER_SIZE],
                                struct buf *why);
-/* Tests that the configured device, if any, can wrap and unwrap a key now. */
+/* Tests that the configured device, if any, can wrap a key now, and could unwrap the stored one. */
 enum gz_err master_device_probe(const struct master_source *s, struct buf *why);
-/* The same, but first GZ_CONFLICT if the file is wrapped and no device is set, or the reverse. */
+/* Tests wrapping only. GZ_CONFLICT: the file is wrapped and no device is set, or the reverse. */
 enum gz_err master_device_check(const struct master_source *s, struct buf *why);

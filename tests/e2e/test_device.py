@@ -91,6 +91,9 @@ def move_master_keys(config, role, device):
         with device.having(*fault):
             check_refused(f"a move with the fault {fault[0]}", "密码设备", *replace)
     check("no next key is left", not list(config.parent.glob("*.key.next")))
+    for key in config.parent.glob("*master.key"):
+        key.with_suffix(".key.next").write_text("type: guzheng/sdf-key/v1\n")
+    check_refused("a move that was killed before its commit", "--replace", "check-config", config)
     must_run_guzheng(*replace)
 
 
@@ -136,6 +139,7 @@ def check_start_while_down(chain, devices):
             chain.start(name)
         until(lambda: "code=device_down" in chain.log("court-high") and all(
             "master_device code=device_down" in chain.log(name) for name in ("bank", "court")))
+        until(lambda: "等待密码设备" in said(run("status", "--socket", chain.socket)))
         check("a waiting process can be stopped", chain.stop("court") == 1)
     check("the bank begins once its device is there", push(open_api(chain), "start")[0] == 201)
 
@@ -222,6 +226,8 @@ def check_destruction(chain, office, device, record):
     chain.stop("bank")
     set_rows(office.config, master_device=None)
     check("nor one that would write plain keys", "请填写 master_device" in said(office.destroy()))
+    check_refused("a start, which would finish one", "请填写 master_device", "bank", "--config",
+                  office.config)
     set_rows(office.config, master_device=device.file)
     with device.having("wraps", 3):  # two for the test before it, and the first new key
         done = office.destroy()
@@ -283,7 +289,8 @@ def check_life():
         check_bank_failures(chain, devices["bank"])
         check_court_failures(chain, devices)
         verified = run("verify", "--policy", chain.policy, chain.certificates())
-        check("every certificate is valid", verified.returncode == 0, said(verified)[-999:])
+        check("every certificate is valid", verified.returncode == 0,
+              [line for line in said(verified).splitlines() if "：有效" not in line])
         check("all end in order, also with calls that never returned", set(chain.stop_all()) == {0})
         os.environ.update(LATER)
         start_later(chain)

@@ -27,10 +27,12 @@ from support.object_stores import MotoStore, set_rows
 from support.page_client import PageClient
 from support.recovery.standby_pairs import (
     ActiveStandbyPair, LoanPastRetention, must_run_guzheng, push_record)
+from support.sdf_device import SIMULATOR
 from support.services.message_sinks import MockChatServer, write_secret_file
 from support.waiting import is_listening, until
 
 from postgres import Postgres
+from sdf_device import Device
 
 LONG, SHORT = "1h", "2s"
 WRITER_LOCK = 1197098050
@@ -391,6 +393,27 @@ def check_takeover_alarms(court):
     check("only a note ends it", takeovers(b.start().wait_until_active()) == [second])
 
 
+def check_device(pair):
+    """Both machines are stopped. They move their master keys into a device."""
+    a, b = pair.machines
+    device = Device(SIMULATOR, pair.root / "device")
+    a.start(lease_time=SHORT).wait_until_active().stop()
+    for machine in a, b:
+        set_rows(machine.config, master_device=device.file, lease_time=LONG)
+    must_run_guzheng("make-master", "--replace", "--config", a.config, "--by", "王敏")
+    a.start().wait_until_active()
+    b.start()
+    until(lambda: b.read_pair_status()["standby"])
+    with device.having("seed", "other keys"):
+        until(lambda: "device_down" in alarms(a) & alarms(b))
+        set_rows(b.config, lease_time=SHORT)  # by which the command judges the heartbeat
+        until(lambda: not b.read_pair_status()["standby"]["is_alive"])
+        a.stop()
+        until(lambda: "主机未运行" in run("status", "--socket", b.socket).stdout)
+        check("a standby that cannot unwrap the keys waits", "taking over" not in b.log())
+    check("it takes over once it can", b.wait_until_active().stop() == 0)
+
+
 def main():
     cluster = Cluster(origin="guzheng/shandong")
     with MotoStore() as store, Postgres(store.folder / "postgres", {"fsync": "off"}) as server:
@@ -427,6 +450,7 @@ def main():
             check_revoked_filer(court)
             check_named_mode(court, server, "=固证 court.sd 法院")
             court.wait_for_active_machine().stop()
+            check_device(court)
             check_node(bank, cluster)
             check_backup(bank, server)
             check_named_mode(bank, server, "=固证 ccb.sd 银行")
