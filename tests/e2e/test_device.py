@@ -114,7 +114,7 @@ def move_into_devices(chain, devices):
     chain.stop_all()
     for config in configs:
         must_run_guzheng("ledger", "adopt", shared, "--config", config, *BY)
-    chain.policy = shared / "policy"
+    chain.policy = shared / "policy-history.json"
     for member, name, purpose in ("bank", "ccb.sd", "http"), ("court-high", "court.sd", "receipt"):
         path = chain.chain / member / f"{purpose}.pem"
         path.unlink()
