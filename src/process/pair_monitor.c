@@ -7,6 +7,9 @@
 #include "api/page_site.h"
 #include "app/operation/pair_report.h"
 #include "base/beijing.h"
+#include "host/disk_room.h"
+#include "host/host.h"
+#include "host/machine_load_monitor.h"
 #include "host/metric_registry.h"
 #include "process/alarm_watch.h"
 #include "process/process.h"
@@ -27,6 +30,7 @@ struct pair_monitor {
      * alarm. */
     int64_t              last_alarmed_epoch;
     bool                 has_unacknowledged_takeover;
+    struct load_monitor  standby_load;
 };
 
 /* --- Raising alarms about unplanned takeovers ------------------------------------------------- */
@@ -90,11 +94,13 @@ static void publish_pair_report(const struct pair_monitor *w)
 /* Updates the standby's alarms and metrics, because the standby runs no alarm-monitoring job. If
  * the active machine runs a different software version, the standby also publishes the "service is
  * up" metric, which that version may lack. */
-static void update_standby_metrics_and_alarms(const struct pair_monitor *w)
+static void update_standby_metrics_and_alarms(struct pair_monitor *w)
 {
     const struct lease_state *s = &w->status.lease;
     metric_set(METRIC_PAIR_SERVED, w->label,
                s->active.is_alive && strcmp(s->active.version, s->standby.version) != 0);
+    disk_space_measure_path("folder", config_text(w->config, "folder"));
+    load_monitor_poll(&w->standby_load, "", clock_monotonic_ms());
     alarm_end_resolved_alarms(config_integer(w->config, "test_alarm_quiet"));
 }
 

@@ -171,7 +171,8 @@ static enum gz_err create_initial_administrators(const struct admin_setup_contex
                        o->config);
     puts("配置已设为 people: named。");
     if (pair_is_configured(config))
-        puts("请在备机的配置末尾也加入这一行，再先备机后主机重启，使两台机器的配置相同。");
+        puts("请执行 configure.yml，把配置复制给备机。不使用 Ansible 的，"
+             "请在备机的配置末尾也加入这一行，再先备机后主机重启。");
     return GZ_OK;
 }
 
