@@ -1,7 +1,5 @@
 #include "consortium/impersonation.h"
 
-#include <libgen.h>
-#include <stdio.h>
 #include <unistd.h>
 
 #include "host/alarm.h"
@@ -50,32 +48,24 @@ static void known_fini(struct known *k)
     sent_journal_search_fini(&k->disowned);
 }
 
-/* A pair's file lies on a shared mount, and a missing mount is no sign of a stolen key. */
-static bool is_unmounted(const char *submitted)
-{
-    char path[PATH_SIZE];
-    if (submitted == NULL) return false;
-    (void)snprintf(path, sizeof path, "%s", submitted);
-    return access(dirname(path), F_OK) != 0;
-}
-
 /* Whether the file was lost and the sender has yet to rebuild it. It would otherwise list at least
  * the earlier submissions, unless those were disowned. */
 static bool is_lost(const struct impersonation *o, const struct known *k, uint64_t seq)
 {
-    return o->submitted != NULL && seq > 1 && sent_journal_length(o->submitted) == 0 &&
-           sent_journal_length(k->disowned_path) == 0;
+    return o->submitted != NULL && sent_journal_length(o->submitted) == 0 &&
+           seq - 1 > sent_journal_length(k->disowned_path) / (2 * HASH_SIZE + 1);
 }
 
 /* It stops before it is disowned: whatever dies in between, it is found again. */
 static enum gz_err check_one(const struct impersonation *o, struct known *k, uint64_t seq,
                              const struct hash *body)
 {
-    bool is_known = false;
-    if (is_unmounted(o->submitted) || is_lost(o, k, seq)) return GZ_MISSING;
+    const bool is_awaited = sent_journal_is_awaited(o->submitted) || is_lost(o, k, seq);
+    bool       is_known = false;
     TRY(sent_journal_has(&k->submitted, body, &is_known));
     if (!is_known && k->has_disowned) TRY(sent_journal_has(&k->disowned, body, &is_known));
     if (is_known) return GZ_OK;
+    if (is_awaited) return GZ_MISSING;
     if (!impersonation_has_stopped(o)) TRY(stop(o, seq));
     return sent_journal_note(k->disowned_path, body);
 }

@@ -13,6 +13,6 @@ struct impersonation {
     uint64_t                  checked;   /* a size between submissions: up to there all is known */
 };
 
-/* All up to a committed size. */
+/* All up to a committed size. GZ_MISSING: the sender has yet to rebuild its file. */
 enum gz_err impersonation_check(struct impersonation *o, uint64_t size);
 bool        impersonation_has_stopped(const struct impersonation *o);

@@ -1,6 +1,9 @@
 #include "log/sent_journal.h"
 
 #include <fcntl.h>
+#include <libgen.h>
+#include <limits.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
@@ -63,6 +66,35 @@ enum gz_err sent_journal_fill(const char *path, const struct hash *bodies, size_
     TRY(file_open(path, O_RDWR | O_CREAT, FILE_MODE, &fd)); /* as it is: its lock is held */
     TRY(file_write_all(fd, lines.p, lines.n, 0));
     return file_sync(fd);
+}
+
+/* --- waiting after a restore ------------------------------------------------------------------ */
+
+static char *wait_mark_path(const char *path, char out[PATH_MAX])
+{
+    (void)snprintf(out, PATH_MAX, "%s.awaited", path);
+    return out;
+}
+
+enum gz_err sent_journal_await(const char *path)
+{
+    char mark[PATH_MAX];
+    if (access(path, F_OK) == 0 || sent_journal_is_awaited(path)) return GZ_OK;
+    return file_replace(wait_mark_path(path, mark), BYTES_LIT("restored\n"), FILE_MODE);
+}
+
+enum gz_err sent_journal_end_wait(const char *path)
+{
+    char mark[PATH_MAX];
+    (void)unlink(wait_mark_path(path, mark));
+    return access(mark, F_OK) == 0 ? GZ_IO : GZ_OK;
+}
+
+bool sent_journal_is_awaited(const char *path)
+{
+    char mark[PATH_MAX];
+    return path != NULL &&
+           (access(wait_mark_path(path, mark), F_OK) == 0 || access(dirname(mark), F_OK) != 0);
 }
 
 /* --- looking ---------------------------------------------------------------------------------- */

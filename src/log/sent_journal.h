@@ -14,6 +14,13 @@ enum gz_err sent_journal_note(const char *path, const struct hash *body);
 /* Write an empty file anew. */
 enum gz_err sent_journal_fill(const char *path, const struct hash *bodies, size_t n);
 
+/* No backup holds the file, so a restore marks a missing one with the file PATH.awaited. Until the
+ * sender has rebuilt it and ended the wait, a line that it lacks is no sign of a stolen key. The
+ * same holds while its folder is not mounted. Ask before looking for the line. */
+enum gz_err sent_journal_await(const char *path);
+enum gz_err sent_journal_end_wait(const char *path);
+bool        sent_journal_is_awaited(const char *path); /* false for NULL */
+
 /* Looking: hashes that are asked for in the order of their lines are found at once, whatever the
  * file's size. One that is not there costs reading it whole, piece by piece. */
 struct sent_journal_search {

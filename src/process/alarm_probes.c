@@ -5,6 +5,7 @@
 #include "host/alarm_persistence.h"
 #include "host/host.h"
 #include "host/metric_registry.h"
+#include "log/sent_journal.h"
 #include "store/litigation/filing_todo.h"
 #include "store/litigation/found_filing.h"
 #include "store/litigation/loan_history_cache.h"
@@ -18,6 +19,8 @@ enum {
      * raised. This is longer than one consensus round, because a round fails if its proposer is
      * absent. */
     BLOCK_WAIT_MS = 8 * 1000,
+    /* An engine that says it has caught up may still lack the last blocks. */
+    LAST_BLOCKS_MS = 10 * 1000,
 };
 
 /* The chain's member organisations for which one alarm condition currently holds. */
@@ -211,6 +214,22 @@ static void update_member_and_quorum_alarms(struct node_alarms                  
     set_alarm_for_exactly_these_members(ALARM_MEMBER_RESTRICTED, &restricted);
 }
 
+/* A member without a bank or platform never rebuilds `submitted`. So a restored node stops waiting
+ * for it once it holds the whole chain and finds nothing in its own name. */
+static void end_needless_wait_for_sender(struct node_alarms *a, bool has_caught_up)
+{
+    const char *submitted = config_text(a->config, "submitted");
+    struct hash body;
+    if (!alarm_condition_has_lasted(has_caught_up, LAST_BLOCKS_MS, &a->caught_up_ms) ||
+        a->has_judged_wait || submitted[0] == 0)
+        return;
+    a->has_judged_wait = true;
+    if (chain_find(block_log_chain(chain_node_log(a->node)),
+                   bytes_str(config_text(a->config, "organisation")), 1, &body, &(uint64_t){0},
+                   &(uint32_t){0}) == GZ_MISSING)
+        (void)!sent_journal_end_wait(submitted);
+}
+
 static void update_consensus_engine_alarm(struct node_alarms *a)
 {
     struct engine_status engine;
@@ -219,6 +238,7 @@ static void update_consensus_engine_alarm(struct node_alarms *a)
     const int64_t grace_ms = a->has_met_engine ? ALARM_GRACE_MS : ENGINE_START_MS;
     const bool    is_silent = alarm_condition_has_lasted(!answers, grace_ms, &a->no_engine_ms);
     alarm_set_if(ALARM_ENGINE_STALLED, "", is_silent || chain_node_stands_still(a->node));
+    end_needless_wait_for_sender(a, answers && !engine.is_catching_up && engine.peers > 1);
 }
 
 /* Clears the alarms about a chain member's misbehaviour once the operator has moved the proof files
@@ -260,5 +280,6 @@ enum gz_err node_alarms_open(const struct config *config, struct chain_node *nod
                                           .ctx = out,
                                           .probe = update_chain_node_alarms};
     out->node = node;
+    out->config = config;
     return alarm_watch_open(&o, &out->watch);
 }

@@ -27,11 +27,13 @@ enum gz_err witness_alarms_open(const struct config *config, struct witness *wit
                                 struct alarm_watch **out);
 
 struct node_alarms {
-    struct chain_node  *node;
-    struct alarm_watch *watch;
-    bool                has_met_engine;
-    uint64_t            height; /* The block height at the previous probe. */
-    int64_t             no_engine_ms, no_quorum_ms, no_block_ms, away_ms[EXCHANGE_MEMBERS_MAX];
+    struct chain_node   *node;
+    struct alarm_watch  *watch;
+    const struct config *config;
+    bool                 has_met_engine, has_judged_wait;
+    int64_t              caught_up_ms;
+    uint64_t             height; /* The block height at the previous probe. */
+    int64_t              no_engine_ms, no_quorum_ms, no_block_ms, away_ms[EXCHANGE_MEMBERS_MAX];
 };
 enum gz_err node_alarms_open(const struct config *config, struct chain_node *node,
                              struct node_alarms *out);

@@ -108,8 +108,10 @@ static enum gz_err check_own(struct bytes wire, enum suite suite, const struct m
     TRY(submission_decode(wire, &arena, &s));
     if (!bytes_eq(s.org, rules->own_org)) return GZ_OK;
     const struct hash body = hash_of(suite, s.body);
+    const bool        is_awaited = sent_journal_is_awaited(rules->submitted_path);
     bool              is_ours = false;
     TRY(sent_journal_has(&submitted->search, &body, &is_ours));
+    if (!is_ours && is_awaited) return GZ_MISSING;
     if (!is_ours) *why = "an entry in our own name that we did not send";
     return GZ_OK;
 }

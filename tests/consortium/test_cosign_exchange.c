@@ -7,6 +7,8 @@
 
 #include "base/text.h"
 #include "core/base64.h"
+#include "consortium/impersonation.h"
+#include "log/sent_journal.h"
 #include "witness/network.h"
 
 enum { SELF = 0, CHAIN_PIECE = 3 };
@@ -507,6 +509,26 @@ static void a_lost_list_of_our_submissions_is_waited_for(void **state)
     world_fini(&w);
 }
 
+static void a_restored_node_judges_its_entries_once_the_sender_has_started(void **state)
+{
+    (void)state;
+    struct world w;
+    world_init(&w);
+    (void)unlink(w.net.submitted);
+    assert_ok(sent_journal_await(w.net.submitted));
+    const uint64_t       size = add_own(&w, false);
+    struct impersonation o = {w.chain, BYTES_LIT("gy.sd"), net_path(&w.net, "x"), w.net.submitted,
+                              0};
+    assert_err(impersonation_check(&o, size), GZ_MISSING);
+    assert_ok(sent_journal_fill(w.net.submitted, NULL, 0)); /* as the sender's lock leaves it */
+    assert_err(impersonation_check(&o, size), GZ_MISSING);
+    assert_false(impersonation_has_stopped(&o));
+    assert_ok(sent_journal_end_wait(w.net.submitted));
+    NET_UNTIL(status_of(&w).is_stopped);
+    assert_int_equal(status_of(&w).size, 0);
+    world_fini(&w);
+}
+
 static void keys_that_the_policy_does_not_know_are_refused(void **state)
 {
     (void)state;
@@ -541,6 +563,7 @@ int main(void)
         cmocka_unit_test(
             an_entry_in_our_name_that_we_did_not_send_stops_us_until_somebody_has_looked),
         cmocka_unit_test(a_lost_list_of_our_submissions_is_waited_for),
+        cmocka_unit_test(a_restored_node_judges_its_entries_once_the_sender_has_started),
         cmocka_unit_test(keys_that_the_policy_does_not_know_are_refused),
     };
     RUN_TESTS(tests);

@@ -85,8 +85,8 @@ def nothing_is_asked(check, chain, first):
     first.stop()
     first.start()
     goes_on(check, "started again", first, 4)
-    check("an unneeded confirmation is refused", refusal(first.folder) == (1, True),
-          refusal(first.folder))
+    check("an unneeded confirmation changes nothing", confirm(first.folder) == (0, True),
+          confirm(first.folder))
     first.stop()
     moved = chain.chain / "moved"
     shutil.copytree(first.folder, moved, ignore=shutil.ignore_patterns("*.sock"))
@@ -96,7 +96,7 @@ def nothing_is_asked(check, chain, first):
     return second
 
 
-def refusal(folder):
+def confirm(folder):
     done = run("restore", "--old-is-off", folder)
     return done.returncode, "无待确认事项" in done.stderr
 
@@ -168,7 +168,7 @@ def confirmed(check, chain, old, other):
     goes_on(check, "the copy", old, 9)
     log = run("hold", "log", "--config", old.folder / "config.yaml").stdout
     check("the audit has it", "确认无其他副本在运行" in log and "王敏" in log, log)
-    check("it cannot be said twice", refusal(old.folder) == (1, True))
+    check("saying it twice changes nothing", confirm(old.folder) == (0, True))
     folder = chain.folder / "certificates"
     run("certificate", "--socket", old.socket, "--all", "--every", "-o", folder)
     status, report = verify(chain.policy, folder)

@@ -133,7 +133,7 @@ class Site:
         if self.role == "bank":
             done = self.command("restore --old-is-off")
             check("only a restored bank asks whether the old one is off",
-                  (done.returncode == 0) == is_restored, said(done))
+                  done.returncode == 0 and ("王敏" in done.stdout) == is_restored, said(done))
         self.a.start(lease_time=SHORT).wait_until_active()
         check(f"{self.role}, {what}: nothing is lost, and it takes new work",
               self.has_all(self.a) and self.write(self.a, f"N{len(self.kept)}"))

@@ -3,6 +3,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "log/sent_journal.h"
 #include "lying_log.h"
 
 static struct net       net;
@@ -212,6 +213,20 @@ static void an_entry_in_the_own_name_that_was_not_sent(void **state)
     assert_int_equal(lie_post(&lie, 1, 1, 3), 200);
 }
 
+static void a_restored_platform_is_waited_for(void **state)
+{
+    (void)state;
+    DEFER(buf_fini) struct buf wire = {0};
+    (void)unlink(net.submitted);
+    assert_ok(sent_journal_await(net.submitted));
+    net_submission(net.court, 1, 1, 0, &wire);
+    lie_add(&lie, buf_bytes(&wire));
+    assert_int_equal(lie_post(&lie, 0, 0, 1), 503);
+    assert_false(net_witness_status(&net, 0).is_stopped);
+    net_add_submitted(&net, buf_bytes(&wire));
+    assert_int_equal(lie_post(&lie, 0, 0, 1), 200);
+}
+
 static void half_a_line_of_the_submitted_file_is_none(void **state)
 {
     (void)state;
@@ -370,6 +385,7 @@ int main(void)
         CASE(a_correction_of_an_entry_to_come),
         CASE(a_correction_of_anothers_entry),
         CASE(an_entry_in_the_own_name_that_was_not_sent),
+        CASE(a_restored_platform_is_waited_for),
         CASE(half_a_line_of_the_submitted_file_is_none),
         CASE(bytes_that_do_not_give_the_root_stop_nothing),
         CASE(a_signed_root_of_nothing_known_stops_nothing),

@@ -30,14 +30,15 @@ enum gz_err restore_submitted(struct db *db, enum suite suite, const char *path,
     uint64_t                        last;
     *n = 0;
     TRY(outbox_last_seq(db, &last));
-    if (last == 0 || sent_journal_length(path) > 0) return GZ_OK;
+    if (sent_journal_length(path) > 0) return sent_journal_end_wait(path);
     TRY(buf_reserve(&memory, SUBMISSION_MEMORY));
-    bodies = calloc(last, sizeof *bodies);
+    bodies = calloc(last + 1, sizeof *bodies);
     if (bodies == NULL) return GZ_MEMORY;
     for (uint64_t seq = 1; seq <= last; seq++) {
         const enum gz_err e = body_of(db, suite, seq, &memory, &bodies[*n]);
         if (e != GZ_MISSING) TRY(e); /* of a chain that begins with other numbers */
         *n += e == GZ_OK;
     }
-    return sent_journal_fill(path, bodies, *n);
+    TRY(sent_journal_fill(path, bodies, *n));
+    return sent_journal_end_wait(path);
 }

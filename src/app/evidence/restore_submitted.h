@@ -3,5 +3,5 @@
 #include "core/crypto/hash.h"
 #include "store/db/db.h"
 
-/* Does nothing unless the file is empty and something was submitted. *n: lines written. */
+/* Fills a missing or empty file, and ends the wait for it in any case. *n: lines written. */
 enum gz_err restore_submitted(struct db *db, enum suite suite, const char *path, size_t *n);

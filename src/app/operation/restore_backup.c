@@ -18,7 +18,9 @@
 #include "base/text.h"
 #include "host/file.h"
 #include "host/folder_list.h"
+#include "host/json_type_conversions.h"
 #include "log/comeback.h"
+#include "log/sent_journal.h"
 #include "vault/keeper_file.h"
 
 enum { FOLDER_MODE = 0700, FILE_MODE = 0600, SETTINGS_MAX = 256 * 1024 };
@@ -132,6 +134,18 @@ static enum gz_err save_backup_folder_id_after_restore(const char *folder, const
     return backup_state_write(data, &state);
 }
 
+/* Only a node's restore looks outside the folder: a pair keeps that file on its shared storage. */
+static enum gz_err await_list_of_submissions(const char *folder, const struct backup_reader *b)
+{
+    const char *outside = json_member_str(json_object_get(b->manifest, "stays"), "submitted");
+    char        path[BACKUP_PATH_SIZE];
+    if (backup_manifest_get_unpacked_path(b->manifest, folder, "submitted", path) == GZ_OK)
+        return sent_journal_await(path);
+    if (b->label.role != BACKUP_NODE || outside[0] == 0) return GZ_OK;
+    TRY(path_join(outside[0] == '/' ? "" : folder, outside, path, sizeof path));
+    return sent_journal_await(path);
+}
+
 static enum gz_err rename_restored_config(const struct restore_target_folder *t,
                                           const json_t                       *manifest)
 {
@@ -152,6 +166,7 @@ static enum gz_err prepare_restored_folder_for_startup(const struct restore_targ
     if (b->label.role == BACKUP_BANK) TRY(mark_data_folder_as_restored(t->path, b->manifest));
     if (b->label.role == BACKUP_NODE) TRY(rewrite_paths_in_chain_node_config(t->path, b->manifest));
     TRY(save_backup_folder_id_after_restore(t->path, b->manifest));
+    TRY(await_list_of_submissions(t->path, b));
     return rename_restored_config(t, b->manifest);
 }
 

@@ -48,7 +48,7 @@ static const char usage[] =
     "  --old-is-off FOLDER  确认；FOLDER 是银行进程的目录（其中有 config.yaml），进程是否在运行\n"
     "                       均可。运行中的进程数秒内自动继续\n"
     "  --by NAME            确认人，记入操作日志；默认为当前系统用户\n"
-    "退出码：0 已恢复或已确认，1 被拒绝，或无待确认事项（未作改动），2 参数错误\n";
+    "退出码：0 已恢复、已确认，或无待确认事项（未作改动），1 被拒绝，2 参数错误\n";
 
 struct restore_command_options {
     /* For --old-is-off: the restored folder, and who confirms that the old server is off. */
@@ -130,24 +130,6 @@ static enum gz_err read_restored_bank_config(const char *folder, struct config *
     return GZ_OK;
 }
 
-/* Checks that a server restored from a backup still waits for the operator to confirm that the old
- * server is shut down (--old-is-off). Call it before opening the database, because a bank that
- * never ran has none. */
-static enum gz_err check_restore_awaits_operator_confirmation(const char *folder, struct buf *why)
-{
-    struct comeback c = {0};
-    TRY(comeback_read(folder, &c));
-    if (c.noticed_s == 0)
-        return refuse_restore(GZ_MISSING,
-                              "无待确认事项，未作改动。刚恢复的副本请先启动：与法院核对后如需确认，"
-                              "guzheng status 将给出提示",
-                              why);
-    if (!comeback_waits(&c))
-        return refuse_restore(
-            GZ_CONFLICT, "已确认，无需再次确认。如仍未上链，请用 guzheng status 查看原因", why);
-    return GZ_OK;
-}
-
 static enum gz_err record_that_old_server_is_off(const struct restore_command_options *o,
                                                  struct buf                           *why)
 {
@@ -157,7 +139,17 @@ static enum gz_err record_that_old_server_is_off(const struct restore_command_op
     TRY(read_restored_bank_config(o->folder, &config, why));
     const char *folder = pair_state_folder(config);
     TRY(pair_move_restored_data_to_shared_folder(config, why));
-    TRY(check_restore_awaits_operator_confirmation(folder, why));
+    struct comeback comeback = {0};
+    TRY(comeback_read(folder, &comeback));
+    /* This comes before the database is opened, because a bank that never ran has none. */
+    if (!comeback_waits(&comeback)) {
+        fprintf(stderr, "guzheng restore: %s\n",
+                comeback.noticed_s != 0
+                    ? "已确认，无需再次确认。如仍未上链，请用 guzheng status 查看原因"
+                    : "无待确认事项，未作改动。刚恢复的副本请先启动：与法院核对后如需确认，"
+                      "guzheng status 将给出提示");
+        return GZ_OK;
+    }
     TRY(process_open_database(config, &db, why));
     TRY(journal_try(db, why));
     TRY(confirm_old_off(folder, db, bytes_str(by), clock_now()));

@@ -120,7 +120,7 @@ static void print_steps_after_restore(const struct backup_restore_options *o,
                o->target_folder, json_member_str(manifest, "config"),
                role == BACKUP_COURT ? " --court" : "");
     if (role >= BACKUP_WITNESS)
-        puts("- 本机有银行进程或受理平台的，请先启动：submitted 不在备份中，由该进程重写");
+        puts("- 本机构有银行进程或受理平台的，也须启动：该进程重建 submitted 之前，暂停共签");
     printf("- 启动：guzheng %s --config %s/%s\n", backed_up_process_type_name(role),
            o->target_folder, json_member_str(manifest, "config"));
     if (role == BACKUP_NODE)
