@@ -6,4 +6,4 @@
   ansible.builtin.import_playbook: part-database.yml
 
 - name: Configure and start the services
-  ansible.builtin.import_playbook: configure.yml
+  ansible.builtin.import_playbook: part-services.yml

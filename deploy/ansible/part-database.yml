@@ -9,5 +9,4 @@
   hosts: journal
   gather_facts: false
   any_errors_fatal: true
-  force_handlers: true
   roles: [wal_receiver]

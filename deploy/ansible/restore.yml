@@ -1,7 +1,7 @@
-# Restores what is missing: the application machines, the database, or the master keys' folders. It
-# never overwrites what is there, so an interrupted run can be repeated.
+# Restores what is missing: the node, the application machines, the database, or the master keys'
+# folders. It never overwrites what is there, so an interrupted run can be repeated.
 - name: Check the request
-  hosts: apps
+  hosts: node:apps
   gather_facts: false
   any_errors_fatal: true
   tasks:
@@ -10,6 +10,14 @@
 
 - name: Prepare the machines
   ansible.builtin.import_playbook: part-machines.yml
+
+- name: Restore the node
+  hosts: node
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Restore the node's keys and configuration
+      ansible.builtin.import_role: {name: restore, tasks_from: node}
 
 - name: Restore the backup
   hosts: apps
@@ -31,4 +39,4 @@
       ansible.builtin.import_role: {name: restore, tasks_from: keys}
 
 - name: Configure and start the services
-  ansible.builtin.import_playbook: configure.yml
+  ansible.builtin.import_playbook: part-services.yml

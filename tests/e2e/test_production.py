@@ -1,9 +1,14 @@
 #!/usr/bin/python3
 """The production form, installed from the package by the playbooks, as docs/ops/production.md says.
-Under a light load it is upgraded, and then the active machines, the active processes, the
+Usage: test_production.py singles|pairs [SCENE ...]. A scene is a function of SCENES; the named
+ones, or else all, follow the installation.
+
+The single machines get interrupted runs and faults that a playbook must report, and are then lost
+and restored. The pairs are changed while a machine is down.
+Under a light load they are upgraded, and then the active machines, the active processes, the
 databases' primaries, each validator, the journal's hosts and the shared folders are taken away in
 turn. The bank and the platform suffer each fault together. In the end the bank loses all but its
-node, its journal and its object store. The script prints how long pages and intake were away; that
+journal and its object store. The script prints how long pages and intake were away; that
 means something only on an idle machine.
 
 These things differ from a real installation. The clocks are judged by the peers, and the network
@@ -11,6 +16,7 @@ storage is a folder of this machine. Debian's packages are installed beforehand.
 cannot sign, so init-bank also gets --push. The package has no test clock, so the loan to destroy is
 made two days older in the database."""
 import contextlib
+import ctypes
 import http.client
 import json
 import re
@@ -32,12 +38,14 @@ from support.install.manual_runner import (
 from support.install.manual_steps import PRODUCTION, read_manual_steps
 from support.install.new_consortium import BANK
 from support.install.production_site import (
-    ADDRESSES, CONTROLS, DATABASES, MACHINES, NAMES, NET, NODES, PAGES, PROGRAM_PACKAGES, PUBLIC,
-    ROLES, SERVER_PACKAGES, ProductionSite, install_from_manuals)
+    ADDRESSES, CONTROLS, DATABASES, DEVICE_FILE, MACHINES, NAMES, NET, NODES, PAGES,
+    PROGRAM_PACKAGES, PUBLIC, ROLES, SERVER_PACKAGES, ProductionSite, SinglesSite, at_once,
+    install_from_manuals, prepare_from_manuals, run_step_at_once)
 from support.install.two_releases import SignedReleases
 from support.loans.generated_loans import write_loan_portfolio
 from support.object_stores import MotoStore
 from support.recovery.database_outage import RetryingClients
+from support.sdf_device import plain_keys
 from support.waiting import until
 
 BUILD = Path(PROGRAM).resolve().parent
@@ -45,6 +53,8 @@ PAUSE_S, TWO_DAYS_MS = 0.5, 2 * 24 * 3600 * 1000
 STAFF = {"bank": ("wang", "bank-root.crt"), "court": ("zhong", "court-roots.crt")}
 AWAY = {502, 503, 504}
 COUNT_REPAYMENTS = "SELECT count(*) FROM business.record WHERE kind = 'loan.repayment'"
+RESTORE, DONE = "restore.yml -e old_is_off_by=王敏", "msg: 部署完成"
+TIME_ERROR = 5  # of adjtimex: the clock is not synchronised
 check = Checks()
 
 
@@ -337,8 +347,7 @@ class Campaign:
         site = self.site
         self.prepare_fault()
         for name in "bank", "bank-db1":
-            site.hosts[name].destroy()
-            site.add_host(name)
+            site.replace_host(name)
         code, _, said = site.run_playbook("bank-control", "install.yml")
         check("a new application machine and a new database host join as standbys", code == 0
               and site.active_machine_name("bank") == "bank2"
@@ -350,14 +359,15 @@ class Campaign:
         position = site.sql("bank", "SELECT pg_current_wal_flush_lsn()")
         until(lambda: site.sql("bank", f"SELECT flush_lsn >= '{position}' FROM pg_stat_replication"
                                " WHERE application_name = 'guzheng_journal'") == "t")
-        for name in MACHINES["bank"] + DATABASES["bank"]:
+        for name in *MACHINES["bank"], *DATABASES["bank"], "node1":
             site.hosts[name].destroy()
         for part in "shared", "identity":
             shutil.rmtree(site.network_storage_path("bank", f"{part}/bank"))
-        for name in MACHINES["bank"] + DATABASES["bank"]:
+        for name in *MACHINES["bank"], *DATABASES["bank"], "node1":
             site.add_host(name)
         code, _, said = site.run_playbook("bank-control", "install.yml")
         check("install.yml does not begin anew", code != 0 and "restore.yml" in said, said)
+        site.interrupt_playbook("bank-control", RESTORE, "database : Unpack it")
         restore(["bank"])
         self.record(repayment("restored", "HT-restored"))
         check("the restored bank has all acknowledged records", not self.core.missing_records())
@@ -378,12 +388,170 @@ class Campaign:
               not any(site.path_in_home(name, "node/data/stopped").exists() for name in NODES))
 
 
-def check_playbooks(site):
-    for control in CONTROLS:
+def check_playbook(what, site, control, playbook, words=DONE):
+    code, _, said = site.run_playbook(control, playbook)
+    check(what, code == 0 and words in said, said)
+
+
+def check_failure(what, site, control, playbook, *words):
+    """Returns the number of changes."""
+    code, changes, said = site.run_playbook(control, f"{playbook} -e guzheng_patience=0")
+    check(what, code != 0 and DONE not in said and all(word in said for word in words), said)
+    return changes
+
+
+def read_metrics(site, name, port):
+    """As the host itself reads them."""
+    return site.run(name, f"curl -fsS http://127.0.0.1:{port}/metrics").stdout
+
+
+def scrape(name, port=19200):
+    with urllib.request.urlopen(f"http://{ADDRESSES[name]}:{port}/metrics") as answer:
+        return answer.read().decode()
+
+
+def check_preparation(site):
+    control, key = "bank-control", site.root_home_path("bank-control", "tls/calls.bank.example.key")
+    site.edit_inventory(control, "node2")  # which does not let the bank in
+    changes = check_failure("a wrong address is named", site, control, "install.yml",
+                            f"无法连接 {ADDRESSES['node2']}")
+    site.edit_inventory(control, "node1")
+    aside = key.rename(key.with_name("aside"))
+    changes += check_failure("so is a missing TLS key", site, control, "install.yml", key.name)
+    aside.rename(key)
+    check("before anything is changed", changes == 0, changes)
+
+
+def repeat_installation(_reader, site, _cases):
+    def repeat(control):
         code, changes, said = site.run_playbook(control, "install.yml")
-        check(f"{control}: another run changes nothing", (code, changes) == (0, 0), said)
-    done = site.run("node3", "guzheng court backup check")
-    check("the single machine runs its platform and has a good backup", done.returncode == 0, done)
+        check(f"{control}: another run changes nothing",
+              (code, changes) == (0, 0) and DONE in said, said)
+
+    at_once(repeat, [*CONTROLS][:3])
+    for name in sorted({*NODES, *MACHINES["bank"], *MACHINES["court"]} & site.hosts.keys()):
+        metrics = scrape(name)
+        check(f"{name}: Prometheus reads disk, memory and processor", all(
+            f"\nguzheng_{metric}_ratio" in metrics
+            for metric in ("disk_free", "memory_used", "cpu_used")), metrics)
+        check("nobody else does, and port 80 is closed", "403" in read_metrics(site, name, 19200)
+              and "curl: (7)" in read_metrics(site, name, 80))
+
+
+def interrupt_change(_reader, site, _cases):
+    site.edit_inventory("bank-control", node_settings={"metrics_port": 19111})
+    site.interrupt_playbook("bank-control", "configure.yml", "Write the settings into")
+    check("the interrupted run has written a setting that is not in effect",
+          "19111" in site.path_in_home("node1", "node/node.yaml").read_text()
+          and "guzheng_" not in read_metrics(site, "node1", 19111))
+    check_playbook("it can be repeated", site, "bank-control", "configure.yml")
+    check("which restarts the node", "guzheng_block_height" in read_metrics(site, "node1", 19111)
+          and "guzheng_block_height" in scrape("node1", 19201))
+
+
+def break_system(_reader, site, _cases):
+    site.must_run("node3", "touch node/data/stopped")
+    site.must_run("node3", "systemctl restart guzheng-node", "root")
+    check_failure("a node that has stopped cosigning fails the playbook", site, "third-control",
+                  "configure.yml", "code=cosign_stopped", "! [红]")
+    site.must_run("node3", "rm node/data/stopped")
+    site.must_run("node3", "systemctl restart guzheng-node", "root")
+    check_playbook("it succeeds once the node cosigns", site, "third-control", "configure.yml")
+    if ctypes.CDLL(None).adjtimex(ctypes.create_string_buffer(512)) != TIME_ERROR:
+        print("     not tried: an unsynchronised clock, because this machine's is synchronised")
+        return
+    site.edit_inventory("bank-control", settings={"clock_check": None})
+    check_failure("so does an unsynchronised clock", site, "bank-control", "configure.yml",
+                  "code=clock_wrong")
+    site.edit_inventory("bank-control", settings={"clock_check": "peers"})
+    check_playbook("it succeeds once that is put right", site, "bank-control", "configure.yml")
+
+
+def plain_keys_on(site, role):
+    host = site.hosts[site.active_machine_name(role)]
+    return set(plain_keys(*map(host.path, [HOME, f"{HOME}-keys", "/mnt/guzheng-identity"])))
+
+
+def move_into_device(_reader, site, _cases):
+    masters = {"master.key", "identity-master.key"}
+    check("the bank has no key on its disk, and the platform has", not plain_keys_on(site, "bank")
+          and masters < plain_keys_on(site, "court"), plain_keys_on(site, "bank"))
+    site.must_run("node2", "systemctl stop guzheng-court", "root")
+    site.must_run("node2", f"echo master_device: {DEVICE_FILE} >>court/config.yaml &&"
+                  " guzheng make-master --replace --config court/config.yaml --by 何静")
+    site.edit_inventory("court-control", device=DEVICE_FILE)
+    check_playbook("the platform moves its master keys", site, "court-control", "configure.yml")
+    check("and they stay in the device", not masters & plain_keys_on(site, "court"))
+
+
+def check_cosigning(site, core, name):
+    def status():
+        return json.loads(site.must_run(name, "guzheng chain status --json http://127.0.0.1:19080"))
+
+    before = status()["size"]
+    core.push_repayments(1)
+    until(core.missing_records, lambda lost: not lost)
+    seen = until(status, lambda s: s["stopped"] or any(
+        m["name"] == NODES[name] and m["size"] > before for m in s["members"]))
+    check(f"no record is lost, and {name} cosigns a new one without suspecting a stolen key",
+          not seen["stopped"] and seen["proofs"] == 0, seen)
+    check("no lent key is left", not site.hosts[name].path("/dev/shm/guzheng-restore.pem").exists())
+
+
+def restore_singles(reader, site, _cases):
+    def lose(role):
+        site.hosts[site.active_machine_name(role)].destroy()
+        shutil.rmtree(site.network_storage_path(role, f"identity/{role}"))
+        site.add_host(site.active_machine_name(role))
+
+    core = MockCoreBankingSystem(site.tls, ADDRESSES["node1"])
+    core.push_repayments(3)
+    keys = [plain_keys_on(site, role) for role in ROLES]
+    lose("bank")
+    site.interrupt_playbook("bank-control", RESTORE, "Confirm that the old machines are off")
+    reader.run_step(reader.steps[-1], ["bank-control"])
+    check_cosigning(site, core, "node1")
+    lose("court")
+    reader.run_step(reader.steps[-1], ["court-control"])
+    check_cosigning(site, core, "node2")
+    said = site.run("node2", f"guzheng court show {site.values['reference']} --user zhong").stdout
+    check("the restored platform has its case", "鲁9921民初" in said, said)
+    at_once(lambda role: check_playbook(f"{role}: a finished restore can be repeated", site,
+                                        f"{role}-control", RESTORE), ROLES)
+    check("no key has left its device", [plain_keys_on(site, role) for role in ROLES] == keys)
+    for _ in range(30):  # blocks, so that there is a snapshot
+        core.push_repayments(1)
+        until(core.missing_records, lambda lost: not lost)
+    site.replace_host("node3")
+    check_playbook("a member's node is restored", site, "third-control",
+                   f"{RESTORE} -e guzheng_snapshot_above=30")
+    check("from a snapshot", "enable = true" in
+          site.path_in_home("node3", "node/engine/config/config.toml").read_text())
+    check_cosigning(site, core, "node3")
+    site.must_run("node1", "guzheng reconcile && guzheng backup && guzheng backup check")
+    site.must_run("node2", "guzheng court backup && guzheng court backup check")
+
+
+def change_without_machine(_reader, site, _cases):
+    control, active = "bank-control", site.active_machine_name("bank")
+    other = next(name for name in MACHINES["bank"] if name != active)
+    site.edit_inventory(control, settings={"metrics_port": 19112})
+    changes = check_failure("one of two running machines is not changed alone", site, control,
+                            f"configure.yml --limit {ADDRESSES[active]}", "仍在运行")
+    check("and stays as it was", changes == 0, changes)
+    site.hosts[other].power_off()
+    check_playbook("a setting is changed while the standby is down", site, control, "configure.yml",
+                   f"部分完成。{ADDRESSES[other]} ")
+    check("and is in effect", "guzheng_pair_active 1" in read_metrics(site, active, 19112))
+    check_playbook("--limit works too", site, control, f"configure.yml --limit {ADDRESSES[active]}",
+                   "部分完成")
+    site.hosts[other].boot()
+    check_playbook("the standby catches up when it is back", site, control, "configure.yml")
+    check("without a handover", site.active_machine_name("bank") == active
+          and "guzheng_pair_standby_ready 1" in read_metrics(site, other, 19112))
+
+
+def refuse_setting(_reader, site, _cases):
     for role in ROLES:
         keys = [path.name for part in ("shared", "identity")
                 for path in site.network_storage_path(role, part).rglob("*master.key")]
@@ -403,7 +571,7 @@ def check_playbooks(site):
 def suffer_faults(reader, site, cases):
     def restore(roles):
         for step in reader.steps:
-            reader.run_step(step, [f"{role}-control" for role in roles])
+            run_step_at_once(reader, step, [f"{role}-control" for role in roles])
 
     campaign = Campaign(site)
     campaign.upgrade(reader)
@@ -427,7 +595,23 @@ def suffer_faults(reader, site, cases):
     campaign.check_destroyed()
 
 
-def main():
+SCENES = {"singles": [repeat_installation, interrupt_change, break_system, move_into_device,
+                      restore_singles],
+          "pairs": [repeat_installation, refuse_setting, change_without_machine, suffer_faults]}
+
+
+def play(reader, site, store, cases, scenes):
+    prepare_from_manuals(reader, site, store)
+    check_preparation(site)
+    install_from_manuals(reader, site)
+    for scene in scenes:
+        scene(reader, site, cases)
+
+
+def main(layout, *names):
+    scenes = [scene for scene in SCENES[layout] if scene.__name__ in names or not names]
+    assert len(scenes) >= len(names), f"{layout} lacks one of the scenes {names}"
+    kind = SinglesSite if layout == "singles" else ProductionSite
     if reason := debian_hosts.why_hosts_cannot_run():
         print("skipped:", reason)
         sys.exit(SKIPPED)
@@ -443,18 +627,16 @@ def main():
         server_image = debian_hosts.build_debian_image(BUILD / "servers", SERVER_PACKAGES)
         image = debian_hosts.build_debian_image(BUILD / "programs",
                                                 f"{PROGRAM_PACKAGES}, {releases.depends}")
-        network = stack.enter_context(debian_hosts.HostNetwork(image, NET, NAMES))
+        network = stack.enter_context(debian_hosts.HostNetwork(image, NET, kind.names))
         store, cases = stack.enter_context(MotoStore()), CaseSystem(work)
         stack.callback(cases.process.kill)
-        site = ProductionSite(network, server_image, releases, work)
+        site = kind(network, server_image, releases, work)
         stack.callback(site.start_nginx_gateway(store.port, cases.port).kill)
         reader = ManualRunner(site, read_manual_steps(extract_packaged_manuals(releases, work),
                                                       PRODUCTION), check)
-        install_from_manuals(reader, site, store)
-        check_playbooks(site)
-        suffer_faults(reader, site, cases)
+        play(reader, site, store if layout == "pairs" else None, cases, scenes)
     check.finish()
 
 
 if __name__ == "__main__":
-    main()
+    main(*sys.argv[1:])

@@ -22,3 +22,5 @@ all:
       journal: nas3.court.example:/guzheng-journal
     guzheng_node_settings: {tunnel: none}  # 成员之间的链路都在国密隧道内之后，改为 gm
     guzheng_settings: {}
+    # guzheng_prometheus: 10.0.0.9
+    # guzheng_device: /etc/guzheng/device.yaml

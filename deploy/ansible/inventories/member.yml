@@ -7,3 +7,5 @@ all:
     guzheng_role: court
     guzheng_name: court.yt
     guzheng_node_settings: {tunnel: none}  # 成员之间的链路都在国密隧道内之后，改为 gm
+    # guzheng_prometheus: 10.0.0.9
+    # guzheng_device: /etc/guzheng/device.yaml

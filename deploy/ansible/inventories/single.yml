@@ -12,7 +12,9 @@ all:
     guzheng_calls: https://calls.bank.example
     guzheng_platform: https://filing.court.example
     guzheng_storage:
-      identity: /dev/vdb1
+      identity: /dev/vdb1  # 须事先格式化，如 mkfs.ext4；剧本不格式化磁盘
       journal: nas3.bank.example:/guzheng-journal
     guzheng_node_settings: {tunnel: none}  # 成员之间的链路都在国密隧道内之后，改为 gm
     guzheng_settings: {}
+    # guzheng_prometheus: 10.0.0.9
+    # guzheng_device: /etc/guzheng/device.yaml

@@ -1,12 +1,13 @@
 """The layout of docs/ops/production.md on empty Debian hosts. Each of the four organisations has a
 control machine and a node. The bank and the platform also have two application machines, three
-database hosts, a WAL receiver and a balancer. The second court runs a platform of its own on its
-node, to show the layout of a single machine. `ProductionSite` does the steps that the manual
-describes in prose, and `install_from_manuals` runs its commands."""
+database hosts, a WAL receiver and a balancer. In `SinglesSite` they run on their nodes instead.
+A site does the steps that the manual describes in prose, and `install_from_manuals` runs its
+commands."""
 import json
 import re
 import shutil
 import subprocess
+from concurrent.futures import ThreadPoolExecutor
 
 import yaml
 
@@ -16,7 +17,10 @@ from support.install.manual_runner import PASSWORD, SITES, SimulatedOperator
 from support.install.new_consortium import BANK, CASE_KEY
 from support.install.two_releases import command_output
 from support.object_stores import BUCKET, set_rows
+from support.sdf_device import SIMULATOR
 from support.waiting import until
+
+from sdf_device import Device
 
 NET, PLAYBOOKS = "10.1.0", "/usr/share/guzheng/ansible"
 OUTSIDE, STORE_PORT, CASES_PORT = f"{NET}.254", 9000, 8800
@@ -26,8 +30,8 @@ PROGRAM_PACKAGES = f"{MANAGED}, ansible-core"
 ROLES = ["bank", "court"]
 NODES = {"node1": BANK, "node2": "court.sd", "node3": "court.yt", "node4": "court.qt"}
 # Maps each Ansible control machine to the example inventory that its operator copies.
-CONTROLS = {"bank-control": "bank", "court-control": "court", "single-control": "single",
-            "member-control": "member"}
+CONTROLS = {"bank-control": "bank", "court-control": "court", "third-control": "member",
+            "fourth-control": "member"}
 PAGES = {"bank": "suits.bank.example", "court": "desk.court.example"}
 PUBLIC = {"bank": {"domain": "m.bank.example", "page": "/phone"},
           "court": {"domain": "ssfw.court.example", "page": "/party"}}
@@ -40,12 +44,15 @@ ADDRESSES = {name: f"{NET}.{n}" for first, names in [
     (21, MACHINES["court"] + SERVERS["court"]), (31, CONTROLS)]
     for n, name in enumerate(names, first)}
 NAMES = {site: ADDRESSES[f"{role}-balancer"] for site, role in SITES.items()}
+SINGLES = {"bank": "node1", "court": "node2"}
+SINGLES_NAMES = {site: ADDRESSES[SINGLES[role]] for site, role in SITES.items()}
 STORAGE_OF = {name: owner for owner, names in {
-    "bank": ["node1", *MACHINES["bank"], "bank-journal"], "single": ["node3"],
+    "bank": ["node1", *MACHINES["bank"], "bank-journal"],
     "court": ["node2", *MACHINES["court"], "court-journal"]}.items() for name in names}
 STORAGE = ["shared", "identity", "journal", "batches"]
-GROUPS = {"controls": [*CONTROLS], "owners": [*CONTROLS][:3], "control": [*CONTROLS][:2],
+GROUPS = {"controls": [*CONTROLS], "control": [*CONTROLS][:2],
           "bankcontrol": ["bank-control"], "courtcontrols": [*CONTROLS][1:]}
+DEVICE_FILE = "/nas/device.yaml"
 SSH_CONFIG = "StrictHostKeyChecking accept-new\nServerAliveInterval 5\n"
 GATEWAY = """daemon off; master_process off; pid {folder}/nginx.pid; events {{}}
 http {{
@@ -65,10 +72,12 @@ def control_machine_of(host_name):
 
 
 class ProductionSite(SimulatedOperator):
+    layouts, names, managed = CONTROLS, NAMES, ADDRESSES.keys() - CONTROLS.keys()
+
     def __init__(self, network, server_image, releases, work):
         super().__init__(releases, work, dict(GROUPS))
         self.network, self.server_image = network, server_image
-        self.own_values = {name: {"layout": layout} for name, layout in CONTROLS.items()}
+        self.own_values = {name: {"layout": layout} for name, layout in self.layouts.items()}
         for owner in set(STORAGE_OF.values()):
             for part in STORAGE:
                 self.network_storage_path(owner, part).mkdir(parents=True)
@@ -76,7 +85,7 @@ class ProductionSite(SimulatedOperator):
             self.hosts[name] = network.add(name, ADDRESSES[name])
             self.must_run(name, "ssh-keygen -q -t ed25519 -N '' -f .ssh/id_ed25519", "root")
             self.root_home_path(name, ".ssh/config").write_text(SSH_CONFIG)
-        for name in ADDRESSES.keys() - CONTROLS.keys():
+        for name in self.managed:
             self.add_host(name)
         self.distribute_release(releases.first)
 
@@ -126,6 +135,21 @@ class ProductionSite(SimulatedOperator):
         changes = sum(map(int, re.findall(r" changed=(\d+) ", done.stdout)))
         return done.returncode, changes, done.stdout
 
+    def interrupt_playbook(self, control_host, playbook, task):
+        """Kills a playbook as soon as it has finished the task of this name."""
+        self.must_run(control_host, f"""
+            : >interrupted.log
+            PYTHONUNBUFFERED=1 setsid ansible-playbook {PLAYBOOKS}/{playbook} &>interrupted.log &
+            until grep -A1 -F "{task}" interrupted.log | grep -qE '^(ok|changed)'; do
+                kill -0 $! || {{ cat interrupted.log; exit 1; }}
+                sleep 0.1
+            done
+            kill -KILL -- -$!""", "root")
+
+    def replace_host(self, name):
+        self.hosts[name].destroy()
+        self.add_host(name)
+
     def distribute_release(self, release):
         for name in CONTROLS:
             shutil.rmtree(self.hosts[name].path("/opt/guzheng-release"), ignore_errors=True)
@@ -151,26 +175,25 @@ class ProductionSite(SimulatedOperator):
     def fill_in_inventories(self):
         peers, storage = {"clock_check": "peers"}, {part: f"/nas/{part}" for part in STORAGE}
         for name in CONTROLS:
-            self.edit_inventory(name, node_settings=peers, settings=peers, storage=storage)
+            self.edit_inventory(name, node_settings=peers, settings=peers, storage=storage,
+                                prometheus=OUTSIDE)
+        for node in "node3", "node4":
+            self.edit_inventory(control_machine_of(node), node, name=NODES[node])
         for role in ROLES:
             self.edit_inventory(f"{role}-control",
                                 object_store=f"https://{OUTSIDE}:{STORE_PORT}/{BUCKET}")
         self.edit_inventory("bank-control", init_options=["--push", "https://push.bank.example"])
         self.edit_inventory("court-control", case_system=f"http://{OUTSIDE}:{CASES_PORT}")
-        court = self.read_ansible_inventory("court-control")["vars"]
-        self.edit_inventory("single-control", "node3", role="court", name=NODES["node3"],
-                            calls=None, public=None, pages=court["guzheng_pages"],
-                            courts=court["guzheng_courts"])
-        self.edit_inventory("member-control", "node4", name=NODES["node4"])
 
     def distribute_credentials(self, store):
-        for control_host, role in zip(GROUPS["owners"], ["bank", "court", "court"], strict=True):
+        for control_host, role in zip(GROUPS["control"], ROLES, strict=True):
             for file in self.tls_file_names(role):
                 self.copy_to_control_machine(self.tls / file, control_host, f"tls/{file}")
-        for control_host in GROUPS["control"]:
+        for control_host in GROUPS["control"] if store else []:
             self.copy_to_control_machine(store.key_file, control_host, "secrets/object-store.key")
             self.copy_to_control_machine(self.tls / "store.crt", control_host,
                                          "secrets/object-store.crt")
+        self.root_home_path("court-control", "secrets").mkdir(exist_ok=True)
         self.root_home_path("court-control", "secrets/case-system.key").write_text(CASE_KEY + "\n")
 
     def exchange_setup_files(self):
@@ -234,20 +257,57 @@ class ProductionSite(SimulatedOperator):
         return re.search(r"^主机  ([a-z0-9]+)", done.stdout, re.M)[1]
 
 
-def install_from_manuals(reader, site, store):
-    """Follows the manuals from empty hosts to the first case number."""
+class SinglesSite(ProductionSite):
+    """The bank has its keys in a simulated device from the start. The platform's stands ready."""
+    layouts = CONTROLS | dict.fromkeys(GROUPS["control"], "single")
+    names, managed = SINGLES_NAMES, NODES
+
+    def fill_in_inventories(self):
+        super().fill_in_inventories()
+        example = ROOT / "deploy/ansible/inventories/court.yml"
+        court = yaml.safe_load(example.read_text())["all"]["vars"]
+        for role, name in SINGLES.items():
+            Device(SIMULATOR, self.network_storage_path(role, "device")).describe(
+                library="/nas/device/libsdf.so", password_file="/nas/device.password")
+            self.must_run(name, "chown -R 970 /nas/device*", "root")
+        self.edit_inventory("bank-control", object_store=None, device=DEVICE_FILE)
+        self.edit_inventory("court-control", "node2", object_store=None, calls=None, **{
+            name: court[f"guzheng_{name}"]
+            for name in ("role", "name", "pages", "public", "courts")})
+
+    def active_machine_name(self, role):
+        return SINGLES[role]
+
+
+def at_once(action, items):
+    """The organisations work at the same time."""
+    with ThreadPoolExecutor() as pool:
+        list(pool.map(action, items))
+
+
+def run_step_at_once(reader, step, controls=None):
+    at_once(lambda name: reader.run_step(step, [name]), controls or GROUPS[step.hosts])
+
+
+def prepare_from_manuals(reader, site, store):
+    """Follows the manual up to the first playbook."""
     reader.run_steps("guzheng keygen")
     site.fill_in_inventories()
     site.distribute_credentials(store)
     reader.run_steps("安装")
-    for name in GROUPS["owners"]:
+    for name in GROUPS["control"]:
         site.must_run(name, "mv /dev/shm/keys/keeper1.pem /dev/shm/keys/keeper.pem", "root")
+
+
+def install_from_manuals(reader, site):
+    """Follows the manuals from empty hosts to the first case number."""
     while reader.steps[0].section == "安装":
-        reader.run_step(reader.steps.pop(0))
+        run_step_at_once(reader, reader.steps.pop(0))
         reader.check("only public keys travel", "PRIVATE" not in site.exchange_setup_files())
     site.prepare_bank_settings()
     site.create_operator_keys()
-    reader.run_steps("首日业务")
+    while reader.steps[0].section == "修改配置":
+        run_step_at_once(reader, reader.steps.pop(0))
     site.groups |= {role: [site.active_machine_name(role)] for role in ROLES}
     site.must_run(site.active_machine_name("bank"), "useradd --groups guzheng-drop core", "root")
     reader.run_steps("past/")

@@ -9,4 +9,7 @@
     dest: /etc/haproxy/haproxy.cfg
     mode: "0644"
     validate: haproxy -c -f %s
-  notify: Reload the balancer
+
+- name: Run the balancer with it
+  ansible.builtin.import_role: {name: layout, tasks_from: running}
+  vars: {unit: haproxy, files: [/etc/haproxy/haproxy.cfg]}

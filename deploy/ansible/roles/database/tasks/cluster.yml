@@ -1,11 +1,13 @@
 - name: Look for the journal of an earlier database
-  ansible.builtin.stat: {path: "{{ guzheng_journal }}/master-keys.sealed"}
+  ansible.builtin.command: runuser -u guzheng -- test -e {{ guzheng_journal }}/master-keys.sealed
   delegate_to: "{{ groups.journal | first }}"
   register: database_journal
+  changed_when: false
+  failed_when: database_journal.rc > 1
 
 - name: Refuse an empty database in place of a lost one
   ansible.builtin.assert:
-    that: database_survivors or database_is_restored or not database_journal.stat.exists
+    that: database_survivors or database_is_restored or database_journal.rc == 1
     fail_msg: 三台数据库主机都没有数据，而备份流水已在使用：请执行 restore.yml 恢复
     quiet: true
 

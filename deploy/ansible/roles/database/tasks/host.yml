@@ -35,16 +35,17 @@
       retries: 10
       delay: 2
 
-- name: Unpack the configuration
-  ansible.builtin.command:
-    cmd: sh -c 'base64 -d | tar -xf - -C /'
+# This is one task, because a host that has the configuration counts as set up.
+- name: Unpack the configuration, and let etcd join the others if they run
+  ansible.builtin.shell:
+    cmd: |
+      set -eo pipefail
+      base64 -d | tar -xf - -C /
+      {% if database_survivors %}
+      sed -i /^ETCD_INITIAL_CLUSTER_STATE=/d /etc/default/etcd
+      echo ETCD_INITIAL_CLUSTER_STATE=existing >>/etc/default/etcd
+      {% endif %}
+    executable: /bin/bash
     stdin: "{{ lookup('pipe', 'base64 ' ~ (guzheng_database_files ~ '/db' ~ database_number ~ '.tar') | quote) }}"
   changed_when: true
   no_log: true
-
-- name: Join the running etcd
-  ansible.builtin.lineinfile:
-    path: /etc/default/etcd
-    regexp: ^ETCD_INITIAL_CLUSTER_STATE=
-    line: ETCD_INITIAL_CLUSTER_STATE=existing
-  when: database_survivors | length > 0

@@ -38,7 +38,9 @@
 - name: Wait for the primary and its synchronous standby
   ansible.builtin.command: "{{ database_ctl }} list --format json"
   register: database_members
-  until: "'Leader' in database_members.stdout and 'Sync Standby' in database_members.stdout"
+  until: >-
+    database_members.rc == 0
+    and database_members.stdout | default('[]', true) | from_json | map(attribute='Role') is superset(['Leader', 'Sync Standby'])
   retries: 150
   delay: 2
   changed_when: false

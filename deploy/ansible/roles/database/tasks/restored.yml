@@ -4,7 +4,7 @@
     dest: "{{ database_folder }}.tar"
     mode: "0600"
 
-- name: Unpack it
+- name: Unpack it # noqa command-instead-of-module
   ansible.builtin.shell:
     cmd: >-
       tar -xf {{ database_folder }}.tar && chown -R postgres: postgres-data &&
@@ -16,9 +16,9 @@
   ansible.builtin.systemd: {name: patroni, state: started}
 
 - name: Wait until it is the primary
-  ansible.builtin.command: "{{ database_ctl }} list"
+  ansible.builtin.command: "{{ database_ctl }} list --format json"
   register: database_first
-  until: "'Leader' in database_first.stdout"
+  until: database_first.rc == 0 and 'Leader' in database_first.stdout | default('[]', true) | from_json | map(attribute='Role')
   retries: 150
   delay: 2
   changed_when: false

@@ -21,7 +21,12 @@
   changed_when: true
   no_log: true
 
+- name: Read the cluster's settings
+  ansible.builtin.command: "{{ database_ctl }} show-config"
+  register: database_settings
+  changed_when: false
+
 - name: Keep the WAL for the receiver
   ansible.builtin.command: "{{ database_ctl }} edit-config --force --set slots.guzheng_journal.type=physical"
-  register: database_slot
-  changed_when: "'Not changed' not in database_slot.stdout"
+  when: (database_settings.stdout | from_yaml).slots.guzheng_journal is not defined
+  changed_when: true

@@ -12,3 +12,8 @@ guzheng_storage: {}
 guzheng_settings: {}
 guzheng_node_settings: {}
 guzheng_init_options: []
+guzheng_prometheus: []
+# How many seconds a playbook waits at its end for the system to work.
+guzheng_patience: 120
+# A restored node starts from a snapshot if the chain has more blocks. Members keep 200,000.
+guzheng_snapshot_above: 100000

@@ -33,14 +33,37 @@
       holds: "{{ not guzheng_apps or guzheng_role | default('') != 'court' or guzheng_courts is defined }}"
       remedy: 请在 guzheng_courts 中列出通过本平台收件的法院
 
+- name: Reach each machine
+  ansible.builtin.import_tasks: reach.yml
+
+# An installed gateway may have been edited to use other certificates, so nginx checks those.
 - name: Check that the needed files are on the control machine
   run_once: true # noqa run-once[task]
   ansible.builtin.assert:
-    that: item is exists
-    fail_msg: 缺少 {{ item }}：请按《生产部署》准备
+    that: missing | length == 0
+    fail_msg: 缺少 {{ missing | join('、') }}：请按《生产部署》准备
     quiet: true
-  loop: >-
-    {{ [guzheng_release ~ '/InRelease'] + ([inventory_dir] | product(
-       (['/tls', '/keys/backup.pub', '/keys/keeper1.pub', '/keys/keeper2.pub'] if guzheng_apps else [])
-       + (['/secrets/object-store.key'] if guzheng_object_store is defined else [])
-       + (['/secrets/case-system.key'] if guzheng_case_system is defined else [])) | map('join') | list) }}
+  vars:
+    is_new: >-
+      {{ old_is_off_by is not defined and not guzheng_apps | map('extract', hostvars)
+         | map(attribute='layout_config.stat.exists', default=true) | select | list }}
+    missing: >-
+      {{ ([guzheng_release ~ '/InRelease'] + [inventory_dir] | product(
+         (['/tls', '/keys/backup.pub', '/keys/keeper1.pub', '/keys/keeper2.pub'] if guzheng_apps else [])
+         + (['/tls/'] | product(guzheng_tls_files) | map('join') | list if guzheng_apps and is_new else [])
+         + (['/secrets/object-store.key'] if guzheng_object_store is defined else [])
+         + (['/secrets/case-system.key'] if guzheng_case_system is defined else [])) | map('join') | list)
+         | reject('exists') | list }}
+
+- name: Check that the cryptographic device is set up
+  when: guzheng_device is defined and group_names | intersect(['node', 'apps']) | length > 0
+  block:
+    - name: Look for the device's description
+      ansible.builtin.stat: {path: "{{ guzheng_device }}"}
+      register: layout_device
+
+    - name: Require it
+      ansible.builtin.assert:
+        that: layout_device.stat.exists
+        fail_msg: 本机缺少 {{ guzheng_device }}：请先安装密码设备的共享库，放好该文件和口令文件
+        quiet: true

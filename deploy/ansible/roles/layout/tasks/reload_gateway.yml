@@ -10,6 +10,9 @@
     dest: /etc/systemd/system/nginx.service.d/guzheng.conf
     mode: "0644"
 
+- name: Let Prometheus read the metrics
+  ansible.builtin.template: {src: prometheus.conf.j2, dest: /etc/nginx/conf.d/guzheng-prometheus.conf, mode: "0644"}
+
 # The archive holds what nginx last accepted. It shows whether a reload is due, also after an
 # interrupted run, and it replaces a configuration that nginx refuses.
 - name: Reload the gateway
@@ -18,7 +21,7 @@
     shopt -s nullglob
     umask 077
     accepted=/etc/nginx/guzheng-accepted.tar
-    files=(/etc/nginx/conf.d/guzheng-{node,bank,court,customer,party}.con[f] /etc/guzheng/tls/*)
+    files=(/etc/nginx/conf.d/guzheng-{node,bank,court,customer,party,prometheus}.con[f] /etc/guzheng/tls/*)
     pack() { tar -cPf - --mtime=@0 "${files[@]}"; }
     pack | cmp -s - $accepted && systemctl -q is-active nginx && exit
     if ! nginx -t; then
@@ -30,4 +33,4 @@
     systemctl daemon-reload && systemctl reload-or-restart nginx && pack >$accepted && echo reloaded
   args: {executable: /bin/bash}
   register: layout_gateway
-  changed_when: layout_gateway.stdout == 'reloaded'
+  changed_when: layout_gateway.stdout | length > 0

@@ -12,4 +12,3 @@
     mode: "0600"
   vars:
     current: "{{ layout_current.content | b64decode }}"
-  register: layout_written

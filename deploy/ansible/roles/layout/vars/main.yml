@@ -10,9 +10,28 @@ guzheng_run: runuser -u guzheng -- guzheng
 guzheng_court_option: "{{ '--court' if guzheng_role == 'court' else '' }}"
 guzheng_backup: "{{ guzheng_run }} {{ 'court ' if guzheng_role == 'court' else '' }}backup"
 guzheng_port: "{{ 18080 if guzheng_role == 'bank' else 18501 }}"
+guzheng_node_folder: "{{ guzheng_home }}/node"
+guzheng_node_backup: "{{ guzheng_secrets }}/node.gzbackup"
+guzheng_backup_key: "{{ inventory_dir }}/keys/backup.pub"
+guzheng_has_chain: "{{ (guzheng_exchange ~ '/chain/genesis.json') is file }}"
+guzheng_stamps: /var/lib/guzheng-started
+guzheng_device_option: "{{ '--device ' ~ guzheng_device | quote if guzheng_device is defined else '' }}"
+guzheng_service_metrics: "{{ {'metrics_port': 19100} if guzheng_prometheus else {} }}"
+guzheng_node_metrics: "{{ {'metrics_port': 19101} if guzheng_prometheus else {} }}"
+
+guzheng_tls_sites: >-
+  {{ [guzheng_pages, guzheng_public | default(''),
+      guzheng_calls | default('') if guzheng_role == 'bank' else guzheng_platform]
+     | select('match', 'https:') | map('urlsplit', 'hostname') | list }}
+guzheng_tls_files: >-
+  {{ guzheng_tls_sites | product(['.crt', '.key']) | map('join') | list
+     + (['callers.crt'] if guzheng_role == 'bank' and guzheng_calls | default('') is match('https:') else [])
+     + ([] if guzheng_platform is not match('https:') else ['filers.crt'] if guzheng_role == 'court' else
+        ['court-roots.crt', guzheng_name ~ '.crt', guzheng_name ~ '.key']) }}
 
 guzheng_apps: "{{ groups.apps | default([]) }}"
 guzheng_is_pair: "{{ guzheng_apps | length == 2 }}"
+guzheng_both_answer: "{{ guzheng_apps | intersect(groups.reached) | length == 2 }}"
 guzheng_databases: "{{ groups.databases | default([]) }}"
 guzheng_addresses: >-
   {% set found = {} %}{% for host in groups.all %}{{ found.update({host:
@@ -32,7 +51,7 @@ guzheng_filers: >-
 # What must come from the other organisations before the services can be set up, and afterwards.
 guzheng_awaited: >-
   {{ [('各法院的 members 目录' if guzheng_role == 'bank' else '银行的 chain 目录')]
-     if (guzheng_exchange ~ '/chain/genesis.json') is not file else
+     if not guzheng_has_chain else
      ['银行的 filers 目录'] if guzheng_role == 'court' and guzheng_apps and not guzheng_filers else [] }}
 guzheng_awaited_later: >-
   {{ ['受理平台的 platform.yaml 文件']

@@ -7,25 +7,38 @@
     mode: "0644"
     force: false
 
+# The output is kept until it has been shown.
 - name: Write the node's configuration
-  ansible.builtin.command:
-    cmd: "{{ guzheng_run }} init-node --join {{ guzheng_home }}/C --folder {{ node_folder }}"
-    creates: "{{ node_folder }}/node.yaml"
+  ansible.builtin.shell: |
+    set -e
+    cd {{ guzheng_home }}
+    [ -f node/node.yaml ] || {{ guzheng_run }} init-node --join C --folder {{ guzheng_node_folder }} >joined
+    [ ! -f joined ] || cat joined
   register: node_joined
+  changed_when: node_joined.stdout | length > 0
 
-- name: Show the digest that the members must compare # noqa no-handler
-  ansible.builtin.debug:
-    msg: 请与其他成员当面核对 {{ node_joined.stdout_lines | first }}
-  when: node_joined is changed
+- name: Show the digest that the members must compare
+  when: node_joined.stdout | length > 0
+  block:
+    - name: Show the digest
+      ansible.builtin.debug:
+        msg: 请与其他成员当面核对 {{ node_joined.stdout_lines | first }}
+
+    - name: Note that it was shown
+      ansible.builtin.file: {path: "{{ guzheng_home }}/joined", state: absent}
+
+- name: Let a restored node skip the blocks of a long chain
+  ansible.builtin.include_tasks: snapshot.yml
+  when: old_is_off_by is defined
 
 - name: Apply the settings
   ansible.builtin.import_role: {name: layout, tasks_from: settings}
   vars:
-    file: "{{ node_folder }}/node.yaml"
-    settings: "{{ ({'submitted': guzheng_submitted} if guzheng_is_pair else {}) | combine(guzheng_node_settings) }}"
+    file: "{{ guzheng_node_folder }}/node.yaml"
+    settings: "{{ node_settings }}"
 
 - name: Check the configuration
-  ansible.builtin.command: "{{ guzheng_run }} check-config --offline {{ node_folder }}/node.yaml"
+  ansible.builtin.command: "{{ guzheng_run }} check-config --offline {{ guzheng_node_folder }}/node.yaml"
   register: node_check
   changed_when: false
   failed_when: false
@@ -33,7 +46,7 @@
 - name: Put the earlier configuration back
   ansible.builtin.copy:
     content: "{{ layout_current.content | b64decode }}"
-    dest: "{{ node_folder }}/node.yaml"
+    dest: "{{ guzheng_node_folder }}/node.yaml"
     mode: "0600"
   when: node_check.rc != 0
 
@@ -42,12 +55,10 @@
     that: node_check.rc == 0
     fail_msg: 节点的配置未改动。{{ node_check.stdout }}{{ node_check.stderr }}
     quiet: true
-  changed_when: layout_written is changed
-  notify: Restart the node
 
 - name: Install the gateway's configuration
   ansible.builtin.copy:
-    src: "{{ node_folder }}/nginx.conf"
+    src: "{{ guzheng_node_folder }}/nginx.conf"
     dest: /etc/nginx/conf.d/guzheng-node.conf
     remote_src: true
     mode: "0644"
@@ -57,16 +68,24 @@
 
 - name: Install the units
   ansible.builtin.copy:
-    src: "{{ node_folder }}/{{ item }}.service"
+    src: "{{ guzheng_node_folder }}/{{ item }}.service"
     dest: /etc/systemd/system/
     remote_src: true
     mode: "0644"
   loop: [guzheng-node, guzheng-engine]
-  notify: Restart the node
 
-- name: Apply the changes
-  ansible.builtin.meta: flush_handlers
+# systemd restarts the engine with the node.
+- name: Run the node with these settings
+  ansible.builtin.import_role: {name: layout, tasks_from: running}
+  vars:
+    unit: guzheng-node
+    files:
+      - "{{ guzheng_node_folder }}/{node.yaml,*.pem,engine/config/config.toml}"
+      - /etc/systemd/system/guzheng-{node,engine}.service
 
-- name: Start the node and its engine
-  ansible.builtin.systemd: {name: "{{ item }}", enabled: true, state: started}
-  loop: [guzheng-node, guzheng-engine]
+- name: Start the engine
+  ansible.builtin.systemd: {name: guzheng-engine, enabled: true, state: started}
+
+- name: Back up the node
+  ansible.builtin.include_tasks: backup.yml
+  when: node_settings.backup_keys | default([], true) | length > 0

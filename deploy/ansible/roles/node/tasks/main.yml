@@ -1,11 +1,13 @@
 - name: Look for the node's keys
-  ansible.builtin.stat: {path: "{{ node_folder }}/member.json"}
+  ansible.builtin.stat: {path: "{{ guzheng_node_folder }}/member.json"}
   register: node_member
 
 - name: Refuse to replace the keys of a member
   ansible.builtin.assert:
     that: node_member.stat.exists or node_member_file is not file
-    fail_msg: 本机没有节点的密钥，而 exchange 中已有本机构的公钥：请按《备份与恢复》恢复节点，再执行一次
+    fail_msg: >-
+      本机没有节点的密钥，而 exchange 中已有本机构的公钥：请执行 restore.yml 恢复。
+      尚未建链的，改为删除 {{ node_member_file }}，并把新的公钥发给银行
     quiet: true
 
 - name: Generate the node's keys
@@ -13,12 +15,12 @@
     cmd: >-
       {{ guzheng_run }} init-node --organisation {{ guzheng_name | quote }} --role {{ guzheng_role }}
       --origin {{ guzheng_origin | quote }} --url http://{{ guzheng_address }}:19080
-      --peer {{ guzheng_address }}:26656 --folder {{ node_folder }}
-    creates: "{{ node_folder }}/member.json"
+      --peer {{ guzheng_address }}:26656 --folder {{ guzheng_node_folder }} {{ guzheng_device_option }}
+    creates: "{{ guzheng_node_folder }}/member.json"
 
 - name: Publish the node's public keys
   ansible.builtin.fetch:
-    src: "{{ node_folder }}/member.json"
+    src: "{{ guzheng_node_folder }}/member.json"
     dest: "{{ node_member_file }}"
     flat: true
 
@@ -32,4 +34,4 @@
 
 - name: Join the chain
   ansible.builtin.include_tasks: join.yml
-  when: node_has_chain
+  when: guzheng_has_chain

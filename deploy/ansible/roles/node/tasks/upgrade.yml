@@ -4,15 +4,10 @@
 - name: Upgrade the package
   ansible.builtin.import_role: {name: software, tasks_from: upgrade}
 
-- name: Look for a process of the old version
-  ansible.builtin.command: guzheng version
-  register: node_version
-  changed_when: node_version.rc == 1 and 'guzheng-node' in node_version.stdout
-  failed_when: node_version.rc > 1
-  notify: Restart the node
+- name: Ask for processes of an older version
+  ansible.builtin.import_role: {name: software, tasks_from: outdated}
 
-- name: Apply the changes
-  ansible.builtin.meta: flush_handlers
-
-- name: Wait until the node answers
-  ansible.builtin.wait_for: {port: 19080, timeout: 120}
+# systemd restarts the engine with the node.
+- name: Restart the node
+  ansible.builtin.systemd: {name: guzheng-node, state: restarted, daemon_reload: true}
+  when: "'node' in software_outdated"

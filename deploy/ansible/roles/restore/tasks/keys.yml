@@ -19,13 +19,10 @@
       when: guzheng_object_store is defined
       changed_when: true
 
-    # Nothing awaits a confirmation after the loss of the keys alone.
     - name: Confirm that the old machines are off
       ansible.builtin.command: "{{ guzheng_run }} restore --old-is-off {{ guzheng_folder }} --by {{ old_is_off_by | quote }}"
       when: guzheng_role == 'bank'
-      register: restore_confirmed
-      changed_when: restore_confirmed.rc == 0
-      failed_when: restore_confirmed.rc != 0 and '无待确认事项' not in restore_confirmed.stderr
+      changed_when: true
 
   always:
     - name: Delete the keeper's key

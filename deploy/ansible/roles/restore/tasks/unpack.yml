@@ -20,7 +20,7 @@
       ansible.builtin.file: {path: "{{ restore_lent_key }}", state: absent}
 
 - name: Show up to when the data was restored
-  ansible.builtin.debug: {msg: "{{ restore_done.stdout_lines | select('search', '已恢复|已叠加') | list }}"}
+  ansible.builtin.debug: {msg: "{{ ['请核对恢复到的时间。其中的后续步骤由剧本完成。'] + restore_done.stdout_lines }}"}
 
 # With more rights than the login's, the module fetch would hold the whole database in memory.
 - name: Hand the database to the control machine

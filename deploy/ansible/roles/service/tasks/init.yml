@@ -1,12 +1,18 @@
+- name: Create the folder for keys
+  ansible.builtin.file: {path: "{{ guzheng_own_keys }}", state: directory, owner: guzheng, group: guzheng, mode: "0700"}
+
 - name: Look for the data of an earlier installation
-  ansible.builtin.find:
-    paths: ["{{ guzheng_journal }}", "{{ guzheng_master_keys }}", "{{ guzheng_identity_keys }}"]
-    patterns: "*master*"
+  ansible.builtin.command:
+    cmd: >-
+      runuser -u guzheng -- find {{ guzheng_journal }} {{ guzheng_master_keys }} {{ guzheng_identity_keys }}
+      -maxdepth 1 -type f -name *master*
+    chdir: /
   register: service_earlier
+  changed_when: false
 
 - name: Refuse to begin anew
   ansible.builtin.assert:
-    that: service_earlier.matched == 0
+    that: service_earlier.stdout | length == 0
     fail_msg: 应用机上没有配置，而存储中已有主密钥：请执行 restore.yml 恢复
     quiet: true
 
@@ -30,9 +36,6 @@
       changed_when: true
       no_log: true
 
-- name: Create the folder for keys
-  ansible.builtin.file: {path: "{{ guzheng_own_keys }}", state: directory, owner: guzheng, group: guzheng, mode: "0700"}
-
 - name: Copy the key of the case system
   ansible.builtin.copy:
     src: "{{ guzheng_secrets }}/case-system.key"
@@ -48,7 +51,7 @@
     cmd: >-
       {{ guzheng_run }} init-{{ guzheng_role }} --node {{ guzheng_home }}/node
       --pages {{ guzheng_pages | quote }} --platform {{ guzheng_platform | quote }}
-      --keys {{ guzheng_master_keys }} --identity-keys {{ guzheng_identity_keys }}
+      --keys {{ guzheng_master_keys }} --identity-keys {{ guzheng_identity_keys }} {{ guzheng_device_option }}
       {{ (service_init_options[guzheng_role] + guzheng_init_options) | map('quote') | join(' ') }} &&
       rm -f {{ guzheng_own_keys }}/case-system.key {{ guzheng_folder }}/mappings/demo-*.yaml
     creates: "{{ guzheng_config }}"

@@ -1,3 +1,10 @@
+- name: Check the source that an operator has named
+  ansible.builtin.assert:
+    that: service_source in ansible_play_hosts
+    fail_msg: service_source 须是能够连接的应用机：{{ ansible_play_hosts | join('、') }}
+    quiet: true
+  when: service_source is defined
+
 - name: Look for a configuration
   ansible.builtin.stat: {path: "{{ guzheng_config }}"}
   register: service_config
@@ -8,6 +15,10 @@
   when: guzheng_is_pair and service_config.stat.exists
   changed_when: false
   failed_when: false
+
+- name: Make sure that the other machine is down
+  ansible.builtin.include_tasks: alone.yml
+  when: guzheng_is_pair and not guzheng_both_answer
 
 - name: Read the present settings
   ansible.builtin.shell: {cmd: "{{ service_pack }}", executable: /bin/bash}
@@ -21,11 +32,12 @@
 - name: Choose the source
   when: service_source is not defined
   vars:
-    machines: "{{ guzheng_apps | map('extract', hostvars) }}"
+    machines: "{{ guzheng_apps | select('in', groups.reached) | map('extract', hostvars) }}"
     configured: "{{ machines | selectattr('service_config.stat.exists') }}"
     active: >-
-      {{ machines | selectattr('service_pair.stdout', 'defined')
-         | selectattr('service_pair.stdout', 'search', '"role": "active"') }}
+      {{ machines | zip(machines | map(attribute='service_pair.stdout', default='') | map('default', '{}', true)
+                        | map('from_json') | map(attribute='role', default='none'))
+         | selectattr('1', 'eq', 'active') | map('first') }}
   block:
     # One of them may have the only copy of a new key.
     - name: Refuse to guess between two stopped machines that differ

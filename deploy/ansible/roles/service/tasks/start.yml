@@ -12,14 +12,19 @@
   vars:
     digest: "{{ hostvars[service_source].service_files.stdout | hash('sha256') }}"
 
+# Otherwise a change that is taken back after an interrupted run would stay in effect.
+- name: Delete an outdated stamp
+  ansible.builtin.file: {path: "{{ service_stamp_file }}", state: absent}
+  when: service_is_stale
+
 - name: Start the source
   ansible.builtin.systemd: {name: "{{ guzheng_unit }}", enabled: true, state: started}
   register: service_started
   when: service_is_source
 
-- name: Wait until a source that was stopped serves # noqa no-handler
+- name: Wait until a source that was stopped serves
   ansible.builtin.include_tasks: serving.yml
-  when: service_started is changed
+  when: service_is_source and service_started.status.ActiveState != 'active'
 
 - name: Start the standby
   when: not service_is_source
@@ -35,7 +40,7 @@
 
 - name: Hand over
   ansible.builtin.include_tasks: hand_over.yml
-  when: hostvars[service_source].service_is_stale and hostvars[service_source].service_started is not changed
+  when: hostvars[service_source].service_is_stale and hostvars[service_source].service_started.status.ActiveState == 'active'
 
 - name: Write the stamp
   ansible.builtin.copy:

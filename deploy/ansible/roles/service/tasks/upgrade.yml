@@ -1,26 +1,28 @@
 # The active machine keeps its old version until the standby has taken over with the new one. If
 # the new version does not start, the lease returns to the old one.
+- name: Require both machines of a pair
+  ansible.builtin.assert:
+    that: guzheng_both_answer or not guzheng_is_pair
+    fail_msg: 两台应用机须一同升级：请去掉 --limit
+    quiet: true
+
 - name: Choose the source
   ansible.builtin.import_tasks: source.yml
 
 - name: Add the release to the package sources
   ansible.builtin.import_role: {name: software, tasks_from: release}
 
-- name: Ask whether the release is newer # noqa package-latest
-  ansible.builtin.apt: {name: guzheng, state: latest, only_upgrade: true, install_recommends: false}
-  check_mode: true
+- name: Ask whether the release is newer
+  ansible.builtin.command: /usr/bin/python3 -c 'import apt; print(apt.Cache()["guzheng"].is_upgradable)'
   register: service_newer
-  changed_when: "'Inst guzheng ' in service_newer.stdout | default('')"
+  changed_when: service_newer.stdout | bool
 
 - name: Ask for processes of an older version
-  ansible.builtin.command: guzheng version
-  register: service_version
-  changed_when: guzheng_unit in service_version.stdout
-  failed_when: service_version.rc > 1
+  ansible.builtin.import_role: {name: software, tasks_from: outdated}
 
 - name: Note which machines are outdated
   ansible.builtin.set_fact:
-    service_is_old: "{{ service_newer.changed or service_version.changed }}"
+    service_is_old: "{{ service_newer.changed or guzheng_role in software_outdated }}"
 
 # Daily backups are deleted in turn, so this one has a folder of its own.
 - name: Make a backup # noqa no-handler

@@ -29,7 +29,7 @@ service_setting_groups:
       identity_master_key: "{{ guzheng_identity_keys }}/identity-master.key"
       journal_folder: "{{ guzheng_journal }}"
       backup_folder: "{{ guzheng_journal }}-backups"
-      backup_keys: "{{ query('file', service_keys ~ '/backup.pub') }}"
+      backup_keys: "{{ query('file', guzheng_backup_key) }}"
       keeper_keys: "{{ query('file', service_keys ~ '/keeper1.pub', service_keys ~ '/keeper2.pub') }}"
   - when: "{{ guzheng_is_pair }}"
     settings:
@@ -67,4 +67,4 @@ service_setting_groups:
       court_receipt_keys: "{{ service_platform.court_receipt_keys | default([]) }}"
 service_platform: "{{ lookup('file', service_platform_file) | from_yaml if service_platform_file is file else {} }}"
 service_settings: >-
-  {{ service_setting_groups | selectattr('when') | map(attribute='settings') | combine | combine(guzheng_settings) }}
+  {{ service_setting_groups | selectattr('when') | map(attribute='settings') | combine | combine(guzheng_service_metrics, guzheng_settings) }}

@@ -18,3 +18,8 @@
   ansible.builtin.apt:
     name: [guzheng, nginx]
     install_recommends: false
+
+- name: Close Debian's default site on port 80 # noqa deprecated-command-syntax command-instead-of-module
+  ansible.builtin.shell:
+    cmd: rm /etc/nginx/sites-enabled/default && systemctl try-reload-or-restart nginx
+    removes: /etc/nginx/sites-enabled/default

@@ -16,22 +16,25 @@
   ansible.builtin.include_tasks: mount.yml
   loop: "{{ storage_missing }}"
 
+# Root has no rights on an export with root_squash, so the folders' owner tries first.
 - name: Create the folders
-  ansible.builtin.file:
-    path: "{{ item }}"
-    state: directory
-    owner: guzheng
-    group: guzheng
-    mode: "0700"
-  loop: "{{ storage_names | map('extract', storage_folders) | flatten }}"
+  ansible.builtin.shell: |
+    for folder in {{ storage_names | map('extract', storage_folders) | flatten | join(' ') }}; do
+        runuser -u guzheng -- test -O $folder && continue
+        echo $folder
+        runuser -u guzheng -- mkdir -m 700 $folder 2>/dev/null && continue
+        install -d -m 700 -o guzheng -g guzheng $folder && continue
+        echo "无法创建 $folder：请在存储服务器上建好该目录，属主的 UID 为 {{ guzheng_uid }}" >&2
+        exit 1
+    done
+  register: storage_made
+  changed_when: storage_made.stdout | length > 0
   when: inventory_hostname == guzheng_apps | first | default('')
 
 - name: Create the folders for batch files
-  ansible.builtin.command: systemd-tmpfiles --create guzheng.conf
-  when: "'batches' in storage_missing"
-  changed_when: true
-
-- name: Let a running node see the new mount # noqa command-instead-of-module
-  ansible.builtin.shell: "! systemctl is-active guzheng-node || systemctl restart guzheng-node"
-  when: storage_missing | length > 0 and storage_part | length > 0
-  changed_when: true
+  ansible.builtin.shell: |
+    has_folders() { runuser -u guzheng -- test -d /srv/guzheng/in/files -a -d /srv/guzheng/done; }
+    has_folders || { echo /srv/guzheng; systemd-tmpfiles --create guzheng.conf; has_folders; }
+  register: storage_batches
+  changed_when: storage_batches.stdout | length > 0
+  when: "'batches' in storage_names"

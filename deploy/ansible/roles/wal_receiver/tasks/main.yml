@@ -14,7 +14,6 @@
     {{ {shipped ~ '/guzheng-wal.service': '/etc/systemd/system/',
         shipped ~ '/guzheng-wal.sh': '/usr/local/bin/',
         guzheng_database_files ~ '/root.pem': '/etc/guzheng-wal-root.pem'} | dict2items }}
-  notify: Restart the receiver
 
 - name: Write the receiver's settings
   ansible.builtin.copy:
@@ -28,10 +27,9 @@
     dest: /etc/guzheng-wal.env
     mode: "0600"
   no_log: true
-  notify: Restart the receiver
 
-- name: Apply the changes
-  ansible.builtin.meta: flush_handlers
-
-- name: Start the receiver
-  ansible.builtin.systemd: {name: guzheng-wal, enabled: true, state: started}
+- name: Run the receiver with them
+  ansible.builtin.import_role: {name: layout, tasks_from: running}
+  vars:
+    unit: guzheng-wal
+    files: ["/etc/guzheng-wal{.env,-root.pem}", /etc/systemd/system/guzheng-wal.service, /usr/local/bin/guzheng-wal.sh]

@@ -1,2 +1,0 @@
-- name: Reload the balancer
-  ansible.builtin.systemd: {name: haproxy, state: reloaded}
