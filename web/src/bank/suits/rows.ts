@@ -3,6 +3,7 @@ import { suitOrigin } from '../suit/types'
 import { describeStoppedSum } from '../loan/amount-owed'
 import type { Tone } from '../../common/StatusBadge.vue'
 import { formatYuan } from '../../common/format'
+import { hasPermission } from '../../common/session'
 import {
   CASE_STATES,
   caseStageLabel,
@@ -203,7 +204,7 @@ export const joinRows = (answers: ListAnswers): SuitListRow[] => {
   for (const row of rows.values()) {
     row.step = answers.steps?.[row.key]
     // The to-do list has one item for all loans that are ready.
-    if (row.loan?.result === 'ready')
+    if (row.loan?.result === 'ready' && hasPermission('suit.draft'))
       row.step ??= { kind: '起诉', act: '办理起诉', to: `/suits/${row.key}` }
     row.due = deadline(row.step?.kind ?? '', row.step?.on) ?? nearestDeadline(row)
   }

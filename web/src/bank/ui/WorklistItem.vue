@@ -52,7 +52,7 @@ defineProps<{ item: components['schemas']['ProcessItem'] }>()
         </template>
       </dl>
     </section>
-    <section><EventHistory :events="item.story" /></section>
+    <section v-if="item.story.length"><EventHistory :events="item.story" /></section>
   </article>
 </template>
 
