@@ -107,10 +107,10 @@ test('the decided suits show the same debt to the officer and on the phone', asy
     const [, number, person] = lines[i].split(' ')
     await officer.locator('tr', { hasText: number }).locator('td.name a').click()
     await officer.getByRole('region', { name: stage }).getByText('不含法院退费').waitFor()
-    const owed = await officer.locator('tr.total td').innerText()
+    const owed = await officer.locator('.owed b').first().innerText()
     const phone = await openPage(browser, `${CUSTOMERS}/phone`, 390)
     await signInPhone(phone, person)
-    await phone.getByText(`${owed} 元`).first().waitFor()
+    await phone.getByText(owed).first().waitFor()
     await officer.goto(`${BANK}/suits`)
   }
 })

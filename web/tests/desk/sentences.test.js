@@ -624,7 +624,7 @@ test('a sale waits for a reviewer, and its suit then leads to a change of party'
   await feng.getByText('转让、核销').waitFor({ state: 'detached' })
 
   await yu.reload()
-  await yu.getByText('已转让', { exact: true }).waitFor()
+  await yu.getByText('已转让', { exact: true }).first().waitFor()
   await yu.getByText(/受让人：青山资产公司。转让通知已于.*送达债务人/).waitFor()
   await until(async () => (await must('yu', `suits/${loan.id}`)).change_task, 'the task')
   const { acts } = (await must('yu', `suits/${loan.id}`)).now
