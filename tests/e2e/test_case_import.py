@@ -6,7 +6,7 @@ import json
 import os
 import re
 import zipfile
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
 from types import SimpleNamespace
 from unittest.mock import patch
@@ -231,8 +231,9 @@ def check_unknown_days(life, far):
     check("a sum that needs the day is stopped", [stop_of(life, one) for one in (
         judged, agreed, ended)] == ["effect_unknown", "pay_by_unknown", None])
     supply(life, judged, "effective", on="2025-01-06")
-    check("the period's earliest end is a reminder", not stop_of(life, judged)
-          and ("enforce", "2027-01-06") in deadlines(life, judged), deadlines(life, judged))
+    check("a judgment's age does not make it overdue", stop_of(life, judged) == "pay_by_unknown")
+    check("the period's earliest end is a reminder",
+          ("enforce", "2027-01-06") in deadlines(life, judged), deadlines(life, judged))
     supply(life, blank, "decided", on="2025-01-06")
     for suit in (blank, agreed):
         supply(life, suit, "effective", on="2025-02-06", until="2026-05-22")
@@ -251,7 +252,7 @@ def check_placeholders(life):
         case(314, **bare, 生效日="2019.8.8", 结案方式="调解", 此后的加倍利息="不计"))
     for route in ("suits", "enforcement", "filings", "today?open=all", *(
             f"suits/{dark}{part}" for part in ("", "/days", "/course", "/judged", "/motions"))):
-        shown = re.findall(".{60}2019(?:-09|年9月)", str(life.officer.ask(route)))
+        shown = re.findall(".{60}(?:2019-09|2019年9月|day_unknown)", str(life.officer.ask(route)))
         check(f"{route} shows no placeholder", not shown, shown)
     check("no page claims a day of payment, or that nobody was served",
           "核定时已无欠款" in str(life.officer.ask(f"suits/{paid}/judged"))
@@ -260,12 +261,28 @@ def check_placeholders(life):
     total = life.reviewer.ask(f"reports/recoveries{period}")["total"]
     check("no report counts one", not total.get("filed") and not total.get("decided")
           and not life.reviewer.ask(f"reports{period}")["month"], total)
+    check("the report says how many it omits", life.reviewer.ask("reports").get("undated") == 4)
     debt = life.debt(suit)
     check("an undated 调解书 stays one", debt["paper"] == "民事调解书" and "decided_on" not in debt)
     supply(life, suit, "settlement_served", on="2019-07-07")
     supply(life, suit, "enforcement", on="2025-01-06")
     check("days are supplied one by one", lacking(life, suit) == ["执行结束日"]
           and "终结本次执行" in str(life.officer.ask(f"suits/{suit}/judged")), lacking(life, suit))
+
+
+def check_unknown_application(life):
+    """These were withdrawn, and may have been made long before the court registered them."""
+    cells = {"申请执行日": "", "执行结果": "撤回申请", "履行期限届满日": ""}
+    suits = import_cases(life, case(203, **cells, 生效日="2025.1.6"),
+                         case(206, **cells, **NO_FILING, 裁判日="", 生效日=""),
+                         case(209, **cells, 生效日=""))
+    check("an enforced judgment is final, whenever it took effect",
+          "起草上诉状" not in str(life.officer.ask(f"suits/{suits.pop()}/motions")))
+    supply(life, suits[1], "effective", on="2025-01-06")
+    for suit in suits:
+        check("the registration restarts no period",
+              "申请执行日" in lacking(life, suit) and not stop_of(life, suit)
+              and ("enforce", "2027-01-06") in deadlines(life, suit), deadlines(life, suit))
 
 
 def check_appeals(life):
@@ -334,17 +351,30 @@ def import_twin(life, lived):
     return twin, row
 
 
+def fen_between(one, other):
+    return 100 * abs(Decimal(one.replace(",", "")) - Decimal(other.replace(",", "")))
+
+
 def check_twin(life, lived, twin, row):
-    """A balance is rounded, so on some days the two differ by one fen."""
-    life.go_to(date(2026, 7, 12))
-    ours, theirs = life.debt(lived)["owed"], life.debt(twin)["owed"]
-    check("41 days later the debts are equal", ours["total"] == theirs["total"], (ours, theirs))
+    """The ledger has rounded the interest and the delay interest, so each may differ by a fen."""
+    bounds = {"principal": 0, "costs": 0, "interest": 1, "delay": 1, "total": 2}
+    for later in (0, 1, 20, 40):
+        if later:
+            life.go_to(TODAY + timedelta(later))
+        ours, theirs = life.debt(lived)["owed"], life.debt(twin)["owed"]
+        check(f"the debts agree on day {later}", all(
+            fen_between(ours[part], theirs[part]) <= (fen if later else 0)
+            for part, fen in bounds.items()), (ours, theirs))
     days = deadlines(life, lived), deadlines(life, twin)
-    check("as are the deadlines", days[0] == days[1] and len(days[0]) >= 2, days)
+    check("as do the deadlines", days[0] == days[1] and len(days[0]) >= 2, days)
     papers = application(life, lived), application(life, twin)
-    requests = [re.search("执行依据.*计息标准", paper)[0] for paper in papers]
-    check("the applications have the same title and requests", requests[0] == requests[1], requests)
-    facts = [f"{Decimal(ours['total']):,}元", "期内利息为基数，按年利率6.525%", "2026年5月13日"]
+    one, other = (re.split(r"([\d,]+\.\d\d)元(?:（大写.*?）)?",
+                           re.search("执行依据.*计息标准", paper)[0]) for paper in papers)
+    check("the applications have the same title and requests", one[::2] == other[::2]
+          and max(map(fen_between, one[1::2], other[1::2])) <= bounds["total"], (one, other))
+    check("each asks for its own debt", f"{Decimal(ours['total']):,}元" in papers[0]
+          and f"{Decimal(theirs['total']):,}元" in papers[1])
+    facts = ["期内利息为基数，按年利率6.525%", "2026年5月13日"]
     facts += [row[name] for name in (
         "借款人", "借款人证件号码", "保证人", "保证人证件号码", "法院", "案号")]
     check("and name the same parties and day of effect",
@@ -415,6 +445,7 @@ def main():
         check_totals(life)
         check_unknown_days(life, check_review(life))
         check_placeholders(life)
+        check_unknown_application(life)
         check_appeals(life)
         twin, row = import_twin(life, lived)
         check_recorded_loan(life, other)

@@ -61,7 +61,7 @@ static enum gz_err add_event_to_input(struct identifier_numbering_state *r,
                              .is_per_instalment = event->is_per_instalment,
                              .has_max_amount = event->has_max_amount,
                              .index = in->events_n++,
-                             .text = event->code.n > 0 ? event->code : event->time};
+                             .text = event->kind == EVENT_WAIVED ? event->code : event->time};
     TRY(queue_name_for_numeric_id(r, event->party, &e->party));
     TRY(queue_name_for_numeric_id(r, event->note, &e->note));
     TRY(queue_name_for_numeric_id(r, event->suit, &e->suit));

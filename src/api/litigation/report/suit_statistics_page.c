@@ -78,6 +78,8 @@ static enum gz_err get_suit_statistics(void *ctx, struct page_call *call, json_t
                                "left", (json_int_t)suit_list_cache_unscreened_count(p->board));
     for (enum report_grouping axis = 0; axis < REPORT_GROUPINGS_N; axis++)
         TRY(add_grouped_report_rows(&suits, axis, report));
+    if (suits.undated_n > 0)
+        TRY(json_put(report, "undated", json_integer((json_int_t)suits.undated_n)));
     *answer = json_incref(report);
     return GZ_OK;
 }

@@ -7,9 +7,6 @@
 #define ON_DECISION  (ON(DECIDED) | ON(SETTLEMENT_SERVED))
 #define ON_ENFORCING (ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED))
 
-/* Judgments allow days or weeks for payment. A 调解书 may allow years. */
-enum { JUDGMENT_SURELY_DUE_DAYS = 365 };
-
 static bool is_undated(const struct loan_event *e)
 {
     return e != NULL && bytes_equal_c_string(e->code, UNKNOWN_DAY_CODE);
@@ -51,7 +48,8 @@ bool unknown_days_mark_event(const struct manual_entry *entry, struct loan_event
                : loan_event_kind_is_in(event, ON_DECISION | ON(EFFECTIVE));
 }
 
-/* The import enters the steps in their order, and a correction takes its entry's place. */
+/* The import enters the steps in their order, and a correction takes its entry's place.
+ * An application restarts a period, so it goes back to the day of effect, its earliest day. */
 static void place_undated_event(const struct loan_history *h, struct loan_event *e)
 {
     POOL_EACH(other, h->events) {
@@ -60,7 +58,7 @@ static void place_undated_event(const struct loan_history *h, struct loan_event 
         if (!bytes_eq(other->suit, e->suit) || (!is_same && other->asset.n + e->asset.n > 0))
             continue;
         if (other < e
-                ? later > 0
+                ? later > 0 || (e->kind == EVENT_ENFORCEMENT && other->kind == EVENT_EFFECTIVE)
                 : later < 0 && (is_same || loan_event_kind_is_in(e, ON(FILED) | ON(ACCEPTED))))
             e->on = other->on;
     }
@@ -151,14 +149,11 @@ const char *unknown_days_label(unsigned days)
 static bool was_balance_overdue(const struct loan_history *h, const struct suit_in_history *suit)
 {
     const struct debt_restart *r = &suit->judged.balance->restart;
-    POOL_EACH(e, h->events) {
-        const int32_t days = r->day - loan_event_days_since_1970(e);
-        if (is_undated(e) || !bytes_equal_c_string(e->suit, suit->reference)) continue;
-        if ((loan_event_kind_is_in(e, ON_ENFORCING) && days >= 0) ||
-            (e->kind == EVENT_EFFECTIVE && days > JUDGMENT_SURELY_DUE_DAYS &&
-             suit->part->document_kind == DECIDED_BY_JUDGMENT))
+    POOL_EACH(e, h->events)
+        if (loan_event_kind_is_in(e, ON_ENFORCING) && !is_undated(e) &&
+            bytes_equal_c_string(e->suit, suit->reference) &&
+            loan_event_days_since_1970(e) <= r->day)
             return true;
-    }
     return r->balances[OWED_DELAY_INTEREST] > 0;
 }
 

@@ -99,6 +99,8 @@ static enum gz_err add_event(struct case_writer *w, const char *event, const cha
     for (enum case_column i = COL_NUMBERS;
          i <= COL_ENFORCEMENT_NUMBERS && strcmp(event, "filed") == 0; i++)
         POOL_EACH(number, w->c->row->cells[i]) TRY(buf_add_all(&reason, "；", *number));
+    if (strcmp(event, "enforcement") == 0 && HAS(COL_ENFORCED))
+        TRY(buf_add_all(&reason, "；执行立案日 ", TEXT(COL_ENFORCED)));
     TRY(buf_add_byte(&reason, 0));
     return add_record(w, ENTERED_KIND, fields,
                       FIELDS("event", event, "title", manual_entry_form_of_event(event)->title,
@@ -155,12 +157,7 @@ static enum gz_err add_enforcement(struct case_writer *w)
 {
     const char *number = w->c->enforcement_number;
     if (!w->c->is_enforced) return GZ_OK;
-    /* As in a court's docket, the registration stands for the application. */
-    if (HAS(COL_APPLIED) || !HAS(COL_ENFORCED))
-        TRY(add_event(w, "enforcement", TEXT(COL_APPLIED), NULL));
-    else
-        TRY(add_event(w, "enforcement", TEXT(COL_ENFORCED),
-                      FIELDS("reason", "台账导入：未载申请执行日，此为执行立案日")));
+    TRY(add_event(w, "enforcement", TEXT(COL_APPLIED), NULL));
     if (number[0] != 0)
         TRY(add_event(w, "enforcement_numbered", TEXT(COL_ENFORCED), FIELDS("case_no", number)));
     return HAS(COL_END)

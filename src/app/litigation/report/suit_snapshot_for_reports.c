@@ -1,9 +1,10 @@
 #include "app/litigation/report/suit_snapshot_for_reports.h"
-#include "app/litigation/history/unknown_days.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include "app/litigation/history/unknown_days.h"
 
 void suit_report_snapshot_fini(struct suit_report_snapshot *s)
 {
@@ -67,7 +68,10 @@ static enum gz_err copy_suit_into_report(void                                   
     const struct suit_snapshot_query_and_result *x = ctx;
     struct suit_report_snapshot                 *to = x->to;
     struct suit_figures                          figures = *m->figures;
-    if (figures.unknown_days & UNKNOWN_FILING) figures.filed_on = (struct date){0};
+    if (figures.unknown_days & UNKNOWN_FILING) {
+        figures.filed_on = (struct date){0};
+        to->undated_n++;
+    }
     if (!x->from->is_wanted(x->from->ctx, &figures)) return GZ_OK;
     struct suit_report_entry *s = pool_alloc(&to->pool, sizeof *s);
     if (s == NULL) return GZ_MEMORY;

@@ -47,6 +47,7 @@ struct suit_report_snapshot {
     struct suit_report_entry **all;
     size_t                     n;
     struct memory_pool         pool;
+    size_t                     undated_n; /* the suits without a day of filing, wanted or not */
 };
 void suit_report_snapshot_fini(
     struct suit_report_snapshot *s); /* Wipes and frees; use with DEFER. */

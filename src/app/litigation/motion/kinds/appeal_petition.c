@@ -97,7 +97,8 @@ static enum gz_err check_appealable(struct motion_builder *d, const struct appea
                       "小额诉讼一审终审，不能上诉：认为有错误的，可以申请再审");
     if (suit_summarise_decision(d->context->history, d->context->suit->reference)
             .is_decided_on_appeal ||
-        is_event_on_or_after(motion_latest_suit_event(d, ON(FINAL_SERVED) | ON(EFFECTIVE)), made))
+        is_event_on_or_after(
+            motion_latest_suit_event(d, ON(FINAL_SERVED) | ON(EFFECTIVE) | ON(ENFORCEMENT)), made))
         return refuse(d->why, GZ_CONFLICT, "裁判已生效，不能上诉：认为有错误的，可以申请再审");
     if (days_since_1970_or_zero(d->file.motion_received_on[MOTION_APPEAL]) >
             loan_event_days_since_1970(made) ||
