@@ -31,6 +31,8 @@ def moves_of(act, values, near):
         return [["press", "添加补充内容", near], ["type", "补充的内容", values["text"]],
                 ["type", "修改原因", values["why"]], ["press", "保存修改"]]
     moves = [["press", re.escape(act["name"]), near]]
+    if near == "向法院申请":
+        moves = [["motion", act["name"], act["key"]]]
     for field in act.get("fields", []):
         is_scan = needs_scan(field)
         if is_scan or field["key"] in values:

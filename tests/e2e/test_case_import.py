@@ -367,6 +367,10 @@ def check_twin(life, lived, twin, row):
             for part, fen in bounds.items()), (ours, theirs))
     days = deadlines(life, lived), deadlines(life, twin)
     check("as do the deadlines", days[0] == days[1] and len(days[0]) >= 2, days)
+    parties = life.officer.ask(f"suits/{twin}/facts")["defendants"]
+    sources = {entry.get("source") for party in parties
+               for entry in party["entries"] if entry["label"] in ("姓名", "保证合同")}
+    check("imported parties name the ledger as their source", sources == {"台账导入"}, sources)
     papers = application(life, lived), application(life, twin)
     one, other = (re.split(r"([\d,]+\.\d\d)元(?:（大写.*?）)?",
                            re.search("执行依据.*计息标准", paper)[0]) for paper in papers)

@@ -40,6 +40,13 @@ test("a pending suit is due on its step's day", () => {
   expect(found({ within: 6 }, { steps })).toEqual([])
 })
 
+test('what is at stake orders the cases before their days do', () => {
+  const due = { on: '2025-01-01' }
+  const rows = [{ step: { rank: 2 } }, { step: { rank: 10 }, due }, { due }, {}]
+  const keys = rows.map(viewOf('trial').order)
+  expect([...keys].sort()).toEqual(keys)
+})
+
 test('a case in enforcement is among the filings only for its batch', () => {
   const filing = { cases: [{ ...suit, stage: 'concluded', batch: '甲' }] }
   expect(found({ view: 'filing' }, { filing })).toEqual([])
@@ -66,6 +73,8 @@ test('a debt that two suits in enforcement claim counts once', () => {
   const row = (total, isDebtRepeated) => ({ enforcement: { owed: { total } }, isDebtRepeated })
   const rows = [row('100.00'), row('60.00', true), row('5.50'), row()]
   expect(viewOf('enforcement').heading(rows)[0]).toContain(' 105.50 元')
+  const [, mark] = viewOf('enforcement').columns.find(([name]) => name === '欠款与另案重复')
+  expect(rows.filter(mark)).toEqual([rows[1]])
 })
 
 test.each([

@@ -94,6 +94,14 @@ const paperOf = ({ name, content }) => ({
 const openForm = (page) => page.locator('main .acts form').first()
 const moves = {
   press,
+  /** A motion that meets a deadline has a link above the tabs in place of its button. */
+  motion: (page, name, kind) =>
+    page
+      .getByRole('region', { name: '向法院申请' })
+      .getByRole('button', { name, exact: true })
+      .or(page.locator(`main a[href$="?motion=${kind}"]:visible`))
+      .first()
+      .click(),
   /** What the page asks only now and then. */
   pressIfAsked: async (page, name) => {
     const button = page.getByRole('button', { name: new RegExp(`^${name}`) })

@@ -9,8 +9,10 @@
 #include "host/json_text.h"
 #include "host/json_type_conversions.h"
 
-/* Makes the item the step of the case `key`, in place of any other. */
-static enum gz_err set_case_step(const struct todo_display_row *r, const char *key, json_t *steps)
+/* Makes the item the step of the case `key`, in place of any other. A day that the court has
+ * missed is left out, because it would hide the bank's own next deadline. */
+static enum gz_err set_case_step(const struct todo_display_row *r, size_t rank, const char *key,
+                                 json_t *steps)
 {
     DEFER(buf_fini) struct buf link = {0};
     const struct date          on = r->first_item->due_on;
@@ -18,7 +20,8 @@ static enum gz_err set_case_step(const struct todo_display_row *r, const char *k
     TRY(todo_row_append_action_url(r, &link));
     json_t *step =
         JSON_OBJECT_OF(PUT("kind", todo_row_kind(r)), PUT("act", todo_row_button_label(r)),
-                       PUT("to", buf_bytes(&link)), PUT_IF(on.year != 0, "on", on));
+                       PUT("to", buf_bytes(&link)), PUT("rank", rank),
+                       PUT_IF(on.year != 0 && r->first_item->group != TODOS_COURT, "on", on));
     return json_put(steps, key, step);
 }
 
@@ -29,7 +32,7 @@ static int compare_suits_by_loan(const void *a, const void *b)
 }
 
 /* An item that names no suit concerns the loan and each of its suits. */
-static enum gz_err set_step_of_loan(const struct todo_display_row *r, json_t *steps)
+static enum gz_err set_step_of_loan(const struct todo_display_row *r, size_t rank, json_t *steps)
 {
     struct suit_todo_state       *all;
     const size_t                  n = todo_list_get_suit_states(r->list, &all);
@@ -38,8 +41,8 @@ static enum gz_err set_step_of_loan(const struct todo_display_row *r, json_t *st
         n == 0 ? NULL : bsearch(&key, all, n, sizeof key, compare_suits_by_loan);
     while (s != NULL && s > all && s[-1].loan_id == key.loan_id) s--;
     for (; s != NULL && s < all + n && s->loan_id == key.loan_id; s++)
-        TRY(set_case_step(r, (const char *)s->task_facts.reference.p, steps));
-    return set_case_step(r, todo_list_text_at(r->list, r->first_item->text.loan), steps);
+        TRY(set_case_step(r, rank, (const char *)s->task_facts.reference.p, steps));
+    return set_case_step(r, rank, todo_list_text_at(r->list, r->first_item->text.loan), steps);
 }
 
 enum gz_err case_steps_write_json(struct todo_list *l, struct buf *out)
@@ -49,11 +52,13 @@ enum gz_err case_steps_write_json(struct todo_list *l, struct buf *out)
     const size_t              suits_n = todo_list_get_suit_states(l, &suits);
     if (suits_n > 0) qsort(suits, suits_n, sizeof *suits, compare_suits_by_loan);
     todo_stake_sort(l);
-    for (size_t i = todo_list_size(l); i-- > 0;) { /* The weightiest item is set last. */
+    for (size_t i = todo_list_size(l), rank = i - 1; i-- > 0;) { /* The weightiest is set last. */
         const struct todo_display_row r = {l, todo_list_at(l, i), 1};
         if (r.first_item->group == TODOS_PROCEDURE) continue;
+        if (todo_stake_compare(r.first_item, todo_list_at(l, rank), l->today) != 0) rank = i;
         const char *suit = todo_list_text_at(l, r.first_item->text.suit);
-        TRY(suit[0] != 0 ? set_case_step(&r, suit, steps) : set_step_of_loan(&r, steps));
+        TRY(suit[0] != 0 ? set_case_step(&r, rank, suit, steps)
+                         : set_step_of_loan(&r, rank, steps));
     }
     TRY(buf_add_str(out, "{\"steps\":"));
     TRY(json_add_text(steps, out));

@@ -135,6 +135,22 @@ static const json_t *defendant_field_source(const struct fact_correction_page_st
     return value == NULL || json_equal(json_object_get(source, "value"), value) ? source : NULL;
 }
 
+/* Names the imported ledger as the source of an uncorrected value, if its parties have `text`. */
+static void set_ledger_as_source(const struct fact_correction_page_state *p,
+                                 struct fact_row_on_correction_page entry, const json_t *correction,
+                                 const char *text)
+{
+    const struct loan_facts *f = &p->draft.facts;
+    if (json_string_length(entry.value) == 0 || is_shown_value_from_correction(entry, correction))
+        return;
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        if (!record_is_current_and_of_kind(f, &f->rows.records[i], LEDGER_KIND)) continue;
+        const struct bytes parties = loan_field_value(f, &f->rows.records[i], "parties");
+        if (parties.n > 0 && memmem(parties.p, parties.n, text, strlen(text)) != NULL)
+            json_object_set_new(entry.json, "source", json_string("台账导入"));
+    }
+}
+
 static void add_party_fact_to_section(const struct fact_correction_page_state      *p,
                                       size_t                                        defendant_index,
                                       const struct correctable_party_or_suit_field *fact,
@@ -153,10 +169,12 @@ static void add_party_fact_to_section(const struct fact_correction_page_state   
      * a value's source only if the value comes from a staff correction. */
     const bool is_added = next_draft_party_record(&p->draft, d) == NULL &&
                           find_latest_correction_of_field(p, d, "joins") != NULL;
+    const json_t *source =
+        defendant_field_source(p, defendant_index, fact->suit_field, entry.value);
     if (!is_added || is_shown_value_from_correction(entry, correction))
-        set_source_of_displayed_fact(
-            entry, correction,
-            defendant_field_source(p, defendant_index, fact->suit_field, entry.value));
+        set_source_of_displayed_fact(entry, correction, source);
+    if (!is_added && source == NULL && value != NULL)
+        set_ledger_as_source(p, entry, correction, value);
     correction_add_button_for_suit_fact(&p->draft, d, fact, entry.actions);
 }
 
@@ -172,7 +190,9 @@ static void add_guarantee_to_facts_section(const struct fact_correction_page_sta
     const json_t *source = defendant_field_source(p, defendant_index, "guarantee/mode", NULL);
     if (source == NULL && loan_field_value(&p->draft.facts, r, "guarantee.mode").n > 0)
         source = defendant_field_source(p, defendant_index, "name", NULL);
-    set_source_of_displayed_fact(entry, find_latest_correction_of_field(p, d, "guarantee"), source);
+    json_t *correction = find_latest_correction_of_field(p, d, "guarantee");
+    set_source_of_displayed_fact(entry, correction, source);
+    if (source == NULL && r == NULL) set_ledger_as_source(p, entry, correction, defendant_name(d));
     correction_add_defendant_form_button(&p->draft, d, "guarantee",
                                          guarantee != NULL ? "更正" : "填写", entry.actions);
 }

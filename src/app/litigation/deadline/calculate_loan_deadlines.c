@@ -304,6 +304,17 @@ static bool is_trial_deadline_of_remanded_case(const struct loan_history *histor
            loan_history_suit_by_reference(history, row->suit)->course.appeal_decided_on.year != 0;
 }
 
+/* A judgment ends the reminders of the court's earlier steps, even if nobody entered those. */
+static bool is_overtaken_by_judgment(const struct loan_history *h, const struct deadline *row)
+{
+    if (row->code != LAST_DAY_ACCEPT && row->code != LAST_DAY_SERVICE &&
+        row->code != LAST_DAY_TRIAL)
+        return false;
+    const struct loan_event *e = suit_last_event_of_kinds(h, row->suit, ON(DECIDED));
+    if (e == NULL) e = suit_last_event_of_kinds(h, row->suit, ON(DECISION_SERVED));
+    return e != NULL && loan_event_days_since_1970(e) >= days_since_1970_or_zero(row->from);
+}
+
 enum { OF_ENFORCEMENT_PERIOD = UNKNOWN_PAY_BY | UNKNOWN_APPLICATION | UNKNOWN_END };
 
 /* Without a day of the enforcement period, only its earliest possible end is known. That is worth a
@@ -370,6 +381,7 @@ enum gz_err deadline_rows_calculate(const struct loan_history *history, struct d
     struct deadline_rows all = {.all = rows};
     for (size_t i = 0; i < list.n; i++)
         if (!is_trial_deadline_of_remanded_case(history, &rows[i]) &&
+            !is_overtaken_by_judgment(history, &rows[i]) &&
             !rests_on_unknown_day(history, day, &rows[i]))
             rows[all.n++] = rows[i];
     TRY(fee_refund_deadlines_add(history, day, &all));

@@ -3,6 +3,7 @@
 #include "api/litigation/lists/dashboard_todo_rows.h"
 
 #include "api/litigation/progress/hearing_calendar.h"
+#include "api/litigation/lists/case_steps.h"
 #include "api/litigation/lists/dashboard_calendar.h"
 #include "app/bank_fixture.h"
 #include "app/litigation/lists/choose_hearing_attendee.h"
@@ -429,6 +430,43 @@ static void assert_member_text(const json_t *object, const char *member, const c
 #define TOLD(suit, event, until)                                                                   \
     ",{'event':'" event "','on':'2026-12-22','suit':'" suit "','until':'" until "'}"
 
+#define STEP(event, day, more) ",{'event':'" event "','on':'2026-" day "','suit':'S1'" more "}"
+#define SUED                   STEP("filed", "01-05", ",'parties':['B']")
+#define TAKEN                  SUED STEP("accepted", "01-06", "")
+
+static void a_judgment_ends_the_reminders_of_earlier_steps(void **state)
+{
+    (void)state;
+    static const char *const cases[][2] = {
+        {TAKEN, "service\ntrial\n"},
+        {TAKEN STEP("decided", "12-01", ""), "judgment\n"},
+        {SUED STEP("decided", "12-01", ""), "judgment\n"},
+        {TAKEN STEP("decision_served", "12-21", ",'party':'B'"), ""},
+        {TAKEN STEP("decided", "03-01", "") STEP("accepted", "12-01", ""), "judgment\nservice\n"}};
+    give_suit(1, SUIT_DROPPED);
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
+        give_loan(1, "2025-12-01", cases[i][0]);
+        CHECK_PAGE(&w.yu, SHOW_ALL, cases[i][1], "code");
+    }
+}
+
+static void a_case_is_not_due_because_its_court_is_late(void **state)
+{
+    DEFER(todo_list_fini) struct todo_list l;
+    DEFER(buf_fini) struct buf             text = {0};
+    (void)state;
+    give_loan(1, "2025-12-01", SUED);
+    give_loan(3, "2023-12-23", "");
+    read_list(&w.yu, &l);
+    assert_ok(case_steps_write_json(&l, &text));
+    DEFER(json_unref) json_t *all = json_loadb((const char *)text.p, text.n, 0, NULL);
+    const json_t             *steps = json_object_get(all, "steps");
+    const json_t *reminder = json_object_get(steps, "L1"), *right = json_object_get(steps, "L3");
+    assert_string_equal(json_member_str(reminder, "on"), "");
+    assert_string_equal(json_member_str(right, "on"), "2026-12-23");
+    assert_true(json_member_int(right, "rank") < json_member_int(reminder, "rank"));
+}
+
 static void the_calendar_has_the_days_of_suits_however_far(void **state)
 {
     DEFER(todo_list_fini) struct todo_list l;
@@ -795,6 +833,8 @@ int main(void)
         WITH_BANK(a_suit_s_duties_say_what_hangs_on_it),
         WITH_BANK(a_letter_is_offered_against_joint_guarantors_alone),
         WITH_BANK(many_are_counted_and_few_listed),
+        WITH_BANK(a_judgment_ends_the_reminders_of_earlier_steps),
+        WITH_BANK(a_case_is_not_due_because_its_court_is_late),
         WITH_BANK(the_calendar_has_the_days_of_suits_however_far),
         WITH_BANK(a_loan_that_cannot_be_counted_claims_no_day),
         WITH_BANK(a_duty_goes_only_to_who_can_do_it),

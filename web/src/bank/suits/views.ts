@@ -28,7 +28,8 @@ const counted = (rows: Row[], has: (row: Row) => unknown, words: string) => {
   const n = rows.filter(has).length
   return n ? `${n} ${words}` : undefined
 }
-const byNextStep = (row: Row) => `${+!row.step}${+(row.view === 'ended')}${row.due?.on ?? 9}`
+const byNextStep = (row: Row) =>
+  `${row.step?.rank?.toString().padStart(9, '0') ?? 9}${+(row.view === 'ended')}${row.due?.on ?? 9}`
 const screeningHeading: ListView['heading'] = (rows) => [
   counted(rows, (row) => row.loan?.result === 'ready', '笔逾期贷款可起诉'),
   '逾期贷款每日自动筛查，按期限届满先后排序。',
@@ -126,6 +127,7 @@ export const VIEWS: ListView[] = [
     columns: [
       ['执行案号', (row) => row.enforcement?.number],
       ['申请或立案日', (row) => row.enforcement?.since, 'date'],
+      ['欠款与另案重复', (row) => (row.isDebtRepeated ? '是' : '')],
       ['已收回（元）', (row) => row.enforcement?.recovered, 'money'],
       ['执行措施', (row) => row.enforcement?.measures.map(describeMeasure).join('；')],
       ['下一执行期限', (row) => row.enforcement?.next?.on, 'date'],
