@@ -1,6 +1,12 @@
 service_is_source: "{{ inventory_hostname == service_source }}"
 service_node: "{{ groups.node | first }}"
 service_stamp_file: "{{ guzheng_home }}/{{ guzheng_role }}.started"
+# What `guzheng pair` last said. It prints nothing if it cannot ask the database.
+service_state: >-
+  {{ service_lease.stdout | from_json if service_lease.stdout else {'role': 'none', 'active': none, 'standby': none} }}
+service_is_alone: >-
+  {{ service_state.role != 'standby' and not [service_state.active, service_state.standby] | select
+     | selectattr('is_alive') | rejectattr('is_this_machine') | list }}
 # The settings of this machine as an archive in Base64, whose bytes depend on their contents alone.
 service_pack: |
   set -o pipefail
