@@ -74,7 +74,7 @@ static void what_was_entered_makes_the_stages_newest_first(void **state)
                                                                 "fee|待缴|2026-03-25\n"
                                                                 "filing|民初7号|2026-03-04\n");
     assert_string_equal(lines_of(part_of_stage(stages, "service", "facts"), "name", "says", "tone"),
-                        "林晓岚|3月9日送达，答辩期至3月24日|\n周建|尚未送达|\n");
+                        "林晓岚|3月9日送达，答辩期至3月24日|\n周建|未登记送达|\n");
     assert_non_null(strstr(lines_of(part_of_stage(stages, "preservation", "acts"), "to", "", ""),
                            "?motion=preservation"));
     assert_non_null(strstr(lines_of(part_of_stage(stages, "hearing", "acts"), "to", "", ""),
