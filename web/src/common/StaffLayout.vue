@@ -417,6 +417,7 @@ main {
 }
 @media (max-width: 700px) {
   .find,
+  .house,
   .role {
     display: none;
   }
@@ -425,14 +426,6 @@ main {
   }
   header {
     gap: var(--s4);
-  }
-  .brand {
-    min-width: 0;
-  }
-  .house {
-    max-width: 150px;
-    overflow: hidden;
-    text-overflow: ellipsis;
   }
 }
 @media print {
