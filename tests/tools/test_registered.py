@@ -26,7 +26,7 @@ def main():
     desk = {path.name.split(".")[0] for path in (ROOT / "web/tests/desk").glob("*.test.js")}
     played = {word for command in commands if any("web/test_desk.py" in w for w in command)
               for word in command}
-    played |= {name for path in tests.glob("web/test_*.py")
+    played |= {name for path in tests.glob("*/test_*.py")
                for name in re.findall(r'\brun_browser_test\(\S+, "(\w+)"', path.read_text("utf-8"))}
     check("each script of the bank's desk is run", desk and desk <= played, desk - played)
 
