@@ -32,7 +32,7 @@ def is_listed(desk: Any, cases: int) -> bool:
 
 
 def make_sheet(cases: int) -> bytes:
-    return as_csv(table([old_case(n, date.today()) for n in range(cases)]))
+    return bytes(as_csv(table([old_case(n, date.today()) for n in range(cases)])))
 
 
 def measure(desk: Any, sheet: bytes, name: str) -> float:

@@ -19,7 +19,7 @@ after(() => closeBrowser(browser))
 const openAt = async (path, name = 'yu', width = 1440) => {
   const page = await openPage(browser, `${BANK}${path}`, width)
   await signIn(page, name)
-  await page.waitForSelector('main .tabs, main .blank')
+  await page.waitForSelector('main .views, main .blank')
   return page
 }
 /** As a page asks, but from here. */

@@ -129,6 +129,7 @@ test('suits change hands on their page and from the list', async () => {
   await page.locator('td.name a').click()
   await page.getByText('经办 林晓楠').waitFor()
   await hand('于雅静')
+  await page.getByRole('tab', { name: '案件进展' }).click()
   await page.getByText('案件由林晓楠移交给于雅静：分工调整').waitFor()
 })
 

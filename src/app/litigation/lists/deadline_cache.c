@@ -412,15 +412,17 @@ static enum gz_err foresee_history_keys(void *db, const struct cached_loan_histo
     return GZ_OK;
 }
 
-static enum gz_err foresee_next_histories(void *ctx, size_t)
+static enum gz_err foresee_next_histories(void *ctx, size_t step)
 {
+    (void)step;
     const struct deadline_cache *b = ((struct changed_history_loader *)ctx)->b;
     return cached_history_list_changed(b->db, b->history_log_position, BATCH_HISTORIES,
                                        foresee_history_keys, b->db);
 }
 
-static enum gz_err load_next_histories(void *ctx, size_t)
+static enum gz_err load_next_histories(void *ctx, size_t step)
 {
+    (void)step;
     const struct deadline_cache *b = ((struct changed_history_loader *)ctx)->b;
     return cached_history_list_changed(b->db, b->history_log_position, BATCH_HISTORIES,
                                        load_changed_loan_history, ctx);
@@ -488,8 +490,9 @@ struct feed_reading {
 };
 
 /* Every poll waits for the feeds under the lock, so they are asked together. */
-static enum gz_err foresee_feeds(void *ctx, size_t)
+static enum gz_err foresee_feeds(void *ctx, size_t step)
 {
+    (void)step;
     struct deadline_cache *b = ((struct feed_reading *)ctx)->b;
     struct branch_record   records[LOAN_BRANCH_BATCH];
     (void)!foresee_next_histories(&(struct changed_history_loader){.b = b}, 0);
@@ -499,8 +502,9 @@ static enum gz_err foresee_feeds(void *ctx, size_t)
     return GZ_OK;
 }
 
-static enum gz_err read_feeds(void *ctx, size_t)
+static enum gz_err read_feeds(void *ctx, size_t step)
 {
+    (void)step;
     struct feed_reading *r = ctx;
     TRY(load_changed_loan_histories(r->b, r->today, r->until_ms, &r->has_more));
     return mark_changed_loans_stale(r->b);

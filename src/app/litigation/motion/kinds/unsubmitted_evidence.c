@@ -104,8 +104,9 @@ struct coming_records {
     const struct voucher_record *all;
 };
 
-static enum gz_err ignore_file(void *, const struct record_file *)
+static enum gz_err ignore_file(void *ctx, const struct record_file *file)
 {
+    (void)ctx, (void)file;
     return GZ_OK;
 }
 
