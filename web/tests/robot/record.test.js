@@ -264,7 +264,9 @@ test('red words that stood there before a click are no answer to it, new ones ar
     await acts()
     await page.getByRole('button').click()
     await page.locator('input').pressSequentially('2')
-    const heard = (await acts()).filter((act) => !act.startsWith('fill'))
+    // New red words are also remarked on if they stand a while before the next key.
+    const ignored = wanted.includes('undone') ? /^(fill|remark)/ : /^fill/
+    const heard = (await acts()).filter((act) => !ignored.test(act))
     assert.deepEqual(heard, wanted)
   }
 })
