@@ -86,8 +86,8 @@ static void the_other_routes_read_it_once(void **state)
         DEFER(json_unref) json_t *answer = NULL;
         const struct page_route  *route = all[i].routes;
         struct http_call          http = {0};
-        struct page_call          call = {.request =
-                                              &(struct http_request){.method = "GET", .internal = &http},
+        struct http_request       request = {.method = "GET", .internal = &http};
+        struct page_call          call = {.request = &request,
                                           .who = x->officer,
                                           .permit.act = ACT_SUIT_READ,
                                           .path_values = &BYTES_LIT("S"),
