@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Simulated cryptographic devices (tests/sdf_simulator.c). `sdf_device.py LIBRARY FOLDER` makes one
+"""Simulated cryptographic devices (sdf_simulator.c). `sdf_device.py LIBRARY FOLDER` makes one
 for each member of the demonstration, for `guzheng init-demo --devices FOLDER`."""
 import secrets
 import shutil
