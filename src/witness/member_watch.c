@@ -11,13 +11,14 @@
 #include "host/worker.h"
 #include "witness/last_cosigned.h"
 
-enum { URL_SIZE = 1024, MS_PER_S = 1000, SUBSETS_OF_MAX = 12 };
+enum { URL_SIZE = 1024, MS_PER_S = 1000, SUBSETS_OF_MAX = 12, STARTING_POLL_MS = 50 };
 
 struct member_watch {
     struct log_service *log;
     struct bytes        origin;
     struct http_client *http;
     struct worker      *worker;
+    int64_t             started_ms;
     /* The cosigned log size at the last poll. Only the polling thread uses this member and
      * still_ms. */
     uint64_t            cosigned;
@@ -127,6 +128,15 @@ static void assess_witness_lag_and_quorum(struct member_watch *w, const struct p
     seen->waits_since = update_cosigning_stall_start_time(w);
 }
 
+/* A witness that starts together with this process may listen a moment later. */
+static int64_t ms_until_next_poll(const struct member_watch *w)
+{
+    const bool is_starting = clock_monotonic_ms() - w->started_ms < MEMBER_EVERY_MS;
+    for (size_t i = 0; is_starting && i < w->seen.n; i++)
+        if (!w->seen.members[i].is_reachable) return STARTING_POLL_MS;
+    return MEMBER_EVERY_MS;
+}
+
 static int64_t poll_all_witnesses(void *ctx)
 {
     struct member_watch *w = ctx;
@@ -138,7 +148,7 @@ static int64_t poll_all_witnesses(void *ctx)
     pthread_mutex_lock(&w->lock);
     w->seen = seen;
     pthread_mutex_unlock(&w->lock);
-    return MEMBER_EVERY_MS;
+    return ms_until_next_poll(w);
 }
 
 enum gz_err member_watch_open(struct log_service *log, struct bytes origin,
@@ -149,6 +159,7 @@ enum gz_err member_watch_open(struct log_service *log, struct bytes origin,
     (void)pthread_mutex_init(&w->lock, NULL);
     w->log = log;
     w->origin = origin;
+    w->started_ms = clock_monotonic_ms();
     TRY(http_client_new(&w->http));
     TRY(worker_start(poll_all_witnesses, w, &w->worker));
     *out = w;

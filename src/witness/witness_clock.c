@@ -12,6 +12,7 @@
 #include "host/http_client.h"
 
 enum { URL_SIZE = 512, URLS_MAX = 128, ASK_TIMEOUT_MS = 1000, AGAIN_MS = 1000 };
+enum { FIRST_AGAIN_MS = 25 }; /* Peers that start together listen within a moment of each other. */
 enum { ROUND_GOOD_MS = 3 * WITNESS_CLOCK_EVERY_S * 1000 };
 
 /* A peer's clock is kept as its distance from our monotonic one, so that a jump of our own clock is
@@ -56,12 +57,12 @@ static size_t count_answers(const struct witness_clock_check *c)
 }
 
 /* With the lock held. Nobody has answered, or our clock has jumped: soon again. */
-static void wait_for_round(struct witness_clock_check *c)
+static void wait_for_round(struct witness_clock_check *c, int64_t again_ms)
 {
     const int64_t begun = clock_monotonic_ms();
     for (;;) {
         const bool    is_soon = count_answers(c) == 0 || c->is_urgent;
-        const int64_t end = begun + (is_soon ? AGAIN_MS : WITNESS_CLOCK_EVERY_S * 1000);
+        const int64_t end = begun + (is_soon ? again_ms : WITNESS_CLOCK_EVERY_S * 1000);
         if (c->is_ending || clock_monotonic_ms() >= end) break;
         (void)cond_wait_until(&c->news, &c->lock, end);
     }
@@ -74,13 +75,14 @@ static void *run(void *ctx)
     DEFER(http_client_free) struct http_client *http = NULL;
     if (http_client_new(&http) != GZ_OK) return NULL;
     pthread_mutex_lock(&c->lock);
-    while (!c->is_ending) {
+    for (int64_t again_ms = FIRST_AGAIN_MS; !c->is_ending;) {
         pthread_mutex_unlock(&c->lock);
         for (size_t i = 0; i < c->peers_n; i++) ask(&c->peers[i], http);
         pthread_mutex_lock(&c->lock);
         for (size_t i = 0; i < c->peers_n; i++) c->peers[i].known = c->peers[i].asked;
         c->asked_at_ms = clock_monotonic_ms();
-        wait_for_round(c);
+        wait_for_round(c, again_ms);
+        again_ms = again_ms * 2 < AGAIN_MS ? again_ms * 2 : AGAIN_MS;
     }
     pthread_mutex_unlock(&c->lock);
     return NULL;
