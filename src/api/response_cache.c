@@ -20,6 +20,7 @@ struct cached_response {
     struct hash     version, digest;
     /* When the cached response was last confirmed to be current. */
     int64_t         validated_ms;
+    uint64_t        validated_arrivals; /* So many requests had arrived when that check began. */
     struct buf      text;
     struct account_id_filter
         excluded_accounts; /* The accounts to which a shared response does not apply. */
@@ -119,13 +120,18 @@ static void deduct_rebuild_time_from_budget(struct response_cache *k, int64_t be
     pthread_mutex_unlock(&k->lock);
 }
 
+/* A check that began after a request's arrival holds for that request too. With a remote database,
+ * polls arrive faster than they could check one by one. */
 static enum gz_err rebuild_response_if_outdated(struct response_cache *k, struct cached_response *a,
                                                 const struct cached_response_request *q,
+                                                uint64_t                              arrival,
                                                 struct account_id_filter *excluded_accounts)
 {
-    const int64_t now_ms = clock_monotonic_ms();
-    const bool    is_built = !hash_eq(a->version, (struct hash){0});
-    struct hasher sources;
+    const uint64_t arrivals = k->arrivals;
+    const int64_t  now_ms = clock_monotonic_ms();
+    const bool     is_built = !hash_eq(a->version, (struct hash){0});
+    struct hasher  sources;
+    if (is_built && arrival <= a->validated_arrivals) return GZ_OK;
     if (q->is_poll && is_built && now_ms - a->validated_ms < RESPONSE_STALE_MS &&
         is_over_rebuild_time_budget(k, now_ms))
         return GZ_OK;
@@ -133,6 +139,7 @@ static enum gz_err rebuild_response_if_outdated(struct response_cache *k, struct
     TRY(q->read_version(q->ctx, &sources));
     const struct hash version = hasher_end(&sources);
     a->validated_ms = now_ms;
+    a->validated_arrivals = arrivals;
     if (hash_eq(version, a->version)) return GZ_OK;
     const int64_t begun_ms = clock_monotonic_ms();
     a->version = (struct hash){0};
@@ -150,10 +157,10 @@ static enum gz_err rebuild_response_if_outdated(struct response_cache *k, struct
  * caller's account, sets *needs_personal_response. The entry's lock must be held. */
 static enum gz_err refresh_shared_response(struct response_cache *k, struct cached_response *a,
                                            const struct cached_response_request *q,
-                                           bool *needs_personal_response)
+                                           uint64_t arrival, bool *needs_personal_response)
 {
     if (!account_id_filter_may_contain(&a->excluded_accounts, q->permit->account))
-        TRY(rebuild_response_if_outdated(k, a, q, &a->excluded_accounts));
+        TRY(rebuild_response_if_outdated(k, a, q, arrival, &a->excluded_accounts));
     *needs_personal_response =
         account_id_filter_may_contain(&a->excluded_accounts, q->permit->account);
     return GZ_OK;
@@ -179,10 +186,11 @@ static enum gz_err copy_cached_response(struct response_cache                *k,
     pthread_mutex_unlock(&k->lock);
     if (a == NULL) return GZ_MEMORY;
 
+    const uint64_t arrival = ++k->arrivals;
     pthread_mutex_lock(&a->lock);
     enum gz_err e = needs_personal_response == NULL
-                        ? rebuild_response_if_outdated(k, a, q, NULL)
-                        : refresh_shared_response(k, a, q, needs_personal_response);
+                        ? rebuild_response_if_outdated(k, a, q, arrival, NULL)
+                        : refresh_shared_response(k, a, q, arrival, needs_personal_response);
     if (e == GZ_OK && (needs_personal_response == NULL || !*needs_personal_response)) {
         e = buf_add(out, buf_bytes(&a->text));
         *digest = a->digest;

@@ -27,6 +27,7 @@ struct response_cache {
     /* Throttles rebuilds of cached responses. Each rebuild pushes this time further into the
      * future. While it is too far ahead, polling clients get stale responses. */
     int64_t                 build_debt_until_ms;
+    _Atomic uint64_t        arrivals; /* Counts the requests for an entry. */
 };
 void response_cache_init(struct response_cache *k);
 void response_cache_fini(struct response_cache *k);
@@ -52,8 +53,8 @@ struct cached_response_request {
     enum gz_err (*build)(void *ctx, struct account_id_filter *excluded_accounts, struct buf *out);
 };
 /* Appends the cached or rebuilt response to *out and sets *digest to its hash. Thread-safe:
- * concurrent calls with the same query wait for one build. Returns GZ_MEMORY, or the error of a
- * callback in *q. */
+ * concurrent calls with the same query share one check of the version and one build. Returns
+ * GZ_MEMORY, or the error of a callback in *q. */
 enum gz_err response_cache_get(struct response_cache *k, const struct cached_response_request *q,
                                struct buf *out, struct hash *digest);
 
