@@ -997,7 +997,7 @@ verify_and_alter
 show_first_step
 if [ "${ONCE:-}" = 1 ]; then
     say "演示已完成，各进程随即停止。打开网页前，请先执行 $again" \
-        "The demonstration is done and stops now. To open the pages, run $again"
+        "The demonstration stops now. To open the pages, run $again"
     exit 0
 fi
 say "各进程继续运行；按 Ctrl-C 停止。" "The processes keep running; press Ctrl-C to stop them."
