@@ -10,7 +10,7 @@ from suit_year_loan import fen_of, half_fee, yuan
 
 COUNTS = ["suits", "unpriced", "supplemented", "decided"]
 SUMS = ["claimed", "tried", "awarded", "recovered", "priced_recovered", "rate_base", "owed",
-        "fees", "costs"]
+        "provisional", "fees", "costs"]
 STAGES = {"accept_days": ("filed", "accepted"), "trial_days": ("accepted", "decided"),
           "force_days": ("decided", "effective"), "collect_days": ("effective", "settled")}
 EVENT_FIGURES = ["receipts", "cash", "principal", "interest", "costs", "excess", "unsplit", "filed",
