@@ -5,6 +5,10 @@
 #include "host/cond.h"
 #include "host/host.h"
 
+enum { YIELD_MS = 1000 };
+
+static _Thread_local int own_entries; /* those that this thread has not left */
+
 void key_gate_init(struct key_gate *g)
 {
     *g = (struct key_gate){0};
@@ -18,12 +22,24 @@ void key_gate_fini(struct key_gate *g)
     pthread_mutex_destroy(&g->lock);
 }
 
+/* Under the lock. Nobody is alone while others are inside, so entering is safe until the last has
+ * left. Those inside may be waiting for this thread, which therefore yields only for a while, and
+ * not at all if it is inside itself. */
+static void wait_at_closed_gate(struct key_gate *g)
+{
+    const int64_t end = clock_monotonic_ms() + (own_entries > 0 ? 0 : YIELD_MS);
+    while (g->is_closed && clock_monotonic_ms() < end)
+        (void)cond_wait_until(&g->news, &g->lock, end);
+    while (g->is_closed && g->inside == 0) pthread_cond_wait(&g->news, &g->lock);
+}
+
 struct key_gate *key_gate_enter(struct key_gate *g)
 {
     if (g == NULL) return NULL;
     pthread_mutex_lock(&g->lock);
-    while (g->is_closed) pthread_cond_wait(&g->news, &g->lock);
+    if (g->is_closed) wait_at_closed_gate(g);
     g->inside++;
+    own_entries++;
     pthread_mutex_unlock(&g->lock);
     return g;
 }
@@ -39,7 +55,9 @@ static void count_down(struct key_gate *g, size_t *n)
 
 void key_gate_leave(struct key_gate **g)
 {
-    if (*g != NULL) count_down(*g, &(*g)->inside);
+    if (*g == NULL) return;
+    own_entries--;
+    count_down(*g, &(*g)->inside);
 }
 
 void key_gate_lend(struct key_gate *g)

@@ -18,8 +18,8 @@ struct key_gate {
 void key_gate_init(struct key_gate *g);
 void key_gate_fini(struct key_gate *g);
 
-/* From before the transaction or the reading until every opened key is wiped; a thread enters once
- * at a time. Waits while somebody is alone. */
+/* From before the transaction or the reading until every opened key is wiped; a thread that is
+ * inside may enter again. Waits while somebody is alone. */
 struct key_gate *key_gate_enter(struct key_gate *g);
 void             key_gate_leave(struct key_gate **g); /* for DEFER */
 /* Inside: an original goes out, which is read on after leaving, until it is returned. */

@@ -1,9 +1,11 @@
 #include <pthread.h>
+#include <sched.h>
 #include <stdatomic.h>
 #include <unistd.h>
 
 #include "app/key_gate.h"
 #include "check.h"
+#include "host/turn.h"
 
 enum { SOON_US = 50 * 1000, LONG_MS = 20000, USERS = 6, ROUNDS = 300 };
 
@@ -107,6 +109,36 @@ static void many_and_one_are_never_there_together(void **state)
     for (size_t i = 0; i < COUNT_OF(threads); i++) pthread_join(threads[i], NULL);
 }
 
+static void *be_alone_once(void *ctx)
+{
+    alone = key_gate_be_alone(&gate, LONG_MS) == GZ_OK;
+    key_gate_reopen(&(struct key_gate *){&gate});
+    return ctx;
+}
+
+static bool is_closed(void)
+{
+    TURN_TAKE(gate.lock);
+    return gate.is_closed;
+}
+
+/* A thread inside enters again, and then waits for another thread that has to enter. */
+static void those_inside_can_finish_after_the_gate_has_closed(void **state)
+{
+    pthread_t        closer, helper;
+    struct key_gate *g = key_gate_enter(&gate);
+    (void)state;
+    assert_int_equal(pthread_create(&closer, NULL, be_alone_once, NULL), 0);
+    while (!is_closed()) (void)sched_yield();
+    (void)enter_once(NULL);
+    assert_int_equal(pthread_create(&helper, NULL, enter_once, NULL), 0);
+    pthread_join(helper, NULL);
+    assert_int_equal(alone, 0);
+    key_gate_leave(&g);
+    pthread_join(closer, NULL);
+    assert_int_equal(alone, 1);
+}
+
 static void without_a_gate_nothing_happens(void **state)
 {
     struct key_gate *g = key_gate_enter(NULL);
@@ -126,6 +158,8 @@ int main(void)
                                         tear_down),
         cmocka_unit_test_setup_teardown(what_was_lent_is_waited_for, set_up, tear_down),
         cmocka_unit_test_setup_teardown(many_and_one_are_never_there_together, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(those_inside_can_finish_after_the_gate_has_closed, set_up,
+                                        tear_down),
         cmocka_unit_test(without_a_gate_nothing_happens),
     };
     RUN_TESTS(tests);
