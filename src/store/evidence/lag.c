@@ -74,16 +74,18 @@ enum gz_err lag_newest(struct db *db, uint64_t n, int64_t *received_ms)
     return GZ_OK;
 }
 
-/* Those that wait, and those in the log behind the last size that was published. */
+/* Those that wait, and those in the log behind the last size that was published. The condition on
+ * the outbox and the unary plus make PostgreSQL begin with these few, and not with all records. */
 enum gz_err lag_overdue(struct db *db, int64_t before_ms, uint64_t *n, int64_t *oldest_ms)
 {
     static const char sql[] =
         "WITH u AS (SELECT coalesce(max(size), 0) AS size FROM publication),"
         " w AS (SELECT record_id AS first, record_id + length(fingerprints) / 32 AS beyond"
-        "  FROM outbox UNION ALL SELECT record_id + max(0, u.size - log_index), record_id + count"
+        "  FROM outbox WHERE record_id > 0"
+        "  UNION ALL SELECT record_id + max(0, u.size - log_index), record_id + count"
         "  FROM u JOIN place ON log_index > u.size - " RUN_MAX " AND log_index + count > u.size)"
         "SELECT count(*), coalesce(min(r.received_ms), 0)"
-        " FROM w JOIN record r ON r.id >= w.first AND r.id < w.beyond WHERE r.received_ms < ?";
+        " FROM w JOIN record r ON r.id >= w.first AND r.id < w.beyond WHERE +r.received_ms < ?";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_i64(&q, before_ms);

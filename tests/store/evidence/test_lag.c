@@ -57,11 +57,34 @@ static void what_is_not_published_is_overdue(void **state)
     expect_overdue(INT64_MAX, 2, 1004);
 }
 
+static int64_t count_records_read(void)
+{
+    DEFER(pg_result_free) PGresult *r = NULL;
+    assert_ok(pg_link_run_sql(db->link,
+                              "SELECT pg_stat_get_xact_tuples_returned('record'::regclass) +"
+                              " pg_stat_get_xact_tuples_returned('record_received'::regclass)",
+                              &r));
+    return pg_result_first_int64(r);
+}
+
+static void postgresql_does_not_scan_all_records_for_the_overdue(void **state)
+{
+    (void)state;
+    if (!tests_on_server()) skip();
+    take_in_many(0, 6);
+    assert_ok(db_begin(db));
+    const int64_t before = count_records_read();
+    expect_overdue(INT64_MAX, 6, 1000);
+    assert_int_equal(count_records_read(), before);
+    assert_ok(db_commit(db));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         STORE_TEST(the_newest_are_counted_from_the_end),
         STORE_TEST(what_is_not_published_is_overdue),
+        STORE_TEST(postgresql_does_not_scan_all_records_for_the_overdue),
     };
     RUN_TESTS(tests);
 }
