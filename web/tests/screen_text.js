@@ -85,6 +85,8 @@ const WORD_RULES = [
 ]
 const TEXT_RULES = [
   ['missing value', /\[object \w+\]|Invalid Date/],
+  // The reference of a suit that staff entered by hand has six random characters.
+  ['identifier', /窗口[\w-]{6}-\d+/],
   ['JSON', /[{[]\s*"[^"]*"\s*[:,\]]|"\w+":/],
   ['fen', /(?<![\d.,:])\d{3,} ?分(?![钟行之期])|(?<![\d.,])\d{5,} ?元|^[-−]\d{4,}$/],
   [

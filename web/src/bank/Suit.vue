@@ -35,7 +35,7 @@ import ClaimAsReceivedByCourt from './suit/ClaimAsReceivedByCourt.vue'
 import { defendantLabel } from './suit/edit-helpers'
 import { isDraftAwaitingCosignatures } from './suit/cosigning'
 import { buildTimeline } from './suit/timeline'
-import { STATES, suitOrigin } from './suit/types'
+import { STATES, suitLabel, suitOrigin } from './suit/types'
 import { listAddress } from './suits/url-filter'
 
 /**
@@ -199,7 +199,8 @@ const reloadAndShowReassignment = async (message: string) => {
   <template v-if="page">
     <div class="top">
       <p class="crumb no-print">
-        <RouterLink :to="listAddress">诉讼案件</RouterLink> / {{ page.reference || '尚未起草' }}
+        <RouterLink :to="listAddress">诉讼案件</RouterLink> /
+        {{ suitLabel(page.reference) || '尚未起草' }}
       </p>
       <div class="line">
         <h1>{{ page.borrower ?? '该笔贷款' }}</h1>

@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { daysBetween, longDate } from '../../common/format'
 import { session } from '../../common/session'
+import { suitLabel } from '../suit/types'
 import ActionButtons from '../ui/ActionButtons.vue'
 import DeadlineBadge from '../ui/DeadlineBadge.vue'
 import { formatShortDate } from '../ui/short-date'
@@ -23,7 +24,7 @@ const props = defineProps<{
 const acts = computed(() => props.row.acts?.filter((action) => !action.is_past) ?? [])
 const about = computed(() => {
   const { note, party, thing, suit_name } = props.row
-  return [party, thing, note && `借据 ${note}`].filter(Boolean).join('，') || suit_name
+  return [party, thing, note && `借据 ${note}`].filter(Boolean).join('，') || suitLabel(suit_name)
 })
 const isNear = computed(() => {
   const { who, state, last } = props.row

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { suitLabel } from '../suit/types'
 
 /** Links to the loan's earlier and later suits. */
 const props = defineProps<{
@@ -19,7 +20,9 @@ const others = computed(() => {
 <template>
   <div v-if="others.length">
     <p v-for="suit in others" :key="suit.reference">
-      {{ suit.label }}：<RouterLink :to="`/suits/${suit.reference}`">{{ suit.name }}</RouterLink
+      {{ suit.label }}：<RouterLink :to="`/suits/${suit.reference}`">{{
+        suitLabel(suit.name)
+      }}</RouterLink
       ><template v-if="suit.end">，{{ suit.end }}</template
       >。
     </p>

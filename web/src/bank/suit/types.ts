@@ -36,6 +36,9 @@ export const STATES: Record<SuitPageData['state'], Tone> = {
 export const suitOrigin = (reference = ''): string | undefined =>
   reference.startsWith('台账') ? '台账导入' : reference.startsWith('窗口') ? '手工登记' : undefined
 
+/** Returns a case number or a reference, but not the random one of a suit entered by hand. */
+export const suitLabel = (name = ''): string => (name.startsWith('窗口') ? '手工登记的案件' : name)
+
 const AGENT_NAME = /^\/plaintiff\/agents\/\d+\/name$/
 /**
  * Returns a court document's title. A letter or the complaint has its title in the first row. The
