@@ -8,7 +8,7 @@
 
 static void check_heading(struct bytes pages)
 {
-    const struct paper_head head = judgment_heading_read(pages);
+    const struct judgment_heading head = judgment_heading_read(pages);
     require(text_is_utf8(bytes_str(head.case_number)));
     require(head.case_number[0] == 0 || judgment_heading_has_case_number(&head, head.case_number));
 }

@@ -23,7 +23,7 @@ static enum orders_verdict compare_orders(struct bytes printed, struct bytes pap
 static void check_number(struct bytes pages, enum docket_entry_code code)
 {
     DEFER(buf_fini) struct buf        why = {0};
-    const struct paper_head           head = judgment_heading_read(pages);
+    const struct judgment_heading     head = judgment_heading_read(pages);
     const struct decision_number_case c = {"（2026）鲁9902民初1号", &(struct docket){0}, false};
     const enum gz_err                 e = decision_number_check(&head, code, &c, &why);
     require(e == GZ_OK || (e == GZ_MALFORMED && why.n > 0 && text_is_utf8(buf_bytes(&why))));

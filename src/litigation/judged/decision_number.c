@@ -15,13 +15,13 @@ static bool is_step_among(enum docket_entry_code code, uint64_t codes)
 }
 
 /* A number says its kind of case: 初 first instance, 终 appeal, 保 freeze, 执 enforcement. */
-static bool is_number_of_kind(const struct paper_head *head, const char *kind)
+static bool is_number_of_kind(const struct judgment_heading *head, const char *kind)
 {
     return strstr(head->case_number, kind) != NULL;
 }
 
 /* The appeal court's number is the text of the step 二审立案. */
-static enum gz_err check_appeal_number(const struct paper_head           *head,
+static enum gz_err check_appeal_number(const struct judgment_heading     *head,
                                        const struct decision_number_case *c, struct buf *why)
 {
     const struct docket_entry *registered = NULL;
@@ -45,7 +45,7 @@ static enum gz_err check_appeal_number(const struct paper_head           *head,
                       "：请核对文件；确属本案的，请先登记“二审立案”，在说明中填写二审案号");
 }
 
-static bool may_have_unknown_number(const struct paper_head           *head,
+static bool may_have_unknown_number(const struct judgment_heading     *head,
                                     const struct decision_number_case *c)
 {
     DOCKET_EACH(e, c->docket)
@@ -55,7 +55,7 @@ static bool may_have_unknown_number(const struct paper_head           *head,
             (is_number_of_kind(head, "保") || is_number_of_kind(head, "执")));
 }
 
-enum gz_err decision_number_check(const struct paper_head *head, enum docket_entry_code code,
+enum gz_err decision_number_check(const struct judgment_heading *head, enum docket_entry_code code,
                                   const struct decision_number_case *c, struct buf *why)
 {
     if (head->case_number[0] == 0 || judgment_heading_is_numbered_in(head, c->case_number))

@@ -16,5 +16,5 @@ struct decision_number_case {
  * cites none and names a defendant. That of a refused, remanded or transferred suit, of a freeze or
  * of an enforcement passes if the paper mentions this case or one of its defendants. GZ_MALFORMED,
  * with *why: the paper is another case's. */
-enum gz_err decision_number_check(const struct paper_head *head, enum docket_entry_code code,
+enum gz_err decision_number_check(const struct judgment_heading *head, enum docket_entry_code code,
                                   const struct decision_number_case *c, struct buf *why);

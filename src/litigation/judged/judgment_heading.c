@@ -75,13 +75,13 @@ static size_t find_numbered_title(const char *text)
 
 /* Reads the title and case number of a court document. A case number below the title is preferred
  * to one above it. */
-struct paper_head judgment_heading_read(struct bytes pages)
+struct judgment_heading judgment_heading_read(struct bytes pages)
 {
     static const char *const body_words[] = {"原告", "被告", "申请人", "上诉人", "本院"};
     static const char *const titles[] = {
         [TITLE_JUDGMENT] = "判决书", [TITLE_RULING] = "裁定书", [TITLE_MEDIATION] = "调解书"};
-    struct paper_head head = {0};
-    char              text[HEAD_SIZE];
+    struct judgment_heading head = {0};
+    char                    text[HEAD_SIZE];
     copy_normalised_text(pages, text, sizeof text);
     const size_t stamps = find_numbered_title(text);
     for (size_t i = 0; i < COUNT_OF(body_words); i++) {
@@ -101,14 +101,14 @@ struct paper_head judgment_heading_read(struct bytes pages)
     return head;
 }
 
-bool judgment_heading_has_case_number(const struct paper_head *head, const char *case_number)
+bool judgment_heading_has_case_number(const struct judgment_heading *head, const char *case_number)
 {
     char folded[2 * PAPER_NUMBER_SIZE];
     copy_normalised_text(bytes_str(case_number), folded, sizeof folded);
     return folded[0] != 0 && strcmp(folded, head->case_number) == 0;
 }
 
-bool judgment_heading_is_numbered_in(const struct paper_head *head, const char *text)
+bool judgment_heading_is_numbered_in(const struct judgment_heading *head, const char *text)
 {
     char        folded[HEAD_SIZE];
     const char *end = strstr(head->case_number, "号");
@@ -118,14 +118,14 @@ bool judgment_heading_is_numbered_in(const struct paper_head *head, const char *
     return memmem(folded, strlen(folded), head->case_number, n) != NULL;
 }
 
-bool judgment_heading_mentions(const struct paper_head *head, const char *words)
+bool judgment_heading_mentions(const struct judgment_heading *head, const char *words)
 {
     char folded[HEAD_SIZE];
     copy_normalised_text(bytes_str(words), folded, sizeof folded);
     return folded[0] != 0 && strstr(head->opening, folded) != NULL;
 }
 
-bool judgment_heading_names_party(const struct paper_head *head, const char *name)
+bool judgment_heading_names_party(const struct judgment_heading *head, const char *name)
 {
     char folded[HEAD_SIZE];
     copy_normalised_text(bytes_str(name), folded, sizeof folded);

@@ -6,7 +6,7 @@
 
 enum { PAPER_NUMBER_SIZE = 128, PAPER_OPENING_SIZE = 16 * 1024 };
 enum paper_title { TITLE_OTHER, TITLE_JUDGMENT, TITLE_RULING, TITLE_MEDIATION };
-struct paper_head {
+struct judgment_heading {
     enum paper_title title;
     /* The heading says 草稿 (draft), or the text has a gap marked 【请补充】 (please complete). */
     bool             is_draft;
@@ -16,15 +16,15 @@ struct paper_head {
     char opening[PAPER_OPENING_SIZE]; /* the first pages, written like the case number */
 };
 /* Reads the heading from `pages`, the text of a PDF with a form feed after each page. */
-struct paper_head judgment_heading_read(struct bytes pages);
+struct judgment_heading judgment_heading_read(struct bytes pages);
 /* Whether the heading has this case number, ignoring bracket styles, blanks and character width. */
-bool judgment_heading_has_case_number(const struct paper_head *head, const char *case_number);
+bool judgment_heading_has_case_number(const struct judgment_heading *head, const char *case_number);
 /* Whether the short `text` holds the heading's case number, apart from a suffix such as 之一. */
-bool judgment_heading_is_numbered_in(const struct paper_head *head, const char *text);
+bool judgment_heading_is_numbered_in(const struct judgment_heading *head, const char *text);
 /* Whether the document's first pages hold this number. False for "". */
-bool judgment_heading_mentions(const struct paper_head *head, const char *words);
+bool judgment_heading_mentions(const struct judgment_heading *head, const char *words);
 /* Whether they hold this name, and not only a longer one that begins with it. */
-bool judgment_heading_names_party(const struct paper_head *head, const char *name);
+bool judgment_heading_names_party(const struct judgment_heading *head, const char *name);
 /* Whether `text` holds a case number that contains `kind`, such as 终. */
 bool judgment_heading_text_has_number(const char *text, const char *kind);
 

@@ -6,7 +6,7 @@
 static bool passes(const char *text, enum docket_entry_code code)
 {
     DEFER(buf_fini) struct buf        why = {0};
-    const struct paper_head           head = judgment_heading_read(bytes_str(text));
+    const struct judgment_heading     head = judgment_heading_read(bytes_str(text));
     const struct decision_number_case c = {"（2026）鲁9902民初100号", &(struct docket){0},
                                            judgment_heading_names_party(&head, "张三")};
     return decision_number_check(&head, code, &c, &why) == GZ_OK;

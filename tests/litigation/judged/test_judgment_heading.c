@@ -7,7 +7,7 @@
 
 static bool is_named(const char *text, const char *number)
 {
-    const struct paper_head head = judgment_heading_read(bytes_str(text));
+    const struct judgment_heading head = judgment_heading_read(bytes_str(text));
     return judgment_heading_has_case_number(&head, number);
 }
 

@@ -464,7 +464,7 @@ static enum gz_err stage_uploaded_pdf(struct manual_entry_context *e)
     DEFER(wiped_buf_fini) struct buf text = {0};
     TRY(court_paper_read(o->pdf, &text, e->why));
     TRY(court_paper_check_case(d, &suit, docket_code_from_name(code), buf_bytes(&text), e->why));
-    const struct paper_head head = judgment_heading_read(buf_bytes(&text));
+    const struct judgment_heading head = judgment_heading_read(buf_bytes(&text));
     memcpy(e->paper_number, head.case_number, sizeof e->paper_number);
     e->is_correction =
         head.title == TITLE_RULING && (judgment_heading_mentions(&head, "应予补正") ||

@@ -6,8 +6,8 @@
 #include "litigation/judged/judgment_heading.h"
 
 struct uploaded_judgment_pdf {
-    struct paper_head heading;
-    char              sm3[2 * HASH_SIZE + 1];
+    struct judgment_heading heading;
+    char                    sm3[2 * HASH_SIZE + 1];
 };
 /* Reads the case number and hash of an uploaded judgment. This runs the external PDF tool Poppler,
  * so the caller must hold no database session. GZ_MALFORMED: the file is not a readable judgment

@@ -42,7 +42,7 @@ enum gz_err court_paper_check_case(const struct court_staff_context *d,
 {
     DEFER(filing_row_fini) struct filing_row     parent = {0};
     DEFER(decoded_suit_fini) struct decoded_suit c = {0};
-    const struct paper_head                      head = judgment_heading_read(text);
+    const struct judgment_heading                head = judgment_heading_read(text);
     if (head.case_number[0] == 0) return GZ_OK;
     if (filing->parent_filing_id != 0)
         TRY(filing_row_get_by_id(d->db, filing->parent_filing_id, &parent));
