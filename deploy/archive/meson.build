@@ -3,9 +3,11 @@
 # need.
 archive_libraries = '/opt/guzheng/lib'
 loaders = {'x86_64': 'ld-linux-x86-64.so.2', 'aarch64': 'ld-linux-aarch64.so.1'}
+archive_program = []
 if host_machine.cpu_family() in loaders
-  executable('guzheng', files('../../src/cli/operation/bundled_library_setup.c'), build_by_default: false,
-    objects: guzheng.extract_all_objects(recursive: false), dependencies: cli_deps,
+  archive_program = executable('guzheng', files('../../src/cli/operation/bundled_library_setup.c'),
+    build_by_default: false,
+    objects: guzheng.extract_all_objects(recursive: true), dependencies: cli_deps,
     c_args: '-DARCHIVE_LIBRARIES="@0@"'.format(archive_libraries),
     link_args: ['-s', '-Wl,--disable-new-dtags,-rpath,' + archive_libraries,
       '-Wl,--dynamic-linker=' + archive_libraries / loaders[host_machine.cpu_family()],
