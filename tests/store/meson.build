@@ -2,7 +2,8 @@
 # SQLite's own files, hooks and early migrations are left out.
 on_postgres = {
   'store/db': ['db_bulk', 'db_pool', 'db_server', 'pg_dialect', 'schema_step'],
-  'store': ['evidence/batch', 'evidence/erasure', 'evidence/event', 'evidence/given_consent',
+  'store': ['evidence/batch', 'evidence/contract_number_index', 'evidence/erasure',
+    'evidence/event', 'evidence/given_consent',
     'evidence/idempotency', 'evidence/lag', 'evidence/matter', 'evidence/outbox', 'evidence/record',
     'litigation/filing', 'litigation/found_filing', 'litigation/loan_and_suit_list_cache',
     'litigation/pre_suit_screening_queue', 'litigation/suit_table', 'people/person_loan',

@@ -5,6 +5,7 @@
 #include "store/db/db_bulk.h"
 #include "store/db/row_sum.h"
 #include "store/db/sql_query_helpers.h"
+#include "store/evidence/joined_matter.h"
 #include "store/loan_matters.h"
 
 static struct row_sum contract_number_row_checksum(const struct contract_number_index_row *row)
@@ -45,21 +46,22 @@ enum gz_err loan_name_add(struct db *db, const struct contract_number_index_row 
                   row->original_hash_prefix, row->similarity_hash_prefix, BLOB(BYTES_OF(digest.b)));
 }
 
+/* As a join, PostgreSQL would begin this query with all contracts. */
 enum gz_err contract_number_index_find_similar(struct db                              *db,
                                                const struct contract_number_index_row *row,
                                                int64_t                                *loan_id)
 {
     // clang-format off
     static const char sql[] =
-        "SELECT r.matter_id FROM loan_name n CROSS JOIN record r INDEXED BY record_loan_contract"
-        " ON r.kind = 'loan.contract' AND r.matter_id = " LOAN_OF("n.matter_id")
-        " WHERE n.parts = ? AND n.folded <> ? LIMIT 1";
+        "SELECT n.matter_id FROM loan_name n WHERE n.parts = ? AND n.folded <> ?"
+        " AND (SELECT 1 FROM record r INDEXED BY record_loan_contract"
+        "  WHERE r.kind = 'loan.contract' AND r.matter_id = " LOAN_OF("n.matter_id") " LIMIT 1) = 1"
+        " LIMIT 1";
     // clang-format on
     DB_QUERY(q, db, sql, row->similarity_hash_prefix, BLOB(BYTES_OF(row->normalised_hash)));
     db_mark_keyed(&q);
     TRY(statement_row(&q));
-    *loan_id = column_i64(&q, 0);
-    return GZ_OK;
+    return joined_matter_loan(db, column_i64(&q, 0), loan_id);
 }
 
 /* --- indexing the loans that existed before an upgrade ---------------------------------------- */
