@@ -34,7 +34,7 @@ from support.loans.claim_examples import ExampleLoan, push_example_loans
 
 import repayments
 from bench_looks import due, life
-from bench_tallies import count_tallies, hold_tallies, start_tallies
+from bench_tallies import count_tallies, hold_tallies, start_a_day_ahead, start_tallies
 from table import head, row
 
 SIZES = [5000, 400, 200_000, 1000, 5000]
@@ -256,6 +256,16 @@ def measure(desk: Any, suit: Any, pages: int, rows: int, tallies: int = 0) -> No
     row("the bank's memory afterwards, MB", int(re.findall(r"RssAnon:\s*(\d+)", status)[0]) / 1024)
 
 
+def measure_start(desk: Any) -> None:
+    desk.chain.stop("bank")
+    begin = time.monotonic()
+    start_a_day_ahead(desk.chain, "bank")
+    desk.chain.wait_ready()
+    desk.sign_in_staff()
+    Browser(desk, "yu").get("today")
+    row("from a start until the first to-do page", (time.monotonic() - begin) * 1000)
+
+
 def fill_and_measure(chain: Any, unit: str, when_filled: Callable[[], None], *sizes: int) -> None:
     suits, pages, rows, plans, tallies = [*sizes, *SIZES[len(sizes):]]
     head(f"{unit}, {suits} suits, {pages} pages, {rows} rows, {plans} plans", "")
@@ -266,6 +276,7 @@ def fill_and_measure(chain: Any, unit: str, when_filled: Callable[[], None], *si
     hold_tallies(desk)
     when_filled()
     measure(desk, suit, pages, rows, tallies)
+    measure_start(desk)
 
 
 def main() -> None:

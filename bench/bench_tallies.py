@@ -18,6 +18,10 @@ LOANS = 5000
 DAY_S = 24 * 3600
 
 
+def start_a_day_ahead(chain: Any, name: str) -> None:
+    chain.start(name, clock_ahead(DAY_S))
+
+
 def hold_tallies(desk: Any) -> None:
     """Restarts bank and witnesses with their clocks one day ahead, because a loan gets no tally on
     the day of its arrival. No tally is due until start_tallies."""
@@ -27,7 +31,7 @@ def hold_tallies(desk: Any) -> None:
         config.write("files_in_by: '00:00'\n")
     chain.databases["bank"].sql("UPDATE tally_plan SET due_day = 0")
     for name in *COURTS, "bank":
-        chain.start(name, clock_ahead(DAY_S))
+        start_a_day_ahead(chain, name)
     chain.wait_ready()
     while due(chain, DAY_S):
         time.sleep(0.2)

@@ -42,6 +42,12 @@ enum gz_err loan_branch_of(const struct bank *bank, struct db *db, int64_t matte
     return e == GZ_MISSING ? read_loan_branch(bank, db, loan_id, out) : e;
 }
 
+void loan_branch_foresee(struct db *db, int64_t matter_id)
+{
+    (void)!joined_matter_loan(db, matter_id, &(int64_t){0});
+    (void)!loan_branch_get(db, matter_id, &(struct loan_branch){0});
+}
+
 bool loan_branch_is_in_user_scope(const struct permission_request *p, const struct loan_branch *b)
 {
     const struct permission_target loan = {.head_branch = bytes_str(b->lender),

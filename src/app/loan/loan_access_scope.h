@@ -11,6 +11,8 @@
  * unreadable contract. */
 enum gz_err loan_branch_of(const struct bank *bank, struct db *db, int64_t matter_id,
                            struct loan_branch *out);
+/* For db_read_many: asks what loan_branch_of usually asks. */
+void        loan_branch_foresee(struct db *db, int64_t matter_id);
 /* Returns whether the user may see the loans of this branch. With the setting `people: named`
  * (personal staff accounts), a loan without a sub-branch needs branch-wide access. Otherwise every
  * sub-branch sees such a loan. */

@@ -510,6 +510,33 @@ static enum gz_err read_feeds(void *ctx, size_t step)
     return mark_changed_loans_stale(r->b);
 }
 
+struct outdated_loans {
+    struct deadline_cache *b;
+    int64_t                today;
+    int                    days;
+    size_t                 n;
+    struct cached_loan    *all[BATCH_HISTORIES];
+};
+
+static enum gz_err foresee_outdated_loan(void *ctx, size_t i)
+{
+    const struct outdated_loans *x = ctx;
+    if (!x->all[i]->is_stale) return GZ_OK;
+    loan_branch_foresee(x->b->db, x->all[i]->id);
+    return matter_get_id(x->b->db, x->all[i]->id, &(struct matter){0});
+}
+
+static enum gz_err refresh_outdated_loan(void *ctx, size_t i)
+{
+    const struct outdated_loans *x = ctx;
+    struct cached_loan          *h = x->all[i];
+    const enum gz_err            e = h->is_stale ? refresh_loan_branch(x->b, h) : GZ_OK;
+    if (e == GZ_OK) return cache_deadlines_and_debts_for_days(h, x->today, x->days);
+    if (e != GZ_ERASED) return e;
+    remove_cached_loan(x->b, h->id);
+    return GZ_OK;
+}
+
 /* Loads changed loans from the database, then calculates each loan's deadlines for `days` days from
  * today. Stops at the time until_ms. After an error the next call resumes where this one
  * stopped. */
@@ -523,12 +550,16 @@ static enum gz_err refresh_deadline_cache_until_timeout(struct deadline_cache *b
         b->last_refresh.days >= days)
         return GZ_OK;
     b->last_refresh.days = 0;
-    for (size_t i = b->n; i-- > 0;) {
-        struct cached_loan *h = b->loans[i];
-        if (!h->is_stale && is_day_cached(h, today) && is_day_cached(h, today + days - 1)) continue;
-        const enum gz_err e = h->is_stale ? refresh_loan_branch(b, h) : GZ_OK;
-        if (e == GZ_ERASED) remove_cached_loan(b, h->id);
-        else TRY(e == GZ_OK ? cache_deadlines_and_debts_for_days(h, today, days) : e);
+    for (size_t i = b->n; i > 0;) {
+        struct outdated_loans x = {b, today, .days = days};
+        while (i > 0 && x.n < COUNT_OF(x.all)) {
+            struct cached_loan *h = b->loans[--i];
+            if (h->is_stale || !is_day_cached(h, today) || !is_day_cached(h, today + days - 1))
+                x.all[x.n++] = h;
+        }
+        if (x.n == 0) break;
+        DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(b->bank->gate);
+        TRY(db_read_many(b->db, x.n, foresee_outdated_loan, refresh_outdated_loan, &x));
         if (clock_monotonic_ms() < until_ms) continue;
         *has_more = true;
         return GZ_OK;

@@ -3,7 +3,12 @@
 #include <stdlib.h>
 
 #include "host/host.h"
+#include "store/db/db_bulk.h"
+#include "store/evidence/identity.h"
+#include "store/evidence/matter.h"
 #include "store/operation/table_change_counter.h"
+
+enum { BATCH_SETTLEMENTS = 200 };
 
 void settlement_cache_fini(struct settlement_cache *c)
 {
@@ -35,23 +40,46 @@ static int compare_by_loan_id(const void *a, const void *b)
            (x->settlement.loan_id < y->settlement.loan_id);
 }
 
-/* Decrypts an entry, or moves the decrypted settlement from the old cache if its row is
- * unchanged. */
-static enum gz_err decrypt_or_reuse_settlement(struct settlement_cache *old,
-                                               const struct bank *bank, struct db *db,
-                                               struct cached_settlement *entry)
+struct cache_refresh {
+    const struct bank        *bank;
+    struct db                *db;
+    struct settlement_cache  *old;
+    struct cached_settlement *entries;
+};
+
+static struct cached_settlement *find_unchanged(const struct settlement_cache  *old,
+                                                const struct cached_settlement *entry)
 {
-    const int64_t             id = entry->settlement.loan_id;
     struct cached_settlement *same =
         old->n == 0 ? NULL : bsearch(entry, old->all, old->n, sizeof *entry, compare_by_loan_id);
-    if (same != NULL &&
-        bytes_eq(buf_bytes(&same->encrypted_row), buf_bytes(&entry->encrypted_row))) {
+    if (same == NULL) return NULL;
+    return bytes_eq(buf_bytes(&same->encrypted_row), buf_bytes(&entry->encrypted_row)) ? same
+                                                                                       : NULL;
+}
+
+static enum gz_err foresee_settlement_keys(void *ctx, size_t i)
+{
+    const struct cache_refresh *r = ctx;
+    const int64_t               id = r->entries[i].settlement.loan_id;
+    if (find_unchanged(r->old, &r->entries[i]) != NULL) return GZ_OK;
+    (void)!matter_get_id(r->db, id, &(struct matter){0});
+    return identity_rehearse_key(r->db, id);
+}
+
+/* Decrypts an entry, or moves the decrypted settlement from the old cache if its row is
+ * unchanged. */
+static enum gz_err decrypt_or_reuse_settlement(void *ctx, size_t i)
+{
+    const struct cache_refresh *r = ctx;
+    struct cached_settlement   *entry = &r->entries[i], *same = find_unchanged(r->old, entry);
+    const int64_t               id = entry->settlement.loan_id;
+    if (same != NULL) {
         entry->settlement = same->settlement;
         same->settlement = (struct repayment_settlement){.loan_id = id};
         return GZ_OK;
     }
-    const enum gz_err e = repayment_settlement_decrypt(bank, db, buf_bytes(&entry->encrypted_row),
-                                                       &entry->settlement);
+    const enum gz_err e = repayment_settlement_decrypt(
+        r->bank, r->db, buf_bytes(&entry->encrypted_row), &entry->settlement);
     if (e == GZ_CORRUPT)
         log_line(LOG_WARNING, "settlements", "a settlement does not open matter=%lld",
                  (long long)id);
@@ -73,8 +101,12 @@ enum gz_err settlement_cache_refresh(struct settlement_cache *c, const struct ba
     TRY(settlement_rows_visit_not_ended_before(db, now.day - SETTLEMENT_LISTED_DAYS,
                                                add_encrypted_settlement_to_cache, &now));
     if (now.n > 0) qsort(now.all, now.n, sizeof *now.all, compare_by_loan_id);
-    for (size_t i = 0; i < now.n; i++)
-        TRY(decrypt_or_reuse_settlement(&old, bank, db, &now.all[i]));
+    for (size_t i = 0; i < now.n; i += BATCH_SETTLEMENTS) {
+        DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
+        TRY(db_read_many(db, now.n - i < BATCH_SETTLEMENTS ? now.n - i : BATCH_SETTLEMENTS,
+                         foresee_settlement_keys, decrypt_or_reuse_settlement,
+                         &(struct cache_refresh){bank, db, &old, &now.all[i]}));
+    }
     *c = now;
     now = (struct settlement_cache){0};
     return GZ_OK;

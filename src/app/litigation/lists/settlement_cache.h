@@ -21,7 +21,6 @@ struct settlement_cache {
 void settlement_cache_fini(struct settlement_cache *c); /* Wipes and frees the cache. */
 
 /* Reloads the cache, decrypting only the rows that have changed. A destroyed or damaged settlement
- * is left out, so that it does not hide the others. The caller must not hold the lock on the
- * encryption keys (key_gate.h). */
+ * is left out, so that it does not hide the others. */
 enum gz_err settlement_cache_refresh(struct settlement_cache *c, const struct bank *bank,
                                      struct db *db, struct date today);

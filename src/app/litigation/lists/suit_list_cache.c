@@ -13,12 +13,12 @@
 #include "host/json_ref.h"
 #include "store/db/db_bulk.h"
 #include "store/evidence/identity.h"
-#include "store/evidence/joined_matter.h"
 #include "store/evidence/matter.h"
 #include "store/litigation/bank_sync_state_with_court.h"
 #include "store/litigation/filing.h"
 #include "store/litigation/filing_todo.h"
 #include "store/litigation/loan_change_feed.h"
+#include "store/litigation/motion_row.h"
 #include "host/json_type_conversions.h"
 
 enum loan_screening_verdict {
@@ -440,8 +440,9 @@ static enum gz_err foresee_stale_suit(void *ctx, size_t i)
     const struct suit_range *r = ctx;
     if (r->rows[i] == NULL || !r->rows[i]->is_stale) return GZ_OK;
     const struct suit_metadata *s = &r->rows[i]->cached.metadata;
-    (void)!joined_matter_loan(r->cache->db, s->matter_id, &(int64_t){0});
-    (void)!loan_branch_get(r->cache->db, s->matter_id, &(struct loan_branch){0});
+    DEFER(buf_fini) struct buf  motions = {0};
+    (void)!motion_heads_of_suit(r->cache->db, s->id, &motions);
+    loan_branch_foresee(r->cache->db, s->matter_id);
     return filing_list_of_suit(r->cache->db, s->id, foresee_filing_todos, r->cache->db);
 }
 
@@ -452,15 +453,38 @@ static enum gz_err rebuild_suit_if_stale(void *ctx, size_t i)
                                                       : GZ_OK;
 }
 
+struct loan_range {
+    struct suit_list_cache *cache;
+    struct loan_list_row   *rows;
+};
+
+static enum gz_err foresee_stale_loan(void *ctx, size_t i)
+{
+    const struct loan_range *r = ctx;
+    if (r->rows[i].is_stale) loan_branch_foresee(r->cache->db, r->rows[i].matter_id);
+    return GZ_OK;
+}
+
+static enum gz_err rebuild_loan_if_stale(void *ctx, size_t i)
+{
+    const struct loan_range *r = ctx;
+    struct loan_list_row    *l = &r->rows[i];
+    if (l->is_stale) TRY(find_owner_branch_of_list_row(r->cache, l->matter_id, &l->owner));
+    l->is_stale = false;
+    return GZ_OK;
+}
+
 static enum gz_err rebuild_stale_rows(struct suit_list_cache *b)
 {
+    enum { TOGETHER = 200 };
     for (size_t i = 0; i < b->loans_n; i++) {
-        struct loan_list_row *l = &b->loans[i];
-        if (l->is_stale) TRY(find_owner_branch_of_list_row(b, l->matter_id, &l->owner));
-        l->is_stale = l->is_sued = false;
+        if (b->loans[i].is_stale)
+            TRY(db_read_many(b->db, b->loans_n - i < TOGETHER ? b->loans_n - i : TOGETHER,
+                             foresee_stale_loan, rebuild_loan_if_stale,
+                             &(struct loan_range){b, &b->loans[i]}));
+        b->loans[i].is_sued = false;
     }
     for (size_t i = 0; i < b->suits_n; i++) {
-        enum { TOGETHER = 200 };
         struct suit_list_row *s = b->suits[i];
         if (s == NULL) continue;
         if (s->is_stale)
