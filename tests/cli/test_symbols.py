@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """No function of the program stands twice: of two with one name in two static libraries the linker
 takes one for both, without a word. libguzheng is core built once more, libnumbers and liblanes are
-parts of it: they are left out. So are the cold libraries, whose objects their layer has too."""
+parts of it: they are left out."""
 import subprocess
 import sys
 from collections import defaultdict
@@ -9,7 +9,7 @@ from pathlib import Path
 
 where = defaultdict(set)
 for library in sorted((Path(sys.argv[1]) / "src").rglob("*.a")):
-    if "guzheng" in library.name or library.name.endswith(("numbers.a", "lanes.a", "_cold.a")):
+    if "guzheng" in library.name or library.name.endswith(("numbers.a", "lanes.a")):
         continue
     listed = subprocess.run(["nm", "-g", "--defined-only", library], capture_output=True, text=True,
                             timeout=60, check=True)

@@ -13,7 +13,7 @@ fuzz_targets = ['abci', 'backup', 'batch', 'certificate', 'certificate_zip', 'ch
 # No decoder needs the web pages, so the fuzzers build without them.
 fuzz_libraries = declare_dependency(dependencies: api_deps,
   link_with: static_library('api_without_pages', build_by_default: false,
-    objects: [api_cold, api_lib.extract_objects(hot_sources['api'])]))
+    objects: api_lib.extract_objects(api_sources)))
 # The target `received` replaces the vault with memory, so it needs a program of its own.
 received_sources = files('fuzz_received.c', '../../src/api/evidence/received_body.c',
   '../../src/api/multipart.c', '../../src/api/media_type.c')

@@ -3,10 +3,6 @@
 is_shortened = (cc.get_id() == 'gcc' and get_option('optimization') == '2' and
   get_option('b_sanitize') == 'none')
 
-# The flags for sources in which no benchmark spends time. At -Og, gcc knows too little about values
-# to give these two warnings reliably; the sanitizers' build still gives them.
-cold_args = is_shortened ? ['-Og', '-Wno-format-truncation', '-Wno-maybe-uninitialized'] : []
-
 # Meson's own c_pch passes -fpch-preprocess, with which ccache by default stores nothing.
 precompiled = {}
 foreach name : ['store', 'app']
