@@ -185,8 +185,8 @@ def main() -> None:
     earlier, ours = measure_earlier(partial(measure, entries, each)), measure(entries, each)
     for name, work, bar in (("platform", "until the platform has them", ""),
                             ("statuses", "until the bank's statuses have them", ""),
-                            ("today", "until the page of today has them", "at most 0.5 x"),
-                            ("list", "until the list of suits has them", "at most 0.5 x"),
+                            ("today", "until the page of today has them", "at most 1 x"),
+                            ("list", "until the list of suits has them", "at most 1 x"),
                             ("court", "  of processor, platform", ""),
                             ("bank", "  of processor, bank", "")):
         compare(work, ours[name], earlier.get(name), bar)

@@ -40,15 +40,13 @@ struct pre_suit_screening_state {
 };
 
 /* Rebuilds outdated cached suit summaries. This checks all suits, which is costly, so it normally
- * runs only every SWEEP_MS; screening a loan already rebuilds its suits' summaries, often more
- * cheaply, so loans that are due go first. */
+ * runs only every SWEEP_MS; screening a loan already rebuilds its suits' summaries. */
 static enum gz_err rebuild_cached_suit_summaries_if_due(
     struct litigation_context *l, struct pre_suit_screening_state *s,
     const struct loan_screening_run_result *screened, size_t *suits_left)
 {
     struct list_summary_rebuild_result r = {0};
-    if ((!s->needs_sweep || screened->loans_due_n > 0) && !job_is_due(s->next_sweep_ms))
-        return GZ_OK;
+    if (!s->needs_sweep && !job_is_due(s->next_sweep_ms)) return GZ_OK;
     TRY(list_summaries_rebuild_for_stale_suits(l, SWEEP_SUITS, &r));
     s->next_sweep_ms = clock_monotonic_ms() + SWEEP_MS;
     s->needs_sweep = r.remaining_n > 0 && (s->needs_sweep || screened->loans_due_n == 0);

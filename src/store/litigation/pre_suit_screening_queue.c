@@ -143,9 +143,6 @@ enum gz_err screening_queue_count_due(struct db *db, int64_t until_ms, size_t *n
 
 /* --- reading a loan's flags and rescheduling its screening ------------------------------------ */
 
-#define IS_SUED                                                                                    \
-    "EXISTS (SELECT 1 FROM suit s WHERE s.state NOT IN (?2, ?3) AND s.matter_id IN " MATTERS_OF(   \
-        "?1") ")"
 #define UNLESS_HAS_SUITS(test) "CASE WHEN " HAS_SUITS("?1") " THEN false ELSE " test " END"
 
 /* Reads the facts about a loan that need no decryption. The query recognises a destroyed loan by
@@ -156,9 +153,9 @@ enum gz_err get_loan_facts_for_pre_suit_screening(struct db *db, int64_t loan_id
     // clang-format off
     static const char sql[] =
         "SELECT length(m.wrapped_key) > 1 AND NOT " IS_JOINED("m.id")
-        ", " HAS_KIND("?1", "'loan.drawdown'") ", CASE WHEN " IS_SUED " THEN false ELSE "
-        HAS_KIND("?1", "'loan.notice'") " END, " IS_LISTED("?1") ", " HAS_SUITS("?1")
-        ", " IS_SUED ", "
+        ", " HAS_KIND("?1", "'loan.drawdown'") ", " HAS_KIND("?1", "'loan.notice'")
+        ", " IS_LISTED("?1") ", " HAS_SUITS("?1") ", EXISTS (SELECT 1 FROM suit s"
+        " WHERE s.matter_id IN " MATTERS_OF("?1") " AND s.state NOT IN (?2, ?3)), "
         UNLESS_HAS_SUITS(HAS_KIND("?1", "'loan.status'")) ", "
         UNLESS_HAS_SUITS(HAS_KIND("?1", "'case.event'")) ", " HAS_HISTORY("?1")
         " FROM matter m WHERE m.id = ?1";

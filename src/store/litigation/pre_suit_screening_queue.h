@@ -51,7 +51,7 @@ struct loan_facts_for_pre_suit_screening {
     bool is_not_destroyed_or_merged; /* The loan is neither destroyed nor merged into another. */
     /* The loan has a drawdown, and is neither destroyed nor merged into another. */
     bool has_drawdown;
-    /* The loan has a record of a reminder to the debtor (loan.notice). False if is_sued. */
+    /* The loan has a record of a reminder to the debtor (loan.notice). */
     bool has_debtor_notice;
     bool has_list_entry; /* The loan has an entry in the staff's lists (loan_and_suit_list_cache.h).
                           */

@@ -157,23 +157,6 @@ enum gz_err docket_events_add_for_suit(const struct suit_as_filed               
     return loan_history_check_out_of_memory(history);
 }
 
-/* Returns the participants' keys, or none if a supplement or amendment has changed them. */
-static struct identifier_list unchanged_participants(const struct suit_as_filed *on_file,
-                                                     struct memory_pool         *pool)
-{
-    struct identifier_list first = {0};
-    POOL_EACH(list, on_file->participant_lists) {
-        const struct identifier_list keys =
-            convert_participants_to_party_keys(list, pool).party_ids;
-        if (list == on_file->participant_lists.all) first = keys;
-        bool is_same = keys.n == first.n;
-        for (size_t i = 0; is_same && i < keys.n; i++)
-            is_same = bytes_eq(keys.all[i], first.all[i]);
-        if (!is_same) return (struct identifier_list){0};
-    }
-    return first;
-}
-
 static enum gz_err add_filed_suit_to_history(struct suit_as_filed *on_file, const char *court_name,
                                              struct loan_history *history)
 {
@@ -181,7 +164,6 @@ static enum gz_err add_filed_suit_to_history(struct suit_as_filed *on_file, cons
         for (size_t i = 0; i < participant_list->n && i < NAMES_MAX; i++)
             if (participant_list->all[i].role == ON_FILE_DEFENDANT)
                 set_defendant_key(history, participant_list, &participant_list->all[i]);
-    history->participants = unchanged_participants(on_file, &history->pool);
     on_file->loan_note_numbers = keys_of_loan_notes_claimed_in_suit(on_file);
     on_file->collateral = keys_of_collateral_claimed_in_suit(history, on_file);
     TRY(pool_check_for_failed_allocation(&on_file->pool));

@@ -63,7 +63,6 @@ struct loan_history {
     struct date unreviewed_on; /* the day of a sale or write-off that awaits a reviewer */
     int32_t     open_day;      /* the earliest due day (days since 1970) that is not yet overdue */
     struct agreed_repayment_plan plan;
-    struct identifier_list participants; /* the last suit's, as keys; none if they ever changed */
     struct date            unclear_on; /* the day of the earliest record with an ambiguous party */
     struct loan_event_list events, enforcement_steps;
     struct loan_event_list remarks; /* inquiries to a court, and waivers that await review */
@@ -88,7 +87,6 @@ struct loan_history {
     } ambiguous_party_records;
     struct memory_pool pool;         /* owns all of the history's memory except the event lists */
     uint64_t           last_old_seq; /* of the records from before the upgrade; not cached */
-    int64_t            replay_key;   /* see lists/docket_replay.h; 0: none */
 };
 struct loan_history *loan_history_new(void);
 void                 loan_history_free(struct loan_history **h);

@@ -50,7 +50,6 @@ static const struct json_field_to_member_mapping loan_members[] = {
     OWN(loan_history, look_again, DATE), OWN(loan_history, unreviewed_on, DATE),
     OWN(loan_history, unclear_on, DATE), OWN(loan_history, open_day, SMALL),
     OWN(loan_history, plan.standing.state, SMALL), OWN(loan_history, plan.standing.since, SMALL),
-    OWN(loan_history, replay_key, NUMBER), OWN(loan_history, participants, NAMES),
     OWN(loan_history, plan.notes, NAMES), OWN(loan_history, plan.paper_record, NAME), {0}};
 static const struct json_field_to_member_mapping party_members[] = {
     OWN(party_in_history, key, TEXT), OWN(party_in_history, name, TEXT),

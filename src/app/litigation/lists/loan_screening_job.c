@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/lists/docket_replay.h"
 #include "app/litigation/lists/loan_and_suit_list_summaries.h"
 #include "app/litigation/draft/screen_loan_for_suit.h"
 #include "app/litigation/history/loan_history_json.h"
@@ -125,7 +124,6 @@ struct loan_screening_outcome {
     int64_t              default_day;
 
     struct unstored_list_summaries suit_overviews;
-    int64_t                        replay_key;
 };
 
 static void screening_outcome_fini(struct loan_screening_outcome *x)
@@ -312,8 +310,7 @@ static enum gz_err read_loan_history(const struct litigation_context *l, struct 
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
     TRY(loan_history_read_records(l, x->overview.matter_id, &f));
-    TRY(loan_history_build_for_suit(l, suit, &f, today, &x->history));
-    return docket_replay_allow(l->db, &f, x->replay_key, x->history);
+    return loan_history_build_for_suit(l, suit, &f, today, &x->history);
 }
 
 static enum gz_err encrypt_loan_history_for_cache(
@@ -409,7 +406,6 @@ static enum gz_err screen_due_loan(const struct litigation_context *l, int64_t l
     DEFER(db_forget_reads) struct db                    *keeps_reads = db_keep_reads(l->db);
     DEFER(last_loaded_suit_fini) struct last_loaded_suit suit = {0};
     struct loan_facts_for_pre_suit_screening             flags;
-    struct docket_replay                                 replay = {0};
     TRY(get_loan_facts_for_pre_suit_screening(l->db, loan_id, &flags));
     *x = (struct loan_screening_outcome){
         .overview = {.matter_id = loan_id, .source_version = 1},
@@ -418,12 +414,7 @@ static enum gz_err screen_due_loan(const struct litigation_context *l, int64_t l
         .needs_history = flags.has_suits || flags.has_manual_events || flags.has_status_record ||
                          flags.has_cached_history ||
                          (flags.has_debtor_notice && !flags.has_drawdown)};
-    if (flags.is_sued && flags.is_not_destroyed_or_merged)
-        TRY(docket_replay_try(l, loan_id, &x->suit_overviews, &replay));
-    x->history = replay.history;
-    x->replay_key = replay.key;
-    if (flags.has_suits && x->history == NULL)
-        TRY(list_summaries_build_for_loan(l, loan_id, &suit, &x->suit_overviews));
+    if (flags.has_suits) TRY(list_summaries_build_for_loan(l, loan_id, &suit, &x->suit_overviews));
     if (flags.has_drawdown && !flags.is_sued) TRY(screen_loan_or_retry_tomorrow(l, &flags, x));
     TRY(prepare_history_for_deadline_cache(l, &flags, suit.row.id == 0 ? NULL : &suit.loaded, x));
     if (x->history != NULL) schedule_screening_at_next_instalment(l, x);

@@ -20,7 +20,6 @@ app_sources += files(
   'hearing_list.c',
   'suit_list_cache_entry.c',
   'loan_screening_job.c',
-  'docket_replay.c',
   'compliance_todos.c',
   'recent_evidence_counts.c',
   'draft_review_queue.c',
