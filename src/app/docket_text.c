@@ -64,8 +64,9 @@ static const char *docket_field_label(const char *name)
  * codes. */
 static bool docket_entry_text_states_result(const struct docket_entry *e, const char *result)
 {
-    const uint64_t worded = DOCKET_BIT(JURISDICTION_DECIDED) | DOCKET_BIT(JURISDICTION_FINAL) |
-                            DOCKET_BIT(HEARD) | DOCKET_BIT(NOTICE);
+    const docket_code_set worded = DOCKET_BIT(JURISDICTION_DECIDED) |
+                                   DOCKET_BIT(JURISDICTION_FINAL) | DOCKET_BIT(HEARD) |
+                                   DOCKET_BIT(NOTICE);
     if (e->code == DOCKET_APPEAL_DECISION) return strstr(e->text, result) != NULL;
     if (e->code == DOCKET_CORRECTED) return true; /* Its label does. */
     return strcmp(result, e->text) == 0 || (e->is_entered && docket_entry_has_code(e, worded));

@@ -58,8 +58,8 @@ static bool is_same_decision(const struct docket_entry *a, const struct docket_e
 static bool repeats_appealed_decision(const struct case_decision *last,
                                       const struct docket_entry  *e)
 {
-    const uint64_t signs = DOCKET_BIT(APPEAL_ACCEPTED) | DOCKET_BIT(FINAL_SERVED) |
-                           DOCKET_BIT(ACCEPTED) | DOCKET_BIT(HEARING);
+    const docket_code_set signs = DOCKET_BIT(APPEAL_ACCEPTED) | DOCKET_BIT(FINAL_SERVED) |
+                                  DOCKET_BIT(ACCEPTED) | DOCKET_BIT(HEARING);
     if (e->file_hash[0] != 0) return strcmp(e->file_hash, docket_entry_file_hash(last->paper)) == 0;
     for (const struct docket_entry *step = last->newest_entry; step < e; step++)
         if (docket_entry_has_code(step, signs)) return false;
@@ -275,7 +275,7 @@ struct bytes case_decisions_number_in(const char *text)
 struct appeal_citation case_decisions_cite_appeal(const struct docket       *d,
                                                   const struct docket_entry *decision)
 {
-    const uint64_t steps =
+    const docket_code_set steps =
         DOCKET_BIT(SENT_UP) | DOCKET_BIT(APPEAL_ACCEPTED) | DOCKET_BIT(APPEAL_DECISION);
     struct appeal_citation cited = {.court = ""};
     DOCKET_EACH(e, d) {

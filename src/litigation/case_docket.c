@@ -4,8 +4,6 @@
 #include "litigation/remand_for_retrial.h"
 #include "litigation/suit_field_schema.h"
 
-static_assert(DOCKET_CODES_N <= 64, "a set of codes has one bit for each");
-
 struct docket_code_name_and_display_text {
     const char *name, *label;
 };
@@ -22,12 +20,12 @@ enum docket_entry_code docket_code_from_name(const char *name)
     return DOCKET_OTHER;
 }
 
-uint64_t docket_code_mask_of_names(const char *names)
+docket_code_set docket_code_mask_of_names(const char *names)
 {
-    uint64_t codes = 0;
+    docket_code_set codes = 0;
     for (enum docket_entry_code code = DOCKET_OTHER + 1; code < DOCKET_CODES_N; code++)
         if (spaced_list_contains_word(bytes_str(names), bytes_str(code_labels[code].name)))
-            codes |= UINT64_C(1) << code;
+            codes |= DOCKET_BIT_OF(code);
     return codes;
 }
 
@@ -58,7 +56,7 @@ const char *docket_outcome_label(enum docket_entry_outcome result)
     return result_labels[result].label;
 }
 
-bool docket_entry_has_code(const struct docket_entry *e, uint64_t code_mask)
+bool docket_entry_has_code(const struct docket_entry *e, docket_code_set code_mask)
 {
     return e != NULL && (code_mask >> e->code & 1) != 0;
 }
@@ -68,7 +66,7 @@ const char *docket_entry_file_hash(const struct docket_entry *e)
     return e == NULL ? "" : e->file_hash;
 }
 
-const struct docket_entry *docket_find_last_entry(const struct docket *d, uint64_t code_mask,
+const struct docket_entry *docket_find_last_entry(const struct docket *d, docket_code_set code_mask,
                                                   int party_number)
 {
     for (size_t i = d->n; i-- > 0;)
@@ -112,7 +110,7 @@ bool docket_entry_precedes(const struct docket_entry *a, const struct docket_ent
 }
 
 static void mark_entries_void(struct docket_entry *begin, const struct docket_entry *end,
-                              uint64_t code_mask)
+                              docket_code_set code_mask)
 {
     for (; begin < end; begin++) begin->is_void |= docket_entry_has_code(begin, code_mask);
 }
@@ -166,7 +164,7 @@ static int rank_in_usual_trial_order(const struct docket_entry *e)
     return 0;
 }
 
-static bool is_entry_code_in_trial_step_set(const struct docket_entry *e, uint64_t code_mask)
+static bool is_entry_code_in_trial_step_set(const struct docket_entry *e, docket_code_set code_mask)
 {
     return (code_mask >> entry_code_treating_dismissal_as_decision(e) & 1) != 0;
 }
@@ -175,7 +173,7 @@ static bool is_entry_code_in_trial_step_set(const struct docket_entry *e, uint64
  * second enforcement, or a hearing after a decision. `earlier_codes` has a bit for each kind of
  * entry seen before. */
 static bool entry_starts_new_trial_or_enforcement(const struct docket_entry *e,
-                                                  uint64_t                   earlier_codes)
+                                                  docket_code_set            earlier_codes)
 {
     if (e->code == DOCKET_HEARING) return (earlier_codes & DOCKET_BIT(DECISION)) != 0;
     return is_entry_code_in_trial_step_set(e, earlier_codes &
@@ -187,7 +185,8 @@ static bool entry_starts_new_trial_or_enforcement(const struct docket_entry *e,
  * `existing`. Within one day, a step that repeats an earlier one stays last, but a hearing always
  * precedes the decision. */
 static bool should_insert_entry_before(const struct docket_entry *existing,
-                                       const struct docket_entry *added, uint64_t earlier_codes)
+                                       const struct docket_entry *added,
+                                       docket_code_set            earlier_codes)
 {
     const bool    is_hearing = added->code == DOCKET_HEARING;
     const int64_t lead =
@@ -209,7 +208,7 @@ static bool should_insert_entry_before(const struct docket_entry *existing,
 #define SIGNS_OF_AN_END (DOCKET_BIT(DECISION_SERVED) | DOCKET_BIT(CONCLUDED))
 
 static const struct docket_entry *find_earliest_docket_entry(const struct docket *d,
-                                                             uint64_t             code_mask)
+                                                             docket_code_set      code_mask)
 {
     const struct docket_entry *found = NULL;
     DOCKET_EACH(e, d)
@@ -225,7 +224,7 @@ static const struct docket_entry *find_earliest_docket_entry(const struct docket
 static void mark_jurisdiction_appeals(const struct docket *d)
 {
     const struct docket_entry *ruling = find_earliest_docket_entry(d, JURISDICTION_RULINGS);
-    uint64_t                   ends = INSTANCE_ENDS | SIGNS_OF_AN_END;
+    docket_code_set            ends = INSTANCE_ENDS | SIGNS_OF_AN_END;
     if (ruling == NULL) return;
     DOCKET_EACH(e, d)
         if (e->result == RESULT_RULING || docket_entry_orders_transfer(e)) ends = INSTANCE_ENDS;
@@ -263,9 +262,9 @@ static size_t first_place_after_remand(const struct docket *d, const struct dock
 
 static void insert_entry_in_trial_order(struct docket *d, const struct docket_entry *e)
 {
-    size_t       place = rank_in_usual_trial_order(e) == 0 ? d->n : 0;
-    uint64_t     before = 0;
-    const size_t earliest = place == d->n ? place : first_place_after_remand(d, e);
+    size_t          place = rank_in_usual_trial_order(e) == 0 ? d->n : 0;
+    docket_code_set before = 0;
+    const size_t    earliest = place == d->n ? place : first_place_after_remand(d, e);
     for (; place < d->n; place++) {
         const struct docket_entry *other = &d->entries[place];
         const bool                 is_ranked = rank_in_usual_trial_order(other) != 0;
@@ -276,7 +275,7 @@ static void insert_entry_in_trial_order(struct docket *d, const struct docket_en
          * serving that ruling would be mistaken for serving the new decision. */
         if (is_ranked || (other->code == DOCKET_DECISION && e->code == DOCKET_DECISION &&
                           date_to_days(other->recorded_on) == date_to_days(e->recorded_on)))
-            before |= UINT64_C(1) << entry_code_treating_dismissal_as_decision(other);
+            before |= DOCKET_BIT_OF(entry_code_treating_dismissal_as_decision(other));
     }
     memmove(&d->entries[place + 1], &d->entries[place], (d->n++ - place) * sizeof *e);
     d->entries[place] = *e;
@@ -305,7 +304,7 @@ bool docket_is_small_claim(const struct docket *d)
     return accepted != NULL && accepted->result == RESULT_SMALL;
 }
 
-size_t docket_count_entries(const struct docket *d, uint64_t code_mask)
+size_t docket_count_entries(const struct docket *d, docket_code_set code_mask)
 {
     size_t n = 0;
     DOCKET_EACH(e, d) n += docket_entry_has_code(e, code_mask);

@@ -78,10 +78,10 @@ void docket_void_entries_obsoleted_by_transfer(struct docket_entry *entries, siz
 /* Whether entry `a` has an earlier date than `b`, or the same date and was recorded first. */
 bool docket_entry_precedes(const struct docket_entry *a, const struct docket_entry *b);
 /* Whether the entry's kind is in `code_mask` (one bit per kind). False if e is NULL. */
-bool docket_entry_has_code(const struct docket_entry *e, uint64_t code_mask);
+bool docket_entry_has_code(const struct docket_entry *e, docket_code_set code_mask);
 /* Returns the newest docket entry whose kind is in the bit set `code_mask`, or NULL. Cancelled
  * entries are skipped. Unless `party_number` is 0, the entry must name that party. */
-const struct docket_entry *docket_find_last_entry(const struct docket *d, uint64_t code_mask,
+const struct docket_entry *docket_find_last_entry(const struct docket *d, docket_code_set code_mask,
                                                   int party_number);
 /* Returns the most recently recorded entry about this party's domicile, or NULL. */
 const struct docket_entry *docket_newest_entry_on_party_domicile(const struct docket *d,
@@ -104,4 +104,4 @@ bool        docket_is_small_claim(const struct docket *d);
 /* Returns the hash of the entry's first file, or "" if it has none or `e` is NULL. */
 const char *docket_entry_file_hash(const struct docket_entry *e);
 /* Counts the entries of the kinds in the bit set `code_mask`, except cancelled ones. */
-size_t      docket_count_entries(const struct docket *d, uint64_t code_mask);
+size_t      docket_count_entries(const struct docket *d, docket_code_set code_mask);

@@ -89,11 +89,11 @@ static const struct {
     {FILING_TASK_SETTLEMENT_DECLINED, DAY_SETTLEMENT_DECLINED},
 };
 
-static uint64_t todo_kinds_from_filing_staff_tasks(uint32_t filing_task_mask)
+static uint64_t todo_kinds_from_filing_staff_tasks(filing_task_set filing_task_mask)
 {
     uint64_t found = 0;
     for (size_t i = 0; i < COUNT_OF(filing_task_map); i++)
-        if ((filing_task_mask & 1u << filing_task_map[i].filing_task) != 0)
+        if ((filing_task_mask & FILING_TASK_BIT_OF(filing_task_map[i].filing_task)) != 0)
             found |= DAY_BIT(filing_task_map[i].kind);
     return found;
 }
@@ -105,7 +105,7 @@ static uint64_t todo_kinds_for_records_changed_after_filing(const struct suit_to
                                                             enum daily_todo_staff_role    role,
                                                             struct date                   today)
 {
-    if ((suit->told & 1u << FILING_TASK_CHANGED) == 0) return 0;
+    if ((suit->told & FILING_TASK_BIT(CHANGED)) == 0) return 0;
     if (role == DAY_OFFICER) return suit->is_drafted_by_user ? DAY_BIT(DAY_CHANGED) : 0;
     if (suit->has_reason_to_continue) return DAY_BIT(DAY_CONFIRM);
     return is_earlier_known_date(suit->change_due, today) ? DAY_BIT(DAY_CHANGED) : 0;

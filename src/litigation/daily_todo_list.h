@@ -11,26 +11,24 @@
 struct suit_todo_input {
     struct bytes          reference; /* the suit's reference number, to which its tasks point */
     enum suit_draft_state suit;
-    bool     is_drafted_by_user; /* the current user drafted the suit, and so may not approve it */
-    bool     is_blocked_by_screening; /* the pre-filing checks have found a blocking problem */
-    bool     have_records_changed; /* the loan's records have changed since the suit was drafted */
-    bool     is_filed;             /* a filing has been sent to a court, or is queued */
-    bool     is_delivery_unknown;  /* the court gave no definite answer to a filing */
-    /* A bit mask of the tasks for staff (enum filing_staff_task) that arose from this suit's court
-     * filings. */
-    uint32_t told;
+    bool is_drafted_by_user;      /* the current user drafted the suit, and so may not approve it */
+    bool is_blocked_by_screening; /* the pre-filing checks have found a blocking problem */
+    bool have_records_changed;    /* the loan's records have changed since the suit was drafted */
+    bool is_filed;                /* a filing has been sent to a court, or is queued */
+    bool is_delivery_unknown;     /* the court gave no definite answer to a filing */
+    filing_task_set told;         /* the tasks that arose from this suit's court filings */
     /* The loan's records have changed, but another user has justified continuing the suit
      * unchanged. */
-    bool     has_reason_to_continue;
-    struct date  drafted_on, approved_on, told_on;
-    struct date  change_due;
+    bool            has_reason_to_continue;
+    struct date     drafted_on, approved_on, told_on;
+    struct date     change_due;
     /* The day since which one of the suit's motions has been waiting for a reviewer's approval
      * (motion_review_on), or for an officer to work on it (motion_work_on). */
-    struct date  motion_review_on, motion_work_on;
+    struct date     motion_review_on, motion_work_on;
     /* The deadlines for paying the court fee, supplying missing material, and filing the suit's
      * documents. */
-    struct date  fee_due, supplement_due, filing_due;
-    struct money total, fee; /* the amount claimed, and the unpaid part of the court fee */
+    struct date     fee_due, supplement_due, filing_due;
+    struct money    total, fee; /* the amount claimed, and the unpaid part of the court fee */
 };
 
 enum daily_todo_urgency {

@@ -1,5 +1,6 @@
 /* The codes that say which step a docket entry records, with their Chinese labels. Pure. */
 #pragma once
+#include <assert.h>
 #include <stdint.h>
 
 #include "litigation/docket_entry_outcomes.h"
@@ -78,12 +79,16 @@ enum docket_entry_code {
 #undef DOCKET_CODE_ENUM
         DOCKET_CODES_N
 };
-/* The mask bit of one docket entry code. Combine bits as in DOCKET_BIT(SERVED) |
- * DOCKET_BIT(HEARING). */
-#define DOCKET_BIT(constant) (UINT64_C(1) << DOCKET_##constant)
+/* A set of codes, written DOCKET_BIT(SERVED) | DOCKET_BIT(HEARING). Sets are never stored or sent.
+ * The alignment is all that an arena provides. */
+__extension__ typedef unsigned __int128 docket_code_set __attribute__((aligned(8)));
+static_assert(DOCKET_CODES_N <= 8 * sizeof(docket_code_set), "a set has a bit for each code");
+#define DOCKET_BIT_OF(code)  ((docket_code_set)1 << (code))
+#define DOCKET_BIT(constant) DOCKET_BIT_OF(DOCKET_##constant)
+#define DOCKET_ANY_CODE      (~(docket_code_set)0)
 
 /* Converts space-separated names of docket entry kinds to a set with one bit per kind. */
-uint64_t               docket_code_mask_of_names(const char *names);
+docket_code_set        docket_code_mask_of_names(const char *names);
 enum docket_entry_code docket_code_from_name(const char *name);
 const char            *docket_code_name(enum docket_entry_code code);
 const char            *docket_code_label(enum docket_entry_code code);

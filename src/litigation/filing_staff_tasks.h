@@ -1,6 +1,8 @@
 /* The tasks that staff get when a court filing needs their attention, with the messages shown.
  * Pure. */
 #pragma once
+#include <assert.h>
+#include <stdint.h>
 
 /* The tasks that a court filing can create for staff, each at most once per filing. Columns:
  * number, constant, name, lifetime, message. A task closes automatically as the filing progresses
@@ -48,5 +50,13 @@ enum filing_staff_task {
 #define FILING_TASK_ENUM(number, constant, name, life, sentence) FILING_TASK_##constant = number,
     FILING_TASKS(FILING_TASK_ENUM)
 #undef FILING_TASK_ENUM
+        FILING_TASKS_END
 };
-enum { FILING_TASK_LAST = FILING_TASK_TRANSFER };
+enum { FILING_TASK_LAST = FILING_TASKS_END - 1 };
+
+/* A set of tasks, written FILING_TASK_BIT(FEE) | FILING_TASK_BIT(ABSENT). Sets are never stored or
+ * sent. */
+typedef uint64_t filing_task_set;
+static_assert(FILING_TASK_LAST < 8 * sizeof(filing_task_set), "a set has a bit for each task");
+#define FILING_TASK_BIT_OF(task)  ((filing_task_set)1 << (task))
+#define FILING_TASK_BIT(constant) FILING_TASK_BIT_OF(FILING_TASK_##constant)

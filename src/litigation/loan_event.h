@@ -72,7 +72,7 @@ struct iso_date_text {
 } iso_date_text_of(struct date d);
 
 /* Whether the event's kind is in the bit mask. False if `e` is NULL. */
-static inline bool loan_event_kind_is_in(const struct loan_event *e, uint64_t kind_mask)
+static inline bool loan_event_kind_is_in(const struct loan_event *e, loan_event_set kind_mask)
 {
     return e != NULL && (kind_mask >> e->kind & 1) != 0;
 }

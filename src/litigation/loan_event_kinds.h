@@ -3,6 +3,8 @@
 #include <assert.h>
 #include <stdint.h>
 
+#include "litigation/enforcement_measure_kinds.h"
+
 /* Columns: constant, name, required and optional JSON fields (besides `event` and `on`), and
  * whether the party may be the bank. Users define M(field) as a field's bit. */
 #define LOAN_EVENTS(X)                                                                             \
@@ -72,31 +74,16 @@ enum loan_event_kind {
     EVENT_MEASURE_LIFTED,
     EVENT_UNKNOWN,
 };
-static_assert(EVENT_UNKNOWN < 64, "a set of kinds is one word");
-
-/* The bit for one event kind. A set of kinds is written ON(FILED) | ON(ACCEPTED). */
-#define ON(kind) (UINT64_C(1) << EVENT_##kind)
+/* A set of kinds, written ON(FILED) | ON(ACCEPTED). Sets are never stored or sent. */
+__extension__ typedef unsigned __int128 loan_event_set __attribute__((aligned(8)));
+static_assert(EVENT_UNKNOWN < 8 * sizeof(loan_event_set), "a set has a bit for each kind");
+#define ON_KIND(kind) ((loan_event_set)1 << (kind))
+#define ON(constant)  ON_KIND(EVENT_##constant)
+#define ON_ANY        (~(loan_event_set)0)
 /* The ways in which a suit ends without a decision on its merits. */
 #define ON_SUIT_ENDS                                                                               \
     (ON(RETURNED) | ON(REFUSED) | ON(WITHDRAWN) | ON(DEEMED_WITHDRAWN) | ON(DISMISSED))
 #define ON_ENFORCEMENT_STEPS (ON(ENFORCEMENT_NUMBERED) | ON(MEASURE) | ON(MEASURE_LIFTED))
-
-/* The court's enforcement measures, except for an asset freeze (EVENT_PRESERVED). Columns:
- * constant, code, and stored Chinese label. The rows from SPENDING to DETENTION target a person,
- * not property. */
-#define ENFORCEMENT_MEASURES(X)                                                                    \
-    X(SEARCH, "search", "财产查询")                                                                \
-    X(TRANSFER, "transfer", "扣划")                                                                \
-    X(APPRAISAL, "appraisal", "评估")                                                              \
-    X(AUCTION, "auction", "拍卖")                                                                  \
-    X(SALE, "sale", "变卖")                                                                        \
-    X(IN_KIND, "in_kind", "以物抵债")                                                              \
-    X(SPENDING, "spending", "限制消费")                                                            \
-    X(DEFAULTER, "defaulter", "列入失信名单")                                                      \
-    X(EXIT_BAN, "exit_ban", "限制出境")                                                            \
-    X(DETENTION, "detention", "拘留或罚款")                                                        \
-    X(AGREEMENT, "agreement", "执行和解")                                                          \
-    X(STAY, "stay", "中止执行")
 
 // clang-format off
 enum loan_event_json_field {

@@ -13,13 +13,13 @@ static bool is_earlier_day(struct date a, struct date b)
     return days_since_1970_or_zero(a) < days_since_1970_or_zero(b);
 }
 
-static bool is_valid_entry_of_kind(const struct docket_entry *e, uint64_t code_mask)
+static bool is_valid_entry_of_kind(const struct docket_entry *e, docket_code_set code_mask)
 {
     return !e->is_struck && !e->is_void && docket_entry_has_code(e, code_mask);
 }
 
 static const struct docket_entry *find_newest_ruling_until(const struct docket_entry *stored,
-                                                           size_t n, uint64_t code_mask,
+                                                           size_t n, docket_code_set code_mask,
                                                            struct date day)
 {
     const struct docket_entry *ruling = NULL;

@@ -71,12 +71,12 @@ static json_t *parties_json(const struct decoded_suit *c)
     return list;
 }
 
-static uint64_t docket_entry_types_staff_may_add(const struct decoded_suit *c)
+static docket_code_set docket_entry_types_staff_may_add(const struct decoded_suit *c)
 {
     return staff_allowed_docket_codes(c->desk, c->suit, &c->status.progress);
 }
 
-static bool judge_may_add_docket_entry_type(const struct decoded_suit *c, uint64_t code)
+static bool judge_may_add_docket_entry_type(const struct decoded_suit *c, docket_code_set code)
 {
     return account_role_allows(&c->desk->user, ACT_DESK_RULE) &&
            (docket_entry_types_staff_may_add(c) & code) != 0;

@@ -140,9 +140,9 @@ enum gz_err rulings_page_build_json(const struct case_with_defendants *c, json_t
  * submitted nothing seldom comes. Staff confirm or change the guess. */
 static bool is_expected_at_hearing(const struct case_with_defendants *c, int party_number)
 {
-    const uint64_t papers = DOCKET_BIT(DEFENCE) | DOCKET_BIT(OBJECTION) |
-                            DOCKET_BIT(PARTY_EVIDENCE) | DOCKET_BIT(JURISDICTION_OBJECTION) |
-                            DOCKET_BIT(SETTLEMENT_OFFER) | DOCKET_BIT(PARTY_REQUEST);
+    const docket_code_set papers = DOCKET_BIT(DEFENCE) | DOCKET_BIT(OBJECTION) |
+                                   DOCKET_BIT(PARTY_EVIDENCE) | DOCKET_BIT(JURISDICTION_OBJECTION) |
+                                   DOCKET_BIT(SETTLEMENT_OFFER) | DOCKET_BIT(PARTY_REQUEST);
     const struct case_defendant *d = case_defendant_at_position(c, party_number);
     return d == NULL || d->papers_n > 0 ||
            docket_find_last_entry(&c->decoded.status.progress.docket, papers, party_number) != NULL;

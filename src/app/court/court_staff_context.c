@@ -36,11 +36,11 @@ bool staff_court_is_appeal_court_for(const struct court_staff_context *d,
 
 /* An appellate court may add docket entries only after an appeal against the judgment has been
  * referred to it. An appeal against a procedural ruling gives it read access only. */
-uint64_t staff_allowed_docket_codes(const struct court_staff_context *d,
-                                    const struct filing_row          *suit,
-                                    const struct court_case_progress *progress)
+docket_code_set staff_allowed_docket_codes(const struct court_staff_context *d,
+                                           const struct filing_row          *suit,
+                                           const struct court_case_progress *progress)
 {
-    if (!staff_court_is_appeal_court_for(d, suit)) return UINT64_MAX;
+    if (!staff_court_is_appeal_court_for(d, suit)) return DOCKET_ANY_CODE;
     if (appeal_status_of(progress).sent_up == NULL) return 0;
     return DOCKET_BIT(APPEAL_ACCEPTED) | DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(FINAL_SERVED) |
            DOCKET_BIT(APPEAL_WITHDRAWN) |

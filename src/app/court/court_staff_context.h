@@ -76,9 +76,9 @@ bool        staff_court_is_appeal_court_for(const struct court_staff_context *d,
                                             const struct filing_row          *f);
 /* Returns, as a bit set, the kinds of docket entries that the user's court may add to this suit. An
  * appellate court may add only entries about the appeal. */
-uint64_t    staff_allowed_docket_codes(const struct court_staff_context *d,
-                                       const struct filing_row          *suit,
-                                       const struct court_case_progress *progress);
+docket_code_set staff_allowed_docket_codes(const struct court_staff_context *d,
+                                           const struct filing_row          *suit,
+                                           const struct court_case_progress *progress);
 /* Decrypts the filing's JSON as it was submitted. *out is a new reference. */
-enum gz_err staff_decrypt_filing_json(const struct court_staff_context *d,
-                                      const struct filing_row *f, json_t **out);
+enum gz_err     staff_decrypt_filing_json(const struct court_staff_context *d,
+                                          const struct filing_row *f, json_t **out);

@@ -65,7 +65,7 @@ static bool is_same_procedural_step(const struct docket_entry *e, const struct d
 static bool earlier_entry_lets_step_happen_again(const struct docket_entry *new_entry,
                                                  const struct docket_entry *earlier_entry)
 {
-    static const uint64_t openers[DOCKET_CODES_N] = {
+    static const docket_code_set openers[DOCKET_CODES_N] = {
         [DOCKET_JURISDICTION_RULED] = RULINGS,
         [DOCKET_DECISION] = DOCKET_BIT(APPEAL_DECISION),
         [DOCKET_DECISION_SERVED] = DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(CORRECTING_RULING),

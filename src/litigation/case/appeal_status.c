@@ -117,7 +117,7 @@ static bool is_party_opposed_to_appeal(const struct court_case_progress *c,
 /* Returns the date of the party's latest appeal-related docket entry that has one of these codes
  * and is not before `first_day`. The year is 0 if there is none. */
 static struct date date_of_latest_appeal_step_by_party(
-    const struct appeals_against_decision *appeals, uint64_t codes, int party_number,
+    const struct appeals_against_decision *appeals, docket_code_set codes, int party_number,
     int32_t first_day)
 {
     struct date day = {0};

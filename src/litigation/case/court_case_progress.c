@@ -31,7 +31,7 @@ struct date docket_entry_event_date(const struct docket_entry *e)
 }
 
 static const struct docket_entry *find_last_entry_since_day(const struct court_case_progress *c,
-                                                            uint64_t codes, int party,
+                                                            docket_code_set codes, int party,
                                                             int64_t first_day)
 {
     const struct docket_entry *found = NULL;
@@ -44,7 +44,8 @@ static const struct docket_entry *find_last_entry_since_day(const struct court_c
 }
 
 const struct docket_entry *court_case_find_entry_since_decision(const struct court_case_progress *c,
-                                                                uint64_t codes, int party_number)
+                                                                docket_code_set codes,
+                                                                int             party_number)
 {
     if (c->decision == NULL) return docket_find_last_entry(&c->docket, codes, party_number);
     return find_last_entry_since_day(c, codes, party_number,
@@ -184,8 +185,9 @@ bool court_case_is_unappealable(const struct court_case_progress *c)
 
 /* Finds the last day on which the party was served, on or after the day of the decision. Only
  * docket entries whose code is in docket_code_mask count. Returns false if there is none. */
-static bool find_latest_service_date(const struct court_case_progress *c, uint64_t docket_code_mask,
-                                     int party_number, struct date *out)
+static bool find_latest_service_date(const struct court_case_progress *c,
+                                     docket_code_set docket_code_mask, int party_number,
+                                     struct date *out)
 {
     const struct docket_entry *entry =
         court_case_find_entry_since_decision(c, docket_code_mask, party_number);
@@ -227,7 +229,7 @@ bool court_case_find_appeal_deadline(const struct court_case_progress *c, int pa
  * some party was not served, the result names the first such party instead. A party who has backed
  * out of a court-approved settlement counts as not served. */
 static struct decision_finality finality_from_service_dates(const struct court_case_progress *c,
-                                                            uint64_t                          code)
+                                                            docket_code_set                   code)
 {
     struct decision_finality f = {.stage = FINALITY_COMPUTED,
                                   .effective_on = docket_entry_event_date(c->decision)};

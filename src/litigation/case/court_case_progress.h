@@ -28,7 +28,8 @@ struct date                docket_entry_event_date(const struct docket_entry *e)
 /* Returns the newest docket entry with one of these codes that is not older than the case's
  * decision, or NULL. Unless `party_number` is 0, the entry must name that party. */
 const struct docket_entry *court_case_find_entry_since_decision(const struct court_case_progress *c,
-                                                                uint64_t codes, int party_number);
+                                                                docket_code_set codes,
+                                                                int             party_number);
 
 /* Returns the day of the newest hearing. The year is 0 if there is none, or if a decision or a
  * withdrawal followed. */

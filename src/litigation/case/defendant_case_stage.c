@@ -312,10 +312,10 @@ static void apply_appeal_result(const struct court_case_progress *c,
  * entry, so the docket's last entry is used instead. */
 static const struct docket_entry *find_suit_withdrawal_entry(const struct court_case_progress *c)
 {
-    const uint64_t code =
+    const docket_code_set code =
         c->state == COURT_WITHDRAWN ? DOCKET_BIT(WITHDRAWN) : DOCKET_BIT(DEEMED_WITHDRAWN);
     const struct docket_entry *own = docket_find_last_entry(&c->docket, code, 0);
-    return own != NULL ? own : docket_find_last_entry(&c->docket, UINT64_MAX, 0);
+    return own != NULL ? own : docket_find_last_entry(&c->docket, DOCKET_ANY_CODE, 0);
 }
 
 enum gz_err defendant_case_status_on_day(const struct court_case_progress           *c,

@@ -29,7 +29,7 @@ const char *ruling_kind_name(enum ruling_kind kind)
  * or NULL. One event, such as a withdrawal, can create several entries at once. */
 static const struct docket_entry *find_entry_recorded_at_same_time(const struct docket       *d,
                                                                    const struct docket_entry *other,
-                                                                   uint64_t                   codes)
+                                                                   docket_code_set            codes)
 {
     DOCKET_EACH(e, d)
         if (docket_entry_has_code(e, codes) && time_cmp(e->recorded_at, other->recorded_at) == 0)

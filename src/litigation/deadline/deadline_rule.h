@@ -2,6 +2,7 @@
  * Private to this folder. Pure. */
 #pragma once
 #include "litigation/deadline/deadline_types.h"
+#include "litigation/loan_event_kinds.h"
 
 enum procedural_duty_holder { DUTY_OF_BANK, DUTY_OF_COURT, DUTY_OF_PARTY, DUTY_OF_SERVED };
 enum procedural_duty_scope {
@@ -32,7 +33,7 @@ struct deadline_rule {
     enum procedural_duty_holder          holder;
     enum procedural_duty_scope           key;
     /* Bit masks of the kinds of event that start and that end the procedural duty. */
-    uint64_t                             begins, ends;
+    loan_event_set                       begins, ends;
     enum procedural_duty_start_condition condition;
     enum procedural_duty_period_kind     period;
     int                                  days;

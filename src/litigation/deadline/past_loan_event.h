@@ -31,7 +31,7 @@ struct past_event {
     const struct past_event *next_of_suit;
 };
 
-static inline bool event_has_kind_in(const struct past_event *e, uint64_t kinds)
+static inline bool event_has_kind_in(const struct past_event *e, loan_event_set kinds)
 {
     return (kinds >> e->kind & 1) != 0;
 }

@@ -46,8 +46,8 @@ static bool is_procedural_duty_still_pending(const struct loan_timeline *c,
                                              const struct deadline_rule *rule,
                                              const struct past_event    *starting_event)
 {
-    const uint64_t ends = rule->ends | (rule->key & DUTY_BY_SUIT ? ON_END_OF_SUIT : 0) |
-                          (rule->key == DUTY_BY_SUIT_PARTY ? ON(DROPPED) : 0);
+    const loan_event_set ends = rule->ends | (rule->key & DUTY_BY_SUIT ? ON_END_OF_SUIT : 0) |
+                                (rule->key == DUTY_BY_SUIT_PARTY ? ON(DROPPED) : 0);
     for (const struct past_event *e = starting_event + 1; e < c->events + c->events_n; e++) {
         if (event_has_kind_in(e, ends) && ids_match_or_are_absent(e->suit, starting_event->suit) &&
             ids_match_or_are_absent(e->party, starting_event->party) &&

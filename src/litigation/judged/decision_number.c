@@ -9,7 +9,7 @@
 
 #define ENDING_RULINGS (DOCKET_BIT(REFUSED) | DOCKET_BIT(WITHDRAWN) | DOCKET_BIT(DEEMED_WITHDRAWN))
 
-static bool is_step_among(enum docket_entry_code code, uint64_t codes)
+static bool is_step_among(enum docket_entry_code code, docket_code_set codes)
 {
     return docket_entry_has_code(&(struct docket_entry){.code = code}, codes);
 }

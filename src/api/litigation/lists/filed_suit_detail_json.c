@@ -246,7 +246,7 @@ static json_t *allowed_actions_on_filed_suit_json(const json_t                  
         suit_needs_corrected_documents(s) && suit_has_requested_corrections(c->suit, s);
     const bool can_file = c->changes.rows == NULL &&
                           (s->is_filed ? has_corrected_documents : c->suit->state == SUIT_APPROVED);
-    const bool is_lost = (s->open_tasks & 1u << FILING_TASK_VANISHED) != 0;
+    const bool is_lost = (s->open_tasks & FILING_TASK_BIT(VANISHED)) != 0;
     const bool may_file = account_role_allows(who, ACT_SUIT_FILE);
     if (may_file && is_lost) json_array_append_new(acts, json_string("resend"));
     if (may_file && can_file && !is_lost)
@@ -255,7 +255,7 @@ static json_t *allowed_actions_on_filed_suit_json(const json_t                  
     if (account_role_allows(who, ACT_SUIT_WITHDRAW) && can_file_motion(rules, s, "withdrawal"))
         json_array_append_new(acts, json_string("withdraw"));
     if (account_role_allows(who, ACT_SUIT_WITHDRAW) && can_file_motion(rules, s, "amendment") &&
-        (s->open_tasks & 1u << FILING_TASK_CHANGED) != 0)
+        (s->open_tasks & FILING_TASK_BIT(CHANGED)) != 0)
         json_array_append_new(acts, json_string("amend"));
     return acts;
 }
@@ -275,7 +275,8 @@ static const char *advice_for_current_suit_stage(const struct suit_status *s)
     static const enum filing_staff_task tasks[] = {FILING_TASK_ROBOT, FILING_TASK_GATEWAY,
                                                    FILING_TASK_STUCK, FILING_TASK_UNKNOWN_STATE};
     for (size_t i = 0; i < COUNT_OF(tasks); i++)
-        if ((s->open_tasks & 1u << tasks[i]) != 0) return filing_staff_task_message(tasks[i]);
+        if ((s->open_tasks & FILING_TASK_BIT_OF(tasks[i])) != 0)
+            return filing_staff_task_message(tasks[i]);
     if (s->progress.filing_state == FILING_UNKNOWN)
         return "正在向法院查询，不会重复提交。查询结果将在此显示。";
     if (filed_suit_is_being_sent(s->progress)) return "正在提交法院，收件后将出具回执。";
@@ -297,7 +298,7 @@ static const char *next_step_advice(const struct suit_with_status *c, const stru
 {
     const struct suit_status *s = &c->status;
     const bool                may_file = account_role_allows(who, ACT_SUIT_FILE);
-    if ((s->open_tasks & 1u << FILING_TASK_VANISHED) != 0)
+    if ((s->open_tasks & FILING_TASK_BIT(VANISHED)) != 0)
         return "法院丢失了本案或其部分流程记录。请先凭回执联系法院，再按原内容提交："
                "收件日期不变。";
     if (c->changes.rows != NULL)
@@ -312,7 +313,7 @@ static const char *next_step_advice(const struct suit_with_status *c, const stru
             return "修改后的材料待另一人复核，复核通过后再提交补正。";
         return "请逐项修改或说明理由，经另一人复核后再提交补正。";
     }
-    if ((s->open_tasks & 1u << FILING_TASK_CHANGED) != 0)
+    if ((s->open_tasks & FILING_TASK_BIT(CHANGED)) != 0)
         return may_file ? "申请书经另一人复核并盖章后提交法院。" : "";
     return advice_for_current_suit_stage(s);
 }

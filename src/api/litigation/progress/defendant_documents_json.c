@@ -109,7 +109,7 @@ static json_t *response_to_defendant_document_json(struct defendant_document_doc
 
 static enum gz_err add_task_kind_to_bitmask(void *tasks, const struct filing_todo *t)
 {
-    *(uint32_t *)tasks |= 1u << t->task;
+    *(filing_task_set *)tasks |= FILING_TASK_BIT_OF(t->task);
     return GZ_OK;
 }
 
@@ -135,7 +135,7 @@ enum gz_err defendant_documents_json(const struct litigation_context *l, const s
 {
     DEFER(filing_fini) struct filing f = {0};
     DEFER(json_unref) json_t        *list = json_array(), *given = NULL;
-    uint32_t                         tasks = 0;
+    filing_task_set                  tasks = 0;
     DOCKET_EACH(e, &s->docket) {
         const json_t *status = s->court_record->status.stored;
         if (!docket_entry_is_defendant_document(status, e)) continue;

@@ -30,7 +30,7 @@ struct suit_stage_builder {
 };
 
 static const struct loan_event *last_suit_event_of_kinds(const struct suit_stage_builder *g,
-                                                         uint64_t                         kinds)
+                                                         loan_event_set                   kinds)
 {
     return suit_last_event_of_kinds(g->history, g->source->reference, kinds);
 }
@@ -172,7 +172,7 @@ static const struct docket_entry *find_last_failed_service_on_party(
  * bank gives the court a new address by filing an amendment. */
 static bool is_suit_amended_since_failed_service(const struct suit_stage_builder *g)
 {
-    const uint64_t codes = DOCKET_BIT(AMENDMENT) | DOCKET_BIT(SERVICE_FAILED);
+    const docket_code_set codes = DOCKET_BIT(AMENDMENT) | DOCKET_BIT(SERVICE_FAILED);
     return docket_entry_has_code(docket_find_last_entry(&g->source->docket, codes, 0),
                                  DOCKET_BIT(AMENDMENT));
 }

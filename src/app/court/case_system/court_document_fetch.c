@@ -131,9 +131,9 @@ enum gz_err announced_document_fetch(struct announced_court_document *p,
 static const char *decision_type_label(const struct announced_court_document *p,
                                        const struct docket_entry             *e)
 {
-    const uint64_t rulings = DOCKET_BIT(DISMISSED) | DOCKET_BIT(JURISDICTION_DECIDED) |
-                             DOCKET_BIT(JURISDICTION_FINAL) | DOCKET_BIT(WITHDRAWN) |
-                             DOCKET_BIT(DEEMED_WITHDRAWN) | DOCKET_BIT(CORRECTING_RULING);
+    const docket_code_set rulings = DOCKET_BIT(DISMISSED) | DOCKET_BIT(JURISDICTION_DECIDED) |
+                                    DOCKET_BIT(JURISDICTION_FINAL) | DOCKET_BIT(WITHDRAWN) |
+                                    DOCKET_BIT(DEEMED_WITHDRAWN) | DOCKET_BIT(CORRECTING_RULING);
     const char *detail =
         json_string_value(case_system_get_event_detail(p->system, p->event, "kind"));
     enum docket_entry_outcome result = docket_outcome_from_name(

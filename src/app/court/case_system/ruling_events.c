@@ -64,9 +64,9 @@ static void set_appeal_result(const struct case_system_config *s, const json_t *
 static void set_retrial_number(const char *number, const struct court_status *status,
                                json_t *fields)
 {
-    const struct docket *d = &status->progress.docket;
-    const uint64_t steps = DOCKET_BIT(APPEAL) | DOCKET_BIT(SENT_UP) | DOCKET_BIT(APPEAL_ACCEPTED) |
-                           DOCKET_BIT(APPEAL_DECISION);
+    const struct docket  *d = &status->progress.docket;
+    const docket_code_set steps = DOCKET_BIT(APPEAL) | DOCKET_BIT(SENT_UP) |
+                                  DOCKET_BIT(APPEAL_ACCEPTED) | DOCKET_BIT(APPEAL_DECISION);
     if (docket_find_last_entry(d, steps, 0) == NULL || case_decisions_read(d).n == 0 ||
         case_decisions_number_in(number).n == 0 || strstr(number, "终") != NULL ||
         remand_is_former_number(d, number) ||

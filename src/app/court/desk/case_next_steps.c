@@ -120,7 +120,7 @@ static void add_tasks_to_retry_failed_service(const struct next_steps_builder *r
 /* Adds a task for the clerk to check who was served, if parties share a name. The case system
  * identifies a party only by name, so its report is ambiguous. */
 static void add_task_to_clarify_who_was_served(const struct next_steps_builder *r,
-                                               uint64_t                         docket_code_bits)
+                                               docket_code_set                  docket_code_bits)
 {
     const struct docket *docket = &r->suit->status.progress.docket;
     bool                 is_unclear = false;

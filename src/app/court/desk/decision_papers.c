@@ -47,7 +47,7 @@ static const struct docket_entry *infer_served_paper(const struct court_case_pro
                                                      const struct docket_entry        *service)
 {
     const struct docket_entry *paper = decision;
-    if (court_case_find_entry_since_decision(c, UINT64_C(1) << service->code, service->party) ==
+    if (court_case_find_entry_since_decision(c, DOCKET_BIT_OF(service->code), service->party) ==
         NULL)
         return paper;
     DOCKET_EACH(e, &c->docket) {
@@ -134,7 +134,7 @@ static bool is_reported_service_of(const struct docket *d, const struct docket_e
 static bool rests_on(const struct docket *d, const struct case_decisions *list,
                      const struct docket_entry *struck, const struct docket_entry *e)
 {
-    const uint64_t of_orders =
+    const docket_code_set of_orders =
         DOCKET_BIT(OPERATIVE) | DOCKET_BIT(CORRECTING_RULING) | DOCKET_BIT(RULING_SERVED);
     const struct case_decision *decision = find_struck_decision(list, struck);
     if (struck->result == RESULT_UPHELD && docket_entry_has_code(e, of_orders)) return false;

@@ -319,10 +319,10 @@ static bool form_has_field_key(const struct docket_entry_form *f, const char *ke
 static int64_t earliest_allowed_entry_day(const struct docket_form_context *r)
 {
     enum { BEFORE_SUIT_DAYS = 366 };
-    const uint64_t after = r->form->prerequisite_codes == NULL
-                               ? 0
-                               : docket_code_mask_of_names(r->form->prerequisite_codes);
-    int64_t        day = INT64_MAX;
+    const docket_code_set after = r->form->prerequisite_codes == NULL
+                                      ? 0
+                                      : docket_code_mask_of_names(r->form->prerequisite_codes);
+    int64_t               day = INT64_MAX;
     DOCKET_EACH(entry, &r->court_case->progress->docket) {
         if (after != 0 ? !docket_entry_has_code(entry, after)
                        : entry != r->court_case->progress->docket.entries)
@@ -477,7 +477,7 @@ static const char *form_label(const struct docket_entry_form   *f,
 }
 
 json_t *docket_available_forms_json(const struct docket_form_case_context *c,
-                                    unsigned excluded_flags, uint64_t allowed_codes)
+                                    unsigned excluded_flags, docket_code_set allowed_codes)
 {
     json_t *list = json_array();
     for (const struct docket_entry_form *f = forms; f < forms + COUNT_OF(forms); f++) {

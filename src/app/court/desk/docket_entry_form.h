@@ -51,4 +51,4 @@ enum gz_err docket_form_parse_input(const struct docket_entry_form        *f,
  * case now. Forms with a flag in `excluded_flags`, or with a code outside the bit set
  * `allowed_codes`, are omitted. */
 json_t     *docket_available_forms_json(const struct docket_form_case_context *c,
-                                        unsigned excluded_flags, uint64_t allowed_codes);
+                                        unsigned excluded_flags, docket_code_set allowed_codes);

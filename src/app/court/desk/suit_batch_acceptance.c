@@ -222,7 +222,7 @@ static void batch_sample_status_fini(struct batch_sample_status *b)
 static enum gz_err read_sampled_suit_outcome(struct db *db, const struct acceptance_batch_suit *m,
                                              enum batch_sample_result *out)
 {
-    const uint64_t objections =
+    const docket_code_set objections =
         DOCKET_BIT(SUPPLEMENT_DUE) | DOCKET_BIT(TRANSFERRED) | DOCKET_BIT(CORRECTED);
     DEFER(filing_row_fini) struct filing_row f = {0};
     DEFER(docket_fini) struct docket         docket = {0};

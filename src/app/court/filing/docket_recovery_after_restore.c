@@ -345,7 +345,7 @@ enum gz_err lost_docket_entries_queue_for_review(
  * made. */
 enum act permission_to_reenter_docket_entry(const struct docket_entry *entry)
 {
-    const uint64_t rulings =
+    const docket_code_set rulings =
         DOCKET_BIT(REFUSED) | DOCKET_BIT(WITHDRAWN) | DOCKET_BIT(DEEMED_WITHDRAWN) |
         DOCKET_BIT(DISMISSED) | DOCKET_BIT(JURISDICTION_RULED) | DOCKET_BIT(DECISION) |
         DOCKET_BIT(FINDING) | DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(PRESERVED) |

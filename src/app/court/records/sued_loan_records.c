@@ -22,8 +22,8 @@ void loan_records_fini(struct sued_loan_records_and_completeness *r)
 static struct date last_day_to_submit_records(const struct court_case_progress *progress,
                                               struct date                       today)
 {
-    const uint64_t ends = DOCKET_BIT(RETURNED) | DOCKET_BIT(WITHDRAWN) |
-                          DOCKET_BIT(DEEMED_WITHDRAWN) | DOCKET_BIT(CONCLUDED);
+    const docket_code_set ends = DOCKET_BIT(RETURNED) | DOCKET_BIT(WITHDRAWN) |
+                                 DOCKET_BIT(DEEMED_WITHDRAWN) | DOCKET_BIT(CONCLUDED);
     if (!court_no_longer_takes_loan_records(progress)) return today;
     const struct docket_entry *end = progress->decision != NULL
                                          ? progress->decision

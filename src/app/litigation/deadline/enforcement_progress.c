@@ -58,7 +58,7 @@ static const char *name_of_asset(const struct loan_history *h, struct bytes key)
  * NULL. */
 static const struct loan_event *find_next_asset_event(const struct loan_history *h,
                                                       const struct loan_event   *freeze,
-                                                      uint64_t                   kinds)
+                                                      loan_event_set             kinds)
 {
     POOL_EACH(e, h->events)
         if (loan_event_kind_is_in(e, kinds) && bytes_eq(e->asset, freeze->asset) &&

@@ -184,10 +184,10 @@ static enum gz_err reject_invalid_court_status(struct db *db, const struct filin
  * certificate to evidence that was submitted earlier. */
 bool docket_entry_is_defendant_document(const json_t *status, const struct docket_entry *e)
 {
-    const uint64_t codes = DOCKET_BIT(DEFENCE) | DOCKET_BIT(JURISDICTION_OBJECTION) |
-                           DOCKET_BIT(OBJECTION) | DOCKET_BIT(PARTY_EVIDENCE) |
-                           DOCKET_BIT(SETTLEMENT_OFFER) | DOCKET_BIT(PARTY_REQUEST) |
-                           DOCKET_BIT(SETTLEMENT_REPLY);
+    const docket_code_set codes = DOCKET_BIT(DEFENCE) | DOCKET_BIT(JURISDICTION_OBJECTION) |
+                                  DOCKET_BIT(OBJECTION) | DOCKET_BIT(PARTY_EVIDENCE) |
+                                  DOCKET_BIT(SETTLEMENT_OFFER) | DOCKET_BIT(PARTY_REQUEST) |
+                                  DOCKET_BIT(SETTLEMENT_REPLY);
     if (e->code == DOCKET_APPEAL) return e->received_on.year != 0;
     return docket_entry_has_code(e, codes) &&
            (e->code != DOCKET_PARTY_EVIDENCE || e->actor != BY_PLATFORM) &&

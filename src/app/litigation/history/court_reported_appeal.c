@@ -57,8 +57,8 @@ struct reported_appeal reported_appeal_from_docket(const char                 *s
 
 /* Returns whether the suit to which `until_event` belongs has an event of one of these kinds after
  * `after_day`, and no later than the day of `until_event`. */
-static bool has_event_between(const struct loan_history *h, uint64_t kinds, struct date after_day,
-                              const struct loan_event *until_event)
+static bool has_event_between(const struct loan_history *h, loan_event_set kinds,
+                              struct date after_day, const struct loan_event *until_event)
 {
     POOL_EACH(e, h->events)
         if (loan_event_kind_is_in(e, kinds) && bytes_eq(e->suit, until_event->suit) &&

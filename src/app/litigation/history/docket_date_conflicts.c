@@ -17,7 +17,7 @@
 static const struct procedural_step_comparison_rule {
     enum loan_event_kind kind;
     const char          *date_label;
-    uint64_t             restarting_events;
+    loan_event_set       restarting_events;
 } governed_steps[] = {
     {EVENT_DECIDED, "判决日", ON_NEW_TRIAL | ON(APPEALED)},
     {EVENT_SERVED, "起诉状送达日", ON_SUIT_ENDS | ON(DROPPED) | ON(FINAL_SERVED)},

@@ -166,12 +166,12 @@ enum gz_err manual_entries_read(struct db *db, const struct loan_facts *f,
 static size_t event_insertion_index(const struct loan_event_list *events,
                                     const struct loan_event      *e)
 {
-    const uint64_t later = e->kind == EVENT_FILED              ? UINT64_MAX
-                           : loan_event_kind_is_in(e, OF_FEES) ? ON_SUIT_ENDS | ON(EFFECTIVE)
-                           : e->kind == EVENT_DECIDED          ? ON(DECISION_SERVED) | ON(APPEALED)
-                           : e->kind == EVENT_DECISION_SERVED  ? ON(APPEALED)
-                                                               : 0;
-    size_t         at = events->n;
+    const loan_event_set later = e->kind == EVENT_FILED              ? ON_ANY
+                                 : loan_event_kind_is_in(e, OF_FEES) ? ON_SUIT_ENDS | ON(EFFECTIVE)
+                                 : e->kind == EVENT_DECIDED ? ON(DECISION_SERVED) | ON(APPEALED)
+                                 : e->kind == EVENT_DECISION_SERVED ? ON(APPEALED)
+                                                                    : 0;
+    size_t               at = events->n;
     POOL_EACH(other, *events) {
         if (loan_event_days_since_1970(other) != loan_event_days_since_1970(e) ||
             !bytes_eq(other->suit, e->suit))

@@ -14,7 +14,7 @@ const char suit_progress_stop[] =
     "因此不能在此撤诉。如需了结，请申请二审法院出具调解书";
 
 const struct loan_event *suit_last_event_of_kinds(const struct loan_history *history,
-                                                  const char *suit, uint64_t kinds)
+                                                  const char *suit, loan_event_set kinds)
 {
     const struct loan_event *last = NULL;
     POOL_EACH(e, history->events)

@@ -13,7 +13,7 @@ extern const char suit_progress_stop[];
 /* Returns the suit's latest event of one of the kinds in the bit mask `kinds`, or NULL. If `suit`
  * is "", searches the loan's events that belong to no suit. */
 const struct loan_event *suit_last_event_of_kinds(const struct loan_history *history,
-                                                  const char *suit, uint64_t kinds);
+                                                  const char *suit, loan_event_set kinds);
 /* Returns the event that ended the suit without a judgment. Returns NULL if there is none, or if a
  * court has reopened the suit. */
 const struct loan_event *suit_event_ending_without_judgment(const struct loan_history *history,

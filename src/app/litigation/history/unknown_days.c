@@ -28,8 +28,8 @@ struct date unknown_days_decision_date(const struct loan_history *h, const char 
                                                        : suit_summarise_decision(h, suit).on;
 }
 
-bool unknown_days_is_placeholder(const struct loan_history *h, const char *suit, uint64_t kinds,
-                                 struct date day)
+bool unknown_days_is_placeholder(const struct loan_history *h, const char *suit,
+                                 loan_event_set kinds, struct date day)
 {
     POOL_EACH(e, h->events)
         if (is_undated(e) && loan_event_kind_is_in(e, kinds) &&
@@ -79,15 +79,15 @@ void unknown_days_place_events(struct loan_history *h)
 }
 
 /* Returns the kinds of the suit's steps that are only remarks, without freezes entered since. */
-static uint64_t kinds_of_undated_remarks(const struct loan_history *h, const char *suit)
+static loan_event_set kinds_of_undated_remarks(const struct loan_history *h, const char *suit)
 {
-    uint64_t kinds = 0;
+    loan_event_set kinds = 0;
     POOL_EACH(remark, h->remarks) {
         bool is_open = is_undated(remark) && bytes_equal_c_string(remark->suit, suit);
         POOL_EACH(e, h->events)
             is_open &= !loan_event_kind_is_in(e, ON(PRESERVED) | ON(RELEASED)) ||
                        !bytes_eq(e->asset, remark->asset);
-        if (is_open) kinds |= UINT64_C(1) << remark->kind;
+        if (is_open) kinds |= ON_KIND(remark->kind);
     }
     return kinds;
 }
@@ -98,7 +98,7 @@ unsigned unknown_days_of(const struct loan_history *h, const char *suit)
     const struct operative_part *part = loan_history_suit_by_reference(h, suit)->part;
     if (!suit_reference_is_imported(suit) && (part == NULL || !suit_reference_is_entered(suit)))
         return 0;
-    const uint64_t           hidden = kinds_of_undated_remarks(h, suit);
+    const loan_event_set     hidden = kinds_of_undated_remarks(h, suit);
     const struct loan_event *decision = LAST(ON_DECISION), *effect = LAST(ON(EFFECTIVE)),
                             *step = LAST(ON_ENFORCING);
     const bool is_served = LAST(ON(DECISION_SERVED) | ON(FINAL_SERVED)) != NULL;

@@ -30,8 +30,8 @@ struct date unknown_days_event_date(const struct loan_event *e);
 struct date unknown_days_entry_date(const struct manual_entry *e);
 struct date unknown_days_decision_date(const struct loan_history *h, const char *suit);
 /* Whether `day` is the placeholder of a step of this suit, of one of these kinds. */
-bool unknown_days_is_placeholder(const struct loan_history *h, const char *suit, uint64_t kinds,
-                                 struct date day);
+bool        unknown_days_is_placeholder(const struct loan_history *h, const char *suit,
+                                        loan_event_set kinds, struct date day);
 
 /* These return sets of enum unknown_day: all, or those that a sum, deadline or paper needs. */
 unsigned    unknown_days_of(const struct loan_history *h, const char *suit);

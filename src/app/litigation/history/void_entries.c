@@ -138,7 +138,7 @@ static enum gz_err mark_event(struct db *db, const struct reported_appeal *a, st
     if (e->kind == EVENT_WAIVED) return mark_waiver(db, &a->void_papers, e);
     POOL_EACH(struck, a->void_papers) {
         DEFER(record_fini) struct record r = {0};
-        const uint64_t                   steps =
+        const loan_event_set             steps =
             (struck->is_of_appeal ? ON(FINAL_SERVED) : ON(DECIDED) | ON(DECISION_SERVED)) |
             (struck->is_settlement ? ON(SETTLEMENT_SERVED) : 0);
         char text[256];

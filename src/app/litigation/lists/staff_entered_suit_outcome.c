@@ -25,14 +25,14 @@ static enum gz_err add_staff_entered_outcome_to_json(const struct litigation_con
     DEFER(loan_facts_fini) struct loan_facts         f = {0};
     DEFER(manual_entries_fini) struct manual_entries entries = {0};
     DEFER(loan_history_free) struct loan_history    *history = NULL;
-    const uint64_t                                   judged = ON(DECIDED) | ON(EFFECTIVE);
-    const uint64_t outcomes = judged | ON_SUIT_ENDS | ON(APPEAL_DECIDED);
+    const loan_event_set                             judged = ON(DECIDED) | ON(EFFECTIVE);
+    const loan_event_set outcomes = judged | ON_SUIT_ENDS | ON(APPEAL_DECIDED);
     TRY(loan_facts_read_without_size_limit(l->bank, l->db, bytes_str(m->handle), &f));
     TRY(manual_entries_read(l->db, &f, &entries));
-    uint64_t entered = 0;
+    loan_event_set entered = 0;
     POOL_EACH(e, entries) {
         if (e->state != ENTERED_IN_FORCE || strcmp(e->suit, s->reference) != 0) continue;
-        entered |= UINT64_C(1) << e->kind;
+        entered |= ON_KIND(e->kind);
         if (e->kind != EVENT_APPEAL_DECIDED)
             json_member_set(to, "entered_case_number", bytes_str(e->case_no));
     }

@@ -17,21 +17,18 @@ struct suit_status_reader {
     int64_t                       supplement_sent_s; /* when the last supplement was sent */
     struct buf                    motions;           /* array of struct motion_head */
     /* A bit mask of the kinds of task to ignore for the filing that is being read. */
-    uint32_t                      ignored_tasks;
+    filing_task_set               ignored_tasks;
 };
 static void suit_status_reader_fini(struct suit_status_reader *r)
 {
     buf_fini(&r->motions);
 }
 
-static_assert(FILING_TASK_LAST < 31, "a set of tasks is a uint32_t");
-
 /* Tasks that are left out of a suit's status when they belong to a motion. Otherwise users would
  * mistake the motion's defects, fee or outcome for the suit's. */
 #define MOTIONS_OWN_TASKS                                                                          \
-    (1u << FILING_TASK_DEFECTS | 1u << FILING_TASK_FEE | 1u << FILING_TASK_SUPPLEMENT_DUE |        \
-     1u << FILING_TASK_RETURNED | 1u << FILING_TASK_WITHDRAWN |                                    \
-     1u << FILING_TASK_DEEMED_WITHDRAWN)
+    (FILING_TASK_BIT(DEFECTS) | FILING_TASK_BIT(FEE) | FILING_TASK_BIT(SUPPLEMENT_DUE) |           \
+     FILING_TASK_BIT(RETURNED) | FILING_TASK_BIT(WITHDRAWN) | FILING_TASK_BIT(DEEMED_WITHDRAWN))
 
 static bool is_filing_of_motion(const struct suit_status_reader *r, const struct filing *f)
 {
@@ -57,7 +54,7 @@ static enum gz_err collect_open_filing_task(void *ctx, const struct filing_todo 
     const struct suit_status_reader *r = ctx;
     struct suit_status              *s = r->out;
     if ((r->ignored_tasks >> t->task & 1) != 0) return GZ_OK;
-    s->open_tasks |= 1u << t->task;
+    s->open_tasks |= FILING_TASK_BIT_OF(t->task);
     if (s->oldest_task_ms == 0 || t->raised_ms < s->oldest_task_ms)
         s->oldest_task_ms = t->raised_ms;
     if (t->task != FILING_TASK_CHANGED) return GZ_OK;
@@ -142,7 +139,7 @@ static void apply_entered_fee_payment(struct suit_status *s, const json_t *overv
     if (covered == 0 || asked - covered >= money_fen(s->unpaid_fee)) return;
     s->unpaid_fee = money_of_fen(asked > covered ? asked - covered : 0);
     if (asked > covered) return;
-    s->open_tasks &= ~(1u << FILING_TASK_FEE);
+    s->open_tasks &= ~FILING_TASK_BIT(FEE);
     if (s->progress.stage == STAGE_FEE) s->progress.stage = STAGE_SERVICE;
 }
 
@@ -159,9 +156,9 @@ void override_suit_status_with_staff_entries(struct suit_status *s, const json_t
         FILING_FILED, stage_after_ruling(loan_event_kind_from_name(bytes_str(event)))};
     s->changes_deadline = (struct date){0};
     s->open_tasks &=
-        ~(1u << FILING_TASK_FEE | 1u << FILING_TASK_SUPPLEMENT_DUE | 1u << FILING_TASK_CHANGED |
-          1u << FILING_TASK_RESPONSE_DUE | 1u << FILING_TASK_SETTLEMENT_DECLINED |
-          1u << FILING_TASK_ABSENT | 1u << FILING_TASK_TRANSFER);
+        ~(FILING_TASK_BIT(FEE) | FILING_TASK_BIT(SUPPLEMENT_DUE) | FILING_TASK_BIT(CHANGED) |
+          FILING_TASK_BIT(RESPONSE_DUE) | FILING_TASK_BIT(SETTLEMENT_DECLINED) |
+          FILING_TASK_BIT(ABSENT) | FILING_TASK_BIT(TRANSFER));
 }
 
 bool suit_needs_corrected_documents(const struct suit_status *s)

@@ -25,7 +25,7 @@ struct suit_status {
     struct money               unpaid_fee; /* the unpaid part of the court fee */
     /* The display text for a fee payment that the court has not confirmed yet, or NULL. */
     const char                *unconfirmed_fee_text;
-    uint32_t                   open_tasks; /* open tasks, as bits 1 << enum filing_staff_task */
+    filing_task_set            open_tasks;
     int64_t     oldest_task_ms; /* when the oldest open task was raised; 0: none is open */
     /* The deadline by which staff must react to loan records that have changed since the suit was
      * drafted. */

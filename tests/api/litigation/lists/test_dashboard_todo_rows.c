@@ -299,7 +299,7 @@ static void the_title_counts_the_first_group_and_names_the_nearest_day(void **st
     for (int n = 1; n <= 2; n++) {
         struct suit_todo_input *c = &give_suit(n, SUIT_APPROVED)->task_facts;
         c->is_filed = true;
-        c->told = 1u << FILING_TASK_CHANGED;
+        c->told = FILING_TASK_BIT(CHANGED);
         c->change_due = (struct date){2026, 12, n == 1 ? 21 : 25};
     }
     CHECK_PAGE(&w.yu, SHOW_MINE, "today changed\nright changed\nright limitation\n", "stake",
@@ -341,7 +341,7 @@ static void a_suit_s_duties_say_what_hangs_on_it(void **state)
     struct cached_suit_state *c = give_suit(1, SUIT_APPROVED);
     c->progress = (struct filed_suit_progress){FILING_FILED, STAGE_FEE};
     c->task_facts.is_filed = true;
-    c->task_facts.told = 1u << FILING_TASK_FEE;
+    c->task_facts.told = FILING_TASK_BIT(FEE);
     c->task_facts.fee = money_of_fen(2500);
     CHECK_PAGE(&w.yu, SHOW_MINE,
                "week fee 25.00 - /filings?case=S1\n"
@@ -476,7 +476,7 @@ static void the_calendar_has_the_days_of_suits_however_far(void **state)
     give_loan(2, "2026-06-01", FILED("S2", TOLD("S2", "supplement_due", "2027-03-01")));
     struct cached_suit_state *c = give_suit(2, SUIT_APPROVED);
     c->task_facts.is_filed = true;
-    c->task_facts.told = 1u << FILING_TASK_SUPPLEMENT_DUE;
+    c->task_facts.told = FILING_TASK_BIT(SUPPLEMENT_DUE);
     CHECK_PAGE(&w.yu, SHOW_MINE, "sue -\nsupplement 2027-03-01\n", "code", "on");
     DEFER(json_unref) json_t *far = page_in_view(&w.yu, VIEW(SHOW_ALL));
     assert_member_text(far, "next", "{'date':'2027-03-01','items':[{'what':'补正','n':1}]}");
@@ -736,7 +736,7 @@ static void a_row_says_how_far_its_motion_is_and_stays(void **state)
     CHECK_PAGE(&w.yu, SHOW_MINE, "renew 申请续行保全\n", "code", "act");
 
     GIVE_CASE(5, "", NULL);
-    w.suits[5].derived.task_facts.told = 1u << FILING_TASK_CHANGED;
+    w.suits[5].derived.task_facts.told = FILING_TASK_BIT(CHANGED);
     give_motion(5, MOTION_AMENDMENT, MOTION_DRAFT);
     CHECK_PAGE(&w.yu, SHOW_MINE, "changed 继续办理 /suits/S5?view=course\n", "code", "act", "to");
 }

@@ -10,8 +10,8 @@
 
 /* The decisions that can be appealed. */
 static const struct appealable_decision {
-    uint64_t           decision_events; /* the event kinds that report the decision */
-    uint64_t           service_events;  /* the event kinds that start the bank's appeal period */
+    loan_event_set     decision_events; /* the event kinds that report the decision */
+    loan_event_set     service_events;  /* the event kinds that start the bank's appeal period */
     enum deadline_code deadline;
     const char        *name, *document_name;
 } appealables[] = {
@@ -34,7 +34,7 @@ static const struct form_field fields[] = {
 /* Returns the suit's latest event whose kind is in the bit mask `kinds`, or NULL. Events that name
  * a party other than the bank are ignored. */
 static const struct loan_event *last_event_concerning_bank(const struct motion_builder *d,
-                                                           uint64_t                     kinds)
+                                                           loan_event_set               kinds)
 {
     const struct loan_event *last = NULL;
     POOL_EACH(e, d->context->history->events)

@@ -84,9 +84,9 @@ static json_t *find_files_of_latest_docket_entry(const struct enforcement_attach
                                                  enum docket_entry_code                      code,
                                                  enum loan_event_kind                        kind)
 {
-    const struct loan_event   *step = motion_latest_suit_event(x->d, UINT64_C(1) << kind);
+    const struct loan_event   *step = motion_latest_suit_event(x->d, ON_KIND(kind));
     const struct docket_entry *reported_entry =
-        docket_find_last_entry(&x->on_file.status.progress.docket, UINT64_C(1) << code, 0);
+        docket_find_last_entry(&x->on_file.status.progress.docket, DOCKET_BIT_OF(code), 0);
     json_t *sources = json_array();
     if (reported_entry != NULL &&
         days_since_1970_or_zero(reported_entry->on) == loan_event_days_since_1970(step))

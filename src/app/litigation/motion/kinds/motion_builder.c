@@ -30,7 +30,7 @@ void motion_builder_fini(struct motion_builder *d)
 /* --- checking how far the suit has progressed ------------------------------------------------- */
 
 const struct loan_event *motion_latest_suit_event(const struct motion_builder *d,
-                                                  uint64_t                     kind_mask)
+                                                  loan_event_set               kind_mask)
 {
     return suit_last_event_of_kinds(d->context->history, d->context->suit->reference, kind_mask);
 }

@@ -49,7 +49,7 @@ extern const struct motion_kind_definition amendment_rules, evidence_rules, with
 
 /* Returns the suit's latest event of one of the kinds in the bit mask `kind_mask`, or NULL. */
 const struct loan_event *motion_latest_suit_event(const struct motion_builder *d,
-                                                  uint64_t                     kind_mask);
+                                                  loan_event_set               kind_mask);
 /* Whether the court has judged, settled or otherwise concluded the suit. */
 bool                     motion_has_court_decided_suit(const struct motion_builder *d);
 /* Whether `day` is before today. An absent date gives false. */
