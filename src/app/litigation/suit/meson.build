@@ -7,6 +7,7 @@ app_sources += files(
   'answers_to_suit_draft_problems.c',
   'filing_encryption.c',
   'suit_as_filed.c',
+  'suit_versions.c',
   'lazy_loaded_suit.c',
   'suit_manual_edits.c',
   'suit_evidence_list.c',
