@@ -161,9 +161,14 @@ def main():
               case.confirm(released)["is_compared"])
         edits = ordinary_edits(known, plaintiff["name"], guarantor)
         changes = [[("偿还", "归还")], [("追偿。", f"追偿；四、{LAWYER}。")],
+                   [("追偿。", f"追偿；四、驳回原告{plaintiff['name']}的其他诉讼请求。")],
                    *(replacements for replacements, _ in edits.values())]
-        reworded, extended, *papers = convert([edit_orders(draft, one) for one in changes],
-                                              chain.folder)
+        reworded, extended, dismissing, *papers = convert(
+            [edit_orders(draft, one) for one in changes], chain.folder)
+        case.seal(dismissing)
+        check("what such a program leaves out is read from the paper, but an answer is not",
+              case.is_refused(known) and not case.is_refused(released)
+              and court.judge.ask(case.path)["operative"]["confirmed"]["is_compared"])
         for (name, (_, answers)), pdf in zip(edits.items(), papers, strict=True):
             check_ordinary_edit(case, name, pdf, answers)
         check_declarations(case, reworded, extended)

@@ -192,19 +192,33 @@ void validated_operative_part_fini(struct validated_operative_part *p)
     pool_fini(&p->pool);
 }
 
-/* A program that does not know the ancillary fields leaves them as they are proposed. */
+/* Answers the ancillary fields for a program that does not know them. The paper goes before the
+ * proposal, unless its orders cannot be read or a ruling has corrected them. */
+static enum gz_err answer_ancillary_fields(const struct case_with_defendants *c,
+                                           const struct decision_document    *decision,
+                                           json_t                            *answers)
+{
+    DEFER(case_operative_part_fini) struct case_operative_part proposed = {0};
+    const enum gz_err e = propose_form_values(c, decision, &proposed);
+    if (e != GZ_MISSING) TRY(e);
+    const struct bytes orders =
+        paper_orders_find(buf_bytes(&decision->text), decision->kind, &proposed.pool);
+    TRY(pool_check_for_failed_allocation(&proposed.pool));
+    if (orders.n > 0 && decision->correction == NULL)
+        ancillary_orders_follow_paper(orders, &proposed.part);
+    else if (e == GZ_MISSING) return GZ_OK;
+    return ancillary_form_prefill(&proposed.part, answers);
+}
+
 static enum gz_err begin_reading(const struct case_with_defendants *c,
                                  const struct decision_document *decision, const json_t *answers,
                                  struct validated_operative_part *out)
 {
-    DEFER(case_operative_part_fini) struct case_operative_part proposed = {0};
     out->answers = json_is_object(answers) ? json_deep_copy(answers) : json_object();
     out->form = (struct form){.body = out->answers, .today = c->decoded.today};
     if (out->answers == NULL) return GZ_MEMORY;
     if (decision->kind != DECIDED_BY_JUDGMENT || ancillary_form_is_answered(answers)) return GZ_OK;
-    const enum gz_err e = propose_form_values(c, decision, &proposed);
-    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    return ancillary_form_prefill(&proposed.part, out->answers);
+    return answer_ancillary_fields(c, decision, out->answers);
 }
 
 static enum gz_err read_and_compare(const struct case_with_defendants *c,
