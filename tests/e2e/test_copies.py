@@ -85,8 +85,9 @@ def nothing_is_asked(check, chain, first):
     first.stop()
     first.start()
     goes_on(check, "started again", first, 4)
-    check("an unneeded confirmation changes nothing", confirm(first.folder) == (0, True),
-          confirm(first.folder))
+    said = confirm(first.folder), confirm(first.folder, "--if-needed")
+    check("a confirmation before any restore is noticed fails, except with --if-needed",
+          said == ((1, True), (0, True)), said)
     first.stop()
     moved = chain.chain / "moved"
     shutil.copytree(first.folder, moved, ignore=shutil.ignore_patterns("*.sock"))
@@ -96,8 +97,8 @@ def nothing_is_asked(check, chain, first):
     return second
 
 
-def confirm(folder):
-    done = run("restore", "--old-is-off", folder)
+def confirm(folder, *options):
+    done = run("restore", "--old-is-off", folder, *options)
     return done.returncode, "无待确认事项" in done.stderr
 
 
@@ -168,7 +169,8 @@ def confirmed(check, chain, old, other):
     goes_on(check, "the copy", old, 9)
     log = run("hold", "log", "--config", old.folder / "config.yaml").stdout
     check("the audit has it", "确认无其他副本在运行" in log and "王敏" in log, log)
-    check("saying it twice changes nothing", confirm(old.folder) == (0, True))
+    check("saying it twice succeeds, and changes nothing", confirm(old.folder) == (0, False)
+          and run("hold", "log", "--config", old.folder / "config.yaml").stdout == log)
     folder = chain.folder / "certificates"
     run("certificate", "--socket", old.socket, "--all", "--every", "-o", folder)
     status, report = verify(chain.policy, folder)
@@ -208,6 +210,10 @@ def another_asks_again(check, other):
     check("it asks no more", status["wants_import"] and not waits(status), status)
     run("import", "--socket", other.socket, "--by", "王敏", "--unnoted")
     goes_on(check, "that copy", other, 20)
+    other.stop()
+    check("a stopped bank may be an old copy, whatever was confirmed before",
+          confirm(other.folder) == (1, True))
+    other.start()
 
 
 def main():

@@ -5,6 +5,8 @@
 #include "store/evidence/audit.h"
 #include "store/litigation/bank_sync_state_with_court.h"
 
+#define AUDITED_ACTION "old_is_off"
+
 /* Forces a full read of the court's list of filings, because the other instance of this bank's
  * system may have filed suits until it was shut down. */
 static enum gz_err force_reread_of_court_filings(struct db *db)
@@ -25,7 +27,7 @@ static enum gz_err audit_old_server_confirmed_off(struct db             *db,
     TRY(buf_addf(&detail, "noticed=%s",
                  time_encode((struct time){restore_info->noticed_s, 0}, BEIJING_MINUTES, text)));
     const struct audit a = {.at_ms = time_to_ms(now),
-                            .action = BYTES_LIT("old_is_off"),
+                            .action = BYTES_LIT(AUDITED_ACTION),
                             .matter = BYTES_LIT(""),
                             .who = by,
                             .detail = buf_bytes(&detail)};
@@ -44,4 +46,17 @@ enum gz_err confirm_old_off(const char *folder, struct db *db, struct bytes by, 
     TRY(audit_old_server_confirmed_off(db, &c, by,
                                        now)); /* Audit the confirmation before it takes effect. */
     return comeback_confirm_old_instance_stopped(folder, now.s);
+}
+
+static enum gz_err note_confirmation(void *was_given, int64_t id, const struct audit *a)
+{
+    (void)id;
+    *(bool *)was_given |= bytes_eq(a->action, BYTES_LIT(AUDITED_ACTION));
+    return GZ_OK;
+}
+
+enum gz_err confirm_old_off_was_given(struct db *db, bool *out)
+{
+    *out = false;
+    return audit_list_matter(db, BYTES_LIT(""), note_confirmation, out);
 }

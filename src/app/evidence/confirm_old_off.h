@@ -10,3 +10,5 @@
  * bank's data directory, and `by` is the operator's name (1 to AUDIT_TEXT_MAX bytes). Any process
  * may call this. GZ_MISSING: no confirmation is needed. GZ_CONFLICT: already confirmed. */
 enum gz_err confirm_old_off(const char *folder, struct db *db, struct bytes by, struct time now);
+/* Whether the audit trail has such a confirmation, from any time. */
+enum gz_err confirm_old_off_was_given(struct db *db, bool *out);

@@ -10,6 +10,7 @@
 #include "app/evidence/confirm_old_off.h"
 #include "app/operation/journal.h"
 #include "base/text.h"
+#include "cli/bank_client.h"
 #include "cli/commands.h"
 #include "cli/operation/restore_backup_file.h"
 #include "cli/print_usage_error.h"
@@ -28,7 +29,7 @@ static const char usage[] =
     "usage: guzheng restore FILE --folder NEW --key F\n"
     "                       [--journal FOLDER [--up-to-gap] | --without-journal]\n"
     "                       [--sum HEX] [--keys-from FOLDER] [--files-only]\n"
-    "       guzheng restore --old-is-off FOLDER [--by NAME]\n"
+    "       guzheng restore --old-is-off FOLDER [--by NAME] [--if-needed]\n"
     "  将 guzheng backup 写出的 FILE 恢复到空目录 NEW，并说明后续步骤。"
     "请以进程的用户运行。\n"
     "  FILE 也可以是存放备份的目录：选用与备份流水衔接的一份，没有流水的选用最新的一份。\n"
@@ -48,13 +49,14 @@ static const char usage[] =
     "  --old-is-off FOLDER  确认；FOLDER 是银行进程的目录（其中有 config.yaml），进程是否在运行\n"
     "                       均可。运行中的进程数秒内自动继续\n"
     "  --by NAME            确认人，记入操作日志；默认为当前系统用户\n"
-    "退出码：0 已恢复、已确认，或无待确认事项（未作改动），1 被拒绝，2 参数错误\n";
+    "  --if-needed          进程未发现自己是恢复的副本时，不作改动，退出码也为 0\n"
+    "退出码：0 已恢复或已确认（含此前已确认），1 被拒绝，或无待确认事项（未作改动），2 参数错误\n";
 
 struct restore_command_options {
     /* For --old-is-off: the restored folder, and who confirms that the old server is off. */
     const char                   *folder, *confirmed_by;
     struct backup_restore_options restore;
-    bool                          help;
+    bool                          is_only_if_needed, help;
 };
 
 static bool parse_restore_options(int argc, char **argv, struct restore_command_options *o)
@@ -63,6 +65,7 @@ static bool parse_restore_options(int argc, char **argv, struct restore_command_
     const struct command_option options[] = {
         {"old-is-off", .text = &o->folder},
         {"by", .text = &o->confirmed_by},
+        {"if-needed", .flag = &o->is_only_if_needed},
         {"folder", .text = &o->restore.target_folder},
         {"key", .text = &o->restore.private_key_path},
         {"sum", .text = &o->restore.expected_checksum},
@@ -81,8 +84,8 @@ static bool parse_restore_options(int argc, char **argv, struct restore_command_
     if (optind < argc) {
         o->restore.backup_path = argv[optind];
         return optind + 1 == argc && o->folder == NULL && o->confirmed_by == NULL &&
-               o->restore.private_key_path != NULL && o->restore.target_folder != NULL &&
-               o->restore.target_folder[0] != 0;
+               !o->is_only_if_needed && o->restore.private_key_path != NULL &&
+               o->restore.target_folder != NULL && o->restore.target_folder[0] != 0;
     }
     return o->restore.target_folder == NULL && o->restore.private_key_path == NULL &&
            o->restore.journal_folder == NULL && !o->restore.is_files_only && o->folder != NULL &&
@@ -130,6 +133,34 @@ static enum gz_err read_restored_bank_config(const char *folder, struct config *
     return GZ_OK;
 }
 
+/* A bank forgets its restore once it has caught up, so the audit trail is asked. That counts only
+ * while the bank runs: a stopped one may be an old copy, which learns this after its start. */
+static enum gz_err find_earlier_confirmation(const struct config *config, bool *out,
+                                             struct buf *why)
+{
+    DEFER(db_close) struct db *db = NULL;
+    if (!bank_client_is_answered(config_text(config, "socket"))) return GZ_OK;
+    TRY(process_open_database(config, &db, why));
+    return confirm_old_off_was_given(db, out);
+}
+
+/* A script that repeats the command until it succeeds must not stop before anything is confirmed.
+ */
+static enum gz_err explain_that_nothing_waits(const struct restore_command_options *o,
+                                              const struct config                  *config,
+                                              const struct comeback *comeback, struct buf *why)
+{
+    bool is_confirmed = comeback->noticed_s != 0;
+    if (!is_confirmed) TRY(find_earlier_confirmation(config, &is_confirmed, why));
+    const char *sentence =
+        is_confirmed ? "已确认，无需再次确认。如仍未上链，请用 guzheng status 查看原因"
+                     : "无待确认事项，未作改动。刚恢复的副本请先启动：与法院核对后如需确认，"
+                       "guzheng status 将给出提示";
+    if (!is_confirmed && !o->is_only_if_needed) return refuse_restore(GZ_MISSING, sentence, why);
+    fprintf(stderr, "guzheng restore: %s\n", sentence);
+    return GZ_OK;
+}
+
 static enum gz_err record_that_old_server_is_off(const struct restore_command_options *o,
                                                  struct buf                           *why)
 {
@@ -142,14 +173,7 @@ static enum gz_err record_that_old_server_is_off(const struct restore_command_op
     struct comeback comeback = {0};
     TRY(comeback_read(folder, &comeback));
     /* This comes before the database is opened, because a bank that never ran has none. */
-    if (!comeback_waits(&comeback)) {
-        fprintf(stderr, "guzheng restore: %s\n",
-                comeback.noticed_s != 0
-                    ? "已确认，无需再次确认。如仍未上链，请用 guzheng status 查看原因"
-                    : "无待确认事项，未作改动。刚恢复的副本请先启动：与法院核对后如需确认，"
-                      "guzheng status 将给出提示");
-        return GZ_OK;
-    }
+    if (!comeback_waits(&comeback)) return explain_that_nothing_waits(o, config, &comeback, why);
     TRY(process_open_database(config, &db, why));
     TRY(journal_try(db, why));
     TRY(confirm_old_off(folder, db, bytes_str(by), clock_now()));

@@ -20,7 +20,8 @@
       changed_when: true
 
     - name: Confirm that the old machines are off
-      ansible.builtin.command: "{{ guzheng_run }} restore --old-is-off {{ guzheng_folder }} --by {{ old_is_off_by | quote }}"
+      ansible.builtin.command: >-
+        {{ guzheng_run }} restore --old-is-off {{ guzheng_folder }} --by {{ old_is_off_by | quote }} --if-needed
       when: guzheng_role == 'bank'
       changed_when: true
 
