@@ -7,6 +7,7 @@
 #include "cli/operation/check_key_settings.h"
 #include "cli/operation/check_paths_and_ports.h"
 #include "cli/operation/config_checks_by_process.h"
+#include "document/recognition/poppler_pdf_tools.h"
 #include "host/host.h"
 #include "process/court_config.h"
 
@@ -136,6 +137,22 @@ static void check_court_platform_base_url(const struct config_check_context *c)
             "申请人的签名将无法通过验证：请写成 https://court.example，结尾不带 /");
 }
 
+/* The platform reads every paper that a judge or clerk registers. */
+static void check_pdf_tools(const struct config_check_context *c)
+{
+    const enum pdf_tool_lack lack = pdf_tool_find_lack();
+    struct config_problem    problem = {.file = bytes_str(c->path), .setting = ""};
+    if (lack == PDF_TOOL_LACKS_PROGRAMS) {
+        problem.cause = BYTES_LIT("本机缺少读取 PDF 的程序，无法登记法院的文书");
+        problem.remedy = BYTES_LIT("请安装 poppler-utils 和 poppler-data");
+        check_report_add_problem(c, CHECK_ERROR, &problem);
+    } else if (lack == PDF_TOOL_LACKS_CHINESE) {
+        problem.cause = BYTES_LIT("本机读不出未嵌入字体的中文，这类文书无法登记");
+        problem.remedy = BYTES_LIT("请安装 poppler-data");
+        check_report_add_problem(c, CHECK_WARNING, &problem);
+    }
+}
+
 void check_court_platform_config(const struct config_check_context *c)
 {
     DEFER(process_genesis_fini) struct process_genesis read = {0};
@@ -165,6 +182,7 @@ void check_court_platform_config(const struct config_check_context *c)
     check_mail_and_chat_settings(c);
     check_staff_ldap_settings(c);
     check_reference_data(c);
+    check_pdf_tools(c);
     check_clock_is_synchronised(c);
     check_node_or_log_mirror_urls(c, g);
     check_case_management_system_settings(c);

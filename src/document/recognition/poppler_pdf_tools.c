@@ -328,3 +328,29 @@ enum gz_err pdf_tool_extract_page_lines(struct bytes file, unsigned page, const 
                      TEXT_BYTES_MAX, &xhtml));
     return parse_pdftotext_output_into_lines(buf_bytes(&xhtml), p, out);
 }
+
+/* --- Checking the installation ---------------------------------------------------------------- */
+
+enum pdf_tool_lack pdf_tool_find_lack(void)
+{
+    static const char *const programs[] = {"pdfinfo", "pdftotext", "pdftoppm", "pdfimages"};
+    /* This page prints 判 in a font that is not embedded. Poppler rebuilds the missing index. */
+    static const char        page[] =
+        "%PDF-1.4\n1 0 obj<</Type/Catalog/Pages 2 0 R>>endobj\n"
+        "2 0 obj<</Type/Pages/Kids[3 0 R]/Count 1>>endobj\n"
+        "3 0 obj<</Type/Page/Parent 2 0 R/MediaBox[0 0 99 99]/Contents 4 0 R/Resources"
+        "<</Font<</F<</Type/Font/Subtype/Type0/BaseFont/STSong-Light/Encoding/UniGB-UCS2-H"
+        "/DescendantFonts[<</Type/Font/Subtype/CIDFontType0/BaseFont/STSong-Light"
+        "/CIDSystemInfo<</Registry(Adobe)/Ordering(GB1)/Supplement 2>>>>]>>>>>>>>endobj\n"
+        "4 0 obj<</Length 31>>stream\nBT /F 9 Tf 9 9 Td <5224> Tj ET\nendstream endobj\n"
+        "trailer<</Root 1 0 R>>\n%%EOF\n";
+    DEFER(buf_fini) struct buf text = {0};
+    for (size_t i = 0; i < COUNT_OF(programs); i++)
+        if (run_pdf_tool(bytes_str(page), (const char *const[]){programs[i], "-v", NULL},
+                         INFO_BYTES_MAX, &text) == GZ_IO)
+            return PDF_TOOL_LACKS_PROGRAMS;
+    text.n = 0;
+    const bool is_read = pdf_tool_extract_drawn_text(bytes_str(page), &text) == GZ_OK &&
+                         bytes_starts(buf_bytes(&text), BYTES_LIT("判"));
+    return is_read ? PDF_TOOL_LACKS_NOTHING : PDF_TOOL_LACKS_CHINESE;
+}

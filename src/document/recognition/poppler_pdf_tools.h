@@ -5,6 +5,10 @@
 
 enum { PDF_LONG_SIDE = 1754 }; /* A rendered page's long side in pixels: A4 at 150 dpi. */
 
+enum pdf_tool_lack { PDF_TOOL_LACKS_NOTHING, PDF_TOOL_LACKS_PROGRAMS, PDF_TOOL_LACKS_CHINESE };
+/* Runs each tool once, to find out whether poppler-utils or poppler-data is missing. */
+enum pdf_tool_lack pdf_tool_find_lack(void);
+
 /* Errors of the functions below:
  * GZ_MALFORMED: the file is damaged or needs a password.
  * GZ_LIMIT: the file needs over a minute of CPU time, or too much memory.
