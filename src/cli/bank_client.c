@@ -29,6 +29,14 @@ enum {
     SOCKET_PATH_MAX = sizeof((struct sockaddr_un *)0)->sun_path - 1,
 };
 
+static const struct service_words {
+    const char *name, *command, *english;
+} services[] = {
+    [SERVICE_BANK] = {"银行进程", "guzheng bank", "bank"},
+    [SERVICE_COURT] = {"受理平台", "guzheng court", "platform"},
+    [SERVICE_EITHER] = {"银行进程或受理平台", "guzheng bank 或 guzheng court", "service"},
+};
+
 /* Long work is waited for as long as it gets on. */
 struct patience {
     struct http_client *http; /* on a connection of its own */
@@ -36,12 +44,13 @@ struct patience {
     uint64_t            steps, received;
 };
 struct bank_client {
-    struct http_client *http;
-    const char         *socket;
-    const char         *refusal; /* NULL: the usual words */
-    struct patience     patience;
-    struct buf          session, reason; /* under `people: named` */
-    bool                has_signed_in;   /* the session is not the kept one */
+    const struct service_words *service;
+    struct http_client         *http;
+    const char                 *socket;
+    const char                 *refusal; /* NULL: the usual words */
+    struct patience             patience;
+    struct buf                  session, reason; /* under `people: named` */
+    bool                        has_signed_in;   /* the session is not the kept one */
 };
 
 /* --- patience --------------------------------------------------------------------------------- */
@@ -92,23 +101,25 @@ static enum gz_err open_patience(const char *socket, struct patience *p)
 
 /* --- calls ------------------------------------------------------------------------------------ */
 
-static const char *socket_of(const char *given)
+const char *bank_client_socket(enum socket_service service, const char *given)
 {
     const char *set = given != NULL ? given : getenv("GUZHENG_SOCKET");
-    return set != NULL ? set : "/run/guzheng/bank.sock";
-}
-
-const char *bank_client_court_socket(const char *given)
-{
-    const char *set = given != NULL ? given : getenv("GUZHENG_SOCKET");
-    return set != NULL ? set : "/run/guzheng/court.sock";
+    if (set != NULL) return set;
+    return service == SERVICE_COURT ? "/run/guzheng/court.sock" : "/run/guzheng/bank.sock";
 }
 
 enum gz_err bank_client_open(const char *socket, struct bank_client **out)
 {
-    socket = socket_of(socket);
+    return bank_client_open_to(SERVICE_BANK, socket, out);
+}
+
+enum gz_err bank_client_open_to(enum socket_service service, const char *socket,
+                                struct bank_client **out)
+{
+    socket = bank_client_socket(service, socket);
     struct bank_client *c = calloc(1, sizeof *c);
     if (c == NULL) return GZ_MEMORY;
+    c->service = &services[service];
     c->socket = socket;
     kept_session_read(&c->session);
     enum gz_err e = open_patience(socket, &c->patience);
@@ -126,7 +137,7 @@ enum gz_err bank_client_open(const char *socket, struct bank_client **out)
 static bool probe_socket(const char *socket, struct http_answer *out)
 {
     DEFER(http_client_free) struct http_client *http = NULL;
-    return http_client_new_local(socket_of(socket), &http) == GZ_OK &&
+    return http_client_new_local(bank_client_socket(SERVICE_BANK, socket), &http) == GZ_OK &&
            http_get(http, "http://bank/control/progress", ASK_TIMEOUT_MS, URL_SIZE, out) == GZ_OK;
 }
 
@@ -176,10 +187,11 @@ static const char *why_silent(const char *socket)
 static void say_silent(const struct bank_client *c)
 {
     fprintf(stderr,
-            "guzheng: 银行进程无响应：套接字 %s %s。\n"
-            "  请确认 guzheng bank --config … 正在运行，并用 --socket 或环境变量 GUZHENG_SOCKET "
-            "指明其套接字。\n  (no answer from the bank's socket)\n",
-            c->socket, why_silent(c->socket));
+            "guzheng: %s无响应：套接字 %s %s。\n"
+            "  请确认 %s --config … 正在运行，并用 --socket 或环境变量 GUZHENG_SOCKET "
+            "指明其套接字。\n  (no answer from the %s's socket)\n",
+            c->service->name, c->socket, why_silent(c->socket), c->service->command,
+            c->service->english);
 }
 
 /* The bank's refusal in its own words, the detail of the problem document, where it has some. */
@@ -190,7 +202,7 @@ static enum gz_err say_refusal(const struct bank_client *c, const struct http_an
     const char       *detail = json_string_value(json_object_get(problem, "detail"));
     if (detail == NULL) detail = error_text(e);
     if (c->refusal != NULL) fprintf(stderr, "guzheng: %s：%s\n", c->refusal, detail);
-    else fprintf(stderr, "guzheng: 银行进程未办理 (%d)：%s\n", a->status, detail);
+    else fprintf(stderr, "guzheng: %s未办理 (%d)：%s\n", c->service->name, a->status, detail);
     json_decref(problem);
     return is_from_standby(a) ? GZ_IO : e;
 }
@@ -198,10 +210,10 @@ static enum gz_err say_refusal(const struct bank_client *c, const struct http_an
 static void say_still(const struct bank_client *c)
 {
     fprintf(stderr,
-            "guzheng: 银行进程在 %lld 秒内无进展，不再等待 (GUZHENG_PATIENCE_S)。"
+            "guzheng: %s在 %lld 秒内无进展，不再等待 (GUZHENG_PATIENCE_S)。"
             "请求可能仍在处理：请查看其日志与磁盘，之后可原样重试，不会重复登记。\n  "
             "(no progress)\n",
-            (long long)c->patience.most_ms / 1000);
+            c->service->name, (long long)c->patience.most_ms / 1000);
 }
 
 /* What is wrong with an exchange that is no refusal. */
@@ -209,8 +221,10 @@ static enum gz_err say_failure(const struct bank_client *c, enum gz_err e)
 {
     if (e == GZ_IO) say_silent(c);
     else if (e == GZ_BUSY) say_still(c);
-    else if (e == GZ_MALFORMED) fputs("guzheng: 银行进程的响应格式不符合预期\n", stderr);
-    else if (e != GZ_OK) fprintf(stderr, "guzheng: 银行进程的响应：%s\n", error_text(e));
+    else if (e == GZ_MALFORMED)
+        fprintf(stderr, "guzheng: %s的响应格式不符合预期\n", c->service->name);
+    else if (e != GZ_OK)
+        fprintf(stderr, "guzheng: %s的响应：%s\n", c->service->name, error_text(e));
     return e;
 }
 

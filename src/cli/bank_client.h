@@ -1,5 +1,5 @@
-/* What the commands say to the running bank: HTTP over its local socket (mode 0600), JSON both
- * ways. */
+/* What the commands say to the running bank or court platform: HTTP over its local socket (mode
+ * 0600), JSON both ways. */
 #pragma once
 #include <jansson.h>
 
@@ -7,19 +7,23 @@
 #include "host/http_client.h"
 
 struct bank_client;
+/* Which service a command expects at the socket. Error messages name it. */
+enum socket_service { SERVICE_BANK, SERVICE_COURT, SERVICE_EITHER };
 
 /* socket: a path that lives as long as the client, or NULL for $GUZHENG_SOCKET, else
  * /run/guzheng/bank.sock. A call lasts as long as the bank gets on with some long work; without
  * that GZ_BUSY after 10 minutes, or $GUZHENG_PATIENCE_S. Every error of these functions is said on
  * standard error, with what to do: where nothing answers, and a refusal in the bank's own words. */
 enum gz_err bank_client_open(const char *socket, struct bank_client **out);
+/* The same for any service. The platform's default socket is /run/guzheng/court.sock. */
+enum gz_err bank_client_open_to(enum socket_service service, const char *socket,
+                                struct bank_client **out);
 /* Both print nothing. A standby serves no command, so here and in the results below it counts as no
  * answer. Scripts that run on both machines of a pair rely on the exit codes that follow. */
 bool        bank_client_is_answered(const char *socket);
 bool        bank_client_finds_standby(const char *socket);
-/* For a command of the courts' platform: the given socket, else $GUZHENG_SOCKET, else that of the
- * packaged platform. */
-const char *bank_client_court_socket(const char *given);
+/* Returns the given socket, else $GUZHENG_SOCKET, else that of the packaged service. */
+const char *bank_client_socket(enum socket_service service, const char *given);
 /* A refusal is then introduced by these words, which outlive the client, and not by its status. */
 void        bank_client_word_refusals(struct bank_client *c, const char *words);
 void        bank_client_close(struct bank_client **c); /* for DEFER */

@@ -2,11 +2,13 @@
 """`guzheng check-config PROGRAM`: a sound installation has no defect, a spoilt one has each of its
 defects named at its line in one run, and nothing is changed."""
 import json
+import os
 import shutil
 import socket
 import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
+from unittest import mock
 
 from support.consortium import Checks, Consortium, run
 
@@ -67,6 +69,24 @@ def check_sound(chain, bank, platform):
           and any("find-text.onnx" in f["cause"] for f in report["warnings"]), report)
     check("a mapping is no configuration",
           look(bank.parent / "mappings/demo-rate.yaml")[0] == 2)
+
+
+def check_pdf_tools(chain, platform):
+    def find_poppler():
+        status, report = look(platform, "--offline")
+        return status, [level for level in ("defects", "warnings") for f in report[level]
+                        if "poppler" in f["remedy"]]
+
+    check("an installed Poppler is not mentioned", find_poppler() == (0, []), find_poppler())
+    tools = chain.folder / "pdf-tools"
+    tools.mkdir()
+    for name in ("pdfinfo", "pdftoppm", "pdfimages"):
+        (tools / name).symlink_to(shutil.which(name))
+    with mock.patch.dict(os.environ, PATH=str(tools)):
+        check("a platform without pdftotext has a defect", find_poppler() == (1, ["defects"]))
+        (tools / "pdftotext").write_text("#!/bin/sh\n")
+        (tools / "pdftotext").chmod(0o755)
+        check("one that reads no Chinese has a warning", find_poppler() == (0, ["warnings"]))
 
 
 def check_spoilt_bank(chain, bank):
@@ -158,6 +178,17 @@ class SmallGateway(BaseHTTPRequestHandler):
         self.answer(413, b"<html>413</html>")
 
 
+def check_service_is_named(chain, platform):
+    live, dead = ("--socket", platform.parent / "court.sock"), ("--socket", chain.folder / "none")
+    for words, wanted in [(("court", "events", "close", "unknown", *live), "受理平台未办理"),
+                          (("court", "log", "check", *live), "受理平台未办理"),
+                          (("court", "backup", *dead), "受理平台无响应"),
+                          (("alarm", "list", *dead), "银行进程或受理平台无响应"),
+                          (("log", "check", *dead), "银行进程无响应")]:
+        said = run(*words).stderr
+        check(f"{words[:2]} names its service", f"guzheng: {wanted}" in said, said)
+
+
 def check_running(chain, bank, platform):
     receipt_key = (platform.parent / "receipt.vkey").read_text().strip()
     filing = {"court_url": f"http://127.0.0.1:{chain.base_port + 5}", "court_key": "http.pem",
@@ -177,6 +208,7 @@ def check_running(chain, bank, platform):
     for config in (platform, chain.chain / "court-basic/config.yaml"):
         status, report = look(config)
         check(f"{report['process']} runs, and has no defect", status == 0, report)
+    check_service_is_named(chain, platform)
     for row, rows in [("court_key", {"court_key": "receipt.pem"}),
                       ("court_url", {"court_base": "https://other.example"}),
                       ("node_url", {"node_url": f"http://127.0.0.1:{chain.base_port + 1}"})]:
@@ -207,6 +239,7 @@ def main():
     with Consortium() as chain:
         bank, platform = chain.chain / "bank/config.yaml", chain.chain / "court-high/platform.yaml"
         check_sound(chain, bank, platform)
+        check_pdf_tools(chain, platform)
         check_spoilt_bank(chain, bank)
         check_spoilt_others(chain, platform)
         check_running(chain, bank, platform)

@@ -233,7 +233,7 @@ static enum gz_err run_court_staff_command(const struct court_command_options *o
     if (request == NULL) return GZ_MALFORMED;
     if (strcmp(o->subcommand, "docket") == 0) TRY(add_docket_fields(o, request));
     if (o->paper != NULL) TRY(attach_pdf_to_request(o->paper, request));
-    TRY(bank_client_open(bank_client_court_socket(o->socket), &platform));
+    TRY(bank_client_open_to(SERVICE_COURT, o->socket, &platform));
     TRY(bank_client_call(platform, "/control/court", request, &answer));
     if (strcmp(o->subcommand, "list") == 0)
         TRY(fetch_and_print_blockchain_warnings(platform, request));

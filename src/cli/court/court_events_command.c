@@ -37,7 +37,7 @@ int command_court_events(int argc, char **argv)
         if (json_array_append_new(names, json_string(argv[i])) != 0)
             return print_usage_and_fail(usage);
     request = json_pack("{s:s*, s:O}", "act", act, "events", names);
-    enum gz_err e = bank_client_open(bank_client_court_socket(socket), &platform);
+    enum gz_err e = bank_client_open_to(SERVICE_COURT, socket, &platform);
     if (e == GZ_OK)
         e = act == NULL ? bank_client_ask(platform, "/control/events", &answer)
                         : bank_client_call(platform, "/control/events", request, &answer);

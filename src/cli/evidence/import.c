@@ -99,7 +99,7 @@ static enum gz_err run(const struct options *o, bool *is_settled)
 {
     DEFER(bank_client_close) struct bank_client *bank = NULL;
     DEFER(json_unref) json_t                    *answer = NULL;
-    TRY(bank_client_open(o->socket, &bank));
+    TRY(bank_client_open_to(SERVICE_EITHER, o->socket, &bank));
     DEFER(json_unref)
     json_t *request = json_pack("{s:b, s:s*}", "unnoted", o->unnoted, "by", o->by);
     TRY(bank_client_call(bank, "/control/import", request, &answer));

@@ -59,10 +59,11 @@ struct alarm_command_arguments {
 /* --- Contacting the process that raised the alarms -------------------------------------------- */
 
 struct address_of_process_with_alarms {
-    struct config *config;
+    struct config      *config;
+    enum socket_service service;
     /* The control socket of a bank or court platform; NULL for the default. */
-    const char    *socket;
-    char           url[128]; /* The URL of a witness or node; "" for other processes. */
+    const char         *socket;
+    char                url[128]; /* The URL of a witness or node; "" for other processes. */
 };
 
 static void address_of_process_with_alarms_fini(struct address_of_process_with_alarms *p)
@@ -82,9 +83,11 @@ static enum gz_err find_process_address(const struct alarm_command_arguments  *a
                                         struct address_of_process_with_alarms *p)
 {
     p->socket = a->socket;
+    p->service = SERVICE_EITHER;
     if (a->config == NULL) return GZ_OK;
-    if (config_matches_schema(a->config, bank_config, bank_config_n, &p->config) ||
-        config_matches_schema(a->config, court_config, court_config_n, &p->config)) {
+    const bool is_bank = config_matches_schema(a->config, bank_config, bank_config_n, &p->config);
+    if (is_bank || config_matches_schema(a->config, court_config, court_config_n, &p->config)) {
+        p->service = is_bank ? SERVICE_BANK : SERVICE_COURT;
         p->socket = config_text(p->config, "socket");
         return GZ_OK;
     }
@@ -121,7 +124,7 @@ static enum gz_err fetch_alarms_or_print_error(const struct address_of_process_w
 {
     DEFER(bank_client_close) struct bank_client *client = NULL;
     if (p->url[0] != 0) return fetch_alarms(p->url, answer);
-    TRY(bank_client_open(p->socket, &client));
+    TRY(bank_client_open_to(p->service, p->socket, &client));
     return bank_client_ask(client, "/control/alarms", answer);
 }
 
@@ -201,7 +204,7 @@ static enum gz_err send_acknowledgement(const struct address_of_process_with_ala
     json_t *request = json_pack("{ss ss* ss ss}", "code", alarm_row_of(note->code)->code, "subject",
                                 note->subject, "by", note->operator_name, "text", note->text);
     if (p->url[0] != 0) return send_acknowledgement_as_file(p, request);
-    TRY(bank_client_open(p->socket, &client));
+    TRY(bank_client_open_to(p->service, p->socket, &client));
     return bank_client_call(client, "/control/alarms", request, &answer);
 }
 

@@ -66,7 +66,8 @@ static int print_backup_result(const struct backup_options *o, const json_t *ans
 
 /* --- Asking the running process to make or check a backup ------------------------------------- */
 
-static int request_backup_from_process(const struct backup_options *o, const char *socket)
+static int request_backup_from_process(const struct backup_options *o, enum socket_service service,
+                                       const char *socket)
 {
     DEFER(bank_client_close) struct bank_client *process = NULL;
     DEFER(json_unref) json_t                    *answer = NULL;
@@ -83,7 +84,7 @@ static int request_backup_from_process(const struct backup_options *o, const cha
         fputs("guzheng backup: 路径须是 UTF-8\n", stderr);
         return STATUS_USAGE;
     }
-    if (bank_client_open(socket, &process) != GZ_OK) return STATUS_SILENT;
+    if (bank_client_open_to(service, socket, &process) != GZ_OK) return STATUS_SILENT;
     bank_client_word_refusals(process, o->is_check ? "备份未通过检验" : "未能备份");
     if (bank_client_call(process, route, request, &answer) == GZ_OK)
         return print_backup_result(o, answer);
@@ -128,6 +129,14 @@ static int back_up_witness_or_node(const struct backup_options *o, enum backed_u
     return print_backup_result(o, answer);
 }
 
+static int back_up_in_role(const struct backup_options *o, enum backed_up_process_type role,
+                           const struct config *c)
+{
+    if (role > BACKUP_COURT) return back_up_witness_or_node(o, role, c);
+    return request_backup_from_process(o, role == BACKUP_BANK ? SERVICE_BANK : SERVICE_COURT,
+                                       config_text(c, "socket"));
+}
+
 /* Backs up the process that the configuration file describes. The file is parsed as each type of
  * process in turn. If no type fits, prints the shortest list of errors. */
 static int back_up_by_config_file(const struct backup_options *o)
@@ -144,8 +153,7 @@ static int back_up_by_config_file(const struct backup_options *o)
         DEFER(config_free) struct config *c = NULL;
         DEFER(buf_fini) struct buf        defects = {0};
         if (config_read(o->config, tables[role].rows, tables[role].n, &c, &defects) == GZ_OK)
-            return role <= BACKUP_COURT ? request_backup_from_process(o, config_text(c, "socket"))
-                                        : back_up_witness_or_node(o, role, c);
+            return back_up_in_role(o, role, c);
         if (fewest.n > 0 && defects.n >= fewest.n) continue;
         fewest.n = 0;
         (void)!buf_add(&fewest, buf_bytes(&defects));
@@ -155,23 +163,21 @@ static int back_up_by_config_file(const struct backup_options *o)
     return STATUS_USAGE;
 }
 
-/* Runs `guzheng backup`. `socket` is the control socket to use if --socket is not given; NULL means
- * the bank's socket. */
-static int run_backup(int argc, char **argv, const char *socket)
+static int run_backup(int argc, char **argv, enum socket_service service)
 {
     struct backup_options o = {0};
     if (!parse_backup_options(argc, argv, &o)) return print_usage_and_fail(usage);
     if (o.help) return fputs(usage, stdout) < 0;
     if (o.config != NULL) return back_up_by_config_file(&o);
-    return request_backup_from_process(&o, o.socket != NULL ? o.socket : socket);
+    return request_backup_from_process(&o, service, bank_client_socket(service, o.socket));
 }
 
 int command_backup(int argc, char **argv)
 {
-    return run_backup(argc, argv, NULL);
+    return run_backup(argc, argv, SERVICE_EITHER);
 }
 
 int command_court_backup(int argc, char **argv)
 {
-    return run_backup(argc, argv, bank_client_court_socket(NULL));
+    return run_backup(argc, argv, SERVICE_COURT);
 }

@@ -34,9 +34,10 @@ static const char usage[] =
     "退出码：0 完成，1 被拒绝，2 参数错误，3 日志被改动，4 进程无响应或文件无法写入\n";
 
 struct audit_log_command {
-    json_t     *request;
-    const char *socket, *out;
-    bool        as_json, help;
+    enum socket_service service;
+    json_t             *request;
+    const char         *socket, *out;
+    bool                as_json, help;
 };
 
 /* Stores a command-line option's text in the JSON request, under the option's name. */
@@ -90,7 +91,7 @@ static enum gz_err send_audit_log_request(const struct audit_log_command *c, jso
         return GZ_DENIED;
     }
     json_member_set(c->request, "password", buf_bytes(&password));
-    TRY(bank_client_open(c->socket, &client));
+    TRY(bank_client_open_to(c->service, c->socket, &client));
     return bank_client_call(client, "/control/log", c->request, answer);
 }
 
@@ -122,10 +123,10 @@ static int save_audit_log_csv(const char *path, const json_t *answer)
     return STATUS_OK;
 }
 
-static int run_audit_log_command(int argc, char **argv, const char *default_socket)
+static int run_audit_log_command(int argc, char **argv, enum socket_service service)
 {
     DEFER(json_unref) json_t *request = json_object(), *answer = NULL;
-    struct audit_log_command  c = {.request = request, .socket = default_socket};
+    struct audit_log_command  c = {.service = service, .request = request};
     if (!parse_audit_log_command(argc, argv, &c)) return print_usage_and_fail(usage);
     if (c.help) return fputs(usage, stdout) < 0;
     if (c.out != NULL && access(c.out, F_OK) == 0) {
@@ -151,10 +152,10 @@ static int run_audit_log_command(int argc, char **argv, const char *default_sock
 
 int command_log(int argc, char **argv)
 {
-    return run_audit_log_command(argc, argv, NULL);
+    return run_audit_log_command(argc, argv, SERVICE_BANK);
 }
 
 int command_court_log(int argc, char **argv)
 {
-    return run_audit_log_command(argc, argv, bank_client_court_socket(NULL));
+    return run_audit_log_command(argc, argv, SERVICE_COURT);
 }

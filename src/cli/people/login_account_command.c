@@ -316,8 +316,8 @@ static enum gz_err invite_staff_from_file(const struct account_options *o)
     TRY(e);
     TRY(base64_add(BASE64_STD_PADDED, buf_bytes(&file), &encoded));
     json_member_set(request, "file", buf_bytes(&encoded));
-    TRY(bank_client_open(
-        o->bank_or_court == &at_court ? bank_client_court_socket(o->socket) : o->socket, &client));
+    TRY(bank_client_open_to(o->bank_or_court == &at_court ? SERVICE_COURT : SERVICE_BANK, o->socket,
+                            &client));
     bank_client_word_refusals(client, "未能申请");
     TRY(bank_client_call(client, "/control/accounts", request, &answer));
     puts(json_member_str(answer, "says"));

@@ -24,7 +24,7 @@ static enum gz_err sign_out_then_sign_in_user(const char *socket, const char *us
     DEFER(password_input_fini) struct buf        password = {0};
     DEFER(json_unref) json_t                    *empty = json_object(), *answer = NULL;
     struct bytes                                 token = {0};
-    TRY(bank_client_open(socket, &client));
+    TRY(bank_client_open_to(SERVICE_EITHER, socket, &client));
     bank_client_word_refusals(client, "未能登录或退出");
     if (saved_session_token_exists())
         TRY(bank_client_call(client, "/control/session/end", empty, &answer));
