@@ -2,6 +2,7 @@
 
 #include "base/err.h"
 #include "base/text.h"
+#include "base/words.h"
 
 struct bytes typed_narrow(struct bytes text, uint8_t out[TYPED_WORD_MAX])
 {
@@ -59,20 +60,18 @@ bool typed_truth(struct bytes text, bool *out)
     return false;
 }
 
+static struct word_letters lower_case_letters(const char *word)
+{
+    struct word_letters letters = {0};
+    for (; *word != 0 && letters.n < WORD_LETTERS_MAX; word++)
+        letters.all[letters.n++] = to_lower_ascii_letter((uint8_t)*word);
+    return letters;
+}
+
 unsigned typed_word_edit_distance(const char *typed, const char *meant)
 {
-    const size_t n = strlen(meant);
-    size_t       row[TYPED_WORD_MAX + 1];
-    if (n > TYPED_WORD_MAX) return TYPED_WORD_FAR;
-    for (size_t k = 0; k <= n; k++) row[k] = k;
-    for (; *typed != 0; typed++) {
-        size_t diagonal = row[0]++;
-        for (size_t k = 1; k <= n; k++) {
-            const size_t changed = diagonal + ((*typed | 0x20) != (meant[k - 1] | 0x20));
-            const size_t moved = 1 + (row[k] < row[k - 1] ? row[k] : row[k - 1]);
-            diagonal = row[k];
-            row[k] = changed < moved ? changed : moved;
-        }
-    }
-    return row[n] < TYPED_WORD_FAR && 2 * row[n] < n ? (unsigned)row[n] : TYPED_WORD_FAR;
+    const struct word_letters a = lower_case_letters(typed), b = lower_case_letters(meant);
+    if (b.n > TYPED_WORD_MAX) return TYPED_WORD_FAR;
+    const size_t edits = words_edit_distance(&a, &b);
+    return edits < TYPED_WORD_FAR && 2 * edits < b.n ? (unsigned)edits : TYPED_WORD_FAR;
 }

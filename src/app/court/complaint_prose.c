@@ -5,10 +5,10 @@
 #include <string.h>
 
 #include "app/court/money_amount_in_text.h"
+#include "base/words.h"
 #include "litigation/award_elements.h"
 
 enum { MONTHS_A_YEAR = 12 };
-#define WORDS(...)  ((const char *const[]){__VA_ARGS__, NULL})
 #define LIMIT_WORDS "最高", "限额", "为限", "限于", "上限", "超过", "保证额度", "担保额度", "份额"
 
 /* --- words and sentences ---------------------------------------------------------------------- */
@@ -23,12 +23,6 @@ static bool consume_prefix(const char **text, const char *prefix)
 static bool consume_any_word(const char **text, const char *const *words)
 {
     while (*words != NULL && !consume_prefix(text, *words)) words++;
-    return *words != NULL;
-}
-
-static bool has_any_word(struct bytes text, const char *const *words)
-{
-    while (*words != NULL && memmem(text.p, text.n, *words, strlen(*words)) == NULL) words++;
     return *words != NULL;
 }
 
@@ -94,11 +88,11 @@ struct pleaded_limit complaint_prose_limit(const char *terms)
     struct pleaded_limit limit = {0};
     struct money         sum;
     size_t               sums_n = 0;
-    if (!has_any_word(all, WORDS(LIMIT_WORDS, "元", "万", "%", "分之"))) return limit;
+    if (!words_any_in(all, WORDS(LIMIT_WORDS, "元", "万", "%", "分之"))) return limit;
     for (const char *at = terms; parse_next_amount_in_text(&at, &sum);) sums_n++;
     for (const char *at = terms; sums_n == 1 && *at != 0; at++)
         if (read_limit_at(at, &limit) &&
-            (limit.is_principal || !has_any_word(all, WORDS("本金", "利息"))))
+            (limit.is_principal || !words_any_in(all, WORDS("本金", "利息"))))
             return limit;
     return (struct pleaded_limit){.amount_fen = PLEADED_UNREAD};
 }
@@ -107,8 +101,8 @@ bool complaint_prose_mentions_limit(const char *claims, const char *name)
 {
     while (*claims != 0) {
         const struct bytes claim = consume_sentence(&claims);
-        if (has_any_word(claim, WORDS(name)) && has_any_word(claim, WORDS("保证责任", "连带")) &&
-            has_any_word(claim, WORDS(LIMIT_WORDS, "元范围", "元的范围", "元内")))
+        if (words_any_in(claim, WORDS(name)) && words_any_in(claim, WORDS("保证责任", "连带")) &&
+            words_any_in(claim, WORDS(LIMIT_WORDS, "元范围", "元的范围", "元内")))
             return true;
     }
     return false;
@@ -119,7 +113,7 @@ int complaint_prose_months(const char *terms)
     const char *at = strstr(terms, "保证期间");
     if (at == NULL || strstr(at + 1, "保证期间") != NULL) return PLEADED_UNREAD;
     if (consume_prefix(&at, "保证期间未约定")) return 0;
-    if (has_any_word(consume_until(&at, WORDS("届满之日起")), WORDS("，", "；", "。")))
+    if (words_any_in(consume_until(&at, WORDS("届满之日起")), WORDS("，", "；", "。")))
         return PLEADED_UNREAD;
     const long n = consume_number(&at);
     const bool is_years = consume_prefix(&at, "年");
@@ -159,12 +153,12 @@ enum pleaded_heirship complaint_prose_heirship(const char *text, const char *nam
     while (*text != 0) {
         const char        *list = text;
         const struct bytes sentence = consume_sentence(&text);
-        if (!has_any_word(sentence, WORDS("遗产", "继承"))) continue;
+        if (!words_any_in(sentence, WORDS("遗产", "继承"))) continue;
         (void)consume_until(&list, WORDS("被告", "\n", "。", "；", ";"));
-        if (list < text && has_any_word(sentence, WORDS("范围内")) && is_heir_in_list(list, name))
+        if (list < text && words_any_in(sentence, WORDS("范围内")) && is_heir_in_list(list, name))
             return PLEADED_HEIR;
-        if (!has_any_word(sentence, WORDS("（在所得")) &&
-            has_any_word(sentence,
+        if (!words_any_in(sentence, WORDS("（在所得")) &&
+            words_any_in(sentence,
                          WORDS(name, "各被告", "被告在", "被告以", "继承人在", "继承人以")))
             found = PLEADED_HEIR_UNREAD;
     }
@@ -176,8 +170,8 @@ enum pleaded_heirship complaint_prose_heirship(const char *text, const char *nam
 int complaint_prose_day_base(const char *method)
 {
     const struct bytes all = bytes_str(method);
-    const bool         is_360 = has_any_word(all, WORDS("按360日", "按360天", "/360", "÷360"));
-    const bool         is_365 = has_any_word(all, WORDS("按365日", "按365天", "/365", "÷365"));
+    const bool         is_360 = words_any_in(all, WORDS("按360日", "按360天", "/360", "÷360"));
+    const bool         is_365 = words_any_in(all, WORDS("按365日", "按365天", "/365", "÷365"));
     if (is_360 == is_365) return PLEADED_UNREAD;
     return is_360 ? 360 : 365;
 }

@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "base/wiped_buf.h"
+#include "base/words.h"
 #include "host/json_member.h"
 #include "host/json_type_conversions.h"
 #include "store/people/closed_sub_branch_registry.h"
@@ -91,39 +92,14 @@ bool known_branches_is_in_contracts_or_config(const struct known_branches *u,
 
 /* --- finding the known branch name nearest to a typed one ------------------------------------- */
 
-struct branch_name_code_points {
-    size_t   n;
-    uint32_t code_points[PERMIT_UNIT_MAX];
-};
+static_assert((int)PERMIT_UNIT_MAX <= (int)WORD_LETTERS_MAX, "a whole name is compared");
 
-static struct branch_name_code_points code_points_of_name(struct bytes name)
+static struct word_letters code_points_of_name(struct bytes name)
 {
-    struct branch_name_code_points runes = {0};
-    for (size_t at = 0; at < name.n && runes.n < COUNT_OF(runes.code_points);)
-        runes.code_points[runes.n++] = text_next_rune(name, &at);
+    struct word_letters runes = {0};
+    for (size_t at = 0; at < name.n && runes.n < COUNT_OF(runes.all);)
+        runes.all[runes.n++] = text_next_rune(name, &at);
     return runes;
-}
-
-static size_t min_size(size_t a, size_t b)
-{
-    return a < b ? a : b;
-}
-
-/* Returns the Levenshtein distance. */
-static size_t edit_distance(const struct branch_name_code_points *a,
-                            const struct branch_name_code_points *b)
-{
-    size_t row[PERMIT_UNIT_MAX + 1];
-    for (size_t k = 0; k < COUNT_OF(row); k++) row[k] = k;
-    for (size_t i = 0; i < a->n; i++) {
-        size_t diagonal = row[0]++;
-        for (size_t k = 0; k < b->n; k++) {
-            const size_t replaced = diagonal + (a->code_points[i] != b->code_points[k]);
-            diagonal = row[k + 1];
-            row[k + 1] = min_size(replaced, min_size(row[k], row[k + 1]) + 1);
-        }
-    }
-    return row[b->n];
 }
 
 /* Ranks how likely a known unit's name is the one that the user meant to type; the lowest rank
@@ -132,9 +108,8 @@ static size_t edit_distance(const struct branch_name_code_points *a,
 enum { RANK_ENDS, RANK_ONE_EDIT, RANK_CONTAINS, RANK_FURTHER };
 static size_t rank_name_similarity(struct bytes unit, struct bytes name)
 {
-    const struct branch_name_code_points typed = code_points_of_name(unit),
-                                         known = code_points_of_name(name);
-    const size_t edits = edit_distance(&typed, &known);
+    const struct word_letters typed = code_points_of_name(unit), known = code_points_of_name(name);
+    const size_t              edits = words_edit_distance(&typed, &known);
     if (bytes_ends(unit, name)) return RANK_ENDS;
     if (edits <= 1) return RANK_ONE_EDIT;
     if (memmem(name.p, name.n, unit.p, unit.n) != NULL) return RANK_CONTAINS;

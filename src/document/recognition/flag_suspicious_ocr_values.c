@@ -2,6 +2,7 @@
 
 #include "base/check_digit.h"
 #include "base/text.h"
+#include "base/words.h"
 #include "document/recognition/business_licence_wording_check.h"
 #include "document/recognition/substring_search.h"
 
@@ -24,8 +25,6 @@ static bool ends_with_any_of(struct bytes text, const char *const *suffixes)
     while (*suffixes != NULL && !bytes_ends(text, bytes_str(*suffixes))) suffixes++;
     return *suffixes != NULL;
 }
-
-#define WORDS(...) ((const char *const[]){__VA_ARGS__, NULL})
 
 struct character_class_counts {
     /* `others` counts characters that are neither Chinese nor punctuation. */

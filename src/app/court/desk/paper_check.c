@@ -5,6 +5,7 @@
 #include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
+#include "base/words.h"
 #include "host/json_object_builder.h"
 
 #define WORDING_ONLY   "仅文字不同"
@@ -37,21 +38,15 @@ static bool names_amount_or_rate(const char *text, struct memory_pool *pool)
     return false;
 }
 
-#define HAS_ANY(text, ...) has_any_phrase(text, (const char *const[]){__VA_ARGS__, NULL})
-static bool has_any_phrase(const char *text, const char *const *phrases)
-{
-    while (*phrases != NULL && strstr(text, *phrases) == NULL) phrases++;
-    return *phrases != NULL;
-}
-
 /* A 调解书 often has side terms with figures, such as a repayment that it has allowed for. */
 static bool may_change_debt(const char *own, enum decision_document_kind kind,
                             struct memory_pool *pool)
 {
     if (kind == DECIDED_BY_SETTLEMENT)
-        return names_amount_or_rate(own, pool) && HAS_ANY(own, "付", "承担", "负担", "赔偿", "免");
+        return names_amount_or_rate(own, pool) &&
+               words_any_in(bytes_str(own), WORDS("付", "承担", "负担", "赔偿", "免"));
     return names_amount_or_rate(own, pool) ||
-           HAS_ANY(own, "付", "偿还", "履行", "息", "驳回", "不承担", "免");
+           words_any_in(bytes_str(own), WORDS("付", "偿还", "履行", "息", "驳回", "不承担", "免"));
 }
 
 /* Copying an order on the debt into 其他判项 makes the texts equal, but nobody calculates with it.

@@ -8,6 +8,7 @@
 #include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
+#include "base/words.h"
 #include "host/json_object_builder.h"
 #include "intake/cell_sign.h"
 #include "intake/field_value.h"
@@ -298,12 +299,6 @@ static enum gz_err open_rows(struct case_sheet_file file, struct case_sheet *s,
                       refusal.column.n > 0 ? "：" : "", refusal.hint);
 }
 
-static bool has_any_word(const char *header, const char *const *words)
-{
-    while (*words != NULL && strstr(header, *words) == NULL) words++;
-    return *words != NULL;
-}
-
 /* A column that is passed over must not take a debt, party, freeze or decision with it. */
 static void check_unread_columns(struct case_sheet *s)
 {
@@ -315,7 +310,7 @@ static void check_unread_columns(struct case_sheet *s)
     const struct saved_head *head = s->text.head;
     for (size_t i = 0; head != NULL && i < head->header.passed_n; i++) {
         const char *header = pool_copy_string(&s->pool, head->names[head->header.passed[i]]);
-        if (has_any_word(header, weighty) && !has_any_word(header, harmless))
+        if (words_any_in(bytes_str(header), weighty) && !words_any_in(bytes_str(header), harmless))
             case_sheet_fault(s, &(struct case_row){.line = head->line}, CASE_COLUMNS,
                              "“%s”列未读取：请改用模板的列名；无须导入的，在列名后注明“不导入”",
                              header);

@@ -5,6 +5,7 @@
 
 #include "base/ascii.h"
 #include "base/check_digit.h"
+#include "base/words.h"
 #include "litigation/suit_field_schema.h"
 
 #define FAULT(...)   IMPORTED_CASE_FAULT(c, __VA_ARGS__)
@@ -73,12 +74,7 @@ static void require_one_each(struct imported_case *c, enum case_column list,
               c->row->cells[detail].n, case_sheet_header(list), c->row->cells[list].n);
 }
 
-static bool contains_any(const char *text, const char *const *parts)
-{
-    while (*parts != NULL && strstr(text, *parts) == NULL) parts++;
-    return *parts != NULL;
-}
-#define CONTAINS(text, ...) contains_any(text, (const char *const[]){__VA_ARGS__, NULL})
+#define CONTAINS(text, ...) words_any_in(bytes_str(text), WORDS(__VA_ARGS__))
 
 /* Four characters may also be two people, a farm, or the first line of a firm's name. */
 static bool is_surely_one_person(const char *name)
