@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/content_type.h"
 #include "document/jpeg_header.h"
 #include "document/pdf_surface.h"
 
@@ -164,6 +165,11 @@ enum gz_err pdf_from_image(struct bytes picture, struct buf *out)
     return e == GZ_OK && head.is_inverted ? fix_inverted_cmyk_image(buf_bytes(&drawn), out) : e;
 }
 
+enum gz_err pdf_from_file(struct bytes file, struct buf *out)
+{
+    return content_is_pdf(file) ? buf_add(out, file) : pdf_from_image(file, out);
+}
+
 enum gz_err pdf_from_full_page_scan(struct bytes jpeg, struct buf *out)
 {
     cairo_surface_t   *dots = NULL;
@@ -217,6 +223,13 @@ enum gz_err pdf_join_list_add_empty_buffer(struct pdf_join_list *s, struct buf *
     pdfs[s->n] = (struct buf){0};
     *pdf = &pdfs[s->n++];
     return GZ_OK;
+}
+
+enum gz_err pdf_join_list_add_copy(struct pdf_join_list *s, struct bytes pdf)
+{
+    struct buf *place;
+    TRY(pdf_join_list_add_empty_buffer(s, &place));
+    return buf_add(place, pdf);
 }
 
 enum gz_err pdf_join_list_merge(const struct pdf_join_list *s, struct buf *out)

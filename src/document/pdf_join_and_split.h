@@ -9,6 +9,9 @@ enum { PICTURE_SIDE_MAX = 20000 }; /* The largest width or height of an image, i
  * Returns GZ_MALFORMED for other formats, and GZ_LIMIT if a side exceeds PICTURE_SIDE_MAX. */
 enum gz_err pdf_from_image(struct bytes picture, struct buf *out);
 
+/* Appends a PDF unchanged, and converts any other file with pdf_from_image. */
+enum gz_err pdf_from_file(struct bytes file, struct buf *out);
+
 /* Converts a JPEG scan of a whole sheet to a PDF in which it fills one portrait or landscape A4
  * page. */
 enum gz_err pdf_from_full_page_scan(struct bytes jpeg, struct buf *out);
@@ -27,6 +30,7 @@ void        pdf_join_list_fini(struct pdf_join_list *s);
 /* Adds an empty buffer for one more PDF to the list, and returns it in *pdf. Fill it before the
  * next call. */
 enum gz_err pdf_join_list_add_empty_buffer(struct pdf_join_list *s, struct buf **pdf);
+enum gz_err pdf_join_list_add_copy(struct pdf_join_list *s, struct bytes pdf);
 /* Appends one PDF with the pages of all files in `s`. A single file is copied byte for byte, which
  * keeps its signature valid. */
 enum gz_err pdf_join_list_merge(const struct pdf_join_list *s, struct buf *out);

@@ -5,9 +5,8 @@
 
 #include "app/loan/court_visible_fields.h"
 #include "app/loan/verify_evidence.h"
+#include "app/evidence/printed_certificate.h"
 #include "app/record/issue_certificate.h"
-#include "app/verify/bank_directory.h"
-#include "app/verify/render.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "document/package_write.h"
@@ -50,27 +49,10 @@ static bool may_disclose_field_in_export(struct bytes kind, struct bytes field)
 static enum gz_err verify_and_render_certificate(const struct record_export_request *p,
                                                  struct record_with_certificate     *r)
 {
-    const struct issued_certificate *c = &r->certificate;
-    const struct policy_version      version = {.version = 1, .policy = c->policy};
-    const struct policy_history      history = {.n = 1, .versions = &version};
-    const size_t                     room = verify_arena_size(c->gzcert.n);
-    DEFER(wiped_buf_fini) struct buf memory = {0};
-    struct verify_file               files[ORIGINALS_MAX];
-    struct verify_report             report;
-    for (size_t i = 0; i < c->files_n; i++) {
-        const struct bytes original = buf_bytes(&r->originals[i]);
-        files[i] = (struct verify_file){.size = original.n,
-                                        .sm3 = hash_of(SUITE_GM, original),
-                                        .sha256 = hash_of(SUITE_INTL, original)};
-    }
-    TRY(buf_reserve(&memory, room));
-    struct arena arena = {.p = memory.p, .cap = room};
-    TRY(verify_certificate(buf_bytes(&c->gzcert), &history, files, c->files_n, &arena, &report));
-    if (report.result != VERIFY_VALID) return GZ_CORRUPT;
-    DEFER(json_unref) json_t *directory = NULL;
-    TRY(bank_directory_read(p->db, &directory));
-    return render_certificate(p->fonts, &report, buf_bytes(&c->gzcert), NULL,
-                              bytes_str(c->corrected_by), directory, &r->pdf);
+    struct verify_file files[ORIGINALS_MAX];
+    for (size_t i = 0; i < r->certificate.files_n; i++)
+        files[i] = evidence_file_digests(buf_bytes(&r->originals[i]));
+    return printed_certificate_write(p->db, p->fonts, &r->certificate, files, &r->pdf);
 }
 
 static enum gz_err load_record_with_certificate(const struct record_export_request *p,

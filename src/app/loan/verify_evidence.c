@@ -38,6 +38,23 @@ enum gz_err evidence_read_file(const struct bank *bank, struct db *db, struct by
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
+struct verify_file evidence_file_digests(struct bytes original)
+{
+    return (struct verify_file){.size = original.n,
+                                .sm3 = hash_of(SUITE_GM, original),
+                                .sha256 = hash_of(SUITE_INTL, original)};
+}
+
+enum gz_err evidence_file_size(struct db *db, struct evidence_file which, uint64_t *out)
+{
+    DEFER(record_fini) struct record whole = {0};
+    struct record_file               file;
+    TRY(record_get(db, which.record_id, &whole));
+    const enum gz_err e = record_get_file(db, whole.id, which.file_number, &file);
+    *out = e == GZ_OK ? file.size : 0;
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
 static size_t count_pages_of_original(struct bytes original)
 {
     size_t n = 1;
@@ -55,18 +72,16 @@ static const char *verification_result_text(enum gz_err e)
     }
 }
 
-static enum gz_err append_record_certificate(const struct bank *bank, struct db *db,
-                                             struct bytes                     record_id,
-                                             const struct certificate_choice *choice,
-                                             struct buf                      *out)
+static enum gz_err issue_record_certificate(const struct bank *bank, struct db *db,
+                                            struct bytes                     record_id,
+                                            const struct certificate_choice *choice,
+                                            struct issued_certificate       *out)
 {
-    DEFER(issued_certificate_fini) struct issued_certificate c = {0};
-    const char                                              *why;
-    const enum gz_err e = issue_certificate(bank, db, record_id, choice, &c, &why);
+    const char       *why;
+    const enum gz_err e = issue_certificate(bank, db, record_id, choice, out, &why);
     /* A database outage must not return GZ_BUSY. Callers take that code to mean that the record is
      * not on the chain yet, and would continue without its certificate. */
-    if (e != GZ_OK) return outage_explains(e) ? GZ_IO : e;
-    return buf_add(out, buf_bytes(&c.gzcert));
+    return e != GZ_OK && outage_explains(e) ? GZ_IO : e;
 }
 
 static bool defendant_may_see_record_field(struct bytes record_kind, struct bytes field)
@@ -96,31 +111,41 @@ enum gz_err evidence_issue_court_certificate(const struct bank *bank, struct db 
     return evidence_issue_certificate_for_defendants(bank, db, NULL, file, original, out);
 }
 
-enum gz_err evidence_issue_certificate_for_defendants(const struct bank *bank, struct db *db,
-                                                      const struct loan_facts *f,
-                                                      struct evidence_file     file,
-                                                      struct bytes original, struct buf *out)
+enum gz_err evidence_certify_for_defendants(const struct bank *bank, struct db *db,
+                                            const struct loan_facts *f, struct evidence_file file,
+                                            const struct verify_file  *digests,
+                                            struct issued_certificate *out)
 {
     char name[sizeof "file/4294967295"];
     (void)snprintf(name, sizeof name, "file/%u", file.file_number);
-    const struct verify_file        digests = {.size = original.n,
-                                               .sm3 = hash_of(SUITE_GM, original),
-                                               .sha256 = hash_of(SUITE_INTL, original)};
     const struct certificate_choice choice = {
         .names = bytes_str(name),
         .shows = is_record_about_someone_but_the_borrower(f, file.record_id)
                      ? defendant_may_see_record_field
                      : court_may_see_record_field,
         .files_n = 1,
-        .files = &digests};
-    return append_record_certificate(bank, db, file.record_id, &choice, out);
+        .files = digests};
+    return issue_record_certificate(bank, db, file.record_id, &choice, out);
+}
+
+enum gz_err evidence_issue_certificate_for_defendants(const struct bank *bank, struct db *db,
+                                                      const struct loan_facts *f,
+                                                      struct evidence_file     file,
+                                                      struct bytes original, struct buf *out)
+{
+    DEFER(issued_certificate_fini) struct issued_certificate c = {0};
+    const struct verify_file digests = evidence_file_digests(original);
+    TRY(evidence_certify_for_defendants(bank, db, f, file, &digests, &c));
+    return buf_add(out, buf_bytes(&c.gzcert));
 }
 
 enum gz_err evidence_issue_certificate_without_files(const struct bank *bank, struct db *db,
                                                      struct bytes id, struct buf *out)
 {
+    DEFER(issued_certificate_fini) struct issued_certificate c = {0};
     const struct certificate_choice choice = {.shows = court_may_see_record_field};
-    return append_record_certificate(bank, db, id, &choice, out);
+    TRY(issue_record_certificate(bank, db, id, &choice, &c));
+    return buf_add(out, buf_bytes(&c.gzcert));
 }
 
 enum gz_err evidence_verify(const struct bank *bank, struct db *db, struct evidence_file file,

@@ -11,6 +11,8 @@ struct evidence_file {
     unsigned     file_number;
 };
 
+/* Sets *out to the file's size, or to 0 if the record has no such file. */
+enum gz_err evidence_file_size(struct db *db, struct evidence_file which, uint64_t *out);
 /* Appends the record's first original file to `out`. GZ_MISSING: the record has none. */
 enum gz_err evidence_read_first_file(const struct bank *bank, struct db *db, struct bytes id,
                                      struct buf *out);
@@ -31,10 +33,17 @@ enum gz_err evidence_issue_certificate_for_defendants(const struct bank *bank, s
                                                       const struct loan_facts *f,
                                                       struct evidence_file     file,
                                                       struct bytes original, struct buf *out);
+struct verify_file evidence_file_digests(struct bytes original);
+/* Issues the same certificate from the file's digests, for a caller that also prints it. */
+struct issued_certificate;
+enum gz_err evidence_certify_for_defendants(const struct bank *bank, struct db *db,
+                                            const struct loan_facts *f, struct evidence_file file,
+                                            const struct verify_file  *digests,
+                                            struct issued_certificate *out);
 /* Appends a record's certificate for a court, without disclosing the record's attached files. It
  * proves the records from which one of the suit's exhibits was generated. */
-enum gz_err evidence_issue_certificate_without_files(const struct bank *bank, struct db *db,
-                                                     struct bytes id, struct buf *out);
+enum gz_err        evidence_issue_certificate_without_files(const struct bank *bank, struct db *db,
+                                                            struct bytes id, struct buf *out);
 
 #define EVIDENCE_INTACT "一致" /* "Consistent". Stored in suits; never change it. */
 

@@ -1,7 +1,6 @@
 #include "app/litigation/settings/bank_licence.h"
 
 #include "app/check_upload_can_be_opened.h"
-#include "base/content_type.h"
 #include "base/refusal.h"
 #include "core/base64.h"
 #include "document/pdf_join_and_split.h"
@@ -17,7 +16,7 @@ enum gz_err bank_licence_add(struct bytes scan, size_t version, json_t *patch, j
     DEFER(buf_fini) struct buf pdf = {0}, text = {0};
     if (scan.n == 0 || scan.n > LICENCE_BYTES_MAX)
         return refuse(why, GZ_MALFORMED, "请上传营业执照的扫描件，不超过 5 MB");
-    const enum gz_err e = content_is_pdf(scan) ? buf_add(&pdf, scan) : pdf_from_image(scan, &pdf);
+    const enum gz_err e = pdf_from_file(scan, &pdf);
     if (e == GZ_MALFORMED || e == GZ_LIMIT)
         return refuse(why, GZ_MALFORMED, "无法读取该文件：请重新扫描为 PDF、JPEG 或 PNG");
     TRY(e);

@@ -6,18 +6,11 @@
 #include "app/litigation/filing/document_seal_status.h"
 #include "app/litigation/settings/bank_licence.h"
 #include "app/litigation/suit/suit_evidence_list.h"
-#include "base/content_type.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "document/court_document_pdf.h"
 #include "document/pdf_join_and_split.h"
 #include "host/json_type_conversions.h"
-
-static enum gz_err append_file_as_pdf(const struct buf *file, struct buf *out)
-{
-    return content_is_pdf(buf_bytes(file)) ? buf_add(out, buf_bytes(file))
-                                           : pdf_from_image(buf_bytes(file), out);
-}
 
 static enum gz_err copy_court_document_pdf(const struct litigation_context *l, struct bytes suit,
                                            struct bytes sm3, struct buf *out)
@@ -31,7 +24,7 @@ static enum gz_err copy_court_document_pdf(const struct litigation_context *l, s
     TRY(filing_get(l->db, suit, &first));
     TRY(court_document_get(l->db, first.id, digest, &paper));
     TRY(court_issued_document_decrypt(l->bank, l->db, &first, &paper, &file));
-    return append_file_as_pdf(&file, out);
+    return pdf_from_file(buf_bytes(&file), out);
 }
 
 static enum gz_err copy_suit_document_as_pdf(const struct litigation_context *l, struct bytes suit,
@@ -60,7 +53,7 @@ static enum gz_err join_original_files_as_pdf(const struct litigation_context *l
         struct buf                      *pdf;
         TRY(evidence_read_file(l->bank, l->db, file.record_id, file.file_number, &original));
         TRY(pdf_join_list_add_empty_buffer(&stack, &pdf));
-        TRY(append_file_as_pdf(&original, pdf));
+        TRY(pdf_from_file(buf_bytes(&original), pdf));
     }
     return stack.n == 0 ? GZ_MISSING : pdf_join_list_merge(&stack, out);
 }
