@@ -6,6 +6,7 @@
 #include "api/litigation/filing_status_json.h"
 #include "api/upload_size_limits.h"
 #include "app/audit_note.h"
+#include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/lists/loan_screening_job.h"
 #include "app/litigation/lists/loan_and_suit_list_summaries.h"
 #include "app/litigation/correction/suit_changes_since_draft.h"
@@ -36,12 +37,13 @@ static json_t *account_login_name_json(const struct litigation_context *l, int64
                : json_string(a.name);
 }
 
-static json_t *suit_approval_status_json(const struct litigation_context *l, const struct suit *s)
+static json_t *suit_approval_status_json(const struct litigation_context *l, const struct suit *s,
+                                         const struct screening_results *findings)
 {
     return JSON_OBJECT_OF(
         PUT("reference", s->reference), PUT("state", suit_draft_state_name(s->state)),
-        PUT("label", suit_draft_state_label(s->state)), PUT("version", s->version),
-        PUT("drafted_by", account_login_name_json(l, s->drafted_by)),
+        PUT("label", suit_stage_draft_label(s->state, findings->blocking_n > 0)),
+        PUT("version", s->version), PUT("drafted_by", account_login_name_json(l, s->drafted_by)),
         PUT("drafted_ms", s->drafted_ms),
         PUT("approved_by", account_login_name_json(l, s->approved_by)),
         PUT("approved_ms", s->approved_ms), PUT("note", s->note));
@@ -77,7 +79,7 @@ enum gz_err suit_problems_read(const struct litigation_context *l, struct loaded
 enum gz_err suit_with_problems_json(const struct litigation_context *l, struct loaded_suit *s,
                                     const struct suit_problems *problems, json_t **out)
 {
-    DEFER(json_unref) json_t *answer = suit_approval_status_json(l, s->row);
+    DEFER(json_unref) json_t *answer = suit_approval_status_json(l, s->row, &problems->findings);
     json_t                   *suit;
     TRY(loaded_suit_get_json(s, &suit));
     suit_copy_summary_fields(answer, suit);
@@ -204,14 +206,18 @@ struct suit_list_builder {
 
 static enum gz_err add_suit_list_row(void *ctx, const struct suit *s)
 {
-    struct suit_list_builder                    *x = ctx;
-    DEFER(loaded_suit_fini) struct loaded_suit   loaded = loaded_suit_init(x->l->bank, x->l->db, s);
-    DEFER(suit_changes_fini) struct suit_changes changes = {0};
-    json_t                                      *suit, *row = suit_approval_status_json(x->l, s);
-    enum gz_err                                  e = loaded_suit_get_json(&loaded, &suit);
-    if (e == GZ_OK) suit_copy_summary_fields(row, suit);
-    if (e == GZ_OK) e = find_changes_since_draft(x->l, &loaded, &changes);
-    if (e == GZ_OK) e = add_loan_changes_since_draft_to_json(&changes, row);
+    struct suit_list_builder                  *x = ctx;
+    DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_init(x->l->bank, x->l->db, s);
+    DEFER(suit_problems_fini) struct suit_problems problems = {0};
+    json_t                                        *suit;
+    enum gz_err                                    e = loaded_suit_get_json(&loaded, &suit);
+    const bool                                     is_readable = e == GZ_OK;
+    if (is_readable)
+        e = s->state == SUIT_DRAFTED ? suit_problems_read(x->l, &loaded, &problems)
+                                     : find_changes_since_draft(x->l, &loaded, &problems.changes);
+    json_t *row = suit_approval_status_json(x->l, s, &problems.findings);
+    if (is_readable) suit_copy_summary_fields(row, suit);
+    if (e == GZ_OK) e = add_loan_changes_since_draft_to_json(&problems.changes, row);
     json_array_append_new(x->rows, row);
     return e == GZ_ERASED || e == GZ_CORRUPT ? GZ_OK : e;
 }

@@ -161,7 +161,6 @@ const ROWS = [
       const sent = { amount: '102200.00', deadline: day(10), occurred_at: at(20) }
       loan.add('loan.notice', { ...notice, ...sent, delivery: '已签收', delivered_at: at(18) })
     },
-    opened: drafted,
     says: '缺少提前到期条款',
     mend: mendsSettings('缺少提前到期条款', { 提前到期条款: '第十七条' }),
     paper: '第十七条',

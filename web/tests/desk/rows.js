@@ -66,21 +66,21 @@ export const mendsSettings = (says, values) => async (_, loan) => {
   await now(feng).waitFor()
   await open(yu, loan)
 }
-/** Whether evidence lacks shows once it is linked. */
+/** A damaged original shows only once it is linked. */
 export const drafted = (loan) => draft(loan, /第 1 版有 \d 处待处理/)
 export const attaches =
   (more = {}) =>
   async (here) => {
     await act(here, '补充证据', { 文件: SCAN, 发生日期: day(40), ...more })
-    await title(yu, '记录有变更')
   }
 /** A party or a guarantee that was added has to be proved too. */
 export const draftProved = async (loan) => {
-  await draft(loan, /版待另一人复核|版有 \d 处待处理/)
-  const { findings } = await must('yu', `suits/${loan.id}`)
-  const lacking = findings.filter((finding) => finding.code === 'proof')
-  for (const { reason } of lacking) await attaches()(demand(yu, reason))
-  await (lacking.length ? draft(loan) : title(yu, '版待另一人复核'))
+  const { demands } = await until(async () => {
+    const page = await must('yu', `suits/${loan.id}`)
+    return !page.now.is_unsigned && page.now
+  }, 'the cosignatures')
+  for (const { code, words } of demands) if (code === 'proof') await attaches()(demand(yu, words))
+  await draft(loan)
 }
 /** Robots are sent for what the other systems say of the loan. */
 export const sendRobots = async (loan) => {

@@ -24,7 +24,7 @@ import {
   push,
   until,
 } from './mending.js'
-import { GUARANTEE, KNOWN, attaches, callIn, draft, draftButton, drafted } from './rows.js'
+import { GUARANTEE, KNOWN, attaches, callIn, draft, draftButton } from './rows.js'
 import { explain, feng, goTo, guaranteed, inCustomers, inLedger, mends } from './rows.js'
 import { mendsSettings, mendsThere, open, playRows, title, yu } from './rows.js'
 
@@ -201,7 +201,6 @@ const ROWS = [
   {
     key: 'voucher',
     isSoak: true,
-    opened: drafted,
     says: '缺少费用承担条款或付款凭证',
     mend: attaches(),
     paper: '律师费',
@@ -212,7 +211,6 @@ const ROWS = [
       loan.without('image.recognition')
       delete loan.item('loan.party').files
     },
-    opened: drafted,
     says: '缺少证据：居民身份证',
     mend: attaches(),
   },

@@ -1,7 +1,6 @@
 #include "api/litigation/suit/next_steps_panel_state.h"
 
-#include "app/litigation/draft/validate_suit_documents.h"
-#include "app/litigation/draft/screen_contract_signature.h"
+#include "app/litigation/draft/draft_forecast.h"
 #include "base/beijing.h"
 #include "host/json_ref.h"
 
@@ -49,7 +48,7 @@ static void copy_check_overrides_to_new_draft(struct next_steps_panel_state *n)
 }
 
 /* Checks whether the bank could sue on the loan today. It is a quick preview: unlike real drafting
- * (suit_draft_prepare), it never waits and gathers no evidence. */
+ * (suit_draft_prepare), it never waits and records nothing. */
 static enum gz_err screen_loan_for_new_draft(struct next_steps_panel_state *n)
 {
     DEFER(buf_fini) struct buf          why = {0};
@@ -59,10 +58,7 @@ static enum gz_err screen_loan_for_new_draft(struct next_steps_panel_state *n)
                                                  date_in_beijing(n->call->now),
                                                  .loaded_suit = &n->view->loaded};
     TRY(loan_screen_for_suit(l, &asked, s, &why));
-    if (s->suit != NULL) {
-        TRY(contract_signature_reverify(l->bank, l->db, &s->facts, n->call->now, &s->findings));
-        TRY(suit_validate_documents(s->suit, true, &s->findings));
-    }
+    TRY(draft_forecast_add(l, n->call->now, s));
     screening_apply_stored_overrides(&n->open_items, &s->findings);
     copy_check_overrides_to_new_draft(n);
     return GZ_OK;

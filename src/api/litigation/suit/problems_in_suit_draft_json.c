@@ -162,8 +162,7 @@ static struct change_request_answer find_staff_override_of_failed_check(
 }
 
 /* Adds a row for one failed pre-suit check. A failure blocks a new draft only if it was found
- * today, not when the existing draft was made. The reason is that problems with evidence show only
- * once a draft links that evidence. */
+ * today, not when the existing draft was made. A new draft verifies the files again. */
 static void add_row_for_failed_pre_suit_check(struct next_steps_panel_state *n, const json_t *suit,
                                               const struct screening_results *findings,
                                               const struct screening_result  *f)
@@ -201,6 +200,17 @@ static void add_row_for_failed_pre_suit_check(struct next_steps_panel_state *n, 
             PUT_IF_ANY("answer", staff_response_to_draft_problem_json(&given))));
 }
 
+/* Whether today's screening cannot repeat the finding. It reads no originals, and it checks no
+ * evidence while records await cosigning (draft_forecast.h). */
+static bool is_found_only_by_drafting(const struct next_steps_panel_state *n,
+                                      const struct screening_result       *f)
+{
+    const struct screening_finding_definition *row = screening_finding_definition_of(f->id);
+    if (row->group == GROUP_PROOF && n->screening_today.facts.rows.unpublished > 0) return true;
+    return row->source == SCREENING_FROM_DRAFT || f->id == SCREENING_PAPER_CHECK ||
+           f->id == SCREENING_PAPER_LATE;
+}
+
 static void add_rows_for_failed_pre_suit_checks(struct next_steps_panel_state *n,
                                                 enum screening_severity        level)
 {
@@ -210,13 +220,10 @@ static void add_rows_for_failed_pre_suit_checks(struct next_steps_panel_state *n
             f->id != SCREENING_SCREEN_UNPUBLISHED)
             add_row_for_failed_pre_suit_check(n, n->screening_today.suit,
                                               &n->screening_today.findings, f);
-    POOL_EACH(f, n->view->problems.findings) {
-        const struct screening_finding_definition *row = screening_finding_definition_of(f->id);
-        const bool                                 is_of_evidence =
-            row->group == GROUP_PROOF || row->source == SCREENING_FROM_DRAFT;
-        if (n->view->row.id != 0 && f->level == level && (!n->needs_new_draft || is_of_evidence))
+    POOL_EACH(f, n->view->problems.findings)
+        if (n->view->row.id != 0 && f->level == level &&
+            (!n->needs_new_draft || is_found_only_by_drafting(n, f)))
             add_row_for_failed_pre_suit_check(n, n->view->suit, &n->view->problems.findings, f);
-    }
 }
 
 /* Adds a row about the repayments recorded since the suit was drafted, with links to their records.

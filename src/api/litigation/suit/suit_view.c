@@ -11,6 +11,7 @@
 #include "app/litigation/lists/suit_report_figures.h"
 #include "app/litigation/collected/fill_suit_from_robot_data.h"
 #include "app/litigation/collected/load_robot_and_scan_data.h"
+#include "app/litigation/draft/draft_forecast.h"
 #include "app/litigation/draft/validate_suit_documents.h"
 #include "app/litigation/draft/screen_loan_for_suit.h"
 #include "app/litigation/draft/render_suit_documents.h"
@@ -81,7 +82,7 @@ static enum gz_err fill_view_for_loan_without_suit(const struct litigation_conte
         l,
         &(struct loan_screening_request){.loan = bytes_str(handle), .today = date_in_beijing(now)},
         &s, why));
-    if (s.suit != NULL) TRY(suit_validate_documents(s.suit, true, &s.findings));
+    TRY(draft_forecast_add(l, now, &s));
     v->suit = s.suit == NULL ? json_null() : json_incref(s.suit);
     v->problems.findings = s.findings;
     s.findings = (struct screening_results){0};

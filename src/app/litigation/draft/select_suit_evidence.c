@@ -4,11 +4,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/collected/match_scan_to_party.h"
 #include "app/litigation/draft/screen_for_adverse_evidence.h"
 #include "app/litigation/draft/validate_suit_documents.h"
 #include "app/litigation/draft/customer_consents_pdf.h"
-#include "app/litigation/draft/evidence_cosigning_dates.h"
+#include "app/litigation/draft/identity_paper.h"
 #include "app/litigation/draft/record_printout.h"
 #include "app/litigation/draft/shrink_oversized_evidence_file.h"
 #include "app/litigation/draft/render_suit_documents.h"
@@ -85,18 +84,6 @@ static enum gz_err add_evidence_item(struct evidence_selection_context *x,
     if (x->out->n == EVIDENCE_LINKS_MAX) return GZ_LIMIT;
     x->out->list[x->out->n++] = item;
     return GZ_OK;
-}
-
-/* Sets *out to the file's size, or to 0 if the record has no such file. */
-static enum gz_err evidence_file_size(struct evidence_selection_context *x,
-                                      struct evidence_file which, uint64_t *out)
-{
-    DEFER(record_fini) struct record whole = {0};
-    struct record_file               file;
-    TRY(record_get(x->l->db, which.record_id, &whole));
-    const enum gz_err e = record_get_file(x->l->db, whole.id, which.file_number, &file);
-    *out = e == GZ_OK ? file.size : 0;
-    return e == GZ_MISSING ? GZ_OK : e;
 }
 
 /* Adds one of the record's files to the suit's evidence. `item_template` supplies the new item's
@@ -309,6 +296,15 @@ static const json_t *sued_individual_of(const json_t *defendant)
                                                       : NULL;
 }
 
+static enum gz_err add_identity_paper(struct evidence_selection_context *x,
+                                      struct suit_evidence_item          item_template,
+                                      enum identity_document_owner_kind owner, struct bytes number)
+{
+    const struct voucher_record *r;
+    TRY(identity_paper_find(x->l->db, x->f, owner, number, &r));
+    return r == NULL ? GZ_OK : add_record_file_to_evidence(x, item_template, r, 1);
+}
+
 static enum gz_err add_identity_documents_to_evidence(struct evidence_selection_context *x)
 {
     const json_t *defendants = json_object_get(x->suit, "defendants");
@@ -316,12 +312,11 @@ static enum gz_err add_identity_documents_to_evidence(struct evidence_selection_
         const json_t             *d = defendant, *person = sued_individual_of(d);
         DEFER(json_unref) json_t *label = defendant_unique_display_name(defendants, d);
         const char *about = pool_copy_string(&x->out->labels, json_string_bytes(label));
-        const struct voucher_record *r =
-            person != NULL ? find_identity_image_record(x->f, IMAGE_OF_PERSON,
-                                                        json_member_bytes(person, "id_number"))
-                           : find_identity_image_record(x->f, IMAGE_OF_FIRM,
-                                                        json_member_bytes(d, "credit_code"));
-        TRY(add_record_to_evidence(x, "identity", bytes_str(about), r));
+        const struct suit_evidence_item like = {.kind = "identity", .subject = bytes_str(about)};
+        TRY(person != NULL
+                ? add_identity_paper(x, like, IMAGE_OF_PERSON,
+                                     json_member_bytes(person, "id_number"))
+                : add_identity_paper(x, like, IMAGE_OF_FIRM, json_member_bytes(d, "credit_code")));
     }
     return pool_check_for_failed_allocation(&x->out->labels);
 }
@@ -332,15 +327,14 @@ static enum gz_err add_identity_documents_to_evidence(struct evidence_selection_
 static enum gz_err add_sole_trader_ids_to_evidence(struct evidence_selection_context *x)
 {
     JSON_EACH(d, json_object_get(x->suit, "defendants")) {
-        const json_t                *shop_operator = json_object_get(d, "operator");
-        const struct voucher_record *r = find_identity_image_record(
-            x->f, IMAGE_OF_PERSON, json_member_bytes(shop_operator, "id_number"));
+        const json_t                   *shop_operator = json_object_get(d, "operator");
         const struct suit_evidence_item like = {.kind = "identity",
                                                 .annex_kind = "operator",
                                                 .subject =
                                                     json_member_bytes(shop_operator, "name")};
-        if (r != NULL && sued_individual_of(d) == NULL)
-            TRY(add_record_file_to_evidence(x, like, r, 1));
+        if (sued_individual_of(d) == NULL)
+            TRY(add_identity_paper(x, like, IMAGE_OF_PERSON,
+                                   json_member_bytes(shop_operator, "id_number")));
     }
     return GZ_OK;
 }
@@ -436,7 +430,7 @@ static enum gz_err add_notice_to_evidence(struct evidence_selection_context *x, 
 {
     const struct suit_evidence_item like = {.kind = kind};
     uint64_t                        size = 0;
-    TRY(evidence_file_size(x, (struct evidence_file){r->id, 1}, &size));
+    TRY(evidence_file_size(x->l->db, (struct evidence_file){r->id, 1}, &size));
     TRY(size > 0 ? add_record_file_to_evidence(x, like, r, 1)
                  : add_record_printout_to_evidence(x, like, title, &r, 1));
     TRY(add_remaining_files_of_record_as_annexes(x, kind, r));
@@ -539,22 +533,23 @@ static enum gz_err add_evidence_chosen_by_staff(struct evidence_selection_contex
     JSON_EACH(item, json_object_get(x->suit, "evidence")) {
         const struct voucher_record *r =
             loan_record_by_evidence_number(x->f, json_member_bytes(item, "id"));
-        const bool is_added = json_member_bool(item, "is_added");
+        const bool  is_added = json_member_bool(item, "is_added");
+        const char *kind = json_member_str(item, "kind");
         if (r == NULL || json_object_get(item, "is_unused") != NULL ||
             (is_added ? is_about_unsued_party(x, item)
                       : !spaced_list_contains_word(BYTES_LIT("cost security succession guarantee"),
-                                                   json_member_bytes(item, "kind"))))
+                                                   bytes_str(kind))))
             continue;
         TRY(add_evidence_item(
             x, (struct suit_evidence_item){
-                   .kind = json_member_str(item, "kind"),
+                   .kind = kind,
                    .subject = json_member_bytes(item, "about"),
                    .source_system = is_added ? BYTES_LIT("原告提供")
                                              : loan_field_value(x->f, r, "source_system"),
                    .title = json_member_bytes(item, "called"),
                    .purpose = json_member_bytes(item, "proves"),
                    .id = r->id}));
-        TRY(add_remaining_files_of_record_as_annexes(x, json_member_str(item, "kind"), r));
+        TRY(add_remaining_files_of_record_as_annexes(x, kind, r));
     }
     return GZ_OK;
 }
@@ -715,7 +710,7 @@ enum gz_err evidence_shrink_oversized_files(const struct litigation_context *lit
         uint64_t                   size = 0;
         if (l->list[i].exhibit != NULL || !is_first_evidence_item_with_this_file(l, i)) continue;
         const struct evidence_file file = {l->list[i].id, l->list[i].file_number};
-        TRY(evidence_file_size(&x, file, &size));
+        TRY(evidence_file_size(litigation->db, file, &size));
         if (size <= file_max) continue;
         const struct voucher_record *r = loan_record_by_evidence_number(f, l->list[i].id);
         const enum gz_err drawn = render_smaller_copy_of_evidence(litigation, file, file_max, &pdf);
@@ -723,66 +718,5 @@ enum gz_err evidence_shrink_oversized_files(const struct litigation_context *lit
         if (drawn == GZ_OK) TRY(replace_file_with_smaller_copy(&x, r, file.file_number, &pdf));
         TRY(report_oversized_file(r, size, file_max, drawn == GZ_OK, findings));
     }
-    return GZ_OK;
-}
-
-/* --- building the evidence list --------------------------------------------------------------- */
-
-/* Adds to an item of the evidence list its event date, its cosigning date, and the printed text
- * about the delay between the two. */
-static enum gz_err add_cosigning_delay_to_evidence_item(const struct bank       *bank,
-                                                        const struct loan_facts *f, struct bytes id,
-                                                        json_t *item)
-{
-    const struct voucher_record *r = loan_record_by_evidence_number(f, id);
-    struct fixing                dates = {0};
-    char                         delay_text[DELAY_LABEL_SIZE];
-    if (r != NULL) TRY(evidence_event_and_cosigning_dates(bank, f, r, &dates));
-    if (dates.happened.year != 0)
-        json_object_set_new(item, "happened_on", json_of_date(dates.happened));
-    if (dates.fixed.year != 0) json_object_set_new(item, "fixed_on", json_of_date(dates.fixed));
-    if (dates.is_made) json_object_set_new(item, "is_made", json_true());
-    json_object_set_new(item, "timing_tone", json_string(recording_delay_status_colour(&dates)));
-    return json_put(item, "timing", json_string(recording_delay_short_label(&dates, delay_text)));
-}
-
-static enum gz_err verify_evidence_item_and_add_to_json(const struct bank *bank, struct db *db,
-                                                        const struct loan_facts         *f,
-                                                        const struct suit_evidence_item *l,
-                                                        json_t                          *list)
-{
-    const struct bytes         id = l->exhibit != NULL ? bytes_str(l->exhibit->id) : l->id;
-    const struct evidence_file file = {id, l->exhibit != NULL ? 1 : l->file_number};
-    struct verified_evidence   v;
-    const enum gz_err          e = evidence_verify(bank, db, file, &v);
-    if (e == GZ_MISSING) return GZ_OK; /* a court cannot use an item without an original */
-    TRY(e);
-    json_t *item = json_pack(
-        "{s:s, s:s%, s:s%, s:I, s:o, s:s}", "kind", l->kind, "id", id.p, id.n, "source",
-        l->source_system.n == 0 ? "" : (const char *)l->source_system.p, l->source_system.n,
-        "pages", (json_int_t)v.pages, "on", json_of_date(v.recorded_on), "check", v.result_text);
-    json_object_set_new(item, "file", json_integer(file.file_number));
-    if (l->annex_kind != NULL) json_object_set_new(item, "annex", json_string(l->annex_kind));
-    json_member_set(item, "about", l->subject);
-    json_member_set(item, "called", l->title);
-    json_member_set(item, "proves", l->purpose);
-    if (l->is_smaller_copy) json_object_set_new(item, "is_copy", json_true());
-    TRY(json_append(list, item));
-    return add_cosigning_delay_to_evidence_item(bank, f, id, item);
-}
-
-enum gz_err evidence_list_verify_and_build_json(const struct bank *bank, struct db *db,
-                                                const char                      *matter,
-                                                const struct suit_evidence_list *l, json_t **out)
-{
-    DEFER(json_unref) json_t *list = json_array();
-    DEFER(loan_facts_fini)
-    struct loan_facts f = {0}; /* The loan's records are read again, to include the new exhibits. */
-    const char       *why;
-    if (list == NULL) return GZ_MEMORY;
-    TRY(loan_facts_read(bank, db, false, bytes_str(matter), &f, &why));
-    for (size_t i = 0; i < l->n; i++)
-        TRY(verify_evidence_item_and_add_to_json(bank, db, &f, &l->list[i], list));
-    *out = json_incref(list);
     return GZ_OK;
 }

@@ -63,3 +63,8 @@ enum gz_err evidence_warn_of_faulty_consent_files(const struct suit_evidence_lis
 enum gz_err evidence_list_verify_and_build_json(const struct bank *bank, struct db *db,
                                                 const char                      *matter,
                                                 const struct suit_evidence_list *l, json_t **out);
+/* Returns the list that drafting would build today if every file were intact, as new JSON. It reads
+ * no file, so its page counts and the exhibits' numbers are placeholders. */
+enum gz_err evidence_list_forecast_json(const struct litigation_context *litigation,
+                                        const struct suit_evidence_list *l, struct date today,
+                                        json_t **out);

@@ -53,7 +53,7 @@ json_t *suit_copy_with_placeholder_evidence(const json_t *suit)
 {
     json_t *copy = json_copy((json_t *)(uintptr_t)suit);
     json_t *item = json_pack("{s:s, s:s, s:i, s:s, s:O, s:s}", "kind", "calculation", "source",
-                             "固证", "pages", 1, "id", "00000000-0000-7000-8000-000000000000", "on",
+                             "固证", "pages", 1, "id", PLACEHOLDER_EVIDENCE_ID, "on",
                              json_object_get(suit, "date"), "check", "一致");
     (void)json_object_del(copy, "annexes");
     if (copy != NULL && item != NULL &&

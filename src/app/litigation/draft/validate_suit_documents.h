@@ -4,6 +4,8 @@
 #include "app/litigation/suit/lazy_loaded_suit.h"
 #include "app/litigation/screening_results.h"
 
+#define PLACEHOLDER_EVIDENCE_ID "00000000-0000-7000-8000-000000000000"
+
 /* Checks a suit against the rules for its documents, and adds the screening results to `f`. Set
  * `skip_evidence_rules` if the evidence has not been selected yet. */
 enum gz_err suit_validate_documents(const json_t *suit, bool skip_evidence_rules,

@@ -1,5 +1,6 @@
 #include "app/litigation/lists/determine_suit_stage.h"
 
+#include "app/litigation/draft/validate_suit_documents.h"
 #include "app/litigation/history/loan_debt.h"
 #include "app/litigation/history/suit_progress.h"
 #include "host/json_ref.h"
@@ -146,6 +147,16 @@ struct case_status suit_stage_from_facts(struct case_status_known_to_bank      f
     return status;
 }
 
+enum suit_draft_state suit_stage_draft_state(enum suit_draft_state stored, bool has_stop)
+{
+    return stored == SUIT_DRAFTED && has_stop ? SUIT_DRAFTING : stored;
+}
+
+const char *suit_stage_draft_label(enum suit_draft_state stored, bool has_stop)
+{
+    return stored == SUIT_DRAFTED && has_stop ? "待补齐" : suit_draft_state_label(stored);
+}
+
 enum gz_err suit_stage_read(struct loaded_suit *s, const char *reference,
                             const struct loan_history *h, struct date day, struct case_status *out)
 {
@@ -153,8 +164,10 @@ enum gz_err suit_stage_read(struct loaded_suit *s, const char *reference,
     struct case_status_known_to_bank facts;
     TRY(suit_stage_facts_from_history(h, reference, day, &facts));
     if (!facts.milestones.is_accepted) TRY(suit_status_read(s, &at));
-    *out = suit_stage_from_facts(facts, s->row->state, filing_steps_not_yet_in_docket_of_suit(&at),
-                                 day);
+    DEFER(screening_results_fini) struct screening_results found = {0};
+    if (s->row->state == SUIT_DRAFTED) TRY(stored_suit_validate_documents(s, &found));
+    const enum suit_draft_state draft = suit_stage_draft_state(s->row->state, found.blocking_n > 0);
+    *out = suit_stage_from_facts(facts, draft, filing_steps_not_yet_in_docket_of_suit(&at), day);
     return GZ_OK;
 }
 

@@ -38,3 +38,8 @@ struct case_status suit_stage_from_facts(struct case_status_known_to_bank      f
 json_t *defendant_service_dates_json(const struct loan_history *h, const char *suit_reference);
 /* Whether the suit is undecided, and its complaint has not been served on every defendant. */
 bool    suit_awaits_service_on_defendants(const struct loan_history *h, const char *reference);
+
+/* A draft that a finding stops reaches no reviewer, so it is not shown as awaiting review. These
+ * return the state from which its stage follows, and its label. */
+enum suit_draft_state suit_stage_draft_state(enum suit_draft_state stored, bool has_stop);
+const char           *suit_stage_draft_label(enum suit_draft_state stored, bool has_stop);

@@ -224,7 +224,7 @@ static enum gz_err add_waiting_draft(void *ctx, const struct cached_suit *s)
     carry_over_review_state(known, &d);
     if (x->text != NULL) {
         d.text_at = x->text->n;
-        TRY(buf_add_all(x->text, s->state_json, ",", s->overview_json));
+        TRY(cached_suit_write_members(s, x->text));
         d.text_n = x->text->n - d.text_at;
     }
     return buf_add(&x->found, (struct bytes){(const uint8_t *)&d, sizeof d});

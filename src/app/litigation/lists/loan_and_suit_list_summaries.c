@@ -9,6 +9,7 @@
 #include "app/litigation/lists/draft_review_queue.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/deadline/screen_suit_for_expired_rights.h"
+#include "app/litigation/draft/draft_forecast.h"
 #include "app/litigation/draft/validate_suit_documents.h"
 #include "app/litigation/draft/passed_screening_rules.h"
 #include "app/litigation/draft/render_suit_documents.h"
@@ -171,7 +172,7 @@ enum gz_err build_list_summary_of_screened_loan(const struct litigation_context 
     DEFER(json_unref) json_t *detail = json_pack("{s:o}", "on", json_of_date(today));
     bool                      is_whole = false;
     if (s->suit != NULL) {
-        TRY(suit_validate_documents(s->suit, true, &s->findings));
+        TRY(draft_forecast_add(l, clock_now(), s));
         TRY(has_enough_data_to_calculate_suit(s->suit, &is_whole));
         suit_copy_summary_fields(row, s->suit);
         json_object_set(row, "overdue_since", json_object_get(s->suit, "overdue_since"));

@@ -644,8 +644,9 @@ static enum gz_err write_suit_row_json(void *ctx, const struct cached_suit *s)
 {
     const struct suit_list_json_writer *x = ctx;
     if (s->overview_json == NULL || s->metadata.state == SUIT_DRAFTING) return GZ_OK;
-    TRY(buf_add_all(x->out, comma_and_brace_before_json_row(x->out), s->state_json, ",",
-                    s->overview_json, s->progress));
+    TRY(buf_add_str(x->out, comma_and_brace_before_json_row(x->out)));
+    TRY(cached_suit_write_members(s, x->out));
+    TRY(buf_add_str(x->out, s->progress));
     return append_debt_and_end_json_row(x, s->loan_id, s->reference);
 }
 

@@ -52,9 +52,8 @@ enum gz_err cached_suit_set_metadata(struct cached_suit *s, const struct suit_me
     DEFER(json_unref)
     json_t *state = JSON_OBJECT_OF(
         PUT("reference", metadata->reference), PUT("state", suit_draft_state_name(metadata->state)),
-        PUT("label", suit_draft_state_label(metadata->state)), PUT("drafted_by", metadata->drafter),
-        PUT("drafted_ms", metadata->drafted_ms), PUT("officer", json_incref(s->officer)),
-        PUT("officer_id", metadata->officer_id));
+        PUT("drafted_by", metadata->drafter), PUT("drafted_ms", metadata->drafted_ms),
+        PUT("officer", json_incref(s->officer)), PUT("officer_id", metadata->officer_id));
     if (state == NULL) return GZ_MEMORY;
     TRY(replace_cached_json_fragment(&s->state_json, state));
     if (s->reference[0] == 0) memcpy(s->reference, metadata->reference, sizeof s->reference);
@@ -86,6 +85,13 @@ enum gz_err cached_suit_set_list_summary(struct cached_suit *s, json_t *overview
     s->claimed.is_known =
         money_decode(json_member_bytes(overview, "total"), &s->claimed.sum) == GZ_OK;
     return replace_cached_json_fragment(&s->overview_json, overview);
+}
+
+enum gz_err cached_suit_write_members(const struct cached_suit *s, struct buf *out)
+{
+    return buf_add_all(out, s->state_json, ",\"label\":\"",
+                       suit_stage_draft_label(s->metadata.state, s->lacks_facts), "\",",
+                       s->overview_json);
 }
 
 json_t *cached_suit_list_summary(const struct cached_suit *s)
@@ -239,9 +245,9 @@ bool cached_suit_update_stage(struct cached_suit *s, const struct case_status_kn
      PROGRESS(code, words, tone, DETAIL("fee_sent", DETAIL_FEE_SENT_WORDS))},
     static const char *const members[][STAGE_DETAILS_N] = {SUIT_STAGES(PROGRESS_MEMBERS)};
     const char *const        before = s->progress;
-    const struct case_status at =
-        suit_stage_from_facts(facts == NULL ? (struct case_status_known_to_bank){0} : *facts,
-                              s->metadata.state, s->derived.filing, day);
+    const struct case_status at = suit_stage_from_facts(
+        facts == NULL ? (struct case_status_known_to_bank){0} : *facts,
+        suit_stage_draft_state(s->metadata.state, s->lacks_facts), s->derived.filing, day);
     s->stage = at.stage;
     s->progress = facts == NULL && s->derived.is_at_court ? "" : members[at.stage][at.detail];
     return before == NULL || strcmp(before, s->progress) != 0;

@@ -107,6 +107,8 @@ bool cached_suit_update_stage(struct cached_suit *s, const struct case_status_kn
                               struct date day);
 /* Returns the suit's present officer, whose name is borrowed from the cached suit. */
 struct suit_officer cached_suit_officer(const struct cached_suit *s);
+/* Appends the suit's state and summary as the members of a JSON object. */
+enum gz_err         cached_suit_write_members(const struct cached_suit *s, struct buf *out);
 /* Parses the suit's cached list summary. Returns a new reference, or NULL if none or no memory. */
 json_t             *cached_suit_list_summary(const struct cached_suit *s);
 

@@ -8,7 +8,8 @@ import type { ListedLoan } from './rows'
 
 export interface LoanDraftOutcome {
   loan: ListedLoan
-  outcome: 'drafted' | 'stopped' | 'failed'
+  /** An incomplete draft is stored, but a finding keeps it from the reviewer. */
+  outcome: 'drafted' | 'incomplete' | 'stopped' | 'failed'
   why: string
   reference?: string
 }
@@ -36,6 +37,8 @@ const toDraftOutcome = (
 ): LoanDraftOutcome => {
   if (!result) return { loan, outcome: 'stopped', why: '已无逾期未还款项' }
   const stop = result.findings?.find((finding) => finding.grade === 'stop')
+  if (result.outcome === 'drafted' && stop)
+    return { loan, outcome: 'incomplete', why: stop.words, reference: result.reference }
   const why = result.outcome === 'drafted' ? '' : (stop?.words ?? stripErrorCode(result.why))
   return { loan, outcome: result.outcome, why, reference: result.reference }
 }
