@@ -128,6 +128,7 @@ const struct route     route_table[] = {
     {BANK, "GET /api/suits/{id}/papers/{name}", ACT_SUIT_READ, ASKS_ROLE},
     {BANK, "GET /api/suits/{id}/evidence/{record}", ACT_SUIT_READ, ASKS_ROLE},
     {BANK, "POST /api/suits/{id}/archive", ACT_EVIDENCE_DISCLOSE, ASKS_ROLE},
+    {BANK, "POST /api/suits/{id}/package", ACT_EVIDENCE_DISCLOSE, ASKS_ROLE},
     {BANK, "GET /api/suits/{id}/facts", ACT_SUIT_READ, ASKS_ROLE},
     {BANK, "POST /api/suits/{id}/events", ACT_SUIT_AMEND, ASKS_ROLE_WORDS},
     {BANK, "POST /api/suits/{id}/verify", ACT_SUIT_READ, ASKS_ROLE},

@@ -1,6 +1,6 @@
 import createClient, { type Client } from 'openapi-fetch'
 import { stripErrorCode } from './format'
-import { sendWithReasonOrCode } from './reason-or-code-prompt'
+import { sendWithReasonOrCode, type RequestBatch } from './reason-or-code-prompt'
 import { waitIfDatabaseOutage } from './database-outage'
 import { wasUserRecentlyActive } from './user-activity'
 import { askToSignIn, session, signInRequirements } from './session'
@@ -116,9 +116,13 @@ export const postForm = (url: string, body: FormData): Promise<unknown> =>
   getDataOrThrow(postAndParseJson(url, { body }))
 
 /** Fetches a file. Throws an ApiError on failure. */
-export const getBlob = (url: string, init?: RequestInit): Promise<Blob> => {
+export const getBlob = (url: string, init?: RequestInit, batch?: RequestBatch): Promise<Blob> => {
   const ask = async () => {
-    const response = await fetchWithAuthPrompts(new Request(url, init))
+    const request = new Request(url, init)
+    const response = await sendWithReasonOrCode(
+      (headers) => fetchWithSessionRetry(request, headers),
+      batch,
+    )
     if (response.ok) return { response, data: await response.blob() }
     return { response, error: (await response.json().catch(() => undefined)) as unknown }
   }

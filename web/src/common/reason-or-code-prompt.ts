@@ -28,16 +28,22 @@ const parseReasonOrCodeDemand = async (
   return problem?.action && problem.code in HEADERS ? problem : undefined
 }
 
+export interface RequestBatch {
+  reason?: string
+}
+
 let promptQueue: Promise<unknown> = Promise.resolve()
 
 /**
  * Sends a request. If the server demands a reason or a one-time code, asks the user for it and
- * repeats the request. If the user cancels, returns the server's error response.
+ * repeats the request. If the user cancels, returns the server's error response. Requests that share
+ * `batch` ask for their reason only once.
  */
 export const sendWithReasonOrCode = async (
   send: (headers: Record<string, string>) => Promise<Response>,
+  batch: RequestBatch = {},
 ): Promise<Response> => {
-  const headers: Record<string, string> = {}
+  const headers: Record<string, string> = batch.reason ? { [HEADERS.reason]: batch.reason } : {}
   let response = await send(headers)
   if (!(await parseReasonOrCodeDemand(response))) return response
   const hasWaited = !!activePrompt.value
@@ -56,6 +62,7 @@ export const sendWithReasonOrCode = async (
       activePrompt.value = undefined
       if (text === undefined) return response
       headers[header] = encodeURIComponent(text)
+      batch.reason = headers[HEADERS.reason]
       response = await send(headers)
     }
   }

@@ -1,5 +1,6 @@
 // Saving and printing lists. tests/web/test_downloads.py has filed one suit.
 import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
 import { readFileSync, readdirSync } from 'node:fs'
 import { after, before, test } from 'node:test'
 import { bankCase, clerkOf } from '../cases.js'
@@ -197,6 +198,27 @@ test('a suit offers its archive and its complaint for Word', async () => {
   assert.match(await nameOf('下载全部材料'), /案件材料-.*\.zip$/)
   assert.match(await nameOf('下载 Word 版'), /起诉状-.*\.docx$/)
   await checkPage(yu, 'suit-downloads')
+})
+
+test('the chosen suits are saved as one ZIP, and a refused one is named', async () => {
+  const refused = { ...listed.suits[0], reference: 'S0', borrower: '无此案' }
+  const suits = [listed.suits[0], refused, { ...refused, reference: 'S1' }]
+  await yu.route('**/api/suits', (route) => route.fulfill({ json: { ...listed, suits } }))
+  await yu.route('**/api/suits/S1/package', (route) =>
+    route.continue({ url: `${BANK}/api/suits/${suits[0].reference}/package` }),
+  )
+  await yu.goto(`${BANK}/suits?view=filing`)
+  await yu.getByRole('checkbox', { name: '全选当前列出的案件' }).check()
+  const saved = await download(yu, yu.getByRole('button', { name: '下载立案材料' }))
+  assert.match(saved.suggestedFilename(), /^立案材料-.*等2件\.zip$/)
+  const read = `import sys, zipfile
+saved = zipfile.ZipFile(sys.argv[1])
+print(sum(saved.read(f)[:4] == b"%PDF" for f in saved.infolist() if "01_起诉状" in f.filename))`
+  assert.equal(+execFileSync('/usr/bin/python3', ['-c', read, await saved.path()]), 2)
+  await yu.getByText('已下载 2 件，1 件未下载').waitFor()
+  await yu.getByRole('alert').getByText(/^S0：/).waitFor()
+  await checkPage(yu, 'suits-packages')
+  await yu.unroute('**/api/suits')
 })
 
 test('a clerk saves the inbox and all transfers', async () => {

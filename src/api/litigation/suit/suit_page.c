@@ -11,10 +11,13 @@
 #include "api/litigation/suit/suit_view.h"
 #include "api/socket_command_helpers.h"
 #include "app/error_advice_texts.h"
+#include "app/litigation/deadline/screen_suit_for_expired_rights.h"
 #include "app/litigation/lists/loan_and_suit_list_summaries.h"
 #include "app/litigation/filing/file_suit.h"
 #include "app/litigation/filing/review_suit_draft.h"
+#include "app/litigation/filing/upload_package.h"
 #include "app/litigation/suit/suit_evidence_list.h"
+#include "app/litigation/suit/suit_versions.h"
 #include "app/loan/verify_evidence.h"
 #include "base/content_type.h"
 #include "base/refusal.h"
@@ -79,6 +82,40 @@ static enum gz_err send_suit_zip(struct suit_page_request *c, json_t **answer)
         suit_archive_write(c->l, c->site->court, &c->view, buf_bytes(&stamp), &reply->body);
     if (e == GZ_LIMIT) TRY(buf_add_str(&c->page->why, "本案材料超过 256 MiB：请逐份下载"));
     TRY(e);
+    reply->content_type = "application/zip";
+    reply->status = 200;
+    return GZ_OK;
+}
+
+/* What no court has yet must be fit to file today. What a court has is given as it was. */
+static enum gz_err choose_version_to_pack(struct suit_page_request *c, struct suit *out)
+{
+    struct buf *why = &c->page->why;
+    if (c->view.row.state == SUIT_ENTERED)
+        return refuse(why, GZ_CONFLICT, "本案不是在本系统起草的，无立案材料");
+    TRY(suit_versions_choose_download(c->l->db, &c->view.row, out, why));
+    if (out->state != SUIT_APPROVED) return refuse(why, GZ_CONFLICT, "复核通过后方可下载立案材料");
+    if (c->view.status.is_filed) return GZ_OK;
+    if (c->view.problems.changes.rows != NULL)
+        return refuse(why, GZ_CONFLICT, "起草后记录有变更：请重新起草，复核通过后再下载");
+    return refuse_if_rights_expired(&c->view.problems.findings, why);
+}
+
+static enum gz_err send_upload_package(struct suit_page_request *c, json_t **answer)
+{
+    struct http_reply *reply = c->page->reply;
+    const json_t      *limit = json_object_get(c->page->body, "file_mb");
+    const json_int_t   file_mb = json_integer_value(limit);
+    (void)answer;
+    if (limit != NULL && (file_mb < 1 || file_mb > UPLOAD_FILE_MB_MAX))
+        return refusef(&c->page->why, GZ_MALFORMED, "单个文件的上限须为 1 至 %d 的整数（MB）",
+                       UPLOAD_FILE_MB_MAX);
+    DEFER(suit_fini) struct suit version = {0};
+    TRY(choose_version_to_pack(c, &version));
+    const struct upload_package_request r = {&version, &c->view.facts, (uint64_t)file_mb,
+                                             c->page->now};
+    TRY(upload_package_write(c->l, &r, &reply->body, &c->page->why));
+    TRY(suit_versions_note_download(c->l->db, &version, c->page->now));
     reply->content_type = "application/zip";
     reply->status = 200;
     return GZ_OK;
@@ -266,6 +303,11 @@ static enum gz_err post_suit_zip_export(void *ctx, struct page_call *call, json_
     return load_suit_and_run_operation(ctx, call, send_suit_zip, SUIT_IS_REQUIRED, answer);
 }
 
+static enum gz_err post_upload_package(void *ctx, struct page_call *call, json_t **answer)
+{
+    return load_suit_and_run_operation(ctx, call, send_upload_package, SUIT_IS_REQUIRED, answer);
+}
+
 static enum gz_err post_verify_evidence(void *ctx, struct page_call *call, json_t **answer)
 {
     return load_suit_and_run_operation(ctx, call, verify_suit_evidence, SUIT_IS_REQUIRED, answer);
@@ -306,6 +348,7 @@ const struct page_route suit_page_routes[] = {
     {"GET /api/suits/{id}/facts", get_correctable_facts},
     {"POST /api/suits/{id}/events", post_fact_correction},
     {"POST /api/suits/{id}/archive", post_suit_zip_export},
+    {"POST /api/suits/{id}/package", post_upload_package},
     {"POST /api/suits/{id}/verify", post_verify_evidence},
     {"POST /api/suits/{id}/draft", post_draft_suit},
     {"POST /api/suits/{id}/answers", post_response_to_problem_in_suit_draft},

@@ -5,6 +5,7 @@
  * GET suits/ID/papers: the content of all documents, with the sources of their figures
  * GET suits/ID/papers/NAME: one document as a PDF, or complaint.docx
  * POST suits/ID/archive: all documents and evidence as a ZIP
+ * POST suits/ID/package {"file_mb"}: the ZIP for filing by hand (upload_package.h)
  * GET suits/ID/evidence/RECORD: an original file of the loan
  * GET suits/ID/facts: the facts that can be corrected (suit_facts_correction_page.h)
  * POST suits/ID/events: corrects one of them

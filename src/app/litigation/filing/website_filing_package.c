@@ -6,8 +6,8 @@
 
 #include "app/litigation/filing/document_seal_status.h"
 #include "app/litigation/filing/pack_exhibits_for_website.h"
+#include "app/litigation/filing/upload_slot.h"
 #include "app/loan/verify_evidence.h"
-#include "base/content_type.h"
 #include "base/refusal.h"
 #include "document/pdf_join_and_split.h"
 #include "document/signature/pdf_signature_find.h"
@@ -17,42 +17,15 @@ enum { MB = 1024 * 1024 };
 
 /* The upload fields of a court's website, with the strictest limits that any such website sets on
  * the number and size of files. */
-enum website_upload_field {
-    UPLOAD_COMPLAINT,
-    UPLOAD_IDENTITY,
-    UPLOAD_POWER_OF_ATTORNEY,
-    UPLOAD_EVIDENCE,
-    UPLOAD_SERVICE_ADDRESS,
-    UPLOAD_FIELD_COUNT
-};
 static const struct {
     const char *name;
     size_t      files, size;
-} slots[UPLOAD_FIELD_COUNT] = {
+} slots[UPLOAD_SLOTS_N] = {
     [UPLOAD_COMPLAINT] = {"起诉状", 1, 5 * MB},
     [UPLOAD_IDENTITY] = {"主体材料", 5, 5 * MB},
     [UPLOAD_POWER_OF_ATTORNEY] = {"委托材料", 3, 5 * MB},
     [UPLOAD_EVIDENCE] = {"证据材料", 10, 15 * MB},
     [UPLOAD_SERVICE_ADDRESS] = {"送达地址确认书", 1, 5 * MB},
-};
-
-/* Maps each generated document (render_suit_documents.h) to an upload field of the court's website.
- * In the field for evidence, generated documents come before the exhibits. Page numbering starts at
- * the first exhibit. */
-static const struct {
-    const char               *file;
-    enum website_upload_field slot;
-    const char               *title;
-} papers[] = {
-    {"complaint", UPLOAD_COMPLAINT, "起诉状"},
-    {"elements", UPLOAD_EVIDENCE, "要素表"},
-    {"evidence-list", UPLOAD_EVIDENCE, "证据清单"},
-    {"interest", UPLOAD_EVIDENCE, "利息计算表"},
-    {"head", UPLOAD_IDENTITY, "负责人身份证明书"},
-    {"authority", UPLOAD_POWER_OF_ATTORNEY, "授权委托书"},
-    {"service-address", UPLOAD_SERVICE_ADDRESS, "送达地址确认书"},
-    {"preservation", UPLOAD_EVIDENCE, "财产保全申请书"},
-    {"supplement", UPLOAD_EVIDENCE, "补正说明"},
 };
 
 void website_filing_package_fini(struct website_filing_package *p)
@@ -67,41 +40,30 @@ void website_filing_package_fini(struct website_filing_package *p)
 /* --- sorting documents and exhibits into the website's upload fields -------------------------- */
 
 struct pdfs_by_upload_field {
-    struct pdf_join_list by_field[UPLOAD_FIELD_COUNT], exhibits;
+    struct pdf_join_list by_field[UPLOAD_SLOTS_N], exhibits;
     /* Electronically signed documents. Each is uploaded separately, because merging would break its
      * signature. */
-    struct pdf_join_list signed_documents[COUNT_OF(papers)];
+    struct pdf_join_list signed_documents[UPLOAD_DOCUMENTS_N];
 };
 
 static void pdfs_by_upload_field_fini(struct pdfs_by_upload_field *s)
 {
-    for (size_t i = 0; i < UPLOAD_FIELD_COUNT; i++) pdf_join_list_fini(&s->by_field[i]);
-    for (size_t i = 0; i < COUNT_OF(papers); i++) pdf_join_list_fini(&s->signed_documents[i]);
+    for (size_t i = 0; i < UPLOAD_SLOTS_N; i++) pdf_join_list_fini(&s->by_field[i]);
+    for (size_t i = 0; i < UPLOAD_DOCUMENTS_N; i++) pdf_join_list_fini(&s->signed_documents[i]);
     pdf_join_list_fini(&s->exhibits);
-}
-
-static enum gz_err append_pdf_copy(struct pdf_join_list *s, struct bytes pdf)
-{
-    struct buf *place;
-    TRY(pdf_join_list_add_empty_buffer(s, &place));
-    return buf_add(place, pdf);
 }
 
 static enum gz_err sort_document_into_upload_field(void *ctx, const char *file_name,
                                                    struct bytes pdf)
 {
-    struct pdfs_by_upload_field *all = ctx;
-    struct pdf_signature_search  search = {.pdf = pdf};
-    struct pdf_signature_place   place;
-    const bool                   is_signed = pdf_signature_next(&search, &place) == GZ_OK;
-    for (size_t i = 0; i < COUNT_OF(papers); i++) {
-        const size_t n = strlen(papers[i].file);
-        if (strncmp(file_name, papers[i].file, n) == 0 && strchr(".-", file_name[n]) != NULL)
-            return append_pdf_copy(
-                is_signed ? &all->signed_documents[i] : &all->by_field[papers[i].slot], pdf);
-    }
-    assert(!"each paper has its slot");
-    return GZ_MALFORMED;
+    struct pdfs_by_upload_field       *all = ctx;
+    struct pdf_signature_search        search = {.pdf = pdf};
+    struct pdf_signature_place         place;
+    const bool                         is_signed = pdf_signature_next(&search, &place) == GZ_OK;
+    const struct upload_slot_document *d = upload_slot_find_document(file_name);
+    return pdf_join_list_add_copy(is_signed ? &all->signed_documents[d - upload_slot_documents]
+                                            : &all->by_field[d->slot],
+                                  pdf);
 }
 
 static enum gz_err add_exhibit_as_pdf(const struct litigation_context *l,
@@ -110,17 +72,16 @@ static enum gz_err add_exhibit_as_pdf(const struct litigation_context *l,
 {
     DEFER(buf_fini) struct buf original = {0}, page = {0};
     TRY(evidence_read_file(l->bank, l->db, e->id, e->file > 1 ? (unsigned)e->file : 1, &original));
-    const bool        is_pdf = content_is_pdf(buf_bytes(&original));
-    const enum gz_err drawn = is_pdf ? GZ_OK : pdf_from_image(buf_bytes(&original), &page);
+    const enum gz_err drawn = pdf_from_file(buf_bytes(&original), &page);
     if (drawn == GZ_MALFORMED || drawn == GZ_LIMIT)
         return refusef(why, GZ_CONFLICT,
                        "证据 %llu 不是 PDF 或图片，网站不予接收：请到立案窗口提交",
                        (unsigned long long)e->number);
     TRY(drawn);
-    const struct bytes pdf = buf_bytes(is_pdf ? &original : &page);
+    const struct bytes pdf = buf_bytes(&page);
     if (bytes_eq(e->kind, BYTES_LIT("identity")))
-        TRY(append_pdf_copy(&all->by_field[UPLOAD_IDENTITY], pdf));
-    return append_pdf_copy(&all->exhibits, pdf);
+        TRY(pdf_join_list_add_copy(&all->by_field[UPLOAD_IDENTITY], pdf));
+    return pdf_join_list_add_copy(&all->exhibits, pdf);
 }
 
 /* --- adding PDF files to the package ---------------------------------------------------------- */
@@ -156,7 +117,7 @@ static enum gz_err add_pdf_to_upload_field(void *ctx, struct bytes pdf)
 }
 
 static size_t count_upload_field_files(const struct website_filing_package *p,
-                                       enum website_upload_field            field)
+                                       enum upload_slot                     field)
 {
     size_t files = 0;
     for (size_t i = 0; i < p->n; i++) files += p->files[i].upload_field == slots[field].name;
@@ -164,9 +125,8 @@ static size_t count_upload_field_files(const struct website_filing_package *p,
 }
 
 static enum gz_err add_merged_pdfs_to_field(struct website_filing_package *p,
-                                            const struct pdf_join_list    *s,
-                                            enum website_upload_field field, const char *file_stem,
-                                            struct buf *why)
+                                            const struct pdf_join_list *s, enum upload_slot field,
+                                            const char *file_stem, struct buf *why)
 {
     DEFER(buf_fini) struct buf       whole = {0};
     struct upload_field_being_filled f = {
@@ -185,15 +145,16 @@ static enum gz_err add_merged_pdfs_to_field(struct website_filing_package *p,
  * document is a separate file, named by its title. The other documents follow, merged into one
  * PDF. */
 static enum gz_err fill_upload_field(struct website_filing_package     *p,
-                                     const struct pdfs_by_upload_field *all,
-                                     enum website_upload_field field, struct buf *why)
+                                     const struct pdfs_by_upload_field *all, enum upload_slot field,
+                                     struct buf *why)
 {
     const char *rest = field == UPLOAD_EVIDENCE ? "证据清单" : slots[field].name;
-    for (size_t i = 0; i < COUNT_OF(papers); i++) {
+    for (size_t i = 0; i < UPLOAD_DOCUMENTS_N; i++) {
         const struct pdf_join_list      *s = &all->signed_documents[i];
-        struct upload_field_being_filled f = {
-            .package = p, .field_name = slots[field].name, .file_stem = papers[i].title};
-        if (papers[i].slot != field || s->n == 0) continue;
+        struct upload_field_being_filled f = {.package = p,
+                                              .field_name = slots[field].name,
+                                              .file_stem = upload_slot_documents[i].title};
+        if (upload_slot_documents[i].slot != field || s->n == 0) continue;
         for (size_t k = 0; k < s->n; k++) TRY(add_pdf_to_upload_field(&f, buf_bytes(&s->pdfs[k])));
         if (field == UPLOAD_EVIDENCE && strcmp(rest, f.file_stem) == 0) rest = "证据清单附件";
     }
@@ -240,8 +201,7 @@ enum gz_err website_filing_package_build(const struct litigation_context *l, str
     TRY(website_form_values_make(s, &p.form_values, why));
     TRY(suit_for_each_sealed_or_plain_pdf(l, stored, sort_document_into_upload_field, &all));
     for (size_t i = 0; i < f->evidence.n; i++) TRY(add_exhibit_as_pdf(l, &e[i], &all, why));
-    for (enum website_upload_field i = 0; i < UPLOAD_FIELD_COUNT; i++)
-        TRY(fill_upload_field(&p, &all, i, why));
+    for (enum upload_slot i = 0; i < UPLOAD_SLOTS_N; i++) TRY(fill_upload_field(&p, &all, i, why));
     TRY(add_exhibits_to_package(&p, &all.exhibits, why));
     TRY(list_file_names_in_form(&p));
     TRY(buf_add(&p.contract_no, f->contract->no));

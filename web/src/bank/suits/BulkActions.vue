@@ -5,6 +5,7 @@ import DraftLetterButton from '../notices/DraftLetterButton.vue'
 import { MAX_LOANS_PER_LINK } from '../notices/letters'
 import ReassignCases from '../officers/ReassignCases.vue'
 import type { RobotCollectionRequest } from '../robots/collection-request'
+import DownloadPackages from './DownloadPackages.vue'
 import { drafting } from './drafting'
 import { describeAmountTotal, type ListedLoan, type SuitListRow } from './rows'
 
@@ -24,6 +25,7 @@ const loans = computed(() => props.chosen.flatMap((row) => row.loan ?? []))
 const draftable = computed(() => loans.value.filter((loan) => loan.result !== 'stop'))
 const stopped = computed(() => loans.value.length - draftable.value.length)
 const sum = computed(() => describeAmountTotal(props.chosen.map((row) => row.total)))
+const hasApproved = computed(() => props.chosen.some((row) => row.suit?.state === 'approved'))
 const reassigned = ref('')
 const onReassigned = (says: string) => {
   reassigned.value = says
@@ -31,7 +33,11 @@ const onReassigned = (says: string) => {
   emit('changed')
 }
 const done = computed(() => drafting.results.filter((row) => row.outcome === 'drafted').length)
-const failed = computed(() => drafting.results.filter((row) => row.outcome !== 'drafted'))
+const unfinished = computed(() => drafting.results.filter((row) => row.outcome !== 'drafted'))
+const incomplete = computed(
+  () => unfinished.value.filter((row) => row.outcome === 'incomplete').length,
+)
+const failed = computed(() => unfinished.value.length - incomplete.value)
 const clearDraftingResults = () => (drafting.results = [])
 </script>
 
@@ -53,8 +59,11 @@ const clearDraftingResults = () => (drafting.results = [])
     </template>
     <template v-else>
       <span
-        >已生成 <b class="num">{{ done }}</b> 件，待复核<template v-if="failed.length"
-          >；<b class="num">{{ failed.length }}</b> 件未生成</template
+        >已生成 <b class="num">{{ done }}</b> 件{{ done ? '，待复核' : ''
+        }}<template v-if="incomplete"
+          >；<b class="num">{{ incomplete }}</b> 件待补齐</template
+        ><template v-if="failed"
+          >；<b class="num">{{ failed }}</b> 件未生成</template
         ></span
       >
       <el-button text @click="clearDraftingResults">收起</el-button>
@@ -62,7 +71,7 @@ const clearDraftingResults = () => (drafting.results = [])
     <ul v-if="drafting.results.length" tabindex="0" aria-label="各件结果">
       <li
         v-for="row in [
-          ...failed,
+          ...unfinished,
           ...drafting.results.filter((r) => r.reference && r.outcome === 'drafted'),
         ]"
         :key="row.loan.id"
@@ -70,10 +79,12 @@ const clearDraftingResults = () => (drafting.results = [])
         <StatusBadge :tone="row.outcome === 'drafted' ? 'ok' : 'bad'" plain>{{
           row.loan.borrower
         }}</StatusBadge>
-        <RouterLink v-if="row.outcome === 'drafted'" :to="`/suits/${row.reference}`">{{
-          row.reference
-        }}</RouterLink>
-        <span v-else>{{ row.why }}</span>
+        <RouterLink
+          v-if="row.outcome === 'drafted' || row.outcome === 'incomplete'"
+          :to="`/suits/${row.reference}`"
+          >{{ row.reference }}</RouterLink
+        >
+        <span v-if="row.why">{{ row.why }}</span>
       </li>
     </ul>
   </section>
@@ -115,6 +126,7 @@ const clearDraftingResults = () => (drafting.results = [])
         >，其中 {{ hidden }} 件不在当前条件内</i
       ></span
     >
+    <DownloadPackages v-if="hasApproved" :references="keys" />
     <ReassignCases :suits="keys" @done="onReassigned" />
     <el-button text @click="emit('clear')">取消选择</el-button>
   </section>

@@ -1,0 +1,78 @@
+#include "app/litigation/filing/upload_checklist.h"
+
+#include "base/wiped_buf.h"
+#include "document/court_document_pdf.h"
+
+#define TEXT(b) (int)(b).n, (const char *)(b).p
+
+void upload_checklist_fini(struct upload_checklist *c)
+{
+    buf_fini(&c->remarks);
+    buf_fini(&c->files);
+}
+
+/* LAW 最高人民法院关于人民法院登记立案若干问题的规定#6
+ * LAW 民诉解释#88
+ * The bank's settings have no place for its own people's papers, so these are always listed. */
+static enum gz_err list_papers_to_add(const struct upload_checklist *c,
+                                      const struct suit_plaintiff *plaintiff, struct buf *out)
+{
+    const struct suit_person *agents = plaintiff->agents.first;
+    TRY(buf_add_str(out, "一、尚需补充\n"));
+    if (!c->has_licence)
+        TRY(buf_add_str(out, "□ 本行营业执照复印件（在“设置”中上传后自动附入）\n"));
+    TRY(buf_addf(out, "□ 负责人%.*s的居民身份证复印件\n", TEXT(plaintiff->head->name)));
+    for (size_t i = 0; i < plaintiff->agents.n; i++)
+        TRY(buf_addf(out, "□ 代理人%.*s的身份证复印件和劳动关系证明；律师为执业证和所函\n",
+                     TEXT(agents[i].name)));
+    TRY(buf_add_str(out, "□ 金融许可证复印件（法院要求的）\n"));
+    return buf_add(out, buf_bytes(&c->remarks));
+}
+
+static enum gz_err list_documents_to_seal(const struct suit_seal_checklist *s, struct buf *out)
+{
+    TRY(buf_add_str(out, "二、尚需盖章\n"));
+    if (s->unsealed_n == 0) return buf_add_str(out, "文书均已盖章。\n");
+    for (const struct document_seal_status *p = s->documents; p < s->documents + s->n; p++)
+        if (document_lacks_required_seal(p)) TRY(buf_add_all(out, "□ ", p->title, "　"));
+    return buf_add_str(out, "\n在线提交的，请先在案件页盖章或上传盖章件，再重新下载。\n");
+}
+
+/* The program cannot recognise a handwritten signature, so a stamped scan is listed too. */
+static enum gz_err list_documents_to_sign(const struct suit_seal_checklist *s, struct buf *out)
+{
+    static const char mark[] = "（签字";
+    TRY(buf_add_str(out, "三、尚需签字\n"));
+    for (const struct document_seal_status *p = s->documents; p < s->documents + s->n; p++) {
+        DEFER(wiped_buf_fini) struct buf text = {0};
+        TRY(court_document_to_plain_text(&p->unrendered_document, &text));
+        if (text.n == 0 || memmem(text.p, text.n, mark, sizeof mark - 1) == NULL) continue;
+        const bool is_scan =
+            p->sealed_version.state != SEAL_NONE && p->sealed_version.state != SEAL_SIGNED;
+        TRY(buf_add_all(out, "□ ", p->title, is_scan ? "（请核对盖章件上有无签字）　" : "　"));
+    }
+    return buf_add_str(out, "\n");
+}
+
+enum gz_err upload_checklist_write(const struct upload_checklist *c, struct fonts *fonts,
+                                   const struct suit_seal_checklist *documents, struct buf *out)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    const struct suit_facts         *f = parsed_suit_get_facts(documents->parsed);
+    TRY(buf_addf(&text, "案件%s第%llu版，提交%.*s。本页不交法院。\n", documents->suit->reference,
+                 (unsigned long long)documents->suit->version, TEXT(f->court)));
+    TRY(list_papers_to_add(c, f->plaintiff, &text));
+    TRY(list_documents_to_seal(documents, &text));
+    TRY(list_documents_to_sign(documents, &text));
+    TRY(buf_add_str(&text, "四、提交的文件\n"));
+    TRY(buf_add(&text, buf_bytes(&c->files)));
+    TRY(buf_addf(&text,
+                 "在窗口提交的，另按被告人数备起诉状和证据副本%zu份。\n"
+                 "法院要核验电子签名或存证的，请提供“原件”文件夹，合并件无法核验。\n"
+                 "提交后，请在案件页点击“登记已提交”。",
+                 f->defendants.n));
+    const struct court_document_row page = {
+        .cells_n = 2, .cells = {BYTES_LIT("提交前核对清单"), buf_bytes(&text)}};
+    return court_document_render_pdf(
+        fonts, &(struct paper){.kind = PAPER_LETTER, .rows_n = 1, .rows = &page}, out);
+}
