@@ -97,6 +97,18 @@ def suit_twice(filer, other):
                             filing_party("defendant", "92379999MA00000099")], **same))[0]["result"]
           == "received")
 
+    def result(reference, contract, sender=filer):
+        elements = {"contract_number": contract} if contract else {"principal": "1.00"}
+        filing = build_filing(reference, subject=["JJ-1"], elements=elements)
+        return sender.post(filing)[0]["result"]
+
+    check("a second contract with the same note number is another suit",
+          [result("T5", "HT-1"), result("T6", "HT-2")] == ["received"] * 2)
+    check("but not either contract again, however it is spelt, nor a suit that names none",
+          [result("T7", "ht 01"), result("T7", "HT-2", other), result("T7", "")] == ["defects"] * 3)
+    check("nor one after a suit that named none", filer.post(build_filing(
+        "T7", subject=["JJ-T1"], elements={"contract_number": "HT-6"}))[0]["result"] == "defects")
+
 
 def files(filer, other):
     content = b"%PDF-1.7\n" + b"0123456789" * 1000

@@ -174,6 +174,19 @@ def check_respelt(world):
           row["result"] == "differs", row)
 
 
+def check_second_contract(world):
+    """Its note has the number of the first contract's note."""
+    loan = example_loan(world.writer, "HT-second", "JJ-HT-later")
+    world.file_suit("second", loan, subject=["JJ-HT-later"])
+    rows = until(lambda: {c["what"]: c for c in world.call_as_staff(
+        "clerk", f"filings/{BANK}/second")[1]["checks"]},
+        lambda rows: rows.get("重复起诉", {}).get("result") in ("matches", "differs"))
+    check("a note's number alone makes no repeated suit",
+          rows["重复起诉"]["result"] == "matches", rows)
+    check("never says 「相符」 of a PDF: the row names the bank's recorded fields",
+          rows["合同编号"]["with"].startswith("银行记录的字段：借款合同，证据 1"), rows)
+
+
 def check_later(case):
     seen = case.get()["version"]
     paid = case.loan.add_repayment("8690.00", "3697.50", "7612.50", transaction_no="T1")
@@ -473,6 +486,7 @@ def main():
         check_amended(later)
         check_reopened(later)
         check_respelt(world)
+        check_second_contract(world)
     check.finish()
 
 

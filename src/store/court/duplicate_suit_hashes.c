@@ -59,24 +59,29 @@ static enum gz_err suit_has_matching_parties(struct db *db, int64_t filed_id,
 
 /* Searches by the subject of the dispute first, because it is the most selective: a bank is the
  * plaintiff in many suits. */
-enum gz_err duplicate_suit_exists_by_hashes(struct db *db, const struct duplicate_suit_hash *hashes,
-                                            size_t n, bool *found)
+enum gz_err duplicate_suit_find_next(struct db *db, const struct duplicate_suit_hash *hashes,
+                                     size_t n, int64_t *filed_id)
 {
     static const char sql[] =
         "SELECT f.id, f.state FROM suit_mark m JOIN filed f ON"
         " f.id = m.filed_id WHERE m.hash = ? AND m.role = 0 AND" SUIT_NOT_DISMISSED;
-    *found = false;
+    int64_t next = INT64_MAX;
     for (size_t i = 0; i < n; i++) {
         enum gz_err e;
         if (hashes[i].role != HASH_ROLE_DISPUTE_SUBJECT) continue;
         DB_QUERY(q, db, sql, BLOB(BYTES_OF(hashes[i].hash)));
         while ((e = statement_row(&q)) == GZ_OK) {
-            if (!court_filing_state_bars_new_suit((enum court_filing_state)column_i64(&q, 1)))
+            const int64_t id = column_i64(&q, 0);
+            bool          matches;
+            if (id <= *filed_id || id >= next ||
+                !court_filing_state_bars_new_suit((enum court_filing_state)column_i64(&q, 1)))
                 continue;
-            TRY(suit_has_matching_parties(db, column_i64(&q, 0), hashes, n, found));
-            if (*found) return GZ_OK;
+            TRY(suit_has_matching_parties(db, id, hashes, n, &matches));
+            if (matches) next = id;
         }
         if (e != GZ_MISSING) return e;
     }
+    if (next == INT64_MAX) return GZ_MISSING;
+    *filed_id = next;
     return GZ_OK;
 }

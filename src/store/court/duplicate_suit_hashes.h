@@ -29,7 +29,8 @@ enum gz_err duplicate_suit_hashes_replace(struct db *db, int64_t filed_id,
     " OR length(replace(f.status, '\"code\":\"dismissed\"', '\"code\":\"dismissed\"+'))"           \
     " <= length(replace(f.status, '\"result\":\"dismissed\"', '\"result\":\"dismissed\"+')))"
 
-/* Reports whether a pending or decided suit, not dismissed, shares a plaintiff, a defendant and a
- * subject of dispute with the suit whose keyed hashes are `hashes`. */
-enum gz_err duplicate_suit_exists_by_hashes(struct db *db, const struct duplicate_suit_hash *hashes,
-                                            size_t n, bool *found);
+/* Finds the next suit after the one with the id *filed_id that is pending or decided, not
+ * dismissed, and shares a plaintiff, a defendant and a subject of dispute with the suit whose keyed
+ * hashes are `hashes`. Start with 0. GZ_MISSING: there is no further one. */
+enum gz_err duplicate_suit_find_next(struct db *db, const struct duplicate_suit_hash *hashes,
+                                     size_t n, int64_t *filed_id);

@@ -224,10 +224,10 @@ def original_file_metadata(name, content):
             "sm3": sm3(content), "sha256": sha256(content).hex()}
 
 
-def example_loan(log, contract_no):
+def example_loan(log, contract_no, note_no=""):
     """Builds the example loan with its 20 entries before the default. Interest is paid monthly, and
     for the last time on 2026-03-21."""
-    loan, note = LoanEntryChain(log, contract_no), {"note_no": f"JJ-{contract_no}"}
+    loan, note = LoanEntryChain(log, contract_no), {"note_no": note_no or f"JJ-{contract_no}"}
     lent = {"occurred_at": "2026-01-21T10:00:00+08:00"}
     terms = {**lent, "amount": "300000.00", "rate": "4.35", "term.end": "2026-07-01",
              "repayment_method": "按月付息，到期还本"}

@@ -9,9 +9,10 @@
 
 enum { WITH_SIZE = 256 };
 
-/* Writes a label for the evidence that a value was compared with, such as "借款合同，证据 4" (loan
- * contract, exhibit 4). The label says if the evidence was recorded late, because a record proves a
- * value only from the time of recording. */
+/* Writes a label for the evidence that a value was compared with, such as
+ * "银行记录的字段：借款合同，证据 4" (the bank's recorded fields: loan contract, exhibit 4).
+ * Nothing compares those fields with the exhibit's own text. The label says if the evidence was
+ * recorded late, because a record proves a value only from the time of recording. */
 static void write_label_of_compared_evidence(const struct complaint_comparison_context *c,
                                              const struct complaint_field_comparison   *row,
                                              char out[WITH_SIZE])
@@ -20,7 +21,7 @@ static void write_label_of_compared_evidence(const struct complaint_comparison_c
     if (row->record == NULL) return;
     const struct evidence_source_of_record *o =
         proved_record_find_evidence_source(c->evidence, row->record);
-    (void)snprintf(out, WITH_SIZE, "%s%s，证据 %lld%s",
+    (void)snprintf(out, WITH_SIZE, "银行记录的字段：%s%s，证据 %lld%s",
                    row->source_label == NULL ? json_member_str(o->record, "kind_label")
                                              : row->source_label,
                    row->record->corrected_by.n > 0 ? "（有更正）" : "", (long long)o->item_number,

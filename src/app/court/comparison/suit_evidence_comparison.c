@@ -42,10 +42,10 @@ int64_t count_entries_affecting_comparison(const json_t *status)
 
 /* --- storing the comparison with the evidence for use in lists -------------------------------- */
 
-static enum gz_err append_loan_number_hash(const struct court *c, char role, struct bytes number,
+static enum gz_err append_loan_number_hash(const struct court *c, struct bytes number,
                                            struct buf *hashes)
 {
-    uint8_t folded[NUMBER_MAX + 1] = {(uint8_t)role}, hash[HASH_SIZE];
+    uint8_t folded[NUMBER_MAX + 1] = {'c'}, hash[HASH_SIZE];
     size_t  n = 1;
     if (number.n == 0 || number.n > NUMBER_MAX) return GZ_OK;
     for (size_t i = 0; i < number.n; i++)
@@ -57,16 +57,18 @@ static enum gz_err append_loan_number_hash(const struct court *c, char role, str
 
 /* The bank takes numbers that differ only in width and punctuation for one loan, so the folded
  * number is hashed too. Suits that an earlier release compared have only the first hash. */
-static enum gz_err append_loan_number_hashes(const struct court *c, char role, struct bytes number,
+static enum gz_err append_loan_number_hashes(const struct court *c, struct bytes number,
                                              struct buf *hashes)
 {
     DEFER(buf_fini) struct buf folded = {0};
-    TRY(append_loan_number_hash(c, role, number, hashes));
+    TRY(append_loan_number_hash(c, number, hashes));
     TRY(folded_number_add(number, &folded));
     if (bytes_eq(buf_bytes(&folded), number)) return GZ_OK;
-    return append_loan_number_hash(c, role, buf_bytes(&folded), hashes);
+    return append_loan_number_hash(c, buf_bytes(&folded), hashes);
 }
 
+/* Only contracts' numbers count. Some banks number the notes within each contract, so a note's
+ * number alone does not identify a loan. */
 static enum gz_err hash_loan_numbers(const struct court                           *c,
                                      const struct bank_records_proved_by_evidence *p,
                                      struct buf                                   *hashes)
@@ -76,8 +78,7 @@ static enum gz_err hash_loan_numbers(const struct court                         
         if (!proved_record_is_current_and_of_kind(p, r, "loan.contract") &&
             !proved_record_is_current_and_of_kind(p, r, "loan.drawdown"))
             continue;
-        TRY(append_loan_number_hashes(c, 'c', proved_record_field(p, r, "contract_no"), hashes));
-        TRY(append_loan_number_hashes(c, 'n', proved_record_field(p, r, "note_no"), hashes));
+        TRY(append_loan_number_hashes(c, proved_record_field(p, r, "contract_no"), hashes));
     }
     return GZ_OK;
 }

@@ -314,7 +314,8 @@ static struct issue_outcome propose_disputed_issue_outcome(
     if (topic == TOPIC_SUM && recalculated_claim_is_reduced(b->claim))
         return (struct issue_outcome){OUTCOME_PROPOSED, RESULT_PARTLY, .remark = "按重算的金额"};
     return (struct issue_outcome){OUTCOME_PROPOSED, RESULT_PROVED,
-                                  .remark = "被告未提出异议，起诉状与证据相符"};
+                                  .remark =
+                                      "被告未提出异议，起诉状与证据相符（仅核对银行记录的字段）"};
 }
 
 /* --- proposing a finding on each defendant's liability ---------------------------------------- */

@@ -80,8 +80,9 @@ static enum gz_err check_uploaded_file(struct filing_file_check_context      *c,
     if (out->size > c->court.max_file_bytes)
         TRY(add_file_validation_error(c, at, "too_large", "文件超过该法院的上限：请压缩或拆分"));
     if (is_document && !filing_rules_accept_media_type(c->policy, c->court.code, out->media_type))
-        TRY(add_file_validation_error(c, at, "file_format",
-                                      "该法院不接收此格式的文件：可用格式见受理规则的 formats"));
+        TRY(add_file_validation_error(
+            c, at, "file_format",
+            "该法院不接收此格式的文件：请改交 PDF，或受理规则所列的其他格式"));
     return GZ_OK;
 }
 
@@ -177,7 +178,7 @@ static enum gz_err check_all_filing_files(const struct filing_check_context     
     return add_file_validation_error(&c, &at, "too_large", "全部文件合计超过该法院的上限：请压缩");
 }
 
-/* --- checking a filing against its parent suit and against duplicate suits -------------------- */
+/* --- checking a filing against its parent suit ------------------------------------------------ */
 
 static bool was_reference_seen_earlier_in_dry_run(const struct filing_check_context *b,
                                                   struct bytes                       reference)
@@ -299,29 +300,12 @@ static void compute_duplicate_suit_hashes(const struct filing_check_context     
                                                    f->filing.subjects[i].text, f);
 }
 
-/* Rejects a duplicate suit (LAW 最高人民法院关于适用民事诉讼法的解释#247). The check is broader
- * than that rule, since the program cannot compare claims. So the filer may explain in
- * `earlier_suit`, and the clerk then decides. */
-static enum gz_err check_for_duplicate_suit(const struct filing_check_context     *b,
-                                            struct filing_with_validation_results *f)
-{
-    const struct json_location at = {.name = BYTES_LIT("subject")};
-    bool                       found = false;
-    if (!filing_is_suit(f->filing.kind) || f->filing.earlier_suit.n > 0) return GZ_OK;
-    TRY(duplicate_suit_exists_by_hashes(b->db, f->identity_hashes, f->identity_hashes_n, &found));
-    if (!found) return GZ_OK;
-    return filing_errors_add(
-        &f->defects, &at, "duplicate_suit",
-        "就同一标的对同一被告已有起诉：确有理由再次起诉的，请填写 earlier_suit", BLOCKS_RECEIPT);
-}
-
-enum gz_err filing_recheck_parent_suit_and_duplicates(const struct filing_check_context     *b,
-                                                      struct filing_with_validation_results *f)
+enum gz_err filing_recheck_parent_suit(const struct filing_check_context     *b,
+                                       struct filing_with_validation_results *f)
 {
     filing_row_fini(&f->related_suit);
     f->related_suit = (struct filing_row){0};
-    TRY(check_referenced_suit(b, f));
-    return check_for_duplicate_suit(b, f);
+    return check_referenced_suit(b, f);
 }
 
 enum gz_err filing_validate_submission(const struct filing_check_context     *b,
@@ -334,5 +318,5 @@ enum gz_err filing_validate_submission(const struct filing_check_context     *b,
     TRY(plaintiff_responses_validate(&f->filing, &f->defects));
     TRY(check_all_filing_files(b, policy, f));
     compute_duplicate_suit_hashes(b, f);
-    return filing_recheck_parent_suit_and_duplicates(b, f);
+    return filing_recheck_parent_suit(b, f);
 }

@@ -1,5 +1,5 @@
 /* Validates a submitted filing (one line of JSON) and collects all errors at once: format,
- * acceptance rules, files, the suit that it refers to, duplicate suits, and evidence that does not
+ * acceptance rules, files, the suit that it refers to, and evidence that does not
  * verify. Writes nothing. */
 #pragma once
 #include <jansson.h>
@@ -46,17 +46,17 @@ struct filing_check_context {
     struct buf                valid_references;
 };
 
-bool        filing_is_suit(struct bytes kind);
+bool                       filing_is_suit(struct bytes kind);
 /* Parses a submitted filing's JSON, and checks only its format. */
-enum gz_err filing_parse_submitted_json(struct bytes                           json,
-                                        struct filing_with_validation_results *out);
-/* Checks a parsed filing against the acceptance rules, its files, its evidence and other suits.
+enum gz_err                filing_parse_submitted_json(struct bytes                           json,
+                                                       struct filing_with_validation_results *out);
+/* Checks a parsed filing against the acceptance rules, its files, its evidence and its own suit.
  * Runs even if the format check has already found errors. */
-enum gz_err filing_validate_submission(const struct filing_check_context     *b,
-                                       struct filing_with_validation_results *f);
-/* Checks again the two things that a concurrent request may have changed: the suit that the filing
- * refers to, and whether a duplicate suit exists. Adds any errors, and reloads f->related_suit. */
-enum gz_err filing_recheck_parent_suit_and_duplicates(const struct filing_check_context     *b,
+enum gz_err                filing_validate_submission(const struct filing_check_context     *b,
+                                                      struct filing_with_validation_results *f);
+/* Checks again the suit that the filing refers to, which a concurrent request may have changed.
+ * Adds any errors, and reloads f->related_suit. */
+enum gz_err                filing_recheck_parent_suit(const struct filing_check_context     *b,
                                                       struct filing_with_validation_results *f);
 /* Returns the keyed hash by which duplicate suits are found. `text` is a party's identity number or
  * a subject of the dispute, and must be within the length limits of a filing. */

@@ -4,6 +4,7 @@ app_sources += files(
   'missing_case_documents.c',
   'court_paper.c',
   'decoded_suit.c',
+  'duplicate_suit_check.c',
   'filing_receipt_pdf.c',
   'clerk_case_corrections.c',
   'filing_review_checklist.c',

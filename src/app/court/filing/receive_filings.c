@@ -6,6 +6,7 @@
 #include "app/audit_note.h"
 #include "app/court/evidence/verification_report_store.h"
 #include "app/court/filing/decoded_suit.h"
+#include "app/court/filing/duplicate_suit_check.h"
 #include "app/court/filing/suit_amendment.h"
 #include "app/court/filing/plaintiff_requests_in_suit.h"
 #include "app/court/filing/merge_later_filings.h"
@@ -383,7 +384,8 @@ static enum gz_err receive_filing_in_transaction(struct filing_intake_context *t
     open = t->batch->db;
     TRY(find_filing_with_same_reference(t));
     if (t->result_code != NULL) return GZ_OK;
-    TRY(filing_recheck_parent_suit_and_duplicates(t->batch, &t->checked));
+    TRY(filing_recheck_parent_suit(t->batch, &t->checked));
+    TRY(duplicate_suit_check(t->batch, &t->checked));
     if (has_receipt_from_before_restore(t))
         filing_errors_filter(&t->checked.defects, error_applies_to_resubmitted_filing);
     if (t->checked.defects.blocking_receipt_n > 0) return GZ_OK;
@@ -410,6 +412,7 @@ static enum gz_err validate_and_receive_filing(struct filing_intake_context *t, 
     if (t->result_code != NULL)
         return mode == FILING_SUBMIT ? recover_lost_docket_from_resubmission(t) : GZ_OK;
     TRY(filing_validate_submission(t->batch, &t->checked));
+    TRY(duplicate_suit_check(t->batch, &t->checked));
     TRY(check_settlement_plan(t));
     if (has_receipt_from_before_restore(t))
         filing_errors_filter(&t->checked.defects, error_applies_to_resubmitted_filing);
