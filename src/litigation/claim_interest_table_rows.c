@@ -84,6 +84,12 @@ static void set_row_dates_from_spans(struct claim_table_row *out)
     }
 }
 
+/* Whether the period bears a twelfth of a year's interest, whatever the day base. */
+static bool is_one_month(const struct claim_loan_note *note, int32_t period_days)
+{
+    return claim_days_per_year(0, note->months, period_days) != 0;
+}
+
 /* Fills in row number `row_index` of this kind in a loan note's interest calculation table. Returns
  * false if there is no such row. */
 static bool fill_row_of_interest_table(const struct claim_interest_account *a,
@@ -98,6 +104,8 @@ static bool fill_row_of_interest_table(const struct claim_interest_account *a,
         const struct claim_interest_period *item = &a->periods[row_index];
         out->amount = item->interest;
         out->year_days = item->year_days;
+        if (is_one_month(a->note, item->pay_day - item->from))
+            out->month_days = item->pay_day - item->from;
         out->interest_spans = iterate_interest_spans(&a->not_due_over_time, &a->contract_over_time,
                                                      item->from, item->pay_day);
     } else if (kind == STEP_PENALTY) {
@@ -116,8 +124,10 @@ static bool next_loan_note_row(struct claim_table_row_iterator *s, struct claim_
 {
     while (s->note_index < s->result->notes_n) {
         const struct claim_interest_account *a = &s->result->accounts[s->note_index];
-        *out = (struct claim_table_row){
-            .kind = s->kind, .note_number = s->note_index + 1, .year_days = a->note->day_base};
+        *out = (struct claim_table_row){.kind = s->kind,
+                                        .note_number = s->note_index + 1,
+                                        .year_days = a->note->day_base,
+                                        .is_note_monthly = a->note->months};
         if (fill_row_of_interest_table(a, s->kind, s->row_index, out)) {
             s->row_index++;
             if (out->amount == 0) continue;
@@ -174,21 +184,57 @@ bool claim_table_next_row(struct claim_table_row_iterator *s, struct claim_table
     return next_payment_row(s, out);
 }
 
-enum gz_err claim_table_append_formula(const struct claim_table_row *step, struct buf *out)
+/* --- writing a row's formula ------------------------------------------------------------------ */
+
+/* Appends what a span's amount and annual rate are multiplied by: "÷360×71天". */
+static enum gz_err append_time_in_days(const struct claim_table_row *step, int32_t days,
+                                       struct buf *out)
+{
+    char year[TEXT_U64_SIZE], count[TEXT_U64_SIZE];
+    return buf_add_all(out, "÷", text_of_u64((uint64_t)step->year_days, year), "×",
+                       text_of_u64((uint64_t)days, count), "天");
+}
+
+/* A month in which the amount or the rate changes has several spans, each "÷12×10/31个月". */
+static enum gz_err append_time_in_months(const struct claim_table_row *step, int32_t days,
+                                         struct buf *out)
+{
+    char month[TEXT_U64_SIZE], count[TEXT_U64_SIZE];
+    if (days == step->month_days) return buf_add_str(out, "÷12×1个月");
+    return buf_add_all(out, "÷12×", text_of_u64((uint64_t)days, count), "/",
+                       text_of_u64((uint64_t)step->month_days, month), "个月");
+}
+
+enum formula_wording { WORDING_BY_DAYS, WORDING_BY_MONTHS };
+
+static enum gz_err append_formula(const struct claim_table_row *step, enum formula_wording wording,
+                                  struct buf *out)
 {
     static const char *const names[] = {
         [STEP_INTEREST] = "期内利息", [STEP_PENALTY] = "罚息", [STEP_COMPOUND] = "复利"};
     struct interest_span_iterator                parts = step->interest_spans;
     struct interest_base_and_rate_for_date_range part;
-    const char                                  *join = " = ";
-    char        base[FEN_TEXT_SIZE], rate[RATE_TEXT_SIZE], days[TEXT_U64_SIZE];
-    char        digits[TEXT_U64_SIZE];
-    const char *year = text_of_u64((uint64_t)step->year_days, digits);
+    const bool                                   by_months = wording == WORDING_BY_MONTHS;
+    char                                         base[FEN_TEXT_SIZE], rate[RATE_TEXT_SIZE];
     assert(step->kind >= STEP_INTEREST && step->kind <= STEP_COMPOUND);
     TRY(buf_add_str(out, names[step->kind]));
-    for (; interest_span_iterator_next(&parts, &part); join = " + ")
-        TRY(buf_add_all(out, join, fen_format_as_yuan(part.base, base), "元×",
-                        rate_format_as_percent(part.rate, rate), "%÷", year, "×",
-                        text_of_u64((uint64_t)part.days, days), "天"));
+    for (const char *join = " = "; interest_span_iterator_next(&parts, &part); join = " + ") {
+        TRY(buf_add_str(out, join));
+        TRY(by_months ? money_add_grouped(money_of_fen(part.base), out)
+                      : buf_add_str(out, fen_format_as_yuan(part.base, base)));
+        TRY(buf_add_all(out, "元×", rate_format_as_percent(part.rate, rate), "%"));
+        TRY(by_months && step->month_days > 0 ? append_time_in_months(step, part.days, out)
+                                              : append_time_in_days(step, part.days, out));
+    }
     return GZ_OK;
+}
+
+enum gz_err claim_table_append_formula(const struct claim_table_row *step, struct buf *out)
+{
+    return append_formula(step, WORDING_BY_DAYS, out);
+}
+
+enum gz_err claim_table_append_printed_formula(const struct claim_table_row *step, struct buf *out)
+{
+    return append_formula(step, step->is_note_monthly ? WORDING_BY_MONTHS : WORDING_BY_DAYS, out);
 }

@@ -41,8 +41,10 @@ struct claim_table_row {
     fen                           amount;      /* negative for a payment */
     /* For interest rows, the first day that bears interest and the day after the last. */
     struct date                   from, to;
-    int32_t                       days;      /* the number of days that bear interest */
-    int                           year_days; /* the days per year in the interest formula */
+    int32_t                       days;            /* the number of days that bear interest */
+    int                           year_days;       /* the days per year in the interest formula */
+    bool                          is_note_monthly; /* the loan note sets `months` */
+    int32_t                       month_days; /* the period's days if it counts as a month, or 0 */
     struct interest_span_iterator interest_spans;
     struct bytes                  cost_name;    /* the cost's name; only in a cost row */
     struct date                   payment_date; /* the payment's date; only in a payment row */
@@ -61,3 +63,6 @@ bool claim_table_next_row(struct claim_table_row_iterator *steps, struct claim_t
 /* Appends the interest formula of a row of the calculation table, as Chinese text. It has one term
  * per span of days, such as "1872.92元×4.35%÷360×71天" (yuan × rate ÷ days per year × days). */
 enum gz_err claim_table_append_formula(const struct claim_table_row *step, struct buf *out);
+/* Appends the formula that pages and papers print. It differs only on a note that counts by months,
+ * where "229166.65元×12%÷336×28天" reads "229,166.65元×12%÷12×1个月". */
+enum gz_err claim_table_append_printed_formula(const struct claim_table_row *step, struct buf *out);

@@ -150,6 +150,10 @@ static enum gz_err append_interest_spans(const struct claim_table_row *step, str
     }
     TRY(buf_add_str(out, "],\"formula\":\""));
     TRY(claim_table_append_formula(step, out));
+    if (step->is_note_monthly) {
+        TRY(buf_add_str(out, "\",\"printed_formula\":\""));
+        TRY(claim_table_append_printed_formula(step, out));
+    }
     return buf_add_byte(out, '"');
 }
 

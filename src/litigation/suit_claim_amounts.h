@@ -24,8 +24,9 @@ struct suit_result_note {
     struct money principal, interest, penalty, compound, overdue;
 };
 struct suit_step {
-    /* `formula` holds only the right-hand side of the step's equation. */
-    struct bytes at, kind, name, formula;
+    /* Both formulas hold only the right-hand side of the step's equation. A note that counts by
+     * months has `printed_formula`, which documents prefer. */
+    struct bytes at, kind, name, formula, printed_formula;
     struct date  from, to, date;
     uint64_t     note, days;
     struct money amount; /* for a payment, the amount deducted, without a minus sign */
@@ -33,6 +34,13 @@ struct suit_step {
         struct bytes at;
         struct money costs, interest, penalty, compound, principal;
     } * split;
+};
+/* A period whose claimed interest differs from the repayment plan (loan/plan_difference.h). */
+struct suit_plan_difference {
+    struct bytes at, no;
+    struct date  from, to, moved_from, moved_to;
+    struct money planned, claimed;
+    bool         is_rate_changed, is_repaid_early;
 };
 struct suit_warning {
     struct bytes at, code;
@@ -70,6 +78,7 @@ struct suit_derived {
     struct date                   paid_through;
     uint64_t                      overdue_days, pages;
     bool                          matured, rates_differ;
+    bool                          terms_differ; /* some note does not end with the contract */
     /* The claimed interest, with penalty and compound interest */
     struct money                  interest;
     struct money                  drawn, paid_principal, paid_interest, costs_paid, costs_spent;

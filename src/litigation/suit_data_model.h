@@ -67,7 +67,7 @@ struct suit_collateral_item {
 };
 struct suit_note {
     struct bytes at, no;
-    struct date  drawn_on;
+    struct date  drawn_on, due_on /* as agreed, before grace days and rest days */;
     struct money amount, judged /* the principal that an earlier judgment has awarded */;
     const struct suit_paid {
         struct bytes at;
@@ -102,7 +102,7 @@ struct suit_facts {
     const struct suit_result    *result;
     struct suit_struct_array     defendants /* suit_party */, collateral /* suit_collateral_item */;
     struct suit_struct_array notes /* items are suit_note */, evidence /* items are suit_exhibit */;
-    struct suit_struct_array books, earlier, annexes; /* bank balances, earlier suits, annexes */
+    struct suit_struct_array books /* bank balances */, earlier, annexes, plan_differences;
     struct suit_struct_array own_facts, own_claims, own_remarks; /* text that staff wrote by hand */
     const struct suit_preserved {
         struct bytes at, court, case_no;

@@ -63,9 +63,22 @@ static bool notes_have_same_interest_rates(const struct suit_claim_note *a,
     return true;
 }
 
+/* A credit line usually outlasts its drawdowns. A draft from an earlier version has no `due_on`,
+ * and keeps its wording. */
+static bool has_note_with_own_term(const struct suit_facts *s)
+{
+    const struct suit_note *notes = s->notes.first;
+    for (size_t i = 0; i < s->notes.n; i++)
+        if (notes[i].due_on.year != 0 &&
+            date_to_days(notes[i].due_on) != date_to_days(s->contract->to))
+            return true;
+    return false;
+}
+
 static void derive_due_dates(const struct suit_facts *s, struct suit_derived *d)
 {
     const struct suit_claim_note *notes = s->claim->notes.first;
+    d->terms_differ = has_note_with_own_term(s);
     d->matured = true;
     for (size_t i = 0; i < s->claim->notes.n; i++) {
         const struct suit_claim_note *n = &notes[i];

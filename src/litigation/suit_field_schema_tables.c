@@ -246,6 +246,7 @@ static const struct suit_field_schema step_facts[] = {
     BY_KIND(DATE, to, "interest penalty compound"),
     BY_KIND(NUMBER, days, "interest penalty compound"),
     BY_KIND(FORMULA, formula, "interest penalty compound"),
+    OPTIONAL(step, FORMULA, printed_formula, "计算步骤"),
     BY_KIND(DATE, date, "payment"),
     BY_KIND(GROUP, split, "payment", .group = &split_group),
     NEEDED(step, TAKEN, amount, "计算步骤"),
@@ -283,6 +284,7 @@ static const struct suit_object_schema paid_group = GROUP(paid, paid_facts);
 static const struct suit_field_schema  note_facts[] = {
      NEEDED(note, TEXT, no, "借据编号"),
      NEEDED(note, DATE, drawn_on, "借据发放日"),
+     OPTIONAL(note, DATE, due_on, "借据到期日"),
      NEEDED(note, MONEY, amount, "借据金额", .flags = FACT_ABOVE_ZERO),
      NEEDED(note, GROUP, paid, "借据已还金额", .group = &paid_group),
      OPTIONAL(note, MONEY, judged, "前案判决的本金"),
@@ -346,6 +348,21 @@ static const struct suit_field_schema books_facts[] = {
 };
 static const struct suit_object_schema books_group = GROUP(books, books_facts, .max = 100);
 
+static const struct suit_field_schema plan_difference_facts[] = {
+    NEEDED(plan_difference, TEXT, no, "借据编号"),
+    NEEDED(plan_difference, DATE, from, "计息起始日"),
+    NEEDED(plan_difference, DATE, to, "计息截止日"),
+    NEEDED(plan_difference, MONEY, planned, "还款计划的利息"),
+    NEEDED(plan_difference, MONEY, claimed, "计算的利息"),
+    OPTIONAL(plan_difference, DATE, moved_from, "顺延前的还款日"),
+    OPTIONAL(plan_difference, DATE, moved_to, "顺延后的还款日"),
+    OPTIONAL(plan_difference, TRUTH, is_rate_changed, "利率是否已调整"),
+    OPTIONAL(plan_difference, TRUTH, is_repaid_early, "是否提前还本"),
+    VIEW(plan_difference, DAY_BEFORE, until, to),
+};
+static const struct suit_object_schema plan_difference_group =
+    GROUP(plan_difference, plan_difference_facts, .max = 19000);
+
 static const struct suit_field_schema reply_facts[] = {
     NEEDED(word, TEXT, text, "补正说明", .from = ".")};
 static const struct suit_object_schema reply_group = GROUP(word, reply_facts, .max = 100);
@@ -377,6 +394,7 @@ static const struct suit_field_schema suit_facts_facts[] = {
     NEEDED(facts, GROUP, claim, "债权计算的输入", .group = &claim_group),
     NEEDED(facts, GROUP, result, "债权计算的结果", .group = &result_group),
     OPTIONAL(facts, LIST, books, "核心系统的记载", .group = &books_group),
+    OPTIONAL(facts, LIST, plan_differences, "与还款计划的差异", .group = &plan_difference_group),
     NEEDED(facts, LIST, evidence, "证据", .group = &exhibit_group),
     OPTIONAL(facts, LIST, annexes, "附件证据", .group = &exhibit_group),
     OPTIONAL(facts, LIST, supplement, "补正说明", .group = &reply_group),
@@ -424,6 +442,7 @@ static const struct suit_field_schema derived_facts[] = {
     FACT(derived, NUMBER, pages, .from = "/evidence"),
     FACT(derived, TRUTH, matured, .from = "/claim/notes /claim/cutoff"),
     FACT(derived, TRUTH, rates_differ, .from = "/claim/notes"),
+    FACT(derived, TRUTH, terms_differ, .from = "/notes /contract/to"),
     FACT(derived, MONEY, interest, .from = "/result/interest /result/penalty /result/compound"),
     FACT(derived, MONEY, drawn, .from = "/notes"),
     FACT(derived, MONEY, paid_principal, .from = "/notes"),

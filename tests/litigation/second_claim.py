@@ -51,6 +51,7 @@ class Days:
     day_base: int
     sum: int = 0
     parts: list[Part] = field(default_factory=list)
+    month: int = 0  # the days of a period that counts as one month
 
     def add(self, day: date, base: int, rate: int) -> None:
         if base == 0 or rate == 0:
@@ -124,7 +125,8 @@ class Note:
 
     def period_from(self, first: date) -> Days:
         days = next((n for n in range(1, 32) if self.is_pay_day(first + n * DAY)), 0)
-        return Days(12 * days if self.terms.months and days >= 28 else self.terms.day_base)
+        is_month = self.terms.months and days >= 28
+        return Days(12 * days, month=days) if is_month else Days(self.terms.day_base)
 
     def is_posting_day(self, day: date) -> bool:
         months = {"monthly": range(1, 13), "quarterly": (3, 6, 9, 12), "at_maturity": ()}
@@ -332,14 +334,23 @@ def rate_text(rate: int) -> str:
     return f"{rate // PER_CENT}.{rate % PER_CENT:010}".rstrip("0").rstrip(".")
 
 
-def days_step(kind: str, number: int, days: Days) -> Json:
+def printed_term(part: Json, days: Days) -> str:
+    share = "1" if part["days"] == days.month else f"{part['days']}/{days.month}"
+    time = f"12×{share}个月" if days.month else f"{days.day_base}×{part['days']}天"
+    whole, fen = part["base"].split(".")
+    return f"{int(whole):,}.{fen}元×{part['rate']}%÷{time}"
+
+
+def days_step(kind: str, number: int, days: Days, months: bool) -> Json:
     parts = [{"from": str(part.start), "to": str(part.end), "days": (part.end - part.start).days,
               "base": yuan(part.base), "rate": rate_text(part.rate)} for part in days.parts]
     terms = (f"{p['base']}元×{p['rate']}%÷{days.day_base}×{p['days']}天" for p in parts)
+    printed = f"{KINDS[kind]} = {' + '.join(printed_term(p, days) for p in parts)}"
     return {"kind": kind, "note": number, "from": parts[0]["from"], "to": parts[-1]["to"],
             "days": sum((part.end - part.start).days for part in days.parts),
             "amount": yuan(days.rounded()), "parts": parts,
-            "formula": f"{KINDS[kind]} = {' + '.join(terms)}"}
+            "formula": f"{KINDS[kind]} = {' + '.join(terms)}",
+            **({"printed_formula": printed} if months else {})}
 
 
 def steps(walk: Walk) -> Iterator[Json]:
@@ -347,7 +358,8 @@ def steps(walk: Walk) -> Iterator[Json]:
         yield {"kind": "principal", "note": number, "amount": yuan(note.terms.principal)}
         compounds = [item.compound for item in note.items]
         for kind, sums in zip(KINDS, (note.posted, note.penalties, compounds), strict=True):
-            yield from (days_step(kind, number, days) for days in sums if days.rounded() > 0)
+            yield from (days_step(kind, number, days, note.terms.months)
+                        for days in sums if days.rounded() > 0)
     for cost in walk.costs:
         yield {"kind": "cost", "name": cost.name, "amount": yuan(cost.amount)}
     yield from walk.taken

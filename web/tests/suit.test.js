@@ -102,6 +102,18 @@ test('the principal agrees with the books only by balances of the claim’s day'
   await page.context().close()
 })
 
+test('the calculation shows the formula that the server prints', async () => {
+  const { reference } = await filedSuit()
+  const page = await openAt(`/suits/${reference}?view=claim`)
+  const { said } = await ask(page, `/api/suits/${reference}`)
+  const step = said.suit.result.steps.find(({ parts }) => parts?.length === 1)
+  await page.getByText(step.formula.split(' = ')[1], { exact: true }).first().waitFor()
+  step.printed_formula = '期内利息 = 229,166.65元×12%÷12×1个月'
+  await page.route(`**/api/suits/${reference}`, (route) => route.fulfill({ json: said }))
+  await page.reload()
+  await page.getByText('229,166.65元×12%÷12×1个月', { exact: true }).waitFor()
+})
+
 test('a figure in a paper tells its formula, its records and its evidence', async () => {
   const { reference } = await filedSuit()
   const page = await openAt(`/suits/${reference}?view=papers`)

@@ -248,13 +248,15 @@ enum gz_err customer_app_claim_calculation_json(const struct customer_loan_with_
     JSON_EACH(step, json_object_get(result, "steps")) {
         const struct bytes from = json_member_bytes(step, "from"),
                            on = json_member_bytes(step, "date");
+        const struct bytes printed = json_member_bytes(step, "printed_formula");
+        const struct bytes formula = printed.n > 0 ? printed : json_member_bytes(step, "formula");
         json_array_append_new(
             list,
             json_pack("{s:O, s:o, s:o, s:I, s:O, s:o}", "kind", json_object_get(step, "kind"),
                       "from", json_of_bytes_or_null(from.n > 0 ? from : on), "until",
                       inclusive_end_date_json(json_member_bytes(step, "to")), "days",
                       json_member_int(step, "days"), "amount", json_object_get(step, "amount"),
-                      "formula", json_of_bytes_or_null(json_member_bytes(step, "formula"))));
+                      "formula", json_of_bytes_or_null(formula)));
     }
     return json_assign_or_fail_if_null(answer, json_pack("{s:o}", "steps", list));
 }

@@ -46,10 +46,10 @@ static enum gz_err claim_step_to_sheet_row(const struct claim_table_row *step, s
         out->split = split;
     }
     if (step->days == 0) return GZ_OK;
-    TRY(claim_table_append_formula(step, &formula));
+    TRY(claim_table_append_printed_formula(step, &formula));
     const struct bytes text = buf_bytes(&formula);
     return copy_text_to_arena(arena, bytes_slice(text, bytes_find(text, '=') + 2, text.n),
-                              &out->formula);
+                              step->is_note_monthly ? &out->printed_formula : &out->formula);
 }
 
 static enum gz_err list_calculation_sheet_rows(const struct recalculated_claim *claim,

@@ -26,6 +26,7 @@ static enum gz_err add_screening_result_json(const struct loan_screening_result 
     TRY(buf_add_all(out, "{\"code\":\"", row->code, "\",\"level\":\"",
                     screening_severity_name(row->level), "\",\"note\":"));
     TRY(f->note == NULL ? buf_add_str(out, "null") : json_add_string(f->note->no, out));
+    if (loan_result_is_flat_rate(f)) TRY(buf_add_str(out, ",\"unsupported\":\"flat_rate\""));
     TRY(buf_add_str(out, ",\"records\":["));
     for (size_t i = 0; i < f->records_n; i++)
         TRY(append_prefix_and_json_string(i == 0 ? "" : ",", f->records[i]->record->event_id, out));

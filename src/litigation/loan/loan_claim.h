@@ -69,6 +69,11 @@ enum gz_err              loan_calculate_claim(const struct loan_calc_input *q, s
                                               struct loan_calc_result *out, const char **why);
 /* Returns the latest delivered reminder about any note to sue on, or NULL. */
 const struct loan_entry *loan_latest_payment_reminder(const struct loan_calc_result *a);
+/* Whether the result is `rate`, and its cause is a flat-rate plan (等本等息). */
+static inline bool       loan_result_is_flat_rate(const struct loan_screening_result *f)
+{
+    return f->code == SCREENING_LOAN_RATE && f->note->is_flat_rate;
+}
 /* Returns the first screening result with this code, or NULL. */
 const struct loan_screening_result *loan_find_screening_result(const struct loan_calc_result *a,
                                                                enum screening_finding_code    code);

@@ -78,6 +78,7 @@ struct loan_note {
     struct value_timeline       bearing_principal, rates;
     int                         day_base;
     bool                        by_months;
+    bool                        is_flat_rate; /* a plan is 等本等息, which is not supported */
 
     /* The delivered acceleration notice and the latest delivered reminder; NULL: none. */
     const struct loan_entry *acceleration, *reminder;

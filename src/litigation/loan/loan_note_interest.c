@@ -1,7 +1,10 @@
 /* Determines a loan note's interest rates, its day-count convention, and the interest due on each
  * payment day. The interest figures in a repayment plan only verify that all rates are known; no
  * rate is inferred from them. */
+#include <stdlib.h>
+
 #include "litigation/loan/loan_calculation_state.h"
+#include "litigation/loan/plan_difference.h"
 
 struct day_count_convention {
     int  day_base;
@@ -64,14 +67,13 @@ struct plan_interest_check_state {
     struct day_count_convention       convention;
 };
 
-/* Whether the instalment's stated interest matches the calculated interest. The tolerance is one
- * fen plus half a fen per day, since some banking systems round daily. */
+/* Whether the instalment's stated interest matches the calculated interest. */
 static bool instalment_interest_matches(const struct plan_interest_check_state *f, int32_t from,
                                         const struct loan_instalment *row)
 {
     const int64_t gap =
         interest_for_period(&f->not_due, &f->rates, from, row->due, f->convention) - row->interest;
-    return 2 * (gap < 0 ? -gap : gap) <= 2 + (int64_t)row->due - from;
+    return plan_difference_is_rounding(gap, (int64_t)row->due - from);
 }
 
 static bool first_instalment_interest_matches(const struct plan_interest_check_state *f,
@@ -130,12 +132,47 @@ static enum gz_err prepare_plan_interest_check(struct loan_calculation          
     return GZ_OK;
 }
 
+static const struct day_count_convention conventions[] = {
+    {360, false}, {365, false}, {360, true}, {365, true}};
+
+/* Whether the plan charges the same interest in each period, although principal is repaid between
+ * them. A long plan's first and last periods are left out, because they are often uneven. */
+static bool plan_charges_equal_interest(const struct loan_repayment_plan *plan)
+{
+    enum { LONG_PLAN_ROWS = 4, ROUNDING_FEN = 1 };
+    const size_t first = plan->n >= LONG_PLAN_ROWS, end = plan->n - first;
+    bool         is_principal_repaid = false;
+    for (size_t i = first + 1; i < end; i++) {
+        if (llabs(plan->rows[i].interest - plan->rows[first].interest) > ROUNDING_FEN) return false;
+        is_principal_repaid |= plan->rows[i - 1].principal > 0;
+    }
+    return is_principal_repaid && plan->rows[first].interest > 0;
+}
+
+/* Whether the plan's interest fits the rates if no instalment ever reduces its base. */
+static bool plan_charges_whole_principal(struct plan_interest_check_state f,
+                                         const struct loan_note          *n)
+{
+    if (f.plan->n < 2 || f.plan->rows[0].principal == 0) return false;
+    f.not_due.n = 1;
+    for (size_t i = 0; i < COUNT_OF(conventions); i++)
+        if (plan_interest_matches_rates(f, n, conventions[i])) return true;
+    return false;
+}
+
+/* A flat-rate plan (等本等息) fits no rate, because it charges interest on principal that is
+ * already repaid. No record can mend that, so it is told apart from a missing rate change. */
+static void report_plan_that_fits_no_rate(struct loan_calculation *c, struct loan_note *n,
+                                          struct plan_interest_check_state f)
+{
+    n->is_flat_rate |= plan_charges_equal_interest(f.plan) || plan_charges_whole_principal(f, n);
+    LOAN_REPORT(c, RATE, .note = n, .message_args = {n->no});
+}
+
 /* Chooses the first day-count convention that reproduces the interest in the first repayment plan.
  * A plan without interest payments fits every convention. */
 static enum gz_err infer_day_count_convention(struct loan_calculation *c, struct loan_note *n)
 {
-    static const struct day_count_convention conventions[] = {
-        {360, false}, {365, false}, {360, true}, {365, true}};
     const int recorded = (int)loan_entry_numeric_value(&c->contract, LOAN_DAY_BASE);
     struct plan_interest_check_state f;
     size_t                           fitting_n = 0;
@@ -150,7 +187,7 @@ static enum gz_err infer_day_count_convention(struct loan_calculation *c, struct
         n->day_base = conventions[i].day_base;
         n->by_months = conventions[i].by_months;
     }
-    if (n->plans_n > 0 && fitting_n == 0) LOAN_REPORT(c, RATE, .note = n, .message_args = {n->no});
+    if (n->plans_n > 0 && fitting_n == 0) report_plan_that_fits_no_rate(c, n, f);
     if (recorded == 0 && fitting_n != 1)
         LOAN_REPORT(c, DAY_BASE, .note = n,
                     .message_args = {bytes_str(n->day_base == 360 ? "360" : "365")});
@@ -191,8 +228,7 @@ enum gz_err note_compute_interest(struct loan_calculation *c, struct loan_note *
     for (size_t i = 1; i < n->plans_n; i++) {
         struct plan_interest_check_state f;
         TRY(prepare_plan_interest_check(c, n, &n->plans[i], &f));
-        if (!plan_interest_matches_rates(f, n, convention))
-            LOAN_REPORT(c, RATE, .note = n, .message_args = {n->no});
+        if (!plan_interest_matches_rates(f, n, convention)) report_plan_that_fits_no_rate(c, n, f);
     }
     for (struct loan_instalment *row = n->rows; row < n->rows + n->rows_n; row++) {
         if (row->interest == 0) continue;

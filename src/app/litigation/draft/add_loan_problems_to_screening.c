@@ -81,6 +81,7 @@ enum gz_err loan_screening_results_add(const struct loan_claim *c, const json_t 
         const bool                   is_of_party =
             found.code == SCREENING_LOAN_PARTY_GONE || found.code == SCREENING_LOAN_PARTY_BANKRUPT;
         if (found.code == SCREENING_LOAN_SETTLED) continue;
+        if (loan_result_is_flat_rate(&found)) found.code = SCREENING_SCREEN_FLAT_RATE;
         if (is_of_party &&
             !find_dead_or_bankrupt_defendant(a, &a->findings[i], suit, &found.message_args[0]))
             continue;

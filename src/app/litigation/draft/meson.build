@@ -11,6 +11,8 @@ app_sources += files(
   'identity_paper.c',
   'select_suit_evidence.c',
   'add_loan_problems_to_screening.c',
+  'contract_file_check.c',
+  'plan_differences.c',
   'record_printout.c',
   'remainder_suit.c',
   'screen_loan_for_suit.c',

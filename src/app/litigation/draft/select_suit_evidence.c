@@ -402,7 +402,7 @@ static enum gz_err add_contracts_to_evidence(struct evidence_selection_context *
     TRY(add_record_to_evidence(x, "contract", (struct bytes){NULL, 0}, loan_first_contract(x->f)));
     for (size_t i = 0; agreed != NULL && i < agreed->records_n; i++)
         TRY(add_record_to_evidence(
-            x, "contract", BYTES_LIT("补充协议"),
+            x, "contract", BYTES_LIT(EVIDENCE_ABOUT_SUPPLEMENT),
             loan_claim_source_record_of_entry(x->claim, agreed->records[i])));
     return GZ_OK;
 }

@@ -11,6 +11,8 @@
 
 enum { EVIDENCE_LINKS_MAX = 400, EVIDENCE_EXHIBITS_MAX = 110 };
 
+#define EVIDENCE_ABOUT_SUPPLEMENT "补充协议" /* the `subject` of a supplementary agreement */
+
 struct suit_evidence_item {
     /* The kind of evidence, as in a suit's JSON: identity, contract, …. */
     const char  *kind;

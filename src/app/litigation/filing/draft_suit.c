@@ -7,6 +7,9 @@
 
 #include "app/litigation/correction/correction_history.h"
 #include "app/litigation/deadline/loan_work_during_business_suspension.h"
+#include "app/litigation/draft/contract_file_check.h"
+#include "app/litigation/filing/court_refusals.h"
+#include "app/litigation/draft/plan_differences.h"
 #include "app/litigation/draft/remainder_suit.h"
 #include "app/litigation/draft/screen_for_adverse_evidence.h"
 #include "app/litigation/draft/validate_suit_documents.h"
@@ -24,8 +27,10 @@
 #include "app/record/publish_stop.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
+#include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_text.h"
 #include "host/json_type_conversions.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/matter.h"
@@ -186,6 +191,7 @@ enum gz_err suit_draft_prepare(const struct litigation_context *l,
     TRY(validate_documents_without_evidence(&d->loan));
     if (d->loan.findings.blocking_n > 0) return refuse(why, GZ_CONFLICT, "筛查未通过，未起草");
     TRY(wait_for_court_filing_list_sync(l, why));
+    TRY(plan_differences_add_to_suit(&d->loan.claim, d->loan.suit, &d->loan.findings));
     TRY(evidence_select_for_suit(l, &d->loan.facts, &d->loan.claim, d->loan.suit, &d->evidence));
     TRY(evidence_warn_of_faulty_consent_files(d->evidence, &d->loan.findings));
     return shrink_oversized_evidence(l, d);
@@ -201,6 +207,21 @@ enum gz_err suit_draft_record_exhibits(const struct litigation_context *l, const
     return record_draft_exhibits_as_evidence(l, d, why);
 }
 
+/* Warns of the contract's file and of what the court would refuse. Validation reports a suit that
+ * is too incomplete for its documents. */
+static enum gz_err check_files_and_filing(const struct litigation_context *l, struct suit_draft *d)
+{
+    DEFER(wiped_buf_fini) struct buf            text = {0};
+    DEFER(parsed_suit_free) struct parsed_suit *suit = NULL;
+    TRY(json_add_text(d->loan.suit, &text));
+    TRY(suit_parse(buf_bytes(&text), &suit));
+    const struct suit_facts *facts = parsed_suit_get_facts(suit);
+    if (facts->derived == NULL) return GZ_OK;
+    TRY(contract_file_check(l, facts, d->evidence, &d->loan.findings));
+    const enum gz_err e = court_refusals_report(l, &d->loan.facts, suit, &d->loan.findings);
+    return e == GZ_MALFORMED ? GZ_OK : e;
+}
+
 enum gz_err suit_draft_verify_evidence(const struct litigation_context *l, bool may_wait,
                                        struct suit_draft *d, struct buf *why)
 {
@@ -212,6 +233,7 @@ enum gz_err suit_draft_verify_evidence(const struct litigation_context *l, bool 
     TRY(evidence_list_verify_and_build_json(l->bank, l->db, d->loan.facts.matter, d->evidence,
                                             &evidence));
     TRY(suit_evidence_store_items(d->loan.suit, evidence));
+    TRY(check_files_and_filing(l, d));
     return suit_validate_documents(d->loan.suit, false, &d->loan.findings);
 }
 

@@ -204,8 +204,17 @@ static enum gz_err add_cited_record_certificates(struct cited_record_certificate
     return GZ_OK;
 }
 
-/* Adds one item of evidence. The cells of `row` are its number, name, source and purpose in the
- * evidence list. */
+/* The cells of `row` are the item's number, name, source and purpose in the evidence list. Takes
+ * ownership of `digest`. */
+static json_t *evidence_item_json(uint64_t number, const struct court_document_row *row,
+                                  json_t *digest)
+{
+    return json_pack("{s:I, s:o, s:o, s:o, s:o}", "number", (json_int_t)number, "name",
+                     json_string_from_bytes(row->cells[1]), "source",
+                     json_string_from_bytes(row->cells[2]), "proves",
+                     json_string_from_bytes(row->cells[3]), "sm3", digest);
+}
+
 static enum gz_err add_evidence_to_package(struct cited_record_certificate_collector *loan,
                                            const struct suit_exhibit                 *e,
                                            const struct court_document_row           *row,
@@ -223,10 +232,7 @@ static enum gz_err add_evidence_to_package(struct cited_record_certificate_colle
      * Any other file is therefore copied into the filing. */
     TRY(add_file_to_package(p, file.file_number == 1 ? e->id : (struct bytes){0},
                             buf_bytes(&original), &digest));
-    json_t *item = json_pack("{s:I, s:o, s:o, s:o, s:o}", "number", (json_int_t)e->number, "name",
-                             json_string_from_bytes(row->cells[1]), "source",
-                             json_string_from_bytes(row->cells[2]), "proves",
-                             json_string_from_bytes(row->cells[3]), "sm3", digest);
+    json_t *item = evidence_item_json(e->number, row, digest);
     if (item == NULL) return GZ_MALFORMED;
     TRY(append_to_json_array(p->filing, "evidence", item));
     if (bytes_eq(e->kind, BYTES_LIT("identity")))
@@ -272,20 +278,54 @@ enum gz_err filing_package_add_evidence(const struct litigation_context *l,
     return GZ_OK;
 }
 
+static json_t *new_suit_filing(const char *reference, const char *court_code)
+{
+    return json_pack("{s:s, s:s, s:s}", "reference", reference, "kind", "first_instance", "court",
+                     court_code);
+}
+
+static enum gz_err add_suit_fields(const struct litigation_context *l, struct parsed_suit *s,
+                                   const struct loan_facts *f, json_t *filing)
+{
+    if (filing == NULL) return GZ_MEMORY;
+    TRY(filing_add_suit_fields(s, filing));
+    return filing_json_fit_elements(l, f, json_object_get(filing, "elements"));
+}
+
+static enum gz_err add_placeholder_document(void *ctx, const char *file_name, const struct paper *p)
+{
+    (void)p;
+    return add_generated_suit_document(ctx, file_name, bytes_str(file_name));
+}
+
+enum gz_err filing_package_outline(const struct litigation_context *l, struct parsed_suit *s,
+                                   const struct loan_facts *f, const char *court_code, json_t **out)
+{
+    DEFER(filing_package_fini)
+    struct filing_package p = {.filing = new_suit_filing("S", court_code)};
+    struct paper          list;
+    TRY(add_suit_fields(l, s, f, p.filing));
+    TRY(suit_for_each_document_content(s, add_placeholder_document, &p));
+    TRY(suit_build_document_content(s, PAPER_EVIDENCE, &list));
+    for (size_t i = 0; i < parsed_suit_get_facts(s)->evidence.n && i < list.rows_n; i++)
+        TRY(append_to_json_array(
+            p.filing, "evidence",
+            evidence_item_json(i + 1, &list.rows[i], json_of_hash((struct hash){0}))));
+    *out = json_incref(p.filing);
+    return GZ_OK;
+}
+
 enum gz_err filing_package_build_for_suit(const struct litigation_context *l, struct parsed_suit *s,
                                           const struct suit *stored, const char *court_code,
                                           struct filing_package *out)
 {
     DEFER(filing_package_fini) struct filing_package p = {0};
-    p.filing = json_pack("{s:s, s:s, s:s}", "reference", stored->reference, "kind",
-                         "first_instance", "court", court_code);
-    if (p.filing == NULL) return GZ_MEMORY;
-    TRY(filing_add_suit_fields(s, p.filing));
-    DEFER(loan_facts_fini) struct loan_facts contract = {0};
-    struct matter                            loan;
+    DEFER(loan_facts_fini) struct loan_facts         contract = {0};
+    struct matter                                    loan;
     TRY(matter_get_id(l->db, stored->matter_id, &loan));
     TRY(loan_facts_read_contract(l->bank, l->db, false, bytes_str(loan.handle), &contract));
-    TRY(filing_json_fit_elements(l, &contract, json_object_get(p.filing, "elements")));
+    p.filing = new_suit_filing(stored->reference, court_code);
+    TRY(add_suit_fields(l, s, &contract, p.filing));
     TRY(suit_for_each_sealed_or_plain_pdf(l, stored, add_generated_suit_document, &p));
     TRY(add_suit_exhibits_to_package(l, s, &p));
     *out = p;

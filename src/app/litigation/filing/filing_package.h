@@ -25,6 +25,11 @@ const char *filing_file_extension(struct bytes content);
 enum gz_err filing_package_build_for_suit(const struct litigation_context *l, struct parsed_suit *s,
                                           const struct suit *stored, const char *court_code,
                                           struct filing_package *out);
+/* Sets *out to the JSON that the suit's first filing would have, for validation. It reads and
+ * renders no file, so its reference and digests are placeholders, and it has no certificates. */
+enum gz_err filing_package_outline(const struct litigation_context *l, struct parsed_suit *s,
+                                   const struct loan_facts *f, const char *court_code,
+                                   json_t **out);
 /* Adds items of evidence to the filing package, with the certificates of each item and of the
  * records that it cites. `evidence_items` is a JSON array of {"number", "name", "source", "proves",
  * "id", "file"}, or NULL. */

@@ -4,6 +4,7 @@ app_sources += files(
   'staff_task_for_loan_changes.c',
   'loan_changes_after_filing.c',
   'court_client.c',
+  'court_refusals.c',
   'court_filing_rules.c',
   'evidence_certificate_zips.c',
   'staff_tasks_from_docket.c',

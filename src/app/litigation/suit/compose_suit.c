@@ -66,8 +66,8 @@ static enum gz_err merge_or_add_entered_defendant(const struct loan_facts *f, js
  * it. */
 static bool is_suit_field_filled_automatically(const char *member)
 {
-    static const char *const members[] = {"notes",       "claim", "result", "overdue_since",
-                                          "reminded_on", "books", "annexes"};
+    static const char *const members[] = {"notes",       "claim", "result",  "overdue_since",
+                                          "reminded_on", "books", "annexes", "plan_differences"};
     for (size_t i = 0; i < COUNT_OF(members); i++)
         if (strcmp(member, members[i]) == 0) return true;
     return false;
@@ -122,6 +122,7 @@ static enum gz_err append_loan_note_to_suit(json_t *list, const struct loan_note
                              json_of_money(money_of_fen(n->drawn)), "paid", "principal",
                              json_of_money(money_of_fen(principal)), "interest",
                              json_of_money(money_of_fen(interest > 0 ? interest : 0)));
+    json_object_set_new(note, "due_on", json_of_date(date_of_days(n->maturity)));
     if (judged > 0) json_object_set_new(note, "judged", json_of_money(money_of_fen(judged)));
     return json_append(list, note);
 }

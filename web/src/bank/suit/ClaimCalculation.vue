@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { longDate, monthDay, formatYuan } from '../../common/format'
 import { compareWithBookedPrincipal, lastInterestDay } from './balance-comparison'
+import { formulaOfStep } from './figure-origin'
 import type { SuitPageData, ClaimCalculationStep } from './types'
 
 /**
@@ -86,7 +87,9 @@ const loanNoteLabel = (step: ClaimCalculationStep): string =>
  * gets one empty entry, so that it still has a row.
  */
 const ratePeriodsOfStep = (step: ClaimCalculationStep) => (step.parts?.length ? step.parts : [{}])
-const base = computed(() => props.page.suit?.claim?.notes?.[0]?.day_base ?? 360)
+/** Returns the terms of the server's formula, one for each of the step's interest periods. */
+const termsOfStep = (step: ClaimCalculationStep) =>
+  formulaOfStep(step).split(' = ').pop()!.split(' + ')
 </script>
 
 <template>
@@ -148,8 +151,7 @@ const base = computed(() => props.page.suit?.claim?.notes?.[0]?.day_base ?? 360)
                   <td class="right num">{{ part.rate ? `${part.rate}%` : '' }}</td>
                   <td class="soft">
                     <span v-if="part.base" class="num"
-                      >{{ k ? '+ ' : '' }}{{ formatYuan(part.base) }} × {{ part.rate }}% ÷
-                      {{ base }} × {{ part.days }}</span
+                      >{{ k ? '+ ' : '' }}{{ termsOfStep(step)[k] }}</span
                     >
                     <template v-else>{{
                       describeCostOrPaymentStep(step) || loanNoteLabel(step)

@@ -43,11 +43,15 @@ const NAMES: [RegExp, string][] = [
 
 const KINDS = ['interest', 'penalty', 'compound'] as const
 
+/** Returns the formula that the interest table prints for this step. */
+export const formulaOfStep = (step: ClaimCalculationStep): string =>
+  step.printed_formula ?? step.formula ?? ''
+
 const calculationLinesForFigure = (jsonPointers: string, page: SuitPageData): string[] => {
   const result = page.suit?.result
   if (!result) return []
   const line = (step: ClaimCalculationStep) =>
-    `${step.formula ?? ''} = ${formatYuan(step.amount)} 元`
+    `${formulaOfStep(step)} = ${formatYuan(step.amount)} 元`
   const single = /^\/result\/steps\/(\d+)\//.exec(jsonPointers)
   if (single) {
     const step = result.steps[+single[1]!]

@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "app/litigation/draft/plan_differences.h"
 #include "app/litigation/collected/load_robot_and_scan_data.h"
 #include "app/litigation/draft/validate_suit_documents.h"
 #include "app/litigation/draft/generated_exhibit.h"
@@ -202,7 +203,7 @@ static enum gz_err compose_recalculated_suit(struct motion_builder *d, const jso
     TRY(drop_parties_not_sued_in_filed_suit(d, edits, r));
     restore_fields_from_filed_suit(sent, r->suit);
     json_object_set(r->suit, "court", json_object_get(d->file.parties, "court"));
-    return GZ_OK;
+    return plan_differences_add_to_suit(&r->claim, r->suit, NULL);
 }
 
 static enum gz_err recalculate_filed_claim(struct motion_builder *d, struct date cutoff,
