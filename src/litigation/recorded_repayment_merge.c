@@ -2,6 +2,8 @@
 
 #include "litigation/memory_pool.h"
 
+enum { SMALL_TOTAL_FEN = 100 }; /* The bank tolerates as much: LOAN_LITTLE_FEN. */
+
 const char *repayment_relation_name(enum repayment_relation_to_claim relation)
 {
     static const char *const names[] = {"cited", "omitted", "later", "uncounted"};
@@ -31,11 +33,68 @@ static bool is_same_payment(struct claim_payment a, struct claim_payment b)
     return payments_are_on_same_day(a, b) && money_cmp(a.amount, b.amount) == 0;
 }
 
+/* --- deducting small repayments unasked ------------------------------------------------------- */
+
+static bool is_between_complaint_and_decision(const struct recorded_repayment *r,
+                                              struct date                      decided_on)
+{
+    return r->relation == REPAYMENT_LATER &&
+           (decided_on.year == 0 || date_to_days(r->paid.date) < date_to_days(decided_on));
+}
+
+/* The bank amends no claim for such payments, so the court has nothing but their records. */
+void recorded_repayments_mark_small(struct recorded_repayments *recorded, struct date decided_on)
+{
+    fen total = 0;
+    POOL_EACH(r, *recorded)
+        if (is_between_complaint_and_decision(r, decided_on)) total += money_fen(r->paid.amount);
+    POOL_EACH(r, *recorded)
+        r->is_small = total <= SMALL_TOTAL_FEN && is_between_complaint_and_decision(r, decided_on);
+}
+
+void recorded_repayments_adopt_small(struct recorded_repayments *recorded)
+{
+    POOL_EACH(r, *recorded) {
+        if (!r->is_small || r->ruling != REPAYMENT_UNDECIDED) continue;
+        r->ruling = REPAYMENT_ADOPTED;
+        r->is_adopted_unasked = true;
+    }
+}
+
+static void remove_adopted_repayment(struct judge_findings_of_fact *facts,
+                                     struct claim_payment           paid)
+{
+    size_t at = facts->repayments_n - facts->adopted_n;
+    while (!is_same_payment(facts->repayments[at], paid)) at++;
+    for (; at + 1 < facts->repayments_n; at++) facts->repayments[at] = facts->repayments[at + 1];
+    facts->repayments_n--;
+    facts->adopted_n--;
+}
+
+bool recorded_repayments_release_small(struct recorded_repayments    *recorded,
+                                       struct judge_findings_of_fact *facts)
+{
+    const size_t before = facts->repayments_n;
+    POOL_EACH(r, *recorded) {
+        if (!r->is_adopted_unasked) continue;
+        remove_adopted_repayment(facts, r->paid);
+        r->ruling = REPAYMENT_UNDECIDED;
+        r->is_adopted_unasked = false;
+    }
+    return facts->repayments_n < before;
+}
+
+bool recorded_repayment_awaits_ruling(const struct recorded_repayment *r)
+{
+    return r->ruling == REPAYMENT_UNDECIDED && !r->is_small;
+}
+
 /* --- matching the repayments that the judge typed in with the loan's records ------------------ */
 
 static void mark_as_entered_by_judge(struct recorded_repayment *r)
 {
     r->is_entered_by_judge = true;
+    r->is_adopted_unasked = false;
     if (r->ruling != REPAYMENT_COUNTED) r->ruling = REPAYMENT_ADOPTED;
 }
 
@@ -118,6 +177,7 @@ void repayments_merge_into_judge_findings(struct recorded_repayments    *recorde
         if (r->ruling != REPAYMENT_ADOPTED) continue;
         if (facts->repayments_n == COUNT_OF(facts->repayments)) {
             r->ruling = REPAYMENT_UNDECIDED;
+            r->is_small = r->is_adopted_unasked = false;
             continue;
         }
         facts->repayments[facts->repayments_n++] = r->paid;

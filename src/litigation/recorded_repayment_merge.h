@@ -48,6 +48,9 @@ struct recorded_repayment {
     enum judge_ruling_on_repayment   ruling;
     const char *reason;              /* why the judge declined to deduct the repayment; else NULL */
     bool        is_entered_by_judge; /* the judge has also typed this repayment into the findings */
+    /* It is one of the later repayments that are too small to need a ruling. */
+    bool        is_small;
+    bool        is_adopted_unasked;
     /* Empty if not disclosed. Only the judge reads the payer. */
     struct bytes         channel, payer;
     /* The rest is set only for REPAYMENT_UNCOUNTED. */
@@ -60,6 +63,17 @@ struct recorded_repayments {
     struct recorded_repayment *all; /* sorted by day */
     size_t                     n;
 };
+
+/* Marks the repayments after the complaint as small, if they total at most 1.00 yuan. Those from
+ * the day of a decision on (year 0: there is none) are left out, since it cannot allow for them. */
+void recorded_repayments_mark_small(struct recorded_repayments *recorded, struct date decided_on);
+/* Adopts the small repayments on which the judge has not ruled. Call it before the merge. */
+void recorded_repayments_adopt_small(struct recorded_repayments *recorded);
+/* Takes those adoptions back, also from the merged *facts. Returns false if there were none. */
+bool recorded_repayments_release_small(struct recorded_repayments    *recorded,
+                                       struct judge_findings_of_fact *facts);
+/* Whether a judgment must wait for the judge's ruling on this repayment. */
+bool recorded_repayment_awaits_ruling(const struct recorded_repayment *r);
 
 /* Adds the recorded repayments that the judge has accepted to the judge's findings (*facts). To
  * avoid deducting twice, a repayment that the judge typed in is replaced by the records with the

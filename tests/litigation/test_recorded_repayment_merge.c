@@ -104,6 +104,53 @@ static void one_beyond_the_limit_is_open_again(void **state)
     assert_int_equal(rows[ROWS_MAX - 1].ruling, REPAYMENT_UNDECIDED);
 }
 
+static void record_sweep(int day, int64_t amount_fen)
+{
+    record_repayment(day, 0, REPAYMENT_LATER, REPAYMENT_UNDECIDED);
+    rows[recorded.n - 1].paid.amount = money_of_fen(amount_fen);
+}
+
+static size_t count_deducted_unasked(struct date decided_on)
+{
+    recorded_repayments_mark_small(&recorded, decided_on);
+    recorded_repayments_adopt_small(&recorded);
+    repayments_merge_into_judge_findings(&recorded, &facts);
+    return facts.repayments_n;
+}
+
+static void later_payments_up_to_one_yuan_need_no_ruling(void **state)
+{
+    for (int64_t second = 82; second <= 83; second++) {
+        clear_case(state);
+        record_sweep(1, 18);
+        record_sweep(2, second);
+        assert_int_equal(count_deducted_unasked((struct date){0}), second == 82 ? 2 : 0);
+        assert_int_equal(recorded_repayment_awaits_ruling(rows), second == 83);
+    }
+}
+
+static void a_decision_does_not_deduct_what_follows_it(void **state)
+{
+    (void)state;
+    record_sweep(1, 18);
+    record_sweep(5, 18);
+    record_sweep(6, 500000);
+    assert_int_equal(count_deducted_unasked((struct date){2026, 11, 5}), 1);
+}
+
+static void only_unasked_adoptions_are_taken_back(void **state)
+{
+    (void)state;
+    for (int day = 1; day <= 3; day++) record_sweep(day, 18);
+    facts.repayments[facts.repayments_n++] = rows[1].paid;
+    rows[2].ruling = REPAYMENT_DECLINED;
+    assert_int_equal(count_deducted_unasked((struct date){0}), 2);
+    assert_true(recorded_repayments_release_small(&recorded, &facts));
+    assert_true(facts.repayments_n == 1 && facts.repayments->date.day == 2);
+    assert_true(rows->ruling == REPAYMENT_UNDECIDED && !recorded_repayment_awaits_ruling(rows));
+    assert_false(recorded_repayments_release_small(&recorded, &facts));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -112,6 +159,9 @@ int main(void)
         cmocka_unit_test_setup(two_equal_payments_stay_two, clear_case),
         cmocka_unit_test_setup(a_payment_in_parts_is_the_same_payment, clear_case),
         cmocka_unit_test_setup(one_beyond_the_limit_is_open_again, clear_case),
+        cmocka_unit_test_setup(later_payments_up_to_one_yuan_need_no_ruling, clear_case),
+        cmocka_unit_test_setup(a_decision_does_not_deduct_what_follows_it, clear_case),
+        cmocka_unit_test_setup(only_unasked_adoptions_are_taken_back, clear_case),
     };
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;
 }

@@ -107,6 +107,7 @@ static json_t *recorded_repayments_json(const struct case_award_calculation *a)
         (void)json_object_update_new(
             row, JSON_OBJECT_OF(
                      PUT("ruling", repayment_ruling_name(r->ruling)),
+                     PUT_IF(r->is_adopted_unasked, "is_adopted_unasked", json_true()),
                      PUT_IF(r->payer.n > 0, "payer", r->payer),
                      PUT_IF(uncounted_repayments_count_twins(&a->compared.repayment_review, r) > 0,
                             "has_twin", json_true()),

@@ -4,6 +4,39 @@
 
 #include "base/wiped_buf.h"
 
+/* Whether the balances that `later` states are no further below those of `earlier` than small
+ * payments explain. Interest goes on accruing, so it may be higher. */
+static bool do_books_continue(const struct loan_entry *earlier, const struct loan_entry *later)
+{
+    static const enum loan_field owed[] = {LOAN_BALANCE_INTEREST, LOAN_BALANCE_PENALTY,
+                                           LOAN_BALANCE_COMPOUND};
+    int64_t                      interest_fall = 0;
+    for (size_t i = 0; i < COUNT_OF(owed); i++)
+        if (loan_entry_has_field(later, owed[i]))
+            interest_fall += loan_entry_numeric_value(earlier, owed[i]) -
+                             loan_entry_numeric_value(later, owed[i]);
+    const int64_t principal_fall = loan_entry_numeric_value(earlier, LOAN_BALANCE) -
+                                   loan_entry_numeric_value(later, LOAN_BALANCE);
+    return llabs(principal_fall) <= LOAN_LITTLE_FEN && interest_fall <= LOAN_LITTLE_FEN;
+}
+
+/* A difference from the bank's balances names the newest repayment that states them. If only small
+ * payments have followed the one that the draft knew, it is the difference that staff explained. */
+static bool is_difference_restated_by_small_payment(
+    const struct loan_screening_result *f, const struct screening_result_in_draft_suit *old)
+{
+    if (f->code != SCREENING_LOAN_BALANCE && f->code != SCREENING_LOAN_BOOKS_LESS) return false;
+    if (f->note == NULL || f->records_n != 1) return false;
+    int64_t paid = 0;
+    for (size_t i = f->note->payments_n; i-- > 0 && paid <= LOAN_LITTLE_FEN;) {
+        const struct loan_entry *e = f->note->payments[i];
+        if (bytes_eq(e->record->event_id, old->records[0]))
+            return do_books_continue(e, f->records[0]);
+        paid += loan_sums_total(loan_sums_of_repayment(e));
+    }
+    return false;
+}
+
 static bool is_same_screening_result(const struct loan_screening_result          *f,
                                      const struct screening_result_in_draft_suit *old)
 {
@@ -11,6 +44,7 @@ static bool is_same_screening_result(const struct loan_screening_result         
         !bytes_eq(old->note, f->note == NULL ? (struct bytes){0} : f->note->no) ||
         old->records_n != f->records_n)
         return false;
+    if (is_difference_restated_by_small_payment(f, old)) return true;
     for (size_t i = 0; i < f->records_n; i++)
         if (!bytes_eq(old->records[i], f->records[i]->record->event_id)) return false;
     return true;
@@ -57,6 +91,17 @@ static bool sums_differ(struct loan_sums a, struct loan_sums b)
            LOAN_LITTLE_FEN;
 }
 
+/* A core system sweeps a few fen of deposit interest into the loan each quarter. The complaint
+ * stays true as of its day, so payments matter only once they total more than the tolerance.
+ * Earlier payments that were recorded late show in the recalculation, and count towards it. */
+bool loan_changes_have_material_payments(const struct loan_changes_since_suit_draft *s,
+                                         int64_t                                     known)
+{
+    const int64_t later = llabs(s->repaid_since - known);
+    const int64_t earlier = loan_sums_total(s->at_drafting) - loan_sums_total(s->recalculated);
+    return later > 0 && later + (earlier > 0 ? earlier : 0) > LOAN_LITTLE_FEN;
+}
+
 static enum gz_err recalculate_claim_as_of_drafting_day(struct loan_calc_input q, struct date day,
                                                         struct loan_changes_since_suit_draft *out,
                                                         const char                          **why)
@@ -88,7 +133,7 @@ enum gz_err loan_find_changes_since_suit_was_drafted(
         if (!has_same_parties(now, suit)) s.change_kinds |= LOAN_CHANGE_PARTIES;
         if (!s.has_recalculated || sums_differ(s.recalculated, s.at_drafting))
             s.change_kinds |= LOAN_CHANGE_AMOUNTS;
-        if (s.repaid_since > 0) s.change_kinds |= LOAN_CHANGE_REPAID;
+        if (loan_changes_have_material_payments(&s, 0)) s.change_kinds |= LOAN_CHANGE_REPAID;
     }
     *out = s;
     return GZ_OK;

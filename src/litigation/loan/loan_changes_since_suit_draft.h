@@ -28,7 +28,7 @@ enum loan_change_kind {
     /* Recalculating the drafted suit's claim from the current records gives other amounts, or no
      * claim. */
     LOAN_CHANGE_AMOUNTS = 1 << 3,
-    LOAN_CHANGE_REPAID = 1 << 4,
+    LOAN_CHANGE_REPAID = 1 << 4, /* new payments total more than LOAN_LITTLE_FEN */
 };
 struct loan_changes_since_suit_draft {
     /* True if the loan's records have not changed since the suit was drafted; nothing is
@@ -48,6 +48,10 @@ enum gz_err loan_find_changes_since_suit_was_drafted(
     const struct loan_calc_input *q, const struct loan_calc_result *now,
     const struct loan_claim_saved_with_draft_suit *suit, struct loan_changes_since_suit_draft *out,
     const char **why);
+/* Whether the new payments are large enough to change the suit. `known` is the part of
+ * s->repaid_since, in fen, that has been dealt with. */
+bool loan_changes_have_material_payments(const struct loan_changes_since_suit_draft *s,
+                                         int64_t                                     known);
 /* Whether this screening result blocks the suit and is new since the suit was drafted. Results
  * about a settled loan or a payment made today never count as new, because those changes are
  * reported separately. */

@@ -33,6 +33,7 @@ const openKeys = computed(() =>
 const canUndoRepaymentRuling = (repayment: RepaymentWithRuling) =>
   props.canFind &&
   !repayment.remark &&
+  !repayment.is_adopted_unasked &&
   (repayment.ruling === 'adopted' || repayment.ruling === 'declined')
 
 const list = ref<HTMLElement>()
@@ -67,6 +68,15 @@ const sendRepaymentRuling = (request: JudicialFindingRequest) =>
               >不予采纳</el-button
             >
           </template>
+          <template v-else-if="r.is_adopted_unasked">
+            <b>合计不超过 1 元，已直接扣减</b>
+            <el-button
+              v-if="canFind"
+              :aria-expanded="decliningKey === r.key"
+              @click="askReasonForDeclining(r.key)"
+              >不予采纳</el-button
+            >
+          </template>
           <b v-else>{{ RULINGS[r.ruling] }}</b>
           <el-button
             v-if="canFind && r.ruling === 'cancelled'"
@@ -85,7 +95,7 @@ const sendRepaymentRuling = (request: JudicialFindingRequest) =>
         <p v-if="r.text" class="soft">理由：{{ r.text }}</p>
         <p v-if="r.remark" class="note">{{ r.remark }}</p>
         <form
-          v-if="canFind && r.ruling === 'open' && decliningKey === r.key"
+          v-if="canFind && (r.ruling === 'open' || r.is_adopted_unasked) && decliningKey === r.key"
           class="fields"
           @submit.prevent="sendRepaymentRuling({ act: 'decline', keys: [r.key], text: reason })"
         >
