@@ -10,6 +10,7 @@
 #include "intake/header_text.h"
 #include "intake/kind_file.h"
 #include "intake/header_to_field_match_score.h"
+#include "intake/typed_cell.h"
 
 enum {
     /* The longest value, in bytes, that is copied from the sample file into the draft mapping file.
@@ -306,6 +307,53 @@ static enum gz_err guess_value_format_of_column(const struct mapping_draft_write
     return column_test_values_against_field(d->s, column, &field, d->fit_options, out);
 }
 
+/* Reads a cell as the column's field. Returns false if it holds no valid rate. */
+static bool read_rate_in_cell(const struct mapping_draft_writer *d, size_t column,
+                              struct conversion c, size_t row, uint64_t *out)
+{
+    enum { RATE_CELL_MAX = 64 };
+    _Alignas(max_align_t) uint8_t room[4096];
+    const struct kind_field      *f = d->g->columns[column].field;
+    struct arena                  arena = {.p = room, .cap = sizeof room};
+    struct bytes                  cell = d->s->cells[row][column];
+    struct field_value            value;
+    enum cell_defect              defect = CELL_NONE;
+    c.is_rate = true;
+    if (d->fit_options.is_spreadsheet) typed_cell_enable_lenient_parsing(f, &c);
+    if (cell.n > RATE_CELL_MAX || conversion_apply(&c, cell, &arena, &cell, &defect) != GZ_OK)
+        return false;
+    if (defect != CELL_NONE || cell.n == 0) return false;
+    if (field_value_make(f, cell, d->fit_options.now, &arena, &value) != GZ_OK) return false;
+    *out = value.rate;
+    return value.defect == CELL_NONE;
+}
+
+static enum gz_err warn_of_low_penalty_rates(struct mapping_draft_writer *d, size_t column,
+                                             struct conversion conversion)
+{
+    const struct kind              *k = d->g->kind;
+    const size_t                    field = kind_find(k, BYTES_LIT("rate"));
+    struct column_value_test_result fit;
+    size_t                          low_n = 0;
+    if (field == k->fields_n) return GZ_OK;
+    const size_t rates = mapping_guess_get_column_of_field(d->g, &k->fields[field]);
+    if (rates == GUESS_NONE) return GZ_OK;
+    TRY(guess_value_format_of_column(d, rates, &fit));
+    /* Beside a rate of 12, a figure of 0.8 is hardly a fraction that means 80%. */
+    if (fit.conversion.rate != RATE_FRACTION) conversion.rate = fit.conversion.rate;
+    for (size_t row = 0; row < d->s->rows_n; row++) {
+        uint64_t rate, penalty;
+        low_n += read_rate_in_cell(d, rates, fit.conversion, row, &rate) &&
+                 read_rate_in_cell(d, column, conversion, row, &penalty) && penalty < rate;
+    }
+    if (low_n == 0) return GZ_OK;
+    return add_comment_asking_user_to_check(
+        d, "  ",
+        "%zu 行低于年利率，可能是上浮幅度、倍数或月利率：不是罚息年利率的，请不登记此列，"
+        "改在合同文本的设置中填写罚息上浮幅度",
+        low_n);
+}
+
 static enum gz_err write_column_mapping(struct mapping_draft_writer *d, size_t column)
 {
     DEFER(buf_fini) struct buf      steps = {0};
@@ -313,6 +361,8 @@ static enum gz_err write_column_mapping(struct mapping_draft_writer *d, size_t c
     struct column_value_test_result fit;
     TRY(guess_value_format_of_column(d, column, &fit));
     TRY(write_warnings_about_guessed_column(d, column, &fit));
+    if (f->type == FIELD_RATE && bytes_eq(f->name, BYTES_LIT("penalty_rate")))
+        TRY(warn_of_low_penalty_rates(d, column, fit.conversion));
     const struct conversion *c = &fit.conversion;
     TRY(buf_add_all(&steps, c->trim ? ", trim: true" : "",
                     c->half_width ? ", half_width: true" : "",

@@ -6,15 +6,15 @@
 #include "intake/batch_file.h"
 #include "intake/control_total.h"
 
-static void count_validation_error(struct mapping_dry_run_result *t, const struct intake_defect *d)
+static void count_validation_error(struct mapping_dry_run_errors *t, const struct intake_defect *d)
 {
-    struct mapping_dry_run_error *same = t->defects;
-    while (same < t->defects + t->defects_n &&
+    struct mapping_dry_run_error *same = t->all;
+    while (same < t->all + t->n &&
            (strcmp(same->code, d->code) != 0 || !bytes_eq(bytes_str(same->column), d->column)))
         same++;
-    if (same == t->defects + TRIAL_DEFECTS_MAX) return;
+    if (same == t->all + TRIAL_DEFECTS_MAX) return;
     if (same->rows++ > 0) return;
-    t->defects_n++;
+    t->n++;
     same->code = d->code;
     same->first_line = d->line;
     (void)snprintf(same->column, sizeof same->column, "%.*s", (int)d->column.n,
@@ -30,7 +30,10 @@ static enum gz_err count_valid_and_invalid_rows(struct batch_file             *f
     while ((e = batch_file_next(file, &item)) == GZ_OK) {
         t->rows++;
         t->valid_rows += item.defects_n == 0;
-        for (size_t i = 0; i < item.defects_n; i++) count_validation_error(t, &item.defects[i]);
+        for (size_t i = 0; i < item.defects_n; i++)
+            count_validation_error(&t->defects, &item.defects[i]);
+        for (size_t i = 0; i < item.notices_n; i++)
+            count_validation_error(&t->notices, &item.notices[i]);
     }
     return e == GZ_MISSING ? GZ_OK : e;
 }

@@ -12,13 +12,16 @@ struct mapping_dry_run_result {
     size_t rows, valid_rows;
     /* Why the whole file was rejected, or "". */
     char   refusal[BATCH_HINT_SIZE + MAPPING_HEADER_MAX + 8];
-    size_t defects_n;
-    struct mapping_dry_run_error {
-        char        column[MAPPING_HEADER_MAX + 1], hint[BATCH_HINT_SIZE];
-        const char *code;
-        unsigned    first_line;
-        size_t      rows;
-    } defects[TRIAL_DEFECTS_MAX];
+    /* What refuses a row, and what is only doubtful. */
+    struct mapping_dry_run_errors {
+        size_t n;
+        struct mapping_dry_run_error {
+            char        column[MAPPING_HEADER_MAX + 1], hint[BATCH_HINT_SIZE];
+            const char *code;
+            unsigned    first_line;
+            size_t      rows;
+        } all[TRIAL_DEFECTS_MAX];
+    } defects, notices;
 };
 struct mapping_dry_run_input {
     struct bytes content;

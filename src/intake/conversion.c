@@ -319,8 +319,9 @@ static enum gz_err read_typed(const struct conversion *c, struct bytes *text, st
 
 static bool has_padded_rate(const struct conversion *c, struct bytes text)
 {
+    enum { KEPT_PLACES = 4 }; /* A rate with up to so many decimals is recorded with its zeros. */
     return c->is_rate && text.p[text.n - 1] == '0' &&
-           bytes_find(text, '.') + 1 + FIELD_RATE_PLACES_MAX < text.n;
+           bytes_find(text, '.') + 1 + KEPT_PLACES < text.n;
 }
 
 static enum gz_err convert(const struct conversion *c, struct bytes *text, struct arena *arena,

@@ -16,9 +16,9 @@ enum {
     HINT_SIZE = 768, /* of the sentences that name choices or a length */
     BEIJING_S = 8 * 60 * 60,
     DAY_S = 24 * 60 * 60,
-    RATE_UNIT = 10000, /* of a percent, as FIELD_RATE_PLACES_MAX says */
-    RATE_MIN = 5000,   /* no loan costs less, but some cost nothing */
-    RATE_LIKELY = 360000,
+    RATE_UNIT = 1000000,      /* of a percent, as FIELD_RATE_PLACES_MAX says */
+    RATE_MIN = RATE_UNIT / 2, /* no loan costs less, but some cost nothing */
+    RATE_LIKELY = 36 * RATE_UNIT,
     RFC3339_SIZE = 40, /* nine digits of a fraction, and an offset */
 };
 
@@ -232,7 +232,7 @@ static enum cell_defect check_money(const struct kind_field *f, struct bytes cel
     return f->positive && money_cmp(m, (struct money){0}) == 0 ? CELL_POSITIVE : CELL_NONE;
 }
 
-/* In ten thousandths of a percent. */
+/* In millionths of a percent. */
 static enum gz_err read_rate(struct bytes cell, uint64_t *out)
 {
     const size_t whole = count_digits(cell);
@@ -248,13 +248,12 @@ static enum gz_err read_rate(struct bytes cell, uint64_t *out)
     return *out <= FIELD_RATE_MAX * RATE_UNIT ? GZ_OK : GZ_MALFORMED;
 }
 
-static enum cell_defect check_rate(struct bytes cell, enum cell_defect *notice)
+static enum cell_defect check_rate(struct bytes cell, struct field_value *out)
 {
-    uint64_t rate;
     if (cell.p[cell.n - 1] == '%') return CELL_RATE_SIGN;
-    if (read_rate(cell, &rate) != GZ_OK) return CELL_RATE;
-    if (rate > RATE_LIKELY) *notice = CELL_RATE_HIGH;
-    return rate > 0 && rate < RATE_MIN ? CELL_RATE_FRACTION : CELL_NONE;
+    if (read_rate(cell, &out->rate) != GZ_OK) return CELL_RATE;
+    if (out->rate > RATE_LIKELY) out->notice = CELL_RATE_HIGH;
+    return out->rate > 0 && out->rate < RATE_MIN ? CELL_RATE_FRACTION : CELL_NONE;
 }
 
 /* dddd-dd-dd, and not real: why? */
@@ -445,7 +444,7 @@ static enum cell_defect check(const struct kind_field *f, struct bytes cell, str
     case FIELD_TEXT: return check_words(f, cell, &out->notice);
     case FIELD_ENUM: return check_enum(f, cell);
     case FIELD_MONEY: return check_money(f, cell);
-    case FIELD_RATE: return check_rate(cell, &out->notice);
+    case FIELD_RATE: return check_rate(cell, out);
     case FIELD_DATE: return check_date(f, cell, now, &out->date);
     case FIELD_ID_NUMBER: return check_id_number(f, cell, now, &out->notice);
     case FIELD_CREDIT_CODE: return check_credit_code(cell, &out->notice);

@@ -8,7 +8,7 @@
 enum {
     FIELD_FUTURE_MAX_S = 5 * 60, /* occurred_at may lie so far after now */
     FIELD_RATE_MAX = 100,        /* percent */
-    FIELD_RATE_PLACES_MAX = 4,
+    FIELD_RATE_PLACES_MAX = 6,
     FIELD_YEAR_MAX = 2099, /* of a day or time: systems say "without end" by a later one */
     FIELD_ACCOUNT_MIN = 8,
     FIELD_ACCOUNT_MAX = 32,
@@ -17,6 +17,7 @@ enum {
 struct field_value {
     struct bytes     json; /* in the arena; empty where there is a defect */
     struct date      date; /* of a FIELD_DATE */
+    uint64_t         rate; /* of a FIELD_RATE, in millionths of a percent */
     enum cell_defect defect;
     const char      *hint;   /* static or in the arena; NULL without defect */
     enum cell_defect notice; /* the value may be true, but somebody should look; CELL_NONE */

@@ -259,6 +259,17 @@ static void check_order(struct item_builder *m)
     }
 }
 
+/* A penalty rate below the contract's may be true, but is usually a figure of another meaning. */
+static void check_penalty_rate(struct item_builder *m)
+{
+    const size_t rate = kind_find(m->kind, BYTES_LIT("rate")), n = m->kind->fields_n;
+    const size_t penalty = kind_find(m->kind, BYTES_LIT("penalty_rate"));
+    if (rate == n || penalty == n || m->kind->fields[penalty].type != FIELD_RATE) return;
+    if (!item_builder_has(m, rate) || !item_builder_has(m, penalty)) return;
+    if (m->made[penalty].rate < m->made[rate].rate)
+        item_builder_notice(m, m->column[penalty], m->kind->fields[penalty].name, CELL_PENALTY_LOW);
+}
+
 /* --- identity documents ----------------------------------------------------------------------- */
 
 static bool offers_document(const struct kind_field *type, enum identity_document d)
@@ -339,6 +350,7 @@ static void check_time_or_day(struct item_builder *m)
 void item_builder_end(struct item_builder *m, struct intake_item *out)
 {
     if (m->kind != NULL) check_order(m);
+    if (m->kind != NULL) check_penalty_rate(m);
     if (m->kind != NULL) check_documents(m);
     if (m->kind != NULL) check_needed(m);
     if (m->kind != NULL) check_time_or_day(m);

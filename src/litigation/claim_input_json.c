@@ -2,9 +2,8 @@
 
 #include "litigation/json_to_struct_reader.h"
 
-#define MEMBER(owner, field) .name = #field, .at = offsetof(struct owner, field)
-#define RATE_MEMBER(owner, field)                                                                  \
-    .name = #field, .type = FORM_RATE, .at = offsetof(struct owner, field##_ppm)
+#define MEMBER(owner, field)      .name = #field, .at = offsetof(struct owner, field)
+#define RATE_MEMBER(owner, field) MEMBER(owner, field), .type = FORM_RATE
 #define LIST_MEMBER(owner, field, entry, max)                                                      \
     .name = #field, .type = FORM_LIST, .at = offsetof(struct owner, field),                        \
     .count_at = offsetof(struct owner, field##_n), .of = &(entry), .most = (max)
@@ -70,6 +69,7 @@ static const struct json_field_schema note_members[] = {
     {MEMBER(claim_loan_note, cutoff), .type = FORM_DATE},
     {RATE_MEMBER(claim_loan_note, penalty_surcharge)},
     {RATE_MEMBER(claim_loan_note, penalty_rate)},
+    {MEMBER(claim_loan_note, contract_date), .type = FORM_DATE},
     {MEMBER(claim_loan_note, day_base), .type = FORM_NUMBER, .fits = is_valid_days_per_year,
      .is_always_written = true, .hint = "请写 360 或 365"},
     {MEMBER(claim_loan_note, posting), .type = FORM_CHOICE, .choices = postings,

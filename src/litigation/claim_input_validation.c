@@ -1,4 +1,6 @@
 #include "litigation/claim_input_json.h"
+#include "litigation/fen_amounts_and_rates.h"
+#include "litigation/statutory_rates.h"
 
 /* The loan note being checked, its claim, and the JSON location for its validation errors. */
 struct claim_validation_context {
@@ -110,6 +112,32 @@ static enum gz_err check_payment_dates(const struct claim_validation_context *c,
     return GZ_OK;
 }
 
+/* Whether every penalty rate that the note's surcharge gives is a whole number of 10⁻¹². */
+static bool is_surcharge_exact(const struct claim_loan_note *n)
+{
+    bool is_exact = (exact)n->annual_rate * n->penalty_surcharge % RATE_WHOLE == 0;
+    for (size_t i = 0; i < n->rate_steps_n; i++)
+        is_exact &= (exact)n->rate_steps[i].annual_rate * n->penalty_surcharge % RATE_WHOLE == 0;
+    return is_exact;
+}
+
+static enum gz_err check_penalty_terms(const struct claim_validation_context *c)
+{
+    const struct claim_loan_note *n = c->note;
+    const bool                    has_rate = n->penalty_rate != CLAIM_RATE_NONE;
+    const bool                    has_surcharge = n->penalty_surcharge != CLAIM_RATE_NONE;
+    if (has_rate && has_surcharge)
+        return reject_claim_field(c, "penalty_rate", REFUSAL_CONFLICT,
+                                  "罚息年利率与罚息上浮幅度只能写一个：请删去其中一个");
+    if (!has_rate && !has_surcharge && !statutory_surcharge_range_applies(n->contract_date))
+        return reject_claim_field(c, "penalty_rate", REFUSAL_REQUIRED,
+                                  "该合同的罚息利率由当事人约定：请写明罚息年利率或上浮幅度");
+    if (has_surcharge && !is_surcharge_exact(n))
+        return reject_claim_field(c, "penalty_surcharge", REFUSAL_RATE,
+                                  "上浮后的罚息年利率超过十位小数：请改写 penalty_rate");
+    return GZ_OK;
+}
+
 static enum gz_err check_loan_note(const struct claim_validation_context *c,
                                    struct date                            common_cutoff)
 {
@@ -120,9 +148,7 @@ static enum gz_err check_loan_note(const struct claim_validation_context *c,
     TRY(check_instalment_schedule(c));
     TRY(check_payment_dates(c, n->payments, n->payments_n, n->interest_from,
                             claim_cutoff_date(c->in, n)));
-    if (n->penalty_rate_ppm != CLAIM_RATE_NONE && n->penalty_surcharge_ppm != CLAIM_RATE_NONE)
-        TRY(reject_claim_field(c, "penalty_rate", REFUSAL_CONFLICT,
-                               "罚息年利率与罚息上浮幅度只能写一个：请删去其中一个"));
+    TRY(check_penalty_terms(c));
     if (n->cutoff.year != 0 && sortable_date_key(n->cutoff) != sortable_date_key(common_cutoff))
         return reject_claim_field(c, "cutoff", REFUSAL_CONFLICT,
                                   "各笔借据的截止日必须相同：请统一");

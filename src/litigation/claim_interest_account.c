@@ -102,10 +102,11 @@ int64_t claim_account_interest_not_due(const struct claim_interest_account *a)
 
 int64_t claim_penalty_rate(const struct claim_loan_note *note, int64_t contract_rate)
 {
-    const int32_t surcharge = note->penalty_surcharge_ppm;
-    if (note->penalty_rate_ppm != CLAIM_RATE_NONE) return (int64_t)note->penalty_rate_ppm * PPM;
-    return contract_rate / PPM *
-           (PPM + (surcharge == CLAIM_RATE_NONE ? LEGAL_SURCHARGE_MAX_PPM : surcharge));
+    const int64_t surcharge = note->penalty_surcharge != CLAIM_RATE_NONE
+                                  ? note->penalty_surcharge
+                                  : (int64_t)LEGAL_SURCHARGE_MAX_PPM * PPM;
+    if (note->penalty_rate != CLAIM_RATE_NONE) return note->penalty_rate;
+    return contract_rate + (int64_t)((exact)contract_rate * surcharge / RATE_WHOLE);
 }
 
 static void update_penalty_and_compound_rates(struct claim_interest_account *a)
@@ -184,7 +185,7 @@ static void apply_rate_changes_up_to_current_day(struct claim_interest_account *
 {
     for (; a->next[EVENT_RATE_CHANGE] <= a->day;
          a->next[EVENT_RATE_CHANGE] = next_rate_change_day(a))
-        a->contract_rate = (int64_t)a->note->rate_steps[a->rate_changes_n++].annual_rate_ppm * PPM;
+        a->contract_rate = a->note->rate_steps[a->rate_changes_n++].annual_rate;
 }
 
 static int32_t next_scheduled_instalment_day(const struct claim_interest_account *a)
@@ -298,7 +299,7 @@ enum gz_err claim_account_open(struct claim_interest_account *a, const struct cl
     *a = (struct claim_interest_account){.note = note,
                                          .principal = money_fen(note->principal),
                                          .not_due_previous_day = money_fen(note->principal),
-                                         .contract_rate = (int64_t)note->annual_rate_ppm * PPM,
+                                         .contract_rate = note->annual_rate,
                                          .fen_divisor = (exact)RATE_WHOLE * note->day_base,
                                          .posting_month = first_interest_posting_month(note)};
     init_account_dates(a, in);

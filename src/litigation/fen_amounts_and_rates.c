@@ -5,6 +5,13 @@ exact divide_round_half_up(exact a, exact b)
     return (2 * a + b) / (2 * b);
 }
 
+bool rate_has_decimals_up_to(int64_t rate, int decimals)
+{
+    int64_t unit = RATE_PER_CENT;
+    for (int i = 0; i < decimals; i++) unit /= 10;
+    return rate % unit == 0;
+}
+
 /* Writes a number's decimal digits backwards from `end`, padded with zeros to min_digits. Returns a
  * pointer to the first digit. */
 static char *write_digits_backwards(uint64_t value, int min_digits, char *end)
@@ -34,7 +41,7 @@ const char *fen_format_as_yuan(fen amount, char out[FEN_TEXT_SIZE])
 
 const char *rate_format_as_percent(int64_t rate, char out[RATE_TEXT_SIZE])
 {
-    static const uint64_t per_cent = RATE_WHOLE / 100;
+    static const uint64_t per_cent = RATE_PER_CENT;
     uint64_t              places = (uint64_t)rate % per_cent;
     int                   digits = 10;
     char                 *at = out + RATE_TEXT_SIZE - 1;

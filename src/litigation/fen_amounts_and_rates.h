@@ -15,12 +15,15 @@ typedef fen                    exact;
 enum {
     FEN_TEXT_SIZE = 48,
     RATE_TEXT_SIZE = 24,
-    PPM = 1000000, /* 100% in parts per million, the unit of the rates in loan records */
+    PPM = 1000000, /* 100% in parts per million, the unit of statutory rates and of the LPR */
 };
-#define RATE_WHOLE INT64_C(1000000000000) /* a rate of 100% */
+#define RATE_WHOLE    INT64_C(1000000000000) /* a rate of 100% */
+#define RATE_PER_CENT (RATE_WHOLE / 100)
 
 /* Returns a ÷ b, rounded half up. Requires a >= 0, b > 0, and that 2a + b does not overflow. */
 exact       divide_round_half_up(exact a, exact b);
+/* Whether a rate in 10⁻¹², as a percentage, has at most this many decimals (0 to 10). */
+bool        rate_has_decimals_up_to(int64_t rate, int decimals);
 /* Formats an amount as yuan, such as "-20000.00". Use the returned pointer, because the text need
  * not begin at the start of `out`. */
 const char *fen_format_as_yuan(fen amount, char out[FEN_TEXT_SIZE]);

@@ -15,7 +15,7 @@ static const struct json_error_name_and_message {
     [REFUSAL_LENGTH] = {"length", "长度有误"},
     [REFUSAL_MONEY] = {"money", "请写成以元为单位的金额，整数部分最多 12 位，小数最多两位，"
                                 "不带符号、逗号和多余的零，例如 \"500000.00\""},
-    [REFUSAL_RATE] = {"rate", "请写成 0 至 100 的年利率百分数，小数最多四位，不带百分号和多余的零，"
+    [REFUSAL_RATE] = {"rate", "请写成 0 至 100 的年利率百分数，小数最多六位，不带百分号和多余的零，"
                               "例如 \"4.35\""},
     [REFUSAL_DATE] = {"date", "请写成 1990 年至 2099 年间确有的日期，例如 \"2024-03-21\""},
     [REFUSAL_TIME] = {"time", "请写成两位的时和分，例如 \"09:00\""},

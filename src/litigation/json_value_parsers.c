@@ -1,6 +1,7 @@
 #include "litigation/json_value_parsers.h"
 
 #include "base/text.h"
+#include "litigation/fen_amounts_and_rates.h"
 
 /* Parses a decimal with at most max_integer_digits digits before the point and `decimal_places`
  * after it. The result is scaled by 10 to the power of `decimal_places`. */
@@ -30,10 +31,19 @@ bool input_money_decode(struct bytes text, struct money *out)
     return true;
 }
 
-bool input_rate_decode(struct bytes text, int32_t *ppm)
+bool input_rate_decode(struct bytes text, int64_t *out)
+{
+    static const int64_t sixth_decimal = RATE_PER_CENT / 1000000;
+    int64_t              v;
+    if (!parse_scaled_decimal(text, 3, 6, &v) || v * sixth_decimal > RATE_WHOLE) return false;
+    *out = v * sixth_decimal;
+    return true;
+}
+
+bool input_prime_rate_decode(struct bytes text, int32_t *ppm)
 {
     int64_t v;
-    if (!parse_scaled_decimal(text, 3, 4, &v) || v > INPUT_RATE_MAX_PPM) return false;
+    if (!parse_scaled_decimal(text, 3, 4, &v) || v > PPM) return false;
     *ppm = (int32_t)v;
     return true;
 }

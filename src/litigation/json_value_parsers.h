@@ -4,18 +4,16 @@
 #include "base/date.h"
 #include "base/money.h"
 
-enum {
-    INPUT_YEAR_FIRST = 1990,
-    INPUT_YEAR_LAST = 2099,
-    INPUT_RATE_MAX_PPM = 1000000,
-    INPUT_TEXT_MAX = 100
-};
+enum { INPUT_YEAR_FIRST = 1990, INPUT_YEAR_LAST = 2099, INPUT_TEXT_MAX = 100 };
 #define INPUT_MONEY_MAX_FEN INT64_C(99999999999999)
 
 /* Parses yuan: 1 to 12 digits without a leading zero, and at most two decimals. Zero is valid. */
 bool input_money_decode(struct bytes text, struct money *out);
-/* Parses an annual percentage from 0 to 100, with at most four decimals, into ppm. */
-bool input_rate_decode(struct bytes text, int32_t *ppm);
+/* Parses an annual percentage from 0 to 100, with at most six decimals, into 10⁻¹². A rate that the
+ * program has derived can have more, and needs rate_parse_percent. */
+bool input_rate_decode(struct bytes text, int64_t *out);
+/* Parses a quote of the loan prime rate (LPR), which has at most four decimals, into ppm. */
+bool input_prime_rate_decode(struct bytes text, int32_t *ppm);
 /* Parses YYYY-MM-DD, which must be a real day in the years INPUT_YEAR_FIRST to INPUT_YEAR_LAST. */
 bool input_date_decode(struct bytes text, struct date *out);
 bool input_date_is_in_accepted_years(struct date d);

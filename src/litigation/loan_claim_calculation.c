@@ -75,14 +75,15 @@ static void apply_24_percent_cap(struct claim_result *out, const struct claim_in
 
 static bool is_penalty_rate_over_limit(const struct claim_loan_note *n, int32_t all_due_day)
 {
+    static const int64_t most = (int64_t)LEGAL_SURCHARGE_MAX_PPM * PPM;
     /* The loop below updates this to the contract rate in force when the whole note falls due. */
-    int64_t contract = n->annual_rate_ppm;
-    if (n->penalty_rate_ppm == CLAIM_RATE_NONE)
-        return n->penalty_surcharge_ppm > LEGAL_SURCHARGE_MAX_PPM;
+    int64_t              contract = n->annual_rate;
+    if (!statutory_surcharge_range_applies(n->contract_date)) return false;
+    if (n->penalty_rate == CLAIM_RATE_NONE) return n->penalty_surcharge > most;
     for (size_t i = 0; i < n->rate_steps_n && date_to_days(n->rate_steps[i].from) <= all_due_day;
          i++)
-        contract = n->rate_steps[i].annual_rate_ppm;
-    return (int64_t)n->penalty_rate_ppm * PPM > contract * (PPM + LEGAL_SURCHARGE_MAX_PPM);
+        contract = n->rate_steps[i].annual_rate;
+    return (exact)n->penalty_rate * RATE_WHOLE > (exact)contract * (RATE_WHOLE + most);
 }
 
 static bool has_payment_on_or_after(const struct claim_payment *payments, size_t n, int64_t day)

@@ -1,8 +1,8 @@
 #include "litigation/loan_claim_calculation_input.h"
 
 const struct claim_loan_note claim_note_defaults = {
-    .penalty_surcharge_ppm = CLAIM_RATE_NONE,
-    .penalty_rate_ppm = CLAIM_RATE_NONE,
+    .penalty_surcharge = CLAIM_RATE_NONE,
+    .penalty_rate = CLAIM_RATE_NONE,
     .day_base = 360,
     .posting = POSTING_MONTHLY,
     .posting_day = 20,

@@ -1,6 +1,6 @@
 /* The input for calculating what a debtor owes: loan notes, payments and costs
  * (docs/dev/claims.md). To build a loan note in code, start from claim_note_defaults. All lists are
- * borrowed. Pure. */
+ * borrowed, and rates are in 10⁻¹². Pure. */
 #pragma once
 #include "base/date.h"
 #include "base/money.h"
@@ -26,7 +26,7 @@ enum claim_interest_kind { CLAIM_INTEREST, CLAIM_PENALTY, CLAIM_COMPOUND, CLAIM_
 
 struct claim_rate_change {
     struct date from;
-    int32_t     annual_rate_ppm;
+    int64_t     annual_rate;
 };
 /* One date on which interest is charged. The interest accrued up to `to` is charged on that date.
  * Compound interest on it starts on `due`, or on `to` if `due` is absent (year 0). */
@@ -50,14 +50,16 @@ struct claim_recovery_cost {
 /* One loan note (借据). An absent optional date has the year 0. */
 struct claim_loan_note {
     struct money                        principal;
-    int32_t                             annual_rate_ppm;
+    int64_t                             annual_rate;
     struct date                         interest_from, maturity;
     /* The day up to which interest is calculated. If absent, the whole claim's cutoff applies. */
     struct date                         cutoff;
     /* How far the penalty rate exceeds the contract rate; CLAIM_RATE_NONE means 50%. */
-    int32_t                             penalty_surcharge_ppm;
+    int64_t                             penalty_surcharge;
     /* A fixed penalty rate, or CLAIM_RATE_NONE for the contract rate plus the surcharge. */
-    int32_t                             penalty_rate_ppm;
+    int64_t                             penalty_rate;
+    /* The day on which the contract was signed. If absent, the rules for older contracts apply. */
+    struct date                         contract_date;
     int                                 day_base; /* days per year: 360 or 365 */
     enum claim_posting_frequency        posting;
     /* The day of the month on which interest is posted, from 1 to 31. */

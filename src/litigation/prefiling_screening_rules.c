@@ -10,7 +10,7 @@ static const struct screening_rule groups[] = {
     {"诉讼时效", "起诉的每笔借据分别计算，计入催收、还款和诉讼，均未届满", GROUP_LIMITATION,
      BASIS_RECORDS | BASIS_NOTICE, false},
     {"保证期间", "起诉的每位保证人分别计算，30 天内不会届满", GROUP_GUARANTEE, BASIS_RECORDS, true},
-    {"罚息", "合同记录已载明罚息利率", GROUP_PENALTY, 0, false},
+    {"罚息", "合同记录已载明罚息利率，且不低于借款利率", GROUP_PENALTY, 0, false},
     {"利率上限", "起诉的利息、罚息和复利合计未超过年利率 24%", GROUP_CEILING, BASIS_RECORDS, false},
     {"合同签名", "存证时已核验电子签名，未发现签名无效或签名后改动", GROUP_SIGNATURE,
      BASIS_SIGNATURE, false},

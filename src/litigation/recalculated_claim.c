@@ -71,16 +71,16 @@ static void apply_judge_rates_to_note(const struct claim_recalculation_state *r,
                                       struct claim_loan_note                 *note)
 {
     if (r->facts->has_rate) {
-        note->annual_rate_ppm = r->facts->rate_ppm;
+        note->annual_rate = r->facts->rate;
         note->rate_steps_n = 0;
     }
     if (r->facts->has_penalty_rate) {
-        note->penalty_rate_ppm = r->facts->penalty_rate_ppm;
-        note->penalty_surcharge_ppm = CLAIM_RATE_NONE;
+        note->penalty_rate = r->facts->penalty_rate;
+        note->penalty_surcharge = CLAIM_RATE_NONE;
     }
     if (r->facts->refuses_compound) note->compound_mode = COMPOUND_NONE;
     r->out->is_penalty_assumed |=
-        note->penalty_rate_ppm == CLAIM_RATE_NONE && note->penalty_surcharge_ppm == CLAIM_RATE_NONE;
+        note->penalty_rate == CLAIM_RATE_NONE && note->penalty_surcharge == CLAIM_RATE_NONE;
 }
 
 static void apply_acceleration_ruling(struct claim_recalculation_state *r,

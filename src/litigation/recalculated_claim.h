@@ -18,7 +18,7 @@ struct judge_findings_of_fact {
     struct claim_payment          repayments[FOUND_REPAYMENTS_MAX];
     size_t                        repayments_n, adopted_n;
     bool                          has_rate, has_penalty_rate, has_costs, refuses_compound;
-    int32_t                       rate_ppm, penalty_rate_ppm;
+    int64_t                       rate, penalty_rate; /* in 10⁻¹² */
     struct money                  costs;
     enum loan_acceleration_ruling acceleration;
     /* If the judge moved the loan's acceleration: the new date, used only if later than the
@@ -36,7 +36,7 @@ struct claimed_sums {
     bool interest_includes_penalties; /* the claimed interest includes penalty and compound interest
                                        */
     bool claims_interest_until_paid;  /* interest is claimed until payment */
-    int32_t penalty_rate_ppm;         /* the highest penalty rate claimed; 0: unknown */
+    int64_t penalty_rate;             /* the highest penalty rate claimed; 0: unknown */
 };
 
 enum claim_recalculation_obstacle {

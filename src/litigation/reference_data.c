@@ -150,7 +150,7 @@ static enum gz_err read_worked_day(struct reference_reader *r, struct bytes word
 static bool decode_lpr_ppm(struct bytes word, int32_t *ppm)
 {
     word.n -= bytes_ends(word, BYTES_LIT("%"));
-    return input_rate_decode(word, ppm) && *ppm >= LPR_PPM_MIN && *ppm <= LPR_PPM_MAX;
+    return input_prime_rate_decode(word, ppm) && *ppm >= LPR_PPM_MIN && *ppm <= LPR_PPM_MAX;
 }
 
 static enum gz_err read_lpr_quote(struct reference_reader *r, const struct bytes *words)

@@ -1,4 +1,5 @@
 #include "base/text.h"
+#include "litigation/fen_amounts_and_rates.h"
 #include "litigation/json_value_parsers.h"
 #include "litigation/json_to_struct_reader.h"
 
@@ -35,8 +36,8 @@ static bool find_field_value_error(const struct json_field_schema *field, const 
                money_fen(*(const struct money *)value) > INPUT_MONEY_MAX_FEN;
     case FORM_RATE:
         *code = REFUSAL_RATE;
-        return *(const int32_t *)value > INPUT_RATE_MAX_PPM ||
-               (*(const int32_t *)value < 0 && field->required);
+        return *(const int64_t *)value > RATE_WHOLE ||
+               (*(const int64_t *)value < 0 && field->required);
     case FORM_DATE:
         *code = ((const struct date *)value)->year == 0 ? REFUSAL_REQUIRED : REFUSAL_DATE;
         return *code == REFUSAL_REQUIRED

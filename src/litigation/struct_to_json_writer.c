@@ -12,7 +12,7 @@ static size_t list_field_item_count(const struct json_field_schema *field, const
 static bool field_needs_writing(const struct json_struct_schema *schema,
                                 const struct json_field_schema *field, const uint8_t *object)
 {
-    static const size_t sizes[] = {[FORM_RATE] = sizeof(int32_t),
+    static const size_t sizes[] = {[FORM_RATE] = sizeof(int64_t),
                                    [FORM_NUMBER] = sizeof(int),
                                    [FORM_TRUTH] = sizeof(bool),
                                    [FORM_CHOICE] = sizeof(int)};
@@ -62,9 +62,7 @@ static enum gz_err write_field_value_json(const struct json_field_schema *field,
     case FORM_MONEY:
         text = fen_format_as_yuan(money_fen(*(const struct money *)value), room);
         break;
-    case FORM_RATE:
-        text = rate_format_as_percent(*(const int32_t *)value * (int64_t)PPM, room);
-        break;
+    case FORM_RATE: text = rate_format_as_percent(*(const int64_t *)value, room); break;
     case FORM_DATE: text = date_encode(*(const struct date *)value, room); break;
     }
     return buf_add_all(out, "\"", text, "\"");

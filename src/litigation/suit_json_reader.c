@@ -1,6 +1,7 @@
 #include "litigation/suit_json_reader.h"
 
 #include "base/text.h"
+#include "litigation/daily_penalty_interest.h"
 #include "core/json_tree.h"
 #include "litigation/suit_derived_values.h"
 #include "litigation/suit_field_schema.h"
@@ -69,18 +70,13 @@ static enum gz_err parse_yuan_amount(struct bytes text, struct money *out)
 static enum gz_err parse_percent_rate(struct bytes text, struct bytes *out)
 {
     const size_t point = bytes_find(text, '.');
-    uint64_t     whole, part = 0;
+    uint64_t     whole;
+    int64_t      rate;
     TRY(text_to_u64(bytes_slice(text, 0, point), 100, &whole));
-    if (point < text.n) {
-        size_t digit = point + 1;
-        if (digit == text.n || text.n - digit > 4) return GZ_MALFORMED;
-        for (; digit < text.n; digit++) {
-            if (text.p[digit] < '0' || text.p[digit] > '9') return GZ_MALFORMED;
-            part += text.p[digit] - (unsigned)'0';
-        }
-        while (part > 0 && text.p[text.n - 1] == '0') text.n--;
-    }
-    *out = part > 0 ? text : bytes_slice(text, 0, point);
+    TRY(rate_parse_percent(text, &rate));
+    const bool has_decimals = !rate_has_decimals_up_to(rate, 0);
+    while (has_decimals && text.p[text.n - 1] == '0') text.n--;
+    *out = has_decimals ? text : bytes_slice(text, 0, point);
     return GZ_OK;
 }
 

@@ -10,8 +10,11 @@ enum {
     DIGITS_MAX = 18,
     PLACES_MAX = 10,
     DAYS_OF_YEAR = 360,
-    RATE_PLACES = 4,
-    PER_CENT = 10000,
+    RATE_PLACES = 6,
+    /* A monthly or daily rate was rounded itself, so further decimals of a year's would be noise.
+     */
+    CONVERTED_RATE_PLACES = 4,
+    PER_CENT = 1000000,
     /* The ranges of annual interest rates that count as plausible. The range from RATE_STATED_MIN
      * to RATE_STATED_MAX applies if the page states both the rate's period and its unit. Otherwise
      * a narrower range applies. */
@@ -210,6 +213,10 @@ static int64_t to_annual_rate(struct decimal rate, int periods_per_year, int ext
 {
     rate.places += extra_decimals;
     if (__builtin_mul_overflow(rate.digits, periods_per_year, &rate.digits)) return -1;
+    if (periods_per_year > 1) {
+        if (!round_decimal(&rate, CONVERTED_RATE_PLACES)) return -1;
+        rate.places = CONVERTED_RATE_PLACES;
+    }
     return round_decimal(&rate, RATE_PLACES) ? rate.digits : -1;
 }
 
@@ -256,7 +263,7 @@ enum gz_err normalise_interest_rate(const struct displayed_value *from, struct b
         d, times > 0 ? times : find_rate_period_or_unit_in_texts(rate_periods, of_period), places);
     *result = rate < 0 ? NORMALISE_IMPLAUSIBLE_RATE : NORMALISE_DONE;
     if (rate < 0) return GZ_OK;
-    TRY(buf_addf(out, "%lld.%04lld", (long long)(rate / PER_CENT), (long long)(rate % PER_CENT)));
+    TRY(buf_addf(out, "%lld.%06lld", (long long)(rate / PER_CENT), (long long)(rate % PER_CENT)));
     while (out->p[out->n - 1] == '0') out->n--;
     if (out->p[out->n - 1] == '.') out->n--;
     return GZ_OK;

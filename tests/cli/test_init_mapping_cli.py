@@ -8,7 +8,7 @@ from pathlib import Path
 
 import yaml
 
-from support.consortium import Checks, run
+from support.consortium import ROOT, Checks, run
 
 check = Checks()
 FIELDS = ["contract_no", "note_no", "occurred_at", "principal", "interest", "penalty"]
@@ -190,10 +190,28 @@ def check_files(folder):
           and "第 6 行" in tried.stdout and "4 行可以受理，1 行" in tried.stdout, tried.stdout)
 
 
+def check_penalty_rates(folder):
+    def draft(penalty_rate):
+        return Draft(folder, lines([["合同编号", "合同金额", "年利率", "罚息利率"], *(
+            [f"HT-{n}", "275000.00", "12", penalty_rate] for n in range(4))]),
+                     "--kind", "loan.contract")
+    check("a penalty rate below the contract's is questioned",
+          ["4 行低于年利率" in str(draft(rate).doubts) for rate in ("0.8", "18.123456")]
+          == [True, False], draft("0.8"))
+    mapping = ROOT / "data/mappings/demo-contract.yaml"
+    columns = yaml.safe_load(mapping.read_text("utf-8"))["columns"]
+    cells = {"事件编号": "E1"} | dict.fromkeys(columns, "") | {"年利率": "12", "罚息年利率": "0.8"}
+    sample = folder / "contracts.csv"
+    sample.write_text(lines([list(cells), list(cells.values())]), "gb18030")
+    tried = run("init-mapping", sample, "--try", mapping).stdout
+    check("also by the trial read",
+          "提醒：第 2 行起共 1 行  罚息年利率：罚息年利率低于年利率" in tried, tried)
+
+
 def main():
     with tempfile.TemporaryDirectory() as name:
         for part in (check_formats, check_names, check_doubts, check_second_columns, check_keys,
-                     check_next_month, check_files):
+                     check_next_month, check_files, check_penalty_rates):
             part(Path(name))
     check.finish()
 

@@ -238,6 +238,43 @@ def check_later(case):
           case.status()["records"]["repayments"] == [], case.rulings())
 
 
+def check_stated_surcharge(case):
+    checks = case.world.call_as_staff("clerk", f"filings/{BANK}/{case.reference}")[1]["checks"]
+    rows = {c["what"]: c for c in checks}
+    check("a surcharge that only the bank states is calculated with, and never called a match",
+          case.total() == "308778.04" and "原告所述" in rows["罚息年利率（%）"]["says"] and
+          "matches" not in [rows[what]["result"] for what in ("罚息年利率（%）", "罚息", "复利")],
+          rows)
+    check("the judge must find on it", ("finding", "topic-4") in case.obstacles(), case.obstacles())
+    case.act("save", issue="topic-4", result="partly", text="合同第五条", penalty_rate="6.524999")
+    check("and may find six decimals", [row["rate"] for row in case.get("/contest")["award"][
+        "result"]["accrues"]][:1] == ["6.524999"], case.get("/contest")["award"])
+    for issue in ("topic-4", "topic-6"):
+        case.act("save", issue=issue, result="proved", text="经核对")
+
+
+def check_swept(case, without_later_interest):
+    for one in (case, without_later_interest):
+        one.loan.add_repayment("0.00", "0.18")
+        one.deliver()
+    check("a sweep is deducted unasked",
+          case.rulings() == [("0.18", "adopted")] and not case.obstacles() and
+          "原告于2026年11月16日收到还款0.18元" in case.draft() and
+          "3,697.32" in case.draft(), (case.rulings(), case.obstacles()))
+    total = case.total()
+    case.type_repayment("2026-11-16", "0.18")
+    check("and only once", case.total() == total)
+    case.act("clear", issue="topic-5")
+    check("where that would cost the draft, it is left to the bank",
+          without_later_interest.total() == "308778.04" and
+          not without_later_interest.obstacles() and "0.18" not in without_later_interest.draft(),
+          without_later_interest.obstacles())
+    case.loan.add_repayment("0.00", "0.83")
+    case.deliver()
+    check("above one yuan in all, the judge rules",
+          len(case.open_keys()) == 2 and ("repayment", "topic-5") in case.obstacles())
+
+
 def check_amended(case):
     world = case.world
     case.loan.add_repayment("8690.00", "3697.50", "7612.50",
@@ -457,13 +494,15 @@ def check_payers(case):
 def main():
     with DishonestBank() as world:
         log = world.start_evidence_log()
-        omitting, later = (Case(world, name, example_loan(log, f"HT-{name}"))
-                           for name in ("omitting", "later"))
+        omitting, later, capped = (Case(world, name, example_loan(log, f"HT-{name}"))
+                                   for name in ("omitting", "later", "capped"))
+        swept = Case(world, "swept", example_loan(log, "HT-swept", penalty_rate="0.8"))
         draw = random.Random(SEED)
         cheats = {trick: Cheat(world, trick, draw) for trick in Cheat.CHANGES + Cheat.WITHHOLDINGS}
         world.start_court()
         world.simulate_default_period(
-            [case.loan for case in (omitting, later, *cheats.values())], [omitting.loan],
+            [case.loan for case in (omitting, later, capped, swept, *cheats.values())],
+            [omitting.loan],
             lambda day: [case.live(day) for case in cheats.values()])
         for case in cheats.values():
             check_cheat(case)
@@ -472,6 +511,14 @@ def main():
         for case in (omitting, later):
             world.file_suit(case.reference, case.loan, elements=complaint_elements(case.loan))
             world.case_number(case.reference)
+        world.file_suit("swept", swept.loan, "penalty_surcharge=50",
+                        elements=complaint_elements(swept.loan))
+        world.file_suit("capped", capped.loan,
+                        elements=complaint_elements(capped.loan, interest_until_paid="否"))
+        for case in (swept, capped):
+            world.case_number(case.reference)
+            case.deliver()
+        check_stated_surcharge(swept)
         later.deliver()
         check("complete records match", later.row()["result"] == "matches", later.row())
         check_omitted(omitting)
@@ -481,6 +528,7 @@ def main():
         check_plan(omitting)
         later.deliver()
         check_later(later)
+        check_swept(swept, capped)
         world.advance_to_day("11-17")
         until(lambda: world.plaintiff.get("/v1/filings")[0] == 200)
         check_amended(later)

@@ -279,6 +279,64 @@ def check_undone(desk, check, loan):
     check("and is no part of the next", task["since"] == ["gone", "stopped"], task)
 
 
+def rated_loan(n, rate, penalty_rate, own=None):
+    """A loan that repays everything at its end, and so needs no plan."""
+    contract, drawdown = next(v["input"]["records"] for v in load_loan_vectors()
+                              if v["about"] == "nothing was ever paid")[:2]
+    terms = {"rate": rate, "penalty_rate": penalty_rate, "repayment_method": "利随本清"}
+    loan = ExampleLoan(LOANS + 10 + n, [
+        contract | {"fields": contract["fields"] | terms},
+        drawdown | {"fields": drawdown["fields"] | {"rate": own or rate}}])
+    loan.answer, loan.version = {"notes": [{"no": "JJ-1"}]}, 1
+    return loan
+
+
+def draft_rated(desk, loan):
+    decide = [word for code in DECIDABLE if not code.startswith("penalty")
+              for word in ("--decide", f"{code}=已核对")]
+    row = desk.ask("yu", "draft", loan.no, *decide)[1]["drafts"][0]
+    loan.reference = row.get("reference")
+    return row["outcome"], [f["code"] for f in row["findings"]
+                            if f["code"].startswith(("penalty", "surcharge"))]
+
+
+def file_rated(desk, loan):
+    """The penalty rate in the filing's elements, if its complaint prints it too."""
+    for status, said in (desk.approve(loan), desk.file(loan)):
+        assert status < 300, said
+    desk.wait_for_filing_state(loan.reference, "filed")
+    line = json.loads(desk.court.lines[loan.reference][0])
+    text = "".join(filed_pdf_text(desk, documents_by_slot(line)["complaint"]).split())
+    rate = line["elements"]["penalty_rate"]
+    return rate if f"{rate}%" in text else None
+
+
+def check_rates(desk, check):
+    long, low = rated_loan(0, "7.1775", "10.76625", "4.123457"), rated_loan(1, "12", "0.8")
+    desk.push(long, low)
+    check("long rates are drafted", (got := draft_rated(desk, long)) == ("drafted", []), got)
+    check("and the derived one is filed exactly", file_rated(desk, long) == "6.1851855")
+    check("a low penalty rate stops", (got := draft_rated(desk, low))
+          == ("stopped", ["penalty_low"]), got)
+    form = next(form["act"] for place in desk.pages["feng"].ask("GET", "settings")[1]["places"]
+                for form in place["forms"] if form["key"] == "text" and place["loans"])
+    values = {one["key"]: one.get("known", "") for one in form["fields"]} | form["with"]
+    answers = [desk.post("feng", "settings", values | {
+        "act": "text", "terms/penalty_surcharge": typed, "reason": "按合同文本"})
+               for typed in ("1.5倍", "50")]
+    check("a surcharge is set once", [status for status, _ in answers] == [400, 200], answers)
+    check("and the reviewer is told", (got := draft_rated(desk, low))
+          == ("drafted", ["penalty_set"]), got)
+    desk.repay(low, ago=0, amount="0.18")
+    check("a sweep does not keep that draft from the court", file_rated(desk, low) == "18")
+    desk.repay(low, ago=0, amount="0.82")
+    check("nor do sweeps of 1.00 change the filed suit",
+          "changes" not in desk.ask("yu", "show", low.reference)[1] and not desk.task(low))
+    desk.repay(low, ago=0, amount="0.01")
+    check("one fen more raises the task, with all of them",
+          len(desk.task(low, ["paid"])["new_records"]) == 3)
+
+
 def check_terms(desk, check, model):
     """No record tells of them, so only who approves, files and sends can notice."""
     loans = [ExampleLoan(LOANS + n, model.habit) for n in range(2)]
@@ -319,6 +377,7 @@ def main():
         check_requests(desk, check, by_moment["filed"][1],
                        next(x for x in by_moment["never"] if len(x.answer["notes"]) == 1))
         check_undone(desk, check, by_moment["never"][-1])
+        check_rates(desk, check)
         check_terms(desk, check, by_moment["never"][0])
         desk.court.close()
     check.finish()

@@ -152,7 +152,7 @@ static void a_rate_loses_its_padding_and_nothing_else(void **state)
         HEAD "event_number: ID\n" DAY "  RT: rate\n",
         "ID|NO|DT|RT\n1|A|20250921|5.220000\n2|A|20250921|5.2200\n3|A|20250921|5.220010\n",
         "2 1 \"A\" \"2025-09-21\" \"5.22\"\n3 2 \"A\" \"2025-09-21\" \"5.2200\"\n"
-        "4 3 \"A\" \"2025-09-21\" rate:RT\n");
+        "4 3 \"A\" \"2025-09-21\" \"5.22001\"\n");
 }
 
 static void a_labelled_unit_is_read_exactly_or_refused(void **state)

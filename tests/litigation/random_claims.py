@@ -90,6 +90,9 @@ def some_note(dice: Random, first: date) -> Json:
     note: Json = {"principal": yuan(principal), "annual_rate": some_rate(dice),
                   "interest_from": str(first), "maturity": str(after(first, term))}
     note |= {m: value for m, (chance, value) in optional.items() if dice.random() < chance}
+    # A surcharge with decimals on a rate of six decimals would be refused as inexact.
+    if "." not in note.get("penalty_surcharge", "") and dice.random() < 0.2:
+        note["annual_rate"] = f"{dice.randrange(25)}.{dice.randrange(10**6):06}"
     if "penalty_rate" in note:
         note.pop("penalty_surcharge", None)
     return note

@@ -157,7 +157,7 @@ def money(text: str) -> int | Defect:
 
 
 def rate(text: str) -> int | Defect:
-    if not re.fullmatch(r"(0|[1-9][0-9]{0,2})(\.[0-9]{1,4})?", text):
+    if not re.fullmatch(r"(0|[1-9][0-9]{0,2})(\.[0-9]{1,6})?", text):
         return Defect("rate")
     whole, _, places = text.partition(".")
     result = int(whole) * PER_CENT + int(places.ljust(10, "0"))

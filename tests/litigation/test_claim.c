@@ -114,12 +114,12 @@ static struct money yuan(int64_t v)
     return money_of_fen(v * 100);
 }
 
-static struct claim_loan_note note(int64_t principal, int32_t rate_ppm, struct date from,
+static struct claim_loan_note note(int64_t principal, int64_t rate_ppm, struct date from,
                                    struct date maturity)
 {
     struct claim_loan_note n = claim_note_defaults;
     n.principal = yuan(principal);
-    n.annual_rate_ppm = rate_ppm;
+    n.annual_rate = rate_ppm * PPM;
     n.interest_from = from;
     n.maturity = maturity;
     return n;
@@ -225,7 +225,7 @@ static void values_out_of_bounds(void **state)
     bad.principal = (struct money){0};
     refuse_note(&bad, "/notes/0/principal", REFUSAL_POSITIVE);
     bad = good;
-    bad.annual_rate_ppm = CLAIM_RATE_NONE;
+    bad.annual_rate = CLAIM_RATE_NONE;
     refuse_note(&bad, "/notes/0/annual_rate", REFUSAL_RATE);
     bad = good;
     bad.interest_from = (struct date){0};

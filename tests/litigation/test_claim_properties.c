@@ -44,7 +44,7 @@ static void invent_note(struct invented *v, size_t i, int32_t cutoff)
     const int64_t           principal = 1 + random_below(100000000);
     *n = claim_note_defaults;
     n->principal = money_of_fen(principal);
-    n->annual_rate_ppm = (int32_t)random_below(240000);
+    n->annual_rate = (int64_t)random_below(24000000) * 10000;
     n->interest_from = date_of_days(from);
     n->maturity = date_of_days(from + term);
     n->day_base = one_in(3) ? 365 : 360;
@@ -60,7 +60,7 @@ static void invent_note(struct invented *v, size_t i, int32_t cutoff)
     for (int32_t day = from; n->rate_steps_n < ENTRIES && one_in(2);) {
         day += 1 + (int32_t)random_below(90);
         v->steps[i][n->rate_steps_n++] =
-            (struct claim_rate_change){date_of_days(day), (int32_t)random_below(240000)};
+            (struct claim_rate_change){date_of_days(day), (int64_t)random_below(24000000) * 10000};
     }
     for (int32_t day = from; n->schedule_n < ENTRIES && principal >= ENTRIES && !one_in(4);) {
         day += 1 + (int32_t)random_below(60);

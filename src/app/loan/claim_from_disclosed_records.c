@@ -69,7 +69,8 @@ enum gz_err claim_from_disclosed_records(const struct voucher *records, struct d
     DEFER(loan_claim_fini) struct loan_claim claim = {0};
     DEFER(buf_fini) struct buf               why = {0};
     int64_t                                  drawn = 0;
-    TRY(loan_claim_calculate_and_encode_json(&facts, terms, cutoff, costs, &claim, &why));
+    TRY(loan_claim_calculate_and_encode_json(&facts, (struct interest_rules){.of_branch = terms},
+                                             cutoff, costs, &claim, &why));
     if (claim.result_json == NULL) return GZ_MISSING;
     if (loan_find_screening_result(&claim.calculation, SCREENING_LOAN_RECORD) != NULL)
         return GZ_MALFORMED;
@@ -83,6 +84,20 @@ enum gz_err claim_from_disclosed_records(const struct voucher *records, struct d
     if (json_object_set_new(claim.result_json, "drawn", json_of_money(money_of_fen(drawn))) != 0 ||
         json_object_set(claim.result_json, "question", claim.input_json) != 0)
         return GZ_MEMORY;
+    if (loan_find_screening_result(&claim.calculation, SCREENING_LOAN_PENALTY_SET) != NULL)
+        TRY(json_put(claim.result_json, "is_surcharge_stated", json_true()));
+    if (loan_find_screening_result(&claim.calculation, SCREENING_LOAN_PENALTY_UNKNOWN) != NULL)
+        TRY(json_put(claim.result_json, "lacks_penalty_rate", json_true()));
     *out = json_incref(claim.result_json);
     return GZ_OK;
+}
+
+bool claim_from_disclosed_uses_stated_surcharge(const json_t *claim)
+{
+    return json_is_true(json_object_get(claim, "is_surcharge_stated"));
+}
+
+bool claim_from_disclosed_lacks_penalty_rate(const json_t *claim)
+{
+    return json_is_true(json_object_get(claim, "lacks_penalty_rate"));
 }

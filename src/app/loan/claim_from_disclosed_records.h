@@ -15,3 +15,9 @@ enum gz_err  claim_from_disclosed_records(const struct voucher *records, struct 
                                           json_t *costs, json_t **out);
 /* Returns a field of the newest interest calculation exhibit (利息计算表) among the records. */
 struct bytes claim_from_disclosed_exhibit_field(const struct voucher *v, const char *field);
+/* Whether the penalty interest in `claim` (may be NULL) rests on the surcharge that the calculation
+ * exhibit states, which is only the plaintiff's word. */
+bool         claim_from_disclosed_uses_stated_surcharge(const json_t *claim);
+/* Whether nothing gives or lets one assume the penalty rate, so that `claim` (may be NULL) counts
+ * only the contract's rate. */
+bool         claim_from_disclosed_lacks_penalty_rate(const json_t *claim);

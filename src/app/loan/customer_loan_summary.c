@@ -91,9 +91,9 @@ static bool loan_note_agrees_with_bank_balance(const struct loan_note *n, int64_
 static bool is_balance_unreliable_due_to_records(const struct loan_calc_result *a)
 {
     static const enum screening_finding_code doubts[] = {
-        SCREENING_LOAN_BORROWER, SCREENING_LOAN_DRAWDOWN, SCREENING_LOAN_PLAN_SUM,
-        SCREENING_LOAN_REVERSAL, SCREENING_LOAN_STRAY,    SCREENING_LOAN_TRANSACTION,
-        SCREENING_LOAN_TWIN};
+        SCREENING_LOAN_BORROWER, SCREENING_LOAN_DRAWDOWN,       SCREENING_LOAN_PLAN_SUM,
+        SCREENING_LOAN_REVERSAL, SCREENING_LOAN_STRAY,          SCREENING_LOAN_TRANSACTION,
+        SCREENING_LOAN_TWIN,     SCREENING_LOAN_PENALTY_UNKNOWN};
     for (size_t i = 0; i < COUNT_OF(doubts); i++)
         if (loan_find_screening_result(a, doubts[i]) != NULL) return true;
     return false;
@@ -112,8 +112,8 @@ static void add_loan_note_to_summary(const struct loan_calc_result *a, const str
 }
 
 enum gz_err customer_loan_summary_as_of_today(const struct loan_facts *f,
-                                              const json_t *interest_rules, struct date today,
-                                              struct customer_loan_summary *out)
+                                              struct interest_rules    interest_rules,
+                                              struct date today, struct customer_loan_summary *out)
 {
     return customer_loan_summary_calculate(
         &(struct customer_loan_query){f, interest_rules, .day = today}, out);

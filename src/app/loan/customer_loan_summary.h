@@ -2,7 +2,7 @@
 #pragma once
 #include <jansson.h>
 
-#include "app/loan/loan_facts_from_records.h"
+#include "app/loan/loan_calculation_input.h"
 #include "base/date.h"
 #include "base/money.h"
 #include "litigation/loan/loan_claim.h"
@@ -24,13 +24,13 @@ struct customer_loan_summary {
  * settings, or is NULL. GZ_MISSING: no contract is recorded. GZ_MALFORMED: a record is unusable.
  * GZ_LIMIT: the loan is too large. */
 enum gz_err customer_loan_summary_as_of_today(const struct loan_facts *f,
-                                              const json_t *interest_rules, struct date today,
-                                              struct customer_loan_summary *out);
+                                              struct interest_rules    interest_rules,
+                                              struct date today, struct customer_loan_summary *out);
 /* The input for calculating a loan's summary or arrears. Loan notes can be excluded if the contract
  * no longer governs their repayment. */
 struct customer_loan_query {
     const struct loan_facts *facts;
-    const json_t            *interest_rules;
+    struct interest_rules    interest_rules;
     struct date              day;
     struct identifier_list   excluded_notes; /* The numbers of the loan notes to leave out. */
 };

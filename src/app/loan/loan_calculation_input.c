@@ -73,25 +73,24 @@ static struct loan_record convert_record_to_calculation_input(struct calculation
     return out;
 }
 
-static void add_interest_rules_to_input(struct calculation_record_builder *x,
-                                        const json_t *interest_rules, struct loan_calc_input *out)
+static void add_interest_rules_to_input(struct calculation_record_builder *x, const json_t *rules)
 {
     const char *name;
     json_t     *value;
-    out->settings = x->next_field;
-    json_object_foreach((json_t *)(uintptr_t)interest_rules, name, value)
+    json_object_foreach((json_t *)(uintptr_t)rules, name, value)
         if (json_is_string(value))
             *x->next_field++ = (struct loan_field_name_and_value){
                 bytes_str(name), bytes_str(json_string_value(value))};
-    out->settings_n = (size_t)(x->next_field - out->settings);
 }
 
-enum gz_err loan_calc_input_from_records(const struct loan_facts *f, const json_t *interest_rules,
-                                         struct buf *memory, struct loan_calc_input *out)
+enum gz_err loan_calc_input_from_records(const struct loan_facts *f,
+                                         struct interest_rules interest_rules, struct buf *memory,
+                                         struct loan_calc_input *out)
 {
     const struct voucher_record *rows = f->rows.records;
     const size_t                 n = f->rows.records_n;
-    size_t                       fields_n = json_object_size(interest_rules);
+    size_t                       fields_n =
+        json_object_size(interest_rules.of_branch) + json_object_size(interest_rules.of_text);
     for (size_t i = 0; i < n; i++) fields_n += rows[i].fields_n + SHARED_MAX + 1;
     TRY(buf_reserve(memory, n * (sizeof(struct loan_record) + sizeof(void *)) +
                                 fields_n * sizeof(struct loan_field_name_and_value)));
@@ -108,6 +107,9 @@ enum gz_err loan_calc_input_from_records(const struct loan_facts *f, const json_
     out->records = records;
     out->records_n = n;
     out->remainder = f->remainder;
-    add_interest_rules_to_input(&x, interest_rules, out);
+    out->settings = x.next_field;
+    add_interest_rules_to_input(&x, interest_rules.of_branch);
+    add_interest_rules_to_input(&x, interest_rules.of_text);
+    out->settings_n = (size_t)(x.next_field - out->settings);
     return GZ_OK;
 }

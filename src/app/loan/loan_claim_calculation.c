@@ -28,8 +28,9 @@ void loan_claim_fini(struct loan_claim *c)
 
 /* --- calculating the claim -------------------------------------------------------------------- */
 
-static enum gz_err calculate_loan_claim(const struct loan_facts *f, const json_t *interest_rules,
-                                        struct date day, struct loan_claim *out, const char **why)
+static enum gz_err calculate_loan_claim(const struct loan_facts *f,
+                                        struct interest_rules interest_rules, struct date day,
+                                        struct loan_claim *out, const char **why)
 {
     DEFER(loan_claim_fini) struct loan_claim c = {.rows = f->rows.records, .input.day = day};
     TRY(loan_calc_input_from_records(f, interest_rules, &c.input_memory, &c.input));
@@ -40,7 +41,7 @@ static enum gz_err calculate_loan_claim(const struct loan_facts *f, const json_t
     return GZ_OK;
 }
 
-enum gz_err loan_claim_calculate(const struct loan_facts *f, const json_t *interest_rules,
+enum gz_err loan_claim_calculate(const struct loan_facts *f, struct interest_rules interest_rules,
                                  struct date day, struct loan_claim *out)
 {
     const char *why = NULL;
@@ -52,7 +53,8 @@ enum gz_err loan_claim_classify_records_by_loan_note(const struct loan_facts *f,
 {
     struct loan_facts whole = *f;
     whole.remainder = NULL;
-    return loan_claim_calculate(&whole, NULL, (struct date){INPUT_YEAR_LAST, 12, 31}, out);
+    return loan_claim_calculate(&whole, (struct interest_rules){0},
+                                (struct date){INPUT_YEAR_LAST, 12, 31}, out);
 }
 
 void loan_claim_drop_judged_costs(const struct loan_facts *f, json_t *costs)
@@ -77,8 +79,8 @@ static struct bytes find_interest_rate_as_recorded(const struct loan_calc_result
     const struct loan_entry *const sources[] = {n->drawdown, a->contract};
     for (size_t i = 0; i < COUNT_OF(sources); i++) {
         const struct bytes text = loan_entry_text(sources[i], LOAN_RATE);
-        int32_t            ppm = 0;
-        if (input_rate_decode(text, &ppm) && ppm == n->claim_input.annual_rate_ppm) return text;
+        int64_t            rate = 0;
+        if (input_rate_decode(text, &rate) && rate == n->claim_input.annual_rate) return text;
     }
     return (struct bytes){0};
 }
@@ -144,9 +146,9 @@ static enum gz_err calculate_claim_from_input_json(const json_t *input, json_t *
 }
 
 enum gz_err loan_claim_calculate_and_encode_json(const struct loan_facts *f,
-                                                 const json_t *interest_rules, struct date day,
-                                                 json_t *costs, struct loan_claim *out,
-                                                 struct buf *why)
+                                                 struct interest_rules    interest_rules,
+                                                 struct date day, json_t *costs,
+                                                 struct loan_claim *out, struct buf *why)
 {
     DEFER(loan_claim_fini) struct loan_claim c = {0};
     const char                              *too_large = "";
@@ -195,16 +197,23 @@ const struct voucher_record *loan_claim_source_record_of_entry(const struct loan
     return &c->rows[e->record_index];
 }
 
+static bool is_setting_used(const struct loan_calc_result   *a,
+                            struct loan_field_name_and_value setting)
+{
+    const enum loan_field field = loan_field_from_name(LOAN_KIND_CONTRACT, setting.name);
+    if (bytes_eq(setting.name, BYTES_LIT(LOAN_SURCHARGE_SETTING)))
+        return loan_find_screening_result(a, SCREENING_LOAN_PENALTY_SET) != NULL;
+    return field != LOAN_FIELDS_N && setting.value.n > 0 &&
+           !loan_entry_has_field(&a->entries[a->contract->record_index], field);
+}
+
 enum gz_err loan_claim_list_fallback_interest_terms(const struct loan_claim *c, struct buf *out)
 {
-    const struct loan_entry *in_force = c->calculation.contract;
-    for (size_t i = 0; in_force != NULL && i < c->input.settings_n; i++) {
+    for (size_t i = 0; c->calculation.contract != NULL && i < c->input.settings_n; i++) {
         const struct loan_field_name_and_value setting = c->input.settings[i];
-        const enum loan_field field = loan_field_from_name(LOAN_KIND_CONTRACT, setting.name);
-        if (field == LOAN_FIELDS_N || setting.value.n == 0 ||
-            loan_entry_has_field(&c->calculation.entries[in_force->record_index], field))
-            continue;
-        TRY(buf_add_all(out, out->n > 0 ? " " : "", loan_field_name(field), "="));
+        if (!is_setting_used(&c->calculation, setting)) continue;
+        TRY(buf_addf(out, "%s%.*s=", out->n > 0 ? " " : "", (int)setting.name.n,
+                     (const char *)setting.name.p));
         TRY(buf_add(out, setting.value));
     }
     return GZ_OK;
@@ -221,6 +230,17 @@ json_t *loan_claim_encode_snapshot(const struct loan_claim *c)
         json_object_set_new(kept, "day", json_of_date(c->calculation.day)) != 0)
         return NULL;
     return json_incref(kept);
+}
+
+bool loan_claim_decode_sums(const json_t *suit, struct date *day, struct loan_sums *out)
+{
+    const json_t *result = json_object_get(suit, "result");
+    *day = json_member_date(json_object_get(suit, "claim"), "cutoff");
+    *out = (struct loan_sums){money_fen(json_member_money(result, "principal")),
+                              money_fen(json_member_money(result, "interest")),
+                              money_fen(json_member_money(result, "penalty")),
+                              money_fen(json_member_money(result, "compound"))};
+    return day->year != 0 && json_is_object(result);
 }
 
 static enum gz_err find_changes_since_snapshot(const struct loan_claim              *current,

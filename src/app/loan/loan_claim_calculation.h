@@ -4,7 +4,7 @@
 #pragma once
 #include <jansson.h>
 
-#include "app/loan/loan_facts_from_records.h"
+#include "app/loan/loan_calculation_input.h"
 #include "litigation/loan/loan_changes_since_suit_draft.h"
 
 #define CALCULATION_TITLE "利息计算表" /* "Interest calculation": an exhibit's title. */
@@ -27,15 +27,15 @@ void loan_claim_fini(struct loan_claim *c); /* Wipes and frees. Use with DEFER. 
  * the lender's interest settings, or is NULL. `day` is the first day that is not counted. *out
  * points into the records of `f` and into `interest_rules`. GZ_LIMIT: the loan is too large for one
  * claim. */
-enum gz_err loan_claim_calculate(const struct loan_facts *f, const json_t *interest_rules,
+enum gz_err loan_claim_calculate(const struct loan_facts *f, struct interest_rules interest_rules,
                                  struct date day, struct loan_claim *out);
 /* Like loan_claim_calculate, but also fills out->input_json and out->result_json if anything can be
  * claimed. Having no claim is not an error. `costs` is a JSON array of the costs claimed, or NULL.
  * GZ_MALFORMED: the costs are invalid. On refusal, *why says what to do. */
 enum gz_err loan_claim_calculate_and_encode_json(const struct loan_facts *f,
-                                                 const json_t *interest_rules, struct date day,
-                                                 json_t *costs, struct loan_claim *out,
-                                                 struct buf *why);
+                                                 struct interest_rules    interest_rules,
+                                                 struct date day, json_t *costs,
+                                                 struct loan_claim *out, struct buf *why);
 /* Restricts a claim from loan_claim_calculate to the loan notes in the array `numbers`, and encodes
  * its input and result as JSON. `costs` is a JSON array of the costs claimed, or NULL.
  * GZ_MALFORMED: the costs are invalid, as *why explains. */
@@ -58,6 +58,8 @@ enum gz_err loan_claim_list_fallback_interest_terms(const struct loan_claim *c, 
 /* Returns a JSON snapshot of the calculated claim and its date ("day"), to be stored with a draft
  * suit. The result is a new reference, or NULL if memory runs out. */
 json_t     *loan_claim_encode_snapshot(const struct loan_claim *c);
+/* Reads the cutoff and the claimed sums from a suit's JSON. Returns false if it has no claim. */
+bool        loan_claim_decode_sums(const json_t *suit, struct date *day, struct loan_sums *out);
 /* Compares the current claim with the `snapshot` saved with a draft suit. `is_new`, if not NULL,
  * receives one flag per current problem of the loan: true if the problem is new and blocks the
  * suit. GZ_CORRUPT: the snapshot is invalid. GZ_LIMIT: the loan is too large. */

@@ -39,7 +39,7 @@ static struct date day_after(struct date day)
 }
 
 enum gz_err repayment_split_unrecorded_payment(const struct loan_facts *f,
-                                               const json_t            *interest_rules,
+                                               struct interest_rules    interest_rules,
                                                struct new_repayment paid, struct loan_sums *out,
                                                struct buf *why)
 {
@@ -111,8 +111,9 @@ static enum gz_err list_misallocated_repayments_of_day(const struct loan_claim  
     return GZ_OK;
 }
 
-enum gz_err repayment_list_misallocated(const struct loan_facts *f, const json_t *interest_rules,
-                                        struct date today, struct buf *out)
+enum gz_err repayment_list_misallocated(const struct loan_facts *f,
+                                        struct interest_rules interest_rules, struct date today,
+                                        struct buf *out)
 {
     DEFER(loan_claim_fini) struct loan_claim c = {0};
     DEFER(wiped_buf_fini) struct buf         memory = {0};

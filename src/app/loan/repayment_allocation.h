@@ -12,7 +12,7 @@ struct new_repayment {
  * lender's interest settings, or is NULL. GZ_CONFLICT: the loan note is not overdue on that day, or
  * the repayment exceeds the debt; *why says which. */
 enum gz_err repayment_split_unrecorded_payment(const struct loan_facts *f,
-                                               const json_t            *interest_rules,
+                                               struct interest_rules    interest_rules,
                                                struct new_repayment paid, struct loan_sums *out,
                                                struct buf *why);
 
@@ -25,8 +25,9 @@ struct misallocated_repayment {
 /* Appends a struct misallocated_repayment for each repayment on an overdue loan note, up to today,
  * that the bank's records split into principal and interest differently than the contract
  * prescribes. */
-enum gz_err repayment_list_misallocated(const struct loan_facts *f, const json_t *interest_rules,
-                                        struct date today, struct buf *out);
+enum gz_err repayment_list_misallocated(const struct loan_facts *f,
+                                        struct interest_rules interest_rules, struct date today,
+                                        struct buf *out);
 
 /* How much of a recorded repayment goes to principal and interest, in fen (0.01 yuan). `interest`
  * includes penalty and compound interest, and `excess` is the amount paid beyond the loan note's

@@ -196,6 +196,14 @@ static enum gz_err draft_or_test_field_mapping(struct mapping_draft_context  *d,
 
 /* --- The entry point of guzheng init-mapping -------------------------------------------------- */
 
+static void print_rows_with_errors(FILE *to, const char *prefix,
+                                   const struct mapping_dry_run_errors *errors)
+{
+    for (const struct mapping_dry_run_error *d = errors->all; d < errors->all + errors->n; d++)
+        fprintf(to, "%s第 %u 行起共 %zu 行  %s%s%s\n", prefix, d->first_line, d->rows, d->column,
+                d->column[0] == 0 ? "" : "：", d->hint);
+}
+
 static void print_mapping_test_result(FILE *to, const struct field_mapping_test_run *a)
 {
     const struct mapping_dry_run_result *t = &a->trial;
@@ -208,9 +216,8 @@ static void print_mapping_test_result(FILE *to, const struct field_mapping_test_
         return;
     }
     if (t->refusal[0] != 0) fprintf(to, "整个文件不会受理：%s\n", t->refusal);
-    for (const struct mapping_dry_run_error *d = t->defects; d < t->defects + t->defects_n; d++)
-        fprintf(to, "第 %u 行起共 %zu 行  %s%s%s\n", d->first_line, d->rows, d->column,
-                d->column[0] == 0 ? "" : "：", d->hint);
+    print_rows_with_errors(to, "", &t->defects);
+    print_rows_with_errors(to, "提醒：", &t->notices);
     fprintf(to,
             "试读 %zu 行：%zu 行可以受理，%zu 行将被拒绝。未登记任何内容；"
             "重复的事件和所需的授权未检查。\n",

@@ -5,6 +5,8 @@
 #include "compliance/district.h"
 #include "document/recognition/recognition.h"
 #include "document/recognition/substring_search.h"
+#include "litigation/daily_penalty_interest.h"
+#include "litigation/statutory_rates.h"
 
 /* An identity number or credit code with a valid check digit is rarely misread, so it needs only
  * this OCR confidence (in percent) to pass without review. */
@@ -114,15 +116,15 @@ static enum gz_err check_credit_code(struct recognised_field *v)
 static enum gz_err check_amount_in_words(const struct recognised_fields *p,
                                          struct recognised_field        *v)
 {
-    int64_t fen;
-    if (financial_numerals_to_fen(buf_bytes(&v->text), &fen) != GZ_OK)
+    int64_t amount_fen;
+    if (financial_numerals_to_fen(buf_bytes(&v->text), &amount_fen) != GZ_OK)
         return recognised_field_flag_for_review(v, "不是完整的大写金额，请对照图片");
     for (size_t i = 0; i < p->n; i++) {
         struct recognised_field *figures = &p->list[i];
         struct money             m;
         if (figures->format != VALUE_MONEY || figures->text.n == 0 || figures->is_unparsed)
             continue;
-        if (money_decode(buf_bytes(&figures->text), &m) == GZ_OK && money_fen(m) == fen) {
+        if (money_decode(buf_bytes(&figures->text), &m) == GZ_OK && money_fen(m) == amount_fen) {
             raise_confidence_of_confirmed_field(v);
             raise_confidence_of_confirmed_field(figures);
             return GZ_OK;
@@ -138,14 +140,15 @@ static enum gz_err check_amount_in_words(const struct recognised_fields *p,
 static enum gz_err fill_amount_from_amount_in_words(const struct recognised_fields *p)
 {
     const struct recognised_field *capitals = find_filled_field_by_name(p, "大写金额");
-    int64_t                        fen;
+    int64_t                        amount_fen;
     char                           digits[MONEY_TEXT_SIZE];
-    if (capitals == NULL || financial_numerals_to_fen(buf_bytes(&capitals->text), &fen) != GZ_OK)
+    if (capitals == NULL ||
+        financial_numerals_to_fen(buf_bytes(&capitals->text), &amount_fen) != GZ_OK)
         return GZ_OK;
     for (struct recognised_field *v = p->list; v < p->list + p->n; v++) {
         if (!bytes_eq(v->name, bytes_str("金额")) || (v->text.n > 0 && !v->is_unparsed)) continue;
         v->text.n = 0, v->is_unparsed = false, v->region = capitals->region;
-        TRY(buf_add_str(&v->text, money_encode(money_of_fen(fen), digits)));
+        TRY(buf_add_str(&v->text, money_encode(money_of_fen(amount_fen), digits)));
         v->review_reason.n = 0;
         TRY(recognised_field_flag_for_review(v, "未识别出小写金额，已按大写金额填写：请对照图片"));
     }
@@ -191,31 +194,33 @@ static enum gz_err flag_expired_document(const struct recognised_fields *p)
                : GZ_OK;
 }
 
-/* Parses a percentage as parts per million, without floating point: 3.45 → 34500. Returns -1 if the
- * text is not a rate. */
-static int64_t parse_percent_as_ppm(struct bytes text)
+/* The day of signing is not recognised, so the first day of the term stands for it. */
+static bool is_contract_bound_by_surcharge_range(const struct recognised_fields *p)
 {
-    int64_t ppm = 0, unit = 10000;
-    bool    is_behind = false;
-    for (size_t i = 0; i < text.n; i++) {
-        if (text.p[i] == '.' && !is_behind) is_behind = true;
-        else if (text.p[i] < '0' || text.p[i] > '9' || ppm > 100000000) return -1;
-        else if (!is_behind) ppm = ppm * 10 + (text.p[i] - '0') * unit;
-        else ppm += (text.p[i] - '0') * (unit /= 10);
-    }
-    return ppm;
+    const struct recognised_field *start = find_filled_field_by_name(p, "起始日");
+    struct date                    day;
+    return start == NULL || date_decode(buf_bytes(&start->text), &day) != GZ_OK ||
+           statutory_surcharge_range_applies(day);
 }
 
 /* LAW 中国人民银行关于人民币贷款利率有关问题的通知#3: the penalty rate for overdue loans is 30% to
- * 50% above the agreed rate. */
+ * 50% above the agreed rate. A later contract may agree on any rate, but hardly on a lower one. */
 static enum gz_err check_penalty_rate_range(const struct recognised_fields *p)
 {
     struct recognised_field *rate = find_filled_field_by_name(p, "年利率"),
                             *penalty = find_filled_field_by_name(p, "罚息年利率");
+    int64_t agreed = 0, late = 0;
     if (rate == NULL || penalty == NULL) return GZ_OK;
-    const int64_t agreed = parse_percent_as_ppm(buf_bytes(&rate->text));
-    const int64_t late = parse_percent_as_ppm(buf_bytes(&penalty->text));
-    if (agreed >= 0 && late * 10 >= agreed * 13 && late * 10 <= agreed * 15) return GZ_OK;
+    const bool are_read = rate_parse_percent(buf_bytes(&rate->text), &agreed) == GZ_OK &&
+                          rate_parse_percent(buf_bytes(&penalty->text), &late) == GZ_OK;
+    if (!is_contract_bound_by_surcharge_range(p))
+        return are_read && late >= agreed
+                   ? GZ_OK
+                   : recognised_field_flag_for_review(penalty, "低于年利率或无法读取，请对照图片");
+    const int64_t above = (late - agreed) * PPM;
+    if (are_read && above >= agreed * LEGAL_SURCHARGE_MIN_PPM &&
+        above <= agreed * LEGAL_SURCHARGE_MAX_PPM)
+        return GZ_OK;
     TRY(recognised_field_flag_for_review(rate, "罚息利率不是该利率的 1.3 至 1.5 倍，请对照图片"));
     return recognised_field_flag_for_review(penalty, "不是年利率的 1.3 至 1.5 倍，请对照图片");
 }

@@ -117,12 +117,11 @@ static enum gz_err add_remarks_on_rate_and_maturity(const struct recalculated_cl
     const struct judge_findings_of_fact *facts = &claim->facts;
     char                                 rate[RATE_TEXT_SIZE];
     if (facts->has_rate)
-        TRY(buf_add_all(out, "年利率按认定的",
-                        rate_format_as_percent((int64_t)facts->rate_ppm * PPM, rate), "%计算。\n"));
+        TRY(buf_add_all(out, "年利率按认定的", rate_format_as_percent(facts->rate, rate),
+                        "%计算。\n"));
     if (facts->has_penalty_rate)
         TRY(buf_add_all(out, "罚息年利率按认定的",
-                        rate_format_as_percent((int64_t)facts->penalty_rate_ppm * PPM, rate),
-                        "%计算。\n"));
+                        rate_format_as_percent(facts->penalty_rate, rate), "%计算。\n"));
     if (claim->is_penalty_assumed) TRY(buf_add_str(out, "罚息利率暂按合同利率上浮50%计算。\n"));
     if (facts->refuses_compound) TRY(buf_add_str(out, "复利不予支持。\n"));
     if (claim->accelerated_on.year != 0)

@@ -61,6 +61,9 @@ static const char *explain_why_findings_prevent_award(const struct award_decisio
     if (c->results.rate == RESULT_NOT_PROVED && !facts->has_rate && !facts->has_penalty_rate &&
         !facts->refuses_compound)
         return "借款利率未获认定。请在该项认定中填写适用的利率。";
+    if (c->lacks_penalty_rate && !facts->has_penalty_rate)
+        return "合同的记录未载明罚息利率，该合同的罚息利率由当事人约定。"
+               "请对照合同，在借款利率的认定中填写罚息年利率。";
     if (c->results.repayment == RESULT_NOT_PROVED && facts->repayments_n == 0 &&
         !c->has_omitted_repayments)
         return "还款和逾期情况未获认定。请在该项认定中填写未计入的还款，或自行拟写判项。";
@@ -105,7 +108,7 @@ static struct awarded_continuing_interest continuing_interest_of_note(
     const struct recalculated_claim *claim, size_t note, enum interest_base_kind base_kind)
 {
     const struct loan_note_outstanding *n = &claim->calculated.notes[note];
-    const int64_t                       claimed = (int64_t)claim->claimed.penalty_rate_ppm * PPM;
+    const int64_t                       claimed = claim->claimed.penalty_rate;
     struct awarded_continuing_interest  out = {base_kind, n->overdue_principal, n->penalty_rate};
     if (base_kind == ACCRUES_ON_INTEREST) {
         out.base = n->interest - claim_account_interest_not_due(&claim->calculated.accounts[note]);
@@ -163,7 +166,7 @@ static void add_all_continuing_interest_to_award(const struct recalculated_claim
         add_amounts_bearing_post_judgment_interest(claim, ACCRUES_ON_INTEREST, out);
     for (size_t i = 0; i < in->notes_n && out->accruals_n > 0; i++)
         out->is_rate_frozen |=
-            in->notes[i].rate_steps_n > 0 && in->notes[i].penalty_rate_ppm == CLAIM_RATE_NONE;
+            in->notes[i].rate_steps_n > 0 && in->notes[i].penalty_rate == CLAIM_RATE_NONE;
 }
 
 /* --- deciding the award ----------------------------------------------------------------------- */

@@ -35,6 +35,7 @@ struct award_decision_input {
     size_t                        parties_n;
     bool has_omitted_repayments; /* the recalculation has repayments that the complaint lacks */
     bool has_doubled_repayment;  /* see recorded_repayments_are_doubled */
+    bool lacks_penalty_rate;     /* the records have none, and the law lets none be assumed */
 };
 
 /* Interest that continues until payment. Notes with the same rate share one row. */

@@ -82,9 +82,9 @@ static bool consume_any_prefix(struct bytes *rest, const char *const *prefixes)
 }
 #define TAKE(rest, ...) consume_any_prefix(rest, (const char *const[]){__VA_ARGS__, NULL})
 
-/* Reads "1.5", "１．５" or "一点五" as millionths. Returns false unless *rest begins with a number
- * above 0. */
-static bool parse_number_as_millionths(struct bytes *rest, int64_t *millionths)
+/* Reads "1.5", "１．５" or "一点五" as that many per cent, in 10⁻¹². Returns false unless *rest
+ * begins with a number above 0 and up to 100. */
+static bool parse_number_as_percent(struct bytes *rest, int64_t *out)
 {
     static const char *const figures[][5] = {
         {"0", "０", "零"}, {"1", "１", "一"}, {"2", "２", "二", "两"}, {"3", "３", "三"},
@@ -99,12 +99,20 @@ static bool parse_number_as_millionths(struct bytes *rest, int64_t *millionths)
         /* The loop's i++ wraps this to 0, so the search restarts for the next digit */
         i = SIZE_MAX;
     }
-    int64_t rate; /* the percentage parser is reused, so numbers above 100 are rejected */
+    int64_t rate;
     if (rate_parse_percent((struct bytes){digits, n}, &rate) != GZ_OK || rate == 0 ||
-        rate > RATE_WHOLE || rate % (PPM / PER_CENT) != 0)
+        rate > RATE_WHOLE)
         return false;
-    *millionths = rate / (PPM / PER_CENT);
+    *out = rate;
     *rest = after;
+    return true;
+}
+
+static bool parse_number_as_millionths(struct bytes *rest, int64_t *millionths)
+{
+    int64_t rate;
+    if (!parse_number_as_percent(rest, &rate) || !rate_has_decimals_up_to(rate, 6)) return false;
+    *millionths = rate / (RATE_PER_CENT / PPM);
     return true;
 }
 
@@ -167,11 +175,11 @@ static bool decode_fixed_rate(struct bytes rest, int day_base, struct judgment_r
                     : TAKE(&rest, "百分之") ? PER_CENT
                                             : 0;
     int64_t n;
-    if (!parse_number_as_millionths(&rest, &n)) return false;
+    if (!parse_number_as_percent(&rest, &n)) return false;
     if (whole == 0 && TAKE(&rest, "‰")) whole = PER_MILLE;
     if (whole == 0 && TAKE(&rest, "‱")) whole = PER_MYRIAD;
     if (whole == 0 && (TAKE(&rest, "%", "％") || periods <= 1)) whole = PER_CENT;
-    if (whole == 0 || rest.n > 0) return false;
+    if (whole == 0 || rest.n > 0 || n * PER_CENT % whole != 0) return false;
     *r = (struct judgment_rate){.assumed_period = ""};
     if (periods == 0) {
         periods = whole == PER_MYRIAD ? day_base : whole == PER_MILLE ? MONTHS_OF_A_YEAR : 1;
@@ -179,7 +187,7 @@ static bool decode_fixed_rate(struct bytes rest, int day_base, struct judgment_r
                             : whole == PER_MILLE ? "月利率"
                                                  : "年利率";
     }
-    r->fixed_rate = n * (PPM / whole) * periods;
+    r->fixed_rate = n * PER_CENT / whole * periods;
     return true;
 }
 

@@ -20,6 +20,8 @@ struct loan_calc_input {
     const struct loan_field_name_and_value *settings;
     const struct loan_remainder            *remainder; /* what a judgment has left open, or NULL */
 };
+/* The one setting that is no field of a contract's record: a percentage with up to two decimals. */
+#define LOAN_SURCHARGE_SETTING "penalty_surcharge"
 bool              loan_contract_term_default_is_valid(struct loan_field_name_and_value setting);
 extern const char loan_settings_hint[]; /* an error message that lists the valid settings */
 

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "litigation/loan/loan_calculation_state.h"
+#include "litigation/loan/loan_note_penalty.h"
 #include "litigation/suit_field_schema.h"
 
 /* The contract terms that are compared. A later contract record counts as a supplementary agreement
@@ -26,12 +27,14 @@ static const struct {
 const char loan_settings_hint[] =
     "请写成带引号的文字：rest_days 是顺延、仅到期日顺延或不顺延，grace_days 是天数，"
     "allocation 是费用利息本金、先本后息或逾期90天后先本后息，compound_rule 是计收或不计收，"
-    "day_base 是 360 或 365";
+    "day_base 是 360 或 365；合同文本的 penalty_surcharge 是 0 至 100 的百分数，至多两位小数";
 
 bool loan_contract_term_default_is_valid(struct loan_field_name_and_value setting)
 {
     const enum loan_field field = loan_field_from_name(LOAN_KIND_CONTRACT, setting.name);
     int64_t               number = 0;
+    if (bytes_eq(setting.name, BYTES_LIT(LOAN_SURCHARGE_SETTING)))
+        return setting.value.n == 0 || loan_note_penalty_decode_surcharge(setting.value, &number);
     if ((loan_kinds[LOAN_KIND_CONTRACT].optional_fields & LOAN_FIELD_BIT(field)) == 0) return false;
     if (setting.value.n == 0) return true;
     for (size_t i = 0; i < COUNT_OF(choices); i++) {
@@ -49,7 +52,7 @@ static void fill_missing_contract_terms_with_defaults(struct loan_calculation *c
     for (size_t i = 0; i < c->input->settings_n; i++) {
         const struct loan_field_name_and_value setting = c->input->settings[i];
         const enum loan_field field = loan_field_from_name(LOAN_KIND_CONTRACT, setting.name);
-        if (loan_contract_term_default_is_valid(setting) &&
+        if (field != LOAN_FIELDS_N && loan_contract_term_default_is_valid(setting) &&
             !loan_entry_has_field(&c->contract, field))
             (void)loan_entry_set_field(&c->contract, field, setting.value);
     }

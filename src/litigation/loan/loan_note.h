@@ -1,5 +1,5 @@
 /* A loan note (借据) as derived from its records (docs/dev/claims.md). Days are counted since
- * 1970-01-01, money is in fen, and rates are in ppm. Pure. */
+ * 1970-01-01, money is in fen, and rates are in 10⁻¹². Pure. */
 #pragma once
 #include "litigation/loan_claim_calculation_input.h"
 #include "litigation/value_timeline.h"

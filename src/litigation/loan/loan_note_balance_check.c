@@ -33,7 +33,7 @@ static int64_t penalty_tolerance_for_non_working_days(const struct loan_calculat
         loan_entry_numeric_value(&c->contract, has_own ? LOAN_PENALTY_RATE : LOAN_RATE);
     if (principal <= 0) return 0;
     return (int64_t)divide_round_half_up((exact)principal * rate * REST_DAYS_USUAL,
-                                         (exact)PPM * n->day_base);
+                                         (exact)RATE_WHOLE * n->day_base);
 }
 
 /* Compares the calculated interest with the bank's stated balances. Interest, penalty interest and

@@ -2,14 +2,12 @@
  * decides whether to sue on the note. */
 #include "litigation/loan_claim_calculation.h"
 #include "litigation/loan/loan_calculation_state.h"
+#include "litigation/loan/loan_note_penalty.h"
 
 enum {
     /* If the bank's own balance for a loan note is zero, no suit is filed for a claim below this
      * amount. */
     REST_OF_SETTLED_FEN = 100 * 100,
-    /* The largest error, in ppm, from rounding a penalty rate to 0.01%. */
-    SURCHARGE_ROUNDING_PPM = 50,
-    PER_CENT = 100,
 };
 
 /* Returns the claim's first day of interest. All interest before that day was due and paid. */
@@ -21,36 +19,12 @@ static int32_t find_first_unpaid_interest_day(const struct loan_note *n)
     return from;
 }
 
-/* Sets the claim's penalty rate. If it equals the contract rate plus a whole-percent surcharge, it
- * changes with the contract rate, as loan contracts usually provide. Otherwise it stays fixed. */
-static void set_claim_penalty_rate(struct loan_calculation *c, struct loan_note *n)
-{
-    const int64_t recorded = loan_entry_numeric_value(&c->contract, LOAN_PENALTY_RATE);
-    const int64_t upon = c->penalty_base_rate, has_changed = n->rates.n > 1;
-    if (!loan_entry_has_field(&c->contract, LOAN_PENALTY_RATE)) {
-        LOAN_REPORT(c, PENALTY, 0);
-        return;
-    }
-    const exact   above = (exact)(recorded - upon) * PER_CENT;
-    const int64_t nearest = above > 0 && upon > 0 ? (int64_t)divide_round_half_up(above, upon) : 0;
-    const int64_t surcharge = nearest < PER_CENT ? nearest : PER_CENT;
-    const int64_t gap = upon * (PER_CENT + surcharge) - recorded * PER_CENT;
-    if ((gap < 0 ? -gap : gap) <= has_changed * SURCHARGE_ROUNDING_PPM * PER_CENT) {
-        n->claim_input.penalty_surcharge_ppm = (int32_t)surcharge * (PPM / PER_CENT);
-        return;
-    }
-    n->claim_input.penalty_rate_ppm = (int32_t)recorded;
-    if (has_changed)
-        LOAN_REPORT(c, PENALTY_FIXED, .note = n,
-                    .message_args = {loan_entry_text(&c->contract, LOAN_PENALTY_RATE)});
-}
-
 static void set_claim_contract_terms(const struct loan_calculation *c, struct loan_note *n,
                                      int32_t from)
 {
     struct claim_loan_note  *q = &n->claim_input;
     const struct loan_entry *contract = &c->contract;
-    q->annual_rate_ppm = (int32_t)value_timeline_value_on_day(&n->rates, from);
+    q->annual_rate = value_timeline_value_on_day(&n->rates, from);
     q->interest_from = date_of_days(from);
     q->maturity = date_of_days(n->moved_maturity);
     q->day_base = n->day_base;
@@ -78,7 +52,7 @@ static enum gz_err list_claim_rate_changes(struct loan_calculation *c, struct lo
     if (steps == NULL) return GZ_MEMORY;
     for (size_t i = first; i < end; i++)
         steps[n->claim_input.rate_steps_n++] = (struct claim_rate_change){
-            date_of_days(n->rates.periods[i].first_day), (int32_t)n->rates.periods[i].value};
+            date_of_days(n->rates.periods[i].first_day), n->rates.periods[i].value};
     n->claim_input.rate_steps = steps;
     return GZ_OK;
 }
@@ -240,7 +214,7 @@ enum gz_err note_calculate_claim(struct loan_calculation *c, struct loan_note *n
         n->drawn - value_timeline_value_on_day(&n->repaid, n->overdue_since - 1);
     n->claim_input = claim_note_defaults;
     n->claim_input.principal = money_of_fen(principal);
-    set_claim_penalty_rate(c, n);
+    loan_note_penalty_set_terms(c, n);
     if (principal <= LOAN_LITTLE_FEN) {
         c->is_undecided = true;
         LOAN_REPORT(c, ONLY_INTEREST, .note = n, .message_args = {n->no});

@@ -30,7 +30,7 @@ int64_t note_interest_between_days(const struct value_timeline *principal,
         next = end_day_of_timeline_period(principal, b, end_day_of_timeline_period(rates, r, to));
         sum += (exact)principal->periods[b].value * rates->periods[r].value * (next - day);
     }
-    return (int64_t)divide_round_half_up(sum, (exact)PPM * year_days);
+    return (int64_t)divide_round_half_up(sum, (exact)RATE_WHOLE * year_days);
 }
 
 static int64_t interest_for_period(const struct value_timeline *base,

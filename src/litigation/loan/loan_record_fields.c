@@ -151,7 +151,6 @@ bool loan_field_decode(enum loan_field field, struct bytes text, int64_t *out)
 {
     struct money money = {0};
     struct date  day = {0};
-    int32_t      ppm = 0;
     uint64_t     days = 0;
     bool         is_read = true;
     switch (fields[field].type) {
@@ -161,8 +160,8 @@ bool loan_field_decode(enum loan_field field, struct bytes text, int64_t *out)
         *out = money_fen(money);
         break;
     case AS_RATE:
-        is_read = input_rate_decode(text, &ppm);
-        *out = ppm;
+        *out = 0;
+        is_read = input_rate_decode(text, out);
         break;
     case AS_DATE:
         is_read =

@@ -83,8 +83,8 @@ enum loan_record_kind loan_record_kind_from_name(struct bytes name);
 /* Returns the field with this name, or LOAN_FIELDS_N if it is unknown or not read for this kind. */
 enum loan_field       loan_field_from_name(enum loan_record_kind kind, struct bytes name);
 const char           *loan_field_name(enum loan_field field);
-/* Parses a field into fen, ppm, days since 1970-01-01 or a number of days, according to its type. A
- * text field gives 0. Returns false if the value is invalid. */
+/* Parses a field into fen, 10⁻¹², days since 1970-01-01 or a number of days, according to its type.
+ * A text field gives 0. Returns false if the value is invalid. */
 bool                  loan_field_decode(enum loan_field field, struct bytes text, int64_t *out);
 /* Parses a recorded date or time into its Beijing day. GZ_MALFORMED: the text is neither. */
 enum gz_err           loan_parse_beijing_date(struct bytes text, struct date *out);

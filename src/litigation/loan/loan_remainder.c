@@ -23,7 +23,7 @@ static int64_t most_interest_due(const struct loan_note *n, int32_t day)
         const exact moved = (exact)row->principal * (row->adjusted_due - row->due) *
                             value_timeline_value_on_day(&n->rates, row->due);
         sum += (row->interest > row->interest_due ? row->interest : row->interest_due) +
-               (int64_t)(moved / PPM / claim_days_per_year(n->day_base, n->by_months, 28)) +
+               (int64_t)(moved / RATE_WHOLE / claim_days_per_year(n->day_base, n->by_months, 28)) +
                LOAN_LITTLE_FEN;
     }
     return sum;

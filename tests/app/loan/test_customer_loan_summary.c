@@ -48,7 +48,8 @@ static struct customer_loan_summary read_loan_with(struct stored_screening_repor
                                                .records_n = 3 + told.has_plan + later_n,
                                                .unpublished = told.unpublished}};
     struct customer_loan_summary loan;
-    assert_ok(customer_loan_summary_as_of_today(&f, NULL, (struct date){2026, 3, 2}, &loan));
+    assert_ok(customer_loan_summary_as_of_today(&f, (struct interest_rules){0},
+                                                (struct date){2026, 3, 2}, &loan));
     assert_int_equal(loan.overdue_since.year, 0);
     return loan;
 }

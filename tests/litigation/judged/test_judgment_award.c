@@ -28,7 +28,7 @@ struct trial {
     const char                   *question; /* NULL: the loan of the examples */
     struct claim_payment_split    claimed;  /* {0}: all that the question gives */
     bool                          is_interest_lumped, ends_at_last_day;
-    int32_t                       claimed_rate_ppm;
+    int64_t                       claimed_rate;
     struct judge_findings_of_fact facts;
     struct award_decision_input   in; /* without parties, the borrower is found liable */
 };
@@ -48,7 +48,7 @@ static void decide(struct trial t, struct decided *out)
     const struct bytes  question = bytes_str(t.question ? t.question : "{" NOTE "," CUTOFF "}");
     struct claimed_sums claimed = {.claims_interest_until_paid = !t.ends_at_last_day,
                                    .interest_includes_penalties = t.is_interest_lumped,
-                                   .penalty_rate_ppm = t.claimed_rate_ppm};
+                                   .penalty_rate = t.claimed_rate};
     DEFER(recalculated_claim_fini) struct recalculated_claim recorded = {0};
     assert_ok(claim_recalculate_with_findings(question, &claimed,
                                               &(struct judge_findings_of_fact){0}, &recorded));
@@ -169,7 +169,8 @@ static void the_examples_give_their_figures(void **state)
          "2026-09-30 principal 300000.00@6.525",
          "复利不予支持",
          true},
-        {{"{" DEAR "," CUTOFF "}", .facts = {.has_penalty_rate = true, .penalty_rate_ppm = 240000}},
+        {{"{" DEAR "," CUTOFF "}",
+          .facts = {.has_penalty_rate = true, .penalty_rate = 24 * RATE_PER_CENT}},
          "300000.00 15300.00 18400.00 1218.98 334918.98 3180.02 3157.23",
          "2026-09-30 principal 300000.00@24 interest 15300.00@24",
          "按认定的24%",
@@ -233,6 +234,7 @@ static void there_is_no_sum_where_it_would_be_wrong(void **state)
         {{.in.results.drawdown = RESULT_NOT_PROVED}, "借款发放"},
         {{.in.results.term = RESULT_NOT_PROVED}, "借款期限"},
         {{.in.results.rate = RESULT_NOT_PROVED}, "借款利率"},
+        {{.in.lacks_penalty_rate = true}, "填写罚息年利率"},
         {{.in.results.repayment = RESULT_NOT_PROVED}, "还款和逾期"},
         {{.in.results.sum = RESULT_NOT_PROVED}, "欠款金额"},
         {{.in = {.parties = &heavier, .parties_n = 1}}, "责任重于"},
@@ -305,7 +307,8 @@ static void only_what_is_claimed_accrues(void **state)
     (void)state;
     decide((struct trial){.ends_at_last_day = true}, &d);
     assert_accrues(&d.award, "2026-09-30");
-    decide((struct trial){.claimed = {0, 369750, 460000, 0, 29000000}, .claimed_rate_ppm = 60000},
+    decide((struct trial){.claimed = {0, 369750, 460000, 0, 29000000},
+                          .claimed_rate = 6 * RATE_PER_CENT},
            &d);
     assert_accrues(&d.award, "2026-09-30 principal 290000.00@6");
     decide((struct trial){.claimed = {0, 875000, 0, 0, 30000000}, .is_interest_lumped = true}, &d);

@@ -224,14 +224,14 @@ def original_file_metadata(name, content):
             "sm3": sm3(content), "sha256": sha256(content).hex()}
 
 
-def example_loan(log, contract_no, note_no=""):
+def example_loan(log, contract_no, note_no="", penalty_rate="6.525"):
     """Builds the example loan with its 20 entries before the default. Interest is paid monthly, and
     for the last time on 2026-03-21."""
     loan, note = LoanEntryChain(log, contract_no), {"note_no": note_no or f"JJ-{contract_no}"}
     lent = {"occurred_at": "2026-01-21T10:00:00+08:00"}
     terms = {**lent, "amount": "300000.00", "rate": "4.35", "term.end": "2026-07-01",
              "repayment_method": "按月付息，到期还本"}
-    loan.add("loan.contract", {**terms, "term.start": "2026-01-21", "penalty_rate": "6.525",
+    loan.add("loan.contract", {**terms, "term.start": "2026-01-21", "penalty_rate": penalty_rate,
                                "day_base": "360", "compound_rule": "计收", "rest_days": "不顺延",
                                "borrower.name": "宋海涛", "borrower.id_number": BORROWER,
                                "file/1": original_file_metadata("合同.pdf", CONTRACT_PDF)})
@@ -322,14 +322,14 @@ class DishonestBank(CourtPlatform):
             each_day(day)
         self.advance_to_day("10-01")
 
-    def file_suit(self, reference, loan, **changes):
+    def file_suit(self, reference, loan, terms=None, **changes):
         """Files a suit for 308,778.04 yuan. It cites the loan's records that affect the claim, up
         to the demand letter of 10 July. The interest calculation sheet is recorded in a separate
         chain of entries, so that the loan's own sequence numbers do not change."""
         cited = [e for e in loan.entries[:23] if e.kind in COUNTED]
         sheet = LoanEntryChain(self.writer, loan.contract_no).add("case.exhibit", {
             "title": "利息计算表", "records": "、".join(e.id for e in cited),
-            "records_n": str(len(cited)),
+            "records_n": str(len(cited)), **({"terms": terms} if terms else {}),
             "file/1": original_file_metadata("计算表.pdf", SHEET_PDF)})
         self.writer.publish()
         certificates = [self.writer.certificate(e) for e in (sheet, *cited)]

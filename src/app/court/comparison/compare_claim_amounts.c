@@ -325,7 +325,8 @@ static enum gz_err compare_principal(const struct complaint_comparison_context *
 }
 
 /* Compares the three kinds of interest. If the contract's penalty rate is not disclosed, the
- * calculation assumes the usual rate, so penalty and compound interest stay unchecked. */
+ * calculation assumes the usual rate or the one that the plaintiff states, so penalty and compound
+ * interest stay unchecked. */
 static enum gz_err compare_interest(const struct complaint_comparison_context *c)
 {
     static const struct {
@@ -334,7 +335,8 @@ static enum gz_err compare_interest(const struct complaint_comparison_context *c
     } parts[] = {{"期内利息", "term_interest", "interest", false},
                  {"罚息", "penalty_interest", "penalty", true},
                  {"复利", "compound_interest", "compound", true}};
-    const bool knows_rate = proved_record_field(c->evidence, c->contract, "penalty_rate").n > 0;
+    const bool knows_rate = proved_record_field(c->evidence, c->contract, "penalty_rate").n > 0 &&
+                            !claim_from_disclosed_uses_stated_surcharge(c->recalculated_claim);
     if (c->recalculated_claim == NULL)
         return comparison_append_check(
             c, &(struct complaint_field_comparison){

@@ -3,8 +3,10 @@
 
 #include "app/court/comparison/complaint_evidence_comparison.h"
 #include "app/court/filing_json_helpers.h"
+#include "app/loan/claim_from_disclosed_records.h"
 #include "base/beijing.h"
 #include "host/json_type_conversions.h"
+#include "litigation/daily_penalty_interest.h"
 #include "litigation/json_value_parsers.h"
 #include "litigation/lenient_text_compare.h"
 #include "litigation/loan/loan_record_fields.h"
@@ -144,10 +146,10 @@ static enum gz_err flag_records_of_other_contract(const struct complaint_compari
 
 static bool rates_match(struct bytes filed, struct bytes proved)
 {
-    int32_t a, b;
-    /* Identical texts match even if they have more than the four decimals that a rate can hold. */
+    int64_t a, b;
     if (proved.n > 0 && bytes_eq(filed, proved)) return true;
-    return input_rate_decode(filed, &a) && input_rate_decode(proved, &b) && a == b;
+    return rate_parse_percent(filed, &a) == GZ_OK && rate_parse_percent(proved, &b) == GZ_OK &&
+           a == b;
 }
 
 /* Returns a record that has this rate, or NULL. A loan note may have its own rate, and rates may
@@ -227,6 +229,13 @@ static enum gz_err compare_contract_rate(const struct complaint_comparison_conte
     const char *name;
     json_t     *value;
     (void)snprintf(place, sizeof place, "/elements/%s", t->complaint_field);
+    if (t->find_proof == find_record_with_penalty_rate &&
+        claim_from_disclosed_uses_stated_surcharge(c->recalculated_claim)) {
+        row.result = COMPARISON_DOUBTFUL;
+        row.message = "罚息按原告所述的上浮幅度计算，合同记录未予证明，请对照合同审查";
+        row.record = c->contract;
+        return comparison_append_check(c, &row);
+    }
     if (row.proved.n == 0) return comparison_append_check(c, &row);
     json_object_foreach((json_t *)(uintptr_t)c->elements, name, value) {
         if (!is_field_or_numbered_variant(name, t->complaint_field) || !json_is_string(value))

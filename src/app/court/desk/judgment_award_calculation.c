@@ -4,10 +4,11 @@
 
 #include "app/court/desk/defendant_liability.h"
 #include "app/court/filing_json_helpers.h"
+#include "app/loan/claim_from_disclosed_records.h"
 #include "base/refusal.h"
 #include "host/json_text.h"
 #include "host/memory.h"
-#include "litigation/json_value_parsers.h"
+#include "litigation/daily_penalty_interest.h"
 #include "litigation/judged/award_interest_sheet.h"
 
 enum { SHEET_MEMORY = 64 * 1024 * 1024 };
@@ -26,16 +27,16 @@ static fen claimed_field_in_fen(json_t *elements, const char *field, fen fallbac
     return sum < 0 ? fallback : sum;
 }
 
-static int32_t find_highest_penalty_rate(json_t *elements)
+static int64_t find_highest_penalty_rate(json_t *elements)
 {
     const char *name;
     json_t     *value;
-    int32_t     highest = 0;
+    int64_t     highest = 0;
     json_object_foreach(elements, name, value) {
-        int32_t ppm = 0;
+        int64_t rate = 0;
         if (!is_field_or_numbered_variant(name, "penalty_rate")) continue;
-        if (!input_rate_decode(json_string_bytes(value), &ppm)) return 0;
-        if (ppm > highest) highest = ppm;
+        if (rate_parse_percent(json_string_bytes(value), &rate) != GZ_OK) return 0;
+        if (rate > highest) highest = rate;
     }
     return highest;
 }
@@ -54,7 +55,7 @@ static struct claimed_sums decode_claimed_sums(const struct filing_content *cont
                   .compound = claimed_field_in_fen(elements, "compound_interest", 0),
                   .costs = claimed_field_in_fen(elements, "costs", 0)},
         .claims_interest_until_paid = json_member_is(elements, "interest_until_paid", "是"),
-        .penalty_rate_ppm = find_highest_penalty_rate(elements)};
+        .penalty_rate = find_highest_penalty_rate(elements)};
     const fen itemised = out.parts.interest + out.parts.penalty + out.parts.compound;
     const fen interest = claimed_field_in_fen(elements, "interest", itemised);
     out.interest_includes_penalties = itemised == 0 && interest > 0;
@@ -76,15 +77,21 @@ static enum docket_entry_outcome find_procedure_type(const struct docket *docket
 static enum gz_err recalculate_claim(struct case_award_calculation *a)
 {
     const struct claimed_sums claimed = decode_claimed_sums(&a->dispute->court_case.decoded.filing);
-    const struct judge_findings_of_fact facts = findings_to_calculation_inputs(
-        a->dispute, &a->findings, &a->compared.repayment_review.repayments);
-    if (a->compared.recalculated_claim == NULL ||
-        recorded_repayments_are_doubled(&a->compared.repayment_review.repayments))
+    struct recorded_repayments   *recorded = &a->compared.repayment_review.repayments;
+    struct judge_findings_of_fact facts =
+        findings_to_calculation_inputs(a->dispute, &a->findings, recorded);
+    if (a->compared.recalculated_claim == NULL || recorded_repayments_are_doubled(recorded))
         return GZ_OK;
     TRY(json_add_text(json_object_get(a->compared.recalculated_claim, "question"),
                       &a->calculation_input));
     TRY(claim_recalculate_with_findings(buf_bytes(&a->calculation_input), &claimed, &facts,
                                         &a->claim));
+    /* A few fen must not cost the judge his draft. The bank deducts them from the judged debt. */
+    if (a->claim.obstacle != OBSTACLE_NONE && recorded_repayments_release_small(recorded, &facts)) {
+        recalculated_claim_fini(&a->claim);
+        TRY(claim_recalculate_with_findings(buf_bytes(&a->calculation_input), &claimed, &facts,
+                                            &a->claim));
+    }
     a->has_claim = a->claim.obstacle != OBSTACLE_EARLIER_REPAYMENT;
     return GZ_OK;
 }
@@ -95,7 +102,9 @@ static void decide_award_from_issue_outcomes(struct case_award_calculation *a)
     struct award_decision_input in = {
         .claim = a->calculation_input.n > 0 ? &a->claim : NULL,
         .procedure = find_procedure_type(&c->court_case.decoded.status.progress.docket),
-        .parties = a->parties};
+        .parties = a->parties,
+        .lacks_penalty_rate =
+            claim_from_disclosed_lacks_penalty_rate(a->compared.recalculated_claim)};
     enum docket_entry_outcome *const results[] = {
         [TOPIC_CONTRACT] = &in.results.contract,   [TOPIC_DRAWDOWN] = &in.results.drawdown,
         [TOPIC_TERM] = &in.results.term,           [TOPIC_RATE] = &in.results.rate,
@@ -110,7 +119,7 @@ static void decide_award_from_issue_outcomes(struct case_award_calculation *a)
             c, case_defendant_at_position(&c->court_case, issue->number), a->outcomes[i].liability);
     }
     POOL_EACH(r, a->compared.repayment_review.repayments) {
-        a->open_repayments_n += r->ruling == REPAYMENT_UNDECIDED;
+        a->open_repayments_n += recorded_repayment_awaits_ruling(r);
         in.has_omitted_repayments |= r->relation == REPAYMENT_OMITTED &&
                                      verdict_says_loan_records_have_no_gap(
                                          a->compared.repayment_review.completeness.verdict);

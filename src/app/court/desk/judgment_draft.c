@@ -197,7 +197,8 @@ static void add_recorded_repayment_to_draft(const struct recorded_repayment *r,
     if (r->ruling == REPAYMENT_DECLINED) {
         paid.text = draft_sanitise_sentences(pool, r->reason);
         DRAFT_APPEND(pool, out->declined, &paid);
-    } else if (r->relation == REPAYMENT_LATER) DRAFT_APPEND(pool, out->later, &paid);
+    } else if (r->is_small && r->ruling == REPAYMENT_UNDECIDED) return;
+    else if (r->relation == REPAYMENT_LATER) DRAFT_APPEND(pool, out->later, &paid);
     else if (r->relation == REPAYMENT_OMITTED || r->ruling == REPAYMENT_ADOPTED)
         DRAFT_APPEND(pool, out->repayments, &paid);
 }
@@ -234,9 +235,8 @@ static struct drafted_findings build_findings_for_draft(const struct proposed_ju
                                    .accelerated_on = a->claim.accelerated_on};
     out.is_lent = bytes_eq(dispute_topic_result_code(a, TOPIC_CONTRACT), BYTES_LIT("proved")) &&
                   bytes_eq(dispute_topic_result_code(a, TOPIC_DRAWDOWN), BYTES_LIT("proved"));
-    if (facts->has_rate) out.annual_rate = rate_as_text(pool, (int64_t)facts->rate_ppm * PPM);
-    if (facts->has_penalty_rate)
-        out.penalty_rate = rate_as_text(pool, (int64_t)facts->penalty_rate_ppm * PPM);
+    if (facts->has_rate) out.annual_rate = rate_as_text(pool, facts->rate);
+    if (facts->has_penalty_rate) out.penalty_rate = rate_as_text(pool, facts->penalty_rate);
     for (size_t i = 0; i < facts->repayments_n - facts->adopted_n; i++) {
         const struct drafted_repayment paid = {.on = facts->repayments[i].date,
                                                .amount = facts->repayments[i].amount};

@@ -243,9 +243,9 @@ static bool add_finding_figures_to_facts(struct finding_form_input      finding,
         facts->repayments_n += input_date_decode(json_member_bytes(row, "on"), &paid->date) &&
                                input_money_decode(json_member_bytes(row, "amount"), &paid->amount);
     }
-    facts->has_rate |= input_rate_decode(bytes_str(finding.rate), &facts->rate_ppm);
+    facts->has_rate |= input_rate_decode(bytes_str(finding.rate), &facts->rate);
     facts->has_penalty_rate |=
-        input_rate_decode(bytes_str(finding.penalty_rate), &facts->penalty_rate_ppm);
+        input_rate_decode(bytes_str(finding.penalty_rate), &facts->penalty_rate);
     facts->has_costs |= input_money_decode(bytes_str(finding.costs), &facts->costs);
     facts->refuses_compound |= finding.refuses_compound;
     if (finding.acceleration != ACCELERATION_AS_CLAIMED) {
@@ -287,7 +287,10 @@ struct judge_findings_of_fact findings_to_calculation_inputs(const struct case_d
             facts.acceleration == ACCELERATION_AS_CLAIMED)
             facts.acceleration = ACCELERATION_REJECTED;
     }
+    const struct docket_entry *decision = c->court_case.decoded.status.progress.decision;
     apply_repayment_rulings(f, recorded);
+    recorded_repayments_mark_small(recorded, decision != NULL ? decision->on : (struct date){0});
+    recorded_repayments_adopt_small(recorded);
     repayments_merge_into_judge_findings(recorded, &facts);
     return facts;
 }
@@ -296,9 +299,9 @@ struct judge_findings_of_fact findings_to_calculation_inputs(const struct case_d
 
 static enum gz_err validate_interest_rate_field(struct form_value *v)
 {
-    int32_t ppm = 0;
-    if (input_rate_decode(v->text, &ppm)) return GZ_OK;
-    return form_reject_value(v, "应为 0 至 100 的数字，最多四位小数，不带百分号，如 4.35");
+    int64_t rate = 0;
+    if (input_rate_decode(v->text, &rate)) return GZ_OK;
+    return form_reject_value(v, "应为 0 至 100 的数字，最多六位小数，不带百分号，如 4.35");
 }
 
 static void read_amount_and_rate_fields_of_finding(struct form                 *form,
@@ -517,7 +520,8 @@ static enum gz_err add_repayments_with_ruling_to_docket(struct case_with_defenda
     DEFER(json_unref) json_t  *members = JSON_OBJECT_OF(PUT("result", result));
     size_t                     n = 0;
     POOL_EACH(r, *recorded) {
-        if (r->ruling != ruling || r->is_entered_by_judge || ++n > TYPED_REPAYMENTS_MAX) continue;
+        const bool is_ruled = r->ruling == ruling && !r->is_adopted_unasked;
+        if (!is_ruled || r->is_entered_by_judge || ++n > TYPED_REPAYMENTS_MAX) continue;
         TRY(buf_add_all(&text, n == 1 ? "原告的记录所载的" : "、",
                         date_in_chinese(r->paid.date).text, "还款 "));
         TRY(money_add_grouped(r->paid.amount, &text));

@@ -7,6 +7,7 @@
 #include "app/court/filing/settlement_request_filing.h"
 #include "app/court/pleaded_facts.h"
 #include "litigation/court_fee.h"
+#include "litigation/daily_penalty_interest.h"
 #include "litigation/json_value_parsers.h"
 #include "litigation/loan_event.h"
 
@@ -39,14 +40,15 @@ static void propose_continuing_interest(const struct filing_content *content,
                                         struct case_operative_part  *out)
 {
     struct operative_part *p = &out->part;
-    int32_t                ppm = 0;
+    int64_t                rate = 0;
     if (!json_member_is(content->elements, "interest_until_paid", "是")) return;
-    if (!input_rate_decode(json_member_bytes(content->elements, "penalty_rate"), &ppm) || ppm == 0)
+    if (rate_parse_percent(json_member_bytes(content->elements, "penalty_rate"), &rate) != GZ_OK ||
+        rate == 0)
         return;
     for (enum interest_base_kind on = ACCRUES_ON_PRINCIPAL; on <= ACCRUES_ON_INTEREST; on++) {
         const int64_t                    base = awarded_principal_or_interest(on, p->sums);
         const struct continuing_interest a =
-            continuing_interest_make_fixed_rate(on, base, (int64_t)ppm * PPM, &out->pool);
+            continuing_interest_make_fixed_rate(on, base, rate, &out->pool);
         if (base > 0 && (on == ACCRUES_ON_PRINCIPAL || p->sums.compound > 0))
             POOL_APPEND(&out->pool, p->continuing_interest, &a);
     }

@@ -7,6 +7,7 @@
 #include "app/loan/loan_claim_calculation.h"
 #include "base/money.h"
 #include "host/json_type_conversions.h"
+#include "litigation/fen_amounts_and_rates.h"
 #include "litigation/json_value_parsers.h"
 #include "litigation/repayment_method_wording.h"
 #include "litigation/lenient_text_compare.h"
@@ -40,10 +41,10 @@ static bool is_same_amount(struct bytes recorded, struct bytes external)
  * rounded them. */
 static bool is_same_rate(struct bytes recorded, struct bytes external)
 {
-    enum { ROUNDED_PPM = 50 };
-    int32_t a = 0, b = 0;
+    static const int64_t rounding_error = RATE_PER_CENT / 200;
+    int64_t              a = 0, b = 0;
     return input_rate_decode(recorded, &a) && input_rate_decode(external, &b) &&
-           abs(a - b) <= ROUNDED_PPM;
+           llabs(a - b) <= rounding_error;
 }
 
 static bool is_same_repayment_method(struct bytes recorded, struct bytes external)
@@ -274,8 +275,9 @@ static struct repayment_total_and_last_date sum_ledger_repayments(
             !is_on_or_before(at, until))
             continue;
         for (size_t k = 0; k < COUNT_OF(parts); k++) {
-            const int64_t fen = parse_signed_amount_fen(collected_value_by_name(card, parts[k]));
-            p.amount_fen += is_back ? -llabs(fen) : fen;
+            const int64_t amount_fen =
+                parse_signed_amount_fen(collected_value_by_name(card, parts[k]));
+            p.amount_fen += is_back ? -llabs(amount_fen) : amount_fen;
         }
         update_last_repayment_date(&p, at);
     }
@@ -301,10 +303,10 @@ static struct repayment_total_and_last_date sum_recorded_repayments(
     return p;
 }
 
-static struct bytes money_text(int64_t fen, char out[32])
+static struct bytes money_text(int64_t amount_fen, char out[32])
 {
-    (void)snprintf(out, 32, "%s%lld.%02lld元", fen < 0 ? "-" : "", llabs(fen) / 100,
-                   llabs(fen) % 100);
+    (void)snprintf(out, 32, "%s%lld.%02lld元", amount_fen < 0 ? "-" : "", llabs(amount_fen) / 100,
+                   llabs(amount_fen) % 100);
     return bytes_str(out);
 }
 

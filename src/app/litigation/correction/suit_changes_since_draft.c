@@ -104,7 +104,7 @@ static enum gz_err load_loan_snapshot_as_of_record(const struct suit_change_dete
     TRY(loan_facts_read_up_to_record(l->bank, l->db, bytes_str(x->matter.handle), seq,
                                      &out->facts));
     TRY(remainder_suit_narrow_facts(l, x->suit->row->reference, x->today, &out->facts));
-    const json_t *terms = suit_settings_interest_rules(l->settings, &out->facts);
+    const struct interest_rules terms = suit_settings_interest_rules(l->settings, &out->facts);
     TRY(loan_claim_calculate(&out->facts, terms, x->today, &out->claim_today));
     enum gz_err e = loan_claim_calculate_and_encode_json(
         &out->facts, terms, day_after_last_repayment(&out->claim_today.calculation, x->cutoff),
@@ -192,7 +192,8 @@ static enum gz_err find_outdated_reasons_by_recalculating(
     TRY(loan_claim_changes_since_snapshot(&then->claim_today, kept, &before, NULL));
     TRY(loan_claim_changes_since_snapshot(&now->claim_today, kept, &since, NULL));
     unsigned new_reasons = since.change_kinds & ~(unsigned)LOAN_CHANGE_REPAID;
-    if (since.repaid_since != before.repaid_since) new_reasons |= LOAN_CHANGE_REPAID;
+    if (loan_changes_have_material_payments(&since, before.repaid_since))
+        new_reasons |= LOAN_CHANGE_REPAID;
     if (then->claim_today.calculation.default_status == LOAN_IN_ORDER)
         new_reasons &= ~(unsigned)LOAN_CHANGE_SETTLED;
     if (first.notes_n == 0 && !since.has_recalculated)

@@ -80,7 +80,7 @@ static enum gz_err list_refused_interest(const struct loan_note       *n,
                                          const struct suit_in_history *suit, struct buf *list)
 {
     const struct judgment_debt_terms *t = &suit->judged.terms;
-    const int64_t rate = value_timeline_value_on_day(&n->rates, t->counted_until) * PPM;
+    const int64_t rate = value_timeline_value_on_day(&n->rates, t->counted_until);
     const int32_t day = t->counted_until;
     const exact   penalty = t->rate + judgment_rate_sum_of_daily_values(&t->floating, day, day + 1);
     const exact   compound =

@@ -83,7 +83,7 @@ static enum gz_err find_record_by_field_value(const struct loan_facts *f, const 
 static bool record_has_interest_rate(const struct loan_facts *f, const struct voucher_record *r,
                                      struct bytes rate)
 {
-    int32_t own = 0, wanted = 0;
+    int64_t own = 0, wanted = 0;
     return input_rate_decode(loan_field_value(f, r, "rate"), &own) &&
            input_rate_decode(rate, &wanted) && own == wanted;
 }

@@ -54,7 +54,7 @@ static enum gz_err add_contract_debt_to_json(const struct litigation_context    
     const struct debt_suit_and_party_filter       scope = {.suit = s->reference};
     DEFER(loan_history_free) struct loan_history *tomorrow = NULL;
     DEFER(loan_claim_fini) struct loan_claim      records = {0};
-    const json_t                *terms = suit_settings_interest_rules(l->settings, f);
+    const struct interest_rules  terms = suit_settings_interest_rules(l->settings, f);
     struct customer_loan_summary loan;
     struct loan_debt             now, next;
     struct date                  cutoff;

@@ -6,8 +6,8 @@
 
 /* The calculation of the debt counts a notice of acceleration only from the day after its delivery,
  * so this function calculates the debt as of tomorrow. */
-enum gz_err explain_why_principal_is_not_due(const struct loan_facts *f, const json_t *terms,
-                                             struct date                      today,
+enum gz_err explain_why_principal_is_not_due(const struct loan_facts *f,
+                                             struct interest_rules terms, struct date today,
                                              struct why_principal_is_not_due *out)
 {
     DEFER(loan_claim_fini) struct loan_claim next = {0};

@@ -9,6 +9,6 @@ struct why_principal_is_not_due {
 };
 /* Builds the message that tells staff why a delivered notice of acceleration has not made all
  * principal due. `terms` holds the lender's interest settings, or is NULL. */
-enum gz_err explain_why_principal_is_not_due(const struct loan_facts *f, const json_t *terms,
-                                             struct date                      today,
+enum gz_err explain_why_principal_is_not_due(const struct loan_facts *f,
+                                             struct interest_rules terms, struct date today,
                                              struct why_principal_is_not_due *out);

@@ -25,7 +25,7 @@ static const struct allowed_settings_fields of_file = {
     .settings_only = {"branches", "texts", "matters", "lpr"}};
 static const struct allowed_settings_fields of_rows[] = {
     {{"lender", "sub_branch", "terms", "account"}, &suit_group, "form court mediation plaintiff"},
-    {{"template_id", "template_version"}, &suit_group, "contract"},
+    {{"template_id", "template_version", "terms"}, &suit_group, "contract"},
     {{"contract_no", "costs", "evidence"}, &suit_group, NULL},
 };
 

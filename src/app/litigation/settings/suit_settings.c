@@ -17,6 +17,7 @@
 #include "litigation/json_value_parsers.h"
 #include "litigation/loan/loan_claim.h"
 #include "litigation/lenient_text_compare.h"
+#include "litigation/suit_field_schema.h"
 
 enum { LPR_PPM_MAX = 100000 }; /* A loan prime rate (LPR) above 10 % is taken for a typing error. */
 
@@ -48,40 +49,50 @@ static int trim_json_value(json_t *value)
                : json_string_setn(value, json_string_value(kept), json_string_length(kept));
 }
 
-/* Whether every interest rule in `rules`, such as grace_days, is known and valid. A typing error
- * must not fall back on a default, which would change the amount claimed. */
-static bool are_interest_rules_valid(json_t *rules)
+static json_t *terms_of_row(const json_t *row)
 {
-    static const enum loan_field allowed[] = {LOAN_REST_DAYS, LOAN_GRACE_DAYS, LOAN_ALLOCATION,
-                                              LOAN_COMPOUND_RULE, LOAN_DAY_BASE};
-    size_t                       fitting = 0;
-    for (size_t i = 0; i < COUNT_OF(allowed); i++) {
-        const char *name = loan_field_name(allowed[i]);
-        const char *value = json_string_value(json_object_get(rules, name));
-        fitting += value != NULL &&
-                   loan_contract_term_default_is_valid(
-                       (struct loan_field_name_and_value){bytes_str(name), bytes_str(value)});
+    return json_object_get(row, "terms");
+}
+
+/* Whether every interest rule in `rules`, such as grace_days, is among the `allowed` names and
+ * valid. A typing error must not fall back on a default, which would change the amount claimed. */
+static bool are_interest_rules_valid(json_t *rules, const char *allowed)
+{
+    const char *name;
+    json_t     *value;
+    json_object_foreach(rules, name, value) {
+        const struct loan_field_name_and_value rule = {bytes_str(name), json_string_bytes(value)};
+        if (!json_is_string(value) || !spaced_list_contains_word(bytes_str(allowed), rule.name) ||
+            !loan_contract_term_default_is_valid(rule))
+            return false;
     }
-    return rules == NULL || (json_is_object(rules) && fitting == json_object_size(rules));
+    return rules == NULL || json_is_object(rules);
 }
 
 static enum gz_err check_interest_rules(const char *path, const json_t *settings, struct buf *why)
 {
+    static const struct {
+        const char *name, *allowed;
+    } lists[] = {{"branches", "rest_days grace_days allocation compound_rule day_base"},
+                 {"texts", LOAN_SURCHARGE_SETTING}};
     const json_t *row;
     size_t        i;
     enum gz_err   e = GZ_OK;
-    json_array_foreach(json_object_get(settings, "branches"), i, row) {
-        if (are_interest_rules_valid(json_object_get(row, "terms"))) continue;
-        (void)buf_addf(why, "%s: branches 第 %zu 项的 terms 不能使用，%s\n", path, i + 1,
-                       loan_settings_hint);
-        e = GZ_MALFORMED;
+    for (size_t k = 0; k < COUNT_OF(lists); k++) {
+        const json_t *rows = json_object_get(settings, lists[k].name);
+        json_array_foreach(rows, i, row) {
+            if (are_interest_rules_valid(terms_of_row(row), lists[k].allowed)) continue;
+            (void)buf_addf(why, "%s: %s 第 %zu 项的 terms 不能使用，%s\n", path, lists[k].name,
+                           i + 1, loan_settings_hint);
+            e = GZ_MALFORMED;
+        }
     }
     return e;
 }
 
 static bool decode_loan_prime_rate_ppm(const json_t *row, const char *member, int32_t *ppm)
 {
-    return input_rate_decode(json_member_bytes(row, member), ppm) && *ppm > 0 &&
+    return input_prime_rate_decode(json_member_bytes(row, member), ppm) && *ppm > 0 &&
            *ppm <= LPR_PPM_MAX;
 }
 
@@ -165,9 +176,20 @@ json_t *suit_settings_for_branch(const json_t *settings, const struct loan_facts
     return find_settings_row(json_object_get(settings, "branches"), members, texts);
 }
 
-json_t *suit_settings_interest_rules(const json_t *settings, const struct loan_facts *f)
+static json_t *find_row_of_contract_text(const json_t *settings, const struct loan_facts *f)
 {
-    return json_object_get(suit_settings_for_branch(settings, f), "terms");
+    static const char *const     members[] = {"template_id", "template_version"};
+    const struct voucher_record *first = loan_first_contract(f);
+    const struct bytes           texts[] = {loan_field_value(f, first, members[0]),
+                                            loan_field_value(f, first, members[1])};
+    return find_settings_row(json_object_get(settings, "texts"), members, texts);
+}
+
+struct interest_rules suit_settings_interest_rules(const json_t            *settings,
+                                                   const struct loan_facts *f)
+{
+    return (struct interest_rules){terms_of_row(suit_settings_for_branch(settings, f)),
+                                   terms_of_row(find_row_of_contract_text(settings, f))};
 }
 
 struct branch_repayment_account suit_settings_repayment_account(const json_t            *settings,
@@ -185,15 +207,17 @@ struct branch_repayment_account suit_settings_repayment_account(const json_t    
                                              values[2], values[3]};
 }
 
-static json_t *all_branch_interest_rules(const json_t *settings)
+static json_t *all_interest_rules(const json_t *settings)
 {
     json_t *list = json_array();
     JSON_EACH(row, json_object_get(settings, "branches")) {
-        if (json_object_get(row, "terms") == NULL) continue;
-        json_array_append_new(list, json_pack("[O?, O?, O]", json_object_get(row, "lender"),
-                                              json_object_get(row, "sub_branch"),
-                                              json_object_get(row, "terms")));
+        if (terms_of_row(row) == NULL) continue;
+        json_array_append_new(list,
+                              json_pack("[O?, O?, O]", json_object_get(row, "lender"),
+                                        json_object_get(row, "sub_branch"), terms_of_row(row)));
     }
+    JSON_EACH(row, json_object_get(settings, "texts"))
+        if (json_object_size(terms_of_row(row)) > 0) json_array_append(list, row);
     return list;
 }
 
@@ -206,18 +230,18 @@ json_t *suit_settings_list_branch_interest_rules(const json_t *settings)
     json_t       *list = json_array();
     for (size_t i = json_array_size(rows); i-- > 0;) {
         const json_t *row = json_array_get(rows, i);
-        if (json_array_size(list) == 0 && json_object_get(row, "terms") == NULL) continue;
-        json_array_append_new(list, json_pack("[O?, O?, O?]", json_object_get(row, "lender"),
-                                              json_object_get(row, "sub_branch"),
-                                              json_object_get(row, "terms")));
+        if (json_array_size(list) == 0 && terms_of_row(row) == NULL) continue;
+        json_array_append_new(list,
+                              json_pack("[O?, O?, O?]", json_object_get(row, "lender"),
+                                        json_object_get(row, "sub_branch"), terms_of_row(row)));
     }
     return list;
 }
 
 enum gz_err save_interest_rules_with_draft_claim(const json_t *settings, json_t *claim_snapshot)
 {
-    json_t *notes = json_pack("{s:o, s:I}", "terms", all_branch_interest_rules(settings),
-                              "settings", (json_int_t)settings_version_number(settings));
+    json_t *notes = json_pack("{s:o, s:I}", "terms", all_interest_rules(settings), "settings",
+                              (json_int_t)settings_version_number(settings));
     return json_object_update_new(claim_snapshot, notes) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
@@ -230,7 +254,7 @@ size_t take_settings_version_from_saved_claim(json_t *claim_snapshot)
 
 bool take_saved_interest_rules_and_compare(const json_t *settings, json_t *claim_snapshot)
 {
-    DEFER(json_unref) json_t *now = all_branch_interest_rules(settings);
+    DEFER(json_unref) json_t *now = all_interest_rules(settings);
     const bool                is_same = json_equal(json_object_get(claim_snapshot, "terms"), now);
     (void)json_object_del(claim_snapshot, "terms");
     return is_same;
@@ -238,12 +262,7 @@ bool take_saved_interest_rules_and_compare(const json_t *settings, json_t *claim
 
 json_t *suit_settings_contract_template(const json_t *settings, const struct loan_facts *f)
 {
-    static const char *const     members[] = {"template_id", "template_version"};
-    const struct voucher_record *first = loan_first_contract(f);
-    const struct bytes           texts[] = {loan_field_value(f, first, members[0]),
-                                            loan_field_value(f, first, members[1])};
-    return json_object_get(find_settings_row(json_object_get(settings, "texts"), members, texts),
-                           "contract");
+    return json_object_get(find_row_of_contract_text(settings, f), "contract");
 }
 
 static enum gz_err is_same_contract_number(struct bytes normalised, struct bytes typed,

@@ -5,7 +5,7 @@
 #pragma once
 #include <jansson.h>
 
-#include "app/loan/loan_facts_from_records.h"
+#include "app/loan/loan_calculation_input.h"
 #include "litigation/judged/judgment_interest_rate.h"
 
 enum { SUIT_SETTINGS_MAX = 16 * 1024 * 1024 };
@@ -18,10 +18,11 @@ enum gz_err suit_settings_read(const char *path, json_t **out, struct buf *why);
 bool suit_settings_decode_loan_prime_rate(const json_t *row, struct prime_rate_announcement *out);
 /* Returns the settings of the loan's lender and sub-branch (complaint form, court, mediation,
  * plaintiff), or NULL. */
-json_t *suit_settings_for_branch(const json_t *settings, const struct loan_facts *f);
-/* Returns the interest rules, such as grace days, that are set for the loan's sub-branch, or NULL.
- * The rules apply where the contract's record is silent. */
-json_t *suit_settings_interest_rules(const json_t *settings, const struct loan_facts *f);
+json_t               *suit_settings_for_branch(const json_t *settings, const struct loan_facts *f);
+/* Returns the interest rules, such as grace days, that are set for the loan's sub-branch and for
+ * its contract's text. */
+struct interest_rules suit_settings_interest_rules(const json_t            *settings,
+                                                   const struct loan_facts *f);
 /* The bank account into which debtors of a sub-branch repay, and the sub-branch's telephone number.
  * `number` is empty if the account has no name. */
 struct branch_repayment_account {

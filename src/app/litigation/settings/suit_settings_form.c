@@ -92,6 +92,9 @@ const struct settings_form_field_definition setting_fields[] = {
     FIELD("text", "contract/clauses/jurisdiction/no", "管辖条款", TEXT, .need = SETTING_TOGETHER),
     FIELD("text", "contract/clauses/jurisdiction/text", "管辖条款原文", LONG,
           .need = SETTING_TOGETHER),
+    FIELD("text", "terms/" LOAN_SURCHARGE_SETTING, "罚息上浮幅度（%）", SURCHARGE, MAY_LACK,
+          .hint =
+              "按罚息条款填写，例如 50。合同记录未载明罚息年利率或其低于借款利率的，按此计算。"),
 };
 const size_t setting_fields_n = COUNT_OF(setting_fields);
 
@@ -168,10 +171,13 @@ static const char *setting_text_error(const struct settings_form_field_definitio
                                       struct bytes                                 text)
 {
     const struct loan_field_name_and_value days = {BYTES_LIT("grace_days"), text};
+    const struct loan_field_name_and_value surcharge = {BYTES_LIT(LOAN_SURCHARGE_SETTING), text};
     if (!suit_text_is_printable(text)) return "含有无法打印的字符，请删除或改用常用字";
     if (f->type == SETTING_COURT && !bytes_ends(text, BYTES_LIT("法院")))
         return "请填写法院全称，例如“云汀市青棠区人民法院”";
     if (f->type == SETTING_EMAIL && !is_email(text)) return "格式应为 name@example.com";
+    if (f->type == SETTING_SURCHARGE && !loan_contract_term_default_is_valid(surcharge))
+        return "请填写 0 至 100 的数字，至多两位小数，不带百分号，例如 50";
     return f->type == SETTING_DAYS && !loan_contract_term_default_is_valid(days)
                ? "请只填写天数，例如 3"
                : NULL;

@@ -224,7 +224,7 @@ static void assert_second_suit_stops_for(struct judged_desk *d, const char *reas
     read_debt(d);
     assert_ok(loan_history_read_records(&l, d->sued.suit.matter_id, &f));
     assert_ok(remainder_suit_narrow_facts(&l, "", d->history->day, &f));
-    assert_ok(loan_claim_calculate(&f, NULL, d->history->day, &claim));
+    assert_ok(loan_claim_calculate(&f, (struct interest_rules){0}, d->history->day, &claim));
     assert_ok(remainder_suit_screen(d->history, &claim.calculation, &findings));
     const char *found = "";
     POOL_EACH(one, findings)
