@@ -123,8 +123,10 @@ static void add_received_payment_items(const struct post_judgment_context *o, js
     const struct judgment_debt_summary *debt = o->suit.debt;
     for (size_t i = debt->received.n; i-- > 0;) {
         const struct received_payment *m = &debt->received.all[i];
-        const bool                     is_deducted =
-            debt->operative_part != NULL &&
+        const bool                     is_overlooked =
+            days_since_1970_or_zero(m->booked_on) > days_since_1970_or_zero(m->on);
+        const bool is_deducted =
+            debt->operative_part != NULL && !is_overlooked &&
             days_since_1970_or_zero(m->on) <= debt->suit->judged.terms.deducted_until;
         DEFER(json_unref) json_t *seized = sentence_with_date_json("，利息计至", m->seized_on, "");
         json_t                   *actions = json_array();

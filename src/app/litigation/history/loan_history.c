@@ -333,7 +333,7 @@ static enum gz_err run_history_pass(const struct litigation_context *l, const st
     mark_closed_suits_with_unknown_outcome(h);
     loan_history_mark_demands_not_proved_served(h);
     TRY(void_entries_load_judgments(f, &appeals, h));
-    TRY(judgments_add_to_history(l->settings, f, a, h));
+    TRY(judgments_add_to_history(l, f, a, h));
     TRY(recalculate_remainder(f, *q, h));
     TRY(agreed_plan_add_to_history(l, f, a, h));
     if (judgment_remainder_release_after_plan(h)) TRY(recalculate_remainder(f, *q, h));

@@ -26,6 +26,7 @@ app_sources += files(
   'discrepancies_to_verify.c',
   'operative_part_record.c',
   'operative_part_diff.c',
+  'overlooked_payments.c',
   'court_reported_appeal.c',
   'settlement_effective_date.c',
   'suit_progress.c',

@@ -26,7 +26,7 @@ struct received_payment {
     struct received_payment_list matching_repayments;
     /* Those about which the officer is asked, with their whole amounts (duplicate_payment.h). */
     struct received_payment_list doubtful_repayments;
-    struct date booked_on; /* the day of a matching repayment, if that is before `on` */
+    struct date booked_on; /* a matching repayment's earlier day; see also overlooked_payments.h */
     bool        is_in_kind;
     const char *measure_record; /* the 以物抵债 for which this value was entered */
     /* The two fields below are set only for a repayment from the bank's books. */

@@ -3,6 +3,7 @@
 #include "app/litigation/history/enforcement_measure.h"
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/operative_part_from_court.h"
+#include "app/litigation/history/overlooked_payments.h"
 #include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/loan_debt.h"
@@ -419,18 +420,19 @@ static bool can_do_without_operative_part(struct loan_history          *h,
            (h->notes.n > 0 && unsettled_loan_notes(h, suit->reference, &h->pool).n == 0);
 }
 
-enum gz_err judgments_add_to_history(const json_t *settings, const struct loan_facts *f,
+enum gz_err judgments_add_to_history(const struct litigation_context *l, const struct loan_facts *f,
                                      const struct loan_calc_result *calculation,
                                      struct loan_history           *history)
 {
     POOL_EACH(suit, history->suits) {
         const char *reference = suit->reference;
-        json_t     *quotes = json_object_get(settings, "lpr");
+        json_t     *quotes = json_object_get(l->settings, "lpr");
         if (suit->judgment_json == NULL) continue;
         if (quotes != NULL) TRY(json_put(suit->judgment_json, "lpr", json_incref(quotes)));
         decode_judgment_entries(suit, &history->pool);
         const struct suit_repayment_filter loan =
             suit_repayment_filter_build(f, calculation, history, reference);
+        TRY(overlooked_payments_add(l, &loan, history, suit));
         suit_collect_received_money(&loan, suit, &history->pool);
     }
     /* One suit's payments depend on the transfers of later suits, so those are collected first. */

@@ -330,7 +330,7 @@ static void money_counts_once_and_ends_the_debt(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-08-20", DOCKET(UNTIMED));
     take_step(&d, enter_judgment, "{'runs':'不再计息','days':'1200'}");
-    record_repayment(d.sued.loan, "2025-02-20", "1.00", "0.00", "");
+    record_repayment(d.sued.loan, "2025-02-20", "2.00", "0.00", "");
     record_repayment(d.sued.loan, "2025-04-01", "1000.00", "0.00", ",'party.name':'周建'");
     record_repayment(d.sued.loan, "2025-04-02", "20.00", "0.00", ",'channel':'减免'");
     record_repayment(d.sued.loan, "2025-04-03", "300.00", "0.00", ",'transaction_no':'T1'");
@@ -471,11 +471,35 @@ static void interest_runs_on_the_principal_of_its_time(void **state)
     assert_refused(&d, enter_judgment, PART(AGAIN ",'bases':'2026-01-11 1'"), "“分段计息”");
 }
 
+/* Returns by how many fen a sweep of 0.18 on this day lowers the judged debt. */
+static int64_t effect_of_sweep(struct judged_desk *d, const char *day)
+{
+    read_debt(d);
+    const int64_t before = d->debt.calculated.sums.total;
+    record_repayment(d->sued.loan, day, "0.00", "0.18", "");
+    read_debt(d);
+    return before - d->debt.calculated.sums.total;
+}
+
+static void a_sweep_is_deducted_exactly_once(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-21", DOCKET(JUDGED));
+    take_step(&d, enter_judgment_granting_full_claim, "{}");
+    assert_int_equal(effect_of_sweep(&d, "2025-03-21"), 18);
+    assert_int_equal(effect_of_sweep(&d, "2025-03-01"), 18); /* between draft and filing */
+    assert_int_equal(effect_of_sweep(&d, "2025-02-28"), 18); /* recorded after the draft */
+    take_step(&d, enter_judgment, "{'interest':'939.82'" AGAIN "}");
+    assert_int_equal(effect_of_sweep(&d, "2025-02-27"), 0);
+    take_step(&d, enter_judgment, "{'counted_until':'2025-03-21'" AGAIN "}");
+    assert_int_equal(effect_of_sweep(&d, "2025-03-20"), 0);
+}
+
 static void a_rate_is_taken_as_the_paper_writes_it(void **state)
 {
     static const char *const cases[][3] = {
         {"4.5％", "年利率4.5%", "12.50"},
         {"16.1‰", "月利率16.1‰", "53.67"},
+        {"年利率6.1851855%", "年利率6.1851855%", "17.18"},
         {"万分之五", "日利率万分之五", "50.00"},
         {"五年期LPR上浮50%", "五年期LPR上浮50%", "14.58"},
         {"LPR加60个基点", "LPR加60个基点", "10.00"},
@@ -684,6 +708,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_late_settlement_is_not_paid_off),
         INSTALLED_TEST(money_from_an_auction_counts_from_the_ruling),
         INSTALLED_TEST(two_payments_of_one_amount_are_two),
+        INSTALLED_TEST(a_sweep_is_deducted_exactly_once),
         INSTALLED_TEST(leads_are_added_and_struck),
         INSTALLED_TEST(no_system_sends_in_the_name_of_the_pages),
         INSTALLED_TEST(a_repayment_after_the_judgment_asks_for_no_amendment)};

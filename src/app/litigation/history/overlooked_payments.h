@@ -1,0 +1,13 @@
+/* Finds small repayments that a judgment cannot have deducted, although its sums cover their days.
+ * They were recorded only after the draft, and were too small to outdate it or to amend the claim.
+ */
+#pragma once
+#include "app/litigation/history/money_received_for_suit.h"
+#include "app/litigation/history/suit_judgment_state.h"
+
+/* Adds them to suit->received_payments, as booked on the day after the judgment's sums. That is
+ * done only if the judgment awards exactly the complaint's figures as of the complaint's day. The
+ * suit must have its entries, and no received payments yet. */
+enum gz_err overlooked_payments_add(const struct litigation_context    *l,
+                                    const struct suit_repayment_filter *scope,
+                                    struct loan_history *history, struct suit_in_history *suit);
