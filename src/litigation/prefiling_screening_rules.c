@@ -16,8 +16,8 @@ static const struct screening_rule groups[] = {
      BASIS_SIGNATURE, false},
     {"管辖", "争议解决条款未提及“仲裁”；不含管辖法院的判断", GROUP_FORUM, BASIS_CLAUSE, false},
     {"当事人", "号码格式和校验位检查通过，无重复", GROUP_PARTIES, 0, false},
-    {"起诉状", "必填内容齐全", GROUP_COMPLAINT, 0, false},
-    {"证据", "必备证据均有文件；原件在起草时核验", GROUP_PROOF, BASIS_RECORDS, false},
+    {"起诉状", "必填内容齐全，必备证据不缺；原件在起草时核验", GROUP_COMPLAINT, BASIS_RECORDS,
+     false},
 };
 
 const char *screening_rule_missing_input_message(const struct screening_rule *rule,

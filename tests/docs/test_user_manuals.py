@@ -15,7 +15,7 @@ COURT = ["web/src/court", "web/src/common", "src/app", "src/litigation"]
 TOUR = [*BANK, *COURT, "web/src/phone"]
 SCREENS = {"case-import": BANK, "personal-data": BANK, "privacy": BANK,
            "officer": BANK, "reviewer": BANK, "robots": BANK, "court": COURT,
-           "callers": BANK, "procedures": BANK, "judgments": BANK,
+           "callers": BANK, "procedures": BANK, "judgments": BANK, "filing": BANK,
            "borrower": ["web/src/phone", "src/app/procedure"],
            "defendant": ["web/src/party", "web/src/phone"],
            "accounts": BANK, "reports": BANK, "judge": COURT,

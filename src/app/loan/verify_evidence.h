@@ -29,10 +29,10 @@ enum gz_err evidence_issue_court_certificate(const struct bank *bank, struct db 
  * read. It hides the identity number of a letter's addressee, who may not be a defendant. `f` holds
  * the loan's records. */
 struct loan_facts;
-enum gz_err evidence_issue_certificate_for_defendants(const struct bank *bank, struct db *db,
-                                                      const struct loan_facts *f,
-                                                      struct evidence_file     file,
-                                                      struct bytes original, struct buf *out);
+enum gz_err        evidence_issue_certificate_for_defendants(const struct bank *bank, struct db *db,
+                                                             const struct loan_facts *f,
+                                                             struct evidence_file     file,
+                                                             struct bytes original, struct buf *out);
 struct verify_file evidence_file_digests(struct bytes original);
 /* Issues the same certificate from the file's digests, for a caller that also prints it. */
 struct issued_certificate;
@@ -42,8 +42,8 @@ enum gz_err evidence_certify_for_defendants(const struct bank *bank, struct db *
                                             struct issued_certificate *out);
 /* Appends a record's certificate for a court, without disclosing the record's attached files. It
  * proves the records from which one of the suit's exhibits was generated. */
-enum gz_err        evidence_issue_certificate_without_files(const struct bank *bank, struct db *db,
-                                                            struct bytes id, struct buf *out);
+enum gz_err evidence_issue_certificate_without_files(const struct bank *bank, struct db *db,
+                                                     struct bytes id, struct buf *out);
 
 #define EVIDENCE_INTACT "一致" /* "Consistent". Stored in suits; never change it. */
 

@@ -41,8 +41,12 @@ static bool suit_has_guarantor(const json_t *suit)
 static bool has_rule_reported_problem(const struct screening_rule    *g,
                                       const struct screening_results *f)
 {
-    POOL_EACH(one, *f)
-        if (screening_finding_definition_of(one->id)->group == g->group) return true;
+    POOL_EACH(one, *f) {
+        const enum rule_that_raises_screening_finding group =
+            screening_finding_definition_of(one->id)->group;
+        /* The complaint's rule covers its evidence too. */
+        if ((group == GROUP_PROOF ? GROUP_COMPLAINT : group) == g->group) return true;
+    }
     return false;
 }
 

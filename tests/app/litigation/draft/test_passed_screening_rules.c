@@ -119,10 +119,19 @@ static void what_another_system_contradicts_is_not_passed(void **state)
     assert_false(is_said(w, "passed", "金额") || is_said(w, "unchecked", "金额"));
 }
 
+static void a_complaint_without_its_evidence_is_not_passed(void **state)
+{
+    struct world *w = *state;
+    assert_ok(screening_results_add_with_reason(&w->loan.findings, SCREENING_PAPER_PROOF,
+                                                bytes_str("缺少证据"), NULL));
+    assert_false(is_said(w, "passed", "必备证据"));
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
     const struct CMUnitTest tests[] = {TEST(with_all_records_all_rules_have_run),
+                                       TEST(a_complaint_without_its_evidence_is_not_passed),
                                        TEST(what_is_not_there_was_not_checked),
                                        TEST(records_that_wait_may_change_the_sums),
                                        TEST(of_a_loan_that_was_stopped_early_nothing_is_passed),

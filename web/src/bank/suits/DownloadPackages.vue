@@ -41,11 +41,11 @@ const download = async () => {
         >，{{ total - packaging.packed }} 件未下载</template
       ></span
     >
-    <ul v-if="isOwn && packaging.refused.length" role="alert" tabindex="0" class="urgent">
-      <li v-for="{ reference, why } in packaging.refused" :key="reference">
+    <div v-if="isOwn && packaging.refused.length" role="alert" tabindex="0" class="refused urgent">
+      <p v-for="{ reference, why } in packaging.refused" :key="reference">
         {{ total > 1 ? `${reference}：${why}` : why }}
-      </li>
-    </ul>
+      </p>
+    </div>
   </div>
 </template>
 
@@ -67,7 +67,7 @@ progress {
   height: 8px;
   accent-color: var(--brand);
 }
-ul {
+.refused {
   order: 1;
   flex: 1 0 100%;
   max-height: 200px;
