@@ -29,11 +29,13 @@ enum gz_err evidence_issue_court_certificate(const struct bank *bank, struct db 
  * read. It hides the identity number of a letter's addressee, who may not be a defendant. `f` holds
  * the loan's records. */
 struct loan_facts;
-enum gz_err        evidence_issue_certificate_for_defendants(const struct bank *bank, struct db *db,
-                                                             const struct loan_facts *f,
-                                                             struct evidence_file     file,
-                                                             struct bytes original, struct buf *out);
+enum gz_err evidence_issue_certificate_for_defendants(const struct bank *bank, struct db *db,
+                                                      const struct loan_facts *f,
+                                                      struct evidence_file     file,
+                                                      struct bytes original, struct buf *out);
+
 struct verify_file evidence_file_digests(struct bytes original);
+
 /* Issues the same certificate from the file's digests, for a caller that also prints it. */
 struct issued_certificate;
 enum gz_err evidence_certify_for_defendants(const struct bank *bank, struct db *db,
