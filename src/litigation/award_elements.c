@@ -16,6 +16,8 @@ static const struct {
     [AWARD_ELEMENT_COSTS_CLAUSE] = {"costs_clause", "须为条款的序号，如“第六条”"},
     [AWARD_ELEMENT_DAY_BASE] = {"day_base", "须为 360 或 365"},
     [AWARD_ELEMENT_NOTICE_DAY] = {"acceleration_notice_date", "须为日期，如 2026-10-24"},
+    [AWARD_ELEMENT_DUE_BY_COMPLAINT] = {"due_by_complaint", "须为“是”或“否”"},
+    [AWARD_ELEMENT_SERVICE_DAY] = {"complaint_served_date", "须为日期，如 2026-10-24"},
 };
 
 const char *award_elements_name(enum award_element e)
@@ -44,7 +46,9 @@ int64_t award_elements_decode(enum award_element e, struct bytes text)
     if (e >= AWARD_ELEMENT_HEIRS && e <= AWARD_ELEMENT_COSTS_CLAUSE) return text.n > 0 ? 0 : -1;
     if (e == AWARD_ELEMENT_LIMIT || e == AWARD_ELEMENT_PRINCIPAL_LIMIT)
         return input_money_decode(text, &sum) ? money_fen(sum) : -1;
-    if (e == AWARD_ELEMENT_NOTICE_DAY)
+    if (e == AWARD_ELEMENT_DUE_BY_COMPLAINT)
+        return bytes_eq(text, BYTES_LIT("是")) ? 1 : bytes_eq(text, BYTES_LIT("否")) ? 0 : -1;
+    if (e == AWARD_ELEMENT_NOTICE_DAY || e == AWARD_ELEMENT_SERVICE_DAY)
         return input_date_decode(text, &day) ? date_to_days(day) : -1;
     if (text_to_u64(text, AWARD_ELEMENT_MONTHS_MAX, &n) != GZ_OK) return -1;
     return e == AWARD_ELEMENT_MONTHS || n == 360 || n == 365 ? (int64_t)n : -1;

@@ -16,6 +16,9 @@ enum award_element {
     AWARD_ELEMENT_COSTS_CLAUSE,
     AWARD_ELEMENT_DAY_BASE,
     AWARD_ELEMENT_NOTICE_DAY, /* The day on which the acceleration notice arrived, from 1970. */
+    /* The next two need COURT_CAN_READ_DUE_BY_COMPLAINT as well. */
+    AWARD_ELEMENT_DUE_BY_COMPLAINT, /* 1 if this complaint declares the loan due, else 0. */
+    AWARD_ELEMENT_SERVICE_DAY,      /* The day on which such a complaint was served, from 1970. */
     AWARD_ELEMENTS,
 };
 enum { AWARD_ELEMENT_MONTHS_MAX = 1200 };

@@ -20,6 +20,8 @@ enum court_capability {
     COURT_CAN_TAKE_SMALL_FILES,
     /* The court accepts the elements of award_elements.h. */
     COURT_CAN_TAKE_AWARD_ELEMENTS,
+    /* The court accepts the elements about a complaint that declares the loan due. */
+    COURT_CAN_READ_DUE_BY_COMPLAINT,
     COURT_CAPABILITIES,
 };
 /* The limits of POST /v1/files: the most files in one request, and the most bytes in each. */

@@ -13,6 +13,7 @@ struct claim_recalculation_state {
      * found_cutoff after applying the judge's findings. */
     struct date                          claim_cutoff, found_cutoff;
     bool has_later_term; /* by the judge's findings, some principal is due later than claimed */
+    bool is_served;      /* the service of the complaint has made the loan due */
 };
 
 void recalculated_claim_fini(struct recalculated_claim *f)
@@ -98,11 +99,21 @@ static void apply_acceleration_ruling(struct claim_recalculation_state *r,
     r->found_cutoff = later_date(r->found_cutoff, due);
 }
 
+static void add_note_days_to_result(const struct claim_loan_note *note,
+                                    struct recalculated_claim    *out)
+{
+    const struct date due = note->accelerated_on.year != 0 ? note->accelerated_on : note->maturity;
+    if (out->all_due_on.year == 0 || date_is_before(due, out->all_due_on)) out->all_due_on = due;
+    if (out->first_unpaid_day.year == 0 ||
+        date_is_before(note->interest_from, out->first_unpaid_day))
+        out->first_unpaid_day = note->interest_from;
+    out->accelerated_on = later_date(out->accelerated_on, note->accelerated_on);
+}
+
 static enum gz_err apply_judge_findings_to_loan_notes(struct claim_recalculation_state *r,
                                                       struct arena                     *arena)
 {
-    struct recalculated_claim *out = r->out;
-    struct claim_loan_note    *notes = arena_array(arena, r->in.notes_n, sizeof *notes);
+    struct claim_loan_note *notes = arena_array(arena, r->in.notes_n, sizeof *notes);
     if (notes == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < r->in.notes_n; i++) {
         struct claim_loan_note *note = &notes[i];
@@ -110,15 +121,34 @@ static enum gz_err apply_judge_findings_to_loan_notes(struct claim_recalculation
         note->cutoff = (struct date){0};
         apply_judge_rates_to_note(r, note);
         apply_acceleration_ruling(r, note);
-        const struct date due =
-            note->accelerated_on.year != 0 ? note->accelerated_on : note->maturity;
-        if (i == 0 || date_is_before(due, out->all_due_on)) out->all_due_on = due;
-        if (i == 0 || date_is_before(note->interest_from, out->first_unpaid_day))
-            out->first_unpaid_day = note->interest_from;
-        out->accelerated_on = later_date(out->accelerated_on, note->accelerated_on);
+        add_note_days_to_result(note, r->out);
     }
     r->in.notes = notes;
     r->in.is_single = false;
+    return GZ_OK;
+}
+
+/* Lets the notes that the complaint declares due fall due on the day of its service, and counts
+ * interest through that day. The complaint asks for this whatever its own sums are, so they are
+ * checked before. LAW 民法典#565 */
+static enum gz_err apply_service_of_complaint(struct claim_recalculation_state *r,
+                                              struct arena                     *arena)
+{
+    if (r->facts->served_on.year == 0 || r->facts->acceleration != ACCELERATION_AS_CLAIMED)
+        return GZ_OK;
+    struct claim_loan_note *notes = arena_array(arena, r->in.notes_n, sizeof *notes);
+    if (notes == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < r->in.notes_n; i++) {
+        struct claim_loan_note *note = &notes[i];
+        *note = r->in.notes[i];
+        const struct date due = later_date(r->facts->served_on, note->interest_from);
+        if (note->accelerated_on.year == 0 && date_is_before(due, note->maturity))
+            note->accelerated_on = due;
+        add_note_days_to_result(note, r->out);
+    }
+    r->in.notes = notes;
+    r->is_served = true;
+    r->found_cutoff = later_date(r->found_cutoff, add_days(r->facts->served_on, 1));
     return GZ_OK;
 }
 
@@ -274,7 +304,8 @@ static enum gz_err recalculate_claim_from_json(struct bytes              claim_j
     move_interest_cutoff_past_later_repayments(&r);
     if (r.out->obstacle != OBSTACLE_NONE) return GZ_OK;
     TRY(calculate_award_as_of_complaint(&r, errors));
-    return date_is_before(r.claim_cutoff, r.found_cutoff)
+    TRY(apply_service_of_complaint(&r, errors->arena));
+    return r.is_served || date_is_before(r.claim_cutoff, r.found_cutoff)
                ? calculate_award_with_post_claim_interest(&r, errors)
                : GZ_OK;
 }

@@ -25,6 +25,9 @@ struct judge_findings_of_fact {
      * complaint's. If the judge rejected it: the last due date of the instalments to award (year 0:
      * none). */
     struct date                   due_on;
+    /* The day on which a complaint that declares the loan due reached the borrower, if it has. The
+     * loan falls due then, unless the judge has moved or rejected the acceleration. */
+    struct date                   served_on;
     /* The first day without interest, for a settlement that counts further than the complaint. */
     struct date                   cutoff;
 };

@@ -123,6 +123,22 @@ static bool claim_has_bankruptcy_date(const struct suit_facts *s)
     return is_so;
 }
 
+/* Principal that is not due may be claimed only by a complaint that declares it due. Without a
+ * clause, that right rests on the borrower's breach alone. LAW 民法典#563, 565 */
+static enum gz_err check_declaration_by_complaint(const struct suit_facts       *s,
+                                                  struct suit_document_problems *d)
+{
+    const bool declares = s->derived->declares_due;
+    const bool was_served = s->derived->complaint_served_on.year > 0;
+    const bool has_clause = s->contract->clauses->acceleration.n > 0;
+    TRY(add_problem_if_rule_broken(d, claim_calculation_has_warning(s, "not_due") && !declares,
+                                   SCREENING_PAPER_NOT_DUE));
+    TRY(add_problem_if_rule_broken(d, declares, SCREENING_PAPER_DECLARES_DUE));
+    TRY(add_problem_if_rule_broken(d, was_served, SCREENING_PAPER_DUE_BY_SERVICE));
+    return add_problem_if_rule_broken(d, (declares || was_served) && !has_clause,
+                                      SCREENING_PAPER_ACCELERATION_CLAUSE);
+}
+
 static enum gz_err check_claim_is_due_and_lawful(const struct suit_facts       *s,
                                                  struct suit_document_problems *d)
 {
@@ -130,8 +146,7 @@ static enum gz_err check_claim_is_due_and_lawful(const struct suit_facts       *
     const bool                 is_accelerated = s->derived->accelerated_on.year > 0;
     const bool                 is_proved =
         clauses->acceleration.n > 0 && suit_has_exhibit_of_kind(s, "acceleration");
-    TRY(add_problem_if_rule_broken(d, claim_calculation_has_warning(s, "not_due"),
-                                   SCREENING_PAPER_NOT_DUE));
+    TRY(check_declaration_by_complaint(s, d));
     TRY(add_problem_if_rule_broken(d, is_accelerated && !is_proved, SCREENING_PAPER_ACCELERATION));
     TRY(add_problem_if_rule_broken(d, claim_calculation_has_warning(s, "overpaid"),
                                    SCREENING_PAPER_OVERPAID));

@@ -58,6 +58,12 @@ struct suit_interest_base {
     struct bytes at, rate;
     struct money base;
 };
+/* Loan notes with the same rates that the complaint declares due. `base` is their principal that is
+ * not yet due, and `interest` their unpaid interest. Their rates change when they fall due. */
+struct suit_declared_base {
+    struct bytes at, rate, penalty_rate, compound_rate;
+    struct money base, interest;
+};
 struct suit_guarantors { /* guarantors with the same terms, whom documents name together */
     struct bytes             at, mode;
     struct money             max;
@@ -73,7 +79,13 @@ struct suit_derived {
      * heirs. */
     struct bytes                  at, estate;
     struct date                   last; /* the last day for which the claim includes interest */
-    struct date                   next, first_drawn, last_maturity, accelerated_on;
+    struct date                   next, first_drawn, last_maturity;
+    /* The earliest days on which a notice, and the service of a complaint, accelerated a note. */
+    struct date                   accelerated_on, complaint_served_on;
+    /* This complaint declares `declared_principal` due, as the suit_declared_base items show. */
+    bool                          declares_due;
+    struct money                  declared_principal;
+    struct suit_struct_array      later_declared;
     /* interest is paid through this day; year 0: none was ever paid */
     struct date                   paid_through;
     uint64_t                      overdue_days, pages;

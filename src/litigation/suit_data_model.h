@@ -44,8 +44,7 @@ struct suit_party {
         struct bytes at, name, why;
         struct date  on;
     } * stands_for;
-    /* A natural person, or a shop without a trade name, because its operator is sued. */
-    bool                     is_person;
+    bool is_person; /* a natural person, or a shop without a trade name, whose operator is sued */
     struct suit_struct_array things; /* list of suit_collateral_item: the party's collateral */
 };
 struct suit_contract {
@@ -69,6 +68,7 @@ struct suit_note {
     struct bytes at, no;
     struct date  drawn_on, due_on /* as agreed, before grace days and rest days */;
     struct money amount, judged /* the principal that an earlier judgment has awarded */;
+    bool         due_by_complaint; /* by this complaint, or by one served on `accelerated_on` */
     const struct suit_paid {
         struct bytes at;
         struct money principal, interest;

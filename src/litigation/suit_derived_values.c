@@ -75,6 +75,18 @@ static bool has_note_with_own_term(const struct suit_facts *s)
     return false;
 }
 
+static bool is_note_due_by_complaint(const struct suit_facts *s, size_t i)
+{
+    return i < s->notes.n && ((const struct suit_note *)s->notes.first)[i].due_by_complaint;
+}
+
+static bool is_note_declared_by_this_complaint(const struct suit_facts *s, size_t i)
+{
+    if (!is_note_due_by_complaint(s, i)) return false;
+    const struct suit_note *n = &((const struct suit_note *)s->notes.first)[i];
+    return n->claim != NULL && n->result != NULL && n->claim->accelerated_on.year == 0;
+}
+
 static void derive_due_dates(const struct suit_facts *s, struct suit_derived *d)
 {
     const struct suit_claim_note *notes = s->claim->notes.first;
@@ -85,9 +97,11 @@ static void derive_due_dates(const struct suit_facts *s, struct suit_derived *d)
         if (!date_is_before(n->maturity, s->claim->cutoff)) d->matured = false;
         if (i == 0 || date_is_before(d->last_maturity, n->maturity)) d->last_maturity = n->maturity;
         if (!notes_have_same_interest_rates(n, &notes[0])) d->rates_differ = true;
+        struct date *first =
+            is_note_due_by_complaint(s, i) ? &d->complaint_served_on : &d->accelerated_on;
         if (n->accelerated_on.year > 0 &&
-            (d->accelerated_on.year == 0 || date_is_before(n->accelerated_on, d->accelerated_on)))
-            d->accelerated_on = n->accelerated_on;
+            (first->year == 0 || date_is_before(n->accelerated_on, *first)))
+            *first = n->accelerated_on;
     }
 }
 
@@ -177,11 +191,48 @@ static enum gz_err sum_interest_bearing_amounts_by_rate(struct arena            
         const struct suit_result_note *r = &notes[i];
         TRY(add_interest_bearing_amount(r->penalty_rate, r->overdue, at, penalty,
                                         &d->later_penalty.n));
+        if (is_note_declared_by_this_complaint(s, i)) continue;
         TRY(add_interest_bearing_amount(r->compound_rate, r->interest, at, compound,
                                         &d->later_compound.n));
     }
     d->later_penalty.first = penalty;
     d->later_compound.first = compound;
+    return GZ_OK;
+}
+
+static struct bytes contract_rate_at_cutoff(const struct suit_claim_note *n)
+{
+    const struct suit_rate_step *steps = n->rate_steps.first;
+    return n->rate_steps.n == 0 ? n->annual_rate : steps[n->rate_steps.n - 1].annual_rate;
+}
+
+/* Sums the notes that this complaint declares due, separately for each pair of rates. */
+static enum gz_err sum_declared_notes_by_rate(struct arena *arena, const struct suit_facts *s,
+                                              struct suit_derived *d)
+{
+    const struct suit_note    *notes = s->notes.first;
+    struct suit_declared_base *bases = arena_array(arena, s->notes.n, sizeof *bases);
+    if (bases == NULL) return GZ_MEMORY;
+    d->later_declared.first = bases;
+    for (size_t i = 0; i < s->notes.n; i++) {
+        if (!is_note_declared_by_this_complaint(s, i)) continue;
+        const struct suit_result_note *r = notes[i].result;
+        const struct bytes             rate = contract_rate_at_cutoff(notes[i].claim);
+        struct suit_declared_base     *b = bases, *end = bases + d->later_declared.n;
+        struct money                   not_due = {0};
+        (void)(money_subtract(r->principal, r->overdue, &not_due) == GZ_OK);
+        while (b < end && !(bytes_eq(b->rate, rate) && bytes_eq(b->penalty_rate, r->penalty_rate)))
+            b++;
+        if (b == end)
+            bases[d->later_declared.n++] = (struct suit_declared_base){
+                BYTES_LIT("/result/notes"), rate, r->penalty_rate,
+                .compound_rate =
+                    rate_text_is_zero(r->compound_rate) ? (struct bytes){0} : r->compound_rate};
+        d->declares_due = true;
+        TRY(money_add(b->base, not_due, &b->base));
+        TRY(money_add(b->interest, r->interest, &b->interest));
+        TRY(money_add(d->declared_principal, not_due, &d->declared_principal));
+    }
     return GZ_OK;
 }
 
@@ -221,6 +272,7 @@ enum gz_err suit_compute_derived_values(struct arena *arena, struct suit_facts *
     TRY(copy_terms_of_first_loan_note(arena, s, d));
     TRY(derive_interest_paid_through_date(s, d));
     TRY(sum_interest_bearing_amounts_by_rate(arena, s, d));
+    TRY(sum_declared_notes_by_rate(arena, s, d));
     TRY(collect_claimed_costs(arena, s, d));
     TRY(suit_derive_and_group_defendants(arena, s, d));
     TRY(suit_sort_and_number_exhibits(arena, s, d));

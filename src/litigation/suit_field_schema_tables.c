@@ -288,6 +288,7 @@ static const struct suit_field_schema  note_facts[] = {
      NEEDED(note, MONEY, amount, "借据金额", .flags = FACT_ABOVE_ZERO),
      NEEDED(note, GROUP, paid, "借据已还金额", .group = &paid_group),
      OPTIONAL(note, MONEY, judged, "前案判决的本金"),
+     OPTIONAL(note, TRUTH, due_by_complaint, "是否以起诉状宣布提前到期"),
      FACT(note, GROUP, claim, .group = &claim_note_group),
      FACT(note, GROUP, result, .group = &result_note_group),
 };
@@ -414,6 +415,13 @@ static const struct suit_field_schema bearing_facts[] = {
     FACT(interest_base, MONEY, base, .from = "."),
     FACT(interest_base, RATE, rate, .from = "."),
 };
+static const struct suit_field_schema declared_facts[] = {
+    FACT(declared_base, MONEY, base, .from = "."),
+    FACT(declared_base, MONEY, interest, .from = "."),
+    FACT(declared_base, RATE, rate, .from = "/claim/notes"),
+    FACT(declared_base, RATE, penalty_rate, .from = "."),
+    FACT(declared_base, RATE, compound_rate, .from = "."),
+};
 static const struct suit_field_schema guarantors_facts[] = {
     FACT(guarantors, TEXT, mode),
     FACT(guarantors, MONEY, max),
@@ -426,6 +434,7 @@ static const struct suit_field_schema succession_facts[] = {
     FACT(succession, LIST, heirs, .group = &party_group, .from = "/defendants"),
 };
 static const struct suit_object_schema bearing_group = GROUP(interest_base, bearing_facts);
+static const struct suit_object_schema declared_group = GROUP(declared_base, declared_facts);
 static const struct suit_object_schema guarantors_group = GROUP(guarantors, guarantors_facts);
 static const struct suit_object_schema succession_group = GROUP(succession, succession_facts);
 
@@ -437,6 +446,10 @@ static const struct suit_field_schema derived_facts[] = {
     FACT(derived, DATE, first_drawn, .from = "/notes"),
     FACT(derived, DATE, last_maturity, .from = "/claim/notes"),
     FACT(derived, DATE, accelerated_on, .from = "/claim/notes"),
+    FACT(derived, DATE, complaint_served_on, .from = "/claim/notes"),
+    FACT(derived, TRUTH, declares_due, .from = "/notes"),
+    FACT(derived, MONEY, declared_principal, .from = "/result/notes"),
+    FACT(derived, LIST, later_declared, .group = &declared_group, .from = "/result/notes"),
     FACT(derived, DATE, paid_through, .from = "/claim/notes /result/steps"),
     FACT(derived, NUMBER, overdue_days, .from = "/overdue_since /claim/cutoff"),
     FACT(derived, NUMBER, pages, .from = "/evidence"),

@@ -289,6 +289,27 @@ def says(what, row, *parts):
     check(what, len(row) == 1 and not missing, (missing, row))
 
 
+def declared_due():
+    suit = example(FIRM)
+    without("acceleration")(suit)
+    del suit["claim"]["notes"][0]["accelerated_on"], suit["contract"]["clauses"]["acceleration"]
+    suit["notes"][0]["due_by_complaint"] = True
+    suit["result"]["notes"][0]["overdue"] = "0.00"
+    suit["result"]["warnings"] = [{"code": "not_due"}]
+    principal = f"{float(suit['result']['principal']):,.2f}"
+    status, out, _ = papers(suit, "check")
+    codes = {line.split("|")[1] for line in out.splitlines()}
+    check("a complaint that declares the loan due is not stopped, but warned of",
+          status == 0 and {"declares_due", "acceleration_clause"} <= codes, out)
+    says("the element table names the declaration", rows(suit, "elements")["G3"], "以起诉状宣布")
+    for form in ("2025-07", "2024-03"):
+        got = rows({**suit, "form": form})
+        says(f"form {form} declares the loan due", got["B3"], "是☑ 提前还款（加速到期）☑",
+             f"原告以本起诉状宣布尚未到期的借款本金{principal}元提前到期")
+        says("and asks for two rates", got["B2"], f"以尚未到期的本金{principal}元为基数",
+             "送达借款人之日前按年利率", "自送达之日")
+
+
 def heirs():
     suit = example("repriced-rate")
     first = suit["defendants"][0]
@@ -454,8 +475,9 @@ def described():
 
 
 def main():
-    for part in (examples, sources, described, rules, several_at_once, heirs, foreigners,
-                 securities, many_notes, plain_text, bankruptcy, refusals, own_form, own_sentences):
+    for part in (examples, sources, described, rules, several_at_once, declared_due, heirs,
+                 foreigners, securities, many_notes, plain_text, bankruptcy, refusals, own_form,
+                 own_sentences):
         part()
     return 1 if FAILED else 0
 

@@ -3,6 +3,7 @@
 #include "api/court/defendant_liability_json.h"
 #include "api/court/recalculated_claim_json.h"
 #include "app/court/comparison/uncounted_repayments.h"
+#include "app/court/desk/complaint_service.h"
 #include "app/court/desk/defendant_liability.h"
 #include "app/court/receive_plaintiff_responses.h"
 #include "app/verify/report_fixing.h"
@@ -206,23 +207,6 @@ static const char *claim_component_affected_by_issue(const struct case_award_cal
     return issue_is_about_dispute_topic(issue, TOPIC_COSTS) ? "costs" : NULL;
 }
 
-/* Returns the day by which the complaint had been served on every borrower, or NULL if a borrower
- * is still unserved. */
-static json_t *all_borrowers_served_date_json(const struct case_dispute *c)
-{
-    struct date last = {0};
-    for (size_t i = 0; i < c->court_case.defendants_n; i++) {
-        const struct case_defendant *d = &c->court_case.defendants[i];
-        if (!dispute_defendant_is_still_party(c, d) || defendant_has_role(c, d, "guarantor") ||
-            defendant_has_role(c, d, "owner"))
-            continue;
-        if (!d->is_served || !d->service_status.is_service_date_certain) return NULL;
-        if (last.year == 0 || date_to_days(d->service_status.served_on) > date_to_days(last))
-            last = d->service_status.served_on;
-    }
-    return json_of_date_unless_unset(last);
-}
-
 /* Returns the keys of the disputed issues, such as the interest rate, that this item of evidence is
  * meant to prove. Only the judge's findings on those issues change the amount awarded. */
 static json_t *issues_supported_by_evidence_json(const struct case_award_calculation *a,
@@ -261,7 +245,7 @@ static json_t *contested_issue_json(const struct case_award_calculation *a,
             dispute_proof_summary_json(c, &a->evidence, &a->compared.repayment_review, issue)),
         PUT_IF_ANY("adjusts", claim_component_affected_by_issue(a, issue)),
         PUT_IF(issue_is_about_dispute_topic(issue, TOPIC_TERM), "served_on",
-               all_borrowers_served_date_json(c)),
+               json_of_date_unless_unset(complaint_service_on_borrower(c))),
         PUT_IF(issue->kind == ISSUE_EVIDENCE_ITEM, "bears_on",
                issues_supported_by_evidence_json(a, issue)),
         PUT("is_open", (bool)(outcome->source == OUTCOME_OPEN)),

@@ -4,6 +4,7 @@
 #include "api/people/customer_app_handlers.h"
 #include "app/litigation/filing/debt_shown_to_defendant.h"
 #include "app/litigation/filing/documents_served_on_defendant.h"
+#include "app/litigation/history/due_by_complaint.h"
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/suit/suit_evidence_list.h"
 #include "app/loan/loan_claim_calculation.h"
@@ -51,6 +52,7 @@ enum gz_err customer_loan_with_suit_load(const struct customer_app_request *s, s
     if (e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
     who.history = out->history;
     TRY(loan_facts_set_remainder(&out->facts, judgment_remainder_terms(out->history)));
+    TRY(due_by_complaint_apply(out->history, &out->facts));
     e = find_suit_served_on_defendant(s->bank, s->db, out->facts.matter_id, &who, &out->served);
     out->is_status_unreadable = e == GZ_CORRUPT;
     if (e != GZ_MISSING && e != GZ_CORRUPT) TRY(e);

@@ -12,7 +12,7 @@
  * cutoff date. It lets the court reuse the bank's calculation code. */
 struct voucher;
 typedef enum gz_err (*claim_recalculator)(const struct voucher *records, struct date cutoff,
-                                          json_t *costs, json_t **answer);
+                                          struct date served_on, json_t *costs, json_t **answer);
 
 struct filing_list_index;
 struct filing_text_cache;

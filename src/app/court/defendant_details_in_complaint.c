@@ -27,9 +27,14 @@ json_t *filed_suit_defendant_label(const struct filed_suit_defendant_view *s)
     return case_participant_display_name(json_object_get(s->filing_json, "participants"), own);
 }
 
+static json_t *filed_elements(const struct filed_suit_defendant_view *s)
+{
+    return json_object_get(s->filing_json, "elements");
+}
+
 const char *filed_suit_element(const struct filed_suit_defendant_view *s, const char *name)
 {
-    return json_member_str(json_object_get(s->filing_json, "elements"), name);
+    return json_member_str(filed_elements(s), name);
 }
 
 /* Counts `name` in a list separated by 、. Only whole names match, because a shop that is named
@@ -57,7 +62,7 @@ static size_t count_name_in_complaint_field(const struct filed_suit_defendant_vi
     const char *key;
     json_t     *value;
     size_t      found = 0;
-    json_object_foreach(json_object_get(s->filing_json, "elements"), key, value)
+    json_object_foreach(filed_elements(s), key, value)
         if (is_field_or_numbered_variant(key, element) && json_is_string(value))
             found += count_name_in_list(json_string_value(value), name);
     return found;
@@ -111,7 +116,7 @@ static const char *complaint_field_with_same_number_suffix(const json_t *element
 const char *filed_suit_guarantee_field(const struct filed_suit_defendant_view *s,
                                        const char                             *element)
 {
-    json_t      *elements = json_object_get(s->filing_json, "elements"), *value;
+    json_t      *elements = filed_elements(s), *value;
     const char  *name = json_member_str(filed_suit_defendant(s), "name"), *key;
     const size_t before = count_earlier_same_name_defendants(s);
     size_t       seen = count_name_in_complaint_field(s, "borrower", name);
@@ -142,7 +147,7 @@ static enum security_kind detect_mortgage_or_pledge(const char *claim_text, cons
 static struct filed_collateral_item decode_collateral_item(
     const struct filed_suit_defendant_view *s, const char *key)
 {
-    const json_t                *elements = json_object_get(s->filing_json, "elements");
+    const json_t                *elements = filed_elements(s);
     struct money                 limit = {0};
     struct filed_collateral_item out = {
         .asset = complaint_field_with_same_number_suffix(elements, key, "collateral"),
@@ -175,7 +180,7 @@ static bool complaint_field_introduces_collateral(const json_t *elements, const 
 bool filed_suit_collateral_item_at(const struct filed_suit_defendant_view *s, size_t index,
                                    struct filed_collateral_item *out)
 {
-    json_t     *elements = json_object_get(s->filing_json, "elements"), *value;
+    json_t     *elements = filed_elements(s), *value;
     const char *key;
     json_object_foreach(elements, key, value) {
         if (!complaint_field_introduces_collateral(elements, key) || index-- > 0) continue;
@@ -203,7 +208,7 @@ struct defendant_collateral_summary filed_suit_defendant_collateral(
 
 json_t *filed_suit_acceleration_notice_day_json(const struct filed_suit_defendant_view *s)
 {
-    const struct date day = pleaded_facts_notice_day(json_object_get(s->filing_json, "elements"));
+    const struct date day = pleaded_facts_notice_day(filed_elements(s));
     return json_string(day.year == 0 ? "" : date_in_chinese(day).text);
 }
 

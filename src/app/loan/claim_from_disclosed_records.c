@@ -4,6 +4,7 @@
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "litigation/loan/loan_remainder.h"
+#include "litigation/loan_event.h"
 
 struct bytes claim_from_disclosed_exhibit_field(const struct voucher *v, const char *field)
 {
@@ -58,13 +59,15 @@ static enum gz_err add_full_repayment_plan(const struct loan_note *n, json_t *no
 }
 
 enum gz_err claim_from_disclosed_records(const struct voucher *records, struct date cutoff,
-                                         json_t *costs, json_t **out)
+                                         struct date served_on, json_t *costs, json_t **out)
 {
     const struct bytes    stated = claim_from_disclosed_exhibit_field(records, "remainder");
     struct loan_remainder remainder;
     if (stated.n > 0) TRY(loan_remainder_decode(stated, &remainder));
+    struct served_complaint   served = {.day = days_since_1970_or_zero(served_on)};
     const struct loan_facts   facts = {.rows = *records,
-                                       .remainder = stated.n > 0 ? &remainder : NULL};
+                                       .remainder = stated.n > 0 ? &remainder : NULL,
+                                       .served_complaints = {&served, served_on.year != 0}};
     DEFER(json_unref) json_t *terms = interest_settings_from_disclosed_exhibit(records);
     DEFER(loan_claim_fini) struct loan_claim claim = {0};
     DEFER(buf_fini) struct buf               why = {0};

@@ -9,10 +9,11 @@
 /* Calculates the claim from disclosed records, up to the day before `cutoff`. `costs` is a JSON
  * array or NULL. *out is the calculated claim as JSON, with two more fields: "question" is the
  * calculation's input, and "drawn" is the sum lent on the claimed loan notes.
+ * `served_on`, unless absent, is the day on which the service of a complaint made the loan due.
  * GZ_MISSING: the records give no claim. GZ_LIMIT: the loan is too large.
  * GZ_MALFORMED: the costs are invalid, or a record hides a needed field. */
 enum gz_err  claim_from_disclosed_records(const struct voucher *records, struct date cutoff,
-                                          json_t *costs, json_t **out);
+                                          struct date served_on, json_t *costs, json_t **out);
 /* Returns a field of the newest interest calculation exhibit (利息计算表) among the records. */
 struct bytes claim_from_disclosed_exhibit_field(const struct voucher *v, const char *field);
 /* Whether the penalty interest in `claim` (may be NULL) rests on the surcharge that the calculation

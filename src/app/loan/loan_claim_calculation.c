@@ -316,6 +316,9 @@ enum gz_err claim_calculate_daily_interest(const json_t *suit, struct money *out
 {
     struct daily_penalty_interest_sum d = {0};
     if (json_object_get(json_object_get(suit, "result"), "notes") == NULL) return GZ_MALFORMED;
+    /* Principal that the complaint declares due changes its rate on a day that the suit lacks. */
+    JSON_EACH(warning, json_object_get(json_object_get(suit, "result"), "warnings"))
+        if (json_member_is(warning, "code", "not_due")) return GZ_MALFORMED;
     TRY(add_daily_interest(suit, "overdue", "penalty_rate", &d));
     TRY(add_daily_interest(suit, "interest", "compound_rate", &d));
     *out = daily_interest_rounded_total(&d);

@@ -33,6 +33,7 @@ void loan_facts_fini(struct loan_facts *f)
     }
     free((void *)(uintptr_t)f->rows.records);
     free(f->remainder);
+    free(f->served_complaints.all);
     *f = (struct loan_facts){0};
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 #include "app/bank.h"
 #include "document/voucher_rows.h"
+#include "litigation/loan/served_complaint.h"
 #include "store/db/db.h"
 
 #define LOAN_IS_MISSING "贷款不存在，请核对合同编号"
@@ -18,6 +19,8 @@ struct loan_facts {
     struct loan_record_node *list;   /* Owns the memory that `rows` points to. */
     /* If set, calculations give only what a judgment has left open (loan_remainder.h). Owned. */
     struct loan_remainder   *remainder;
+    /* The complaints whose service has made notes due early (history/due_by_complaint.h). Owned. */
+    struct served_complaints served_complaints;
 };
 void        loan_facts_fini(struct loan_facts *f); /* Wipes and frees. Use with DEFER. */
 /* Sets f->remainder to a copy of `r`. Does nothing if `r` is NULL. */

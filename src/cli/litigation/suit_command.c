@@ -53,6 +53,7 @@ static const char usage[] =
     "  take       法院清单中有而本行无记录的案件：指明所诉贷款，由本行接管\n"
     "  --answers  本案须由经办填写的事实 (JSON，见 docs/dev/litigation.md)\n"
     "  --decide   筛查结果为暂不能起诉但仍须起草的理由，如 balance=已与核心系统对账\n"
+    "             not_due=理由 表示以起诉状宣布提前到期，可与多个合同或 --all 同用\n"
     "  --confirm  已查看需要确认的提醒\n"
     "  --files    文书 (PDF) 与案件数据写入该目录\n"
     "  --into     同 --files，用于多件案件：每件写入该目录下以其编号命名的子目录\n"

@@ -1,6 +1,7 @@
 #include "litigation/loan/loan_events_from_records.h"
 
 #include "litigation/loan/loan_calculation_state.h"
+#include "litigation/loan/loan_note_default.h"
 #include "litigation/loan/loan_remainder.h"
 #include "litigation/repayment_method_wording.h"
 
@@ -112,7 +113,7 @@ static int32_t add_drawdown_and_maturity_events(struct loan_event_derivation_sta
     return maturity;
 }
 
-/* Adds an event for every delivered notice that accelerates the loan note. It is used if the claim
+/* Adds an event for every notice or complaint that accelerates the note. It is used if the claim
  * calculation does not know the note's real maturity. The deadline rules decide later which notice
  * takes effect. */
 static void add_acceleration_notice_events(struct loan_event_derivation_state *x,
@@ -127,6 +128,10 @@ static void add_acceleration_notice_events(struct loan_event_derivation_state *x
             loan_record_is_about_borrower(x->calculation, e))
             ADD_DERIVED(x, CALLED, n, .on = loan_entry_day(e, LOAN_DELIVERED_AT));
     }
+    const struct served_complaints complaints = x->calculation->input->served_complaints;
+    for (size_t i = 0; i < complaints.n; i++)
+        if (note_is_declared_due_by(x->calculation, n, &complaints.all[i]))
+            ADD_DERIVED(x, CALLED, n, .on = complaints.all[i].day);
 }
 
 /* --- adding events for a loan note's default and payoff --------------------------------------- */
@@ -174,7 +179,7 @@ static void add_default_and_payoff_events(struct loan_event_derivation_state *x,
  * after the acceleration is ignored, because penalty interest replaces it. */
 static bool is_paid_after_acceleration(const struct loan_calculation *c, const struct loan_note *n)
 {
-    if (n->acceleration == NULL || n->overdue_since == LOAN_NEVER ||
+    if (n->accelerated_on == LOAN_NEVER || n->overdue_since == LOAN_NEVER ||
         n->drawn - value_timeline_value_on_day(&n->repaid, n->overdue_since - 1) > LOAN_LITTLE_FEN)
         return false;
     const int64_t lacking = note_arrears_on_day(n, n->accelerated_on, c->day - 1).interest;
@@ -228,7 +233,7 @@ static enum gz_err add_events_of_loan_note(struct loan_event_derivation_state *x
     TRY(loan_remainder_apply(x->calculation, n));
     TRY(calculate_note_default_day(x->calculation, n, &missed_on));
     if (add_drawdown_and_maturity_events(x, n) > n->maturity) add_acceleration_notice_events(x, n);
-    else if (n->acceleration != NULL) ADD_DERIVED(x, CALLED, n, .on = n->accelerated_on);
+    else if (n->accelerated_on != LOAN_NEVER) ADD_DERIVED(x, CALLED, n, .on = n->accelerated_on);
     const int32_t repaid_on = missed_on == LOAN_NEVER ? find_fully_repaid_day(n) : LOAN_NEVER;
     if (repaid_on == LOAN_NEVER && lacks_needed_repayment_plan(x->calculation, n)) {
         const int32_t recorded = find_bank_stated_default_day(x->calculation, n);

@@ -83,7 +83,10 @@ struct loan_note {
     /* The delivered acceleration notice and the latest delivered reminder; NULL: none. */
     const struct loan_entry *acceleration, *reminder;
     int32_t                  accelerated_on; /* the day on which the note was accelerated */
-    int32_t                  overdue_since;  /* the day on which the loan note fell into default */
+    /* The note falls due early by a complaint: by one that was served on `accelerated_on`, or else
+     * by the one that would claim it now. */
+    bool                     is_due_by_complaint;
+    int32_t                  overdue_since; /* the day on which the loan note fell into default */
     int32_t                  written_off_on;
     bool                     is_sold; /* assigned to another creditor, and not assigned back */
 

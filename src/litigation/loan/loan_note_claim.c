@@ -231,6 +231,8 @@ enum gz_err note_calculate_claim(struct loan_calculation *c, struct loan_note *n
     }
     TRY(e);
     n->is_sued = claim_reaches_minimum_to_sue(n);
-    if (n->is_sued && (warnings & WARNING_NOT_DUE) != 0) LOAN_REPORT(c, NOT_DUE, 0);
+    if (!n->is_sued || (warnings & WARNING_NOT_DUE) == 0) return GZ_OK;
+    n->is_due_by_complaint = true;
+    LOAN_REPORT(c, NOT_DUE, 0);
     return GZ_OK;
 }

@@ -37,26 +37,39 @@ static int32_t notice_delivery_day(struct loan_calculation *c, const struct loan
     return has_arrived ? loan_entry_day(notice, LOAN_DELIVERED_AT) : LOAN_NEVER;
 }
 
-/* Finds the earliest effective acceleration notice. A later repayment plan cancels a notice. */
-static void find_acceleration_notice(struct loan_calculation *c, struct loan_note *n)
+bool note_is_declared_due_by(struct loan_calculation *c, const struct loan_note *n,
+                             const struct served_complaint *complaint)
+{
+    return complaint->note[0] == 0 ||
+           bytes_eq(loan_normalise_document_number(c, bytes_str(complaint->note)),
+                    n->normalised_no);
+}
+
+/* Lets a declaration that reached the borrower on `day` accelerate the note, unless an earlier one
+ * has done so. A later repayment plan cancels it. `notice` is NULL for a complaint. */
+static void apply_declaration(struct loan_calculation *c, struct loan_note *n, int32_t day,
+                              const struct loan_entry *notice)
+{
+    const int32_t planned_on = n->plans_n > 0 ? n->plans[n->plans_n - 1].day : n->drawn_on;
+    if (day < n->drawn_on || (n->remainder != NULL && day <= n->remainder->decided_on)) return;
+    if (day < planned_on) LOAN_REPORT(c, CALLED_OFF, .note = n);
+    if (day < planned_on || day >= n->moved_maturity || day >= c->day || day >= n->accelerated_on)
+        return;
+    n->acceleration = notice;
+    n->is_due_by_complaint = notice == NULL;
+    n->accelerated_on = day;
+}
+
+static void find_acceleration(struct loan_calculation *c, struct loan_note *n)
 {
     const struct parsed_loan_record_list *notices = &c->entries_by_kind[LOAN_KIND_NOTICE];
-    const int32_t planned_on = n->plans_n > 0 ? n->plans[n->plans_n - 1].day : n->drawn_on;
-    bool          is_called_off = false;
-    for (size_t i = 0; i < notices->n; i++) {
-        const struct loan_entry *e = notices->list[i];
-        const int32_t            day =
-            loan_entry_is_acceleration(e) ? notice_delivery_day(c, e, n) : LOAN_NEVER;
-        if (day < n->drawn_on || (n->remainder != NULL && day <= n->remainder->decided_on))
-            continue;
-        is_called_off |= day < planned_on;
-        if (day < planned_on || day >= n->moved_maturity || day >= c->day ||
-            day >= n->accelerated_on)
-            continue;
-        n->acceleration = e;
-        n->accelerated_on = day;
-    }
-    if (is_called_off) LOAN_REPORT(c, CALLED_OFF, .note = n);
+    const struct served_complaints        complaints = c->input->served_complaints;
+    for (size_t i = 0; i < notices->n; i++)
+        if (loan_entry_is_acceleration(notices->list[i]))
+            apply_declaration(c, n, notice_delivery_day(c, notices->list[i], n), notices->list[i]);
+    for (size_t i = 0; i < complaints.n; i++)
+        if (note_is_declared_due_by(c, n, &complaints.all[i]))
+            apply_declaration(c, n, complaints.all[i].day, NULL);
 }
 
 /* Finds the latest delivered payment reminder since the default date. Earlier reminders concerned
@@ -152,10 +165,10 @@ bool loan_note_was_overdue(const struct loan_note *n, int32_t day)
 void note_find_default(struct loan_calculation *c, struct loan_note *n)
 {
     add_grace_days_and_skip_holidays(c, n);
-    find_acceleration_notice(c, n);
+    find_acceleration(c, n);
     n->overdue_since = note_arrears_on_day(n, n->accelerated_on, c->day - 1).since;
     find_reminder_since_default(c, n);
-    if (n->acceleration != NULL &&
+    if (n->accelerated_on != LOAN_NEVER &&
         (note_arrears_on_day(n, LOAN_NEVER, n->accelerated_on).since == LOAN_NEVER ||
          note_arrears_on_day(n, LOAN_NEVER, c->day - 1).since == LOAN_NEVER))
         LOAN_REPORT(c, CALLED_WITHOUT_ARREARS, .note = n);
@@ -172,6 +185,10 @@ int32_t note_next_possible_default_day(struct loan_calculation *c, const struct 
         const int32_t            day =
             loan_entry_is_acceleration(e) ? notice_delivery_day(c, e, n) : LOAN_NEVER;
         if (day >= c->day && day < first) first = day;
+    }
+    for (size_t i = 0; i < c->input->served_complaints.n; i++) {
+        const struct served_complaint *served = &c->input->served_complaints.all[i];
+        if (served->day >= c->day && served->day < first) first = served->day;
     }
     return first == LOAN_NEVER ? first : (first > c->day ? first : c->day) + 1;
 }

@@ -4,6 +4,7 @@
 #include "app/court/quoted_json.h"
 #include "app/litigation/motion/kinds/court_case_file.h"
 #include "app/litigation/filing/court_filing_json.h"
+#include "app/pleaded_declaration.h"
 #include "check.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
@@ -152,11 +153,51 @@ static void doubtful_wording_is_never_guessed(void **state)
     assert_int_equal(complaint_prose_notice_day("催收通知于2026年5月6日送达"), PLEADED_UNREAD);
 }
 
+/* `day` is the note's day of acceleration as JSON, or NULL while the complaint is unserved. */
+static json_t *file_declaration(const char *form, json_t *day)
+{
+    DEFER(json_unref) json_t *path = json_sprintf("%s/papers/firm-accelerated.json", vectors);
+    DEFER(json_unref) json_t *suit = json_load_file(json_string_value(path), 0, NULL);
+    json_t                   *filing = NULL, *terms = json_path_get(suit, "claim/notes/0");
+    assert_ok(json_put(suit, "form", json_string(form)));
+    assert_ok(json_put(json_path_get(suit, "notes/0"), "due_by_complaint", json_true()));
+    json_object_del(terms, "accelerated_on");
+    if (day != NULL) assert_ok(json_put(terms, "accelerated_on", day));
+    assert_ok(suit_to_court_filing_json(suit, &filing));
+    return filing;
+}
+
+static void a_declaration_is_read_from_its_elements_or_its_sentence(void **state)
+{
+    DEFER(json_unref) json_t *notified = file_with_bank_template();
+    char                      day[DATE_TEXT_SIZE];
+    (void)state;
+    assert_false(pleaded_declaration_exists(
+        pleaded_declaration_read(json_object_get(notified, "elements"))));
+    for (int i = 0; i < 4; i++) {
+        const char               *form = i % 2 == 0 ? "2025-07" : "2024-03";
+        DEFER(json_unref) json_t *now = file_declaration(form, NULL);
+        DEFER(json_unref) json_t *served = file_declaration(form, json_string("2026-04-02"));
+        json_t *const             both[] = {now, served};
+        for (size_t k = 0; k < COUNT_OF(both); k++) {
+            const json_t *elements = json_object_get(both[k], "elements");
+            if (i < 2) remove_award_elements(both[k]);
+            else set_elements(both[k], "{'interest_method':'略'}");
+            const struct pleaded_declaration d = pleaded_declaration_read(elements);
+            assert_int_equal(d.is_made_now, k == 0);
+            assert_string_equal(d.served_on.year == 0 ? "" : date_encode(d.served_on, day),
+                                k == 0 ? "" : "2026-04-02");
+            assert_int_equal(pleaded_facts_notice_day(elements).year, 0);
+        }
+    }
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_elements_survive_any_wording),
         cmocka_unit_test(the_sentences_alone_give_the_same_facts),
+        cmocka_unit_test(a_declaration_is_read_from_its_elements_or_its_sentence),
         cmocka_unit_test(an_element_that_contradicts_the_sentence_is_unread),
         cmocka_unit_test(an_upgrade_alone_is_no_supplement),
         cmocka_unit_test(doubtful_wording_is_never_guessed),

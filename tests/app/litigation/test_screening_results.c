@@ -10,10 +10,11 @@ static void a_reason_ends_only_what_a_person_decides(void **state)
     DEFER(screening_results_fini) struct screening_results f = {0};
     DEFER(json_unref)
     json_t *reasons =
-        json_pack("{s:s, s:s, s:s}", "twin", "确是两笔", "not_due", "照样起诉", "transaction", "");
+        json_pack("{s:s, s:s, s:s}", "twin", "确是两笔", "no_plan", "照样起诉", "transaction", "");
     (void)state;
     assert_ok(screening_results_add(&f, SCREENING_LOAN_TWIN, NULL));
-    assert_ok(screening_results_add(&f, SCREENING_LOAN_NOT_DUE, NULL));
+    assert_ok(
+        screening_results_add(&f, SCREENING_LOAN_NO_PLAN, (struct bytes[]){BYTES_LIT("JJ-1")}));
     assert_ok(screening_results_add(&f, SCREENING_LOAN_TRANSACTION, NULL));
     assert_ok(screening_results_add(&f, SCREENING_LOAN_REST_DAY, NULL));
     screening_results_override(&f, reasons);

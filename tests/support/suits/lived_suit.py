@@ -33,16 +33,22 @@ class InstalmentLoan(ScriptedLoan):
             datetime.combine(day, time(9)), fen)
 
 
+def accelerate(loan, day):
+    notify(loan.rng, loan.loan, loan.diary, loan.note_number, loan.note,
+           datetime.combine(day, time(9)), ACCELERATION)
+
+
 class Life:
-    def __init__(self, chain, loan):
-        self.loan = loan
-        notify(loan.rng, loan.loan, loan.diary, loan.note_number, loan.note,
-               datetime.combine(date(2026, 3, 10), time(9)), ACCELERATION)
-        self.chain, self.world, port = chain, YearSimulation(chain, [loan]), free_ports(1)
+    def __init__(self, chain, loan, *, others=(), notified_on=date(2026, 3, 10),
+                 today=date(2026, 3, 25)):
+        self.loan, self.loans = loan, [loan, *others]
+        if notified_on:
+            accelerate(loan, notified_on)
+        self.chain, self.world, port = chain, YearSimulation(chain, self.loans), free_ports(1)
         platform = self.world.high / "platform.yaml"
         append_lines(platform, f"pages_port: {port}")
         self.people = []
-        self.go_to(date(2026, 3, 25))
+        self.go_to(today)
         self.officer, self.reviewer = (StaffClient(self.world.port, self.world.bank, role, role)
                                        for role in ("officer", "reviewer"))
         court = next(one["code"] for one in json.loads(POLICY.read_text())["courts"]
@@ -64,7 +70,7 @@ class Life:
             one.sign_in()
 
     def submit(self):
-        self.world.submit_nightly_batch([self.loan], self.today)
+        self.world.submit_nightly_batch(self.loans, self.today)
         self.chain.wait_for_jobs()
 
     def on_phone(self):
@@ -80,7 +86,9 @@ class Life:
     def sue(self):
         draft = self.officer.ask(f"suits/{self.handle}/draft", {"decisions": {}})
         assert draft["outcome"] == "drafted", draft
-        suit = draft["reference"]
+        return self.file(draft["reference"])
+
+    def file(self, suit):
         self.reviewer.ask(f"suits/{suit}/review", {"act": "approve", "version": 1, "confirm": True})
         assert not self.officer.ask("filings/site", {"references": [suit]})["refused"]
         until(lambda: self.clerk.send(f"filings/ccb.sd/{suit}")[0] == 200)

@@ -99,6 +99,7 @@ json_t *loan_row_json(const struct litigation_context *l, const struct loan_fact
         customer_loan_summary_as_of_today(&open, suit_settings_interest_rules(l->settings, f),
                                           today, &m) == GZ_OK;
     free(open.remainder);
+    free(open.served_complaints.all);
     json_t *row = is_counted
                       ? loan_state_json(&m, today)
                       : json_pack("{s:s, s:s}", "state",

@@ -7,6 +7,7 @@
 #include "api/litigation/record_edit_actions.h"
 #include "app/audit_note.h"
 #include "app/evidence/export_loan_records.h"
+#include "app/litigation/history/due_by_complaint.h"
 #include "app/litigation/judged/print_recovered_payments.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "app/loan/find_loans.h"
@@ -155,10 +156,20 @@ static enum gz_err open_loan_request_context(const struct litigation_pages_conte
     return e;
 }
 
+/* A repayment is split by what is due on its day. The records of a loan whose history cannot be
+ * built must still be shown and corrected. */
+static enum gz_err prepare_splitting_of_repayments(struct loan_page_request_context *c,
+                                                   const struct page_call           *call)
+{
+    const enum gz_err e = due_by_complaint_load(c->l, date_in_beijing(call->now), &c->facts);
+    return e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY ? e : GZ_OK;
+}
+
 static enum gz_err get_loan_records(void *ctx, struct page_call *call, json_t **answer)
 {
     DEFER(loan_request_context_fini) struct loan_page_request_context c = {0};
     TRY(open_loan_request_context(ctx, call, ALL_RECORDS, &c));
+    TRY(prepare_splitting_of_repayments(&c, call));
     return json_assign_or_fail_if_null(
         answer, loan_page_json(c.l, &c.facts, &call->who, date_in_beijing(call->now)));
 }
@@ -177,6 +188,7 @@ static enum gz_err post_add_or_correct_loan_record(void *ctx, struct page_call *
 {
     DEFER(loan_request_context_fini) struct loan_page_request_context c = {0};
     TRY(open_loan_request_context(ctx, call, ALL_RECORDS, &c));
+    TRY(prepare_splitting_of_repayments(&c, call));
     TRY(record_edit_handle_request(c.l, &c.facts, call, answer));
     c.l->on_new_records(c.l->ctx);
     return GZ_OK;

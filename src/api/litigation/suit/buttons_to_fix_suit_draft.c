@@ -301,6 +301,22 @@ void draft_problem_add_explain_button(const char *problem_key, const char *audie
                                     .fields = why});
 }
 
+void draft_problem_add_declare_due_button(const char *problem_key, json_t *actions)
+{
+    static const struct form_field why[] = {{"why", "理由", TYPED_LONG,
+                                             .initial_value = "借款人未按约还款，不再等待通知送达",
+                                             .hint = "该内容对复核人可见。"},
+                                            {0}};
+    append_action_json(
+        actions, &(struct ui_action_button){
+                     .key = "explain",
+                     .extra_body_fields = json_pack("{s:s}", "demand", problem_key),
+                     .name = DECLARE_DUE_LABEL,
+                     .says = "起诉状请求全部本金。未到期的本金自起诉状副本送达借款人之日到期，"
+                             "此前按合同利率计息；送达前撤诉的，不发生提前到期。",
+                     .fields = why});
+}
+
 static bool add_fix_buttons_for_keyword(const struct draft_problem_context *p, struct bytes keyword,
                                         json_t *actions)
 {

@@ -48,6 +48,10 @@ void add_fix_buttons_for_change_request(const struct draft_problem_context *p,
  * NULL. */
 void draft_problem_add_explain_button(const char *problem_key, const char *audience,
                                       const char *previous_text, json_t *actions);
+#define DECLARE_DUE_LABEL "以起诉状宣布提前到期"
+/* Appends the button with which staff answer the stop `not_due`. It stores a reason, as the button
+ * above does. */
+void draft_problem_add_declare_due_button(const char *problem_key, json_t *actions);
 /* Appends the action 放弃起诉 (abandon the suit). */
 void draft_problem_add_abandon_suit_button(bool is_primary_button, json_t *actions);
 

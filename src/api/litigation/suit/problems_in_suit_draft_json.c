@@ -183,9 +183,14 @@ static void add_row_for_failed_pre_suit_check(struct next_steps_panel_state *n, 
     if (decision == NULL && !call.takes_effect_tomorrow)
         (void)draft_problem_add_fix_buttons(&p, screening_finding_definition_of(f->id)->ui_actions,
                                             actions);
-    if (has_reason && is_todays)
+    const bool is_not_due = f->id == SCREENING_LOAN_NOT_DUE;
+    if (is_todays && is_not_due && decision == NULL) {
+        if (!call.takes_effect_tomorrow)
+            draft_problem_add_declare_due_button(p.problem_key, actions);
+    } else if (is_todays && has_reason)
         draft_problem_add_explain_button(p.problem_key, "复核人", decision, actions);
-    const struct change_request_answer given = find_staff_override_of_failed_check(n, findings, f);
+    struct change_request_answer given = find_staff_override_of_failed_check(n, findings, f);
+    if (is_not_due) given.action = DECLARE_DUE_LABEL;
     n->blocking_count += is_stop && is_todays;
     json_array_append_new(
         n->problems_json,

@@ -3,6 +3,7 @@
 #include <assert.h>
 
 #include "app/court/answer/filed_complaint_rendering.h"
+#include "app/pleaded_declaration.h"
 #include "base/text.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -69,10 +70,13 @@ static enum gz_err collect_questions_from_form(void *ctx, const struct paper *fo
 enum gz_err defence_questionnaire_build(const struct filed_suit_defendant_view *s,
                                         const char *addressee, struct defence_questionnaire *out)
 {
+    const bool is_declared = pleaded_declaration_exists(
+        pleaded_declaration_read(json_object_get(s->filing_json, "elements")));
     DEFER(json_unref)
     json_t *template_values =
-        json_pack("{s:s, s:s, s:o}", "role", filed_suit_defendant_role(s), "who", addressee,
-                  "notice_day", filed_suit_acceleration_notice_day_json(s));
+        json_pack("{s:s, s:s, s:s, s:o}", "role", filed_suit_defendant_role(s), "who", addressee,
+                  "by_complaint", is_declared ? "是" : "", "notice_day",
+                  filed_suit_acceleration_notice_day_json(s));
     if (template_values == NULL) return GZ_MEMORY;
     const struct form_filled_from_complaint form = {.template_name = "forms/defence-questions",
                                                     .extra_values = template_values,

@@ -6,6 +6,7 @@
 #include "app/court/money_amount_in_text.h"
 #include "app/court/filing_json_helpers.h"
 #include "app/loan/claim_from_disclosed_records.h"
+#include "app/pleaded_declaration.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/json_value_parsers.h"
@@ -163,7 +164,9 @@ static enum gz_err recalculate_claim_including_costs(const struct complaint_comp
     struct date last;
     if (!input_date_decode(bytes_str(json_member_str(c->elements, "interest_until")), &last))
         return GZ_OK;
-    const enum gz_err e = c->recalculate(rows, date_of_days(date_to_days(last) + 1), costs, out);
+    const enum gz_err e =
+        c->recalculate(rows, date_of_days(date_to_days(last) + 1),
+                       pleaded_declaration_read(c->elements).served_on, costs, out);
     /* if no claim can be calculated from the records, the amounts are left unchecked */
     return e == GZ_MEMORY ? e : GZ_OK;
 }

@@ -1,11 +1,12 @@
 /* Compares the pleaded delivery date of the acceleration notice with the notice's record and
  * delivery receipt. The claim for the whole principal, and for penalty interest on it, depends on
- * that date. */
+ * that date. A complaint that declares the loan due itself needs no notice. */
 #include <stdio.h>
 #include <string.h>
 
 #include "app/court/comparison/complaint_evidence_comparison.h"
 #include "app/court/pleaded_facts.h"
+#include "app/pleaded_declaration.h"
 #include "base/beijing.h"
 #include "base/chinese_date.h"
 #include "host/json_member.h"
@@ -87,17 +88,15 @@ static bool has_notice_returned_undelivered(const struct complaint_comparison_co
     return false;
 }
 
-enum gz_err comparison_check_notice_delivery(const struct complaint_comparison_context *c)
+static enum gz_err compare_notice(const struct complaint_comparison_context *c, struct date pleaded)
 {
-    char              day[TEXT_SIZE], with[TEXT_SIZE], filed[TEXT_SIZE] = "";
-    const struct date pleaded = pleaded_facts_notice_day(c->elements);
+    char day[TEXT_SIZE], with[TEXT_SIZE], filed[TEXT_SIZE] = "";
     if (pleaded.year != 0) (void)snprintf(filed, sizeof filed, "%s", date_in_chinese(pleaded).text);
     struct complaint_field_comparison row = {.label = "提前到期通知的送达",
                                              .json_pointer = "/elements/early_maturity",
                                              .reason = "claims_unclear",
                                              .filed = bytes_str(filed),
                                              .message = "未从证据中读取到送达记录，未核对"};
-    if (!json_member_is(c->elements, "early_maturity", "是")) return GZ_OK;
     row.record = find_delivered_acceleration_notice(c, row.filed);
     if (row.record == NULL) return comparison_append_check(c, &row);
     const json_int_t receipt =
@@ -120,4 +119,46 @@ enum gz_err comparison_check_notice_delivery(const struct complaint_comparison_c
         row.source_label = with;
     }
     return comparison_append_check(c, &row);
+}
+
+/* The records can show only that the contract has the clause on which the complaint relies. */
+static enum gz_err compare_clause(const struct complaint_comparison_context *c)
+{
+    struct complaint_field_comparison row = {
+        .label = "提前到期条款（以起诉状宣布）",
+        .json_pointer = "/elements/early_maturity",
+        .reason = "claims_unclear",
+        .filed = json_member_bytes(c->elements, "acceleration_clause"),
+        .proved = proved_record_field(c->evidence, c->contract, "clause.acceleration"),
+        .message = "未读取到起诉状所引或合同记录所载的条款，请查阅合同"};
+    if (row.filed.n == 0 || row.proved.n == 0) return comparison_append_check(c, &row);
+    row.record = c->contract;
+    row.result = bytes_eq(row.filed, row.proved) ? COMPARISON_MATCHES : COMPARISON_DIFFERS;
+    row.message = row.result == COMPARISON_MATCHES ? NULL : "条款序号与合同记录不符";
+    return comparison_append_check(c, &row);
+}
+
+static enum gz_err report_pleaded_service(const struct complaint_comparison_context *c,
+                                          struct date                                served_on)
+{
+    char day[TEXT_SIZE];
+    (void)snprintf(day, sizeof day, "%s", date_in_chinese(served_on).text);
+    const struct complaint_field_comparison row = {
+        .label = "起诉状副本的送达",
+        .json_pointer = "/elements/complaint_served_date",
+        .reason = "claims_unclear",
+        .filed = bytes_str(day),
+        .message = "本院按原告所称的送达日期重算，请对照送达凭证"};
+    return comparison_append_check(c, &row);
+}
+
+enum gz_err comparison_check_notice_delivery(const struct complaint_comparison_context *c)
+{
+    if (!json_member_is(c->elements, "early_maturity", "是")) return GZ_OK;
+    const struct pleaded_declaration declared = pleaded_declaration_read(c->elements);
+    const struct date                notified_on = pleaded_facts_notice_day(c->elements);
+    if (!pleaded_declaration_exists(declared)) return compare_notice(c, notified_on);
+    if (notified_on.year != 0) TRY(compare_notice(c, notified_on));
+    if (declared.served_on.year != 0) TRY(report_pleaded_service(c, declared.served_on));
+    return compare_clause(c);
 }

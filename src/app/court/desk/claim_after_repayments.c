@@ -1,6 +1,7 @@
 #include "app/court/desk/claim_after_repayments.h"
 
 #include "app/court/desk/judgment_award_calculation.h"
+#include "litigation/loan_event.h"
 #include "store/court/loan_evidence_batches_held_by_court.h"
 
 static enum gz_err deduct_recorded_repayments(const struct case_award_calculation *a,
@@ -24,6 +25,8 @@ static enum gz_err deduct_recorded_repayments(const struct case_award_calculatio
             facts.repayments[facts.repayments_n++] = r->paid;
     }
     if (last_day != 0) facts.cutoff = date_of_days(last_day + 1);
+    if (last_day == 0 || days_since_1970_or_zero(a->claim.facts.served_on) <= last_day)
+        facts.served_on = a->claim.facts.served_on;
     if ((n == 0 && last_day == 0) || n > FOUND_REPAYMENTS_MAX || a->calculation_input.n == 0)
         return GZ_OK;
     TRY(claim_recalculate_with_findings(buf_bytes(&a->calculation_input), &a->claim.claimed, &facts,

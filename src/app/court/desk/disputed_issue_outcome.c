@@ -2,10 +2,13 @@
 
 #include <stdio.h>
 
+#include "app/court/desk/complaint_service.h"
 #include "app/court/desk/defendant_liability.h"
 #include "app/court/filing_json_helpers.h"
 #include "app/court/pleaded_facts.h"
 #include "app/court/filing/filing_review_checklist.h"
+#include "app/pleaded_declaration.h"
+#include "litigation/loan_event.h"
 #include "litigation/statutory_rates.h"
 #include "litigation/lenient_text_compare.h"
 
@@ -278,10 +281,15 @@ static struct issue_outcome derive_loan_security_outcome(const struct inputs_for
 static const char *reason_judge_must_review_loan_term(const struct inputs_for_deciding_issues *b)
 {
     const struct recalculated_claim *claim = b->claim;
+    const json_t                    *elements = b->dispute->court_case.decoded.filing.elements;
+    const struct pleaded_declaration declared = pleaded_declaration_read(elements);
+    const int32_t                    pleaded = days_since_1970_or_zero(declared.served_on),
+                  served = days_since_1970_or_zero(complaint_service_on_borrower(b->dispute));
+    if (declared.is_made_now && served == 0) return "起诉状宣布提前到期，尚未送达借款人";
+    if (pleaded != 0 && pleaded != served)
+        return "原告所称起诉状副本的送达日期不见于本案的送达记录";
     if (claim != NULL && claim->not_due.principal > 0) return "请求中含未到期的本金";
-    return json_member_is(b->dispute->court_case.decoded.filing.elements, "termination", "是")
-               ? "解除合同须由法官审查"
-               : NULL;
+    return json_member_is(elements, "termination", "是") ? "解除合同须由法官审查" : NULL;
 }
 
 /* Whether the interest exceeds the 24% a year that courts support (LAW 法发〔2017〕22号#2). The
@@ -313,6 +321,9 @@ static struct issue_outcome propose_disputed_issue_outcome(
     if (topic == TOPIC_SUM && b->claim == NULL) return undecided_outcome("无法重算");
     if (topic == TOPIC_SUM && recalculated_claim_is_reduced(b->claim))
         return (struct issue_outcome){OUTCOME_PROPOSED, RESULT_PARTLY, .remark = "按重算的金额"};
+    if (topic == TOPIC_TERM && b->claim != NULL && b->claim->facts.served_on.year != 0)
+        return (struct issue_outcome){OUTCOME_PROPOSED, RESULT_PROVED,
+                                      .remark = "起诉状宣布提前到期，按其送达借款人之日到期计算"};
     return (struct issue_outcome){OUTCOME_PROPOSED, RESULT_PROVED,
                                   .remark =
                                       "被告未提出异议，起诉状与证据相符（仅核对银行记录的字段）"};

@@ -2,9 +2,11 @@
 
 #include <stdlib.h>
 
+#include "app/court/desk/complaint_service.h"
 #include "app/court/desk/defendant_liability.h"
 #include "app/court/filing_json_helpers.h"
 #include "app/loan/claim_from_disclosed_records.h"
+#include "app/pleaded_declaration.h"
 #include "base/refusal.h"
 #include "host/json_text.h"
 #include "host/memory.h"
@@ -80,6 +82,8 @@ static enum gz_err recalculate_claim(struct case_award_calculation *a)
     struct recorded_repayments   *recorded = &a->compared.repayment_review.repayments;
     struct judge_findings_of_fact facts =
         findings_to_calculation_inputs(a->dispute, &a->findings, recorded);
+    if (pleaded_declaration_read(a->dispute->court_case.decoded.filing.elements).is_made_now)
+        facts.served_on = complaint_service_on_borrower(a->dispute);
     if (a->compared.recalculated_claim == NULL || recorded_repayments_are_doubled(recorded))
         return GZ_OK;
     TRY(json_add_text(json_object_get(a->compared.recalculated_claim, "question"),

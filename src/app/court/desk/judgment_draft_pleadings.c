@@ -1,6 +1,8 @@
 #include "app/court/desk/judgment_draft_pleadings.h"
 
+#include "app/court/desk/complaint_service.h"
 #include "app/court/pleaded_facts.h"
+#include "app/pleaded_declaration.h"
 #include "litigation/case/hearing_attendance.h"
 
 struct drafted_answer {
@@ -52,6 +54,8 @@ static const struct suit_field_schema pleading_facts[] = {
     PLEADED(TEXT, acceleration_clause),
     PLEADED(TEXT, costs_clause),
     PLEADED(DATE, notified_on),
+    PLEADED(TRUTH, is_declared),
+    PLEADED(DATE, served_on),
     PLEADED(TEXT, earlier_suit),
 };
 const struct suit_object_schema judgment_pleadings_group =
@@ -212,6 +216,18 @@ static struct bytes find_clause(const struct case_award_calculation *a, const ch
     return draft_sanitise_line(pool, pool_copy_string(pool, clause));
 }
 
+/* A day of service that the plaintiff states counts only if the court finds the term as claimed. */
+static void add_declaration_to_draft(const struct case_award_calculation *a,
+                                     struct judgment_pleadings           *out)
+{
+    const struct pleaded_declaration declared =
+        pleaded_declaration_read(a->dispute->court_case.decoded.filing.elements);
+    const bool is_as_pleaded = declared.served_on.year != 0 && !declared.is_made_now &&
+                               case_award_finding_on_dispute_topic(a, TOPIC_TERM) == RESULT_PROVED;
+    out->is_declared = pleaded_declaration_exists(declared);
+    out->served_on = is_as_pleaded ? declared.served_on : complaint_service_on_borrower(a->dispute);
+}
+
 struct judgment_pleadings judgment_pleadings_collect(const struct case_award_calculation *a,
                                                      struct memory_pool                  *pool)
 {
@@ -228,6 +244,7 @@ struct judgment_pleadings judgment_pleadings_collect(const struct case_award_cal
         .costs_clause = find_clause(a, "costs_clause", "clause.costs", pool),
         .notified_on = pleaded_facts_notice_day(c->court_case.decoded.filing.elements),
         .earlier_suit = draft_sanitise_sentences(pool, c->court_case.decoded.filing.earlier_suit)};
+    add_declaration_to_draft(a, &out);
     add_hearing_to_draft(&c->court_case, pool, &out);
     for (size_t i = 0; i < c->court_case.defendants_n; i++)
         if (dispute_defendant_is_still_party(c, &c->court_case.defendants[i]))

@@ -32,7 +32,10 @@ struct judgment_pleadings {
     bool lacks_records; /* The plaintiff has not delivered them, or not kept them current. */
     /* The numbers of two clauses of the contract. Each is empty if it is unknown or in doubt. */
     struct bytes acceleration_clause, costs_clause;
-    struct date  notified_on;  /* when the notice of acceleration is said to have arrived */
+    struct date  notified_on; /* when the notice of acceleration is said to have arrived */
+    /* A complaint has declared the loan due, and reached the borrower on `served_on`. */
+    bool         is_declared;
+    struct date  served_on;
     struct bytes earlier_suit; /* what the plaintiff says of an earlier suit on this loan */
 };
 extern const struct suit_object_schema judgment_pleadings_group;

@@ -41,6 +41,7 @@ app_sources += files(
   'mediation_statement_draft.c',
   'proposed_operative_part.c',
   'claim_after_repayments.c',
+  'complaint_service.c',
   'jurisdiction_docket_entry.c',
   'jurisdiction_challenge_tasks.c',
   'match_judgment_to_case.c',

@@ -6,6 +6,7 @@
 #include "app/court/filing_json_helpers.h"
 #include "app/court/filing/settlement_request_filing.h"
 #include "app/court/pleaded_facts.h"
+#include "app/pleaded_declaration.h"
 #include "litigation/court_fee.h"
 #include "litigation/daily_penalty_interest.h"
 #include "litigation/json_value_parsers.h"
@@ -42,6 +43,8 @@ static void propose_continuing_interest(const struct filing_content *content,
     struct operative_part *p = &out->part;
     int64_t                rate = 0;
     if (!json_member_is(content->elements, "interest_until_paid", "是")) return;
+    /* The claimed sums end before the penalty rate begins, on the day of service. */
+    if (pleaded_declaration_read(content->elements).is_made_now) return;
     if (rate_parse_percent(json_member_bytes(content->elements, "penalty_rate"), &rate) != GZ_OK ||
         rate == 0)
         return;

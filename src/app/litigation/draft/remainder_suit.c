@@ -1,6 +1,7 @@
 #include "app/litigation/draft/remainder_suit.h"
 
 #include "app/evidence/enter_record_by_hand.h"
+#include "app/litigation/history/due_by_complaint.h"
 #include "app/litigation/history/loan_debt.h"
 #include "base/wiped_buf.h"
 #include "litigation/loan_claim_calculation.h"
@@ -9,6 +10,7 @@ enum gz_err remainder_suit_narrow_facts(const struct litigation_context *l, cons
                                         struct date today, struct loan_facts *f)
 {
     DEFER(loan_history_free) struct loan_history *h = NULL;
+    TRY(due_by_complaint_load(l, today, f));
     if (loan_newest_record_of_kind(f, JUDGMENT_KIND, 0) == NULL) return GZ_OK;
     bool is_named = false;
     for (size_t i = 0; i < f->rows.records_n; i++)

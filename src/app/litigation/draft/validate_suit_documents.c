@@ -25,6 +25,17 @@ static bool was_problem_reported_by_loan_checks(const struct suit_document_probl
             screening_results_find(f, SCREENING_LOAN_BANKRUPTCY));
 }
 
+/* A suit is composed with the declaration that it needs. Warnings about that declaration wait until
+ * an officer has decided to make it. */
+static bool is_about_undecided_declaration(const struct suit_document_problem *d,
+                                           const struct screening_results     *f)
+{
+    const struct screening_result *stop = screening_results_find(f, SCREENING_LOAN_NOT_DUE);
+    return stop != NULL && stop->override_reason == NULL &&
+           (d->rule == SCREENING_PAPER_DECLARES_DUE ||
+            d->rule == SCREENING_PAPER_ACCELERATION_CLAUSE);
+}
+
 static enum gz_err validate_documents_of_suit_json(struct bytes text, bool skip_evidence_rules,
                                                    struct screening_results *f)
 {
@@ -35,7 +46,7 @@ static enum gz_err validate_documents_of_suit_json(struct bytes text, bool skip_
     TRY(suit_validation_errors(suit, &defects));
     for (const struct suit_document_problem *d = defects->first; d != NULL; d = d->next) {
         if ((skip_evidence_rules && is_error_about_evidence(d)) ||
-            was_problem_reported_by_loan_checks(d, f) ||
+            was_problem_reported_by_loan_checks(d, f) || is_about_undecided_declaration(d, f) ||
             rule_is_superseded_by_deadline_check(d->rule))
             continue;
         TRY(screening_results_add_with_reason(f, d->rule, d->message, NULL));

@@ -185,6 +185,10 @@ enum gz_err filing_json_fit_elements(const struct litigation_context *l, const s
     TRY(add_payee_elements(suit_settings_repayment_account(l->settings, f), elements));
     TRY(court_api_has_capability(l->db, COURT_CAN_TAKE_AWARD_ELEMENTS, &is_taken));
     if (!is_taken || json_object_size(elements) > ELEMENTS_MAX) remove_award_elements(elements);
+    TRY(court_api_has_capability(l->db, COURT_CAN_READ_DUE_BY_COMPLAINT, &is_taken));
+    if (is_taken) return GZ_OK;
+    (void)json_object_del(elements, award_elements_name(AWARD_ELEMENT_DUE_BY_COMPLAINT));
+    (void)json_object_del(elements, award_elements_name(AWARD_ELEMENT_SERVICE_DAY));
     return GZ_OK;
 }
 

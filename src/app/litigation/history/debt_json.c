@@ -169,6 +169,14 @@ json_t *debt_brief_json(const struct loan_history *h, const char *suit, struct d
     return owed;
 }
 
+static bool awaits_service_of_complaint(const struct loan_history *h)
+{
+    POOL_EACH(suit, h->suits)
+        if (suit->declaration.awaits_service && !suit_has_known_decision(h, suit->reference))
+            return true;
+    return false;
+}
+
 static enum gz_err explain_debt(const struct loan_history *h, const struct loan_debt *d,
                                 struct buf *out)
 {
@@ -189,6 +197,9 @@ static enum gz_err explain_debt(const struct loan_history *h, const struct loan_
     if (d->basis == DEBT_UNKNOWN) return GZ_OK;
     if (suit != NULL && loan_history_suit_by_reference(h, suit)->judged.balance != NULL)
         TRY(buf_add_str(out, "余额已经核定，从核定的余额起算。"));
+    if (loan_sums_total(d->contract_debt) > 0 && awaits_service_of_complaint(h))
+        TRY(buf_add_str(out, "起诉状已宣布提前到期，送达借款人的日期尚未登记："
+                             "未到期的本金暂按合同利率计息，保证期间暂自起诉之日起算。"));
     TRY(debt_describe_remainder(find_open_remainder(h, NULL), out));
     if (h->plan.standing.state == INSTALMENT_PLAN_RUNNING)
         TRY(buf_add_str(out, "和解方案履行中，此为违约后的应还金额。"));

@@ -7,6 +7,7 @@
 #include "app/litigation/history/unknown_days.h"
 #include "app/litigation/suit/court_name.h"
 #include "app/litigation/suit/suit_content_encryption.h"
+#include "app/pleaded_declaration.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -170,6 +171,10 @@ static enum gz_err add_filed_suit_to_history(struct suit_as_filed *on_file, cons
     struct suit_in_history *suit = loan_history_get_or_add_suit(history, on_file->reference);
     if (suit == NULL) return GZ_MEMORY;
     suit->court = pool_copy_string(&history->pool, bytes_str(court_name));
+    POOL_EACH(number, on_file->declared_notes) {
+        const struct bytes copy = bytes_str(pool_copy_string(&history->pool, *number));
+        POOL_APPEND(&history->pool, suit->declaration.notes, &copy);
+    }
     TRY(court_operative_part_add_to_suit(on_file, history, suit));
     return docket_events_add_for_suit(on_file, VIEWPOINT_OF_BANK, history);
 }
@@ -266,6 +271,7 @@ enum gz_err set_costs_of_suits_filed_on_paper(const struct litigation_context *l
         DEFER(json_unref) json_t *suit_json = json_parse(buf_bytes(&text));
         suit->costs =
             money_fen(decode_optional_amount(json_object_get(suit_json, "result"), "costs").sum);
+        suit->declaration.notes = pleaded_declaration_list_notes(suit_json, &history->pool);
     }
     return GZ_OK;
 }

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "app/evidence/enter_record_by_hand.h"
+#include "app/litigation/history/due_by_complaint.h"
 #include "app/litigation/history/enforcement_agreement.h"
 #include "app/litigation/history/enforcement_measure.h"
 #include "app/litigation/history/judgment_remainder.h"
@@ -330,6 +331,7 @@ static enum gz_err run_history_pass(const struct litigation_context *l, const st
     TRY(date_conflicts_resolve(h));
     settlement_derive_effective_dates(h);
     TRY(set_costs_of_suits_filed_on_paper(l, h));
+    due_by_complaint_follow_suits(h);
     mark_closed_suits_with_unknown_outcome(h);
     loan_history_mark_demands_not_proved_served(h);
     TRY(void_entries_load_judgments(f, &appeals, h));
@@ -349,7 +351,7 @@ static enum gz_err run_history_pass(const struct litigation_context *l, const st
     return GZ_OK;
 }
 
-static enum gz_err build_loan_history(const struct litigation_context *l,
+static enum gz_err run_history_passes(const struct litigation_context *l,
                                       const struct loan_facts         *f,
                                       struct loaded_suit              *already_loaded,
                                       const struct loan_calc_input    *q,
@@ -366,6 +368,28 @@ static enum gz_err build_loan_history(const struct litigation_context *l,
     return GZ_OK;
 }
 
+/* Only the history shows that a complaint has made notes due early. The loan is then calculated
+ * again with that fact, and the history is built from the new result. */
+static enum gz_err build_loan_history(const struct litigation_context *l,
+                                      const struct loan_facts         *f,
+                                      struct loaded_suit              *already_loaded,
+                                      const struct loan_calc_input    *q,
+                                      const struct loan_calc_result *a, struct loan_history **out)
+{
+    DEFER(loan_history_free) struct loan_history *first = NULL;
+    DEFER(wiped_buf_fini) struct buf              memory = {0};
+    struct loan_calc_input                        told = *q;
+    struct loan_calc_result                       claim = {0};
+    const char                                   *why;
+    TRY(run_history_passes(l, f, already_loaded, q, a, out));
+    if ((*out)->served_complaints.n == 0 || q->served_complaints.n > 0) return GZ_OK;
+    first = *out;
+    *out = NULL;
+    told.served_complaints = first->served_complaints;
+    if (loan_calculate_claim(&told, &memory, &claim, &why) == GZ_MEMORY) return GZ_MEMORY;
+    return run_history_passes(l, f, already_loaded, &told, &claim, out);
+}
+
 static enum gz_err calculate_debt_and_build_history(const struct litigation_context *l,
                                                     const struct loan_facts         *f,
                                                     struct loaded_suit              *already_loaded,
@@ -378,6 +402,7 @@ static enum gz_err calculate_debt_and_build_history(const struct litigation_cont
     const char                      *why;
     TRY(loan_calc_input_from_records(f, suit_settings_interest_rules(l->settings, f), &given, &q));
     q.remainder = NULL;
+    q.served_complaints = (struct served_complaints){0};
     if (loan_calculate_claim(&q, &memory, &claim, &why) == GZ_MEMORY) return GZ_MEMORY;
     return build_loan_history(l, f, already_loaded, &q, &claim, out);
 }

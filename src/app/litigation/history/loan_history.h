@@ -4,12 +4,12 @@
 #include "app/litigation/history/agreed_repayment_plan.h"
 #include "app/litigation/history/court_fee_payments.h"
 #include "app/litigation/history/docket_date_conflicts.h"
+#include "app/litigation/history/due_by_complaint.h"
 #include "app/litigation/history/history_item_keys.h"
 #include "app/litigation/history/judged_debt_inputs.h"
 #include "app/litigation/history/loan_party_lookup.h"
 #include "app/litigation/history/discrepancies_to_verify.h"
 #include "app/litigation/history/suit_recovered_payment.h"
-#include "app/litigation/litigation_context.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
 #include "litigation/docket_to_loan_events.h"
 
@@ -27,12 +27,13 @@ struct suit_in_history {
     struct staff_entered_fee_payments fee_entered;
     struct suit_recovered_payments    receipts;
     int64_t costs; /* costs claimed in the complaint (实现债权的费用), in fen */
-    struct docket_summary course;
-    bool                  is_at_counter;  /* staff entered that the suit was filed on paper */
-    bool                  is_entered;     /* the suit is known only from manual entries */
-    bool                  is_end_unknown; /* the case is concluded, but its outcome is unknown */
+    struct complaint_declaration declaration;
+    struct docket_summary        course;
+    bool                         is_at_counter; /* staff entered that the suit was filed on paper */
+    bool                         is_entered;    /* the suit is known only from manual entries */
+    bool        is_end_unknown; /* the case is concluded, but its outcome is unknown */
     /* The ID of the newest record of a party signing the court settlement, or NULL; not cached. */
-    const char           *settlement_signature_record;
+    const char *settlement_signature_record;
     struct court_payment_period court_payment_period;
     struct optional_amount      difference; /* unpaid after enforcement, as a reviewer confirmed */
 
@@ -85,8 +86,9 @@ struct loan_history {
         struct ambiguous_party_record *all; /* records whose party name is ambiguous; not cached */
         size_t                         n;
     } ambiguous_party_records;
-    struct memory_pool pool;         /* owns all of the history's memory except the event lists */
-    uint64_t           last_old_seq; /* of the records from before the upgrade; not cached */
+    struct served_complaints served_complaints; /* not cached */
+    struct memory_pool       pool; /* owns all of the history's memory except the event lists */
+    uint64_t                 last_old_seq; /* of the records from before the upgrade; not cached */
 };
 struct loan_history *loan_history_new(void);
 void                 loan_history_free(struct loan_history **h);

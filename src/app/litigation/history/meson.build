@@ -4,6 +4,7 @@ app_sources += files(
   'confirmed_balance.c',
   'debt_json.c',
   'debt_stop.c',
+  'due_by_complaint.c',
   'entered_suit.c',
   'enforcement_agreement.c',
   'enforcement_measure.c',

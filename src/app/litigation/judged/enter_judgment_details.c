@@ -110,7 +110,7 @@ static bool may_use_judgment_entry_shortcuts(const struct decided_suit_context *
 
 bool may_enter_judgment_granting_full_claim(const struct decided_suit_context *s)
 {
-    const struct filed_claim *asked = &s->debt->claim;
+    const struct filed_claim *asked = &s->debt->granted;
     return may_use_judgment_entry_shortcuts(s) &&
            judgment_last_entered_operative_part(s->history, s->reference) == NULL &&
            asked->penalty_rate[0] != 0 && !asked->has_unread_amendment &&

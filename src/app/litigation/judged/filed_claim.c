@@ -3,7 +3,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "app/litigation/history/due_by_complaint.h"
+#include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/suit/filing_encryption.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
 #include "app/record/loan_text_encryption.h"
@@ -218,6 +221,55 @@ enum gz_err filed_claim_read(const struct litigation_context *l, struct loaded_s
     POOL_EACH(f, *filings) TRY(update_claim_from_filing(&x, f));
     TRY(apply_amendments_filed_at_counter(&x));
     return pool_check_for_failed_allocation(pool);
+}
+
+/* Sets the sums and rates to those of the suit's notes, with interest up to the day before
+ * `cutoff`. Leaves the claim as it is if the loan cannot be calculated. */
+static enum gz_err recalculate_claim(const struct litigation_context *l, struct loaded_suit *s,
+                                     const struct loan_history *history, struct date cutoff,
+                                     struct filed_claim *claim)
+{
+    DEFER(loan_facts_fini) struct loan_facts f = {0};
+    DEFER(loan_claim_fini) struct loan_claim c = {0};
+    DEFER(buf_fini) struct buf               why = {0};
+    DEFER(json_unref) json_t                *numbers = json_array();
+    json_t                                  *suit;
+    TRY(loaded_suit_get_json(s, &suit));
+    TRY(loan_history_read_records(l, s->row->matter_id, &f));
+    TRY(loan_facts_set_remainder(&f, judgment_remainder_terms(history)));
+    TRY(due_by_complaint_apply(history, &f));
+    enum gz_err e =
+        loan_claim_calculate(&f, suit_settings_interest_rules(l->settings, &f), cutoff, &c);
+    for (size_t i = 0; i < c.calculation.notes_n; i++)
+        if (suit_claims_loan_note(suit, c.calculation.notes[i].no))
+            TRY(json_append(numbers, json_of_bytes(c.calculation.notes[i].no)));
+    if (e == GZ_OK) e = loan_claim_restrict_to_notes(&c, numbers, NULL, &why);
+    if (e == GZ_MEMORY) return e;
+    if (e != GZ_OK || c.notes_n == 0) return GZ_OK;
+    DEFER(json_unref)
+    json_t *counted = json_pack("{s:O, s:O}", "claim", c.input_json, "result", c.result_json);
+    const struct filed_claim filed = *claim;
+    read_claimed_sums(counted, claim);
+    claim->sums.costs = filed.sums.costs;
+    claim->total += filed.sums.costs;
+    claim->original_total = filed.original_total;
+    return counted == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+enum gz_err filed_claim_count_through_service(const struct litigation_context *l,
+                                              struct loaded_suit              *s,
+                                              const struct loan_history       *history,
+                                              struct filed_claim              *claim)
+{
+    const char *reference = s->row->reference;
+    if (loan_history_suit_by_reference(history, reference)->declaration.notes.n == 0) return GZ_OK;
+    const int32_t served =
+        days_since_1970_or_zero(due_by_complaint_service_day(history, reference));
+    const int32_t claimed = days_since_1970_or_zero(claim->interest_until);
+    claim->penalty_rate[0] = claim->compound_rate[0] = 0;
+    if (served == 0) return GZ_OK;
+    return recalculate_claim(l, s, history, date_of_days((served > claimed ? served : claimed) + 1),
+                             claim);
 }
 
 json_t *filed_claim_encode(const struct filed_claim *a)

@@ -40,6 +40,13 @@ struct filed_claim {
 enum gz_err filed_claim_read(const struct litigation_context *l, struct loaded_suit *s,
                              const struct loan_history *history, struct memory_pool *pool,
                              struct filed_claim *out);
+/* Turns the claim into what a judgment that grants it orders. If the complaint declares the loan
+ * due, the rate changes on the day of its service, so the sums are counted through that day. While
+ * that day is unknown, the rates become unknown. Call this outside a transaction. */
+enum gz_err filed_claim_count_through_service(const struct litigation_context *l,
+                                              struct loaded_suit              *s,
+                                              const struct loan_history       *history,
+                                              struct filed_claim              *claim);
 /* Returns the claim as a new JSON object, in the format of a judgment that grants the claim in
  * full. The parties' identifiers are left out, because they contain identity numbers. */
 json_t     *filed_claim_encode(const struct filed_claim *a);

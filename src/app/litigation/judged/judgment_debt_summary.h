@@ -37,6 +37,8 @@ struct judgment_debt_summary {
     enum decision_document_kind   decision_kind;
     bool                          is_decided_on_appeal;
     struct filed_claim            claim;
+    /* What a judgment that grants the claim orders. It prefills the form for the orders. */
+    struct filed_claim            granted;
     /* If calculated.stop is set, this and `owed` are provisional (stopped_debt.h). */
     struct loan_debt              calculated;
     /* The first day on which the decision can be enforced, assuming that nobody appeals. */

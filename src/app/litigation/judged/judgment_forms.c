@@ -138,7 +138,7 @@ static json_t *prefill_from_repayment_plan(const struct decided_suit_context *s)
 static json_t *prefill_from_claim(const struct decided_suit_context *s,
                                   enum decision_document_kind        document_kind)
 {
-    struct filed_claim asked = s->debt->claim;
+    struct filed_claim asked = s->debt->granted;
     asked.sums.fee = court_fee_to_prefill(s, document_kind);
     json_t *known = filed_claim_encode(&asked);
     json_object_del(known, "rate");

@@ -142,6 +142,8 @@ static void set_screening_verdict(json_t *row, const struct screening_results *f
                         json_string(f->blocking_n > 0   ? "stop"
                                     : f->warnings_n > 0 ? "attention"
                                                         : "ready"));
+    if (f->blocking_n == 1 && screening_results_find(f, SCREENING_LOAN_NOT_DUE) != NULL)
+        json_object_set_new(row, "may_declare_due", json_true());
     POOL_EACH(one, *f) {
         if (one->level != level) continue;
         const bool is_on_scan = scans != NULL && one->id == SCREENING_PAPER_MISSING;

@@ -247,7 +247,9 @@ static enum gz_err screen_loan_for_suit_if_in_default(
     struct matter                                  m;
     TRY(matter_get_id(l->db, x->overview.matter_id, &m));
     /* Prescreening reads only some kinds of records, and could miss that a loan is too large. */
-    bool needs_screening = flags->has_list_entry || m.last_seq > VOUCHER_RECORDS_MAX;
+    /* Nor does it know of a loan that an earlier suit's complaint has made due. */
+    bool needs_screening =
+        flags->has_list_entry || flags->has_suits || m.last_seq > VOUCHER_RECORDS_MAX;
     if (!needs_screening)
         TRY(check_if_loan_needs_full_screening(l, bytes_str(m.handle), flags, &needs_screening, x));
     if (!needs_screening) return GZ_OK;

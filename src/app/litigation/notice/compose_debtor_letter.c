@@ -4,6 +4,7 @@
 
 #include "app/litigation/collected/load_robot_and_scan_data.h"
 #include "app/litigation/history/debt_json.h"
+#include "app/litigation/history/due_by_complaint.h"
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/settings/suit_settings.h"
@@ -115,6 +116,7 @@ enum gz_err letter_loan_data_load(const struct litigation_context *l, const char
     const struct loan_facts *f = &loan.facts;
     TRY(loan_history_build_from_records(l, f, today, &loan.history));
     TRY(loan_facts_set_remainder(&loan.facts, judgment_remainder_terms(loan.history)));
+    TRY(due_by_complaint_apply(loan.history, &loan.facts));
     const enum gz_err e = loan_claim_calculate_and_encode_json(
         f, suit_settings_interest_rules(l->settings, f), today, NULL, &loan.claim, &why);
     if (e != GZ_LIMIT && e != GZ_MALFORMED) TRY(e);
@@ -133,7 +135,7 @@ static bool can_accelerate_loan(const struct loan_data_for_letters *loan)
     const int64_t                  today = date_to_days(loan->today);
     struct date                    end = {0};
     for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++)
-        if (n->acceleration == NULL && n->moved_maturity > today &&
+        if (n->accelerated_on == LOAN_NEVER && n->moved_maturity > today &&
             value_timeline_value_on_day(&n->repaid, LOAN_NEVER - 1) < n->drawn)
             return true;
     return a->notes_n == 0 && date_decode(contract_record_field(loan, "term.end"), &end) == GZ_OK &&
@@ -343,7 +345,7 @@ static enum gz_err set_amounts_from_contract(const struct loan_claim *c, const s
         if (!n->is_sued) continue;
         if (n->overdue_since < since) since = n->overdue_since;
         if (called == LOAN_NEVER) called = n->accelerated_on;
-        are_all_called &= n->acceleration != NULL && n->accelerated_on == called;
+        are_all_called &= n->accelerated_on != LOAN_NEVER && n->accelerated_on == called;
         if (c->notes_n == a->notes_n) continue;
         if (notes->n > 0) TRY(buf_add_str(notes, "、"));
         TRY(buf_add(notes, n->no));

@@ -17,7 +17,8 @@ enum gz_err explain_why_principal_is_not_due(const struct loan_facts *f,
     TRY(loan_claim_calculate(f, terms, date_of_days(date_to_days(today) + 1), &next));
     for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++) {
         if (n->acceleration != NULL && n->accelerated_on > delivered) delivered = n->accelerated_on;
-        if (n->acceleration != NULL || !n->is_sued || n->moved_maturity <= date_to_days(today))
+        if (n->accelerated_on != LOAN_NEVER || !n->is_sued ||
+            n->moved_maturity <= date_to_days(today))
             continue;
         TRY(buf_add_str(&others, others.n > 0 ? "、" : "，但不包括借据"));
         TRY(buf_add(&others, n->no));
@@ -29,7 +30,9 @@ enum gz_err explain_why_principal_is_not_due(const struct loan_facts *f,
     TRY(date_append_in_chinese(date_of_days(delivered), &message));
     TRY(buf_add_str(&message, "送达"));
     TRY(buf_add(&message, buf_bytes(&others)));
-    TRY(buf_add_str(&message, is_waiting ? "，明天可以起草。" : "：请另行通知，送达后再起草。"));
+    TRY(buf_add_str(&message, is_waiting
+                                  ? "，明天可以起草。"
+                                  : "：请另行通知，送达后再起草；或者以起诉状宣布提前到期。"));
     *out = (struct why_principal_is_not_due){json_stringn((const char *)message.p, message.n),
                                              is_waiting};
     return out->message == NULL ? GZ_MEMORY : GZ_OK;

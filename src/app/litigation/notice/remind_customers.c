@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "app/litigation/filing/payment_instructions.h"
+#include "app/litigation/history/due_by_complaint.h"
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/settlement/settlement_repayment_plan.h"
@@ -250,6 +251,7 @@ static enum gz_err queue_reminders_for_loan(const struct litigation_context *l, 
     p.history_error = loan_history_build_from_records(l, &f, p.today, &history);
     p.history = history;
     TRY(loan_facts_set_remainder(&f, judgment_remainder_terms(history)));
+    TRY(due_by_complaint_apply(history, &f));
     for (size_t i = 0; i < f.rows.records_n; i++) {
         if (!loan_read_person_role_from_party_record(&f, &f.rows.records[i], &p.person)) continue;
         const enum gz_err e = queue_reminders_for_person(&p);

@@ -124,6 +124,7 @@ static enum gz_err append_loan_note_to_suit(json_t *list, const struct loan_note
                              json_of_money(money_of_fen(interest > 0 ? interest : 0)));
     json_object_set_new(note, "due_on", json_of_date(date_of_days(n->maturity)));
     if (judged > 0) json_object_set_new(note, "judged", json_of_money(money_of_fen(judged)));
+    if (n->is_due_by_complaint) json_object_set_new(note, "due_by_complaint", json_true());
     return json_append(list, note);
 }
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "app/case_participant_roster.h"
+#include "app/pleaded_declaration.h"
 #include "base/date.h"
 #include "base/err.h"
 #include "host/json_ref.h"
@@ -144,6 +145,8 @@ static void add_loan_notes_from_filing(json_t *suit, const json_t *filing_data)
         if (i > 0) (void)snprintf(name, sizeof name, "drawdown_amount.%zu", i + 1);
         json_t *note = json_pack("{s:O, s:{}}", "no", json_array_get(subject, i), "paid");
         copy_json_member(note, "amount", elements, name);
+        if (pleaded_declaration_read(elements).is_made_now)
+            json_object_set_new(note, "due_by_complaint", json_true());
         if (paid != NULL)
             json_object_set(json_object_get(note, "paid"), "principal", (json_t *)(uintptr_t)paid);
         json_array_append_new(notes, note);

@@ -5,6 +5,7 @@
 #include "app/docket_decoding.h"
 #include "app/case_participant_roster.h"
 #include "app/litigation/suit/filing_encryption.h"
+#include "app/pleaded_declaration.h"
 #include "base/beijing.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
@@ -204,6 +205,7 @@ static enum gz_err load_notes_and_collateral_from_bank_copy(const struct suit_as
     JSON_EACH(asset, json_object_get(suit, "collateral"))
         append_json_string_to_names(&held->pool, &held->collateral,
                                     json_object_get(asset, "object"));
+    held->declared_notes = pleaded_declaration_list_notes(suit, &held->pool);
     load_claimed_costs(held, json_object_get(suit, "result"));
     return GZ_OK;
 }
@@ -252,6 +254,10 @@ static enum gz_err copy_parties_and_claims_from_filing(const struct suit_as_file
     JSON_EACH(number, subject)
         append_json_string_to_names(&held->pool, &held->loan_note_numbers, number);
     if (elements != NULL) load_collateral_names_from_filing(held, elements);
+    if (elements != NULL)
+        held->declared_notes = pleaded_declaration_read(elements).is_made_now
+                                   ? held->loan_note_numbers
+                                   : (struct identifier_list){0};
     return application == NULL ? GZ_OK : load_notes_and_collateral_from_bank_copy(h, f);
 }
 

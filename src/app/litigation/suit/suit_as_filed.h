@@ -40,8 +40,9 @@ struct suit_as_filed {
         size_t                            n;
     } participant_lists;
     struct identifier_list loan_note_numbers,
-        collateral;               /* the loan note numbers and the collateral claimed */
-    struct money       costs;     /* the costs claimed */
+        collateral;                        /* the loan note numbers and the collateral claimed */
+    struct identifier_list declared_notes; /* the notes that the complaint declares due */
+    struct money           costs;          /* the costs claimed */
     int64_t            filing_id; /* the ID of the filing that the court's documents belong to */
     /* The file with what the judgment orders; empty until suit_as_filed_read_operative_part is
      * called. */

@@ -41,8 +41,8 @@ const signed = computed(() => {
           {{ change.what }}&ensp;<del><span class="sr">变更前</span>{{ change.before }}</del
           >&ensp;<ins><span class="sr">变更后</span>{{ change.after }}</ins>
         </p>
-        <p v-if="answer.why">不修改，理由：{{ answer.why }}</p>
-        <p v-if="answer.did">{{ answer.did }}</p>
+        <p v-if="answer.why">{{ answer.did ?? '不修改' }}，理由：{{ answer.why }}</p>
+        <p v-else-if="answer.did">{{ answer.did }}</p>
         <p v-if="signed" class="note">{{ signed }}</p>
       </div>
       <ActionButtons

@@ -7,7 +7,7 @@ import ReassignCases from '../officers/ReassignCases.vue'
 import type { RobotCollectionRequest } from '../robots/collection-request'
 import DownloadPackages from './DownloadPackages.vue'
 import { drafting } from './drafting'
-import { describeAmountTotal, type ListedLoan, type SuitListRow } from './rows'
+import { DECLARE_DUE, describeAmountTotal, type ListedLoan, type SuitListRow } from './rows'
 
 /**
  * The bar with bulk actions for the chosen loans or suits, and afterwards their results. `hidden`
@@ -18,12 +18,18 @@ const props = defineProps<{
   hidden: number
   robots: RobotCollectionRequest
 }>()
-const emit = defineEmits<{ draft: [loans: ListedLoan[]]; collect: []; changed: []; clear: [] }>()
+const emit = defineEmits<{
+  draft: [loans: ListedLoan[], decisions?: Record<string, string>]
+  collect: []
+  changed: []
+  clear: []
+}>()
 
 const keys = computed(() => props.chosen.map((row) => row.key))
 const loans = computed(() => props.chosen.flatMap((row) => row.loan ?? []))
 const draftable = computed(() => loans.value.filter((loan) => loan.result !== 'stop'))
-const stopped = computed(() => loans.value.length - draftable.value.length)
+const notDue = computed(() => loans.value.filter((loan) => loan.may_declare_due))
+const stopped = computed(() => loans.value.length - draftable.value.length - notDue.value.length)
 const sum = computed(() => describeAmountTotal(props.chosen.map((row) => row.total)))
 const hasApproved = computed(() => props.chosen.some((row) => row.suit?.state === 'approved'))
 const reassigned = ref('')
@@ -107,13 +113,21 @@ const clearDraftingResults = () => (drafting.results = [])
       >已选 <b class="num">{{ chosen.length }}</b> 件，欠款合计 <b class="num">{{ sum }}</b><i
         v-if="hidden"
         >，其中 {{ hidden }} 件不在当前条件内</i
+      ><i v-if="notDue.length">，{{ notDue.length }} 件有本金尚未到期</i
       ><i v-if="stopped">，{{ stopped }} 件暂不能起诉</i></span
     >
     <el-button
+      v-if="notDue.length"
       type="primary"
-      :disabled="stopped === chosen.length"
+      @click="emit('draft', [...draftable, ...notDue], { not_due: DECLARE_DUE })"
+      >{{ DECLARE_DUE }}，生成 {{ draftable.length + notDue.length }} 件</el-button
+    >
+    <el-button
+      v-if="draftable.length || !notDue.length"
+      :type="notDue.length ? 'default' : 'primary'"
+      :disabled="!draftable.length"
       @click="emit('draft', draftable)"
-      >生成起诉材料</el-button
+      >{{ notDue.length ? `仅生成已到期的 ${draftable.length} 件` : '生成起诉材料' }}</el-button
     >
     <DraftLetterButton v-if="chosen.length <= MAX_LOANS_PER_LINK" :loans="keys" />
     <span v-else class="note">起草通知每次最多 {{ MAX_LOANS_PER_LINK }} 件</span>

@@ -36,8 +36,9 @@ const { first, shown, before, after } = useVirtualScroll(
 const mayChoose = (row: Row) => !!row.view && hasPermission(row.loan ? 'suit.draft' : 'suit.assign')
 const choose = (row: Row) => mayChoose(row) && emit('choose', [row], !props.chosen.has(row.key))
 const isOfLoans = computed(() => hasPermission('suit.draft') && props.rows.some((row) => row.loan))
+const maySue = ({ loan }: Row) => loan?.result === 'ready' || loan?.may_declare_due
 const choosable = computed(() =>
-  props.rows.filter((row) => (isOfLoans.value ? row.loan?.result === 'ready' : mayChoose(row))),
+  props.rows.filter((row) => (isOfLoans.value ? maySue(row) : mayChoose(row))),
 )
 const hasAll = computed(() => choosable.value.every((row) => props.chosen.has(row.key)))
 const toggle = (row: Row) => (open.value = open.value === row.key ? undefined : row.key)

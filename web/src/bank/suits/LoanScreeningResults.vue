@@ -7,6 +7,7 @@ import { useLoad } from '../../common/use-load'
 import { hasPermission } from '../../common/session'
 import { bank } from '../api-client'
 import { drafting } from './drafting'
+import { DECLARE_DUE } from './rows'
 
 /**
  * A loan's screening results: each problem with its meaning and remedy, then the checks that passed
@@ -33,7 +34,13 @@ const canOverride = computed(
   () => stops.value.length > 0 && stops.value.every((finding) => finding.can_decide),
 )
 const reasons = reactive<Record<string, string>>({})
-const isReady = computed(() => stops.value.every((finding) => reasons[finding.code]?.trim()))
+const isNotDue = computed(() => stops.value.some((finding) => finding.code === 'not_due'))
+const decisions = computed<Record<string, string>>(() =>
+  isNotDue.value ? { ...reasons, not_due: reasons.not_due?.trim() || DECLARE_DUE } : { ...reasons },
+)
+const isReady = computed(() =>
+  stops.value.every((finding) => decisions.value[finding.code]?.trim()),
+)
 /** The rules that could not run, grouped by reason. */
 const unchecked = computed(() => {
   const names = new Map<string, string[]>()
@@ -70,7 +77,7 @@ const unchecked = computed(() => {
             v-model="reasons[finding.code]"
             size="small"
             maxlength="200"
-            placeholder="继续起诉的理由（复核人可见）"
+            :placeholder="`继续起诉的理由（${finding.code === 'not_due' ? '选填，' : ''}复核人可见）`"
             :aria-label="`${finding.reason}：继续起诉的理由`"
           />
         </li>
@@ -79,8 +86,8 @@ const unchecked = computed(() => {
             type="primary"
             size="small"
             :disabled="!isReady || drafting.isRunning"
-            @click="emit('draft', { ...reasons })"
-            >说明理由，生成起诉材料</el-button
+            @click="emit('draft', decisions)"
+            >{{ isNotDue ? DECLARE_DUE : '说明理由' }}，生成起诉材料</el-button
           >
         </li>
       </ul>

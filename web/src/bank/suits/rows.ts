@@ -58,6 +58,9 @@ export interface SuitListRow {
 }
 type Deadline = { on: string; name: string }
 
+/** The second remedy of the stop `not_due`. It is also the reason given for many loans at once. */
+export const DECLARE_DUE = '以起诉状宣布提前到期'
+
 const RESULTS: Record<ListedLoan['result'], SuitListRow['state']> = {
   ready: { word: '可起诉', tone: 'ok' },
   attention: { word: '待处理', tone: 'warn' },
@@ -207,6 +210,11 @@ export const joinRows = (answers: ListAnswers): SuitListRow[] => {
     if (row.loan?.result === 'ready' && hasPermission('suit.draft'))
       row.step ??= { kind: '起诉', act: '办理起诉', to: `/suits/${row.key}` }
     row.due = deadline(row.step?.kind ?? '', row.step?.on) ?? nearestDeadline(row)
+    // A deadline that is near has a step of its own. A far one would hide what can be done now.
+    if (row.loan?.may_declare_due && !row.step && hasPermission('suit.draft')) {
+      row.step = { kind: '起诉', act: DECLARE_DUE, to: `/suits/${row.key}` }
+      if (row.due?.name === '诉讼时效') row.due = undefined
+    }
   }
   return [...rows.values()]
 }

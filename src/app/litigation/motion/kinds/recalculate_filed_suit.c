@@ -7,6 +7,7 @@
 #include "app/litigation/draft/validate_suit_documents.h"
 #include "app/litigation/draft/generated_exhibit.h"
 #include "app/litigation/draft/add_loan_problems_to_screening.h"
+#include "app/litigation/history/due_by_complaint.h"
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/suit/compose_suit.h"
@@ -217,6 +218,7 @@ static enum gz_err recalculate_filed_claim(struct motion_builder *d, struct date
         l->bank, l->db, false, bytes_str(d->context->history->id), &r->facts, &sentence);
     if (e == GZ_OK)
         e = loan_facts_set_remainder(&r->facts, judgment_remainder_terms(d->context->history));
+    if (e == GZ_OK) e = due_by_complaint_apply(d->context->history, &r->facts);
     if (e == GZ_OK)
         e = loan_claim_calculate(&r->facts, suit_settings_interest_rules(l->settings, &r->facts),
                                  cutoff, &r->claim);
@@ -285,17 +287,34 @@ static bool is_check_result_about_unsued_loan_note(const struct motion_builder  
     return note.n > 0 && !court_case_file_claims_loan_note(&d->file, note);
 }
 
+/* Only the complaint's service is followed, so an amendment cannot declare a further note due. */
+static bool claims_note_that_nothing_declares_due(const struct motion_builder    *d,
+                                                  const struct recalculated_suit *r)
+{
+    const struct loan_calc_result *a = &r->claim.calculation;
+    const struct suit_in_history  *suit =
+        loan_history_suit_by_reference(d->context->history, d->context->suit->reference);
+    for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++)
+        if (n->is_sued && n->is_due_by_complaint && n->accelerated_on == LOAN_NEVER &&
+            !identifier_list_contains(suit->declaration.notes, n->no))
+            return true;
+    return false;
+}
+
 enum gz_err recalculated_suit_run_pre_filing_checks(struct motion_builder          *d,
                                                     const struct recalculated_suit *r,
                                                     json_t                        **warnings)
 {
     DEFER(screening_results_fini) struct screening_results found = {0};
     DEFER(json_unref) json_t                              *warning_texts = json_array();
+    if (claims_note_that_nothing_declares_due(d, r))
+        return refuse(d->why, GZ_CONFLICT,
+                      "无法重新计算：有本金尚未到期：寄出提前到期通知，送达后再起草");
     TRY(loan_screening_results_add(&r->claim, r->suit, &found));
     if (!r->only_costs_remain) TRY(suit_validate_documents(r->suit, true, &found));
     POOL_EACH(one, found) {
         if (one->level == SCREENING_FIXED || one->id == SCREENING_SCREEN_NOT_OVERDUE ||
-            is_check_result_about_unsued_loan_note(d, one))
+            one->id == SCREENING_LOAN_NOT_DUE || is_check_result_about_unsued_loan_note(d, one))
             continue;
         const bool is_stop = one->level == SCREENING_STOP;
         if (is_stop && !one->can_override)

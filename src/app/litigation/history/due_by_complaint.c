@@ -1,0 +1,120 @@
+#include "app/litigation/history/due_by_complaint.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "app/litigation/history/suit_progress.h"
+
+/* --- finding the day of service --------------------------------------------------------------- */
+
+static int32_t first_service_on(const struct loan_history *h, const char *suit, const char *party)
+{
+    int32_t first = LOAN_NEVER;
+    POOL_EACH(e, h->events)
+        if (e->kind == EVENT_SERVED && bytes_equal_c_string(e->suit, suit) &&
+            bytes_equal_c_string(e->party, party) && loan_event_days_since_1970(e) < first)
+            first = loan_event_days_since_1970(e);
+    return first;
+}
+
+/* Returns the day by which all who are sued in the borrower's place were served, such as his heirs.
+ * If only sureties are sued, one of them has succeeded him, so all of them count. */
+static int32_t service_on_successors(const struct loan_history *h, const char *suit)
+{
+    int32_t on_debtors = 0, on_all = 0;
+    POOL_EACH(party, h->parties) {
+        if (!suit_has_current_defendant(h, suit, party->key)) continue;
+        const int32_t day = first_service_on(h, suit, party->key);
+        if (day > on_all) on_all = day;
+        if (day > on_debtors && !party->is_guarantor && !party->is_owner) on_debtors = day;
+    }
+    return on_debtors != 0 ? on_debtors : on_all != 0 ? on_all : LOAN_NEVER;
+}
+
+struct date due_by_complaint_service_day(const struct loan_history *h, const char *suit)
+{
+    const char              *borrower = loan_history_borrower_key(h);
+    const struct loan_event *end = suit_event_ending_without_judgment(h, suit);
+    int32_t day = borrower == NULL ? LOAN_NEVER : first_service_on(h, suit, borrower);
+    if (day == LOAN_NEVER && (borrower == NULL || !suit_has_current_defendant(h, suit, borrower)))
+        day = service_on_successors(h, suit);
+    const bool had_ended = end != NULL && loan_event_days_since_1970(end) < day;
+    return day == LOAN_NEVER || had_ended ? (struct date){0} : date_of_days(day);
+}
+
+/* --- adding the effects to the history -------------------------------------------------------- */
+
+static void add_served_complaint(struct loan_history *h, struct bytes note, struct date served_on)
+{
+    struct served_complaint served = {.day = days_since_1970_or_zero(served_on)};
+    (void)snprintf(served.note, sizeof served.note, "%.*s", (int)note.n, (const char *)note.p);
+    POOL_APPEND(&h->pool, h->served_complaints, &served);
+}
+
+/* The complaint may have been served at any time since its filing. The bank's own periods therefore
+ * run from the filing, although its debt does not. */
+static void start_periods_at_filing(struct loan_history *h, struct bytes note, struct date filed_on)
+{
+    const struct note_asset_or_party_key key = note_asset_or_party_key_from_name(note);
+    loan_event_list_add(&h->events,
+                        (struct loan_event){EVENT_CALLED, filed_on, .note = bytes_str(key.text)});
+}
+
+void due_by_complaint_follow_suits(struct loan_history *h)
+{
+    POOL_EACH(suit, h->suits) {
+        if (suit->declaration.notes.n == 0) continue;
+        const struct date filed_on =
+            loan_event_date(suit_last_event_of_kinds(h, suit->reference, ON(FILED)));
+        const struct date served_on = due_by_complaint_service_day(h, suit->reference);
+        suit->declaration.awaits_service =
+            filed_on.year != 0 && served_on.year == 0 &&
+            suit_event_ending_without_judgment(h, suit->reference) == NULL;
+        POOL_EACH(note, suit->declaration.notes) {
+            if (served_on.year != 0) add_served_complaint(h, *note, served_on);
+            if (suit->declaration.awaits_service) start_periods_at_filing(h, *note, filed_on);
+        }
+    }
+}
+
+/* --- telling other calculations --------------------------------------------------------------- */
+
+enum gz_err due_by_complaint_apply(const struct loan_history *h, struct loan_facts *f)
+{
+    if (h == NULL || h->served_complaints.n == 0) return GZ_OK;
+    const size_t             size = h->served_complaints.n * sizeof *h->served_complaints.all;
+    struct served_complaint *copy = malloc(size);
+    if (copy == NULL) return GZ_MEMORY;
+    free(f->served_complaints.all);
+    f->served_complaints = (struct served_complaints){memcpy(copy, h->served_complaints.all, size),
+                                                      h->served_complaints.n};
+    return GZ_OK;
+}
+
+struct declaration_search {
+    const struct litigation_context *l;
+    bool                             is_found;
+};
+
+/* Searches the suit's text, because parsing it would slow down every loan that has a suit. */
+static enum gz_err search_suit_for_declaration(void *ctx, const struct suit *s)
+{
+    struct declaration_search                 *x = ctx;
+    DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_init(x->l->bank, x->l->db, s);
+    const struct bytes                         member = BYTES_LIT("\"due_by_complaint\"");
+    struct bytes                               text;
+    TRY(loaded_suit_get_json_text(&loaded, &text));
+    x->is_found |= text.n > 0 && memmem(text.p, text.n, member.p, member.n) != NULL;
+    return GZ_OK;
+}
+
+enum gz_err due_by_complaint_load(const struct litigation_context *l, struct date today,
+                                  struct loan_facts *f)
+{
+    DEFER(loan_history_free) struct loan_history *h = NULL;
+    struct declaration_search                     x = {.l = l};
+    TRY(suit_list_of_loan(l->db, f->matter_id, search_suit_for_declaration, &x));
+    if (!x.is_found) return GZ_OK;
+    TRY(loan_history_read(l, f->matter_id, today, &h));
+    return due_by_complaint_apply(h, f);
+}

@@ -1,0 +1,56 @@
+#include "app/pleaded_declaration.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "host/json_member.h"
+#include "host/json_path.h"
+#include "host/json_type_conversions.h"
+#include "litigation/award_elements.h"
+
+static int64_t read_service_day(const char *sentences)
+{
+    const char *at = strstr(sentences, "起诉状副本已于");
+    char        year[5], month[3], day[3], text[16];
+    int         end = 0;
+    if (at == NULL ||
+        sscanf(at, "起诉状副本已于%4[0-9]年%2[0-9]月%2[0-9]日送达%n", year, month, day, &end) !=
+            3 ||
+        end == 0)
+        return -1;
+    (void)snprintf(text, sizeof text, "%s-%s%s-%s%s", year, month[1] == 0 ? "0" : "", month,
+                   day[1] == 0 ? "0" : "", day);
+    return award_elements_decode(AWARD_ELEMENT_SERVICE_DAY, bytes_str(text));
+}
+
+/* Returns -1 if the filing lacks the element. */
+static int64_t read_element(const json_t *elements, enum award_element e)
+{
+    return award_elements_decode(e, json_member_bytes(elements, award_elements_name(e)));
+}
+
+struct pleaded_declaration pleaded_declaration_read(const json_t *elements)
+{
+    if (!json_member_is(elements, "early_maturity", "是")) return (struct pleaded_declaration){0};
+    const char   *sentences = json_member_str(elements, "interest_method");
+    const int64_t is_made = read_element(elements, AWARD_ELEMENT_DUE_BY_COMPLAINT);
+    int64_t       day = read_element(elements, AWARD_ELEMENT_SERVICE_DAY);
+    if (day < 0) day = read_service_day(sentences);
+    return (struct pleaded_declaration){is_made < 0 ? strstr(sentences, "以本起诉状宣布") != NULL
+                                                    : is_made == 1,
+                                        day < 0 ? (struct date){0} : date_of_days(day)};
+}
+
+struct identifier_list pleaded_declaration_list_notes(const json_t *suit, struct memory_pool *pool)
+{
+    struct identifier_list numbers = {0};
+    const json_t          *terms = json_path_get(suit, "claim/notes");
+    size_t                 i = 0;
+    JSON_EACH(note, json_object_get(suit, "notes")) {
+        const bool was_served = json_member_date(json_array_get(terms, i++), "accelerated_on").year;
+        if (was_served || !json_member_bool(note, "due_by_complaint")) continue;
+        const struct bytes no = bytes_str(pool_copy_string(pool, json_member_bytes(note, "no")));
+        POOL_APPEND(pool, numbers, &no);
+    }
+    return numbers;
+}
