@@ -18,6 +18,7 @@
 #include "api/litigation/report/court_fees_page.h"
 #include "api/litigation/report/recoveries_page.h"
 #include "api/litigation/report/suit_statistics_page.h"
+#include "api/litigation/suit/hand_in_route.h"
 #include "api/litigation/suit/motion_page.h"
 #include "api/litigation/suit/litigation_settings_page.h"
 #include "api/litigation/suit/suit_page.h"
@@ -28,6 +29,7 @@ void bank_litigation_add_pages(struct bank_litigation *l, struct pages *pages)
         .suit_cache = l->page.board, .deadlines = l->page.days, .settings = l->shelf};
     pages_add(pages, &l->page, suits_page_routes, suits_page_routes_n);
     pages_add(pages, &l->site, suit_page_routes, suit_page_routes_n);
+    pages_add(pages, &l->site, &hand_in_route, 1);
     pages_add(pages, &l->page, disclosure_page_routes, disclosure_page_routes_n);
     pages_add(pages, &l->page, loans_page_routes, loans_page_routes_n);
     pages_add(pages, &l->page, notices_page_routes, notices_page_routes_n);

@@ -78,8 +78,9 @@ enum gz_err bank_robots_open(const struct config *config, const struct bank *ban
 
 void bank_robots_set_suits(struct bank_robots *r, struct case_site *suits)
 {
-    suits->robots = (struct motion_robot_callbacks){&r->site.office, motion_robot_check_can_file,
-                                                    motion_robot_task_create};
+    suits->robots =
+        (struct motion_robot_callbacks){&r->site.office, motion_robot_check_can_file,
+                                        motion_robot_task_create, website_filing_is_set_up};
     r->site.door = (struct website_filing_context){.task_context = &r->site.office,
                                                    .suits = suits->pool,
                                                    .has_filing_api = suits->court != NULL,

@@ -14,7 +14,8 @@ from suit_year_loan import yuan
 from suit_year_staff import REASON
 
 # In the list of staff's entries.
-TITLES = {"enter_served": "送达", "enter_effective": "生效", "confirm_difference": "差额"}
+TITLES = {"enter_served": "送达", "enter_effective": "生效", "confirm_difference": "差额",
+          "hand_in": "起诉"}
 ALL_DUE = "其余各期一并到期"
 
 

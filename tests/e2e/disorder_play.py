@@ -10,11 +10,11 @@ from support.loans.scripted_loan import StaffClient
 from support.waiting import until
 from support.year.simulation import SETTLED_S
 
-from disorder_imports import ImportHands
 from disorder_lives import END, START, with_twins
 from disorder_pages import Lists, Reader, Visitors
+from disorder_routes import RouteChoosingHands
 from disorder_rules import (NOTHING_TO_ASK, Fault, faults_of, remember_tasks, same_as_in_order,
-                            total_cash)
+                            same_on_every_route, total_cash)
 from suit_year_checks import Phones
 from suit_year_court import Courts
 from suit_year_hands import RouteHands
@@ -37,8 +37,8 @@ class Play:
         self.courts, self.phones = Courts(world, hands), Phones(world)
         self.office = Office(self.staff["officer"], self.staff["reviewer"], hands, lambda _: None)
         self.visitors = Visitors(party_page)
-        self.hands = ImportHands(world, self.office, self.courts, self.phones, self.visitors,
-                                 self.staff)
+        self.hands = RouteChoosingHands(world, self.office, self.courts, self.phones, self.visitors,
+                                        self.staff)
         self.reader = Reader(self.staff, self.courts, self.phones, self.visitors)
         self.facts = {}  # of the lives that have not changed since they were read
         self.kinds, self.readings = defaultdict(list), 0  # {kind of fault: lives}
@@ -109,7 +109,8 @@ class Play:
                  for life in lives if life in self.lives}
         for life, (facts, faults) in found.items():
             if is_evening and life.twin in found:
-                faults.extend(same_as_in_order(facts, found[life.twin][0]))
+                compare = same_on_every_route if 12 in life.rules else same_as_in_order
+                faults.extend(compare(facts, found[life.twin][0]))
         if found and len(self.lives) == len(self.everybody):
             next(iter(found.values()))[1].extend(total_cash(self.lives, lists))
         return found

@@ -310,6 +310,24 @@ def stopped_sum_withheld(life, facts):
         yield page, "gives a stopped sum", yuan(fen), None
 
 
+# --- 12. The route to court changes no debt and no legal deadline ---------------------------------
+
+def bound_to_no_route(facts):
+    """What the bank's own pages state. A phone shows only a suit that a court has reported."""
+    return {**{f"the debt on {page}": fen for page, fen in facts.debts.items()
+               if not page.startswith("phone")},
+            **{f"the last day to {code} of {party}": pages.get("deadlines")
+               for (code, party), pages in facts.bank_days.items()},
+            "the bank's deadlines": sorted(facts.deadlines, key=str),
+            "the task to tell the court": any(code == "changed" for _, code, _ in facts.tasks)}
+
+
+def same_on_every_route(facts, twin_facts):
+    own, right = bound_to_no_route(facts), bound_to_no_route(twin_facts)
+    return [Fault(12, what, "differs from the suit on the platform", own.get(what), right.get(what))
+            for what in sorted(own.keys() | right.keys()) if own.get(what) != right.get(what)]
+
+
 RULES = {1: [same_debt, same_orders, same_plan, same_days, one_line, same_guarantee_periods],
          2: [green_is_paid], 4: [no_demand, fee_asked_once], 5: [deadlines_shown],
          6: [tasks_follow_reasons, named_tasks_follow], 7: [papers_kept_back],

@@ -46,6 +46,7 @@ SAID: dict[str, Any] = {
     "POST /api/notices/{id}/events": {"act": "arrived", "on": "2020-01-01"},
     "POST /api/filings/file": {"references": ["$suit"]},
     "POST /api/filings/site": {"references": ["$suit"]},
+    "POST /api/hand-ins": {"references": ["$suit"]},
     "POST /api/filings/withdraw": "?reference=$suit",
     "POST /api/filings/amend": "?reference=$suit",
     "POST /api/filings/done": {"filing": "$suit", "task": "none"},

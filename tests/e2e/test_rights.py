@@ -174,8 +174,8 @@ def main():
               not rights_of(desk.show(renewed)) and desk.approve(renewed)[0] == 0
               and desk.file(renewed)[0] == 0, desk.show(renewed)["findings"])
         row = desk.draft(filed)
-        check("a suit that was filed in time holds it, also for a new draft",
-              row["outcome"] == "drafted" and not rights_of(row), row)
+        check("a suit that was filed in time holds it, and is not drafted again",
+              "法院已收到本案" in row["why"] and not rights_of(row), row)
         desk.court.close()
     check.finish()
 

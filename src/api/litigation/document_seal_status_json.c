@@ -5,10 +5,12 @@
 #include "api/ui_action_button.h"
 #include "app/litigation/lists/suit_court_status.h"
 #include "app/litigation/filing/stamped_page_scans.h"
+#include "app/litigation/suit/suit_versions.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "core/base64.h"
 #include "document/court_document_pdf.h"
+#include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
@@ -225,7 +227,7 @@ enum gz_err suit_seal_summary_build(const struct stamping_status_request_context
     const enum gz_err e = suit_seal_checklist_read(v->l, s, &seals);
     if (e == GZ_MALFORMED) seals.n = seals.unsealed_n = 0;
     else TRY(e);
-    TRY(suit_status_read(&seals.loaded, &at));
+    TRY(suit_status_read_with_entries(v->l, &seals.loaded, &at));
     TRY(suit_requires_official_seals(v->l, &seals.loaded, &out->are_seals_required));
     struct stamping_status_json_context r = {
         .page = v,
@@ -287,7 +289,7 @@ enum gz_err suit_add_document_pdfs_to_json(const struct litigation_context *l, c
         json_t *encoded = json_stringn((const char *)text.p, text.n);
         TRY(json_put(json_array_get(papers, i), "pdf", encoded));
     }
-    return GZ_OK;
+    return suit_versions_note_download(l->db, s, clock_now());
 }
 
 enum gz_err suit_check_sealing_allowed(const struct litigation_context *l, const struct suit *s,
@@ -295,7 +297,7 @@ enum gz_err suit_check_sealing_allowed(const struct litigation_context *l, const
 {
     DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_init(l->bank, l->db, s);
     struct suit_status                         at;
-    TRY(suit_status_read(&loaded, &at));
+    TRY(suit_status_read_with_entries(l, &loaded, &at));
     if (!at.is_filed || suit_has_unsent_documents(s, &at)) return GZ_OK;
     return refuse(why, GZ_CONFLICT, "这些文书已提交法院：请在法院要求补正时再盖章");
 }

@@ -16,6 +16,7 @@
 #include "store/litigation/filing.h"
 #include "store/litigation/filing_todo.h"
 #include "store/litigation/found_filing.h"
+#include "store/litigation/hand_in_table.h"
 #include "store/litigation/newest_loan_record.h"
 #include "store/litigation/suit_table.h"
 
@@ -244,6 +245,7 @@ static enum gz_err mark_filing_task_done(struct db *db, struct bytes reference, 
     const enum filing_staff_task     named = filing_staff_task_from_name(task);
     enum gz_err                      e = GZ_MISSING;
     TRY(filing_get(db, reference, &f));
+    if (hand_in_owns_filing(&f)) return filing_todo_mark_done(db, f.id, named);
     /* A court's website does not report fee payments or withdrawals to the bank. They are therefore
      * recorded when staff mark the related to-do task as done. */
     if (named == FILING_TASK_FEE) e = website_filing_mark_fee_paid(db, f.id, clock_now());

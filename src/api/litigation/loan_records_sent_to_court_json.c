@@ -1,6 +1,7 @@
 #include "api/litigation/loan_records_sent_to_court_json.h"
 
 #include "app/litigation/filing/send_loan_records_to_court.h"
+#include "app/litigation/history/suit_at_court.h"
 #include "host/json_object_builder.h"
 #include "store/litigation/progress_of_sending_records_to_court.h"
 
@@ -21,7 +22,8 @@ enum gz_err add_status_of_sending_records_to_court(const struct litigation_conte
     const bool is_on = l->has_court && l->delivers_records && record_delivery_is_enabled(&feed);
     if (suit->status.stored == NULL) {
         const bool is_announced =
-            is_on && s->row->state != SUIT_DROPPED && s->row->state != SUIT_ENTERED &&
+            is_on && s->row->state != SUIT_DROPPED &&
+            !suit_route_is_told_by_staff(suit_at_court_route(s->row->state, filings)) &&
             court_find_code_by_name(&feed, json_member_bytes(answer, "court"), code) == GZ_OK;
         return is_announced ? json_put(answer, "delivery_notice", json_string(notice)) : GZ_OK;
     }

@@ -18,6 +18,7 @@
 #include "app/litigation/litigation_context_pool.h"
 #include "app/litigation/suit/suit_content_encryption.h"
 #include "app/litigation/history/entered_suit.h"
+#include "app/litigation/suit/suit_versions.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "core/base64.h"
@@ -127,6 +128,7 @@ enum gz_err suit_show_command_json(const struct litigation_context *l, struct by
     TRY(suit_problems_read(l, &loaded, &check));
     TRY(suit_with_problems_json(l, &loaded, &check, &answer));
     if (with_documents) TRY(add_suit_pdfs_to_json(l, &loaded, answer));
+    if (with_documents) TRY(suit_versions_note_download(l->db, &s, clock_now()));
     *out = json_incref(answer);
     return GZ_OK;
 }

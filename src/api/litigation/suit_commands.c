@@ -13,6 +13,7 @@
 #include "app/litigation/filing/filings_known_only_to_court.h"
 #include "app/litigation/filing/review_suit_draft.h"
 #include "app/litigation/filing/electronic_seal_client.h"
+#include "app/litigation/filing/hand_in_form.h"
 #include "app/litigation/filing/stamped_page_scans.h"
 #include "app/people/sign_in_lock_handling.h"
 #include "base/refusal.h"
@@ -112,6 +113,20 @@ static enum gz_err run_file_suit_command(const struct suit_command_context *c,
     c->site->filed(c->site->ctx);
     TRY(run_suit_status_command(c, who, request, answer, why));
     return answers == NULL || json_object_set(*answer, "answers", answers) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* Commands reach every loan, so the request has no permit. */
+static enum gz_err run_handed_in_command(const struct suit_command_context *c,
+                                         const struct account *who, const json_t *request,
+                                         json_t **answer, struct buf *why)
+{
+    const struct hand_in_request r = {.context = {c->l->bank, c->l->db, who, NULL, clock_now()},
+                                      .reference =
+                                          command_request_string_field(request, "reference"),
+                                      .answers = request};
+    TRY(hand_in_form_submit(c->l, &r, why));
+    c->l->on_new_records(c->l->ctx);
+    return run_suit_status_command(c, who, request, answer, why);
 }
 
 static enum gz_err decode_request_file(const json_t *request, struct buf *out, struct buf *why)
@@ -218,6 +233,7 @@ static const struct {
             {"POST /control/cases:check", run_command_to_validate_suit_at_court, true},
             {"POST /control/cases:seal", run_command_to_stamp_suit_documents, false},
             {"POST /control/cases:file", run_file_suit_command, true},
+            {"POST /control/cases:handed-in", run_handed_in_command, false},
             {"POST /control/cases:status", run_suit_status_command, false},
             {"POST /control/cases:withdraw", run_withdraw_or_amend_command, true},
             {"POST /control/cases:amend", run_withdraw_or_amend_command, true},
@@ -228,7 +244,7 @@ static enum gz_err refuse_unknown_command(struct buf *why)
 {
     return refuse(why, GZ_MALFORMED,
                   "act: list, show, draft, approve, return, drop, check, seal, file, "
-                  "status, withdraw, amend, done or take");
+                  "handed-in, status, withdraw, amend, done or take");
 }
 
 static enum gz_err authorise_and_run_command(struct case_site *site, const struct http_request *r,

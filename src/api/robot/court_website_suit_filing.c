@@ -61,6 +61,15 @@ static enum gz_err create_filing_robot_task(void                                
     return GZ_OK;
 }
 
+bool website_filing_is_set_up(void *task_context, struct db *db)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    struct robot_task_context  o = *(const struct robot_task_context *)task_context;
+    const struct flow *flow = o.scripts == NULL ? NULL : flow_library_find(o.scripts, file_flow);
+    o.db = db;
+    return flow != NULL && robot_check_permit_for_court_website(&o, flow->system, &why) == GZ_OK;
+}
+
 static enum gz_err file_suit_by_api_or_robot(const struct website_filing_context *d,
                                              const struct litigation_context     *l,
                                              const struct account *who, struct bytes reference,

@@ -7,6 +7,9 @@
 
 enum { SITE_TOGETHER_MAX = 1000 /* suits filed in one request */ };
 
+/* Whether robots can file suits. `task_context` points to a struct robot_task_context. */
+bool website_filing_is_set_up(void *task_context, struct db *db);
+
 struct website_filing_context {
     /* The settings and resources needed to create robot tasks. */
     const struct robot_task_context *task_context;

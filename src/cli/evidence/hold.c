@@ -251,6 +251,7 @@ static const char *action_text(struct bytes action)
                  {"suit_sealed", "加盖电子印章"},
                  {"paper_stamped", "接收盖章件"},
                  {"suit_filed", "提交法院"},
+                 {"suit_handed_in", "登记已提交"},
                  {"suit_filed_again", "再次提交法院"},
                  {"motion_drafted", "起草申请"},
                  {"motion_submitted", "申请提交复核"},

@@ -34,6 +34,7 @@ static const char usage[] =
     "       guzheng case seal REFERENCE… --user NAME [--again] [--files FOLDER]\n"
     "       guzheng case seal REFERENCE --user NAME --paper NAME --scan FILE\n"
     "       guzheng case file REFERENCE… --user NAME [--batch NAME] [--site]\n"
+    "       guzheng case handed-in REFERENCE… --user NAME --on DAY [--version N] [--way WAY]\n"
     "       guzheng case status [REFERENCE] --user NAME [--files FOLDER]\n"
     "       guzheng case withdraw|amend REFERENCE --user NAME --request PDF\n"
     "       guzheng case done REFERENCE --user NAME --task CODE [--reason TEXT]\n"
@@ -46,6 +47,8 @@ static const char usage[] =
     "  file       提交已复核的诉讼；法院要求补正时，提交重新复核后新增、改动的部分\n"
     "  --site     法院只有网站：由机器人在网站上提交；法院有接口的仍走接口\n"
     "  --batch    批次名称：法院据此成批审查\n"
+    "  handed-in  登记已提交：--on 为法院收件日；下载过多个版本的，用 --version 指明\n"
+    "  --way      提交方式：立案窗口、人民法院在线服务或邮寄\n"
     "  status     法院收件、立案、缴费的情况，以及待办事项；done 办结一项\n"
     "  withdraw   撤诉：附签章的撤诉申请书（PDF，10 MB 以内）\n"
     "  amend      变更诉讼请求或当事人：附签章的申请书，同上\n"
@@ -64,7 +67,7 @@ static const char usage[] =
 struct suit_command_options {
     const char *subcommand, *socket, *user, *answers, *reason, *files, *request, *task, *batch,
         *contract;
-    const char *scanned_document_name, *scan, *output_folder;
+    const char *scanned_document_name, *scan, *output_folder, *on, *way;
     json_t     *decisions;
     uint64_t    version;
     bool        all, confirm, json, help, via_website, seal_again, current_captions;
@@ -91,17 +94,28 @@ static const struct suit_subcommand {
     int         min_arguments, max_arguments;
     enum { NOTHING, REASON, REQUEST, TASK, CONTRACT } required_option;
 } verbs[] = {
-    {"list", 0, 0, NOTHING},        {"show", 1, 1, NOTHING},       {"draft", 1, INT_MAX, NOTHING},
-    {"approve", 1, 1, NOTHING},     {"return", 1, 1, REASON},      {"drop", 1, 1, REASON},
-    {"check", 1, INT_MAX, NOTHING}, {"file", 1, INT_MAX, NOTHING}, {"status", 0, 1, NOTHING},
-    {"withdraw", 1, 1, REQUEST},    {"done", 1, 1, TASK},          {"take", 1, 1, CONTRACT},
-    {"amend", 1, 1, REQUEST},       {"seal", 1, INT_MAX, NOTHING},
+    {"list", 0, 0, NOTHING},
+    {"show", 1, 1, NOTHING},
+    {"draft", 1, INT_MAX, NOTHING},
+    {"approve", 1, 1, NOTHING},
+    {"return", 1, 1, REASON},
+    {"drop", 1, 1, REASON},
+    {"check", 1, INT_MAX, NOTHING},
+    {"file", 1, INT_MAX, NOTHING},
+    {"status", 0, 1, NOTHING},
+    {"withdraw", 1, 1, REQUEST},
+    {"done", 1, 1, TASK},
+    {"take", 1, 1, CONTRACT},
+    {"amend", 1, 1, REQUEST},
+    {"seal", 1, INT_MAX, NOTHING},
+    {"handed-in", 1, INT_MAX, NOTHING},
 };
 
 static bool is_valid_suit_command(const struct suit_command_options *o)
 {
     if (o->user == NULL && !saved_session_token_exists()) return false;
     if (o->via_website && strcmp(o->subcommand, "file") != 0) return false;
+    if ((o->on != NULL || o->way != NULL) && strcmp(o->subcommand, "handed-in") != 0) return false;
     if ((o->seal_again || o->scan != NULL) && strcmp(o->subcommand, "seal") != 0) return false;
     if ((o->scanned_document_name == NULL) != (o->scan == NULL) ||
         (o->scan != NULL && o->names_n != 1))
@@ -136,6 +150,8 @@ static bool parse_suit_command_options(int argc, char **argv, struct suit_comman
         {"request", .text = &o->request},
         {"task", .text = &o->task},
         {"batch", .text = &o->batch},
+        {"on", .text = &o->on},
+        {"way", .text = &o->way},
         {"version", .number = &o->version, .max = INT64_MAX},
         {"all", .flag = &o->all},
         {"confirm", .flag = &o->confirm},
@@ -194,6 +210,8 @@ static json_t *build_suit_request(const struct suit_command_options *o, struct b
     if (o->version != 0) json_object_set_new(r, "version", json_integer((json_int_t)o->version));
     if (o->reason != NULL) json_object_set_new(r, "reason", json_string(o->reason));
     if (o->batch != NULL) json_object_set_new(r, "batch", json_string(o->batch));
+    if (o->on != NULL) json_object_set_new(r, "on", json_string(o->on));
+    if (o->way != NULL) json_object_set_new(r, "way", json_string(o->way));
     if (o->task != NULL) json_object_set_new(r, "task", json_string(o->task));
     if (o->contract != NULL) json_object_set_new(r, "contract_no", json_string(o->contract));
     if (o->scanned_document_name != NULL)

@@ -28,12 +28,8 @@ enum gz_err hand_in_row_set_version(struct db *db, int64_t id, uint64_t version)
 
 enum gz_err hand_in_row_remove(struct db *db, int64_t suit_id, const char *record)
 {
-    DEFER(statement_end) struct statement q = {0};
-    uint64_t                              changed = 0;
-    TRY(statement_write(db, "DELETE FROM suit_hand_in WHERE suit_id = ? AND record = ?", &q));
-    DB_BIND(&q, suit_id, record);
-    TRY(statement_run(&q, &changed));
-    return changed > 0 ? GZ_OK : GZ_MISSING;
+    return DB_CHANGE_ONE(db, "DELETE FROM suit_hand_in WHERE suit_id = ? AND record = ?", suit_id,
+                         record);
 }
 
 enum gz_err hand_in_row_get_newest(struct db *db, int64_t suit_id, struct hand_in_row *out)
@@ -65,6 +61,7 @@ static enum gz_err clear_filing(struct db *db, int64_t id)
 {
     TRY(DB_RUN(db, "DELETE FROM filing_task WHERE filing_id = ?", id));
     TRY(DB_RUN(db, "DELETE FROM filing_file WHERE filing_id = ?", id));
+    TRY(DB_RUN(db, "DELETE FROM court_paper WHERE filing_id = ?", id));
     return DB_RUN(db, "DELETE FROM site_filing WHERE filing_id = ?", id);
 }
 

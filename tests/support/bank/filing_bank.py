@@ -16,9 +16,9 @@ SETTLED_S = 90
 class FilingBank(CaseCommands):
     """A bank that files its suits with a mock court."""
 
-    def __init__(self, chain):
+    def __init__(self, chain, courts=COURTS):
         super().__init__(chain)
-        self.court = MockCourt(PROGRAM, chain.folder, "ccb.sd", COURTS)
+        self.court = MockCourt(PROGRAM, chain.folder, "ccb.sd", courts)
         self.call_port = free_ports(1)
         self.calls = f"http://127.0.0.1:{self.call_port}"
         with open(self.config, "a", encoding="utf-8") as config:

@@ -85,7 +85,7 @@ export const suitStateBadge = (suit: {
   if (suit.state === 'dropped') return undefined
   if (suit.progress && (suit.progress.detail || !BEFORE_NUMBER.includes(suit.progress.code)))
     return caseStageBadge(suit.progress)
-  if (suit.is_at_counter) return { word: '已在窗口提交', tone: 'info' }
+  if (suit.is_at_counter) return { word: '已提交法院', tone: 'info' }
   if (suit.is_changed && !suit.filed) return RECORDS_CHANGED_BADGE
   return CASE_STATES[suit.filed?.stage ?? (suit.state === 'approved' ? 'ready' : '')]
 }

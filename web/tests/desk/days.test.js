@@ -171,6 +171,6 @@ test('a suit that came back is brought again, at the counter', async () => {
   await act(row(yu, '诉讼时效'), '已在窗口起诉', { 法院收件日: day(0), 证明材料: SCAN })
   await now(yu).waitFor({ state: 'detached' })
   assert.match((await ask('yu', `suits/${second}/file`, {})).detail, /已在窗口提交法院/)
-  await yu.getByText('已在窗口提交').waitFor()
+  await yu.getByText('已提交法院', { exact: true }).waitFor()
   await until(async () => !(await isListed()), 'its leaving the suits to hand in')
 })

@@ -280,6 +280,7 @@ static const char *advice_for_current_suit_stage(const struct suit_status *s)
     if (s->progress.filing_state == FILING_UNKNOWN)
         return "正在向法院查询，不会重复提交。查询结果将在此显示。";
     if (filed_suit_is_being_sent(s->progress)) return "正在提交法院，收件后将出具回执。";
+    if (suit_route_is_told_by_staff(s->route)) return "法院的办理情况请在案件页登记。";
     if (s->progress.stage == STAGE_RECEIVED && s->open_tasks == 0)
         return "待法院审查决定，暂无需操作。";
     if (is_fee_paid_but_unconfirmed_by_court(s) && s->status->website_flags.is_filed_on_website)

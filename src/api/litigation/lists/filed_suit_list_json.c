@@ -20,7 +20,7 @@ static void filed_suit_list_writer_fini(struct filed_suit_list_writer *x)
 static enum gz_err write_filed_suit_row(void *ctx, const struct cached_suit *s)
 {
     struct filed_suit_list_writer *x = ctx;
-    if (s->derived.task_facts.is_filed) TRY(filing_batch_totals_add_suit(&x->batches, s));
+    if (s->derived.route == SUIT_ROUTE_ONLINE) TRY(filing_batch_totals_add_suit(&x->batches, s));
     if (s->last_change_count <= x->cursor->last_seen_change) return GZ_OK;
     if (s->filings_row_json != NULL)
         return buf_add_all(x->out, x->written++ == 0 ? "{" : ",{", s->filings_row_json, s->progress,

@@ -43,13 +43,13 @@ static json_t *claimed_vs_awarded_json(const struct judgment_debt_summary *debt,
         const bool is_less = is_below && !lines[i].is_fee;
         if (lines[i].asked + lines[i].given <= 0) continue;
         json_array_append_new(
-            rows,
-            JSON_OBJECT_OF(PUT("what", lines[i].label),
-                           PUT_IF(!debt->suit->is_entered, "asked", money_of_fen(lines[i].asked)),
-                           PUT_IF(is_entered, "given", money_of_fen(lines[i].given)),
-                           PUT_IF(is_below && lines[i].is_fee, "note",
-                                  "仅计被告直接付给本行的部分，不含法院退费"),
-                           PUT("is_less", is_less)));
+            rows, JSON_OBJECT_OF(
+                      PUT("what", lines[i].label),
+                      PUT_IF(!debt->claim.lacks_complaint, "asked", money_of_fen(lines[i].asked)),
+                      PUT_IF(is_entered, "given", money_of_fen(lines[i].given)),
+                      PUT_IF(is_below && lines[i].is_fee, "note",
+                             "仅计被告直接付给本行的部分，不含法院退费"),
+                      PUT("is_less", is_less)));
     }
     return rows;
 }
@@ -263,7 +263,8 @@ static const char *judgment_outcome_label(const struct judgment_debt_summary *de
     if (debt->operative_part->further_orders[0] != 0) return "另有判项";
     if (debt->decision_kind == DECIDED_BY_SETTLEMENT) return "调解结案";
     if (awarded_sums_total(debt->operative_part->sums) == 0) return "未获支持";
-    if ((debt->claim.has_unread_amendment || debt->suit->is_entered) && !debt->is_less_than_claimed)
+    if ((debt->claim.has_unread_amendment || debt->claim.lacks_complaint) &&
+        !debt->is_less_than_claimed)
         return "判项已登记";
     return debt->is_less_than_claimed ? "部分支持" : "全部支持";
 }

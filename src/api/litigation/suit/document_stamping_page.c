@@ -6,6 +6,7 @@
 #include "api/socket_command_helpers.h"
 #include "app/audit_note.h"
 #include "app/litigation/filing/electronic_seal_client.h"
+#include "app/litigation/suit/suit_versions.h"
 #include "app/loan/loan_access_scope.h"
 #include "base/refusal.h"
 #include "base/text.h"
@@ -193,6 +194,7 @@ static enum gz_err get_stamped_document(void *ctx, struct page_call *call, json_
                             (whole.state == SEAL_NONE || http_query(call->request, "scan") != NULL);
     TRY(wants_scan ? document_scan_to_pdf(c.l, &s, p->text_hash, &call->reply->body)
                    : stamped_pages_decrypt(c.l, &s, &whole, &call->reply->body));
+    TRY(suit_versions_note_download(c.l->db, &s, call->now));
     return mark_reply_as_pdf(call->reply);
 }
 
@@ -215,7 +217,7 @@ static enum gz_err add_suit_documents_to_print_job(const struct stamping_page_re
         TRY(pdf_join_list_add_empty_buffer(print_job, &pdf));
         TRY(court_document_render_pdf(c->l->fonts, &p->unrendered_document, pdf));
     }
-    return GZ_OK;
+    return suit_versions_note_download(c->l->db, &s, c->call->now);
 }
 
 static enum gz_err get_documents_to_print(void *ctx, struct page_call *call, json_t **answer)

@@ -10,6 +10,7 @@ api_sources += files(
   'document_stamping_page.c',
   'litigation_settings_page.c',
   'suit_zip_export.c',
+  'hand_in_route.c',
   'next_steps_panel.c',
   'suit_page.c',
   'suit_view.c',

@@ -5,7 +5,9 @@
 #include "api/litigation/suit/buttons_to_fix_suit_draft.h"
 #include "api/litigation/suit/next_steps_panel_state.h"
 #include "api/ui_action_button.h"
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/filing/court_filing_rules.h"
+#include "app/litigation/filing/hand_in_form.h"
+#include "app/litigation/motion/motion_workflow_actions.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
@@ -53,9 +55,10 @@ static json_t *suit_panel_title(const struct next_steps_panel_state *n)
     const struct suit       *s = &n->view->row;
     const unsigned long long version = s->version;
     const size_t             stops = count_blocking_screening_results(&n->view->problems.findings);
+    const bool               was_at_court = n->view->status.status->stored != NULL ||
+                              suit_route_is_told_by_staff(n->view->status.route);
     if (s->state == SUIT_DROPPED)
-        return json_string(n->view->status.status->stored != NULL ? "本案已结束"
-                                                                  : "本案已放弃起诉");
+        return json_string(was_at_court ? "本案已结束" : "本案已放弃起诉");
     if (n->is_settled) return json_string("起草后记录有变更，已无逾期未还款项");
     if (n->is_at_court) return json_string("提交法院后记录有变更");
     if (s->id == 0)
@@ -71,8 +74,8 @@ static json_t *suit_panel_title(const struct next_steps_panel_state *n)
         return json_sprintf(n->view->may.approve.is_granted ? "第 %llu 版待您复核"
                                                             : "第 %llu 版待另一人复核",
                             version);
-    return json_string(n->view->status.is_filed ? "修改后的材料已复核，可以提交补正"
-                                                : "复核已通过，可以提交法院");
+    if (n->view->status.is_filed) return json_string("修改后的材料已复核，可以提交补正");
+    return json_string(n->is_by_hand ? "复核已通过，可以下载立案材料" : "复核已通过，可以提交法院");
 }
 
 static const char *advice_on_reporting_loan_changes(const struct next_steps_panel_state *n)
@@ -101,11 +104,15 @@ static const char *suit_panel_message(const struct next_steps_panel_state *n)
         return n->view->status.progress.stage == STAGE_SUPPLEMENT
                    ? "请逐项修改或说明理由；经另一人复核后，连同补正说明一次提交。"
                    : "请逐项修改，经另一人复核后再提交。";
+    if (n->is_outdated && n->hand_in_fields != NULL)
+        return "尚未提交法院的，请重新起草；已将下载的材料提交法院的，请登记已提交。";
     if (n->is_outdated) return "重新起草前，不能复核或提交。";
     if (n->needs_new_draft) return "";
     if (s->state == SUIT_DRAFTED)
         return n->view->may.approve.is_granted ? "查看文书后方可批准。"
                                                : n->view->may.approve.refusal;
+    if (n->is_by_hand && n->view->may.file.is_granted)
+        return "请将立案材料提交至立案窗口或人民法院在线服务，再登记已提交。";
     return n->view->may.file.refusal;
 }
 
@@ -154,6 +161,28 @@ static void add_buttons_to_file_with_court(const struct next_steps_panel_state *
     if (!is_supplement)
         json_array_append_new(actions, ui_action_button_json(&(struct ui_action_button){
                                            .key = "check", .name = "立案预检"}));
+}
+
+static json_t *hand_in_button_json(const struct next_steps_panel_state *n, const char *name)
+{
+    return ui_action_button_json(&(struct ui_action_button){
+        .key = "hand-in",
+        .name = name,
+        .extra_body_fields = json_pack("{s:[s]}", "references", n->view->row.reference),
+        .fields_json = json_incref(n->hand_in_fields),
+        .disabled_reason = n->hand_in_fields == NULL ? "下载立案材料后方可登记。" : NULL});
+}
+
+/* A version that was downloaded may have gone to court, whatever has happened to the draft since.
+ */
+static void add_buttons_to_hand_in(const struct next_steps_panel_state *n, bool is_ready,
+                                   json_t *actions)
+{
+    const struct ui_action_button package = {
+        .key = "package", .name = "下载立案材料", .is_primary = true};
+    if (is_ready) json_array_append_new(actions, ui_action_button_json(&package));
+    if (is_ready || n->hand_in_fields != NULL)
+        json_array_append_new(actions, hand_in_button_json(n, "登记已提交"));
 }
 
 static void add_link_to_draft_or_view_motion(const struct next_steps_panel_state *n,
@@ -214,8 +243,10 @@ static json_t *suit_panel_actions_json(const struct next_steps_panel_state *n)
     json_t            *actions = json_array();
     if (s->state == SUIT_DRAFTED && n->view->may.approve.is_granted)
         add_buttons_to_review_or_return_draft(n, actions);
-    if (next_steps_panel_has_work_left(n) && !n->needs_new_draft && n->view->may.file.is_granted)
-        add_buttons_to_file_with_court(n, actions);
+    const bool is_ready =
+        next_steps_panel_has_work_left(n) && !n->needs_new_draft && n->view->may.file.is_granted;
+    if (n->is_by_hand) add_buttons_to_hand_in(n, is_ready, actions);
+    else if (is_ready) add_buttons_to_file_with_court(n, actions);
     if (next_steps_panel_has_work_left(n) && !n->is_settled && n->view->may.draft.is_granted)
         add_button_to_draft_suit(n, actions);
     if (next_steps_panel_has_work_left(n) && s->id != 0 && n->view->may.drop.is_granted &&
@@ -232,17 +263,61 @@ static json_t *suit_panel_actions_json(const struct next_steps_panel_state *n)
         .name = is_dropped ? "查看该笔贷款现状" : "查看法院办理情况",
         .link_path = json_string_value(to),
         .is_primary = n->is_at_court && json_array_size(actions) == 0};
-    if (is_dropped || n->view->status.is_filed)
+    const bool has_filing_details =
+        n->view->status.route == SUIT_ROUTE_ONLINE || n->view->status.open_tasks != 0;
+    if (is_dropped || has_filing_details)
         json_array_append_new(actions, ui_action_button_json(&on));
     return actions;
 }
 
-/* Returns whether staff have filed the suit on paper at the court's counter. */
-static bool is_filed_in_person(const struct next_steps_panel_state *n)
+/* While the courts' rules are still to be fetched, the platform may yet take the suit. */
+static enum gz_err is_served_by_platform(const struct next_steps_panel_state *n, bool *out)
 {
-    DEFER(buf_fini) struct buf why = {0};
-    return n->view->row.state == SUIT_APPROVED && !n->is_at_court &&
-           suit_check_not_filed_at_counter(n->l, &n->view->loaded, &why) == GZ_CONFLICT;
+    DEFER(court_sync_state_fini) struct court_sync_state feed = {0};
+    char                                                 code[COURT_CODE_MAX + 1];
+    *out = false;
+    if (!n->l->has_court) return GZ_OK;
+    TRY(court_sync_state_get(n->l->db, &feed));
+    const struct bytes court = json_member_bytes(n->view->suit, "court");
+    *out = court_find_code_by_name(&feed, court, code) != GZ_MISSING;
+    return GZ_OK;
+}
+
+static enum gz_err goes_by_hand(const struct next_steps_panel_state *n, bool *out)
+{
+    const struct suit_view *v = n->view;
+    bool                    has_platform;
+    *out = suit_route_is_told_by_staff(v->status.route);
+    if (v->status.is_filed || v->row.id == 0) return GZ_OK;
+    TRY(is_served_by_platform(n, &has_platform));
+    if (has_platform) return GZ_OK;
+    const bool has_robots = v->robots != NULL && v->robots->can_file_suits != NULL;
+    *out = !has_robots || !v->robots->can_file_suits(v->robots->ctx, n->l->db);
+    return GZ_OK;
+}
+
+static enum gz_err load_hand_in(struct next_steps_panel_state *n)
+{
+    if (!next_steps_panel_has_work_left(n) && !n->view->status.is_version_unknown) return GZ_OK;
+    TRY(goes_by_hand(n, &n->is_by_hand));
+    if (!n->is_by_hand || !account_role_allows(&n->call->who, ACT_SUIT_ENTER)) return GZ_OK;
+    return hand_in_form_fields(n->l, &n->view->loaded, n->view->today, &n->hand_in_fields);
+}
+
+static json_t *question_about_version_json(const struct next_steps_panel_state *n)
+{
+    json_t *actions = json_array();
+    if (n->hand_in_fields != NULL)
+        json_array_append_new(actions, hand_in_button_json(n, "确认提交的版本"));
+    return json_pack("{s:s, s:o, s:[], s:[], s:[], s:o}", "title", "无法确定提交法院的是哪一版",
+                     "says",
+                     json_sprintf("本页的起诉材料为第 %llu 版，不能视为法院收到的版本。%s"
+                                  "请向法院调取起诉状；变更诉讼请求和补充证据的，请自行起草。",
+                                  (unsigned long long)n->view->row.version,
+                                  n->hand_in_fields != NULL
+                                      ? "请对照留存的起诉状确认提交的版本。所列版本均不是的，"
+                                      : ""),
+                     "demands", "changes", "fixed", "acts", actions);
 }
 
 enum gz_err next_steps_panel_add_to_page(const struct litigation_context *l,
@@ -251,11 +326,12 @@ enum gz_err next_steps_panel_add_to_page(const struct litigation_context *l,
 {
     DEFER(next_steps_panel_fini)
     struct next_steps_panel_state n = {.l = l, .call = call, .view = v};
-    if (v->row.state == SUIT_ENTERED) return json_put(page, "is_at_counter", json_true());
+    if (v->status.route == SUIT_ROUTE_ENTERED) return GZ_OK;
     TRY(next_steps_panel_load(&n));
-    const bool is_at_counter = is_filed_in_person(&n);
-    if (is_at_counter) json_object_set_new(page, "is_at_counter", json_true());
-    if ((n.is_at_court || is_at_counter) && !n.is_outdated) return GZ_OK;
+    TRY(load_hand_in(&n));
+    if (n.is_at_court && v->status.is_version_unknown)
+        return json_put(page, "now", question_about_version_json(&n));
+    if (n.is_at_court && !n.is_outdated) return GZ_OK;
     const struct change_request_answer end =
         change_requests_find_answer(&n.open_items, OPEN_ITEM_END);
     if (next_steps_panel_has_work_left(&n) && end.is_given)

@@ -12,6 +12,7 @@ void next_steps_panel_fini(struct next_steps_panel_state *n)
     json_decref(n->screening_overrides);
     json_decref(n->loan_changes);
     json_decref(n->problems_json);
+    json_decref(n->hand_in_fields);
 }
 
 size_t count_blocking_screening_results(const struct screening_results *findings)

@@ -21,6 +21,10 @@ struct next_steps_panel_state {
     json_t                          *loan_changes;
     /* True if the court has the suit and expects nothing from the bank. */
     bool                             is_at_court;
+    /* True if neither the platform nor a robot takes the suit, so that staff hand it in. */
+    bool                             is_by_hand;
+    /* The fields of 登记已提交, or NULL if no version can be named. */
+    json_t                          *hand_in_fields;
     /* True if the court awaits corrected documents, and none are approved yet. */
     bool                             court_awaits_corrections;
     bool                             is_outdated, is_settled;

@@ -39,6 +39,7 @@ static enum gz_err build_suit_page_json(struct suit_page_request *c, json_t **an
 {
     TRY(suit_view_prepare_page(c->l, &c->page->who, &c->view));
     TRY(suit_view_json(c->l, &c->view, answer));
+    c->view.robots = &c->site->robots;
     return next_steps_panel_add_to_page(c->l, c->page, &c->view, *answer);
 }
 
@@ -65,6 +66,7 @@ static enum gz_err send_suit_document_file(struct suit_page_request *c, json_t *
     (void)answer;
     if (e == GZ_MISSING) (void)buf_add_str(&c->page->why, "本案无此文书");
     TRY(e);
+    TRY(suit_versions_note_download(c->l->db, &c->view.row, c->page->now));
     reply->content_type = bytes_eq(c->page->path_values[1], BYTES_LIT(COMPLAINT_DOCX))
                               ? DOCX_MEDIA_TYPE
                               : "application/pdf";

@@ -19,6 +19,7 @@
 #include "app/litigation/filing/loan_changes_after_filing.h"
 #include "app/litigation/filing/review_suit_draft.h"
 #include "app/litigation/history/debt_json.h"
+#include "app/litigation/history/hand_in.h"
 #include "app/litigation/history/manual_loan_events.h"
 #include "app/litigation/suit/apply_record_corrections.h"
 #include "app/litigation/suit/suit_evidence_list.h"
@@ -123,7 +124,7 @@ enum gz_err suit_view_open(const struct litigation_context *l,
     TRY(e);
     TRY(out->row.id == 0 ? fill_view_for_loan_without_suit(l, m.handle, now, out, why)
                          : fill_view_from_suit(l, m.handle, out, why));
-    return suit_status_read(&out->loaded, &out->status);
+    return suit_status_read_with_entries(l, &out->loaded, &out->status);
 }
 
 bool suit_view_has_record(const struct suit_view *v, struct bytes id)
@@ -169,6 +170,7 @@ static const char *suit_history_event_label(struct bytes action)
         {"suit_returned", "退回起草人"},
         {"suit_dropped", "放弃起诉"},
         {"suit_filed", "提交法院"},
+        {HAND_IN_AUDIT_ACTION, "登记已提交"},
         {"suit_filed_again", "按原内容再次提交法院"},
         {"suit_taken_over", "依法院清单接管"},
         {"suit_change_reasoned", "记录有变更，说明按原内容继续的理由"},
@@ -325,7 +327,7 @@ static enum gz_err load_task_to_report_loan_change(const struct litigation_conte
     if (v->problems.changes.rows == NULL) return GZ_OK;
     loaded_suit_clear_cached_filings(&v->loaded);
     TRY(loaded_suit_check_loan_changes(l, &v->loaded, NULL));
-    TRY(suit_status_read(&v->loaded, &v->status));
+    TRY(suit_status_read_with_entries(l, &v->loaded, &v->status));
     return suit_get_loan_change_task(l->db, &v->row, &v->task);
 }
 
@@ -347,13 +349,17 @@ static enum gz_err add_filing_status_to_page(struct suit_view *v, json_t *page)
 {
     const struct suit_filings *filings;
     TRY(loaded_suit_get_filings(&v->loaded, &filings));
-    if (filings->n == 0) return GZ_OK;
+    const bool is_later_draft = v->status.route == SUIT_ROUTE_BY_HAND &&
+                                !hash_eq(v->row.content_hash, v->status.submitted_version_hash);
+    if (is_later_draft) TRY(json_put(page, "is_later_draft", json_true()));
+    if (suit_route_is_told_by_staff(v->status.route))
+        return json_put(page, "is_at_counter", json_true());
+    if (!v->status.is_filed) return GZ_OK;
     json_t *filed = suit_filing_status_json(filings, &v->status);
     TRY(json_put(page, "filed", filed));
     if (v->status.status->case_number[0] == 0)
         TRY(use_case_number_typed_by_officer(v->loaded.db, v, filed));
-    if (v->status.is_filed)
-        json_object_set_new(filed, "is_waiting", json_boolean(needs_corrected_documents(v)));
+    json_object_set_new(filed, "is_waiting", json_boolean(needs_corrected_documents(v)));
     return GZ_OK;
 }
 
@@ -371,7 +377,8 @@ static enum gz_err add_suit_stage_and_debt_to_page(const struct litigation_conte
     if (e != GZ_OK) return e == GZ_MEMORY || e == GZ_IO ? e : GZ_OK;
     if (v->row.id != 0) TRY(add_suit_stage_to_page_json(&v->loaded, history, v->today, page));
     const struct suit_in_history *suit = loan_history_suit_by_reference(history, v->row.reference);
-    if (suit->is_at_counter) json_member_set(page, "case_number", bytes_str(suit->case_number));
+    if (suit_route_is_told_by_staff(v->status.route))
+        json_member_set(page, "case_number", bytes_str(suit->case_number));
     TRY(json_put(page, "recovered", json_of_money(money_of_fen(suit_recovered_fen(suit)))));
     json_t *owed = debt_full_json(history, v->row.id == 0 ? NULL : v->row.reference, v->today);
     return json_put(page, "owed", owed);

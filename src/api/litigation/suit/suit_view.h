@@ -17,15 +17,17 @@ struct suit_permission {
 
 /* Everything that a suit's page shows. The struct points into itself, so it must not be copied. */
 struct suit_view {
-    struct suit          row; /* The suit; its id is 0 if the loan has none. */
-    struct loaded_suit   loaded;
-    struct suit_status   status;
-    struct loan_facts    facts;
-    struct date          today;
+    struct suit                          row; /* The suit; its id is 0 if the loan has none. */
+    struct loaded_suit                   loaded;
+    struct suit_status                   status;
+    struct loan_facts                    facts;
+    struct date                          today;
     /* The suit's content as JSON. For a loan without a suit, a preview of the suit that could be
      * drafted today, or JSON null if drafting is impossible. */
-    json_t              *suit;
-    struct suit_problems problems;
+    json_t                              *suit;
+    struct suit_problems                 problems;
+    /* The caller sets this for the panel of next steps. NULL: the bank has no robots. */
+    const struct motion_robot_callbacks *robots;
 
     /* The remaining members depend on the current user, and are set by suit_view_prepare_page. */
     /* The to-do task of informing the court that the loan has changed. task.from_seq is 0 if there

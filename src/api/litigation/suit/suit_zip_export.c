@@ -7,12 +7,14 @@
 #include "app/litigation/filing/document_seal_status.h"
 #include "app/litigation/motion/motion_workflow_actions.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
+#include "app/litigation/suit/suit_versions.h"
 #include "app/loan/verify_evidence.h"
 #include "base/wiped_buf.h"
 #include "document/file_name.h"
 #include "document/package_write.h"
 #include "document/court_pdf_layout_helpers.h"
 #include "document/spreadsheet.h"
+#include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "intake/original.h"
@@ -135,11 +137,11 @@ static enum gz_err add_cited_records_to_archive(struct suit_archive *a, struct b
     return GZ_OK;
 }
 
-static enum gz_err add_draft_to_archive(struct suit_archive *a)
+static enum gz_err add_draft_to_archive(struct suit_archive *a, const struct suit *version)
 {
     DEFER(suit_seal_checklist_fini) struct suit_seal_checklist seals = {0};
     struct paper                                               list;
-    const enum gz_err e = suit_seal_checklist_read(a->l, &a->view->row, &seals);
+    const enum gz_err e = suit_seal_checklist_read(a->l, version, &seals);
     /* A suit that was imported from the court has no draft to export. */
     if (e == GZ_MALFORMED) return GZ_OK;
     TRY(e);
@@ -158,6 +160,18 @@ static enum gz_err add_draft_to_archive(struct suit_archive *a)
     for (size_t i = 0; i < facts->evidence.n; i++)
         TRY(add_cited_records_to_archive(a, items[i].id));
     return GZ_OK;
+}
+
+/* If it is unknown which version the court has, the index says so and the archive has none. */
+static enum gz_err add_complaint_to_archive(struct suit_archive *a)
+{
+    DEFER(suit_fini) struct suit version = {0};
+    DEFER(buf_fini) struct buf   why = {0};
+    const enum gz_err  e = suit_versions_choose_download(a->l->db, &a->view->row, &version, &why);
+    const struct bytes cells[] = {{0}, BYTES_LIT("起诉文书"), buf_bytes(&why), {0}, {0}};
+    if (e != GZ_OK) return e == GZ_CONFLICT ? spreadsheet_add_row(a->index, cells) : e;
+    TRY(add_draft_to_archive(a, &version));
+    return suit_versions_note_download(a->l->db, &version, clock_now());
 }
 
 static enum gz_err add_motion_to_archive(void *ctx, const struct motion *m)
@@ -320,7 +334,7 @@ enum gz_err suit_archive_write(const struct litigation_context *l, const struct 
                                                          {BYTES_LIT("存证编号"), SPREADSHEET_TEXT},
                                                          {BYTES_LIT("SM3"), SPREADSHEET_TEXT}}};
     TRY(spreadsheet_begin(&head, &a.index));
-    TRY(add_draft_to_archive(&a));
+    TRY(add_complaint_to_archive(&a));
     TRY(motions_of_suit(l, &v->row, add_motion_to_archive, &a));
     TRY(loaded_suit_get_filings(&v->loaded, &filings));
     POOL_EACH(f, *filings) TRY(add_filing_to_archive(&a, &f->row));

@@ -10,6 +10,7 @@
 #include "app/loan/loan_claim_calculation.h"
 #include "app/loan/party_named_in_record.h"
 #include "app/litigation/history/entered_suit.h"
+#include "app/litigation/history/hand_in.h"
 #include "base/refusal.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -41,9 +42,29 @@ struct deadline_action_to_store {
     /* The court's dates that a reviewer overrules with this action. NULL for any other action. */
     const char         *overruled_court_dates;
     bool                is_measure;
-    struct entered_suit new_suit; /* Its reference is NULL unless the action begins a suit. */
-    const char         *revoked_suit;
+    struct entered_suit new_suit;       /* Its reference is NULL unless the action begins a suit. */
+    struct hand_in      hand_in;        /* Its suit is NULL unless the action tells of a hand-in. */
+    const struct manual_entry *revoked; /* the entry that the action takes back, or NULL */
 };
+
+static enum gz_err update_suit_of_entry(const struct deadline_action_to_store *s,
+                                        const char                            *record)
+{
+    const struct manual_record_context *c = &s->request->context;
+    struct hand_in                      hand_in = s->hand_in;
+    hand_in.record = record;
+    if (s->new_suit.reference != NULL) {
+        const enum gz_err added = entered_suit_add(c->bank, c->db, &s->new_suit);
+        TRY(added == GZ_CONFLICT ? refuse(s->request->why, added, DECIDED_MEANWHILE) : added);
+    }
+    if (hand_in.suit != NULL) {
+        const enum gz_err added = hand_in_add(&hand_in);
+        TRY(added == GZ_CONFLICT ? refuse(s->request->why, added, DECIDED_MEANWHILE) : added);
+    }
+    if (s->revoked == NULL || !hand_in_is_told_by(s->revoked->kind)) return GZ_OK;
+    if (s->revoked->kind == EVENT_FILED) TRY(entered_suit_drop(c->db, s->revoked->suit));
+    return hand_in_take_back(c->db, s->revoked->suit, s->revoked->first_record, c->who->name);
+}
 
 static enum gz_err store_waiver_state_and_audit(void *ctx, const char *record)
 {
@@ -56,11 +77,7 @@ static enum gz_err store_waiver_state_and_audit(void *ctx, const char *record)
     (void)snprintf(made.evidence_number, sizeof made.evidence_number, "%s", record);
     (void)snprintf(detail, sizeof detail, "%s %s%s%s", json_member_str(x->entry, "event"), record,
                    about[0] == 0 ? "" : " about ", about);
-    if (s->new_suit.reference != NULL) {
-        const enum gz_err added = entered_suit_add(x->context.bank, x->context.db, &s->new_suit);
-        TRY(added == GZ_CONFLICT ? refuse(x->why, added, DECIDED_MEANWHILE) : added);
-    }
-    if (s->revoked_suit != NULL) TRY(entered_suit_drop(x->context.db, s->revoked_suit));
+    TRY(update_suit_of_entry(s, record));
     if (s->next_waiver_state == WAIVER_PENDING) TRY(waiver_request_add(x->context.db, &made));
     const enum gz_err e =
         s->next_waiver_state > WAIVER_PENDING
@@ -203,7 +220,8 @@ static enum gz_err require_scan_or_reason(const struct deadline_action_request *
 {
     if (old != NULL) TRY(require_reason_in_entry(x));
     if (x->scan.n > 0 || (old != NULL && old->scan_record[0] != 0)) return GZ_OK;
-    if (form->needs_scan)
+    /* Few courts give a receipt at once, and a named version shows what staff took there. */
+    if (form->needs_scan && x->handed_in_version == 0)
         return refuse(x->why, GZ_MALFORMED,
                       "“证明材料”未上传：该事项关系到权利是否存续，请上传扫描件");
     if (json_object_get(x->entry, "reason") != NULL) return GZ_OK;
@@ -346,6 +364,22 @@ static struct entered_suit suit_begun_by_event(const struct deadline_action_requ
                                  json_member_str(x->entry, "court")};
 }
 
+/* A correction of an entry leaves the version that was handed in as it is. */
+static struct hand_in hand_in_told_by_event(const struct deadline_action_request *x,
+                                            const struct manual_entry            *old,
+                                            const struct loan_event              *event)
+{
+    if (old != NULL || !hand_in_is_told_by(event->kind)) return (struct hand_in){0};
+    return (struct hand_in){.bank = x->context.bank,
+                            .db = x->context.db,
+                            .by = x->context.who,
+                            .suit = loan_event_text_as_c_string(event->suit),
+                            .is_supplement = event->kind == EVENT_SUPPLEMENTED,
+                            .on = event->on,
+                            .entered_ms = time_to_ms(x->context.now),
+                            .version = x->handed_in_version};
+}
+
 bool event_kind_may_be_entered_by_hand(enum loan_event_kind kind)
 {
     return kind < EVENT_KINDS ? kind != EVENT_WAIVED : (ON_ENFORCEMENT_STEPS >> kind & 1) != 0;
@@ -384,6 +418,7 @@ enum gz_err enter_manual_loan_event(struct deadline_action_request *x)
                                                                          : "suit_event_corrected",
                                              .title = form->title,
                                              .new_suit = suit_begun_by_event(x, &event),
+                                             .hand_in = hand_in_told_by_event(x, old, &event),
                                              .is_measure = kind == EVENT_MEASURE});
 }
 
@@ -422,7 +457,7 @@ enum gz_err revoke_manual_loan_event(struct deadline_action_request *x)
     if (old->loan_status != NULL && old->state != ENTERED_AWAITS_REVIEW)
         return refuse(x->why, GZ_CONFLICT,
                       "该状态已复核生效：请更正“贷款状态”记录，或补录债权转回");
-    if (old->kind == EVENT_FILED) step.revoked_suit = old->suit;
+    step.revoked = old;
     if (old->kind != EVENT_WAIVED && old->loan_status == NULL)
         return record_staff_action_on_deadline(x, step);
     TRY(waiver_request_get(x->context.db, bytes_str(old->record), &step.waiver));

@@ -20,6 +20,8 @@ struct deadline_action_request {
     const struct loan_deadlines *deadlines;
     const json_t                *input; /* the user's input; its fields depend on the action */
     struct bytes                 scan;  /* the scanned proof; empty if there is none */
+    /* The version that an entry of a hand-in names (history/hand_in.h), or 0. */
+    uint64_t                     handed_in_version;
     struct buf                  *why;
     json_t                      *entry; /* output, owned: the entry that was recorded */
     char record[ENTRY_ID_SIZE + 1];     /* output: the new record's evidence number */

@@ -21,7 +21,7 @@ enum gz_err loan_deadlines_read_using_loaded_suit(const struct litigation_contex
 {
     DEFER(loan_deadlines_fini) struct loan_deadlines d = {.today = today};
     struct matter                                    m;
-    TRY(loan_check_user_access_and_audit(l->bank, l->db, who, matter_id));
+    if (who != NULL) TRY(loan_check_user_access_and_audit(l->bank, l->db, who, matter_id));
     TRY(matter_get_id(l->db, matter_id, &m));
     TRY(loan_facts_read_without_size_limit(l->bank, l->db, bytes_str(m.handle), &d.facts));
     TRY(manual_entries_read(l->db, &d.facts, &d.manual_entries));

@@ -18,7 +18,7 @@ struct loan_deadlines {
 void        loan_deadlines_fini(struct loan_deadlines *d);
 /* Loads a loan with its deadlines and manual entries. Call it outside a transaction and without
  * holding the lock on the encryption keys (key_gate.h). GZ_MISSING: the loan does not exist or is
- * outside the user's access scope. */
+ * outside the user's access scope. `who` is NULL if the caller has checked that already. */
 enum gz_err loan_deadlines_read(const struct litigation_context *l,
                                 const struct permission_request *who, int64_t matter_id,
                                 struct date today, struct loan_deadlines *out);

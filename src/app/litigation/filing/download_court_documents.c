@@ -77,6 +77,7 @@ static enum gz_err queue_missing_court_documents(void *ctx, const struct filing 
                 TRY(queue_document_if_missing(ctx, f->id, &p));
         }
     }
+    if (f->receipt.n == 0) return GZ_OK; /* Staff or a robot filed it, so the platform has none. */
     /* Certificates of filing receipts are often not available yet. Let them fill only half of the
      * download queue, so that they do not crowd out rulings. */
     const struct court_download_queue *w = ctx;

@@ -18,7 +18,9 @@
 #include "app/litigation/filing/loan_changes_after_filing.h"
 #include "app/litigation/filing/court_filing_rules.h"
 #include "app/litigation/filing/filings_known_only_to_court.h"
+#include "app/litigation/filing/hand_in_repair.h"
 #include "app/litigation/filing/requested_changes_to_draft.h"
+#include "app/litigation/history/suit_at_court.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/litigation/suit/suit_evidence_list.h"
@@ -35,6 +37,7 @@
 #include "store/evidence/audit.h"
 #include "store/evidence/matter.h"
 #include "store/litigation/newest_loan_record.h"
+#include "store/litigation/suit_version_table.h"
 
 enum {
     PUBLISH_WAIT_MS = 30000,
@@ -171,6 +174,20 @@ static enum gz_err screen_loan_after_records_cosigned(const struct litigation_co
     return GZ_OK;
 }
 
+/* After a refusal, d->suit is the suit that the court has. */
+static enum gz_err refuse_if_fixed_at_court(const struct litigation_context *l,
+                                            struct suit_draft *d, struct buf *why)
+{
+    const int64_t loan_id = d->loan.facts.matter_id;
+    if (d->loan.history != NULL) TRY(hand_in_repair_loan(l, loan_id, d->loan.history));
+    const enum gz_err e = remainder_suit_get_current(l->db, d->loan.history, loan_id, &d->suit);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    TRY(suit_at_court_refuse_change(l, &d->suit, why));
+    suit_fini(&d->suit);
+    d->suit = (struct suit){0};
+    return GZ_OK;
+}
+
 enum gz_err suit_draft_prepare(const struct litigation_context *l,
                                const struct suit_draft_request *r, struct time now,
                                struct suit_draft *d, struct buf *why)
@@ -189,8 +206,11 @@ enum gz_err suit_draft_prepare(const struct litigation_context *l,
     TRY(change_requests_apply_answers_to_draft(l, &d->loan, d->manual_edits));
     TRY(suit_add_differences_from_bank_books(&d->loan.claim, &d->loan.findings, d->loan.suit));
     TRY(validate_documents_without_evidence(&d->loan));
-    if (d->loan.findings.blocking_n > 0) return refuse(why, GZ_CONFLICT, "筛查未通过，未起草");
-    TRY(wait_for_court_filing_list_sync(l, why));
+    const bool is_stopped = d->loan.findings.blocking_n > 0;
+    if (!is_stopped) TRY(wait_for_court_filing_list_sync(l, why));
+    /* This reason comes first, because mending what the screening has found would not help. */
+    TRY(refuse_if_fixed_at_court(l, d, why));
+    if (is_stopped) return refuse(why, GZ_CONFLICT, "筛查未通过，未起草");
     TRY(plan_differences_add_to_suit(&d->loan.claim, d->loan.suit, &d->loan.findings));
     TRY(evidence_select_for_suit(l, &d->loan.facts, &d->loan.claim, d->loan.suit, &d->evidence));
     TRY(evidence_warn_of_faulty_consent_files(d->evidence, &d->loan.findings));
@@ -301,7 +321,8 @@ enum gz_err suit_draft_store(const struct litigation_context *l, const struct ac
     d->suit.approved_by = d->suit.approved_ms = 0;
     d->suit.note[0] = 0;
     TRY(check_suit_unchanged(l, by, d, why));
-    if (d->suit.state != SUIT_DRAFTING) d->suit.version++;
+    if (d->suit.state != SUIT_DRAFTING)
+        TRY(suit_version_next_number(l->db, &d->suit, &d->suit.version));
     d->suit.state = SUIT_DRAFTED;
     TRY(suit_save_copy_of_reviewed_draft(l->db, d->suit.id));
     TRY(suit_update(l->db, &d->suit));

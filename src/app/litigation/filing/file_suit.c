@@ -15,8 +15,10 @@
 #include "app/litigation/filing/review_suit_draft.h"
 #include "app/litigation/filing/electronic_seal_client.h"
 #include "app/litigation/filing/apply_website_robot_report.h"
+#include "app/litigation/filing/hand_in_repair.h"
 #include "app/litigation/filing/requested_changes_to_draft.h"
 #include "app/litigation/filing/upload_filing_files.h"
+#include "app/litigation/history/hand_in.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
 #include "app/litigation/suit/suit_content_encryption.h"
@@ -30,6 +32,7 @@
 #include "store/evidence/audit.h"
 #include "store/evidence/hold.h"
 #include "store/evidence/matter.h"
+#include "store/litigation/hand_in_table.h"
 #include "store/litigation/motion_row.h"
 #include "store/litigation/website_filing.h"
 #include "store/robot/robot_task.h"
@@ -208,7 +211,7 @@ static void website_filing_in_preparation_fini(struct website_filing_in_preparat
     website_filing_package_fini(&s->package);
 }
 
-/* Checks that a suit keeps the channel, API or website, by which it was first filed. */
+/* Checks that a suit keeps the route by which it was first filed. */
 static enum gz_err check_same_filing_channel(const struct litigation_context      *l,
                                              const struct existing_filings        *existing,
                                              struct website_filing_in_preparation *site,
@@ -216,6 +219,9 @@ static enum gz_err check_same_filing_channel(const struct litigation_context    
 {
     struct website_filing_row s;
     if (existing->main_filing->row.id == 0) return GZ_OK;
+    if (hand_in_owns_filing(&existing->main_filing->row))
+        return refuse(why, GZ_CONFLICT,
+                      "本案已在窗口提交法院，再次提交将构成重复：登记有误的，请先在“期限”中撤销");
     const enum gz_err e = website_filing_get(l->db, existing->main_filing->row.id, &s);
     if (e != GZ_OK && e != GZ_MISSING) return e;
     if (site != NULL) site->original_filing = s;
@@ -322,7 +328,7 @@ static enum gz_err place_legal_hold(const struct litigation_context *l, const st
                                     const struct filing *f)
 {
     struct hold h = {.matter_id = f->matter_id, .added_ms = clock_now().s * 1000};
-    (void)snprintf(h.reason, sizeof h.reason, "诉讼 %s 已向法院提交", f->reference);
+    (void)snprintf(h.reason, sizeof h.reason, HOLD_REASON_OF_SUIT, f->reference);
     (void)snprintf(h.by, sizeof h.by, "%s", by->name);
     TRY(hold_add(l->db, &h));
     return audit_filing_action(l, by, f, "hold_added");
@@ -513,13 +519,12 @@ static enum gz_err file_suit(const struct litigation_context *l, const struct ac
     DEFER(filing_package_fini) struct filing_package     p = {0};
     TRY(find_suit(l, reference, &s, why));
     TRY(wait_for_court_filing_list_sync(l, why));
+    TRY(hand_in_repair_unread_loan(l, s.matter_id));
     bool has_resubmitted = false;
     if (site == NULL) TRY(suit_resubmit_lost_filings(l, by, s.id, &has_resubmitted));
     if (has_resubmitted) return GZ_OK;
     TRY(check_suit_still_approved(l, &s, why));
     TRY(load_existing_filings(l, &s, &existing));
-    if (existing.main_filing->row.context.state != FILING_FILED)
-        TRY(suit_check_not_filed_at_counter(l, &existing.suit, why));
     TRY(check_same_filing_channel(l, &existing, site, why));
     if (is_suit_version_in_transit(&existing, &s)) return GZ_OK;
     TRY(choose_new_or_existing_filing(&existing, &s, &f, why));
@@ -571,7 +576,7 @@ enum gz_err suit_uses_court_api(const struct litigation_context *l, struct bytes
     *uses_api = false;
     if (filing_get(l->db, reference, &f) == GZ_OK) {
         /* A suit keeps the channel, API or website, by which it was first filed. */
-        *uses_api = website_filing_get(l->db, f.id, &on_site) != GZ_OK;
+        *uses_api = hand_in_owns_filing(&f) || website_filing_get(l->db, f.id, &on_site) != GZ_OK;
         return GZ_OK;
     }
     TRY(suit_content_decrypt_suit_json(l->bank, l->db, &s, &text));
@@ -606,6 +611,8 @@ static enum gz_err choose_withdrawal_or_amendment_filing(const struct existing_f
     const struct loaded_filing                *last =
         request_kind == SUIT_WITHDRAWAL ? existing->withdrawal : existing->amendment;
     struct website_filing_row on_site;
+    if (hand_in_owns_filing(&existing->main_filing->row))
+        return refuse(why, GZ_CONFLICT, "本案不是在线提交的：请在案件页起草申请书，到法院窗口提交");
     if (website_filing_get(existing->l->db, existing->main_filing->row.id, &on_site) == GZ_OK)
         return refuse(why, GZ_CONFLICT, advice_text_for_web(r->website_advice));
     if (existing->main_filing->row.context.state != FILING_FILED)

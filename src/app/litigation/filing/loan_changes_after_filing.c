@@ -5,6 +5,8 @@
 #include "app/form/input_form.h"
 #include "app/litigation/filing/update_filing_state.h"
 #include "app/litigation/filing/apply_website_robot_report.h"
+#include "app/litigation/history/hand_in.h"
+#include "app/litigation/history/suit_at_court.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/text.h"
@@ -12,6 +14,7 @@
 #include "host/json_ref.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/matter.h"
+#include "store/litigation/hand_in_table.h"
 #include "store/litigation/newest_loan_record.h"
 
 #define REPORTED_ACTION "suit_change_told"
@@ -23,6 +26,7 @@ struct filing_with_loan_change_task {
     /* The filing that opened the suit; its id is 0 if the suit was never submitted. */
     const struct loaded_filing *filing;
     struct changed_loan_task    task;
+    struct suit_at_court        at_court;
     /* is_withdrawn: the court has received a request to withdraw the suit. is_amended: the court
      * has received the amendment that reports the loan's changes. */
     bool                        is_withdrawn, is_amended;
@@ -33,7 +37,11 @@ static enum gz_err load_filing_and_loan_changed_task(struct loaded_suit         
     const struct suit_filings *filings;
     TRY(loaded_suit_get_filings_of_kinds(s, 1u << FILING_OF_SUIT | 1u << FILING_OF_WITHDRAWAL,
                                          &filings));
-    *out = (struct filing_with_loan_change_task){.filing = filings->first_instance};
+    *out = (struct filing_with_loan_change_task){.filing = filings->first_instance,
+                                                 .at_court = out->at_court};
+    /* The court's status may be new, but staff's entries cannot be read in a transaction. */
+    if (!suit_route_is_told_by_staff(out->at_court.route))
+        out->at_court = suit_at_court_by_status(s->row->state, filings);
     if (out->filing == &no_filing) return GZ_OK;
     TRY(changed_loan_task_get(s->db, out->filing->row.id, &out->task));
     POOL_EACH(f, *filings) {
@@ -54,8 +62,7 @@ static bool is_filing_submitted_or_pending(const struct filing_with_loan_change_
     const enum filing_state    state = f->context.state;
     if (f->id == 0 || state == FILING_DROPPED || c->is_withdrawn) return false;
     if (state == FILING_HELD) return f->context.in_flight_until_s != 0;
-    return !court_status_is_rejected_or_withdrawn(status) &&
-           status->progress.state != COURT_CONCLUDED;
+    return !court_status_is_rejected_or_withdrawn(status) && !suit_at_court_is_over(&c->at_court);
 }
 
 /* --- holding back unsent filings -------------------------------------------------------------- */
@@ -143,6 +150,8 @@ static enum gz_err read_last_reported_record_no_from_audit(void *ctx, int64_t id
     uint64_t    *until = ctx, seq;
     const size_t blank = bytes_find(a->detail, ' ');
     (void)id;
+    /* What staff were told before a hand-in concerned another version, or a mistaken entry. */
+    if (bytes_eq(a->action, BYTES_LIT(HAND_IN_AUDIT_ACTION))) *until = 0;
     if (bytes_eq(a->action, BYTES_LIT(REPORTED_ACTION)) && blank < a->detail.n &&
         text_to_u64(bytes_slice(a->detail, blank + 1, a->detail.n), UINT64_MAX, &seq) == GZ_OK)
         *until = seq;
@@ -199,9 +208,8 @@ static enum gz_err raise_loan_change_task(struct db                             
 {
     struct changed_loan_task t = c->task;
     const struct time        now = clock_now();
-    const struct date        due =
-        deadline_to_act_on_outdated_suit(changes->reasons, date_in_beijing(now),
-                                         court_case_hearing_date(&c->filing->status.progress));
+    const struct date due = deadline_to_act_on_outdated_suit(changes->reasons, date_in_beijing(now),
+                                                             c->at_court.hearing_on);
     if (t.from_seq == from && t.until_seq >= changes->seq) return GZ_OK;
     if (t.from_seq != from || date_to_days(due) < date_to_days(t.due)) t.due = due;
     if (c->is_amended) t.amendment_id = 0;
@@ -239,7 +247,7 @@ static enum gz_err find_last_record_known_to_court_or_staff(
 static bool must_notify_court(const struct filing_with_loan_change_task *c,
                               const struct suit_changes                 *changes)
 {
-    const struct date hearing = court_case_hearing_date(&c->filing->status.progress);
+    const struct date hearing = c->at_court.hearing_on;
     return changes->rows != NULL && is_filing_submitted_or_pending(c) &&
            (changes->reasons != CHANGE_PAID || hearing.year == 0 ||
             date_to_days(changes->first_paid_on) <= date_to_days(hearing));
@@ -248,11 +256,13 @@ static bool must_notify_court(const struct filing_with_loan_change_task *c,
 enum gz_err loaded_suit_check_loan_changes(const struct litigation_context *l,
                                            struct loaded_suit *s, const struct suit_changes *found)
 {
-    struct filing_with_loan_change_task          c;
+    struct filing_with_loan_change_task          c = {0};
     DEFER(suit_changes_fini) struct suit_changes own = {0};
     DEFER(suit_fini) struct suit                 now = {0};
     uint64_t                                     from = 0, seen = 0;
     const struct suit_changes                   *changes = &own;
+    if (s->row->state == SUIT_ENTERED) return GZ_OK;
+    TRY(suit_at_court_read(l, s, &c.at_court));
     TRY(load_filing_and_loan_changed_task(s, &c));
     const struct changed_loan_task before = c.task;
     if (s->row->state != SUIT_DROPPED && is_filing_submitted_or_pending(&c)) {
@@ -299,7 +309,10 @@ enum gz_err suit_get_loan_change_task(struct db *db, const struct suit *s,
 enum gz_err suit_list_loan_changes_since_filing(const struct litigation_context *l,
                                                 struct loaded_suit *s, struct suit_changes *out)
 {
-    struct changed_loan_task t;
+    struct changed_loan_task   t;
+    const struct suit_filings *filings;
+    TRY(loaded_suit_get_filings_of_kinds(s, 0, &filings));
+    if (hand_in_version_is_unknown(&filings->first_instance->row)) return GZ_OK;
     TRY(suit_get_loan_change_task(l->db, s->row, &t));
     return t.from_seq == 0 ? GZ_OK : suit_changes_find_since_record(l, s, t.from_seq, out);
 }

@@ -12,6 +12,8 @@ app_sources += files(
   'draft_suit.c',
   'download_court_documents.c',
   'file_suit.c',
+  'hand_in_form.c',
+  'hand_in_repair.c',
   'filing_state_label.c',
   'court_filing_json.c',
   'update_filing_state.c',

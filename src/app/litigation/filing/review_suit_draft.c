@@ -8,6 +8,7 @@
 #include "app/litigation/draft/render_suit_documents.h"
 #include "app/litigation/filing/file_suit.h"
 #include "app/litigation/filing/requested_changes_to_draft.h"
+#include "app/litigation/history/suit_at_court.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/suit/suit_content_encryption.h"
 #include "app/loan/join_matters.h"
@@ -204,6 +205,25 @@ static enum gz_err check_loan_before_approval(const struct litigation_context  *
                                              &snapshot->screening);
 }
 
+/* A suit that is fixed at court cannot be drafted again, so its drafter could not answer. */
+static enum gz_err check_suit_may_be_returned(const struct litigation_context *l,
+                                              struct bytes reference, struct buf *why)
+{
+    DEFER(suit_fini) struct suit s = {0};
+    const enum gz_err            e = suit_get(l->db, reference, &s);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    return suit_at_court_refuse_change(l, &s, why);
+}
+
+static enum gz_err refuse_drop_if_told_by_staff(struct db *db, const struct suit *s,
+                                                struct buf *why)
+{
+    DEFER(suit_filings_fini) struct suit_filings filings = {0};
+    TRY(suit_filings_load_without_statuses(db, s->id, &filings));
+    if (!suit_route_is_told_by_staff(suit_at_court_route(s->state, &filings))) return GZ_OK;
+    return refuse(why, GZ_CONFLICT, "法院已收到本案：请申请撤诉；登记有误的，请在“期限”中撤销");
+}
+
 enum gz_err suit_apply_review(const struct litigation_context *l, const struct account *by,
                               const struct suit_review_request *r, struct time now, struct buf *why)
 {
@@ -211,6 +231,7 @@ enum gz_err suit_apply_review(const struct litigation_context *l, const struct a
     DEFER(suit_approval_snapshot_fini) struct suit_approval_snapshot basis = {0};
     assert(r->action != SUIT_DRAFT);
     if (r->action == SUIT_APPROVE) TRY(check_loan_before_approval(l, by, r, now, &basis, why));
+    if (r->action == SUIT_RETURN) TRY(check_suit_may_be_returned(l, r->reference, why));
     const bool may_be_pending =
         r->action == SUIT_DROP && !suit_has_ended_without_judgment(l, r->reference);
     DB_BEGIN(l->db);
@@ -222,8 +243,7 @@ enum gz_err suit_apply_review(const struct litigation_context *l, const struct a
         TRY(validate_documents_for_approval(l, r, &s, &basis, why));
         TRY(suit_check_no_new_records(l->db, &s, basis.newest_record_seq, why));
     }
-    if (may_be_pending && s.state == SUIT_ENTERED)
-        return refuse(why, GZ_CONFLICT, "法院已收到本案：请申请撤诉；登记有误的，请在“期限”中撤销");
+    if (may_be_pending) TRY(refuse_drop_if_told_by_staff(l->db, &s, why));
     bool is_free = true;
     if (may_be_pending) TRY(suit_abandon_filing(l->db, &s, &is_free, why));
     /* The court may have the suit, so it cannot be dropped. Commit anyway, because trying to

@@ -8,6 +8,7 @@
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/suit/filing_encryption.h"
 #include "app/litigation/suit/suit_content_encryption.h"
+#include "app/litigation/suit/suit_versions.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -83,8 +84,6 @@ struct suit_data_for_service_check {
     struct suit_as_filed             on_file;
     /* The decrypted JSON data of the bank's filings in this suit. This struct owns the array. */
     json_t                          *request_data;
-    /* The digest of the version of the suit that the court received last. */
-    struct hash                      received_digest;
 };
 static void suit_data_for_service_check_fini(struct suit_data_for_service_check *s)
 {
@@ -96,9 +95,6 @@ static void suit_data_for_service_check_fini(struct suit_data_for_service_check 
 static enum gz_err load_suit_filings(struct suit_data_for_service_check *s)
 {
     TRY(loaded_suit_get_filings(&s->suit, &s->filings));
-    POOL_EACH(f, *s->filings)
-        if (f->row.status.n > 0 && filing_is_suit_or_supplement(&f->row))
-            s->received_digest = f->row.approved;
     const struct loaded_filing *first = s->filings->first_instance;
     return first->row.status.n == 0 ||
                    json_is_array(json_object_get(first->status.stored, "docket"))
@@ -127,19 +123,13 @@ static enum gz_err add_filing_to_list_shown_to_defendant(struct suit_data_for_se
 
 /* Reads the version of the suit that the court has. That may be the previous one, if a supplement
  * was drafted but not received. */
-static enum gz_err read_suit_version_at_court(const struct suit_data_for_service_check *candidate,
-                                              const struct suit *s, json_t **out)
+static enum gz_err read_suit_version_at_court(struct loaded_suit *s, json_t **out)
 {
-    const struct served_suit_search *x = candidate->search;
-    DEFER(suit_fini) struct suit     former = {0};
-    DEFER(wiped_buf_fini) struct buf text = {0};
-    if (!hash_eq(s->content_hash, candidate->received_digest)) {
-        const enum gz_err e = suit_get_last_reviewed_draft(x->db, s, &former);
-        if (e != GZ_OK && e != GZ_MISSING) return e;
-        if (e == GZ_OK && hash_eq(former.content_hash, candidate->received_digest)) s = &former;
-    }
-    TRY(suit_content_decrypt_suit_json(x->bank, x->db, s, &text));
-    *out = json_parse(buf_bytes(&text));
+    DEFER(filed_version_fini) struct filed_version filed = {0};
+    struct bytes                                   text;
+    TRY(suit_versions_open_filed(s, &filed));
+    TRY(loaded_suit_get_json_text(filed.suit, &text));
+    *out = json_parse(text);
     return *out == NULL ? GZ_CORRUPT : GZ_OK;
 }
 
@@ -244,7 +234,7 @@ static enum gz_err keep_newest_suit_served_on_person(void *ctx, const struct sui
     if (x->person->history != NULL)
         TRY(defendant_docket_add_staff_entries(&candidate.on_file, docket, x->person->history));
 
-    TRY(read_suit_version_at_court(&candidate, s, &suit));
+    TRY(read_suit_version_at_court(&candidate.suit, &suit));
     TRY(add_defendant_joined_by_amendment(&candidate, suit));
     if (!find_person_participant_numbers(&candidate, suit, &party_numbers)) return GZ_OK;
 

@@ -7,6 +7,7 @@
 #include "app/litigation/history/unknown_days.h"
 #include "app/litigation/suit/court_name.h"
 #include "app/litigation/suit/suit_content_encryption.h"
+#include "app/litigation/suit/suit_versions.h"
 #include "app/pleaded_declaration.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
@@ -261,14 +262,16 @@ enum gz_err set_costs_of_suits_filed_on_paper(const struct litigation_context *l
 {
     POOL_EACH(suit, history->suits) {
         if (!suit->is_at_counter || suit->is_entered || suit->state[0] != 0) continue;
-        DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
-        DEFER(suit_fini) struct suit           s = {0};
-        DEFER(wiped_buf_fini) struct buf       text = {0};
-        const enum gz_err                      e = suit_get(l->db, bytes_str(suit->reference), &s);
+        DEFER(key_gate_leave) struct key_gate     *gate = key_gate_enter(l->bank->gate);
+        DEFER(suit_fini) struct suit               s = {0};
+        DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_init(l->bank, l->db, &s);
+        DEFER(filed_version_fini) struct filed_version filed = {0};
+        json_t                                        *suit_json;
+        const enum gz_err e = suit_get(l->db, bytes_str(suit->reference), &s);
         if (e == GZ_MISSING) continue;
         TRY(e);
-        TRY(suit_content_decrypt_suit_json(l->bank, l->db, &s, &text));
-        DEFER(json_unref) json_t *suit_json = json_parse(buf_bytes(&text));
+        TRY(suit_versions_open_filed(&loaded, &filed));
+        TRY(loaded_suit_get_json(filed.suit, &suit_json));
         suit->costs =
             money_fen(decode_optional_amount(json_object_get(suit_json, "result"), "costs").sum);
         suit->declaration.notes = pleaded_declaration_list_notes(suit_json, &history->pool);

@@ -6,6 +6,8 @@ app_sources += files(
   'debt_stop.c',
   'due_by_complaint.c',
   'entered_suit.c',
+  'hand_in.c',
+  'suit_at_court.c',
   'enforcement_agreement.c',
   'enforcement_measure.c',
   'docket_to_history_events.c',

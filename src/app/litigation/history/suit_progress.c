@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
@@ -98,10 +99,12 @@ bool suit_was_filed_at_counter(const struct loan_history *history, const char *s
 
 bool loan_has_other_suit_filed_on_paper(const struct loan_history *history, const char *suit)
 {
-    POOL_EACH(other, history->suits)
-        if (strcmp(other->reference, suit) != 0 && other->is_at_counter &&
-            suit_event_ending_without_judgment(history, other->reference) == NULL)
-            return true;
+    POOL_EACH(other, history->suits) {
+        if (strcmp(other->reference, suit) == 0 || !other->is_at_counter) continue;
+        /* What the judgment of a drafted suit has left open needs a new suit, on every route. */
+        if (!other->is_entered && judgment_remainder_exists(other)) continue;
+        if (suit_event_ending_without_judgment(history, other->reference) == NULL) return true;
+    }
     return false;
 }
 
@@ -111,19 +114,9 @@ bool suit_has_ended_without_judgment(const struct litigation_context *l, struct 
     DEFER(loan_history_free) struct loan_history *history = NULL;
     return suit_get(l->db, reference, &s) == GZ_OK &&
            loan_history_read(l, s.matter_id, date_in_beijing(clock_now()), &history) == GZ_OK &&
-           (s.state == SUIT_ENTERED ||
+           (suit_was_filed_at_counter(history, s.reference) ||
             loan_history_suit_by_reference(history, s.reference)->state[0] != 0) &&
            suit_event_ending_without_judgment(history, s.reference) != NULL;
-}
-
-enum gz_err suit_check_not_filed_at_counter(const struct litigation_context *l,
-                                            struct loaded_suit *s, struct buf *why)
-{
-    DEFER(loan_history_free) struct loan_history *history = NULL;
-    TRY(loan_history_build_for_suit(l, s, NULL, date_in_beijing(clock_now()), &history));
-    if (!suit_was_filed_at_counter(history, s->row->reference)) return GZ_OK;
-    return refuse(why, GZ_CONFLICT,
-                  "本案已在窗口提交法院，再次提交将构成重复：登记有误的，请先在“期限”中撤销");
 }
 
 enum gz_err suit_check_withdrawal_allowed(const struct litigation_context *l, const struct suit *s,

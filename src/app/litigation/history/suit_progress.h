@@ -37,14 +37,10 @@ bool        suit_was_filed_at_counter(const struct loan_history *history, const 
  * court's counter. `suit` may be "" to include all suits. */
 bool loan_has_other_suit_filed_on_paper(const struct loan_history *history, const char *suit);
 
-/* Returns whether a suit filed by this program has ended without a judgment; false if the loan
- * cannot be read. Call this function and the two checks below outside a transaction, because they
+/* Returns whether a suit that a court had has ended without a judgment; false if the loan
+ * cannot be read. Call this function and the check below outside a transaction, because they
  * load the loan. */
 bool suit_has_ended_without_judgment(const struct litigation_context *l, struct bytes reference);
-/* Returns GZ_CONFLICT, with a message in *why, if the suit was already filed on paper at the
- * court's counter. */
-enum gz_err suit_check_not_filed_at_counter(const struct litigation_context *l,
-                                            struct loaded_suit *s, struct buf *why);
 /* Returns GZ_CONFLICT, with a message in *why, if the suit is on appeal and so cannot be
  * withdrawn. */
 enum gz_err suit_check_withdrawal_allowed(const struct litigation_context *l, const struct suit *s,

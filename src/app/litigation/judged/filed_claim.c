@@ -11,6 +11,7 @@
 #include "app/litigation/suit/lazy_loaded_suit.h"
 #include "app/record/loan_text_encryption.h"
 #include "app/litigation/history/entered_suit.h"
+#include "app/litigation/suit/suit_versions.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
 #include "host/json_path.h"
@@ -203,18 +204,21 @@ enum gz_err filed_claim_read(const struct litigation_context *l, struct loaded_s
                              struct filed_claim *out)
 {
     TRY(entered_suit_complete(l, s, history));
-    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
-    const struct suit_filings             *filings;
-    json_t                                *suit;
-    TRY(loaded_suit_get_json(s, &suit));
+    DEFER(key_gate_leave) struct key_gate         *gate = key_gate_enter(l->bank->gate);
+    const struct suit_filings                     *filings;
+    json_t                                        *suit;
+    DEFER(filed_version_fini) struct filed_version filed = {0};
+    TRY(suit_versions_open_filed(s, &filed));
+    TRY(loaded_suit_get_json(filed.suit, &suit));
     const struct loan_event *decided =
         suit_last_event_of_kinds(history, s->row->reference, ON(DECIDED));
     *out = (struct filed_claim){
         .sums.fee = money_fen(loan_history_suit_by_reference(history, s->row->reference)->fee.sum),
+        .lacks_complaint = filed.is_unknown || suit_reference_is_entered(s->row->reference),
         .has_own_claims = json_array_size(json_object_get(suit, "own_claims")) > 0,
         .days_to_pay = decided != NULL && decided->has_number ? decided->number : -1};
     read_sued_parties(history, s->row->reference, suit, pool, out);
-    read_claimed_sums(suit, out);
+    read_claimed_sums(filed.is_unknown ? NULL : suit, out);
     TRY(read_claimed_collateral(suit, pool, out));
     struct filed_claim_reader x = {l, s->row, out};
     TRY(loaded_suit_get_filings(s, &filings));

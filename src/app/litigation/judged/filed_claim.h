@@ -26,6 +26,8 @@ struct filed_claim {
      * collateral. */
     const char *collateral_claim;
     struct collateral_names collateral;
+    /* The suit was entered, or its filed version is unknown, so no sum or rate is known. */
+    bool                    lacks_complaint;
     /* An amendment was filed as a PDF only, so its amounts are unknown. */
     bool                    has_unread_amendment;
     /* Staff added a claim in their own words, which no operative part can be compared with. */

@@ -198,7 +198,7 @@ static enum gz_err set_debt_from_operative_part(const struct loan_history    *hi
         .overpaid = s->overpaid};
     TRY(add_liable_parties(history, d));
     d->is_less_than_claimed =
-        !part->is_stand_in && !d->suit->is_entered && awards_less_than_claimed(d, part);
+        !part->is_stand_in && !d->claim.lacks_complaint && awards_less_than_claimed(d, part);
     return enforcement_requests_write_sentences(d);
 }
 

@@ -20,7 +20,7 @@ static enum gz_err check_award_against_claim(const struct decided_suit_context *
     POOL_EACH(e, s->history->events)
         is_lent |= e->kind == EVENT_LENT && loan_event_days_since_1970(e) <= p->counted_until;
     if (p->sums.principal > s->debt->claim.sums.principal && !matches_court_data &&
-        !s->debt->suit->is_entered && json_member_is(answers, "grounds", ""))
+        !s->debt->claim.lacks_complaint && json_member_is(answers, "grounds", ""))
         return refuse(why, GZ_MALFORMED,
                       "“本金”多于请求金额：请核对；文书确实如此的，请写明裁判理由");
     POOL_EACH(one, p->priorities)
@@ -85,7 +85,7 @@ enum gz_err parse_operative_part_form(const struct decided_suit_context *s,
     /* If the judgment refers to the contract's interest rates, store their values with it, so that
      * redrafting the suit later cannot change the judgment debt. */
     const enum continuing_interest_rate_kind runs = p.interest_rule;
-    if (s->debt->suit->is_entered &&
+    if (s->debt->claim.lacks_complaint &&
         (runs == CONTINUING_AT_CONTRACT_RATE || runs == CONTINUING_AT_PENALTY_RATE))
         return refuse(why, GZ_MALFORMED, "本案没有起诉时的合同利率：请在“后续利息”中写明利率");
     if (runs == CONTINUING_AT_CONTRACT_RATE)

@@ -90,7 +90,7 @@ static const struct todo_next_step *next_step_for_guarantee(struct todo_list    
 
 static const struct todo_next_step *next_step_for_supplement(struct deadline_todo_context *r)
 {
-    if (!r->has_suit_page || r->suit_state->task_facts.suit == SUIT_ENTERED)
+    if (!r->has_suit_page || suit_route_is_told_by_staff(r->suit_state->route))
         return todo_next_step_by_id(NEXT_OF_SUIT);
     const struct todo_next_step *asked =
         merge_suit_tasks_into_deadline_todo(r, DAY_BIT(DAY_SUPPLEMENT));

@@ -226,14 +226,15 @@ static bool is_pending_at_court(const struct suit_filings *filings, const json_t
 }
 
 static enum gz_err set_limitation_expiry_in_suit_row(const struct litigation_context *l,
-                                                     struct loaded_suit *s, json_t *row)
+                                                     struct loaded_suit *s, enum suit_route route,
+                                                     json_t *row)
 {
     DEFER(loan_history_free) struct loan_history *history = NULL;
     const struct date                             today = date_in_beijing(clock_now());
     const enum gz_err e = loan_history_build_for_suit(l, s, NULL, today, &history);
     if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
     const struct suit_in_history *suit = loan_history_suit_by_reference(history, s->row->reference);
-    if (s->row->state == SUIT_ENTERED || (s->row->state == SUIT_APPROVED && suit->is_at_counter)) {
+    if (suit_route_is_told_by_staff(route)) {
         json_object_set_new(row, "is_at_counter", json_true());
         json_member_set(row, "case_number", bytes_str(suit->case_number));
         json_member_set(row, "court", bytes_str(suit->court));
@@ -315,12 +316,14 @@ static enum gz_err encrypt_suit_overview(const struct litigation_context *l, con
      * being read. */
     loaded_suit_clear_cached_filings(s);
     TRY(loaded_suit_get_filings_of_kinds(s, SUIT_STATUS_KINDS, &filings));
-    TRY(suit_status_of(l->db, filings, &at));
+    TRY(suit_status_of(l->db, s->row->state, filings, &at));
     override_suit_status_with_staff_entries(&at, row);
-    if (filings->n > 0 &&
+    if (at.is_version_unknown) json_object_del(row, "total");
+    if (at.route == SUIT_ROUTE_ONLINE &&
         json_object_set_new(row, "filed", suit_filing_status_json(filings, &at)) != 0)
         return GZ_MEMORY;
-    if (!is_pending_at_court(filings, row)) TRY(set_limitation_expiry_in_suit_row(l, s, row));
+    if (!is_pending_at_court(filings, row))
+        TRY(set_limitation_expiry_in_suit_row(l, s, at.route, row));
     return list_summary_encrypt(l->bank, l->db, row, NULL, o);
 }
 

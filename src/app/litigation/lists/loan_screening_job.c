@@ -5,6 +5,7 @@
 
 #include "app/litigation/lists/loan_and_suit_list_summaries.h"
 #include "app/litigation/draft/screen_loan_for_suit.h"
+#include "app/litigation/filing/hand_in_repair.h"
 #include "app/litigation/history/loan_history_json.h"
 #include "app/litigation/history/loan_debt.h"
 #include "app/litigation/history/flag_payments_to_verify.h"
@@ -421,6 +422,7 @@ static enum gz_err screen_due_loan(const struct litigation_context *l, int64_t l
     TRY(prepare_history_for_deadline_cache(l, &flags, suit.row.id == 0 ? NULL : &suit.loaded, x));
     if (x->history != NULL) schedule_screening_at_next_instalment(l, x);
     if (x->history != NULL) TRY(entered_suit_add_missing(l, loan_id, x->history));
+    if (x->history != NULL && flags.has_suits) TRY(hand_in_repair_loan(l, loan_id, x->history));
     x->default_day = first_default_day_of_suable_notes(x->history);
     return x->needs_history ? settlement_refresh_if_stale(l, loan_id, x->history) : GZ_OK;
 }

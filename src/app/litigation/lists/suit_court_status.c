@@ -5,8 +5,10 @@
 
 #include "app/litigation/filing/staff_task_for_loan_changes.h"
 #include "app/litigation/history/manual_event_forms.h"
+#include "app/litigation/history/suit_at_court.h"
 #include "host/json_type_conversions.h"
 #include "store/litigation/filing_todo.h"
+#include "store/litigation/hand_in_table.h"
 #include "store/litigation/motion_row.h"
 #include "store/litigation/stamped_document_pages.h"
 
@@ -91,8 +93,8 @@ static bool is_supplement_request_answered(const struct suit_status_reader *r)
            r->supplement_sent_s > (asked == NULL ? 0 : asked->recorded_at.s);
 }
 
-enum gz_err suit_status_of(struct db *db, const struct suit_filings *filings,
-                           struct suit_status *out)
+enum gz_err suit_status_of(struct db *db, enum suit_draft_state state,
+                           const struct suit_filings *filings, struct suit_status *out)
 {
     const struct loaded_filing *first = filings->first_instance;
     struct suit_status          s = {.status = &first->status,
@@ -105,7 +107,10 @@ enum gz_err suit_status_of(struct db *db, const struct suit_filings *filings,
     set_waiting_start_times_of_motions(&r);
     s.motions = newest_motion_state_per_kind(&r.motions);
     POOL_EACH(f, *filings) TRY(add_filing_to_suit_status(&r, f));
-    s.is_filed = r.filed.filing != 0;
+    s.route = suit_at_court_route(state, filings);
+    s.is_filed = suit_route_is_taken(s.route);
+    s.is_version_unknown = hand_in_version_is_unknown(&first->row);
+    if (suit_route_is_told_by_staff(s.route)) r.filed.filing = FILING_FILED;
     r.filed.court_state = s.status->progress.state;
     if (r.filed.court_state == COURT_SUPPLEMENT_DUE && is_supplement_request_answered(&r))
         r.filed.court_state = COURT_RECEIVED;
@@ -122,7 +127,19 @@ enum gz_err suit_status_read(struct loaded_suit *s, struct suit_status *out)
 {
     const struct suit_filings *filings;
     TRY(loaded_suit_get_filings_of_kinds(s, SUIT_STATUS_KINDS, &filings));
-    return suit_status_of(s->db, filings, out);
+    return suit_status_of(s->db, s->row->state, filings, out);
+}
+
+enum gz_err suit_status_read_with_entries(const struct litigation_context *l, struct loaded_suit *s,
+                                          struct suit_status *out)
+{
+    struct suit_at_court c;
+    TRY(suit_status_read(s, out));
+    if (out->route != SUIT_ROUTE_BY_HAND) return GZ_OK;
+    TRY(suit_at_court_read(l, s, &c));
+    out->progress = filed_suit_progress_of(
+        &(struct filed_suit_stage_input){.filing = FILING_FILED, .court_state = c.state});
+    return GZ_OK;
 }
 
 static enum suit_stage stage_after_ruling(enum loan_event_kind ruling)

@@ -2,14 +2,19 @@
 #pragma once
 #include <jansson.h>
 
+#include "app/litigation/litigation_context.h"
 #include "app/litigation/lists/motions_that_meet_deadlines.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
 #include "base/date.h"
 #include "base/money.h"
 #include "litigation/case/filed_suit_progress.h"
+#include "litigation/case/suit_route.h"
 
 struct suit_status {
-    bool                       is_filed; /* if false, the other fields have no meaning */
+    enum suit_route            route;
+    bool                       is_filed; /* by any route; if false, the others have no meaning */
+    /* Staff have handed the suit in, and nobody has said in which version. */
+    bool                       is_version_unknown;
     struct filed_suit_progress progress;
     int64_t                    submitted_s; /* Unix time when the suit was last sent; 0: not yet */
     char                       batch[FILING_BATCH_MAX + 1];
@@ -41,9 +46,13 @@ struct suit_status {
 /* The kinds of filing whose court statuses the caller must decode before calling suit_status_of.
  * That function's result borrows from the filings. */
 enum { SUIT_STATUS_KINDS = 1u << FILING_OF_SUIT | 1u << FILING_OF_WITHDRAWAL };
-enum gz_err suit_status_of(struct db *db, const struct suit_filings *filings,
-                           struct suit_status *out);
+enum gz_err suit_status_of(struct db *db, enum suit_draft_state state,
+                           const struct suit_filings *filings, struct suit_status *out);
 enum gz_err suit_status_read(struct loaded_suit *s, struct suit_status *out);
+/* The functions above show a suit that staff have handed in as received. This one gives it the
+ * stage that their entries tell. Call it outside a transaction. */
+enum gz_err suit_status_read_with_entries(const struct litigation_context *l, struct loaded_suit *s,
+                                          struct suit_status *out);
 /* Overrides the status reported by the court's system with what staff have entered by hand: a
  * ruling on paper that ended the suit, or a payment of the court fee. `overview` is the suit's list
  * summary, which holds these entries; `s` borrows from it. */

@@ -127,13 +127,15 @@ static struct cached_suit_state derive_suit_state(const struct cached_suit      
     struct cached_suit_state  c = {.is_included_in_lists =
                                        s->metadata.state != SUIT_DROPPED || at->is_filed,
                                    .continue_requested_by = at->continue_requested_by,
+                                   .route = at->route,
                                    .progress = at->progress,
                                    .is_at_court = at->status->stored != NULL,
                                    .motions = at->motions,
                                    .submitted_s = at->submitted_s};
     c.task_facts = (struct suit_todo_input){
         .reference = bytes_str(s->reference),
-        .suit = s->metadata.state,
+        /* A later draft of a suit whose filed version is unknown is nobody's task. */
+        .suit = at->is_version_unknown ? SUIT_APPROVED : s->metadata.state,
         .is_blocked_by_screening = s->lacks_facts,
         .have_records_changed = row->is_changed,
         .is_filed = at->is_filed,
@@ -186,7 +188,7 @@ static enum gz_err derive_suit_state_and_list_row(const struct cached_suit *s, s
         return GZ_OK;
     enum gz_err e = suit_filings_load_without_statuses(db, s->metadata.id, &filings);
     if (e == GZ_OK) e = suit_filings_decode_statuses(&filings, SUIT_STATUS_KINDS);
-    if (e == GZ_OK) e = suit_status_of(db, &filings, &at);
+    if (e == GZ_OK) e = suit_status_of(db, s->metadata.state, &filings, &at);
     if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
     DEFER(json_unref) json_t *brief = cached_suit_list_summary(s);
     if (brief == NULL) return GZ_MEMORY;
@@ -199,12 +201,9 @@ static enum gz_err derive_suit_state_and_list_row(const struct cached_suit *s, s
         s->metadata.reference, &at, brief, {0}, s->is_changed && is_in_hand};
     if (s->claimed.is_known) row.total = s->claimed.sum;
     *out = derive_suit_state(s, &row);
-    if (json_member_bool(brief, "is_at_counter")) {
-        out->task_facts.suit = SUIT_ENTERED; /* Nothing is left to hand in, whoever drafted it. */
-        out->task_facts.told = 0;
-        return GZ_OK;
-    }
     out->filing = filing;
+    /* The row tells of the delivery to the court. Staff's own has nothing to tell but its tasks. */
+    if (suit_route_is_told_by_staff(at.route) && at.open_tasks == 0) return GZ_OK;
     if (!at.is_filed && s->metadata.state != SUIT_APPROVED) return GZ_OK;
     DEFER(json_unref) json_t *made = case_row_json(rules, &row);
     if (made == NULL) return GZ_MEMORY;

@@ -41,6 +41,7 @@ struct cached_suit_state {
     /* The user whose request to continue the suit despite changed loan records awaits a reviewer,
      * or 0. The fields from here on apply only to a filed suit. */
     int64_t                    continue_requested_by;
+    enum suit_route            route;
     struct filed_suit_progress progress;
     int64_t                    submitted_s;
     /* For each kind of court event, the Unix time of its last occurrence; 0: never. */

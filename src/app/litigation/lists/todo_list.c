@@ -118,6 +118,7 @@ enum gz_err todo_list_add_suit_tasks(void *list, const struct cached_suit *s)
                                 .suit_id = s->metadata.id,
                                 .officer = s->metadata.officer_id,
                                 .task_facts = c->task_facts,
+                                .route = c->route,
                                 .progress = c->progress,
                                 .motions = c->motions,
                                 .tasks = open_suit_tasks_for_officer_and_reviewer(c, l->today),

@@ -16,6 +16,7 @@ struct suit_todo_state {
     /* The input for deriving the suit's tasks for the current user, including the suit's
      * deadlines. */
     struct suit_todo_input      task_facts;
+    enum suit_route             route;
     struct filed_suit_progress  progress;
     struct latest_motion_states motions;
     /* Bit masks of task kinds: all of the suit's open tasks, and the tasks that the current user

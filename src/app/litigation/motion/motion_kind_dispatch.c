@@ -84,14 +84,11 @@ static enum gz_err warn_of_stopped_sum(struct motion_builder *d)
     return GZ_OK;
 }
 
-static const char *obstacle_of_entered_suit(const struct motion_suit_context *m,
-                                            enum motion_kind                  kind)
+static const char *obstacle_of_entered_suit(const struct motion_suit_context *m)
 {
     const struct suit_in_history *suit =
         loan_history_suit_by_reference(m->history, m->suit->reference);
     if (!suit->is_entered) return NULL;
-    if (kind == MOTION_AMENDMENT || kind == MOTION_EVIDENCE)
-        return "系统没有本案的起诉状和证据清单：请自行起草并提交法院";
     if (suit->court[0] == 0) return "受诉法院未登记：请在“期限”中更正“已在窗口起诉”，填写法院";
     return suit_settings_for_branch(m->l->settings, m->facts) == NULL
                ? "该支行的原告尚未设置：请分行复核人在“设置”中补填"
@@ -104,9 +101,11 @@ static enum gz_err build_form_for_motion_kind(struct motion_builder *d, enum mot
 {
     if (motion_latest_suit_event(d, ON(FILED)) == NULL)
         return refuse(d->why, GZ_CONFLICT, "法院尚未收到本案：如需修改，请重新起草");
-    const char *obstacle = obstacle_of_entered_suit(d->context, kind);
-    if (obstacle != NULL) return refuse(d->why, GZ_CONFLICT, obstacle);
     if (d->file.parties == NULL) TRY(court_case_file_of_suit(d->context, &d->file));
+    if (d->file.lacks_complaint && (kind == MOTION_AMENDMENT || kind == MOTION_EVIDENCE))
+        return refuse(d->why, GZ_CONFLICT, "系统没有本案的起诉状和证据清单：请自行起草并提交法院");
+    const char *obstacle = obstacle_of_entered_suit(d->context);
+    if (obstacle != NULL) return refuse(d->why, GZ_CONFLICT, obstacle);
     if (json_object_get(d->file.parties, "plaintiff") == NULL)
         return refuse(d->why, GZ_CONFLICT,
                       "本行缺少本案的起诉材料，无法生成申请书：请自行起草并提交法院");

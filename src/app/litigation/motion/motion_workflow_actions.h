@@ -28,6 +28,8 @@ struct motion_robot_callbacks {
      * stores the filing, and *task receives the task's ID. */
     enum gz_err (*create_task)(void *ctx, struct db *db,
                                const struct robot_order_to_file_on_website *order, int64_t *task);
+    /* Whether a robot has a script for filing suits, and the court's permission to use it. */
+    bool (*can_file_suits)(void *ctx, struct db *db);
 };
 
 /* The context of one action on a motion, such as drafting or approving. The struct owns `motion`

@@ -5,6 +5,7 @@
 #include "app/docket_decoding.h"
 #include "app/case_participant_roster.h"
 #include "app/litigation/suit/filing_encryption.h"
+#include "app/litigation/suit/suit_versions.h"
 #include "app/pleaded_declaration.h"
 #include "base/beijing.h"
 #include "base/text.h"
@@ -182,20 +183,12 @@ static void load_claimed_costs(struct suit_as_filed *as_filed, const json_t *sum
 
 /* Reads the claimed loan notes and collateral from the bank's own copy of the filed suit, because
  * the form on a court's website has neither. */
-static enum gz_err load_notes_and_collateral_from_bank_copy(const struct suit_as_filed_reader *h,
-                                                            const struct filing               *f)
+static enum gz_err load_notes_and_collateral_from_bank_copy(const struct suit_as_filed_reader *h)
 {
-    DEFER(suit_fini) struct suit former = {0};
-    DEFER(loaded_suit_fini)
-    struct loaded_suit  earlier = loaded_suit_init(h->suit->bank, h->suit->db, &former);
-    struct loaded_suit *sent = h->suit;
-    json_t             *suit;
-    if (!hash_eq(sent->row->content_hash, f->approved)) {
-        const enum gz_err e = suit_get_last_reviewed_draft(sent->db, sent->row, &former);
-        if (e != GZ_OK && e != GZ_MISSING) return e;
-        if (e == GZ_OK) sent = &earlier;
-    }
-    TRY(loaded_suit_get_json(sent, &suit));
+    DEFER(filed_version_fini) struct filed_version filed = {0};
+    json_t                                        *suit;
+    TRY(suit_versions_open_filed(h->suit, &filed));
+    TRY(loaded_suit_get_json(filed.suit, &suit));
     struct suit_as_filed *held = h->as_filed;
     held->loan_note_numbers = empty_name_list(&held->pool);
     held->collateral = empty_name_list(&held->pool);
@@ -258,7 +251,7 @@ static enum gz_err copy_parties_and_claims_from_filing(const struct suit_as_file
         held->declared_notes = pleaded_declaration_read(elements).is_made_now
                                    ? held->loan_note_numbers
                                    : (struct identifier_list){0};
-    return application == NULL ? GZ_OK : load_notes_and_collateral_from_bank_copy(h, f);
+    return application == NULL ? GZ_OK : load_notes_and_collateral_from_bank_copy(h);
 }
 
 /* Applies a granted amendment of the claim, with effect from the time of the court's approval. The

@@ -203,7 +203,7 @@ static void defects_are_mended_under_the_same_reference(void **state)
     filing_meets(&c, FILING_DEFECTS);
     assert_string_equal(STATE(c), "untaken");
     assert_ok(suit_filings_load(c.x->l.db, c.x->suit.id, &filings));
-    assert_ok(suit_status_of(c.x->l.db, &filings, &at));
+    assert_ok(suit_status_of(c.x->l.db, SUIT_APPROVED, &filings, &at));
     assert_true(at.open_tasks == 0 && at.motion_work_ms != 0 &&
                 at.progress.filing_state == FILING_FILED);
 

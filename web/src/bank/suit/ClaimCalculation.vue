@@ -15,7 +15,9 @@ const result = computed(() => props.page.suit?.result)
 const cutoff = computed(() => props.page.suit?.claim?.cutoff ?? '')
 const books = computed(() => compareWithBookedPrincipal(props.page))
 
-const isFiled = computed(() => !!props.page.filed || !!props.page.is_at_counter)
+const isFiled = computed(
+  () => !!props.page.filed || (!!props.page.is_at_counter && !props.page.is_later_draft),
+)
 /**
  * Whether the complaint's amount is outdated, because it was filed or drafted on an earlier day.
  */

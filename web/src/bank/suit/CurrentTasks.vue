@@ -10,6 +10,8 @@ import DeadlineBadge from '../ui/DeadlineBadge.vue'
 import { sendAction } from '../ui/send-action'
 import type { PageAction, FilesByField, Values } from '../ui/types'
 import SuitSealingPanel from '../seals/SuitSealingPanel.vue'
+import DownloadPackages from '../suits/DownloadPackages.vue'
+import { sendHandIns } from '../suits/hand-ins'
 import ChangesSinceDraft from './ChangesSinceDraft.vue'
 import IssueToResolveRow from './IssueToResolveRow.vue'
 import CourtDryRunResult from './CourtDryRunResult.vue'
@@ -78,6 +80,14 @@ const queueSuitDecision = (action: PageAction, reason = '') => {
   })
 }
 
+/** 下载立案材料 has a component of its own, which also asks for the court's size limit. */
+const offersPackage = computed(() => !!props.page.now?.acts.some(({ key }) => key === 'package'))
+const buttons = computed(() => props.page.now?.acts.filter(({ key }) => key !== 'package') ?? [])
+const enterHandIn = async (action: PageAction, values: Values, files: FilesByField) => {
+  const { refused } = await sendHandIns(action, values, files)
+  if (refused[0]) throw new Error(refused[0].why)
+}
+
 const ANSWERS = ['explain', 'mended', 'again', 'end', 'undo']
 const postAnswerToIssue = (action: PageAction, values?: Values) =>
   sendAction(`/api${here.value}/answers`, action, values)
@@ -111,6 +121,7 @@ const dispatchSuitAction = async (
   try {
     if (event === 'draft') reference = await draftSuit(action)
     else if (event === 'check') await runCourtDryRun()
+    else if (event === 'hand-in') await enterHandIn(action, values, files)
     else if (ANSWERS.includes(event)) await postAnswerToIssue(action, values)
     else await saveSuitEdit(action, values, files, issue)
   } finally {
@@ -154,12 +165,18 @@ const dispatchSuitAction = async (
     <p v-if="statusMessage" class="soft" role="status">{{ statusMessage }}</p>
     <p v-if="hasPendingAction(here)" class="soft">已确认，即将发出。</p>
     <p v-if="isDrafting" class="soft" role="status">正在整理证据并等待法院共签，通常需要数秒。</p>
+    <DownloadPackages
+      v-if="offersPackage"
+      :references="[page.reference]"
+      is-primary
+      @downloaded="emit('done')"
+    />
     <ActionButtons
-      v-if="page.now.acts.length"
+      v-if="buttons.length"
       v-show="!hasPendingAction(here)"
       :key="id"
       place="top"
-      :acts="page.now.acts"
+      :acts="buttons"
       :run="dispatchSuitAction"
     />
     <CourtDryRunResult v-if="checked && !page.changes" :checked="checked" />

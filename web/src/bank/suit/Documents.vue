@@ -67,7 +67,10 @@ const evidenceNameByNumber = (number: number) =>
         <SealBadge class="word" :paper="sealOf(p.name)" />
       </button>
       <p class="note">
-        <template v-if="page.reference">第 {{ page.version }} 版</template
+        <template v-if="page.reference"
+          >第 {{ page.version }} 版{{
+            page.is_later_draft ? '（未确认为法院所收版本）' : ''
+          }}</template
         ><template v-else>尚未起草，当前为预览。证据将在起草时列入。</template>
       </p>
     </nav>

@@ -1,10 +1,12 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import StatusBadge from '../../common/StatusBadge.vue'
+import { hasPermission } from '../../common/session'
 import DraftLetterButton from '../notices/DraftLetterButton.vue'
 import { MAX_LOANS_PER_LINK } from '../notices/letters'
 import ReassignCases from '../officers/ReassignCases.vue'
 import type { RobotCollectionRequest } from '../robots/collection-request'
+import BulkHandIn from './BulkHandIn.vue'
 import DownloadPackages from './DownloadPackages.vue'
 import { drafting } from './drafting'
 import { DECLARE_DUE, describeAmountTotal, type ListedLoan, type SuitListRow } from './rows'
@@ -32,9 +34,9 @@ const notDue = computed(() => loans.value.filter((loan) => loan.may_declare_due)
 const stopped = computed(() => loans.value.length - draftable.value.length - notDue.value.length)
 const sum = computed(() => describeAmountTotal(props.chosen.map((row) => row.total)))
 const hasApproved = computed(() => props.chosen.some((row) => row.suit?.state === 'approved'))
-const reassigned = ref('')
-const onReassigned = (says: string) => {
-  reassigned.value = says
+const outcome = ref('')
+const showOutcome = (says: string) => {
+  outcome.value = says
   emit('clear')
   emit('changed')
 }
@@ -141,12 +143,18 @@ const clearDraftingResults = () => (drafting.results = [])
       ></span
     >
     <DownloadPackages v-if="hasApproved" :references="keys" />
-    <ReassignCases :suits="keys" @done="onReassigned" />
+    <BulkHandIn
+      v-if="hasApproved && hasPermission('suit.enter')"
+      :references="keys"
+      @changed="emit('changed')"
+      @done="showOutcome"
+    />
+    <ReassignCases :suits="keys" @done="showOutcome" />
     <el-button text @click="emit('clear')">取消选择</el-button>
   </section>
-  <section v-else-if="reassigned" class="bulk run no-print" aria-label="批量移交">
-    <span role="status">{{ reassigned }}</span>
-    <el-button text @click="reassigned = ''">收起</el-button>
+  <section v-else-if="outcome" class="bulk run no-print" aria-label="批量移交">
+    <span role="status">{{ outcome }}</span>
+    <el-button text @click="outcome = ''">收起</el-button>
   </section>
 </template>
 

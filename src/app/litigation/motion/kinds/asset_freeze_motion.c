@@ -271,7 +271,7 @@ static enum gz_err check_amount_to_freeze(struct motion_builder *d, struct money
     const struct money paid = paid_since_claim_cutoff(d);
     const struct money most =
         is_judged || money_fen(owed.sum) > claimed ? owed.sum : money_of_fen(claimed);
-    if (!owed.is_known && suit_reference_is_entered(suit))
+    if (!owed.is_known && d->file.lacks_complaint)
         motion_add_reviewer_warning(
             d, json_string("本案的请求金额和欠款不明：请对照文书核对保全金额。"));
     else if (money_cmp(amount, most) > 0)
@@ -293,7 +293,7 @@ static json_t *debt_figures_for_motion_template(const struct motion_builder *d,
         loan_history_suit_by_reference(d->context->history, d->context->suit->reference)->part;
     const struct debt_stop      *stop;
     const struct optional_amount owed = debt_to_secure(d, &stop);
-    if (owed.is_known && (part != NULL || suit_reference_is_entered(d->context->suit->reference)))
+    if (owed.is_known && (part != NULL || d->file.lacks_complaint))
         return JSON_OBJECT_OF(
             PUT("amount", freeze_amount),
             PUT_IF(part != NULL, "decision", decided_by_labels[part->document_kind]),

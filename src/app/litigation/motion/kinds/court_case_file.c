@@ -11,6 +11,7 @@
 #include "app/litigation/suit/suit_evidence_list.h"
 #include "app/loan/loan_claim_calculation.h"
 #include "app/litigation/history/entered_suit.h"
+#include "app/litigation/suit/suit_versions.h"
 #include "base/wiped_buf.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
@@ -65,9 +66,8 @@ enum filing_legal_effect { FILING_HAS_NO_EFFECT, FILING_AWAITS_RULING, FILING_IN
 struct court_case_file_builder {
     const struct motion_suit_context *m;
     struct court_case_file           *file;
-    json_t     *participants;          /* the participants that the court has accepted */
-    struct hash approved;              /* the digest of the suit version that the court has */
-    bool        has_counter_amendment; /* an amendment was submitted at the counter */
+    json_t *participants;          /* the participants that the court has accepted */
+    bool    has_counter_amendment; /* an amendment was submitted at the counter */
 };
 static void court_case_file_builder_fini(struct court_case_file_builder *x)
 {
@@ -166,7 +166,6 @@ static enum gz_err add_filing_to_court_case_file(struct court_case_file_builder 
     if (effect == FILING_HAS_NO_EFFECT) return GZ_OK;
     if (is_motion)
         set_motion_status_in_court_case_file(x->file, kind, loaded->status.received_on, effect);
-    else x->approved = f->approved;
     if (!is_motion || kind == MOTION_AMENDMENT) update_claim_in_court_case_file(x, line, effect);
     return filing_list_evidence_numbers(l->db, f->id, mark_evidence_filed, x->file->filed_evidence);
 }
@@ -200,16 +199,12 @@ static enum gz_err apply_motion_filed_at_counter(void *ctx, const struct motion 
  * supplement that is not sent yet. */
 static enum gz_err load_filed_suit_version(struct court_case_file_builder *x)
 {
-    const struct litigation_context           *l = x->m->l;
-    struct loaded_suit                        *sent = x->m->loaded;
-    DEFER(suit_fini) struct suit               former = {0};
-    DEFER(loaded_suit_fini) struct loaded_suit earlier = loaded_suit_init(l->bank, l->db, &former);
+    DEFER(filed_version_fini) struct filed_version                    filed = {0};
     DEFER(suit_edits_fini) struct suit_manual_edits_and_court_replies edits = {0};
     json_t                                                           *text;
-    if (!hash_eq(sent->row->content_hash, x->approved) &&
-        suit_get_last_reviewed_draft(l->db, sent->row, &former) == GZ_OK &&
-        hash_eq(former.content_hash, x->approved))
-        sent = &earlier;
+    TRY(suit_versions_open_filed(x->m->loaded, &filed));
+    struct loaded_suit *sent = filed.suit;
+    x->file->lacks_complaint = filed.is_unknown || suit_reference_is_entered(sent->row->reference);
     TRY(loaded_suit_get_json(sent, &text));
     TRY(loaded_suit_read_manual_edits(sent, &edits));
     x->file->last_edit_id = edits.last_edit_id;
@@ -235,7 +230,7 @@ static enum gz_err complete_case_file_from_stored_suit(struct court_case_file_bu
         json_object_update_missing(file->assets, assets) != 0)
         return GZ_MEMORY;
     if (json_object_get(file->claim, "subject") != NULL) return GZ_OK;
-    if (suit_reference_is_entered(x->m->suit->reference))
+    if (file->lacks_complaint)
         return json_assign_or_fail_if_null(&x->participants, entered_suit_participants(file->sent));
     const enum gz_err e = suit_to_court_filing_json(file->sent, &line);
     if (e != GZ_OK) return e == GZ_MALFORMED ? GZ_OK : e;

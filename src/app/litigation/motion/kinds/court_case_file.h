@@ -6,6 +6,8 @@
 
 struct court_case_file {
     json_t  *sent; /* the suit's JSON in the version that was filed (docs/dev/documents.md) */
+    /* The suit was entered, or its filed version is unknown. `sent` then gives only the parties. */
+    bool     lacks_complaint;
     /* The ID of the newest manual edit that the filed version of the suit includes. */
     int64_t  last_edit_id;
     /* The sequence number of the loan's newest record when the filed version was drafted; 0 if

@@ -246,7 +246,7 @@ struct formatted_amount_or_date format_yuan_for_display(struct money m)
 
 json_t *motion_claimed_amount_text(const struct motion_builder *d)
 {
-    if (suit_reference_is_entered(d->context->suit->reference)) return json_string("金额未登记");
+    if (d->file.lacks_complaint) return json_string("金额未登记");
     return json_string(format_yuan_for_display(json_member_money(d->file.claim, "amount")).text);
 }
 
