@@ -23,7 +23,8 @@ static void each_says_what_it_means_and_who_ends_it(void **state)
 }
 
 /* A decision names the code alone. The papers' rules on periods are told of a file alone, where
- * nobody decides. */
+ * nobody decides. Their `not_due` takes no reason: it checks that the complaint has the declaration
+ * which the reason for the loan's `not_due` asks for. */
 static void no_reason_is_taken_for_two(void **state)
 {
     (void)state;
@@ -33,7 +34,7 @@ static void no_reason_is_taken_for_two(void **state)
              screening_finding_definition_of(a)->resolved_by == SCREENING_BY_PERSON;
              b++)
             assert_true(a == b || b == SCREENING_PAPER_GUARANTEE_OVER ||
-                        b == SCREENING_PAPER_LIMITATION ||
+                        b == SCREENING_PAPER_LIMITATION || b == SCREENING_PAPER_NOT_DUE ||
                         strcmp(screening_finding_definition_of(a)->code,
                                screening_finding_definition_of(b)->code) != 0);
 }

@@ -219,7 +219,8 @@ static const char *delivered_call_says(struct office *o)
     DEFER(letter_loan_data_fini) struct loan_data_for_letters loan = {0};
     struct why_principal_is_not_due                           call;
     assert_ok(letter_loan_data_load(&o->l, o->handle, date_in_beijing(o->desk.now), &loan));
-    assert_ok(explain_why_principal_is_not_due(&loan.facts, NULL, loan.today, &call));
+    assert_ok(explain_why_principal_is_not_due(&loan.facts, (struct interest_rules){0}, loan.today,
+                                               &call));
     DEFER(json_unref) json_t *says = call.message;
     return says == NULL ? "-" : keep_said(o, bytes_str(json_string_value(says)));
 }
