@@ -13,4 +13,6 @@ fields:
   - {name: lender, label: 贷款人, type: text, max: 96, class: C1, mask: none, required: false}
   - {name: sub_branch, label: 经办支行, type: text, max: 96, class: C1, mask: none, required: false}
   - {name: parties, label: 各被告, type: text, max: 4000, class: C2, mask: hidden, required: true}
+  - {name: assignment, label: 记录归属, type: text, max: 8000, class: C2, mask: hidden, required: false}   # 复核人对同一编号下其他记录的划分
+  - {name: reason, label: 划分理由, type: text, max: 400, class: C2, mask: hidden, required: false}
   - {name: occurred_at, label: 发生日, type: time, class: C2, mask: none, store: business, required: false}

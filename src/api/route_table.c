@@ -144,6 +144,7 @@ const struct route     route_table[] = {
     {BANK, "POST /api/suits/{id}/days:confirm", ACT_SUIT_CONFIRM, ASKS_ROLE_WORDS},
     {BANK, "POST /api/suits/{id}/days:send_back", ACT_SUIT_CONFIRM, ASKS_ROLE_WORDS},
     {BANK, "POST /api/suits/{id}/days:prefer", ACT_SUIT_CONFIRM, ASKS_ROLE_WORDS},
+    {BANK, "POST /api/suits/{id}/days:assign", ACT_SUIT_CONFIRM, ASKS_ROLE_WORDS},
     {BANK, "POST /api/suits/{id}/days:verify", ACT_SUIT_CONFIRM, ASKS_ROLE_WORDS},
     {BANK, "POST /api/suits/{id}/days:difference", ACT_SUIT_CONFIRM, ASKS_ROLE_WORDS},
     {BANK, "POST /api/suits/{id}/days", ACT_SUIT_ENTER, ASKS_ROLE},

@@ -1,5 +1,6 @@
 #include "litigation/court_document_generator.h"
 
+#include "litigation/security_wording.h"
 #include "litigation/template_value_source_tracking.h"
 #include "litigation/template_render.h"
 #include "litigation/suit_claim_amounts.h"
@@ -157,7 +158,7 @@ static enum gz_err find_evidence_numbers_for_row(struct document_build_state *bu
                                                               BYTES_LIT("guarantee"))))
             continue;
         const struct bytes whose = e[i].party != NULL ? e[i].party->name : e[i].about;
-        if (about.n > 0 && whose.n > 0 && !bytes_eq(about, whose)) continue;
+        if (about.n > 0 && whose.n > 0 && !security_wording_has_owner(about, whose)) continue;
         const bool is_first = build->evidence_text.n == 0;
         TRY(buf_addf(&build->renderer.out, "%s%llu", is_first ? "" : ",",
                      (unsigned long long)e[i].number));

@@ -1,15 +1,16 @@
 /* Checks a suit's evidence before filing, for example for missing exhibits. */
 #include "litigation/namesake_party_labels.h"
+#include "litigation/security_wording.h"
 #include "litigation/suit_check_rules.h"
 #include "litigation/suit_claim_amounts.h"
 #include "litigation/suit_derived_values.h"
 #include "litigation/suit_field_schema.h"
 
 /* Whether the exhibit is about the party with the label `party_label`. Older drafts omit the suffix
- * that tells namesakes apart, so the bare name matches too. */
+ * that tells namesakes apart, so the bare name matches too. Of several owners, one suffices. */
 static bool exhibit_is_about_party(const struct suit_exhibit *e, struct bytes party_label)
 {
-    return bytes_eq(e->about, party_label) ||
+    return security_wording_has_owner(party_label, e->about) ||
            bytes_eq(e->about, party_label_strip_namesake_suffix(party_label)) ||
            (e->party != NULL && suit_party_has_name_or_label(e->party, party_label));
 }

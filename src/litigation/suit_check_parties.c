@@ -2,6 +2,7 @@
  * liable. */
 #include "base/chinese_date.h"
 #include "base/identity_document.h"
+#include "litigation/security_wording.h"
 #include "litigation/suit_check_rules.h"
 #include "litigation/suit_claim_amounts.h"
 #include "litigation/suit_derived_values.h"
@@ -147,9 +148,11 @@ enum gz_err suit_check_defendant_liability(const struct suit_facts       *s,
         TRY(check_guarantee_period(s, &guarantors[i], d));
     const struct suit_collateral_item *collateral = s->collateral.first;
     for (size_t i = 0; i < s->collateral.n; i++)
-        if (suit_count_parties_with_name(s, collateral[i].owner) > 1)
-            TRY(suit_problem_add_for_field(d, SCREENING_PAPER_OWNER, collateral[i].at, "owner",
-                                           &collateral[i].owner));
+        for (struct bytes rest = collateral[i].owner, one;
+             security_wording_take_owner(&rest, &one);)
+            if (suit_count_parties_with_name(s, one) > 1)
+                TRY(suit_problem_add_for_field(d, SCREENING_PAPER_OWNER, collateral[i].at, "owner",
+                                               &one));
     return date_to_days(limitation_period_end_date(s)) < date_to_days(s->date)
                ? suit_problem_add(d, SCREENING_PAPER_LIMITATION, none, NULL)
                : GZ_OK;

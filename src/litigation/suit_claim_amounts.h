@@ -3,6 +3,9 @@
 #pragma once
 #include "litigation/suit_data_model.h"
 
+struct suit_word {
+    struct bytes at, text;
+};
 struct suit_rate_step {
     struct bytes at, annual_rate;
     struct date  from;
@@ -96,6 +99,8 @@ struct suit_derived {
     struct money                  drawn, paid_principal, paid_interest, costs_paid, costs_spent;
     /* The defendants by role and by legal form, as arrays of suit_party. */
     struct suit_struct_array      borrowers, guarantors, persons, firms;
+    /* Who signed as a borrower or guarantor, sued or not, as arrays of suit_party. */
+    struct suit_struct_array      signed_borrowers, signed_guarantors;
     /* The guarantors, grouped by equal terms (suit_guarantors items) */
     struct suit_struct_array      guarantees;
     /* One suit_succession for each dead, deregistered or merged debtor whose successors are

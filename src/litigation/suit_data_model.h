@@ -35,16 +35,18 @@ struct suit_party {
     struct bytes at, role, kind, name, address, phone, id_number, people, employer, post, residence,
         credit_code, registered, type, ownership, service_address, e_service,
         label /* name as documents print it */,
-        /* An accepted ID number whose check digit is wrong on the ID document itself. */
-        as_printed;
+        as_printed /* a number whose check digit is wrong on the document itself */;
     bool is_contact_corrected; /* the phone or service address differs from the recorded one */
     const struct suit_person    *head, *shop_operator; /* who heads the firm, or runs the shop */
     const struct suit_guarantee *guarantee;
     const struct suit_predecessor {
-        struct bytes at, name, why;
-        struct date  on;
+        struct bytes                 at, name, why, role;
+        struct date                  on;
+        const struct suit_guarantee *guarantee; /* set if the successor has his own as well */
     } * stands_for;
-    bool is_person; /* a natural person, or a shop without a trade name, whose operator is sued */
+    struct bytes own_role, why; /* what a successor has signed himself; why a signer is omitted */
+    bool         is_omitted, inherits_debt, inherits_guarantee;
+    bool         is_person;          /* a natural person, or a shop without a trade name */
     struct suit_struct_array things; /* list of suit_collateral_item: the party's collateral */
 };
 struct suit_contract {
@@ -60,7 +62,7 @@ struct suit_contract {
     } * clauses;
 };
 struct suit_collateral_item {
-    struct bytes at, owner, kind, object, registered;
+    struct bytes at, owner, kind, object, registered, why;
     struct date  signed_on, fixed_on;
     struct money max;
 };
@@ -101,6 +103,7 @@ struct suit_facts {
     const struct suit_claim     *claim;
     const struct suit_result    *result;
     struct suit_struct_array     defendants /* suit_party */, collateral /* suit_collateral_item */;
+    struct suit_struct_array     signers /* suit_party */, reserved /* suit_collateral_item */;
     struct suit_struct_array notes /* items are suit_note */, evidence /* items are suit_exhibit */;
     struct suit_struct_array books /* bank balances */, earlier, annexes, plan_differences;
     struct suit_struct_array own_facts, own_claims, own_remarks; /* text that staff wrote by hand */
@@ -114,7 +117,4 @@ struct suit_facts {
     } * preserve;
     struct suit_struct_array   supplement; /* replies to the court's request for material */
     const struct suit_derived *derived;
-};
-struct suit_word {
-    struct bytes at, text;
 };

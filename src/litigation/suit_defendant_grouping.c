@@ -1,6 +1,7 @@
 /* Fills in the derived fields of a suit's defendants, and groups the defendants as borrowers,
  * guarantors and successors. */
 #include "litigation/namesake_party_labels.h"
+#include "litigation/security_wording.h"
 #include "litigation/suit_derived_values.h"
 
 static bool amounts_are_equal(struct money a, struct money b)
@@ -47,6 +48,21 @@ static enum gz_err set_party_display_label(struct arena *arena, const struct sui
     return GZ_OK;
 }
 
+static bool is_only_party_called(const struct suit_facts *s, const struct suit_party *p,
+                                 struct bytes text)
+{
+    return suit_party_has_name_or_label(p, text) && suit_count_parties_with_name(s, text) == 1;
+}
+
+static bool is_among_owners(const struct suit_facts *s, const struct suit_party *p,
+                            struct bytes owners)
+{
+    if (is_only_party_called(s, p, owners)) return true;
+    for (struct bytes one; security_wording_take_owner(&owners, &one);)
+        if (is_only_party_called(s, p, one)) return true;
+    return false;
+}
+
 static enum gz_err collect_collateral_of_party(struct arena *arena, const struct suit_facts *s,
                                                struct suit_party *p)
 {
@@ -55,9 +71,7 @@ static enum gz_err collect_collateral_of_party(struct arena *arena, const struct
     if (assets == NULL) return GZ_MEMORY;
     p->things = (struct suit_struct_array){assets, 0};
     for (size_t i = 0; i < s->collateral.n; i++)
-        if (suit_party_has_name_or_label(p, from[i].owner) &&
-            suit_count_parties_with_name(s, from[i].owner) == 1)
-            assets[p->things.n++] = from[i];
+        if (is_among_owners(s, p, from[i].owner)) assets[p->things.n++] = from[i];
     return GZ_OK;
 }
 
@@ -72,6 +86,18 @@ static void replace_business_with_proprietor(struct suit_party *p)
     p->address = p->shop_operator->address;
 }
 
+/* Only what a successor has not signed himself is limited to an estate. Without `own_role`, the
+ * guarantee of a borrower's successor is his own. LAW 民法典#1161 */
+static void mark_inherited_grounds(struct suit_party *p)
+{
+    const struct bytes borrower = BYTES_LIT("borrower");
+    const bool has_own_guarantee = p->own_role.n > 0 ? bytes_eq(p->own_role, BYTES_LIT("guarantor"))
+                                                     : bytes_eq(p->role, borrower);
+    if (p->stands_for == NULL) return;
+    p->inherits_debt = bytes_eq(p->role, borrower) && !bytes_eq(p->own_role, borrower);
+    p->inherits_guarantee = p->guarantee != NULL && !has_own_guarantee;
+}
+
 static enum gz_err fill_derived_defendant_fields(struct arena *arena, struct suit_facts *s)
 {
     const struct suit_party *from = s->defendants.first;
@@ -81,6 +107,7 @@ static enum gz_err fill_derived_defendant_fields(struct arena *arena, struct sui
         struct suit_party *p = &parties[i];
         *p = from[i];
         p->is_person = bytes_eq(p->kind, BYTES_LIT("person"));
+        mark_inherited_grounds(p);
         if (p->name.n == 0 && p->shop_operator != NULL) replace_business_with_proprietor(p);
     }
     s->defendants.first = parties;
@@ -192,11 +219,39 @@ static struct bytes deceased_borrower_name(const struct suit_derived *d)
     struct bytes             estate = {0};
     for (size_t i = 0; i < d->borrowers.n; i++) {
         const struct suit_predecessor *old = p[i].stands_for;
-        if (old == NULL || !bytes_eq(old->why, BYTES_LIT("died"))) return (struct bytes){0};
+        if (!p[i].inherits_debt || !bytes_eq(old->why, BYTES_LIT("died"))) return (struct bytes){0};
         if (i > 0 && !bytes_eq(old->name, estate)) return (struct bytes){0};
         estate = old->name;
     }
     return estate;
+}
+
+static enum gz_err filter_signers(struct arena *arena, const struct suit_facts *s, const char *role,
+                                  struct suit_struct_array *out)
+{
+    const struct suit_party *from = s->signers.first;
+    struct suit_party       *list = arena_array(arena, s->signers.n, sizeof *list);
+    if (list == NULL) return GZ_MEMORY;
+    *out = (struct suit_struct_array){list, 0};
+    for (size_t i = 0; i < s->signers.n; i++) {
+        if (!bytes_eq(from[i].role, bytes_str(role))) continue;
+        list[out->n] = from[i];
+        if (from[i].label.n == 0) list[out->n].label = from[i].name;
+        out->n++;
+    }
+    return GZ_OK;
+}
+
+/* A suit lists its signers only if they are not its defendants. Earlier releases listed none, and
+ * their complaints name a successor's predecessor. */
+static enum gz_err list_signers(struct arena *arena, const struct suit_facts *s,
+                                struct suit_derived *d)
+{
+    d->signed_borrowers = d->borrowers;
+    d->signed_guarantors = d->guarantors;
+    if (s->signers.n == 0) return GZ_OK;
+    TRY(filter_signers(arena, s, "borrower", &d->signed_borrowers));
+    return filter_signers(arena, s, "guarantor", &d->signed_guarantors);
 }
 
 enum gz_err suit_derive_and_group_defendants(struct arena *arena, struct suit_facts *s,
@@ -207,6 +262,7 @@ enum gz_err suit_derive_and_group_defendants(struct arena *arena, struct suit_fa
     TRY(filter_defendants(arena, s, is_guarantor, &d->guarantors));
     TRY(filter_defendants(arena, s, is_natural_person, &d->persons));
     TRY(filter_defendants(arena, s, is_firm, &d->firms));
+    TRY(list_signers(arena, s, d));
     TRY(group_guarantors_by_terms(arena, d));
     TRY(group_successors_by_debtor(arena, s, d));
     d->estate = deceased_borrower_name(d);

@@ -72,6 +72,20 @@ static void sort_exhibits_by_kind(const struct suit_exhibit *from, size_t n,
     }
 }
 
+/* An exhibit that is about several owners has no party. It covers what they own together. */
+static enum gz_err link_exhibit_to_joint_collateral(struct arena *arena, const struct suit_facts *s,
+                                                    struct suit_exhibit *e)
+{
+    if (e->party != NULL || !bytes_eq(e->kind, BYTES_LIT("security"))) return GZ_OK;
+    const struct suit_collateral_item *all = s->collateral.first;
+    struct suit_collateral_item       *joint = arena_array(arena, s->collateral.n, sizeof *joint);
+    if (joint == NULL) return GZ_MEMORY;
+    e->things.first = joint;
+    for (size_t i = 0; i < s->collateral.n; i++)
+        if (bytes_eq(all[i].owner, e->about)) joint[e->things.n++] = all[i];
+    return GZ_OK;
+}
+
 /* Sets which assets an exhibit about collateral covers. If its party has as many such exhibits as
  * assets, they are paired in order. Otherwise the exhibit covers all of the party's assets. */
 static void link_exhibit_to_collateral(struct suit_exhibit *e, const struct suit_exhibit *all,
@@ -113,6 +127,7 @@ enum gz_err suit_sort_and_number_exhibits(struct arena *arena, struct suit_facts
         e->party = bytes_eq(e->annex, BYTES_LIT("operator"))
                        ? find_business_by_proprietor_name(s, e->about)
                        : find_defendant_by_name(s, e->about);
+        TRY(link_exhibit_to_joint_collateral(arena, s, e));
         e->has_guarantee = exhibit_has_guarantee_clause(e, d);
         e->number = i + 1;
         e->first_page = d->pages + 1;

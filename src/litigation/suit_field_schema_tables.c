@@ -111,17 +111,22 @@ static const struct suit_field_schema guarantee_facts[] = {
     VIEW(guarantee, NUMERAL, in_months, months),
     VIEW(guarantee, YEARS, in_years, months),
 };
+static const struct suit_object_schema guarantee_group = GROUP(guarantee, guarantee_facts);
+
+#define ROLES "borrower guarantor owner"
 static const struct suit_field_schema predecessor_facts[] = {
     NEEDED(predecessor, TEXT, name, "原债务人名称"),
     NEEDED(predecessor, TEXT, why, "承担债务的原因", .choices = WHY),
     NEEDED(predecessor, DATE, on, "注销、合并或死亡日期"),
+    NAMED(predecessor, TEXT, debtor_role, role, .label = "原债务人的地位", .choices = ROLES),
+    NAMED(predecessor, GROUP, debtor_guarantee, guarantee, .label = "原债务人的保证合同",
+          .group = &guarantee_group),
 };
-static const struct suit_object_schema guarantee_group = GROUP(guarantee, guarantee_facts);
 static const struct suit_object_schema predecessor_group = GROUP(predecessor, predecessor_facts);
 
 #define OF_PERSON .flags = FACT_OF_OPERATOR
 static const struct suit_field_schema party_facts[] = {
-    NEEDED(party, TEXT, role, "被告地位", .choices = "borrower guarantor owner"),
+    NEEDED(party, TEXT, role, "被告地位", .choices = ROLES),
     NEEDED(party, TEXT, kind, "被告类别", .choices = "person firm trader"),
     FACT(party, TEXT, name, .label = "被告姓名或名称", .needed = "person firm", OF_PERSON),
     NEEDED(party, TEXT, address, "被告住所地", OF_PERSON),
@@ -146,6 +151,9 @@ static const struct suit_field_schema party_facts[] = {
     FACT(party, GROUP, guarantee, .label = "保证合同", .needed = "guarantor",
          .group = &guarantee_group),
     OPTIONAL(party, GROUP, stands_for, "所承担债务的原债务人", .group = &predecessor_group),
+    OPTIONAL(party, TEXT, own_role, "债务承担人本人的地位", .choices = ROLES),
+    FACT(party, TRUTH, inherits_debt, .from = "stands_for"),
+    FACT(party, TRUTH, inherits_guarantee, .from = "stands_for"),
     FACT(party, TRUTH, is_person, .from = "kind"),
     FACT(party, TEXT, label, .from = "name", OF_PERSON),
     FACT(party, LIST, things, .group = &collateral_group, .from = "/collateral"),
@@ -154,6 +162,24 @@ static const struct suit_field_schema party_facts[] = {
     VIEW(party, DOCUMENT, document, id_number, OF_PERSON),
 };
 const struct suit_object_schema party_group = GROUP(party, party_facts, .max = 100);
+
+static const struct suit_field_schema signer_facts[] = {
+    NEEDED(party, TEXT, role, "签约人的地位", .choices = ROLES),
+    NEEDED(party, TEXT, name, "签约人姓名或名称"),
+    OPTIONAL(party, TEXT, label, "签约人在文书中的称呼"),
+    OPTIONAL(party, GROUP, guarantee, "保证合同", .group = &guarantee_group),
+    OPTIONAL(party, TRUTH, is_omitted, "是否不列为被告"),
+    OPTIONAL(party, TEXT, why, "不列为被告的理由"),
+};
+static const struct suit_field_schema reserved_facts[] = {
+    NEEDED(collateral_item, TEXT, kind, "担保方式", .choices = "保证 抵押 质押 其他"),
+    OPTIONAL(collateral_item, TEXT, owner, "担保人"),
+    OPTIONAL(collateral_item, TEXT, object, "担保物"),
+    OPTIONAL(collateral_item, TEXT, why, "不主张的理由"),
+};
+static const struct suit_object_schema signer_group = GROUP(party, signer_facts, .max = 200);
+static const struct suit_object_schema reserved_group =
+    GROUP(collateral_item, reserved_facts, .max = 200);
 
 /* --- schemas of the loan contract, its clauses and its loan notes ----------------------------- */
 
@@ -389,6 +415,8 @@ static const struct suit_field_schema suit_facts_facts[] = {
     NEEDED(facts, LIST, defendants, "被告", .group = &party_group),
     NEEDED(facts, GROUP, contract, "借款合同", .group = &contract_group),
     OPTIONAL(facts, LIST, collateral, "担保物", .group = &collateral_group),
+    OPTIONAL(facts, LIST, signers, "签约人", .group = &signer_group),
+    OPTIONAL(facts, LIST, reserved, "保留权利的担保", .group = &reserved_group),
     NEEDED(facts, LIST, notes, "借据", .group = &note_group),
     NEEDED(facts, DATE, overdue_since, "逾期起始日"),
     OPTIONAL(facts, DATE, reminded_on, "最近一次催收日期"),
@@ -464,6 +492,8 @@ static const struct suit_field_schema derived_facts[] = {
     FACT(derived, MONEY, costs_spent, .from = "/result/steps"),
     FACT(derived, LIST, borrowers, PARTIES),
     FACT(derived, LIST, guarantors, PARTIES),
+    FACT(derived, LIST, signed_borrowers, PARTIES),
+    FACT(derived, LIST, signed_guarantors, PARTIES),
     FACT(derived, LIST, persons, PARTIES),
     FACT(derived, LIST, firms, PARTIES),
     FACT(derived, LIST, guarantees, .group = &guarantors_group, .from = "/defendants"),

@@ -174,7 +174,7 @@ def check_people(desk, check, loans):
     check("a shop without a name is sued in its operator's", drafted["outcome"] == "drafted"
           and "name" not in defendant and not [f for f in shown["findings"]
                                                if f["level"] == "停止"], (drafted, shown))
-    drafted, shown = draft(desk, loans["security"])
+    drafted, shown = draft(desk, loans["security"], "--decide", "security=抵押物另案处理")
     defendants = shown["suit"]["defendants"] if shown else []
     check("who also gave the security stays the borrower, by his right name",
           [(d["role"], d["name"]) for d in defendants] == [("borrower", "更正后")], drafted)

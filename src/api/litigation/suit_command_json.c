@@ -6,6 +6,7 @@
 #include "api/litigation/filing_status_json.h"
 #include "api/upload_size_limits.h"
 #include "app/audit_note.h"
+#include "app/litigation/draft/suit_omissions.h"
 #include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/lists/loan_screening_job.h"
 #include "app/litigation/lists/loan_and_suit_list_summaries.h"
@@ -115,6 +116,17 @@ static enum gz_err add_suit_pdfs_to_json(const struct litigation_context *l, str
     return e == GZ_MALFORMED ? GZ_OK : e;
 }
 
+static enum gz_err add_what_approval_confirms(const struct litigation_context *l,
+                                              struct loaded_suit *s, json_t *to)
+{
+    DEFER(loan_facts_fini) struct loan_facts f = {0};
+    struct matter                            m;
+    if (s->row->state != SUIT_DRAFTED) return GZ_OK;
+    TRY(matter_get_id(l->db, s->row->matter_id, &m));
+    TRY(loan_facts_read_contract(l->bank, l->db, false, bytes_str(m.handle), &f));
+    return suit_omissions_add_to_json(&f, s, to);
+}
+
 enum gz_err suit_show_command_json(const struct litigation_context *l, struct bytes reference,
                                    bool with_documents, json_t **out, struct buf *why)
 {
@@ -127,6 +139,7 @@ enum gz_err suit_show_command_json(const struct litigation_context *l, struct by
     TRY(e);
     TRY(suit_problems_read(l, &loaded, &check));
     TRY(suit_with_problems_json(l, &loaded, &check, &answer));
+    TRY(add_what_approval_confirms(l, &loaded, answer));
     if (with_documents) TRY(add_suit_pdfs_to_json(l, &loaded, answer));
     if (with_documents) TRY(suit_versions_note_download(l->db, &s, clock_now()));
     *out = json_incref(answer);

@@ -9,9 +9,9 @@
 #include <jansson.h>
 
 #include "app/bank.h"
+#include "app/record/entered_source.h"
 #include "store/people/user_account.h"
 
-#define ENTERED_SOURCE "page"
 #define ENTERED_SYSTEM "固证网页补记"  /* The source_system of records that staff enter. */
 #define ENTERED_KIND   "case.event"    /* The record kind of events that affect deadlines. */
 #define JUDGMENT_KIND  "case.judgment" /* The record kind for what a judgment orders. */

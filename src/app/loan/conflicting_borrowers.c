@@ -2,6 +2,8 @@
 
 #include <strings.h>
 
+#include "app/loan/ledger_conflict.h"
+
 enum id_number_comparison { MATCH_UNKNOWN, MATCH_SAME, MATCH_OTHER };
 
 static enum id_number_comparison compare_id_numbers(struct bytes a, struct bytes b)
@@ -21,7 +23,7 @@ static bool has_main_borrower_role(const struct loan_facts *f, const struct vouc
 
 /* The borrowers count as the same if either the identity number or the credit code matches, because
  * a firm's representative may change. */
-bool record_names_conflicting_borrower(const struct loan_facts *f, const struct voucher_record *r)
+static bool differs_from_first_contract(const struct loan_facts *f, const struct voucher_record *r)
 {
     const bool is_contract = record_is_current_and_of_kind(f, r, "loan.contract");
     if (!is_contract &&
@@ -39,11 +41,18 @@ bool record_names_conflicting_borrower(const struct loan_facts *f, const struct 
     return !bytes_eq(r->source, first->source) && person != MATCH_SAME && firm != MATCH_SAME;
 }
 
+bool record_names_conflicting_borrower(const struct loan_facts *f, const struct voucher_record *r)
+{
+    DEFER(ledger_conflict_fini) struct ledger_conflict c = ledger_conflict_find(f);
+    return ledger_conflict_excludes(&c, r) || differs_from_first_contract(f, r);
+}
+
 bool loan_has_conflicting_borrowers(const struct loan_facts *f)
 {
+    DEFER(ledger_conflict_fini) struct ledger_conflict c = ledger_conflict_find(f);
     for (size_t i = 0; i < f->rows.records_n; i++)
-        if (record_names_conflicting_borrower(f, &f->rows.records[i])) return true;
-    return false;
+        if (differs_from_first_contract(f, &f->rows.records[i])) return true;
+    return c.stranger != NULL;
 }
 
 struct bytes loan_lender_or_sub_branch_name(const struct loan_facts *f, const char *field)

@@ -1,6 +1,6 @@
 /* Detects two borrowers under one contract number, which happens when the number is mistyped or two
  * systems issue the same number. The loan's own borrower is that of the first contract, by date and
- * then by intake order. */
+ * then by intake order. An imported ledger's borrower comes before them (ledger_conflict.h). */
 #pragma once
 #include "app/loan/loan_facts_from_records.h"
 

@@ -2,6 +2,8 @@
 
 #include <stdlib.h>
 
+#include "app/loan/ledger_conflict.h"
+
 /* The fields whose corrections apply to both the contract and the borrower's party record. */
 static const struct {
     const char *kind, *fields[4];
@@ -103,7 +105,14 @@ enum gz_err loan_calc_input_from_records(const struct loan_facts *f,
     for (size_t i = 0; i < n; i++)
         if (rows[i].corrects.n > 0) x.corrections[x.corrections_n++] = &rows[i];
     qsort(x.corrections, x.corrections_n, sizeof(void *), compare_corrections_by_target_record);
-    for (size_t i = 0; i < n; i++) records[i] = convert_record_to_calculation_input(&x, &rows[i]);
+    DEFER(ledger_conflict_fini) struct ledger_conflict conflict = ledger_conflict_find(f);
+    for (size_t i = 0; i < n; i++) {
+        records[i] = convert_record_to_calculation_input(&x, &rows[i]);
+        if (ledger_conflict_excludes(&conflict, &rows[i]))
+            records[i] = (struct loan_record){.event_id = records[i].event_id,
+                                              .source = records[i].source,
+                                              .fields = records[i].fields};
+    }
     out->records = records;
     out->records_n = n;
     out->remainder = f->remainder;

@@ -5,6 +5,7 @@
 
 #include "app/loan/issue_voucher.h"
 #include "app/loan/conflicting_borrowers.h"
+#include "app/loan/ledger_conflict.h"
 #include "app/record/correction_target.h"
 #include "core/base64.h"
 #include "litigation/loan/loan_record_fields.h"
@@ -209,7 +210,7 @@ enum gz_err loan_facts_read_searchable_records(const struct bank *bank, struct d
 enum gz_err loan_facts_read_for_calculation(const struct bank *bank, struct db *db,
                                             struct bytes loan_handle, struct loan_facts *out)
 {
-    const char *kinds[LOAN_KINDS + 1] = {0}, *why;
+    const char *kinds[LOAN_KINDS + 2] = {[LOAN_KINDS] = LEDGER_KIND}, *why;
     for (size_t i = 0; i < LOAN_KINDS; i++) kinds[i] = loan_kinds[i].name;
     const struct voucher_query q = {
         .value = loan_handle, .every_kind = true, .until_seq = UINT64_MAX, .kinds = kinds};
@@ -219,7 +220,8 @@ enum gz_err loan_facts_read_for_calculation(const struct bank *bank, struct db *
 enum gz_err loan_facts_read_party_records(const struct bank *bank, struct db *db,
                                           struct bytes loan_handle, struct loan_facts *out)
 {
-    static const char *const   kinds[] = {"loan.party", "loan.contract", CORRECTION_KIND, NULL};
+    static const char *const kinds[] = {"loan.party", "loan.contract", LEDGER_KIND, CORRECTION_KIND,
+                                        NULL};
     const struct voucher_query q = {.value = loan_handle, .every_kind = true, .kinds = kinds};
     const char                *why;
     return read_loan_records(bank, db, &q, out, &why);
@@ -245,12 +247,14 @@ const struct voucher_record *loan_contract_or_ledger(const struct loan_facts *f)
 
 const struct voucher_record *loan_first_contract(const struct loan_facts *f)
 {
-    const struct voucher_record *first = NULL;
-    int64_t                      first_day = 0;
+    DEFER(ledger_conflict_fini) struct ledger_conflict conflict = ledger_conflict_find(f);
+    const struct voucher_record                       *first = NULL;
+    int64_t                                            first_day = 0;
     for (size_t i = 0; i < f->rows.records_n; i++) {
         const struct voucher_record *r = &f->rows.records[i];
         int64_t                      day = 0;
         if (!record_is_current_and_of_kind(f, r, "loan.contract")) continue;
+        if (ledger_conflict_excludes(&conflict, r)) continue;
         if (!loan_field_decode(LOAN_OCCURRED_AT, loan_field_value(f, r, "occurred_at"), &day))
             day = INT64_MAX;
         if (first != NULL && day >= first_day) continue;

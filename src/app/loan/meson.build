@@ -12,6 +12,7 @@ app_sources += files(
   'loan_party_roles.c',
   'loan_access_scope.c',
   'conflicting_borrowers.c',
+  'ledger_conflict.c',
   'loan_calculation_input.c',
   'loan_tally.c',
   'customer_loan_summary.c',

@@ -62,6 +62,8 @@ static void print_suit(const json_t *suit)
            json_member_str(suit, "note"));
     print_changes_since_draft(suit);
     print_pre_suit_check_findings(suit);
+    JSON_EACH(one, json_object_get(suit, "to_confirm"))
+        printf("    批准即确认  %s\n", json_string_value(one));
     print_court_warnings(suit);
     warn_of_problems_sending_evidence_to_court(suit);
 }

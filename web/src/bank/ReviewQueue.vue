@@ -205,7 +205,7 @@ const notYet = computed(() => {
 const bulkApprovalAction = computed<PageAction>(() => ({
   key: batch.value.map(draftVersionKey).join(),
   name: `批准${usual.value.n > batch.value.length ? '前' : '这'} ${batch.value.length} 件`,
-  says: `起诉金额合计 ${describeAmountTotal(batch.value.map((draft) => draft.total))}。均无补充内容、更正或待确认的提醒。每件均记录由您批准。`,
+  says: `起诉金额合计 ${describeAmountTotal(batch.value.map((draft) => draft.total))}。均无补充内容、更正或待确认的提醒。批准即确认：各起诉状未列出的担保、管辖条款、送达地址条款和诉前保全均不存在。每件均记录由您批准。`,
   main: !notYet.value,
   not: notYet.value,
 }))

@@ -10,6 +10,7 @@
 #include "app/audit_note.h"
 #include "app/litigation/deadline/enter_deadline_event.h"
 #include "app/litigation/history/manual_event_forms.h"
+#include "app/litigation/import/ledger_assignment.h"
 #include "app/litigation/judged/judgment_debt_summary.h"
 #include "app/litigation/lists/todo_stake.h"
 #include "base/beijing.h"
@@ -97,6 +98,7 @@ static const struct deadline_action_handler {
     {"send_back", "已退回，本项照常提醒。", "已退回，贷款状态不变。",
      reject_waiver_or_loan_status_change},
     {"prefer", "已改按本行的登记计算。", NULL, let_manual_entry_override_court_docket},
+    {"assign", "已划分，欠款和期限已重新计算。", NULL, ledger_assignment_record},
     {"verify", "已确认。", NULL, confirm_manual_entry},
     {"difference", "差额已确认。此后到账的款项仍可登记。", NULL,
      confirm_debt_unrecovered_by_enforcement},
@@ -113,7 +115,7 @@ static enum gz_err post_deadline_action(void *ctx, struct page_call *call, json_
     if (step == days_steps + COUNT_OF(days_steps))
         return refuse(&call->why, GZ_MALFORMED,
                       "请写明 act：enter、take_back、asked、waive、confirm、send_back、"
-                      "name_party、prefer、verify、difference");
+                      "name_party、prefer、verify、difference、assign");
     DEFER(deadline_action_request_fini)
     struct deadline_action_request x = {
         .context = {c.l->bank, c.l->db, &call->who, &call->permit, call->now},

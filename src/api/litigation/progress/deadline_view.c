@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "api/litigation/progress/discrepancy_question_to_staff.h"
 #include "api/litigation/progress/open_questions_about_suits.h"
 #include "app/litigation/lists/motions_that_meet_deadlines.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
@@ -211,12 +212,15 @@ enum gz_err deadline_view_json(const struct litigation_context *l, struct loaded
     POOL_EACH(q, questions) json_array_append_new(asks, question_to_staff_about_suit_json(o, q));
     POOL_EACH(entry, o->loan->manual_entries)
         json_array_append_new(entered, manually_entered_event_json(l->db, o, entry));
+    json_t *acts = buttons_to_enter_all_loan_events_json(o, buf_bytes(&events), possible);
+    if (!o->loan->history->ledger_questions.is_open &&
+        json_array_append_new(acts, discrepancy_question_offer_assignment(o)) == 0)
+        (void)json_array_append_new(possible, json_string("assign"));
     *out = JSON_OBJECT_OF(
         PUT("loan", o->loan->facts.matter), PUT("rows", deadline_rows_json(l->db, o)),
         PUT("asks", asks), PUT("ends", suits_ended_without_judgment_json(o->loan->history)),
         PUT("suits", loan_suit_list_json(l->db, o->loan)), PUT("entered", entered),
-        PUT("acts", buttons_to_enter_all_loan_events_json(o, buf_bytes(&events), possible)),
-        PUT("possible", possible), PUT_IF_ANY("next", next));
+        PUT("acts", acts), PUT("possible", possible), PUT_IF_ANY("next", next));
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 

@@ -3,6 +3,7 @@
 #include "api/ui_action_button.h"
 #include "app/litigation/deadline/enter_deadline_event.h"
 #include "app/litigation/history/judgment_remainder.h"
+#include "app/litigation/import/ledger_assignment.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -53,6 +54,9 @@ static const struct discrepancy_question_wording {
     [CHECK_OPERATIVE_PART] =
         {"登记的判项与法院的判项数据不一致",
          "现按本行的登记计算。请复核人对照文书确认，以文书为准；登记有误的，请更正。", VERIFY_ACT},
+    [CHECK_OTHER_BORROWER] =
+        {"同一合同编号下有另一借款人",
+         .advice = "复核人划分记录以前，欠款暂停计算，这些记录中的还款不冲抵欠款，也不延长期限。"},
     [CHECK_PART_DIFFERS] = {"法院的判项数据与文书不一致",
                             .advice = "请对照文书重新登记判项。在此之前，所列欠款可能有误。"},
 };
@@ -66,6 +70,18 @@ struct unresolved_suit_question question_to_staff_about_discrepancy(
     return (struct unresolved_suit_question){check->suit, wording->title,
                                              pool_copy_string(pool, buf_bytes(&message)),
                                              .fact_to_verify = check};
+}
+
+json_t *discrepancy_question_offer_assignment(const struct deadline_action_context *o)
+{
+    const struct ledger_questions *questions = &o->loan->history->ledger_questions;
+    if (questions->n == 0 || !account_role_allows(o->who, ACT_SUIT_CONFIRM)) return NULL;
+    return ui_action_button_json(&(struct ui_action_button){
+        "assign", .name = questions->is_open ? "划分记录" : "重新划分记录",
+        .says =
+            "属于另一笔贷款的记录仍予存证，但不计欠款和期限：请由来源系统以另一合同编号重新报送。",
+        .is_primary = questions->is_open,
+        .fields_json = ledger_assignment_fields(o->loan->history)});
 }
 
 json_t *actions_to_resolve_discrepancy_json(const struct deadline_action_context *o,
@@ -83,6 +99,8 @@ json_t *actions_to_resolve_discrepancy_json(const struct deadline_action_context
                                               .link_path = json_string_value(to)};
         json_array_append_new(acts, ui_action_button_json(&link));
     }
+    if (check->kind == CHECK_OTHER_BORROWER)
+        (void)json_array_insert_new(acts, 0, discrepancy_question_offer_assignment(o));
     if (answer.key == NULL || !account_role_allows(o->who, ACT_SUIT_CONFIRM)) return acts;
     answer.disabled_reason = why_user_cannot_review_entry(o->loan, check, o->who);
     answer.extra_body_fields = JSON_OBJECT_OF(

@@ -11,3 +11,5 @@ struct unresolved_suit_question question_to_staff_about_discrepancy(
  * data. */
 json_t *actions_to_resolve_discrepancy_json(const struct deadline_action_context *o,
                                             const struct discrepancy_to_verify   *check);
+/* Returns the reviewer's action that assigns records which conflict with a ledger, or NULL. */
+json_t *discrepancy_question_offer_assignment(const struct deadline_action_context *o);

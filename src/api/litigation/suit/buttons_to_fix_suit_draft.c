@@ -88,14 +88,19 @@ static bool offer_link_to_loan_contract(const struct draft_problem_context *p, c
 static bool offer_link_to_add_loan_record(const struct draft_problem_context *p, const char *kind,
                                           json_t *actions)
 {
-    static const struct fix_button_label names[] = {
-        {"loan.contract", "补录借款合同"}, {"loan.drawdown", "补录放款"},
-        {"loan.repayment", "补录还款"},    {"loan.repayment_plan", "补录还款计划"},
-        {"loan.rate", "补录利率调整"},     {"loan.notice", "登记通知送达"},
-        {"loan.status", "补录贷款状态"},   {"waiver", "补录减免"},
-        {"resplit", "按合同顺序重新拆分"}, {0}};
-    const char *name = find_label_of_fix_button(names, kind);
-    char        query[REMEDY_KEYWORD_MAX + 8];
+    static const struct fix_button_label names[] = {{"loan.contract", "补录借款合同"},
+                                                    {"loan.drawdown", "补录放款"},
+                                                    {"loan.repayment", "补录还款"},
+                                                    {"loan.repayment_plan", "补录还款计划"},
+                                                    {"loan.rate", "补录利率调整"},
+                                                    {"loan.notice", "登记通知送达"},
+                                                    {"loan.status", "补录贷款状态"},
+                                                    {"waiver", "补录减免"},
+                                                    {"resplit", "按合同顺序重新拆分"},
+                                                    {"loan.party", "补录当事人"},
+                                                    {0}};
+    const char                          *name = find_label_of_fix_button(names, kind);
+    char                                 query[REMEDY_KEYWORD_MAX + 8];
     (void)snprintf(query, sizeof query, "add=%s&", kind);
     if (name != NULL) add_loan_page_link(p, name, query, actions);
     return name != NULL;

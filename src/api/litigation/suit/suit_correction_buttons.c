@@ -29,6 +29,10 @@ static json_t *prefilled_form_field_json(const struct next_draft_preview *m, str
         shown = correction_field_display_text(&f, json_object_get(initial_values, f.key));
     JSON_EACH(d, json_object_get(m->suit, "defendants"))
         if (f.type == TYPED_PARTY) json_array_append_new(names, defendant_label_in_draft(m, d));
+    /* Several owners of collateral are offered as they stand. */
+    if (f.type == TYPED_PARTY && json_string_length(shown) > 0 &&
+        !json_array_contains(names, shown))
+        json_array_append(names, shown);
     f.options = names;
     if (json_string_length(shown) > 0) f.initial_value = json_string_value(shown);
     return form_field_to_json(&f);
@@ -450,9 +454,11 @@ static void add_buttons_to_correct_suit_parties(const struct next_draft_preview 
         [[fallthrough]];
     case SCREENING_PAPER_SAME_PARTY:
     case SCREENING_LOAN_PARTY_BANKRUPT: OFFER_FOR_NAMED(m, finding, actions, "unsued"); break;
+    case SCREENING_SCREEN_SECURITY:
     case SCREENING_CONFLICT_SECURITY:
         add_button_for_blank_correction_form(m, "thing", actions);
         [[fallthrough]];
+    case SCREENING_SCREEN_BORROWER_OMITTED:
     case SCREENING_PAPER_NO_BORROWER:
         add_button_for_blank_correction_form(m, "defendant", actions);
         break;

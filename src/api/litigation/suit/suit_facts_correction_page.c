@@ -8,6 +8,7 @@
 #include "app/litigation/correction/correct_suit.h"
 #include "app/litigation/correction/correction_history.h"
 #include "app/litigation/draft/suit_fact_provenance.h"
+#include "app/litigation/suit/compose_suit.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "app/litigation/suit/apply_record_corrections.h"
 #include "app/litigation/suit/suit_manual_edits.h"
@@ -22,6 +23,7 @@ struct fact_correction_page_state {
     struct next_draft_preview draft;
     json_t                   *correction_history, *fact_sources;
     const json_t             *drafted_evidence; /* The evidence of the last draft, or NULL. */
+    const json_t             *settings;
     bool                      may_correct;
 };
 
@@ -267,6 +269,24 @@ static void add_button_to_correct_list_item(const struct fact_correction_page_st
         entry.actions);
 }
 
+static enum gz_err add_unclaimed_securities(const struct fact_correction_page_state *p,
+                                            struct suit_facts_section                sheet)
+{
+    DEFER(loan_obligations_fini) struct loan_obligations o = {0};
+    TRY(suit_compose_obligations(&p->draft.facts, p->settings, p->draft.collected,
+                                 (struct suit_staff_input){.edits = p->draft.corrections}, &o));
+    POOL_EACH(s, o.securities) {
+        if (s->state != SECURITY_LEFT_OUT && s->state != SECURITY_UNDESCRIBED) continue;
+        const char *state = s->state == SECURITY_LEFT_OUT ? "本案不主张，起诉状写明保留权利"
+                                                          : "记录载明有该担保，内容尚未填写";
+        (void)add_row_to_facts_section(p, sheet, security_wording_kinds[s->kind],
+                                       json_sprintf("%s%s%s%s%s", s->owners,
+                                                    s->owners[0] != 0 ? "：" : "", s->object,
+                                                    s->object[0] != 0 ? "。" : "", state));
+    }
+    return GZ_OK;
+}
+
 static json_t *assets_section_json(const struct fact_correction_page_state *p)
 {
     const struct suit_facts_section sheet = suit_facts_section_new(p, "担保物");
@@ -276,6 +296,10 @@ static json_t *assets_section_json(const struct fact_correction_page_state *p)
         set_source_of_displayed_fact(entry, find_correction_that_added_item(p, asset), NULL);
         add_button_to_correct_list_item(p, "thing", "更正", asset, entry);
         add_button_to_correct_list_item(p, "no_thing", NULL, asset, entry);
+    }
+    if (add_unclaimed_securities(p, sheet) != GZ_OK) {
+        json_decref(sheet.json);
+        return NULL;
     }
     correction_add_form_button(&p->draft, (struct correction_form_button){.form_name = "thing"},
                                sheet.actions);
@@ -433,7 +457,8 @@ enum gz_err suit_correctable_facts_json(const struct litigation_context *l,
     DEFER(fact_correction_page_fini)
     struct fact_correction_page_state p = {.may_correct =
                                                account_role_allows(&call->who, ACT_SUIT_AMEND),
-                                           .drafted_evidence = drafted};
+                                           .drafted_evidence = drafted,
+                                           .settings = l->settings};
     TRY(next_draft_preview_open(l, v->facts.matter, &v->loaded, date_in_beijing(call->now),
                                 &p.draft));
     TRY(correction_history_list(l->db, &p.draft.facts, p.draft.corrections, 0,

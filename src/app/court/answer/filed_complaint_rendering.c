@@ -8,6 +8,8 @@
 #include "base/text.h"
 #include "document/printed_text.h"
 #include "host/host.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
 #include "host/memory.h"
 #include "litigation/court_document_generator.h"
 
@@ -89,13 +91,14 @@ static enum gz_err load_template_field_names(struct complaint_builder *l)
                                &l->error));
     for (const struct template_row *r = form.rows; r != NULL; r = r->next) rows++;
     for (size_t i = 0; i < COUNT_OF(both); i++) {
-        both[i]->fields = arena_array(&l->arena, rows + 1, sizeof(struct suit_field_schema));
-        both[i]->types = arena_array(&l->arena, rows + 1, sizeof(struct bytes));
+        both[i]->fields = arena_array(&l->arena, rows + 2, sizeof(struct suit_field_schema));
+        both[i]->types = arena_array(&l->arena, rows + 2, sizeof(struct bytes));
         if (both[i]->fields == NULL || both[i]->types == NULL) return GZ_MEMORY;
         both[i]->schema.facts = both[i]->fields;
     }
     for (const struct template_row *r = form.rows; r != NULL; r = r->next)
         TRY(register_field_from_template_row(l, r));
+    TRY(add_template_field(l, &l->complaint_fields, BYTES_LIT("reserves"), BYTES_LIT("text")));
     /* Other filers may send the field "other_security". Our bank never does, so its template lacks
      * the field, and it is added here. */
     return add_template_field(l, &l->complaint_fields, BYTES_LIT("other_security"),
@@ -165,10 +168,20 @@ static size_t highest_field_number_suffix(const json_t *elements)
     return n;
 }
 
+/* The elements hold only the securities that are claimed. The others are reserved in the remarks,
+ * for which the courts' rules have no element. */
+static json_t *elements_with_reservation(const json_t *filing)
+{
+    json_t *elements = json_copy(json_object_get(filing, "elements"));
+    if (strstr(json_member_str(elements, "other_facts"), "不构成放弃") != NULL)
+        json_member_set(elements, "reserves", BYTES_LIT("是"));
+    return elements;
+}
+
 static enum gz_err load_complaint_field_values(struct complaint_builder *l)
 {
-    const json_t *elements = json_object_get(l->complaint->filing_json, "elements");
-    const size_t  n = highest_field_number_suffix(elements),
+    DEFER(json_unref) json_t *elements = elements_with_reservation(l->complaint->filing_json);
+    const size_t              n = highest_field_number_suffix(elements),
                  width = l->complaint_fields.schema.facts_n + 1;
     struct bytes *entries = arena_array(&l->arena, n, width * sizeof *entries);
     if (entries == NULL) return GZ_MEMORY;

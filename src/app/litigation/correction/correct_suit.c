@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/litigation/correction/collateral_form.h"
 #include "app/litigation/correction/suit_correction_builder.h"
 #include "app/litigation/draft/shrink_oversized_evidence_file.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
@@ -12,6 +13,7 @@
 #include "host/json_path.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "litigation/security_wording.h"
 #include "litigation/suit_check_rules.h"
 
 static struct party_namesake_suffix name_suffix_to_distinguish_defendant(
@@ -244,9 +246,10 @@ static enum gz_err add_successor_defendant(struct suit_correction_builder *x)
                       "该当事人已承担另一人的债务，起诉状中一名被告只能承担一人的债务："
                       "请由其承担借款人的债务，对另一人点击“不列为被告”，"
                       "并在“文书”中添加补充内容说明；仍无法表述清楚的，请由律师起草");
-    if (strcmp(json_member_str(known, "role"), "borrower") != 0)
+    const char *own_role = json_member_str(known, "role");
+    if (strcmp(own_role, "borrower") != 0)
         json_object_set(d, "role", json_object_get(x->party, "role"));
-    if (json_object_get(known, "guarantee") == NULL)
+    if (json_object_get(known, "guarantee") == NULL && strcmp(own_role, "guarantor") != 0)
         (void)json_object_set(d, "guarantee", json_object_get(x->party, "guarantee"));
     json_object_set_new(d, "stands_for",
                         json_pack("{s:s, s:s, s:s}", "name", name, "why",
@@ -261,11 +264,28 @@ static enum gz_err add_successor_defendant(struct suit_correction_builder *x)
                                               json_string_value(cause)));
 }
 
+static bool is_among_owners(const json_t *defendant, struct bytes owners)
+{
+    if (defendant_matches_name(defendant, owners)) return true;
+    for (struct bytes one; security_wording_take_owner(&owners, &one);)
+        if (defendant_matches_name(defendant, one)) return true;
+    return false;
+}
+
+/* Notes in the step just added that the person or the collateral was entered by mistake. The
+ * complaint then neither names it nor reserves a right. */
+static bool note_mistake_in_last_step(const struct suit_correction_builder *x)
+{
+    json_t *step = json_array_get(x->edit_steps, json_array_size(x->edit_steps) - 1);
+    return correction_form_value(x, "mistake")[0] != 0 &&
+           json_object_set(step, "is_mistaken", json_true()) == 0;
+}
+
 static enum gz_err check_party_removable(const struct suit_correction_builder *x)
 {
     size_t borrowers = 0;
     JSON_EACH(other, json_object_get(x->next_draft.suit, "collateral"))
-        if (defendant_matches_name(x->party, json_member_bytes(other, "owner")))
+        if (is_among_owners(x->party, json_member_bytes(other, "owner")))
             return refuse(x->why, GZ_CONFLICT, "仍在对该被告的担保物主张权利：请先删除该担保物");
     JSON_EACH(other, json_object_get(x->next_draft.suit, "defendants"))
         borrowers += other != x->party && strcmp(json_member_str(other, "role"), "borrower") == 0;
@@ -283,12 +303,14 @@ static enum gz_err exclude_party_from_suit(struct suit_correction_builder *x)
 {
     TRY(check_party_removable(x));
     TRY(correction_add_step_setting_field(x, "sued", json_false()));
+    const bool is_mistaken = note_mistake_in_last_step(x);
     TRY(correction_set_summary(
         x, (struct correction_summary){
                "party", complaint_form_row_for_party_kind(json_member_str(x->party, "kind")),
                json_sprintf("%s%s%s", defendant_role_label(x->party), defendant_name(x->party),
                             name_suffix_to_distinguish_defendant(x).text),
-               json_string("列为被告"), json_string("不列为被告"),
+               json_string("列为被告"),
+               json_string(is_mistaken ? "不列为被告（录入有误）" : "不列为被告"),
                correction_history_key_for_field(x, "sued")}));
     return correction_set_corrected_field_name(x, defendant_id_number_or_name(x->party), "sued");
 }
@@ -341,52 +363,6 @@ static enum gz_err correct_guarantee(struct suit_correction_builder *x)
                                                "guarantee");
 }
 
-static enum gz_err require_form_field_to_name_defendant(const struct suit_correction_builder *x,
-                                                        const char                           *key)
-{
-    if (next_draft_find_defendant(&x->next_draft, correction_form_value(x, key)) != NULL)
-        return GZ_OK;
-    JSON_EACH(d, json_object_get(x->next_draft.suit, "defendants"))
-        if (defendant_matches_name(d, bytes_str(correction_form_value(x, key))))
-            return refuse(x->why, GZ_MALFORMED, "有多名被告同名：请按证件尾号选择所有人");
-    /* Also accept the current owner of any collateral, who may no longer be a defendant because the
-     * heirs are sued instead. */
-    JSON_EACH(asset, json_object_get(x->next_draft.suit, "collateral"))
-        if (json_equal(json_object_get(asset, "owner"), json_object_get(x->values, key)))
-            return GZ_OK;
-    return refuse(x->why, GZ_MALFORMED,
-                  "请选择担保物所属的被告；所有人尚未列为被告的，请先添加被告");
-}
-
-static enum gz_err correct_collateral(struct suit_correction_builder *x)
-{
-    const json_t *list = json_object_get(x->next_draft.suit, "collateral");
-    json_t       *before = NULL;
-    DEFER(json_unref)
-    json_t *asset =
-        TYPED_MEMBERS(x, "owner", "kind", "object", "signed_on", "registered", "max", "fixed_on");
-    TRY(json_object_get(x->request->body, "item") != NULL
-            ? correction_find_list_item_named_in_request(x, list, &before)
-            : correction_check_list_below_item_limit(x, list));
-    TRY(require_form_field_to_name_defendant(x, "owner"));
-    if ((correction_form_value(x, "max")[0] == 0) != (correction_form_value(x, "fixed_on")[0] == 0))
-        return refuse(x->why, GZ_MALFORMED,
-                      "最高额担保须有“最高债权额”和“债权确定日”：请同时填写，或均不填写");
-    if (json_equal(before, asset) && x->request->files_n == 0)
-        return correction_refuse_as_unchanged(x);
-    TRY(correction_add_files_as_evidence(
-        x, json_pack("{s:s, s:s}", "kind", "security", "about", correction_form_value(x, "owner")),
-        correction_form_value(x, "signed_on")));
-    if (before != NULL) TRY(correction_add_step_editing_list(x, "collateral", "drop", before));
-    TRY(correction_add_step_editing_list(x, "collateral", "add", asset));
-    return correction_set_summary(
-        x,
-        (struct correction_summary){
-            "security", "D11", json_string("担保物"), correction_form_display_text("thing", before),
-            correction_append_file_count_to_text(x, correction_form_display_text("thing", asset)),
-            correction_history_key_for_list_item(x, before)});
-}
-
 /* Removes the evidence that staff uploaded when they added or later edited this item of collateral
  * or this cost. */
 static enum gz_err remove_evidence_of_collateral_or_cost(const struct suit_correction_builder *x,
@@ -410,6 +386,7 @@ static enum gz_err remove_collateral_from_suit(struct suit_correction_builder *x
     TRY(correction_find_list_item_named_in_request(
         x, json_object_get(x->next_draft.suit, "collateral"), &asset));
     TRY(correction_add_step_editing_list(x, "collateral", "drop", asset));
+    (void)note_mistake_in_last_step(x);
     TRY(remove_evidence_of_collateral_or_cost(x, asset));
     return correction_set_summary(
         x,
@@ -468,7 +445,8 @@ static enum gz_err add_evidence_by_hand(struct suit_correction_builder *x)
     const char               *kind = correction_form_value(x, "kind"),
                *proves = correction_form_value(x, "proves");
     for (size_t i = 0; i < COUNT_OF(of_a_party); i++)
-        if (strcmp(kind, of_a_party[i]) == 0) TRY(require_form_field_to_name_defendant(x, "about"));
+        if (strcmp(kind, of_a_party[i]) == 0)
+            TRY(collateral_form_check_owner(x, bytes_str(correction_form_value(x, "about"))));
     /* If the user said what the evidence proves but gave no title, use the name of its kind as the
      * title. The form "slot" does not ask what an item proves, and the evidence list generates the
      * title of such an item. */
@@ -678,7 +656,7 @@ static const struct correction_form_handler {
     {"unsued", exclude_party_from_suit, CORRECTS_PARTY},
     {"sued", restore_excluded_party, CORRECTS_EITHER},
     {"guarantee", correct_guarantee, CORRECTS_PARTY},
-    {"thing", correct_collateral, CORRECTS_SUIT},
+    {"thing", collateral_form_apply, CORRECTS_SUIT},
     {"no_thing", remove_collateral_from_suit, CORRECTS_SUIT},
     {"preserved", correct_pre_suit_asset_freeze, CORRECTS_SUIT},
     {"no_preserved", correct_pre_suit_asset_freeze, CORRECTS_SUIT},

@@ -157,6 +157,16 @@ static enum gz_err diff_old_and_new_defendant(const json_t *then, const json_t *
     return GZ_OK;
 }
 
+static json_t *describe_reserved_securities(const json_t *suit)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    JSON_EACH(item, json_object_get(suit, "reserved"))
+        if (buf_add_all(&text, text.n == 0 ? "" : "、", json_text_at_path(item, "owner"),
+                        json_text_at_path(item, "kind"), "担保") != GZ_OK)
+            return NULL;
+    return text_or_none_label(buf_bytes(&text));
+}
+
 static enum gz_err diff_old_and_new_suit(const json_t *then, const json_t *now, json_t *rows)
 {
     DEFER(json_unref) json_t *left = json_copy(json_object_get(then, "defendants"));
@@ -171,6 +181,8 @@ static enum gz_err diff_old_and_new_suit(const json_t *then, const json_t *now, 
     JSON_EACH(item, left)
         TRY(add_difference_row(rows, json_string("被告"), json_string(name_of_defendant(item)),
                                json_value_display_text(NULL)));
+    TRY(add_difference_row(rows, json_string("未主张的担保"), describe_reserved_securities(then),
+                           describe_reserved_securities(now)));
     for (size_t i = 0; i < COUNT_OF(suit_members); i++)
         TRY(add_difference_row(rows, json_string(suit_members[i].label),
                                json_value_display_text(json_path_get(then, suit_members[i].path)),

@@ -8,6 +8,7 @@
 #include "base/refusal.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
+#include "litigation/security_wording.h"
 
 void suit_correction_builder_fini(struct suit_correction_builder *x)
 {
@@ -91,6 +92,20 @@ enum gz_err correction_add_step_setting_field(const struct suit_correction_build
                                                     field_name, "value", value));
 }
 
+/* Returns the keys of several owners, or NULL unless each of them is a defendant. */
+static json_t *keys_of_owners(const struct suit_correction_builder *x, struct bytes owners)
+{
+    DEFER(json_unref) json_t *keys = json_array();
+    for (struct bytes one; security_wording_take_owner(&owners, &one);) {
+        DEFER(json_unref) json_t *name = json_of_bytes(one);
+        if (name == NULL) return NULL;
+        const json_t *d = next_draft_find_defendant(&x->next_draft, json_string_value(name));
+        if (d == NULL || json_append(keys, json_string(defendant_id_number_or_name(d))) != GZ_OK)
+            return NULL;
+    }
+    return json_array_size(keys) > 1 ? json_incref(keys) : NULL;
+}
+
 enum gz_err correction_add_step_editing_list(const struct suit_correction_builder *x,
                                              const char *list_name, const char *add_or_drop,
                                              json_t *item)
@@ -98,9 +113,10 @@ enum gz_err correction_add_step_editing_list(const struct suit_correction_builde
     const char *name =
         json_member_str(item, strcmp(list_name, "collateral") == 0 ? "owner" : "about");
     const json_t *party = next_draft_find_defendant(&x->next_draft, name);
-    return correction_append_edit_step(x, json_pack("{s:s, s:s*, s:O}", "list", list_name, "party",
-                                                    defendant_id_or_name_if_any(party), add_or_drop,
-                                                    item));
+    return correction_append_edit_step(
+        x, json_pack("{s:s, s:s*, s:o*, s:O}", "list", list_name, "party",
+                     defendant_id_or_name_if_any(party), "parties",
+                     party == NULL ? keys_of_owners(x, bytes_str(name)) : NULL, add_or_drop, item));
 }
 
 json_t *correction_history_key_for_field(const struct suit_correction_builder *x,

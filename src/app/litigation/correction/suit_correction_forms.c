@@ -90,6 +90,9 @@ const struct complaint_custom_section own_parts[] = {
 #define AS_PRINTED                                                                                 \
     FIELD("as_printed", "校验位有误时", CHOICE, OPTIONAL,                                          \
           .choices = FORM_CHOICES({"是输错了", ""}, WORD("照原样，证件上就是这样")))
+#define IS_MISTAKE(kept, mistaken)                                                                 \
+    FIELD("mistake", "情形", CHOICE, OPTIONAL,                                                     \
+          .choices = FORM_CHOICES({kept, ""}, {mistaken, "mistake"}))
 #define WHO                                                                                        \
     FIELD("kind", "主体类型", CHOICE,                                                                  \
           .choices = FORM_CHOICES({"个人", "person"}, {"企业等单位", "firm"}, {"个体工商户", "trader"})),\
@@ -116,6 +119,7 @@ static const struct correction_form forms[] = {
         FIELD("file", "保证合同", FILE, OPTIONAL, .hint = "另行签订合同的须上传，列为证据。")}},
     {"thing", "correct", "添加担保物", REVIEWED, {
         FIELD("owner", "所有人", PARTY, .hint = "所有人尚未列为被告的，请先添加被告。"),
+        FIELD("co_owners", "其他共有人", TEXT, OPTIONAL, .hint = "多人以顿号分隔，均须列为被告。"),
         FIELD("kind", "担保方式", CHOICE, .choices = FORM_CHOICES(WORD("抵押"), WORD("质押"))),
         FIELD("object", "担保物", TEXT, .hint = "按登记证明填写坐落和证号。"),
         FIELD("signed_on", "签订日", DAY),
@@ -130,14 +134,16 @@ static const struct correction_form forms[] = {
               {"保证人", "guarantor"}, {"抵押人或出质人", "owner"})),
         WHO, SOURCE, REASON, AS_PRINTED}},
     {"successor", "correct", "已死亡或注销，变更被告",
-     "该当事人不再列为被告，其债务由下列主体承担。证明材料请在“证据”中补充。", {
+     "该当事人不再列为被告，其债务由下列主体承担；承担人本人的债务不变。证明材料请在“证据”中补充。", {
         FIELD("cause", "变更原因", CHOICE, .choices = FORM_CHOICES({"死亡", "died"},
               {"个体工商户注销", "shop_closed"}, {"企业未经清算注销", "firm_closed"},
               {"并入别的企业", "merged"})),
         FIELD("on", "发生日期", DAY), WHO, SOURCE, REMARK, AS_PRINTED}},
-    {"unsued", "waive", "不列为被告", "未被起诉的保证人，保证期间届满后不再承担责任。", {REASON}},
+    {"unsued", "waive", "不列为被告", "未被起诉的保证人，保证期间届满后不再承担责任。", {
+        REASON, IS_MISTAKE("本案不起诉，起诉状写明保留权利", "录入有误，其不是该笔贷款的当事人")}},
     {"sued", "correct", "仍列为被告", NULL, {{0}}},
-    {"no_thing", "waive", "删除", "未写入起诉状的担保物，判决后不能优先受偿。", {REASON}},
+    {"no_thing", "waive", "删除", "本案不主张的担保物，不能依本案判决优先受偿。", {
+        REASON, IS_MISTAKE("本案不主张，起诉状写明保留权利", "录入有误，没有该担保物")}},
     {"preserved", "correct", "填写诉前保全", "起诉前已保全的，写入起诉状。", {
         FIELD("court", "保全法院", TEXT), FIELD("on", "保全日", DAY),
         FIELD("case_no", "案号", TEXT), REMARK}},

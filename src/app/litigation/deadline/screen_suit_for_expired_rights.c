@@ -5,6 +5,7 @@
 #include "app/error_advice_texts.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/history/loan_history.h"
+#include "app/litigation/suit/loan_obligations.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/litigation/suit/rebuild_suit_from_filing.h"
 #include "base/chinese_date.h"
@@ -12,7 +13,6 @@
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
-#include "litigation/json_value_parsers.h"
 
 static const struct right_expiry_screening_rule {
     enum deadline_code          code;
@@ -41,26 +41,22 @@ bool rule_is_superseded_by_deadline_check(enum screening_finding_code rule)
 /* Adds the guarantee's terms from the drafted suit to the events from which deadlines are
  * calculated, because staff may have typed in terms that the loan's records lack. A demand for
  * payment that staff report has no receipt, so it counts as unproved. */
-static void add_guarantee_event_from_draft(const json_t *terms, const char *party_key,
-                                           struct date day, struct loan_event_list *events)
+static void add_guarantee_event_from_draft(json_t *drafted, const char *party_key, struct date day,
+                                           struct loan_event_list *events)
 {
-    const json_t     *months = json_object_get(terms, "months");
-    const json_int_t  n = json_integer_value(months);
-    struct loan_event e = {EVENT_GUARANTEE, day, .party = bytes_str(party_key)};
-    struct loan_event demand = {EVENT_DEMAND, .party = e.party};
+    const struct guarantee_terms terms = loan_obligations_decode_terms(drafted);
+    struct loan_event            e = {EVENT_GUARANTEE, day, .party = bytes_str(party_key)};
+    struct loan_event            demand = {EVENT_DEMAND, terms.demanded_on, .party = e.party};
     POOL_EACH(known, *events)
         if (known->kind == EVENT_GUARANTEE && bytes_equal_c_string(known->party, party_key))
             e = *known;
-    if (json_member_is(terms, "mode", "joint")) e.choice = GUARANTEE_MODE_JOINT;
-    if (json_member_is(terms, "mode", "general")) e.choice = GUARANTEE_MODE_GENERAL;
-    if (json_is_null(months) || (json_is_integer(months) && n >= 0 && n <= EVENT_NUMBER_LIMIT)) {
-        e.has_number = true;
-        e.number = (int)n;
-    }
-    e.has_max_amount |= json_member_bytes(terms, "max").n > 0;
+    if (terms.mode == GUARANTEE_MODE_JOINT || terms.mode == GUARANTEE_MODE_GENERAL)
+        e.choice = terms.mode;
+    if (terms.has_months) e.number = terms.months;
+    e.has_number |= terms.has_months;
+    e.has_max_amount |= terms.has_max;
     loan_event_list_add(events, e);
-    if (input_date_decode(json_member_bytes(terms, "demanded_on"), &demand.on))
-        loan_event_list_add(events, demand);
+    if (demand.on.year != 0) loan_event_list_add(events, demand);
 }
 
 /* Calculates when the bank's rights expire, ignoring any waivers. Also fills `guarantors` with the

@@ -15,6 +15,7 @@ app_sources += files(
   'plan_differences.c',
   'record_printout.c',
   'remainder_suit.c',
+  'suit_omissions.c',
   'screen_loan_for_suit.c',
   'passed_screening_rules.c',
   'shrink_oversized_evidence_file.c',

@@ -26,8 +26,8 @@ static unsigned data_available_for_screening_rules(const struct screened_loan *s
     if (bytes_eq(loan_field_value(&s->facts, contract, "signature.result"),
                  bytes_str(pdf_signature_word(PDF_SIGNATURE_VALID))))
         basis |= BASIS_SIGNATURE;
-    if (json_member_bytes(json_object_get(clauses, "jurisdiction"), "text").n > 0)
-        basis |= BASIS_CLAUSE;
+    const char *forum = json_member_str(json_object_get(clauses, "jurisdiction"), "text");
+    if (forum[0] != 0 && strcmp(forum, CLAUSE_TEXT_UNKNOWN) != 0) basis |= BASIS_CLAUSE;
     return basis;
 }
 

@@ -12,6 +12,7 @@
 #include "app/litigation/draft/screen_contract_signature.h"
 #include "app/litigation/draft/earlier_suits_in_complaint.h"
 #include "app/litigation/draft/add_loan_problems_to_screening.h"
+#include "app/litigation/draft/suit_omissions.h"
 #include "app/litigation/history/loan_history.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/settings/suit_settings.h"
@@ -196,6 +197,16 @@ static enum gz_err screen_earlier_suits_and_time_limits(
     return screen_expired_rights(s->history, s->suit, request->today, &s->findings);
 }
 
+static enum gz_err screen_omissions(const struct litigation_context     *l,
+                                    const struct loan_screening_request *asked,
+                                    const json_t *collected, struct screened_loan *s)
+{
+    DEFER(loan_obligations_fini) struct loan_obligations o = {0};
+    const struct suit_staff_input input = {asked->typed_fields, .edits = s->manual_edits};
+    TRY(suit_compose_obligations(&s->facts, l->settings, collected, input, &o));
+    return suit_omissions_screen(&o, &s->findings);
+}
+
 enum gz_err loan_screen_for_suit(const struct litigation_context     *l,
                                  const struct loan_screening_request *asked,
                                  struct screened_loan *out, struct buf *why)
@@ -216,7 +227,7 @@ enum gz_err loan_screen_for_suit(const struct litigation_context     *l,
     TRY(loan_collected_data_read(l, &s.facts, &collected));
     if (s.claim.notes_n > 0) {
         e = suit_compose(&s.facts, &s.claim, l->settings, collected,
-                         &(struct suit_staff_input){asked->typed_fields, s.manual_edits},
+                         &(struct suit_staff_input){asked->typed_fields, .edits = s.manual_edits},
                          asked->today, &s.suit, why);
         if (e != GZ_OK && !is_error_in_loan_data(e)) return e;
         if (e != GZ_OK) TRY(add_error_as_screening_result(&s, SCREENING_SCREEN_SETTINGS, why));
@@ -224,6 +235,7 @@ enum gz_err loan_screen_for_suit(const struct litigation_context     *l,
     TRY(loan_screening_results_add(&s.claim, s.suit, &s.findings));
     if (s.suit != NULL) {
         TRY(screen_earlier_suits_and_time_limits(l, asked, &s));
+        TRY(screen_omissions(l, asked, collected, &s));
         TRY(screen_contract_signatures(&s.facts, &s.claim, &s.findings));
         TRY(screen_adverse_records(&s.facts, &s.claim, s.suit, &s.findings));
         TRY(find_conflicts_with_robot_data(&s.facts, s.suit, collected, &s.findings));

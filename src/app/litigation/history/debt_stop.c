@@ -27,6 +27,7 @@ const struct debt_stop_wording debt_stop_wordings[STOP_CAUSES] = {
     [STOP_UNMATCHED_MONEY] = {"unmatched_money", "还款记录可能重复、已冲正或未计入"},
     [STOP_EFFECT_UNKNOWN] = {"effect_unknown", "生效日不详"},
     [STOP_PAY_BY_UNKNOWN] = {"pay_by_unknown", "履行期限届满日不详"},
+    [STOP_OTHER_BORROWER] = {"other_borrower", "同一合同编号下有另一借款人的记录"},
     [STOP_MARKED] = {"marked", "有影响欠款的事项"},
     [STOP_EARLIER_MONEY] = {"earlier_money", "核定基准日及此前的回款有变化"},
     [STOP_NEWER_PART] = {"newer_part", "核定余额后判项有变更"}};
@@ -70,11 +71,16 @@ bool debt_stop_are_all_old(const struct suit_in_history *suit)
 
 /* --- deciding which causes are open ----------------------------------------------------------- */
 
+bool debt_stop_needs_fact(const struct debt_stop *stop)
+{
+    return stop->cause == STOP_EFFECT_UNKNOWN || stop->cause == STOP_OTHER_BORROWER;
+}
+
 bool debt_stop_is_answered(const struct suit_in_history *suit, const struct debt_stop *stop)
 {
     const struct debt_stop_key key = debt_stop_key_of(stop);
     POOL_EACH(e, suit->entries) {
-        if (!e->is_in_force || stop->cause == STOP_EFFECT_UNKNOWN ||
+        if (!e->is_in_force || debt_stop_needs_fact(stop) ||
             !spaced_list_contains_word(bytes_str(e->answered_stops), bytes_str(key.text)))
             continue;
         if (e->kind == ENTRY_IS_NO_CHANGE ||
@@ -214,6 +220,8 @@ static enum gz_err add_task_about_stops(struct loan_history *h, const struct sui
                                            .since = date_in_beijing(pending->entered.at)},
             BYTES_LIT(""));
     if (pending != NULL || first == NULL) return GZ_OK;
+    if (suit->judged.stops.n == 1 && first->cause == STOP_OTHER_BORROWER)
+        return GZ_OK; /* own task */
     /* Imported cases that lack a day have their own list. */
     if (suit->judged.stops.n == 1 && suit_reference_is_imported(suit->reference) &&
         (first->cause == STOP_EFFECT_UNKNOWN || first->cause == STOP_PAY_BY_UNKNOWN))

@@ -28,6 +28,7 @@ enum debt_stop_cause {
     STOP_UNMATCHED_MONEY = 16,   /* a repayment names a note that has no recorded drawdown */
     STOP_EFFECT_UNKNOWN = 17,    /* only the day itself answers this (unknown_days.h) */
     STOP_PAY_BY_UNKNOWN = 18,    /* the time to pay may have ended after the balance's day */
+    STOP_OTHER_BORROWER = 19,    /* only an assignment answers this (ledger_conflict.h) */
     STOP_CAUSES
 };
 struct debt_stop {
@@ -61,6 +62,9 @@ enum gz_err debt_stop_finish_history(struct loan_history *h);
 const struct debt_stop *debt_stop_first(const struct suit_in_history *suit, struct date day);
 bool debt_stop_has_cause(const struct suit_in_history *suit, enum debt_stop_cause cause);
 bool debt_stop_are_all_old(const struct suit_in_history *suit);
+/* Whether only the missing fact itself ends the stop, and neither a reviewer's word nor a balance.
+ */
+bool debt_stop_needs_fact(const struct debt_stop *stop);
 /* Whether a reviewer has agreed that the cause changes no sum, or approved a balance for it. */
 bool debt_stop_is_answered(const struct suit_in_history *suit, const struct debt_stop *stop);
 

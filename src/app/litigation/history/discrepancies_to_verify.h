@@ -25,6 +25,7 @@ enum discrepancy_kind {
     CHECK_REMAINDER,      /* an old judgment is paid, but may have left principal open */
     CHECK_MONEY_EXPECTED, /* a measure should have brought money */
     CHECK_AGREEMENT,      /* an 执行和解 on paper is broken, or leaves a rest to waive */
+    CHECK_OTHER_BORROWER, /* app/loan/ledger_conflict.h */
 };
 /* One discrepancy or manual entry that a person must verify. An absent text is "". */
 struct discrepancy_to_verify {
@@ -57,7 +58,8 @@ struct discrepancies_to_verify {
 static inline bool discrepancy_needs_reviewer(const struct discrepancy_to_verify *c)
 {
     return c->kind == CHECK_ENFORCEMENT_ENDED || c->kind == CHECK_SETTLED ||
-           c->kind == CHECK_OPERATIVE_PART || c->kind == CHECK_BALANCE;
+           c->kind == CHECK_OPERATIVE_PART || c->kind == CHECK_BALANCE ||
+           c->kind == CHECK_OTHER_BORROWER;
 }
 
 /* Adds a discrepancy to the loan's history, with a copy of the display text `text`. The item's

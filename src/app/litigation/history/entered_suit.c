@@ -7,7 +7,7 @@
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/suit/suit_manual_edits.h"
-#include "app/litigation/suit/suit_parties_from_records.h"
+#include "app/litigation/suit/suit_selection.h"
 #include "base/beijing.h"
 #include "host/host.h"
 #include "host/json_object_builder.h"
@@ -81,6 +81,26 @@ enum gz_err entered_suit_add_missing(const struct litigation_context *l, int64_t
     return GZ_OK;
 }
 
+/* Sets *out to a new suit with the entered defendants and the loan's collateral. */
+static enum gz_err compose_parties_of_suit(const struct litigation_context *l,
+                                           const struct loan_facts *f, const struct loan_history *h,
+                                           const char *reference, json_t **out)
+{
+    DEFER(loan_obligations_fini) struct loan_obligations o = {0};
+    DEFER(json_unref) json_t *defendants = json_array(), *collateral = json_array();
+    TRY(liable_parties_read(l, f, NULL, &o));
+    POOL_EACH(p, o.persons) {
+        const char *key = loan_history_find_party_key(h, bytes_str(p->key));
+        if (!p->is_only_in_contract && key != NULL && suit_has_current_defendant(h, reference, key))
+            TRY(json_append(defendants, suit_selection_defendant(&o, p)));
+    }
+    POOL_EACH(s, o.securities)
+        if (s->state == SECURITY_CLAIMED) TRY(json_append(collateral, json_incref(s->details)));
+    *out = json_incref(o.merged);
+    TRY(json_put(*out, "defendants", json_incref(defendants)));
+    return json_put(*out, "collateral", json_incref(collateral));
+}
+
 enum gz_err entered_suit_complete(const struct litigation_context *l, struct loaded_suit *s,
                                   const struct loan_history *h)
 {
@@ -94,15 +114,7 @@ enum gz_err entered_suit_complete(const struct litigation_context *l, struct loa
         TRY(loan_history_build_from_records(l, &f, date_in_beijing(clock_now()), &own));
         h = own;
     }
-    TRY(liable_parties_compose(l, &f, NULL, &suit));
-    json_t *defendants = json_object_get(suit, "defendants");
-    for (size_t i = json_array_size(defendants); i-- > 0;) {
-        const char *key = loan_history_find_party_key(
-            h, bytes_str(defendant_id_number_or_name(json_array_get(defendants, i))));
-        json_object_del(json_array_get(defendants, i), LEDGER_PARTY_KEY);
-        if (key == NULL || !suit_has_current_defendant(h, reference, key))
-            json_array_remove(defendants, i);
-    }
+    TRY(compose_parties_of_suit(l, &f, h, reference, &suit));
     const json_t *branch = suit_settings_for_branch(l->settings, &f);
     if (json_object_update_new(
             suit, JSON_OBJECT_OF(PUT("court", loan_history_suit_by_reference(h, reference)->court),

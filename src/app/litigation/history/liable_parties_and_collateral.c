@@ -6,43 +6,27 @@
 #include "app/litigation/suit/compose_suit.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
-#include "app/loan/party_classification.h"
-#include "app/litigation/suit/suit_parties_from_records.h"
-#include "base/text.h"
 #include "base/wiped_buf.h"
-#include "host/json_path.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
-#include "litigation/json_value_parsers.h"
 #include "litigation/lenient_text_compare.h"
 
+/* These name what a record only mentions. Waivers and cached deadlines refer to them. */
+#define UNKNOWN_GUARANTOR "待查明的保证人"
+#define UNKNOWN_MORTGAGE  "待查明的抵押物"
+
 struct party_and_collateral_collector {
-    const struct loan_facts *facts;
-    struct loan_history     *history;
-    struct date              security_date;
+    const struct loan_facts       *facts;
+    const struct loan_obligations *obligations;
+    struct loan_history           *history;
+    struct date                    security_date;
 };
 
-static bool defendant_json_has_role(const json_t *defendant, const char *role)
-{
-    return strcmp(json_member_str(defendant, "role"), role) == 0;
-}
+/* --- reading the loan's obligations ----------------------------------------------------------- */
 
-/* --- collecting the parties and collateral in the JSON format of a suit ----------------------- */
-
-static void strip_asset_removals_from_corrections(json_t *corrections)
-{
-    JSON_EACH(correction, corrections) {
-        json_t *steps = json_object_get(correction, "steps");
-        for (size_t k = json_array_size(steps); k-- > 0;)
-            if (json_object_get(json_array_get(steps, k), "drop") != NULL)
-                (void)json_array_remove(steps, k);
-    }
-}
-
-/* Sets *out to the defendants and the collateral of the loan's newest suit, if that can be read.
- * The defendants are copied, because merge_drafted_parties edits them. */
-static enum gz_err copy_drafted_parties(const struct litigation_context *l, int64_t loan_id,
-                                        struct loaded_suit *already_loaded, json_t **out)
+/* Sets *out to a new reference to the loan's newest suit, if that can be read. */
+static enum gz_err read_newest_draft(const struct litigation_context *l, int64_t loan_id,
+                                     struct loaded_suit *already_loaded, json_t **out)
 {
     DEFER(key_gate_leave) struct key_gate     *gate = key_gate_enter(l->bank->gate);
     DEFER(suit_fini) struct suit               s = {0};
@@ -52,47 +36,19 @@ static enum gz_err copy_drafted_parties(const struct litigation_context *l, int6
     if (e == GZ_OK)
         e = loaded_suit_get_json(
             loaded_suit_is_same_version(already_loaded, &s) ? already_loaded : &other, &suit);
-    if (e == GZ_OK)
-        *out = json_pack("{s:o*, s:O*}", "defendants",
-                         json_deep_copy(json_object_get(suit, "defendants")), "collateral",
-                         json_object_get(suit, "collateral"));
+    if (e == GZ_OK) *out = json_incref(suit);
     return e == GZ_MISSING || e == GZ_CORRUPT ? GZ_OK : e;
 }
 
-/* Merges the defendants and collateral of the newest drafted suit into the JSON `liable_parties`.
- * The draft may contain more than the loan's records, because staff may have supplied details for
- * that draft only. */
-static void merge_parties_from_draft_suit(const struct loan_facts *f, const json_t *draft_suit,
-                                          json_t *liable_parties)
+enum gz_err liable_parties_read(const struct litigation_context *l, const struct loan_facts *f,
+                                struct loaded_suit *already_loaded, struct loan_obligations *out)
 {
-    json_t *defendants = json_object_get(liable_parties, "defendants");
-    JSON_EACH(d, json_object_get(draft_suit, "defendants")) {
-        size_t at = defendant_find_index(f, defendants, defendant_id_number_or_name(d));
-        if (at == json_array_size(defendants))
-            at = defendant_find_index(f, defendants, defendant_name(d));
-        json_t *known = json_array_get(defendants, at), *terms = json_object_get(d, "guarantee");
-        json_t *recorded = json_object_get(known, "guarantee");
-        if (known == NULL) json_array_append(defendants, d);
-        else if (recorded == NULL) json_object_set(known, "guarantee", terms);
-        else json_object_update_missing(recorded, terms);
-    }
-    if (!json_is_array(json_object_get(liable_parties, "collateral")))
-        json_object_set_new(liable_parties, "collateral", json_array());
-    json_array_extend(json_object_get(liable_parties, "collateral"),
-                      json_object_get(draft_suit, "collateral"));
-}
-
-enum gz_err liable_parties_compose(const struct litigation_context *l, const struct loan_facts *f,
-                                   struct loaded_suit *already_loaded, json_t **out)
-{
-    DEFER(json_unref) json_t *corrections = NULL, *collected = NULL, *drafted = NULL;
-    TRY(suit_manual_edits_read(l->bank, l->db, f->matter_id, &corrections));
-    strip_asset_removals_from_corrections(corrections);
+    DEFER(json_unref) json_t *edits = NULL, *collected = NULL, *draft = NULL;
+    TRY(suit_manual_edits_read(l->bank, l->db, f->matter_id, &edits));
     TRY(loan_collected_data_read(l, f, &collected));
-    TRY(copy_drafted_parties(l, f->matter_id, already_loaded, &drafted));
-    TRY(suit_compose_liable_parties(f, l->settings, collected, corrections, out));
-    merge_parties_from_draft_suit(f, drafted, *out);
-    return GZ_OK;
+    TRY(read_newest_draft(l, f->matter_id, already_loaded, &draft));
+    return suit_compose_obligations(f, l->settings, collected,
+                                    (struct suit_staff_input){.edits = edits, .draft = draft}, out);
 }
 
 /* --- creating parties with their names and aliases -------------------------------------------- */
@@ -123,15 +79,6 @@ static void add_former_values_as_aliases(const struct party_and_collateral_colle
     }
 }
 
-static bool is_record_of_party(const struct loan_facts *f, const struct voucher_record *r,
-                               const json_t *defendant)
-{
-    const struct bytes key = bytes_str(defendant_id_number_or_name(defendant));
-    return record_is_current_and_of_kind(f, r, "loan.party") &&
-           (id_numbers_match(party_id_or_credit_code(f, r), key) ||
-            bytes_eq(loan_field_value(f, r, "name"), key));
-}
-
 /* Creates a party whose key is the identity number, or else the name, or "" if both are empty. */
 static struct party_in_history new_party(struct memory_pool *pool, struct bytes number,
                                          struct bytes name)
@@ -142,25 +89,24 @@ static struct party_in_history new_party(struct memory_pool *pool, struct bytes 
                                      .name = pool_copy_string(pool, name)};
 }
 
-/* Converts a suit's defendant to a party. A sole trader's business and its owner are one party. */
-static struct party_in_history party_of_defendant(const struct party_and_collateral_collector *x,
-                                                  const json_t *defendant)
+/* A sole trader's business and its owner are one party. */
+static struct party_in_history party_of_person(const struct party_and_collateral_collector *x,
+                                               const struct loan_person                    *p)
 {
-    const bool              is_person = json_member_is(defendant, "kind", "person");
+    const bool              is_person = json_member_is(p->details, "kind", "person");
+    const bool              is_imported = p->ledger_key[0] != 0;
     struct memory_pool     *pool = &x->history->pool;
-    const struct bytes      number = bytes_str(defendant_id_number_or_name(defendant));
-    const struct bytes      imported = json_member_bytes(defendant, LEDGER_PARTY_KEY);
     struct party_in_history party =
-        new_party(pool, imported.n > 0 ? imported : number, bytes_str(defendant_name(defendant)));
-    if (imported.n > 0) add_party_alias(pool, &party, number);
-    party.is_guarantor = defendant_json_has_role(defendant, "guarantor");
-    party.is_owner = defendant_json_has_role(defendant, "owner");
-    const json_t *proprietor = json_object_get(defendant, "operator");
+        new_party(pool, bytes_str(is_imported ? p->ledger_key : p->key), bytes_str(p->name));
+    if (is_imported) add_party_alias(pool, &party, bytes_str(p->key));
+    party.is_guarantor = loan_obligations_main_ground(x->obligations, p) == GROUND_GUARANTOR;
+    party.is_owner = loan_obligations_main_ground(x->obligations, p) == GROUND_PROVIDER;
+    const json_t *proprietor = json_object_get(p->details, "operator");
     add_party_alias(pool, &party, json_member_bytes(proprietor, "name"));
     add_party_alias(pool, &party, json_member_bytes(proprietor, "id_number"));
     for (size_t i = 0; i < x->facts->rows.records_n; i++) {
         const struct voucher_record *r = &x->facts->rows.records[i];
-        if (!is_record_of_party(x->facts, r, defendant)) continue;
+        if (!loan_obligations_is_record_of(x->facts, r, p)) continue;
         add_former_values_as_aliases(x, r, "name", &party);
         add_former_values_as_aliases(x, r, is_person ? "id_number" : "credit_code", &party);
     }
@@ -174,97 +120,71 @@ static struct party_in_history *find_party(const struct loan_history *history, c
     return NULL;
 }
 
-/* Adds the contract's borrower, who may have no loan.party record, or a different name in that
- * record. */
-static void add_contract_borrower(const struct party_and_collateral_collector *x)
+/* The contract may spell its borrower's name otherwise than his own record does. */
+static void add_contracts_name_as_alias(const struct party_and_collateral_collector *x)
 {
     const struct voucher_record *r = loan_newest_record_of_kind(x->facts, "loan.contract", 0);
-    if (r == NULL) return;
-    const struct bytes name = loan_field_value(x->facts, r, "borrower.name");
-    const struct bytes code = loan_field_value(x->facts, r, "borrower.credit_code");
-    const bool is_person = code.n == 0 || bytes_eq(loan_field_value(x->facts, r, "borrower.kind"),
-                                                   BYTES_LIT("小微企业主"));
-    const struct bytes number =
-        is_person ? loan_field_value(x->facts, r, "borrower.id_number") : code;
-    const char              *key = party_key_by_number_or_name(x->history, number, name);
-    struct party_in_history *party = key == NULL ? NULL : find_party(x->history, key);
-    const bool               is_namesake = party != NULL && party->is_guarantor && number.n > 0 &&
-                             loan_history_find_party_key(x->history, number) != key;
-    if (party == NULL || is_namesake) {
-        const struct party_in_history first = new_party(&x->history->pool, number, name);
-        if (first.key[0] == 0) return;
-        POOL_APPEND(&x->history->pool, x->history->parties, &first);
-        if (x->history->pool.has_failed) return;
-        party = x->history->parties.all;
-        memmove(party + 1, party, (x->history->parties.n - 1) * sizeof first);
-        *party = first;
-    }
-    if (!party->is_guarantor) add_former_values_as_aliases(x, r, "borrower.name", party);
+    if (x->obligations->contracts_borrower == NULL) return;
+    const struct party_in_history wanted = party_of_person(x, x->obligations->contracts_borrower);
+    struct party_in_history      *party = find_party(x->history, wanted.key);
+    if (party != NULL && !party->is_guarantor)
+        add_former_values_as_aliases(x, r, "borrower.name", party);
 }
 
 /* --- adding guarantors and their guarantees --------------------------------------------------- */
 
-/* Returns the field's value from the defendant's newest record that has the field. */
-static struct bytes newest_party_field_value(const struct loan_facts *f, const json_t *defendant,
-                                             const char *field)
-{
-    for (size_t i = f->rows.records_n; i-- > 0;) {
-        const struct voucher_record *r = &f->rows.records[i];
-        if (is_record_of_party(f, r, defendant) && loan_field_value(f, r, field).n > 0)
-            return loan_field_value(f, r, field);
-    }
-    return (struct bytes){0};
-}
-
-/* Sets the length of the guarantee period, in months, in the guarantee's event `e`. The length
- * comes from the defendant's JSON or, if it is missing there, from the party's newest record that
- * states it. */
-static void set_guarantee_months(const struct loan_facts *f, const json_t *defendant,
-                                 struct loan_event *e)
-{
-    const json_t *months_json = json_path_get(defendant, "guarantee/months");
-    uint64_t      months = (uint64_t)json_integer_value(months_json);
-    const bool    is_known = json_is_null(months_json) || json_is_integer(months_json) ||
-                          text_to_u64(newest_party_field_value(f, defendant, "guarantee.months"),
-                                      INT32_MAX, &months) == GZ_OK;
-    e->has_number = is_known && months <= EVENT_NUMBER_LIMIT;
-    if (e->has_number) e->number = (int)months;
-}
-
 /* Adds to the loan's history an event for the guarantee, and one for any demand for payment that
  * staff have reported. Such a demand has no proof of delivery, so it counts as unproved. */
 static void add_guarantee_events(const struct party_and_collateral_collector *x,
-                                 const json_t *defendant, struct party_in_history *party)
+                                 const struct guarantee_terms *terms, const char *party)
 {
-    const json_t *terms = json_object_get(defendant, "guarantee");
-    if (json_member_is(terms, "mode", "joint")) party->mode = GUARANTEE_MODE_JOINT;
-    if (json_member_is(terms, "mode", "general")) party->mode = GUARANTEE_MODE_GENERAL;
-    struct bytes max = json_member_bytes(terms, "max");
-    struct money limit;
-    if (max.n == 0) max = newest_party_field_value(x->facts, defendant, "guarantee.max");
-    if (money_decode(max, &limit) == GZ_OK) party->max_guarantee_fen = money_fen(limit);
-    struct loan_event demand = {.kind = EVENT_DEMAND, .party = bytes_str(party->key)};
-    struct loan_event e = {
-        .kind = EVENT_GUARANTEE,
-        .on = x->security_date,
-        .party = demand.party,
-        .choice = party->mode,
-        .is_per_instalment = bytes_eq(
-            newest_party_field_value(x->facts, defendant, "guarantee.each"), BYTES_LIT("是")),
-        .has_max_amount = max.n > 0};
-    set_guarantee_months(x->facts, defendant, &e);
-    loan_event_list_add(&x->history->events, e);
-    if (input_date_decode(json_member_bytes(terms, "demanded_on"), &demand.on))
-        loan_event_list_add(&x->history->events, demand);
+    loan_event_list_add(&x->history->events,
+                        (struct loan_event){.kind = EVENT_GUARANTEE,
+                                            .on = x->security_date,
+                                            .party = bytes_str(party),
+                                            .choice = terms->mode,
+                                            .has_number = terms->has_months,
+                                            .number = terms->months,
+                                            .is_per_instalment = terms->is_per_instalment,
+                                            .has_max_amount = terms->has_max});
+    if (terms->demanded_on.year != 0)
+        loan_event_list_add(
+            &x->history->events,
+            (struct loan_event){EVENT_DEMAND, terms->demanded_on, .party = bytes_str(party)});
 }
 
-static void add_defendant_as_party(const struct party_and_collateral_collector *x,
-                                   const json_t                                *defendant)
+/* Whoever has borrowed himself owes everything, whatever becomes of a guarantee. */
+static const struct loan_obligation *guarantee_to_watch(const struct loan_obligations *o,
+                                                        const struct loan_person      *p)
 {
-    struct party_in_history party = party_of_defendant(x, defendant);
+    const struct loan_obligation *debt = loan_obligations_find(o, p, GROUND_BORROWER);
+    return debt != NULL && !debt->is_inherited ? NULL
+                                               : loan_obligations_find(o, p, GROUND_GUARANTOR);
+}
+
+static void add_person_as_party(const struct party_and_collateral_collector *x,
+                                const struct loan_person                    *p)
+{
+    struct party_in_history       party = party_of_person(x, p);
+    const struct loan_obligation *promise = guarantee_to_watch(x->obligations, p);
     if (party.key[0] == 0 || find_party(x->history, party.key) != NULL) return;
-    if (party.is_guarantor) add_guarantee_events(x, defendant, &party);
+    if (promise != NULL) add_guarantee_events(x, &promise->guarantee, party.key);
+    if (promise != NULL && party.is_guarantor) {
+        party.mode = promise->guarantee.mode;
+        party.max_guarantee_fen = promise->guarantee.max_fen;
+    }
     POOL_APPEND(&x->history->pool, x->history->parties, &party);
+}
+
+/* The earliest possible period is the statutory one, counted from the first missed instalment. */
+static void add_undescribed_guarantee(const struct party_and_collateral_collector *x,
+                                      struct bytes                                 guarantor)
+{
+    const struct guarantee_terms earliest = {.is_per_instalment = true};
+    struct party_in_history      party = new_party(&x->history->pool, guarantor, guarantor);
+    party.is_guarantor = true;
+    if (guarantor.n > 0) POOL_APPEND(&x->history->pool, x->history->parties, &party);
+    add_guarantee_events(x, &earliest, guarantor.n > 0 ? party.key : UNKNOWN_GUARANTOR);
 }
 
 void loan_history_mark_demands_not_proved_served(struct loan_history *history)
@@ -296,41 +216,36 @@ static void add_mortgaged_asset(const struct party_and_collateral_collector *x, 
                                                                  .asset = bytes_str(asset.key)});
 }
 
-/* Adds a placeholder asset to the history if the loan's records name a mortgagor but do not
- * describe the mortgaged property. */
-static enum gz_err add_placeholder_for_undescribed_collateral(
-    const struct party_and_collateral_collector *x, const json_t *collateral,
-    const struct voucher_record *party)
+static enum gz_err add_undescribed_mortgage(const struct party_and_collateral_collector *x,
+                                            struct bytes                                 owner)
 {
     DEFER(wiped_buf_fini) struct buf name = {0};
-    const struct bytes               owner = loan_field_value(x->facts, party, "name");
-    const char                      *key =
-        party_key_by_number_or_name(x->history, party_id_or_credit_code(x->facts, party), owner);
-    JSON_EACH(asset, collateral)
-        if (loan_history_find_party_key(x->history, json_member_bytes(asset, "owner")) == key)
-            return GZ_OK;
-    TRY(buf_add(&name, owner));
-    TRY(buf_add_str(&name, "提供的抵押物"));
+    TRY(buf_add(&name, party_label_strip_namesake_suffix(owner)));
+    TRY(buf_add_str(&name, owner.n > 0 ? "提供的抵押物" : UNKNOWN_MORTGAGE));
     add_mortgaged_asset(x, buf_bytes(&name));
     return GZ_OK;
 }
 
-/* Adds the loan's collateral to its history. Unregistered pledges are skipped, because a pledge in
- * the bank's possession does not expire.
- * LAW 担保解释#44 */
-static enum gz_err add_collateral_to_history(const struct party_and_collateral_collector *x,
-                                             const json_t *collateral)
+/* A pledge in the bank's possession does not expire. LAW 担保解释#44 */
+static bool can_expire(const struct loan_security *s)
 {
-    JSON_EACH(asset, collateral)
-        if (strcmp(json_member_str(asset, "kind"), "质押") != 0 ||
-            json_member_bytes(asset, "registered").n > 0)
-            add_mortgaged_asset(x, json_member_bytes(asset, "object"));
-    for (size_t i = 0; i < x->facts->rows.records_n; i++) {
-        const struct voucher_record *r = &x->facts->rows.records[i];
-        if (record_is_current_and_of_kind(x->facts, r, "loan.party") &&
-            bytes_eq(loan_field_value(x->facts, r, "role"), BYTES_LIT("抵押人")))
-            TRY(add_placeholder_for_undescribed_collateral(x, collateral, r));
-    }
+    return s->kind == SECURED_BY_MORTGAGE || s->is_registered;
+}
+
+/* A security of unstated kind may be a guarantee, which ends first, unless somebody has only
+ * provided collateral. */
+static bool may_be_guarantee(const struct loan_security *s)
+{
+    return s->kind == SECURED_BY_GUARANTEE || (s->kind == SECURED_OTHERWISE && s->owners[0] == 0);
+}
+
+static enum gz_err add_security(const struct party_and_collateral_collector *x,
+                                const struct loan_security                  *s)
+{
+    if (may_be_guarantee(s)) add_undescribed_guarantee(x, bytes_str(s->owners));
+    if (s->state == SECURITY_MISTAKEN || !can_expire(s)) return GZ_OK;
+    if (s->details == NULL) return add_undescribed_mortgage(x, bytes_str(s->owners));
+    add_mortgaged_asset(x, bytes_str(s->object));
     return GZ_OK;
 }
 
@@ -340,10 +255,11 @@ enum gz_err loan_history_add_parties_and_assets(const struct litigation_context 
                                                 struct date                      security_date,
                                                 struct loan_history             *history)
 {
-    DEFER(json_unref) json_t                   *liable = NULL;
-    const struct party_and_collateral_collector x = {f, history, security_date};
-    TRY(liable_parties_compose(l, f, already_loaded, &liable));
-    JSON_EACH(d, json_object_get(liable, "defendants")) add_defendant_as_party(&x, d);
-    add_contract_borrower(&x);
-    return add_collateral_to_history(&x, json_object_get(liable, "collateral"));
+    DEFER(loan_obligations_fini) struct loan_obligations o = {0};
+    const struct party_and_collateral_collector          x = {f, &o, history, security_date};
+    TRY(liable_parties_read(l, f, already_loaded, &o));
+    POOL_EACH(p, o.persons) add_person_as_party(&x, p);
+    add_contracts_name_as_alias(&x);
+    POOL_EACH(s, o.securities) TRY(add_security(&x, s));
+    return GZ_OK;
 }

@@ -2,10 +2,11 @@
  * staff leave out of a suit is still included, because the bank keeps its rights against it. */
 #pragma once
 #include "app/litigation/history/loan_history.h"
+#include "app/litigation/suit/loan_obligations.h"
 
-/* Sets *out to a new object with the "defendants" and the "collateral", in the format of a suit. */
-enum gz_err liable_parties_compose(const struct litigation_context *l, const struct loan_facts *f,
-                                   struct loaded_suit *already_loaded, json_t **out);
+/* Reads the loan's obligations from all stored sources, including its newest draft. */
+enum gz_err liable_parties_read(const struct litigation_context *l, const struct loan_facts *f,
+                                struct loaded_suit *already_loaded, struct loan_obligations *out);
 /* Fills the history's lists of parties and assets. Also adds events for guarantees, mortgages, and
  * the demands for payment that staff have reported. Guarantees and mortgages get the date
  * `security_date`. `already_loaded` is a loaded suit to reuse, or NULL. */

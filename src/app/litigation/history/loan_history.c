@@ -11,6 +11,7 @@
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/docket_to_history_events.h"
 #include "app/litigation/history/manual_loan_events.h"
+#include "app/litigation/history/other_borrower.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/liable_parties_and_collateral.h"
 #include "app/litigation/history/flag_payments_to_verify.h"
@@ -288,8 +289,7 @@ static enum gz_err recalculate_remainder(const struct loan_facts *f, struct loan
  * it. */
 static struct bytes find_field_in_loan_records(const struct loan_facts *f, const char *field)
 {
-    struct bytes text =
-        loan_field_value(f, loan_newest_record_of_kind(f, "loan.contract", 0), field);
+    struct bytes text = loan_field_value(f, loan_contract_or_ledger(f), field);
     for (size_t i = 0; text.n == 0 && i < f->rows.records_n; i++)
         text = loan_field_value(f, &f->rows.records[i], field);
     return text;
@@ -335,6 +335,7 @@ static enum gz_err run_history_pass(const struct litigation_context *l, const st
     mark_closed_suits_with_unknown_outcome(h);
     loan_history_mark_demands_not_proved_served(h);
     TRY(void_entries_load_judgments(f, &appeals, h));
+    TRY(other_borrower_add_to_history(f, h));
     TRY(judgments_add_to_history(l, f, a, h));
     TRY(recalculate_remainder(f, *q, h));
     TRY(agreed_plan_add_to_history(l, f, a, h));

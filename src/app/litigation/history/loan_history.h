@@ -11,6 +11,7 @@
 #include "app/litigation/history/discrepancies_to_verify.h"
 #include "app/litigation/history/suit_recovered_payment.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
+#include "app/loan/ledger_conflict.h"
 #include "litigation/docket_to_loan_events.h"
 
 struct loan_note_in_history {
@@ -36,7 +37,6 @@ struct suit_in_history {
     const char *settlement_signature_record;
     struct court_payment_period court_payment_period;
     struct optional_amount      difference; /* unpaid after enforcement, as a reviewer confirmed */
-
     /* The remaining fields are set only for a decided suit. */
     json_t *judgment_json; /* owns the JSON of the entries that staff made about the judgment */
     struct {
@@ -68,6 +68,7 @@ struct loan_history {
     struct loan_event_list events, enforcement_steps;
     struct loan_event_list remarks; /* inquiries to a court, and waivers that await review */
     struct discrepancies_to_verify checks;
+    struct ledger_questions        ledger_questions; /* not cached */
     struct frozen_asset_label_list things;
     struct suit_recovered_payments unsued_receipts; /* paid in default, and outside every suit */
     struct {

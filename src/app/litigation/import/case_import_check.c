@@ -118,15 +118,26 @@ static enum gz_err find_existing_suit(struct db *db, int64_t loan_id, const stru
     return GZ_OK;
 }
 
+static bool is_borrower(const struct loan_history *h, const char *key)
+{
+    const struct party_in_history *party = loan_history_party_by_key(h, key);
+    return !party->is_guarantor && !party->is_owner;
+}
+
 static void compare_with_records(const struct loan_history *h, struct imported_case *c)
 {
+    bool has_common_borrower = false, is_known = true;
     POOL_EACH(p, c->parties) {
         const char *key = loan_history_find_party_key(h, bytes_str(p->key));
+        is_known &= key != NULL;
+        has_common_borrower |= key != NULL && p->guarantee == NULL && is_borrower(h, key);
         if (key != NULL) p->key = pool_copy_string(&c->sheet->pool, bytes_str(key));
         else if (h->parties.n > 0)
             FAULT(p->guarantee == NULL ? COL_BORROWERS : COL_GUARANTORS,
                   "与该合同已存证的当事人不符：请核对名称和证件号码，漏记的先在贷款详情页补录");
     }
+    if (is_known && c->parties.n > 0 && !has_common_borrower)
+        FAULT(COL_BORROWERS, "在该合同已存证的记录中不是借款人：请核对合同编号和各当事人的地位");
     bool has_drawdown = false, is_lent = false;
     POOL_EACH(e, h->events) {
         char day[DATE_TEXT_SIZE];

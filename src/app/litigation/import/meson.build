@@ -4,4 +4,5 @@ app_sources += files(
   'case_sheet.c',
   'imported_case.c',
   'imported_records.c',
+  'ledger_assignment.c',
 )

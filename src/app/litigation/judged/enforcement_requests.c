@@ -216,20 +216,58 @@ static enum gz_err write_guarantor_requests(const struct judgment_debt_summary *
     return GZ_OK;
 }
 
+/* The form proposes the claim to priority as the other orders. Where each item has its own verdict,
+ * that sentence only repeats them, or contradicts them. */
 static enum gz_err write_other_relief_request(const struct judgment_debt_summary *d,
                                               struct buf                         *out)
 {
-    return buf_add_str(out, d->operative_part->other);
+    const char *other = d->operative_part->other, *proposed = d->claim.collateral_claim;
+    const bool  has_verdicts = d->operative_part->priorities.n > 0;
+    const char *at =
+        has_verdicts && proposed != NULL && proposed[0] != 0 ? strstr(other, proposed) : NULL;
+    if (at == NULL) return buf_add_str(out, other);
+    const char *rest = at + strlen(proposed);
+    if (bytes_starts(bytes_str(rest), BYTES_LIT("；")) ||
+        bytes_starts(bytes_str(rest), BYTES_LIT("。")))
+        rest += strlen("；");
+    else if (rest[0] != 0) return buf_add_str(out, other);
+    TRY(buf_add(out, (struct bytes){(const uint8_t *)other, (size_t)(at - other)}));
+    if (rest[0] == 0 && bytes_ends(buf_bytes(out), BYTES_LIT("；"))) out->n -= strlen("；");
+    return buf_add_str(out, rest);
 }
 
-/* Names the items, because the court's summary in `other` names only their providers. */
+static bool other_orders_speak_of_priority(const struct judgment_debt_summary *d)
+{
+    DEFER(wiped_buf_fini) struct buf other = {0};
+    return write_other_relief_request(d, &other) == GZ_OK && buf_add_byte(&other, 0) == GZ_OK &&
+           strstr((const char *)other.p, "优先受偿") != NULL;
+}
+
+static enum gz_err append_granted_collateral(const struct judgment_debt_summary *d,
+                                             const char *lead, struct buf *out)
+{
+    for (size_t i = 0; i < d->claim.collateral.n; i++) {
+        if (!operative_part_grants_priority(d->operative_part, (int)i + 1)) continue;
+        TRY(buf_add_all(out, lead, d->claim.collateral.all[i]));
+        lead = "、";
+    }
+    return GZ_OK;
+}
+
+/* Priority is requested once. The court's summary in `other` names only the providers, so the items
+ * are added to it. */
+static enum gz_err write_other_relief_with_items(const struct judgment_debt_summary *d,
+                                                 struct buf                         *out)
+{
+    TRY(write_other_relief_request(d, out));
+    if (!other_orders_speak_of_priority(d)) return GZ_OK;
+    return append_granted_collateral(d, "；准予受偿的担保物为", out);
+}
+
 static enum gz_err write_priority_request(const struct judgment_debt_summary *d, struct buf *out)
 {
-    for (size_t i = 0; i < d->claim.collateral.n; i++)
-        if (operative_part_grants_priority(d->operative_part, (int)i + 1))
-            TRY(buf_add_all(out, out->n == 0 ? "申请人在文书确定的范围内优先受偿的担保物为" : "、",
-                            d->claim.collateral.all[i]));
-    return GZ_OK;
+    if (other_orders_speak_of_priority(d)) return GZ_OK;
+    return append_granted_collateral(d, "申请人在文书确定的范围内优先受偿的担保物为", out);
 }
 
 static enum gz_err write_overdue_instalments_request(const struct judgment_debt_summary *d,
@@ -278,7 +316,7 @@ enum gz_err enforcement_requests_write_sentences(struct judgment_debt_summary *d
                                              write_delay_interest_request,
                                              write_instalments_due_sentence,
                                              write_guarantor_requests,
-                                             write_other_relief_request,
+                                             write_other_relief_with_items,
                                              write_priority_request,
                                              NULL};
     return write_request_sentences(d, sentences, &d->orders);
@@ -287,9 +325,9 @@ enum gz_err enforcement_requests_write_sentences(struct judgment_debt_summary *d
 enum gz_err enforcement_requests_for_overdue_instalments(const struct judgment_debt_summary *d,
                                                          json_t                            **out)
 {
-    static const order_writer sentences[] = {write_overdue_instalments_request,
-                                             write_guarantor_requests, write_other_relief_request,
-                                             NULL};
+    static const order_writer sentences[] = {
+        write_overdue_instalments_request, write_guarantor_requests, write_other_relief_with_items,
+        write_priority_request, NULL};
     return write_request_sentences(d, sentences, out);
 }
 

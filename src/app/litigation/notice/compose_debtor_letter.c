@@ -10,7 +10,7 @@
 #include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/suit/compose_suit.h"
 #include "app/litigation/suit/suit_manual_edits.h"
-#include "app/litigation/suit/suit_parties_from_records.h"
+#include "app/litigation/suit/suit_selection.h"
 #include "app/loan/conflicting_borrowers.h"
 #include "app/loan/party_named_in_record.h"
 #include "base/wiped_buf.h"
@@ -59,30 +59,20 @@ static bool is_borrower_named_in_contract(const struct loan_data_for_letters *lo
                             code.n > 0 ? code : contract_record_field(loan, "borrower.id_number"));
 }
 
-/* Builds the borrower from the contract, for a loan that has no loan.party record of him. */
-static json_t *borrower_json_from_contract(const struct loan_data_for_letters *loan)
-{
-    const bool is_person =
-        bytes_eq(contract_record_field(loan, "borrower.kind"), BYTES_LIT("小微企业主"));
-    return json_pack("{s:s, s:s, s:o, s:o}", "role", "borrower", "kind",
-                     is_person ? "person" : "firm", "name",
-                     json_of_bytes(contract_record_field(loan, "borrower.name")), "phone",
-                     json_of_bytes(contract_record_field(loan, "borrower.phone")));
-}
-
 static enum gz_err build_list_of_letter_addressees(const struct litigation_context *l,
                                                    struct loan_data_for_letters    *loan)
 {
-    DEFER(json_unref) json_t *mendings = NULL, *collected = NULL;
-    bool                      has_borrower = false;
+    DEFER(json_unref) json_t                            *mendings = NULL, *collected = NULL;
+    DEFER(loan_obligations_fini) struct loan_obligations o = {0};
     TRY(suit_manual_edits_read(l->bank, l->db, loan->facts.matter_id, &mendings));
     TRY(loan_collected_data_read(l, &loan->facts, &collected));
-    TRY(suit_compose_liable_parties(&loan->facts, l->settings, collected, mendings,
-                                    &loan->parties_and_collateral));
-    loan->parties = json_object_get(loan->parties_and_collateral, "defendants");
-    JSON_EACH(party, loan->parties) has_borrower |= is_borrower_named_in_contract(loan, party);
-    if (!has_borrower) json_array_insert_new(loan->parties, 0, borrower_json_from_contract(loan));
-    suit_drop_defendants_with_legal_successor(loan->parties);
+    TRY(suit_compose_obligations(&loan->facts, l->settings, collected,
+                                 (struct suit_staff_input){.edits = mendings}, &o));
+    loan->parties_and_collateral = json_copy(o.merged);
+    TRY(json_put(loan->parties_and_collateral, "defendants", loan->parties = json_array()));
+    POOL_EACH(p, o.persons)
+        if (!p->is_mistaken && !loan_obligations_is_succeeded(&o, p))
+            TRY(json_append(loan->parties, suit_selection_defendant(&o, p)));
     return GZ_OK;
 }
 

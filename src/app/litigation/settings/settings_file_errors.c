@@ -99,7 +99,8 @@ static enum gz_err find_unknown_fields(const struct allowed_settings_fields *m, 
         }
         if (f->group == NULL || f->group->allows_unknown_fields) continue;
         const struct allowed_settings_fields inner = {
-            .settings_only = {strcmp(name, "defendants") == 0 ? "sued" : NULL}, .group = f->group};
+            .settings_only = {strcmp(name, "defendants") == 0 ? "sued" : NULL, "why"},
+            .group = f->group};
         (void)snprintf(below, sizeof below, "%s%s/", path, name);
         TRY(find_unknown_fields(&inner, member, below, out));
     }

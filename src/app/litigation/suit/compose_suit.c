@@ -8,6 +8,7 @@
 #include "app/litigation/suit/apply_record_corrections.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/litigation/suit/suit_parties_from_records.h"
+#include "app/litigation/suit/suit_selection.h"
 #include "base/refusal.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
@@ -38,7 +39,7 @@ static enum gz_err merge_input_into_defendant(json_t *defendant, const json_t *i
                                               const char *id_field)
 {
     DEFER(json_unref) json_t *recorded = json_incref(json_object_get(defendant, id_field));
-    if (json_object_update_recursive(defendant, (json_t *)(uintptr_t)input) != 0) return GZ_MEMORY;
+    TRY(defendant_merge(defendant, input));
     return json_object_set(defendant, id_field, recorded) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
@@ -66,8 +67,9 @@ static enum gz_err merge_or_add_entered_defendant(const struct loan_facts *f, js
  * it. */
 static bool is_suit_field_filled_automatically(const char *member)
 {
-    static const char *const members[] = {"notes",       "claim", "result",  "overdue_since",
-                                          "reminded_on", "books", "annexes", "plan_differences"};
+    static const char *const members[] = {"notes",       "claim",   "result",  "overdue_since",
+                                          "reminded_on", "books",   "annexes", "plan_differences",
+                                          "signers",     "reserved"};
     for (size_t i = 0; i < COUNT_OF(members); i++)
         if (strcmp(member, members[i]) == 0) return true;
     return false;
@@ -98,6 +100,48 @@ static enum gz_err merge_staff_input_into_suit(const struct loan_facts *f, json_
         if (failed != 0) return GZ_MEMORY;
     }
     return GZ_OK;
+}
+
+/* --- what only an earlier draft knows --------------------------------------------------------- */
+
+/* A name identifies a person whose number staff have edited since the draft. */
+static json_t *find_drafted_person(const struct loan_facts *f, const json_t *everybody,
+                                   const json_t *all_drafted, const json_t *drafted)
+{
+    const char *key = defendant_id_number_or_name(drafted);
+    json_t     *known = json_array_get(everybody, defendant_find_index(f, everybody, key));
+    if (known != NULL) return known;
+    known = json_array_get(everybody, defendant_find_index(f, everybody, defendant_name(drafted)));
+    const size_t own = defendant_find_index(f, all_drafted, defendant_id_number_or_name(known));
+    return own < json_array_size(all_drafted) ? NULL : known;
+}
+
+static bool has_collateral(const json_t *list, const json_t *item)
+{
+    JSON_EACH(known, list)
+        if (json_equal(json_object_get(known, "object"), json_object_get(item, "object")))
+            return true;
+    return false;
+}
+
+/* Values that staff typed for one call are stored in its draft and nowhere else. */
+static enum gz_err fill_gaps_from_draft(const struct loan_facts *f, const json_t *draft,
+                                        json_t *suit)
+{
+    DEFER(json_unref) json_t *drafted = json_deep_copy(json_object_get(draft, "defendants"));
+    json_t                   *everybody = json_object_get(suit, "defendants");
+    JSON_EACH(d, drafted) {
+        json_t *known = find_drafted_person(f, everybody, drafted, d);
+        if (known == NULL) TRY(json_append(everybody, json_incref(d)));
+        (void)json_object_update_missing(known, d);
+        (void)json_object_update_missing(json_object_get(known, "guarantee"),
+                                         json_object_get(d, "guarantee"));
+    }
+    DEFER(json_unref) json_t *known = json_copy(json_object_get(suit, "collateral"));
+    DEFER(json_unref) json_t *all = json_is_array(known) ? json_copy(known) : json_array();
+    JSON_EACH(item, json_object_get(draft, "collateral"))
+        if (!has_collateral(known, item)) TRY(json_append(all, json_deep_copy(item)));
+    return json_array_size(all) == 0 ? GZ_OK : json_put(suit, "collateral", json_incref(all));
 }
 
 /* --- adding the loan notes to the suit -------------------------------------------------------- */
@@ -190,17 +234,6 @@ static void mark_guarantees_included_in_loan_contract(json_t *suit)
     }
 }
 
-/* Removes the defendants whom staff have marked "sued": false, such as a bankrupt guarantor. */
-static void remove_unsued_defendants(json_t *defendants)
-{
-    for (size_t i = json_array_size(defendants); i-- > 0;) {
-        const json_t *sued = json_object_get(json_array_get(defendants, i), "sued");
-        json_object_del(json_array_get(defendants, i), LEDGER_PARTY_KEY);
-        if (json_is_false(sued)) json_array_remove(defendants, i);
-        else if (json_is_true(sued)) json_object_del(json_array_get(defendants, i), "sued");
-    }
-}
-
 /* Moves the first borrower to the front, because lists name a suit after its first defendant. Also
  * drops a defendant's "as_printed" copy of an identity number or credit code that has since been
  * corrected. */
@@ -225,6 +258,17 @@ static void normalise_edited_defendants(json_t *defendants)
 
 /* --- composing the whole suit ----------------------------------------------------------------- */
 
+/* A complaint must not deny a clause that the contract's record names, only because the settings
+ * lack its text. */
+static void cite_recorded_jurisdiction_clause(const struct loan_facts *f, json_t *contract)
+{
+    const struct bytes no = loan_field_value(f, loan_first_contract(f), "clause.jurisdiction");
+    if (no.n == 0 || bytes_eq(no, BYTES_LIT("无"))) return;
+    (void)json_object_update_missing_new(json_object_get(contract, "clauses"),
+                                         json_pack("{s:{s:o, s:s}}", "jurisdiction", "no",
+                                                   json_of_bytes(no), "text", CLAUSE_TEXT_UNKNOWN));
+}
+
 /* Sets the suit's "contract" from the settings for the contract template, overridden by the values
  * in the contract's record. */
 static enum gz_err set_suit_contract(json_t *suit, const struct loan_facts *f,
@@ -236,6 +280,7 @@ static enum gz_err set_suit_contract(json_t *suit, const struct loan_facts *f,
     json_t   *contract = text == NULL ? json_object() : json_deep_copy(text);
     const int failed = json_object_update_recursive(contract, recorded);
     json_decref(recorded);
+    cite_recorded_jurisdiction_clause(f, contract);
     json_object_set_new(suit, "contract", contract);
     return failed != 0 ? GZ_MEMORY : GZ_OK;
 }
@@ -255,12 +300,35 @@ static enum gz_err copy_branch_settings_to_suit(json_t *suit, const struct loan_
     return GZ_OK;
 }
 
+/* Merges all sources into `suit`, which has the records' contract and persons. Staff's values that
+ * cannot be used are reported after the rest has been merged. */
+static enum gz_err merge_sources(const struct loan_facts *f, const json_t *settings,
+                                 const json_t *collected, struct suit_staff_input input,
+                                 json_t *suit, struct buf *why)
+{
+    DEFER(json_unref) json_t *edit_seqs = json_object();
+    static const char *const  of_records[] = {"defendants", "contract"};
+    DEFER(json_unref) json_t *recorded = json_object();
+    if (edit_seqs == NULL || recorded == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < COUNT_OF(of_records); i++)
+        (void)json_object_set_new(recorded, of_records[i],
+                                  json_deep_copy(json_object_get(suit, of_records[i])));
+    TRY(fill_suit_from_robot_data(collected, suit, NULL));
+    enum gz_err e = merge_staff_input_into_suit(f, suit, suit_settings_for_loan(settings, f), why);
+    if (e == GZ_OK) e = merge_staff_input_into_suit(f, suit, input.field_values, why);
+    TRY(suit_manual_edits_apply(f, input.edits, suit, edit_seqs));
+    TRY(suit_reapply_record_corrections(f, recorded, collected, edit_seqs, suit));
+    TRY(fill_gaps_from_draft(f, input.draft, suit));
+    return e;
+}
+
 enum gz_err suit_compose(const struct loan_facts *f, const struct loan_claim *claim,
                          const json_t *settings, const json_t *collected,
                          const struct suit_staff_input *answers, struct date today, json_t **out,
                          struct buf *why)
 {
-    DEFER(json_unref) json_t     *suit = json_object(), *edit_seqs = json_object();
+    DEFER(json_unref) json_t                            *suit = json_object();
+    DEFER(loan_obligations_fini) struct loan_obligations obligations = {0};
     const struct suit_staff_input input = answers != NULL ? *answers : (struct suit_staff_input){0};
     if (suit == NULL) return GZ_MEMORY;
     TRY(copy_branch_settings_to_suit(suit, f, settings, why));
@@ -271,41 +339,29 @@ enum gz_err suit_compose(const struct loan_facts *f, const struct loan_claim *cl
     TRY(e);
     set_amended_contract_terms(json_object_get(suit, "contract"), &claim->calculation);
     set_default_guarantee_titles(suit);
-    DEFER(json_unref) json_t *recorded = json_deep_copy(suit);
     TRY(set_suit_loan_notes(suit, &claim->calculation));
     json_object_set(suit, "claim", claim->input_json);
     json_object_set(suit, "result", claim->result_json);
     json_object_set_new(suit, "evidence", json_array());
-    TRY(fill_suit_from_robot_data(collected, suit, NULL));
-    TRY(merge_staff_input_into_suit(f, suit, suit_settings_for_loan(settings, f), why));
-    TRY(merge_staff_input_into_suit(f, suit, input.field_values, why));
-    TRY(suit_manual_edits_apply(f, input.edits, suit, edit_seqs));
-    TRY(suit_reapply_record_corrections(f, recorded, collected, edit_seqs, suit));
-    remove_unsued_defendants(json_object_get(suit, "defendants"));
-    suit_drop_defendants_with_legal_successor(json_object_get(suit, "defendants"));
+    TRY(merge_sources(f, settings, collected, input, suit, why));
+    mark_guarantees_included_in_loan_contract(suit);
+    TRY(loan_obligations_decode(f, collected, suit, &obligations));
+    TRY(suit_selection_write(&obligations, suit));
     if (json_array_size(input.edits) > 0)
         normalise_edited_defendants(json_object_get(suit, "defendants"));
-    mark_guarantees_included_in_loan_contract(suit);
     *out = suit;
     suit = NULL;
     return GZ_OK;
 }
 
-enum gz_err suit_compose_liable_parties(const struct loan_facts *f, const json_t *settings,
-                                        const json_t *collected, const json_t *edits, json_t **out)
+enum gz_err suit_compose_obligations(const struct loan_facts *f, const json_t *settings,
+                                     const json_t *collected, struct suit_staff_input input,
+                                     struct loan_obligations *out)
 {
     DEFER(json_unref)
     json_t *suit = json_pack("{s:o}", "defendants", suit_defendants_from_records(f));
-    DEFER(json_unref) json_t  *edit_seqs = json_object();
     DEFER(buf_fini) struct buf why = {0};
-    if (suit == NULL || edit_seqs == NULL) return GZ_MEMORY;
-    DEFER(json_unref) json_t *recorded = json_deep_copy(suit);
-    TRY(fill_suit_from_robot_data(collected, suit, NULL));
-    enum gz_err e = merge_staff_input_into_suit(f, suit, suit_settings_for_loan(settings, f), &why);
-    if (e != GZ_MEMORY) e = suit_manual_edits_apply(f, edits, suit, edit_seqs);
-    if (e != GZ_MEMORY)
-        e = suit_reapply_record_corrections(f, recorded, collected, edit_seqs, suit);
-    if (e == GZ_MEMORY) return e;
-    *out = json_incref(suit);
-    return GZ_OK;
+    if (suit == NULL || merge_sources(f, settings, collected, input, suit, &why) == GZ_MEMORY)
+        return GZ_MEMORY;
+    return loan_obligations_decode(f, collected, suit, out);
 }

@@ -14,6 +14,9 @@ app_sources += files(
   'suit_officer_history.c',
   'suit_to_record_field_map.c',
   'suit_parties_from_records.c',
+  'loan_obligations.c',
+  'mentioned_securities.c',
+  'suit_selection.c',
   'suit_content_encryption.c',
   'rebuild_suit_from_filing.c',
 )

@@ -10,6 +10,7 @@
 #include "base/err.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "litigation/security_wording.h"
 
 static const char mark[] = "taken_over";
 
@@ -54,7 +55,8 @@ static bool filing_field_contains_name(const json_t *form_fields, const char *fi
     const char *member;
     json_t     *value;
     json_object_foreach((json_t *)(uintptr_t)form_fields, member, value)
-        if (strncmp(member, field_name, strlen(field_name)) == 0 && json_equal(value, name))
+        if (strncmp(member, field_name, strlen(field_name)) == 0 && json_is_string(name) &&
+            security_wording_has_owner(json_string_bytes(value), json_string_bytes(name)))
             return true;
     return false;
 }

@@ -10,6 +10,7 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/lenient_text_compare.h"
+#include "litigation/security_wording.h"
 #include "store/evidence/audit.h"
 #include "store/litigation/manual_suit_edit.h"
 
@@ -174,48 +175,104 @@ static const char *party_field_of_collateral_or_evidence(const char *list_name)
     return strcmp(list_name, "collateral") == 0 ? "owner" : "about";
 }
 
-/* Applies an edit's "add" or "drop" step to a list of the suit. If `party_label` is not NULL, it is
- * written into the item as the name of the party concerned. */
-static enum gz_err apply_add_or_drop_edit_to_list(json_t *list, const json_t *step,
-                                                  json_t *party_label)
+/* One step of an edit, with what it needs from the whole edit. An absent member is "" or NULL. */
+struct edit_step {
+    const char *party, *list, *member;
+    json_t     *parties, *joins, *add, *drop, *value, *seq, *why;
+    int         is_mistaken;
+    bool        edit_adds_collateral;
+};
+
+static struct edit_step decode_step(json_t *step)
 {
-    const json_t *added = json_object_get(step, "add");
-    DEFER(json_unref)
-    json_t *item = json_deep_copy(added != NULL ? added : json_object_get(step, "drop"));
+    struct edit_step s = {.party = "", .list = "", .member = ""};
+    (void)json_unpack(step, "{s?s, s?s, s?s, s?o, s?o, s?o, s?o, s?o, s?b}", "party", &s.party,
+                      "list", &s.list, "member", &s.member, "parties", &s.parties, "joins",
+                      &s.joins, "add", &s.add, "drop", &s.drop, "value", &s.value, "is_mistaken",
+                      &s.is_mistaken);
+    return s;
+}
+
+/* Returns a new copy of the item that a step adds or drops. If `party_label` is not NULL, it is
+ * written into the item as the name of the party concerned. */
+static json_t *item_of_list_step(const struct edit_step *step, json_t *party_label)
+{
+    json_t *item = json_deep_copy(step->add != NULL ? step->add : step->drop);
     if (party_label != NULL)
-        json_object_set(item, party_field_of_collateral_or_evidence(json_member_str(step, "list")),
-                        party_label);
-    if (added != NULL) return json_array_append(list, item) == 0 ? GZ_OK : GZ_MEMORY;
+        json_object_set(item, party_field_of_collateral_or_evidence(step->list), party_label);
+    return item;
+}
+
+static size_t index_of_item(const json_t *list, const json_t *item)
+{
     size_t at = 0;
     while (at < json_array_size(list) && !json_equal(json_array_get(list, at), item)) at++;
-    (void)json_array_remove(list, at);
+    return at;
+}
+
+static enum gz_err apply_add_or_drop_edit_to_list(json_t *list, const struct edit_step *step,
+                                                  json_t *party_label)
+{
+    DEFER(json_unref) json_t *item = item_of_list_step(step, party_label);
+    if (step->add != NULL) return json_append(list, json_incref(item));
+    (void)json_array_remove(list, index_of_item(list, item));
     return GZ_OK;
+}
+
+/* The bank keeps its right to collateral that a suit leaves out, so the item is only marked. */
+static enum gz_err mark_collateral_dropped(json_t *list, const struct edit_step *step,
+                                           json_t *owners)
+{
+    DEFER(json_unref) json_t *named = item_of_list_step(step, owners);
+    json_t                   *item = json_array_get(list, index_of_item(list, named));
+    const char               *fate = step->edit_adds_collateral ? DROPPED_REPLACED
+                                     : step->is_mistaken        ? DROPPED_MISTAKEN
+                                                                : DROPPED_LEFT_OUT;
+    if (!json_is_object(item)) return GZ_OK;
+    (void)json_object_set(item, "why", step->why);
+    return json_put(item, DROPPED_MEMBER, json_string(fate));
 }
 
 json_t *suit_manual_edits_apply_to_costs(const json_t *edits, const json_t *costs)
 {
     DEFER(json_unref) json_t *list = json_is_array(costs) ? json_deep_copy(costs) : json_array();
     JSON_EACH(correction, edits)
-        JSON_EACH(step, json_object_get(correction, "steps"))
-            if (strcmp(json_member_str(step, "list"), "costs") == 0 &&
-                apply_add_or_drop_edit_to_list(list, step, NULL) != GZ_OK)
+        JSON_EACH(stored, json_object_get(correction, "steps")) {
+            const struct edit_step step = decode_step(stored);
+            if (strcmp(step.list, "costs") == 0 &&
+                apply_add_or_drop_edit_to_list(list, &step, NULL) != GZ_OK)
                 return NULL;
+        }
     return json_incref(list);
+}
+
+static json_t *owners_with_new_name(struct bytes owners, const char *old_name, json_t *new_name)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    if (bytes_eq(owners, bytes_str(old_name))) return json_incref(new_name);
+    for (struct bytes one; security_wording_take_owner(&owners, &one);)
+        if (buf_add_str(&text, text.n == 0 ? "" : SECURITY_OWNERS_SEPARATOR) != GZ_OK ||
+            buf_add(&text, bytes_eq(one, bytes_str(old_name)) ? json_string_bytes(new_name)
+                                                              : one) != GZ_OK)
+            return NULL;
+    return json_of_bytes(buf_bytes(&text));
 }
 
 static void rename_party_in_list(json_t *suit, const char *list, const char *old_name,
                                  json_t *new_name)
 {
-    JSON_EACH(item, json_object_get(suit, list))
-        if (strcmp(json_member_str(item, party_field_of_collateral_or_evidence(list)), old_name) ==
-            0)
-            json_object_set(item, party_field_of_collateral_or_evidence(list), new_name);
+    const char *field = party_field_of_collateral_or_evidence(list);
+    JSON_EACH(item, json_object_get(suit, list)) {
+        const struct bytes names = json_member_bytes(item, field);
+        if (security_wording_has_owner(names, bytes_str(old_name)))
+            json_object_set_new(item, field, owners_with_new_name(names, old_name, new_name));
+    }
 }
 
-static enum gz_err apply_set_field_step(json_t *suit, json_t *party, const json_t *step)
+static enum gz_err apply_set_field_step(json_t *suit, json_t *party, const struct edit_step *step)
 {
-    const char *member = json_member_str(step, "member");
-    json_t     *value = json_object_get(step, "value"), *owner = party != NULL ? party : suit;
+    const char *member = step->member;
+    json_t     *value = step->value, *owner = party != NULL ? party : suit;
     if (value == NULL) (void)json_object_del(owner, member);
     /* Setting the field fails if its path leads through a value that is not a JSON object. That
      * error is ignored, because the suit's validation reports it. */
@@ -224,50 +281,79 @@ static enum gz_err apply_set_field_step(json_t *suit, json_t *party, const json_
     return e == GZ_MALFORMED ? GZ_OK : e;
 }
 
-static enum gz_err add_or_merge_defendant(json_t *defendants, json_t *existing, const json_t *added)
+enum gz_err defendant_merge(json_t *defendant, const json_t *more)
 {
-    json_t   *own = json_deep_copy(added);
-    const int failed = existing != NULL ? json_object_update_recursive(existing, own)
-                                        : json_array_append(defendants, own);
-    json_decref(own);
-    return failed == 0 ? GZ_OK : GZ_MEMORY;
+    const bool becomes_successor = json_object_get(more, "stands_for") != NULL &&
+                                   json_object_get(defendant, "stands_for") == NULL;
+    if (becomes_successor && json_object_get(defendant, "is_mistaken") == NULL)
+        (void)json_object_set(defendant, "own_role", json_object_get(defendant, "role"));
+    DEFER(json_unref) json_t *own = json_deep_copy(more);
+    return json_object_update_recursive(defendant, own) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-static enum gz_err apply_manual_edit_step(const struct loan_facts *f, const json_t *step,
-                                          json_t *seq, json_t *suit, json_t *edit_seqs)
+/* Returns the current labels of the parties that a list's step names, or NULL if it names none. */
+static json_t *labels_of_step(const struct loan_facts *f, const json_t *defendants,
+                              const struct edit_step *step)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    DEFER(json_unref)
+    json_t *keys = step->party[0] != 0 ? json_pack("[s]", step->party) : json_incref(step->parties);
+    JSON_EACH(key, keys) {
+        const json_t *d =
+            json_array_get(defendants, defendant_find_index(f, defendants, json_string_value(key)));
+        if (d == NULL) return NULL;
+        if (buf_add_all(&text, text.n == 0 ? "" : SECURITY_OWNERS_SEPARATOR, defendant_name(d),
+                        defendant_disambiguating_suffix(defendants, d).text) != GZ_OK)
+            return NULL;
+    }
+    return keys == NULL ? NULL : json_of_bytes(buf_bytes(&text));
+}
+
+static enum gz_err apply_list_step(const struct loan_facts *f, const struct edit_step *step,
+                                   const json_t *defendants, json_t *suit)
+{
+    DEFER(json_unref) json_t *labels = labels_of_step(f, defendants, step);
+    json_t                   *list = json_object_get(suit, step->list);
+    if (!json_is_array(list)) TRY(json_put(suit, step->list, list = json_array()));
+    if (step->add == NULL && strcmp(step->list, "collateral") == 0)
+        return mark_collateral_dropped(list, step, labels);
+    return apply_add_or_drop_edit_to_list(list, step, labels);
+}
+
+static enum gz_err apply_manual_edit_step(const struct loan_facts *f, const struct edit_step *step,
+                                          json_t *suit, json_t *edit_seqs)
 {
     json_t      *defendants = json_object_get(suit, "defendants");
-    const char  *key = json_member_str(step, "party"), *list = json_member_str(step, "list");
-    const size_t at = key[0] == 0 ? SIZE_MAX : defendant_find_index(f, defendants, key);
-    json_t      *party = json_array_get(defendants, at);
-    if (json_object_get(step, "joins") != NULL)
-        return add_or_merge_defendant(defendants, party, json_object_get(step, "joins"));
-    if (strcmp(list, "costs") == 0 || (key[0] != 0 && party == NULL)) return GZ_OK;
-    if (list[0] != 0) {
-        if (!json_is_array(json_object_get(suit, list)))
-            json_object_set_new(suit, list, json_array());
-        DEFER(json_unref)
-        json_t *label = party == NULL ? NULL : defendant_unique_display_name(defendants, party);
-        return apply_add_or_drop_edit_to_list(json_object_get(suit, list), step, label);
+    const size_t at =
+        step->party[0] == 0 ? SIZE_MAX : defendant_find_index(f, defendants, step->party);
+    json_t *party = json_array_get(defendants, at);
+    if (step->joins != NULL)
+        return party != NULL ? defendant_merge(party, step->joins)
+                             : json_append(defendants, json_deep_copy(step->joins));
+    if (strcmp(step->list, "costs") == 0 || (step->party[0] != 0 && party == NULL)) return GZ_OK;
+    if (step->list[0] != 0) return apply_list_step(f, step, defendants, suit);
+    char place[128];
+    if (party == NULL) (void)snprintf(place, sizeof place, "/%s", step->member);
+    else (void)snprintf(place, sizeof place, "/defendants/%zu/%s", at, step->member);
+    json_object_set(edit_seqs, place, step->seq);
+    if (strcmp(step->member, "sued") == 0) {
+        (void)json_object_set(party, "why", step->why);
+        if (step->is_mistaken) (void)json_object_set(party, "is_mistaken", json_true());
+        else (void)json_object_del(party, "is_mistaken");
     }
-    char        place[128];
-    const char *member = json_member_str(step, "member");
-    if (party == NULL) (void)snprintf(place, sizeof place, "/%s", member);
-    else (void)snprintf(place, sizeof place, "/defendants/%zu/%s", at, member);
-    json_object_set(edit_seqs, place, seq);
     return apply_set_field_step(suit, party, step);
 }
 
 /* Applies one step of a manual edit. If that changes a defendant's display name, the collateral and
  * evidence that refer to the defendant are updated too. */
 static enum gz_err apply_edit_step_and_update_party_names(const struct loan_facts *f,
-                                                          const json_t *step, json_t *seq,
+                                                          const struct edit_step  *step,
                                                           json_t *suit, json_t *edit_seqs)
 {
     DEFER(json_unref) json_t *before = json_array();
     const json_t             *defendants = json_object_get(suit, "defendants");
     JSON_EACH(d, defendants) TRY(json_append(before, defendant_unique_display_name(defendants, d)));
-    TRY(apply_manual_edit_step(f, step, seq, suit, edit_seqs));
+    TRY(apply_manual_edit_step(f, step, suit, edit_seqs));
     for (size_t i = 0; i < json_array_size(before); i++) {
         const json_t *old = json_array_get(before, i);
         DEFER(json_unref)
@@ -282,9 +368,21 @@ static enum gz_err apply_edit_step_and_update_party_names(const struct loan_fact
 enum gz_err suit_manual_edits_apply(const struct loan_facts *f, const json_t *edits, json_t *suit,
                                     json_t *edit_seqs)
 {
-    JSON_EACH(correction, edits)
-        JSON_EACH(step, json_object_get(correction, "steps"))
-            TRY(apply_edit_step_and_update_party_names(f, step, json_object_get(correction, "seq"),
-                                                       suit, edit_seqs));
+    JSON_EACH(edit, edits) {
+        json_t *steps = NULL, *seq = NULL, *why = NULL;
+        bool    adds_collateral = false;
+        (void)json_unpack(edit, "{s?o, s?o, s?o}", "steps", &steps, "seq", &seq, "why", &why);
+        JSON_EACH(stored, steps) {
+            const struct edit_step step = decode_step(stored);
+            adds_collateral |= step.add != NULL && strcmp(step.list, "collateral") == 0;
+        }
+        JSON_EACH(stored, steps) {
+            struct edit_step step = decode_step(stored);
+            step.seq = seq;
+            step.why = why;
+            step.edit_adds_collateral = adds_collateral;
+            TRY(apply_edit_step_and_update_party_names(f, &step, suit, edit_seqs));
+        }
+    }
     return GZ_OK;
 }

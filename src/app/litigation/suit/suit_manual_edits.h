@@ -6,7 +6,8 @@
  * is no value;
  * {"party", "joins"} adds a defendant;
  * {"list", "party"?, "add"|"drop"} adds or removes collateral, a cost or evidence, and writes the
- * party's current name into the item.
+ * party's current name into the item. For several owners the step has "parties" instead. Dropped
+ * collateral stays in the list, marked with DROPPED_MEMBER; the step may say "is_mistaken".
  * slot: shared by edits of the same subject; the default is the edit's id.
  * seq: the sequence number of the loan's newest record at the time of the edit. A later correction
  * of a record overrides the edit.
@@ -17,6 +18,12 @@
 #include "app/loan/loan_facts_from_records.h"
 #include "litigation/namesake_party_labels.h"
 #include "store/people/user_account.h"
+
+/* Why an edit has dropped an item of collateral. */
+#define DROPPED_MEMBER   "dropped"
+#define DROPPED_LEFT_OUT "left_out"
+#define DROPPED_REPLACED "replaced"
+#define DROPPED_MISTAKEN "mistaken"
 
 /* suit_manual_edits_read returns a new array of staff's edits to the loan's suit, oldest first, and
  * suit_manual_edits_add stores one. Callers must not be in a transaction or hold the lock against
@@ -41,6 +48,9 @@ enum gz_err suit_manual_edits_apply(const struct loan_facts *f, const json_t *ed
 /* Returns a new array of the claimed costs with the manual edits applied. `costs` may be NULL. */
 json_t     *suit_manual_edits_apply_to_costs(const json_t *edits, const json_t *costs);
 
+/* Merges `more` into a defendant. If that makes him a successor, he keeps his role as "own_role".
+ */
+enum gz_err defendant_merge(json_t *defendant, const json_t *more);
 /* Returns the text that identifies a defendant: the credit code or identity number, else the
  * name. */
 const char *defendant_id_number_or_name(const json_t *defendant);

@@ -4,13 +4,13 @@
 #include <string.h>
 
 #include "app/litigation/suit/suit_manual_edits.h"
+#include "app/loan/ledger_conflict.h"
 #include "app/loan/loan_claim_calculation.h"
 #include "app/loan/party_classification.h"
 #include "base/text.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/repayment_method_wording.h"
-#include "litigation/lenient_text_compare.h"
 
 static void copy_person_fields(json_t *to, const struct loan_facts *f,
                                const struct voucher_record *r, const char *name_field)
@@ -159,11 +159,13 @@ static void add_ledger_defendants(const struct loan_facts *f, const struct vouch
 
 json_t *suit_defendants_from_records(const struct loan_facts *f)
 {
-    json_t                       *list = json_array();
+    json_t                                            *list = json_array();
+    DEFER(ledger_conflict_fini) struct ledger_conflict conflict = ledger_conflict_find(f);
     const struct voucher_record **rows = calloc(f->rows.records_n + 1, sizeof(void *));
     /* Superseded records are skipped, because they may name the wrong person. */
     const size_t n = rows == NULL ? 0 : voucher_list(&f->rows, "loan.party", 0, "", rows);
     for (size_t i = 0; list != NULL && i < n; i++) {
+        if (ledger_conflict_excludes(&conflict, rows[i])) continue;
         json_t *d = defendant_from_party_record(f, rows[i]);
         if (d != NULL) add_or_update_defendant(list, d);
     }
@@ -172,30 +174,6 @@ json_t *suit_defendants_from_records(const struct loan_facts *f)
         if (record_is_current_and_of_kind(f, &f->rows.records[i], LEDGER_KIND))
             add_ledger_defendants(f, &f->rows.records[i], list);
     return list;
-}
-
-/* Whether another defendant in the list is this defendant's legal successor. A reference by name
- * alone is ignored if two defendants have that name. */
-static bool defendant_has_legal_successor(const json_t *defendants, const json_t *defendant)
-{
-    const struct bytes name = bytes_str(defendant_name(defendant));
-    bool               has_namesake = false, is_named = false;
-    if (name.n == 0 || json_object_get(defendant, "stands_for") != NULL) return false;
-    JSON_EACH(other, defendants) {
-        const struct bytes of = json_member_bytes(json_object_get(other, "stands_for"), "name");
-        if (party_label_matches(of, name, bytes_str(defendant_id_number_or_name(defendant))))
-            return true;
-        is_named |= texts_compare_leniently(name, of) == TEXTS_SAME;
-        has_namesake |= other != defendant && of.n == 0 && defendant_matches_name(other, name);
-    }
-    return is_named && !has_namesake;
-}
-
-void suit_drop_defendants_with_legal_successor(json_t *list)
-{
-    for (size_t i = json_array_size(list); i-- > 0;)
-        if (defendant_has_legal_successor(list, json_array_get(list, i)))
-            json_array_remove(list, i);
 }
 
 static enum gz_err set_date_field(json_t *object, const char *member, struct bytes text)

@@ -10,9 +10,6 @@
 /* Returns the defendants for a suit's JSON: borrowers, guarantors and owners of collateral, each
  * once, in the order of their records. The result is a new reference, or NULL if out of memory. */
 json_t     *suit_defendants_from_records(const struct loan_facts *f);
-/* Removes each dead or dissolved defendant whose legal successor (a defendant with "stands_for") is
- * in the list. LAW 民诉解释#64 */
-void        suit_drop_defendants_with_legal_successor(json_t *defendants);
 /* Builds the suit's "contract" object from the loan's contract record, as a new reference. It lacks
  * the title and the clauses' texts, which no record holds. GZ_MALFORMED: a date in the record is
  * invalid. */

@@ -278,6 +278,10 @@ static void what_the_court_refuses_is_not_green_and_not_enforced(void **state)
         {JOINT PRIORITIES(true) "}", "全部支持", "担保物为房屋、货车", "不足的部分"},
         {JOINT PRIORITIES(false) "}", "部分支持", "担保物为房屋", "货车"},
         {JOINT "'other':'原告不享有优先受偿权'}", "部分支持", "连带", "担保物为"},
+        {JOINT PRIORITIES(true) ",'other':'原告对房屋、货车折价或者拍卖、变卖所得的价款优先受偿'}",
+         "全部支持", "担保物为房屋、货车", "原告对"},
+        {JOINT PRIORITIES(true) ",'other':'原告就林晓岚提供的担保物优先受偿'}", "全部支持",
+         "优先受偿；准予受偿的担保物为房屋", "申请人在"},
         {JOINT "'other':''}", "部分支持", "连带", "优先"},
         {JOINT PRIORITIES(true) ",'collateral_first':true}", "部分支持",
          "担保物清偿后仍不足的部分承担连带", "债务承担连带"},
@@ -300,8 +304,8 @@ static void what_the_court_refuses_is_not_green_and_not_enforced(void **state)
         DEFER(json_unref) json_t *stage = judgment_stage(&d);
         char                     *requests = json_dumps(d.debt.orders, 0);
         if (!json_member_is(stage, "state", rows[i].state) ||
-            json_member_is(stage, "tone", "ok") != (i == 0) || d.history->checks.n > 0 ||
-            strstr(requests, rows[i].requested) == NULL ||
+            json_member_is(stage, "tone", "ok") != (strcmp(rows[i].state, "全部支持") == 0) ||
+            d.history->checks.n > 0 || strstr(requests, rows[i].requested) == NULL ||
             strstr(requests, rows[i].not_requested) != NULL) {
             print_error("error in row %zu: %s %s\n", i, json_member_str(stage, "state"), requests);
             wrong++;

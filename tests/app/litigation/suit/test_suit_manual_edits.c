@@ -51,8 +51,8 @@ static void expect_composed(const char *mendings_text, const char *path, const c
     DEFER(json_unref) json_t  *mendings = json_quoted(mendings_text), *suit = NULL;
     DEFER(buf_fini) struct buf why = {0};
     assert_ok(suit_compose(&facts, &(struct loan_claim){0}, settings, NULL,
-                           &(struct suit_staff_input){given, mendings}, (struct date){2026, 3, 5},
-                           &suit, &why));
+                           &(struct suit_staff_input){given, .edits = mendings},
+                           (struct date){2026, 3, 5}, &suit, &why));
     if (expected == NULL) assert_null(json_path_get(suit, path));
     else assert_string_equal(json_string_value(json_path_get(suit, path)), expected);
 }

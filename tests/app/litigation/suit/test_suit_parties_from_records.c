@@ -89,20 +89,6 @@ static void who_keeps_a_shop_without_a_name_stands_there_once(void **state)
     assert_parties(turned, COUNT_OF(turned), "borrower trader 赵六\n");
 }
 
-static void who_is_no_more_is_not_sued_beside_his_successor(void **state)
-{
-    (void)state;
-    DEFER(json_unref)
-    json_t *list =
-        json_quoted("[{'name':'丙店(东区)'},{'operator':{'name':'赵六'}},{'name':'甲公司'},"
-                    "{'name':'王五','stands_for':{'name':'丙店（东区）'}},"
-                    "{'name':'赵七','stands_for':{'name':'赵六'}}]");
-    suit_drop_defendants_with_legal_successor(list);
-    assert_int_equal(json_array_size(list), 3);
-    assert_string_equal(json_string_value(json_object_get(json_array_get(list, 0), "name")),
-                        "甲公司");
-}
-
 static void a_guarantors_record_says_what_he_has_promised(void **state)
 {
     struct voucher_field        promised[] = {FIELD("role", "保证人"),
@@ -131,7 +117,6 @@ int main(void)
         cmocka_unit_test(a_guarantor_is_what_he_is_himself),
         cmocka_unit_test(a_row_that_says_little_is_read_beside_the_others),
         cmocka_unit_test(who_keeps_a_shop_without_a_name_stands_there_once),
-        cmocka_unit_test(who_is_no_more_is_not_sued_beside_his_successor),
     };
     RUN_TESTS(tests);
 }

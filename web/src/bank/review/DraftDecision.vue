@@ -119,6 +119,12 @@ useKeyboardShortcuts({
           />
         </p>
       </div>
+      <div v-if="loadedDraft?.to_confirm?.length" role="group" aria-label="批准即确认">
+        <b>批准即确认下列内容；不属实的，请退回：</b>
+        <ul class="to-confirm">
+          <li v-for="one in loadedDraft.to_confirm" :key="one">{{ one }}</li>
+        </ul>
+      </div>
       <ActionButtons
         ref="acts"
         :acts="[RETURN]"
@@ -189,6 +195,11 @@ useKeyboardShortcuts({
   grid-template-columns: minmax(0, 1fr) auto;
   gap: 16px;
   align-items: start;
+}
+.to-confirm {
+  margin: 4px 0 0;
+  padding-left: 1.4em;
+  list-style: disc;
 }
 .last {
   display: flex;

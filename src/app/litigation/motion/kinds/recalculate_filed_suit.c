@@ -12,7 +12,6 @@
 #include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/suit/compose_suit.h"
 #include "app/litigation/suit/suit_manual_edits.h"
-#include "app/litigation/suit/suit_parties_from_records.h"
 #include "base/refusal.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
@@ -86,51 +85,34 @@ static enum gz_err drop_parties_not_sued_in_filed_suit(const struct motion_build
     json_t *earlier = edits_before_or_after_filing(&d->file, edits, EDITED_BEFORE_FILING);
     DEFER(json_unref)
     json_t *later = edits_before_or_after_filing(&d->file, edits, EDITED_AFTER_FILING);
-    DEFER(json_unref) json_t *liable = NULL;
-    const json_t             *sent = json_object_get(d->file.sent, "defendants");
-    json_t                   *now = json_object_get(r->suit, "defendants");
-    bool                      has_more = false;
+    DEFER(loan_obligations_fini) struct loan_obligations liable = {0};
+    const json_t *sent = json_object_get(d->file.sent, "defendants");
+    json_t       *now = json_object_get(r->suit, "defendants");
+    bool          has_more = false;
     JSON_EACH(one, now)
         has_more |= defendant_find_index(&r->facts, sent, defendant_id_number_or_name(one)) ==
                     json_array_size(sent);
     if (!has_more || d->file.seen_seq == 0) return GZ_OK;
     TRY(loan_facts_read_up_to_record(l->bank, l->db, bytes_str(r->facts.matter), d->file.seen_seq,
                                      &then));
-    TRY(suit_compose_liable_parties(&then, l->settings, NULL, earlier, &liable));
-    suit_drop_defendants_with_legal_successor(json_object_get(liable, "defendants"));
-    JSON_EACH(one, json_object_get(liable, "defendants")) {
-        const size_t place = defendant_find_index(&r->facts, now, defendant_id_number_or_name(one));
-        if (defendant_find_index(&then, sent, defendant_id_number_or_name(one)) ==
-                json_array_size(sent) &&
+    TRY(suit_compose_obligations(&then, l->settings, NULL,
+                                 (struct suit_staff_input){.edits = earlier}, &liable));
+    POOL_EACH(one, liable.persons) {
+        const size_t place = defendant_find_index(&r->facts, now, one->key);
+        if (one->is_only_in_contract || loan_obligations_is_succeeded(&liable, one)) continue;
+        if (defendant_find_index(&then, sent, one->key) == json_array_size(sent) &&
             !did_staff_decide_on_suing_defendant(&r->facts, later, now, place))
             json_array_remove(now, place);
     }
     return GZ_OK;
 }
 
-/* Fills gaps in the recalculated defendants from the filed suit. Also restores the defendants that
- * staff had added by hand, who appear in no record of the loan. */
-static void restore_filed_defendants(const struct loan_facts *f, const json_t *filed,
-                                     const json_t *liable, json_t *defendants)
-{
-    JSON_EACH(before, filed) {
-        const char  *key = defendant_id_number_or_name(before);
-        const size_t place = defendant_find_index(f, defendants, key);
-        if (place < json_array_size(defendants))
-            json_object_update_missing(json_array_get(defendants, place), before);
-        else if (defendant_find_index(f, liable, key) == json_array_size(liable))
-            json_array_append(defendants, before);
-    }
-}
-
 static void restore_fields_from_filed_suit(const json_t *filed, json_t *suit)
 {
-    static const char *const members[] = {"collateral", "preserved"};
     json_object_update_missing(json_object_get(suit, "contract"),
                                json_object_get(filed, "contract"));
-    for (size_t i = 0; i < COUNT_OF(members); i++)
-        if (json_object_get(suit, members[i]) == NULL && json_object_get(filed, members[i]) != NULL)
-            json_object_set(suit, members[i], json_object_get(filed, members[i]));
+    if (json_object_get(suit, "preserved") == NULL)
+        (void)json_object_set(suit, "preserved", json_object_get(filed, "preserved"));
     /* A suit that was rebuilt from the court's data lacks "form", the name of the complaint's
      * template. Its plaintiff is then not copied either. */
     if (json_object_get(filed, "form") == NULL) return;
@@ -192,15 +174,12 @@ static enum gz_err compose_recalculated_suit(struct motion_builder *d, const jso
                                              struct recalculated_suit *r)
 {
     const struct litigation_context *l = d->context->l;
-    DEFER(json_unref) json_t        *collected = NULL, *liable = NULL;
+    DEFER(json_unref) json_t        *collected = NULL;
     DEFER(json_unref) json_t        *sent = json_deep_copy(d->file.sent);
     TRY(loan_collected_data_read(l, &r->facts, &collected));
     TRY(suit_compose(&r->facts, &r->claim, l->settings, collected,
-                     &(struct suit_staff_input){.edits = edits}, d->day, &r->suit, d->why));
-    TRY(suit_compose_liable_parties(&r->facts, l->settings, collected, edits, &liable));
-    restore_filed_defendants(&r->facts, json_object_get(sent, "defendants"),
-                             json_object_get(liable, "defendants"),
-                             json_object_get(r->suit, "defendants"));
+                     &(struct suit_staff_input){.edits = edits, .draft = sent}, d->day, &r->suit,
+                     d->why));
     TRY(drop_parties_not_sued_in_filed_suit(d, edits, r));
     restore_fields_from_filed_suit(sent, r->suit);
     json_object_set(r->suit, "court", json_object_get(d->file.parties, "court"));

@@ -1,0 +1,216 @@
+#include "app/loan/ledger_conflict.h"
+
+#include <stdio.h>
+
+#include "app/record/entered_source.h"
+#include "base/beijing.h"
+#include "base/folded_number.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "litigation/lenient_text_compare.h"
+
+#define EACH_RECORD(r, f)                                                                          \
+    for (const struct voucher_record *r = (f)->rows.records;                                       \
+         r < (f)->rows.records + (f)->rows.records_n; r++)
+
+/* --- comparing persons with the ledger -------------------------------------------------------- */
+
+struct identity {
+    struct bytes name, id_number, credit_code;
+};
+
+static struct identity identity_in(const struct loan_facts *f, const struct voucher_record *r)
+{
+    static const char *const fields[][3] = {
+        {"borrower.name", "borrower.id_number", "borrower.credit_code"},
+        {"name", "id_number", "credit_code"},
+        {"party.name", "party.id_number", "party.id_number"}};
+    const size_t row = bytes_eq(r->kind, BYTES_LIT("loan.contract")) ? 0
+                       : bytes_eq(r->kind, BYTES_LIT("loan.party"))  ? 1
+                                                                     : 2;
+    return (struct identity){loan_field_value(f, r, fields[row][0]),
+                             loan_field_value(f, r, fields[row][1]),
+                             loan_field_value(f, r, fields[row][2])};
+}
+
+/* Numbers decide where both sides have one of the same type. Only then do names not count. */
+static bool is_same_person(const json_t *in_ledger, struct identity who)
+{
+    const struct bytes id = json_member_bytes(in_ledger, "id_number");
+    const struct bytes code = json_member_bytes(in_ledger, "credit_code");
+    if (id.n > 0 && who.id_number.n > 0) return id_numbers_match(id, who.id_number);
+    if (code.n > 0 && who.credit_code.n > 0) return id_numbers_match(code, who.credit_code);
+    return who.name.n > 0 &&
+           texts_compare_leniently(who.name, json_member_bytes(in_ledger, "name")) != TEXTS_DIFFER;
+}
+
+/* `role` is NULL for any party. */
+static bool ledger_names(const struct ledger_conflict *c, const char *role,
+                         const struct voucher_record *r)
+{
+    JSON_EACH(party, c->parties)
+        if ((role == NULL || json_member_is(party, "role", role)) &&
+            is_same_person(party, identity_in(c->facts, r)))
+            return true;
+    return false;
+}
+
+static bool is_borrowers_party_record(const struct loan_facts *f, const struct voucher_record *r)
+{
+    static const char *const roles[] = {"企业", "小微企业", "个体工商户", "小微企业主",
+                                        "共同借款人"};
+    if (!record_is_current_and_of_kind(f, r, "loan.party")) return false;
+    for (size_t i = 0; i < COUNT_OF(roles); i++)
+        if (bytes_eq(loan_field_value(f, r, "role"), bytes_str(roles[i]))) return true;
+    return false;
+}
+
+/* A contract names one borrower. The others have party records. */
+static bool has_co_borrower_in_ledger(const struct ledger_conflict *c)
+{
+    EACH_RECORD(r, c->facts)
+    if (record_is_current_and_of_kind(c->facts, r, "loan.party") &&
+        bytes_eq(loan_field_value(c->facts, r, "role"), BYTES_LIT("共同借款人")) &&
+        ledger_names(c, "borrower", r))
+        return true;
+    return false;
+}
+
+/* A borrower's party record may arrive before his contract, and speaks for it until then. */
+static bool is_borrower_known_otherwise(const struct ledger_conflict *c)
+{
+    EACH_RECORD(r, c->facts)
+    if (record_is_current_and_of_kind(c->facts, r, "loan.contract") ||
+        (is_borrowers_party_record(c->facts, r) && ledger_names(c, "borrower", r)))
+        return true;
+    return false;
+}
+
+static bool names_other_borrower(const struct ledger_conflict *c, const struct voucher_record *r)
+{
+    if (record_is_current_and_of_kind(c->facts, r, "loan.contract"))
+        return !ledger_names(c, "borrower", r) && !has_co_borrower_in_ledger(c);
+    return is_borrowers_party_record(c->facts, r) &&
+           !bytes_eq(r->source, BYTES_LIT(ENTERED_SOURCE)) &&
+           !bytes_eq(loan_field_value(c->facts, r, "role"), BYTES_LIT("共同借款人")) &&
+           !is_borrower_known_otherwise(c);
+}
+
+/* --- the reviewer's answers ------------------------------------------------------------------- */
+
+/* Stored answers have these keys. */
+struct question_key {
+    char text[128];
+};
+
+static struct question_key key_of(const char *front, struct bytes number)
+{
+    DEFER(buf_fini) struct buf folded = {0};
+    struct question_key        key;
+    if (folded_number_add(number, &folded) == GZ_OK && folded.n > 0) number = buf_bytes(&folded);
+    (void)snprintf(key.text, sizeof key.text, "%s:%.*s", front, (int)number.n,
+                   number.n == 0 ? "" : (const char *)number.p);
+    return key;
+}
+
+static struct question_key borrower_key(const struct loan_facts *f, const struct voucher_record *r)
+{
+    const struct identity who = identity_in(f, r);
+    return key_of("borrower", who.id_number.n > 0 ? who.id_number : who.credit_code);
+}
+
+static enum ledger_assignment answer_to(const struct ledger_conflict *c, struct question_key key)
+{
+    const json_t *answer = json_object_get(c->answers, key.text);
+    if (!json_is_boolean(answer)) return ASSIGNED_NOT_YET;
+    return json_is_true(answer) ? ASSIGNED_TO_CASE : ASSIGNED_ELSEWHERE;
+}
+
+static bool is_strangers(const struct ledger_conflict *c, const struct voucher_record *r)
+{
+    return names_other_borrower(c, r) &&
+           answer_to(c, borrower_key(c->facts, r)) != ASSIGNED_TO_CASE;
+}
+
+/* Only an answer from the reviewer's page counts, and no correction of it. */
+struct ledger_conflict ledger_conflict_find(const struct loan_facts *f)
+{
+    struct ledger_conflict c = {.facts = f};
+    EACH_RECORD(r, f)
+    {
+        if (!record_is_current_and_of_kind(f, r, LEDGER_KIND)) continue;
+        DEFER(json_unref) json_t *parties = json_parse(loan_field_value(f, r, "parties"));
+        const struct bytes        answers = voucher_recorded(r, BYTES_LIT("assignment"));
+        if (c.parties == NULL) c.parties = json_array();
+        (void)json_array_extend(c.parties, parties);
+        if (answers.n == 0 || !bytes_eq(r->source, BYTES_LIT(ENTERED_SOURCE))) continue;
+        json_decref(c.answers);
+        c.answers = json_parse(answers);
+    }
+    if (json_array_size(c.parties) == 0) return c;
+    EACH_RECORD(r, f)
+    if (c.stranger == NULL && is_strangers(&c, r)) c.stranger = r;
+    return c;
+}
+
+void ledger_conflict_fini(struct ledger_conflict *c)
+{
+    json_decref(c->parties);
+    json_decref(c->answers);
+}
+
+static bool is_about_the_debt(const struct voucher_record *r)
+{
+    return bytes_starts(r->kind, BYTES_LIT("loan."));
+}
+
+/* A record without a loan note is the case's only if it names one of the case's parties, or if
+ * staff have entered it on the case's page. */
+bool ledger_conflict_excludes(const struct ledger_conflict *c, const struct voucher_record *r)
+{
+    if (c->stranger == NULL || !is_about_the_debt(r)) return false;
+    if (bytes_eq(r->kind, BYTES_LIT("loan.contract"))) return is_strangers(c, r);
+    const struct bytes note = loan_field_value(c->facts, r, "note_no");
+    if (note.n > 0) return answer_to(c, key_of("note", note)) != ASSIGNED_TO_CASE;
+    return !ledger_names(c, NULL, r) && !bytes_eq(r->source, BYTES_LIT(ENTERED_SOURCE));
+}
+
+/* --- the questions ---------------------------------------------------------------------------- */
+
+static void add_question(const struct ledger_conflict *c, struct question_key key,
+                         struct bytes subject, struct memory_pool *pool,
+                         struct ledger_questions *list)
+{
+    POOL_EACH(known, *list)
+        if (strcmp(known->key, key.text) == 0) return;
+    const struct ledger_question q = {
+        pool_copy_string(pool, bytes_str(key.text)), pool_copy_string(pool, subject),
+        bytes_starts(bytes_str(key.text), BYTES_LIT("note:")), answer_to(c, key)};
+    list->is_open |= q.answer == ASSIGNED_NOT_YET && c->stranger != NULL;
+    POOL_APPEND(pool, *list, &q);
+}
+
+struct ledger_questions ledger_conflict_questions(const struct loan_facts *f,
+                                                  struct memory_pool      *pool)
+{
+    DEFER(ledger_conflict_fini) struct ledger_conflict c = ledger_conflict_find(f);
+    struct ledger_questions                            list = {0};
+    int64_t                                            since_ms = 0;
+    if (json_array_size(c.parties) == 0) return list;
+    EACH_RECORD(r, f)
+    {
+        const bool is_other = names_other_borrower(&c, r);
+        if (list.n == 0 && (is_other || bytes_eq(r->kind, BYTES_LIT(LEDGER_KIND))))
+            since_ms = r->received_ms;
+        if (is_other) add_question(&c, borrower_key(f, r), identity_in(f, r).name, pool, &list);
+    }
+    if (list.n == 0) return list;
+    EACH_RECORD(r, f)
+    {
+        const struct bytes note = loan_field_value(f, r, "note_no");
+        if (is_about_the_debt(r) && note.n > 0)
+            add_question(&c, key_of("note", note), note, pool, &list);
+    }
+    list.since = date_in_beijing((struct time){.s = since_ms / 1000});
+    return list;
+}
