@@ -18,6 +18,7 @@ from collections.abc import Iterable
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+from changed_files import changed_since
 from lint_cache import PassedFiles
 from tidy import tracked
 
@@ -72,13 +73,6 @@ def new_files(root: Path) -> tuple[list[Path], list[str]]:
             new.append(path)
     return new, [f"{EXEMPT}:{old[folder, name]}: no {name} below {folder}: the name goes where its "
                  "file went" for folder, name in sorted(old.keys() - seen)]
-
-
-def changed_since(root: Path, commit: str) -> set[Path]:
-    """The files that differ from the commit, and those that git does not know yet."""
-    return {Path(name) for words in (["diff", "--name-only", commit, "--"],
-                                     ["ls-files", "--others", "--exclude-standard"])
-            for name in subprocess.check_output(["git", *words], cwd=root, text=True).splitlines()}
 
 
 def passes(root: Path, command: Iterable[str | Path]) -> bool:
