@@ -149,6 +149,7 @@ def cost(name):
 
 
 ADDED = both(again("notes", 0), lambda suit: suit["notes"][1].update(no="JJ-2"))
+DUE_BY_COMPLAINT = both(change("notes", 0, "due_by_complaint", to=True), without("acceleration"))
 SHOP, FIRM = "trader-matured", "firm-accelerated"
 # Each breaks one rule and no other: example, rule, place, some of the words, change.
 BROKEN = [
@@ -190,6 +191,9 @@ BROKEN = [
     (SHOP, "not_due", "B3", "提前到期通知", warned("not_due")),
     (FIRM, "acceleration", "B3", "送达回执", without("acceleration")),
     (FIRM, "acceleration", "B3", "条款", change("contract", "clauses", "acceleration", to=None)),
+    (FIRM, "declares_due", "B3", "以起诉状宣布", both(
+        DUE_BY_COMPLAINT, change("claim", "notes", 0, "accelerated_on", to=None))),
+    (FIRM, "due_by_service", "B3", "起诉状送达", DUE_BY_COMPLAINT),
     (SHOP, "overpaid", "B1", "还款多于欠款", warned("overpaid")),
     (SHOP, "bankruptcy", "B2", "破产", change("claim", "bankruptcy_on", to="2026-11-01")),
     (SHOP, "over_24", "B2", "24%", warned("over_24")),
@@ -240,7 +244,8 @@ FINE = [
     (SHOP, "characters beyond the first plane, names with ·",
      change("court", to="䶮𠮷·买买提人民法院")),
 ]
-REMINDERS = {"old_cutoff", "over_24", "surcharge", "guarantee_soon", "limitation"}
+REMINDERS = {"old_cutoff", "over_24", "surcharge", "guarantee_soon", "limitation", "declares_due",
+             "due_by_service"}
 
 
 def rules():
@@ -259,6 +264,7 @@ def rules():
         check(f"no rule: {what}", papers(suit, "check") == (0, "", ""), papers(suit, "check"))
     table = (ROOT / "data/findings.tbl").read_text(encoding="utf-8")
     codes = set(re.findall(r'FINDING\(PAPER, \w+, "(\w+)"', table))
+    codes.remove("acceleration_clause")  # never broken alone: see declared_due
     check("each rule is broken here", codes == {row[1] for row in BROKEN},
           codes ^ {row[1] for row in BROKEN})
 
