@@ -165,12 +165,9 @@ const dispatchSuitAction = async (
     <p v-if="statusMessage" class="soft" role="status">{{ statusMessage }}</p>
     <p v-if="hasPendingAction(here)" class="soft">已确认，即将发出。</p>
     <p v-if="isDrafting" class="soft" role="status">正在整理证据并等待法院共签，通常需要数秒。</p>
-    <DownloadPackages
-      v-if="offersPackage"
-      :references="[page.reference]"
-      is-primary
-      @downloaded="emit('done')"
-    />
+    <div v-if="offersPackage" class="package">
+      <DownloadPackages :references="[page.reference]" is-primary @downloaded="emit('done')" />
+    </div>
     <ActionButtons
       v-if="buttons.length"
       v-show="!hasPendingAction(here)"
@@ -190,6 +187,12 @@ const dispatchSuitAction = async (
   gap: 14px;
   padding: 16px 20px;
   margin-bottom: var(--s4);
+}
+.package {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 8px;
 }
 .head {
   display: flex;

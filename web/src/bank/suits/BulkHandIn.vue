@@ -49,6 +49,10 @@ const handIn = async (action: PageAction, values: Values) => {
 </template>
 
 <style scoped>
+.acts:has(form) {
+  order: 1;
+  flex: 1 0 100%;
+}
 ul {
   order: 1;
   flex: 1 0 100%;
