@@ -32,9 +32,8 @@ struct suit_in_history {
     struct docket_summary        course;
     bool                         is_at_counter; /* staff entered that the suit was filed on paper */
     bool                         is_entered;    /* the suit is known only from manual entries */
-    bool        is_end_unknown; /* the case is concluded, but its outcome is unknown */
-    /* The ID of the newest record of a party signing the court settlement, or NULL; not cached. */
-    const char *settlement_signature_record;
+    bool        is_end_unknown;              /* the case is concluded, but its outcome is unknown */
+    const char *settlement_signature_record; /* the newest signing's ID, or NULL; not cached */
     struct court_payment_period court_payment_period;
     struct optional_amount      difference; /* unpaid after enforcement, as a reviewer confirmed */
     /* The remaining fields are set only for a decided suit. */
