@@ -15,6 +15,7 @@ extern const char *const security_wording_kinds[SECURED_KINDS];
 
 struct security_overview {
     bool mentions[SECURED_KINDS];
+    bool mentions_collateral; /* of unstated kind, as in 抵质押 */
     /* The text was understood as the whole list of kinds. It is empty for 信用. */
     bool is_complete;
 };

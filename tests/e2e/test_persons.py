@@ -12,17 +12,19 @@ from support.consortium import PROGRAM, Checks, Consortium
 from support.court.court_services import CourtServices, filing_statuses
 from support.documents.minimal_files import pdf
 from support.evidence_client import Api
-from support.loans.claim_examples import NAME, PARTY, BankWithoutLoans, ExampleLoan
+from support.loans.claim_examples import CONTRACT, NAME, PARTY, BankWithoutLoans, ExampleLoan
 from support.loans.guaranteed_loan import GUARANTOR, LENT, overdue_loan_records
 from support.suits.motions import BankStaffClient
 from support.waiting import until
 
+from check_digits import id_number
 from old_cases import as_csv, old_case, table
 
 check, numbers = Checks(), itertools.count(1)
 SURETY = {**GUARANTOR, "guarantee.months": "120"}
 SPOUSE = {**PARTY, "role": "共同借款人", "name": "孙立峰", "id_number": "379999198704120115",
           "occurred_at": f"{LENT} 09:00:00"}
+CHILD = {**PARTY, "name": "周小禾", "id_number": id_number("379999", "19950412", 7)}
 NOT_BARRED = ("--decide", "limitation_over=已核实")  # The loans' days are fixed, and today is not.
 
 
@@ -48,7 +50,7 @@ class World:
 
 
 class Loan(ExampleLoan):
-    def __init__(self, w, *parties, **contract):
+    def __init__(self, w, *parties, amend=lambda loan: None, **contract):
         number = next(numbers)
         records = overdue_loan_records(f"JJ-{number}")
         records[0]["fields"] |= contract
@@ -56,6 +58,7 @@ class Loan(ExampleLoan):
         for party in parties:
             self.add_party_records(party, f"{self.no}-{party['id_number']}")
         self.w = w
+        amend(self)
         w.push(self)
         self.first_draft = self.draft()
         self.id = w.officer.must_send("loans/find", {"text": self.no})["loans"][0]["id"]
@@ -86,6 +89,9 @@ class Loan(ExampleLoan):
         self.edit("correct", "successor", party=party, cause="死亡", on="2026-01-10", kind="个人",
                   name=heir["name"], number=heir["id_number"], address=heir["address"])
         self.edit("attach", "slot", kind="succession", about=heir["name"], on="2026-01-10")
+
+    def fields(self, kind):
+        return next(item["fields"] for item in self.items if item["kind"] == kind)
 
     def deadlines(self, code):
         rows = self.w.officer.must_send(f"suits/{self.id}/days")["rows"]
@@ -127,17 +133,52 @@ def check_succession(w):
     loan = Loan(w, SURETY)
     loan.dies(loan.who, SURETY)
     check("a guarantor who inherits the debt keeps his deadline", loan.deadlines("guarantee"))
+    loan.dies(SURETY["id_number"], SPOUSE)
+    says("a further heir gets the debt, and not the first heir's guarantee", loan.papers(),
+         ["判令被告周建对"], ["保证人：孙立峰", "周建、孙立峰对", "孙立峰对上述"])
+
+    loan = Loan(w, SPOUSE, SURETY)
+    loan.dies(SURETY["id_number"], SPOUSE)
+    loan.dies(SPOUSE["id_number"], CHILD)
+    says("nor the first heir's debt", loan.papers(),
+         [f"判令被告{NAME}、孙立峰共同偿还", "周小禾（在所得周建遗产实际价值范围内）对"])
+
+
+def check_several_grounds(w):
+    loan = Loan(w, SPOUSE, amend=lambda loan: loan.add("loan.party", SPOUSE | {"role": "保证人"}))
+    says("a co-borrower's guarantee is not denied", loan.papers(),
+         ["孙立峰为上述债务提供保证", "担保人：孙立峰"])
+    check("the court takes that suit", loan.file().get("court"))
+
+    loan = Loan(w, {**SPOUSE, "role": "抵押人"}, **{"guarantor.name": "孙立峰"})
+    check("a provider whom the contract calls a guarantor has that deadline too",
+          "孙立峰" in str(loan.deadlines("guarantee")), loan.deadlines("guarantee"))
+    says("and that right is reserved", loan.papers("--decide", "security=另案处理"),
+         ["对孙立峰的保证担保权利"])
+
+    loan = Loan(w, SPOUSE, amend=lambda loan: loan.fields("loan.party").update(role="抵押人"))
+    says("a borrower who has only a provider's record still borrowed",
+         loan.papers("--decide", "security=另案处理"), [f"判令被告{NAME}、孙立峰共同偿还"])
+
+    def lend_to_company(loan):
+        loan.fields("loan.party")["role"] = "共同借款人"
+        loan.fields("loan.contract").update({"borrower.kind": "小微企业",
+                                             "borrower.name": "云汀市晓蓝商贸有限公司"})
+    loan = Loan(w, amend=lend_to_company)
+    check("a company is not its representative", "borrower_omitted" in stops(loan.first_draft),
+          loan.first_draft)
 
 
 def check_omission(w):
-    loan = Loan(w, SPOUSE, SURETY)
+    loan = Loan(w, SPOUSE, SURETY, guarantee="02")
     for party in (SPOUSE, SURETY):
         loan.edit("waive", "unsued", party=party["id_number"], why="另行协商")
     says("who is not sued has signed all the same", loan.papers(),
          [f"借款人：{NAME}、孙立峰", "担保人：周建", "周建为上述债务提供连带责任保证",
           "原告保留对孙立峰的权利、对周建的权利"], ["判令被告周建", "担保|无"])
     asked = str(w.reviewer.must_send(f"reviews/{loan.reference}").get("to_confirm"))
-    says("the reviewer is asked", asked, ["不起诉周建，保留权利。理由：另行协商", "没有其他担保"])
+    says("the reviewer is asked", asked, ["不起诉周建，保留权利。理由：另行协商", "没有其他担保",
+                                          "担保概况为“02”"])
     loan.edit("correct", "sued", party=SURETY["id_number"])
     loan.edit("waive", "unsued", party=SURETY["id_number"], why="录错", mistake="mistake")
     says("who was entered by mistake is not named", loan.papers(), absent=["周建"])
@@ -171,6 +212,7 @@ def check_undescribed(w):
     rows = loan.deadlines("guarantee")
     check("an undescribed guarantee stops the draft, and has the earliest deadline",
           stops(loan.first_draft) == ["security"] and "2026-06-22" in str(rows), rows)
+    says("its row says whose it is", str(rows), ["待查明的保证人"], ["其他当事人"])
 
 
 def check_ledger(w):
@@ -210,9 +252,16 @@ def check_ledger(w):
 
     before = state()
     next(i for i in loan.items if i["kind"] == "loan.contract")["fields"]["sub_branch"] = "澜屿支行"
+    loan.add("loan.party", {**SURETY, "name": row["借款人"], "id_number": row["借款人证件号码"]})
     repay("JJ-9")
     check("a stranger's contract stops the sum and moves nothing",
           is_stopped() and state() | {"total": before["total"]} == before, (before, state()))
+    says("the provisional sum says what it leaves out",
+         str([w.officer.must_send(f"suits/{suit}{part}") for part in ("", "/judged")]),
+         ["待划分的还款未扣除"])
+    says("the case's borrower is no guarantor for having guaranteed the other loan",
+         str(w.officer.must_send(f"suits/{suit}/judged")),
+         [str({"name": row["借款人"], "part": "debtor"})])
     until(lambda: "other_borrower" in str(w.reviewer.must_send("today?duties=all")))
     assign("other", "other")
     check("records of another loan count for nothing", state() == before and not is_stopped(),
@@ -234,11 +283,23 @@ def check_ledger(w):
     seen = w.officer.must_send("case-imports", {"act": "preview"}, sheet=as_csv(table([row])))
     check("in the other order, the row is refused", "不是借款人" in str(seen["faults"]), seen)
 
+    row |= {"借款人": NAME, "借款人证件号码": loan.who, "案号": old_case(1, today)["案号"]}
+    kept = w.officer.must_send("case-imports", {"act": "submit"}, sheet=as_csv(table([row])))
+    w.reviewer.must_send("case-imports", {"act": "approve", "id": str(kept["id"])})
+    until(lambda: w.officer.must_send("case-imports")["imports"][0]["state"] != "running")
+    contract = next(r for r in overdue_loan_records() if r["kind"] == "loan.contract")["fields"]
+    loan.add("loan.contract", {**CONTRACT, **contract, "borrower.name": "孙立峰",
+                               "borrower.id_number": SPOUSE["id_number"]}, pdf("another contract"))
+    w.push(loan)
+    check("a stranger's contract costs the case's own guarantor no deadline",
+          "周建" in str(loan.deadlines("guarantee")), loan.deadlines("guarantee"))
+
 
 def main():
     with Consortium() as chain:
         w = World(chain)
         check_succession(w)
+        check_several_grounds(w)
         check_omission(w)
         check_undescribed(w)
         check_ledger(w)

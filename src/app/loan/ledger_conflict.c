@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "app/loan/party_classification.h"
 #include "app/record/entered_source.h"
 #include "base/beijing.h"
 #include "base/folded_number.h"
@@ -164,15 +165,36 @@ static bool is_about_the_debt(const struct voucher_record *r)
     return bytes_starts(r->kind, BYTES_LIT("loan."));
 }
 
-/* A record without a loan note is the case's only if it names one of the case's parties, or if
- * staff have entered it on the case's page. */
+/* What the case's own contract brought with it stays, such as a guarantor who was not sued. */
+static bool came_with_own_contract(const struct ledger_conflict *c, const struct voucher_record *r)
+{
+    bool has_own_contract = false;
+    if (is_borrowers_party_record(c->facts, r)) return false;
+    EACH_RECORD(other, c->facts)
+    {
+        if (other == c->stranger) break;
+        has_own_contract |= record_is_current_and_of_kind(c->facts, other, "loan.contract");
+    }
+    return has_own_contract && r->seq < c->stranger->seq;
+}
+
+/* The case's borrower may have guaranteed the other loan. That makes him no guarantor here. */
+static bool names_party_of_case(const struct ledger_conflict *c, const struct voucher_record *r)
+{
+    const bool is_party = bytes_eq(r->kind, BYTES_LIT("loan.party"));
+    return ledger_names(c, is_party ? party_role_and_type_of(c->facts, r).role : NULL, r);
+}
+
+/* Another record without a loan note is the case's only if it names one of the case's parties, or
+ * if staff have entered it on the case's page. */
 bool ledger_conflict_excludes(const struct ledger_conflict *c, const struct voucher_record *r)
 {
     if (c->stranger == NULL || !is_about_the_debt(r)) return false;
     if (bytes_eq(r->kind, BYTES_LIT("loan.contract"))) return is_strangers(c, r);
     const struct bytes note = loan_field_value(c->facts, r, "note_no");
     if (note.n > 0) return answer_to(c, key_of("note", note)) != ASSIGNED_TO_CASE;
-    return !ledger_names(c, NULL, r) && !bytes_eq(r->source, BYTES_LIT(ENTERED_SOURCE));
+    return !names_party_of_case(c, r) && !bytes_eq(r->source, BYTES_LIT(ENTERED_SOURCE)) &&
+           !came_with_own_contract(c, r);
 }
 
 /* --- the questions ---------------------------------------------------------------------------- */

@@ -168,12 +168,14 @@ static size_t highest_field_number_suffix(const json_t *elements)
     return n;
 }
 
-/* The elements hold only the securities that are claimed. The others are reserved in the remarks,
- * for which the courts' rules have no element. */
+/* The elements hold only the securities that are claimed. The facts name the others, for which the
+ * courts' rules have no element. */
 static json_t *elements_with_reservation(const json_t *filing)
 {
-    json_t *elements = json_copy(json_object_get(filing, "elements"));
-    if (strstr(json_member_str(elements, "other_facts"), "不构成放弃") != NULL)
+    json_t     *elements = json_copy(json_object_get(filing, "elements"));
+    const char *facts = json_member_str(elements, "facts_text");
+    const bool  names_unclaimed_guarantee = strstr(facts, "为上述债务提供保证。") != NULL;
+    if (strstr(facts, "不构成放弃") != NULL || names_unclaimed_guarantee)
         json_member_set(elements, "reserves", BYTES_LIT("是"));
     return elements;
 }

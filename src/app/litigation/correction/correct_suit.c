@@ -224,6 +224,25 @@ static enum gz_err add_defendant_by_hand(struct suit_correction_builder *x)
     return add_defendant_to_suit(x, d, json_string(defendant_role_label(d)));
 }
 
+struct ground_to_inherit {
+    const char *role;
+    json_t     *guarantee;
+};
+
+/* A further heir gets the ground of the original party, and nothing that the first heir signed. */
+static struct ground_to_inherit find_ground_to_inherit(const json_t *defendant)
+{
+    json_t                  *party = (json_t *)(uintptr_t)defendant;
+    struct ground_to_inherit own = {.role = ""}, before = {0};
+    (void)json_unpack(party, "{s?s, s?o, s?{s?s, s?o}}", "role", &own.role, "guarantee",
+                      &own.guarantee, "stands_for", "debtor_role", &before.role, "debtor_guarantee",
+                      &before.guarantee);
+    if (before.role == NULL) return own;
+    if (before.guarantee == NULL && strcmp(before.role, "guarantor") == 0)
+        before.guarantee = own.guarantee;
+    return before;
+}
+
 /* Adds a successor, such as an heir, who takes over the role and guarantee of the defendant
  * concerned. If that defendant is himself a successor, the new one is a further heir of the same
  * original party. */
@@ -246,11 +265,11 @@ static enum gz_err add_successor_defendant(struct suit_correction_builder *x)
                       "该当事人已承担另一人的债务，起诉状中一名被告只能承担一人的债务："
                       "请由其承担借款人的债务，对另一人点击“不列为被告”，"
                       "并在“文书”中添加补充内容说明；仍无法表述清楚的，请由律师起草");
-    const char *own_role = json_member_str(known, "role");
-    if (strcmp(own_role, "borrower") != 0)
-        json_object_set(d, "role", json_object_get(x->party, "role"));
+    const char                    *own_role = json_member_str(known, "role");
+    const struct ground_to_inherit ground = find_ground_to_inherit(x->party);
+    if (strcmp(own_role, "borrower") != 0) TRY(json_put(d, "role", json_string(ground.role)));
     if (json_object_get(known, "guarantee") == NULL && strcmp(own_role, "guarantor") != 0)
-        (void)json_object_set(d, "guarantee", json_object_get(x->party, "guarantee"));
+        (void)json_object_set(d, "guarantee", ground.guarantee);
     json_object_set_new(d, "stands_for",
                         json_pack("{s:s, s:s, s:s}", "name", name, "why",
                                   correction_form_value(x, "cause"), "on",

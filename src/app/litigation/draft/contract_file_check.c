@@ -14,7 +14,7 @@
 static bool names_signer(struct bytes text, const struct suit_party *borrower, struct bytes *name)
 {
     const struct suit_person *shop_operator = borrower->shop_operator;
-    *name = borrower->stands_for != NULL ? borrower->stands_for->name : borrower->name;
+    *name = borrower->inherits_debt ? borrower->stands_for->name : borrower->name;
     return contract_text_mentions(text, *name) ||
            (shop_operator != NULL && contract_text_mentions(text, shop_operator->name));
 }

@@ -111,7 +111,8 @@ enum gz_err debt_append_stop_text(const struct loan_debt *d, struct buf *out)
     if (d->basis == DEBT_UNKNOWN) return GZ_OK;
     TRY(buf_add_all(out, "暂计至", date_in_chinese(d->stop->since).text, "为 "));
     TRY(money_add_grouped(money_of_fen(d->sums.total), out));
-    return buf_add_all(out, " 元，此后的回款已扣除",
+    const bool awaits_assignment = d->stop->cause == STOP_OTHER_BORROWER;
+    return buf_add_all(out, awaits_assignment ? " 元，待划分的还款未扣除" : " 元，此后的回款已扣除",
                        d->basis == DEBT_MIXED ? "，含照常计算的其他欠款。" : "。");
 }
 

@@ -11,10 +11,6 @@
 #include "host/json_type_conversions.h"
 #include "litigation/lenient_text_compare.h"
 
-/* These name what a record only mentions. Waivers and cached deadlines refer to them. */
-#define UNKNOWN_GUARANTOR "待查明的保证人"
-#define UNKNOWN_MORTGAGE  "待查明的抵押物"
-
 struct party_and_collateral_collector {
     const struct loan_facts       *facts;
     const struct loan_obligations *obligations;
@@ -181,7 +177,13 @@ static void add_undescribed_guarantee(const struct party_and_collateral_collecto
                                       struct bytes                                 guarantor)
 {
     const struct guarantee_terms earliest = {.is_per_instalment = true};
-    struct party_in_history      party = new_party(&x->history->pool, guarantor, guarantor);
+    POOL_EACH(p, x->obligations->persons) {
+        if (guarantor.n == 0 || !bytes_equal_c_string(guarantor, p->name)) continue;
+        const struct party_in_history *known = find_party(x->history, party_of_person(x, p).key);
+        if (known != NULL && known->is_owner) add_guarantee_events(x, &earliest, known->key);
+        return; /* A borrower needs no deadline as a guarantor. */
+    }
+    struct party_in_history party = new_party(&x->history->pool, guarantor, guarantor);
     party.is_guarantor = true;
     if (guarantor.n > 0) POOL_APPEND(&x->history->pool, x->history->parties, &party);
     add_guarantee_events(x, &earliest, guarantor.n > 0 ? party.key : UNKNOWN_GUARANTOR);

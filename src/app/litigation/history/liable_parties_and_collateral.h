@@ -4,6 +4,10 @@
 #include "app/litigation/history/loan_history.h"
 #include "app/litigation/suit/loan_obligations.h"
 
+/* These name what a record only mentions. Waivers and cached deadlines refer to them. */
+#define UNKNOWN_GUARANTOR "待查明的保证人"
+#define UNKNOWN_MORTGAGE  "待查明的抵押物"
+
 /* Reads the loan's obligations from all stored sources, including its newest draft. */
 enum gz_err liable_parties_read(const struct litigation_context *l, const struct loan_facts *f,
                                 struct loaded_suit *already_loaded, struct loan_obligations *out);

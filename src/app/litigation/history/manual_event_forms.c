@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/history/liable_parties_and_collateral.h"
 #include "app/litigation/history/enforcement_measure.h"
 #include "app/form/input_form.h"
 #include "app/litigation/history/loan_history_json.h"
@@ -216,6 +217,7 @@ json_t *manual_entry_party_label(const struct loan_history *history, const char 
 {
     const char *label = loan_history_party_by_key(history, key)->label;
     if (label[0] != 0) return json_string(label);
+    if (strcmp(key, UNKNOWN_GUARANTOR) == 0) return json_string(key);
     return json_string(strcmp(key, "bank") == 0 ? ENTERED_BANK : "其他当事人");
 }
 

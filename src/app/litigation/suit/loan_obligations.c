@@ -5,6 +5,7 @@
 #include "app/litigation/suit/mentioned_securities.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/litigation/suit/suit_parties_from_records.h"
+#include "app/loan/conflicting_borrowers.h"
 #include "app/loan/party_classification.h"
 #include "base/text.h"
 #include "host/json_object_builder.h"
@@ -106,12 +107,24 @@ static bool has_or_had_number(const struct loan_facts *f, const struct loan_pers
            id_numbers_match(bytes_str(p->ledger_key), number);
 }
 
-/* A guarantor who has the borrower's name and another number is a namesake. */
+/* A guarantor or provider who has the borrower's name and another number is a namesake. */
 static bool has_borrowers_name(const struct loan_person *p, struct bytes name, struct bytes number)
 {
-    const bool is_guarantor = strcmp(grounds_stated_for(p).role, "guarantor") == 0;
+    const char *role = grounds_stated_for(p).role;
+    const bool  gives_security = strcmp(role, "guarantor") == 0 || strcmp(role, "owner") == 0;
     return texts_compare_leniently(bytes_str(p->name), name) == TEXTS_SAME &&
-           !(is_guarantor && number.n > 0);
+           !(gives_security && number.n > 0);
+}
+
+/* A company's contract without a credit code has only its representative's number. */
+static bool is_companys_representative(const struct loan_facts *f, const struct voucher_record *r,
+                                       const struct loan_person *p)
+{
+    const struct bytes id = loan_field_value(f, r, "borrower.id_number");
+    return bytes_ends(loan_field_value(f, r, "borrower.kind"), BYTES_LIT("企业")) &&
+           id_numbers_match(bytes_str(p->key), id) &&
+           texts_compare_leniently(bytes_str(p->name), loan_field_value(f, r, "borrower.name")) ==
+               TEXTS_DIFFER;
 }
 
 /* Puts the contract's borrower first, if no other source knows him. */
@@ -122,9 +135,11 @@ static enum gz_err add_borrower_of_contract(const struct loan_facts *f, struct l
     const struct bytes           code = loan_field_value(f, r, "borrower.credit_code");
     const bool                   is_person =
         bytes_eq(loan_field_value(f, r, "borrower.kind"), BYTES_LIT("小微企业主"));
-    const struct bytes number =
+    struct bytes number =
         is_person || code.n == 0 ? loan_field_value(f, r, "borrower.id_number") : code;
     if (name.n == 0 && number.n == 0) return GZ_OK;
+    POOL_EACH(p, o->persons)
+        if (code.n == 0 && is_companys_representative(f, r, p)) number = (struct bytes){0};
     POOL_EACH(p, o->persons)
         if (has_or_had_number(f, p, number) ||
             (o->contracts_borrower == NULL && has_borrowers_name(p, name, number)))
@@ -230,6 +245,19 @@ static void add_obligation(const struct loan_facts *f, struct loan_obligation on
     if (one.ground != GROUNDS) POOL_APPEND(&o->pool, o->obligations, &one);
 }
 
+/* The contract's borrower stays one, even if only his record as a provider has arrived. */
+static enum obligation_ground own_ground(const struct loan_facts       *f,
+                                         const struct loan_obligations *o,
+                                         const struct loan_person *p, const char *role)
+{
+    const enum obligation_ground stated = ground_of_role(role);
+    if (stated != GROUND_PROVIDER || p != o->contracts_borrower) return stated;
+    const struct bytes name =
+        loan_field_value(f, loan_newest_record_of_kind(f, "loan.contract", 0), "borrower.name");
+    return texts_compare_leniently(bytes_str(p->name), name) == TEXTS_SAME ? GROUND_BORROWER
+                                                                           : stated;
+}
+
 /* Succession adds a ground and removes none. A successor's `role` and `guarantee` are his
  * predecessor's, except for what he has signed himself (`own_role`). */
 static void add_obligations_of(const struct loan_facts *f, const struct loan_person *p,
@@ -237,7 +265,8 @@ static void add_obligations_of(const struct loan_facts *f, const struct loan_per
 {
     const struct stated_grounds  stated = grounds_stated_for(p);
     const bool                   is_successor = stated.predecessor[0] != 0;
-    const enum obligation_ground own = ground_of_role(is_successor ? stated.own_role : stated.role);
+    const enum obligation_ground own =
+        own_ground(f, o, p, is_successor ? stated.own_role : stated.role);
     add_obligation(f, (struct loan_obligation){p, .ground = own}, p, o);
     if (!is_successor) return;
     const struct loan_person *before = find_predecessor(o, bytes_str(stated.predecessor));
@@ -247,6 +276,25 @@ static void add_obligations_of(const struct loan_facts *f, const struct loan_per
                    (struct loan_obligation){p, ground_of_role(role), .is_inherited = true,
                                             .predecessor = before},
                    before != NULL && own == GROUND_GUARANTOR ? before : p, o);
+}
+
+/* A person's details have one role. A borrower may have a guarantor's record as well. */
+static void add_further_guarantee(const struct loan_facts *f, const struct loan_person *p,
+                                  struct loan_obligations *o)
+{
+    if (loan_obligations_main_ground(o, p) != GROUND_BORROWER) return;
+    POOL_EACH(one, o->obligations)
+        if (one->person == p && one->ground == GROUND_GUARANTOR && !one->is_inherited) return;
+    for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
+         r++) {
+        if (!loan_obligations_is_record_of(f, r, p) ||
+            !bytes_eq(loan_field_value(f, r, "role"), BYTES_LIT("保证人")) ||
+            record_names_conflicting_borrower(f, r))
+            continue;
+        POOL_APPEND(&o->pool, o->obligations,
+                    (&(struct loan_obligation){p, .ground = GROUND_GUARANTOR}));
+        return;
+    }
 }
 
 /* --- securities ------------------------------------------------------------------------------- */
@@ -299,6 +347,7 @@ enum gz_err loan_obligations_decode(const struct loan_facts *f, const json_t *co
     JSON_EACH(details, everybody) add_person(everybody, details, &o);
     TRY(add_borrower_of_contract(f, &o));
     POOL_EACH(p, o.persons) add_obligations_of(f, p, &o);
+    POOL_EACH(p, o.persons) add_further_guarantee(f, p, &o);
     JSON_EACH(item, json_object_get(merged, "collateral")) add_collateral(item, &o);
     mentioned_securities_add(f, collected, &o);
     add_obligations_of_providers(&o);

@@ -90,13 +90,17 @@ static void add_for_providers(const struct loan_facts *f, struct loan_obligation
 
 /* --- guarantors whom only a contract names ---------------------------------------------------- */
 
-static bool is_known_name(const struct loan_facts *f, const struct loan_obligations *o,
-                          struct bytes name)
+/* Whoever is known only as a borrower or a provider still has a guarantee to be described. */
+static bool is_known_guarantor(const struct loan_facts *f, const struct loan_obligations *o,
+                               struct bytes name)
 {
     POOL_EACH(p, o->persons)
-        if (texts_compare_leniently(bytes_str(p->name), name) != TEXTS_DIFFER) return true;
+        if (texts_compare_leniently(bytes_str(p->name), name) != TEXTS_DIFFER &&
+            (p->is_mistaken || loan_obligations_find(o, p, GROUND_GUARANTOR) != NULL))
+            return true;
     EACH_RECORD(r, f)
     if (bytes_eq(r->kind, BYTES_LIT("loan.party")) &&
+        bytes_eq(loan_field_value(f, r, "role"), BYTES_LIT("保证人")) &&
         bytes_eq(voucher_recorded(r, BYTES_LIT("name")), name))
         return true;
     POOL_EACH(s, o->securities)
@@ -129,10 +133,10 @@ static bool names_somebody(struct bytes text)
 static void add_for_named_guarantors(const struct loan_facts *f, struct bytes names,
                                      struct loan_obligations *o)
 {
-    if (is_known_name(f, o, names)) return; /* One name may contain a separator. */
+    if (is_known_guarantor(f, o, names)) return; /* One name may contain a separator. */
     while (names.n > 0) {
         const struct bytes name = take_name(&names);
-        if (names_somebody(name) && !is_known_name(f, o, name))
+        if (names_somebody(name) && !is_known_guarantor(f, o, name))
             add_undescribed(SECURED_BY_GUARANTEE, name, NULL, o);
     }
 }
@@ -153,8 +157,10 @@ static bool has_kind(const struct loan_obligations *o, enum loan_security_kind k
 /* A security of unstated kind may be any that the text does not name besides. */
 static bool has_kind_beyond(const struct loan_obligations *o, const struct security_overview *said)
 {
-    for (enum loan_security_kind kind = 0; kind < SECURED_OTHERWISE; kind++)
-        if (!said->mentions[kind] && has_kind(o, kind)) return true;
+    for (enum loan_security_kind kind = 0; kind < SECURED_OTHERWISE; kind++) {
+        const bool may_be_meant = kind != SECURED_BY_GUARANTEE || !said->mentions_collateral;
+        if (may_be_meant && !said->mentions[kind] && has_kind(o, kind)) return true;
+    }
     return false;
 }
 
@@ -176,6 +182,7 @@ struct security_overview mentioned_securities_of_contracts(const struct loan_fac
             security_wording_read(loan_field_value(f, r, "guarantee"));
         for (size_t kind = 0; kind < SECURED_KINDS; kind++)
             all.mentions[kind] |= one.mentions[kind];
+        all.mentions_collateral |= one.mentions_collateral;
         all.is_complete |= one.is_complete;
     }
     all.is_complete &= !all.mentions[SECURED_OTHERWISE];

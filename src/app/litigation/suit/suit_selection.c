@@ -44,6 +44,9 @@ json_t *suit_selection_defendant(const struct loan_obligations *o, const struct 
         if (one->is_inherited && has_signed && state_both_grounds(o, one, defendant) != GZ_OK)
             return NULL;
         has_signed = !one->is_inherited;
+        if (has_signed && one->ground == GROUND_BORROWER &&
+            json_put(defendant, "role", json_string(loan_obligations_roles[one->ground])) != GZ_OK)
+            return NULL;
     }
     return json_incref(defendant);
 }
@@ -91,7 +94,8 @@ static enum gz_err write_signers(const struct loan_obligations *o, json_t *suit)
             TRY(json_append(signers, unrecorded_signer_json(one)));
         differ_from_defendants |= one->is_inherited && !p->is_omitted;
         if (!is_signers_own(o, one)) continue;
-        differ_from_defendants |= !is_sued(o, p);
+        differ_from_defendants |=
+            !is_sued(o, p) || one->ground != loan_obligations_main_ground(o, p);
         TRY(json_append(signers, signer_json(o, one)));
     }
     /* Without a borrower there is no complaint, and its validation says so. */

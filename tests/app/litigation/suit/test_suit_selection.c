@@ -56,6 +56,22 @@ static void only_a_mentioned_kind_is_reserved(void **state)
                     "{'reserved':[{'kind':'其他'}]}");
 }
 
+static void unfamiliar_words_deny_no_security(void **state)
+{
+    (void)state;
+    expect_selected("存单", "", "{}", "{'reserved':[{'kind':'其他'}]}");
+    expect_selected("非信用", "", "{}", "{'reserved':[{'kind':'其他'}]}");
+    expect_selected("信用+法人连带责任", "", "{}", "{'reserved':[{'kind':'保证'}]}");
+    expect_selected("抵（质）押", "", "{'defendants':[{'role':'guarantor','name':'周建'}]}",
+                    "{'reserved':[{'kind':'其他'}]}");
+    expect_selected("抵、质押", "", "{'collateral':[{'kind':'抵押','object':'厂房'}]}",
+                    "{'reserved':null}");
+    expect_selected("抵押（房产、土地）", "", "{}", "{'reserved':[{'kind':'抵押'}]}");
+    expect_selected("02", "", "{}", "{'reserved':null}");
+    assert_false(security_wording_read(BYTES_LIT("信用+农担")).is_complete);
+    assert_true(security_wording_read(BYTES_LIT("房产抵押+连带保证")).is_complete);
+}
+
 static void one_described_guarantor_does_not_answer_for_another(void **state)
 {
     (void)state;
@@ -96,6 +112,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(only_a_mentioned_kind_is_reserved),
+        cmocka_unit_test(unfamiliar_words_deny_no_security),
         cmocka_unit_test(one_described_guarantor_does_not_answer_for_another),
         cmocka_unit_test(who_is_no_more_is_not_sued_beside_his_successor),
         cmocka_unit_test(a_guarantor_who_inherits_from_an_owner_stays_a_guarantor),
