@@ -225,6 +225,21 @@ def check_page_asks(w, s):
     w.check("no download or motion passes a draft off as it",
             s.complaint() is None and "无法确定" in s.package()
             and "act" not in s.offer("amendment"))
+    w.check("a repayment that the court may not know is a task all the same",
+            until(lambda: s.tasks() == {"changed"}, seconds=30)
+            and until(lambda: "changed" in s.todos(), seconds=30), s.todos())
+
+
+def check_unreviewed_draft(w, s):
+    """Earlier releases noted no downloads, so the approved version has none."""
+    s.pay("30.00")
+    until(lambda: s.page().get("changes"))
+    assert s.draft()["outcome"] == "drafted"
+    s.enter("filed")
+    check_page_asks(w, s)
+    assert not (said := w.hand_in(s, version=1)), said
+    w.check("a draft that awaited review gives way to the approved one",
+            s.page()["total"] == s.total)
 
 
 def check_supplement(w, s):
@@ -233,10 +248,13 @@ def check_supplement(w, s):
     s.redraft()
     check("a suit that the court gives back is drafted again, under a new number",
           s.page()["version"] == 3 and s.page()["is_later_draft"])
+    s.pay("60.00")
+    check("an outdated supplement is not packed", "重新起草" in s.package())
+    s.redraft()
     total = s.page()["total"]
     check("the download is now the supplement",
           total != s.total and grouped(total) in s.complaint())
-    assert not (said := w.hand_in(s, version=3)), said
+    assert not (said := w.hand_in(s, version=4)), said
     check("once that is handed in, it is fixed", "now" not in s.page() and not s.tasks()
           and s.draft()["outcome"] == "stopped", s.page().get("now"))
     s.take_back("已提交补正材料")
@@ -303,6 +321,7 @@ def main():
         check_outdated_version(w, suits[1])
         check_unnamed_version(w, suits[1])
         check_supplement(w, suits[1])
+        check_unreviewed_draft(w, suits[8])
         check_many(w, *suits[4:8])
         check_never_sent(w, suits[4:7], consortium.PROGRAM)
         if PREVIOUS:

@@ -97,7 +97,10 @@ static enum gz_err choose_version_to_pack(struct suit_page_request *c, struct su
         return refuse(why, GZ_CONFLICT, "本案不是在本系统起草的，无立案材料");
     TRY(suit_versions_choose_download(c->l->db, &c->view.row, out, why));
     if (out->state != SUIT_APPROVED) return refuse(why, GZ_CONFLICT, "复核通过后方可下载立案材料");
-    if (c->view.status.is_filed) return GZ_OK;
+    const bool is_unsent_supplement = suit_needs_corrected_documents(&c->view.status) &&
+                                      out->version == c->view.row.version &&
+                                      suit_has_requested_corrections(out, &c->view.status);
+    if (c->view.status.is_filed && !is_unsent_supplement) return GZ_OK;
     if (c->view.problems.changes.rows != NULL)
         return refuse(why, GZ_CONFLICT, "起草后记录有变更：请重新起草，复核通过后再下载");
     return refuse_if_rights_expired(&c->view.problems.findings, why);

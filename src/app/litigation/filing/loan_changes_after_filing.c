@@ -14,6 +14,7 @@
 #include "host/json_ref.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/matter.h"
+#include "store/evidence/record.h"
 #include "store/litigation/hand_in_table.h"
 #include "store/litigation/newest_loan_record.h"
 
@@ -225,6 +226,26 @@ static enum gz_err raise_loan_change_task(struct db                             
     return audit_loan_changes_reported_to_staff(db, &c->filing->row, t.until_seq);
 }
 
+/* Lowers *seq to what the court is sure to know while its version is unknown. That may be the
+ * oldest one that is kept, or a lost one, which cannot be younger than the entry. */
+static enum gz_err lower_to_oldest_possible_version(struct loaded_suit *s, uint64_t *seq)
+{
+    DEFER(suit_versions_fini) struct suit_versions kept = {0};
+    DEFER(record_fini) struct record               entry = {0};
+    struct hand_in_row                             last;
+    uint64_t                                       drafted_seq;
+    TRY(hand_in_row_get_newest(s->db, s->row->id, &last));
+    TRY(record_get(s->db, bytes_str(last.record), &entry));
+    if (entry.seq < *seq) *seq = entry.seq;
+    TRY(suit_version_list(s->db, s->row, &kept));
+    if (kept.n == 0) return GZ_OK;
+    DEFER(loaded_suit_fini)
+    struct loaded_suit oldest = loaded_suit_init(s->bank, s->db, &kept.all[0].suit);
+    TRY(loaded_suit_get_last_record_seq(&oldest, &drafted_seq));
+    if (drafted_seq < *seq) *seq = drafted_seq;
+    return GZ_OK;
+}
+
 /* Finds the sequence number of the loan's last record that the court knows of or that staff have
  * dealt with. Later records are new changes. */
 static enum gz_err find_last_record_known_to_court_or_staff(
@@ -236,6 +257,7 @@ static enum gz_err find_last_record_known_to_court_or_staff(
                                                                     : c->task.from_seq;
     if (*from != 0) return GZ_OK;
     TRY(loaded_suit_get_last_record_seq(s, from));
+    if (hand_in_version_is_unknown(&c->filing->row)) TRY(lower_to_oldest_possible_version(s, from));
     TRY(newest_record_that_can_affect_suit(s->db, s->row->matter_id, *from, &newest));
     if (newest.seq != 0) TRY(find_last_record_seq_reported_to_staff(s->db, s->row, &reported_seq));
     if (reported_seq > *from) *from = reported_seq;

@@ -78,7 +78,8 @@ static enum gz_err infer_from_last_reviewed(struct db *db, const struct suit *s,
 }
 
 /* `at_court` is the version that the court had before a supplement, or 0. The only new version that
- * was downloaded counts. If none was, it is the one that was current when the court got it. */
+ * was downloaded counts. If none was, it is the one that was current when the court got it, unless
+ * that one still awaited review: staff may then have taken the one before it. */
 static enum gz_err infer_version(const struct hand_in *h, const struct suit *s, uint64_t at_court,
                                  uint64_t *out)
 {
@@ -95,8 +96,9 @@ static enum gz_err infer_version(const struct hand_in *h, const struct suit *s, 
         *out = ++downloaded_n == 1 ? one->suit.version : HAND_IN_UNKNOWN_VERSION;
     }
     if (downloaded_n > 0) return GZ_OK;
-    if (s->drafted_ms > by_ms && s->version > 1)
-        return infer_from_last_reviewed(h->db, s, by_ms, out);
+    const bool was_approved = s->state == SUIT_APPROVED && s->approved_ms <= by_ms;
+    const bool was_ready = at_court == 0 ? was_approved : s->drafted_ms <= by_ms;
+    if (!was_ready && s->version > 1) return infer_from_last_reviewed(h->db, s, by_ms, out);
     /* A supplement without an approved new version consists of further papers alone. */
     *out = at_court != 0 && s->state != SUIT_APPROVED ? at_court : s->version;
     return GZ_OK;
