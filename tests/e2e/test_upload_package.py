@@ -190,6 +190,9 @@ class Package(unittest.TestCase):
                   if re.fullmatch(rf"原件/证据{int(number):02}_[^/]*\.{suffix}\w*", name)]
         return name
 
+    def test_the_list_offers_no_sending(self):
+        self.assertTrue(must(YU, "filings")["is_by_hand"])
+
     def test_each_slot_has_one_pdf(self):
         self.assertEqual(sorted(name for name in self.files if "/" not in name),
                          [CHECKLIST, *(f"{slot}.pdf" for slot in SLOTS)])

@@ -19,7 +19,7 @@ import ChangesSinceDraft from './suit/ChangesSinceDraft.vue'
 import type { ApiSchemas } from './menu-counts'
 
 /** One filed case: its problems, the available actions, and the documents from the court. */
-const props = defineProps<{ reference: string; stage: string; today: string }>()
+const props = defineProps<{ reference: string; stage: string; today: string; isByHand?: boolean }>()
 const emit = defineEmits<{ changed: [] }>()
 
 const { data, error, reload } = useLoad(
@@ -230,7 +230,13 @@ const history = computed(() =>
           <el-button v-if="isActionAvailable('resend')" type="primary" @click="queueCaseSubmission"
             >按原内容再次提交</el-button
           >
-          <el-button v-if="isActionAvailable('file')" type="primary" @click="queueCaseSubmission"
+          <RouterLink v-if="isActionAvailable('file') && isByHand" :to="`/suits/${reference}`"
+            >到案件页下载立案材料、登记已提交</RouterLink
+          >
+          <el-button
+            v-else-if="isActionAvailable('file')"
+            type="primary"
+            @click="queueCaseSubmission"
             >提交本案</el-button
           >
           <WithdrawOrAmendDialog

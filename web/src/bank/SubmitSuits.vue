@@ -4,8 +4,9 @@ import { hasPendingAction } from '../common/pending-actions'
 import { queueCourtSubmission } from './queue-court-submission'
 import UnsealedWarning from './seals/UnsealedWarning.vue'
 
-/** The form that submits approved suits to their courts as a named batch. */
-const props = defineProps<{ ready: string[]; name: string }>()
+/** The form that submits approved suits to their courts as a named batch. A bank that cannot
+ * send them gets a hint instead, since its two buttons are in the bar of the chosen suits. */
+const props = defineProps<{ ready: string[]; name: string; isByHand?: boolean }>()
 
 const name = ref(props.name)
 watch(
@@ -28,7 +29,11 @@ const queueBatchSubmission = () => {
 </script>
 
 <template>
-  <form class="bar no-print" @submit.prevent="queueBatchSubmission">
+  <div v-if="isByHand" class="bar no-print">
+    <span class="soft">请勾选案件，下载立案材料；提交法院后，再勾选并登记已提交。</span>
+    <UnsealedWarning :references="ready" />
+  </div>
+  <form v-else class="bar no-print" @submit.prevent="queueBatchSubmission">
     <label for="batch-name">批次名称</label>
     <el-input id="batch-name" v-model="name" maxlength="20" />
     <span class="soft">只提交部分案件的，请先勾选。</span>

@@ -189,6 +189,7 @@ const unscreened = computed(() =>
       v-if="view.key === 'filing' && hasPermission('suit.file') && found.some(isReadyToFile)"
       :ready="toFile.map((row) => row.key)"
       :name="answers.filing!.new_batch"
+      :is-by-hand="answers.filing!.is_by_hand"
     />
     <CaseTable
       v-if="isLoaded && listed.length"
@@ -221,6 +222,7 @@ const unscreened = computed(() =>
         v-else-if="row.filing || row.suit?.filed || row.stage === 'ready'"
         :reference="row.key"
         :stage="row.filing?.stage ?? row.stage"
+        :is-by-hand="answers.filing?.is_by_hand"
         :today="today"
         @changed="reload"
       />

@@ -30,7 +30,8 @@ static enum gz_err write_filed_suit_row(void *ctx, const struct cached_suit *s)
 
 enum gz_err filed_suit_list_write_json(struct suit_list_cache          *b,
                                        const struct permission_request *who, struct date today,
-                                       struct list_cache_cursor *cursor, struct buf *out)
+                                       bool is_by_hand, struct list_cache_cursor *cursor,
+                                       struct buf *out)
 {
     DEFER(filed_suit_list_writer_fini)
     struct filed_suit_list_writer x = {
@@ -44,8 +45,9 @@ enum gz_err filed_suit_list_write_json(struct suit_list_cache          *b,
         return GZ_OK;
     }
     DEFER(json_unref)
-    json_t *rest = json_pack("{s:o, s:o, s:O*}", "batches", filing_batches_json(&x.batches),
-                             "new_batch", filing_batches_suggest_name(&x.batches, today), "gone",
+    json_t *rest = json_pack("{s:b, s:o, s:o, s:O*}", "is_by_hand", is_by_hand, "batches",
+                             filing_batches_json(&x.batches), "new_batch",
+                             filing_batches_suggest_name(&x.batches, today), "gone",
                              cursor->last_seen_change == 0 ? NULL : x.removed_references);
     DEFER(json_text_wipe_and_free) char *text = json_dump_without_braces(rest);
     return text == NULL ? GZ_MEMORY : buf_add_all(out, "],", text, "}");

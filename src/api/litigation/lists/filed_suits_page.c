@@ -82,6 +82,17 @@ static uint64_t hash_account_permissions(const struct permission_request *p)
     return read_be64(digest.b);
 }
 
+/* Sets *out to whether the bank has neither a court's platform nor a robot that may file suits. */
+static enum gz_err files_only_by_hand(const struct case_site *site, struct buf *why, bool *out)
+{
+    DEFER(litigation_context_release) struct litigation_context *l = NULL;
+    *out = site->court == NULL;
+    if (!*out || site->robots.can_file_suits == NULL) return GZ_OK;
+    TRY(litigation_context_acquire(site->pool, &l, why));
+    *out = !site->robots.can_file_suits(site->robots.ctx, l->db);
+    return GZ_OK;
+}
+
 /* Returns the list of filed suits. A polling page sends a version tag (like an ETag) and gets only
  * the changes since that version. The tag becomes invalid when the user's permissions change or a
  * new year begins, because a new batch's name contains the year. */
@@ -104,9 +115,12 @@ static enum gz_err get_filed_suits_and_batches(void *ctx, struct page_call *call
     TRY(suit_list_cache_update_suit_stages(p->board, p->days, today));
     TRY(suit_list_cache_version(p->board, &now));
     cursor.current_change = now.suit_change_count;
-    if (cursor.last_seen_change != now.suit_change_count)
-        TRY(filed_suit_list_write_json(p->board, &call->permit, today, &cursor,
+    if (cursor.last_seen_change != now.suit_change_count) {
+        bool is_by_hand;
+        TRY(files_only_by_hand(p->site, &call->why, &is_by_hand));
+        TRY(filed_suit_list_write_json(p->board, &call->permit, today, is_by_hand, &cursor,
                                        &call->reply->body));
+    }
     (void)snprintf(mark + prefix_length, sizeof mark - prefix_length, "%llu",
                    (unsigned long long)cursor.current_change);
     return reply_with_version_tag(call->reply, mark);
