@@ -119,7 +119,7 @@ def read_complaints(life, online, mixed):
     check("of two drawdowns only the unexpired one is declared due",
           [note.get("due_by_complaint") for note in suit["notes"]] == [None, True]
           and "本金96,205.42元（其中尚未到期的6,000.00元" in text and "已于2026年1月6日到期" in text
-          and "以尚欠本金90,205.42元为基数" in text, text)
+          and "以已到期的本金90,205.42元为基数" in text, text)
 
 
 def term_and_sum(life, suit):

@@ -28,25 +28,34 @@ static bool is_first_borrower(const struct case_dispute *c, const struct case_de
            defendant_has_role(c, d, "borrower");
 }
 
-static int64_t find_service_day(const struct case_dispute *c)
+/* Whoever provided collateral and has also inherited the debt owes it as the borrower did. */
+static bool is_only_surety(const struct case_dispute *c, const struct case_defendant *d)
 {
-    int64_t on_debtors = 0, on_all = 0;
+    return defendant_has_role(c, d, "guarantor") ||
+           (defendant_has_role(c, d, "owner") && !defendant_claimed_liability(c, d).is_heir);
+}
+
+/* If only sureties are sued, one of them has succeeded the borrower, so all of them count. */
+bool complaint_service_needs(const struct case_dispute *c, const struct case_defendant *d)
+{
+    bool has_debtor = false;
     for (size_t i = 0; i < c->court_case.defendants_n; i++) {
-        const struct case_defendant *d = &c->court_case.defendants[i];
-        const int64_t                day = first_service_on(c, d);
-        const bool                   is_party = dispute_defendant_is_still_party(c, d);
-        if (is_first_borrower(c, d) && (is_party || day != UNSERVED)) return day;
-        if (!is_party) continue;
-        const bool is_surety =
-            defendant_has_role(c, d, "guarantor") || defendant_has_role(c, d, "owner");
-        if (day > on_all) on_all = day;
-        if (day > on_debtors && !is_surety) on_debtors = day;
+        const struct case_defendant *one = &c->court_case.defendants[i];
+        const bool                   is_party = dispute_defendant_is_still_party(c, one);
+        if (is_first_borrower(c, one) && (is_party || first_service_on(c, one) != UNSERVED))
+            return one == d;
+        has_debtor |= is_party && !is_only_surety(c, one);
     }
-    return on_debtors != 0 ? on_debtors : on_all != 0 ? on_all : UNSERVED;
+    return dispute_defendant_is_still_party(c, d) && (!has_debtor || !is_only_surety(c, d));
 }
 
 struct date complaint_service_on_borrower(const struct case_dispute *c)
 {
-    const int64_t day = find_service_day(c);
-    return day == UNSERVED ? (struct date){0} : date_of_days(day);
+    int64_t last = 0;
+    for (size_t i = 0; i < c->court_case.defendants_n; i++) {
+        const struct case_defendant *d = &c->court_case.defendants[i];
+        if (complaint_service_needs(c, d) && first_service_on(c, d) > last)
+            last = first_service_on(c, d);
+    }
+    return last == 0 || last == UNSERVED ? (struct date){0} : date_of_days(last);
 }

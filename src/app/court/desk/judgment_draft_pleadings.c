@@ -56,6 +56,8 @@ static const struct suit_field_schema pleading_facts[] = {
     PLEADED(DATE, notified_on),
     PLEADED(TRUTH, is_declared),
     PLEADED(DATE, served_on),
+    PLEADED(LIST, served, .group = &draft_list_item_group),
+    PLEADED(TRUTH, has_second_ground),
     PLEADED(TEXT, earlier_suit),
 };
 const struct suit_object_schema judgment_pleadings_group =
@@ -216,9 +218,24 @@ static struct bytes find_clause(const struct case_award_calculation *a, const ch
     return draft_sanitise_line(pool, pool_copy_string(pool, clause));
 }
 
+/* Where several have borrowed, or the borrower is dead, "the borrower" would name the wrong one. */
+static void add_served_parties(const struct case_dispute *c, struct memory_pool *pool,
+                               struct suit_struct_array *out)
+{
+    const struct filed_suit_defendant_view suit = case_data_for_defence_form(&c->court_case, 0);
+    for (size_t i = 0; i < c->court_case.defendants_n; i++) {
+        const struct case_defendant *d = &c->court_case.defendants[i];
+        const bool is_only_borrower = strcmp(filed_suit_element(&suit, "borrower"), d->name) == 0;
+        if (is_only_borrower || !complaint_service_needs(c, d)) continue;
+        append_draft_list_item(
+            pool, out,
+            (struct draft_list_item){.what = draft_party_label(pool, &c->court_case, d->position)});
+    }
+}
+
 /* A day of service that the plaintiff states counts only if the court finds the term as claimed. */
 static void add_declaration_to_draft(const struct case_award_calculation *a,
-                                     struct judgment_pleadings           *out)
+                                     struct memory_pool *pool, struct judgment_pleadings *out)
 {
     const struct pleaded_declaration declared =
         pleaded_declaration_read(a->dispute->court_case.decoded.filing.elements);
@@ -226,6 +243,7 @@ static void add_declaration_to_draft(const struct case_award_calculation *a,
                                case_award_finding_on_dispute_topic(a, TOPIC_TERM) == RESULT_PROVED;
     out->is_declared = pleaded_declaration_exists(declared);
     out->served_on = is_as_pleaded ? declared.served_on : complaint_service_on_borrower(a->dispute);
+    if (out->is_declared && !is_as_pleaded) add_served_parties(a->dispute, pool, &out->served);
 }
 
 struct judgment_pleadings judgment_pleadings_collect(const struct case_award_calculation *a,
@@ -239,12 +257,13 @@ struct judgment_pleadings judgment_pleadings_collect(const struct case_award_cal
         .lacks_records = a->compared.repayment_review.is_overdue,
         .is_amended = c->amended_ms > 0,
         .claims = draft_sanitise_sentences(pool, filed_suit_element(&suit, "claims_text")),
+        .has_second_ground = strstr(filed_suit_element(&suit, "claims_text"), "同时作为") != NULL,
         .story = draft_sanitise_sentences(pool, filed_suit_element(&suit, "facts_text")),
         .acceleration_clause = find_clause(a, "acceleration_clause", "clause.acceleration", pool),
         .costs_clause = find_clause(a, "costs_clause", "clause.costs", pool),
         .notified_on = pleaded_facts_notice_day(c->court_case.decoded.filing.elements),
         .earlier_suit = draft_sanitise_sentences(pool, c->court_case.decoded.filing.earlier_suit)};
-    add_declaration_to_draft(a, &out);
+    add_declaration_to_draft(a, pool, &out);
     add_hearing_to_draft(&c->court_case, pool, &out);
     for (size_t i = 0; i < c->court_case.defendants_n; i++)
         if (dispute_defendant_is_still_party(c, &c->court_case.defendants[i]))

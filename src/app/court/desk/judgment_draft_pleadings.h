@@ -36,6 +36,10 @@ struct judgment_pleadings {
     /* A complaint has declared the loan due, and reached the borrower on `served_on`. */
     bool         is_declared;
     struct date  served_on;
+    /* Whom it had reached by then, unless that is the only borrower (struct draft_list_item). */
+    struct suit_struct_array served;
+    /* A defendant is sued as a successor besides his own ground, which no order covers. */
+    bool                     has_second_ground;
     struct bytes earlier_suit; /* what the plaintiff says of an earlier suit on this loan */
 };
 extern const struct suit_object_schema judgment_pleadings_group;

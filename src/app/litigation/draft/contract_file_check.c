@@ -8,13 +8,26 @@
 #include "base/wiped_buf.h"
 #include "document/recognition/poppler_pdf_tools.h"
 #include "litigation/contract_text.h"
+#include "litigation/suit_claim_amounts.h"
+
+/* A suit's list of signers has only their names, so the operator is found among the defendants. */
+static const struct suit_person *find_shop_operator(const struct suit_facts *suit,
+                                                    struct bytes             name)
+{
+    const struct suit_party *all = suit->defendants.first;
+    for (size_t i = 0; i < suit->defendants.n; i++)
+        if (bytes_eq(all[i].name, name) && all[i].shop_operator != NULL)
+            return all[i].shop_operator;
+    return NULL;
+}
 
 /* Whoever is sued in a borrower's place did not sign. A shop may have signed under its operator's
  * name. */
-static bool names_signer(struct bytes text, const struct suit_party *borrower, struct bytes *name)
+static bool names_signer(const struct suit_facts *suit, struct bytes text,
+                         const struct suit_party *borrower, struct bytes *name)
 {
-    const struct suit_person *shop_operator = borrower->shop_operator;
-    *name = borrower->inherits_debt ? borrower->stands_for->name : borrower->name;
+    const struct suit_person *shop_operator = find_shop_operator(suit, borrower->name);
+    *name = borrower->stands_for != NULL ? borrower->stands_for->name : borrower->name;
     return contract_text_mentions(text, *name) ||
            (shop_operator != NULL && contract_text_mentions(text, shop_operator->name));
 }
@@ -38,15 +51,15 @@ static enum gz_err find_missing(const struct suit_facts         *suit,
                                 const struct suit_evidence_item *item, struct bytes text,
                                 struct buf *missing)
 {
-    const struct suit_party *parties = suit->defendants.first;
+    const struct suit_party *parties = suit->derived->signed_borrowers.first;
     missing->n = 0;
     if (!contract_text_is_readable(text)) return GZ_OK;
     if (!contract_text_mentions(text, suit->contract->no))
         TRY(list_missing("合同编号", suit->contract->no, missing));
-    for (size_t i = 0; !is_supplementary_agreement(item) && i < suit->defendants.n; i++) {
+    for (size_t i = 0; !is_supplementary_agreement(item) && i < suit->derived->signed_borrowers.n;
+         i++) {
         struct bytes name;
-        if (bytes_eq(parties[i].role, BYTES_LIT("borrower")) &&
-            !names_signer(text, &parties[i], &name))
+        if (!names_signer(suit, text, &parties[i], &name))
             TRY(list_missing("借款人", name, missing));
     }
     return GZ_OK;
