@@ -161,7 +161,7 @@ static enum gz_err open_loan_request_context(const struct litigation_pages_conte
 static enum gz_err prepare_splitting_of_repayments(struct loan_page_request_context *c,
                                                    const struct page_call           *call)
 {
-    const enum gz_err e = due_by_complaint_load(c->l, date_in_beijing(call->now), &c->facts);
+    const enum gz_err e = due_by_complaint_load(c->l, NULL, date_in_beijing(call->now), &c->facts);
     return e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY ? e : GZ_OK;
 }
 

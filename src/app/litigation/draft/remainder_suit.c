@@ -6,18 +6,20 @@
 #include "base/wiped_buf.h"
 #include "litigation/loan_claim_calculation.h"
 
-enum gz_err remainder_suit_narrow_facts(const struct litigation_context *l, const char *suit,
-                                        struct date today, struct loan_facts *f)
+enum gz_err remainder_suit_narrow_facts(const struct litigation_context *l,
+                                        struct loaded_suit *suit, struct date today,
+                                        struct loan_facts *f)
 {
     DEFER(loan_history_free) struct loan_history *h = NULL;
-    TRY(due_by_complaint_load(l, today, f));
+    TRY(due_by_complaint_load(l, suit, today, f));
     if (loan_newest_record_of_kind(f, JUDGMENT_KIND, 0) == NULL) return GZ_OK;
     bool is_named = false;
     for (size_t i = 0; i < f->rows.records_n; i++)
         is_named |= voucher_recorded(&f->rows.records[i], BYTES_LIT("not_due")).n > 0;
     if (!is_named) return GZ_OK;
     TRY(loan_history_build_from_records(l, f, today, &h));
-    if (judgment_remainder_exists(loan_history_suit_by_reference(h, suit))) return GZ_OK;
+    const char *reference = suit != NULL ? suit->row->reference : "";
+    if (judgment_remainder_exists(loan_history_suit_by_reference(h, reference))) return GZ_OK;
     return loan_facts_set_remainder(f, judgment_remainder_terms(h));
 }
 

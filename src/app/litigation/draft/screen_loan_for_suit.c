@@ -177,7 +177,7 @@ static enum gz_err calculate_claim_for_screening(const struct litigation_context
         answered = json_object_get(suit_settings_for_loan(l->settings, &s->facts), "costs");
     DEFER(json_unref) json_t *costs = suit_manual_edits_apply_to_costs(s->manual_edits, answered);
     if (costs == NULL) return GZ_MEMORY;
-    TRY(remainder_suit_narrow_facts(l, "", today, &s->facts));
+    TRY(remainder_suit_narrow_facts(l, NULL, today, &s->facts));
     loan_claim_drop_judged_costs(&s->facts, costs);
     const enum gz_err e = loan_claim_calculate_and_encode_json(
         &s->facts, suit_settings_interest_rules(l->settings, &s->facts), today, costs, &s->claim,

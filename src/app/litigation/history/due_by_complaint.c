@@ -93,6 +93,7 @@ enum gz_err due_by_complaint_apply(const struct loan_history *h, struct loan_fac
 
 struct declaration_search {
     const struct litigation_context *l;
+    struct loaded_suit              *opened;
     bool                             is_found;
 };
 
@@ -103,16 +104,17 @@ static enum gz_err search_suit_for_declaration(void *ctx, const struct suit *s)
     DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_init(x->l->bank, x->l->db, s);
     const struct bytes                         member = BYTES_LIT("\"due_by_complaint\"");
     struct bytes                               text;
-    TRY(loaded_suit_get_json_text(&loaded, &text));
+    const bool is_opened = loaded_suit_is_same_version(x->opened, s);
+    TRY(loaded_suit_get_json_text(is_opened ? x->opened : &loaded, &text));
     x->is_found |= text.n > 0 && memmem(text.p, text.n, member.p, member.n) != NULL;
     return GZ_OK;
 }
 
-enum gz_err due_by_complaint_load(const struct litigation_context *l, struct date today,
-                                  struct loan_facts *f)
+enum gz_err due_by_complaint_load(const struct litigation_context *l, struct loaded_suit *opened,
+                                  struct date today, struct loan_facts *f)
 {
     DEFER(loan_history_free) struct loan_history *h = NULL;
-    struct declaration_search                     x = {.l = l};
+    struct declaration_search                     x = {.l = l, .opened = opened};
     TRY(suit_list_of_loan(l->db, f->matter_id, search_suit_for_declaration, &x));
     if (!x.is_found) return GZ_OK;
     TRY(loan_history_read(l, f->matter_id, today, &h));

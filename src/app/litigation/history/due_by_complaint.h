@@ -6,6 +6,7 @@
 #include "app/loan/loan_facts_from_records.h"
 #include "litigation/loan_event.h"
 
+struct loaded_suit;
 struct loan_history;
 /* What one filed suit declares due. Only `awaits_service` is cached. */
 struct complaint_declaration {
@@ -23,6 +24,7 @@ void        due_by_complaint_follow_suits(struct loan_history *h);
 /* Tells calculations on `f` of the served complaints in `h`, which may be NULL. */
 enum gz_err due_by_complaint_apply(const struct loan_history *h, struct loan_facts *f);
 /* Does the same for a caller without a history. It builds one only if a suit speaks of such a
- * complaint, and has the same conditions as loan_history_read. */
-enum gz_err due_by_complaint_load(const struct litigation_context *l, struct date today,
-                                  struct loan_facts *f);
+ * complaint, and has the same conditions as loan_history_read. `opened` is a suit that the caller
+ * has loaded already, or NULL. */
+enum gz_err due_by_complaint_load(const struct litigation_context *l, struct loaded_suit *opened,
+                                  struct date today, struct loan_facts *f);
