@@ -32,6 +32,7 @@ static int set_up(void **state)
         .kind = BYTES_LIT("loan.contract"), .fields_n = 1, .fields = &w->signature};
     w->payment = &w->entry;
     w->notes[0] = w->notes[1] = (struct loan_note){.is_sued = true,
+                                                   .accelerated_on = LOAN_NEVER,
                                                    .payments_n = 1,
                                                    .payments = &w->payment,
                                                    .bank_balances.repayment = w->payment};
