@@ -319,10 +319,10 @@ def check_rates(desk, check):
     check("a low penalty rate stops", (got := draft_rated(desk, low))
           == ("stopped", ["penalty_low"]), got)
     form = next(form["act"] for place in desk.pages["feng"].ask("GET", "settings")[1]["places"]
-                for form in place["forms"] if form["key"] == "text" and place["loans"])
+                for form in place["forms"] if form["key"] == "penalty" and place["loans"])
     values = {one["key"]: one.get("known", "") for one in form["fields"]} | form["with"]
     answers = [desk.post("feng", "settings", values | {
-        "act": "text", "terms/penalty_surcharge": typed, "reason": "按合同文本"})
+        "act": "penalty", "terms/penalty_surcharge": typed, "reason": "按合同文本"})
                for typed in ("1.5倍", "50")]
     check("a surcharge is set once", [status for status, _ in answers] == [400, 200], answers)
     check("and the reviewer is told", (got := draft_rated(desk, low))

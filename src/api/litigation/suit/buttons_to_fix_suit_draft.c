@@ -126,10 +126,14 @@ static bool offer_link_to_write_demand_letter(const struct draft_problem_context
 static bool offer_link_to_settings_form(const struct draft_problem_context *p, const char *form,
                                         json_t *actions)
 {
-    static const struct fix_button_label names[] = {
-        {"lender", "修改原告"},    {"service", "修改原告送达地址"}, {"agents", "修改代理人"},
-        {"court", "修改受诉法院"}, {"text", "修改合同条款"},        {0}};
-    const char *name = find_label_of_fix_button(names, form);
+    static const struct fix_button_label names[] = {{"lender", "修改原告"},
+                                                    {"service", "修改原告送达地址"},
+                                                    {"agents", "修改代理人"},
+                                                    {"court", "修改受诉法院"},
+                                                    {"text", "修改合同条款"},
+                                                    {"penalty", "设置罚息上浮幅度"},
+                                                    {0}};
+    const char                          *name = find_label_of_fix_button(names, form);
     if (name != NULL)
         append_link_action(name,
                            json_sprintf("/settings?loan=%s&form=%s&back=/suits/%s",

@@ -28,6 +28,7 @@ const struct settings_form_definition setting_forms[] = {
      "通知和手机页面向担保人、有裁判的借款人和未记录还款账号的借款人显示。"},
     {BANK_LICENCE_FORM, "营业执照", "branches", "随强制执行申请书提交。换发执照后请重新上传。"},
     {"text", "名称和条款", "texts", "条款编号按合同原文填写，例如“第五条”。"},
+    {"penalty", "罚息", "texts", "适用于使用该文本的全部贷款；保存后将重新计算欠款。"},
 };
 const size_t setting_forms_n = COUNT_OF(setting_forms);
 
@@ -92,7 +93,7 @@ const struct settings_form_field_definition setting_fields[] = {
     FIELD("text", "contract/clauses/jurisdiction/no", "管辖条款", TEXT, .need = SETTING_TOGETHER),
     FIELD("text", "contract/clauses/jurisdiction/text", "管辖条款原文", LONG,
           .need = SETTING_TOGETHER),
-    FIELD("text", "terms/" LOAN_SURCHARGE_SETTING, "罚息上浮幅度（%）", SURCHARGE, MAY_LACK,
+    FIELD("penalty", "terms/" LOAN_SURCHARGE_SETTING, "罚息上浮幅度（%）", SURCHARGE, MAY_LACK,
           .hint =
               "按罚息条款填写，例如 50。合同记录未载明罚息年利率或其低于借款利率的，按此计算。"),
 };
