@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, onMounted, ref } from 'vue'
 import { useRoute } from 'vue-router'
 import EmptyState from '../common/EmptyState.vue'
 import StatusBadge from '../common/StatusBadge.vue'
@@ -111,11 +111,19 @@ const uploadStampedScans = async (files: File[]) => {
   uploads.value++
 }
 
+/** Whether the bank has neither a platform nor a robot, so that staff hand in every suit. */
+const isByHand = ref(false)
+onMounted(async () => {
+  if (!hasPermission('suit.file')) return
+  const answer = await bank.GET('/api/filings').catch(() => undefined)
+  isByHand.value = answer?.data?.is_by_hand ?? false
+})
 /**
- * Returns the suits that are not filed yet. Supplementary documents for a filed suit are not
- * submitted here but from the suit's own page.
+ * Returns the suits that the program can still send. Supplementary documents for a filed suit are
+ * not submitted here but from the suit's own page.
  */
-const filterUnfiledSuits = (list: SuitSealingStatus[]) => list.filter((suit) => !suit.is_filed)
+const filterUnfiledSuits = (list: SuitSealingStatus[]) =>
+  isByHand.value ? [] : list.filter((suit) => !suit.is_filed)
 const queueFilingOfSealedSuits = async (list: SuitSealingStatus[]) => {
   const references = filterUnfiledSuits(list).map((suit) => suit.reference)
   const batch = (await getDataOrThrow(bank.GET('/api/filings'))).new_batch
@@ -153,7 +161,7 @@ const sealActs = computed<PageAction[]>(() => [
         },
       ]
     : []),
-  { key: 'seal', name: '仅盖章，暂不提交', says: says.value },
+  { key: 'seal', name: isByHand.value ? '加盖电子印章' : '仅盖章，暂不提交', says: says.value },
 ])
 const progress = ref('')
 /** Seals one suit at a time, so that each request is short and a refusal stops no other suit. */
