@@ -68,4 +68,9 @@ fields:
   - {name: effect_asked, label: 登记时有无核对对欠款的影响, type: enum, choices: [有], class: C1, mask: none, required: false}
   - {name: transfer, label: 所核对的执行款的证据编号, type: text, max: 64, class: C1, mask: none, required: false}
   - {name: after_instalments, label: 执行和解付清后, type: text, max: 32, class: C1, mask: none, required: false}
+  - {name: periods, label: 计息分段, type: text, max: 8000, class: C2, mask: hidden, store: business, required: false}
+  - {name: claim_counted_until, label: 诉讼请求已计入还款的截止日, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}
+  - {name: calculated_interest, label: 按合同计算的利息, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: calculated_penalty, label: 按合同计算的罚息, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: calculated_compound, label: 按合同计算的复利, type: money, class: C2, mask: hidden, store: business, required: false}
   - {name: file/1, label: 凭据, type: file, class: C2, mask: hidden, required: false}

@@ -25,6 +25,24 @@ static const struct form_field rate_columns[] = {
     {"rate", "利率", RATE},
     {0}};
 
+const struct form_field operative_part_undated_fields[] = {
+    {"rate", "另定利率", RATE, OPTIONAL},
+    {"interest_rate", "欠息的利率", RATE, OPTIONAL},
+    {"rates", "分笔计息", TYPED_ROWS, OPTIONAL, .columns = rate_columns,
+     .lines_max = OPERATIVE_ACCRUALS_MAX},
+    {"bases", "分段计息", TYPED_ROWS, OPTIONAL, .columns = dated_columns,
+     .lines_max = OWED_BASES_MAX},
+    {0}};
+
+/* A first day or base may be a word, so app/form/interest_period_form.c reads their texts. */
+static const struct form_field period_columns[] = {
+    {"on", "计息对象", TYPED_CHOICE, .choices = FORM_CHOICES({"本金", NULL}, {"利息", NULL}),
+     .error_message = "须为“本金”或“利息”"},
+    {"from", "起算日", .type = TYPED_TEXT},
+    {"base", "基数", .type = TYPED_TEXT},
+    {"rate", "利率", TYPED_TEXT, .max = 2 * JUDGED_RATE_TEXT_MAX},
+    {0}};
+
 static const char *const presence_labels[] = {"", "有", NULL};
 
 static const struct operative_part_field fields[] = {
@@ -35,7 +53,8 @@ static const struct operative_part_field fields[] = {
      FORM(SUMS, "principal", "本金", SUM)},
     {MEMBER(FEN, sums.interest), "interest", REQUIRED_IN_FILE,
      FORM(SUMS, "interest", "利息", SUM,
-          .hint = "文书将利息、罚息、复利合并列示的，请填入“罚息”，此处填 0。")},
+          .hint = "文书将利息、罚息、复利合并列示的，请填入“罚息”，此处填 0；"
+                  "合计与请求相同的，按请求的构成计算复利。")},
     {MEMBER(FEN, sums.penalty), "penalty", REQUIRED_IN_FILE, FORM(SUMS, "penalty", "罚息", SUM)},
     {MEMBER(FEN, sums.compound), "compound", REQUIRED_IN_FILE, FORM(SUMS, "compound", "复利", SUM)},
     {MEMBER(FEN, sums.damages), "damages", FORM(SUMS, "damages", "违约金", SUM, OPTIONAL)},
@@ -52,32 +71,30 @@ static const struct operative_part_field fields[] = {
     {MEMBER(FEN, publication_fee), "fee/publication"},
     {MEMBER(FEN, own_fee), .form.key = "own_fee"},
 
-    {MEMBER(DAY, counted_until), "counted_until", REQUIRED_IN_FILE,
-     FORM(INTEREST, "counted_until", "计息截止日", TYPED_ANY_DAY,
-          .hint = "该日之后的还款，从上述金额中扣除。")},
+    {MEMBER(DAY, counted_until), "counted_until",
+     FORM(INTEREST, "counted_until", "计息截止日", TYPED_ANY_DAY, OPTIONAL,
+          .hint = "上述利息算到哪一天。文书未写明的，请留空。")},
     {MEMBER(DAY, deducted_until), "deducted_until",
      FORM(INTEREST, "deducted_until", "还款扣减截止日", TYPED_ANY_DAY, OPTIONAL,
-          .hint = "文书已扣除此后还款的，请填写最后一笔的日期。")},
-    {MEMBER(CHOICE, interest_rule), FORM(INTEREST, "runs", .label = "后续利息"),
+          .hint = "该日之后的还款，从上述金额中扣除。不填的，只扣除计息截止日之后、"
+                  "诉讼请求尚未计入的还款。")},
+    {MEMBER(DAY, claim_counted_until), .form.key = "claim_counted_until"},
+    {MEMBER(FEN, calculated.interest), .form.key = "calculated_interest"},
+    {MEMBER(FEN, calculated.penalty), .form.key = "calculated_penalty"},
+    {MEMBER(FEN, calculated.compound), .form.key = "calculated_compound"},
+    {FORM(INTEREST, "runs", "后续利息",
+          .hint = "“按合同约定”含复利。文书写明起算日、基数或利率的，请选“按另定的年利率”。"),
      later_interest_labels},
-    {FORM(INTEREST, "rate", "另定利率", RATE, OPTIONAL, .when = &if_named,
-          .hint = "请照文书填写，如 4.35%、月利率16.1‰、日万分之五、LPR的1.5倍。")},
-    {FORM(INTEREST, "interest_rate", "欠息的利率", RATE, OPTIONAL, .when = &if_named,
-          .hint = "文书对上述“利息”继续计收复利的，请填写其利率。不填的，不计复利。")},
-    {FORM(INTEREST, "rates", "分笔计息", TYPED_ROWS, OPTIONAL, .when = &if_named,
-          .columns = rate_columns, .lines_max = OPERATIVE_ACCRUALS_MAX,
-          .hint = "各笔利率不同或仅部分金额计息的，改填此项，每笔一行：本金 100000 6.525%，"
-                  "或 利息 3000 6.525%。")},
+    {FORM(INTEREST, "periods", "计息分段", TYPED_ROWS, OPTIONAL, .when = &if_named,
+          .columns = period_columns, .lines_max = INTEREST_PERIODS_MAX,
+          .hint =
+              "每段一行：本金或利息、起算日、基数、利率，文书未写明的填“合同”。如：本金 2025-12-22 "
+              "300000 月利率3‰上浮50%，或 利息 合同 合同 5.4%。")},
     {MEMBER(CHOICE, interest_end),
      FORM(INTEREST, "runs_until", "后续利息计至", OPTIONAL, .hint = "不选的，计至实际清偿之日。"),
      interest_end_labels},
     {MEMBER(DAY, interest_until),
      FORM(INTEREST, "runs_until_day", "指定日期", TYPED_ANY_DAY, OPTIONAL)},
-    {MEMBER(DATED_SUMS, bases), "bases",
-     FORM(INTEREST, "bases", "分段计息", TYPED_ROWS, OPTIONAL, .columns = dated_columns,
-          .lines_max = OWED_BASES_MAX,
-          .hint = "计息本金先后不同的，每段一行，填该段的最后一日和本金：2026-03-01 100000。"
-                  "此后按上述本金计息。不填的，按文书已扣除的还款自动分段。")},
     {MEMBER(COUNT, day_base), "day_base", REQUIRED_IN_FILE,
      FORM(INTEREST, "day_base", "一年的计息天数", TYPED_CHOICE, OPTIONAL,
           .choices = FORM_CHOICES({"360", NULL}, {"365", NULL}))},

@@ -6,6 +6,8 @@
 #include "litigation/judged/operative_part.h"
 
 enum { OPERATIVE_FIELDS_MAX = 64 };
+/* Stands in a row of `periods` for a first day or base that the paper does not name. */
+#define OPERATIVE_AS_CONTRACT "合同"
 
 enum operative_member_type {
     MEMBER_NONE, /* The form's reader converts the field itself. */
@@ -48,6 +50,9 @@ static inline bool operative_part_field_is_recorded(const struct operative_part_
 {
     return f->type != MEMBER_NONE && f->form.key != NULL;
 }
+/* Released requests have these fields in place of `periods`. No page shows them. */
+extern const struct form_field operative_part_undated_fields[];
+
 /* Returns the member's value, or the length of a text or list. */
 int64_t operative_part_field_number(const struct operative_part_field *f,
                                     const struct operative_part       *p);

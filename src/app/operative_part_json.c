@@ -1,5 +1,6 @@
 #include "app/operative_part_json.h"
 
+#include "app/interest_period_words.h"
 #include "app/operative_part_fields.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -25,20 +26,34 @@ json_t *dated_amounts_encode(struct dated_sums list)
     return rows;
 }
 
-json_t *continuing_interest_encode(struct continuing_interest_list list)
+static json_t *period_json(const struct interest_period *row, int64_t base)
+{
+    char       text[RATE_TEXT_SIZE];
+    const bool is_fixed =
+        row->rate.term == LPR_NONE && (row->source == RATE_IS_NAMED || row->rate.fixed_rate > 0);
+    const bool is_plain_yearly = is_fixed && row->surcharge_ppm == 0 && row->rate.ceiling == 0 &&
+                                 bytes_starts(bytes_str(row->rate_text), BYTES_LIT("年利率"));
+    return JSON_OBJECT_OF(
+        PUT("on", accrual_codes[row->base_kind]),
+        PUT_IF(row->from != 0, "from", date_of_days(row->from)),
+        PUT_IF(base != INTEREST_BASE_UNPAID, "base", money_of_fen(base)),
+        PUT_IF(row->balance != 0, "balance", money_of_fen(row->balance)),
+        PUT_IF(is_fixed, "rate", rate_format_as_percent(row->rate.fixed_rate, text)),
+        PUT_IF(!is_plain_yearly, "rate_text", row->rate_text));
+}
+
+json_t *interest_periods_encode(struct interest_periods list)
 {
     json_t *rows = json_array();
-    char    text[RATE_TEXT_SIZE];
-    POOL_EACH(a, list) {
-        const bool is_fixed = a->rate.term == LPR_NONE;
-        const bool is_yearly =
-            is_fixed && bytes_starts(bytes_str(a->rate_text), BYTES_LIT("年利率"));
-        json_array_append_new(
-            rows, JSON_OBJECT_OF(
-                      PUT("on", accrual_codes[a->base_kind]), PUT_FEN("base", a->base),
-                      PUT_IF(is_fixed, "rate", rate_format_as_percent(a->rate.fixed_rate, text)),
-                      PUT_IF(!is_yearly, "rate_text", a->rate_text)));
-    }
+    POOL_EACH(row, list) json_array_append_new(rows, period_json(row, row->base));
+    return rows;
+}
+
+json_t *undated_rates_encode(struct interest_periods rates, struct awarded_sums sums)
+{
+    json_t *rows = json_array();
+    POOL_EACH(row, rates)
+        json_array_append_new(rows, period_json(row, interest_period_base(row, sums)));
     return rows;
 }
 
@@ -82,18 +97,25 @@ json_t *orders_differences_encode(struct orders_differences list)
 
 json_t *operative_part_to_json(const struct operative_part *p)
 {
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    struct undated_interest             undated;
+    const bool is_released = interest_period_words_are_undated(p, &pool, &undated);
     const bool is_agreed = p->document_kind == DECIDED_BY_SETTLEMENT;
-    json_t    *json = JSON_OBJECT_OF(
-           PUT("type", OPERATIVE_TYPE), PUT_IF(is_agreed, "kind", kind_codes[p->document_kind]),
-           PUT("accrues", continuing_interest_encode(p->continuing_interest)),
-           PUT_IF(p->interest_end != UNTIL_PAID, "accrues_until",
+    if (pool_check_for_failed_allocation(&pool) != GZ_OK) return NULL;
+    json_t *json = JSON_OBJECT_OF(
+        PUT("type", is_released ? OPERATIVE_TYPE : OPERATIVE_PERIODS_TYPE),
+        PUT_IF(is_agreed, "kind", kind_codes[p->document_kind]),
+        PUT_IF(is_released, "accrues", undated_rates_encode(undated.rates, p->sums)),
+        PUT_IF(undated.bases.n > 0, "bases", dated_amounts_encode(undated.bases)),
+        PUT_IF(!is_released, "periods", interest_periods_encode(p->periods)),
+        PUT_IF(p->interest_end != UNTIL_PAID, "accrues_until",
                p->interest_end == UNTIL_NAMED_DAY ? json_of_date(date_of_days(p->interest_until))
-                                                     : json_string(end_codes[p->interest_end])),
-           PUT_IF(p->on_default != DEFAULT_UNSTATED, "on_default", on_default_codes[p->on_default]),
-           PUT_IF(is_agreed, "delay", (bool)(p->delay != DELAY_INTEREST_REPLACED)),
-           PUT("liable", liable_parties_encode(p->liable)),
-           PUT_IF(p->priorities.n > 0, "priorities", collateral_priorities_encode(p->priorities)),
-           PUT_IF(p->differences.n > 0, "differences", orders_differences_encode(p->differences)));
+                                                  : json_string(end_codes[p->interest_end])),
+        PUT_IF(p->on_default != DEFAULT_UNSTATED, "on_default", on_default_codes[p->on_default]),
+        PUT_IF(is_agreed, "delay", (bool)(p->delay != DELAY_INTEREST_REPLACED)),
+        PUT("liable", liable_parties_encode(p->liable)),
+        PUT_IF(p->priorities.n > 0, "priorities", collateral_priorities_encode(p->priorities)),
+        PUT_IF(p->differences.n > 0, "differences", orders_differences_encode(p->differences)));
     return operative_part_fields_encode(p, OPERATIVE_AS_FILE, json);
 }
 
@@ -152,24 +174,29 @@ bool dated_amounts_decode(const json_t *rows, struct memory_pool *pool, struct d
     return fits;
 }
 
-bool continuing_interest_decode(const json_t *rows, int days_per_year, struct memory_pool *pool,
-                                struct continuing_interest_list *out)
+bool interest_periods_decode(const json_t *rows, int days_per_year, struct memory_pool *pool,
+                             struct interest_periods *out)
 {
-    bool fits = is_list_or_absent(rows, OPERATIVE_ACCRUALS_MAX + 2);
-    JSON_EACH(row, rows) {
-        const enum interest_base_kind on = read_enum_code(row, "on", accrual_codes, &fits);
-        int64_t                       yearly = 0;
-        const bool                    has_yearly =
-            rate_parse_percent(json_member_bytes(row, "rate"), &yearly) == GZ_OK;
-        struct continuing_interest a = continuing_interest_make_fixed_rate(
-            on, read_amount_in_fen(row, "base", &fits), yearly, pool);
-        fits &= json_has_member(row, "rate_text")
-                    ? continuing_interest_parse_rate(&a, json_member_str(row, "rate_text"),
-                                                     days_per_year, pool)
+    bool fits = is_list_or_absent(rows, INTEREST_PERIODS_MAX);
+    JSON_EACH(json, rows) {
+        int64_t    yearly = 0;
+        const bool has_yearly =
+            rate_parse_percent(json_member_bytes(json, "rate"), &yearly) == GZ_OK;
+        struct interest_period row =
+            interest_period_at_rate(read_enum_code(json, "on", accrual_codes, &fits), yearly, pool);
+        row.from = read_date_member_as_days(json, "from", &fits);
+        if (json_has_member(json, "base")) row.base = read_amount_in_fen(json, "base", &fits);
+        if (json_has_member(json, "balance"))
+            row.balance = read_amount_in_fen(json, "balance", &fits);
+        fits &= json_has_member(json, "rate_text")
+                    ? interest_period_parse_rate(&row, json_member_str(json, "rate_text"),
+                                                 days_per_year, pool)
                     : has_yearly;
-        fits &= !has_yearly || a.rate.fixed_rate == yearly;
-        POOL_APPEND(pool, *out, &a);
+        if (row.source != RATE_IS_NAMED) row.rate.fixed_rate = yearly;
+        fits &= !has_yearly || row.rate.fixed_rate == yearly;
+        POOL_APPEND(pool, *out, &row);
     }
+    interest_periods_sort(*out);
     return fits;
 }
 
@@ -225,16 +252,32 @@ static bool decode_differences(const json_t *rows, struct memory_pool *pool,
     return fits;
 }
 
+static bool decode_undated_interest(const json_t *json, struct memory_pool *pool,
+                                    struct operative_part *p)
+{
+    struct undated_interest undated = {0};
+    const json_t           *rates = json_object_get(json, "accrues");
+    bool                    fits = rates != NULL && p->counted_until != 0 &&
+                interest_periods_decode(rates, p->day_base, pool, &undated.rates) &&
+                dated_amounts_decode(json_object_get(json, "bases"), pool, &undated.bases);
+    POOL_EACH(row, undated.rates)
+        fits &= row->from == 0 && row->base != INTEREST_BASE_UNPAID && row->source == RATE_IS_NAMED;
+    p->periods = interest_periods_from_undated(undated, p->sums, pool);
+    return fits;
+}
+
 static bool decode_interest(const json_t *json, struct memory_pool *pool, struct operative_part *p)
 {
-    bool fits = json_has_member(json, "accrues");
+    bool fits = true;
     p->interest_end = index_in_string_list(end_codes, json_member_str(json, "accrues_until"));
     if (!json_member_is(json, "accrues_until", end_codes[p->interest_end]))
         p->interest_until = read_date_member_as_days(json, "accrues_until", &fits);
     if (p->interest_until != 0) p->interest_end = UNTIL_NAMED_DAY;
-    return fits && p->counted_until != 0 && (p->day_base == 360 || p->day_base == 365) &&
-           continuing_interest_decode(json_object_get(json, "accrues"), p->day_base, pool,
-                                      &p->continuing_interest);
+    if (!fits || (p->day_base != 360 && p->day_base != 365)) return false;
+    if (json_member_is(json, "type", OPERATIVE_TYPE)) return decode_undated_interest(json, pool, p);
+    const json_t *periods = json_object_get(json, "periods");
+    return periods != NULL && interest_periods_decode(periods, p->day_base, pool, &p->periods) &&
+           (p->counted_until != 0 || p->document_kind == DECIDED_BY_JUDGMENT);
 }
 
 static bool decode_settlement_terms(const json_t *json, struct operative_part *p)
@@ -253,7 +296,9 @@ enum gz_err operative_part_from_json(const json_t *json, struct memory_pool *poo
 {
     bool fits = true;
     if (!json_is_object(json)) return GZ_MALFORMED;
-    if (!json_member_is(json, "type", OPERATIVE_TYPE)) return GZ_MISMATCH;
+    if (!json_member_is(json, "type", OPERATIVE_TYPE) &&
+        !json_member_is(json, "type", OPERATIVE_PERIODS_TYPE))
+        return GZ_MISMATCH;
     const bool is_agreed = read_enum_code(json, "kind", kind_codes, &fits) == DECIDED_BY_SETTLEMENT;
     struct operative_part p =
         operative_part_make_empty(is_agreed ? DECIDED_BY_SETTLEMENT : DECIDED_BY_JUDGMENT);

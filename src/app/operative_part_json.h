@@ -6,13 +6,15 @@
 #include "litigation/judged/operative_part.h"
 
 #define OPERATIVE_TYPE "guzheng/operative/v1"
-#define OPERATIVE_SLOT "operative_part"
+/* A part whose interest needs `periods` has this type, which a released bank does not accept. */
+#define OPERATIVE_PERIODS_TYPE "guzheng/operative/v2"
+#define OPERATIVE_SLOT         "operative_part"
 enum { OPERATIVE_FILE_MAX = 256 * 1024 };
 
 /* Encodes what a judgment orders as a new JSON object. Returns NULL if out of memory. */
 json_t     *operative_part_to_json(const struct operative_part *p);
 /* Decodes what a judgment orders. Texts are borrowed from `json`, and lists are in the pool.
- * Unknown members are ignored. GZ_MISMATCH: the JSON's `type` is not OPERATIVE_TYPE. GZ_MALFORMED:
+ * Unknown members are ignored. GZ_MISMATCH: the JSON's `type` is neither of these. GZ_MALFORMED:
  * a member is missing or cannot be read. */
 enum gz_err operative_part_from_json(const json_t *json, struct memory_pool *pool,
                                      struct operative_part *out);
@@ -20,9 +22,11 @@ enum gz_err operative_part_from_json(const json_t *json, struct memory_pool *poo
 /* These functions convert lists from a judgment's orders, such as continuing interest and
  * instalments, to and from JSON. The encoders return a new array. The decoders return false if a
  * row is invalid. */
-json_t *continuing_interest_encode(struct continuing_interest_list list);
-bool    continuing_interest_decode(const json_t *rows, int days_per_year, struct memory_pool *pool,
-                                   struct continuing_interest_list *out);
+json_t *interest_periods_encode(struct interest_periods list);
+bool    interest_periods_decode(const json_t *rows, int days_per_year, struct memory_pool *pool,
+                                struct interest_periods *out);
+/* Encodes the released member `accrues`, which interest_periods_decode reads too. */
+json_t *undated_rates_encode(struct interest_periods rates, struct awarded_sums sums);
 json_t *dated_amounts_encode(struct dated_sums list);
 bool    dated_amounts_decode(const json_t *rows, struct memory_pool *pool, struct dated_sums *out);
 json_t *collateral_priorities_encode(struct collateral_priorities list);

@@ -180,6 +180,37 @@ def check_defendants(s):
           and not s.judge.ask(s.form)["is_replacing"], s.page()["docket"])
 
 
+def check_periods(s):
+    """The paper names no sum of interest and leaves its rates to the contract."""
+    route = f"suits/{s.loan.suit}/judged"
+    with suppress(ConnectionError):
+        report_case_event(s.w.courts.case_port, s.number, "裁判", kind="民事判决书")
+    until(s.is_listed)
+    answers = prefilled_values(s.judge.ask(s.form)) | {
+        "interest": "0", "penalty": "0", "compound": "0", "counted_until": "",
+        "periods": "本金 合同 合同 合同", f"liable.{s.places[1]}": "不承担责任",
+        "uncompared_reason": "文书尚未上传"}
+    s.judge.ask(s.form, answers)
+    sent = s.sent_file()
+    check("the file has the periods, under a type that a released bank refuses",
+          sent["type"] == "guzheng/operative/v2" and not faults_of(sent), sent)
+    later = s.page()["operative"]["confirmed"]["later_interest"]
+    check("the court's page words them",
+          later["periods"] == ["自欠付之日起，以未还本金为基数，按合同约定的利率"], later)
+    s.accept(s.offered("法院判项待采用")["acts"][0])
+    debt = s.w.officer.ask(route)["debt"]
+    check("the bank calculates the interest and does not call it awarded",
+          debt["given"]["interest"] == "0.00" and Decimal(debt["owed"]["interest"])
+          >= Decimal(debt["asked"]["interest"]) + Decimal(debt["asked"]["penalty"]) > 0
+          and "与法院的判项不同" not in str(s.stage()), debt)
+    correction = next(act for act in s.stage()["acts"] if act["key"] == "judgment")
+    s.w.check_refused("one base within the term of a loan in instalments has no contract rate",
+                      s.w.officer.send(route, {
+                          **prefilled_values(correction), **correction["with"], "act": "judgment",
+                          "periods": f"本金 合同 {sent['principal']} 合同", "reason": "按文书"}),
+                      400, "分期到期")
+
+
 def check_settlement(s):
     w, borrower = s.w, s.visitor(s.places[0])
     s.loan.pay("70.00")
@@ -302,7 +333,7 @@ def main():
     with Consortium() as chain:
         port = chain.base_port + 5
         w = SettlementSetup(chain, check, SimpleNamespace(court_port=port, port=port))
-        loans, suits = [LoanToSettle(w, place) for place in range(5)], []
+        loans, suits = [LoanToSettle(w, place) for place in range(6)], []
         statuses = file_and_accept_suits(w.desk, w.courts, [loan.suit for loan in loans])
         for number, loan in enumerate(loans):
             status = statuses[loan.suit]
@@ -314,7 +345,8 @@ def main():
         check_bank(suits[0], confirm_judgment(suits[0]))
         check_defendants(suits[0])
         check_settlement(suits[1])
-        check_old_parts(*suits[2:])
+        check_old_parts(*suits[2:5])
+        check_periods(suits[5])
     check.finish()
 
 

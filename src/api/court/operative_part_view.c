@@ -1,7 +1,9 @@
 #include "api/court/operative_part_view.h"
 
+#include "app/interest_period_words.h"
 #include "app/operative_part_json.h"
 #include "base/chinese_date.h"
+#include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
 #include "litigation/loan_event.h"
 
@@ -22,18 +24,35 @@ static json_t *awarded_sums_json(struct awarded_sums s)
     return rows;
 }
 
+static json_t *period_sentences_json(const struct operative_part *p)
+{
+    json_t *sentences = json_array();
+    POOL_EACH(row, p->periods) {
+        DEFER(wiped_buf_fini) struct buf words = {0};
+        if (interest_period_words_add(p, row, &words) == GZ_OK)
+            json_array_append_new(sentences, json_of_bytes(buf_bytes(&words)));
+    }
+    return sentences;
+}
+
 static json_t *continuing_interest_json(const struct operative_part *p)
 {
-    json_t *rates = json_array();
-    POOL_EACH(a, p->continuing_interest)
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    struct undated_interest             undated;
+    const bool    is_undated = interest_period_words_are_undated(p, &pool, &undated);
+    const int32_t first = interest_periods_first_day(p->periods, p->counted_until);
+    json_t       *rates = json_array();
+    POOL_EACH(a, undated.rates)
         json_array_append_new(rates,
                               JSON_OBJECT_OF(PUT("on", accrual_base_labels[a->base_kind]),
-                                             PUT_FEN("base", a->base), PUT("rate", a->rate_text)));
+                                             PUT_FEN("base", interest_period_base(a, p->sums)),
+                                             PUT("rate", a->rate_text)));
     json_t *until = p->interest_end == UNTIL_NAMED_DAY
                         ? json_string(date_in_chinese(date_of_days(p->interest_until)).text)
                         : json_string(interest_end_labels[p->interest_end]);
-    return JSON_OBJECT_OF(PUT("from", date_of_days(p->counted_until + 1)), PUT("until", until),
-                          PUT("rates", rates), PUT("bases", dated_amounts_encode(p->bases)));
+    return JSON_OBJECT_OF(PUT_IF(first != 0, "from", date_of_days(first)), PUT("until", until),
+                          PUT("rates", rates), PUT("bases", dated_amounts_encode(undated.bases)),
+                          PUT_IF(!is_undated, "periods", period_sentences_json(p)));
 }
 
 static json_t *instalment_json(const struct operative_part *p, const struct dated_sum *instalment)
@@ -68,8 +87,8 @@ json_t *operative_part_view_json(const struct decoded_suit *c, const struct oper
     return JSON_OBJECT_OF(
         PUT("is_settlement", (bool)(p->document_kind == DECIDED_BY_SETTLEMENT)),
         PUT_FEN("total", awarded_sums_total(p->sums)), PUT("sums", awarded_sums_json(p->sums)),
-        PUT("counted_until", date_of_days(p->counted_until)),
-        PUT_IF(p->continuing_interest.n > 0, "later_interest", continuing_interest_json(p)),
+        PUT_IF(p->counted_until != 0, "counted_until", date_of_days(p->counted_until)),
+        PUT_IF(p->periods.n > 0, "later_interest", continuing_interest_json(p)),
         PUT_IF(p->days_to_pay >= 0, "days", json_integer(p->days_to_pay)),
         PUT("fee",
             JSON_OBJECT_OF(PUT_FEN("total", p->fee_total), PUT_FEN("defendants", p->sums.fee),

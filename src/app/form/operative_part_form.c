@@ -59,6 +59,10 @@ static void declare_section(struct form *form, const struct operative_part_form 
         const char *const *labels = row->labels;
         /* The page requires a field only while it shows it; the reader checks that itself. */
         field.is_optional |= field.when != NULL && form->body != NULL;
+        if (f->document_kind == DECIDED_BY_SETTLEMENT && strcmp(field.key, "counted_until") == 0) {
+            field.is_optional = false;
+            field.hint = "上述利息算到哪一天。";
+        }
         if (labels == later_interest_labels && !f->has_contract_rates)
             labels += CONTINUING_AT_NAMED_RATE;
         if (labels == NULL) declare_prefilled_field(form, &field, f->initial_values);
@@ -145,23 +149,6 @@ void operative_part_form_declare_fields(struct form *form, const struct operativ
 
 /* --- converting an operative part to form answers --------------------------------------------- */
 
-void operative_part_form_prefill_interest_rates(struct continuing_interest_list list,
-                                                struct awarded_sums sums, json_t *answers)
-{
-    static const char *const keys[] = {"rate", "interest_rate"};
-    json_t                  *rows = json_array();
-    for (size_t i = 0; i < COUNT_OF(keys); i++) json_object_del(answers, keys[i]);
-    POOL_EACH(a, list) {
-        if (find_sole_interest_accruing_on_whole_award(list, a->base_kind, sums) != NULL)
-            json_object_set_new(answers, keys[a->base_kind], json_string(a->rate_text));
-        else
-            json_array_append_new(rows, JSON_OBJECT_OF(PUT("on", accrual_base_labels[a->base_kind]),
-                                                       PUT("amount", money_of_fen(a->base)),
-                                                       PUT("rate", a->rate_text)));
-    }
-    json_object_set_new(answers, "rates", rows);
-}
-
 void operative_part_form_prefill_party_liability(const struct liable_party *party, json_t *answers)
 {
     const char *limit = party->is_principal_limit ? "max_principal" : "max";
@@ -185,12 +172,10 @@ json_t *operative_part_form_answers(const struct operative_part *p)
 {
     json_t *answers = JSON_OBJECT_OF(
         PUT("fee_total", money_of_fen(p->fee_total)),
-        PUT("fee_direct", p->is_fee_paid_to_plaintiff ? FEE_TO_PLAINTIFF : FEE_TO_COURT),
-        PUT("runs", later_interest_labels[p->continuing_interest.n > 0 ? CONTINUING_AT_NAMED_RATE
-                                                                       : CONTINUING_NONE]));
+        PUT("fee_direct", p->is_fee_paid_to_plaintiff ? FEE_TO_PLAINTIFF : FEE_TO_COURT));
     answers = operative_part_fields_encode(p, OPERATIVE_AS_ANSWERS, answers);
     if (answers == NULL) return NULL;
-    operative_part_form_prefill_interest_rates(p->continuing_interest, p->sums, answers);
+    operative_part_form_prefill_interest(p->periods, answers);
     POOL_EACH(party, p->liable) operative_part_form_prefill_party_liability(party, answers);
     operative_part_form_prefill_priorities(p->priorities, answers);
     return answers;

@@ -48,8 +48,7 @@ struct operative_part_form {
 void operative_part_form_declare_fields(struct form *form, const struct operative_part_form *f);
 /* Builds the judgment's orders from the form's values; call it after
  * operative_part_form_declare_fields. Contradictory fields are added to form->errors. The result is
- * valid only if form_finish_and_report_errors succeeds, and borrows from the form and the pool. It
- * lists no interest rates if the judge chose interest "as in the contract". */
+ * valid only if form_finish_and_report_errors succeeds, and borrows from the form and the pool. */
 struct operative_part operative_part_form_read(struct form                      *form,
                                                const struct operative_part_form *f,
                                                struct memory_pool               *pool);
@@ -58,8 +57,7 @@ struct operative_part operative_part_form_read(struct form                      
  * operative_part_form_read. Returns a new object, or NULL if out of memory. */
 json_t *operative_part_form_answers(const struct operative_part *p);
 /* These functions write initial values into `answers`, replacing any that are there. */
-void    operative_part_form_prefill_interest_rates(struct continuing_interest_list list,
-                                                   struct awarded_sums sums, json_t *answers);
+void    operative_part_form_prefill_interest(struct interest_periods list, json_t *answers);
 void operative_part_form_prefill_party_liability(const struct liable_party *party, json_t *answers);
 void operative_part_form_prefill_priorities(struct collateral_priorities list, json_t *answers);
 

@@ -1,13 +1,10 @@
 /* Converts the judge's or officer's form input to an operative part, and
  * checks that the fields agree with each other. */
+#include "app/form/interest_period_form.h"
 #include "app/form/operative_part_form.h"
 #include "app/operative_part_fields.h"
 #include "base/wiped_buf.h"
 #include "host/json_type_conversions.h"
-
-#define USUAL_RATE  "须为折合年利率不超过 24% 的利率，如 4.35%、月利率16.1‰、日万分之五、LPR的1.5倍"
-#define HIGHER_RATE "文书确定的利率更高的，请写明年、月或日，如 年利率27%，最高 100%"
-#define RATE_ADVICE USUAL_RATE "；" HIGHER_RATE
 
 struct operative_part_form_reader {
     struct form                      *form;
@@ -72,69 +69,6 @@ static void check_cutoff_dates(const struct operative_part_form_reader *r)
 
 /* --- reading the interest that continues to accrue -------------------------------------------- */
 
-static bool add_interest_accrual(struct operative_part_form_reader *r,
-                                 enum interest_base_kind base_kind, int64_t base_fen,
-                                 const char *rate)
-{
-    struct continuing_interest a = {.base_kind = base_kind, .base = base_fen};
-    if (!continuing_interest_parse_rate(&a, rate, r->part.day_base, r->pool)) return false;
-    if (base_fen > 0 || base_kind == ACCRUES_ON_PRINCIPAL)
-        POOL_APPEND(r->pool, r->part.continuing_interest, &a);
-    return true;
-}
-
-static void check_interest_base_amounts(const struct operative_part_form_reader *r,
-                                        enum interest_base_kind base_kind, const char *key)
-{
-    int64_t              bases = 0;
-    struct judgment_rate weighed;
-    POOL_EACH(a, r->part.continuing_interest) bases += a->base_kind == base_kind ? a->base : 0;
-    if (bases > awarded_principal_or_interest(base_kind, r->part.sums) && !field_has_error(r, key))
-        set_form_field_error(r, "rates",
-                             "“分笔计息”的基数合计多于上述本金或利息：请核对；"
-                             "分笔填写的，请删除对应的另定利率或欠息的利率");
-    if (!continuing_interest_average_rate(r->part.continuing_interest, base_kind, r->part.sums,
-                                          &weighed))
-        set_form_field_error(r, "rates",
-                             "“分笔计息”不能同时使用一年期和五年期以上 LPR：请对照文书核对");
-}
-
-static void read_court_ordered_rates(struct operative_part_form_reader *r)
-{
-    const char *rate = form_field_text(r, "rate"),
-               *on_interest = form_field_text(r, "interest_rate");
-    const json_t *rows = json_object_get(r->form->values, "rates");
-    const bool    has_other = on_interest[0] != 0 || rows != NULL || field_has_error(r, "rates");
-    if ((rate[0] != 0 || !has_other) &&
-        !add_interest_accrual(r, ACCRUES_ON_PRINCIPAL, r->part.sums.principal, rate))
-        set_form_field_error(r, "rate", "“另定利率”" RATE_ADVICE);
-    JSON_EACH(row, rows)
-        if (!add_interest_accrual(
-                r, index_in_string_list(accrual_base_labels, json_member_str(row, "on")),
-                money_fen(json_member_money(row, "amount")), json_member_str(row, "rate")))
-            set_form_field_error(r, "rates", "“分笔计息”的利率" RATE_ADVICE);
-    if (on_interest[0] != 0 &&
-        !add_interest_accrual(r, ACCRUES_ON_INTEREST, r->part.sums.interest, on_interest))
-        set_form_field_error(r, "interest_rate", "“欠息的利率”" RATE_ADVICE);
-    check_interest_base_amounts(r, ACCRUES_ON_PRINCIPAL, "principal");
-    check_interest_base_amounts(r, ACCRUES_ON_INTEREST, "interest");
-}
-
-static void reject_any_filled_in_custom_rate(const struct operative_part_form_reader *r)
-{
-#define UNFIT(key, label)                                                                          \
-    {                                                                                              \
-        key, "“" label "”不适用：请删除，或将后续利息选为按另定的年利率"  \
-    }
-    static const char *const fields[][2] = {UNFIT("rate", "另定利率"),
-                                            UNFIT("interest_rate", "欠息的利率"),
-                                            UNFIT("rates", "分笔计息")};
-#undef UNFIT
-    for (size_t i = 0; i < COUNT_OF(fields); i++)
-        if (json_object_get(r->form->values, fields[i][0]) != NULL)
-            set_form_field_error(r, fields[i][0], fields[i][1]);
-}
-
 static void read_when_interest_stops_accruing(struct operative_part_form_reader *r,
                                               enum continuing_interest_rate_kind rule)
 {
@@ -153,26 +87,26 @@ static void read_when_interest_stops_accruing(struct operative_part_form_reader 
         set_form_field_error(r, "runs_until_day", "“指定日期”须晚于计息截止日：请对照文书核对日期");
 }
 
-static void check_interest_periods(const struct operative_part_form_reader *r,
-                                   enum continuing_interest_rate_kind       rule)
+/* Interest that runs on after awarded interest must begin on a known day. */
+static bool lacks_day_of_sums(const struct operative_part *p)
 {
-    int32_t before = r->part.counted_until;
-    POOL_EACH(base, r->part.bases) {
-        if (rule == CONTINUING_NONE)
-            set_form_field_error(r, "bases", "“分段计息”不适用：不再计息的，请删除");
-        if (base->day <= before)
-            set_form_field_error(r, "bases", "“分段计息”的日期须晚于计息截止日，并按先后填写");
-        before = base->day;
-    }
+    return p->counted_until == 0 && p->sums.interest + p->sums.penalty + p->sums.compound > 0 &&
+           p->periods.n > 0 && interest_periods_first_day(p->periods, 0) == 0;
 }
 
-static void read_continuing_interest(struct operative_part_form_reader *r)
+static void read_interest(struct operative_part_form_reader *r)
 {
-    const enum continuing_interest_rate_kind runs = r->part.interest_rule;
-    if (runs == CONTINUING_AT_NAMED_RATE) read_court_ordered_rates(r);
-    else if (runs != CONTINUING_UNSTATED) reject_any_filled_in_custom_rate(r);
-    read_when_interest_stops_accruing(r, runs);
-    check_interest_periods(r, runs);
+    const struct operative_part *p = &r->part;
+    interest_period_form_read(r->form, r->pool, &r->part);
+    if (lacks_day_of_sums(p))
+        set_form_field_error(
+            r, "counted_until",
+            "“计息截止日”未填写：请填写上述利息算到哪一天，或写明后续利息的起算日");
+    read_when_interest_stops_accruing(
+        r, index_in_string_list(later_interest_labels, form_field_text(r, "runs")));
+    POOL_EACH(row, p->periods)
+        if (p->interest_until != 0 && p->interest_until < row->from && row == p->periods.all)
+            set_form_field_error(r, "runs_until_day", "“指定日期”早于起算日：请对照文书核对日期");
 }
 
 /* --- reading the terms of a settlement -------------------------------------------------------- */
@@ -181,17 +115,19 @@ static void read_continuing_interest(struct operative_part_form_reader *r)
  * statutory double interest for delay. */
 static void read_late_penalty(struct operative_part_form_reader *r)
 {
-    struct operative_part     *p = &r->part;
-    const char                *typed = form_field_text(r, "late_rate");
-    struct continuing_interest late = {.rate_text = ""};
+    struct operative_part *p = &r->part;
+    const char            *typed = form_field_text(r, "late_rate");
+    struct interest_period late = {.rate_text = ""};
     if ((typed[0] != 0 || p->late_sum > 0) && p->delay != DELAY_INTEREST_REPLACED)
         set_form_field_error(r, "delay",
                              "“迟延履行加倍利息”不能与调解书的违约责任同时主张：请选择不计");
     if (typed[0] == 0 && p->late_from != 0)
         set_form_field_error(r, "late_rate",
                              "“逾期利率”未填写：填写了逾期利息起算日的，请一并填写");
-    if (typed[0] != 0 && !continuing_interest_parse_rate(&late, typed, p->day_base, r->pool))
-        set_form_field_error(r, "late_rate", "“逾期利率”" RATE_ADVICE);
+    if (typed[0] != 0 &&
+        (!interest_period_parse_rate(&late, typed, p->day_base, r->pool) ||
+         !judgment_rate_decode(bytes_str(late.rate_text), p->day_base, &late.rate)))
+        set_form_field_error(r, "late_rate", "“逾期利率”" INTEREST_RATE_ADVICE);
     p->late_rate = late.rate_text;
 }
 
@@ -302,7 +238,7 @@ struct operative_part operative_part_form_read(struct form                      
     (void)operative_part_fields_decode(form->values, OPERATIVE_AS_ANSWERS, pool, &r.part);
     read_court_fee(&r);
     check_cutoff_dates(&r);
-    read_continuing_interest(&r);
+    read_interest(&r);
     if (f->document_kind == DECIDED_BY_SETTLEMENT) {
         read_late_penalty(&r);
         read_instalment_plan(&r);

@@ -45,7 +45,7 @@ bool settlement_terms_match_request(const struct operative_part      *requested,
         requested->counted_until == approved->counted_until &&
         approved->deducted_until <= approved->counted_until &&
         settlement_instalments_total_fen(requested) == awarded_sums_total(approved->sums) &&
-        approved->continuing_interest.n == 0 && approved->delay != DELAY_INTEREST_REPLACED &&
+        approved->periods.n == 0 && approved->delay != DELAY_INTEREST_REPLACED &&
         are_same_clauses(bytes_str(requested->other), bytes_str(approved->other));
     for (size_t i = 0; is_same && i < approved->instalments.n; i++) {
         const struct dated_sum x = requested->instalments.all[i], y = approved->instalments.all[i];

@@ -237,9 +237,10 @@ struct operative_part award_to_operative_part(const struct judgment_award       
     p.days_to_pay = choices.days_to_pay;
     for (const struct awarded_continuing_interest *one = a->accruals;
          one < a->accruals + a->accruals_n; one++) {
-        const struct continuing_interest row = continuing_interest_make_fixed_rate(
-            one->base_kind, (int64_t)one->base, one->rate, pool);
-        POOL_APPEND(pool, p.continuing_interest, &row);
+        struct interest_period row = interest_period_at_rate(one->base_kind, one->rate, pool);
+        if (one->base != awarded_principal_or_interest(one->base_kind, p.sums))
+            row.base = (int64_t)one->base;
+        POOL_APPEND(pool, p.periods, &row);
     }
     for (const struct award_defendant *one = a->parties; one < a->parties + a->parties_n; one++) {
         const bool is_limited =

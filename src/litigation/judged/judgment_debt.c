@@ -14,10 +14,11 @@ struct debt_calculation_state {
     int32_t                    penalty_day; /* the late penalty has been counted up to this day */
     int64_t                    paid;
     int32_t                    first_missed_day; /* the first payment deadline that is not met */
-    /* After a restart, `terms` points to restarted_terms, whose only base is restarted_base. */
+    /* After a restart, `terms` points to restarted_terms, and `restart` to the balance. */
     size_t                     restarts_done;
     struct judgment_debt_terms restarted_terms;
-    struct dated_sum           restarted_base;
+    const struct debt_restart *restart;
+    struct interest_stage      restarted_stages[2];
     struct debt_calculation_steps *steps; /* receives the calculation's steps; may be NULL */
 };
 
@@ -150,29 +151,56 @@ static int64_t late_payment_penalty_until(const struct debt_calculation_state *w
     return round_interest_sum_to_fen(t, unrounded_interest_of_period(w, all, &t->late.rate));
 }
 
+struct judgment_rate interest_stages_rate_on(struct interest_stages stages, int32_t day)
+{
+    struct judgment_rate rate = {.assumed_period = ""};
+    for (size_t i = 0; i < stages.n && stages.all[i].from <= day; i++) rate = stages.all[i].rate;
+    return rate;
+}
+
+/* Returns the principal that bears interest in a stage. A confirmed balance sets its own. */
+static int64_t principal_bearing_interest(const struct debt_calculation_state *w,
+                                          const struct interest_stage         *stage)
+{
+    const int64_t left = w->debt.balances[OWED_PRINCIPAL];
+    const int64_t named = w->restart == NULL     ? stage->base
+                          : w->restart->base > 0 ? w->restart->base
+                                                 : -1;
+    return named < 0 ? left : named - (w->terms->awarded[OWED_PRINCIPAL] - left);
+}
+
+/* Returns the unrounded interest on OWED_PRINCIPAL or OWED_INTEREST for the days before `end`. */
+static exact unrounded_interest_of_stages(const struct debt_calculation_state *w,
+                                          enum judgment_debt_component component, int32_t first,
+                                          int32_t end)
+{
+    const bool                   is_on_principal = component == OWED_PRINCIPAL;
+    const struct interest_stages stages =
+        is_on_principal ? w->terms->on_principal : w->terms->on_interest;
+    exact sum = 0;
+    for (size_t i = 0; i < stages.n; i++) {
+        const struct interest_stage *stage = &stages.all[i];
+        const int32_t                from = stage->from > first ? stage->from : first;
+        const int32_t to = i + 1 < stages.n && stage[1].from < end ? stage[1].from : end;
+        const int64_t base =
+            is_on_principal ? principal_bearing_interest(w, stage) : w->debt.balances[component];
+        if (from < to && base > 0)
+            sum += unrounded_interest_of_period(
+                w, (struct debt_interest_period){base, 0, from, to - 1}, &stage->rate);
+    }
+    return sum;
+}
+
 static int64_t ordinary_interest_accrued_until(const struct debt_calculation_state *w, int32_t day)
 {
     const struct judgment_debt_terms *t = w->terms;
-    const int64_t repaid = t->awarded[OWED_PRINCIPAL] - w->debt.balances[OWED_PRINCIPAL];
-    int32_t from = w->interest_day > t->counted_until ? w->interest_day : t->counted_until + 1;
+    const int32_t                     from =
+        w->interest_day > t->counted_until ? w->interest_day : t->counted_until + 1;
     int32_t end = cap_day_at_eve_of_bankruptcy(t, day - 1) + 1;
     if (t->interest_until != 0 && end > t->interest_until) end = t->interest_until + 1;
-    if (end <= from) return 0;
-    const struct debt_interest_period compound = {w->debt.balances[OWED_INTEREST], t->compound_rate,
-                                                  from, end - 1};
-    exact                             sum = 0;
-    for (size_t i = 0; from < end; i++) {
-        const bool    is_named = i < t->bases_n;
-        const int32_t to = is_named && t->bases[i].day < end ? t->bases[i].day + 1 : end;
-        const int64_t base = (is_named ? t->bases[i].amount : t->awarded[OWED_PRINCIPAL]) - repaid;
-        if (to <= from) continue;
-        if (base > 0)
-            sum += unrounded_interest_of_period(
-                w, (struct debt_interest_period){base, t->rate, from, to - 1}, &t->floating);
-        from = to;
-    }
+    const exact on_principal = unrounded_interest_of_stages(w, OWED_PRINCIPAL, from, end);
     return round_interest_sum_to_fen(
-        t, sum + unrounded_interest_of_period(w, compound, &t->compound_floating));
+        t, on_principal + unrounded_interest_of_stages(w, OWED_INTEREST, from, end));
 }
 
 static int64_t record_debt_calculation_step(const struct debt_calculation_state *w,
@@ -231,16 +259,16 @@ static void restart_terms(struct debt_calculation_state    *w,
     struct judgment_debt_terms *t = &w->restarted_terms;
     *t = *judged;
     w->terms = t;
-    w->restarted_base = (struct dated_sum){OWED_NEVER, r->base};
+    w->restart = r;
     memcpy(t->awarded, r->balances, sizeof t->awarded);
-    t->bases = &w->restarted_base;
-    t->bases_n = r->base > 0;
     t->has_delay = r->has_delay;
     if (r->interest == RESTART_AS_JUDGED) return;
-    t->rate = t->compound_rate = t->interest_until = 0;
+    t->interest_until = 0;
     t->counted_until = r->day - 1;
-    t->floating = r->rate;
-    t->compound_floating = r->compound_rate;
+    w->restarted_stages[0] = (struct interest_stage){.rate = r->rate};
+    w->restarted_stages[1] = (struct interest_stage){.rate = r->compound_rate};
+    t->on_principal = (struct interest_stages){&w->restarted_stages[0], 1};
+    t->on_interest = (struct interest_stages){&w->restarted_stages[1], 1};
 }
 
 /* Replaces the debt with each confirmed balance up to `day`. A balance cannot contain the penalty

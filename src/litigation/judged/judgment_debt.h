@@ -45,24 +45,30 @@ struct debt_restarts {
     size_t               n;
 };
 
+/* Ordinary interest from one day until the next stage begins. */
+struct interest_stage {
+    int32_t              from; /* 0: from the start */
+    /* The principal that bears interest before later payments; negative: the awarded one. */
+    int64_t              base;
+    struct judgment_rate rate;
+};
+struct interest_stages {
+    struct interest_stage *all; /* sorted by day */
+    size_t                 n;
+};
+/* Returns the rate on this day, which is 0 before the first stage. */
+struct judgment_rate interest_stages_rate_on(struct interest_stages stages, int32_t day);
+
 struct judgment_debt_terms {
-    int64_t              awarded[OWED_BALANCES];
-    int32_t              counted_until;
+    int64_t                awarded[OWED_BALANCES];
+    int32_t                counted_until;
     /* Payments up to this day are already deducted from the awarded sums. */
-    int32_t              deducted_until;
+    int32_t                deducted_until;
     /* The day the debtor's bankruptcy was accepted; 0: none */
-    int32_t              bankrupt_on;
-    int64_t              rate, compound_rate; /* annual rates in units of 10⁻¹², at most 200% */
-    /* A floating rate that is added to the fixed rate on principal */
-    struct judgment_rate floating;
-    /* A floating rate that is added to compound_rate, the fixed rate charged on unpaid interest. */
-    struct judgment_rate compound_floating;
+    int32_t                bankrupt_on;
+    /* The annual rates are at most 200%. The base of on_interest is always OWED_INTEREST. */
+    struct interest_stages on_principal, on_interest;
     int32_t interest_until; /* the last day of ordinary interest; 0: it runs until payment */
-    /* The length of `bases`, which gives the interest-bearing principal over time, sorted by day.
-     * Each entry's amount applies up to and including its day. This covers repayments during the
-     * suit, and loan notes whose interest starts later. */
-    size_t  bases_n;
-    const struct dated_sum     *bases;
     struct late_payment_penalty late;
     int                         day_base;
     /* The payment deadline, or OWED_NEVER if the decision is not in force. If there are

@@ -20,8 +20,10 @@ static const struct prime_rate_announcement lpr_changes[] = {
 static int64_t annual_rate_given_lpr_announcement(const struct judgment_rate           *r,
                                                   const struct prime_rate_announcement *c)
 {
-    return r->fixed_rate +
-           r->lpr_multiple_ppm * (r->term == LPR_FIVE_YEARS ? c->five_years : c->one_year);
+    const int64_t rate =
+        r->fixed_rate +
+        r->lpr_multiple_ppm * (r->term == LPR_FIVE_YEARS ? c->five_years : c->one_year);
+    return r->ceiling != 0 && rate > r->ceiling ? r->ceiling : rate;
 }
 
 static struct prime_rate_announcement known_quote(const struct reference_data *added, size_t i)

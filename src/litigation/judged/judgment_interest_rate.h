@@ -38,6 +38,7 @@ struct judgment_rate {
      * none. It is "" if the text names its period. */
     const char                     *assumed_period;
     struct prime_rate_announcements newer_announcements;
+    int64_t                         ceiling; /* the highest annual rate, in 10⁻¹²; 0: none */
 };
 /* Parses an interest rate from text. A daily rate is multiplied by day_base, the days in a year.
  * Returns false for an unknown format, or a rate of 0 or above 100% a year. To catch typos such as

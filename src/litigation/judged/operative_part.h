@@ -3,8 +3,8 @@
  * Days count from 1970; 0: none. Texts and lists are borrowed, and an absent text is "". Pure. */
 #pragma once
 #include "litigation/judged/awarded_sums.h"
-#include "litigation/judged/continuing_interest.h"
 #include "litigation/judged/defendant_liability.h"
+#include "litigation/judged/interest_period.h"
 #include "litigation/judged/judgment_debt.h"
 #include "litigation/judged/operative_part_choices.h"
 #include "litigation/judged/orders_differences.h"
@@ -23,18 +23,14 @@ struct operative_part {
     int64_t preservation_fee, publication_fee; /* 保全费 and 公告费, which fee_total includes */
     bool    is_fee_paid_to_plaintiff; /* the defendants pay their share of the court fee to the
                                          plaintiff */
-    int32_t counted_until;
+    int32_t counted_until;  /* the day up to which the sums run; 0: the paper names none */
     int32_t deducted_until; /* repayments up to this day are already deducted from the sums */
     int     day_base;       /* the days in a year for interest: 360 or 365 */
     int     days_to_pay; /* days allowed for payment once the decision is final; -1: not stated */
 
-    struct continuing_interest_list
-        continuing_interest; /* empty if no interest accrues after the decision */
-    enum interest_end_rule interest_end;
-    int32_t                interest_until; /* the last day of interest, if the decision names one */
-    /* The interest-bearing principal over time, where it differs from the awarded principal. Each
-     * entry's amount bears interest up to the entry's day. */
-    struct dated_sums      bases;
+    struct interest_periods periods; /* empty if the decision awards no interest beyond its sums */
+    enum interest_end_rule  interest_end;
+    int32_t interest_until; /* the last day of interest, if the decision names one */
 
     /* Only a settlement has instalments and a penalty for late payment (struct
      * late_payment_penalty). */
@@ -62,10 +58,11 @@ struct operative_part {
     const char               *further_orders;
 
     /* Only the bank's entries use the remaining members. */
-    enum continuing_interest_rate_kind interest_rule;
-    /* The contract's annual rates in 10⁻¹², if the decision refers to them and names none. */
-    int64_t                            contract_rate, contract_compound_rate;
-    int64_t     own_fee;          /* the bank's share of the court fee; -1: not entered */
+    /* The sums allow for the payments that the claim has counted up to this later day. */
+    int32_t             claim_counted_until;
+    /* The claim's interest up to that day, if the decision leaves it all to the contract. */
+    struct awarded_sums calculated;
+    int64_t             own_fee;  /* the bank's share of the court fee; -1: not entered */
     bool        has_damages;      /* The officer entered liquidated damages, even if they are 0. */
     bool        is_not_due_asked; /* The form had the field `not_due`, which older ones lacked. */
     /* No orders are entered. The debt begins with a confirmed balance, the sums are 0, and the
@@ -78,6 +75,8 @@ struct operative_part operative_part_make_empty(enum decision_document_kind docu
 
 /* Returns whether a debt can be calculated with the part's rates. */
 bool                       operative_part_has_usable_rates(const struct operative_part *p);
+/* Returns the last day whose payments the sums allow for, unless deducted_until names another. */
+int32_t                    operative_part_day_of_sums(const struct operative_part *p);
 /* Derives the terms of the debt, without the payment deadline and the day of bankruptcy, which
  * depend on later events. They borrow from `p` and the pool. */
 struct judgment_debt_terms operative_part_debt_terms(const struct operative_part *p,

@@ -100,7 +100,7 @@ static void a_file_that_cannot_be_read_whole_is_refused(void **state)
         "{'liable':[{'party':2,'part':'heir'}]}",
         "{'liable':[{'party':2,'part':'joint','max':'much'}]}",
         "{'liable':[{'party':2,'part':'joint'},{'party':2,'part':'none'}]}",
-        "{'type':'guzheng/operative/v2'}"};
+        "{'type':'guzheng/operative/v3'}"};
     for (size_t i = 0; i < COUNT_OF(changes); i++) {
         DEFER(pool_fini) struct memory_pool pool = {0};
         DEFER(json_unref) json_t           *file = read_quoted(FIRST_EXAMPLE);
@@ -142,7 +142,8 @@ static void every_wrong_field_is_named_at_once(void **state)
     assert_wrong_fields(FIRST_EXAMPLE, "{'rates':'本金 1 4%'}", "rates ");
     assert_wrong_fields(FIRST_EXAMPLE, "{'rate':'','rates':'本金 1 LPR\\n本金 1 五年期LPR'}",
                         "rates ");
-    assert_wrong_fields(FIRST_EXAMPLE, "{'runs':'不再计息'}", "rate interest_rate ");
+    assert_wrong_fields(FIRST_EXAMPLE, "{'runs':'不再计息'}", "periods ");
+    assert_wrong_fields(FIRST_EXAMPLE, "{'runs':'不再计息','bases':''}", "rate interest_rate ");
     assert_wrong_fields(SETTLEMENT, "{'on_default':'','costs':'1','delay':'照计'}",
                         "delay instalments on_default ");
     assert_wrong_fields(SETTLEMENT, "{'costs':'x'}", "costs ");

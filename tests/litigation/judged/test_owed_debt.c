@@ -52,7 +52,8 @@ static struct judgment_debt_terms running_terms(void)
     t.awarded[OWED_INTEREST] = YUAN(1000);
     t.awarded[OWED_PENALTY] = YUAN(500);
     t.awarded[OWED_COURT_FEE] = YUAN(200);
-    t.rate = t.compound_rate = INT64_C(36000) * PPM;
+    static struct interest_stage stage = {.base = -1, .rate.fixed_rate = INT64_C(36000) * PPM};
+    t.on_principal = t.on_interest = (struct interest_stages){&stage, 1};
     return t;
 }
 
@@ -132,8 +133,10 @@ static struct random_debt draw_debt(unsigned seed)
     struct random_debt r = {.terms = terms_due_on(1000), .day = 945};
     for (size_t i = 0; i < OWED_DELAY_INTEREST; i++)
         r.terms.awarded[i] = rand_r(&seed) % (i == OWED_PRINCIPAL ? 90000000 : 900000);
-    r.terms.rate = (int64_t)(rand_r(&seed) % 240000) * PPM;
-    r.terms.compound_rate = seed % 2 == 0 ? 0 : r.terms.rate;
+    static struct interest_stage stage = {.base = -1};
+    stage.rate.fixed_rate = (int64_t)(rand_r(&seed) % 240000) * PPM;
+    r.terms.on_principal = (struct interest_stages){&stage, 1};
+    r.terms.on_interest = (struct interest_stages){&stage, seed % 2};
     r.terms.day_base = seed % 3 == 0 ? 365 : 360;
     r.n = (size_t)rand_r(&seed) % (PAYMENTS_MAX + 1);
     for (size_t i = 0; i < r.n; i++) {
@@ -163,7 +166,8 @@ static exact total_day_by_day(const struct random_debt *r)
         }
         if (day < r->day)
             left[OWED_PENALTY] +=
-                (left[OWED_PRINCIPAL] * t->rate + left[OWED_INTEREST] * t->compound_rate) /
+                (left[OWED_PRINCIPAL] * interest_stages_rate_on(t->on_principal, day).fixed_rate +
+                 left[OWED_INTEREST] * interest_stages_rate_on(t->on_interest, day).fixed_rate) /
                 RATE_WHOLE / t->day_base;
     }
     for (size_t i = 0; i < OWED_BALANCES; i++) total += left[i];

@@ -59,7 +59,11 @@ const BASES = { 本金: '本金', 利息: '欠的利息' }
       >后来还的钱和别的变化，这里看不到。还过的不用再还。
     </p>
     <template v-if="orders.later_interest">
-      <p>
+      <template v-if="orders.later_interest.periods">
+        <p>还要加下面的利息，算到{{ orders.later_interest.until }}：</p>
+        <p v-for="(period, i) in orders.later_interest.periods" :key="i">{{ period }}算。</p>
+      </template>
+      <p v-else-if="orders.counted_until && orders.later_interest.from">
         利息算到{{ longDate(orders.counted_until) }}。从{{
           longDate(orders.later_interest.from)
         }}到{{ orders.later_interest.until }}，还要加利息：

@@ -11,7 +11,7 @@ static json_t *awarded_amounts_json(const struct operative_part *p)
 {
     return JSON_OBJECT_OF(
         PUT_FEN("total", awarded_sums_total(p->sums)), PUT_FEN("fee", p->sums.fee),
-        PUT("counted_until", date_of_days(p->counted_until)),
+        PUT_IF(p->counted_until != 0, "counted_until", date_of_days(p->counted_until)),
         PUT_FEN("principal", p->sums.principal), PUT_FEN("interest", p->sums.interest),
         PUT_FEN("penalty", p->sums.penalty), PUT_FEN("compound", p->sums.compound),
         PUT_IF(p->has_damages, "damages", money_of_fen(p->sums.damages)),

@@ -94,16 +94,19 @@ static void add_fee_row(const char *label, int64_t fee, const char *note,
         post_judgment_stage_add_labelled_row(stage, label, sentence_with_yuan_json("", fee, note));
 }
 
-static enum gz_err describe_continuing_interest(const struct operative_part *part, struct buf *out)
+static enum gz_err describe_continuing_interest(const struct operative_part *part,
+                                                struct interest_periods rates, struct buf *out)
 {
-    const struct continuing_interest *single = find_sole_interest_accruing_on_whole_award(
-        part->continuing_interest, ACCRUES_ON_PRINCIPAL, part->sums);
-    TRY(append_prefixed_date("计至", part->counted_until, "，此后", out));
-    if (part->continuing_interest.n == 0)
-        TRY(buf_add_str(out, later_interest_labels[part->interest_rule]));
-    else if (part->continuing_interest.n == 1 && single != NULL)
-        TRY(buf_add_all(out, "按", single->rate_text));
-    else TRY(describe_awarded_rates(part, part->sums.interest, out));
+    const enum continuing_interest_rate_kind kind = enforcement_requests_rate_kind(part);
+    const bool is_one_rate = kind == CONTINUING_AT_NAMED_RATE && rates.n == 1 &&
+                             rates.all->base_kind == ACCRUES_ON_PRINCIPAL &&
+                             rates.all->base == INTEREST_BASE_UNPAID;
+    if (part->counted_until != 0)
+        TRY(append_prefixed_date("计至", part->counted_until, "，此后", out));
+    if (is_one_rate) TRY(buf_add_all(out, "按", rates.all->rate_text));
+    else if (kind == CONTINUING_AT_NAMED_RATE || kind == CONTINUING_UNSTATED)
+        TRY(describe_awarded_rates(part, part->sums.interest, 0, out));
+    else TRY(buf_add_str(out, later_interest_labels[kind]));
     if (part->interest_end == UNTIL_PAID) return GZ_OK;
     TRY(buf_add_str(out, "，计至"));
     return describe_interest_end_date(part, out);
@@ -113,14 +116,19 @@ static void add_rows_for_awarded_interest(const struct filed_claim    *asked,
                                           const struct operative_part *part,
                                           struct post_judgment_stage  *stage)
 {
-    DEFER(buf_fini) struct buf description = {0};
-    if (describe_continuing_interest(part, &description) == GZ_OK)
+    DEFER(buf_fini) struct buf          description = {0};
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    struct undated_interest             undated = {0};
+    if (enforcement_requests_rate_kind(part) != CONTINUING_UNSTATED)
+        (void)interest_periods_to_undated(part->periods, part->sums, part->counted_until, &pool,
+                                          &undated);
+    if (describe_continuing_interest(part, undated.rates, &description) == GZ_OK)
         json_array_append_new(
             stage->facts, JSON_OBJECT_OF(PUT("name", "利息"), PUT("says", buf_bytes(&description)),
                                          PUT_IF(court_awarded_less_future_interest(asked, part),
                                                 "is_less", json_true())));
-    for (size_t i = 0; i < part->bases.n; i++) {
-        const struct dated_sum base = part->bases.all[i];
+    for (size_t i = 0; i < undated.bases.n; i++) {
+        const struct dated_sum base = undated.bases.all[i];
         DEFER(json_unref) json_t *sum = sentence_with_yuan_json("，按本金 ", base.amount, "计息");
         post_judgment_stage_add_labelled_row(
             stage, "分段计息",
@@ -163,6 +171,13 @@ static void add_rows_for_operative_part(const struct decided_suit_context *s,
                                     {"另有判项", part->further_orders},
                                     {"裁判理由", part->grounds}};
     add_rows_for_awarded_interest(&s->debt->claim, part, stage);
+    add_fee_row("按合同计算的利息", awarded_sums_total(part->calculated),
+                "，为本行起诉时所算，文书未确定金额", stage);
+    if (part->deducted_until == 0 && part->claim_counted_until != 0)
+        post_judgment_stage_add_labelled_row(
+            stage, "还款",
+            sentence_with_date_json("截至", date_of_days(part->claim_counted_until),
+                                    "的还款已计入诉讼请求，不再扣除"));
     add_rows_for_liable_parties(s, part, stage);
     add_rows_for_collateral(&s->debt->claim, part, stage);
     add_fee_row("保全费", part->preservation_fee, "，已计入诉讼费", stage);

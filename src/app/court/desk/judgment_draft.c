@@ -358,7 +358,7 @@ static struct drafted_sums build_awarded_sums_for_draft(const struct proposed_ju
                      .has_penalty = sums.penalty > 0,
                      .has_compound = sums.compound > 0,
     };
-    POOL_EACH(a, j->operative_part.continuing_interest) {
+    POOL_EACH(a, j->operative_part.periods) {
         out.is_over_limit |= a->rate.fixed_rate > highest;
         out.has_penalty |= a->base_kind == ACCRUES_ON_PRINCIPAL;
         out.has_compound |= a->base_kind == ACCRUES_ON_INTEREST;

@@ -2,6 +2,7 @@
 
 #include "app/court/desk/ancillary_orders.h"
 #include "app/court/desk/judgment_draft_pleadings.h"
+#include "app/interest_period_words.h"
 #include "litigation/court_fee.h"
 #include "litigation/json_value_parsers.h"
 
@@ -20,7 +21,7 @@ struct ordered_collateral {
 struct ordered_terms {
     struct money             principal, interest, penalty, compound, damages, costs, total, not_due;
     struct date              until, next, deducted_until, interest_until;
-    struct bytes             interest_end;
+    struct bytes             interest_end, periods;
     uint64_t                 day_base, days;
     struct suit_struct_array rates, bases, others;
     bool has_days, is_collateral_first, terminates, dismisses_rest, names_freed, is_anybody_liable;
@@ -56,7 +57,7 @@ static const struct suit_field_schema term_facts[] = {
     OWED(MONEY, damages), OWED(MONEY, costs), OWED(MONEY, total), OWED(MONEY, not_due),
     OWED(DATE, until), OWED(DATE, next), OWED(DATE, deducted_until), OWED(DATE, interest_until),
     OWED(TEXT, interest_end), OWED(NUMBER, day_base), OWED(NUMERAL, days),
-    ITEMS(rates), ITEMS(bases), ITEMS(others),
+    ITEMS(rates), ITEMS(bases), ITEMS(others), OWED(TEXT, periods),
     OWED(TRUTH, has_days), OWED(TRUTH, is_collateral_first), OWED(TRUTH, terminates),
     OWED(TRUTH, dismisses_rest), OWED(TRUTH, names_freed), OWED(TRUTH, is_anybody_liable),
 };
@@ -84,16 +85,17 @@ static void add_continuing_interest(const struct operative_part *p, struct memor
 {
     static const char *const ends[] = {"实际清偿之日", "本判决生效之日",
                                        "本判决确定的履行期限届满之日", ""};
-    for (enum interest_base_kind on = ACCRUES_ON_PRINCIPAL; on <= ACCRUES_ON_INTEREST; on++) {
-        POOL_EACH(a, p->continuing_interest) {
-            const struct draft_list_item row = {bytes_str(accrual_base_labels[on]),
-                                                draft_sanitise_line(pool, a->rate_text),
-                                                .amount = money_of_fen(a->base)};
-            if (a->base_kind == on && (a->base > 0 || p->bases.n > 0))
-                DRAFT_APPEND(pool, t->rates, &row);
-        }
+    struct undated_interest  undated;
+    if (!interest_period_words_are_undated(p, pool, &undated))
+        t->periods = draft_sanitise_line(pool, interest_period_words_of(p, pool));
+    POOL_EACH(a, undated.rates) {
+        const int64_t                base = interest_period_base(a, p->sums);
+        const struct draft_list_item row = {bytes_str(accrual_base_labels[a->base_kind]),
+                                            draft_sanitise_line(pool, a->rate_text),
+                                            .amount = money_of_fen(base)};
+        if (base > 0 || undated.bases.n > 0) DRAFT_APPEND(pool, t->rates, &row);
     }
-    POOL_EACH(base, p->bases) {
+    POOL_EACH(base, undated.bases) {
         const struct draft_list_item row = {.on = date_of_days(base->day),
                                             money_of_fen(base->amount)};
         DRAFT_APPEND(pool, t->bases, &row);
@@ -128,7 +130,6 @@ static struct ordered_terms describe_terms(const struct case_with_defendants *c,
         .not_due = money_of_fen(p->not_due > 0 ? p->not_due : 0),
         .costs = money_of_fen(p->sums.costs),
         .total = money_of_fen(awarded_sums_total(p->sums)),
-        .until = date_of_days(p->counted_until),
         .days = p->days_to_pay > 0 ? (uint64_t)p->days_to_pay : 0,
         .has_days = p->days_to_pay >= 0,
         .is_collateral_first = p->is_collateral_first,
@@ -137,6 +138,7 @@ static struct ordered_terms describe_terms(const struct case_with_defendants *c,
         /* Older releases drafted no order for a freed defendant. */
         .names_freed = p->is_text_compared || !p->is_compared,
     };
+    if (p->counted_until != 0) t.until = date_of_days(p->counted_until);
     if (p->deducted_until != 0 && p->deducted_until != p->counted_until)
         t.deducted_until = date_of_days(p->deducted_until);
     POOL_EACH(party, p->liable) t.is_anybody_liable |= party->liability != LIABLE_NONE;

@@ -3,6 +3,7 @@
 #include "app/court/desk/ancillary_orders.h"
 #include "app/court/desk/judgment_draft_pleadings.h"
 #include "app/court/filing/settlement_request_filing.h"
+#include "app/interest_period_words.h"
 #include "base/wiped_buf.h"
 #include "litigation/court_fee.h"
 #include "litigation/json_value_parsers.h"
@@ -13,7 +14,7 @@ struct agreed_terms {
     struct suit_struct_array sums, instalments, rates, bases, payers, others, fee_payers;
     struct money             total, late_sum;
     struct date  counted_until, deducted_until, interest_from, interest_until, late_from;
-    struct bytes interest_end, on_default, late_rate, other;
+    struct bytes interest_end, on_default, late_rate, other, periods;
     uint64_t     days, day_base;
     bool         waives_delay, has_rest_day, has_days;
 
@@ -34,7 +35,7 @@ static const struct suit_field_schema agreed_term_facts[] = {
     TERM(DATE, counted_until), TERM(DATE, deducted_until), TERM(DATE, interest_from),
     TERM(DATE, interest_until), TERM(DATE, late_from),
     TERM(TEXT, interest_end), TERM(TEXT, on_default), TERM(TEXT, late_rate), TERM(TEXT, other),
-    TERM(NUMBER, days), TERM(NUMBER, day_base),
+    TERM(TEXT, periods), TERM(NUMBER, days), TERM(NUMBER, day_base),
     TERM(TRUTH, waives_delay), TERM(TRUTH, has_rest_day), TERM(TRUTH, has_days),
     TERM(MONEY, fee_full), TERM(MONEY, fee_half), TERM(MONEY, fee_more), TERM(MONEY, fee_total),
     TERM(MONEY, fee_defendants), TERM(MONEY, fee_plaintiff),
@@ -89,12 +90,16 @@ static void fill_agreed_sums(struct memory_pool *pool, const struct operative_pa
 static void fill_agreed_interest(struct memory_pool *pool, const struct operative_part *p,
                                  struct agreed_terms *t)
 {
-    POOL_EACH(a, p->continuing_interest)
-        append_item(pool, &t->rates,
-                    (struct draft_list_item){bytes_str(accrual_base_labels[a->base_kind]),
-                                             draft_sanitise_line(pool, a->rate_text),
-                                             .amount = money_of_fen(a->base)});
-    add_dated_sums_to_draft_list(pool, p->bases, &t->bases);
+    struct undated_interest undated;
+    if (!interest_period_words_are_undated(p, pool, &undated))
+        t->periods = draft_sanitise_line(pool, interest_period_words_of(p, pool));
+    POOL_EACH(a, undated.rates)
+        append_item(
+            pool, &t->rates,
+            (struct draft_list_item){bytes_str(accrual_base_labels[a->base_kind]),
+                                     draft_sanitise_line(pool, a->rate_text),
+                                     .amount = money_of_fen(interest_period_base(a, p->sums))});
+    add_dated_sums_to_draft_list(pool, undated.bases, &t->bases);
     t->day_base = (uint64_t)p->day_base;
     t->interest_from = date_of_days(p->counted_until + 1);
     t->interest_end = bytes_str(interest_end_labels[p->interest_end]);

@@ -107,6 +107,7 @@ static struct operative_part_form build_operative_part_form(
     struct operative_part_form f = {decision->kind,
                                     days_since_1970_or_zero(decision->decided_on),
                                     .day_base = 360,
+                                    .has_contract_rates = true,
                                     .fee_fields = ancillary_form_fee_fields(decision->kind),
                                     .other_hint = "其他栏目没有的判项，请照文书填写，每项一行。",
                                     .collateral = ancillary_form_collateral(c, pool)};
@@ -177,7 +178,8 @@ enum gz_err prefilled_operative_form_build(const struct case_with_defendants    
     add_judge_justification_fields(&form, &c->decoded, decision);
     TRY(form.failure);
     out->fields = json_incref(form.fields);
-    out->is_checked = e == GZ_OK && proposed.part.counted_until != 0 && !decision->is_draft;
+    out->is_checked = e == GZ_OK && (proposed.part.counted_until != 0 || proposed.stored != NULL) &&
+                      !decision->is_draft;
     if (out->is_checked)
         TRY(compare_with_papers(c, decision, &proposed.part, &out->pool, &out->check));
     return pool_check_for_failed_allocation(&out->pool);
@@ -253,8 +255,7 @@ static enum gz_err check_day_base_is_chosen(const struct operative_part *p, cons
                                             struct buf *why)
 {
     const char *typed = json_string_value(json_object_get(answers, "day_base"));
-    if (typed == NULL || typed[0] != 0 || (p->continuing_interest.n == 0 && p->late_rate[0] == 0))
-        return GZ_OK;
+    if (typed == NULL || typed[0] != 0 || (p->periods.n == 0 && p->late_rate[0] == 0)) return GZ_OK;
     return refuse(why, GZ_MALFORMED, "“一年的计息天数”未选择：请照文书或合同选择");
 }
 

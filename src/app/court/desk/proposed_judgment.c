@@ -177,7 +177,7 @@ static void decide_unread_limit(struct proposed_judgment *j, struct award_defend
 static void decide_day_base(struct proposed_judgment *j)
 {
     struct operative_part *p = &j->operative_part;
-    if (p->continuing_interest.n == 0 ||
+    if (p->periods.n == 0 ||
         pleaded_facts_day_base(j->award.dispute->court_case.decoded.filing.elements) == p->day_base)
         return;
     const struct judgment_answer answer = ASK(j, QUESTION_DAY_BASE);

@@ -49,11 +49,10 @@ static void propose_continuing_interest(const struct filing_content *content,
         rate == 0)
         return;
     for (enum interest_base_kind on = ACCRUES_ON_PRINCIPAL; on <= ACCRUES_ON_INTEREST; on++) {
-        const int64_t                    base = awarded_principal_or_interest(on, p->sums);
-        const struct continuing_interest a =
-            continuing_interest_make_fixed_rate(on, base, rate, &out->pool);
+        const int64_t                base = awarded_principal_or_interest(on, p->sums);
+        const struct interest_period a = interest_period_at_rate(on, rate, &out->pool);
         if (base > 0 && (on == ACCRUES_ON_PRINCIPAL || p->sums.compound > 0))
-            POOL_APPEND(&out->pool, p->continuing_interest, &a);
+            POOL_APPEND(&out->pool, p->periods, &a);
     }
 }
 

@@ -86,13 +86,14 @@ static enum gz_err list_refused_interest(const struct loan_note       *n,
     const struct judgment_debt_terms *t = &suit->judged.terms;
     const int64_t rate = value_timeline_value_on_day(&n->rates, t->counted_until);
     const int32_t day = t->counted_until;
-    const exact   penalty = t->rate + judgment_rate_sum_of_daily_values(&t->floating, day, day + 1);
-    const exact   compound =
-        t->compound_rate + judgment_rate_sum_of_daily_values(&t->compound_floating, day, day + 1);
+    const struct judgment_rate on_principal = interest_stages_rate_on(t->on_principal, OWED_NEVER),
+                               on_interest = interest_stages_rate_on(t->on_interest, OWED_NEVER);
+    const exact penalty = judgment_rate_sum_of_daily_values(&on_principal, day, day + 1);
+    const exact compound = judgment_rate_sum_of_daily_values(&on_interest, day, day + 1);
     if (penalty < claim_penalty_rate(&n->claim_input, rate) ||
         suit->part->interest_end != UNTIL_PAID)
         TRY(add_refusal(list, "", "未按合同支持罚息"));
-    if (n->claim_input.compound_mode != COMPOUND_NONE && suit->part->sums.interest > 0 &&
+    if (n->claim_input.compound_mode != COMPOUND_NONE && t->awarded[OWED_INTEREST] > 0 &&
         compound < rate)
         TRY(add_refusal(list, "", "未按合同支持复利"));
     return GZ_OK;

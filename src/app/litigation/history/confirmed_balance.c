@@ -57,7 +57,7 @@ struct confirmed_balance confirmed_balance_of_entry(const struct suit_in_history
         b.is_unreadable |= !judgment_rate_decode(bytes_str(b.compound_text),
                                                  suit->judged.terms.day_base, &r->compound_rate);
     r->compound_rate.newer_announcements = r->rate.newer_announcements =
-        suit->judged.terms.floating.newer_announcements;
+        suit->judged.terms.late.rate.newer_announcements;
     POOL_EACH(e, suit->entries)
         if (judgment_entry_is_in_force(e, ENTRY_IS_BALANCE_APPROVAL) &&
             strcmp(e->related_record, entry->record) == 0)
@@ -118,7 +118,6 @@ struct operative_part *confirmed_balance_stand_in(struct loan_history          *
     *p = operative_part_make_empty(j.document_kind == DECIDED_BY_UNKNOWN ? DECIDED_BY_JUDGMENT
                                                                          : j.document_kind);
     p->is_stand_in = p->is_not_due_asked = true;
-    p->interest_rule = CONTINUING_NONE;
     p->counted_until = first - 1;
     p->deducted_until = first;
     POOL_EACH(party, h->parties) {

@@ -109,8 +109,8 @@ void judgment_remainder_exclude_payments(struct loan_history *h, struct suit_in_
             if (judgment_remainder_exists(earlier))
                 m->amount -= share_of_repayment(earlier, m->record);
         if (part == NULL) continue;
-        may_count_twice |=
-            m->amount < whole && (day <= part->counted_until || day <= part->deducted_until);
+        may_count_twice |= m->amount < whole &&
+                           (day <= operative_part_day_of_sums(part) || day <= part->deducted_until);
         if (part->not_due > 0) m->amount -= amount_meant_for_remainder(h, suit, m);
         if (!m->is_staff_entered_transfer && repaid_on.year == 0) repaid_on = m->on;
     }
@@ -204,7 +204,8 @@ static const char *derive_terms(const struct loan_history *h, const struct suit_
     r->deducted_until = suit->judged.terms.deducted_until;
     r->decided_on = days_since_1970_or_zero(
         first != NULL ? first->on : suit_summarise_decision(h, suit->reference).on);
-    if (!loan_remainder_fit_to_plan(r, n, suit->part->counted_until, suit->part->sums.interest))
+    if (!loan_remainder_fit_to_plan(r, n, suit->judged.terms.counted_until,
+                                    suit->judged.terms.awarded[OWED_INTEREST]))
         return "判项的未到期本金或利息与还款计划不符：请对照文书核对判项和还款计划。";
     bool fits = true;
     POOL_EACH(m, suit->received_payments) {
@@ -286,7 +287,7 @@ enum gz_err judgment_remainder_split(const struct loan_calc_result *a, struct lo
         open +=
             n->drawn - value_timeline_value_on_day(&n->repaid, suit->judged.terms.deducted_until);
         unpaid += n->drawn - value_timeline_value_on_day(&n->repaid, LOAN_NEVER);
-        planned += loan_remainder_planned_after(n, part->counted_until + 1);
+        planned += loan_remainder_planned_after(n, suit->judged.terms.counted_until + 1);
     }
     if (earlier != NULL && earlier->part->not_due < open) open = earlier->part->not_due;
     if (part->not_due < 0 && planned > 0 && part->sums.principal < open - LOAN_LITTLE_FEN)

@@ -62,10 +62,11 @@ static bool is_debt_estimated(const struct judgment_debt_terms *t, const struct 
 {
     const int32_t last =
         t->interest_until != 0 && t->interest_until < day ? t->interest_until : day - 1;
+    const struct judgment_rate on_principal = interest_stages_rate_on(t->on_principal, last),
+                               on_interest = interest_stages_rate_on(t->on_interest, last);
     return sums->lacks_late_penalty_figures ||
-           (sums->total > 0 && judgment_rate_is_estimate(&t->floating, last)) ||
-           (sums->balances[OWED_INTEREST] > 0 &&
-            judgment_rate_is_estimate(&t->compound_floating, last)) ||
+           (sums->total > 0 && judgment_rate_is_estimate(&on_principal, last)) ||
+           (sums->balances[OWED_INTEREST] > 0 && judgment_rate_is_estimate(&on_interest, last)) ||
            (sums->balances[OWED_LATE_PENALTY] > 0 && judgment_rate_is_estimate(&t->late.rate, day));
 }
 
@@ -156,9 +157,12 @@ static enum gz_err calculate_judgment_debt(const struct loan_history        *h,
                                                    days_since_1970_or_zero(day), steps);
     if (d->awaits_nightly_files) d->sums.pay_by = h->open_day;
     const struct debt_restart *restart = restart_in_force(suit, day);
+    struct interest_stage      restarted[2] = {0};
     if (restart != NULL && restart->interest != RESTART_AS_JUDGED) {
-        terms = (struct judgment_debt_terms){.floating = restart->rate,
-                                             .compound_floating = restart->compound_rate,
+        restarted[0].rate = restart->rate;
+        restarted[1].rate = restart->compound_rate;
+        terms = (struct judgment_debt_terms){.on_principal = {&restarted[0], 1},
+                                             .on_interest = {&restarted[1], 1},
                                              .late = terms.late};
         d->interest_until = 0;
     }

@@ -3,6 +3,7 @@
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/operative_part_fields.h"
 #include "base/chinese_date.h"
+#include "litigation/judged/contract_interest.h"
 
 static enum gz_err describe_sum_difference(const char *label, int64_t court_fen,
                                            int64_t entered_fen, struct buf *out)
@@ -20,14 +21,24 @@ static enum gz_err describe_day_difference(const char *label, int32_t court_day,
 {
     if (court_day == entered_day) return GZ_OK;
     return buf_addf(out, "%s：法院为%s，本行登记为%s。", label,
-                    date_in_chinese(date_of_days(court_day)).text,
-                    date_in_chinese(date_of_days(entered_day)).text);
+                    court_day == 0 ? "未写明" : date_in_chinese(date_of_days(court_day)).text,
+                    entered_day == 0 ? "未写明" : date_in_chinese(date_of_days(entered_day)).text);
+}
+
+/* The bank gives a lump in the court's penalty interest the split of its claim. */
+static struct operative_part with_lump_split_as_entered(struct operative_part court,
+                                                        struct awarded_sums   entered)
+{
+    if (court.sums.interest == 0) contract_interest_split_lump(entered, &court);
+    return court;
 }
 
 static enum gz_err describe_awarded_sum_differences(const struct suit_in_history *suit,
                                                     struct buf                   *out)
 {
-    const struct operative_part *court = &suit->court_part->part, *entered = suit->part;
+    const struct operative_part split =
+        with_lump_split_as_entered(suit->court_part->part, suit->part->sums);
+    const struct operative_part *court = &split, *entered = suit->part;
     POOL_EACH(f, operative_part_fields)
         if (f->section == SECTION_SUMS)
             TRY(describe_sum_difference(f->form.label, operative_part_field_number(f, court),
@@ -46,11 +57,11 @@ static enum gz_err describe_awarded_sum_differences(const struct suit_in_history
                                    suit->judged.terms.deducted_until, out);
 }
 
-static bool is_same_rate(int64_t fixed_a, struct judgment_rate a, int64_t fixed_b,
-                         struct judgment_rate b)
+static bool is_same_rate(struct judgment_rate a, struct judgment_rate b)
 {
-    return fixed_a + a.fixed_rate == fixed_b + b.fixed_rate && a.term == b.term &&
-           a.lpr_multiple_ppm == b.lpr_multiple_ppm;
+    return a.fixed_rate == b.fixed_rate && a.term == b.term &&
+           a.lpr_multiple_ppm == b.lpr_multiple_ppm &&
+           (a.term == LPR_NONE || a.ceiling == b.ceiling);
 }
 
 static bool are_dated_sums_equal(const struct dated_sum *a, size_t a_n, const struct dated_sum *b,
@@ -61,20 +72,84 @@ static bool are_dated_sums_equal(const struct dated_sum *a, size_t a_n, const st
     return a_n == b_n;
 }
 
-/* Returns whether the court's version of a judgment and the version that staff entered award the
- * same interest. The balances that bear interest are compared only if the court's version lists
- * them. */
+static int64_t principal_on_day(const struct judgment_debt_terms *t, int32_t day)
+{
+    int64_t base = INTEREST_BASE_UNPAID;
+    POOL_EACH(stage, t->on_principal)
+        if (stage->from <= day) base = stage->base;
+    return base == t->awarded[OWED_PRINCIPAL] ? INTEREST_BASE_UNPAID : base;
+}
+
+/* The principal that bears interest is compared only if the court's version names it. */
+static bool is_same_interest_on_day(const struct judgment_debt_terms *court,
+                                    const struct judgment_debt_terms *entered, int32_t day)
+{
+    bool names_bases = false;
+    POOL_EACH(stage, court->on_principal) names_bases |= stage->base != INTEREST_BASE_UNPAID;
+    return (court->awarded[OWED_PRINCIPAL] == 0 ||
+            is_same_rate(interest_stages_rate_on(court->on_principal, day),
+                         interest_stages_rate_on(entered->on_principal, day))) &&
+           (court->awarded[OWED_INTEREST] == 0 ||
+            is_same_rate(interest_stages_rate_on(court->on_interest, day),
+                         interest_stages_rate_on(entered->on_interest, day))) &&
+           (!names_bases || principal_on_day(court, day) == principal_on_day(entered, day));
+}
+
+static bool has_same_stages(const struct judgment_debt_terms *court,
+                            const struct judgment_debt_terms *entered)
+{
+    const struct interest_stages lists[] = {court->on_principal, court->on_interest,
+                                            entered->on_principal, entered->on_interest};
+    for (size_t i = 0; i < COUNT_OF(lists); i++)
+        POOL_EACH(stage, lists[i])
+            if (!is_same_interest_on_day(court, entered, stage->from)) return false;
+    return true;
+}
+
+static bool leaves_values_to_contract(const struct operative_part *p)
+{
+    POOL_EACH(row, p->periods)
+        if (row->source != RATE_IS_NAMED || interest_period_first_day(row, p->counted_until) == 0)
+            return true;
+    return false;
+}
+
+/* Whether an entered row is the court's, or a piece of it with the contract's values. */
+static bool is_piece_of(const struct interest_period *entered, const struct interest_period *row,
+                        struct interest_periods court)
+{
+    const int32_t next = interest_period_next_day(court, row);
+    return entered->base_kind == row->base_kind &&
+           strcmp(entered->rate_text, row->rate_text) == 0 && entered->from >= row->from &&
+           (next == 0 || entered->from < next) &&
+           (row->base == INTEREST_BASE_UNPAID || entered->base == row->base);
+}
+
+static bool has_same_periods(struct interest_periods court, struct interest_periods entered)
+{
+    POOL_EACH(row, court) {
+        bool is_begun = false;
+        POOL_EACH(piece, entered)
+            is_begun |=
+                is_piece_of(piece, row, court) && (row->from == 0 || piece->from == row->from);
+        if (!is_begun) return false;
+    }
+    POOL_EACH(piece, entered) {
+        bool is_ordered = false;
+        POOL_EACH(row, court) is_ordered |= is_piece_of(piece, row, court);
+        if (!is_ordered) return false;
+    }
+    return true;
+}
+
 static bool awards_same_interest(const struct suit_in_history *suit)
 {
     const struct operative_part      *court = &suit->court_part->part, *entered = suit->part;
     const struct judgment_debt_terms *a = &suit->court_part->terms, *b = &suit->judged.terms;
-    return (court->sums.principal == 0 ||
-            is_same_rate(a->rate, a->floating, b->rate, b->floating)) &&
-           (court->sums.interest == 0 || is_same_rate(a->compound_rate, a->compound_floating,
-                                                      b->compound_rate, b->compound_floating)) &&
-           (court->interest_rule == CONTINUING_NONE || a->day_base == b->day_base) &&
-           court->interest_end == entered->interest_end && a->interest_until == b->interest_until &&
-           (a->bases_n == 0 || are_dated_sums_equal(a->bases, a->bases_n, b->bases, b->bases_n));
+    return (leaves_values_to_contract(court) ? has_same_periods(court->periods, entered->periods)
+                                             : has_same_stages(a, b)) &&
+           (court->periods.n == 0 || a->day_base == b->day_base) &&
+           court->interest_end == entered->interest_end && a->interest_until == b->interest_until;
 }
 
 /* An entry that states no priorities differs only if the court refuses one. */
@@ -107,7 +182,7 @@ static enum gz_err describe_judgment_term_differences(const struct suit_in_histo
          are_dated_sums_equal(a->instalments, a->instalments_n, b->instalments, b->instalments_n)},
         {"任一期未付的后果", a->instalments_n < 2 || a->is_accelerated == b->is_accelerated},
         {"逾期责任", a->has_delay == b->has_delay && a->late.from == b->late.from &&
-                         is_same_rate(0, a->late.rate, 0, b->late.rate)},
+                         is_same_rate(a->late.rate, b->late.rate)},
         {"优先受偿权", grants_same_priorities(court, entered)},
         {"实现担保的顺序", court->is_collateral_first == entered->is_collateral_first},
         {"另有判项", court->further_orders[0] == 0 || entered->further_orders[0] != 0},

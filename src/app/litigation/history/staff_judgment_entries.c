@@ -16,9 +16,9 @@ static const char *const entry_texts[] = {
     "stops", "base", "delay_interest", "transfer", "effect_asked", "after_instalments",
     "event", "title", "suit", "paper", "instance", "rate", "compound_rate", "rate_text", "day",
     "amount", "way", "voucher_no", "party.name", "lead", "about", "reason", "seized_on",
-    "operative", "credited"};
+    "operative", "credited", "runs"};
 // clang-format on
-static const char *const entry_lists[] = {"liable", "accrues", "priorities"};
+static const char *const entry_lists[] = {"liable", "accrues", "bases", "periods", "priorities"};
 
 struct entry_field {
     const char *key;

@@ -213,11 +213,11 @@ static void set_current_operative_part(struct loan_history *history, struct suit
     JSON_EACH(row, json_object_get(suit->judgment_json, "lpr")) {
         struct prime_rate_announcement quote;
         if (suit_settings_decode_loan_prime_rate(row, &quote))
-            POOL_APPEND(&history->pool, judged->terms.floating.newer_announcements, &quote);
+            POOL_APPEND(&history->pool, judged->terms.late.rate.newer_announcements, &quote);
     }
-    judged->terms.late.rate.newer_announcements =
-        judged->terms.compound_floating.newer_announcements =
-            judged->terms.floating.newer_announcements;
+    const struct prime_rate_announcements quotes = judged->terms.late.rate.newer_announcements;
+    POOL_EACH(stage, judged->terms.on_principal) stage->rate.newer_announcements = quotes;
+    POOL_EACH(stage, judged->terms.on_interest) stage->rate.newer_announcements = quotes;
     confirmed_balance_apply_all(history, suit);
     POOL_EACH(m, suit->received_payments) add_recovered_payment(history, m, judged);
 }
@@ -346,7 +346,11 @@ static int32_t first_day_payments_count_for_suit(const struct loan_history *hist
     const int32_t filed =
         loan_event_days_since_1970(suit_last_event_of_kinds(history, suit, ON(FILED)));
     const struct judgment_entry *last = judgment_last_entered_operative_part(history, suit);
-    const int32_t                counted = last == NULL ? 0 : last->part->counted_until;
+    if (last == NULL) return filed;
+    const struct operative_part *p = last->part;
+    const bool    has_only_deduction_day = p->counted_until == 0 && p->deducted_until != 0;
+    const int32_t counted =
+        has_only_deduction_day ? p->deducted_until : operative_part_day_of_sums(p);
     return counted != 0 && counted < filed ? counted + 1 : filed;
 }
 

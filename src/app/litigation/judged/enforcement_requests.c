@@ -1,5 +1,6 @@
 #include "app/litigation/judged/enforcement_requests.h"
 
+#include "app/interest_period_words.h"
 #include "app/litigation/history/confirmed_balance.h"
 #include "base/chinese_date.h"
 #include "base/wiped_buf.h"
@@ -19,22 +20,38 @@ enum gz_err append_prefixed_date(const char *prefix, int32_t day, const char *su
     return buf_addf(out, "%s%s%s", prefix, date_in_chinese(d).text, suffix);
 }
 
-enum gz_err describe_awarded_rates(const struct operative_part *part, int64_t unpaid_interest,
-                                   struct buf *out)
+enum continuing_interest_rate_kind enforcement_requests_rate_kind(const struct operative_part *part)
 {
-    static const char *const bases[] = {"未还本金", "欠付的期内利息"};
-    const size_t             start = out->n;
-    POOL_EACH(a, part->continuing_interest) {
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    struct undated_interest             undated;
+    if (part->periods.n == 0) return CONTINUING_NONE;
+    if (interest_period_words_are_undated(part, &pool, &undated)) return CONTINUING_AT_NAMED_RATE;
+    if (!interest_periods_to_undated(part->periods, part->sums, part->counted_until, &pool,
+                                     &undated))
+        return CONTINUING_UNSTATED;
+    const enum continuing_interest_rate_kind rule = interest_periods_rule(undated.rates);
+    return rule == CONTINUING_AT_NAMED_RATE ? CONTINUING_UNSTATED : rule;
+}
+
+enum gz_err describe_awarded_rates(const struct operative_part *part, int64_t unpaid_interest,
+                                   int32_t day, struct buf *out)
+{
+    static const char *const            bases[] = {"未还本金", "欠付的期内利息"};
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    struct undated_interest             undated;
+    const size_t                        start = out->n;
+    if (!interest_period_words_are_undated(part, &pool, &undated))
+        return interest_period_words_add_all(part, day, out);
+    POOL_EACH(a, undated.rates) {
         if (a->base_kind == ACCRUES_ON_INTEREST && unpaid_interest == 0) continue;
         TRY(buf_add_all(out, out->n == start ? "以" : "，并以", bases[a->base_kind]));
-        if (find_sole_interest_accruing_on_whole_award(part->continuing_interest, a->base_kind,
-                                                       part->sums) == NULL) {
+        if (a->base != INTEREST_BASE_UNPAID) {
             TRY(append_prefixed_yuan("（文书所定的", a->base, out));
             TRY(buf_add_str(out, "部分）"));
         }
         TRY(buf_add_all(out, "为基数，按", a->rate_text));
     }
-    return GZ_OK;
+    return pool_check_for_failed_allocation(&pool);
 }
 
 enum gz_err describe_interest_end_date(const struct operative_part *part, struct buf *out)
@@ -82,29 +99,30 @@ static bool is_interest_running(const struct judgment_debt_summary *d)
     const struct confirmed_balance *b = d->suit->judged.balance;
     if (b != NULL && b->restart.interest != RESTART_AS_JUDGED)
         return b->restart.interest == RESTART_AT_NAMED_RATE && d->owed.principal > 0;
-    POOL_EACH(a, d->operative_part->continuing_interest)
+    POOL_EACH(a, d->operative_part->periods)
         if (d->calculated.sums
                 .balances[a->base_kind == ACCRUES_ON_INTEREST ? OWED_INTEREST : OWED_PRINCIPAL] > 0)
             return true;
-    return d->owed.principal > 0 && d->operative_part->interest_rule != CONTINUING_NONE &&
-           d->operative_part->interest_rule != CONTINUING_AT_NAMED_RATE;
+    return false;
 }
 
-static bool uses_loan_prime_rate(const struct judgment_debt_terms *t)
+static bool uses_loan_prime_rate(const struct operative_part *part)
 {
-    return t->floating.term != LPR_NONE || t->compound_floating.term != LPR_NONE;
+    POOL_EACH(row, part->periods)
+        if (row->rate.term != LPR_NONE) return true;
+    return false;
 }
 
 static enum gz_err write_interest_request(const struct judgment_debt_summary *d, struct buf *out)
 {
     const int64_t sum = d->owed.interest;
-    const int32_t counted = d->operative_part->counted_until;
+    const int32_t counted = d->suit->judged.terms.counted_until;
     const int32_t until = counted < day_of_sums(d) ? day_of_sums(d) - 1 : counted;
     const bool    runs = is_interest_running(d);
     const bool    is_stopped = d->interest_stopped_on.year != 0;
     const bool    has_ended =
         d->calculated.interest_until != 0 && d->calculated.interest_until < day_of_sums(d);
-    const bool is_estimate = d->is_estimate && uses_loan_prime_rate(&d->suit->judged.terms);
+    const bool is_estimate = d->is_estimate && uses_loan_prime_rate(d->operative_part);
     if (sum == 0 && (!runs || is_stopped || has_ended)) return GZ_OK;
     TRY(append_debtor_names(d, out));
     if (sum == 0) TRY(append_prefixed_date("支付自", until + 1, "起的利息，", out));
@@ -119,10 +137,12 @@ static enum gz_err write_interest_request(const struct judgment_debt_summary *d,
                                  out));
     if (d->suit->judged.balance != NULL)
         return confirmed_balance_describe_interest(d->suit->judged.balance, out);
-    if (d->operative_part->interest_rule == CONTINUING_AT_NAMED_RATE)
+    const enum continuing_interest_rate_kind kind =
+        enforcement_requests_rate_kind(d->operative_part);
+    if (kind == CONTINUING_AT_NAMED_RATE || kind == CONTINUING_UNSTATED)
         TRY(describe_awarded_rates(d->operative_part, d->calculated.sums.balances[OWED_INTEREST],
-                                   out));
-    else if (d->operative_part->interest_rule == CONTINUING_AT_PENALTY_RATE)
+                                   until + 1, out));
+    else if (kind == CONTINUING_AT_PENALTY_RATE)
         TRY(buf_add_str(out, "以未还本金为基数，按合同约定的罚息利率"));
     else TRY(buf_add_str(out, sum > 0 ? "的罚息、复利按合同约定" : "按合同约定"));
     TRY(buf_add_str(out, "计算至"));

@@ -18,11 +18,15 @@ struct labelled_awarded_sums {
     } all[7];
     int64_t total;
 } label_awarded_sums(struct awarded_sums sums);
-/* Appends each interest rate that the operative part names, with the amount to which it applies. An
- * example is "以未还本金为基数，按年利率4.35%" (4.35% a year on the unpaid principal). A rate on
- * unpaid interest is omitted if `unpaid_interest` is 0. */
+/* Returns the kind of the part's rates. CONTINUING_UNSTATED: only its periods can describe them. */
+enum continuing_interest_rate_kind enforcement_requests_rate_kind(
+    const struct operative_part *part);
+/* Appends each rate of the operative part with the amount to which it applies. An example is
+ * "以未还本金为基数，按年利率4.35%" (4.35% a year on the unpaid principal). A rate on unpaid
+ * interest may be omitted if `unpaid_interest` is 0, and a period that has ended before `day` is.
+ */
 enum gz_err describe_awarded_rates(const struct operative_part *part, int64_t unpaid_interest,
-                                   struct buf *out);
+                                   int32_t day, struct buf *out);
 enum gz_err describe_interest_end_date(const struct operative_part *part, struct buf *out);
 /* Appends, in brackets, that the borrower's bankruptcy has stopped interest. */
 enum gz_err describe_bankruptcy_interest_stop(const struct judgment_debt_summary *d,

@@ -45,17 +45,31 @@ static void format_weighted_average_rate(const json_t *notes, const char *weight
         (void)snprintf(out, RATE_TEXT_SIZE, "%s", rate_format_as_percent(rate, text));
 }
 
+static int32_t day_of_member(const json_t *object, const char *name)
+{
+    return days_since_1970_or_zero(json_member_date(object, name));
+}
+
+/* The members that hold principal, interest, penalty, compound interest and costs. */
+static const char *const calculated_sums[] = {"principal", "interest", "penalty", "compound",
+                                              "costs"};
+static const char *const filed_sums[] = {"principal", "term_interest", "penalty_interest",
+                                         "compound_interest", "costs"};
+
+static void read_sums(const json_t *object, const char *const *members, struct awarded_sums *out)
+{
+    int64_t *const sums[] = {&out->principal, &out->interest, &out->penalty, &out->compound,
+                             &out->costs};
+    for (size_t i = 0; i < COUNT_OF(sums); i++)
+        *sums[i] = money_fen(json_member_money(object, members[i]));
+}
+
 static void read_claimed_sums(const json_t *suit, struct filed_claim *current_claim)
 {
     const json_t *result = json_object_get(suit, "result");
     const json_t *notes = json_object_get(result, "notes");
-    const int32_t cutoff =
-        days_since_1970_or_zero(json_member_date(json_object_get(suit, "claim"), "cutoff"));
-    current_claim->sums.principal = money_fen(json_member_money(result, "principal"));
-    current_claim->sums.interest = money_fen(json_member_money(result, "interest"));
-    current_claim->sums.penalty = money_fen(json_member_money(result, "penalty"));
-    current_claim->sums.compound = money_fen(json_member_money(result, "compound"));
-    current_claim->sums.costs = money_fen(json_member_money(result, "costs"));
+    const int32_t cutoff = day_of_member(json_object_get(suit, "claim"), "cutoff");
+    read_sums(result, calculated_sums, &current_claim->sums);
     current_claim->total = current_claim->original_total =
         money_fen(json_member_money(result, "total"));
     if (cutoff != 0) current_claim->interest_until = date_of_days(cutoff - 1);
@@ -63,6 +77,54 @@ static void read_claimed_sums(const json_t *suit, struct filed_claim *current_cl
     format_weighted_average_rate(notes, "interest", "compound_rate", current_claim->compound_rate);
     current_claim->days_per_year =
         json_integer_value(json_path_get(suit, "claim/notes/0/day_base")) == 365 ? 365 : 360;
+}
+
+/* Reads the first unpaid day and the loan's rate, each only if all loan notes have the same. */
+static void read_start_of_claim(const json_t *notes, struct filed_claim *out)
+{
+    const json_t *first = json_array_get(notes, 0);
+    const char   *rate = json_member_str(first, "annual_rate");
+    out->unpaid_from = day_of_member(first, "interest_from");
+    if (rate_parse_percent(bytes_str(rate), &out->loan_rate) != GZ_OK) out->loan_rate = -1;
+    JSON_EACH(note, notes) {
+        if (day_of_member(note, "interest_from") != out->unpaid_from) out->unpaid_from = 0;
+        if (!json_member_is(note, "annual_rate", rate) ||
+            json_array_size(json_object_get(note, "rate_steps")) > 0)
+            out->loan_rate = -1;
+    }
+}
+
+static void add_repayment(struct dated_sum paid, struct memory_pool *pool, struct dated_sums *list)
+{
+    POOL_APPEND(pool, *list, &paid);
+    if (pool->has_failed) return;
+    size_t at = list->n - 1;
+    for (; at > 0 && list->all[at - 1].day > paid.day; at--) list->all[at] = list->all[at - 1];
+    list->all[at] = paid;
+}
+
+/* Reads from the rows of the claim's calculation when the principal fell due and was repaid. */
+static void read_course_of_claim(const json_t *suit, struct memory_pool *pool,
+                                 struct filed_claim *out)
+{
+    int32_t first_overdue = 0, end_of_term = 0;
+    read_start_of_claim(json_path_get(suit, "claim/notes"), out);
+    JSON_EACH(step, json_path_get(suit, "result/steps")) {
+        const char         *kind = json_member_str(step, "kind");
+        const int32_t       from = day_of_member(step, "from"), end = day_of_member(step, "to");
+        struct awarded_sums paid = {0};
+        read_sums(json_object_get(step, "split"), calculated_sums, &paid);
+        if (paid.principal > 0)
+            add_repayment((struct dated_sum){day_of_member(step, "date"), paid.principal}, pool,
+                          &out->repaid);
+        out->has_paid_interest |= paid.interest + paid.penalty + paid.compound > 0;
+        if (strcmp(kind, "interest") == 0 && end > end_of_term) end_of_term = end;
+        if (strcmp(kind, "penalty") == 0 && from != 0 &&
+            (first_overdue == 0 || from < first_overdue))
+            first_overdue = from;
+    }
+    out->overdue_from = first_overdue > end_of_term ? first_overdue : end_of_term;
+    if (first_overdue != 0 && first_overdue < end_of_term) out->loan_rate = -1;
 }
 
 static enum gz_err read_claimed_collateral(const json_t *suit, struct memory_pool *pool,
@@ -128,11 +190,7 @@ static bool read_sums_of_filing(const json_t *filing_data, struct filed_claim *c
     const json_t     *elements = json_object_get(filing_data, "elements");
     const struct date until = json_member_date(elements, "interest_until");
     if (json_object_get(elements, "principal") == NULL) return false;
-    current_claim->sums.principal = money_fen(json_member_money(elements, "principal"));
-    current_claim->sums.interest = money_fen(json_member_money(elements, "term_interest"));
-    current_claim->sums.penalty = money_fen(json_member_money(elements, "penalty_interest"));
-    current_claim->sums.compound = money_fen(json_member_money(elements, "compound_interest"));
-    current_claim->sums.costs = money_fen(json_member_money(elements, "costs"));
+    read_sums(elements, filed_sums, &current_claim->sums);
     current_claim->total = awarded_sums_total(current_claim->sums);
     if (until.year != 0) current_claim->interest_until = until;
     current_claim->has_unread_amendment = false;
@@ -191,8 +249,7 @@ static enum gz_err apply_amendments_filed_at_counter(const struct filed_claim_re
         DEFER(json_unref) json_t *filing_data = NULL;
         if (heads[i].state != MOTION_COUNTER || strcmp(heads[i].kind, "amendment") != 0) continue;
         TRY(read_motion_filing_data(x, heads[i].reference, &filing_data));
-        if (days_since_1970_or_zero(
-                json_member_date(json_object_get(filing_data, "elements"), "interest_until")) >=
+        if (day_of_member(json_object_get(filing_data, "elements"), "interest_until") >=
             days_since_1970_or_zero(x->current_claim->interest_until))
             (void)read_sums_of_filing(filing_data, x->current_claim);
     }
@@ -219,6 +276,7 @@ enum gz_err filed_claim_read(const struct litigation_context *l, struct loaded_s
         .days_to_pay = decided != NULL && decided->has_number ? decided->number : -1};
     read_sued_parties(history, s->row->reference, suit, pool, out);
     read_claimed_sums(filed.is_unknown ? NULL : suit, out);
+    read_course_of_claim(filed.is_unknown ? NULL : suit, pool, out);
     TRY(read_claimed_collateral(suit, pool, out));
     struct filed_claim_reader x = {l, s->row, out};
     TRY(loaded_suit_get_filings(s, &filings));

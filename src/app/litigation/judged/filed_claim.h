@@ -2,7 +2,7 @@
  * each amendment that the court has received and not refused. Amounts are in fen. */
 #pragma once
 #include "app/litigation/history/loan_history.h"
-#include "litigation/judged/operative_part.h"
+#include "litigation/judged/contract_interest.h"
 #include "litigation/daily_penalty_interest.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
 
@@ -20,6 +20,11 @@ struct filed_claim {
     /* The contract's annual rates of penalty interest and compound interest, in percent; "" if
      * unknown. Each is an average over the loan notes, weighted by the amounts owed. */
     char                penalty_rate[RATE_TEXT_SIZE], compound_rate[RATE_TEXT_SIZE];
+    /* These five members are as in struct contract_interest. */
+    int32_t             unpaid_from, overdue_from;
+    int64_t             loan_rate;
+    struct dated_sums   repaid;
+    bool                has_paid_interest;
     int                 days_per_year;
     int         days_to_pay; /* days that the court has allowed for payment; -1 if unknown */
     /* The wording of the claim to priority payment from the collateral, or "" if there is no

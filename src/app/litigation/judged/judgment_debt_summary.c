@@ -56,15 +56,52 @@ static enum gz_err add_liable_parties(const struct loan_history    *history,
     return pool_check_for_failed_allocation(&d->pool);
 }
 
-static bool is_awarded_rate_below_claimed(const char *claimed_rate, const struct operative_part *p,
-                                          enum interest_base_kind base)
+static bool is_awarded_rate_below_claimed(const struct filed_claim    *claim,
+                                          const struct operative_part *p,
+                                          enum interest_base_kind      base_kind)
 {
-    int64_t              rate = 0;
-    struct judgment_rate awarded;
-    (void)continuing_interest_average_rate(p->continuing_interest, base, p->sums, &awarded);
-    return awarded.term != LPR_NONE ||
-           (rate_parse_percent(bytes_str(claimed_rate), &rate) == GZ_OK &&
-            awarded.fixed_rate < rate);
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    struct interest_stages              stages;
+    int64_t                             claimed = 0;
+    bool is_all_by_contract = interest_periods_accrue_on(p->periods, base_kind);
+    (void)rate_parse_percent(
+        bytes_str(base_kind == ACCRUES_ON_PRINCIPAL ? claim->penalty_rate : claim->compound_rate),
+        &claimed);
+    POOL_EACH(row, p->periods)
+        if (row->base_kind == base_kind)
+            is_all_by_contract &=
+                (row->source == RATE_OF_CONTRACT || row->source == RATE_OF_CONTRACT_PENALTY) &&
+                interest_period_base(row, p->sums) >=
+                    awarded_principal_or_interest(base_kind, p->sums) &&
+                (row->rate.ceiling == 0 || row->rate.ceiling >= claimed);
+    if (is_all_by_contract) return false;
+    if (!interest_periods_to_stages(p->periods, base_kind, p->sums, &pool, &stages)) return true;
+    const int32_t first = (p->counted_until != 0 ? p->counted_until
+                                                 : days_since_1970_or_zero(claim->interest_until)) +
+                          1;
+    bool is_below = interest_stages_rate_on(stages, first).fixed_rate < claimed;
+    POOL_EACH(stage, stages)
+        is_below |= stage->rate.term != LPR_NONE ||
+                    (stage->from > first && stage->rate.fixed_rate < claimed);
+    return is_below;
+}
+
+/* Returns the awarded total. Without a day for its sums, a part awards its interest as periods, so
+ * they count up to the claim's day. */
+static int64_t total_to_compare(const struct filed_claim *claim, const struct operative_part *p)
+{
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    const int32_t                       day = days_since_1970_or_zero(claim->interest_until) + 1;
+    if (p->counted_until != 0 || claim->interest_until.year == 0)
+        return awarded_sums_total(p->sums);
+    struct judgment_debt_terms terms = operative_part_debt_terms(p, day, &pool);
+    terms.pay_by = OWED_NEVER;
+    return judgment_debt_on_day(&terms, NULL, 0, day).total - terms.awarded[OWED_COURT_FEE];
+}
+
+int64_t claimed_minus_awarded_fen(const struct judgment_debt_summary *d)
+{
+    return d->claim.total - total_to_compare(&d->claim, d->operative_part);
 }
 
 /* A court that counts interest to a later day than the claim must add the interest for those days.
@@ -98,14 +135,20 @@ bool court_awarded_less_future_interest(const struct filed_claim    *claim,
                                         const struct operative_part *p)
 {
     if (p->interest_end != UNTIL_PAID || p->day_base > claim->days_per_year) return true;
-    POOL_EACH(base, p->bases)
-        if (base->amount < p->sums.principal) return true;
-    if (p->interest_rule != CONTINUING_AT_NAMED_RATE)
-        return p->interest_rule != CONTINUING_AT_CONTRACT_RATE;
+    POOL_EACH(row, p->periods) {
+        const int64_t principal =
+            row->balance != 0 ? row->balance : interest_period_base(row, p->sums);
+        const bool is_earlier = row->base_kind == ACCRUES_ON_PRINCIPAL &&
+                                interest_period_next_day(p->periods, row) != 0;
+        if (is_earlier && principal < p->sums.principal) return true;
+    }
+    if (p->periods.n == 0 || interest_periods_rule(p->periods) == CONTINUING_AT_PENALTY_RATE)
+        return true;
+    if (interest_periods_rule(p->periods) == CONTINUING_AT_CONTRACT_RATE) return false;
     return claim->penalty_rate[0] == 0 ||
-           is_awarded_rate_below_claimed(claim->penalty_rate, p, ACCRUES_ON_PRINCIPAL) ||
+           is_awarded_rate_below_claimed(claim, p, ACCRUES_ON_PRINCIPAL) ||
            (claim->sums.interest > 0 && claim->compound_rate[0] != 0 &&
-            is_awarded_rate_below_claimed(claim->compound_rate, p, ACCRUES_ON_INTEREST));
+            is_awarded_rate_below_claimed(claim, p, ACCRUES_ON_INTEREST));
 }
 
 /* An entry that states no priorities can grant them only in the words of its other orders. */
@@ -136,7 +179,7 @@ static bool awards_less_than_claimed(const struct judgment_debt_summary *d,
     if (lacks_a_defendant(&d->claim, p) || lacks_interest_up_to_cutoff(&d->claim, p)) return true;
     POOL_EACH(one, p->liable)
         if (court_reduced_party_liability(&d->claim, one)) return true;
-    return awarded_sums_total(p->sums) < d->claim.total ||
+    return total_to_compare(&d->claim, p) < d->claim.total ||
            p->sums.principal < d->claim.sums.principal || p->sums.costs < d->claim.sums.costs ||
            court_awarded_less_future_interest(&d->claim, p);
 }

@@ -94,7 +94,4 @@ bool                         court_reduced_party_liability(const struct filed_cl
 bool                         court_awarded_less_future_interest(const struct filed_claim    *claim,
                                                                 const struct operative_part *p);
 /* Returns how many fen less the operative part awards than the bank claimed. */
-static inline int64_t        claimed_minus_awarded_fen(const struct judgment_debt_summary *d)
-{
-    return d->claim.total - awarded_sums_total(d->operative_part->sums);
-}
+int64_t                      claimed_minus_awarded_fen(const struct judgment_debt_summary *d);

@@ -114,7 +114,7 @@ static json_t *prefill_from_operative_part(const struct decided_suit_context *s,
                                            enum prefill_for_defendant_not_in_judgment unnamed)
 {
     json_t *known = json_deep_copy(stored);
-    operative_part_form_prefill_interest_rates(part->continuing_interest, part->sums, known);
+    operative_part_form_prefill_interest(part->periods, known);
     operative_part_form_prefill_priorities(part->priorities, known);
     prefill_party_liabilities(&s->debt->claim, part->liable, unnamed, known);
     return known;

@@ -2,6 +2,7 @@
 
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/operative_part_fields.h"
 #include "base/refusal.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -16,9 +17,11 @@ static enum gz_err check_award_against_claim(const struct decided_suit_context *
     const struct court_operative_part *court_part = court_operative_part_to_prefill(s->debt->suit);
     const bool                         matches_court_data =
         court_part != NULL && court_part->part.sums.principal == p->sums.principal;
-    bool is_lent = suit_last_event_of_kinds(s->history, "", ON(LENT)) == NULL;
+    const int32_t first =
+        p->counted_until != 0 ? p->counted_until : interest_periods_first_day(p->periods, 0);
+    bool is_lent = first == 0 || suit_last_event_of_kinds(s->history, "", ON(LENT)) == NULL;
     POOL_EACH(e, s->history->events)
-        is_lent |= e->kind == EVENT_LENT && loan_event_days_since_1970(e) <= p->counted_until;
+        is_lent |= e->kind == EVENT_LENT && loan_event_days_since_1970(e) <= first;
     if (p->sums.principal > s->debt->claim.sums.principal && !matches_court_data &&
         !s->debt->claim.lacks_complaint && json_member_is(answers, "grounds", ""))
         return refuse(why, GZ_MALFORMED,
@@ -26,73 +29,84 @@ static enum gz_err check_award_against_claim(const struct decided_suit_context *
     POOL_EACH(one, p->priorities)
         if (!one->is_granted && strstr(p->other, s->debt->claim.collateral_claim) != NULL)
             return refuse(why, GZ_MALFORMED, "“其他判项”仍列有未获支持的优先受偿权：请删除");
-    return is_lent ? GZ_OK
-                   : refuse(why, GZ_MALFORMED, "“计息截止日”早于放款日：请对照文书核对日期");
+    if (is_lent) return GZ_OK;
+    return refuse(why, GZ_MALFORMED,
+                  p->counted_until != 0 ? "“计息截止日”早于放款日：请对照文书核对日期"
+                                        : "“计息分段”的起算日早于放款日：请对照文书核对日期");
 }
 
-/* Returns a new array with the principal balance before each repayment that the judgment has
- * already deducted. Each balance is the awarded principal plus the repayments that followed, capped
- * at the principal claimed. */
-static json_t *principal_balances_before_repayments(const struct judgment_debt_summary *d,
-                                                    const struct operative_part        *p)
+static int64_t rate_or(const char *percent, int64_t otherwise)
 {
-    const int64_t asked = d->claim.sums.principal;
-    int64_t       base = p->sums.principal;
-    int32_t       earliest = 0;
-    json_t       *bases = json_array();
-    for (size_t i = d->received.n; i-- > 0 && base < asked;) {
-        const struct received_payment *m = &d->received.all[i];
-        const int32_t                  eve = days_since_1970_or_zero(m->on) - 1;
-        if (eve >= p->deducted_until || eve <= p->counted_until || m->principal == 0) continue;
-        base += m->principal;
-        if (eve == earliest) json_array_remove(bases, 0);
-        earliest = eve;
-        json_array_insert_new(bases, 0,
-                              json_pack("{s:o, s:o}", "on", json_of_date(date_of_days(eve)),
-                                        "amount",
-                                        json_of_money(money_of_fen(base < asked ? base : asked))));
+    (void)rate_parse_percent(bytes_str(percent), &otherwise);
+    return otherwise;
+}
+
+/* A suit that was not drafted here has no calculation by the contract. The bases in a court's file
+ * with a day for its sums are those of the paper, so earlier repayments do not raise them. */
+static struct contract_interest contract_of_claim(const struct judgment_debt_summary *d,
+                                                  const struct operative_part        *p,
+                                                  struct memory_pool                 *pool)
+{
+    const struct filed_claim *asked = &d->claim;
+    struct contract_interest  c = {asked->sums, .rate = -1, .penalty_rate = -1};
+    if (!asked->lacks_complaint)
+        c = (struct contract_interest){asked->sums,
+                                       days_since_1970_or_zero(asked->interest_until),
+                                       asked->unpaid_from,
+                                       asked->overdue_from,
+                                       asked->loan_rate,
+                                       rate_or(asked->penalty_rate, -1),
+                                       rate_or(asked->compound_rate, 0),
+                                       .has_paid_interest = asked->has_paid_interest};
+    const bool has_bases_of_paper =
+        court_operative_part_if_ready(d->suit) != NULL && p->counted_until != 0;
+    int32_t last = 0;
+    POOL_EACH(paid, asked->repaid) {
+        if (!has_bases_of_paper) POOL_APPEND(pool, c.repaid, paid);
+        last = paid->day;
     }
-    return bases;
+    POOL_EACH(m, d->received) {
+        const struct dated_sum paid = {days_since_1970_or_zero(m->on), m->principal};
+        if (paid.amount > 0 && paid.day > last &&
+            (!has_bases_of_paper || paid.day > c.claimed_until))
+            POOL_APPEND(pool, c.repaid, &paid);
+    }
+    return c;
 }
 
-static enum gz_err add_principal_balances_bearing_interest(const struct judgment_debt_summary *d,
-                                                           const struct operative_part        *p,
-                                                           json_t *entry, struct buf *why)
+static enum gz_err complete_from_claim(const struct judgment_debt_summary *d,
+                                       struct memory_pool *pool, struct operative_part *p,
+                                       struct buf *why)
 {
-    DEFER(json_unref) json_t *bases = principal_balances_before_repayments(d, p);
-    if (json_array_size(bases) > OWED_BASES_MAX)
-        return refuse(why, GZ_MALFORMED, "“分段计息”段数过多：请对照文书填写");
-    return json_array_size(bases) == 0 ? GZ_OK : json_put(entry, "bases", json_incref(bases));
+    const struct contract_interest contract = contract_of_claim(d, p, pool);
+    const struct operative_part   *sent = court_operative_part_if_ready(d->suit);
+    if (sent == NULL || sent->sums.interest == 0) contract_interest_split_lump(contract.claimed, p);
+    const char *missing = contract_interest_fill(&contract, pool, p);
+    TRY(pool_check_for_failed_allocation(pool));
+    if (missing != NULL) return refuse(why, GZ_MALFORMED, missing);
+    return p->periods.n <= INTEREST_PERIODS_MAX
+               ? GZ_OK
+               : refuse(why, GZ_MALFORMED, "“计息分段”段数过多：请对照文书填写");
 }
 
 enum gz_err parse_operative_part_form(const struct decided_suit_context *s,
                                       enum decision_document_kind        document_kind,
                                       const json_t *submitted, json_t *entry, struct buf *why)
 {
-    const struct filed_claim           *asked = &s->debt->claim;
     DEFER(pool_fini) struct memory_pool pool = {0};
     DEFER(form_fini) struct form        form = {.body = submitted, .today = s->today};
-    const struct operative_part         p =
-        judgment_form_read_operative_part(&form, s, document_kind, &pool);
+    struct operative_part p = judgment_form_read_operative_part(&form, s, document_kind, &pool);
     TRY(form_finish_and_report_errors(&form, why));
     TRY(check_award_against_claim(s, &p, form.values, why));
-    if (json_object_update(entry, form.values) != 0) return GZ_MEMORY;
+    TRY(complete_from_claim(s->debt, &pool, &p, why));
+    if (json_object_update(entry, form.values) != 0 ||
+        operative_part_fields_encode(&p, OPERATIVE_AS_ANSWERS, json_incref(entry)) == NULL)
+        return GZ_MEMORY;
+    json_decref(entry);
     TRY(operative_part_record_encode(&p, entry));
     json_member_set(entry, "not_due_asked", BYTES_LIT("有"));
     /* The form has no field for the judge's 另有判项, so that an officer cannot drop it. */
     const struct operative_part *sent = court_operative_part_if_ready(s->debt->suit);
     if (sent != NULL) json_member_set(entry, "further_orders", bytes_str(sent->further_orders));
-    /* If the judgment refers to the contract's interest rates, store their values with it, so that
-     * redrafting the suit later cannot change the judgment debt. */
-    const enum continuing_interest_rate_kind runs = p.interest_rule;
-    if (s->debt->claim.lacks_complaint &&
-        (runs == CONTINUING_AT_CONTRACT_RATE || runs == CONTINUING_AT_PENALTY_RATE))
-        return refuse(why, GZ_MALFORMED, "本案没有起诉时的合同利率：请在“后续利息”中写明利率");
-    if (runs == CONTINUING_AT_CONTRACT_RATE)
-        json_member_set(entry, "compound_rate", bytes_str(asked->compound_rate));
-    if (runs == CONTINUING_AT_CONTRACT_RATE || runs == CONTINUING_AT_PENALTY_RATE)
-        json_member_set(entry, "rate", bytes_str(asked->penalty_rate));
-    return runs == CONTINUING_NONE || p.bases.n > 0
-               ? GZ_OK
-               : add_principal_balances_bearing_interest(s->debt, &p, entry, why);
+    return GZ_OK;
 }

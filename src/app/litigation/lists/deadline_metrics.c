@@ -45,13 +45,15 @@ static enum gz_err find_suit_that_lacks_lpr(void                                
     const struct judgment_debt_terms *t = &s->suit->judged.terms;
     const struct confirmed_balance   *balance = s->suit->judged.balance;
     const int32_t                     day = search->yesterday;
+    const struct judgment_rate        on_principal = interest_stages_rate_on(t->on_principal, day),
+                               on_interest = interest_stages_rate_on(t->on_interest, day);
     if (!s->figures->is_open) return GZ_OK;
     search->is_found |= judgment_rate_is_estimate(&t->late.rate, day);
     if (balance != NULL && balance->restart.interest != RESTART_AS_JUDGED)
         search->is_found |= judgment_rate_is_estimate(&balance->restart.rate, day);
     else
-        search->is_found |= judgment_rate_is_estimate(&t->floating, day) ||
-                            judgment_rate_is_estimate(&t->compound_floating, day);
+        search->is_found |= judgment_rate_is_estimate(&on_principal, day) ||
+                            judgment_rate_is_estimate(&on_interest, day);
     return GZ_OK;
 }
 

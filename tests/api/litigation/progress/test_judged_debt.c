@@ -181,7 +181,8 @@ static void a_wrong_part_is_refused_and_an_entered_one_corrected(void **state)
         {"{'counted_until':'2024-02-28'}", "早于放款日"},
         {"{'deducted_until':'2025-02-01'}", "“还款扣减截止日”"},
         {"{'days':'-1'}", "0 至 1200"},
-        {"{'runs':'按另定的年利率'}", "“另定利率”须为"},
+        {"{'runs':'按另定的年利率'}", "“计息分段”未填写"},
+        {"{'runs':'按另定的年利率','rate':''}", "“另定利率”须为"},
         {"{'runs':'按另定的年利率','rate':'43.5'}", "不超过 24"},
         {"{'rate':'4.35'}", "不适用"},
         {"{'liable.2':'也许'}", "“周建”不是有效选项"},
@@ -494,6 +495,59 @@ static void a_sweep_is_deducted_exactly_once(void **state)
     assert_int_equal(effect_of_sweep(&d, "2025-03-20"), 0);
 }
 
+/* The fixture's claim has 4,980.00 of interest, which a judgment without sums leaves to the bank.
+ */
+static void papers_tell_calculated_interest_from_awarded(void **state)
+{
+#define NO_SUMS "{'interest':'0','penalty':'0','compound':'0','counted_until':''"
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
+    take_step(&d, enter_judgment, NO_SUMS "}");
+    assert_debt(&d, "given/total", "103000.00");
+    assert_debt(&d, "given/counted_until", "");
+    assert_debt(&d, "owed/total", "111499.87");
+    assert_debt(&d, "is_less", "false");
+    take_step(&d, enter_judgment,
+              NO_SUMS AGAIN ",'runs':'按另定的年利率','periods':"
+                            "'本金 2025-01-01 合同 3.6%\\n本金 2025-02-01 合同 3.6%上浮50%'}");
+    assert_debt(&d, "owed/interest", "1780.00");
+    assert_debt(&d, "is_less", "true");
+    assert_debt(&d, "orders/1",
+                "林晓岚支付利息（含罚息、复利）1,780.00元（暂计至2025年5月9日），此后"
+                "以未还本金为基数，按年利率3.6%上浮50%计算至实际清偿之日。");
+    take_step(&d, enter_judgment, "{'costs':'0'" AGAIN "}");
+    assert_debt(&d, "owed/interest", "1780.00");
+}
+
+/* 150,000.00 at 3.6 % fell due on 1 January, and 50,000.00 were repaid before the suit. */
+static void the_claim_supplies_what_the_paper_leaves_to_the_contract(void **state)
+{
+    DEFER(judged_desk_fini)
+    struct judged_desk d = {
+        .sued = draft_suit_saying(
+            state,
+            "{'notes':[{'no':'JJ-1'}],'claim':{'cutoff':'2025-03-01','notes':[{'annual_rate':'3.6',"
+            "'interest_from':'2024-12-22'}]},'result':{'principal':'100000.00','interest':'150.00',"
+            "'penalty':'1117.50','total':'101267.50','notes':[{'principal':'100000.00',"
+            "'penalty_rate':'5.4'}],'steps':[{'kind':'interest','from':'2024-12-22',"
+            "'to':'2025-01-01'},{'kind':'penalty','from':'2025-01-01','to':'2025-03-01'},"
+            "{'kind':'payment','date':'2025-02-01','split':{'principal':'50000.00'}}]}}"),
+        .officer = {.name = "yu", .branch = "一支行", .role = ROLE_OFFICER},
+        .today = "2025-05-10",
+        .settings = json_object()};
+    add_filing(&d.sued, "S", "{'subject':['JJ-1']," BOTH "}", DOCKET(JUDGED));
+    await_trusted_clock(&d);
+    record_repayment(d.sued.loan, "2025-02-01", "50000.00", "0.00", "");
+    take_step(&d, enter_judgment,
+              "{'interest':'0','penalty':'0','counted_until':'2024-12-21'" SIMPLE "}");
+    assert_debt(&d, "owed/principal", "100000.00");
+    assert_int_equal(d.debt.recovered, 0);
+    take_step(
+        &d, enter_judgment,
+        "{'counted_until':'','runs':'按另定的年利率','periods':'本金 2024-12-22 合同 合同'" AGAIN
+        "}");
+    assert_debt(&d, "owed/interest", "2317.50"); /* the claim's, and 70 days at 15.00 */
+}
+
 static void a_rate_is_taken_as_the_paper_writes_it(void **state)
 {
     static const char *const cases[][3] = {
@@ -699,6 +753,8 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_loan_that_the_books_have_settled_is_not_pressed_for_the_fee),
         INSTALLED_TEST(interest_ends_where_the_paper_says),
         INSTALLED_TEST(interest_runs_on_the_principal_of_its_time),
+        INSTALLED_TEST(papers_tell_calculated_interest_from_awarded),
+        INSTALLED_TEST(the_claim_supplies_what_the_paper_leaves_to_the_contract),
         INSTALLED_TEST(a_rate_is_taken_as_the_paper_writes_it),
         INSTALLED_TEST(the_settings_extend_the_table_of_the_lpr),
         INSTALLED_TEST(a_part_of_the_released_version_keeps_its_sums),

@@ -94,9 +94,11 @@ static struct operative_part draw_part(struct memory_pool *pool)
     p.terminates_contract = draw(2);
     p.dismisses_rest = draw(2);
     if (seed % 3 == 1) p.not_due = draw_sum_or_none();
-    const struct continuing_interest rate = continuing_interest_make_fixed_rate(
-        ACCRUES_ON_PRINCIPAL, p.sums.principal, (1 + draw(2400)) * INT64_C(100000000), pool);
-    POOL_APPEND(pool, p.continuing_interest, &rate);
+    struct interest_period rate =
+        interest_period_at_rate(ACCRUES_ON_PRINCIPAL, (1 + draw(2400)) * INT64_C(100000000), pool);
+    rate.base = p.sums.principal;
+    if (seed % 5 == 0) rate.from = p.counted_until + 3; /* Only `periods` can word this. */
+    POOL_APPEND(pool, p.periods, &rate);
     for (int position = BORROWER; position <= OWNER; position++) {
         struct liable_party              party = {"", LIABLE_NONE + draw(LIABLE_DEBTOR),
                                                   .party_number = position};
@@ -266,21 +268,21 @@ static void no_edit_of_the_paper_is_equal(void **state)
 enum { MEMBERS = 25 };
 static bool change_member(int member, struct memory_pool *pool, struct operative_part *p)
 {
-    struct liable_party *guarantor = &p->liable.all[1], *owner = &p->liable.all[2];
-    int64_t *const       sums[] = {
-              &p->sums.principal, &p->sums.interest, &p->sums.penalty,
-              &p->sums.compound,  &p->sums.damages,  &p->sums.costs,
-              &p->fee_total,      &guarantor->limit, &p->continuing_interest.all->base};
-    const struct dated_sum base = {p->counted_until + 5, 100};
-    const bool             is_judgment = p->document_kind == DECIDED_BY_JUDGMENT;
+    struct liable_party   *guarantor = &p->liable.all[1], *owner = &p->liable.all[2];
+    int64_t *const         sums[] = {&p->sums.principal, &p->sums.interest, &p->sums.penalty,
+                                     &p->sums.compound,  &p->sums.damages,  &p->sums.costs,
+                                     &p->fee_total,      &guarantor->limit, &p->periods.all->base};
+    struct interest_period later = *p->periods.all;
+    later.from = p->counted_until + 5;
+    const bool is_judgment = p->document_kind == DECIDED_BY_JUDGMENT;
     switch (member - (int)COUNT_OF(sums)) {
     case 0: p->sums.fee--; break;
     case 1: p->counted_until++; break;
-    case 2: p->deducted_until = base.day; break;
+    case 2: p->deducted_until = later.from; break;
     case 3: p->day_base = 365; break;
     case 4: p->interest_end = (p->interest_end + 1) % UNTIL_NAMED_DAY; break;
-    case 5: POOL_APPEND(pool, p->bases, &base); break;
-    case 6: POOL_APPEND(pool, p->continuing_interest, p->continuing_interest.all); break;
+    case 5: POOL_APPEND(pool, p->periods, &later); break;
+    case 6: POOL_APPEND(pool, p->periods, p->periods.all); break;
     case 7: p->is_fee_paid_to_plaintiff ^= true; break;
     case 8: owner->liability = owner->liability % LIABLE_DEBTOR + 1; break;
     case 9: p->other = "被告登报道歉"; break;

@@ -61,15 +61,18 @@ const closeFormAndScrollToTop = () => {
 const facts = computed(() => {
   if (!part.value) return []
   const { later_interest: later, fee, late_penalty: late, next } = part.value
+  const asOf = part.value.counted_until ? `（计至${longDate(part.value.counted_until)}）` : ''
   const rows: [string, string][] = [
     ...part.value.sums.map((sum): [string, string] => [sum.what, `${formatYuan(sum.amount)} 元`]),
-    ['合计', `${formatYuan(part.value.total)} 元（计至${longDate(part.value.counted_until)}）`],
+    ['合计', `${formatYuan(part.value.total)} 元${asOf}`],
   ]
   if (next) rows.unshift(['下一期', `${longDate(next.on)}前支付 ${formatYuan(next.amount)} 元`])
   if (!later) rows.push(['后续利息', '不再计息'])
   else {
     for (const { on, base, rate } of later.rates)
       rows.push(['后续利息', `以${on} ${formatYuan(base)} 元为基数，按${rate}计至${later.until}`])
+    for (const period of later.periods ?? []) rows.push(['计息分段', period])
+    if (later.periods) rows.push(['利息计至', later.until])
     for (const { on, amount } of later.bases)
       rows.push(['分段计息', `至${longDate(on)}，按本金 ${formatYuan(amount)} 元计息`])
   }

@@ -64,7 +64,7 @@ watch(
 )
 
 /** Matches the keys of fields that few judgments need. Such fields are folded while empty. */
-const RARE_FIELD_KEYS = /^(damages|deducted_until|rates|runs_until|bases|late_|fee_p|termination)/
+const RARE_FIELD_KEYS = /^(damages|deducted_until|runs_until|late_|fee_p|termination)/
 const isRarelyNeededField = ({ key, known, optional }: Field) => {
   const [, place] = /^max\w*\.(\d+)$/.exec(key) ?? []
   const isUnlimited = !!place && ['还款', '不承担责任'].includes(values[`liable.${place}`] ?? '')

@@ -35,19 +35,25 @@ static enum gz_err describe_loan_note_penalty_rates(const struct motion_builder 
 
 static enum gz_err describe_ordinary_interest(const struct motion_builder *d, struct buf *out)
 {
-    const struct operative_part      *part = d->debt.operative_part;
-    const struct judgment_debt_terms *t = &d->debt.suit->judged.terms;
-    if (part->continuing_interest.n == 0 && t->rate == 0) return GZ_OK;
+    const struct operative_part             *part = d->debt.operative_part;
+    const struct judgment_debt_terms        *t = &d->debt.suit->judged.terms;
+    const enum continuing_interest_rate_kind kind = enforcement_requests_rate_kind(part);
+    const int64_t rate = interest_stages_rate_on(t->on_principal, OWED_NEVER).fixed_rate;
+    const int64_t compound_rate = interest_stages_rate_on(t->on_interest, OWED_NEVER).fixed_rate;
+    const bool    is_by_contract =
+        kind == CONTINUING_AT_CONTRACT_RATE || kind == CONTINUING_AT_PENALTY_RATE;
+    if (kind == CONTINUING_NONE || (is_by_contract && rate == 0)) return GZ_OK;
     TRY(buf_add_str(out, "一般债务利息"));
-    if (part->continuing_interest.n > 0) {
-        TRY(describe_awarded_rates(part, part->sums.interest, out));
-    } else {
-        TRY(format_annual_rate("以未还本金为基数，按", t->rate, out));
-        if (t->compound_rate > 0 && t->awarded[OWED_INTEREST] > 0)
-            TRY(format_annual_rate("，并以欠付的期内利息为基数，按", t->compound_rate, out));
+    if (is_by_contract) {
+        TRY(format_annual_rate("以未还本金为基数，按", rate, out));
+        if (compound_rate > 0 && t->awarded[OWED_INTEREST] > 0)
+            TRY(format_annual_rate("，并以欠付的期内利息为基数，按", compound_rate, out));
         TRY(describe_loan_note_penalty_rates(d, out));
+    } else {
+        TRY(describe_awarded_rates(part, part->sums.interest, 0, out));
     }
-    TRY(append_prefixed_date("，自", t->counted_until + 1, "起计算至", out));
+    if (kind == CONTINUING_UNSTATED) TRY(buf_add_str(out, "计算至"));
+    else TRY(append_prefixed_date("，自", t->counted_until + 1, "起计算至", out));
     TRY(describe_interest_end_date(part, out));
     return buf_addf(out, "，一年按%d日计", t->day_base);
 }
@@ -130,6 +136,21 @@ static enum gz_err add_rows_for_awarded_sums(struct calculation_sheet           
                                                             .amount = items.all[i].amount}));
     return add_sheet_row(
         s, (struct calculation_sheet_row){"小计", .amount = items.total, .is_subtotal = true});
+}
+
+/* The decision names no sum of this interest, so the rows say who calculated it. */
+static enum gz_err add_rows_for_calculated_sums(struct calculation_sheet    *s,
+                                                const struct operative_part *part)
+{
+    const struct labelled_awarded_sums items = label_awarded_sums(part->calculated);
+    DEFER(buf_fini) struct buf         source = {0};
+    TRY(append_prefixed_date("申请人按合同计算至", part->claim_counted_until,
+                             "，算式见起诉时的《利息计算表》", &source));
+    for (size_t i = 0; i < COUNT_OF(items.all); i++)
+        TRY(add_sheet_row(s, (struct calculation_sheet_row){items.all[i].name,
+                                                            .formula = buf_bytes(&source),
+                                                            .amount = items.all[i].amount}));
+    return GZ_OK;
 }
 
 static enum gz_err format_interest_formula(const struct debt_calculation_step *step,
@@ -236,10 +257,15 @@ static enum gz_err add_total_rows(struct calculation_sheet           *s,
 
 static bool uses_weighted_average_rate(const struct operative_part *part)
 {
-    POOL_EACH(a, part->continuing_interest)
-        if (find_sole_interest_accruing_on_whole_award(part->continuing_interest, a->base_kind,
-                                                       part->sums) == NULL)
+    POOL_EACH(row, part->periods) {
+        const bool is_last = interest_period_next_day(part->periods, row) == 0;
+        const bool has_neighbour = row > part->periods.all && row[-1].base_kind == row->base_kind &&
+                                   row[-1].from == row->from;
+        if (has_neighbour ||
+            (is_last && row->base != INTEREST_BASE_UNPAID &&
+             row->base != awarded_principal_or_interest(row->base_kind, part->sums)))
             return true;
+    }
     return false;
 }
 
@@ -273,6 +299,7 @@ enum gz_err enforcement_sheet_make(const struct motion_builder *d, int64_t reque
     const char              *number = json_member_str(d->file.parties, "case_number");
     TRY(stopped_debt_list_steps(d->context->history, d->context->suit->reference, d->day, &steps));
     if (!d->debt.operative_part->is_stand_in) TRY(add_rows_for_awarded_sums(&s, &d->debt));
+    TRY(add_rows_for_calculated_sums(&s, d->debt.operative_part));
     POOL_EACH(step, steps)
         TRY(step->kind == DEBT_STEP_RESTART ? add_balance_rows(&s, d, step)
                                             : add_calculation_step_row(&s, step));

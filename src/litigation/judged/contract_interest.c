@@ -1,0 +1,260 @@
+#include "litigation/judged/contract_interest.h"
+
+static int64_t all_interest(struct awarded_sums s)
+{
+    return s.interest + s.penalty + s.compound;
+}
+
+void contract_interest_split_lump(struct awarded_sums claimed, struct operative_part *p)
+{
+    struct awarded_sums *s = &p->sums;
+    const bool           is_lump = s->interest == 0 || s->penalty == 0;
+    const bool holds_compound = s->compound == 0 && all_interest(*s) == all_interest(claimed);
+    if (!is_lump) return;
+    POOL_EACH(row, p->periods) /* The paper lets more than the claim's interest bear interest. */
+        if (row->base_kind == ACCRUES_ON_INTEREST && row->base > claimed.interest) return;
+    if (holds_compound) s->compound = claimed.compound;
+    else if (s->interest + s->penalty != claimed.interest + claimed.penalty) return;
+    s->interest = claimed.interest;
+    s->penalty = claimed.penalty;
+}
+
+/* --- the payments that the sums allow for ----------------------------------------------------- */
+
+/* Sums above the claim's are from before a payment that the claim has counted. */
+static bool exceeds_claim(const struct contract_interest *c, const struct operative_part *p)
+{
+    return p->sums.principal > c->claimed.principal ||
+           all_interest(p->sums) > all_interest(c->claimed);
+}
+
+static bool may_allow_for_later_repayment(const struct contract_interest *c,
+                                          const struct operative_part    *p)
+{
+    return p->sums.principal < c->claimed.principal && c->repaid.n > 0 &&
+           c->repaid.all[c->repaid.n - 1].day > c->claimed_until;
+}
+
+/* A payment that the claim has counted is not deducted again, unless the paper says so. */
+static const char *settle_deducted_payments(const struct contract_interest *c,
+                                            struct operative_part          *p)
+{
+    const bool follows_claim = c->claimed_until != 0 && !exceeds_claim(c, p);
+    if (p->deducted_until != 0) return NULL;
+    if (p->counted_until == 0 && awarded_sums_total(p->sums) > 0 &&
+        (!follows_claim || may_allow_for_later_repayment(c, p)))
+        return "“还款扣减截止日”未填写：文书的金额与请求不同，请填写其已扣除到哪一天的还款";
+    if (follows_claim && c->claimed_until > p->counted_until)
+        p->claim_counted_until = c->claimed_until;
+    return NULL;
+}
+
+/* --- first days and rates --------------------------------------------------------------------- */
+
+static bool follows_contract_throughout(const struct contract_interest *c,
+                                        const struct interest_period   *row)
+{
+    return row->source == RATE_OF_CONTRACT && row->base == INTEREST_BASE_UNPAID &&
+           row->surcharge_ppm == 0 && (row->from == 0 || row->from == c->unpaid_from) &&
+           (row->rate.ceiling == 0 || row->rate.ceiling >= c->penalty_rate);
+}
+
+/* Then the claim has already calculated the interest, with every instalment and payment. */
+static bool leaves_all_interest_to_contract(const struct contract_interest *c,
+                                            const struct operative_part    *p)
+{
+    POOL_EACH(row, p->periods)
+        if (!follows_contract_throughout(c, row)) return false;
+    return interest_periods_accrue_on(p->periods, ACCRUES_ON_PRINCIPAL) && p->counted_until == 0 &&
+           p->claim_counted_until != 0 && all_interest(p->sums) == 0 &&
+           p->sums.principal == c->claimed.principal &&
+           (p->interest_until == 0 || p->interest_until >= c->claimed_until);
+}
+
+static void take_interest_of_claim(const struct contract_interest *c, struct operative_part *p)
+{
+    p->calculated =
+        (struct awarded_sums){.interest = c->claimed.interest, .penalty = c->claimed.penalty};
+    POOL_EACH(row, p->periods) {
+        const bool is_compound = row->base_kind == ACCRUES_ON_INTEREST;
+        if (is_compound) p->calculated.compound = c->claimed.compound;
+        interest_period_apply_rate(row, is_compound ? c->compound_rate : c->penalty_rate);
+    }
+}
+
+static const char *fill_first_days(const struct contract_interest *c, struct operative_part *p)
+{
+    POOL_EACH(row, p->periods) {
+        if (p->counted_until != 0 || row->from != 0) continue;
+        const bool follows_principal =
+            row->base_kind == ACCRUES_ON_INTEREST && row != p->periods.all;
+        row->from = follows_principal                         ? p->periods.all->from
+                    : row->source == RATE_OF_CONTRACT_PENALTY ? c->overdue_from
+                                                              : c->unpaid_from;
+        const int32_t next =
+            row + 1 < p->periods.all + p->periods.n && row[1].base_kind == row->base_kind
+                ? row[1].from
+                : 0;
+        if (row->from == 0 || (c->has_paid_interest && !follows_principal) ||
+            (next != 0 && next <= row->from))
+            return "“计息分段”的起算日无法按合同确定：请对照文书和合同填写日期";
+    }
+    return NULL;
+}
+
+static bool begins_within_term(const struct contract_interest *c, int32_t first_day)
+{
+    return first_day < c->overdue_from && first_day <= c->claimed_until;
+}
+
+/* A period at the contract's rates that begins within the loan's term becomes two. */
+static const char *fill_rates(const struct contract_interest *c, struct memory_pool *pool,
+                              struct operative_part *p)
+{
+    struct interest_periods filled = {0};
+    POOL_EACH(stated, p->periods) {
+        struct interest_period row = *stated;
+        const int32_t          next = interest_period_next_day(p->periods, stated);
+        const bool             is_on_principal = row.base_kind == ACCRUES_ON_PRINCIPAL;
+        const int64_t          overdue_rate = is_on_principal ? c->penalty_rate : c->compound_rate;
+        const bool             changes_at_maturity =
+            row.source == RATE_OF_CONTRACT && is_on_principal &&
+            begins_within_term(c, interest_period_first_day(&row, p->counted_until));
+        const int64_t rate =
+            changes_at_maturity || row.source == RATE_OF_CONTRACT_LOAN ? c->rate : overdue_rate;
+        if (row.source != RATE_IS_NAMED && rate < 0)
+            return "“后续利息”无法按合同确定：这段时间的借款分期到期或利率不一，"
+                   "请在“计息分段”中写明各段的基数和利率";
+        if (row.source != RATE_IS_NAMED) interest_period_apply_rate(&row, rate);
+        POOL_APPEND(pool, filled, &row);
+        if (!changes_at_maturity || (next != 0 && next <= c->overdue_from)) continue;
+        row.from = c->overdue_from;
+        interest_period_apply_rate(&row, overdue_rate);
+        POOL_APPEND(pool, filled, &row);
+    }
+    p->periods = filled;
+    return NULL;
+}
+
+/* --- bases ------------------------------------------------------------------------------------ */
+
+/* Whether the paper says nothing about the principal that bore interest before a repayment. Shares
+ * that have no first days of their own say nothing about it either. */
+static bool leaves_bases_open(const struct operative_part *p)
+{
+    POOL_EACH(row, p->periods) {
+        const bool is_undated_share = row->from == 0 && row->base < p->sums.principal &&
+                                      interest_period_next_day(p->periods, row) == 0;
+        if (row->base_kind == ACCRUES_ON_PRINCIPAL && row->base != INTEREST_BASE_UNPAID &&
+            !is_undated_share)
+            return false;
+    }
+    return true;
+}
+
+/* Returns the principal on `day`: the awarded one with the later repayments that it allows for.
+ * Repayments after the claim cannot raise it above the claim's. */
+static int64_t principal_on_day(const struct contract_interest *c, const struct operative_part *p,
+                                int32_t day)
+{
+    const int32_t deducted = p->deducted_until != 0 ? p->deducted_until : p->claim_counted_until;
+    int64_t       principal = p->sums.principal, highest = c->claimed.principal;
+    POOL_EACH(paid, c->repaid) {
+        if (paid->day <= day) continue;
+        if (paid->day <= deducted) principal += paid->amount;
+        if (paid->day <= c->claimed_until) highest += paid->amount;
+    }
+    if (highest < p->sums.principal) highest = p->sums.principal;
+    return principal < highest ? principal : highest;
+}
+
+static void append_with_principal(struct interest_period row, int64_t principal,
+                                  const struct operative_part *p, struct memory_pool *pool,
+                                  struct interest_periods *out)
+{
+    if (principal != p->sums.principal)
+        *(row.base == INTEREST_BASE_UNPAID ? &row.base : &row.balance) = principal;
+    POOL_APPEND(pool, *out, &row);
+}
+
+/* Splits each period at the repayments that the awarded principal already allows for. */
+static void fill_bases(const struct contract_interest *c, struct memory_pool *pool,
+                       struct operative_part *p)
+{
+    struct interest_periods filled = {0};
+    POOL_EACH(stated, p->periods) {
+        struct interest_period row = *stated;
+        const int32_t          first = interest_period_first_day(stated, p->counted_until);
+        const int32_t          next = interest_period_next_day(p->periods, stated);
+        const bool             is_on_principal = row.base_kind == ACCRUES_ON_PRINCIPAL;
+        int64_t principal = is_on_principal ? principal_on_day(c, p, first) : p->sums.principal;
+        append_with_principal(row, principal, p, pool, &filled);
+        POOL_EACH(paid, c->repaid) {
+            const bool is_inside = paid->day > first && (next == 0 || paid->day < next);
+            if (!is_on_principal || !is_inside || principal_on_day(c, p, paid->day) == principal)
+                continue;
+            principal = principal_on_day(c, p, paid->day);
+            row.from = paid->day;
+            append_with_principal(row, principal, p, pool, &filled);
+        }
+    }
+    interest_periods_sort(filled);
+    p->periods = filled;
+}
+
+static bool needs_contract_rates(const struct operative_part *p)
+{
+    POOL_EACH(row, p->periods)
+        if (row->source != RATE_IS_NAMED) return true;
+    return false;
+}
+
+/* Interest that the periods calculate bears no compound interest. */
+static bool lacks_base_of_compound(const struct contract_interest *c,
+                                   const struct operative_part    *p)
+{
+    return p->counted_until == 0 && p->sums.interest == 0 && c->claimed.interest > 0 &&
+           interest_periods_accrue_on(p->periods, ACCRUES_ON_INTEREST);
+}
+
+/* A ceiling on both kinds of interest may be meant for their total, which no row can limit. */
+static bool may_exceed_joint_ceiling(const struct operative_part *p, int32_t day)
+{
+    struct awarded_sums sums = p->sums;
+    exact               yearly = 0;
+    int64_t             ceilings[] = {0, 0};
+    sums.interest += p->calculated.interest;
+    POOL_EACH(row, p->periods) {
+        if (interest_period_next_day(p->periods, row) != 0) continue;
+        yearly += interest_period_base(row, sums) *
+                  judgment_rate_sum_of_daily_values(&row->rate, day, day + 1);
+        ceilings[row->base_kind] = row->rate.ceiling;
+    }
+    return ceilings[ACCRUES_ON_INTEREST] != 0 && ceilings[ACCRUES_ON_PRINCIPAL] != 0 &&
+           yearly > (exact)sums.principal * ceilings[ACCRUES_ON_PRINCIPAL];
+}
+
+static const char *fill_periods(const struct contract_interest *c, struct memory_pool *pool,
+                                struct operative_part *p)
+{
+    if (lacks_base_of_compound(c, p))
+        return "复利的基数无法确定：请将期内利息填入“利息”，“计息分段”自逾期之日起填写";
+    const char *missing = fill_first_days(c, p);
+    if (missing == NULL) missing = fill_rates(c, pool, p);
+    if (missing == NULL && leaves_bases_open(p)) fill_bases(c, pool, p);
+    return missing;
+}
+
+const char *contract_interest_fill(const struct contract_interest *c, struct memory_pool *pool,
+                                   struct operative_part *p)
+{
+    if (needs_contract_rates(p) && c->penalty_rate < 0)
+        return "本案没有起诉时的合同利率：请在“后续利息”中写明利率";
+    const char *missing = settle_deducted_payments(c, p);
+    if (missing != NULL) return missing;
+    if (leaves_all_interest_to_contract(c, p)) take_interest_of_claim(c, p);
+    else missing = fill_periods(c, pool, p);
+    if (missing != NULL || !may_exceed_joint_ceiling(p, c->claimed_until)) return missing;
+    return "“计息分段”的罚息、复利合计超过上限：文书限制合计的，请只按上限利率填写本金一行；"
+           "分别限制的，请写明各行的利率，不写上限";
+}
