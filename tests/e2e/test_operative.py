@@ -191,13 +191,14 @@ def check_periods(s):
         "periods": "本金 合同 合同 合同", f"liable.{s.places[1]}": "不承担责任",
         "uncompared_reason": "文书尚未上传"}
     s.judge.ask(s.form, answers)
+    stage = s.offered("法院判项待采用")
     sent = s.sent_file()
     check("the file has the periods, under a type that a released bank refuses",
           sent["type"] == "guzheng/operative/v2" and not faults_of(sent), sent)
     later = s.page()["operative"]["confirmed"]["later_interest"]
     check("the court's page words them",
           later["periods"] == ["自欠付之日起，以未还本金为基数，按合同约定的利率"], later)
-    s.accept(s.offered("法院判项待采用")["acts"][0])
+    s.accept(stage["acts"][0])
     debt = s.w.officer.ask(route)["debt"]
     check("the bank calculates the interest and does not call it awarded",
           debt["given"]["interest"] == "0.00" and Decimal(debt["owed"]["interest"])
