@@ -9,7 +9,7 @@ fuzz_targets = ['abci', 'backup', 'batch', 'certificate', 'certificate_zip', 'ch
   'policy', 'printed_lines', 'printed_text', 'proof', 'receipt', 'reference', 'remainder', 'rows',
   'case_answer', 'case_sheet', 'complaint_prose', 'device_key', 'orders', 'reference_data',
   's3_xml', 'sealed', 'snapshot', 'stream', 'submission', 'suit', 'tile', 'tripwire', 'workbook',
-  'yaml']
+  'decision_reading', 'yaml']
 # No decoder needs the web pages, so the fuzzers build without them.
 fuzz_libraries = declare_dependency(dependencies: api_deps,
   link_with: static_library('api_without_pages', build_by_default: false,

@@ -182,18 +182,13 @@ static size_t skip_to_colon(struct bytes text, size_t from, size_t max)
 
 /* A lead-in within a paragraph may quote another decision. The first one that ends its line counts,
  * so that a later copy of the draft's orders cannot stand in for the judge's own. */
-static size_t find_first_order(struct paper_body body, enum decision_document_kind kind)
+static size_t find_first_order(struct paper_body body, const char *const *lead_ins, size_t rest)
 {
-    const char *const *lead_ins =
-        kind == DECIDED_BY_SETTLEMENT
-            ? PHRASES("如下协议", "如下调解协议", "如下和解协议", "以下协议", "协议如下")
-            : PHRASES("判决如下", "如下判决");
     size_t start = NOT_FOUND;
     for (size_t at = 0; at < body.text.n; at++) {
         const size_t size = phrase_at(body.text, at, lead_ins);
         if (size == 0) continue;
-        start =
-            skip_to_colon(body.text, at + size, kind == DECIDED_BY_SETTLEMENT ? LEAD_IN_REST : 0);
+        start = skip_to_colon(body.text, at + size, rest);
         if (body.ends_line[start]) break;
     }
     return start;
@@ -243,19 +238,34 @@ static size_t find_last_order_end(struct paper_body body, size_t start)
 {
     const struct bytes text = bytes_slice(body.text, 0, find_signatures(body, start));
     const size_t       closing = find_last_phrase(
-              text, start, PHRASES("如不服", "本判决为终审", "本调解书经", "本调解协议经"));
+              text, start, PHRASES("如不服", "如果不服", "本判决为终审", "本调解书经", "本调解协议经"));
     const bool is_signed = text.n < body.text.n;
     if (closing == NOT_FOUND || (is_signed && has_stray_order(bytes_slice(text, closing, text.n))))
         return text.n;
     return drop_final_notices(body, start, closing);
 }
 
-struct bytes paper_orders_find(struct bytes pages, enum decision_document_kind kind,
-                               struct memory_pool *pool)
+static struct bytes find_orders(struct bytes pages, const char *const *lead_ins, size_t rest,
+                                struct memory_pool *pool)
 {
     pages.n = text_utf8_front(pages);
     const struct paper_body body = join_body_lines(pages, pool);
-    const size_t            start = find_first_order(body, kind);
+    const size_t            start = find_first_order(body, lead_ins, rest);
     if (start == NOT_FOUND) return (struct bytes){0};
     return bytes_slice(body.text, start, find_last_order_end(body, start));
+}
+
+struct bytes paper_orders_find(struct bytes pages, enum decision_document_kind kind,
+                               struct memory_pool *pool)
+{
+    if (kind != DECIDED_BY_SETTLEMENT)
+        return find_orders(pages, PHRASES("判决如下", "如下判决"), 0, pool);
+    return find_orders(pages,
+                       PHRASES("如下协议", "如下调解协议", "如下和解协议", "以下协议", "协议如下"),
+                       LEAD_IN_REST, pool);
+}
+
+struct bytes paper_orders_of_ruling(struct bytes pages, struct memory_pool *pool)
+{
+    return find_orders(pages, PHRASES("裁定如下"), 0, pool);
 }

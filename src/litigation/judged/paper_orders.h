@@ -8,3 +8,5 @@
  * feed after each page. The result is in the pool, and empty if there are no orders. */
 struct bytes paper_orders_find(struct bytes pages, enum decision_document_kind kind,
                                struct memory_pool *pool);
+/* Does the same for a ruling, from 裁定如下. */
+struct bytes paper_orders_of_ruling(struct bytes pages, struct memory_pool *pool);

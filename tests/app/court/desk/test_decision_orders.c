@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "check.h"
 #include "host/json_ref.h"
+#include "litigation/judged/decision_reading.h"
 #include "litigation/suit_field_schema.h"
 
 enum { ROUNDS = 120, BORROWER = 2, GUARANTOR, OWNER, DAY = 20726 };
@@ -316,6 +317,87 @@ static void no_change_of_the_data_is_equal(void **state)
     }
 }
 
+static void assert_same_periods(struct interest_periods read, struct interest_periods printed)
+{
+    assert_int_equal(read.n, printed.n);
+    for (size_t i = 0; i < read.n; i++) {
+        assert_int_equal(read.all[i].from, printed.all[i].from);
+        assert_int_equal(read.all[i].base, printed.all[i].base);
+        assert_string_equal(read.all[i].rate_text, printed.all[i].rate_text);
+    }
+}
+
+/* Adds the orders that draw_part leaves out. */
+static void draw_further_terms(struct memory_pool *pool, struct operative_part *p)
+{
+    static const char *const rates[] = {
+        "月利率3‰上浮50%", "LPR的1.5倍",      "LPR加50个基点", "合同",
+        "合同罚息利率",    "合同利率上浮30%", "日利率万分之五"};
+    struct interest_period row = *p->periods.all;
+    assert_true(interest_period_parse_rate(&row, rates[draw(COUNT_OF(rates))], 360, pool));
+    if (draw(2)) row.from = p->counted_until + 40;
+    else row.base_kind = ACCRUES_ON_INTEREST;
+    row.base = awarded_principal_or_interest(row.base_kind, p->sums);
+    if (row.base > 0 && draw(3) > 0) POOL_APPEND(pool, p->periods, &row);
+    if (draw(3) == 0) p->deducted_until = p->counted_until + 9;
+    if (draw(3) == 0) p->day_base = 365;
+    if (p->document_kind == DECIDED_BY_JUDGMENT) {
+        p->is_collateral_first = draw(2);
+        return;
+    }
+    if (draw(2)) p->late_sum = 50000;
+    if (draw(2)) p->late_rate = "年利率12%";
+    if (draw(2)) p->delay = DELAY_INTEREST_REPLACED;
+}
+
+static void the_reader_reads_the_draft_wholly(void **state)
+{
+    const char *const plaintiffs[] = {"云汀银行青棠支行"}, *const names[] = {"三禾食品有限公司",
+                                                                             "李芳", "陆万一"};
+    const struct reading_collateral things[] = {{"槐安路8号房屋", 0}, {"存单", 0}};
+    const struct reading_case       c = {plaintiffs, names, 1, 3, things, 2};
+    (void)state;
+    for (seed = 1; seed <= ROUNDS; seed++) {
+        DEFER(pool_fini) struct memory_pool pool = {0};
+        DEFER(buf_fini) struct buf          orders = {0}, paper = {0};
+        struct decision_reading             r;
+        struct operative_part               p = draw_part(&pool);
+        draw_further_terms(&pool, &p);
+        /* The draft words the joint liability of one who is no guarantor as a debtor's. */
+        POOL_EACH(party, p.liable)
+            if (party->party_number != GUARANTOR && party->liability >= LIABLE_GENERAL)
+                party->liability = LIABLE_DEBTOR;
+        /* A settlement without a debtor words its guarantor as both. That is rightly in doubt. */
+        if (p.document_kind == DECIDED_BY_SETTLEMENT) p.liable.all->liability = LIABLE_DEBTOR;
+        ancillary_orders_finish(&suit, &pool, &p);
+        assert_ok(decision_orders_write(&suit, &p, &orders));
+        assert_ok(
+            buf_add_str(&paper, p.document_kind == DECIDED_BY_JUDGMENT ? "判决书\n" : "调解书\n"));
+        typeset(&p, buf_bytes(&orders), &paper);
+        assert_ok(decision_reading_make(buf_bytes(&paper), &c, &pool, &r));
+        POOL_EACH(unread, r.unread)
+            fail_msg("seed %d: %.*s", (int)seed, (int)(unread->to - unread->from),
+                     r.orders.p + unread->from);
+        assert_memory_equal(&r.part.sums, &p.sums, sizeof p.sums);
+        assert_int_equal(r.part.fee_total, p.fee_total);
+        assert_int_equal(r.part.is_fee_paid_to_plaintiff, p.is_fee_paid_to_plaintiff);
+        assert_int_equal(r.part.counted_until, p.counted_until);
+        assert_int_equal(r.part.interest_end, p.interest_end);
+        assert_int_equal(r.part.instalments.n, p.instalments.n);
+        if (p.instalments.n == 0) assert_int_equal(r.part.days_to_pay, p.days_to_pay);
+        assert_int_equal(r.part.deducted_until, p.deducted_until);
+        assert_int_equal(r.part.day_base, p.day_base);
+        assert_int_equal(r.part.late_sum, p.late_sum);
+        assert_string_equal(r.part.late_rate, p.late_rate);
+        assert_same_periods(r.part.periods, p.periods);
+        assert_int_equal(r.part.liable.n, p.liable.n);
+        for (size_t i = 0; i < p.liable.n; i++) {
+            assert_int_equal(r.part.liable.all[i].liability, p.liable.all[i].liability);
+            assert_int_equal(r.part.liable.all[i].limit, p.liable.all[i].limit);
+        }
+    }
+}
+
 static void the_summary_follows_the_fields(void **state)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
@@ -341,6 +423,7 @@ int main(void)
         cmocka_unit_test(ignored_changes_leave_the_orders_equal),
         cmocka_unit_test(no_edit_of_the_paper_is_equal),
         cmocka_unit_test(no_change_of_the_data_is_equal),
+        cmocka_unit_test(the_reader_reads_the_draft_wholly),
         cmocka_unit_test(the_summary_follows_the_fields),
     };
     return cmocka_run_group_tests(tests, open_suit, close_suit);

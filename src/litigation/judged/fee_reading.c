@@ -1,0 +1,199 @@
+/* Reads the paragraph on the fee: its items, who bears them, and to whom the defendants pay. */
+#include "litigation/judged/orders_reader.h"
+
+enum { ROUNDING_FEN = 100 }; /* Courts round a halved fee to the yuan. */
+
+struct fee_sheet {
+    struct orders_reader *r;
+    int64_t               open;       /* the items that nobody bears yet */
+    int64_t               last_item;  /* the latest item's amount */
+    int64_t               refundable; /* what halving took off */
+    int64_t               unpaid;     /* the defendants' shares that have no payee yet */
+    int64_t               share;      /* the latest of these, and the sentence that has it */
+    size_t                share_sentence;
+    int64_t               announced; /* a total that stands before its parts */
+    struct orders_phrase *payer;     /* the defendants whom this sentence has named */
+    bool                  has_acceptance_fee, has_unnamed_items, is_unsound;
+};
+
+static bool means(const struct orders_phrase *phrase, enum phrase_meaning meaning)
+{
+    return phrase != NULL && phrase->meaning == meaning;
+}
+
+/* Returns the previous phrase that is neither a link nor punctuation, or NULL. */
+static struct orders_phrase *word_before(const struct orders_reader *r, struct orders_phrase *at)
+{
+    do at = orders_reader_neighbour(r, at, -1);
+    while (means(at, PHRASE_COMMA) || means(at, PHRASE_OPEN) || means(at, PHRASE_CLOSE) ||
+           means(at, PHRASE_NOTICE));
+    return at;
+}
+
+static void add_item(struct fee_sheet *s, struct orders_phrase *name, struct orders_phrase *amount)
+{
+    struct orders_reader       *r = s->r;
+    struct operative_part      *p = &r->out->part;
+    const int64_t               cents = orders_phrase_value(amount, SYMBOL_MONEY);
+    const struct orders_phrase *next = orders_reader_neighbour(r, amount, 1);
+    orders_reader_cite(r, READ_FEE_TOTAL, name);
+    orders_reader_cite(r, READ_FEE_TOTAL, amount);
+    /* 诉讼费6262元（内有受理费…） is a total, whose parts follow. */
+    if (orders_phrase_has(name, U"诉讼费") && means(next, PHRASE_OPEN) &&
+        means(orders_reader_neighbour(r, next, 1), PHRASE_FEE_NAME)) {
+        s->announced = cents;
+        return;
+    }
+    p->fee_total += cents;
+    s->open += cents;
+    s->last_item = cents;
+    if (orders_phrase_has(name, U"等其他") ||
+        orders_symbols_match(name->symbols, U"[本案|]诉讼费")) {
+        s->has_unnamed_items = true;
+    } else if (orders_phrase_has(name, U"保全")) {
+        s->is_unsound |= p->preservation_fee != 0;
+        p->preservation_fee = cents;
+        orders_reader_cite(r, READ_PRESERVATION_FEE, amount);
+    } else if (orders_phrase_has(name, U"公告")) {
+        s->is_unsound |= p->publication_fee != 0;
+        p->publication_fee = cents;
+        orders_reader_cite(r, READ_PUBLICATION_FEE, amount);
+    } else {
+        s->is_unsound |= s->has_acceptance_fee;
+        s->has_acceptance_fee = true;
+    }
+}
+
+static void halve(struct fee_sheet *s, struct orders_phrase *amount)
+{
+    const int64_t half = orders_phrase_value(amount, SYMBOL_MONEY);
+    const int64_t error = 2 * half - s->last_item;
+    s->is_unsound |= error > 2 * ROUNDING_FEN || error < -2 * ROUNDING_FEN;
+    s->refundable = s->last_item - half;
+    s->open -= s->refundable;
+    s->r->out->part.fee_total -= s->refundable;
+    s->last_item = half;
+    orders_reader_cite(s->r, READ_FEE_TOTAL, amount);
+}
+
+static void read_amount(struct fee_sheet *s, struct orders_phrase *amount)
+{
+    struct orders_phrase *before = word_before(s->r, amount);
+    if (means(before, PHRASE_FEE_NAME)) {
+        add_item(s, before, amount);
+    } else if (means(before, PHRASE_HALVED)) {
+        struct orders_phrase *name = word_before(s->r, before);
+        orders_reader_cite(s->r, READ_FEE_TOTAL, before);
+        if (means(name, PHRASE_FEE_NAME)) add_item(s, name, amount);
+        else halve(s, amount);
+    } else if (means(before, PHRASE_TOTAL)) {
+        s->is_unsound |= orders_phrase_value(amount, SYMBOL_MONEY) != s->open;
+        orders_reader_cite(s->r, READ_FEE_TOTAL, before);
+        orders_reader_cite(s->r, READ_FEE_TOTAL, amount);
+    }
+}
+
+/* A party bears the amount that follows, or else all open items. */
+static void read_bearer(struct fee_sheet *s, struct orders_phrase *bearer)
+{
+    struct orders_phrase *amount = orders_reader_neighbour(s->r, bearer, 1);
+    if (!means(amount, PHRASE_AMOUNT)) amount = NULL;
+    const int64_t share = amount == NULL ? s->open : orders_phrase_value(amount, SYMBOL_MONEY);
+    if (share == 0) return;
+    orders_reader_cite(s->r, READ_FEE, bearer);
+    orders_reader_cite(s->r, READ_FEE, amount);
+    s->open -= share;
+    if (orders_phrase_value(bearer, SYMBOL_DEFENDANTS) < 0) return;
+    s->r->out->part.sums.fee += share;
+    s->share = s->share_sentence == bearer->sentence && s->unpaid > 0 ? -1 : share;
+    s->share_sentence = bearer->sentence;
+    s->unpaid += share;
+}
+
+/* A payee takes the share in its own sentence, or else all shares that have none. It is in doubt
+ * after two shares in one sentence. 由某人向本院交纳 also says who bears the fee. */
+static void read_payee(struct fee_sheet *s, struct orders_phrase *payee)
+{
+    struct orders_phrase *payer = s->payer;
+    if (payer != NULL && s->open > 0 && s->share_sentence != payee->sentence) read_bearer(s, payer);
+    const int64_t paid = s->share_sentence == payee->sentence ? s->share : s->unpaid;
+    if (paid <= 0) {
+        orders_reader_doubt(s->r, READ_FEE_TO_BANK, 0);
+        return;
+    }
+    if (payer != NULL) payer->is_placed = true;
+    orders_reader_cite(s->r, READ_FEE_TO_BANK, payee);
+    if (payee->meaning != PHRASE_TO_COURT) s->r->out->fee_to_bank += paid;
+    s->unpaid -= paid;
+    s->share = 0;
+}
+
+static void read_phrase(struct fee_sheet *s, struct orders_phrase *phrase)
+{
+    if (s->payer != NULL && s->payer->sentence != phrase->sentence) s->payer = NULL;
+    switch (phrase->meaning) {
+    case PHRASE_AMOUNT: read_amount(s, phrase); break;
+    case PHRASE_BEARS: read_bearer(s, phrase); break;
+    case PHRASE_DEFENDANTS: s->payer = phrase; break;
+    case PHRASE_JOINT: /* Guarantors answer for the defendants' share, which stays the same. */
+        if (s->payer == phrase - 1 && s->open == 0) phrase->is_placed = s->payer->is_placed = true;
+        break;
+    case PHRASE_PLAINTIFF:
+        if (means(word_before(s->r, phrase), PHRASE_PAYS)) read_payee(s, phrase);
+        break;
+    case PHRASE_TO_PLAINTIFF:
+    case PHRASE_TO_COURT: read_payee(s, phrase); break;
+    case PHRASE_REFUND:
+        phrase->is_placed = orders_phrase_value(phrase, SYMBOL_MONEY) == s->refundable;
+        break;
+    case PHRASE_HALVED: phrase->is_placed = orders_phrase_has(phrase, U"已"); break;
+    case PHRASE_DAYS:
+    case PHRASE_AT_ONCE:
+    case PHRASE_NO_DAYS:
+    case PHRASE_THE_DEBT:
+    case PHRASE_PAYS: phrase->is_placed = true; break;
+    default: break;
+    }
+}
+
+/* Words on paying that name no payee, such as 与前款一并给付, do not leave the paper silent. */
+static void doubt_unread_words(struct fee_sheet *s)
+{
+    struct orders_reader *r = s->r;
+    POOL_EACH(phrase, r->phrases) {
+        if (phrase->topic != TOPIC_FEE) continue;
+        if (phrase->meaning == PHRASE_PAYS && !orders_reader_has_cited(r, READ_FEE_TO_BANK, 0))
+            phrase->is_placed = false;
+        /* Items after 其中 are parts of another item, and must not be added to it. */
+        if (orders_phrase_has(phrase, U"其中|内有") && s->announced == 0)
+            s->is_unsound |= means(orders_reader_neighbour(r, phrase, 1), PHRASE_FEE_NAME);
+        if (phrase->is_placed) continue;
+        orders_reader_doubt(r, READ_FEE_TO_BANK, 0);
+        s->is_unsound |= orders_phrase_has(phrase, U"m|费|半|免");
+        if (orders_phrase_has(phrase, U"担|r|n分")) orders_reader_doubt(r, READ_FEE, 0);
+    }
+}
+
+void fee_reading_add(struct orders_reader *r)
+{
+    struct fee_sheet       s = {r, .share_sentence = SIZE_MAX};
+    struct operative_part *p = &r->out->part;
+    POOL_EACH(phrase, r->phrases)
+        if (phrase->topic == TOPIC_FEE && !phrase->is_placed) read_phrase(&s, phrase);
+    doubt_unread_words(&s);
+    s.is_unsound |= s.announced != 0 && s.announced != p->fee_total;
+    if (s.open != 0)
+        POOL_EACH(phrase, r->phrases)
+            if (phrase->meaning == PHRASE_FEE_NAME && phrase->is_placed)
+                orders_reader_cite(r, READ_FEE, phrase);
+    if (s.is_unsound) orders_reader_doubt(r, READ_FEE_TOTAL, 0);
+    if (s.is_unsound || s.open != 0) {
+        orders_reader_doubt(r, READ_FEE, 0);
+        orders_reader_doubt(r, READ_FEE_TO_BANK, 0);
+    }
+    if (s.has_unnamed_items) {
+        orders_reader_doubt(r, READ_PRESERVATION_FEE, 0);
+        orders_reader_doubt(r, READ_PUBLICATION_FEE, 0);
+    }
+    p->is_fee_paid_to_plaintiff = p->sums.fee > 0 && r->out->fee_to_bank == p->sums.fee;
+}

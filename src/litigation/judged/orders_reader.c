@@ -1,0 +1,163 @@
+#include "litigation/judged/orders_reader.h"
+
+void orders_reader_cite_for(struct orders_reader *r, enum reading_field field, int number,
+                            struct orders_phrase *phrase)
+{
+    const struct orders_source source = {field, number, phrase};
+    if (phrase == NULL) return;
+    phrase->is_placed = true;
+    POOL_APPEND(r->pool, r->sources, &source);
+}
+
+void orders_reader_cite(struct orders_reader *r, enum reading_field field,
+                        struct orders_phrase *phrase)
+{
+    orders_reader_cite_for(r, field, 0, phrase);
+}
+
+bool orders_reader_has_cited(const struct orders_reader *r, enum reading_field field, int number)
+{
+    POOL_EACH(source, r->sources)
+        if (source->field == field && source->number == number) return true;
+    return false;
+}
+
+void orders_reader_doubt(struct orders_reader *r, enum reading_field field, int number)
+{
+    const struct orders_source doubt = {field, number, NULL};
+    POOL_APPEND(r->pool, r->sources, &doubt);
+}
+
+int64_t orders_reader_settle(struct orders_reader *r, enum reading_field field,
+                             struct orders_phrase *phrase, int64_t before, int64_t value)
+{
+    if (before != value && orders_reader_has_cited(r, field, 0)) orders_reader_doubt(r, field, 0);
+    orders_reader_cite(r, field, phrase);
+    return value;
+}
+
+/* The verb of payment begins a new thought, and so does 及 or 、 after an amount. */
+static bool begins_new_thought(const struct orders_phrase *phrase)
+{
+    return phrase->meaning == PHRASE_PAYS ||
+           (phrase[-1].meaning == PHRASE_AMOUNT && orders_phrase_has(phrase, U"、|及|和|并"));
+}
+
+bool orders_reader_is_spoilt(const struct orders_reader *r, const struct orders_phrase *phrase)
+{
+    const struct orders_phrase *at = phrase, *end = r->phrases.all + r->phrases.n;
+    bool                        is_near = true;
+    while (at > r->phrases.all && at[-1].clause == phrase->clause) at--;
+    for (; at < end && at->clause == phrase->clause; at++) {
+        if (at > phrase && at->topic == TOPIC_PAYMENT && begins_new_thought(at)) is_near = false;
+        if (!at->is_placed &&
+            (is_near || orders_phrase_has(at, U"不|无|免|驳|弃|半|扣|抵|减|已|除|外")))
+            return true;
+    }
+    return false;
+}
+
+struct orders_phrase *orders_reader_neighbour(const struct orders_reader *r,
+                                              const struct orders_phrase *phrase, int step)
+{
+    for (ptrdiff_t i = phrase - r->phrases.all + step; i >= 0 && i < (ptrdiff_t)r->phrases.n;
+         i += step)
+        if (r->phrases.all[i].meaning != PHRASE_LINK) return &r->phrases.all[i];
+    return NULL;
+}
+
+static struct reading_span span_of(const struct orders_phrase *phrase)
+{
+    return (struct reading_span){phrase->symbols.all[0].span.from,
+                                 phrase->symbols.all[phrase->symbols.n - 1].span.to};
+}
+
+/* Adds the value if all its words are sound. Otherwise their sentences are unread. */
+static void add_stated(struct orders_reader *r, enum reading_field field, int number,
+                       bool *is_unread)
+{
+    struct reading_value value = {field, number, .state = READING_STATED};
+    bool                 is_sound = true;
+    POOL_EACH(source, r->sources) {
+        if (source->field != field || source->number != number) continue;
+        is_sound =
+            is_sound && source->phrase != NULL && !orders_reader_is_spoilt(r, source->phrase);
+        if (!is_sound) break;
+        const struct reading_span words = span_of(source->phrase);
+        POOL_APPEND(r->pool, value.words, &words);
+    }
+    if (is_sound && value.words.n > 0) POOL_APPEND(r->pool, r->out->values, &value);
+    POOL_EACH(source, r->sources)
+        if (!is_sound && source->field == field && source->number == number &&
+            source->phrase != NULL)
+            is_unread[source->phrase->sentence] = true;
+}
+
+static bool is_fee_field(enum reading_field field)
+{
+    return field >= READ_FEE_TOTAL && field <= READ_FEE_TO_BANK;
+}
+
+/* Whether the phrase of an unread sentence leaves room for an order on this field. */
+static bool may_concern(const struct orders_phrase *phrase, enum reading_field field)
+{
+    if (phrase->topic == TOPIC_FEE)
+        return is_fee_field(field) || phrase->meaning == PHRASE_SUM_NAME;
+    if (is_fee_field(field)) return orders_phrase_has(phrase, U"费");
+    if (field == READ_DAMAGES || field == READ_COSTS)
+        return !phrase->is_placed && orders_phrase_has(phrase, U"m|费|金|损|赔");
+    if (phrase->topic == TOPIC_PAYMENT || field >= READ_COLLATERAL_FIRST) return true;
+    return phrase->meaning == PHRASE_SUM_NAME || phrase->meaning == PHRASE_PAYS;
+}
+
+/* Silence says something only if no unread sentence could speak of the field. Orders without their
+ * last paragraph, on the fee, may have lost a page. */
+static bool is_silent(const struct orders_reader *r, enum reading_field field, int number,
+                      const bool *is_unread)
+{
+    const bool is_complete = orders_reader_has_cited(r, READ_FEE_TOTAL, 0) ||
+                             r->out->part.document_kind == DECIDED_BY_SETTLEMENT;
+    const bool lacks_days =
+        field == READ_DAYS_TO_PAY && r->awarded != 0 && r->out->part.instalments.n == 0;
+    if (!is_complete || lacks_days || field == READ_APPEAL_RESULT ||
+        orders_reader_has_cited(r, field, number))
+        return false;
+    POOL_EACH(phrase, r->phrases)
+        if (is_unread[phrase->sentence] && may_concern(phrase, field)) return false;
+    return true;
+}
+
+static void list_unread(struct orders_reader *r, const bool *is_unread)
+{
+    struct reading_span sentence = {0};
+    POOL_EACH(phrase, r->phrases) {
+        const bool is_last = phrase == &r->phrases.all[r->phrases.n - 1];
+        if (!is_last && phrase[1].sentence == phrase->sentence) continue;
+        sentence = (struct reading_span){sentence.to, span_of(phrase).to};
+        if (is_unread[phrase->sentence]) POOL_APPEND(r->pool, r->out->unread, &sentence);
+    }
+}
+
+/* Returns how many values a numbered field has, and 0 for another field. */
+static int last_number(const struct orders_reader *r, enum reading_field field)
+{
+    if (field == READ_LIABILITY) return (int)r->c->defendants_n;
+    return field == READ_PRIORITY ? (int)r->c->collateral_n : 0;
+}
+
+void orders_reader_finish(struct orders_reader *r)
+{
+    bool *is_unread = pool_alloc(r->pool, r->phrases.n + 1);
+    if (is_unread == NULL) return;
+    POOL_EACH(phrase, r->phrases) is_unread[phrase->sentence] |= !phrase->is_placed;
+    for (enum reading_field field = 0; field <= READ_PRIORITY; field++)
+        for (int number = field >= READ_LIABILITY; number <= last_number(r, field); number++)
+            add_stated(r, field, number, is_unread);
+    for (enum reading_field field = 0; field <= READ_PRIORITY; field++)
+        for (int number = field >= READ_LIABILITY; number <= last_number(r, field); number++) {
+            const struct reading_value value = {field, number, .state = READING_SILENT};
+            if (is_silent(r, field, number, is_unread))
+                POOL_APPEND(r->pool, r->out->values, &value);
+        }
+    list_unread(r, is_unread);
+}
