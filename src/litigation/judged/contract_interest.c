@@ -63,6 +63,8 @@ static bool follows_contract_throughout(const struct contract_interest *c,
 static bool leaves_all_interest_to_contract(const struct contract_interest *c,
                                             const struct operative_part    *p)
 {
+    /* The complaint's service makes the loan due, so the rate changes after the claim's day. */
+    if (c->overdue_from > c->claimed_until + 1) return false;
     POOL_EACH(row, p->periods)
         if (!follows_contract_throughout(c, row)) return false;
     return interest_periods_accrue_on(p->periods, ACCRUES_ON_PRINCIPAL) && p->counted_until == 0 &&
@@ -102,9 +104,11 @@ static const char *fill_first_days(const struct contract_interest *c, struct ope
     return NULL;
 }
 
-static bool begins_within_term(const struct contract_interest *c, int32_t first_day)
+/* A judgment that leaves out the principal that is not yet due awards only overdue principal. */
+static bool begins_within_term(const struct contract_interest *c, const struct operative_part *p,
+                               const struct interest_period *row)
 {
-    return first_day < c->overdue_from && first_day <= c->claimed_until;
+    return p->not_due <= 0 && interest_period_first_day(row, p->counted_until) < c->overdue_from;
 }
 
 /* A period at the contract's rates that begins within the loan's term becomes two. */
@@ -118,8 +122,7 @@ static const char *fill_rates(const struct contract_interest *c, struct memory_p
         const bool             is_on_principal = row.base_kind == ACCRUES_ON_PRINCIPAL;
         const int64_t          overdue_rate = is_on_principal ? c->penalty_rate : c->compound_rate;
         const bool             changes_at_maturity =
-            row.source == RATE_OF_CONTRACT && is_on_principal &&
-            begins_within_term(c, interest_period_first_day(&row, p->counted_until));
+            row.source == RATE_OF_CONTRACT && is_on_principal && begins_within_term(c, p, &row);
         const int64_t rate =
             changes_at_maturity || row.source == RATE_OF_CONTRACT_LOAN ? c->rate : overdue_rate;
         if (row.source != RATE_IS_NAMED && rate < 0)
@@ -249,7 +252,10 @@ const char *contract_interest_fill(const struct contract_interest *c, struct mem
                                    struct operative_part *p)
 {
     if (needs_contract_rates(p) && c->penalty_rate < 0)
-        return "本案没有起诉时的合同利率：请在“后续利息”中写明利率";
+        return c->claimed_until == 0
+                   ? "本案没有起诉时的合同利率：请在“后续利息”中写明利率"
+                   : "“后续利息”无法按合同确定：请写明利率；以起诉状宣布提前到期的，"
+                     "也可先登记起诉状副本的送达日期";
     const char *missing = settle_deducted_payments(c, p);
     if (missing != NULL) return missing;
     if (leaves_all_interest_to_contract(c, p)) take_interest_of_claim(c, p);

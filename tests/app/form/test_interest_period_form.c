@@ -257,6 +257,30 @@ static void what_cannot_be_calculated_is_asked(void **state)
     }
 }
 
+static void the_penalty_rate_begins_when_the_principal_is_due(void **state)
+{
+    (void)state;
+    struct contract_interest declared = contract(false), instalments = contract(false);
+    declared.overdue_from = day(2026, 3, 21);
+    instalments.rate = -1;
+    static const char *const until_service[] = {DATED SIMPLE, DAYS(10) SIMPLE};
+    for (size_t i = 0; i < COUNT_OF(until_service); i++) {
+        DEFER(typed_order_fini) struct typed_order o = {0};
+        assert_true(type_order(until_service[i], &o));
+        assert_null(contract_interest_fill(&declared, &o.pool, &o.part));
+        assert_int_equal(o.part.periods.n, 2);
+        assert_int_equal(o.part.periods.all[0].rate.fixed_rate, declared.rate);
+        assert_int_equal(o.part.periods.all[1].from, declared.overdue_from);
+        assert_int_equal(o.part.periods.all[1].rate.fixed_rate, declared.penalty_rate);
+    }
+    DEFER(typed_order_fini) struct typed_order due = {0};
+    assert_true(type_order("'principal':'80000','counted_until':'2025-12-01'" SIMPLE, &due));
+    due.part.not_due = 22000000;
+    assert_null(contract_interest_fill(&instalments, &due.pool, &due.part));
+    assert_int_equal(due.part.periods.n, 1);
+    assert_int_equal(due.part.periods.all->rate.fixed_rate, instalments.penalty_rate);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -265,6 +289,7 @@ int main(void)
         cmocka_unit_test(a_rate_has_a_surcharge_and_a_ceiling),
         cmocka_unit_test(only_what_released_members_cannot_say_has_the_new_type),
         cmocka_unit_test(what_cannot_be_calculated_is_asked),
+        cmocka_unit_test(the_penalty_rate_begins_when_the_principal_is_due),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -6,36 +6,55 @@
 struct search {
     struct suit_repayment_filter any_day; /* the suit's notes */
     int32_t                      end_day; /* later repayments reach the debt in the usual way */
+    const struct operative_part *part;
     uint64_t                     drafted_seq;
+    /* How the judgment compares with the draft, whose day must be that of the judgment's sums. */
+    bool                         has_day, has_principal, has_interest;
 };
 
-/* Returns the fen of an entry that is a small repayment, recorded after the draft; else 0. */
-static int64_t overlooked_fen(const struct search *s, const struct loan_entry *e)
+/* Returns the fen of an entry that is a repayment recorded after the draft; else 0. */
+static int64_t newly_repaid_fen(const struct search *s, const struct loan_entry *e)
 {
     const int64_t amount = fen_repaid_on_suit_notes(&s->any_day, e);
     const bool    is_new = s->any_day.facts->rows.records[e->record_index].seq > s->drafted_seq;
-    return is_new && e->day < s->end_day && amount <= LOAN_LITTLE_FEN ? amount : 0;
+    return is_new && e->day < s->end_day ? amount : 0;
 }
 
-static int64_t sum_overlooked(const struct search *s)
+/* Whether only the rule that the claim's payments are not deducted again covers the entry's day. */
+static bool is_after_day_of_paper(const struct search *s, const struct loan_entry *e)
+{
+    return s->part->counted_until != 0 && e->day > s->part->counted_until;
+}
+
+static int64_t sum_small_repayments(const struct search *s)
 {
     const struct loan_calc_result *a = s->any_day.calculation;
     int64_t                        sum = 0;
-    for (size_t i = 0; i < a->entries_n; i++) sum += overlooked_fen(s, &a->entries[i]);
+    for (size_t i = 0; i < a->entries_n; i++) {
+        const int64_t amount = newly_repaid_fen(s, &a->entries[i]);
+        if (amount <= LOAN_LITTLE_FEN) sum += amount;
+    }
     return sum;
 }
 
-static bool awards_figures_of_draft(const struct operative_part *p, struct date day,
-                                    struct loan_sums claimed)
+static bool has_candidate(const struct search *s)
 {
-    return p->counted_until + 1 == date_to_days(day) && p->sums.principal == claimed.principal &&
-           p->sums.interest + p->sums.penalty + p->sums.compound ==
-               loan_sums_total(claimed) - claimed.principal;
+    const struct loan_calc_result *a = s->any_day.calculation;
+    for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++)
+        if (newly_repaid_fen(s, e) > 0 && is_after_day_of_paper(s, e)) return true;
+    return sum_small_repayments(s) > 0;
 }
 
-/* Sets s->drafted_seq, and *out to whether the judgment follows the draft. */
+/* Sums without a day may leave the penalty interest, or all interest, to the periods. */
+static bool awards_interest_of_draft(const struct operative_part *p, struct loan_sums claimed)
+{
+    const int64_t awarded = p->sums.interest + p->sums.penalty + p->sums.compound;
+    if (p->counted_until == 0 && (awarded == 0 || awarded == claimed.interest)) return true;
+    return awarded == loan_sums_total(claimed) - claimed.principal;
+}
+
 static enum gz_err compare_with_draft(const struct litigation_context *l, const char *reference,
-                                      const struct operative_part *p, struct search *s, bool *out)
+                                      struct search *s)
 {
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
     DEFER(suit_fini) struct suit           row = {0};
@@ -46,11 +65,23 @@ static enum gz_err compare_with_draft(const struct litigation_context *l, const 
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_init(l->bank, l->db, &row);
     TRY(loaded_suit_get_last_record_seq(&loaded, &s->drafted_seq));
-    if (sum_overlooked(s) == 0) return GZ_OK;
+    if (!has_candidate(s)) return GZ_OK;
     TRY(loaded_suit_get_json(&loaded, &drafted));
-    *out =
-        loan_claim_decode_sums(drafted, &day, &claimed) && awards_figures_of_draft(p, day, claimed);
+    if (!loan_claim_decode_sums(drafted, &day, &claimed)) return GZ_OK;
+    s->has_day = operative_part_day_of_sums(s->part) + 1 == date_to_days(day);
+    s->has_principal = s->part->sums.principal == claimed.principal;
+    s->has_interest = awards_interest_of_draft(s->part, claimed);
     return GZ_OK;
+}
+
+static bool is_overlooked(const struct search *s, const struct loan_entry *e)
+{
+    const int64_t amount = newly_repaid_fen(s, e);
+    const bool    is_small = amount <= LOAN_LITTLE_FEN;
+    if (amount == 0) return false;
+    if (is_after_day_of_paper(s, e)) return is_small || s->has_principal;
+    return is_small && s->has_principal && s->has_interest &&
+           sum_small_repayments(s) <= LOAN_LITTLE_FEN;
 }
 
 enum gz_err overlooked_payments_add(const struct litigation_context    *l,
@@ -59,18 +90,18 @@ enum gz_err overlooked_payments_add(const struct litigation_context    *l,
 {
     const struct judgment_entry *entry = judgment_current_operative_part(history, suit->reference);
     struct search                s = {*scope, .end_day = scope->since_day};
-    bool                         follows_draft = false;
     if (entry == NULL || suit->is_entered) return GZ_OK;
     const struct operative_part *p = entry->part;
+    s.part = p;
     s.any_day.since_day = 0;
-    if (p->deducted_until > p->counted_until || sum_overlooked(&s) == 0) return GZ_OK;
-    TRY(compare_with_draft(l, suit->reference, p, &s, &follows_draft));
-    if (!follows_draft || sum_overlooked(&s) > LOAN_LITTLE_FEN) return GZ_OK;
+    if (p->deducted_until > p->counted_until || !has_candidate(&s)) return GZ_OK;
+    TRY(compare_with_draft(l, suit->reference, &s));
+    if (!s.has_day) return GZ_OK;
     for (size_t i = 0; i < scope->calculation->entries_n; i++) {
         const struct loan_entry *e = &scope->calculation->entries[i];
-        if (overlooked_fen(&s, e) == 0) continue;
+        if (!is_overlooked(&s, e)) continue;
         struct received_payment m = received_payment_from_repayment(scope, e, suit, &history->pool);
-        m.booked_on = date_of_days(p->counted_until + 1);
+        m.booked_on = date_of_days(operative_part_day_of_sums(p) + 1);
         POOL_APPEND(&history->pool, suit->received_payments, &m);
     }
     return GZ_OK;

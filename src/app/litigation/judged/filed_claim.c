@@ -103,21 +103,27 @@ static void add_repayment(struct dated_sum paid, struct memory_pool *pool, struc
     list->all[at] = paid;
 }
 
-/* Reads from the rows of the claim's calculation when the principal fell due and was repaid. */
-static void read_course_of_claim(const json_t *suit, struct memory_pool *pool,
-                                 struct filed_claim *out)
+static void read_payments_of_claim(const json_t *suit, struct memory_pool *pool,
+                                   struct filed_claim *out)
 {
-    int32_t first_overdue = 0, end_of_term = 0;
-    read_start_of_claim(json_path_get(suit, "claim/notes"), out);
     JSON_EACH(step, json_path_get(suit, "result/steps")) {
-        const char         *kind = json_member_str(step, "kind");
-        const int32_t       from = day_of_member(step, "from"), end = day_of_member(step, "to");
         struct awarded_sums paid = {0};
         read_sums(json_object_get(step, "split"), calculated_sums, &paid);
         if (paid.principal > 0)
             add_repayment((struct dated_sum){day_of_member(step, "date"), paid.principal}, pool,
                           &out->repaid);
         out->has_paid_interest |= paid.interest + paid.penalty + paid.compound > 0;
+    }
+}
+
+/* Reads from the rows of the claim's calculation when the principal fell due. */
+static void read_term_of_claim(const json_t *suit, struct filed_claim *out)
+{
+    int32_t first_overdue = 0, end_of_term = 0;
+    read_start_of_claim(json_path_get(suit, "claim/notes"), out);
+    JSON_EACH(step, json_path_get(suit, "result/steps")) {
+        const char   *kind = json_member_str(step, "kind");
+        const int32_t from = day_of_member(step, "from"), end = day_of_member(step, "to");
         if (strcmp(kind, "interest") == 0 && end > end_of_term) end_of_term = end;
         if (strcmp(kind, "penalty") == 0 && from != 0 &&
             (first_overdue == 0 || from < first_overdue))
@@ -275,8 +281,10 @@ enum gz_err filed_claim_read(const struct litigation_context *l, struct loaded_s
         .has_own_claims = json_array_size(json_object_get(suit, "own_claims")) > 0,
         .days_to_pay = decided != NULL && decided->has_number ? decided->number : -1};
     read_sued_parties(history, s->row->reference, suit, pool, out);
-    read_claimed_sums(filed.is_unknown ? NULL : suit, out);
-    read_course_of_claim(filed.is_unknown ? NULL : suit, pool, out);
+    const json_t *complaint = filed.is_unknown ? NULL : suit;
+    read_claimed_sums(complaint, out);
+    read_term_of_claim(complaint, out);
+    read_payments_of_claim(complaint, pool, out);
     TRY(read_claimed_collateral(suit, pool, out));
     struct filed_claim_reader x = {l, s->row, out};
     TRY(loaded_suit_get_filings(s, &filings));
@@ -312,6 +320,7 @@ static enum gz_err recalculate_claim(const struct litigation_context *l, struct 
     json_t *counted = json_pack("{s:O, s:O}", "claim", c.input_json, "result", c.result_json);
     const struct filed_claim filed = *claim;
     read_claimed_sums(counted, claim);
+    read_term_of_claim(counted, claim);
     claim->sums.costs = filed.sums.costs;
     claim->total += filed.sums.costs;
     claim->original_total = filed.original_total;
@@ -329,7 +338,7 @@ enum gz_err filed_claim_count_through_service(const struct litigation_context *l
         days_since_1970_or_zero(due_by_complaint_service_day(history, reference));
     const int32_t claimed = days_since_1970_or_zero(claim->interest_until);
     claim->penalty_rate[0] = claim->compound_rate[0] = 0;
-    if (served == 0) return GZ_OK;
+    if (served == 0 || claim->lacks_complaint) return GZ_OK;
     return recalculate_claim(l, s, history, date_of_days((served > claimed ? served : claimed) + 1),
                              claim);
 }

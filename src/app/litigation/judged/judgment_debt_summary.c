@@ -261,8 +261,7 @@ enum gz_err judgment_debt_summary_read(const struct litigation_context *l, struc
         .is_decided_on_appeal = j.is_decided_on_appeal};
     TRY(filed_claim_read(l, s, history, &out->pool, &out->claim));
     out->granted = out->claim;
-    if (out->suit->part == NULL || out->suit->part->is_stand_in)
-        TRY(filed_claim_count_through_service(l, s, history, &out->granted));
+    TRY(filed_claim_count_through_service(l, s, history, &out->granted));
     TRY(stopped_debt_provisional(history,
                                  (struct debt_suit_and_party_filter){.suit = s->row->reference},
                                  day, &out->calculated));

@@ -41,23 +41,36 @@ static int64_t rate_or(const char *percent, int64_t otherwise)
     return otherwise;
 }
 
-/* A suit that was not drafted here has no calculation by the contract. The bases in a court's file
- * with a day for its sums are those of the paper, so earlier repayments do not raise them. */
+/* If the complaint declares the loan due, interest that accrues until its service bears compound
+ * interest too, and no period can say so. */
+static bool lacks_compound_until_service(const struct judgment_debt_summary *d,
+                                         const struct operative_part        *p)
+{
+    const int32_t counted =
+        p->counted_until != 0 ? p->counted_until : days_since_1970_or_zero(d->claim.interest_until);
+    return d->suit->declaration.notes.n > 0 && counted + 1 < d->granted.overdue_from &&
+           rate_or(d->granted.compound_rate, 0) > 0;
+}
+
+/* Only a known complaint has a calculation by the contract. Its term and rates can depend on its
+ * service, so they are those of the granted claim. The bases in a court's file with a day for its
+ * sums are those of the paper, so earlier repayments do not raise them. */
 static struct contract_interest contract_of_claim(const struct judgment_debt_summary *d,
                                                   const struct operative_part        *p,
                                                   struct memory_pool                 *pool)
 {
-    const struct filed_claim *asked = &d->claim;
+    const struct filed_claim *asked = &d->claim, *granted = &d->granted;
     struct contract_interest  c = {asked->sums, .rate = -1, .penalty_rate = -1};
     if (!asked->lacks_complaint)
         c = (struct contract_interest){asked->sums,
                                        days_since_1970_or_zero(asked->interest_until),
                                        asked->unpaid_from,
-                                       asked->overdue_from,
-                                       asked->loan_rate,
-                                       rate_or(asked->penalty_rate, -1),
-                                       rate_or(asked->compound_rate, 0),
+                                       granted->overdue_from,
+                                       granted->loan_rate,
+                                       rate_or(granted->penalty_rate, -1),
+                                       rate_or(granted->compound_rate, 0),
                                        .has_paid_interest = asked->has_paid_interest};
+    if (lacks_compound_until_service(d, p)) c.compound_rate = -1;
     const bool has_bases_of_paper =
         court_operative_part_if_ready(d->suit) != NULL && p->counted_until != 0;
     int32_t last = 0;

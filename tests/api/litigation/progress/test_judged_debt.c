@@ -495,6 +495,20 @@ static void a_sweep_is_deducted_exactly_once(void **state)
     assert_int_equal(effect_of_sweep(&d, "2025-03-20"), 0);
 }
 
+static void a_payment_that_the_claim_did_not_count_is_deducted(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-21", DOCKET(JUDGED));
+    take_step(&d, enter_judgment,
+              "{'interest':'0','penalty':'0','compound':'0','counted_until':''}");
+    assert_int_equal(effect_of_sweep(&d, "2025-02-28"), 18);
+    take_step(&d, enter_judgment, "{'counted_until':'2025-02-20'" AGAIN "}");
+    assert_int_equal(effect_of_sweep(&d, "2025-02-27"), 18);
+    const int64_t before = d.debt.recovered;
+    record_repayment(d.sued.loan, "2025-02-26", "0.00", "500.00", "");
+    read_debt(&d);
+    assert_int_equal(d.debt.recovered - before, 50000);
+}
+
 /* The fixture's claim has 4,980.00 of interest, which a judgment without sums leaves to the bank.
  */
 static void papers_tell_calculated_interest_from_awarded(void **state)
@@ -765,6 +779,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(money_from_an_auction_counts_from_the_ruling),
         INSTALLED_TEST(two_payments_of_one_amount_are_two),
         INSTALLED_TEST(a_sweep_is_deducted_exactly_once),
+        INSTALLED_TEST(a_payment_that_the_claim_did_not_count_is_deducted),
         INSTALLED_TEST(leads_are_added_and_struck),
         INSTALLED_TEST(no_system_sends_in_the_name_of_the_pages),
         INSTALLED_TEST(a_repayment_after_the_judgment_asks_for_no_amendment)};
