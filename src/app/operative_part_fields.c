@@ -25,12 +25,13 @@ static const struct form_field rate_columns[] = {
     {"rate", "利率", RATE},
     {0}};
 
+#define SUPERSEDED "已由“计息分段”取代；同时填写的，以此项为准。"
 const struct form_field operative_part_undated_fields[] = {
-    {"rate", "另定利率", RATE, OPTIONAL},
-    {"interest_rate", "欠息的利率", RATE, OPTIONAL},
-    {"rates", "分笔计息", TYPED_ROWS, OPTIONAL, .columns = rate_columns,
-     .lines_max = OPERATIVE_ACCRUALS_MAX},
-    {"bases", "分段计息", TYPED_ROWS, OPTIONAL, .columns = dated_columns,
+    {"rate", "另定利率", RATE, OPTIONAL, .when = &if_named, .hint = SUPERSEDED},
+    {"interest_rate", "欠息的利率", RATE, OPTIONAL, .when = &if_named, .hint = SUPERSEDED},
+    {"rates", "分笔计息", TYPED_ROWS, OPTIONAL, .when = &if_named, .hint = SUPERSEDED,
+     .columns = rate_columns, .lines_max = OPERATIVE_ACCRUALS_MAX},
+    {"bases", "分段计息", TYPED_ROWS, OPTIONAL, .hint = SUPERSEDED, .columns = dated_columns,
      .lines_max = OWED_BASES_MAX},
     {0}};
 

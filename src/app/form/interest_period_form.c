@@ -156,10 +156,18 @@ static void check_rows(const struct reader *r)
 
 /* --- the fields of released requests ---------------------------------------------------------- */
 
-static bool has_undated_field(const json_t *body)
+/* The form offers these fields blank beside rows that they cannot express. */
+static bool uses_undated_fields(const struct reader *r, struct interest_periods rows)
 {
-    for (const struct form_field *f = operative_part_undated_fields; f->key != NULL; f++)
-        if (json_object_get(body, f->key) != NULL) return true;
+    struct undated_interest undated;
+    const bool              needs_rows =
+        rows.n > 0 && !interest_periods_to_undated(rows, r->part->sums, r->part->counted_until,
+                                                   r->pool, &undated);
+    for (const struct form_field *f = operative_part_undated_fields; f->key != NULL; f++) {
+        const json_t *sent = json_object_get(r->form->body, f->key);
+        const bool    is_blank = json_is_string(sent) && json_string_length(sent) == 0;
+        if (sent != NULL && !(is_blank && needs_rows)) return true;
+    }
     return false;
 }
 
@@ -301,7 +309,7 @@ void interest_period_form_read(struct form *form, struct memory_pool *pool,
     const enum continuing_interest_rate_kind rule =
         index_in_string_list(later_interest_labels, json_member_str(form->values, "runs"));
     const struct interest_periods rows = read_rows(&r);
-    if (has_undated_field(form->body)) {
+    if (uses_undated_fields(&r, rows)) {
         read_undated_fields(&r, rows);
         read_undated(&r, undated_rule(&r, rows, rule));
     } else if (rule == CONTINUING_AT_NAMED_RATE) {
@@ -340,4 +348,12 @@ void operative_part_form_prefill_interest(struct interest_periods list, json_t *
                                                    PUT("rate", row->rate_text)));
     }
     json_object_set_new(answers, "periods", rows);
+}
+
+void interest_period_form_prefill_undated(const struct operative_part *p, json_t *answers)
+{
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    struct undated_interest             undated;
+    if (interest_periods_to_undated(p->periods, p->sums, p->counted_until, &pool, &undated))
+        (void)json_object_update_new(answers, undated_answers(undated));
 }

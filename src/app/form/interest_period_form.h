@@ -8,6 +8,8 @@
  * form->errors. */
 void interest_period_form_read(struct form *form, struct memory_pool *pool,
                                struct operative_part *p);
+/* Adds to `answers` what the fields of released requests say about p->periods, if they can. */
+void interest_period_form_prefill_undated(const struct operative_part *p, json_t *answers);
 
 #define USUAL_RATE           "须为折合年利率不超过 24% 的利率，如 4.35%、月利率16.1‰、日万分之五、LPR的1.5倍"
 #define HIGHER_RATE          "文书确定的利率更高的，请写明年、月或日，如 年利率27%，最高 100%"

@@ -50,6 +50,19 @@ static void declare_choice_field(struct form *form, struct form_field field,
     declare_prefilled_field(form, &field, initial_values);
 }
 
+/* Released scripts and pages still find their fields of the rates before `periods`, and `bases`
+ * before `day_base`. interest_period_form_read reads the answers. */
+static void describe_undated_fields_before(struct form *form, const char *next_key,
+                                           const json_t *initial_values)
+{
+    for (const struct form_field *f = operative_part_undated_fields; f->key != NULL; f++) {
+        if (strcmp(next_key, strcmp(f->key, "bases") == 0 ? "day_base" : "periods") != 0) continue;
+        declare_prefilled_field(form, f, initial_values);
+        json_t *described = json_array_get(form->fields, json_array_size(form->fields) - 1);
+        if (json_put(described, "is_superseded", json_true()) != GZ_OK) form->failure = GZ_MEMORY;
+    }
+}
+
 static void declare_section(struct form *form, const struct operative_part_form *f,
                             enum operative_section section)
 {
@@ -57,6 +70,7 @@ static void declare_section(struct form *form, const struct operative_part_form 
         if (row->section != section) continue;
         struct form_field  field = row->form;
         const char *const *labels = row->labels;
+        if (form->body == NULL) describe_undated_fields_before(form, field.key, f->initial_values);
         /* The page requires a field only while it shows it; the reader checks that itself. */
         field.is_optional |= field.when != NULL && form->body != NULL;
         if (f->document_kind == DECIDED_BY_SETTLEMENT && strcmp(field.key, "counted_until") == 0) {

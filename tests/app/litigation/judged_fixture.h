@@ -96,7 +96,9 @@ static inline enum gz_err try_step(struct judged_desk *d, judged_step step, cons
     json_t *form = judgment_form_fields_json(define_operative_part_form, &x.suit);
     json_array_foreach(form, i, field)
         if (json_object_get(said, json_member_str(field, "key")) == NULL)
-            json_object_set(said, json_member_str(field, "key"), json_object_get(field, "known"));
+            if (json_object_get(field, "is_superseded") == NULL)
+                json_object_set(said, json_member_str(field, "key"),
+                                json_object_get(field, "known"));
     for (const char *const *m = (const char *[]){"replaces", "record", NULL}; *m != NULL; m++)
         if (json_is_true(json_object_get(said, *m)))
             json_object_set_new(said, *m, json_string(d->record));

@@ -40,7 +40,8 @@ def make_court_pdf(*pages):
 
 
 def prefilled_values(form):
-    return {field["key"]: field["known"] for field in form["fields"] if "known" in field}
+    return {field["key"]: field["known"] for field in form["fields"]
+            if "known" in field and not field.get("is_superseded")}
 
 
 def docx_paragraphs(docx):

@@ -10,6 +10,7 @@
 #include "app/court/docket_duplicate_detection.h"
 #include "app/court/filing/merge_later_filings.h"
 #include "app/court/court_chain_records.h"
+#include "app/form/interest_period_form.h"
 #include "app/form/operative_part_form.h"
 #include "app/operative_part_json.h"
 #include "base/beijing.h"
@@ -170,6 +171,7 @@ enum gz_err prefilled_operative_form_build(const struct case_with_defendants    
     if (e != GZ_MISSING) TRY(e);
     DEFER(json_unref)
     json_t *known = e == GZ_OK ? operative_part_form_answers(&proposed.part) : NULL;
+    if (e == GZ_OK) interest_period_form_prefill_undated(&proposed.part, known);
     if (e == GZ_OK) TRY(ancillary_form_prefill(&proposed.part, known));
     struct operative_part_form f = build_operative_part_form(c, decision, &out->pool);
     if (proposed.part.day_base == 0) (void)json_object_del(known, "day_base");

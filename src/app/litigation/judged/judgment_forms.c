@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/form/interest_period_form.h"
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/suit_progress.h"
 #include "host/json_ref.h"
@@ -115,6 +116,7 @@ static json_t *prefill_from_operative_part(const struct decided_suit_context *s,
 {
     json_t *known = json_deep_copy(stored);
     operative_part_form_prefill_interest(part->periods, known);
+    interest_period_form_prefill_undated(part, known);
     operative_part_form_prefill_priorities(part->priorities, known);
     prefill_party_liabilities(&s->debt->claim, part->liable, unnamed, known);
     return known;
@@ -127,6 +129,7 @@ static json_t *prefill_from_repayment_plan(const struct decided_suit_context *s)
     struct operative_part planned = *s->debt->plan_terms;
     planned.liable.n = 0;
     json_t *known = operative_part_form_answers(&planned);
+    interest_period_form_prefill_undated(&planned, known);
     prefill_party_liabilities(&s->debt->claim, s->debt->plan_terms->liable, UNNAMED_LEFT_OPEN,
                               known);
     return known;

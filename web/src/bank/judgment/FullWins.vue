@@ -68,7 +68,9 @@ const isOpen = ({ offer }: Row) => !!offer?.accept || (waives.value && !!offer?.
 const chosen = computed(() => rows.filter((row) => row.isTicked && isOpen(row)))
 const sendRow = async ({ suit, offer, done }: Row) => {
   if (offer?.accept) {
-    const known = (offer.accept.fields ?? []).map(({ key, known }) => [key, known ?? ''] as const)
+    const known = (offer.accept.fields ?? [])
+      .filter((field) => !field.is_superseded)
+      .map(({ key, known }) => [key, known ?? ''] as const)
     await sendAction(`/api/suits/${suit}/judged`, offer.accept, Object.fromEntries(known))
     done.push('判项已采用')
   }

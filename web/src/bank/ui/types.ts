@@ -10,9 +10,11 @@ export type FilesByField = Record<string, File[]>
 /**
  * Returns the form fields to show. A field with a `when` condition is shown only if another field
  * (`when.key`) has one of the values in `when.is`, or any non-blank value if that list is empty.
+ * A superseded field is only for released scripts.
  */
 export const askedFields = (fields: Field[], values: Values): Field[] =>
-  fields.filter(({ when }) => {
+  fields.filter(({ when, is_superseded: isSuperseded }) => {
+    if (isSuperseded) return false
     const answer = (when && values[when.key]) ?? ''
     return !when || (when.is.length ? when.is.includes(answer) : !!answer.trim())
   })
