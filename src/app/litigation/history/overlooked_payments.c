@@ -2,6 +2,8 @@
 
 #include "app/litigation/suit/lazy_loaded_suit.h"
 #include "app/loan/loan_claim_calculation.h"
+#include "host/json_path.h"
+#include "host/json_type_conversions.h"
 
 struct search {
     struct suit_repayment_filter any_day; /* the suit's notes */
@@ -10,6 +12,7 @@ struct search {
     uint64_t                     drafted_seq;
     /* How the judgment compares with the draft, whose day must be that of the judgment's sums. */
     bool                         has_day, has_principal, has_interest;
+    struct dated_sums            counted; /* the days of the payments that the draft has counted */
 };
 
 /* Returns the fen of an entry that is a repayment recorded after the draft; else 0. */
@@ -54,7 +57,7 @@ static bool awards_interest_of_draft(const struct operative_part *p, struct loan
 }
 
 static enum gz_err compare_with_draft(const struct litigation_context *l, const char *reference,
-                                      struct search *s)
+                                      struct memory_pool *pool, struct search *s)
 {
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
     DEFER(suit_fini) struct suit           row = {0};
@@ -71,7 +74,20 @@ static enum gz_err compare_with_draft(const struct litigation_context *l, const 
     s->has_day = operative_part_day_of_sums(s->part) + 1 == date_to_days(day);
     s->has_principal = s->part->sums.principal == claimed.principal;
     s->has_interest = awards_interest_of_draft(s->part, claimed);
+    JSON_EACH(step, json_path_get(drafted, "result/steps")) {
+        const struct dated_sum paid = {.day =
+                                           days_since_1970_or_zero(json_member_date(step, "date"))};
+        if (paid.day != 0) POOL_APPEND(pool, s->counted, &paid);
+    }
     return GZ_OK;
+}
+
+/* A later record of such a day may only replace the one that the draft has counted. */
+static bool draft_counts_payment_on(const struct search *s, int32_t day)
+{
+    POOL_EACH(paid, s->counted)
+        if (paid->day == day) return true;
+    return false;
 }
 
 static bool is_overlooked(const struct search *s, const struct loan_entry *e)
@@ -79,7 +95,8 @@ static bool is_overlooked(const struct search *s, const struct loan_entry *e)
     const int64_t amount = newly_repaid_fen(s, e);
     const bool    is_small = amount <= LOAN_LITTLE_FEN;
     if (amount == 0) return false;
-    if (is_after_day_of_paper(s, e)) return is_small || s->has_principal;
+    if (is_after_day_of_paper(s, e))
+        return is_small || (s->has_principal && !draft_counts_payment_on(s, e->day));
     return is_small && s->has_principal && s->has_interest &&
            sum_small_repayments(s) <= LOAN_LITTLE_FEN;
 }
@@ -95,7 +112,7 @@ enum gz_err overlooked_payments_add(const struct litigation_context    *l,
     s.part = p;
     s.any_day.since_day = 0;
     if (p->deducted_until > p->counted_until || !has_candidate(&s)) return GZ_OK;
-    TRY(compare_with_draft(l, suit->reference, &s));
+    TRY(compare_with_draft(l, suit->reference, &history->pool, &s));
     if (!s.has_day) return GZ_OK;
     for (size_t i = 0; i < scope->calculation->entries_n; i++) {
         const struct loan_entry *e = &scope->calculation->entries[i];
