@@ -241,20 +241,24 @@ def grant_at_counter(counter, through_service):
     given = counter.ask(f"suits/{counter.suit}/judged")["debt"]["given"]
     check("a claim granted in full bears the penalty rate only from its service",
           (given["counted_until"], given["total"]) == (str(SERVED), through_service), given)
+    dated = f"本金 合同 合同 4.35%\n本金 {SERVED} 合同 6.525%"
+    totals = [grant_as_filed(counter, periods) for periods in ("本金 合同 合同 合同", dated)]
+    check("the contract's rate lasts until service, also after sums that end before it",
+          totals[0] == totals[1], totals)
+
+
+def grant_as_filed(counter, periods):
+    """Corrects the orders to the complaint's sums with these periods, and returns the debt."""
     route = f"suits/{counter.suit}/judged"
     judged = counter.ask(route)
     correction = next(act for stage in judged["stages"] for act in stage.get("acts", [])
                       if act["key"] == "judgment")
     asked = judged["debt"]["asked"]
-    as_filed = {**prefilled_values(correction), **correction["with"], "act": "judgment",
-                **{key: asked[key] for key in ("interest", "penalty", "compound", "counted_until")},
-                "reason": "按文书"}
-    counter.ask(route, {**as_filed, "runs": "按另定的年利率", "periods": "本金 合同 合同 合同"})
-    by_contract = counter.ask(route)["debt"]["owed"]["total"]
-    counter.ask(route, {**as_filed, "runs": "按另定的年利率",
-                        "periods": f"本金 合同 合同 4.35%\n本金 {SERVED} 合同 6.525%"})
-    check("the contract's rate lasts until service, also after sums that end before it",
-          counter.ask(route)["debt"]["owed"]["total"] == by_contract, by_contract)
+    counter.ask(route, {
+        **prefilled_values(correction), **correction["with"], "act": "judgment", "reason": "按文书",
+        **{key: asked[key] for key in ("interest", "penalty", "compound", "counted_until")},
+        "runs": "按另定的年利率", "periods": periods})
+    return counter.ask(route)["debt"]["owed"]["total"]
 
 
 def main():
