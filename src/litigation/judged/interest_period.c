@@ -214,6 +214,7 @@ bool interest_periods_to_undated(struct interest_periods list, struct awarded_su
 {
     *out = (struct undated_interest){0};
     if (counted_until == 0) return false;
+    if (list.all == NULL) return true;
     POOL_EACH(row, list) {
         const bool is_first = row == list.all || row[-1].base_kind != row->base_kind;
         const bool needs_split_lump = row->base_kind == ACCRUES_ON_INTEREST &&
