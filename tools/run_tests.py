@@ -51,8 +51,8 @@ class Result:
 
 def is_affected(command: list[str], folders: list[str], changed: set[Path]) -> bool:
     """Whether a changed file is part of the test's command or lies in one of its folders."""
-    return any(str(ROOT / path) in command or any(map(path.is_relative_to, folders))
-               for path in changed)
+    named = {Path(os.path.normpath(word)) for word in command}
+    return any(ROOT / path in named or any(map(path.is_relative_to, folders)) for path in changed)
 
 
 def choose_tests(build: Path, wanted: set[str],
