@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, reactive } from 'vue'
 import EmptyState from '../../common/EmptyState.vue'
+import HelpLink from '../../common/HelpLink.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { getDataOrThrow } from '../../common/client'
 import { useLoad } from '../../common/use-load'
@@ -8,6 +9,8 @@ import { hasPermission } from '../../common/session'
 import { bank } from '../api-client'
 import { drafting } from './drafting'
 import { DECLARE_DUE } from './rows'
+
+const DUE_CHAPTER = 'due.html'
 
 /**
  * A loan's screening results: each problem with its meaning and remedy, then the checks that passed
@@ -89,6 +92,7 @@ const unchecked = computed(() => {
             @click="emit('draft', decisions)"
             >{{ isNotDue ? DECLARE_DUE : '说明理由' }}，生成起诉材料</el-button
           >
+          <HelpLink v-if="isNotDue" :chapter="DUE_CHAPTER" />
         </li>
       </ul>
       <ul class="passed">
