@@ -194,12 +194,12 @@ static bool is_item_number_taken_by_other_motion(const json_t *items, const json
 /* Returns the key of the first fact that the motion's draft depends on and that has changed since,
  * or NULL. The key is borrowed from d. */
 static const char *find_fact_changed_since_draft(const struct motion_builder *d,
-                                                 const json_t                *motion_json)
+                                                 const json_t *motion_json, const json_t *basis)
 {
     const char *key;
     json_t     *now;
     json_object_foreach(d->dependencies, key, now) {
-        const json_t *then = json_object_get(json_object_get(motion_json, "basis"), key);
+        const json_t *then = json_object_get(basis, key);
         /* A draft of an older release states the suit's particulars without noting them. */
         if (then == NULL && strcmp(key, APPLICANT_FACT) == 0 && !d->applicant.is_changed) continue;
         if (!json_equal(now, then)) return key;
@@ -225,9 +225,11 @@ enum gz_err motion_check_up_to_date(const struct motion_suit_context *m, enum mo
 {
     DEFER(motion_builder_fini) struct motion_builder d = {.context = m, .why = why};
     if (date_decode(json_member_bytes(motion_json, "day"), &d.day) != GZ_OK) return GZ_CORRUPT;
+    const json_t *basis = json_object_get(motion_json, "basis");
+    TRY(motion_overlook_small_payments(&d, basis));
     TRY(build_form_for_motion_kind(&d, kind));
     read_applicant(&d);
-    const char *key = find_fact_changed_since_draft(&d, motion_json);
+    const char *key = find_fact_changed_since_draft(&d, motion_json, basis);
     if (key == NULL) return GZ_OK;
     return refuse_all(why, GZ_CONFLICT, "起草后，", display_label_of_changed_fact(key),
                       "发生变化：请重新起草，再由另一人复核");

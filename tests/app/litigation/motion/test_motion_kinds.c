@@ -194,6 +194,17 @@ static void an_amendment_counts_anew_after_a_payment(void **state)
     assert_says(why_stale(x, MOTION_AMENDMENT), "已作出裁判");
 }
 
+static void a_sweep_leaves_a_drafted_amendment_as_it_is(void **state)
+{
+    struct sued *x = sued_open(state);
+    REPAY_PART(x);
+    compose_motion(x, MOTION_AMENDMENT, "{}");
+    repay_note(x, x->today, "0.00", "0.18");
+    assert_string_equal(why_stale(x, MOTION_AMENDMENT), "");
+    repay_note(x, x->today, "0.00", "0.83");
+    assert_says(why_stale(x, MOTION_AMENDMENT), "还款记录");
+}
+
 /* The form of 2024 has no claims in full, and the paper needs them. */
 static void a_correction_amends_a_suit_of_the_older_form(void **state)
 {
@@ -878,6 +889,7 @@ int main(int argc, char **argv)
         SUED_TEST(a_withdrawal_takes_words_of_ones_own_as_text),
         SUED_TEST(motions_follow_the_state_of_a_plan),
         SUED_TEST(an_amendment_counts_anew_after_a_payment),
+        SUED_TEST(a_sweep_leaves_a_drafted_amendment_as_it_is),
         SUED_TEST(a_correction_amends_a_suit_of_the_older_form),
         SUED_TEST(an_amendment_adds_and_drops_defendants),
         SUED_TEST(who_was_left_out_of_the_suit_is_not_added_unasked),
