@@ -95,7 +95,7 @@ json_t *loan_row_json(const struct litigation_context *l, const struct loan_fact
     struct customer_loan_summary m;
     struct loan_facts open = {.rows = f->rows, .matter_id = f->matter_id, .source = f->source};
     const bool        is_counted =
-        has_all_records && remainder_suit_narrow_facts(l, NULL, today, &open) == GZ_OK &&
+        has_all_records && remainder_suit_narrow_facts(l, NULL, "", today, &open) == GZ_OK &&
         customer_loan_summary_as_of_today(&open, suit_settings_interest_rules(l->settings, f),
                                           today, &m) == GZ_OK;
     free(open.remainder);

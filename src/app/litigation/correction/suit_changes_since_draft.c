@@ -103,7 +103,7 @@ static enum gz_err load_loan_snapshot_as_of_record(const struct suit_change_dete
     DEFER(json_unref) json_t        *collected = NULL;
     TRY(loan_facts_read_up_to_record(l->bank, l->db, bytes_str(x->matter.handle), seq,
                                      &out->facts));
-    TRY(remainder_suit_narrow_facts(l, x->suit, x->today, &out->facts));
+    TRY(remainder_suit_narrow_facts(l, x->suit, x->suit->row->reference, x->today, &out->facts));
     const struct interest_rules terms = suit_settings_interest_rules(l->settings, &out->facts);
     TRY(loan_claim_calculate(&out->facts, terms, x->today, &out->claim_today));
     enum gz_err e = loan_claim_calculate_and_encode_json(

@@ -7,19 +7,18 @@
 #include "litigation/loan_claim_calculation.h"
 
 enum gz_err remainder_suit_narrow_facts(const struct litigation_context *l,
-                                        struct loaded_suit *suit, struct date today,
-                                        struct loan_facts *f)
+                                        struct loaded_suit *opened, const char *suit,
+                                        struct date today, struct loan_facts *f)
 {
     DEFER(loan_history_free) struct loan_history *h = NULL;
-    TRY(due_by_complaint_load(l, suit, today, f));
+    TRY(due_by_complaint_load(l, opened, today, f));
     if (loan_newest_record_of_kind(f, JUDGMENT_KIND, 0) == NULL) return GZ_OK;
     bool is_named = false;
     for (size_t i = 0; i < f->rows.records_n; i++)
         is_named |= voucher_recorded(&f->rows.records[i], BYTES_LIT("not_due")).n > 0;
     if (!is_named) return GZ_OK;
     TRY(loan_history_build_from_records(l, f, today, &h));
-    const char *reference = suit != NULL ? suit->row->reference : "";
-    if (judgment_remainder_exists(loan_history_suit_by_reference(h, reference))) return GZ_OK;
+    if (judgment_remainder_exists(loan_history_suit_by_reference(h, suit))) return GZ_OK;
     return loan_facts_set_remainder(f, judgment_remainder_terms(h));
 }
 
@@ -84,8 +83,8 @@ static enum gz_err list_refused_interest(const struct loan_note       *n,
                                          const struct suit_in_history *suit, struct buf *list)
 {
     const struct judgment_debt_terms *t = &suit->judged.terms;
-    const int64_t rate = value_timeline_value_on_day(&n->rates, t->counted_until);
-    const int32_t day = t->counted_until;
+    const int64_t              rate = value_timeline_value_on_day(&n->rates, t->counted_until);
+    const int32_t              day = t->counted_until;
     const struct judgment_rate on_principal = interest_stages_rate_on(t->on_principal, OWED_NEVER),
                                on_interest = interest_stages_rate_on(t->on_interest, OWED_NEVER);
     const exact penalty = judgment_rate_sum_of_daily_values(&on_principal, day, day + 1);

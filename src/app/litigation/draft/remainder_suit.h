@@ -6,11 +6,11 @@
 #include "store/litigation/suit_table.h"
 
 /* Makes every calculation from `f` give the remainder alone, if the loan has one and `suit` is not
- * the suit that has left it. `suit` may be NULL. Also calls due_by_complaint_load. Call it
- * outside a transaction. */
+ * the suit that has left it. `suit` may be "". Also calls due_by_complaint_load with `opened`. Call
+ * it outside a transaction. */
 enum gz_err remainder_suit_narrow_facts(const struct litigation_context *l,
-                                        struct loaded_suit *suit, struct date today,
-                                        struct loan_facts *f);
+                                        struct loaded_suit *opened, const char *suit,
+                                        struct date today, struct loan_facts *f);
 /* Like suit_get_newest_of_loan, but GZ_MISSING also if that suit has left a remainder, which needs
  * a suit of its own. `h` may be NULL. */
 enum gz_err remainder_suit_get_current(struct db *db, const struct loan_history *h, int64_t loan_id,

@@ -168,16 +168,17 @@ static enum gz_err screen_oversized_loan(const struct litigation_context     *l,
     return GZ_OK;
 }
 
-static enum gz_err calculate_claim_for_screening(const struct litigation_context *l,
-                                                 const json_t *answers, struct date today,
+static enum gz_err calculate_claim_for_screening(const struct litigation_context     *l,
+                                                 const struct loan_screening_request *request,
                                                  struct screened_loan *s, struct buf *why)
 {
-    const json_t *answered = json_object_get(answers, "costs");
+    const struct date today = request->today;
+    const json_t     *answered = json_object_get(request->typed_fields, "costs");
     if (answered == NULL)
         answered = json_object_get(suit_settings_for_loan(l->settings, &s->facts), "costs");
     DEFER(json_unref) json_t *costs = suit_manual_edits_apply_to_costs(s->manual_edits, answered);
     if (costs == NULL) return GZ_MEMORY;
-    TRY(remainder_suit_narrow_facts(l, NULL, today, &s->facts));
+    TRY(remainder_suit_narrow_facts(l, request->loaded_suit, "", today, &s->facts));
     loan_claim_drop_judged_costs(&s->facts, costs);
     const enum gz_err e = loan_claim_calculate_and_encode_json(
         &s->facts, suit_settings_interest_rules(l->settings, &s->facts), today, costs, &s->claim,
@@ -222,7 +223,7 @@ enum gz_err loan_screen_for_suit(const struct litigation_context     *l,
     TRY(add_screening_result_with_count(&s, SCREENING_SCREEN_UNPUBLISHED,
                                         s.facts.rows.unpublished));
     TRY(suit_manual_edits_read(l->bank, l->db, s.facts.matter_id, &s.manual_edits));
-    TRY(calculate_claim_for_screening(l, asked->typed_fields, asked->today, &s, why));
+    TRY(calculate_claim_for_screening(l, asked, &s, why));
     DEFER(json_unref) json_t *collected = NULL;
     TRY(loan_collected_data_read(l, &s.facts, &collected));
     if (s.claim.notes_n > 0) {

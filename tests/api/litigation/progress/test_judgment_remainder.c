@@ -223,7 +223,7 @@ static void assert_second_suit_stops_for(struct judged_desk *d, const char *reas
     const struct litigation_context                        l = litigation_of(d);
     read_debt(d);
     assert_ok(loan_history_read_records(&l, d->sued.suit.matter_id, &f));
-    assert_ok(remainder_suit_narrow_facts(&l, NULL, d->history->day, &f));
+    assert_ok(remainder_suit_narrow_facts(&l, NULL, "", d->history->day, &f));
     assert_ok(loan_claim_calculate(&f, (struct interest_rules){0}, d->history->day, &claim));
     assert_ok(remainder_suit_screen(d->history, &claim.calculation, &findings));
     const char *found = "";
