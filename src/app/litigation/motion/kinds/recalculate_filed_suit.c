@@ -280,6 +280,14 @@ static bool claims_note_that_nothing_declares_due(const struct motion_builder   
     return false;
 }
 
+/* A stored draft is checked as of its own day. Whether a payment since then outdates it is decided
+ * by comparing the payments (motion_overlook_small_payments). */
+static bool is_payment_after_stored_draft(const struct motion_builder   *d,
+                                          const struct screening_result *finding)
+{
+    return d->answers == NULL && finding->id == SCREENING_LOAN_PAID_TODAY;
+}
+
 enum gz_err recalculated_suit_run_pre_filing_checks(struct motion_builder          *d,
                                                     const struct recalculated_suit *r,
                                                     json_t                        **warnings)
@@ -295,6 +303,7 @@ enum gz_err recalculated_suit_run_pre_filing_checks(struct motion_builder       
         if (one->level == SCREENING_FIXED || one->id == SCREENING_SCREEN_NOT_OVERDUE ||
             one->id == SCREENING_LOAN_NOT_DUE || is_check_result_about_unsued_loan_note(d, one))
             continue;
+        if (is_payment_after_stored_draft(d, one)) continue;
         const bool is_stop = one->level == SCREENING_STOP;
         if (is_stop && !one->can_override)
             return refuse_all(d->why, GZ_CONFLICT, "无法重新计算：", one->message,
