@@ -10,6 +10,7 @@
 #include "app/litigation/motion/kinds/copy_attachment_as_pdf.h"
 #include "app/requested_settlement_json.h"
 #include "app/litigation/settings/suit_settings.h"
+#include "app/loan/loan_claim_calculation.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/json_path.h"
@@ -220,13 +221,32 @@ static const char *display_label_of_changed_fact(const char *key)
     return strcmp(key, "法院还没有的证据") == 0 ? "尚未提交法院的证据" : key;
 }
 
+/* Sets d->payments to the repayments in a stored draft's `basis`, if those that were added since
+ * total at most LOAN_LITTLE_FEN. The motion stays true as of its day, so a sweep undoes no work. */
+static enum gz_err overlook_small_payments(struct motion_builder *d, const json_t *basis)
+{
+    json_t *known = json_object_get(basis, "还款记录");
+    size_t  kept = 0;
+    int64_t added_fen = 0;
+    if (known == NULL) return GZ_OK;
+    TRY(motion_read_payments(d));
+    JSON_EACH(payment, d->payments) {
+        if (json_equal(payment, json_array_get(known, kept))) kept++;
+        else added_fen += json_integer_value(json_array_get(payment, 1));
+    }
+    if (kept < json_array_size(known) || added_fen > LOAN_LITTLE_FEN) return GZ_OK;
+    json_decref(d->payments);
+    d->payments = json_incref(known);
+    return GZ_OK;
+}
+
 enum gz_err motion_check_up_to_date(const struct motion_suit_context *m, enum motion_kind kind,
                                     const json_t *motion_json, struct buf *why)
 {
     DEFER(motion_builder_fini) struct motion_builder d = {.context = m, .why = why};
     if (date_decode(json_member_bytes(motion_json, "day"), &d.day) != GZ_OK) return GZ_CORRUPT;
     const json_t *basis = json_object_get(motion_json, "basis");
-    TRY(motion_overlook_small_payments(&d, basis));
+    TRY(overlook_small_payments(&d, basis));
     TRY(build_form_for_motion_kind(&d, kind));
     read_applicant(&d);
     const char *key = find_fact_changed_since_draft(&d, motion_json, basis);

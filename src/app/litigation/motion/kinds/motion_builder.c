@@ -113,29 +113,10 @@ enum gz_err motion_read_payments(struct motion_builder *d)
     return GZ_OK;
 }
 
-static const char repayments_fact[] = "还款记录";
-
 enum gz_err motion_watch_repayments_for_changes(struct motion_builder *d)
 {
     TRY(motion_read_payments(d));
-    motion_watch_fact_for_changes(d, repayments_fact, json_incref(d->payments));
-    return GZ_OK;
-}
-
-enum gz_err motion_overlook_small_payments(struct motion_builder *d, const json_t *basis)
-{
-    json_t *known = json_object_get(basis, repayments_fact);
-    size_t  kept = 0;
-    int64_t added_fen = 0;
-    if (known == NULL) return GZ_OK;
-    TRY(motion_read_payments(d));
-    JSON_EACH(payment, d->payments) {
-        if (json_equal(payment, json_array_get(known, kept))) kept++;
-        else added_fen += json_integer_value(json_array_get(payment, 1));
-    }
-    if (kept < json_array_size(known) || added_fen > LOAN_LITTLE_FEN) return GZ_OK;
-    json_decref(d->payments);
-    d->payments = json_incref(known);
+    motion_watch_fact_for_changes(d, "还款记录", json_incref(d->payments));
     return GZ_OK;
 }
 

@@ -68,9 +68,6 @@ void        motion_watch_fact_for_changes(struct motion_builder *d, const char *
  * change. */
 enum gz_err motion_read_payments(struct motion_builder *d);
 enum gz_err motion_watch_repayments_for_changes(struct motion_builder *d);
-/* Sets d->payments to the repayments in a stored draft's `basis`, if those that were added since
- * total at most LOAN_LITTLE_FEN. The motion stays true as of its day, so a sweep undoes no work. */
-enum gz_err motion_overlook_small_payments(struct motion_builder *d, const json_t *basis);
 /* Notes the state of the loan's repayment plan, so that the draft is outdated if it changes. */
 void        motion_watch_repayment_plan_for_changes(struct motion_builder *d);
 /* Notes the branch's account for receiving money, so that the draft is outdated if it changes.

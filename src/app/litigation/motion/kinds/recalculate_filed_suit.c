@@ -281,7 +281,7 @@ static bool claims_note_that_nothing_declares_due(const struct motion_builder   
 }
 
 /* A stored draft is checked as of its own day. Whether a payment since then outdates it is decided
- * by comparing the payments (motion_overlook_small_payments). */
+ * by comparing the payments (motion_kind_dispatch.c). */
 static bool is_payment_after_stored_draft(const struct motion_builder   *d,
                                           const struct screening_result *finding)
 {
