@@ -27,10 +27,10 @@ def main():
 
     always = chosen()
     check("one script of an area always runs",
-          "e2e/robot_filing" in always and "e2e/robot_forms" not in always)
+          "e2e/robot_filing" in always and "e2e/robot_values" not in always)
     after_robot = chosen("src/robot/meson.build") - always
     check("a change brings back its own area and no other",
-          "e2e/robot_forms" in after_robot and "e2e/cluster" not in after_robot, after_robot)
+          "e2e/robot_values" in after_robot and "e2e/cluster" not in after_robot, after_robot)
     check("a changed script runs", chosen("tests/e2e/test_cluster.py") - always == {"e2e/cluster"})
     everything = {name for part in run_tests.choose_tests(BUILD, {"rest"}, None) for name in part}
     occasional = {name for part in run_tests.choose_tests(BUILD, {"occasional"}, None)
