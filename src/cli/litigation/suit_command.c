@@ -111,17 +111,22 @@ static const struct suit_subcommand {
     {"handed-in", 1, INT_MAX, NOTHING},
 };
 
-static bool is_valid_suit_command(const struct suit_command_options *o)
+/* Whether each option that only one subcommand takes is given to that one. */
+static bool do_options_fit_subcommand(const struct suit_command_options *o)
 {
-    if (o->user == NULL && !saved_session_token_exists()) return false;
     if (o->via_website && strcmp(o->subcommand, "file") != 0) return false;
     if ((o->on != NULL || o->way != NULL) && strcmp(o->subcommand, "handed-in") != 0) return false;
     if ((o->seal_again || o->scan != NULL) && strcmp(o->subcommand, "seal") != 0) return false;
     if ((o->scanned_document_name == NULL) != (o->scan == NULL) ||
         (o->scan != NULL && o->names_n != 1))
         return false;
-    if (o->output_folder != NULL && (strcmp(o->subcommand, "show") != 0 || o->files != NULL))
-        return false;
+    return o->output_folder == NULL || (strcmp(o->subcommand, "show") == 0 && o->files == NULL);
+}
+
+static bool is_valid_suit_command(const struct suit_command_options *o)
+{
+    if (o->user == NULL && !saved_session_token_exists()) return false;
+    if (!do_options_fit_subcommand(o)) return false;
     for (size_t i = 0; i < COUNT_OF(verbs); i++) {
         const struct suit_subcommand *v = &verbs[i];
         if (strcmp(o->subcommand, v->name) != 0) continue;
