@@ -268,8 +268,8 @@ def remand(case):
     enter("decision", RULING + b"%retrial", result="judgment", days="20")
     known = prefilled_values(case.get("operative", "colleague"))
     check("the judgment after a remand has its own award",
-          known[f"liable.{case.guarantor}"] == "不承担责任" and known["periods"] != first["periods"],
-          known)
+          known[f"liable.{case.guarantor}"] == "不承担责任"
+          and known["periods"] != first["periods"], known)
 
 
 def service_and_silence(case):

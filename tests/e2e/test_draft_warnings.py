@@ -140,9 +140,10 @@ def check_figures(bank, loans):
           "有1期利息与还款计划不同：计划合计916.67元，本案按961.02元计算（还款日顺延）"
           in holiday.says("plan_interest"), holiday.findings)
     check("and must confirm it", bank.ask("feng", "approve", holiday.answer["reference"])[0] == 1)
-    check("the sheet says why", "本期利息961.02元，还款计划所列为916.67元。原因：2026年5月3日应还的本金"
-          "因休息日或宽限期顺延至2026年5月6日" in sheet, sheet)
-    for name, cause in (("repriced", "还款计划生成后利率有调整|"), ("early", "部分本金已提前归还|")):
+    check("the sheet says why", "本期利息961.02元，还款计划所列为916.67元。"
+          "原因：2026年5月3日应还的本金因休息日或宽限期顺延至2026年5月6日" in sheet, sheet)
+    for name, cause in (("repriced", "还款计划生成后利率有调整|"),
+                        ("early", "部分本金已提前归还|")):
         sheet = Draft(bank, loans[name]).paper("interest")
         check_formulas(name, sheet)
         check(f"{name}: the sheet names that cause alone",
@@ -153,7 +154,8 @@ def check_figures(bank, loans):
     check("and does not repeat an equal term", "借据JJ-1：" not in plain.paper("complaint"))
     for note in holiday.suit["notes"] if holiday.suit else []:
         note.pop("due_on", None)
-    check("an earlier version's draft keeps its text", "额度有效期" not in holiday.paper("complaint"))
+    check("an earlier version's draft keeps its text",
+          "额度有效期" not in holiday.paper("complaint"))
 
 
 def check_flat_rate(bank, loans):
@@ -172,7 +174,8 @@ def check_flat_rate(bank, loans):
 def check_files(bank, loans):
     other = Draft(bank, loans["other"])
     check("another customer's contract is reported", other.answer["outcome"] == "drafted"
-          and f"未找到合同编号“HB-7”、借款人“{NAME}”" in other.says("contract_text"), other.findings)
+          and f"未找到合同编号“HB-7”、借款人“{NAME}”" in other.says("contract_text"),
+          other.findings)
     joint = Draft(bank, loans["joint"])
     check("so is one that lacks the co-borrower",
           f"未找到借款人“{CO_BORROWER}”：" in joint.says("contract_text"), joint.findings)
@@ -180,7 +183,8 @@ def check_files(bank, loans):
     check("a scan with a watermark passes", not scan.findings, scan.findings)
     in_ofd = Draft(bank, loans["ofd"])
     check("a contract in OFD is reported before review",
-          re.search("证据3（.*合同.*）的文件格式（OFD）", in_ofd.says("file_format")), in_ofd.findings)
+          re.search("证据3（.*合同.*）的文件格式（OFD）", in_ofd.says("file_format")),
+          in_ofd.findings)
 
 
 def check_court_limits(bank, loan):

@@ -229,8 +229,8 @@ def amend_and_decide(life, online, twin):
     life.decide(online.suit)
     text = "".join(docx_paragraphs(life.judge.ask(f"{case}/judgment.docx")))
     check("the judgment says how the loan fell due", "通知于" not in text and
-          "原告以起诉状宣布借款提前到期，起诉状副本于2026年4月2日送达借款人。借款于2026年4月2日提前到期" in text,
-          text)
+          "原告以起诉状宣布借款提前到期，起诉状副本于2026年4月2日送达借款人。"
+          "借款于2026年4月2日提前到期" in text, text)
     check("and awards that debt", life.debt(online.suit)["given"]["total"] == total,
           life.debt(online.suit))
 

@@ -191,12 +191,14 @@ def check_outdated_version(w, s):
     [version] = [one for one in s.buttons()["登记已提交"]["fields"] if one["key"] == "version"]
     check("of two versions, none is preselected", "known" not in version
           and grouped(s.total) in version["choices"][1], version)
-    for what, answers, words in (("none", {}, "提交的版本"), ("another", {"version": 3}, "提交的版本"),
-                                 ("a day before its draft", {"version": 1, "on": today(-1)}, "起草日"),
-                                 ("tomorrow", {"version": 1, "on": today(1)}, "法院收件日")):
+    for what, answers, words in (
+            ("none", {}, "提交的版本"), ("another", {"version": 3}, "提交的版本"),
+            ("a day before its draft", {"version": 1, "on": today(-1)}, "起草日"),
+            ("tomorrow", {"version": 1, "on": today(1)}, "法院收件日")):
         check(f"naming {what} is refused", words in str(said := w.hand_in(s, **answers)), said)
     for attempt in ("first", "second"):
-        assert not (said := w.hand_in(s, version=1, way="人民法院在线服务")), said
+        said = w.hand_in(s, version=1, way="人民法院在线服务")
+        assert not said, said
         page = s.page()
         check(f"the suit is the named version, the {attempt} time", (page["version"], page["total"])
               == (1, s.total) and grouped(s.total) in s.complaint() and s.is_held(), page)

@@ -275,7 +275,8 @@ def expect_of_parties(loan):
 def expect_of_securities(loan):
     is_reserved = loan.has("reserved")
     yield loan.has("mortgage") and not is_reserved, f"就{loan.owners}提供抵押的{HOUSE}折价"
-    yield loan.has("guarantee") and not is_reserved, f"判令被告{SURETY}对上述第1项、第2项债务承担连带"
+    yield (loan.has("guarantee") and not is_reserved,
+           f"判令被告{SURETY}对上述第1项、第2项债务承担连带")
     yield loan.has("mortgage", "reserved"), "上述债务另有抵押担保"
     yield loan.has("guarantee", "reserved"), "上述债务另有保证担保"
     yield is_reserved or loan.has("unsued"), "本案暂不主张，不构成放弃"
@@ -331,7 +332,7 @@ def file_all(w, loans):
     assert not answer["refused"], answer
     for loan in loans:
         filing = f"filings/ccb.sd/{loan.reference}"
-        page = until(lambda: w.clerk.send(filing), lambda got: got[0] == 200)[1]
+        page = until(lambda path=filing: w.clerk.send(path), lambda got: got[0] == 200)[1]
         rows = {row["what"]: row["result"] for row in page["checks"]}
         check(f"{loan.line}: the court's own calculation agrees",
               rows["本金"] == rows["期内利息"] == "matches", rows)
@@ -369,7 +370,8 @@ def read_judgment(w, loan, served):
           re.search(f"起诉状副本于[0-9年月]+日送达(被告)?{served}。", text)
           and f"按年利率{loan.penalty}%" in text.partition("判决如下")[2], text)
     check(f"{loan.line}: it passes over no claim against a borrower as an heir",
-          ("同时作为继承人或债务承担人承担责任的问题，【请补充】" in text) == loan.has("widow"), text)
+          ("同时作为继承人或债务承担人承担责任的问题，【请补充】" in text) == loan.has("widow"),
+          text)
 
 
 def main():

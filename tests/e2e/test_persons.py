@@ -121,7 +121,8 @@ def check_succession(w):
          [f"{NAME}、孙立峰与原告签订", f"借款人：{NAME}、孙立峰", "判令被告孙立峰偿还原告借款本金",
           f"孙立峰同时作为{NAME}的继承人，在所得遗产实际价值范围内"])
     check("the court takes that suit", loan.file().get("court"))
-    check("a record that says 信用 needs nobody's word", "担保" not in str(loan.shown["to_confirm"]))
+    check("a record that says 信用 needs nobody's word",
+          "担保" not in str(loan.shown["to_confirm"]))
 
     other = {**SURETY, **SPOUSE, "role": "保证人", "guarantee.max": "30000.00"}
     loan = Loan(w, SURETY, other)

@@ -226,7 +226,8 @@ class Package(unittest.TestCase):
     def test_the_label_is_at_the_lower_right_of_a_turned_page_too(self):
         found = tool("pdftotext", "-bbox", "-", "-", content=self.files[EVIDENCE]).decode()
         number = next(cells[0] for cells in self.listed if "回执" in cells[1] and cells[4] == "4")
-        label = rf'<page width="([\d.]+)"[^>]*>\s*<word xMin="(\S+)" yMin="(\S+)"[^>]*>证据{number}<'
+        label = (r'<page width="([\d.]+)"[^>]*>\s*'
+                 rf'<word xMin="(\S+)" yMin="(\S+)"[^>]*>证据{number}<')
         corners = [(float(x) / float(side), float(y) / float(side))
                    for side, x, y in re.findall(label, found)]
         self.assertEqual([0.75 < x < 1 and 0.9 < y < 1 for x, y in corners], [True] * 4)
