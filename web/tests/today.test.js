@@ -26,12 +26,8 @@ const open = async (name, width, answer) => {
 }
 
 test('each sees what waits for him, and a button leads to where it is done', async () => {
-  // A suit that a court has already can be drafted anew: that changes nothing there.
-  // Where another script has filed a second suit for a loan, drafting would go to that one.
-  const all = bankCase('yu', 'list').suits
-  const isAlone = (suit) => all.filter((s) => s.contract_no === suit.contract_no).length === 1
-  const { reference, contract_no } = all.findLast(isAlone)
-  bankCase('yu', 'draft', contract_no)
+  const { contract_no } = bankCase('yu', 'list').loans.findLast((loan) => loan.stops === 0)
+  const { reference } = bankCase('yu', 'draft', contract_no).drafts[0]
   const reviewer = await open('feng')
   // Its loan may have a last day, and other scripts may have left drafts that share its row.
   const rowOf = async (page) => {
