@@ -175,7 +175,7 @@ def main():
               and desk.file(renewed)[0] == 0, desk.show(renewed)["findings"])
         row = desk.draft(filed)
         check("a suit that was filed in time holds it, and is not drafted again",
-              "法院已收到本案" in row["why"] and not rights_of(row), row)
+              "法院已收到本案" in row["why"] and not rights_of(desk.show(filed)), row)
         desk.court.close()
     check.finish()
 

@@ -210,12 +210,13 @@ test('the chosen suits are saved as one ZIP, and a refused one is named', async 
   await yu.goto(`${BANK}/suits?view=filing`)
   await yu.getByRole('checkbox', { name: '全选当前列出的案件' }).check()
   const saved = await download(yu, yu.getByRole('button', { name: '下载立案材料' }))
-  assert.match(saved.suggestedFilename(), /^立案材料-.*等2件\.zip$/)
+  // The tab also has the suit that an earlier test has approved.
+  assert.match(saved.suggestedFilename(), /^立案材料-.*等3件\.zip$/)
   const read = `import sys, zipfile
 saved = zipfile.ZipFile(sys.argv[1])
 print(sum(saved.read(f)[:4] == b"%PDF" for f in saved.infolist() if "01_起诉状" in f.filename))`
-  assert.equal(+execFileSync('/usr/bin/python3', ['-c', read, await saved.path()]), 2)
-  await yu.getByText('已下载 2 件，1 件未下载').waitFor()
+  assert.equal(+execFileSync('/usr/bin/python3', ['-c', read, await saved.path()]), 3)
+  await yu.getByText('已下载 3 件，1 件未下载').waitFor()
   await yu.getByRole('alert').getByText(/^S0：/).waitFor()
   await checkPage(yu, 'suits-packages')
   await yu.unroute('**/api/suits')
