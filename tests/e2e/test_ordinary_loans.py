@@ -215,9 +215,9 @@ def check_first_screening(w, loans):
 
 def set_surcharge(w):
     form = next(form["act"] for place in w.reviewer("settings")["places"] for form in place["forms"]
-                if form["key"] == "text" and "XWDK-QYZ" in json.dumps(form["act"]["with"]))
+                if form["key"] == "penalty" and "XWDK-QYZ" in json.dumps(form["act"]["with"]))
     values = {one["key"]: one.get("known", "") for one in form["fields"]} | form["with"]
-    w.reviewer("settings", values | {"act": "text", "terms/penalty_surcharge": "50",
+    w.reviewer("settings", values | {"act": "penalty", "terms/penalty_surcharge": "50",
                                      "reason": "按合同文本"})
 
 
