@@ -8,6 +8,9 @@ import type { Plugin } from 'vite'
 
 const MANUALS = {
   officer: '经办人员',
+  securities: '当事人和担保',
+  due: '宣布提前到期',
+  filing: '窗口或在线立案',
   judgments: '判决和回款',
   'case-import': '导入存量案件',
   'personal-data': '客户信息',
