@@ -97,6 +97,7 @@ const struct config_row court_config[] = {
     PATH_ROW("http_key", NULL, "通知申请人所用的签名私钥，PKCS#8 PEM，权限 0600"),
     PATH_ROW("seal_key", "",
              "解密借款人诉前留存证据的私钥 (keygen --purpose seal)，不可更换；留空则不开通留存"),
+    PATH_ROW("recognition", "", "识别文书扫描件的运行库和模型所在目录；留空则在程序所在目录查找"),
     PATH_ROW("folder", "data", "数据目录"),
     PATH_ROW("vault_folder", "data/vault", "业务库：加密保存回执、报告等的目录"),
     PATH_ROW("master_key", "master.key", "业务库主密钥文件，权限 0600；须另行备份"),

@@ -22,6 +22,7 @@
 #include "api/people/staff_accounts_page.h"
 #include "app/court/filing_text_cache.h"
 #include "app/evidence/restore_submitted.h"
+#include "app/scanned_decision.h"
 #include "app/loan/claim_from_disclosed_records.h"
 #include "app/open_vaults.h"
 #include "app/record/restored_backup.h"
@@ -564,6 +565,7 @@ static enum gz_err start_court_platform(struct court_platform_process *p)
     TRY(process_say("court", "受理规则不可用 (policies)",
                     court_rules_open(config_text(p->config, "policies"), &p->rules, &why), &why));
     TRY(process_say("court", "存证类别", catalog_open_built_in(&p->catalog, &why), &why));
+    scanned_decision_set_models(config_text(p->config, "recognition"));
     /* Load the labels of the record kinds before any thread starts. */
     (void)kind_label(BYTES_LIT(""));
     TRY(path_join(config_text(p->config, "folder"), "parts", p->parts, sizeof p->parts));

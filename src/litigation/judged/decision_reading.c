@@ -15,7 +15,8 @@ static const struct {
 } appeal_results[] = {
     {U"不[予|]准许|指令|移送", READ_NO_RESULT},
     {U"发回*重审", READ_REMANDED},
-    {U"驳回{*|p|d}起诉|准许{*|p|d}撤回{*|p|d}起诉", READ_SET_ASIDE},
+    {U"准许{*|p|d}撤回{*|p|d}起诉", READ_SUIT_WITHDRAWN},
+    {U"驳回{*|p|d}起诉", READ_SET_ASIDE},
     {U"撤销|变更|改判", READ_CHANGED},
     {U"准许{*|p|d}撤回上诉|按{*|p|d}撤回上诉处理", READ_APPEAL_WITHDRAWN},
     {U"驳回上诉[,|、]维持[原判|原裁定]", READ_UPHELD},

@@ -61,8 +61,9 @@ enum reading_appeal_result {
     READ_CHANGED,
     READ_SETTLED,
     READ_REMANDED,
-    READ_SET_ASIDE,
+    READ_SET_ASIDE, /* and the suit is dismissed */
     READ_APPEAL_WITHDRAWN,
+    READ_SUIT_WITHDRAWN,
 };
 
 /* Byte offsets in the reading's `orders`. The byte at `to` is not included. */

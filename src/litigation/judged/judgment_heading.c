@@ -3,9 +3,10 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "base/words.h"
 
 #define GAP_MARK "【请补充】"
-enum { HEAD_SIZE = 4096, TITLE_OFFSET_MAX = 300, ORDER_START_RUNES = 30 };
+enum { HEAD_SIZE = 4096, TITLE_OFFSET_MAX = 300, TITLE_LINES_MAX = 8, ORDER_START_RUNES = 30 };
 
 static bool is_character_in_set(uint32_t rune, const char *characters)
 {
@@ -73,13 +74,58 @@ static size_t find_numbered_title(const char *text)
     return case_number_length(end + strlen("书")) > 0 ? (size_t)(end - text) : 0;
 }
 
+const char *judgment_heading_title_label(enum paper_title title)
+{
+    static const char *const labels[] = {[TITLE_OTHER] = "",
+                                         [TITLE_JUDGMENT] = "判决书",
+                                         [TITLE_RULING] = "裁定书",
+                                         [TITLE_MEDIATION] = "调解书"};
+    return labels[title];
+}
+
+/* Returns where the first title stands in `text`, or NULL. A ruling may go on to name the judgment
+ * that it corrects. */
+static const char *find_first_title(const char *text, enum paper_title *out)
+{
+    const char *first = NULL;
+    for (enum paper_title t = TITLE_JUDGMENT; t <= TITLE_MEDIATION; t++) {
+        const char *at = strstr(text, judgment_heading_title_label(t));
+        if (at == NULL || (first != NULL && first < at)) continue;
+        first = at;
+        *out = t;
+    }
+    return first;
+}
+
+/* Copies the title of a paper that is no decision: a short line near the top, above any line that
+ * names a decision. */
+static void copy_other_title(struct bytes pages, char out[PAPER_TITLE_SIZE])
+{
+    static const char *const endings[] = {
+        "通知书", "告知书", "决定书", "申请书", "确认书", "协议书", "证明书", "证明", "起诉状",
+        "上诉状", "答辩状", "传票",   "笔录",   "回证",   "公告",   "支付令", "合同", "函"};
+    for (int lines = 0; pages.n > 0 && lines < TITLE_LINES_MAX;) {
+        char             line[2 * PAPER_TITLE_SIZE];
+        enum paper_title title;
+        const size_t     end = bytes_find(pages, '\n');
+        copy_normalised_text(bytes_slice(pages, 0, end), line, sizeof line);
+        pages = bytes_slice(pages, end < pages.n ? end + 1 : end, pages.n);
+        const size_t n = strlen(line);
+        lines += n > 0;
+        for (size_t i = 0; i < COUNT_OF(endings) && n < PAPER_TITLE_SIZE; i++) {
+            if (!bytes_ends(bytes_str(line), bytes_str(endings[i]))) continue;
+            memcpy(out, line, n + 1);
+            return;
+        }
+        if (find_first_title(line, &title) != NULL) return;
+    }
+}
+
 /* Reads the title and case number of a court document. A case number below the title is preferred
  * to one above it. */
 struct judgment_heading judgment_heading_read(struct bytes pages)
 {
     static const char *const body_words[] = {"原告", "被告", "申请人", "上诉人", "本院"};
-    static const char *const titles[] = {
-        [TITLE_JUDGMENT] = "判决书", [TITLE_RULING] = "裁定书", [TITLE_MEDIATION] = "调解书"};
     struct judgment_heading head = {0};
     char                    text[HEAD_SIZE];
     copy_normalised_text(pages, text, sizeof text);
@@ -89,12 +135,11 @@ struct judgment_heading judgment_heading_read(struct bytes pages)
         if (body != NULL) *body = 0;
     }
     copy_normalised_text(pages, head.opening, sizeof head.opening);
-    const char *title = NULL;
-    for (enum paper_title t = TITLE_JUDGMENT; t <= TITLE_MEDIATION && title == NULL; t++) {
-        title = strstr(text, titles[t]);
-        if (title != NULL) head.title = t;
-    }
-    head.is_draft = strstr(text, "草稿") != NULL ||
+    const char *title = find_first_title(text, &head.title);
+    const bool  is_numbered = title != NULL && title + strlen("判决") == text + stamps;
+    if (!is_numbered) copy_other_title(pages, head.other_title);
+    if (head.other_title[0] != 0) head.title = TITLE_OTHER;
+    head.is_draft = words_any_in(bytes_str(text), WORDS("草稿", "送审稿", "征求意见稿")) ||
                     (pages.n > 0 && memmem(pages.p, pages.n, GAP_MARK, strlen(GAP_MARK)) != NULL);
     if (title == NULL || !copy_first_case_number(title, head.case_number))
         (void)copy_first_case_number(text, head.case_number);

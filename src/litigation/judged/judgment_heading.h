@@ -4,10 +4,12 @@
 #pragma once
 #include "base/bytes.h"
 
-enum { PAPER_NUMBER_SIZE = 128, PAPER_OPENING_SIZE = 16 * 1024 };
+enum { PAPER_NUMBER_SIZE = 128, PAPER_TITLE_SIZE = 96, PAPER_OPENING_SIZE = 16 * 1024 };
 enum paper_title { TITLE_OTHER, TITLE_JUDGMENT, TITLE_RULING, TITLE_MEDIATION };
 struct judgment_heading {
     enum paper_title title;
+    /* The title of a paper that is no decision, such as 传票 (summons), or "". */
+    char             other_title[PAPER_TITLE_SIZE];
     /* The heading says 草稿 (draft), or the text has a gap marked 【请补充】 (please complete). */
     bool             is_draft;
     /* The case number, with half-width brackets and digits and without blanks; "" if there is
@@ -17,6 +19,8 @@ struct judgment_heading {
 };
 /* Reads the heading from `pages`, the text of a PDF with a form feed after each page. */
 struct judgment_heading judgment_heading_read(struct bytes pages);
+/* Returns 判决书, 裁定书 or 调解书, or "" for TITLE_OTHER. */
+const char             *judgment_heading_title_label(enum paper_title title);
 /* Whether the heading has this case number, ignoring bracket styles, blanks and character width. */
 bool judgment_heading_has_case_number(const struct judgment_heading *head, const char *case_number);
 /* Whether the short `text` holds the heading's case number, apart from a suffix such as 之一. */

@@ -7,8 +7,7 @@
 #include "base/wiped_buf.h"
 #include "document/recognition/poppler_pdf_tools.h"
 #include "intake/pdf_end.h"
-#include "litigation/judged/decision_number.h"
-#include "litigation/judged/judgment_heading.h"
+#include "litigation/judged/expected_paper.h"
 
 enum { PAPER_MAX = 20 * 1024 * 1024 };
 
@@ -47,12 +46,16 @@ enum gz_err court_paper_check_case(const struct court_staff_context *d,
     if (filing->parent_filing_id != 0)
         TRY(filing_row_get_by_id(d->db, filing->parent_filing_id, &parent));
     TRY(decoded_suit_init(&c, d, parent.id != 0 ? &parent : filing));
-    struct decision_number_case known = {c.status.case_number, &c.status.progress.docket, false};
+    const char           *names[PARTY_PLACE_MAX];
+    struct expected_paper known = {code, RESULT_UNKNOWN, c.status.case_number,
+                                   .docket = &c.status.progress.docket, .defendants = names};
+    struct judgment_heading numbered = head;
+    bool                    needs_reason;
+    numbered.is_draft = false;
     POOL_EACH(party, c.filing.parties)
-        if (party->role == CASE_DEFENDANT &&
-            judgment_heading_names_party(&head, decoded_suit_party_name(&c, party->position)))
-            known.is_defendant_named = true;
-    return decision_number_check(&head, code, &known, why);
+        if (party->role == CASE_DEFENDANT && known.defendants_n < COUNT_OF(names))
+            names[known.defendants_n++] = decoded_suit_party_name(&c, party->position);
+    return expected_paper_check(&known, &numbered, false, &needs_reason, why);
 }
 
 enum gz_err court_paper_check(const struct court_staff_context *d, const struct filing_row *filing,
