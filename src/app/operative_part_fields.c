@@ -68,6 +68,7 @@ static const struct operative_part_field fields[] = {
     {MEMBER(FEN, fee_total), "fee/total", REQUIRED_IN_FILE},
     {MEMBER(FEN, sums.fee), "fee/defendants", REQUIRED_IN_FILE, .form.key = "fee"},
     {MEMBER(FLAG, is_fee_paid_to_plaintiff), "fee/direct", REQUIRED_IN_FILE},
+    {MEMBER(FEN, fee_part_to_plaintiff), "fee/to_plaintiff"},
     {MEMBER(FEN, preservation_fee), "fee/preservation"},
     {MEMBER(FEN, publication_fee), "fee/publication"},
     {MEMBER(FEN, own_fee), .form.key = "own_fee"},

@@ -2,6 +2,7 @@
 
 #include "app/interest_period_words.h"
 #include "app/operative_part_fields.h"
+#include "app/paper_outcome_json.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "litigation/daily_penalty_interest.h"
@@ -99,14 +100,15 @@ json_t *operative_part_to_json(const struct operative_part *p)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
     struct undated_interest             undated;
-    const bool is_released = interest_period_words_are_undated(p, &pool, &undated);
+    const bool                          is_released =
+        interest_period_words_are_undated(p, &pool, &undated) && p->fee_part_to_plaintiff == 0;
     const bool is_agreed = p->document_kind == DECIDED_BY_SETTLEMENT;
     if (pool_check_for_failed_allocation(&pool) != GZ_OK) return NULL;
     json_t *json = JSON_OBJECT_OF(
         PUT("type", is_released ? OPERATIVE_TYPE : OPERATIVE_PERIODS_TYPE),
         PUT_IF(is_agreed, "kind", kind_codes[p->document_kind]),
         PUT_IF(is_released, "accrues", undated_rates_encode(undated.rates, p->sums)),
-        PUT_IF(undated.bases.n > 0, "bases", dated_amounts_encode(undated.bases)),
+        PUT_IF(is_released && undated.bases.n > 0, "bases", dated_amounts_encode(undated.bases)),
         PUT_IF(!is_released, "periods", interest_periods_encode(p->periods)),
         PUT_IF(p->interest_end != UNTIL_PAID, "accrues_until",
                p->interest_end == UNTIL_NAMED_DAY ? json_of_date(date_of_days(p->interest_until))
@@ -115,6 +117,7 @@ json_t *operative_part_to_json(const struct operative_part *p)
         PUT_IF(is_agreed, "delay", (bool)(p->delay != DELAY_INTEREST_REPLACED)),
         PUT("liable", liable_parties_encode(p->liable)),
         PUT_IF(p->priorities.n > 0, "priorities", collateral_priorities_encode(p->priorities)),
+        PUT_IF(p->outcome.mark != MARK_UNSTATED, "check", paper_outcome_encode(p->outcome)),
         PUT_IF(p->differences.n > 0, "differences", orders_differences_encode(p->differences)));
     return operative_part_fields_encode(p, OPERATIVE_AS_FILE, json);
 }
@@ -304,7 +307,8 @@ enum gz_err operative_part_from_json(const json_t *json, struct memory_pool *poo
         operative_part_make_empty(is_agreed ? DECIDED_BY_SETTLEMENT : DECIDED_BY_JUDGMENT);
     fits = fits && operative_part_fields_decode(json, OPERATIVE_AS_FILE, pool, &p) &&
            p.sums.fee <= p.fee_total && p.preservation_fee + p.publication_fee <= p.fee_total &&
-           decode_interest(json, pool, &p) &&
+           p.fee_part_to_plaintiff <= p.sums.fee && decode_interest(json, pool, &p) &&
+           paper_outcome_decode(json_object_get(json, "check"), pool, &p.outcome) &&
            decode_liable_parties(json_object_get(json, "liable"), pool, &p) &&
            collateral_priorities_decode(json_object_get(json, "priorities"), pool, &p.priorities) &&
            decode_differences(json_object_get(json, "differences"), pool, &p) &&

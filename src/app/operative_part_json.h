@@ -6,7 +6,8 @@
 #include "litigation/judged/operative_part.h"
 
 #define OPERATIVE_TYPE "guzheng/operative/v1"
-/* A part whose interest needs `periods` has this type, which a released bank does not accept. */
+/* A part whose interest needs `periods`, or whose fee has two payees, has this type. A released
+ * bank does not accept it. */
 #define OPERATIVE_PERIODS_TYPE "guzheng/operative/v2"
 #define OPERATIVE_SLOT         "operative_part"
 enum { OPERATIVE_FILE_MAX = 256 * 1024 };

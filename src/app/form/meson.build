@@ -1,2 +1,3 @@
 app_sources += files('input_form.c', 'interest_period_form.c', 'operative_part_form.c',
-  'operative_part_form_read.c')
+  'operative_part_form_read.c', 'paper_form.c', 'paper_form_doubts.c', 'paper_form_fields.c',
+  'paper_form_json.c')

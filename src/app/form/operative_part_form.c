@@ -50,6 +50,14 @@ static void declare_choice_field(struct form *form, struct form_field field,
     declare_prefilled_field(form, &field, initial_values);
 }
 
+void operative_part_form_declare_superseded(struct form *form, const struct form_field *field,
+                                            const json_t *initial_values)
+{
+    declare_prefilled_field(form, field, initial_values);
+    json_t *described = json_array_get(form->fields, json_array_size(form->fields) - 1);
+    if (json_put(described, "is_superseded", json_true()) != GZ_OK) form->failure = GZ_MEMORY;
+}
+
 /* Released scripts and pages still find their fields of the rates before `periods`, and `bases`
  * before `day_base`. interest_period_form_read reads the answers. */
 static void describe_undated_fields_before(struct form *form, const char *next_key,
@@ -57,9 +65,7 @@ static void describe_undated_fields_before(struct form *form, const char *next_k
 {
     for (const struct form_field *f = operative_part_undated_fields; f->key != NULL; f++) {
         if (strcmp(next_key, strcmp(f->key, "bases") == 0 ? "day_base" : "periods") != 0) continue;
-        declare_prefilled_field(form, f, initial_values);
-        json_t *described = json_array_get(form->fields, json_array_size(form->fields) - 1);
-        if (json_put(described, "is_superseded", json_true()) != GZ_OK) form->failure = GZ_MEMORY;
+        operative_part_form_declare_superseded(form, f, initial_values);
     }
 }
 
@@ -144,12 +150,25 @@ static void declare_collateral_fields(struct form *form, const struct operative_
     if (f->collateral.n > 0) declare_section(form, f, SECTION_COLLATERAL);
 }
 
+/* A request has either `fee_to_bank` or the released `fee_direct`. */
+static void declare_fee_fields(struct form *form, const struct operative_part_form *f)
+{
+    const bool names_payee = json_member_str(form->body, "fee_direct")[0] != 0;
+    for (const struct form_field *fee = f->fee_fields; fee->key != NULL; fee++) {
+        struct form_field field = *fee;
+        field.is_optional |= strcmp(field.key, names_payee ? "fee_to_bank" : "fee_direct") == 0 &&
+                             form->body != NULL;
+        if (strcmp(field.key, "fee_direct") == 0)
+            operative_part_form_declare_superseded(form, &field, f->initial_values);
+        else declare_prefilled_field(form, &field, f->initial_values);
+    }
+}
+
 void operative_part_form_declare_fields(struct form *form, const struct operative_part_form *f)
 {
     declare_section(form, f, SECTION_SUMS);
     if (f->document_kind == DECIDED_BY_JUDGMENT) declare_section(form, f, SECTION_JUDGMENT);
-    for (const struct form_field *fee = f->fee_fields; fee->key != NULL; fee++)
-        declare_prefilled_field(form, fee, f->initial_values);
+    declare_fee_fields(form, f);
     declare_section(form, f, SECTION_INTEREST);
     if (f->document_kind == DECIDED_BY_SETTLEMENT) declare_section(form, f, SECTION_SETTLEMENT);
     POOL_EACH(d, f->defendants) declare_defendant_fields(form, d, f->initial_values);
@@ -159,6 +178,8 @@ void operative_part_form_declare_fields(struct form *form, const struct operativ
                                                  .is_optional = true, .max = OPERATIVE_OTHER_MAX,
                                                  .hint = f->other_hint},
                             f->initial_values);
+    for (const struct form_field *last = f->last_fields; last != NULL && last->key != NULL; last++)
+        declare_prefilled_field(form, last, f->initial_values);
 }
 
 /* --- converting an operative part to form answers --------------------------------------------- */
@@ -182,11 +203,26 @@ void operative_part_form_prefill_priorities(struct collateral_priorities list, j
                         bytes_str(priority_labels[one->is_granted]));
 }
 
+enum gz_err operative_part_form_prefill_ancillary(const struct operative_part *p, json_t *answers)
+{
+    DEFER(json_unref)
+    json_t *values = JSON_OBJECT_OF(
+        PUT_IF(p->preservation_fee > 0, "fee_preservation", money_of_fen(p->preservation_fee)),
+        PUT_IF(p->publication_fee > 0, "fee_publication", money_of_fen(p->publication_fee)),
+        PUT("recourse", recourse_labels[p->is_collateral_first]),
+        PUT_IF(p->terminates_contract, "termination", priority_labels[true]),
+        PUT("other_claims", p->dismisses_rest ? REST_DISMISSED : REST_NOT_DISMISSED));
+    operative_part_form_prefill_priorities(p->priorities, values);
+    return json_object_update_missing(answers, values) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
 json_t *operative_part_form_answers(const struct operative_part *p)
 {
-    json_t *answers = JSON_OBJECT_OF(
-        PUT("fee_total", money_of_fen(p->fee_total)),
-        PUT("fee_direct", p->is_fee_paid_to_plaintiff ? FEE_TO_PLAINTIFF : FEE_TO_COURT));
+    json_t *answers =
+        JSON_OBJECT_OF(PUT("fee_total", money_of_fen(p->fee_total)),
+                       PUT("fee_to_bank", money_of_fen(operative_part_fee_to_plaintiff(p))),
+                       PUT_IF(p->fee_part_to_plaintiff == 0, "fee_direct",
+                              p->is_fee_paid_to_plaintiff ? FEE_TO_PLAINTIFF : FEE_TO_COURT));
     answers = operative_part_fields_encode(p, OPERATIVE_AS_ANSWERS, answers);
     if (answers == NULL) return NULL;
     operative_part_form_prefill_interest(p->periods, answers);

@@ -45,6 +45,11 @@ static void read_court_fee(struct operative_part_form_reader *r)
     p->fee_total =
         form_field_text(r, "fee_total")[0] != 0 ? form_amount_in_fen(r, "fee_total") : p->sums.fee;
     p->is_fee_paid_to_plaintiff = strcmp(form_field_text(r, "fee_direct"), FEE_TO_COURT) != 0;
+    if (form_field_text(r, "fee_direct")[0] == 0 && form_field_text(r, "fee_to_bank")[0] != 0)
+        operative_part_set_fee_to_plaintiff(p, form_amount_in_fen(r, "fee_to_bank"));
+    if (p->fee_part_to_plaintiff > p->sums.fee && !field_has_error(r, "fee"))
+        set_form_field_error(r, "fee_to_bank",
+                             "“其中直接付给原告”多于被告负担的诉讼费：请对照文书核对");
     if (p->sums.fee > p->fee_total)
         set_form_field_error(r, "fee", "“被告负担的诉讼费”多于诉讼费总额：请对照文书核对");
 }
@@ -141,12 +146,12 @@ static enum gz_err describe_instalment_error(const struct operative_part *p, str
             return buf_addf(out, "“分期”的第 %td 期不晚于前一期：请按日期先后填写",
                             one - p->instalments.all + 1);
     }
-    if (sum == total || (p->is_fee_paid_to_plaintiff && sum == total + p->sums.fee)) return GZ_OK;
+    if (sum == total || sum == total + operative_part_fee_to_plaintiff(p)) return GZ_OK;
     TRY(buf_add_str(out, "“分期”合计"));
     TRY(money_add_grouped(money_of_fen(sum), out));
     TRY(buf_add_str(out, "元，不等于上述各项的合计"));
     TRY(money_add_grouped(money_of_fen(total), out));
-    return buf_add_all(out, "元", p->is_fee_paid_to_plaintiff ? "（可含诉讼费）" : "",
+    return buf_add_all(out, "元", operative_part_fee_to_plaintiff(p) > 0 ? "（可含诉讼费）" : "",
                        "：请对照调解书核对");
 }
 

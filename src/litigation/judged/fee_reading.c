@@ -195,5 +195,5 @@ void fee_reading_add(struct orders_reader *r)
         orders_reader_doubt(r, READ_PRESERVATION_FEE, 0);
         orders_reader_doubt(r, READ_PUBLICATION_FEE, 0);
     }
-    p->is_fee_paid_to_plaintiff = p->sums.fee > 0 && r->out->fee_to_bank == p->sums.fee;
+    operative_part_set_fee_to_plaintiff(p, r->out->fee_to_bank);
 }

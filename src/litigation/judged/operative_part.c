@@ -65,6 +65,17 @@ struct operative_part operative_part_make_empty(enum decision_document_kind docu
                                    .grounds = ""};
 }
 
+int64_t operative_part_fee_to_plaintiff(const struct operative_part *p)
+{
+    return p->is_fee_paid_to_plaintiff ? p->sums.fee : p->fee_part_to_plaintiff;
+}
+
+void operative_part_set_fee_to_plaintiff(struct operative_part *p, int64_t amount)
+{
+    p->is_fee_paid_to_plaintiff = amount > 0 && amount == p->sums.fee;
+    p->fee_part_to_plaintiff = p->is_fee_paid_to_plaintiff ? 0 : amount;
+}
+
 const struct liable_party *operative_part_find_liable_party(const struct operative_part *p,
                                                             int party_number)
 {
@@ -143,7 +154,7 @@ struct judgment_debt_terms operative_part_debt_terms(const struct operative_part
         if (plan.n < OWED_INSTALMENTS_MAX) POOL_APPEND(pool, plan, &due);
     }
     struct judgment_debt_terms terms = {
-        .awarded = {[OWED_COURT_FEE] = p->is_fee_paid_to_plaintiff ? p->sums.fee : 0,
+        .awarded = {[OWED_COURT_FEE] = operative_part_fee_to_plaintiff(p),
                     [OWED_COSTS] = p->sums.costs,
                     [OWED_INTEREST] = p->sums.interest + p->calculated.interest,
                     [OWED_PENALTY] = p->sums.penalty + p->sums.compound + p->calculated.penalty +

@@ -8,6 +8,7 @@
 #include "litigation/judged/judgment_debt.h"
 #include "litigation/judged/operative_part_choices.h"
 #include "litigation/judged/orders_differences.h"
+#include "litigation/judged/paper_outcome.h"
 #include "litigation/memory_pool.h"
 
 enum { OPERATIVE_DAYS_MAX = 1200, OPERATIVE_ACCRUALS_MAX = 30 };
@@ -23,7 +24,8 @@ struct operative_part {
     int64_t preservation_fee, publication_fee; /* 保全费 and 公告费, which fee_total includes */
     bool    is_fee_paid_to_plaintiff; /* the defendants pay their share of the court fee to the
                                          plaintiff */
-    int32_t counted_until;  /* the day up to which the sums run; 0: the paper names none */
+    int64_t fee_part_to_plaintiff; /* what they pay to the plaintiff if the court gets the rest */
+    int32_t counted_until;         /* the day up to which the sums run; 0: the paper names none */
     int32_t deducted_until; /* repayments up to this day are already deducted from the sums */
     int     day_base;       /* the days in a year for interest: 360 or 365 */
     int     days_to_pay; /* days allowed for payment once the decision is final; -1: not stated */
@@ -53,6 +55,7 @@ struct operative_part {
     /* The platform compared the orders as text. Older releases only searched for each figure. */
     bool        is_text_compared;
     const char *reason; /* The judge's reason for confirming a part that is not compared. */
+    struct paper_outcome      outcome;
     struct orders_differences differences;
     /* The paper's differing sentences, if it orders something that the fields lack (另有判项). */
     const char               *further_orders;
@@ -73,10 +76,13 @@ struct operative_part {
 /* Returns a struct without any orders, for use as an initial value. */
 struct operative_part operative_part_make_empty(enum decision_document_kind document_kind);
 
+/* Returns how much of their share of the fee the defendants pay to the plaintiff. */
+int64_t operative_part_fee_to_plaintiff(const struct operative_part *p);
+void    operative_part_set_fee_to_plaintiff(struct operative_part *p, int64_t amount);
 /* Returns whether a debt can be calculated with the part's rates. */
-bool                       operative_part_has_usable_rates(const struct operative_part *p);
+bool    operative_part_has_usable_rates(const struct operative_part *p);
 /* Returns the last day whose payments the sums allow for, unless deducted_until names another. */
-int32_t                    operative_part_day_of_sums(const struct operative_part *p);
+int32_t operative_part_day_of_sums(const struct operative_part *p);
 /* Derives the terms of the debt, without the payment deadline and the day of bankruptcy, which
  * depend on later events. They borrow from `p` and the pool. */
 struct judgment_debt_terms operative_part_debt_terms(const struct operative_part *p,

@@ -17,8 +17,10 @@ static const struct form_field fee_fields[] = {
     [FEE_PARTS] = {"fee_total", "诉讼费", TYPED_MONEY, .may_be_zero = true,
                    .hint = "本案应收的受理费、保全费、公告费合计。减半收取的，按减半后的金额计。"},
     {"fee", "被告负担的诉讼费", TYPED_MONEY, .may_be_zero = true},
+    {"fee_to_bank", "其中直接付给原告", TYPED_MONEY, .may_be_zero = true,
+     .hint = "文书未写明的填 0。其余部分向法院交纳，原告预交的该部分由法院退还。"},
     {"fee_direct", "交纳方式", TYPED_CHOICE, .choices = payees,
-     .hint = "向法院交纳的，原告预交的该部分由法院退还。"},
+     .hint = "已由“其中直接付给原告”取代；同时填写的，以此项为准。"},
     {0}};
 
 /* A 调解书 prints everything beyond the halved 受理费 as one sum. */

@@ -79,7 +79,7 @@ static enum gz_err convert_court_orders_to_staff_entry_format(
 {
     json_t *stored = court_part->entry_json = operative_part_form_answers(p);
     if (stored == NULL) return GZ_MEMORY;
-    court_part->fee_payable_to_court = p->is_fee_paid_to_plaintiff ? 0 : p->sums.fee;
+    court_part->fee_payable_to_court = p->sums.fee - operative_part_fee_to_plaintiff(p);
     TRY(operative_part_record_encode(p, stored));
     TRY(json_put(stored, "fee",
                  json_of_money(money_of_fen(p->sums.fee - court_part->fee_payable_to_court))));

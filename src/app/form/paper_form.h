@@ -1,0 +1,54 @@
+/* The form for an operative part, beside its paper. Judge and officer both use it: it proposes
+ * values from the paper alone, and asks about each contradicted value and each unread sentence. */
+#pragma once
+#include "app/form/operative_part_form.h"
+#include "litigation/judged/decision_reading.h"
+
+/* What was claimed. Its sums are never proposed, except as the split of an equal lump sum. */
+struct paper_claim {
+    struct awarded_sums sums;
+    int32_t             until;    /* the day to which they run; 0: unknown */
+    int                 day_base; /* the contract's; 0: unknown */
+    /* The contract's yearly rates in 10⁻¹²; -1: unknown. Without compound interest, that is 0. */
+    int64_t             penalty_rate, compound_rate;
+};
+
+/* All pointers are borrowed, and all but `form` may be NULL. */
+struct paper_form {
+    const struct operative_part_form *form;
+    /* Its defendants and collateral are those of `form`, in the same order. */
+    const struct decision_reading    *reading;
+    const struct paper_claim         *claim;
+    bool                              has_paper;
+    bool                              is_recognised; /* The text comes from a scan. */
+    /* The paper has the text that the form's values print. Only a court can show this. */
+    bool                              is_equal;
+    /* The bank's field `fee` is only the part that is paid to the bank. */
+    bool                              is_at_court;
+    /* The answers of an earlier operative part, with which the form starts instead. */
+    const json_t                     *earlier;
+    /* The answers for 与草稿相同 or 全部支持. They count only where no orders can be read. */
+    const json_t                     *statement;
+    const char                       *statement_label;
+    const json_t                     *notes; /* sentences that stand above the fields */
+};
+
+bool    paper_form_is_readable(const struct paper_form *f);
+/* Returns the form's initial values as a new object, or NULL if out of memory. */
+json_t *paper_form_propose(const struct paper_form *f);
+/* Returns a new `PaperForm` for the page, once the fields are declared. With the part that was read
+ * from the form, which may be incomplete, it also lists the values that need a reason. */
+json_t *paper_form_json(const struct paper_form *f, const struct form *form,
+                        const struct operative_part *typed);
+
+/* A released request lacks the member `beside_paper`. It has at most a general reason. */
+bool        paper_form_request_is_released(const json_t *request);
+/* Returns a copy of the request, for the form to read. What a released request leaves out is
+ * added from the paper. NULL: out of memory. */
+json_t     *paper_form_complete_request(const struct paper_form *f, const json_t *request);
+/* Sets p->outcome and p->further_orders, in the pool. `request` is the one that was sent, and *p
+ * was read from its completed copy. GZ_MALFORMED: *why names each missing reason or answer, or the
+ * missing days for payment. A released request is never refused. */
+enum gz_err paper_form_conclude(const struct paper_form *f, const json_t *request,
+                                struct memory_pool *pool, struct operative_part *p,
+                                struct buf *why);

@@ -1,0 +1,69 @@
+/* What the paper says about each field of the form. Only the files of paper_form use this. */
+#pragma once
+#include "app/form/paper_form.h"
+
+enum { PAPER_SENTENCES_MAX = 20, PAPER_TEXT_MAX = 200 /* characters of a quotation or reason */ };
+
+enum paper_fold {
+    FOLD_NEVER,
+    FOLD_IF_UNUSED, /* The field is folded once it is known to have no value. */
+    FOLD_IF_BLANK,  /* Few papers need the field, so it is folded also while it is unknown. */
+};
+enum paper_supply {
+    SUPPLY_NEVER, /* Released requests always had the field, or it belongs to another. */
+    SUPPLY_FREELY,
+    SUPPLY_AND_STOP, /* It is a sum, a day or a liability. */
+};
+struct paper_field_rule {
+    const char       *name;   /* the key, without the number of a party or an item */
+    int               source; /* enum reading_field */
+    enum paper_fold   fold;
+    enum paper_supply supply;
+    bool              may_fill_silence; /* A value does not contradict a paper that has none. */
+};
+struct paper_field {
+    const char                    *key, *label;
+    const struct paper_field_rule *rule; /* NULL: the field has nothing to do with the paper */
+    struct reading_value           read;
+};
+struct paper_fields {
+    struct paper_field *all;
+    size_t              n;
+};
+
+/* The result has no label, and borrows the key. */
+struct paper_field    paper_form_field(const struct paper_form *f, const char *key);
+/* Lists the fields that pages show and that have a rule. */
+struct paper_fields   paper_form_fields(const struct paper_form *f, struct memory_pool *pool);
+/* Returns the part as it was read, with the form's party numbers. The paper must be readable. */
+struct operative_part paper_form_read_part(const struct paper_form *f, struct memory_pool *pool);
+/* Returns a part's answers in this side's fields, as a new object. */
+json_t *paper_form_answers(const struct paper_form *f, const struct operative_part *p);
+/* An answer without content: absent, empty or a sum of 0. */
+bool    paper_form_is_blank(const json_t *answer);
+
+/* Joins adjoining words, which the reader cites one by one. */
+struct reading_spans paper_form_words(const struct paper_field *field, struct memory_pool *pool);
+/* Returns the unread sentences. The last one takes in all beyond PAPER_SENTENCES_MAX. */
+struct reading_spans paper_form_sentences(const struct paper_form *f, struct memory_pool *pool);
+struct bytes         paper_form_quote(const struct paper_form *f, struct reading_span span);
+
+/* A value that needs a reason. */
+struct paper_doubt {
+    struct paper_field  field;
+    struct paper_remark remark; /* REMARK_CONTRADICTED or REMARK_EXCEEDS, without a reason */
+};
+struct paper_doubts {
+    struct paper_doubt *all;
+    size_t              n;
+};
+struct paper_doubts paper_form_doubts(const struct paper_form     *f,
+                                      const struct operative_part *typed, struct memory_pool *pool);
+/* Returns a remark that quotes the field's words in the paper. */
+struct paper_remark paper_form_remark(const struct paper_form *f, const struct paper_field *field,
+                                      enum paper_remark_kind kind, struct memory_pool *pool);
+/* Copies at most `max` characters of the text, and marks a cut. */
+const char         *paper_form_shorten(struct bytes text, int max, struct memory_pool *pool);
+
+/* The answers for an unread sentence, in the order of REMARK_HELD and the next two kinds. */
+extern const struct form_choice paper_form_sentence_answers[];

@@ -1,0 +1,276 @@
+/* The form beside a paper proposes only what the paper says, and asks about each doubt. */
+#include "app/form/paper_form.h"
+
+#include <stdio.h>
+
+#include "app/court/quoted_json.h"
+#include "app/operative_part_json.h"
+#include "app/paper_outcome_json.h"
+#include "check.h"
+#include "host/json_path.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+
+#define PAYS      "一、限被告林晓岚于本判决生效后三十日内归还原告示范银行本金90000元"
+#define INTEREST  "及截至2026年3月2日的利息930元、罚息3195元"
+#define LATER     "，此后的利息按年利率5.4%计算至付清之日止；"
+#define GUARANTEE "二、被告周明远对上述债务承担连带清偿责任。"
+#define FEE       "案件受理费5862元，由被告林晓岚负担。"
+#define WHOLE     PAYS INTEREST LATER GUARANTEE FEE
+#define NEW       "'beside_paper':'1'"
+
+static struct operative_part_form_defendant defendants[] = {{2, "林晓岚", "", LIABLE_UNNAMED},
+                                                            {4, "周明远", "", LIABLE_UNNAMED}};
+static const struct reading_case            names = {(const char *const[]){"示范银行"},
+                                                     (const char *const[]){"林晓岚", "周明远"}, 1,
+                                                     .defendants_n = 2};
+static const struct paper_claim             claim = {
+                {10000000, 93000, 319500, .compound = 990}, 20514 /* 2026-03-02 */, 365, 54000000000, 0};
+static const struct form_field court_fees[] = {
+    {"fee_total", "诉讼费", TYPED_MONEY, .may_be_zero = true},
+    {"fee", "被告负担", TYPED_MONEY, .may_be_zero = true},
+    {"fee_to_bank", "付给原告", TYPED_MONEY, .may_be_zero = true},
+    {"fee_direct", "方式", TYPED_TEXT, .is_optional = true},
+    {0}};
+static const struct form_field bank_fees[] = {{"fee", "付给本行", TYPED_MONEY, .may_be_zero = true},
+                                              {0}};
+
+struct desk {
+    struct memory_pool         pool;
+    struct decision_reading    reading;
+    struct operative_part_form definition;
+    struct paper_form          paper;
+    struct form                form;
+    struct operative_part      part;
+    struct buf                 why;
+    json_t                    *known, *body, *page;
+};
+
+static void desk_fini(struct desk *d)
+{
+    form_fini(&d->form);
+    buf_fini(&d->why);
+    json_decref(d->known);
+    json_decref(d->body);
+    json_decref(d->page);
+    pool_fini(&d->pool);
+}
+
+static void open_form(struct desk *d, const char *orders, const struct form_field *fees)
+{
+    DEFER(form_fini) struct form form = {0};
+    char                         text[2048];
+    (void)snprintf(text, sizeof text,
+                   "民事判决书\n（2026）鲁9902民初1号\n原告：示范银行。\n%s%s\n如不服本判决，"
+                   "可以上诉。\n\f",
+                   orders[0] == 0 ? "" : "判决如下：\n", orders);
+    assert_ok(decision_reading_make(bytes_str(text), &names, &d->pool, &d->reading));
+    d->definition = (struct operative_part_form){
+        DECIDED_BY_JUDGMENT, 20804, 360, true, fees, .defendants = {defendants, 2}};
+    d->paper.form = &d->definition;
+    d->paper.reading = &d->reading;
+    d->paper.claim = &claim;
+    d->paper.has_paper = true;
+    d->paper.is_at_court = fees == court_fees;
+    d->definition.initial_values = d->known = paper_form_propose(&d->paper);
+    operative_part_form_declare_fields(&form, &d->definition);
+    d->page = paper_form_json(&d->paper, &form, NULL);
+    assert_non_null(d->page);
+}
+
+/* Sends the proposed values with these changes. A null leaves a value out. */
+static enum gz_err confirm(struct desk *d, const char *changes)
+{
+    DEFER(json_unref) json_t *request = json_deep_copy(d->known);
+    assert_int_equal(json_object_update_new(request, read_quoted(changes)), 0);
+    form_fini(&d->form);
+    json_decref(d->body);
+    json_decref(d->page);
+    d->why.n = 0;
+    d->form.body = d->body = paper_form_complete_request(&d->paper, request);
+    operative_part_form_declare_fields(&d->form, &d->definition);
+    d->part = operative_part_form_read(&d->form, &d->definition, &d->pool);
+    d->page = paper_form_json(&d->paper, &d->form, &d->part);
+    enum gz_err e = form_finish_and_report_errors(&d->form, &d->why);
+    if (e == GZ_OK) e = paper_form_conclude(&d->paper, request, &d->pool, &d->part, &d->why);
+    assert_ok(buf_add_byte(&d->why, 0));
+    return e;
+}
+
+static void assert_confirmed(struct desk *d, const char *changes, size_t remarks_n)
+{
+    if (confirm(d, changes) != GZ_OK) fail_msg("%s: %s", changes, (const char *)d->why.p);
+    if (d->part.outcome.remarks.n != remarks_n)
+        fail_msg("%s", json_dumps(paper_outcome_encode(d->part.outcome), 0));
+}
+
+static void assert_refused(struct desk *d, const char *changes, const char *words)
+{
+    assert_int_equal(confirm(d, changes), GZ_MALFORMED);
+    if (strstr((const char *)d->why.p, words) == NULL) fail_msg("%s", (const char *)d->why.p);
+}
+
+static void assert_has(const json_t *object, const char *members)
+{
+    DEFER(json_unref) json_t *expected = read_quoted(members);
+    const char               *key;
+    json_t                   *value;
+    json_object_foreach(expected, key, value) {
+        const json_t *found = json_object_get(object, key);
+        if (json_is_null(value) ? found != NULL : !json_equal(found, value))
+            fail_msg("%s in %s", key, json_dumps(object, 0));
+    }
+}
+
+static void a_wholly_read_paper_needs_one_confirmation(void **state)
+{
+    DEFER(desk_fini) struct desk d = {0};
+    DEFER(buf_fini) struct buf   joined = {0};
+    (void)state;
+    open_form(&d, WHOLE, court_fees);
+    assert_has(d.known, "{'principal':'90000.00','days':'30','compound':'0.00','fee':'5862.00',"
+                        "'fee_to_bank':'0.00','liable.4':'连带责任','day_base':'365'}");
+    assert_has(json_path_get(d.page, "fields/days"), "{'state':'read','is_folded':false}");
+    assert_has(json_path_get(d.page, "fields/costs"), "{'state':'silent','is_folded':true}");
+    JSON_EACH(piece, json_object_get(d.page, "orders"))
+        assert_ok(buf_add(&joined, json_member_bytes(piece, "text")));
+    assert_true(bytes_eq(buf_bytes(&joined), BYTES_LIT(WHOLE)));
+    assert_confirmed(&d, "{" NEW "}", 0);
+    assert_string_equal(paper_outcome_label(&d.part), "已人工核对");
+    assert_string_equal(d.part.further_orders, "");
+    assert_confirmed(&d, "{" NEW ",'liable.4':'还款','runs':'按合同约定','periods':''}", 0);
+}
+
+static void each_contradicted_value_needs_its_own_reason(void **state)
+{
+    static const char *const changes[][2] = {
+        {"{" NEW ",'days':'10','uncompared_reason':'已核对'}", "reason.days"},
+        {"{" NEW ",'days':''}", "reason.days"},
+        {"{" NEW ",'principal':'100000'}", "reason.principal"},
+        {"{" NEW ",'costs':'1'}", "reason.costs"},
+        {"{" NEW ",'liable.4':'一般保证'}", "reason.liable.4"},
+        {"{" NEW ",'max.4':'5'}", "reason.max.4"},
+        {"{" NEW ",'fee_to_bank':'5862'}", "reason.fee_to_bank"},
+        {"{" NEW ",'periods':'本金 合同 合同 5.5%'}", "reason.runs"},
+        {"{" NEW ",'periods':'本金 2026-03-09 合同 5.4%'}", "reason.runs"},
+        {"{" NEW ",'runs_until':'生效之日'}", "reason.runs_until"}};
+    DEFER(desk_fini) struct desk d = {0};
+    (void)state;
+    open_form(&d, WHOLE, court_fees);
+    for (size_t i = 0; i < COUNT_OF(changes); i++) {
+        assert_refused(&d, changes[i][0], "与文书不同的理由");
+        const json_t *reasons = json_object_get(d.page, "reasons");
+        assert_int_equal(json_array_size(reasons), 1);
+        assert_string_equal(json_member_str(json_array_get(reasons, 0), "key"), changes[i][1]);
+    }
+    assert_confirmed(&d, "{" NEW ",'days':'10','reason.days':'文书笔误'}", 1);
+    assert_non_null(strstr(d.part.outcome.remarks.all->paper, "三十日"));
+    assert_string_equal(d.part.outcome.remarks.all->reason, "文书笔误");
+    assert_string_equal(d.part.further_orders, "");
+}
+
+static void both_sides_have_the_same_defaults(void **state)
+{
+    DEFER(desk_fini) struct desk bank = {0}, court = {0};
+    struct operative_part        sent;
+    (void)state;
+    open_form(&bank, PAYS "及截至2026年3月2日的利息、罚息、复利共计4134.90元。" FEE, bank_fees);
+    assert_has(bank.known, "{'fee':'0.00','interest':'930.00','penalty':'3195.00',"
+                           "'compound':'9.90','liable.4':'不承担责任'}");
+    assert_confirmed(&bank, "{" NEW "}", 0);
+    assert_refused(&bank, "{" NEW ",'liable.4':'连带责任'}", "周明远与文书不同");
+
+    open_form(&court, WHOLE, court_fees);
+    assert_confirmed(&court, "{" NEW ",'fee_to_bank':'400','reason.fee_to_bank':'公告费'}", 1);
+    DEFER(json_unref) json_t *file = operative_part_to_json(&court.part);
+    assert_string_equal(json_member_str(file, "type"), OPERATIVE_PERIODS_TYPE);
+    assert_ok(operative_part_from_json(file, &court.pool, &sent));
+    assert_int_equal(operative_part_debt_terms(&sent, 20804, &court.pool).awarded[OWED_COURT_FEE],
+                     40000);
+    assert_string_equal(sent.outcome.remarks.all->reason, "公告费");
+    assert_refused(&court, "{" NEW ",'fee_to_bank':'5863'}", "多于被告负担的诉讼费");
+}
+
+static void an_unread_sentence_needs_one_of_three_answers(void **state)
+{
+    DEFER(desk_fini) struct desk d = {0};
+    (void)state;
+    open_form(&d, PAYS INTEREST LATER GUARANTEE "三、原告注销抵押登记。" FEE, bank_fees);
+    json_object_update_missing_new(d.known, read_quoted("{'costs':'0','compound':'0'}"));
+    assert_int_equal(json_array_size(json_object_get(d.page, "sentences")), 1);
+    assert_refused(&d, "{" NEW "}", "未读出的第 1 句");
+    assert_refused(&d, "{" NEW ",'sentence.1':'已核对'}", "未读出的第 1 句");
+    assert_confirmed(&d, "{" NEW ",'sentence.1':'harmless'}", 1);
+    assert_true(paper_outcome_has(d.part.outcome, REMARK_HARMLESS));
+    assert_string_equal(d.part.further_orders, "");
+    assert_confirmed(&d, "{" NEW ",'sentence.1':'further'}", 1);
+    assert_string_equal(d.part.further_orders, "三、原告注销抵押登记。");
+    assert_confirmed(&d, "{}", 1);
+    assert_string_equal(d.part.further_orders, "");
+    d.paper.is_at_court = true;
+    assert_confirmed(&d, "{'fee':'5862'}", 1);
+    assert_string_equal(d.part.further_orders, "三、原告注销抵押登记。");
+}
+
+static void a_released_request_is_accepted_and_stops_the_sum(void **state)
+{
+    DEFER(desk_fini) struct desk court = {0}, bank = {0};
+    (void)state;
+    open_form(&court, WHOLE, court_fees);
+    assert_confirmed(&court, "{}", 0);
+    assert_confirmed(&court, "{'days':'10','liable.4':'不承担责任'}", 2);
+    assert_string_equal(court.part.further_orders, PAYS INTEREST LATER GUARANTEE);
+    assert_confirmed(&court, "{'days':null}", 1);
+    assert_int_equal(court.part.days_to_pay, 30);
+    assert_string_equal(court.part.further_orders, PAYS INTEREST LATER);
+
+    open_form(&bank, WHOLE, bank_fees);
+    assert_confirmed(&bank, "{'principal':'100000','days':''}", 2);
+    assert_true(paper_outcome_has(bank.part.outcome, REMARK_UNEXPLAINED));
+    assert_true(paper_outcome_has(bank.part.outcome, REMARK_SUPPLIED));
+    assert_string_equal(bank.part.further_orders, "");
+}
+
+static void a_statement_fills_the_form_only_without_text(void **state)
+{
+    DEFER(json_unref)
+    json_t *all = read_quoted("{'principal':'100000.00','interest':'0','penalty':'0','costs':'0',"
+                              "'compound':'0','fee':'0','runs':'不再计息','liable.2':'还款',"
+                              "'liable.4':'连带责任'}");
+    DEFER(desk_fini) struct desk scan = {.paper = {.statement = all, "全部支持"}};
+    DEFER(desk_fini) struct desk text = {.paper = {.statement = all, "全部支持"}};
+    DEFER(desk_fini) struct desk again = {.paper.earlier = all};
+    (void)state;
+    open_form(&text, "被告林晓岚还原告九万。" FEE, bank_fees);
+    assert_has(text.known, "{'principal':null,'days':null,'runs':null}");
+    assert_has(text.page, "{'state':'read','statement':null}");
+
+    open_form(&scan, "", bank_fees);
+    assert_has(scan.page, "{'state':'unreadable','statement':'全部支持'}");
+    assert_refused(&scan, "{" NEW ",'by_statement':'1'}", "履行天数");
+    assert_confirmed(&scan, "{" NEW ",'by_statement':'1','days':'10'}", 0);
+    assert_string_equal(paper_outcome_label(&scan.part), "未经比对");
+    assert_confirmed(&scan, "{" NEW ",'days':'10'}", 0);
+    assert_string_equal(paper_outcome_label(&scan.part), "已人工核对");
+    assert_refused(&scan, "{" NEW ",'days':'10','principal':'109000'}", "本金多于诉讼请求");
+    assert_refused(&scan, "{" NEW ",'days':'10','penalty':'5000'}", "罚息多于诉讼请求");
+    assert_confirmed(&scan, "{" NEW ",'days':'10','penalty':'5000','counted_until':'2026-04-01'}",
+                     0);
+
+    open_form(&again, WHOLE, bank_fees);
+    assert_true(json_equal(again.known, all));
+    assert_refused(&again, "{" NEW ",'days':'30'}", "本金与文书不同");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_wholly_read_paper_needs_one_confirmation),
+        cmocka_unit_test(each_contradicted_value_needs_its_own_reason),
+        cmocka_unit_test(both_sides_have_the_same_defaults),
+        cmocka_unit_test(an_unread_sentence_needs_one_of_three_answers),
+        cmocka_unit_test(a_released_request_is_accepted_and_stops_the_sum),
+        cmocka_unit_test(a_statement_fills_the_form_only_without_text),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL) != 0;
+}
