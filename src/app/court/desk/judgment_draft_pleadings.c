@@ -49,6 +49,12 @@ static const struct suit_field_schema pleading_facts[] = {
     PLEADED(LIST, exhibits, .group = &draft_list_item_group),
     PLEADED(NUMBER, verified_n),
     PLEADED(LIST, unverified, .group = &draft_list_item_group),
+    PLEADED(LIST, challenged, .group = &draft_list_item_group),
+    PLEADED(NUMBER, admitted_n),
+    PLEADED(NUMBER, late_n),
+    PLEADED(TRUTH, has_unread_objection),
+    PLEADED(TRUTH, are_all_absent),
+    PLEADED(TRUTH, is_corroborated),
     PLEADED(DATE, records_until),
     PLEADED(TRUTH, lacks_records),
     PLEADED(TEXT, acceleration_clause),
@@ -196,6 +202,70 @@ static void add_evidence_check_results_to_draft(const struct dispute_evidence *e
     }
 }
 
+/* Whether a defendant disputes the issue, or the judge does not find it as claimed. */
+static bool is_issue_in_doubt(const struct case_award_calculation *a,
+                              const struct disputed_issue         *issue)
+{
+    const enum docket_entry_outcome result = case_award_issue_outcome(a, issue)->result;
+    return dispute_combined_defendants_stance(a->dispute, issue) == DEFENCE_OBJECTS ||
+           (case_award_issue_outcome(a, issue)->source == OUTCOME_FOUND &&
+            (result == RESULT_PARTLY || result == RESULT_NOT_PROVED));
+}
+
+static bool is_exhibit_challenged(const struct case_award_calculation *a, int64_t number)
+{
+    const struct case_dispute *c = a->dispute;
+    for (const struct disputed_issue *issue = c->issues; issue < c->issues + c->issues_n; issue++)
+        if (issue->kind == ISSUE_EVIDENCE_ITEM && issue->number == number)
+            return is_issue_in_doubt(a, issue);
+    return false;
+}
+
+/* The platform can read only the objections that a defendant has submitted here. */
+static bool has_unread_objection(const struct case_with_defendants *c)
+{
+    DOCKET_EACH(e, &c->decoded.status.progress.docket) {
+        if (e->code != DOCKET_OBJECTION) continue;
+        const struct case_defendant *d = case_defendant_at_position(c, e->party);
+        bool                         is_read = false;
+        for (size_t i = 0; d != NULL && i < d->papers_n; i++)
+            is_read |= d->papers[i].machine_state.kind == PARTY_PAPER_DISPUTE;
+        if (!is_read && (d != NULL || e->party <= 0)) return true;
+    }
+    return false;
+}
+
+/* The chain shows nothing about the time before an item was recorded, so the court must say why it
+ * admits the item. LAW 人民法院在线诉讼规则#16, LAW 人民法院在线诉讼规则#18 */
+static void add_grounds_for_admitting_evidence(const struct case_award_calculation *a,
+                                               struct memory_pool                  *pool,
+                                               struct judgment_pleadings           *out)
+{
+    const struct case_dispute     *c = a->dispute;
+    const struct dispute_evidence *e = &a->evidence;
+    for (const struct dispute_exhibit *x = e->exhibits; x < e->exhibits + e->exhibits_n; x++) {
+        if (x->submission != NULL) continue;
+        if (is_exhibit_challenged(a, x->number)) {
+            append_draft_list_item(pool, &out->challenged,
+                                   (struct draft_list_item){.number = (uint64_t)x->number});
+        } else if (evidence_result_proves_unaltered(x->result)) {
+            out->admitted_n++;
+            out->late_n += recording_delay_is_late(&x->recording_delay);
+        }
+    }
+    out->has_unread_objection = has_unread_objection(&c->court_case);
+    out->are_all_absent = out->has_default;
+    for (size_t i = 0; i < c->court_case.defendants_n; i++) {
+        const struct case_defendant *d = &c->court_case.defendants[i];
+        if (dispute_defendant_is_still_party(c, d))
+            out->are_all_absent &=
+                draft_party_attendance(&c->court_case, d->position) == RESULT_NOT_PRESENT;
+    }
+    out->is_corroborated = out->admitted_n > 1 && out->unverified.n == 0;
+    for (const struct disputed_issue *issue = c->issues; issue < c->issues + c->issues_n; issue++)
+        out->is_corroborated &= !is_issue_in_doubt(a, issue);
+}
+
 /* Takes a clause's number from the filing's element or the contract's verified record. If they
  * contradict each other, the judge must look it up. */
 static struct bytes find_clause(const struct case_award_calculation *a, const char *element,
@@ -273,6 +343,7 @@ struct judgment_pleadings judgment_pleadings_collect(const struct case_award_cal
             pool, &out.exhibits,
             (struct draft_list_item){.what = draft_sanitise_line(pool, item->name)});
     add_evidence_check_results_to_draft(&a->evidence, pool, &out);
+    add_grounds_for_admitting_evidence(a, pool, &out);
     if (loan_records_are_proved_complete(records)) out.records_until = records->as_of;
     return out;
 }

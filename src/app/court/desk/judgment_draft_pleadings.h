@@ -27,6 +27,13 @@ struct judgment_pleadings {
     uint64_t                 verified_n;
     /* The plaintiff's exhibits, and those of them that could not be verified. */
     struct suit_struct_array exhibits, unverified;
+    /* The exhibits that a defendant or the judge doubts. Each has a finding of its own. */
+    struct suit_struct_array challenged;
+    /* The verified exhibits without an objection, and those of them that were recorded late. */
+    uint64_t                 admitted_n, late_n;
+    bool                     has_unread_objection; /* It is on paper, or in the case system. */
+    bool                     are_all_absent;       /* No defendant has attended. */
+    bool                     is_corroborated;      /* All are verified, and no issue is in doubt. */
     /* The day up to which the loan's records are proved complete; year 0: they are not. */
     struct date              records_until;
     bool lacks_records; /* The plaintiff has not delivered them, or not kept them current. */

@@ -394,6 +394,7 @@ static void sureties_answer_as_found(void **state)
                 "追偿", "被告赵敏对", "强制执行后仍不能履行的部分", "六、驳回",
                 "被告孙丽可以在判决书送达之日起十五日内，被告赵敏可以在判决书送达之日起三十日内",
                 "审　判　长", "!请补充");
+    ASSERT_SAYS(&d, "!未到庭质证", "!相互印证");
 
     t.name = "released-and-dropped";
     t.steps = PROCEDURE("simple") STEP("11-03", "dropped", ",'party':6") HEARING;
