@@ -45,4 +45,5 @@ fields:
   - {name: fee_kind, label: 费用种类, type: text, max: 16, class: C1, mask: none, required: false}
   - {name: fee_sum, label: 缴费或退费的金额, type: money, class: C2, mask: none, store: business, required: false}
   - {name: fee_rest, label: 是否退清, type: text, max: 16, class: C1, mask: none, required: false}
+  - {name: served_by, label: 送达方式, type: text, max: 16, class: C1, mask: none, required: false}
   - {name: file/1, label: 凭据, type: file, class: C2, mask: hidden, required: false}

@@ -9,6 +9,7 @@
 #include "litigation/loan/loan_record_fields.h"
 #include "litigation/remand_for_retrial.h"
 #include "litigation/reported_service.h"
+#include "litigation/case/service.h"
 
 static struct date decode_date_member(const json_t *stored, const char *member)
 {
@@ -63,9 +64,12 @@ struct docket_entry docket_entry_decode(const json_t *stored)
                                  json_member_str(first_file_of_docket_entry(stored), "sm3"),
                              .service_method = json_member_str(stored, "way"),
                              .received_on = decode_date_member(stored, "came_on"),
+                             .published_on = decode_date_member(stored, "published_on"),
                              .is_entered = json_member_bool(stored, "entered"),
                              .has_unreadable_fields = json_object_get(stored, "set_aside") != NULL};
     e.code = docket_code_from_name(e.code_name);
+    if (e.code == DOCKET_PUBLISHED)
+        e.published_service = docket_code_from_name(json_member_str(stored, "service"));
     const json_t *result = json_object_get(stored, "result");
     e.result = result == NULL || json_is_string(result) || json_is_null(result)
                    ? docket_outcome_from_name(e.result_name)
@@ -153,6 +157,16 @@ static void attach_notice_pdf_to_entry(const json_t *list, struct docket_entry *
     }
 }
 
+static void list_valid_entries(struct docket *d)
+{
+    d->n = 0;
+    for (const struct docket_entry *e = d->stored_entries;
+         e < d->stored_entries + d->stored_entries_n; e++)
+        if (!e->is_struck && !e->is_void && e->code != DOCKET_STRUCK) docket_insert_entry(d, e);
+    case_decisions_number_trials(d);
+    remand_drop_void_entries(d);
+}
+
 enum gz_err docket_decode(const json_t *status, struct docket *out)
 {
     const json_t        *list = json_object_get(status, "docket");
@@ -170,11 +184,8 @@ enum gz_err docket_decode(const json_t *status, struct docket *out)
     docket_void_entries_obsoleted_by_transfer(all, n);
     for (size_t i = 0; i < n; i++) all[i].code = reported_service_code(all, n, &all[i]);
     *out = (struct docket){.entries = all + n, .stored_entries = all, .stored_entries_n = n};
-    for (size_t i = 0; i < n; i++)
-        if (!all[i].is_struck && !all[i].is_void && all[i].code != DOCKET_STRUCK)
-            docket_insert_entry(out, &all[i]);
-    case_decisions_number_trials(out);
-    remand_drop_void_entries(out);
+    list_valid_entries(out);
+    if (service_mark_too_early(out)) list_valid_entries(out);
     return GZ_OK;
 }
 

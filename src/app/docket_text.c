@@ -7,8 +7,8 @@
 #include "base/chinese_date.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
-#include "litigation/case/hearing_attendance.h"
 #include "litigation/case_registration_correction.h"
+#include "litigation/case/service.h"
 
 const char *docket_entry_label(const json_t *labels, const struct docket_entry *e)
 {
@@ -47,6 +47,18 @@ static enum gz_err append_docket_entry_time_limits(const struct docket_entry *e,
         TRY(buf_addf(out, "分期履行，首期%s，", date_in_chinese(e->first_instalment_due).text));
     if (e->code == DOCKET_EFFECTIVE) TRY(buf_add_str(out, "履行期"));
     return buf_addf(out, "至%s止", date_in_chinese(e->until).text);
+}
+
+static enum gz_err append_way_of_service(const struct docket_entry *e, struct buf *out)
+{
+    if (e->code == DOCKET_PUBLISHED)
+        TRY(append_detail_if_set(out, "期满视为", docket_code_label(e->published_service), ""));
+    if (docket_entry_has_code(e, SERVICE_CODES))
+        TRY(append_detail_if_set(
+            out, "", service_method_label(service_method_from_text(e->service_method)), "送达"));
+    if (e->published_on.year != 0)
+        TRY(append_detail_if_set(out, "公告于", date_in_chinese(e->published_on).text, "刊登"));
+    return append_detail_if_set(out, "", e->is_too_early ? "所登记的送达日期早于公告期满" : "", "");
 }
 
 static const char *docket_field_label(const char *name)
@@ -88,10 +100,9 @@ static enum gz_err append_docket_entry_details(const struct docket_entry *e,
                                  e->code == DOCKET_APPEAL_DECISION ? "" : e->court));
     TRY(append_detail_if_set(out, "案号", e->case_number, ""));
     TRY(append_detail_if_set(out, "原案号", e->former_number, ""));
-    if (e->code == DOCKET_SERVED)
-        TRY(append_detail_if_set(
-            out, "", service_method_label(service_method_from_text(e->service_method)), "送达"));
-    TRY(append_detail_if_set(out, "", e->text, ""));
+    TRY(append_way_of_service(e, out));
+    if (e->code != DOCKET_PUBLISHED || strcmp(e->text, docket_code_label(e->code)) != 0)
+        TRY(append_detail_if_set(out, "", e->text, ""));
     if (e->is_void) TRY(append_detail_if_set(out, "", "因案件移送而失效", ""));
     TRY(append_docket_entry_time_limits(e, out));
     TRY(append_detail_if_set(out, "法官", e->judge, ""));

@@ -12,7 +12,8 @@ struct callback_job_options {
 };
 
 /* The job that rechecks evidence awaiting confirmation on the chain, compares suits with their
- * evidence, and removes files that no filing refers to. Wake it when a filing has changed. */
+ * evidence, ends publications, and removes files that no filing refers to. Wake it when a filing
+ * has changed. */
 extern const struct background_job_definition filing_upkeep_job;
 struct filing_upkeep_job_options {
     const struct court *court;

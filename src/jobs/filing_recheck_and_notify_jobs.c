@@ -3,6 +3,7 @@
 #include "app/court/evidence/recheck_pending_evidence.h"
 #include "app/court/filing_file_storage.h"
 #include "app/court/desk/operative_recheck.h"
+#include "app/court/desk/publication_expiry.h"
 #include "app/court/desk/suit_list_row.h"
 #include "app/court/file_list/case_file_list_update.h"
 #include "app/court/court_chain_records.h"
@@ -33,6 +34,7 @@ struct filing_maintenance_state {
     uint64_t                              listed_calendar;
     struct repayment_recheck_job_progress repayment_review;
     struct operative_recheck              operative_recheck;
+    struct publication_expiry             publication_expiry;
 };
 
 static int64_t log_error_and_get_sleep_ms(enum gz_err e, int64_t wait_ms, const char *task_name)
@@ -134,8 +136,9 @@ static int64_t recheck_filings_and_refresh_suit_lists(struct job *job)
     if (!k->has_loaded_lists) return load_clerk_suit_lists(o->court, job->db, k);
     const enum gz_err kept = delete_expired_files_and_recheck_evidence(o->court, job->db, k);
     if (kept != GZ_OK) return log_error_and_get_sleep_ms(kept, IDLE_MS, "looking after filings");
-    enum gz_err e =
-        compare_next_changed_suit_to_evidence(o->court, job->db, &k->compared_change_number);
+    enum gz_err e = publication_expiry_step(&k->publication_expiry, o->court, job->db);
+    if (e == GZ_MISSING)
+        e = compare_next_changed_suit_to_evidence(o->court, job->db, &k->compared_change_number);
     if (e == GZ_MISSING) e = cache_suit_lists_for_court_clerks(o->court, job->db, k);
     if (e == GZ_MISSING)
         e = repayment_review_update_next_suit(o->court, job->db, &k->repayment_review);

@@ -43,17 +43,20 @@ struct docket_entry {
     /* The day on which the court received a defendant's document. In an entry about a party's
      * absence from a hearing, the day on which that party received the summons. */
     struct date received_on;
+    enum docket_entry_code published_service; /* what a publication becomes (case/service.h) */
+    struct date            published_on;      /* of a service or summons by publication */
+    bool   is_too_early; /* a publication's period had not ended on the stored day */
     /* A transfer to another court has cancelled this hearing or assignment of a judge. */
-    bool        is_void;
-    bool        is_interlocutory; /* a step of an appeal against a ruling on jurisdiction */
-    bool        is_struck;        /* a later DOCKET_STRUCK entry has cancelled this entry */
+    bool   is_void;
+    bool   is_interlocutory; /* a step of an appeal against a ruling on jurisdiction */
+    bool   is_struck;        /* a later DOCKET_STRUCK entry has cancelled this entry */
     /* Court staff typed the entry in; it was not sent by the court's case management system. */
-    bool        is_entered;
-    bool        has_unreadable_fields; /* some of the entry's stored fields could not be parsed */
-    bool        is_from_bank;          /* entered by the bank's staff, not by a court */
-    bool        names_paper; /* a service says which paper it served, even one without a PDF */
-    int         trial; /* from 0; each decision that follows an appeal decision begins the next */
-    size_t      index; /* the entry's position in the stored docket */
+    bool   is_entered;
+    bool   has_unreadable_fields; /* some of the entry's stored fields could not be parsed */
+    bool   is_from_bank;          /* entered by the bank's staff, not by a court */
+    bool   names_paper;           /* a service says which paper it served, even one without a PDF */
+    int    trial; /* from 0; each decision that follows an appeal decision begins the next */
+    size_t index; /* the entry's position in the stored docket */
 };
 
 struct docket {

@@ -23,6 +23,7 @@
     X(DOMICILE, "domicile", "登记住所")                                                            \
     X(SERVED, "served", "送达被告")                                                                \
     X(SERVICE_FAILED, "service_failed", "未能送达")                                                \
+    X(PUBLISHED, "published", "刊登公告")                                                          \
     X(DEFENCE, "defence", "提出答辩状")                                                            \
     X(JURISDICTION_OBJECTION, "jurisdiction_objection", "提出管辖权异议")                          \
     X(JURISDICTION_WITHDRAWN, "jurisdiction_withdrawn", "撤回管辖权异议")                          \

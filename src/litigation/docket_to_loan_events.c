@@ -58,19 +58,24 @@ static void add_loan_event_for_suit(struct docket_conversion_state *c, struct lo
 }
 #define ADD_EVENT(c, ...) add_loan_event_for_suit((c), (struct loan_event){.kind = __VA_ARGS__})
 
-/* Adds a loan event about a party, and removes the party from the list of defendants who could not
- * be served. Any such event shows that the court has reached or dropped the party. If the party is
- * a defendant, unnamed entries are removed from that list too. */
-static void add_loan_event_for_party(struct docket_conversion_state *c, enum loan_event_kind kind,
-                                     struct bytes party_id)
+/* Removes the party from the list of defendants who could not be served. If the party is a
+ * defendant, unnamed entries are removed too. */
+static void forget_failed_service(struct docket_conversion_state *c, struct bytes party_id)
 {
     size_t kept = 0;
-    ADD_EVENT(c, kind, .party = party_id, .is_assumed = c->is_party_inferred);
     POOL_EACH(u, c->summary.unserved)
         if (u->party_id[0] == 0 ? bytes_equal_c_string(party_id, EVENT_BANK)
                                 : !bytes_equal_c_string(party_id, u->party_id))
             c->summary.unserved.all[kept++] = *u;
     c->summary.unserved.n = kept;
+}
+
+/* Any event about a party shows that the court has reached or dropped the party. */
+static void add_loan_event_for_party(struct docket_conversion_state *c, enum loan_event_kind kind,
+                                     struct bytes party_id)
+{
+    ADD_EVENT(c, kind, .party = party_id, .is_assumed = c->is_party_inferred);
+    forget_failed_service(c, party_id);
 }
 
 /* --- finding the party of a docket entry ------------------------------------------------------ */
@@ -593,6 +598,7 @@ static bool update_docket_summary_from_entry(struct docket_conversion_state *c,
     if (code == DOCKET_CONCLUDED) c->summary.concluded_on = c->on;
     if (code == DOCKET_ASSIGNED) copy_judge_name_to_docket_summary(c);
     if (code == DOCKET_SERVICE_FAILED) record_failure_to_serve_defendant(c);
+    if (code == DOCKET_PUBLISHED) forget_failed_service(c, party_id_of_docket_entry(c, c->entry));
     c->has_amended |= code == DOCKET_AMENDMENT;
     return true;
 }
@@ -640,6 +646,7 @@ static const struct docket_entry_converter {
     SAME(APPEAL_WITHDRAWN, convert_appeal_withdrawal),
     [DOCKET_ASSIGNED] = {.convert = update_docket_summary_from_entry},
     [DOCKET_SERVICE_FAILED] = {.convert = update_docket_summary_from_entry},
+    [DOCKET_PUBLISHED] = {.convert = update_docket_summary_from_entry},
     [DOCKET_AMENDMENT] = {.convert = update_docket_summary_from_entry},
 };
 

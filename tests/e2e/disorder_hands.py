@@ -234,7 +234,20 @@ class Hands:
         return self.tell(life, step, "fee_paid")
 
     def served(self, life, step):
-        return self.tell(life, step, "served")
+        if not life.news("publish", step.about):
+            yield from self.tell(life, step, "served")
+            return
+        # The platform enters the service by itself.
+        yield lambda: any(one["code"] == "served" and one.get("published_on")
+                          for one in self.docket(life))
+        yield lambda: self.is_at_bank(life)
+
+    def publish(self, life, step):
+        LateTrial(self.courts, life, step.on).enter("served", step.about, published_on=step.on)
+        yield lambda: self.is_at_bank(life)
+
+    def report_publication(self, life, step):
+        return self.tell(life, step, "served", way="公告送达")
 
     def reject_challenge(self, life, step):
         """The ruling is served at once on all but the challenger."""

@@ -23,7 +23,7 @@ PARTS, FIRST_INSTALMENT = 3, DAYS[1]
 INSTALMENT_DAYS = [working_day_from(add_months(FIRST_INSTALMENT, n)) for n in range(PARTS)]
 PAY_BY = EFFECTIVE + days(PAYING_DAYS)
 ANSWER_DAYS = APPEAL_DAYS = 15
-RULING_APPEAL_DAYS = 10
+RULING_APPEAL_DAYS, PUBLICATION_DAYS = 10, 30
 # The versions of an operative part, and the fen that each adds to the penalty interest.
 RIGHT, MISCOUNTED, MISTYPED, CORRECTED = "right", "miscounted", "mistyped", "corrected"
 SLIPS = {RIGHT: 0, MISCOUNTED: 50_000, MISTYPED: 30_000, CORRECTED: 27_000}
@@ -68,9 +68,10 @@ COVERING = [
     ("plan", {"discount", "overtaken", "bounced early", "guarantor"}),
     ("plan", {"paid late"}),
     ("plan", {"bounced"}),
-    ("plan in a suit", {"discount", "reported late", "fee confirmed late", "struck"}),
+    ("plan in a suit", {"discount", "reported late", "fee confirmed late", "struck", "published"}),
     ("judgment", {"voucher", "other days by hand", "preferred", "money late", "difference",
-                  "twice", "guarantor", "ruling served late", "decision overtaken"}),
+                  "twice", "guarantor", "ruling served late", "decision overtaken",
+                  "published in vain"}),
     ("judgment", {"ended by hand", "money late", "service late", "other service by hand",
                   "difference withdrawn", "as data", "by the case system", "part late",
                   "typed before", "part replaced"}),
@@ -92,7 +93,7 @@ OF_MEDIATIONS = ["guarantor", "discount", "reported late", "twice", "bounced ear
                  ("paid late", "bounced"), ("backs out", "issued again", "by hand", "part late"),
                  "part struck", "signature late"]
 # Of a tuple, a life has one at most.
-DISORDERS = {"plan": OF_PLANS, "plan in a suit": OF_PLANS + OF_SUITS,
+DISORDERS = {"plan": OF_PLANS, "plan in a suit": [*OF_PLANS, *OF_SUITS, "published in vain"],
              "judgment": OF_SUITS + OF_JUDGMENTS, "namesakes": ["notice by name"],
              "mediation": OF_SUITS + OF_MEDIATIONS}
 WEIGHTS = {"plan": 8, "plan in a suit": 2, "judgment": 7, "namesakes": 1, "mediation": 3}
@@ -149,7 +150,13 @@ def suit_steps(parties, disorders):
     if "other service by hand" in disorders:
         steps += [noise("enter_served", SERVED, BORROWER, on=SERVED - days(5))]
     arrives = day_after(SERVED) if "service late" in disorders else SERVED
-    steps += [Step("served", SERVED, arrives, party) for party in parties]
+    if "published in vain" in disorders:  # He turns up, and is served before the period ends.
+        steps.append(noise("report_publication", START, BORROWER))
+    if "published" in disorders:
+        steps += [step("publish", START, BORROWER),
+                  Step("served", START + days(PUBLICATION_DAYS), DECIDED, BORROWER)]
+    steps += [Step("served", SERVED, arrives, party) for party in parties
+              if party != BORROWER or "published" not in disorders]
     if "other service by hand" in disorders:
         steps.append(noise("take_back", day_after(SERVED), "enter_served"))
     if "ruling served late" in disorders:
@@ -255,7 +262,8 @@ def tell_life(story, parties, disorders, rng):
 
 def in_order(steps):
     """The same facts, each reported once and on its day, and a judgment before its service."""
-    facts = [replace(one, arrives=one.on) for one in steps if not one.is_noise]
+    facts = [replace(one, arrives=min(day for day in DAYS if day >= one.on))
+             for one in steps if not one.is_noise]
     return sorted(facts, key=lambda one: (
         one.on, one.on != DECIDED or one.act not in ("hear", "decided")))
 

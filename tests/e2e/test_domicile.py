@@ -205,6 +205,36 @@ def check_appeal_days(suit):
           and until(lambda: not suit.at_bank("enforce")))
 
 
+def check_publication(suit):
+    case = suit.at_court()
+    decided, began = (date.fromisoformat(day[:10])
+                      for day in (case["decision"]["on"], case["docket"][0]["at"]))
+    entry = next(n for n, step in enumerate(case["docket"], 1)
+                 if step["code"] == "decision_served" and step["party"] == suit.place)
+    suit.enter("struck", entry=entry, text="未能送达")
+    assert until(lambda: not suit.at_bank("appeal"))
+    by_hand = {"act": "enter", "event": "decision_served", "suit": suit.reference,
+               "party": suit.name, "served_by": "公告", "reason": "人民法院公告网"}
+    check("the bank's own entry of a publication cannot precede the judgment",
+          "早于" in suit.days({**by_hand, "on": str(decided - timedelta(1))}).get("detail", ""))
+    said = suit.days({**by_hand, "on": str(decided)})
+    check("and is no service for 60 days",
+          "detail" not in said and not suit.at_bank("appeal"), said)
+    suit.enter_domicile("mainland")
+    check("or for 30 in the mainland", until(
+        lambda: suit.at_bank("appeal") == [last_day(decided + timedelta(30), 15)]), suit.days())
+    suit.enter("served", party=suit.place, published_on=str(began + timedelta(1)))
+    suit.enter_domicile("abroad")
+    suit.enter("decision_served", party=suit.place, published_on=str(decided))
+    last = last_day(decided + timedelta(60), 30)
+    check("while the court's publication runs, /party and phone have his last day",
+          suit.at_party_page()["judgment"]["appeal_by"] == last
+          and until(lambda: suit.on_phone("appeal") == [last])
+          and suit.at_court()["decision"]["stage"] == "unserved" and not suit.at_bank("enforce"))
+    check("a publication that ended too early is on the clerk's list",
+          suit.clerk.call("GET", "cases")[1]["early_service"]["total"] == 1)
+
+
 def main():
     check_rules()
     with Consortium() as chain:
@@ -212,6 +242,7 @@ def main():
         check_answer_days(suit)
         check_late_answer(suit)
         check_appeal_days(suit)
+        check_publication(suit)
     check.finish()
 
 

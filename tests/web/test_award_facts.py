@@ -172,7 +172,8 @@ def check_questions(w):
     s.claim_more("判令被告交还权属证书")
     s.file()
     s.find_as_claimed()
-    w.judge.ask(f"{s.case}/docket", {"code": "served", "party": 4, "way": "publication"})
+    w.judge.ask(f"{s.case}/docket", {"code": "served", "party": 4,
+                                     "published_on": w.judge.ask("session")["today"]})
     status, refusal = w.judge.send(f"{s.case}/judgment.docx")
     check("an unread limit blocks the draft", status == 409 and "周建的最高额" in refusal["detail"])
     environment = {"COURT": f"http://127.0.0.1:{w.port}", "PASSWORD": PASSWORD, "CASE": s.case}

@@ -18,6 +18,7 @@ from support.waiting import is_listening, until
 check = Checks()
 CASES = int(sys.argv[1]) if len(sys.argv) > 1 else 5
 FULL_SITTING, INPUTS_MAX, IN_FORCE_AFTER_DAYS = 50, 250, 30
+PUBLICATION_DAYS, APPEAL_DAYS = 30, 15
 APPEAL_NUMBER, RETRIAL_NUMBER = "（2027）鲁99民终8号", "（2027）鲁9922民初9号"
 
 
@@ -73,6 +74,61 @@ def check_after(w):
     refuses("a clerk uploads no judgment", w.clerk.send("judgments/sealed", body, *file), 403, "")
     refuses("one before the hearing needs a reason", w.judge.send("judgments/sealed", body, *file),
             409, "尚未开庭")
+
+
+def publish_complaint(w):
+    path = path_of(w.later[0])
+    [party] = w.defendant_numbers(w.later[0]["reference"])
+    step = {"code": "served", "party": party, "way": "publication"}
+    refuses("no publication precedes its paper", w.clerk.send(f"{path}/docket", {
+        **step, "published_on": str(w.day - timedelta(PUBLICATION_DAYS + 1))}), 400, "早于")
+    w.clerk.ask(f"{path}/docket",
+                {**step, "published_on": str(w.day - timedelta(PUBLICATION_DAYS))})
+
+
+def check_publication_runs(w):
+    path = path_of(w.later[0])
+    page = w.judge.ask(path)
+    party = page["parties"][-1]
+    check("a published judgment is not served yet, and its last day is known",
+          page["decision"]["stage"] == "unserved" and "served_on" not in party
+          and party["appeal_until"] >= str(w.day + timedelta(PUBLICATION_DAYS + APPEAL_DAYS))
+          and [one["party"] for one in page["docket"] if one["code"] == "decision_served"] == [1],
+          page)
+    check("the fee that was typed in the sitting is in the orders",
+          "260" in str(w.judge.ask(f"{path}/judgment")["questions"]))
+    refuses("no reason gives it effect", w.judge.send(f"{path}/docket", {
+        "code": "effective", "on": str(w.day), "text": "各方放弃上诉"}), 409, "公告")
+    refuses("an older page cannot call it served today", w.clerk.send(f"{path}/docket", {
+        "code": "decision_served", "party": party["place"], "text": "公告送达"}), 400, "刊登日期")
+
+
+def check_publication_ends(w):
+    path = path_of(w.later[0])
+    page = until(lambda: w.clerk.ask(path), lambda seen: "served_on" in seen["parties"][-1])
+    check("the platform enters the service when the period ends",
+          page["parties"][-1]["served_on"] == str(w.day)
+          and page["decision"]["force_on"] > str(w.day + timedelta(APPEAL_DAYS)), page)
+    w.clerk.ask(f"{path}/docket",
+                {"code": "struck", "entry": len(page["docket"]), "text": "有误"})
+    check("and its publication is struck with it",
+          not {"served_on", "publication"} & w.clerk.ask(path)["parties"][-1].keys())
+
+
+def check_bank_doubts_effect(w):
+    case = w.heard[0]
+    w.clerk.ask(f"{path_of(case)}/docket", {
+        "code": "decision_served", "party": w.defendant_numbers(case["reference"])[0],
+        "published_on": str(w.day)})
+    check("an effect before a publication's end is the judge's to correct",
+          "生效日期待更正" in w.judge.ask(path_of(case))["heading"])
+    w.start_bank()
+    until(lambda: is_listening(w.courts.pages_port))
+    officer = BankPageClient(w.courts.pages_port, "yu", PASSWORDS["yu"])
+    page = until(lambda: str(officer.call("GET", f"suits/{case['reference']}/judged")[1]),
+                 lambda seen: "公告送达待核对" in seen)
+    check("never says 「无人上诉」 then, and stops the sum",
+          "'无人上诉'" not in page and "待核定" in page, page)
 
 
 def check_case_file(w):
@@ -152,6 +208,8 @@ def check_retrial(w):
             f"{state['defendants'][-1]}不服", f"作出{APPEAL_NUMBER}民事裁定",
             "依法适用普通程序，另行组成合议庭", "人民陪审员　　郑直"))
           and not any(words in text for words in ("草稿", "减半", JUDGE)), text)
+    check("and says why it admits the evidence",
+          "未提出书面异议" in text and "予以采信" in text, text)
     other.ask("judgments/sealed", {"cases": [case]}, "paper/1", ("判决书.pdf", text_to_pdf(text)))
     check("and agrees with the new operative part",
           other.ask(f"{path}/operative")["comparison"]["is_matching"])
@@ -171,8 +229,10 @@ def main():
 
         check_before(w)
         w.clerk.ask(f"{path_of(w.heard[0])}/docket", {"code": "accepted", "result": "ordinary"})
+        publish_complaint(w)
         run_pages("hearing")
         check_after(w)
+        check_publication_runs(w)
         check_case_file(w)
         check_bank(w, run_pages)
         judge_and_remand(w)
@@ -181,7 +241,9 @@ def main():
         run_pages("effect")
         check("every effect is confirmed", all(
             w.judge.ask(path_of(case))["decision"]["stage"] == "confirmed" for case in w.heard))
+        check_publication_ends(w)
         check_retrial(w)
+        check_bank_doubts_effect(w)
         counts = [int(word) for word in (chain.folder / "inputs").read_text().split()]
         inputs = sum(counts[::2]) + sum(counts[1::2]) * FULL_SITTING // CASES
         print(f"{inputs} clicks and keys for fifty cases")

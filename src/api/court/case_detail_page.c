@@ -19,6 +19,7 @@
 #include "host/json_ref.h"
 #include "litigation/case/settlement_request_replies.h"
 #include "app/court_ruling_json.h"
+#include "app/court/desk/service_entry.h"
 
 /* Returns the docket entry's date as a new reference, or NULL if `entry` is NULL. */
 static json_t *docket_entry_date_json(const struct docket_entry *entry)
@@ -26,19 +27,28 @@ static json_t *docket_entry_date_json(const struct docket_entry *entry)
     return entry == NULL ? NULL : json_of_date(docket_entry_event_date(entry));
 }
 
+static json_t *way_of_service_json(const struct docket_entry *e)
+{
+    if (e == NULL) return NULL;
+    const char *way = service_method_label(service_method_from_text(e->service_method));
+    if (way[0] == 0) return e->text[0] == 0 ? NULL : json_string(e->text);
+    return e->text[0] == 0 ? json_sprintf("%s送达", way) : json_string(e->text);
+}
+
 /* Returns one party of the case as JSON. Its field "served_on" is the day on which the complaint
  * was served or, once the case is decided, the decision. */
 static json_t *case_party_json(const struct decoded_suit *c, int party_number)
 {
-    const struct filed_party  *one = &c->filing.parties.all[party_number - 1];
-    const bool                 is_decided = c->status.progress.decision != NULL;
+    const struct filed_party    *one = &c->filing.parties.all[party_number - 1];
+    const struct docket         *docket = &c->status.progress.docket;
+    const enum docket_entry_code code =
+        c->status.progress.decision != NULL ? DOCKET_DECISION_SERVED : DOCKET_SERVED;
     const struct docket_entry *served = court_case_find_entry_since_decision(
-        &c->status.progress, is_decided ? DOCKET_BIT(DECISION_SERVED) : DOCKET_BIT(SERVED),
-        party_number);
+        &c->status.progress, DOCKET_BIT_OF(code), party_number);
     const struct docket_entry *last = court_case_find_entry_since_decision(
         &c->status.progress,
         DOCKET_BIT(SERVED) | DOCKET_BIT(SERVICE_FAILED) | DOCKET_BIT(DECISION_SERVED) |
-            DOCKET_BIT(FINAL_SERVED),
+            DOCKET_BIT(FINAL_SERVED) | DOCKET_BIT(PUBLISHED),
         party_number);
     struct date until;
     const bool  may_appeal =
@@ -50,8 +60,10 @@ static json_t *case_party_json(const struct decoded_suit *c, int party_number)
         PUT("name", one->name), PUT("label", one->label), PUT("role", one->role_name),
         PUT_IF(one->address[0] != 0, "address", one->address),
         PUT_IF_ANY("served_on", docket_entry_date_json(served)),
-        PUT_IF_ANY("how", json_member_as_const(docket_entry_stored_json(c->status.stored, served),
-                                               "text")),
+        PUT_IF_ANY("how", way_of_service_json(served)),
+        PUT_IF_ANY("publication", service_entry_publication_json(docket, code, party_number)),
+        PUT_IF_ANY("final_publication",
+                   service_entry_publication_json(docket, DOCKET_FINAL_SERVED, party_number)),
         PUT_IF(docket_entry_has_code(last, DOCKET_BIT(SERVICE_FAILED)), "failed_on",
                docket_entry_date_json(last)),
         PUT_IF(may_appeal, "appeal_until", until),
@@ -134,6 +146,9 @@ static json_t *case_page_heading_json(const struct decoded_suit *c,
         if (foreign_domicile_invalidates_final_date(c, place))
             return json_sprintf("生效日期待更正：%s在内地没有住所",
                                 decoded_suit_party_name(c, place));
+    if (f->stage == FINALITY_CONFIRMED &&
+        service_find_doubt_on_effect(&c->status.progress.docket) != NULL)
+        return json_string("生效日期待更正：公告期和上诉期当时尚未届满");
     if (f->stage >= FINALITY_COMPUTED && c->waiting_appeals != 0)
         return json_string("被告逾期上诉，待法官决定是否准许");
     if (f->stage == FINALITY_COMPUTED && asked != 0)

@@ -8,6 +8,7 @@
 #include "app/court/desk/cases_heard_together.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
+#include "app/court/desk/service_entry.h"
 
 /* --- JSON for an undecided case: hearing attendance and the judge's findings ------------------ */
 
@@ -37,6 +38,7 @@ static json_t *judgment_payment_terms_json(const struct proposed_judgment *j)
     return JSON_OBJECT_OF(
         PUT("attendees", draft_possible_attendees(c)),
         PUT("lacks_panel", draft_lacks_panel(&c->decoded.status.progress.docket)),
+        PUT("questions", judgment_questions_json(&j->questions)),
         PUT("days", json_integer(j->choices.days_to_pay)),
         PUT("direct", j->choices.is_fee_paid_to_plaintiff),
         PUT_IF(j->choices.court_fee > 0, "fee", money_of_fen(j->defendants_court_fee)),
@@ -83,10 +85,13 @@ static json_t *decision_service_dates_json(const struct decoded_suit *c)
         const struct docket_entry *served = court_case_find_entry_since_decision(
             &c->status.progress, DOCKET_BIT(DECISION_SERVED), party->position);
         (void)json_array_append_new(
-            list,
-            JSON_OBJECT_OF(PUT("party", json_integer(party->position)), PUT("label", party->label),
-                           PUT("role", party->role_name),
-                           PUT_IF(served != NULL, "served_on", docket_entry_event_date(served))));
+            list, JSON_OBJECT_OF(
+                      PUT("party", json_integer(party->position)), PUT("label", party->label),
+                      PUT("role", party->role_name),
+                      PUT_IF(served != NULL, "served_on", docket_entry_event_date(served)),
+                      PUT_IF_ANY("publication", service_entry_publication_json(
+                                                    &c->status.progress.docket,
+                                                    DOCKET_DECISION_SERVED, party->position))));
     }
     return list;
 }

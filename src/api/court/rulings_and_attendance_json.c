@@ -162,13 +162,15 @@ static json_t *attendance_rows_json(const struct case_with_defendants *c,
         const bool is_present = heard != NULL ? heard->result == RESULT_PRESENT
                                               : is_expected_at_hearing(c, party->position);
         (void)json_array_append_new(
-            list,
-            JSON_OBJECT_OF(PUT("party", json_integer(party->position)), PUT("label", party->label),
-                           PUT("role", party->role_name), PUT("is_entered", (bool)(heard != NULL)),
-                           PUT("result", is_present ? "present" : "absent"),
-                           PUT_IF_ANY("came_on", json_of_date_unless_unset(summons.received_on)),
-                           PUT_IF(summons.method != SERVICE_UNSTATED, "way",
-                                  service_method_name(summons.method))));
+            list, JSON_OBJECT_OF(
+                      PUT("party", json_integer(party->position)), PUT("label", party->label),
+                      PUT("role", party->role_name), PUT("is_entered", (bool)(heard != NULL)),
+                      PUT("result", is_present ? "present" : "absent"),
+                      PUT_IF_ANY("came_on", json_of_date_unless_unset(summons.received_on)),
+                      PUT_IF(summons.received_on.year != 0 && summons.entry->published_on.year != 0,
+                             "published_on", summons.entry->published_on),
+                      PUT_IF(summons.method != SERVICE_UNSTATED, "way",
+                             service_method_name(summons.method))));
     }
     return list;
 }

@@ -10,20 +10,22 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
-/* The groups of the court staff's case lists. The first four sort cases by their next step. They
+/* The groups of the court staff's case lists. The first five sort cases by their next step. They
  * are followed by one group for each stage of a joint hearing of many similar cases. */
 enum case_list_group {
     CASES_TO_DECIDE,
     CASES_HEARING,
     CASES_OTHERS,
     CASES_DIFFERING,
+    CASES_EARLY_SERVICE,
     CASES_JOINT_HEARING_FIRST,
     CASE_GROUPS = CASES_JOINT_HEARING_FIRST + HEARING_STAGE_DONE
 };
 
 static const char *case_group_name(enum case_list_group group)
 {
-    static const char *const names[] = {"decide", "hearing", "others", "differing"};
+    static const char *const names[] = {"decide", "hearing", "others", "differing",
+                                        "early_service"};
     return group < CASES_JOINT_HEARING_FIRST
                ? names[group]
                : hearing_stage_name(group - CASES_JOINT_HEARING_FIRST);

@@ -5,7 +5,7 @@
 #include "base/date.h"
 #include "base/text.h"
 #include "host/json_type_conversions.h"
-#include "litigation/case/hearing_attendance.h"
+#include "litigation/case/service.h"
 #include "litigation/lenient_text_compare.h"
 #include "litigation/suit_field_schema.h"
 
@@ -84,7 +84,7 @@ static json_t *convert_event_field_for_docket(const json_t *mapping, const json_
     if (text == NULL) return NULL;
     if (strcmp(member, "party") == 0) return party_position_by_name(mapping, text, participants);
     if (strcmp(member, "result") == 0) return translate_event_result_code(mapping, rule, text);
-    if (strcmp(member, "until") == 0)
+    if (strcmp(member, "until") == 0 || strcmp(member, "published_on") == 0)
         return date_decode(bytes_str(text), &day) == GZ_OK ? json_string(text) : NULL;
     const size_t max = strcmp(member, "judge") == 0  ? CASE_JUDGE_MAX
                        : strcmp(member, "room") == 0 ? CASE_ROOM_MAX
@@ -115,8 +115,7 @@ json_t *case_event_to_docket_fields(const json_t *mapping, const json_t *rule,
         if (!json_is_string(detail_name)) continue;
         const json_t *detail = json_object_get(details, json_string_value(detail_name));
         if (is_missing_or_empty(detail)) continue;
-        /* No deadline depends on the method of service (the field "way"), so its value is never
-         * rejected. */
+        /* Courts have many words for a method of service, and only publication changes a day. */
         if (strcmp(member, "way") == 0) {
             const enum service_method method =
                 service_method_from_text(json_member_str(details, json_string_value(detail_name)));

@@ -24,6 +24,13 @@ static bool texts_conflict(const char *a, const char *b)
     return a[0] != 0 && b[0] != 0 && strcmp(a, b) != 0;
 }
 
+static bool is_same_publication(const struct docket_entry *e, const struct docket_entry *old)
+{
+    return e->published_service == old->published_service &&
+           e->published_on.year == old->published_on.year &&
+           !texts_conflict(e->served_paper, old->served_paper);
+}
+
 /* Returns whether the docket entry `e` only repeats information that the entry `old` already has. A
  * result or period that `old` lacks counts as new, but a courtroom or judge that it lacks does
  * not. */
@@ -36,6 +43,7 @@ static bool entry_adds_nothing_new(const struct docket_entry *e, const struct do
            (e->code != DOCKET_RULING_SERVED ||
             !texts_conflict(e->served_paper, old->served_paper)) &&
            (e->code != DOCKET_CORRECTING_RULING || !texts_conflict(e->file_hash, old->file_hash)) &&
+           (e->code != DOCKET_PUBLISHED || is_same_publication(e, old)) &&
            e->former_number[0] == 0 && !texts_conflict(e->judge, old->judge) &&
            (e->panel[0] == 0 || strcmp(e->panel, old->panel) == 0);
 }

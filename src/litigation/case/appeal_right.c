@@ -48,6 +48,7 @@ struct appeal_right appeal_right_of(const struct court_case_progress *c, int par
                                           : make_barred_appeal_right(NOT_SERVED);
     const struct docket_entry *service =
         court_case_find_entry_since_decision(c, DOCKET_BIT(DECISION_SERVED), party_number);
+    if (service == NULL) service = court_case_find_publication(c, party_number);
     if (service == NULL) return make_barred_appeal_right(NOT_SERVED);
     if (c->decision->result == RESULT_MEDIATION) return make_barred_appeal_right("调解书不能上诉");
     if (court_case_find_entry_since_decision(

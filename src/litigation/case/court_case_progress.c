@@ -6,6 +6,7 @@
 #include "litigation/case/settlement_request_replies.h"
 #include "litigation/jurisdiction_ruling.h"
 #include "litigation/remand_for_retrial.h"
+#include "litigation/case/service.h"
 
 /* Dates after this year are clamped or ignored, so that adding a legal period still gives a valid
  * date (working_day_calendar.h). */
@@ -210,16 +211,36 @@ int court_case_appeal_period_days(const struct court_case_progress *c, int party
                                    domicile_of_party(&c->docket, party_number));
 }
 
+const struct docket_entry *court_case_find_publication(const struct court_case_progress *c,
+                                                       int party_number)
+{
+    const struct docket_entry *e =
+        service_find_publication(&c->docket, DOCKET_DECISION_SERVED, party_number);
+    if (e == NULL || c->decision == NULL) return NULL;
+    return e->trial == c->decision->trial && !docket_entry_precedes(e, c->decision) ? e : NULL;
+}
+
+/* The last day is known as soon as the decision is published, although it is not served yet. */
+static bool find_start_of_appeal_period(const struct court_case_progress *c, int party_number,
+                                        struct date *out)
+{
+    if (find_latest_service_date(c, DOCKET_BIT(DECISION_SERVED), party_number, out) &&
+        !case_decisions_is_service_outdated(
+            &c->docket, find_last_entry_since_day(c, DOCKET_BIT(DECISION_SERVED), party_number,
+                                                  date_to_days(*out))))
+        return true;
+    const struct docket_entry *published = court_case_find_publication(c, party_number);
+    if (published == NULL) return false;
+    *out = service_end_of_publication(&c->docket, published);
+    return out->year != 0;
+}
+
 bool court_case_find_appeal_deadline(const struct court_case_progress *c, int party_number,
                                      struct date *out)
 {
     struct date served;
     if (c->decision == NULL || court_case_is_unappealable(c)) return false;
-    if (!find_latest_service_date(c, DOCKET_BIT(DECISION_SERVED), party_number, &served) ||
-        case_decisions_is_service_outdated(
-            &c->docket, find_last_entry_since_day(c, DOCKET_BIT(DECISION_SERVED), party_number,
-                                                  date_to_days(served))))
-        return false;
+    if (!find_start_of_appeal_period(c, party_number, &served)) return false;
     *out = period_end_moved_to_working_day(served, court_case_appeal_period_days(c, party_number))
                .date;
     return true;

@@ -46,7 +46,11 @@ bool court_case_has_party(const struct court_case_progress *c, int party_number)
 bool court_case_is_unappealable(const struct court_case_progress *c);
 /* Returns a party's appeal period in days. Party 0 gives the default period. */
 int  court_case_appeal_period_days(const struct court_case_progress *c, int party_number);
-/* Finds a party's appeal deadline. Returns false if the decision is final or not served on them. */
+/* Returns the publication of the decision that is to become the party's service, or NULL. */
+const struct docket_entry *court_case_find_publication(const struct court_case_progress *c,
+                                                       int party_number);
+/* Finds a party's appeal deadline. Returns false if the decision is final, or neither served on
+ * them nor published. */
 bool court_case_find_appeal_deadline(const struct court_case_progress *c, int party_number,
                                      struct date *out);
 

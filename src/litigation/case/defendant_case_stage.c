@@ -6,6 +6,7 @@
 #include "litigation/case/settlement_request_replies.h"
 #include "litigation/loan_event.h"
 #include "litigation/remand_for_retrial.h"
+#include "litigation/case/service.h"
 
 const char *defendant_case_stage_name(enum defendant_case_stage s)
 {
@@ -213,11 +214,24 @@ static void reset_stage_of_re_added_defendant(struct defendant_stage_scan_state 
     w->status.is_decided = false;
 }
 
+/* A published decision invites its party to fetch it, and he must learn his last day in time. */
+static enum gz_err apply_publication_to_defendant_stage(struct defendant_stage_scan_state *w,
+                                                        const struct docket_entry *publication)
+{
+    const struct docket_entry service = service_expected(w->docket, publication);
+    if (!service_is_open_publication(w->docket, publication) || service.on.year == 0 ||
+        !docket_entry_names_party_in_mask(publication, w->party_mask))
+        return GZ_OK;
+    update_whether_defendant_may_see_decision(w, &service);
+    return apply_docket_entry_about_defendant(w, &service);
+}
+
 static enum gz_err apply_entry_to_defendant_stage(struct defendant_stage_scan_state *w,
                                                   const struct docket_entry         *entry)
 {
     reset_stage_of_re_added_defendant(w, entry);
     if (w->status.stage == PARTY_DROPPED || entry->is_interlocutory) return GZ_OK;
+    if (entry->code == DOCKET_PUBLISHED) return apply_publication_to_defendant_stage(w, entry);
     /* An appeal decision that is reported again, or completed, keeps its service. */
     if (entry->code == DOCKET_APPEAL_DECISION &&
         docket_entry_has_code(w->status.judgment, DOCKET_BIT(APPEAL_DECISION)) &&

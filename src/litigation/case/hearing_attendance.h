@@ -2,24 +2,7 @@
  * day. A later entry for the same party and day corrects the earlier one. Pure. */
 #pragma once
 #include "litigation/case/court_case_progress.h"
-
-enum service_method {
-    SERVICE_UNSTATED,
-    SERVICE_DIRECT,
-    SERVICE_POST,
-    SERVICE_ELECTRONIC,
-    SERVICE_PUBLICATION,
-    SERVICE_METHODS
-};
-/* Returns the API name, such as "post", or "" if the method is not stated. */
-const char         *service_method_name(enum service_method method);
-/* Returns the Chinese label, such as 邮寄 (post), or "" if the method is not stated. */
-const char         *service_method_label(enum service_method method);
-/* Returns the method of serving a document that the text names. The text is an API name, or a
- * court's free-text description of the service. */
-enum service_method service_method_from_text(const char *text);
-/* A service that has no member for its method may name it in its text. */
-enum service_method service_method_of_entry(const struct docket_entry *e);
+#include "litigation/case/service.h"
 
 /* Returns the docket's last hearing that has a date, or NULL if there is none. */
 const struct docket_entry *docket_find_last_dated_hearing(const struct docket *d);
@@ -34,8 +17,9 @@ bool                       last_hearing_has_begun(const struct docket *d, struct
 /* When and how a party received the summons to a hearing. An unknown date has the year 0, and an
  * unknown method is SERVICE_UNSTATED. */
 struct summons_service {
-    struct date         received_on;
-    enum service_method method;
+    struct date                received_on;
+    enum service_method        method;
+    const struct docket_entry *entry; /* the absence or service that says so, or NULL */
 };
 /* Returns how the party was summoned to this hearing. The details come from the docket entry on the
  * party's absence, or else from the service of the complaint, which usually includes the summons to

@@ -8,7 +8,6 @@
 #include "litigation/case/hearing_attendance.h"
 #include "litigation/case/jurisdiction_dispute_status.h"
 #include "litigation/case/defendant_case_stage.h"
-#include "litigation/case/party_domicile.h"
 #include "litigation/case/trial_panel.h"
 #include "litigation/loan_event.h"
 #include "litigation/remand_for_retrial.h"
@@ -16,8 +15,6 @@
 enum { OBSTACLE_TEXT_SIZE = 4096 };
 /* A summons must arrive three days before the hearing. LAW 民事诉讼法#139 */
 enum { NOTICE_DAYS = 3 };
-/* LAW 民事诉讼法#95, #283 */
-enum { PUBLICATION_DAYS = 30, PUBLICATION_DAYS_ABROAD = 60 };
 
 const char *judgment_obstacle_name(enum judgment_obstacle_kind kind)
 {
@@ -102,6 +99,7 @@ static bool was_complaint_provably_served(const struct judgment_obstacle_scan_st
 static void check_complaint_was_served(const struct judgment_obstacle_scan_state *s,
                                        int                                        party_number)
 {
+    if (service_find_publication(s->docket, DOCKET_SERVED, party_number) != NULL) return;
     struct defendant_case_status status;
     if (party_has_role(s, party_number, CASE_DEFENDANT) &&
         !was_complaint_provably_served(s, party_number, &status))
@@ -192,46 +190,21 @@ static void check_summons_was_valid(const struct judgment_obstacle_scan_state *s
     }
 }
 
-/* Reports a publication that cannot have run its time, since none is issued before `start`. */
-static bool report_short_publication(const struct judgment_obstacle_scan_state *s, int party_number,
-                                     struct summons_service     service,
-                                     const struct docket_entry *start)
+static void check_publication_has_ended(const struct judgment_obstacle_scan_state *s,
+                                        int                                        party_number)
 {
-    const int days = domicile_of_party(s->docket, party_number) == DOMICILE_ABROAD
-                         ? PUBLICATION_DAYS_ABROAD
-                         : PUBLICATION_DAYS;
-    if (start == NULL || service.method != SERVICE_PUBLICATION || service.received_on.year == 0 ||
-        days_since_1970_or_zero(service.received_on) >= days_since_1970_or_zero(start->on) + days)
-        return false;
-    add_judgment_obstacle(s, OBSTACLE_PUBLICATION, party_number,
-                          "的公告送达日期为%s，距%s不足 %d 日：请改登公告期满之日",
-                          date_in_chinese(service.received_on).text,
-                          start == s->remand             ? "发回重审"
-                          : start->code == DOCKET_JOINED ? "追加为被告"
-                                                         : "立案",
-                          days);
-    return true;
-}
-
-static void check_publication_ran_its_time(const struct judgment_obstacle_scan_state *s,
-                                           int                                        party_number)
-{
-    const struct docket_entry *served =
-        docket_find_last_entry(s->docket, DOCKET_BIT(SERVED), party_number);
-    const struct docket_entry *start =
-        docket_find_last_entry(s->docket, DOCKET_BIT(JOINED), party_number);
-    if (s->has_hearing_begun && !party_missed_hearing(s, party_number)) return;
-    DOCKET_EACH(e, s->docket)
-        if (start == NULL && e->code == DOCKET_ACCEPTED) start = e;
-    if (served != NULL &&
-        report_short_publication(
-            s, party_number, (struct summons_service){served->on, service_method_of_entry(served)},
-            start))
-        return;
-    if (s->hearing != NULL)
-        (void)report_short_publication(
-            s, party_number, hearing_find_summons_service(s->docket, s->hearing, party_number),
-            s->remand != NULL ? s->remand : start);
+    const struct docket_entry *e = service_find_publication(s->docket, DOCKET_SERVED, party_number);
+    if (e == NULL && s->hearing != NULL)
+        e = hearing_find_summons_service(s->docket, s->hearing, party_number).entry;
+    if (e == NULL || (e->code != DOCKET_PUBLISHED && !e->is_too_early)) return;
+    const struct date end = service_end_of_publication(s->docket, e);
+    if (service_awaits_correction(s->docket, e))
+        add_judgment_obstacle(s, OBSTACLE_PUBLICATION, party_number,
+                              "的公告送达日期过早，最早为%s：请改登公告刊登日期",
+                              date_in_chinese(end).text);
+    else
+        add_judgment_obstacle(s, OBSTACLE_PUBLICATION, party_number, "的公告于%s期满，期满视为送达",
+                              date_in_chinese(end).text);
 }
 
 /* LAW 民事诉讼法#128, #71 */
@@ -362,7 +335,7 @@ enum gz_err judgment_obstacles_collect(const struct judgment_obstacle_input *f,
     check_hearing_was_held(&s);
     run_obstacle_check_for_each_party(&s, check_attendance_is_recorded);
     run_obstacle_check_for_each_party(&s, check_summons_was_valid);
-    run_obstacle_check_for_each_party(&s, check_publication_ran_its_time);
+    run_obstacle_check_for_each_party(&s, check_publication_has_ended);
     check_fee_was_paid(&s);
     run_obstacle_check_for_each_party(&s, check_papers_were_forwarded);
     if (s.remand != NULL) check_retrial_is_lawful(&s);

@@ -151,6 +151,10 @@ static void a_publication_takes_its_time(void **state)
     assert_obstacles(PUBLISHED("02-05") DEFAULT("12-17", "02-05", "publication"), "");
     assert_obstacles(PUBLISHED("02-05") STEP("02-06", "domicile", TO(3) ",'result':'abroad'"),
                      "unheard0? publication3?");
+    assert_obstacles(
+        BEGUN STEP("12-01", "published", TO(3) ",'service':'served','published_on':'2026-12-01'")
+            STEP("11-02", "served", TO(4)),
+        "unheard0? publication3?");
     assert_obstacles(PUBLISHED("01-10") HELD("12-17") PRESENT("12-17", 3), "");
     assert_obstacles(ORDINARY DEFAULT("12-17", "01-10", "publication"), "publication3");
 }

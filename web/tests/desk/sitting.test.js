@@ -169,6 +169,9 @@ testIn('hearing', 'obstacles, wrong files and a changed figure are named', async
   await judge.getByLabel('履行天数').fill('15')
   await press(judge, '用于 1 件')
   await sees(judge, '生效后 15 日内')
+  await judge.getByRole('button', { name: '下载 0 份定稿' }).waitFor()
+  await judge.getByLabel('公告费').fill('260')
+  await judge.getByRole('button', { name: '下载 1 份定稿' }).waitFor()
   const zip = await download(1, '草稿')
   assert.match(readFileSync(zip, 'utf8'), /未生成草稿的案件\.txt/)
   await checkPage(judge, 'sitting-obstacles')
@@ -224,6 +227,15 @@ testIn(
     await sees(row, '早于')
     assert.equal(await row.getByLabel(/的送达日期$/).inputValue(), '2020-01-06')
     await checkPage(clerk, 'sitting-refused')
+
+    await clerk.getByRole('radio', { name: '公告' }).check()
+    await press(clerk, '填入其他当事人')
+    await row.getByLabel(/的公告刊登日期$/).waitFor()
+    await press(clerk, '登记送达（1 人）')
+    await sees(clerk, '1 人公告期未满，尚未送达')
+    await sees(row, /刊登公告，.*期满/)
+    assert.equal(await clerk.getByText('均已送达').count(), 0)
+    await checkPage(clerk, 'sitting-published')
   },
 )
 

@@ -124,6 +124,8 @@ void post_judgment_fill_appeal_stage(const struct post_judgment_context *o,
     else if ((is_in_force || (debt->unknown_days & UNKNOWN_EFFECT)) && !is_appealed &&
              debt->suit->is_entered)
         post_judgment_stage_set_status(stage, "info", "未登记上诉", NULL);
+    else if (debt_stop_has_cause(debt->suit, STOP_EARLY_SERVICE))
+        post_judgment_stage_set_status(stage, "warn", "公告送达待核对", NULL);
     else if (is_in_force)
         post_judgment_stage_set_status(stage, "ok", is_appealed ? "上诉已终结" : "无人上诉", NULL);
     else if (is_appealed && !is_pending)

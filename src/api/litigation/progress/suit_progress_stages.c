@@ -17,6 +17,7 @@
 #include "host/json_ref.h"
 #include "litigation/case/case_status.h"
 #include "litigation/reference_data.h"
+#include "litigation/case/service.h"
 
 /* The working data while one stage of a suit is encoded as JSON. The stage is shown only if it has
  * a status or at least one step. */
@@ -182,6 +183,21 @@ struct served_defendant_counts {
     const char *last_served_on;
 };
 
+/* Returns a phrase on the party's running publication of the complaint, or NULL. */
+static json_t *describe_publication(const struct suit_stage_builder *g, const char *party)
+{
+    const struct docket *d = &g->source->docket;
+    DOCKET_EACH(e, d) {
+        if (e->published_service != DOCKET_SERVED || !service_is_open_publication(d, e) ||
+            strcmp(docket_entry_party_key(g->source, e), party) != 0)
+            continue;
+        return e->published_on.year == 0
+                   ? json_string("公告送达的日期过早，待法院更正")
+                   : format_day_phrase(g, "公告中，", service_end_of_publication(d, e), "期满");
+    }
+    return NULL;
+}
+
 static void add_service_status_of_defendant(struct suit_stage_builder *g,
                                             const json_t *service_dates, const char *party,
                                             struct served_defendant_counts *tally)
@@ -191,6 +207,9 @@ static void add_service_status_of_defendant(struct suit_stage_builder *g,
     const struct docket_entry *failure =
         on[0] == 0 ? find_last_failed_service_on_party(g, party) : NULL;
     struct date day = json_member_date(service_dates, party);
+    json_t     *publication = on[0] == 0 ? describe_publication(g, party) : NULL;
+    if (publication != NULL)
+        return add_labelled_text_to_suit_stage(g, json_string_value(name), publication, NULL);
     if (failure != NULL && failure->on.year != 0) {
         tally->failed++;
         const bool is_named = failure->party != 0;

@@ -8,6 +8,7 @@
 #include "litigation/remand_for_retrial.h"
 #include "litigation/appeal_withdrawal.h"
 #include "litigation/lenient_text_compare.h"
+#include "app/court/desk/service_entry.h"
 
 static const char *event_result_in_platform_terms(const struct case_system_config *s,
                                                   const json_t                    *event)
@@ -118,8 +119,10 @@ enum gz_err ruling_events_complete(const struct case_system_config *s, const jso
     if (e.code == DOCKET_JURISDICTION_DECIDED)
         return set_jurisdiction_ruling_outcome(s, event, fields);
     if (e.code == DOCKET_DECISION_SERVED)
-        return name_served_paper(kind_of_paper(s, event), &c->status.progress.docket, e, entry,
-                                 fields);
+        TRY(name_served_paper(kind_of_paper(s, event), &c->status.progress.docket, e, entry,
+                              fields));
+    if (docket_entry_has_code(&e, SERVICE_CODES))
+        return service_entry_complete_reported(&c->status.progress.docket, entry, fields);
     if (e.code == DOCKET_APPEAL_WITHDRAWN && e.party == 0 && !e.has_unreadable_fields)
         return name_sole_appellant(&c->status.progress, fields);
     if (e.code == DOCKET_APPEAL_DECISION) set_appeal_result(s, event, c, fields);

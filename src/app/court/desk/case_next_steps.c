@@ -106,10 +106,7 @@ static void add_tasks_to_retry_failed_service(const struct next_steps_builder *r
     for (int place = 1; place <= c->status.progress.participants_n; place++) {
         const struct docket_entry *last = docket_find_last_entry(
             &c->status.progress.docket,
-            DOCKET_BIT(SERVICE_FAILED) | DOCKET_BIT(SERVED) | DOCKET_BIT(JURISDICTION_RULED) |
-                DOCKET_BIT(DECISION_SERVED) | DOCKET_BIT(APPEAL_SERVED) |
-                DOCKET_BIT(RULING_SERVED) | DOCKET_BIT(FINAL_SERVED),
-            place);
+            DOCKET_BIT(SERVICE_FAILED) | DOCKET_BIT(PUBLISHED) | SERVICE_CODES, place);
         if (docket_entry_has_code(last, DOCKET_BIT(SERVICE_FAILED)) &&
             court_case_has_party(&c->status.progress, place))
             next_steps_add(r->steps, NEXT_CLERK, NO_DAY, "未能送达%s，需再次送达",
@@ -146,6 +143,25 @@ static void add_domicile_check_tasks(const struct next_steps_builder *r)
         if (foreign_domicile_invalidates_final_date(c, place))
             next_steps_add(r->steps, NEXT_JUDGE, NO_DAY, "%s在内地没有住所，生效日期待更正", name);
     }
+}
+
+static void add_publication_steps(const struct next_steps_builder *r)
+{
+    const struct docket       *d = &r->suit->status.progress.docket;
+    const struct docket_entry *doubt = service_find_doubt_on_effect(d);
+    DOCKET_EACH(e, d) {
+        const char *name = e->party > 0 ? decoded_suit_party_name(r->suit, e->party) : "当事人";
+        if (service_awaits_correction(d, e))
+            next_steps_add(r->steps, NEXT_EARLY_SERVICE, NO_DAY,
+                           "%s的“%s”早于公告期满，请重新登记并填写公告刊登日期", name,
+                           docket_code_label(service_expected(d, e).code));
+        else if (service_is_open_publication(d, e) &&
+                 !has_deadline_passed(r->suit, service_end_of_publication(d, e)))
+            next_steps_add(r->steps, NEXT_WAITING, service_end_of_publication(d, e),
+                           "对%s的公告期满", name);
+    }
+    if (doubt != NULL && !service_awaits_correction(d, doubt))
+        next_steps_add(r->steps, NEXT_JUDGE, NO_DAY, "按公告送达的日期，生效日期过早，待更正");
 }
 
 static enum gz_err add_tasks_to_update_case_management_system(const struct next_steps_builder *r)
@@ -292,6 +308,7 @@ enum gz_err case_next_steps_list(const struct decoded_suit *c, struct next_steps
     if (c->status.part_differs_since.year != 0)
         next_steps_add(r.steps, NEXT_CORRECTION, NO_DAY, "判项与文书不一致，待更正");
     appeal_add_next_steps(c, out);
+    add_publication_steps(&r);
     add_domicile_check_tasks(&r);
     TRY(add_tasks_to_update_case_management_system(&r));
     return pool_check_for_failed_allocation(&out->pool);
@@ -323,14 +340,13 @@ void next_steps_fini(struct next_steps *s)
 
 json_t *next_step_json(const struct next_step *s)
 {
-    static const char *const groups[] = {[NEXT_JUDGE] = "decide",
-                                         [NEXT_CORRECTION] = "differing",
-                                         [NEXT_CLERK] = "decide",
-                                         [NEXT_HEARING] = "hearing",
-                                         [NEXT_WAITING] = "others"};
+    static const char *const groups[] = {
+        [NEXT_JUDGE] = "decide",    [NEXT_CORRECTION] = "differing",
+        [NEXT_CLERK] = "decide",    [NEXT_EARLY_SERVICE] = "early_service",
+        [NEXT_HEARING] = "hearing", [NEXT_WAITING] = "others"};
     return JSON_OBJECT_OF(
         PUT("group", groups[s->kind]),
-        PUT_IF(s->kind <= NEXT_CLERK, "whose", s->kind == NEXT_CLERK ? "clerk" : "judge"),
+        PUT_IF(s->kind < NEXT_HEARING, "whose", s->kind >= NEXT_CLERK ? "clerk" : "judge"),
         PUT("next", s->text), PUT_IF_ANY("on", json_of_date_unless_unset(s->on)),
         PUT_IF(s->at[0] != 0, "at", s->at));
 }

@@ -154,18 +154,31 @@ static bool rests_on(const struct docket *d, const struct case_decisions *list,
             case_decisions_owner(list, e) == case_decisions_owner(list, struck));
 }
 
+/* A publication would otherwise give the struck service again. */
+static bool is_publication_of(const struct docket_entry *e, const struct docket_entry *service)
+{
+    return e->code == DOCKET_PUBLISHED && e->index < service->index && e->party == service->party &&
+           e->published_service == docket_code_from_name(service->code_name) &&
+           e->published_on.year != 0 &&
+           date_to_days(e->published_on) == days_since_1970_or_zero(service->published_on);
+}
+
 enum gz_err decision_papers_strike_dependents(const struct decoded_suit *c, struct filing_row *suit,
                                               const struct docket_entry       *struck,
                                               const struct docket_entry_draft *strike)
 {
     const struct case_decisions list = case_decisions_read(&c->status.progress.docket);
     DOCKET_EACH(e, &c->status.progress.docket) {
-        if (!rests_on(&c->status.progress.docket, &list, struck, e)) continue;
+        struct docket_entry step = *e;
+        if (e->code == DOCKET_PUBLISHED) step.code = e->published_service;
+        const bool is_its_publication = is_publication_of(e, struck);
+        if (!is_its_publication && !rests_on(&c->status.progress.docket, &list, struck, &step))
+            continue;
         DEFER(json_unref)
         json_t *members =
             docket_fields_to_cancel_entry(docket_entry_stored_json(c->status.stored, e));
         struct docket_entry_draft own = *strike;
-        own.text = "所属裁判的登记已撤销";
+        own.text = is_its_publication ? "其送达的登记已撤销" : "所属裁判的登记已撤销";
         own.extra_fields = members;
         TRY(members == NULL ? GZ_MEMORY : filing_status_apply_change(suit, c->status.stored, &own));
     }

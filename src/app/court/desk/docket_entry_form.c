@@ -17,6 +17,7 @@
 #include "app/court/desk/decision_papers.h"
 
 #define DECIDED "decision dismissed concluded"
+#define WAY     "way published_on"
 
 /* The forms for manual docket entries, in the order in which a case proceeds. The web page lists
  * them in this order. */
@@ -24,7 +25,7 @@ static const struct docket_entry_form forms[] = {
     {"assigned", "judge", "panel", "", NULL, 0},
     {"fee_paid", "", "", "", NULL, 0},
     {"accepted", "result", "case_number", "ordinary simple small", NULL, 0},
-    {"served", "party", "way", "", NULL, FORM_DEFENDANT},
+    {"served", "party", WAY, "", NULL, FORM_DEFENDANT},
     {"domicile", "party result", "", "abroad mainland", NULL,
      FORM_DEFENDANT | FORM_AFTER_CASE_ENDED},
     {"service_failed", "party", "", "", NULL, FORM_AFTER_CASE_ENDED},
@@ -35,7 +36,7 @@ static const struct docket_entry_form forms[] = {
      FORM_JUDGE_ONLY | FORM_NEEDS_PDF | FORM_DEFENDANT},
     {"jurisdiction_final", "result", "court", "rejected transferred",
      "appeal appeal_accepted appeal_decision", FORM_NEEDS_PDF},
-    {"jurisdiction_ruled", "party", "", "", NULL, 0},
+    {"jurisdiction_ruled", "party", WAY, "", NULL, 0},
     {"objection", "party", "", "", NULL, 0},
     {"party_evidence", "party", "", "", NULL, 0},
     {"settlement_offer", "party", "", "", NULL, 0},
@@ -48,7 +49,7 @@ static const struct docket_entry_form forms[] = {
     {"settlement_consent", "", "", "", NULL, FORM_NEEDS_PDF},
     {"proof_due", "until", "", "", NULL, 0},
     {"hearing", "time room", "judge", "", NULL, 0},
-    {"heard", "party result", "came_on way", "present absent", "hearing", 0},
+    {"heard", "party result", "came_on " WAY, "present absent", "hearing", 0},
     {"decision", "result", "days reason", "judgment ruling mediation", NULL,
      FORM_JUDGE_ONLY | FORM_NEEDS_PDF},
     {"dismissed", "", "reason", "", NULL, FORM_JUDGE_ONLY | FORM_NEEDS_PDF},
@@ -56,11 +57,11 @@ static const struct docket_entry_form forms[] = {
      FORM_JUDGE_ONLY},
     {"correcting_ruling", "", "result", "restarts", "decision dismissed",
      FORM_JUDGE_ONLY | FORM_NEEDS_PDF},
-    {"decision_served", "party", "paper", "", DECIDED " refused withdrawn deemed_withdrawn",
+    {"decision_served", "party", "paper " WAY, "", DECIDED " refused withdrawn deemed_withdrawn",
      FORM_AFTER_CASE_ENDED},
     {"appeal", "party", "", "", DECIDED " refused jurisdiction_decided jurisdiction_ruled",
      FORM_AFTER_CASE_ENDED},
-    {"appeal_served", "party", "", "", "appeal", FORM_AFTER_CASE_ENDED},
+    {"appeal_served", "party", WAY, "", "appeal", FORM_AFTER_CASE_ENDED},
     {"appeal_answered", "party", "", "", "appeal", FORM_AFTER_CASE_ENDED},
     {"sent_up", "", "", "", "appeal", FORM_AFTER_CASE_ENDED},
     {"appeal_withdrawn", "party", "", "", "appeal", FORM_AFTER_CASE_ENDED},
@@ -68,7 +69,7 @@ static const struct docket_entry_form forms[] = {
     {"appeal_decision", "", "result case_number",
      "upheld changed settled remanded suit_dismissed suit_withdrawn", "appeal appeal_accepted",
      FORM_AFTER_CASE_ENDED},
-    {"final_served", "party", "paper", "", "appeal_decision", FORM_AFTER_CASE_ENDED},
+    {"final_served", "party", "paper " WAY, "", "appeal_decision", FORM_AFTER_CASE_ENDED},
     {"effective", "", "until", "", DECIDED, FORM_JUDGE_ONLY},
     {"concluded", "", "", "", "decision dismissed", FORM_JUDGE_ONLY},
     {"enforcement", "", "", "", "decision concluded", 0},
@@ -113,6 +114,7 @@ struct docket_form_context {
     const struct docket_entry_form        *form;
     const struct docket_form_case_context *court_case;
     struct date                            entry_date;
+    bool                                   is_date_typed;
 };
 
 static bool is_party_allowed_in_docket_entry(const struct docket_form_context *r,
@@ -186,6 +188,16 @@ static enum gz_err read_service_method(struct form_value *v)
     const enum service_method method = service_method_from_text(json_string_value(v->json));
     TRY(refuse_field_unless_valid(v, method != SERVICE_UNSTATED));
     return form_set_value(v, json_string(service_method_name(method)));
+}
+
+/* A page may send back the day on which a summons came, which is then calculated again. */
+static enum gz_err check_no_day_of_service(struct form_value *v)
+{
+    const struct docket_form_context *r = v->form->ctx;
+    if (strcmp(r->form->code, "heard") == 0) return GZ_OK;
+    if (r->is_date_typed && v->number != date_to_days(r->entry_date))
+        return form_reject_value(v, "与“日期”不同：公告送达的只填本项，送达日期由系统计算");
+    return json_put(v->form->values, "on", json_of_date(date_of_days((int32_t)v->number)));
 }
 
 static bool was_asset_preserved(const struct court_case_progress *c, const json_t *asset_number)
@@ -296,6 +308,7 @@ static const struct docket_field_spec {
     {"date", {"came_on", "传票送达日期", TYPED_DAY, .check = check_summons_not_before_filing}},
     {"choice", {"way", "送达方式", TYPED_TEXT, .check = read_service_method,
                 .error_message = "请从直接、邮寄、电子、公告中选择一项"}},
+    {"date", {"published_on", "公告刊登日期", TYPED_DAY, .check = check_no_day_of_service}},
     {"text", {"rows", "起诉状行号", TYPED_LONG, .check = parse_list_of_disputed_rows_or_exhibits,
               .error_message = "格式应为 D5 D6，以空格分隔"}},
     {"text", {"items", "证据序号", TYPED_LONG, .check = parse_list_of_disputed_rows_or_exhibits,
@@ -345,7 +358,7 @@ static enum gz_err check_docket_entry_date(struct form_value *v)
                : GZ_OK;
 }
 
-static void read_entry_date_field(struct form *form, const struct docket_form_context *r)
+static void read_entry_date_field(struct form *form, struct docket_form_context *r)
 {
     const bool    is_hearing = strcmp(r->form->code, "hearing") == 0;
     const json_t *input = form->body, *on = json_object_get(input, "on");
@@ -353,9 +366,9 @@ static void read_entry_date_field(struct form *form, const struct docket_form_co
     DEFER(json_unref)
     json_t *today = json_pack("{s:s}", "on", date_encode(r->court_case->today, text));
     if (!is_hearing &&
-        (on == NULL ||
-         (json_is_string(on) && form_trim_whitespace(json_member_bytes(input, "on")).n == 0)))
+        (on == NULL || (json_is_string(on) && form_trim_whitespace(json_string_bytes(on)).n == 0)))
         form->body = today;
+    r->is_date_typed = form->body == input;
     form_read_field(form, &(struct form_field){"on", "日期", is_hearing ? TYPED_ANY_DAY : TYPED_DAY,
                                                .check = check_docket_entry_date});
     form->body = input;

@@ -10,6 +10,7 @@
 #include "litigation/case/hearing_attendance.h"
 #include "litigation/loan_event.h"
 #include "store/court/status_webhook_queue.h"
+#include "app/court/desk/service_entry.h"
 
 /* --- validating and entering one party's attendance at a hearing ------------------------------ */
 
@@ -50,6 +51,7 @@ enum gz_err hearing_attendance_validate_and_fill(const struct court_case_progres
                                                  struct buf *why)
 {
     if (docket_code_from_name(entry->code) != DOCKET_HEARD) return GZ_OK;
+    TRY(service_entry_complete_typed(&c->docket, entry, fields, why));
     DEFER(json_unref) json_t *stored = docket_entry_json(entry);
     const struct docket_entry e = docket_entry_decode(stored);
     if (stored == NULL) return GZ_MEMORY;
@@ -57,8 +59,10 @@ enum gz_err hearing_attendance_validate_and_fill(const struct court_case_progres
     if (e.result == RESULT_PRESENT) {
         (void)json_object_del(fields, "came_on");
         (void)json_object_del(fields, "way");
+        (void)json_object_del(fields, "published_on");
     } else if (e.received_on.year == 0 || e.service_method[0] == 0) {
-        return refuse(why, GZ_MALFORMED, "未到庭的，须填写“传票送达日期”和“送达方式”");
+        return refuse(why, GZ_MALFORMED,
+                      "未到庭的，须填写“传票送达日期”和“送达方式”，公告传唤的填“公告刊登日期”");
     }
     if (is_attendance_already_entered(&c->docket, &e))
         return refuse(why, GZ_CONFLICT, "该出庭情况已登记");

@@ -30,6 +30,7 @@
 #include "app/court/desk/decision_papers.h"
 #include "litigation/judged/judgment_heading.h"
 #include "base/wiped_buf.h"
+#include "app/court/desk/service_entry.h"
 
 struct manual_entry_context {
     struct court_staff_context        *desk;
@@ -92,7 +93,9 @@ bool docket_user_may_strike_entry(const struct court_staff_context *d, const str
     const struct docket_entry_form *form = docket_form_for_code(entry->code_name);
     bool                            was_accepted = false;
     if (entry->code == DOCKET_OPERATIVE) return is_user_a_judge(d);
-    if (entry->code == DOCKET_RULING_SERVED) return true;
+    if (docket_code_from_name(entry->code_name) == DOCKET_PUBLISHED)
+        return service_is_open_publication(docket, entry);
+    if (entry->code == DOCKET_RULING_SERVED || entry->code == DOCKET_PUBLISHED) return true;
     /* A judge may strike out an online appeal, because a corrected date of service may show that it
      * was late. */
     if (entry->code == DOCKET_APPEAL && entry->actor == BY_PLATFORM) return is_user_a_judge(d);
@@ -102,6 +105,15 @@ bool docket_user_may_strike_entry(const struct court_staff_context *d, const str
     for (size_t i = 0; i < entry_index; i++)
         was_accepted |= docket->stored_entries[i].code == DOCKET_ACCEPTED;
     return was_accepted || entry->code != DOCKET_ACCEPTED;
+}
+
+/* Without this entry, nothing would show that the decision was declared final too early. */
+static bool is_last_sign_of_early_effect(const struct docket *d, const struct docket_entry *e)
+{
+    return docket_find_last_entry(d, DOCKET_BIT(EFFECTIVE), 0) != NULL &&
+           (e->published_service == DOCKET_DECISION_SERVED ||
+            e->published_service == DOCKET_FINAL_SERVED) &&
+           service_awaits_correction(d, e);
 }
 
 static enum gz_err strike_docket_entry(struct manual_entry_context *e)
@@ -117,6 +129,9 @@ static enum gz_err strike_docket_entry(struct manual_entry_context *e)
                       "无权撤销该记录：裁判、生效记录须由法官撤销；立案、结案、"
                       "已发出的通知和申请人提交的记录不能撤销");
     if (wrong->is_struck) return refuse(e->why, GZ_CONFLICT, "该记录已撤销");
+    if (is_last_sign_of_early_effect(docket, wrong))
+        return refuse(e->why, GZ_CONFLICT,
+                      "生效日期是按该记录确认的：请先重新登记该当事人的送达，或由法官撤销生效记录");
     if (e->entry.text == NULL)
         return refuse(e->why, GZ_MALFORMED, "请填写理由，当事人可见 (--text)");
     if (docket_entry_has_code(wrong, DOCKET_BIT(FEE_PAID))) TRY(set_fee_paid(e->status, "0.00"));
@@ -130,6 +145,15 @@ static enum gz_err strike_docket_entry(struct manual_entry_context *e)
 
 /* --- determining the date on which a court decision becomes final ----------------------------- */
 
+static bool is_decision_being_published(const struct court_case_progress *c)
+{
+    for (int party = 1; party <= c->participants_n; party++)
+        if (court_case_find_publication(c, party) != NULL ||
+            service_find_publication(&c->docket, DOCKET_FINAL_SERVED, party) != NULL)
+            return true;
+    return false;
+}
+
 /* The program computes the day on which the decision becomes final, and the judge confirms it. The
  * judge may know more than the docket, such as that all parties have waived their appeals. He then
  * enters the day himself, with a reason. */
@@ -141,6 +165,9 @@ static enum gz_err fill_effective_date(struct manual_entry_context *e)
     char                           day[DATE_TEXT_SIZE];
     if (force.stage == FINALITY_CONFIRMED)
         return refuse(e->why, GZ_CONFLICT, "生效已登记：如日期有误，请先撤销原记录");
+    if (is_decision_being_published(e->progress))
+        return refuse(e->why, GZ_CONFLICT,
+                      "裁判文书的公告尚未期满或日期待更正，不能登记生效：已另行送达的，请先登记");
     TRY(require_late_appeals_decided(e->desk, e->suit->id, e->why));
     const struct bytes typed_day = json_member_bytes(e->typed_fields, "on");
     const bool         is_typed = typed_day.n > 0;
@@ -383,6 +410,8 @@ static enum gz_err validate_and_add_manual_entry(struct manual_entry_context *e)
     complete_entry_from_paper(e);
     TRY(appeal_docket_entry_add_details(&e->decoded, &e->entry, e->entry_fields, e->why));
     TRY(decision_papers_name_served(e->progress, &e->entry, e->entry_fields, e->why));
+    if (!manual_entry_has_code(e, "heard"))
+        TRY(service_entry_complete_typed(&e->progress->docket, &e->entry, e->entry_fields, e->why));
     TRY(hearing_attendance_validate_and_fill(e->progress, &e->entry, e->entry_fields, e->why));
     const struct docket_entry *known;
     TRY(find_duplicate_of_manual_entry(e, &known));

@@ -42,6 +42,8 @@ app_sources += files(
   'proposed_operative_part.c',
   'claim_after_repayments.c',
   'complaint_service.c',
+  'publication_expiry.c',
+  'service_entry.c',
   'jurisdiction_docket_entry.c',
   'jurisdiction_challenge_tasks.c',
   'match_judgment_to_case.c',

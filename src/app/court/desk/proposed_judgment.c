@@ -256,12 +256,11 @@ static enum gz_err decide_other_orders(struct proposed_judgment *j)
     return GZ_OK;
 }
 
-static bool was_served_by_publication(const struct docket *docket)
+/* A notice costs its fee, even if the party was then served in another way. */
+static bool was_published(const struct docket *docket)
 {
     DOCKET_EACH(e, docket)
-        if (docket_entry_has_code(e, DOCKET_BIT(SERVED) | DOCKET_BIT(HEARD)) &&
-            service_method_of_entry(e) == SERVICE_PUBLICATION)
-            return true;
+        if (service_method_of_entry(e) == SERVICE_PUBLICATION) return true;
     return false;
 }
 
@@ -275,8 +274,7 @@ static void decide_further_fees(struct proposed_judgment               *j,
     if (docket_find_last_entry(docket, DOCKET_BIT(PRESERVED), 0) != NULL ||
         (before_suit[0] != 0 && strcmp(before_suit, "无") != 0 && strcmp(before_suit, "否") != 0))
         p->preservation_fee = ASK(j, QUESTION_PRESERVATION_FEE).number;
-    if (was_served_by_publication(docket))
-        p->publication_fee = ASK(j, QUESTION_PUBLICATION_FEE).number;
+    if (was_published(docket)) p->publication_fee = ASK(j, QUESTION_PUBLICATION_FEE).number;
     j->defendants_court_fee = p->sums.fee;
     p->fee_total += p->preservation_fee + p->publication_fee;
     p->sums.fee =

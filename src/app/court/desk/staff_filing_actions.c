@@ -343,6 +343,7 @@ static enum gz_err strike_entries_of_replaced_defendant(struct staff_action_cont
 {
     static const char *const reasons[DOCKET_CODES_N] = {
         [DOCKET_SERVED] = "被告的证件号码已更正，须重新送达",
+        [DOCKET_PUBLISHED] = "被告的证件号码已更正，须重新送达",
         [DOCKET_DOMICILE] = "被告的证件号码已更正，须重新确认住所",
         [DOCKET_HEARD] = "被告的证件号码已更正，须重新登记出庭情况",
         [DOCKET_SETTLEMENT_REPLY] = "被告的证件号码已更正，须重新表态"};

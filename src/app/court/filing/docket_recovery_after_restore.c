@@ -118,6 +118,9 @@ static bool is_valid_docket_field(const char *name, const json_t *value)
                    {"late", is_json_boolean_value, false},
                    {"first_due", is_date_text, false},
                    {"way", is_short_json_string, false},
+                   {"published_on", is_date_text, false},
+                   {"service", is_short_json_string, false},
+                   {"serves", is_short_json_string, false},
                    {"court", is_court_code_within_max_length, false},
                    {"paper_of", is_docket_entry_reference, false}};
     if (strcmp(name, "text") == 0 || strcmp(name, "reason") == 0 || strcmp(name, "panel") == 0)

@@ -62,10 +62,10 @@ bool docket_entry_is_hidden_from_defendants(const struct docket_entry *e)
 {
     static const char *const keywords[] = {"保全", "查封",     "冻结",    "扣押",
                                            "和解", "调解方案", "还款方案"};
-    const docket_code_set    withheld = DOCKET_BIT(PRESERVED) | DOCKET_BIT(RELEASED) |
-                                     DOCKET_BIT(SERVED) | DOCKET_BIT(SERVICE_FAILED) |
-                                     DOCKET_BIT(DECISION_SERVED) | DOCKET_BIT(APPEAL_SERVED) |
-                                     DOCKET_BIT(RULING_SERVED) | DOCKET_BIT(FINAL_SERVED);
+    const docket_code_set    withheld =
+        DOCKET_BIT(PRESERVED) | DOCKET_BIT(RELEASED) | DOCKET_BIT(SERVED) |
+        DOCKET_BIT(SERVICE_FAILED) | DOCKET_BIT(PUBLISHED) | DOCKET_BIT(DECISION_SERVED) |
+        DOCKET_BIT(APPEAL_SERVED) | DOCKET_BIT(RULING_SERVED) | DOCKET_BIT(FINAL_SERVED);
     if (e->code != DOCKET_NOTICE) return docket_entry_has_code(e, withheld);
     for (size_t i = 0; i < COUNT_OF(keywords); i++)
         if (strstr(e->text, keywords[i]) != NULL) return true;

@@ -18,6 +18,7 @@
 #include "store/evidence/audit.h"
 #include "store/litigation/suit_table.h"
 #include "store/litigation/rights_waiver_request.h"
+#include "app/litigation/history/entered_service.h"
 
 #define DECIDED_MEANWHILE "本项已由他人办理：请刷新页面"
 
@@ -196,7 +197,7 @@ static enum gz_err copy_events_except_entry(const struct loan_history *history,
     struct loan_event          own = {.kind = EVENT_UNKNOWN};
     if (entry != NULL &&
         parse_stored_manual_entry(history, entry->field_values, &read, &why) == GZ_OK)
-        own = manual_entry_to_event(read, &out->pool);
+        own = entered_service_add_period(history, read, manual_entry_to_event(read, &out->pool));
     POOL_EACH(e, history->events) {
         if (loan_events_are_equal(e, &own)) own.kind = EVENT_UNKNOWN;
         else loan_event_list_add(out, *e);
@@ -239,7 +240,8 @@ static bool duplicates_entry_overruled_by_court(const struct loan_deadlines *loa
         if (e == old ||
             discrepancy_find_in_history(loan->history, CHECK_DATE_CONFLICT, e->record) == NULL)
             continue;
-        const struct loan_event known = manual_entry_to_event(e->field_values, &texts);
+        const struct loan_event known = entered_service_add_period(
+            loan->history, e->field_values, manual_entry_to_event(e->field_values, &texts));
         if (loan_events_are_equal(&known, event)) return true;
     }
     return false;
@@ -405,9 +407,11 @@ enum gz_err enter_manual_loan_event(struct deadline_action_request *x)
     if (kind == EVENT_FILED) TRY(fill_filing_event_defaults(x, old, typed));
     TRY(manual_entry_parse(history, typed, &x->entry, x->why));
     const struct manual_entry_form *form = manual_entry_form_of_event(event_shapes[kind].name);
-    const struct loan_event         event = manual_entry_to_event(x->entry, &others.pool);
+    struct loan_event               event = manual_entry_to_event(x->entry, &others.pool);
     TRY(pool_check_for_failed_allocation(&others.pool));
     TRY(entered_event_validate(history, &event, x->deadlines->today, x->why));
+    TRY(entered_service_check(history, x->entry, &event, x->why));
+    event = entered_service_add_period(history, x->entry, event);
     TRY(check_event_is_not_duplicate(x, history, old, &event));
     TRY(require_scan_or_reason(x, form, old));
     TRY(check_deadlines_calculable(x, history, &event));

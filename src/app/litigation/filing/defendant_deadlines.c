@@ -82,6 +82,16 @@ static struct working_day_date defendant_evidence_deadline(const struct docket *
                : last;
 }
 
+/* A publication is no event yet, so the general calculation has no last day for it. */
+static bool is_decision_published(const struct court_case_progress *c, uint64_t defendant_bits)
+{
+    DOCKET_EACH(e, &c->docket)
+        if (e->code == DOCKET_PUBLISHED && docket_entry_names_party_in_mask(e, defendant_bits) &&
+            e == court_case_find_publication(c, e->party))
+            return true;
+    return false;
+}
+
 enum gz_err defendant_deadlines_calculate(struct suit_as_filed *suit, uint64_t defendant_bits,
                                           const struct defendant_case_status *status,
                                           struct date today, struct defendant_deadlines *out)
@@ -113,6 +123,9 @@ enum gz_err defendant_deadlines_calculate(struct suit_as_filed *suit, uint64_t d
     if (ruling.kind == RULING_DISMISSAL && ruling.appealed_on.year == 0 &&
         days_since_1970_or_zero(ruling.appeal_by) >= days_since_1970_or_zero(today))
         out->by_deadline_code[LAST_DAY_APPEAL] = first_working_day_on_or_after(ruling.appeal_by);
+    if (status->appeal_by.year != 0 &&
+        is_decision_published(&suit->status.progress, defendant_bits))
+        out->by_deadline_code[LAST_DAY_APPEAL] = first_working_day_on_or_after(status->appeal_by);
     if (status->stage <= PARTY_HEARD)
         out->by_deadline_code[LAST_DAY_PROOF] =
             defendant_evidence_deadline(&suit->status.progress.docket, defendant_bits, today);

@@ -26,6 +26,7 @@ const struct debt_stop_wording debt_stop_wordings[STOP_CAUSES] = {
     [STOP_MEASURE_LIFTED] = {"measure_lifted", "影响欠款的措施已解除"},
     [STOP_UNMATCHED_MONEY] = {"unmatched_money", "还款记录可能重复、已冲正或未计入"},
     [STOP_EFFECT_UNKNOWN] = {"effect_unknown", "生效日不详"},
+    [STOP_EARLY_SERVICE] = {"early_service", "公告送达的日期或生效日过早"},
     [STOP_PAY_BY_UNKNOWN] = {"pay_by_unknown", "履行期限届满日不详"},
     [STOP_OTHER_BORROWER] = {"other_borrower", "同一合同编号下有另一借款人的记录"},
     [STOP_MARKED] = {"marked", "有影响欠款的事项"},

@@ -29,6 +29,7 @@ enum debt_stop_cause {
     STOP_EFFECT_UNKNOWN = 17,    /* only the day itself answers this (unknown_days.h) */
     STOP_PAY_BY_UNKNOWN = 18,    /* the time to pay may have ended after the balance's day */
     STOP_OTHER_BORROWER = 19,    /* only an assignment answers this (ledger_conflict.h) */
+    STOP_EARLY_SERVICE = 20,     /* the decision's publication leaves its effect in doubt */
     STOP_CAUSES
 };
 struct debt_stop {

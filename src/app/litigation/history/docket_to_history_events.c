@@ -14,6 +14,7 @@
 #include "host/json_type_conversions.h"
 #include "litigation/case/settlement_request_replies.h"
 #include "litigation/lenient_text_compare.h"
+#include "litigation/case/service.h"
 
 /* The most defendants, loan notes or assets that one event of a suit can list. */
 enum { NAMES_MAX = 100 };
@@ -159,6 +160,17 @@ enum gz_err docket_events_add_for_suit(const struct suit_as_filed               
     return loan_history_check_out_of_memory(history);
 }
 
+static void stop_for_early_service(const struct docket *d, struct loan_history *history,
+                                   struct suit_in_history *suit)
+{
+    const struct docket_entry *e = service_find_doubt_on_effect(d);
+    if (e == NULL || e->on.year == 0) return;
+    debt_stop_add(history, suit,
+                  (struct debt_stop){STOP_EARLY_SERVICE, e->on, iso_date_text_of(e->on).text,
+                                     "公告期满才视为送达，此后才起算上诉期。请联系法院更正。",
+                                     .is_from_old_data = e->is_too_early});
+}
+
 static enum gz_err add_filed_suit_to_history(struct suit_as_filed *on_file, const char *court_name,
                                              struct loan_history *history)
 {
@@ -177,6 +189,7 @@ static enum gz_err add_filed_suit_to_history(struct suit_as_filed *on_file, cons
         POOL_APPEND(&history->pool, suit->declaration.notes, &copy);
     }
     TRY(court_operative_part_add_to_suit(on_file, history, suit));
+    stop_for_early_service(&on_file->status.progress.docket, history, suit);
     return docket_events_add_for_suit(on_file, VIEWPOINT_OF_BANK, history);
 }
 

@@ -13,6 +13,7 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "store/litigation/rights_waiver_request.h"
+#include "app/litigation/history/entered_service.h"
 
 /* --- reading manual entries from the loan's records ------------------------------------------- */
 
@@ -288,6 +289,27 @@ static void add_reviewer_answer_to_history(const struct manual_entry *e,
             suit->difference = (struct optional_amount){true, e->shortfall};
 }
 
+/* Returns false while the publication's period runs. */
+static bool apply_publication_entry(const json_t *entry, struct loan_event *event,
+                                    struct loan_history *history)
+{
+    const bool decides_effect =
+        loan_event_kind_is_in(event, ON(DECISION_SERVED) | ON(FINAL_SERVED));
+    POOL_EACH(suit, history->suits)
+        if (decides_effect && bytes_equal_c_string(event->suit, suit->reference) &&
+            entered_service_is_too_early(history, entry, event))
+            debt_stop_add(history, suit,
+                          (struct debt_stop){STOP_EARLY_SERVICE, event->on, event->record,
+                                             "请更正本行登记的送达：选择送达方式，公告的填刊登日。",
+                                             .is_from_old_data = true});
+    *event = entered_service_add_period(history, entry, *event);
+    const int32_t day = loan_event_days_since_1970(event);
+    if (day <= days_since_1970_or_zero(history->day)) return true;
+    if (history->look_again.year == 0 || day < date_to_days(history->look_again))
+        history->look_again = event->on;
+    return false;
+}
+
 static enum gz_err add_manual_entry_to_history(const struct manual_entry *recorded,
                                                struct loan_history       *history)
 {
@@ -304,6 +326,9 @@ static enum gz_err add_manual_entry_to_history(const struct manual_entry *record
         loan_event_list_add(&history->enforcement_steps, event);
         return GZ_OK;
     }
+    if (entered_service_is_publication(event.kind, entry) &&
+        !apply_publication_entry(entry, &event, history))
+        return GZ_OK;
     /* If the court's docket states the party's domicile, that overrides the manual entry. The
      * docket's events are already in the history at this point. */
     const struct loan_event *domicile =
@@ -352,10 +377,16 @@ enum gz_err manual_entries_add_to_history(struct db *db, const struct loan_facts
     POOL_EACH(e, entries) {
         const bool waits = e->state == ENTERED_AWAITS_REVIEW;
         if ((!waits && e->state != ENTERED_IN_FORCE) || is_court_fee_entry(e)) continue;
+        if (entered_service_is_publication(e->kind, e->field_values)) continue;
         if (e->review != REVIEW_NONE) add_reviewer_answer_to_history(e, history);
         else if (e->loan_status == NULL) TRY(add_manual_entry_to_history(e, history));
         else if (waits) history->unreviewed_on = e->on;
     }
+    /* These come later, because their period depends on a domicile that may be entered later. */
+    POOL_EACH(e, entries)
+        if (e->state == ENTERED_IN_FORCE &&
+            entered_service_is_publication(e->kind, e->field_values))
+            TRY(add_manual_entry_to_history(e, history));
     unknown_days_place_events(history);
     return add_fee_entries_to_history(&entries, history);
 }

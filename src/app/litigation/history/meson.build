@@ -5,6 +5,7 @@ app_sources += files(
   'debt_json.c',
   'debt_stop.c',
   'due_by_complaint.c',
+  'entered_service.c',
   'other_borrower.c',
   'entered_suit.c',
   'hand_in.c',

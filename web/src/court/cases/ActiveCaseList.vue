@@ -31,16 +31,18 @@ const GROUPS = [
   ['decide', hasPermission('desk.rule') ? '待处理' : '待处理'],
   ['hearing', '开庭'],
   ['differing', '判项与文书不一致'],
+  ['early_service', '公告送达日期过早'],
   ['others', '待他方办理'],
 ] as const
 const groups = computed(() =>
   GROUPS.map(([key, name]) => ({ key, name, ...data.value![key] })).filter((g) => g.total),
 )
 const heading = computed(() => {
-  const { today: hearings, decide, differing } = data.value!
+  const { today: hearings, decide, differing, early_service } = data.value!
   const waiting = `${decide.total} 件${GROUPS[0][1]}`
   if (hearings) return `今日开庭 ${hearings} 件${decide.total ? `，另有 ${waiting}` : ''}`
   if (!decide.total && differing.total) return `${differing.total} 件判项待更正`
+  if (!decide.total && early_service.total) return `${early_service.total} 项公告送达待更正`
   return decide.total ? waiting : `暂无${GROUPS[0][1]}案件`
 })
 const dueDateBadgeTone = (groupKey: string, dueDate: string) => {

@@ -5,6 +5,7 @@ import { useKeyboardShortcuts } from '../../common/keyboard'
 import { session } from '../../common/session'
 import type { CourtCase, DocketStep } from './case-actions'
 import PartyDomicileQuestion from './PartyDomicileQuestion.vue'
+import { PUBLICATION_RULE } from './service'
 import PdfFilePicker from '../ui/PdfFilePicker.vue'
 import ActionFormPanel from '../ui/ActionFormPanel.vue'
 
@@ -40,7 +41,13 @@ watch(code, () => {
  * The docket steps that record service of a document and start a time limit whose length depends on
  * whether the party is domiciled in mainland China.
  */
-const SERVICE_STEP_CODES = ['served', 'jurisdiction_ruled', 'decision_served', 'appeal_served']
+const SERVICE_STEP_CODES = [
+  'served',
+  'jurisdiction_ruled',
+  'decision_served',
+  'appeal_served',
+  'final_served',
+]
 const partyWithUnknownDomicile = computed(() =>
   SERVICE_STEP_CODES.includes(code.value)
     ? props.parties.find((p) => `${p.place}` === `${input.party}` && p.domicile_question)
@@ -51,26 +58,36 @@ watch(
   () => partyWithUnknownDomicile.value?.place,
   () => (domicile.value = ''),
 )
+/** A publication has the day on which it appeared, in place of the day of service. */
+const isPublication = computed(() => input.way === 'publication')
+const hasOwnDay = computed(() => !isPublication.value || code.value === 'heard')
+const fields = computed(() =>
+  (form.value?.fields ?? []).filter(
+    ({ name }) => name !== (isPublication.value ? 'came_on' : 'published_on'),
+  ),
+)
 /** The server lets older programs omit the served paper and the result of an appeal. */
 const isNeeded = ({
   name,
   is_needed,
   choices = [],
 }: CourtCase['forms'][number]['fields'][number]) =>
-  is_needed || name === 'paper' || (code.value === 'appeal_decision' && choices.length > 1)
+  is_needed ||
+  ['paper', 'published_on'].includes(name) ||
+  (code.value === 'appeal_decision' && choices.length > 1)
 const isComplete = computed(
   () =>
     !!form.value &&
-    !!input.on &&
+    (!!input.on || !hasOwnDay.value) &&
     (!!paper.value || !form.value.needs_paper) &&
-    form.value.fields.every((f) => !isNeeded(f) || `${input[f.name] ?? ''}`.trim()),
+    fields.value.every((f) => !isNeeded(f) || `${input[f.name] ?? ''}`.trim()),
 )
 /** Whether the entered result is a court-mediated settlement (调解书), which has its own form. */
 const isMediation = computed(() => props.canMediate && input.result === 'mediation')
 const submitDocketStep = () => {
   if (isMediation.value) return emit('mediate')
   if (!form.value || !isComplete.value || props.isSending) return
-  const members = ['on', ...form.value.fields.map((f) => f.name)]
+  const members = [...(hasOwnDay.value ? ['on'] : []), ...fields.value.map((f) => f.name)]
   const step = Object.fromEntries(members.map((name) => [name, `${input[name] ?? ''}`.trim()]))
   if (partyWithUnknownDomicile.value && domicile.value)
     emit('domicile', partyWithUnknownDomicile.value.place, domicile.value)
@@ -94,11 +111,11 @@ useKeyboardShortcuts({ Escape: () => emit('close') })
         </select></label
       >
       <template v-if="form">
-        <label
+        <label v-if="hasOwnDay"
           >{{ isHearing || code === 'heard' ? '开庭日期' : '发生日期'
           }}<DayField v-model="input.on" :latest="isHearing ? undefined : today"
         /></label>
-        <label v-for="f in form.fields" :key="f.name" :class="{ wide: f.name === 'text' }"
+        <label v-for="f in fields" :key="f.name" :class="{ wide: f.name === 'text' }"
           >{{ f.label }}{{ isNeeded(f) ? '' : '（选填）' }}
           <select v-if="f.choices" v-model="input[f.name]">
             <option v-if="!isNeeded(f) && f.choices.every((c) => c.value)" value="">不选</option>
@@ -115,6 +132,7 @@ useKeyboardShortcuts({ Escape: () => emit('close') })
         />
       </template>
     </div>
+    <p v-if="isPublication" class="soft">{{ PUBLICATION_RULE }}送达日期由系统计算。</p>
     <p v-if="code === 'assigned'" class="soft">
       合议庭按署名顺序填写，如“审判长张三、审判员李四、人民陪审员王五”。独任审理的不填。
     </p>

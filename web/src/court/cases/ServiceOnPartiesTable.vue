@@ -8,6 +8,7 @@ import {
   type CourtCase,
   type DocketStep,
 } from './case-actions'
+import { publicationText, type Publication } from './service'
 
 /**
  * Shows which parties have been served with the complaint. Once the case is decided, it shows
@@ -27,6 +28,11 @@ const docketStepForParty = (stepCode: string, party: { place: number }) => ({
   code: stepCode,
   party: `${party.place}`,
 })
+/** A party who turns up during the period is served in another way. */
+const serviceButtonName = (publication?: Publication, hasFailed = false) => {
+  if (publication) return publication.published_on ? '登记另行送达' : '重新登记'
+  return hasFailed ? '登记再次送达' : '登记送达'
+}
 const confirmDecisionIsFinal = () =>
   queueDocketStep(props.courtCase, '确认生效', { code: 'effective', on: decision.value!.force_on! })
 
@@ -97,7 +103,13 @@ const nextSteps = computed(() => {
             >{{ monthDay(p.served_on) }}{{ p.how ? `，${p.how}` : '' }}</template
           >
           <template v-else>
-            <StatusBadge tone="warn" plain>{{
+            <StatusBadge
+              v-if="p.publication"
+              :tone="p.publication.published_on ? 'wait' : 'warn'"
+              plain
+              >{{ publicationText(p.publication) }}</StatusBadge
+            >
+            <StatusBadge v-else tone="warn" plain>{{
               p.failed_on ? `${monthDay(p.failed_on)}未能送达` : '未送达'
             }}</StatusBadge>
             <p v-if="canEnterDocketStep(service)">
@@ -107,7 +119,7 @@ const nextSteps = computed(() => {
                 :disabled="isDocketStepPending(courtCase, docketStepForParty(service, p))"
                 @click="$emit('enter', docketStepForParty(service, p))"
               >
-                {{ p.failed_on ? '登记再次送达' : '登记送达' }}
+                {{ serviceButtonName(p.publication, !!p.failed_on) }}
               </button>
             </p>
           </template>
@@ -137,6 +149,7 @@ const nextSteps = computed(() => {
           </button>
         </td>
         <td v-if="decision?.has_second">
+          <p v-if="p.final_publication">{{ publicationText(p.final_publication) }}</p>
           <template v-if="p.final_on">{{ monthDay(p.final_on) }}</template>
           <button
             v-else-if="canEnterDocketStep('final_served')"
@@ -145,7 +158,7 @@ const nextSteps = computed(() => {
             :disabled="isDocketStepPending(courtCase, docketStepForParty('final_served', p))"
             @click="$emit('enter', docketStepForParty('final_served', p))"
           >
-            登记送达
+            {{ serviceButtonName(p.final_publication) }}
           </button>
         </td>
       </tr>

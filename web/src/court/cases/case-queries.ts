@@ -17,12 +17,6 @@ export type HearingAttendance = ApiSchemas['CaseAttendance']
 export type PartyAttendance = ApiSchemas['AttendanceRow']
 
 export const ROLES = { plaintiff: '原告', defendant: '被告', third_party: '第三人' }
-export const SERVICE_METHODS = {
-  direct: '直接',
-  post: '邮寄',
-  electronic: '电子',
-  publication: '公告',
-}
 
 /**
  * Whether an obstacle to judgment belongs in the list of obstacles on the case's page. A party who

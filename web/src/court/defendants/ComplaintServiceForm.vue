@@ -9,7 +9,12 @@ import {
 } from '../cases/case-actions'
 import PartyDomicileQuestion from '../cases/PartyDomicileQuestion.vue'
 import ActionFormPanel from '../ui/ActionFormPanel.vue'
-import { SERVICE_METHODS } from '../cases/case-queries'
+import {
+  PUBLICATION_RULE,
+  SERVICE_METHODS,
+  serviceDayLabel,
+  serviceMembers,
+} from '../cases/service'
 
 /** The form for entering the date on which the complaint was served on a defendant. */
 const props = defineProps<{
@@ -18,10 +23,14 @@ const props = defineProps<{
 }>()
 const emit = defineEmits<{ close: [] }>()
 const on = ref('')
-const text = ref('')
+const way = ref('')
 const domicile = ref('')
 const recordServiceOfComplaint = () => {
-  const step = { code: 'served', party: props.defendant.place, on: on.value, text: text.value }
+  const step = {
+    code: 'served',
+    party: props.defendant.place,
+    ...serviceMembers(on.value, way.value),
+  }
   const caseForDefendant = { ...props.courtCase, defendants: [props.defendant.name] }
   if (domicile.value)
     queuePartyDomicileStep(caseForDefendant, props.defendant.place, domicile.value)
@@ -34,15 +43,19 @@ const recordServiceOfComplaint = () => {
   <ActionFormPanel
     name="登记送达"
     :title="`登记起诉状送达${defendant.label ?? defendant.name}`"
-    says="该被告的答辩期自送达次日起算。公告送达的，请在公告期满后登记。"
+    :says="`该被告的答辩期自送达次日起算。公告${PUBLICATION_RULE}`"
     @send="recordServiceOfComplaint"
   >
     <div class="fields">
-      <label>送达日期<DayField v-model="on" :latest="session?.today" /></label>
-      <label>送达方式（选填）<input v-model="text" list="ways" maxlength="100" /></label>
-      <datalist id="ways">
-        <option v-for="(word, way) in SERVICE_METHODS" :key="way" :value="`${word}送达`" />
-      </datalist>
+      <label
+        >送达方式（选填）<select v-model="way">
+          <option value="">不选</option>
+          <option v-for="(word, method) in SERVICE_METHODS" :key="method" :value="method">
+            {{ word }}
+          </option>
+        </select></label
+      >
+      <label>{{ serviceDayLabel(way) }}<DayField v-model="on" :latest="session?.today" /></label>
       <PartyDomicileQuestion
         v-if="defendant.domicile_question"
         v-model="domicile"

@@ -4,6 +4,7 @@ import { formatYuan } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { casePagePath } from '../cases/case-actions'
 import { panelIdForJudgmentObstacle } from '../dispute/disputed-issues'
+import { publicationText } from '../cases/service'
 import { defendantsPagePath } from '../defendants/defendant-actions'
 import {
   isAwaitingJudgment,
@@ -56,7 +57,8 @@ const needs = computed(() => {
   return [
     needsJudgmentUpload(courtCase) && '判决书未上传',
     hasUnconfirmedOperativePart(courtCase) && '判项待确认',
-    unserved.length && `判决书未送达${unserved.map((party) => party.label).join('、')}`,
+    unserved.length &&
+      `判决书未送达${unserved.map(({ label, publication }) => (publication ? `${label}（${publicationText(publication)}）` : label)).join('、')}`,
   ].flatMap((text) => (text ? [need(text, ['前往办理', casePagePath(courtCase)])] : []))
 })
 </script>

@@ -33,11 +33,54 @@ const blocked = computed(() =>
   undecided.value.filter((courtCase) => !ready.value.includes(courtCase)),
 )
 
+const saveDraftOptions = async (
+  courtCase: JointHearingCase,
+  changes: Partial<components['schemas']['JudgmentChoices']>,
+) => {
+  const { days, direct, fee = '' } = courtCase.draft!
+  await getDataOrThrow(
+    court.POST('/api/cases/{organisation}/{reference}/judgment', {
+      params: { path: pickCaseKeyFields(courtCase) },
+      body: { days: String(days), direct, fee, ...changes },
+    }),
+  ).catch((refused: Error) => {
+    throw new Error(`${caseNumberOrReference(courtCase)}及其后的案件未修改：${refused.message}`)
+  })
+  await props.refresh([courtCase])
+}
+
+/** 公告费 and 保全费 are typed beside their case, and saved before each download. */
+const typedFees = reactive(new Map<string, Record<string, string>>())
+const feesOf = (courtCase: JointHearingCase) =>
+  courtCase
+    .draft!.questions.filter(({ key }) => key.startsWith('fee_'))
+    .map(({ key, label, known }) => ({
+      key,
+      label,
+      value: typedFees.get(caseKeyString(courtCase))?.[key] ?? known ?? '',
+    }))
+const typeFee = (courtCase: JointHearingCase, key: string, event: Event) =>
+  typedFees.set(caseKeyString(courtCase), {
+    ...typedFees.get(caseKeyString(courtCase)),
+    [key]: (event.target as HTMLInputElement).value.trim(),
+  })
+const saveTypedFees = async () => {
+  for (const courtCase of ready.value) {
+    const fees = typedFees.get(caseKeyString(courtCase))
+    if (fees) await saveDraftOptions(courtCase, { answers: fees })
+    typedFees.delete(caseKeyString(courtCase))
+  }
+}
+const withoutFee = computed(
+  () => ready.value.filter((courtCase) => feesOf(courtCase).some(({ value }) => !value)).length,
+)
+
 const { isSending, refusal, attempt } = useFormSubmission()
 const saved = ref('')
 const downloadZip = (signing?: components['schemas']['JudgmentSigning']) =>
   attempt(async () => {
     const name = `判决书${signing ? '' : '草稿'}_${session.value?.today}.zip`
+    await saveTypedFees()
     await downloadResponseAsFile(
       '/api/judgments/drafts',
       { cases: undecided.value.map(pickCaseKeyFields), signing },
@@ -66,18 +109,7 @@ const isChoosing = ref(false)
  */
 const applyDraftOptionsToAllCases = () =>
   attempt(async () => {
-    for (const courtCase of ready.value) {
-      const body = { ...choices, fee: courtCase.draft?.fee ?? '' }
-      await getDataOrThrow(
-        court.POST('/api/cases/{organisation}/{reference}/judgment', {
-          params: { path: pickCaseKeyFields(courtCase) },
-          body,
-        }),
-      ).catch((refused: Error) => {
-        throw new Error(`${caseNumberOrReference(courtCase)}及其后的案件未修改：${refused.message}`)
-      })
-      await props.refresh([courtCase])
-    }
+    for (const courtCase of ready.value) await saveDraftOptions(courtCase, choices)
     isChoosing.value = false
     saved.value = ''
   })
@@ -103,7 +135,10 @@ const applyDraftOptionsToAllCases = () =>
         {{ withoutPanel }} 件普通程序案件由本人独任审理</label
       >
       <el-button type="primary" native-type="submit" :loading="isSending"
-        >下载 {{ ready.length }} 份定稿</el-button
+        >下载 {{ ready.length - withoutFee }} 份定稿</el-button
+      >
+      <span v-if="withoutFee" class="soft"
+        >另有 {{ withoutFee }} 件须先在下表填写费用，未收取的填 0</span
       >
     </form>
     <form v-if="isChoosing" class="bar" @submit.prevent="applyDraftOptionsToAllCases">
@@ -167,6 +202,14 @@ const applyDraftOptionsToAllCases = () =>
             生效后 {{ courtCase.draft!.days }} 日内；受理费{{
               courtCase.draft!.direct ? '直接向原告支付' : '向法院交纳'
             }}
+            <p v-for="{ key, label, value } in feesOf(courtCase)" :key="key">
+              <label class="fee"
+                >{{ label }}（元）<input
+                  :value="value"
+                  inputmode="decimal"
+                  @input="typeFee(courtCase, key, $event)"
+              /></label>
+            </p>
             <CaseJudgmentObstacles v-if="courtCase.obstacles.length" :court-case="courtCase" />
           </td>
         </tr>
@@ -182,6 +225,13 @@ const applyDraftOptionsToAllCases = () =>
 .sum {
   width: 140px;
 }
+label.fee {
+  display: inline-flex;
+  align-items: center;
+  gap: 8px;
+  white-space: nowrap;
+}
+label.fee input:not([type]),
 .bar label input.days:not([type]) {
   width: 80px;
 }

@@ -12,7 +12,14 @@ import {
   type ReloadCasesCallback,
   type JointHearingCase,
 } from './joint-hearing-cases'
-import { ROLES, SERVICE_METHODS } from '../cases/case-queries'
+import { ROLES } from '../cases/case-queries'
+import {
+  PUBLICATION_RULE,
+  SERVICE_METHODS,
+  publicationText,
+  serviceDayLabel,
+  serviceMembers,
+} from '../cases/service'
 
 /**
  * Records the service of the selected cases' judgments. No row is prefilled, because appeal periods
@@ -33,13 +40,24 @@ const groups = computed(() =>
       courtCase,
       rows: courtCase.judgment!.parties.map((party) => {
         const key = `${caseKeyString(courtCase)}/${party.party}`
-        return { ...party, ...typed.get(key), key }
+        const isEntered = !!(party.served_on ?? party.publication?.published_on)
+        return { ...party, ...typed.get(key), key, isEntered }
       }),
     })),
 )
 const unservedRows = computed(() =>
-  groups.value.flatMap(({ rows }) => rows.filter((row) => !row.served_on)),
+  groups.value.flatMap(({ rows }) => rows.filter((row) => !row.isEntered)),
 )
+const publishedCount = computed(
+  () =>
+    groups.value.flatMap(({ rows }) => rows).filter((row) => row.isEntered && !row.served_on)
+      .length,
+)
+const summary = computed(() => {
+  if (publishedCount.value)
+    return `${publishedCount.value} 人公告期未满，尚未送达；期满后由系统登记。`
+  return unservedRows.value.length ? '' : '以上判决书均已送达。'
+})
 const filled = computed(() => unservedRows.value.filter((row) => row.on))
 const editServiceRow = (rowKey: string, edits: ServiceDateAndMethod) =>
   typed.set(rowKey, { ...typed.get(rowKey), ...edits })
@@ -60,8 +78,7 @@ const recordServiceOnParty = async (
   courtCase: JointHearingCase,
   row: ServiceDateAndMethod & { key: string; party: number },
 ) => {
-  const text = row.method ? `${row.method}送达` : ''
-  const step = { code: 'decision_served', party: row.party, on: row.on, text }
+  const step = { code: 'decision_served', party: row.party, ...serviceMembers(row.on!, row.method) }
   try {
     await postJson(`/api${casePagePath(courtCase)}/docket`, step)
     entered.value++
@@ -74,7 +91,7 @@ const recordServiceForFilledRows = async () => {
   isSending.value = true
   refusals.clear()
   for (const { courtCase, rows } of groups.value) {
-    const filledRows = rows.filter((row) => row.on && !row.served_on)
+    const filledRows = rows.filter((row) => row.on && !row.isEntered)
     for (const row of filledRows) await recordServiceOnParty(courtCase, row)
     if (filledRows.length) await props.refresh([courtCase])
   }
@@ -96,12 +113,12 @@ const selectedOptionValue = (event: Event) => (event.target as HTMLSelectElement
   />
   <div v-else>
     <div v-if="unservedRows.length" class="bar">
-      <label for="served-on">送达日期</label>
+      <label for="served-on">{{ serviceDayLabel(common.method) }}</label>
       <DayField id="served-on" v-model="common.on" :latest="session?.today" />
       <fieldset class="choices" aria-label="送达方式">
-        <label v-for="method in SERVICE_METHODS" :key="method"
+        <label v-for="(word, method) in SERVICE_METHODS" :key="method"
           ><input v-model="common.method" type="radio" name="way" :value="method" />
-          {{ method }}</label
+          {{ word }}</label
         >
       </fieldset>
       <el-button
@@ -117,7 +134,7 @@ const selectedOptionValue = (event: Event) => (event.target as HTMLSelectElement
         <tr>
           <th scope="col" class="case">案号和被告</th>
           <th scope="col">当事人</th>
-          <th scope="col" class="day">送达日期</th>
+          <th scope="col" class="day">送达或公告刊登日期</th>
           <th scope="col" class="way">送达方式</th>
         </tr>
       </thead>
@@ -128,8 +145,11 @@ const selectedOptionValue = (event: Event) => (event.target as HTMLSelectElement
           </td>
           <td>
             {{ ROLES[row.role] }} {{ row.label }}
+            <p v-if="row.publication && !row.isEntered" class="refusal">
+              {{ publicationText(row.publication) }}
+            </p>
             <p
-              v-if="!row.served_on && refusals.has(row.key)"
+              v-if="!row.isEntered && refusals.has(row.key)"
               class="refusal"
               role="alert"
               data-refused
@@ -138,11 +158,12 @@ const selectedOptionValue = (event: Event) => (event.target as HTMLSelectElement
             </p>
           </td>
           <td v-if="row.served_on" colspan="2">{{ monthDay(row.served_on) }}已送达</td>
+          <td v-else-if="row.isEntered" colspan="2">{{ publicationText(row.publication!) }}</td>
           <template v-else>
             <td>
               <DayField
                 :model-value="row.on"
-                :label="`${row.label}的送达日期`"
+                :label="`${row.label}的${serviceDayLabel(row.method)}`"
                 :latest="session?.today"
                 @update:model-value="editServiceRow(row.key, { on: `${$event ?? ''}` })"
               />
@@ -154,7 +175,9 @@ const selectedOptionValue = (event: Event) => (event.target as HTMLSelectElement
                 @change="editServiceRow(row.key, { method: selectedOptionValue($event) })"
               >
                 <option value="">未填</option>
-                <option v-for="method in SERVICE_METHODS" :key="method">{{ method }}</option>
+                <option v-for="(word, method) in SERVICE_METHODS" :key="method" :value="method">
+                  {{ word }}
+                </option>
               </select>
             </td>
           </template>
@@ -170,12 +193,11 @@ const selectedOptionValue = (event: Event) => (event.target as HTMLSelectElement
           @click="recordServiceForFilledRows"
           >登记送达（{{ filled.length }} 人）</el-button
         >
-        <span class="soft">请按送达回证填写。未填日期的不登记；公告送达的，填视为送达之日。</span>
+        <span class="soft">请按送达回证填写。未填日期的不登记。公告{{ PUBLICATION_RULE }}</span>
       </template>
       <span role="status" :class="{ refusal: refusedCount }"
         >{{ entered ? `已登记 ${entered} 人。` : ''
-        }}{{ refusedCount ? `${refusedCount} 人登记失败，原因见各行。` : ''
-        }}{{ unservedRows.length ? '' : '以上判决书均已送达。' }}</span
+        }}{{ refusedCount ? `${refusedCount} 人登记失败，原因见各行。` : '' }}{{ summary }}</span
       >
     </div>
   </div>

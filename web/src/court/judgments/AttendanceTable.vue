@@ -8,12 +8,8 @@ import StatusBadge from '../../common/StatusBadge.vue'
 import { session } from '../../common/session'
 import { court } from '../client'
 import { useFormSubmission } from '../ui/form-submission'
-import {
-  ROLES,
-  SERVICE_METHODS,
-  type HearingAttendance,
-  type PartyAttendance,
-} from '../cases/case-queries'
+import { ROLES, type HearingAttendance, type PartyAttendance } from '../cases/case-queries'
+import { SERVICE_METHODS, serviceDayLabel } from '../cases/service'
 
 /**
  * Records the hearing attendance of all parties in one or more cases with a single submission. The
@@ -21,7 +17,7 @@ import {
  */
 const props = defineProps<{ cases: HearingAttendance[] }>()
 const emit = defineEmits<{ entered: [] }>()
-type AttendanceInput = Pick<PartyAttendance, 'result' | 'came_on' | 'way'>
+type AttendanceInput = Pick<PartyAttendance, 'result' | 'came_on' | 'published_on' | 'way'>
 const changes = reactive(new Map<string, Partial<AttendanceInput>>())
 
 const groups = computed(() =>
@@ -43,8 +39,13 @@ const unrecordedRows = computed(() => rows.value.filter((row) => !row.is_entered
 const rowsWithoutMethod = computed(() =>
   unrecordedRows.value.filter((row) => row.result === 'absent' && !row.way),
 )
+/** The member that holds the day which the user types for a summons of this way. */
+const dayMember = (way: AttendanceInput['way']) =>
+  way === 'publication' ? 'published_on' : 'came_on'
 const incompleteRows = computed(() =>
-  unrecordedRows.value.filter((row) => row.result === 'absent' && !(row.came_on && row.way)),
+  unrecordedRows.value.filter(
+    (row) => row.result === 'absent' && !(row[dayMember(row.way)] && row.way),
+  ),
 )
 const editAttendanceRow = (rowKey: string, edits: Partial<AttendanceInput>) =>
   changes.set(rowKey, { ...changes.get(rowKey), ...edits })
@@ -62,7 +63,10 @@ const applySummonsToAbsentParties = () => {
   const { came_on, way } = summons.value
   for (const row of unrecordedRows.value)
     if (row.result === 'absent')
-      editAttendanceRow(row.key, { came_on: came_on || row.came_on, way: way ?? row.way })
+      editAttendanceRow(row.key, {
+        way: way ?? row.way,
+        ...(came_on && { [dayMember(way ?? row.way)]: came_on }),
+      })
 }
 
 const { isSending, refusal, attempt } = useFormSubmission()
@@ -75,8 +79,10 @@ const submitAttendance = () =>
         hearing_on,
         parties: caseRows
           .filter((row) => !row.is_entered)
-          .map(({ party, result, came_on, way }) =>
-            result === 'absent' ? { party, result, came_on, way } : { party, result },
+          .map(({ party, result, way, ...row }) =>
+            result === 'absent'
+              ? { party, result, way, [dayMember(way)]: row[dayMember(way)] }
+              : { party, result },
           ),
       }))
       .filter((courtCase) => courtCase.parties.length)
@@ -114,7 +120,7 @@ const submitAttendance = () =>
         <tr>
           <th scope="col">当事人</th>
           <th scope="col">出庭</th>
-          <th scope="col">传票送达日期</th>
+          <th scope="col">传票送达或公告刊登日期</th>
           <th scope="col">送达方式</th>
         </tr>
       </thead>
@@ -149,10 +155,12 @@ const submitAttendance = () =>
           <template v-if="row.result === 'absent'">
             <td>
               <DayField
-                :model-value="row.came_on"
-                :label="`${row.label}的传票送达日期`"
+                :model-value="row[dayMember(row.way)]"
+                :label="`${row.label}的传票${serviceDayLabel(row.way)}`"
                 :latest="session?.today"
-                @update:model-value="editAttendanceRow(row.key, { came_on: `${$event ?? ''}` })"
+                @update:model-value="
+                  editAttendanceRow(row.key, { [dayMember(row.way)]: `${$event ?? ''}` })
+                "
               />
             </td>
             <td>
