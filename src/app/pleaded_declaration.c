@@ -54,3 +54,26 @@ struct identifier_list pleaded_declaration_list_notes(const json_t *suit, struct
     }
     return numbers;
 }
+
+/* If no defendant is known to be a debtor, any of them may have succeeded the borrower. */
+bool pleaded_declaration_must_reach(struct declaration_addressees       list,
+                                    const struct declaration_addressee *one)
+{
+    bool has_debtor = false;
+    POOL_EACH(other, list) {
+        if (other->is_borrower && (other->is_party || other->served_day != 0)) return other == one;
+        has_debtor |= other->is_party && other->is_debtor;
+    }
+    return one->is_party && (one->is_debtor || !has_debtor);
+}
+
+struct date pleaded_declaration_service_day(struct declaration_addressees list)
+{
+    int32_t last = 0;
+    POOL_EACH(one, list) {
+        if (!pleaded_declaration_must_reach(list, one)) continue;
+        if (one->served_day == 0) return (struct date){0};
+        if (one->served_day > last) last = one->served_day;
+    }
+    return last == 0 ? (struct date){0} : date_of_days(last);
+}

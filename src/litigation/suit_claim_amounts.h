@@ -85,6 +85,7 @@ struct suit_derived {
     struct date                   next, first_drawn, last_maturity;
     /* The earliest days on which a notice, and the service of a complaint, accelerated a note. */
     struct date                   accelerated_on, complaint_served_on;
+    bool                          served_on_successors; /* the borrowers were gone by that day */
     /* This complaint declares `declared_principal` due, as the suit_declared_base items show. */
     bool                          declares_due;
     struct money                  declared_principal;

@@ -226,6 +226,18 @@ static struct bytes deceased_borrower_name(const struct suit_derived *d)
     return estate;
 }
 
+/* A borrower who has died since the service was served himself. */
+static bool was_served_on_successors(const struct suit_derived *d)
+{
+    const struct suit_party *p = d->borrowers.first;
+    if (d->complaint_served_on.year == 0) return false;
+    for (size_t i = 0; i < d->borrowers.n; i++)
+        if (!p[i].inherits_debt || p[i].stands_for->on.year == 0 ||
+            date_to_days(p[i].stands_for->on) > date_to_days(d->complaint_served_on))
+            return false;
+    return d->borrowers.n > 0;
+}
+
 static enum gz_err filter_signers(struct arena *arena, const struct suit_facts *s, const char *role,
                                   struct suit_struct_array *out)
 {
@@ -266,5 +278,6 @@ enum gz_err suit_derive_and_group_defendants(struct arena *arena, struct suit_fa
     TRY(group_guarantors_by_terms(arena, d));
     TRY(group_successors_by_debtor(arena, s, d));
     d->estate = deceased_borrower_name(d);
+    d->served_on_successors = was_served_on_successors(d);
     return GZ_OK;
 }

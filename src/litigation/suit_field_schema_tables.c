@@ -475,6 +475,7 @@ static const struct suit_field_schema derived_facts[] = {
     FACT(derived, DATE, last_maturity, .from = "/claim/notes"),
     FACT(derived, DATE, accelerated_on, .from = "/claim/notes"),
     FACT(derived, DATE, complaint_served_on, .from = "/claim/notes"),
+    FACT(derived, TRUTH, served_on_successors, .from = "/defendants"),
     FACT(derived, TRUTH, declares_due, .from = "/notes"),
     FACT(derived, MONEY, declared_principal, .from = "/result/notes"),
     FACT(derived, LIST, later_declared, .group = &declared_group, .from = "/result/notes"),

@@ -147,8 +147,8 @@ def check_succession(w):
 
 def check_several_grounds(w):
     loan = Loan(w, SPOUSE, amend=lambda loan: loan.add("loan.party", SPOUSE | {"role": "保证人"}))
-    says("a co-borrower's guarantee is not denied", loan.papers(),
-         ["孙立峰为上述债务提供保证", "担保人：孙立峰"])
+    says("a co-borrower's guarantee is not denied, but reserved", loan.papers(),
+         ["孙立峰为上述债务提供保证", "担保人：孙立峰", "保留对孙立峰的保证担保权利"])
     check("the court takes that suit", loan.file().get("court"))
 
     loan = Loan(w, {**SPOUSE, "role": "抵押人"}, **{"guarantor.name": "孙立峰"})

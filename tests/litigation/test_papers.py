@@ -316,6 +316,16 @@ def declared_due():
              "送达借款人之日前按年利率", "自送达之日")
 
 
+def served_before_amendment():
+    suit = example("repriced-rate")
+    suit["notes"][0]["due_by_complaint"] = True
+    suit["claim"]["notes"][0]["accelerated_on"] = "2026-05-06"
+    for died_on, addressee in (("2026-05-01", "借款人的债务承担人"), ("2026-05-07", "借款人")):
+        suit["defendants"][0]["stands_for"] = {"name": "沈怀𠮷", "why": "died", "on": died_on}
+        says("the complaint was served on heirs only if the borrower was dead by then",
+             rows(suit)["B3"], f"起诉状副本已于2026年5月6日送达{addressee}。")
+
+
 def heirs():
     suit = example("repriced-rate")
     first = suit["defendants"][0]
@@ -483,7 +493,7 @@ def described():
 def main():
     for part in (examples, sources, described, rules, several_at_once, declared_due, heirs,
                  foreigners, securities, many_notes, plain_text, bankruptcy, refusals, own_form,
-                 own_sentences):
+                 own_sentences, served_before_amendment):
         part()
     return 1 if FAILED else 0
 

@@ -165,6 +165,23 @@ enum pleaded_heirship complaint_prose_heirship(const char *text, const char *nam
     return found;
 }
 
+/* Reads 判令被告甲、乙（在所得丙遗产…）共同偿还原告借款本金. */
+int complaint_prose_is_debtor(const char *claims, const char *name)
+{
+    const char *end = strstr(claims, "偿还原告借款本金"), *at = strstr(claims, "判令被告");
+    if (end == NULL || at == NULL || at > end) return PLEADED_UNREAD;
+    at += strlen("判令被告");
+    if (words_any_in((struct bytes){(const uint8_t *)at, (size_t)(end - at)},
+                     WORDS("，", "。", "；", "\n", "被告", "判决", "立即", "连带")))
+        return PLEADED_UNREAD;
+    while (at < end) {
+        const struct bytes one =
+            consume_until(&at, WORDS("、", "（在所得", "在所得", "共同偿还", "偿还原告借款本金"));
+        if (bytes_eq(one, bytes_str(name))) return 1;
+    }
+    return 0;
+}
+
 /* --- interest and acceleration ---------------------------------------------------------------- */
 
 int complaint_prose_day_base(const char *method)

@@ -19,6 +19,9 @@ bool                  complaint_prose_mentions_limit(const char *claims, const c
 int                   complaint_prose_months(const char *terms);
 /* Reads whether the text limits the liability of the defendant `name` to an estate. */
 enum pleaded_heirship complaint_prose_heirship(const char *text, const char *name);
+/* Reads whether the defendant `name` is among those asked to repay the principal: 1, 0, or
+ * PLEADED_UNREAD. */
+int                   complaint_prose_is_debtor(const char *claims, const char *name);
 /* Returns the days of a year for interest, 360 or 365, or PLEADED_UNREAD. */
 int                   complaint_prose_day_base(const char *method);
 /* Returns the day, from 1970, on which the acceleration notice arrived, or PLEADED_UNREAD. */

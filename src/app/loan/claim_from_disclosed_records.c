@@ -3,6 +3,7 @@
 #include "app/loan/loan_claim_calculation.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
+#include "litigation/fen_amounts_and_rates.h"
 #include "litigation/loan/loan_remainder.h"
 #include "litigation/loan_event.h"
 
@@ -58,6 +59,29 @@ static enum gz_err add_full_repayment_plan(const struct loan_note *n, json_t *no
                                           : json_put(note, "pay_days", json_incref(pay_days));
 }
 
+/* Adds the changes of the note's rate after the cutoff, through which a judge may count on. The
+ * complaint names the rate at its cutoff, and a judgment must not exceed it. LAW 民事诉讼法#211 */
+static enum gz_err add_later_rate_changes(const struct loan_note *n, int32_t cutoff, json_t *note)
+{
+    const size_t  first = value_timeline_period_index(&n->rates, cutoff) + 1;
+    const int64_t claimed = n->rates.periods[first - 1].value;
+    int64_t       in_force = claimed;
+    for (size_t i = first; i < n->rates.n; i++) {
+        const struct value_timeline_period later = n->rates.periods[i];
+        const int64_t                      rate = later.value < claimed ? later.value : claimed;
+        json_t                            *steps = json_object_get(note, "rate_steps");
+        char                               text[RATE_TEXT_SIZE];
+        if (rate == in_force || json_array_size(steps) == CLAIM_RATE_STEPS_MAX) continue;
+        in_force = rate;
+        if (steps == NULL) TRY(json_put(note, "rate_steps", steps = json_array()));
+        TRY(json_append(
+            steps,
+            JSON_OBJECT_OF(PUT("from", day_number_to_json(later.first_day)),
+                           PUT("annual_rate", json_string(rate_format_as_percent(rate, text))))));
+    }
+    return GZ_OK;
+}
+
 enum gz_err claim_from_disclosed_records(const struct voucher *records, struct date cutoff,
                                          struct date served_on, json_t *costs, json_t **out)
 {
@@ -82,7 +106,9 @@ enum gz_err claim_from_disclosed_records(const struct voucher *records, struct d
         const struct loan_note *note = &claim.calculation.notes[i];
         if (!note->is_sued) continue;
         drawn += note->drawn;
-        TRY(add_full_repayment_plan(note, json_array_get(asked, sued_n++)));
+        json_t *input = json_array_get(asked, sued_n++);
+        TRY(add_full_repayment_plan(note, input));
+        TRY(add_later_rate_changes(note, days_since_1970_or_zero(cutoff), input));
     }
     if (json_object_set_new(claim.result_json, "drawn", json_of_money(money_of_fen(drawn))) != 0 ||
         json_object_set(claim.result_json, "question", claim.input_json) != 0)

@@ -1,5 +1,5 @@
 /* Finds in the docket when the complaint reached the borrower. A loan that the complaint declares
- * due falls due on that day. The bank follows the same rule (history/due_by_complaint.h). */
+ * due falls due on that day. The rule is shared with the bank (app/pleaded_declaration.h). */
 #pragma once
 #include "app/court/desk/case_disputed_issues.h"
 

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "app/litigation/history/suit_progress.h"
+#include "app/pleaded_declaration.h"
 
 /* --- finding the day of service --------------------------------------------------------------- */
 
@@ -14,32 +15,27 @@ static int32_t first_service_on(const struct loan_history *h, const char *suit, 
         if (e->kind == EVENT_SERVED && bytes_equal_c_string(e->suit, suit) &&
             bytes_equal_c_string(e->party, party) && loan_event_days_since_1970(e) < first)
             first = loan_event_days_since_1970(e);
-    return first;
-}
-
-/* Returns the day by which all who are sued in the borrower's place were served, such as his heirs.
- * If only sureties are sued, one of them has succeeded him, so all of them count. */
-static int32_t service_on_successors(const struct loan_history *h, const char *suit)
-{
-    int32_t on_debtors = 0, on_all = 0;
-    POOL_EACH(party, h->parties) {
-        if (!suit_has_current_defendant(h, suit, party->key)) continue;
-        const int32_t day = first_service_on(h, suit, party->key);
-        if (day > on_all) on_all = day;
-        if (day > on_debtors && !party->is_guarantor && !party->is_owner) on_debtors = day;
-    }
-    return on_debtors != 0 ? on_debtors : on_all != 0 ? on_all : LOAN_NEVER;
+    return first == LOAN_NEVER ? 0 : first;
 }
 
 struct date due_by_complaint_service_day(const struct loan_history *h, const char *suit)
 {
-    const char              *borrower = loan_history_borrower_key(h);
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    struct declaration_addressees       list = {0};
+    const char                         *borrower = loan_history_borrower_key(h);
+    POOL_EACH(party, h->parties) {
+        const struct declaration_addressee one = {
+            .is_borrower = borrower != NULL && strcmp(party->key, borrower) == 0,
+            .is_party = suit_has_current_defendant(h, suit, party->key),
+            .is_debtor = !party->is_guarantor && !party->is_owner,
+            .served_day = first_service_on(h, suit, party->key)};
+        POOL_APPEND(&pool, list, &one);
+    }
     const struct loan_event *end = suit_event_ending_without_judgment(h, suit);
-    int32_t day = borrower == NULL ? LOAN_NEVER : first_service_on(h, suit, borrower);
-    if (day == LOAN_NEVER && (borrower == NULL || !suit_has_current_defendant(h, suit, borrower)))
-        day = service_on_successors(h, suit);
-    const bool had_ended = end != NULL && loan_event_days_since_1970(end) < day;
-    return day == LOAN_NEVER || had_ended ? (struct date){0} : date_of_days(day);
+    const struct date        day = pleaded_declaration_service_day(list);
+    const bool               had_ended =
+        end != NULL && loan_event_days_since_1970(end) < days_since_1970_or_zero(day);
+    return pool.has_failed || had_ended ? (struct date){0} : day;
 }
 
 /* --- adding the effects to the history -------------------------------------------------------- */

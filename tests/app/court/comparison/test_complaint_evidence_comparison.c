@@ -3,6 +3,7 @@
 
 #include "app/court/filing_json_helpers.h"
 #include "app/loan/claim_from_disclosed_records.h"
+#include "host/json_path.h"
 #include "host/json_ref.h"
 #include "app/court/quoted_json.h"
 #include "never_says.h"
@@ -399,6 +400,31 @@ static void only_whole_records_without_a_period_match(void **state)
     assert_review(WHOLE "；2026年7月2日至2026年8月20日（49天），该期间无法排除遗漏", "");
 }
 
+static void deliver_rate(const char *from, const char *rate)
+{
+    char text[256];
+    (void)snprintf(text, sizeof text,
+                   "{'id':'%s','seq':%zu,'kind':'loan.rate','fields':{'contract_no':'HT-1',"
+                   "'rate':'%s','from':'%s','occurred_at':'%sT10:00:00+08:00'}}",
+                   from, 10 + json_array_size(delivered), rate, from, from);
+    json_array_append_new(delivered, read_quoted(text));
+}
+
+static void a_judge_counts_on_with_later_rates_up_to_the_claimed_one(void **state)
+{
+    DEFER(complaint_comparison_outcome_fini) struct complaint_comparison_outcome compared = {0};
+    DEFER(json_unref)
+    json_t *wanted = read_quoted("[{'from':'2026-08-03','annual_rate':'4.1'},"
+                                 "{'from':'2026-08-10','annual_rate':'4.6'}]");
+    (void)state;
+    deliver_cited_records(CHAIN_COMPLETE);
+    deliver_rate("2026-08-03", "4.1");
+    deliver_rate("2026-08-10", "5");
+    compare_filing(&compared);
+    assert_true(json_equal(
+        json_path_get(compared.recalculated_claim, "question/notes/0/rate_steps"), wanted));
+}
+
 /* By hand: 10,000.00 on 07-21 pays 2,312.78, 383.33 and 8.87 of interest. The principal left,
  * 92,704.98, bears 177.68 in ten more days. */
 static void an_omitted_repayment_counts_once_and_is_a_mismatch(void **state)
@@ -775,6 +801,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(only_whole_records_without_a_period_match, read_suit,
                                         free_suit),
         cmocka_unit_test_setup_teardown(an_omitted_repayment_counts_once_and_is_a_mismatch,
+                                        read_suit, free_suit),
+        cmocka_unit_test_setup_teardown(a_judge_counts_on_with_later_rates_up_to_the_claimed_one,
                                         read_suit, free_suit),
         cmocka_unit_test_setup_teardown(a_later_repayment_is_listed_until_an_amendment_includes_it,
                                         read_suit, free_suit),
