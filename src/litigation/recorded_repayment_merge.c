@@ -35,10 +35,10 @@ static bool is_same_payment(struct claim_payment a, struct claim_payment b)
 
 /* --- deducting small repayments unasked ------------------------------------------------------- */
 
-static bool is_between_complaint_and_decision(const struct recorded_repayment *r,
-                                              struct date                      decided_on)
+/* A payment may precede the complaint's day and yet be recorded only after its draft. */
+static bool is_news_before_decision(const struct recorded_repayment *r, struct date decided_on)
 {
-    return r->relation == REPAYMENT_LATER &&
+    return (r->relation == REPAYMENT_LATER || r->relation == REPAYMENT_OMITTED) &&
            (decided_on.year == 0 || date_to_days(r->paid.date) < date_to_days(decided_on));
 }
 
@@ -47,9 +47,9 @@ void recorded_repayments_mark_small(struct recorded_repayments *recorded, struct
 {
     fen total = 0;
     POOL_EACH(r, *recorded)
-        if (is_between_complaint_and_decision(r, decided_on)) total += money_fen(r->paid.amount);
+        if (is_news_before_decision(r, decided_on)) total += money_fen(r->paid.amount);
     POOL_EACH(r, *recorded)
-        r->is_small = total <= SMALL_TOTAL_FEN && is_between_complaint_and_decision(r, decided_on);
+        r->is_small = total <= SMALL_TOTAL_FEN && is_news_before_decision(r, decided_on);
 }
 
 void recorded_repayments_adopt_small(struct recorded_repayments *recorded)

@@ -64,8 +64,8 @@ struct recorded_repayments {
     size_t                     n;
 };
 
-/* Marks the repayments after the complaint as small, if they total at most 1.00 yuan. Those from
- * the day of a decision on (year 0: there is none) are left out, since it cannot allow for them. */
+/* Marks the repayments that the complaint lacks as small, if they total at most 1.00 yuan. Those
+ * from a decision's day on (year 0: there is none) are left out, since it cannot allow for them. */
 void recorded_repayments_mark_small(struct recorded_repayments *recorded, struct date decided_on);
 /* Adopts the small repayments on which the judge has not ruled. Call it before the merge. */
 void recorded_repayments_adopt_small(struct recorded_repayments *recorded);

@@ -124,6 +124,7 @@ static void later_payments_up_to_one_yuan_need_no_ruling(void **state)
         clear_case(state);
         record_sweep(1, 18);
         record_sweep(2, second);
+        rows->relation = REPAYMENT_OMITTED; /* It was recorded after the complaint's draft. */
         assert_int_equal(count_deducted_unasked((struct date){0}), second == 82 ? 2 : 0);
         assert_int_equal(recorded_repayment_awaits_ruling(rows), second == 83);
     }

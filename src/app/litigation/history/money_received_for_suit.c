@@ -8,8 +8,7 @@
 #include "host/json_ref.h"
 #include "litigation/judged/duplicate_payment.h"
 
-/* Inserts the payment `m` into the list in date order, after all other payments of the same day. */
-static void insert_payment_by_day(struct received_payment_list *list, struct received_payment m,
+void received_payment_list_insert(struct received_payment_list *list, struct received_payment m,
                                   struct memory_pool *pool)
 {
     POOL_APPEND(pool, *list, &m);
@@ -183,16 +182,16 @@ void suit_collect_received_money(const struct suit_repayment_filter *scope,
         if (!repayment_matches_suit_filter(scope, e)) continue;
         if (loan_entry_text_is(e, LOAN_CHANNEL, "减免")) suit->waived_fen += repayment_total_fen(e);
         else
-            insert_payment_by_day(&repayments,
-                                  received_payment_from_repayment(scope, e, suit, pool), pool);
+            received_payment_list_insert(
+                &repayments, received_payment_from_repayment(scope, e, suit, pool), pool);
     }
     POOL_EACH(e, suit->entries)
         if (judgment_entry_is_in_force(e, ENTRY_IS_MONEY_RECEIVED))
-            insert_payment_by_day(&transfers, received_payment_from_transfer(e), pool);
+            received_payment_list_insert(&transfers, received_payment_from_transfer(e), pool);
     pair_received_money(suit, transfers, repayments, pool);
     POOL_EACH(m, repayments)
-        if (m->amount > 0) insert_payment_by_day(&suit->received_payments, *m, pool);
-    POOL_EACH(m, transfers) insert_payment_by_day(&suit->received_payments, *m, pool);
+        if (m->amount > 0) received_payment_list_insert(&suit->received_payments, *m, pool);
+    POOL_EACH(m, transfers) received_payment_list_insert(&suit->received_payments, *m, pool);
 }
 
 int64_t fen_of_payment_in_bank_books(const struct received_payment *m)

@@ -38,6 +38,9 @@ struct received_payment {
 
     bool is_from_old_data; /* duplicate_payment.h */
 };
+/* Inserts the payment in date order, after all other payments of the same day. */
+void    received_payment_list_insert(struct received_payment_list *list, struct received_payment m,
+                                     struct memory_pool *pool);
 /* Returns the list as a new JSON array, for the web UI and the cache. */
 json_t *received_payment_list_encode(struct received_payment_list list);
 

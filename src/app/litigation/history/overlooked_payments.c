@@ -1,26 +1,43 @@
 #include "app/litigation/history/overlooked_payments.h"
 
+#include "app/litigation/history/suit_at_court.h"
+#include "app/litigation/history/suit_progress.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
 #include "app/loan/loan_claim_calculation.h"
+#include "base/beijing.h"
 #include "host/json_path.h"
 #include "host/json_type_conversions.h"
+#include "store/litigation/motion_row.h"
+#include "store/litigation/website_filing.h"
 
 struct search {
-    struct suit_repayment_filter any_day; /* the suit's notes */
-    int32_t                      end_day; /* later repayments reach the debt in the usual way */
+    struct suit_repayment_filter any_day;          /* the suit's notes */
+    int32_t                      first_listed_day; /* from then on, repayments are in the list */
+    int32_t                      decided_on;
     const struct operative_part *part;
     uint64_t                     drafted_seq;
-    /* How the judgment compares with the draft, whose day must be that of the judgment's sums. */
+    /* How the judgment's sums compare with those of the draft. */
     bool                         has_day, has_principal, has_interest;
+    int64_t                      shortfall; /* the fen by which they are lower, without costs */
     struct dated_sums            counted; /* the days of the payments that the draft has counted */
+    /* Who may have calculated anew from the loan's records. */
+    bool                         is_at_platform, is_counted_through_service;
+    int64_t amended_ms; /* the last change of an amendment that the court has; 0: none */
 };
 
-/* Returns the fen of an entry that is a repayment recorded after the draft; else 0. */
+static const struct voucher_record *record_of(const struct search *s, const struct loan_entry *e)
+{
+    return &s->any_day.facts->rows.records[e->record_index];
+}
+
+/* Returns the fen of a repayment that was recorded after the draft, and on a day that the
+ * judgment's sums cover; else 0. */
 static int64_t newly_repaid_fen(const struct search *s, const struct loan_entry *e)
 {
     const int64_t amount = fen_repaid_on_suit_notes(&s->any_day, e);
-    const bool    is_new = s->any_day.facts->rows.records[e->record_index].seq > s->drafted_seq;
-    return is_new && e->day < s->end_day ? amount : 0;
+    const bool    is_covered =
+        e->day < s->first_listed_day || e->day <= operative_part_day_of_sums(s->part);
+    return is_covered && record_of(s, e)->seq > s->drafted_seq ? amount : 0;
 }
 
 /* Whether only the rule that the claim's payments are not deducted again covers the entry's day. */
@@ -56,6 +73,25 @@ static bool awards_interest_of_draft(const struct operative_part *p, struct loan
     return awarded == loan_sums_total(claimed) - claimed.principal;
 }
 
+static enum gz_err find_recalculations(struct db *db, struct loaded_suit *loaded, struct search *s)
+{
+    DEFER(buf_fini) struct buf list = {0};
+    const struct motion_head  *heads;
+    const struct suit_filings *filings;
+    struct website_filing_row  website;
+    TRY(motion_heads_of_suit(db, loaded->row->id, &list));
+    for (size_t i = 0; i < motion_summaries_as_array(&list, &heads); i++)
+        if (strcmp(heads[i].kind, "amendment") == 0 && motion_state_is_at_court(heads[i].state) &&
+            heads[i].changed_ms > s->amended_ms)
+            s->amended_ms = heads[i].changed_ms;
+    TRY(loaded_suit_get_filings(loaded, &filings));
+    if (suit_at_court_route(loaded->row->state, filings) != SUIT_ROUTE_ONLINE) return GZ_OK;
+    const enum gz_err e = website_filing_get(db, filings->first_instance->row.id, &website);
+    s->is_at_platform = e == GZ_MISSING;
+    return s->is_at_platform ? GZ_OK : e;
+}
+
+/* Returns GZ_MISSING if there is nothing to compare. */
 static enum gz_err compare_with_draft(const struct litigation_context *l, const char *reference,
                                       struct memory_pool *pool, struct search *s)
 {
@@ -64,22 +100,23 @@ static enum gz_err compare_with_draft(const struct litigation_context *l, const 
     json_t                                *drafted;
     struct date                            day;
     struct loan_sums                       claimed;
-    const enum gz_err                      e = suit_get(l->db, bytes_str(reference), &row);
-    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    TRY(suit_get(l->db, bytes_str(reference), &row));
     DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_init(l->bank, l->db, &row);
     TRY(loaded_suit_get_last_record_seq(&loaded, &s->drafted_seq));
-    if (!has_candidate(s)) return GZ_OK;
+    if (!has_candidate(s)) return GZ_MISSING;
     TRY(loaded_suit_get_json(&loaded, &drafted));
-    if (!loan_claim_decode_sums(drafted, &day, &claimed)) return GZ_OK;
+    if (!loan_claim_decode_sums(drafted, &day, &claimed)) return GZ_MISSING;
     s->has_day = operative_part_day_of_sums(s->part) + 1 == date_to_days(day);
     s->has_principal = s->part->sums.principal == claimed.principal;
     s->has_interest = awards_interest_of_draft(s->part, claimed);
+    s->shortfall = loan_sums_total(claimed) - awarded_sums_total(s->part->sums) +
+                   s->part->sums.costs + s->part->sums.damages;
     JSON_EACH(step, json_path_get(drafted, "result/steps")) {
         const struct dated_sum paid = {.day =
                                            days_since_1970_or_zero(json_member_date(step, "date"))};
         if (paid.day != 0) POOL_APPEND(pool, s->counted, &paid);
     }
-    return GZ_OK;
+    return find_recalculations(l->db, &loaded, s);
 }
 
 /* A later record of such a day may only replace the one that the draft has counted. */
@@ -90,15 +127,49 @@ static bool draft_counts_payment_on(const struct search *s, int32_t day)
     return false;
 }
 
-static bool is_overlooked(const struct search *s, const struct loan_entry *e)
+/* The platform calculates from all records that it has. Another court knows only the bank's
+ * figures, which an amendment or the count through the day of service has renewed. */
+static bool may_be_in_court_figures(const struct search *s, const struct loan_entry *e)
+{
+    const int64_t     received_ms = record_of(s, e)->received_ms;
+    const struct date received_on = date_in_beijing((struct time){.s = received_ms / 1000});
+    if (!s->has_day && s->is_counted_through_service) return true;
+    if (date_to_days(received_on) > s->decided_on) return false;
+    return s->is_at_platform || received_ms <= s->amended_ms;
+}
+
+/* A judgment that is a few fen below the draft has deducted that much, however it learnt of it. */
+static bool take_from_shortfall(struct search *s, int64_t amount)
+{
+    if (!s->has_day || s->shortfall > LOAN_LITTLE_FEN || s->shortfall < amount) return false;
+    s->shortfall -= amount;
+    return true;
+}
+
+static bool is_overlooked(struct search *s, const struct loan_entry *e)
 {
     const int64_t amount = newly_repaid_fen(s, e);
     const bool    is_small = amount <= LOAN_LITTLE_FEN;
     if (amount == 0) return false;
-    if (is_after_day_of_paper(s, e))
+    if (s->has_day && is_after_day_of_paper(s, e))
         return is_small || (s->has_principal && !draft_counts_payment_on(s, e->day));
-    return is_small && s->has_principal && s->has_interest &&
-           sum_small_repayments(s) <= LOAN_LITTLE_FEN;
+    if (!is_small || sum_small_repayments(s) > LOAN_LITTLE_FEN) return false;
+    if (s->has_day && s->has_principal && s->has_interest) return true;
+    /* The parties have agreed on a settlement's sums, whatever they were calculated from. */
+    if (s->part->document_kind == DECIDED_BY_SETTLEMENT) return false;
+    return !take_from_shortfall(s, amount) && !may_be_in_court_figures(s, e);
+}
+
+static void book_after_sums(const struct search *s, const struct loan_entry *e,
+                            struct suit_in_history *suit, struct memory_pool *pool)
+{
+    const struct date day = date_of_days(operative_part_day_of_sums(s->part) + 1);
+    if (e->day < s->first_listed_day)
+        received_payment_list_insert(&suit->received_payments,
+                                     received_payment_from_repayment(&s->any_day, e, suit, pool),
+                                     pool);
+    POOL_EACH(m, suit->received_payments)
+        if (bytes_equal_c_string(record_of(s, e)->id, m->record)) m->booked_on = day;
 }
 
 enum gz_err overlooked_payments_add(const struct litigation_context    *l,
@@ -106,20 +177,19 @@ enum gz_err overlooked_payments_add(const struct litigation_context    *l,
                                     struct loan_history *history, struct suit_in_history *suit)
 {
     const struct judgment_entry *entry = judgment_current_operative_part(history, suit->reference);
-    struct search                s = {*scope, .end_day = scope->since_day};
     if (entry == NULL || suit->is_entered) return GZ_OK;
     const struct operative_part *p = entry->part;
-    s.part = p;
+    const struct date            decided_on = suit_summarise_decision(history, suit->reference).on;
+    struct search s = {*scope, scope->since_day, days_since_1970_or_zero(decided_on), .part = p};
+    s.is_counted_through_service = suit->declaration.notes.n > 0;
     s.any_day.since_day = 0;
-    if (p->deducted_until > p->counted_until || !has_candidate(&s)) return GZ_OK;
-    TRY(compare_with_draft(l, suit->reference, &history->pool, &s));
-    if (!s.has_day) return GZ_OK;
-    for (size_t i = 0; i < scope->calculation->entries_n; i++) {
-        const struct loan_entry *e = &scope->calculation->entries[i];
-        if (!is_overlooked(&s, e)) continue;
-        struct received_payment m = received_payment_from_repayment(scope, e, suit, &history->pool);
-        m.booked_on = date_of_days(operative_part_day_of_sums(p) + 1);
-        POOL_APPEND(&history->pool, suit->received_payments, &m);
-    }
+    if (p->deducted_until > p->counted_until || operative_part_day_of_sums(p) == 0 ||
+        !has_candidate(&s))
+        return GZ_OK;
+    const enum gz_err compared = compare_with_draft(l, suit->reference, &history->pool, &s);
+    if (compared != GZ_OK) return compared == GZ_MISSING ? GZ_OK : compared;
+    for (size_t i = 0; i < scope->calculation->entries_n; i++)
+        if (is_overlooked(&s, &scope->calculation->entries[i]))
+            book_after_sums(&s, &scope->calculation->entries[i], suit, &history->pool);
     return GZ_OK;
 }

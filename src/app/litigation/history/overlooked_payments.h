@@ -5,10 +5,10 @@
 #include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/suit_judgment_state.h"
 
-/* Adds them to suit->received_payments, as booked on the day after the judgment's sums. That is
- * done only if the judgment awards exactly the complaint's figures as of the complaint's day. If it
- * names an earlier day, the repayments in between that the draft did not count are added too. The
- * suit must have its entries, and no received payments yet. */
+/* Books them in suit->received_payments on the day after the judgment's sums, unless those sums may
+ * come from a newer calculation. If the judgment names an earlier day than the complaint, the
+ * repayments in between that the draft did not count are added too. The suit must have its entries
+ * and its other received payments. */
 enum gz_err overlooked_payments_add(const struct litigation_context    *l,
                                     const struct suit_repayment_filter *scope,
                                     struct loan_history *history, struct suit_in_history *suit);

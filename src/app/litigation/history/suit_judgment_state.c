@@ -436,8 +436,8 @@ enum gz_err judgments_add_to_history(const struct litigation_context *l, const s
         decode_judgment_entries(suit, &history->pool);
         const struct suit_repayment_filter loan =
             suit_repayment_filter_build(f, calculation, history, reference);
-        TRY(overlooked_payments_add(l, &loan, history, suit));
         suit_collect_received_money(&loan, suit, &history->pool);
+        TRY(overlooked_payments_add(l, &loan, history, suit));
     }
     /* One suit's payments depend on the transfers of later suits, so those are collected first. */
     POOL_EACH(suit, history->suits) {
