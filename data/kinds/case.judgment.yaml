@@ -73,4 +73,6 @@ fields:
   - {name: calculated_interest, label: 按合同计算的利息, type: money, class: C2, mask: hidden, store: business, required: false}
   - {name: calculated_penalty, label: 按合同计算的罚息, type: money, class: C2, mask: hidden, store: business, required: false}
   - {name: calculated_compound, label: 按合同计算的复利, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: fee_bearers, label: 诉讼费的负担人, type: text, max: 32, class: C1, mask: none, required: false}
+  - {name: limit_use, label: 相同的最高额, type: text, max: 32, class: C1, mask: none, required: false}
   - {name: file/1, label: 凭据, type: file, class: C2, mask: hidden, required: false}

@@ -26,7 +26,8 @@ enum operative_section {
     SECTION_JUDGMENT,
     SECTION_INTEREST,
     SECTION_SETTLEMENT,
-    SECTION_COLLATERAL
+    SECTION_COLLATERAL,
+    SECTION_SURETIES
 };
 /* A member is unset while it has its value from operative_part_make_empty. */
 enum operative_presence { WRITTEN_IF_SET, WRITTEN_ALWAYS, REQUIRED_IN_FILE };

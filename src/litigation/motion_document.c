@@ -31,6 +31,7 @@ const struct suit_field_schema motion_fact_list[MOTION_FACTS_N] = {
     ASKED(DATE, corrected_on),
     ASKED(TEXT, instance),
     ASKED(TEXT, awarded),
+    ASKED(TEXT, calculated),
     ASKED(TEXT, rates),
     ASKED(TEXT, account_name),
     ASKED(TEXT, account_number),

@@ -172,6 +172,7 @@ void operative_part_form_declare_fields(struct form *form, const struct operativ
     declare_section(form, f, SECTION_INTEREST);
     if (f->document_kind == DECIDED_BY_SETTLEMENT) declare_section(form, f, SECTION_SETTLEMENT);
     POOL_EACH(d, f->defendants) declare_defendant_fields(form, d, f->initial_values);
+    if (f->defendants.n > 1) declare_section(form, f, SECTION_SURETIES);
     if (f->document_kind == DECIDED_BY_JUDGMENT) declare_collateral_fields(form, f);
     declare_prefilled_field(form,
                             &(struct form_field){"other", "其他判项", TYPED_LONG,

@@ -13,6 +13,7 @@ struct fee_sheet {
     size_t                share_sentence;
     int64_t               announced; /* a total that stands before its parts */
     struct orders_phrase *payer;     /* the defendants whom this sentence has named */
+    int64_t               bearers;   /* a bit for each defendant who answers for the fee */
     bool                  has_acceptance_fee, has_unnamed_items, is_unsound;
 };
 
@@ -104,6 +105,7 @@ static void read_bearer(struct fee_sheet *s, struct orders_phrase *bearer)
     orders_reader_cite(s->r, READ_FEE, amount);
     s->open -= share;
     if (orders_phrase_value(bearer, SYMBOL_DEFENDANTS) < 0) return;
+    s->bearers |= orders_phrase_value(bearer, SYMBOL_DEFENDANTS);
     s->r->out->part.sums.fee += share;
     s->share = s->share_sentence == bearer->sentence && s->unpaid > 0 ? -1 : share;
     s->share_sentence = bearer->sentence;
@@ -134,7 +136,11 @@ static void read_phrase(struct fee_sheet *s, struct orders_phrase *phrase)
     switch (phrase->meaning) {
     case PHRASE_AMOUNT: read_amount(s, phrase); break;
     case PHRASE_BEARS: read_bearer(s, phrase); break;
-    case PHRASE_DEFENDANTS: s->payer = phrase; break;
+    case PHRASE_DEFENDANTS:
+        s->payer = phrase;
+        if (means(orders_reader_neighbour(s->r, phrase, 1), PHRASE_JOINT))
+            s->bearers |= orders_phrase_value(phrase, SYMBOL_DEFENDANTS);
+        break;
     case PHRASE_JOINT: /* Guarantors answer for the defendants' share, which stays the same. */
         if (s->payer == phrase - 1 && s->open == 0) phrase->is_placed = s->payer->is_placed = true;
         break;
@@ -174,6 +180,15 @@ static void doubt_unread_words(struct fee_sheet *s)
     }
 }
 
+/* The paper names only debtors as the fee's bearers, although it holds a surety liable. */
+static bool spares_sureties(const struct fee_sheet *s)
+{
+    bool has_surety = false;
+    POOL_EACH(party, s->r->out->part.liable)
+        has_surety |= party->liability > LIABLE_NONE && party->liability < LIABLE_DEBTOR;
+    return has_surety && s->bearers > 0 && (s->bearers & ~s->r->debtors) == 0;
+}
+
 void fee_reading_add(struct orders_reader *r)
 {
     struct fee_sheet       s = {r, .share_sentence = SIZE_MAX};
@@ -196,4 +211,5 @@ void fee_reading_add(struct orders_reader *r)
         orders_reader_doubt(r, READ_PUBLICATION_FEE, 0);
     }
     operative_part_set_fee_to_plaintiff(p, r->out->fee_to_bank);
+    p->is_fee_on_debtors_only = spares_sureties(&s);
 }

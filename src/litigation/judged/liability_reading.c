@@ -38,7 +38,7 @@ static void set_liability(struct orders_reader *r, struct orders_phrase *who,
 {
     const int64_t bits = defendants_of(who);
     const int64_t most = limit == NULL ? 0 : orders_phrase_value(limit, SYMBOL_MONEY);
-    /* The form cannot say that several guarantors share one limit. */
+    /* A person must say whether several guarantors have the limit each, or share it. */
     if (limit != NULL && (bits & (bits - 1)) != 0) return;
     POOL_EACH(party, r->out->part.liable) {
         if ((bits >> (party->party_number - 1) & 1) == 0) continue;

@@ -15,6 +15,8 @@ const char *const on_default_codes[] = {"", "all_due", "due_only", NULL};
 const char *const delay_labels[] = {"", "照计", "不计，另有违约责任", NULL};
 const char *const priority_labels[] = {"不予支持", "支持", NULL};
 const char *const recourse_labels[] = {"不分先后", "先就借款人的担保物受偿", NULL};
+const char *const fee_bearer_labels[] = {"各被告", "仅借款人", NULL};
+const char *const limit_use_labels[] = {"各自适用", "合计适用", NULL};
 
 int index_in_string_list(const char *const *list, const char *text)
 {
@@ -89,6 +91,15 @@ bool operative_part_grants_priority(const struct operative_part *p, int item)
     POOL_EACH(one, p->priorities)
         if (one->item == item) return one->is_granted;
     return false;
+}
+
+bool operative_part_shares_limit(const struct operative_part *p, const struct liable_party *a,
+                                 const struct liable_party *b)
+{
+    if (a->limit == 0 || a->limit != b->limit || a->is_principal_limit != b->is_principal_limit)
+        return false;
+    const bool are_sureties = a->liability != LIABLE_DEBTOR && b->liability != LIABLE_DEBTOR;
+    return a == b || (p->is_limit_shared && are_sureties);
 }
 
 int32_t instalment_due_day(struct dated_sum instalment)

@@ -47,8 +47,10 @@ struct operative_part {
     struct collateral_priorities priorities; /* empty if the decision is silent on collateral */
     /* The guarantors owe only what the borrower's own collateral leaves. LAW 民法典#392 */
     bool                         is_collateral_first;
-    bool                         terminates_contract;
-    bool        dismisses_rest; /* The judgment dismisses the plaintiff's other claims. */
+    bool is_fee_on_debtors_only; /* Guarantors and providers do not answer for the court fee. */
+    bool is_limit_shared; /* Those of them who have the same limit owe it only once together. */
+    bool terminates_contract;
+    bool dismisses_rest; /* The judgment dismisses the plaintiff's other claims. */
     const char *other;
 
     bool        is_compared; /* The sealed paper agrees with this operative part. */
@@ -93,7 +95,10 @@ struct judgment_debt_terms operative_part_debt_terms(const struct operative_part
 const struct liable_party *operative_part_find_liable_party(const struct operative_part *p,
                                                             int party_number);
 bool                       operative_part_grants_priority(const struct operative_part *p, int item);
+/* Whether the two parties use up one limit. A party who has a limit shares it with himself. */
+bool    operative_part_shares_limit(const struct operative_part *p, const struct liable_party *a,
+                                    const struct liable_party *b);
 /* Returns the instalment's due day, moved to the next working day if necessary. LAW 民法典#203 */
-int32_t                    instalment_due_day(struct dated_sum instalment);
+int32_t instalment_due_day(struct dated_sum instalment);
 /* Returns the first instalment due on or after this day, paid or not; NULL if there is none. */
 const struct dated_sum *operative_part_next_instalment(const struct operative_part *p, int32_t day);

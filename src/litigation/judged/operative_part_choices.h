@@ -33,5 +33,7 @@ extern const char
     *const on_default_codes[]; /* the values of enum missed_instalment_effect in the filing API */
 /* The labels for false and true of a priority's is_granted, and of is_collateral_first. */
 extern const char *const priority_labels[], *const recourse_labels[];
+/* Those of is_fee_on_debtors_only, and of is_limit_shared. */
+extern const char *const fee_bearer_labels[], *const limit_use_labels[];
 /* Returns the index of `text` in a NULL-terminated list, or 0 if it is not in the list. */
 int index_in_string_list(const char *const *list, const char *text);

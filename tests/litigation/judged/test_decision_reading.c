@@ -100,6 +100,7 @@ static struct text describe(const struct decision_reading *r)
         p->priorities.n == 0            ? "?"
         : p->priorities.all->is_granted ? "1"
                                         : "0");
+    add(&out, " fee_on_debtors=%d", p->is_fee_on_debtors_only);
     add(&out, " lump=%d unread=%zu ", r->is_lump, r->unread.n);
     return out;
 }
@@ -173,7 +174,9 @@ static const char *const patterns[][2] = {
     {PRINCIPAL "，并承担利息（按合同计算。）二、驳回原告要求周明承担保证责任的诉讼请求。" FEE,
      "liable=debtor,none,none"},
     {PRINCIPAL "，周明远对上述欠款承担连带责任。受理费50元，由林晓岚负担，周明远负连带责任。",
-     "liable=debtor,joint,none fee=50"},
+     "liable=debtor,joint,none fee=50 fee_on_debtors=0"},
+    {PRINCIPAL "，周明远对上述欠款承担连带责任。受理费50元，由林晓岚负担。", "fee_on_debtors=1"},
+    {PRINCIPAL "，周明远对上述欠款承担连带责任。受理费50元，由被告负担。", "fee_on_debtors=0"},
     {"驳回原告示范银行的诉讼请求。案件受理费5862元，由原告负担。",
      "principal=0 fee=0 liable=none,none,none"},
     {PRINCIPAL "。受理费5862元，由林晓岚向本院交纳；公告费400元，由林晓岚直接付给示范银行。",

@@ -68,6 +68,12 @@ static void add_rows_for_liable_parties(const struct decided_suit_context *s,
             "is_less", court_reduced_party_liability(&s->debt->claim, as));
         json_array_append_new(stage->facts, fact);
     }
+    if (part->is_limit_shared)
+        post_judgment_stage_add_labelled_row(stage, "相同的最高额",
+                                             json_string(limit_use_labels[true]));
+    if (part->is_fee_on_debtors_only)
+        post_judgment_stage_add_labelled_row(stage, "诉讼费的负担人",
+                                             json_string(fee_bearer_labels[true]));
 }
 
 static void add_rows_for_collateral(const struct filed_claim    *claim,

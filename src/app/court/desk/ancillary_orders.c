@@ -24,6 +24,67 @@ struct ordered_capacity ancillary_orders_capacity(const struct case_with_defenda
     return out;
 }
 
+bool ancillary_orders_bears_fee(const struct case_with_defendants *c,
+                                const struct operative_part *p, const struct liable_party *party)
+{
+    bool has_debtor = false;
+    POOL_EACH(one, p->liable) has_debtor |= ancillary_orders_capacity(c, one).is_debtor;
+    if (!p->is_fee_on_debtors_only || !has_debtor) return party->liability != LIABLE_NONE;
+    return ancillary_orders_capacity(c, party).is_debtor;
+}
+
+static void append_party(const struct case_with_defendants *c, const struct liable_party *party,
+                         struct memory_pool *pool, struct bytes *names)
+{
+    if (names->n > 0) *names = draft_concatenate_texts(pool, *names, BYTES_LIT("、"));
+    *names = draft_concatenate_texts(pool, *names, draft_party_label(pool, c, party->party_number));
+}
+
+struct bytes ancillary_orders_limit_sharers(const struct case_with_defendants *c,
+                                            const struct operative_part       *p,
+                                            const struct liable_party         *party,
+                                            struct memory_pool                *pool)
+{
+    struct bytes names = {0};
+    size_t       n = 0;
+    POOL_EACH(other, p->liable) {
+        if (!operative_part_shares_limit(p, party, other)) continue;
+        if (other > party) return (struct bytes){0};
+        append_party(c, other, pool, &names);
+        n++;
+    }
+    return n > 1 ? names : (struct bytes){0};
+}
+
+static bool is_owner(const struct case_with_defendants *c, const struct filed_collateral_item *item,
+                     const struct liable_party *party)
+{
+    const struct filed_suit_defendant_view suit =
+        case_data_for_defence_form(c, party->party_number);
+    return filed_suit_defendant_is_among(&suit, item->provider);
+}
+
+bool ancillary_orders_is_provider(const struct case_with_defendants  *c,
+                                  const struct filed_collateral_item *item,
+                                  const struct liable_party          *party)
+{
+    return party->liability > LIABLE_NONE && is_owner(c, item, party);
+}
+
+struct bytes ancillary_orders_share_owners(const struct case_with_defendants  *c,
+                                           const struct operative_part        *p,
+                                           const struct filed_collateral_item *item,
+                                           struct memory_pool                 *pool)
+{
+    struct bytes names = {0};
+    bool         has_freed_owner = false;
+    POOL_EACH(party, p->liable) {
+        has_freed_owner |= party->liability == LIABLE_NONE && is_owner(c, item, party);
+        if (ancillary_orders_is_provider(c, item, party)) append_party(c, party, pool, &names);
+    }
+    return has_freed_owner ? names : (struct bytes){0};
+}
+
 /* Returns false if the complaint has no such item, or if no sued provider of it is liable. */
 static bool find_collateral(const struct case_with_defendants *c, const struct operative_part *p,
                             int item, struct granted_collateral *out)
@@ -117,9 +178,12 @@ static void clear_unprinted_choices(const struct case_with_defendants *c,
         priority->is_granted = false;
         POOL_EACH(one, granted) priority->is_granted |= one->item == priority->item;
     }
-    POOL_EACH(one, granted)
-        has_debtors_collateral |=
-            one->provider == NULL || ancillary_orders_capacity(c, one->provider).is_debtor;
+    POOL_EACH(one, granted) {
+        has_debtors_collateral |= one->provider == NULL;
+        POOL_EACH(party, p->liable)
+            has_debtors_collateral |= ancillary_orders_is_provider(c, &one->filed, party) &&
+                                      ancillary_orders_capacity(c, party).is_debtor;
+    }
     POOL_EACH(party, p->liable) has_surety |= ancillary_orders_capacity(c, party).is_surety;
     p->is_collateral_first &= has_debtors_collateral && has_surety;
 }
@@ -136,7 +200,8 @@ void ancillary_orders_finish(const struct case_with_defendants *c, struct memory
         bool                          applies[SUMMARY_KINDS] = {0};
         applies[SUMMARY_HEIR] = capacity.is_heir && awarded_sums_total(p->sums) > 0;
         applies[SUMMARY_RECOURSE] = capacity.is_surety && p->is_collateral_first;
-        POOL_EACH(one, granted) applies[SUMMARY_PRIORITY] |= one->provider == party;
+        POOL_EACH(one, granted)
+            applies[SUMMARY_PRIORITY] |= ancillary_orders_is_provider(c, &one->filed, party);
         for (enum summary_kind kind = 0; kind < SUMMARY_KINDS; kind++)
             if (applies[kind])
                 append_sentence(summary_sentence(c, kind, party->party_number, pool), pool, &other);

@@ -13,11 +13,21 @@ struct ordered_capacity {
 struct ordered_capacity ancillary_orders_capacity(const struct case_with_defendants *c,
                                                   const struct liable_party         *party);
 
+/* Whether the party bears the defendants' share of the court fee, given that somebody is liable. */
+bool ancillary_orders_bears_fee(const struct case_with_defendants *c,
+                                const struct operative_part *p, const struct liable_party *party);
+
+/* Names the sureties who share a limit, if the party is the last of them. Otherwise it is empty. */
+struct bytes ancillary_orders_limit_sharers(const struct case_with_defendants *c,
+                                            const struct operative_part       *p,
+                                            const struct liable_party         *party,
+                                            struct memory_pool                *pool);
+
 /* An item of collateral over which the plaintiff has priority. */
 struct granted_collateral {
     int                          item;
     struct filed_collateral_item filed;
-    const struct liable_party   *provider; /* NULL if its provider is not sued. */
+    const struct liable_party   *provider; /* the first who is liable; NULL if none is sued */
 };
 struct granted_collaterals {
     struct granted_collateral *all;
@@ -27,6 +37,17 @@ struct granted_collaterals {
 struct granted_collaterals ancillary_orders_collateral(const struct case_with_defendants *c,
                                                        const struct operative_part       *p,
                                                        struct memory_pool                *pool);
+
+/* Whether the party is liable, and has provided the item alone or with others. */
+bool         ancillary_orders_is_provider(const struct case_with_defendants  *c,
+                                          const struct filed_collateral_item *item,
+                                          const struct liable_party          *party);
+/* If one of the item's owners is freed, priority reaches only the shares of the others, whose names
+ * this returns. Otherwise the text is empty. */
+struct bytes ancillary_orders_share_owners(const struct case_with_defendants  *c,
+                                           const struct operative_part        *p,
+                                           const struct filed_collateral_item *item,
+                                           struct memory_pool                 *pool);
 
 /* Makes a part ready for storing. It clears the choices that print nothing, and begins `other` with
  * a summary of heirs, priorities and recourse, for readers that know no members for them. */

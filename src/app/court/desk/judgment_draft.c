@@ -32,7 +32,7 @@ struct drafted_defendant {
     bool         is_missed;
 };
 struct drafted_collateral {
-    struct bytes what, provider, kind, registration, verdict;
+    struct bytes what, provider, kind, registration, verdict, share_of;
     struct date  signed_on;
     struct money limit;
 };
@@ -97,7 +97,7 @@ static const struct suit_field_schema collateral_fields[] = {
     COLLATERAL_FACT(TEXT, what),    COLLATERAL_FACT(TEXT, provider),
     COLLATERAL_FACT(TEXT, kind),    COLLATERAL_FACT(TEXT, registration),
     COLLATERAL_FACT(TEXT, verdict), COLLATERAL_FACT(DATE, signed_on),
-    COLLATERAL_FACT(MONEY, limit),
+    COLLATERAL_FACT(MONEY, limit),  COLLATERAL_FACT(TEXT, share_of),
 };
 static const struct suit_object_schema collateral_schema =
     DRAFT_GROUP(drafted_collateral, collateral_fields);
@@ -332,6 +332,7 @@ static void add_drafted_collateral(const struct judged_collateral *collateral,
         .kind = bytes_str(kinds[collateral->filed.kind]),
         .registration = draft_sanitise_line(pool, collateral->filed.registration),
         .verdict = bytes_str(verdicts[collateral->verdict]),
+        .share_of = collateral->share_of,
         .signed_on = collateral->filed.signed_on,
         .limit = money_from_fen_amount(collateral->filed.secured_limit_fen)};
     DRAFT_APPEND(pool, *out, &one);

@@ -8,15 +8,16 @@
 
 /* The template says what each value means. */
 struct ordered_defendant {
-    struct bytes who, part;
+    struct bytes who, part, sharers;
     bool         is_debtor, is_surety, is_heir, is_guarantor, is_general, has_priority_order;
     struct money limit;
-    bool         is_principal_limit;
+    bool         is_principal_limit, bears_fee;
 };
 struct ordered_collateral {
-    struct bytes what, provider, kind, surety;
-    struct money limit, surety_limit;
-    bool         is_principal_limit;
+    struct bytes             what, provider, kind, share_of;
+    struct suit_struct_array sureties, owner_limits;
+    struct money             limit;
+    bool                     is_principal_limit;
 };
 struct ordered_terms {
     struct money             principal, interest, penalty, compound, damages, costs, total, not_due;
@@ -47,10 +48,13 @@ static const struct suit_field_schema defendant_facts[] = {
     DEFENDANT(TRUTH, is_surety), DEFENDANT(TRUTH, is_heir), DEFENDANT(TRUTH, is_guarantor),
     DEFENDANT(TRUTH, is_general), DEFENDANT(TRUTH, has_priority_order),
     DEFENDANT(MONEY, limit), DEFENDANT(TRUTH, is_principal_limit),
+    DEFENDANT(TEXT, sharers), DEFENDANT(TRUTH, bears_fee),
 };
 static const struct suit_field_schema thing_facts[] = {
-    THING(TEXT, what), THING(TEXT, provider), THING(TEXT, kind), THING(TEXT, surety),
-    THING(MONEY, limit), THING(MONEY, surety_limit), THING(TRUTH, is_principal_limit),
+    THING(TEXT, what), THING(TEXT, provider), THING(TEXT, kind), THING(TEXT, share_of),
+    THING(MONEY, limit), THING(TRUTH, is_principal_limit),
+    THING(LIST, sureties, .group = &draft_list_item_group),
+    THING(LIST, owner_limits, .group = &draft_list_item_group),
 };
 static const struct suit_field_schema term_facts[] = {
     OWED(MONEY, principal), OWED(MONEY, interest), OWED(MONEY, penalty), OWED(MONEY, compound),
@@ -169,6 +173,7 @@ static struct ordered_fee describe_fee(const struct case_with_defendants *c,
 }
 
 static struct ordered_defendant describe_defendant(const struct case_with_defendants *c,
+                                                   const struct operative_part       *p,
                                                    const struct liable_party         *party,
                                                    struct granted_collaterals         granted,
                                                    struct memory_pool                *pool)
@@ -183,31 +188,52 @@ static struct ordered_defendant describe_defendant(const struct case_with_defend
                                          .is_general = capacity.is_general,
                                          .limit = money_of_fen(party->limit),
                                          .is_principal_limit = party->is_principal_limit};
-    POOL_EACH(one, granted) out.has_priority_order |= one->provider == party;
+    out.bears_fee = ancillary_orders_bears_fee(c, p, party);
+    if (party->limit > 0) out.sharers = ancillary_orders_limit_sharers(c, p, party, pool);
+    POOL_EACH(one, granted)
+        out.has_priority_order |= ancillary_orders_is_provider(c, &one->filed, party);
     return out;
 }
 
-/* A defendant who answers only with collateral has no other order, so this one states his limit. */
-static struct ordered_collateral describe_collateral(const struct case_with_defendants *c,
-                                                     const struct granted_collateral   *one,
-                                                     struct memory_pool                *pool)
+/* A defendant who answers only with collateral has no other order, so this one states his limit. It
+ * is the item's own limit only if the item is all that he has provided, and is his alone. */
+static void add_provider(const struct case_with_defendants *c, const struct granted_collateral *one,
+                         const struct liable_party *provider, struct memory_pool *pool,
+                         struct ordered_collateral *out)
 {
-    static const char *const   kinds[] = {"", "抵押", "质押"};
-    const struct liable_party *provider = one->provider;
-    struct ordered_collateral  out = {.what = draft_sanitise_line(pool, one->filed.asset),
-                                      .provider = draft_sanitise_line(pool, one->filed.provider),
-                                      .kind = bytes_str(kinds[one->filed.kind]),
-                                      .limit = money_of_fen(one->filed.secured_limit_fen)};
-    if (provider == NULL) return out;
     const struct ordered_capacity          capacity = ancillary_orders_capacity(c, provider);
     const struct filed_suit_defendant_view suit =
         case_data_for_defence_form(c, provider->party_number);
-    if (!capacity.is_debtor) out.surety = draft_party_label(pool, c, provider->party_number);
-    if (capacity.is_debtor || capacity.is_surety) return out;
-    out.is_principal_limit = provider->is_principal_limit;
-    if (filed_suit_defendant_collateral(&suit).assets_n == 1)
-        out.limit = money_of_fen(provider->limit);
-    else out.surety_limit = money_of_fen(provider->limit);
+    const struct draft_list_item row = {draft_party_label(pool, c, provider->party_number),
+                                        bytes_str(provider->is_principal_limit ? "本金" : ""),
+                                        .amount = money_of_fen(provider->limit)};
+    if (!capacity.is_debtor) DRAFT_APPEND(pool, out->sureties, &row);
+    if (capacity.is_debtor || capacity.is_surety) return;
+    const bool is_sole_owner = strstr(one->filed.provider, "、") == NULL;
+    const bool is_only_item = filed_suit_defendant_collateral(&suit).assets_n == 1;
+    const bool has_items_limit =
+        provider->limit == one->filed.secured_limit_fen && !provider->is_principal_limit;
+    if (is_sole_owner) out->is_principal_limit = provider->is_principal_limit;
+    if (is_sole_owner && is_only_item) out->limit = row.amount;
+    else if (provider->limit > 0 && !(is_only_item && has_items_limit))
+        DRAFT_APPEND(pool, out->owner_limits, &row);
+}
+
+static struct ordered_collateral describe_collateral(const struct case_with_defendants *c,
+                                                     const struct operative_part       *p,
+                                                     const struct granted_collateral   *one,
+                                                     struct memory_pool                *pool)
+{
+    static const char *const  kinds[] = {"", "抵押", "质押"};
+    struct ordered_collateral out = {.what = draft_sanitise_line(pool, one->filed.asset),
+                                     .provider = draft_sanitise_line(pool, one->filed.provider),
+                                     .kind = bytes_str(kinds[one->filed.kind]),
+                                     .share_of =
+                                         ancillary_orders_share_owners(c, p, &one->filed, pool),
+                                     .limit = money_of_fen(one->filed.secured_limit_fen)};
+    POOL_EACH(party, p->liable)
+        if (ancillary_orders_is_provider(c, &one->filed, party))
+            add_provider(c, one, party, pool, &out);
     return out;
 }
 
@@ -225,11 +251,11 @@ enum gz_err judgment_orders_write(const struct case_with_defendants *c,
         if (party == NULL && !court_case_has_party(&c->decoded.status.progress, d->position))
             continue;
         const struct ordered_defendant one =
-            describe_defendant(c, party == NULL ? &undecided : party, granted, &pool);
+            describe_defendant(c, p, party == NULL ? &undecided : party, granted, &pool);
         DRAFT_APPEND(&pool, facts.defendants, &one);
     }
     POOL_EACH(one, granted) {
-        const struct ordered_collateral thing = describe_collateral(c, one, &pool);
+        const struct ordered_collateral thing = describe_collateral(c, p, one, &pool);
         DRAFT_APPEND(&pool, facts.things, &thing);
     }
     TRY(pool_check_for_failed_allocation(&pool));

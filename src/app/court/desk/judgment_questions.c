@@ -38,8 +38,9 @@ static const struct form_field fields[] = {
                                   .hint = "最高额仅限本金、利息和费用另计的，请改填此项。"},
     [QUESTION_DAY_BASE] = {"day_base", "一年的计息天数", TYPED_CHOICE, .choices = day_bases,
                            .hint = "系统未能从起诉状读取，或与重算所用的不同。仅用于此后的利息。"},
-    [QUESTION_PRIORITY] = {"priority", "优先受偿权", TYPED_CHOICE, .choices = verdicts,
-                           .hint = "现有的认定不足以确定。"},
+    [QUESTION_PRIORITY] =
+        {"priority", "优先受偿权", TYPED_CHOICE, .choices = verdicts,
+         .hint = "现有的认定不足以确定。有共有人不承担责任的，仅及于其余共有人的份额。"},
     [QUESTION_RECOURSE] = {"recourse", "实现担保的顺序", TYPED_CHOICE, .choices = sequences,
                            .hint = "合同没有约定或约定不明确的，先就借款人的担保物受偿"
                                    "（民法典第三百九十二条）。"},

@@ -146,10 +146,13 @@ static enum gz_err fill_liable_parties(struct memory_pool                *pool,
         const struct draft_list_item party = {
             draft_party_label(pool, c, one->party_number),
             .text = bytes_str(pool_copy_string(pool, buf_bytes(&clause)))};
-        const bool is_liable = one->liability != LIABLE_NONE;
+        const struct draft_list_item sharers = {ancillary_orders_limit_sharers(c, p, one, pool),
+                                                .text = BYTES_LIT("共用上述最高额")};
         if (one->liability == heaviest) append_item(pool, &t->payers, party);
         if (one->liability != LIABLE_DEBTOR || one->limit > 0) append_item(pool, &t->others, party);
-        if (is_liable || heaviest == LIABLE_NONE) append_item(pool, &t->fee_payers, party);
+        if (sharers.what.n > 0) append_item(pool, &t->others, sharers);
+        if (ancillary_orders_bears_fee(c, p, one) || heaviest == LIABLE_NONE)
+            append_item(pool, &t->fee_payers, party);
     }
     return GZ_OK;
 }

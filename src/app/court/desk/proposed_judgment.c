@@ -118,7 +118,8 @@ static enum collateral_priority_verdict decide_collateral_priority(
 }
 
 /* If several defendants have provided the same collateral, the verdict most favourable to the
- * plaintiff counts. */
+ * plaintiff counts. If one of them is freed, the judge must say whether the others could burden
+ * their shares without him. LAW 民法典#301 */
 static void decide_priority_and_add_collateral(struct proposed_judgment *j, size_t index,
                                                struct filed_collateral_item filed)
 {
@@ -136,11 +137,16 @@ static void decide_priority_and_add_collateral(struct proposed_judgment *j, size
         is_sued |= provider != NULL;
         if (provider != NULL &&
             decide_collateral_priority(provider, security) > collateral_item.verdict)
-            collateral_item = (struct judged_collateral){
-                filed, d->position, decide_collateral_priority(provider, security)};
+            collateral_item.verdict = decide_collateral_priority(provider, security);
     }
     if (!was_sued) collateral_item.verdict = decide_collateral_priority(NULL, security);
     if (was_sued && !is_sued) return;
+    collateral_item.is_provider_sued = is_sued;
+    collateral_item.share_of =
+        ancillary_orders_share_owners(c, &j->operative_part, &filed, &j->pool);
+    const bool is_share = collateral_item.share_of.n > 0;
+    if (is_share && collateral_item.verdict == SECURITY_GRANTED)
+        collateral_item.verdict = SECURITY_DOUBTFUL;
     if (collateral_item.verdict == SECURITY_DOUBTFUL) {
         const struct judgment_answer answer =
             ASK(j, QUESTION_PRIORITY, (int)index + 1, filed.asset[0] != 0 ? filed.asset : "担保物",
@@ -153,7 +159,7 @@ static void decide_priority_and_add_collateral(struct proposed_judgment *j, size
     POOL_APPEND(&j->pool, j->collateral, &collateral_item);
     if (collateral_item.verdict != SECURITY_DOUBTFUL)
         POOL_APPEND(&j->pool, j->operative_part.priorities, &priority);
-    j->operative_part.dismisses_rest |= collateral_item.verdict == SECURITY_REFUSED;
+    j->operative_part.dismisses_rest |= collateral_item.verdict == SECURITY_REFUSED || is_share;
 }
 
 /* --- the other parts of the orders that the findings may leave open --------------------------- */
@@ -189,16 +195,16 @@ static void decide_order_of_recourse(struct proposed_judgment *j, const char *bo
 {
     bool has_own_collateral = false, has_guarantor = false;
     POOL_EACH(item, j->collateral)
-        has_own_collateral |= item->provider_position == 0 && item->verdict == SECURITY_GRANTED &&
+        has_own_collateral |= !item->is_provider_sued && item->verdict == SECURITY_GRANTED &&
                               strcmp(item->filed.provider, borrower) == 0;
     POOL_EACH(p, j->operative_part.liable) {
         const struct ordered_capacity capacity =
             ancillary_orders_capacity(&j->award.dispute->court_case, p);
         has_guarantor |= capacity.is_surety;
         POOL_EACH(item, j->collateral)
-            has_own_collateral |= capacity.is_debtor &&
-                                  item->provider_position == p->party_number &&
-                                  item->verdict == SECURITY_GRANTED;
+            has_own_collateral |=
+                capacity.is_debtor && item->verdict == SECURITY_GRANTED &&
+                ancillary_orders_is_provider(&j->award.dispute->court_case, &item->filed, p);
     }
     if (!has_own_collateral || !has_guarantor) return;
     const struct judgment_answer answer = ASK(j, QUESTION_RECOURSE);

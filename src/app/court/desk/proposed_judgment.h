@@ -10,9 +10,8 @@
  * Collateral of a dropped defendant is not listed. */
 struct judged_collateral {
     struct filed_collateral_item filed;
-    /* The position among the parties of the liable defendant who provided the collateral; 0:
-     * none. */
-    int                          provider_position;
+    bool                         is_provider_sued;
+    struct bytes                 share_of; /* as ancillary_orders_share_owners returns it */
     enum collateral_priority_verdict {
         SECURITY_REFUSED,
         /* The findings do not settle the plaintiff's priority over the collateral, and the judge

@@ -112,6 +112,38 @@ static const struct debt_restart *restart_in_force(const struct suit_in_history 
     return b != NULL && b->restart.day <= days_since_1970_or_zero(day) ? &b->restart : NULL;
 }
 
+/* Returns the party's row in the orders, or NULL. `party` may be NULL. */
+static const struct liable_party *find_liable_party(const struct operative_part *part,
+                                                    const char                  *party)
+{
+    POOL_EACH(liable, part->liable)
+        if (party != NULL && strcmp(liable->key, party) == 0) return liable;
+    return NULL;
+}
+
+static bool is_spared_court_fee(const struct operative_part *part, const char *party)
+{
+    const struct liable_party *liable = find_liable_party(part, party);
+    return part->is_fee_on_debtors_only && liable != NULL && liable->liability != LIABLE_DEBTOR;
+}
+
+/* Payments cover the court fee first. For a surety who does not bear it, the fee counts only as far
+ * as those who bear it have paid it, so that his own payments go wholly to what he owes. */
+static int64_t court_fee_paid_by_bearers(const struct suit_in_history *suit, struct date day)
+{
+    int64_t open = suit->judged.terms.awarded[OWED_COURT_FEE], by_bearers = 0;
+    for (size_t i = 0; i < suit->judged.recoveries.n; i++) {
+        const struct dated_sum paid = suit->judged.recoveries.all[i];
+        if (!loan_debt_is_reduced_by_payment(&suit->judged, paid, day)) continue;
+        const int64_t covered = lesser_of(open, paid.amount);
+        open -= covered;
+        if (!is_spared_court_fee(suit->part,
+                                 loan_event_text_as_c_string(suit->judged.payers.all[i])))
+            by_bearers += covered;
+    }
+    return by_bearers;
+}
+
 /* Calculates when the court's decision takes effect, and what is owed under its operative part.
  * Interest stops when the borrower goes bankrupt. If the debt of one party is calculated, that
  * party's own bankruptcy stops it too. */
@@ -148,6 +180,8 @@ static enum gz_err calculate_judgment_debt(const struct loan_history        *h,
     d->awaits_nightly_files = d->is_in_force &&
                               days_since_1970_or_zero(day) == days_since_1970_or_zero(h->day) &&
                               defer_due_date_until_payments_reported(h, suit, &terms, room);
+    if (is_spared_court_fee(part, scope.party))
+        terms.awarded[OWED_COURT_FEE] = court_fee_paid_by_bearers(suit, day);
     terms.stopped_on = at.stopped_on;
     terms.bankrupt_on = all == 0 || (own != 0 && own < all) ? own : all;
     terms.pay_by = d->is_in_force ? days_since_1970_or_zero(d->pay_by) : OWED_NEVER;
@@ -197,26 +231,40 @@ static void apply_principal_liability_cap(const struct operative_part *part, str
     d->liability_cap = d->liability_cap_left = 0;
 }
 
-/* Reduces the debt to what one party is liable for. Payments that the judgment has already deducted
- * do not count against the party's liability cap a second time. */
+/* Returns what the party, and all who share his limit, have paid. Payments that the judgment has
+ * already deducted do not count against the limit a second time. */
+static int64_t paid_under_limit(const struct suit_in_history *suit,
+                                const struct liable_party *party, struct date day)
+{
+    int64_t sum = 0;
+    for (size_t i = 0; i < suit->judged.recoveries.n; i++) {
+        const struct dated_sum     paid = suit->judged.recoveries.all[i];
+        const struct liable_party *payer =
+            find_liable_party(suit->part, loan_event_text_as_c_string(suit->judged.payers.all[i]));
+        if (payer != NULL && operative_part_shares_limit(suit->part, party, payer) &&
+            loan_debt_is_reduced_by_payment(&suit->judged, paid, day))
+            sum += paid.amount;
+    }
+    return sum;
+}
+
+/* Reduces the debt to what one party is liable for. */
 static void limit_debt_to_party(const struct suit_in_history *suit, const char *party,
                                 struct date day, struct loan_debt *d)
 {
-    bool is_principal_limit = false;
-    POOL_EACH(liable, suit->part->liable) {
-        if (strcmp(liable->key, party) != 0) continue;
-        d->liability = liable->liability;
-        d->liability_cap = d->liability_cap_left = liable->limit;
-        is_principal_limit = liable->is_principal_limit;
-        break;
+    const struct liable_party *own = find_liable_party(suit->part, party);
+    if (own != NULL) {
+        d->liability = own->liability;
+        d->liability_cap = own->limit;
+        d->liability_cap_left =
+            own->limit - lesser_of(own->limit, paid_under_limit(suit, own, day));
     }
-    for (size_t i = 0; i < suit->judged.recoveries.n; i++) {
-        const struct dated_sum *paid = &suit->judged.recoveries.all[i];
-        if (bytes_equal_c_string(suit->judged.payers.all[i], party) &&
-            loan_debt_is_reduced_by_payment(&suit->judged, *paid, day))
-            d->liability_cap_left -= lesser_of(d->liability_cap_left, paid->amount);
+    if (is_spared_court_fee(suit->part, party)) { /* A confirmed balance may include the fee. */
+        d->sums.total -= d->sums.balances[OWED_COURT_FEE];
+        d->sums.balances[OWED_COURT_FEE] = 0;
+        d->sums.overdue = lesser_of(d->sums.overdue, d->sums.total);
     }
-    if (is_principal_limit) apply_principal_liability_cap(suit->part, d);
+    if (own != NULL && own->is_principal_limit) apply_principal_liability_cap(suit->part, d);
     if (d->liability == LIABLE_UNNAMED) d->basis = DEBT_UNKNOWN;
     int64_t room = d->liability <= LIABLE_NONE ? 0
                    : d->liability_cap > 0      ? d->liability_cap_left

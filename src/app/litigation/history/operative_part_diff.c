@@ -185,6 +185,9 @@ static enum gz_err describe_judgment_term_differences(const struct suit_in_histo
                          is_same_rate(a->late.rate, b->late.rate)},
         {"优先受偿权", grants_same_priorities(court, entered)},
         {"实现担保的顺序", court->is_collateral_first == entered->is_collateral_first},
+        /* An officer may read these two from the paper where the court's data are silent. */
+        {"诉讼费的负担人", !court->is_fee_on_debtors_only || entered->is_fee_on_debtors_only},
+        {"最高额的适用", !court->is_limit_shared || entered->is_limit_shared},
         {"另有判项", court->further_orders[0] == 0 || entered->further_orders[0] != 0},
         {"其他判项", strcmp(court->other, entered->other) == 0}};
     for (size_t i = 0; i < COUNT_OF(terms); i++)

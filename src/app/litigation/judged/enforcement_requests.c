@@ -209,6 +209,22 @@ static enum gz_err write_instalments_due_sentence(const struct judgment_debt_sum
     return append_prefixed_yuan("上述款项分期履行，其中已经到期未付的为", d->owed.overdue, out);
 }
 
+static enum gz_err append_limit(const struct judgment_debt_summary *d,
+                                const struct judgment_debtor *party, struct buf *out)
+{
+    const bool  is_principal = party->judged.is_principal_limit;
+    const char *end = "";
+    TRY(buf_add_str(out, "在"));
+    POOL_EACH(other, d->liable) {
+        if (!judgment_debt_summary_shares_limit(d, party, other)) continue;
+        TRY(buf_add_all(out, end[0] == 0 ? "与" : "、", other->name));
+        end = "共用的";
+    }
+    TRY(buf_add_str(out, end));
+    TRY(append_prefixed_yuan(is_principal ? "本金最高额" : "最高额", party->judged.limit, out));
+    return buf_add_str(out, is_principal ? "及相应的利息、费用范围内" : "内");
+}
+
 static enum gz_err write_guarantor_requests(const struct judgment_debt_summary *d, struct buf *out)
 {
     POOL_EACH(one, d->liable) {
@@ -218,42 +234,56 @@ static enum gz_err write_guarantor_requests(const struct judgment_debt_summary *
         if (!is_surety && as->limit == 0) continue;
         if (party_has_paid_liability_cap(one) || one->ceased_on.year != 0) continue;
         TRY(buf_add_all(out, out->n == 0 ? "" : "；", one->name, "对上述债务"));
+        if (as->liability != LIABLE_DEBTOR && d->operative_part->is_fee_on_debtors_only &&
+            d->calculated.sums.balances[OWED_COURT_FEE] > 0)
+            TRY(buf_add_str(out, "（诉讼费除外）"));
         if (one->is_behind_collateral)
             TRY(buf_add_all(out, "中以借款人提供的担保物清偿后仍不足的部分",
                             is_general ? "，" : ""));
         if (is_general) TRY(buf_add_str(out, "就债务人的财产依法强制执行仍不能履行的部分"));
-        if (as->limit > 0) {
-            TRY(append_prefixed_yuan(as->is_principal_limit ? "在本金最高额" : "在最高额",
-                                     as->limit, out));
-            TRY(buf_add_str(out, as->is_principal_limit ? "及相应的利息、费用范围内" : "内"));
-        }
+        if (as->limit > 0) TRY(append_limit(d, one, out));
         TRY(buf_add_str(out, is_general  ? "承担保证责任"
                              : is_surety ? "承担连带清偿责任"
                                          : "承担文书确定的责任"));
         if (one->has_used_part_of_cap)
-            TRY(append_prefixed_yuan("，扣除其已经支付的，尚余", one->limit_left, out));
+            TRY(append_prefixed_yuan(d->operative_part->is_limit_shared
+                                         ? "，扣除已经支付的，尚余"
+                                         : "，扣除其已经支付的，尚余",
+                                     one->limit_left, out));
     }
     return GZ_OK;
 }
 
-/* The form proposes the claim to priority as the other orders. Where each item has its own verdict,
- * that sentence only repeats them, or contradicts them. */
+/* The form once proposed the claim to priority as another order, and the platform sums up each
+ * provider there. Where the items have their own verdicts, such a sentence only repeats them. */
+static bool repeats_verdicts(const struct judgment_debt_summary *d, struct bytes sentence)
+{
+    const char *proposed = d->claim.collateral_claim;
+    if (d->operative_part->priorities.n == 0) return false;
+    if (bytes_ends(sentence, BYTES_LIT("。"))) sentence.n -= strlen("。");
+    if (proposed != NULL && bytes_eq(sentence, bytes_str(proposed))) return true;
+    POOL_EACH(one, d->liable) {
+        DEFER(wiped_buf_fini) struct buf summary = {0};
+        if (buf_add_all(&summary, "原告就", one->name, "提供的担保物优先受偿") == GZ_OK &&
+            bytes_eq(sentence, buf_bytes(&summary)))
+            return true;
+    }
+    return false;
+}
+
 static enum gz_err write_other_relief_request(const struct judgment_debt_summary *d,
                                               struct buf                         *out)
 {
-    const char *other = d->operative_part->other, *proposed = d->claim.collateral_claim;
-    const bool  has_verdicts = d->operative_part->priorities.n > 0;
-    const char *at =
-        has_verdicts && proposed != NULL && proposed[0] != 0 ? strstr(other, proposed) : NULL;
-    if (at == NULL) return buf_add_str(out, other);
-    const char *rest = at + strlen(proposed);
-    if (bytes_starts(bytes_str(rest), BYTES_LIT("；")) ||
-        bytes_starts(bytes_str(rest), BYTES_LIT("。")))
-        rest += strlen("；");
-    else if (rest[0] != 0) return buf_add_str(out, other);
-    TRY(buf_add(out, (struct bytes){(const uint8_t *)other, (size_t)(at - other)}));
-    if (rest[0] == 0 && bytes_ends(buf_bytes(out), BYTES_LIT("；"))) out->n -= strlen("；");
-    return buf_add_str(out, rest);
+    for (const char *rest = d->operative_part->other; rest[0] != 0;) {
+        const char        *end = strstr(rest, "；");
+        const struct bytes sentence = {(const uint8_t *)rest,
+                                       end == NULL ? strlen(rest) : (size_t)(end - rest)};
+        rest = end == NULL ? "" : end + strlen("；");
+        if (sentence.n == 0 || repeats_verdicts(d, sentence)) continue;
+        TRY(buf_add_str(out, out->n == 0 ? "" : "；"));
+        TRY(buf_add(out, sentence));
+    }
+    return GZ_OK;
 }
 
 static bool other_orders_speak_of_priority(const struct judgment_debt_summary *d)
@@ -263,19 +293,48 @@ static bool other_orders_speak_of_priority(const struct judgment_debt_summary *d
            strstr((const char *)other.p, "优先受偿") != NULL;
 }
 
+static bool has_owner(const struct judgment_debt_summary *d, size_t index, enum liability least,
+                      enum liability most)
+{
+    POOL_EACH(one, d->liable)
+        if (one->judged.liability >= least && one->judged.liability <= most &&
+            judgment_debt_summary_is_owner(d, one, index))
+            return true;
+    return false;
+}
+
+/* The share of a co-owner whom the court has freed is beyond the bank's reach. */
+static enum gz_err append_collateral(const struct judgment_debt_summary *d, size_t index,
+                                     struct buf *out)
+{
+    const char *lead = "中";
+    TRY(buf_add_str(out, d->claim.collateral.all[index]));
+    if (!has_owner(d, index, LIABLE_NONE, LIABLE_NONE) ||
+        !has_owner(d, index, LIABLE_COLLATERAL, LIABLE_DEBTOR))
+        return GZ_OK;
+    POOL_EACH(one, d->liable) {
+        if (one->judged.liability == LIABLE_NONE || !judgment_debt_summary_is_owner(d, one, index))
+            continue;
+        TRY(buf_add_all(out, lead, one->name));
+        lead = "和";
+    }
+    return buf_add_str(out, "享有的份额");
+}
+
 static enum gz_err append_granted_collateral(const struct judgment_debt_summary *d,
                                              const char *lead, struct buf *out)
 {
     for (size_t i = 0; i < d->claim.collateral.n; i++) {
         if (!operative_part_grants_priority(d->operative_part, (int)i + 1)) continue;
-        TRY(buf_add_all(out, lead, d->claim.collateral.all[i]));
+        TRY(buf_add_str(out, lead));
+        TRY(append_collateral(d, i, out));
         lead = "、";
     }
     return GZ_OK;
 }
 
-/* Priority is requested once. The court's summary in `other` names only the providers, so the items
- * are added to it. */
+/* Priority is requested once. If the paper's own words in `other` ask for it, the items are added
+ * to them. */
 static enum gz_err write_other_relief_with_items(const struct judgment_debt_summary *d,
                                                  struct buf                         *out)
 {

@@ -7,6 +7,7 @@
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/settings/suit_settings.h"
+#include "app/litigation/suit/loan_obligations.h"
 #include "app/litigation/suit/filing_encryption.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
 #include "app/record/loan_text_encryption.h"
@@ -138,8 +139,11 @@ static enum gz_err read_claimed_collateral(const json_t *suit, struct memory_poo
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
     JSON_EACH(asset, json_object_get(suit, "collateral")) {
-        const char *name = pool_copy_string(pool, json_member_bytes(asset, "object"));
+        const struct loan_security item = loan_obligations_decode_collateral(asset);
+        const char                *name = pool_copy_string(pool, bytes_str(item.object));
+        const char                *owners = pool_copy_string(pool, bytes_str(item.owners));
         POOL_APPEND(pool, current_claim->collateral, &name);
+        POOL_APPEND(pool, current_claim->collateral_owners, &owners);
         TRY(buf_add_all(&text, text.n == 0 ? "原告对" : "、", name));
     }
     if (text.n > 0) TRY(buf_add_str(&text, "折价或者拍卖、变卖所得的价款优先受偿"));

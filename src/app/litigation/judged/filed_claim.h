@@ -30,7 +30,7 @@ struct filed_claim {
     /* The wording of the claim to priority payment from the collateral, or "" if there is no
      * collateral. */
     const char *collateral_claim;
-    struct collateral_names collateral;
+    struct collateral_names collateral, collateral_owners; /* owners as in security_wording.h */
     /* The suit was entered, or its filed version is unknown, so no sum or rate is known. */
     bool                    lacks_complaint;
     /* An amendment was filed as a PDF only, so its amounts are unknown. */

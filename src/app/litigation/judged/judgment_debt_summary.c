@@ -7,6 +7,7 @@
 #include "app/litigation/judged/enforcement_requests.h"
 #include "app/litigation/judged/court_settlement_from_plan.h"
 #include "base/wiped_buf.h"
+#include "litigation/security_wording.h"
 
 /* A longer time to pay may be worth an appeal, so a person must look at the judgment. */
 enum { USUAL_DAYS_TO_PAY_MAX = 30 };
@@ -31,6 +32,37 @@ bool court_reduced_party_liability(const struct filed_claim  *claim,
     const bool is_whole =
         awarded->liability == sued.liability || awarded->liability >= LIABLE_JOINT;
     return !is_whole || (awarded->limit > 0 && (!has_max || awarded->limit < money_fen(max)));
+}
+
+bool judgment_debt_summary_is_owner(const struct judgment_debt_summary *d,
+                                    const struct judgment_debtor *party, size_t index)
+{
+    return security_wording_has_owner(bytes_str(d->claim.collateral_owners.all[index]),
+                                      bytes_str(party->name));
+}
+
+static bool own_same_collateral(const struct judgment_debt_summary *d,
+                                const struct judgment_debtor *a, const struct judgment_debtor *b)
+{
+    bool has_any = false;
+    for (size_t i = 0; i < d->claim.collateral_owners.n; i++) {
+        const bool is_owner = judgment_debt_summary_is_owner(d, a, i);
+        if (is_owner != judgment_debt_summary_is_owner(d, b, i)) return false;
+        has_any |= is_owner;
+    }
+    return has_any;
+}
+
+bool judgment_debt_summary_shares_limit(const struct judgment_debt_summary *d,
+                                        const struct judgment_debtor       *a,
+                                        const struct judgment_debtor       *b)
+{
+    if (a == b) return false;
+    if (operative_part_shares_limit(d->operative_part, &a->judged, &b->judged)) return true;
+    const bool are_providers =
+        a->judged.liability == LIABLE_COLLATERAL && b->judged.liability == LIABLE_COLLATERAL;
+    return are_providers && a->judged.limit > 0 && a->judged.limit == b->judged.limit &&
+           own_same_collateral(d, a, b);
 }
 
 static enum gz_err add_liable_parties(const struct loan_history    *history,
@@ -176,6 +208,7 @@ static bool awards_less_than_claimed(const struct judgment_debt_summary *d,
     if ((sent != NULL && sent->dismisses_rest) || p->is_collateral_first || p->own_fee > 0 ||
         lacks_claimed_priority(&d->claim, p))
         return true;
+    if (p->is_limit_shared) return true;
     if (lacks_a_defendant(&d->claim, p) || lacks_interest_up_to_cutoff(&d->claim, p)) return true;
     POOL_EACH(one, p->liable)
         if (court_reduced_party_liability(&d->claim, one)) return true;

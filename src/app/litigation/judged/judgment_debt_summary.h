@@ -87,11 +87,21 @@ enum gz_err judgment_debt_summary_read(const struct litigation_context *l, struc
  * the court found equal to the paper's. NULL: there is none, or staff have entered something else.
  */
 const struct operative_part *judgment_debt_summary_full_win(const struct judgment_debt_summary *d);
+
+/* Whether the party has provided the claim's collateral at `index`, alone or with others. */
+bool judgment_debt_summary_is_owner(const struct judgment_debt_summary *d,
+                                    const struct judgment_debtor *party, size_t index);
+/* Whether two different parties use up one limit: the paper says so, or the limit is that of the
+ * collateral which they own together. */
+bool judgment_debt_summary_shares_limit(const struct judgment_debt_summary *d,
+                                        const struct judgment_debtor       *a,
+                                        const struct judgment_debtor       *b);
+
 /* Returns whether the court held the party liable for less than the bank claimed. */
-bool                         court_reduced_party_liability(const struct filed_claim  *claim,
-                                                           const struct liable_party *awarded);
+bool    court_reduced_party_liability(const struct filed_claim  *claim,
+                                      const struct liable_party *awarded);
 /* Returns whether the court awarded less future interest than the bank claimed. */
-bool                         court_awarded_less_future_interest(const struct filed_claim    *claim,
-                                                                const struct operative_part *p);
+bool    court_awarded_less_future_interest(const struct filed_claim    *claim,
+                                           const struct operative_part *p);
 /* Returns how many fen less the operative part awards than the bank claimed. */
-int64_t                      claimed_minus_awarded_fen(const struct judgment_debt_summary *d);
+int64_t claimed_minus_awarded_fen(const struct judgment_debt_summary *d);

@@ -299,7 +299,7 @@ static void add_further_guarantee(const struct loan_facts *f, const struct loan_
 
 /* --- securities ------------------------------------------------------------------------------- */
 
-static struct loan_security decode_collateral(json_t *item)
+struct loan_security loan_obligations_decode_collateral(json_t *item)
 {
     const char          *dropped = json_member_str(item, DROPPED_MEMBER);
     struct loan_security s = {.kind = json_member_is(item, "kind", "质押") ? SECURED_BY_PLEDGE
@@ -318,7 +318,7 @@ static struct loan_security decode_collateral(json_t *item)
 /* What staff have left out and then entered again is described by the later entry. */
 static void add_collateral(json_t *item, struct loan_obligations *o)
 {
-    const struct loan_security s = decode_collateral(item);
+    const struct loan_security s = loan_obligations_decode_collateral(item);
     POOL_EACH(earlier, o->securities)
         if (earlier->state == SECURITY_LEFT_OUT && earlier->kind == s.kind &&
             strcmp(earlier->object, s.object) == 0)

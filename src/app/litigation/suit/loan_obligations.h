@@ -86,6 +86,8 @@ enum gz_err loan_obligations_decode(const struct loan_facts *f, const json_t *co
 
 /* Decodes a defendant's "guarantee", which may be NULL. */
 struct guarantee_terms        loan_obligations_decode_terms(json_t *json);
+/* Decodes an item of a suit's "collateral", from which the result borrows. */
+struct loan_security          loan_obligations_decode_collateral(json_t *item);
 /* Returns the person's first obligation on this ground, or NULL. */
 const struct loan_obligation *loan_obligations_find(const struct loan_obligations *o,
                                                     const struct loan_person      *p,

@@ -266,7 +266,9 @@ static void foreign_data_fill_in_no_form(void **state)
 
 static struct judged_desk open_secured(void **state)
 {
-    return open_against(state, CLAIM_WITH("'collateral':[{'object':'房屋'},{'object':'货车'}],"),
+    return open_against(state,
+                        CLAIM_WITH("'collateral':[{'object':'房屋','owner':'林晓岚、周建'},"
+                                   "{'object':'货车'}],"),
                         "{'subject':['JJ-1']," BOTH "}");
 }
 
@@ -281,11 +283,17 @@ static void what_the_court_refuses_is_not_green_and_not_enforced(void **state)
         {JOINT PRIORITIES(true) ",'other':'原告对房屋、货车折价或者拍卖、变卖所得的价款优先受偿'}",
          "全部支持", "担保物为房屋、货车", "原告对"},
         {JOINT PRIORITIES(true) ",'other':'原告就林晓岚提供的担保物优先受偿'}", "全部支持",
+         "担保物为房屋、货车", "原告就"},
+        {JOINT PRIORITIES(true) ",'other':'原告对租金亦优先受偿'}", "全部支持",
          "优先受偿；准予受偿的担保物为房屋", "申请人在"},
         {JOINT "'other':''}", "部分支持", "连带", "优先"},
         {JOINT PRIORITIES(true) ",'collateral_first':true}", "部分支持",
          "担保物清偿后仍不足的部分承担连带", "债务承担连带"},
-        {SECURED("'part':'none'") PRIORITIES(true) "}", "部分支持", "房屋", "连带"},
+        {SECURED("'part':'none'") PRIORITIES(true) "}", "部分支持", "房屋中林晓岚享有的份额、货车",
+         "连带"},
+        {JOINT PRIORITIES(true) ",'fee':{'total':'8.00','defendants':'8.00','direct':true,"
+                                "'debtors_only':true}}",
+         "全部支持", "债务（诉讼费除外）承担", "债务承担连带"},
         {SECURED("'part':'joint','max':'900.00'") PRIORITIES(true) "}", "部分支持",
          "最高额900.00元内", "债务承担连带"},
         {SECURED("'part':'thing','max':'900.00'") PRIORITIES(true) "}", "部分支持",
@@ -298,7 +306,7 @@ static void what_the_court_refuses_is_not_green_and_not_enforced(void **state)
     DEFER(judged_desk_fini) struct judged_desk d = open_secured(state);
     size_t                                     wrong = 0;
     for (size_t i = 0; i < COUNT_OF(rows); i++) {
-        confirm(&d, 10 + (int)i, rows[i].part);
+        confirm(&d, 8 + (int)i, rows[i].part);
         assert_true(is_due(&d));
         take_step(&d, enter_judgment, i == 0 ? "{}" : "{'replaces':true}");
         DEFER(json_unref) json_t *stage = judgment_stage(&d);

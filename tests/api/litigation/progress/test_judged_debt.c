@@ -489,10 +489,44 @@ static void a_sweep_is_deducted_exactly_once(void **state)
     assert_int_equal(effect_of_sweep(&d, "2025-03-21"), 18);
     assert_int_equal(effect_of_sweep(&d, "2025-03-01"), 18); /* between draft and filing */
     assert_int_equal(effect_of_sweep(&d, "2025-02-28"), 18); /* recorded after the draft */
+    const int64_t total = d.debt.calculated.sums.total;
     take_step(&d, enter_judgment, "{'interest':'939.82'" AGAIN "}");
-    assert_int_equal(effect_of_sweep(&d, "2025-02-27"), 0);
+    read_debt(&d);
+    assert_int_equal(d.debt.calculated.sums.total, total); /* The court has deducted that one. */
+    take_step(&d, enter_judgment, "{'penalty':'3000'" AGAIN "}");
+    assert_int_equal(effect_of_sweep(&d, "2025-02-27"), 18);
     take_step(&d, enter_judgment, "{'counted_until':'2025-03-21'" AGAIN "}");
-    assert_int_equal(effect_of_sweep(&d, "2025-03-20"), 0);
+    assert_int_equal(effect_of_sweep(&d, "2025-03-20"), 18);
+}
+
+/* The records of these tests arrive today, which is before this decision. */
+static void a_sweep_that_the_platform_knew_is_in_its_figures(void **state)
+{
+    DEFER(judged_desk_fini)
+    struct judged_desk d =
+        open_desk(state, "2090-05-21",
+                  DOCKET(ACCEPTED ",{'code':'decision','at':'2090-05-08T10:00:00+08:00',"
+                                  "'result':'judgment'}"));
+    take_step(&d, enter_judgment, "{'penalty':'3000','days':'10'}");
+    assert_int_equal(effect_of_sweep(&d, "2025-02-28"), 0);
+}
+
+static void a_guarantor_owes_no_fee_that_the_borrower_alone_bears(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-06-10", DOCKET(IN_FORCE));
+    struct loan_debt                           own;
+    take_step(&d, enter_judgment, "{'fee':'2460','fee_bearers':'仅借款人','runs':'不再计息'}");
+    assert_debt(&d, "orders/3", "周建对上述债务（诉讼费除外）承担连带清偿责任。");
+    for (int64_t left = 10798000; left >= 0; left -= 10798000) {
+        read_debt(&d);
+        assert_ok(loan_debt_on_day(d.history, (struct debt_suit_and_party_filter){"S", ZHOU},
+                                   day_of_text(d.today), &own));
+        assert_int_equal(own.sums.total, left);
+        assert_int_equal(d.debt.owed.total, left + 246000);
+        if (left > 0)
+            record_repayment(d.sued.loan, "2025-06-09", "100000.00", "7980.00",
+                             ",'party.name':'周建'");
+    }
 }
 
 static void a_payment_that_the_claim_did_not_count_is_deducted(void **state)
@@ -779,6 +813,8 @@ int main(int argc, char **argv)
         INSTALLED_TEST(money_from_an_auction_counts_from_the_ruling),
         INSTALLED_TEST(two_payments_of_one_amount_are_two),
         INSTALLED_TEST(a_sweep_is_deducted_exactly_once),
+        INSTALLED_TEST(a_sweep_that_the_platform_knew_is_in_its_figures),
+        INSTALLED_TEST(a_guarantor_owes_no_fee_that_the_borrower_alone_bears),
         INSTALLED_TEST(a_payment_that_the_claim_did_not_count_is_deducted),
         INSTALLED_TEST(leads_are_added_and_struck),
         INSTALLED_TEST(no_system_sends_in_the_name_of_the_pages),

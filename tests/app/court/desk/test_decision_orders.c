@@ -266,7 +266,7 @@ static void no_edit_of_the_paper_is_equal(void **state)
 }
 
 /* Changes one member. Returns false if this part has no use for it. */
-enum { MEMBERS = 25 };
+enum { MEMBERS = 26 };
 static bool change_member(int member, struct memory_pool *pool, struct operative_part *p)
 {
     struct liable_party   *guarantor = &p->liable.all[1], *owner = &p->liable.all[2];
@@ -295,6 +295,7 @@ static bool change_member(int member, struct memory_pool *pool, struct operative
         p->priorities.all->is_granted ^= true;
         return is_judgment && owner->liability != LIABLE_NONE;
     case 15: p->not_due += 2; return is_judgment;
+    case 16: p->is_fee_on_debtors_only = true; return p->liable.all->liability == LIABLE_DEBTOR;
     default: ++*sums[member];
     }
     return true;
@@ -398,6 +399,21 @@ static void the_reader_reads_the_draft_wholly(void **state)
     }
 }
 
+static void a_shared_limit_is_printed(void **state)
+{
+    (void)state;
+    for (seed = 1; seed <= 3; seed++) {
+        DEFER(pool_fini) struct memory_pool pool = {0};
+        DEFER(buf_fini) struct buf          orders = {0};
+        struct operative_part               p = draw_part(&pool);
+        p.liable.all[2].liability = LIABLE_JOINT;
+        p.liable.all[1].limit = p.liable.all[2].limit = 3000000;
+        assert_ok(decision_orders_write(&suit, &p, &orders));
+        p.is_limit_shared = true;
+        assert_int_equal(compare(&p, buf_bytes(&orders)), ORDERS_DIFFER_MATERIALLY);
+    }
+}
+
 static void the_summary_follows_the_fields(void **state)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
@@ -424,6 +440,7 @@ int main(void)
         cmocka_unit_test(no_edit_of_the_paper_is_equal),
         cmocka_unit_test(no_change_of_the_data_is_equal),
         cmocka_unit_test(the_reader_reads_the_draft_wholly),
+        cmocka_unit_test(a_shared_limit_is_printed),
         cmocka_unit_test(the_summary_follows_the_fields),
     };
     return cmocka_run_group_tests(tests, open_suit, close_suit);

@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "app/court/court_filing_rules.h"
+#include "app/court/desk/complaint_service.h"
 #include "app/court/desk/decision_orders.h"
 #include "app/court/desk/defendant_liability.h"
 #include "app/court/filing_status.h"
@@ -613,6 +614,53 @@ static void the_answers_fill_the_operative_part(void **state)
     assert_int_equal(p->priorities.n, 0);
 }
 
+static void a_guarantor_who_inherits_is_served_in_the_borrowers_place(void **state)
+{
+#define SERVED(day, place) STEP(day, "served", ",'party':" #place ",'way':'post'")
+#define SUED(debtors)                                                                              \
+    SECURITY ",'borrower':'王某','claims_text':'1. 判令被告" debtors "偿还原告借款本金1元'"
+    static const struct {
+        const char *elements;
+        int         day;
+    } rows[] = {{SUED("李芳在所得王某遗产实际价值范围内"), 2},
+                {SUED("孙丽"), 4},
+                {SUED("李芳（在所得王某遗产实际价值范围内）、赵敏共同"), 9},
+                {SUED("李芳立即"), 6}};
+    const char *steps = PROCEDURE("simple") SERVED("11-02", 4) SERVED("11-04", 6) SERVED("11-06", 3)
+        SERVED("11-09", 5);
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(rows); i++) {
+        DEFER(drafted_fini) struct drafted d = {0};
+        const struct trial                 t = {
+                            .more_parties = SURETIES, .elements = rows[i].elements, .steps = steps};
+        open_suit(&t, &d);
+        list_issues(&t, &d);
+        assert_int_equal(complaint_service_on_borrower(&d.contest).day, rows[i].day);
+    }
+}
+
+static void each_owner_of_one_house_answers_once_and_for_his_share(void **state)
+{
+#define OWNERS(second)                                                                             \
+    "'topic-7':{'result':'proved'},'party-4':{'result':'limited'},'party-5':{'result':'" second "'}"
+    DEFER(drafted_fini) struct drafted d = {0};
+    struct trial t = {.more_parties = PERSON("李芳", "4") PERSON("孙丽", "5"),
+                      .elements = "'collateral':'房屋','collateral_provider':'李芳、孙丽',"
+                                  "'collateral_limit':'200000.00','security_claim':'抵押的房屋'",
+                      .findings = OWNERS("limited")};
+    (void)state;
+    draft(t, &d);
+    ASSERT_SAYS(&d, "判决如下", "就李芳、孙丽抵押的房屋折价",
+                "优先受偿，被告李芳、被告孙丽承担担保责任后，有权向", "!担保物为限，", "!合计以");
+    t.findings = OWNERS("none");
+    draft(t, &d);
+    ASSERT_SAYS(&d, "尚未决定：房屋的优先受偿权", "!抵押的房屋折价");
+    t.answers = "'priority.1':'支持'";
+    draft(t, &d);
+    ASSERT_SAYS(&d, "仅就被告李芳享有的份额予以支持", "就被告李芳抵押的房屋中其享有的份额折价",
+                "优先受偿，被告李芳承担担保责任后", "对被告孙丽的诉讼请求");
+}
+
 static void the_facts_carry_each_order(void **state)
 {
 #define CALLED "'early_maturity':'是','acceleration_notice_date':'2026-09-01'"
@@ -742,6 +790,8 @@ int main(void)
         cmocka_unit_test(an_absent_borrower_gets_all_nine_parts),
         cmocka_unit_test(the_other_examples_pass_the_comparison),
         cmocka_unit_test(sureties_answer_as_found),
+        cmocka_unit_test(a_guarantor_who_inherits_is_served_in_the_borrowers_place),
+        cmocka_unit_test(each_owner_of_one_house_answers_once_and_for_his_share),
         cmocka_unit_test(things_and_estates_limit_the_orders),
         cmocka_unit_test(agents_and_amendments_are_named),
         cmocka_unit_test(interest_above_24_per_cent_needs_a_finding),

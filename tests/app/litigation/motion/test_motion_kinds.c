@@ -736,6 +736,37 @@ static void enforcement_names_each_rate_and_keeps_to_a_limit(void **state)
     assert_sheet_adds_up(x);
 }
 
+static void enforcement_asks_once_for_a_shared_limit(void **state)
+{
+    struct sued *x = *state;
+    record_on(
+        x->loan, "2024-03-01", "loan.party",
+        "'role':'保证人','name':'沈思近','id_type':'居民身份证','id_number':'379999198603020289',"
+        "'guarantee.mode':'连带责任保证','guarantee.months':'10','address':'望海街62号'");
+    judge_case(sued_open(state));
+    court_enters(x, "effective", "2025-04-19", "");
+    x->today = "2025-06-06";
+    enter_judged(x, enter_judgment,
+                 "{'principal':'100000','interest':'0','penalty':'0','compound':'0','costs':'0',"
+                 "'fee':'1200','runs':'按合同约定','days':'10','liable.1':'还款',"
+                 "'liable.2':'连带责任','max.2':'50000','liable.3':'连带责任','max.3':'50000',"
+                 "'limit_use':'合计适用','fee_bearers':'仅借款人'}");
+    compose_motion(x, MOTION_ENFORCEMENT, "{}");
+    assert_says(text_at(x, LETTER),
+                "周建对上述债务（诉讼费除外）在与沈思近共用的最高额50,000.00元内");
+    assert_says(text_at(x, LETTER),
+                "共计101,200.00元，另按文书确定的标准支付利息，其金额由申请人计算");
+    enter_judged(x, enter_received_enforcement_money,
+                 "{'on':'2025-05-10','amount':'20000','way':'法院执行款','party':'周建'}");
+    record_on(x->loan, "2025-06-01", "loan.status", "'status':'死亡'");
+    publish_all(x);
+    compose_motion(x, MOTION_ENFORCEMENT, "{}");
+    assert_says(text_at(x, LETTER),
+                "与周建共用的最高额50,000.00元内承担连带清偿责任，扣除已经支付的，尚余30,000.00元");
+    assert_string_equal(text_at(x, "line/amount"), "30000.00");
+    assert_sheet_adds_up(x);
+}
+
 static void enforcement_says_when_seized_money_arrived_and_interest_stopped(void **state)
 {
     struct sued *x = sued_open(state);
@@ -904,6 +935,7 @@ int main(int argc, char **argv)
         SUED_TEST(long_reasons_fill_pages_up_to_a_limit),
         SUED_TEST(enforcement_asks_for_what_was_judged_less_what_was_paid),
         SUED_TEST(enforcement_names_each_rate_and_keeps_to_a_limit),
+        SUED_TEST(enforcement_asks_once_for_a_shared_limit),
         SUED_TEST(enforcement_says_when_seized_money_arrived_and_interest_stopped),
         SUED_TEST(a_mediation_is_enforced_for_the_instalments_that_are_due),
         SUED_TEST(a_new_paper_has_todays_head_agents_and_address),

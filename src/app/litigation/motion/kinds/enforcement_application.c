@@ -229,14 +229,32 @@ static void show_debt_figures_to_reviewer(struct motion_builder *d, int64_t requ
         motion_add_reviewer_warning(d, json_string(AGREEMENT_LATE_ADVICE));
 }
 
+static bool is_living_respondent(const struct judgment_debtor *party)
+{
+    return is_enforcement_respondent(party) && party->ceased_on.year == 0;
+}
+
+static bool shares_limit_with_earlier_respondent(const struct judgment_debt_summary *debt,
+                                                 const struct judgment_debtor       *party)
+{
+    for (const struct judgment_debtor *other = debt->liable.all; other < party; other++)
+        if (is_living_respondent(other) && judgment_debt_summary_shares_limit(debt, party, other))
+            return true;
+    return false;
+}
+
 /* Calculates the amount to enforce, in fen: the overdue debt, or the sum that the respondents owe
  * if that is less. */
 static enum gz_err calculate_requested_sum(const struct motion_builder *d, int64_t *out)
 {
+    const struct judgment_debt *whole = &d->debt.calculated.sums;
+    bool                        asks_for_fee = !d->debt.operative_part->is_fee_on_debtors_only;
     *out = 0;
     POOL_EACH(one, d->debt.liable) {
         struct loan_debt own;
-        if (!is_enforcement_respondent(one) || one->ceased_on.year != 0) continue;
+        if (!is_living_respondent(one) || shares_limit_with_earlier_respondent(&d->debt, one))
+            continue;
+        asks_for_fee |= one->judged.liability == LIABLE_DEBTOR;
         TRY(stopped_debt_provisional(
             d->context->history,
             (struct debt_suit_and_party_filter){d->context->suit->reference, one->judged.key},
@@ -244,6 +262,8 @@ static enum gz_err calculate_requested_sum(const struct motion_builder *d, int64
         *out += own.sums.overdue;
     }
     if (*out == 0 || *out > d->debt.owed.overdue) *out = d->debt.owed.overdue;
+    const int64_t without_fee = whole->total - whole->balances[OWED_COURT_FEE];
+    if (!asks_for_fee && *out > without_fee) *out = without_fee;
     return GZ_OK;
 }
 
@@ -257,7 +277,7 @@ static json_t *respondents_json(const struct motion_builder *d)
     json_t                   *list = json_array();
     POOL_EACH(one, d->debt.liable) {
         json_t *found = NULL;
-        if (!is_enforcement_respondent(one) || one->ceased_on.year != 0) continue;
+        if (!is_living_respondent(one)) continue;
         JSON_EACH(p, defendants) {
             const char *key =
                 party_key_by_number_or_name(d->context->history, json_member_bytes(p, "id_number"),
@@ -337,6 +357,14 @@ static void set_payments_made_in_template_fields(const struct motion_builder *d,
     json_object_set_new(facts, "paid", json_of_money(money_of_fen(paid)));
 }
 
+/* Whether the paper leaves interest from before its own sums' day, or all interest, to be
+ * calculated. */
+static bool leaves_interest_to_applicant(const struct operative_part *p)
+{
+    const int64_t awarded = p->sums.interest + p->sums.penalty + p->sums.compound;
+    return !p->is_stand_in && p->periods.n > 0 && (awarded == 0 || p->counted_until == 0);
+}
+
 /* Sets the template fields that describe what the court's decision orders, and how far the debtors
  * have complied. */
 static enum gz_err set_judgment_template_fields(const struct motion_builder *d, json_t *facts)
@@ -363,6 +391,7 @@ static enum gz_err set_judgment_template_fields(const struct motion_builder *d, 
         PUT("awarded", buf_bytes(&awarded)), PUT("rates", buf_bytes(&rates)),
         PUT_IF(part->counted_until != 0 && !part->is_stand_in, "counted_until",
                date_of_days(part->counted_until)),
+        PUT_IF(leaves_interest_to_applicant(part), "calculated", "是"),
         PUT("instalments", format_judgment_instalments(part)),
         PUT_IF(part->on_default != DEFAULT_UNSTATED, "words",
                settlement_missed_instalment_clause(part)));
