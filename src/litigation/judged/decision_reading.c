@@ -5,8 +5,6 @@
 #include "litigation/judged/orders_reader.h"
 #include "litigation/judged/paper_orders.h"
 
-enum { ORDERS_SIZE_MAX = 24 * 1024 }; /* Longer orders count as one unread sentence. */
-
 /* The first row that fits the orders gives the result, so 撤销 and 变更 outweigh 维持.
  * LAW 民事诉讼法#177 */
 static const struct {
@@ -102,8 +100,8 @@ enum gz_err decision_reading_make(struct bytes pages, const struct reading_case 
     out->orders = find_orders(pages, pool, out);
     out->is_of_appeal = strstr(out->heading.case_number, "终") != NULL;
     const struct reading_span all = {0, out->orders.n};
-    if (out->orders.n > ORDERS_SIZE_MAX) POOL_APPEND(pool, out->unread, &all);
-    if (out->orders.n == 0 || out->orders.n > ORDERS_SIZE_MAX)
+    if (out->orders.n > READING_ORDERS_MAX) POOL_APPEND(pool, out->unread, &all);
+    if (out->orders.n == 0 || out->orders.n > READING_ORDERS_MAX)
         return pool_check_for_failed_allocation(pool);
 
     const struct orders_symbols symbols = orders_symbols_make(out->orders, c, pool);
@@ -121,6 +119,17 @@ enum gz_err decision_reading_make(struct bytes pages, const struct reading_case 
     } else if (out->heading.title != TITLE_RULING) {
         read_orders(&r);
     }
+    orders_reader_finish(&r);
+    drop_empty_rows(out);
+    return pool_check_for_failed_allocation(pool);
+}
+
+enum gz_err decision_reading_read_orders(const struct reading_case *c, struct memory_pool *pool,
+                                         struct decision_reading *out)
+{
+    const struct orders_symbols symbols = orders_symbols_make(out->orders, c, pool);
+    struct orders_reader        r = {c, pool, out, .phrases = orders_phrases_make(symbols, pool)};
+    read_orders(&r);
     orders_reader_finish(&r);
     drop_empty_rows(out);
     return pool_check_for_failed_allocation(pool);

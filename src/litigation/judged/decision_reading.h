@@ -4,7 +4,8 @@
 #include "litigation/judged/judgment_heading.h"
 #include "litigation/judged/operative_part.h"
 
-enum { READING_DEFENDANTS_MAX = 60 }; /* With more, no defendant's name is recognised. */
+enum { READING_DEFENDANTS_MAX = 60 };    /* With more, no defendant's name is recognised. */
+enum { READING_ORDERS_MAX = 24 * 1024 }; /* Orders with more bytes are one unread sentence. */
 
 struct reading_collateral {
     const char *name;  /* as the draft describes it */
@@ -100,8 +101,11 @@ struct decision_reading {
 
 /* `pages` is a PDF's text, with a form feed after each page. The reading borrows from the pool.
  * The only error is GZ_MEMORY. */
-enum gz_err          decision_reading_make(struct bytes pages, const struct reading_case *c,
-                                           struct memory_pool *pool, struct decision_reading *out);
+enum gz_err decision_reading_make(struct bytes pages, const struct reading_case *c,
+                                  struct memory_pool *pool, struct decision_reading *out);
+/* Reads out->orders as the whole orders of a decision. *out has an empty part and no values. */
+enum gz_err decision_reading_read_orders(const struct reading_case *c, struct memory_pool *pool,
+                                         struct decision_reading *out);
 /* Returns the field's state and words. `number` is 0 except for a liability or a priority. */
 struct reading_value decision_reading_value(const struct decision_reading *reading,
                                             enum reading_field field, int number);

@@ -66,3 +66,27 @@ bool orders_symbols_contain(struct orders_symbols text, const uint32_t *pattern)
         if (orders_symbols_match(text, pattern) > 0) return true;
     return false;
 }
+
+struct bytes orders_symbols_text(struct orders_symbols symbols, struct bytes orders)
+{
+    if (symbols.n == 0) return BYTES_LIT("");
+    return bytes_slice(orders, symbols.all[0].span.from, symbols.all[symbols.n - 1].span.to);
+}
+
+bool orders_symbols_take(struct orders_symbols *text, const uint32_t *pattern)
+{
+    const size_t n = orders_symbols_match(*text, pattern);
+    *text = orders_symbols_slice(*text, n, text->n);
+    return n > 0;
+}
+
+struct orders_symbols orders_symbols_take_quotation(struct orders_symbols *text)
+{
+    const struct orders_symbols all = *text;
+    for (size_t end = 1; end < all.n && all.all[0].code == U'“'; end++) {
+        if (all.all[end].code != U'”') continue;
+        *text = orders_symbols_slice(all, end + 1, all.n);
+        return orders_symbols_slice(all, 1, end);
+    }
+    return (struct orders_symbols){0};
+}

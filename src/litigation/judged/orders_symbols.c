@@ -55,17 +55,24 @@ static struct match match_name(const uint32_t *text, const char *const *names, s
     return best;
 }
 
+/* An appeal court calls a party by its role in either instance. */
+static size_t match_role(const uint32_t *text, const char *first_role)
+{
+    const size_t on_appeal = match_word(text, "上诉人") + match_word(text, "被上诉人");
+    const size_t earlier = match_word(text, "原审"), role = match_word(text + earlier, first_role);
+    return role > 0 ? earlier + role : on_appeal;
+}
+
 static struct match match_plaintiff(const struct scanner *s, const uint32_t *text)
 {
-    const size_t role = match_word(text, "原告");
-    return (struct match){SYMBOL_PLAINTIFF, 0,
-                          role +
-                              match_name(text + role, s->c->plaintiffs, s->c->plaintiffs_n).length};
+    const size_t role = match_role(text, "原告");
+    const size_t name = match_name(text + role, s->c->plaintiffs, s->c->plaintiffs_n).length;
+    return (struct match){SYMBOL_PLAINTIFF, 0, name > 0 ? role + name : match_word(text, "原告")};
 }
 
 static struct match match_named_defendant(const struct scanner *s, const uint32_t *text)
 {
-    const size_t       role = match_word(text, "被告");
+    const size_t       role = match_role(text, "被告");
     const struct match name = match_name(text + role, s->c->defendants, s->c->defendants_n);
     if (name.length == 0 || name.value < 0 || s->c->defendants_n > READING_DEFENDANTS_MAX)
         return (struct match){0};

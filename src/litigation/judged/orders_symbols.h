@@ -34,3 +34,16 @@ struct orders_symbols orders_symbols_make(struct bytes orders, const struct read
 size_t orders_symbols_match(struct orders_symbols text, const uint32_t *pattern);
 /* Whether the pattern fits anywhere in `text`. */
 bool   orders_symbols_contain(struct orders_symbols text, const uint32_t *pattern);
+
+static inline struct orders_symbols orders_symbols_slice(struct orders_symbols text, size_t from,
+                                                         size_t to)
+{
+    return from < to ? (struct orders_symbols){text.all + from, to - from}
+                     : (struct orders_symbols){0};
+}
+/* Returns the words of `orders` from which these symbols were made. */
+struct bytes          orders_symbols_text(struct orders_symbols symbols, struct bytes orders);
+/* Removes what fits the pattern from the start of *text. Returns false if that is nothing. */
+bool                  orders_symbols_take(struct orders_symbols *text, const uint32_t *pattern);
+/* Removes “…” from the start of *text, and returns the words within, or none. */
+struct orders_symbols orders_symbols_take_quotation(struct orders_symbols *text);
