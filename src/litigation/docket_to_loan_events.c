@@ -743,8 +743,7 @@ struct docket_summary docket_to_loan_events(const struct suit_as_recorded_by_cou
     /* A ruling that ends the suit on appeal sets aside the same steps as a remand. */
     if (case_decisions_ends_suit(c.decisions.result))
         remand.remand_entry = c.decisions.appeal.newest_entry;
-    if (c.decisions.orders.correction != NULL)
-        c.summary.corrected_on = c.decisions.orders.correction->on;
+    c.summary.corrections = correcting_ruling_list(&suit->docket, pool);
     c.summary.appeal_result = c.decisions.result;
     c.summary.unread = c.earliest_day.year == 0;
     if (c.earliest_day.year == 0) return c.summary;

@@ -3,7 +3,7 @@
  * it is only counted. Pure. */
 #pragma once
 #include "base/money.h"
-#include "litigation/case_docket.h"
+#include "litigation/correcting_ruling.h"
 #include "litigation/loan_event.h"
 
 enum {
@@ -72,7 +72,8 @@ struct unserved_party {
  * An unknown text is "". */
 struct docket_summary {
     const char               *room, *judge;
-    struct date               concluded_on, mediated_on, appeal_decided_on, corrected_on;
+    struct date               concluded_on, mediated_on, appeal_decided_on;
+    struct correcting_rulings corrections;
     enum docket_entry_outcome appeal_result;                /* `result` in struct case_decisions */
     const char               *appeal_court, *appeal_number; /* These two are NULL if unknown. */
     bool        is_result_asked; /* The court's platform has offered every result of an appeal. */

@@ -11,12 +11,13 @@ from suit_year_court import PAYING_DAYS
 from suit_year_loan import yuan
 
 APPEALS_FROM = 2001  # the number of the first of these lives
-APPEALS_COVERING = [{"upheld", "corrected", "judgment struck", "unstated", "result by hand"}]
+APPEALS_COVERING = [{"upheld", "corrected", "judgment struck", "unstated", "result by hand",
+                     "corrected by hand", "correction struck"}]
 # As the case system says it.
 RESULTS = {"upheld": "驳回上诉，维持原判", "changed": "改判", "appeal withdrawn": "准许撤回上诉",
            "settled": "调解", "suit_dismissed": "驳回起诉", "suit_withdrawn": "准许撤回起诉"}
 OF_APPEALS = ["guarantor", "corrected", "judgment struck", "remanded", "unstated", "result by hand",
-              "result twice", "effect late"]
+              "result twice", "effect late", "corrected by hand", "correction struck"]
 OF_A_TRIAL = {"decided", "decision_served", "appeal", "correct"}
 SET_ASIDE, REPLACED = {"suit_dismissed", "suit_withdrawn"}, {"changed", "settled"}
 SOON = DAYS[4]
@@ -25,6 +26,17 @@ SOON = DAYS[4]
 def trial_steps(day, parties):
     return [step("decided", day), *(step("decision_served", day, one) for one in [BANK, *parties]),
             step("confirm_part", day, RIGHT), step("accept_part", day)]
+
+
+def correction_steps(disorders):
+    """A ruling that the officer has entered may come again, from the court."""
+    steps = [noise("miscorrect", SOON), noise("strike_correction", SOON)] * (
+        "correction struck" in disorders)
+    steps += [step("enter_correction", SOON)] * ("corrected by hand" in disorders)
+    if "corrected" in disorders:
+        return [*steps, step("correct", SOON), step("confirm_part", SOON, CORRECTED),
+                step("accept_part", SOON)]
+    return steps + [step("check_correction", SOON)] * ("corrected by hand" in disorders)
 
 
 def result_steps(result, disorders):
@@ -60,9 +72,7 @@ class AppealedLife(Life):
         if "remanded" in self.disorders:
             steps += [step("appeal", DECIDED, BORROWER), step("remand", SOON),
                       *trial_steps(SOON, parties)]
-        if "corrected" in self.disorders:
-            steps += [step("correct", SOON), step("confirm_part", SOON, CORRECTED),
-                      step("accept_part", SOON)]
+        steps += correction_steps(self.disorders)
         [result] = self.disorders & RESULTS.keys()
         return [*steps, step("appeal", SOON, BORROWER), *result_steps(result, self.disorders)]
 
@@ -78,7 +88,7 @@ class AppealedLife(Life):
 
     def by_court(self, act, about=None):
         if act == "ruling_served":
-            return any(one.act in ("remand", "correct") or one.about in SET_ASIDE
+            return any(one.act in ("remand", "correct", "miscorrect") or one.about in SET_ASIDE
                        for one in self.told)
         return super().by_court(act, about)
 
@@ -99,8 +109,8 @@ class AppealedLife(Life):
         return self.is_reviewed and not self.news("decide_appeal")
 
     @property
-    def is_stopped(self):
-        return self.is_unstated and not self.news("enter_result")
+    def needs_answer(self):
+        return super().needs_answer or (self.is_unstated and not self.news("enter_result"))
 
     @property
     def parts(self):
@@ -123,8 +133,8 @@ class AppealedLife(Life):
 
     @property
     def named_tasks(self):
-        is_corrected = self.last_of("correct", "confirm_part") == "correct"
-        return super().named_tasks | ({("judge", "operative"): True} if is_corrected else {})
+        is_outdated = self.parts.is_outdated
+        return super().named_tasks | ({("judge", "operative"): True} if is_outdated else {})
 
 
 def make_appealed_life(number, seed):
@@ -169,12 +179,27 @@ class AppealHands(MoneyHands):
 
     confirm_anew = confirm_part
 
-    def correct(self, life, one):
-        """The case system does not say which paper it serves."""
+    def miscorrect(self, life, one, words="别案的笔误，应予补正。"):
         trial = LateTrial(self.courts, life, one.on)
         trial.judge.ask(f"cases/{trial.name}/docket", {"code": "correcting_ruling"}, "paper/1",
-                        ("裁定书.pdf", make_court_pdf(["存在笔误，应予补正。"])))
-        return self.serve_all(life, one, "裁判送达")
+                        ("裁定书.pdf", make_court_pdf([words])))
+        yield lambda: self.is_at_bank(life)
+
+    def strike_correction(self, life, one):
+        return self.strike(life, one, "correcting_ruling")
+
+    def correct(self, life, one):
+        """The case system does not say which paper it serves."""
+        yield from self.miscorrect(life, one, "存在笔误，应予补正。")
+        yield from self.serve_all(life, one, "裁判送达")
+
+    def enter_correction(self, life, one):
+        self.officer.ask(f"suits/{life.suit.reference}/judged",
+                         {"act": "correction", "on": str(one.on)}, "proof/1",
+                         ("裁定书.pdf", make_court_pdf(["地址有误，应予补正。"])))
+
+    def check_correction(self, life, _one):
+        self.office.press_judged(life, "judgment", reason="金额未变")
 
     def appeal(self, life, one):
         return self.tell(life, one, "appealed")
@@ -209,7 +234,7 @@ class AppealHands(MoneyHands):
         self.office.act(route, offer["act"])
         motion = self.officer.ask(route)["motions"][0]["reference"]
         text = str(self.officer.ask(f"{route}/{motion}"))
-        is_corrected = "corrected" in life.disorders
+        is_corrected = bool({"corrected", "corrected by hand"} & life.disorders)
         for words, is_right in {
             number_of(life, "02民初") if life.news("remand") else life.suit.number: True,
             f"中级人民法院于2026年3月20日作出的{number_of(life, '民终')}":

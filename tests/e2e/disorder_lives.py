@@ -321,6 +321,8 @@ class Parts:
     confirmed: list = field(default_factory=list)  # by the judge and not struck, the newest last
     entered: str | None = None  # by the officer
     seen: str | None = None  # the court's, when he did that
+    is_outdated: bool = False  # the court has a correcting ruling that its part does not cover
+    has_own_ruling: bool = False  # the officer has entered one, and nobody has answered it
 
     @property
     def at_court(self):
@@ -329,6 +331,12 @@ class Parts:
     def take(self, one):
         if one.act in ("confirm_part", "issue"):
             self.confirmed.append(one.about or RIGHT)
+            self.is_outdated = False
+        elif one.act in ("correct", "miscorrect", "strike_correction"):
+            self.is_outdated = one.act != "strike_correction"
+            self.has_own_ruling &= one.act != "correct"
+        elif one.act in ("enter_correction", "check_correction"):
+            self.has_own_ruling = one.act == "enter_correction"
         elif one.act == "strike_part":
             self.confirmed.pop()
         elif one.act == "strike_decision":
@@ -497,8 +505,15 @@ class Life(SuedLoan):
         return part == MISCOUNTED and "by the case system" not in self.disorders
 
     @property
+    def needs_answer(self):
+        """The sum is stopped for more than the court's newer data, which have their own task."""
+        parts = self.parts
+        return self.is_counted and (self.has_further_orders(parts.entered) or parts.is_outdated
+                                    or parts.has_own_ruling)
+
+    @property
     def is_stopped(self):
-        return self.is_counted and self.has_further_orders(self.parts.entered)
+        return self.needs_answer or (self.is_counted and self.parts.is_due)
 
     @property
     def has_all_news(self):
@@ -640,7 +655,7 @@ class Life(SuedLoan):
         is_entered = is_decided and (self.is_mediation or self.news("decided"))
         return {("officer", "part_due"): is_decided and parts.is_due,
                 ("reviewer", "part_review"): is_decided and parts.is_disputed,
-                ("officer", "sum_stopped"): self.is_stopped,
+                ("officer", "sum_stopped"): self.needs_answer,
                 ("officer", "settlement_declined"): self.is_backed_out,
                 ("officer", "settlement_kept"): self.state == "kept",
                 ("judge", "operative"): is_entered and not parts.at_court
@@ -651,8 +666,7 @@ class Life(SuedLoan):
         """All else that needs a person now."""
         state = self.state
         return {reason for reason, holds in {
-            # A changed operative part must be entered again before the officer can enforce it.
-            "a broken plan": state == "broken" and not (self.is_counted and self.parts.is_due),
+            "a broken plan": state == "broken",
             "a remainder to waive": state == "kept",
             "money that has not arrived": state == "awaiting",
             "a debt settled by hand": state == "paid" and self.news("transfer")

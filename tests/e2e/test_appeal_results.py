@@ -171,17 +171,39 @@ def check_striking(s):
     return struck
 
 
+def check_ruling_by_hand(s, ruling, sums):
+    def enter(paper, on=s.today):
+        return s.officer.send(f"{s.route}/judged", {"act": "correction", "on": on}, "proof/1",
+                              ("裁定书.pdf", paper))[0]
+
+    said = [enter(make_court_pdf(["民事判决书", s.number, "原告：某银行"])),
+            enter(ruling, "2026-01-05"), enter(ruling), enter(ruling)]
+    check("the officer enters a ruling once, with its day and paper", said == [400, 400, 200, 409],
+          said)
+    s.expect("which stops the bank's sum", bank_sum=None, phone_sum=None, phone_fee=True,
+             bank_tasks={"sum_stopped"}, party_sum=sums["party_sum"])
+    [item] = s.officer.ask(f"{s.route}/judged")["stages"][-1]["items"]
+    s.officer.ask(f"{s.route}/judged",
+                  {"act": "take_back", **item["acts"][0]["with"], "reason": "别案的裁定"})
+    s.expect("until it is taken back", **sums, bank_tasks=set())
+
+
 def check_correction(s, struck):
     ruling = make_court_pdf(["民事裁定书", f"{s.number}之一", "原告：某银行",
                              "存在笔误，应予补正。"])
-    appeal_by = s.facts()["party_appeal"]
+    before = s.facts()
+    appeal_by, first_sums = before["party_appeal"], {key: before[key] for key in NO_SUMS}
     s.add_docket_entry("correcting_ruling", ruling, result="restarts")
     s.expect("a judge can restart the time to appeal", court_day=None, bank_appeal=None)
     s.serve("decision_served")
     s.expect("which then runs from the ruling's service", bank_appeal=appeal_by)
     s.strike_docket_entry("correcting_ruling")
+    s.expect("a struck ruling ends the stop", **first_sums, bank_tasks=set())
+    check_ruling_by_hand(s, ruling, first_sums)
     s.add_docket_entry("decision", ruling, result="ruling")
-    s.expect("a correcting ruling asks the judge for the data", court_due=True)
+    s.expect("a correcting ruling stops the sum, and keeps the last days and the fee",
+             party_sum=None, phone_sum=None, bank_sum=None, party_fee=True, phone_fee=True,
+             court_due=True, bank_tasks={"sum_stopped"}, party_appeal=appeal_by)
     [listed] = s.rulings_page()["rulings"]
     s.add_docket_entry("decision_served", party=BANK)
     assert s.judge.send(f"{s.case}/docket",
@@ -217,9 +239,9 @@ def check_results(s, sums):
         "upheld": {**sums, **dict.fromkeys([*no_days, "bank_day"], "2027-01-11"),
                    "court_due": False,
                    "bank_tasks": set(), "bank": "paying", "phone_ground": "judgment"},
-        "changed": {**new_part, "bank_acts": ["judgment"]},
-        "settled": {**new_part, "bank_acts": ["settlement"], "party": "mediated",
-                    "phone": "mediated"},
+        "changed": {**new_part, "bank_acts": ["judgment", "correction"]},
+        "settled": {**new_part, "bank_acts": ["settlement", "correction"],
+                    "party": "mediated", "phone": "mediated"},
         "remanded": {**no_title, "party_ruling": "remand", "phone_ruling": "remand"},
         "suit_dismissed": ended("rejected", "dismissed", "appeal_dismissal"),
         "suit_withdrawn": ended("withdrawn", "withdrawn", "appeal_withdrawal")}
@@ -242,7 +264,8 @@ def check_new_parts(s):
     first = prefilled_values(s.judge.ask(f"{s.case}/operative"))
     with s.by_form(""):
         s.expect("without a result the sum is stopped", **NO_SUMS, bank_tasks={"sum_stopped"},
-                 bank_acts=["judgment", "upheld", "settlement"], phone_day="2027-01-11")
+                 bank_acts=["judgment", "upheld", "settlement", "correction"],
+                 phone_day="2027-01-11")
         s.press({"key": "upheld"})
         s.expect("until the officer answers", bank_tasks=set(), bank="paying")
         s.add_docket_entry("appeal_decision", result="changed")

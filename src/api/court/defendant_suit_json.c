@@ -19,6 +19,7 @@
 #include "host/json_ref.h"
 #include "litigation/award_elements.h"
 #include "litigation/case/settlement_request_replies.h"
+#include "litigation/correcting_ruling.h"
 #include "litigation/json_value_parsers.h"
 #include "litigation/loan_event.h"
 #include "app/court_ruling_json.h"
@@ -262,6 +263,7 @@ static json_t *judgment_for_defendant_json(const struct case_with_defendants  *c
     const bool                        is_confirmed = orders->confirmed_orders.stored != NULL;
     const bool                        has_further = is_confirmed && part->further_orders[0] != 0;
     const struct court_case_progress *progress = &c->decoded.status.progress;
+    const bool is_outdated = correcting_ruling_outdates_part(&progress->docket);
     const bool is_payable = force->stage != FINALITY_APPEALED && docket_entry_decides_claim(e) &&
                             case_decisions_read(&progress->docket).title.newest_entry != NULL &&
                             settlement_find_refusal_still_in_effect(progress) == NULL;
@@ -277,7 +279,8 @@ static json_t *judgment_for_defendant_json(const struct case_with_defendants  *c
         PUT_IF(is_in_force, "force_on", force->effective_on),
         PUT_IF(is_in_force && docket_entry_decides_claim(e), "pay_by",
                json_of_date_unless_unset(orders->pay_by)),
-        PUT_IF(is_confirmed && !has_further, "operative", own_orders_json(c, d, part)),
+        PUT_IF(is_confirmed && !has_further && !is_outdated, "operative",
+               own_orders_json(c, d, part)),
         PUT_IF(has_further, "further_orders", JSON_OBJECT_OF(PUT("text", part->further_orders))),
         PUT_IF(is_payable && is_confirmed, "court_fee", own_fee_json(c, d, part)),
         PUT_IF(is_payable, "payee", payee_json(c)));

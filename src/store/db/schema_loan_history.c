@@ -22,3 +22,13 @@ const char schema_upgrade_mark[] =
     " last_record INTEGER NOT NULL"
     ") STRICT;"
     "INSERT INTO upgrade_mark SELECT 1, id FROM record WHERE id = (SELECT max(id) FROM record);";
+
+/* Notes until when a release heard from the courts that did not stop a sum for a later paper
+ * (later_papers.h). The time is 0 in a new database. */
+const char schema_news_mark[] =
+    "CREATE TABLE news_mark ("
+    " id INTEGER PRIMARY KEY CHECK (id = 1),"
+    " until_ms INTEGER NOT NULL"
+    ") STRICT;"
+    "INSERT INTO news_mark SELECT 1, coalesce(max(t.ms), 0) FROM (SELECT read_ms AS ms"
+    " FROM court_feed UNION ALL SELECT at_ms FROM audit WHERE id = (SELECT max(id) FROM audit)) t;";

@@ -64,3 +64,8 @@ enum gz_err newest_loan_record_before_upgrade(struct db *db, int64_t matter_id, 
                               " AND +a.id <= (SELECT last_record FROM upgrade_mark WHERE id = 1)";
     return DB_VALUE(seq, db, sql, matter_id);
 }
+
+enum gz_err newest_court_news_before_upgrade(struct db *db, int64_t *ms)
+{
+    return DB_VALUE(ms, db, "SELECT until_ms FROM news_mark WHERE id = 1");
+}

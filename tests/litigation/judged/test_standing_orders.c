@@ -4,19 +4,17 @@
 #include "check.h"
 #include "litigation/judged/standing_orders.h"
 
-#define PAYS(days, penalty)                                                                        \
-    "林晓岚于本判决生效之日起" days                                                                \
-    "日内偿还示范银行借款本金180,000.00元、利息558.00元、罚息" penalty "元"
+// clang-format off
+#define PAYS(days, penalty) "林晓岚于本判决生效之日起" days "日内偿还示范银行" \
+    "借款本金180,000.00元、利息558.00元、罚息" penalty "元"
 #define COSTS  "被告林晓岚支付原告律师费6,000.00元"
 #define SURETY "被告严冬对上述债务承担连带清偿责任"
-#define NOTICE                                                                                                              \
-    "如果未按本判决指定的期间履行给付金钱义务，应当依照《中华人民共和国民事诉讼法》" \
-    "第二百六十四条规定，加倍支付迟延履行期间的债务利息。"
-#define FIRST                                                                                      \
-    "民事判决书\n（2026）鲁9902民初1号\n判决如下：\n一、被告" PAYS(                                \
-        "十", "5,319.00") "；\n二、" COSTS "；\n三、" SURETY "。\n" NOTICE                         \
-                          "\n案件受理费4,018.00元，由被告林晓岚负担。\n"           \
-                          "如不服本判决，可以上诉。\n"
+#define NOTICE "如果未按本判决指定的期间履行给付金钱义务，应当依照" \
+    "《中华人民共和国民事诉讼法》第二百六十四条规定，加倍支付迟延履行期间的债务利息。"
+#define FIRST "民事判决书\n（2026）鲁9902民初1号\n判决如下：\n" \
+    "一、被告" PAYS("十", "5,319.00") "；\n二、" COSTS "；\n三、" SURETY "。\n" NOTICE \
+    "\n案件受理费4,018.00元，由被告林晓岚负担。\n如不服本判决，可以上诉。\n"
+// clang-format on
 #define OLD      "云汀市青禾区人民法院（2026）鲁9902民初1号民事判决"
 #define LOWERED  "变更" OLD "第一项为：上诉人" PAYS("三十", "4,200.00")
 #define OWN_FEE  "二审案件受理费50元，由被上诉人示范银行负担。"

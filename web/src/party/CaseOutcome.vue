@@ -15,6 +15,7 @@ import WhereToPay from './WhereToPay.vue'
 
 const judgment = computed(() => served.value.judgment)
 const further = computed(() => judgment.value?.further_orders)
+const correction = computed(() => explainCorrection(judgment.value?.papers))
 const mayHaveToPay = computed(() => {
   const { operative, court_fee } = judgment.value ?? {}
   return !operative || !ordersNoPayment(operative) || court_fee?.payee === 'bank'
@@ -53,7 +54,10 @@ const text = computed(() => {
         有人上诉，判决还没有生效，现在不用按它还钱。上级法院可能改判。
       </p>
       <p v-if="judgment.appeal_result">{{ explainAppealResult(judgment.appeal_result) }}</p>
-      <p v-if="explainCorrection(judgment.papers)">{{ explainCorrection(judgment.papers) }}</p>
+      <p v-if="correction">{{ correction }}</p>
+      <p v-if="correction && !judgment.operative && !further">
+        {{ who }}要不要还、还多少，请看这两份文书，或者拨 12368 问法院。
+      </p>
       <JudgmentOrders v-if="judgment.operative" :orders="judgment.operative" :paper="paperName" />
       <template v-if="further">
         <p>

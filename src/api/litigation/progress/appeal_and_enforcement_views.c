@@ -93,7 +93,8 @@ static void add_waived_appeal(const struct post_judgment_context *o, struct date
     const struct suit_in_history      *suit = o->suit.debt->suit;
     const struct court_operative_part *sent = suit->court_part;
     const int32_t                      day = days_since_1970_or_zero(on);
-    const bool is_corrected = days_since_1970_or_zero(suit->course.corrected_on) >= day ||
+    const struct date corrected_on = correcting_ruling_last_day(suit->course.corrections);
+    const bool        is_corrected = days_since_1970_or_zero(corrected_on) >= day ||
                               (sent != NULL && sent->remark[0] != 0 &&
                                days_since_1970_or_zero(sent->confirmed_on) >= day);
     if (!is_corrected || judgment_debt_summary_full_win(o->suit.debt) != NULL) {

@@ -6,6 +6,7 @@
 #include "api/litigation/record_edit_actions.h"
 #include "api/litigation/suit_list_page.h"
 #include "app/litigation/judged/balance_entry.h"
+#include "app/litigation/judged/correction_entry.h"
 #include "app/litigation/judged/agreement_entry.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
@@ -89,6 +90,7 @@ static const struct decided_suit_action {
     {"upheld", "已登记：维持原判。", enter_judgment_upheld_on_appeal},
     {"judgment", "判项已登记，欠款已据此计算。", enter_judgment},
     {"settlement", "调解书已登记，欠款已据此计算。", enter_court_settlement},
+    {"correction", "补正裁定已登记，请对照裁定核对判项。", correction_entry_enter},
     {"transfer", "已登记。与核心系统报送的还款可能重复的，请按提示核对。",
      enter_received_enforcement_money},
     {"agreement", "和解条款已登记，系统按期核对回款。", agreement_entry_enter},
@@ -114,7 +116,7 @@ static enum gz_err post_decided_suit_action(void *ctx, struct page_call *call, j
     if (act == judged_acts + COUNT_OF(judged_acts))
         return refuse(&call->why, GZ_MALFORMED,
                       "请写明 act：in_full、upheld、judgment、settlement、transfer、"
-                      "agreement、same、apart、for_remainder、"
+                      "correction、agreement、same、apart、for_remainder、"
                       "lead、stop、no_change、balance、approve_balance、take_back");
     if (!c.is_judged)
         return refuse(&call->why, GZ_CONFLICT,

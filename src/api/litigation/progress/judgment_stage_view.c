@@ -7,7 +7,7 @@
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/history/unknown_days.h"
-#include "app/litigation/judged/enter_judgment_details.h"
+#include "app/litigation/judged/correction_entry.h"
 #include "app/litigation/judged/enforcement_requests.h"
 #include "app/operative_part_json.h"
 #include "base/beijing.h"
@@ -243,13 +243,22 @@ static void add_button_to_enter_operative_part(const struct post_judgment_contex
                                          .says = "请对照文书主文逐项核对，不一致的请修改。欠款、"
                                                        "执行申请书和对方所见金额均据此计算。",
                                          .is_primary = is_main};
+    DEFER(buf_fini) struct buf    rulings = {0};
     if (old != NULL) act.name = "更正登记";
+    /* The court's data cover only the rulings that the judge had. */
+    if (court_operative_part_to_prefill(suit) == NULL && suit->course.corrections.n > 0 &&
+        later_papers_add_names(suit, &rulings) == GZ_OK) {
+        if (old != NULL && debt_stop_has_cause(suit, STOP_CORRECTION)) act.name = "按补正裁定核对";
+        act.says =
+            "请对照文书和补正裁定，按补正后的内容登记。欠款、执行申请书和对方所见金额均据此计算。";
+    }
     if (court_operative_part_to_prefill(suit) != NULL) {
         act.name = "采用法院判项";
         act.says = "以下内容来自法院确认的判项。请对照文书核对，不一致的以文书为准并修改。";
     }
     act.extra_body_fields = JSON_OBJECT_OF(PUT_IF(old != NULL, "replaces", old->record),
-                                           PUT("operative", court_operative_part_digest(suit)));
+                                           PUT("operative", court_operative_part_digest(suit)),
+                                           PUT_IF(rulings.n > 0, "rulings", buf_bytes(&rulings)));
     judgment_form_builder *ask =
         is_agreed ? define_court_settlement_form : define_operative_part_form;
     post_judgment_add_action_button(o, stage->actions, act,
@@ -360,7 +369,7 @@ static void offer_to_adopt_court_judgment_terms(const struct post_judgment_conte
         iso_date_text_of(unknown_days_decision_date(o->suit.history, o->suit.reference)).text);
     post_judgment_stage_add_text(
         stage, json_string(is_new ? "以下为法院确认的判项。采用前，系统不据此计算欠款。"
-                                  : "以下为法院最新确认的判项。采用前，欠款仍按原登记计算。"));
+                                  : "以下为法院最新确认的判项。请核对后采用。"));
     if (court_terms->differences[0] != 0)
         post_judgment_stage_add_text(stage, json_string(court_terms->differences));
     if (court_terms->remark[0] != 0)
@@ -411,7 +420,8 @@ static void fill_stage_with_entered_operative_part(const struct post_judgment_co
     const bool is_less = debt->decision_kind != DECIDED_BY_SETTLEMENT && debt->is_less_than_claimed;
     const bool is_twice = is_refunded_fee_charged_to_defendants(o);
     const bool is_due = debt->suit->part_due_on.year != 0;
-    const bool is_unchecked = court_operative_part_has_unseen_warning(debt->suit, entry);
+    const bool is_unchecked = court_operative_part_has_unseen_warning(debt->suit, entry) ||
+                              debt_stop_has_cause(debt->suit, STOP_CORRECTION);
     const bool differs = court_terms != NULL && court_terms->differences[0] != 0;
     const bool is_in_doubt = suit_judgment_is_in_doubt(debt->suit);
     post_judgment_stage_set_status(
@@ -434,18 +444,34 @@ static void fill_stage_with_entered_operative_part(const struct post_judgment_co
     post_judgment_add_button_to_revoke_entry(o, stage->actions, "撤销登记", entry->record);
 }
 
-static void add_appeal_and_correction(const struct docket_summary *course,
-                                      struct post_judgment_stage  *stage)
+static void add_appeal_result(const struct docket_summary *course,
+                              struct post_judgment_stage  *stage)
 {
     if (course->appeal_result > RESULT_REMANDED &&
         case_decisions_is_appeal_result(course->appeal_result))
         post_judgment_stage_add_labelled_row(
             stage, "二审结果", json_string(docket_outcome_label(course->appeal_result)));
-    if (course->corrected_on.year != 0)
-        post_judgment_stage_add_text(
-            stage,
-            sentence_with_date_json("法院于", course->corrected_on,
-                                    "作出补正裁定，见流程记录。判项以补正后的为准，请一并核对。"));
+}
+
+static void add_correcting_rulings(const struct post_judgment_context *o,
+                                   struct post_judgment_stage         *stage)
+{
+    static const struct ui_action_button enter = {
+        "correction", .name = "登记补正裁定",
+        .says = "用于法院未在线发来的裁定。登记后欠款待核定，直至按裁定核对判项；各项期限不变。"};
+    POOL_EACH(one, o->suit.debt->suit->course.corrections) {
+        const bool is_entered = one->record[0] != 0;
+        json_t    *actions = json_array();
+        if (is_entered) post_judgment_add_button_to_revoke_entry(o, actions, "撤销", one->record);
+        json_array_append_new(stage->items,
+                              JSON_OBJECT_OF(PUT("key", one->key), PUT("on", one->on),
+                                             PUT("says", is_entered ? "补正裁定（本行登记）"
+                                                                    : "补正裁定，见流程记录"),
+                                             PUT("acts", actions),
+                                             PUT_IF(is_entered, "scan", one->record)));
+    }
+    json_t *form = judgment_form_fields_json(correction_entry_define_form, &o->suit);
+    post_judgment_add_action_button(o, stage->actions, enter, form);
 }
 
 void post_judgment_fill_judgment_stage(const struct post_judgment_context *o,
@@ -464,10 +490,11 @@ void post_judgment_fill_judgment_stage(const struct post_judgment_context *o,
     json_object_set_new(stage->json, "is_due",
                         json_boolean(debt->suit->part_due_on.year != 0 ||
                                      debt_stop_has_cause(debt->suit, STOP_APPEAL_UNSTATED) ||
+                                     debt_stop_has_cause(debt->suit, STOP_CORRECTION) ||
                                      debt_stop_has_cause(debt->suit, STOP_PAPER_DIFFERS)));
     if (court_operative_part_has_unseen_warning(debt->suit, NULL))
         post_judgment_stage_add_text(stage, json_string(PART_DIFFERS_WORDS "请以文书为准。"));
-    add_appeal_and_correction(&debt->suit->course, stage);
+    add_appeal_result(&debt->suit->course, stage);
     add_edit_history_of_operative_part(o, stage);
     if (court_operative_part_digest(debt->suit)[0] != 0)
         add_judgment_document_link(o, debt->suit->court_part, stage);
@@ -496,4 +523,5 @@ void post_judgment_fill_judgment_stage(const struct post_judgment_context *o,
         post_judgment_stage_add_text(stage, why_judgment_form_not_prefilled(debt));
         offer_judgment_entry_actions(o, stage);
     }
+    add_correcting_rulings(o, stage);
 }

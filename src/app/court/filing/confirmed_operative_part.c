@@ -6,6 +6,7 @@
 #include "base/wiped_buf.h"
 #include "host/json_type_conversions.h"
 #include "litigation/case/settlement_request_replies.h"
+#include "litigation/correcting_ruling.h"
 
 void case_operative_part_fini(struct case_operative_part *p)
 {
@@ -62,9 +63,7 @@ bool case_operative_part_needs_confirming(const struct decoded_suit *c)
     const struct case_decisions list = case_decisions_read(docket);
     const struct case_decision  decision = list.title;
     if (case_operative_part_why_not_confirmable(c) != NULL) return false;
-    if (decision.operative_part_entry != NULL)
-        return list.orders.correction != NULL &&
-               list.orders.correction->index > decision.operative_part_entry->index;
+    if (decision.operative_part_entry != NULL) return correcting_ruling_outdates_part(docket);
     if (!c->status.asks_to_confirm_orders ||
         settlement_find_refusal_still_in_effect(&c->status.progress) != NULL)
         return false;

@@ -230,7 +230,7 @@ static bool apply_entered_remand(const struct loan_event *remand, struct suit_in
         if (suit->state[0] != 0) suit->state = court_filing_state_name(COURT_ACCEPTED);
         course->appeal_result = RESULT_REMANDED;
         course->appeal_decided_on = remand->on;
-        course->corrected_on = (struct date){0};
+        course->corrections = (struct correcting_rulings){0};
     }
     course->remanded_on = remand->on;
     drop_steps_before(retrial, suit, h);

@@ -14,6 +14,8 @@ const struct debt_stop_wording debt_stop_wordings[STOP_CAUSES] = {
     [STOP_NONE] = {"", ""},
     [STOP_FURTHER_ORDERS] = {"further_orders", "文书另有判项"},
     [STOP_APPEAL_UNSTATED] = {"appeal_unstated", "二审结果未登记"},
+    [STOP_CORRECTION] = {"correction", "法院作出了补正裁定"},
+    [STOP_NEWER_DATA] = {"newer_data", "法院的判项有变更"},
     [STOP_PAPER_DIFFERS] = {"paper_differs", "判项数据与文书不一致"},
     [STOP_REMAINDER_UNSTATED] = {"remainder_unstated", "判决的本金少于未还本金"},
     [STOP_REMAINDER_UNCLEAR] = {"remainder_unclear", "判决未处理的部分须人工核算"},
@@ -126,10 +128,10 @@ static void stop_for_doubtful_money(struct loan_history *h, struct suit_in_histo
             (void)snprintf(pair.text, sizeof pair.text, "%s/%s", transfer->record, m->record);
             const struct date later =
                 date_to_days(m->on) > date_to_days(transfer->on) ? m->on : transfer->on;
+            const bool is_old = transfer->is_from_old_data && m->is_from_old_data;
             debt_stop_add(h, suit,
                           (struct debt_stop){STOP_SAME_MONEY, later, pair.text,
-                                             SAME_MONEY_ADVICE "。",
-                                             transfer->is_from_old_data && m->is_from_old_data});
+                                             SAME_MONEY_ADVICE "。", .is_from_old_data = is_old});
         }
 }
 
@@ -164,10 +166,14 @@ static enum gz_err add_stops_of_entries(struct loan_history *h, struct suit_in_h
 }
 
 static bool has_money_since_upgrade(const struct loan_history    *h,
-                                    const struct suit_in_history *suit)
+                                    const struct suit_in_history *suit,
+                                    const struct debt_stop       *stop)
 {
     POOL_EACH(m, suit->received_payments)
-        if (h->last_old_seq > 0 && !m->is_from_old_data) return true;
+        if (stop->upgraded_on.year != 0
+                ? days_since_1970_or_zero(m->on) > days_since_1970_or_zero(stop->upgraded_on)
+                : h->last_old_seq > 0 && !m->is_from_old_data)
+            return true;
     return false;
 }
 
@@ -187,7 +193,7 @@ static enum gz_err keep_open_stops(const struct loan_history *h, struct suit_in_
             ? suit->judged.balance->restart.day
             : days_since_1970_or_zero(suit_summarise_decision(h, suit->reference).orders_on);
     POOL_EACH(stop, *stops) {
-        if (is_paid && has_money_since_upgrade(h, suit)) stop->is_from_old_data = false;
+        if (is_paid && has_money_since_upgrade(h, suit, stop)) stop->is_from_old_data = false;
         if (suit->part == NULL || debt.is_all_sold ||
             (is_paid && (stop->is_from_old_data || stop->cause == STOP_APPEAL_UNSTATED)) ||
             debt_stop_is_answered(suit, stop))
@@ -223,6 +229,8 @@ static enum gz_err add_task_about_stops(struct loan_history *h, const struct sui
     if (pending != NULL || first == NULL) return GZ_OK;
     if (suit->judged.stops.n == 1 && first->cause == STOP_OTHER_BORROWER)
         return GZ_OK; /* own task */
+    if (suit->judged.stops.n == 1 && first->cause == STOP_NEWER_DATA && !first->is_from_old_data)
+        return GZ_OK; /* The task is to accept those data. */
     /* Imported cases that lack a day have their own list. */
     if (suit->judged.stops.n == 1 && suit_reference_is_imported(suit->reference) &&
         (first->cause == STOP_EFFECT_UNKNOWN || first->cause == STOP_PAY_BY_UNKNOWN))

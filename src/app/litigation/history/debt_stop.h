@@ -30,6 +30,8 @@ enum debt_stop_cause {
     STOP_PAY_BY_UNKNOWN = 18,    /* the time to pay may have ended after the balance's day */
     STOP_OTHER_BORROWER = 19,    /* only an assignment answers this (ledger_conflict.h) */
     STOP_EARLY_SERVICE = 20,     /* the decision's publication leaves its effect in doubt */
+    STOP_CORRECTION = 21,        /* a correcting ruling that the data lack (later_papers.h) */
+    STOP_NEWER_DATA = 22,        /* the court has sent or struck data since the part was entered */
     STOP_CAUSES
 };
 struct debt_stop {
@@ -42,6 +44,8 @@ struct debt_stop {
     /* The event was stored by a release that did not stop for it. It then raises no task of its
      * own, and does not stop a debt that is paid. */
     bool                 is_from_old_data;
+    /* The last day of that release, if it was later than `last_old_seq` says. Not cached. */
+    struct date          upgraded_on;
 };
 struct debt_stops {
     struct debt_stop *all;

@@ -117,10 +117,11 @@ static void stop_for_agreement(const struct loan_facts *f, struct loan_history *
                 h, suit,
                 (struct debt_stop){STOP_AGREEMENT_LATE, date_of_days(s->paid_on),
                                    iso_date_text_of(date_of_days(h->plan.agreed_day)).text,
-                                   AGREEMENT_LATE_ADVICE, is_old});
+                                   AGREEMENT_LATE_ADVICE, .is_from_old_data = is_old});
     } else if (measure != NULL && a->entry == NULL) {
         debt_stop_add(h, suit,
-                      (struct debt_stop){STOP_AGREEMENT, measure->on, measure->record, "", is_old});
+                      (struct debt_stop){STOP_AGREEMENT, measure->on, measure->record,
+                                         .is_from_old_data = is_old});
     } else if (measure != NULL && (a->standing.next_number != 0 ||
                                    strcmp(a->entry->after_instalments, AGREEMENT_ENDS_DEBT) == 0)) {
         debt_stop_add(

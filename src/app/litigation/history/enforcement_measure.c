@@ -157,7 +157,7 @@ static void stop_for_stay(const struct loan_facts *f, struct loan_history *h,
         (struct debt_stop){reason.n == 0 ? STOP_STAY_UNSTATED : STOP_STAY, e->on, e->record,
                            reason.n == 0 ? "请在“期限”的已登记事项中更正该条，选择中止原因。"
                                          : "中止期间不计加倍利息，请核定余额。",
-                           enforcement_measure_is_old(f, e)});
+                           .is_from_old_data = enforcement_measure_is_old(f, e)});
     const struct confirmed_balance *b = suit->judged.balance;
     if (end == NULL || b == NULL || b->restart.day < date_to_days(e->on)) return;
     if (b->restart.day < date_to_days(end->on) ||
@@ -181,7 +181,7 @@ void enforcement_measure_add_stops(const struct loan_facts *f, struct loan_histo
             debt_stop_add(h, suit,
                           (struct debt_stop){STOP_AGREEMENT, e->on, e->record,
                                              "仅与担保人达成的和解须人工核算。",
-                                             enforcement_measure_is_old(f, e)});
+                                             .is_from_old_data = enforcement_measure_is_old(f, e)});
         if (e->choice != MEASURE_IN_KIND) continue;
         const bool  has_value = has_brought[e - h->enforcement_steps.all];
         const char *key = loan_event_text_as_c_string(e->asset),
@@ -190,7 +190,7 @@ void enforcement_measure_add_stops(const struct loan_facts *f, struct loan_histo
             debt_stop_add(h, suit,
                           (struct debt_stop){STOP_IN_KIND, e->on, e->record,
                                              name[0] != 0 ? name : key,
-                                             enforcement_measure_is_old(f, e)});
+                                             .is_from_old_data = enforcement_measure_is_old(f, e)});
         if (end != NULL && has_value)
             debt_stop_add(
                 h, suit,

@@ -30,7 +30,8 @@ static void stop_suit(struct loan_history *h, struct suit_in_history *suit,
     const struct judgment_entry *entry = judgment_current_operative_part(h, suit->reference);
     debt_stop_add(h, suit,
                   (struct debt_stop){cause, entry->on, entry->record, detail,
-                                     entry->part->not_due < 0 && !entry->part->is_not_due_asked});
+                                     .is_from_old_data = entry->part->not_due < 0 &&
+                                                         !entry->part->is_not_due_asked});
 }
 
 /* --- dividing the payments (LAW 民法典#560) --------------------------------------------------- */
@@ -91,7 +92,7 @@ static void follow_earlier_stops(struct loan_history *h, struct suit_in_history 
                 h, suit,
                 (struct debt_stop){STOP_REMAINDER_UNCLEAR, repaid_on, debt_stop_key_of(stop).text,
                                    "前案欠款待核定，无法确定还款的归属：请先在前案中处理。",
-                                   stop->is_from_old_data});
+                                   .is_from_old_data = stop->is_from_old_data});
     }
 }
 

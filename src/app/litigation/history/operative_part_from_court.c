@@ -134,6 +134,7 @@ enum gz_err court_operative_part_add_to_suit(const struct suit_as_filed *on_file
         COURT_PART_NOT_DOWNLOADED,
         .digest = pool_copy_string(&h->pool, bytes_str(entry->file_hash)),
         .confirmed_on = docket_entry_event_date(entry),
+        .recorded_ms = time_to_ms(entry->recorded_at),
         .remark = pool_copy_string(&h->pool, bytes_str(entry->text)),
         .is_of_first_judgment = decision.newest_entry->code == DOCKET_DECISION &&
                                 decision.newest_entry->result != RESULT_MEDIATION,
@@ -186,11 +187,12 @@ bool court_operative_part_has_unseen_warning(const struct suit_in_history *suit,
 }
 
 /* An unpaid entry stays in doubt until staff make a new one, even if the judge corrects first. */
-static void flag_entry_that_paper_contradicts(struct loan_history *h, struct suit_in_history *suit,
-                                              const struct judgment_entry *entry)
+void court_operative_part_heed_warning(struct loan_history *h, struct suit_in_history *suit)
 {
     const struct court_operative_part *sent = suit->court_part;
     if (sent == NULL || sent->differing_digest[0] == 0 || suit->paid_on.year != 0) return;
+    const struct judgment_entry *entry = judgment_current_operative_part(h, suit->reference);
+    if (entry == NULL) return;
     if (!court_operative_part_has_unseen_warning(suit, entry) &&
         strcmp(entry->court_file_digest, sent->differing_digest) != 0)
         return;
@@ -226,7 +228,6 @@ enum gz_err compare_staff_and_court_operative_parts(struct loan_history    *h,
          j.document_kind == DECIDED_BY_SETTLEMENT))
         court_part->state = COURT_PART_SUPERSEDED;
     if (entry == NULL) suit->part_due_on = j.on;
-    else flag_entry_that_paper_contradicts(h, suit, entry);
     if (entry == NULL || is_operative_part_in_state(suit, COURT_PART_NOT_DOWNLOADED) ||
         suit_lacks_appeal_result(h, suit->reference))
         return GZ_OK;

@@ -20,6 +20,7 @@ struct court_operative_part {
     enum court_operative_part_state state;
     const char                     *digest; /* the SM3 digest of the operative part's file */
     struct date confirmed_on; /* the day on which the judge confirmed the operative part */
+    int64_t     recorded_ms;
     /* The docket entry's text, such as why this operative part replaces another. */
     const char *remark;
     bool        is_of_first_judgment;
@@ -55,6 +56,8 @@ enum gz_err court_operative_part_add_to_suit(const struct suit_as_filed *on_file
  * data, a reviewer must verify the entry. Call this after staff's entries are added to the suit. */
 enum gz_err compare_staff_and_court_operative_parts(struct loan_history    *h,
                                                     struct suit_in_history *suit);
+/* Stops the sum of an unpaid suit if the court warns that its paper contradicts the data. */
+void        court_operative_part_heed_warning(struct loan_history *h, struct suit_in_history *suit);
 
 /* Returns the digest of the file in which the court has sent the operative part, or "" if no such
  * file is available. A new entry by staff stores this digest, to show which version the officer has

@@ -72,7 +72,8 @@ struct judgment_entry judgment_entry_decode(const json_t *stored, struct memory_
 {
     static const char *const events[] = {
         "",          "part",    "transfer",         "apart", "for_remainder", "stop",
-        "no_change", "balance", "balance_approved", "same",  "agreement",     "lead"};
+        "no_change", "balance", "balance_approved", "same",  "agreement",     "correction",
+        "lead"};
     const json_t         *answer = json_object_get(stored, "answer");
     struct judgment_entry e = {.kind = ENTRY_IS_ASSET_LEAD,
                                .is_in_force = json_member_is(stored, "state", "counts"),

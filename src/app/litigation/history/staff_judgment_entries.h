@@ -10,6 +10,7 @@
  * yearly percentage, and is absent if the rate follows the loan prime rate (LPR).
  * - accrues: how interest accrues (app/operative_part_json.h), unless `rate` says everything.
  * - operative: the SM3 of the court's file that the officer saw (operative_part_from_court.h).
+ * - stops: in a part, the correcting rulings that it was confirmed against (later_papers.h).
  * - record, by, at: the entry's evidence number, the account that entered it, and when.
  * - scan: the same evidence number, if the record has a scan.
  * - state: "counts", "replaced" or "taken_back"; the last adds `answer`: {"by", "at", "reason"}. */
@@ -37,6 +38,7 @@ enum judgment_entry_kind {
     ENTRY_IS_BALANCE_APPROVAL,
     ENTRY_IS_DUPLICATE,
     ENTRY_IS_AGREEMENT,
+    ENTRY_IS_CORRECTION, /* a correcting ruling of the day `on`, with its scan */
     ENTRY_IS_ASSET_LEAD
 };
 /* Who made or revoked a staff entry about a judgment, when and why. */

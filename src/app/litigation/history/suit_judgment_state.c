@@ -434,6 +434,7 @@ enum gz_err judgments_add_to_history(const struct litigation_context *l, const s
         if (suit->judgment_json == NULL) continue;
         if (quotes != NULL) TRY(json_put(suit->judgment_json, "lpr", json_incref(quotes)));
         decode_judgment_entries(suit, &history->pool);
+        later_papers_add_entered(history, suit);
         const struct suit_repayment_filter loan =
             suit_repayment_filter_build(f, calculation, history, reference);
         suit_collect_received_money(&loan, suit, &history->pool);
@@ -456,7 +457,9 @@ enum gz_err judgments_add_to_history(const struct litigation_context *l, const s
             TRY(judgment_remainder_split(calculation, history, suit));
             if (judgment_remainder_exists(suit)) set_current_operative_part(history, suit);
         }
+        TRY(compare_staff_and_court_operative_parts(history, suit));
         if (suit->part != NULL) {
+            TRY(later_papers_stop_sum(l->db, history, suit));
             stop_for_unmatched_repayments(f, calculation, history, suit);
             enforcement_measure_add_stops(f, history, suit);
             unknown_days_stop_sum(history, suit);
@@ -465,7 +468,7 @@ enum gz_err judgments_add_to_history(const struct litigation_context *l, const s
         }
         TRY(json_put(suit->judgment_json, "came_in",
                      received_payment_list_encode(suit->received_payments)));
-        TRY(compare_staff_and_court_operative_parts(history, suit));
+        court_operative_part_heed_warning(history, suit);
         if (can_do_without_operative_part(history, suit)) suit->part_due_on = (struct date){0};
         TRY(flag_settlement_lacking_effective_date(history, suit));
     }

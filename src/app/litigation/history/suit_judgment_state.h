@@ -2,7 +2,7 @@
  * the decision. loan_debt.h calculates what is owed under it. */
 #pragma once
 #include "app/litigation/history/staff_judgment_entries.h"
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/later_papers.h"
 
 struct suit_decision_summary {
     struct date                 on; /* the decision's date; year 0 if undecided */
@@ -31,7 +31,7 @@ static inline bool suit_judgment_is_in_doubt(const struct suit_in_history *suit)
 {
     return debt_stop_has_cause(suit, STOP_FURTHER_ORDERS) ||
            debt_stop_has_cause(suit, STOP_PAPER_DIFFERS) ||
-           debt_stop_has_cause(suit, STOP_APPEAL_UNSTATED);
+           debt_stop_has_cause(suit, STOP_APPEAL_UNSTATED) || later_papers_are_open(suit);
 }
 
 /* Restores a decided suit's staff entries and received payments from the cached JSON in

@@ -73,6 +73,19 @@ static enum gz_err store_operative_part_record(struct judgment_entry_request *x,
                                                         x});
 }
 
+/* Only a request from a page that has shown the rulings is confirmed against them. */
+static enum gz_err name_correcting_rulings(const struct judgment_entry_request *x, json_t *entry)
+{
+    DEFER(buf_fini) struct buf names = {0};
+    if (judgment_request_names(x, "rulings", "")) return GZ_OK;
+    TRY(later_papers_add_names(x->suit.debt->suit, &names));
+    json_member_set(entry, "stops", buf_bytes(&names));
+    TRY(buf_add_byte(&names, 0));
+    return judgment_request_names(x, "rulings", (const char *)names.p)
+               ? GZ_OK
+               : refuse(x->why, GZ_CONFLICT, "补正裁定在页面打开后有变更：请刷新页面，重新核对");
+}
+
 static enum gz_err validate_and_store_operative_part(struct judgment_entry_request *x,
                                                      enum decision_document_kind    document_kind,
                                                      const json_t                  *form)
@@ -85,6 +98,7 @@ static enum gz_err validate_and_store_operative_part(struct judgment_entry_reque
         !json_member_is(form, "operative", court_operative_part_digest(x->suit.debt->suit)))
         return refuse(x->why, GZ_CONFLICT, "法院的判项在页面打开后有变更：请刷新页面，重新核对");
     TRY(parse_operative_part_form(&x->suit, document_kind, form, entry, x->why));
+    TRY(name_correcting_rulings(x, entry));
     return store_operative_part_record(x, entry);
 }
 
@@ -111,7 +125,7 @@ static bool may_use_judgment_entry_shortcuts(const struct decided_suit_context *
 bool may_enter_judgment_granting_full_claim(const struct decided_suit_context *s)
 {
     const struct filed_claim *asked = &s->debt->granted;
-    return may_use_judgment_entry_shortcuts(s) &&
+    return may_use_judgment_entry_shortcuts(s) && s->debt->suit->course.corrections.n == 0 &&
            judgment_last_entered_operative_part(s->history, s->reference) == NULL &&
            asked->penalty_rate[0] != 0 && !asked->has_unread_amendment &&
            asked->interest_until.year != 0;

@@ -241,8 +241,7 @@ const struct operative_part *judgment_debt_summary_full_win(const struct judgmen
     if (p == NULL || p->document_kind != DECIDED_BY_JUDGMENT || d->is_decided_on_appeal)
         return NULL;
     if (!p->is_compared || !p->is_text_compared || p->further_orders[0] != 0 ||
-        d->suit->course.corrected_on.year != 0 ||
-        court_operative_part_has_unseen_warning(d->suit, NULL))
+        d->suit->course.corrections.n > 0 || court_operative_part_has_unseen_warning(d->suit, NULL))
         return NULL;
     if (d->operative_part != NULL && (d->suit->part_due_on.year != 0 || d->is_less_than_claimed ||
                                       d->suit->court_part->differences[0] != 0))

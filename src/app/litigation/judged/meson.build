@@ -1,6 +1,7 @@
 app_sources += files(
   'agreement_entry.c',
   'balance_entry.c',
+  'correction_entry.c',
   'filed_claim.c',
   'enter_judgment_details.c',
   'judgment_debt_summary.c',

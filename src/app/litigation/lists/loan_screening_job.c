@@ -74,10 +74,12 @@ static enum gz_err find_changes_since_last_screening(struct db                  
 {
     /* Holidays can move any loan's due days, but the LPR changes only judged debts. */
     const struct reference_data *added = reference_data_now();
-    *to = (struct screening_queue_progress){.default_rules_hash =
-                                                hashes.loan_terms + added->calendar_version,
-                                            .settings_hash = hashes.all_settings + added->version,
-                                            .day = date_to_days(date_in_beijing(clock_now()))};
+    /* Raise this if a release stops or changes stored debts, so that the lists follow at once. */
+    const uint64_t               debt_rules_version = 1;
+    *to = (struct screening_queue_progress){
+        .default_rules_hash = hashes.loan_terms + added->calendar_version,
+        .settings_hash = hashes.all_settings + added->version + debt_rules_version,
+        .day = date_to_days(date_in_beijing(clock_now()))};
     TRY(screening_queue_get_progress(db, from));
     TRY(newest_record_id_get(db, &to->last_record_id));
     TRY(loan_change_feed_last_position(db, &to->last_change_number));

@@ -144,7 +144,8 @@ static void the_accepted_judgment_gives_the_debt_of_the_specification(void **sta
 
     confirm(&d, 11, "{'fee':{'total':'2965.84','defendants':'2965.84','direct':true}}");
     assert_true(is_due(&d));
-    assert_int_equal(d.debt.owed.total, 31929486);
+    assert_int_equal(d.debt.calculated.stop->cause, STOP_NEWER_DATA);
+    assert_int_equal(d.history->checks.n, 0); /* Accepting the data is the only task. */
     assert_stage_has(&d, "被告向本行支付的诉讼费：法院为 2,965.84 元，本行登记为 0.00 元。");
     assert_int_equal(try_step(&d, enter_judgment, "{'replaces':true,'operative':'cd'}"),
                      GZ_CONFLICT);
@@ -156,6 +157,7 @@ static void the_accepted_judgment_gives_the_debt_of_the_specification(void **sta
         &d, json_of_quoted(STEP("struck", "12-23",
                                 ",'result':'operative','strikes':'2026-12-22T11:00:00+08:00'")));
     assert_true(is_due(&d));
+    assert_int_equal(d.debt.calculated.stop->cause, STOP_NEWER_DATA);
     assert_stage_has(&d, "被告向本行支付的诉讼费：法院为 0.00 元");
 }
 
@@ -555,6 +557,96 @@ static void a_restart_brings_the_waived_appeal_back(void **state)
     act_on_days(&d, &d.officer, request_waiver_of_right, WAIVER);
 }
 
+/* --- correcting rulings ----------------------------------------------------------------------- */
+
+#define RULING(day, hash) STEP("correcting_ruling", day, ",'files':[{'sm3':'" hash "'}]")
+#define STRUCK_RULING(day)                                                                         \
+    STEP("struck", "12-28", ",'result':'correcting_ruling','strikes':'2026-" day "T10:00:00+08:00'")
+
+static enum debt_stop_cause stop_after(struct judged_desk *d, const char *entry)
+{
+    if (entry != NULL) add_to_docket(d, json_of_quoted(entry));
+    read_debt(d);
+    return d->debt.calculated.stop == NULL ? STOP_NONE : d->debt.calculated.stop->cause;
+}
+
+/* Enters the operative part as the page's first button does. */
+static void press_first_button(struct judged_desk *d, const char *name, const char *typed)
+{
+    DEFER(json_unref) json_t *stage = judgment_stage(d), *said = json_of_quoted(typed);
+    const json_t             *act = json_array_get(json_object_get(stage, "acts"), 0);
+    assert_string_equal(json_member_str(act, "name"), name);
+    assert_int_equal(json_object_update(said, json_object_get(act, "with")), 0);
+    char *text = json_dumps(said, 0);
+    take_step(d, enter_judgment, text);
+    free(text);
+}
+
+static void a_ruling_stops_the_sum_until_data_cover_it(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    confirm(&d, 10, "{}");
+    take_step(&d, enter_judgment, "{}");
+    assert_int_equal(stop_after(&d, STEP("decision", "12-23", ",'result':'ruling'")), STOP_NONE);
+    const int32_t pay_by = days_since_1970_or_zero(d.debt.calculated.pay_by);
+    assert_int_equal(stop_after(&d, RULING("12-24", "cd")), STOP_CORRECTION);
+    assert_int_equal(days_since_1970_or_zero(d.debt.calculated.pay_by), pay_by);
+    assert_int_equal(d.history->checks.all->kind, CHECK_SUM_STOPPED);
+    assert_stage_has(&d, "\"state\":\"判项待重新核对\"");
+    assert_stage_has(&d, "\"tone\":\"warn\"");
+    assert_int_equal(stop_after(&d, STRUCK_RULING("12-24")), STOP_NONE);
+
+    /* This ruling is reported late. The judge's data follow its day, but do not cover it. */
+    assert_int_equal(stop_after(&d, RULING("12-21", "ef")), STOP_CORRECTION);
+    take_step(&d, enter_judgment, "{'replaces':true,'reason':'未见裁定'}");
+    assert_int_equal(stop_after(&d, NULL), STOP_CORRECTION);
+    assert_int_equal(try_step(&d, enter_judgment, "{'replaces':true,'reason':'旧','rulings':'x'}"),
+                     GZ_CONFLICT);
+    press_first_button(&d, "按补正裁定核对", "{'reason':'见裁定','penalty':'3002.50'}");
+    assert_int_equal(stop_after(&d, NULL), STOP_NONE);
+    assert_int_equal(d.debt.owed.total, 31929486 - 200000);
+
+    assert_int_equal(stop_after(&d, RULING("12-25", "12")), STOP_CORRECTION);
+    confirm(&d, 11, "{'penalty':'2002.50'}");
+    assert_int_equal(stop_after(&d, NULL), STOP_NEWER_DATA);
+    press_first_button(&d, "采用法院判项", "{}");
+    assert_int_equal(stop_after(&d, NULL), STOP_NONE);
+    assert_int_equal(d.debt.owed.total, 31929486 - 300000);
+    assert_int_equal(stop_after(&d, STEP("appeal_decision", "12-25", "")), STOP_APPEAL_UNSTATED);
+    take_step(&d, enter_judgment_upheld_on_appeal, "{}");
+    assert_int_equal(stop_after(&d, NULL), STOP_NONE);
+}
+
+static void accepting_data_from_before_a_ruling_does_not_answer_it(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    confirm(&d, 10, "{}");
+    add_to_docket(&d, json_of_quoted(RULING("12-24", "cd")));
+    press_first_button(&d, "采用法院判项", "{}");
+    assert_int_equal(stop_after(&d, NULL), STOP_CORRECTION);
+}
+
+static void the_upgrade_lists_unpaid_cases_and_spares_paid_ones(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    struct db                                 *db = litigation_of(&d).db;
+    confirm(&d, 10, "{}");
+    take_step(&d, enter_judgment, "{}");
+    assert_ok(db_begin(db));
+    assert_ok(DB_RUN(db, "UPDATE news_mark SET until_ms = 1803902400000")); /* 1 March 2027 */
+    assert_ok(db_commit(db));
+    assert_int_equal(stop_after(&d, RULING("12-24", "cd")), STOP_CORRECTION);
+    assert_int_equal(d.history->checks.all->kind, CHECK_OLD_STOP);
+    take_step(&d, enter_received_enforcement_money,
+              "{'on':'2027-03-01','amount':'319294.86','way':'法院执行款'}");
+    assert_int_equal(stop_after(&d, NULL), STOP_NONE);
+    assert_true(d.debt.is_paid);
+    d.today = "2027-03-02";
+    assert_int_equal(
+        stop_after(&d, "{'code':'correcting_ruling','at':'2027-03-02T10:00:00+08:00'}"),
+        STOP_CORRECTION);
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
@@ -562,6 +654,9 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_struck_judgment_without_a_pdf_leaves_no_sum),
         INSTALLED_TEST(the_upgrade_leaves_a_paid_case_its_part),
         INSTALLED_TEST(the_upgrade_does_not_spare_an_unpaid_case),
+        INSTALLED_TEST(a_ruling_stops_the_sum_until_data_cover_it),
+        INSTALLED_TEST(accepting_data_from_before_a_ruling_does_not_answer_it),
+        INSTALLED_TEST(the_upgrade_lists_unpaid_cases_and_spares_paid_ones),
         INSTALLED_TEST(a_restart_brings_the_waived_appeal_back),
         INSTALLED_TEST(the_accepted_judgment_gives_the_debt_of_the_specification),
         INSTALLED_TEST(unpaid_interest_bears_its_own_named_rate),

@@ -54,27 +54,28 @@ static void a_judgment_goes_through_an_appeal_to_its_enforcement(void **state)
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(SERVED));
     assert_stages(&d, ROLE_OFFICER,
                   "上诉 待本行决定 waive appeal;"
-                  "判决 判项待登记 judgment in_full;");
-    assert_stages(&d, ROLE_REVIEWER, "上诉 待本行决定;判决 判项待登记 judgment in_full;");
+                  "判决 判项待登记 judgment in_full correction;");
+    assert_stages(&d, ROLE_REVIEWER,
+                  "上诉 待本行决定;判决 判项待登记 judgment in_full correction;");
     take_step(&d, enter_judgment_granting_full_claim, "{}");
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(FOUGHT));
     d.today = "2025-06-10";
     assert_stages(&d, ROLE_OFFICER,
                   "回款 暂无回款 transfer stop;申请执行 尚未生效 lead;"
-                  "上诉 对方已上诉;判决 全部支持 judgment take_back;");
+                  "上诉 对方已上诉;判决 全部支持 judgment take_back correction;");
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(SECOND));
     d.today = "2025-09-10";
     assert_stages(&d, ROLE_OFFICER,
                   "余额核定 待核定 balance;回款 暂无回款 transfer stop;申请执行 尚未生效 lead;"
                   "上诉 二审结束，不能再上诉;"
-                  "二审判决 判项待登记 judgment upheld settlement;");
+                  "二审判决 判项待登记 judgment upheld settlement correction;");
     take_step(&d, enter_judgment_upheld_on_appeal, "{}");
     set_status(&d.sued, COURT_KNOWS_ALL,
                DOCKET(APPLIED "," ENTRY("enforcement_ended", "09-01", ",'result':'none'")));
     assert_stages(&d, ROLE_OFFICER,
                   "回款 暂无回款 transfer stop;"
                   "申请执行 终结本次执行 enforcement lead;"
-                  "上诉 二审结束，不能再上诉;二审判决 全部支持 judgment take_back;");
+                  "上诉 二审结束，不能再上诉;二审判决 全部支持 judgment take_back correction;");
 }
 
 static void a_settlement_has_no_appeal_and_is_enforced_once_an_instalment_lacks(void **state)
@@ -87,12 +88,12 @@ static void a_settlement_has_no_appeal_and_is_enforced_once_an_instalment_lacks(
     take_step(&d, enter_court_settlement, PLAN("2025-06-30 50000\\n2025-12-31 57980"));
     assert_stages(&d, ROLE_OFFICER,
                   "回款 暂无回款 transfer stop;申请执行 履行期未届满 lead;"
-                  "调解书 调解结案 settlement take_back;");
+                  "调解书 调解结案 settlement take_back correction;");
     d.today = "2025-07-01";
     assert_stages(&d, ROLE_OFFICER,
                   "回款 暂无回款 transfer stop;"
                   "申请执行 可申请执行 enforcement waive lead;"
-                  "调解书 调解结案 settlement take_back;");
+                  "调解书 调解结案 settlement take_back correction;");
 }
 
 static size_t count_remarks(struct judged_desk *d)

@@ -214,7 +214,8 @@ static bool is_stopped_by_old_data(struct judged_desk *d)
 {
     read_debt(d);
     debt_stop_add(d->history, d->history->suits.all,
-                  (struct debt_stop){STOP_PAPER_DIFFERS, day_of_text("2025-06-20"), "x", "", true});
+                  (struct debt_stop){STOP_PAPER_DIFFERS, day_of_text("2025-06-20"), "x",
+                                     .is_from_old_data = true});
     assert_ok(debt_stop_finish_history(d->history));
     assert_false(has_task(d, CHECK_SUM_STOPPED));
     return has_task(d, CHECK_OLD_STOP);

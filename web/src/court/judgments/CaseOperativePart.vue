@@ -110,6 +110,7 @@ const facts = computed(() => {
       <StatusBadge v-else-if="!part" :tone="operative.is_due ? 'warn' : 'wait'" plain>{{
         operative.is_due ? '待确认' : '未确认'
       }}</StatusBadge>
+      <StatusBadge v-else-if="operative.is_due" tone="warn" plain>已补正，待更正</StatusBadge>
       <StatusBadge v-else-if="!part.is_compared" tone="warn" plain>未与文书核对一致</StatusBadge>
       <el-button
         v-if="operative.can_confirm && !form"

@@ -60,8 +60,6 @@ static enum gz_err check_enforceable(struct motion_builder              *d,
     if (debt->operative_part == NULL)
         return refuse(d->why, GZ_CONFLICT,
                       "判项尚未登记：请先在“判决”中对照裁判文书登记，或核定余额");
-    if (debt->suit->part_due_on.year != 0)
-        return refuse(d->why, GZ_CONFLICT, "法院的判项有变更：请先在“判决”中核对并重新登记");
     if (debt->calculated.sums.lacks_late_penalty_figures && debt->owed.overdue == 0)
         return refuse(d->why, GZ_CONFLICT,
                       "调解书的违约责任尚未登记：请先更正登记，填写逾期违约金或逾期利率");
@@ -145,9 +143,9 @@ static enum gz_err build_enforcement_form(struct motion_builder *d)
                                       json_string(d->debt.operative_part->further_orders));
     motion_watch_fact_for_changes(d, "裁判生效的日期",
                                   json_of_date(d->debt.calculated.effective_on));
-    if (d->debt.suit->course.corrected_on.year != 0)
-        motion_watch_fact_for_changes(d, "补正裁定",
-                                      json_of_date(d->debt.suit->course.corrected_on));
+    const struct date corrected_on = correcting_ruling_last_day(d->debt.suit->course.corrections);
+    if (corrected_on.year != 0)
+        motion_watch_fact_for_changes(d, "补正裁定", json_of_date(corrected_on));
     const struct loan_event *ended = motion_latest_suit_event(d, ON(ENFORCEMENT_ENDED));
     motion_watch_fact_for_changes(d, "执行的进展", ended == NULL ? NULL : loan_event_encode(ended));
     const json_int_t licence = enforcement_attachments_licence(d);
@@ -373,7 +371,9 @@ static enum gz_err set_judgment_template_fields(const struct motion_builder *d, 
     const struct judgment_debt_summary *debt = &d->debt;
     const struct operative_part        *part = debt->operative_part;
     const struct docket_summary        *course = &debt->suit->course;
-    if (!part->is_stand_in) TRY(describe_awarded_sums(part->sums, &awarded));
+    /* A later paper may have changed what the decision fixes, so the text does not state that. */
+    const bool states_award = !part->is_stand_in && !later_papers_are_open(debt->suit);
+    if (states_award) TRY(describe_awarded_sums(part->sums, &awarded));
     TRY(enforcement_describe_interest_rates(d, &rates));
     set_payments_made_in_template_fields(d, facts);
     json_t *grounds = JSON_OBJECT_OF(
@@ -384,12 +384,13 @@ static enum gz_err set_judgment_template_fields(const struct motion_builder *d, 
                course->appeal_result == RESULT_UPHELD ? "upheld" : "second"),
         PUT_IF_ANY("above", course->appeal_court),
         PUT_IF_ANY("appeal_number", course->appeal_number),
-        PUT_IF(course->corrected_on.year != 0, "corrected_on", course->corrected_on),
+        PUT_IF_ANY("corrected_on",
+                   json_of_date_unless_unset(correcting_ruling_last_day(course->corrections))),
         PUT("effective_on", debt->calculated.effective_on),
         PUT_IF(!(unknown_days_of(d->context->history, debt->suit->reference) & UNKNOWN_PAY_BY),
                "pay_by", debt->calculated.pay_by),
         PUT("awarded", buf_bytes(&awarded)), PUT("rates", buf_bytes(&rates)),
-        PUT_IF(part->counted_until != 0 && !part->is_stand_in, "counted_until",
+        PUT_IF(part->counted_until != 0 && states_award, "counted_until",
                date_of_days(part->counted_until)),
         PUT_IF(leaves_interest_to_applicant(part), "calculated", "是"),
         PUT("instalments", format_judgment_instalments(part)),
@@ -455,9 +456,6 @@ static void warn_about_title(struct motion_builder *d)
     if (unknown_days_needed(d->context->history, d->debt.suit->reference) & UNKNOWN_PAY_BY)
         motion_add_reviewer_warning(
             d, json_string("履行期限届满日不详：请核对该期限已届满，且未超过申请执行的期间。"));
-    if (course->corrected_on.year != 0)
-        motion_add_reviewer_warning(
-            d, json_string("本案有补正裁定：请核对申请金额与补正后的判项一致。"));
     if (d->debt.is_decided_on_appeal &&
         (course->appeal_court == NULL || course->appeal_number == NULL))
         motion_add_reviewer_warning(

@@ -64,12 +64,11 @@ static enum gz_err attach_first_usable_file_or_list_missing(struct enforcement_a
 
 /* Returns a new JSON description of where to copy a docket entry's document from
  * (copy_attachment_as_pdf.h), or NULL if the entry has no document. */
-static json_t *file_reference_of_docket_entry(const struct enforcement_attachment_search *x,
-                                              const struct docket_entry                  *e)
+static json_t *file_reference_of_court_paper(const struct enforcement_attachment_search *x,
+                                             const char                                 *hash)
 {
-    if (docket_entry_file_hash(e)[0] == 0) return NULL;
-    return JSON_OBJECT_OF(PUT("suit", x->d->context->suit->reference),
-                          PUT("court_paper", e->file_hash));
+    if (hash[0] == 0) return NULL;
+    return JSON_OBJECT_OF(PUT("suit", x->d->context->suit->reference), PUT("court_paper", hash));
 }
 
 static json_t *file_reference_of_scan(const char *record_id)
@@ -90,7 +89,7 @@ static json_t *find_files_of_latest_docket_entry(const struct enforcement_attach
     json_t *sources = json_array();
     if (reported_entry != NULL &&
         days_since_1970_or_zero(reported_entry->on) == loan_event_days_since_1970(step))
-        json_array_append_new(sources, file_reference_of_docket_entry(x, reported_entry));
+        json_array_append_new(sources, file_reference_of_court_paper(x, reported_entry->file_hash));
     POOL_EACH(e, x->entries)
         if (e->kind == kind && e->state == ENTERED_IN_FORCE &&
             days_since_1970_or_zero(e->on) == loan_event_days_since_1970(step) &&
@@ -138,7 +137,7 @@ static json_t *find_files_of_court_decision(const struct enforcement_attachment_
                       holds.newest_entry != NULL && e->trial == holds.newest_entry->trial;
         if (docket_entry_decides_claim(e) && is_wanted &&
             days_since_1970_or_zero(e->on) >= remanded)
-            json_array_insert_new(sources, 0, file_reference_of_docket_entry(x, e));
+            json_array_insert_new(sources, 0, file_reference_of_court_paper(x, e->file_hash));
     }
     return sources;
 }
@@ -176,13 +175,11 @@ static enum gz_err attach_court_documents(struct enforcement_attachment_search *
         TRY(attach_first_usable_file_or_list_missing(
             x, "other", json_string_value(second),
             find_files_of_court_decision(x, DECIDED_IN_SECOND_INSTANCE)));
-    const struct docket        *docket = &x->on_file.status.progress.docket;
-    const struct case_decisions list = case_decisions_read(docket);
-    DOCKET_EACH(e, docket)
-        if (e->code == DOCKET_CORRECTING_RULING &&
-            case_decisions_is_further_paper(&list, list.title.newest_entry, e))
-            TRY(attach_first_usable_file_or_list_missing(
-                x, "other", "补正裁定书", json_pack("[o*]", file_reference_of_docket_entry(x, e))));
+    POOL_EACH(one, debt->suit->course.corrections)
+        TRY(attach_first_usable_file_or_list_missing(
+            x, "other", "补正裁定书",
+            json_pack("[o*, o*]", file_reference_of_court_paper(x, one->pdf_hash),
+                      file_reference_of_scan(one->record))));
     if (!is_resumed) return attach_proof_of_effect(x);
     return attach_first_usable_file_or_list_missing(
         x, "other", "终结本次执行程序的裁定",
