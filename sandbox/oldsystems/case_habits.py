@@ -15,6 +15,7 @@ class CaseHabits:
     def __init__(self, system: "CaseSystem") -> None:
         self.system, self.field = system, system.field
         self.rng = random.Random(f"{system.seed}/habits")
+        self.first_asked: dict[str, float] = {}
 
     def get(self, name: str, default: Any = None) -> Any:
         return self.system.faults.setting("case_habits", {}).get(name, default)
@@ -35,11 +36,31 @@ class CaseHabits:
             str(seq), {})
         return event | {self.field[name]: value for name, value in changes.items()}
 
+    def renumbered(self) -> list[Row]:
+        """The feed after each of the `restarts` has kept a slice of it, counted from 1."""
+        events, taken = self.system.state.all("event"), 0
+        rows: list[Row] = []
+        for restart in self.get("restarts", []):
+            rows = (rows + events[taken:restart["at"]])[slice(*restart["keeps"])]
+            taken = restart["at"]
+        return [row | {self.field["seq"]: n} for n, row in enumerate(rows + events[taken:], 1)]
+
+    def is_visible(self, event: Row) -> bool:
+        """A writer has its number before it commits."""
+        seq, lags = event[self.field["seq"]], self.get("lags")
+        first = self.first_asked.setdefault(event[self.field["event"]], time.monotonic())
+        is_lagging = (lags and seq % lags["every"] == 0
+                      and time.monotonic() < first + lags["seconds"])
+        return not is_lagging and seq not in self.get("uncommitted", [])
+
     def feed(self, request: Request) -> Response:
         limit = min(200, self.number(request, "limit", 50))
         if self.get("page") or self.parameter(request, "limit") is None:
             limit = 10**6
-        events = self.system.state.behind("event", f"{self.number(request, 'after', 0):010d}", limit)
+        after = self.number(request, "after", 0)
+        events = (self.renumbered()[after:] if self.get("restarts")
+                  else self.system.state.behind("event", f"{after:010d}", 2 * limit))
+        events = [event for event in events if self.is_visible(event)][:limit]
         return self.listed(request, "events", [self.spoiled(event) for event in events])
 
     def listed(self, request: Request, what: str, rows: list[Row]) -> Response:

@@ -3,7 +3,9 @@
 #include "app/court/case_system/case_feed.h"
 #include "app/court/case_system/motion_forwarding.h"
 #include "app/court/case_system/outbound_backlog_monitor.h"
+#include "app/court/restore_hold.h"
 #include "app/court/desk/staff_filing_actions.h"
+#include "app/court/filing/unregistered_withdrawal.h"
 #include "host/alarm.h"
 #include "host/host.h"
 
@@ -12,6 +14,7 @@ enum { ROUND_MS = 2000, TURN_MS = 1000, AGAIN_MS = 10 * 1000, CATCH_UP_MS = 30 *
 struct case_system_job_state {
     struct case_feed    feed;
     bool                has_caught_up; /* the feed was read to its end since the start */
+    struct time         started;
     struct http_client *sender;
     int64_t             reading_since_ms;
     /* When to check next (on the monotonic clock) whether anything has waited too long to be sent
@@ -33,6 +36,7 @@ static enum gz_err send_due_filings(struct job *job, bool *did_work)
     const struct case_system_job_state *link = job->state;
     const struct case_feed             *f = &link->feed;
     const int64_t until_ms = 2 * clock_monotonic_ms() - link->reading_since_ms;
+    if (!link->has_caught_up) TRY(restore_hold_update(f->court, f->db, link->started));
     TRY(staff_auto_register_overdue_suits(f->court, f->db, clock_now()));
     do {
         bool sent = false, asked = false, handed = false;
@@ -61,7 +65,7 @@ static void send_during_slow_read(void *ctx)
 }
 
 /* After a start, a feed that works is read to its end before anything is sent. After a restore from
- * backup, this reveals suits that were already sent. */
+ * backup, this reveals suits that were already sent, so suits then wait for a failing feed too. */
 static enum gz_err sync_with_court_case_system(struct job *job, bool *did_work)
 {
     struct case_system_job_state *link = job->state;
@@ -69,10 +73,15 @@ static enum gz_err sync_with_court_case_system(struct job *job, bool *did_work)
     link->reading_since_ms = clock_monotonic_ms();
     TRY(check_backlog_if_due(job));
     feed->db = job->db;
+    if (!link->has_caught_up) TRY(restore_hold_update(feed->court, job->db, link->started));
     TRY(case_feed_run_round(feed));
     *did_work = feed->result == GZ_OK && feed->has_worked;
     if (job->is_ending || (*did_work && feed->has_more && !link->has_caught_up)) return GZ_OK;
-    link->has_caught_up |= feed->result == GZ_OK;
+    if (feed->is_at_end) {
+        if (!link->has_caught_up) TRY(restore_hold_release(feed->court, job->db));
+        link->has_caught_up = true;
+        TRY(unregistered_withdrawal_grant_unapproved(feed->court, job->db, clock_now()));
+    }
     return send_due_filings(job, did_work);
 }
 
@@ -93,6 +102,7 @@ static enum gz_err open_case_system_client(struct job *job)
     const struct case_system_job_options *o = job->options;
     struct case_system_job_state         *link = job->state;
     link->next_backlog_check_ms = clock_monotonic_ms() + CATCH_UP_MS;
+    link->started = clock_now();
     link->feed = (struct case_feed){
         o->court, o->system,
         .call = {.is_stopping = &job->is_ending, .meanwhile = send_during_slow_read, .ctx = job}};

@@ -7,6 +7,7 @@ stored times, so that no retry is waited for."""
 import json
 import random
 import sys
+import time
 import urllib.request
 from collections import Counter
 
@@ -37,6 +38,7 @@ class Link:
         self.config, self.mapping = chain.place / "platform.yaml", chain.place / "mapping.json"
         text = self.config.read_text("utf-8").replace(str(SHIPPED), str(self.mapping))
         self.config.write_text(f"{text}pages_port: {self.port}\n", "utf-8")
+        self.restarts = []
         self.behave()
         chain.start_all()
         self.sql, self.clerk = chain.databases["court"].sql, None
@@ -51,7 +53,7 @@ class Link:
 
     def behave(self, *faults, **habits):
         (self.chain.folder / "portfolio/behaviour.json").write_text(json.dumps({
-            "settings": {"court_step_s": 0, "case_habits": habits},
+            "settings": {"court_step_s": 0, "case_habits": habits | {"restarts": self.restarts}},
             "faults": [{"system": "cases", **fault} for fault in faults]}), "utf-8")
 
     def truth(self):
@@ -129,6 +131,27 @@ class Link:
             "SELECT i.state FROM file_item i JOIN filed f ON f.id = i.filed_id"
             " WHERE f.reference = ? ORDER BY i.number", name)],
             lambda states: states and WAITING not in states)
+
+    def last_number(self):
+        """The highest number in the feed, once the platform has read it."""
+        number = taken = 0
+        for restart in self.restarts:
+            number = len(range(number + restart["at"] - taken)[slice(*restart["keeps"])])
+            taken = restart["at"]
+        number += self.truth()["events"] - taken
+        until(lambda: self.command("court", "events")["position"] == number)
+        return number
+
+    def restart_feed(self, first, last):
+        self.restarts.append({"at": self.truth()["events"], "keeps": [first, last]})
+
+    def read_from_start(self):
+        """What the operator does about a feed that has lost its position."""
+        until(lambda: self.command("court", "events")["position_lost"])
+        self.command("court", "events", "position", "0")
+
+    def state(self, name, wanted):
+        return self.soon(lambda: self.status(name)["state"] == wanted)
 
     def assign(self, name, *judges):
         for judge in judges:
@@ -248,6 +271,99 @@ def withdrawals(w):
               and w.status(name)["state"] == "withdrawn" and not w.tasks(name, "filings"))
 
 
+def posted_withdrawals(w):
+    """Each suit is withdrawn after a post: K while it is on its way, L after a crash during it,
+    and M after its refusal."""
+    has_come = w.delay_once(f"POST {CASES}", 2)
+    w.approve("K")
+    until(has_come)
+    w.withdraw("K")
+    check("a withdrawal waits for the number, and the clerk sees it",
+          [w.status(name)["state"] for name in ("K", "K-W")] == ["received"] * 2
+          and w.tasks("K", "withdrawal_waits"), w.status("K"))
+    w.soon(lambda: w.held("K-W", "requests"))
+    has_come = w.delay_once(f"POST {CASES}", 1)
+    w.approve("L")
+    until(has_come)
+    w.chain.kill("court")
+    w.start()
+    w.withdraw("L")
+    for name in "KL":
+        check(f"{name} gets its number", w.has_own_number(name))
+        decide_motion(w.cases.port, w.status(name)["case_number"], "withdrawal")
+        check("and ends by the ruling there", w.state(name, "withdrawn")
+              and w.state(f"{name}-W", "accepted"))
+
+    w.behave(refuses=["case"])
+    w.approve("M")
+    until(lambda: w.tasks("M", "filings"))
+    w.behave()
+    w.withdraw("M")
+    check("a refused suit is withdrawn here, and not sent again",
+          until(lambda: w.status("M")["state"] == "withdrawn") and w.state("M-W", "accepted")
+          and not w.held("M") and not w.tasks("M", "filings"), w.status("M"))
+
+    report_case_event(w.cases.port, w.status("K")["case_number"], "开庭", hearing="2099-01-05 09:00")
+    task = until(lambda: w.tasks("K", "events"))[0]
+    check("a hearing in a withdrawn case goes to the clerk", "已撤回" in task["cause"]
+          and "hearing" not in str(w.status("K")["docket"]) and w.is_listed("节点未能登记"), task)
+    w.decide("K", "close", events=[task["event"]])
+    check("until he closes it", not w.is_listed("节点未能登记"))
+
+
+def case_after_withdrawal(w):
+    """The case system registers H, which was withdrawn before it was sent."""
+    receipt = w.sql("SELECT receipt_id FROM filed WHERE reference = 'H'")[0][0]
+    number = "（2026）鲁9902民初9号"
+    w.behave()
+    w.behave(spoils={str(w.last_number() + 1): {"ref": receipt, "sort": "N010",
+                                                "says": {"number": number}}})
+    w.assign("B", "丑")
+    task = until(lambda: w.tasks("H", "events"))[0]
+    check("a number for a withdrawn suit goes to the clerk", number in task["cause"]
+          and "case_number" not in w.status("H") and w.is_listed("节点未能登记")
+          and w.page("GET", "cases/ccb.sd/H")[0] == 200, task)
+    w.decide("H", "close", events=[task["event"]])
+    w.behave()
+
+
+def moving_feed(w):
+    last = w.last_number()
+    w.behave(uncommitted=[last + 1])
+    w.assign("B", *"甲乙")
+    until(lambda: w.judges("B"))
+    w.behave()
+    check("an event behind the position is entered",
+          until(lambda: w.judges("B"), lambda seen: len(seen) > 1) == "乙甲")
+
+    w.behave(spoils={str(last + 1): {"says": {"judge": "子"}}, str(last + 3): {"sort": None}})
+    w.assign("B", *"丙丁")
+    found = until(w.skipped, lambda listed: len(listed) == 2)
+    check("one that changes goes to a person", "内容不同" in found[str(last + 1)], found)
+    w.command("court", "events", "close", str(last + 1))
+
+    w.restart_feed(0, last)
+    w.behave()
+    w.assign("B", *"戊己庚辛")
+    check("a restored feed raises the alarm, even if it has reached the position again",
+          until(lambda: "读取位置" in w.alarms("case_system_unclear")) and w.judges("B") == "乙甲丁")
+    check("a position must be a number", w.command("court", "events", "position", "x") == 2)
+    w.read_from_start()
+    w.last_number()
+    check("read anew, each event is entered once", w.judges("B") == "乙甲丁戊己庚辛", w.judges("B"))
+    (former,) = w.skipped()
+    check("a task outlasts the reuse of its number", former.startswith(f"{last + 3}-"), former)
+    w.command("court", "events", "close", former)
+
+    w.restart_feed(last + 2, last + 4)
+    w.behave()
+    w.assign("B", "壬")
+    w.read_from_start()
+    check("so it is with a new system that counts from 1", w.last_number() == 3
+          and w.judges("B") == "乙甲丁戊己庚辛壬" and not w.skipped()
+          and until(lambda: not w.alarms("case_system_unclear")), w.judges("B"))
+
+
 def hanging_feed(w):
     until(w.delay_once(FEED, 60))
     log = w.chain.folder / "court.log"
@@ -255,6 +371,18 @@ def hanging_feed(w):
     w.approve("J")
     check("a suit is sent while the feed hangs", w.has_own_number("J")
           and b"the feed of events fails" not in log.read_bytes()[before:])
+
+
+def withdrawal_in_race(w, name, pause):
+    w.approve(name)
+    time.sleep(pause)
+    w.withdraw(name)
+    w.soon(lambda: w.status(name)["state"] == "withdrawn" or w.held(f"{name}-W", "requests"))
+    check("a withdrawal reaches the case system if its suit has",
+          len(w.held(name)) == len(w.held(f"{name}-W", "requests")), w.status(name))
+    if w.held(name):  # Polls for an undecided motion would starve later ones while soon() hurries.
+        decide_motion(w.cases.port, w.status(name)["case_number"], "withdrawal")
+    check("and ends the suit", w.state(name, "withdrawn") and w.state(f"{name}-W", "accepted"))
 
 
 def mixed_round(w, seed):
@@ -279,8 +407,16 @@ def mixed_round(w, seed):
         {"do": "slow", "at": "POST /ajgl/openapi", "seconds": 1, "times": 2},
         *({"do": rng.choice(sorts), "at": f"POST {path}", "skip": rng.randrange(2), "times": 1}
           for path in (CASES, MOTIONS, FILES))], 4)
-    print(f"seed {seed}: {habits} {faults}", flush=True)
+    if rng.random() < 0.5:
+        habits |= {"lags": {"every": rng.choice([2, 3]), "seconds": 3}, "order": ""}
+    is_restarted = rng.random() < 0.5
+    if is_restarted:
+        last = w.last_number()
+        w.restart_feed(*rng.choice([(0, 0), (0, last - 1), (last // 2 + 1, last)]))
+    print(f"seed {seed}: {habits} {faults} {w.restarts[-1:] * is_restarted}", flush=True)
     w.behave(*faults, **habits)
+    if is_restarted:
+        w.read_from_start()
     results = {f"S{seed}-a": ("准许", "accepted"), f"S{seed}-b": ("不予准许", "refused")}
     for name in results:
         w.approve(name)
@@ -293,10 +429,12 @@ def mixed_round(w, seed):
         decide_motion(w.cases.port, w.status(name)["case_number"], "amendment", ruling)
         check("its later filing gets its own ruling", state == w.soon(
             lambda name=name: w.status(f"{name}-1")["state"], lambda now: now != "received"))
-        check("its events come in order", w.soon(lambda name=name: w.judges(name),
-                                                 lambda seen: len(seen) >= 4) == "甲乙丙丁")
+        seen = w.soon(lambda name=name: w.judges(name), lambda seen: len(seen) >= 4)
+        check("its events come once, and in order unless they lag",
+              sorted(seen) == sorted("甲乙丙丁") if "lags" in habits else seen == "甲乙丙丁", seen)
         states = w.files(name)
         check("its files arrive", states == [SENT] * len(w.held(name, "files")), states)
+    withdrawal_in_race(w, f"S{seed}-c", rng.choice([0, 0.05, 0.5]))
 
 
 def too_slow(w):
@@ -311,11 +449,13 @@ def too_slow(w):
 def main():
     with CourtPlatform() as chain:
         w = Link(chain)
-        for part in lookups, doubts, bad_events, failing_feed, withdrawals, hanging_feed:
+        for part in (lookups, doubts, bad_events, failing_feed, withdrawals, posted_withdrawals,
+                     moving_feed, hanging_feed):
             part(w)
         w.start(answer=MAPPING["answer"] | {"page": "pageNum"})
         for seed in range(SEED, SEED + ROUNDS):
             mixed_round(w, seed)
+        case_after_withdrawal(w)
         if ROUNDS > 1:
             too_slow(w)
         truth = w.truth()

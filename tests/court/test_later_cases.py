@@ -204,6 +204,8 @@ def older_mapping(w):
         w.told("S1", "assigned", count)
     check("a mapping without the path leaves it to the desk", len(w.truth()["requests"]) == before
           and w.desk.act("judge", "grant", asked, "--ruling", w.ruling)["state"] == "accepted")
+    check("and the clerk is told to enter it there",
+          "核对办案系统是否收到申请" in str(w.desk.act("clerk", "list", "cases")))
 
 
 def main():

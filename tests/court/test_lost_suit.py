@@ -2,6 +2,7 @@
 """A suit that platform and filer have both lost has its case still. Filed anew, it would get a
 second number: a clerk is told first, and says which case it is. Where nothing was lost nobody is
 asked."""
+import json
 import subprocess
 import urllib.parse
 import urllib.request
@@ -9,10 +10,11 @@ from typing import Any
 
 from support.consortium import Checks, free_ports
 from support.court.court_client import (
-    CourtPlatform, FilingClient, build_filing, filing_party, upload_status_as_file)
+    COURT, PDF, CourtPlatform, FilingClient, build_filing, filing_document, filing_party,
+    upload_status_as_file)
 from support.court.court_commands import CourtCommands, SandboxCaseSystem
 from support.court.court_restore import CourtPageClient, court_list_warning, restore_older_backup
-from support.waiting import until
+from support.waiting import is_listening, until
 
 check = Checks()
 LOANS: dict[str, dict[str, Any]] = {name: {
@@ -20,7 +22,10 @@ LOANS: dict[str, dict[str, Any]] = {name: {
                                                 filing_party("defendant", number)]}
     for name, number in (("O1", "92379999MA00000026"), ("O2", "92379999MA0000003X"),
                          ("L1", "92379999MA00000042"), ("L2", "92379999MA00000050"),
-                         ("N2", "92379999MA00000069"))}
+                         ("N2", "92379999MA00000069"), ("N3", "92379999MA00000026"))}
+WITHDRAWN = LOANS["O1"] | {"subject": ["JJ-W"]}
+SETTINGS = {"settings": {"court_step_s": 0, "fate": "judged"}}
+FAILING_FEED = {"faults": [{"system": "cases", "do": "error", "at": "case-events"}]}
 
 
 def number_of(filer: FilingClient, name: str) -> Any:
@@ -58,7 +63,27 @@ def accept(desk: CourtCommands, *arguments: str) -> Any:
 def silent(desk: CourtCommands, filer: FilingClient) -> None:
     taken = filer.post(build_filing("N1", **LOANS["L1"]))[0]
     check("nobody knows the suit any more", taken["result"] == "received", taken)
-    check("nor does its clerk while the case system is silent", accept(desk, "N1")[0] == 0)
+    check("its clerk is warned that it waits", until(lambda: "暂不发送" in court_list_warning(
+        desk.chain, desk)) and accept(desk, "N1")[0] == 0)
+
+
+def failing_feed(desk: CourtCommands, filer: FilingClient, cases: SandboxCaseSystem,
+                 clerk: CourtPageClient) -> None:
+    """The case system takes suits, but its feed fails."""
+    filer.post(build_filing("N3", **LOANS["N3"]), build_filing("W", **WITHDRAWN))
+    filer.post({"reference": "W-C1", "kind": "withdrawal", "court": COURT, "about": "W",
+                "documents": [filing_document("withdrawal_request", PDF)]})
+    check("accepting says that the suit waits", "--case new" in accept(desk, "N3")[1])
+    for name in ("N1", "N3"):
+        task = until(lambda name=name: clerk.ask("GET", f"cases/ccb.sd/{name}/case-system")[1]
+                     ["filings"])[0]
+        check("and so does its page", task["is_held"] and "旧备份" in task["reason"], task)
+    check("nothing is sent, not even on a clerk's order to send again", clerk.ask(
+        "POST", "cases/ccb.sd/N3/case-system", {"act": "resend", "filing": task["id"]})[0] == 409
+        and len(cases.stored_cases()) == 3, cases.stored_cases())
+    check("until he says that the case is new", accept(desk, "N3", "--case", "new")[0] == 0
+          and until(lambda: len(cases.stored_cases()) == 4))
+    check("a withdrawal waits too", filer.get("/v1/filings/W")[2]["state"] == "received")
 
 
 def told_first(desk: CourtCommands, cases: SandboxCaseSystem, held: dict[str, Any]) -> None:
@@ -66,7 +91,7 @@ def told_first(desk: CourtCommands, cases: SandboxCaseSystem, held: dict[str, An
     said = until(lambda: (a := accept(desk, "N1")) and first in a[1] and a)
     check("he is told before it goes there, and what to do", said and said[0] == 1 and
           second in said[1] and "--case" in said[1], accept(desk, "N1"))
-    check("and no second number was asked for", len(cases.stored_cases()) == 3,
+    check("and no second number was asked for", len(cases.stored_cases()) == 4,
           cases.stored_cases())
 
 
@@ -121,8 +146,8 @@ def main() -> None:
     with CourtPlatform() as chain:
         cases = SandboxCaseSystem(chain, 2)
         case_program = chain.children["cases"].args
-        (chain.folder / "portfolio/behaviour.json").write_text(
-            '{"settings": {"court_step_s": 0, "fate": "judged"}}', encoding="utf-8")
+        behaviour = chain.folder / "portfolio/behaviour.json"
+        behaviour.write_text(json.dumps(SETTINGS), encoding="utf-8")
         port = free_ports(1)
         with open(chain.place / "platform.yaml", "a", encoding="utf-8") as config:
             config.write(f"pages_port: {port}\n")
@@ -131,8 +156,14 @@ def main() -> None:
         ordinary(chain, desk, filer, CourtPageClient(port, "clerk"))
         filer = restore_older_backup(chain, lambda filer: held.update(live_on(desk, filer)))
         silent(desk, filer)
+        behaviour.write_text(json.dumps(SETTINGS | FAILING_FEED), encoding="utf-8")
         chain.children["cases"] = subprocess.Popen(case_program)
+        until(lambda: is_listening(cases.port))
+        failing_feed(desk, filer, cases, CourtPageClient(port, "clerk"))
+        behaviour.write_text(json.dumps(SETTINGS), encoding="utf-8")
         told_first(desk, cases, held)
+        check("the withdrawal of a suit that the feed does not show takes effect",
+              until(lambda: filer.get("/v1/filings/W")[2]["state"] == "withdrawn"))
         shown(chain, desk, CourtPageClient(port, "clerk"), CourtPageClient(port, "other"),
               {status["case_number"] for status in held.values()})
         decided(desk, filer, cases, held)

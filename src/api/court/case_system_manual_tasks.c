@@ -9,10 +9,12 @@
 #include "app/court/case_system/court_document_fetch.h"
 #include "app/court/file_list/case_file_list.h"
 #include "app/court/filing/missing_case_documents.h"
+#include "app/court/filing/unregistered_withdrawal.h"
 #include "base/refusal.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/turn.h"
+#include "store/court/case_feed_position.h"
 
 static enum gz_err find_requested_suit(const struct court *court, struct db *db,
                                        struct page_call *call, struct court_staff_context *desk,
@@ -52,6 +54,8 @@ static enum gz_err build_manual_case_system_tasks_json(const struct court_staff_
     struct case_system_sync_state                update;
     struct unfetched_document                    paper = {0};
     enum gz_err                                  e;
+    bool                                         is_withdrawing = false;
+    TRY(unregistered_withdrawal_is_waiting(d->db, suit, &is_withdrawing));
     TRY(case_system_sync_get_state(d->db, suit->id, &update));
     TRY(list_files_awaiting_access_restriction(d, suit, unmarked));
     TRY(case_dispatch_list(d, suit->id, filings));
@@ -65,6 +69,7 @@ static enum gz_err build_manual_case_system_tasks_json(const struct court_staff_
         out,
         JSON_OBJECT_OF(PUT("papers", json_incref(papers)), PUT("unmarked", json_incref(unmarked)),
                        PUT("filings", json_incref(filings)), PUT("events", json_incref(events)),
+                       PUT_IF(is_withdrawing, "withdrawal_waits", is_withdrawing),
                        PUT_IF(update.needs_manual_update, "changes", update.change_count)));
 }
 
@@ -132,6 +137,21 @@ static enum gz_err post_complete_manual_case_system_task(void *ctx, struct page_
     return build_manual_case_system_tasks_json(&desk, &suit, answer);
 }
 
+static enum gz_err change_feed(struct db *db, const json_t *request, struct buf *why)
+{
+    const char *act = json_member_str(request, "act");
+    if (strcmp(act, "retry") == 0 || strcmp(act, "close") == 0)
+        return decide_skipped_events(db, 0, request, why);
+    if (strcmp(act, "position") != 0)
+        return refuse(why, GZ_MALFORMED, "操作（act）须为 retry、close 或 position");
+    const json_t *position = json_object_get(request, "position");
+    if (!json_is_integer(position) || json_integer_value(position) < 0)
+        return refuse(why, GZ_MALFORMED, "读取位置（position）须为 0 或节点的序号");
+    DB_BEGIN(db);
+    TRY(case_feed_position_request(db, (uint64_t)json_integer_value(position)));
+    return db_commit(db);
+}
+
 static enum gz_err run_events_command(const struct court_staff_api_context *s,
                                       const struct http_request *r, json_t **answer,
                                       struct buf *why)
@@ -139,19 +159,21 @@ static enum gz_err run_events_command(const struct court_staff_api_context *s,
     DEFER(json_unref) json_t *request = json_parse(r->body);
     DEFER(json_unref) json_t *open = json_array(), *retry = json_array(), *passed = json_array();
     struct routed             found;
+    struct case_feed_position feed;
     TRY(route_enter(AT_COURT_SOCKET, r, ROLE_NOBODY, &found));
     DB_SESSION(db, s->court->records->pool);
-    if (!route_is(found.route, "GET /control/events")) {
-        if (!json_member_is(request, "act", "retry") && !json_member_is(request, "act", "close"))
-            return refuse(why, GZ_MALFORMED, "操作（act）须为 retry 或 close");
-        TRY(decide_skipped_events(db, 0, request, why));
-    }
+    if (!route_is(found.route, "GET /control/events")) TRY(change_feed(db, request, why));
+    TRY(case_feed_position_get(db, &feed));
     TRY(case_feed_list_skipped(db, SKIPPED_RETRY, 0, retry));
     TRY(case_feed_list_skipped(db, SKIPPED_OPEN, 0, open));
     TRY(case_feed_list_skipped(db, SKIPPED_PASSED, 0, passed));
     s->on_case_system_work(s->ctx);
     return json_assign_or_fail_if_null(
-        answer, json_pack("{s:O, s:O, s:O}", "open", open, "retry", retry, "passed", passed));
+        answer, JSON_OBJECT_OF(PUT("position", feed.is_requested ? feed.requested : feed.after),
+                               PUT("position_lost", (bool)(feed.is_lost && !feed.is_requested)),
+                               PUT("holds_suits", (bool)(feed.hold != FEED_HOLD_NONE)),
+                               PUT("open", json_incref(open)), PUT("retry", json_incref(retry)),
+                               PUT("passed", json_incref(passed))));
 }
 
 enum gz_err case_system_handle_events_command(void *ctx, const struct http_request *r,

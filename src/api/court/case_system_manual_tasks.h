@@ -9,6 +9,7 @@ extern const struct page_route case_system_page_routes[];
 extern const size_t            case_system_page_routes_n;
 
 /* Serves /control/events on the local socket. GET lists the case system's skipped events, and POST
- * with {"act": "retry" or "close", "events": [names]} decides them first. */
+ * with {"act": "retry" or "close", "events": [names]} decides them first. POST with
+ * {"act": "position", "position": N} sets the position in the feed. */
 enum gz_err case_system_handle_events_command(void *ctx, const struct http_request *r,
                                               struct http_reply *reply);

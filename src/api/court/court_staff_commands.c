@@ -16,6 +16,7 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "host/turn.h"
+#include "store/court/case_feed_position.h"
 #include "store/court/records_recovered_after_restore.h"
 #include "store/evidence/outbox.h"
 
@@ -96,18 +97,20 @@ enum gz_err court_chain_sync_status_json(const struct court_staff_api_context *s
     uint64_t                  lost = 0, regained = 0;
     int64_t                   since_ms = 0;
     char                      since[TIME_TEXT_SIZE];
+    struct case_feed_position feed;
     DB_SESSION(db, s->court->records->pool);
+    TRY(case_feed_position_get(db, &feed));
     TRY(outbox_lost(db, &lost, &since_ms));
     TRY(get_count_of_records_recovered_after_restore(db, &regained));
     TRY(lost_cases_list(db, permission_requester_unit(permit), &cases));
     lost -= regained < lost ? regained : lost;
-    *answer = json_pack("{s:b, s:b, s:O, s:I, s:s*}", "stopped",
-                        strcmp(s->publish_state(s->ctx), "stopped") == 0, "wants_import",
-                        s->needs_chain_import(s->ctx), "cases", cases, "lost", (json_int_t)lost,
-                        "lost_since",
-                        lost == 0 || since_ms == 0 ? NULL
-                                                   : time_encode((struct time){since_ms / 1000, 0},
-                                                                 BEIJING_MINUTES, since));
+    *answer = json_pack(
+        "{s:b, s:b, s:b, s:O, s:I, s:s*}", "holds_suits", feed.hold == FEED_HOLD_RESTORED,
+        "stopped", strcmp(s->publish_state(s->ctx), "stopped") == 0, "wants_import",
+        s->needs_chain_import(s->ctx), "cases", cases, "lost", (json_int_t)lost, "lost_since",
+        lost == 0 || since_ms == 0
+            ? NULL
+            : time_encode((struct time){since_ms / 1000, 0}, BEIJING_MINUTES, since));
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 

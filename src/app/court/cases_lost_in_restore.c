@@ -115,7 +115,8 @@ enum gz_err lost_cases_apply_match_chosen_by_clerk(struct db *db, const struct f
     TRY(lost_case_visit_possible_matches_for_suit(db, suit, collect_and_match_lost_case, &a));
     if (answer.n == 0) return require_clerk_to_match_lost_case(cases, why);
     handover->last_warned_event_seq = a.last_event_seq;
-    if (bytes_eq(answer, BYTES_LIT("new"))) return GZ_OK;
+    handover->is_declared_new = bytes_eq(answer, BYTES_LIT("new"));
+    if (handover->is_declared_new) return GZ_OK;
     if (a.found.event_seq == 0)
         return refuse(why, GZ_MISSING, "待匹配申请的案件中无此案号：请核对案号，或刷新后重试");
     handover->is_received = true;

@@ -14,6 +14,7 @@
 #include "app/operation/backup_status_file.h"
 #include "app/operation/journal.h"
 #include "app/operation/restore_postgres.h"
+#include "app/record/restored_backup.h"
 #include "base/refusal.h"
 #include "base/text.h"
 #include "host/file.h"
@@ -121,6 +122,18 @@ static enum gz_err mark_data_folder_as_restored(const char *folder, const json_t
     return comeback_record_backup_restore(data);
 }
 
+/* The platform sends no suit while this file exists (app/court/restore_hold.h). */
+static enum gz_err mark_platform_as_restored(const char *folder, const json_t *manifest)
+{
+    char data[BACKUP_PATH_SIZE], parts[BACKUP_PATH_SIZE], marker[BACKUP_PATH_SIZE];
+    TRY(backup_manifest_get_unpacked_path(manifest, folder, "folder", data));
+    TRY(path_join(data, "parts", parts, sizeof parts));
+    TRY(path_join(parts, RESTORED_MARKER, marker, sizeof marker));
+    TRY(folder_make(data, FOLDER_MODE));
+    TRY(folder_make(parts, FOLDER_MODE));
+    return file_replace(marker, BYTES_LIT(""), S_IRUSR | S_IWUSR);
+}
+
 /* Saves the backup folder's ID in the restored data. If the backup disk is later not mounted, the
  * server then reports the folder as missing instead of creating an empty folder. */
 static enum gz_err save_backup_folder_id_after_restore(const char *folder, const json_t *manifest)
@@ -164,6 +177,7 @@ static enum gz_err prepare_restored_folder_for_startup(const struct restore_targ
     /* Unlock the restored folder, because mark_data_folder_as_restored takes its own lock on it. */
     (void)flock(t->fd, LOCK_UN);
     if (b->label.role == BACKUP_BANK) TRY(mark_data_folder_as_restored(t->path, b->manifest));
+    if (b->label.role == BACKUP_COURT) TRY(mark_platform_as_restored(t->path, b->manifest));
     if (b->label.role == BACKUP_NODE) TRY(rewrite_paths_in_chain_node_config(t->path, b->manifest));
     TRY(save_backup_folder_id_after_restore(t->path, b->manifest));
     TRY(await_list_of_submissions(t->path, b));

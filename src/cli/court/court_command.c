@@ -71,7 +71,7 @@ static const char usage[] =
     "list told 列出有此类节点的申请\n"
     "  --case     仅在平台由旧备份恢复后使用：本申请即办案系统中该案号的案件，"
     "不再另取案号；\n"
-    "             new：与这些案件均非同一案件\n"
+    "             new：与这些案件均非同一案件；也用于发送恢复后暂缓的起诉\n"
     "  --text     给申请人的说明；--socket PATH 为受理平台的套接字，"
     "默认 $GUZHENG_SOCKET，\n"
     "             否则 /run/guzheng/court.sock\n"
@@ -209,13 +209,28 @@ static void print_blockchain_warnings(const json_t *state)
     print_court_cases_unknown_to_platform(json_object_get(state, "cases"));
 }
 
-static enum gz_err fetch_and_print_blockchain_warnings(struct bank_client *platform,
-                                                       json_t             *request)
+static void print_hold_warning(const json_t *state)
+{
+    if (!json_member_bool(state, "holds_suits")) return;
+    fputs(
+        "注意：平台由旧备份恢复后尚未读完办案系统的节点，同意立案的起诉暂不发送，读完后自动继续。\n"
+        "  不能等待的，请在办案系统中核对当事人；确无案号的，"
+        "运行 guzheng court accept 申请编号 --case new。\n",
+        stderr);
+}
+
+static enum gz_err fetch_and_print_warnings(const struct court_command_options *o,
+                                            struct bank_client *platform, json_t *request)
 {
     DEFER(json_unref) json_t *state = NULL;
+    const bool                is_list = strcmp(o->subcommand, "list") == 0;
+    const bool may_be_held = strcmp(o->subcommand, "accept") == 0 && o->case_number == NULL;
+    if (!is_list && !may_be_held) return GZ_OK;
     TRY(json_put(request, "act", json_string("chain")));
-    TRY(bank_client_call(platform, "/control/court", request, &state));
-    print_blockchain_warnings(state);
+    const enum gz_err e = bank_client_call(platform, "/control/court", request, &state);
+    if (e != GZ_OK) return is_list ? e : GZ_OK; /* The suit is accepted all the same. */
+    if (is_list) print_blockchain_warnings(state);
+    print_hold_warning(state);
     return GZ_OK;
 }
 
@@ -235,8 +250,7 @@ static enum gz_err run_court_staff_command(const struct court_command_options *o
     if (o->paper != NULL) TRY(attach_pdf_to_request(o->paper, request));
     TRY(bank_client_open_to(SERVICE_COURT, o->socket, &platform));
     TRY(bank_client_call(platform, "/control/court", request, &answer));
-    if (strcmp(o->subcommand, "list") == 0)
-        TRY(fetch_and_print_blockchain_warnings(platform, request));
+    TRY(fetch_and_print_warnings(o, platform, request));
     return json_dumpf(answer, stdout, JSON_INDENT(1)) == 0 && putchar('\n') != EOF ? GZ_OK : GZ_IO;
 }
 

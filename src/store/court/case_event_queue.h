@@ -6,7 +6,7 @@
 #include "store/db/db.h"
 
 struct queued_case_system_event {
-    uint64_t   seq; /* The event's number in the case system's event feed. */
+    uint64_t   seq; /* The event's key (case_feed_position_take_queue_key). */
     int64_t    filed_id;
     struct buf encrypted_event; /* The event's encrypted content
                                    (app/court/case_system/queued_event_encryption.h). */

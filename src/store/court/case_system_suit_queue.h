@@ -1,5 +1,4 @@
-/* The queue of approved suits for the courts' case system, and the read position in that system's
- * event feed. */
+/* The queue of approved suits for the courts' case system. */
 #pragma once
 #include "store/db/db.h"
 
@@ -9,9 +8,9 @@ struct case_system_queued_suit {
     uint64_t tries;
     int64_t  next_ms; /* When to send the suit, or to ask for its case number. */
     /* The approving clerk was warned that this suit may duplicate a case lost in a database
-     * restore. This is the sequence number of the last case system event included in that
-     * warning. */
+     * restore. This is the queue key of the last case system event included in that warning. */
     uint64_t last_warned_event_seq;
+    bool     is_declared_new; /* The clerk has said that the suit has no case yet. */
 };
 /* Adds a suit to the queue for the case system, or replaces its entry. Requires a transaction. */
 enum gz_err case_system_queue_put_suit(struct db *db, const struct case_system_queued_suit *l);
@@ -30,9 +29,9 @@ enum gz_err case_system_queue_next_due_suit(struct db *db, bool is_received,
  * waits for its case number. */
 enum gz_err any_suit_awaits_case_number(struct db *db, int64_t approved_from_ms,
                                         int64_t approved_until_ms, bool *out);
-enum gz_err case_event_feed_get_position(struct db *db, uint64_t *last_event_seq);
-/* Moves the read position forward, never back. Requires a transaction. */
-enum gz_err case_event_feed_advance(struct db *db, uint64_t last_event_seq);
-/* Since when the feed could not be read; 0 while it can. Setting it requires a transaction. */
-enum gz_err case_event_feed_get_failing_since(struct db *db, int64_t *since_ms);
-enum gz_err case_event_feed_set_failing_since(struct db *db, int64_t since_ms);
+/* Makes the suits due that were never posted, and ends their clerks' tasks. Requires a
+ * transaction. */
+enum gz_err case_system_queue_wake_unsent(struct db *db, int64_t now_ms);
+/* Finds an unapproved suit with a waiting withdrawal, of which neither a post, an event nor a lost
+ * docket entry says that the case system may have it. GZ_MISSING: there is none. */
+enum gz_err case_system_queue_find_unapproved_withdrawal(struct db *db, int64_t *suit_id);

@@ -19,7 +19,9 @@
     "  WHERE instr(status, '\"result\":\"referred\"') > 0),"                                       \
     " id IN (SELECT id FROM filed INDEXED BY filed_appealed"                                       \
     "  WHERE instr(status, '\"code\":\"appeal') > 0), court,"                                      \
-    " CASE WHEN state > 4 THEN EXISTS (SELECT 1 FROM owed_paper WHERE filed_id = f.id) END"        \
+    " CASE WHEN state > 4 THEN EXISTS (SELECT 1 FROM owed_paper WHERE filed_id = f.id)"            \
+    "  OR EXISTS (SELECT 1 FROM skipped_event s WHERE s.state = 1 AND s.suit_id = f.id)"           \
+    "  OR EXISTS (SELECT 1 FROM case_dispatch WHERE suit_id = f.id AND note <> '') END"            \
     " FROM filed f"
 
 static struct filing_list_row read_filing_list_row(const struct statement *q)
@@ -32,7 +34,7 @@ static struct filing_list_row read_filing_list_row(const struct statement *q)
                                     .is_approved = column_i64(q, 5) != 0,
                                     .is_acceptance_notice_due = column_i64(q, 6) != 0,
                                     .has_pending_follow_up = column_i64(q, 7) != 0,
-                                    .has_unfetched_document = column_i64(q, 11) != 0,
+                                    .has_case_system_task = column_i64(q, 11) != 0,
                                     .was_referred = column_i64(q, 8) != 0,
                                     .was_appealed = column_i64(q, 9) != 0};
 }

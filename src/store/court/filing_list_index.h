@@ -21,9 +21,9 @@ struct filing_list_row {
     bool                    is_acceptance_notice_due;
     /* A later filing in this suit, such as a motion, is still pending. */
     bool                    has_pending_follow_up;
-    /* The suit has ended early, and one of its court documents is still to be fetched from the
-     * courts' case system. */
-    bool                    has_unfetched_document;
+    /* The suit has ended early, but a court document is still to be fetched from the courts' case
+     * system, or the clerk must look at an event or a filing there. */
+    bool                    has_case_system_task;
     /* The filing was at some time referred to a judge. Its status JSON has the outcome. */
     bool                    was_referred;
     /* The suit has been appealed at some time. The appeal's outcome is in the suit's docket. */

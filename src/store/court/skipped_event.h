@@ -10,11 +10,11 @@ enum skipped_event_state {
     SKIPPED_CLOSED = 4, /* somebody has dealt with it */
 };
 struct skipped_event {
-    char     name[24]; /* its number in the feed, or "x" and a hash if it has none */
+    char     name[24]; /* its number in the feed; see app/court/case_system/feed_event.h */
     uint64_t after;    /* the position from which the feed gives it */
     int64_t  suit_id;  /* 0 if unknown */
     enum skipped_event_state state;
-    char                     cause[128]; /* a sentence without personal data */
+    char                     cause[256]; /* a sentence without personal data */
 };
 /* Adds or replaces the row, and forgets passed events after 30 days. */
 enum gz_err skipped_event_put(struct db *db, const struct skipped_event *e, int64_t now_ms);

@@ -71,3 +71,26 @@ const char schema_case_troubles[] =
     ") STRICT;"
     "CREATE INDEX skipped_event_of ON skipped_event (state, suit_id);"
     "CREATE INDEX skipped_event_age ON skipped_event (state, changed_ms);";
+
+/* See store/court/case_feed_position.h. */
+const char schema_case_feed_marks[] =
+    "ALTER TABLE case_link ADD COLUMN is_declared_new INTEGER NOT NULL DEFAULT 0;"
+    "CREATE TABLE case_feed_state ("
+    " id INTEGER PRIMARY KEY CHECK (id = 1),"
+    " floor_event INTEGER NOT NULL,"
+    " requested_event INTEGER,"
+    " queue_key INTEGER NOT NULL,"
+    " is_lost INTEGER NOT NULL,"
+    " hold INTEGER NOT NULL"
+    ") STRICT;"
+    "INSERT INTO case_feed_state (id, floor_event, queue_key, is_lost, hold)"
+    " SELECT id, after_event, after_event, 0, 0 FROM case_feed;"
+    /* read_ms is 0 for a number that was read before an operator set the position. */
+    "CREATE TABLE case_feed_number ("
+    " seq INTEGER PRIMARY KEY,"
+    " mark BLOB NOT NULL CHECK (length(mark) = 32),"
+    " read_ms INTEGER NOT NULL"
+    ") STRICT;"
+    "CREATE TABLE case_feed_mark ("
+    " mark BLOB NOT NULL PRIMARY KEY CHECK (length(mark) = 32)"
+    ") STRICT, WITHOUT ROWID;";

@@ -2,6 +2,7 @@
 
 #include "app/court/case_system/file_exchange_job.h"
 #include "app/court/case_system/queued_event_encryption.h"
+#include "app/court/restore_hold.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
@@ -43,13 +44,27 @@ static enum gz_err store_dispatch_stage(const struct case_dispatch *d,
     return db_commit(d->db);
 }
 
+static enum gz_err record_post_if_wanted(const struct case_dispatch *d, void *ctx, bool *is_wanted)
+{
+    TRY(db_begin_early(d->db));
+    DEFER(db_rollback) struct db *open = d->db;
+    if (d->is_still_wanted != NULL) TRY(d->is_still_wanted(ctx, is_wanted));
+    if (*is_wanted)
+        TRY(case_dispatch_row_set_stage(d->db, d->key, DISPATCH_POSTED, time_to_ms(clock_now())));
+    return db_commit(d->db);
+}
+
 enum gz_err case_dispatch_post(struct case_dispatch *d, enum gz_err  lookup,
                                enum gz_err (*post)(void *ctx), void *ctx)
 {
+    bool is_wanted = true;
     TRY(check_post_is_safe(d, lookup));
-    TRY(store_dispatch_stage(d, DISPATCH_POSTED));
-    /* Where lookups prove nothing, only this row prevents a second post after a power cut. */
-    if (d->found.is_partial || lookup != GZ_OK) TRY(db_sync(d->db));
+    TRY(record_post_if_wanted(d, ctx, &is_wanted));
+    /* After a power cut, only this row tells a withdrawal that its suit was posted. Where lookups
+     * prove nothing, it alone prevents a second post. */
+    const bool is_suit = d->key.filed_id == d->key.suit_id && d->key.item == 0;
+    if (is_suit || d->found.is_partial || lookup != GZ_OK) TRY(db_sync(d->db));
+    if (!is_wanted) return GZ_OK;
     d->why.n = 0;
     d->posted_ms = clock_monotonic_ms();
     const enum gz_err e = post(ctx);
@@ -101,13 +116,16 @@ enum gz_err case_dispatch_list(const struct court_staff_context *desk, int64_t s
         DEFER(filing_row_fini) struct filing_row f = {0};
         DEFER(buf_fini) struct buf               sealed = {0};
         DEFER(json_unref) json_t                *note = NULL;
+        bool                                     is_held = false;
         const enum gz_err e = case_dispatch_row_next_note(desk->db, suit_id, &id, &sealed);
         if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
         TRY(filing_row_get_by_id(desk->db, id, &f));
         TRY(queued_event_decrypt(desk->court, (uint64_t)id, buf_bytes(&sealed), &note));
+        TRY(restore_hold_applies_to_id(desk->db, id, &is_held));
         TRY(json_append(out, JSON_OBJECT_OF(PUT("id", id), PUT("reference", f.reference),
                                             PUT("receipt_id", f.receipt_id),
                                             PUT("is_suit", (bool)(id == suit_id)),
+                                            PUT("is_held", is_held),
                                             PUT("reason", json_incref(json_array_get(note, 0))))));
     }
 }
@@ -123,6 +141,10 @@ enum gz_err case_dispatch_decide(const struct court_staff_context *desk,
     if (e != GZ_MISSING) TRY(e);
     if (e == GZ_MISSING || id != key.filed_id)
         return refuse(why, GZ_CONFLICT, "该申请已无须核对：请查看案件的最新情况");
+    bool is_held = false;
+    TRY(restore_hold_applies_to_id(desk->db, id, &is_held));
+    if (is_held)
+        return refuse(why, GZ_CONFLICT, RESTORE_HOLD_REASON "：请核对当事人后确认另取案号");
     if (decision == DISPATCH_SEND_AGAIN) {
         TRY(case_dispatch_row_set_stage(desk->db, key, DISPATCH_ORDERED, time_to_ms(desk->now)));
         TRY(case_dispatch_row_set_note(desk->db, key, BYTES_LIT("")));

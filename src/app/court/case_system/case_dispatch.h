@@ -16,6 +16,8 @@ struct case_dispatch {
     struct case_system_rows  found;     /* the result of the lookup */
     struct buf               why;
     int64_t posted_ms; /* on the monotonic clock; 0 if this attempt has posted nothing */
+    /* If set, it is asked in the transaction that records the post, and can call the post off. */
+    enum gz_err (*is_still_wanted)(void *ctx, bool *out);
 };
 void case_dispatch_fini(struct case_dispatch *d);
 

@@ -3,28 +3,22 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "app/court/case_system/feed_event.h"
 #include "app/court/case_system/queued_event_encryption.h"
 #include "app/outage.h"
 #include "base/heap_cleanup.h"
 #include "base/refusal.h"
-#include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "store/court/case_event_queue.h"
 #include "store/court/case_lost_in_restore.h"
-#include "store/court/case_system_suit_queue.h"
 
-enum { PAGE_EVENTS = 50, NAME_HASH_SIZE = 5 };
+enum { PAGE_EVENTS = 50, RECENT_MS = 3600 * 1000, RECENT_PAUSE_MS = 1500, WHOLE_PAUSE_MS = 5000 };
 
 /* --- reading a page --------------------------------------------------------------------------- */
 
-struct feed_event {
-    uint64_t      seq; /* 0 if it has no number */
-    size_t        place;
-    const json_t *json;
-};
 struct feed_page {
     struct case_system_rows rows;
     struct feed_event      *events; /* those behind the position asked for, by number */
@@ -55,7 +49,7 @@ static bool sort_feed_page(const struct case_system_config *s, uint64_t after, s
         const uint64_t seq =
             case_system_answer_number(case_system_get_field_by_platform_name(s, row, "seq"));
         if (seq != 0 && seq <= after) continue;
-        p->events[p->n] = (struct feed_event){seq, p->n, row};
+        p->events[p->n] = (struct feed_event){seq, p->n, .json = row};
         p->n++;
         if (seq == 0) continue;
         is_ascending &= seq >= previous;
@@ -102,26 +96,6 @@ enum gz_err case_feed_check(const struct case_system_config *s,
 
 /* --- entering or skipping an event ------------------------------------------------------------ */
 
-static enum gz_err name_feed_event(const struct case_system_config *s, const struct feed_event *e,
-                                   struct skipped_event *out)
-{
-    if (e->seq != 0) {
-        out->after = e->seq - 1;
-        (void)snprintf(out->name, sizeof out->name, "%llu", (unsigned long long)e->seq);
-        return GZ_OK;
-    }
-    DEFER(json_unref) json_t *copy = json_deep_copy(e->json);
-    (void)json_object_del(copy, case_system_translate_name(s, "fields", "seq"));
-    DEFER(free_secret_text) char *text = json_dumps(copy, JSON_SORT_KEYS | JSON_ENCODE_ANY);
-    if (text == NULL) return GZ_MEMORY;
-    DEFER(hmac_fini) struct hmac m;
-    hmac_init_suite(&m, SUITE_INTL, buf_bytes(&s->signing_secret));
-    const struct hash content = hmac_of(&m, bytes_str(text));
-    out->name[0] = 'x';
-    text_to_hex((struct bytes){content.b, NAME_HASH_SIZE}, out->name + 1);
-    return GZ_OK;
-}
-
 /* Returns why the event cannot be entered, or NULL. */
 static const char *find_event_defect(const struct case_system_config *s, const struct feed_event *e,
                                      enum skipped_event_state *state)
@@ -153,14 +127,29 @@ static enum gz_err store_skipped_event(struct db *db, const struct skipped_event
     return e->suit_id == 0 ? GZ_OK : filing_row_touch(db, e->suit_id);
 }
 
+/* An event from the queue may have been read under an earlier numbering. */
+static enum gz_err name_skipped_event(const struct case_feed *feed, const struct feed_event *event,
+                                      struct skipped_event *out)
+{
+    struct case_feed_number number;
+    TRY(feed_event_name(feed->system, event, out));
+    if (event->queue_key == 0) return GZ_OK;
+    TRY(case_feed_number_get(feed->db, event->seq, &number));
+    if (number.use != FEED_NUMBER_UNUSED &&
+        !bytes_eq(BYTES_OF(number.mark.b), BYTES_OF(event->mark.b)))
+        feed_event_name_as_former(out, &event->mark);
+    return GZ_OK;
+}
+
 static enum gz_err skip_feed_event(const struct case_feed *feed, const struct feed_event *event,
                                    struct skipped_event *skipped)
 {
     struct skipped_event known;
-    TRY(name_feed_event(feed->system, event, skipped));
+    TRY(name_skipped_event(feed, event, skipped));
     const enum gz_err e = skipped_event_get(feed->db, skipped->name, &known);
     if (e != GZ_MISSING) TRY(e);
     if (e == GZ_OK && event->seq == 0) return GZ_OK; /* It comes again with every page. */
+    skipped->suit_id = event->queued_for;
     if (skipped->suit_id == 0 && skipped->state == SKIPPED_OPEN)
         TRY(lost_case_find_suit(feed->db,
                                 json_string_bytes(case_system_get_field_by_platform_name(
@@ -168,46 +157,172 @@ static enum gz_err skip_feed_event(const struct case_feed *feed, const struct fe
                                 &skipped->suit_id));
     TRY(db_begin_early(feed->db));
     DEFER(db_rollback) struct db *open = feed->db;
+    TRY(feed_event_record(feed->db, event,
+                          skipped->state == SKIPPED_PASSED ? FEED_EVENT_PASSED : FEED_EVENT_TAKEN));
     TRY(store_skipped_event(feed->db, skipped));
-    TRY(case_event_dequeue(feed->db, event->seq));
-    TRY(case_event_feed_advance(feed->db, event->seq));
     log_line(LOG_WARNING, "court", "an event is skipped event=%s: %s", skipped->name,
              skipped->cause);
     return db_commit(feed->db);
 }
 
-/* Enters the event, or skips it. *skipped brings the page's position, and the suit of an event
- * from the queue. Its cause stays empty if the event is entered. */
+/* Enters the event, or skips it. *skipped brings the page's position. Its cause stays empty if the
+ * event is entered. */
 static enum gz_err take_feed_event(struct case_feed *feed, const struct feed_event *event,
-                                   struct skipped_event *skipped)
+                                   enum feed_event_standing standing, struct skipped_event *skipped)
 {
-    const char *defect = find_event_defect(feed->system, event, &skipped->state);
+    DEFER(buf_fini) struct buf conflict = {0};
+    const char                *defect = find_event_defect(feed->system, event, &skipped->state);
+    if (defect == NULL && standing == FEED_EVENT_CHANGED)
+        defect = "该序号下已读取过内容不同的节点，可能是其更正";
     feed->has_worked |= event->seq != 0;
-    if (defect != NULL) (void)snprintf(skipped->cause, sizeof skipped->cause, "%s", defect);
-    else {
-        const enum gz_err e =
-            case_system_enter_event(feed, event->json, event->seq, skipped->suit_id);
-        /* These errors are not the event's fault, so the next round tries it again. */
-        if (e == GZ_OK || e == GZ_BUSY || e == GZ_MEMORY || outage_explains(e)) return e;
+    if (defect != NULL) {
+        (void)snprintf(skipped->cause, sizeof skipped->cause, "%s", defect);
+        return skip_feed_event(feed, event, skipped);
+    }
+    const enum gz_err e = case_system_enter_event(feed, event, &conflict);
+    /* These errors are not the event's fault, so the next round tries it again. */
+    if (e == GZ_OK || e == GZ_BUSY || e == GZ_MEMORY || outage_explains(e)) return e;
+    if (conflict.n > 0)
+        (void)snprintf(skipped->cause, sizeof skipped->cause, "%.*s", (int)conflict.n,
+                       (const char *)conflict.p);
+    else
         (void)snprintf(skipped->cause, sizeof skipped->cause, "平台无法按对照文件登记（%s）",
                        err_name(e));
-    }
     return skip_feed_event(feed, event, skipped);
+}
+
+static enum gz_err take_event_unless_seen(struct case_feed *feed, const json_t *row, uint64_t after)
+{
+    struct feed_event        event;
+    enum feed_event_standing standing;
+    TRY(feed_event_init(&event, feed->court, feed->system, row));
+    TRY(feed_event_find_standing(feed->db, feed->system, &event, &standing));
+    if (standing == FEED_EVENT_READ) return GZ_OK;
+    if (standing != FEED_EVENT_KNOWN)
+        return take_feed_event(feed, &event, standing, &(struct skipped_event){.after = after});
+    feed->has_worked = true;
+    TRY(db_begin_early(feed->db));
+    DEFER(db_rollback) struct db *open = feed->db;
+    TRY(feed_event_record(feed->db, &event, FEED_EVENT_PASSED));
+    return db_commit(feed->db);
+}
+
+/* --- checking the position -------------------------------------------------------------------- */
+
+/* Whether `row`, which has the position's number, is the event that was read there. */
+static enum gz_err is_event_of_position(const struct case_feed          *feed,
+                                        const struct case_feed_position *position,
+                                        const json_t *row, bool *out)
+{
+    struct feed_event       event;
+    struct case_feed_number number;
+    struct skipped_event    named = {0}, skipped;
+    TRY(feed_event_init(&event, feed->court, feed->system, row));
+    TRY(case_feed_number_get(feed->db, event.seq, &number));
+    const bool has_mark = number.use == FEED_NUMBER_CURRENT;
+    *out = has_mark && bytes_eq(BYTES_OF(number.mark.b), BYTES_OF(event.mark.b));
+    if (*out || position->is_lost) return GZ_OK;
+    if (has_mark) { /* The case system is asked to mend an event that was skipped. */
+        TRY(feed_event_name(feed->system, &event, &named));
+        const enum gz_err e = skipped_event_get(feed->db, named.name, &skipped);
+        *out = e == GZ_OK && skipped.state != SKIPPED_PASSED;
+        return e == GZ_MISSING ? GZ_OK : e;
+    }
+    /* An operator or an older release has set the position, so its event is taken on trust. */
+    *out = true;
+    DB_BEGIN(feed->db);
+    TRY(case_feed_number_put(feed->db, event.seq, &event.mark, time_to_ms(clock_now())));
+    return db_commit(feed->db);
+}
+
+/* Numbers that have begun anew say nothing about what was read, so reading stops until the event is
+ * back or an operator sets the position. */
+static enum gz_err check_position(const struct case_feed          *feed,
+                                  const struct case_feed_position *position,
+                                  const struct feed_page *p, struct buf *why)
+{
+    bool is_shown = position->after == 0;
+    for (size_t i = 0; i < p->n && !is_shown; i++)
+        if (p->events[i].seq == position->after)
+            TRY(is_event_of_position(feed, position, p->events[i].json, &is_shown));
+    if (is_shown == position->is_lost) {
+        DB_BEGIN(feed->db);
+        TRY(case_feed_position_set_lost(feed->db, !is_shown));
+        TRY(db_commit(feed->db));
+    }
+    if (is_shown) return GZ_OK;
+    return refusef(why, GZ_MISMATCH, "办案系统不再提供读取位置 %llu 上的节点，序号可能已重排",
+                   (unsigned long long)position->after);
+}
+
+/* The reading thread moves the position itself, so that no page in hand can move it back. */
+static enum gz_err load_position(struct case_feed *feed, struct case_feed_position *out)
+{
+    TRY(case_feed_position_get(feed->db, out));
+    if (!out->is_requested) return GZ_OK;
+    log_line(LOG_WARNING, "court", "the feed's position is set from=%llu to=%llu",
+             (unsigned long long)out->after, (unsigned long long)out->requested);
+    feed->recent = feed->whole = (struct case_feed_review){0};
+    DB_BEGIN(feed->db);
+    TRY(case_feed_position_apply_request(feed->db));
+    TRY(db_commit(feed->db));
+    return case_feed_position_get(feed->db, out);
 }
 
 /* --- one round -------------------------------------------------------------------------------- */
 
+static uint64_t last_number_of_page(const struct feed_page *p)
+{
+    return p->n == 0 ? 0 : p->events[p->n - 1].seq;
+}
+
 static enum gz_err take_new_events(struct case_feed *feed, struct case_system_call_options call)
 {
     DEFER(feed_page_fini) struct feed_page p = {0};
-    uint64_t                               after = 0;
-    TRY(case_event_feed_get_position(feed->db, &after));
+    struct case_feed_position              position;
+    TRY(load_position(feed, &position));
+    uint64_t after = position.after == 0 ? 0 : position.after - 1;
     TRY(read_feed_page(feed->system, call, after, &p));
+    TRY(check_position(feed, &position, &p, call.why));
+    if (p.has_more && last_number_of_page(&p) == position.after) { /* a very short page */
+        feed_page_fini(&p);
+        p = (struct feed_page){0};
+        after = position.after;
+        TRY(read_feed_page(feed->system, call, after, &p));
+    }
     feed->has_more = p.has_more;
     for (size_t i = 0; i < p.n; i++) {
-        TRY(take_feed_event(feed, &p.events[i], &(struct skipped_event){.after = after}));
+        if (p.events[i].seq != 0 && p.events[i].seq <= position.after) continue;
+        TRY(take_event_unless_seen(feed, p.events[i].json, after));
         call.meanwhile(call.ctx);
     }
+    feed->is_at_end = !p.has_more;
+    return GZ_OK;
+}
+
+/* Reads one page of a pass over the events that were read since `since_ms`. It finds those that
+ * became visible after a higher number. A page that fails is asked for again in the next round. */
+static enum gz_err review_events(struct case_feed *feed, struct case_system_call_options call,
+                                 struct case_feed_review *review, int64_t since_ms, int pause_ms)
+{
+    DEFER(feed_page_fini) struct feed_page p = {0};
+    struct case_feed_position              position;
+    if (clock_monotonic_ms() < review->next_ms) return GZ_OK;
+    if (review->after >= review->until) {
+        TRY(case_feed_position_get(feed->db, &position));
+        review->after = position.floor;
+        if (since_ms > 0)
+            TRY(case_feed_number_last_read_before(feed->db, since_ms, &review->after));
+        review->until = position.after;
+    }
+    if (review->after >= review->until) return GZ_OK;
+    const enum gz_err e = read_feed_page(feed->system, call, review->after, &p);
+    /* A gap makes a shuffled page look cut, but gaps are just what this pass expects. */
+    if (e != GZ_MALFORMED || last_number_of_page(&p) == 0) TRY(e);
+    for (size_t i = 0; i < p.n && p.events[i].seq <= review->until; i++)
+        TRY(take_event_unless_seen(feed, p.events[i].json, review->after));
+    review->after = p.has_more ? last_number_of_page(&p) : review->until;
+    review->next_ms = clock_monotonic_ms() + pause_ms;
     return GZ_OK;
 }
 
@@ -215,15 +330,19 @@ static enum gz_err take_queued_events(struct case_feed *feed)
 {
     for (;;) {
         DEFER(queued_case_system_event_fini) struct queued_case_system_event kept = {0};
-        DEFER(json_unref) json_t                                            *event = NULL;
+        DEFER(json_unref) json_t                                            *json = NULL;
+        struct feed_event                                                    event;
         const enum gz_err e = case_event_get_next_ready_to_apply(feed->db, &kept);
         if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
         /* An event that cannot be decrypted stays NULL, and is skipped as garbled. */
-        if (queued_event_decrypt(feed->court, kept.seq, buf_bytes(&kept.encrypted_event), &event) ==
+        if (queued_event_decrypt(feed->court, kept.seq, buf_bytes(&kept.encrypted_event), &json) ==
             GZ_MEMORY)
             return GZ_MEMORY;
-        TRY(take_feed_event(feed, &(struct feed_event){kept.seq, .json = event},
-                            &(struct skipped_event){.suit_id = kept.filed_id}));
+        TRY(feed_event_init(&event, feed->court, feed->system, json));
+        if (event.seq == 0) event.seq = kept.seq;
+        event.queue_key = kept.seq;
+        event.queued_for = kept.filed_id;
+        TRY(take_feed_event(feed, &event, FEED_EVENT_NEW, &(struct skipped_event){0}));
     }
 }
 
@@ -231,20 +350,21 @@ static enum gz_err retry_skipped_event(struct case_feed *feed, struct case_syste
 {
     DEFER(feed_page_fini) struct feed_page p = {0};
     struct skipped_event wanted, again = {.state = SKIPPED_OPEN, .cause = "办案系统未再提供该节点"};
-    enum gz_err e = skipped_event_next_retry(feed->db, &wanted);
+    struct case_feed_position position;
+    enum gz_err               e = skipped_event_next_retry(feed->db, &wanted);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    uint64_t position = 0;
-    TRY(case_event_feed_get_position(feed->db, &position));
+    TRY(case_feed_position_get(feed->db, &position));
     e = read_feed_page(feed->system, call, wanted.after, &p);
     for (size_t i = 0; e == GZ_OK && i < p.n; i++) {
         struct skipped_event one = {0};
-        TRY(name_feed_event(feed->system,
-                            &(struct feed_event){wanted.name[0] == 'x' ? 0 : p.events[i].seq,
-                                                 .json = p.events[i].json},
-                            &one));
+        struct feed_event    event;
+        TRY(feed_event_init(&event, feed->court, feed->system, p.events[i].json));
+        TRY(feed_event_name(
+            feed->system, wanted.name[0] == 'x' ? &(struct feed_event){.json = event.json} : &event,
+            &one));
         if (strcmp(one.name, wanted.name) != 0) continue;
-        if (p.events[i].seq > position) return GZ_OK; /* It must not overtake unread events. */
-        TRY(take_feed_event(feed, &p.events[i], &one));
+        if (event.seq > position.after) return GZ_OK; /* It must not overtake unread events. */
+        TRY(take_feed_event(feed, &event, FEED_EVENT_NEW, &one));
         again = one;
         if (one.cause[0] != 0) break;
     }
@@ -258,18 +378,29 @@ static enum gz_err retry_skipped_event(struct case_feed *feed, struct case_syste
     return db_commit(feed->db);
 }
 
+static enum gz_err take_events(struct case_feed *feed, struct case_system_call_options call)
+{
+    TRY(take_new_events(feed, call));
+    if (feed->has_more) return GZ_OK;
+    TRY(retry_skipped_event(feed, call));
+    TRY(review_events(feed, call, &feed->recent, time_to_ms(clock_now()) - RECENT_MS,
+                      RECENT_PAUSE_MS));
+    return review_events(feed, call, &feed->whole, 0, WHOLE_PAUSE_MS);
+}
+
 static enum gz_err store_feed_health(struct case_feed *feed, enum gz_err result, struct bytes why)
 {
-    int64_t since_ms = 0;
+    struct case_feed_position position;
     if (result == GZ_DENIED || why.n == 0) why = bytes_str(err_name(result));
     if (result != GZ_OK && result != feed->result)
         log_line(LOG_WARNING, "court", "the feed of events fails: %.*s", (int)why.n,
                  (const char *)why.p);
     feed->result = result;
-    TRY(case_event_feed_get_failing_since(feed->db, &since_ms));
-    if ((since_ms == 0) == (result == GZ_OK)) return GZ_OK;
+    TRY(case_feed_position_get(feed->db, &position));
+    if ((position.failing_since_ms == 0) == (result == GZ_OK)) return GZ_OK;
     DB_BEGIN(feed->db);
-    TRY(case_event_feed_set_failing_since(feed->db, result == GZ_OK ? 0 : time_to_ms(clock_now())));
+    TRY(case_feed_position_set_failing_since(feed->db,
+                                             result == GZ_OK ? 0 : time_to_ms(clock_now())));
     return db_commit(feed->db);
 }
 
@@ -278,9 +409,8 @@ enum gz_err case_feed_run_round(struct case_feed *feed)
     DEFER(wiped_buf_fini) struct buf why = {0};
     struct case_system_call_options  call = feed->call;
     call.why = &why;
-    feed->has_worked = feed->has_more = feed->has_slow_papers = false;
-    enum gz_err e = take_new_events(feed, call);
-    if (e == GZ_OK && !feed->has_more) e = retry_skipped_event(feed, call);
+    feed->has_worked = feed->has_more = feed->is_at_end = feed->has_slow_papers = false;
+    const enum gz_err e = take_events(feed, call);
     const enum gz_err queued = take_queued_events(feed);
     TRY(db_sync(feed->db));
     if (feed->has_worked) {

@@ -1,5 +1,6 @@
-/* Reads the case system's feed of events in order. An event that cannot be entered is skipped and
- * named, and can be read again. */
+/* Reads the case system's feed of events. The position only saves work: what lies behind it is read
+ * again, and reading stops if the feed no longer shows the event at the position. An event that
+ * cannot be entered is skipped and named, and can be read again. */
 #pragma once
 #include "app/court/case_system/case_system_protocol.h"
 #include "store/court/skipped_event.h"
@@ -9,19 +10,25 @@
 enum gz_err case_feed_check(const struct case_system_config *s,
                             struct case_system_call_options  call);
 
+/* A repeated pass over the events behind the position, one page at a time. */
+struct case_feed_review {
+    uint64_t after, until; /* the pass is over when `after` reaches `until` */
+    int64_t  next_ms;      /* on the monotonic clock */
+};
 struct case_feed {
     const struct court              *court;
     const struct case_system_config *system;
     struct db                       *db;
     struct case_system_call_options  call;
+    struct case_feed_review          recent, whole;
     /* What the last round found: */
     enum gz_err                      result;
-    bool                             has_worked, has_more;
+    bool                             has_worked, has_more, is_at_end;
     bool has_slow_papers; /* a paper's download has timed out, so the others are put off */
 };
-/* Enters the new events, those that have waited for their suit, and one that is to be read again.
- * A failure is logged when it begins, and its time is stored for the alarm. call.meanwhile is also
- * called between new events, and never inside a transaction. */
+/* Enters the new and late events, those that have waited for their suit, and one that is to be read
+ * again. A failure is logged when it begins, and its time is stored for the alarm. call.meanwhile
+ * is also called between new events, and never inside a transaction. */
 enum gz_err case_feed_run_round(struct case_feed *feed);
 
 /* Appends a row for each skipped event in this state. The suit 0 stands for all events. */

@@ -6,6 +6,9 @@
 #include "app/court/case_event_to_docket.h"
 #include "app/court/case_system/case_dispatch.h"
 #include "app/court/case_system/case_feed.h"
+#include "app/court/case_system/feed_event.h"
+#include "app/court/case_system/final_state_conflict.h"
+#include "app/court/restore_hold.h"
 #include "app/court/case_system/stale_event_detection.h"
 #include "app/court/case_system/court_document_fetch.h"
 #include "app/court/case_system/motion_forwarding.h"
@@ -18,6 +21,7 @@
 #include "app/court/filing/clerk_case_corrections.h"
 #include "app/court/filing/plaintiff_requests_in_suit.h"
 #include "app/court/filing/merge_later_filings.h"
+#include "app/court/filing/unregistered_withdrawal.h"
 #include "app/court/filing_status.h"
 #include "app/court/party/defendant_appeal.h"
 #include "app/court/cases_lost_in_restore.h"
@@ -95,6 +99,7 @@ struct incoming_case_event {
     struct announced_court_document  document;
     /* True if the case system returned the maximum number of events, so more may follow */
     bool                             has_more_events;
+    struct buf *conflict; /* receives the way in which the event contradicts a final state */
 };
 
 /* Sets the case number and marks the acceptance notice as due. If the event does not bring that
@@ -211,16 +216,52 @@ static const struct docket_entry *find_entry_by_staff(const struct incoming_case
     return docket_find_duplicate_manual_entry(d, &e);
 }
 
+/* Returns the state that the mapping file gives for this case system event, or 0. */
+static enum court_filing_state suit_state_for_event(const struct incoming_case_event *n)
+{
+    const char *name =
+        docket_code_or_suit_state_for_event(n->system, n->rule, n->event, "states", "state");
+    enum court_filing_state state;
+    return name != NULL && court_filing_state_from_name(name, &state) == GZ_OK ? state : 0;
+}
+
+/* Returns the case number if this is the event that assigns it, else NULL. */
+static const char *assigned_case_number(const struct incoming_case_event *n)
+{
+    const char *code =
+        docket_code_or_suit_state_for_event(n->system, n->rule, n->event, "codes", "code");
+    if (code == NULL || strcmp(code, "accepted") != 0) return NULL;
+    return case_system_answer_case_number(
+        case_system_get_event_detail(n->system, n->event, "number"));
+}
+
+static enum gz_err check_event_fits_final_state(const struct incoming_case_event *n,
+                                                const struct decoded_suit        *suit,
+                                                const struct docket_entry_draft  *e)
+{
+    DEFER(json_unref) json_t *stored = docket_entry_json(e);
+    const char               *number = assigned_case_number(n);
+    if (stored == NULL) return GZ_MEMORY;
+    const struct reported_step step = {
+        docket_entry_decode(stored), suit_state_for_event(n),
+        .has_other_number = number != NULL && strcmp(number, suit->status.case_number) != 0};
+    if (!final_state_conflicts_with(suit->suit->state, &suit->status.progress.docket, &step))
+        return GZ_OK;
+    const char *label =
+        step.state != 0 ? court_filing_state_label(step.state) : docket_code_label(step.entry.code);
+    return refusef(n->conflict, GZ_CONFLICT, "本案在平台的状态为“%s”，办案系统却报告“%s”%s",
+                   court_filing_state_label(suit->suit->state), label[0] != 0 ? label : "作出裁定",
+                   step.has_other_number ? number : "");
+}
+
 /* Changes the suit's state to the one that the mapping file gives for this case system event. The
  * change gets a docket entry of its own, unless the event's entry already names the new state. */
 static enum gz_err apply_event_state_change(const struct incoming_case_event *n,
                                             const struct docket_entry_draft *e, json_t *status,
                                             struct filing_row *f)
 {
-    const char *state =
-        docket_code_or_suit_state_for_event(n->system, n->rule, n->event, "states", "state");
-    enum court_filing_state to;
-    if (state == NULL || court_filing_state_from_name(state, &to) != GZ_OK) return GZ_OK;
+    const enum court_filing_state to = suit_state_for_event(n);
+    const char                   *state = court_filing_state_name(to);
     if (court_filing_state_transition(&f->state, e->by, to) != GZ_OK || strcmp(state, e->code) == 0)
         return GZ_OK;
     return filing_status_apply_change(
@@ -237,7 +278,9 @@ static enum gz_err grant_motions_fulfilled_by_event(const struct incoming_case_e
 {
     if (f->state == COURT_WITHDRAWN)
         return suit_grant_pending_withdrawal_requests(
-            n->db, f, &(struct docket_entry_draft){.at = e->at, .when = e->when, .text = e->text});
+            n->db, f,
+            &(struct docket_entry_draft){
+                .by = BY_JUDGE, .at = e->at, .when = e->when, .text = e->text});
     if (json_is_string(case_system_get_event_detail(n->system, n->event, "request"))) return GZ_OK;
     return suit_accept_requests_fulfilled_by_entry(n->court, n->db, f, e);
 }
@@ -261,6 +304,7 @@ static enum gz_err add_event_to_docket(const struct incoming_case_event *n, stru
     const struct docket_entry    *known = find_entry_by_staff(n, &suit.status.progress.docket, e);
     DEFER(json_unref) json_t     *before = known != NULL ? json_deep_copy(status) : NULL;
     const enum court_filing_state was = f->state;
+    if (known == NULL) TRY(check_event_fits_final_state(n, &suit, &e));
     TRY(apply_event_state_change(n, &e, status, f));
     TRY(store_assigned_case_number(
         n, case_system_answer_case_number(case_system_get_event_detail(s, n->event, "number")),
@@ -325,16 +369,6 @@ static enum gz_err apply_incoming_event(const struct incoming_case_event *n, str
     return announced_document_add_as_separate_entry(&desk, &n->document, NULL, f);
 }
 
-/* Returns the case number if this is the event that assigns it, else NULL. */
-static const char *assigned_case_number(const struct incoming_case_event *n)
-{
-    const char *code =
-        docket_code_or_suit_state_for_event(n->system, n->rule, n->event, "codes", "code");
-    if (code == NULL || strcmp(code, "accepted") != 0) return NULL;
-    return case_system_answer_case_number(
-        case_system_get_event_detail(n->system, n->event, "number"));
-}
-
 /* Queues a case system event that cannot be entered in the docket yet. */
 static enum gz_err queue_event_until_suit_ready(const struct incoming_case_event *n, uint64_t seq,
                                                 const char *receipt_id)
@@ -342,8 +376,10 @@ static enum gz_err queue_event_until_suit_ready(const struct incoming_case_event
     const char   *number = assigned_case_number(n);
     const json_t *at = case_system_get_field_by_platform_name(n->system, n->event, "at");
     DEFER(buf_fini) struct buf sealed = {0};
-    TRY(queued_event_encrypt(n->court, seq, n->event, &sealed));
-    struct new_case_system_event early = {.seq = seq,
+    uint64_t                   key = 0;
+    TRY(case_feed_position_take_queue_key(n->db, seq, &key));
+    TRY(queued_event_encrypt(n->court, key, n->event, &sealed));
+    struct new_case_system_event early = {.seq = key,
                                           .receipt_id = bytes_str(receipt_id),
                                           .event = buf_bytes(&sealed),
                                           .case_number = bytes_str(number != NULL ? number : "")};
@@ -366,18 +402,15 @@ static enum gz_err add_event_to_docket_or_queue_it(const struct incoming_case_ev
      * fee to settle, and a closing event no case to close. */
     if (f.state == COURT_RECEIVED || f.state == COURT_SUPPLEMENT_DUE)
         waits = assigned_case_number(n) == NULL;
-    TRY(e == GZ_OK && !waits ? apply_incoming_event(n, &f)
-                             : queue_event_until_suit_ready(n, seq, ref));
-    return case_event_feed_advance(n->db, seq);
+    return e == GZ_OK && !waits ? apply_incoming_event(n, &f)
+                                : queue_event_until_suit_ready(n, seq, ref);
 }
 
-static enum gz_err apply_queued_event(const struct incoming_case_event *n, uint64_t seq,
-                                      int64_t suit_id)
+static enum gz_err apply_queued_event(const struct incoming_case_event *n, int64_t suit_id)
 {
     DEFER(filing_row_fini) struct filing_row f = {0};
     TRY(filing_row_get_by_id(n->db, suit_id, &f));
-    TRY(apply_incoming_event(n, &f));
-    return case_event_dequeue(n->db, seq);
+    return apply_incoming_event(n, &f);
 }
 
 static void incoming_case_event_fini(struct incoming_case_event *n)
@@ -385,26 +418,28 @@ static void incoming_case_event_fini(struct incoming_case_event *n)
     announced_document_fini(&n->document);
 }
 
-enum gz_err case_system_enter_event(struct case_feed *feed, const json_t *event, uint64_t seq,
-                                    int64_t queued_for)
+enum gz_err case_system_enter_event(struct case_feed *feed, const struct feed_event *event,
+                                    struct buf *conflict)
 {
-    const json_t *rule = case_system_event_rule(feed->system, event);
+    const json_t *rule = case_system_event_rule(feed->system, event->json);
     DEFER(incoming_case_event_fini)
     struct incoming_case_event n = {
         feed->court,
         feed->system,
         feed->db,
         rule,
-        event,
-        .document = {.system = feed->system, .rule = rule, .event = event},
-        .has_more_events = feed->has_more};
+        event->json,
+        .document = {.system = feed->system, .rule = rule, .event = event->json},
+        .has_more_events = feed->has_more,
+        .conflict = conflict};
     TRY(announced_document_fetch(&n.document, feed->call, &feed->has_slow_papers));
     /* The transaction need not be synced to disk yet: an event that a crash undoes is read again,
      * and no filer has been notified of it. */
     TRY(db_begin_early(n.db));
     DEFER(db_rollback) struct db *open = n.db;
-    TRY(queued_for == 0 ? add_event_to_docket_or_queue_it(&n, seq)
-                        : apply_queued_event(&n, seq, queued_for));
+    TRY(event->queued_for == 0 ? add_event_to_docket_or_queue_it(&n, event->seq)
+                               : apply_queued_event(&n, event->queued_for));
+    TRY(feed_event_record(n.db, event, FEED_EVENT_TAKEN));
     return db_commit(n.db);
 }
 
@@ -426,6 +461,7 @@ static enum gz_err store_polled_case_number(const struct court              *c,
                                             const json_t *found, int64_t filed_id)
 {
     DEFER(filing_row_fini) struct filing_row f = {0};
+    DEFER(buf_fini) struct buf               conflict = {0};
     DEFER(json_unref)
     json_t *event = json_pack("{s:O*, s:{s:O}}", case_system_translate_name(s, "fields", "at"),
                               case_system_get_field_by_platform_name(s, found, "at"),
@@ -436,7 +472,7 @@ static enum gz_err store_polled_case_number(const struct court              *c,
     DB_BEGIN(db);
     TRY(filing_row_get_by_id(db, filed_id, &f));
     const struct incoming_case_event n = {
-        .court = c, .system = s, .db = db, .rule = find_acceptance_event_rule(s), .event = event};
+        c, s, db, find_acceptance_event_rule(s), event, .conflict = &conflict};
     TRY(add_event_to_docket(&n, &f));
     return db_commit(db);
 }
@@ -476,6 +512,20 @@ static bool awaits_case_number(const struct filing_row *suit)
     return suit->state == COURT_RECEIVED || suit->state == COURT_SUPPLEMENT_DUE;
 }
 
+/* The case system lacks the suit, so a withdrawal ends it here. A withdrawal that comes after this
+ * transaction finds the post recorded, and waits. */
+static enum gz_err is_suit_still_wanted(void *ctx, bool *out)
+{
+    struct suit_attempt *a = ctx;
+    struct db           *db = a->dispatch.db;
+    bool                 is_withdrawn = false;
+    TRY(filing_row_get_by_id(db, a->suit.id, &a->suit));
+    TRY(unregistered_withdrawal_is_waiting(db, &a->suit, &is_withdrawn));
+    if (is_withdrawn) TRY(unregistered_withdrawal_grant(db, &a->suit, clock_now()));
+    *out = awaits_case_number(&a->suit);
+    return GZ_OK;
+}
+
 static enum gz_err send_suit_or_take_its_number(struct suit_attempt *a)
 {
     struct case_dispatch *d = &a->dispatch;
@@ -487,6 +537,7 @@ static enum gz_err send_suit_or_take_its_number(struct suit_attempt *a)
     /* The suit may have been withdrawn or refused during the lookup. */
     TRY(filing_row_get_by_id(d->db, d->key.suit_id, &a->suit));
     if (!awaits_case_number(&a->suit)) return GZ_OK;
+    d->is_still_wanted = is_suit_still_wanted;
     if (json_array_size(d->found.all) == 0) return case_dispatch_post(d, e, post_suit, a);
     if (!d->was_taken) return GZ_OK; /* The event, which also brings the fee, gets time to come. */
     JSON_EACH(row, d->found.all) {
@@ -517,32 +568,51 @@ static enum gz_err cancel_clerk_approval_of_suit(const struct case_dispatch *d)
     return GZ_OK;
 }
 
+/* Tells the clerk why the suit waits, unless he has just answered that it is a new case. */
+static enum gz_err hold_suit_after_restore(struct case_dispatch *d)
+{
+    struct case_system_queued_suit link;
+    bool                           is_held = false;
+    DB_BEGIN(d->db);
+    TRY(case_system_queue_get_suit(d->db, d->key.suit_id, &link));
+    TRY(restore_hold_applies(d->db, &link, &is_held));
+    if (!is_held) return GZ_OK;
+    link.next_ms = time_to_ms(clock_now()) + SILENCE_MS;
+    TRY(case_system_queue_put_suit(d->db, &link));
+    TRY(case_dispatch_store_result(d, refuse(&d->why, GZ_CONFLICT, RESTORE_HOLD_REASON)));
+    return db_commit(d->db);
+}
+
 /* Attends to the next due suit among those that the case system has taken, or has not. */
 static enum gz_err attempt_next_suit(struct suit_attempt *a, bool *was_due)
 {
     struct case_dispatch          *d = &a->dispatch;
     struct case_system_queued_suit l;
-    bool                           is_untold = false;
+    bool                           is_untold = false, is_held = false, is_withdrawn = false;
     enum gz_err                    e = case_system_queue_next_due_suit(d->db, d->was_taken, &l);
     *was_due = e == GZ_OK && l.next_ms <= time_to_ms(clock_now());
     if (!*was_due) return e == GZ_MISSING ? GZ_OK : e;
     d->key = (struct case_dispatch_key){l.filed_id, .suit_id = l.filed_id};
     TRY(filing_row_get_by_id(d->db, l.filed_id, &a->suit));
     const bool waits = awaits_case_number(&a->suit);
-    if (waits && !l.is_received)
+    TRY(unregistered_withdrawal_is_waiting(d->db, &a->suit, &is_withdrawn));
+    if (waits && !l.is_received && !is_withdrawn) {
         TRY(lost_cases_check_for_new_match_to_suit(d->db, &a->suit, &l, &is_untold));
+        TRY(restore_hold_applies(d->db, &l, &is_held));
+    }
     if (is_untold) return cancel_clerk_approval_of_suit(d);
+    if (is_held) return hold_suit_after_restore(d);
     if (waits) e = send_suit_or_take_its_number(a);
     l.is_received = e == GZ_OK || (l.is_received && d->posted_ms == 0);
     l.tries += d->posted_ms != 0;
     l.next_ms = time_to_ms(clock_now()) + (e == GZ_OK ? SILENCE_MS : case_dispatch_wait_ms(d, e));
-    if (!waits) l.next_ms = INT64_MAX;
+    if (!awaits_case_number(&a->suit)) l.next_ms = INT64_MAX;
     DB_BEGIN(d->db);
     TRY(case_system_queue_put_suit(d->db, &l));
     TRY(case_dispatch_store_result(d, e));
     if (a->sent.filed_id != 0) TRY(case_system_sync_set_state(d->db, &a->sent));
     TRY(db_commit(d->db));
-    if (waits && d->was_taken) d->court->changed(d->court->ctx);
+    if (waits && (d->was_taken || is_withdrawn)) d->court->changed(d->court->ctx);
     return GZ_OK;
 }
 

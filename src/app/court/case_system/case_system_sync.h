@@ -30,10 +30,11 @@ enum gz_err case_system_load_config(const char *url, const char *mapping_path, c
 enum gz_err case_system_send_next_suit(const struct court *c, const struct case_system_config *s,
                                        struct db *db, struct http_client *http, bool *was_due);
 struct case_feed;
+struct feed_event;
 /* Enters an event that has a receipt ID and a rule, or queues it until its suit is ready.
- * `queued_for` is the suit of an event that comes from that queue, and otherwise 0. */
-enum gz_err case_system_enter_event(struct case_feed *feed, const json_t *event, uint64_t seq,
-                                    int64_t queued_for);
+ * GZ_CONFLICT with *conflict: it contradicts the suit's final state, and nothing is stored. */
+enum gz_err case_system_enter_event(struct case_feed *feed, const struct feed_event *event,
+                                    struct buf *conflict);
 /* Asks the case system for a suit's case number if none was reported within ten seconds of sending
  * the suit. The report can be lost when the case system crashes. *was_due is set if a suit was
  * waiting. */

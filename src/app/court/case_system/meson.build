@@ -1,6 +1,8 @@
 app_sources += files(
   'case_dispatch.c',
   'case_feed.c',
+  'feed_event.c',
+  'final_state_conflict.c',
   'case_system_answer.c',
   'case_file_upload.c',
   'mapping_file_validation.c',

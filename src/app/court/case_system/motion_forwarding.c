@@ -11,6 +11,7 @@
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "store/court/skipped_event.h"
 #include "store/court/status_webhook_queue.h"
 #include "store/court/follow_up_filing_queue.h"
 #include "store/court/case_lost_in_restore.h"
@@ -39,6 +40,19 @@ static enum gz_err add_docket_entry_to_filing(struct db *db, struct filing_row *
     return status_webhook_enqueue_for_filing(db, f, e->at);
 }
 
+/* Lists the ruling among the skipped events, since nobody reads the docket of an ended suit. */
+static enum gz_err give_ruling_conflict_to_clerk(struct db *db, const struct filing_row *suit,
+                                                 const struct filing_row         *motion,
+                                                 const struct case_motion_ruling *a)
+{
+    struct skipped_event task = {.suit_id = suit->id, .state = SKIPPED_OPEN};
+    (void)snprintf(task.name, sizeof task.name, "r%lld", (long long)motion->id);
+    (void)snprintf(task.cause, sizeof task.cause, "本案在平台的状态为“%s”，办案系统却%s申请 %s",
+                   court_filing_state_label(suit->state),
+                   a->new_state == COURT_ACCEPTED ? "准许" : "不准许", motion->receipt_id);
+    return skipped_event_put(db, &task, time_to_ms(clock_now()));
+}
+
 /* Notes in the suit's docket that the case system's ruling contradicts the platform's records, so
  * that somebody checks it. The state does not change. */
 static enum gz_err note_ruling_conflict_in_docket(struct db *db, const struct filing_row *f,
@@ -52,6 +66,7 @@ static enum gz_err note_ruling_conflict_in_docket(struct db *db, const struct fi
                    a->new_state == COURT_ACCEPTED ? "准许" : "不准许", f->reference);
     log_line(LOG_WARNING, "court", "the case system rules otherwise reference=%s", f->reference);
     TRY(filing_row_get_by_id(db, f->parent_filing_id, &suit));
+    if (suit.state != COURT_ACCEPTED) TRY(give_ruling_conflict_to_clerk(db, &suit, f, a));
     return add_docket_entry_to_filing(db, &suit,
                                       &(struct docket_entry_draft){.by = BY_CASE_SYSTEM,
                                                                    .code = "notice",
@@ -127,17 +142,29 @@ static void motion_send_attempt_fini(struct motion_send_attempt *h)
     case_dispatch_fini(&h->dispatch);
 }
 
-/* Returns whether a follow-up filing, such as a motion, should be sent to the case system. If court
- * staff have already ruled on it, it must not go before a judge again. */
-static bool should_send_motion(const struct motion_send_attempt *h)
+static bool is_withdrawal(const struct filing_row *motion)
+{
+    return strcmp(motion->kind, "withdrawal") == 0;
+}
+
+/* Returns whether the case system should learn of a follow-up filing, such as a motion. If court
+ * staff have already ruled on it, it must not go before a judge again. A granted withdrawal is the
+ * exception, because the case would otherwise go on there. */
+static bool concerns_case_system(const struct motion_send_attempt *h)
 {
     DEFER(json_unref) json_t *own = filing_status_load(&h->motion);
     DEFER(json_unref) json_t *suit = filing_status_load(&h->suit);
     const json_t             *first = json_array_get(json_object_get(own, "docket"), 0);
+    if (json_object_get(suit, "case_number") == NULL) return false;
+    if (h->motion.state == COURT_RECEIVED || json_member_is(first, "code", "accepted")) return true;
+    const bool is_unsent = h->queue_entry.poll_count == 0;
+    return is_withdrawal(&h->motion) && h->motion.state == COURT_ACCEPTED && is_unsent;
+}
+
+static bool has_interface_for_motion(const struct motion_send_attempt *h)
+{
     return case_system_path(h->system, "request_path")[0] != 0 &&
-           case_system_translate_name(h->system, "requests", h->motion.kind)[0] != 0 &&
-           json_object_get(suit, "case_number") != NULL &&
-           (h->motion.state == COURT_RECEIVED || json_member_is(first, "code", "accepted"));
+           case_system_translate_name(h->system, "requests", h->motion.kind)[0] != 0;
 }
 
 static json_t *mapped_assets_json(const struct case_system_config *s,
@@ -238,6 +265,17 @@ static enum gz_err remove_motion_from_send_queue(struct case_dispatch *d)
     return db_commit(d->db);
 }
 
+static enum gz_err give_withdrawal_to_clerk(struct motion_send_attempt *h)
+{
+    struct case_dispatch *d = &h->dispatch;
+    DB_BEGIN(d->db);
+    TRY(follow_up_queue_put(d->db,
+                            &(struct queued_follow_up_filing){h->motion.id, .next_ms = INT64_MAX}));
+    TRY(case_dispatch_store_result(
+        d, refuse(&d->why, GZ_CONFLICT, "办案系统没有接收撤诉申请的接口，须人工录入")));
+    return db_commit(d->db);
+}
+
 enum gz_err motion_send_or_poll_next(const struct court *c, const struct case_system_config *s,
                                      struct db *db, struct http_client *http, bool *was_due)
 {
@@ -251,7 +289,10 @@ enum gz_err motion_send_or_poll_next(const struct court *c, const struct case_sy
     struct case_dispatch *d = &h.dispatch;
     *d = (struct case_dispatch){
         c, db, {h.motion.id, .suit_id = h.suit.id}, .was_taken = h.queue_entry.poll_count > 0};
-    if (!should_send_motion(&h)) return remove_motion_from_send_queue(d);
+    if (!concerns_case_system(&h)) return remove_motion_from_send_queue(d);
+    if (!has_interface_for_motion(&h))
+        return is_withdrawal(&h.motion) ? give_withdrawal_to_clerk(&h)
+                                        : remove_motion_from_send_queue(d);
     TRY(lost_case_get_original_receipt_id(db, h.suit.id, h.suit.receipt_id));
     TRY(db_sync(db)); /* never send a filing that a crash could still undo */
     e = case_system_look_up(

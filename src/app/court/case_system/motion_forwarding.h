@@ -2,7 +2,7 @@
  * once, after the suit has a case number. The case system reports its ruling in an event, and is
  * also polled because events can be lost. If court staff rule here as well, the first ruling
  * counts. Only the kinds of filing configured in the mapping file ("requests", "request_path") are
- * sent. */
+ * sent. If withdrawals are not among them, each becomes a clerk's task. */
 #pragma once
 #include "app/court/case_system/case_system_sync.h"
 #include "app/court/filing_status.h"

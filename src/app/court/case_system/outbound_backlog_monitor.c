@@ -2,6 +2,7 @@
 
 #include "host/alarm.h"
 #include "host/host.h"
+#include "store/court/case_feed_position.h"
 #include "store/court/case_system_suit_queue.h"
 #include "store/court/follow_up_filing_queue.h"
 #include "store/court/case_system_sync_state.h"
@@ -13,10 +14,11 @@ enum { ALARM_AFTER_MS = 3600 * 1000, JUST_APPROVED_MS = 10 * 1000 };
 
 enum gz_err outbound_backlog_update_alarm(struct db *db, struct time now)
 {
-    const int64_t before_ms = time_to_ms(now) - ALARM_AFTER_MS;
-    int64_t       file_ms = INT64_MAX, feed_ms = 0;
-    bool          suit = false, request = false, update = false, doubt = false, skipped = false;
-    TRY(case_event_feed_get_failing_since(db, &feed_ms));
+    const int64_t             before_ms = time_to_ms(now) - ALARM_AFTER_MS;
+    int64_t                   file_ms = INT64_MAX;
+    struct case_feed_position feed;
+    bool suit = false, request = false, update = false, doubt = false, skipped = false;
+    TRY(case_feed_position_get(db, &feed));
     TRY(case_dispatch_row_has_notes(db, 0, &doubt));
     TRY(skipped_event_has_open(db, 0, &skipped));
     TRY(any_suit_awaits_case_number(db, 1, before_ms, &suit));
@@ -28,9 +30,11 @@ enum gz_err outbound_backlog_update_alarm(struct db *db, struct time now)
     alarm_set_if(ALARM_CASE_SYSTEM_FAILS, "立案后申请", request);
     alarm_set_if(ALARM_CASE_SYSTEM_FAILS, "更正", update);
     alarm_set_if(ALARM_CASE_SYSTEM_FAILS, "卷宗", file_ms <= before_ms);
-    alarm_set_if(ALARM_CASE_SYSTEM_FAILS, "流程节点", feed_ms != 0 && feed_ms <= before_ms);
+    alarm_set_if(ALARM_CASE_SYSTEM_FAILS, "流程节点",
+                 feed.failing_since_ms != 0 && feed.failing_since_ms <= before_ms);
     alarm_set_if(ALARM_CASE_SYSTEM_UNCLEAR, "起诉或申请", doubt);
     alarm_set_if(ALARM_CASE_SYSTEM_UNCLEAR, "流程节点", skipped);
+    alarm_set_if(ALARM_CASE_SYSTEM_UNCLEAR, "读取位置", feed.is_lost);
     return GZ_OK;
 }
 

@@ -4,7 +4,7 @@
 #pragma once
 #include "app/court/court_platform_context.h"
 
-/* Appends the encrypted event to *out as base64. `seq` is its position in the event feed. */
+/* Appends the encrypted event to *out as base64. `seq` is its key in the queue. */
 enum gz_err queued_event_encrypt(const struct court *c, uint64_t seq, const json_t *event,
                                  struct buf *out);
 /* Decrypts a stored event into a new reference. Also accepts an event stored as plain JSON. */

@@ -69,6 +69,10 @@ static enum gz_err add_task_for_pending_follow_up(void *ctx, const struct filing
     const struct date came = date_in_beijing((struct time){f->received_ms / 1000, 0});
     for (size_t i = 0; i < COUNT_OF(kinds) && f->state == COURT_RECEIVED; i++) {
         if (strcmp(kinds[i].kind, f->kind) != 0) continue;
+        if (strcmp(f->kind, "withdrawal") == 0 && r->suit->suit->state < COURT_ACCEPTED) {
+            next_steps_add(r->steps, NEXT_WAITING, NO_DAY, "原告申请撤诉，待办案系统答复");
+            continue;
+        }
         DEFER(json_unref)
         json_t    *late = late_filing_warning_json(&r->suit->status.progress, f, NULL);
         const bool is_clerks = suit_request_is_appeal_or_enforcement(f) && late == NULL;

@@ -28,6 +28,8 @@ enum gz_err follow_up_why_user_cannot_grant(const struct decoded_suit *c,
     }
     if (court_case_explain_why_filing_is_barred(&c->status.progress, request->kind) != NULL)
         *out = "原案已终结，不能再准许";
+    else if (strcmp(request->kind, "withdrawal") == 0 && c->suit->state < COURT_ACCEPTED)
+        *out = "本案可能已发送办案系统：取得案号后方可准许撤诉";
     if (*out != NULL || strcmp(request->kind, "amendment") != 0) return GZ_OK;
     /* Amendments are granted in order, because each applies on top of the previous one. */
     TRY(filing_row_oldest_pending_follow_up(c->desk->db, c->suit->id, BYTES_LIT("amendment"),

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <strings.h>
 
+#include "app/court/restore_hold.h"
 #include "app/court/filing/court_paper.h"
 #include "app/court/filing_file_storage.h"
 #include "app/court/desk/filing_history.h"
@@ -28,6 +29,7 @@
 #include "litigation/case_registration_correction.h"
 #include "litigation/working_day_calendar.h"
 #include "store/court/status_webhook_queue.h"
+#include "store/court/case_dispatch_row.h"
 #include "store/court/case_system_suit_queue.h"
 #include "store/court/court_staff_action_history.h"
 #include "store/court/pending_acceptance_notices.h"
@@ -70,6 +72,21 @@ static enum gz_err set_filing_state(struct staff_action_context *d, enum court_f
                   e == GZ_DENIED ? "当前用户无权办理此操作" : "该申请的当前状态不允许此操作");
 }
 
+/* An approved suit allows no further action, except the answer that lifts its hold. */
+static enum gz_err check_action_on_approved_suit(const struct court_staff_context     *d,
+                                                 const struct staff_action_request    *o,
+                                                 const struct case_system_queued_suit *link,
+                                                 struct buf                           *why)
+{
+    bool is_held = false;
+    TRY(restore_hold_applies(d->db, link, &is_held));
+    if (!is_held) return refuse(why, GZ_CONFLICT, "该申请已同意立案，待分配案号");
+    if (strcmp(o->action, "accept") == 0 && o->case_number.n > 0) return GZ_OK;
+    return refuse(why, GZ_CONFLICT,
+                  "该申请已同意立案。" RESTORE_HOLD_REASON
+                  "：在办案系统中核对当事人后，确无案号的，请用 --case new");
+}
+
 /* Refuses the action if the filing has changed since the page was opened: somebody else may have
  * decided, or the review deadline may have passed. */
 static enum gz_err check_filing_unchanged(const struct court_staff_context  *d,
@@ -80,7 +97,7 @@ static enum gz_err check_filing_unchanged(const struct court_staff_context  *d,
     const enum gz_err              e = case_system_queue_get_suit(d->db, f->id, &link);
     if (e != GZ_OK && e != GZ_MISSING) return e;
     if (e == GZ_OK && (f->state == COURT_RECEIVED || f->state == COURT_SUPPLEMENT_DUE))
-        return refuse(why, GZ_CONFLICT, "该申请已同意立案，待分配案号");
+        TRY(check_action_on_approved_suit(d, o, &link, why));
     /* A stale page is tolerated for one action: sending the notice of acceptance, as long as that
      * notice is still due. The case system may have changed the suit's status meanwhile. */
     bool is_owed = false;
@@ -104,6 +121,10 @@ static enum gz_err action_approve_filing(struct staff_action_context *d, enum co
                                                &link, d->why));
     TRY(filing_set_last_handling_clerk(d->desk->db, d->filing->id, bytes_str(d->filing->court),
                                        bytes_str(d->desk->user.name)));
+    if (d->request->case_number.n > 0) { /* The answer ends the task of a suit that was held. */
+        const struct case_dispatch_key key = {link.filed_id, .suit_id = link.filed_id};
+        TRY(case_dispatch_row_set_note(d->desk->db, key, BYTES_LIT("")));
+    }
     return case_system_queue_put_suit(d->desk->db, &link);
 }
 
@@ -687,13 +708,17 @@ enum gz_err staff_list_pending_acceptance_notices(struct court_staff_context *d,
 
 /* --- registering suits at the review deadline ------------------------------------------------- */
 
+/* Reads the suit again under the write lock, so that a withdrawal in between is not undone. */
 static enum gz_err register_overdue_suit(struct db *db, struct filing_row *f, struct time now)
 {
-    DEFER(json_unref) json_t       *status = filing_status_load(f);
     const struct docket_entry_draft e = {
         .by = BY_PLATFORM, .code = "approved", .at = now, .text = "审查期限届满，先行立案"};
-    if (status == NULL) return GZ_CORRUPT;
+    const uint64_t version = f->version;
     DB_BEGIN(db);
+    TRY(filing_row_get_by_id(db, f->id, f));
+    if (f->version != version) return GZ_OK;
+    DEFER(json_unref) json_t *status = filing_status_load(f);
+    if (status == NULL) return GZ_CORRUPT;
     TRY(case_system_queue_put_suit(
         db, &(struct case_system_queued_suit){.filed_id = f->id, .next_ms = time_to_ms(now)}));
     TRY(filing_status_apply_change(f, status, &e));

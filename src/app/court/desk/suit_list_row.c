@@ -301,7 +301,7 @@ enum gz_err listed_suit_read_batch_eligibility(struct suit_list_context         
 
 bool suit_belongs_in_active_case_list(const struct filing_list_row *r)
 {
-    return r->has_pending_follow_up || r->has_unfetched_document || r->was_appealed ||
+    return r->has_pending_follow_up || r->has_case_system_task || r->was_appealed ||
            r->state == COURT_ACCEPTED || r->state == COURT_CONCLUDED;
 }
 

@@ -1,6 +1,7 @@
 app_sources += files(
   'confirmed_operative_part.c',
   'case_pdf_writer.c',
+  'unregistered_withdrawal.c',
   'missing_case_documents.c',
   'court_paper.c',
   'decoded_suit.c',

@@ -17,7 +17,8 @@
 static const struct bytes withdrawal = BYTES_LIT("withdrawal");
 
 /* LAW 民事诉讼法#148: once a suit is registered, a judge rules on its withdrawal. Before that, a
- * withdrawal or an amendment takes effect at once. #103: no property is frozen without a ruling. */
+ * withdrawal (but see unregistered_withdrawal.h) or an amendment takes effect at once. #103: no
+ * property is frozen without a ruling. */
 bool suit_request_needs_ruling(const struct filing_row *suit, struct bytes kind)
 {
     if (spaced_list_contains_word(BYTES_LIT("preservation appeal enforcement settlement"), kind))
@@ -51,7 +52,6 @@ static enum gz_err add_ruling_to_request_docket(struct db *db, struct filing_row
     DEFER(json_unref) json_t *status = filing_status_load(f);
     struct docket_entry_draft e = *ruling;
     if (status == NULL) return GZ_CORRUPT;
-    if (e.by == BY_PLATFORM) e.by = BY_JUDGE;
     e.code = court_filing_state_name(f->state);
     e.files = json_incref(ruling->files);
     e.extra_fields = NULL;
@@ -229,10 +229,10 @@ enum gz_err suit_accept_requests_fulfilled_by_entry(const struct court *c, struc
     if (s.found_id == 0) return GZ_OK;
     TRY(filing_row_get_by_id(db, s.found_id, &f));
     f.state = COURT_ACCEPTED;
-    return add_ruling_to_request_docket(db, &f,
-                                        &(struct docket_entry_draft){.by = docket_step->by,
-                                                                     .at = docket_step->at,
-                                                                     .when = docket_step->when});
+    const enum court_step_actor by = docket_step->by == BY_PLATFORM ? BY_JUDGE : docket_step->by;
+    return add_ruling_to_request_docket(
+        db, &f,
+        &(struct docket_entry_draft){.by = by, .at = docket_step->at, .when = docket_step->when});
 }
 
 enum gz_err withdraw_older_settlement_requests(struct db *db, const struct filing_row *request,

@@ -11,6 +11,7 @@
 #include "app/court/filing/plaintiff_requests_in_suit.h"
 #include "app/court/filing/merge_later_filings.h"
 #include "app/court/filing/docket_recovery_after_restore.h"
+#include "app/court/filing/unregistered_withdrawal.h"
 #include "app/court/filing_status.h"
 #include "app/court/court_chain_records.h"
 #include "app/court/receive_plaintiff_responses.h"
@@ -192,24 +193,30 @@ static int64_t review_deadline_of(struct time from)
     return date_to_days(deadline_of_duty_started_on(LAST_DAY_ACCEPT, date_in_beijing(from)).date);
 }
 
-/* Whether a request in a suit must wait for a judge's ruling. That depends on the kind of request
- * and on whether the suit is registered. A request that is resubmitted after a restore from backup
- * also waits if it was waiting before. Otherwise it could bypass the judge while the suit does not
- * have its case number back yet. */
-static bool filing_needs_judge_ruling(const struct filing_intake_context *t)
+/* Whether a request in a suit must wait for a decision. That depends on the kind of request and on
+ * whether the case system may have the suit. A request that is resubmitted after a restore from
+ * backup also waits if it was waiting before. Otherwise it could bypass the judge while the suit
+ * does not have its case number back yet. */
+static enum gz_err must_request_wait(const struct filing_intake_context *t, bool *out)
 {
-    const json_t *first =
+    const struct filing_row *suit = &t->checked.related_suit;
+    const json_t            *first =
         json_array_get(json_object_get(t->filer_status_copy.status_json, "docket"), 0);
-    const char *code = json_string_value(json_object_get(first, "code"));
-    return suit_request_needs_ruling(&t->checked.related_suit, t->checked.filing.kind) ||
-           (code != NULL && strcmp(code, court_filing_state_name(COURT_RECEIVED)) == 0);
+    *out = suit_request_needs_ruling(suit, t->checked.filing.kind) ||
+           json_member_is(first, "code", court_filing_state_name(COURT_RECEIVED));
+    const bool is_new_withdrawal =
+        first == NULL && bytes_eq(t->checked.filing.kind, BYTES_LIT("withdrawal"));
+    if (*out || !is_new_withdrawal) return GZ_OK;
+    return unregistered_withdrawal_must_wait(t->batch->db, suit, out);
 }
 
-static void fill_new_filing_row(struct filing_intake_context *t, struct time now)
+static enum gz_err fill_new_filing_row(struct filing_intake_context *t, struct time now)
 {
+    bool waits = false;
+    TRY(must_request_wait(t, &waits));
     struct filing_row   *to = &t->row;
     const struct filing *f = &t->checked.filing;
-    const bool           is_decided = f->about.n > 0 && !filing_needs_judge_ruling(t);
+    const bool           is_decided = f->about.n > 0 && !waits;
     const struct time    received =
         has_receipt_from_before_restore(t) ? t->filer_status_copy.received_at : now;
     now.ns -= now.ns % 1000000; /* the receipt's time has only milliseconds */
@@ -226,6 +233,7 @@ static void fill_new_filing_row(struct filing_intake_context *t, struct time now
     if (has_receipt_from_before_restore(t))
         memcpy(to->receipt_id, t->filer_status_copy.receipt_id, sizeof to->receipt_id);
     if (f->about.n == 0) to->review_deadline_day = review_deadline_of(now);
+    return GZ_OK;
 }
 
 static enum gz_err store_upload_links_and_duplicate_hashes(struct filing_intake_context *t)
@@ -329,6 +337,7 @@ static enum gz_err update_parent_suit(struct filing_intake_context *t, struct ti
     }
     const bool is_withdrawn = bytes_eq(t->checked.filing.kind, BYTES_LIT("withdrawal"));
     if (is_withdrawn && t->row.state == COURT_ACCEPTED) withdraw_suit(suit, &e);
+    else if (is_withdrawn) TRY(unregistered_withdrawal_hasten(t->batch->db, suit, now));
     TRY(filing_status_apply_change(suit, status, &e));
     TRY(filing_row_update(t->batch->db, suit));
     return status_webhook_enqueue_for_filing(t->batch->db, suit, now);
@@ -389,7 +398,7 @@ static enum gz_err receive_filing_in_transaction(struct filing_intake_context *t
     if (has_receipt_from_before_restore(t))
         filing_errors_filter(&t->checked.defects, error_applies_to_resubmitted_filing);
     if (t->checked.defects.blocking_receipt_n > 0) return GZ_OK;
-    fill_new_filing_row(t, now);
+    TRY(fill_new_filing_row(t, now));
     TRY(store_new_filing(t, now));
     TRY(update_parent_suit(t, now));
     TRY(withdraw_older_settlement_requests(t->batch->db, &t->row, now));

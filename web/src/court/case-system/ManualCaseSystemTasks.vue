@@ -13,13 +13,16 @@ import { useManualCaseSystemTasks } from '../cases/case-queries'
  * Lists the tasks that staff must do by hand, because the court's case management system did not
  * return a document, did not accept a filing or a change, or reported an unusable event.
  */
-const props = defineProps<{ organisation: string; reference: string }>()
+const props = defineProps<{ organisation: string; reference: string; canAccept?: boolean }>()
+const emit = defineEmits<{ newCase: [] }>()
 const { data, error } = useManualCaseSystemTasks(props)
 const hasTasks = computed(() => {
   if (!data.value) return false
+  if (data.value.withdrawal_waits) return true
   const { papers, unmarked, filings, events, changes } = data.value
   return changes !== undefined || [papers, unmarked, filings, events].some((list) => list.length)
 })
+const heldSuit = computed(() => data.value?.filings.find((filing) => filing.is_held))
 const files = ref<Record<number, File | undefined>>({})
 const refusal = ref('')
 const isSending = ref(false)
@@ -66,7 +69,23 @@ const stripPdfExtension = (fileName: string) => fileName.replace(/\.pdf$/, '')
     <StatusBadge tone="warn">办案系统的待办事项加载失败：{{ error }}</StatusBadge>
   </p>
   <section v-else-if="data && hasTasks" class="panel tasks" aria-label="办案系统">
-    <div v-for="filing in data.filings" :key="filing.id">
+    <div v-if="data.withdrawal_waits">
+      <h2>原告已申请撤诉</h2>
+      <p class="soft">
+        办案系统可能已收到本案。取得案号后，撤诉申请转交法官裁定；确未收到的，撤回即生效，起诉不再发送。
+      </p>
+    </div>
+    <div v-if="heldSuit">
+      <h2>本案暂缓发送</h2>
+      <p>
+        <StatusBadge tone="warn">{{ heldSuit.reason }}</StatusBadge>
+      </p>
+      <p class="soft">
+        读完节点后自动继续。不能等待的，请在办案系统中按当事人查找，确无本案的才另取案号，以免重复立案。
+      </p>
+      <el-button v-if="canAccept" @click="emit('newCase')">确认没有案号，另取案号</el-button>
+    </div>
+    <div v-for="filing in data.filings.filter((one) => !one.is_held)" :key="filing.id">
       <h2>核对办案系统是否收到{{ filing.is_suit ? '本案' : `申请 ${filing.reference}` }}</h2>
       <p>
         <StatusBadge tone="warn">{{ filing.reason }}</StatusBadge>

@@ -9,7 +9,7 @@ import StatusBadge from '../../common/StatusBadge.vue'
 import CourtDocument from '../../common/CourtDocument.vue'
 import { useKeyboardShortcuts } from '../../common/keyboard'
 import { useLoad } from '../../common/use-load'
-import { session } from '../../common/session'
+import { hasPermission, session } from '../../common/session'
 import ConfirmFilingAcceptance from './ConfirmFilingAcceptance.vue'
 import SupplementRequestForm from './SupplementRequestForm.vue'
 import SupplementRequestPane from './SupplementRequestPane.vue'
@@ -308,7 +308,9 @@ useKeyboardShortcuts({
       v-if="data.view === 'approved'"
       :key="`${organisation}/${reference}`"
       v-bind="path"
+      :can-accept="hasPermission('desk.decide')"
       class="case-system-tasks"
+      @new-case="decideFilingAndOpenNext('另取案号', { act: 'accept', case: 'new' })"
     />
     <RegistrationCorrections :filing="data" />
     <LostDocketEntries
