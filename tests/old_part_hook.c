@@ -13,5 +13,6 @@ json_t *old_part_to_json(const struct operative_part *p)
     old.is_text_compared = false;
     old.reason = old.further_orders = "";
     old.differences.n = 0;
+    old.outcome.mark = MARK_UNSTATED;
     return real_part_to_json(&old);
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A judge edits the draft's DOCX, and the data must follow the paper before one key confirms them:
+"""A judge edits the draft's DOCX, and the form follows the paper:
 `test_edited_judgments.py [LibreOffice]`. With the argument, LibreOffice makes the PDFs. All people
 are invented."""
 import io
@@ -23,6 +23,10 @@ check = Checks()
 AMOUNT = r"[\d,.]+元"
 FUTURE_COMPOUND = ("，以利息[^<]*?的复利", "")
 FREEING = "保证人对复利不承担责任"
+BESIDE = {"beside_paper": "1"}
+DEED = "原告于债务清偿后注销抵押登记"
+OWN_WORDS = ("限被告{debtors}于本判决生效后三十日内归还原告借款本金20000元。"
+             "驳回原告的其他诉讼请求。案件受理费1150元，由被告{debtors}负担。")
 LAWYER = "被告于本判决生效之日起十日内支付律师费6,000元"
 
 
@@ -106,43 +110,76 @@ class Case:
         return self.judge.ask(self.path)["operative"]["confirmed"]
 
 
-def marked(form):
-    return [(piece["data"], piece["paper"]) for piece in form["comparison"]["differences"]
-            if piece["kind"] != "same"]
-
-
-def check_ordinary_edit(case, name, pdf, changes):
+def check_ordinary_edit(case, name, pdf, known, changes):
     form = case.seal(pdf)
-    known, seen = prefilled_values(form), form["comparison"]
-    check(f"{name}: no key confirms it, and 仅文字不同 is not offered",
-          not seen["is_matching"] and seen["choices"] == ["另有判项"] and not seen["needs_reason"]
-          and case.is_refused(known) and case.is_refused(known | {"difference": "仅文字不同"}),
-          seen)
+    check(f"{name}: the draft's values pass neither alone nor on a general reason",
+          case.is_refused(known)
+          and case.is_refused(known | BESIDE | {"uncompared_reason": "已核对"}), form["paper_form"])
     if name == "a freeing order beside the guarantor's":
         check("it does not agree by being copied into 其他判项",
-              case.is_refused(known | {"other": FREEING}))
+              case.is_refused(known | {"other": FREEING})
+              and case.is_refused(known | BESIDE | {"other": FREEING}))
     if changes:
         again = case.judge.ask(f"{case.form}/comparison", known | changes)
-        check(f"{name}: the changed form prints the paper's text",
-              again["is_matching"] and case.confirm(known | changes)["is_compared"], again)
+        check(f"{name}: the changed form prints the paper's text", again["is_matching"], again)
+        check(f"{name}: so do the values that were read", form["comparison"]["is_matching"]
+              and case.confirm(prefilled_values(form) | BESIDE)["is_compared"], form)
 
 
-def check_declarations(case, reworded, extended):
-    form = case.seal(reworded)
-    known = prefilled_values(form)
-    check("another word is marked, and needs the judge's declaration",
-          marked(form) == [("偿还", "归还")] and "仅文字不同" in form["comparison"]["choices"]
-          and case.is_refused(known), form["comparison"])
-    part = case.confirm(known | {"difference": "仅文字不同"})
-    check("it is not stored as compared", not part["is_compared"] and part["differences"]
-          and "further_orders" not in part, part)
+def check_own_words(case, pdf, known, guarantor):
+    form = case.seal(pdf)
+    read, liable = prefilled_values(form) | BESIDE, f"liable.{guarantor['place']}"
+    check("the form has the paper's sum, days and parties",
+          [read[key] for key in ("principal", "days", liable, "fee", "fee_to_bank")]
+          == ["20000.00", "30", "不承担责任", "1150.00", "0.00"]
+          and "三十日" in form["paper_form"]["fields"]["days"]["words"][0], form)
+    drafted = read | {"days": known["days"], liable: known[liable]}
+    asked = case.judge.ask(f"{case.form}/comparison", drafted | {"costs": ""})["paper_form"]
+    check("each of the draft's values needs a reason of its own",
+          [one["field"] for one in asked["reasons"]] == ["days", liable]
+          and case.is_refused(drafted | {"reason.days": "笔误"}), asked)
+    part = case.confirm(drafted | {"reason.days": "笔误", f"reason.{liable}": "漏写"})
+    check("the reasons are kept, and stop nothing", "further_orders" not in part
+          and [one["reason"] for one in part["check"]["remarks"]] == ["笔误", "漏写"], part)
+    part = case.confirm(known | {"reason": "更正", "uncompared_reason": "已核对"})
+    check("a released request with the draft's values stops the sum",
+          "20000元" in part["further_orders"] and not part["is_compared"], part)
+
+
+def check_wordings(case, papers):
+    for pdf in papers:
+        form = case.seal(pdf)
+        part = case.confirm(prefilled_values(form) | BESIDE)
+        check("another wording needs one confirmation, and stops nothing",
+              not form["comparison"]["is_matching"] and part["check_label"] == "已人工核对"
+              and not part["is_compared"] and "further_orders" not in part
+              and {piece["kind"] for piece in part["differences"]} == {"wording"}, part)
+
+
+def check_added_orders(case, known, strange, extended):
+    form = case.seal(strange)
+    read = known | prefilled_values(form) | BESIDE
+    check("an order that the form cannot hold is unread, and needs an answer",
+          [one["text"] for one in form["paper_form"]["sentences"]] == [f"四、{DEED}。"]
+          and case.is_refused(read), form["paper_form"])
+    part = case.confirm(read | {"sentence.1": "further"})
+    check("it becomes 另有判项", part["further_orders"] == f"四、{DEED}。", part)
     for declared in ({"difference": "另有判项"}, {"uncompared_reason": "已核对"}):
         case.seal(extended)
         check("an order to pay does not agree by being copied into 其他判项",
-              case.is_refused(known | {"other": LAWYER}))
+              case.is_refused(known | {"other": LAWYER})
+              and case.is_refused(known | BESIDE | {"other": LAWYER}))
         part = case.confirm(known | declared)
         check("the paper's added order is kept",
               not part["is_compared"] and part["further_orders"] == f"四、{LAWYER}。", part)
+
+
+def check_paper_without_text(case, known):
+    form = case.seal(text_to_pdf("已签章"))
+    stated = prefilled_values(form) | BESIDE | {"by_statement": "1"}
+    check("与草稿相同 is offered only without text, as the judge's own statement",
+          form["paper_form"]["statement"] == "与草稿相同" and case.is_refused(known)
+          and case.confirm(stated)["check_label"] == "未经比对", form["paper_form"])
 
 
 def main():
@@ -151,27 +188,34 @@ def main():
         court.clear_obstacles()
         case = Case(court.judge, next(one["reference"] for one in court.heard
                                       if len(court.defendant_numbers(one["reference"])) > 1))
-        plaintiff, *_, guarantor = court.judge.ask(case.path)["parties"]
+        plaintiff, *debtors, guarantor = court.judge.ask(case.path)["parties"]
         draft = court.judge.ask(f"{case.path}/judgment.docx")
         form = case.seal(convert([draft], chain.folder)[0])
-        check("the unedited draft agrees", form["comparison"]["is_matching"], marked(form))
+        check("the unedited draft agrees", form["comparison"]["is_matching"], form)
         known = prefilled_values(form)
         released = {key: value for key, value in known.items() if key != "other_claims"}
         check("a program that knows only the released fields confirms it",
               case.confirm(released)["is_compared"])
         edits = ordinary_edits(known, plaintiff["name"], guarantor)
-        changes = [[("偿还", "归还")], [("追偿。", f"追偿；四、{LAWYER}。")],
+        own = OWN_WORDS.format(debtors="、".join(one["name"] for one in debtors))
+        wordings = [[("偿还", "归还")], [("一、被告", "一、限被告")],
+                    [("。被告负担的部分[^<]*退还", "")]]
+        changes = [[("追偿。", f"追偿；四、{DEED}。")], [("追偿。", f"追偿；四、{LAWYER}。")],
                    [("追偿。", f"追偿；四、驳回原告{plaintiff['name']}的其他诉讼请求。")],
-                   *(replacements for replacements, _ in edits.values())]
-        reworded, extended, dismissing, *papers = convert(
+                   *wordings, *(replacements for replacements, _ in edits.values())]
+        strange, extended, dismissing, *papers = convert(
             [edit_orders(draft, one) for one in changes], chain.folder)
         case.seal(dismissing)
         check("what such a program leaves out is read from the paper, but an answer is not",
               case.is_refused(known) and not case.is_refused(released)
               and court.judge.ask(case.path)["operative"]["confirmed"]["is_compared"])
-        for (name, (_, answers)), pdf in zip(edits.items(), papers, strict=True):
-            check_ordinary_edit(case, name, pdf, answers)
-        check_declarations(case, reworded, extended)
+        for (name, (_, answers)), pdf in zip(edits.items(), papers[len(wordings):], strict=True):
+            check_ordinary_edit(case, name, pdf, known, answers)
+        check_wordings(case, papers[:len(wordings)])
+        check_own_words(case, text_to_pdf(f"民事判决书\n判决如下：\n{own}\n如不服本判决，可上诉。"),
+                        known, guarantor)
+        check_added_orders(case, known, strange, extended)
+        check_paper_without_text(case, known)
     check.finish()
 
 

@@ -89,7 +89,7 @@ class Suit(ServedSuit):
         until(lambda: len(self.docket()) > before)
 
     def decide(self, words):
-        paper = make_court_pdf(["判决如下：", words])
+        paper = make_court_pdf([words])  # Its orders cannot be read, so the draft fills the form.
         self.add_docket_entry("decision", paper, result="judgment", reason="当庭宣判")
         return paper
 

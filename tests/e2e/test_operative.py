@@ -106,14 +106,14 @@ def confirm_judgment(s):
     s.w.check_refused("an outdated version is refused",
                       s.judge.send(s.form, {**answers, "version": form["version"]}), 409,
                       "已有变更")
-    check("nothing agrees while a liability is not chosen",
-          not s.judge.ask(s.form)["comparison"]["is_matching"])
+    check("the liability that the draft lacks is read from the paper",
+          prefilled_values(s.judge.ask(s.form))[f"liable.{s.places[1]}"] == "不承担责任")
     wrong = s.judge.send(s.form, {**answers, "penalty": "x", "rate": "36%"})
     check("each wrong field is named", wrong[0] == 400 and "“罚息”" in wrong[1]["detail"]
           and "“另定利率”" in wrong[1]["detail"], wrong)
     s.w.check_refused("a figure that the paper lacks is refused",
                       s.judge.send(s.form, {**answers, "costs": "12.34"}), 400,
-                      "与判项不同")
+                      "与文书不同")
     s.w.check_refused("an empty day base has no default",
                       s.judge.send(s.form, {**answers, "day_base": ""}), 400, "一年的计息天数")
     done = s.judge.ask(s.form, answers)
@@ -166,6 +166,7 @@ def check_defendants(s):
     judgment = borrower()["judgment"]
     check("the served defendant reads them, with the PDF and only his own liability",
           [one["part"] for one in judgment["operative"]["liable"]] == ["debtor"] and judgment["sm3"]
+          and judgment["operative"]["check_label"] == "与文书主文一致"
           and "reason" not in judgment["operative"] and "judgment" not in guarantor(), judgment)
     s.enter("decision_served", party=s.places[1])
     s.enter("effective", on=s.w.date_in_days(0), text="各方放弃上诉")
@@ -256,9 +257,11 @@ def check_settlement(s):
 def store_old_part(s, *edit):
     """The bank adopts a part that is marked as compared (old_part_hook.c), although the paper has
     this edit. Returns the judge's answers."""
-    s.enter("decision", result="judgment", pdf=make_court_pdf(["判决如下：", "照数还钱。"]))
+    s.enter("decision", result="judgment", pdf=make_court_pdf([]))
     answers = prefilled_values(s.judge.ask(s.form)) | {
         f"liable.{place}": "连带责任" for place in s.places[1:]}
+    s.strike("decision")
+    s.enter("decision", result="judgment", pdf=make_court_pdf(["判决如下：", "照数还钱。"]))
     pieces = s.judge.ask(f"{s.form}/comparison", answers)["differences"]
     orders = "".join(piece["data"] for piece in pieces)
     assert edit[0] in orders, orders

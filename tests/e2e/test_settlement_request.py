@@ -403,10 +403,10 @@ def check_issuing(s, motion, visitors):
     drafted = "\n".join(docx_paragraphs(s.draft(answers)))
     check("only the guarantor gets recourse", drafted.count("有权向借款人追偿") == 1, drafted)
     edited = text_to_pdf(drafted.replace("1月20日", "1月21日"))
-    s.w.check_refused("an edited day is noticed", s.issue(answers, edited), 400, "与判项不同")
+    s.w.check_refused("an edited day is noticed", s.issue(answers, edited), 400, "与文书不同")
     seen = s.judge.ask(f"{s.case}/mediation/comparison", answers, "paper/1", ("调解书.pdf", edited))
-    check("and marked", [(piece["data"], piece["paper"]) for piece in seen["differences"]
-                         if piece["kind"] == "material"] == [("20", "21")], seen)
+    check("and marked", [one["field"] for one in seen["paper_form"]["reasons"]] == ["instalments"]
+          and ["1月21日" in piece["paper"] for piece in seen["differences"]] == [True], seen)
     s.w.check_refused("a day before the suit is refused",
                       s.issue({**answers, "on": s.w.date_in_days(-1)}), 400, "早于收件日期")
     check("a refusal enters nothing", s.codes() == before, s.codes())

@@ -14,8 +14,7 @@ static enum orders_verdict compare_orders(struct bytes printed, struct bytes pap
     struct orders_comparison            result;
     require(orders_comparison_make(printed, paper, (struct orders_names){names, 2}, &pool,
                                    &result) == GZ_OK);
-    if (result.verdict == ORDERS_DIFFER_MATERIALLY || result.verdict == ORDERS_DIFFER_IN_WORDING)
-        require(result.differences.n > 0);
+    if (result.verdict == ORDERS_DIFFER) require(result.differences.n > 0);
     POOL_EACH(piece, result.differences) require(text_is_utf8(bytes_str(piece->paper)));
     return result.verdict;
 }

@@ -2,6 +2,7 @@
 
 #include "app/interest_period_words.h"
 #include "app/operative_part_json.h"
+#include "app/paper_outcome_json.h"
 #include "base/chinese_date.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
@@ -75,7 +76,8 @@ static json_t *late_penalty_json(const struct operative_part *p)
 json_t *operative_part_view_json(const struct decoded_suit *c, const struct operative_part *p,
                                  int defendant_number)
 {
-    json_t *liable = json_array(), *instalments = json_array();
+    const bool is_doubted = c->status.part_differs_since.year != 0;
+    json_t    *liable = json_array(), *instalments = json_array();
     POOL_EACH(one, p->liable)
         if (defendant_number == 0 || one->party_number == defendant_number)
             json_array_append_new(
@@ -92,15 +94,18 @@ json_t *operative_part_view_json(const struct decoded_suit *c, const struct oper
         PUT_IF(p->days_to_pay >= 0, "days", json_integer(p->days_to_pay)),
         PUT("fee",
             JSON_OBJECT_OF(PUT_FEN("total", p->fee_total), PUT_FEN("defendants", p->sums.fee),
-                           PUT("direct", p->is_fee_paid_to_plaintiff))),
+                           PUT("direct", p->is_fee_paid_to_plaintiff),
+                           PUT_FEN("to_plaintiff", operative_part_fee_to_plaintiff(p)))),
         PUT("liable", liable), PUT("instalments", instalments),
         PUT_IF_ANY("next", instalment_json(p, operative_part_next_instalment(
                                                   p, days_since_1970_or_zero(c->today)))),
         PUT_IF(p->instalments.n > 1, "is_accelerated", (bool)(p->on_default == DEFAULT_ALL_DUE)),
         PUT_IF(p->delay == DELAY_INTEREST_REPLACED, "late_penalty", late_penalty_json(p)),
         PUT("other", p->other),
-        PUT_IF(defendant_number == 0, "is_compared",
-               (bool)(p->is_compared && c->status.part_differs_since.year == 0)),
+        PUT_IF(defendant_number == 0, "is_compared", (bool)(p->is_compared && !is_doubted)),
+        PUT("check_label", is_doubted ? "未经比对" : paper_outcome_label(p)),
+        PUT_IF(defendant_number == 0 && p->outcome.mark != MARK_UNSTATED, "check",
+               paper_outcome_encode(p->outcome)),
         PUT_IF(p->further_orders[0] != 0, "further_orders", p->further_orders),
         PUT_IF(defendant_number == 0 && p->differences.n > 0, "differences",
                orders_differences_encode(p->differences)),

@@ -20,9 +20,18 @@ static bool paper_differs_on_fee(struct orders_differences differences)
     POOL_EACH(piece, differences)
         POOL_EACH(other, differences)
             if (piece->kind == PIECE_MATERIAL && other->sentence == piece->sentence &&
-                mentions_fee(other->data))
+                (mentions_fee(other->data) || mentions_fee(other->paper)))
                 return true;
     return false;
+}
+
+/* The form has no field for the period, so only the paper's text can show it. */
+static bool has_printed_period(const struct operative_part *p)
+{
+    if (p->is_compared) return true;
+    POOL_EACH(piece, p->differences)
+        if (piece->kind != PIECE_SAME && strstr(piece->data, "向本院交纳") != NULL) return false;
+    return p->differences.n > 0 && !paper_differs_on_fee(p->differences);
 }
 
 /* A freed defendant bears the fee only if all are freed, as after payment during the suit. */
@@ -42,10 +51,7 @@ struct fee_order fee_order_of(const struct operative_part *p, enum liability own
     /* Of a fee with two payees, the bank's part is paid with the debt. */
     struct fee_order fee = {p->is_fee_paid_to_plaintiff ? FEE_PAYEE_BANK : FEE_PAYEE_COURT,
                             .amount_fen = p->sums.fee - p->fee_part_to_plaintiff};
-    /* The form has no field for the period, so only the paper's text can show it. */
-    const bool is_period_read =
-        p->is_compared || (p->differences.n > 0 && !paper_differs_on_fee(p->differences));
-    if (fee.payee == FEE_PAYEE_BANK || !is_period_read) return fee;
+    if (fee.payee == FEE_PAYEE_BANK || !has_printed_period(p)) return fee;
     fee.days = FEE_DAYS;
     if (effective_on.year != 0)
         fee.by =

@@ -6,10 +6,10 @@
 enum orders_piece_kind {
     PIECE_SAME,
     PIECE_WORDING,
-    /* The difference may change a right: it has more than synonyms and neutral words. */
+    /* The difference may change a right: the paper contradicts a value, or was not read. */
     PIECE_MATERIAL,
 };
-/* A run of words, as each side writes it. A side that lacks the words has "". */
+/* A sentence as each side writes it, or "". Older releases stored runs of words. */
 struct orders_piece {
     enum orders_piece_kind kind;
     int                    sentence; /* Pieces with the same number form one sentence. */

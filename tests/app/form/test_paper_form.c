@@ -24,8 +24,9 @@ static struct operative_part_form_defendant defendants[] = {{2, "林晓岚", "",
 static const struct reading_case            names = {(const char *const[]){"示范银行"},
                                                      (const char *const[]){"林晓岚", "周明远"}, 1,
                                                      .defendants_n = 2};
+/* It runs to 2026-03-02. */
 static const struct paper_claim             claim = {
-                {10000000, 93000, 319500, .compound = 990}, 20514 /* 2026-03-02 */, 365, 54000000000, 0};
+                {10000000, 93000, 319500, .compound = 990}, 20514, 365, 54000000000, 0};
 static const struct form_field court_fees[] = {
     {"fee_total", "诉讼费", TYPED_MONEY, .may_be_zero = true},
     {"fee", "被告负担", TYPED_MONEY, .may_be_zero = true},

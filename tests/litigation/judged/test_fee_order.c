@@ -42,6 +42,9 @@ static void nothing_is_named_that_the_paper_may_contradict(void **state)
     p.further_orders = "见文书";
     p.differences = (struct orders_differences){pieces, 1};
     assert_int_equal(fee_order_of(&p, LIABLE_DEBTOR, saturday).days, 7);
+    p.differences.all = &(struct orders_piece){PIECE_WORDING, 0, "于七日内向本院交纳；", ""};
+    assert_int_equal(fee_order_of(&p, LIABLE_DEBTOR, saturday).payee, FEE_PAYEE_COURT);
+    assert_int_equal(fee_order_of(&p, LIABLE_DEBTOR, saturday).days, 0);
     for (size_t first = 1; first <= 3; first += 2) {
         p.differences = (struct orders_differences){pieces + first, 2};
         assert_int_equal(fee_order_of(&p, LIABLE_DEBTOR, saturday).payee, FEE_PAYEE_UNKNOWN);

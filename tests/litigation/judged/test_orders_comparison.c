@@ -68,7 +68,7 @@ static void a_number_is_equal_however_it_is_written(void **state)
     assert_edits(pairs, COUNT_OF(pairs), ORDERS_EQUAL);
 }
 
-static void other_figures_parties_and_liabilities_are_material(void **state)
+static void other_figures_parties_and_liabilities_differ(void **state)
 {
     static const char *const pairs[][2] = {
         {"计" SUM, "计300,000.01元"},
@@ -107,11 +107,10 @@ static void other_figures_parties_and_liabilities_are_material(void **state)
         {"未按时", "连续多期未按时"},
         {"此外", "此外还要登报公开赔礼道歉"}};
     (void)state;
-    NEVER_SAYS("判项与文书主文一致",
-               assert_edits(pairs, COUNT_OF(pairs), ORDERS_DIFFER_MATERIALLY));
+    NEVER_SAYS("判项与文书主文一致", assert_edits(pairs, COUNT_OF(pairs), ORDERS_DIFFER));
 }
 
-static void other_words_differ_only_in_wording(void **state)
+static void no_other_word_is_equal(void **state)
 {
     static const char *const pairs[][2] = {{"向李芳偿还", "向李芳归还"},
                                            {"如果未按", "如未按"},
@@ -127,7 +126,7 @@ static void other_words_differ_only_in_wording(void **state)
                                            {"甲，乙", "甲；乙"},
                                            {"甲；乙", "甲。乙"}};
     (void)state;
-    assert_edits(pairs, COUNT_OF(pairs), ORDERS_DIFFER_IN_WORDING);
+    assert_edits(pairs, COUNT_OF(pairs), ORDERS_DIFFER);
 }
 
 static void page_numbers_and_running_heads_are_left_out(void **state)
@@ -164,35 +163,23 @@ static void no_order_hides_at_an_edge(void **state)
         HEAD PAY "1元。\n原稿判决如下：\n" DATA FOOT,
         HEAD                                    DATA "如不服本判决\n" PAPER_WITH("1元")};
     (void)state;
-    for (size_t i = 0; i < COUNT_OF(papers); i++)
-        assert_verdict(DATA, papers[i], ORDERS_DIFFER_MATERIALLY);
+    for (size_t i = 0; i < COUNT_OF(papers); i++) assert_verdict(DATA, papers[i], ORDERS_DIFFER);
     assert_verdict(DATA, "裁定如下：\n" DATA FOOT, ORDERS_NOT_FOUND);
     assert_verdict("", HEAD FOOT, ORDERS_NOT_FOUND);
     assert_verdict(DATA, HEAD "驳回上诉，维持原判。\n二审案件受理费50元，由上诉人负担。" FOOT,
-                   ORDERS_REWRITTEN);
+                   ORDERS_DIFFER);
 }
 
-static void a_large_edit_is_not_taken_for_the_judges_own_text(void **state)
-{
-    static const char data[] =
-        PAY           SUM "；二、被告张三支付此后按年利率5.4%计算的罚息和复利（一年按360日计）。" FEE;
-    (void)state;
-    assert_verdict(data, HEAD PAY "1元；二、驳回其余的全部诉讼请求。诉讼费由原告自理。" FOOT,
-                   ORDERS_DIFFER_MATERIALLY);
-    assert_verdict(data, HEAD "驳回原告的诉讼请求。诉讼费由原告自理。" FOOT,
-                   ORDERS_DIFFER_MATERIALLY);
-}
-
-static void only_the_differing_words_are_marked(void **state)
+static void only_the_differing_sentences_are_listed(void **state)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
     (void)state;
     struct orders_differences list =
         compare("被告偿还本金。" FEE, HEAD "被告归还本金。" FEE FOOT, &pool).differences;
-    assert_int_equal(list.n, 3);
-    assert_string_equal(list.all[1].data, "偿还");
-    assert_string_equal(list.all[1].paper, "归还");
-    list = compare(DATA, PAPER_WITH(SUM "；\n二、被告张三支付律师费6,000元"), &pool).differences;
+    assert_int_equal(list.n, 1);
+    assert_string_equal(list.all[0].data, "被告偿还本金。");
+    assert_string_equal(list.all[0].paper, "被告归还本金。");
+    list = compare(DATA, PAPER_WITH(SUM "。\n二、被告张三支付律师费6,000元"), &pool).differences;
     assert_int_equal(list.n, 1);
     assert_string_equal(list.all[0].data, "");
     assert_string_equal(list.all[0].paper, "二、被告张三支付律师费6,000元。");
@@ -202,12 +189,11 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_number_is_equal_however_it_is_written),
-        cmocka_unit_test(other_figures_parties_and_liabilities_are_material),
-        cmocka_unit_test(other_words_differ_only_in_wording),
+        cmocka_unit_test(other_figures_parties_and_liabilities_differ),
+        cmocka_unit_test(no_other_word_is_equal),
         cmocka_unit_test(page_numbers_and_running_heads_are_left_out),
         cmocka_unit_test(no_order_hides_at_an_edge),
-        cmocka_unit_test(a_large_edit_is_not_taken_for_the_judges_own_text),
-        cmocka_unit_test(only_the_differing_words_are_marked),
+        cmocka_unit_test(only_the_differing_sentences_are_listed),
     };
     RUN_TESTS(tests);
 }

@@ -1,13 +1,12 @@
 #include "app/court/desk/ancillary_form.h"
 
 #include "app/form/operative_part_form.h"
-#include "base/refusal.h"
-#include "host/json_object_builder.h"
-#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
 
 /* Each list has the label for yes, and then that for no. */
 static const struct form_choice verdicts[] = {{"支持", NULL}, {"不予支持", NULL}, {0}};
-static const struct form_choice dismissals[] = {{"驳回", NULL}, {"无", NULL}, {0}};
+static const struct form_choice dismissals[] = {
+    {REST_DISMISSED, NULL}, {REST_NOT_DISMISSED, NULL}, {0}};
 static const struct form_choice payees[] = {{FEE_TO_COURT, NULL}, {FEE_TO_PLAINTIFF, NULL}, {0}};
 
 enum { FEE_PARTS = 2 };
@@ -29,12 +28,13 @@ const struct form_field *ancillary_form_fee_fields(enum decision_document_kind k
     return kind == DECIDED_BY_SETTLEMENT ? fee_fields + FEE_PARTS : fee_fields;
 }
 
-static void declare_choice(struct form *form, const char *key, const char *label,
-                           const struct form_choice *choices, const json_t *known)
+const struct form_field *ancillary_form_last_fields(enum decision_document_kind kind)
 {
-    form_declare_and_read_field(
-        form, &(struct form_field){key, label, TYPED_CHOICE, true, .choices = choices},
-        json_string_value(json_object_get(known, key)));
+    static const struct form_field fields[] = {
+        {"termination", "解除合同", TYPED_CHOICE, true, .choices = verdicts},
+        {"other_claims", "其他诉讼请求", TYPED_CHOICE, true, .choices = dismissals},
+        {0}};
+    return kind == DECIDED_BY_JUDGMENT ? fields : NULL;
 }
 
 struct collateral_names ancillary_form_collateral(const struct case_with_defendants *c,
@@ -48,38 +48,23 @@ struct collateral_names ancillary_form_collateral(const struct case_with_defenda
     return names;
 }
 
-void ancillary_form_declare(struct form *form, const json_t *known)
-{
-    declare_choice(form, "termination", "解除合同", verdicts, known);
-    declare_choice(form, "other_claims", "其他诉讼请求", dismissals, known);
-}
-
 static bool is_chosen(const struct form *form, const char *key, const struct form_choice *choice)
 {
     return json_member_is(form->values, key, choice->word);
 }
 
-enum gz_err ancillary_form_read(const struct form *form, struct operative_part *p, struct buf *why)
+void ancillary_form_read(struct form *form, struct operative_part *p)
 {
     p->terminates_contract = is_chosen(form, "termination", verdicts);
     p->dismisses_rest = is_chosen(form, "other_claims", dismissals);
     p->preservation_fee = money_fen(json_member_money(form->values, "fee_preservation"));
     p->publication_fee = money_fen(json_member_money(form->values, "fee_publication"));
-    if (p->preservation_fee + p->publication_fee <= p->fee_total) return GZ_OK;
-    return refuse(why, GZ_MALFORMED, "“诉讼费”少于保全费与公告费之和：请填写包含这两项的合计");
-}
-
-enum gz_err ancillary_form_prefill(const struct operative_part *p, json_t *answers)
-{
-    DEFER(json_unref)
-    json_t *values = JSON_OBJECT_OF(
-        PUT_IF(p->preservation_fee > 0, "fee_preservation", money_of_fen(p->preservation_fee)),
-        PUT_IF(p->publication_fee > 0, "fee_publication", money_of_fen(p->publication_fee)),
-        PUT("recourse", recourse_labels[p->is_collateral_first]),
-        PUT_IF(p->terminates_contract, "termination", verdicts->word),
-        PUT("other_claims", dismissals[!p->dismisses_rest].word));
-    operative_part_form_prefill_priorities(p->priorities, values);
-    return json_object_update_missing(answers, values) == 0 ? GZ_OK : GZ_MEMORY;
+    if (p->preservation_fee + p->publication_fee <= p->fee_total ||
+        json_object_get(form->errors, "fee_total") != NULL)
+        return;
+    if (json_put(form->errors, "fee_total",
+                 json_string("“诉讼费”少于保全费与公告费之和：请填写包含这两项的合计")) != GZ_OK)
+        form->failure = GZ_MEMORY;
 }
 
 bool ancillary_form_is_answered(const json_t *answers)

@@ -9,11 +9,9 @@
 const struct form_field *ancillary_form_fee_fields(enum decision_document_kind kind);
 struct collateral_names  ancillary_form_collateral(const struct case_with_defendants *c,
                                                    struct memory_pool                *pool);
-/* Adds a judgment's remaining fields. `known` may be NULL. */
-void                     ancillary_form_declare(struct form *form, const json_t *known);
+/* A judgment's remaining fields, or NULL. */
+const struct form_field *ancillary_form_last_fields(enum decision_document_kind kind);
 /* Copies the answers into *p, which has the shared fields already. */
-enum gz_err ancillary_form_read(const struct form *form, struct operative_part *p, struct buf *why);
-/* Adds the values of `p` to `answers`, where these have none. */
-enum gz_err ancillary_form_prefill(const struct operative_part *p, json_t *answers);
+void                     ancillary_form_read(struct form *form, struct operative_part *p);
 /* Returns false for the answers of a program that was written before these fields. */
-bool        ancillary_form_is_answered(const json_t *answers);
+bool                     ancillary_form_is_answered(const json_t *answers);

@@ -41,7 +41,7 @@ enum gz_err decision_orders_compare(const struct case_with_defendants *c,
     DEFER(pool_fini) struct memory_pool scratch = {0};
     DEFER(wiped_buf_fini) struct buf    data = {0};
     struct operative_part               part = *p;
-    *out = (struct orders_comparison){.verdict = ORDERS_UNREADABLE};
+    *out = (struct orders_comparison){.verdict = ORDERS_NOT_FOUND};
     if (pdf_text.n == 0) return GZ_OK;
     const struct bytes        paper = paper_orders_find(pdf_text, p->document_kind, &scratch);
     const struct orders_names names = list_names(c, &scratch);

@@ -28,7 +28,7 @@ struct ordered_terms {
     bool has_days, is_collateral_first, terminates, dismisses_rest, names_freed, is_anybody_liable;
 };
 struct ordered_fee {
-    struct money full, half, preservation, publication, plaintiffs, defendants;
+    struct money full, half, preservation, publication, plaintiffs, defendants, part;
     bool         is_direct;
 };
 struct judgment_order_facts {
@@ -67,7 +67,7 @@ static const struct suit_field_schema term_facts[] = {
 };
 static const struct suit_field_schema fee_facts[] = {
     FEE(MONEY, full), FEE(MONEY, half), FEE(MONEY, preservation), FEE(MONEY, publication),
-    FEE(MONEY, plaintiffs), FEE(MONEY, defendants), FEE(TRUTH, is_direct),
+    FEE(MONEY, plaintiffs), FEE(MONEY, defendants), FEE(MONEY, part), FEE(TRUTH, is_direct),
 };
 // clang-format on
 static const struct suit_object_schema defendant_group =
@@ -161,6 +161,7 @@ static struct ordered_fee describe_fee(const struct case_with_defendants *c,
                               .publication = money_of_fen(p->publication_fee),
                               .plaintiffs = money_of_fen(p->fee_total - p->sums.fee),
                               .defendants = money_of_fen(p->sums.fee),
+                              .part = money_of_fen(p->fee_part_to_plaintiff),
                               .is_direct = p->is_fee_paid_to_plaintiff};
     if (!input_money_decode(bytes_str(c->decoded.filing.amount), &claimed) ||
         money_fen(claimed) == 0)

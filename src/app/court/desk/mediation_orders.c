@@ -18,7 +18,7 @@ struct agreed_terms {
     uint64_t     days, day_base;
     bool         waives_delay, has_rest_day, has_days;
 
-    struct money fee_full, fee_half, fee_more, fee_total, fee_defendants, fee_plaintiff;
+    struct money fee_full, fee_half, fee_more, fee_total, fee_defendants, fee_plaintiff, fee_part;
     bool         is_fee_direct, is_fee_in_instalments;
 };
 struct mediation_template_data {
@@ -38,7 +38,7 @@ static const struct suit_field_schema agreed_term_facts[] = {
     TERM(TEXT, periods), TERM(NUMBER, days), TERM(NUMBER, day_base),
     TERM(TRUTH, waives_delay), TERM(TRUTH, has_rest_day), TERM(TRUTH, has_days),
     TERM(MONEY, fee_full), TERM(MONEY, fee_half), TERM(MONEY, fee_more), TERM(MONEY, fee_total),
-    TERM(MONEY, fee_defendants), TERM(MONEY, fee_plaintiff),
+    TERM(MONEY, fee_defendants), TERM(MONEY, fee_plaintiff), TERM(MONEY, fee_part),
     TERM(TRUTH, is_fee_direct), TERM(TRUTH, is_fee_in_instalments),
 };
 // clang-format on
@@ -167,6 +167,7 @@ static void fill_agreed_fee(const struct case_with_defendants *c, const struct o
     t->fee_total = money_of_fen(p->fee_total);
     t->fee_defendants = money_of_fen(p->sums.fee);
     t->fee_plaintiff = money_of_fen(p->fee_total - p->sums.fee);
+    t->fee_part = money_of_fen(p->fee_part_to_plaintiff);
     t->is_fee_direct = p->is_fee_paid_to_plaintiff;
     t->is_fee_in_instalments = settlement_instalments_total_fen(p) > awarded_sums_total(p->sums);
     if (!input_money_decode(bytes_str(c->decoded.filing.amount), &claimed) ||

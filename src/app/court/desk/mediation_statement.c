@@ -151,8 +151,10 @@ enum gz_err mediation_statement_prefilled_form(const struct case_with_defendants
     DEFER(json_unref) json_t *warnings = mediation_form_warnings_json(c, &s);
     TRY(warn_of_uncounted_repayments(c, &s, warnings));
     if (settlement_filing_offers_plan(&s)) TRY(warn_of_assumed_split(c, &s.plan.terms, warnings));
-    return json_assign_or_fail_if_null(out, JSON_OBJECT_OF(PUT("fields", json_incref(form.fields)),
-                                                           PUT("warnings", json_incref(warnings))));
+    return json_assign_or_fail_if_null(
+        out, JSON_OBJECT_OF(PUT("fields", json_incref(form.fields)),
+                            PUT("paper_form", json_incref(terms.paper_form)),
+                            PUT("warnings", json_incref(warnings))));
 }
 
 /* --- parsing the mediation statement form that the judge has filled in ------------------------ */

@@ -10,8 +10,8 @@
 #include "app/court/docket_duplicate_detection.h"
 #include "app/court/filing/merge_later_filings.h"
 #include "app/court/court_chain_records.h"
+#include "app/decision_paper.h"
 #include "app/form/interest_period_form.h"
-#include "app/form/operative_part_form.h"
 #include "app/operative_part_json.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
@@ -35,8 +35,19 @@ void decision_document_fini(struct decision_document *p)
     wiped_buf_fini(&p->text);
 }
 
+static enum gz_err recognise_scan(struct bytes pdf, struct decision_document *out)
+{
+    DEFER(decision_paper_fini) struct decision_paper paper = {0};
+    DEFER(buf_fini) struct buf                       why = {0};
+    TRY(decision_paper_read(pdf, &paper, &why));
+    if (!paper.is_recognised) return GZ_OK;
+    out->is_recognised = true;
+    out->text.n = 0;
+    return buf_add(&out->text, buf_bytes(&paper.text));
+}
+
 /* An unreadable PDF is treated as having no text, so that the judge can still confirm the operative
- * part. */
+ * part. The file was checked when it came in, so one that has orders is opened only once. */
 enum gz_err decision_document_from_pdf(enum decision_document_kind kind, struct date on,
                                        struct bytes pdf, struct decision_document *out)
 {
@@ -45,8 +56,10 @@ enum gz_err decision_document_from_pdf(enum decision_document_kind kind, struct 
     if (pdf.n == 0) return GZ_OK;
     const struct hash sm3 = hash_of(SUITE_GM, pdf);
     text_to_hex(BYTES_OF(sm3.b), out->sm3);
-    const enum gz_err e = pdf_tool_extract_plain_text(pdf, &out->text);
+    enum gz_err e = pdf_tool_extract_plain_text(pdf, &out->text);
     if (e != GZ_OK || !text_says_something(buf_bytes(&out->text))) out->text.n = 0;
+    if (e == GZ_OK && judgment_first_order_position(buf_bytes(&out->text)).page == 0)
+        e = recognise_scan(pdf, out);
     return e == GZ_BUSY || e == GZ_MEMORY ? e : GZ_OK;
 }
 
@@ -101,47 +114,55 @@ static void add_judge_justification_fields(struct form *form, const struct decod
     paper_check_declare_fields(form, decision->text.n == 0 && !decision->is_draft);
 }
 
-static struct operative_part_form build_operative_part_form(
-    const struct case_with_defendants *c, const struct decision_document *decision,
-    struct memory_pool *pool)
+/* After a correcting ruling the first paper alone proves nothing, so the judge reads both. */
+static void begin_check(const struct case_with_defendants *c,
+                        const struct decision_document *decision, struct memory_pool *pool,
+                        struct paper_check *out)
 {
-    struct operative_part_form f = {decision->kind,
-                                    days_since_1970_or_zero(decision->decided_on),
-                                    .day_base = 360,
-                                    .has_contract_rates = true,
-                                    .fee_fields = ancillary_form_fee_fields(decision->kind),
-                                    .other_hint = "其他栏目没有的判项，请照文书填写，每项一行。",
-                                    .collateral = ancillary_form_collateral(c, pool)};
-    POOL_EACH(one, c->decoded.filing.parties) {
-        const struct operative_part_form_defendant d = {one->position, one->label, "",
-                                                        LIABLE_UNNAMED};
-        if (one->role == CASE_DEFENDANT &&
-            court_case_has_party(&c->decoded.status.progress, one->position))
-            POOL_APPEND(pool, f.defendants, &d);
-    }
-    return f;
+    const struct operative_part_form paper = {
+        decision->kind, .decided_on = days_since_1970_or_zero(decision->decided_on)};
+    paper_check_init(out, c, paper,
+                     decision->correction == NULL ? buf_bytes(&decision->text) : (struct bytes){0},
+                     pool);
+    out->paper.has_paper = decision->sm3[0] != 0;
+    out->paper.is_recognised = decision->is_recognised;
 }
 
 void prefilled_operative_form_fini(struct prefilled_operative_part_form *o)
 {
     json_decref(o->fields);
-    pool_fini(&o->pool);
+    json_decref(o->paper_form);
+    json_decref(o->comparison);
 }
 
-static void declare_order_fields(struct form *form, const struct operative_part_form *f)
+/* Reads out->part from out->answers. Wrong fields are left in out->form. */
+static void read_answers(struct validated_operative_part *out)
 {
-    operative_part_form_declare_fields(form, f);
-    if (f->document_kind == DECIDED_BY_JUDGMENT) ancillary_form_declare(form, f->initial_values);
+    const struct case_with_defendants *c = out->check.court_case;
+    struct operative_part             *p = &out->part;
+    form_fini(&out->form);
+    out->form = (struct form){.body = out->answers, .today = c->decoded.today};
+    operative_part_form_declare_fields(&out->form, &out->check.definition);
+    *p = operative_part_form_read(&out->form, &out->check.definition, &out->pool);
+    ancillary_form_read(&out->form, p);
+    ancillary_orders_finish(c, &out->pool, p);
 }
 
-static enum gz_err compare_with_papers(const struct case_with_defendants *c,
-                                       const struct decision_document    *decision,
-                                       const struct operative_part *p, struct memory_pool *pool,
-                                       struct paper_check *out)
+/* Compares what may be an incomplete form. Takes ownership of `answers`. */
+static enum gz_err read_and_compare(json_t *answers, const json_t *request,
+                                    struct validated_operative_part *out)
 {
-    TRY(paper_check_make(c, p, buf_bytes(&decision->text), pool, out));
-    if (decision->correction != NULL) paper_check_allow_for_correction(out);
-    return GZ_OK;
+    form_fini(&out->form);
+    json_decref(out->answers);
+    out->answers = answers;
+    if (answers == NULL) return GZ_MEMORY;
+    read_answers(out);
+    TRY(out->form.failure);
+    if (json_object_size(out->form.errors) == 0)
+        return paper_check_compare(&out->check, &out->part, request);
+    out->check.comparison = (struct orders_comparison){.verdict = ORDERS_NOT_FOUND};
+    out->check.paper.is_equal = false;
+    return paper_check_read(&out->check);
 }
 
 /* The proposal may be a stored part, which becomes an unconfirmed one again. */
@@ -156,35 +177,68 @@ static enum gz_err propose_form_values(const struct case_with_defendants *c,
             c, paper_orders_find(buf_bytes(&decision->text), decision->kind, &out->pool),
             &out->pool, p);
     p->other = ancillary_orders_own_words(c, p);
-    p->pdf_hash = decision->sm3;
     p->is_compared = false;
     return pool_check_for_failed_allocation(&out->pool);
+}
+
+/* Returns the answers of the draft or the stored part. They are empty if there is neither. */
+static enum gz_err answers_before_reading(const struct case_with_defendants *c,
+                                          const struct decision_document    *decision,
+                                          struct case_operative_part *proposed, json_t **out)
+{
+    const enum gz_err e = propose_form_values(c, decision, proposed);
+    if (e == GZ_MISSING) return json_assign_or_fail_if_null(out, json_object());
+    TRY(e);
+    TRY(json_assign_or_fail_if_null(out, operative_part_form_answers(&proposed->part)));
+    interest_period_form_prefill_undated(&proposed->part, *out);
+    if (proposed->part.day_base == 0) (void)json_object_del(*out, "day_base");
+    return operative_part_form_prefill_ancillary(&proposed->part, *out);
+}
+
+/* The draft fills the form only if the paper has its text, or as the judge's own statement. A
+ * stored part fills it for the paper that it was confirmed against, or if nothing can be read. */
+static enum gz_err propose_beside_paper(const struct decision_document   *decision,
+                                        const struct case_operative_part *proposed, json_t *draft,
+                                        struct validated_operative_part *form, json_t **out)
+{
+    struct paper_form *paper = &form->check.paper;
+    const bool         has_draft = json_object_size(draft) > 0;
+    TRY(has_draft ? paper_check_compare(&form->check, &proposed->part, NULL)
+                  : paper_check_read(&form->check));
+    if (paper->is_equal) return json_assign_or_fail_if_null(out, json_incref(draft));
+    const bool is_readable = paper_form_is_readable(paper);
+    if (proposed->stored == NULL) {
+        paper->statement = has_draft ? draft : NULL;
+        paper->statement_label = "与草稿相同";
+    } else if (!is_readable || strcmp(proposed->part.pdf_hash, decision->sm3) == 0) {
+        paper->earlier = draft;
+    }
+    TRY(json_assign_or_fail_if_null(out, paper_form_propose(paper)));
+    /* The judge may have changed only figures, so that the values read print the paper's text. */
+    if (!is_readable || paper->earlier != NULL) return GZ_OK;
+    return read_and_compare(json_incref(*out), NULL, form);
 }
 
 enum gz_err prefilled_operative_form_build(const struct case_with_defendants    *c,
                                            const struct decision_document       *decision,
                                            struct prefilled_operative_part_form *out)
 {
-    DEFER(case_operative_part_fini) struct case_operative_part proposed = {0};
-    DEFER(form_fini) struct form                               form = {0};
-    const enum gz_err e = propose_form_values(c, decision, &proposed);
-    if (e != GZ_MISSING) TRY(e);
-    DEFER(json_unref)
-    json_t *known = e == GZ_OK ? operative_part_form_answers(&proposed.part) : NULL;
-    if (e == GZ_OK) interest_period_form_prefill_undated(&proposed.part, known);
-    if (e == GZ_OK) TRY(ancillary_form_prefill(&proposed.part, known));
-    struct operative_part_form f = build_operative_part_form(c, decision, &out->pool);
-    if (proposed.part.day_base == 0) (void)json_object_del(known, "day_base");
-    f.initial_values = known;
-    declare_order_fields(&form, &f);
+    DEFER(case_operative_part_fini) struct case_operative_part           proposed = {0};
+    DEFER(validated_operative_part_fini) struct validated_operative_part offer = {0};
+    DEFER(form_fini) struct form                                         form = {0};
+    DEFER(json_unref) json_t *draft = NULL, *known = NULL;
+    struct paper_check       *check = &offer.check;
+    begin_check(c, decision, &offer.pool, check);
+    TRY(answers_before_reading(c, decision, &proposed, &draft));
+    if (!decision->is_draft) TRY(propose_beside_paper(decision, &proposed, draft, &offer, &known));
+    check->definition.initial_values = decision->is_draft ? draft : known;
+    operative_part_form_declare_fields(&form, &check->definition);
     add_judge_justification_fields(&form, &c->decoded, decision);
     TRY(form.failure);
     out->fields = json_incref(form.fields);
-    out->is_checked = e == GZ_OK && (proposed.part.counted_until != 0 || proposed.stored != NULL) &&
-                      !decision->is_draft;
-    if (out->is_checked)
-        TRY(compare_with_papers(c, decision, &proposed.part, &out->pool, &out->check));
-    return pool_check_for_failed_allocation(&out->pool);
+    TRY(json_assign_or_fail_if_null(&out->comparison, paper_check_json(check)));
+    TRY(json_assign_or_fail_if_null(&out->paper_form, paper_form_json(&check->paper, &form, NULL)));
+    return pool_check_for_failed_allocation(&offer.pool);
 }
 
 /* --- validating the operative part that the judge has entered --------------------------------- */
@@ -211,34 +265,25 @@ static enum gz_err answer_ancillary_fields(const struct case_with_defendants *c,
     if (orders.n > 0 && decision->correction == NULL)
         ancillary_orders_follow_paper(orders, &proposed.part);
     else if (e == GZ_MISSING) return GZ_OK;
-    return ancillary_form_prefill(&proposed.part, answers);
+    return operative_part_form_prefill_ancillary(&proposed.part, answers);
 }
 
-static enum gz_err begin_reading(const struct case_with_defendants *c,
-                                 const struct decision_document *decision, const json_t *answers,
-                                 struct validated_operative_part *out)
+/* What a released request leaves out comes from the draft only if the texts are then equal, or if
+ * the paper cannot be read. */
+static enum gz_err read_request(const struct case_with_defendants *c,
+                                const struct decision_document *decision, const json_t *request,
+                                struct validated_operative_part *out)
 {
-    out->answers = json_is_object(answers) ? json_deep_copy(answers) : json_object();
-    out->form = (struct form){.body = out->answers, .today = c->decoded.today};
-    if (out->answers == NULL) return GZ_MEMORY;
-    if (decision->kind != DECIDED_BY_JUDGMENT || ancillary_form_is_answered(answers)) return GZ_OK;
-    return answer_ancillary_fields(c, decision, out->answers);
-}
-
-static enum gz_err read_and_compare(const struct case_with_defendants *c,
-                                    const struct decision_document    *decision,
-                                    struct validated_operative_part *out, struct buf *why)
-{
-    const struct operative_part_form f = build_operative_part_form(c, decision, &out->pool);
-    struct operative_part           *p = &out->part;
-    declare_order_fields(&out->form, &f);
-    *p = operative_part_form_read(&out->form, &f, &out->pool);
-    TRY(form_finish_and_report_errors(&out->form, why));
-    TRY(ancillary_form_read(&out->form, p, why));
-    ancillary_orders_finish(c, &out->pool, p);
-    p->case_number = pool_copy_string(&out->pool, bytes_str(c->decoded.status.case_number));
-    p->pdf_hash = pool_copy_string(&out->pool, bytes_str(decision->sm3));
-    return compare_with_papers(c, decision, p, &out->pool, &out->check);
+    const struct paper_form *paper = &out->check.paper;
+    const bool               is_released = paper_form_request_is_released(request);
+    begin_check(c, decision, &out->pool, &out->check);
+    DEFER(json_unref) json_t *answers = paper_form_complete_request(paper, request);
+    if (is_released && decision->kind == DECIDED_BY_JUDGMENT &&
+        !ancillary_form_is_answered(request))
+        TRY(answer_ancillary_fields(c, decision, answers));
+    TRY(read_and_compare(json_incref(answers), request, out));
+    if (!is_released || paper->is_equal || !paper_form_is_readable(paper)) return GZ_OK;
+    return read_and_compare(paper_form_complete_request(paper, request), request, out);
 }
 
 enum gz_err operative_part_compare(const struct case_with_defendants *c,
@@ -246,9 +291,12 @@ enum gz_err operative_part_compare(const struct case_with_defendants *c,
                                    json_t **out, struct buf *why)
 {
     DEFER(validated_operative_part_fini) struct validated_operative_part typed = {0};
-    TRY(begin_reading(c, decision, answers, &typed));
-    TRY(read_and_compare(c, decision, &typed, why));
-    return json_assign_or_fail_if_null(out, paper_check_json(&typed.check));
+    TRY(read_request(c, decision, answers, &typed));
+    if (paper_form_request_is_released(answers))
+        TRY(form_finish_and_report_errors(&typed.form, why));
+    TRY(json_assign_or_fail_if_null(out, paper_check_json(&typed.check)));
+    return json_put(*out, "paper_form",
+                    paper_form_json(&typed.check.paper, &typed.form, &typed.part));
 }
 
 /* The page sends an empty answer if the complaint gave no day base and the judge chose none. A
@@ -269,13 +317,15 @@ enum gz_err operative_part_validate(const struct case_with_defendants *court_cas
     const struct decoded_suit       *c = &court_case->decoded;
     if (!account_role_allows(&c->desk->user, ACT_DESK_RULE))
         return refuse(why, GZ_DENIED, "判项须由法官确认");
-    TRY(begin_reading(court_case, decision, answers, out));
+    TRY(read_request(court_case, decision, answers, out));
     if (!decision->is_draft) add_judge_justification_fields(&out->form, c, decision);
-    TRY(read_and_compare(court_case, decision, out, why));
+    TRY(form_finish_and_report_errors(&out->form, why));
     out->version = c->suit->version;
+    out->part.case_number = pool_copy_string(&out->pool, bytes_str(c->status.case_number));
+    out->part.pdf_hash = pool_copy_string(&out->pool, bytes_str(decision->sm3));
     TRY(check_day_base_is_chosen(&out->part, answers, why));
     if (!decision->is_draft)
-        TRY(paper_check_conclude(&out->check, &out->form, &out->pool, &out->part, why));
+        TRY(paper_check_conclude(&out->check, answers, &out->form, &out->part, why));
     /* The judge's reason is stored in the filing's status, which must not name anybody, so the
      * parties' names in it are masked. */
     TRY(buf_add(&remark, json_member_bytes(out->form.values, "reason")));

@@ -18,7 +18,8 @@ struct decision_document {
     bool is_draft;
     char sm3[2 * HASH_SIZE + 1]; /* the PDF's hash in hex; "": there is no PDF */
     const char *correction;      /* the hash of a correcting ruling, or ""; NULL: there is none */
-    struct buf  text;            /* the PDF's text; empty for a scan or an unreadable PDF */
+    struct buf  text;            /* the PDF's text; empty for an unreadable PDF */
+    bool        is_recognised;   /* The text comes from a scan. */
 };
 /* Frees its contents. Use with DEFER. */
 void        decision_document_fini(struct decision_document *p);
@@ -34,16 +35,12 @@ enum gz_err decision_document_load_from_case(const struct decoded_suit  *c,
 enum gz_err decision_document_from_pdf(enum decision_document_kind kind, struct date on,
                                        struct bytes pdf, struct decision_document *out);
 
-/* The form for confirming an operative part, prefilled with the program's proposal
- * (proposed_operative_part.h), and the result of comparing that proposal with the decision's text.
- */
+/* The form for confirming an operative part. It is filled from the draft if the paper has its text,
+ * and otherwise as paper_form_propose says. */
 struct prefilled_operative_part_form {
-    json_t            *fields; /* the form's fields as a JSON array (schema ActField) */
-    /* Whether the form's prefilled values were compared with the decision's PDF; `check` then
-     * holds the result. An incomplete form is not compared. */
-    bool               is_checked;
-    struct paper_check check;
-    struct memory_pool pool;
+    json_t *fields;     /* an array of ActField */
+    json_t *paper_form; /* a PaperForm */
+    json_t *comparison; /* a PaperCheck of the values that stand in the form */
 };
 /* Frees its contents. Use with DEFER. */
 void        prefilled_operative_form_fini(struct prefilled_operative_part_form *o);
@@ -51,7 +48,7 @@ enum gz_err prefilled_operative_form_build(const struct case_with_defendants    
                                            const struct decision_document       *decision,
                                            struct prefilled_operative_part_form *out);
 /* Compares the form's present answers with the paper, and stores nothing. *out is a PaperCheck.
- * GZ_MALFORMED: *why names the invalid fields. */
+ * GZ_MALFORMED, only for a released request: *why names the invalid fields. */
 enum gz_err operative_part_compare(const struct case_with_defendants *c,
                                    const struct decision_document *decision, const json_t *answers,
                                    json_t **out, struct buf *why);
@@ -72,7 +69,7 @@ struct validated_operative_part {
 void        validated_operative_part_fini(struct validated_operative_part *p);
 /* Validates the operative part that the judge has entered, and compares it with the paper. *out
  * starts as {0}. GZ_DENIED: the user is not a judge. GZ_MALFORMED: *why names the invalid fields,
- * or what he must declare about a difference. */
+ * or the reasons and answers that are missing. */
 enum gz_err operative_part_validate(const struct case_with_defendants *court_case,
                                     const struct decision_document *decision, const json_t *answers,
                                     struct validated_operative_part *out, struct buf *why);

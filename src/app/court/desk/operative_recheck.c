@@ -1,6 +1,7 @@
 #include "app/court/desk/operative_recheck.h"
 
-#include "app/court/desk/decision_orders.h"
+#include "app/court/desk/ancillary_orders.h"
+#include "app/court/desk/paper_check.h"
 #include "app/court/filing/confirmed_operative_part.h"
 #include "app/court/filing_status.h"
 #include "base/beijing.h"
@@ -9,10 +10,32 @@
 #include "host/host.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
+#include "litigation/judged/paper_orders.h"
 #include "store/court/rechecked_part.h"
 #include "store/court/status_webhook_queue.h"
 
 enum { RETRY_MS = 60 * 60 * 1000 };
+
+/* Judges the old part as a released request with its values would be judged. */
+static enum gz_err hold_against_text(const struct case_with_defendants *c,
+                                     struct case_operative_part *old, struct bytes text,
+                                     bool *differs)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    struct operative_part     *p = &old->part;
+    struct paper_check         check;
+    paper_check_init(&check, c, (struct operative_part_form){.document_kind = p->document_kind},
+                     text, &old->pool);
+    DEFER(json_unref) json_t *request = operative_part_form_answers(p);
+    if (request == NULL) return GZ_MEMORY;
+    TRY(paper_check_compare(&check, p, request));
+    if (check.paper.is_equal) return GZ_OK;
+    ancillary_orders_recover(c, paper_orders_find(text, p->document_kind, &old->pool), &old->pool,
+                             p);
+    TRY(paper_form_conclude(&check.paper, request, &old->pool, p, &why));
+    *differs = p->further_orders[0] != 0;
+    return GZ_OK;
+}
 
 /* Leaves *differs alone unless the entry's part is an old one that is marked as compared. */
 static enum gz_err compare_old_part(const struct court_staff_context *d, int64_t suit_id,
@@ -21,16 +44,13 @@ static enum gz_err compare_old_part(const struct court_staff_context *d, int64_t
     DEFER(case_with_defendants_fini) struct case_with_defendants c = {0};
     DEFER(case_operative_part_fini) struct case_operative_part   old = {0};
     DEFER(wiped_buf_fini) struct buf                             pdf = {0}, text = {0};
-    struct orders_comparison                                     comparison;
     TRY(case_with_defendants_load(&c, d, suit_id));
     TRY(case_operative_part_read(&c.decoded, entry, &old));
     if (old.stored == NULL) return GZ_MISSING;
     if (!old.part.is_compared || old.part.is_text_compared) return GZ_OK;
     TRY(case_docket_file_read(&c.decoded, old.part.pdf_hash, SIZE_MAX, &pdf));
     TRY(pdf_tool_extract_plain_text(buf_bytes(&pdf), &text));
-    TRY(decision_orders_compare(&c, &old.part, buf_bytes(&text), &old.pool, &comparison));
-    *differs = comparison.verdict == ORDERS_DIFFER_MATERIALLY;
-    return GZ_OK;
+    return hold_against_text(&c, &old, buf_bytes(&text), differs);
 }
 
 /* The mark names the part, so it means nothing once a judge has replaced that part. */

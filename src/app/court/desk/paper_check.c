@@ -1,155 +1,213 @@
 #include "app/court/desk/paper_check.h"
 
+#include "app/court/desk/ancillary_form.h"
 #include "app/court/desk/ancillary_orders.h"
+#include "app/court/desk/decision_draft_docx.h"
+#include "app/court/desk/proposed_operative_part.h"
 #include "app/operative_part_json.h"
+#include "app/paper_outcome_json.h"
 #include "base/refusal.h"
-#include "base/text.h"
 #include "base/wiped_buf.h"
 #include "base/words.h"
 #include "host/json_object_builder.h"
 
+/* The answers of `difference` in released requests. */
 #define WORDING_ONLY   "仅文字不同"
 #define FURTHER_ORDERS "另有判项"
 #define REASON_LABEL   "未与文书核对一致的理由"
-enum { REASON_MAX = 200, FURTHER_ORDERS_MAX = 1900 }; /* Both are in characters. */
+enum { REASON_MAX = 200 /* characters */ };
 
-static const char *describe_verdict(enum orders_verdict verdict, const struct operative_part *p)
+void paper_check_init(struct paper_check *check, const struct case_with_defendants *c,
+                      struct operative_part_form definition, struct bytes text,
+                      struct memory_pool *pool)
 {
-    switch (verdict) {
-    case ORDERS_EQUAL: return "判项与文书主文一致";
-    case ORDERS_DIFFER_IN_WORDING: return "文书主文与判项的文字不同，请核对标出之处";
-    case ORDERS_DIFFER_MATERIALLY:
-        return "文书主文与判项不同，可能涉及金额、期限、当事人或责任等内容";
-    case ORDERS_REWRITTEN: return "文书主文未采用草稿的写法，无法核对";
-    case ORDERS_NOT_FOUND:
-        return p->document_kind == DECIDED_BY_SETTLEMENT ? "文书中未找到“达成如下协议”，无法核对"
-                                                         : "文书中未找到“判决如下”，无法核对";
-    case ORDERS_UNREADABLE: break;
+    definition.day_base = 360;
+    definition.has_contract_rates = true;
+    definition.fee_fields = ancillary_form_fee_fields(definition.document_kind);
+    definition.last_fields = ancillary_form_last_fields(definition.document_kind);
+    definition.other_hint = "其他栏目没有的判项，请照文书填写，每项一行。";
+    definition.collateral = ancillary_form_collateral(c, pool);
+    POOL_EACH(one, c->decoded.filing.parties) {
+        const struct operative_part_form_defendant d = {one->position, one->label, "",
+                                                        LIABLE_UNNAMED};
+        if (one->role == CASE_DEFENDANT &&
+            court_case_has_party(&c->decoded.status.progress, one->position))
+            POOL_APPEND(pool, definition.defendants, &d);
     }
-    return p->pdf_hash[0] == 0 ? "本案未上传文书，无法核对" : "文书为扫描件或无法读取，无法核对";
+    *check = (struct paper_check){c, text, pool, definition,
+                                  .paper = {&check->definition, .is_at_court = true}};
+    if (operative_part_claimed(&c->decoded, &check->claim)) check->paper.claim = &check->claim;
 }
 
-static bool names_amount_or_rate(const char *text, struct memory_pool *pool)
+/* --- reading and comparing -------------------------------------------------------------------- */
+
+static const char *printed_name(const char *name, struct memory_pool *pool)
 {
-    const struct orders_words words =
-        orders_words_split(bytes_str(text), (struct orders_names){0}, pool);
-    POOL_EACH(word, words)
-        if (word->kind == WORD_NUMBER && word->unit != NUMBER_PLAIN) return true;
-    return false;
+    return pool_copy_string(pool, draft_sanitise_line(pool, name));
 }
 
-/* A 调解书 often has side terms with figures, such as a repayment that it has allowed for. */
-static bool may_change_debt(const char *own, enum decision_document_kind kind,
-                            struct memory_pool *pool)
+static struct reading_case names_in_case(const struct paper_check *check)
 {
+    const struct decoded_suit             *c = &check->court_case->decoded;
+    const struct filed_suit_defendant_view suit = case_data_for_defence_form(check->court_case, 0);
+    struct memory_pool                    *pool = check->pool;
+    struct filed_collateral_item           item;
+    struct {
+        const char **all;
+        size_t       n;
+    } plaintiffs = {0}, defendants = {0};
+    struct {
+        struct reading_collateral *all;
+        size_t                     n;
+    } things = {0};
+    POOL_EACH(party, c->filing.parties) {
+        const char *name = printed_name(party->name, pool);
+        if (party->role == CASE_PLAINTIFF) POOL_APPEND(pool, plaintiffs, &name);
+        POOL_EACH(d, check->definition.defendants)
+            if (d->party_position == party->position) POOL_APPEND(pool, defendants, &name);
+    }
+    for (size_t i = 0; filed_suit_collateral_item_at(&suit, i, &item); i++) {
+        const struct reading_collateral thing = {printed_name(item.asset, pool),
+                                                 item.secured_limit_fen};
+        POOL_APPEND(pool, things, &thing);
+    }
+    return (struct reading_case){plaintiffs.all, defendants.all, plaintiffs.n,
+                                 defendants.n,   things.all,     things.n};
+}
+
+enum gz_err paper_check_read(struct paper_check *check)
+{
+    if (check->paper.reading != NULL || check->text.n == 0) return GZ_OK;
+    const struct reading_case names = names_in_case(check);
+    struct decision_reading  *reading = pool_alloc(check->pool, sizeof *reading);
+    if (reading == NULL) return GZ_MEMORY;
+    TRY(pool_check_for_failed_allocation(check->pool));
+    TRY(decision_reading_make(check->text, &names, check->pool, reading));
+    check->paper.reading = reading;
+    return GZ_OK;
+}
+
+/* A released request cannot answer for a sentence, so its 其他判项 keeps the released test. A
+ * 调解书 often has side terms with figures, such as a repayment that it has allowed for. */
+static bool may_change_debt(struct bytes own, enum decision_document_kind kind)
+{
+    const bool has_figure = words_any_in(own, WORDS("元", "圆", "%", "％", "‰", "分之"));
     if (kind == DECIDED_BY_SETTLEMENT)
-        return names_amount_or_rate(own, pool) &&
-               words_any_in(bytes_str(own), WORDS("付", "承担", "负担", "赔偿", "免"));
-    return names_amount_or_rate(own, pool) ||
-           words_any_in(bytes_str(own), WORDS("付", "偿还", "履行", "息", "驳回", "不承担", "免"));
+        return has_figure && words_any_in(own, WORDS("付", "承担", "负担", "赔偿", "免"));
+    return has_figure ||
+           words_any_in(own, WORDS("付", "偿还", "履行", "息", "驳回", "不承担", "免"));
 }
 
-/* Copying an order on the debt into 其他判项 makes the texts equal, but nobody calculates with it.
- */
-enum gz_err paper_check_make(const struct case_with_defendants *c, const struct operative_part *p,
-                             struct bytes pdf_text, struct memory_pool *pool,
-                             struct paper_check *out)
+/* Copying an order into 其他判项 makes the texts equal, but nobody calculates with it. */
+static bool has_uncalculated_order(const struct paper_check *check, const struct operative_part *p,
+                                   const json_t *request)
 {
-    struct orders_comparison *comparison = &out->comparison;
-    const char               *own = ancillary_orders_own_words(c, p);
-    TRY(decision_orders_compare(c, p, pdf_text, pool, comparison));
-    out->says = describe_verdict(comparison->verdict, p);
-    if (comparison->verdict >= ORDERS_DIFFER_IN_WORDING &&
-        may_change_debt(own, p->document_kind, pool)) {
-        const struct orders_piece piece = {PIECE_MATERIAL, (int)comparison->differences.n, "",
-                                           pool_copy_string(pool, bytes_str(own))};
-        POOL_APPEND(pool, comparison->differences, &piece);
-        comparison->verdict = ORDERS_DIFFER_MATERIALLY;
-        out->has_debt_in_other = true;
-        out->says = "“其他判项”不参与欠款的计算，其中的金额、期限或责任须填入对应的栏目";
-    }
-    return pool_check_for_failed_allocation(pool);
+    const struct bytes own = bytes_str(ancillary_orders_own_words(check->court_case, p));
+    if (request == NULL || !paper_form_request_is_released(request)) return own.n > 0;
+    return may_change_debt(own, p->document_kind);
 }
 
-void paper_check_allow_for_correction(struct paper_check *check)
+enum gz_err paper_check_compare(struct paper_check *check, const struct operative_part *p,
+                                const json_t *request)
 {
-    if (check->has_debt_in_other) return;
-    check->comparison.verdict = ORDERS_REWRITTEN;
-    check->says = "本案有补正裁定，判项以补正后的为准，系统无法核对";
+    /* Recognition can turn a different text into an equal one. */
+    const struct bytes text = check->paper.is_recognised ? (struct bytes){0} : check->text;
+    TRY(decision_orders_compare(check->court_case, p, text, check->pool, &check->comparison));
+    check->paper.is_equal = check->comparison.verdict == ORDERS_EQUAL;
+    if (check->paper.is_equal && !has_uncalculated_order(check, p, request)) return GZ_OK;
+    return paper_check_read(check);
+}
+
+static const char *describe_verdict(const struct paper_check *check)
+{
+    if (check->paper.is_equal) return "判项与文书主文一致";
+    if (paper_form_is_readable(&check->paper)) return "文书主文与草稿的文字不同，须人工核对";
+    return check->paper.has_paper ? "文书为扫描件或未找到主文，无法核对"
+                                  : "本案未上传文书，无法核对";
 }
 
 json_t *paper_check_json(const struct paper_check *check)
 {
-    const enum orders_verdict verdict = check->comparison.verdict;
-    json_t                   *choices = json_array();
-    if (verdict == ORDERS_DIFFER_IN_WORDING)
-        json_array_append_new(choices, json_string(WORDING_ONLY));
-    if (verdict != ORDERS_EQUAL) json_array_append_new(choices, json_string(FURTHER_ORDERS));
+    const bool is_equal = check->paper.is_equal;
     return JSON_OBJECT_OF(
-        PUT("is_matching", (bool)(verdict == ORDERS_EQUAL)), PUT("says", check->says),
+        PUT("is_matching", is_equal), PUT("says", describe_verdict(check)),
         PUT("differences", orders_differences_encode(check->comparison.differences)),
-        PUT("choices", choices), PUT("needs_reason", (bool)(verdict <= ORDERS_REWRITTEN)));
+        PUT("choices", is_equal ? json_array() : json_pack("[s]", FURTHER_ORDERS)),
+        PUT("needs_reason", (bool)!is_equal));
 }
+
+/* --- concluding ------------------------------------------------------------------------------- */
 
 void paper_check_declare_fields(struct form *form, bool needs_reason)
 {
-    const struct form_field reason = {
-        "uncompared_reason", REASON_LABEL,
-        TYPED_TEXT,          !needs_reason,
-        .max = REASON_MAX,   .hint = "系统无法核对的，请对照文书逐项核对后填写。"};
+    const bool is_optional = !needs_reason || !paper_form_request_is_released(form->body);
+    const struct form_field reason = {"uncompared_reason", REASON_LABEL, TYPED_TEXT, is_optional,
+                                      .max = REASON_MAX};
     const struct form_field difference = {
-        "difference",
-        "差异的性质",
-        TYPED_CHOICE,
-        true,
-        .choices = FORM_CHOICES({WORDING_ONLY, NULL}, {FURTHER_ORDERS, NULL}),
-        .hint = "文书的内容无法填入各栏目的，请选择另有判项。被告的页面将不显示金额。"};
-    form_declare_and_read_field(form, &reason, NULL);
-    form_declare_and_read_field(form, &difference, NULL);
+        "difference", "差异的性质", TYPED_CHOICE, true,
+        .choices = FORM_CHOICES({WORDING_ONLY, NULL}, {FURTHER_ORDERS, NULL})};
+    operative_part_form_declare_superseded(form, &reason, NULL);
+    operative_part_form_declare_superseded(form, &difference, NULL);
 }
 
-/* Appends the paper's differing sentences, and names those that the paper lacks. */
-static enum gz_err quote_paper(struct orders_differences list, struct buf *out)
+static bool is_settled(const struct paper_remark *remark)
 {
-    size_t end = 0;
-    for (size_t i = 0; i < list.n; i++) {
-        const struct orders_piece *piece = &list.all[i];
-        const bool                 is_whole = (i == 0 || piece[-1].sentence != piece->sentence) &&
-                              (i + 1 == list.n || piece[1].sentence != piece->sentence);
-        TRY(is_whole && piece->paper[0] == 0 ? buf_add_all(out, "（文书没有“", piece->data, "”）")
-                                             : buf_add_str(out, piece->paper));
+    return remark->kind == REMARK_HELD || remark->kind == REMARK_HARMLESS ||
+           remark->kind == REMARK_EXCEEDS;
+}
+
+/* Whether a remark quotes the sentence. One on the paper's silence could concern any sentence. */
+static bool is_doubted(const struct operative_part *p, const struct orders_piece *piece)
+{
+    POOL_EACH(remark, p->outcome.remarks) {
+        const char  *cut = strstr(remark->paper, "…");
+        const size_t n = cut == NULL ? strlen(remark->paper) : (size_t)(cut - remark->paper);
+        if (is_settled(remark)) continue;
+        if (n == 0 || memmem(piece->paper, strlen(piece->paper), remark->paper, n) != NULL)
+            return true;
     }
-    for (int n = 0; n < FURTHER_ORDERS_MAX && end < out->n; n++)
-        (void)text_next_rune(buf_bytes(out), &end);
-    if (end == out->n) return GZ_OK;
-    out->n = end;
-    return buf_add_str(out, "……（其余见文书）");
+    return piece->paper[0] != 0 && strstr(p->further_orders, piece->paper) != NULL;
 }
 
-/* Older programs send only a reason. For a material difference it counts as 另有判项. */
-enum gz_err paper_check_conclude(const struct paper_check *check, const struct form *form,
-                                 struct memory_pool *pool, struct operative_part *p,
-                                 struct buf *why)
+static enum gz_err refuse_without_reason(const struct paper_check    *check,
+                                         const struct operative_part *p, struct buf *why)
 {
-    DEFER(wiped_buf_fini) struct buf quoted = {0};
-    const enum orders_verdict        verdict = check->comparison.verdict;
-    const char                      *reason = json_member_str(form->values, "uncompared_reason");
-    const char                      *declared = json_member_str(form->values, "difference");
-    p->is_text_compared = true;
-    p->is_compared = verdict == ORDERS_EQUAL;
-    if (p->is_compared) return GZ_OK;
-    if (verdict <= ORDERS_REWRITTEN && reason[0] == 0)
-        return refuse_all(why, GZ_MALFORMED, check->says,
-                          "：请对照文书核对，并填写“" REASON_LABEL "”");
-    if (verdict != ORDERS_DIFFER_IN_WORDING && strcmp(declared, WORDING_ONLY) == 0)
-        return refuse_all(why, GZ_MALFORMED, check->says, "，不属于" WORDING_ONLY "：请按文书更正");
-    if (reason[0] == 0 && declared[0] == 0)
-        return refuse_all(why, GZ_MALFORMED, check->says,
-                          "：以文书为准，请更正；无法更正的，请选择“差异的性质”");
-    p->reason = reason[0] != 0 ? reason : declared;
-    p->differences = check->comparison.differences;
-    if (verdict != ORDERS_DIFFER_MATERIALLY && strcmp(declared, FURTHER_ORDERS) != 0) return GZ_OK;
-    TRY(quote_paper(p->differences, &quoted));
-    p->further_orders = quoted.n == 0 ? "见文书" : pool_copy_string(pool, buf_bytes(&quoted));
+    POOL_EACH(remark, p->outcome.remarks) TRY(paper_outcome_add_remark(remark, why));
+    return refuse_all(why, GZ_MALFORMED, why->n == 0 ? describe_verdict(check) : "以文书为准",
+                      "：请对照文书核对；无法更正的，请填写“" REASON_LABEL "”");
+}
+
+/* A released bank shows only `reason`, so it gets the reasons of the single values. */
+static enum gz_err summarise_reasons(struct memory_pool *pool, struct operative_part *p)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    TRY(buf_add_str(&text, paper_outcome_label(p)));
+    POOL_EACH(remark, p->outcome.remarks)
+        if (remark->reason[0] != 0)
+            TRY(buf_add_all(&text, "；", remark->label, "：", remark->reason));
+    p->reason = pool_copy_string(pool, buf_bytes(&text));
     return pool_check_for_failed_allocation(pool);
+}
+
+enum gz_err paper_check_conclude(const struct paper_check *check, const json_t *request,
+                                 const struct form *form, struct operative_part *p, struct buf *why)
+{
+    const bool  is_released = paper_form_request_is_released(request);
+    const char *declared = is_released ? json_member_str(form->values, "difference") : "";
+    const char *reason = is_released ? json_member_str(form->values, "uncompared_reason") : "";
+    TRY(paper_form_conclude(&check->paper, request, check->pool, p, why));
+    p->is_text_compared = true;
+    p->is_compared = check->paper.is_equal && p->further_orders[0] == 0 &&
+                     !paper_outcome_has(p->outcome, REMARK_CONTRADICTED);
+    if (p->is_compared) return GZ_OK;
+    const bool needs_reason = !paper_form_is_readable(&check->paper) || p->further_orders[0] != 0;
+    if (is_released && needs_reason && reason[0] == 0 && declared[0] == 0)
+        return refuse_without_reason(check, p, why);
+    p->differences = check->comparison.differences;
+    POOL_EACH(piece, p->differences)
+        if (!is_doubted(p, piece)) piece->kind = PIECE_WORDING;
+    if (strcmp(declared, FURTHER_ORDERS) == 0 && p->further_orders[0] == 0)
+        p->further_orders = "见文书";
+    p->reason = reason[0] != 0 ? reason : declared;
+    return p->reason[0] != 0 ? GZ_OK : summarise_reasons(check->pool, p);
 }

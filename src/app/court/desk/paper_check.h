@@ -1,28 +1,36 @@
-/* The comparison of an operative part with the sealed paper as the judge sees it, and what he must
- * declare if they differ. */
+/* The court's side of the form beside the paper (app/form/paper_form.h): the case's fields and
+ * names, the comparison of the texts, and the members that released programs read and send. */
 #pragma once
 #include "app/court/desk/decision_orders.h"
-#include "app/form/input_form.h"
+#include "app/form/paper_form.h"
 
+/* It points into itself, so it must not be copied after paper_check_init. */
 struct paper_check {
-    struct orders_comparison comparison;
-    const char              *says;
-    bool has_debt_in_other; /* 其他判项 holds an order that changes the debt. */
+    const struct case_with_defendants *court_case;
+    struct bytes                       text;
+    struct memory_pool                *pool;
+    struct operative_part_form         definition;
+    struct paper_claim                 claim;
+    struct paper_form                  paper; /* The caller sets has_paper and is_recognised. */
+    struct orders_comparison           comparison;
 };
-/* `p` has the PDF's hash, if there is a PDF. The result is in the pool. */
-enum gz_err paper_check_make(const struct case_with_defendants *c, const struct operative_part *p,
-                             struct bytes pdf_text, struct memory_pool *pool,
-                             struct paper_check *out);
-/* After a correcting ruling the first paper alone proves nothing, so the judge reads both. The
- * differences stay, to show him what the data changes. */
-void        paper_check_allow_for_correction(struct paper_check *check);
-/* Returns a new PaperCheck (data/api/pages/court/operative.json). */
+/* `definition` has the kind of paper and its day, and gets the rest. `text` is the paper's. */
+void        paper_check_init(struct paper_check *check, const struct case_with_defendants *c,
+                             struct operative_part_form definition, struct bytes text,
+                             struct memory_pool *pool);
+/* Reads the paper's orders, unless that was done before. */
+enum gz_err paper_check_read(struct paper_check *check);
+/* Compares the text that `p` prints. The paper is read too, unless equal text settles everything.
+ * `request` may be NULL. */
+enum gz_err paper_check_compare(struct paper_check *check, const struct operative_part *p,
+                                const json_t *request);
+/* Returns a new PaperCheck (data/api/pages/court/operative.json), without `paper_form`. */
 json_t     *paper_check_json(const struct paper_check *check);
 
-/* Adds the fields of the judge's declaration. */
+/* Adds the fields in which a released request has its general reason. */
 void        paper_check_declare_fields(struct form *form, bool needs_reason);
-/* Writes the result and the declaration into *p. GZ_MALFORMED: the declaration is missing, or the
- * differences do not allow it. */
-enum gz_err paper_check_conclude(const struct paper_check *check, const struct form *form,
-                                 struct memory_pool *pool, struct operative_part *p,
+/* Writes the outcome into *p, which `form` has read from the request. GZ_MALFORMED: *why names the
+ * reasons and answers that are missing. */
+enum gz_err paper_check_conclude(const struct paper_check *check, const json_t *request,
+                                 const struct form *form, struct operative_part *p,
                                  struct buf *why);

@@ -37,17 +37,14 @@ static int64_t default_court_fee(const struct decoded_suit  *c,
 
 /* Proposes the interest that runs until payment. If the loan notes have different rates, the
  * complaint has no single `penalty_rate`, and the judge must type the rates. */
-static void propose_continuing_interest(const struct filing_content *content,
-                                        struct case_operative_part  *out)
+static void propose_continuing_interest(const struct filing_content *content, int64_t rate,
+                                        struct case_operative_part *out)
 {
     struct operative_part *p = &out->part;
-    int64_t                rate = 0;
     if (!json_member_is(content->elements, "interest_until_paid", "是")) return;
     /* The claimed sums end before the penalty rate begins, on the day of service. */
     if (pleaded_declaration_read(content->elements).is_made_now) return;
-    if (rate_parse_percent(json_member_bytes(content->elements, "penalty_rate"), &rate) != GZ_OK ||
-        rate == 0)
-        return;
+    if (rate <= 0) return;
     for (enum interest_base_kind on = ACCRUES_ON_PRINCIPAL; on <= ACCRUES_ON_INTEREST; on++) {
         const int64_t                base = awarded_principal_or_interest(on, p->sums);
         const struct interest_period a = interest_period_at_rate(on, rate, &out->pool);
@@ -69,33 +66,46 @@ static void propose_borrowers_as_liable(const struct decoded_suit  *c,
     }
 }
 
-/* Proposes the amounts that the complaint claims. Interest that is claimed as one lump sum is
- * entered as penalty interest, on which no further interest accrues. */
+/* Interest that is claimed as one lump sum counts as penalty interest, which bears none itself. */
+bool operative_part_claimed(const struct decoded_suit *c, struct paper_claim *out)
+{
+    const struct filing_content *line = &c->filing;
+    struct date                  until = {0};
+
+    struct awarded_sums sums = {.principal = claimed_amount_in_fen(line, "principal"),
+                                .interest = claimed_amount_in_fen(line, "term_interest"),
+                                .penalty = claimed_amount_in_fen(line, "penalty_interest"),
+                                .compound = claimed_amount_in_fen(line, "compound_interest"),
+                                .costs = claimed_amount_in_fen(line, "costs")};
+    const bool          names_sums = awarded_sums_total(sums) > 0;
+    if (sums.interest + sums.penalty + sums.compound == 0)
+        sums.penalty = claimed_amount_in_fen(line, "interest");
+    (void)input_date_decode(json_member_bytes(line->elements, "interest_until"), &until);
+    *out = (struct paper_claim){sums, days_since_1970_or_zero(until),
+                                pleaded_facts_day_base(line->elements), -1, -1};
+    (void)rate_parse_percent(json_member_bytes(line->elements, "penalty_rate"), &out->penalty_rate);
+    if (sums.compound > 0) out->compound_rate = out->penalty_rate;
+    return names_sums;
+}
+
 static enum gz_err propose_from_complaint(const struct decoded_suit  *c,
                                           enum decision_document_kind decision_kind,
                                           struct case_operative_part *out)
 {
-    const struct filing_content *line = &c->filing;
-    struct operative_part       *p = &out->part;
-    struct date                  until = {0};
+    struct operative_part *p = &out->part;
+    struct paper_claim     claim;
     *p = operative_part_make_empty(decision_kind);
-    p->sums = (struct awarded_sums){.principal = claimed_amount_in_fen(line, "principal"),
-                                    .interest = claimed_amount_in_fen(line, "term_interest"),
-                                    .penalty = claimed_amount_in_fen(line, "penalty_interest"),
-                                    .compound = claimed_amount_in_fen(line, "compound_interest"),
-                                    .costs = claimed_amount_in_fen(line, "costs"),
-                                    .fee = default_court_fee(c, decision_kind)};
-    if (awarded_sums_total(p->sums) == 0) return GZ_MISSING;
-    if (p->sums.interest + p->sums.penalty + p->sums.compound == 0)
-        p->sums.penalty = claimed_amount_in_fen(line, "interest");
+    const bool names_sums = operative_part_claimed(c, &claim);
+    if (names_sums) p->sums = claim.sums;
+    p->sums.fee = default_court_fee(c, decision_kind);
+    if (!names_sums) return GZ_MISSING;
     p->fee_total = p->sums.fee;
-    (void)input_date_decode(json_member_bytes(line->elements, "interest_until"), &until);
-    p->counted_until = days_since_1970_or_zero(until);
-    p->day_base = pleaded_facts_day_base(line->elements);
+    p->counted_until = claim.until;
+    p->day_base = claim.day_base;
     if (decision_kind == DECIDED_BY_SETTLEMENT) return GZ_OK;
     const int days = case_decisions_days_to_pay(&c->status.progress.docket);
     p->days_to_pay = days >= 0 ? days : JUDGMENT_USUAL_DAYS;
-    propose_continuing_interest(line, out);
+    propose_continuing_interest(&c->filing, claim.penalty_rate, out);
     propose_borrowers_as_liable(c, out);
     return pool_check_for_failed_allocation(&out->pool);
 }

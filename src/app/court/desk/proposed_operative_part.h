@@ -1,7 +1,11 @@
-/* The initial values of the form for confirming an operative part (确认判项). Every page that
- * offers the form gets them from this module. */
+/* What the court expects a decision to order, before any paper is read. It fills the form for a
+ * draft 调解书, for a paper with equal text, and for 与草稿相同 beside a scan. */
 #pragma once
 #include "app/court/filing/confirmed_operative_part.h"
+#include "app/form/paper_form.h"
+
+/* Reads the complaint's claim. Returns false if it names no sums. */
+bool operative_part_claimed(const struct decoded_suit *c, struct paper_claim *out);
 
 /* Proposes what a judgment or mediation statement should order, from the first source that exists:
  * 1. The newest confirmed orders, if they are of this kind and the case was not remanded since.

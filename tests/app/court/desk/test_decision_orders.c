@@ -256,8 +256,7 @@ static void no_edit_of_the_paper_is_equal(void **state)
             edits_n++;
             for (size_t i = 0; i < COUNT_OF(parts); i++) assert_ok(buf_add(&edited, parts[i]));
             const enum orders_verdict verdict = compare(&p, buf_bytes(&edited));
-            if (verdict != ORDERS_DIFFER_MATERIALLY &&
-                (kind != WORD || verdict != ORDERS_DIFFER_IN_WORDING))
+            if (verdict != ORDERS_DIFFER)
                 fail_msg("seed %d, edit %d, verdict %d: %.*s", (int)seed, kind, verdict,
                          (int)edited.n, edited.p);
         }
@@ -266,7 +265,7 @@ static void no_edit_of_the_paper_is_equal(void **state)
 }
 
 /* Changes one member. Returns false if this part has no use for it. */
-enum { MEMBERS = 26 };
+enum { MEMBERS = 27 };
 static bool change_member(int member, struct memory_pool *pool, struct operative_part *p)
 {
     struct liable_party   *guarantor = &p->liable.all[1], *owner = &p->liable.all[2];
@@ -296,6 +295,7 @@ static bool change_member(int member, struct memory_pool *pool, struct operative
         return is_judgment && owner->liability != LIABLE_NONE;
     case 15: p->not_due += 2; return is_judgment;
     case 16: p->is_fee_on_debtors_only = true; return p->liable.all->liability == LIABLE_DEBTOR;
+    case 17: operative_part_set_fee_to_plaintiff(p, 100); break;
     default: ++*sums[member];
     }
     return true;
@@ -311,8 +311,7 @@ static void no_change_of_the_data_is_equal(void **state)
         assert_ok(decision_orders_write(&suit, &p, &orders));
         for (int member = 0; member < MEMBERS; member++) {
             p = draw_part(&pool);
-            if (change_member(member, &pool, &p) &&
-                compare(&p, buf_bytes(&orders)) > ORDERS_DIFFER_MATERIALLY)
+            if (change_member(member, &pool, &p) && compare(&p, buf_bytes(&orders)) == ORDERS_EQUAL)
                 fail_msg("seed %d, member %d: %.*s", (int)seed, member, (int)orders.n, orders.p);
         }
     }

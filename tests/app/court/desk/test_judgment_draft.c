@@ -337,7 +337,7 @@ static void an_absent_borrower_gets_all_nine_parts(void **state)
                 "!请补充", "!审　判　长", "!终审");
     /* The appended sheet has the figures too, and must not vouch for orders that were edited. */
     strstr(strstr((char *)d.text.p, "判决如下"), "5,002.50")[0] = '4';
-    assert_int_equal(compare(&d), ORDERS_DIFFER_MATERIALLY);
+    assert_int_equal(compare(&d), ORDERS_DIFFER);
 }
 
 static void the_other_examples_pass_the_comparison(void **state)
