@@ -324,7 +324,7 @@ def check_old_parts(s, paid, reworded):
     s.accept(s.stage()["acts"][0], days="60", reason="按文书")
     expect("the officer need not wait for the judge", of_the_data)
     s.judge.ask(s.form, answers | {"days": "60", "reason": "按文书"})
-    expect("更正判项 clears the list", set())
+    expect("更正判项 clears the list, and its newer data stop the sum", {"phone"})
     s.strike("operative")
     expect("until it is struck", of_the_data)
     s.strike("effective")
