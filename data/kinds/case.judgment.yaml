@@ -75,4 +75,8 @@ fields:
   - {name: calculated_compound, label: 按合同计算的复利, type: money, class: C2, mask: hidden, store: business, required: false}
   - {name: fee_bearers, label: 诉讼费的负担人, type: text, max: 32, class: C1, mask: none, required: false}
   - {name: limit_use, label: 相同的最高额, type: text, max: 32, class: C1, mask: none, required: false}
+  - {name: check, label: 与文书核对的结果, type: text, max: 24000, class: C2, mask: hidden, required: false}
+  - {name: papers_seen, label: 核对时所见的文书, type: text, max: 8000, class: C1, mask: none, required: false}
+  - {name: statement, label: 有无按请求或和解方案填入, type: enum, choices: [有], class: C1, mask: none, required: false}
+  - {name: paper_reason, label: 采用该文书的理由, type: text, max: 500, class: C2, mask: hidden, required: false}
   - {name: file/1, label: 凭据, type: file, class: C2, mask: hidden, required: false}

@@ -39,6 +39,6 @@
     X(OTHER_BORROWER, "other_borrower", DAY_REVIEWER, "件导入案件的合同编号下有另一借款人",        \
       "欠款已暂停计算。请对照合同和判决划分记录。", "划分记录", "", "划分记录", PLACE_DAYS, NULL,  \
       "划分记录")                                                                                  \
-    X(PART_REVIEW, "part_review", DAY_REVIEWER, "件案件登记的判项与法院不一致，待复核",            \
+    X(PART_REVIEW, "part_review", DAY_REVIEWER, "件案件登记的判项待复核",                          \
       "现按本行的登记计算。请对照文书确认；登记有误的，请更正。", "复核", "", "复核", PLACE_DAYS,  \
       NULL, "复核登记")

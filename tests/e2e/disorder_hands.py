@@ -117,7 +117,7 @@ class Hands:
 
     def accept_judgment(self, life, _step):
         yield lambda: "in_full" in str(self.office.judged(life)["stages"])
-        self.office.press_judged(life, "in_full")
+        self.office.press_judged(life, "judgment", fee=yuan(life.owed_fee))
 
     def accept_part(self, life, _step):
         """With one click."""

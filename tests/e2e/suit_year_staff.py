@@ -188,6 +188,7 @@ class Office:
         lateness = ({"delay": "不计，另有违约责任", "late_rate": f"年利率{LATE_PER_CENT}%"}
                     if debt.has_penalty else {"delay": "照计"})
         self.press_judged(loan, "settlement", penalty="0", compound="0", runs="不再计息",
+                          fee=yuan(loan.suit.halved_fee),
                           instalments="\n".join(f"{day} {yuan(fen)}" for day, fen in lines),
                           on_default="其余各期一并到期" if "broken settlement" in loan.detours
                           else "只能执行到期的各期", **lateness)
@@ -207,13 +208,14 @@ class Office:
         """The first instance gives a bank that is to appeal no penalty interest."""
         suit = loan.suit
         if "appeal" in loan.detours:
-            self.press_judged(loan, "judgment", penalty=yuan(suit.claim.penalty * suit.is_final))
+            self.press_judged(loan, "judgment", fee=yuan(suit.halved_fee),
+                              penalty=yuan(suit.claim.penalty * suit.is_final))
         elif loan.gets_data:
             assert until(lambda: self.has_court_part(loan)), "the court's operative part comes"
             self.press_judged(loan, "judgment")
             self.done["accepted operative part"] += 1
         else:
-            self.press_judged(loan, "in_full")
+            self.press_judged(loan, "judgment", fee=yuan(suit.halved_fee))
         if suit.is_final or "appeal" not in loan.detours:
             loan.debt = JudgedDebt(loan.note, suit)
         suit.awarded = suit.claim.total - (0 if loan.debt else suit.claim.penalty)

@@ -11,6 +11,7 @@ from support.bank.case_commands import OVERDUE, PASSWORDS, CaseCommands, run_wit
 from support.callers import beijing_today
 from support.consortium import Checks, Consortium, free_ports
 from support.court.court_services import CourtServices, filing_statuses
+from support.court.judgment_files import make_court_pdf
 from support.page_client import PageClient
 from support.suits import motions
 from support.suits.motions import BankStaffClient
@@ -131,8 +132,7 @@ def check_motion_papers(yu, auditor, suit, check):
 def check_counter_suits(yu, auditor, draft, check):
     """The first suit was drafted here, and the second is known only from manual entries."""
     shown = yu.must_send(f"suits/{draft}")
-    contract, proof = shown["suit"]["contract"]["no"], yu.must_send(
-        f"suits/{draft}/papers/head.pdf")
+    contract, proof = shown["suit"]["contract"]["no"], make_court_pdf(["送达回证"])
     for serial, choice in (901, draft), (902, "另一件"):
         suit = choice
         numbers = {"accepted": f"（2026）示0101民初{serial}号",

@@ -190,6 +190,28 @@ def check_orders(w, case):
             and case.debt()["owed"]["principal"] == "100000.00", answer)
 
 
+def check_late_paper(w, case):
+    """The entered orders have 100,000, and the judgment that is uploaded afterwards 20,000."""
+    def paper(number):
+        return make_court_pdf([
+            "示范县人民法院", "民事判决书", number, "原告：示范银行。", "判决如下：",
+            "被告石青禾于本判决生效后十日内归还原告本金20000元。", "如不服本判决，可以上诉。"])
+
+    route, reading = f"{case.path}/judged", f"{case.path}/judged/reading"
+    refused = w.yu.send(route, {"act": "paper"}, proof=paper("（2025）示0101民初78号"))
+    w.check("another case's judgment is refused", refused[0] == 400 and "案号" in str(refused),
+            refused)
+    read = w.yu.must_send(reading, {"act": "judgment"}, proof=paper(NUMBER))["paper_form"]
+    w.check("a paper is read without being stored", "stopped" not in case.debt()
+            and [one["field"] for one in read["reasons"]][:1] == ["principal"], read)
+    w.yu.must_send(route, {"act": "paper"}, proof=paper(NUMBER))
+    form = w.yu.must_send(reading, {"act": "judgment"})
+    known = {field["key"]: field.get("known") for field in form["fields"]}
+    w.check("a stored paper stops the sum, and fills the form beside it", "stopped" in case.debt()
+            and known["principal"] == "20000.00"
+            and "20000" in pdf_text(w.yu.must_send(form["paper"].removeprefix("/api/"))), form)
+
+
 def check_released(w, case):
     """A release stored the entries, but no row."""
     w.chain.stop("bank")
@@ -223,6 +245,7 @@ def main():
         second.win()
         check_released(w, second)
         check_orders(w, second)
+        check_late_paper(w, second)
     check.finish()
 
 

@@ -11,6 +11,7 @@ import threading
 from support.bank.case_commands import PASSWORDS, CaseCommands
 from support.case_system_events import decide_motion
 from support.consortium import SKIPPED, Checks, Consortium, free_ports
+from support.court.judgment_files import make_court_pdf
 from support.robots import filing_site
 from support.robots.filing_site import (
     CourtFilingSite, RobotProcesses, answer_captchas, draft_and_approve_suits, filings_by_reference,
@@ -24,7 +25,7 @@ filing_site.SUITS = 2
 
 check = Checks()
 ROBOT_S = motions.WAIT_S = 600
-PROOF = b"%PDF-1.4\n%%EOF\n"
+PROOF = make_court_pdf(["送达回证"])
 LOST = {"do": "drop_answer", "system": "filing", "at": "POST /wsla/later", "times": 1}
 
 

@@ -243,8 +243,7 @@ def check_mediation(w, loan, judge):
         **known, **form.get("with", {}), "act": "settlement", "penalty": "0", "compound": "0",
         "runs": "不再计息", "delay": "照计", "on_default": "只能执行到期的各期",
         "interest": "1234.56", "liable.2": "连带责任",
-        "instalments": f"{w.date_in_days(10)} 1234.56\n{w.date_in_days(90)} {known['principal']}"},
-                      proof=pdf)
+        "instalments": f"{w.date_in_days(10)} 1234.56\n{w.date_in_days(90)} {known['principal']}"})
     until(lambda: {"instalment",
                    "settlement_instalment"} & set(loan.officer_todos()) == {"instalment"})
     w.check("nor does its sum reach the phone", "owed" not in loan.phone.ask(loan.path))

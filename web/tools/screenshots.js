@@ -244,7 +244,7 @@ const takeJudgment = async (suit) => {
   await enter('filed')
   await enter('decided', { days: '10' })
   await enter('decision_served', { party: '本行' })
-  await call(officer, `${path}/judged`, { act: 'in_full' }, scan)
+  await call(officer, `${path}/judged`, { act: 'in_full' })
   await officer.goto(`/${path}`)
   await take('suit-deadlines', officer, [officer.locator('a[href$="motion=appeal"]')])
   await take('suit-judgment', officer, [officer.locator('.stage table')], {

@@ -21,6 +21,21 @@ bool paper_form_request_is_released(const json_t *request)
     return paper_form_is_blank(json_object_get(request, "beside_paper"));
 }
 
+bool paper_form_request_is_statement(const json_t *request)
+{
+    return !paper_form_is_blank(json_object_get(request, "by_statement"));
+}
+
+json_t *paper_form_untouched_request(const json_t *fields, enum paper_request_age age)
+{
+    json_t *request = json_object();
+    JSON_EACH(field, fields)
+        if (age == REQUEST_IS_RELEASED || !json_member_bool(field, "is_superseded"))
+            json_object_set(request, json_member_str(field, "key"),
+                            json_object_get(field, "known"));
+    return request;
+}
+
 /* --- completing a released request ------------------------------------------------------------ */
 
 /* A sum of 0 is an answer, which the paper can contradict. */
@@ -191,8 +206,8 @@ static bool lacks_days(const struct paper_form *f, const struct operative_part *
 
 static enum paper_mark mark_of(const struct paper_form *f, const json_t *request)
 {
-    const bool is_statement = paper_form_request_is_released(request) ||
-                              !paper_form_is_blank(json_object_get(request, "by_statement"));
+    const bool is_statement =
+        paper_form_request_is_released(request) || paper_form_request_is_statement(request);
     if (f->is_equal) return MARK_EQUAL;
     if (paper_form_is_readable(f)) return MARK_CHECKED;
     return f->has_paper && !is_statement ? MARK_CHECKED : MARK_UNCOMPARED;

@@ -42,7 +42,13 @@ json_t *paper_form_json(const struct paper_form *f, const struct form *form,
                         const struct operative_part *typed);
 
 /* A released request lacks the member `beside_paper`. It has at most a general reason. */
-bool        paper_form_request_is_released(const json_t *request);
+bool paper_form_request_is_released(const json_t *request);
+/* Whether the person has only taken over the statement's answers. */
+bool paper_form_request_is_statement(const json_t *request);
+/* Returns the initial values of the declared `fields` as a new request. A released program sends
+ * the superseded fields too. */
+enum paper_request_age { REQUEST_IS_CURRENT, REQUEST_IS_RELEASED };
+json_t     *paper_form_untouched_request(const json_t *fields, enum paper_request_age age);
 /* Returns a copy of the request, for the form to read. What a released request leaves out is
  * added from the paper. NULL: out of memory. */
 json_t     *paper_form_complete_request(const struct paper_form *f, const json_t *request);

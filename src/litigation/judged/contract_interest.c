@@ -104,11 +104,21 @@ static const char *fill_first_days(const struct contract_interest *c, struct ope
     return NULL;
 }
 
-/* A judgment that leaves out the principal that is not yet due awards only overdue principal. */
+/* A judgment that leaves out the principal that is not yet due awards only overdue principal. A
+ * released request may not name that rest. Less principal of a loan that fell due in instalments is
+ * then taken to be the part that was due, and the history asks for the rest. */
+static bool awards_only_due_principal(const struct contract_interest *c,
+                                      const struct operative_part    *p)
+{
+    if (p->not_due >= 0) return p->not_due > 0;
+    return c->rate < 0 && p->sums.principal < c->claimed.principal;
+}
+
 static bool begins_within_term(const struct contract_interest *c, const struct operative_part *p,
                                const struct interest_period *row)
 {
-    return p->not_due <= 0 && interest_period_first_day(row, p->counted_until) < c->overdue_from;
+    return !awards_only_due_principal(c, p) &&
+           interest_period_first_day(row, p->counted_until) < c->overdue_from;
 }
 
 /* A period at the contract's rates that begins within the loan's term becomes two. */

@@ -99,20 +99,20 @@ static const char *find_first_title(const char *text, enum paper_title *out)
 
 /* Copies the title of a paper that is no decision: a short line near the top, above any line that
  * names a decision. */
-static void copy_other_title(struct bytes pages, char out[PAPER_TITLE_SIZE])
+static void copy_other_title(struct bytes pages, char out[OTHER_TITLE_SIZE])
 {
     static const char *const endings[] = {
         "通知书", "告知书", "决定书", "申请书", "确认书", "协议书", "证明书", "证明", "起诉状",
         "上诉状", "答辩状", "传票",   "笔录",   "回证",   "公告",   "支付令", "合同", "函"};
     for (int lines = 0; pages.n > 0 && lines < TITLE_LINES_MAX;) {
-        char             line[2 * PAPER_TITLE_SIZE];
+        char             line[2 * OTHER_TITLE_SIZE];
         enum paper_title title;
         const size_t     end = bytes_find(pages, '\n');
         copy_normalised_text(bytes_slice(pages, 0, end), line, sizeof line);
         pages = bytes_slice(pages, end < pages.n ? end + 1 : end, pages.n);
         const size_t n = strlen(line);
         lines += n > 0;
-        for (size_t i = 0; i < COUNT_OF(endings) && n < PAPER_TITLE_SIZE; i++) {
+        for (size_t i = 0; i < COUNT_OF(endings) && n < OTHER_TITLE_SIZE; i++) {
             if (!bytes_ends(bytes_str(line), bytes_str(endings[i]))) continue;
             memcpy(out, line, n + 1);
             return;
@@ -126,8 +126,8 @@ static void copy_other_title(struct bytes pages, char out[PAPER_TITLE_SIZE])
 struct judgment_heading judgment_heading_read(struct bytes pages)
 {
     static const char *const body_words[] = {"原告", "被告", "申请人", "上诉人", "本院"};
-    struct judgment_heading head = {0};
-    char                    text[HEAD_SIZE];
+    struct judgment_heading  head = {0};
+    char                     text[HEAD_SIZE];
     copy_normalised_text(pages, text, sizeof text);
     const size_t stamps = find_numbered_title(text);
     for (size_t i = 0; i < COUNT_OF(body_words); i++) {

@@ -4,12 +4,12 @@
 #pragma once
 #include "base/bytes.h"
 
-enum { PAPER_NUMBER_SIZE = 128, PAPER_TITLE_SIZE = 96, PAPER_OPENING_SIZE = 16 * 1024 };
+enum { PAPER_NUMBER_SIZE = 128, OTHER_TITLE_SIZE = 96, PAPER_OPENING_SIZE = 16 * 1024 };
 enum paper_title { TITLE_OTHER, TITLE_JUDGMENT, TITLE_RULING, TITLE_MEDIATION };
 struct judgment_heading {
     enum paper_title title;
     /* The title of a paper that is no decision, such as 传票 (summons), or "". */
-    char             other_title[PAPER_TITLE_SIZE];
+    char             other_title[OTHER_TITLE_SIZE];
     /* The heading says 草稿 (draft), or the text has a gap marked 【请补充】 (please complete). */
     bool             is_draft;
     /* The case number, with half-width brackets and digits and without blanks; "" if there is

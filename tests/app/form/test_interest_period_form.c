@@ -273,12 +273,15 @@ static void the_penalty_rate_begins_when_the_principal_is_due(void **state)
         assert_int_equal(o.part.periods.all[1].from, declared.overdue_from);
         assert_int_equal(o.part.periods.all[1].rate.fixed_rate, declared.penalty_rate);
     }
-    DEFER(typed_order_fini) struct typed_order due = {0};
-    assert_true(type_order("'principal':'80000','counted_until':'2025-12-01'" SIMPLE, &due));
-    due.part.not_due = 22000000;
-    assert_null(contract_interest_fill(&instalments, &due.pool, &due.part));
-    assert_int_equal(due.part.periods.n, 1);
-    assert_int_equal(due.part.periods.all->rate.fixed_rate, instalments.penalty_rate);
+    /* A released request does not name the principal that is not yet due. */
+    for (const int64_t *rest = (const int64_t[]){22000000, -1, 0}; *rest != 0; rest++) {
+        DEFER(typed_order_fini) struct typed_order due = {0};
+        assert_true(type_order("'principal':'80000','counted_until':'2025-12-01'" SIMPLE, &due));
+        due.part.not_due = *rest;
+        assert_null(contract_interest_fill(&instalments, &due.pool, &due.part));
+        assert_int_equal(due.part.periods.n, 1);
+        assert_int_equal(due.part.periods.all->rate.fixed_rate, instalments.penalty_rate);
+    }
 }
 
 int main(void)

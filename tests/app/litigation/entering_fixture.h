@@ -5,9 +5,10 @@
 
 #include "app/litigation/life_fixture.h"
 #include "app/litigation/deadline/enter_deadline_event.h"
+#include "app/text_pdf.h"
 #include "host/json_object_builder.h"
 
-#define SCAN BYTES_LIT("%PDF-1.7 a")
+#define SCAN text_pdf_receipt()
 
 struct desk {
     struct test_loan loan;

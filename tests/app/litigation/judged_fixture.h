@@ -5,9 +5,11 @@
 
 #include "app/litigation/judged/enter_judgment_details.h"
 #include "app/litigation/judged/judgment_debt_summary.h"
+#include "app/litigation/judged/officer_form.h"
 #include "app/litigation/sued_fixture.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/loan_history.h"
+#include "host/json_type_conversions.h"
 
 #define SUIT                                                                                       \
     "{'notes':[{'no':'JJ-1'}],'claim':{'cutoff':'2025-03-01'},'result':{'principal':'100000.00',"  \
@@ -28,6 +30,7 @@ struct judged_desk {
     char                         record[ENTRY_ID_SIZE + 1], why[1024]; /* of the last step */
     struct loan_history         *history;
     json_t                      *settings;
+    struct bytes                 scan; /* the file that try_step sends along */
     struct judgment_debt_summary debt; /* its suit is NULL if nothing is decided */
 };
 typedef enum gz_err (*judged_step)(struct judgment_entry_request *x);
@@ -76,7 +79,15 @@ static inline struct judged_desk open_desk(void **state, const char *today, cons
     return d;
 }
 
-/* As a page sends it: what stands in the form of a part, but for what is typed. */
+static inline struct decided_suit_context suit_of(const struct judged_desk *d)
+{
+    const struct litigation_context l = litigation_of(d);
+    return (struct decided_suit_context){d->sued.suit.reference, d->history, &d->debt,
+                                         day_of_text(d->today),  l.bank,     l.db};
+}
+
+/* As a page sends it: what stands in the form of a part, but for what is typed. In a first entry
+ * without the court's data or a readable paper, the officer types the whole court fee. */
 static inline enum gz_err try_step(struct judged_desk *d, judged_step step, const char *typed)
 {
     DEFER(buf_fini) struct buf      why = {0};
@@ -88,12 +99,17 @@ static inline enum gz_err try_step(struct judged_desk *d, judged_step step, cons
     read_debt(d);
     struct judgment_entry_request x = {
         .by = {&d->sued.loan.b->f.bank, d->sued.loan.b->f.db, &d->officer, &permit, clock_now()},
-        .suit = {d->sued.suit.reference, d->history, &d->debt, day_of_text(d->today)},
+        .suit = suit_of(d),
+        .scan = d->scan,
         .loan_id = d->sued.suit.matter_id,
         .form = said,
         .why = &why};
+    bool is_readable = false;
     DEFER(json_unref)
-    json_t *form = judgment_form_fields_json(define_operative_part_form, &x.suit);
+    json_t *form = officer_form_fields(&x.suit, DECIDED_BY_JUDGMENT, &is_readable);
+    if (!is_readable && json_object_get(said, "fee") == NULL && d->debt.suit->court_part == NULL &&
+        judgment_last_entered_operative_part(d->history, x.suit.reference) == NULL)
+        json_object_set_new(said, "fee", json_of_money(money_of_fen(d->debt.claim.sums.fee)));
     json_array_foreach(form, i, field)
         if (json_object_get(said, json_member_str(field, "key")) == NULL)
             if (json_object_get(field, "is_superseded") == NULL)

@@ -157,7 +157,7 @@ def check_judgment_shown(chain: Any, staff: BankJsonClient, reference: str,
     act = next(a for stage in stages for a in stage["acts"] if a["key"] == "judgment")
     known = {field["key"]: field["known"] for field in act["fields"] if field.get("known")}
     answer = staff.ask(f"suits/{reference}/judged", {
-        **known, "act": "judgment", "principal": "5000.00", "not_due": "0",
+        "days": "10", **known, "act": "judgment", "principal": "5000.00", "not_due": "0",
         "liable.2": "不承担责任"})
     assert "record" in answer, answer
     given = staff.ask(f"suits/{reference}/judged")["debt"]

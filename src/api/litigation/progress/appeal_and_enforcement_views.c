@@ -206,7 +206,8 @@ static void add_enforcement_decision_prompt(const struct post_judgment_context *
     } else if (is_waived) post_judgment_stage_set_status(stage, "wait", "本行决定不申请", NULL);
     else if (row != NULL && row->waits_for_review)
         post_judgment_stage_set_status(stage, "info", "不申请，待复核", NULL);
-    else if (debt->unknown_days & (UNKNOWN_EFFECT | UNKNOWN_PAY_BY))
+    else if ((debt->unknown_days & UNKNOWN_EFFECT) ||
+             (is_due && (debt->unknown_days & UNKNOWN_PAY_BY)))
         post_judgment_stage_set_status(stage, "warn", is_due ? "履行期限不详" : "生效日不详", NULL);
     else if (is_due)
         post_judgment_stage_set_status(
@@ -214,7 +215,7 @@ static void add_enforcement_decision_prompt(const struct post_judgment_context *
     else
         post_judgment_stage_set_status(
             stage, "wait", debt->calculated.is_in_force ? "履行期未届满" : "尚未生效", NULL);
-    if (from == 0 && debt->decision_kind == DECIDED_BY_SETTLEMENT)
+    if (debt->calculated.effective_on.year == 0 && debt->decision_kind == DECIDED_BY_SETTLEMENT)
         post_judgment_stage_add_text(
             stage, json_string("调解书自最后一方签收起生效：法院未告知的，请在“期限”中登记。"));
     if (!is_due) return;
@@ -223,7 +224,9 @@ static void add_enforcement_decision_prompt(const struct post_judgment_context *
         post_judgment_stage_add_text(
             stage,
             json_string("贷款账面已结清，不再提醒。判决中尚未履行的部分，两年内仍可申请执行。"));
-    if (debt->operative_part != NULL)
+    if (debt->operative_part != NULL && from == 0 && debt->suit->judged.balance == NULL)
+        post_judgment_stage_add_text(stage, json_string(UNKNOWN_DAYS_TO_PAY_ADVICE));
+    else if (debt->operative_part != NULL)
         add_link_to_draft_a_motion(
             o, "enforcement",
             (struct ui_action_button){.name = "申请执行", .is_primary = !is_waived}, stage);

@@ -9,6 +9,7 @@
 #include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/deadline/enter_deadline_event.h"
+#include "app/litigation/history/received_decision.h"
 #include "app/litigation/history/manual_loan_events.h"
 #include "app/litigation/history/manual_event_forms.h"
 #include "app/litigation/history/suit_progress.h"
@@ -230,6 +231,9 @@ static json_t *button_to_enter_event_json(const struct deadline_action_context *
          .hint = old == NULL ? NULL : "未上传时沿用原文件。"},
         {"reason", old == NULL ? "说明" : "理由", .is_optional = old == NULL,
          .hint = old != NULL || form->needs_scan ? NULL : "无证明材料的，请写明信息来源。"},
+        received_decision_comes_with(loan_event_kind_from_name(bytes_str(form->event)))
+            ? (struct form_field)RECEIVED_DECISION_REASON_FIELD
+            : (struct form_field){0},
         {0}};
     if (corrected != NULL) json_member_set(with, "replaces", bytes_str(corrected->record));
     return ui_action_button_json(&(struct ui_action_button){

@@ -8,6 +8,7 @@
 #include "app/litigation/judged/balance_entry.h"
 #include "app/litigation/judged/correction_entry.h"
 #include "app/litigation/judged/agreement_entry.h"
+#include "app/litigation/judged/officer_form.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/json_object_builder.h"
@@ -51,7 +52,7 @@ static enum gz_err load_decided_suit(const struct litigation_pages_context *p,
 static struct decided_suit_context decided_suit_context_of(const struct decided_suit_request *c)
 {
     return (struct decided_suit_context){c->suit.reference, c->loan.history, &c->debt,
-                                         c->loan.today};
+                                         c->loan.today,     c->l->bank,      c->l->db};
 }
 
 static json_t *full_win_json(const struct judgment_debt_summary *debt)
@@ -88,8 +89,9 @@ static const struct decided_suit_action {
 } judged_acts[] = {
     {"in_full", "已登记：全部支持。", enter_judgment_granting_full_claim},
     {"upheld", "已登记：维持原判。", enter_judgment_upheld_on_appeal},
-    {"judgment", "判项已登记，欠款已据此计算。", enter_judgment},
-    {"settlement", "调解书已登记，欠款已据此计算。", enter_court_settlement},
+    {"judgment", "判项已登记。", enter_judgment},
+    {"settlement", "调解书已登记。", enter_court_settlement},
+    {"paper", "文书已上传。", enter_decision_paper},
     {"correction", "补正裁定已登记，请对照裁定核对判项。", correction_entry_enter},
     {"transfer", "已登记。与核心系统报送的还款可能重复的，请按提示核对。",
      enter_received_enforcement_money},
@@ -105,37 +107,66 @@ static const struct decided_suit_action {
     {"take_back", "已撤销，原记录保留。", revoke_judgment_entry},
 };
 
+static bool asks_for_act(const struct page_call *call, const char *name)
+{
+    return json_member_is(call->body, "act", name);
+}
+
+static enum gz_err begin_entry(const struct decided_suit_request *c, struct page_call *call,
+                               struct judgment_entry_request *out)
+{
+    *out = (struct judgment_entry_request){
+        .by = {c->l->bank, c->l->db, &call->who, &call->permit, call->now},
+        .suit = decided_suit_context_of(c),
+        .loan_id = c->loan.facts.matter_id,
+        .form = call->body,
+        .why = &call->why};
+    if (!c->is_judged)
+        return refuse(&call->why, GZ_CONFLICT,
+                      "本案尚无判决或调解书：已收到的，请先在“期限”中登记");
+    return read_form_field_upload(call, "proof", &out->scan);
+}
+
 static enum gz_err post_decided_suit_action(void *ctx, struct page_call *call, json_t **answer)
 {
     DEFER(decided_suit_request_fini) struct decided_suit_request c = {0};
     const struct decided_suit_action                            *act = judged_acts;
     TRY(load_decided_suit(ctx, call, &c));
-    while (act < judged_acts + COUNT_OF(judged_acts) &&
-           !json_member_is(call->body, "act", act->action_name))
+    while (act < judged_acts + COUNT_OF(judged_acts) && !asks_for_act(call, act->action_name))
         act++;
     if (act == judged_acts + COUNT_OF(judged_acts))
         return refuse(&call->why, GZ_MALFORMED,
-                      "请写明 act：in_full、upheld、judgment、settlement、transfer、"
+                      "请写明 act：in_full、upheld、judgment、settlement、paper、transfer、"
                       "correction、agreement、same、apart、for_remainder、"
                       "lead、stop、no_change、balance、approve_balance、take_back");
-    if (!c.is_judged)
-        return refuse(&call->why, GZ_CONFLICT,
-                      "本案尚无判决或调解书：已收到的，请先在“期限”中登记");
-    struct judgment_entry_request x = {
-        .by = {c.l->bank, c.l->db, &call->who, &call->permit, call->now},
-        .suit = decided_suit_context_of(&c),
-        .loan_id = c.loan.facts.matter_id,
-        .form = call->body,
-        .why = &call->why};
-    TRY(read_form_field_upload(call, "proof", &x.scan));
+    struct judgment_entry_request x;
+    TRY(begin_entry(&c, call, &x));
     TRY(act->run(&x));
     c.l->on_new_records(c.l->ctx);
     return json_assign_or_fail_if_null(
         answer, json_pack("{s:s, s:s}", "says", act->success_message, "record", x.record));
 }
 
+static enum gz_err post_reading(void *ctx, struct page_call *call, json_t **answer)
+{
+    DEFER(decided_suit_request_fini) struct decided_suit_request c = {0};
+    DEFER(officer_form_fini) struct officer_form                 f = {0};
+    struct judgment_entry_request                                x;
+    const bool is_agreed = asks_for_act(call, "settlement");
+    TRY(load_decided_suit(ctx, call, &c));
+    if (!is_agreed && !asks_for_act(call, "judgment"))
+        return refuse(&call->why, GZ_MALFORMED, "请写明 act：judgment、settlement");
+    TRY(begin_entry(&c, call, &x));
+    TRY(judgment_request_open_form(&x, is_agreed ? DECIDED_BY_SETTLEMENT : DECIDED_BY_JUDGMENT,
+                                   &f));
+    TRY(json_assign_or_fail_if_null(answer, officer_form_json(&f, call->body)));
+    json_object_set_new(*answer, "paper", post_judgment_paper_address(&x.suit, f.stored_paper));
+    return GZ_OK;
+}
+
 const struct page_route decided_suit_page_routes[] = {
     {"GET /api/suits/{id}/judged", get_decided_suit},
     {"POST /api/suits/{id}/judged", post_decided_suit_action},
+    {"POST /api/suits/{id}/judged/reading", post_reading},
 };
 const size_t decided_suit_page_routes_n = COUNT_OF(decided_suit_page_routes);

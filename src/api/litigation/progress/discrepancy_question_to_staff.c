@@ -52,7 +52,7 @@ static const struct discrepancy_question_wording {
     [CHECK_SETTLED] = {"结清欠款的登记待复核", "请复核人对照凭证确认；登记有误的，请更正或撤销。",
                        VERIFY_ACT},
     [CHECK_OPERATIVE_PART] =
-        {"登记的判项与法院的判项数据不一致",
+        {"登记的判项待复核",
          "现按本行的登记计算。请复核人对照文书确认，以文书为准；登记有误的，请更正。", VERIFY_ACT},
     [CHECK_OTHER_BORROWER] =
         {"同一合同编号下有另一借款人",

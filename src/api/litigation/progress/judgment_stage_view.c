@@ -5,13 +5,16 @@
 #include "api/litigation/progress/post_judgment_stage_views.h"
 #include "app/litigation/history/agreed_repayment_plan.h"
 #include "app/litigation/history/operative_part_from_court.h"
+#include "app/litigation/history/paper_doubts.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/history/unknown_days.h"
 #include "app/litigation/judged/correction_entry.h"
 #include "app/litigation/judged/enforcement_requests.h"
+#include "app/litigation/judged/officer_form.h"
 #include "app/operative_part_json.h"
 #include "base/beijing.h"
 #include "base/text.h"
+#include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "store/litigation/court_document.h"
@@ -231,7 +234,8 @@ static void add_edit_history_of_operative_part(const struct post_judgment_contex
     json_object_set_new(stage->json, "story", story);
 }
 
-static void add_button_to_enter_operative_part(const struct post_judgment_context *o,
+/* Returns whether the form was filled from a paper. */
+static bool add_button_to_enter_operative_part(const struct post_judgment_context *o,
                                                enum decision_document_kind         document_kind,
                                                bool is_main, struct post_judgment_stage *stage)
 {
@@ -259,10 +263,11 @@ static void add_button_to_enter_operative_part(const struct post_judgment_contex
     act.extra_body_fields = JSON_OBJECT_OF(PUT_IF(old != NULL, "replaces", old->record),
                                            PUT("operative", court_operative_part_digest(suit)),
                                            PUT_IF(rulings.n > 0, "rulings", buf_bytes(&rulings)));
-    judgment_form_builder *ask =
-        is_agreed ? define_court_settlement_form : define_operative_part_form;
-    post_judgment_add_action_button(o, stage->actions, act,
-                                    judgment_form_fields_json(ask, &o->suit));
+    bool is_readable = false;
+    if (account_role_allows(o->who, ACT_SUIT_ENTER))
+        act.fields_json = officer_form_fields(&o->suit, document_kind, &is_readable);
+    post_judgment_add_action_button(o, stage->actions, act, act.fields_json);
+    return is_readable;
 }
 
 static void offer_judgment_entry_actions(const struct post_judgment_context *o,
@@ -271,15 +276,16 @@ static void offer_judgment_entry_actions(const struct post_judgment_context *o,
     static const struct ui_action_button in_full = {
         .key = "in_full",
         .name = "全部支持",
-        .says = "判决书主文与上述请求完全一致：包括各项金额、后续利息、各被告的责任，"
-                "且诉讼费由被告向本行支付。"};
+        .says = "判决书主文与上述请求完全一致：包括各项金额、后续利息、各被告的责任。"
+                "诉讼费不计入欠款，履行天数须另行登记。"};
     static const struct ui_action_button upheld = {
         .key = "upheld", .name = "维持原判", .says = "二审未改判：按一审登记的判项计算。"};
     const struct suit_decision_summary j =
         suit_summarise_decision(o->suit.history, o->suit.reference);
     const bool is_agreed = j.document_kind == DECIDED_BY_SETTLEMENT;
-    if (!is_agreed) add_button_to_enter_operative_part(o, DECIDED_BY_JUDGMENT, true, stage);
-    if (may_enter_judgment_granting_full_claim(&o->suit))
+    const bool is_readable =
+        !is_agreed && add_button_to_enter_operative_part(o, DECIDED_BY_JUDGMENT, true, stage);
+    if (!is_readable && may_enter_judgment_granting_full_claim(&o->suit))
         post_judgment_add_action_button(o, stage->actions, in_full, NULL);
     if (may_enter_judgment_upheld_on_appeal(&o->suit))
         post_judgment_add_action_button(o, stage->actions, upheld, NULL);
@@ -288,15 +294,20 @@ static void offer_judgment_entry_actions(const struct post_judgment_context *o,
         add_button_to_enter_operative_part(o, DECIDED_BY_SETTLEMENT, is_agreed, stage);
 }
 
+static bool is_granted_in_full(const struct judgment_debt_summary *debt)
+{
+    return debt->decision_kind != DECIDED_BY_SETTLEMENT && !debt->is_less_than_claimed &&
+           !debt->claim.has_unread_amendment && !debt->claim.lacks_complaint;
+}
+
 static const char *judgment_outcome_label(const struct judgment_debt_summary *debt)
 {
     if (debt->operative_part->further_orders[0] != 0) return "另有判项";
+    if (debt_stop_has_cause(debt->suit, STOP_PAPER_CONTRADICTS)) return "与文书不符";
     if (debt->decision_kind == DECIDED_BY_SETTLEMENT) return "调解结案";
     if (awarded_sums_total(debt->operative_part->sums) == 0) return "未获支持";
-    if ((debt->claim.has_unread_amendment || debt->claim.lacks_complaint) &&
-        !debt->is_less_than_claimed)
-        return "判项已登记";
-    return debt->is_less_than_claimed ? "部分支持" : "全部支持";
+    if (debt->is_less_than_claimed) return "部分支持";
+    return is_granted_in_full(debt) ? "全部支持" : "判项已登记";
 }
 
 /* Returns whether the court refunded its fee after a judgment that charges this fee to the
@@ -331,25 +342,51 @@ static enum gz_err note_position_if_hash_matches(void *ctx, const struct court_d
     return GZ_OK;
 }
 
-static void add_judgment_document_link(const struct post_judgment_context *o,
-                                       const struct court_operative_part  *court_terms,
-                                       struct post_judgment_stage         *stage)
+json_t *post_judgment_paper_address(const struct decided_suit_context *s,
+                                    const struct received_decision    *paper)
 {
-    struct find_document_by_hash_state s = {0};
-    if (text_from_hex(bytes_str(court_terms->decision_digest), s.wanted_hash.b,
-                      sizeof s.wanted_hash.b) == GZ_OK &&
-        court_document_list_metadata(o->db, court_terms->filing_id, note_position_if_hash_matches,
-                                     &s) == GZ_OK &&
-        s.number > 0)
-        json_object_set_new(
-            stage->json, "paper",
-            json_sprintf("/api/filings/papers/%s/%zu", o->suit.reference, s.number));
+    struct find_document_by_hash_state search = {0};
+    if (paper == NULL) return NULL;
+    if (paper->filing_id == 0)
+        return json_sprintf("/api/suits/%s/evidence/%s", s->reference, paper->key);
+    if (text_from_hex(bytes_str(paper->key), search.wanted_hash.b, sizeof search.wanted_hash.b) !=
+            GZ_OK ||
+        court_document_list_metadata(s->db, paper->filing_id, note_position_if_hash_matches,
+                                     &search) != GZ_OK ||
+        search.number == 0)
+        return NULL;
+    return json_sprintf("/api/filings/papers/%s/%zu", s->reference, search.number);
+}
+
+static void add_link_to_paper(const struct decided_suit_context *s,
+                              struct post_judgment_stage        *stage)
+{
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    const struct decision_shelf         shelf = decided_suit_shelf(s);
+    const struct received_decisions     papers =
+        received_decision_list(&shelf, received_decision_instance(&shelf), &pool);
+    POOL_EACH(paper, papers)
+        if (json_object_set_new(stage->json, "paper", post_judgment_paper_address(s, paper)) == 0)
+            return;
+}
+
+/* Says how the part was held against its paper. `entry` is NULL while the court's part waits. */
+static void add_outcome(const struct suit_in_history *suit, const struct judgment_entry *entry,
+                        struct post_judgment_stage *stage)
+{
+    DEFER(wiped_buf_fini) struct buf remarks = {0};
+    const struct operative_part     *marked =
+        entry == NULL ? &suit->court_part->part : paper_doubts_marked_part(suit, entry);
+    json_object_set_new(stage->json, "check_label", json_string(paper_doubts_label(marked)));
+    if (paper_doubts_describe_for_reviewer(suit, entry, &remarks) == GZ_OK)
+        post_judgment_stage_add_text(stage, json_of_bytes_unless_empty(buf_bytes(&remarks)));
 }
 
 static json_t *describe_comparison(const struct operative_part *p)
 {
     if (p->further_orders[0] != 0)
         return json_string("法官确认文书另有判项，系统不计算该部分。请对照文书逐项核对。");
+    if (p->outcome.mark == MARK_CHECKED) return json_string("法官已对照文书逐项核对该判项。");
     if (!p->is_compared)
         return json_sprintf("法院未能将该判项与文书核对一致，请逐项核对。法院的理由：%s",
                             p->reason[0] == 0 ? "未说明" : p->reason);
@@ -376,6 +413,7 @@ static void offer_to_adopt_court_judgment_terms(const struct post_judgment_conte
         post_judgment_stage_add_text(stage, json_sprintf("法院的说明：%s", court_terms->remark));
     if (court_terms->differs_since.year == 0)
         post_judgment_stage_add_text(stage, describe_comparison(&court_terms->part));
+    add_outcome(debt->suit, NULL, stage);
     if (court_terms->part.differences.n > 0)
         json_object_set_new(stage->json, "differences",
                             orders_differences_encode(court_terms->part.differences));
@@ -407,8 +445,7 @@ static json_t *why_judgment_form_not_prefilled(const struct judgment_debt_summar
     if (debt->suit->is_entered)
         return json_string(
             "请对照文书登记，以计算对方当前欠款。历年回款不全的，可在“回款”中核定余额。");
-    return json_sprintf("法院尚未发来判项。请对照文书登记，以计算对方当前欠款。%s",
-                        debt->plan_terms != NULL ? "调解书的分期已按和解方案预填。" : "");
+    return json_string("法院尚未发来判项。请对照文书登记，以计算对方当前欠款。");
 }
 
 static void fill_stage_with_entered_operative_part(const struct post_judgment_context *o,
@@ -423,7 +460,11 @@ static void fill_stage_with_entered_operative_part(const struct post_judgment_co
     const bool is_unchecked = court_operative_part_has_unseen_warning(debt->suit, entry) ||
                               debt_stop_has_cause(debt->suit, STOP_CORRECTION);
     const bool differs = court_terms != NULL && court_terms->differences[0] != 0;
-    const bool is_in_doubt = suit_judgment_is_in_doubt(debt->suit);
+    const bool lacks_days =
+        unknown_days_lack_time_to_pay(o->suit.history, o->suit.reference) && !debt->is_paid;
+    const bool is_unshown_win = is_granted_in_full(debt) &&
+                                !paper_doubts_are_none(paper_doubts_marked_part(debt->suit, entry));
+    const bool is_in_doubt = suit_judgment_is_in_doubt(debt->suit) || lacks_days || is_unshown_win;
     post_judgment_stage_set_status(
         stage, is_less || is_twice || is_due || differs || is_in_doubt ? "warn" : "ok",
         is_due ? "法院判项有变更" : judgment_outcome_label(debt),
@@ -438,6 +479,10 @@ static void fill_stage_with_entered_operative_part(const struct post_judgment_co
         post_judgment_stage_add_text(
             stage, json_string("法院已退还诉讼费，但判项仍登记为全部由被告向本行支付。"
                                "已退还部分不能再向被告主张：请更正判项中的诉讼费。"));
+    if (lacks_days)
+        post_judgment_stage_add_text(stage,
+                                     json_string("履行期限不详：" UNKNOWN_DAYS_TO_PAY_ADVICE));
+    add_outcome(debt->suit, entry, stage);
     add_rows_for_operative_part(&o->suit, debt->operative_part, stage);
     if (entry->has_scan) json_object_set_new(stage->json, "scan", json_string(entry->record));
     add_button_to_enter_operative_part(o, debt->decision_kind, is_due || is_unchecked, stage);
@@ -491,13 +536,13 @@ void post_judgment_fill_judgment_stage(const struct post_judgment_context *o,
                         json_boolean(debt->suit->part_due_on.year != 0 ||
                                      debt_stop_has_cause(debt->suit, STOP_APPEAL_UNSTATED) ||
                                      debt_stop_has_cause(debt->suit, STOP_CORRECTION) ||
+                                     debt_stop_has_cause(debt->suit, STOP_PAPER_CONTRADICTS) ||
                                      debt_stop_has_cause(debt->suit, STOP_PAPER_DIFFERS)));
     if (court_operative_part_has_unseen_warning(debt->suit, NULL))
         post_judgment_stage_add_text(stage, json_string(PART_DIFFERS_WORDS "请以文书为准。"));
     add_appeal_result(&debt->suit->course, stage);
     add_edit_history_of_operative_part(o, stage);
-    if (court_operative_part_digest(debt->suit)[0] != 0)
-        add_judgment_document_link(o, debt->suit->court_part, stage);
+    add_link_to_paper(&o->suit, stage);
     if (debt->claim.has_unread_amendment)
         post_judgment_stage_add_text(
             stage,

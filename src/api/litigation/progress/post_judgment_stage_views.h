@@ -35,6 +35,9 @@ void post_judgment_fill_appeal_stage(const struct post_judgment_context *o,
 void post_judgment_fill_judgment_stage(const struct post_judgment_context *o,
                                        struct post_judgment_stage         *stage);
 
+/* Returns the address of a stored paper as a new string, or NULL. `paper` may be NULL. */
+json_t *post_judgment_paper_address(const struct decided_suit_context *s,
+                                    const struct received_decision    *paper);
 /* Appends the button that marks an event as changing the debt. */
 void    post_judgment_offer_stop(const struct post_judgment_context *o, json_t *actions);
 /* Returns whether the judgment is not yet final and staff have not yet entered what it orders. The

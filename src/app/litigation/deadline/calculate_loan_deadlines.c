@@ -324,6 +324,7 @@ static bool rests_on_unknown_day(const struct loan_history *h, struct date day,
 {
     const unsigned days = unknown_days_of(h, row->suit);
     const int32_t  last = days_since_1970_or_zero(row->last);
+    if (row->code == LAST_DAY_PERFORM) return unknown_days_lack_time_to_pay(h, row->suit);
     if (row->code == LAST_DAY_SLOW) return days & UNKNOWN_APPLICATION;
     if (row->code == LAST_DAY_APPEAL_TRIAL)
         return unknown_days_is_placeholder(h, row->suit, ON(APPEAL_ACCEPTED), row->from);

@@ -6,6 +6,8 @@
 #include "app/litigation/deadline/validate_manual_event.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/history/suit_judgment_state.h"
+#include "app/form/input_form.h"
+#include "app/litigation/history/received_decision.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/loan/loan_claim_calculation.h"
 #include "app/loan/party_named_in_record.h"
@@ -128,11 +130,15 @@ static enum gz_err record_staff_action_on_deadline(struct deadline_action_reques
     return enter_loan_record_by_hand(&x->context, &a, x->record, x->why);
 }
 
+static const char *reason_of_entry(const struct deadline_action_request *x)
+{
+    return json_member_str(x->entry, "reason");
+}
+
 static enum gz_err require_reason_in_entry(const struct deadline_action_request *x)
 {
-    return json_object_get(x->entry, "reason") != NULL
-               ? GZ_OK
-               : refuse(x->why, GZ_MALFORMED, "“理由”未填写：请写明原因");
+    return reason_of_entry(x)[0] != 0 ? GZ_OK
+                                      : refuse(x->why, GZ_MALFORMED, "“理由”未填写：请写明原因");
 }
 
 /* --- entering an event by hand ---------------------------------------------------------------- */
@@ -225,7 +231,7 @@ static enum gz_err require_scan_or_reason(const struct deadline_action_request *
     if (form->needs_scan && x->handed_in_version == 0)
         return refuse(x->why, GZ_MALFORMED,
                       "“证明材料”未上传：该事项关系到权利是否存续，请上传扫描件");
-    if (json_object_get(x->entry, "reason") != NULL) return GZ_OK;
+    if (reason_of_entry(x)[0] != 0) return GZ_OK;
     return refuse(x->why, GZ_MALFORMED, "“证明材料”未上传：无文书的，请在说明中写明信息来源");
 }
 
@@ -387,6 +393,25 @@ bool event_kind_may_be_entered_by_hand(enum loan_event_kind kind)
     return kind < EVENT_KINDS ? kind != EVENT_WAIVED : (ON_ENFORCEMENT_STEPS >> kind & 1) != 0;
 }
 
+/* The reason for a doubted paper joins the entry's own, which staff and reviewers read. */
+static enum gz_err check_attached_decision(const struct deadline_action_request *x,
+                                           const struct loan_event              *event)
+{
+    static const struct form_field fields[] = {RECEIVED_DECISION_REASON_FIELD, {0}};
+    DEFER(form_fini) struct form   form = {.body = x->input};
+    const struct decision_shelf    shelf = {x->context.bank, x->context.db, x->deadlines->history,
+                                            loan_event_text_as_c_string(event->suit)};
+    if (!received_decision_comes_with(event->kind)) return GZ_OK;
+    TRY(form_read(&form, fields, x->why));
+    const char *reason = json_member_str(form.values, PAPER_REASON_KEY);
+    const char *own = reason_of_entry(x);
+    TRY(received_decision_check_proof(&shelf, event->kind, x->scan, reason, x->why));
+    if (reason[0] == 0) return GZ_OK;
+    return json_put(
+        x->entry, "reason",
+        json_sprintf("%s%s" PAPER_REASON_LABEL "：%s", own, own[0] == 0 ? "" : "；", reason));
+}
+
 enum gz_err enter_manual_loan_event(struct deadline_action_request *x)
 {
     DEFER(json_unref) json_t  *typed = json_deep_copy(x->input);
@@ -414,6 +439,7 @@ enum gz_err enter_manual_loan_event(struct deadline_action_request *x)
     event = entered_service_add_period(history, x->entry, event);
     TRY(check_event_is_not_duplicate(x, history, old, &event));
     TRY(require_scan_or_reason(x, form, old));
+    TRY(check_attached_decision(x, &event));
     TRY(check_deadlines_calculable(x, history, &event));
     if (old != NULL) json_member_set(x->entry, "about", bytes_str(old->record));
     if (kind == EVENT_FEE_PAID) add_fee_asked_by_court_to_payment(history, old, x->entry);
@@ -720,6 +746,6 @@ enum gz_err assign_party_to_ambiguous_record(struct deadline_action_request *x)
     TRY(manual_entry_parse_party_and_reason(history, x->input, &x->entry, x->why));
     TRY(require_reason_in_entry(x));
     c.value = json_member_bytes(x->entry, "party");
-    c.reason = json_member_bytes(x->entry, "reason");
+    c.reason = bytes_str(reason_of_entry(x));
     return enter_correction(&x->context, &c, x->record, x->why);
 }

@@ -159,8 +159,8 @@ enum gz_err defendant_debt_set_judgment_fields(const struct defendant_judgment_d
                          ? json_null()
                          : json_of_money(money_of_fen(now->claim.total))),
         PUT("fee", money_of_fen(now->operative_part->sums.fee)),
-        PUT("pay_by",
-            now->calculated.is_in_force ? json_of_date(now->calculated.pay_by) : json_null()),
+        PUT("pay_by", now->calculated.is_in_force ? json_of_date_or_null(now->calculated.pay_by)
+                                                  : json_null()),
         PUT_IF(!is_freed && now->suit->waived_fen > 0, "remitted",
                money_of_fen(now->suit->waived_fen)));
     json_t *members =

@@ -31,6 +31,8 @@ const struct debt_stop_wording debt_stop_wordings[STOP_CAUSES] = {
     [STOP_EARLY_SERVICE] = {"early_service", "公告送达的日期或生效日过早"},
     [STOP_PAY_BY_UNKNOWN] = {"pay_by_unknown", "履行期限届满日不详"},
     [STOP_OTHER_BORROWER] = {"other_borrower", "同一合同编号下有另一借款人的记录"},
+    [STOP_PAPER_CONTRADICTS] = {"paper_contradicts", "文书与登记的判项不符"},
+    [STOP_SUPPLIED_VALUE] = {"supplied_value", "判项有未经核对的内容"},
     [STOP_MARKED] = {"marked", "有影响欠款的事项"},
     [STOP_EARLIER_MONEY] = {"earlier_money", "核定基准日及此前的回款有变化"},
     [STOP_NEWER_PART] = {"newer_part", "核定余额后判项有变更"}};
@@ -76,6 +78,7 @@ bool debt_stop_are_all_old(const struct suit_in_history *suit)
 
 bool debt_stop_needs_fact(const struct debt_stop *stop)
 {
+    if (stop->cause == STOP_PAY_BY_UNKNOWN) return strcmp(stop->source, STOP_SOURCE_DAYS) == 0;
     return stop->cause == STOP_EFFECT_UNKNOWN || stop->cause == STOP_OTHER_BORROWER;
 }
 

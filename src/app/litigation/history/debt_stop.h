@@ -32,6 +32,8 @@ enum debt_stop_cause {
     STOP_EARLY_SERVICE = 20,     /* the decision's publication leaves its effect in doubt */
     STOP_CORRECTION = 21,        /* a correcting ruling that the data lack (later_papers.h) */
     STOP_NEWER_DATA = 22,        /* the court has sent or struck data since the part was entered */
+    STOP_PAPER_CONTRADICTS = 23, /* the paper contradicts a value, and nobody gave a reason */
+    STOP_SUPPLIED_VALUE = 24,    /* nobody has seen a value that was read from the paper */
     STOP_CAUSES
 };
 struct debt_stop {
@@ -67,6 +69,8 @@ enum gz_err debt_stop_finish_history(struct loan_history *h);
 const struct debt_stop *debt_stop_first(const struct suit_in_history *suit, struct date day);
 bool debt_stop_has_cause(const struct suit_in_history *suit, enum debt_stop_cause cause);
 bool debt_stop_are_all_old(const struct suit_in_history *suit);
+/* The source of a STOP_PAY_BY_UNKNOWN for an operative part without days for payment. */
+#define STOP_SOURCE_DAYS "days"
 /* Whether only the missing fact itself ends the stop, and neither a reviewer's word nor a balance.
  */
 bool debt_stop_needs_fact(const struct debt_stop *stop);

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "app/litigation/history/operative_part_from_court.h"
+#include "app/litigation/history/received_decision.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/history/unknown_days.h"
 #include "app/litigation/suit/court_name.h"
@@ -188,6 +189,7 @@ static enum gz_err add_filed_suit_to_history(struct suit_as_filed *on_file, cons
         const struct bytes copy = bytes_str(pool_copy_string(&history->pool, *number));
         POOL_APPEND(&history->pool, suit->declaration.notes, &copy);
     }
+    received_decision_add_from_docket(on_file, history, suit);
     TRY(court_operative_part_add_to_suit(on_file, history, suit));
     stop_for_early_service(&on_file->status.progress.docket, history, suit);
     return docket_events_add_for_suit(on_file, VIEWPOINT_OF_BANK, history);

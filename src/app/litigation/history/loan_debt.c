@@ -4,6 +4,7 @@
 #include "app/litigation/history/stopped_debt.h"
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/unknown_days.h"
 #include "base/wiped_buf.h"
 #include "litigation/deadline/deadline_calculation.h"
 #include "litigation/judged/debt_calculation_steps.h"
@@ -165,9 +166,10 @@ static enum gz_err calculate_judgment_debt(const struct loan_history        *h,
     const enum gz_err               e = judgment_effective_dates_of(&q, &memory, &effective_dates);
     if (e != GZ_OK) return e == GZ_MALFORMED ? GZ_CORRUPT : e;
     const int32_t all = find_bankruptcy_day(h, NULL), own = find_bankruptcy_day(h, scope.party);
+    const bool    has_last_day = !unknown_days_lack_time_to_pay(h, scope.suit);
     *d = (struct loan_debt){.sums = no_sums,
                             .effective_on = effective_dates.effective_on,
-                            .pay_by = effective_dates.pay_by,
+                            .pay_by = has_last_day ? effective_dates.pay_by : (struct date){0},
                             .is_in_force = effective_dates.effective_on.year != 0 &&
                                            days_since_1970_or_zero(effective_dates.effective_on) <=
                                                days_since_1970_or_zero(day)};
@@ -184,7 +186,7 @@ static enum gz_err calculate_judgment_debt(const struct loan_history        *h,
         terms.awarded[OWED_COURT_FEE] = court_fee_paid_by_bearers(suit, day);
     terms.stopped_on = at.stopped_on;
     terms.bankrupt_on = all == 0 || (own != 0 && own < all) ? own : all;
-    terms.pay_by = d->is_in_force ? days_since_1970_or_zero(d->pay_by) : OWED_NEVER;
+    terms.pay_by = d->is_in_force ? days_since_1970_or_zero(effective_dates.pay_by) : OWED_NEVER;
     terms.interest_until = d->interest_until = last_day_of_interest(suit, effective_dates);
     d->basis = part->document_kind == DECIDED_BY_SETTLEMENT ? DEBT_SETTLEMENT : DEBT_JUDGMENT;
     d->sums = judgment_debt_with_calculation_steps(&terms, suit->judged.recoveries,
@@ -201,7 +203,7 @@ static enum gz_err calculate_judgment_debt(const struct loan_history        *h,
         d->interest_until = 0;
     }
     d->is_estimate = is_debt_estimated(&terms, &d->sums, days_since_1970_or_zero(day));
-    if (d->is_in_force) d->pay_by = date_of_days(d->sums.pay_by);
+    if (d->is_in_force && has_last_day) d->pay_by = date_of_days(d->sums.pay_by);
     return GZ_OK;
 }
 

@@ -36,8 +36,8 @@ struct suit_in_history {
     const char *settlement_signature_record; /* the newest signing's ID, or NULL; not cached */
     struct court_payment_period court_payment_period;
     struct optional_amount      difference; /* unpaid after enforcement, as a reviewer confirmed */
-    /* The remaining fields are set only for a decided suit. */
-    json_t *judgment_json; /* owns the JSON of the entries that staff made about the judgment */
+    struct received_decisions  *papers;     /* received_decision.h; NULL if none; not cached */
+    json_t *judgment_json; /* owns staff's entries; it and the rest are set only after a decision */
     struct {
         struct judgment_entry *all; /* staff's entries about the judgment, oldest first */
         size_t                 n;

@@ -5,6 +5,7 @@
 #include "app/evidence/enter_record_by_hand.h"
 #include "app/litigation/history/court_fee_payments.h"
 #include "app/litigation/history/loan_history_json.h"
+#include "app/litigation/history/received_decision.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/history/unknown_days.h"
 #include "base/beijing.h"
@@ -342,6 +343,7 @@ static enum gz_err add_manual_entry_to_history(const struct manual_entry *record
                            recorded->state == ENTERED_AWAITS_REVIEW;
     struct loan_event_list *list = is_remark ? &history->remarks : &history->events;
     set_suit_details_from_entry(entry, &event, history);
+    received_decision_add_from_entry(recorded, history);
     POOL_EACH(suit, history->suits)
         if (event.kind == EVENT_SETTLEMENT_SERVED && !is_remark &&
             bytes_equal_c_string(event.suit, suit->reference))

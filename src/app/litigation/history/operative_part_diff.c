@@ -125,7 +125,7 @@ static bool is_piece_of(const struct interest_period *entered, const struct inte
            (row->base == INTEREST_BASE_UNPAID || entered->base == row->base);
 }
 
-static bool has_same_periods(struct interest_periods court, struct interest_periods entered)
+bool operative_part_follows_periods(struct interest_periods court, struct interest_periods entered)
 {
     POOL_EACH(row, court) {
         bool is_begun = false;
@@ -146,8 +146,9 @@ static bool awards_same_interest(const struct suit_in_history *suit)
 {
     const struct operative_part      *court = &suit->court_part->part, *entered = suit->part;
     const struct judgment_debt_terms *a = &suit->court_part->terms, *b = &suit->judged.terms;
-    return (leaves_values_to_contract(court) ? has_same_periods(court->periods, entered->periods)
-                                             : has_same_stages(a, b)) &&
+    return (leaves_values_to_contract(court)
+                ? operative_part_follows_periods(court->periods, entered->periods)
+                : has_same_stages(a, b)) &&
            (court->periods.n == 0 || a->day_base == b->day_base) &&
            court->interest_end == entered->interest_end && a->interest_until == b->interest_until;
 }

@@ -3,6 +3,7 @@
 #include "app/form/operative_part_form.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/operative_part_diff.h"
+#include "app/litigation/history/paper_doubts.h"
 #include "app/operative_part_json.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
@@ -244,6 +245,7 @@ enum gz_err compare_staff_and_court_operative_parts(struct loan_history    *h,
         (sent == NULL || sent->further_orders[0] == 0 || entry->part->further_orders[0] != 0);
     if (!is_seen && (entry->court_file_digest[0] != 0 || differences.n > 0))
         suit->part_due_on = since;
+    if (is_seen) TRY(paper_doubts_describe_for_reviewer(suit, entry, &differences));
     if (is_seen && differences.n > 0)
         discrepancy_add_to_history(h,
                                    (struct discrepancy_to_verify){CHECK_OPERATIVE_PART,

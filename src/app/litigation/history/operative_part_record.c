@@ -2,6 +2,7 @@
 
 #include "app/operative_part_fields.h"
 #include "app/operative_part_json.h"
+#include "app/paper_outcome_json.h"
 #include "host/json_object_builder.h"
 #include "litigation/daily_penalty_interest.h"
 
@@ -81,6 +82,7 @@ bool operative_part_record_decode(const json_t *stored, struct memory_pool *pool
     }
     (void)collateral_priorities_decode(json_object_get(stored, "priorities"), pool,
                                        &out->priorities);
+    (void)paper_outcome_decode(json_object_get(stored, "check"), pool, &out->outcome);
     return decode_interest(stored, pool, out) && operative_part_has_usable_rates(out);
 }
 
@@ -155,6 +157,15 @@ static enum gz_err store_interest(const struct operative_part *p, json_t *stored
     return pool_check_for_failed_allocation(&pool);
 }
 
+/* A record's field is short, and the sentences for people can be written again. */
+static enum gz_err store_outcome(struct paper_outcome outcome, json_t *stored)
+{
+    if (outcome.mark == MARK_UNSTATED) return GZ_OK;
+    json_t *check = paper_outcome_encode(outcome);
+    JSON_EACH(remark, json_object_get(check, "remarks")) json_object_del(remark, "says");
+    return json_put(stored, "check", check);
+}
+
 enum gz_err operative_part_record_encode(const struct operative_part *p, json_t *answers)
 {
     json_t *liable = json_array();
@@ -164,6 +175,7 @@ enum gz_err operative_part_record_encode(const struct operative_part *p, json_t 
     if (p->priorities.n > 0)
         TRY(json_put(answers, "priorities", collateral_priorities_encode(p->priorities)));
     TRY(store_interest(p, answers));
+    TRY(store_outcome(p->outcome, answers));
     set_or_remove_json_text(answers, "paper", decided_by_labels[p->document_kind]);
     set_or_remove_json_text(answers, "runs_until",
                             p->interest_end == UNTIL_PAID ? ""

@@ -1,5 +1,6 @@
 #include "app/litigation/history/overlooked_payments.h"
 
+#include "app/litigation/history/filed_claim.h"
 #include "app/litigation/history/suit_at_court.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
@@ -22,7 +23,9 @@ struct search {
     struct dated_sums            counted; /* the days of the payments that the draft has counted */
     /* Who may have calculated anew from the loan's records. */
     bool                         is_at_platform, is_counted_through_service;
-    int64_t amended_ms; /* the last change of an amendment that the court has; 0: none */
+    int64_t  amended_ms; /* the last change of an amendment that the court has; 0: none */
+    /* If the judgment awards that amendment's figures, the newest record that it has counted. */
+    uint64_t awarded_amendment_seq;
 };
 
 static const struct voucher_record *record_of(const struct search *s, const struct loan_entry *e)
@@ -46,6 +49,12 @@ static bool is_after_day_of_paper(const struct search *s, const struct loan_entr
     return s->part->counted_until != 0 && e->day > s->part->counted_until;
 }
 
+/* Only an amendment can have counted a payment from after the filing. */
+static bool is_after_filing(const struct search *s, const struct loan_entry *e)
+{
+    return e->day >= s->first_listed_day;
+}
+
 static int64_t sum_small_repayments(const struct search *s)
 {
     const struct loan_calc_result *a = s->any_day.calculation;
@@ -61,7 +70,8 @@ static bool has_candidate(const struct search *s)
 {
     const struct loan_calc_result *a = s->any_day.calculation;
     for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++)
-        if (newly_repaid_fen(s, e) > 0 && is_after_day_of_paper(s, e)) return true;
+        if (newly_repaid_fen(s, e) > 0 && (is_after_day_of_paper(s, e) || is_after_filing(s, e)))
+            return true;
     return sum_small_repayments(s) > 0;
 }
 
@@ -91,9 +101,30 @@ static enum gz_err find_recalculations(struct db *db, struct loaded_suit *loaded
     return s->is_at_platform ? GZ_OK : e;
 }
 
+static enum gz_err compare_with_amendment(const struct litigation_context *l,
+                                          struct loaded_suit *loaded, const struct loan_history *h,
+                                          struct search *s)
+{
+    DEFER(pool_fini) struct memory_pool scratch = {0};
+    const struct operative_part        *p = s->part;
+    struct filed_claim                  claim;
+    TRY(filed_claim_read(l, loaded, h, &scratch, &claim));
+    const struct loan_sums claimed = {.principal = claim.sums.principal,
+                                      .interest = claim.sums.interest,
+                                      .penalty = claim.sums.penalty,
+                                      .compound = claim.sums.compound};
+    const int32_t          day = days_since_1970_or_zero(claim.interest_until);
+    /* Interest up to an earlier day says nothing about the later payments. */
+    const bool has_interest = awards_interest_of_draft(p, claimed) || p->claim_counted_until == day;
+    if (operative_part_day_of_sums(p) == day && p->sums.principal == claimed.principal &&
+        has_interest)
+        s->awarded_amendment_seq = claim.amended_seq;
+    return GZ_OK;
+}
+
 /* Returns GZ_MISSING if there is nothing to compare. */
 static enum gz_err compare_with_draft(const struct litigation_context *l, const char *reference,
-                                      struct memory_pool *pool, struct search *s)
+                                      struct loan_history *h, struct search *s)
 {
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
     DEFER(suit_fini) struct suit           row = {0};
@@ -114,8 +145,9 @@ static enum gz_err compare_with_draft(const struct litigation_context *l, const 
     JSON_EACH(step, json_path_get(drafted, "result/steps")) {
         const struct dated_sum paid = {.day =
                                            days_since_1970_or_zero(json_member_date(step, "date"))};
-        if (paid.day != 0) POOL_APPEND(pool, s->counted, &paid);
+        if (paid.day != 0) POOL_APPEND(&h->pool, s->counted, &paid);
     }
+    if (!s->has_day) TRY(compare_with_amendment(l, &loaded, h, s));
     return find_recalculations(l->db, &loaded, s);
 }
 
@@ -125,6 +157,18 @@ static bool draft_counts_payment_on(const struct search *s, int32_t day)
     POOL_EACH(paid, s->counted)
         if (paid->day == day) return true;
     return false;
+}
+
+/* A later record of a day with a counted payment may only replace that one. */
+static bool is_missed_by_amendment(const struct search *s, const struct loan_entry *e)
+{
+    const struct loan_calc_result *a = s->any_day.calculation;
+    if (s->awarded_amendment_seq == 0 || !is_after_filing(s, e)) return false;
+    for (const struct loan_entry *other = a->entries; other < a->entries + a->entries_n; other++)
+        if (other->kind == LOAN_KIND_REPAYMENT && other->day == e->day &&
+            record_of(s, other)->seq <= s->awarded_amendment_seq)
+            return false;
+    return true;
 }
 
 /* The platform calculates from all records that it has. Another court knows only the bank's
@@ -151,6 +195,7 @@ static bool is_overlooked(struct search *s, const struct loan_entry *e)
     const int64_t amount = newly_repaid_fen(s, e);
     const bool    is_small = amount <= LOAN_LITTLE_FEN;
     if (amount == 0) return false;
+    if (is_missed_by_amendment(s, e)) return true;
     if (s->has_day && is_after_day_of_paper(s, e))
         return is_small || (s->has_principal && !draft_counts_payment_on(s, e->day));
     if (!is_small || sum_small_repayments(s) > LOAN_LITTLE_FEN) return false;
@@ -186,7 +231,7 @@ enum gz_err overlooked_payments_add(const struct litigation_context    *l,
     if (p->deducted_until > p->counted_until || operative_part_day_of_sums(p) == 0 ||
         !has_candidate(&s))
         return GZ_OK;
-    const enum gz_err compared = compare_with_draft(l, suit->reference, &history->pool, &s);
+    const enum gz_err compared = compare_with_draft(l, suit->reference, history, &s);
     if (compared != GZ_OK) return compared == GZ_MISSING ? GZ_OK : compared;
     for (size_t i = 0; i < scope->calculation->entries_n; i++)
         if (is_overlooked(&s, &scope->calculation->entries[i]))

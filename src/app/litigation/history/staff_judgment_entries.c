@@ -16,9 +16,10 @@ static const char *const entry_texts[] = {
     "stops", "base", "delay_interest", "transfer", "effect_asked", "after_instalments",
     "event", "title", "suit", "paper", "instance", "rate", "compound_rate", "rate_text", "day",
     "amount", "way", "voucher_no", "party.name", "lead", "about", "reason", "seized_on",
-    "operative", "credited", "runs"};
+    "operative", "credited", "runs", "papers_seen", "statement", "paper_reason"};
 // clang-format on
-static const char *const entry_lists[] = {"liable", "accrues", "bases", "periods", "priorities"};
+static const char *const entry_lists[] = {"liable",  "accrues",    "bases",
+                                          "periods", "priorities", "check"};
 
 struct entry_field {
     const char *key;
@@ -73,7 +74,7 @@ struct judgment_entry judgment_entry_decode(const json_t *stored, struct memory_
     static const char *const events[] = {
         "",          "part",    "transfer",         "apart", "for_remainder", "stop",
         "no_change", "balance", "balance_approved", "same",  "agreement",     "correction",
-        "lead"};
+        "paper",     "lead"};
     const json_t         *answer = json_object_get(stored, "answer");
     struct judgment_entry e = {.kind = ENTRY_IS_ASSET_LEAD,
                                .is_in_force = json_member_is(stored, "state", "counts"),
@@ -97,6 +98,9 @@ struct judgment_entry judgment_entry_decode(const json_t *stored, struct memory_
                  {"after_instalments", &e.after_instalments},
                  {"way", &e.payment_channel},
                  {"voucher_no", &e.voucher_no},
+                 {"papers_seen", &e.papers_seen},
+                 {"statement", &e.statement},
+                 {"paper_reason", &e.paper_reason},
                  {"lead", &e.asset_lead}};
     for (size_t i = 0; i < COUNT_OF(texts); i++)
         *texts[i].text = json_member_str(stored, texts[i].key);
@@ -105,8 +109,9 @@ struct judgment_entry judgment_entry_decode(const json_t *stored, struct memory_
         !dated_amounts_decode(json_object_get(stored, "instalments"), pool, &e.instalments))
         e.kind = ENTRY_IS_OTHER;
     POOL_EACH(one, e.instalments) one->day = instalment_due_day(*one);
-    if (e.kind != ENTRY_IS_OPERATIVE_PART) return e;
     e.instance = index_in_string_list(court_instance_labels, json_member_str(stored, "instance"));
+    e.paper_kind = index_in_string_list(decided_by_labels, json_member_str(stored, "paper"));
+    if (e.kind != ENTRY_IS_OPERATIVE_PART) return e;
     e.part = pool_alloc(pool, sizeof *e.part);
     if (e.part == NULL) e.kind = ENTRY_IS_OTHER;
     else e.is_unreadable = !operative_part_record_decode(stored, pool, e.part);

@@ -3,6 +3,7 @@
  * - event: "part" (the operative part), "transfer" (money received), "lead", "agreement", "same" or
  * "apart" (whether the repayment `about` is the same money as `transfer`, or without that field, as
  * any transfer). For "stop", "no_change", "balance" and "balance_approved", see balance_entry.h.
+ * A "paper" only stores the decision's file.
  * - liable: [{"key", "part", "max"?, "max_principal"?}], the liable parties.
  * - instalments: [{"on", "amount"}].
  * - bases: [{"on", "amount"}], the principal that bears interest up to each day.
@@ -11,6 +12,7 @@
  * - accrues: how interest accrues (app/operative_part_json.h), unless `rate` says everything.
  * - operative: the SM3 of the court's file that the officer saw (operative_part_from_court.h).
  * - stops: in a part, the correcting rulings that it was confirmed against (later_papers.h).
+ * - check: the outcome of holding the part against its paper (app/paper_outcome_json.h).
  * - record, by, at: the entry's evidence number, the account that entered it, and when.
  * - scan: the same evidence number, if the record has a scan.
  * - state: "counts", "replaced" or "taken_back"; the last adds `answer`: {"by", "at", "reason"}. */
@@ -39,6 +41,7 @@ enum judgment_entry_kind {
     ENTRY_IS_DUPLICATE,
     ENTRY_IS_AGREEMENT,
     ENTRY_IS_CORRECTION, /* a correcting ruling of the day `on`, with its scan */
+    ENTRY_IS_PAPER,
     ENTRY_IS_ASSET_LEAD
 };
 /* Who made or revoked a staff entry about a judgment, when and why. */
@@ -61,11 +64,15 @@ struct judgment_entry {
     /* The terms of an 执行和解. The days are moved off rest days. */
     struct dated_sums            instalments;
     const char                  *after_instalments;
-    /* The next three members are set for ENTRY_IS_OPERATIVE_PART only. */
-    struct operative_part       *part;
     enum deciding_court_instance instance;
-    bool                         is_unreadable; /* one of the part's rates cannot be parsed */
-    const json_t *stored; /* the entry's JSON, to prefill the form for a correction */
+    enum decision_document_kind  paper_kind;
+    /* The next members are set for ENTRY_IS_OPERATIVE_PART only. */
+    struct operative_part       *part;
+    const char                  *papers_seen;  /* keys (received_decision.h), separated by spaces */
+    const char                  *paper_reason; /* why a doubted paper is the right one */
+    const char   *statement;     /* Set if the officer has only taken over the claim or the plan. */
+    bool          is_unreadable; /* one of the part's rates cannot be parsed */
+    const json_t *stored;        /* the entry's JSON, to prefill the form for a correction */
 };
 /* Decodes one stored staff entry about a decided suit, such as the judgment's orders or a payment
  * received. The result's texts point into `stored`. */

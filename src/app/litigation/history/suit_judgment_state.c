@@ -4,6 +4,7 @@
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/overlooked_payments.h"
+#include "app/litigation/history/paper_doubts.h"
 #include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/loan_debt.h"
@@ -308,7 +309,8 @@ static enum gz_err set_judgment_payment_dates(struct loan_history    *history,
             loan_event_list_add(&history->events,
                                 (struct loan_event){EVENT_SETTLED, on, .note = *note});
     } else if ((debt.sums.total > 0 || debt.stop != NULL || debt.sums.lacks_late_penalty_figures) &&
-               !debt.is_sold && !debt_stop_has_cause(suit, STOP_PAY_BY_UNKNOWN) &&
+               debt.pay_by.year != 0 && !debt.is_sold &&
+               !debt_stop_has_cause(suit, STOP_PAY_BY_UNKNOWN) &&
                !is_enforcement_waived(history, suit->reference) &&
                suit_last_event_of_kinds(history, suit->reference,
                                         ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED)) == NULL) {
@@ -456,6 +458,7 @@ enum gz_err judgments_add_to_history(const struct litigation_context *l, const s
                 history, suit, judgment_current_operative_part(history, reference)));
             TRY(judgment_remainder_split(calculation, history, suit));
             if (judgment_remainder_exists(suit)) set_current_operative_part(history, suit);
+            TRY(paper_doubts_stop_sum(l, history, suit));
         }
         TRY(compare_staff_and_court_operative_parts(history, suit));
         if (suit->part != NULL) {

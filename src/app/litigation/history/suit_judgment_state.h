@@ -31,6 +31,8 @@ static inline bool suit_judgment_is_in_doubt(const struct suit_in_history *suit)
 {
     return debt_stop_has_cause(suit, STOP_FURTHER_ORDERS) ||
            debt_stop_has_cause(suit, STOP_PAPER_DIFFERS) ||
+           debt_stop_has_cause(suit, STOP_PAPER_CONTRADICTS) ||
+           debt_stop_has_cause(suit, STOP_SUPPLIED_VALUE) ||
            debt_stop_has_cause(suit, STOP_APPEAL_UNSTATED) || later_papers_are_open(suit);
 }
 

@@ -1,7 +1,7 @@
 #include "app/litigation/history/unknown_days.h"
 
 #include "app/litigation/history/confirmed_balance.h"
-#include "app/litigation/history/suit_judgment_state.h"
+#include "app/litigation/history/stopped_debt.h"
 #include "app/litigation/history/suit_progress.h"
 
 #define ON_DECISION  (ON(DECIDED) | ON(SETTLEMENT_SERVED))
@@ -92,12 +92,40 @@ static loan_event_set kinds_of_undated_remarks(const struct loan_history *h, con
     return kinds;
 }
 
+#define LAST(kinds) suit_last_event_of_kinds(h, suit, kinds)
+
+/* A released platform reports the day of effect as the last day if it knows no other. */
+static bool is_last_day_stated(const struct loan_history *h, const char *suit)
+{
+    const struct loan_event *effect = LAST(ON(EFFECTIVE));
+    const bool               has_court = loan_history_suit_by_reference(h, suit)->state[0] != 0;
+    if (effect == NULL || effect->until.year == 0) return false;
+    return !has_court || date_to_days(effect->until) > loan_event_days_since_1970(effect);
+}
+
+bool unknown_days_lack_time_to_pay(const struct loan_history *h, const char *suit)
+{
+    const struct suit_in_history *own = loan_history_suit_by_reference(h, suit);
+    const struct operative_part  *part = own->part;
+    if (part == NULL ? suit_reference_is_imported(suit) : part->is_stand_in) return false;
+    if (part != NULL && awarded_sums_total(part->sums) + part->sums.fee == 0) return false;
+    if (staff_entered_days_to_pay(own) >= 0 || own->judged.terms.instalments_n > 0) return false;
+    const struct loan_event *decided = LAST(ON(FILED) | ON(DECIDED));
+    if (decided == NULL || decided->has_number) return false;
+    return suit_has_known_decision(h, suit) && !is_last_day_stated(h, suit);
+}
+
+static bool may_lack_any_day(const struct loan_history *h, const char *suit)
+{
+    const bool has_part = loan_history_suit_by_reference(h, suit)->part != NULL;
+    return suit_reference_is_imported(suit) || (suit_reference_is_entered(suit) && has_part);
+}
+
 unsigned unknown_days_of(const struct loan_history *h, const char *suit)
 {
-#define LAST(kinds) suit_last_event_of_kinds(h, suit, kinds)
     const struct operative_part *part = loan_history_suit_by_reference(h, suit)->part;
-    if (!suit_reference_is_imported(suit) && (part == NULL || !suit_reference_is_entered(suit)))
-        return 0;
+    const unsigned time_to_pay = unknown_days_lack_time_to_pay(h, suit) ? UNKNOWN_PAY_BY : 0;
+    if (!may_lack_any_day(h, suit)) return time_to_pay;
     const loan_event_set     hidden = kinds_of_undated_remarks(h, suit);
     const struct loan_event *decision = LAST(ON_DECISION), *effect = LAST(ON(EFFECTIVE)),
                             *step = LAST(ON_ENFORCING);
@@ -108,7 +136,7 @@ unsigned unknown_days_of(const struct loan_history *h, const char *suit)
                             (decision != NULL && decision->has_number) ||
                             (effect != NULL && effect->until.year != 0);
     const bool is_decided = effect != NULL || lacks_effect || (hidden & ON_DECISION);
-    return (is_undated(LAST(ON(FILED))) ? UNKNOWN_FILING : 0) |
+    return time_to_pay | (is_undated(LAST(ON(FILED))) ? UNKNOWN_FILING : 0) |
            (is_undated(LAST(ON(FILED) | ON(ACCEPTED))) ? UNKNOWN_ACCEPTANCE : 0) |
            (is_decided && decision == NULL ? UNKNOWN_DECISION : 0) |
            (lacks_effect ? UNKNOWN_EFFECT : 0) |
@@ -121,7 +149,7 @@ unsigned unknown_days_of(const struct loan_history *h, const char *suit)
 unsigned unknown_days_needed(const struct loan_history *h, const char *suit)
 {
     const struct suit_in_history *own = loan_history_suit_by_reference(h, suit);
-    unsigned                      days = unknown_days_of(h, suit);
+    unsigned                      days = may_lack_any_day(h, suit) ? unknown_days_of(h, suit) : 0;
     if (days == 0 || own->paid_on.year != 0 || suit_event_ending_without_judgment(h, suit) != NULL)
         return 0;
     const struct loan_event *step = LAST(ON_ENFORCING);
@@ -157,6 +185,25 @@ static bool was_balance_overdue(const struct loan_history *h, const struct suit_
     return r->balances[OWED_DELAY_INTEREST] > 0;
 }
 
+/* Delay interest may run from any day after the effect. A debt that is paid even with the most of
+ * it is paid in any case. */
+static void stop_for_time_to_pay(struct loan_history *h, struct suit_in_history *suit)
+{
+    struct loan_debt debt;
+    if (stopped_debt_ignoring_stops(h, suit->reference, h->day, &debt) != GZ_OK ||
+        debt.sums.total == 0 || debt.effective_on.year == 0)
+        return;
+    if (debt.is_in_force)
+        debt_stop_add(
+            h, suit,
+            (struct debt_stop){STOP_PAY_BY_UNKNOWN, debt.effective_on, STOP_SOURCE_DAYS,
+                               UNKNOWN_DAYS_TO_PAY_ADVICE,
+                               .is_from_old_data = suit->part->outcome.mark == MARK_UNSTATED});
+    else if (h->look_again.year == 0 ||
+             date_to_days(debt.effective_on) < date_to_days(h->look_again))
+        h->look_again = debt.effective_on;
+}
+
 void unknown_days_stop_sum(struct loan_history *h, struct suit_in_history *suit)
 {
     const struct confirmed_balance *b = suit->judged.balance;
@@ -168,4 +215,6 @@ void unknown_days_stop_sum(struct loan_history *h, struct suit_in_history *suit)
              !was_balance_overdue(h, suit))
         stop.cause = STOP_PAY_BY_UNKNOWN;
     if (stop.cause != STOP_NONE) debt_stop_add(h, suit, stop);
+    else if (b == NULL && unknown_days_lack_time_to_pay(h, suit->reference))
+        stop_for_time_to_pay(h, suit);
 }

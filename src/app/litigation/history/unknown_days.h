@@ -1,6 +1,7 @@
-/* The days that an entered or imported suit lacks. An entry always has a day, so an imported one
- * whose day is unknown has a placeholder, and it and its event have the code below. A placeholder
- * only keeps the steps in order: nothing may show it, or count from it. */
+/* The days that a suit lacks. Any suit can lack the time to pay, and an entered or imported one
+ * others too. An entry always has a day, so an imported one whose day is unknown has a placeholder,
+ * and it and its event have the code below. A placeholder only keeps the steps in order: nothing
+ * may show it, or count from it. */
 #pragma once
 #include "app/litigation/history/manual_loan_events.h"
 
@@ -32,6 +33,12 @@ struct date unknown_days_decision_date(const struct loan_history *h, const char 
 /* Whether `day` is the placeholder of a step of this suit, of one of these kinds. */
 bool        unknown_days_is_placeholder(const struct loan_history *h, const char *suit,
                                         loan_event_set kinds, struct date day);
+
+/* Whether nobody has said how long a decision gives for payment. It then has no last day. An
+ * imported suit without an operative part has rules of its own, and is never meant. */
+bool unknown_days_lack_time_to_pay(const struct loan_history *h, const char *suit);
+#define UNKNOWN_DAYS_TO_PAY_ADVICE                                                                 \
+    "请对照文书在判项中填写“履行天数”，或在“期限”中登记“判决或调解书生效”的付款期限。"
 
 /* These return sets of enum unknown_day: all, or those that a sum, deadline or paper needs. */
 unsigned    unknown_days_of(const struct loan_history *h, const char *suit);

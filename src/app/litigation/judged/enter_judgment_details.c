@@ -6,6 +6,7 @@
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/judged/officer_form.h"
 #include "app/litigation/judged/parse_operative_part_form.h"
 #include "base/refusal.h"
 #include "host/json_ref.h"
@@ -51,17 +52,71 @@ enum gz_err store_judgment_record(struct judgment_entry_request *x, const json_t
 
 /* --- entering a decision's operative part ----------------------------------------------------- */
 
+/* Sets the instance and the day of the decision whose orders are being entered. */
+static void name_decision(const struct decided_suit_context *s, json_t *entry)
+{
+    const struct decision_shelf        shelf = decided_suit_shelf(s);
+    const struct suit_decision_summary j = suit_summarise_decision(s->history, s->reference);
+    const enum deciding_court_instance instance = received_decision_instance(&shelf);
+    json_object_set_new(entry, "instance", json_string(court_instance_labels[instance]));
+    json_object_set_new(entry, "day",
+                        json_of_date(instance == DECIDED_IN_SECOND_INSTANCE ? j.on : j.orders_on));
+}
+
+/* Reads and checks the request's file, if it has one. */
+static enum gz_err open_uploaded_decision(const struct judgment_entry_request *x,
+                                          enum decision_document_kind          kind,
+                                          struct decision_paper               *out)
+{
+    const struct decision_shelf shelf = decided_suit_shelf(&x->suit);
+    const bool is_of_appeal = received_decision_instance(&shelf) == DECIDED_IN_SECOND_INSTANCE;
+    const enum docket_entry_outcome title = kind == DECIDED_BY_SETTLEMENT ? RESULT_MEDIATION
+                                            : kind == DECIDED_BY_JUDGMENT ? RESULT_JUDGMENT
+                                                                          : RESULT_ABSENT;
+    const struct expected_paper     step = {is_of_appeal ? DOCKET_APPEAL_DECISION : DOCKET_DECISION,
+                                        title,
+                                        .reason = json_member_str(x->form, PAPER_REASON_KEY)};
+    if (x->scan.n == 0) return GZ_OK;
+    TRY(decision_paper_read(x->scan, out, x->why));
+    return received_decision_check(&shelf, step, out, x->why);
+}
+
+enum gz_err judgment_request_open_form(const struct judgment_entry_request *x,
+                                       enum decision_document_kind kind, struct officer_form *out)
+{
+    DEFER(decision_paper_fini) struct decision_paper upload = {0};
+    TRY(open_uploaded_decision(x, kind, &upload));
+    return officer_form_open(&x->suit, kind, x->scan.n == 0 ? NULL : &upload, out, x->why);
+}
+
+static void define_paper_form(struct form *form, const struct decided_suit_context *s)
+{
+    (void)s;
+    form_read_field(form, &(struct form_field)RECEIVED_DECISION_REASON_FIELD);
+}
+
+enum gz_err enter_decision_paper(struct judgment_entry_request *x)
+{
+    DEFER(decision_paper_fini) struct decision_paper paper = {0};
+    DEFER(json_unref) json_t                        *entry = NULL;
+    const enum decision_document_kind                kind =
+        suit_summarise_decision(x->suit.history, x->suit.reference).document_kind;
+    if (x->scan.n == 0)
+        return refuse(x->why, GZ_MALFORMED, "未选择文件：请上传文书的 PDF 或扫描件");
+    TRY(read_judgment_entry_form(x, define_paper_form, &entry));
+    TRY(open_uploaded_decision(x, kind, &paper));
+    name_decision(&x->suit, entry);
+    json_member_set(entry, "paper", bytes_str(decided_by_labels[kind]));
+    return store_judgment_record(
+        x, entry,
+        (struct judgment_record_and_audit_labels){"paper", "上传文书", "decision_uploaded", x});
+}
+
 static enum gz_err store_operative_part_record(struct judgment_entry_request *x, json_t *entry)
 {
     const struct judgment_debt_summary *debt = x->suit.debt;
     const struct judgment_entry *old = judgment_part_to_correct(x->suit.history, x->suit.reference);
-    const struct suit_decision_summary j =
-        suit_summarise_decision(x->suit.history, x->suit.reference);
-    const bool is_second = j.is_decided_on_appeal && j.appeal_result != RESULT_UPHELD;
-    json_object_set_new(entry, "instance",
-                        json_string(court_instance_labels[is_second ? DECIDED_IN_SECOND_INSTANCE
-                                                                    : DECIDED_IN_FIRST_INSTANCE]));
-    json_object_set_new(entry, "day", json_of_date(is_second ? j.on : j.orders_on));
+    name_decision(&x->suit, entry);
     json_object_set_new(entry, "operative", json_string(court_operative_part_digest(debt->suit)));
     json_object_del(entry, "about");
     if (old != NULL) json_object_set_new(entry, "about", json_string(old->record));
@@ -90,14 +145,16 @@ static enum gz_err validate_and_store_operative_part(struct judgment_entry_reque
                                                      enum decision_document_kind    document_kind,
                                                      const json_t                  *form)
 {
-    DEFER(json_unref) json_t    *entry = json_object();
+    DEFER(json_unref) json_t                    *entry = json_object();
+    DEFER(officer_form_fini) struct officer_form f = {0};
     const struct judgment_entry *old = judgment_part_to_correct(x->suit.history, x->suit.reference);
     if (!json_member_is(form, "replaces", old == NULL ? "" : old->record))
         return refuse(x->why, GZ_CONFLICT, CHANGED_MEANWHILE);
     if (json_object_get(form, "operative") != NULL &&
         !json_member_is(form, "operative", court_operative_part_digest(x->suit.debt->suit)))
         return refuse(x->why, GZ_CONFLICT, "法院的判项在页面打开后有变更：请刷新页面，重新核对");
-    TRY(parse_operative_part_form(&x->suit, document_kind, form, entry, x->why));
+    TRY(judgment_request_open_form(x, document_kind, &f));
+    TRY(parse_operative_part_form(&f, form, entry, x->why));
     TRY(name_correcting_rulings(x, entry));
     return store_operative_part_record(x, entry);
 }
@@ -124,11 +181,7 @@ static bool may_use_judgment_entry_shortcuts(const struct decided_suit_context *
 
 bool may_enter_judgment_granting_full_claim(const struct decided_suit_context *s)
 {
-    const struct filed_claim *asked = &s->debt->granted;
-    return may_use_judgment_entry_shortcuts(s) && s->debt->suit->course.corrections.n == 0 &&
-           judgment_last_entered_operative_part(s->history, s->reference) == NULL &&
-           asked->penalty_rate[0] != 0 && !asked->has_unread_amendment &&
-           asked->interest_until.year != 0;
+    return may_use_judgment_entry_shortcuts(s) && officer_form_may_state_in_full(s);
 }
 
 bool may_enter_judgment_upheld_on_appeal(const struct decided_suit_context *s)
@@ -142,13 +195,16 @@ bool may_enter_judgment_upheld_on_appeal(const struct decided_suit_context *s)
 
 enum gz_err enter_judgment_granting_full_claim(struct judgment_entry_request *x)
 {
-    DEFER(json_unref)
-    json_t *form = judgment_form_fields_json(define_operative_part_form, &x->suit);
-    DEFER(json_unref) json_t *answers = json_object();
+    static const char *const  typed[] = {"days", "fee", PAPER_REASON_KEY};
+    DEFER(json_unref) json_t *answers = officer_form_answers_in_full(&x->suit);
     if (!may_enter_judgment_granting_full_claim(&x->suit))
         return refuse(x->why, GZ_CONFLICT, "当前不能按全部支持登记：请刷新页面，对照文书逐项登记");
-    JSON_EACH(field, form)
-        json_object_set(answers, json_member_str(field, "key"), json_object_get(field, "known"));
+    for (size_t i = 0; i < x->suit.debt->claim.collateral.n; i++)
+        json_member_set(answers, operative_part_form_key("priority", (int)i + 1).key,
+                        bytes_str(priority_labels[true]));
+    for (size_t i = 0; i < COUNT_OF(typed); i++)
+        json_member_set(answers, typed[i], json_member_bytes(x->form, typed[i]));
+    TRY(json_put(answers, "by_statement", json_string("1")));
     return validate_and_store_operative_part(x, DECIDED_BY_JUDGMENT, answers);
 }
 
@@ -156,6 +212,8 @@ enum gz_err enter_judgment_upheld_on_appeal(struct judgment_entry_request *x)
 {
     if (!may_enter_judgment_upheld_on_appeal(&x->suit))
         return refuse(x->why, GZ_CONFLICT, "暂无待登记的二审判决：请刷新页面");
+    DEFER(decision_paper_fini) struct decision_paper paper = {0};
+    TRY(open_uploaded_decision(x, DECIDED_BY_UNKNOWN, &paper));
     DEFER(json_unref)
     json_t *entry = json_deep_copy(
         judgment_last_entered_operative_part(x->suit.history, x->suit.reference)->stored);

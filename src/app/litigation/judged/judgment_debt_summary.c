@@ -183,21 +183,6 @@ bool court_awarded_less_future_interest(const struct filed_claim    *claim,
             is_awarded_rate_below_claimed(claim, p, ACCRUES_ON_INTEREST));
 }
 
-/* An entry that states no priorities can grant them only in the words of its other orders. */
-static bool words_grant_priority(const char *other)
-{
-    return strstr(other, "优先受偿") != NULL && strstr(other, "不") == NULL &&
-           strstr(other, "无") == NULL && strstr(other, "驳回") == NULL;
-}
-
-static bool lacks_claimed_priority(const struct filed_claim *claim, const struct operative_part *p)
-{
-    if (p->priorities.n == 0) return claim->collateral.n > 0 && !words_grant_priority(p->other);
-    for (size_t i = 0; i < claim->collateral.n; i++)
-        if (!operative_part_grants_priority(p, (int)i + 1)) return true;
-    return false;
-}
-
 /* Returns whether the court awarded less than the bank claimed. Past interest is compared only as
  * part of the total, because courts often award ordinary, penalty and compound interest in one
  * sum. */
@@ -206,7 +191,7 @@ static bool awards_less_than_claimed(const struct judgment_debt_summary *d,
 {
     const struct operative_part *sent = court_operative_part_if_ready(d->suit);
     if ((sent != NULL && sent->dismisses_rest) || p->is_collateral_first || p->own_fee > 0 ||
-        lacks_claimed_priority(&d->claim, p))
+        filed_claim_loses_priority(&d->claim, p))
         return true;
     if (p->is_limit_shared) return true;
     if (lacks_a_defendant(&d->claim, p) || lacks_interest_up_to_cutoff(&d->claim, p)) return true;

@@ -3,7 +3,7 @@
 #pragma once
 #include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/stopped_debt.h"
-#include "app/litigation/judged/filed_claim.h"
+#include "app/litigation/history/filed_claim.h"
 
 struct judgment_debtor {
     struct liable_party judged;

@@ -7,11 +7,10 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
-/* Rejects an entered judgment that awards more principal than the bank claimed, unless staff give a
- * reason, or whose interest ends before the loan was paid out. The form cannot check this itself,
- * because it has no access to the loan or the suit. */
+/* Refuses what only the loan and the suit show to be wrong. Pages ask for a reason of its own if
+ * the principal exceeds the claim; a released request has only its grounds. */
 static enum gz_err check_award_against_claim(const struct decided_suit_context *s,
-                                             const struct operative_part *p, const json_t *answers,
+                                             const struct operative_part *p, const json_t *request,
                                              struct buf *why)
 {
     const struct court_operative_part *court_part = court_operative_part_to_prefill(s->debt->suit);
@@ -23,7 +22,8 @@ static enum gz_err check_award_against_claim(const struct decided_suit_context *
     POOL_EACH(e, s->history->events)
         is_lent |= e->kind == EVENT_LENT && loan_event_days_since_1970(e) <= first;
     if (p->sums.principal > s->debt->claim.sums.principal && !matches_court_data &&
-        !s->debt->claim.lacks_complaint && json_member_is(answers, "grounds", ""))
+        !s->debt->claim.lacks_complaint && paper_form_request_is_released(request) &&
+        p->grounds[0] == 0)
         return refuse(why, GZ_MALFORMED,
                       "“本金”多于请求金额：请核对；文书确实如此的，请写明裁判理由");
     POOL_EACH(one, p->priorities)
@@ -102,24 +102,48 @@ static enum gz_err complete_from_claim(const struct judgment_debt_summary *d,
                : refuse(why, GZ_MALFORMED, "“计息分段”段数过多：请对照文书填写");
 }
 
-enum gz_err parse_operative_part_form(const struct decided_suit_context *s,
-                                      enum decision_document_kind        document_kind,
-                                      const json_t *submitted, json_t *entry, struct buf *why)
+/* A statement is borne out only by orders that were wholly read. */
+static enum gz_err hold_against_paper(struct officer_form *f, const json_t *request,
+                                      struct operative_part *p, struct buf *why)
 {
-    DEFER(pool_fini) struct memory_pool pool = {0};
-    DEFER(form_fini) struct form        form = {.body = submitted, .today = s->today};
-    struct operative_part p = judgment_form_read_operative_part(&form, s, document_kind, &pool);
+    struct operative_part held = *p;
+    held.priorities = claim_beside_paper_priorities(&f->beside, p);
+    TRY(paper_form_conclude(&f->beside.form, request, &f->pool, &held, why));
+    p->outcome = held.outcome;
+    p->further_orders = held.further_orders;
+    if (paper_form_request_is_statement(request) &&
+        paper_outcome_has(p->outcome, REMARK_UNANSWERED))
+        p->outcome.mark = MARK_UNCOMPARED;
+    return GZ_OK;
+}
+
+enum gz_err parse_operative_part_form(struct officer_form *f, const json_t *request, json_t *entry,
+                                      struct buf *why)
+{
+    const struct decided_suit_context *s = f->suit;
+    const struct operative_part       *sent = court_operative_part_if_ready(s->debt->suit);
+    const bool                         is_adopted = officer_form_adopts_court_part(f, request);
+    DEFER(json_unref)
+    json_t *completed = is_adopted ? json_deep_copy(request)
+                                   : paper_form_complete_request(&f->beside.form, request);
+    if (completed == NULL) return GZ_MEMORY;
+    DEFER(form_fini) struct form form = {.body = completed, .today = s->today};
+    struct operative_part        p = officer_form_read(f, &form);
     TRY(form_finish_and_report_errors(&form, why));
-    TRY(check_award_against_claim(s, &p, form.values, why));
-    TRY(complete_from_claim(s->debt, &pool, &p, why));
+    TRY(check_award_against_claim(s, &p, request, why));
+    if (is_adopted) p.outcome.mark = sent->is_compared ? MARK_EQUAL : MARK_CHECKED;
+    else TRY(hold_against_paper(f, request, &p, why));
+    /* The form has no field for the judge's 另有判项, so that an officer cannot drop it. */
+    if (sent != NULL && sent->further_orders[0] != 0) p.further_orders = sent->further_orders;
+    TRY(complete_from_claim(s->debt, &f->pool, &p, why));
     if (json_object_update(entry, form.values) != 0 ||
         operative_part_fields_encode(&p, OPERATIVE_AS_ANSWERS, json_incref(entry)) == NULL)
         return GZ_MEMORY;
     json_decref(entry);
     TRY(operative_part_record_encode(&p, entry));
     json_member_set(entry, "not_due_asked", BYTES_LIT("有"));
-    /* The form has no field for the judge's 另有判项, so that an officer cannot drop it. */
-    const struct operative_part *sent = court_operative_part_if_ready(s->debt->suit);
-    if (sent != NULL) json_member_set(entry, "further_orders", bytes_str(sent->further_orders));
+    json_member_set(entry, "papers_seen", buf_bytes(&f->papers_seen));
+    if (p.outcome.mark == MARK_UNCOMPARED && paper_form_request_is_statement(request))
+        json_member_set(entry, "statement", BYTES_LIT("有"));
     return GZ_OK;
 }

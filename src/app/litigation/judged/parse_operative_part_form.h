@@ -1,10 +1,8 @@
-/* Converts the form in which staff enter a judgment's orders to the JSON that is stored in the
- * loan's records. */
+/* Turns the officer's answers into an operative part as the bank stores it. */
 #pragma once
-#include "app/litigation/judged/judgment_forms.h"
+#include "app/litigation/judged/officer_form.h"
 
-/* Validates the submitted form `submitted`, and sets the operative part's fields in `entry`.
- * GZ_MALFORMED: a value is invalid or contradicts another; *why has the message. */
-enum gz_err parse_operative_part_form(const struct decided_suit_context *s,
-                                      enum decision_document_kind        document_kind,
-                                      const json_t *submitted, json_t *entry, struct buf *why);
+/* Reads the request, holds it against the form's paper, and adds what the decision leaves to the
+ * contract. The record's fields go into `entry`. GZ_MALFORMED: *why names what is wrong. */
+enum gz_err parse_operative_part_form(struct officer_form *f, const json_t *request, json_t *entry,
+                                      struct buf *why);

@@ -13,6 +13,7 @@
 #include "app/litigation/filing/debt_shown_to_defendant.h"
 #include "app/litigation/history/loan_history_json.h"
 #include "app/litigation/judged/enter_judgment_details.h"
+#include "app/litigation/judged/officer_form.h"
 #include "app/litigation/judged/judgment_debt_summary.h"
 #include "app/litigation/judged/print_recovered_payments.h"
 #include "app/litigation/motion/cosigned_suit.h"
@@ -386,8 +387,8 @@ static void repay_interest(struct life *l)
 }
 
 /* Sends the form as a page does: its offered values, except for what is typed. */
-static void enter_step(struct life *l, judgment_form_builder *form_of_step,
-                       enum gz_err (*step)(struct judgment_entry_request *), const char *typed)
+static void enter_step(struct life *l, enum gz_err (*step)(struct judgment_entry_request *),
+                       const char  *typed)
 {
     struct sued                    *x = l->x;
     const struct permission_request permit =
@@ -403,11 +404,18 @@ static void enter_step(struct life *l, judgment_form_builder *form_of_step,
     assert_ok(judgment_debt_summary_read(&x->l, &loaded, l->history, l->day, &debt));
     struct judgment_entry_request entering = {
         .by = {x->l.bank, x->l.db, &x->officer, &permit, clock_now()},
-        .suit = {.history = l->history, .reference = "S", .debt = &debt, .today = l->day},
+        .suit = {.history = l->history,
+                 .reference = "S",
+                 .debt = &debt,
+                 .today = l->day,
+                 .bank = x->l.bank,
+                 .db = x->l.db},
         .loan_id = x->suit.matter_id,
         .form = said,
         .why = &why};
-    DEFER(json_unref) json_t *form = judgment_form_fields_json(form_of_step, &entering.suit);
+    const enum decision_document_kind kind =
+        step == enter_court_settlement ? DECIDED_BY_SETTLEMENT : DECIDED_BY_JUDGMENT;
+    DEFER(json_unref) json_t *form = officer_form_fields(&entering.suit, kind, NULL);
     json_array_foreach(form, i, field)
         if (json_object_get(said, json_member_str(field, "key")) == NULL)
             json_object_set(said, json_member_str(field, "key"), json_object_get(field, "known"));
@@ -419,7 +427,7 @@ static void recover_money(struct life *l, int64_t amount_fen)
     char typed[128], sum[MONEY_TEXT_SIZE];
     (void)snprintf(typed, sizeof typed, "{'on':'%s','amount':'%s','way':'法院执行款'}", l->today,
                    money_encode(money_of_fen(amount_fen), sum));
-    enter_step(l, define_money_received_form, enter_received_enforcement_money, typed);
+    enter_step(l, enter_received_enforcement_money, typed);
     l->paid_since += amount_fen;
     l->recovered += amount_fen;
 }
@@ -450,12 +458,12 @@ static void decide_suit(struct life *l, enum outcome outcome)
     expect_letter_overtaken(l);
     check_all_readers(l);
     if (outcome == SETTLED)
-        enter_step(l, define_court_settlement_form, enter_court_settlement,
+        enter_step(l, enter_court_settlement,
                    "{" LESS ",'fee':'0','runs':'不再计息','delay':'照计',"
                    "'on_default':'只能执行到期的各期',"
                    "'instalments':'2025-04-30 30000\\n2025-05-30 50000'}");
     else
-        enter_step(l, define_operative_part_form, enter_judgment,
+        enter_step(l, enter_judgment,
                    outcome == JUDGED_IN_PART ? "{" LESS ",'fee':'0','runs':'不再计息'}"
                                              : "{'fee':'0'}");
     /* The judgment in full is for the claim's sums, which do not allow for later payments. */

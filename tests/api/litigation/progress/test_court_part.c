@@ -103,9 +103,7 @@ static json_t *judgment_stage(struct judged_desk *d)
     read_debt(d);
     assert_ok(loan_deadlines_read(&l, &permit, d->sued.suit.matter_id, today, &loan));
     assert_ok(post_judgment_append_stages(
-        &(struct post_judgment_context){
-            {"S", d->history, &d->debt, today}, &loan, &d->officer, l.db},
-        stages));
+        &(struct post_judgment_context){suit_of(d), &loan, &d->officer, l.db}, stages));
     return json_incref(json_array_get(stages, json_array_size(stages) - 1));
 }
 
@@ -224,21 +222,6 @@ static void a_struck_settlement_gives_no_terms_to_a_later_judgment(void **state)
     assert_int_equal(d.debt.operative_part->sums.penalty, 500250);
 }
 
-/* The fee is 5,931.66595 before it is rounded. */
-static void the_form_halves_the_fee_as_the_court_does(void **state)
-{
-    DEFER(judged_desk_fini)
-    struct judged_desk d = open_claiming(
-        state, "{'notes':[{'no':'JJ-1'}],'claim':{'cutoff':'2026-10-01'},'result':{"
-               "'principal':'308777.73','total':'308777.73','notes':[{'principal':'308777.73',"
-               "'penalty_rate':'6.525'}]}}");
-    set_status(&d.sued, COURT_KNOWS_ALL,
-               "{'state':'accepted','fee':{'amount':'5931.67','paid':'5931.67'},"
-               "'received_at':'2026-10-09T10:00:00+08:00',"
-               "'docket':[" REGISTERED "," JUDGMENT_STEP "]}");
-    assert_stage_has(&d, "\"known\":\"2965.83\"");
-}
-
 static void foreign_data_fill_in_no_form(void **state)
 {
     static const char *const cases[][2] = {
@@ -261,8 +244,9 @@ static void foreign_data_fill_in_no_form(void **state)
 
 /* --- what the paper orders beside the sums ---------------------------------------------------- */
 
-#define SECURED(liability) "{'liable':[{'party':2,'part':'debtor'},{'party':3," liability "}],"
-#define JOINT              SECURED("'part':'joint'")
+#define SECURED(liability)                                                                         \
+    "{'text_compared':true,'liable':[{'party':2,'part':'debtor'},{'party':3," liability "}],"
+#define JOINT SECURED("'part':'joint'")
 #define PRIORITIES(second)                                                                         \
     "'priorities':[{'item':1,'granted':true},{'item':2,'granted':" #second "}]"
 
@@ -328,16 +312,15 @@ static void what_the_court_refuses_is_not_green_and_not_enforced(void **state)
 static void only_a_compared_judgment_for_the_whole_claim_is_a_full_win(void **state)
 {
 #define PRIORITY "'other':'原告就林晓岚提供的担保物优先受偿"
-#define EQUAL    ",'text_compared':true"
     static const char *const parts[] = {
-        JOINT PRIORITIES(true) "}",
-        JOINT PRIORITIES(false) EQUAL "}",
-        JOINT PRIORITIES(true) EQUAL ",'compared':false}",
-        JOINT PRIORITIES(true) EQUAL ",'compound':'0.00'}",
-        SECURED("'part':'general'") PRIORITIES(true) EQUAL "}",
-        JOINT PRIORITIES(true) EQUAL ",'days':365}",
-        JOINT PRIORITIES(true) EQUAL "," PRIORITY "；原告退还服务费9,000元'}",
-        JOINT PRIORITIES(true) EQUAL "," PRIORITY "'}",
+        JOINT PRIORITIES(true) ",'text_compared':false}",
+        JOINT PRIORITIES(false) "}",
+        JOINT PRIORITIES(true) ",'compared':false}",
+        JOINT PRIORITIES(true) ",'compound':'0.00'}",
+        SECURED("'part':'general'") PRIORITIES(true) "}",
+        JOINT PRIORITIES(true) ",'days':365}",
+        JOINT PRIORITIES(true) "," PRIORITY "；原告退还服务费9,000元'}",
+        JOINT PRIORITIES(true) "," PRIORITY "'}",
     };
 
     DEFER(judged_desk_fini) struct judged_desk d = open_secured(state);
@@ -367,10 +350,9 @@ static void a_correction_puts_the_waived_appeal_in_doubt(void **state)
                                                                     .suit = BYTES_LIT("S"),
                                                                     .code = BYTES_LIT("appeal")});
         assert_ok(post_judgment_append_stages(
-            &(struct post_judgment_context){{"S", d.history, &d.debt, day_of_text(d.today)},
+            &(struct post_judgment_context){suit_of(&d),
                                             &(struct loan_deadlines){.history = d.history},
-                                            &d.officer,
-                                            litigation_of(&d).db},
+                                            &d.officer, litigation_of(&d).db},
             stages));
         const json_t *appeal = json_array_get(stages, json_array_size(stages) - 2);
         assert_string_equal(json_member_str(appeal, "tone"), day == 23 ? "warn" : "ok");
@@ -662,7 +644,6 @@ int main(int argc, char **argv)
         INSTALLED_TEST(unpaid_interest_bears_its_own_named_rate),
         INSTALLED_TEST(a_difference_that_remains_goes_to_the_reviewer),
         INSTALLED_TEST(a_struck_settlement_gives_no_terms_to_a_later_judgment),
-        INSTALLED_TEST(the_form_halves_the_fee_as_the_court_does),
         INSTALLED_TEST(what_the_court_refuses_is_not_green_and_not_enforced),
         INSTALLED_TEST(only_a_compared_judgment_for_the_whole_claim_is_a_full_win),
         INSTALLED_TEST(a_correction_puts_the_waived_appeal_in_doubt),

@@ -272,7 +272,7 @@ static void the_time_to_enforce_follows_the_days_of_the_operative_part(void **st
 static void the_time_to_enforce_runs_from_the_last_instalment(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-07-10", DOCKET(AGREED));
-    assert_enforceable_until(&d, "2027-05-06");
+    assert_enforceable_until(&d, ""); /* the time to pay is not yet known */
     take_step(&d, enter_court_settlement, PLAN("2027-06-30 50000\\n2029-06-29 57980"));
     assert_enforceable_until(&d, "2031-06-30");
 }
@@ -541,6 +541,28 @@ static void a_payment_that_the_claim_did_not_count_is_deducted(void **state)
     record_repayment(d.sued.loan, "2025-02-26", "0.00", "500.00", "");
     read_debt(&d);
     assert_int_equal(d.debt.recovered - before, 50000);
+}
+
+/* The amendment counts the payment of 1 April. That of 5 April is recorded after it was drafted. */
+static void a_payment_that_the_amendment_did_not_count_is_deducted(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-21", DOCKET(JUDGED));
+    DEFER(loan_facts_fini) struct loan_facts   f = {0};
+    const struct litigation_context            l = litigation_of(&d);
+    record_repayment(d.sued.loan, "2025-04-01", "10000.00", "0.00", "");
+    assert_ok(loan_history_read_records(&l, d.sued.suit.matter_id, &f));
+    DEFER(json_unref)
+    json_t *motion = json_sprintf("{'seen_seq':%d,'text':{'line':{'elements':{"
+                                  "'principal':'90000.00','interest_until':'2025-04-10'}}}}",
+                                  (int)loan_facts_newest_record_seq(&f));
+    add_amendment(&d, "A1", MOTION_COUNTER, json_string_value(motion));
+    record_repayment(d.sued.loan, "2025-04-05", "5000.00", "0.00", "");
+    take_step(&d, enter_judgment, "{'fee':'0','runs':'不再计息'}");
+    assert_debt(&d, "owed/total", "85000.00");
+    take_step(&d, enter_judgment, "{'counted_until':'2025-02-28'" AGAIN "}");
+    assert_debt(&d, "owed/total", "85000.00");
+    take_step(&d, enter_judgment, "{'principal':'85000'" AGAIN "}");
+    assert_debt(&d, "owed/total", "85000.00");
 }
 
 /* The fixture's claim has 4,980.00 of interest, which a judgment without sums leaves to the bank.
@@ -815,6 +837,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_sweep_is_deducted_exactly_once),
         INSTALLED_TEST(a_sweep_that_the_platform_knew_is_in_its_figures),
         INSTALLED_TEST(a_guarantor_owes_no_fee_that_the_borrower_alone_bears),
+        INSTALLED_TEST(a_payment_that_the_amendment_did_not_count_is_deducted),
         INSTALLED_TEST(a_payment_that_the_claim_did_not_count_is_deducted),
         INSTALLED_TEST(leads_are_added_and_struck),
         INSTALLED_TEST(no_system_sends_in_the_name_of_the_pages),

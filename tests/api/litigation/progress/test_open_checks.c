@@ -6,6 +6,7 @@
 #include "app/litigation/history_fixture.h"
 #include "app/litigation/judged/balance_entry.h"
 #include "app/litigation/judged_fixture.h"
+#include "app/text_pdf.h"
 #include "app/litigation/notice/compose_debtor_letter.h"
 
 #define ENFORCED             IN_FORCE "," ENTRY("enforcement_ended", "08-19", ",'result':'paid'")
@@ -28,12 +29,9 @@ static enum gz_err try_act(struct judged_desk *d, const struct account          
     if (json_is_true(json_object_get(said, "record")))
         json_object_set_new(said, "record", json_string(d->record));
     DEFER(deadline_action_request_fini)
-    struct deadline_action_request x = {{l.bank, l.db, who, &permit, clock_now()},
-                                        &loan,
-                                        said,
-                                        BYTES_LIT("%PDF-1.7 a"),
-                                        .why = &why};
-    const enum gz_err              e = act(&x);
+    struct deadline_action_request x = {
+        {l.bank, l.db, who, &permit, clock_now()}, &loan, said, text_pdf_receipt(), .why = &why};
+    const enum gz_err e = act(&x);
     if (e == GZ_OK) memcpy(d->record, x.record, sizeof d->record);
     return e;
 }
@@ -190,7 +188,7 @@ static void a_remanded_suit_is_undecided_until_its_new_judgment(void **state)
     APPEALED "," ENTRY("concluded", "05-21", "") "," ENTRY(                                        \
         "appeal_decision", "09-01", ",'result':'remanded'") "," ENTRY("effective", "09-03", "")
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-11-20", DOCKET(JUDGED));
-    take_step(&d, enter_judgment_granting_full_claim, "{}");
+    take_step(&d, enter_judgment, "{}");
     enter(&d, "{'event':'decision_served','suit':'S','on':'2025-05-08','party':'bank'}");
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(REMANDED));
     enter(&d, "{'event':'final_served','suit':'S','on':'2025-09-02','party':'bank'}");

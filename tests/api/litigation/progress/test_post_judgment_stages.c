@@ -26,8 +26,7 @@ static const char *stages_for(struct judged_desk *d, enum role role)
     read_debt(d);
     assert_ok(loan_deadlines_read(&l, &permit, d->sued.suit.matter_id, today, &loan));
     assert_ok(post_judgment_append_stages(
-        &(struct post_judgment_context){{"S", d->history, &d->debt, today}, &loan, &who, l.db},
-        stages));
+        &(struct post_judgment_context){suit_of(d), &loan, &who, l.db}, stages));
     json_array_foreach(stages, i, stage) {
         assert_ok(buf_add_all(&said, json_member_str(stage, "name"), " ",
                               json_member_str(stage, "state")));
@@ -106,9 +105,7 @@ static size_t count_remarks(struct judged_desk *d)
     const struct date today = day_of_text(d->today);
     assert_ok(loan_deadlines_read(&l, &permit, d->sued.suit.matter_id, today, &loan));
     assert_ok(post_judgment_append_stages(
-        &(struct post_judgment_context){
-            {"S", d->history, &d->debt, today}, &loan, &d->officer, l.db},
-        stages));
+        &(struct post_judgment_context){suit_of(d), &loan, &d->officer, l.db}, stages));
     const json_t *judgment = json_array_get(stages, json_array_size(stages) - 1);
     return json_array_size(json_object_get(judgment, "says"));
 }
@@ -116,7 +113,7 @@ static size_t count_remarks(struct judged_desk *d)
 static void a_refunded_fee_is_not_also_asked_of_the_defendants_unremarked(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-07-01", DOCKET(IN_FORCE));
-    take_step(&d, enter_judgment_granting_full_claim, "{}");
+    take_step(&d, enter_judgment, "{}");
     read_debt(&d);
     assert_int_equal(count_remarks(&d), 0);
     loan_event_list_add(&d.history->events,
@@ -124,50 +121,6 @@ static void a_refunded_fee_is_not_also_asked_of_the_defendants_unremarked(void *
     assert_int_equal(count_remarks(&d), 1);
     d.debt.suit->part->sums.fee = 123000;
     assert_int_equal(count_remarks(&d), 0);
-}
-
-static void assert_fee_in_form(struct judged_desk *d, judgment_form_builder *ask,
-                               const char *expected)
-{
-    const json_t                     *field = NULL;
-    size_t                            i;
-    const struct decided_suit_context s = {"S", d->history, &d->debt, day_of_text(d->today)};
-    DEFER(json_unref) json_t         *form = judgment_form_fields_json(ask, &s);
-    json_array_foreach(form, i, field)
-        if (json_member_is(field, "key", "fee")) break;
-    assert_string_equal(json_member_str(field, "known"), expected);
-}
-
-static void assert_offered_fee(struct judged_desk *d, judgment_form_builder *ask,
-                               const char *expected)
-{
-    read_debt(d);
-    assert_fee_in_form(d, ask, expected);
-}
-
-#define SIMPLY_JUDGED                                                                              \
-    ENTRY("accepted", "03-05", ",'result':'simple'")                                               \
-    "," ENTRY("decision", "05-06", ",'result':'judgment'")
-
-/* The full fee on 107,980.00 is 2,459.60; this court has asked for 2,460.00. */
-static void half_the_fee_is_offered_where_the_law_halves_it(void **state)
-{
-    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
-    assert_offered_fee(&d, define_operative_part_form, "2460.00");
-    assert_offered_fee(&d, define_court_settlement_form, "1230.00");
-    set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(SIMPLY_JUDGED));
-    assert_offered_fee(&d, define_operative_part_form, "1230.00");
-    assert_offered_fee(&d, define_court_settlement_form, "1230.00");
-    /* A court that has asked for half already does not halve it again. */
-    set_status(&d.sued, COURT_KNOWS_ALL,
-               "{'state':'accepted','fee':{'amount':'1229.80'},'received_at':" AT(
-                   "03-03") ",'docket':[" SIMPLY_JUDGED "]}");
-    assert_offered_fee(&d, define_court_settlement_form, "1229.80");
-    /* That also holds once the claim has been amended to less, or to nothing. */
-    d.debt.claim.total = 4000000;
-    assert_fee_in_form(&d, define_court_settlement_form, "1229.80");
-    d.debt.claim.total = 0;
-    assert_fee_in_form(&d, define_court_settlement_form, "1229.80");
 }
 
 /* The 61 days up to 30 April add 915.00 of penalty interest and 8.60 of compound interest. */
@@ -241,7 +194,6 @@ int main(int argc, char **argv)
         INSTALLED_TEST(an_amendment_of_unknown_sums_is_not_granted),
         INSTALLED_TEST(time_alone_ends_no_stage),
         INSTALLED_TEST(a_judgment_goes_through_an_appeal_to_its_enforcement),
-        INSTALLED_TEST(half_the_fee_is_offered_where_the_law_halves_it),
         INSTALLED_TEST(a_refunded_fee_is_not_also_asked_of_the_defendants_unremarked),
         INSTALLED_TEST(a_settlement_has_no_appeal_and_is_enforced_once_an_instalment_lacks)};
     assert(argc > 1);

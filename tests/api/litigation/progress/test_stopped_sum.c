@@ -35,7 +35,7 @@ static enum gz_err try_as(struct judged_desk *d, const struct account *who, judg
         json_object_set_new(said, "stop",
                             json_string(debt_stop_key_of(d->debt.calculated.stop).text));
     struct judgment_entry_request x = {{l.bank, l.db, who, &permit, clock_now()},
-                                       {"S", d->history, &d->debt, day_of_text(d->today)},
+                                       suit_of(d),
                                        d->sued.suit.matter_id,
                                        said,
                                        BYTES_LIT("%PDF-1.7 a"),
@@ -84,7 +84,7 @@ static bool has_task(const struct judged_desk *d, enum discrepancy_kind kind)
 static struct judged_desk open_awarded(void **state)
 {
     struct judged_desk d = open_desk(state, "2025-07-11", DOCKET(IN_FORCE));
-    take_step(&d, enter_judgment_granting_full_claim, "{}");
+    take_step(&d, enter_judgment, "{}");
     return d;
 }
 

@@ -409,7 +409,7 @@ static void a_shared_limit_is_printed(void **state)
         p.liable.all[1].limit = p.liable.all[2].limit = 3000000;
         assert_ok(decision_orders_write(&suit, &p, &orders));
         p.is_limit_shared = true;
-        assert_int_equal(compare(&p, buf_bytes(&orders)), ORDERS_DIFFER_MATERIALLY);
+        assert_int_equal(compare(&p, buf_bytes(&orders)), ORDERS_DIFFER);
     }
 }
 

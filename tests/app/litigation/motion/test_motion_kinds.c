@@ -546,7 +546,12 @@ static void enter_judged(struct sued *x, enum gz_err (*step)(struct judgment_ent
     assert_ok(judgment_debt_summary_read(&x->l, &loaded, history, m.today, &debt));
     struct judgment_entry_request entering = {
         .by = {x->l.bank, x->l.db, &x->officer, &permit, clock_now()},
-        .suit = {.history = history, .reference = "S", .debt = &debt, .today = m.today},
+        .suit = {.history = history,
+                 .reference = "S",
+                 .debt = &debt,
+                 .today = m.today,
+                 .bank = x->l.bank,
+                 .db = x->l.db},
         .loan_id = x->suit.matter_id,
         .form = said,
         .why = &why};

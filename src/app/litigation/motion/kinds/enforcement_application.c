@@ -60,6 +60,9 @@ static enum gz_err check_enforceable(struct motion_builder              *d,
     if (debt->operative_part == NULL)
         return refuse(d->why, GZ_CONFLICT,
                       "判项尚未登记：请先在“判决”中对照裁判文书登记，或核定余额");
+    if (unknown_days_lack_time_to_pay(d->context->history, debt->suit->reference) &&
+        debt->suit->judged.balance == NULL)
+        return refuse(d->why, GZ_CONFLICT, "履行期限不详：" UNKNOWN_DAYS_TO_PAY_ADVICE);
     if (debt->calculated.sums.lacks_late_penalty_figures && debt->owed.overdue == 0)
         return refuse(d->why, GZ_CONFLICT,
                       "调解书的违约责任尚未登记：请先更正登记，填写逾期违约金或逾期利率");
@@ -453,7 +456,8 @@ static void warn_about_title(struct motion_builder *d)
             d,
             json_string(
                 "判项未登记，金额按核定的余额计算，被申请人按起诉的被告列出：请对照文书核对各人的身份、责任、履行期限和优先受偿权，不符的须先登记判项。"));
-    if (unknown_days_needed(d->context->history, d->debt.suit->reference) & UNKNOWN_PAY_BY)
+    if (d->debt.calculated.pay_by.year == 0 ||
+        (unknown_days_needed(d->context->history, d->debt.suit->reference) & UNKNOWN_PAY_BY))
         motion_add_reviewer_warning(
             d, json_string("履行期限届满日不详：请核对该期限已届满，且未超过申请执行的期间。"));
     if (d->debt.is_decided_on_appeal &&

@@ -7,7 +7,7 @@
 #include "app/litigation/draft/generated_exhibit.h"
 #include "app/litigation/draft/record_printout.h"
 #include "app/litigation/filing/court_api_capabilities.h"
-#include "app/litigation/judged/filed_claim.h"
+#include "app/litigation/history/filed_claim.h"
 #include "app/litigation/motion/kinds/motion_builder.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "app/litigation/suit/suit_as_filed.h"

@@ -35,6 +35,8 @@ struct filed_claim {
     bool                    lacks_complaint;
     /* An amendment was filed as a PDF only, so its amounts are unknown. */
     bool                    has_unread_amendment;
+    /* The loan's newest record when the last amendment was drafted; 0: there is none. */
+    uint64_t                amended_seq;
     /* Staff added a claim in their own words, which no operative part can be compared with. */
     bool                    has_own_claims;
     struct {
@@ -54,6 +56,7 @@ enum gz_err filed_claim_count_through_service(const struct litigation_context *l
                                               struct loaded_suit              *s,
                                               const struct loan_history       *history,
                                               struct filed_claim              *claim);
+bool    filed_claim_loses_priority(const struct filed_claim *claim, const struct operative_part *p);
 /* Returns the claim as a new JSON object, in the format of a judgment that grants the claim in
  * full. The parties' identifiers are left out, because they contain identity numbers. */
-json_t     *filed_claim_encode(const struct filed_claim *a);
+json_t *filed_claim_encode(const struct filed_claim *a);

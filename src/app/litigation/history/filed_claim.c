@@ -1,4 +1,4 @@
-#include "app/litigation/judged/filed_claim.h"
+#include "app/litigation/history/filed_claim.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -194,8 +194,9 @@ struct filed_claim_reader {
 };
 
 /* Copies the claimed amounts from a filing's structured data into `current_claim`. Returns false if
- * the data has no amounts. */
-static bool read_sums_of_filing(const json_t *filing_data, struct filed_claim *current_claim)
+ * the data has no amounts. `seen_seq` becomes the claim's amended_seq. */
+static bool read_sums_of_filing(const json_t *filing_data, uint64_t seen_seq,
+                                struct filed_claim *current_claim)
 {
     const json_t     *elements = json_object_get(filing_data, "elements");
     const struct date until = json_member_date(elements, "interest_until");
@@ -204,6 +205,7 @@ static bool read_sums_of_filing(const json_t *filing_data, struct filed_claim *c
     current_claim->total = awarded_sums_total(current_claim->sums);
     if (until.year != 0) current_claim->interest_until = until;
     current_claim->has_unread_amendment = false;
+    current_claim->amended_seq = seen_seq;
     return true;
 }
 
@@ -211,7 +213,8 @@ static bool read_sums_of_filing(const json_t *filing_data, struct filed_claim *c
  * filing made on a court's website or at its counter contains only documents. GZ_MISSING: the
  * amendment was filed as a finished PDF, so no motion is stored. */
 static enum gz_err read_motion_filing_data(const struct filed_claim_reader *x,
-                                           const char *reference, json_t **filing_data)
+                                           const char *reference, json_t **filing_data,
+                                           uint64_t *seen_seq)
 {
     DEFER(motion_row_fini) struct motion_row row = {0};
     DEFER(wiped_buf_fini) struct buf         text = {0};
@@ -222,6 +225,7 @@ static enum gz_err read_motion_filing_data(const struct filed_claim_reader *x,
                           bytes_str(about), buf_bytes(&row.sealed), &text));
     DEFER(json_unref) json_t *motion = parse_decrypted_json(&text);
     *filing_data = json_incref(json_path_get(motion, "text/line"));
+    *seen_seq = (uint64_t)json_member_int(motion, "seen_seq");
     return GZ_OK;
 }
 
@@ -236,13 +240,15 @@ static enum gz_err update_claim_from_filing(const struct filed_claim_reader *x,
     if (!is_amendment && !filing_is_suit_or_supplement(f)) return GZ_OK;
     if (loaded->status.stored == NULL || state == COURT_REFUSED || state == COURT_RETURNED)
         return GZ_OK;
-    const enum gz_err e =
-        is_amendment ? read_motion_filing_data(x, f->reference, &filing_data) : GZ_MISSING;
-    if (e == GZ_OK) (void)read_sums_of_filing(filing_data, x->current_claim);
+    uint64_t          seen_seq = 0;
+    const enum gz_err e = is_amendment
+                              ? read_motion_filing_data(x, f->reference, &filing_data, &seen_seq)
+                              : GZ_MISSING;
+    if (e == GZ_OK) (void)read_sums_of_filing(filing_data, seen_seq, x->current_claim);
     if (e != GZ_MISSING) return e;
     TRY(filing_decrypt_data(x->litigation->bank, x->litigation->db, f, &text));
     filing_data = parse_decrypted_json(&text);
-    if (!read_sums_of_filing(filing_data, x->current_claim) && is_amendment)
+    if (!read_sums_of_filing(filing_data, 0, x->current_claim) && is_amendment)
         x->current_claim->has_unread_amendment = true;
     return GZ_OK;
 }
@@ -257,11 +263,12 @@ static enum gz_err apply_amendments_filed_at_counter(const struct filed_claim_re
     TRY(motion_heads_of_suit(x->litigation->db, x->suit->id, &list));
     for (size_t i = 0; i < motion_summaries_as_array(&list, &heads); i++) {
         DEFER(json_unref) json_t *filing_data = NULL;
+        uint64_t                  seen_seq;
         if (heads[i].state != MOTION_COUNTER || strcmp(heads[i].kind, "amendment") != 0) continue;
-        TRY(read_motion_filing_data(x, heads[i].reference, &filing_data));
+        TRY(read_motion_filing_data(x, heads[i].reference, &filing_data, &seen_seq));
         if (day_of_member(json_object_get(filing_data, "elements"), "interest_until") >=
             days_since_1970_or_zero(x->current_claim->interest_until))
-            (void)read_sums_of_filing(filing_data, x->current_claim);
+            (void)read_sums_of_filing(filing_data, seen_seq, x->current_claim);
     }
     return GZ_OK;
 }
@@ -345,6 +352,21 @@ enum gz_err filed_claim_count_through_service(const struct litigation_context *l
     if (served == 0 || claim->lacks_complaint) return GZ_OK;
     return recalculate_claim(l, s, history, date_of_days((served > claimed ? served : claimed) + 1),
                              claim);
+}
+
+/* An entry that states no priorities can grant them only in the words of its other orders. */
+static bool words_grant_priority(const char *other)
+{
+    return strstr(other, "优先受偿") != NULL && strstr(other, "不") == NULL &&
+           strstr(other, "无") == NULL && strstr(other, "驳回") == NULL;
+}
+
+bool filed_claim_loses_priority(const struct filed_claim *claim, const struct operative_part *p)
+{
+    if (p->priorities.n == 0) return claim->collateral.n > 0 && !words_grant_priority(p->other);
+    for (size_t i = 0; i < claim->collateral.n; i++)
+        if (!operative_part_grants_priority(p, (int)i + 1)) return true;
+    return false;
 }
 
 json_t *filed_claim_encode(const struct filed_claim *a)

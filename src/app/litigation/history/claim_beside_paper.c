@@ -1,0 +1,70 @@
+#include "app/litigation/history/claim_beside_paper.h"
+
+static int64_t rate_or(const char *percent, int64_t otherwise)
+{
+    (void)rate_parse_percent(bytes_str(percent), &otherwise);
+    return otherwise;
+}
+
+void claim_beside_paper_init(struct claim_beside_paper *c, const struct filed_claim *asked,
+                             enum decision_document_kind kind, struct memory_pool *pool)
+{
+    static const struct form_field fees[] = {
+        {"fee", "被告向本行支付的诉讼费", TYPED_MONEY, .may_be_zero = true,
+         .hint = "文书未写明向本行支付的，请填 0，本行预交的部分由法院退还。"},
+        {"own_fee", "本行负担的诉讼费", TYPED_MONEY, .may_be_zero = true, .is_optional = true,
+         .hint = "用于估算法院应退还的金额。"},
+        {0}};
+    const bool is_known = !asked->lacks_complaint && !asked->has_unread_amendment;
+    c->asked = asked;
+    c->pool = pool;
+    c->definition =
+        (struct operative_part_form){kind,
+                                     .day_base = asked->days_per_year,
+                                     .has_contract_rates = asked->penalty_rate[0] != 0,
+                                     .fee_fields = fees,
+                                     .other_hint = "将原文写入执行申请书，不参与欠款的计算。",
+                                     .collateral = asked->collateral};
+    POOL_EACH(sued, asked->liable) {
+        const struct operative_part_form_defendant d = {(int)c->definition.defendants.n + 1,
+                                                        sued->name, sued->key, sued->liability};
+        POOL_APPEND(pool, c->definition.defendants, &d);
+    }
+    c->claim = (struct paper_claim){asked->sums, days_since_1970_or_zero(asked->interest_until),
+                                    asked->days_per_year, rate_or(asked->penalty_rate, -1),
+                                    rate_or(asked->compound_rate, 0)};
+    c->form = (struct paper_form){&c->definition, .claim = is_known ? &c->claim : NULL};
+}
+
+enum gz_err claim_beside_paper_read(struct claim_beside_paper   *c,
+                                    const struct decision_paper *paper)
+{
+    const size_t               people = c->definition.defendants.n;
+    const size_t               things = c->definition.collateral.n;
+    const char               **names = pool_alloc(c->pool, (people + 1) * sizeof *names);
+    struct reading_collateral *collateral = pool_alloc(c->pool, (things + 1) * sizeof *collateral);
+    TRY(pool_check_for_failed_allocation(c->pool));
+    for (size_t i = 0; i < people; i++) names[i] = c->definition.defendants.all[i].name;
+    for (size_t i = 0; i < things; i++)
+        collateral[i] = (struct reading_collateral){.name = c->definition.collateral.all[i]};
+    const struct reading_case suit = {.defendants = names,
+                                      .defendants_n = people,
+                                      .collateral = collateral,
+                                      .collateral_n = things};
+    c->form.has_paper = true;
+    c->form.is_recognised = paper->is_recognised;
+    c->form.reading = &c->reading;
+    return decision_reading_make(buf_bytes(&paper->text), &suit, c->pool, &c->reading);
+}
+
+struct collateral_priorities claim_beside_paper_priorities(const struct claim_beside_paper *c,
+                                                           const struct operative_part     *p)
+{
+    struct collateral_priorities all = {0};
+    if (p->priorities.n > 0 || filed_claim_loses_priority(c->asked, p)) return p->priorities;
+    for (size_t i = 0; i < c->asked->collateral.n; i++) {
+        const struct collateral_priority granted = {(int)i + 1, true};
+        POOL_APPEND(c->pool, all, &granted);
+    }
+    return all;
+}

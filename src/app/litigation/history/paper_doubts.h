@@ -1,0 +1,24 @@
+/* What is shown about an entered operative part and its paper: the doubts that stop the sum, the
+ * mark on the pages, and what the reviewer reads. */
+#pragma once
+#include "app/litigation/history/staff_judgment_entries.h"
+#include "app/litigation/history/loan_history.h"
+
+/* Whether the paper has the part's text, or a person has checked the part beside it. */
+bool                         paper_doubts_is_shown(const struct operative_part *p);
+const char                  *paper_doubts_label(const struct operative_part *p);
+/* Whether the part is shown, and no value or sentence disagrees with the paper or is unanswered. */
+bool                         paper_doubts_are_none(const struct operative_part *p);
+/* Returns the part whose mark applies to the entry: the court's, if the entry only repeats it. */
+const struct operative_part *paper_doubts_marked_part(const struct suit_in_history *suit,
+                                                      const struct judgment_entry  *entry);
+
+/* Stops the sum for what a released request has left open, and for a paper that contradicts the
+ * current entry and that its officer has not seen. That paper is read, so this may run Poppler and
+ * OCR. The suit must have its operative part. */
+enum gz_err paper_doubts_stop_sum(const struct litigation_context *l, struct loan_history *h,
+                                  struct suit_in_history *suit);
+/* Appends a sentence for each reason and answer of the judge and the officer. `entry` may be NULL.
+ */
+enum gz_err paper_doubts_describe_for_reviewer(const struct suit_in_history *suit,
+                                               const struct judgment_entry *entry, struct buf *out);

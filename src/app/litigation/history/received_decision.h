@@ -1,0 +1,64 @@
+/* The papers of a suit's decision that the bank holds: the court's PDF, and the scans that staff
+ * have attached to their entries. Functions that read a file must run outside a transaction. */
+#pragma once
+#include "app/decision_paper.h"
+#include "app/litigation/history/manual_loan_events.h"
+#include "app/litigation/history/staff_judgment_entries.h"
+#include "app/litigation/suit/suit_as_filed.h"
+
+struct received_decision {
+    const char *key;       /* the SM3 of the court's PDF in hex, or the scan's evidence number */
+    int64_t     filing_id; /* 0 for a scan */
+    struct date on;        /* the day of the scan's entry */
+    /* What the paper is known to be. An unknown value fits any decision. */
+    enum deciding_court_instance instance;
+    enum decision_document_kind  kind;
+};
+struct received_decisions {
+    struct received_decision *all;
+    size_t                    n;
+};
+/* A suit, and where its papers are stored. All pointers are borrowed. */
+struct decision_shelf {
+    const struct bank         *bank;
+    struct db                 *db;
+    const struct loan_history *history;
+    const char                *suit;
+};
+
+/* These two note a paper while the history is built. */
+void received_decision_add_from_docket(const struct suit_as_filed *on_file, struct loan_history *h,
+                                       struct suit_in_history *suit);
+void received_decision_add_from_entry(const struct manual_entry *e, struct loan_history *h);
+
+/* Returns the instance whose orders a new operative part would hold. */
+enum deciding_court_instance received_decision_instance(const struct decision_shelf *shelf);
+/* Lists that instance's papers in the current trial: the court's PDF, then the newest scan. */
+struct received_decisions    received_decision_list(const struct decision_shelf *shelf,
+                                                    enum deciding_court_instance instance,
+                                                    struct memory_pool          *pool);
+
+enum scan_treatment { SCANS_ARE_RECOGNISED, SCANS_STAY_UNREAD };
+/* Reads a stored paper into *out, which must be zeroed. One that does not open has no text.
+ * GZ_MISSING: it is not yet downloaded. GZ_BUSY: it cannot be read now. */
+enum gz_err received_decision_read(const struct decision_shelf    *shelf,
+                                   const struct received_decision *stored,
+                                   enum scan_treatment scans, struct decision_paper *out);
+
+#define RECEIVED_DECISION_REASON_FIELD                                                             \
+    {                                                                                              \
+        PAPER_REASON_KEY, PAPER_REASON_LABEL, TYPED_TEXT,                                          \
+            .is_optional = true, .max = 200,                                                       \
+            .hint = "系统对所传文书有疑问，而文书无误的，请填写。"           \
+    }
+/* Holds an uploaded paper against the suit, as decision_paper_check does. `step` has the code, the
+ * kind and the reason. */
+enum gz_err received_decision_check(const struct decision_shelf *shelf, struct expected_paper step,
+                                    struct decision_paper *paper, struct buf *why);
+/* Whether the proof of such an entry is usually the decision itself. */
+bool        received_decision_comes_with(enum loan_event_kind event);
+/* Opens and checks the proof of such an entry. A receipt or an envelope is a proof too, and passes.
+ * `reason` is the typed PAPER_REASON_KEY. */
+enum gz_err received_decision_check_proof(const struct decision_shelf *shelf,
+                                          enum loan_event_kind event, struct bytes proof,
+                                          const char *reason, struct buf *why);

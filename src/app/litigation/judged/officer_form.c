@@ -1,0 +1,285 @@
+#include "app/litigation/judged/officer_form.h"
+
+#include "app/form/interest_period_form.h"
+#include "app/litigation/history/operative_part_from_court.h"
+#include "app/litigation/history/paper_doubts.h"
+#include "base/refusal.h"
+#include "host/json_object_builder.h"
+#include "host/json_ref.h"
+#include "litigation/json_value_parsers.h"
+
+#define OPTIONAL .is_optional = true
+#define TEXT     .type = TYPED_TEXT, .max = JUDGED_LINE_MAX
+
+void officer_form_fini(struct officer_form *f)
+{
+    json_decref(f->earlier);
+    json_decref(f->statement);
+    json_decref(f->initial_values);
+    buf_fini(&f->papers_seen);
+    pool_fini(&f->pool);
+}
+
+/* --- finding the paper ------------------------------------------------------------------------ */
+
+static enum gz_err try_stored_paper(const struct received_decision *stored, struct officer_form *f)
+{
+    DEFER(decision_paper_fini) struct decision_paper paper = {0};
+    const struct decision_shelf                      shelf = decided_suit_shelf(f->suit);
+    if (paper_form_is_readable(&f->beside.form)) return GZ_OK;
+    const enum gz_err e = received_decision_read(&shelf, stored, SCANS_ARE_RECOGNISED, &paper);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    TRY(claim_beside_paper_read(&f->beside, &paper));
+    if (f->stored_paper == NULL || paper_form_is_readable(&f->beside.form))
+        f->stored_paper = stored;
+    return buf_add_all(&f->papers_seen, f->papers_seen.n == 0 ? "" : " ", stored->key);
+}
+
+static enum gz_err find_readable_paper(const struct decision_paper *upload, struct officer_form *f)
+{
+    const struct decision_shelf     shelf = decided_suit_shelf(f->suit);
+    const struct received_decisions papers =
+        received_decision_list(&shelf, received_decision_instance(&shelf), &f->pool);
+    POOL_EACH(stored, papers)
+        if (stored->filing_id != 0) TRY(try_stored_paper(stored, f));
+    if (upload != NULL && !paper_form_is_readable(&f->beside.form)) {
+        f->stored_paper = NULL;
+        TRY(claim_beside_paper_read(&f->beside, upload));
+    }
+    POOL_EACH(stored, papers)
+        if (stored->filing_id == 0) TRY(try_stored_paper(stored, f));
+    return GZ_OK;
+}
+
+/* --- values that do not come from the paper --------------------------------------------------- */
+
+/* What the answers say of a defendant whom `named` lacks. */
+enum unnamed_defendant { UNNAMED_AS_SUED, UNNAMED_LEFT_OPEN };
+static void add_liabilities(const struct filed_claim *claim, struct liable_parties named,
+                            enum unnamed_defendant unnamed, json_t *answers)
+{
+    POOL_EACH(sued, claim->liable) {
+        struct money max = {0};
+        if (sued->max_liability != NULL)
+            (void)input_money_decode(bytes_str(sued->max_liability), &max);
+        struct liable_party party = {sued->key,
+                                     unnamed == UNNAMED_AS_SUED ? sued->liability : LIABLE_UNNAMED,
+                                     .limit = money_fen(max)};
+        POOL_EACH(one, named)
+            if (strcmp(one->key, sued->key) == 0) party = *one;
+        party.party_number = (int)(sued - claim->liable.all) + 1;
+        operative_part_form_prefill_party_liability(&party, answers);
+    }
+}
+
+static json_t *answers_of_part(const struct decided_suit_context *s, const json_t *stored,
+                               const struct operative_part *part, enum unnamed_defendant unnamed)
+{
+    json_t *answers = json_deep_copy(stored);
+    operative_part_form_prefill_interest(part->periods, answers);
+    interest_period_form_prefill_undated(part, answers);
+    operative_part_form_prefill_priorities(part->priorities, answers);
+    add_liabilities(&s->debt->claim, part->liable, unnamed, answers);
+    return answers;
+}
+
+static json_t *answers_of_plan(const struct decided_suit_context *s)
+{
+    struct operative_part planned = *s->debt->plan_terms;
+    planned.liable.n = 0;
+    json_t *answers = operative_part_form_answers(&planned);
+    interest_period_form_prefill_undated(&planned, answers);
+    add_liabilities(&s->debt->claim, s->debt->plan_terms->liable, UNNAMED_LEFT_OPEN, answers);
+    return answers;
+}
+
+json_t *officer_form_answers_in_full(const struct decided_suit_context *s)
+{
+    const struct filed_claim *asked = &s->debt->granted;
+    json_t                   *answers = filed_claim_encode(asked);
+    json_object_del(answers, "rate");
+    /* Unless the paper says that the defendants pay the fee to the bank, the court refunds it.
+     * LAW 民诉解释#207 */
+    json_member_set(answers, "fee", BYTES_LIT("0.00"));
+    if (asked->penalty_rate[0] != 0)
+        json_member_set(answers, "runs",
+                        bytes_str(later_interest_labels[CONTINUING_AT_CONTRACT_RATE]));
+    add_liabilities(asked, (struct liable_parties){0}, UNNAMED_AS_SUED, answers);
+    return answers;
+}
+
+bool officer_form_may_state_in_full(const struct decided_suit_context *s)
+{
+    const struct filed_claim *asked = &s->debt->granted;
+    return suit_summarise_decision(s->history, s->reference).document_kind == DECIDED_BY_JUDGMENT &&
+           court_operative_part_to_prefill(s->debt->suit) == NULL &&
+           s->debt->suit->course.corrections.n == 0 &&
+           judgment_last_entered_operative_part(s->history, s->reference) == NULL &&
+           asked->penalty_rate[0] != 0 && !asked->has_unread_amendment &&
+           asked->interest_until.year != 0;
+}
+
+/* Released programs get a statement's values even where pages offer none, which has no label. */
+static void prepare_statement(struct officer_form *f)
+{
+    const struct decided_suit_context *s = f->suit;
+    const bool is_agreed = f->beside.definition.document_kind == DECIDED_BY_SETTLEMENT;
+    if (is_agreed && s->debt->plan_terms != NULL) {
+        f->statement = answers_of_plan(s);
+        f->beside.form.statement_label = "与和解方案相同";
+    } else {
+        f->statement = officer_form_answers_in_full(s);
+        if (is_agreed) json_object_del(f->statement, "days");
+        else if (officer_form_may_state_in_full(s)) f->beside.form.statement_label = "全部支持";
+    }
+    f->beside.form.statement = f->statement;
+}
+
+static const struct court_operative_part *waiting_court_part(const struct officer_form *f)
+{
+    const struct court_operative_part *sent = court_operative_part_to_prefill(f->suit->debt->suit);
+    return sent != NULL && sent->part.document_kind == f->beside.definition.document_kind ? sent
+                                                                                          : NULL;
+}
+
+/* Whether a readable paper supplies the values, and not the court's data or an entry that stands.
+ */
+static bool begins_with_paper(const struct officer_form *f)
+{
+    const struct decided_suit_context *s = f->suit;
+    if (waiting_court_part(f) != NULL) return false;
+    return judgment_part_to_correct(s->history, s->reference) == NULL ||
+           debt_stop_has_cause(s->debt->suit, STOP_PAPER_CONTRADICTS);
+}
+
+/* A settlement does not inherit the days of an earlier judgment, nor a changed judgment anything.
+ */
+static json_t *earlier_answers(const struct officer_form *f)
+{
+    const struct decided_suit_context *s = f->suit;
+    const struct court_operative_part *sent = waiting_court_part(f);
+    const struct judgment_entry       *last =
+        judgment_last_entered_operative_part(s->history, s->reference);
+    const bool is_agreed = f->beside.definition.document_kind == DECIDED_BY_SETTLEMENT;
+    if (sent != NULL) return answers_of_part(s, sent->entry_json, &sent->part, UNNAMED_LEFT_OPEN);
+    if (last == NULL || (is_agreed && s->debt->plan_terms != NULL)) return NULL;
+    if (begins_with_paper(f) && paper_form_is_readable(&f->beside.form)) return NULL;
+    if (s->debt->operative_part == NULL && s->debt->suit->course.appeal_result == RESULT_CHANGED)
+        return NULL;
+    json_t *answers = answers_of_part(s, last->stored, last->part, UNNAMED_AS_SUED);
+    if (is_agreed && last->part->document_kind != DECIDED_BY_SETTLEMENT)
+        json_object_del(answers, "days");
+    return answers;
+}
+
+/* --- the suit's form -------------------------------------------------------------------------- */
+
+static void begin_form(const struct decided_suit_context *s, enum decision_document_kind kind,
+                       struct officer_form *f)
+{
+    f->suit = s;
+    claim_beside_paper_init(&f->beside, &s->debt->claim, kind, &f->pool);
+    f->beside.definition.decided_on = days_since_1970_or_zero(s->debt->decided_on);
+    prepare_statement(f);
+}
+
+static enum gz_err propose_values(struct officer_form *f)
+{
+    json_decref(f->initial_values);
+    if (f->earlier == NULL) f->beside.form.earlier = f->earlier = earlier_answers(f);
+    f->beside.definition.initial_values = f->initial_values = paper_form_propose(&f->beside.form);
+    return f->initial_values == NULL ? GZ_MEMORY : pool_check_for_failed_allocation(&f->pool);
+}
+
+enum gz_err officer_form_open(const struct decided_suit_context *s,
+                              enum decision_document_kind kind, const struct decision_paper *upload,
+                              struct officer_form *out, struct buf *why)
+{
+    begin_form(s, kind, out);
+    const enum gz_err e = find_readable_paper(upload, out);
+    if (e == GZ_BUSY) return refuse(why, GZ_BUSY, "暂时无法读取本案的文书：请稍后重试");
+    TRY(e);
+    return propose_values(out);
+}
+
+struct operative_part officer_form_read(struct officer_form *f, struct form *form)
+{
+    static const struct form_field last[] = {
+        {"grounds", "裁判理由", TEXT, OPTIONAL, .hint = "与请求不一致的，请写明原因。"},
+        {"proof", "扫描件", TYPED_FILE, OPTIONAL},
+        RECEIVED_DECISION_REASON_FIELD,
+        {0}};
+    static const struct form_field     reason = {"reason", "理由", TEXT};
+    const struct decided_suit_context *s = f->suit;
+    f->beside.definition.last_fields = last;
+    operative_part_form_declare_fields(form, &f->beside.definition);
+    if (judgment_part_to_correct(s->history, s->reference) != NULL)
+        form_declare_and_read_field(
+            form, &reason,
+            court_operative_part_to_prefill(s->debt->suit) != NULL ? "按法院确认的判项更正" : NULL);
+    return operative_part_form_read(form, &f->beside.definition, &f->pool);
+}
+
+static json_t *declared_fields(struct officer_form *f)
+{
+    DEFER(form_fini) struct form form = {0};
+    (void)officer_form_read(f, &form);
+    return form.failure == GZ_OK ? json_incref(form.fields) : NULL;
+}
+
+json_t *officer_form_fields(const struct decided_suit_context *s, enum decision_document_kind kind,
+                            bool *is_readable)
+{
+    DEFER(officer_form_fini) struct officer_form f = {0};
+    begin_form(s, kind, &f);
+    const bool is_busy = begins_with_paper(&f) && find_readable_paper(NULL, &f) != GZ_OK;
+    if (is_busy) f.beside.form.statement = NULL;
+    if (is_readable != NULL) *is_readable = is_busy || paper_form_is_readable(&f.beside.form);
+    return propose_values(&f) == GZ_OK ? declared_fields(&f) : NULL;
+}
+
+static json_t *untouched_request(struct officer_form *f, enum paper_request_age age)
+{
+    DEFER(json_unref) json_t *fields = declared_fields(f);
+    return paper_form_untouched_request(fields, age);
+}
+
+static json_t *normalised_answers(struct officer_form *f, const json_t *request)
+{
+    DEFER(form_fini) struct form form = {.body = request, .today = f->suit->today};
+    const struct operative_part  part = officer_form_read(f, &form);
+    return operative_part_form_answers(&part);
+}
+
+bool officer_form_adopts_court_part(struct officer_form *f, const json_t *request)
+{
+    const struct court_operative_part *sent = waiting_court_part(f);
+    if (sent == NULL || !paper_doubts_is_shown(&sent->part)) return false;
+    DEFER(json_unref) json_t *typed = normalised_answers(f, request);
+    for (enum paper_request_age age = REQUEST_IS_CURRENT; age <= REQUEST_IS_RELEASED; age++) {
+        DEFER(json_unref) json_t *untouched = untouched_request(f, age);
+        DEFER(json_unref) json_t *offered = normalised_answers(f, untouched);
+        if (json_equal(offered, typed)) return true;
+    }
+    return false;
+}
+
+json_t *officer_form_json(struct officer_form *f, const json_t *request)
+{
+    if (f->beside.form.statement_label == NULL) f->beside.form.statement = NULL;
+    if (propose_values(f) != GZ_OK) return NULL;
+    const bool is_opening = paper_form_request_is_released(request);
+
+    DEFER(json_unref)
+    json_t *answers = is_opening ? untouched_request(f, REQUEST_IS_CURRENT)
+                                 : paper_form_complete_request(&f->beside.form, request);
+
+    DEFER(form_fini) struct form form = {.body = answers, .today = f->suit->today};
+    const struct operative_part  typed = officer_form_read(f, &form);
+    json_t                      *beside = paper_form_json(&f->beside.form, &form, &typed);
+    if (officer_form_adopts_court_part(f, answers))
+        json_object_update_new(
+            beside, JSON_OBJECT_OF(PUT("says", "以下为法官对照文书确认的判项：请核对后采用"),
+                                   PUT("reasons", json_array()), PUT("sentences", json_array())));
+    return JSON_OBJECT_OF(PUT("fields", declared_fields(f)), PUT("paper_form", beside));
+}

@@ -1,0 +1,41 @@
+/* The officer's form for an operative part. It is the judge's form (app/form/paper_form.h), with
+ * the bank's claim and the paper that the bank holds. */
+#pragma once
+#include "app/litigation/history/claim_beside_paper.h"
+#include "app/litigation/judged/judgment_forms.h"
+
+/* It points into itself, so it must not be copied. */
+struct officer_form {
+    const struct decided_suit_context *suit;
+    struct memory_pool                 pool;
+    struct claim_beside_paper          beside;
+    json_t                            *earlier, *statement, *initial_values;
+    /* The stored paper that stands beside the form, or NULL. */
+    const struct received_decision    *stored_paper;
+    /* The keys of the stored papers that were looked at, separated by spaces. */
+    struct buf                         papers_seen;
+};
+void officer_form_fini(struct officer_form *f); /* Use with DEFER. */
+
+/* Opens the suit's form beside its first readable paper: the court's PDF, the checked upload
+ * (which may be NULL), or a stored scan. `out` must be zeroed. GZ_BUSY, with *why: a paper cannot
+ * be read now. */
+enum gz_err officer_form_open(const struct decided_suit_context *s,
+                              enum decision_document_kind kind, const struct decision_paper *upload,
+                              struct officer_form *out, struct buf *why);
+/* Returns the fields for released programs, as a new array. The paper is read only if they begin
+ * with its values. *is_readable is then true if its orders were found; it may be NULL. */
+json_t *officer_form_fields(const struct decided_suit_context *s, enum decision_document_kind kind,
+                            bool *is_readable);
+
+/* Declares the fields in `form` and reads its body. The result is in f->pool. */
+struct operative_part officer_form_read(struct officer_form *f, struct form *form);
+/* Whether the request has the court's own part, which the judge has held against the paper. */
+bool                  officer_form_adopts_court_part(struct officer_form *f, const json_t *request);
+/* Returns a new object with `fields` and `paper_form`, for what is typed in `request` so far. */
+json_t               *officer_form_json(struct officer_form *f, const json_t *request);
+
+/* Whether the claim is known well enough that a person can state that all of it was granted. */
+bool    officer_form_may_state_in_full(const struct decided_suit_context *s);
+/* Returns the answers of a judgment that grants the claim, as a new object. Their fee is 0. */
+json_t *officer_form_answers_in_full(const struct decided_suit_context *s);

@@ -1,0 +1,325 @@
+/* The officer's form is filled from the paper, and every entry is held against it. */
+#include "app/litigation/judged/officer_form.h"
+
+#include "api/litigation/progress/post_judgment_stage_views.h"
+#include "app/litigation/event_fixture.h"
+#include "host/json_path.h"
+#include "host/json_type_conversions.h"
+#include "never_says.h"
+#include "store/litigation/court_document.h"
+
+#define NUMBER "（2025）鲁9902民初12号"
+#define PAPER(title, number, orders)                                                               \
+    "示范县人民法院\n" title "\n" number                                                           \
+    "\n原告：示范银行。\n被告：林晓岚、周建。\n判决如下：\n" orders "\n如不服本判决，可以上诉。"
+#define JUDGMENT(orders) PAPER("民事判决书", NUMBER, orders)
+#define AWARDS           "一、限被告林晓岚于本判决生效后十日内归还原告本金"
+#define INTEREST         "元及截至2025年2月28日的利息940元、罚息4000元、复利40元，"
+#define LATER            "此后的罚息、复利按合同约定计算至付清之日止；\n"
+#define COSTS            "二、被告林晓岚支付原告律师费3000元；\n"
+#define GUARANTEE        "三、被告周建对上述债务承担连带清偿责任。\n"
+
+#define PAYS(principal) AWARDS principal INTEREST LATER COSTS GUARANTEE
+
+#define FEE   "案件受理费2460元，由被告林晓岚负担。"
+#define SMALL JUDGMENT(PAYS("20000") FEE)
+#define FULL  JUDGMENT(PAYS("100000") FEE)
+#define RUNS  ",'runs':'按合同约定'"
+#define NEW   "'beside_paper':'1'"
+
+/* The court names no days for payment. The judgment takes effect on 3 June. */
+static void set_docket(const struct judged_desk *d, const char *files)
+{
+    DEFER(json_unref)
+    json_t *status = json_sprintf(
+        "{'state':'accepted','case_number':'" NUMBER
+        "','received_at':" AT("03-03") ",'docket':[" ACCEPTED "," ENTRY(
+            "decision", "05-06", ",'result':'judgment'%s") "," ENTRY("effective", "06-03", "") "]}",
+        files);
+    set_status(&d->sued, COURT_KNOWS_ALL, json_string_value(status));
+}
+
+static struct judged_desk open_judged(void **state)
+{
+    struct judged_desk d = open_desk(state, "2025-06-23", DOCKET(ACCEPTED));
+    set_docket(&d, "");
+    return d;
+}
+
+static void court_sends(const struct judged_desk *d, const char *text)
+{
+    DEFER(filing_fini) struct filing                 f = {0};
+    DEFER(court_document_fini) struct court_document paper = {.slot = "judgment", .name = "a.pdf"};
+    DEFER(buf_fini) struct buf                       pdf = {0};
+    const struct litigation_context                  l = litigation_of(d);
+    text_pdf_make(text, &pdf);
+    assert_ok(filing_get(l.db, BYTES_LIT("S"), &f));
+    assert_ok(court_issued_document_encrypt(l.bank, l.db, &f, buf_bytes(&pdf), &paper));
+    assert_ok(db_begin(l.db));
+    assert_ok(court_document_add(l.db, &paper));
+    assert_ok(db_commit(l.db));
+    DEFER(json_unref) json_t *sm3 = json_of_hash(paper.sm3);
+    DEFER(json_unref)
+    json_t *files = json_sprintf(",'files':[{'sm3':'%s'}]", json_string_value(sm3));
+    set_docket(d, json_string_value(files));
+}
+
+static bool shows(const json_t *json, const char *words)
+{
+    char      *text = json_dumps(json, JSON_COMPACT);
+    const bool is_there = strstr(text, words) != NULL;
+    free(text);
+    return is_there;
+}
+
+static json_t *judgment_stage(struct judged_desk *d)
+{
+    DEFER(json_unref) json_t *stages = json_array();
+    read_debt(d);
+    assert_ok(post_judgment_append_stages(
+        &(struct post_judgment_context){suit_of(d), &(struct loan_deadlines){.history = d->history},
+                                        &d->officer, litigation_of(d).db},
+        stages));
+    return json_incref(json_array_get(stages, json_array_size(stages) - 1));
+}
+
+static void assert_stage(struct judged_desk *d, const char *member, const char *expected)
+{
+    DEFER(json_unref) json_t *stage = judgment_stage(d);
+    assert_string_equal(json_member_str(stage, member), expected);
+}
+
+static bool stage_shows(struct judged_desk *d, const char *words)
+{
+    DEFER(json_unref) json_t *stage = judgment_stage(d);
+    return shows(stage, words);
+}
+
+static json_t *page_form(struct judged_desk *d, const char *typed)
+{
+    DEFER(officer_form_fini) struct officer_form f = {0};
+    DEFER(buf_fini) struct buf                   why = {0};
+    DEFER(json_unref) json_t                    *request = json_of_quoted(typed);
+    read_debt(d);
+    const struct decided_suit_context s = suit_of(d);
+    assert_ok(officer_form_open(&s, DECIDED_BY_JUDGMENT, NULL, &f, &why));
+    return officer_form_json(&f, request);
+}
+
+static void assert_proposed(struct judged_desk *d, const char *key, const char *expected)
+{
+    DEFER(json_unref) json_t *form = page_form(d, "{}");
+    const char               *known = "no such field";
+    JSON_EACH(field, json_object_get(form, "fields"))
+        if (json_member_is(field, "key", key)) known = json_member_str(field, "known");
+    assert_string_equal(known, expected);
+}
+
+static enum debt_stop_cause stop_of(struct judged_desk *d)
+{
+    read_debt(d);
+    return d->debt.calculated.stop == NULL ? STOP_NONE : d->debt.calculated.stop->cause;
+}
+
+static const char *reviewer_reads(struct judged_desk *d)
+{
+    read_debt(d);
+    const struct discrepancy_to_verify *check =
+        discrepancy_find_in_history(d->history, CHECK_OPERATIVE_PART, d->record);
+    return check == NULL ? "" : check->says;
+}
+
+static void a_wholly_read_paper_needs_one_confirmation(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    court_sends(&d, FULL);
+    assert_false(stage_shows(&d, "in_full"));
+    assert_stage(&d, "paper", "/api/filings/papers/S/1");
+    assert_proposed(&d, "days", "10");
+    assert_proposed(&d, "fee", "0.00");
+    take_step(&d, enter_judgment, "{" NEW "}");
+    assert_stage(&d, "state", "全部支持");
+    assert_stage(&d, "tone", "ok");
+    assert_stage(&d, "check_label", "已人工核对");
+    assert_string_equal(iso_date_text_of(d.debt.calculated.pay_by).text, "2025-06-13");
+    assert_int_equal(d.debt.owed.costs, 300000);
+    assert_string_equal(reviewer_reads(&d), "");
+}
+
+static void a_contradicted_value_and_an_unread_sentence_reach_the_reviewer(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    court_sends(&d, JUDGMENT(PAYS("100000") "四、双方此后互不打扰。\n" FEE));
+    assert_int_equal(try_step(&d, enter_judgment, "{" NEW RUNS ",'days':'15'}"), GZ_MALFORMED);
+    if (strstr(d.why, "履行天数与文书不同的理由") == NULL) fail_msg("%s", d.why);
+    assert_non_null(strstr(d.why, "未读出的第 1 句"));
+    DEFER(json_unref) json_t *checked = page_form(&d, "{" NEW RUNS ",'days':'15'}");
+    assert_true(shows(json_path_get(checked, "paper_form/reasons"), "reason.days"));
+    take_step(&d, enter_judgment,
+              "{" NEW RUNS ",'days':'15','reason.days':'原件为十五日','sentence.1':'harmless',"
+              "'sentence.2':'harmless'}");
+    assert_int_equal(stop_of(&d), STOP_NONE);
+    assert_non_null(strstr(reviewer_reads(&d), "原件为十五日"));
+    assert_non_null(strstr(reviewer_reads(&d), "双方此后互不打扰"));
+    assert_true(stage_shows(&d, "原件为十五日"));
+    assert_stage(&d, "tone", "warn");
+    take_step(&d, enter_judgment,
+              "{" NEW ",'replaces':true,'reason':'看错','days':'10','sentence.1':'further',"
+              "'sentence.2':'further'}");
+    assert_int_equal(stop_of(&d), STOP_FURTHER_ORDERS);
+}
+
+static void a_released_statement_that_the_paper_contradicts_stops_the_sum(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    court_sends(&d, SMALL);
+    assert_proposed(&d, "principal", "20000.00");
+    take_step(&d, enter_judgment_granting_full_claim, "{}");
+    assert_int_equal(stop_of(&d), STOP_PAPER_CONTRADICTS);
+    assert_non_null(strstr(d.debt.calculated.stop->detail, "20000"));
+    assert_stage(&d, "state", "与文书不符");
+    assert_proposed(&d, "principal", "20000.00");
+    take_step(&d, enter_judgment, "{" NEW ",'replaces':true,'reason':'按文书'}");
+    assert_int_equal(stop_of(&d), STOP_NONE);
+    assert_int_equal(d.debt.owed.principal, 2000000);
+}
+
+static void days_that_a_released_statement_lacks_are_read_and_must_be_seen(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    court_sends(&d, FULL);
+    take_step(&d, enter_judgment_granting_full_claim, "{'days':''}");
+    assert_int_equal(stop_of(&d), STOP_SUPPLIED_VALUE);
+    assert_string_equal(iso_date_text_of(d.debt.calculated.pay_by).text, "2025-06-13");
+    take_step(&d, enter_judgment, "{" NEW ",'replaces':true,'reason':'已核对'}");
+    assert_int_equal(stop_of(&d), STOP_NONE);
+}
+
+static bool has_deadline(struct judged_desk *d, enum deadline_code code)
+{
+    DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
+    read_debt(d);
+    assert_ok(deadline_rows_calculate(d->history, day_of_text(d->today), NULL, &rows));
+    POOL_EACH(row, rows)
+        if (row->code == code) return true;
+    return false;
+}
+
+static void unknown_days_are_asked_for_and_are_not_zero(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    d.today = "2025-06-03";
+    assert_false(has_deadline(&d, LAST_DAY_PERFORM));
+    assert_int_equal(try_step(&d, enter_judgment, "{" NEW ",'by_statement':'1'}"), GZ_MALFORMED);
+    take_step(&d, enter_judgment_granting_full_claim, "{}");
+    d.today = "2025-06-23";
+    assert_int_equal(stop_of(&d), STOP_PAY_BY_UNKNOWN);
+    assert_true(debt_stop_needs_fact(d.debt.calculated.stop));
+    assert_int_equal(d.debt.calculated.pay_by.year, 0);
+    assert_int_equal(d.debt.enforce_from.year + d.debt.suit->enforce_from.year, 0);
+    assert_int_equal(d.debt.owed.delay_interest, 0);
+    take_step(&d, enter_judgment, "{'replaces':true,'reason':'补填','days':'0'}");
+    assert_int_equal(stop_of(&d), STOP_NONE);
+    assert_string_equal(iso_date_text_of(d.debt.suit->enforce_from).text, "2025-06-04");
+    d.today = "2025-06-03";
+    assert_true(has_deadline(&d, LAST_DAY_PERFORM));
+}
+
+static void a_statement_is_not_green_and_a_later_paper_is_held_against_it(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    DEFER(json_unref) json_t                  *form = page_form(&d, "{}");
+    assert_true(json_member_is(json_object_get(form, "paper_form"), "statement", "全部支持"));
+    take_step(&d, enter_judgment, "{" NEW ",'by_statement':'1','days':'10','fee':'0'}");
+    assert_stage(&d, "check_label", "未经比对");
+    NEVER_SAYS("全部支持", assert_stage(&d, "tone", "warn"));
+    assert_non_null(strstr(reviewer_reads(&d), "未经比对"));
+    assert_ok(try_event(&d, "{'event':'decision_served','on':'2025-05-07','party':'bank'}", SMALL));
+    assert_int_equal(stop_of(&d), STOP_PAPER_CONTRADICTS);
+    assert_false(debt_stop_are_all_old(d.debt.suit));
+    court_sends(&d, FULL);
+    assert_int_equal(stop_of(&d), STOP_NONE);
+}
+
+static enum gz_err enter_as_released(struct judgment_entry_request *x)
+{
+    DEFER(json_unref)
+    json_t *entry = json_deep_copy(judgment_current_operative_part(x->suit.history, "S")->stored);
+    json_object_del(entry, "check");
+    json_object_del(entry, "statement");
+    return store_judgment_record(
+        x, entry,
+        (struct judgment_record_and_audit_labels){"part", "登记判项", "judgment_entered", x});
+}
+
+static void an_old_entry_that_its_paper_contradicts_is_listed_unless_it_is_paid(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    take_step(&d, enter_judgment_granting_full_claim, "{'days':'10','fee':'0'}");
+    take_step(&d, enter_as_released, "{}");
+    court_sends(&d, FULL);
+    assert_int_equal(stop_of(&d), STOP_NONE);
+    court_sends(&d, SMALL);
+    assert_int_equal(stop_of(&d), STOP_PAPER_CONTRADICTS);
+    assert_non_null(discrepancy_find_in_history(d.history, CHECK_OLD_STOP, ""));
+    record_repayment(d.sued.loan, "2025-06-10", "100000.00", "20000.00", "");
+    assert_int_equal(stop_of(&d), STOP_NONE);
+    assert_true(d.debt.is_paid);
+}
+
+static enum gz_err try_with_paper(struct judged_desk *d, judged_step step, const char *text)
+{
+    DEFER(buf_fini) struct buf pdf = {0};
+    text_pdf_make(text, &pdf);
+    d->scan = buf_bytes(&pdf);
+    const enum gz_err e = try_step(d, step, "{}");
+    d->scan = (struct bytes){0};
+    return e;
+}
+
+static void every_way_in_checks_the_heading(void **state)
+{
+    static const char *const wrong[][2] = {
+        {PAPER("民事判决书", "（2025）鲁9902民初13号", FEE), "本案的案号是"},
+        {PAPER("民事裁定书", NUMBER, FEE), "不是"},
+        {PAPER("传票", NUMBER, FEE), "不是"},
+        {PAPER("民事判决书（草稿）", NUMBER, FEE), "草稿"}};
+    static const judged_step steps[] = {enter_judgment, enter_judgment_granting_full_claim,
+                                        enter_decision_paper};
+    static const char served[] = "{'event':'decision_served','on':'2025-05-07','party':'bank'}";
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    for (size_t i = 0; i < COUNT_OF(wrong); i++) {
+        assert_int_equal(try_event(&d, served, wrong[i][0]), GZ_MALFORMED);
+        assert_non_null(strstr(d.why, wrong[i][1]));
+        assert_int_equal(try_with_paper(&d, steps[i % COUNT_OF(steps)], wrong[i][0]), GZ_MALFORMED);
+        assert_non_null(strstr(d.why, wrong[i][1]));
+    }
+    assert_ok(try_event(&d, served, "示范县人民法院\n送达回证"));
+    assert_ok(try_with_paper(&d, enter_decision_paper, SMALL));
+    assert_proposed(&d, "principal", "20000.00");
+}
+
+static void a_file_sent_with_a_released_request_is_read(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    assert_ok(try_with_paper(&d, enter_judgment, SMALL));
+    assert_int_equal(stop_of(&d), STOP_PAPER_CONTRADICTS);
+    assert_proposed(&d, "principal", "20000.00");
+}
+
+int main(int argc, char **argv)
+{
+    const struct CMUnitTest tests[] = {
+        INSTALLED_TEST(a_wholly_read_paper_needs_one_confirmation),
+        INSTALLED_TEST(a_contradicted_value_and_an_unread_sentence_reach_the_reviewer),
+        INSTALLED_TEST(a_released_statement_that_the_paper_contradicts_stops_the_sum),
+        INSTALLED_TEST(days_that_a_released_statement_lacks_are_read_and_must_be_seen),
+        INSTALLED_TEST(unknown_days_are_asked_for_and_are_not_zero),
+        INSTALLED_TEST(a_statement_is_not_green_and_a_later_paper_is_held_against_it),
+        INSTALLED_TEST(an_old_entry_that_its_paper_contradicts_is_listed_unless_it_is_paid),
+        INSTALLED_TEST(every_way_in_checks_the_heading),
+        INSTALLED_TEST(a_file_sent_with_a_released_request_is_read)};
+    assert(argc > 1);
+    (void)snprintf(installed_data, sizeof installed_data, "%s/../../data", argv[1]);
+    RUN_TESTS(tests);
+}
