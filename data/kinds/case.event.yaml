@@ -46,4 +46,7 @@ fields:
   - {name: fee_sum, label: 缴费或退费的金额, type: money, class: C2, mask: none, store: business, required: false}
   - {name: fee_rest, label: 是否退清, type: text, max: 16, class: C1, mask: none, required: false}
   - {name: served_by, label: 送达方式, type: text, max: 16, class: C1, mask: none, required: false}
+  - {name: paper_says, label: 从凭据读出的二审结果的代码, type: text, max: 16, class: C2, mask: none, store: business, required: false}
+  - {name: result_reason, label: 结果与文书不同的理由, type: text, max: 64, class: C2, mask: hidden, required: false}
+  - {name: paper_reason, label: 采用该文书的理由, type: text, max: 64, class: C2, mask: hidden, required: false}
   - {name: file/1, label: 凭据, type: file, class: C2, mask: hidden, required: false}

@@ -34,6 +34,9 @@ def order_lines(case: Record, elements: dict[str, str], days: object) -> list[st
 def decision_lines(case: Record, elements: dict[str, str], what: str, says: Record,
                    names: str) -> list[str]:
     kind = str(says.get("kind", DECISIONS[what]))
+    if what == "二审裁判" and "kind" not in says:
+        result = str(says.get("result", ""))
+        kind = "民事调解书" if "调解" in result else "民事裁定书" if re.search("发回|起诉", result) else kind
     lead = {"民事调解书": "双方自愿达成如下协议：", "民事裁定书": "裁定如下："}.get(kind, "判决如下：")
     if what == "裁判" and kind != "民事裁定书":
         orders = order_lines(case, elements, says.get("days", 10))

@@ -288,6 +288,7 @@ const struct route     route_table[] = {
     {DESK, "GET /api/cases", ACT_DESK_READ, ASKS_ROLE},
     {DESK, "GET " A_CASE, ACT_DESK_READ, ASKS_ROLE},
     {DESK, "POST " A_CASE "/docket", ACT_DESK_ENTER, ASKS_ROLE_WORDS},
+    {DESK, "POST " A_CASE "/docket/paper", ACT_DESK_ENTER, ASKS_ROLE_WORDS},
     {DESK, "GET " A_CASE "/case-system", ACT_DESK_READ, ASKS_ROLE},
     {DESK, "POST " A_CASE "/case-system", ACT_DESK_ENTER, ASKS_ROLE_WORDS},
     {DESK, "GET " A_CASE "/rulings", ACT_DESK_READ, ASKS_ROLE},

@@ -104,3 +104,13 @@ enum gz_err decision_paper_open(struct bytes file, const struct expected_paper *
     TRY(decision_paper_read(file, out, why));
     return decision_paper_check(out, expected, why);
 }
+
+enum gz_err decision_paper_appeal_result(const struct decision_paper *paper,
+                                         enum docket_entry_outcome   *says)
+{
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    struct appeal_paper                 read;
+    TRY(appeal_paper_read(buf_bytes(&paper->text), &pool, &read));
+    *says = read.says;
+    return GZ_OK;
+}

@@ -3,6 +3,7 @@
  * refusal comes with *why. */
 #pragma once
 #include "core/crypto/hash.h"
+#include "litigation/judged/appeal_paper.h"
 #include "litigation/judged/expected_paper.h"
 
 struct decision_paper {
@@ -29,3 +30,6 @@ enum gz_err decision_paper_check(struct decision_paper       *paper,
                                  const struct expected_paper *expected, struct buf *why);
 /* Only checks that a file opens, for a notice whose text decides nothing. */
 enum gz_err decision_paper_check_opens(struct bytes file, struct buf *why);
+/* Sets *says to what the paper says of an appeal's result (struct appeal_paper). */
+enum gz_err decision_paper_appeal_result(const struct decision_paper *paper,
+                                         enum docket_entry_outcome   *says);

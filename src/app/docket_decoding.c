@@ -6,6 +6,7 @@
 #include "base/money.h"
 #include "host/json_type_conversions.h"
 #include "litigation/json_value_parsers.h"
+#include "litigation/judged/appeal_paper.h"
 #include "litigation/loan/loan_record_fields.h"
 #include "litigation/remand_for_retrial.h"
 #include "litigation/reported_service.h"
@@ -80,6 +81,10 @@ struct docket_entry docket_entry_decode(const json_t *stored)
         e.result = RESULT_MEDIATION;
     if (e.code == DOCKET_APPEAL_DECISION && e.result == RESULT_ABSENT)
         e.result = case_decisions_result_of_text(e.text);
+    if (e.code == DOCKET_APPEAL_DECISION || e.code == DOCKET_NOTICE) {
+        e.paper_says = docket_outcome_from_name(json_member_str(stored, PAPER_SAYS_KEY));
+        e.has_result_reason = json_member_str(stored, RESULT_REASON_KEY)[0] != 0;
+    }
     e.has_recorded_at = time_decode(json_member_bytes(stored, "at"), &e.recorded_at) == GZ_OK;
     e.has_occurs_at = time_decode(json_member_bytes(stored, "when"), &e.occurs_at) == GZ_OK;
     const bool is_earlier = e.recorded_on.year != 0 && e.occurs_on.year != 0 &&
@@ -144,8 +149,13 @@ static void attach_notice_pdf_to_entry(const json_t *list, struct docket_entry *
     const json_t *file = first_file_of_docket_entry(json_array_get(list, notice_index));
     const bool    is_ruling = json_member_is(file, "name", "民事裁定书.pdf");
     const size_t  owner = find_docket_entry_that_notice_refers_to(list, notice_index);
-    if (owner != SIZE_MAX) all[owner].file_hash = all[notice_index].file_hash;
-    if (owner != SIZE_MAX || !json_member_is(file, "slot", "judgment")) return;
+    if (owner != SIZE_MAX) {
+        all[owner].file_hash = all[notice_index].file_hash;
+        all[owner].paper_says = all[notice_index].paper_says;
+        all[owner].has_result_reason |= all[notice_index].has_result_reason;
+        return;
+    }
+    if (!json_member_is(file, "slot", "judgment")) return;
     for (size_t i = notice_index; i-- > 0;) {
         if (all[i].is_struck ||
             !docket_entry_has_code(&all[i], DOCKET_BIT(DECISION) | DOCKET_BIT(DISMISSED)) ||
@@ -182,6 +192,7 @@ enum gz_err docket_decode(const json_t *status, struct docket *out)
         if (all[i].code == DOCKET_NOTICE) attach_notice_pdf_to_entry(list, all, i);
     }
     docket_void_entries_obsoleted_by_transfer(all, n);
+    appeal_paper_apply_to_docket(all, n);
     for (size_t i = 0; i < n; i++) all[i].code = reported_service_code(all, n, &all[i]);
     *out = (struct docket){.entries = all + n, .stored_entries = all, .stored_entries_n = n};
     list_valid_entries(out);

@@ -9,6 +9,7 @@
 #include "host/json_type_conversions.h"
 #include "litigation/case_registration_correction.h"
 #include "litigation/case/service.h"
+#include "litigation/judged/appeal_paper.h"
 
 const char *docket_entry_label(const json_t *labels, const struct docket_entry *e)
 {
@@ -103,6 +104,9 @@ static enum gz_err append_docket_entry_details(const struct docket_entry *e,
     TRY(append_way_of_service(e, out));
     if (e->code != DOCKET_PUBLISHED || strcmp(e->text, docket_code_label(e->code)) != 0)
         TRY(append_detail_if_set(out, "", e->text, ""));
+    if (e->is_contradicted)
+        TRY(append_detail_if_set(out, "文书是“", appeal_paper_label(e->paper_says),
+                                 "”，与此不符，该结果暂不采用"));
     if (e->is_void) TRY(append_detail_if_set(out, "", "因案件移送而失效", ""));
     TRY(append_docket_entry_time_limits(e, out));
     TRY(append_detail_if_set(out, "法官", e->judge, ""));

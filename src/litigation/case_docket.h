@@ -57,6 +57,10 @@ struct docket_entry {
     bool   names_paper;           /* a service says which paper it served, even one without a PDF */
     int    trial; /* from 0; each decision that follows an appeal decision begins the next */
     size_t index; /* the entry's position in the stored docket */
+    /* What the paper of an appeal decision says (judged/appeal_paper.h). If that contradicts the
+     * result and nobody has given a reason, `result` is RESULT_UNKNOWN. */
+    enum docket_entry_outcome paper_says;
+    bool                      has_result_reason, is_contradicted;
 };
 
 struct docket {

@@ -307,7 +307,8 @@ static bool convert_appeal_decision(struct docket_conversion_state *c, enum loan
         c->summary.appeal_court = pool_copy_string(c->pool, bytes_str(cited.court));
     if (cited.number[0] != 0)
         c->summary.appeal_number = pool_copy_string(c->pool, bytes_str(cited.number));
-    c->summary.is_result_asked = e->court[0] != 0;
+    c->summary.is_result_asked = e->court[0] != 0 || e->paper_says != RESULT_ABSENT;
+    c->summary.appeal_paper_says = e->paper_says;
     if (case_decisions_ends_suit(c->decisions.result))
         add_loan_event_for_suit(c, docket_event_of_ending_appeal(c->decisions.result));
     return true;

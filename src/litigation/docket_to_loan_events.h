@@ -76,6 +76,7 @@ struct docket_summary {
     struct correcting_rulings corrections;
     enum docket_entry_outcome appeal_result;                /* `result` in struct case_decisions */
     const char               *appeal_court, *appeal_number; /* These two are NULL if unknown. */
+    enum docket_entry_outcome appeal_paper_says; /* `paper_says` of the newest appeal decision */
     bool        is_result_asked; /* The court's platform has offered every result of an appeal. */
     /* The day on which the case last went back to the first instance, and the second at which the
      * court recorded that. */

@@ -247,7 +247,7 @@ def papers(w):
     decision = w.told("A", "decision")
     wait_ms = w.sql("SELECT next_ms FROM owed_paper")[0][0] - time.time() * 1000
     check("half a PDF delays no event, and is the clerk's task for an hour",
-          "files" not in decision and "办案系统未传回民事判决书，待上传" in w.tasks("A")
+          "files" not in decision and "办案系统的民事判决书未通过检查，待核对" in w.tasks("A")
           and HOUR_MS - 60_000 < wait_ms <= HOUR_MS, (decision, w.tasks("A"), wait_ms))
     w.sql("UPDATE owed_paper SET next_ms = 1")
     notice = until(lambda: [e for e in w.status("A")["docket"] if "paper_of" in e])[0]
@@ -257,7 +257,7 @@ def papers(w):
           and (file["slot"], file["name"]) == ("judgment", "民事判决书.pdf")
           and decisions_recorded(w) == 1
           and sm3(w.filer.get(f"/v1/files/{file['sm3']}")[2]) == file["sm3"]
-          and not any("待上传" in task for task in w.tasks("A")), notice)
+          and not any("民事判决书" in task for task in w.tasks("A")), notice)
     form = w.page("judge", "GET", f"{case}/operative")[1]
     check("确认判项 compares with it, and finds orders in the case system's own words",
           form["paper"] == file["sm3"] and form["paper_form"]["state"] == "read"
@@ -278,8 +278,10 @@ def papers(w):
     is_attached = "files" in w.told("A", "appeal_decision")
     w.sql("UPDATE owed_paper SET next_ms = 1")
     until(lambda: not w.sql("SELECT 1 FROM owed_paper WHERE next_ms = 1"))
-    check("another case's decision counts as not fetched, also at the second try",
-          not is_attached and any("待上传" in task for task in w.tasks("A")), w.tasks("A"))
+    [owed] = w.page("clerk", "GET", f"{case}/case-system")[1]["papers"]
+    check("another case's decision goes to the clerk with its cause, also at the second try",
+          not is_attached and w.number("A") in owed["refusal"]
+          and any("未通过检查" in task for task in w.tasks("A")), (owed, w.tasks("A")))
 
 
 def failing(w):

@@ -16,6 +16,13 @@ SECOND, RETRIAL = "（2026）鲁99民终7号", "（2026）鲁9902民初900号"
 WORDS = {"upheld": "驳回上诉，维持原判", "changed": "改判", "settled": "调解",
          "remanded": "发回重审",
          "suit_dismissed": "驳回起诉", "suit_withdrawn": "准许撤回起诉"}
+PAPERS = {"upheld": ("判决书", "判决如下：", "驳回上诉，维持原判。"),
+          "changed": ("判决书", "判决如下：", "一、维持原判第一项、第二项；二、撤销原判第三项。"),
+          "settled": ("调解书",),
+          "remanded": ("裁定书", "裁定如下：", "一、撤销原判；二、发回重审。"),
+          "suit_dismissed": ("裁定书", "裁定如下：", "一、撤销原判；二、驳回银行的起诉。"),
+          "suit_withdrawn": ("裁定书", "裁定如下：", "一、撤销原判；二、准许银行撤回起诉。"),
+          "": ("判决书",)}
 NO_SUMS = {"court_sum": None, "party_sum": None, "bank_sum": None, "phone_sum": None}
 
 
@@ -93,12 +100,13 @@ class Suit(ServedSuit):
         self.add_docket_entry("decision", paper, result="judgment", reason="当庭宣判")
         return paper
 
-    def confirm(self, **typed):
+    def confirm(self, by=None, **typed):
         """The judge confirms the operative part, and the officer accepts it. Returns the sums."""
         route = f"{self.case}/operative"
-        self.judge.ask(route, {**prefilled_values(self.judge.ask(route)), "reason": "按文书",
-                               f"liable.{self.other}": "还款", f"liable.{self.him}": "连带责任",
-                               "uncompared_reason": "已核对文书", **typed})
+        (by or self.judge).ask(route, {
+            **prefilled_values(self.judge.ask(route)), "reason": "按文书",
+            f"liable.{self.other}": "还款", f"liable.{self.him}": "连带责任",
+            "uncompared_reason": "已核对文书", **typed})
         self.chain.wait_for_jobs()
         act = self.officer.ask(f"{self.route}/judged")["stages"][-1]["acts"][0]
         assert act["name"] == "采用法院判项", act
@@ -109,20 +117,34 @@ class Suit(ServedSuit):
         self.officer.ask(f"{self.route}/judged", {**prefilled_values({"fields": [], **act}),
                                                   **act.get("with", {}), "act": act["key"]})
 
-    def enter_at_bank(self, event, **members):
+    def enter_at_bank(self, event, proof=None, **members):
         return self.officer.send(f"{self.route}/days", {
             "act": "enter", "event": event, "on": self.today, "suit": self.reference,
-            "reason": "见文书", **members})
+            "reason": "见文书", **members}, *(("proof/1", ("文书.pdf", proof)) if proof else ()))
+
+    def appeal_lines(self, result):
+        title, *orders = PAPERS[result]
+        return ["云汀市中级人民法院", f"民事{title}", SECOND, f"上诉人：{self.name}。", *orders]
+
+    def appeal_paper(self, result):
+        return make_court_pdf(self.appeal_lines(result))
+
+    def enter_above(self, result, paper=None, **members):
+        return self.try_add_docket_entry(self.above, "appeal_decision", paper, result=result,
+                                         **members)
+
+    def strike_above(self, code):
+        entry = max(i for i, e in enumerate(self.docket(), 1)
+                    if e["code"] == code and not e.get("is_struck"))
+        return self.try_add_docket_entry(self.above, "struck", entry=entry, text="有误")[0]
 
     @contextmanager
     def by_form(self, result):
-        paper = make_court_pdf(["云汀市中级人民法院", "民事判决书", SECOND,
-                                f"上诉人：{self.name}，{result}"])
-        said = self.try_add_docket_entry(self.above, "appeal_decision", paper, result=result)
+        said = self.enter_above(result, self.appeal_paper(result), result_reason="")
         assert said[0] == 200, said
         self.serve("final_served")
         yield ""
-        self.strike_docket_entry("appeal_decision")
+        assert self.strike_above("appeal_decision") == 200
 
     @contextmanager
     def by_case_system(self, result):
@@ -260,6 +282,49 @@ def check_results(s, sums):
              court="appeal")
 
 
+def check_papers(s, sums):
+    stopped = {**NO_SUMS, "bank_tasks": {"sum_stopped"}}
+    results, freeing = list(WORDS), s.appeal_paper("changed")
+    for result, other in zip(results, results[1:] + results[:1]):
+        paper = s.appeal_paper(other)
+        said = [s.enter_above(result, paper, result_reason=""),
+                s.enter_at_bank("appeal_decided", paper, result=result, result_reason="")]
+        check(f"{result} needs a reason beside a paper that says {other}",
+              all(status == 400 and "不符" in answer["detail"] for status, answer in said), said)
+    read = s.above.ask(f"{s.case}/docket/paper", {"code": "appeal_decision"}, "paper/1",
+                       ("文书.pdf", freeing))
+    check("the paper proposes its result", read["appeal"]["results"] == ["changed"], read)
+
+    assert s.enter_at_bank("appeal_decided", freeing, result="upheld")[0] == 200
+    s.expect("an older program's entry at the bank stops the sum", "bank", **stopped)
+    s.take_back_at_bank()
+    for enter in (lambda: s.enter_above("upheld", freeing),
+                  lambda: s.report("二审裁判", result=WORDS["upheld"],
+                                   paper=s.appeal_lines("changed"))):
+        enter()
+        s.serve("final_served")
+        s.expect("as does one at the court, or from the case system", **stopped,
+                 bank_acts=["judgment", "settlement", "correction"])
+        check("nobody is told 维持原判, or enters it without a reason, and the court has a task",
+              "维持原判" not in str(s.defendant_page()["judgment"])
+              and s.enter_at_bank("appeal_decided", result="upheld", result_reason="")[0] == 400
+              and s.enter_above("upheld", result_reason="")[0] == 400
+              and "与文书不符" in str(s.above.ask("appeals")["open"]["rows"]))
+        assert s.enter_above("upheld", result_reason="所撤销的只是诉讼费")[0] == 200
+        s.expect("with a reason the result counts", **sums)
+        check("and the bank sees it", "只是诉讼费" in str(s.officer.ask(f"{s.route}/course")))
+        assert [s.strike_above("appeal_decision") for _ in range(2)] == [200, 200]
+
+    with s.by_form("changed"):
+        [row] = s.above.ask("appeals/find", {"q": SECOND})["open"]["rows"]
+        check("the appeal court finds the case by its own number",
+              row["appeal_number"] == s.above.ask(s.case)["appeals"]["case_number"] == SECOND, row)
+        check("and may confirm its orders, but strike nothing of the first court",
+              s.above.ask(s.case)["operative"]["can_confirm"]
+              and s.above.send(f"{s.case}/operative")[0] == 200
+              and {s.strike_above(code) for code in ("decision", "operative", "sent_up")} == {403})
+
+
 def check_new_parts(s):
     first = prefilled_values(s.judge.ask(f"{s.case}/operative"))
     with s.by_form(""):
@@ -276,7 +341,7 @@ def check_new_parts(s):
               and s.try_add_docket_entry(s.above, "appeal_decision", result="upheld")[0] == 409
               and s.enter_at_bank("appeal_decided", result="upheld")[0] == 409)
         s.expect("the new part counts on all sides",
-                 **s.confirm(**first | {"penalty": "1", "days": "30"}),
+                 **s.confirm(s.above, **first | {"penalty": "1", "days": "30"}),
                  **dict.fromkeys(("court_day", "bank_day", "party_day", "phone_day"), "2027-01-29"))
     s.strike_docket_entry("appeal_decision")
     with s.by_form("settled"):
@@ -361,6 +426,7 @@ def main():
                  phone_ground="judgment", bank="judged")
         s.strike_docket_entry("appeal_withdrawn")
         check_results(s, sums)
+        check_papers(s, sums)
         check_new_parts(s)
         check_late_results(s, sums)
         check_retrial(s)

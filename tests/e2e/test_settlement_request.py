@@ -13,7 +13,7 @@ from support.consortium import Checks, Consortium, free_ports
 from support.court.court_client import PDF, FilingClient, SigningKey, evidence_item, filing_document
 from support.court.court_services import file_and_accept_suits, filing_statuses
 from support.court.judgment_files import docx_paragraphs, draft_to_pdf, prefilled_values
-from support.court.judgment_pdfs import text_to_pdf
+from support.court.judgment_pdfs import remove_draft_marks, text_to_pdf
 from support.defendant_portal import DefendantClient
 from support.loans.guaranteed_loan import GUARANTOR, PART, push_guaranteed_loan
 from support.loans.scripted_loan import CourtStaffClient
@@ -402,7 +402,7 @@ def check_issuing(s, motion, visitors):
     check("their draft says so", "尚未登记原告的同意" in str(docx_paragraphs(s.draft(freed))))
     drafted = "\n".join(docx_paragraphs(s.draft(answers)))
     check("only the guarantor gets recourse", drafted.count("有权向借款人追偿") == 1, drafted)
-    edited = text_to_pdf(drafted.replace("1月20日", "1月21日"))
+    edited = text_to_pdf(remove_draft_marks(drafted).replace("1月20日", "1月21日"))
     s.w.check_refused("an edited day is noticed", s.issue(answers, edited), 400, "与文书不同")
     seen = s.judge.ask(f"{s.case}/mediation/comparison", answers, "paper/1", ("调解书.pdf", edited))
     check("and marked", [one["field"] for one in seen["paper_form"]["reasons"]] == ["instalments"]

@@ -5,6 +5,7 @@ from types import SimpleNamespace
 
 from support.bank.staff_ui import run_browser_test
 from support.consortium import Checks, Consortium
+from support.court.judgment_pdfs import text_to_pdf
 from support.loans.scripted_loan import PASSWORD
 from support.suits.served_suit import ServedSuit
 
@@ -19,7 +20,12 @@ def main():
         s.sign_in_party(s.other, borrower["number"]).submit("appeal", relief="减少利息",
                                                             text="我住院了")
         code = s.clerk.ask(f"{s.case}/defendants/{s.him}", {"act": "hand_out"})["code"]
-        environment = {"COURT": f"http://127.0.0.1:{s.port}", "PARTY": s.page.url,
+        remand = chain.folder / "民事裁定书.pdf"
+        remand.write_bytes(text_to_pdf(
+            f"民事裁定书\n（2027）鲁99民终8号\n上诉人：{s.name}。\n裁定如下：\n"
+            f"一、撤销{s.number}民事判决；\n二、本案发回青棠区人民法院重审。"))
+        environment = {"REMAND": str(remand),
+                       "COURT": f"http://127.0.0.1:{s.port}", "PARTY": s.page.url,
                        "PASSWORD": PASSWORD, "CLERK": s.clerk.name, "JUDGE": s.judge.name,
                        "ABOVE": s.add_court_staff("judge", "鲁99").name,
                        "CASE": s.case, "CASE_NUMBER": s.number, "NAME": s.name, "CODE": code,

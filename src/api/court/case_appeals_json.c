@@ -1,5 +1,6 @@
 #include "api/court/case_appeals_json.h"
 
+#include "api/court/docket_paper_page.h"
 #include "app/court/desk/appeal_list.h"
 #include "app/court/party/defendant_appeal.h"
 #include "host/json_object_builder.h"
@@ -60,18 +61,25 @@ json_t *appeals_for_staff_json(const struct case_with_defendants *c)
         json_decref(late);
         return NULL;
     }
-    return JSON_OBJECT_OF(PUT("stage", appeal_stage_name(s.stage)),
-                          PUT("court", decoded_suit_appeal_court_name(&c->decoded)),
-                          PUT("first_court", (const char *)c->court_name),
-                          PUT_IF(s.sent_up != NULL, "sent_on", docket_entry_event_date(s.sent_up)),
-                          PUT_IF_ANY("send_by", json_of_date_unless_unset(s.send_by.date)),
-                          PUT_IF(s.stage == APPEAL_STAGE_DECIDED &&
-                                     remand_is_pending(&c->decoded.status.progress.docket),
-                                 "is_remanded", json_true()),
-                          PUT_IF(result != RESULT_ABSENT && result != RESULT_DATA, "result_label",
-                                 docket_outcome_label(result)),
-                          PUT("is_provisional", s.send_by.is_provisional),
-                          PUT("parties", appeal_parties_json(&c->decoded)), PUT("late", late));
+    const struct appeal_citation cited = decoded_suit_cite_appeal(&c->decoded);
+    const struct docket_entry   *decision = court_case_find_entry_since_decision(
+          &c->decoded.status.progress, DOCKET_BIT(APPEAL_DECISION), 0);
+    json_t *paper = decision == NULL ? NULL : docket_paper_page_appeal_json(decision->paper_says);
+    return JSON_OBJECT_OF(
+        PUT("stage", appeal_stage_name(s.stage)), PUT_IF_ANY("paper", paper),
+        PUT_IF(cited.number[0] != 0, "case_number", cited.number),
+        PUT_IF(decoded_suit_is_appeal_contradicted(&c->decoded), "is_contradicted", json_true()),
+        PUT("court", decoded_suit_appeal_court_name(&c->decoded)),
+        PUT("first_court", (const char *)c->court_name),
+        PUT_IF(s.sent_up != NULL, "sent_on", docket_entry_event_date(s.sent_up)),
+        PUT_IF_ANY("send_by", json_of_date_unless_unset(s.send_by.date)),
+        PUT_IF(s.stage == APPEAL_STAGE_DECIDED &&
+                   remand_is_pending(&c->decoded.status.progress.docket),
+               "is_remanded", json_true()),
+        PUT_IF(result != RESULT_ABSENT && result != RESULT_DATA, "result_label",
+               docket_outcome_label(result)),
+        PUT("is_provisional", s.send_by.is_provisional),
+        PUT("parties", appeal_parties_json(&c->decoded)), PUT("late", late));
 }
 
 /* --- a defendant's own appeal ----------------------------------------------------------------- */

@@ -180,10 +180,11 @@ static enum gz_err add_docket_to_case_page(const struct decoded_suit *c, const j
            *entry;
     size_t i;
     TRY(json_put(page, "docket", docket));
-    const bool may_strike = (docket_entry_types_staff_may_add(c) & DOCKET_BIT(STRUCK)) != 0;
+    const struct court_case_progress *progress = &c->status.progress;
+    const struct docket_entry        *stored = progress->docket.stored_entries;
     json_array_foreach(docket, i, entry)
-        if (may_strike && !c->status.progress.docket.stored_entries[i].is_struck &&
-            docket_user_may_strike_entry(c->desk, &c->status.progress.docket, i))
+        if (!stored[i].is_struck && docket_user_may_strike_entry(c->desk, &progress->docket, i) &&
+            staff_court_may_strike_entry(c->desk, c->suit, progress, &stored[i]))
             (void)json_object_set_new(entry, "can_strike", json_true());
     return filing_history_add_staff_details(c->desk, c->suit, docket);
 }

@@ -62,8 +62,10 @@ static enum gz_err build_manual_case_system_tasks_json(const struct court_staff_
     TRY(case_feed_list_skipped(d->db, SKIPPED_OPEN, suit->id, events));
     TRY(decoded_suit_init(&c, d, suit));
     while ((e = next_missing_case_document(&c, &paper)) == GZ_OK)
-        TRY(json_append(papers, JSON_OBJECT_OF(PUT("id", paper.id), PUT("name", paper.name),
-                                               PUT("number", paper.case_system_id))));
+        TRY(json_append(papers,
+                        JSON_OBJECT_OF(PUT("id", paper.id), PUT("name", paper.name),
+                                       PUT("number", paper.case_system_id),
+                                       PUT_IF(paper.refusal[0] != 0, "refusal", paper.refusal))));
     if (e != GZ_MISSING) return e;
     return json_assign_or_fail_if_null(
         out,
@@ -99,8 +101,7 @@ static enum gz_err decide_skipped_events(struct db *db, int64_t suit_id, const j
 static enum gz_err complete_manual_case_system_task(const struct court_staff_context *d,
                                                     int64_t suit_id, struct page_call *call)
 {
-    struct bytes pdf = {0};
-    const char  *act = json_member_str(call->body, "act");
+    const char *act = json_member_str(call->body, "act");
     if (strcmp(act, "retry") == 0 || strcmp(act, "close") == 0)
         return decide_skipped_events(d->db, suit_id, call->body, &call->why);
     if (strcmp(act, "resend") == 0 || strcmp(act, "handled") == 0)
@@ -117,9 +118,12 @@ static enum gz_err complete_manual_case_system_task(const struct court_staff_con
     if (strcmp(act, "upload") != 0)
         return refuse(&call->why, GZ_MALFORMED,
                       "操作（act）须为 upload、corrected、marked、resend、handled、retry 或 close");
-    (void)page_call_get_uploaded_file(call, "paper", 1, &pdf);
-    return missing_court_document_add_from_clerk(d, suit_id, json_member_int(call->body, "paper"),
-                                                 pdf, &call->why);
+    struct paper_reasons reasons;
+    TRY(paper_reasons_decode(call->body, &reasons, &call->why));
+    struct clerk_document_upload upload = {suit_id, json_member_int(call->body, "paper"),
+                                           .paper_reason = reasons.for_paper};
+    (void)page_call_get_uploaded_file(call, "paper", 1, &upload.pdf);
+    return missing_court_document_add_from_clerk(d, &upload, &call->why);
 }
 
 static enum gz_err post_complete_manual_case_system_task(void *ctx, struct page_call *call,

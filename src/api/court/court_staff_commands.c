@@ -8,6 +8,7 @@
 #include "app/court/desk/manual_docket_entry.h"
 #include "app/court/filing/docket_recovery_after_restore.h"
 #include "app/court/cases_lost_in_restore.h"
+#include "app/form/paper_reasons.h"
 #include "app/people/sign_in_lock_handling.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
@@ -85,9 +86,12 @@ enum gz_err court_staff_run_action_from_json(struct court_staff_api_context *s,
 {
     DEFER(buf_fini) struct buf  paper = {0};
     struct staff_action_request o;
-    if (parse_staff_action_request(request, &o, &paper) == GZ_OK)
-        return court_staff_run_filing_action(s, d, &o, answer, why);
-    return refuse(why, GZ_MALFORMED, "参数错误");
+    struct paper_reasons        reasons;
+    if (parse_staff_action_request(request, &o, &paper) != GZ_OK)
+        return refuse(why, GZ_MALFORMED, "参数错误");
+    TRY(paper_reasons_decode(request, &reasons, why));
+    o.paper_reason = reasons.for_paper;
+    return court_staff_run_filing_action(s, d, &o, answer, why);
 }
 
 enum gz_err court_chain_sync_status_json(const struct court_staff_api_context *s,

@@ -6,6 +6,8 @@
 #include "api/court/whole_case_download.h"
 #include "api/court/staff_case_list.h"
 #include "api/court/case_detail_page.h"
+#include "api/court/docket_paper_page.h"
+#include "litigation/judged/expected_paper.h"
 #include "api/court/contested_case_page.h"
 #include "api/court/recalculated_claim_json.h"
 #include "api/court/court_staff_commands.h"
@@ -504,6 +506,7 @@ const struct page_route court_page_routes[] = {
     {"GET /api/cases", get_cases_by_next_step},
     {"GET /api/cases/{organisation}/{reference}", get_case_detail},
     {"POST /api/cases/{organisation}/{reference}/docket", post_docket_entry},
+    {"POST /api/cases/{organisation}/{reference}/docket/paper", docket_paper_page_read},
     {"GET /api/counts", get_inbox_counts},
     {"GET /api/inbox", get_inbox},
     {"GET /api/transfers", get_filings_transferred_to_other_courts},
@@ -522,7 +525,7 @@ struct court_document_upload {
     struct court_staff_api_context *site;
     struct court_staff_context      staff_context;
     char                            action[32];
-    struct buf                      filing_name, text, pdf;
+    struct buf                      filing_name, text, pdf, paper_reason;
     uint64_t                        filing_version;
 };
 
@@ -532,6 +535,7 @@ static void free_document_upload(void *state)
     buf_fini(&r->filing_name);
     buf_fini(&r->text);
     buf_fini(&r->pdf);
+    buf_fini(&r->paper_reason);
     free(r);
 }
 
@@ -555,6 +559,9 @@ static enum gz_err begin_document_upload(void *ctx, struct page_call *call, cons
         return refuse(&call->why, GZ_MALFORMED, "须指明申请和文书类型");
     (void)snprintf(r->action, sizeof r->action, "%s", action);
     TRY(buf_add_all(&r->filing_name, organisation, "/", reference));
+    const char *paper_reason = http_query(call->request, PAPER_REASON_KEY);
+    TRY(buf_add_str(&r->paper_reason, paper_reason == NULL ? "" : paper_reason));
+    TRY(buf_add_byte(&r->paper_reason, 0));
     return buf_add_str(&r->text, text == NULL ? "" : text);
 }
 
@@ -571,6 +578,7 @@ static enum gz_err finish_document_upload(void *state, json_t **answer, struct b
                                            .reference = buf_bytes(&r->filing_name),
                                            .text = buf_bytes(&r->text),
                                            .pdf = buf_bytes(&r->pdf),
+                                           .paper_reason = (const char *)r->paper_reason.p,
                                            .version = r->filing_version};
     struct court_staff_context        d = r->staff_context;
     DB_SESSION(db, d.court->records->pool);

@@ -274,7 +274,7 @@ static json_t *judgment_for_defendant_json(const struct case_with_defendants  *c
         PUT_IF(force->stage == FINALITY_APPEALED, "is_appealed", json_true()),
         PUT_IF_ANY("appeal_result", court_ruling_appeal_result(&c->decoded.status.progress, e)),
         PUT_IF_ANY("papers", court_ruling_further_papers(&c->decoded.status.progress.docket, e)),
-        PUT("on", docket_entry_event_date(e)), PUT("text", e->text),
+        PUT("on", docket_entry_event_date(e)), PUT("text", e->is_contradicted ? "" : e->text),
         PUT_IF(sm3[0] != 0, "sm3", sm3), PUT_IF(may_appeal, "appeal_by", appeal_by),
         PUT_IF(is_in_force, "force_on", force->effective_on),
         PUT_IF(is_in_force && docket_entry_decides_claim(e), "pay_by",

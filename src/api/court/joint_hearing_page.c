@@ -7,6 +7,7 @@
 #include "api/page_form_upload.h"
 #include "app/audit_note.h"
 #include "app/court/desk/match_judgment_to_case.h"
+#include "app/court/filing/court_paper.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/json_object_builder.h"
@@ -107,27 +108,25 @@ static enum gz_err enter_stamped_judgment_in_docket(struct court_staff_api_conte
                                                  "reference", judged->suit->reference));
 }
 
-/* Enters an uploaded judgment, stamped with the court's seal, in its case's docket. Entering it
- * sends the PDF to the plaintiff at once, so the judge is warned if the PDF is still a draft. */
+/* Enters an uploaded judgment, stamped with the court's seal, in its case's docket. It is checked
+ * there like any other. Programs know a refused draft by its own code. */
 static enum gz_err post_upload_stamped_judgment(void *ctx, struct page_call *call, json_t **answer)
 {
     struct court_staff_api_context                              *s = ctx;
     DEFER(cases_heard_together_fini) struct cases_heard_together sitting = {0};
     struct bytes                                                 pdf = {0};
-    struct uploaded_judgment_pdf                                 paper;
+    DEFER(decision_paper_fini) struct decision_paper             paper = {0};
     struct decided_suit_context                                  judged;
     TRY(load_joint_hearing_from_request(s, call, &sitting));
     if (!page_call_get_uploaded_file(call, "paper", 1, &pdf))
         return refuse(&call->why, GZ_MALFORMED, "未收到文件或文件为空：请选择判决书的 PDF");
-    TRY(uploaded_judgment_read(pdf, &paper, &call->why));
+    TRY(court_paper_read(pdf, &paper, &call->why));
     DB_SESSION(db, s->court->records->pool);
     struct court_staff_context d = staff_context_for_request(s, db, call);
     TRY(uploaded_judgment_find_case(&d, &sitting, &paper, &judged, &call->why));
-    if (paper.heading.is_draft && !json_member_bool(call->body, "despite_draft"))
-        return page_write_problem(
-            call->reply, 409, "draft",
-            BYTES_LIT("文书仍有“草稿”或“【请补充】”字样：请改传已盖章的正式文书"), NULL);
-    return enter_stamped_judgment_in_docket(s, &d, call, &judged, answer);
+    const enum gz_err e = enter_stamped_judgment_in_docket(s, &d, call, &judged, answer);
+    if (e != GZ_MALFORMED || !paper.heading.is_draft) return e;
+    return page_write_problem(call->reply, 409, "draft", buf_bytes(&call->why), NULL);
 }
 
 const struct page_route sitting_page_routes[] = {

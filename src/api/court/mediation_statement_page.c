@@ -70,10 +70,16 @@ static enum gz_err post_generate_mediation_statement_docx(void *ctx, struct page
 static enum gz_err take_sealed_paper(const struct mediation_page_context *c, struct page_call *call,
                                      struct bytes *pdf)
 {
+    DEFER(decision_paper_fini) struct decision_paper paper = {0};
+    struct paper_reasons                             reasons;
     (void)page_call_get_uploaded_file(call, "paper", 1, pdf);
     if (pdf->n == 0)
         return refuse(&call->why, GZ_MALFORMED, "请附已盖章的调解书，须为 20 MB 以内的 PDF");
-    return court_paper_check(&c->desk, &c->court_case.suit, DOCKET_DECISION, *pdf, &call->why);
+    TRY(paper_reasons_decode(call->body, &reasons, &call->why));
+    TRY(court_paper_read(*pdf, &paper, &call->why));
+    const struct expected_paper step = {DOCKET_DECISION, RESULT_MEDIATION,
+                                        .reason = reasons.for_paper};
+    return court_paper_check(&c->desk, &c->court_case.suit, step, &paper, &call->why);
 }
 
 static enum gz_err post_compare_mediation_statement(void *ctx, struct page_call *call,

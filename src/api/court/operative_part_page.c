@@ -40,7 +40,8 @@ static enum gz_err load_operative_part_page_context(const struct court *court, s
         .now = call->now};
     out->suit_name =
         (struct bytes){call->path_values[0].p, call->path_values[0].n + 1 + call->path_values[1].n};
-    TRY(staff_find_accessible_filing(&out->desk, out->suit_name, &out->suit, &call->why));
+    TRY(staff_find_filing_for_docket_entry(&out->desk, out->suit_name, DOCKET_OPERATIVE, &out->suit,
+                                           &call->why));
     if (out->suit.parent_filing_id != 0)
         return refuse(&call->why, GZ_CONFLICT, "该申请属于另一案件：请打开原案");
     TRY(case_with_defendants_load(&out->court_case, &out->desk, out->suit.id));

@@ -76,8 +76,10 @@ json_t *customer_app_suit_status_json(const struct customer_loan_with_suit *p)
     const struct docket_entry since = at->entry != NULL ? *at->entry : docket_entry_decode(NULL);
     const struct court_case_progress *progress = &s->on_file.status.progress;
     const struct docket_entry        *seen = defendant_case_seen_decision(progress, at);
-    const bool  is_counted = since.until.year != 0 && p->payment_due.decision_deadline.year != 0;
-    const char *judgment = at->may_see_decision && at->judgment != NULL ? at->judgment->text : "";
+    const bool is_counted = since.until.year != 0 && p->payment_due.decision_deadline.year != 0;
+    const bool has_remark =
+        at->may_see_decision && at->judgment != NULL && !at->judgment->is_contradicted;
+    const char *judgment = has_remark ? at->judgment->text : "";
     DEFER(json_unref)
     json_t *all = JSON_OBJECT_OF(
         PUT("last_days", defendant_deadlines_json(p)),

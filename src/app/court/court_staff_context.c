@@ -34,6 +34,17 @@ bool staff_court_is_appeal_court_for(const struct court_staff_context *d,
     return staff_court_hears_appeals_from(d, bytes_str(f->court));
 }
 
+#define APPEAL_STEPS                                                                               \
+    (DOCKET_BIT(APPEAL_ACCEPTED) | DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(FINAL_SERVED) |        \
+     DOCKET_BIT(APPEAL_WITHDRAWN))
+
+/* An upheld judgment's orders stay the first court's, unless the appeal court corrects them. */
+static bool has_own_orders(const struct court_case_progress *progress)
+{
+    return progress->appeal_result != RESULT_UPHELD ||
+           case_decisions_read(&progress->docket).appeal.correction != NULL;
+}
+
 /* An appellate court may add docket entries only after an appeal against the judgment has been
  * referred to it. An appeal against a procedural ruling gives it read access only. */
 docket_code_set staff_allowed_docket_codes(const struct court_staff_context *d,
@@ -42,9 +53,25 @@ docket_code_set staff_allowed_docket_codes(const struct court_staff_context *d,
 {
     if (!staff_court_is_appeal_court_for(d, suit)) return DOCKET_ANY_CODE;
     if (appeal_status_of(progress).sent_up == NULL) return 0;
-    return DOCKET_BIT(APPEAL_ACCEPTED) | DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(FINAL_SERVED) |
-           DOCKET_BIT(APPEAL_WITHDRAWN) |
-           (progress->appeal_result != RESULT_ABSENT ? DOCKET_BIT(CORRECTING_RULING) : 0);
+    if (progress->appeal_result == RESULT_ABSENT) return APPEAL_STEPS | DOCKET_BIT(STRUCK);
+    return APPEAL_STEPS | DOCKET_BIT(STRUCK) | DOCKET_BIT(CORRECTING_RULING) |
+           (has_own_orders(progress) ? DOCKET_BIT(OPERATIVE) : 0);
+}
+
+bool staff_court_may_strike_entry(const struct court_staff_context *d,
+                                  const struct filing_row          *suit,
+                                  const struct court_case_progress *progress,
+                                  const struct docket_entry        *entry)
+{
+    const docket_code_set of_decision =
+        DOCKET_BIT(OPERATIVE) | DOCKET_BIT(CORRECTING_RULING) | DOCKET_BIT(RULING_SERVED);
+    if (!staff_court_is_appeal_court_for(d, suit)) return true;
+    const struct docket_entry *sent_up = appeal_status_of(progress).sent_up;
+    if (sent_up == NULL || entry->index < sent_up->index) return false;
+    if (docket_entry_has_code(entry, APPEAL_STEPS)) return true;
+    const struct case_decision appeal = case_decisions_read(&progress->docket).appeal;
+    return docket_entry_has_code(entry, of_decision) && progress->appeal_result != RESULT_ABSENT &&
+           entry->index > appeal.first_entry_index;
 }
 
 /* Reads the suit's status. For a follow-up filing, such as a motion, it reads the status of the
@@ -77,7 +104,7 @@ static enum gz_err check_appeal_court_access(const struct court_staff_context *d
     TRY(read_suit_status(d->db, f, &status));
     if ((staff_allowed_docket_codes(d, f, &status.progress) >> code & 1) != 0) return GZ_OK;
     return refuse(why, GZ_DENIED,
-                  "本院是二审法院，只能查阅本案，登记已报送上诉的二审立案、裁判和送达："
+                  "本院是二审法院，只能查阅本案，登记已报送上诉的二审立案、裁判、判项和送达："
                   "其他事项请联系一审法院");
 }
 

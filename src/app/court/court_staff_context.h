@@ -35,6 +35,7 @@ struct staff_action_request {
     struct bytes  text;         /* the staff member's remark or reason; may be empty */
     struct bytes  target_court; /* for a transfer: the receiving court */
     struct bytes  pdf;          /* a PDF: the judge's ruling, or the clerk's notice */
+    const char   *paper_reason; /* why a doubted ruling's PDF is the right one, or NULL */
     uint64_t      version;      /* the filing version that the user saw; 0: any version */
     /* The ID of the docket entry to re-enter after it was lost in a database restore. 0 selects the
      * first lost entry that this user may re-enter. */
@@ -79,6 +80,11 @@ bool        staff_court_is_appeal_court_for(const struct court_staff_context *d,
 docket_code_set staff_allowed_docket_codes(const struct court_staff_context *d,
                                            const struct filing_row          *suit,
                                            const struct court_case_progress *progress);
+/* Whether the entry is the user's court's to strike. An appellate court has only its appeal's. */
+bool            staff_court_may_strike_entry(const struct court_staff_context *d,
+                                             const struct filing_row          *suit,
+                                             const struct court_case_progress *progress,
+                                             const struct docket_entry        *entry);
 /* Decrypts the filing's JSON as it was submitted. *out is a new reference. */
 enum gz_err     staff_decrypt_filing_json(const struct court_staff_context *d,
                                           const struct filing_row *f, json_t **out);

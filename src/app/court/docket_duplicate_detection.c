@@ -36,6 +36,7 @@ static bool is_same_publication(const struct docket_entry *e, const struct docke
  * not. */
 static bool entry_adds_nothing_new(const struct docket_entry *e, const struct docket_entry *old)
 {
+    if (old->is_contradicted && e->has_result_reason) return false;
     return (e->result_name[0] == 0 || strcmp(e->result_name, old->result_name) == 0 ||
             (e->code == DOCKET_APPEAL_DECISION && e->result == old->result)) &&
            (e->until.year == 0 || memcmp(&e->until, &old->until, sizeof e->until) == 0) &&

@@ -89,7 +89,7 @@ static enum gz_err append_docket_entry(json_t *status, const struct docket_entry
     const struct docket_entry added = docket_entry_decode(entry);
     json_decref(e->files);
     TRY(json_append(json_object_get(status, "docket"), entry));
-    if (added.former_number[0] != 0 ||
+    if (added.former_number[0] != 0 || added.paper_says != RESULT_ABSENT ||
         docket_entry_has_code(&added, DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(STRUCK)))
         TRY(apply_appeals_to_status(status));
     return docket_entry_decides_claim(&added) ? json_put(status, "takes_operative", json_true())

@@ -62,6 +62,8 @@ static const char usage[] =
     "             用于 docket 时为该节点的内容：party（当事人的序号，从 1 起）、until、"
     "result、time、\n"
     "             room、judge、thing；各节点所需项目见 case 所列的 forms\n"
+    "             二审结果与文书不同的，用 result_reason 写明理由，否则该结果暂不采用\n"
+    "  --paper-reason  采用该文书的理由：扫描件识别有误，或文书的案号尚未登记时填写\n"
     "  --same-person  更正被告的证件号码时，确认仍为同一人，"
     "保留其送达记录、材料和代理人\n"
     "  --version  已查看的状态版本 (show 的 version)；此后如有变更则不予办理\n"
@@ -79,7 +81,7 @@ static const char usage[] =
 
 struct court_command_options {
     const char *subcommand, *name, *socket, *user, *text, *court, *paper, *case_number, *code,
-        *date;
+        *date, *paper_reason;
     uint64_t days, entry, version;
     json_t  *reasons, *changes;
     bool     help, is_for_judge, is_same_person;
@@ -112,6 +114,7 @@ static bool parse_court_command_options(int argc, char **argv, struct court_comm
         {"to", .text = &o->court},
         {"ruling", .text = &o->paper},
         {"file", .text = &o->paper},
+        {"paper-reason", .text = &o->paper_reason},
         {"case", .text = &o->case_number},
         {"code", .text = &o->code},
         {"on", .text = &o->date},
@@ -156,7 +159,7 @@ static json_t *build_court_command_request(const struct court_command_options *o
         PUT_IF_ANY("case", o->case_number), PUT("reasons", json_incref(o->reasons)),
         PUT("days", o->days), PUT("entry", o->entry), PUT("version", o->version),
         PUT("changes", json_incref(o->changes)), PUT("judge", o->is_for_judge),
-        PUT("same_person", o->is_same_person));
+        PUT("same_person", o->is_same_person), PUT_IF_ANY("paper_reason", o->paper_reason));
 }
 
 /* Adds the fields of a docket entry (a procedural step of a court case) to the request. They are
@@ -165,6 +168,8 @@ static enum gz_err add_docket_fields(const struct court_command_options *o, json
 {
     json_t *docket_fields = json_pack("{s:s*, s:s*, s:o*}", "code", o->code, "on", o->date, "days",
                                       o->days == 0 ? NULL : json_integer((json_int_t)o->days));
+    if (o->paper_reason != NULL)
+        (void)json_object_set_new(docket_fields, "paper_reason", json_string(o->paper_reason));
     (void)json_object_update_missing(docket_fields, o->changes);
     (void)json_object_del(request, "days");
     return json_object_set_new(request, "said", docket_fields) == 0 ? GZ_OK : GZ_MALFORMED;

@@ -78,3 +78,34 @@ enum gz_err appeal_paper_check(enum docket_entry_outcome says, enum docket_entry
                       docket_outcome_label(result),
                       "”不符：请按文书更正；系统读错的，请填写“" RESULT_REASON_LABEL "”");
 }
+
+/* --- the entries of one decision -------------------------------------------------------------- */
+
+/* Staff and the case system may each report the decision, and only one of them its paper. */
+static void apply_to_entries(struct docket_entry *from, const struct docket_entry *end)
+{
+    const struct docket_entry *paper = NULL;
+    for (const struct docket_entry *e = from; e < end; e++)
+        if (e->code == DOCKET_APPEAL_DECISION && !e->is_struck && e->paper_says != RESULT_ABSENT)
+            paper = e;
+    for (struct docket_entry *e = from; paper != NULL && e < end; e++) {
+        if (e->code != DOCKET_APPEAL_DECISION || e->is_struck) continue;
+        if (e->paper_says == RESULT_ABSENT) e->paper_says = paper->paper_says;
+        e->is_contradicted =
+            !e->has_result_reason && appeal_paper_contradicts(e->paper_says, e->result);
+        if (e->is_contradicted) e->result = RESULT_UNKNOWN;
+    }
+}
+
+void appeal_paper_apply_to_docket(struct docket_entry *stored, size_t n)
+{
+    const docket_code_set first_decisions = DOCKET_BIT(DECISION) | DOCKET_BIT(DISMISSED);
+    struct docket_entry  *from = stored;
+    for (struct docket_entry *e = stored; e < stored + n; e++) {
+        if (e->is_struck || e->result == RESULT_RULING) continue;
+        if (!docket_entry_has_code(e, first_decisions)) continue;
+        apply_to_entries(from, e);
+        from = e;
+    }
+    apply_to_entries(from, stored + n);
+}

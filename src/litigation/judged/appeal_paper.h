@@ -2,12 +2,14 @@
  * LAW 民事诉讼法#177 #179 #180. Pure. */
 #pragma once
 #include "base/buf.h"
-#include "litigation/docket_entry_outcomes.h"
+#include "litigation/case_docket.h"
 #include "litigation/memory_pool.h"
 
 /* The field in which a person says why a result holds although the paper was read otherwise. */
 #define RESULT_REASON_KEY   "result_reason"
 #define RESULT_REASON_LABEL "结果与文书不同的理由"
+/* The member in which an entry stores the name of `says`. */
+#define PAPER_SAYS_KEY "paper_says"
 
 struct appeal_paper {
     /* One of the appeal results, or less than that:
@@ -30,3 +32,6 @@ const char *appeal_paper_label(enum docket_entry_outcome says);
 /* GZ_MALFORMED, with *why: the paper contradicts the result, and `reason` is blank. */
 enum gz_err appeal_paper_check(enum docket_entry_outcome says, enum docket_entry_outcome result,
                                struct bytes reason, struct buf *why);
+/* Gives all stored entries of one appeal decision what its newest paper says, and takes the result
+ * from those that it contradicts without a reason. Struck entries must already be marked. */
+void        appeal_paper_apply_to_docket(struct docket_entry *stored, size_t n);

@@ -106,8 +106,8 @@ enum gz_err decision_reading_make(struct bytes pages, const struct reading_case 
 
     const struct orders_symbols symbols = orders_symbols_make(out->orders, c, pool);
     struct orders_reader        r = {c, pool, out, .phrases = orders_phrases_make(symbols, pool)};
-    out->is_of_appeal |=
-        orders_symbols_contain(symbols, U"[驳回|撤回]上诉|原判|[维持|撤销|变更]*民初");
+    out->is_of_appeal |= orders_symbols_contain(
+        symbols, U"[驳回|撤回]上诉|原判|改判|发回*重审|[维持|撤销|变更]*民初");
     if (out->heading.title == TITLE_MEDIATION) {
         /* An appeal court's settlement has all its terms in itself. */
         const struct reading_value settled = {READ_APPEAL_RESULT, .state = READING_STATED};

@@ -24,19 +24,13 @@ static enum paper_title expected_title(const struct expected_paper *expected)
     return is_ruling ? TITLE_RULING : TITLE_OTHER;
 }
 
-static enum gz_err check_title(const struct expected_paper   *expected,
-                               const struct judgment_heading *head, struct buf *why)
+static bool has_expected_title(const struct expected_paper   *expected,
+                               const struct judgment_heading *head)
 {
     const enum paper_title wanted = expected_title(expected);
-    const char            *found =
-        head->title == TITLE_OTHER ? head->other_title : judgment_heading_title_label(head->title);
-    if (found[0] == 0 || expected->kind == RESULT_UNKNOWN || !is_step_among(expected, DECISIONS))
-        return GZ_OK;
-    if (head->title != TITLE_OTHER && (wanted == TITLE_OTHER || wanted == head->title))
-        return GZ_OK;
-    return refuse_all(why, GZ_MISMATCH, "该文书是", found, "，不是",
-                      wanted == TITLE_OTHER ? "裁判文书" : judgment_heading_title_label(wanted),
-                      "：请核对文件和所登记的事项");
+    if (expected->kind == RESULT_UNKNOWN || !is_step_among(expected, DECISIONS)) return true;
+    if (head->title == TITLE_OTHER) return head->other_title[0] == 0;
+    return wanted == TITLE_OTHER || wanted == head->title;
 }
 
 static enum gz_err check_heading(const struct expected_paper   *expected,
@@ -44,9 +38,18 @@ static enum gz_err check_heading(const struct expected_paper   *expected,
 {
     if (head->title == TITLE_OTHER && !is_step_among(expected, DECISIONS)) return GZ_OK;
     if (head->is_draft)
-        return refuse(why, GZ_MISMATCH, "文书仍有“草稿”或“【请补充】”等字样：请改传已盖章的正式文书");
-    TRY(check_title(expected, head, why));
-    return decision_number_check(head, expected, why);
+        return refuse(why, GZ_MISMATCH,
+                      "文书仍有“草稿”或“【请补充】”等字样：请改传已盖章的正式文书");
+    const enum gz_err e = decision_number_check(head, expected, why);
+    if (e != GZ_OK && e != GZ_MISSING) return e;
+    if (has_expected_title(expected, head)) return e;
+    /* A wrong title outweighs a doubt about the number. */
+    const enum paper_title wanted = expected_title(expected);
+    why->n = 0;
+    return refuse_all(why, GZ_MISMATCH, "该文书是", head->other_title,
+                      judgment_heading_title_label(head->title), "，不是",
+                      wanted == TITLE_OTHER ? "裁判文书" : judgment_heading_title_label(wanted),
+                      "：请核对文件和所登记的事项");
 }
 
 enum gz_err expected_paper_check(const struct expected_paper   *expected,

@@ -2,18 +2,19 @@
 
 #include "store/db/sql_query_helpers.h"
 
-#define COLUMNS "filed_id, entry_code, entry_ms, number, slot, name, kind, next_ms"
+#define COLUMNS "filed_id, entry_code, entry_ms, number, slot, name, kind, next_ms, refusal"
 
 enum gz_err unfetched_document_add(struct db *db, const struct unfetched_document *p)
 {
-    return DB_RUN(db, "INSERT INTO owed_paper (" COLUMNS ") VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
+    return DB_RUN(db, "INSERT INTO owed_paper (" COLUMNS ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
                   p->filed_id, p->entry_code, p->entry_ms, p->case_system_id, p->slot, p->name,
-                  p->decision_kind, p->next_ms);
+                  p->decision_kind, p->next_ms, p->refusal);
 }
 
-enum gz_err unfetched_document_postpone(struct db *db, int64_t id, int64_t next_ms)
+enum gz_err unfetched_document_postpone(struct db *db, const struct unfetched_document *p)
 {
-    return DB_RUN(db, "UPDATE owed_paper SET next_ms = ? WHERE id = ?", next_ms, id);
+    return DB_RUN(db, "UPDATE owed_paper SET next_ms = ?, refusal = ? WHERE id = ?", p->next_ms,
+                  p->refusal, p->id);
 }
 
 enum gz_err unfetched_document_remove(struct db *db, int64_t id)
@@ -23,7 +24,7 @@ enum gz_err unfetched_document_remove(struct db *db, int64_t id)
 
 static enum gz_err read_unfetched_document(struct statement *q, struct unfetched_document *out)
 {
-    *out = (struct unfetched_document){.id = column_i64(q, 8),
+    *out = (struct unfetched_document){.id = column_i64(q, 9),
                                        .filed_id = column_i64(q, 0),
                                        .entry_ms = column_i64(q, 2),
                                        .next_ms = column_i64(q, 7)};
@@ -31,6 +32,7 @@ static enum gz_err read_unfetched_document(struct statement *q, struct unfetched
     TRY(column_text(q, 3, out->case_system_id, sizeof out->case_system_id));
     TRY(column_text(q, 4, out->slot, sizeof out->slot));
     TRY(column_text(q, 5, out->name, sizeof out->name));
+    TRY(column_text(q, 8, out->refusal, sizeof out->refusal));
     return column_text(q, 6, out->decision_kind, sizeof out->decision_kind);
 }
 

@@ -4,6 +4,7 @@
 #include "store/db/db.h"
 
 enum { UNFETCHED_WORD_MAX = 64, UNFETCHED_NUMBER_MAX = 128, UNFETCHED_NAME_MAX = 120 };
+enum { UNFETCHED_REFUSAL_SIZE = 1024 };
 
 struct unfetched_document {
     int64_t id, filed_id;
@@ -17,11 +18,14 @@ struct unfetched_document {
     /* Which kind of court decision the document is, or "" if it is not a decision. */
     char    decision_kind[UNFETCHED_WORD_MAX + 1];
     int64_t next_ms;
+    /* Why the fetched document failed its check, for the clerk; "" if none has come. */
+    char    refusal[UNFETCHED_REFUSAL_SIZE];
 };
 /* unfetched_document_add queues a document that could not be fetched, and ignores p->id. Adding,
  * postponing and removing a document all require a transaction. */
 enum gz_err unfetched_document_add(struct db *db, const struct unfetched_document *p);
-enum gz_err unfetched_document_postpone(struct db *db, int64_t id, int64_t next_ms);
+/* Stores p->next_ms and p->refusal. */
+enum gz_err unfetched_document_postpone(struct db *db, const struct unfetched_document *p);
 enum gz_err unfetched_document_remove(struct db *db, int64_t id);
 /* Returns a suit's first unfetched document with an ID above `after`. This function and
  * unfetched_document_next_due return GZ_MISSING if there is none. */

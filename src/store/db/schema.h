@@ -30,7 +30,7 @@ extern const char schema_compared_suits[], schema_filing_list_texts[], schema_re
 /* Migration steps for the exchange with the courts' case system
  * (schema_sync_with_court_case_system.c). */
 extern const char schema_case_requests[], schema_case_exchange[], schema_case_troubles[];
-extern const char schema_case_feed_marks[];
+extern const char schema_case_feed_marks[], schema_refused_papers[];
 extern const char schema_staff[];
 extern const char schema_record_deliveries[];
 extern const char schema_parties[], schema_party_addresses[], schema_settlement_replies[];

@@ -48,6 +48,10 @@ const char schema_case_exchange[] =
     "CREATE INDEX owed_paper_of ON owed_paper (filed_id);"
     "CREATE INDEX owed_paper_next ON owed_paper (next_ms);";
 
+/* See store/court/court_documents_to_fetch.h. */
+const char schema_refused_papers[] =
+    "ALTER TABLE owed_paper ADD COLUMN refusal TEXT NOT NULL DEFAULT '';";
+
 /* See store/court/case_dispatch_row.h and skipped_event.h. */
 const char schema_case_troubles[] =
     "ALTER TABLE case_feed ADD COLUMN failing_since_ms INTEGER NOT NULL DEFAULT 0;"

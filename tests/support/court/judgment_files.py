@@ -49,8 +49,13 @@ def docx_paragraphs(docx):
     return [unescape(re.sub("<[^>]*>", "", paragraph)) for paragraph in xml.split("</w:p>")]
 
 
+def remove_draft_marks(text):
+    return re.sub(r"草\s*稿", "", text).replace("【请补充】", "略")
+
+
 def draft_to_pdf(docx):
-    """Converts an unedited draft judgment to a PDF, breaking lines and pages at arbitrary
-    places."""
-    lines = [text[at:at + 28] for text in docx_paragraphs(docx) for at in range(0, len(text), 28)]
+    """Converts a draft judgment to a PDF without its draft marks, breaking lines and pages at
+    arbitrary places."""
+    texts = map(remove_draft_marks, docx_paragraphs(docx))
+    lines = [text[at:at + 28] for text in texts for at in range(0, len(text), 28)]
     return make_court_pdf(*(lines[at:at + 22] for at in range(0, len(lines), 22)))

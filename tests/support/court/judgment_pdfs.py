@@ -15,7 +15,7 @@ from pathlib import Path
 from reportlab.pdfbase import cidfonts, pdfmetrics
 from reportlab.pdfgen.canvas import Canvas
 
-from support.court.judgment_files import draw_line
+from support.court.judgment_files import draw_line, remove_draft_marks
 
 BODY = "word/document.xml"
 LINE, PAGE = 36, 32  # characters per line, and lines per page
@@ -30,10 +30,6 @@ def docx_paragraphs(draft: bytes) -> list[str]:
     with zipfile.ZipFile(io.BytesIO(draft)) as files:
         body = files.read(BODY).decode()
     return [html.unescape(re.sub("<[^>]*>", "", one)) for one in body.split("</w:p>")]
-
-
-def remove_draft_marks(text: str) -> str:
-    return re.sub(r"草\s*稿", "", text).replace("【请补充】", "略")
 
 
 def text_to_pdf(text: str, password: str | None = None) -> bytes:

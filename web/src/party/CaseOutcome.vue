@@ -71,9 +71,7 @@ const text = computed(() => {
         </p>
       </template>
       <p v-if="text" class="quote">
-        <small
-          >{{ longDate(judgment.on) }}的{{ paperName
-          }}{{ judgment.operative ? '' : '，以原文为准' }}</small
+        <small>法院登记的说明，不是原文。以{{ longDate(judgment.on) }}的{{ paperName }}为准</small
         ><NoBreak>{{ text }}</NoBreak>
       </p>
       <DownloadButton

@@ -53,7 +53,7 @@ export const describeAwardedAmount = (s: SuitStatus, debtor: string, payer: stri
   if (s.further_orders && !j)
     return `${decisionDocumentName(s)}还有这里算不了的内容：“${s.further_orders}”${payer}要不要还、还多少，请看${decisionDocumentName(s)}，或者问贷款的支行。`
   if (!j) {
-    const text = s.judgment ? `法院写的是“${s.judgment}”。` : ''
+    const text = s.judgment ? `法院登记的是“${s.judgment}”。` : ''
     return `${text}${payer}要不要还、还多少，以${decisionDocumentName(s)}为准。`
   }
   const sum = `${s.stage === 'mediated' ? '调解约定' : '判决'}${j.part === 'debtor' ? '' : debtor}还 ${formatYuan(j.total)} 元`

@@ -16,6 +16,7 @@
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "litigation/judged/appeal_paper.h"
 #include "litigation/suit_field_schema.h"
 
 /* The ways to deal with each kind of deadline:
@@ -123,6 +124,8 @@ static const char *form_field_hint(const struct manual_form_field_spec *field)
     if (strcmp(field->definition->key, "sum") == 0) return "计入报表。财务岗已登记金额的，请留空。";
     if (strcmp(field->definition->key, "fee_kind") == 0)
         return "法院在线通知的受理费，无需填写种类和金额。";
+    if (strcmp(field->definition->key, RESULT_REASON_KEY) == 0)
+        return "系统核对所附的文书，提示不符时才须填写本项或下一项。";
     if (strcmp(field->definition->key, "rest") == 0) return "未选择时视为已退清。";
     if (field->definition->type == ENTERED_MONEY)
         return "仅在多付时填写，列入待退费。正常缴费请留空。";

@@ -15,6 +15,7 @@
 #include "base/beijing.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
+#include "litigation/judged/appeal_paper.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "store/litigation/court_document.h"
@@ -496,6 +497,12 @@ static void add_appeal_result(const struct docket_summary *course,
         case_decisions_is_appeal_result(course->appeal_result))
         post_judgment_stage_add_labelled_row(
             stage, "二审结果", json_string(docket_outcome_label(course->appeal_result)));
+    if (course->appeal_paper_says != RESULT_ABSENT &&
+        (course->appeal_result == RESULT_UNKNOWN ||
+         appeal_paper_contradicts(course->appeal_paper_says, course->appeal_result)))
+        post_judgment_stage_add_text(
+            stage, json_sprintf("系统从二审文书读出“%s”，请对照文书和流程记录核对二审结果。",
+                                appeal_paper_label(course->appeal_paper_says)));
 }
 
 static void add_correcting_rulings(const struct post_judgment_context *o,

@@ -315,7 +315,7 @@ static enum gz_err add_event_to_docket(const struct incoming_case_event *n, stru
      * else, add only the event's court document. */
     if (known != NULL && f->state == was && json_equal(before, status))
         return announced_document_add_as_separate_entry(&desk, &n->document, known, f);
-    TRY(announced_document_attach_to_docket_entry(&desk, &n->document, f, &e));
+    TRY(announced_document_attach_to_docket_entry(&desk, &n->document, f, &e, parts.fields));
     const bool keeps_files = e.files == NULL && f->state == was &&
                              (SCHEDULING_STEPS >> docket_code_from_name(e.code) & 1) != 0;
     TRY(filing_status_apply_change(f, status, &e));

@@ -12,6 +12,7 @@
 #include "app/court/court_chain_records.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
+#include "base/text.h"
 #include "base/wiped_buf.h"
 #include "core/base64.h"
 #include "host/host.h"
@@ -95,21 +96,41 @@ static enum gz_err deny_unusable_paper(enum gz_err checked)
 {
     if (checked != GZ_MALFORMED && checked != GZ_BUSY) return checked;
     log_line(LOG_WARNING, "court", "a paper of the case system %s",
-             checked == GZ_BUSY ? "cannot be checked now" : "does not open or is another case's");
+             checked == GZ_BUSY ? "cannot be checked now" : "fails its check");
     return GZ_DENIED;
+}
+
+static void note_refusal(struct bytes why, struct unfetched_document *about)
+{
+    if (why.n >= sizeof about->refusal) why.n = sizeof about->refusal - 1;
+    why.n = text_utf8_front(why);
+    if (why.n == 0) return;
+    memcpy(about->refusal, why.p, why.n);
+    about->refusal[why.n] = 0;
+}
+
+/* An appeal's kind of paper is held against its result instead. */
+static struct expected_paper step_of_document(const struct unfetched_document *about)
+{
+    struct expected_paper step = {docket_code_from_name(about->entry_code), .kind = RESULT_ABSENT};
+    if (step.code != DOCKET_DECISION) return step;
+    step.kind = strcmp(about->decision_kind, "调解书") == 0   ? RESULT_MEDIATION
+                : strcmp(about->decision_kind, "裁定书") == 0 ? RESULT_RULING
+                                                              : RESULT_JUDGMENT;
+    return step;
 }
 
 void announced_document_fini(struct announced_court_document *p)
 {
     wiped_buf_fini(&p->content);
-    wiped_buf_fini(&p->text);
+    decision_paper_fini(&p->read);
+    buf_fini(&p->refusal);
 }
 
 enum gz_err announced_document_fetch(struct announced_court_document *p,
                                      struct case_system_call_options call, bool *has_timed_out)
 {
-    DEFER(buf_fini) struct buf why = {0};
-    char                       number[UNFETCHED_NUMBER_MAX + 1];
+    char number[UNFETCHED_NUMBER_MAX + 1];
     p->is_announced = json_member_str(p->rule, "paper")[0] != 0 && read_document_number(p, number);
     if (!p->is_announced) return GZ_OK;
     call.timeout_ms = EVENT_WAIT_MS;
@@ -117,8 +138,9 @@ enum gz_err announced_document_fetch(struct announced_court_document *p,
         *has_timed_out ? GZ_BUSY : download_court_document(p->system, call, number, &p->content);
     *has_timed_out = p->is_deferred = e == GZ_BUSY;
     /* Notices come by the thousand and decide nothing, so their text is not read. */
-    struct buf *text = json_member_is(p->rule, "paper", "notice") ? NULL : &p->text;
-    if (e == GZ_OK) e = deny_unusable_paper(court_paper_read(buf_bytes(&p->content), text, &why));
+    struct decision_paper *read = json_member_is(p->rule, "paper", "notice") ? NULL : &p->read;
+    if (e == GZ_OK)
+        e = deny_unusable_paper(court_paper_read(buf_bytes(&p->content), read, &p->refusal));
     if (e != GZ_OK) wiped_buf_fini(&p->content);
     return e == GZ_BUSY || e == GZ_DENIED ? GZ_OK : e;
 }
@@ -194,13 +216,16 @@ struct received_document {
     struct unfetched_document      description;
     struct court_file              file;       /* the document as it is passed on to the filer */
     struct court_record_attachment attachment; /* the document as it is recorded on the chain */
+    const struct decision_paper   *read;
+    const char                    *remark; /* the entry's text, or NULL */
 };
 
-static struct received_document build_received_document(struct unfetched_document about,
-                                                        struct bytes              pdf)
+static struct received_document build_received_document(struct unfetched_document    about,
+                                                        struct bytes                 pdf,
+                                                        const struct decision_paper *read)
 {
     return (struct received_document){about, court_file_from_content(pdf),
-                                      court_attachment_of_decision(pdf)};
+                                      court_attachment_of_decision(pdf), .read = read};
 }
 
 /* Records the document on the chain if it is a court's decision and the suit has a case number.
@@ -251,8 +276,11 @@ static enum gz_err add_docket_entry_for_document(const struct court_staff_contex
                                          JSON_OBJECT_OF(PUT("code", related_entry->code_name),
                                                         PUT("at", related_entry->recorded_at))),
                                   PUT_IF(by_hand, DOCKET_ENTERED, json_true()));
-    struct docket_entry_draft notice = {BY_CASE_SYSTEM, "notice", d->now, .extra_fields = more};
+    struct docket_entry_draft notice = {BY_CASE_SYSTEM, "notice", d->now, .text = p->remark,
+                                        .extra_fields = more};
     if (status == NULL || more == NULL) return GZ_MEMORY;
+    if (docket_entry_has_code(related_entry, DOCKET_BIT(APPEAL_DECISION)))
+        TRY(court_paper_describe_appeal(p->read, more));
     if (by_hand) notice.by = account_role_allows(&d->user, ACT_DESK_RULE) ? BY_JUDGE : BY_CLERK;
     TRY(record_decision_on_chain(d, p, suit, related_entry));
     TRY(attach_fetched_document(d, p, suit, &notice.files));
@@ -280,35 +308,41 @@ static enum gz_err has_judge_uploaded_decision(const struct filing_row   *suit,
     return GZ_OK;
 }
 
-/* GZ_DENIED: the paper was not fetched, or is another case's. */
+/* GZ_DENIED: the paper was not fetched, or fails its check. `about` then says why. */
 static enum gz_err check_announced_paper(const struct court_staff_context      *d,
                                          const struct announced_court_document *p,
                                          const struct filing_row               *suit,
-                                         const struct unfetched_document       *about)
+                                         struct unfetched_document             *about)
 {
     DEFER(buf_fini) struct buf why = {0};
+    struct decision_paper      borrowed = p->read;
+    note_refusal(buf_bytes(&p->refusal), about);
     if (p->content.n == 0) return GZ_DENIED;
-    return deny_unusable_paper(court_paper_check_case(
-        d, suit, docket_code_from_name(about->entry_code), buf_bytes(&p->text), &why));
+    const enum gz_err e = court_paper_check(d, suit, step_of_document(about), &borrowed, &why);
+    note_refusal(buf_bytes(&why), about);
+    return deny_unusable_paper(e);
 }
 
 enum gz_err announced_document_attach_to_docket_entry(const struct court_staff_context      *d,
                                                       const struct announced_court_document *p,
                                                       const struct filing_row               *suit,
-                                                      struct docket_entry_draft             *draft)
+                                                      struct docket_entry_draft             *draft,
+                                                      json_t                                *fields)
 {
     bool is_there = false;
     if (!p->is_announced) return GZ_OK;
     DEFER(json_unref) json_t *stored = docket_entry_json(draft);
     if (stored == NULL) return GZ_MEMORY;
-    const struct docket_entry       e = docket_entry_decode(stored);
-    const struct unfetched_document about = describe_document_announced_by_event(p, &e, suit->id);
+    const struct docket_entry e = docket_entry_decode(stored);
+    struct unfetched_document about = describe_document_announced_by_event(p, &e, suit->id);
     TRY(has_judge_uploaded_decision(suit, &e, &is_there));
     if (is_there) return GZ_OK;
     const enum gz_err checked = check_announced_paper(d, p, suit, &about);
     if (checked == GZ_DENIED) return unfetched_document_add(d->db, &about);
     TRY(checked);
-    const struct received_document paper = build_received_document(about, buf_bytes(&p->content));
+    const struct received_document paper =
+        build_received_document(about, buf_bytes(&p->content), &p->read);
+    if (e.code == DOCKET_APPEAL_DECISION) TRY(court_paper_describe_appeal(&p->read, fields));
     TRY(record_decision_on_chain(d, &paper, suit, &e));
     return attach_fetched_document(d, &paper, suit, &draft->files);
 }
@@ -319,13 +353,13 @@ enum gz_err announced_document_add_as_separate_entry(const struct court_staff_co
                                                      struct filing_row         *suit)
 {
     if (!p->is_announced || (manual_entry != NULL && manual_entry->file_hash[0] != 0)) return GZ_OK;
-    const struct unfetched_document about =
+    struct unfetched_document about =
         describe_document_announced_by_event(p, manual_entry, suit->id);
     const enum gz_err checked = check_announced_paper(d, p, suit, &about);
     if (checked != GZ_DENIED) {
         TRY(checked);
         const struct received_document paper =
-            build_received_document(about, buf_bytes(&p->content));
+            build_received_document(about, buf_bytes(&p->content), &p->read);
         return add_docket_entry_for_document(d, &paper, manual_entry, suit);
     }
     TRY(unfetched_document_add(d->db, &about));
@@ -357,13 +391,12 @@ static enum gz_err load_case_of_missing_document(const struct court_staff_contex
  * GZ_CONFLICT: the document has meanwhile arrived by another route, or its docket entry was struck
  * out. */
 static enum gz_err add_missing_document_to_docket(const struct court_staff_context *d,
-                                                  const struct unfetched_document  *missing,
-                                                  struct bytes                      pdf)
+                                                  struct received_document          paper)
 {
     DEFER(staged_files_fini) struct staged_files staged = {0};
     DEFER(filing_row_fini) struct filing_row     suit = {0};
     DEFER(decoded_suit_fini) struct decoded_suit c = {0};
-    struct received_document                     paper = build_received_document(*missing, pdf);
+    const struct unfetched_document             *missing = &paper.description;
     TRY(filing_row_get_by_id(d->db, missing->filed_id, &suit));
     TRY(court_document_stage_file(d->court, d->db, &suit, &staged, &paper.file));
     if (missing->decision_kind[0] != 0)
@@ -381,22 +414,27 @@ static enum gz_err add_missing_document_to_docket(const struct court_staff_conte
     return GZ_OK;
 }
 
-static enum gz_err fetch_missing_document(const struct file_exchange_job  *c,
-                                          const struct unfetched_document *missing)
+/* If the document fails its check, `missing` says why. */
+static enum gz_err fetch_missing_document(const struct file_exchange_job *c,
+                                          struct unfetched_document      *missing)
 {
-    DEFER(filing_row_fini) struct filing_row     suit = {0};
-    DEFER(decoded_suit_fini) struct decoded_suit of = {0};
-    DEFER(wiped_buf_fini) struct buf             pdf = {0}, why = {0};
+    DEFER(filing_row_fini) struct filing_row         suit = {0};
+    DEFER(decoded_suit_fini) struct decoded_suit     of = {0};
+    DEFER(decision_paper_fini) struct decision_paper read = {0};
+    DEFER(wiped_buf_fini) struct buf                 pdf = {0}, why = {0};
     struct court_staff_context      d = {.court = c->court, .db = c->db, .now = clock_now()};
     struct case_system_call_options call = c->call;
     call.timeout_ms = FETCH_MS;
     call.response_size_max = FETCHED_MAX;
     TRY(load_case_of_missing_document(&d, missing, &suit, &of));
     TRY(download_court_document(c->system, call, missing->case_system_id, &pdf));
-    TRY(deny_unusable_paper(court_paper_check(&d, &suit, docket_code_from_name(missing->entry_code),
-                                              buf_bytes(&pdf), &why)));
+    enum gz_err e = court_paper_read(buf_bytes(&pdf), &read, &why);
+    if (e == GZ_OK) e = court_paper_check(&d, &suit, step_of_document(missing), &read, &why);
+    note_refusal(buf_bytes(&why), missing);
+    TRY(deny_unusable_paper(e));
     d.now = clock_now();
-    return add_missing_document_to_docket(&d, missing, buf_bytes(&pdf));
+    return add_missing_document_to_docket(
+        &d, build_received_document(*missing, buf_bytes(&pdf), &read));
 }
 
 enum gz_err missing_documents_fetch_next(const struct file_exchange_job *c)
@@ -406,29 +444,54 @@ enum gz_err missing_documents_fetch_next(const struct file_exchange_job *c)
     const enum gz_err e = fetch_missing_document(c, &owed);
     if (e == GZ_OK || *c->call.is_stopping) return GZ_OK;
     DB_BEGIN(c->db);
+    owed.next_ms = time_to_ms(clock_now()) + CASE_REFUSED_MS;
     TRY(e == GZ_CONFLICT ? unfetched_document_remove(c->db, owed.id)
-                         : unfetched_document_postpone(c->db, owed.id,
-                                                       time_to_ms(clock_now()) + CASE_REFUSED_MS));
+                         : unfetched_document_postpone(c->db, &owed));
+    /* Rewriting the suit's row makes the cached lists show the refusal. */
+    if (e == GZ_DENIED && owed.refusal[0] != 0) {
+        DEFER(filing_row_fini) struct filing_row suit = {0};
+        TRY(filing_row_get_by_id(c->db, owed.filed_id, &suit));
+        TRY(filing_row_update(c->db, &suit));
+    }
     TRY(db_commit(c->db));
     return e == GZ_CONFLICT || e == GZ_DENIED ? GZ_OK : e;
 }
 
-enum gz_err missing_court_document_add_from_clerk(const struct court_staff_context *d,
-                                                  int64_t suit_id, int64_t document_id,
-                                                  struct bytes pdf, struct buf *why)
+static enum gz_err add_uploaded_document(const struct court_staff_context   *d,
+                                         const struct unfetched_document    *owed,
+                                         const struct clerk_document_upload *upload,
+                                         struct buf                         *why)
 {
-    DEFER(filing_row_fini) struct filing_row suit = {0};
-    struct unfetched_document                owed = {0};
-    if (pdf.n == 0) return refuse(why, GZ_MALFORMED, "请附文书，须为 20 MB 以内的 PDF");
-    enum gz_err e = document_id > 0
-                        ? unfetched_document_next_in_suit(d->db, suit_id, document_id - 1, &owed)
-                        : GZ_MISSING;
-    if (e == GZ_OK && owed.id != document_id) e = GZ_MISSING;
-    if (e == GZ_OK) {
-        TRY(filing_row_get_by_id(d->db, suit_id, &suit));
-        TRY(court_paper_check(d, &suit, docket_code_from_name(owed.entry_code), pdf, why));
-        e = add_missing_document_to_docket(d, &owed, pdf);
+    DEFER(filing_row_fini) struct filing_row         suit = {0};
+    DEFER(decision_paper_fini) struct decision_paper read = {0};
+    DEFER(json_unref) json_t                        *filing = NULL;
+    DEFER(buf_fini) struct buf                       remark = {0};
+    struct expected_paper                            step = step_of_document(owed);
+    step.reason = upload->paper_reason;
+    TRY(filing_row_get_by_id(d->db, upload->suit_id, &suit));
+    TRY(court_paper_read(upload->pdf, &read, why));
+    TRY(court_paper_check(d, &suit, step, &read, why));
+    struct received_document paper = build_received_document(*owed, upload->pdf, &read);
+    if (read.needs_reason) {
+        TRY(court_paper_append_reason(PAPER_REASON_LABEL, step.reason, &remark));
+        TRY(merged_filing_json(d, &suit, &filing));
+        TRY(merged_filing_mask_parties(d, &suit, filing, &remark));
+        TRY(buf_add_byte(&remark, 0));
+        paper.remark = (const char *)remark.p;
     }
+    return add_missing_document_to_docket(d, paper);
+}
+
+enum gz_err missing_court_document_add_from_clerk(const struct court_staff_context   *d,
+                                                  const struct clerk_document_upload *upload,
+                                                  struct buf                         *why)
+{
+    struct unfetched_document owed = {0};
+    const int64_t             id = upload->document_id;
+    if (upload->pdf.n == 0) return refuse(why, GZ_MALFORMED, "请附文书，须为 20 MB 以内的 PDF");
+    enum gz_err e = GZ_MISSING;
+    if (id > 0) e = unfetched_document_next_in_suit(d->db, upload->suit_id, id - 1, &owed);
+    if (e == GZ_OK) e = owed.id == id ? add_uploaded_document(d, &owed, upload, why) : GZ_MISSING;
     if (e != GZ_MISSING && e != GZ_CONFLICT) return e;
     return refuse(why, GZ_CONFLICT, "该文书已收到，或所属节点已撤销：请查看案件的最新情况");
 }

@@ -5,6 +5,7 @@
 #include "app/court/desk/suit_list_row.h"
 #include "app/court/desk/top_n_rows.h"
 #include "app/court/desk/suit_search_terms.h"
+#include "app/court/filing/confirmed_operative_part.h"
 #include "app/court/filing/decoded_suit.h"
 #include "app/court/filing_text_cache.h"
 #include "base/beijing.h"
@@ -43,12 +44,18 @@ static bool is_remand_ruling_unserved(const struct court_case_progress *c)
 static const char *pending_appeal_step_label(const struct decoded_suit  *c,
                                              const struct appeal_status *s)
 {
-    if (s->sent_up == NULL || c->case_status.finality.stage == FINALITY_CONFIRMED) return NULL;
+    const enum docket_entry_outcome result = c->status.progress.appeal_result;
+    const bool has_new_orders = result == RESULT_CHANGED || result == RESULT_SETTLED;
+    if (s->sent_up == NULL) return NULL;
+    if (decoded_suit_is_appeal_contradicted(c)) return "二审结果与文书不符";
+    if (c->case_status.finality.stage == FINALITY_CONFIRMED) return NULL;
     if (s->stage == APPEAL_STAGE_SENT_UP) return "待二审立案";
     if (s->stage == APPEAL_STAGE_ACCEPTED) return "二审审理中";
     const bool is_unserved = c->case_status.finality.stage == FINALITY_UNSERVED ||
                              is_remand_ruling_unserved(&c->status.progress);
-    return s->stage == APPEAL_STAGE_DECIDED && is_unserved ? "二审裁判待送达" : NULL;
+    if (s->stage != APPEAL_STAGE_DECIDED) return NULL;
+    if (is_unserved) return "二审裁判待送达";
+    return has_new_orders && case_operative_part_needs_confirming(c) ? "二审判项待确认" : NULL;
 }
 
 static json_t *appellants_json(const struct decoded_suit *c)
@@ -77,10 +84,13 @@ static enum gz_err write_appeal_row(const struct decoded_suit *c, struct buf *ou
     (void)filing_rules_find_court(court_rules_in_force_on(c->desk->court->rules, c->today),
                                   court.name, &court);
     TRY(decoded_suit_summary_json(c, &row));
+    const struct appeal_citation cited = decoded_suit_cite_appeal(c);
+
     json_t *members = JSON_OBJECT_OF(
-        PUT("court", court.name), PUT("sent_on", docket_entry_event_date(sent_up)),
-        PUT("next", step != NULL ? step : end), PUT("plaintiff", decoded_suit_plaintiff_name(c)),
-        PUT("appellants", appellants_json(c)), PUT("is_above", json_true()));
+        PUT_IF(cited.number[0] != 0, "appeal_number", cited.number), PUT("court", court.name),
+        PUT("sent_on", docket_entry_event_date(sent_up)), PUT("next", step != NULL ? step : end),
+        PUT("plaintiff", decoded_suit_plaintiff_name(c)), PUT("appellants", appellants_json(c)),
+        PUT("is_above", json_true()));
     if (json_object_update_new(row, members) != 0) return GZ_MEMORY;
     TRY(buf_add(out, (struct bytes){(const uint8_t *)&tag, sizeof tag}));
     return json_add_text(row, out);

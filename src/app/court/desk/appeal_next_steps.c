@@ -62,6 +62,8 @@ static void add_tasks_after_decision(const struct decoded_suit *c, struct next_s
         case_decisions_read(&progress->docket).orders.correction;
     if (progress->state == COURT_ACCEPTED && case_decisions_ends_suit(progress->appeal_result))
         next_steps_add(steps, NEXT_JUDGE, NO_DAY, "二审已撤销原判，待登记结案");
+    if (decoded_suit_is_appeal_contradicted(c))
+        next_steps_add(steps, NEXT_JUDGE, NO_DAY, "二审结果与文书不符，待核对");
     for (int place = 1; correction != NULL && place <= progress->participants_n; place++)
         if (court_case_has_party(progress, place) &&
             ruling_status_for_party(progress, correction, place).served_on.year == 0)

@@ -186,7 +186,9 @@ static enum gz_err add_tasks_to_update_case_management_system(const struct next_
     if (update.needs_manual_update)
         next_steps_add(r->steps, NEXT_CLERK, NO_DAY, "在办案系统中更正");
     while ((e = next_missing_case_document(r->suit, &paper)) == GZ_OK)
-        next_steps_add(r->steps, NEXT_CLERK, NO_DAY, "办案系统未传回%.*s，待上传",
+        next_steps_add(r->steps, NEXT_CLERK, NO_DAY,
+                       paper.refusal[0] == 0 ? "办案系统未传回%.*s，待上传"
+                                             : "办案系统的%.*s未通过检查，待核对",
                        (int)(strlen(paper.name) - strlen(".pdf")), paper.name);
     return e == GZ_MISSING ? GZ_OK : e;
 }

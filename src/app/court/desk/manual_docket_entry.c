@@ -28,9 +28,8 @@
 #include "store/court/status_webhook_queue.h"
 #include "store/court/pending_acceptance_notices.h"
 #include "app/court/desk/decision_papers.h"
-#include "litigation/judged/judgment_heading.h"
-#include "base/wiped_buf.h"
 #include "app/court/desk/service_entry.h"
+#include "host/json_object_builder.h"
 
 struct manual_entry_context {
     struct court_staff_context        *desk;
@@ -51,8 +50,8 @@ struct manual_entry_context {
     struct court_file         paper;
     /* A court decision's PDF, prepared for attaching to the decision's record on the chain. */
     struct court_record_attachment decision;
-    bool is_correction;                   /* The PDF is a ruling in the words of a 补正裁定. */
-    char paper_number[PAPER_NUMBER_SIZE]; /* the case number in its heading, or "" */
+    struct decision_paper          read; /* what the PDF says */
+    struct paper_reasons           reasons;
 };
 static void manual_entry_context_fini(struct manual_entry_context *e)
 {
@@ -61,6 +60,7 @@ static void manual_entry_context_fini(struct manual_entry_context *e)
     json_decref(e->entry_fields);
     buf_fini(&e->text);
     staged_files_fini(&e->staged);
+    decision_paper_fini(&e->read);
 }
 
 static bool is_user_a_judge(const struct court_staff_context *d)
@@ -124,6 +124,8 @@ static enum gz_err strike_docket_entry(struct manual_entry_context *e)
         at < docket->stored_entries_n ? &docket->stored_entries[at] : NULL;
     if (wrong == NULL)
         return refuse(e->why, GZ_MALFORMED, "请指定要撤销的流程记录序号，从 1 起 (--entry)");
+    if (!staff_court_may_strike_entry(e->desk, e->suit, e->progress, wrong))
+        return refuse(e->why, GZ_DENIED, "本院只能撤销二审的记录：其他记录请联系一审法院");
     if (!docket_user_may_strike_entry(e->desk, docket, at))
         return refuse(e->why, GZ_CONFLICT,
                       "无权撤销该记录：裁判、生效记录须由法官撤销；立案、结案、"
@@ -239,6 +241,12 @@ static enum gz_err attach_pdf_to_entry(struct manual_entry_context *e)
                                          &e->entry.files);
 }
 
+static enum gz_err add_reading_of_appeal(const struct manual_entry_context *e, json_t *members)
+{
+    json_member_set(members, RESULT_REASON_KEY, bytes_str(e->reasons.for_result));
+    return court_paper_describe_appeal(&e->read, members);
+}
+
 /* Handles a manual docket entry that repeats an existing one. It is refused as a duplicate unless
  * it supplies a missing PDF, such as that of a judgment which the case system reported without its
  * document. The PDF is then added in a separate entry. */
@@ -251,13 +259,14 @@ static enum gz_err attach_pdf_to_existing_entry_or_refuse(struct manual_entry_co
         memmem(e->suit->status.p, e->suit->status.n, hex, strlen(hex)) != NULL)
         return refuse(e->why, GZ_CONFLICT, "该节点已登记：如登记有误，请先撤销原记录");
     TRY(attach_pdf_to_entry(e));
+    const struct docket_entry stated = docket_entry_decode(known);
+    const bool                is_of_appeal = stated.code == DOCKET_APPEAL_DECISION;
     DEFER(json_unref)
-    json_t *owner = json_pack("{s:{s:s, s:o}}", "paper_of", "code", e->entry.code, "at",
-                              json_of_time(docket_entry_decode(known).recorded_at));
-    e->entry.extra_fields =
-        manual_entry_has_code(e, "correcting_ruling") || manual_entry_has_code(e, "appeal_decision")
-            ? owner
-            : NULL;
+    json_t *members = JSON_OBJECT_OF(
+        PUT_IF(is_of_appeal || stated.code == DOCKET_CORRECTING_RULING, "paper_of",
+               JSON_OBJECT_OF(PUT("code", e->entry.code), PUT("at", stated.recorded_at))));
+    if (is_of_appeal) TRY(add_reading_of_appeal(e, members));
+    e->entry.extra_fields = members;
     e->entry.code = "notice";
     e->entry.when = NULL;
     return filing_status_apply_change(e->suit, e->status, &e->entry);
@@ -375,19 +384,36 @@ static enum gz_err find_duplicate_of_manual_entry(const struct manual_entry_cont
     return GZ_OK;
 }
 
-/* A correcting ruling may be entered as a plain 裁定, and an appeal decision without its number. */
-static void complete_entry_from_paper(struct manual_entry_context *e)
+static bool is_worded_as_correction(const struct judgment_heading *head)
+{
+    return head->title == TITLE_RULING && (judgment_heading_mentions(head, "应予补正") ||
+                                           judgment_heading_mentions(head, "补正为") ||
+                                           judgment_heading_mentions(head, "补正如下"));
+}
+
+/* A correcting ruling may be entered as a plain 裁定. */
+static void recognise_correcting_ruling(struct manual_entry_context *e)
 {
     const bool says_so =
         e->entry.text != NULL && bytes_starts(bytes_str(e->entry.text), BYTES_LIT("补正"));
-    if (e->result == RESULT_RULING && e->progress->decision != NULL &&
-        (e->is_correction || says_so)) {
-        e->entry.code = docket_code_name(DOCKET_CORRECTING_RULING);
-        (void)json_object_del(e->entry_fields, "result");
-    }
-    if (manual_entry_has_code(e, "appeal_decision") && strstr(e->paper_number, "终") != NULL)
-        (void)json_object_update_missing_new(e->entry_fields,
-                                             json_pack("{s:s}", "case_number", e->paper_number));
+    if (e->result != RESULT_RULING || e->progress->decision == NULL) return;
+    if (!says_so && !is_worded_as_correction(&e->read.heading)) return;
+    e->entry.code = docket_code_name(DOCKET_CORRECTING_RULING);
+    (void)json_object_del(e->entry_fields, "result");
+}
+
+/* The paper is the uploaded one, or else the one that the decision already has. An older program
+ * cannot give a reason. Its entry is accepted, and its result then counts as not stated. */
+static enum gz_err hold_result_against_paper(struct manual_entry_context *e)
+{
+    const struct docket_entry *known =
+        court_case_find_entry_since_decision(e->progress, DOCKET_BIT(APPEAL_DECISION), 0);
+    enum docket_entry_outcome says;
+    TRY(add_reading_of_appeal(e, e->entry_fields));
+    TRY(decision_paper_appeal_result(&e->read, &says));
+    if (says == RESULT_ABSENT && known != NULL) says = known->paper_says;
+    if (!e->reasons.is_result_asked) return GZ_OK;
+    return appeal_paper_check(says, e->result, bytes_str(e->reasons.for_result), e->why);
 }
 
 static enum gz_err validate_and_add_manual_entry(struct manual_entry_context *e)
@@ -407,7 +433,8 @@ static enum gz_err validate_and_add_manual_entry(struct manual_entry_context *e)
     if (manual_entry_has_code(e, "domicile") && e->entry.text == NULL)
         e->entry.text = docket_outcome_label(e->result);
     TRY(jurisdiction_entry_validate_and_fill(&e->decoded, &e->entry, e->entry_fields, e->why));
-    complete_entry_from_paper(e);
+    recognise_correcting_ruling(e);
+    if (manual_entry_has_code(e, "appeal_decision")) TRY(hold_result_against_paper(e));
     TRY(appeal_docket_entry_add_details(&e->decoded, &e->entry, e->entry_fields, e->why));
     TRY(decision_papers_name_served(e->progress, &e->entry, e->entry_fields, e->why));
     if (!manual_entry_has_code(e, "heard"))
@@ -425,14 +452,18 @@ static enum gz_err validate_and_add_manual_entry(struct manual_entry_context *e)
 
 /* --- reading the request with which a user adds a docket entry by hand ------------------------ */
 
-/* Reads the remark that the user typed and masks the parties' names, because a filing's status must
- * not name anybody. */
+/* Reads the remark and the reasons that the user typed, and masks the parties' names, because a
+ * filing's status must not name anybody. */
 static enum gz_err read_and_mask_remark(struct manual_entry_context *e)
 {
     if (e->request->text.n > DESK_TEXT_MAX) return refuse(e->why, GZ_MALFORMED, "说明过长");
     (void)json_object_del(e->typed_fields, "text");
-    if (!text_says_something(e->request->text)) return GZ_OK;
-    TRY(buf_add(&e->text, e->request->text));
+    if (text_says_something(e->request->text)) TRY(buf_add(&e->text, e->request->text));
+    if (e->read.needs_reason)
+        TRY(court_paper_append_reason(PAPER_REASON_LABEL, e->reasons.for_paper, &e->text));
+    if (e->reasons.for_result[0] != 0)
+        TRY(court_paper_append_reason(RESULT_REASON_LABEL, e->reasons.for_result, &e->text));
+    if (e->text.n == 0) return GZ_OK;
     TRY(merged_filing_mask_parties(e->desk, e->suit, e->decoded.filing.stored, &e->text));
     TRY(buf_add_byte(&e->text, 0));
     e->entry.text = (const char *)e->text.p;
@@ -478,6 +509,8 @@ static enum gz_err load_suit_for_manual_entry(struct manual_entry_context *e)
                                            .at = e->desk->now};
     TRY(mask_party_names_in_field(e, "room"));
     TRY(mask_party_names_in_field(e, "reason"));
+    TRY(mask_party_names_in_field(e, RESULT_REASON_KEY));
+    TRY(paper_reasons_decode(e->typed_fields, &e->reasons, e->why));
     return read_and_mask_remark(e);
 }
 
@@ -487,22 +520,16 @@ static enum gz_err stage_uploaded_pdf(struct manual_entry_context *e)
     DEFER(filing_row_fini) struct filing_row suit = {0};
     const struct court_staff_context        *d = e->desk;
     const struct staff_action_request       *o = e->request;
-    const char                              *code = json_member_str(o->docket_fields, "code");
     if (o->pdf.n == 0) return GZ_OK;
     TRY(find_suit_for_manual_entry(e, &suit));
-    DEFER(wiped_buf_fini) struct buf text = {0};
-    TRY(court_paper_read(o->pdf, &text, e->why));
-    TRY(court_paper_check_case(d, &suit, docket_code_from_name(code), buf_bytes(&text), e->why));
-    const struct judgment_heading head = judgment_heading_read(buf_bytes(&text));
-    memcpy(e->paper_number, head.case_number, sizeof e->paper_number);
-    e->is_correction =
-        head.title == TITLE_RULING && (judgment_heading_mentions(&head, "应予补正") ||
-                                       judgment_heading_mentions(&head, "补正为") ||
-                                       judgment_heading_mentions(&head, "补正如下"));
+    TRY(paper_reasons_decode(o->docket_fields, &e->reasons, e->why));
+    const struct expected_paper step = court_paper_step_of_form(o->docket_fields, &e->reasons);
+    TRY(court_paper_read(o->pdf, &e->read, e->why));
+    TRY(court_paper_check(d, &suit, step, &e->read, e->why));
     e->paper = court_file_from_content(o->pdf);
     e->decision = court_attachment_of_decision(o->pdf);
     TRY(court_document_stage_file(d->court, d->db, &suit, &e->staged, &e->paper));
-    if (!is_decision_code(code)) return GZ_OK;
+    if (!is_decision_code(docket_code_name(step.code))) return GZ_OK;
     return court_attachment_encrypt_and_store(d->court, d->db, &suit, &e->staged, &e->decision);
 }
 

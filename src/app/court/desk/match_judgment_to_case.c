@@ -1,38 +1,23 @@
 #include "app/court/desk/match_judgment_to_case.h"
 
-#include "app/court/filing/court_paper.h"
 #include "app/court/desk/judicial_findings.h"
 #include "app/court/filing_status.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
-#include "base/text.h"
-#include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "litigation/loan_event.h"
 
 #define ENTER_IT_ALONE "或在该案中通过“补录流程节点”登记"
 
-enum gz_err uploaded_judgment_read(struct bytes pdf, struct uploaded_judgment_pdf *out,
-                                   struct buf *why)
-{
-    DEFER(wiped_buf_fini) struct buf text = {0};
-    TRY(court_paper_read(pdf, &text, why));
-    if (!text_says_something(buf_bytes(&text)))
-        return refuse(why, GZ_MALFORMED, "扫描件无法识别案号：请上传带文字的 PDF，" ENTER_IT_ALONE);
-    const struct hash sm3 = hash_of(SUITE_GM, pdf);
-    text_to_hex(BYTES_OF(sm3.b), out->sm3);
-    out->heading = judgment_heading_read(buf_bytes(&text));
-    if (out->heading.case_number[0] == 0)
-        return refuse(why, GZ_MALFORMED, "文首未找到案号：请核对文件，" ENTER_IT_ALONE);
-    if (out->heading.title == TITLE_JUDGMENT) return GZ_OK;
-    return refuse(why, GZ_MALFORMED, "该文书不是判决书：请核对文件，" ENTER_IT_ALONE);
-}
-
-enum gz_err uploaded_judgment_find_case(const struct court_staff_context   *d,
-                                        const struct cases_heard_together  *s,
-                                        const struct uploaded_judgment_pdf *judgment,
+enum gz_err uploaded_judgment_find_case(const struct court_staff_context  *d,
+                                        const struct cases_heard_together *s,
+                                        const struct decision_paper       *judgment,
                                         struct decided_suit_context *out, struct buf *why)
 {
+    if (judgment->text.n == 0)
+        return refuse(why, GZ_MALFORMED, "扫描件无法识别案号：请上传带文字的 PDF，" ENTER_IT_ALONE);
+    if (judgment->heading.case_number[0] == 0)
+        return refuse(why, GZ_MALFORMED, "文首未找到案号：请核对文件，" ENTER_IT_ALONE);
     for (size_t i = 0; i < s->n; i++) {
         DEFER(json_unref) json_t                    *stored = filing_status_load(&s->suits[i]);
         DEFER(court_status_fini) struct court_status status = {0};

@@ -3,17 +3,7 @@
  * message in *why that says what to do. */
 #pragma once
 #include "app/court/desk/cases_heard_together.h"
-#include "litigation/judged/judgment_heading.h"
-
-struct uploaded_judgment_pdf {
-    struct judgment_heading heading;
-    char                    sm3[2 * HASH_SIZE + 1];
-};
-/* Reads the case number and hash of an uploaded judgment. This runs the external PDF tool Poppler,
- * so the caller must hold no database session. GZ_MALFORMED: the file is not a readable judgment
- * with a case number. */
-enum gz_err uploaded_judgment_read(struct bytes pdf, struct uploaded_judgment_pdf *out,
-                                   struct buf *why);
+#include "app/decision_paper.h"
 
 struct decided_suit_context {
     /* The suit that the uploaded judgment decides; borrowed from the list of cases heard
@@ -27,8 +17,9 @@ struct decided_suit_context {
     struct date              reported_on;
 };
 /* Finds, among the cases heard together, the one with the uploaded judgment's case number.
- * GZ_MALFORMED: there is none. GZ_CONFLICT: that case already has a decision's PDF. */
-enum gz_err uploaded_judgment_find_case(const struct court_staff_context   *d,
-                                        const struct cases_heard_together  *s,
-                                        const struct uploaded_judgment_pdf *judgment,
+ * GZ_MALFORMED: there is none, or no number was read.
+ * GZ_CONFLICT: that case already has a decision's PDF. */
+enum gz_err uploaded_judgment_find_case(const struct court_staff_context  *d,
+                                        const struct cases_heard_together *s,
+                                        const struct decision_paper       *judgment,
                                         struct decided_suit_context *out, struct buf *why);

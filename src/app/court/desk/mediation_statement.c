@@ -2,6 +2,7 @@
 
 #include "app/court/desk/manual_docket_entry.h"
 #include "app/court/desk/claim_after_repayments.h"
+#include "app/form/paper_reasons.h"
 #include "base/chinese_date.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
@@ -244,10 +245,13 @@ enum gz_err mediation_statement_issue(struct court_staff_context *d, struct byte
     if (m->lacks_consent)
         return refuse(why, GZ_CONFLICT,
                       "条款与原告申请的方案不同：请由原告重新申请，或先登记原告当庭同意");
+    struct paper_reasons reasons;
+    TRY(paper_reasons_decode(m->form.body, &reasons, why));
     DEFER(json_unref)
     json_t *entry_fields =
         JSON_OBJECT_OF(PUT("code", "decision"), PUT("result", "mediation"), PUT("on", m->on),
-                       PUT_IF(reason[0] != 0, "reason", reason));
+                       PUT_IF(reason[0] != 0, "reason", reason),
+                       PUT(PAPER_REASON_KEY, (const char *)reasons.for_paper));
     const struct staff_action_request order = {"docket", reference, .pdf = m->pdf,
                                                .version = m->prepared.version,
                                                .docket_fields = entry_fields};

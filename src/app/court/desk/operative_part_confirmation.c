@@ -109,7 +109,8 @@ static void add_judge_justification_fields(struct form *form, const struct decod
         "reason", decision->replaces_operative_part ? "更正理由" : "代为确认的理由", TYPED_TEXT,
         .max = REASON_MAX, .hint = "记入流程记录，原告可见。"};
     if (decision->replaces_operative_part ||
-        case_is_assigned_to_other_judge(c->desk, &c->status.progress.docket))
+        (case_is_assigned_to_other_judge(c->desk, &c->status.progress.docket) &&
+         !staff_court_is_appeal_court_for(c->desk, c->suit)))
         form_declare_and_read_field(form, &reason, NULL);
     paper_check_declare_fields(form, decision->text.n == 0 && !decision->is_draft);
 }
@@ -386,7 +387,7 @@ enum gz_err operative_part_store_and_commit(const struct court_staff_context    
 {
     DEFER(decoded_suit_fini) struct decoded_suit c = {0};
     DB_BEGIN(d->db);
-    TRY(staff_find_accessible_filing(d, reference, out, why));
+    TRY(staff_find_filing_for_docket_entry(d, reference, DOCKET_OPERATIVE, out, why));
     if (!filing_has_no_major_change_since(out, p->version))
         return refuse(why, GZ_CONFLICT, OPERATIVE_OUTDATED);
     TRY(decoded_suit_init(&c, d, out));

@@ -615,22 +615,41 @@ enum gz_err staff_action_run_in_transaction(struct court_staff_context        *d
     return perform_action_in_transaction(d, o, court_file_from_content(o->pdf), out, why);
 }
 
+/* A request may be answered by any kind of decision. Every other action but a notice needs a
+ * ruling. `remark` gets the user's text, and his reason if the paper needs one. */
+static enum gz_err check_action_paper(const struct court_staff_context  *d,
+                                      const struct staff_action_request *o,
+                                      const struct filing_row *filed, struct buf *remark,
+                                      struct buf *why)
+{
+    DEFER(decision_paper_fini) struct decision_paper paper = {0};
+    const struct expected_paper                      step = {
+                             strcmp(o->action, "notice") == 0 ? DOCKET_NOTICE : DOCKET_REFUSED,
+        filed->parent_filing_id != 0 ? RESULT_UNKNOWN : RESULT_ABSENT, .reason = o->paper_reason};
+    TRY(court_paper_read(o->pdf, &paper, why));
+    TRY(court_paper_check(d, filed, step, &paper, why));
+    TRY(buf_add(remark, o->text));
+    return paper.needs_reason ? court_paper_append_reason(PAPER_REASON_LABEL, step.reason, remark)
+                              : GZ_OK;
+}
+
 enum gz_err staff_action_run_and_commit(struct court_staff_context        *d,
                                         const struct staff_action_request *o,
                                         struct filing_row *out, struct buf *why)
 {
     DEFER(staged_files_fini) struct staged_files staged = {0};
     DEFER(filing_row_fini) struct filing_row     filed = {0};
+    DEFER(buf_fini) struct buf                   remark = {0};
     struct court_file                            paper = court_file_from_content(o->pdf);
+    struct staff_action_request                  request = *o;
     if (o->pdf.n > 0) {
-        /* The paper of every other action is a ruling, and all rulings are checked alike. */
-        const bool is_notice = strcmp(o->action, "notice") == 0;
         TRY(staff_find_accessible_filing(d, o->reference, &filed, why));
-        TRY(court_paper_check(d, &filed, is_notice ? DOCKET_NOTICE : DOCKET_REFUSED, o->pdf, why));
+        TRY(check_action_paper(d, o, &filed, &remark, why));
         TRY(court_document_stage_file(d->court, d->db, &filed, &staged, &paper));
+        request.text = buf_bytes(&remark);
     }
     DB_BEGIN(d->db);
-    TRY(perform_action_in_transaction(d, o, paper, out, why));
+    TRY(perform_action_in_transaction(d, &request, paper, out, why));
     return staged_files_commit(&staged, d->db);
 }
 

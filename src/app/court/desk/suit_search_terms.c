@@ -4,6 +4,7 @@
 #include "base/folded_number.h"
 #include "base/name_character_variants.h"
 #include "base/wiped_buf.h"
+#include "base/words.h"
 #include "host/json_type_conversions.h"
 #include "app/docket_decoding.h"
 
@@ -55,16 +56,32 @@ static enum gz_err add_complaint_field_search_terms(const json_t *owner, struct 
     return GZ_OK;
 }
 
+/* Adds the numbers of the case's appeals, and those that retrials have replaced. Few suits have
+ * any, so the docket is decoded only if its text may hold one. */
+static enum gz_err add_other_case_numbers(const struct filing_row *f, const json_t *status,
+                                          struct buf *out)
+{
+    DEFER(docket_fini) struct docket d = {0};
+    if (!words_any_in(buf_bytes(&f->status), WORDS("former_number", "\"appeal_"))) return GZ_OK;
+    TRY(docket_decode(status, &d));
+    DOCKET_EACH(e, &d) {
+        TRY(add_search_term(SEARCH_NAME, e->former_number, out));
+        TRY(add_search_term(SEARCH_NAME, e->case_number, out));
+        if (e->code != DOCKET_APPEAL_ACCEPTED) continue;
+        const struct bytes number = case_decisions_number_in(e->text);
+        char               text[CASE_NUMBER_SIZE] = "";
+        memcpy(text, number.p, number.n);
+        TRY(add_search_term(SEARCH_NAME, text, out));
+    }
+    return GZ_OK;
+}
+
 enum gz_err suit_search_write_terms(const struct filing_row *f, const json_t *filing_json,
                                     const json_t *status, struct buf *out)
 {
     TRY(add_search_term(SEARCH_NAME, f->reference, out));
     TRY(add_search_term(SEARCH_NAME, json_member_str(status, "case_number"), out));
-    DEFER(docket_fini) struct docket d = {0};
-    if (memmem(f->status.p, f->status.n, "former_number", strlen("former_number")) != NULL)
-        TRY(docket_decode(status, &d));
-    DOCKET_EACH(e, &d)
-        if (e->former_number[0] != 0) TRY(add_search_term(SEARCH_NAME, e->former_number, out));
+    TRY(add_other_case_numbers(f, status, out));
     TRY(add_search_term(SEARCH_NUMBER, f->receipt_id, out));
     JSON_EACH(one, json_object_get(filing_json, "participants")) {
         TRY(add_search_term(SEARCH_NAME, json_member_str(one, "name"), out));

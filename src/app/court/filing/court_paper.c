@@ -1,67 +1,75 @@
 #include "app/court/filing/court_paper.h"
 
-#include "app/check_upload_can_be_opened.h"
 #include "app/court/filing/decoded_suit.h"
+#include "app/docket_decoding.h"
+#include "app/form/input_form.h"
 #include "base/content_type.h"
 #include "base/refusal.h"
-#include "base/wiped_buf.h"
-#include "document/recognition/poppler_pdf_tools.h"
-#include "intake/pdf_end.h"
-#include "litigation/judged/expected_paper.h"
+#include "host/json_object_builder.h"
 
 enum { PAPER_MAX = 20 * 1024 * 1024 };
 
-static bool was_transferred_as_text(struct bytes pdf)
-{
-    struct original_reader reader;
-    original_reader_init(&reader, &(struct original_source){.size = pdf.n, .whole = pdf});
-    return pdf_end_check(&reader) == CELL_FILE_AS_TEXT;
-}
-
-enum gz_err court_paper_read(struct bytes pdf, struct buf *text, struct buf *why)
+enum gz_err court_paper_read(struct bytes pdf, struct decision_paper *out, struct buf *why)
 {
     if (!content_is_pdf(pdf)) return refuse(why, GZ_MALFORMED, "不是 PDF：请另存为 PDF 后上传");
     if (pdf.n > PAPER_MAX)
         return refuse(why, GZ_MALFORMED, "文书超过 20 MB：请降低扫描分辨率后上传");
-    if (was_transferred_as_text(pdf))
-        return refuse(why, GZ_MALFORMED, "文件在传输中已损坏：请重新导出后上传");
-    TRY(uploaded_pdf_check_can_be_opened(pdf, why));
-    const enum gz_err e = text == NULL ? GZ_OK : pdf_tool_extract_plain_text(pdf, text);
-    if (e == GZ_MALFORMED || e == GZ_LIMIT)
-        return refuse(why, GZ_MALFORMED, "文件已损坏或内容过于复杂，无法读取：请重新导出后上传");
-    if (e == GZ_OK) return GZ_OK;
-    return refuse(why, GZ_BUSY,
-                  "暂时无法读取 PDF：请稍后重试；仍然失败的，"
-                  "请管理员检查是否已安装 poppler-utils 和 poppler-data");
-}
-
-enum gz_err court_paper_check_case(const struct court_staff_context *d,
-                                   const struct filing_row *filing, enum docket_entry_code code,
-                                   struct bytes text, struct buf *why)
-{
-    DEFER(filing_row_fini) struct filing_row     parent = {0};
-    DEFER(decoded_suit_fini) struct decoded_suit c = {0};
-    const struct judgment_heading                head = judgment_heading_read(text);
-    if (head.case_number[0] == 0) return GZ_OK;
-    if (filing->parent_filing_id != 0)
-        TRY(filing_row_get_by_id(d->db, filing->parent_filing_id, &parent));
-    TRY(decoded_suit_init(&c, d, parent.id != 0 ? &parent : filing));
-    const char           *names[PARTY_PLACE_MAX];
-    struct expected_paper known = {code, RESULT_UNKNOWN, c.status.case_number,
-                                   .docket = &c.status.progress.docket, .defendants = names};
-    struct judgment_heading numbered = head;
-    bool                    needs_reason;
-    numbered.is_draft = false;
-    POOL_EACH(party, c.filing.parties)
-        if (party->role == CASE_DEFENDANT && known.defendants_n < COUNT_OF(names))
-            names[known.defendants_n++] = decoded_suit_party_name(&c, party->position);
-    return expected_paper_check(&known, &numbered, false, &needs_reason, why);
+    return out == NULL ? decision_paper_check_opens(pdf, why) : decision_paper_read(pdf, out, why);
 }
 
 enum gz_err court_paper_check(const struct court_staff_context *d, const struct filing_row *filing,
-                              enum docket_entry_code code, struct bytes pdf, struct buf *why)
+                              struct expected_paper step, struct decision_paper *paper,
+                              struct buf *why)
 {
-    DEFER(wiped_buf_fini) struct buf text = {0};
-    TRY(court_paper_read(pdf, &text, why));
-    return court_paper_check_case(d, filing, code, buf_bytes(&text), why);
+    DEFER(filing_row_fini) struct filing_row     parent = {0};
+    DEFER(decoded_suit_fini) struct decoded_suit c = {0};
+    const char                                  *names[PARTY_PLACE_MAX];
+    if (paper->text.n == 0) return GZ_OK;
+    if (filing->parent_filing_id != 0)
+        TRY(filing_row_get_by_id(d->db, filing->parent_filing_id, &parent));
+    TRY(decoded_suit_init(&c, d, parent.id != 0 ? &parent : filing));
+    step.case_number = c.status.case_number;
+    step.docket = &c.status.progress.docket;
+    step.defendants = names;
+    POOL_EACH(party, c.filing.parties)
+        if (party->role == CASE_DEFENDANT && step.defendants_n < COUNT_OF(names))
+            names[step.defendants_n++] = decoded_suit_party_name(&c, party->position);
+    return decision_paper_check(paper, &step, why);
+}
+
+struct expected_paper court_paper_step_of_form(const json_t               *fields,
+                                               const struct paper_reasons *reasons)
+{
+    const struct docket_entry asked = docket_entry_decode(fields);
+    const struct bytes        result = form_trim_whitespace(bytes_str(asked.result_name));
+    struct expected_paper     step = {asked.code, .reason = reasons->for_paper};
+    if (asked.code == DOCKET_APPEAL_DECISION) step.appeal_number = asked.case_number;
+    for (enum docket_entry_outcome kind = RESULT_JUDGMENT; kind <= RESULT_MEDIATION; kind++)
+        if (asked.code == DOCKET_DECISION && bytes_eq(result, bytes_str(docket_outcome_name(kind))))
+            step.kind = kind;
+    return step;
+}
+
+/* Returns the heading's number with the full-width brackets that courts print. */
+static json_t *printed_number(const struct judgment_heading *head)
+{
+    const char *number = head->case_number;
+    return json_sprintf("（%.4s）%s", number + 1, number + strlen("(2026)"));
+}
+
+enum gz_err court_paper_describe_appeal(const struct decision_paper *paper, json_t *members)
+{
+    enum docket_entry_outcome says;
+    TRY(decision_paper_appeal_result(paper, &says));
+    const bool has_number =
+        strstr(paper->heading.case_number, "终") != NULL && !paper->is_recognised;
+    json_t *read =
+        JSON_OBJECT_OF(PUT_IF(says != RESULT_ABSENT, PAPER_SAYS_KEY, docket_outcome_name(says)),
+                       PUT_IF(has_number, "case_number", printed_number(&paper->heading)));
+    return json_object_update_missing_new(members, read) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+enum gz_err court_paper_append_reason(const char *label, const char *reason, struct buf *text)
+{
+    return buf_add_all(text, text->n == 0 ? "" : "；", label, "：", reason);
 }

@@ -1,16 +1,23 @@
-/* The one check of a PDF that a court issues, whether it comes by a page, a command or the case
- * system. It must open, and a decision must not be another case's. Refusals come with *why. */
+/* Applies the one check of a paper (app/decision_paper.h) to the PDFs that a court issues, whether
+ * they come by a page, a command or the case system. Refusals come with *why. */
 #pragma once
 #include "app/court/court_staff_context.h"
+#include "app/form/paper_reasons.h"
 
-/* Checks that the PDF opens, and appends its text unless `text` is NULL. This runs Poppler, so call
- * it outside a transaction. GZ_MALFORMED: it does not open. GZ_BUSY: it cannot be checked now. */
-enum gz_err court_paper_read(struct bytes pdf, struct buf *text, struct buf *why);
-/* Checks that a paper with this text may go with the step `code` of `filing`, which is a suit or a
- * request in one. GZ_MALFORMED: it is another case's (litigation/judged/decision_number.h). */
-enum gz_err court_paper_check_case(const struct court_staff_context *d,
-                                   const struct filing_row *filing, enum docket_entry_code code,
-                                   struct bytes text, struct buf *why);
-/* Does both. */
+/* Reads a PDF. If `out` is NULL, it only checks that the PDF opens. Call it outside a transaction.
+ * GZ_MALFORMED: it does not open. GZ_BUSY: it cannot be checked now. */
+enum gz_err court_paper_read(struct bytes pdf, struct decision_paper *out, struct buf *why);
+/* Checks that the paper may go with a step of `filing`, which is a suit or a request in one. `step`
+ * need not describe the case. GZ_MALFORMED: it may not. */
 enum gz_err court_paper_check(const struct court_staff_context *d, const struct filing_row *filing,
-                              enum docket_entry_code code, struct bytes pdf, struct buf *why);
+                              struct expected_paper step, struct decision_paper *paper,
+                              struct buf *why);
+/* Returns the step that the fields of a docket form ask for. It borrows from both arguments. */
+struct expected_paper court_paper_step_of_form(const json_t               *fields,
+                                               const struct paper_reasons *reasons);
+
+/* Adds to the members of a docket entry what an appeal decision's paper says of its result, and its
+ * number unless they have one. */
+enum gz_err court_paper_describe_appeal(const struct decision_paper *paper, json_t *members);
+/* Appends a labelled reason to an entry's text, which every bank and party is shown. */
+enum gz_err court_paper_append_reason(const char *label, const char *reason, struct buf *text);

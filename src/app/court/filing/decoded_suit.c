@@ -3,6 +3,7 @@
 #include "app/court/filing/merge_later_filings.h"
 #include "base/beijing.h"
 #include "host/json_object_builder.h"
+#include "litigation/case/appeal_status.h"
 
 enum gz_err decoded_suit_init(struct decoded_suit *c, const struct court_staff_context *d,
                               const struct filing_row *suit)
@@ -54,6 +55,23 @@ struct bytes decoded_suit_appeal_court_name(const struct decoded_suit *c)
     if (filing_rules_find_appeal_court(rules, code, &row)) return row.name;
     const bool is_high = filing_rules_find_high_court(rules, &row) && bytes_eq(row.code, code);
     return bytes_str(is_high ? "中华人民共和国最高人民法院" : "");
+}
+
+struct appeal_citation decoded_suit_cite_appeal(const struct decoded_suit *c)
+{
+    const struct docket       *d = &c->status.progress.docket;
+    const struct docket_entry *sent_up = appeal_find_referral_to_higher_court(d);
+    return sent_up == NULL ? (struct appeal_citation){.court = ""}
+                           : case_decisions_cite_appeal(d, sent_up);
+}
+
+bool decoded_suit_is_appeal_contradicted(const struct decoded_suit *c)
+{
+    const struct court_case_progress *progress = &c->status.progress;
+    if (progress->appeal_result != RESULT_UNKNOWN || progress->decision == NULL) return false;
+    DOCKET_EACH(e, &progress->docket)
+        if (e->is_contradicted && e->trial == progress->decision->trial) return true;
+    return false;
 }
 
 enum gz_err decoded_suit_summary_json(const struct decoded_suit *c, json_t **out)

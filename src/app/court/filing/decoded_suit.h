@@ -38,7 +38,13 @@ const char  *decoded_suit_decision_label(const struct decoded_suit *c);
 /* Returns the name of the court that hears appeals in this case, or "" if the acceptance rules name
  * none. */
 struct bytes decoded_suit_appeal_court_name(const struct decoded_suit *c);
+
+/* Returns the case number of the newest appeal that was sent up. It is "" until one is entered. */
+struct appeal_citation decoded_suit_cite_appeal(const struct decoded_suit *c);
+/* Whether the appeal's paper contradicts its entered result, and no other result replaces that. */
+bool                   decoded_suit_is_appeal_contradicted(const struct decoded_suit *c);
+
 /* Sets *out to a new object that identifies the case in lists: {"organisation", "reference",
  * "case_number", "defendants", "amount", "judge"}, plus "is_above" if the user is at the higher
  * court. */
-enum gz_err  decoded_suit_summary_json(const struct decoded_suit *c, json_t **out);
+enum gz_err decoded_suit_summary_json(const struct decoded_suit *c, json_t **out);

@@ -4,6 +4,7 @@ app_sources += files(
   'calculate_loan_deadlines.c',
   'enforcement_progress.c',
   'enter_deadline_event.c',
+  'entered_appeal_paper.c',
   'loan_deadlines.c',
   'fee_refund_deadlines.c',
   'screen_suit_for_expired_rights.c',

@@ -192,7 +192,19 @@ static bool docket_overrules_effective_date(struct loan_history *h, const struct
 
 enum docket_entry_outcome reported_appeal_result_of(const struct loan_event *e)
 {
+    if (e->choice == CHOICE_NONE) return RESULT_UNKNOWN;
     return docket_outcome_from_name(event_choices[e->choice].json_value);
+}
+
+enum docket_entry_outcome reported_appeal_paper_says(const struct suit_in_history *suit,
+                                                     const struct loan_event      *e,
+                                                     enum docket_entry_outcome     proof_says)
+{
+    const bool is_of_earlier_trial =
+        e->choice == APPEAL_REMANDED &&
+        loan_event_days_since_1970(e) < days_since_1970_or_zero(suit->course.appeal_decided_on);
+    return proof_says != RESULT_ABSENT || is_of_earlier_trial ? proof_says
+                                                              : suit->course.appeal_paper_says;
 }
 
 /* Drops the steps of a judgment that was set aside. The ruling's services become remarks, because
@@ -261,7 +273,8 @@ static void apply_entered_results(struct suit_in_history *suit, struct loan_hist
             if (course->appeal_result == RESULT_UNKNOWN) e->on = course->appeal_decided_on;
             course->appeal_decided_on = e->on;
             course->appeal_result = reported_appeal_result_of(e);
-            if (e->choice != APPEAL_UPHELD) forget_days_to_pay(e->suit, h);
+            if (e->choice != APPEAL_UPHELD && e->choice != CHOICE_NONE)
+                forget_days_to_pay(e->suit, h);
         }
     }
     if (!case_decisions_ends_suit(course->appeal_result)) return;

@@ -24,8 +24,12 @@ struct reported_appeals {
  * reference. */
 struct reported_appeal    reported_appeal_from_docket(const char                 *suit,
                                                       const struct suit_as_filed *on_file);
-/* Returns the result that an EVENT_APPEAL_DECIDED states. */
+/* Returns the result that an EVENT_APPEAL_DECIDED states, or RESULT_UNKNOWN. */
 enum docket_entry_outcome reported_appeal_result_of(const struct loan_event *e);
+/* Returns what the paper of that event says: `proof_says`, or else what the court's paper says. */
+enum docket_entry_outcome reported_appeal_paper_says(const struct suit_in_history *suit,
+                                                     const struct loan_event      *e,
+                                                     enum docket_entry_outcome     proof_says);
 
 /* Raises the conflict `text` between an entered event and the court's step of that day. Returns
  * false instead if a reviewer has preferred the entry. */

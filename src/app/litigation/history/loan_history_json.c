@@ -74,6 +74,7 @@ static const struct json_field_to_member_mapping suit_members[] = {
     PROGRESS(judge, TEXT), PROGRESS(concluded_on, DATE), PROGRESS(mediated_on, DATE),
     PROGRESS(appeal_decided_on, DATE), PROGRESS(assumed_until, DATE), PROGRESS(unread, NUMBER),
     PROGRESS(appeal_result, SMALL), PROGRESS(remanded_on, DATE), PROGRESS(remanded_s, NUMBER),
+    PROGRESS(appeal_paper_says, SMALL),
     PROGRESS(unserved_on, DATE), OWN(suit_in_history, is_at_counter, FLAG),
     OWN(suit_in_history, is_entered, FLAG), OWN(suit_in_history, is_end_unknown, FLAG),
     OWN(suit_in_history, paid_on, DATE), OWN(suit_in_history, part_due_on, DATE),

@@ -12,6 +12,8 @@
 #include "base/refusal.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "litigation/judged/appeal_paper.h"
+#include "litigation/judged/expected_paper.h"
 
 #define BETWEEN "、"
 enum { DAYS_MAX = 1200 };
@@ -62,7 +64,8 @@ const struct manual_entry_form entered_forms[] = {
     {"appeal_accepted", "二审立案", "on=立案日 suit", NULL, false},
     {"appeal_withdrawn", "撤回上诉", "on=收到裁定日 suit party*=上诉人",
      "上诉均已撤回且各方上诉期届满的，一审判决生效。", false},
-    {"appeal_decided", "二审裁判结果", "on=裁判日 suit result court?=二审法院 case_no?=二审案号",
+    {"appeal_decided", "二审裁判结果",
+     "on=裁判日 suit result court?=二审法院 case_no?=二审案号 result_reason? paper_reason?",
      "送达请另行登记“收到二审判决书”。发回重审后的新案号，请登记“法院立案”。", false},
     {"final_served", "收到二审判决书", "on=收到日 suit party*=受送达人 served_by?", NULL, false},
     {"effective", "判决或调解书生效", "on=生效日 suit until?=付款期限",
@@ -140,6 +143,13 @@ const struct manual_entry_field entered_members[] = {
     {"served_by", "served_by", "送达方式（公告的，日期填刊登日）", .type = ENTERED_CHOICE,
      .is_informational = true, .choice_labels = {"直接", "邮寄", "电子", "公告"},
      .choice_codes = {"direct", "post", "electronic", "publication"}},
+    {RESULT_REASON_KEY, RESULT_REASON_KEY, RESULT_REASON_LABEL, .type = ENTERED_TEXT,
+     .is_informational = true},
+    {PAPER_REASON_KEY, PAPER_REASON_KEY, PAPER_REASON_LABEL, .type = ENTERED_TEXT,
+     .is_informational = true},
+    /* No form has this one. The program reads it from the proof. */
+    {PAPER_SAYS_KEY, PAPER_SAYS_KEY, "文书所载的二审结果", .type = ENTERED_TEXT,
+     .is_informational = true},
 };
 // clang-format on
 const size_t entered_forms_n = COUNT_OF(entered_forms),

@@ -4,6 +4,7 @@
 
 #include "app/evidence/enter_record_by_hand.h"
 #include "app/litigation/history/court_fee_payments.h"
+#include "app/litigation/history/court_reported_appeal.h"
 #include "app/litigation/history/loan_history_json.h"
 #include "app/litigation/history/received_decision.h"
 #include "app/litigation/history/suit_progress.h"
@@ -13,6 +14,7 @@
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "litigation/judged/appeal_paper.h"
 #include "store/litigation/rights_waiver_request.h"
 #include "app/litigation/history/entered_service.h"
 
@@ -69,7 +71,10 @@ static struct manual_entry decode_manual_entry_record(const struct voucher_recor
             pool_copy_string(&list->pool, voucher_recorded(r, BYTES_LIT("court_days"))),
         .overpayment = json_member_money(members, "extra"),
         .sum = manual_entry_fee_sum(members),
+        .has_result_reason = voucher_recorded(r, BYTES_LIT(RESULT_REASON_KEY)).n > 0,
         .field_values = members};
+    const struct bytes says = voucher_recorded(r, BYTES_LIT(PAPER_SAYS_KEY));
+    if (says.n > 0) e.paper_says = docket_outcome_from_name(pool_copy_string(&list->pool, says));
     e.review = discrepancy_resolution_chosen_by_form(e.form);
     (void)(money_decode(voucher_recorded(r, BYTES_LIT("difference")), &e.shortfall) == GZ_OK);
     e.voucher = bytes_starts(bytes_str(e.reason), BYTES_LIT(FEE_VOUCHER_FRONT))
@@ -311,6 +316,22 @@ static bool apply_publication_entry(const json_t *entry, struct loan_event *even
     return false;
 }
 
+/* A result that its paper contradicts counts as not stated, unless staff have given a reason. */
+static enum gz_err hold_result_against_paper(const struct manual_entry *entry,
+                                             struct loan_event *event, struct loan_history *history)
+{
+    struct suit_in_history *suit = loan_history_get_or_add_suit(history, entry->suit);
+    if (suit == NULL) return GZ_MEMORY;
+    const enum docket_entry_outcome says =
+        reported_appeal_paper_says(suit, event, entry->paper_says);
+    if (entry->has_result_reason) return GZ_OK;
+    if (!appeal_paper_contradicts(says, reported_appeal_result_of(event))) return GZ_OK;
+    event->choice = CHOICE_NONE;
+    suit->course.appeal_paper_says = says;
+    suit->course.is_result_asked = true;
+    return GZ_OK;
+}
+
 static enum gz_err add_manual_entry_to_history(const struct manual_entry *recorded,
                                                struct loan_history       *history)
 {
@@ -323,6 +344,8 @@ static enum gz_err add_manual_entry_to_history(const struct manual_entry *record
     event.record = pool_copy_string(&history->pool, bytes_str(recorded->record));
     TRY(pool_check_for_failed_allocation(&scratch));
     if (event.kind == EVENT_FILED && event.suit.n == 0) return GZ_OK;
+    if (event.kind == EVENT_APPEAL_DECIDED)
+        TRY(hold_result_against_paper(recorded, &event, history));
     if (loan_event_kind_is_in(&event, ON_ENFORCEMENT_STEPS)) {
         loan_event_list_add(&history->enforcement_steps, event);
         return GZ_OK;

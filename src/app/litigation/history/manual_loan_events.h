@@ -42,6 +42,10 @@ struct manual_entry {
     const char            *voucher;
     const char   *answered_by /* who revoked or reviewed the entry, or NULL */, *answer_reason;
     const json_t *field_values; /* what staff entered in each field of the form */
+    /* What the proof of an appeal's result says (appeal_paper.h), and whether staff have said why
+     * they enter another result. */
+    enum docket_entry_outcome paper_says;
+    bool                      has_result_reason;
 };
 struct manual_entries {
     struct manual_entry *all; /* a correction comes directly after the entry that it corrects */

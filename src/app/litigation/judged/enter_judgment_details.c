@@ -11,6 +11,7 @@
 #include "base/refusal.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "litigation/judged/appeal_paper.h"
 #include "store/evidence/audit.h"
 
 #define CHANGED_MEANWHILE "本项已被他人登记、更正或撤销：请刷新页面"
@@ -188,6 +189,8 @@ bool may_enter_judgment_upheld_on_appeal(const struct decided_suit_context *s)
 {
     const struct judgment_entry *last =
         judgment_last_entered_operative_part(s->history, s->reference);
+    if (appeal_paper_contradicts(s->debt->suit->course.appeal_paper_says, RESULT_UPHELD))
+        return false;
     return may_use_judgment_entry_shortcuts(s) && last != NULL &&
            !court_operative_part_has_unseen_warning(s->debt->suit, last) &&
            suit_lacks_appeal_result(s->history, s->reference);

@@ -46,6 +46,7 @@ const COLUMNS: ExportColumn<Awaited<ReturnType<typeof fetchRowsForExport>>[numbe
   ['原告', (one) => one.plaintiff],
   ['被告', (one) => one.defendants.join('、')],
   ['标的额（元）', (one) => one.amount, 'money'],
+  ['二审案号', (one) => one.appeal_number],
 ]
 </script>
 
@@ -77,7 +78,10 @@ const COLUMNS: ExportColumn<Awaited<ReturnType<typeof fetchRowsForExport>>[numbe
       </tr>
       <tr v-for="one in g.rows" :key="casePagePath(one)">
         <td>
-          <RouterLink :to="casePagePath(one)">{{ one.case_number ?? one.reference }}</RouterLink>
+          <RouterLink :to="casePagePath(one)">{{
+            one.appeal_number ?? one.case_number ?? one.reference
+          }}</RouterLink>
+          <p v-if="one.appeal_number" class="soft">一审 {{ one.case_number }}</p>
           <p class="soft">{{ one.court }}</p>
         </td>
         <td>

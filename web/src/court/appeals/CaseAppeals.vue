@@ -100,6 +100,7 @@ const dueDocketStepsForParty = (party: AppealProgress['parties'][number]) => {
       <StatusBadge v-else-if="appeals.result_label" tone="info">{{
         appeals.result_label
       }}</StatusBadge>
+      <StatusBadge v-else-if="appeals.is_contradicted" tone="bad">二审结果与文书不符</StatusBadge>
       <StatusBadge v-else-if="appeals.result_label === ''" tone="warn">二审结果未登记</StatusBadge>
       <StatusBadge v-else-if="daysLate > 0" tone="bad" clock
         >报送二审已超期 {{ daysLate }} 日</StatusBadge
@@ -119,6 +120,15 @@ const dueDocketStepsForParty = (party: AppealProgress['parties'][number]) => {
         >{{ name }}</el-button
       >
       <p v-if="fileTransferText">{{ fileTransferText }}</p>
+      <p v-if="appeals.case_number && !courtCase.is_above">二审案号 {{ appeals.case_number }}</p>
+      <p v-if="appeals.is_contradicted">
+        系统从文书读出“{{
+          appeals.paper?.label
+        }}”，已登记的结果暂不采用。请按文书重新登记；系统读错的，重新登记时填写理由。
+      </p>
+      <p v-else-if="appeals.result_label && !appeals.paper" class="soft">
+        没有可读取的二审文书，结果未经核对。
+      </p>
       <p v-if="appeals.is_remanded">
         原判决已撤销，由{{
           appeals.first_court

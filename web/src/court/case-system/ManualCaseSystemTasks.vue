@@ -24,6 +24,7 @@ const hasTasks = computed(() => {
 })
 const heldSuit = computed(() => data.value?.filings.find((filing) => filing.is_held))
 const files = ref<Record<number, File | undefined>>({})
+const reasons = ref<Record<number, string>>({})
 const refusal = ref('')
 const isSending = ref(false)
 
@@ -40,7 +41,8 @@ const awaitRequestAndShowError = async (request: Promise<unknown>) => {
 }
 const uploadMissingDocument = (documentId: number) => {
   const form = new FormData()
-  form.append('event', JSON.stringify({ act: 'upload', paper: documentId }))
+  const event = { act: 'upload', paper: documentId, paper_reason: reasons.value[documentId] }
+  form.append('event', JSON.stringify(event))
   form.append('paper/1', files.value[documentId]!)
   return awaitRequestAndShowError(
     postForm(`/api/with-files${casePagePath(props)}/case-system`, form),
@@ -153,14 +155,25 @@ const stripPdfExtension = (fileName: string) => fileName.replace(/\.pdf$/, '')
       >
     </div>
     <div v-for="paper in data.papers" :key="paper.id">
-      <h2>办案系统未传回{{ stripPdfExtension(paper.name) }}</h2>
+      <template v-if="paper.refusal">
+        <h2>办案系统的{{ stripPdfExtension(paper.name) }}未通过检查</h2>
+        <p>
+          <StatusBadge tone="warn" plain>{{ paper.refusal }}</StatusBadge>
+        </p>
+      </template>
+      <h2 v-else>办案系统未传回{{ stripPdfExtension(paper.name) }}</h2>
       <p class="soft">
         平台每小时重新获取一次。请从办案系统下载该文书<template v-if="paper.number"
           >（编号 {{ paper.number }}）</template
         >后上传。上传后原告即可下载，不能撤销。
       </p>
       <template v-if="hasPermission('desk.enter')">
-        <PdfFilePicker v-model="files[paper.id]" :document-name="stripPdfExtension(paper.name)" />
+        <PdfFilePicker
+          v-model="files[paper.id]"
+          :reason="reasons[paper.id] ?? ''"
+          :document-name="stripPdfExtension(paper.name)"
+          @update:reason="reasons[paper.id] = $event ?? ''"
+        />
         <el-button
           type="primary"
           :disabled="!files[paper.id] || isSending"

@@ -139,7 +139,11 @@ const issueRulingOnMotion = (action: RulingOrNoticeOption, note: string, pdf: Fi
       >
     </div>
     <p class="line">
-      <b class="num">{{ data.case_number ?? data.reference }}</b>
+      <template v-if="data.is_above && data.appeals?.case_number">
+        <b class="num">{{ data.appeals.case_number }}</b>
+        <span class="num">一审 {{ data.case_number }}</span>
+      </template>
+      <b v-else class="num">{{ data.case_number ?? data.reference }}</b>
       <span>{{ abbreviatePartyNames(data.defendants) }}</span>
       <span v-if="data.amount" class="num">标的额 {{ formatYuan(data.amount) }} 元</span>
       <span v-if="data.decision"
@@ -228,6 +232,7 @@ const issueRulingOnMotion = (action: RulingOrNoticeOption, note: string, pdf: Fi
     <DocketStepForm
       v-if="entering"
       :key="JSON.stringify(entering)"
+      :court-case="data"
       :forms="data.forms"
       :parties="data.parties"
       :known="entering"

@@ -4,6 +4,7 @@ import DayField from '../../common/DayField.vue'
 import { useKeyboardShortcuts } from '../../common/keyboard'
 import { session } from '../../common/session'
 import type { CourtCase, DocketStep } from './case-actions'
+import { useDocketPaper } from './docket-paper'
 import PartyDomicileQuestion from './PartyDomicileQuestion.vue'
 import { PUBLICATION_RULE } from './service'
 import PdfFilePicker from '../ui/PdfFilePicker.vue'
@@ -14,6 +15,7 @@ import ActionFormPanel from '../ui/ActionFormPanel.vue'
  * reported it. The server supplies the possible steps and their fields.
  */
 const props = defineProps<{
+  courtCase: CourtCase
   forms: CourtCase['forms']
   parties: CourtCase['parties']
   known: DocketStep
@@ -66,6 +68,39 @@ const fields = computed(() =>
     ({ name }) => name !== (isPublication.value ? 'came_on' : 'published_on'),
   ),
 )
+const isOfAppeal = computed(() => code.value === 'appeal_decision')
+const { reading, isReading } = useDocketPaper(
+  props.courtCase,
+  paper,
+  computed(() => ({
+    code: code.value,
+    result: code.value === 'decision' ? `${input.result ?? ''}` : '',
+  })),
+)
+const paperReason = ref('')
+const resultReason = ref('')
+/** What the appeal decision's paper says: the chosen file, or else the one that the case has. */
+const appealPaper = computed(() =>
+  isOfAppeal.value ? (reading.value?.appeal ?? props.courtCase.appeals?.paper) : undefined,
+)
+watch(
+  appealPaper,
+  (now) => {
+    const choices = form.value?.fields.find((f) => f.name === 'result')?.choices ?? []
+    const admitted = choices.filter((c) => now?.results.includes(c.value))
+    if (!input.result && admitted.length === 1 && now?.results.length === 1)
+      input.result = admitted[0]!.value
+  },
+  { immediate: true },
+)
+const isContradicted = computed(
+  () => !!input.result && appealPaper.value?.results.includes(`${input.result}`) === false,
+)
+const lacksReason = computed(
+  () =>
+    (isContradicted.value && !resultReason.value.trim()) ||
+    (reading.value?.needs_reason && !paperReason.value.trim()),
+)
 /** The server lets older programs omit the served paper and the result of an appeal. */
 const isNeeded = ({
   name,
@@ -79,6 +114,8 @@ const isComplete = computed(
   () =>
     !!form.value &&
     (!!input.on || !hasOwnDay.value) &&
+    !lacksReason.value &&
+    !(isOfAppeal.value && isReading.value) &&
     (!!paper.value || !form.value.needs_paper) &&
     fields.value.every((f) => !isNeeded(f) || `${input[f.name] ?? ''}`.trim()),
 )
@@ -89,6 +126,8 @@ const submitDocketStep = () => {
   if (!form.value || !isComplete.value || props.isSending) return
   const members = [...(hasOwnDay.value ? ['on'] : []), ...fields.value.map((f) => f.name)]
   const step = Object.fromEntries(members.map((name) => [name, `${input[name] ?? ''}`.trim()]))
+  if (reading.value?.needs_reason) step.paper_reason = paperReason.value.trim()
+  if (isOfAppeal.value) step.result_reason = isContradicted.value ? resultReason.value.trim() : ''
   if (partyWithUnknownDomicile.value && domicile.value)
     emit('domicile', partyWithUnknownDomicile.value.place, domicile.value)
   emit('send', `登记“${form.value.label}”`, { ...step, code: code.value }, paper.value)
@@ -139,6 +178,9 @@ useKeyboardShortcuts({ Escape: () => emit('close') })
     <p v-if="code === 'sent_up'" class="soft">
       登记后，上一级法院的立案人员和法官即可查阅、下载本案案卷。撤销该记录的，不能再查阅。
     </p>
+    <p v-if="code === 'appeal_accepted'" class="soft">
+      请在“说明”中填写二审案号，如（2027）鲁99民终1号。此后可按该案号查找本案。
+    </p>
     <p v-if="code === 'appeal_withdrawn'" class="soft">
       日期请填二审法院准许撤回或按撤回上诉处理的裁定送达之日。
     </p>
@@ -159,8 +201,34 @@ useKeyboardShortcuts({ Escape: () => emit('close') })
       v-else-if="form"
       :key="code"
       v-model="paper"
-      :document-name="form?.needs_paper ? '文书' : '附件'"
+      v-model:reason="paperReason"
+      :is-doubted="!!reading?.needs_reason"
+      :document-name="form?.needs_paper || isOfAppeal ? '文书' : '附件'"
     />
+    <p v-if="reading?.objection && !isMediation" class="objection" role="status">
+      {{ reading.objection }}
+    </p>
+    <template v-if="isOfAppeal">
+      <p v-if="isReading" class="soft" role="status">正在读取文书…</p>
+      <p v-else-if="appealPaper" role="status">
+        系统从{{ reading?.is_recognised ? '扫描件识别出' : '文书读出' }}：<b>{{
+          appealPaper.label
+        }}</b
+        >，请核对。
+      </p>
+      <p v-else class="soft">{{ paper ? '未能从文书读出结果' : '未附文书' }}，所选结果未经核对。</p>
+      <blockquote v-if="reading?.orders" aria-label="文书主文">{{ reading.orders }}</blockquote>
+      <template v-if="isContradicted">
+        <p class="objection" role="alert">
+          所选结果与文书不符，请按文书更正。系统读错的，须填写理由。
+        </p>
+        <div class="fields">
+          <label class="wide"
+            >结果与文书不同的理由（当事人可见）<input v-model="resultReason" maxlength="200"
+          /></label>
+        </div>
+      </template>
+    </template>
     <template #send>
       <el-button v-if="isMediation" type="primary" native-type="submit">前往出具调解书</el-button>
       <el-button
@@ -177,3 +245,16 @@ useKeyboardShortcuts({ Escape: () => emit('close') })
 </template>
 
 <style scoped src="../ui/form-fields.css"></style>
+<style scoped>
+.objection {
+  margin-bottom: 10px;
+  color: var(--bad);
+}
+blockquote {
+  max-height: 8em;
+  margin: 6px 0 10px;
+  padding-left: 12px;
+  overflow-y: auto;
+  border-left: 3px solid var(--line-strong);
+}
+</style>

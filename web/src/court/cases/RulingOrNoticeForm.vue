@@ -15,6 +15,8 @@ export interface RulingOrNoticeOption {
   name: string
   /** The motion that the ruling decides, if any. */
   request?: { reference: string; version: number }
+  /** Why a PDF that the server doubts is the right one. */
+  paperReason?: string
 }
 const props = defineProps<{
   title: string
@@ -32,11 +34,13 @@ const selectedIndex = ref(0)
 const act = computed(() => props.acts[selectedIndex.value] ?? props.acts[0]!)
 const text = ref('')
 const file = ref<File>()
+const paperReason = ref('')
 const canSend = computed(() => !!file.value && !props.isSending)
 useKeyboardShortcuts({ Escape: () => emit('close') })
 
 const submitRulingOrNotice = () => {
-  if (file.value && canSend.value) emit('send', act.value, text.value.trim(), file.value)
+  if (file.value && canSend.value)
+    emit('send', { ...act.value, paperReason: paperReason.value }, text.value.trim(), file.value)
 }
 </script>
 
@@ -45,7 +49,7 @@ const submitRulingOrNotice = () => {
     <el-radio-group v-if="acts.length > 1" v-model="selectedIndex" aria-label="处理方式">
       <el-radio v-for="(a, i) in acts" :key="a.name" :value="i">{{ a.name }}</el-radio>
     </el-radio-group>
-    <PdfFilePicker v-model="file" :document-name="documentName" />
+    <PdfFilePicker v-model="file" v-model:reason="paperReason" :document-name="documentName" />
     <template #send>
       <el-input v-model="text" maxlength="500" aria-label="说明" placeholder="说明（选填）" />
       <el-button

@@ -87,12 +87,12 @@ export const previousCorrectionInput = (filing: FilingKey): Partial<Registration
 
 const postRulingOrNotice = (
   filing: FilingKeyAndVersion,
-  act: RulingOrNoticeAction,
+  { act, paperReason }: { act: RulingOrNoticeAction; paperReason?: string },
   text: string,
   pdf: File,
 ) => {
   const { organisation, reference, version } = filing
-  const query = { organisation, reference, version, text }
+  const query = { organisation, reference, version, text, paper_reason: paperReason || undefined }
   const body = {
     headers: { 'Content-Type': 'application/pdf' },
     body: '',
@@ -109,17 +109,17 @@ const postRulingOrNotice = (
  */
 export const sendRulingOrNotice = async (
   filing: FilingKeyAndVersion,
-  { act, name: actionLabel }: { act: RulingOrNoticeAction; name: string },
+  action: { act: RulingOrNoticeAction; name: string; paperReason?: string },
   text: string,
   pdf: File,
 ): Promise<boolean> => {
   try {
-    await getDataOrThrow(postRulingOrNotice(filing, act, text, pdf))
+    await getDataOrThrow(postRulingOrNotice(filing, action, text, pdf))
     return true
   } catch (refusal) {
     const why = (refusal as Error).message
     refused.push({
-      request: { says: actionLabel, name: filing.name, page: filingPagePath(filing) },
+      request: { says: action.name, name: filing.name, page: filingPagePath(filing) },
       why,
     })
     return false

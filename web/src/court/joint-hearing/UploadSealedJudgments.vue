@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
-import { postForm, ApiError } from '../../common/client'
+import { postForm } from '../../common/client'
 import DayField from '../../common/DayField.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { session } from '../../common/session'
@@ -22,7 +22,6 @@ const props = defineProps<{ cases: JointHearingCase[]; refresh: ReloadCasesCallb
 interface RejectedUpload {
   file: File
   errorMessage: string
-  isDraft: boolean
 }
 const MB_MAX = 20
 const on = defineModel<string>('on', { required: true })
@@ -32,35 +31,32 @@ const needsReason = computed(() =>
   waiting.value.some((courtCase) => courtCase.stage === 'scheduled' || courtCase.is_colleagues),
 )
 const refused = shallowRef<RejectedUpload[]>([])
-const drafts = computed(() => refused.value.filter((rejected) => rejected.isDraft))
 const entered = ref(0)
 const left = ref(0)
 
-const uploadJudgmentPdf = async (file: File, despiteDraft: boolean) => {
+const uploadJudgmentPdf = async (file: File) => {
   if (file.size > MB_MAX * 1024 * 1024) throw new Error(`超过 ${MB_MAX} MB：请压缩后上传`)
   const form = new FormData()
   const event = {
     cases: props.cases.map(pickCaseKeyFields),
     on: on.value,
     reason: reason.value,
-    despite_draft: despiteDraft,
   }
   form.append('event', JSON.stringify(event))
   form.append('paper/1', file, 'judgment.pdf')
   return (await postForm('/api/with-files/judgments/sealed', form)) as CaseKey
 }
-const uploadJudgmentPdfs = async (files: File[], despiteDraft = false) => {
+const uploadJudgmentPdfs = async (files: File[]) => {
   if (left.value || !on.value) return
   const names = new Set(files.map((file) => file.name))
   refused.value = refused.value.filter(({ file }) => !names.has(file.name))
   left.value = files.length
   for (const file of files) {
     try {
-      await props.refresh([await uploadJudgmentPdf(file, despiteDraft)])
+      await props.refresh([await uploadJudgmentPdf(file)])
       entered.value++
     } catch (error) {
-      const isDraft = error instanceof ApiError && error.code === 'draft'
-      refused.value = [...refused.value, { file, errorMessage: (error as Error).message, isDraft }]
+      refused.value = [...refused.value, { file, errorMessage: (error as Error).message }]
     }
     left.value--
   }
@@ -70,11 +66,6 @@ const uploadPickedFiles = (event: Event) => {
   void uploadJudgmentPdfs([...(input.files ?? [])])
   input.value = ''
 }
-const uploadFilesDespiteDraftMark = () =>
-  uploadJudgmentPdfs(
-    drafts.value.map(({ file }) => file),
-    true,
-  )
 const picker = ref<HTMLInputElement>()
 </script>
 
@@ -127,11 +118,6 @@ const picker = ref<HTMLInputElement>()
           </tr>
         </tbody>
       </table>
-      <p v-if="drafts.length && !left" class="bar">
-        <el-button @click="uploadFilesDespiteDraftMark"
-          >仍登记带草稿字样的 {{ drafts.length }} 份</el-button
-        >
-      </p>
     </template>
     <table v-if="waiting.length" class="grid" aria-label="待上传判决书的案件">
       <thead>

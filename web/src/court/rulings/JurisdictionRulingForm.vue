@@ -21,6 +21,7 @@ const input = reactive({
   on: props.known.on ?? today,
   result: props.known.result ?? '',
   court: props.known.court ?? '',
+  paper_reason: '',
 })
 const paper = ref<File>()
 const isSending = ref(false)
@@ -67,7 +68,7 @@ useKeyboardShortcuts({ Escape: () => emit('close') })
       </datalist>
     </div>
     <p v-if="isTransfer" class="soft">已排定的开庭随即失效。裁定生效后，由立案人员移送案件。</p>
-    <PdfFilePicker v-model="paper" document-name="裁定书" />
+    <PdfFilePicker v-model="paper" v-model:reason="input.paper_reason" document-name="裁定书" />
     <template #send>
       <el-button type="primary" native-type="submit" :disabled="!isComplete" :loading="isSending"
         >登记并发出裁定书</el-button
