@@ -140,6 +140,7 @@ static enum gz_err add_doubted_value(struct conclusion *c, const struct paper_do
 {
     struct paper_remark remark = doubt->remark;
     if (paper_form_request_is_released(c->request)) {
+        if (doubt->is_estimate) return GZ_OK;
         if (remark.kind == REMARK_CONTRADICTED) remark.kind = REMARK_UNEXPLAINED;
         return add_remark(c, remark, doubt->field.read.words.all);
     }
@@ -195,36 +196,64 @@ static enum gz_err add_sentences(struct conclusion *c)
 
 /* --- the conclusion --------------------------------------------------------------------------- */
 
-/* Unknown days are not zero days. Only wholly read orders can show that there are none. */
+/* Unknown days are not zero days. Days that were read are compared like any other value. */
 static bool lacks_days(const struct paper_form *f, const struct operative_part *p)
 {
-    const bool is_all_known =
-        f->is_equal || (f->reading != NULL && decision_reading_is_whole(f->reading));
+    const bool is_read = f->is_equal || paper_form_field(f, "days").read.state != READING_EMPTY;
     return p->document_kind == DECIDED_BY_JUDGMENT && awarded_sums_total(p->sums) > 0 &&
-           p->days_to_pay < 0 && !is_all_known;
+           p->days_to_pay < 0 && !is_read;
 }
 
-static enum paper_mark mark_of(const struct paper_form *f, const json_t *request)
+/* Sureties with the same limit often share it. Only wholly read orders show that they do not. */
+static bool lacks_use_of_limit(const struct paper_form *f, const json_t *request,
+                               const struct operative_part *p)
 {
-    const bool is_statement =
-        paper_form_request_is_released(request) || paper_form_request_is_statement(request);
+    struct operative_part sharing = *p;
+    sharing.is_limit_shared = true;
+    if (f->is_equal || !paper_form_is_blank(json_object_get(request, "limit_use")) ||
+        (paper_form_is_readable(f) && decision_reading_is_whole(f->reading)))
+        return false;
+    POOL_EACH(a, p->liable)
+        POOL_EACH(b, p->liable)
+            if (a != b && operative_part_shares_limit(&sharing, a, b)) return true;
+    return false;
+}
+
+static enum gz_err check_nothing_is_assumed(const struct paper_form *f, const json_t *request,
+                                            const struct operative_part *p, struct buf *why)
+{
+    if (lacks_days(f, p))
+        return refuse(why, GZ_MALFORMED, "“履行天数”未填写：请照文书填写；须立即履行的，请填 0");
+    if (lacks_use_of_limit(f, request, p))
+        return refuse(why, GZ_MALFORMED,
+                      "“相同的最高额”未选择：几名担保人的最高额相同，请照文书选择是否合计适用");
+    return GZ_OK;
+}
+
+/* Values that nobody has seen beside the paper count as checked only as far as it was read. */
+static enum paper_mark mark_of(const struct paper_form *f, const json_t *request,
+                               struct paper_outcome outcome)
+{
+    const bool is_statement = paper_form_request_is_statement(request);
     if (f->is_equal) return MARK_EQUAL;
-    if (paper_form_is_readable(f)) return MARK_CHECKED;
-    return f->has_paper && !is_statement ? MARK_CHECKED : MARK_UNCOMPARED;
+    if (!f->has_paper && !paper_form_is_readable(f)) return MARK_UNCOMPARED;
+    if (!is_statement && !paper_form_request_is_released(request)) return MARK_CHECKED;
+    if (!paper_form_is_readable(f) || paper_form_lacks_end(f)) return MARK_UNCOMPARED;
+    return is_statement && outcome.remarks.n > 0 ? MARK_UNCOMPARED : MARK_CHECKED;
 }
 
 enum gz_err paper_form_conclude(const struct paper_form *f, const json_t *request,
                                 struct memory_pool *pool, struct operative_part *p, struct buf *why)
 {
     DEFER(conclusion_fini) struct conclusion c = {f, request, pool, p, .answers.body = request};
-    if (!paper_form_request_is_released(request) && lacks_days(f, p))
-        return refuse(why, GZ_MALFORMED, "“履行天数”未填写：请照文书填写；须立即履行的，请填 0");
-    p->outcome = (struct paper_outcome){.mark = mark_of(f, request)};
+    if (!paper_form_request_is_released(request)) TRY(check_nothing_is_assumed(f, request, p, why));
+    p->outcome = (struct paper_outcome){0};
     const struct paper_doubts doubts = paper_form_doubts(f, p, pool);
     POOL_EACH(doubt, doubts) TRY(add_doubted_value(&c, doubt));
     TRY(add_supplied_values(&c));
     TRY(add_sentences(&c));
     TRY(form_finish_and_report_errors(&c.answers, why));
+    p->outcome.mark = mark_of(f, request, p->outcome);
     p->further_orders = paper_form_shorten(buf_bytes(&c.further), FURTHER_ORDERS_MAX, pool);
     return pool_check_for_failed_allocation(pool);
 }

@@ -124,6 +124,7 @@ static bool is_contradicted(const struct comparison *c, const struct paper_field
     if (field->read.state == READING_SILENT && field->rule->may_fill_silence) return false;
     if (strcmp(name, "runs") == 0) return !has_same_periods(c);
     if (strcmp(name, "own_fee") == 0 && typed == NULL) return false;
+    if (strcmp(name, "fee_bearers") == 0 && c->typed->sums.fee == 0) return false;
     if (strcmp(name, "liable") == 0 && owes_whole_debt(read)) return !owes_whole_debt(typed);
     if (strcmp(name, "priority") == 0)
         return operative_part_grants_priority(c->typed, field->read.number) !=
@@ -137,6 +138,26 @@ static int64_t sum_of(struct awarded_sums s, int source)
 {
     const int64_t sums[] = {s.principal, s.interest, s.penalty, s.compound, s.damages, s.costs};
     return sums[source - READ_PRINCIPAL];
+}
+
+/* After its day, the claim asks at most for the penalty rate on all its sums. */
+static bool exceeds_claimed_rate(const struct comparison *c, const struct paper_field *field)
+{
+    const struct paper_claim *claim = c->f->claim;
+    if (claim == NULL || claim->penalty_rate <= 0 || c->f->is_equal ||
+        field->read.state != READING_EMPTY)
+        return false;
+    if (strcmp(field->rule->name, "runs") == 0)
+        POOL_EACH(row, c->typed->periods)
+            if (row->rate.fixed_rate > claim->penalty_rate) return true;
+    if (!is_kind_of_interest(field) || claim->until == 0 ||
+        sum_of(c->typed->sums, field->rule->source) <= sum_of(claim->sums, field->rule->source))
+        return false;
+    const int64_t added = all_interest(c->typed->sums) - all_interest(claim->sums);
+    const int32_t days = c->typed->counted_until - claim->until;
+    if (added <= 0 || days <= 0) return false;
+    return (exact)added * 360 * RATE_WHOLE >
+           (exact)awarded_sums_total(claim->sums) * (exact)claim->penalty_rate * (exact)days;
 }
 
 /* A claim also asks for the interest after its day, and courts regroup its kinds. */
@@ -186,9 +207,11 @@ struct paper_doubts paper_form_doubts(const struct paper_form     *f,
     pool->has_failed |= typed_answers == NULL || read_answers == NULL;
     POOL_EACH(field, fields) {
         const bool exceeds = exceeds_claim(&c, field);
-        if (!exceeds && !is_contradicted(&c, field)) continue;
-        const enum paper_remark_kind kind = exceeds ? REMARK_EXCEEDS : REMARK_CONTRADICTED;
-        struct paper_doubt           doubt = {*field, paper_form_remark(f, field, kind, pool)};
+        const bool differs = !exceeds && is_contradicted(&c, field);
+        if (!exceeds && !differs && !exceeds_claimed_rate(&c, field)) continue;
+        const enum paper_remark_kind kind = differs ? REMARK_CONTRADICTED : REMARK_EXCEEDS;
+        struct paper_doubt           doubt = {*field, paper_form_remark(f, field, kind, pool),
+                                              !exceeds && !differs};
         doubt.remark.value = typed_text(&c, field);
         POOL_APPEND(pool, list, &doubt);
     }

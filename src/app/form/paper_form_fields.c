@@ -103,6 +103,12 @@ static bool is_known(const struct paper_form *f, enum reading_field field)
     return decision_reading_value(f->reading, field, 0).state != READING_EMPTY;
 }
 
+bool paper_form_lacks_end(const struct paper_form *f)
+{
+    return paper_form_is_readable(f) && decision_reading_is_whole(f->reading) &&
+           !is_known(f, READ_DISMISSES_REST);
+}
+
 struct operative_part paper_form_read_part(const struct paper_form *f, struct memory_pool *pool)
 {
     struct operative_part p = f->reading->part;

@@ -31,6 +31,9 @@ struct paper_fields {
     size_t              n;
 };
 
+/* Whether all sentences were read, but the orders break off, so that their silence says nothing. */
+bool paper_form_lacks_end(const struct paper_form *f);
+
 /* The result has no label, and borrows the key. */
 struct paper_field    paper_form_field(const struct paper_form *f, const char *key);
 /* Lists the fields that pages show and that have a rule. */
@@ -51,7 +54,8 @@ struct bytes         paper_form_quote(const struct paper_form *f, struct reading
 /* A value that needs a reason. */
 struct paper_doubt {
     struct paper_field  field;
-    struct paper_remark remark; /* REMARK_CONTRADICTED or REMARK_EXCEEDS, without a reason */
+    struct paper_remark remark;      /* REMARK_CONTRADICTED or REMARK_EXCEEDS, without a reason */
+    bool                is_estimate; /* The value exceeds only what the claim's rate would yield. */
 };
 struct paper_doubts {
     struct paper_doubt *all;

@@ -11,6 +11,8 @@ static const char *describe_paper(const struct paper_form *f)
     if (!f->has_paper) return "本案未上传文书：请对照纸质文书填写";
     if (!paper_form_is_readable(f)) return "文书为扫描件，或者其中未找到主文：请对照文书填写";
     if (f->is_recognised) return "文书主文由扫描件识别，可能有误：请对照文书逐项核对";
+    if (paper_form_lacks_end(f))
+        return "文书主文中未找到诉讼费一段，可能缺页：请对照文书补填空白的栏目";
     return decision_reading_is_whole(f->reading)
                ? "文书主文已全部读出：请核对后确认"
                : "文书主文有未读出的句子：请补填空白的栏目，并逐句说明";

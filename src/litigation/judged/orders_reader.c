@@ -110,16 +110,22 @@ static bool may_concern(const struct orders_phrase *phrase, enum reading_field f
     return phrase->meaning == PHRASE_SUM_NAME || phrase->meaning == PHRASE_PAYS;
 }
 
-/* Silence says something only if no unread sentence could speak of the field. Orders without their
- * last paragraph, on the fee, may have lost a page. */
+/* Orders without their last paragraph, on the fee, may have lost a page. Only that paragraph
+ * follows the dismissal of the other claims. */
+static bool reaches_end(const struct orders_reader *r, enum reading_field field)
+{
+    if (r->out->part.document_kind == DECIDED_BY_SETTLEMENT) return true;
+    return orders_reader_has_cited(r, READ_FEE_TOTAL, 0) ||
+           (!is_fee_field(field) && orders_reader_has_cited(r, READ_DISMISSES_REST, 0));
+}
+
+/* Silence says something only if no unread sentence could speak of the field. */
 static bool is_silent(const struct orders_reader *r, enum reading_field field, int number,
                       const bool *is_unread)
 {
-    const bool is_complete = orders_reader_has_cited(r, READ_FEE_TOTAL, 0) ||
-                             r->out->part.document_kind == DECIDED_BY_SETTLEMENT;
     const bool lacks_days =
         field == READ_DAYS_TO_PAY && r->awarded != 0 && r->out->part.instalments.n == 0;
-    if (!is_complete || lacks_days || field == READ_APPEAL_RESULT ||
+    if (!reaches_end(r, field) || lacks_days || field == READ_APPEAL_RESULT ||
         orders_reader_has_cited(r, field, number))
         return false;
     POOL_EACH(phrase, r->phrases)

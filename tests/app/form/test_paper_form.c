@@ -255,12 +255,92 @@ static void a_statement_fills_the_form_only_without_text(void **state)
     assert_string_equal(paper_outcome_label(&scan.part), "已人工核对");
     assert_refused(&scan, "{" NEW ",'days':'10','principal':'109000'}", "本金多于诉讼请求");
     assert_refused(&scan, "{" NEW ",'days':'10','penalty':'5000'}", "罚息多于诉讼请求");
-    assert_confirmed(&scan, "{" NEW ",'days':'10','penalty':'5000','counted_until':'2026-04-01'}",
-                     0);
 
     open_form(&again, WHOLE, bank_fees);
     assert_true(json_equal(again.known, all));
     assert_refused(&again, "{" NEW ",'days':'30'}", "本金与文书不同");
+}
+
+static void assert_label(struct desk *d, const char *changes, const char *label)
+{
+    if (confirm(d, changes) != GZ_OK) fail_msg("%s: %s", changes, (const char *)d->why.p);
+    assert_string_equal(paper_outcome_label(&d->part), label);
+}
+
+#define REST                                                                                       \
+    "'interest':'930','penalty':'0','compound':'0','costs':'0','fee':'0','runs':'不再计息',"   \
+    "'liable.4':'连带责任'"
+
+static void only_a_paper_that_bears_a_statement_out_makes_it_checked(void **state)
+{
+    DEFER(desk_fini) struct desk whole = {0}, cut = {0};
+    (void)state;
+    open_form(&whole, WHOLE, bank_fees);
+    assert_label(&whole, "{'by_statement':'1'}", "已人工核对");
+    assert_label(&whole, "{'by_statement':'1','principal':'100000'}", "未经比对");
+
+    open_form(&cut, PAYS "。", bank_fees);
+    assert_has(cut.page,
+               "{'says':'文书主文中未找到诉讼费一段，可能缺页：请对照文书补填空白的栏目'}");
+    assert_label(&cut, "{" REST "}", "未经比对");
+    assert_label(&cut, "{" NEW "," REST ",'by_statement':'1'}", "未经比对");
+    assert_label(&cut, "{" NEW "," REST "}", "已人工核对");
+}
+
+static void a_dismissal_of_the_rest_frees_an_unnamed_guarantor(void **state)
+{
+    DEFER(desk_fini) struct desk d = {0};
+    (void)state;
+    open_form(&d, PAYS "；二、驳回原告的其他诉讼请求。", bank_fees);
+    assert_has(d.known, "{'liable.4':'不承担责任','interest':'0.00','fee':null}");
+    assert_refused(&d, "{" NEW "," REST "}", "周明远与文书不同");
+}
+
+static void days_that_wholly_read_orders_lack_are_asked_for(void **state)
+{
+    DEFER(desk_fini) struct desk d = {0};
+    (void)state;
+    open_form(&d, "被告林晓岚归还原告本金90000元。" FEE, bank_fees);
+    assert_refused(&d, "{" NEW "}", "履行天数");
+    assert_confirmed(&d, "{" NEW ",'days':'0'}", 0);
+}
+
+static void interest_beyond_the_claim_needs_a_reason(void **state)
+{
+    DEFER(desk_fini) struct desk d = {0};
+    (void)state;
+    open_form(&d, "", bank_fees);
+    json_object_update_new(d.known,
+                           read_quoted("{" NEW "," REST ",'principal':'100000','days':'10',"
+                                       "'liable.2':'还款','counted_until':'2026-04-01'}"));
+    assert_confirmed(&d, "{'penalty':'3645','compound':'14.09'}", 0);
+    assert_refused(&d, "{'penalty':'36450'}", "罚息多于诉讼请求");
+    assert_confirmed(&d, "{'runs':'按另定的年利率','periods':'本金 合同 合同 日万分之1.5'}", 0);
+    assert_refused(&d, "{'runs':'按另定的年利率','periods':'本金 合同 合同 24%'}",
+                   "后续利息多于诉讼请求");
+}
+
+static void an_unread_limit_of_two_sureties_is_not_given_to_each_unasked(void **state)
+{
+    DEFER(desk_fini) struct desk d = {0};
+    (void)state;
+    open_form(&d, "", bank_fees);
+    json_object_update_new(d.known, read_quoted("{" REST ",'principal':'100000','days':'10',"
+                                                "'liable.2':'连带责任','max.2':'5','max.4':'5'}"));
+    assert_refused(&d, "{" NEW "}", "相同的最高额");
+    assert_confirmed(&d, "{" NEW ",'limit_use':'各自适用'}", 0);
+    assert_confirmed(&d, "{" NEW ",'max.2':'6'}", 0);
+    assert_confirmed(&d, "{}", 0);
+}
+
+static void the_bearers_of_no_fee_contradict_nothing(void **state)
+{
+    DEFER(desk_fini) struct desk bank = {0}, court = {0};
+    (void)state;
+    open_form(&bank, WHOLE, bank_fees);
+    assert_confirmed(&bank, "{'fee_bearers':'各被告'}", 0);
+    open_form(&court, WHOLE, court_fees);
+    assert_refused(&court, "{" NEW ",'fee_bearers':'各被告'}", "诉讼费的负担人与文书不同");
 }
 
 int main(void)
@@ -272,6 +352,12 @@ int main(void)
         cmocka_unit_test(an_unread_sentence_needs_one_of_three_answers),
         cmocka_unit_test(a_released_request_is_accepted_and_stops_the_sum),
         cmocka_unit_test(a_statement_fills_the_form_only_without_text),
+        cmocka_unit_test(only_a_paper_that_bears_a_statement_out_makes_it_checked),
+        cmocka_unit_test(a_dismissal_of_the_rest_frees_an_unnamed_guarantor),
+        cmocka_unit_test(days_that_wholly_read_orders_lack_are_asked_for),
+        cmocka_unit_test(interest_beyond_the_claim_needs_a_reason),
+        cmocka_unit_test(an_unread_limit_of_two_sureties_is_not_given_to_each_unasked),
+        cmocka_unit_test(the_bearers_of_no_fee_contradict_nothing),
     };
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;
 }

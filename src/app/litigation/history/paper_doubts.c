@@ -78,8 +78,6 @@ static struct operative_part part_as_typed(const struct operative_part     *ente
     typed.liable = (struct liable_parties){0};
     typed.priorities = claim_beside_paper_priorities(c, entered);
     if (typed.days_to_pay < 0) typed.days_to_pay = c->asked->days_to_pay;
-    /* Who bears the fee changes no debt unless it is paid to the bank. */
-    if (typed.sums.fee == 0) typed.is_fee_on_debtors_only = c->reading.part.is_fee_on_debtors_only;
     POOL_EACH(d, c->definition.defendants)
         POOL_EACH(one, entered->liable) {
             struct liable_party numbered = *one;

@@ -102,7 +102,6 @@ static enum gz_err complete_from_claim(const struct judgment_debt_summary *d,
                : refuse(why, GZ_MALFORMED, "“计息分段”段数过多：请对照文书填写");
 }
 
-/* A statement is borne out only by orders that were wholly read. */
 static enum gz_err hold_against_paper(struct officer_form *f, const json_t *request,
                                       struct operative_part *p, struct buf *why)
 {
@@ -111,9 +110,6 @@ static enum gz_err hold_against_paper(struct officer_form *f, const json_t *requ
     TRY(paper_form_conclude(&f->beside.form, request, &f->pool, &held, why));
     p->outcome = held.outcome;
     p->further_orders = held.further_orders;
-    if (paper_form_request_is_statement(request) &&
-        paper_outcome_has(p->outcome, REMARK_UNANSWERED))
-        p->outcome.mark = MARK_UNCOMPARED;
     return GZ_OK;
 }
 
