@@ -54,7 +54,7 @@ class CaseHabits:
         return not is_lagging and seq not in self.get("uncommitted", [])
 
     def feed(self, request: Request) -> Response:
-        limit = min(200, self.number(request, "limit", 50))
+        limit = min(self.get("cap", 200), self.number(request, "limit", 50))
         if self.get("page") or self.parameter(request, "limit") is None:
             limit = 10**6
         after = self.number(request, "after", 0)

@@ -76,12 +76,14 @@ static enum gz_err sync_with_court_case_system(struct job *job, bool *did_work)
     if (!link->has_caught_up) TRY(restore_hold_update(feed->court, job->db, link->started));
     TRY(case_feed_run_round(feed));
     *did_work = feed->result == GZ_OK && feed->has_worked;
-    if (job->is_ending || (*did_work && feed->has_more && !link->has_caught_up)) return GZ_OK;
-    if (feed->is_at_end) {
-        if (!link->has_caught_up) TRY(restore_hold_release(feed->court, job->db));
+    if (job->is_ending || (*did_work && !feed->is_at_end && !link->has_caught_up)) return GZ_OK;
+    if (feed->is_at_end && !link->has_caught_up) {
+        TRY(restore_hold_release(feed->court, job->db));
         link->has_caught_up = true;
-        TRY(unregistered_withdrawal_grant_unapproved(feed->court, job->db, clock_now()));
+        TRY(case_feed_report_cases_of_withdrawn_suits(job->db));
     }
+    if (feed->is_at_end)
+        TRY(unregistered_withdrawal_grant_unapproved(feed->court, job->db, clock_now()));
     return send_due_filings(job, did_work);
 }
 

@@ -14,7 +14,7 @@ from collections import Counter
 from support.case_system_events import decide_motion, report_case_event
 from support.consortium import Checks, free_ports, run
 from support.court.court_client import (
-    COURT, PDF, ROOT, CourtPlatform, build_filing, filing_document)
+    COURT, PDF, ROOT, CourtPlatform, build_filing, filing_document, sm3)
 from support.court.court_commands import PASSWORD, CourtCommands, SandboxCaseSystem
 from support.page_client import PageClient
 from support.waiting import until
@@ -226,7 +226,10 @@ def bad_events(w):
     check("a retry keeps those that are still bad", w.skipped() == found, w.skipped())
     check("a wrong name changes nothing", w.command("court", "events", "close", names[0], "0") == 1
           and w.decide("B", "close", events=[names[1]]) == 409 and w.skipped() == found)
+    w.decide("A", "close", events=[names[2]])
     w.behave()
+    check("an event that changes after its task was closed is a task again",
+          "内容不同" in until(lambda: w.skipped().get(names[2])))
     w.decide("A", "retry", events=[names[1]])
     w.decide("A", "close", events=[names[2]])
     w.command("court", "events", "retry", *w.skipped(), names[5])
@@ -323,8 +326,57 @@ def case_after_withdrawal(w):
     check("a number for a withdrawn suit goes to the clerk", number in task["cause"]
           and "case_number" not in w.status("H") and w.is_listed("节点未能登记")
           and w.page("GET", "cases/ccb.sd/H")[0] == 200, task)
-    w.decide("H", "close", events=[task["event"]])
     w.behave()
+    w.decide("H", "retry", events=[task["event"]])
+    until(lambda: "丑" in w.judges("B"))
+
+
+def row_sum(*values):
+    """The SM3 form of src/store/db/row_sum.h."""
+    parts = [value.encode() if isinstance(value, str) else value for value in values]
+    return bytes.fromhex(sm3(b"".join(
+        part.to_bytes(8, "big") if isinstance(part, int) else len(part).to_bytes(8, "big") + part
+        for part in parts)))
+
+
+def older_withdrawal(w):
+    """An older release has entered a case number for I after its withdrawal."""
+    w.chain.stop("court")
+    *columns, stored = w.sql(
+        "SELECT filer_id, 0, reference, kind, court, receipt_id, sm3, state, version, place,"
+        " received_ms, accept_by, status FROM filed WHERE reference = 'I'")[0]
+    status = json.loads(stored)
+    status["case_number"] = "（2026）鲁9902民初7号"
+    status["docket"].append({"at": status["received_at"], "by": "case_system", "code": "accepted"})
+    stored = json.dumps(status, separators=(",", ":"))
+    w.sql("UPDATE filed SET status = ?, row_sum = ? WHERE reference = 'I'", stored,
+          row_sum("filed", *columns, stored))
+    w.start()
+    found = until(w.skipped)
+    check("it becomes the clerk's task, and no other withdrawn suit does",
+          len(found) == len(w.tasks("I", "events")) == 1 and w.is_listed("节点未能登记"), found)
+    w.decide("I", "retry", events=list(found))
+    check("which keeps its cause on a retry", w.skipped() == found, w.skipped())
+    w.decide("I", "close", events=list(found))
+
+
+def restored_platform(w):
+    """Only the file of `guzheng restore` tells of it. The lost case is on the feed's third page."""
+    receipt = w.sql("SELECT receipt_id FROM filed WHERE reference = 'H'")[0][0]
+    lost = {"ref": "0" * 8 + receipt[8:], "sort": "N010",
+            "says": {"number": "（2026）鲁9902民初8号"}}
+    last, marker = w.last_number(), w.chain.place / "platform/parts/restored"
+    w.behave({"do": "error", "at": FEED})
+    w.assign("B", *"寅卯辰")
+    marker.touch()
+    w.start()
+    w.approve("N")
+    check("a restored platform holds its suits",
+          until(lambda: w.tasks("N", "filings"))[0]["is_held"])
+    w.behave(cap=2, spoils={str(last + 3): lost})
+    until(lambda: not marker.exists() and w.last_number())
+    until(lambda: w.held("N") or w.page("GET", "filings/ccb.sd/N")[1]["cases"])
+    check("until it has read all of a feed whose pages are short", not w.held("N"), w.held("N"))
 
 
 def moving_feed(w):
@@ -332,8 +384,8 @@ def moving_feed(w):
     w.behave(uncommitted=[last + 1])
     w.assign("B", *"甲乙")
     until(lambda: w.judges("B"))
-    w.behave()
-    check("an event behind the position is entered",
+    w.behave(cap=last // 2)
+    check("an event behind the position is entered, however short the pages are",
           until(lambda: w.judges("B"), lambda seen: len(seen) > 1) == "乙甲")
 
     w.behave(spoils={str(last + 1): {"says": {"judge": "子"}}, str(last + 3): {"sort": None}})
@@ -452,12 +504,14 @@ def main():
         for part in (lookups, doubts, bad_events, failing_feed, withdrawals, posted_withdrawals,
                      moving_feed, hanging_feed):
             part(w)
+        older_withdrawal(w)
         w.start(answer=MAPPING["answer"] | {"page": "pageNum"})
         for seed in range(SEED, SEED + ROUNDS):
             mixed_round(w, seed)
         case_after_withdrawal(w)
         if ROUNDS > 1:
             too_slow(w)
+        restored_platform(w)
         truth = w.truth()
         doubled = [truth[f"{kind}_doubled"] for kind in ("cases", "requests", "files")]
         check("nothing came twice, and no event is left", not any(doubled) and not w.skipped(),

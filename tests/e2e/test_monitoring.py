@@ -100,6 +100,8 @@ def check_backup(court):
     check("the files for messages come back from a backup", all(
         (restored / name).read_bytes() == (court.folder / name).read_bytes()
         for name in ("mail.password", "chat.url", "sink.pem")))
+    check("the restore leaves the file that holds suits back",
+          (restored / "data/parts/restored").exists())
 
 
 def check_messages(court):

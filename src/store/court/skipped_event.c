@@ -1,5 +1,6 @@
 #include "store/court/skipped_event.h"
 
+#include "litigation/court_filing_state.h"
 #include "store/db/sql_query_helpers.h"
 
 #define PASSED_KEPT_MS (INT64_C(30) * 24 * 3600 * 1000)
@@ -60,4 +61,14 @@ enum gz_err skipped_event_next_retry(struct db *db, struct skipped_event *out)
 {
     DB_FIRST_ROW(q, db, SELECT " WHERE state = ? ORDER BY after_event LIMIT 1", SKIPPED_RETRY);
     return read_skipped_event(&q, out);
+}
+
+enum gz_err skipped_event_next_case_of_withdrawn_suit(struct db *db, int64_t *suit_id)
+{
+    static const char sql[] =
+        "SELECT f.id FROM case_link l CROSS JOIN filed f ON f.id = l.filed_id"
+        " WHERE f.state = ? AND instr(f.status, '\"code\":\"withdrawn\"')"
+        " BETWEEN 1 AND instr(f.status, '\"code\":\"accepted\"')"
+        " AND NOT EXISTS (SELECT 1 FROM skipped_event s WHERE s.name = 'w' || f.id) LIMIT 1";
+    return DB_VALUE(suit_id, db, sql, COURT_WITHDRAWN);
 }

@@ -27,3 +27,6 @@ enum gz_err skipped_event_visit(struct db *db, enum skipped_event_state state, i
 enum gz_err skipped_event_has_open(struct db *db, int64_t suit_id, bool *out);
 /* GZ_MISSING: no event is to be read again. */
 enum gz_err skipped_event_next_retry(struct db *db, struct skipped_event *out);
+/* Finds a suit whose docket has its registration after its withdrawal, and which has no row named
+ * "w" and its ID. GZ_MISSING: there is none. */
+enum gz_err skipped_event_next_case_of_withdrawn_suit(struct db *db, int64_t *suit_id);

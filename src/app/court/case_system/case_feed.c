@@ -276,6 +276,13 @@ static uint64_t last_number_of_page(const struct feed_page *p)
     return p->n == 0 ? 0 : p->events[p->n - 1].seq;
 }
 
+/* Some case systems cut their pages short without giving a total. A page with new events therefore
+ * ends the feed only if a longer one has come before. */
+static bool is_last_page(const struct case_feed *feed, const struct feed_page *p, uint64_t position)
+{
+    return !p->has_more && (last_number_of_page(p) <= position || p->n < feed->longest_page);
+}
+
 static enum gz_err take_new_events(struct case_feed *feed, struct case_system_call_options call)
 {
     DEFER(feed_page_fini) struct feed_page p = {0};
@@ -296,7 +303,8 @@ static enum gz_err take_new_events(struct case_feed *feed, struct case_system_ca
         TRY(take_event_unless_seen(feed, p.events[i].json, after));
         call.meanwhile(call.ctx);
     }
-    feed->is_at_end = !p.has_more;
+    feed->is_at_end = is_last_page(feed, &p, position.after);
+    if (p.n > feed->longest_page) feed->longest_page = p.n;
     return GZ_OK;
 }
 
@@ -321,7 +329,7 @@ static enum gz_err review_events(struct case_feed *feed, struct case_system_call
     if (e != GZ_MALFORMED || last_number_of_page(&p) == 0) TRY(e);
     for (size_t i = 0; i < p.n && p.events[i].seq <= review->until; i++)
         TRY(take_event_unless_seen(feed, p.events[i].json, review->after));
-    review->after = p.has_more ? last_number_of_page(&p) : review->until;
+    review->after = last_number_of_page(&p) != 0 ? last_number_of_page(&p) : review->until;
     review->next_ms = clock_monotonic_ms() + pause_ms;
     return GZ_OK;
 }
@@ -353,6 +361,9 @@ static enum gz_err retry_skipped_event(struct case_feed *feed, struct case_syste
     struct case_feed_position position;
     enum gz_err               e = skipped_event_next_retry(feed->db, &wanted);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    /* The feed knows no such name, and the cause is all that the clerk has to go by. */
+    const bool is_former_or_of_platform = strpbrk(wanted.name, "-rw") != NULL;
+    if (is_former_or_of_platform) memcpy(again.cause, wanted.cause, sizeof again.cause);
     TRY(case_feed_position_get(feed->db, &position));
     e = read_feed_page(feed->system, call, wanted.after, &p);
     for (size_t i = 0; e == GZ_OK && i < p.n; i++) {
@@ -422,6 +433,20 @@ enum gz_err case_feed_run_round(struct case_feed *feed)
 }
 
 /* --- what people do about skipped events ------------------------------------------------------ */
+
+enum gz_err case_feed_report_cases_of_withdrawn_suits(struct db *db)
+{
+    struct skipped_event task = {.state = SKIPPED_OPEN,
+                                 .cause = "本案撤回之后才取得案号，撤诉申请可能未转交办案系统"};
+    enum gz_err          e;
+    while ((e = skipped_event_next_case_of_withdrawn_suit(db, &task.suit_id)) == GZ_OK) {
+        (void)snprintf(task.name, sizeof task.name, "w%lld", (long long)task.suit_id);
+        DB_BEGIN(db);
+        TRY(store_skipped_event(db, &task));
+        TRY(db_commit(db));
+    }
+    return e == GZ_MISSING ? GZ_OK : e;
+}
 
 static enum gz_err append_skipped_event(void *out, const struct skipped_event *e)
 {

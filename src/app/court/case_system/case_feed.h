@@ -21,6 +21,7 @@ struct case_feed {
     struct db                       *db;
     struct case_system_call_options  call;
     struct case_feed_review          recent, whole;
+    size_t                           longest_page;
     /* What the last round found: */
     enum gz_err                      result;
     bool                             has_worked, has_more, is_at_end;
@@ -31,6 +32,9 @@ struct case_feed {
  * is also called between new events, and never inside a transaction. */
 enum gz_err case_feed_run_round(struct case_feed *feed);
 
+/* Older releases entered the case number of a withdrawn suit without telling anybody. This lists
+ * each such suit once among the skipped events. */
+enum gz_err case_feed_report_cases_of_withdrawn_suits(struct db *db);
 /* Appends a row for each skipped event in this state. The suit 0 stands for all events. */
 enum gz_err case_feed_list_skipped(struct db *db, enum skipped_event_state state, int64_t suit_id,
                                    json_t *out);

@@ -62,15 +62,18 @@ static bool is_same_mark(const struct hash *a, const struct hash *b)
     return bytes_eq(BYTES_OF(a->b), BYTES_OF(b->b));
 }
 
-/* Whether the event was skipped before, so that only a person may have it entered. */
+/* Whether the event was skipped before, so that only a person may have it entered. A closed task
+ * does not cover a numbered event, because that person has not seen its new content. */
 static enum gz_err is_left_to_person(struct db *db, const struct case_system_config *s,
                                      const struct feed_event *e, bool *out)
 {
     struct skipped_event named = {0}, stored;
     TRY(feed_event_name(s, e, &named));
     const enum gz_err found = skipped_event_get(db, named.name, &stored);
-    *out = found == GZ_OK && stored.state != SKIPPED_PASSED;
-    return found == GZ_MISSING ? GZ_OK : found;
+    *out = false;
+    if (found != GZ_OK) return found == GZ_MISSING ? GZ_OK : found;
+    *out = stored.state == SKIPPED_CLOSED ? e->seq == 0 : stored.state != SKIPPED_PASSED;
+    return GZ_OK;
 }
 
 enum gz_err feed_event_find_standing(struct db *db, const struct case_system_config *s,
