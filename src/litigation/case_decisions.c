@@ -236,6 +236,9 @@ bool case_decisions_is_service_outdated(const struct docket *d, const struct doc
             return false;
         if (e->code != DOCKET_CORRECTING_RULING || e->result != RESULT_RESTARTS) continue;
         const bool is_of_ruling = docket_code_from_name(service->code_name) == DOCKET_RULING_SERVED;
+        /* A notice cannot have served a ruling that was made while its period ran. */
+        is_outdated |= service->published_on.year != 0 &&
+                       date_to_days(service->published_on) < days_since_1970_or_zero(e->on);
         is_outdated |= is_of_ruling
                            ? days_since_1970_or_zero(service->on) < days_since_1970_or_zero(e->on)
                            : docket_entry_precedes(service, e);

@@ -133,6 +133,9 @@ class Suit:
 
 def check_answer_days(suit):
     usual, longer = last_day(suit.today, 15), last_day(suit.today, 30)
+    suit.enter("served", party=suit.place, published_on=str(suit.today))
+    check("the bank sees a running publication",
+          until(lambda: "公告中" in str(suit.officer.ask(f"suits/{suit.reference}/course"))))
     for party in suit.at_court("/defendants")["parties"]:
         suit.enter("served", party=party["place"])
     assert until(lambda: suit.at_bank("answer") == [usual, usual]), suit.days()
@@ -220,19 +223,32 @@ def check_publication(suit):
     said = suit.days({**by_hand, "on": str(decided)})
     check("and is no service for 60 days",
           "detail" not in said and not suit.at_bank("appeal"), said)
+    last = last_day(decided + timedelta(60), 30)
+    check("but the phone has his last day", suit.on_phone("appeal") == [last])
     suit.enter_domicile("mainland")
     check("or for 30 in the mainland", until(
         lambda: suit.at_bank("appeal") == [last_day(decided + timedelta(30), 15)]), suit.days())
     suit.enter("served", party=suit.place, published_on=str(began + timedelta(1)))
     suit.enter_domicile("abroad")
     suit.enter("decision_served", party=suit.place, published_on=str(decided))
-    last = last_day(decided + timedelta(60), 30)
     check("while the court's publication runs, /party and phone have his last day",
           suit.at_party_page()["judgment"]["appeal_by"] == last
           and until(lambda: suit.on_phone("appeal") == [last])
           and suit.at_court()["decision"]["stage"] == "unserved" and not suit.at_bank("enforce"))
     check("a publication that ended too early is on the clerk's list",
           suit.clerk.call("GET", "cases")[1]["early_service"]["total"] == 1)
+    assert until(lambda: "刊登公告" in str(suit.officer.ask(f"suits/{suit.reference}/course"))
+                 and not suit.at_bank("appeal"))
+    suit.days({**by_hand, "on": str(decided), "served_by": "邮寄", "reason": "判决书落款日"})
+    check("the court's publication overrules an earlier service by hand", until(
+        lambda: "法院登记的公告" in str(suit.days()["asks"])) and not suit.at_bank("enforce"),
+        suit.days())
+    suit.days({"act": "enter", "event": "effective", "suit": suit.reference,
+               "on": str(decided + timedelta(16)), "reason": "自行推算"})
+    refusal = suit.officer.ask(f"suits/{suit.reference}/motions",
+                               {"act": "draft", "kind": "enforcement"})
+    check("and an earlier effect by hand", "生效日：法院登记的公告" in str(suit.days()["asks"])
+          and not suit.at_bank("enforce") and "尚未生效" in refusal.get("detail", ""), refusal)
 
 
 def main():

@@ -23,6 +23,7 @@
 #include "litigation/json_value_parsers.h"
 #include "litigation/loan_event.h"
 #include "app/court_ruling_json.h"
+#include "litigation/case/service.h"
 
 static json_t *load_filing_rules_json(const struct court *c, struct date today)
 {
@@ -140,6 +141,11 @@ struct served_decision_terms {
     struct date                pay_by;
 };
 
+static bool is_effect_in_doubt(const struct case_with_defendants *c)
+{
+    return service_find_doubt_on_effect(&c->decoded.status.progress.docket) != NULL;
+}
+
 static void served_decision_terms_fini(struct served_decision_terms *o)
 {
     case_operative_part_fini(&o->confirmed_orders);
@@ -159,7 +165,8 @@ static enum gz_err read_served_decision_terms(const struct case_with_defendants 
     const struct operative_part    *part = &out->confirmed_orders.part;
     /* Neither the sums nor the day to pay may come from data that the paper contradicts. */
     if (c->decoded.status.part_differs_since.year != 0) return GZ_OK;
-    if (force->first_instalment_due.year == 0) out->pay_by = force->pay_by;
+    if (force->first_instalment_due.year == 0 && !is_effect_in_doubt(c))
+        out->pay_by = force->pay_by;
     if (served == NULL || newest.newest_entry == NULL || served->code != newest.newest_entry->code)
         return GZ_OK;
     if (settlement_find_refusal_still_in_effect(&c->decoded.status.progress) != NULL) return GZ_OK;
@@ -252,8 +259,8 @@ static json_t *judgment_for_defendant_json(const struct case_with_defendants  *c
 {
     const struct docket_entry      *e = newest_decision_open_to_defendant(c, d);
     const struct decision_finality *force = &c->decoded.case_status.finality;
-    const bool                      is_in_force = force->stage == FINALITY_CONFIRMED;
-    struct date                     appeal_by;
+    const bool  is_in_force = force->stage == FINALITY_CONFIRMED && !is_effect_in_doubt(c);
+    struct date appeal_by;
     if (e == NULL) return NULL;
     const bool may_appeal =
         e == c->decoded.status.progress.decision &&

@@ -232,6 +232,8 @@ static enum gz_err apply_entry_to_defendant_stage(struct defendant_stage_scan_st
     reset_stage_of_re_added_defendant(w, entry);
     if (w->status.stage == PARTY_DROPPED || entry->is_interlocutory) return GZ_OK;
     if (entry->code == DOCKET_PUBLISHED) return apply_publication_to_defendant_stage(w, entry);
+    if (entry->code == DOCKET_EFFECTIVE && service_find_doubt_on_effect(w->docket) != NULL)
+        return GZ_OK;
     /* An appeal decision that is reported again, or completed, keeps its service. */
     if (entry->code == DOCKET_APPEAL_DECISION &&
         docket_entry_has_code(w->status.judgment, DOCKET_BIT(APPEAL_DECISION)) &&

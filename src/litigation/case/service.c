@@ -134,10 +134,24 @@ const struct docket_entry *service_paper(const struct docket *d, const struct do
     return paper;
 }
 
+/* A service that lacks its day of publication may be a second report of a known publication. */
+static struct date day_of_publication(const struct docket *d, const struct docket_entry *e,
+                                      const struct docket_entry *paper)
+{
+    struct date day = e->published_on;
+    if (day.year != 0) return day;
+    DOCKET_EACH(other, d)
+        if (other->code == DOCKET_PUBLISHED && other->published_service == service_code(e) &&
+            other->party == e->party && other->published_on.year != 0 &&
+            !is_before(stated_day(e), other->published_on) && service_paper(d, other) == paper)
+            day = other->published_on;
+    return day;
+}
+
 struct date service_end_of_publication(const struct docket *d, const struct docket_entry *e)
 {
     const struct docket_entry *paper = service_paper(d, e);
-    struct date                start = e->published_on;
+    struct date                start = day_of_publication(d, e, paper);
     if (paper != NULL && is_before(start, paper->on)) start = paper->on;
     if (start.year == 0 || !input_date_is_in_accepted_years(start)) return (struct date){0};
     return date_of_days(date_to_days(start) +
@@ -247,13 +261,25 @@ static int32_t earliest_effect(const struct docket *d, const struct docket_entry
     return day + deadline_length_in_days(period, domicile_of_party(d, service->party)) + 1;
 }
 
+/* An effect that rests on a publication stays wrong if the party is then served in another way. */
+static bool replaces_publication_after(const struct docket *d, const struct docket_entry *service,
+                                       const struct docket_entry *effect)
+{
+    if (effect == NULL || service->index < effect->index) return false;
+    DOCKET_EACH(e, d)
+        if (e->code == DOCKET_PUBLISHED && is_of_same_paper_and_party(e, service)) return true;
+    return false;
+}
+
 const struct docket_entry *service_find_doubt_on_effect(const struct docket *d)
 {
     const struct docket_entry *effect = docket_find_last_entry(d, DOCKET_BIT(EFFECTIVE), 0);
     DOCKET_EACH(e, d) {
         if (service_code(e) != DOCKET_DECISION_SERVED && service_code(e) != DOCKET_FINAL_SERVED)
             continue;
-        if (service_method_of_entry(e) != SERVICE_PUBLICATION || is_replaced(d, e)) continue;
+        const bool is_published = service_method_of_entry(e) == SERVICE_PUBLICATION;
+        if ((!is_published && !replaces_publication_after(d, e, effect)) || is_replaced(d, e))
+            continue;
         const struct docket_entry *paper = service_paper(d, e), service = service_expected(d, e);
         if (paper == NULL || paper->result == RESULT_RULING || paper->is_interlocutory) continue;
         if (service_awaits_correction(d, e)) return e;

@@ -12,10 +12,12 @@
             STEP("08-25", "decision_served", TO(4))
 #define PUBLISHED(day, code)                                                                       \
     STEP(day, "published", TO(3) ",'service':'" code "','published_on':'2026-" day "'")
-#define ABROAD      STEP("08-26", "domicile", TO(3) ",'result':'abroad'")
-#define TOO_EARLY   JUDGED STEP("08-25", "decision_served", TO(3) ",'text':'公告送达'")
-#define IN_FORCE(d) STEP(d, "effective", "")
-#define ENDED       STEP("09-24", "decision_served", TO(3) ",'published_on':'2026-08-25'")
+#define ABROAD               STEP("08-26", "domicile", TO(3) ",'result':'abroad'")
+#define TOO_EARLY            JUDGED STEP("08-25", "decision_served", TO(3) ",'text':'公告送达'")
+#define IN_FORCE(d)          STEP(d, "effective", "")
+#define ENDED                STEP("09-24", "decision_served", TO(3) ",'published_on':'2026-08-25'")
+#define REPORTED_PUBLICATION STEP("09-28", "decision_served", TO(3) ",'way':'publication'")
+#define IN_PERSON(d)         STEP(d, "decision_served", TO(3) ",'way':'direct'")
 
 /* Both the court and the defendant's own page must have this last day. */
 static void assert_case(const char *steps, const char *last_day, const char *effect)
@@ -43,6 +45,20 @@ static void a_publication_gives_a_last_day_but_no_effect(void **state)
                     STEP("08-31", "decision_served", TO(3)),
                 "2026-09-15", "2026-09-16");
     assert_case(TOO_EARLY, "2026-10-09", "");
+    assert_case(JUDGED REPORTED_PUBLICATION PUBLISHED("09-28", "decision_served"), "2026-11-12",
+                "");
+}
+
+static void a_publication_does_not_serve_a_later_ruling(void **state)
+{
+    (void)state;
+    DEFER(sample_fini)
+    struct sample s =
+        sample_in("accepted", JUDGED PUBLISHED("08-25", "decision_served")
+                                  STEP("09-01", "correcting_ruling", ",'result':'restarts'")
+                                      STEP("09-01", "decision_served", TO(1))
+                                          STEP("09-01", "decision_served", TO(4)) ENDED);
+    assert_int_equal(court_case_decision_finality(&s.course).unserved_party, 3);
 }
 
 static void assert_doubts(const char *steps, int for_clerk, bool is_effect_in_doubt)
@@ -51,6 +67,12 @@ static void assert_doubts(const char *steps, int for_clerk, bool is_effect_in_do
     DOCKET_EACH(e, &s.course.docket) for_clerk -= service_awaits_correction(&s.course.docket, e);
     assert_int_equal(for_clerk, 0);
     assert_int_equal(service_find_doubt_on_effect(&s.course.docket) != NULL, is_effect_in_doubt);
+    struct defendant_case_status own;
+    if (!is_effect_in_doubt) return;
+    assert_ok(defendant_case_status_on_day(&s.course,
+                                           (struct participant_numbers_of_one_defendant){1 << 3, 2},
+                                           (struct date){2026, 10, 9}, &own));
+    assert_int_not_equal(own.stage, PARTY_IN_FORCE);
 }
 
 static void a_stored_service_that_was_too_early_is_found(void **state)
@@ -61,6 +83,10 @@ static void a_stored_service_that_was_too_early_is_found(void **state)
     assert_doubts(TOO_EARLY IN_FORCE("09-10") PUBLISHED("08-25", "decision_served"), 0, true);
     assert_doubts(TOO_EARLY ENDED IN_FORCE("10-09"), 0, true);
     assert_doubts(TOO_EARLY ENDED IN_FORCE("10-10"), 0, false);
+    assert_doubts(TOO_EARLY IN_FORCE("09-10") IN_PERSON("09-30"), 0, true);
+    assert_doubts(TOO_EARLY IN_FORCE("09-10") IN_PERSON("08-25"), 0, false);
+    /* The judge may know that the parties have waived their appeals. */
+    assert_doubts(TOO_EARLY IN_PERSON("09-09") IN_FORCE("09-10"), 0, false);
     assert_doubts(JUDGED STEP("09-24", "decision_served", TO(3) ",'text':'公告送达'"), 0, false);
     assert_doubts(JUDGED STEP("08-25", "decision_served", TO(3) ",'way':'post','text':'未公告'"), 0,
                   false);
@@ -104,6 +130,10 @@ static void staff_type_the_day_of_publication(void **state)
     assert_entry(TYPED, JUDGED, "final_served", APPEARED("09-01"), "没有可送达的文书");
     assert_entry(TYPED, JUDGED, "decision_served", SAID("09-23", "公告送达"), "9月24日期满");
     assert_entry(TYPED, JUDGED, "decision_served", SAID("09-24", "公告送达"), "served 2026-09-24");
+    assert_entry(TYPED, JUDGED PUBLISHED("09-20", "decision_served"), "decision_served",
+                 SAID("09-28", "公告送达"), "10月20日期满");
+    assert_entry(TYPED, BEGUN STEP("08-25", "decision", ",'result':'mediation'"), "decision_served",
+                 APPEARED("09-01"), "调解书");
     assert_entry(TYPED, BEGUN, "served", APPEARED("01-05"), "早于所送达的文书");
     assert_entry(TYPED, BEGUN, "served", APPEARED("01-06"), "served 2026-02-05");
     assert_entry(TYPED, BEGUN, "heard", APPEARED("01-06"), "heard 2026-02-05");
@@ -120,12 +150,20 @@ static void a_report_never_becomes_an_early_service(void **state)
     assert_entry(REPORTED, JUDGED, "decision_served", SAID("09-24", "公告"), "served 2026-09-24");
     assert_entry(REPORTED, JUDGED, "decision_served", SAID("10-20", "公告"),
                  "published 2026-09-20");
+    assert_entry(REPORTED, JUDGED, "decision_served", SAID("09-28", "已刊登公告"),
+                 "published 2026-09-28");
+    assert_entry(REPORTED, JUDGED, "decision_served", SAID("09-28", "公告刊登期满"),
+                 "served 2026-09-28");
+    assert_entry(REPORTED, JUDGED PUBLISHED("09-28", "decision_served"), "decision_served",
+                 SAID("09-28", "公告"), "published 2026-09-28");
+    assert_entry(REPORTED, JUDGED, "decision_served", APPEARED("08-01"), "published");
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_publication_gives_a_last_day_but_no_effect),
+        cmocka_unit_test(a_publication_does_not_serve_a_later_ruling),
         cmocka_unit_test(a_stored_service_that_was_too_early_is_found),
         cmocka_unit_test(staff_type_the_day_of_publication),
         cmocka_unit_test(a_report_never_becomes_an_early_service)};

@@ -68,6 +68,9 @@ static enum gz_err check_publication(const struct docket *d, const struct docket
     if (paper == NULL)
         return refuse(why, GZ_MALFORMED,
                       "“公告刊登日期”及此前没有可送达的文书：请核对日期，或先登记该文书");
+    /* It binds only once each party has signed for it. LAW 民事诉讼法#100 */
+    if (paper->result == RESULT_MEDIATION)
+        return refuse(why, GZ_MALFORMED, "调解书须经当事人签收，不能公告送达：请核对送达方式");
     if (is_before(e->published_on, paper->on))
         return refusef(why, GZ_MALFORMED, "“公告刊登日期”早于所送达的文书（%s）：请核对",
                        date_in_chinese(paper->on).text);
@@ -96,8 +99,29 @@ enum gz_err service_entry_complete_typed(const struct docket *d, struct docket_e
                    date_in_chinese(service_end_of_publication(d, &e)).text);
 }
 
-/* A report's own day is that of the service, unless it cannot be. A day that is too early is that
- * of the publication. Where the report calls it the end of the period, only a clerk can tell. */
+static bool says_period_has_ended(const char *text)
+{
+    return strstr(text, "满") != NULL || strstr(text, "视为") != NULL;
+}
+
+static bool says_notice_has_appeared(const char *text)
+{
+    return !says_period_has_ended(text) &&
+           (strstr(text, "刊登") != NULL || strstr(text, "发布") != NULL ||
+            strstr(text, "张贴") != NULL);
+}
+
+static bool is_published_before_its_paper(const struct docket *d, struct docket_entry e)
+{
+    const struct date published_on = e.published_on;
+    e.published_on = (struct date){0};
+    const struct docket_entry *paper = service_paper(d, &e);
+    return published_on.year != 0 && paper != NULL && is_before(published_on, paper->on);
+}
+
+/* A report's own day is that of the service, unless it says otherwise or is too early. It is then
+ * that of the publication. Where the report calls it the end of the period, only a clerk can tell.
+ */
 enum gz_err service_entry_complete_reported(const struct docket       *d,
                                             struct docket_entry_draft *entry, json_t *fields)
 {
@@ -105,11 +129,14 @@ enum gz_err service_entry_complete_reported(const struct docket       *d,
     struct docket_entry       e = docket_entry_decode(stored);
     if (stored == NULL) return GZ_MEMORY;
     if (!is_by_publication(&e) || e.code == DOCKET_HEARD) return GZ_OK;
+    if (is_published_before_its_paper(d, e)) {
+        (void)json_object_del(fields, "published_on");
+        return defer_service(entry, fields);
+    }
     if (e.published_on.year != 0) return enter_publication(d, &e, entry, fields);
     const bool is_too_early = service_is_too_early(d, &e);
-    if (is_too_early && (strstr(e.text, "期满") != NULL || strstr(e.text, "视为") != NULL))
-        return defer_service(entry, fields);
-    if (is_too_early) e.published_on = e.on;
+    if (is_too_early && says_period_has_ended(e.text)) return defer_service(entry, fields);
+    if (is_too_early || says_notice_has_appeared(e.text)) e.published_on = e.on;
     else if (is_before(e.recorded_on, e.occurs_on))
         e.published_on = date_of_days(date_to_days(e.occurs_on) -
                                       service_publication_days(domicile_of_party(d, e.party)));

@@ -4,6 +4,7 @@
 
 #include "app/litigation/history/suit_judgment_state.h"
 #include "base/beijing.h"
+#include "litigation/case/service.h"
 #include "litigation/remand_for_retrial.h"
 
 static const enum docket_entry_code code_of_event[EVENT_UNKNOWN + 1] = {
@@ -146,13 +147,30 @@ static void add_steps_that_set_aside(struct suit_as_filed *suit, const struct lo
     }
 }
 
+/* Adds the judgment's publications that staff have entered, while their period runs. */
+static void add_publications(struct suit_as_filed *suit, const struct loan_history *h)
+{
+    struct docket *d = &suit->status.progress.docket;
+    POOL_EACH(e, h->remarks) {
+        if (e->kind != EVENT_DECISION_SERVED || !bytes_equal_c_string(e->suit, suit->reference))
+            continue;
+        struct docket_entry own = new_staff_docket_entry(DOCKET_PUBLISHED, e->on, h);
+        own.party = participant_position(suit, h, e->party);
+        own.published_service = DOCKET_DECISION_SERVED;
+        own.published_on = e->on;
+        if (own.party > 0 && service_find_publication(d, DOCKET_DECISION_SERVED, own.party) == NULL)
+            docket_insert_entry(d, &own);
+    }
+}
+
 enum gz_err defendant_docket_add_staff_entries(struct suit_as_filed      *suit,
                                                const struct docket       *court_docket,
                                                const struct loan_history *history)
 {
     struct docket *d = &suit->status.progress.docket;
     size_t         entered = 0;
-    POOL_EACH(e, history->remarks) entered += e->kind == EVENT_FINAL_SERVED;
+    POOL_EACH(e, history->remarks)
+        entered += loan_event_kind_is_in(e, ON(FINAL_SERVED) | ON(DECISION_SERVED));
     POOL_EACH(e, history->events)
         entered += e->record != NULL && code_of_event[e->kind] != DOCKET_OTHER &&
                    bytes_equal_c_string(e->suit, suit->reference);
@@ -174,6 +192,7 @@ enum gz_err defendant_docket_add_staff_entries(struct suit_as_filed      *suit,
         if (e->record != NULL && !court_contradicts_service(court_docket, &own))
             docket_insert_entry(d, &own);
     }
+    add_publications(suit, history);
     case_decisions_number_trials(d);
     remand_drop_void_entries(d);
     court_case_read_decisions(&suit->status.progress);

@@ -5,6 +5,7 @@
 
 #include "base/chinese_date.h"
 #include "litigation/case/appeal_status.h"
+#include "litigation/case/service.h"
 #include "litigation/remand_for_retrial.h"
 #include "litigation/suit_field_schema.h"
 #include "app/litigation/history/suit_progress.h"
@@ -188,6 +189,57 @@ static bool docket_overrules_effective_date(struct loan_history *h, const struct
     return reported_appeal_overrules(h, a, entered, step.on, text);
 }
 
+/* --- publications that still run -------------------------------------------------------------- */
+
+void reported_appeal_add_publications(const struct suit_as_filed *on_file, struct memory_pool *pool,
+                                      struct reported_appeal *a)
+{
+    const struct court_case_progress *c = &on_file->status.progress;
+    DOCKET_EACH(e, &c->docket) {
+        if (e->published_on.year == 0 || !service_is_open_publication(&c->docket, e)) continue;
+        const struct party_as_filed *p = suit_as_filed_party_of_docket_entry(on_file, e);
+        if (p == NULL || p->role != ON_FILE_DEFENDANT) continue;
+        const struct loan_event service = {
+            .kind = e->published_service == DOCKET_SERVED           ? EVENT_SERVED
+                    : e->published_service == DOCKET_FINAL_SERVED   ? EVENT_FINAL_SERVED
+                    : e == court_case_find_publication(c, e->party) ? EVENT_DECISION_SERVED
+                                                                    : EVENT_UNKNOWN,
+            .on = service_end_of_publication(&c->docket, e),
+            .party = bytes_str(pool_copy_string(pool, bytes_str(p->key)))};
+        if (service.kind != EVENT_UNKNOWN) POOL_APPEND(pool, a->publications, &service);
+    }
+}
+
+/* The court has reported no service yet with which date_conflicts_resolve could compare. */
+static bool publication_overrules(struct loan_history *h, const struct reported_appeal *a,
+                                  const struct loan_event *entered)
+{
+    char text[256];
+    POOL_EACH(service, a->publications) {
+        const bool depends_on_it =
+            entered->kind == EVENT_EFFECTIVE
+                ? service->kind != EVENT_SERVED
+                : entered->kind == service->kind && bytes_eq(entered->party, service->party);
+        if (!depends_on_it ||
+            loan_event_days_since_1970(entered) >= loan_event_days_since_1970(service))
+            continue;
+        (void)snprintf(text, sizeof text, "%s：法院登记的公告于%s期满，本行登记为%s。",
+                       entered->kind == EVENT_EFFECTIVE ? "生效日" : "送达日",
+                       date_in_chinese(service->on).text, date_in_chinese(entered->on).text);
+        return reported_appeal_overrules(h, a, entered, service->on, text);
+    }
+    return false;
+}
+
+static bool docket_overrules_entry(struct loan_history *h, const struct reported_appeal *a,
+                                   const struct loan_event *e)
+{
+    const bool is_overruled_by_appeal = e->kind == EVENT_EFFECTIVE
+                                            ? docket_overrules_effective_date(h, a, e)
+                                            : is_event_voided_by_docket(h, a, e);
+    return is_overruled_by_appeal || publication_overrules(h, a, e);
+}
+
 /* --- applying the results that staff have entered --------------------------------------------- */
 
 enum docket_entry_outcome reported_appeal_result_of(const struct loan_event *e)
@@ -292,8 +344,7 @@ enum gz_err drop_staff_events_contradicted_by_appeals(struct reported_appeals ap
     POOL_EACH(a, appeals)
         POOL_EACH(e, h->events)
             if (e->record != NULL && bytes_equal_c_string(e->suit, a->suit) &&
-                (e->kind == EVENT_EFFECTIVE ? docket_overrules_effective_date(h, a, e)
-                                            : is_event_voided_by_docket(h, a, e)))
+                docket_overrules_entry(h, a, e))
                 e->kind = EVENT_UNKNOWN;
     POOL_EACH(suit, h->suits) apply_entered_results(suit, h);
     POOL_EACH(e, h->events)

@@ -14,6 +14,10 @@ struct reported_appeal {
      * appeal to answer. */
     struct date        no_appeal_to_answer_on;
     struct void_papers void_papers;
+    struct {
+        struct loan_event *all; /* the services that the court's publications are to become */
+        size_t             n;
+    } publications;
 };
 struct reported_appeals {
     struct reported_appeal *all; /* the array is allocated in the loan history's memory pool */
@@ -22,8 +26,11 @@ struct reported_appeals {
 
 /* Reads the dates of a suit's appeal from the court's docket. The result borrows `suit`, the suit's
  * reference. */
-struct reported_appeal    reported_appeal_from_docket(const char                 *suit,
-                                                      const struct suit_as_filed *on_file);
+struct reported_appeal reported_appeal_from_docket(const char                 *suit,
+                                                   const struct suit_as_filed *on_file);
+/* Adds the court's running publications, which overrule earlier services and effects by hand. */
+void reported_appeal_add_publications(const struct suit_as_filed *on_file, struct memory_pool *pool,
+                                      struct reported_appeal *a);
 /* Returns the result that an EVENT_APPEAL_DECIDED states, or RESULT_UNKNOWN. */
 enum docket_entry_outcome reported_appeal_result_of(const struct loan_event *e);
 /* Returns what the paper of that event says: `proof_says`, or else what the court's paper says. */

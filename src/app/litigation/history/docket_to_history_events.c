@@ -267,6 +267,7 @@ enum gz_err docket_events_add_to_history(const struct litigation_context *l, int
         struct reported_appeal appeal = reported_appeal_from_docket(
             loan_history_suit_by_reference(history, g.all[i].reference)->reference, &g.all[i]);
         appeal.void_papers = g.void_papers.all[i];
+        reported_appeal_add_publications(&g.all[i], &history->pool, &appeal);
         POOL_APPEND(&history->pool, *appeals, &appeal);
     }
     return loan_history_check_out_of_memory(history);

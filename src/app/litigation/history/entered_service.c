@@ -24,11 +24,16 @@ bool entered_service_is_publication(enum loan_event_kind kind, const json_t *ent
     return method == SERVICE_PUBLICATION;
 }
 
-static int period_days(const struct loan_history *h, const struct loan_event *event)
+static enum domicile domicile_of_served(const struct loan_history *h,
+                                        const struct loan_event   *event)
 {
     const struct loan_event *domicile = suit_party_domicile_event(h, event->suit, event->party);
-    return service_publication_days(
-        loan_event_kind_is_in(domicile, ON(ABROAD)) ? DOMICILE_ABROAD : DOMICILE_UNSTATED);
+    return loan_event_kind_is_in(domicile, ON(ABROAD)) ? DOMICILE_ABROAD : DOMICILE_UNSTATED;
+}
+
+static int period_days(const struct loan_history *h, const struct loan_event *event)
+{
+    return service_publication_days(domicile_of_served(h, event));
 }
 
 struct loan_event entered_service_add_period(const struct loan_history *h, const json_t *entry,
@@ -74,6 +79,25 @@ bool entered_service_is_too_early(const struct loan_history *h, const json_t *en
         return false;
     const int32_t paper = days_since_1970_or_zero(day_of_paper(h, event));
     return paper != 0 && loan_event_days_since_1970(event) < paper + period_days(h, event);
+}
+
+/* The court's own service of the party governs. LAW 民事诉讼法#158, LAW 民事诉讼法#171 */
+bool entered_service_doubts_effect(const struct loan_history *h, const struct loan_event *service)
+{
+    struct date effective_on = {0};
+    bool        is_appealable = service->kind == EVENT_DECISION_SERVED;
+    POOL_EACH(e, h->events) {
+        if (!bytes_eq(e->suit, service->suit)) continue;
+        const bool is_served = e->kind == service->kind && bytes_eq(e->party, service->party);
+        if (is_served && e->record == NULL) return false;
+        if (e->kind == EVENT_EFFECTIVE) effective_on = unknown_days_event_date(e);
+        if (e->kind == EVENT_ACCEPTED && service->kind == EVENT_DECISION_SERVED)
+            is_appealable = !loan_event_has_choice_value(e, PROCEDURE_TYPE_SMALL_CLAIM);
+    }
+    const int days = deadline_length_in_days(LAST_DAY_APPEAL, domicile_of_served(h, service)) + 1;
+    return effective_on.year != 0 &&
+           date_to_days(effective_on) <
+               loan_event_days_since_1970(service) + (is_appealable ? days : 0);
 }
 
 enum gz_err entered_service_check(const struct loan_history *h, const json_t *entry,

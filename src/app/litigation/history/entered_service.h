@@ -13,6 +13,8 @@ struct loan_event entered_service_add_period(const struct loan_history *h, const
  */
 bool              entered_service_is_too_early(const struct loan_history *h, const json_t *entry,
                                                const struct loan_event *event);
+/* Whether the suit's recorded effect is too early for this service, which has its period. */
+bool entered_service_doubts_effect(const struct loan_history *h, const struct loan_event *service);
 /* Checks a new entry's event, before its period is added. GZ_MALFORMED, with *why. */
-enum gz_err       entered_service_check(const struct loan_history *h, const json_t *entry,
-                                        const struct loan_event *event, struct buf *why);
+enum gz_err entered_service_check(const struct loan_history *h, const json_t *entry,
+                                  const struct loan_event *event, struct buf *why);

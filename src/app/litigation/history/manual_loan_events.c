@@ -295,24 +295,29 @@ static void add_reviewer_answer_to_history(const struct manual_entry *e,
             suit->difference = (struct optional_amount){true, e->shortfall};
 }
 
-/* Returns false while the publication's period runs. */
+/* Returns false while the publication's period runs. A judgment's is then a remark, from which the
+ * defendant's phone has his last day to appeal. */
 static bool apply_publication_entry(const json_t *entry, struct loan_event *event,
                                     struct loan_history *history)
 {
-    const bool decides_effect =
-        loan_event_kind_is_in(event, ON(DECISION_SERVED) | ON(FINAL_SERVED));
+    const struct loan_event typed = *event;
+    const bool              is_too_early = entered_service_is_too_early(history, entry, event);
+    *event = entered_service_add_period(history, entry, typed);
+    const bool is_in_doubt = loan_event_kind_is_in(event, ON(DECISION_SERVED) | ON(FINAL_SERVED)) &&
+                             (is_too_early || entered_service_doubts_effect(history, event));
     POOL_EACH(suit, history->suits)
-        if (decides_effect && bytes_equal_c_string(event->suit, suit->reference) &&
-            entered_service_is_too_early(history, entry, event))
+        if (is_in_doubt && bytes_equal_c_string(event->suit, suit->reference))
             debt_stop_add(history, suit,
-                          (struct debt_stop){STOP_EARLY_SERVICE, event->on, event->record,
-                                             "请更正本行登记的送达：选择送达方式，公告的填刊登日。",
-                                             .is_from_old_data = true});
-    *event = entered_service_add_period(history, entry, *event);
+                          (struct debt_stop){
+                              STOP_EARLY_SERVICE, typed.on, event->record,
+                              is_too_early ? "请更正本行登记的送达：选择送达方式，公告的填刊登日。"
+                                           : "按本行登记的公告，生效日过早：请核对这两个日期。",
+                              .is_from_old_data = json_member_str(entry, "served_by")[0] == 0});
     const int32_t day = loan_event_days_since_1970(event);
     if (day <= days_since_1970_or_zero(history->day)) return true;
     if (history->look_again.year == 0 || day < date_to_days(history->look_again))
         history->look_again = event->on;
+    if (typed.kind == EVENT_DECISION_SERVED) loan_event_list_add(&history->remarks, typed);
     return false;
 }
 

@@ -52,6 +52,9 @@ static enum gz_err check_enforceable(struct motion_builder              *d,
     if (unknown != 0)
         return refuse_all(d->why, GZ_CONFLICT, unknown_days_label(unknown),
                           "不详，而申请书须写明：请对照文书，在“期限”中登记或更正");
+    if (debt_stop_has_cause(debt->suit, STOP_EARLY_SERVICE))
+        return refuse(d->why, GZ_CONFLICT,
+                      "公告送达的日期或生效日过早，裁判可能尚未生效：请先核对并更正");
     if (!debt->calculated.is_in_force)
         return refuse(d->why, GZ_CONFLICT, "裁判尚未生效：生效且付款期限届满后，方可申请执行");
     if (days_since_1970_or_zero(d->context->today) < days_since_1970_or_zero(debt->enforce_from))
