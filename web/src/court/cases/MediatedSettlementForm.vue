@@ -34,6 +34,7 @@ const key = computed(() =>
 const offered = ref<components['schemas']['MediationForm']>()
 const form = shallowRef<{ fields: Field[] }>()
 const paper = ref<File>()
+const paperReason = ref('')
 const error = ref('')
 const panel = ref<HTMLElement>()
 
@@ -71,7 +72,7 @@ const downloadSettlementDraft = async (answers: Values) => {
 }
 const postWithPaper = (route: string, event: object, file: File) => {
   const body = new FormData()
-  body.append('event', JSON.stringify(event))
+  body.append('event', JSON.stringify({ ...event, paper_reason: paperReason.value }))
   body.append('paper/1', file)
   return postForm(`/api/with-files${route}`, body)
 }
@@ -112,7 +113,11 @@ const issueMediatedSettlement = async (answers: Values) => {
           <StatusBadge tone="warn" plain class="says">{{ warning }}</StatusBadge>
         </p>
         <p><el-button @click="attempt(downloadSettlementDraft)">下载调解书草稿</el-button></p>
-        <PdfFilePicker v-model="paper" document-name="已盖章的调解书" />
+        <PdfFilePicker
+          v-model="paper"
+          v-model:reason="paperReason"
+          document-name="已盖章的调解书"
+        />
         <p class="soft">出具后，调解书和条款即发送原告，被告在送达后可见。</p>
       </template>
     </OperativePartForm>
