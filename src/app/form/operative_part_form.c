@@ -150,14 +150,15 @@ static void declare_collateral_fields(struct form *form, const struct operative_
     if (f->collateral.n > 0) declare_section(form, f, SECTION_COLLATERAL);
 }
 
-/* A request has either `fee_to_bank` or the released `fee_direct`. */
+/* A request has either `fee_to_bank` or the released `fee_direct`. The offered form calls only the
+ * released one required. */
 static void declare_fee_fields(struct form *form, const struct operative_part_form *f)
 {
-    const bool names_payee = json_member_str(form->body, "fee_direct")[0] != 0;
+    const bool  names_payee = json_member_str(form->body, "fee_direct")[0] != 0;
+    const char *spare = form->body == NULL || names_payee ? "fee_to_bank" : "fee_direct";
     for (const struct form_field *fee = f->fee_fields; fee->key != NULL; fee++) {
         struct form_field field = *fee;
-        field.is_optional |= strcmp(field.key, names_payee ? "fee_to_bank" : "fee_direct") == 0 &&
-                             form->body != NULL;
+        field.is_optional |= strcmp(field.key, spare) == 0;
         if (strcmp(field.key, "fee_direct") == 0)
             operative_part_form_declare_superseded(form, &field, f->initial_values);
         else declare_prefilled_field(form, &field, f->initial_values);

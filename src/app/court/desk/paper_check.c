@@ -141,11 +141,16 @@ json_t *paper_check_json(const struct paper_check *check)
 void paper_check_declare_fields(struct form *form, bool needs_reason)
 {
     const bool is_optional = !needs_reason || !paper_form_request_is_released(form->body);
-    const struct form_field reason = {"uncompared_reason", REASON_LABEL, TYPED_TEXT, is_optional,
-                                      .max = REASON_MAX};
+    const struct form_field reason = {"uncompared_reason", REASON_LABEL,
+                                      TYPED_TEXT,          is_optional,
+                                      .max = REASON_MAX,   .hint = "已由逐项填写的理由取代。"};
     const struct form_field difference = {
-        "difference", "差异的性质", TYPED_CHOICE, true,
-        .choices = FORM_CHOICES({WORDING_ONLY, NULL}, {FURTHER_ORDERS, NULL})};
+        "difference",
+        "差异的性质",
+        TYPED_CHOICE,
+        true,
+        .choices = FORM_CHOICES({WORDING_ONLY, NULL}, {FURTHER_ORDERS, NULL}),
+        .hint = "已由对每句未读出内容的回答取代。"};
     operative_part_form_declare_superseded(form, &reason, NULL);
     operative_part_form_declare_superseded(form, &difference, NULL);
 }
