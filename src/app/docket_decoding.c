@@ -151,7 +151,8 @@ static void attach_notice_pdf_to_entry(const json_t *list, struct docket_entry *
     const size_t  owner = find_docket_entry_that_notice_refers_to(list, notice_index);
     if (owner != SIZE_MAX) {
         all[owner].file_hash = all[notice_index].file_hash;
-        all[owner].paper_says = all[notice_index].paper_says;
+        all[owner].paper_says =
+            appeal_paper_prefer(all[notice_index].paper_says, all[owner].paper_says);
         all[owner].has_result_reason |= all[notice_index].has_result_reason;
         return;
     }

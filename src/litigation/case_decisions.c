@@ -180,10 +180,21 @@ struct case_decision docket_find_standing_court_decision(const struct docket *d)
     return case_decisions_read(d).title;
 }
 
+/* The result is not stated, and the appeal's paper says more than its title or 维持原判. */
+static bool are_orders_unsettled(const struct case_decisions *list)
+{
+    const struct docket_entry *appeal = list->appeal.newest_entry;
+    if (appeal == NULL || list->result != RESULT_UNKNOWN) return false;
+    return appeal->paper_says != RESULT_ABSENT && appeal->paper_says != RESULT_JUDGMENT &&
+           appeal->paper_says != RESULT_UPHELD;
+}
+
 int case_decisions_days_to_pay(const struct docket *d)
 {
-    const struct case_decision orders = case_decisions_read(d).orders;
-    const struct docket_entry *part = orders.operative_part_entry;
+    const struct case_decisions list = case_decisions_read(d);
+    const struct case_decision  orders = list.orders;
+    const struct docket_entry  *part = orders.operative_part_entry;
+    if (are_orders_unsettled(&list)) return -1;
     if (part != NULL && (part->days >= 0 || part->first_instalment_due.year != 0))
         return part->days;
     return orders.newest_entry == NULL ? -1 : orders.newest_entry->days;
@@ -192,11 +203,12 @@ int case_decisions_days_to_pay(const struct docket *d)
 struct date case_decisions_stated_deadline(const struct docket       *d,
                                            const struct docket_entry *in_force_entry)
 {
-    const struct docket_entry *part = case_decisions_read(d).title.operative_part_entry;
-    const bool                 is_replaced =
+    const struct case_decisions list = case_decisions_read(d);
+    const struct docket_entry  *part = list.title.operative_part_entry;
+    const bool                  is_replaced =
         part != NULL && (part->first_instalment_due.year != 0 ||
                          (part->days >= 0 && part->index > in_force_entry->index));
-    return is_replaced ? (struct date){0} : in_force_entry->until;
+    return is_replaced || are_orders_unsettled(&list) ? (struct date){0} : in_force_entry->until;
 }
 
 /* --- papers and numbers ----------------------------------------------------------------------- */

@@ -221,6 +221,12 @@ def check_correction(s, struck):
     s.expect("which then runs from the ruling's service", bank_appeal=appeal_by)
     s.strike_docket_entry("correcting_ruling")
     s.expect("a struck ruling ends the stop", **first_sums, bank_tasks=set())
+    s.report("裁判", kind="民事裁定书", paper=["民事裁定书", f"{s.number}之二", "原告：某银行",
+                                               "存在笔误，应予补正。"])
+    s.expect("a reported ruling is known by its paper", party_sum=None, bank_sum=None,
+             party_fee=True)
+    s.strike_docket_entry("correcting_ruling")
+    s.chain.wait_for_jobs()
     check_ruling_by_hand(s, ruling, first_sums)
     s.add_docket_entry("decision", ruling, result="ruling")
     s.expect("a correcting ruling stops the sum, and keeps the last days and the fee",
@@ -293,6 +299,8 @@ def check_papers(s, sums):
               all(status == 400 and "不符" in answer["detail"] for status, answer in said), said)
     read = s.above.ask(f"{s.case}/docket/paper", {"code": "appeal_decision"}, "paper/1",
                        ("文书.pdf", freeing))
+    said = s.try_add_docket_entry(s.above, "appeal_withdrawn", freeing, party=s.other)
+    check("a decision is no withdrawal", said[0] == 400 and "改判" in said[1]["detail"], said)
     check("the paper proposes its result", read["appeal"]["results"] == ["changed"], read)
 
     assert s.enter_at_bank("appeal_decided", freeing, result="upheld")[0] == 200
@@ -304,6 +312,7 @@ def check_papers(s, sums):
         enter()
         s.serve("final_served")
         s.expect("as does one at the court, or from the case system", **stopped,
+                 **dict.fromkeys(("court_day", "bank_day", "party_day", "phone_day")),
                  bank_acts=["judgment", "settlement", "correction"])
         check("nobody is told 维持原判, or enters it without a reason, and the court has a task",
               "维持原判" not in str(s.defendant_page()["judgment"])

@@ -9,8 +9,9 @@
 /* 维持原判 leaves the judgment whole, so it sets nothing aside and names no single order. */
 static bool deals_with_single_orders(const struct decision_reading *r)
 {
-    const bool names_order = words_any_in(r->orders, WORDS("项")) &&
-                             words_any_in(r->orders, WORDS("判决第", "原判第", "主文第"));
+    const bool names_order =
+        words_any_in(r->orders, WORDS("项")) &&
+        words_any_in(r->orders, WORDS("判决第", "原判第", "主文第", "书第", "的第", "中第"));
     return !decision_reading_is_whole(r) &&
            (names_order || words_any_in(r->orders, WORDS("撤销", "变更", "发回")));
 }
@@ -79,18 +80,38 @@ enum gz_err appeal_paper_check(enum docket_entry_outcome says, enum docket_entry
                       "”不符：请按文书更正；系统读错的，请填写“" RESULT_REASON_LABEL "”");
 }
 
+enum gz_err appeal_paper_check_withdrawal(enum docket_entry_outcome says, struct buf *why)
+{
+    if (!case_decisions_is_appeal_result(says) && says != RESULT_PARTLY) return GZ_OK;
+    return refuse_all(why, GZ_MALFORMED, "文书是“", appeal_paper_label(says),
+                      "”，不是撤回上诉：请核对文件，或改为登记二审裁判");
+}
+
+bool appeal_paper_unsettles_orders(enum docket_entry_outcome says, enum docket_entry_outcome result)
+{
+    return result == RESULT_UNKNOWN && appeal_paper_contradicts(says, RESULT_UPHELD);
+}
+
+enum docket_entry_outcome appeal_paper_prefer(enum docket_entry_outcome newer,
+                                              enum docket_entry_outcome older)
+{
+    const bool is_bare =
+        newer == RESULT_ABSENT || newer == RESULT_JUDGMENT || newer == RESULT_RULING;
+    return is_bare && older != RESULT_ABSENT ? older : newer;
+}
+
 /* --- the entries of one decision -------------------------------------------------------------- */
 
 /* Staff and the case system may each report the decision, and only one of them its paper. */
 static void apply_to_entries(struct docket_entry *from, const struct docket_entry *end)
 {
-    const struct docket_entry *paper = NULL;
+    enum docket_entry_outcome says = RESULT_ABSENT;
     for (const struct docket_entry *e = from; e < end; e++)
-        if (e->code == DOCKET_APPEAL_DECISION && !e->is_struck && e->paper_says != RESULT_ABSENT)
-            paper = e;
-    for (struct docket_entry *e = from; paper != NULL && e < end; e++) {
+        if (e->code == DOCKET_APPEAL_DECISION && !e->is_struck)
+            says = appeal_paper_prefer(e->paper_says, says);
+    for (struct docket_entry *e = from; e < end; e++) {
         if (e->code != DOCKET_APPEAL_DECISION || e->is_struck) continue;
-        if (e->paper_says == RESULT_ABSENT) e->paper_says = paper->paper_says;
+        e->paper_says = appeal_paper_prefer(e->paper_says, says);
         e->is_contradicted =
             !e->has_result_reason && appeal_paper_contradicts(e->paper_says, e->result);
         if (e->is_contradicted) e->result = RESULT_UNKNOWN;

@@ -32,6 +32,15 @@ const char *appeal_paper_label(enum docket_entry_outcome says);
 /* GZ_MALFORMED, with *why: the paper contradicts the result, and `reason` is blank. */
 enum gz_err appeal_paper_check(enum docket_entry_outcome says, enum docket_entry_outcome result,
                                struct bytes reason, struct buf *why);
+/* GZ_MALFORMED, with *why: the paper decides the appeal, which was therefore not withdrawn. */
+enum gz_err appeal_paper_check_withdrawal(enum docket_entry_outcome says, struct buf *why);
+/* Returns what two papers of one decision say. A bare title does not displace orders that were
+ * read. */
+enum docket_entry_outcome appeal_paper_prefer(enum docket_entry_outcome newer,
+                                              enum docket_entry_outcome older);
+/* Whether the result is not stated, and the paper shows that the first orders do not stand. */
+bool                      appeal_paper_unsettles_orders(enum docket_entry_outcome says,
+                                                        enum docket_entry_outcome result);
 /* Gives all stored entries of one appeal decision what its newest paper says, and takes the result
  * from those that it contradicts without a reason. Struck entries must already be marked. */
-void        appeal_paper_apply_to_docket(struct docket_entry *stored, size_t n);
+void                      appeal_paper_apply_to_docket(struct docket_entry *stored, size_t n);

@@ -85,6 +85,21 @@ static void the_days_to_pay_follow_the_result(void **state)
     assert_int_equal(case_decisions_result_of_text("维持原判第一项，撤销第二项"), RESULT_ABSENT);
 }
 
+static void a_paper_that_changes_the_orders_takes_the_day_to_pay(void **state)
+{
+#define CONTRADICTED SECOND(",'result':'upheld','paper_says':'changed'")
+    const struct date today = {2027, 3, 3};
+    (void)state;
+    assert_day(SECOND(""), today, LAST_DAY_PERFORM, "2027-03-12");
+    assert_day(CONTRADICTED, today, LAST_DAY_PERFORM, "");
+    assert_day(CONTRADICTED DATED("2027-03-02", "effective", ",'until':'2027-03-12'"), today,
+               LAST_DAY_PERFORM, "");
+    /* A further copy of which only the title is read changes nothing. */
+    assert_day(CONTRADICTED DATED("2027-03-01", "appeal_decision",
+                                  ",'result':'upheld','paper_says':'judgment'"),
+               today, LAST_DAY_PERFORM, "");
+}
+
 static void a_judgment_takes_effect_with_the_last_withdrawal(void **state)
 {
     const struct date today = {2026, 12, 11};
@@ -213,6 +228,7 @@ int main(void)
         cmocka_unit_test(two_rulings_of_one_day_differ_by_their_papers),
         cmocka_unit_test(a_correcting_ruling_starts_no_period_unasked),
         cmocka_unit_test(the_days_to_pay_follow_the_result),
+        cmocka_unit_test(a_paper_that_changes_the_orders_takes_the_day_to_pay),
         cmocka_unit_test(a_restart_waits_for_the_service_on_each_party),
         cmocka_unit_test(a_withdrawn_appeal_leaves_the_restart),
         cmocka_unit_test(a_service_may_be_reported_before_its_ruling),

@@ -23,6 +23,7 @@ static void a_paper_admits_only_its_own_result(void **state)
         {JUDGMENT "一、驳回上诉，维持原判第一项；二、严冬不承担保证责任。" FEE, IS(CHANGED)},
         {JUDGMENT "变更" FIRST "第一项为：偿还罚息4,200元。" FEE, IS(CHANGED)},
         {JUDGMENT "一、撤销原判第二项；二、犯罪线索移送公安机关。" FEE, IS(CHANGED)},
+        {JUDGMENT "一、维持" FIRST "的第一、二项；二、驳回对严冬的诉讼请求。" FEE, IS(CHANGED)},
         {JUDGMENT "照准。", IS(UPHELD) | IS(CHANGED)},
         {HEAD("调解书", "协议") "各方另行结算。", IS(SETTLED)},
         {RULING "一、撤销" FIRST "；二、本案发回青棠区人民法院重审。", IS(REMANDED)},

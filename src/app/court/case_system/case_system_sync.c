@@ -16,6 +16,7 @@
 #include "app/court/case_system/case_request_builder.h"
 #include "app/court/case_system/case_system_protocol.h"
 #include "app/court/case_system/ruling_events.h"
+#include "app/court/filing/court_paper.h"
 #include "app/court/case_system/queued_event_encryption.h"
 #include "app/court/docket_duplicate_detection.h"
 #include "app/court/filing/clerk_case_corrections.h"
@@ -300,6 +301,9 @@ static enum gz_err add_event_to_docket(const struct incoming_case_event *n, stru
     const struct court_staff_context             desk = staff_context_for_event(n);
     DEFER(decoded_suit_fini) struct decoded_suit suit = {&desk, f, .today = date_in_beijing(e.at)};
     TRY(court_status_decode(status, NULL, &suit.status));
+    if (docket_code_from_name(e.code) == DOCKET_DECISION && suit.status.progress.decision != NULL &&
+        court_paper_is_correction(&n->document.read.heading))
+        e.code = docket_code_name(DOCKET_CORRECTING_RULING);
     TRY(ruling_events_complete(s, n->event, &suit, &e, parts.fields));
     const struct docket_entry    *known = find_entry_by_staff(n, &suit.status.progress.docket, e);
     DEFER(json_unref) json_t     *before = known != NULL ? json_deep_copy(status) : NULL;

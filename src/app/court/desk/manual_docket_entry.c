@@ -384,20 +384,13 @@ static enum gz_err find_duplicate_of_manual_entry(const struct manual_entry_cont
     return GZ_OK;
 }
 
-static bool is_worded_as_correction(const struct judgment_heading *head)
-{
-    return head->title == TITLE_RULING && (judgment_heading_mentions(head, "应予补正") ||
-                                           judgment_heading_mentions(head, "补正为") ||
-                                           judgment_heading_mentions(head, "补正如下"));
-}
-
 /* A correcting ruling may be entered as a plain 裁定. */
 static void recognise_correcting_ruling(struct manual_entry_context *e)
 {
     const bool says_so =
         e->entry.text != NULL && bytes_starts(bytes_str(e->entry.text), BYTES_LIT("补正"));
     if (e->result != RESULT_RULING || e->progress->decision == NULL) return;
-    if (!says_so && !is_worded_as_correction(&e->read.heading)) return;
+    if (!says_so && !court_paper_is_correction(&e->read.heading)) return;
     e->entry.code = docket_code_name(DOCKET_CORRECTING_RULING);
     (void)json_object_del(e->entry_fields, "result");
 }
@@ -409,9 +402,13 @@ static enum gz_err hold_result_against_paper(struct manual_entry_context *e)
     const struct docket_entry *known =
         court_case_find_entry_since_decision(e->progress, DOCKET_BIT(APPEAL_DECISION), 0);
     enum docket_entry_outcome says;
-    TRY(add_reading_of_appeal(e, e->entry_fields));
     TRY(decision_paper_appeal_result(&e->read, &says));
-    if (says == RESULT_ABSENT && known != NULL) says = known->paper_says;
+    if (manual_entry_has_code(e, "appeal_withdrawn"))
+        return appeal_paper_check_withdrawal(says, e->why);
+    if (known != NULL) says = appeal_paper_prefer(says, known->paper_says);
+    /* A reason that answers nothing must not excuse a paper that comes later. */
+    if (!appeal_paper_contradicts(says, e->result)) e->reasons.for_result[0] = 0;
+    TRY(add_reading_of_appeal(e, e->entry_fields));
     if (!e->reasons.is_result_asked) return GZ_OK;
     return appeal_paper_check(says, e->result, bytes_str(e->reasons.for_result), e->why);
 }
@@ -434,7 +431,8 @@ static enum gz_err validate_and_add_manual_entry(struct manual_entry_context *e)
         e->entry.text = docket_outcome_label(e->result);
     TRY(jurisdiction_entry_validate_and_fill(&e->decoded, &e->entry, e->entry_fields, e->why));
     recognise_correcting_ruling(e);
-    if (manual_entry_has_code(e, "appeal_decision")) TRY(hold_result_against_paper(e));
+    if (manual_entry_has_code(e, "appeal_decision") || manual_entry_has_code(e, "appeal_withdrawn"))
+        TRY(hold_result_against_paper(e));
     TRY(appeal_docket_entry_add_details(&e->decoded, &e->entry, e->entry_fields, e->why));
     TRY(decision_papers_name_served(e->progress, &e->entry, e->entry_fields, e->why));
     if (!manual_entry_has_code(e, "heard"))

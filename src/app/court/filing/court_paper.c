@@ -57,6 +57,13 @@ static json_t *printed_number(const struct judgment_heading *head)
     return json_sprintf("（%.4s）%s", number + 1, number + strlen("(2026)"));
 }
 
+bool court_paper_is_correction(const struct judgment_heading *head)
+{
+    return head->title == TITLE_RULING && (judgment_heading_mentions(head, "应予补正") ||
+                                           judgment_heading_mentions(head, "补正为") ||
+                                           judgment_heading_mentions(head, "补正如下"));
+}
+
 enum gz_err court_paper_describe_appeal(const struct decision_paper *paper, json_t *members)
 {
     enum docket_entry_outcome says;

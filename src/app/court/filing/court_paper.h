@@ -16,6 +16,8 @@ enum gz_err court_paper_check(const struct court_staff_context *d, const struct 
 struct expected_paper court_paper_step_of_form(const json_t               *fields,
                                                const struct paper_reasons *reasons);
 
+/* Whether the paper is a ruling in the words of a 补正裁定. */
+bool        court_paper_is_correction(const struct judgment_heading *head);
 /* Adds to the members of a docket entry what an appeal decision's paper says of its result, and its
  * number unless they have one. */
 enum gz_err court_paper_describe_appeal(const struct decision_paper *paper, json_t *members);

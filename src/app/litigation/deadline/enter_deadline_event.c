@@ -438,7 +438,7 @@ enum gz_err enter_manual_loan_event(struct deadline_action_request *x)
     TRY(entered_event_validate(history, &event, x->deadlines->today, x->why));
     TRY(entered_service_check(history, x->entry, &event, x->why));
     event = entered_service_add_period(history, x->entry, event);
-    if (kind == EVENT_APPEAL_DECIDED) TRY(entered_appeal_paper_check(x, old, &event));
+    TRY(entered_appeal_paper_check(x, old, &event));
     TRY(check_event_is_not_duplicate(x, history, old, &event));
     TRY(require_scan_or_reason(x, form, old));
     TRY(check_attached_decision(x, &event));

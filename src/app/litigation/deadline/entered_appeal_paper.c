@@ -16,10 +16,26 @@ static enum gz_err read_proof(const struct deadline_action_request *x, struct ex
     return decision_paper_appeal_result(&paper, says);
 }
 
+/* The proof of a withdrawal may be any file. */
+static enum gz_err check_withdrawal(const struct deadline_action_request *x)
+{
+    DEFER(decision_paper_fini) struct decision_paper paper = {0};
+    DEFER(buf_fini) struct buf                       why = {0};
+    enum docket_entry_outcome                        says;
+    const enum gz_err                                e = decision_paper_read(x->scan, &paper, &why);
+    if (e == GZ_MALFORMED) return GZ_OK;
+    if (e == GZ_BUSY) TRY(buf_add(x->why, buf_bytes(&why)));
+    TRY(e);
+    TRY(decision_paper_appeal_result(&paper, &says));
+    return appeal_paper_check_withdrawal(says, x->why);
+}
+
 enum gz_err entered_appeal_paper_check(struct deadline_action_request *x,
                                        const struct manual_entry      *old,
                                        const struct loan_event        *event)
 {
+    if (event->kind == EVENT_APPEAL_WITHDRAWN && x->scan.n > 0) return check_withdrawal(x);
+    if (event->kind != EVENT_APPEAL_DECIDED) return GZ_OK;
     const struct suit_in_history *suit = loan_history_suit_by_reference(
         x->deadlines->history, loan_event_text_as_c_string(event->suit));
     enum docket_entry_outcome says = old == NULL ? RESULT_ABSENT : old->paper_says;
@@ -31,8 +47,10 @@ enum gz_err entered_appeal_paper_check(struct deadline_action_request *x,
     if (x->scan.n > 0) TRY(read_proof(x, step, &says));
     if (says != RESULT_ABSENT)
         TRY(json_put(x->entry, PAPER_SAYS_KEY, json_string(docket_outcome_name(says))));
+    const enum docket_entry_outcome result = reported_appeal_result_of(event);
+    says = reported_appeal_paper_says(suit, event, says);
+    /* A reason that answers nothing must not excuse a paper that comes later. */
+    if (!appeal_paper_contradicts(says, result)) (void)json_object_del(x->entry, RESULT_REASON_KEY);
     if (!reasons.is_result_asked) return GZ_OK;
-    return appeal_paper_check(reported_appeal_paper_says(suit, event, says),
-                              reported_appeal_result_of(event), bytes_str(reasons.for_result),
-                              x->why);
+    return appeal_paper_check(says, result, bytes_str(reasons.for_result), x->why);
 }

@@ -6,6 +6,7 @@
 #include "base/chinese_date.h"
 #include "litigation/case/appeal_status.h"
 #include "litigation/case/service.h"
+#include "litigation/judged/appeal_paper.h"
 #include "litigation/remand_for_retrial.h"
 #include "litigation/suit_field_schema.h"
 #include "app/litigation/history/suit_progress.h"
@@ -255,8 +256,8 @@ enum docket_entry_outcome reported_appeal_paper_says(const struct suit_in_histor
     const bool is_of_earlier_trial =
         e->choice == APPEAL_REMANDED &&
         loan_event_days_since_1970(e) < days_since_1970_or_zero(suit->course.appeal_decided_on);
-    return proof_says != RESULT_ABSENT || is_of_earlier_trial ? proof_says
-                                                              : suit->course.appeal_paper_says;
+    return is_of_earlier_trial ? proof_says
+                               : appeal_paper_prefer(proof_says, suit->course.appeal_paper_says);
 }
 
 /* Drops the steps of a judgment that was set aside. The ruling's services become remarks, because

@@ -93,6 +93,30 @@ static bool is_ruling_covered(const struct suit_in_history *suit, const struct j
            (ruling->record[0] != 0 && is_named_or_answered(suit, part, ruling->record));
 }
 
+/* A ruling's key grows when its PDF arrives, so a beginning of it names the ruling too. */
+static bool names_standing_ruling(const struct suit_in_history *suit, struct bytes name)
+{
+    POOL_EACH(one, suit->course.corrections) {
+        const struct debt_stop reported = {STOP_CORRECTION, .source = one->key},
+                               entered = {STOP_CORRECTION, .source = one->record};
+        if (bytes_starts(bytes_str(debt_stop_key_of(&reported).text), name) ||
+            bytes_equal_c_string(name, debt_stop_key_of(&entered).text))
+            return true;
+    }
+    return false;
+}
+
+static bool rests_on_struck_ruling(const struct suit_in_history *suit,
+                                   const struct judgment_entry  *part)
+{
+    for (const char *name = part->answered_stops; *name != 0; name += strspn(name, " ")) {
+        const size_t n = strcspn(name, " ");
+        if (!names_standing_ruling(suit, (struct bytes){(const uint8_t *)name, n})) return true;
+        name += n;
+    }
+    return false;
+}
+
 /* Whether the court has sent, replaced or struck its data since `part` was entered. */
 static bool has_unseen_court_data(const struct suit_in_history *suit,
                                   const struct judgment_entry  *part)
@@ -126,6 +150,11 @@ enum gz_err later_papers_stop_sum(struct db *db, struct loan_history *h,
                                        .detail = "请在“判决”中对照裁定核对判项。"};
         if (!is_ruling_covered(suit, part, one)) TRY(add_stop(db, h, suit, stop, one->recorded_ms));
     }
+    if (part != NULL && rests_on_struck_ruling(suit, part))
+        debt_stop_add(
+            h, suit,
+            (struct debt_stop){STOP_CORRECTION, part->on, part->record,
+                               .detail = "判项所依据的补正裁定已撤销。请在“判决”中重新核对。"});
     if (!has_unseen_court_data(suit, part)) return GZ_OK;
     struct debt_stop stop = {STOP_NEWER_DATA, .detail = "请在“判决”中核对并重新登记。"};
     int64_t          known_ms = part == NULL ? 0 : time_to_ms(part->entered.at);

@@ -329,6 +329,7 @@ static enum gz_err hold_result_against_paper(const struct manual_entry *entry,
     if (suit == NULL) return GZ_MEMORY;
     const enum docket_entry_outcome says =
         reported_appeal_paper_says(suit, event, entry->paper_says);
+    if (event->choice == APPEAL_UPHELD) suit->course.appeal_paper_says = says;
     if (entry->has_result_reason) return GZ_OK;
     if (!appeal_paper_contradicts(says, reported_appeal_result_of(event))) return GZ_OK;
     event->choice = CHOICE_NONE;

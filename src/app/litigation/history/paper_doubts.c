@@ -7,6 +7,7 @@
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/stopped_debt.h"
 #include "app/litigation/history/received_decision.h"
+#include "app/litigation/history/suit_judgment_state.h"
 #include "app/paper_outcome_json.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
@@ -114,6 +115,13 @@ static enum gz_err hold_paper_against_entry(struct paper_inspection     *x,
     return stop_for_remarks(x->history, x->suit, typed.outcome, stop);
 }
 
+static void stop_for_busy_reader(const struct paper_inspection *x, struct debt_stop stop)
+{
+    stop.detail = "文书暂时无法读取，未能核对。请稍后刷新页面。";
+    debt_stop_add(x->history, x->suit, stop);
+    x->history->look_again = date_of_days(date_to_days(x->history->day) + 1);
+}
+
 /* Recognising the scans of all older entries would hold up the lists for hours after an upgrade. */
 static enum gz_err inspect_unseen_paper(struct paper_inspection        *x,
                                         const struct decision_shelf    *shelf,
@@ -129,9 +137,7 @@ static enum gz_err inspect_unseen_paper(struct paper_inspection        *x,
     if (e == GZ_MISSING || (e == GZ_OK && paper.text.n == 0)) return GZ_OK;
     if (e == GZ_OK) return hold_paper_against_entry(x, &paper, stop);
     if (e != GZ_BUSY) return e;
-    stop.detail = "文书暂时无法读取，未能核对。请稍后刷新页面。";
-    debt_stop_add(x->history, x->suit, stop);
-    x->history->look_again = date_of_days(date_to_days(x->history->day) + 1);
+    stop_for_busy_reader(x, stop);
     x->is_done = true;
     return GZ_OK;
 }
@@ -184,6 +190,48 @@ static enum gz_err stop_for_unseen_paper(struct paper_inspection *x)
     return GZ_OK;
 }
 
+static enum gz_err inspect_upholding_paper(const struct paper_inspection  *x,
+                                           const struct decision_shelf    *shelf,
+                                           const struct received_decision *stored)
+{
+    DEFER(decision_paper_fini) struct decision_paper paper = {0};
+    enum docket_entry_outcome                        says = RESULT_ABSENT;
+    const bool        is_own_scan = stored->filing_id == 0 && !x->is_old_entry;
+    const enum gz_err e = received_decision_read(
+        shelf, stored, is_own_scan ? SCANS_ARE_RECOGNISED : SCANS_STAY_UNREAD, &paper);
+    struct debt_stop stop = {
+        STOP_PAPER_CONTRADICTS, suit_summarise_decision(x->history, shelf->suit).on, stored->key,
+        "二审文书不是维持原判。请对照文书核对二审结果。", .is_from_old_data = x->is_old_entry};
+    if (e == GZ_BUSY) {
+        stop_for_busy_reader(x, stop);
+        return GZ_OK;
+    }
+    if (e == GZ_MISSING) return GZ_OK;
+    TRY(e);
+    TRY(decision_paper_appeal_result(&paper, &says));
+    if (appeal_paper_contradicts(says, RESULT_UPHELD)) debt_stop_add(x->history, x->suit, stop);
+    return GZ_OK;
+}
+
+/* Nobody confirms an upheld judgment again. So the appeal's paper is read here, whichever entry
+ * brings it, unless the result was entered beside orders that were read. */
+static enum gz_err stop_unless_paper_upholds(const struct paper_inspection *x)
+{
+    DEFER(pool_fini) struct memory_pool scratch = {0};
+    const struct docket_summary        *course = &x->suit->course;
+    const struct decision_shelf         shelf = {x->litigation->bank, x->litigation->db, x->history,
+                                                 x->suit->reference};
+    const bool                          is_unread =
+        course->appeal_paper_says == RESULT_ABSENT || course->appeal_paper_says == RESULT_JUDGMENT;
+    const bool is_stated = course->appeal_result == RESULT_UPHELD;
+    const bool is_by_button = strcmp(x->entry->entered.reason, JUDGMENT_UPHELD_REASON) == 0;
+    if (is_stated ? !is_unread : !is_by_button) return GZ_OK;
+    const struct received_decisions papers =
+        received_decision_list(&shelf, DECIDED_IN_SECOND_INSTANCE, &scratch);
+    POOL_EACH(stored, papers) TRY(inspect_upholding_paper(x, &shelf, stored));
+    return pool_check_for_failed_allocation(&scratch);
+}
+
 enum gz_err paper_doubts_stop_sum(const struct litigation_context *l, struct loan_history *h,
                                   struct suit_in_history *suit)
 {
@@ -193,8 +241,9 @@ enum gz_err paper_doubts_stop_sum(const struct litigation_context *l, struct loa
     TRY(stop_for_remarks(h, suit, outcome, stop));
     stop.cause = STOP_SUPPLIED_VALUE;
     TRY(stop_for_remarks(h, suit, outcome, stop));
-    return stop_for_unseen_paper(&(struct paper_inspection){
-        l, h, suit, entry, .is_old_entry = outcome.mark == MARK_UNSTATED});
+    struct paper_inspection x = {l, h, suit, entry, .is_old_entry = outcome.mark == MARK_UNSTATED};
+    TRY(stop_unless_paper_upholds(&x));
+    return stop_for_unseen_paper(&x);
 }
 
 /* --- what the reviewer reads ------------------------------------------------------------------ */

@@ -61,6 +61,12 @@ void received_decision_add_from_docket(const struct suit_as_filed *on_file, stru
                                                           ? DECIDED_IN_SECOND_INSTANCE
                                                           : DECIDED_IN_FIRST_INSTANCE},
                h, suit);
+    const struct case_decisions decisions = case_decisions_read(docket);
+    if (decisions.result == RESULT_UPHELD)
+        note_paper((struct received_decision){docket_entry_file_hash(decisions.appeal.paper),
+                                              on_file->filing_id,
+                                              .instance = DECIDED_IN_SECOND_INSTANCE},
+                   h, suit);
 }
 
 void received_decision_add_from_entry(const struct manual_entry *e, struct loan_history *h)

@@ -2,7 +2,9 @@
 
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/stopped_debt.h"
+#include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/suit_progress.h"
+#include "litigation/judged/appeal_paper.h"
 
 #define ON_DECISION  (ON(DECIDED) | ON(SETTLEMENT_SERVED))
 #define ON_ENFORCING (ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED))
@@ -103,12 +105,21 @@ static bool is_last_day_stated(const struct loan_history *h, const char *suit)
     return !has_court || date_to_days(effect->until) > loan_event_days_since_1970(effect);
 }
 
+/* The entered days are the first judgment's, and the appeal's paper does not uphold it. */
+static bool are_days_overtaken(const struct loan_history *h, const struct suit_in_history *suit)
+{
+    const struct docket_summary *course = &suit->course;
+    return appeal_paper_unsettles_orders(course->appeal_paper_says, course->appeal_result) &&
+           suit_lacks_appeal_result(h, suit->reference);
+}
+
 bool unknown_days_lack_time_to_pay(const struct loan_history *h, const char *suit)
 {
     const struct suit_in_history *own = loan_history_suit_by_reference(h, suit);
     const struct operative_part  *part = own->part;
     if (part == NULL ? suit_reference_is_imported(suit) : part->is_stand_in) return false;
     if (part != NULL && awarded_sums_total(part->sums) + part->sums.fee == 0) return false;
+    if (are_days_overtaken(h, own)) return true;
     if (staff_entered_days_to_pay(own) >= 0 || own->judged.terms.instalments_n > 0) return false;
     const struct loan_event *decided = LAST(ON(FILED) | ON(DECIDED));
     if (decided == NULL || decided->has_number) return false;
@@ -215,6 +226,7 @@ void unknown_days_stop_sum(struct loan_history *h, struct suit_in_history *suit)
              !was_balance_overdue(h, suit))
         stop.cause = STOP_PAY_BY_UNKNOWN;
     if (stop.cause != STOP_NONE) debt_stop_add(h, suit, stop);
-    else if (b == NULL && unknown_days_lack_time_to_pay(h, suit->reference))
+    else if (b == NULL && unknown_days_lack_time_to_pay(h, suit->reference) &&
+             !are_days_overtaken(h, suit))
         stop_for_time_to_pay(h, suit);
 }

@@ -599,6 +599,18 @@ static void a_ruling_stops_the_sum_until_data_cover_it(void **state)
     assert_int_equal(stop_after(&d, NULL), STOP_NONE);
 }
 
+static void data_that_rest_on_a_struck_ruling_stop_the_sum(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    confirm(&d, 10, "{}");
+    take_step(&d, enter_judgment, "{}");
+    assert_int_equal(stop_after(&d, RULING("12-24", "cd")), STOP_CORRECTION);
+    press_first_button(&d, "按补正裁定核对", "{'reason':'见裁定','penalty':'3002.50'}");
+    assert_int_equal(stop_after(&d, STRUCK_RULING("12-24")), STOP_CORRECTION);
+    take_step(&d, enter_judgment, "{'replaces':true,'reason':'裁定已撤销','penalty':'5002.50'}");
+    assert_int_equal(stop_after(&d, NULL), STOP_NONE);
+}
+
 static void accepting_data_from_before_a_ruling_does_not_answer_it(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
@@ -637,6 +649,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(the_upgrade_leaves_a_paid_case_its_part),
         INSTALLED_TEST(the_upgrade_does_not_spare_an_unpaid_case),
         INSTALLED_TEST(a_ruling_stops_the_sum_until_data_cover_it),
+        INSTALLED_TEST(data_that_rest_on_a_struck_ruling_stop_the_sum),
         INSTALLED_TEST(accepting_data_from_before_a_ruling_does_not_answer_it),
         INSTALLED_TEST(the_upgrade_lists_unpaid_cases_and_spares_paid_ones),
         INSTALLED_TEST(a_restart_brings_the_waived_appeal_back),

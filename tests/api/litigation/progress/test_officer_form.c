@@ -46,7 +46,8 @@ static struct judged_desk open_judged(void **state)
     return d;
 }
 
-static void court_sends(const struct judged_desk *d, const char *text)
+/* Stores the PDF as the court's, and returns its member of a docket entry as a new string. */
+static json_t *store_paper(const struct judged_desk *d, const char *text)
 {
     DEFER(filing_fini) struct filing                 f = {0};
     DEFER(court_document_fini) struct court_document paper = {.slot = "judgment", .name = "a.pdf"};
@@ -59,8 +60,12 @@ static void court_sends(const struct judged_desk *d, const char *text)
     assert_ok(court_document_add(l.db, &paper));
     assert_ok(db_commit(l.db));
     DEFER(json_unref) json_t *sm3 = json_of_hash(paper.sm3);
-    DEFER(json_unref)
-    json_t *files = json_sprintf(",'files':[{'sm3':'%s'}]", json_string_value(sm3));
+    return json_sprintf(",'files':[{'sm3':'%s'}]", json_string_value(sm3));
+}
+
+static void court_sends(const struct judged_desk *d, const char *text)
+{
+    DEFER(json_unref) json_t *files = store_paper(d, text);
     set_docket(d, json_string_value(files));
 }
 
@@ -277,6 +282,93 @@ static enum gz_err try_with_paper(struct judged_desk *d, judged_step step, const
     return e;
 }
 
+#define APPEAL(orders) PAPER("民事判决书", "（2025）鲁99民终3号", orders)
+#define UPHOLDS        APPEAL("驳回上诉，维持原判。")
+#define FREES          APPEAL("一、维持原判第一项、第二项；\n二、撤销原判第三项。")
+#define HEADING        "民事判决书\n（2025）鲁99民终3号\n上诉人：周建。"
+#define APPEAL_STEP    "{'code':'appeal_decision','at':" AT("06-03")
+#define UPHELD(reason)                                                                             \
+    "{'event':'appeal_decided','on':'2025-06-03','result':'upheld','result_reason':'" reason "'}"
+
+/* Enters the first judgment, and returns its member of a docket entry. */
+static json_t *enter_first_judgment(struct judged_desk *d)
+{
+    json_t *first = store_paper(d, FULL);
+    set_docket(d, json_string_value(first));
+    take_step(d, enter_judgment, "{" NEW "}");
+    return first;
+}
+
+static void court_reviews(const struct judged_desk *d, const json_t *first, const char *step,
+                          const char *text)
+{
+    DEFER(json_unref) json_t *files = store_paper(d, text);
+    DEFER(json_unref)
+    json_t *steps =
+        json_sprintf("%s},%s%s", json_string_value(first), step, json_string_value(files));
+    set_docket(d, json_string_value(steps));
+}
+
+static void the_upheld_button_is_held_against_its_paper(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    DEFER(json_unref) json_t                  *first = enter_first_judgment(&d);
+    court_reviews(&d, first, APPEAL_STEP, "附件");
+    assert_ok(try_with_paper(&d, enter_judgment_upheld_on_appeal, FREES));
+    assert_int_equal(stop_of(&d), STOP_PAPER_CONTRADICTS);
+}
+
+static void an_upheld_result_is_held_against_a_paper_that_comes_later(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    DEFER(json_unref) json_t                  *first = enter_first_judgment(&d);
+    assert_ok(try_event(&d, UPHELD("随手填写"), HEADING));
+    assert_int_equal(stop_of(&d), STOP_NONE);
+    assert_ok(try_event(&d, "{'event':'final_served','on':'2025-06-03','party':'bank'}", FREES));
+    assert_int_equal(stop_of(&d), STOP_PAPER_CONTRADICTS);
+}
+
+static void a_reason_answers_the_paper_that_it_was_given_for(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    DEFER(json_unref) json_t                  *first = enter_first_judgment(&d);
+    assert_ok(try_event(&d, UPHELD("系统读错"), FREES));
+    assert_int_equal(stop_of(&d), STOP_NONE);
+    assert_true(stage_shows(&d, "系统从二审文书读出"));
+}
+
+static void the_bank_reads_an_appeal_that_the_court_has_not_read(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    DEFER(json_unref) json_t                  *first = enter_first_judgment(&d);
+    court_reviews(&d, first, APPEAL_STEP ",'result':'upheld'", UPHOLDS);
+    assert_int_equal(stop_of(&d), STOP_NONE);
+    court_reviews(&d, first, APPEAL_STEP ",'result':'upheld'", FREES);
+    assert_int_equal(stop_of(&d), STOP_PAPER_CONTRADICTS);
+}
+
+static void a_paper_that_changes_the_orders_leaves_no_day_and_no_way_round(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    DEFER(json_unref) json_t                  *first = enter_first_judgment(&d);
+    court_reviews(&d, first, APPEAL_STEP ",'result':'upheld','paper_says':'changed'", FREES);
+    assert_int_equal(stop_of(&d), STOP_APPEAL_UNSTATED);
+    assert_int_equal(d.debt.suit->judged.stops.n, 1);
+    assert_int_equal(d.debt.calculated.pay_by.year, 0);
+    assert_int_equal(try_event(&d, UPHELD(""), HEADING), GZ_MALFORMED);
+    assert_non_null(strstr(d.why, "改判"));
+}
+
+static void a_decision_is_no_withdrawal_of_the_appeal(void **state)
+{
+    static const char withdrawn[] = "{'event':'appeal_withdrawn','on':'2025-06-03','party':'bank'}";
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    assert_ok(try_event(&d, "{'event':'appealed','on':'2025-05-12','party':'bank'}", "上诉状"));
+    assert_int_equal(try_event(&d, withdrawn, FREES), GZ_MALFORMED);
+    assert_non_null(strstr(d.why, "改判"));
+    assert_ok(try_event(&d, withdrawn, "民事裁定书\n裁定如下：\n准许示范银行撤回上诉。"));
+}
+
 static void every_way_in_checks_the_heading(void **state)
 {
     static const char *const wrong[][2] = {
@@ -311,6 +403,12 @@ int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
         INSTALLED_TEST(a_wholly_read_paper_needs_one_confirmation),
+        INSTALLED_TEST(the_upheld_button_is_held_against_its_paper),
+        INSTALLED_TEST(an_upheld_result_is_held_against_a_paper_that_comes_later),
+        INSTALLED_TEST(a_reason_answers_the_paper_that_it_was_given_for),
+        INSTALLED_TEST(the_bank_reads_an_appeal_that_the_court_has_not_read),
+        INSTALLED_TEST(a_paper_that_changes_the_orders_leaves_no_day_and_no_way_round),
+        INSTALLED_TEST(a_decision_is_no_withdrawal_of_the_appeal),
         INSTALLED_TEST(a_contradicted_value_and_an_unread_sentence_reach_the_reviewer),
         INSTALLED_TEST(a_released_statement_that_the_paper_contradicts_stops_the_sum),
         INSTALLED_TEST(days_that_a_released_statement_lacks_are_read_and_must_be_seen),
