@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "api/file_preview_and_download.h"
 #include "api/litigation/case_prefetch.h"
 #include "api/table_export.h"
 #include "api/litigation/suit_command_json.h"
@@ -300,7 +301,8 @@ static enum gz_err get_suit_document_file(void *ctx, struct page_call *call, jso
 
 static enum gz_err get_evidence_original(void *ctx, struct page_call *call, json_t **answer)
 {
-    return load_suit_and_run_operation(ctx, call, send_evidence_original, SUIT_IS_OPTIONAL, answer);
+    TRY(load_suit_and_run_operation(ctx, call, send_evidence_original, SUIT_IS_OPTIONAL, answer));
+    return file_view_replace_pdf_with_preview(AT_BANK_PAGES, call);
 }
 
 static enum gz_err post_suit_zip_export(void *ctx, struct page_call *call, json_t **answer)
