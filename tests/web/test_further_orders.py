@@ -60,6 +60,10 @@ class Suit:
         paper = ("paper/1", ("判决书.pdf", text_to_pdf(text_of_paper))) if text_of_paper else ()
         self.judge.ask(f"{self.case}/docket", {"code": code, **members}, *paper)
 
+    def strike_decision(self):
+        docket = [entry["code"] for entry in self.judge.ask(self.case)["docket"]]
+        self.enter("struck", entry=len(docket) - docket[::-1].index("decision"), text="登记有误")
+
     def await_stage(self, state):
         return until(lambda: self.w.officer.ask(self.judged)["stages"],
                      lambda stages: stages and stages[-1]["state"] == state)[-1]
@@ -71,6 +75,7 @@ class Suit:
     def browse(self, step):
         environment = {
             "BANK": f"http://127.0.0.1:{self.w.courts.pages_port}", "PASSWORD": PASSWORD,
+            "COURT": f"http://127.0.0.1:{self.w.court_port}",
             "PARTY": f"http://127.0.0.1:{self.w.court_port + 1}/party", "SUIT": self.loan.suit,
             "PHONE_PASSWORD": defendant_phone_checks.PASSWORD, "STEP": step,
             "TODAY": self.w.officer.ask("session")["today"],
@@ -82,16 +87,30 @@ class Suit:
         self.w.officer.sign_in()
 
 
+def rewritten_orders(s, principal):
+    borrower, guarantor = s.judge.ask(s.case)["defendants"]
+    year = s.w.today.year - 1
+    return (f"判决如下：\n一、限被告{borrower}于本判决生效后三十日内归还原告本金{principal}元并付息，"
+            f"其中{year}年11月21日至{year}年12月21日适用月利率3‰，"
+            f"{year}年12月22日至结清之日适用月利率4.5‰；\n"
+            f"二、被告{guarantor}对上项债务连带清偿；\n三、被告向原告交还营业执照。\n"
+            f"案件受理费1000元，由被告{borrower}负担。\n如不服本判决，可以上诉。")
+
+
 def decide(s):
-    """Serves a judgment that prints the returned answers. A first paper elicits their text."""
-    s.enter("decision", "判决如下：\n照数还钱。", result="judgment")
+    """Serves a judgment that prints the returned answers. A paper without orders elicits the
+    draft's values, and one in the judge's own words their text."""
+    s.enter("decision", "民事判决书", result="judgment")
     answers = prefilled_values(s.judge.ask(s.form)) | {
         f"liable.{s.places[2]}": "连带责任", f"max.{s.places[2]}": "1000", "days": "60",
         "runs_until": "生效之日", "priority.1": "支持", "priority.2": "不予支持",
         "recourse": "先就借款人的担保物受偿", "other": HAND_OVER}
-    pieces = s.judge.ask(f"{s.form}/comparison", answers)["differences"]
-    docket = [entry["code"] for entry in s.judge.ask(s.case)["docket"]]
-    s.enter("struck", entry=docket.index("decision") + 1, text="登记有误")
+    s.strike_decision()
+    s.enter("decision", rewritten_orders(s, answers["principal"]), result="judgment")
+    pieces = s.judge.ask(f"{s.form}/comparison", answers | {"beside_paper": "1"})["differences"]
+    s.await_stage("判项待登记")
+    s.browse("rewritten")
+    s.strike_decision()
     s.enter("decision", "\n".join([
         *(f"本院查明第{n}项事实。" for n in range(PAGE + 12)), "判决如下：",
         "".join(one["data"] for one in pieces),

@@ -7,7 +7,7 @@ import zhCn from 'element-plus/es/locale/lang/zh-cn'
  * This date field shows a Chinese calendar, whatever the language of the browser. The calendar
  * opens on a click or a key press but not on focus, so that the user can tab past the field.
  */
-const props = defineProps<{ id?: string; label?: string; latest?: string }>()
+const props = defineProps<{ id?: string; label?: string; latest?: string; placeholder?: string }>()
 const day = defineModel<string | number>()
 const isAfterLatestDate = (date: Date) =>
   !!props.latest && date > new Date(`${props.latest}T23:59:59`)
@@ -36,7 +36,7 @@ const setCalendarAriaLabel = () =>
         :id="id"
         v-model="day"
         value-format="YYYY-MM-DD"
-        placeholder="年-月-日"
+        :placeholder="placeholder ?? '年-月-日'"
         placement="top-start"
         :aria-label="label"
         :automatic-dropdown="false"

@@ -31,6 +31,13 @@ const liability = computed(() => {
     ? `${says}本金最多还 ${formatYuan(max_principal)} 元，利息和费用另算。`
     : says
 })
+const checkNote = computed(() => {
+  const notes: Record<string, string> = {
+    已人工核对: `上面的内容是法官对照${props.paper}填的（已人工核对）。`,
+    未经比对: `上面的内容没有和${props.paper}的文字比对过（未经比对）。`,
+  }
+  return notes[props.orders.check_label ?? ''] ?? ''
+})
 const BASES = { 本金: '本金', 利息: '欠的利息' }
 </script>
 
@@ -97,7 +104,7 @@ const BASES = { 本金: '本金', 利息: '欠的利息' }
   <p v-if="orders.refused_collateral">
     银行要求先从{{ orders.refused_collateral.join('、') }}拿钱（优先受偿），法院没有支持。
   </p>
-  <p v-if="!owesNothing" class="small">以{{ paper }}的原文为准。</p>
+  <p v-if="checkNote || !owesNothing" class="small">{{ checkNote }}以{{ paper }}的原文为准。</p>
 </template>
 
 <style scoped>

@@ -2,6 +2,7 @@
 // not appeal, and what the court transfers counts once.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { fillField } from '../forms.js'
 import { checkPage } from '../world.js'
 import { narrow } from './calls.js'
 import { SCAN, act, approve, ask, at, day, fill, must, press, push, until } from './mending.js'
@@ -69,6 +70,26 @@ const checkOneDebt = async (total) => {
   await show()
 }
 
+/** Nothing is proposed from a scan without text, until the officer states what it says. */
+const enterBesideScan = async (form) => {
+  const submit = async (values) => {
+    for (const [label, value] of Object.entries(values)) await fillField(form, label, value)
+    await form.locator('button[type=submit]').click()
+  }
+  await fillField(form, '上传文书', SCAN)
+  await stage('判决').getByAltText('裁判文书第 1 页').waitFor()
+  assert.equal(await form.getByLabel('本金', { exact: true }).inputValue(), '')
+  await submit({})
+  await form.locator('[data-key=principal] input:focus').waitFor()
+  await press(form, '全部支持')
+  assert.equal(await form.getByLabel('本金', { exact: true }).inputValue(), '100,000.00')
+  await submit({ 本金: '90,000', 冯远山: '一般保证', 履行天数: '3' })
+  await form.getByRole('alert').getByText('晚于判决日').waitFor()
+  yu.said.length = 0
+  await checkPage(yu, 'judged-form')
+  await submit({ 计息截止日: day(20), 后续利息: '不再计息' })
+}
+
 test('a judgment waits for its operative part, which stands beside what was asked', async () => {
   await open(yu, loan)
   await draftProved(loan)
@@ -89,19 +110,15 @@ test('a judgment waits for its operative part, which stands beside what was aske
   await head().getByText('已判决').waitFor()
   await stage('下一步').getByText('是否上诉').or(stage('下一步').getByText('登记判项')).waitFor()
   await goTo(yu, `/suits/${loan.reference}?view=course&enter=judgment`)
-  await stage('判决').getByRole('form', { name: '登记判项' }).waitFor()
-  await fill(stage('判决'), { 本金: '90,000', 冯远山: '一般保证', 扫描件: SCAN })
-  await stage('判决').getByRole('alert').getByText('晚于判决日').waitFor()
-  yu.said.length = 0
-  await checkPage(yu, 'judged-form')
-  await fill(stage('判决'), { 计息截止日: day(20), 后续利息: '不再计息' })
+  await enterBesideScan(stage('判决').getByRole('form', { name: '登记判项' }))
   await stage('判决').getByText('部分支持').waitFor()
   assert.equal(
-    await stage('判决').getByText('全部支持').count(),
+    await stage('判决').locator('.state').getByText('全部支持').count(),
     0,
     'never says 「全部支持」: less principal, and a guarantor who is liable for less',
   )
-  const scan = await stage('判决').getByRole('link', { name: '扫描件' }).getAttribute('href')
+  await stage('判决').locator('.state').getByText('未经比对').waitFor()
+  const scan = await stage('判决').getByRole('link', { name: '下载文书' }).getAttribute('href')
   assert.ok((await yu.evaluate(async (url) => (await fetch(url)).text(), scan)).startsWith('%PDF'))
   const less = await stage('判决').locator('.less').allInnerTexts()
   assert.match(less.join(' '), /^90,000\.00[^]*一般保证$/)

@@ -94,6 +94,13 @@ test('never says 「不用还这笔钱」: to a defendant whom the orders do not
   assert.doesNotMatch(await showOrders({}), /不用还/)
 })
 
+test('never says 「已人工核对」: of orders that were only stated', async () => {
+  assert.match(await showOrders({ check_label: '已人工核对' }), /已人工核对/)
+  const stated = await showOrders({ check_label: '未经比对', liable: [{ part: 'none' }] })
+  assert.match(stated, /未经比对/)
+  assert.doesNotMatch(stated, /已人工核对/)
+})
+
 test('never says 「没有要求还借款和利息」: when interest on repaid principal is due', async () => {
   const bases = [{ on: '2026-04-01', amount: '100.00' }]
   const later = { counted_until: '2026-03-01', later_interest: { from: '2026-03-02', bases } }

@@ -2,7 +2,6 @@
 import { computed, ref, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import EmptyState from '../../common/EmptyState.vue'
-import OrdersDifferences from '../../common/OrdersDifferences.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { getDataOrThrow } from '../../common/client'
 import { useLoad } from '../../common/use-load'
@@ -13,8 +12,9 @@ import DeadlineBadge from '../ui/DeadlineBadge.vue'
 import EventHistory from '../ui/EventHistory.vue'
 import { formatShortDate } from '../ui/short-date'
 import { sendAction } from '../ui/send-action'
+import type { FilesByField, PageAction, Values } from '../ui/types'
 import PaymentsAndAssets from './PaymentsAndAssets.vue'
-import PaperAtOrders from './PaperAtOrders.vue'
+import OperativePartEntry from './OperativePartEntry.vue'
 import JudgmentAmounts from './JudgmentAmounts.vue'
 import type { ActionHandler, JudgmentStage } from './types'
 
@@ -33,8 +33,22 @@ const scans = computed(() => `/api/suits/${props.reference}/evidence`)
 /** The keys of the stages that this component shows, or undefined while they are loading. */
 const stageKeys = computed(() => (error.value ? [] : data.value?.stages.map(({ key }) => key)))
 defineExpose({ stageKeys })
-/** Motions are drafted from the next step or from their own panel. */
-const ownActions = ({ acts }: JudgmentStage) => acts.filter(({ to }) => !to?.includes('?motion='))
+
+/** The action whose form stands beside the paper. */
+const entering = ref<{ stage: string; action: PageAction }>()
+watch(
+  () => props.reference,
+  () => (entering.value = undefined),
+)
+const isBesidePaper = ({ key }: PageAction) => key === 'judgment' || key === 'settlement'
+/**
+ * Motions are drafted from the next step or from their own panel. `in_full` is only for released
+ * programs. An action without texts and fields has no form of its own, and runs at once.
+ */
+const ownActions = ({ acts }: JudgmentStage) =>
+  acts
+    .filter(({ key, to }) => key !== 'in_full' && !to?.includes('?motion='))
+    .map((act) => (isBesidePaper(act) ? { ...act, fields: undefined, says: undefined } : act))
 
 /**
  * The URL parameter `?enter=STAGE` opens that stage's first form. The form opens one animation
@@ -48,7 +62,7 @@ const requestedStage = computed(() =>
 watch(
   () => requestedStage.value?.key,
   (key) => {
-    const act = requestedStage.value?.acts[0]
+    const act = requestedStage.value && ownActions(requestedStage.value)[0]
     const form = forms.get(String(key)) as InstanceType<typeof ActionButtons> | undefined
     if (act) requestAnimationFrame(() => void form?.ensureActionFormOpen(act))
   },
@@ -60,15 +74,20 @@ watch(
  * shown beside the button, because an action may remove its own button.
  */
 const statusMessage = ref<{ stage: string; words?: string }>()
-const runIn =
-  (stage: JudgmentStage): ActionHandler =>
-  async (action, values, files) => {
+const sendIn =
+  (stage: JudgmentStage) => async (action: PageAction, values: Values, files?: FilesByField) => {
     statusMessage.value = undefined
     const url = `/api/suits/${props.reference}/${action.key === 'waive' ? 'days' : 'judged'}`
     const { says } = await sendAction(url, action, values, files)
     await reload()
     statusMessage.value = { stage: stage.key, words: says }
     emit('changed')
+  }
+const runIn =
+  (stage: JudgmentStage): ActionHandler =>
+  async (action, values, files) => {
+    if (!isBesidePaper(action)) return sendIn(stage)(action, values, files)
+    entering.value = { stage: stage.key, action: stage.acts.find(({ key }) => key === action.key)! }
   }
 </script>
 
@@ -79,6 +98,12 @@ const runIn =
   <StageRow v-for="stage in data?.stages" v-else :key="stage.key" :name="stage.name">
     <template #state>
       <StatusBadge :tone="stage.tone">{{ stage.state }}</StatusBadge>
+      <StatusBadge
+        v-if="stage.check_label"
+        :tone="stage.check_label === '未经比对' ? 'warn' : 'info'"
+        plain
+        >{{ stage.check_label }}</StatusBadge
+      >
       <b v-if="stage.on" class="num">{{ formatShortDate(stage.on) }}</b>
       <DeadlineBadge v-if="stage.until" :on="stage.until" long />
       <a v-if="stage.scan" :href="`${scans}/${stage.scan}`" target="_blank" rel="noopener"
@@ -87,7 +112,6 @@ const runIn =
       <a v-if="stage.paper" :href="stage.paper">下载文书</a>
     </template>
     <p v-for="words in stage.says" :key="words" class="soft">{{ words }}</p>
-    <OrdersDifferences v-if="stage.differences" :differences="stage.differences" />
     <JudgmentAmounts :stage="stage" />
     <dl v-if="stage.facts.length" class="pairs">
       <template v-for="(fact, i) in stage.facts" :key="i">
@@ -98,6 +122,7 @@ const runIn =
     <PaymentsAndAssets :items="stage.items" :scans="scans" :run="runIn(stage)" />
     <ActionButtons
       v-if="stage.acts.length"
+      v-show="entering?.stage !== stage.key"
       :ref="(form) => forms.set(stage.key, form)"
       :acts="ownActions(stage)"
       place="tab"
@@ -111,13 +136,14 @@ const runIn =
       <summary class="soft">登记记录</summary>
       <EventHistory :events="stage.story" />
     </details>
-    <slot v-if="stage.paper && stage.is_due" name="stage" :stage="stage.key" />
     <template #beside>
-      <PaperAtOrders
-        v-if="stage.paper && stage.is_due"
-        :key="stage.paper"
-        class="sealed"
-        :url="stage.paper"
+      <OperativePartEntry
+        v-if="entering?.stage === stage.key"
+        class="entry"
+        :reference="reference"
+        :action="entering.action"
+        :send="sendIn(stage)"
+        @close="entering = undefined"
       />
       <slot v-else name="stage" :stage="stage.key" />
     </template>
@@ -125,13 +151,7 @@ const runIn =
 </template>
 
 <style scoped>
-.sealed {
-  position: sticky;
-  top: 64px;
-}
-@media (max-width: 1200px) {
-  .sealed {
-    grid-column: 2 / -1;
-  }
+.entry {
+  grid-column: 1 / -1;
 }
 </style>

@@ -25,9 +25,6 @@ defineProps<{ name: string }>()
 .stage + .stage {
   border-top: 1px solid var(--line);
 }
-.stage:has(> .sealed) {
-  grid-template-columns: 64px minmax(0, 4fr) minmax(0, 5fr);
-}
 h2 {
   font-size: var(--t-body);
 }
@@ -56,11 +53,6 @@ h2 + :deep(:last-child) {
 .what :deep(.less) {
   color: var(--bad);
   font-weight: 600;
-}
-@media (max-width: 1200px) {
-  .what:has(+ .sealed) {
-    grid-column: 2 / -1;
-  }
 }
 @media (max-width: 900px) {
   .stage > :deep(*) {

@@ -6,7 +6,8 @@ import type { Field } from './types'
 
 /**
  * Renders one form field. Up to four options are shown as radio buttons, and more as a drop-down.
- * `isRefused` highlights the field when the form's error message names it.
+ * `isRefused` highlights the field when the form's error message names it. The slot `input` replaces
+ * the control, and `aside` follows it.
  */
 const props = defineProps<{ field: Field; id: string; isRefused?: boolean }>()
 const value = defineModel<string>({ required: true })
@@ -36,7 +37,8 @@ const onFilesChosen = (files?: FileList | null) => {
       >{{ field.label }}<span v-if="field.optional" class="note nowrap">&ensp;选填</span></component
     >
     <div class="in">
-      <span v-if="isFew" class="few">
+      <slot v-if="$slots.input" name="input" />
+      <span v-else-if="isFew" class="few">
         <label v-for="choice in field.choices" :key="choice"
           ><input v-model="value" type="radio" :name="id" :value="choice" />{{
             choiceLabel(choice)
@@ -98,6 +100,7 @@ const onFilesChosen = (files?: FileList | null) => {
         :autosize="{ minRows: 2, maxRows: 12 }"
         :aria-invalid="isRefused"
       />
+      <span v-if="$slots.aside" class="aside"><slot name="aside" /></span>
       <p v-if="field.hint" class="note">{{ field.hint }}</p>
     </div>
   </div>
@@ -137,7 +140,14 @@ const onFilesChosen = (files?: FileList | null) => {
   accent-color: var(--brand);
   vertical-align: -2px;
 }
+.few + .aside > :deep(*) {
+  margin-left: 0;
+}
+.aside > :deep(*) {
+  margin-left: 10px;
+}
 .date {
+  display: inline-block;
   max-width: 180px;
 }
 .plain {

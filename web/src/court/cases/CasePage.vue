@@ -51,6 +51,8 @@ const entering = ref<DocketStep>()
 const ruling = ref<RulingOrNoticeOption>()
 const isSending = ref(false)
 const isMediating = ref(false)
+/** The form beside a paper needs the page's whole width. */
+const isConfirming = ref(false)
 const closeOpenForm = () => (entering.value = ruling.value = undefined)
 watch(sendAttemptCount, reload)
 const openMotions = computed(() => data.value?.requests.filter(motionNeedsAction) ?? [])
@@ -156,7 +158,7 @@ const issueRulingOnMotion = (action: RulingOrNoticeOption, note: string, pdf: Fi
     </p>
     <CaseTabs :court-case="data" />
     <OpenFilingProblems v-bind="path" />
-    <div class="cols">
+    <div class="cols" :class="{ split: !isConfirming && !isMediating }">
       <div class="main">
         <CaseAppeals
           v-if="data.appeals"
@@ -187,6 +189,7 @@ const issueRulingOnMotion = (action: RulingOrNoticeOption, note: string, pdf: Fi
             :key="data.reference"
             :court-case="data"
             :operative="data.operative"
+            @editing="isConfirming = $event"
           />
           <div><ServiceOnPartiesTable :court-case="data" @enter="openDocketStepForm" /></div>
         </template>
@@ -204,6 +207,7 @@ const issueRulingOnMotion = (action: RulingOrNoticeOption, note: string, pdf: Fi
             :key="data.reference"
             :court-case="data"
             :operative="data.operative"
+            @editing="isConfirming = $event"
           />
           <CaseAttendance v-bind="path" />
           <JudgmentDraft
@@ -267,7 +271,7 @@ const issueRulingOnMotion = (action: RulingOrNoticeOption, note: string, pdf: Fi
   gap: 16px;
 }
 @media (min-width: 1101px) {
-  .cols {
+  .split {
     grid-template-columns: minmax(0, 1fr) 360px;
   }
 }

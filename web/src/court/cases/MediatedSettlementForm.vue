@@ -13,12 +13,12 @@ import type { components } from '../../api/court'
 import type { Field, Values } from '../../bank/ui/types'
 import { sendAttemptCount } from '../../common/pending-actions'
 import { postForm, downloadResponseAsFile, getDataOrThrow } from '../../common/client'
+import OperativePartForm from '../../common/paper-form/OperativePartForm.vue'
+import type { CheckValues } from '../../common/paper-form/paper-check'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { session } from '../../common/session'
 import { casePagePath, type CourtCase } from './case-actions'
 import { court } from '../client'
-import OperativePartForm from '../judgments/OperativePartForm.vue'
-import type { ComparePaper, PaperCheck } from '../judgments/paper-check'
 import PdfFilePicker from '../ui/PdfFilePicker.vue'
 
 /**
@@ -32,11 +32,11 @@ const key = computed(() =>
   [session.value?.user, url.value, props.courtCase.settlement?.reference].join(),
 )
 const offered = ref<components['schemas']['MediationForm']>()
-const form = shallowRef<{ fields: Field[] }>()
+const form = shallowRef<components['schemas']['MediationForm']>()
 const paper = ref<File>()
 const paperReason = ref('')
 const error = ref('')
-const panel = ref<HTMLElement>()
+const keysOf = (fields: Field[] = []) => fields.map((field) => field.key).join()
 
 /**
  * Reloads the form and its warnings after the case changes. The user's input stays, unless the form
@@ -44,7 +44,6 @@ const panel = ref<HTMLElement>()
  */
 const loadSettlementForm = async () => {
   const path = { organisation: props.courtCase.organisation, reference: props.courtCase.reference }
-  const keysOf = (fields: Field[] = []) => fields.map((field) => field.key).join()
   try {
     offered.value = await getDataOrThrow(
       court.GET('/api/cases/{organisation}/{reference}/mediation', { params: { path } }),
@@ -57,13 +56,13 @@ const loadSettlementForm = async () => {
   const { fields } = offered.value
   const typed = termsOfDownloadedDrafts.get(key.value)
   if (keysOf(fields) === keysOf(form.value?.fields)) return
-  form.value = { fields: fields.map((f) => ({ ...f, known: typed?.[f.key] ?? f.known })) }
+  form.value = {
+    ...offered.value,
+    fields: fields.map((f) => ({ ...f, known: typed?.[f.key] ?? f.known })),
+  }
 }
 watch(() => props.courtCase.version, loadSettlementForm)
-onMounted(async () => {
-  await loadSettlementForm()
-  panel.value?.focus()
-})
+onMounted(loadSettlementForm)
 
 const downloadSettlementDraft = async (answers: Values) => {
   const name = `${props.courtCase.case_number ?? props.courtCase.reference}民事调解书草稿.docx`
@@ -76,11 +75,12 @@ const postWithPaper = (route: string, event: object, file: File) => {
   body.append('paper/1', file)
   return postForm(`/api/with-files${route}`, body)
 }
-const compareWithPaper = computed<ComparePaper | undefined>(() => {
+const compareWithPaper = computed<CheckValues | undefined>(() => {
   const file = paper.value
   return (
     file &&
-    ((answers) => postWithPaper(`${url.value}/comparison`, answers, file) as Promise<PaperCheck>)
+    ((answers) =>
+      postWithPaper(`${url.value}/comparison`, answers, file) as ReturnType<CheckValues>)
   )
 })
 const issueMediatedSettlement = async (answers: Values) => {
@@ -93,15 +93,16 @@ const issueMediatedSettlement = async (answers: Values) => {
 </script>
 
 <template>
-  <section ref="panel" class="panel mediation no-print" aria-label="出具调解书" tabindex="-1">
+  <section class="panel mediation no-print" aria-label="出具调解书">
     <h2>出具调解书</h2>
     <p v-if="error" class="refusal" role="alert">{{ error }}</p>
     <OperativePartForm
       v-if="form"
+      :key="keysOf(form.fields)"
       :form="form"
       name="出具调解书"
       :send="issueMediatedSettlement"
-      :compare="compareWithPaper"
+      :check="compareWithPaper"
       @done="emit('close')"
       @close="emit('close')"
     >

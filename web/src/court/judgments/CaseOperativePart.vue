@@ -1,15 +1,14 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, onUnmounted, ref, watch } from 'vue'
 import type { components } from '../../api/court'
 import type { Values } from '../../bank/ui/types'
 import { sendAttemptCount } from '../../common/pending-actions'
 import { getDataOrThrow } from '../../common/client'
 import { longDate, formatYuan } from '../../common/format'
-import OrdersDifferences from '../../common/OrdersDifferences.vue'
+import OperativePartForm from '../../common/paper-form/OperativePartForm.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { caseDocumentUrl, type CourtCase } from '../cases/case-actions'
 import { court } from '../client'
-import OperativePartForm from './OperativePartForm.vue'
 
 /** Shows a decision's operative part (判项), with the judge's form to confirm or correct it. */
 type ApiSchemas = components['schemas']
@@ -26,6 +25,9 @@ const part = computed(() => props.operative.confirmed)
 const name = computed(() => (part.value ? '更正判项' : '确认判项'))
 const form = ref<ApiSchemas['OperativeForm']>()
 const error = ref('')
+const emit = defineEmits<{ editing: [isOpen: boolean] }>()
+watch(form, (now) => emit('editing', !!now))
+onUnmounted(() => emit('editing', false))
 
 const openOperativePartForm = async (kind?: ApiSchemas['OperativeKind']) => {
   error.value = ''
@@ -91,7 +93,9 @@ const facts = computed(() => {
     const limitText = limit ? `，${party.max ? '最高' : '本金最高'} ${formatYuan(limit)} 元` : ''
     rows.push([party.name, party.label + limitText])
   }
-  const payee = fee.direct ? '直接向原告支付' : '向法院交纳'
+  const isSplit = !fee.direct && !!fee.to_plaintiff && fee.to_plaintiff !== '0.00'
+  const split = isSplit ? `其中 ${formatYuan(fee.to_plaintiff!)} 元直接向原告支付，其余` : ''
+  const payee = fee.direct ? '直接向原告支付' : `${split}向法院交纳`
   rows.push([
     '诉讼费',
     `${formatYuan(fee.total)} 元，被告负担 ${formatYuan(fee.defendants)} 元，${payee}`,
@@ -111,7 +115,9 @@ const facts = computed(() => {
         operative.is_due ? '待确认' : '未确认'
       }}</StatusBadge>
       <StatusBadge v-else-if="operative.is_due" tone="warn" plain>已补正，待更正</StatusBadge>
-      <StatusBadge v-else-if="!part.is_compared" tone="warn" plain>未与文书核对一致</StatusBadge>
+      <StatusBadge v-else :tone="part.check_label === '未经比对' ? 'warn' : 'info'" plain>{{
+        part.check_label
+      }}</StatusBadge>
       <el-button
         v-if="operative.can_confirm && !form"
         class="no-print"
@@ -138,23 +144,16 @@ const facts = computed(() => {
     <p v-if="error" class="refusal" role="alert">{{ error }}</p>
     <OperativePartForm
       v-if="form"
+      :key="form.kind"
       :form="form"
+      :paper-url="form.paper && caseDocumentUrl(courtCase, form.paper)"
       :name="name"
       :send="submitOperativePart"
-      :compare="compareWithPaper"
+      :check="compareWithPaper"
       @done="closeFormAndScrollToTop"
       @close="form = undefined"
     >
-      <p class="soft">
-        以文书为准，修改各栏目后系统重新核对。确认后判项即发送原告，被告在文书送达后可见。
-        <a
-          v-if="form.paper"
-          :href="caseDocumentUrl(courtCase, form.paper)"
-          target="_blank"
-          rel="noopener"
-          >打开文书</a
-        >
-      </p>
+      <p class="soft">确认后判项即发送原告，被告在文书送达后可见。</p>
       <p v-if="form.is_second">
         <button
           type="button"
@@ -173,7 +172,7 @@ const facts = computed(() => {
         </template>
       </dl>
       <p v-if="part.reason" class="soft">理由：{{ part.reason }}</p>
-      <OrdersDifferences v-if="part.differences" :differences="part.differences" />
+      <p v-for="(remark, i) in part.check?.remarks" :key="i" class="soft">{{ remark.says }}</p>
     </template>
     <p v-else class="soft">确认前，原告须自行登记判项，被告的页面不显示金额。</p>
   </section>
