@@ -156,6 +156,10 @@ useKeyboardShortcuts({ j: () => showAdjacentCase(1), k: () => showAdjacentCase(-
   --above-paper: 104px;
   padding: 0 12px 12px;
 }
+/* The whole pane is in sight without scrolling. */
+.beside-paper :deep(aside) {
+  max-height: max(420px, calc(100vh - 230px));
+}
 kbd {
   margin-left: 6px;
   padding: 0 5px;
