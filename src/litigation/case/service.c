@@ -158,8 +158,44 @@ struct date service_end_of_publication(const struct docket *d, const struct dock
                         service_publication_days(domicile_of_party(d, e->party)));
 }
 
+static bool is_report_without_way(const struct docket_entry *e)
+{
+    return docket_entry_has_code(e, SERVICE_CODES) && e->actor == BY_CASE_SYSTEM &&
+           !e->is_entered && service_method_of_entry(e) == SERVICE_UNSTATED;
+}
+
+/* Whether the party is known to have been served in another way between the notice and `day`. */
+static bool has_lapsed_by(const struct docket *d, const struct docket_entry *notice,
+                          struct date day)
+{
+    DOCKET_EACH(e, d) {
+        if (e->code != service_code(notice) || e->party != notice->party) continue;
+        if (is_report_without_way(e) || service_method_of_entry(e) == SERVICE_PUBLICATION) continue;
+        if (!is_before(e->on, notice->published_on) && !is_before(day, e->on)) return true;
+    }
+    return false;
+}
+
+/* A report that names no party is about every party. */
+static bool falls_in_publication(const struct docket *d, const struct docket_entry *e)
+{
+    DOCKET_EACH(notice, d) {
+        if (notice->published_on.year == 0 || service_code(notice) != e->code) continue;
+        if (e->party != 0 && e->party != notice->party) continue;
+        const bool is_running = !is_before(e->on, notice->published_on) &&
+                                is_before(e->on, service_end_of_publication(d, notice));
+        if (is_running && service_paper(d, notice) == service_paper(d, e) &&
+            !has_lapsed_by(d, notice, e->on))
+            return true;
+    }
+    return false;
+}
+
+/* A report that names no way may mean the running publication itself, or that the party has turned
+ * up. Only a clerk can tell. */
 bool service_is_too_early(const struct docket *d, const struct docket_entry *e)
 {
+    if (is_report_without_way(e)) return falls_in_publication(d, e);
     return docket_entry_has_code(e, SERVICE_CODES | DOCKET_BIT(HEARD)) && stated_day(e).year != 0 &&
            service_method_of_entry(e) == SERVICE_PUBLICATION &&
            is_before(stated_day(e), service_end_of_publication(d, e));

@@ -96,6 +96,24 @@ static void a_stored_service_that_was_too_early_is_found(void **state)
     assert_doubts(BEGUN STEP("02-04", "served", TO(3) ",'way':'publication'"), 1, false);
 }
 
+#define NOTICE         PUBLISHED("08-25", "decision_served")
+#define NO_WAY(d, who) STEP(d, "decision_served", who ",'by':'case_system'")
+
+static void a_report_without_a_way_does_not_shorten_a_publication(void **state)
+{
+    (void)state;
+    assert_case(JUDGED NOTICE NO_WAY("08-31", TO(3)), "2026-10-09", "");
+    assert_case(JUDGED NO_WAY("08-31", TO(3)) NOTICE, "2026-10-09", "");
+    assert_case(JUDGED NOTICE NO_WAY("08-31", ""), "2026-10-09", "");
+    assert_case(JUDGED NOTICE NO_WAY("08-31", TO(3)) IN_PERSON("08-31"), "2026-09-15",
+                "2026-09-16");
+    assert_doubts(JUDGED NOTICE NO_WAY("08-31", TO(3)), 1, true);
+    assert_doubts(JUDGED NOTICE NO_WAY("08-31", TO(3)) NOTICE, 0, false);
+    assert_doubts(JUDGED NOTICE IN_PERSON("08-28") NO_WAY("08-31", TO(3)), 0, false);
+    assert_doubts(JUDGED NOTICE NO_WAY("08-31", TO(4)), 0, false);
+    assert_doubts(JUDGED NOTICE NO_WAY("09-24", TO(3)), 0, false);
+}
+
 enum way_in { TYPED, REPORTED };
 
 /* `wanted` is the stored code and its day, or words of the refusal. Today is 10-01. */
@@ -105,11 +123,11 @@ static void assert_entry(enum way_in way, const char *steps, const char *code, c
     DEFER(sample_fini) struct sample s = sample_in("accepted", steps);
     DEFER(buf_fini) struct buf       said = {0};
     DEFER(json_unref) json_t        *fields = read_quoted(members);
-    struct docket_entry_draft        entry = {
-               .code = code, .at = time_at(AT("10-01")), .extra_fields = fields};
-    const enum gz_err e =
+    const enum court_step_actor      by = way == TYPED ? BY_CLERK : BY_CASE_SYSTEM;
+    struct docket_entry_draft entry = {by, code, time_at(AT("10-01")), .extra_fields = fields};
+    const enum gz_err         e =
         way == TYPED ? service_entry_complete_typed(&s.course.docket, &entry, fields, &said)
-                     : service_entry_complete_reported(&s.course.docket, &entry, fields);
+                             : service_entry_complete_reported(&s.course.docket, &entry, fields);
     if (e == GZ_OK)
         assert_ok(buf_addf(&said, "%s %.10s%s", entry.code, json_member_str(fields, "when"),
                            json_member_str(fields, "came_on")));
@@ -157,6 +175,10 @@ static void a_report_never_becomes_an_early_service(void **state)
     assert_entry(REPORTED, JUDGED PUBLISHED("09-28", "decision_served"), "decision_served",
                  SAID("09-28", "公告"), "published 2026-09-28");
     assert_entry(REPORTED, JUDGED, "decision_served", APPEARED("08-01"), "published");
+    assert_entry(REPORTED, JUDGED NOTICE, "decision_served", SAID("09-23", "已送达"), "published");
+    assert_entry(REPORTED, JUDGED NOTICE, "decision_served", SAID("09-24", "已送达"), "served");
+    assert_entry(REPORTED, JUDGED NOTICE, "decision_served", SAID("09-23", "当面"), "served");
+    assert_entry(TYPED, JUDGED NOTICE, "decision_served", SAID("09-23", "已送达"), "served");
 }
 
 int main(void)
@@ -165,6 +187,7 @@ int main(void)
         cmocka_unit_test(a_publication_gives_a_last_day_but_no_effect),
         cmocka_unit_test(a_publication_does_not_serve_a_later_ruling),
         cmocka_unit_test(a_stored_service_that_was_too_early_is_found),
+        cmocka_unit_test(a_report_without_a_way_does_not_shorten_a_publication),
         cmocka_unit_test(staff_type_the_day_of_publication),
         cmocka_unit_test(a_report_never_becomes_an_early_service)};
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;

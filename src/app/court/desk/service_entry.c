@@ -128,7 +128,9 @@ enum gz_err service_entry_complete_reported(const struct docket       *d,
     DEFER(json_unref) json_t *stored = docket_entry_json(entry);
     struct docket_entry       e = docket_entry_decode(stored);
     if (stored == NULL) return GZ_MEMORY;
-    if (!is_by_publication(&e) || e.code == DOCKET_HEARD) return GZ_OK;
+    if (e.code == DOCKET_HEARD) return GZ_OK;
+    if (!is_by_publication(&e))
+        return service_is_too_early(d, &e) ? defer_service(entry, fields) : GZ_OK;
     if (is_published_before_its_paper(d, e)) {
         (void)json_object_del(fields, "published_on");
         return defer_service(entry, fields);
