@@ -108,6 +108,13 @@ static void add_waived_appeal(const struct post_judgment_context *o, struct date
     add_link_to_draft_a_motion(o, "appeal", (struct ui_action_button){.name = "上诉"}, stage);
 }
 
+#define EFFECT_IN_DOUBT "公告送达待核对"
+
+static bool is_effect_in_doubt(const struct judgment_debt_summary *debt)
+{
+    return debt_stop_has_cause(debt->suit, STOP_EARLY_SERVICE);
+}
+
 void post_judgment_fill_appeal_stage(const struct post_judgment_context *o,
                                      struct post_judgment_stage         *stage)
 {
@@ -118,15 +125,17 @@ void post_judgment_fill_appeal_stage(const struct post_judgment_context *o,
     const bool is_appealed = suit_judgment_is_appealed(o->suit.history, o->suit.reference);
     const bool is_pending = suit_appeal_is_pending(o->suit.history, o->suit.reference);
     const bool is_in_force = debt->calculated.is_in_force;
-    if (debt->is_decided_on_appeal)
+    if (debt->is_decided_on_appeal && is_effect_in_doubt(debt))
+        post_judgment_stage_set_status(stage, "warn", EFFECT_IN_DOUBT, NULL);
+    else if (debt->is_decided_on_appeal)
         post_judgment_stage_set_status(stage, "ok", "二审结束，不能再上诉", NULL);
     else if (debt->decision_kind == DECIDED_BY_SETTLEMENT) return;
     else if (row != NULL) add_appeal_decision_prompt(o, row, stage);
+    else if (is_effect_in_doubt(debt))
+        post_judgment_stage_set_status(stage, "warn", EFFECT_IN_DOUBT, NULL);
     else if ((is_in_force || (debt->unknown_days & UNKNOWN_EFFECT)) && !is_appealed &&
              debt->suit->is_entered)
         post_judgment_stage_set_status(stage, "info", "未登记上诉", NULL);
-    else if (debt_stop_has_cause(debt->suit, STOP_EARLY_SERVICE))
-        post_judgment_stage_set_status(stage, "warn", "公告送达待核对", NULL);
     else if (is_in_force)
         post_judgment_stage_set_status(stage, "ok", is_appealed ? "上诉已终结" : "无人上诉", NULL);
     else if (is_appealed && !is_pending)
@@ -142,6 +151,9 @@ void post_judgment_fill_appeal_stage(const struct post_judgment_context *o,
         post_judgment_stage_set_status(stage, "wait", "本行上诉期已届满", NULL);
     else post_judgment_stage_set_status(stage, "wait", "自收到判决书后起算", NULL);
     if (row != NULL && is_pending) post_judgment_stage_add_text(stage, json_string("对方已上诉。"));
+    POOL_EACH(stop, debt->suit->judged.stops)
+        if (stop->cause == STOP_EARLY_SERVICE)
+            post_judgment_stage_add_text(stage, json_string(stop->detail));
 }
 
 static void add_debtor_asset_leads_to_stage(const struct post_judgment_context *o,
@@ -195,7 +207,8 @@ static void add_enforcement_decision_prompt(const struct post_judgment_context *
     const struct judgment_debt_summary *debt = o->suit.debt;
     const struct deadline              *row = find_bank_deadline(o, LAST_DAY_ENFORCE);
     const int32_t                       from = days_since_1970_or_zero(debt->enforce_from);
-    const bool is_due = debt->calculated.is_in_force && from <= date_to_days(o->suit.today);
+    const bool is_due = debt->calculated.is_in_force && !is_effect_in_doubt(debt) &&
+                        from <= date_to_days(o->suit.today);
     const bool is_waived = row == NULL && find_suit_event(o, EVENT_WAIVED, "enforce") != NULL;
     add_enforcement_dates(o, row == NULL ? (struct date){0} : row->last, stage);
     if (loan_event_has_choice_value(step, ENFORCEMENT_END_NO_ASSETS)) {
@@ -206,6 +219,8 @@ static void add_enforcement_decision_prompt(const struct post_judgment_context *
     } else if (is_waived) post_judgment_stage_set_status(stage, "wait", "本行决定不申请", NULL);
     else if (row != NULL && row->waits_for_review)
         post_judgment_stage_set_status(stage, "info", "不申请，待复核", NULL);
+    else if (is_effect_in_doubt(debt))
+        post_judgment_stage_set_status(stage, "warn", EFFECT_IN_DOUBT, NULL);
     else if ((debt->unknown_days & UNKNOWN_EFFECT) ||
              (is_due && (debt->unknown_days & UNKNOWN_PAY_BY)))
         post_judgment_stage_set_status(stage, "warn", is_due ? "履行期限不详" : "生效日不详", NULL);

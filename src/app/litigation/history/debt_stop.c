@@ -55,6 +55,7 @@ struct debt_stop_key debt_stop_key_of(const struct debt_stop *stop)
 const struct debt_stop *debt_stop_first(const struct suit_in_history *suit, struct date day)
 {
     const struct debt_stop *first = NULL;
+    if (suit->part == NULL) return NULL; /* There is no sum to stop. */
     POOL_EACH(stop, suit->judged.stops)
         if (first == NULL || date_to_days(stop->since) < date_to_days(first->since)) first = stop;
     return first != NULL && date_to_days(first->since) <= date_to_days(day) ? first : NULL;
@@ -180,6 +181,12 @@ static bool has_money_since_upgrade(const struct loan_history    *h,
     return false;
 }
 
+/* Whether a decision is in force does not depend on its orders, so that doubt needs no part. */
+static bool lacks_its_part(const struct suit_in_history *suit, const struct debt_stop *stop)
+{
+    return suit->part == NULL && stop->cause != STOP_EARLY_SERVICE;
+}
+
 /* Only a debt that was paid before the upgrade is spared the old causes. No sum is stopped on a day
  * before the figures from which it is calculated. */
 static enum gz_err keep_open_stops(const struct loan_history *h, struct suit_in_history *suit)
@@ -197,7 +204,7 @@ static enum gz_err keep_open_stops(const struct loan_history *h, struct suit_in_
             : days_since_1970_or_zero(suit_summarise_decision(h, suit->reference).orders_on);
     POOL_EACH(stop, *stops) {
         if (is_paid && has_money_since_upgrade(h, suit, stop)) stop->is_from_old_data = false;
-        if (suit->part == NULL || debt.is_all_sold ||
+        if (lacks_its_part(suit, stop) || debt.is_all_sold ||
             (is_paid && (stop->is_from_old_data || stop->cause == STOP_APPEAL_UNSTATED)) ||
             debt_stop_is_answered(suit, stop))
             continue;

@@ -157,8 +157,9 @@ enum gz_err balance_entry_enter(struct judgment_entry_request *x)
     const struct judgment_entry    e = judgment_entry_decode(entry, NULL);
     const struct confirmed_balance b = confirmed_balance_of_entry(suit, &e);
     TRY(check_balance(x, &b));
+    /* Without a part the form has listed no cause, so the balance answers none. */
     POOL_EACH(stop, suit->judged.stops)
-        if (days_since_1970_or_zero(stop->since) <= b.restart.day)
+        if (suit->part != NULL && days_since_1970_or_zero(stop->since) <= b.restart.day)
             TRY(buf_add_all(&stops, stops.n == 0 ? "" : " ", debt_stop_key_of(stop).text));
     json_t *known = JSON_OBJECT_OF(
         PUT_IF(stops.n > 0, "stops", buf_bytes(&stops)),

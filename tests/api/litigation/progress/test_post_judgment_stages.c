@@ -2,6 +2,7 @@
 #include "api/litigation/progress/post_judgment_stage_views.h"
 
 #include "app/litigation/judged_fixture.h"
+#include "app/litigation/motion/kinds/motion_builder.h"
 #include "never_says.h"
 
 #define SERVED  JUDGED "," ENTRY("decision_served", "05-08", ",'party':1")
@@ -93,6 +94,50 @@ static void a_settlement_has_no_appeal_and_is_enforced_once_an_instalment_lacks(
                   "回款 暂无回款 transfer stop;"
                   "申请执行 可申请执行 enforcement waive lead;"
                   "调解书 调解结案 settlement take_back correction;");
+}
+
+#define PUBLISHED                                                                                  \
+    SERVED "," ENTRY("decision_served", "06-07", ",'party':2,'published_on':'2025-05-08'")
+
+static bool is_enforcement_refused_for(struct judged_desk *d, const char *words)
+{
+    DEFER(buf_fini) struct buf               why = {0};
+    const struct litigation_context          l = litigation_of(d);
+    DEFER(loan_facts_fini) struct loan_facts facts = {0};
+    DEFER(loaded_suit_fini)
+    struct loaded_suit loaded = loaded_suit_init(l.bank, l.db, &d->sued.suit);
+    read_debt(d);
+    assert_ok(loan_history_read_records(&l, d->sued.suit.matter_id, &facts));
+    const struct motion_suit_context m = {&l,     &d->sued.suit, &loaded,
+                                          &facts, d->history,    .today = day_of_text(d->today)};
+    DEFER(motion_builder_fini)
+    struct motion_builder builder = {.context = &m, .day = m.today, .why = &why};
+    const enum gz_err     e = enforcement_rules.build_form(&builder);
+    assert_ok(buf_add_byte(&why, 0));
+    return e == GZ_CONFLICT && strstr((const char *)why.p, words) != NULL;
+}
+
+static void assert_effect_is_in_doubt(struct judged_desk *d)
+{
+    assert_true(says(d, "上诉 公告送达待核对"));
+    assert_false(says(d, "无人上诉") || says(d, "可申请执行") || says(d, " enforcement"));
+    assert_true(is_enforcement_refused_for(d, "可能尚未生效"));
+}
+
+static void an_early_effect_is_in_doubt_with_and_without_a_part(void **state)
+{
+    DEFER(judged_desk_fini)
+    struct judged_desk d =
+        open_desk(state, "2025-09-10", DOCKET(PUBLISHED "," ENTRY("effective", "06-25", "")));
+    assert_true(says(&d, "上诉 无人上诉"));
+    assert_true(is_enforcement_refused_for(&d, "判项尚未登记"));
+    set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(PUBLISHED "," ENTRY("effective", "06-10", "")));
+    assert_effect_is_in_doubt(&d);
+    assert_null(d.debt.calculated.stop);
+    assert_false(says(&d, "余额核定"));
+    take_step(&d, enter_judgment_granting_full_claim, "{}");
+    assert_effect_is_in_doubt(&d);
+    assert_true(says(&d, "余额核定 待核定"));
 }
 
 static size_t count_remarks(struct judged_desk *d)
@@ -192,6 +237,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(interest_by_a_longer_year_is_less),
         INSTALLED_TEST(a_defendant_whom_the_entry_lacks_is_not_held_liable),
         INSTALLED_TEST(an_amendment_of_unknown_sums_is_not_granted),
+        INSTALLED_TEST(an_early_effect_is_in_doubt_with_and_without_a_part),
         INSTALLED_TEST(time_alone_ends_no_stage),
         INSTALLED_TEST(a_judgment_goes_through_an_appeal_to_its_enforcement),
         INSTALLED_TEST(a_refunded_fee_is_not_also_asked_of_the_defendants_unremarked),
