@@ -6,11 +6,12 @@
 
 /* What was claimed. Its sums are never proposed, except as the split of an equal lump sum. */
 struct paper_claim {
-    struct awarded_sums sums;
-    int32_t             until;    /* the day to which they run; 0: unknown */
-    int                 day_base; /* the contract's; 0: unknown */
+    struct awarded_sums   sums;
+    int32_t               until;    /* the day to which they run; 0: unknown */
+    int                   day_base; /* the contract's; 0: unknown */
     /* The contract's yearly rates in 10⁻¹²; -1: unknown. Without compound interest, that is 0. */
-    int64_t             penalty_rate, compound_rate;
+    int64_t               penalty_rate, compound_rate;
+    struct liable_parties liable; /* numbered by the form's positions */
 };
 
 /* All pointers are borrowed, and all but `form` may be NULL. */

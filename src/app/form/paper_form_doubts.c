@@ -160,13 +160,44 @@ static bool exceeds_claimed_rate(const struct comparison *c, const struct paper_
            (exact)awarded_sums_total(claim->sums) * (exact)claim->penalty_rate * (exact)days;
 }
 
+static struct liable_party party_of_field(struct liable_parties     list,
+                                          const struct paper_field *field)
+{
+    POOL_EACH(one, list)
+        if (strcmp(operative_part_form_key(field->rule->name, one->party_number).key, field->key) ==
+            0)
+            return *one;
+    return (struct liable_party){0};
+}
+
+/* A limit on the principal alone lets interest come on top, so it is the wider one. */
+static bool has_wider_limit(struct liable_party typed, struct liable_party claimed)
+{
+    if (claimed.limit == 0 || typed.liability <= LIABLE_NONE) return false;
+    if (typed.limit == 0 || typed.limit > claimed.limit) return true;
+    return typed.is_principal_limit && !claimed.is_principal_limit;
+}
+
+/* A debtor owes no more than somebody who is jointly liable. */
+static bool exceeds_claimed_liability(const struct comparison *c, const struct paper_field *field)
+{
+    const struct liable_party typed = party_of_field(c->typed->liable, field);
+    const struct liable_party claimed = party_of_field(c->f->claim->liable, field);
+    if (claimed.liability == LIABLE_UNNAMED) return false;
+    if (strcmp(field->rule->name, "liable") == 0)
+        return claimed.liability < LIABLE_JOINT && typed.liability > claimed.liability;
+    const char *limit = typed.is_principal_limit ? "max_principal" : "max";
+    return strcmp(field->rule->name, limit) == 0 && has_wider_limit(typed, claimed);
+}
+
 /* A claim also asks for the interest after its day, and courts regroup its kinds. */
 static bool exceeds_claim(const struct comparison *c, const struct paper_field *field)
 {
     const struct paper_claim *claim = c->f->claim;
     const int                 source = field->rule->source;
-    if (claim == NULL || c->f->is_equal || field->read.state != READING_EMPTY ||
-        source > READ_COSTS || sum_of(c->typed->sums, source) <= sum_of(claim->sums, source))
+    if (claim == NULL || c->f->is_equal || field->read.state != READING_EMPTY) return false;
+    if (source == READ_LIABILITY) return exceeds_claimed_liability(c, field);
+    if (source > READ_COSTS || sum_of(c->typed->sums, source) <= sum_of(claim->sums, source))
         return false;
     if (!is_kind_of_interest(field)) return true;
     const bool is_counted_further = claim->until != 0 && c->typed->counted_until > claim->until;

@@ -26,7 +26,11 @@ static const struct reading_case            names = {(const char *const[]){"示�
                                                      .defendants_n = 2};
 /* It runs to 2026-03-02. */
 static const struct paper_claim             claim = {
-                {10000000, 93000, 319500, .compound = 990}, 20514, 365, 54000000000, 0};
+                {10000000, 93000, 319500, .compound = 990},
+                .until = 20514,
+                .day_base = 365,
+                .penalty_rate = 54000000000,
+};
 static const struct form_field court_fees[] = {
     {"fee_total", "诉讼费", TYPED_MONEY, .may_be_zero = true},
     {"fee", "被告负担", TYPED_MONEY, .may_be_zero = true},
@@ -285,6 +289,10 @@ static void only_a_paper_that_bears_a_statement_out_makes_it_checked(void **stat
     assert_label(&cut, "{" REST "}", "未经比对");
     assert_label(&cut, "{" NEW "," REST ",'by_statement':'1'}", "未经比对");
     assert_label(&cut, "{" NEW "," REST "}", "已人工核对");
+    assert_refused(&cut, "{" NEW "," REST ",'by_statement':'1','days':'10'}", "履行天数与文书不同");
+    cut.paper.is_at_court = true;
+    assert_label(&cut, "{" REST ",'principal':'100000'}", "未经比对");
+    assert_string_equal(cut.part.further_orders, PAYS "。");
 }
 
 static void a_dismissal_of_the_rest_frees_an_unnamed_guarantor(void **state)
@@ -333,6 +341,33 @@ static void an_unread_limit_of_two_sureties_is_not_given_to_each_unasked(void **
     assert_confirmed(&d, "{}", 0);
 }
 
+static void a_liability_beyond_the_claim_needs_a_reason(void **state)
+{
+    struct liable_party          sued[] = {{"", LIABLE_JOINT, .party_number = 2},
+                                           {"", LIABLE_GENERAL, 500, .party_number = 4}};
+    struct paper_claim           limited = claim;
+    DEFER(desk_fini) struct desk d = {0}, read = {0};
+    (void)state;
+    limited.liable = (struct liable_parties){sued, COUNT_OF(sued)};
+    open_form(&d, "", bank_fees);
+    d.paper.claim = &limited;
+    json_object_update_new(d.known, read_quoted("{" NEW "," REST ",'principal':'100000'}"));
+    json_object_update_new(d.known, read_quoted("{'days':'10','liable.2':'还款',"
+                                                "'liable.4':'一般保证','max.4':'5'}"));
+    assert_confirmed(&d, "{}", 0);
+    assert_confirmed(&d, "{'max.4':'4'}", 0);
+    assert_confirmed(&d, "{'liable.4':'不承担责任','max.4':''}", 0);
+    assert_refused(&d, "{'liable.4':'连带责任'}", "周明远多于诉讼请求");
+    assert_refused(&d, "{'max.4':''}", "周明远的最高额多于诉讼请求");
+    assert_refused(&d, "{'max.4':'6'}", "周明远的最高额多于诉讼请求");
+    assert_refused(&d, "{'max.4':'','max_principal.4':'5'}", "本金最高额多于诉讼请求");
+    assert_confirmed(&d, "{'max.4':'','reason.max.4':'文书未设限额'}", 1);
+
+    open_form(&read, WHOLE, bank_fees);
+    read.paper.claim = &limited;
+    assert_confirmed(&read, "{" NEW "}", 0);
+}
+
 static void the_bearers_of_no_fee_contradict_nothing(void **state)
 {
     DEFER(desk_fini) struct desk bank = {0}, court = {0};
@@ -357,6 +392,7 @@ int main(void)
         cmocka_unit_test(days_that_wholly_read_orders_lack_are_asked_for),
         cmocka_unit_test(interest_beyond_the_claim_needs_a_reason),
         cmocka_unit_test(an_unread_limit_of_two_sureties_is_not_given_to_each_unasked),
+        cmocka_unit_test(a_liability_beyond_the_claim_needs_a_reason),
         cmocka_unit_test(the_bearers_of_no_fee_contradict_nothing),
     };
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;

@@ -248,7 +248,7 @@ static bool add_button_to_enter_operative_part(const struct post_judgment_contex
                                          .says = "请对照文书主文逐项核对，不一致的请修改。欠款、"
                                                        "执行申请书和对方所见金额均据此计算。",
                                          .is_primary = is_main};
-    DEFER(buf_fini) struct buf    rulings = {0};
+    DEFER(buf_fini) struct buf    rulings = {0}, papers = {0};
     if (old != NULL) act.name = "更正登记";
     /* The court's data cover only the rulings that the judge had. */
     if (court_operative_part_to_prefill(suit) == NULL && suit->course.corrections.n > 0 &&
@@ -261,7 +261,10 @@ static bool add_button_to_enter_operative_part(const struct post_judgment_contex
         act.name = "采用法院判项";
         act.says = "以下内容来自法院确认的判项。请对照文书核对，不一致的以文书为准并修改。";
     }
+    /* A list that is cut short by a failure gets the confirmation refused. */
+    (void)officer_form_add_paper_names(&o->suit, o->who->name, &papers);
     act.extra_body_fields = JSON_OBJECT_OF(PUT_IF(old != NULL, "replaces", old->record),
+                                           PUT("papers", buf_bytes(&papers)),
                                            PUT("operative", court_operative_part_digest(suit)),
                                            PUT_IF(rulings.n > 0, "rulings", buf_bytes(&rulings)));
     bool is_readable = false;

@@ -3,6 +3,7 @@
 #include "app/court/desk/ancillary_form.h"
 #include "app/court/desk/ancillary_orders.h"
 #include "app/court/desk/decision_draft_docx.h"
+#include "app/court/desk/defendant_liability.h"
 #include "app/court/desk/proposed_operative_part.h"
 #include "app/operative_part_json.h"
 #include "app/paper_outcome_json.h"
@@ -37,6 +38,14 @@ void paper_check_init(struct paper_check *check, const struct case_with_defendan
     *check = (struct paper_check){c, text, pool, definition,
                                   .paper = {&check->definition, .is_at_court = true}};
     if (operative_part_claimed(&c->decoded, &check->claim)) check->paper.claim = &check->claim;
+    const struct case_dispute undisputed = {.court_case = *c};
+    POOL_EACH(d, definition.defendants) {
+        const struct award_defendant sued = defendant_claimed_liability(
+            &undisputed, &(struct case_defendant){.position = d->party_position});
+        const struct liable_party party = {"", sued.claimed_liability, sued.limit,
+                                           sued.is_principal_limit, d->party_position};
+        POOL_APPEND(pool, check->claim.liable, &party);
+    }
 }
 
 /* --- reading and comparing -------------------------------------------------------------------- */

@@ -82,7 +82,7 @@ bool operative_part_claimed(const struct decoded_suit *c, struct paper_claim *ou
         sums.penalty = claimed_amount_in_fen(line, "interest");
     (void)input_date_decode(json_member_bytes(line->elements, "interest_until"), &until);
     *out = (struct paper_claim){sums, days_since_1970_or_zero(until),
-                                pleaded_facts_day_base(line->elements), -1, -1};
+                                pleaded_facts_day_base(line->elements), -1, .compound_rate = -1};
     (void)rate_parse_percent(json_member_bytes(line->elements, "penalty_rate"), &out->penalty_rate);
     if (sums.compound > 0) out->compound_rate = out->penalty_rate;
     return names_sums;

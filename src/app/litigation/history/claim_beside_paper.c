@@ -1,5 +1,7 @@
 #include "app/litigation/history/claim_beside_paper.h"
 
+#include "litigation/json_value_parsers.h"
+
 static int64_t rate_or(const char *percent, int64_t otherwise)
 {
     (void)rate_parse_percent(bytes_str(percent), &otherwise);
@@ -32,7 +34,15 @@ void claim_beside_paper_init(struct claim_beside_paper *c, const struct filed_cl
     }
     c->claim = (struct paper_claim){asked->sums, days_since_1970_or_zero(asked->interest_until),
                                     asked->days_per_year, rate_or(asked->penalty_rate, -1),
-                                    rate_or(asked->compound_rate, 0)};
+                                    .compound_rate = rate_or(asked->compound_rate, 0)};
+    POOL_EACH(sued, asked->liable) {
+        struct money max = {0};
+        if (sued->max_liability != NULL)
+            (void)input_money_decode(bytes_str(sued->max_liability), &max);
+        const struct liable_party party = {sued->key, sued->liability, money_fen(max),
+                                           .party_number = (int)c->claim.liable.n + 1};
+        POOL_APPEND(pool, c->claim.liable, &party);
+    }
     c->form = (struct paper_form){&c->definition, .claim = is_known ? &c->claim : NULL};
 }
 

@@ -70,13 +70,8 @@ static enum gz_err open_uploaded_decision(const struct judgment_entry_request *x
                                           struct decision_paper               *out)
 {
     const struct decision_shelf shelf = decided_suit_shelf(&x->suit);
-    const bool is_of_appeal = received_decision_instance(&shelf) == DECIDED_IN_SECOND_INSTANCE;
-    const enum docket_entry_outcome title = kind == DECIDED_BY_SETTLEMENT ? RESULT_MEDIATION
-                                            : kind == DECIDED_BY_JUDGMENT ? RESULT_JUDGMENT
-                                                                          : RESULT_ABSENT;
-    const struct expected_paper     step = {is_of_appeal ? DOCKET_APPEAL_DECISION : DOCKET_DECISION,
-                                        title,
-                                        .reason = json_member_str(x->form, PAPER_REASON_KEY)};
+    struct expected_paper       step = officer_form_expected_paper(&x->suit, kind);
+    step.reason = json_member_str(x->form, PAPER_REASON_KEY);
     if (x->scan.n == 0) return GZ_OK;
     TRY(decision_paper_read(x->scan, out, x->why));
     return received_decision_check(&shelf, step, out, x->why);
@@ -142,6 +137,22 @@ static enum gz_err name_correcting_rulings(const struct judgment_entry_request *
                : refuse(x->why, GZ_CONFLICT, "补正裁定在页面打开后有变更：请刷新页面，重新核对");
 }
 
+/* A request may say under this key what its page has shown. */
+static bool is_outdated(const json_t *request, const char *key, struct bytes current)
+{
+    return json_object_get(request, key) != NULL &&
+           !bytes_eq(json_member_bytes(request, key), current);
+}
+
+/* Reasons, and answers for unread sentences, hold only for the paper that the page showed. */
+static enum gz_err check_papers_are_unchanged(const struct judgment_entry_request *x)
+{
+    DEFER(buf_fini) struct buf names = {0};
+    TRY(officer_form_add_paper_names(&x->suit, x->by.who->name, &names));
+    if (!is_outdated(x->form, "papers", buf_bytes(&names))) return GZ_OK;
+    return refuse(x->why, GZ_CONFLICT, "本案的文书在页面打开后有变更：请刷新页面，重新核对");
+}
+
 static enum gz_err validate_and_store_operative_part(struct judgment_entry_request *x,
                                                      enum decision_document_kind    document_kind,
                                                      const json_t                  *form)
@@ -151,10 +162,10 @@ static enum gz_err validate_and_store_operative_part(struct judgment_entry_reque
     const struct judgment_entry *old = judgment_part_to_correct(x->suit.history, x->suit.reference);
     if (!json_member_is(form, "replaces", old == NULL ? "" : old->record))
         return refuse(x->why, GZ_CONFLICT, CHANGED_MEANWHILE);
-    if (json_object_get(form, "operative") != NULL &&
-        !json_member_is(form, "operative", court_operative_part_digest(x->suit.debt->suit)))
+    if (is_outdated(form, "operative", bytes_str(court_operative_part_digest(x->suit.debt->suit))))
         return refuse(x->why, GZ_CONFLICT, "法院的判项在页面打开后有变更：请刷新页面，重新核对");
     TRY(judgment_request_open_form(x, document_kind, &f));
+    TRY(check_papers_are_unchanged(x));
     TRY(parse_operative_part_form(&f, form, entry, x->why));
     TRY(name_correcting_rulings(x, entry));
     return store_operative_part_record(x, entry);

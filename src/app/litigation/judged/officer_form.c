@@ -4,9 +4,12 @@
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/paper_doubts.h"
 #include "base/refusal.h"
+#include "base/text.h"
+#include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "litigation/json_value_parsers.h"
+#include "store/litigation/court_document.h"
 
 #define OPTIONAL .is_optional = true
 #define TEXT     .type = TYPED_TEXT, .max = JUDGED_LINE_MAX
@@ -16,22 +19,91 @@ void officer_form_fini(struct officer_form *f)
     json_decref(f->earlier);
     json_decref(f->statement);
     json_decref(f->initial_values);
+    json_decref(f->notes);
     buf_fini(&f->papers_seen);
     pool_fini(&f->pool);
 }
 
 /* --- finding the paper ------------------------------------------------------------------------ */
 
+struct expected_paper officer_form_expected_paper(const struct decided_suit_context *s,
+                                                  enum decision_document_kind        kind)
+{
+    const struct decision_shelf shelf = decided_suit_shelf(s);
+    const bool is_of_appeal = received_decision_instance(&shelf) == DECIDED_IN_SECOND_INSTANCE;
+    const enum docket_entry_outcome title = kind == DECIDED_BY_SETTLEMENT ? RESULT_MEDIATION
+                                            : kind == DECIDED_BY_JUDGMENT ? RESULT_JUDGMENT
+                                                                          : RESULT_ABSENT;
+    return (struct expected_paper){is_of_appeal ? DOCKET_APPEAL_DECISION : DOCKET_DECISION,
+                                   .kind = title};
+}
+
+static bool is_uploaded_by(const struct suit_in_history *suit, const char *record,
+                           const char *officer)
+{
+    POOL_EACH(e, suit->entries)
+        if (e->kind == ENTRY_IS_PAPER && strcmp(e->record, record) == 0)
+            return strcmp(e->entered.account, officer) == 0;
+    return false;
+}
+
+/* GZ_MISSING: the docket names the court's PDF, but it is not yet downloaded. */
+static enum gz_err check_is_held(struct db *db, const struct received_decision *paper)
+{
+    DEFER(court_document_fini) struct court_document document = {0};
+    struct hash                                      sm3;
+    if (paper->filing_id == 0) return GZ_OK;
+    if (text_from_hex(bytes_str(paper->key), sm3.b, sizeof sm3.b) != GZ_OK) return GZ_MISSING;
+    return court_document_get(db, paper->filing_id, sm3, &document);
+}
+
+enum gz_err officer_form_add_paper_names(const struct decided_suit_context *s, const char *officer,
+                                         struct buf *out)
+{
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    const struct decision_shelf         shelf = decided_suit_shelf(s);
+    const struct received_decisions     papers =
+        received_decision_list(&shelf, received_decision_instance(&shelf), &pool);
+    POOL_EACH(paper, papers) {
+        const enum gz_err e = check_is_held(s->db, paper);
+        if (e == GZ_MISSING || is_uploaded_by(s->debt->suit, paper->key, officer)) continue;
+        TRY(e);
+        TRY(buf_add_all(out, paper->key, " "));
+    }
+    return pool_check_for_failed_allocation(&pool);
+}
+
+/* A released platform passes on any file. GZ_MALFORMED: the form's note says what is wrong. */
+static enum gz_err check_court_pdf(struct officer_form *f, struct decision_paper *paper)
+{
+    DEFER(wiped_buf_fini) struct buf why = {0}, note = {0};
+    const struct decision_shelf      shelf = decided_suit_shelf(f->suit);
+    const struct expected_paper      step =
+        officer_form_expected_paper(f->suit, f->beside.definition.document_kind);
+    const enum gz_err e = received_decision_check(&shelf, step, paper, &why);
+    if (e != GZ_MALFORMED) return e;
+    TRY(buf_add_str(&note, "法院发来的文书未用于填表。"));
+    TRY(buf_add(&note, buf_bytes(&why)));
+    if (f->notes == NULL) f->beside.form.notes = f->notes = json_array();
+    TRY(json_append(f->notes, json_of_bytes(buf_bytes(&note))));
+    return GZ_MALFORMED;
+}
+
 static enum gz_err try_stored_paper(const struct received_decision *stored, struct officer_form *f)
 {
     DEFER(decision_paper_fini) struct decision_paper paper = {0};
     const struct decision_shelf                      shelf = decided_suit_shelf(f->suit);
     if (paper_form_is_readable(&f->beside.form)) return GZ_OK;
-    const enum gz_err e = received_decision_read(&shelf, stored, SCANS_ARE_RECOGNISED, &paper);
-    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    TRY(claim_beside_paper_read(&f->beside, &paper));
-    if (f->stored_paper == NULL || paper_form_is_readable(&f->beside.form))
-        f->stored_paper = stored;
+    enum gz_err e = received_decision_read(&shelf, stored, SCANS_ARE_RECOGNISED, &paper);
+    if (e == GZ_OK && stored->filing_id != 0 && paper.text.n > 0) e = check_court_pdf(f, &paper);
+    /* A paper that is only doubted stays unseen, so that it is still held against the entry. */
+    if (e == GZ_MISSING || paper.needs_reason) return GZ_OK;
+    if (e != GZ_MALFORMED) {
+        TRY(e);
+        TRY(claim_beside_paper_read(&f->beside, &paper));
+        if (f->stored_paper == NULL || paper_form_is_readable(&f->beside.form))
+            f->stored_paper = stored;
+    }
     return buf_add_all(&f->papers_seen, f->papers_seen.n == 0 ? "" : " ", stored->key);
 }
 

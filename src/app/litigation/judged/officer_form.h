@@ -9,13 +9,21 @@ struct officer_form {
     const struct decided_suit_context *suit;
     struct memory_pool                 pool;
     struct claim_beside_paper          beside;
-    json_t                            *earlier, *statement, *initial_values;
+    json_t                            *earlier, *statement, *initial_values, *notes;
     /* The stored paper that stands beside the form, or NULL. */
     const struct received_decision    *stored_paper;
     /* The keys of the stored papers that were looked at, separated by spaces. */
     struct buf                         papers_seen;
 };
 void officer_form_fini(struct officer_form *f); /* Use with DEFER. */
+
+/* Returns what the paper of the suit's decision must be, without a reason. */
+struct expected_paper officer_form_expected_paper(const struct decided_suit_context *s,
+                                                  enum decision_document_kind        kind);
+/* Appends the keys of the papers that the bank holds, each followed by a space. The officer's own
+ * uploads are left out, because the page makes them after it has got these names. */
+enum gz_err officer_form_add_paper_names(const struct decided_suit_context *s, const char *officer,
+                                         struct buf *out);
 
 /* Opens the suit's form beside its first readable paper: the court's PDF, the checked upload
  * (which may be NULL), or a stored scan. `out` must be zeroed. GZ_BUSY, with *why: a paper cannot

@@ -399,6 +399,55 @@ static void a_file_sent_with_a_released_request_is_read(void **state)
     assert_proposed(&d, "principal", "20000.00");
 }
 
+static void orders_that_break_off_still_contradict_a_statement(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    court_sends(&d, JUDGMENT(PAYS("20000")));
+    take_step(&d, enter_judgment_granting_full_claim, "{'days':'10'}");
+    assert_stage(&d, "check_label", "未经比对");
+    assert_int_equal(stop_of(&d), STOP_PAPER_CONTRADICTS);
+}
+
+/* Returns the confirmation of a page that is opened now. */
+static json_t *confirmation(struct judged_desk *d)
+{
+    DEFER(json_unref) json_t *stage = judgment_stage(d);
+    const json_t *with = json_object_get(json_array_get(json_object_get(stage, "acts"), 0), "with");
+    return json_sprintf("{" NEW ",'papers':'%s'}", json_member_str(with, "papers"));
+}
+
+static void a_confirmation_is_outdated_by_another_persons_paper(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    DEFER(json_unref) json_t                  *early = confirmation(&d);
+    court_sends(&d, "示范县人民法院");
+    assert_int_equal(try_step(&d, enter_judgment, json_string_value(early)), GZ_CONFLICT);
+    assert_non_null(strstr(d.why, "文书在页面打开后有变更"));
+    DEFER(json_unref) json_t *later = confirmation(&d);
+    assert_ok(try_with_paper(&d, enter_decision_paper, SMALL));
+    d.officer.name[0] = 'x';
+    assert_int_equal(try_step(&d, enter_judgment, json_string_value(later)), GZ_CONFLICT);
+    d.officer.name[0] = 'y';
+    take_step(&d, enter_judgment, json_string_value(later));
+}
+
+static void a_wrong_paper_from_the_court_proposes_nothing(void **state)
+{
+    static const char *const wrong[][2] = {
+        {PAPER("民事判决书", "（2025）鲁9902民初13号", PAYS("20000") FEE), "本案的案号是"},
+        {PAPER("民事裁定书", NUMBER, PAYS("20000") FEE), "不是"}};
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    for (size_t i = 0; i < COUNT_OF(wrong); i++) {
+        court_sends(&d, wrong[i][0]);
+        DEFER(json_unref) json_t *form = page_form(&d, "{}");
+        assert_false(shows(form, "20000"));
+        assert_true(shows(json_path_get(form, "paper_form/notes"), wrong[i][1]));
+    }
+    take_step(&d, enter_judgment, "{" NEW ",'days':'10','fee':'0'}");
+    assert_stage(&d, "check_label", "未经比对");
+    assert_int_equal(stop_of(&d), STOP_NONE);
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
@@ -415,6 +464,9 @@ int main(int argc, char **argv)
         INSTALLED_TEST(unknown_days_are_asked_for_and_are_not_zero),
         INSTALLED_TEST(a_statement_is_not_green_and_a_later_paper_is_held_against_it),
         INSTALLED_TEST(an_old_entry_that_its_paper_contradicts_is_listed_unless_it_is_paid),
+        INSTALLED_TEST(orders_that_break_off_still_contradict_a_statement),
+        INSTALLED_TEST(a_confirmation_is_outdated_by_another_persons_paper),
+        INSTALLED_TEST(a_wrong_paper_from_the_court_proposes_nothing),
         INSTALLED_TEST(every_way_in_checks_the_heading),
         INSTALLED_TEST(a_file_sent_with_a_released_request_is_read)};
     assert(argc > 1);
