@@ -385,6 +385,40 @@ def check_late_results(s, sums):
     s.expect("as does striking an earlier correcting ruling", **sums)
 
 
+def order_to_pay(s, days, penalty):
+    return (f"{s.defendant_details(s.other)['name']}于本判决生效后{days}日内"
+            f"归还原告本金9000元、罚息{penalty}元")
+
+
+def check_changed_form(s):
+    route = f"{s.case}/operative"
+
+    def confirm(**typed):
+        form = s.judge.ask(route)
+        known = {f["key"]: f["known"] for f in form["fields"]
+                 if "known" in f and not f.get("is_superseded")}
+        return s.judge.send(route, known | {"beside_paper": "1", **typed})
+
+    paper = make_court_pdf([
+        "云汀市中级人民法院", "民事判决书", SECOND, f"上诉人：{s.name}，男。", "判决如下：",
+        "一、维持原判第二项；", f"二、变更原判第一项为：{order_to_pay(s, '三十', 1)}。",
+        "本判决为终审判决。"])
+    said = s.try_add_docket_entry(s.above, "appeal_decision", paper, result="changed")
+    assert said[0] == 200, said
+    s.serve("final_served")
+    days = ("court_day", "bank_day", "party_day", "phone_day")
+    s.expect("a changed judgment has no day to pay until its days are known", **dict.fromkeys(days))
+    said = [confirm(penalty="10"), confirm()]
+    check("its form joins both papers, and refuses another figure",
+          [status for status, _ in said] == [400, 200], said)
+    s.expect("the right figures need one confirmation", party_sum="9001.00", court_day="2027-01-29")
+    s.add_docket_entry("correcting_ruling", make_court_pdf(
+        ["裁定如下：", "“本金9000元”补正为“本金8000元”。"]))
+    said = [confirm(principal="9000", reason="补正"), confirm(reason="补正")]
+    check("and so do those of a ruling", [status for status, _ in said] == [400, 200], said)
+    s.expect("which keeps the days", party_sum="8001.00", court_day="2027-01-29")
+
+
 def check_retrial(s):
     def register(number, result="ordinary"):
         return s.try_add_docket_entry(s.clerk, "accepted", result=result, case_number=number)[0]
@@ -405,12 +439,16 @@ def check_retrial(s):
     s.report("程序转换", procedure="普通程序", number=RETRIAL)
     s.visitor = s.sign_in_party(s.him, s.defendant_details(s.him)["number"])
     check("the case system can report it, and the old one still signs in", numbers() == {RETRIAL})
-    s.decide("重审以后还钱。")
+    s.add_docket_entry("decision", make_court_pdf([
+        "判决如下：", f"一、{order_to_pay(s, '十', 2)}；",
+        f"二、被告{s.name}对上述债务承担连带清偿责任。",
+        f"案件受理费50元，由{s.defendant_details(s.other)['name']}负担。", "如不服本判决，可以上诉。",
+    ]), result="judgment", reason="当庭宣判")
     s.serve("final_served")
     s.expect("the retrial's judgment starts afresh", **NO_SUMS, court="judged", bank="judged",
              party="judged", bank_appeal=None, bank_rights={"limitation"})
     s.serve("decision_served")
-    sums = s.confirm(penalty="2")
+    sums = s.confirm(penalty="2", not_due="0")
     s.expect("and has its own sums and periods", **sums, party="may_appeal",
              bank_appeal="2027-01-14")
     check("both sides can appeal against it", s.bank_may_appeal()
@@ -439,6 +477,7 @@ def main():
         check_new_parts(s)
         check_late_results(s, sums)
         check_retrial(s)
+        check_changed_form(s)
     check.finish()
 
 

@@ -2,7 +2,7 @@
  * values from the paper alone, and asks about each contradicted value and each unread sentence. */
 #pragma once
 #include "app/form/operative_part_form.h"
-#include "litigation/judged/decision_reading.h"
+#include "litigation/judged/standing_orders.h"
 
 /* What was claimed. Its sums are never proposed, except as the split of an equal lump sum. */
 struct paper_claim {
@@ -32,6 +32,10 @@ struct paper_form {
     const json_t                     *statement;
     const char                       *statement_label;
     const json_t                     *notes; /* sentences that stand above the fields */
+    /* After a correcting ruling or a changed judgment: the papers from which `reading` was made,
+     * and the answers of the part that they amend. Those fill the unread fields that are kept. */
+    const struct standing_orders     *standing;
+    const json_t                     *amended;
 };
 
 bool    paper_form_is_readable(const struct paper_form *f);

@@ -204,6 +204,14 @@ static bool exceeds_claim(const struct comparison *c, const struct paper_field *
     return !is_counted_further && all_interest(c->typed->sums) > all_interest(claim->sums);
 }
 
+/* An unread sum of a changed judgment must stand in one of the two papers. */
+static bool is_in_neither_paper(const struct comparison *c, const struct paper_field *field)
+{
+    const int source = field->rule->source;
+    return c->f->standing != NULL && field->read.state == READING_EMPTY && source <= READ_COSTS &&
+           standing_orders_lack(c->f->standing, sum_of(c->typed->sums, source));
+}
+
 struct paper_remark paper_form_remark(const struct paper_form *f, const struct paper_field *field,
                                       enum paper_remark_kind kind, struct memory_pool *pool)
 {
@@ -238,7 +246,8 @@ struct paper_doubts paper_form_doubts(const struct paper_form     *f,
     pool->has_failed |= typed_answers == NULL || read_answers == NULL;
     POOL_EACH(field, fields) {
         const bool exceeds = exceeds_claim(&c, field);
-        const bool differs = !exceeds && is_contradicted(&c, field);
+        const bool differs =
+            !exceeds && (is_contradicted(&c, field) || is_in_neither_paper(&c, field));
         if (!exceeds && !differs && !exceeds_claimed_rate(&c, field)) continue;
         const enum paper_remark_kind kind = differs ? REMARK_CONTRADICTED : REMARK_EXCEEDS;
         struct paper_doubt           doubt = {*field, paper_form_remark(f, field, kind, pool),

@@ -169,6 +169,27 @@ static json_t *propose_from_paper(const struct paper_form *f, struct memory_pool
     return json_incref(known);
 }
 
+bool paper_form_keeps(const struct paper_form *f, const struct paper_field *field)
+{
+    if (f->amended == NULL || !paper_form_is_readable(f)) return false;
+    if (field->rule == NULL || field->read.state != READING_EMPTY) return false;
+    /* 其他判项 may hold an order on any topic. */
+    if (strcmp(field->key, "other") == 0) return f->standing->changed_topics == 0;
+    return standing_orders_keep(f->standing, field->read.field, field->read.number);
+}
+
+static enum gz_err add_kept_answers(const struct paper_form *f, json_t *known,
+                                    struct memory_pool *pool)
+{
+    const struct paper_fields fields = paper_form_fields(f, pool);
+    POOL_EACH(field, fields) {
+        json_t *answer = json_object_get(f->amended, field->key);
+        if (answer != NULL && paper_form_keeps(f, field))
+            TRY(json_put(known, field->key, json_deep_copy(answer)));
+    }
+    return pool_check_for_failed_allocation(pool);
+}
+
 json_t *paper_form_propose(const struct paper_form *f)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
@@ -176,7 +197,7 @@ json_t *paper_form_propose(const struct paper_form *f)
     if (!paper_form_is_readable(f))
         return f->statement == NULL ? json_object() : json_deep_copy(f->statement);
     DEFER(json_unref) json_t *known = propose_from_paper(f, &pool);
-    return pool_check_for_failed_allocation(&pool) == GZ_OK ? json_incref(known) : NULL;
+    return known != NULL && add_kept_answers(f, known, &pool) == GZ_OK ? json_incref(known) : NULL;
 }
 
 /* --- the paper's words ------------------------------------------------------------------------ */

@@ -45,6 +45,9 @@ json_t *paper_form_answers(const struct paper_form *f, const struct operative_pa
 /* An answer without content: absent, empty or a sum of 0. */
 bool    paper_form_is_blank(const json_t *answer);
 
+/* Whether the field has the amended part's answer, because the later papers leave it alone. */
+bool paper_form_keeps(const struct paper_form *f, const struct paper_field *field);
+
 /* Joins adjoining words, which the reader cites one by one. */
 struct reading_spans paper_form_words(const struct paper_field *field, struct memory_pool *pool);
 /* Returns the unread sentences. The last one takes in all beyond PAPER_SENTENCES_MAX. */

@@ -18,13 +18,22 @@ static const char *describe_paper(const struct paper_form *f)
                : "文书主文有未读出的句子：请补填空白的栏目，并逐句说明";
 }
 
+static json_t *notes_json(const struct paper_form *f)
+{
+    DEFER(buf_fini) struct buf note = {0};
+    DEFER(json_unref) json_t  *notes = f->notes == NULL ? json_array() : json_deep_copy(f->notes);
+    if (f->standing != NULL && standing_orders_describe(f->standing, &note) == GZ_OK && note.n > 0)
+        json_array_append_new(notes, json_of_bytes(buf_bytes(&note)));
+    return json_array_size(notes) == 0 ? NULL : json_incref(notes);
+}
+
 /* --- the fields ------------------------------------------------------------------------------- */
 
 static const char *state_code(const struct paper_form *f, const struct paper_field *field)
 {
     static const char *const codes[] = {"empty", "read", "silent"};
     if (f->is_equal) return "equal";
-    return f->earlier != NULL ? "earlier" : codes[field->read.state];
+    return f->earlier != NULL || paper_form_keeps(f, field) ? "earlier" : codes[field->read.state];
 }
 
 static bool is_folded(const struct paper_form *f, const struct paper_field *field,
@@ -165,7 +174,7 @@ json_t *paper_form_json(const struct paper_form *f, const struct form *form,
     json_t *json = JSON_OBJECT_OF(
         PUT("state", f->is_equal ? "equal" : state), PUT("says", describe_paper(f)),
         PUT_IF(f->is_recognised, "is_recognised", json_true()),
-        PUT_IF(is_stated, "statement", f->statement_label), PUT_IF_ANY("notes", f->notes),
+        PUT_IF(is_stated, "statement", f->statement_label), PUT_IF_ANY("notes", notes_json(f)),
         PUT("orders", orders_json(f, fields, sentences)),
         PUT("fields", fields_json(f, form, fields, &pool)),
         PUT("reasons", reasons_json(form, doubts)), PUT("sentences", sentences_json(f, sentences)),

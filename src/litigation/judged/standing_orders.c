@@ -1,9 +1,13 @@
 #include "litigation/judged/standing_orders.h"
 
+#include <limits.h>
+
 #include "base/text.h"
 #include "litigation/judged/corrected_orders.h"
+#include "litigation/judged/orders_phrases.h"
 
-#define NO_FIRST_ORDERS "一审判决的主文未能读出，请对照一审判决书核对。"
+#define NAMES_FIRST_INSTANCE U"[一|原]审|一、二审"
+#define NO_FIRST_ORDERS      "一审判决的主文未能读出，请对照一审判决书核对。"
 
 /* --- joining texts ---------------------------------------------------------------------------- */
 
@@ -145,7 +149,7 @@ static void add_closing(const struct review *r, struct joined_text *text)
         const struct orders_symbols sentence = numbered_orders_take_sentence(&rest);
         const struct bytes          words = orders_symbols_text(sentence, r->appeal.orders);
         const bool is_notice = orders_symbols_contain(sentence, U"民事诉讼法");
-        const bool names_first = orders_symbols_contain(sentence, U"[一|原]审|一、二审");
+        const bool names_first = orders_symbols_contain(sentence, NAMES_FIRST_INSTANCE);
         const bool names_second = orders_symbols_contain(sentence, U"二审");
         if (names_first || names_second) is_of_first = !names_second;
         has_first_fee |= names_first;
@@ -156,6 +160,60 @@ static void add_closing(const struct review *r, struct joined_text *text)
     if (!has_first_fee)
         add_sentence(text, orders_symbols_text(r->first.split.closing, r->first.orders));
 }
+
+/* --- what the appeal has left alone ----------------------------------------------------------- */
+
+static void note_changed_words(struct orders_symbols words, struct memory_pool *pool,
+                               struct standing_orders *out)
+{
+    const struct orders_phrases phrases = orders_phrases_make(words, pool);
+    POOL_EACH(phrase, phrases) out->changed_topics |= 1U << phrase->topic;
+    if (orders_symbols_contain(words, U"c|抵押|质押|担保|受偿"))
+        out->changed_topics |= 1U << TOPIC_SECURITY;
+    POOL_EACH(symbol, words)
+        if (symbol->code == SYMBOL_DEFENDANTS)
+            out->changed_defendants |= symbol->value == 0 ? -1 : symbol->value;
+}
+
+static void note_changes(const struct review *r, struct memory_pool *pool,
+                         struct standing_orders *out)
+{
+    bool is_clear = out->fates_n > 0;
+    for (size_t i = 0; i < out->fates_n; i++) {
+        if (out->fates[i] != ORDER_KEPT)
+            note_changed_words(r->first.split.items[i].words, pool, out);
+        is_clear &= out->fates[i] != ORDER_UNCLEAR;
+    }
+    for (size_t i = 0; i < r->appeal.split.n; i++) {
+        const struct appeal_item *item = &r->items[i];
+        const bool                is_own = item->kind == APPEAL_ITEM_ORDERS;
+        note_changed_words(is_own ? r->appeal.split.items[i].words : item->words, pool, out);
+        is_clear &= item->kind != APPEAL_ITEM_REVIEWS || names_only_known_items(r, item);
+    }
+    if (orders_symbols_contain(r->appeal.split.closing, NAMES_FIRST_INSTANCE))
+        out->changed_topics |= 1U << TOPIC_FEE;
+    if (!is_clear) out->changed_topics = UINT_MAX;
+}
+
+bool standing_orders_keep(const struct standing_orders *orders, enum reading_field field,
+                          int number)
+{
+    enum sentence_topic topic = field <= READ_LATE_RATE ? TOPIC_PAYMENT : TOPIC_SECURITY;
+    if (field >= READ_FEE_TOTAL && field <= READ_FEE_TO_BANK) topic = TOPIC_FEE;
+    const bool is_named = field == READ_LIABILITY && number >= 1 &&
+                          number <= READING_DEFENDANTS_MAX &&
+                          (orders->changed_defendants >> (number - 1) & 1) != 0;
+    return (orders->changed_topics >> topic & 1) == 0 && !is_named;
+}
+
+bool standing_orders_lack(const struct standing_orders *orders, int64_t amount_fen)
+{
+    POOL_EACH(amount, orders->amounts)
+        if (*amount == amount_fen) return false;
+    return orders->amounts.n > 0 && amount_fen != 0;
+}
+
+/* --- reading ---------------------------------------------------------------------------------- */
 
 static struct judgment_text split_judgment(struct bytes orders, const struct reading_case *c,
                                            struct memory_pool *pool, struct paper_amounts *amounts)
@@ -184,6 +242,7 @@ static enum gz_err read_changed(const struct bytes *orders, const struct reading
         add_closing(&r, &text);
     }
     TRY(text.failure);
+    note_changes(&r, pool, out);
     out->reading.orders = bytes_str(pool_copy_string(pool, buf_bytes(&text.read)));
     TRY(decision_reading_read_orders(c, pool, &out->reading));
     out->reading.orders = bytes_str(pool_copy_string(pool, buf_bytes(&text.shown)));
@@ -194,9 +253,9 @@ enum gz_err standing_orders_read(const struct standing_papers *papers, const str
                                  struct memory_pool *pool, struct standing_orders *out)
 {
     struct decision_reading appeal = {0};
-    *out = (struct standing_orders){0};
+    *out = (struct standing_orders){.has_rulings = papers->rulings.n > 0};
     TRY(decision_reading_make(papers->first, c, pool, &out->reading));
-    if (!papers->is_changed && papers->rulings_n == 0) return GZ_OK;
+    if (!standing_papers_are_several(papers)) return GZ_OK;
     struct bytes orders[] = {out->reading.orders, {0}};
     if (papers->is_changed) {
         TRY(decision_reading_make(papers->appeal, c, pool, &appeal));
@@ -208,10 +267,15 @@ enum gz_err standing_orders_read(const struct standing_papers *papers, const str
         appeal.heading, .part = operative_part_make_empty(appeal.part.document_kind)};
     if (orders[0].n > READING_ORDERS_MAX) orders[0].n = 0;
     if (appeal.orders.n == 0 || appeal.orders.n > READING_ORDERS_MAX) return GZ_OK;
-    for (size_t i = 0; i < papers->rulings_n; i++)
-        if (!corrected_orders_apply(papers->rulings[i], c, orders, COUNT_OF(orders), pool))
+    POOL_EACH(ruling, papers->rulings)
+        if (!corrected_orders_apply(*ruling, c, orders, COUNT_OF(orders), pool))
             return pool_check_for_failed_allocation(pool);
-    if (papers->is_changed) return read_changed(orders, c, pool, out);
+    if (papers->is_changed) {
+        const struct awarded_sums s = papers->first_sums;
+        const int64_t sums[] = {s.principal, s.interest, s.penalty, s.compound, s.damages, s.costs};
+        for (size_t i = 0; i < COUNT_OF(sums); i++) POOL_APPEND(pool, out->amounts, &sums[i]);
+        return read_changed(orders, c, pool, out);
+    }
     out->reading.orders = orders[0];
     return decision_reading_read_orders(c, pool, &out->reading);
 }
@@ -227,5 +291,9 @@ enum gz_err standing_orders_describe(const struct standing_orders *orders, struc
         TRY(buf_add_all(out, i == 0 ? "一审判决第 " : "，第 ", text_of_u64(i + 1, number), " 项",
                         labels[orders->fates[i]]));
     }
-    return orders->fates_n == 0 ? GZ_OK : buf_add_str(out, "。");
+    if (orders->fates_n > 0) TRY(buf_add_str(out, "。所列主文由两份判决合成。"));
+    if (!orders->has_rulings) return GZ_OK;
+    return buf_add_str(out, orders->reading.orders.n > 0
+                                ? "所列主文已按补正裁定更正。"
+                                : "未能按补正裁定读出主文：请对照文书和裁定，按补正后的内容填写。");
 }

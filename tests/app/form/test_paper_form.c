@@ -378,6 +378,50 @@ static void the_bearers_of_no_fee_contradict_nothing(void **state)
     assert_refused(&court, "{" NEW ",'fee_bearers':'各被告'}", "诉讼费的负担人与文书不同");
 }
 
+/* The first judgment has this order in words that the reader does not know. */
+#define OWN_WORDS "二、周明远就前述欠款与借款人一体担责。"
+
+static void open_changed(struct desk *d, struct standing_orders *standing, const char *orders)
+{
+    DEFER(form_fini) struct form form = {0};
+    char                         appeal[1024];
+    (void)snprintf(appeal, sizeof appeal, "判决如下：\n%s\n本判决为终审判决。", orders);
+    const struct standing_papers papers = {
+        bytes_str("判决如下：\n" PAYS INTEREST LATER OWN_WORDS FEE "\n如不服本判决，可以上诉。"),
+        true, .appeal = bytes_str(appeal)};
+    DEFER(json_unref)
+    json_t *first = read_quoted("{'principal':'90000.00','penalty':'3195.00','days':'30',"
+                                "'liable.2':'还款','liable.4':'连带责任'}");
+    open_form(d, "", court_fees);
+    assert_ok(standing_orders_read(&papers, &names, &d->pool, standing));
+    d->paper.reading = &standing->reading;
+    d->paper.standing = standing;
+    d->paper.amended = first;
+    json_decref(d->known);
+    d->definition.initial_values = d->known = paper_form_propose(&d->paper);
+    d->paper.amended = NULL;
+}
+
+static void a_changed_judgment_keeps_only_what_the_appeal_leaves_alone(void **state)
+{
+#define ANSWERS "'runs':'不再计息','days':'30','sentence.1':'held','sentence.2':'held'"
+    DEFER(desk_fini) struct desk lowered = {0}, halved = {0};
+    struct standing_orders       orders, other_orders;
+    (void)state;
+    open_changed(&halved, &other_orders,
+                 "一、维持原判第一项；二、变更原判第二项为：周明远酌担一半。");
+    assert_has(halved.known, "{'days':'30','liable.4':null}");
+
+    open_changed(&lowered, &orders,
+                 "一、变更原判第一项为：林晓岚酌还示范银行八万元，酌付罚息一项计2000元；"
+                 "二、维持原判第二项。");
+    assert_has(lowered.known, "{'principal':null,'days':null,'liable.4':'连带责任'}");
+#define TYPED                                                                                      \
+    NEW "," ANSWERS ",'liable.2':'还款','principal':'80000','interest':'0','compound':'0',"
+    assert_refused(&lowered, "{" TYPED "'costs':'0','penalty':'200'}", "罚息与文书不同");
+    assert_confirmed(&lowered, "{" TYPED "'costs':'0','penalty':'2000'}", 2);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -386,6 +430,7 @@ int main(void)
         cmocka_unit_test(both_sides_have_the_same_defaults),
         cmocka_unit_test(an_unread_sentence_needs_one_of_three_answers),
         cmocka_unit_test(a_released_request_is_accepted_and_stops_the_sum),
+        cmocka_unit_test(a_changed_judgment_keeps_only_what_the_appeal_leaves_alone),
         cmocka_unit_test(a_statement_fills_the_form_only_without_text),
         cmocka_unit_test(only_a_paper_that_bears_a_statement_out_makes_it_checked),
         cmocka_unit_test(a_dismissal_of_the_rest_frees_an_unnamed_guarantor),

@@ -60,9 +60,9 @@ static size_t differs(const char *first, const char *appeal, const char *ruling,
                    appeal == NULL ? "" : appeal);
     (void)snprintf(third, sizeof third, "民事裁定书\n裁定如下：\n%s\n审判员　钟衡\n",
                    ruling == NULL ? "" : ruling);
-    const struct bytes           text = bytes_str(third);
+    struct bytes                 text = bytes_str(third);
     const struct standing_papers papers = {bytes_str(first), appeal != NULL, bytes_str(second),
-                                           &text, ruling != NULL};
+                                           .rulings = {&text, ruling != NULL}};
     assert_ok(standing_orders_read(&papers, &names, &pool, &s));
     describe(&s, found);
     if (strcmp(found, right) == 0) return 0;

@@ -22,6 +22,7 @@
 #include "host/json_ref.h"
 #include "host/json_text.h"
 #include "litigation/case/settlement_request_replies.h"
+#include "litigation/correcting_ruling.h"
 #include "litigation/judged/paper_orders.h"
 #include "litigation/loan_event.h"
 #include "store/court/status_webhook_queue.h"
@@ -33,6 +34,8 @@ enum { REASON_MAX = 200 /* the most characters in a judge's reason */ };
 void decision_document_fini(struct decision_document *p)
 {
     wiped_buf_fini(&p->text);
+    case_operative_part_fini(&p->first);
+    pool_fini(&p->pool);
 }
 
 static enum gz_err recognise_scan(struct bytes pdf, struct decision_document *out)
@@ -75,6 +78,43 @@ static enum decision_document_kind classify_judgment_or_settlement(
     return e->result == RESULT_MEDIATION ? DECIDED_BY_SETTLEMENT : DECIDED_BY_JUDGMENT;
 }
 
+/* Gives the text of a further paper, in the pool of the decision. */
+static enum gz_err read_further_paper(const struct decoded_suit *c, const char *hash,
+                                      struct decision_document *decision, struct bytes *out)
+{
+    DEFER(wiped_buf_fini) struct buf                       pdf = {0};
+    DEFER(decision_document_fini) struct decision_document paper = {0};
+    const enum gz_err e = case_docket_file_read(c, hash, SIZE_MAX, &pdf);
+    if (e != GZ_MISSING) TRY(e);
+    TRY(decision_document_from_pdf(DECIDED_BY_UNKNOWN, (struct date){0}, buf_bytes(&pdf), &paper));
+    decision->papers.is_recognised |= paper.is_recognised;
+    *out = bytes_str(pool_copy_string(&decision->pool, buf_bytes(&paper.text)));
+    return GZ_OK;
+}
+
+static enum gz_err load_further_papers(const struct decoded_suit   *c,
+                                       const struct case_decisions *list,
+                                       struct decision_document    *out)
+{
+    struct standing_papers *papers = &out->papers;
+    papers->is_changed = list->result == RESULT_CHANGED;
+    *(papers->is_changed ? &papers->appeal : &papers->first) = buf_bytes(&out->text);
+    if (papers->is_changed) {
+        TRY(read_further_paper(c, docket_entry_file_hash(list->first.paper), out, &papers->first));
+        TRY(case_operative_part_read(c, list->first.operative_part_entry, &out->first));
+        papers->first_sums = out->first.part.sums;
+    }
+    const struct correcting_rulings rulings =
+        correcting_ruling_list(&c->status.progress.docket, &out->pool);
+    POOL_EACH(ruling, rulings) {
+        struct bytes text = {0};
+        if (!standing_papers_need_ruling(papers, ruling->on, out->decided_on)) continue;
+        TRY(read_further_paper(c, ruling->pdf_hash, out, &text));
+        POOL_APPEND(&out->pool, papers->rulings, &text);
+    }
+    return pool_check_for_failed_allocation(&out->pool);
+}
+
 enum gz_err decision_document_load_from_case(const struct decoded_suit  *c,
                                              enum decision_document_kind wanted,
                                              struct decision_document *out, struct buf *why)
@@ -91,11 +131,10 @@ enum gz_err decision_document_load_from_case(const struct decoded_suit  *c,
     if (obstacle != NULL) return refuse(why, GZ_CONFLICT, obstacle);
     const enum gz_err e = case_docket_file_read(c, docket_entry_file_hash(paper), SIZE_MAX, &pdf);
     if (e != GZ_MISSING) TRY(e);
-    if (d.correction != NULL) out->correction = d.correction->file_hash;
     out->replaces_operative_part = d.operative_part_entry != NULL;
-    return decision_document_from_pdf(classify_judgment_or_settlement(d, wanted),
-                                      docket_entry_event_date(d.newest_entry), buf_bytes(&pdf),
-                                      out);
+    TRY(decision_document_from_pdf(classify_judgment_or_settlement(d, wanted),
+                                   docket_entry_event_date(d.newest_entry), buf_bytes(&pdf), out));
+    return load_further_papers(c, &list, out);
 }
 
 /* --- building the form in which a judge confirms the operative part --------------------------- */
@@ -115,18 +154,16 @@ static void add_judge_justification_fields(struct form *form, const struct decod
     paper_check_declare_fields(form, decision->text.n == 0 && !decision->is_draft);
 }
 
-/* After a correcting ruling the first paper alone proves nothing, so the judge reads both. */
 static void begin_check(const struct case_with_defendants *c,
                         const struct decision_document *decision, struct memory_pool *pool,
                         struct paper_check *out)
 {
     const struct operative_part_form paper = {
         decision->kind, .decided_on = days_since_1970_or_zero(decision->decided_on)};
-    paper_check_init(out, c, paper,
-                     decision->correction == NULL ? buf_bytes(&decision->text) : (struct bytes){0},
-                     pool);
+    paper_check_init(out, c, paper, buf_bytes(&decision->text), pool);
+    if (standing_papers_are_several(&decision->papers)) out->papers = &decision->papers;
     out->paper.has_paper = decision->sm3[0] != 0;
-    out->paper.is_recognised = decision->is_recognised;
+    out->paper.is_recognised = decision->is_recognised || decision->papers.is_recognised;
 }
 
 void prefilled_operative_form_fini(struct prefilled_operative_part_form *o)
@@ -182,6 +219,14 @@ static enum gz_err propose_form_values(const struct case_with_defendants *c,
     return pool_check_for_failed_allocation(&out->pool);
 }
 
+static enum gz_err answers_of_part(const struct operative_part *p, json_t **out)
+{
+    TRY(json_assign_or_fail_if_null(out, operative_part_form_answers(p)));
+    interest_period_form_prefill_undated(p, *out);
+    if (p->day_base == 0) (void)json_object_del(*out, "day_base");
+    return operative_part_form_prefill_ancillary(p, *out);
+}
+
 /* Returns the answers of the draft or the stored part. They are empty if there is neither. */
 static enum gz_err answers_before_reading(const struct case_with_defendants *c,
                                           const struct decision_document    *decision,
@@ -190,10 +235,7 @@ static enum gz_err answers_before_reading(const struct case_with_defendants *c,
     const enum gz_err e = propose_form_values(c, decision, proposed);
     if (e == GZ_MISSING) return json_assign_or_fail_if_null(out, json_object());
     TRY(e);
-    TRY(json_assign_or_fail_if_null(out, operative_part_form_answers(&proposed->part)));
-    interest_period_form_prefill_undated(&proposed->part, *out);
-    if (proposed->part.day_base == 0) (void)json_object_del(*out, "day_base");
-    return operative_part_form_prefill_ancillary(&proposed->part, *out);
+    return answers_of_part(&proposed->part, out);
 }
 
 /* The draft fills the form only if the paper has its text, or as the judge's own statement. A
@@ -207,10 +249,13 @@ static enum gz_err propose_beside_paper(const struct decision_document   *decisi
     TRY(has_draft ? paper_check_compare(&form->check, &proposed->part, NULL)
                   : paper_check_read(&form->check));
     if (paper->is_equal) return json_assign_or_fail_if_null(out, json_incref(draft));
-    const bool is_readable = paper_form_is_readable(paper);
+    const bool           is_readable = paper_form_is_readable(paper);
+    const struct docket *docket = &form->check.court_case->decoded.status.progress.docket;
     if (proposed->stored == NULL) {
         paper->statement = has_draft ? draft : NULL;
         paper->statement_label = "与草稿相同";
+    } else if (is_readable && correcting_ruling_outdates_part(docket)) {
+        paper->amended = draft;
     } else if (!is_readable || strcmp(proposed->part.pdf_hash, decision->sm3) == 0) {
         paper->earlier = draft;
     }
@@ -227,10 +272,12 @@ enum gz_err prefilled_operative_form_build(const struct case_with_defendants    
     DEFER(case_operative_part_fini) struct case_operative_part           proposed = {0};
     DEFER(validated_operative_part_fini) struct validated_operative_part offer = {0};
     DEFER(form_fini) struct form                                         form = {0};
-    DEFER(json_unref) json_t *draft = NULL, *known = NULL;
+    DEFER(json_unref) json_t *draft = NULL, *first = NULL, *known = NULL;
     struct paper_check       *check = &offer.check;
     begin_check(c, decision, &offer.pool, check);
     TRY(answers_before_reading(c, decision, &proposed, &draft));
+    if (decision->first.stored != NULL) TRY(answers_of_part(&decision->first.part, &first));
+    check->paper.amended = first;
     if (!decision->is_draft) TRY(propose_beside_paper(decision, &proposed, draft, &offer, &known));
     check->definition.initial_values = decision->is_draft ? draft : known;
     operative_part_form_declare_fields(&form, &check->definition);
@@ -252,7 +299,7 @@ void validated_operative_part_fini(struct validated_operative_part *p)
 }
 
 /* Answers the ancillary fields for a program that does not know them. The paper goes before the
- * proposal, unless its orders cannot be read or a ruling has corrected them. */
+ * proposal, unless its orders cannot be read or a later paper amends them. */
 static enum gz_err answer_ancillary_fields(const struct case_with_defendants *c,
                                            const struct decision_document    *decision,
                                            json_t                            *answers)
@@ -263,7 +310,7 @@ static enum gz_err answer_ancillary_fields(const struct case_with_defendants *c,
     const struct bytes orders =
         paper_orders_find(buf_bytes(&decision->text), decision->kind, &proposed.pool);
     TRY(pool_check_for_failed_allocation(&proposed.pool));
-    if (orders.n > 0 && decision->correction == NULL)
+    if (orders.n > 0 && !standing_papers_are_several(&decision->papers))
         ancillary_orders_follow_paper(orders, &proposed.part);
     else if (e == GZ_MISSING) return GZ_OK;
     return operative_part_form_prefill_ancillary(&proposed.part, answers);

@@ -16,10 +16,13 @@ struct decision_document {
     /* The decision is an unsealed draft: its text is not compared with the operative part, and the
      * judge need not give a reason. */
     bool is_draft;
-    char sm3[2 * HASH_SIZE + 1]; /* the PDF's hash in hex; "": there is no PDF */
-    const char *correction;      /* the hash of a correcting ruling, or ""; NULL: there is none */
-    struct buf  text;            /* the PDF's text; empty for an unreadable PDF */
-    bool        is_recognised;   /* The text comes from a scan. */
+    char sm3[2 * HASH_SIZE + 1];              /* the PDF's hash in hex; "": there is no PDF */
+    struct buf                 text;          /* the PDF's text; empty for an unreadable PDF */
+    bool                       is_recognised; /* The text comes from a scan. */
+    /* All papers that give the orders, and the part that a changed judgment replaces. */
+    struct standing_papers     papers;
+    struct case_operative_part first;
+    struct memory_pool         pool;
 };
 /* Frees its contents. Use with DEFER. */
 void        decision_document_fini(struct decision_document *p);

@@ -88,11 +88,14 @@ enum gz_err paper_check_read(struct paper_check *check)
 {
     if (check->paper.reading != NULL || check->text.n == 0) return GZ_OK;
     const struct reading_case names = names_in_case(check);
-    struct decision_reading  *reading = pool_alloc(check->pool, sizeof *reading);
-    if (reading == NULL) return GZ_MEMORY;
+    struct standing_orders   *orders = pool_alloc(check->pool, sizeof *orders);
+    if (orders == NULL) return GZ_MEMORY;
     TRY(pool_check_for_failed_allocation(check->pool));
-    TRY(decision_reading_make(check->text, &names, check->pool, reading));
-    check->paper.reading = reading;
+    const struct standing_papers alone = {.first = check->text};
+    TRY(standing_orders_read(check->papers != NULL ? check->papers : &alone, &names, check->pool,
+                             orders));
+    check->paper.standing = orders;
+    check->paper.reading = &orders->reading;
     return GZ_OK;
 }
 
@@ -119,8 +122,10 @@ static bool has_uncalculated_order(const struct paper_check *check, const struct
 enum gz_err paper_check_compare(struct paper_check *check, const struct operative_part *p,
                                 const json_t *request)
 {
-    /* Recognition can turn a different text into an equal one. */
-    const struct bytes text = check->paper.is_recognised ? (struct bytes){0} : check->text;
+    /* Recognition can turn a different text into an equal one, and a corrected text is wrong. */
+    const bool         is_corrected = check->papers != NULL && check->papers->rulings.n > 0;
+    const bool         is_comparable = !check->paper.is_recognised && !is_corrected;
+    const struct bytes text = is_comparable ? check->text : (struct bytes){0};
     TRY(decision_orders_compare(check->court_case, p, text, check->pool, &check->comparison));
     check->paper.is_equal = check->comparison.verdict == ORDERS_EQUAL;
     if (check->paper.is_equal && !has_uncalculated_order(check, p, request)) return GZ_OK;

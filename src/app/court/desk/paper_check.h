@@ -13,6 +13,7 @@ struct paper_check {
     struct paper_claim                 claim;
     struct paper_form                  paper; /* The caller sets has_paper and is_recognised. */
     struct orders_comparison           comparison;
+    const struct standing_papers      *papers; /* The caller sets them if there are several. */
 };
 /* `definition` has the kind of paper and its day, and gets the rest. `text` is the paper's. */
 void        paper_check_init(struct paper_check *check, const struct case_with_defendants *c,

@@ -62,9 +62,12 @@ enum gz_err claim_beside_paper_read(struct claim_beside_paper   *c,
                                       .collateral = collateral,
                                       .collateral_n = things};
     c->form.has_paper = true;
-    c->form.is_recognised = paper->is_recognised;
-    c->form.reading = &c->reading;
-    return decision_reading_make(buf_bytes(&paper->text), &suit, c->pool, &c->reading);
+    c->form.is_recognised = paper->is_recognised || c->further.is_recognised;
+    c->form.standing = &c->standing;
+    c->form.reading = &c->standing.reading;
+    struct standing_papers all = c->further;
+    *(all.is_changed ? &all.appeal : &all.first) = buf_bytes(&paper->text);
+    return standing_orders_read(&all, &suit, c->pool, &c->standing);
 }
 
 struct collateral_priorities claim_beside_paper_priorities(const struct claim_beside_paper *c,

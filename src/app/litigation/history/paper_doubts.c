@@ -85,8 +85,8 @@ static struct operative_part part_as_typed(const struct operative_part     *ente
             numbered.party_number = d->party_position;
             if (strcmp(one->key, d->key) == 0) POOL_APPEND(c->pool, typed.liable, &numbered);
         }
-    if (operative_part_follows_periods(c->reading.part.periods, entered->periods))
-        typed.periods = c->reading.part.periods;
+    if (operative_part_follows_periods(c->standing.reading.part.periods, entered->periods))
+        typed.periods = c->standing.reading.part.periods;
     return typed;
 }
 
@@ -105,6 +105,8 @@ static enum gz_err hold_paper_against_entry(struct paper_inspection     *x,
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     TRY(filed_claim_read(l, &loaded, x->history, &pool, &claim));
     claim_beside_paper_init(&beside, &claim, x->entry->part->document_kind, &pool);
+    const struct decision_shelf shelf = {l->bank, l->db, x->history, x->suit->reference};
+    TRY(received_decision_gather(&shelf, SCANS_STAY_UNREAD, &pool, &beside.further));
     TRY(claim_beside_paper_read(&beside, paper));
     x->is_done = paper_form_is_readable(&beside.form);
     if (!x->is_done) return GZ_OK;
@@ -130,12 +132,12 @@ static enum gz_err inspect_unseen_paper(struct paper_inspection        *x,
     DEFER(decision_paper_fini) struct decision_paper paper = {0};
     struct debt_stop_key                             source;
     (void)snprintf(source.text, sizeof source.text, "%s/%s", x->entry->record, stored->key);
-    struct debt_stop  stop = {STOP_PAPER_CONTRADICTS, x->entry->on, source.text,
-                              .is_from_old_data = x->is_old_entry};
-    const enum gz_err e = received_decision_read(
-        shelf, stored, x->is_old_entry ? SCANS_STAY_UNREAD : SCANS_ARE_RECOGNISED, &paper);
+    struct debt_stop stop = {STOP_PAPER_CONTRADICTS, x->entry->on, source.text,
+                             .is_from_old_data = x->is_old_entry};
+    enum gz_err      e = received_decision_read(
+             shelf, stored, x->is_old_entry ? SCANS_STAY_UNREAD : SCANS_ARE_RECOGNISED, &paper);
     if (e == GZ_MISSING || (e == GZ_OK && paper.text.n == 0)) return GZ_OK;
-    if (e == GZ_OK) return hold_paper_against_entry(x, &paper, stop);
+    if (e == GZ_OK) e = hold_paper_against_entry(x, &paper, stop);
     if (e != GZ_BUSY) return e;
     stop_for_busy_reader(x, stop);
     x->is_done = true;

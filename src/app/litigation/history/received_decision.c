@@ -51,9 +51,17 @@ static void note_paper(struct received_decision paper, struct loan_history *h,
 void received_decision_add_from_docket(const struct suit_as_filed *on_file, struct loan_history *h,
                                        struct suit_in_history *suit)
 {
-    const struct docket       *docket = &on_file->status.progress.docket;
-    const struct docket_entry *decision = case_decisions_read(docket).orders.newest_entry;
+    const struct docket        *docket = &on_file->status.progress.docket;
+    const struct case_decisions list = case_decisions_read(docket);
+    const struct docket_entry  *decision = list.orders.newest_entry;
     if (decision == NULL) return;
+    if (suit->papers == NULL) suit->papers = pool_alloc(&h->pool, sizeof *suit->papers);
+    if (suit->papers != NULL) suit->papers->filing_id = on_file->filing_id;
+    if (list.result == RESULT_CHANGED)
+        note_paper((struct received_decision){docket_entry_file_hash(list.first.paper),
+                                              on_file->filing_id,
+                                              .instance = DECIDED_IN_FIRST_INSTANCE},
+                   h, suit);
     const struct docket_entry *paper =
         docket_find_entry_with_orders_pdf(on_file->status.stored, docket);
     note_paper((struct received_decision){docket_entry_file_hash(paper), on_file->filing_id,
@@ -180,6 +188,57 @@ enum gz_err received_decision_read(const struct decision_shelf    *shelf,
     if (e == GZ_OK || e == GZ_MISSING || e == GZ_MEMORY) return e;
     out->text.n = 0;
     return e == GZ_BUSY || e == GZ_IO ? GZ_BUSY : GZ_OK;
+}
+
+/* Gives the text of the first copy that has one. It stays empty if there is none. */
+static enum gz_err read_any_copy(const struct decision_shelf *shelf,
+                                 struct received_decisions copies, enum scan_treatment scans,
+                                 struct decision_paper *out)
+{
+    POOL_EACH(copy, copies) {
+        if (out->text.n > 0 || copy->key[0] == 0) continue;
+        const enum gz_err e = received_decision_read(shelf, copy, scans, out);
+        if (e != GZ_MISSING) TRY(e);
+    }
+    return GZ_OK;
+}
+
+static struct bytes keep_text(const struct decision_paper *paper, struct memory_pool *pool,
+                              struct standing_papers *papers)
+{
+    papers->is_recognised |= paper->is_recognised;
+    return bytes_str(pool_copy_string(pool, buf_bytes(&paper->text)));
+}
+
+enum gz_err received_decision_gather(const struct decision_shelf *shelf, enum scan_treatment scans,
+                                     struct memory_pool *pool, struct standing_papers *out)
+{
+    const struct loan_history         *h = shelf->history;
+    const struct suit_in_history      *suit = loan_history_suit_by_reference(h, shelf->suit);
+    const struct suit_decision_summary j = suit_summarise_decision(h, shelf->suit);
+    out->is_changed = j.appeal_result == RESULT_CHANGED;
+    if (out->is_changed) {
+        DEFER(decision_paper_fini) struct decision_paper first = {0};
+        TRY(read_any_copy(shelf, received_decision_list(shelf, DECIDED_IN_FIRST_INSTANCE, pool),
+                          scans, &first));
+        out->first = keep_text(&first, pool, out);
+        POOL_EACH(e, suit->entries)
+            if (judgment_entry_is_in_force(e, ENTRY_IS_OPERATIVE_PART) &&
+                e->instance == DECIDED_IN_FIRST_INSTANCE)
+                out->first_sums = e->part->sums;
+    }
+    POOL_EACH(ruling, suit->course.corrections) {
+        DEFER(decision_paper_fini) struct decision_paper paper = {0};
+        const int64_t            filing_id = suit->papers == NULL ? 0 : suit->papers->filing_id;
+        struct received_decision copies[] = {{ruling->pdf_hash, .filing_id = filing_id},
+                                             {.key = ruling->record}};
+        if (!standing_papers_need_ruling(out, ruling->on, j.orders_on)) continue;
+        TRY(read_any_copy(shelf, (struct received_decisions){copies, .n = COUNT_OF(copies)}, scans,
+                          &paper));
+        const struct bytes text = keep_text(&paper, pool, out);
+        POOL_APPEND(pool, out->rulings, &text);
+    }
+    return pool_check_for_failed_allocation(pool);
 }
 
 /* --- checking an uploaded paper --------------------------------------------------------------- */

@@ -5,6 +5,7 @@
 #include "app/litigation/history/manual_loan_events.h"
 #include "app/litigation/history/staff_judgment_entries.h"
 #include "app/litigation/suit/suit_as_filed.h"
+#include "litigation/judged/standing_orders.h"
 
 struct received_decision {
     const char *key;       /* the SM3 of the court's PDF in hex, or the scan's evidence number */
@@ -17,6 +18,7 @@ struct received_decision {
 struct received_decisions {
     struct received_decision *all;
     size_t                    n;
+    int64_t                   filing_id; /* only of a suit's own list: holds the court's PDFs */
 };
 /* A suit, and where its papers are stored. All pointers are borrowed. */
 struct decision_shelf {
@@ -44,6 +46,11 @@ enum scan_treatment { SCANS_ARE_RECOGNISED, SCANS_STAY_UNREAD };
 enum gz_err received_decision_read(const struct decision_shelf    *shelf,
                                    const struct received_decision *stored,
                                    enum scan_treatment scans, struct decision_paper *out);
+
+/* Reads, into the pool, the papers that give the orders together with the decision's own: the
+ * judgment that it has changed, and the correcting rulings. *out must be zeroed. */
+enum gz_err received_decision_gather(const struct decision_shelf *shelf, enum scan_treatment scans,
+                                     struct memory_pool *pool, struct standing_papers *out);
 
 #define RECEIVED_DECISION_REASON_FIELD                                                             \
     {                                                                                              \

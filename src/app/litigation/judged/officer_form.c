@@ -17,6 +17,7 @@
 void officer_form_fini(struct officer_form *f)
 {
     json_decref(f->earlier);
+    json_decref(f->amended);
     json_decref(f->statement);
     json_decref(f->initial_values);
     json_decref(f->notes);
@@ -112,6 +113,7 @@ static enum gz_err find_readable_paper(const struct decision_paper *upload, stru
     const struct decision_shelf     shelf = decided_suit_shelf(f->suit);
     const struct received_decisions papers =
         received_decision_list(&shelf, received_decision_instance(&shelf), &f->pool);
+    TRY(received_decision_gather(&shelf, SCANS_ARE_RECOGNISED, &f->pool, &f->beside.further));
     POOL_EACH(stored, papers)
         if (stored->filing_id != 0) TRY(try_stored_paper(stored, f));
     if (upload != NULL && !paper_form_is_readable(&f->beside.form)) {
@@ -221,7 +223,8 @@ static bool begins_with_paper(const struct officer_form *f)
     const struct decided_suit_context *s = f->suit;
     if (waiting_court_part(f) != NULL) return false;
     return judgment_part_to_correct(s->history, s->reference) == NULL ||
-           debt_stop_has_cause(s->debt->suit, STOP_PAPER_CONTRADICTS);
+           debt_stop_has_cause(s->debt->suit, STOP_PAPER_CONTRADICTS) ||
+           debt_stop_has_cause(s->debt->suit, STOP_CORRECTION);
 }
 
 /* A settlement does not inherit the days of an earlier judgment, nor a changed judgment anything.
@@ -244,6 +247,16 @@ static json_t *earlier_answers(const struct officer_form *f)
     return answers;
 }
 
+/* Returns the answers of the entry that a correcting ruling or a changed judgment amends. */
+static json_t *amended_answers(const struct officer_form *f)
+{
+    const struct decided_suit_context *s = f->suit;
+    const struct judgment_entry       *last =
+        judgment_last_entered_operative_part(s->history, s->reference);
+    if (last == NULL || !standing_papers_are_several(&f->beside.further)) return NULL;
+    return answers_of_part(s, last->stored, last->part, UNNAMED_LEFT_OPEN);
+}
+
 /* --- the suit's form -------------------------------------------------------------------------- */
 
 static void begin_form(const struct decided_suit_context *s, enum decision_document_kind kind,
@@ -259,6 +272,7 @@ static enum gz_err propose_values(struct officer_form *f)
 {
     json_decref(f->initial_values);
     if (f->earlier == NULL) f->beside.form.earlier = f->earlier = earlier_answers(f);
+    if (f->amended == NULL) f->beside.form.amended = f->amended = amended_answers(f);
     f->beside.definition.initial_values = f->initial_values = paper_form_propose(&f->beside.form);
     return f->initial_values == NULL ? GZ_MEMORY : pool_check_for_failed_allocation(&f->pool);
 }

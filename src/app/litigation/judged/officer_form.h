@@ -9,7 +9,7 @@ struct officer_form {
     const struct decided_suit_context *suit;
     struct memory_pool                 pool;
     struct claim_beside_paper          beside;
-    json_t                            *earlier, *statement, *initial_values, *notes;
+    json_t                            *earlier, *amended, *statement, *initial_values, *notes;
     /* The stored paper that stands beside the form, or NULL. */
     const struct received_decision    *stored_paper;
     /* The keys of the stored papers that were looked at, separated by spaces. */

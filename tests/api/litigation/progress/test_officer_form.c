@@ -448,6 +448,56 @@ static void a_wrong_paper_from_the_court_proposes_nothing(void **state)
     assert_int_equal(stop_of(&d), STOP_NONE);
 }
 
+/* The court has sent the first judgment, and then this step with this paper. */
+static void court_amends(const struct judged_desk *d, const json_t *first, const char *step,
+                         const char *text)
+{
+    DEFER(json_unref) json_t *files = store_paper(d, text);
+    DEFER(json_unref)
+    json_t *steps =
+        json_sprintf("%s},%s%s", json_string_value(first), step, json_string_value(files));
+    set_docket(d, json_string_value(steps));
+}
+
+static void the_form_joins_the_first_judgment_and_its_appeal(void **state)
+{
+#define REVIEWS       "一、维持原判第二项；\n二、撤销原判第三项；\n三、变更原判第一项为："
+#define NEW_ORDER     "林晓岚于本判决生效后三十日内归还原告本金90000"
+#define APPEAL_ORDERS REVIEWS NEW_ORDER INTEREST LATER
+    DEFER(judged_desk_fini) struct judged_desk   d = open_judged(state);
+    DEFER(json_unref) json_t                    *first = store_paper(&d, FULL);
+    set_docket(&d, json_string_value(first));
+    take_step(&d, enter_judgment, "{" NEW "}");
+    court_amends(&d, first, "{'code':'appeal_decision','result':'changed','at':" AT("06-03"),
+                 PAPER("民事判决书", "（2025）鲁99民终3号", APPEAL_ORDERS));
+    read_debt(&d);
+    assert_int_equal(d.debt.calculated.pay_by.year, 0);
+    DEFER(json_unref) json_t *form = page_form(&d, "{}");
+    assert_true(shows(form, "第 1 项变更，第 2 项维持，第 3 项撤销"));
+    assert_proposed(&d, "liable.2", "不承担责任");
+    assert_int_equal(try_step(&d, enter_judgment, "{" NEW ",'penalty':'40000'}"), GZ_MALFORMED);
+    take_step(&d, enter_judgment, "{" NEW "}");
+    assert_int_equal(stop_of(&d), STOP_NONE);
+    assert_int_equal(d.debt.owed.principal, 9000000);
+    assert_int_equal(d.debt.owed.costs, 300000);
+    assert_string_equal(iso_date_text_of(d.debt.calculated.pay_by).text, "2025-07-03");
+    assert_string_equal(reviewer_reads(&d), "");
+}
+
+static void the_form_applies_a_correcting_ruling(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    DEFER(json_unref) json_t                  *first = store_paper(&d, FULL);
+    set_docket(&d, json_string_value(first));
+    take_step(&d, enter_judgment, "{" NEW "}");
+    court_amends(&d, first, "{'code':'correcting_ruling','at':" AT("05-12"),
+                 "民事裁定书\n裁定如下：\n“罚息4000元”补正为“罚息3000元”。");
+    assert_proposed(&d, "penalty", "3000.00");
+    assert_int_equal(
+        try_step(&d, enter_judgment, "{" NEW ",'replaces':true,'reason':'未变','penalty':'4000'}"),
+        GZ_MALFORMED);
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
@@ -467,6 +517,8 @@ int main(int argc, char **argv)
         INSTALLED_TEST(orders_that_break_off_still_contradict_a_statement),
         INSTALLED_TEST(a_confirmation_is_outdated_by_another_persons_paper),
         INSTALLED_TEST(a_wrong_paper_from_the_court_proposes_nothing),
+        INSTALLED_TEST(the_form_joins_the_first_judgment_and_its_appeal),
+        INSTALLED_TEST(the_form_applies_a_correcting_ruling),
         INSTALLED_TEST(every_way_in_checks_the_heading),
         INSTALLED_TEST(a_file_sent_with_a_released_request_is_read)};
     assert(argc > 1);
