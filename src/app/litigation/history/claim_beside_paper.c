@@ -18,8 +18,7 @@ void claim_beside_paper_init(struct claim_beside_paper *c, const struct filed_cl
          .hint = "用于估算法院应退还的金额。"},
         {0}};
     const bool is_known = !asked->lacks_complaint && !asked->has_unread_amendment;
-    c->asked = asked;
-    c->pool = pool;
+    *c = (struct claim_beside_paper){.asked = asked, .pool = pool};
     c->definition =
         (struct operative_part_form){kind,
                                      .day_base = asked->days_per_year,
