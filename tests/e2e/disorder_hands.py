@@ -17,6 +17,8 @@ from suit_year_staff import REASON
 TITLES = {"enter_served": "送达", "enter_effective": "生效", "confirm_difference": "差额",
           "hand_in": "起诉"}
 ALL_DUE = "其余各期一并到期"
+# A penalty that differs from the paper, or exceeds the claim, needs a reason of its own.
+WITH_REASON = {"beside_paper": "1", "reason.penalty": "原件如此"}
 
 
 class LateTrial(Trial):
@@ -126,7 +128,8 @@ class Hands:
 
     def type_part(self, life, step):
         self.office.press_judged(life, "judgment", fee=yuan(life.owed_fee), reason=REASON,
-                                 penalty=yuan(life.suit.claim.penalty + SLIPS[step.about]))
+                                 penalty=yuan(life.suit.claim.penalty + SLIPS[step.about]),
+                                 **WITH_REASON)
 
     def type_terms(self, life, _step):
         """The form starts from the plan."""

@@ -505,6 +505,13 @@ class Life(SuedLoan):
         return part == MISCOUNTED and "by the case system" not in self.disorders
 
     @property
+    def has_remark(self):
+        """A slip has the officer's reason, or exceeds the claim without a paper that stops it."""
+        entered = self.parts.entered
+        return (self.parts.seen == self.parts.at_court and entered in (MISCOUNTED, MISTYPED)
+                and not self.has_further_orders(entered))
+
+    @property
     def needs_answer(self):
         """The sum is stopped for more than the court's newer data, which have their own task."""
         parts = self.parts
@@ -654,7 +661,7 @@ class Life(SuedLoan):
         parts, is_decided = self.parts, self.is_decided
         is_entered = is_decided and (self.is_mediation or self.news("decided"))
         return {("officer", "part_due"): is_decided and parts.is_due,
-                ("reviewer", "part_review"): is_decided and parts.is_disputed,
+                ("reviewer", "part_review"): is_decided and (parts.is_disputed or self.has_remark),
                 ("officer", "sum_stopped"): self.needs_answer,
                 ("officer", "settlement_declined"): self.is_backed_out,
                 ("officer", "settlement_kept"): self.state == "kept",

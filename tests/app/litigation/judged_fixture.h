@@ -12,7 +12,8 @@
 #include "host/json_type_conversions.h"
 
 #define SUIT                                                                                       \
-    "{'notes':[{'no':'JJ-1'}],'claim':{'cutoff':'2025-03-01'},'result':{'principal':'100000.00',"  \
+    "{'plaintiff':{'name':'示范银行'},"                                                        \
+    "'notes':[{'no':'JJ-1'}],'claim':{'cutoff':'2025-03-01'},'result':{'principal':'100000.00',"   \
     "'interest':'940.00','penalty':'4000.00','compound':'40.00','costs':'3000.00',"                \
     "'total':'107980.00','notes':[{'principal':'100000.00','interest':'940.00',"                   \
     "'penalty_rate':'5.4','compound_rate':'5.4'}]}}"

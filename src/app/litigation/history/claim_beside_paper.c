@@ -56,7 +56,9 @@ enum gz_err claim_beside_paper_read(struct claim_beside_paper   *c,
     for (size_t i = 0; i < people; i++) names[i] = c->definition.defendants.all[i].name;
     for (size_t i = 0; i < things; i++)
         collateral[i] = (struct reading_collateral){.name = c->definition.collateral.all[i]};
-    const struct reading_case suit = {.defendants = names,
+    const struct reading_case suit = {.plaintiffs = &c->asked->plaintiff,
+                                      .plaintiffs_n = c->asked->plaintiff[0] != 0,
+                                      .defendants = names,
                                       .defendants_n = people,
                                       .collateral = collateral,
                                       .collateral_n = things};

@@ -104,10 +104,15 @@ static void add_repayment(struct dated_sum paid, struct memory_pool *pool, struc
     list->all[at] = paid;
 }
 
+static const json_t *steps_of_claim(const json_t *suit)
+{
+    return json_path_get(suit, "result/steps");
+}
+
 static void read_payments_of_claim(const json_t *suit, struct memory_pool *pool,
                                    struct filed_claim *out)
 {
-    JSON_EACH(step, json_path_get(suit, "result/steps")) {
+    JSON_EACH(step, steps_of_claim(suit)) {
         struct awarded_sums paid = {0};
         read_sums(json_object_get(step, "split"), calculated_sums, &paid);
         if (paid.principal > 0)
@@ -122,7 +127,7 @@ static void read_term_of_claim(const json_t *suit, struct filed_claim *out)
 {
     int32_t first_overdue = 0, end_of_term = 0;
     read_start_of_claim(json_path_get(suit, "claim/notes"), out);
-    JSON_EACH(step, json_path_get(suit, "result/steps")) {
+    JSON_EACH(step, steps_of_claim(suit)) {
         const char   *kind = json_member_str(step, "kind");
         const int32_t from = day_of_member(step, "from"), end = day_of_member(step, "to");
         if (strcmp(kind, "interest") == 0 && end > end_of_term) end_of_term = end;
@@ -291,6 +296,8 @@ enum gz_err filed_claim_read(const struct litigation_context *l, struct loaded_s
         .lacks_complaint = filed.is_unknown || suit_reference_is_entered(s->row->reference),
         .has_own_claims = json_array_size(json_object_get(suit, "own_claims")) > 0,
         .days_to_pay = decided != NULL && decided->has_number ? decided->number : -1};
+    out->plaintiff =
+        pool_copy_string(pool, json_string_bytes(json_path_get(suit, "plaintiff/name")));
     read_sued_parties(history, s->row->reference, suit, pool, out);
     const json_t *complaint = filed.is_unknown ? NULL : suit;
     read_claimed_sums(complaint, out);

@@ -39,6 +39,7 @@ struct filed_claim {
     uint64_t                amended_seq;
     /* Staff added a claim in their own words, which no operative part can be compared with. */
     bool                    has_own_claims;
+    const char             *plaintiff; /* its name; "" if unknown */
     struct {
         struct sued_party *all; /* the parties who are still sued */
         size_t             n;

@@ -13,7 +13,7 @@
     "示范县人民法院\n" title "\n" number                                                           \
     "\n原告：示范银行。\n被告：林晓岚、周建。\n判决如下：\n" orders "\n如不服本判决，可以上诉。"
 #define JUDGMENT(orders) PAPER("民事判决书", NUMBER, orders)
-#define AWARDS           "一、限被告林晓岚于本判决生效后十日内归还原告本金"
+#define AWARDS           "一、限被告林晓岚于本判决生效后十日内归还原告示范银行本金"
 #define INTEREST         "元及截至2025年2月28日的利息940元、罚息4000元、复利40元，"
 #define LATER            "此后的罚息、复利按合同约定计算至付清之日止；\n"
 #define COSTS            "二、被告林晓岚支付原告律师费3000元；\n"
