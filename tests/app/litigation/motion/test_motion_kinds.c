@@ -683,6 +683,34 @@ static void enforcement_asks_for_what_was_judged_less_what_was_paid(void **state
     assert_says(why_stale(x, MOTION_ENFORCEMENT), "已全部履行");
 }
 
+static void nothing_is_enforced_while_the_days_to_pay_are_unknown(void **state)
+{
+    struct sued *x = sued_open(state);
+    court_enters(x, "decision", "2025-04-01", ",'result':'judgment'");
+    court_enters(x, "effective", "2025-04-21", "");
+    x->today = "2025-06-03";
+    enter_judged(x, enter_judgment_granting_full_claim, "{}");
+    assert_refused(x, MOTION_ENFORCEMENT, "履行期限不详");
+}
+
+static void enforcement_is_provisional_while_a_correcting_ruling_is_open(void **state)
+{
+    struct sued *x = sued_open(state);
+    judge_case(x);
+    x->today = "2025-05-06";
+    enter_judged(x, enter_judgment_granting_full_claim, "{}");
+    compose_motion(x, MOTION_ENFORCEMENT, "{}");
+    assert_null(strstr(shown_at(x->text, "notices"), "暂计金额"));
+    court_enters(x, "correcting_ruling", "2025-04-15", "");
+    assert_string_not_equal(why_stale(x, MOTION_ENFORCEMENT), "");
+    compose_motion(x, MOTION_ENFORCEMENT, "{}");
+    assert_says(text_at(x, LETTER), "，以及2025年4月15日作出的补正裁定");
+    assert_says(text_at(x, LETTER), "暂计至2025年4月15日合计");
+    assert_null(strstr(text_at(x, LETTER), "确定应付"));
+    assert_says(shown_at(x->text, "notices"), "补正裁定");
+    assert_says(shown_at(x->text, "notices"), "申请书按暂计金额起草，可能与实际欠款不符。");
+}
+
 static void nothing_is_enforced_against_the_dead_or_for_a_sold_claim(void **state)
 {
     struct sued *x = sued_open(state);
@@ -919,6 +947,8 @@ static void a_shop_and_a_firm_are_named_as_in_the_complaint(void **state)
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
+        SUED_TEST(nothing_is_enforced_while_the_days_to_pay_are_unknown),
+        SUED_TEST(enforcement_is_provisional_while_a_correcting_ruling_is_open),
         SUED_TEST(nothing_is_enforced_against_the_dead_or_for_a_sold_claim),
         SUED_TEST(a_withdrawal_tells_what_becomes_of_rights_and_fee),
         SUED_TEST(a_withdrawal_names_the_fee_that_was_paid_not_the_lowered_one),
