@@ -1,12 +1,19 @@
 /* A request of a defendant opens his case once, and once more for each transaction and its answer.
- */
+ * On the same small court, a paper corrects the step that the case system has reported. */
 #include "api/court/defendant_portal_pages.h"
 #include "app/bank_fixture.h"
+#include "app/court/case_system/court_document_fetch.h"
+#include "app/court/filing/court_paper.h"
 #include "app/court/party/defendant_sign_in.h"
+#include "app/decoded_filing_status.h"
+#include "app/text_pdf.h"
 #include "base/beijing.h"
 #include "call_counts.h"
 #include "host/http_call.h"
 #include "host/json_ref.h"
+#include "litigation/correcting_ruling.h"
+#include "litigation/loan_event.h"
+#include "store/court/court_documents_to_fetch.h"
 #include "store/court/party_sign_in_credentials.h"
 
 #define RECEIPT_ID "01900000-0000-7000-8000-000000000001"
@@ -179,11 +186,125 @@ static void an_unknown_filer_is_not_created(void **state)
     assert_int_equal(open_filer(&v->court, 999), GZ_MISSING);
 }
 
+/* --- a reported step and its paper ------------------------------------------------------------ */
+
+#define REPORTED_AT      "2025-06-03T10:00:00+08:00"
+#define STEP(code, more) "{\"code\":\"" code "\",\"at\":\"2025-05-06T10:00:00+08:00\"" more "}"
+#define JUDGED           STEP("decision", ",\"result\":\"judgment\",\"days\":10")
+#define APPEALED         JUDGED "," STEP("appeal", ",\"party\":2")
+#define RULES(orders)    "民事裁定书\n被告：张三。\n裁定如下：\n" orders
+#define JUDGES(orders)   "民事判决书\n上诉人：张三。\n判决如下：\n" orders
+#define CORRECTS         RULES("判决书中“5000元”补正为“3000元”。")
+#define FREES            JUDGES("一、维持原判第一项、第二项；\n二、撤销原判第三项。")
+
+struct reported_paper {
+    const char *earlier_steps, *code, *text;
+    bool        is_late;
+};
+
+/* Adds the reported step to the suit, with its PDF or with the note that the PDF is missing. */
+static enum gz_err report_step(const struct court_staff_context *d, const struct reported_paper *r,
+                               struct bytes pdf, struct filing_row *suit)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    DEFER(json_unref)
+    json_t *status = filing_status_load(suit), *rule = json_pack("{s:s}", "paper", "other"),
+           *fields = strcmp(r->code, "decision") == 0 ? json_pack("{s:s}", "result", "ruling")
+                                                      : json_pack("{s:i}", "party", 2);
+    DEFER(announced_document_fini)
+    struct announced_court_document paper = {&(struct case_system_config){0}, rule,
+                                             .is_announced = true};
+    struct docket_entry_draft       step = {BY_JUDGE, r->code, d->now, REPORTED_AT,
+                                            .extra_fields = fields};
+    if (!r->is_late) {
+        TRY(buf_add(&paper.content, pdf));
+        TRY(court_paper_read(pdf, &paper.read, &why));
+    }
+    DB_BEGIN(d->db);
+    TRY(announced_document_attach_to_docket_entry(d, &paper, suit, &step, fields));
+    TRY(filing_status_apply_change(suit, status, &step));
+    TRY(filing_row_update(d->db, suit));
+    return db_commit(d->db);
+}
+
+/* Replaces the suit's docket, lets the step and its paper arrive, and gives the new status. */
+static enum gz_err receive(const struct court *c, struct reported_paper r, json_t **status)
+{
+    DEFER(buf_fini) struct buf               pdf = {0}, why = {0};
+    DEFER(filing_row_fini) struct filing_row suit = {0}, changed = {0};
+    struct unfetched_document                owed;
+    DB_SESSION(db, c->records->pool);
+    const struct court_staff_context d = {.court = c, .db = db, .now = clock_now()};
+    text_pdf_make(r.text, &pdf);
+    TRY(filing_row_get_by_id(db, 1, &suit));
+    suit.status.n = 0;
+    TRY(buf_addf(&suit.status, "{\"state\":\"accepted\",\"docket\":[%s]}", r.earlier_steps));
+    TRY(report_step(&d, &r, buf_bytes(&pdf), &suit));
+    if (r.is_late) {
+        TRY(unfetched_document_next_in_suit(db, suit.id, 0, &owed));
+        TRY(missing_court_document_add_from_clerk(
+            &d, &(struct clerk_document_upload){suit.id, owed.id, .pdf = buf_bytes(&pdf)}, &why));
+    }
+    assert_int_equal(unfetched_document_next_in_suit(db, suit.id, 0, &owed), GZ_MISSING);
+    TRY(filing_row_get_by_id(db, suit.id, &changed));
+    *status = filing_status_load(&changed);
+    return GZ_OK;
+}
+
+static size_t count_corrections(void **state, const char *earlier_steps, const char *text)
+{
+    const struct visited_court         *v = *state;
+    DEFER(json_unref) json_t           *status = NULL;
+    DEFER(docket_fini) struct docket    d = {0};
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    assert_ok(receive(&v->court, (struct reported_paper){earlier_steps, "decision", text, true},
+                      &status));
+    assert_ok(docket_decode(status, &d));
+    const struct correcting_rulings rulings = correcting_ruling_list(&d, &pool);
+    POOL_EACH(one, rulings) assert_string_equal(iso_date_text_of(one->on).text, "2025-06-03");
+    return rulings.n;
+}
+
+static void a_ruling_is_a_correction_if_its_late_paper_says_so(void **state)
+{
+    static const char known[] =
+        JUDGED ",{\"code\":\"correcting_ruling\",\"at\":\"" REPORTED_AT "\"}";
+    assert_int_equal(count_corrections(state, JUDGED, CORRECTS), 1);
+    assert_int_equal(count_corrections(state, known, CORRECTS), 1);
+    assert_int_equal(count_corrections(state, JUDGED, RULES("解除对张三账户的冻结。")), 0);
+}
+
+static void assert_withdrawal_gives(void **state, const char *text,
+                                    enum docket_entry_outcome result)
+{
+    const struct visited_court *v = *state;
+    for (int late = 0; late <= 1; late++) {
+        DEFER(json_unref) json_t        *status = NULL;
+        DEFER(docket_fini) struct docket d = {0};
+        assert_ok(receive(&v->court,
+                          (struct reported_paper){APPEALED, "appeal_withdrawn", text, late == 1},
+                          &status));
+        assert_ok(docket_decode(status, &d));
+        assert_int_equal(case_decisions_read(&d).result, result);
+        assert_int_equal(case_decisions_days_to_pay(&d), result == RESULT_ABSENT ? 10 : -1);
+    }
+}
+
+static void a_withdrawal_is_a_decision_if_its_paper_decides_the_appeal(void **state)
+{
+    assert_withdrawal_gives(state, RULES("准许张三撤回上诉。"), RESULT_ABSENT);
+    assert_withdrawal_gives(state, JUDGES("准许撤回上诉。"), RESULT_ABSENT);
+    assert_withdrawal_gives(state, FREES, RESULT_UNKNOWN);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_unknown_filer_is_not_created),
         cmocka_unit_test(a_page_uses_the_reading_of_the_sign_in_check),
-        cmocka_unit_test(a_paper_is_read_before_in_and_after_its_transaction)};
+        cmocka_unit_test(a_paper_is_read_before_in_and_after_its_transaction),
+        /* These replace the docket, so they come last. */
+        cmocka_unit_test(a_ruling_is_a_correction_if_its_late_paper_says_so),
+        cmocka_unit_test(a_withdrawal_is_a_decision_if_its_paper_decides_the_appeal)};
     return cmocka_run_group_tests(tests, open_court, close_court) != 0;
 }

@@ -94,6 +94,10 @@ static void a_paper_that_changes_the_orders_takes_the_day_to_pay(void **state)
     assert_day(CONTRADICTED, today, LAST_DAY_PERFORM, "");
     assert_day(CONTRADICTED DATED("2027-03-02", "effective", ",'until':'2027-03-12'"), today,
                LAST_DAY_PERFORM, "");
+    /* The case system had reported a withdrawal, and its paper came later. */
+    assert_day(APPEALED ON_ALL("2027-02-26", "appeal_withdrawn")
+                   DATED("2027-02-26", "appeal_decision", ",'paper_says':'changed'"),
+               today, LAST_DAY_PERFORM, "");
     /* A further copy of which only the title is read changes nothing. */
     assert_day(CONTRADICTED DATED("2027-03-01", "appeal_decision",
                                   ",'result':'upheld','paper_says':'judgment'"),

@@ -10,6 +10,7 @@
 #include "app/court/filing/missing_case_documents.h"
 #include "app/court/filing/merge_later_filings.h"
 #include "app/court/court_chain_records.h"
+#include "app/decoded_filing_status.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/text.h"
@@ -220,12 +221,71 @@ struct received_document {
     const char                    *remark; /* the entry's text, or NULL */
 };
 
+static struct time time_of_step(const struct docket_entry *e)
+{
+    const bool is_earlier = e->has_occurs_at && time_cmp(e->occurs_at, e->recorded_at) < 0;
+    return is_earlier ? e->occurs_at : e->recorded_at;
+}
+
 static struct received_document build_received_document(struct unfetched_document    about,
                                                         struct bytes                 pdf,
                                                         const struct decision_paper *read)
 {
     return (struct received_document){about, court_file_from_content(pdf),
                                       court_attachment_of_decision(pdf), .read = read};
+}
+
+/* Sets *out to the step that the paper shows: a plain 裁定 may be a correcting ruling, and a
+ * withdrawal's paper may decide the appeal. Any other paper shows the reported step. */
+static enum gz_err read_step_of_paper(const struct decision_paper *paper,
+                                      const struct docket_entry   *reported,
+                                      enum docket_entry_code      *out)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    enum docket_entry_outcome  says;
+    *out = reported->code;
+    if (reported->code == DOCKET_DECISION && reported->result == RESULT_RULING &&
+        court_paper_is_correction(&paper->heading))
+        *out = DOCKET_CORRECTING_RULING;
+    if (reported->code != DOCKET_APPEAL_WITHDRAWN) return GZ_OK;
+    TRY(decision_paper_appeal_result(paper, &says));
+    const enum gz_err e = appeal_paper_check_withdrawal(says, &why);
+    if (e != GZ_MALFORMED) return e;
+    *out = DOCKET_APPEAL_DECISION;
+    return GZ_OK;
+}
+
+/* If the paper shows another step than the reported one, and the docket lacks that step, turns
+ * `draft` into it, and names the paper after it. An appeal decision gets no result, so the sum is
+ * stopped until a person states one. */
+static enum gz_err follow_step_of_paper(const struct filing_row   *suit,
+                                        const struct docket_entry *reported,
+                                        struct received_document  *p,
+                                        struct docket_entry_draft *draft, json_t *fields)
+{
+    enum docket_entry_code shown;
+    TRY(read_step_of_paper(p->read, reported, &shown));
+    if (shown == reported->code) return GZ_OK;
+    DEFER(court_status_fini) struct court_status status = {0};
+    DEFER(json_unref)
+    json_t *stored = filing_status_load(suit),
+           *files = json_pack("[o]", filing_document_json("", "", &p->file.sm3));
+    if (stored == NULL || files == NULL) return GZ_MEMORY;
+    TRY(court_status_decode(stored, NULL, &status));
+    const struct docket_entry_draft step = {draft->by, docket_code_name(shown), draft->at,
+                                            draft->when, .files = files};
+    if (status.progress.decision == NULL ||
+        docket_find_duplicate_entry(&status.progress.docket, &step) != NULL)
+        return GZ_OK;
+    draft->code = step.code;
+    (void)json_object_del(fields, "paper_of");
+    (void)json_object_del(fields, "party");
+    (void)json_object_del(fields, "result");
+    struct unfetched_document *about = &p->description;
+    (void)snprintf(about->name, sizeof about->name, "%s.pdf", docket_code_label(shown));
+    if (shown == DOCKET_APPEAL_DECISION) return court_paper_describe_appeal(p->read, fields);
+    (void)snprintf(about->slot, sizeof about->slot, "ruling");
+    return GZ_OK;
 }
 
 /* Records the document on the chain if it is a court's decision and the suit has a case number.
@@ -237,13 +297,9 @@ static enum gz_err record_decision_on_chain(const struct court_staff_context *d,
 {
     DEFER(json_unref) json_t *line = NULL, *status = filing_status_load(suit);
     char                      when[TIME_TEXT_SIZE];
-    struct time               issued = d->now;
+    const struct time         issued = entry == NULL ? d->now : time_of_step(entry);
     if (p->description.decision_kind[0] == 0 || json_object_get(status, "case_number") == NULL)
         return GZ_OK;
-    if (entry != NULL)
-        issued = entry->has_occurs_at && time_cmp(entry->occurs_at, entry->recorded_at) < 0
-                     ? entry->occurs_at
-                     : entry->recorded_at;
     TRY(merged_filing_json(d, suit, &line));
     const struct court_decision decision = {p->description.decision_kind, line, status,
                                             time_encode(issued, BEIJING_MINUTES, when),
@@ -262,14 +318,15 @@ static enum gz_err attach_fetched_document(const struct court_staff_context *d,
                                          p->description.name, files);
 }
 
-/* Adds a docket entry with the code `notice` that carries a court document. Its author is the
- * logged-in user, or the case system if no user is set. */
+/* Adds a docket entry that carries a court document: a `notice`, unless the document shows a step
+ * of its own. Its author is the logged-in user, or the case system if no user is set. */
 static enum gz_err add_docket_entry_for_document(const struct court_staff_context *d,
-                                                 const struct received_document   *p,
+                                                 struct received_document         *p,
                                                  const struct docket_entry        *related_entry,
                                                  struct filing_row                *suit)
 {
     const bool by_hand = d->user.name[0] != 0;
+    char       when[TIME_TEXT_SIZE];
     DEFER(json_unref)
     json_t *status = filing_status_load(suit),
            *more = JSON_OBJECT_OF(PUT_IF(related_entry != NULL, "paper_of",
@@ -282,6 +339,12 @@ static enum gz_err add_docket_entry_for_document(const struct court_staff_contex
     if (docket_entry_has_code(related_entry, DOCKET_BIT(APPEAL_DECISION)))
         TRY(court_paper_describe_appeal(p->read, more));
     if (by_hand) notice.by = account_role_allows(&d->user, ACT_DESK_RULE) ? BY_JUDGE : BY_CLERK;
+    if (related_entry != NULL) {
+        struct docket_entry_draft step = notice;
+        step.when = time_encode(time_of_step(related_entry), BEIJING_MINUTES, when);
+        TRY(follow_step_of_paper(suit, related_entry, p, &step, more));
+        if (strcmp(step.code, notice.code) != 0) notice = step;
+    }
     TRY(record_decision_on_chain(d, p, suit, related_entry));
     TRY(attach_fetched_document(d, p, suit, &notice.files));
     TRY(filing_status_apply_change(suit, status, &notice));
@@ -340,9 +403,10 @@ enum gz_err announced_document_attach_to_docket_entry(const struct court_staff_c
     const enum gz_err checked = check_announced_paper(d, p, suit, &about);
     if (checked == GZ_DENIED) return unfetched_document_add(d->db, &about);
     TRY(checked);
-    const struct received_document paper =
+    struct received_document paper =
         build_received_document(about, buf_bytes(&p->content), &p->read);
     if (e.code == DOCKET_APPEAL_DECISION) TRY(court_paper_describe_appeal(&p->read, fields));
+    TRY(follow_step_of_paper(suit, &e, &paper, draft, fields));
     TRY(record_decision_on_chain(d, &paper, suit, &e));
     return attach_fetched_document(d, &paper, suit, &draft->files);
 }
@@ -358,7 +422,7 @@ enum gz_err announced_document_add_as_separate_entry(const struct court_staff_co
     const enum gz_err checked = check_announced_paper(d, p, suit, &about);
     if (checked != GZ_DENIED) {
         TRY(checked);
-        const struct received_document paper =
+        struct received_document paper =
             build_received_document(about, buf_bytes(&p->content), &p->read);
         return add_docket_entry_for_document(d, &paper, manual_entry, suit);
     }
