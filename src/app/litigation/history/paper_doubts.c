@@ -14,6 +14,8 @@
 #include "litigation/suit_field_schema.h"
 
 #define CORRECTION_ADVICE "请对照文书更正登记；登记无误的，由复核人确认。"
+/* Begins the source of a stop for an appeal's paper that does not uphold the judgment. */
+#define SOURCE_APPEAL "appeal/"
 
 bool paper_doubts_is_shown(const struct operative_part *p)
 {
@@ -201,8 +203,10 @@ static enum gz_err inspect_upholding_paper(const struct paper_inspection  *x,
     const bool        is_own_scan = stored->filing_id == 0 && !x->is_old_entry;
     const enum gz_err e = received_decision_read(
         shelf, stored, is_own_scan ? SCANS_ARE_RECOGNISED : SCANS_STAY_UNREAD, &paper);
+    struct debt_stop_key source;
+    (void)snprintf(source.text, sizeof source.text, SOURCE_APPEAL "%s", stored->key);
     struct debt_stop stop = {
-        STOP_PAPER_CONTRADICTS, suit_summarise_decision(x->history, shelf->suit).on, stored->key,
+        STOP_PAPER_CONTRADICTS, suit_summarise_decision(x->history, shelf->suit).on, source.text,
         "二审文书不是维持原判。请对照文书核对二审结果。", .is_from_old_data = x->is_old_entry};
     if (e == GZ_BUSY) {
         stop_for_busy_reader(x, stop);
@@ -246,6 +250,16 @@ enum gz_err paper_doubts_stop_sum(const struct litigation_context *l, struct loa
     struct paper_inspection x = {l, h, suit, entry, .is_old_entry = outcome.mark == MARK_UNSTATED};
     TRY(stop_unless_paper_upholds(&x));
     return stop_for_unseen_paper(&x);
+}
+
+bool paper_doubts_question_upholding(const struct suit_in_history *suit)
+{
+    POOL_EACH(stop, suit->judged.stops)
+        if (stop->cause == STOP_PAPER_CONTRADICTS &&
+            bytes_starts(bytes_str(stop->source), BYTES_LIT(SOURCE_APPEAL)) &&
+            !debt_stop_is_answered(suit, stop))
+            return true;
+    return false;
 }
 
 /* --- what the reviewer reads ------------------------------------------------------------------ */

@@ -1,6 +1,7 @@
 #include "app/litigation/history/unknown_days.h"
 
 #include "app/litigation/history/confirmed_balance.h"
+#include "app/litigation/history/paper_doubts.h"
 #include "app/litigation/history/stopped_debt.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/suit_progress.h"
@@ -109,6 +110,7 @@ static bool is_last_day_stated(const struct loan_history *h, const char *suit)
 static bool are_days_overtaken(const struct loan_history *h, const struct suit_in_history *suit)
 {
     const struct docket_summary *course = &suit->course;
+    if (paper_doubts_question_upholding(suit)) return true;
     return appeal_paper_unsettles_orders(course->appeal_paper_says, course->appeal_result) &&
            suit_lacks_appeal_result(h, suit->reference);
 }

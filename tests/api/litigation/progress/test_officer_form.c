@@ -316,6 +316,7 @@ static void the_upheld_button_is_held_against_its_paper(void **state)
     court_reviews(&d, first, APPEAL_STEP, "附件");
     assert_ok(try_with_paper(&d, enter_judgment_upheld_on_appeal, FREES));
     assert_int_equal(stop_of(&d), STOP_PAPER_CONTRADICTS);
+    assert_int_equal(d.debt.calculated.pay_by.year, 0);
 }
 
 static void an_upheld_result_is_held_against_a_paper_that_comes_later(void **state)
@@ -326,6 +327,7 @@ static void an_upheld_result_is_held_against_a_paper_that_comes_later(void **sta
     assert_int_equal(stop_of(&d), STOP_NONE);
     assert_ok(try_event(&d, "{'event':'final_served','on':'2025-06-03','party':'bank'}", FREES));
     assert_int_equal(stop_of(&d), STOP_PAPER_CONTRADICTS);
+    assert_int_equal(d.debt.calculated.pay_by.year, 0);
 }
 
 static void a_reason_answers_the_paper_that_it_was_given_for(void **state)
@@ -343,8 +345,11 @@ static void the_bank_reads_an_appeal_that_the_court_has_not_read(void **state)
     DEFER(json_unref) json_t                  *first = enter_first_judgment(&d);
     court_reviews(&d, first, APPEAL_STEP ",'result':'upheld'", UPHOLDS);
     assert_int_equal(stop_of(&d), STOP_NONE);
+    assert_int_equal(d.debt.calculated.pay_by.year, 2025);
     court_reviews(&d, first, APPEAL_STEP ",'result':'upheld'", FREES);
     assert_int_equal(stop_of(&d), STOP_PAPER_CONTRADICTS);
+    assert_int_equal(d.debt.suit->judged.stops.n, 1);
+    assert_int_equal(d.debt.calculated.pay_by.year, 0);
 }
 
 static void a_paper_that_changes_the_orders_leaves_no_day_and_no_way_round(void **state)
@@ -357,6 +362,17 @@ static void a_paper_that_changes_the_orders_leaves_no_day_and_no_way_round(void 
     assert_int_equal(d.debt.calculated.pay_by.year, 0);
     assert_int_equal(try_event(&d, UPHELD(""), HEADING), GZ_MALFORMED);
     assert_non_null(strstr(d.why, "改判"));
+}
+
+static void a_decision_that_follows_a_reported_withdrawal_stops_the_sum(void **state)
+{
+    static const char steps[] = ENTRY("appeal", "05-12", ",'party':2") "," ENTRY(
+        "appeal_withdrawn", "06-03", ",'party':2") "," APPEAL_STEP ",'paper_says':'changed'";
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    DEFER(json_unref) json_t                  *first = enter_first_judgment(&d);
+    court_reviews(&d, first, steps, FREES);
+    assert_int_equal(stop_of(&d), STOP_APPEAL_UNSTATED);
+    assert_int_equal(d.debt.calculated.pay_by.year, 0);
 }
 
 static void a_decision_is_no_withdrawal_of_the_appeal(void **state)
@@ -507,6 +523,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_reason_answers_the_paper_that_it_was_given_for),
         INSTALLED_TEST(the_bank_reads_an_appeal_that_the_court_has_not_read),
         INSTALLED_TEST(a_paper_that_changes_the_orders_leaves_no_day_and_no_way_round),
+        INSTALLED_TEST(a_decision_that_follows_a_reported_withdrawal_stops_the_sum),
         INSTALLED_TEST(a_decision_is_no_withdrawal_of_the_appeal),
         INSTALLED_TEST(a_contradicted_value_and_an_unread_sentence_reach_the_reviewer),
         INSTALLED_TEST(a_released_statement_that_the_paper_contradicts_stops_the_sum),
