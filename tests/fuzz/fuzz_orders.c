@@ -3,7 +3,7 @@
  * also checked against a case. */
 #include "base/text.h"
 #include "fuzz.h"
-#include "litigation/judged/decision_number.h"
+#include "litigation/judged/expected_paper.h"
 #include "litigation/judged/orders_comparison.h"
 #include "litigation/judged/paper_orders.h"
 
@@ -21,10 +21,11 @@ static enum orders_verdict compare_orders(struct bytes printed, struct bytes pap
 
 static void check_number(struct bytes pages, enum docket_entry_code code)
 {
-    DEFER(buf_fini) struct buf        why = {0};
-    const struct judgment_heading     head = judgment_heading_read(pages);
-    const struct decision_number_case c = {"（2026）鲁9902民初1号", &(struct docket){0}, false};
-    const enum gz_err                 e = decision_number_check(&head, code, &c, &why);
+    DEFER(buf_fini) struct buf    why = {0};
+    const struct judgment_heading head = judgment_heading_read(pages);
+    const struct expected_paper expected = {.code = code, .case_number = "（2026）鲁9902民初1号"};
+    bool                        needs_reason = false;
+    const enum gz_err e = expected_paper_check(&expected, &head, false, &needs_reason, &why);
     require(e == GZ_OK || (e == GZ_MALFORMED && why.n > 0 && text_is_utf8(buf_bytes(&why))));
 }
 
