@@ -4,6 +4,7 @@
 #include "app/bank_fixture.h"
 #include "app/court/case_system/court_document_fetch.h"
 #include "app/court/filing/court_paper.h"
+#include "app/court/filing/docket_recovery_after_restore.h"
 #include "app/court/party/defendant_sign_in.h"
 #include "app/decoded_filing_status.h"
 #include "app/text_pdf.h"
@@ -297,12 +298,42 @@ static void a_withdrawal_is_a_decision_if_its_paper_decides_the_appeal(void **st
     assert_withdrawal_gives(state, FREES, RESULT_UNKNOWN);
 }
 
+/* Counts the entries of the filer's copy that staff may restore. Nothing is committed. */
+static enum gz_err count_restorable(const struct court *c, json_t *copy, size_t *n)
+{
+    DEFER(filing_row_fini) struct filing_row suit = {0};
+    DEFER(json_unref) json_t                *lost = NULL;
+    DB_SESSION(db, c->records->pool);
+    DB_BEGIN(db);
+    TRY(filing_row_get_by_id(db, 1, &suit));
+    /* Its last step fails, because this copy came with no upload. */
+    (void)lost_docket_entries_queue_for_review(
+        db, &suit, &(struct filing_status_uploaded_by_filer){.status_json = copy});
+    TRY(lost_docket_entries_of_filing_json(db, &suit, &lost));
+    *n = json_array_size(lost);
+    return GZ_OK;
+}
+
+static void an_appeal_with_its_number_and_reason_survives_a_restore(void **state)
+{
+    static const char decided[] =
+        STEP("appeal_decision", ",\"by\":\"judge\",\"entered\":true,\"result\":\"upheld\","
+                                "\"case_number\":\"（2025）鲁99民终1号\",\"paper_says\":\"partly\","
+                                "\"result_reason\":\"撤销的是诉讼费\"");
+    const struct visited_court *v = *state;
+    DEFER(json_unref) json_t   *copy = json_pack("{s:[o]}", "docket", json_loads(decided, 0, NULL));
+    size_t                      n = 0;
+    assert_ok(count_restorable(&v->court, copy, &n));
+    assert_int_equal(n, 1);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_unknown_filer_is_not_created),
         cmocka_unit_test(a_page_uses_the_reading_of_the_sign_in_check),
         cmocka_unit_test(a_paper_is_read_before_in_and_after_its_transaction),
+        cmocka_unit_test(an_appeal_with_its_number_and_reason_survives_a_restore),
         /* These replace the docket, so they come last. */
         cmocka_unit_test(a_ruling_is_a_correction_if_its_late_paper_says_so),
         cmocka_unit_test(a_withdrawal_is_a_decision_if_its_paper_decides_the_appeal)};

@@ -121,10 +121,13 @@ static bool is_valid_docket_field(const char *name, const json_t *value)
                    {"published_on", is_date_text, false},
                    {"service", is_short_json_string, false},
                    {"serves", is_short_json_string, false},
+                   {"paper_says", is_short_json_string, false},
                    {"court", is_court_code_within_max_length, false},
                    {"paper_of", is_docket_entry_reference, false}};
-    if (strcmp(name, "text") == 0 || strcmp(name, "reason") == 0 || strcmp(name, "panel") == 0)
-        return is_json_string_within_length(value, TEXT_MAX);
+    static const char *const texts[] = {"text",        "reason",        "panel",
+                                        "case_number", "former_number", "result_reason"};
+    for (size_t i = 0; i < COUNT_OF(texts); i++)
+        if (strcmp(texts[i], name) == 0) return is_json_string_within_length(value, TEXT_MAX);
     for (size_t i = 0; i < COUNT_OF(members); i++)
         if (strcmp(members[i].name, name) == 0)
             return members[i].is_list ? is_json_array_of(value, members[i].fits)
