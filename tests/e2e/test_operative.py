@@ -275,6 +275,19 @@ def store_old_part(s, *edit):
     return answers
 
 
+def insist_on_old_part(s):
+    """An older bank read no paper and so had a sum. Today that takes the officer's reason."""
+    route = f"suits/{s.loan.suit}/judged"
+    page = s.w.officer.ask(route)
+    check("the bank itself stops the sum for days that the paper contradicts",
+          "owed" not in page["debt"] and "文书与登记的判项不符" in str(page), page)
+    correction = next(act for act in s.stage()["acts"] if act["key"] == "judgment")
+    s.accept(correction, days="10", reason="按法院的判项", beside_paper="1",
+             **{"reason.days": "以法院的数据为准"})
+    debt = s.w.officer.ask(route)["debt"]
+    check("the officer's reason ends that stop", "owed" in debt, debt)
+
+
 def doubts_about(s, borrower):
     """Returns who is told that the part cannot be relied on."""
     s.w.chain.wait_for_jobs()
@@ -297,6 +310,8 @@ def check_old_parts(s, paid, reworded):
     answers = store_old_part(s, "十日内", "六十日内")
     store_old_part(paid, "十日内", "三十日内")
     store_old_part(reworded, "偿还", "归还")
+    insist_on_old_part(s)
+    insist_on_old_part(paid)
     paid.loan.pay(w.officer.ask(f"suits/{paid.loan.suit}/judged")["debt"]["owed"]["total"])
     sent, outdated = s.sent_file(), s.stage()["acts"][0]
     w.chain.stop("court")
