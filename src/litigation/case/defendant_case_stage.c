@@ -180,14 +180,9 @@ static void update_whether_defendant_may_see_decision(struct defendant_stage_sca
         w->status.may_see_decision = true;
 }
 
-static enum gz_err apply_docket_entry_about_defendant(struct defendant_stage_scan_state *w,
-                                                      const struct docket_entry         *entry)
+static enum gz_err apply_service_of_decision(struct defendant_stage_scan_state *w,
+                                             const struct docket_entry         *entry)
 {
-    if (entry->code == DOCKET_APPEAL) w->has_appealed = true;
-    if (entry->code == DOCKET_DEFENCE) w->answered_mask |= party_mask_of_docket_entry(entry);
-    if (entry->code == DOCKET_DROPPED) w->dropped_mask |= party_mask_of_docket_entry(entry);
-    if (entry->code == DOCKET_DROPPED && w->dropped_mask == w->party_mask)
-        move_defendant_to_stage(w, PARTY_DROPPED, entry);
     if (entry->code != DOCKET_DECISION_SERVED) return GZ_OK;
     if (w->status.judgment == NULL) return GZ_OK;
     const bool is_other_place =
@@ -199,6 +194,17 @@ static enum gz_err apply_docket_entry_about_defendant(struct defendant_stage_sca
     w->appeal_party_bit = party_mask_of_docket_entry(entry);
     w->status.appeal_by = last;
     return GZ_OK;
+}
+
+static enum gz_err apply_docket_entry_about_defendant(struct defendant_stage_scan_state *w,
+                                                      const struct docket_entry         *entry)
+{
+    if (entry->code == DOCKET_APPEAL) w->has_appealed = true;
+    if (entry->code == DOCKET_DEFENCE) w->answered_mask |= party_mask_of_docket_entry(entry);
+    if (entry->code == DOCKET_DROPPED) w->dropped_mask |= party_mask_of_docket_entry(entry);
+    if (entry->code == DOCKET_DROPPED && w->dropped_mask == w->party_mask)
+        move_defendant_to_stage(w, PARTY_DROPPED, entry);
+    return apply_service_of_decision(w, entry);
 }
 
 /* Resets the stage of a defendant who was dropped from the suit and is now added to it again. */
@@ -223,7 +229,7 @@ static enum gz_err apply_publication_to_defendant_stage(struct defendant_stage_s
         !docket_entry_names_party_in_mask(publication, w->party_mask))
         return GZ_OK;
     update_whether_defendant_may_see_decision(w, &service);
-    return apply_docket_entry_about_defendant(w, &service);
+    return apply_service_of_decision(w, &service);
 }
 
 static enum gz_err apply_entry_to_defendant_stage(struct defendant_stage_scan_state *w,

@@ -61,6 +61,7 @@ static uint32_t read_item_list(struct orders_symbols list)
         if (symbol->number_length == 0) continue;
         const int64_t number = symbol->value / PPM;
         if (number < 1 || number > ORDER_ITEMS_MAX) return 0;
+        if (is_range && last < 1) return 0; /* 至 without a first item */
         for (int64_t i = is_range ? last : number; i <= number; i++)
             named |= UINT32_C(1) << (i - 1);
         last = number;

@@ -14,9 +14,11 @@ static enum verdict verdict_on(const char *text, enum source source, enum docket
 {
     DEFER(buf_fini) struct buf    why = {0};
     const struct judgment_heading head = judgment_heading_read(bytes_str(text));
-    struct expected_paper         expected = {code, kind, OWN, .defendants = (const char *[]){"张三"},
-                                              .defendants_n = 1, .reason = " "};
-    bool                          needs_reason;
+    const char                   *names[] = {"张三"};
+
+    struct expected_paper expected = {
+        code, kind, OWN, .defendants = names, .defendants_n = 1, .reason = " "};
+    bool needs_reason;
     if (expected_paper_check(&expected, &head, source == RECOGNISED, &needs_reason, &why) == GZ_OK)
         return PASSES;
     assert_true(why.n > 0);
@@ -49,7 +51,9 @@ static void a_wrong_heading_is_refused_unless_it_was_recognised(void **state)
                                         "判决书生效证明\n" OWN,
                                         "民事判决书\n" OTHER "\n原告：示范银行。被告：张三，男",
                                         "送达被告\n民事判决书\n" OTHER "\n原告"};
-    static const char *const right[] = {"", "第 1 页", "民事判决书\n原告",
+    static const char *const right[] = {"",
+                                        "第 1 页",
+                                        "民事判决书\n原告",
                                         "送达被告\n民事判决书\n" OWN "\n原告",
                                         "送达公告\n民事判决书\n" OWN "\n原告",
                                         "民事判决书\n" OWN "之一\n案由：借款合同\n原告"};
@@ -83,7 +87,8 @@ static void a_number_that_the_case_cannot_know_needs_a_tie_or_a_reason(void **st
     (void)state;
     assert_int_equal(as_step("裁定书（2025）鲁9902执77号\n被告：张三丰，男", DOCKET_DECISION),
                      NEEDS_REASON);
-    assert_int_equal(as_step("裁定书（2025）鲁9902执77号\n被告：张三，男", DOCKET_DECISION), PASSES);
+    assert_int_equal(as_step("裁定书（2025）鲁9902执77号\n被告：张三，男", DOCKET_DECISION),
+                     PASSES);
     assert_int_equal(as_step(ON_APPEAL "王五。", DOCKET_APPEAL_DECISION), NEEDS_REASON);
     assert_int_equal(as_step(ON_APPEAL "张三。", DOCKET_APPEAL_DECISION), PASSES);
     assert_int_equal(as_step(ON_APPEAL "张三。不服" OTHER, DOCKET_APPEAL_DECISION), NEEDS_REASON);

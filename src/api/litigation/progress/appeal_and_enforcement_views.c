@@ -125,14 +125,12 @@ void post_judgment_fill_appeal_stage(const struct post_judgment_context *o,
     const bool is_appealed = suit_judgment_is_appealed(o->suit.history, o->suit.reference);
     const bool is_pending = suit_appeal_is_pending(o->suit.history, o->suit.reference);
     const bool is_in_force = debt->calculated.is_in_force;
-    if (debt->is_decided_on_appeal && is_effect_in_doubt(debt))
+    if (!debt->is_decided_on_appeal && debt->decision_kind == DECIDED_BY_SETTLEMENT) return;
+    if (!debt->is_decided_on_appeal && row != NULL) add_appeal_decision_prompt(o, row, stage);
+    else if (is_effect_in_doubt(debt))
         post_judgment_stage_set_status(stage, "warn", EFFECT_IN_DOUBT, NULL);
     else if (debt->is_decided_on_appeal)
         post_judgment_stage_set_status(stage, "ok", "二审结束，不能再上诉", NULL);
-    else if (debt->decision_kind == DECIDED_BY_SETTLEMENT) return;
-    else if (row != NULL) add_appeal_decision_prompt(o, row, stage);
-    else if (is_effect_in_doubt(debt))
-        post_judgment_stage_set_status(stage, "warn", EFFECT_IN_DOUBT, NULL);
     else if ((is_in_force || (debt->unknown_days & UNKNOWN_EFFECT)) && !is_appealed &&
              debt->suit->is_entered)
         post_judgment_stage_set_status(stage, "info", "未登记上诉", NULL);
@@ -198,6 +196,20 @@ static void add_enforcement_dates(const struct post_judgment_context *o,
         stage, "截止日期", deadline_sentence_json(application_deadline, "，逾期对方可提出异议"));
 }
 
+static void offer_enforcement_application(const struct post_judgment_context *o, bool is_waived,
+                                          struct post_judgment_stage *stage)
+{
+    const struct judgment_debt_summary *debt = o->suit.debt;
+    if (debt->operative_part != NULL && debt->enforce_from.year == 0 &&
+        debt->suit->judged.balance == NULL)
+        post_judgment_stage_add_text(stage, json_string(UNKNOWN_DAYS_TO_PAY_ADVICE));
+    else if (debt->operative_part != NULL)
+        add_link_to_draft_a_motion(
+            o, "enforcement",
+            (struct ui_action_button){.name = "申请执行", .is_primary = !is_waived}, stage);
+    else post_judgment_stage_add_text(stage, json_string("登记判项或核定余额后方可起草申请书。"));
+}
+
 /* Fills the page's enforcement stage for a suit in which no enforcement is running. `step` is the
  * latest enforcement event, or NULL. */
 static void add_enforcement_decision_prompt(const struct post_judgment_context *o,
@@ -239,13 +251,7 @@ static void add_enforcement_decision_prompt(const struct post_judgment_context *
         post_judgment_stage_add_text(
             stage,
             json_string("贷款账面已结清，不再提醒。判决中尚未履行的部分，两年内仍可申请执行。"));
-    if (debt->operative_part != NULL && from == 0 && debt->suit->judged.balance == NULL)
-        post_judgment_stage_add_text(stage, json_string(UNKNOWN_DAYS_TO_PAY_ADVICE));
-    else if (debt->operative_part != NULL)
-        add_link_to_draft_a_motion(
-            o, "enforcement",
-            (struct ui_action_button){.name = "申请执行", .is_primary = !is_waived}, stage);
-    else post_judgment_stage_add_text(stage, json_string("登记判项或核定余额后方可起草申请书。"));
+    offer_enforcement_application(o, is_waived, stage);
     if (row != NULL && step == NULL) offer_deadline_waiver_action(o, row, stage);
 }
 

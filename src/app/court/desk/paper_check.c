@@ -42,7 +42,7 @@ void paper_check_init(struct paper_check *check, const struct case_with_defendan
     POOL_EACH(d, definition.defendants) {
         const struct award_defendant sued = defendant_claimed_liability(
             &undisputed, &(struct case_defendant){.position = d->party_position});
-        const struct liable_party party = {"", sued.claimed_liability, sued.limit,
+        const struct liable_party party = {"", sued.claimed_liability, (int64_t)sued.limit,
                                            sued.is_principal_limit, d->party_position};
         POOL_APPEND(pool, check->claim.liable, &party);
     }
