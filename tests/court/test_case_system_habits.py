@@ -306,7 +306,8 @@ def posted_withdrawals(w):
           until(lambda: w.status("M")["state"] == "withdrawn") and w.state("M-W", "accepted")
           and not w.held("M") and not w.tasks("M", "filings"), w.status("M"))
 
-    report_case_event(w.cases.port, w.status("K")["case_number"], "开庭", hearing="2099-01-05 09:00")
+    report_case_event(w.cases.port, w.status("K")["case_number"], "开庭",
+                      hearing="2099-01-05 09:00")
     task = until(lambda: w.tasks("K", "events"))[0]
     check("a hearing in a withdrawn case goes to the clerk", "已撤回" in task["cause"]
           and "hearing" not in str(w.status("K")["docket"]) and w.is_listed("节点未能登记"), task)
@@ -398,7 +399,8 @@ def moving_feed(w):
     w.behave()
     w.assign("B", *"戊己庚辛")
     check("a restored feed raises the alarm, even if it has reached the position again",
-          until(lambda: "读取位置" in w.alarms("case_system_unclear")) and w.judges("B") == "乙甲丁")
+          until(lambda: "读取位置" in w.alarms("case_system_unclear"))
+          and w.judges("B") == "乙甲丁")
     check("a position must be a number", w.command("court", "events", "position", "x") == 2)
     w.read_from_start()
     w.last_number()

@@ -46,7 +46,8 @@ def check_first_instance():
             ("an appeal's number without an appeal", "民终5号", paper("判决书", APPEAL))]:
         for way in judgment, {"code": "dismissed"}, {"code": "notice"}, {"path": "mediation"}:
             refuses(name, words, content, **way)
-    for title, way in (("裁定书", judgment), ("起诉状", judgment), ("判决书", {"path": "mediation"}),
+    for title, way in (("裁定书", judgment), ("起诉状", judgment),
+                       ("判决书", {"path": "mediation"}),
                        ("判决书", {"code": "dismissed"})):
         refuses(f"a {title}", f"{title}，不是", paper(title, case.number), **way,
                 paper_reason="已核对")

@@ -291,7 +291,7 @@ def check_results(s, sums):
 def check_papers(s, sums):
     stopped = {**NO_SUMS, "bank_tasks": {"sum_stopped"}}
     results, freeing = list(WORDS), s.appeal_paper("changed")
-    for result, other in zip(results, results[1:] + results[:1]):
+    for result, other in zip(results, results[1:] + results[:1], strict=True):
         paper = s.appeal_paper(other)
         said = [s.enter_above(result, paper, result_reason=""),
                 s.enter_at_bank("appeal_decided", paper, result=result, result_reason="")]
@@ -442,7 +442,8 @@ def check_retrial(s):
     s.add_docket_entry("decision", make_court_pdf([
         "判决如下：", f"一、{order_to_pay(s, '十', 2)}；",
         f"二、被告{s.name}对上述债务承担连带清偿责任。",
-        f"案件受理费50元，由{s.defendant_details(s.other)['name']}负担。", "如不服本判决，可以上诉。",
+        f"案件受理费50元，由{s.defendant_details(s.other)['name']}负担。",
+        "如不服本判决，可以上诉。",
     ]), result="judgment", reason="当庭宣判")
     s.serve("final_served")
     s.expect("the retrial's judgment starts afresh", **NO_SUMS, court="judged", bank="judged",

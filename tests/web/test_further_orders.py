@@ -90,7 +90,8 @@ class Suit:
 def rewritten_orders(s, principal):
     borrower, guarantor = s.judge.ask(s.case)["defendants"]
     year = s.w.today.year - 1
-    return (f"判决如下：\n一、限被告{borrower}于本判决生效后三十日内归还原告本金{principal}元并付息，"
+    return (f"判决如下：\n一、限被告{borrower}于本判决生效后三十日内"
+            f"归还原告本金{principal}元并付息，"
             f"其中{year}年11月21日至{year}年12月21日适用月利率3‰，"
             f"{year}年12月22日至结清之日适用月利率4.5‰；\n"
             f"二、被告{guarantor}对上项债务连带清偿；\n三、被告向原告交还营业执照。\n"
