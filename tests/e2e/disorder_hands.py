@@ -238,7 +238,9 @@ class Hands:
 
     def served(self, life, step):
         if not life.news("publish", step.about):
-            yield from self.tell(life, step, "served")
+            # During a publication, a report that names no way goes to the clerk.
+            says = {"way": "直接送达"} if life.news("report_publication", step.about) else {}
+            yield from self.tell(life, step, "served", **says)
             return
         # The platform enters the service by itself.
         yield lambda: any(one["code"] == "served" and one.get("published_on")
