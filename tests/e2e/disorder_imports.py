@@ -62,9 +62,9 @@ class ImportedLife(EnforcedLife):
         return self.fen("pay_early") * bool(self.news("pay_early"))
 
     @property
-    def is_stopped(self):
+    def needs_answer(self):
         is_late = self.last_of("import_suit", "pay_early", "keep_balance") == "pay_early"
-        return super().is_stopped or (self.is_decided and is_late)
+        return super().needs_answer or (self.is_decided and is_late)
 
     @property
     def unreported_principal(self):

@@ -94,7 +94,7 @@ class EnforcedLife(Life):
         return debt.total(day)
 
     @property
-    def is_stopped(self):
+    def needs_answer(self):
         news = self.news
         return any(cause and not answer for cause, answer in [
             (news("pay_at_counter") and news("transfer_part"), self.answer),
