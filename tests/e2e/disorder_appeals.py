@@ -9,6 +9,7 @@ from disorder_lives import (CORRECTED, DAYS, DECIDED, EFFECTIVE, ENFORCED, PAY_B
 from disorder_money import MoneyHands
 from suit_year_court import PAYING_DAYS
 from suit_year_loan import yuan
+from suit_year_staff import REASON
 
 APPEALS_FROM = 2001  # the number of the first of these lives
 APPEALS_COVERING = [{"upheld", "corrected", "judgment struck", "unstated", "result by hand",
@@ -109,8 +110,20 @@ class AppealedLife(Life):
         return self.is_reviewed and not self.news("decide_appeal")
 
     @property
+    def lacks_result(self):
+        return self.is_unstated and not self.news("enter_result")
+
+    @property
     def needs_answer(self):
-        return super().needs_answer or (self.is_unstated and not self.news("enter_result"))
+        return super().needs_answer or self.lacks_result
+
+    @property
+    def has_remark(self):
+        """The corrected penalty exceeds the claim, so the reviewer sees the judge's reason. That
+        waits while nobody knows whether the judgment stands."""
+        parts = self.parts
+        is_above_claim = parts.entered == parts.at_court == CORRECTED
+        return (super().has_remark or is_above_claim) and not self.lacks_result
 
     @property
     def parts(self):
@@ -215,7 +228,10 @@ class AppealHands(MoneyHands):
         yield from self.serve_all(life, one, "二审送达")
 
     def enter_result(self, life, one):
-        self.enter(life, one, "appeal_decided", result=one.about)
+        self.officer.ask(f"suits/{life.handle}/days", {
+            "act": "enter", "event": "appeal_decided", "on": str(one.on), "result": one.about,
+            "suit": life.suit.reference, "reason": REASON}, "proof/1",
+            ("二审判决书.pdf", make_court_pdf(["判决如下：", f"{RESULTS[one.about]}。"])))
 
     def decide_appeal(self, life, one):
         yield from self.report(life, one, "二审裁判", result=RESULTS[one.about],
