@@ -22,6 +22,7 @@ const enter = async (page, reference, step) => {
 }
 const caseOf = async (page, reference) =>
   (await page.request.get(`${COURT}/api/cases/ccb.sd/${reference}`)).json()
+const DRAFT_MARKS = /草\s*稿|【请补充】/g
 /** Downloads a draft, and prints its text as the sealed PDF. Its ZIP is not packed. */
 const sealDraft = async (page, button) => {
   const saved = page.waitForEvent('download')
@@ -29,7 +30,7 @@ const sealDraft = async (page, button) => {
   const [xml] = readFileSync(await (await saved).path(), 'utf8').match(/<w:body>.*<.w:body>/s)
   const paragraphs = xml.split('</w:p>').map((p) => `<p>${p.replace(/<[^>]*>/g, '')}</p>`)
   const printer = await page.context().newPage()
-  await printer.setContent(paragraphs.join(''))
+  await printer.setContent(paragraphs.join('').replace(DRAFT_MARKS, ''))
   const buffer = await printer.pdf()
   await printer.close()
   return { name: '文书.pdf', mimeType: 'application/pdf', buffer }
