@@ -196,10 +196,16 @@ static void add_enforcement_dates(const struct post_judgment_context *o,
         stage, "截止日期", deadline_sentence_json(application_deadline, "，逾期对方可提出异议"));
 }
 
-static void offer_enforcement_application(const struct post_judgment_context *o, bool is_waived,
+static void offer_enforcement_application(const struct post_judgment_context *o,
+                                          const struct deadline *row, bool is_waived,
                                           struct post_judgment_stage *stage)
 {
     const struct judgment_debt_summary *debt = o->suit.debt;
+    if (row == NULL && !is_waived &&
+        !(debt->unknown_days & (UNKNOWN_PAY_BY | UNKNOWN_APPLICATION | UNKNOWN_END)))
+        post_judgment_stage_add_text(
+            stage,
+            json_string("贷款账面已结清，不再提醒。判决中尚未履行的部分，两年内仍可申请执行。"));
     if (debt->operative_part != NULL && debt->enforce_from.year == 0 &&
         debt->suit->judged.balance == NULL)
         post_judgment_stage_add_text(stage, json_string(UNKNOWN_DAYS_TO_PAY_ADVICE));
@@ -246,12 +252,7 @@ static void add_enforcement_decision_prompt(const struct post_judgment_context *
         post_judgment_stage_add_text(
             stage, json_string("调解书自最后一方签收起生效：法院未告知的，请在“期限”中登记。"));
     if (!is_due) return;
-    if (row == NULL && !is_waived &&
-        !(debt->unknown_days & (UNKNOWN_PAY_BY | UNKNOWN_APPLICATION | UNKNOWN_END)))
-        post_judgment_stage_add_text(
-            stage,
-            json_string("贷款账面已结清，不再提醒。判决中尚未履行的部分，两年内仍可申请执行。"));
-    offer_enforcement_application(o, is_waived, stage);
+    offer_enforcement_application(o, row, is_waived, stage);
     if (row != NULL && step == NULL) offer_deadline_waiver_action(o, row, stage);
 }
 
