@@ -79,7 +79,7 @@ static void what_a_bank_has_changed_stays(void **state)
     static const char own[] = HEAD("loan.contract") NUMBER
         FIELD("name: from, label: 起, type: date")
         FIELD("name: to, label: 止, type: date, not_before: from")
-        FIELD("name: bank, label: 贷款人, type: text, max: 20000")
+        FIELD("name: bank, label: 贷款人, type: text, max: 24500")
         FIELD("name: borrower.id_type, label: 证件, type: enum, choices: [军官证]")
         FIELD("name: repayment_method, label: 方式, type: text, max: 9");
     // clang-format on
@@ -98,7 +98,7 @@ static void what_a_bank_has_changed_stays(void **state)
     assert_int_equal(field_in(c, "loan.contract", "repayment_method")->choices_n, 0);
     assert_true(bytes_eq(field_in(c, "loan.contract", "lender")->label, BYTES_LIT("lender")));
     assert_null(field_in(c, "loan.contract", "storage"));
-    assert_int_equal(field_in(c, "evidence.correction", "value")->max, CATALOG_TEXT_MAX);
+    assert_int_equal(field_in(c, "evidence.correction", "value")->max, 24500);
     assert_true(field_in(c, "loan.drawdown", "amount")->required);
     assert_non_null(field_in(c, "loan.drawdown", "storage"));
 }
