@@ -172,13 +172,14 @@ def main() -> int:
         new = [path for path in new if path in changed]
         with_web = any(path.is_relative_to(top) for path in changed for top in ("web", "data/api"))
     try:
+        # C comes last, so that a tool which cannot be installed is reported before the long wait.
         good = [not stale,
-                check_c(root, build, [path for path in new if path.suffix in (".c", ".h")]),
                 check_python(root, build, [path for path in new if path.suffix == ".py"]),
                 check_shell(root, [path for path in new if path.suffix == ".sh"]),
                 check_java(root, [path for path in new if path.suffix == ".java"]),
                 check_ansible(root, new),
-                not with_web or check_web(root)]
+                not with_web or check_web(root),
+                check_c(root, build, [path for path in new if path.suffix in (".c", ".h")])]
     except MissingToolError as missing:
         print(f"lint: {missing}", file=sys.stderr)
         return 2

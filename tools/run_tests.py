@@ -18,6 +18,7 @@ from collections import Counter
 from dataclasses import dataclass
 from itertools import takewhile
 from pathlib import Path
+from typing import Any
 
 from changed_files import changed_since
 
@@ -49,6 +50,12 @@ class Result:
         return OUTCOMES.get(self.verdict, "failed")
 
 
+def read_plan(build: Path, part: str) -> list[dict[str, Any]]:
+    """Meson's description of its tests or its targets."""
+    plan: list[dict[str, Any]] = json.loads((build / f"meson-info/intro-{part}.json").read_bytes())
+    return plan
+
+
 def is_affected(command: list[str], folders: list[str], changed: set[Path]) -> bool:
     """Whether a changed file is part of the test's command or lies in one of its folders."""
     named = {Path(os.path.normpath(word)) for word in command}
@@ -61,7 +68,7 @@ def choose_tests(build: Path, wanted: set[str],
     together: list[str] = []
     alone: list[str] = []
     unknown = set(wanted)
-    for test in json.loads((build / "meson-info/intro-tests.json").read_text("utf-8")):
+    for test in read_plan(build, "tests"):
         labels = {test["name"], *(suite.partition(":")[2] for suite in test["suite"])}
         unknown -= labels
         if not labels & wanted:
@@ -75,6 +82,20 @@ def choose_tests(build: Path, wanted: set[str],
         sys.exit(f"no such test or suite: {', '.join(sorted(unknown))}. "
                  f"`meson test -C {build} --list` names them.")
     return together, alone
+
+
+def targets_of_tests(build: Path, names: set[str]) -> list[str]:
+    """What ninja must build for these tests. A script may use any program of the default build."""
+    files = {target["id"]: target["filename"] for target in read_plan(build, "targets")}
+    targets: set[str] = set()
+    for test in read_plan(build, "tests"):
+        if test["name"] not in names:
+            continue
+        if "GUZHENG" in test["env"]:
+            targets.add("all")
+        targets.update(os.path.relpath(file, build) for needed in test["depends"]
+                       for file in files[needed])
+    return sorted(targets)
 
 
 def keep_files_in_memory() -> None:
@@ -145,12 +166,15 @@ def main() -> int:
         sys.exit(__doc__)
     build, started = Path(sys.argv[1]), time.monotonic()
     quiet = [] if sys.stdout.isatty() else ["--quiet"]
-    if subprocess.call(["ninja", "-C", str(build), *quiet, "all", "meson-test-prereq"]) != 0:
+    ninja = ["ninja", "-C", str(build), *quiet]
+    if subprocess.call([*ninja, "build.ninja"]) != 0:
         return 1
-    built, logs = time.monotonic(), build / "meson-logs"
     since = os.environ.pop("SINCE", None)  # The test of the linter must not inherit it.
     together, alone = choose_tests(build, set(sys.argv[2:]),
                                    changed_since(ROOT, since) if since else None)
+    if subprocess.call([*ninja, *targets_of_tests(build, {*together, *alone})]) != 0:
+        return 1
+    built, logs = time.monotonic(), build / "meson-logs"
     for old in logs.glob("testlog*"):
         old.unlink()
     keep_files_in_memory()

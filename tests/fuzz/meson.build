@@ -31,14 +31,14 @@ foreach name : fuzz_targets
       '-Wno-missing-prototypes']).extract_all_objects(recursive: false)
 endforeach
 replay = executable('replay', '../run_unit.c', objects: objects, dependencies: fuzz_libraries,
-  c_args: '-DUNITS=' + ' '.join(units))
+  c_args: '-DUNITS=' + ' '.join(units), build_by_default: false)
 replay_received = executable('replay_received', received_sources, 'replay.c',
   include_directories: inc, dependencies: ledger)
 
 foreach name : fuzz_targets + ['received']
   test('fuzz' / name, name == 'received' ? replay_received : replay,
     args: (name == 'received' ? [] : [name]) + [meson.current_build_dir() / 'seeds' / name],
-    depends: seeds, workdir: meson.project_source_root(), timeout: 300, suite: 'unit')
+    depends: seeds, workdir: meson.project_source_root(), timeout: 300, suite: 'replay')
 endforeach
 
 # tools/run-fuzz.sh configures its build folder with this flag and runs every program fuzz-NAME.

@@ -36,6 +36,10 @@ def main():
     occasional = {name for part in run_tests.choose_tests(BUILD, {"occasional"}, None)
                   for name in part}
     check("the campaigns run all that CI leaves out", everything - always == occasional)
+    targets = run_tests.targets_of_tests(BUILD, {"intake/charset"})
+    check("a unit test builds only its own program", targets == ["tests/test_intake"], targets)
+    check("a script builds every program",
+          "all" in run_tests.targets_of_tests(BUILD, {"e2e/suits"}))
     check.finish()
 
 
