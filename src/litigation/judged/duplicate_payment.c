@@ -10,6 +10,9 @@ enum pairing_round {
     MATCH_BY_PARTS,
     DOUBT_BY_AMOUNT,
     DOUBT_BY_DAYS,
+    /* The same two for different numbers. A transfer's is typed, and so proves no difference. */
+    NUMBERED_BY_AMOUNT,
+    NUMBERED_BY_DAYS,
     PAIRING_ROUNDS
 };
 struct payment_pair {
@@ -32,14 +35,15 @@ static bool fits_round(const struct reported_payments *p, struct payment_pair at
     if (round == MATCH_BY_NUMBER)
         return has_numbers && id_numbers_match(t->transaction_no, r->transaction_no);
     if (round == MATCH_BY_ANSWER) return *pairing_of(p, at) == PAIR_SAID_SAME;
-    if (has_numbers || t->day - r->day > SAME_DAYS_BEFORE || t->is_sent_by_payer ||
-        r->is_sent_by_payer || party_labels_differ(t->payer, r->payer))
+    if (has_numbers != (round >= NUMBERED_BY_AMOUNT)) return false;
+    if (t->day - r->day > SAME_DAYS_BEFORE || t->is_sent_by_payer || r->is_sent_by_payer ||
+        party_labels_differ(t->payer, r->payer))
         return false;
-    if (round == DOUBT_BY_DAYS) return is_near && !t->is_in_kind;
+    if (round == DOUBT_BY_DAYS || round == NUMBERED_BY_DAYS) return is_near && !t->is_in_kind;
     /* The parts of a booking of property are answered one by one. */
     if ((t->paired_amount > 0 && !t->is_in_kind) || r->paired_amount > 0) return false;
     if (round == MATCH_BY_PARTS) return is_near;
-    return t->amount == r->amount && (round == DOUBT_BY_AMOUNT || (is_near && !t->is_in_kind));
+    return t->amount == r->amount && (round != MATCH_BY_AMOUNT || (is_near && !t->is_in_kind));
 }
 
 static void pair_payments(const struct reported_payments *p, struct payment_pair at,
@@ -53,7 +57,7 @@ static void pair_payments(const struct reported_payments *p, struct payment_pair
     r->paired_amount += both;
     if (round > (t->is_in_kind ? MATCH_BY_ANSWER : MATCH_BY_PARTS)) {
         *pairing_of(p, at) = PAIR_DOUBTFUL;
-        if (!t->is_from_old_data || !r->is_from_old_data) return;
+        if (!t->is_from_old_data || !r->is_from_old_data || round >= NUMBERED_BY_AMOUNT) return;
     }
     if (r->duplicate_amount == 0) r->transfer_index = at.transfer;
     if (t->duplicate_amount == 0 && r->day < t->day) t->booked_day = r->day;

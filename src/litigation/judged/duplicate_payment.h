@@ -5,8 +5,9 @@
  * The two are matched by transaction number, by a person's answer, or by an equal amount from
  * SAME_DAYS_BEFORE days before the transfer to SAME_DAYS_AFTER days after it, to which parts of one
  * day may add up. An equal amount after those days, or another amount within them, is doubtful, and
- * both count. Different numbers or payers mean different money, and so does money that the payer
- * sent directly. Amounts are fen, and days are counted since 1970. Pure. */
+ * both count. So is any such pair with different numbers, since a transfer's number is typed.
+ * Different payers mean different money, and so does money that the payer sent directly.
+ * Amounts are fen, and days are counted since 1970. Pure. */
 #pragma once
 #include "base/bytes.h"
 
@@ -21,7 +22,8 @@ struct reported_payment {
     bool is_marked_separate; /* for a repayment: a person has said that it is no transfer at all */
     /* For a transfer of property: an equal amount is doubtful, and another one is other money. */
     bool is_in_kind;
-    /* Stored by a release that matched by date. A doubtful pair of such payments stays matched. */
+    /* Stored by a release that matched by date. A doubtful pair of such payments stays matched,
+     * unless it has two numbers. */
     bool is_from_old_data;
 
     int64_t duplicate_amount; /* output: how much of the amount was reported twice */

@@ -24,8 +24,7 @@ struct loan_calculation {
 
     /* The contract terms in force; contract.record is NULL if none */
     struct loan_entry        contract;
-    /* The contract's interest rate at the time when its penalty rate was set. */
-    int64_t                  penalty_base_rate;
+    int64_t                  penalty_base_rate; /* the contract's when its penalty rate was set */
     size_t                   changes_n, postponed_ends_n;
     struct loan_rate_change *changes;
     /* The loan's earlier end dates, which supplementary agreements have postponed. */
@@ -39,8 +38,7 @@ struct loan_calculation {
 
     size_t                              reports_n;
     struct screening_problem_list_node *reports;
-    /* True if an allocation failed because the arena is full. */
-    bool                                is_full;
+    bool                                is_full; /* an allocation failed: the arena is full */
 };
 
 /* One report of a pre-filing problem. Reports of the same problem on the same loan note are merged
@@ -83,6 +81,8 @@ enum gz_err  loan_select_entries_for_note(struct loan_calculation *c, enum loan_
                                           struct parsed_loan_record_list *out);
 struct bytes loan_normalise_document_number(struct loan_calculation *c, struct bytes number);
 void         loan_apply_status_records(struct loan_calculation *c);
+/* Marks the duplicate and reversed repayments of a loan whose notes cannot be calculated. */
+enum gz_err  loan_sift_repayments_without_notes(struct loan_calculation *c);
 
 /* --- calculation steps for each loan note ----------------------------------------------------- */
 enum gz_err note_load_repayments(struct loan_calculation *c, struct loan_note *n);

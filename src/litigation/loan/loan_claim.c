@@ -153,6 +153,7 @@ static enum gz_err run_loan_calculation_steps(struct loan_calculation *c, void *
     *contract = c->contract;
     if (contract->record != NULL) out->contract = contract;
     if (contract->record != NULL && c->notes_n > 0) TRY(calculate_all_loan_notes(c, out));
+    else TRY(loan_sift_repayments_without_notes(c));
     return loan_list_screening_results(c, out);
 }
 

@@ -360,6 +360,7 @@ static enum gz_err derive_all_loan_events(struct loan_calculation *c, void *deri
     if (c->contract.record == NULL) c->contract.kind = LOAN_KINDS;
     TRY(loan_create_notes_from_drawdowns(c, SIZE_MAX));
     if (c->notes_n > 0) loan_assign_records_to_notes(c);
+    else TRY(loan_sift_repayments_without_notes(c));
     loan_apply_status_records(c);
     for (size_t i = 0; i < c->notes_n; i++) TRY(add_events_of_loan_note(x, &c->notes[i]));
     add_events_of_unreadable_drawdowns(x);

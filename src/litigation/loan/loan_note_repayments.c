@@ -270,6 +270,31 @@ static enum gz_err filter_out_duplicate_and_reversed_payments(
     return GZ_OK;
 }
 
+/* No claim can be made from such records, so the problems that this finds are not reported. */
+enum gz_err loan_sift_repayments_without_notes(struct loan_calculation *c)
+{
+    const struct parsed_loan_record_list *all = &c->entries_by_kind[LOAN_KIND_REPAYMENT];
+    struct loan_calculation               unreported = *c;
+    if (all->n == 0) return GZ_OK;
+    struct parsed_loan_record_list own = {.list = arena_array(c->arena, all->n, sizeof(void *))};
+    struct bytes                  *notes = arena_array(c->arena, all->n, sizeof *notes);
+    if (own.list == NULL || notes == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < all->n; i++)
+        notes[i] = loan_normalise_document_number(c, loan_entry_text(all->list[i], LOAN_NOTE_NO));
+    for (size_t first = 0; first < all->n; first++) {
+        const struct bytes note = notes[first];
+        own.n = 0;
+        for (size_t i = first; note.n > 0 && i < all->n; i++) {
+            if (!bytes_eq(notes[i], note)) continue;
+            own.list[own.n++] = all->list[i];
+            notes[i].n = 0; /* taken */
+        }
+        if (own.n > 0) TRY(filter_out_duplicate_and_reversed_payments(&unreported, &own));
+    }
+    c->is_full |= unreported.is_full;
+    return GZ_OK;
+}
+
 enum gz_err note_load_repayments(struct loan_calculation *c, struct loan_note *n)
 {
     struct parsed_loan_record_list own;

@@ -2,6 +2,7 @@
 #include "api/litigation/progress/post_judgment_stage_views.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/judgment_remainder.h"
+#include "app/litigation/history/money_doubts.h"
 #include "app/litigation/judged/enter_judgment_details.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -39,8 +40,8 @@ static void ask_whether_same_money(const struct post_judgment_context *o,
     json_t *item = payment_item_json(
         m,
         json_sprintf("该笔还款与上列%s是否为同一笔？%s", transfer->channel,
-                     transfer->is_from_old_data && m->is_from_old_data ? "暂按同一笔计算。"
-                                                                       : "暂按两笔计算。"),
+                     money_doubts_pair_counts_once(transfer, m) ? "暂按同一笔计算。"
+                                                                : "暂按两笔计算。"),
         actions);
     json_object_set_new(item, "key", json_sprintf("%s/%s", transfer->record, m->record));
     json_object_set_new(item, "is_counted_above", json_true());
@@ -260,11 +261,7 @@ void post_judgment_fill_recovery_stage(const struct post_judgment_context *o,
         stage, "已执行完毕，按判项计算仍有 ", debt->calculated.shortfall,
         debt->is_paid ? "未到账，已经复核确认。此后到账的，仍请登记。"
                       : "未到账：到账后请登记；确实不会到账的，由复核人确认差额。");
-    add_sentence_with_amount_to_stage(
-        stage, "另有减免 ", debt->suit->waived_fen,
-        debt->suit->judged.balance != NULL
-            ? "，不属于回款。核定的余额未扣除该部分的，请重新核定。"
-            : "，不属于回款，未从欠款中扣除。确已免除的，请更正判项。");
+    add_sentence_with_amount_to_stage(stage, "另有减免 ", debt->suit->waived_fen, "，不属于回款。");
     add_sentence_with_amount_to_stage(stage, "另有以物抵债 ", debt->in_kind, "，不计入现金收回。");
     add_received_payment_items(o, stage->items);
     add_remainder_to_stage(o, stage);

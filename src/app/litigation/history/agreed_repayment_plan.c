@@ -2,6 +2,7 @@
 
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/enforcement_agreement.h"
+#include "app/litigation/history/money_doubts.h"
 #include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/stopped_debt.h"
 #include "host/host.h"
@@ -367,8 +368,10 @@ enum gz_err agreed_plan_add_to_history(const struct litigation_context *l,
 {
     TRY(evaluate_plan_from_offers(l, f, calculation, h));
     enforcement_agreement_adopt(h);
-    if (h->plan.standing.state == INSTALMENT_PLAN_FULFILLED)
+    if (h->plan.standing.state == INSTALMENT_PLAN_FULFILLED) {
+        POOL_EACH(suit, h->suits) TRY(money_doubts_spare_ended_debt(h, suit));
         mark_notes_settled_by_fulfilled_plan(h);
+    }
     if (agreed_plan_is_in_force(&h->plan)) pause_enforcement_during_repayment_plan(h);
     return GZ_OK;
 }

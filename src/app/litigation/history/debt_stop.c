@@ -20,6 +20,8 @@ const struct debt_stop_wording debt_stop_wordings[STOP_CAUSES] = {
     [STOP_REMAINDER_UNSTATED] = {"remainder_unstated", "判决的本金少于未还本金"},
     [STOP_REMAINDER_UNCLEAR] = {"remainder_unclear", "判决未处理的部分须人工核算"},
     [STOP_SAME_MONEY] = {"same_money", "两笔回款可能是同一笔"},
+    [STOP_WAIVER] = {"waiver", "减免尚未计入欠款"},
+    [STOP_WAIVER_CHANGED] = {"waiver_changed", "已扣除的减免又经更正或冲正"},
     [STOP_IN_KIND] = {"in_kind", "以物抵债的金额未登记"},
     [STOP_AGREEMENT] = {"agreement", "执行和解的条款未登记"},
     [STOP_AGREEMENT_LATE] = {"agreement_late", "执行和解已付清，但有迟延"},
@@ -124,21 +126,6 @@ static enum gz_err stop_for_earlier_money(struct loan_history *h, struct suit_in
     return GZ_OK;
 }
 
-static void stop_for_doubtful_money(struct loan_history *h, struct suit_in_history *suit)
-{
-    POOL_EACH(transfer, suit->received_payments)
-        POOL_EACH(m, transfer->doubtful_repayments) {
-            struct debt_stop_key pair;
-            (void)snprintf(pair.text, sizeof pair.text, "%s/%s", transfer->record, m->record);
-            const struct date later =
-                date_to_days(m->on) > date_to_days(transfer->on) ? m->on : transfer->on;
-            const bool is_old = transfer->is_from_old_data && m->is_from_old_data;
-            debt_stop_add(h, suit,
-                          (struct debt_stop){STOP_SAME_MONEY, later, pair.text,
-                                             SAME_MONEY_ADVICE "。", .is_from_old_data = is_old});
-        }
-}
-
 static enum gz_err add_stops_of_entries(struct loan_history *h, struct suit_in_history *suit)
 {
     const struct judgment_entry *part = judgment_current_operative_part(h, suit->reference);
@@ -217,7 +204,6 @@ static enum gz_err keep_open_stops(const struct loan_history *h, struct suit_in_
 
 enum gz_err debt_stop_resolve_all(struct loan_history *h, struct suit_in_history *suit)
 {
-    stop_for_doubtful_money(h, suit);
     TRY(add_stops_of_entries(h, suit));
     return keep_open_stops(h, suit);
 }

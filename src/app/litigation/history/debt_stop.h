@@ -25,7 +25,7 @@ enum debt_stop_cause {
     STOP_STAY_UNSTATED = 13,     /* a stay whose reason is not entered */
     STOP_MEASURE_LIFTED = 14,    /* the debt still allows for a measure that has ended */
     STOP_APPEAL_UNSTATED = 15,   /* nobody has said what an appeal has left of the judgment */
-    STOP_UNMATCHED_MONEY = 16,   /* a repayment names a note that has no recorded drawdown */
+    STOP_UNMATCHED_MONEY = 16,   /* a repayment fits no note, or may be recorded twice */
     STOP_EFFECT_UNKNOWN = 17,    /* only the day itself answers this (unknown_days.h) */
     STOP_PAY_BY_UNKNOWN = 18,    /* the time to pay may have ended after the balance's day */
     STOP_OTHER_BORROWER = 19,    /* only an assignment answers this (ledger_conflict.h) */
@@ -34,6 +34,8 @@ enum debt_stop_cause {
     STOP_NEWER_DATA = 22,        /* the court has sent or struck data since the part was entered */
     STOP_PAPER_CONTRADICTS = 23, /* the paper contradicts a value, and nobody gave a reason */
     STOP_SUPPLIED_VALUE = 24,    /* nobody has seen a value that was read from the paper */
+    STOP_WAIVER = 25,         /* the books have a waiver (减免) that the debt has not deducted */
+    STOP_WAIVER_CHANGED = 26, /* a deducted waiver was corrected or reversed since */
     STOP_CAUSES
 };
 struct debt_stop {

@@ -22,6 +22,7 @@ app_sources += files(
   'loan_party_lookup.c',
   'suit_judgment_state.c',
   'staff_judgment_entries.c',
+  'money_doubts.c',
   'money_received_for_suit.c',
   'loan_debt.c',
   'loan_history.c',

@@ -42,7 +42,6 @@ static bool repayment_matches_suit_filter(const struct suit_repayment_filter *sc
                                           const struct loan_entry            *e)
 {
     return e->kind == LOAN_KIND_REPAYMENT && e->day >= scope->since_day &&
-           (e->note != NULL || !loan_entry_has_field(e, LOAN_REVERSES)) &&
            (e->use == LOAN_USE_COUNTS || e->use == LOAN_USE_AFTER_CALCULATION_DATE) &&
            is_entry_for_claimed_loan_note(scope, e);
 }

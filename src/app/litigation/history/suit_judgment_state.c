@@ -5,6 +5,7 @@
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/overlooked_payments.h"
 #include "app/litigation/history/paper_doubts.h"
+#include "app/litigation/history/money_doubts.h"
 #include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/loan_debt.h"
@@ -387,34 +388,6 @@ static void mark_dead_or_deregistered_parties(const struct loan_facts       *f,
     }
 }
 
-/* Without the drawdown, no calculation tells a repayment from its duplicate or its reversal. */
-static bool is_repayment_in_doubt(const struct loan_calc_result *a, const struct loan_entry *e)
-{
-    if (e->note != NULL || e->use != LOAN_USE_COUNTS) return e->use == LOAN_USE_UNMATCHED;
-    for (const struct loan_entry *other = a->entries; other < e; other++)
-        if (other->kind == e->kind && other->use == e->use && other->day == e->day &&
-            loan_sums_total(loan_sums_of_repayment(other)) ==
-                loan_sums_total(loan_sums_of_repayment(e)))
-            return true;
-    return loan_entry_has_field(e, LOAN_REVERSES);
-}
-
-static void stop_for_unmatched_repayments(const struct loan_facts       *f,
-                                          const struct loan_calc_result *a, struct loan_history *h,
-                                          struct suit_in_history *suit)
-{
-    const int32_t counted = suit->judged.balance != NULL ? suit->judged.balance->restart.day
-                                                         : suit->judged.terms.deducted_until;
-    for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++)
-        if (suit->is_entered && e->kind == LOAN_KIND_REPAYMENT && e->day > counted &&
-            is_repayment_in_doubt(a, e))
-            debt_stop_add(
-                h, suit,
-                (struct debt_stop){STOP_UNMATCHED_MONEY, date_of_days(e->day),
-                                   pool_copy_string(&h->pool, f->rows.records[e->record_index].id),
-                                   .detail = "该借据没有放款记录，请对照账务核对“回款”。"});
-}
-
 /* Nobody is asked to type the orders of a suit that has a balance, or of an entered one that is
  * over. */
 static bool can_do_without_operative_part(struct loan_history          *h,
@@ -463,9 +436,11 @@ enum gz_err judgments_add_to_history(const struct litigation_context *l, const s
         TRY(compare_staff_and_court_operative_parts(history, suit));
         if (suit->part != NULL) {
             TRY(later_papers_stop_sum(l->db, history, suit));
-            stop_for_unmatched_repayments(f, calculation, history, suit);
             enforcement_measure_add_stops(f, history, suit);
             unknown_days_stop_sum(history, suit);
+            const struct suit_repayment_filter loan =
+                suit_repayment_filter_build(f, calculation, history, reference);
+            TRY(money_doubts_stop_sum(l->db, &loan, history, suit));
             TRY(debt_stop_resolve_all(history, suit));
             TRY(set_judgment_payment_dates(history, suit));
         }

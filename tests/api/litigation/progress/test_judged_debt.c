@@ -333,12 +333,14 @@ static void money_counts_once_and_ends_the_debt(void **state)
     take_step(&d, enter_judgment, "{'runs':'不再计息','days':'1200'}");
     record_repayment(d.sued.loan, "2025-02-20", "2.00", "0.00", "");
     record_repayment(d.sued.loan, "2025-04-01", "1000.00", "0.00", ",'party.name':'周建'");
-    record_repayment(d.sued.loan, "2025-04-02", "20.00", "0.00", ",'channel':'减免'");
+    record_repayment(d.sued.loan, "2025-04-02", "20.00", "0.00",
+                     ",'channel':'减免','transaction_no':'W1'");
+    assert_debt(&d, "remitted", "20.00");
+    record_repayment(d.sued.loan, "2025-04-02", "20.00", "0.00", ",'reverses':'W1'");
     record_repayment(d.sued.loan, "2025-04-03", "300.00", "0.00", ",'transaction_no':'T1'");
     record_repayment(d.sued.loan, "2025-04-04", "300.00", "0.00", ",'reverses':'T1'");
     assert_debt(&d, "recovered", "1000.00");
     assert_debt(&d, "came_in/0/by", "周建");
-    assert_debt(&d, "remitted", "20.00");
     assert_refused(&d, enter_received_enforcement_money,
                    "{'on':'2025-08-21','amount':'1','way':'法院执行款'}", "晚于今日");
     take_step(&d, enter_received_enforcement_money,

@@ -7,6 +7,7 @@
 #include "app/litigation/judged_fixture.h"
 #include "app/litigation/notice/compose_debtor_letter.h"
 #include "host/json_path.h"
+#include "store/db/sql_query_helpers.h"
 
 #define STOP              "{'on':'2025-06-23','reason':'抵销'}"
 #define BALANCE(on, more) "{'on':'2025-" on "','reason':'见裁定','delay':'照计'," more "}"
@@ -229,6 +230,78 @@ static void old_data_stops_only_an_unpaid_debt(void **state)
     assert_false(is_stopped_by_old_data(&d));
 }
 
+#define WAIVED ",'channel':'减免','transaction_no':'W1'"
+
+static enum debt_stop_cause cause_of_stop(struct judged_desk *d)
+{
+    return owed_today(d) == STOPPED ? d->debt.calculated.stop->cause : STOP_NONE;
+}
+
+static void a_waiver_stops_the_sum_until_a_balance_has_it(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_awarded(state);
+    record_repayment(d.sued.loan, "2025-06-23", "2000.00", "0.00", WAIVED);
+    assert_int_equal(cause_of_stop(&d), STOP_WAIVER);
+    assert_true(d.debt.owed.total == AT_STOP && has_task(&d, CHECK_SUM_STOPPED));
+    confirm_balance(&d, BALANCE("07-01", HALF));
+    assert_int_equal(cause_of_stop(&d), STOP_NONE);
+    record_repayment(d.sued.loan, "2025-07-02", "2000.00", "0.00", ",'reverses':'W1'");
+    assert_int_equal(cause_of_stop(&d), STOP_WAIVER_CHANGED);
+    agree_no_change(&d);
+    assert_int_equal(cause_of_stop(&d), STOP_NONE);
+    record_repayment(d.sued.loan, "2025-06-25", "9.00", "0.00", ",'channel':'减免'");
+    assert_int_equal(cause_of_stop(&d), STOP_WAIVER);
+}
+
+static void a_waiver_stops_nothing_once_reversed_or_after_the_last_payment(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_awarded(state);
+    record_repayment(d.sued.loan, "2025-06-20", "2000.00", "0.00", WAIVED);
+    record_repayment(d.sued.loan, "2025-06-21", "2000.00", "0.00", ",'reverses':'W1'");
+    assert_int_equal(cause_of_stop(&d), STOP_NONE);
+    PAY(&d, "06-23", "112346.32");
+    record_repayment(d.sued.loan, "2025-06-23", "0.00", "70.00", ",'channel':'减免'");
+    assert_int_equal(owed_today(&d), 0);
+    record_repayment(d.sued.loan, "2025-06-22", "0.00", "80.00", ",'channel':'减免'");
+    assert_int_equal(cause_of_stop(&d), STOP_WAIVER);
+}
+
+static void a_typed_number_proves_no_difference(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_awarded(state);
+    take_step(&d, enter_received_enforcement_money,
+              "{'on':'2025-06-23','amount':'52300','way':'法院执行款','voucher_no':'457'}");
+    record_repayment(d.sued.loan, "2025-06-23", "52300.00", "0.00", ",'transaction_no':'20457'");
+    assert_int_equal(cause_of_stop(&d), STOP_SAME_MONEY);
+    assert_true(has_task(&d, CHECK_SUM_STOPPED));
+    POOL_EACH(transfer, d.debt.received)
+        POOL_EACH(m, transfer->doubtful_repayments)
+            (void)snprintf(d.record, sizeof d.record, "%s", m->record);
+    take_step(&d, mark_repayment_duplicate, "{'record':true}");
+    assert_int_equal(cause_of_stop(&d), STOP_NONE);
+    assert_int_equal(d.debt.recovered, 5230000);
+}
+
+static void set_time_of_upgrade(struct judged_desk *d, int64_t ms)
+{
+    struct db *db = litigation_of(d).db;
+    assert_ok(db_begin(db));
+    assert_ok(DB_RUN(db, "UPDATE news_mark SET until_ms = ?", ms));
+    assert_ok(db_commit(db));
+}
+
+static void what_a_release_passed_over_joins_the_list_of_old_stops(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_awarded(state);
+    record_repayment(d.sued.loan, "2025-06-20", "2000.00", "0.00", WAIVED);
+    set_time_of_upgrade(&d, 4102444800000); /* in 2100 */
+    assert_int_equal(cause_of_stop(&d), STOP_WAIVER);
+    assert_true(has_task(&d, CHECK_OLD_STOP) && !has_task(&d, CHECK_SUM_STOPPED));
+    PAY(&d, "06-23", "112346.32");
+    assert_int_equal(owed_today(&d), 0);
+    set_time_of_upgrade(&d, 0);
+}
+
 #define MEDIATED ACCEPTED "," ENTRY("decision", "05-06", ",'result':'mediation'")
 #define REST     "'principal':'57980','runs':'按判项'"
 
@@ -268,6 +341,10 @@ int main(int argc, char **argv)
         INSTALLED_TEST(what_a_balance_did_not_know_stops_the_sum_again),
         INSTALLED_TEST(a_balance_reopens_a_paid_debt_and_leaves_earlier_cash_alone),
         INSTALLED_TEST(old_data_stops_only_an_unpaid_debt),
+        INSTALLED_TEST(a_waiver_stops_the_sum_until_a_balance_has_it),
+        INSTALLED_TEST(a_waiver_stops_nothing_once_reversed_or_after_the_last_payment),
+        INSTALLED_TEST(a_typed_number_proves_no_difference),
+        INSTALLED_TEST(what_a_release_passed_over_joins_the_list_of_old_stops),
     };
     assert(argc > 1);
     (void)snprintf(installed_data, sizeof installed_data, "%s/../../data", argv[1]);

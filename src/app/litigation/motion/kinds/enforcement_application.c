@@ -223,7 +223,7 @@ static void show_debt_figures_to_reviewer(struct motion_builder *d, int64_t requ
         motion_add_reviewer_warning(d, json_string("被申请人的责任有限额，仅申请限额以内的部分。"));
     if (d->debt.suit->waived_fen > 0)
         motion_add_reviewer_warning(
-            d, json_sprintf("本行已减免的%s未从申请金额中扣除：请核对是否放弃该部分。",
+            d, json_sprintf("本行账面已减免%s：请核对申请金额是否已扣除放弃的部分。",
                             format_yuan_for_display(money_of_fen(d->debt.suit->waived_fen)).text));
     if (suit_settings_repayment_account(d->context->l->settings, d->context->facts).number.n == 0)
         motion_add_reviewer_warning(d, json_string(ACCOUNT_ADVICE));

@@ -1,0 +1,276 @@
+#include "app/litigation/history/money_doubts.h"
+
+#include <stdio.h>
+
+#include "app/litigation/history/confirmed_balance.h"
+#include "app/litigation/history/judgment_remainder.h"
+#include "app/litigation/history/stopped_debt.h"
+#include "app/record/entered_source.h"
+#include "base/beijing.h"
+#include "base/wiped_buf.h"
+#include "litigation/judged/duplicate_payment.h"
+#include "litigation/lenient_text_compare.h"
+#include "litigation/namesake_party_labels.h"
+#include "store/litigation/newest_loan_record.h"
+
+struct doubt_search {
+    struct db                          *db;
+    const struct suit_repayment_filter *scope;
+    struct loan_history                *history;
+    struct suit_in_history             *suit;
+};
+
+static const struct voucher_record *record_of_entry(const struct doubt_search *x,
+                                                    const struct loan_entry   *e)
+{
+    return &x->scope->facts->rows.records[e->record_index];
+}
+
+static bool entry_counts(const struct loan_entry *e)
+{
+    return e->use == LOAN_USE_COUNTS || e->use == LOAN_USE_AFTER_CALCULATION_DATE;
+}
+
+static int64_t entry_fen(const struct loan_entry *e)
+{
+    return loan_sums_total(loan_sums_of_repayment(e));
+}
+
+/* Adds a stop of a kind that releases did not have. `known_ms` is when its last record came. */
+static enum gz_err add_unreleased_stop(const struct doubt_search *x, struct debt_stop stop,
+                                       int64_t known_ms)
+{
+    int64_t upgraded_ms = 0;
+    TRY(newest_court_news_before_upgrade(x->db, &upgraded_ms));
+    stop.is_from_old_data = known_ms <= upgraded_ms;
+    stop.upgraded_on = date_in_beijing((struct time){.s = upgraded_ms / 1000});
+    debt_stop_add(x->history, x->suit, stop);
+    return GZ_OK;
+}
+
+/* --- a transfer and a repayment --------------------------------------------------------------- */
+
+/* Releases took two numbers as proof of two payments. */
+static bool have_two_numbers(const struct received_payment *transfer,
+                             const struct received_payment *repayment)
+{
+    return transfer->transaction_no[0] != 0 && repayment->transaction_no[0] != 0;
+}
+
+bool money_doubts_pair_counts_once(const struct received_payment *transfer,
+                                   const struct received_payment *repayment)
+{
+    return transfer->is_from_old_data && repayment->is_from_old_data &&
+           !have_two_numbers(transfer, repayment);
+}
+
+static int64_t later_received_ms(const struct doubt_search *x, const char *one, const char *other)
+{
+    const struct voucher *rows = &x->scope->facts->rows;
+    int64_t               ms = 0;
+    for (const struct voucher_record *r = rows->records; r < rows->records + rows->records_n; r++)
+        if (bytes_equal_c_string(r->id, one) || bytes_equal_c_string(r->id, other))
+            ms = r->received_ms;
+    return ms;
+}
+
+static enum gz_err stop_for_doubtful_pair(const struct doubt_search     *x,
+                                          const struct received_payment *transfer,
+                                          const struct received_payment *m)
+{
+    struct debt_stop_key pair;
+    (void)snprintf(pair.text, sizeof pair.text, "%s/%s", transfer->record, m->record);
+    const struct date later =
+        date_to_days(m->on) > date_to_days(transfer->on) ? m->on : transfer->on;
+    const struct debt_stop stop = {STOP_SAME_MONEY, later, pair.text, SAME_MONEY_ADVICE "。",
+                                   .is_from_old_data = money_doubts_pair_counts_once(transfer, m)};
+    if (have_two_numbers(transfer, m))
+        return add_unreleased_stop(x, stop, later_received_ms(x, transfer->record, m->record));
+    debt_stop_add(x->history, x->suit, stop);
+    return GZ_OK;
+}
+
+/* --- repayments ------------------------------------------------------------------------------- */
+
+static bool is_typed_entry(const struct doubt_search *x, const struct loan_entry *e)
+{
+    return bytes_equal_c_string(record_of_entry(x, e)->source, ENTERED_SOURCE);
+}
+
+/* A number that somebody typed proves a match, but never a difference. */
+static bool are_known_as_different_money(const struct doubt_search *x, const struct loan_entry *a,
+                                         const struct loan_entry *b)
+{
+    const struct loan_facts *f = x->scope->facts;
+    const struct bytes       one = loan_entry_text(a, LOAN_TRANSACTION_NO),
+                       other = loan_entry_text(b, LOAN_TRANSACTION_NO);
+    if (a->note != b->note) return true;
+    if (party_labels_differ(loan_field_value(f, record_of_entry(x, a), "party.name"),
+                            loan_field_value(f, record_of_entry(x, b), "party.name")))
+        return true;
+    return one.n > 0 && other.n > 0 && !id_numbers_match(one, other) && !is_typed_entry(x, a) &&
+           !is_typed_entry(x, b);
+}
+
+/* Staff enter what the core system has not reported, and it may report it after all. Two of the
+ * system's own records are compared only where no drawdown lets the claim's checks do that. */
+static bool may_repeat_repayment(const struct doubt_search *x, const struct loan_entry *e,
+                                 const struct loan_entry *other)
+{
+    if (fen_repaid_on_suit_notes(x->scope, other) != entry_fen(e)) return false;
+    if (are_known_as_different_money(x, e, other)) return false;
+    const bool is_typed = is_typed_entry(x, e);
+    if (is_typed == is_typed_entry(x, other))
+        return e->day == other->day && (is_typed || (e->note == NULL && x->suit->is_entered));
+    const int32_t booked_later = is_typed ? other->day - e->day : e->day - other->day;
+    return booked_later >= -SAME_DAYS_BEFORE && booked_later <= SAME_DAYS_AFTER;
+}
+
+static bool repeats_earlier_record(const struct doubt_search *x, const struct loan_entry *e)
+{
+    if (fen_repaid_on_suit_notes(x->scope, e) == 0) return false;
+    for (const struct loan_entry *other = x->scope->calculation->entries; other < e; other++)
+        if (may_repeat_repayment(x, e, other)) return true;
+    return false;
+}
+
+/* Only a suit that was not drafted here can have such records without a screening result. */
+static bool fits_nothing(const struct doubt_search *x, const struct loan_entry *e)
+{
+    if (!x->suit->is_entered) return false;
+    return e->use == LOAN_USE_UNMATCHED ||
+           (e->use == LOAN_USE_UNMATCHED_REVERSAL && e->note == NULL);
+}
+
+static enum gz_err stop_for_repayment(const struct doubt_search *x, const struct loan_entry *e)
+{
+    const struct judged_debt_inputs *judged = &x->suit->judged;
+    const struct voucher_record     *r = record_of_entry(x, e);
+    const int32_t                    counted =
+        judged->balance != NULL ? judged->balance->restart.day : judged->terms.deducted_until;
+    if (e->day <= counted) return GZ_OK;
+    const bool is_stray = fits_nothing(x, e);
+    if (!is_stray && !repeats_earlier_record(x, e)) return GZ_OK;
+    const struct debt_stop stop = {
+        STOP_UNMATCHED_MONEY, date_of_days(e->day), pool_copy_string(&x->history->pool, r->id),
+        .detail = is_stray ? "找不到该记录的借据或所冲正的还款，请对照账务核对“回款”。"
+                           : "另有一笔金额相同的还款，暂按两笔计算。重复的，请在贷款详情页将其中"
+                             "一笔的金额更正为 0。"};
+    if (e->note != NULL) return add_unreleased_stop(x, stop, r->received_ms);
+    debt_stop_add(x->history, x->suit, stop);
+    return GZ_OK;
+}
+
+/* --- waivers ---------------------------------------------------------------------------------- */
+
+/* An old suit's earlier books may be loaded at any time, and its judgment has allowed for them. */
+static bool is_waiver_for_suit(const struct doubt_search *x, const struct loan_entry *e)
+{
+    return loan_entry_text_is(e, LOAN_CHANNEL, "减免") && !loan_entry_has_field(e, LOAN_REVERSES) &&
+           is_entry_for_claimed_loan_note(x->scope, e) &&
+           (!x->suit->is_entered || e->day >= x->scope->since_day);
+}
+
+static bool changes_waiver(const struct doubt_search *x, const struct loan_entry *e,
+                           const struct loan_entry *waiver)
+{
+    const struct voucher_record *r = record_of_entry(x, e);
+    if (e->use == LOAN_USE_REVERSAL)
+        return waiver->use == LOAN_USE_REVERSED &&
+               id_numbers_match(loan_entry_text(e, LOAN_REVERSES),
+                                loan_entry_text(waiver, LOAN_TRANSACTION_NO));
+    return bytes_eq(r->corrects, record_of_entry(x, waiver)->id);
+}
+
+/* Returns the waiver's newest correction or its reversal, or else its own record. */
+static const struct voucher_record *newest_record_about(const struct doubt_search *x,
+                                                        const struct loan_entry   *waiver)
+{
+    const struct loan_calc_result *a = x->scope->calculation;
+    const struct loan_entry       *newest = waiver;
+    for (const struct loan_entry *e = waiver; e < a->entries + a->entries_n; e++)
+        if (changes_waiver(x, e, waiver)) newest = e;
+    return record_of_entry(x, newest);
+}
+
+/* Evidence numbers ascend with time. */
+static bool was_recorded_before(const struct voucher_record *r, const struct judgment_entry *entry)
+{
+    return bytes_cmp(r->id, bytes_str(entry->record)) < 0;
+}
+
+/* Whether the figures from which the debt runs allow for what `r` says about a waiver of `day`. A
+ * court cannot have deducted what the bank recorded only after the decision. */
+static bool is_in_starting_figures(const struct doubt_search *x, int32_t day,
+                                   const struct voucher_record *r)
+{
+    const struct judged_debt_inputs *judged = &x->suit->judged;
+    if (judged->balance != NULL && day <= judged->balance->restart.day)
+        return was_recorded_before(r, judged->balance->entry);
+    if (day > judged->terms.deducted_until && day >= x->scope->since_day) return false;
+    const struct date decided_on = suit_summarise_decision(x->history, x->suit->reference).on;
+    const struct date recorded_on = date_in_beijing((struct time){.s = r->received_ms / 1000});
+    return date_to_days(recorded_on) <= days_since_1970_or_zero(decided_on);
+}
+
+/* What a judgment leaves to the contract takes a waiver as the contract's debt always does. */
+static bool is_taken_by_remainder(const struct doubt_search *x, const struct loan_entry *e)
+{
+    const struct suit_in_history *suit = x->suit;
+    return judgment_remainder_exists(suit) && e->day > suit->judged.terms.deducted_until &&
+           suit->waived_fen <= suit->part->not_due;
+}
+
+static enum gz_err stop_for_waiver(const struct doubt_search *x, const struct loan_entry *e)
+{
+    DEFER(wiped_buf_fini) struct buf detail = {0};
+    const struct voucher_record     *news = newest_record_about(x, e);
+    if (is_taken_by_remainder(x, e) || is_in_starting_figures(x, e->day, news)) return GZ_OK;
+    const bool was_deducted = is_in_starting_figures(x, e->day, record_of_entry(x, e));
+    if (!was_deducted && !entry_counts(e)) return GZ_OK;
+    if (was_deducted) TRY(buf_add_str(&detail, "金额有变化的，请核定余额。"));
+    else {
+        TRY(money_add_grouped(money_of_fen(entry_fen(e)), &detail));
+        TRY(buf_add_str(&detail, " 元未从暂计金额中扣除。确已免除的，请核定余额；仅调整账面或"
+                                 "已经扣除的，请复核人确认不影响欠款。"));
+    }
+    TRY(buf_add_byte(&detail, 0));
+    const struct debt_stop stop = {
+        was_deducted ? STOP_WAIVER_CHANGED : STOP_WAIVER, date_of_days(e->day),
+        pool_copy_string(&x->history->pool, news->id), .detail = (const char *)detail.p};
+    return add_unreleased_stop(x, stop, news->received_ms);
+}
+
+/* Whoever has paid in full after a waiver may have paid too much, so that stop stays. */
+enum gz_err money_doubts_spare_ended_debt(const struct loan_history *h,
+                                          struct suit_in_history    *suit)
+{
+    struct debt_stops *stops = &suit->judged.stops;
+    struct loan_debt   debt;
+    size_t             kept = 0;
+    if (!debt_stop_has_cause(suit, STOP_WAIVER)) return GZ_OK;
+    const enum gz_err e = stopped_debt_ignoring_stops(h, suit->reference, h->day, &debt);
+    if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
+    POOL_EACH(stop, *stops) {
+        const bool has_ended =
+            debt.is_plan_fulfilled || debt.sums.paid_on <= date_to_days(stop->since);
+        if (stop->cause != STOP_WAIVER || !has_ended) stops->all[kept++] = *stop;
+    }
+    stops->n = kept;
+    return GZ_OK;
+}
+
+enum gz_err money_doubts_stop_sum(struct db *db, const struct suit_repayment_filter *scope,
+                                  struct loan_history *h, struct suit_in_history *suit)
+{
+    const struct doubt_search x = {db, scope, h, suit};
+    POOL_EACH(transfer, suit->received_payments)
+        POOL_EACH(m, transfer->doubtful_repayments) TRY(stop_for_doubtful_pair(&x, transfer, m));
+    for (size_t i = 0; i < scope->calculation->entries_n; i++) {
+        const struct loan_entry *e = &scope->calculation->entries[i];
+        if (e->kind != LOAN_KIND_REPAYMENT) continue;
+        TRY(stop_for_repayment(&x, e));
+        if (is_waiver_for_suit(&x, e)) TRY(stop_for_waiver(&x, e));
+    }
+    return money_doubts_spare_ended_debt(h, suit);
+}

@@ -1,0 +1,16 @@
+/* The entries of the bank's books that a judged debt cannot follow without a person's answer: a
+ * waiver (减免), money that may be reported twice, and a repayment that fits nothing. Each stops
+ * the sum (debt_stop.h). */
+#pragma once
+#include "app/litigation/history/money_received_for_suit.h"
+
+/* Adds their stops. The suit must have its operative part, its balances and its payments. */
+enum gz_err money_doubts_stop_sum(struct db *db, const struct suit_repayment_filter *scope,
+                                  struct loan_history *h, struct suit_in_history *suit);
+/* Drops the stops for waivers that only clear the books of a debt that is over. Call it again once
+ * a plan is known to be fulfilled. */
+enum gz_err money_doubts_spare_ended_debt(const struct loan_history *h,
+                                          struct suit_in_history    *suit);
+/* Whether a release has counted this doubtful pair as one payment, which it then still is. */
+bool        money_doubts_pair_counts_once(const struct received_payment *transfer,
+                                          const struct received_payment *repayment);
