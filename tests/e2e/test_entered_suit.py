@@ -1,6 +1,6 @@
 #!/usr/bin/python3
-"""A suit that was not drafted here, on a loan known only from a ledger: its page, officer, debt and
-motions, from the entered filing to the last yuan."""
+"""A suit that was not drafted here, on a loan known only from a ledger: its page, officer, debt,
+records, letters and motions, from the entered filing to the last yuan."""
 import http.client
 import json
 import shutil
@@ -8,7 +8,7 @@ from datetime import datetime, timedelta, timezone
 
 from support.bank.case_commands import PASSWORDS, CaseCommands
 from support.consortium import Checks, Consortium, free_ports
-from support.court.judgment_files import make_court_pdf
+from support.court.judgment_files import make_court_pdf, prefilled_values
 from support.suits import motions
 from support.suits.settlements import pdf_text
 from support.waiting import is_listening, until
@@ -87,7 +87,27 @@ class OldCase:
 
     def offer(self, who, name):
         stages = who.must_send(f"{self.path}/judged")["stages"]
-        return next(a for stage in stages for a in stage["acts"] if a["key"] == name)
+        return next(a for stage in stages for place in (stage, *stage["items"])
+                    for a in place["acts"] if a["key"] == name)
+
+    def agree_no_change(self):
+        self.w.feng.must_send(f"{self.path}/judged", {
+            "act": "no_change", **self.offer(self.w.feng, "no_change")["with"], "reason": "已核实"})
+
+    def loan_page(self):
+        return self.w.yu.must_send(f"loans/{self.loan}/records")
+
+    def additions(self):
+        return {one["key"]: one for one in self.loan_page()["additions"]}
+
+    def add(self, what, **fields):
+        return self.w.yu.must_send(f"loans/{self.loan}/events", {
+            **prefilled_values(self.additions()[what]), "act": "add", "what": what,
+            "occurred_at": today(), **fields},
+            **({"file": self.scan} if what == "loan.status" else {}))
+
+    def stop(self):
+        return self.debt().get("stopped", {}).get("cause")
 
     def debt(self):
         return self.w.yu.must_send(f"{self.path}/judged")["debt"]
@@ -172,11 +192,89 @@ def check_payment(w, case):
     paid = {"note_no": "JJ-1", "principal": "100000.00", "interest": "0.00", "penalty": "0.00",
             "transaction_no": "LS-1"}
     case.push("loan.repayment", paid)
+    w.check("a typed number proves no difference", case.stop() == "same_money", case.debt())
+    w.yu.must_send(f"{case.path}/judged", {"act": "apart", **case.offer(w.yu, "apart")["with"]})
     w.check("once paid, it has no period left", case.debt()["is_paid"] and not case.has_period()
             and case.debt()["recovered"] == OWED, case.debt())
     case.push("loan.repayment", {**paid, "transaction_no": "LS-2", "reverses": "LS-1"})
-    w.check("a reversal without the drawdown stops the sum",
-            "stopped" in case.debt() and case.has_period(), case.debt())
+    w.check("a reversal needs no drawdown", case.debt()["recovered"] == "7750.00"
+            and not case.stop() and case.has_period(), case.debt())
+    case.push("loan.repayment", {**paid, "reverses": "LS-9", "compound": "0.00"})
+    w.check("but stops the sum if it reverses nothing", case.stop() == "unmatched_money")
+
+
+def confirm_balance(w, case):
+    case.act("balance", on=today(-100), principal="100000", interest="5000", delay="照计",
+             reason="按台账核定", runs="按另定的利率", rate_text="年利率3.6%", compound_rate="不计")
+    w.feng.must_send(f"{case.path}/judged",
+                     {"act": "approve_balance", **case.offer(w.feng, "approve_balance")["with"]})
+
+
+def write_letter(w, case, kind):
+    """Returns the letter's text, or why there is none."""
+    said = w.yu.must_send("notices/write", {"loans": [case.loan], "kind": kind})
+    if not said["letters"]:
+        return said["skipped"][0]["why"]
+    return str(w.yu.must_send(f"notices/{said['letters'][0]['number']}")["rows"])
+
+
+def check_letters(w, case):
+    text = write_letter(w, case, "demand")
+    w.check("a letter needs no contract, and cites the judgment", all(
+        words in text for words in ("示范县人民法院", f"{NUMBER}民事判决书", "107,750.00元",
+                                    f"（编号{case.contract}）")), text)
+    text = write_letter(w, case, "guarantor")
+    w.check("so does the guarantor's", "石望川" in text and "借款人石青禾" in text
+            and NUMBER in text and "0.00元" not in text, text)
+
+
+def check_contract_form(w, case):
+    known = prefilled_values(case.additions()["loan.contract"])
+    w.check("the contract's form has what the ledger knows, and no more",
+            {key for key, value in known.items() if value}
+            == {"borrower.name", "lender", "sub_branch"} and known["borrower.name"] == "石青禾",
+            known)
+    case.add("loan.party", role="小微企业主", name="石青禾", id_type="居民身份证",
+             id_number="379999196005170018", phone="13900000002")
+    known = prefilled_values(case.additions()["loan.contract"])
+    w.check("or a party's record", known.get("borrower.phone") == "13900000002"
+            and known.get("borrower.id_number") == "379999196005170018", known)
+    w.check("which leaves the debt as it was", case.debt()["owed"]["total"] == OWED
+            and len(case.debt()["liable"]) == 2, case.debt())
+
+
+def check_counter(w, case):
+    case.add("loan.repayment", total="750", principal="750", transaction_no="457")
+    w.check("a repayment at the counter needs no contract",
+            case.debt()["owed"]["total"] == "107000.00", case.debt())
+    case.push("loan.repayment", {"note_no": "JJ-2", "principal": "750.00", "interest": "0.00",
+                                 "penalty": "0.00", "transaction_no": "20260457"})
+    w.check("its booking under another number stops the sum", case.stop() == "unmatched_money")
+    case.agree_no_change()
+    case.add("waiver", principal="2000")
+    w.check("a waiver stops the sum, and is a task", case.stop() == "waiver"
+            and until(lambda: "sum_stopped" in case.tasks(w.yu)), case.debt())
+    case.agree_no_change()
+    w.check("until a reviewer answers", case.debt()["owed"]["total"] == "106250.00", case.debt())
+
+
+def check_parties_and_status(w, case):
+    def sued():
+        return [one["name"] for one in case.debt()["liable"]]
+
+    before = sued()
+    case.add("loan.party", role="保证人", name="石望川", id_type="居民身份证",
+             id_number="379999198001010016", phone="13900000001")
+    w.check("a party's record describes the ledger's party", sued() == before, sued())
+    case.add("loan.status", status="死亡", **{"party.name": "石望川"})
+    w.check("a death needs no contract",
+            "石望川已死亡" in str(w.yu.must_send(f"{case.path}/judged")))
+    for status, flag in (("核销", "is_written_off"), ("债权转让", "is_sold")):
+        asked = case.add("loan.status", status=status, buyer="示范资产公司")
+        w.feng.must_send(f"{case.path}/days", {"act": "confirm", "record": asked["record"]})
+        owed = case.loan_page()["loan"]["owed"]
+        w.check(f"nor does {status}", owed.get(flag), owed)
+    w.check("a sold debt gets no letter", "已转让" in write_letter(w, case, "demand"))
 
 
 def check_orders(w, case):
@@ -246,6 +344,13 @@ def main():
         check_released(w, second)
         check_orders(w, second)
         check_late_paper(w, second)
+        ordinary = OldCase(w, "TZ-2025-0044")
+        ordinary.win()
+        confirm_balance(w, ordinary)
+        check_letters(w, ordinary)
+        check_contract_form(w, ordinary)
+        check_counter(w, ordinary)
+        check_parties_and_status(w, ordinary)
     check.finish()
 
 

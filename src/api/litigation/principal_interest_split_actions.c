@@ -60,7 +60,14 @@ static enum gz_err describe_repayment_split(struct loan_sums s, struct buf *out)
 
 /* --- splitting a newly entered repayment into principal and interest -------------------------- */
 
-void repayment_form_add_total_and_split_fields(struct form_field *fields, size_t n)
+static bool can_split_by_contract(const struct loan_facts *f)
+{
+    return loan_first_contract(f) != NULL &&
+           loan_newest_record_of_kind(f, "loan.drawdown", 0) != NULL;
+}
+
+void repayment_form_add_total_and_split_fields(const struct loan_facts *f,
+                                               struct form_field *fields, size_t n)
 {
     static const struct form_field_display_condition by_books = {"split", {BY_BOOKS}};
     size_t                                           first = n;
@@ -74,6 +81,7 @@ void repayment_form_add_total_and_split_fields(struct form_field *fields, size_t
     fields[first] = total_field;
     fields[first + 1] = split_field;
     fields[first + 1].is_optional = false;
+    if (!can_split_by_contract(f)) fields[first + 1].initial_value = BY_BOOKS;
 }
 
 static int64_t form_amount_in_fen(const struct form *form, const char *key)

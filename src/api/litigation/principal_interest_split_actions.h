@@ -11,7 +11,8 @@
 
 /* Adds two fields to the repayment form: the total amount, and how to split it into principal and
  * interest. `fields` has n elements and needs space for two more. */
-void        repayment_form_add_total_and_split_fields(struct form_field *fields, size_t n);
+void        repayment_form_add_total_and_split_fields(const struct loan_facts *f,
+                                                      struct form_field *fields, size_t n);
 /* Splits a repayment's total into principal and interest, and describes the split in *preview. If
  * the user chose to split by the contract, the amounts are written to `body`, a copy of call->body.
  * A body without `total`, as older clients send it, stays unchanged. */

@@ -8,11 +8,14 @@
 #include "api/page_form_upload.h"
 #include "app/form/input_form.h"
 #include "app/litigation/deadline/enter_deadline_event.h"
+#include "app/litigation/history/liable_parties_and_collateral.h"
 #include "app/litigation/history/manual_event_forms.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
+#include "app/loan/conflicting_borrowers.h"
 #include "app/loan/party_named_in_record.h"
 #include "app/record/corrected_field.h"
 #include "base/beijing.h"
+#include "base/identity_document.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
@@ -38,7 +41,9 @@ static const struct new_record_form_definition {
      " principal0 interest0 penalty0 compound0 balance=还款后本金余额"
      " transaction_no party.name=还款人（非借款人时填写） party.id_number",
      NULL},
-    {"waiver", "loan.repayment", "减免", "本行放弃的金额，与还款同样从欠款中扣除。",
+    {"waiver", "loan.repayment", "减免",
+     "本行放弃的金额。尚无裁判的，与还款同样从欠款中扣除；"
+     "已有裁判的，欠款标为待核定，请随后核定余额。",
      "note_no occurred_at=减免日 principal0=本金 interest0=利息 penalty0=罚息 compound0=复利",
      "减免"},
     {"reversal", "loan.repayment", "冲正", "四项金额按原还款填写，两笔均不再计入。",
@@ -62,7 +67,8 @@ static const struct new_record_form_definition {
     {"loan.status", "loan.status", "贷款状态",
      "破产受理、死亡、注销的主体不是借款人的，请写明其名称。债权转让和核销须经复核人同意。",
      "status occurred_at=发生日 party.name party.id_number file/1", NULL},
-    {"loan.contract", "loan.contract", "借款合同", "该合同号下尚无合同记录。",
+    {"loan.contract", "loan.contract", "借款合同",
+     "该合同号下尚无合同记录。只有起草起诉状和提前到期通知才须补录。",
      "borrower.kind borrower.name borrower.id_type borrower.id_number borrower.credit_code"
      " borrower.phone amount rate=年利率（%） penalty_rate=罚息年利率（%） term.start term.end"
      " repayment_method occurred_at=签订日 lender! sub_branch! template_id template_version file/1",
@@ -243,6 +249,15 @@ static json_t *loan_note_numbers(const struct loan_facts *f)
     return list;
 }
 
+/* A record of money needs a note's number. Where no drawdown gives one, the loan's last repayment
+ * does, or else the contract's number stands in for it. */
+static struct bytes note_number_without_drawdown(const struct loan_facts *f)
+{
+    const struct bytes last =
+        loan_field_value(f, loan_newest_record_of_kind(f, "loan.repayment", 0), "note_no");
+    return last.n > 0 ? last : loan_field_value(f, loan_contract_or_ledger(f), "contract_no");
+}
+
 /* Builds one field of the form for adding a loan record. A timestamp field asks only for a date,
  * because people seldom know the exact time. A loan note number is chosen from a list, to avoid
  * typing errors. */
@@ -256,6 +271,11 @@ static struct form_field build_field_of_new_record_form(const struct new_record_
         is_note ? transfer_json_ownership_to_array(owner, loan_note_numbers(f)) : NULL;
     if (x->field->type == FIELD_TIME) input.type = TYPED_ANY_DAY;
     input.is_optional = !x->is_required;
+    if (is_note && json_array_size(notes) == 0 && strcmp(a->kind, "loan.repayment") == 0) {
+        input.initial_value = json_string_value(transfer_json_ownership_to_array(
+            owner, json_of_bytes(note_number_without_drawdown(f))));
+        input.hint = "该笔贷款没有放款记录。借据编号不详的，填合同编号。";
+    }
     if (json_array_size(notes) == 0 || strcmp(a->kind, "loan.drawdown") == 0) return input;
     input.type = TYPED_CHOICE;
     input.options = notes;
@@ -264,12 +284,14 @@ static struct form_field build_field_of_new_record_form(const struct new_record_
     return input;
 }
 
-/* Returns whether staff may add this kind of record to the loan. A loan without a contract record
- * can only get a contract. Any other loan can get everything but a contract. */
+/* Returns whether staff may add this kind of record to the loan. A loan exists once a contract or
+ * a ledger names its borrower. Until then its number may be mistyped, and it takes only a contract.
+ */
 static bool can_add_record_to_loan(const struct new_record_form_definition *a,
                                    const struct loan_facts                 *f)
 {
-    return (strcmp(a->kind, "loan.contract") == 0) == (loan_first_contract(f) == NULL);
+    if (strcmp(a->kind, "loan.contract") == 0) return loan_first_contract(f) == NULL;
+    return loan_contract_or_ledger(f) != NULL;
 }
 
 /* LAW 民法典#546: for a sale of the debt, the form asks for the buyer and the date of notification
@@ -293,9 +315,58 @@ static void add_debt_sale_fields(struct form_field *fields, size_t n)
         .hint = "未通知债务人的，转让对其不发生效力。尚未送达的，可日后在该记录中补填。"};
 }
 
-static json_t *button_for_adding_record_json(const struct new_record_form_definition *a,
-                                             const struct kind *kind, const struct loan_facts *f)
+static const struct loan_person *first_borrower(const struct loan_obligations *o)
 {
+    POOL_EACH(debt, o->obligations)
+        if (debt->ground == GROUND_BORROWER && !debt->is_inherited && !debt->person->is_mistaken)
+            return debt->person;
+    return NULL;
+}
+
+static void prefill_field(struct form_field *fields, const char *key, struct bytes value,
+                          json_t *owner)
+{
+    for (; value.n > 0 && fields->key != NULL; fields++)
+        if (strcmp(fields->key, key) == 0)
+            fields->initial_value =
+                json_string_value(transfer_json_ownership_to_array(owner, json_of_bytes(value)));
+}
+
+/* Nothing is guessed: a ledger does not tell a borrower's class, nor any term of the contract. */
+static void prefill_contract_form(const struct litigation_context *l, const struct loan_facts *f,
+                                  struct date today, struct form_field *fields, json_t *owner)
+{
+    static const char *const of_party[][2] = {{"borrower.id_type", "id_type"},
+                                              {"borrower.id_number", "id_number"},
+                                              {"borrower.credit_code", "credit_code"},
+                                              {"borrower.phone", "phone"}};
+    DEFER(loan_obligations_fini) struct loan_obligations o = {0};
+    prefill_field(fields, "lender", loan_lender_or_sub_branch_name(f, "lender"), owner);
+    prefill_field(fields, "sub_branch", loan_lender_or_sub_branch_name(f, "sub_branch"), owner);
+    const struct loan_person *p =
+        liable_parties_read(l, f, NULL, &o) == GZ_OK ? first_borrower(&o) : NULL;
+    if (p == NULL) return;
+    const struct bytes number = bytes_str(p->key);
+    prefill_field(fields, "borrower.name", bytes_str(p->name), owner);
+    if (identity_document_of(number, today) == DOCUMENT_RESIDENT_CARD) {
+        prefill_field(fields, "borrower.id_type",
+                      bytes_str(identity_document_name(DOCUMENT_RESIDENT_CARD)), owner);
+        prefill_field(fields, "borrower.id_number", number, owner);
+    } else if (check_digit_passes(credit_code_check(number))) {
+        prefill_field(fields, "borrower.credit_code", number, owner);
+    }
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        const struct voucher_record *r = &f->rows.records[i];
+        for (size_t k = 0; k < COUNT_OF(of_party) && loan_obligations_is_record_of(f, r, p); k++)
+            prefill_field(fields, of_party[k][0], loan_field_value(f, r, of_party[k][1]), owner);
+    }
+}
+
+static json_t *button_for_adding_record_json(const struct litigation_context         *l,
+                                             const struct new_record_form_definition *a,
+                                             const struct loan_facts *f, struct date today)
+{
+    const struct kind        *kind = catalog_kind(l->bank->catalog, bytes_str(a->kind));
     DEFER(json_unref) json_t *owner = json_array(), *name = json_sprintf("补录%s", a->name);
     DEFER(json_unref)
     json_t    *explanation = json_sprintf("%s登记后即上链，不可删除。", a->explanation);
@@ -314,7 +385,8 @@ static json_t *button_for_adding_record_json(const struct new_record_form_defini
         fields[n] = build_field_of_new_record_form(a, &x, f, owner);
         if (fields[n++].key == NULL) return NULL;
     }
-    if (is_repayment) repayment_form_add_total_and_split_fields(fields, n);
+    if (strcmp(a->key, "loan.contract") == 0) prefill_contract_form(l, f, today, fields, owner);
+    if (is_repayment) repayment_form_add_total_and_split_fields(f, fields, n);
     if (strcmp(a->key, "loan.status") == 0) add_debt_sale_fields(fields, n);
     return ui_action_button_json(&(struct ui_action_button){
         a->key, "add", json_pack("{s:s}", "what", a->key), .name = json_string_value(name),
@@ -326,11 +398,9 @@ json_t *buttons_for_adding_records_json(const struct litigation_context *l,
 {
     json_t *acts = json_array();
     for (const struct new_record_form_definition *a = additions;
-         a < additions + COUNT_OF(additions); a++) {
-        const struct kind *kind = catalog_kind(l->bank->catalog, bytes_str(a->kind));
+         a < additions + COUNT_OF(additions); a++)
         if (can_add_record_to_loan(a, f))
-            json_array_append_new(acts, button_for_adding_record_json(a, kind, f));
-    }
+            json_array_append_new(acts, button_for_adding_record_json(l, a, f, today));
     json_array_append_new(acts, correct_repayment_splits_button_json(l, f, today));
     return acts;
 }

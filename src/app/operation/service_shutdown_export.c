@@ -217,7 +217,7 @@ static enum gz_err export_customer_and_add_to_list(struct shutdown_export_state 
 static enum gz_err export_customers_of_loan(struct shutdown_export_state *x,
                                             const struct loan_facts      *f)
 {
-    const struct bytes number = loan_field_value(f, loan_first_contract(f), "contract_no");
+    const struct bytes number = loan_field_value(f, loan_contract_or_ledger(f), "contract_no");
     bool               has_customer = false;
     if (number.n > 0)
         TRY(buf_addf(&x->retained_list, "  合同编号 %.*s\n", (int)number.n, number.p));

@@ -39,7 +39,7 @@ enum gz_err append_contract_number_of_loan(const struct compliance_user_context 
     struct matter                            m;
     TRY(matter_get_id(u->db, matter_id, &m));
     TRY(loan_facts_read_contract(u->bank, u->db, false, bytes_str(m.handle), &facts));
-    const struct voucher_record *contract = loan_first_contract(&facts);
+    const struct voucher_record *contract = loan_contract_or_ledger(&facts);
     return contract == NULL ? GZ_OK
                             : buf_add(out, loan_field_value(&facts, contract, "contract_no"));
 }

@@ -84,12 +84,12 @@ static enum gz_err add_masked_loan_description(const struct export_context *w, s
     const enum gz_err e = loan_facts_read_contract(w->l->bank, w->l->db, false, handle, &f);
     if (e != GZ_OK) return e == GZ_ERASED || e == GZ_MISSING ? GZ_OK : e;
     /* A firm's name is not personal data, but a sole trader's is. */
-    const bool is_firm = bytes_ends(loan_field_value(&f, loan_first_contract(&f), "borrower.kind"),
-                                    BYTES_LIT("企业"));
+    const bool is_firm = bytes_ends(
+        loan_field_value(&f, loan_contract_or_ledger(&f), "borrower.kind"), BYTES_LIT("企业"));
     TRY(mask_add(is_firm ? MASK_NONE : MASK_NAME,
-                 loan_field_value(&f, loan_first_contract(&f), "borrower.name"), &description));
+                 loan_field_value(&f, loan_contract_or_ledger(&f), "borrower.name"), &description));
     TRY(buf_add_str(&description, "，合同 "));
-    TRY(mask_add(MASK_LAST6, loan_field_value(&f, loan_first_contract(&f), "contract_no"),
+    TRY(mask_add(MASK_LAST6, loan_field_value(&f, loan_contract_or_ledger(&f), "contract_no"),
                  &description));
     json_t *fact = json_pack("{so ss% s{ss ss}}", "name", json_sprintf("第 %zu 笔", position),
                              "says", description.p, description.n, "reveal", "loan", f.matter,

@@ -498,7 +498,9 @@ static bool decision_counts_towards_debt(const struct loan_history    *h,
 static void set_sold_and_written_off_flags(const struct loan_history *h, const char *suit,
                                            struct loan_debt *d)
 {
-    bool has_own = false;
+    bool has_own = h->notes.whole.is_partly_sold;
+    d->is_sold |= h->notes.whole.is_sold;
+    d->is_written_off |= h->notes.whole.is_written_off;
     POOL_EACH(note, h->notes) {
         if (suit != NULL && !is_note_claimed_by_suit(h, suit, note->key)) continue;
         d->is_sold |= note->is_sold;

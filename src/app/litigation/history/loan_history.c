@@ -220,6 +220,24 @@ static struct loan_sums debt_after_todays_payments(struct loan_sums today_debt, 
     return tomorrow_debt;
 }
 
+/* Without the drawdowns, nobody knows whether a note that is sold was the only one. */
+static struct loan_note_in_history status_of_loan_without_notes(const struct loan_calc_result *a)
+{
+    struct loan_note_in_history whole = {.key = ""};
+    int32_t                     sold_or_bought_on = 0;
+    for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++) {
+        if (e->kind != LOAN_KIND_STATUS || e->use != LOAN_USE_COUNTS) continue;
+        whole.is_written_off |= loan_entry_text_is(e, LOAN_STATUS, "核销");
+        const bool is_sale = loan_entry_text_is(e, LOAN_STATUS, "债权转让");
+        if (!is_sale && !loan_entry_text_is(e, LOAN_STATUS, "债权转回")) continue;
+        if (e->day < sold_or_bought_on) continue;
+        sold_or_bought_on = e->day;
+        whole.is_sold = is_sale;
+        whole.is_partly_sold = is_sale && loan_entry_has_field(e, LOAN_NOTE_NO);
+    }
+    return whole;
+}
+
 static enum gz_err add_notes_and_arrears_to_history(const struct loan_calc_input  *q,
                                                     const struct loan_calc_result *a,
                                                     struct loan_history           *h)
@@ -232,6 +250,7 @@ static enum gz_err add_notes_and_arrears_to_history(const struct loan_calc_input
     if (a->claim.notes_n > 0 && has_entry_after_calculation_date(a) &&
         loan_calculate_claim(&later, &memory, &next, &why) == GZ_MEMORY)
         return GZ_MEMORY;
+    if (a->notes_n == 0) h->notes.whole = status_of_loan_without_notes(a);
     h->is_counted = a->default_status == LOAN_IN_ORDER || a->claim.notes_n > 0;
     if (a->default_status != LOAN_IN_ORDER) h->doubt = find_reason_loan_amounts_are_unreliable(a);
     for (size_t i = 0; i < a->notes_n; i++) {

@@ -17,7 +17,7 @@
 struct loan_note_in_history {
     const char      *key;     /* events refer to the loan note by this key */
     struct loan_sums overdue; /* the arrears under the contract, after the day's payments */
-    bool             is_sold, is_written_off;
+    bool             is_sold, is_written_off, is_partly_sold; /* partly: only in notes.whole */
 };
 struct suit_in_history {
     const char            *reference, *court, *case_number;
@@ -75,7 +75,7 @@ struct loan_history {
         size_t                   n;
     } parties;
     struct {
-        struct loan_note_in_history *all;
+        struct loan_note_in_history *all, whole; /* whole: the loan's status while n is 0 */
         size_t                       n;
     } notes;
     struct {

@@ -49,6 +49,9 @@ static const struct json_field_to_member_mapping loan_members[] = {
     OWN(loan_history, is_counted, FLAG), OWN(loan_history, doubt, TEXT),
     OWN(loan_history, look_again, DATE), OWN(loan_history, unreviewed_on, DATE),
     OWN(loan_history, unclear_on, DATE), OWN(loan_history, open_day, SMALL),
+    OWN(loan_history, notes.whole.is_sold, FLAG),
+    OWN(loan_history, notes.whole.is_partly_sold, FLAG),
+    OWN(loan_history, notes.whole.is_written_off, FLAG),
     OWN(loan_history, plan.standing.state, SMALL), OWN(loan_history, plan.standing.since, SMALL),
     OWN(loan_history, plan.notes, NAMES), OWN(loan_history, plan.paper_record, NAME), {0}};
 static const struct json_field_to_member_mapping party_members[] = {

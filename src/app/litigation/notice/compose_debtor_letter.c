@@ -40,7 +40,7 @@ static struct bytes contract_record_field(const struct loan_data_for_letters *lo
                                           const char                         *field)
 {
     const struct loan_facts *f = &loan->facts;
-    return loan_field_value(f, loan_newest_record_of_kind(f, "loan.contract", 0), field);
+    return loan_field_value(f, loan_contract_or_ledger(f), field);
 }
 
 /* --- finding the addressees of a letter to debtors -------------------------------------------- */
@@ -132,6 +132,14 @@ static bool can_accelerate_loan(const struct loan_data_for_letters *loan)
            date_to_days(end) > today;
 }
 
+static const char *why_loan_cannot_be_accelerated(const struct loan_data_for_letters *loan)
+{
+    if (loan_first_contract(&loan->facts) == NULL)
+        return "无借款合同记录，不能确定有无未到期的本金：请先补录借款合同，或起草催收函";
+    return can_accelerate_loan(loan) ? NULL
+                                     : "本金已全部到期，无需宣布提前到期：如需催收，请起草催收函";
+}
+
 /* Returns what the party owes, or the whole debt if `party` is NULL. The debt is marked unknown if
  * the orders of a judgment on the loan cannot be read. */
 static struct loan_debt debt_of_party(const struct loan_data_for_letters *loan, const json_t *party)
@@ -219,8 +227,9 @@ const char *why_no_letter_is_allowed_for_loan(const struct loan_data_for_letters
                                               enum debtor_letter_kind             kind)
 {
     const struct loan_calc_result *a = &loan->claim.calculation;
-    if (loan_first_contract(&loan->facts) == NULL) return "无借款合同记录：请先补录借款合同";
-    if (loan_find_screening_result(a, SCREENING_LOAN_ASSIGNED) != NULL)
+    if (loan_contract_or_ledger(&loan->facts) == NULL) return "无借款合同记录：请先补录借款合同";
+    if (loan_find_screening_result(a, SCREENING_LOAN_ASSIGNED) != NULL ||
+        loan->history->notes.whole.is_sold)
         return "债权已转让，由受让人通知";
     const enum instalment_plan_state plan = loan->history->plan.standing.state;
     if (letter_needs_justification_from_staff(loan)) return ask_for_justification(loan);
@@ -239,9 +248,7 @@ const char *why_no_letter_is_allowed_for_loan(const struct loan_data_for_letters
         return "借款已经裁判，无需宣布提前到期：如需催收，请起草催收函";
     if (!is_decided && (a->default_status == LOAN_IN_ORDER || is_debt_fully_paid(&d)))
         return "无逾期未还款项，无需起草通知";
-    if (kind == NOTICE_ACCELERATION && !can_accelerate_loan(loan))
-        return "本金已全部到期，无需宣布提前到期：如需催收，请起草催收函";
-    return NULL;
+    return kind == NOTICE_ACCELERATION ? why_loan_cannot_be_accelerated(loan) : NULL;
 }
 
 /* --- calculating the amounts that a letter demands -------------------------------------------- */
@@ -254,6 +261,7 @@ static const char *why_amounts_are_unknown(const struct loan_data_for_letters *l
     if (d->is_plan_fulfilled && is_debt_fully_paid(d)) return "和解方案已履行完毕";
     if (d->stop != NULL && (d->sums.total == 0 || !is_decided)) return "欠款待核定";
     if (d->basis == DEBT_UNKNOWN && is_decided) return "判项尚未登记，或未载明收件人的责任";
+    if (!is_decided && loan_first_contract(&loan->facts) == NULL) return "无借款合同记录";
     if (d->basis != DEBT_UNKNOWN && !d->has_unreliable_records)
         return is_decided || loan->claim.result_json != NULL ? NULL : "无法计算欠款";
     return loan->history->doubt[0] != 0 ? loan->history->doubt : "无法计算欠款";
@@ -405,7 +413,8 @@ static struct debtor_letter_values letter_values_without_amounts(
         .receiver = text_at_path(branch, "plaintiff/service/receiver"),
         .phone = text_at_path(branch, "plaintiff/service/phone"),
         .borrower = contract_record_field(loan, "borrower.name"),
-        .contract_no = loan_field_value(f, contract, "contract_no"),
+        .contract_no = first_nonempty_text(loan_field_value(f, contract, "contract_no"),
+                                           contract_record_field(loan, "contract_no")),
         .contract_title = resolve_contract_term_for_letter(loan, "title", (struct bytes){0}),
         .clause = resolve_contract_term_for_letter(
             loan, "clauses/acceleration", loan_field_value(f, contract, "clause.acceleration")),

@@ -5,7 +5,7 @@
  *   to, party: the addressee's name and key (suit_manual_edits.h)
  *   is_borrower: the addressee is the borrower named in the contract's record
  *   address, phone: "" if unknown
- *   amount: the total demanded, or else the contract's amount
+ *   amount: the total demanded, or else the contract's amount, which is 0 if unknown
  *   doubt?: why the letter states no amounts
  *   records, suit?: the loan's record count and letter_fingerprint_of_suit_status at writing
  *   plan?: agreed_plan_version_number of a running or fulfilled repayment plan, or -1

@@ -156,8 +156,7 @@ static enum gz_err add_skipped_loan_to_response(const struct loan_with_letters *
                                                 json_t *response)
 {
     const struct loan_facts *f = &x->loan.facts;
-    const struct bytes       name =
-        loan_field_value(f, loan_newest_record_of_kind(f, "loan.contract", 0), "borrower.name");
+    const struct bytes name = loan_field_value(f, loan_contract_or_ledger(f), "borrower.name");
     /* Mark the skipped loan as refused in the audit log, unless the loan could not even be read. */
     if (x->letters != NULL) audit_note_mark_last_object_refused(err_name(GZ_CONFLICT));
     const bool needs_reason = x->letters != NULL && letter_needs_justification_from_staff(&x->loan);
