@@ -11,7 +11,10 @@
 #include "host/config.h"
 #include "host/file.h"
 
-enum { NO_INDEX = -1, INDEX_MAX = 1000000 };
+enum { NO_INDEX = -1, INDEX_MAX = 1000000, TIMEOUT_MIN_MS = 1000, TIMEOUT_MAX_MS = 120000 };
+
+#define DEFAULT_TIMEOUT     "5000ms"
+#define DEFAULT_LOGIN_TRIES "3"
 
 #define ROW(row, kind, least, most, otherwise, words)                                              \
     {                                                                                              \
@@ -20,7 +23,11 @@ enum { NO_INDEX = -1, INDEX_MAX = 1000000 };
     }
 #define DEVICE_ROWS                                                                                \
     ROW("library", CONFIG_STRING, 1, SDF_PATH_SIZE - 1, NULL, "厂商的 SDF 共享库"),                \
-        ROW("password_file", CONFIG_STRING, 1, SDF_PATH_SIZE - 1, NULL, "口令文件"),               \
+        ROW("password_file", CONFIG_STRING, 0, SDF_PATH_SIZE - 1, "", "口令文件"),                 \
+        ROW("timeout", CONFIG_DURATION, TIMEOUT_MIN_MS, TIMEOUT_MAX_MS, DEFAULT_TIMEOUT,           \
+            "调用时限"),                                                                           \
+        ROW("login_tries", CONFIG_INTEGER, 1, SDF_LOGIN_TRIES_MAX, DEFAULT_LOGIN_TRIES,            \
+            "登录次数"),                                                                           \
         ROW("sessions", CONFIG_INTEGER, 1, SDF_SESSIONS_MAX, "8", "并行会话数"),                   \
         ROW("layout", CONFIG_CHOICE, 0, 0, "standard", "数据结构")
 #define PURPOSE_ROWS(purpose)                                                                      \
@@ -56,12 +63,15 @@ static enum gz_err read_device_rows(const struct config *c, const char *password
     (void)snprintf(out->library, SDF_PATH_SIZE, "%s", config_text(c, "library"));
     (void)snprintf(out->password_file, SDF_PATH_SIZE, "%s", config_text(c, password_row));
     out->sessions = (unsigned)config_integer(c, "sessions");
+    out->login_tries = (unsigned)config_integer(c, "login_tries");
+    out->timeout_ms = config_integer(c, "timeout");
     out->is_compact = strcmp(config_text(c, "layout"), "compact") == 0;
     if (has_control_character(bytes_str(out->library)) ||
         has_control_character(bytes_str(out->password_file)))
         return refusef(why, GZ_MALFORMED, "密码设备的 library 或 %s 含有控制字符：请删除\n",
                        password_row);
-    if (out->library[0] == '/' && out->password_file[0] == '/') return GZ_OK;
+    const bool has_password = out->password_file[0] != 0;
+    if (out->library[0] == '/' && (!has_password || out->password_file[0] == '/')) return GZ_OK;
     return refusef(why, GZ_MALFORMED, "密码设备的 library 或 %s 是相对路径：请填写完整路径\n",
                    password_row);
 }
@@ -127,6 +137,18 @@ enum gz_err sdf_key_decode(struct bytes text, const char *path, struct sdf_key *
     return read_device_rows(c, "password_file", out, why);
 }
 
+/* A row with its default is left out, because release 0.2.2568 refuses rows that it does not know.
+ */
+static enum gz_err add_newer_rows(const struct sdf_key *k, struct buf *text)
+{
+    char timeout[32], tries[16];
+    (void)snprintf(timeout, sizeof timeout, "%lldms", (long long)k->timeout_ms);
+    (void)snprintf(tries, sizeof tries, "%u", k->login_tries);
+    if (strcmp(timeout, DEFAULT_TIMEOUT) != 0) TRY(buf_addf(text, "\ntimeout: %s", timeout));
+    if (strcmp(tries, DEFAULT_LOGIN_TRIES) != 0) TRY(buf_addf(text, "\nlogin_tries: %s", tries));
+    return GZ_OK;
+}
+
 enum gz_err sdf_key_write(const struct sdf_key *k, struct sdf_value value, const char *path)
 {
     DEFER(buf_fini) struct buf text = {0};
@@ -137,6 +159,7 @@ enum gz_err sdf_key_write(const struct sdf_key *k, struct sdf_value value, const
     TRY(json_add_string(bytes_str(k->library), &text));
     TRY(buf_add_str(&text, "\npassword_file: "));
     TRY(json_add_string(bytes_str(k->password_file), &text));
+    TRY(add_newer_rows(k, &text));
     TRY(buf_addf(&text, "\nsessions: %u\nlayout: %s\nindex: %u\n%s: \"%s\"\n", k->sessions,
                  k->is_compact ? "compact" : "standard", k->index, value.name, hex));
     return file_create(path, buf_bytes(&text), 0600);

@@ -6,13 +6,20 @@
 #include "base/buf.h"
 
 #define SDF_KEY_TYPE "type: guzheng/sdf-key/v1"
-enum { SDF_PATH_SIZE = 1024, SDF_SESSIONS_MAX = 64, SDF_KEY_FILE_MAX = 8192 };
+enum {
+    SDF_PATH_SIZE = 1024,
+    SDF_SESSIONS_MAX = 64,
+    SDF_LOGIN_TRIES_MAX = 10,
+    SDF_KEY_FILE_MAX = 8192,
+};
 
 struct sdf_key {
-    char     library[SDF_PATH_SIZE], password_file[SDF_PATH_SIZE];
-    unsigned index, sessions;
+    char     library[SDF_PATH_SIZE];
+    char     password_file[SDF_PATH_SIZE]; /* "" if the key needs no login */
+    unsigned index, sessions, login_tries;
+    int64_t  timeout_ms;          /* for one call into the library */
     bool     is_compact;          /* The library's structures have numbers of 32 bytes, not 64. */
-    char     file[SDF_PATH_SIZE]; /* A refused password is noted beside this file; may be "". */
+    char     file[SDF_PATH_SIZE]; /* Failed logins are noted beside this file; may be "". */
 };
 
 /* Finds the key for a purpose, such as "receipt" or "master", in a device file. */

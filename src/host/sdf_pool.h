@@ -3,11 +3,12 @@
 #pragma once
 #include "host/sdf_session.h"
 
-enum { SDF_CALLS_MAX = 64, SDF_ANSWER_MS = 5000 };
+enum { SDF_CALLS_MAX = 64 };
 
-/* Makes the calls with one key. Errors as in sdf_session_call; GZ_BUSY also if none of the calls is
- * answered for SDF_ANSWER_MS. */
+/* Makes the calls with one key. Errors as in sdf_session.h; GZ_BUSY also if they depend on a call
+ * into the library that has outlasted the key's timeout. Waiting for a free session is not timed.
+ */
 enum gz_err sdf_pool_call(const struct sdf_key *k, struct sdf_call *calls, size_t n,
                           struct buf *why);
-/* Closes all sessions, before the process ends. It waits at most a second. */
+/* Closes all sessions, before the process ends. It waits a few seconds at most. */
 void        sdf_pool_close(void);

@@ -2,8 +2,6 @@
 
 #include <dlfcn.h>
 #include <fcntl.h>
-#include <inttypes.h>
-#include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -11,11 +9,11 @@
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/file.h"
+#include "host/host.h"
+#include "host/sdf_login_count.h"
 #include "host/turn.h"
 
 enum {
-    SDR_COMMFAIL = 0x01000003, /* The codes from here to SDR_OPENSESSION mean a failing device. */
-    SDR_OPENSESSION = 0x01000006,
     SDR_KEYNOTEXIST = 0x01000008,
     SGD_SM4_CBC = 0x402,
     COMPACT_SM4_CBC = 0x2002,
@@ -50,8 +48,14 @@ enum {
 enum function { FUNCTION_TABLE(FUNCTION_ENUM) };
 static const char *const names[SDF_FUNCTIONS] = {FUNCTION_TABLE(FUNCTION_NAME)};
 FUNCTION_TABLE(FUNCTION_TYPE)
-#define CALL(s, f, ...) ((f##_TYPE *)(s)->library->functions[f])(__VA_ARGS__)
+#define UNTIMED_CALL(s, f, ...) ((f##_TYPE *)(s)->library->functions[f])(__VA_ARGS__)
+#define CALL(s, k, f, ...)      (allow_ms(s, (k)->timeout_ms), UNTIMED_CALL(s, f, __VA_ARGS__))
 /* NOLINTEND(bugprone-macro-parentheses,readability-identifier-naming) */
+
+static void allow_ms(struct sdf_session *s, int64_t ms)
+{
+    s->deadline_ms = clock_monotonic_ms() + ms;
+}
 
 static enum gz_err explain_code(enum function f, int code, const struct sdf_key *k, struct buf *why)
 {
@@ -59,8 +63,10 @@ static enum gz_err explain_code(enum function f, int code, const struct sdf_key 
     if (code == SDR_KEYNOTEXIST)
         return refusef(why, GZ_MISSING, "密码设备中没有 %u 号密钥：请核对索引，或用厂商工具恢复\n",
                        k->index);
-    return refusef(why, GZ_BUSY, "密码设备不可用 (%s 0x%08x)：请检查设备、连接和 %u 号密钥\n",
-                   names[f], (unsigned)code, k->index);
+    const bool may_lack_right = (f == SIGN || f == IMPORT_KEY) && k->password_file[0] == 0;
+    return refusef(why, GZ_BUSY, "密码设备不可用 (%s 0x%08x)：请检查设备、连接和 %u 号密钥%s\n",
+                   names[f], (unsigned)code, k->index,
+                   may_lack_right ? "；密钥设有口令的，请填写 password_file" : "");
 }
 
 /* --- opening and closing ---------------------------------------------------------------------- */
@@ -87,11 +93,11 @@ static enum gz_err open_session(struct sdf_session *s, const struct sdf_key *k, 
     TURN_TAKE(l->lock);
     TRY(load_library(l, k->library, why));
     if (l->sessions_n == 0)
-        TRY(explain_code(OPEN_DEVICE, CALL(s, OPEN_DEVICE, &l->device), k, why));
-    const int code = CALL(s, OPEN_SESSION, l->device, &s->handle);
+        TRY(explain_code(OPEN_DEVICE, CALL(s, k, OPEN_DEVICE, &l->device), k, why));
+    const int code = CALL(s, k, OPEN_SESSION, l->device, &s->handle);
     s->is_open = code == 0;
     l->sessions_n += s->is_open;
-    if (l->sessions_n == 0) (void)CALL(s, CLOSE_DEVICE, l->device);
+    if (l->sessions_n == 0) (void)CALL(s, k, CLOSE_DEVICE, l->device);
     return explain_code(OPEN_SESSION, code, k, why);
 }
 
@@ -100,9 +106,9 @@ void sdf_session_close(struct sdf_session *s)
     struct sdf_library *l = s->library;
     if (!s->is_open) return;
     TURN_TAKE(l->lock);
-    (void)CALL(s, CLOSE_SESSION, s->handle);
-    if (--l->sessions_n == 0) (void)CALL(s, CLOSE_DEVICE, l->device);
-    *s = (struct sdf_session){.library = l};
+    (void)UNTIMED_CALL(s, CLOSE_SESSION, s->handle);
+    if (--l->sessions_n == 0) (void)UNTIMED_CALL(s, CLOSE_DEVICE, l->device);
+    s->is_open = false;
 }
 
 /* --- the password ----------------------------------------------------------------------------- */
@@ -130,46 +136,39 @@ static enum gz_err read_password(const char *path, struct buf *out, uint64_t *ve
                    path);
 }
 
-/* A device locks after a few wrong passwords. So a refused one is not given again, for any key,
- * until its file is written anew. An empty file beside the key file tells later processes. */
-static enum gz_err log_in(struct sdf_session *s, const struct sdf_key *k, struct buf *why)
+/* The session may have been cut since its last use, which must not use up a try. */
+static enum gz_err check_session(struct sdf_session *s, const struct sdf_key *k, struct buf *why)
 {
-    DEFER(wiped_buf_fini) struct buf password = {0};
-    struct sdf_library              *l = s->library;
-    const char                      *slash = strrchr(k->file, '/');
-    char                             mark[SDF_PATH_SIZE + 64];
-    uint8_t                          random[SDF_SECRET_SIZE];
-    uint64_t                         version = 0;
-    bool                             is_known = false;
-    TURN_TAKE(l->lock);
-    TRY(read_password(k->password_file, &password, &version, why));
-    (void)snprintf(mark, sizeof mark, "%.*s.password-refused-%" PRIx64,
-                   slash == NULL ? 0 : (int)(slash + 1 - k->file), k->file, version);
-    for (size_t i = 0; i < l->refused_n && i < SDF_KEYS_MAX; i++)
-        is_known |= l->refused[i] == version;
-    const bool is_marked = k->file[0] != 0 && access(mark, F_OK) == 0;
-    if (!is_known && !is_marked) {
-        /* Vendors have their own codes, so a dead session must not pass for a wrong password. */
-        TRY(explain_code(RANDOM, CALL(s, RANDOM, s->handle, sizeof random, random), k, why));
-        const int code = CALL(s, GET_RIGHT, s->handle, k->index, password.p, (unsigned)password.n);
-        if (code == 0 || code == SDR_KEYNOTEXIST ||
-            (code >= SDR_COMMFAIL && code <= SDR_OPENSESSION))
-            return explain_code(GET_RIGHT, code, k, why);
-        if (k->file[0] != 0) (void)!file_create(mark, BYTES_LIT(""), 0600);
-        TRY(buf_addf(why, "%u 号密钥 (0x%08x)，", k->index, (unsigned)code));
-    }
-    if (!is_known) l->refused[l->refused_n++ % SDF_KEYS_MAX] = version;
-    return refusef(why, GZ_DENIED, "密码设备拒绝了口令，为免锁定不再重试：请改正并重新保存 %s\n",
-                   k->password_file);
+    uint8_t   random[SDF_SECRET_SIZE];
+    const int code = CALL(s, k, RANDOM, s->handle, sizeof random, random);
+    if (code != 0) sdf_session_close(s);
+    return explain_code(RANDOM, code, k, why);
 }
 
-static enum gz_err get_right(struct sdf_session *s, const struct sdf_key *k, struct buf *why)
+static enum sdf_login_outcome outcome_of_login(int code)
 {
-    for (size_t i = 0; i < s->rights_n; i++)
-        if (s->rights[i] == k->index) return GZ_OK;
-    TRY(log_in(s, k, why));
-    if (s->rights_n < SDF_KEYS_MAX) s->rights[s->rights_n++] = k->index;
-    return GZ_OK;
+    if (code == 0) return SDF_LOGIN_SUCCEEDED;
+    return code == SDR_KEYNOTEXIST ? SDF_LOGIN_HAD_NO_KEY : SDF_LOGIN_FAILED;
+}
+
+enum gz_err sdf_session_log_in(struct sdf_session *s, const struct sdf_key *k, struct buf *why)
+{
+    DEFER(wiped_buf_fini) struct buf password = {0};
+    struct sdf_login                 login = {.key = k};
+    if (!s->is_open) TRY(open_session(s, k, why));
+    if (k->password_file[0] == 0) return GZ_OK;
+    TRY(read_password(k->password_file, &password, &login.password_version, why));
+    TRY(check_session(s, k, why));
+    allow_ms(s, (SDF_LOGINS_AHEAD_MAX + 1) * k->timeout_ms);
+    TRY(sdf_login_count_begin(&login, why));
+    const int code = CALL(s, k, GET_RIGHT, s->handle, k->index, password.p, (unsigned)password.n);
+    allow_ms(s, k->timeout_ms);
+    const enum sdf_login_outcome outcome = outcome_of_login(code);
+    const enum gz_err            e = sdf_login_count_end(&login, outcome, (uint32_t)code, why);
+    if (outcome != SDF_LOGIN_FAILED) return e == GZ_OK ? explain_code(GET_RIGHT, code, k, why) : e;
+    log_line(LOG_WARNING, "device", "login failed key=%u code=0x%08x", k->index, (unsigned)code);
+    sdf_session_close(s);
+    return e;
 }
 
 /* --- the calls -------------------------------------------------------------------------------- */
@@ -192,33 +191,39 @@ static enum gz_err wrap_or_unwrap(struct sdf_session *s, const struct sdf_key *k
     unsigned       n = sizeof out;
     void          *key = NULL;
     if (!wraps) memcpy(room, c->wrapped.cipher, SDF_CIPHER_SIZE);
-    int code = wraps ? CALL(s, MAKE_KEY, s->handle, k->index, 8 * size, room, &key)
-                     : CALL(s, IMPORT_KEY, s->handle, k->index, room, &key);
+    int code = wraps ? CALL(s, k, MAKE_KEY, s->handle, k->index, 8 * size, room, &key)
+                     : CALL(s, k, IMPORT_KEY, s->handle, k->index, room, &key);
     TRY(explain_code(wraps ? MAKE_KEY : IMPORT_KEY, code, k, why));
     if (wraps) memcpy(c->wrapped.cipher, room, SDF_CIPHER_SIZE);
-    code = wraps ? CALL(s, ENCRYPT, s->handle, key, sm4, iv, c->secret, size, out, &n)
-                 : CALL(s, DECRYPT, s->handle, key, sm4, iv, c->wrapped.block, size, out, &n);
-    (void)CALL(s, DESTROY_KEY, s->handle, key);
+    code = wraps ? CALL(s, k, ENCRYPT, s->handle, key, sm4, iv, c->secret, size, out, &n)
+                 : CALL(s, k, DECRYPT, s->handle, key, sm4, iv, c->wrapped.block, size, out, &n);
+    (void)CALL(s, k, DESTROY_KEY, s->handle, key);
     memcpy(wraps ? c->wrapped.block : c->secret, out, size);
     explicit_bzero(out, sizeof out);
     return explain_code(wraps ? ENCRYPT : DECRYPT, code, k, why);
 }
 
-enum gz_err sdf_session_call(struct sdf_session *s, const struct sdf_key *k, struct sdf_call *call,
+static enum gz_err make_call(struct sdf_session *s, const struct sdf_key *k, struct sdf_call *call,
                              struct buf *why)
 {
     _Alignas(uint64_t) uint8_t room[STRUCT_ROOM] = {0};
-    if (!s->is_open) TRY(open_session(s, k, why));
-    TRY(get_right(s, k, why));
     if (call->kind == SDF_WRAP || call->kind == SDF_UNWRAP)
         return wrap_or_unwrap(s, k, call, room, why);
     if (call->kind == SDF_SIGN) {
-        const int code = CALL(s, SIGN, s->handle, k->index, call->digest.b, HASH_SIZE, room);
+        const int code = CALL(s, k, SIGN, s->handle, k->index, call->digest.b, HASH_SIZE, room);
         copy_numbers(k, room, call->signature);
         return explain_code(SIGN, code, k, why);
     }
-    TRY(explain_code(EXPORT, CALL(s, EXPORT, s->handle, k->index, room), k, why));
+    TRY(explain_code(EXPORT, CALL(s, k, EXPORT, s->handle, k->index, room), k, why));
     call->point[0] = 4;
     copy_numbers(k, room + sizeof(uint32_t), call->point + 1); /* The key's bits come first. */
     return GZ_OK;
+}
+
+enum gz_err sdf_session_call(struct sdf_session *s, const struct sdf_key *k, struct sdf_call *call,
+                             struct buf *why)
+{
+    const enum gz_err e = make_call(s, k, call, why);
+    if (e == GZ_BUSY) sdf_session_close(s);
+    return e;
 }

@@ -6,7 +6,7 @@
 #include "core/crypto/sm2.h"
 #include "host/sdf_key.h"
 
-enum { SDF_SECRET_SIZE = 16, SDF_CIPHER_SIZE = 512, SDF_KEYS_MAX = 32, SDF_FUNCTIONS = 13 };
+enum { SDF_SECRET_SIZE = 16, SDF_CIPHER_SIZE = 512, SDF_FUNCTIONS = 13 };
 
 /* A secret under SM4, whose one-time key is encrypted to the device's SM2 encryption key. */
 struct sdf_wrapped {
@@ -30,22 +30,24 @@ struct sdf_call {
 
 /* What the sessions of one library share. It begins as zeros, and is never unloaded. */
 struct sdf_library {
-    pthread_mutex_t lock; /* Held to open, close and log in. */
+    pthread_mutex_t lock; /* Held to open and close. */
     void (*functions[SDF_FUNCTIONS])(void);
-    void    *device;
-    size_t   sessions_n, refused_n;
-    uint64_t refused[SDF_KEYS_MAX]; /* The versions of password files that the device refused. */
+    void  *device;
+    size_t sessions_n;
 };
 struct sdf_session {
     struct sdf_library *library;
-    bool                is_open;
+    _Atomic bool        is_open;
     void               *handle;
-    size_t              rights_n;
-    unsigned            rights[SDF_KEYS_MAX]; /* The indexes whose password it has given. */
+    _Atomic int64_t     deadline_ms; /* When its present step is overdue, on the monotonic clock. */
 };
 
-/* Opens the session and logs in where needed. GZ_BUSY: the device fails. GZ_DENIED: the password or
- * its file is wrong. GZ_MISSING: no such library or key. Each adds a Chinese line to *why. */
+/* GZ_BUSY: the device fails, or a failed login will be tried again later. GZ_DENIED: the password's
+ * file is wrong, or its tries are used up. GZ_MISSING: no such library or key. Each adds a Chinese
+ * line to *why. A session on which the device has failed is closed. */
+
+/* Opens the session if necessary, and gives the key's password if it has one. */
+enum gz_err sdf_session_log_in(struct sdf_session *s, const struct sdf_key *k, struct buf *why);
 enum gz_err sdf_session_call(struct sdf_session *s, const struct sdf_key *k, struct sdf_call *call,
                              struct buf *why);
 void        sdf_session_close(struct sdf_session *s);

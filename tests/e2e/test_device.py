@@ -185,11 +185,10 @@ def check_sessions(chain, device):
 def check_wrong_password(chain, device):
     device.put("password", "changed")
     device.put("boot", 2)
-    until(lambda: all(f"{name} code=device_down" in "".join(
-        line for line in chain.complaints("bank") if "拒绝了口令" in line)
-        for name in ("log.pem", "submission.pem", "receipt.pem", "master_device")))
-    check_refused("a wrong password", "不再重试", "check-config", chain.chain / "bank/config.yaml")
-    check("all keys and processes together tried it once", device.count("refused") == 1)
+    until(lambda: device.count("refused"))
+    chain.has_alarm("device_down")
+    check_refused("a wrong password", "登录失败", "check-config", chain.chain / "bank/config.yaml")
+    check("all keys and processes share its few tries", device.count("refused") in {1, 2})
     device.password_file.write_text("changed\n")
     check("the corrected one needs no restart", push(Api(chain), "password")[0] == 201)
 

@@ -14,7 +14,7 @@ static void check_round_trip(const struct sdf_key *key, const char *path)
 {
     DEFER(buf_fini) struct buf text = {0}, why = {0};
     struct sdf_key             again;
-    require(key->library[0] == '/' && key->password_file[0] == '/');
+    require(key->library[0] == '/' && (key->password_file[0] == '/' || key->password_file[0] == 0));
     require(key->sessions >= 1 && key->sessions <= SDF_SESSIONS_MAX);
     require(unlink(path) == 0 && sdf_key_write(key, value, path) == GZ_OK);
     require(file_read(path, SDF_KEY_FILE_MAX, &text) == GZ_OK && sdf_key_is_file(path));
@@ -23,6 +23,7 @@ static void check_round_trip(const struct sdf_key *key, const char *path)
             strcmp(again.password_file, key->password_file) == 0);
     require(again.index == key->index && again.sessions == key->sessions &&
             again.is_compact == key->is_compact);
+    require(again.timeout_ms == key->timeout_ms && again.login_tries == key->login_tries);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

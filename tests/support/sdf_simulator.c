@@ -11,8 +11,14 @@
  *   delay_us    the time that a signature takes
  *   sessions    how many sessions a process may have
  *   wraps       how many more one-time keys it makes
+ *   login_ms    the time that a login takes
+ *   timeouts    how many more logins end with a vendor's code for a socket timeout
+ *   locks_at    after so many wrong passwords in all, it refuses the right one too
+ *   password.N  key N has this password instead
+ *   no_login    the keys need no login, and that call is not supported
  *
- * It adds a byte to `refused` for each wrong password, and to `opened` for each session. */
+ * It adds a byte to `logins` for each login, to `refused` for each wrong password, and to `opened`
+ * for each session. */
 #include <dlfcn.h>
 #include <limits.h>
 #include <openssl/ec.h>
@@ -30,11 +36,13 @@
 
 enum { KEYS = 100, NUMBER = 32, BLOCK = 16, TEXT = 128 };
 enum {
+    SDR_NOTSUPPORT = 0x01000002,
     SDR_OPENDEVICE = 0x01000005,
     SDR_OPENSESSION = 0x01000006,
     SDR_KEYNOTEXIST = 0x01000008,
     SDR_INARGERR = 0x0100001d,
     VENDOR_ERROR = 0x01000100, /* For a lost connection and for a wrong password alike. */
+    VENDOR_TIMEOUT = 0x01010100,
 };
 
 struct session {
@@ -94,12 +102,6 @@ static bool is_reachable(long boot)
     return read_number("down") < 0 && read_number("boot") == boot;
 }
 
-static int check_right(const struct session *s, unsigned index)
-{
-    if (!is_reachable(s->boot)) return VENDOR_ERROR;
-    return index < KEYS && s->rights[index] ? 0 : SDR_INARGERR;
-}
-
 static void derive_secret(unsigned index, const uint8_t salt[NUMBER], uint8_t out[NUMBER])
 {
     char input[TEXT + 1 + NUMBER] = {[TEXT] = (char)index};
@@ -113,6 +115,35 @@ static BIGNUM *private_key(unsigned index)
     uint8_t d[NUMBER];
     derive_secret(index, NULL, d);
     return BN_bin2bn(d, NUMBER - 1, NULL);
+}
+
+static void grant_right(struct session *s, unsigned index)
+{
+    BIGNUM *d = private_key(index);
+    BN_add_word(d, 1);
+    s->inverses[index] =
+        BN_mod_inverse(s->inverses[index], d, EC_GROUP_get0_order(s->group), s->numbers);
+    BN_free(d);
+    s->rights[index] = true;
+}
+
+static int check_right(struct session *s, unsigned index)
+{
+    if (!is_reachable(s->boot)) return VENDOR_ERROR;
+    if (index >= KEYS) return SDR_INARGERR;
+    if (!s->rights[index] && read_number("no_login") >= 0) grant_right(s, index);
+    return s->rights[index] ? 0 : SDR_INARGERR;
+}
+
+static bool accepts_password(unsigned index, const uint8_t *password, unsigned n)
+{
+    char       name[TEXT], right[TEXT], refusals[TEXT];
+    const long locks_at = read_number("locks_at");
+    (void)read_text("refused", refusals);
+    if (locks_at >= 0 && (long)strlen(refusals) >= locks_at) return false;
+    (void)snprintf(name, sizeof name, "password.%u", index);
+    if (!read_text(name, right) && !read_text("password", right)) return false;
+    return n == strlen(right) && memcmp(password, right, n) == 0;
 }
 
 static void write_numbers(const struct session *s, const BIGNUM *a, const BIGNUM *b, uint8_t *out)
@@ -207,20 +238,18 @@ int SDF_GenerateRandom(void *session, unsigned n, uint8_t *out)
 int SDF_GetPrivateKeyAccessRight(void *session, unsigned index, uint8_t *password, unsigned n)
 {
     struct session *s = session;
-    char            right[TEXT];
+    const long      login_ms = read_number("login_ms"), timeouts = read_number("timeouts");
+    write_number("logins", "ae", 1);
+    if (read_number("no_login") >= 0) return SDR_NOTSUPPORT;
     if (read_number("boot") != s->boot) return VENDOR_ERROR;
+    if (timeouts > 0) write_number("timeouts", "we", timeouts - 1);
+    if (timeouts > 0) return VENDOR_TIMEOUT;
     if (index == 0 || index >= KEYS) return SDR_KEYNOTEXIST;
-    if (!read_text("password", right) || n != strlen(right) || memcmp(password, right, n) != 0) {
-        write_number("refused", "ae", 1);
-        return VENDOR_ERROR;
-    }
-    BIGNUM *d = private_key(index);
-    BN_add_word(d, 1);
-    s->inverses[index] =
-        BN_mod_inverse(s->inverses[index], d, EC_GROUP_get0_order(s->group), s->numbers);
-    BN_free(d);
-    s->rights[index] = true;
-    return 0;
+    const bool is_accepted = accepts_password(index, password, n);
+    if (is_accepted) grant_right(s, index);
+    else write_number("refused", "ae", 1);
+    if (login_ms > 0) usleep((useconds_t)login_ms * 1000);
+    return is_accepted ? 0 : VENDOR_ERROR;
 }
 
 int SDF_ExportSignPublicKey_ECC(void *session, unsigned index, void *out)
@@ -243,8 +272,8 @@ int SDF_ExportSignPublicKey_ECC(void *session, unsigned index, void *out)
  * plus 1, which gives the private key away. r = e + x, and s = (k + r) / (1 + d) - r. */
 int SDF_InternalSign_ECC(void *session, unsigned index, uint8_t *digest, unsigned n, void *out)
 {
-    const struct session *s = session;
-    const int             refusal = n == NUMBER ? check_right(s, index) : SDR_INARGERR;
+    struct session *s = session;
+    const int       refusal = n == NUMBER ? check_right(s, index) : SDR_INARGERR;
     if (refusal != 0) return refusal;
     if (read_number("stuck") >= 0)
         for (;;) pause();

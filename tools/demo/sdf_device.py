@@ -51,6 +51,11 @@ class Device:
         else:
             self.put(name, before)
 
+    def forget_shared_count(self) -> None:
+        """Deletes what a reboot would: this password's count in /dev/shm (sdf_login_count.h)."""
+        file = self.password_file.stat()
+        Path(f"/dev/shm/guzheng-login-failures-{file.st_mtime_ns + file.st_ino:x}").unlink()
+
     def count(self, name: str) -> int:
         path = self.folder / name
         return path.stat().st_size if path.exists() else 0
