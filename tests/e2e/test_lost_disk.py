@@ -12,7 +12,7 @@ from support.destruction import Office, said
 from support.evidence_client import Api, batch, lines, open_api, repayment
 from support.recovery.journaled_service import (
     LARGE, JournaledService, RecordPusher, bank_returns_original, check, make_pdf)
-from support.waiting import until
+from support.waiting import is_listening, run_jobs_once, until
 
 IS_LONG = bool(os.environ.get("GUZHENG_SOAK"))
 ROWS, PUSHES, CALLERS = (50000, 6000, 8) if IS_LONG else (50, 30, 3)
@@ -195,6 +195,22 @@ def bank_loses_its_disk(chain):
 
 # --- the courts' platform ------------------------------------------------------------------------
 
+def check_first_backup(chain, config):
+    """The journal has brought the database further than the platform's copy of the log."""
+    shelf = chain.folder / "new-shelf"
+    config.write_text(f"backup_folder: {shelf}\n" + config.read_text())
+    chain.stop("court-high")
+    chain.start("court")
+    until(lambda: is_listening(chain.court_port))
+    run_jobs_once(chain.children["court"].pid)
+    check("court: it makes no backup before it has caught up", not list(shelf.glob("*.gzbackup")))
+    chain.start("court-high")
+    told = until(lambda: chain.log("court"),
+                 lambda log: "checked records" in log or "not_checked" in log)
+    check("court: then it makes one that passes its test", "not_checked" not in told, told)
+    chain.stop("court")
+
+
 def court_loses_its_disk(chain):
     court = JournaledService(chain, "court", chain.place / "platform.yaml")
     court.configure()
@@ -205,7 +221,9 @@ def court_loses_its_disk(chain):
     for at in (0, LARGE // 2):
         filer.put(scan[at:at + LARGE // 2 if at == 0 else None], len(scan), at, sm3(scan))
     references = [f"J{n}" for n in range(5)]
-    receipts = [filer.post(build_filing(r))[0]["status"]["receipt"] for r in references]
+    receipts = [filer.post(build_filing(r))[0]["status"]["receipt"] for r in references[:-1]]
+    chain.wait_for_jobs()  # these are published, and the last one may not be
+    receipts.append(filer.post(build_filing(references[-1]))[0]["status"]["receipt"])
     chain.kill("court")
 
     new = chain.folder / "new-court"  # the witness has its folder beside the platform's
@@ -220,6 +238,7 @@ def court_loses_its_disk(chain):
     shutil.rmtree(new)
     court.restore_and_start(backup, new)
     chain.place = new
+    check_first_backup(chain, court.config)
     filer = chain.start_platform()
     check("court: each acknowledged filing is there with its receipt",
           [filer.get(f"/v1/filings/{r}")[2].get("receipt") for r in references] == receipts)

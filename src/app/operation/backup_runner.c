@@ -14,6 +14,7 @@
 #include "host/metric_registry.h"
 #include "host/turn.h"
 #include "log/comeback.h"
+#include "store/evidence/lag.h"
 
 enum { DAY_S = 24 * 3600 };
 
@@ -156,6 +157,29 @@ static bool may_database_be_outdated(const struct bank *bank)
     return bank->folder != NULL && (comeback_read(bank->folder, &c) != GZ_OK || c.noticed_s != 0);
 }
 
+static enum gz_err read_published_size(const struct bank *bank, uint64_t *out)
+{
+    DB_SESSION(db, bank->pool);
+    return lag_published_size(db, out);
+}
+
+/* Whether the copy of the log lacks records that the database knows to be published. That is so
+ * after a restore, since the journal holds no log. Such a backup would fail its test. */
+static bool may_mirror_be_outdated(const struct bank *bank)
+{
+    struct log_status log;
+    uint64_t          size = 0;
+    if (!log_service_is_mirror(bank->log)) return false;
+    if (read_published_size(bank, &size) != GZ_OK) return true;
+    log_service_status(bank->log, &log);
+    return log.published_size < size;
+}
+
+static bool may_data_be_outdated(const struct bank *bank)
+{
+    return may_database_be_outdated(bank) || may_mirror_be_outdated(bank);
+}
+
 static void postpone_backup(struct backup_runner *d)
 {
     d->next_backup_ms = clock_monotonic_ms() + (int64_t)BACKUP_AGAIN_S * 1000;
@@ -185,7 +209,7 @@ static enum gz_err make_backup_and_save_state(struct backup_runner *d, const cha
              (unsigned long long)out->content.files, (unsigned long long)out->content.bytes,
              s.checksum);
     const bool is_shelved = is_configured_backup_folder(d, folder),
-               may_remove = !may_database_be_outdated(d->options.source.bank);
+               may_remove = !may_data_be_outdated(d->options.source.bank);
     if (is_shelved) d->next_backup_ms = 0;
     if (may_remove && (is_shelved || d->options.backup_folder[0] == 0) &&
         prune_backup_journal_after_backup(d, out) != GZ_OK) {
@@ -336,7 +360,7 @@ void backup_runner_run_due_task(struct backup_runner *d)
     if (detect_backup_folder_gone(d) || d->options.backup_folder[0] == 0 ||
         find_due_backup_task(d, &task) != GZ_OK)
         return;
-    if (task == BACKUP_NOTHING_DUE || may_database_be_outdated(d->options.source.bank)) return;
+    if (task == BACKUP_NOTHING_DUE || may_data_be_outdated(d->options.source.bank)) return;
     if (task == BACKUP_MAKE_DUE && clock_monotonic_ms() >= d->next_backup_ms) {
         const enum gz_err e = make_backup_and_save_state(d, d->options.backup_folder, &made, &why);
         if (e != GZ_OK) report_backup_failure(d, "not_made", ALARM_YELLOW, &why);

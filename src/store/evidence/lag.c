@@ -1,5 +1,6 @@
 #include "store/evidence/lag.h"
 
+#include "store/db/sql_query_helpers.h"
 #include "store/evidence/record_head.h"
 
 /* Of the records received in [?, ?) that have got so far. */
@@ -102,5 +103,12 @@ enum gz_err lag_received(struct db *db, int64_t from_ms, uint64_t *n)
     bind_i64(&q, from_ms);
     TRY(statement_row(&q));
     *n = column_u64(&q, 0);
+    return GZ_OK;
+}
+
+enum gz_err lag_published_size(struct db *db, uint64_t *size)
+{
+    DB_FIRST_ROW(q, db, "SELECT coalesce(max(size), 0) FROM publication");
+    *size = column_u64(&q, 0);
     return GZ_OK;
 }

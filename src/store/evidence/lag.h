@@ -15,5 +15,7 @@ enum gz_err lag_get(struct db *db, enum lag_step step, int64_t from_ms, int64_t 
 enum gz_err lag_newest(struct db *db, uint64_t n, int64_t *received_ms);
 /* Records received before before_ms that are not published, and received_ms of the oldest. */
 enum gz_err lag_overdue(struct db *db, int64_t before_ms, uint64_t *n, int64_t *oldest_ms);
+/* The largest size of the log that the database has noted as published; 0: none. */
+enum gz_err lag_published_size(struct db *db, uint64_t *size);
 /* How many were received from from_ms on. */
 enum gz_err lag_received(struct db *db, int64_t from_ms, uint64_t *n);
