@@ -1,10 +1,13 @@
 #!/usr/bin/python3
-"""The audit log reaches a log server through rsyslog, with the manual's configuration."""
+"""The audit log reaches a log server through rsyslog, with the configuration of the role and the
+manual, also if rsyslog is killed while the log server is away."""
 import json
 import re
 import socket
 import subprocess
 from contextlib import contextmanager
+
+import jinja2
 
 from support.bank.audit_log import add_staff_account, open_sqlite, read_audit_entries
 from support.bank.bank_pages import PASSWORD, BankPageClient
@@ -14,29 +17,47 @@ from support.waiting import until
 TYPED = "wang-xiaoming"
 
 
-@contextmanager
-def log_server(folder):
-    """Starts rsyslog, and gives the messages that it forwards."""
+def write_rules(folder, port):
+    """Fills in the role's template, which must agree with the manual."""
+    def render(server, at, socket_path):
+        template = ROOT / "deploy/ansible/roles/service/templates/rsyslog.conf.j2"
+        return jinja2.Template(template.read_text("utf-8")).render(
+            guzheng_log_server=server, guzheng_log_port=at, service_audit_socket=socket_path)
+
     manual = (ROOT / "docs/ops/monitoring.md").read_text("utf-8")
-    with socket.create_server(("127.0.0.1", 0)) as server:
-        rules = re.search(r"```rsyslog(.*?)```", manual, re.S)[1]
-        for shown, ours in (("/run/guzheng-audit.sock", folder / "syslog.sock"),
-                            ("logs.bank.example", "127.0.0.1"),
-                            ('"514"', f'"{server.getsockname()[1]}"')):
-            assert shown in rules
-            rules = rules.replace(shown, str(ours))
-        (folder / "rsyslog.conf").write_text(
-            f'global(workDirectory="{folder}")\nmodule(load="imuxsock" SysSock.Use="off"){rules}')
-        with subprocess.Popen(["/usr/sbin/rsyslogd", "-n", "-iNONE", "-f",
-                               folder / "rsyslog.conf"]) as daemon:
-            try:
-                server.settimeout(120)
-                with server.accept()[0] as link:
-                    link.settimeout(120)
-                    yield (json.loads(re.fullmatch(r"<86>.* guzheng-audit: (.*)\n", line)[1])
-                           for line in link.makefile(encoding="utf-8"))
-            finally:
-                daemon.terminate()
+    shown = re.search(r"```rsyslog(.*?)```", manual, re.S)[1]
+    installed = render("logs.bank.example", 514, "/run/guzheng-audit.sock")
+    assert re.sub(r"#.*|\s", "", installed) == re.sub(r"\s", "", shown)
+    (folder / "rsyslog.conf").write_text(
+        f'global(workDirectory="{folder}")\nmodule(load="imuxsock" SysSock.Use="off")\n'
+        + render("127.0.0.1", port, folder / "syslog.sock"))
+
+
+@contextmanager
+def rsyslog_until_killed(folder):
+    with subprocess.Popen(["/usr/sbin/rsyslogd", "-n", "-iNONE", "-f",
+                           folder / "rsyslog.conf"]) as daemon:
+        try:
+            yield
+        finally:
+            daemon.kill()
+
+
+@contextmanager
+def log_server(folder, port):
+    """Starts rsyslog, and gives the messages that it forwards."""
+    with socket.create_server(("127.0.0.1", port)) as server, rsyslog_until_killed(folder):
+        server.settimeout(120)
+        with server.accept()[0] as link:
+            link.settimeout(120)
+            yield (json.loads(re.fullmatch(r"<86>.* guzheng-audit: (.*)\n", line)[1])
+                   for line in link.makefile(encoding="utf-8"))
+
+
+def is_queued_on_disk(folder, number):
+    """rsyslog counts a line in the file .qi after it has written the line."""
+    state = folder / "guzheng.qi"
+    return state.exists() and f"+iQueueSize:2:{len(str(number))}:{number}:" in state.read_text()
 
 
 def read_through(messages, last):
@@ -62,9 +83,13 @@ def main():
 
         check("an alarm stands while nobody listens", until(has_alarm))
         stored = until(lambda: read_audit_entries(database), lambda lines: TYPED in str(lines))
-        with log_server(chain.folder) as messages:
-            sent = read_through(messages, len(stored))
+        log_port = free_ports(1)
+        write_rules(chain.folder, log_port)
+        with rsyslog_until_killed(chain.folder):
             check("the alarm ends by itself", until(lambda: not has_alarm()))
+            until(lambda: is_queued_on_disk(chain.folder, len(read_audit_entries(database))))
+        with log_server(chain.folder, log_port) as messages:
+            sent = read_through(messages, len(stored))
             chain.stop("bank")
             add_staff_account(config, "cao", "曹文博", "officer", "云汀分行", PASSWORD)
             chain.start("bank")
@@ -72,7 +97,7 @@ def main():
             chain.stop("bank")
             with open_sqlite(database) as db:
                 lines = db.execute("SELECT id, lower(hex(hash)) FROM audit_line").fetchall()
-            check("each line arrives once, across an outage and a restart",
+            check("each line arrives once, across outages, a kill and a restart",
                   [(one["n"], one["hash"]) for one in sent] == sorted(lines), sent)
             check("a message says who did what",
                   ("yu", "查看案件") in [(one.get("by"), one.get("name")) for one in sent], sent)

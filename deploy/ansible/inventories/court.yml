@@ -23,4 +23,5 @@ all:
     guzheng_node_settings: {tunnel: none}  # 成员之间的链路都在国密隧道内之后，改为 gm
     guzheng_settings: {}
     # guzheng_prometheus: 10.0.0.9
+    # guzheng_log_server: logs.court.example
     # guzheng_device: /etc/guzheng/device.yaml

@@ -19,6 +19,8 @@ ABOUT_BUSINESS = {"right_near", "answer_due", "expiring", "fund_low", "drill_due
                   "sign_ins_fail", "filing_vanished", "publish_slow", "page_slow"}
 # These are only orange, but the process that raises one does not do its work.
 STALLING = {"cosign_late", "engine_stalled", "block_missing", "publish_fails", "mirror_stopped"}
+# These are only yellow, but they show that a part of the installation is missing.
+INCOMPLETE = {"audit_unsent"}
 # A new chain has these until enough of its members have joined.
 WHILE_FOUNDING = {"quorum_lost", "cosign_late", "publish_fails"}
 
@@ -77,11 +79,13 @@ class Host:
         excused = ABOUT_BUSINESS | (WHILE_FOUNDING if self.report.is_founding else set())
         for alarm in alarms:
             code, cause = alarm["code"], alarm["cause"]
+            text = f"{alarm['sentence']}。{alarm['remedy']} code={code}"
             is_of_node = alarm.get("relayed") or code == "process_gone"
             is_grave = cause == "red" or (cause == "orange" and code in STALLING)
             self.require(not is_grave or code in excused
-                         or (is_of_node and self.options.without_node),
-                         f"{alarm['sentence']}。{alarm['remedy']} code={code}")
+                         or (is_of_node and self.options.without_node), text)
+            if code in INCOMPLETE and cause != "none":
+                self.report.warnings.append(f"! {text}（{self.options.address}）")
 
     def check_node(self, chain: dict[str, Any]) -> None:
         answer = ask(*self.alarms)
@@ -146,8 +150,9 @@ class Host:
                 break
             time.sleep(PAUSE_S)
         if command := self.status or self.alarms:
-            report.warnings = [f"{line}（{self.options.address}）" for line in
-                               output_of("guzheng", *command).splitlines() if line.startswith("!")]
+            lines = output_of("guzheng", *command).splitlines()
+            report.warnings += [f"{line}（{self.options.address}）" for line in lines
+                                if line.startswith("!")]
         report.faults = list(dict.fromkeys(report.faults))
         return report
 

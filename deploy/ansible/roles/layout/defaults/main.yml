@@ -13,6 +13,9 @@ guzheng_settings: {}
 guzheng_node_settings: {}
 guzheng_init_options: []
 guzheng_prometheus: []
+# The TCP port of guzheng_log_server, and further parameters of rsyslog's action, as for TLS.
+guzheng_log_port: 514
+guzheng_log_options: ""
 # How many seconds a playbook waits at its end for the system to work.
 guzheng_patience: 120
 # A restored node starts from a snapshot if the chain has more blocks. Members keep 200,000.

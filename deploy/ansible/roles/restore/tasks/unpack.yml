@@ -19,8 +19,10 @@
     - name: Delete the backup key
       ansible.builtin.file: {path: "{{ restore_lent_key }}", state: absent}
 
+# The first line names a folder that is about to be renamed, and the playbook takes the next steps.
 - name: Show up to when the data was restored
-  ansible.builtin.debug: {msg: "{{ ['请核对恢复到的时间。其中的后续步骤由剧本完成。'] + restore_done.stdout_lines }}"}
+  ansible.builtin.debug:
+    msg: "{{ ['请核对恢复到的时间。'] + restore_done.stdout.split('后续步骤：')[0].splitlines()[1:] }}"
 
 # With more rights than the login's, the module fetch would hold the whole database in memory.
 - name: Hand the database to the control machine

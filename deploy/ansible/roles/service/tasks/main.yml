@@ -40,6 +40,10 @@
 - name: Configure the gateway
   ansible.builtin.import_tasks: gateway.yml
 
+- name: Forward the audit log
+  ansible.builtin.include_tasks: rsyslog.yml
+  when: guzheng_log_server is defined
+
 - name: Start the services
   ansible.builtin.import_tasks: start.yml
 

@@ -25,6 +25,7 @@ service_init_options:
        + (['--case-system', guzheng_case_system, '--case-system-key', guzheng_own_keys ~ '/case-system.key']
           if guzheng_case_system is defined else []) }}
 
+service_audit_socket: /run/guzheng-audit.sock
 service_keys: "{{ inventory_dir }}/keys"
 service_platform_file: "{{ guzheng_exchange }}/platform.yaml"
 # Each group applies when its condition holds. The inventory's guzheng_settings come last.
@@ -55,6 +56,9 @@ service_setting_groups:
   - when: "{{ (guzheng_secrets ~ '/object-store.crt') is file }}"
     settings:
       object_store_roots: "{{ guzheng_own_keys }}/object-store.crt"
+  - when: "{{ guzheng_log_server is defined }}"
+    settings:
+      audit_syslog: "{{ service_audit_socket }}"
   - when: "{{ guzheng_role == 'court' }}"
     settings:
       filers: >-
