@@ -6,13 +6,17 @@
 
 #include "consortium/abci_app.h"
 #include "consortium/block_proposal.h"
+#include "consortium/closing_fetch.h"
 #include "consortium/engine_watch.h"
 #include "consortium/growth_rate.h"
+#include "consortium/proposed_policy.h"
 #include "consortium/submission_sharing.h"
 #include "host/alarm.h"
 #include "host/host.h"
 #include "host/worker.h"
+#include "ledger/policy_keys.h"
 #include "log/misconduct.h"
+#include "log/retired_keys.h"
 
 enum { PATH_SIZE = 1024, TURN_MS = 100, TURN_REST_MS = 1000 };
 
@@ -30,6 +34,7 @@ struct chain_node {
     struct cosign_exchange        *exchange; /* NULL: that version does not know our keys */
     struct cosign_exchange        *closing;  /* of the version before, or NULL */
     struct outside_witnesses      *outside;  /* NULL: none is configured */
+    struct closing_fetch          *closings;
     struct fingerprint_index      *fingerprints;
     struct patrol                 *patrol;
     pthread_mutex_t                pace_lock;
@@ -76,9 +81,17 @@ enum gz_err chain_node_submit(void *node, struct bytes wire, struct log_answer *
     return e;
 }
 
+/* Blocks must be executed as they always were, and an old one may have brought a retired key back.
+ * So each member's own node refuses to support that, and without their votes it cannot pass. */
 enum gz_err chain_node_govern(struct chain_node *n, struct bytes wire, struct gov_answer *out)
 {
-    const struct block_sender sender = {.ctx = n, .send = send};
+    DEFER(proposed_policy_fini) struct proposed_policy next = {0};
+    const struct block_sender                          sender = {.ctx = n, .send = send};
+    TRY(proposed_policy_supported_by(n->log, wire, &next));
+    if (next.policy != NULL && retired_keys_return_with(n->policies, next.policy)) {
+        *out = (struct gov_answer){LEDGER_BAD_SUPERSEDES, "the next version has a retired key"};
+        return GZ_OK;
+    }
     return block_log_govern(n->log, sender, wire, NODE_SUBMIT_MS, out);
 }
 
@@ -197,8 +210,9 @@ static enum gz_err open_policies(struct chain_node *n, const struct chain_node_o
     return block_log_visit_governance(n->log, n->policies, policies_see);
 }
 
-static enum gz_err open_exchanges(struct chain_node *n, const struct chain_node_options *o,
-                                  struct buf *why)
+/* The node starts whatever its keys are: a vote that it has yet to read may have made them valid.
+ */
+static enum gz_err open_exchanges(struct chain_node *n, const struct chain_node_options *o)
 {
     const struct chain_files *chain = block_log_chain(n->log);
     if (snprintf(n->folder, PATH_SIZE, "%s", o->folder) >= PATH_SIZE) return GZ_LIMIT;
@@ -213,10 +227,8 @@ static enum gz_err open_exchanges(struct chain_node *n, const struct chain_node_
     n->term = policies_count(n->policies) - 1;
     if (!is_closed(n, n->term)) n->term--;
     TRY(open_exchange(n, n->term, &n->exchange));
-    if (n->exchange == NULL && o->is_founder && policies_count(n->policies) == 1) {
-        (void)!buf_add_str(why, "the genesis' policy does not know these keys");
-        return GZ_DENIED;
-    }
+    const struct closing_fetch_options closings = {n->policies, chain, n->checkpoints};
+    TRY(closing_fetch_open(&closings, &n->closings));
     return worker_start(turn_round, n, &n->turning);
 }
 
@@ -257,7 +269,7 @@ static enum gz_err open_log(struct chain_node *n, const struct chain_node_option
     checkpoint_store_follow(n->checkpoints, n->policies);
     TRY(fingerprint_index_open(o->folder, block_log_chain(n->log), &n->fingerprints));
     TRY(open_sharing(n, o));
-    TRY(open_exchanges(n, o, why));
+    TRY(open_exchanges(n, o));
     TRY(patrol_open(block_log_chain(n->log), n->checkpoints, &n->patrol));
     return open_outside(n, o->outside);
 }
@@ -300,6 +312,7 @@ void chain_node_close(struct chain_node **out)
     submission_sharing_close(&n->sharing);
     engine_close(&n->engine);
     worker_stop(&n->turning);
+    closing_fetch_close(&n->closings);
     patrol_close(&n->patrol);
     outside_witnesses_close(&n->outside);
     cosign_exchange_close(&n->exchange);
@@ -398,6 +411,28 @@ unsigned chain_node_connections(struct chain_node *n)
     struct abci_server_work work;
     abci_server_look(n->server, &work);
     return work.connections;
+}
+
+static bool is_member_that_never_cosigns(struct chain_node *n, const char *name)
+{
+    struct governance *g = malloc(sizeof *g);
+    if (g == NULL) return false;
+    block_log_governance(n->log, g);
+    const struct gov_member *m = gov_find(g, bytes_str(name));
+    const bool is = m != NULL && m->standing != GOV_REMOVED && (m->roles & GOV_WITNESSES) == 0;
+    free(g);
+    return is;
+}
+
+enum node_keys chain_node_keys(struct chain_node *n)
+{
+    const struct policy *p = policies_at(n->policies, UINT64_MAX).policy;
+    const struct key    *witness = signer_key(n->o.witness);
+    if (policy_keys_have(p, witness) && policy_keys_have(p, signer_key(n->o.log)))
+        return NODE_KEYS_FIT;
+    for (size_t i = 0; i < policy_count_witnesses(p); i++)
+        if (strcmp(policy_witness(p, i, NULL)->name, witness->name) == 0) return NODE_KEYS_WRONG;
+    return is_member_that_never_cosigns(n, witness->name) ? NODE_KEYS_FIT : NODE_KEYS_UNLISTED;
 }
 
 bool chain_node_stands_still(const struct chain_node *n)

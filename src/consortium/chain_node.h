@@ -30,7 +30,6 @@ struct chain_node_options {
     enum witness_clock   clock;
     const char          *submitted;   /* of the own sender; NULL: it has none */
     uint64_t             keep_blocks; /* of the engine; 0: all */
-    bool                 is_founder;  /* in the genesis: the first policy must know its keys */
     const struct policy *outside;     /* witnesses that checkpoints are handed to; NULL: none */
     void                *ctx;
     void (*failed)(void *ctx); /* it cannot go on: end the process, so that both start again */
@@ -43,7 +42,8 @@ void        chain_node_close(struct chain_node **n); /* for DEFER */
 
 /* To the engine, and until a block has decided; as block_log_submit. */
 enum gz_err chain_node_submit(void *node, struct bytes wire, struct log_answer *out);
-/* The same for a statement of governance; as block_log_govern. */
+/* The same for a statement of governance; as block_log_govern. It is impossible to propose or vote
+ * for a policy with a retired key. */
 enum gz_err chain_node_govern(struct chain_node *n, struct bytes wire, struct gov_answer *out);
 
 /* For the routes; all live with the node. */
@@ -62,5 +62,12 @@ void                      chain_node_patrol(struct chain_node *n, struct patrol_
 unsigned                  chain_node_count_proofs(const struct chain_node *n); /* in evidence/ */
 uint64_t                  chain_node_last_minute(struct chain_node *n);        /* entries gained */
 unsigned                  chain_node_connections(struct chain_node *n); /* of the engine: 4 */
+/* How the node's log key and witness key stand in the newest policy that it knows. */
+enum node_keys {
+    NODE_KEYS_FIT,      /* they are in force, or it is a member that does not cosign */
+    NODE_KEYS_UNLISTED, /* the policy does not name its organisation */
+    NODE_KEYS_WRONG,    /* the policy has other keys for it */
+};
+enum node_keys chain_node_keys(struct chain_node *n);
 /* The engine takes no block, while other members go on. */
-bool                      chain_node_stands_still(const struct chain_node *n);
+bool           chain_node_stands_still(const struct chain_node *n);

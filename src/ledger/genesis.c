@@ -19,11 +19,20 @@ static bool is_first_row_of(const struct genesis *g, size_t row)
     return true;
 }
 
+/* An organisation that had left when the log was continued keeps its rows for the old entries. */
+static bool has_left(const struct genesis *g, struct bytes name)
+{
+    for (size_t i = 0; i < g->rows_n; i++)
+        if (bytes_eq(g->rows[i].name, name) && g->rows[i].until_index > g->continues.size)
+            return false;
+    return g->continues.size > 0;
+}
+
 bool genesis_is_declared(const struct genesis *g)
 {
     unsigned banks = 0, courts = 0, all = 0;
     for (size_t i = 0; i < g->rows_n; i++) {
-        if (!is_first_row_of(g, i)) continue;
+        if (!is_first_row_of(g, i) || has_left(g, g->rows[i].name)) continue;
         banks += bytes_eq(g->rows[i].role, BYTES_LIT("bank"));
         courts += bytes_eq(g->rows[i].role, BYTES_LIT("court"));
         all++;

@@ -190,14 +190,20 @@ static const char *why_not_member_act(const struct governance *g, const struct g
     }
 }
 
-static const char *why_not(const struct governance *g, const struct gov_act *a, uint64_t size)
+static const char *why_not_close(const struct governance *g, const struct gov_act *a, uint64_t size)
 {
-    if (a->kind == GOV_ADMIT) return why_not_admit(g, a);
-    if (a->kind != GOV_CLOSE_POLICY) return why_not_member_act(g, a);
     if (a->version != g->version) return "this policy version is not the one in force";
     if (a->how != GOV_ROTATED && a->how != GOV_COMPROMISED) return "rotated or compromised?";
     if (size <= g->policy_from) return "no entry has come since this version began";
     return hash_eq(a->policy, g->policy) ? "the next version says the same" : NULL;
+}
+
+static const char *why_not(const struct governance *g, const struct gov_act *a, uint64_t size)
+{
+    const char *why = NULL;
+    if (a->kind == GOV_ADMIT) why = why_not_admit(g, a);
+    else if (a->kind != GOV_CLOSE_POLICY) why = why_not_member_act(g, a);
+    return why == NULL && gov_act_closes_policy(a) ? why_not_close(g, a, size) : why;
 }
 
 /* --- carrying out ----------------------------------------------------------------------------- */
@@ -300,12 +306,12 @@ static void apply(struct gov_at *t, const struct gov_act *a)
     case GOV_ROTATE_KEY: begin_key(t, (uint8_t)at, &a->key); break;
     case GOV_FREEZE: t->g->members[at].is_frozen = true; break;
     case GOV_UNFREEZE: t->g->members[at].is_frozen = false; break;
-    case GOV_CLOSE_POLICY:
-        t->g->version++;
-        t->g->policy_from = t->size;
-        t->g->policy = a->policy;
-        break;
+    case GOV_CLOSE_POLICY: break;
     }
+    if (!gov_act_closes_policy(a)) return;
+    t->g->version++;
+    t->g->policy_from = t->size;
+    t->g->policy = a->policy;
 }
 
 /* --- proposals -------------------------------------------------------------------------------- */

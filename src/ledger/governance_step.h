@@ -52,6 +52,13 @@ struct gov_outcome {
     struct gov_act   carried;
 };
 
+/* Admitting, removing and rotating a key may bring the next policy with them. They then have the
+ * version, how and policy of GOV_CLOSE_POLICY too, and both parts take effect or neither. */
+static inline bool gov_act_closes_policy(const struct gov_act *a)
+{
+    return a->kind == GOV_CLOSE_POLICY || a->version != 0;
+}
+
 /* size: of the tree now. What is refused changes nothing. */
 void gov_step(struct governance *g, const struct gov_statement *s, uint64_t size,
               struct gov_outcome *out);

@@ -21,18 +21,20 @@ enum act_field {
     TEXT = 8
 };
 #define BIT(field) (1u << (field))
+#define CLOSING    (BIT(VERSION) | BIT(HOW) | BIT(TEXT))
 
 static const struct {
     unsigned must, may;
+    bool     may_close; /* then it has all fields of CLOSING, with a version from 1, or none */
 } act_fields[] = {
-    [GOV_ADMIT] = {BIT(TARGET) | BIT(ROLES) | BIT(SUBMISSION), BIT(ENGINE)},
-    [GOV_SUSPEND] = {BIT(TARGET), BIT(ENGINE)},
-    [GOV_REINSTATE] = {BIT(TARGET), 0},
-    [GOV_REMOVE] = {BIT(TARGET), BIT(ENGINE)},
-    [GOV_ROTATE_KEY] = {BIT(TARGET) | BIT(SUBMISSION), 0},
-    [GOV_CLOSE_POLICY] = {BIT(VERSION) | BIT(HOW) | BIT(TEXT), 0},
-    [GOV_FREEZE] = {BIT(TARGET), 0},
-    [GOV_UNFREEZE] = {BIT(TARGET), 0},
+    [GOV_ADMIT] = {BIT(TARGET) | BIT(ROLES) | BIT(SUBMISSION), BIT(ENGINE), true},
+    [GOV_SUSPEND] = {BIT(TARGET), BIT(ENGINE), false},
+    [GOV_REINSTATE] = {BIT(TARGET), 0, false},
+    [GOV_REMOVE] = {BIT(TARGET), BIT(ENGINE), true},
+    [GOV_ROTATE_KEY] = {BIT(TARGET) | BIT(SUBMISSION), 0, true},
+    [GOV_CLOSE_POLICY] = {CLOSING, 0, false},
+    [GOV_FREEZE] = {BIT(TARGET), 0, false},
+    [GOV_UNFREEZE] = {BIT(TARGET), 0, false},
 };
 
 static bool is_kind(uint64_t kind)
@@ -124,7 +126,12 @@ static enum gz_err decode_act(struct bytes rest, enum suite suite, struct gov_tx
         if ((act_fields[kind].must & BIT(field)) == 0 && !may) continue;
         TRY(take_field(&rest, (enum act_field)field, tx));
     }
-    if (kind == GOV_CLOSE_POLICY) tx->statement.act.policy = hash_of(suite, tx->policy_text);
+    if (act_fields[kind].may_close && rest.n > 0) {
+        for (unsigned field = VERSION; field <= TEXT; field++)
+            TRY(take_field(&rest, (enum act_field)field, tx));
+        if (tx->statement.act.version == 0) return GZ_MALFORMED;
+    }
+    if (tx->policy_text.n > 0) tx->statement.act.policy = hash_of(suite, tx->policy_text);
     return rest.n == 0 ? GZ_OK : GZ_MALFORMED;
 }
 
@@ -211,9 +218,10 @@ static enum gz_err add_act(const struct gov_tx *tx, struct buf *out)
 {
     const enum gov_act_kind kind = tx->statement.act.kind;
     if (!is_kind(kind)) return GZ_MALFORMED;
+    const unsigned closing = gov_act_closes_policy(&tx->statement.act) ? CLOSING : 0;
     TRY(add_number(1, kind, out));
     for (unsigned field = TARGET; field <= TEXT; field++)
-        if (((act_fields[kind].must | act_fields[kind].may) & BIT(field)) != 0)
+        if (((act_fields[kind].must | act_fields[kind].may | closing) & BIT(field)) != 0)
             TRY(add_field((enum act_field)field, tx, out));
     return GZ_OK;
 }

@@ -8,7 +8,8 @@
  *        Withdrawal withdraw = 6 { uint64 proposal = 1; } }
  * Act { uint64 kind = 1; then, exactly as its kind asks for: string target = 2; uint64 roles = 3;
  *       string key = 4 (vkey); bytes engine = 5; uint64 version = 6; uint64 how = 7;
- *       string policy = 8 (text) }. Pure. */
+ *       string policy = 8 (text) }. An act that admits, removes or rotates a key may end with
+ * fields 6 to 8, and then closes the policy too. Pure. */
 #pragma once
 #include "ledger/governance_step.h"
 

@@ -30,7 +30,7 @@ static bool is_usable_policy(const struct governance_file *g, const struct gov_t
     const struct policy *policy = NULL;
     const char          *why = NULL;
     struct arena         arena = {g->policy_memory.p, 0, g->policy_memory.cap};
-    if (tx->statement.verb != GOV_PROPOSE || tx->statement.act.kind != GOV_CLOSE_POLICY)
+    if (tx->statement.verb != GOV_PROPOSE || !gov_act_closes_policy(&tx->statement.act))
         return true;
     return policy_decode(tx->policy_text, &arena, &policy, &why) == GZ_OK &&
            policy_suite(policy) == g->genesis.suite;

@@ -24,6 +24,7 @@ log_lib = static_library('log',
     'node_cache.c',
     'patrol.c',
     'policies.c',
+    'retired_keys.c',
     'sent_journal.c',
   ),
   include_directories: inc, dependencies: [ledger, host])

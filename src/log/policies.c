@@ -101,10 +101,10 @@ static enum gz_err see(struct policies *p, const struct governance_file_seen *s)
     const struct gov_statement *said = &s->tx->statement;
     struct entry               *e = NULL;
     const char                 *why = NULL;
-    if (said->verb == GOV_PROPOSE && said->act.kind == GOV_CLOSE_POLICY &&
+    if (said->verb == GOV_PROPOSE && gov_act_closes_policy(&said->act) &&
         find(p, s->outcome->proposal) == NULL)
         TRY(add_entry(p, s->outcome->proposal, s->tx->policy_text, &e, &why));
-    if (!s->outcome->has_carried || s->outcome->carried.kind != GOV_CLOSE_POLICY) return GZ_OK;
+    if (!s->outcome->has_carried || !gov_act_closes_policy(&s->outcome->carried)) return GZ_OK;
     return take_closing(p, s);
 }
 

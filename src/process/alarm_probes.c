@@ -230,6 +230,17 @@ static void end_needless_wait_for_sender(struct node_alarms *a, bool has_caught_
         (void)!sent_journal_end_wait(submitted);
 }
 
+/* A node that is still catching up may not have read the vote for its keys, so it is not judged. */
+static void update_node_keys_alarm(struct node_alarms *a, bool has_caught_up)
+{
+    const enum node_keys keys = chain_node_keys(a->node);
+    const bool           lacks_keys = keys != NODE_KEYS_FIT;
+    if (alarm_condition_has_lasted(lacks_keys && has_caught_up, LAST_BLOCKS_MS, &a->other_keys_ms))
+        alarm_set_level(ALARM_KEYS_NOT_IN_FORCE, "",
+                        keys == NODE_KEYS_WRONG ? ALARM_RED : ALARM_ORANGE);
+    if (!lacks_keys) alarm_clear(ALARM_KEYS_NOT_IN_FORCE, "");
+}
+
 static void update_consensus_engine_alarm(struct node_alarms *a)
 {
     struct engine_status engine;
@@ -239,6 +250,7 @@ static void update_consensus_engine_alarm(struct node_alarms *a)
     const bool    is_silent = alarm_condition_has_lasted(!answers, grace_ms, &a->no_engine_ms);
     alarm_set_if(ALARM_ENGINE_STALLED, "", is_silent || chain_node_stands_still(a->node));
     end_needless_wait_for_sender(a, answers && !engine.is_catching_up && engine.peers > 1);
+    update_node_keys_alarm(a, answers && !engine.is_catching_up);
 }
 
 /* Clears the alarms about a chain member's misbehaviour once the operator has moved the proof files

@@ -31,7 +31,7 @@ struct node_alarms {
     struct alarm_watch  *watch;
     const struct config *config;
     bool                 has_met_engine, has_judged_wait;
-    int64_t              caught_up_ms;
+    int64_t              caught_up_ms, other_keys_ms;
     uint64_t             height; /* The block height at the previous probe. */
     int64_t              no_engine_ms, no_quorum_ms, no_block_ms, away_ms[EXCHANGE_MEMBERS_MAX];
 };

@@ -135,10 +135,11 @@ def step_three(root, ids):
     stranger = root / "stranger"
     stranger.mkdir()
     engine_keys(stranger, 1)
-    init(stranger, 1)
-    refused = run("init-node", "--join", root / "shared", "--folder", stranger)
-    check("keys that the genesis does not know are refused", refused.returncode == 1 and
-          not (stranger / "node.yaml").exists(), refused.stderr)
+    init(stranger, 1, suite=json.loads((folder / "member.json").read_text())["suite"])
+    warned = run("init-node", "--join", root / "shared", "--folder", stranger)
+    check("keys that the genesis does not know may have been voted for, and are only named",
+          warned.returncode == 0 and "witness.pem 不是创世文件登记的密钥" in warned.stdout and
+          "注意" not in joined.stdout, warned)
 
 
 def earlier_engine(root):

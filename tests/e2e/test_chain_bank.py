@@ -151,10 +151,17 @@ def policy_is_closed(check, bank, cluster, old):
 
 
 def keys_were_stolen(check, bank, cluster, old):
-    """The court is back, and a key of the version before was stolen: what was cosigned under that
-    is good, but as of when it was closed."""
+    """The court is back with new keys, and a key of the version before was stolen: what was
+    cosigned under that is good, but as of when it was closed."""
     time.sleep(1.1)  # proven times are whole seconds
-    close_policy(check, bank, 3, reason="compromised")
+    bank.submit(bank.batch(9, loans=1))  # so that the version's last checkpoint is a later one
+    court, described = cluster.all[3], cluster.folder / "court.json"
+    config = court.member.folder / "node.yaml"
+    described.write_text(run("ledger", "new-keys", "--config", config).stdout)
+    carried(check, cluster, "join", "--new", described, "--compromised")
+    until(lambda: run("ledger", "adopt", "--node", config).returncode == 0)
+    court.stop()
+    court.start()
     bank.submit(bank.batch(8))
     status = bank.until(is_published)
     check("published by all four again", is_published(status), status)

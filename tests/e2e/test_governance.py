@@ -11,7 +11,7 @@ import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 from support import outside
-from support.cluster import Cluster, Sender, post, post_until
+from support.cluster import Cluster, Newcomer, Sender, post, post_until
 from support.consortium import Checks, free_ports, run
 from support.waiting import until
 
@@ -191,18 +191,6 @@ def removal(check, council, bank, court):
     states = [cluster.all[n].status() for n in range(3)]
     check("and the three come to one height",
           reach(cluster, max(s["height"] for s in states), range(3)), states)
-
-
-class Newcomer(members.Member):
-    """An organisation that the genesis does not name."""
-
-    def __init__(self, cluster, name, role):  # pylint: disable=super-init-not-called
-        self.short, self.name, self.role = name.split(".", maxsplit=1)[0], name, role
-        self.folder = cluster.chain / self.short
-        self.home = self.folder / "engine"
-        self.port, self.peer_port, self.rpc_port = (free_ports(1) for _ in range(3))
-        self.address = "127.0.0.1"
-        self.url = f"http://{self.address}:{self.port}"
 
 
 def admission(check, council, bank):

@@ -68,9 +68,16 @@ static inline struct gov_act gov_world_act(struct gov_world *w, const char *verb
         a.policy = hash_of(SUITE_INTL, bytes_str(target));
         return a;
     }
-    strcpy(a.target, target);
+    /* "d+1" also closes version 1 of the policy. */
+    memcpy(a.target, target, strcspn(target, "+"));
+    const char *closed = strchr(target, '+');
+    if (closed != NULL) {
+        a.version = (uint64_t)atoi(closed + 1);
+        a.how = GOV_ROTATED;
+        a.policy = hash_of(SUITE_INTL, bytes_str(target));
+    }
     if (a.kind == GOV_ADMIT) a.roles = GOV_SUBMITS | GOV_VALIDATES | GOV_WITNESSES;
-    if (a.kind == GOV_ADMIT || a.kind == GOV_ROTATE_KEY) a.key = gov_world_key(w, target);
+    if (a.kind == GOV_ADMIT || a.kind == GOV_ROTATE_KEY) a.key = gov_world_key(w, a.target);
     a.has_engine = a.kind == GOV_ADMIT || a.kind == GOV_SUSPEND || a.kind == GOV_REMOVE;
     if (a.has_engine) memset(a.engine, target[0], sizeof a.engine);
     return a;

@@ -53,6 +53,33 @@ static void a_fifth_is_admitted_and_removed(void **state)
     gov_world_fini(&w);
 }
 
+static void a_member_and_the_policy_change_together_or_not_at_all(void **state)
+{
+    (void)state;
+    static const struct line lines[] = {
+        {"a propose remove d+1", "impossible: no entry has come since this version began"},
+        {"a propose remove d+2", "impossible: this policy version is not the one in force"},
+        {"a propose admit d+1", "impossible: it is a member"},
+        {"a propose remove d+1", "done: proposed 1"},
+        {"b propose rotate_key b+1", "done: proposed 2"},
+        {"c yes 2", "done: yes 2"},
+        {"d yes 2", "done: yes 2, carried 2"},
+        {"b yes 1", "done: yes 1"},
+        {"c yes 1", "done: yes 1, failed 1"}, /* its policy has the key that b has just retired */
+        {"d propose admit e+2", "done: proposed 3"},
+        {"a yes 3", "done: yes 3"},
+        {"b yes 3", "done: yes 3, carried 3, engine e 10"},
+    };
+    struct gov_world w;
+    gov_world_init(&w);
+    PLAY(&w, lines);
+    assert_int_equal(gov_voters(&w.g), 5);
+    assert_int_equal(w.g.keys_n, 6);
+    assert_int_equal(w.g.version, 3);
+    assert_true(hash_eq(w.g.policy, hash_of(SUITE_INTL, BYTES_LIT("e+2"))));
+    gov_world_fini(&w);
+}
+
 static void a_submitter_is_frozen_and_still_votes(void **state)
 {
     (void)state;
@@ -306,6 +333,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_fifth_is_admitted_and_removed),
+        cmocka_unit_test(a_member_and_the_policy_change_together_or_not_at_all),
         cmocka_unit_test(a_submitter_is_frozen_and_still_votes),
         cmocka_unit_test(suspension_takes_the_vote_for_a_while),
         cmocka_unit_test(what_fails_is_recorded_too),

@@ -7,7 +7,7 @@ static struct gov_tx tx_of(struct gov_world *w, const char *verb, const char *ta
     struct gov_tx tx = {.statement = {.org = BYTES_LIT("a"), .nonce = 1, .verb = GOV_PROPOSE}};
     memcpy(tx.key_id, w->keys[0].key.id, KEY_ID_SIZE);
     tx.statement.act = gov_world_act(w, verb, target);
-    if (tx.statement.act.kind == GOV_CLOSE_POLICY) tx.policy_text = bytes_str(target);
+    if (gov_act_closes_policy(&tx.statement.act)) tx.policy_text = bytes_str(target);
     return tx;
 }
 
@@ -128,6 +128,24 @@ static void a_bad_one_is_not_made(void **state)
     gov_world_fini(&w);
 }
 
+static void only_a_change_of_members_or_keys_brings_a_policy(void **state)
+{
+    (void)state;
+    static const char *const   verbs[] = {"admit", "remove", "rotate_key"};
+    DEFER(buf_fini) struct buf body = {0};
+    struct gov_world           w;
+    gov_world_init(&w);
+    for (size_t i = 0; i < COUNT_OF(verbs); i++) {
+        struct gov_tx tx = tx_of(&w, verbs[i], "e+1");
+        goes_both_ways(&w, &tx);
+        tx.policy_text = (struct bytes){0};
+        assert_err(gov_tx_encode_body(&tx, &body), GZ_MALFORMED);
+    }
+    const struct gov_tx tx = tx_of(&w, "suspend", "e+1");
+    assert_err(gov_tx_encode_body(&tx, &body), GZ_MALFORMED);
+    gov_world_fini(&w);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -135,6 +153,7 @@ int main(void)
         cmocka_unit_test(another_chain_or_purpose_is_denied),
         cmocka_unit_test(no_submission_is_a_statement),
         cmocka_unit_test(a_bad_one_is_not_made),
+        cmocka_unit_test(only_a_change_of_members_or_keys_brings_a_policy),
     };
     RUN_TESTS(tests);
 }

@@ -58,11 +58,11 @@ class Bank:
     def status(self):
         return read_status(self.socket)
 
-    def batch(self, part):
+    def batch(self, part, loans=5):
         folder = self.cluster.folder / f"batch-{part}"
         subprocess.run([ROOT / "tools/demo/make-batch.py", "--now", str(int(time.time())), "--part",
-                        str(part), "--seed", str(part), "--loans", "5", folder], check=True,
-                       capture_output=True)
+                        str(part), "--seed", str(part), "--loans", str(loans), folder],
+                       check=True, capture_output=True)
         return folder
 
     def submit(self, folder, wait=True):
@@ -109,7 +109,7 @@ def record_policy_version(check, bank, version, reason, policy_file):
     check("the next policy is logged", count(answer, "accepted") == 1, answer)
 
 
-def close_policy(check, bank, version, *without, reason="rotated"):
+def close_policy(check, bank, version, *without):
     """Replaces the trust policy with a new version. `without` has the options of init-chain that
     leave members out."""
     cluster = bank.cluster
@@ -118,6 +118,5 @@ def close_policy(check, bank, version, *without, reason="rotated"):
     check("a policy of the members", made.returncode == 0 and "quorum members" in made.stdout,
           made.stdout + made.stderr)
     text.write_text(made.stdout)
-    record_policy_version(check, bank, version, {"rotated": "更换", "compromised": "泄露"}[reason],
-                          text)
-    carried(check, cluster, "close-policy", reason, "--new", text)
+    record_policy_version(check, bank, version, "更换", text)
+    carried(check, cluster, "close-policy", "rotated", "--new", text)

@@ -93,6 +93,18 @@ class Cluster:
         return until(lambda: [r.status() for r in self.all], is_settled, seconds=timeout)
 
 
+class Newcomer(members.Member):
+    """An organisation that the genesis does not name."""
+
+    def __init__(self, cluster, name, role):  # pylint: disable=super-init-not-called
+        self.short, self.name, self.role = name.split(".", maxsplit=1)[0], name, role
+        self.folder = cluster.chain / self.short
+        self.home = self.folder / "engine"
+        self.port, self.peer_port, self.rpc_port = (free_ports(1) for _ in range(3))
+        self.address = "127.0.0.1"
+        self.url = f"http://{self.address}:{self.port}"
+
+
 def varint(v):
     return bytes([v & 0x7f | 0x80]) + varint(v >> 7) if v > 0x7f else bytes([v])
 

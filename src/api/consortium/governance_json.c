@@ -72,7 +72,7 @@ static json_t *act_json(const struct gov_act *a)
     if (a->has_engine) (void)json_object_set_new(j, "engine", base64_json(BYTES_OF(a->engine)));
     if (a->kind == GOV_ADMIT || a->kind == GOV_ROTATE_KEY)
         (void)json_object_set_new(j, "key", key_json(&a->key));
-    if (a->kind != GOV_CLOSE_POLICY) return j;
+    if (!gov_act_closes_policy(a)) return j;
     (void)json_object_set_new(j, "version", json_integer((json_int_t)a->version));
     (void)json_object_set_new(j, "closed",
                               json_string(a->how == GOV_ROTATED ? "rotated" : "compromised"));

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "api/consortium/governance_json.h"
+#include "api/consortium/key_change_json.h"
 #include "app/verify/policy_history.h"
 #include "base/text.h"
 #include "host/json_ref.h"
@@ -34,6 +35,7 @@ enum gz_err governance_handle_state(void *ctx, const struct http_request *r,
     if (g == NULL) return GZ_MEMORY;
     block_log_governance(chain_node_log(s->node), g);
     DEFER(json_unref) json_t *j = governance_state_json(g);
+    TRY(key_change_json_add(s->node, g, j));
     return answer(reply, 200, j);
 }
 

@@ -97,6 +97,8 @@ static enum gz_err add_own_alarms(const struct seen *s, unsigned *n, struct buf 
                   out));
     TRY(add_alarm(alarm_cause_of(ALARM_QUORUM_LOST) != ALARM_NONE, "",
                   "可表决的成员不足，链已暂停出块：记录不会丢失，成员恢复后自动继续", n, out));
+    TRY(add_alarm(alarm_cause_of(ALARM_KEYS_NOT_IN_FORCE) != ALARM_NONE, "",
+                  alarm_row_of(ALARM_KEYS_NOT_IN_FORCE)->sentence, n, out));
     TRY(add_damage(&s->patrol, n, out));
     return add_proofs(chain_node_count_proofs(s->site->node), n, out);
 }

@@ -135,9 +135,11 @@ static unsigned print_copy_alarms(const json_t *s, const char *who)
 static unsigned print_further_alarms(const struct view *v, const char *who)
 {
     static const bool is_further[ALARM_CODES] = {
-        [ALARM_QUORUM_LOST] = true,      [ALARM_COSIGN_LATE] = true,   [ALARM_PUBLISH_FAILS] = true,
-        [ALARM_POLICY_REFUSED] = true,   [ALARM_GENESIS_WRONG] = true, [ALARM_DISK_FULL] = true,
-        [ALARM_EVIDENCE_NOT_KEPT] = true, [ALARM_MEMORY_LOW] = true};
+        [ALARM_QUORUM_LOST] = true,       [ALARM_COSIGN_LATE] = true,
+        [ALARM_PUBLISH_FAILS] = true,     [ALARM_POLICY_REFUSED] = true,
+        [ALARM_GENESIS_WRONG] = true,     [ALARM_DISK_FULL] = true,
+        [ALARM_EVIDENCE_NOT_KEPT] = true, [ALARM_MEMORY_LOW] = true,
+        [ALARM_KEYS_NOT_IN_FORCE] = true};
     const json_t *j;
     size_t        i;
     unsigned      n = 0;

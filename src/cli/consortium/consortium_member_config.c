@@ -6,8 +6,7 @@
 
 #include "base/text.h"
 #include "cli/consortium/ledger_command.h"
-#include "host/json_member.h"
-#include "host/json_ref.h"
+#include "cli/consortium/node_keys.h"
 #include "host/sdf_key.h"
 #include "log/sent_journal.h"
 #include "process/court_config.h"
@@ -154,11 +153,9 @@ static enum gz_err create_next_key(struct wanted_key w, const char *present, con
     return refuse_replacement(present, "已在使用这把密钥：请在设备文件中填写新密钥的索引");
 }
 
-/* Creates a new key to replace one of a member's keys, and appends its public key to `out`. If an
- * earlier run already created one that is still unused, that key is taken. */
-static enum gz_err make_replacement_key(const struct consortium_member_process *m,
-                                        const struct member_key *k, const char *device,
-                                        struct buf *out)
+enum gz_err consortium_member_make_next_key(const struct consortium_member_process *m,
+                                            const struct member_key *k, const char *device,
+                                            struct buf *out)
 {
     DEFER(signer_free) struct signer *made = NULL;
     const struct genesis             *g = &m->genesis.genesis;
@@ -176,42 +173,21 @@ static enum gz_err make_replacement_key(const struct consortium_member_process *
     return GZ_OK;
 }
 
-/* Prints the node's description file (member.json) with its new keys. All members' descriptions are
- * later combined into the chain's new list of trusted keys. */
-static enum gz_err print_member_json_with_new_keys(const struct consortium_member_process *m,
-                                                   const char *config, const char *device)
-{
-    const char *slash = strrchr(config, '/');
-    char        path[LEDGER_PATH_SIZE];
-    (void)snprintf(path, sizeof path, "%.*smember.json",
-                   slash == NULL ? 0 : (int)(slash + 1 - config), config);
-    DEFER(json_unref) json_t *member = json_load_file(path, 0, NULL);
-    if (!json_is_object(member)) {
-        fprintf(stderr, "guzheng ledger: %s 不可用 (cannot be read)\n", path);
-        return GZ_MISSING;
-    }
-    for (size_t i = 0; i < m->keys_n; i++) {
-        DEFER(buf_fini) struct buf vkey = {0};
-        TRY(make_replacement_key(m, &m->keys[i], device, &vkey));
-        json_member_set(member, process_purpose_word(m->keys[i].purpose), buf_bytes(&vkey));
-    }
-    return json_dumpf(member, stdout, JSON_INDENT(1)) == 0 && puts("") >= 0 ? GZ_OK : GZ_IO;
-}
-
 enum gz_err ledger_make_replacement_keys(const struct ledger_options *o)
 {
     DEFER(consortium_member_fini) struct consortium_member_process m = {0};
     DEFER(buf_fini) struct buf                                     text = {0};
     TRY(consortium_member_read_config(o->config, &m));
-    if (m.process == MEMBER_NODE) return print_member_json_with_new_keys(&m, o->config, o->device);
+    if (m.process == MEMBER_NODE) return node_keys_make_next(&m, o);
     if (policy_count_logs(m.genesis.genesis.policy) > 1) {
-        fputs("guzheng ledger: 联盟链上由成员表决换钥：见 guzheng gov --help (rotate-key, "
-              "close-policy)\n",
+        fputs("guzheng ledger: 联盟链上由成员表决换钥：请给出节点的配置，再以 "
+              "guzheng gov propose rekey 提案\n",
               stderr);
         return GZ_MISMATCH;
     }
+    if (o->keys != NULL) return refuse_replacement("--keys", "只用于联盟链的节点");
     for (size_t i = 0; i < m.keys_n; i++) {
-        TRY(make_replacement_key(&m, &m.keys[i], o->device, &text));
+        TRY(consortium_member_make_next_key(&m, &m.keys[i], o->device, &text));
         TRY(buf_add_byte(&text, '\n'));
     }
     return fwrite(text.p, 1, text.n, stdout) == text.n ? GZ_OK : GZ_IO;

@@ -39,5 +39,10 @@ enum gz_err consortium_member_lock_folders(const struct consortium_member_proces
 /* Opens the database of a bank or court platform. A missing database is not created. */
 enum gz_err consortium_member_open_database(const struct consortium_member_process *m,
                                             struct db                             **out);
+/* Creates a new key beside one of a member's keys, and appends its public key to `out`. If an
+ * earlier run already created one that is still unused, that key is taken. `device` may be NULL. */
+enum gz_err consortium_member_make_next_key(const struct consortium_member_process *m,
+                                            const struct member_key *k, const char *device,
+                                            struct buf *out);
 /* Writes `path` followed by `suffix` to `out`. Returns GZ_LIMIT if that is too long. */
 enum gz_err path_append_suffix(const char *path, const char *suffix, char out[LEDGER_PATH_SIZE]);

@@ -5,14 +5,14 @@
 
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "ledger/policy_keys.h"
 
 enum { KEYS_FILE_MAX = 64 * 1024 };
 
 static enum gz_err print_why_new_key_is_refused(const char *name, enum key_purpose purpose,
                                                 const char *reason)
 {
-    fprintf(stderr, "guzheng init-chain: %s 的 %s 密钥%s\n", name, process_purpose_word(purpose),
-            reason);
+    fprintf(stderr, "guzheng: %s 的 %s 密钥%s\n", name, process_purpose_word(purpose), reason);
     return GZ_MISMATCH;
 }
 
@@ -52,10 +52,8 @@ enum gz_err continued_keys_read(const char *path, struct continued_keys *out)
 
 static const struct key *find_old_key_in_policy(const struct policy *p, const struct key *k)
 {
-    for (size_t i = 0; i < policy_count_logs(p) + policy_count_witnesses(p); i++) {
-        const struct key *old = i < policy_count_logs(p)
-                                    ? policy_log(p, i)
-                                    : policy_witness(p, i - policy_count_logs(p), NULL);
+    for (size_t i = 0; i < policy_keys_count(p); i++) {
+        const struct key *old = policy_keys_at(p, i, NULL);
         if (old->purpose == k->purpose && strcmp(old->name, k->name) == 0) return old;
     }
     return NULL;
@@ -66,24 +64,45 @@ static bool buffer_contains(const struct buf *in, const struct buf *text)
     return in->n > 0 && memmem(in->p, in->n, text->p, text->n) != NULL;
 }
 
+static enum gz_err check_key_is_unused(const struct key *k, const struct process_genesis *old)
+{
+    DEFER(buf_fini) struct buf vkey = {0};
+    if (k->public_n == 0) return GZ_OK;
+    TRY(key_encode(k, &vkey));
+    if (!buffer_contains(&old->wire, &vkey) && !buffer_contains(&old->earlier, &vkey)) return GZ_OK;
+    return print_why_new_key_is_refused(k->name, k->purpose, "已使用过 (it has been used)");
+}
+
+static enum gz_err check_newcomer_keys_are_unused(const struct continued_members *m,
+                                                  const struct process_genesis   *old)
+{
+    TRY(check_key_is_unused(&m->witness, old));
+    TRY(check_key_is_unused(&m->submission, old));
+    return check_key_is_unused(&m->receipt, old);
+}
+
 static enum gz_err check_replacement_key(const struct continued_keys *keys, const struct key *k,
                                          const struct process_genesis *old)
 {
-    DEFER(buf_fini) struct buf vkey = {0};
-    const bool                 of_row = k->purpose == KEY_SUBMISSION || k->purpose == KEY_RECEIPT;
+    const bool of_row = k->purpose == KEY_SUBMISSION || k->purpose == KEY_RECEIPT;
 
     const bool is_known = of_row ? process_is_founder(&old->genesis, k->name)
                                  : find_old_key_in_policy(old->genesis.policy, k) != NULL;
-    TRY(key_encode(k, &vkey));
     if (!is_known || k->suite != old->genesis.suite)
         return print_why_new_key_is_refused(k->name, k->purpose,
                                             "在原创世文件中无对应项 (it replaces none)");
-    if (buffer_contains(&old->wire, &vkey) || buffer_contains(&old->earlier, &vkey))
-        return print_why_new_key_is_refused(k->name, k->purpose, "已使用过 (it has been used)");
+    TRY(check_key_is_unused(k, old));
     if (k->purpose == KEY_RECEIPT &&
         find_replacement_key(keys, KEY_SUBMISSION, bytes_str(k->name)) == NULL)
         return print_why_new_key_is_refused(k->name, k->purpose, "须与其 submission 密钥一并更换");
     return GZ_OK;
+}
+
+static bool is_bank(const struct genesis *g, struct bytes name)
+{
+    for (const struct genesis_row *r = g->rows; r < g->rows + g->rows_n; r++)
+        if (bytes_eq(r->name, name)) return bytes_eq(r->role, BYTES_LIT("bank"));
+    return false;
 }
 
 /* Checks that the necessary keys are replaced when the evidence log restarts from an earlier
@@ -108,7 +127,8 @@ static enum gz_err check_keys_replaced_for_successor_log(const struct continued_
         const struct bytes org = ledger_org_name(ledger, (uint16_t)i);
         char               name[SUBMISSION_ORG_MAX + 1];
         (void)snprintf(name, sizeof name, "%.*s", (int)org.n, (const char *)org.p);
-        if (continued_log_count_left(l, org) > 0 &&
+        const bool leaves = strcmp(name, keys->members.leaver) == 0 && !is_bank(&old->genesis, org);
+        if (!leaves && continued_log_count_left(l, org) > 0 &&
             find_replacement_key(keys, KEY_SUBMISSION, org) == NULL)
             return print_why_new_key_is_refused(
                 name, KEY_SUBMISSION,
@@ -176,6 +196,8 @@ static enum gz_err replace_keys_in_genesis(const struct continued_keys  *keys,
         if (json_is_null(json_object_get(row, "until_index")))
             TRY(replace_submission_key_in_genesis(keys, row, (json_int_t)size, added));
     if (json_array_extend(list, added) != 0) return GZ_MEMORY;
+    TRY(continued_members_apply(&keys->members, size, policy, list));
+    TRY(check_newcomer_keys_are_unused(&keys->members, old));
     *rows = json_incref(list);
     return GZ_OK;
 }
@@ -189,28 +211,20 @@ enum gz_err continued_keys_apply(const struct continued_keys *keys, const struct
 
 /* --- Finding the keys that changed ------------------------------------------------------------ */
 
-static bool is_same_key(const struct key *a, const struct key *b)
-{
-    return a->purpose == b->purpose && strcmp(a->name, b->name) == 0 &&
-           a->public_n == b->public_n && memcmp(a->public_key, b->public_key, a->public_n) == 0;
-}
-
 bool is_key_valid_in_genesis(const struct genesis *g, const struct key *k)
 {
-    bool is = false;
-    for (size_t i = 0; i < policy_count_logs(g->policy); i++)
-        is |= is_same_key(policy_log(g->policy, i), k);
-    for (size_t i = 0; i < policy_count_witnesses(g->policy); i++)
-        is |= is_same_key(policy_witness(g->policy, i, NULL), k);
+    bool is = policy_keys_have(g->policy, k);
     for (const struct genesis_row *r = g->rows; r < g->rows + g->rows_n; r++)
         is |= r->until_index == UINT64_MAX &&
-              (is_same_key(&r->submission, k) || (r->has_receipt && is_same_key(&r->receipt, k)));
+              (policy_keys_are_equal(&r->submission, k) ||
+               (r->has_receipt && policy_keys_are_equal(&r->receipt, k)));
     return is;
 }
 
 static void add_key_if_new_in_genesis(const struct genesis *old, const struct key *k,
                                       struct continued_keys *out)
 {
+    if (strcmp(k->name, out->members.witness.name) == 0) return; /* It replaces no key. */
     if (!is_key_valid_in_genesis(old, k) && out->n < CONTINUED_KEYS_MAX) out->list[out->n++] = *k;
 }
 
@@ -222,6 +236,7 @@ enum gz_err find_keys_changed_in_new_genesis(const struct process_genesis *old,
     DEFER(buf_fini) struct buf policy = {0};
     DEFER(json_unref) json_t  *rows = NULL;
     DEFER(json_unref) json_t *given = json_loadb((const char *)next->wire.p, next->wire.n, 0, NULL);
+    continued_members_find(&old->genesis, g, &out->members);
     add_key_if_new_in_genesis(&old->genesis, policy_log(g->policy, 0), out);
     for (size_t i = 0; i < policy_count_witnesses(g->policy); i++)
         add_key_if_new_in_genesis(&old->genesis, policy_witness(g->policy, i, NULL), out);
@@ -230,6 +245,7 @@ enum gz_err find_keys_changed_in_new_genesis(const struct process_genesis *old,
         add_key_if_new_in_genesis(&old->genesis, &r->submission, out);
         if (r->has_receipt) add_key_if_new_in_genesis(&old->genesis, &r->receipt, out);
     }
+    for (size_t i = 0; i < out->n; i++) TRY(check_key_is_unused(&out->list[i], old));
     const enum gz_err e = replace_keys_in_genesis(out, old, g->continues.size, &policy, &rows);
     if (e != GZ_CORRUPT) TRY(e);
     const bool is_same = e == GZ_OK && bytes_eq(buf_bytes(&policy), g->policy_text) &&

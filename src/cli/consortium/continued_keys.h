@@ -1,13 +1,15 @@
 /* Replaces the signing keys of consortium members. The evidence log then goes on under a new
- * genesis file, which lists the same members with their new keys. */
+ * genesis file, which lists the members with their new keys. */
 #pragma once
 #include "cli/consortium/continued_log.h"
+#include "cli/consortium/continued_members.h"
 
 enum { CONTINUED_KEYS_MAX = 64 };
 
 struct continued_keys {
-    size_t     n;
-    struct key list[CONTINUED_KEYS_MAX];
+    size_t                   n;
+    struct key               list[CONTINUED_KEYS_MAX];
+    struct continued_members members;
 };
 /* Reads the members' new public keys from a file that `guzheng ledger new-keys` wrote, one per
  * line. All functions in this header explain failures on standard error. */
@@ -19,9 +21,9 @@ enum gz_err continued_keys_read(const char *path, struct continued_keys *out);
 enum gz_err continued_keys_apply(const struct continued_keys *keys, const struct continued_log *l,
                                  struct buf *policy, json_t **rows);
 
-/* Finds the members' keys that were replaced between the old and the new genesis file. Returns
- * GZ_MISMATCH, without printing a message, if the files also differ in members, addresses, quorum
- * or retired keys. */
+/* Finds the keys that were replaced between the old and the new genesis file, and the courts that
+ * joined and left. Returns GZ_MISMATCH if the files differ in anything else, or if a retired key
+ * returns. */
 enum gz_err find_keys_changed_in_new_genesis(const struct process_genesis *old,
                                              const struct process_genesis *next,
                                              struct continued_keys        *out);

@@ -9,6 +9,7 @@
 #include "cli/commands.h"
 #include "cli/consortium/gov_client.h"
 #include "cli/consortium/gov_text.h"
+#include "cli/consortium/next_policy.h"
 #include "core/base64.h"
 #include "host/file.h"
 #include "host/json_ref.h"
@@ -22,32 +23,36 @@ static const char usage[] =
     "       guzheng gov withdraw N --member F\n"
     "  联盟事务由各成员在链上表决：4 家中 3 家赞成即通过并生效；每项提案、每张票、每个结果\n"
     "  （未通过的也在内）都永久记录。一票投出不可更改；提出者即为赞成。\n"
-    "  status   成员、角色、密钥及其有效范围，待表决的提案及各成员的投票\n"
+    "  status   成员、角色、密钥及其有效范围，待表决的提案、其启用和停用的密钥及各成员的投票\n"
     "  log      全部已执行的声明及其结果\n"
-    "  propose  freeze|unfreeze NAME      冻结、解冻其提交；仍可表决\n"
+    "  propose  join --new M              接纳 M (member.json) 所述机构，并列入信任策略\n"
+    "           leave NAME                除名，并从信任策略中去掉\n"
+    "           rekey --new M             换用 M (guzheng ledger new-keys 的输出) 中的新密钥\n"
+    "           freeze|unfreeze NAME      冻结、解冻其提交；仍可表决\n"
     "           suspend|reinstate NAME    暂停、恢复：暂停期间不能提交，也没有表决权\n"
-    "           remove NAME               除名：失去表决权，密钥失效\n"
+    "           以下各项只改成员或只改策略：\n"
+    "           remove NAME               除名：失去表决权，交易密钥失效；其共签仍然有效\n"
     "           rotate-key NAME --new V   更换交易密钥：V 为新公钥 (guzheng keygen --purpose\n"
     "                                     submission)；生效后以 --key 给出新私钥\n"
     "           admit --new M [--roles R] 接纳 M (member.json) 所述机构；R 如 submit,witness，\n"
     "                                     默认 submit,validate,witness；"
     "只观察者为 supervise\n"
     "           close-policy rotated|compromised --new POLICY\n"
-    "                                     结束现行信任策略，改用 POLICY："
-    "除名或更换共签密钥之后须执行；\n"
+    "                                     结束现行信任策略，改用 POLICY；不得含已停用的密钥\n"
     "                                     compromised: 旧策略中有密钥泄露\n"
     "  policy   供核验者使用的策略历史：guzheng verify --policy；接续单机日志的链，若节点的创世文件\n"
     "           旁没有 guzheng init-chain 所写的 policy-history.json，以 --before 给出\n"
     "  --member F    本机构的目录（guzheng init-node 所建），以其中的交易私钥签名\n"
     "  --url URL     节点地址；默认为本机构自己的节点\n"
     "  --key K       现行的交易私钥，若已不是 F/submission.pem\n"
-    "  --engine KEY  suspend、remove：其引擎公钥 (base64)；默认从引擎的创世文件中查找\n"
+    "  --compromised leave、rekey：泄露的共签密钥已足以达到门限，旧证书只证明到更换的时间\n"
+    "  --engine KEY  suspend、remove、leave：其引擎公钥 (base64)；默认从引擎的创世文件中查找\n"
     "退出码：0 完成，1 被拒绝或无响应，2 参数错误\n";
 
 struct options {
     const char *engine, *news, *roles; /* news: a public key, a member.json, or a policy */
     const char *before;                /* of the policy history */
-    bool        as_json, help;
+    bool        as_json, help, is_compromised;
     char      **words; /* behind the command's own name */
     size_t      words_n;
 };
@@ -141,6 +146,10 @@ static enum gz_err send(struct gov_client *c, const struct options *o, struct go
     TRY(gov_client_send(c, tx, &made));
     if (o->as_json) print_json(made);
     else gov_text_statement(made);
+    if (o->as_json || tx->statement.verb != GOV_PROPOSE) return GZ_OK;
+    DEFER(json_unref) json_t *state = NULL;
+    if (gov_client_get(c, "/governance", &state) == GZ_OK)
+        gov_text_change(state, json_object_get(made, "proposal"));
     return GZ_OK;
 }
 
@@ -215,8 +224,43 @@ static enum gz_err read_policy(const char *path, struct buf *text)
                                                                           : say_bad(path, why);
 }
 
+static bool member_change_of(const char *word, enum member_change *out)
+{
+    static const char *const words[] = {
+        [MEMBER_JOINS] = "join", [MEMBER_LEAVES] = "leave", [MEMBER_REKEYS] = "rekey"};
+    for (size_t i = 0; i < COUNT_OF(words); i++)
+        if (strcmp(words[i], word) == 0) {
+            *out = (enum member_change)i;
+            return true;
+        }
+    return false;
+}
+
+static enum gz_err propose_change(struct gov_client *c, const struct options *o,
+                                  enum member_change change)
+{
+    DEFER(next_policy_fini) struct next_policy next = {0};
+    struct gov_tx                              tx = {.statement = {.verb = GOV_PROPOSE}};
+    struct gov_act                            *a = &tx.statement.act;
+    TRY(next_policy_plan(c->state, change, change == MEMBER_LEAVES ? o->words[2] : o->news, &next));
+    if (o->is_compromised && next.version == 0)
+        return say_bad("--compromised", "不适用：本提案不改变共签密钥");
+    a->kind = next.kind;
+    if (a->kind == GOV_ADMIT || a->kind == GOV_REMOVE) TRY(add_act(c, o, a));
+    if (a->kind == GOV_ROTATE_KEY) {
+        memcpy(a->target, next.submission.name, GOV_NAME_MAX);
+        a->key = next.submission;
+    }
+    a->version = next.version;
+    a->how = o->is_compromised ? GOV_COMPROMISED : GOV_ROTATED;
+    tx.policy_text = buf_bytes(&next.text);
+    return send(c, o, &tx);
+}
+
 static enum gz_err propose(struct gov_client *c, const struct options *o)
 {
+    enum member_change change;
+    if (member_change_of(o->words[1], &change)) return propose_change(c, o, change);
     DEFER(buf_fini) struct buf text = {0};
     struct gov_tx              tx = {.statement = {.verb = GOV_PROPOSE}};
     struct gov_act            *a = &tx.statement.act;
@@ -256,10 +300,20 @@ static bool is_number(const char *word)
     return text_to_u64(bytes_str(word), INT64_MAX, &n) == GZ_OK;
 }
 
+static bool is_member_change(const struct options *o, enum member_change change)
+{
+    if (o->roles != NULL) return false;
+    if (change != MEMBER_LEAVES) return o->words_n == 2 && o->news != NULL;
+    return o->words_n == 3 && o->news == NULL && strlen(o->words[2]) <= GOV_NAME_MAX;
+}
+
 static bool is_proposal(const struct options *o)
 {
-    enum gov_act_kind kind;
-    if (o->words_n < 2 || !governance_act_of(o->words[1], &kind)) return false;
+    enum gov_act_kind  kind;
+    enum member_change change;
+    if (o->words_n < 2) return false;
+    if (member_change_of(o->words[1], &change)) return is_member_change(o, change);
+    if (o->is_compromised || !governance_act_of(o->words[1], &kind)) return false;
     const bool has_news = kind == GOV_ADMIT || kind == GOV_ROTATE_KEY || kind == GOV_CLOSE_POLICY;
     if (has_news != (o->news != NULL)) return false;
     if (kind == GOV_ADMIT) return o->words_n == 2;
@@ -308,6 +362,7 @@ static bool take(struct options *o, struct gov_client *c, int option)
     case 'r': o->roles = optarg; return true;
     case 'b': o->before = optarg; return true;
     case 'j': o->as_json = true; return true;
+    case 'c': o->is_compromised = true; return true;
     case 'h': o->help = true; return true;
     default: return false;
     }
@@ -315,12 +370,17 @@ static bool take(struct options *o, struct gov_client *c, int option)
 
 static bool parse(int argc, char **argv, struct options *o, struct gov_client *c)
 {
-    static const struct option longs[] = {
-        {"member", required_argument, NULL, 'm'}, {"url", required_argument, NULL, 'u'},
-        {"key", required_argument, NULL, 'k'},    {"engine", required_argument, NULL, 'e'},
-        {"new", required_argument, NULL, 'n'},    {"roles", required_argument, NULL, 'r'},
-        {"before", required_argument, NULL, 'b'}, {"json", no_argument, NULL, 'j'},
-        {"help", no_argument, NULL, 'h'},         {NULL, 0, NULL, 0}};
+    static const struct option longs[] = {{"member", required_argument, NULL, 'm'},
+                                          {"url", required_argument, NULL, 'u'},
+                                          {"key", required_argument, NULL, 'k'},
+                                          {"engine", required_argument, NULL, 'e'},
+                                          {"new", required_argument, NULL, 'n'},
+                                          {"roles", required_argument, NULL, 'r'},
+                                          {"before", required_argument, NULL, 'b'},
+                                          {"json", no_argument, NULL, 'j'},
+                                          {"help", no_argument, NULL, 'h'},
+                                          {"compromised", no_argument, NULL, 'c'},
+                                          {NULL, 0, NULL, 0}};
     for (int i; (i = getopt_long(argc, argv, "", longs, NULL)) != -1;)
         if (!take(o, c, i)) return false;
     o->words = argv + optind;

@@ -52,6 +52,8 @@ enum gz_err gov_client_get(struct gov_client *c, const char *path, json_t **out)
     if (n < 0 || (size_t)n >= sizeof full) return say(GZ_LIMIT, "：地址过长", c->url);
     if (http_get(c->http, full, TIMEOUT_MS, ANSWER_MAX, &a) != GZ_OK)
         return say(GZ_BUSY, " 无响应：请检查节点是否在运行", c->url);
+    if (a.status == 503)
+        return say(GZ_BUSY, " 尚未就绪，可能在等待旧策略的最后共签：请稍后重试", c->url);
     if (a.status == 200) *out = json_loadb((const char *)a.body.p, a.body.n, 0, NULL);
     return *out != NULL ? GZ_OK : say(GZ_MISMATCH, " 不是联盟链节点的地址", c->url);
 }

@@ -1,5 +1,6 @@
 #include "cli/consortium/gov_text.h"
 
+#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -25,6 +26,8 @@ static const struct word standings[] = {
     {"active", "正常"}, {"suspended", "暂停"}, {"removed", "已除名"}};
 static const struct word roles[] = {
     {"submit", "提交"}, {"validate", "表决"}, {"witness", "共签"}, {"supervise", "监督"}};
+static const struct word purposes[] = {
+    {"log", "日志"}, {"witness", "共签"}, {"submission", "交易"}};
 static const struct word reasons[] = {
     {"a key of another purpose or suite", "密钥的用途或算法不符：须是交易公钥"},
     {"a key of another name", "公钥上的名称不是该机构"},
@@ -48,8 +51,11 @@ static const struct word reasons[] = {
     {"it is frozen", "该成员已被冻结"},
     {"it is not frozen", "该成员未被冻结"},
     {"this policy version is not the one in force", "该版本不是现行的信任策略"},
-    {"no entry has come since this version began", "现行策略启用以来链上尚无新条目：请稍后再提案"},
+    {"no entry has come since this version began",
+     "现行策略启用以来链上尚无新条目：请先存证一条记录"},
     {"the next version says the same", "新策略与现行的相同"},
+    {"the next version has a retired key",
+     "新策略含已停用的密钥：请改用 join、leave 或 rekey 提案，以现行策略为基础"},
 };
 #define FIND(words, name) find(words, COUNT_OF(words), name)
 
@@ -91,10 +97,53 @@ static void print_act(const json_t *act)
     const char *kind = member_text(act, "kind"), *word = FIND(acts, kind);
     printf("%s", word == NULL ? kind : word);
     if (member_text(act, "target")[0] != 0) printf(" %s", member_text(act, "target"));
+    if (member_number(act, "version") > 0 && strcmp(kind, "close-policy") != 0)
+        printf("，同时结束信任策略");
     if (member_number(act, "version") > 0)
         printf(" 第 %lld 版（%s）", member_number(act, "version"),
                strcmp(member_text(act, "closed"), "rotated") == 0 ? "例行更换" : "密钥泄露");
     if (member_text(act, "key")[0] != 0) printf("，新公钥 %s", member_text(act, "key"));
+}
+
+static void print_keys(const json_t *keys, const char *verb)
+{
+    const json_t *k;
+    size_t        i;
+    json_array_foreach(keys, i, k) {
+        const char *purpose = FIND(purposes, member_text(k, "purpose"));
+        printf("  %s %s 的%s公钥 %s", verb, member_text(k, "member"),
+               purpose == NULL ? "" : purpose, member_text(k, "key"));
+        if (member_text(k, "url")[0] != 0) printf("  %s", member_text(k, "url"));
+        printf("\n");
+        if (json_is_true(json_object_get(k, "retired")))
+            printf("  ! 该密钥此前已停用，请投反对票\n");
+    }
+}
+
+static void print_change(const json_t *proposal)
+{
+    const json_t *change = json_object_get(proposal, "change");
+    const json_t *quorum = json_object_get(change, "quorum"),
+                 *act = json_object_get(proposal, "act");
+    const bool closes = member_number(act, "version") > 0;
+    print_keys(json_object_get(change, "enters"), "启用");
+    print_keys(json_object_get(change, "leaves"), "停用");
+    if (json_is_object(quorum))
+        printf("  此后 %lld 家中 %lld 家共签即为固证\n", member_number(quorum, "of"),
+               member_number(quorum, "needed"));
+    else if (quorum != NULL)
+        printf("  ! 新策略是手工编写的，请核对全文：\n%s\n", member_text(change, "policy"));
+    else if (closes) printf("  ! 本节点无法显示密钥的变动：请升级后再表决\n");
+    else if (strcmp(member_text(act, "kind"), "remove") == 0)
+        printf("  信任策略不变：其中列有该机构的，其共签仍然有效，须另提 leave\n");
+}
+
+void gov_text_change(const json_t *state, const json_t *number)
+{
+    const json_t *each;
+    size_t        i;
+    json_array_foreach(json_object_get(state, "open"), i, each)
+        if (json_equal(json_object_get(each, "proposal"), number)) print_change(each);
 }
 
 static void print_member(const json_t *m)
@@ -133,7 +182,9 @@ void gov_text_state(const json_t *state)
         printf("提案 %lld  %s 提出：", member_number(each, "proposal"),
                member_text(each, "proposer"));
         print_act(json_object_get(each, "act"));
-        print_names(json_object_get(each, "yes"), "\n  赞成 ");
+        printf("\n");
+        print_change(each);
+        print_names(json_object_get(each, "yes"), "  赞成 ");
         print_names(json_object_get(each, "no"), "  反对 ");
         printf("\n");
     }

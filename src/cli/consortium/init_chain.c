@@ -9,19 +9,21 @@
 #include "cli/commands.h"
 #include "cli/consortium/continued_keys.h"
 #include "cli/consortium/engine_files.h"
+#include "cli/consortium/next_policy.h"
 #include "cli/has_option.h"
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "ledger/governance.h"
+#include "ledger/policy_roster.h"
 #include "process/process.h"
 
 enum { STATUS_FAILED = 1, PATH_SIZE = 1024, FOLDER_MODE = 0755, FILE_MODE = 0644 };
 enum { MEMBERS_MAX = 64, MEMBER_SIZE_MAX = 64 * 1024, BFT_MEMBERS_MIN = 4 };
 
 struct options {
-    const char              *folder, *without;
+    const char              *folder, *admit, *without;
     struct continued_options continues;
     size_t                   new_keys_n;
     const char              *new_keys[CONTINUED_KEYS_MAX]; /* files */
@@ -31,7 +33,8 @@ struct options {
 static const char usage[] =
     "usage: guzheng init-chain [--continues LOG --genesis OLD [--at SIZE]]\n"
     "                          --folder C MEMBER.json…\n"
-    "       guzheng init-chain --continues LOG --genesis OLD [--at SIZE] --new-keys K --folder C\n"
+    "       guzheng init-chain --continues LOG --genesis OLD [--at SIZE] --new-keys K\n"
+    "                          [--admit 法院.json] [--without NAME] --folder C\n"
     "       guzheng init-chain --policy [--without NAME] MEMBER.json…\n"
     "  由各机构的 member.json "
     "汇成联盟链的共同文件：genesis.json、policy、引擎的创世文件、成员表。\n"
@@ -45,9 +48,12 @@ static const char usage[] =
     "               其后的记录由 guzheng ledger adopt 重新上链\n"
     "  --new-keys   不建联盟链，仍由银行保存账本、法院共签，只换 K 所列的密钥\n"
     "               （guzheng ledger new-keys 的输出）；可多次给出\n"
+    "  --admit      与 --new-keys 同用：接纳一家法院（init-court 写出的机构说明）\n"
+    "  --without    去掉一家共签方\n"
     "  --compromised  足以达到门限的共签密钥已泄露：旧证书只证明到接续的时间\n"
-    "  --policy     只打印由这些成员组成的信任策略，供成员变动后 guzheng gov propose close-policy；\n"
-    "               MEMBER.json 也可以是联盟目录中的 members.json，--without 从中去掉一家\n"
+    "  --policy     只打印下一版信任策略，供 guzheng gov propose close-policy：向这些成员的节点\n"
+    "               取得现行策略，再加入其中的新成员和新密钥；MEMBER.json 也可以是 members.json。\n"
+    "               通常改用 guzheng gov propose join、leave、rekey\n"
     "退出码：0 完成，1 未完成，2 参数错误\n";
 
 static const char *text_of(const json_t *j, const char *name)
@@ -130,7 +136,7 @@ static enum gz_err add_policy(const json_t *members, struct buf *out)
     json_array_foreach(members, i, m)
         TRY(buf_addf(out, "witness %s %s %s\n", text_of(m, "organisation"), text_of(m, "witness"),
                      text_of(m, "url")));
-    TRY(buf_addf(out, "group members %zu", 2 * n / 3 + 1));
+    TRY(buf_addf(out, "group members %zu", policy_roster_quorum(ROSTER_CHAIN, n)));
     json_array_foreach(members, i, m) TRY(buf_addf(out, " %s", text_of(m, "organisation")));
     return buf_add_str(out, "\nquorum members\n");
 }
@@ -286,6 +292,9 @@ static enum gz_err print_continued(const char *folder, const struct continued_ke
            g.origin, (unsigned long long)g.genesis.continues.size,
            (unsigned long long)g.genesis.continues.policy_version, g.hash);
     continued_keys_print(keys);
+    continued_members_print(&keys->members, &g.genesis, stdout);
+    if (keys->members.witness.name[0] != 0)
+        printf("新法院执行 guzheng init-court --join %s\n", folder);
     printf("下一步：将目录 %s 原样交给各方（其中不含私钥）。银行、各法院、"
            "受理平台各自停止进程后执行\n"
            "  guzheng ledger adopt %s --config 配置文件 --by 经办人\n"
@@ -302,6 +311,7 @@ static enum gz_err make_witnessed(const struct options *o)
     struct continued_keys                          keys = {0};
     char                                           created_at[TIME_TEXT_SIZE];
     for (size_t i = 0; i < o->new_keys_n; i++) TRY(continued_keys_read(o->new_keys[i], &keys));
+    TRY(continued_members_read(o->admit, o->without, &keys.members));
     TRY(continued_log_read(&o->continues, &log));
     TRY(continued_keys_apply(&keys, &log, &policy, &rows));
     const struct founding f = {.origin = log.sides.genesis.origin,
@@ -330,8 +340,14 @@ static enum gz_err print_policy(const struct options *o, char **files, size_t n)
     DEFER(json_unref) json_t  *members = json_array();
     DEFER(buf_fini) struct buf text = {0};
     TRY(read_all(files, n, members));
-    if (o->without != NULL) TRY(leave_out(o->without, members));
-    TRY(add_policy(members, &text));
+    const enum gz_err e = next_policy_from_descriptions(members, o->without, &text);
+    if (e == GZ_MISSING) {
+        fputs("guzheng init-chain: 未能从节点取得现行策略，只按这些文件生成：表决前请以 "
+              "guzheng gov status 核对密钥\n",
+              stderr);
+        if (o->without != NULL) TRY(leave_out(o->without, members));
+    }
+    TRY(e == GZ_MISSING ? add_policy(members, &text) : e);
     return fwrite(text.p, 1, text.n, stdout) == text.n ? GZ_OK : GZ_IO;
 }
 
@@ -348,6 +364,7 @@ static bool take_option(struct options *o, int c)
     else if (c == 'x') log->is_compromised = true;
     else if (c == 'k' && o->new_keys_n < CONTINUED_KEYS_MAX) o->new_keys[o->new_keys_n++] = optarg;
     else if (c == 'p') o->policy = true;
+    else if (c == 'A') o->admit = optarg;
     else if (c == 'w') o->without = optarg;
     else return false;
     return true;
@@ -355,12 +372,17 @@ static bool take_option(struct options *o, int c)
 
 static bool parse(int argc, char **argv, struct options *o)
 {
-    static const struct option longs[] = {
-        {"folder", required_argument, NULL, 'f'},   {"continues", required_argument, NULL, 'c'},
-        {"genesis", required_argument, NULL, 'g'},  {"at", required_argument, NULL, 'a'},
-        {"new-keys", required_argument, NULL, 'k'}, {"compromised", no_argument, NULL, 'x'},
-        {"policy", no_argument, NULL, 'p'},         {"without", required_argument, NULL, 'w'},
-        {"help", no_argument, NULL, 'h'},           {NULL, 0, NULL, 0}};
+    static const struct option longs[] = {{"folder", required_argument, NULL, 'f'},
+                                          {"continues", required_argument, NULL, 'c'},
+                                          {"genesis", required_argument, NULL, 'g'},
+                                          {"at", required_argument, NULL, 'a'},
+                                          {"new-keys", required_argument, NULL, 'k'},
+                                          {"compromised", no_argument, NULL, 'x'},
+                                          {"policy", no_argument, NULL, 'p'},
+                                          {"without", required_argument, NULL, 'w'},
+                                          {"help", no_argument, NULL, 'h'},
+                                          {"admit", required_argument, NULL, 'A'},
+                                          {NULL, 0, NULL, 0}};
     for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
         if (c == 'h') return o->help = true;
         if (!take_option(o, c)) return false;
@@ -370,6 +392,8 @@ static bool parse(int argc, char **argv, struct options *o)
     if ((argc == optind) != (o->new_keys_n > 0) || argc - optind > MEMBERS_MAX) return false;
     if (continues != (log->genesis != NULL)) return false;
     if (!continues && (log->at > 0 || log->is_compromised || o->new_keys_n > 0)) return false;
+    if (o->new_keys_n > 0) return o->folder != NULL && !o->policy;
+    if (o->admit != NULL) return false;
     if (o->policy) return o->folder == NULL && !continues;
     return o->folder != NULL && o->without == NULL;
 }
@@ -387,7 +411,8 @@ int command_init_chain(int argc, char **argv)
     const enum gz_err e = o.new_keys_n > 0 ? make_witnessed(&o)
                                            : (o.policy ? print_policy : make)(&o, argv + optind, n);
     if (e == GZ_OK) return STATUS_OK;
-    const bool is_told = o.continues.folders_n > 0 && (e == GZ_MISMATCH || e == GZ_MISSING);
+    const bool is_told =
+        (o.policy || o.continues.folders_n > 0) && (e == GZ_MISMATCH || e == GZ_MISSING);
     fprintf(stderr, "guzheng init-chain: 未完成：%s\n", is_told ? "原因见上" : error_text(e));
     return STATUS_FAILED;
 }

@@ -32,7 +32,7 @@ static const char usage[] =
     "                         --folder F\n"
     "  第一步（各机构各自执行）：生成本机构的密钥，写出 F/member.json 交给联盟（其中没有私钥）。\n"
     "  第二步（任一机构）：guzheng init-chain 由全部 member.json 汇成联盟目录 C，各方逐字节相同。\n"
-    "  第三步（各机构）：--join C 核对 C 登记了本机构的密钥，写出节点、引擎、网关的配置及 systemd "
+    "  第三步（各机构）：--join C 对照 C 登记的本机构密钥，写出节点、引擎、网关的配置及 systemd "
     "单元。\n"
     "  --organisation  机构名，如 court.sd      --role  bank|court|notary|forensic|other\n"
     "  --origin        链名，如 guzheng/shandong\n"
@@ -167,7 +167,7 @@ static const char *text_of(const json_t *j, const char *name)
     return text == NULL ? "" : text;
 }
 
-/* Are the keys in the folder those that the genesis gives to this organisation? */
+/* Other keys than those of the genesis are no fault: the members may have voted for them since. */
 static enum gz_err check_keys(const struct options *o, const json_t *member)
 {
     DEFER(process_genesis_fini) struct process_genesis g = {0};
@@ -177,13 +177,15 @@ static enum gz_err check_keys(const struct options *o, const json_t *member)
     printf("H(genesis.json) = %s\n", g.hash); /* each member compares its own copy */
     const bool is_founder = process_is_founder(&g.genesis, text_of(member, "organisation"));
     if (!is_founder)
-        printf("创世文件中没有本机构：须由各成员表决接纳 (guzheng gov propose admit)\n");
+        printf("创世文件中没有本机构：须由各成员表决接纳 (guzheng gov propose join)\n");
     for (size_t i = 0; i < COUNT_OF(keys) && is_founder; i++) {
         DEFER(signer_free) struct signer *s = NULL;
         if (!json_is_string(json_object_get(member, keys[i].member))) continue;
         key_path(o, keys[i].purpose, path);
-        TRY(process_open_signer(&g.genesis, keys[i].purpose, text_of(member, "organisation"), path,
-                                &s));
+        TRY(process_open_any_signer(&g.genesis, keys[i].purpose, text_of(member, "organisation"),
+                                    path, &s));
+        if (!process_is_registered(&g.genesis, signer_key(s)))
+            printf("注意：%s 不是创世文件登记的密钥。未经表决更换的，请核对共用目录\n", path);
     }
     return GZ_OK;
 }

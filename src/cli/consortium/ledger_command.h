@@ -4,6 +4,10 @@
 
 struct ledger_options {
     const char  *config, *genesis, *other_config, *operator_name, *device;
+    const char  *node; /* The configuration of a chain node that adopts its new keys. */
+    const char  *keys; /* The purposes of a node's keys to replace, separated by commas. */
+    /* The operator agrees that the court of this name joins, and that this one leaves. */
+    const char  *newcomer, *leaver;
     bool         as_json, takes_over;
     /* With --no-quorum, the operator confirms that the checkpoint with this many log entries never
      * got enough cosignatures, and so may be dropped. */

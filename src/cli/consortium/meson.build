@@ -3,6 +3,7 @@ cli_sources += files(
   'chain_trust.c',
   'continued_keys.c',
   'continued_log.c',
+  'continued_members.c',
   'engine_files.c',
   'engine_program.c',
   'gov.c',
@@ -16,4 +17,6 @@ cli_sources += files(
   'consortium_member_config.c',
   'merge_forked_bank_records.c',
   'log_sides.c',
+  'next_policy.c',
+  'node_keys.c',
 )

@@ -10,6 +10,7 @@
 #include "cli/consortium/continued_keys.h"
 #include "cli/consortium/ledger_command.h"
 #include "cli/consortium/consortium_member_config.h"
+#include "cli/history_digest.h"
 #include "host/error_text.h"
 #include "host/host.h"
 #include "log/comeback.h"
@@ -115,13 +116,31 @@ static enum gz_err check_new_policy_history_extends_old(struct log_switch_state 
                              "该文件已被改动，请向各方核实");
 }
 
+static bool is_agreed(const char *name, const char *option)
+{
+    return strcmp(name, option == NULL ? "" : option) == 0;
+}
+
+/* Whoever writes the new genesis could gain a quorum through courts of his own making, so each
+ * operator must name the court that joins and the one that leaves. */
+static enum gz_err check_member_change_is_agreed(struct log_switch_state *a)
+{
+    const struct continued_members *m = &a->replaced.members;
+    if (is_agreed(m->witness.name, a->o->newcomer) && is_agreed(m->leaver, a->o->leaver))
+        return GZ_OK;
+    continued_members_print(m, &a->new_genesis.genesis, stderr);
+    return refuse_log_switch(a, "新账本的成员变动与 --admit、--without 不符：",
+                             "向该法院核实后，以 --admit 写明加入者，以 --without 写明退出者");
+}
+
 static enum gz_err find_replaced_keys(struct log_switch_state *a)
 {
     if (is_new_genesis_configured(a) || a->member.is_on_chain) return GZ_OK;
     const enum gz_err e =
         find_keys_changed_in_new_genesis(&a->member.genesis, &a->new_genesis, &a->replaced);
+    if (e == GZ_OK) return check_member_change_is_agreed(a);
     if (e != GZ_MISMATCH) return e;
-    return refuse_log_switch(a, "新创世文件不只更换了密钥，还改动了成员、地址、门限或此前的密钥：",
+    return refuse_log_switch(a, "新创世文件不只更换了密钥，还改动了角色、地址、门限或此前的密钥：",
                              "该文件不是 guzheng init-chain 生成的，请向各方核实");
 }
 
@@ -345,7 +364,9 @@ static void print_log_switch_result(const struct log_switch_state *a, bool was_a
     printf("%s %s在第 %llu 条接续的账本，创世文件 H(genesis.json) = %s\n", a->member.organisation,
            was_adopted ? "此前已改用" : "已改用",
            (unsigned long long)a->new_genesis.genesis.continues.size, a->new_genesis.hash);
+    history_digest_print(&a->new_genesis);
     continued_keys_print(&a->replaced);
+    continued_members_print(&a->replaced.members, &a->new_genesis.genesis, stdout);
     puts(policies_last_earlier(a->policies)->closed == POLICY_ROTATED
              ? "  此前的证书保持原来的时间 (rotated)"
              : "  此前的证书只证明到接续的时间 (compromised)");
@@ -369,7 +390,8 @@ static void print_log_switch_result(const struct log_switch_state *a, bool was_a
 static enum gz_err switch_member_to_new_log(struct log_switch_state *a)
 {
     if (a->member.process == MEMBER_NODE)
-        return refuse_log_switch(a, "节点不使用 adopt：", "请在新目录中执行 guzheng init-node");
+        return refuse_log_switch(a, "节点不改用共同目录：",
+                                 "换钥请用 adopt --node，建新链请在新目录中执行 guzheng init-node");
     TRY(load_new_genesis_and_policies(a));
     TRY(check_new_policy_history_extends_old(a));
     TRY(find_replaced_keys(a));

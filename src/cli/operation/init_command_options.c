@@ -210,7 +210,8 @@ int init_options_parse(const struct init_command_syntax *syntax, int argc, char 
     if (optind != argc) return init_print_usage_error(syntax, "多余的参数 %s", argv[optind]);
     resolve_setup_folder(syntax, out);
     out->join_folder = json_string_value(json_object_get(out->values, "join"));
-    if (out->join_folder != NULL && json_object_size(out->values) > 1)
+    const size_t join_options = json_object_get(out->values, "filer") == NULL ? 1 : 2;
+    if (out->join_folder != NULL && json_object_size(out->values) > join_options)
         return init_print_usage_error(syntax, "--join 只能与 --folder 同用；其余选项属于第一步");
     return PROCESS_GO_ON;
 }

@@ -4,8 +4,10 @@
 #include <stdio.h>
 
 #include "cli/commands.h"
+#include "cli/history_digest.h"
 #include "cli/operation/init_master_keys.h"
 #include "cli/operation/init_member_organisations.h"
+#include "cli/operation/init_running_log.h"
 #include "cli/operation/init_settings_from_chain_node.h"
 #include "cli/operation/init_court_platform.h"
 #include "cli/init_template.h"
@@ -18,13 +20,14 @@
 static const char usage[] =
     "usage: guzheng init-court --name N --url U [--suite gm|intl] [--clock-check kernel|peers]\n"
     "                          [受理平台的选项] [--folder F] [--device 文件]\n"
-    "       guzheng init-court --join C [--folder F]\n"
+    "       guzheng init-court --join C [--filer 公钥…] [--folder F]\n"
     "       guzheng init-court --node 节点目录 --filer 公钥… 受理平台的选项 [--folder F]\n"
     "  新建为银行账本共签的法院 (F/witness)。第一步生成密钥，"
     "写出交给各方的 N.json（不含私钥）；\n"
     "  guzheng init-chain --witnessed 汇总生成共同目录 C 之后，"
     "--join 核对其中登记的正是本机的密钥，\n"
     "  写出 config.yaml 和网关配置 nginx.conf。已有的文件都不会覆盖。\n"
+    "  加入已在运行的账本的，C 由 init-chain --continues … --admit 生成；设受理平台的须加 --filer。\n"
     "  --name         本院的名称，如 court.yt；写入创世文件，以后不能改\n"
     "  --url          银行送检查点的地址，在隧道内，如 http://10.1.0.3:18500；以后不能改。\n"
     "                 受理平台另用本机回环地址上其后的两个端口\n"
@@ -97,48 +100,6 @@ static enum gz_err create_court_keys_and_files(struct court_setup *c)
     return init_template_fill("court-created.txt", values, &c->output);
 }
 
-static enum gz_err configure_filing_platform_for_consortium(
-    struct court_setup *c, const struct init_member_organisations *m, json_t *values)
-{
-    static const enum key_purpose keys[] = {KEY_SUBMISSION, KEY_RECEIPT, KEY_HTTP};
-    DEFER(json_unref) json_t     *filers = json_pack("[O]", json_object_get(m->bank, "http"));
-    TRY(init_members_check_private_keys(&c->run, m->platform, c->platform_folder, keys,
-                                        COUNT_OF(keys)));
-    TRY(init_write_file(&c->run, c->platform_folder, "genesis.json", buf_bytes(&m->genesis)));
-    return init_court_platform_write_config(&c->run, c->platform_folder, filers, values);
-}
-
-/* Runs the second step, init-court --join. Writes the witness's config.yaml last, because its
- * presence marks the set-up as done. */
-static enum gz_err configure_court_to_join_consortium(struct court_setup *c)
-{
-    static const enum key_purpose                             witness_key = KEY_WITNESS;
-    struct init_transaction                                  *r = &c->run;
-    DEFER(json_unref) json_t                                 *values = NULL;
-    DEFER(init_members_fini) struct init_member_organisations m = {0};
-    DEFER(buf_fini) struct buf                                config = {0};
-    TRY(init_load_options_for_joining_chain(r, c->witness_folder, &values));
-    const json_t *own = json_object_get(values, "member");
-    TRY(init_read_members_policy_and_genesis(r, c->options.join_folder, own, &m));
-    if (!json_member_is(values, "platform", json_member_str(own, "platform")))
-        return init_print_error(r, "%s/setup.json 被改动：平台的地址在第一步之后不能再改",
-                                c->witness_folder);
-    TRY(init_members_check_private_keys(r, own, c->witness_folder, &witness_key, 1));
-    TRY(init_court_platform_add_template_values(r, &c->options, values));
-    if (json_object_set(values, "log_url", json_object_get(m.bank, "url")) != 0 ||
-        json_object_set(values, "filer_name", json_object_get(m.bank, "organisation")) != 0)
-        return GZ_MEMORY;
-    TRY(init_write_members_policy_and_genesis(r, &m, c->witness_folder));
-    TRY(write_nginx_config(r, c->witness_folder, values));
-    if (json_equal(own, m.platform)) TRY(configure_filing_platform_for_consortium(c, &m, values));
-    TRY(render_config_template("witness.yaml", values, witness_config, witness_config_n, &config));
-    TRY(init_write_file(r, c->witness_folder, "config.yaml", buf_bytes(&config)));
-    init_members_print_with_hashes(&m);
-    return init_template_fill("court-joined.txt", values, &c->output);
-}
-
-/* --- Setting up the court platform beside a consortium chain node (--node) -------------------- */
-
 /* Writes the settings that the bank must add to its configuration. */
 static enum gz_err write_config_snippet_for_bank(struct init_transaction *r, const char *folder,
                                                  const json_t *values)
@@ -147,6 +108,94 @@ static enum gz_err write_config_snippet_for_bank(struct init_transaction *r, con
     TRY(init_template_fill("court-for-bank.yaml", values, &text));
     return init_write_file(r, folder, "for-bank.yaml", buf_bytes(&text));
 }
+
+static enum gz_err configure_filing_platform(struct court_setup *c, const json_t *filers,
+                                             json_t *values)
+{
+    static const enum key_purpose keys[] = {KEY_SUBMISSION, KEY_RECEIPT, KEY_HTTP};
+    TRY(init_members_check_private_keys(&c->run, json_object_get(values, "member"),
+                                        c->platform_folder, keys, COUNT_OF(keys)));
+    return init_court_platform_write_config(&c->run, c->platform_folder, filers, values);
+}
+
+static enum gz_err join_new_log(struct court_setup *c, json_t *values)
+{
+    DEFER(init_members_fini) struct init_member_organisations m = {0};
+    struct init_transaction                                  *r = &c->run;
+    const json_t *own = json_object_get(values, "member");
+    if (json_object_get(c->options.values, "filer") != NULL)
+        return init_print_error(r, "共同目录中已有银行的公钥：请去掉 --filer");
+    TRY(init_read_members_policy_and_genesis(r, c->options.join_folder, own, &m));
+    if (json_object_set(values, "log_url", json_object_get(m.bank, "url")) != 0 ||
+        json_object_set(values, "filer_name", json_object_get(m.bank, "organisation")) != 0)
+        return GZ_MEMORY;
+    TRY(init_write_members_policy_and_genesis(r, &m, c->witness_folder));
+    if (json_equal(own, m.platform)) {
+        DEFER(json_unref) json_t *filers = json_pack("[O]", json_object_get(m.bank, "http"));
+        TRY(init_write_file(r, c->platform_folder, "genesis.json", buf_bytes(&m.genesis)));
+        TRY(configure_filing_platform(c, filers, values));
+    }
+    init_members_print_with_hashes(&m);
+    return GZ_OK;
+}
+
+/* The shared folder of a running log has no descriptions, so bank and platform exchange their
+ * request-signing keys as they do on a chain. */
+static enum gz_err add_platform_to_running_log(struct court_setup           *c,
+                                               const struct process_genesis *g, json_t *values)
+{
+    const json_t *filers = json_object_get(c->options.values, "filer");
+    if (filers == NULL)
+        return init_print_error(&c->run, "本院设有受理平台：请以 --filer 给出银行的请求签名公钥");
+    TRY(init_running_log_write(&c->run, g, c->platform_folder));
+    if (json_object_update_missing(values, json_object_get(values, "member")) != 0)
+        return GZ_MEMORY;
+    TRY(write_config_snippet_for_bank(&c->run, c->platform_folder, values));
+    TRY(configure_filing_platform(c, filers, values));
+    printf("请把 %s/for-bank.yaml 交给银行，加入其 config.yaml\n", c->platform_folder);
+    return GZ_OK;
+}
+
+static enum gz_err join_running_log(struct court_setup *c, json_t *values)
+{
+    DEFER(process_genesis_fini) struct process_genesis g = {0};
+    struct init_transaction                           *r = &c->run;
+    TRY(init_running_log_read(r, c->options.join_folder, values, &g));
+    TRY(init_running_log_write(r, &g, c->witness_folder));
+    TRY(init_write_file(r, c->witness_folder, "policy", buf_bytes(&g.earlier)));
+    if (json_object_get(values, "platform") != NULL)
+        TRY(add_platform_to_running_log(c, &g, values));
+    printf("账本 %s 已有 %llu 条，创世文件 H(genesis.json) = %s\n", g.origin,
+           (unsigned long long)g.genesis.continues.size, g.hash);
+    history_digest_print(&g);
+    printf("  请与各方核对这两个摘要 (compare both digests out of band)\n");
+    return GZ_OK;
+}
+
+/* Runs the second step, init-court --join. Writes the witness's config.yaml last, because its
+ * presence marks the set-up as done. */
+static enum gz_err configure_court_to_join_consortium(struct court_setup *c)
+{
+    static const enum key_purpose witness_key = KEY_WITNESS;
+    struct init_transaction      *r = &c->run;
+    DEFER(json_unref) json_t     *values = NULL;
+    DEFER(buf_fini) struct buf    config = {0};
+    TRY(init_load_options_for_joining_chain(r, c->witness_folder, &values));
+    const json_t *own = json_object_get(values, "member");
+    if (!json_member_is(values, "platform", json_member_str(own, "platform")))
+        return init_print_error(r, "%s/setup.json 被改动：平台的地址在第一步之后不能再改",
+                                c->witness_folder);
+    TRY(init_members_check_private_keys(r, own, c->witness_folder, &witness_key, 1));
+    TRY(init_court_platform_add_template_values(r, &c->options, values));
+    TRY(init_running_log_is_in(c->options.join_folder) ? join_running_log(c, values)
+                                                       : join_new_log(c, values));
+    TRY(write_nginx_config(r, c->witness_folder, values));
+    TRY(render_config_template("witness.yaml", values, witness_config, witness_config_n, &config));
+    TRY(init_write_file(r, c->witness_folder, "config.yaml", buf_bytes(&config)));
+    return init_template_fill("court-joined.txt", values, &c->output);
+}
+
+/* --- Setting up the court platform beside a consortium chain node (--node) -------------------- */
 
 static enum gz_err set_up_court_platform_beside_node(struct court_setup *c)
 {

@@ -8,6 +8,7 @@
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "ledger/policy_roster.h"
 #include "process/process.h"
 
 enum { COURTS_DECLARED = 3 };
@@ -139,11 +140,9 @@ static size_t count_courts(const struct init_member_organisations *m)
     return json_array_size(m->list) - 1;
 }
 
-/* Returns how many courts must cosign the log: more than half, so that any two such groups have a
- * court in common. */
 static size_t court_quorum_size(const struct init_member_organisations *m)
 {
-    return count_courts(m) / 2 + 1;
+    return policy_roster_quorum(ROSTER_WITNESSED, count_courts(m));
 }
 
 static enum gz_err build_trust_policy_text(struct init_member_organisations *m)

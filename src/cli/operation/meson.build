@@ -57,6 +57,7 @@ cli_sources += files(
   'init_court_command.c',
   'init_master_keys.c',
   'init_member_organisations.c',
+  'init_running_log.c',
   'init_settings_from_chain_node.c',
   'init_command_options.c',
   'init_court_platform.c',
