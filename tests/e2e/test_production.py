@@ -3,8 +3,9 @@
 Usage: test_production.py singles|pairs [SCENE ...]. A scene is a function of SCENES; the named
 ones, or else all, follow the installation.
 
-The single machines get interrupted runs and faults that a playbook must report, and are then lost
-and restored. The pairs are changed while a machine is down.
+The single machines get interrupted runs and faults that a playbook must report. Keys change, then
+a member, and then every machine is lost and restored.
+The pairs are changed while a machine is down.
 Under a light load they are upgraded, and then the active machines, the active processes, the
 databases' primaries, each validator, the journal's hosts and the shared folders are taken away in
 turn. The bank and the platform suffer each fault together. In the end the bank loses all but its
@@ -17,6 +18,7 @@ cannot sign, so init-bank also gets --push. The package has no test clock, so th
 made two days older in the database."""
 import contextlib
 import ctypes
+import functools
 import http.client
 import json
 import re
@@ -40,7 +42,7 @@ from support.install.new_consortium import BANK
 from support.install.production_site import (
     ADDRESSES, CONTROLS, DATABASES, DEVICE_FILE, MACHINES, NAMES, NET, NODES, PAGES,
     PROGRAM_PACKAGES, PUBLIC, ROLES, SERVER_PACKAGES, ProductionSite, SinglesSite, at_once,
-    install_from_manuals, prepare_from_manuals, run_step_at_once)
+    control_machine_of, install_from_manuals, prepare_from_manuals, run_step_at_once)
 from support.install.two_releases import SignedReleases
 from support.loans.generated_loans import write_loan_portfolio
 from support.object_stores import MotoStore
@@ -484,6 +486,12 @@ def move_into_device(_reader, site, _cases):
     check("and they stay in the device", not masters & plain_keys_on(site, "court"))
 
 
+@functools.cache
+def core_system_of(site):
+    """One for all scenes, because a second one would repeat the first one's repayments."""
+    return MockCoreBankingSystem(site.tls, ADDRESSES["node1"])
+
+
 def check_cosigning(site, core, name):
     def status():
         return json.loads(site.must_run(name, "guzheng chain status --json http://127.0.0.1:19080"))
@@ -498,13 +506,69 @@ def check_cosigning(site, core, name):
     check("no lent key is left", not site.hosts[name].path("/dev/shm/guzheng-restore.pem").exists())
 
 
+def carry_proposal(site, voters, words):
+    """The first voter proposes, and the others vote once their nodes show the proposal."""
+    said = site.must_run(voters[0], f"guzheng gov propose {words} --json --member node")
+    number = json.loads(said.splitlines()[-1])["proposal"]
+    for name in voters[1:]:
+        until(lambda n=name: site.run(n, "guzheng gov status --member node").stdout,
+              lambda status: f"提案 {number} " in status)
+        said = site.must_run(name, f"guzheng gov vote {number} yes --member node")
+    check(f"{words} is carried", "通过，已生效" in said, said)
+
+
+def read_policy_in_force(site, name):
+    done = until(lambda: site.run(name, "guzheng gov policy --member node"),
+                 lambda done: done.returncode == 0)
+    return json.loads(done.stdout)["versions"][-1]["policy"]
+
+
+def change_keys(_reader, site, _cases):
+    """As docs/ops/chain.md says. The bank takes other keys of its device, and a court new files."""
+    core = core_system_of(site)
+    device = site.network_storage_path("bank", "device.yaml")
+    device.write_text(re.sub(r"^(log|witness): ", r"\g<0>1", device.read_text(), flags=re.M))
+    for name, options in (("node1", f"--device {DEVICE_FILE}"),
+                          ("node3", "--keys log,witness,submission")):
+        old = json.loads(site.path_in_home(name, "node/member.json").read_text())
+        check_cosigning(site, core, name)
+        site.must_run(name, f"guzheng ledger new-keys --config node/node.yaml {options} >new.json")
+        carry_proposal(site, [name, "node2", "node4"], "rekey --new new.json")
+        until(lambda n=name, o=old: o["witness"] not in read_policy_in_force(site, n))
+        site.must_run(name, "guzheng ledger adopt --node node/node.yaml")
+        check_playbook(f"{name} restarts with its new keys, and is backed up", site,
+                       control_machine_of(name), "configure.yml")
+        check_cosigning(site, core, name)
+
+
+def change_member(_reader, site, _cases):
+    """Another court takes over the fourth one's machines."""
+    core, voters = core_system_of(site), [*NODES][:3]
+    keys = {json.loads(site.path_in_home(name, "node/member.json").read_text())["witness"]
+            for name in voters}
+    carry_proposal(site, voters, f"leave {NODES['node4']}")
+    core.push_repayments(1)  # a version of the policy needs an entry
+    until(core.missing_records, lambda lost: not lost)
+    site.replace_host("node4")
+    NODES["node4"] = "court.ly"
+    site.edit_inventory("fourth-control", name=NODES["node4"])
+    check_playbook("a newcomer's node follows the chain", site, "fourth-control", "install.yml")
+    site.copy_to_host(site.path_in_home("node4", "node/member.json"), "node1", f"{HOME}/new.json")
+    carry_proposal(site, voters, "join --new new.json")
+    until(lambda: NODES["node4"] in read_policy_in_force(site, "node4"))
+    check_cosigning(site, core, "node4")
+    policy = read_policy_in_force(site, "node1")
+    check("the others keep their present keys", all(key in policy for key in keys)
+          and "court.qt" not in policy, policy)
+
+
 def restore_singles(reader, site, _cases):
     def lose(role):
         site.hosts[site.active_machine_name(role)].destroy()
         shutil.rmtree(site.network_storage_path(role, f"identity/{role}"))
         site.add_host(site.active_machine_name(role))
 
-    core = MockCoreBankingSystem(site.tls, ADDRESSES["node1"])
+    core = core_system_of(site)
     core.push_repayments(3)
     keys = [plain_keys_on(site, role) for role in ROLES]
     lose("bank")
@@ -528,6 +592,11 @@ def restore_singles(reader, site, _cases):
     check("from a snapshot", "enable = true" in
           site.path_in_home("node3", "node/engine/config/config.toml").read_text())
     check_cosigning(site, core, "node3")
+    site.replace_host("node4")
+    check_playbook("and so is the last one", site, "fourth-control", RESTORE)
+    check_cosigning(site, core, "node4")
+    policies = {read_policy_in_force(site, name) for name in NODES}
+    check("every restored node gives the policy history", len(policies) == 1, policies)
     site.must_run("node1", "guzheng reconcile && guzheng backup && guzheng backup check")
     site.must_run("node2", "guzheng court backup && guzheng court backup check")
 
@@ -596,7 +665,7 @@ def suffer_faults(reader, site, cases):
 
 
 SCENES = {"singles": [repeat_installation, interrupt_change, break_system, move_into_device,
-                      restore_singles],
+                      change_keys, change_member, restore_singles],
           "pairs": [repeat_installation, refuse_setting, change_without_machine, suffer_faults]}
 
 
