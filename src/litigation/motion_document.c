@@ -33,6 +33,8 @@ const struct suit_field_schema motion_fact_list[MOTION_FACTS_N] = {
     ASKED(TEXT, awarded),
     ASKED(TEXT, calculated),
     ASKED(TEXT, rates),
+    ASKED(TEXT, contracts),
+    ASKED(TEXT, reserved),
     ASKED(TEXT, account_name),
     ASKED(TEXT, account_number),
     ASKED(TEXT, account_bank),

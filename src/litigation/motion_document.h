@@ -19,6 +19,7 @@ struct motion_template_values {
     struct bytes case_number, reason, words, decision, debtors, above;
     struct bytes enforcement_number, appeal_number, instance, awarded, calculated, rates;
     struct bytes account_name, account_number, account_bank;
+    struct bytes contracts, reserved;
     struct date  asked_on, counted_until, decided_on, effective_on, pay_by, ended_on;
     struct date  stopped_on; /* the day of a provisional sum */
     struct date  corrected_on;
@@ -31,7 +32,7 @@ struct motion_template_values {
     /* The parties that the motion adds, drops or is directed against, as arrays of suit_party. */
     struct suit_struct_array joined, dropped, respondents;
 };
-enum { MOTION_FACTS_N = 38 };
+enum { MOTION_FACTS_N = 40 };
 extern const struct suit_field_schema motion_fact_list[MOTION_FACTS_N];
 
 /* Builds the motion's document in the arena from a template such as "forms/motion-appeal". Only the

@@ -249,7 +249,8 @@ def check_placeholders(life):
     paid, dark, suit = import_cases(
         life, case(317, 执行结果="执行完毕", 执行结束日="", 本金="0", 利息="0"),
         case(311, **bare, **NO_EFFECT, 余额基准日="2019.9.9"),
-        case(314, **bare, 生效日="2019.8.8", 结案方式="调解", 此后的加倍利息="不计"))
+        case(314, **bare | {"法院": "澜屿县人民法院"}, 生效日="2019.8.8", 结案方式="调解",
+             此后的加倍利息="不计"))
     for route in ("suits", "enforcement", "filings", "today?open=all", *(
             f"suits/{dark}{part}" for part in ("", "/days", "/course", "/judged", "/motions"))):
         shown = re.findall(".{60}(?:2019-09|2019年9月|day_unknown)", str(life.officer.ask(route)))
@@ -286,12 +287,14 @@ def check_unknown_application(life):
 
 
 def check_appeals(life):
-    numbers = {"案号": "(2024)鲁9902民初7号、(2024)鲁99民终8号", "此后的加倍利息": "照计"}
+    def numbers(n):
+        return {"案号": f"(2024)鲁9902民初{n}号、(2024)鲁99民终8号", "此后的加倍利息": "照计"}
+
     results = {"维持原判": "民事判决书", "改判": "民事判决书", "调解": "民事调解书"}
     plain_suit, pending, *suits = import_cases(
-        life, case(0, 合同编号="A"), case(0, 合同编号="B", **numbers, **NO_EFFECT),
-        *(case(0, 合同编号=one, **numbers, 二审裁判日="2024.12.20", 二审结果=one)
-          for one in results))
+        life, case(0, 合同编号="A"), case(0, 合同编号="B", **numbers(7), **NO_EFFECT),
+        *(case(0, 合同编号=one, **numbers(n), 二审裁判日="2024.12.20", 二审结果=one)
+          for n, one in enumerate(results, 8)))
     for suit, (result, paper) in zip(suits, results.items(), strict=True):
         debt, text = life.debt(suit), application(life, suit)
         check(f"{result} on appeal", debt["owed"] == life.debt(plain_suit)["owed"]

@@ -13,7 +13,8 @@ from support.suits import motions
 from support.suits.settlements import pdf_text
 from support.waiting import is_listening, until
 
-NUMBER = "（2025）示0101民初77号"
+FIRST_NUMBER, NUMBER = "（2025）示0101民初76号", "（2025）示0101民初77号"
+LAST_NUMBER = "（2025）示0101民初79号"
 PARTIES = [{"role": "borrower", "kind": "person", "name": "石青禾", "address": "云汀市槐安路3号"},
            {"role": "guarantor", "kind": "person", "name": "石望川",
             "guarantee": {"mode": "joint"}}]
@@ -77,8 +78,8 @@ class OldCase:
             "act": "enter", "event": event, "on": today(days), "suit": self.suit, **more},
             proof=self.scan)
 
-    def win(self):
-        self.enter("accepted", -395, case_no=NUMBER)
+    def win(self, number):
+        self.enter("accepted", -395, case_no=number)
         self.enter("decided", -300)
         self.enter("effective", -280, until=today(-270))
 
@@ -179,7 +180,8 @@ def check_application(w, case):
     pdf = w.yu.must_send(f"{motions.motion_api_path(motion)}/papers/1")
     text = "".join(pdf_text(pdf).split())
     w.check("the application is printed for the counter", motion["is_for_counter"] and all(
-        words in text for words in (NUMBER, "107,750.00元", "石望舒对上述债务承担连带", "槐安路")),
+        words in text for words in (FIRST_NUMBER, "107,750.00元",
+                                    "石望舒对上述债务承担连带", "槐安路")),
         text)
     w.check("with newly written letters", "送达地址确认书" in str(motion["papers"])
             and "与起诉时不同" not in str(motion), motion)
@@ -221,11 +223,11 @@ def write_letter(w, case, kind):
 def check_letters(w, case):
     text = write_letter(w, case, "demand")
     w.check("a letter needs no contract, and cites the judgment", all(
-        words in text for words in ("示范县人民法院", f"{NUMBER}民事判决书", "107,750.00元",
+        words in text for words in ("示范县人民法院", f"{LAST_NUMBER}民事判决书", "107,750.00元",
                                     f"（编号{case.contract}）")), text)
     text = write_letter(w, case, "guarantor")
     w.check("so does the guarantor's", "石望川" in text and "借款人石青禾" in text
-            and NUMBER in text and "0.00元" not in text, text)
+            and LAST_NUMBER in text and "0.00元" not in text, text)
 
 
 def check_contract_form(w, case):
@@ -332,7 +334,7 @@ def main():
         w = EmptyBank(chain, check)
         first, second, mistaken = (OldCase(w, f"TZ-2025-00{n}") for n in (11, 22, 33))
         check_page(w, first)
-        first.win()
+        first.win(FIRST_NUMBER)
         check_balance(w, first)
         check_application(w, first)
         check_payment(w, first)
@@ -340,12 +342,12 @@ def main():
             "act": "take_back", "record": mistaken.filed["record"], "reason": "登记错了贷款"})
         check("a filing that is taken back ends its suit",
               w.yu.must_send(mistaken.path)["state"] == "dropped")
-        second.win()
+        second.win(NUMBER)
         check_released(w, second)
         check_orders(w, second)
         check_late_paper(w, second)
         ordinary = OldCase(w, "TZ-2025-0044")
-        ordinary.win()
+        ordinary.win(LAST_NUMBER)
         confirm_balance(w, ordinary)
         check_letters(w, ordinary)
         check_contract_form(w, ordinary)

@@ -248,6 +248,7 @@ struct debt_calculation_step debt_step_deduct_payment(struct judgment_debt *debt
 
 static void accrue_and_deduct_payment(struct debt_calculation_state *w, struct dated_sum payment)
 {
+    if (payment.amount == 0) return; /* It must not round the interest. */
     accrue_interest_until_day(w, payment.day);
     debt_steps_append(w->steps, debt_step_deduct_payment(&w->debt, payment));
     w->paid += payment.amount;

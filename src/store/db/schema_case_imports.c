@@ -22,3 +22,13 @@ const char schema_case_imports[] =
     " wrapped_key BLOB NOT NULL,"
     " sealed BLOB NOT NULL"
     ") STRICT;";
+
+/* See store/litigation/case_number_index.h. */
+const char schema_case_numbers[] = "CREATE TABLE case_number ("
+                                   " number BLOB NOT NULL CHECK (length(number) = 32),"
+                                   " loan_id INTEGER NOT NULL REFERENCES matter (id),"
+                                   " is_entered INTEGER NOT NULL CHECK (is_entered IN (0, 1)),"
+                                   " since_ms INTEGER NOT NULL,"
+                                   " PRIMARY KEY (number, loan_id, is_entered)"
+                                   ") STRICT, WITHOUT ROWID;"
+                                   "CREATE INDEX case_number_loan ON case_number (loan_id);";

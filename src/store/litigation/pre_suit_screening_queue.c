@@ -72,6 +72,15 @@ enum gz_err screening_queue_enqueue_changed_loans(struct db                     
         " (SELECT c.matter_id AS id FROM loan_change c WHERE c.place > ?1 AND c.place <= ?2 UNION"
         "  SELECT " LOAN_OF("c.matter_id") " FROM loan_change c"
         "  WHERE c.place > ?1 AND c.place <= ?2) n WHERE true" OR_AGAIN;
+    /* The loans of one case share its money and its steps (case_number_index.h). */
+    static const char same_case[] =
+        "INSERT INTO loan_look (loan_id, due_ms, turn) SELECT id, -" WATCHED ", 1 FROM"
+        " (SELECT DISTINCT b.loan_id AS id FROM case_number a"
+        "  JOIN case_number b ON b.number = a.number AND b.loan_id <> a.loan_id"
+        "  WHERE a.is_entered = 1 AND b.is_entered = 1 AND a.loan_id IN"
+        "  (SELECT c.matter_id FROM loan_change c WHERE c.place > ?1 AND c.place <= ?2 UNION"
+        "   SELECT " LOAN_OF("r.matter_id") " FROM record r WHERE r.id > ?3 AND r.id <= ?4)) n"
+        " WHERE true" OR_AGAIN;
     static const char all[] = "UPDATE loan_look SET due_ms = ?1, turn = turn + 1 WHERE due_ms > ?2";
     static const char listed[] =
         "UPDATE loan_look SET due_ms = ?1, turn = turn + 1 WHERE due_ms > ?2 AND loan_id IN"
@@ -84,6 +93,8 @@ enum gz_err screening_queue_enqueue_changed_loans(struct db                     
     if (is_all || to->settings_hash != from->settings_hash) TRY(DB_RUN(db, listed, 0, 0));
     TRY(DB_RUN(db, changes, from->last_change_number, to->last_change_number));
     TRY(DB_RUN(db, records, from->last_record_id, to->last_record_id));
+    TRY(DB_RUN(db, same_case, from->last_change_number, to->last_change_number,
+               from->last_record_id, to->last_record_id));
     return store_screening_queue_progress(db, to);
 }
 

@@ -1,4 +1,5 @@
 api_sources += files(
+  'case_loans_view.c',
   'discrepancy_question_to_staff.c',
   'suit_progress_request_context.c',
   'suit_progress_page.c',

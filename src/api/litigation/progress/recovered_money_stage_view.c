@@ -1,4 +1,5 @@
 /* Builds the stage 收回的钱 (money recovered): the payments received and the amount still owed. */
+#include "app/litigation/history/shared_case.h"
 #include "api/litigation/progress/post_judgment_stage_views.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/judgment_remainder.h"
@@ -118,6 +119,18 @@ static void add_remainder_to_stage(const struct post_judgment_context *o,
     }
 }
 
+/* Returns a new string that tells a share of the case's money from a whole payment. */
+static json_t *describe_share(const struct received_payment *m)
+{
+    DEFER(json_unref) json_t *whole = sentence_with_yuan_json("。该款共 ", m->divided_amount, "");
+    if (whole == NULL || m->divided_amount <= m->amount)
+        return m->other_contract == NULL ? json_string("")
+                                         : json_sprintf("，登记在合同 %s", m->other_contract);
+    return json_sprintf("%s，其余抵充同案其他贷款%s%s", json_string_value(whole),
+                        m->other_contract == NULL ? "" : "，登记在合同 ",
+                        m->other_contract == NULL ? "" : m->other_contract);
+}
+
 /* Appends an item for each payment received, newest first. */
 static void add_received_payment_items(const struct post_judgment_context *o, json_t *items)
 {
@@ -130,14 +143,16 @@ static void add_received_payment_items(const struct post_judgment_context *o, js
             debt->operative_part != NULL && !is_overlooked &&
             days_since_1970_or_zero(m->on) <= debt->suit->judged.terms.deducted_until;
         DEFER(json_unref) json_t *seized = sentence_with_date_json("，利息计至", m->seized_on, "");
+        DEFER(json_unref) json_t *share = describe_share(m);
         json_t                   *actions = json_array();
         json_t                   *description =
-            json_sprintf("%s%s%s%s%s", m->payer, m->payer[0] == 0 ? "" : "，", m->channel,
+            json_sprintf("%s%s%s%s%s%s", m->payer, m->payer[0] == 0 ? "" : "，", m->channel,
                          seized == NULL ? "" : json_string_value(seized),
                          !is_deducted                        ? ""
                          : debt->operative_part->is_stand_in ? "（核定基准日及此前）"
-                                                             : "（文书已扣除）");
-        if (m->is_staff_entered_transfer)
+                                                             : "（文书已扣除）",
+                         share == NULL ? "" : json_string_value(share));
+        if (m->is_staff_entered_transfer && m->other_contract == NULL)
             post_judgment_add_button_to_revoke_entry(o, actions, "撤销", m->record);
         if (m->not_duplicate_record[0] != 0)
             post_judgment_add_button_to_revoke_entry(o, actions, "标记为同一笔执行款",
@@ -216,6 +231,19 @@ static void add_warnings_on_uncertain_debt_amount(const struct judgment_debt_sum
     }
 }
 
+/* In a case with several loans, money is left only after all that its payer answers for. */
+static void add_excess_to_stage(const struct post_judgment_context *o,
+                                struct post_judgment_stage         *stage)
+{
+    const int64_t overpaid = o->suit.debt->owed.overpaid;
+    if (shared_case_of_suit(o->suit.history, o->suit.reference) == NULL)
+        add_sentence_with_amount_to_stage(stage, "回款超出判决金额 ", overpaid,
+                                          "：请核对，多收部分应予退还。");
+    else
+        add_sentence_with_amount_to_stage(stage, "回款超出付款人在本案各笔贷款中应负的金额 ",
+                                          overpaid, "：请核对付款人，确属多收的应予退还。");
+}
+
 void post_judgment_fill_recovery_stage(const struct post_judgment_context *o,
                                        struct post_judgment_stage         *stage)
 {
@@ -255,8 +283,7 @@ void post_judgment_fill_recovery_stage(const struct post_judgment_context *o,
     if (debt->calculated.stop != NULL)
         json_object_set_new(stage->json, "provisional_on",
                             json_of_date(debt->calculated.stop->since));
-    add_sentence_with_amount_to_stage(stage, "回款超出判决金额 ", debt->owed.overpaid,
-                                      "：请核对，多收部分应予退还。");
+    add_excess_to_stage(o, stage);
     add_sentence_with_amount_to_stage(
         stage, "已执行完毕，按判项计算仍有 ", debt->calculated.shortfall,
         debt->is_paid ? "未到账，已经复核确认。此后到账的，仍请登记。"

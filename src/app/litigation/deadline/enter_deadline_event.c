@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "app/litigation/history/shared_case.h"
 #include "app/litigation/deadline/entered_appeal_paper.h"
 #include "app/litigation/deadline/validate_manual_event.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
@@ -582,10 +583,12 @@ const char *why_user_cannot_review_entry(const struct loan_deadlines        *loa
 {
     const struct voucher         *rows = &loan->facts.rows;
     const struct suit_in_history *suit = loan_history_suit_by_reference(loan->history, c->suit);
+    const char                   *typed_by = shared_case_author(loan->history, c->suit, c->record);
+    struct bytes                  author = bytes_str(typed_by == NULL ? "" : typed_by);
     for (const struct voucher_record *r = rows->records; r < rows->records + rows->records_n; r++)
-        if (bytes_eq(r->id, bytes_str(c->record)) &&
-            bytes_eq(voucher_recorded(r, BYTES_LIT("collected_by")), bytes_str(who->name)))
-            return "本人登记的内容须由另一人复核";
+        if (bytes_eq(r->id, bytes_str(c->record)))
+            author = voucher_recorded(r, BYTES_LIT("collected_by"));
+    if (bytes_equal_c_string(author, who->name)) return "本人登记的内容须由另一人复核";
     if (c->kind != CHECK_MONEY_AWAITED || c->amount.is_known) return NULL;
     return suit->is_entered && suit_has_known_decision(loan->history, c->suit)
                ? NULL

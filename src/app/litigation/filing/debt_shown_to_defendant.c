@@ -114,10 +114,11 @@ static json_t *received_payments_json(const struct judgment_debt_summary *judged
 {
     json_t *list = json_array();
     POOL_EACH(m, judged->received)
-        json_array_append_new(
-            list, JSON_OBJECT_OF(PUT("on", m->on), PUT("amount", money_of_fen(m->amount)),
-                                 PUT("is_remitted", json_false()),
-                                 PUT_IF(m->is_in_kind, "is_in_kind", json_true())));
+        if (m->amount > 0)
+            json_array_append_new(
+                list, JSON_OBJECT_OF(PUT("on", m->on), PUT("amount", money_of_fen(m->amount)),
+                                     PUT("is_remitted", json_false()),
+                                     PUT_IF(m->is_in_kind, "is_in_kind", json_true())));
     return list;
 }
 

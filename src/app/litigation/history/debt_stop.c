@@ -35,6 +35,7 @@ const struct debt_stop_wording debt_stop_wordings[STOP_CAUSES] = {
     [STOP_OTHER_BORROWER] = {"other_borrower", "同一合同编号下有另一借款人的记录"},
     [STOP_PAPER_CONTRADICTS] = {"paper_contradicts", "文书与登记的判项不符"},
     [STOP_SUPPLIED_VALUE] = {"supplied_value", "判项有未经核对的内容"},
+    [STOP_CASE_SHARE] = {"case_share", "回款在本案各笔贷款间的分配待核对"},
     [STOP_MARKED] = {"marked", "有影响欠款的事项"},
     [STOP_EARLIER_MONEY] = {"earlier_money", "核定基准日及此前的回款有变化"},
     [STOP_NEWER_PART] = {"newer_part", "核定余额后判项有变更"}};

@@ -1,5 +1,6 @@
 #include "app/litigation/history/flag_payments_to_verify.h"
 
+#include "app/litigation/history/shared_case.h"
 #include "app/evidence/enter_record_by_hand.h"
 #include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/loan_debt.h"
@@ -129,14 +130,18 @@ static struct bytes manual_record_id_of_payment(const struct loan_facts       *f
 
 /* Returns how many fen of the received payment `m` are known only from manual entries, with no
  * report from a banking system. */
-static int64_t fen_known_only_from_manual_entries(const struct loan_facts       *f,
-                                                  const struct received_payment *m)
+static int64_t fen_known_only_from_manual_entries(const struct payment_verification_context *x,
+                                                  const struct suit_in_history              *suit,
+                                                  const struct received_payment             *m)
 {
-    int64_t rest =
-        m->is_staff_entered_transfer || manual_record_id_of_payment(f, m).n > 0 ? m->amount : 0;
+    const bool is_typed = m->is_staff_entered_transfer ||
+                          manual_record_id_of_payment(x->facts, m).n > 0 ||
+                          (m->other_contract != NULL &&
+                           shared_case_author(x->history, suit->reference, m->record) != NULL);
+    int64_t rest = is_typed ? m->amount : 0;
     POOL_EACH(share, m->matching_repayments)
-        if (manual_record_id_of_payment(f, share).n == 0) rest -= share->amount;
-    return rest;
+        if (manual_record_id_of_payment(x->facts, share).n == 0) rest -= share->amount;
+    return rest > 0 ? rest : 0; /* A loan's share of a transfer may be less than its bookings. */
 }
 
 static enum gz_err flag_manual_payments_if_payoff_needs_them(
@@ -145,12 +150,13 @@ static enum gz_err flag_manual_payments_if_payoff_needs_them(
 {
     int64_t unreported = 0;
     POOL_EACH(m, suit->received_payments)
-        unreported += fen_known_only_from_manual_entries(x->facts, m);
+        unreported += fen_known_only_from_manual_entries(x, suit, m);
     if (unreported <= overpaid) return GZ_OK;
     POOL_EACH(m, suit->received_payments)
-        if (fen_known_only_from_manual_entries(x->facts, m) > 0)
+        if (fen_known_only_from_manual_entries(x, suit, m) > 0)
             TRY(flag_manual_payoff_for_review(x->history, suit->reference,
-                                              m->is_staff_entered_transfer
+                                              m->is_staff_entered_transfer ||
+                                                      m->other_contract != NULL
                                                   ? bytes_str(m->record)
                                                   : manual_record_id_of_payment(x->facts, m),
                                               m));

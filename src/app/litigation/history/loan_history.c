@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "app/litigation/history/shared_case.h"
 #include "app/evidence/enter_record_by_hand.h"
 #include "app/litigation/history/due_by_complaint.h"
 #include "app/litigation/history/enforcement_agreement.h"
@@ -58,6 +59,7 @@ void loan_history_free(struct loan_history **h)
     loan_event_list_fini(&(*h)->events);
     loan_event_list_fini(&(*h)->remarks);
     loan_event_list_fini(&(*h)->enforcement_steps);
+    shared_case_release(&(*h)->shared_cases);
     pool_fini(&(*h)->pool);
     free(*h);
     *h = NULL;
@@ -318,6 +320,7 @@ static struct bytes find_field_in_loan_records(const struct loan_facts *f, const
 
 struct history_pass {
     const struct loan_history *trial; /* see void_entries_spare_paid_suits */
+    struct shared_cases       *cases;
     struct loan_history       *built;
     bool                       has_spared;
 };
@@ -342,6 +345,7 @@ static enum gz_err run_history_pass(const struct litigation_context *l, const st
     TRY(docket_events_add_to_history(l, f->matter_id, already_loaded, h, &appeals));
     loan_history_label_parties(h);
     TRY(manual_entries_add_to_history(l->db, f, h));
+    shared_case_add_to_history(pass->cases, h);
     if (loan_newest_record_of_kind(f, JUDGMENT_KIND, 0) != NULL)
         TRY(newest_loan_record_before_upgrade(l->db, f->matter_id, &h->last_old_seq));
     pass->has_spared = h->last_old_seq > 0 && void_entries_spare_paid_suits(&appeals, pass->trial);
@@ -371,18 +375,24 @@ static enum gz_err run_history_pass(const struct litigation_context *l, const st
     return GZ_OK;
 }
 
-static enum gz_err run_history_passes(const struct litigation_context *l,
-                                      const struct loan_facts         *f,
-                                      struct loaded_suit              *already_loaded,
-                                      const struct loan_calc_input    *q,
+struct history_sources {
+    const struct litigation_context *l;
+    const struct loan_facts         *f;
+    struct loaded_suit              *already_loaded;
+    struct shared_cases             *cases;
+    bool                             is_alone; /* the loan's cases are not looked for */
+};
+
+static enum gz_err run_history_passes(const struct history_sources  *s,
+                                      const struct loan_calc_input  *q,
                                       const struct loan_calc_result *a, struct loan_history **out)
 {
     DEFER(loan_history_free) struct loan_history *trial = NULL;
-    struct history_pass                           pass = {0};
-    TRY(run_history_pass(l, f, already_loaded, q, a, &pass));
+    struct history_pass                           pass = {.cases = s->cases};
+    TRY(run_history_pass(s->l, s->f, s->already_loaded, q, a, &pass));
     if (pass.has_spared) {
         pass.trial = trial = pass.built;
-        TRY(run_history_pass(l, f, already_loaded, q, a, &pass));
+        TRY(run_history_pass(s->l, s->f, s->already_loaded, q, a, &pass));
     }
     *out = pass.built;
     return GZ_OK;
@@ -390,41 +400,61 @@ static enum gz_err run_history_passes(const struct litigation_context *l,
 
 /* Only the history shows that a complaint has made notes due early. The loan is then calculated
  * again with that fact, and the history is built from the new result. */
-static enum gz_err build_loan_history(const struct litigation_context *l,
-                                      const struct loan_facts         *f,
-                                      struct loaded_suit              *already_loaded,
-                                      const struct loan_calc_input    *q,
-                                      const struct loan_calc_result *a, struct loan_history **out)
+static enum gz_err build_with_served_complaints(const struct history_sources  *s,
+                                                const struct loan_calc_input  *q,
+                                                const struct loan_calc_result *a,
+                                                struct loan_history          **out)
 {
     DEFER(loan_history_free) struct loan_history *first = NULL;
     DEFER(wiped_buf_fini) struct buf              memory = {0};
     struct loan_calc_input                        told = *q;
     struct loan_calc_result                       claim = {0};
     const char                                   *why;
-    TRY(run_history_passes(l, f, already_loaded, q, a, out));
+    TRY(run_history_passes(s, q, a, out));
     if ((*out)->served_complaints.n == 0 || q->served_complaints.n > 0) return GZ_OK;
     first = *out;
     *out = NULL;
     told.served_complaints = first->served_complaints;
     if (loan_calculate_claim(&told, &memory, &claim, &why) == GZ_MEMORY) return GZ_MEMORY;
-    return run_history_passes(l, f, already_loaded, &told, &claim, out);
+    return run_history_passes(s, &told, &claim, out);
 }
 
-static enum gz_err calculate_debt_and_build_history(const struct litigation_context *l,
-                                                    const struct loan_facts         *f,
-                                                    struct loaded_suit              *already_loaded,
-                                                    struct date today, struct loan_history **out)
+/* Likewise, only the history shows that a suit's case has other loans. */
+static enum gz_err build_loan_history(struct history_sources s, const struct loan_calc_input *q,
+                                      const struct loan_calc_result *a, struct loan_history **out)
+{
+    DEFER(loan_history_free) struct loan_history   *alone = NULL;
+    DEFER(shared_case_release) struct shared_cases *cases = NULL;
+    TRY(build_with_served_complaints(&s, q, a, &alone));
+    if (!s.is_alone) TRY(shared_case_read_all(s.l, s.f->matter_id, alone, &cases));
+    s.cases = cases;
+    if (cases != NULL) return build_with_served_complaints(&s, q, a, out);
+    *out = alone;
+    alone = NULL;
+    return GZ_OK;
+}
+
+static enum gz_err calculate_debt_and_build_history(struct history_sources s, struct date today,
+                                                    struct loan_history **out)
 {
     DEFER(buf_fini) struct buf       given = {0};
     DEFER(wiped_buf_fini) struct buf memory = {0};
     struct loan_calc_input           q = {.day = today};
     struct loan_calc_result          claim = {0};
     const char                      *why;
-    TRY(loan_calc_input_from_records(f, suit_settings_interest_rules(l->settings, f), &given, &q));
+    TRY(loan_calc_input_from_records(s.f, suit_settings_interest_rules(s.l->settings, s.f), &given,
+                                     &q));
     q.remainder = NULL;
     q.served_complaints = (struct served_complaints){0};
     if (loan_calculate_claim(&q, &memory, &claim, &why) == GZ_MEMORY) return GZ_MEMORY;
-    return build_loan_history(l, f, already_loaded, &q, &claim, out);
+    return build_loan_history(s, &q, &claim, out);
+}
+
+enum gz_err loan_history_build_alone(const struct litigation_context *l, const struct loan_facts *f,
+                                     struct date today, struct loan_history **out)
+{
+    return calculate_debt_and_build_history((struct history_sources){l, f, .is_alone = true}, today,
+                                            out);
 }
 
 static bool were_records_awaiting_cosignature_omitted(const struct loan_facts *f)
@@ -442,12 +472,12 @@ enum gz_err loan_history_build_from_records(const struct litigation_context *l,
                                             struct loan_history **out)
 {
     DEFER(loan_facts_fini) struct loan_facts all = {0};
-    TRY(calculate_debt_and_build_history(l, f, NULL, today, out));
+    TRY(calculate_debt_and_build_history((struct history_sources){l, .f = f}, today, out));
     if ((*out)->plan.offer_number == 0 || !were_records_awaiting_cosignature_omitted(f))
         return GZ_OK;
     loan_history_free(out);
     TRY(loan_history_read_records(l, f->matter_id, &all));
-    return calculate_debt_and_build_history(l, &all, NULL, today, out);
+    return calculate_debt_and_build_history((struct history_sources){l, .f = &all}, today, out);
 }
 
 enum gz_err loan_history_read_records(const struct litigation_context *l, int64_t loan_id,
@@ -472,7 +502,8 @@ enum gz_err loan_history_build_for_suit(const struct litigation_context *l, stru
 {
     DEFER(loan_facts_fini) struct loan_facts read = {0};
     if (f == NULL) TRY(loan_history_read_records(l, s->row->matter_id, &read));
-    return calculate_debt_and_build_history(l, f == NULL ? &read : f, s, today, out);
+    return calculate_debt_and_build_history(
+        (struct history_sources){l, f == NULL ? &read : f, .already_loaded = s}, today, out);
 }
 
 enum gz_err loan_history_build_for_claim(const struct litigation_context *l, struct loaded_suit *s,
@@ -482,8 +513,10 @@ enum gz_err loan_history_build_for_claim(const struct litigation_context *l, str
     DEFER(loan_facts_fini) struct loan_facts all = {0};
     const bool                               is_counted = c->input.day.year != 0;
     if (is_counted && c->input.remainder == NULL && !were_records_awaiting_cosignature_omitted(f))
-        return build_loan_history(l, f, s, &c->input, &c->calculation, out);
+        return build_loan_history((struct history_sources){l, f, .already_loaded = s}, &c->input,
+                                  &c->calculation, out);
     TRY(loan_history_read_records(l, f->matter_id, &all));
     return calculate_debt_and_build_history(
-        l, &all, s, is_counted ? c->input.day : date_in_beijing(clock_now()), out);
+        (struct history_sources){l, &all, .already_loaded = s},
+        is_counted ? c->input.day : date_in_beijing(clock_now()), out);
 }

@@ -30,9 +30,9 @@ struct suit_in_history {
     int64_t costs; /* costs claimed in the complaint (实现债权的费用), in fen */
     struct complaint_declaration declaration;
     struct docket_summary        course;
-    bool                         is_at_counter; /* staff entered that the suit was filed on paper */
-    bool                         is_entered;    /* the suit is known only from manual entries */
-    bool        is_end_unknown;              /* the case is concluded, but its outcome is unknown */
+    bool is_at_counter /* filed on paper */, is_entered /* known only from manual entries */;
+    bool is_further_loan; /* of a case that reports count with its first loan (shared_case.h) */
+    bool is_end_unknown;  /* the case is concluded, but its outcome is unknown */
     const char *settlement_signature_record; /* the newest signing's ID, or NULL; not cached */
     struct court_payment_period court_payment_period;
     struct optional_amount      difference; /* unpaid after enforcement, as a reviewer confirmed */
@@ -50,9 +50,8 @@ struct suit_in_history {
     struct court_operative_part *court_part; /* as the court sent it, or NULL; not cached */
     bool        are_days_overruled; /* the court's payment period overrides the one staff entered */
     struct date paid_on;            /* the day on which the debt under the judgment was cleared */
-    struct date part_due_on;        /* since when the judgment's orders await entry by staff */
-    struct date effect_due_on;      /* a settlement's date, while its effective date is unknown */
-    struct date enforce_from;       /* when enforcement can start; absent if none is to start */
+    struct date part_due_on, effect_due_on; /* since when the orders or their effect await entry */
+    struct date enforce_from; /* when enforcement can start; absent if none is to start */
 };
 struct loan_history {
     const char *id, *contract_no, *borrower; /* id is the loan's random identifier */
@@ -68,6 +67,7 @@ struct loan_history {
     struct loan_event_list remarks; /* inquiries to a court, and waivers that await review */
     struct discrepancies_to_verify checks;
     struct ledger_questions        ledger_questions; /* not cached */
+    struct shared_cases           *shared_cases;     /* shared_case.h; NULL if none; not cached */
     struct frozen_asset_label_list things;
     struct suit_recovered_payments unsued_receipts; /* paid in default, and outside every suit */
     struct {

@@ -84,6 +84,7 @@ static const struct json_field_to_member_mapping suit_members[] = {
     OWN(suit_in_history, enforce_from, DATE), OWN(suit_in_history, effect_due_on, DATE),
     OWN(suit_in_history, difference, SUM), OWN(suit_in_history, are_days_overruled, FLAG),
     OWN(suit_in_history, declaration.awaits_service, FLAG),
+    OWN(suit_in_history, is_further_loan, FLAG),
     OWN(suit_in_history, costs, NUMBER), OWN(suit_in_history, payment_code, TEXT),
     OWN(suit_in_history, fee_sent.covered, NUMBER), OWN(suit_in_history, fee_sent.on, DATE),
     OWN(suit_in_history, fee_sent.voucher, TEXT), OWN(suit_in_history, fee_sent.amount, NUMBER),

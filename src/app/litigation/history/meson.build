@@ -1,5 +1,8 @@
 app_sources += files(
   'agreed_repayment_plan.c',
+  'case_identity.c',
+  'shared_case.c',
+  'shared_case_money.c',
   'operative_part_from_court.c',
   'confirmed_balance.c',
   'debt_json.c',

@@ -187,6 +187,13 @@ void suit_collect_received_money(const struct suit_repayment_filter *scope,
     POOL_EACH(e, suit->entries)
         if (judgment_entry_is_in_force(e, ENTRY_IS_MONEY_RECEIVED))
             received_payment_list_insert(&transfers, received_payment_from_transfer(e), pool);
+    received_payment_list_merge(suit, transfers, repayments, pool);
+}
+
+void received_payment_list_merge(struct suit_in_history      *suit,
+                                 struct received_payment_list transfers,
+                                 struct received_payment_list repayments, struct memory_pool *pool)
+{
     pair_received_money(suit, transfers, repayments, pool);
     POOL_EACH(m, repayments)
         if (m->amount > 0) received_payment_list_insert(&suit->received_payments, *m, pool);
@@ -195,7 +202,7 @@ void suit_collect_received_money(const struct suit_repayment_filter *scope,
 
 int64_t fen_of_payment_in_bank_books(const struct received_payment *m)
 {
-    int64_t sum = m->is_staff_entered_transfer ? 0 : m->amount;
+    int64_t sum = m->is_staff_entered_transfer || m->other_contract != NULL ? 0 : m->amount;
     POOL_EACH(share, m->matching_repayments) sum += share->amount;
     return sum;
 }

@@ -37,10 +37,21 @@ struct received_payment {
     const char *not_duplicate_record;
 
     bool is_from_old_data; /* duplicate_payment.h */
+
+    /* In a case with several loans, `amount` is this loan's share of divided_amount. The contract
+     * is NULL unless the money was recorded on another loan (shared_case_money.h). */
+    int64_t     divided_amount;
+    const char *other_contract;
 };
 /* Inserts the payment in date order, after all other payments of the same day. */
-void    received_payment_list_insert(struct received_payment_list *list, struct received_payment m,
-                                     struct memory_pool *pool);
+void received_payment_list_insert(struct received_payment_list *list, struct received_payment m,
+                                  struct memory_pool *pool);
+
+/* Adds both lists to suit->received_payments, such that money which is in both counts once. */
+void received_payment_list_merge(struct suit_in_history      *suit,
+                                 struct received_payment_list transfers,
+                                 struct received_payment_list repayments, struct memory_pool *pool);
+
 /* Returns the list as a new JSON array, for the web UI and the cache. */
 json_t *received_payment_list_encode(struct received_payment_list list);
 

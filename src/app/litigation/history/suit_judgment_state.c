@@ -1,5 +1,6 @@
 #include "app/litigation/history/suit_judgment_state.h"
 
+#include "app/litigation/history/shared_case.h"
 #include "app/litigation/history/enforcement_measure.h"
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/operative_part_from_court.h"
@@ -158,8 +159,8 @@ bool suit_lacks_appeal_result(const struct loan_history *history, const char *su
  * Returns the day from which recovered money reduces the debt, normally the day of arrival. Money
  * from a seizure or an auction counts from the court's ruling instead, but not before the day after
  * the judgment's cutoff date for payments. */
-static int32_t day_payment_reduces_debt(const struct received_payment   *m,
-                                        const struct judged_debt_inputs *judged)
+int32_t judgment_day_of_recovery(const struct received_payment   *m,
+                                 const struct judged_debt_inputs *judged)
 {
     const int32_t seized = days_since_1970_or_zero(m->seized_on),
                   open = judged->terms.deducted_until + 1;
@@ -171,22 +172,22 @@ static int32_t day_payment_reduces_debt(const struct received_payment   *m,
 size_t index_of_payment_in_recoveries_list(const struct suit_in_history *suit, size_t payment_index)
 {
     const int32_t own =
-        day_payment_reduces_debt(&suit->received_payments.all[payment_index], &suit->judged);
+        judgment_day_of_recovery(&suit->received_payments.all[payment_index], &suit->judged);
     size_t place = 0;
     for (size_t i = 0; i < suit->received_payments.n; i++) {
         const int32_t day =
-            day_payment_reduces_debt(&suit->received_payments.all[i], &suit->judged);
+            judgment_day_of_recovery(&suit->received_payments.all[i], &suit->judged);
         place += day < own || (day == own && i < payment_index);
     }
     return place;
 }
 
-static void add_recovered_payment(struct loan_history *history, const struct received_payment *m,
-                                  struct judged_debt_inputs *judged)
+void judgment_add_recovery(struct loan_history *history, const struct received_payment *m,
+                           struct judged_debt_inputs *judged)
 {
     const char            *key = loan_history_find_party_key(history, bytes_str(m->payer));
     const struct bytes     payer = bytes_str(key == NULL ? "" : key);
-    const struct dated_sum paid = {day_payment_reduces_debt(m, judged), m->amount};
+    const struct dated_sum paid = {judgment_day_of_recovery(m, judged), m->amount};
     POOL_APPEND(&history->pool, judged->recoveries, &paid);
     POOL_APPEND(&history->pool, judged->payers, &payer);
     if (history->pool.has_failed) return;
@@ -221,7 +222,7 @@ static void set_current_operative_part(struct loan_history *history, struct suit
     POOL_EACH(stage, judged->terms.on_principal) stage->rate.newer_announcements = quotes;
     POOL_EACH(stage, judged->terms.on_interest) stage->rate.newer_announcements = quotes;
     confirmed_balance_apply_all(history, suit);
-    POOL_EACH(m, suit->received_payments) add_recovered_payment(history, m, judged);
+    POOL_EACH(m, suit->received_payments) judgment_add_recovery(history, m, judged);
 }
 
 static void decode_judgment_entries(struct suit_in_history *suit, struct memory_pool *pool)
@@ -414,6 +415,7 @@ enum gz_err judgments_add_to_history(const struct litigation_context *l, const s
             suit_repayment_filter_build(f, calculation, history, reference);
         suit_collect_received_money(&loan, suit, &history->pool);
         TRY(overlooked_payments_add(l, &loan, history, suit));
+        shared_case_set_payments(history, suit);
     }
     /* One suit's payments depend on the transfers of later suits, so those are collected first. */
     POOL_EACH(suit, history->suits) {

@@ -75,8 +75,14 @@ struct suit_repayment_filter suit_repayment_filter_build(const struct loan_facts
                                                          const struct loan_history     *history,
                                                          const char                    *suit);
 
+/* Returns the day from which the payment reduces the debt. */
+int32_t judgment_day_of_recovery(const struct received_payment   *m,
+                                 const struct judged_debt_inputs *judged);
+/* Inserts the payment and its payer into the recoveries. */
+void    judgment_add_recovery(struct loan_history *history, const struct received_payment *m,
+                              struct judged_debt_inputs *judged);
 /* Returns the index that a received payment has in suit->judged.recoveries, which is
  * sorted by the day from which each payment reduces the debt. `payment_index` is the payment's
  * index in suit->received_payments. */
-size_t index_of_payment_in_recoveries_list(const struct suit_in_history *suit,
-                                           size_t                        payment_index);
+size_t  index_of_payment_in_recoveries_list(const struct suit_in_history *suit,
+                                            size_t                        payment_index);

@@ -223,6 +223,23 @@ static void add_manual_transfer_to_recovered_payments(struct recovered_payments_
                           booked);
 }
 
+/* In a case with several loans, each fen is recovered by the loan that it has paid. */
+static void follow_division_in_case(struct recovered_payments_builder *x, size_t suit_index)
+{
+    const struct suit_payments_with_breakdowns *money = &x->suits[suit_index];
+    POOL_EACH(m, money->payments) {
+        if (m->is_staff_entered_transfer || m->divided_amount == 0) continue;
+        if (m->other_contract != NULL)
+            add_recovered_payment(x, suit_index, m, money->breakdowns[m - money->payments.all],
+                                  (struct payment_breakdown){0});
+        for (size_t i = 0; i < x->calculation->entries_n; i++)
+            if (bytes_equal_c_string(x->facts->rows.records[i].id, m->record))
+                move_fen_between_breakdowns(&x->unassigned_repayments[i],
+                                            m->divided_amount - m->amount,
+                                            &(struct payment_breakdown){0});
+    }
+}
+
 /* A suit that has left a remainder recovers only its own share of each repayment. */
 static void add_shares_of_repayments(struct recovered_payments_builder *x, size_t suit_index)
 {
@@ -331,9 +348,11 @@ enum gz_err add_recovered_payments_to_history(const struct loan_facts       *f,
         for (size_t i = 0; i < x.suits[suit].payments.n; i++)
             if (x.suits[suit].payments.all[i].is_staff_entered_transfer)
                 add_manual_transfer_to_recovered_payments(&x, suit, i);
-    for (size_t suit = 0; suit < history->suits.n; suit++)
+    for (size_t suit = 0; suit < history->suits.n; suit++) {
+        follow_division_in_case(&x, suit);
         if (judgment_remainder_exists(&history->suits.all[suit]))
             add_shares_of_repayments(&x, suit);
+    }
     for (size_t i = 0; i < calculation->entries_n; i++)
         if (payment_breakdown_total(x.unassigned_repayments[i]) > 0)
             assign_repayment_to_suit(&x, &calculation->entries[i]);

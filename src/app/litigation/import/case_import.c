@@ -18,7 +18,7 @@ static_assert((int)CASE_IMPORT_NAME_MAX == (int)LOAN_BRANCH_MAX);
 
 /* --- the preview ------------------------------------------------------------------------------ */
 
-static json_t *previewed_case(const struct imported_case *c)
+static json_t *previewed_case(const struct imported_case *c, json_t *same_number)
 {
     json_t *names = json_array();
     POOL_EACH(p, c->parties) json_array_append_new(names, json_string(p->name));
@@ -29,7 +29,8 @@ static json_t *previewed_case(const struct imported_case *c)
         CELL("officer", COL_OFFICER), CELL("effective_on", COL_EFFECTIVE),
         CELL("balance_on", COL_BALANCE_DAY), CELL("principal", COL_PRINCIPAL),
         CELL("rate", COL_RATE), CELL("compound_rate", COL_COMPOUND_RATE),
-        PUT("freezes", c->row->cells[COL_ASSETS].n), PUT_IF_ANY("existing", c->existing));
+        PUT("freezes", c->row->cells[COL_ASSETS].n), PUT_IF_ANY("existing", c->existing),
+        PUT_IF_ANY("same_number", same_number));
 }
 
 /* *summary gets the sheet's branch, and its number of rows only if it can be imported. */
@@ -53,7 +54,9 @@ static enum gz_err preview_file(const struct case_import_request *r, struct case
         }
         if (strcmp(summary->sub_branch, c.lent_by.sub_branch) != 0) summary->sub_branch[0] = 0;
         new_n += c.existing == NULL;
-        TRY(json_append(cases, previewed_case(&c)));
+        json_t *same_number = NULL;
+        TRY(case_import_check_number(&x, &c, &same_number));
+        TRY(json_append(cases, previewed_case(&c, same_number)));
     }
     summary->total = new_n > 0 && json_array_size(x.sheet.faults) == 0 ? x.sheet.rows.n : 0;
     TRY(batch_reading_json(&x.sheet.reading, &x.sheet.text, &reading));

@@ -2,6 +2,8 @@
 
 #include <stdio.h>
 
+#include "app/litigation/history/case_identity.h"
+#include "app/litigation/history/shared_case.h"
 #include "app/evidence/enter_record_by_hand.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/import/imported_records.h"
@@ -9,6 +11,7 @@
 #include "app/record/loan_number.h"
 #include "base/beijing.h"
 #include "base/folded_number.h"
+#include "base/text.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
@@ -19,6 +22,7 @@ enum gz_err case_import_check_open(struct case_import_check *x, struct case_shee
                                    struct buf *why)
 {
     x->line_by_contract = json_object();
+    x->first_row_by_number = json_object();
     TRY(case_sheet_read(file, x->now, &x->sheet, why));
     TRY(known_branches_init(&x->branches, permission_requester_unit(&x->permit)));
     TRY(known_branches_read(&x->branches, x->l->db, x->l->settings));
@@ -31,6 +35,7 @@ void case_import_check_fini(struct case_import_check *x)
     new_officer_candidates_fini(&x->officers);
     known_branches_fini(&x->branches);
     json_decref(x->line_by_contract);
+    json_decref(x->first_row_by_number);
 }
 
 static enum gz_err check_contract_is_unique(struct case_import_check *x, struct imported_case *c)
@@ -182,4 +187,56 @@ enum gz_err case_import_check_row(struct case_import_check *x, struct case_row *
             &(struct imported_records){x->l->bank, .now = x->now, .author = "", .reviewer = ""},
             out));
     return pool_check_for_failed_allocation(&x->sheet.pool);
+}
+
+/* --- case numbers that are already there ------------------------------------------------------ */
+
+#define JOINS_CASE    "导入后为同一案件的又一笔贷款"
+#define HAS_OWN_COURT "但法院名称不同，不并为一案：请核对"
+
+static enum gz_err name_stored_case(const struct case_import_check *x,
+                                    const struct case_identity     *id,
+                                    const struct case_number_row *row, json_t **out)
+{
+    DEFER(loan_facts_fini) struct loan_facts      f = {0};
+    DEFER(loan_history_free) struct loan_history *h = NULL;
+    struct suit_in_history                       *suit;
+    struct case_identity                          own;
+    enum gz_err e = loan_history_read_records(x->l, row->loan_id, &f);
+    if (e == GZ_OK) e = loan_history_build_alone(x->l, &f, date_in_beijing(x->now), &h);
+    if (e != GZ_OK) return e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY ? e : GZ_OK;
+    TRY(case_identity_find_suit(x->l->bank, h, row, &suit, &own));
+    if (suit == NULL) return GZ_OK;
+    const char *outcome = case_identity_has_same_court(id, &own) ? JOINS_CASE : HAS_OWN_COURT;
+    if (!suit->is_entered) outcome = "该案在本系统起诉，不含本合同，不并为一案：请核对";
+    return json_assign_or_fail_if_null(
+        out, json_sprintf("案号与已有案件 %s 相同，%s", suit->reference, outcome));
+}
+
+static enum gz_err name_earlier_row(struct case_import_check *x, const struct imported_case *c,
+                                    const struct case_identity *id, json_t **out)
+{
+    char        number[2 * HASH_SIZE + 1], court[2 * HASH_SIZE + 1];
+    const char *first_court;
+    int         line;
+    text_to_hex(BYTES_OF(id->number.b), number);
+    text_to_hex(BYTES_OF(id->court.b), court);
+    if (json_unpack(x->first_row_by_number, "{s:[is]}", number, &line, &first_court) != 0)
+        return json_put(x->first_row_by_number, number, json_pack("[is]", c->row->line, court));
+    return json_assign_or_fail_if_null(
+        out, json_sprintf("案号与第 %d 行相同，%s", line,
+                          strcmp(court, first_court) == 0 ? JOINS_CASE : HAS_OWN_COURT));
+}
+
+enum gz_err case_import_check_number(struct case_import_check *x, const struct imported_case *c,
+                                     json_t **out)
+{
+    DEFER(case_number_rows_fini) struct case_number_rows rows = {0};
+    struct case_identity                                 id;
+    TRY(case_identity_of_texts(x->l->bank, TEXT(COL_COURT), c->number, c->enforcement_number, &id));
+    if (!id.is_known || c->existing != NULL) return GZ_OK;
+    TRY(case_number_index_find(x->l->db, id.number, &rows));
+    POOL_EACH(row, rows)
+        if (*out == NULL) TRY(name_stored_case(x, &id, row, out));
+    return *out != NULL ? GZ_OK : name_earlier_row(x, c, &id, out);
 }

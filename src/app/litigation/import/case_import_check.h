@@ -12,7 +12,7 @@ struct case_import_check {
     struct case_sheet             sheet;
     struct new_officer_candidates officers;
     struct known_branches         branches;
-    json_t                       *line_by_contract;
+    json_t                       *line_by_contract, *first_row_by_number;
 };
 /* The caller sets the first three members. It fails as case_sheet_read does. */
 enum gz_err case_import_check_open(struct case_import_check *x, struct case_sheet_file file,
@@ -21,3 +21,7 @@ void        case_import_check_fini(struct case_import_check *x);
 /* Reads the row, and notes its faults in the sheet. Call it outside a transaction. */
 enum gz_err case_import_check_row(struct case_import_check *x, struct case_row *row,
                                   struct imported_case *out);
+/* Sets *out to a new sentence if another loan or an earlier row has the row's case number. Call it
+ * once for each row without faults, in order. */
+enum gz_err case_import_check_number(struct case_import_check *x, const struct imported_case *c,
+                                     json_t **out);

@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "app/litigation/history/case_identity.h"
 #include "app/evidence/enter_record_by_hand.h"
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/unknown_days.h"
@@ -226,5 +227,9 @@ enum gz_err imported_records_add(const struct imported_records *x, const struct 
                                 .court = TEXT(COL_COURT)};
     TRY(matter_session_keep(x->db, &w->matter));
     TRY(joined_matter_loan(x->db, w->matter.matter.id, &suit.loan_id));
-    return entered_suit_add(x->bank, x->db, &suit);
+    TRY(entered_suit_add(x->bank, x->db, &suit));
+    struct case_identity id;
+    TRY(case_identity_of_texts(x->bank, suit.court, c->number, c->enforcement_number, &id));
+    const struct case_number_row row = {id.number, suit.loan_id, true, suit.at_ms};
+    return id.is_known ? case_number_index_add(x->db, &row) : GZ_OK;
 }

@@ -270,6 +270,17 @@ static bool is_duplicate_judgment_entry(const struct decided_suit_context *s,
     return false;
 }
 
+static bool is_entered_on_other_loan(const struct decided_suit_context *s,
+                                     const struct judgment_entry       *e)
+{
+    POOL_EACH(m, s->debt->suit->received_payments)
+        if (m->other_contract != NULL && m->is_staff_entered_transfer &&
+            days_since_1970_or_zero(m->on) == days_since_1970_or_zero(e->on) &&
+            m->divided_amount == e->amount && strcmp(m->transaction_no, e->voucher_no) == 0)
+            return true;
+    return false;
+}
+
 static enum gz_err link_value_to_measure(const struct judgment_entry_request *x, json_t *entry)
 {
     POOL_EACH(stop, x->suit.debt->suit->judged.stops)
@@ -300,7 +311,8 @@ enum gz_err enter_received_enforcement_money(struct judgment_entry_request *x)
         return refuse(x->why, GZ_MALFORMED,
                       "以物抵债的裁定生效日请填入“到账日”，“划拨或成交裁定日”留空");
     if (e.amount == 0) return refuse(x->why, GZ_MALFORMED, "“金额”为 0：请填写到账金额");
-    if (is_duplicate_judgment_entry(&x->suit, ENTRY_IS_MONEY_RECEIVED, &e))
+    if (is_duplicate_judgment_entry(&x->suit, ENTRY_IS_MONEY_RECEIVED, &e) ||
+        is_entered_on_other_loan(&x->suit, &e))
         return refuse(x->why, GZ_CONFLICT,
                       "该日已登记一笔相同的款项：确为另一笔的，请填写其核心交易流水号");
     return store_judgment_record(

@@ -1,5 +1,6 @@
 #include "app/litigation/judged/judgment_forms.h"
 
+#include "app/litigation/history/shared_case_money.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
@@ -37,6 +38,16 @@ static json_t *debtor_names(const struct decided_suit_context *s)
     return names;
 }
 
+static void add_division_field(struct form *form)
+{
+    add_prefilled_choice(form,
+                         FIELD("reason", "抵充的贷款", OPTIONAL,
+                               .hint =
+                                   "付款人指定归还本笔贷款，或款项来自其担保物的，先抵充本笔贷款。"
+                                   "担保人的款项须选择付款人。"),
+                         MONEY_FOR_CASE, json_pack("[s, s]", MONEY_FOR_CASE, MONEY_FOR_LOAN));
+}
+
 void define_money_received_form(struct form *form, const struct decided_suit_context *s)
 {
     add_prefilled_field(form, FIELD("on", "到账日", .type = TYPED_DAY), "");
@@ -50,6 +61,7 @@ void define_money_received_form(struct form *form, const struct decided_suit_con
         form, FIELD("way", "款项类型", .hint = "以物抵债的，到账日填裁定生效日，金额填抵债金额。"),
         MONEY_FROM_COURT, json_pack("[s, s, s]", MONEY_FROM_COURT, COSTS_FROM_PAYER, PAID_IN_KIND));
     add_prefilled_choice(form, FIELD("party", "付款人", OPTIONAL), "", debtor_names(s));
+    if (shared_case_of_suit(s->history, s->reference) != NULL) add_division_field(form);
     add_prefilled_field(form,
                         FIELD("voucher_no", "核心交易流水号", TEXT, OPTIONAL,
                               .hint = "已入账的请填写，以准确对应该笔款项。"),
@@ -62,6 +74,7 @@ void define_value_in_kind_form(struct form *form, const struct decided_suit_cont
     add_prefilled_field(form, FIELD("on", "裁定生效日", .type = TYPED_DAY), "");
     add_prefilled_field(form, FIELD("amount", "抵债金额", SUM), "");
     add_prefilled_choice(form, FIELD("party", "财产所有人", OPTIONAL), "", debtor_names(s));
+    if (shared_case_of_suit(s->history, s->reference) != NULL) add_division_field(form);
     form_declare_and_read_field(form, &proof_field, NULL);
 }
 

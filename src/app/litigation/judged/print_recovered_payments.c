@@ -25,7 +25,10 @@ static enum gz_err write_received_payment(struct writing *w, const struct receiv
     TRY(append_user_text_for_pdf_table_cell(w->fonts, bytes_str(m->channel), &text));
     if (payer.n > 0) TRY(buf_add_str(&text, "，付款人"));
     TRY(append_user_text_for_pdf_table_cell(w->fonts, payer, &text));
-    if (in_books > 0) TRY(append_prefixed_yuan("，账面已记", in_books, &text));
+    if (m->divided_amount > m->amount)
+        TRY(append_prefixed_yuan("，为本笔贷款分得的部分，该款共", m->divided_amount, &text));
+    else if (m->other_contract != NULL) TRY(buf_add_str(&text, "，登记在同案另一笔贷款"));
+    else if (in_books > 0) TRY(append_prefixed_yuan("，账面已记", in_books, &text));
     else TRY(buf_add_str(&text, m->is_staff_entered_transfer ? "，账面未记" : "，账面已记"));
     TRY(buf_add_all(&text, "\n证据编号 ", m->record));
     return write_value(w, iso_date_text_of(m->on).text, buf_bytes(&text), PAGE_BODY);
@@ -45,7 +48,8 @@ static enum gz_err print_recovered_payments_of_suit(struct writing              
     TRY(append_user_text_for_pdf_table_cell(w->fonts, bytes_str(suit->case_number), &number));
     if (number.n > 0) TRY(write_value(w, "案号", buf_bytes(&number), PAGE_BODY));
     POOL_EACH(m, suit->received_payments) {
-        if (days_since_1970_or_zero(m->on) > days_since_1970_or_zero(today)) continue;
+        if (m->amount == 0 || days_since_1970_or_zero(m->on) > days_since_1970_or_zero(today))
+            continue;
         *(m->is_in_kind ? &in_kind : &sum) += m->amount;
         TRY(write_received_payment(w, m));
     }

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/history/case_identity.h"
 #include "app/litigation/lists/loan_and_suit_list_summaries.h"
 #include "app/litigation/draft/screen_loan_for_suit.h"
 #include "app/litigation/filing/hand_in_repair.h"
@@ -75,7 +76,7 @@ static enum gz_err find_changes_since_last_screening(struct db                  
     /* Holidays can move any loan's due days, but the LPR changes only judged debts. */
     const struct reference_data *added = reference_data_now();
     /* Raise this if a release stops or changes stored debts, so that the lists follow at once. */
-    const uint64_t               debt_rules_version = 1;
+    const uint64_t               debt_rules_version = 2;
     *to = (struct screening_queue_progress){
         .default_rules_hash = hashes.loan_terms + added->calendar_version,
         .settings_hash = hashes.all_settings + added->version + debt_rules_version,
@@ -424,7 +425,10 @@ static enum gz_err screen_due_loan(const struct litigation_context *l, int64_t l
     TRY(prepare_history_for_deadline_cache(l, &flags, suit.row.id == 0 ? NULL : &suit.loaded, x));
     if (x->history != NULL) schedule_screening_at_next_instalment(l, x);
     if (x->history != NULL) TRY(entered_suit_add_missing(l, loan_id, x->history));
-    if (x->history != NULL && flags.has_suits) TRY(hand_in_repair_loan(l, loan_id, x->history));
+    if (x->history != NULL && flags.has_suits) {
+        TRY(hand_in_repair_loan(l, loan_id, x->history));
+        TRY(case_identity_update_index(l, loan_id, x->history));
+    }
     x->default_day = first_default_day_of_suable_notes(x->history);
     return x->needs_history ? settlement_refresh_if_stale(l, loan_id, x->history) : GZ_OK;
 }

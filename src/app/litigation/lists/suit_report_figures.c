@@ -36,7 +36,7 @@ static void add_decision_figures(const struct loan_history *h, const struct suit
     const struct date        decided_on =
         first != NULL ? first->on : unknown_days_decision_date(h, suit->reference);
     out->decided_on = decided_on;
-    values[SUIT_FIGURE_DECIDED] = 1;
+    if (!suit->is_further_loan) values[SUIT_FIGURE_DECIDED] = 1;
     values[SUIT_FIGURE_TRIAL_DAYS] = stage_duration_days(accepted_on, decided_on);
     if (debt == NULL) return;
     out->is_stopped = debt->stop != NULL;
@@ -89,7 +89,7 @@ enum gz_err suit_figures_calculate(const struct loan_history *h, const struct su
     out->stage = at.stage;
     out->detail = at.detail;
     for (size_t i = 0; i < SUIT_FIGURES_N; i++) values[i] = FIGURE_ABSENT;
-    values[SUIT_FIGURE_SUITS] = values[SUIT_FIGURE_UNPRICED] = 1;
+    if (!suit->is_further_loan) values[SUIT_FIGURE_SUITS] = values[SUIT_FIGURE_UNPRICED] = 1;
     if (suit_last_event_of_kinds(h, reference, ON(SUPPLEMENT_DUE)) != NULL)
         values[SUIT_FIGURE_SUPPLEMENTED] = 1;
     values[SUIT_FIGURE_RECOVERED] = figure_or_absent_if_not_positive(suit_recovered_fen(suit));

@@ -37,6 +37,8 @@ struct debt_recovery_report_figures report_figures_of_recovery_event(
     const int64_t                       base = suit->is_covered_by_earlier_suit ? 0 : claimed;
     struct debt_recovery_report_figures f = {0};
     const bool                          is_sued = e->suit->reference[0] != 0;
+    /* A case with several loans is filed and decided once. */
+    const bool is_counted = suit->values[SUIT_FIGURE_SUITS] != FIGURE_ABSENT;
     switch (e->kind) {
     case RECOVERY_OF_RECEIPT:
         if (is_sued) f = report_figures_of_recovered_payment(e->receipt->parts, suit);
@@ -51,7 +53,7 @@ struct debt_recovery_report_figures report_figures_of_recovery_event(
         f.values[RECOVERY_IN_KIND_PRINCIPAL] = e->receipt->parts.principal;
         break;
     case RECOVERY_OF_FILING:
-        f.values[RECOVERY_FILED] = 1;
+        f.values[RECOVERY_FILED] = is_counted;
         f.values[RECOVERY_CLAIMED] = claimed;
         f.values[RECOVERY_RATE_BASE] = base;
         break;
@@ -59,8 +61,9 @@ struct debt_recovery_report_figures report_figures_of_recovery_event(
         f.values[RECOVERY_RATE_BASE] = zero_if_absent(suit->values[SUIT_FIGURE_RATE_BASE]) - base;
         break;
     case RECOVERY_OF_DECISION:
-        f.values[RECOVERY_DECIDED] = 1;
-        f.values[RECOVERY_UNENTERED] = suit->values[SUIT_FIGURE_AWARDED] == FIGURE_ABSENT;
+        f.values[RECOVERY_DECIDED] = is_counted;
+        f.values[RECOVERY_UNENTERED] =
+            is_counted && suit->values[SUIT_FIGURE_AWARDED] == FIGURE_ABSENT;
         f.values[RECOVERY_AWARDED] = zero_if_absent(suit->values[SUIT_FIGURE_AWARDED]);
         break;
     case RECOVERY_OF_FEE:

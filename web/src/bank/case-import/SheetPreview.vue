@@ -8,7 +8,8 @@ const props = defineProps<{ preview: components['schemas']['CaseImportPreview'];
 const PAGE_ROWS = 100
 const shown = ref(PAGE_ROWS)
 const faults = computed(() => [...props.preview.faults].sort((a, b) => a.line - b.line))
-const cases = computed(() => [...props.preview.cases].sort((a, b) => +!a.existing - +!b.existing))
+const isPlain = (one: (typeof props.preview.cases)[number]) => !one.existing && !one.same_number
+const cases = computed(() => [...props.preview.cases].sort((a, b) => +isPlain(a) - +isPlain(b)))
 const sums = computed(() =>
   props.preview.read_as.sums
     .map(
@@ -77,6 +78,7 @@ const sums = computed(() =>
           <td>
             {{ one.case_number }}
             <p class="note">{{ one.enforcement_number }}</p>
+            <p v-if="one.same_number" class="soon">{{ one.same_number }}</p>
           </td>
           <td v-if="one.existing" colspan="4" class="soon">
             该贷款已有案件 {{ one.existing }}，不再导入

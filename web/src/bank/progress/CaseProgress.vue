@@ -38,7 +38,9 @@ const stages = computed(() => {
 })
 /** After a decision, the stages of the trial are folded, unless one still needs attention. */
 const isUnfolded = ref(false)
-const isFolded = computed(() => !isUnfolded.value && !!judgmentPanel.value?.stageKeys?.length)
+const isFolded = computed(
+  () => !isUnfolded.value && !!judgmentPanel.value?.stageKeys?.some((key) => key !== 'loans'),
+)
 const shownStages = computed(() =>
   stages.value?.filter(
     ({ key, tone, acts, on = '' }) =>

@@ -2,6 +2,8 @@
  * 民诉解释#517 */
 #include <string.h>
 
+#include "app/litigation/history/shared_case.h"
+#include "app/litigation/motion/kinds/enforcement_claim.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/history/enforcement_agreement.h"
 #include "app/litigation/history/loan_history_json.h"
@@ -34,6 +36,9 @@ static enum gz_err check_enforceable(struct motion_builder              *d,
 {
     const struct loan_event *last =
         motion_latest_suit_event(d, ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED));
+    if (debt->is_paid && shared_case_of_suit(d->context->history, debt->suit->reference) != NULL)
+        return refuse(d->why, GZ_CONFLICT,
+                      "本笔贷款已全部履行：同案其他贷款未清偿的，请在其页面申请");
     if (debt->is_paid) return refuse(d->why, GZ_CONFLICT, "已全部履行，无需执行");
     if (debt->calculated.is_enforced_with_shortfall)
         return refuse(d->why, GZ_CONFLICT, "本案已执行完毕：款项未到账的，请向法院领款");
@@ -125,18 +130,10 @@ static json_t *format_asset_leads(const struct judgment_debt_summary *debt)
     return motion_join_texts(lines, NULL, "\n");
 }
 
-static enum gz_err build_enforcement_form(struct motion_builder *d)
+enum gz_err enforcement_application_read_debt(struct motion_builder *d)
 {
-    const bool              is_resumed = find_enforcement_ended_for_lack_of_assets(d) != NULL;
-    const struct form_field field = {"property",
-                                     "财产线索",
-                                     TYPED_LINES,
-                                     .is_optional = !is_resumed,
-                                     MOTION_PAGES,
-                                     .hint = is_resumed ? "每行一项。恢复执行须有新发现的财产。"
-                                                        : "每行一项。不掌握的可不填，由法院查询。"};
-    const enum gz_err       e = judgment_debt_summary_read(d->context->l, d->context->loaded,
-                                                           d->context->history, d->day, &d->debt);
+    const enum gz_err e = judgment_debt_summary_read(d->context->l, d->context->loaded,
+                                                     d->context->history, d->day, &d->debt);
     if (e == GZ_MISSING)
         return refuse(d->why, GZ_CONFLICT, "尚无判决书或调解书：文书作出并生效后，方可申请执行");
     TRY(e);
@@ -154,17 +151,33 @@ static enum gz_err build_enforcement_form(struct motion_builder *d)
         motion_watch_fact_for_changes(d, "补正裁定", json_of_date(corrected_on));
     const struct loan_event *ended = motion_latest_suit_event(d, ON(ENFORCEMENT_ENDED));
     motion_watch_fact_for_changes(d, "执行的进展", ended == NULL ? NULL : loan_event_encode(ended));
+    return GZ_OK;
+}
+
+static enum gz_err build_enforcement_form(struct motion_builder *d)
+{
+    const bool              is_resumed = find_enforcement_ended_for_lack_of_assets(d) != NULL;
+    const struct form_field field = {"property",
+                                     "财产线索",
+                                     TYPED_LINES,
+                                     .is_optional = !is_resumed,
+                                     MOTION_PAGES,
+                                     .hint = is_resumed ? "每行一项。恢复执行须有新发现的财产。"
+                                                        : "每行一项。不掌握的可不填，由法院查询。"};
+    TRY(enforcement_application_read_debt(d));
+    int64_t overdue = d->debt.owed.overdue;
+    bool    is_provisional = d->debt.calculated.stop != NULL;
+    TRY(enforcement_claim_check_other_loans(d, &overdue, &is_provisional));
     const json_int_t licence = enforcement_attachments_licence(d);
     if (licence > 0) motion_watch_fact_for_changes(d, "营业执照", json_integer(licence));
     if (is_resumed) json_object_set_new(d->form, "name", json_string("申请恢复执行"));
     const bool has_account = motion_watch_bank_account_for_changes(d);
-    json_object_set_new(
-        d->form, "says",
-        json_sprintf("按%s申请执行，扣除已收回的款项后，%s%s。%s",
-                     decided_by_labels[d->debt.decision_kind],
-                     d->debt.calculated.stop != NULL ? "欠款待核定，暂计" : "到期未付",
-                     format_yuan_for_display(money_of_fen(d->debt.owed.overdue)).text,
-                     has_account ? "" : ACCOUNT_ADVICE));
+    json_object_set_new(d->form, "says",
+                        json_sprintf("按%s申请执行，扣除已收回的款项后，%s%s。%s",
+                                     decided_by_labels[d->debt.decision_kind],
+                                     is_provisional ? "欠款待核定，暂计" : "到期未付",
+                                     format_yuan_for_display(money_of_fen(overdue)).text,
+                                     has_account ? "" : ACCOUNT_ADVICE));
     DEFER(json_unref) json_t *leads = format_asset_leads(&d->debt);
     return motion_add_form_field(d, &field, json_string_value(leads));
 }
@@ -295,6 +308,20 @@ static json_t *respondents_json(const struct motion_builder *d)
     return list;
 }
 
+/* A party's key is his identity number, if the bank knows it. */
+static json_t *list_respondent_numbers(const struct motion_builder *d)
+{
+    json_t *numbers = json_array();
+    POOL_EACH(one, d->debt.liable) {
+        const char *key = one->judged.key;
+        const bool  is_name =
+            strcmp(key, loan_history_party_by_key(d->context->history, key)->name) == 0;
+        if (is_living_respondent(one))
+            json_array_append_new(numbers, json_string(is_name ? "" : key));
+    }
+    return numbers;
+}
+
 static enum gz_err describe_awarded_sums(struct awarded_sums sums, struct buf *out)
 {
     const struct labelled_awarded_sums items = label_awarded_sums(sums);
@@ -339,13 +366,11 @@ static json_t *describe_payment(const struct received_payment *m, const char *pa
                         is_earlier ? "抵充）" : "");
 }
 
-/* Sets the template fields "payments" and "paid" to the list and the total of the payments that the
- * court's decision has not already deducted. */
-static void set_payments_made_in_template_fields(const struct motion_builder *d, json_t *facts)
+/* Adds the payments that the court's decision has not already deducted. */
+static void add_payments_to_claim(const struct motion_builder *d, struct enforcement_claim *claim)
 {
     const struct judged_debt_inputs *judged = &d->debt.suit->judged;
-    json_t                          *lines = json_array();
-    int64_t                          paid = 0;
+    claim->payments = json_array();
     POOL_EACH(m, d->debt.suit->received_payments) {
         const size_t i = index_of_payment_in_recoveries_list(
             d->debt.suit, (size_t)(m - d->debt.suit->received_payments.all));
@@ -353,12 +378,10 @@ static void set_payments_made_in_template_fields(const struct motion_builder *d,
         const char            *key = loan_event_text_as_c_string(judged->payers.all[i]);
         const char            *payer =
             key[0] == 0 ? "" : loan_history_party_by_key(d->context->history, key)->label;
-        if (!loan_debt_is_reduced_by_payment(judged, one, d->day)) continue;
-        paid += one.amount;
-        json_array_append_new(lines, describe_payment(m, payer, one));
+        if (one.amount == 0 || !loan_debt_is_reduced_by_payment(judged, one, d->day)) continue;
+        claim->paid += one.amount;
+        json_array_append_new(claim->payments, describe_payment(m, payer, one));
     }
-    json_object_set_new(facts, "payments", lines);
-    json_object_set_new(facts, "paid", json_of_money(money_of_fen(paid)));
 }
 
 /* Whether the paper leaves interest from before its own sums' day, or all interest, to be
@@ -381,7 +404,6 @@ static enum gz_err set_judgment_template_fields(const struct motion_builder *d, 
     const bool states_award = !part->is_stand_in && !later_papers_are_open(debt->suit);
     if (states_award) TRY(describe_awarded_sums(part->sums, &awarded));
     TRY(enforcement_describe_interest_rates(d, &rates));
-    set_payments_made_in_template_fields(d, facts);
     json_t *grounds = JSON_OBJECT_OF(
         PUT("decision", decided_by_labels[debt->decision_kind]),
         PUT("decided_on", debt->decided_on),
@@ -405,10 +427,10 @@ static enum gz_err set_judgment_template_fields(const struct motion_builder *d, 
     return json_object_update_new(facts, grounds) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-static json_t *list_attachment_titles(const json_t                         *sheet,
+static json_t *list_attachment_titles(const json_t                         *sheet_titles,
                                       const struct enforcement_attachments *copies)
 {
-    json_t *lines = json_pack("[O]", json_object_get(sheet, "title"));
+    json_t *lines = json_deep_copy(sheet_titles);
     JSON_EACH(paper, copies->documents) json_array_append(lines, json_path_get(paper, "rows/0/0"));
     JSON_EACH(title, copies->missing_titles)
         json_array_append_new(lines, json_sprintf("%s（另行提交）", json_string_value(title)));
@@ -418,29 +440,29 @@ static json_t *list_attachment_titles(const json_t                         *shee
 /* Adds the application for enforcement, its debt calculation and the attached copies to the motion.
  * The calculation is filed under the court's document category "other" to hide it from defendants,
  * who may open documents of the category "interest_table". */
-static enum gz_err add_enforcement_documents(struct motion_builder *d, int64_t requested_fen,
-                                             json_t *names)
+static enum gz_err add_enforcement_documents(struct motion_builder          *d,
+                                             const struct enforcement_claim *claim)
 {
     DEFER(enforcement_attachments_fini) struct enforcement_attachments copies = {0};
-    DEFER(json_unref) json_t *sheet = NULL, *arrears = NULL;
-    const struct loan_event  *end = find_enforcement_ended_for_lack_of_assets(d);
-    if (d->debt.owed.overdue < d->debt.owed.total)
-        TRY(enforcement_requests_for_overdue_instalments(&d->debt, &arrears));
-    TRY(enforcement_sheet_make(d, requested_fen, &sheet));
+    const struct loan_event *end = find_enforcement_ended_for_lack_of_assets(d);
     TRY(enforcement_attachments_find(d, end != NULL, &copies));
     DEFER(json_unref)
     json_t *facts = JSON_OBJECT_OF(
-        PUT("respondents", respondents_json(d)), PUT("debtors", json_incref(names)),
-        PUT("amount", money_of_fen(requested_fen)),
-        PUT_IF(requested_fen < d->debt.owed.overdue, "reason", "limited"),
-        PUT("requests", strip_final_punctuation(arrears != NULL ? arrears : d->debt.orders)),
+        PUT("respondents", json_incref(claim->respondents)),
+        PUT("debtors", motion_join_texts(claim->names, NULL, "、")),
+        PUT("amount", money_of_fen(claim->amount)),
+        PUT_IF(claim->amount < d->debt.owed.overdue, "reason", "limited"),
+        PUT("requests", json_incref(claim->requests)),
+        PUT("payments", json_incref(claim->payments)), PUT("paid", money_of_fen(claim->paid)),
         PUT("things", strip_final_punctuation(json_object_get(d->values, "property"))),
-        PUT("attachments", list_attachment_titles(sheet, &copies)),
+        PUT("attachments", list_attachment_titles(claim->sheet_titles, &copies)),
         PUT_IF(end != NULL, "ended_on", end->on));
     TRY(set_judgment_template_fields(d, facts));
+    if (claim->case_facts != NULL && json_object_update(facts, claim->case_facts) != 0)
+        return GZ_MEMORY;
     TRY(motion_add_templated_document(d, "enforcement_request", "forms/motion-enforcement",
                                       json_incref(facts)));
-    TRY(motion_add_document(d, "other", json_incref(sheet)));
+    JSON_EACH(sheet, claim->sheets) TRY(motion_add_document(d, "other", json_incref(sheet)));
     TRY(motion_add_documents(d, copies.documents));
     if (json_array_size(copies.missing_titles) == 0) return GZ_OK;
     DEFER(json_unref) json_t *lacking = motion_join_texts(copies.missing_titles, NULL, "、");
@@ -470,19 +492,35 @@ static void warn_about_title(struct motion_builder *d)
                    "申请书缺少二审法院或二审案号：请在“期限”中登记“二审裁判结果”后重新起草。"));
 }
 
-static enum gz_err write_enforcement_application(struct motion_builder *d)
+enum gz_err enforcement_application_make_claim(struct motion_builder    *d,
+                                               struct enforcement_claim *out)
 {
-    int64_t asked;
-    TRY(calculate_requested_sum(d, &asked));
+    DEFER(json_unref) json_t *sheet = NULL, *arrears = NULL;
+    TRY(calculate_requested_sum(d, &out->amount));
     if (d->debt.operative_part->further_orders[0] != 0)
         motion_add_reviewer_warning(
             d, json_sprintf("文书另有判项，未写入申请书，请核对金额和被申请人：%s",
                             d->debt.operative_part->further_orders));
     warn_about_title(d);
     TRY(warn_of_enforcement_deadline(d));
-    DEFER(json_unref)
-    json_t *debtors = list_respondent_names(d), *names = motion_join_texts(debtors, NULL, "、");
-    const struct money amount = money_of_fen(asked);
+    out->names = list_respondent_names(d);
+    out->respondents = respondents_json(d);
+    out->numbers = list_respondent_numbers(d);
+    show_debt_figures_to_reviewer(d, out->amount);
+    add_payments_to_claim(d, out);
+    if (d->debt.owed.overdue < d->debt.owed.total)
+        TRY(enforcement_requests_for_overdue_instalments(&d->debt, &arrears));
+    out->requests = strip_final_punctuation(arrears != NULL ? arrears : d->debt.orders);
+    TRY(enforcement_sheet_make(d, out->amount, &sheet));
+    out->sheet_titles = json_pack("[s]", ENFORCEMENT_SHEET_TITLE);
+    return json_assign_or_fail_if_null(&out->sheets, json_pack("[O]", sheet));
+}
+
+static enum gz_err write_enforcement_application(struct motion_builder *d)
+{
+    DEFER(enforcement_claim_fini) struct enforcement_claim claim = {0};
+    TRY(enforcement_claim_make(d, &claim));
+    const struct money amount = money_of_fen(claim.amount);
     json_object_set_new(
         d->text, "says",
         json_sprintf("申请%s执行%s",
@@ -490,12 +528,11 @@ static enum gz_err write_enforcement_application(struct motion_builder *d)
                      format_yuan_for_display(amount).text));
     json_object_set_new(d->text, "amount", json_of_money(amount));
     motion_set_filing_field(d, "amount", json_of_money(amount));
-    show_debt_figures_to_reviewer(d, asked);
-    motion_show_figure_to_reviewer(d, "被申请人", NULL, json_incref(names));
+    motion_show_figure_to_reviewer(d, "被申请人", NULL, motion_join_texts(claim.names, NULL, "、"));
     if (json_array_size(json_object_get(d->values, "property")) == 0)
         motion_add_reviewer_warning(
             d, json_string("未填写财产线索：法院未查到财产的，将终结本次执行程序。"));
-    return add_enforcement_documents(d, asked, names);
+    return add_enforcement_documents(d, &claim);
 }
 
 const struct motion_kind_definition enforcement_rules = {"enforcement", "强制执行申请书",

@@ -296,7 +296,7 @@ enum gz_err enforcement_sheet_make(const struct motion_builder *d, int64_t reque
                                    json_t **out)
 {
     DEFER(debt_steps_fini) struct debt_calculation_steps steps = {0};
-    DEFER(wiped_buf_fini) struct buf                     foot = {0};
+    DEFER(wiped_buf_fini) struct buf                     foot = {0}, contract = {0};
     DEFER(json_unref) json_t                            *rows = json_array();
     struct calculation_sheet s = {rows, .days_per_year = d->debt.operative_part->day_base};
     const char              *number = json_member_str(d->file.parties, "case_number");
@@ -308,13 +308,15 @@ enum gz_err enforcement_sheet_make(const struct motion_builder *d, int64_t reque
                                             : add_calculation_step_row(&s, step));
     TRY(add_total_rows(&s, &d->debt, requested_fen));
     TRY(write_sheet_footer(d, &foot));
+    if (d->contract_no != NULL) TRY(buf_add_all(&contract, "合同编号：", d->contract_no, "　"));
+    TRY(buf_add_byte(&contract, 0));
     return json_assign_or_fail_if_null(
         out,
         json_pack("{s:i, s:s, s:o, s:o, s:[ssssss], s:O}", "kind", (int)PAPER_INTEREST, "title",
-                  "执行标的计算表", "head",
+                  ENFORCEMENT_SHEET_TITLE, "head",
                   json_sprintf(
-                      "%s%s%s暂计至：%s", number[0] == 0 ? "" : "案号：", number,
-                      number[0] == 0 ? "" : "　",
+                      "%s%s%s%s暂计至：%s", number[0] == 0 ? "" : "案号：", number,
+                      number[0] == 0 ? "" : "　", (const char *)contract.p,
                       format_date_for_display(stopped_debt_day(&d->debt.calculated, d->day)).text),
                   "foot", json_of_bytes(buf_bytes(&foot)), "columns", "序号", "项目", "起止",
                   "天数", "算式", "金额", "rows", rows));

@@ -3,6 +3,8 @@
 #pragma once
 #include "app/litigation/motion/kinds/motion_builder.h"
 
+#define ENFORCEMENT_SHEET_TITLE "执行标的计算表"
+
 /* Appends a text on the interest rates that apply to the judgment debt, without a full stop.
  * Appends nothing if the debt bears no interest. */
 enum gz_err enforcement_describe_interest_rates(const struct motion_builder *d, struct buf *out);

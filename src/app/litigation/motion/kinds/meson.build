@@ -4,6 +4,7 @@ app_sources += files(
   'defendant_contact_changes.c',
   'court_case_file.c',
   'enforcement_application.c',
+  'enforcement_claim.c',
   'enforcement_attachments.c',
   'enforcement_calculation_sheet.c',
   'further_evidence_motion.c',

@@ -148,17 +148,26 @@ struct money motion_sum_repayments_since(const struct motion_builder *d, const c
 
 /* --- building a motion's text and documents --------------------------------------------------- */
 
+/* Takes ownership of the text, and returns a new string. */
+static json_t *name_contract_before(const struct motion_builder *d, json_t *text)
+{
+    DEFER(json_unref) json_t *own = text;
+    if (d->contract_no == NULL || own == NULL) return json_incref(own);
+    return json_sprintf("合同 %s：%s", d->contract_no, json_string_value(own));
+}
+
 void motion_add_reviewer_warning(struct motion_builder *d, json_t *sentence)
 {
-    json_array_append_new(json_object_get(d->text, "notices"), sentence);
+    json_array_append_new(json_object_get(d->text, "notices"), name_contract_before(d, sentence));
 }
 
 void motion_show_figure_to_reviewer(struct motion_builder *d, const char *name, json_t *old_value,
                                     json_t *new_value)
 {
-    json_array_append_new(
-        json_object_get(d->text, "figures"),
-        json_pack("{s:s, s:o*, s:o}", "name", name, "before", old_value, "after", new_value));
+    json_array_append_new(json_object_get(d->text, "figures"),
+                          json_pack("{s:o, s:o*, s:o}", "name",
+                                    name_contract_before(d, json_string(name)), "before", old_value,
+                                    "after", new_value));
 }
 
 void motion_set_filing_field(struct motion_builder *d, const char *member, json_t *value)

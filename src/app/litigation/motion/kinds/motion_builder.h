@@ -29,10 +29,10 @@ struct motion_builder {
     json_t                           *payments;
     /* Data that one kind of motion gathers for its form, and uses again for its text. */
     json_t                           *kind_data;
-    /* The debt under the judgment, for an application for enforcement only. */
-    struct judgment_debt_summary      debt;
-    struct buf                       *why;
-    bool                              has_invalid_answers;
+    struct judgment_debt_summary      debt; /* for an application for enforcement only */
+    const char *contract_no;                /* named in warnings, if the case has several loans */
+    struct buf *why;
+    bool        has_invalid_answers;
 };
 void motion_builder_fini(struct motion_builder *d); /* Frees its contents. Use with DEFER. */
 

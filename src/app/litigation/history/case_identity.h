@@ -1,0 +1,23 @@
+/* Tells which suits are one case, and keeps the index by which they find one another. */
+#pragma once
+#include "app/litigation/history/loan_history.h"
+#include "store/litigation/case_number_index.h"
+
+/* Keyed hashes, which do not depend on how brackets, spaces and digits were typed. */
+struct case_identity {
+    bool        is_known; /* there is a court, and a valid number */
+    struct hash number, court;
+};
+/* The trial's number counts, and only without one the first enforcement's. */
+enum gz_err case_identity_of_texts(const struct bank *bank, const char *court, const char *trial,
+                                   const char *enforcement, struct case_identity *out);
+enum gz_err case_identity_of_suit(const struct bank *bank, const struct loan_history *h,
+                                  const struct suit_in_history *suit, struct case_identity *out);
+bool case_identity_has_same_court(const struct case_identity *a, const struct case_identity *b);
+/* Sets *out to the loan's suit with this case's number, or NULL, and *own to its identity. */
+enum gz_err case_identity_find_suit(const struct bank *bank, const struct loan_history *h,
+                                    const struct case_number_row *row, struct suit_in_history **out,
+                                    struct case_identity *own);
+/* Makes the index agree with the loan's history. Call this outside a transaction. */
+enum gz_err case_identity_update_index(const struct litigation_context *l, int64_t loan_id,
+                                       const struct loan_history *h);

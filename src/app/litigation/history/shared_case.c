@@ -1,0 +1,304 @@
+#include "app/litigation/history/shared_case.h"
+
+#include <stdlib.h>
+
+#include "app/litigation/history/case_identity.h"
+#include "app/litigation/history/enforcement_measure.h"
+#include "app/litigation/history/liable_parties_and_collateral.h"
+#include "app/litigation/history/money_received_for_suit.h"
+#include "app/litigation/history/shared_case_money.h"
+#include "app/litigation/history/stopped_debt.h"
+#include "app/litigation/history/suit_progress.h"
+#include "app/record/entered_source.h"
+
+#define ON_ENFORCEMENT_COURSE (ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED))
+
+void shared_case_release(struct shared_cases **cases)
+{
+    if (*cases != NULL && --(*cases)->holders == 0) {
+        POOL_EACH(c, **cases)
+            POOL_EACH(loan, c->loans) loan_history_free(&loan->alone);
+        pool_fini(&(*cases)->pool);
+        free(*cases);
+    }
+    *cases = NULL;
+}
+
+static struct case_loan *find_case_loan(const struct shared_case *c, const char *reference)
+{
+    POOL_EACH(loan, c->loans)
+        if (strcmp(loan->reference, reference) == 0) return loan;
+    return NULL;
+}
+
+const struct shared_case *shared_case_of_suit(const struct loan_history *h, const char *reference)
+{
+    if (h->shared_cases == NULL) return NULL;
+    POOL_EACH(c, *h->shared_cases)
+        if ((c->loans.n > 1 || c->lacks_a_loan) && find_case_loan(c, reference) != NULL) return c;
+    return NULL;
+}
+
+const char *shared_case_author(const struct loan_history *h, const char *reference,
+                               const char *record)
+{
+    const struct shared_case *c = shared_case_of_suit(h, reference);
+    if (c == NULL) return NULL;
+    POOL_EACH(typed, c->typed_records)
+        if (strcmp(typed->record, record) == 0) return typed->author;
+    return NULL;
+}
+
+/* --- the steps of the enforcement ------------------------------------------------------------- */
+
+/* Returns the day of the application whose enforcement was running before the step, or 0. */
+static int32_t running_application_day(const struct loan_history *h, const char *suit,
+                                       const struct loan_event *step)
+{
+    const struct loan_event *last = NULL;
+    POOL_EACH(e, h->events)
+        if (e != step && loan_event_kind_is_in(e, ON_ENFORCEMENT_COURSE) &&
+            bytes_equal_c_string(e->suit, suit) &&
+            loan_event_days_since_1970(e) <= loan_event_days_since_1970(step) &&
+            loan_event_days_since_1970(e) >= loan_event_days_since_1970(last))
+            last = e;
+    return loan_event_kind_is_in(last, ON(ENFORCEMENT)) ? loan_event_days_since_1970(last) : 0;
+}
+
+static bool is_step_of_whole_case(const struct loan_event *e)
+{
+    if (e->kind == EVENT_MEASURE)
+        return e->choice == MEASURE_STAY || e->choice == MEASURE_AGREEMENT;
+    return e->kind == EVENT_ENFORCEMENT_NUMBERED || loan_event_kind_is_in(e, ON_ENFORCEMENT_COURSE);
+}
+
+static int64_t time_of_entry_ms(const struct loan_facts *f, const struct loan_event *e)
+{
+    for (size_t i = 0; e->record != NULL && i < f->rows.records_n; i++)
+        if (bytes_equal_c_string(f->rows.records[i].id, e->record))
+            return f->rows.records[i].received_ms;
+    return 0;
+}
+
+static void collect_steps(struct shared_case *c, const struct case_loan *loan,
+                          const struct loan_facts *f, const struct loan_event_list *events,
+                          struct memory_pool *pool)
+{
+    POOL_EACH(e, *events) {
+        if (!is_step_of_whole_case(e) || !bytes_equal_c_string(e->suit, loan->reference)) continue;
+        const struct case_step step = {*e,
+                                       loan->reference,
+                                       loan->contract_no,
+                                       time_of_entry_ms(f, e),
+                                       loan->since_ms,
+                                       running_application_day(loan->alone, loan->reference, e)};
+        POOL_APPEND(pool, c->steps, &step);
+    }
+}
+
+static int compare_steps(const void *a, const void *b)
+{
+    const struct case_step *x = a, *y = b;
+    const int32_t           days =
+        loan_event_days_since_1970(&x->event) - loan_event_days_since_1970(&y->event);
+    return days != 0 ? days : (x->entered_ms > y->entered_ms) - (x->entered_ms < y->entered_ms);
+}
+
+static bool has_own_step(const struct loan_event_list *events, const char *suit,
+                         const struct loan_event *step)
+{
+    POOL_EACH(e, *events)
+        if (e->kind == step->kind && bytes_equal_c_string(e->suit, suit) &&
+            (e->kind != EVENT_MEASURE || e->choice == step->choice) &&
+            loan_event_days_since_1970(e) == loan_event_days_since_1970(step))
+            return true;
+    return false;
+}
+
+/* A step from before the loans were one case may have been about one loan alone, and the other's
+ * period for enforcement must then run on. Nor does an application cover what was not yet due. */
+static bool does_step_cover_loan(const struct case_step *step, const struct case_loan *loan,
+                                 const struct loan_history *h)
+{
+    const struct loan_event *e = &step->event;
+    const int32_t            running = running_application_day(h, loan->reference, e);
+    if (strcmp(step->reference, loan->reference) == 0 || loan->suit->judgment_json == NULL)
+        return false;
+    if (step->entered_ms <= step->since_ms || step->entered_ms <= loan->since_ms) return false;
+    if (has_own_step(&h->events, loan->reference, e) ||
+        has_own_step(&h->enforcement_steps, loan->reference, e))
+        return false;
+    if (e->kind == EVENT_ENFORCEMENT)
+        return running == 0 && days_since_1970_or_zero(loan->pay_by) < date_to_days(e->on);
+    if (e->kind == EVENT_MEASURE) return true;
+    return running != 0 && (step->applied_on == 0 || step->applied_on == running);
+}
+
+/* The terms of a stay or an agreement are entered for each loan, so the others wait for theirs. */
+static void stop_for_measure(const struct case_step *step, struct suit_in_history *suit,
+                             struct loan_history *h)
+{
+    DEFER(buf_fini) struct buf detail = {0};
+    h->pool.has_failed |= buf_add_all(&detail, "同案合同 ", step->contract_no, " 已登记",
+                                      enforcement_measure_label(&step->event),
+                                      "：也涉及本笔贷款的，请按同一日期登记。") != GZ_OK;
+    debt_stop_add(h, suit,
+                  (struct debt_stop){STOP_MARKED, step->event.on, step->event.record,
+                                     .detail = pool_copy_string(&h->pool, buf_bytes(&detail))});
+}
+
+static void add_steps(const struct shared_case *c, const struct case_loan *loan,
+                      struct suit_in_history *suit, struct loan_history *h)
+{
+    POOL_EACH(step, c->steps) {
+        struct loan_event e = step->event;
+        if (!does_step_cover_loan(step, loan, h)) continue;
+        e.suit = bytes_str(loan->reference);
+        if (e.kind == EVENT_MEASURE) stop_for_measure(step, suit, h);
+        else if (e.kind == EVENT_ENFORCEMENT_NUMBERED)
+            loan_event_list_add(&h->enforcement_steps, e);
+        else loan_event_list_add(&h->events, e);
+    }
+}
+
+/* --- reading a case --------------------------------------------------------------------------- */
+
+struct case_reading {
+    const struct litigation_context *l;
+    struct date                      day;
+    struct case_identity             identity;
+    struct shared_case              *into;
+    struct memory_pool              *pool;
+};
+
+/* A guarantor whom the decision has freed secures nothing. */
+static enum gz_err count_securities(const struct litigation_context *l, const struct loan_facts *f,
+                                    struct case_loan *loan)
+{
+    DEFER(loan_obligations_fini) struct loan_obligations o = {0};
+    if (loan->suit->part == NULL) return GZ_OK;
+    TRY(liable_parties_read(l, f, NULL, &o));
+    POOL_EACH(s, o.securities)
+        loan->securities += s->state != SECURITY_REPLACED && s->state != SECURITY_MISTAKEN;
+    POOL_EACH(p, loan->suit->part->liable)
+        loan->securities += p->liability == LIABLE_JOINT || p->liability == LIABLE_GENERAL;
+    return GZ_OK;
+}
+
+static void collect_typed_records(struct case_reading *x, const struct loan_facts *f)
+{
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        const struct voucher_record *r = &f->rows.records[i];
+        if (!bytes_equal_c_string(r->source, ENTERED_SOURCE)) continue;
+        const struct typed_record typed = {
+            pool_copy_string(x->pool, r->id),
+            pool_copy_string(x->pool, voucher_recorded(r, BYTES_LIT("collected_by")))};
+        POOL_APPEND(x->pool, x->into->typed_records, &typed);
+    }
+}
+
+static enum gz_err add_loan_to_case(struct case_reading *x, const struct case_number_row *row)
+{
+    DEFER(loan_facts_fini) struct loan_facts      f = {0};
+    DEFER(loan_history_free) struct loan_history *h = NULL;
+    struct case_loan     loan = {.id = row->loan_id, .since_ms = row->since_ms};
+    struct case_identity own;
+    struct loan_debt     debt;
+    TRY(loan_history_read_records(x->l, row->loan_id, &f));
+    TRY(loan_history_build_alone(x->l, &f, x->day, &h));
+    TRY(case_identity_find_suit(x->l->bank, h, row, &loan.suit, &own));
+    if (loan.suit == NULL || !case_identity_has_same_court(&own, &x->identity)) return GZ_OK;
+    loan.reference = loan.suit->reference;
+    loan.contract_no = h->contract_no;
+    loan.alone = h;
+    TRY(count_securities(x->l, &f, &loan));
+    if (stopped_debt_ignoring_stops(h, loan.reference, x->day, &debt) == GZ_OK)
+        loan.pay_by = debt.pay_by;
+    POOL_APPEND(x->pool, x->into->loans, &loan);
+    TRY(pool_check_for_failed_allocation(x->pool));
+    h = NULL;
+    collect_typed_records(x, &f);
+    collect_steps(x->into, &loan, &f, &loan.alone->events, x->pool);
+    collect_steps(x->into, &loan, &f, &loan.alone->enforcement_steps, x->pool);
+    return GZ_OK;
+}
+
+/* The missing loan may have held the case's money, or taken a share of it. */
+static void stop_for_missing_loan(struct case_loan *loan, struct memory_pool *pool)
+{
+    const struct debt_stop stop = {
+        STOP_CASE_SHARE, suit_last_event_of_kinds(loan->alone, loan->reference, ON(FILED))->on,
+        "missing", .detail = "同一案号下有贷款已销毁或无法读取，请核对本笔贷款的余额。"};
+    POOL_APPEND(pool, loan->stops, &stop);
+}
+
+static enum gz_err read_case(struct case_reading *x, const struct case_number_rows *rows)
+{
+    struct shared_case *c = x->into;
+    POOL_EACH(row, *rows) {
+        const enum gz_err e = row->is_entered ? add_loan_to_case(x, row) : GZ_OK;
+        if (e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
+        c->lacks_a_loan |= e != GZ_OK;
+    }
+    if (c->steps.n > 0) qsort(c->steps.all, c->steps.n, sizeof *c->steps.all, compare_steps);
+    POOL_EACH(loan, c->loans) {
+        add_steps(c, loan, loan->suit, loan->alone);
+        if (c->lacks_a_loan) stop_for_missing_loan(loan, x->pool);
+    }
+    return shared_case_money_divide(c, x->pool);
+}
+
+static bool has_other_entered_loan(const struct case_number_rows *rows, int64_t loan_id)
+{
+    POOL_EACH(row, *rows)
+        if (row->is_entered && row->loan_id != loan_id) return true;
+    return false;
+}
+
+enum gz_err shared_case_read_all(const struct litigation_context *l, int64_t loan_id,
+                                 const struct loan_history *alone, struct shared_cases **out)
+{
+    POOL_EACH(suit, alone->suits) {
+        DEFER(case_number_rows_fini) struct case_number_rows rows = {0};
+        struct case_reading                                  x = {l, .day = alone->day};
+        if (suit->is_entered) TRY(case_identity_of_suit(l->bank, alone, suit, &x.identity));
+        if (x.identity.is_known) TRY(case_number_index_find(l->db, x.identity.number, &rows));
+        if (!has_other_entered_loan(&rows, loan_id)) continue;
+        if (*out == NULL) *out = calloc(1, sizeof **out);
+        if (*out == NULL) return GZ_MEMORY;
+        (*out)->holders = 1;
+        x.pool = &(*out)->pool;
+        POOL_APPEND(x.pool, **out, &(struct shared_case){0});
+        TRY(pool_check_for_failed_allocation(x.pool));
+        x.into = &(*out)->all[(*out)->n - 1];
+        TRY(read_case(&x, &rows));
+    }
+    return GZ_OK;
+}
+
+/* --- building a history with its cases -------------------------------------------------------- */
+
+void shared_case_add_to_history(struct shared_cases *cases, struct loan_history *h)
+{
+    if (cases == NULL) return;
+    cases->holders++;
+    h->shared_cases = cases;
+    POOL_EACH(suit, h->suits) {
+        const struct shared_case *c = shared_case_of_suit(h, suit->reference);
+        if (c == NULL) continue;
+        const struct case_loan *loan = find_case_loan(c, suit->reference);
+        suit->is_further_loan = loan != c->loans.all;
+        add_steps(c, loan, suit, h);
+    }
+}
+
+void shared_case_set_payments(struct loan_history *h, struct suit_in_history *suit)
+{
+    const struct shared_case *c = shared_case_of_suit(h, suit->reference);
+    if (c == NULL) return;
+    const struct case_loan *loan = find_case_loan(c, suit->reference);
+    suit->received_payments = (struct received_payment_list){0};
+    POOL_EACH(m, loan->payments)
+        received_payment_list_insert(&suit->received_payments, *m, &h->pool);
+    POOL_EACH(stop, loan->stops) debt_stop_add(h, suit, *stop);
+}

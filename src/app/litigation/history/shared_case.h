@@ -1,0 +1,66 @@
+/* A case with several loans: entered or imported suits that have one court and one case number.
+ * Each loan keeps its own suit, parties and records. Its history is built once alone, and again
+ * with what the case's other loans add: its shares of the money (shared_case_money.h), and the
+ * steps of the enforcement. */
+#pragma once
+#include "app/litigation/history/loan_history.h"
+
+struct case_loan {
+    const char                  *reference, *contract_no;
+    int64_t                      id, since_ms; /* since_ms: when the loan joined the case */
+    size_t                       securities;
+    /* The history built alone, which the division uses as its worksheet. Show nothing from it. */
+    struct loan_history         *alone;
+    struct suit_in_history      *suit;
+    struct date                  pay_by;
+    struct received_payment_list payments; /* its shares */
+    struct debt_stops            stops;    /* what the other loans leave in doubt */
+};
+/* A step of the enforcement that staff have entered for one of the loans. */
+struct case_step {
+    struct loan_event event;
+    const char       *reference, *contract_no;
+    int64_t           entered_ms, since_ms;
+    int32_t           applied_on; /* that loan's own application that was running, or 0 */
+};
+struct shared_case {
+    struct {
+        struct case_loan *all; /* in the order in which the bank recorded the loans */
+        size_t            n;
+    } loans;
+    struct {
+        struct case_step *all; /* sorted by day */
+        size_t            n;
+    } steps;
+    struct {
+        struct typed_record {
+            const char *record, *author;
+        } * all;
+        size_t n;
+    } typed_records;
+    bool lacks_a_loan; /* one that has its number is destroyed or unreadable */
+};
+/* The cases of one loan's suits. The histories that were built with them hold them together. */
+struct shared_cases {
+    struct shared_case *all;
+    size_t              n, holders;
+    struct memory_pool  pool;
+};
+void shared_case_release(struct shared_cases **cases); /* Use with DEFER. */
+
+/* Builds a history as if its suits had no other loans. loan_history.c implements this. */
+enum gz_err loan_history_build_alone(const struct litigation_context *l, const struct loan_facts *f,
+                                     struct date today, struct loan_history **out);
+/* Finds the cases of a loan whose history was built alone. *out stays NULL if it shares none. */
+enum gz_err shared_case_read_all(const struct litigation_context *l, int64_t loan_id,
+                                 const struct loan_history *alone, struct shared_cases **out);
+/* Two steps of building a history. The first follows the loan's own entries, and `cases` may be
+ * NULL. The second replaces the money that the suit has received with its shares. */
+void        shared_case_add_to_history(struct shared_cases *cases, struct loan_history *h);
+void        shared_case_set_payments(struct loan_history *h, struct suit_in_history *suit);
+
+/* Returns the case of which the suit is a part, or NULL. A cached history knows none. */
+const struct shared_case *shared_case_of_suit(const struct loan_history *h, const char *reference);
+/* Returns the account that typed this record on any loan of the suit's case, or NULL. */
+const char               *shared_case_author(const struct loan_history *h, const char *reference,
+                                             const char *record);

@@ -1,0 +1,246 @@
+#include "app/litigation/motion/kinds/enforcement_claim.h"
+
+#include "app/litigation/history/confirmed_balance.h"
+#include "app/litigation/history/shared_case.h"
+#include "app/litigation/motion/kinds/enforcement_calculation_sheet.h"
+#include "app/litigation/motion/motion_state_transition.h"
+#include "base/refusal.h"
+#include "base/wiped_buf.h"
+#include "host/json_object_builder.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+
+void enforcement_claim_fini(struct enforcement_claim *c)
+{
+    json_t *owned[] = {c->respondents, c->names,  c->numbers,      c->requests,
+                       c->payments,    c->sheets, c->sheet_titles, c->case_facts};
+    for (size_t i = 0; i < COUNT_OF(owned); i++) json_decref(owned[i]);
+}
+
+/* --- reading another loan of the case --------------------------------------------------------- */
+
+struct other_loan {
+    struct suit                 row;
+    struct motion_loan_snapshot snapshot;
+    struct motion_builder       builder;
+    struct buf                  why; /* it is left out, unless this is empty */
+};
+
+static void other_loan_fini(struct other_loan *o)
+{
+    motion_builder_fini(&o->builder);
+    motion_loan_snapshot_fini(&o->snapshot);
+    suit_fini(&o->row);
+    buf_fini(&o->why);
+}
+
+static bool has_living_debtor(const struct judgment_debt_summary *debt)
+{
+    POOL_EACH(one, debt->liable)
+        if (one->judged.liability != LIABLE_NONE && one->ceased_on.year == 0) return true;
+    return false;
+}
+
+/* The application counts for all of the case's loans once it is filed. A loan that only lacks some
+ * data must therefore not be left out. */
+static bool may_be_left_out(const struct motion_builder *d)
+{
+    const struct judgment_debt_summary *debt = &d->debt;
+    const struct loan_event            *last =
+        motion_latest_suit_event(d, ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED));
+    if (debt->is_paid || debt->calculated.is_enforced_with_shortfall || debt->calculated.is_sold)
+        return true;
+    if (loan_event_kind_is_in(last, ON(ENFORCEMENT))) return true;
+    if (debt->operative_part == NULL || !debt->calculated.is_in_force) return false;
+    return days_since_1970_or_zero(d->context->today) <
+               days_since_1970_or_zero(debt->enforce_from) ||
+           json_array_size(debt->orders) == 0 || !has_living_debtor(debt);
+}
+
+static enum gz_err read_other_loan(const struct motion_builder *d, const struct case_loan *loan,
+                                   struct other_loan *o)
+{
+    TRY(suit_get(d->context->l->db, bytes_str(loan->reference), &o->row));
+    TRY(motion_read_loan_snapshot(
+        &(struct motion_action_context){.l = d->context->l, .suit = &o->row}, &o->snapshot));
+    o->builder = (struct motion_builder){&o->snapshot.suit, d->day, .dependencies = json_object(),
+                                         .text = json_incref(d->text), .why = &o->why};
+    TRY(court_case_file_of_suit(o->builder.context, &o->builder.file));
+    const enum gz_err e = enforcement_application_read_debt(&o->builder);
+    if (e != GZ_CONFLICT) return e;
+    TRY(buf_add_byte(&o->why, 0));
+    if (may_be_left_out(&o->builder)) return GZ_OK;
+    return refuse_all(d->why, GZ_CONFLICT, "申请书须包括同案合同 ", loan->contract_no,
+                      "，请先在其页面处理。", (const char *)o->why.p);
+}
+
+static bool is_own_loan(const struct motion_builder *d, const struct case_loan *loan)
+{
+    return strcmp(loan->reference, d->context->suit->reference) == 0;
+}
+
+static const struct shared_case *case_of_motion(const struct motion_builder *d)
+{
+    const struct shared_case *c =
+        shared_case_of_suit(d->context->history, d->context->suit->reference);
+    return c != NULL && c->loans.n > 1 ? c : NULL;
+}
+
+static json_t *watched_facts_of(const struct other_loan *o)
+{
+    const struct suit_in_history *suit = o->builder.debt.suit;
+    if (o->why.n > 0) return json_null();
+    return json_pack("[O, i, s]", o->builder.dependencies, (int)suit->judged.stops.n,
+                     suit->judged.balance == NULL ? "" : suit->judged.balance->entry->record);
+}
+
+enum gz_err enforcement_claim_check_other_loans(struct motion_builder *d, int64_t *overdue,
+                                                bool *is_provisional)
+{
+    const struct shared_case *c = case_of_motion(d);
+    if (c == NULL) return GZ_OK;
+    DEFER(json_unref) json_t *watched = json_array();
+    POOL_EACH(loan, c->loans) {
+        DEFER(other_loan_fini) struct other_loan o = {0};
+        if (is_own_loan(d, loan)) continue;
+        TRY(read_other_loan(d, loan, &o));
+        TRY(json_append(watched, watched_facts_of(&o)));
+        if (o.why.n > 0) continue;
+        *overdue += o.builder.debt.owed.overdue;
+        *is_provisional |= o.builder.debt.calculated.stop != NULL;
+    }
+    motion_watch_fact_for_changes(d, "同案的其他贷款", json_incref(watched));
+    return GZ_OK;
+}
+
+/* --- joining the loans' claims ---------------------------------------------------------------- */
+
+struct joined_claims {
+    struct enforcement_claim *whole;
+    struct buf                contracts, reserved, rates;
+    struct date               pay_by;
+    bool                      has_one_pay_by;
+};
+
+static void joined_claims_fini(struct joined_claims *x)
+{
+    wiped_buf_fini(&x->contracts);
+    wiped_buf_fini(&x->reserved);
+    wiped_buf_fini(&x->rates);
+}
+
+/* Each loan's requests stay together, so that a guarantor answers only for his own loan. */
+static enum gz_err add_requests_of_loan(struct joined_claims *x, const struct motion_builder *d,
+                                        const struct enforcement_claim *own)
+{
+    DEFER(json_unref) json_t        *sentences = motion_join_texts(own->requests, NULL, "；");
+    DEFER(wiped_buf_fini) struct buf rates = {0};
+    const char                      *contract = d->context->history->contract_no;
+    if (sentences == NULL) return GZ_MEMORY;
+    TRY(json_append(
+        x->whole->requests,
+        json_sprintf("合同%s项下，暂计至%s为%s%s：%s", contract,
+                     format_date_for_display(stopped_debt_day(&d->debt.calculated, d->day)).text,
+                     format_yuan_for_display(money_of_fen(own->amount)).text,
+                     own->amount < d->debt.owed.overdue ? "（以被申请人的责任限额为限）" : "",
+                     json_string_value(sentences))));
+    TRY(enforcement_describe_interest_rates(d, &rates));
+    if (rates.n == 0) return GZ_OK;
+    TRY(buf_add_all(&x->rates, x->rates.n > 0 ? "。" : "", "合同", contract, "项下，"));
+    return buf_add(&x->rates, buf_bytes(&rates));
+}
+
+/* One loan may know a person's identity number, and another only his name. */
+static bool are_same_person(const struct enforcement_claim *a, size_t i,
+                            const struct enforcement_claim *b, size_t k)
+{
+    const json_t *one = json_array_get(a->numbers, i), *other = json_array_get(b->numbers, k);
+    if (json_string_length(one) > 0 && json_string_length(other) > 0) return json_equal(one, other);
+    return json_equal(json_array_get(a->names, i), json_array_get(b->names, k));
+}
+
+static enum gz_err add_respondent(struct enforcement_claim       *whole,
+                                  const struct enforcement_claim *own, size_t i)
+{
+    json_t *respondent = json_array_get(own->respondents, i);
+    for (size_t k = 0; k < json_array_size(whole->respondents); k++)
+        if (are_same_person(own, i, whole, k))
+            return json_object_update_missing(json_array_get(whole->respondents, k), respondent) ==
+                           0
+                       ? GZ_OK
+                       : GZ_MEMORY;
+    TRY(json_append(whole->names, json_incref(json_array_get(own->names, i))));
+    TRY(json_append(whole->numbers, json_incref(json_array_get(own->numbers, i))));
+    return json_append(whole->respondents, json_incref(respondent));
+}
+
+static enum gz_err add_claim_of_loan(struct joined_claims *x, struct motion_builder *d)
+{
+    DEFER(enforcement_claim_fini) struct enforcement_claim own = {0};
+    struct enforcement_claim                              *whole = x->whole;
+    const char       *contract = d->contract_no = d->context->history->contract_no;
+    const enum gz_err e = enforcement_application_make_claim(d, &own);
+    d->contract_no = NULL;
+    TRY(e);
+    whole->amount += own.amount;
+    whole->paid += own.paid;
+    x->has_one_pay_by &=
+        d->debt.operative_part->instalments.n == 0 &&
+        days_since_1970_or_zero(d->debt.calculated.pay_by) == days_since_1970_or_zero(x->pay_by);
+    TRY(buf_add_all(&x->contracts, x->contracts.n > 0 ? "、" : "", contract));
+    TRY(add_requests_of_loan(x, d, &own));
+    for (size_t i = 0; i < json_array_size(own.respondents); i++)
+        TRY(add_respondent(whole, &own, i));
+    JSON_EACH(line, own.payments)
+        TRY(json_append(whole->payments,
+                        json_sprintf("合同%s项下%s", contract, json_string_value(line))));
+    JSON_EACH(title, own.sheet_titles)
+        TRY(json_append(whole->sheet_titles,
+                        json_sprintf("%s（合同%s）", json_string_value(title), contract)));
+    return json_array_extend(whole->sheets, own.sheets) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err add_other_loan(struct joined_claims *x, struct motion_builder *d,
+                                  const struct case_loan *loan)
+{
+    DEFER(other_loan_fini) struct other_loan o = {0};
+    TRY(read_other_loan(d, loan, &o));
+    const struct debt_stop *stop = o.builder.debt.calculated.stop;
+    if (o.why.n == 0 && stop != NULL)
+        motion_add_reviewer_warning(
+            d, json_sprintf("合同 %s：欠款待核定（%s），申请书按暂计金额起草。", loan->contract_no,
+                            debt_stop_wordings[stop->cause].label));
+    if (o.why.n == 0) return add_claim_of_loan(x, &o.builder);
+    if (o.builder.debt.is_paid) return GZ_OK;
+    motion_add_reviewer_warning(d, json_sprintf("同案合同 %s 未列入本申请。%s。", loan->contract_no,
+                                                (const char *)o.why.p));
+    return buf_add_all(&x->reserved, x->reserved.n > 0 ? "、" : "", loan->contract_no);
+}
+
+enum gz_err enforcement_claim_make(struct motion_builder *d, struct enforcement_claim *out)
+{
+    const struct shared_case *c = case_of_motion(d);
+    if (c == NULL) return enforcement_application_make_claim(d, out);
+    *out = (struct enforcement_claim){.respondents = json_array(),
+                                      .names = json_array(),
+                                      .numbers = json_array(),
+                                      .requests = json_array(),
+                                      .payments = json_array(),
+                                      .sheets = json_array(),
+                                      .sheet_titles = json_array()};
+    DEFER(joined_claims_fini)
+    struct joined_claims x = {out, .pay_by = d->debt.calculated.pay_by, .has_one_pay_by = true};
+    POOL_EACH(loan, c->loans)
+        TRY(is_own_loan(d, loan) ? add_claim_of_loan(&x, d) : add_other_loan(&x, d, loan));
+    motion_show_figure_to_reviewer(
+        d, "本案申请执行的总额", NULL,
+        json_string(format_yuan_for_display(money_of_fen(out->amount)).text));
+    /* The sheets show what the decision fixes for each loan. */
+    return json_assign_or_fail_if_null(
+        &out->case_facts,
+        JSON_OBJECT_OF(PUT("contracts", buf_bytes(&x.contracts)),
+                       PUT("reserved", buf_bytes(&x.reserved)), PUT("rates", buf_bytes(&x.rates)),
+                       PUT("awarded", ""), PUT("calculated", ""), PUT("reason", ""),
+                       PUT("counted_until", ""), PUT("stopped_on", ""),
+                       PUT("instalments", json_array()), PUT_IF(!x.has_one_pay_by, "pay_by", "")));
+}

@@ -1,0 +1,222 @@
+#!/usr/bin/python3
+"""Imported rows with one court and case number are one case: its money is divided among its loans,
+and one application covers them. All people are invented."""
+from datetime import date, datetime, time
+from decimal import Decimal
+from urllib.parse import quote, unquote
+
+from support.consortium import Checks, Consortium
+from support.court.judgment_files import prefilled_values
+from support.loans.scripted_loan import ScriptedLoan
+from support.suits.lived_suit import InstalmentLoan, Life
+from support.suits.motions import motion_api_path
+from support.suits.settlements import pdf_text
+from support.waiting import is_listening, until
+from support.year.simulation import set_simulated_date
+
+from loan_life import pay
+from old_cases import as_csv
+
+check = Checks()
+TODAY = date(2026, 3, 25)
+ENDED = {"申请执行日": "2022.9.1", "执行结果": "终本", "执行结束日": "2023.2.1"}
+NO_INTEREST = {"年利率": "0", "此后的加倍利息": "不计"}
+
+
+def row(contract, number, principal, **cells):
+    return {"合同编号": contract, "借款人": "石青禾", "保证人": "", "保证方式": "",
+            "经办支行": "青棠支行", "经办人": "officer", "法院": "云汀市青棠区人民法院",
+            "案号": f"(2022)鲁9902民初{number}号", "起诉日": "2022.3.1", "裁判日": "2022.6.1",
+            "生效日": "2022.6.20", "履行期限届满日": "2022.6.30", **dict.fromkeys(ENDED, ""),
+            "余额基准日": "2026.2.18", "本金": principal, "利息": "", "加倍利息": "",
+            "年利率": "7.2", "复利年利率": "0", "此后的加倍利息": "照计"} | cells
+
+
+def submit(life, rows, act):
+    sheet = as_csv([list(rows[0]), *(list(one.values()) for one in rows)])
+    answer = life.officer.ask("case-imports", {"act": act}, "sheet/1", ("sheet", sheet))
+    assert not answer["faults"], answer
+    return answer
+
+
+def import_rows(life, *rows):
+    kept = submit(life, rows, "submit")
+    life.reviewer.ask("case-imports", {"act": "approve", "id": str(kept["id"])})
+    until(lambda: life.officer.ask("case-imports")["imports"][0]["state"] == "done")
+    life.chain.wait_for_jobs()
+    return [quote(f"台账{kept['id']}-{one['line']:04d}") for one in kept["cases"]]
+
+
+def stage(life, suit, key):
+    stages = life.officer.ask(f"suits/{suit}/judged")["stages"]
+    return next((one for one in stages if one["key"] == key), {})
+
+
+def owed(life, *suits):
+    return [life.debt(suit)["owed"]["total"] for suit in suits]
+
+
+def transfer(life, suit, amount, **fields):
+    body = {"act": "transfer", "on": str(TODAY), "amount": amount, "way": "法院执行款", **fields}
+    return life.officer.send(f"suits/{suit}/judged", body)
+
+
+def cash(life):
+    life.chain.wait_for_jobs()
+    total = life.reviewer.ask("reports/recoveries?from=2026-03-01")["total"]
+    return Decimal(total.get("all_cash") or 0)
+
+
+def listed_debts(life, *suits):
+    life.chain.wait_for_jobs()
+    rows = {one["suit"]["reference"]: one for one in life.officer.ask("enforcement")["rows"]}
+    return [rows[unquote(suit)]["enforcement"]["owed"]["total"] for suit in suits]
+
+
+def forget_index(life):
+    """Leaves the database as a release did that kept each row as a suit of its own."""
+    life.chain.kill("bank")
+    life.chain.databases["bank"].sql("DELETE FROM case_number")
+    life.chain.databases["bank"].sql("UPDATE look_feed SET settings = 0")
+    life.chain.start("bank")
+    until(lambda: is_listening(life.world.port))
+    for one in (life.officer, life.reviewer):
+        one.sign_in()
+    life.chain.wait_for_jobs()
+
+
+def check_example(life):
+    rows = row("A-1", 1, "40000", **ENDED), row("A-2", 1, "300000", 利息="25000",
+                                                加倍利息="85000", **ENDED)
+    notes = [one.get("same_number", "") for one in submit(life, rows, "preview")["cases"]]
+    check("the preview names the earlier row", not notes[0] and "第 2 行" in notes[1], notes)
+    suits = small, large = import_rows(life, *rows)
+    note, = submit(life, [row("A-3", 1, "1", 案号="（2022）鲁9902民初01号")], "preview")["cases"]
+    check("and a stored case", unquote(small) in note.get("same_number", ""), note)
+    check("the two debts", owed(life, *suits) == ["40525.00", "413937.50"], owed(life, *suits))
+    before = cash(life)
+    record = transfer(life, small, "150000")[1]["record"]
+    check("the same money is not entered twice", transfer(life, large, "150000")[0] == 409)
+    for step in (lambda _: None, forget_index):
+        step(life)
+        for suit in suits:
+            page = life.officer.ask(f"suits/{suit}/judged")
+            check("the case owes the rest, and nothing is an excess", "应予退还" not in str(page)
+                  and "304,462.50" in stage(life, suit, "loans").get("state", ""), page)
+        check("the list agrees", listed_debts(life, *suits) == owed(life, *suits))
+        check("the cash counts once", cash(life) == before + 150000, cash(life))
+    check("equal debts share in proportion, without the delay interest",
+          owed(life, *suits) == ["24078.82", "280383.68"], owed(life, *suits))
+    suing, recovering = (life.reviewer.ask(f"{route}?from=2022-01-01&to=2022-12-31")["total"]
+                         for route in ("reports", "reports/recoveries"))
+    check("the reports count one case", suing["suits"] == recovering["filed"] == 1)
+    life.officer.ask(f"suits/{small}/judged",
+                     {"act": "take_back", "record": record, "reason": "登记有误"})
+    check("revoking it restores both", listed_debts(life, *suits) == ["40525.00", "413937.50"])
+
+
+def has_period(life, suit):
+    rows = life.officer.ask(f"suits/{suit}/days")["rows"]
+    return any(one["code"] == "enforce" and one["state"] == "running" for one in rows)
+
+
+def check_application(life, secured, plain):
+    route = f"suits/{plain}/motions"
+    offer = next(one for one in life.officer.ask(route)["offers"] if one["kind"] == "enforcement")
+    motion = life.officer.ask(route, {**prefilled_values(offer["act"]), "act": "draft",
+                                      "kind": "enforcement"})["motion"]
+    text, *sheets = ("".join(pdf_text(life.officer.ask(
+        f"{quote(motion_api_path(motion))}/papers/{n}")).split()) for n in (1, 2, 3))
+    check("the draft is current", "同案的其他贷款" not in str(
+        life.officer.ask(quote(motion_api_path(motion)))))
+    first, second = text.split("请求事项")[1].split("计息标准")[0].split("合同B-2项下")[:2]
+    check("one application asks for both loans", "合计65,000.00元" in text
+          and text.count("被申请人：石青禾") == 1
+          and "B-1" in sheets[0] and "B-2" in sheets[1], text)
+    check("the guarantor answers for his loan alone",
+          "连知远对上述债务" in first and "连知远对" not in second, text)
+    transfer(life, secured, "1", party="连知远")
+    late = life.officer.send(quote(motion_api_path(motion)), {"act": "submit", "version": 1})
+    check("money for the other loan outdates the draft", "同案的其他贷款" in str(late), late)
+    check("both have the period", has_period(life, secured) and has_period(life, plain))
+    entry = {"act": "enter", "on": str(TODAY), "reason": "法院通知"}
+    life.officer.ask(f"suits/{plain}/days",
+                     entry | {"event": "enforcement", "suit": unquote(plain)}, "proof/1")
+    check("the filed application counts for both", not has_period(life, secured)
+          and "已申请执行" in str(life.officer.ask(f"suits/{secured}/motions")))
+    life.officer.ask(f"suits/{secured}/days", entry | {
+        "event": "enforcement_ended", "how": "没有财产而终结", "suit": unquote(secured)}, "proof/1")
+    check("as does its end", "终结本次执行" in str(stage(life, plain, "enforcement")),
+          stage(life, plain, "enforcement"))
+
+
+def check_guarantor(life):
+    recent = {"裁判日": "2025.6.1", "生效日": "2025.6.20", "履行期限届满日": "2025.6.30"}
+    *suits, apart = import_rows(
+        life, row("B-1", 2, "50000", 保证人="连知远", 保证方式="连带", **NO_INTEREST, **recent),
+        row("B-2", 2, "50000", **NO_INTEREST, **recent),
+        row("B-3", 2, "50000", 法院="澜屿县人民法院", **NO_INTEREST))
+    for amount, fields, left in (("20000", {}, ["50000.00", "30000.00"]),
+                                 ("10000", {"party": "连知远"}, ["40000.00", "30000.00"]),
+                                 ("5000", {"reason": "先抵充本笔贷款"}, ["35000.00", "30000.00"])):
+        transfer(life, suits[0], amount, **fields)
+        check(f"{amount} {fields} leaves {left}", owed(life, *suits) == left, owed(life, *suits))
+    check("another court's case is apart",
+          owed(life, apart) == ["50000.00"] and not stage(life, apart, "loans"))
+    check_application(life, *suits)
+    transfer(life, suits[0], "36000", party="连知远")
+    check("his surplus pays no other loan", owed(life, *suits) == ["0.00", "30000.00"])
+    record = transfer(life, suits[0], "30000")[1]["record"]
+    answer = life.reviewer.send(f"suits/{suits[1]}/days", {"act": "verify", "record": record})
+    check("a reviewer confirms what has paid off the other loan", answer[0] == 200, answer)
+
+
+def book(life, loan, day, fen):
+    pay(loan.rng, loan.loan, loan.diary, loan.note_number, loan.note,
+        datetime.combine(day, time(11)), fen, "柜面")
+    life.world.submit_nightly_batch([loan], TODAY)
+
+
+def check_bookings(life):
+    """The core system books on one loan what staff have entered on the other."""
+    booked = ScriptedLoan(2, date(2025, 1, 21), 2)
+    life.world.submit_nightly_batch([booked], TODAY)
+    cells = {"借款人": booked.loan.party.name, "起诉日": "2025.6.1", "裁判日": "2025.7.1",
+             "生效日": "2025.8.1", "履行期限届满日": "2025.8.10", **NO_INTEREST}
+    suits = import_rows(life, row(booked.loan.number, 3, "3000", **cells),
+                        row("C-2", 3, "9000", **cells))
+    before = cash(life)
+    transfer(life, suits[1], "2000", on="2026-03-20")
+    book(life, booked, date(2026, 3, 23), 200_000)
+    check("it counts once", cash(life) == before + 2000
+          and owed(life, *suits) == ["2500.00", "7500.00"], (cash(life), owed(life, *suits)))
+    book(life, booked, date(2026, 3, 24), 400_000)
+    check("a repayment's surplus pays the other loan", cash(life) == before + 6000
+          and owed(life, *suits) == ["0.00", "6000.00"], (cash(life), owed(life, *suits)))
+
+
+def check_unknown_debt(life):
+    blank = dict.fromkeys(("余额基准日", "年利率", "复利年利率", "此后的加倍利息"), "")
+    known, _ = import_rows(life, row("D-1", 4, "1000", **NO_INTEREST), row("D-2", 4, "", **blank))
+    check("the total names what it omits", "不含" in stage(life, known, "loans")["state"])
+    check("no application passes over that loan",
+          "须包括同案合同 D-2" in str(life.officer.ask(f"suits/{known}/motions")))
+    transfer(life, known, "5000")
+    check("money beside an unknown debt settles nothing, and is no excess",
+          life.debt(known).get("stopped", {}).get("cause") == "case_share"
+          and "应予退还" not in str(stage(life, known, "money")), life.debt(known))
+
+
+def main():
+    set_simulated_date(date(2026, 3, 24))
+    with Consortium() as chain:
+        life = Life(chain, InstalmentLoan())
+        check_example(life)
+        check_guarantor(life)
+        check_bookings(life)
+        check_unknown_debt(life)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
