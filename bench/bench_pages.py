@@ -163,8 +163,9 @@ def stay_open(browser: Browser, number: int, pages: int, over: threading.Event) 
 
 def click_through(browser: Browser, reference: str, over: threading.Event) -> None:
     while not over.is_set():
-        for path in ("today", "suits", f"suits/{reference}", "filings", f"filings/{reference}",
-                     "settlements"):
+        # The list of cases is sorted by the ranks of today/steps.
+        for path in ("today", "today?order=kind", "suits", "today/steps", f"suits/{reference}",
+                     "filings", f"filings/{reference}", "settlements"):
             browser.get(path)
             over.wait(0.2)
 

@@ -27,7 +27,7 @@ from table import head, row
 
 SIZES = [5000, 3000, 1000]
 DAYS, CALLS, BEFORE_MIDNIGHT_S = 3 * 365, 20, 30
-PAGE, BAR = "today?order=stake&duties=all", "at most 300"
+PAGE, BAR = "today?order=kind&duties=all", "at most 300"
 COURSE: list[dict[str, Any]] = [
     {"code": "fee_paid"}, {"code": "served", "party": 1},
     {"code": "decision", "result": "judgment", "days": 10}, {"code": "effective"},

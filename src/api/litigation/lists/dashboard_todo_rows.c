@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "api/litigation/lists/todo_row_total.h"
 #include "app/litigation/lists/todo_row_text.h"
 #include "app/litigation/lists/todo_stake.h"
 #include "app/litigation/lists/compliance_todos.h"
@@ -11,9 +12,6 @@
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
-
-/* Up to this many alike items about money get a row each, which says what happened in that case. */
-enum { MONEY_ROWS_APART = 5 };
 
 static const struct group_wording {
     const char *name, *title;
@@ -47,17 +45,26 @@ static enum gz_err parse_limit_parameter(const struct http_request *r, const cha
     return refusef(why, GZ_MALFORMED, "%s 请写 0 至 %d 的整数", name, TODO_LISTED_MAX);
 }
 
+static enum gz_err parse_order_parameter(const char *text, enum todo_order *out, struct buf *why)
+{
+    if (text == NULL) *out = TODOS_BY_DAY;
+    else if (strcmp(text, "stake") == 0) *out = TODOS_BY_STAKE;
+    else if (strcmp(text, "kind") == 0) *out = TODOS_BY_KIND;
+    else return refuse(why, GZ_MALFORMED, "order 请写 stake 或 kind，或者不写");
+    return GZ_OK;
+}
+
 enum gz_err todo_display_options_parse(const struct http_request   *r,
                                        struct todo_display_options *out, struct buf *why)
 {
     const char *on = http_query(r, "on"), *open = http_query(r, "open");
     *out = (struct todo_display_options){.expanded_row_key = open == NULL ? "" : open,
                                          .max_rows = TODO_ROWS_LISTED,
-                                         .max_loans = TODO_LOANS_LISTED};
-    const char *order = http_query(r, "order");
-    out->is_by_stake = order != NULL;
-    if (order != NULL && strcmp(order, "stake") != 0)
-        return refuse(why, GZ_MALFORMED, "order 请写 stake，或者不写");
+                                         .max_loans = TODO_LOANS_LISTED,
+                                         .only_key = http_query(r, "key")};
+    if (out->only_key != NULL && (out->only_key[0] == 0 || strlen(out->only_key) >= TODO_KEY_SIZE))
+        return refuse(why, GZ_MALFORMED, "key 不是待办事项中的一行：请从待办事项重新打开");
+    TRY(parse_order_parameter(http_query(r, "order"), &out->order, why));
     TRY(todo_owner_filter_parse(http_query(r, "duties"), &out->owner_filter, why));
     TRY(parse_limit_parameter(r, "rows", &out->max_rows, why));
     TRY(parse_limit_parameter(r, "loans", &out->max_loans, why));
@@ -78,6 +85,26 @@ void todo_item_key(const struct todo_item *d, char out[TODO_KEY_SIZE])
     todo_row_key(d, out);
     const size_t n = strlen(out);
     (void)snprintf(out + n, TODO_KEY_SIZE - n, ".%lld", (long long)d->loan_id);
+}
+
+void todo_keys_of_item(const struct todo_list *l, const struct todo_item *d,
+                       char out[TODO_KEYS_N][TODO_KEY_SIZE])
+{
+    todo_item_key(d, out[0]);
+    todo_row_key(d, out[1]);
+    todo_kind_key(l, d, out[2]);
+}
+
+static bool is_row_of_kind(const struct todo_display_row *r)
+{
+    return r->n > 1 && r->first_item->joined_n != 0;
+}
+
+static void write_key_of_row(const struct todo_display_row *r, char out[TODO_KEY_SIZE])
+{
+    if (is_row_of_kind(r)) todo_kind_key(r->list, r->first_item, out);
+    else if (r->n > 1) todo_row_key(r->first_item, out);
+    else todo_item_key(r->first_item, out);
 }
 
 struct todo_item_and_row_counts todo_count_between_days(const struct todo_list *l,
@@ -107,15 +134,12 @@ static void copy_todo_text_to_json_field(json_t *row, const char *member, const 
         json_object_set_new(row, member, json_string(todo_list_text_at(l, text_offset)));
 }
 
-static void set_todo_row_totals(const struct todo_display_row *r, json_t *row)
+static void set_todo_row_totals(const struct todo_display_row *r,
+                                const struct todo_row_total *total, json_t *row)
 {
-    struct money sum = {0};
-    struct date  since = r->first_item->since;
-    size_t       at_stake = 0, missed = 0;
-    const char  *label = NULL;
+    struct date since = r->first_item->since;
+    size_t      at_stake = 0, missed = 0;
     for (const struct todo_item *d = r->first_item; d < r->first_item + r->n; d++) {
-        (void)(money_add(sum, d->amount, &sum) == GZ_OK);
-        if (money_fen(d->amount) != 0) label = d->amount_label;
         at_stake += d->rights_at_risk_n;
         missed += d->text.missed != 0;
         if (d->since.year != 0 && (since.year == 0 || date_to_days(d->since) < date_to_days(since)))
@@ -124,10 +148,14 @@ static void set_todo_row_totals(const struct todo_display_row *r, json_t *row)
     json_object_set_new(row, "at_stake", json_integer((json_int_t)at_stake));
     if (missed > 0 && r->n > 1)
         json_object_set_new(row, "missed", json_sprintf("%zu 件未按期支付分期款", missed));
-    if (money_fen(sum) != 0) {
-        json_object_set_new(row, "amount", json_of_money(sum));
-        json_object_set_new(row, "amount_label", json_string(label));
+    if (money_fen(total->sum) != 0) {
+        json_object_set_new(row, "amount", json_of_money(total->sum));
+        json_object_set_new(row, "amount_label", json_string(total->label));
+        if (total->omitted_n > 0)
+            json_object_set_new(row, "amount_omits", json_integer((json_int_t)total->omitted_n));
     }
+    if (is_row_of_kind(r))
+        json_object_set_new(row, "last_on", json_of_date(r->first_item[r->n - 1].due_on));
     if (since.year != 0) json_object_set_new(row, "since", json_of_date_or_null(since));
 }
 
@@ -150,6 +178,13 @@ static void set_todo_row_assignee(const struct todo_display_row *r, json_t *row)
     json_object_set_new(row, "unowned", json_integer((json_int_t)unowned));
 }
 
+static json_t *party_or_count_json(const struct todo_display_row *r, size_t cases_n)
+{
+    if (r->n == 1) return json_string(todo_list_text_at(r->list, r->first_item->text.party));
+    return cases_n == r->n ? json_sprintf("%zu 件", cases_n)
+                           : json_sprintf("%zu 件，共 %zu 项", cases_n, r->n);
+}
+
 static enum gz_err set_todo_row_texts(const struct todo_display_row *r, json_t *row)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
@@ -161,9 +196,6 @@ static enum gz_err set_todo_row_texts(const struct todo_display_row *r, json_t *
     json_object_set_new(row, "act", json_string(todo_row_button_label(r)));
     json_object_set_new(row, "to", json_of_bytes_or_null(buf_bytes(&link)));
     json_object_set_new(row, "kind", json_string(todo_row_kind(r)));
-    json_object_set_new(row, "who",
-                        r->n > 1 ? json_sprintf("%zu 件", r->n)
-                                 : json_string(todo_list_text_at(r->list, d->text.party)));
     if (r->n > 1) return GZ_OK;
     copy_todo_text_to_json_field(row, "missed", r->list, d->text.missed);
     copy_todo_text_to_json_field(row, "hour", r->list, d->text.time_of_day);
@@ -181,16 +213,18 @@ static enum gz_err append_todo_row_json(const struct todo_display_row *r, json_t
                                          [TODO_OVERDUE] = "yellow"};
     const struct todo_item  *d = r->first_item;
     char                     key[TODO_KEY_SIZE];
-    (r->n == 1 ? todo_item_key : todo_row_key)(d, key);
+    struct todo_row_total    total;
+    write_key_of_row(r, key);
+    TRY(todo_row_total_of(r, &total));
     json_t *row = JSON_OBJECT_OF(
         PUT("key", key), PUT("group", groups[d->group].name), PUT("code", d->code),
         PUT("on", json_of_date_or_null(d->due_on)), PUT_OR_NULL("level", levels[d->urgency]),
         PUT("n", r->n), PUT("is_change", (bool)(d->group == TODOS_CHANGE)),
         PUT("is_court", (bool)(d->group == TODOS_COURT)), PUT("is_waiting", d->is_pending_task),
-        PUT("is_shared", d->is_for_whole_role),
+        PUT("is_shared", d->is_for_whole_role), PUT("who", party_or_count_json(r, total.cases_n)),
         PUT("stake", stakes[todo_stake_of(d, r->list->today)].name));
     TRY(json_append(rows, row));
-    set_todo_row_totals(r, row);
+    set_todo_row_totals(r, &total, row);
     set_todo_row_assignee(r, row);
     return set_todo_row_texts(r, row);
 }
@@ -200,7 +234,7 @@ static enum gz_err append_todo_row_with_loans(const struct todo_display_row     
 {
     char key[TODO_KEY_SIZE];
     TRY(append_todo_row_json(r, rows));
-    todo_row_key(r->first_item, key);
+    write_key_of_row(r, key);
     if (r->n == 1 ||
         (strcmp(v->expanded_row_key, key) != 0 && strcmp(v->expanded_row_key, "all") != 0))
         return GZ_OK;
@@ -215,7 +249,23 @@ static const struct group_wording *group_of_todo(const struct todo_list         
                                                  const struct todo_display_options *v, size_t index)
 {
     const struct todo_item *d = todo_list_at(l, index);
-    return v->is_by_stake ? &stakes[todo_stake_of(d, l->today)] : &groups[d->group];
+    return v->order != TODOS_BY_DAY ? &stakes[todo_stake_of(d, l->today)] : &groups[d->group];
+}
+
+/* Returns the row that begins with the item at `index`. */
+static struct todo_display_row row_of_group_at(const struct todo_list     *l,
+                                               const struct group_wording *g, size_t index)
+{
+    const struct todo_item *first = todo_list_at(l, index);
+    size_t                  n = 1;
+    if (first->joined_n != 0) return (struct todo_display_row){l, first, first->joined_n};
+    while (index + n < todo_list_size(l) && first[n].joined_n == 0 &&
+           todos_share_display_row(first, first + n))
+        n++;
+    /* A few items about money get a row each, which says what happened in that case. Judgments stay
+     * together, because their row leads to the page that enters them at once. */
+    if (g == &stakes[STAKE_MONEY] && n <= TODO_ITEMS_APART && first->task != DAY_PART_DUE) n = 1;
+    return (struct todo_display_row){l, first, n};
 }
 
 /* Appends the group of to-do items that begins at *index, with its rows, and advances *index to the
@@ -228,13 +278,7 @@ static enum gz_err append_todo_group_and_rows(const struct todo_list            
     const struct group_wording *g = group_of_todo(l, v, begin);
     size_t                      rows = 0;
     while (*index < size && group_of_todo(l, v, *index) == g) {
-        struct todo_display_row r = {l, todo_list_at(l, *index), 1};
-        while (*index + r.n < size && todos_share_display_row(r.first_item, r.first_item + r.n))
-            r.n++;
-        /* Judgments stay together, because their row leads to the page that enters them at once. */
-        if (g == &stakes[STAKE_MONEY] && r.n <= MONEY_ROWS_APART &&
-            r.first_item->task != DAY_PART_DUE)
-            r.n = 1;
+        const struct todo_display_row r = row_of_group_at(l, g, *index);
         if (rows++ < v->max_rows) TRY(append_todo_row_with_loans(&r, v, rows_out));
         *index += r.n;
     }
@@ -249,6 +293,21 @@ static bool is_todo_displayed(const void *options, const struct todo_item *d)
     return d->group != TODOS_PROCEDURE && (v->owner_filter == SHOW_ALL || d->is_mine) &&
            (v->due_on.year == 0 ||
             (todo_has_due_date(d) && date_to_days(d->due_on) == date_to_days(v->due_on)));
+}
+
+struct wanted_row {
+    const struct todo_list *list;
+    const char             *key;
+};
+
+static bool is_todo_of_row(const void *row, const struct todo_item *d)
+{
+    const struct wanted_row *wanted = row;
+    char                     keys[TODO_KEYS_N][TODO_KEY_SIZE];
+    todo_keys_of_item(wanted->list, d, keys);
+    for (size_t i = 0; i < TODO_KEYS_N; i++)
+        if (strcmp(keys[i], wanted->key) == 0) return true;
+    return false;
 }
 
 static json_t *todo_summary_counts_json(const struct todo_list *l, enum todo_owner_filter filter)
@@ -282,7 +341,10 @@ enum gz_err dashboard_add_todos_to_json(struct todo_list *l, const struct todo_d
                           todo_summary_counts_json(l, v->owner_filter))) != 0)
         return GZ_MEMORY;
     todo_list_filter(l, is_todo_displayed, v);
-    if (v->is_by_stake) todo_stake_sort(l);
+    if (v->only_key != NULL)
+        todo_list_filter(l, is_todo_of_row, &(struct wanted_row){l, v->only_key});
+    if (v->order != TODOS_BY_DAY) todo_stake_sort(l);
+    if (v->order == TODOS_BY_KIND) TRY(todo_kind_rows_join(l));
     for (size_t at = 0; at < todo_list_size(l);)
         TRY(append_todo_group_and_rows(l, v, &at, todo_rows, listed));
     return GZ_OK;

@@ -1,6 +1,7 @@
 /* Encodes the dashboard's to-do items as grouped rows (the fields "duties" and "duty_groups" in
  * data/api/pages/bank/today.json). Similar items share one row. */
 #pragma once
+#include "api/litigation/lists/todo_kind_rows.h"
 #include "api/page_site.h"
 #include "app/litigation/lists/todo_list.h"
 
@@ -8,18 +9,23 @@ enum {
     TODO_ROWS_LISTED = 30, /* The default limit of to-do rows shown per group. */
     /* The default limit of loans listed when the user expands a to-do row. */
     TODO_LOANS_LISTED = 50,
-    TODO_LISTED_MAX = 100000,
-    TODO_KEY_SIZE = 112
+    TODO_LISTED_MAX = 100000
 };
 
 enum todo_owner_filter { SHOW_MINE, SHOW_ALL, SHOW_NONE };
+enum todo_order {
+    TODOS_BY_DAY,
+    TODOS_BY_STAKE,
+    TODOS_BY_KIND /* by stake, and with the rows of todo_kind_rows.h */
+};
 struct todo_display_options {
     enum todo_owner_filter owner_filter;
     struct date            due_on; /* Shows only this day's rows. Year 0: all days. */
     /* The key of the to-do row whose loans are listed; "all" for every row, "" for none. */
     const char            *expanded_row_key;
     uint64_t               max_rows, max_loans;
-    bool is_by_stake; /* Groups the rows by what is at stake instead of by their days. */
+    enum todo_order        order;
+    const char            *only_key; /* Shows only the items of the row with this key. NULL: all. */
 };
 /* todo_owner_filter_parse parses whose to-do items the page shows; a NULL text means the user's
  * own. todo_display_options_parse parses all of the page's parameters. Both may return
@@ -32,6 +38,11 @@ enum gz_err todo_display_options_parse(const struct http_request   *r,
  * date and next step share one row. */
 void todo_row_key(const struct todo_item *d, char out[TODO_KEY_SIZE]);
 void todo_item_key(const struct todo_item *d, char out[TODO_KEY_SIZE]);
+
+/* The keys that select an item: its own, its row's and its kind's. */
+enum { TODO_KEYS_N = 3 };
+void todo_keys_of_item(const struct todo_list *l, const struct todo_item *d,
+                       char out[TODO_KEYS_N][TODO_KEY_SIZE]);
 
 struct todo_item_and_row_counts {
     size_t items, rows;

@@ -12,4 +12,6 @@ api_sources += files(
   'dashboard_todo_rows.c',
   'dashboard_json.c',
   'today_dashboard_page.c',
+  'todo_kind_rows.c',
+  'todo_row_total.c',
 )

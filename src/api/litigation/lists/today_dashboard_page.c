@@ -124,9 +124,11 @@ static enum gz_err get_cached_dashboard(struct dashboard_request *x, struct buf 
 {
     DEFER(buf_fini) struct buf         name = {0};
     const struct todo_display_options *v = &x->sources.view;
-    TRY(buf_addf(&name, "today %d %d %d-%d-%d %llu %llu ", v->is_by_stake, (int)v->owner_filter,
+    TRY(buf_addf(&name, "today %d %d %d-%d-%d %llu %llu ", (int)v->order, (int)v->owner_filter,
                  v->due_on.year, v->due_on.month, v->due_on.day, (unsigned long long)v->max_rows,
                  (unsigned long long)v->max_loans));
+    const char *only_key = v->only_key == NULL ? "" : v->only_key;
+    TRY(buf_addf(&name, "%zu %s", strlen(only_key), only_key));
     TRY(buf_add_str(&name, v->expanded_row_key));
     const struct cached_response_request q = {.route_key = buf_bytes(&name),
                                               .permit = x->sources.permit,
@@ -207,12 +209,13 @@ static enum gz_err get_case_steps(void *ctx, struct page_call *call, json_t **an
 /* --- reassigning to-do items and marking them as seen ----------------------------------------- */
 
 struct todo_selection {
+    const struct todo_list *list;
     /* The filter (own or all to-do items) that was active on the user's page. */
-    enum todo_owner_filter filter;
-    int64_t                account; /* The ID of the signed-in user's account. */
+    enum todo_owner_filter  filter;
+    int64_t                 account; /* The ID of the signed-in user's account. */
     /* The keys of the selected to-do rows or items, as a JSON object used as a set. NULL selects
      * all of the user's own items. */
-    json_t                *keys;
+    json_t                 *keys;
 };
 
 static void todo_selection_fini(struct todo_selection *c)
@@ -223,13 +226,13 @@ static void todo_selection_fini(struct todo_selection *c)
 static bool is_todo_selected(const void *selection, const struct todo_item *d)
 {
     const struct todo_selection *c = selection;
-    char                         key[TODO_KEY_SIZE];
+    char                         keys[TODO_KEYS_N][TODO_KEY_SIZE];
     if (c->keys == NULL) return d->assignee == c->account;
     if (d->is_for_whole_role || (c->filter != SHOW_ALL && !d->is_mine)) return false;
-    todo_row_key(d, key);
-    if (json_object_get(c->keys, key) != NULL) return true;
-    todo_item_key(d, key);
-    return json_object_get(c->keys, key) != NULL;
+    todo_keys_of_item(c->list, d, keys);
+    for (size_t i = 0; i < TODO_KEYS_N; i++)
+        if (json_object_get(c->keys, keys[i]) != NULL) return true;
+    return false;
 }
 
 /* Keeps only the to-do items that `key` names: one item, or all items of one row on the page. The
@@ -237,7 +240,7 @@ static bool is_todo_selected(const void *selection, const struct todo_item *d)
 static enum gz_err filter_todos_by_key(struct todo_list *l, const char *whose, const char *key,
                                        struct buf *why)
 {
-    DEFER(todo_selection_fini) struct todo_selection c = {.account = l->viewer->id};
+    DEFER(todo_selection_fini) struct todo_selection c = {.list = l, .account = l->viewer->id};
     if (key == NULL) return refuse(why, GZ_MALFORMED, "未指定待办 (key)：请刷新页面");
     TRY(todo_owner_filter_parse(whose, &c.filter, why));
     if (strcmp(key, "mine") != 0) {
@@ -326,6 +329,7 @@ static enum gz_err post_mark_todos_seen(void *ctx, struct page_call *call, json_
     DB_SESSION(db, p->bank->pool);
     DEFER(todo_list_fini) struct todo_list l = {0};
     TRY(read_todos(p, db, call, &l));
+    c.list = &l;
     todo_list_filter(&l, is_todo_selected, &c);
     return todos_mark_seen(&l);
 }

@@ -257,6 +257,17 @@ static bool is_day_cached(const struct cached_loan *h, int64_t day)
     return h->days[day % DAYS_HELD].day == day;
 }
 
+/* Whether the suit's debt is left out of totals, because another open suit carries it too. */
+static bool is_debt_repeated(const struct loan_history *history, const char *suit,
+                             const struct cached_deadlines_for_day *d)
+{
+    const struct suit_figures *f = find_suit_figures_in_loan(
+        &(struct loan_deadlines_view){.history = history, .figures = (const void *)d->figures.p},
+        suit);
+    return f->is_open && f->open_debt == 0 &&
+           money_fen(debt_total_owed_on_day(history, suit, date_of_days(d->day)).sum) > 0;
+}
+
 /* Stores the debt of a suit, or of the loan if suit is NULL, as JSON text. Text takes less memory
  * than an object, and lists are assembled from text anyway. */
 static enum gz_err cache_debt_as_json(const struct loan_history *history, const char *suit,
@@ -264,6 +275,8 @@ static enum gz_err cache_debt_as_json(const struct loan_history *history, const 
 {
     DEFER(json_unref) json_t  *debt = debt_brief_json(history, suit, date_of_days(to->day));
     DEFER(buf_fini) struct buf text = {0};
+    if (suit != NULL && is_debt_repeated(history, suit, to))
+        TRY(json_put(debt, "is_repeated", json_true()));
     TRY(debt == NULL ? GZ_MEMORY : json_add_text(debt, &text));
     json_t *kept = json_stringn((const char *)text.p, text.n);
     return json_put(to->debts, suit == NULL ? "" : suit, kept);
@@ -308,9 +321,9 @@ static enum gz_err cache_deadlines_and_debts_for_day(struct cached_loan        *
     DEFER(deadline_rows_fini) struct deadline_rows         deadlines = {0};
     TRY(calculate_todo_and_calendar_deadlines(h, history, &made, &deadlines));
     made.has_refund = deadline_rows_find(&deadlines, LAST_DAY_REFUND, NULL) != NULL;
-    if (history != NULL) TRY(cache_loan_and_suit_debts(history, &made));
     if (history != NULL)
         TRY(cache_suit_stages_and_report_figures(h->id, history, &deadlines, &made));
+    if (history != NULL) TRY(cache_loan_and_suit_debts(history, &made));
     cached_day_fini(&h->days[day % DAYS_HELD]);
     h->days[day % DAYS_HELD] = made;
     made = (struct cached_deadlines_for_day){0};

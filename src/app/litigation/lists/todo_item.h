@@ -2,6 +2,7 @@
 #pragma once
 #include "app/litigation/lists/todo_next_step.h"
 #include "app/litigation/lists/motions_that_meet_deadlines.h"
+#include "litigation/docket_to_loan_events.h"
 #include "store/litigation/todo_assignment.h"
 
 /* The groups of the to-do list, in display order. The last group, PROCEDURE (compliance cases), is
@@ -56,17 +57,26 @@ struct todo_item {
     struct money                          amount;
     /* A static caption for the item's amount; NULL if the item shows no amount. */
     const char                           *amount_label;
+    bool                                  is_debt_known; /* `amount` is the loan's checked debt */
+    /* If not 0, the item begins a row of this many items of different days (todo_kind_rows.h). */
+    size_t                                joined_n;
     struct todo_item_text_offsets         text;
 };
 
 /* The task that each kind of discrepancy_to_verify raises. */
 extern const enum daily_todo_kind todo_task_of_check[];
 
-#define TODO_DEBT_LABEL "当前欠款"
 static inline void todo_set_amount(struct todo_item *d, struct money amount, const char *label)
 {
     d->amount = amount;
     d->amount_label = label;
+    d->is_debt_known = false;
+}
+#define TODO_DEBT_LABEL "当前欠款"
+static inline void todo_set_debt(struct todo_item *d, struct optional_amount debt)
+{
+    todo_set_amount(d, debt.sum, TODO_DEBT_LABEL);
+    d->is_debt_known = debt.is_known;
 }
 
 /* Returns true if the item has a date that counts in the calendar and towards what is due. Expired

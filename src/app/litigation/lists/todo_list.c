@@ -207,7 +207,7 @@ static struct todo_item todo_of_deadline(const struct todo_list             *l,
               : left <= WEEK_DAYS              ? TODOS_WEEK
                                                : TODOS_MONTH;
     (void)snprintf(d.code, sizeof d.code, "%s", r->row->wording->api_name);
-    todo_set_amount(&d, r->loan->owed.sum, TODO_DEBT_LABEL);
+    todo_set_debt(&d, r->loan->owed);
     return d;
 }
 
@@ -373,7 +373,7 @@ static enum gz_err add_todo_arising_from_docket(struct todo_list                
     struct deadline_todo_context r = {.loan = loan, .row = &row, .todo = todo_of_pending_task(&t)};
     row.suit = reference;
     r.todo.loan_id = loan->loan_id;
-    if (money_fen(t.amount) == 0) todo_set_amount(&r.todo, loan->owed.sum, TODO_DEBT_LABEL);
+    if (money_fen(t.amount) == 0) todo_set_debt(&r.todo, loan->owed);
     find_suit_of_deadline(l, &r);
     r.todo.next_step = next_step_for_todo_arising_from_docket(&r);
     return assign_and_append_deadline_todo(l, &r);
@@ -391,7 +391,7 @@ static enum gz_err add_sale_or_write_off_review_todo(struct todo_list           
     struct deadline_todo_context r = {
         .loan = loan, .row = &deadline_blank, .todo = todo_of_pending_task(&t)};
     r.todo.loan_id = loan->loan_id;
-    todo_set_amount(&r.todo, loan->owed.sum, TODO_DEBT_LABEL);
+    todo_set_debt(&r.todo, loan->owed);
     r.todo.is_for_whole_role = r.todo.is_mine = true;
     TRY(store_todo_texts(l, &r));
     return todo_list_add(l, &r.todo);
@@ -710,8 +710,7 @@ static void set_todo_amounts_to_current_debt(struct todo_list *l, struct deadlin
         for (int k = 0; k < __builtin_popcountll(works[i].tasks); k++) {
             struct todo_item *d = todo_list_at(l, works[i].first_todo + (size_t)k);
             if ((own_sum & DAY_BIT(d->task)) == 0)
-                todo_set_amount(d, deadline_cache_loan_debt(deadlines, l->today, d->loan_id).sum,
-                                TODO_DEBT_LABEL);
+                todo_set_debt(d, deadline_cache_loan_debt(deadlines, l->today, d->loan_id));
         }
 }
 

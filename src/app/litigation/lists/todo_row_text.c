@@ -63,8 +63,9 @@ static enum gz_err describe_court_delay(const struct todo_display_row *r, const 
                                         struct buf *out)
 {
     const struct todo_item *d = r->first_item;
-    TRY(buf_add_all(out, court[0] == 0 ? "法院" : court, "的期限为"));
-    TRY(add_date_text(d->due_on, r->list->today, out));
+    const bool              has_one_day = r->n == 1 || d->joined_n == 0;
+    TRY(buf_add_all(out, court[0] == 0 ? "法院" : court, has_one_day ? "的期限为" : "的期限已过"));
+    if (has_one_day) TRY(add_date_text(d->due_on, r->list->today, out));
     return buf_add_all(out, "，尚无进展。请", todo_row_text_at(r, d->text.action), "；",
                        todo_row_text_at(r, d->text.consequence), "。");
 }

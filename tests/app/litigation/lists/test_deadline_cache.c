@@ -213,6 +213,39 @@ static void an_alarm_follows_the_nearest_day_of_its_kind(void **state)
     assert_int_equal(alarm_cause_of(ALARM_RIGHT_NEAR), ALARM_NONE);
 }
 
+static void lend_with_history(const struct desk *d, const char *history)
+{
+    DEFER(buf_fini) struct buf sealed = {0};
+    struct db                 *db = d->b->f.db;
+    const int64_t              id = id_of_loan(lend_guaranteed(d, "HT-1", "一支行"));
+    assert_ok(loan_text_encrypt(&d->b->f.bank, db, id, CACHED_HISTORY_ABOUT, bytes_str(history),
+                                &sealed));
+    assert_ok(db_begin(db));
+    assert_ok(cached_history_put(
+        db, &(struct cached_loan_history){.loan_id = id, .encrypted_history = buf_bytes(&sealed)}));
+    assert_ok(db_commit(db));
+}
+
+static void the_debt_of_a_second_suit_on_one_note_is_marked_as_repeated(void **state)
+{
+    static const char history[] =
+        "{\"is_counted\":true,\"day\":\"2024-11-02\",\"suits\":{\"A\":{},\"B\":{},\"C\":{}},"
+        "\"notes\":[{\"key\":\"N\",\"principal\":500},{\"key\":\"M\",\"principal\":700}],"
+        "\"events\":["
+        "{\"event\":\"filed\",\"on\":\"2024-10-08\",\"suit\":\"A\",\"notes\":[\"N\"]},"
+        "{\"event\":\"filed\",\"on\":\"2024-10-09\",\"suit\":\"B\",\"notes\":[\"N\"]},"
+        "{\"event\":\"filed\",\"on\":\"2024-10-10\",\"suit\":\"C\",\"notes\":[\"M\"]}]}";
+    DEFER(desk_fini) struct desk d = open_desk(state);
+    DEFER(json_unref) json_t    *all = NULL;
+    set_today("2024-11-02");
+    lend_with_history(&d, history);
+    assert_ok(deadline_cache_debts_json(d.board, day_of_text("2024-11-02"), &all));
+    const json_t *debts = json_object_iter_value(json_object_iter(all));
+    assert_non_null(strstr(json_member_str(debts, "B"), "\"is_repeated\":true"));
+    assert_null(strstr(json_member_str(debts, "A"), "is_repeated"));
+    assert_null(strstr(json_member_str(debts, "C"), "is_repeated"));
+}
+
 static void a_suit_s_days_are_kept_before_they_are_listed(void **state)
 {
     static const char history[] =
@@ -220,16 +253,8 @@ static void a_suit_s_days_are_kept_before_they_are_listed(void **state)
         "{\"event\":\"filed\",\"on\":\"2024-11-01\",\"suit\":\"S\",\"parties\":[\"B\"]},"
         "{\"event\":\"hearing\",\"on\":\"2024-11-01\",\"suit\":\"S\",\"until\":\"2025-01-06\"}]}";
     DEFER(desk_fini) struct desk d = open_desk(state);
-    DEFER(buf_fini) struct buf   sealed = {0};
-    struct db                   *db = d.b->f.db;
     set_today("2024-11-02");
-    const int64_t id = id_of_loan(lend_guaranteed(&d, "HT-1", "一支行"));
-    assert_ok(
-        loan_text_encrypt(&d.b->f.bank, db, id, CACHED_HISTORY_ABOUT, bytes_str(history), &sealed));
-    assert_ok(db_begin(db));
-    assert_ok(cached_history_put(
-        db, &(struct cached_loan_history){.loan_id = id, .encrypted_history = buf_bytes(&sealed)}));
-    assert_ok(db_commit(db));
+    lend_with_history(&d, history);
     assert_board(&d, NULL, "2024-11-02", "ahead accept 2024-11-08;ahead hearing 2025-01-06;");
     assert_board(&d, "二支行", "2024-11-02", "");
     assert_board(&d, NULL, "2024-12-07", "HT-1 accept 2024-11-08 ;HT-1 hearing 2025-01-06 yellow;");
@@ -319,6 +344,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(loans_of_an_earlier_version_get_their_days),
         INSTALLED_TEST(a_loan_that_cannot_be_read_stays_and_says_so),
         INSTALLED_TEST(an_alarm_follows_the_nearest_day_of_its_kind),
+        INSTALLED_TEST(the_debt_of_a_second_suit_on_one_note_is_marked_as_repeated),
         INSTALLED_TEST(a_suit_s_days_are_kept_before_they_are_listed),
         INSTALLED_TEST(one_screening_lists_a_suit_and_its_deadlines_however_many_loans_wait),
         INSTALLED_TEST(a_loan_that_was_repaid_late_keeps_its_cash_and_has_no_deadline),
