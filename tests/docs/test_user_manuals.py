@@ -16,7 +16,7 @@ TOUR = [*BANK, *COURT, "web/src/phone"]
 SCREENS = {"case-import": BANK, "personal-data": BANK, "privacy": BANK,
            "officer": BANK, "reviewer": BANK, "robots": BANK, "court": COURT,
            "callers": BANK, "procedures": BANK, "judgments": BANK, "filing": BANK,
-           "securities": BANK, "due": BANK,
+           "securities": BANK, "due": BANK, "lists": BANK,
            "borrower": ["web/src/phone", "src/app/procedure"],
            "defendant": ["web/src/party", "web/src/phone"],
            "accounts": BANK, "reports": BANK, "judge": COURT,

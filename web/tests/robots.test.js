@@ -479,7 +479,7 @@ for (const path of ['', '/flows', '/recognitions'])
   })
 
 test('loans are handed to robots from the list of suits, which says what came of it', async () => {
-  const page = await open('/suits')
+  const page = await open('/suits?view=loans')
   const isOpen = ({ state, n }) => n && ['waiting', 'running', 'asks'].includes(state)
   await until(page, 'robots', ({ counts }) => !counts.some(isOpen))
   const row = page.locator('tbody tr', { has: page.locator('input[type=checkbox]') }).first()

@@ -97,6 +97,7 @@ const screened = (page, id, result, reason = '') =>
 
 test('the list stands on every screen, and a row opens in place', async () => {
   const page = await openList()
+  await showLoans(page, 'loans')
   await page.locator('tbody button[aria-expanded]').first().click()
   await page.waitForSelector('.passed li')
   for (const [width, height] of [
@@ -228,9 +229,9 @@ test('20,000 suits are listed and scrolled without a stall', async (t) => {
     reference: `S${i}`,
     borrower: `云汀市第 ${i} 家商店`,
   }))
-  const step = { kind: '补正', act: '逐项答复', to: '/today', on: '2027-01-08' }
+  const step = { kind: '补正', act: '逐项答复', to: '/today', on: '2027-01-08', rank: 0 }
   const steps = Object.fromEntries(suits.map(({ reference }) => [reference, step]))
-  const answer = { ...said, suits }
+  const answer = { ...said, suits, loans: [] }
   await page.route('**/api/today/steps', (route) => route.fulfill({ json: { steps } }))
   await page.route('**/api/suits', (route) => route.fulfill({ json: answer }))
   // The processor's time, since other tests may run beside this one.
@@ -266,6 +267,13 @@ test('20,000 suits are listed and scrolled without a stall', async (t) => {
   assert.ok(jumps[10] < 250, `a jump takes ${jumps[10]} ms`) // a plain table: 728 ms
   await page.evaluate(() => scrollTo(0, 1e9))
   await page.getByText('云汀市第 19999 家商店').waitFor()
+  const unsorted = await busy()
+  await page.getByRole('button', { name: '借款人', exact: true }).click()
+  await page.getByRole('button', { name: '借款人', exact: true }).click()
+  await page.evaluate(() => scrollTo(0, 0))
+  await page.locator('th.name[aria-sort=descending]').waitFor()
+  await page.getByText('云汀市第 19999 家商店').waitFor()
+  t.diagnostic(`two sorts by name take ${((await busy()) - unsorted).toFixed(0)} ms`)
   const from = await busy()
   await page.getByLabel('借款人或合同号').fill('第12345家')
   await page.getByText('云汀市第 12345 家商店').waitFor()

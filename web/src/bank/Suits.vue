@@ -11,10 +11,12 @@ import { useRobotCollection } from './robots/collection-request'
 import BulkActions from './suits/BulkActions.vue'
 import CaseTable from './suits/CaseTable.vue'
 import HearingAttendee from './suits/HearingAttendee.vue'
+import ListTotal from './suits/ListTotal.vue'
 import LoanScreeningResults from './suits/LoanScreeningResults.vue'
 import SuitListFilters from './suits/SuitListFilters.vue'
 import { draftSuitsForLoans, drafting } from './suits/drafting'
 import { describeMeasure, type ListedLoan, type SuitListRow as Row } from './suits/rows'
+import { parseSort, sortAfterClick, sortRows } from './suits/sorting'
 import { useCaseSources } from './suits/sources'
 import { NO_FILTER, WHOLE_TAB, useUrlSyncedFilter } from './suits/url-filter'
 import * as views from './suits/views'
@@ -31,7 +33,10 @@ const { filter, change } = useUrlSyncedFilter()
 const view = computed(
   () => views.VIEWS.find(({ key }) => key === filter.value.view) ?? views.VIEWS[0]!,
 )
-const { answers, rows, error, isLoaded, reload } = useCaseSources(computed(() => view.value.key))
+const { answers, rows, error, isLoaded, reload } = useCaseSources(
+  computed(() => view.value.key),
+  filter,
+)
 
 const branches = computed(() => [...new Set(rows.value.map((row) => row.branch))].filter(Boolean))
 const filtered = computed(() => views.filterRows(rows.value, filter.value, today.value))
@@ -44,13 +49,11 @@ const tabs = computed(() =>
 const inView = computed(() =>
   views.rowsOfView(filtered.value, view.value, filter.value, today.value),
 )
+const sort = computed(() => parseSort(filter.value.sort, view.value))
 const found = computed(() => {
   const { stage } = filter.value
-  return inView.value
-    .filter((row) => isLoaded.value && (!stage || views.isInStage(row, stage)))
-    .map((row) => ({ row, rank: view.value.order?.(row) ?? '' }))
-    .sort((a, b) => +(a.rank > b.rank) - +(a.rank < b.rank))
-    .map(({ row }) => row)
+  const inStage = inView.value.filter((row) => !stage || views.isInStage(row, stage))
+  return isLoaded.value ? sortRows(inStage, view.value, sort.value) : []
 })
 // When the last case leaves the chosen stage, show the cases in their new stages.
 watch([found, filter], ([now, asked], [before, askedBefore]) => {
@@ -102,13 +105,17 @@ const settle = (loan: string) => async (action: PageAction, values: Values) => {
   reload()
 }
 
-const heading = computed(
-  () => (isLoaded.value && view.value.heading?.(found.value, answers.value)) || [],
-)
+const heading = computed(() => {
+  const kind = answers.value.todos?.[0]?.kind
+  if (kind) return [`${kind} ${found.value.length} 件`]
+  return (isLoaded.value && view.value.heading?.(found.value, answers.value)) || []
+})
 const name = computed(() => (view.value.key === 'all' ? '诉讼案件' : view.value.name))
 const menuCounts = useMenuCounts()
-const newsLabel = computed(() => {
-  const { news } = filter.value
+/** Names the event or the row of 待办事项 whose cases are shown. */
+const selectionLabel = computed(() => {
+  const { news, todo } = filter.value
+  if (todo) return `有“${answers.value.todos?.[0]?.kind ?? '所选'}”待办`
   const line = menuCounts.data.value?.since.find(({ link }) => link.endsWith(`=${news}`))
   return news && `昨日以来${line?.what ?? '有新进展'}`
 })
@@ -117,7 +124,7 @@ const conditions = computed(() => {
   return joinFilterLabels(
     stage && '按阶段筛选',
     batch,
-    newsLabel.value,
+    selectionLabel.value,
     branch,
     officer && `${found.value[0]?.suit?.officer ?? ''}经办`,
     within && `${within} 天内到期`,
@@ -181,8 +188,8 @@ const unscreened = computed(() =>
     >
       <el-button size="small" @click="reload">刷新</el-button>
     </EmptyState>
-    <p v-if="newsLabel && isLoaded" class="bar">
-      仅显示{{ newsLabel }}的 {{ found.length }} 件。
+    <p v-if="selectionLabel && isLoaded" class="bar">
+      仅显示{{ selectionLabel }}的 {{ found.length }} 件。
       <button type="button" class="link" @click="change(WHOLE_TAB)">查看全部</button>
     </p>
     <SubmitSuits
@@ -191,6 +198,7 @@ const unscreened = computed(() =>
       :name="answers.filing!.new_batch"
       :is-by-hand="answers.filing!.is_by_hand"
     />
+    <ListTotal v-if="found.length" :rows="found" />
     <CaseTable
       v-if="isLoaded && listed.length"
       v-slot="{ row }"
@@ -200,7 +208,9 @@ const unscreened = computed(() =>
       :filter="filter"
       :chosen="chosen"
       :has-steps="!!answers.steps"
+      :sort="sort"
       @choose="choose"
+      @sort="(column) => change({ sort: sortAfterClick(sort, column) })"
     >
       <HearingAttendee
         v-if="view.key === 'hearing' && row.hearing"

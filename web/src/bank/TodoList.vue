@@ -2,7 +2,6 @@
 import { computed, nextTick, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import EmptyState from '../common/EmptyState.vue'
-import { getDataOrThrow } from '../common/client'
 import { formatDateWithYearIfFar, daysBetween, monthDay, chineseWeekday } from '../common/format'
 import { useKeyboardShortcuts } from '../common/keyboard'
 import ListExportButtons from '../common/ListExportButtons.vue'
@@ -14,6 +13,7 @@ import ReassignTodosForm from './todos/ReassignTodosForm.vue'
 import JobsAndUpdatesPanel from './todos/JobsAndUpdatesPanel.vue'
 import WorklistDeadlines from './todos/WorklistDeadlines.vue'
 import { useSeenDeadlineReporting } from './todos/report-seen-deadlines'
+import { actionAddress, fetchSingleTodos } from './todos/single-todos'
 import { usePolledData } from './polling'
 import PageHeader from './ui/PageHeader.vue'
 import ViewTabs from './ui/ViewTabs.vue'
@@ -21,7 +21,6 @@ import { useMenuCounts, type TodoItem, type TodoOverview } from './menu-counts'
 
 /** The number of to-do rows, or of loans in a grouped row, that each click on "show more" adds. */
 const ROWS_PER_LOAD = 100
-const LISTED_MAX = 100_000
 const LISTED_DAYS = 30
 const WHOSE = [
   { key: 'mine', name: '我的' },
@@ -46,7 +45,7 @@ const limits = ref<{ rows?: number; loans?: number }>({})
 const query = computed(
   () =>
     ({
-      order: 'stake',
+      order: 'kind',
       duties: whose.value,
       on: day.value,
       open: opened.value,
@@ -116,8 +115,7 @@ useKeyboardShortcuts({
   m: () => (whose.value = whose.value === 'mine' ? 'all' : 'mine'),
   ' ': () => chosen.value && chosen.value.n > 1 && toggleTodoExpanded(chosen.value),
   Enter: () => {
-    if (chosen.value?.to) void router.push(chosen.value.to)
-    else if (chosen.value) toggleTodoExpanded(chosen.value)
+    if (chosen.value) void router.push(actionAddress(chosen.value, whose.value))
   },
   Escape: () => {
     if (reassigningKey.value) reassigningKey.value = ''
@@ -136,17 +134,10 @@ const COLUMNS: ExportColumn<Partial<TodoItem>>[] = [
   ['说明', (duty) => [duty.missed, duty.says].filter(Boolean).join('。')],
   ['处理人', (duty) => duty.owner],
 ]
-/** Fetches the full to-do list for export, with grouped items expanded to one row for each loan. */
-const fetchAllTodosForExport = async (): Promise<Partial<TodoItem>[]> => {
-  const fullQuery = { ...query.value, open: 'all', rows: LISTED_MAX, loans: LISTED_MAX }
-  const { duties = [] } = await getDataOrThrow(
-    bank.GET('/api/today', { params: { query: fullQuery } }),
-  )
-  return [
-    ...work.value.map(({ on, what, key }) => ({ on, kind: what, says: key })),
-    ...duties.flatMap((duty) => (duty.loans?.length ? duty.loans : [duty])),
-  ]
-}
+const fetchAllTodosForExport = async (): Promise<Partial<TodoItem>[]> => [
+  ...work.value.map(({ on, what, key }) => ({ on, kind: what, says: key })),
+  ...(await fetchSingleTodos(query.value)),
+]
 </script>
 
 <template>

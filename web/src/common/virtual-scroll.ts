@@ -1,4 +1,4 @@
-import { computed, onMounted, onUnmounted, ref, type Ref } from 'vue'
+import { computed, onMounted, onUnmounted, ref, toValue, type MaybeRef, type Ref } from 'vue'
 import { isPrinting } from './print'
 
 /**
@@ -7,7 +7,7 @@ import { isPrinting } from './print'
  */
 export function useVirtualScroll<T>(
   rows: Ref<T[]>,
-  rowHeight: number,
+  rowHeight: MaybeRef<number>,
   tableBody: Ref<HTMLElement | undefined>,
   extraRows = 12,
 ) {
@@ -15,8 +15,8 @@ export function useVirtualScroll<T>(
     fits = ref(40)
   const updateVisibleRange = () => {
     const top = tableBody.value?.getBoundingClientRect().top ?? 0
-    start.value = Math.max(0, Math.floor(-top / rowHeight) - extraRows)
-    fits.value = Math.ceil(innerHeight / rowHeight) + 2 * extraRows
+    start.value = Math.max(0, Math.floor(-top / toValue(rowHeight)) - extraRows)
+    fits.value = Math.ceil(innerHeight / toValue(rowHeight)) + 2 * extraRows
   }
   onMounted(() => {
     updateVisibleRange()
@@ -34,7 +34,7 @@ export function useVirtualScroll<T>(
   return {
     first,
     shown: computed(() => rows.value.slice(first.value, last.value)),
-    before: computed(() => first.value * rowHeight),
-    after: computed(() => (rows.value.length - last.value) * rowHeight),
+    before: computed(() => first.value * toValue(rowHeight)),
+    after: computed(() => (rows.value.length - last.value) * toValue(rowHeight)),
   }
 }

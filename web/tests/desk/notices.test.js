@@ -134,7 +134,7 @@ test('a guarantee that is about to end is saved by a letter that arrives', async
 test('a loan that is stopped gets its letter from the list, and another when that comes back', async () => {
   const isMine = ({ contract_no }) => contract_no?.startsWith('HT-N-')
   await until(async () => (await yu('suits')).loans.filter(isMine).length === 2)
-  await page.goto(`${BANK}/suits?view=all`)
+  await page.goto(`${BANK}/suits?view=loans`)
   await page.getByLabel('选中邱若松').check()
   await page.getByLabel('选中邱若兰').check()
   await press(page, '起草通知')

@@ -92,6 +92,22 @@ test('what ends today comes first, as one row that opens to its loans', async ()
   await due.getByText('HB-b').waitFor({ state: 'detached' })
 })
 
+test('a row opens the list of exactly its cases, which shows their steps on a phone', async () => {
+  await group(yu, '须今日办结').getByRole('link', { name: '2 件', exact: true }).click()
+  await heading(yu, '保证期间 2 件')
+  assert.deepEqual((await yu.locator('td.name .note').allInnerTexts()).sort(), ['HB-a', 'HB-b'])
+  await yu.getByText('共 2 件，欠款合计').waitFor()
+  await yu.getByRole('button', { name: '欠款（元）' }).click()
+  await yu.locator('th.sum[aria-sort=descending]').waitFor()
+  await yu.setViewportSize({ width: 390, height: 844 })
+  await checkPage(yu, 'todo-cases-390')
+  const { x, width } = await yu.locator('td.step a').first().boundingBox()
+  assert.ok(x + width <= 390, `the next step ends at ${x + width} px`)
+  await yu.setViewportSize({ width: 1440, height: 900 })
+  await yu.goBack()
+  await heading(yu, '2 项待办须今日办结')
+})
+
 test('a supplement is told once, with its day, and the old members have the same day', async () => {
   const told = (await everybodys()).filter((duty) => duty.suit === mending && !duty.is_court)
   assert.deepEqual(
@@ -139,7 +155,7 @@ test('work is handed to who reaches the loan, and leaves 我的', async () => {
   assert.deepEqual(far, { ...far, http: 404 })
   assert.equal((await ask('cao', `today/colleagues?duties=all&key=${key}`)).http, 404)
   assert.equal((await ask('yu', 'today/hand', { key, to: owner_id + 1000 })).http, 409)
-  for (const bad of ['duties=x', 'on=2026-02-30', 'rows=-1', 'order=day'])
+  for (const bad of ['duties=x', 'on=2026-02-30', 'rows=-1', 'order=day', 'key='])
     assert.equal((await ask('yu', `today?${bad}`)).http, 400, bad)
 
   const added = ['--name', 'meng', '--person', '孟凡', '--branch', '云汀分行', '--role', 'officer']
@@ -169,7 +185,7 @@ test('a page that only stands open is no look; a touch is', async () => {
 
 test('what is not listed is counted and reached, and no all-clear comes too early', async () => {
   let unseen = 0
-  await yu.route(/api\/today\?order=stake&duties=(mine|all)$/, async (route) => {
+  await yu.route(/api\/today\?order=kind&duties=(mine|all)$/, async (route) => {
     const response = await route.fetch({ url: `${route.request().url()}&rows=1` })
     await route.fulfill({ response, json: { ...(await response.json()), unseen } })
   })

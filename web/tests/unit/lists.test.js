@@ -1,6 +1,8 @@
 // Filtering and sorting of the bank's list of suits and of the court's inbox.
 import { expect, test } from 'vitest'
 import { joinRows, suitToListRow } from '../../src/bank/suits/rows'
+import { parseSort, sortAfterClick, sortRows } from '../../src/bank/suits/sorting'
+import { totalOf } from '../../src/bank/suits/total'
 import { VIEWS, filterRows, isInStage, rowsOfView } from '../../src/bank/suits/views'
 import { CASE_STATES, RECORDS_CHANGED_BADGE, suitStateBadge } from '../../src/common/case-states'
 import { sortFilingsByUrgency, filingPagePath } from '../../src/court/filings/review-queue'
@@ -40,11 +42,56 @@ test("a pending suit is due on its step's day", () => {
   expect(found({ within: 6 }, { steps })).toEqual([])
 })
 
-test('what is at stake orders the cases before their days do', () => {
+const sorted = (rows, sort, view = viewOf('all')) => sortRows(rows, view, parseSort(sort, view))
+
+test.each(VIEWS.filter(({ key }) => key !== 'hearing'))('$key opens by the next step', (view) => {
   const due = { on: '2025-01-01' }
-  const rows = [{ step: { rank: 2 } }, { step: { rank: 10 }, due }, { due }, {}]
-  const keys = rows.map(viewOf('trial').order)
-  expect([...keys].sort()).toEqual(keys)
+  const steps = [{ step: { rank: 2 } }, { step: { rank: 10 }, due }, { step: {} }]
+  const rows = [...steps, { due }, { due: { on: '2029-01-01' } }, {}, { view: 'ended', due }]
+  for (const sort of ['', 'no-such-column', 'constructor'])
+    expect(sorted([...rows].reverse(), sort, view)).toEqual(rows)
+})
+
+test('the hearings open as a timetable', () => {
+  const at = (on, hour, rank) => ({ hearing: { on, hour }, step: { rank } })
+  const rows = [at('2026-03-02', '09:00', 3), at('2026-03-02', '14:00', 2), at('2026-11-01')]
+  expect(sorted([...rows].reverse(), '', viewOf('hearing'))).toEqual(rows)
+})
+
+test.each([
+  ['borrower', (borrower) => ({ borrower }), ['安然', '李明', '张三', '']],
+  ['total', (total) => ({ total }), ['0.00', '9.50', '100.00', undefined]],
+  ['due', (on) => ({ due: on && { on } }), ['2025-12-31', '2026-01-02', '2029-01-01', undefined]],
+  ['officer', (officer) => ({ suit: { officer } }), ['曹文博', '冯志强', '于雅静', undefined]],
+  ['lines', (reason) => ({ reason }), ['第 2 期', '第 10 期', '台账导入', '']],
+  [
+    'stage',
+    (stage) => ({ stage, suit: /^(fee|enforcing)/.test(stage) && {} }),
+    ['loan_stop', 'fee', 'enforcing', ''],
+  ],
+])('by %s, a row without a value is last in both directions', (column, toRow, values) => {
+  const [a, b, c, none] = values.map(toRow)
+  expect(sorted([none, b, c, a], column)).toEqual([a, b, c, none])
+  expect(sorted([none, b, c, a], `-${column}`)).toEqual([c, b, a, none])
+})
+
+test('a click on a heading begins with the largest sum, and a second one turns the order', () => {
+  const click = (sort, column) => sortAfterClick(parseSort(sort, viewOf('all')), column)
+  expect([click('', 'total'), click('-total', 'total')]).toEqual(['-total', 'total'])
+  expect([click('', 'step'), click('-total', 'due')]).toEqual(['-step', 'due'])
+})
+
+test('a row of 待办事项 lists exactly its cases, each once and with that item', () => {
+  const item = { kind: '执行期限', act: '询问法院', on: '2026-01-05' }
+  const todos = [
+    { ...item, suit: 'S1', to: '/first' },
+    { ...item, suit: 'S1', to: '/second' },
+    { ...item, loan: 'repaid', who: '赵六', contract_no: 'LS9' },
+  ]
+  expect(found({ todo: 'key' }, { todos })).toEqual(['S1', 'repaid'])
+  expect(found({ todo: 'key' }, { todos: [] })).toEqual([])
+  const steps = { S1: { kind: '续行保全', to: '/other' } }
+  expect(joinRows({ list, steps, todos })[1].step.to).toBe('/first')
 })
 
 test('a case in enforcement is among the filings only for its batch', () => {
@@ -69,12 +116,49 @@ test('the settlements include a running 调解书, and the plan of a loan that i
   expect(found({}, answers)).toEqual(['S1'])
 })
 
-test('a debt that two suits in enforcement claim counts once', () => {
-  const row = (total, isDebtRepeated) => ({ enforcement: { owed: { total } }, isDebtRepeated })
-  const rows = [row('100.00'), row('60.00', true), row('5.50'), row()]
-  expect(viewOf('enforcement').heading(rows)[0]).toContain(' 105.50 元')
+const rowsOf = (suits, loans = []) => {
+  const all = suits.map((one, i) => ({ ...suit, reference: `S${i}`, contract_no: `C${i}`, ...one }))
+  return joinRows({ list: { loans, suits: all } })
+}
+
+test('a total names the stopped, unknown and sold debts that it leaves out', () => {
+  const rows = rowsOf([
+    { owed: { total: '251451.32', is_estimate: true, remainder: { principal: '7.00' } } },
+    { owed: { total: '0.00' } },
+    { owed: { stopped: { total: '139310.00' } } },
+    { owed: { stopped: {} } },
+    { total: '80000.00', owed: { basis: 'unknown' } },
+    { owed: { is_sold: true } },
+  ])
+  expect(totalOf(rows)).toEqual({
+    sum: '251451.32',
+    estimates: 1,
+    omitted: [
+      '2 件欠款待核定（其中 1 件暂计 139,310.00 元）',
+      '1 件欠款不明',
+      '1 件已转让',
+      '1 件的未判本金 7.00 元',
+    ],
+  })
+  expect(totalOf(rows.slice(2)).sum).toBeUndefined()
+})
+
+test('the debt of one loan counts once, however many rows show it', () => {
+  const of = (total, more) => ({ contract_no: loan.contract_no, owed: { total }, ...more })
+  const once = { sum: '100.00', estimates: 0, omitted: ['1 件欠款与另案重复'] }
+  const dropped = of('100.00', { state: 'dropped' })
+  expect(totalOf(rowsOf([dropped], [{ ...loan, owed: { total: '100.00' } }]))).toEqual(once)
+  expect(totalOf(rowsOf([of('100.00'), dropped]))).toEqual(once)
+  expect(totalOf(rowsOf([of('60.00'), of('40.00')]))).toEqual({ ...once, omitted: [] })
+  const twice = rowsOf([of('100.00'), of('', { owed: { total: '60.00', is_repeated: true } })])
+  expect(totalOf(twice)).toEqual(once)
   const [, mark] = viewOf('enforcement').columns.find(([name]) => name === '欠款与另案重复')
-  expect(rows.filter(mark)).toEqual([rows[1]])
+  expect(twice.filter(mark)).toEqual([twice[1]])
+})
+
+test('a claim or a fee without an amount is not 0', () => {
+  const rows = rowsOf([{ total: '5.00' }, { progress: { code: 'fee' } }])
+  expect(viewOf('filing').heading(rows)[1]).toMatch(/5.00 元（另有 1 件金额不明）.*费 金额不明/)
 })
 
 test.each([
@@ -132,7 +216,7 @@ test('a concluded case shows its stage, and is not green without one', () => {
 
 test('the inbox is sorted by deadline, then by warnings, then by arrival', () => {
   const filing = (due, tone, received_at) => ({ due, hints: tone ? [{ tone }] : [], received_at })
-  const sorted = [
+  const inbox = [
     { supplement_due: '2026-03-01', hints: [], received_at: '9' },
     filing('2026-03-02', 'bad', '8'),
     filing('2026-03-02', 'warn', '7'),
@@ -140,9 +224,9 @@ test('the inbox is sorted by deadline, then by warnings, then by arrival', () =>
     filing('2026-03-02', '', '6'),
     filing('2026-03-03', 'bad', '1'),
   ]
-  const given = [...sorted].reverse()
-  expect(sortFilingsByUrgency(given)).toEqual(sorted)
-  expect(given[0]).toBe(sorted.at(-1))
+  const given = [...inbox].reverse()
+  expect(sortFilingsByUrgency(given)).toEqual(inbox)
+  expect(given[0]).toBe(inbox.at(-1))
 })
 
 test("a filer's reference stays one segment of the address", () =>

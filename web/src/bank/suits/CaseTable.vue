@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, toRef, watch } from 'vue'
+import { computed, onUnmounted, ref, toRef, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { daysBetween, daysLeftText, formatYuan } from '../../common/format'
@@ -8,6 +8,7 @@ import { hasPermission, session } from '../../common/session'
 import { useVirtualScroll } from '../../common/virtual-scroll'
 import { formatShortDate } from '../ui/short-date'
 import type { SuitListRow as Row } from './rows'
+import type { ListSort, SortColumn } from './sorting'
 import type { SuitListFilter } from './url-filter'
 import { linesOf, type ListView } from './views'
 
@@ -18,17 +19,36 @@ const props = defineProps<{
   filter: SuitListFilter
   chosen: Set<string>
   hasSteps: boolean
+  sort: ListSort
 }>()
-const emit = defineEmits<{ choose: [rows: Row[], isChosen: boolean] }>()
+const emit = defineEmits<{ choose: [rows: Row[], isChosen: boolean]; sort: [column: SortColumn] }>()
 const open = defineModel<string>('open')
 
-/** The height in px must match the CSS. The spare rows make up for the height of an open row. */
+/** Each column's class, and the orders that its heading offers. */
+const HEADINGS: [string, Partial<Record<SortColumn, string>>][] = [
+  ['name', { borrower: '借款人' }],
+  ['sum right', { total: '欠款（元）' }],
+  ['stage', { stage: '案件阶段' }],
+  ['lines', { lines: '情况' }],
+  ['step', { step: '下一步', due: '日期' }],
+  ['officer', { officer: '经办人' }],
+]
+const direction = computed(() => (props.sort.isDescending ? 'descending' : 'ascending'))
+
+/** The sizes in px must match the CSS. The spare rows make up for the height of an open row. */
 const ROW_HEIGHT = 52,
+  PHONE_ROW_HEIGHT = 144,
   SPARE_ROWS = 16
+const phone = matchMedia('(max-width: 760px)')
+const rowHeight = ref(ROW_HEIGHT)
+const fitRowHeight = () => (rowHeight.value = phone.matches ? PHONE_ROW_HEIGHT : ROW_HEIGHT)
+fitRowHeight()
+phone.onchange = fitRowHeight
+onUnmounted(() => (phone.onchange = null))
 const body = ref<HTMLElement>()
 const { first, shown, before, after } = useVirtualScroll(
   toRef(props, 'rows'),
-  ROW_HEIGHT,
+  rowHeight,
   body,
   SPARE_ROWS,
 )
@@ -85,18 +105,29 @@ useKeyboardShortcuts({
               @change="emit('choose', choosable, !hasAll)"
             />
           </th>
-          <th class="name">借款人</th>
-          <th class="sum right">欠款（元）</th>
-          <th class="stage">案件阶段</th>
-          <th>情况</th>
-          <th class="step">下一步</th>
-          <th class="officer">经办人</th>
+          <th
+            v-for="[name, orders] in HEADINGS"
+            :key="name"
+            :class="name"
+            :aria-sort="sort.column in orders ? direction : undefined"
+          >
+            <button
+              v-for="(label, column) in orders"
+              :key="column"
+              type="button"
+              :class="sort.column === column && direction"
+              @click="emit('sort', column)"
+            >
+              {{ label }}
+            </button>
+          </th>
         </tr>
       </thead>
       <tbody ref="body">
         <tr v-if="before" :style="{ height: `${before}px` }" aria-hidden="true" />
         <template v-for="(row, i) in shown" :key="row.key">
           <tr
+            class="case"
             :class="{ cursor: row === current, chosen: chosen.has(row.key), on: open === row.key }"
             :aria-rowindex="first + i + 2"
             @click="cursor = first + i"
@@ -125,7 +156,7 @@ useKeyboardShortcuts({
             <td class="stage">
               <StatusBadge :tone="row.state.tone">{{ row.state.word }}</StatusBadge>
             </td>
-            <td>
+            <td class="lines">
               <button
                 type="button"
                 :class="{
@@ -146,11 +177,15 @@ useKeyboardShortcuts({
                 <span v-if="!row.step.act.includes(row.step.kind)">&ensp;{{ row.step.kind }}</span>
               </p>
               <p v-else-if="hasSteps && !row.due" class="note">暂无待办</p>
-              <p v-if="row.due" class="note" :class="{ urgent: daysLeft(row.due.on) <= 7 }">
+              <p
+                v-if="row.due"
+                class="note"
+                :class="{ urgent: !row.due.isOfCourt && daysLeft(row.due.on) <= 7 }"
+              >
                 {{ row.step?.on ? '' : row.due.name }} {{ describeDay(row.due.on) }}
               </p>
             </td>
-            <td>
+            <td class="officer">
               <p :title="row.suit?.officer">{{ row.suit?.officer }}</p>
               <p class="note" :title="row.branch">{{ row.branch }}</p>
             </td>
@@ -228,7 +263,35 @@ input {
 .stage .mark {
   white-space: normal;
 }
-button {
+th button {
+  min-height: 24px;
+  padding: 0;
+  border: 0;
+  background: none;
+  white-space: nowrap;
+  cursor: pointer;
+}
+th button + button {
+  margin-left: 12px;
+}
+th button:hover,
+.ascending,
+.descending {
+  color: var(--brand-dark);
+}
+.ascending::after,
+.descending::after {
+  content: '';
+  display: inline-block;
+  margin: 0 0 2px 3px;
+  border: solid transparent;
+  border-width: 0 4px 5px;
+  border-bottom-color: currentcolor;
+}
+.descending::after {
+  transform: rotate(180deg);
+}
+td button {
   position: relative;
   display: block;
   width: 100%;
@@ -239,7 +302,7 @@ button {
   text-align: left;
   cursor: pointer;
 }
-button::before {
+td button::before {
   content: '';
   position: absolute;
   top: calc(50% - 4px);
@@ -290,6 +353,96 @@ button span {
   }
   th {
     position: static;
+  }
+}
+/* On a phone, a row is a card of three lines, and the headings are a bar of orders. */
+@media screen and (max-width: 760px) {
+  table,
+  caption,
+  thead,
+  tbody,
+  tr,
+  .detail {
+    display: block;
+    min-width: 0;
+  }
+  table {
+    display: flex;
+    flex-direction: column;
+  }
+  caption {
+    order: 1;
+  }
+  thead tr {
+    display: flex;
+    flex-wrap: wrap;
+    padding: 4px 0 4px 38px;
+    background: var(--sunk);
+    box-shadow: inset 0 -1px #e8ecef;
+  }
+  tr > th,
+  .case > td {
+    height: auto;
+    box-shadow: none;
+  }
+  tr > th:not(.tick),
+  .case > td:not(.tick) {
+    width: auto;
+  }
+  th {
+    display: flex;
+    align-items: center;
+    padding-block: 4px;
+  }
+  .case {
+    display: grid;
+    grid-template:
+      'tick name name sum' 48px
+      'tick step step officer' 46px
+      'tick stage lines lines' 50px / 38px auto minmax(0, 1fr) minmax(0, 116px);
+    align-items: center;
+    height: 144px;
+    padding-right: 6px;
+    box-shadow: inset 0 -1px var(--line);
+  }
+  th.tick {
+    margin-left: -38px;
+  }
+  td.tick {
+    display: grid;
+    grid-area: tick;
+    align-items: center;
+    align-self: stretch;
+  }
+  .case > td {
+    min-width: 0;
+  }
+  td.name {
+    grid-area: name;
+  }
+  td.sum {
+    grid-area: sum;
+  }
+  td.step {
+    grid-area: step;
+  }
+  td.officer {
+    grid-area: officer;
+    text-align: right;
+  }
+  td.stage {
+    grid-area: stage;
+    max-width: 140px;
+  }
+  td.lines {
+    grid-area: lines;
+  }
+  .detail {
+    height: auto;
+    padding-left: 16px;
+  }
+  .detail > div {
+    max-width: none;
   }
 }
 @media print {

@@ -53,10 +53,12 @@ export interface SuitListRow {
   enforcement?: ApiSchemas['Enforcement']
   /** Another suit carries the same debt, so a total leaves this one out. */
   isDebtRepeated?: boolean
+  /** The case belongs to the row of 待办事项 from which the list was opened. */
+  isOfTodoRow?: boolean
   /** Made by the first search. */
   searchText?: string
 }
-type Deadline = { on: string; name: string }
+type Deadline = { on: string; name: string; isOfCourt?: boolean }
 
 /** The second remedy of the stop `not_due`. It is also the reason given for many loans at once. */
 export const DECLARE_DUE = '以起诉状宣布提前到期'
@@ -153,6 +155,7 @@ export const suitToListRow = (suit: ListedSuit): SuitListRow => {
     view: delivery ? 'filing' : tabForSuit(suit),
     stage: delivery || ((progress?.detail ?? progress)?.code ?? ''),
     stageName: progress && !delivery ? caseStageLabel(progress) : state.word,
+    isDebtRepeated: suit.owed?.is_repeated,
     state,
     reason:
       recordsChangedNote(suit) ??
@@ -170,6 +173,32 @@ export interface ListAnswers {
   hearing?: { hearings: ApiSchemas['Hearing'][] }
   settlement?: ApiSchemas['Process']
   enforcement?: ApiSchemas['EnforcementList']
+  /** The items of one row of 待办事项, the most urgent first. */
+  todos?: ApiSchemas['Duty'][]
+}
+
+/** The row of a loan that only another answer knows. */
+const bareRow = (key: string, borrower: string, contractNo: string, state: SuitListRow['state']) =>
+  ({ key, borrower, contractNo, state, branch: '', stage: '', stageName: '' }) as SuitListRow
+
+/** Marks the cases of the items. Each shows its first item in place of its next step. */
+const markCasesOfTodos = (
+  rows: Map<string, SuitListRow>,
+  byContract: Map<string, SuitListRow>,
+  todos: ApiSchemas['Duty'][],
+) => {
+  for (const [rank, todo] of todos.entries()) {
+    const { suit = '', loan = '', contract_no: contractNo = '', kind, act, to, on } = todo
+    const row =
+      rows.get(suit || loan) ??
+      (contractNo && !suit ? byContract.get(contractNo) : undefined) ??
+      bareRow(suit || loan, todo.who, contractNo, { word: '有待办', tone: 'wait' })
+    if (row.isOfTodoRow) continue
+    row.isOfTodoRow = true
+    row.step = { kind, act, to: to ?? `/suits/${row.key}`, rank, on: on ?? undefined }
+    row.due = on ? { on, name: kind, isOfCourt: todo.is_court } : nearestDeadline(row)
+    rows.set(row.key, row)
+  }
 }
 
 export const joinRows = (answers: ListAnswers): SuitListRow[] => {
@@ -185,8 +214,9 @@ export const joinRows = (answers: ListAnswers): SuitListRow[] => {
     update(hearing.suit, rows.has(hearing.suit) ? {} : hearing, { hearing })
   for (const { suit, progress, enforcement, is_debt_repeated } of answers.enforcement?.rows ?? []) {
     const { borrower, case_number, court } = suit
-    const news = { borrower, case_number, court, progress, owed: enforcement.owed }
-    update(suit.reference, news, { enforcement, isDebtRepeated: is_debt_repeated })
+    const is_repeated = is_debt_repeated && Number(enforcement.owed.total) > 0
+    const owed = { ...enforcement.owed, is_repeated }
+    update(suit.reference, { borrower, case_number, court, progress, owed }, { enforcement })
   }
   for (const filing of answers.filing?.cases ?? []) {
     const { reference, stage, borrower, contract_no, progress } = filing
@@ -200,9 +230,8 @@ export const joinRows = (answers: ListAnswers): SuitListRow[] => {
   for (const settlement of answers.settlement?.groups.flatMap(({ items }) => items) ?? []) {
     const { key, title: borrower, number: contractNo, state: word, tone } = settlement
     const row = rows.get(key) ?? byContract.get(contractNo)
-    const bare = { key, borrower, contractNo, branch: '', stage: '', stageName: '' }
     if (row && !row.settlement) row.settlement = settlement
-    else rows.set(key, { ...bare, state: { word, tone }, settlement })
+    else rows.set(key, { ...bareRow(key, borrower, contractNo, { word, tone }), settlement })
   }
   for (const row of rows.values()) {
     row.step = answers.steps?.[row.key]
@@ -216,6 +245,7 @@ export const joinRows = (answers: ListAnswers): SuitListRow[] => {
       if (row.due?.name === '诉讼时效') row.due = undefined
     }
   }
+  markCasesOfTodos(rows, byContract, answers.todos ?? [])
   return [...rows.values()]
 }
 
@@ -242,9 +272,11 @@ export const describeAmountTotal = (amounts: (string | null | undefined)[]): str
   return `${formatYuan(sumAmounts(known))} 元${unknown ? `（另有 ${unknown} 件金额不明）` : ''}`
 }
 
+export const toFen = (amount: string): bigint => BigInt(amount.replace('.', ''))
+
 /** Adds decimal strings exactly, without floating-point numbers. */
 export const sumAmounts = (amounts: string[]): string => {
-  const fen = amounts.reduce((sum, amount) => sum + BigInt(amount.replace('.', '')), 0n)
+  const fen = amounts.reduce((sum, amount) => sum + toFen(amount), 0n)
   const text = fen.toString().padStart(3, '0')
   return `${text.slice(0, -2)}.${text.slice(-2)}`
 }

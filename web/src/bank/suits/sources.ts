@@ -5,10 +5,12 @@ import { useLoad } from '../../common/use-load'
 import { bank } from '../api-client'
 import { useMenuCounts } from '../menu-counts'
 import { usePolledData } from '../polling'
+import { fetchSingleTodos } from '../todos/single-todos'
 import { joinRows } from './rows'
+import type { SuitListFilter } from './url-filter'
 
 /** Loads the list of cases. The two long lists of details wait until their view is opened. */
-export const useCaseSources = (view: Ref<string>) => {
+export const useCaseSources = (view: Ref<string>, filter: Ref<SuitListFilter>) => {
   const [filingOpened, enforcementOpened] = ['filing', 'enforcement'].map(
     (key) => new Promise((opened) => watchEffect(() => view.value === key && opened(key))),
   )
@@ -32,7 +34,17 @@ export const useCaseSources = (view: Ref<string>) => {
       },
     ),
   }
-  const all = [list, steps, ...Object.values(details)]
+  const todoRow = computed(() => `${filter.value.duties} ${filter.value.todo}`)
+  const loadedTodos = useLoad(async () => {
+    const { todo: key, duties } = filter.value
+    const query = { order: 'kind', key, duties: duties === 'all' ? 'all' : 'mine' } as const
+    return { row: todoRow.value, items: key ? await fetchSingleTodos(query) : [] }
+  }, 300)
+  watch(todoRow, loadedTodos.reload)
+  const todos = computed(() =>
+    loadedTodos.data.value?.row === todoRow.value ? loadedTodos.data.value.items : undefined,
+  )
+  const all = [list, steps, loadedTodos, ...Object.values(details)]
   const counts = useMenuCounts()
   const reload = () => {
     for (const one of [...all, counts]) if (one.data.value || one.error.value) void one.reload()
@@ -45,6 +57,7 @@ export const useCaseSources = (view: Ref<string>) => {
     hearing: details.hearing.data.value,
     settlement: details.settlement.data.value,
     enforcement: details.enforcement.data.value,
+    todos: todos.value,
   }))
   const own = computed(() => details[view.value as keyof typeof details] ?? list)
   return {
@@ -52,6 +65,11 @@ export const useCaseSources = (view: Ref<string>) => {
     reload,
     rows: computed(() => joinRows(answers.value)),
     error: computed(() => all.find((one) => one.error.value)?.error.value),
-    isLoaded: computed(() => !!list.data.value && !!own.value.data.value),
+    // The steps give the order, so rows that were shown without them would jump.
+    isLoaded: computed(
+      () =>
+        !!(list.data.value && own.value.data.value && todos.value) &&
+        !!(steps.data.value ?? steps.error.value),
+    ),
   }
 }

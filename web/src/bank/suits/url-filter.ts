@@ -4,11 +4,14 @@ import { useRoute, useRouter } from 'vue-router'
 /** The last URL of the suit list, including its filter. A suit's page links back to it. */
 export const listAddress = ref('/suits')
 
-/** The filters that end with a change of tabs. `news` is an event since yesterday. */
-export const WHOLE_TAB = { stage: '', batch: '', news: '' }
+/**
+ * The filters that end with a change of tabs. `news` is an event since yesterday. `todo` is the key
+ * of a row of 待办事项, and `duties` says whose items that page showed.
+ */
+export const WHOLE_TAB = { stage: '', batch: '', news: '', todo: '', duties: '' }
 /** `within` is in days, and `officer` an account. `case` is a row that a link opens at the top. */
 export const NO_FILTER = { ...WHOLE_TAB, q: '', branch: '', within: 0, officer: 0, case: '' }
-export type SuitListFilter = typeof NO_FILTER & { view: string }
+export type SuitListFilter = typeof NO_FILTER & { view: string; sort: string }
 
 /** The names of tabs that only links and bookmarks still use. */
 const ALIASES: Record<string, Partial<SuitListFilter>> = {
@@ -23,7 +26,7 @@ export const useUrlSyncedFilter = () => {
   const router = useRouter()
   const read = (): SuitListFilter => {
     const given = Object.fromEntries(
-      Object.entries({ view: 'all', ...NO_FILTER }).map(([name, none]) => [
+      Object.entries({ view: 'all', sort: '', ...NO_FILTER }).map(([name, none]) => [
         name,
         (none === 0 ? Number(route.query[name]) : route.query[name]?.toString()) || none,
       ]),

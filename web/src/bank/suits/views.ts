@@ -2,7 +2,12 @@ import { chineseWeekday, daysBetween, formatYuan } from '../../common/format'
 import type { ExportColumn } from '../../common/list-export'
 import { formatShortDate } from '../ui/short-date'
 import { normaliseVariantCharacters } from './character-variants'
-import { describeMeasure, sumAmounts, type ListAnswers, type SuitListRow as Row } from './rows'
+import {
+  describeAmountTotal,
+  describeMeasure,
+  type ListAnswers,
+  type SuitListRow as Row,
+} from './rows'
 import type { SuitListFilter } from './url-filter'
 
 /** A tab of the list of cases. */
@@ -11,29 +16,30 @@ export interface ListView {
   name: string
   /** Without it, the tab lists the rows whose `view` is its key. */
   has?: (row: Row) => unknown
-  /** Returns the key by which the rows are sorted. Without it, they keep the server's order. */
-  order?: (row: Row) => string
   /** The page's title, if there is more to say than the tab's name, and the line below it. */
   heading?: (rows: Row[], answers: ListAnswers) => [string | undefined, string | undefined]
   /** The two lines of the column 情况. */
   lines?: (row: Row) => (string | undefined)[]
+  /** If that column is a timetable, its order. The tab then opens in this order. */
+  linesOrder?: (row: Row) => string
   /** The columns that the tab adds to the export. */
   columns?: ExportColumn<Row>[]
 }
 
 const join = (...parts: unknown[]) => parts.filter(Boolean).join('，')
-const sumOf = (rows: Row[], amount: (row: Row) => string | undefined) =>
-  formatYuan(sumAmounts(rows.map((row) => amount(row) ?? '0.00')))
 const counted = (rows: Row[], has: (row: Row) => unknown, words: string) => {
   const n = rows.filter(has).length
   return n ? `${n} ${words}` : undefined
 }
-const byNextStep = (row: Row) =>
-  `${row.step?.rank?.toString().padStart(9, '0') ?? 9}${+(row.view === 'ended')}${row.due?.on ?? 9}`
 const screeningHeading: ListView['heading'] = (rows) => [
   counted(rows, (row) => row.loan?.result === 'ready', '笔逾期贷款可起诉'),
-  '逾期贷款每日自动筛查，按期限届满先后排序。',
+  '逾期贷款每日自动筛查。点击列名可以排序。',
 ]
+const describeOpenFees = (rows: Row[]) => {
+  const unpaid = rows.filter((row) => row.filing?.fee_open || isInStage(row, 'fee'))
+  if (!unpaid.length) return '无待缴诉讼费'
+  return `待缴诉讼费 ${describeAmountTotal(unpaid.map((row) => row.filing?.fee_open))}`
+}
 
 export const VIEWS: ListView[] = [
   { key: 'all', name: '全部', has: (row) => row.view, heading: screeningHeading },
@@ -42,11 +48,12 @@ export const VIEWS: ListView[] = [
     key: 'filing',
     name: '批量立案',
     has: (row) => row.view === 'filing' || isInStage(row, 'fee') || isInStage(row, 'supplement'),
-    order: byNextStep,
     heading: (rows) => [
       counted(rows, (row) => row.filing?.waits_for_bank, '件案件待本行处理'),
-      `标的额 ${sumOf(rows, (row) => row.suit?.total)} 元，` +
-        `待缴诉讼费 ${sumOf(rows, (row) => row.filing?.fee_open)} 元。`,
+      rows.length
+        ? `标的额 ${describeAmountTotal(rows.map((row) => row.suit?.total))}，` +
+          `${describeOpenFees(rows)}。`
+        : undefined,
     ],
     lines: ({ filing, reason, court, number }) => [
       filing && filing.says !== number ? filing.says : reason,
@@ -60,12 +67,12 @@ export const VIEWS: ListView[] = [
       ['法院审查截止日', (row) => row.filing?.review_by, 'date'],
     ],
   },
-  { key: 'trial', name: '审理中', order: byNextStep },
+  { key: 'trial', name: '审理中' },
   {
     key: 'hearing',
     name: '开庭安排',
     has: (row) => row.hearing,
-    order: ({ hearing }) => `${hearing?.on}${hearing?.hour}`,
+    linesOrder: ({ hearing }) => `${hearing?.on} ${hearing?.hour ?? ''}`,
     heading: (rows) => [
       counted(rows, (row) => row.hearing?.clash, '场庭审冲突，须更换出庭人员') ??
         counted(rows, (row) => !row.hearing?.goer, '场庭审未指定出庭人员') ??
@@ -95,27 +102,16 @@ export const VIEWS: ListView[] = [
     key: 'settlement',
     name: '和解',
     has: (row) => row.settlement || row.stage === 'settlement',
-    order: byNextStep,
     heading: (_, { settlement }) => [settlement?.title, settlement?.context],
     lines: ({ settlement: one, court }) =>
       one ? [join(one.state, one.says), one.next] : ['已出调解书', court],
   },
-  { key: 'unpaid', name: '胜诉未结清', order: byNextStep },
+  { key: 'unpaid', name: '胜诉未结清' },
   {
     key: 'enforcement',
     name: '强制执行',
     has: (row) => /^(enforceable|enforcing|suspended)$/.test(row.suit?.progress?.code ?? ''),
-    order: byNextStep,
-    heading: (rows) => [
-      `执行案件 ${rows.length} 件，欠款合计 ${sumOf(rows, (row) =>
-        row.isDebtRepeated ? undefined : row.enforcement?.owed.total,
-      )} 元`,
-      join(
-        counted(rows, (row) => !row.enforcement?.owed.total, '件的欠款不详，未计入合计'),
-        counted(rows, (row) => row.isDebtRepeated, '件的欠款与另案相同，未重复计入'),
-        '执行案号和执行措施请在该案的“期限”中登记。',
-      ),
-    ],
+    heading: (rows) => [`执行案件 ${rows.length} 件`, '执行案号和执行措施请在该案的“期限”中登记。'],
     lines: ({ enforcement: one, court, reason }) => [
       one?.number ?? (one?.since ? '执行案号未登记' : court),
       join(
@@ -210,9 +206,10 @@ export const isInStage = ({ suit, stage }: Row, wanted: string): boolean => {
 
 /** The name of the batch of the suits that were filed singly. */
 export const NO_BATCH = '单件提交'
-/** The tab's rows. A batch, or an event since yesterday, selects its suits in whatever stage. */
+/** The tab's rows. A batch, a recent event or a to-do row selects its cases in whatever stage. */
 export const rowsOfView = (rows: Row[], view: ListView, filter: SuitListFilter, today: string) => {
-  const { batch, news } = filter
+  const { batch, news, todo } = filter
+  if (todo) return rows.filter((row) => row.isOfTodoRow)
   if (!batch && !news) return rows.filter((row) => isInView(row, view))
   return rows.filter(
     ({ filing }) =>

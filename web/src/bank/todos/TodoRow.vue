@@ -8,6 +8,7 @@ import DeadlineBadge from '../ui/DeadlineBadge.vue'
 import { formatShortDate } from '../ui/short-date'
 import type { TodoItem, AssigneeFilter } from '../menu-counts'
 import ReassignTodosForm from './ReassignTodosForm.vue'
+import { actionAddress, casesAddress } from './single-todos'
 
 /**
  * Shows one to-do item, or a group of similar items with their loans below. `reassigningKey` is the
@@ -20,6 +21,8 @@ const props = defineProps<{
   isMember?: boolean
   /** What the row above already says for all of its members. */
   said?: string
+  /** The row above has said the day too. */
+  isDaySaid?: boolean
 }>()
 const reassigningKey = defineModel<string>('reassigningKey', { required: true })
 defineEmits<{ toggle: []; more: []; handed: [says: string] }>()
@@ -35,6 +38,7 @@ const owner = computed(() => {
   const { owner, unowned, n } = props.duty
   return owner ?? (unowned < n ? `${unowned} 件未分配` : '未分配')
 })
+const act = computed(() => (props.duty.to ? props.duty.act : '查看案件'))
 const buttonType = computed(() =>
   props.duty.stake === 'today' && !props.isMember ? 'primary' : undefined,
 )
@@ -43,7 +47,7 @@ const buttonType = computed(() =>
 <template>
   <li :class="{ member: isMember }">
     <div class="duty" :class="{ cursor: cursor === duty.key }" tabindex="-1">
-      <span v-if="isMember && duty.on" class="when note num">{{ duty.hour }}</span>
+      <span v-if="isDaySaid && duty.on" class="when note num">{{ duty.hour }}</span>
       <span v-else-if="!duty.on" class="when note">{{ waited }}</span>
       <DeadlineBadge v-else-if="!isPast" class="when" :on="duty.on" :hour="duty.hour" />
       <span v-else class="when">
@@ -69,10 +73,11 @@ const buttonType = computed(() =>
       </div>
       <div class="what">
         <h3>
-          {{ duty.who }}
+          <RouterLink v-if="duty.n > 1" :to="casesAddress(duty, whose)">{{ duty.who }}</RouterLink>
+          <template v-else>{{ duty.who }}</template>
           <span v-if="isMember" class="note num">{{ duty.contract_no }}</span>
           <button
-            v-if="duty.n > 1 && duty.to"
+            v-if="duty.n > 1"
             type="button"
             class="link no-print"
             :aria-expanded="!!duty.loans"
@@ -91,6 +96,10 @@ const buttonType = computed(() =>
             >批量办理</RouterLink
           >
         </h3>
+        <p v-if="duty.last_on">
+          最早 <span class="num">{{ formatShortDate(duty.on!) }}</span>，最晚
+          <span class="num">{{ formatShortDate(duty.last_on) }}</span>。
+        </p>
         <b v-if="duty.missed" class="urgent">{{ duty.missed }}</b>
         <p v-if="duty.says !== said">
           {{ duty.says }}<HolidayNote v-if="!duty.hour" :on="duty.on" />
@@ -100,27 +109,22 @@ const buttonType = computed(() =>
         <template v-if="duty.amount">
           <span class="note label">{{ duty.amount_label }}</span>
           {{ formatYuan(duty.amount) }} 元
+          <span v-if="duty.amount_omits" class="note omitted"
+            >{{ duty.amount_omits }} 件金额未定，未计入</span
+          >
         </template>
       </span>
-      <RouterLink v-if="duty.to" v-slot="{ href, navigate }" :to="duty.to" custom>
+      <RouterLink v-slot="{ href, navigate }" :to="actionAddress(duty, whose)" custom>
         <el-button
           tag="a"
           class="no-print"
           :href="href"
           :type="buttonType"
-          :aria-label="`${duty.act}：${name}`"
+          :aria-label="`${act}：${name}`"
           @click="navigate"
-          >{{ duty.act }}</el-button
+          >{{ act }}</el-button
         >
       </RouterLink>
-      <el-button
-        v-else
-        class="no-print"
-        :type="duty.loans ? undefined : buttonType"
-        :aria-expanded="!!duty.loans"
-        @click="$emit('toggle')"
-        >{{ duty.loans ? '收起' : '逐件办理' }}<span class="sr">：{{ name }}</span></el-button
-      >
     </div>
     <ReassignTodosForm
       v-if="reassigningKey === duty.key"
@@ -139,6 +143,7 @@ const buttonType = computed(() =>
         :whose="whose"
         :cursor="cursor"
         :said="duty.says"
+        :is-day-said="!duty.last_on"
         is-member
         @handed="$emit('handed', $event)"
       />
@@ -162,7 +167,7 @@ li + li,
 }
 .duty {
   display: grid;
-  grid-template-columns: 118px 84px minmax(0, 1fr) 112px 128px;
+  grid-template-columns: 118px 84px minmax(0, 1fr) 128px 128px;
   gap: 2px var(--s3);
   align-items: baseline;
   padding: 11px var(--s4) 11px 13px;
@@ -216,6 +221,11 @@ h3 .note {
   text-align: right;
   white-space: nowrap;
 }
+.omitted {
+  display: block;
+  color: var(--warn);
+  white-space: normal;
+}
 .el-button {
   width: 128px;
 }
@@ -263,7 +273,7 @@ h3 .note {
   .duty,
   .duty.cursor {
     border-left: 0;
-    grid-template-columns: 108px 84px minmax(0, 1fr) 112px;
+    grid-template-columns: 108px 84px minmax(0, 1fr) 128px;
     padding: 6px 8px;
     break-inside: avoid;
   }

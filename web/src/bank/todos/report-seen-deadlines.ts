@@ -19,7 +19,10 @@ export const useSeenDeadlineReporting = ({
   let isAskedFor = true
   let lastReported = ''
   const reportSeenRows = async () => {
-    const rows = data.value?.duties?.filter((duty) => duty.level) ?? []
+    // A row of several days shows only the first, so its items count once they are unfolded.
+    const rows = (data.value?.duties ?? [])
+      .flatMap((duty) => (duty.last_on ? (duty.loans ?? []) : [duty]))
+      .filter((duty) => duty.level)
     const shown = JSON.stringify(rows.map((row) => [row.key, row.level, row.n, row.owner_id]))
     if (document.hidden || shown === lastReported) return
     lastReported = shown

@@ -1,0 +1,76 @@
+// The total above the list of cases. It never counts a debt twice, and names all that it leaves out.
+import { formatYuan } from '../../common/format'
+import { sumAmounts, toFen, type SuitListRow as Row } from './rows'
+
+type Amount = (row: Row) => string | undefined
+const owedOf = (row: Row) => (row.loan ?? row.suit)?.owed
+/** A suit's row may show the sum of its complaint instead, which is not what is owed today. */
+const debtOf: Amount = (row) => (row.suit ? row.suit.owed?.total : row.total)
+const provisionalDebtOf: Amount = (row) => owedOf(row)?.stopped?.total
+const remainderOf: Amount = (row) => owedOf(row)?.remainder?.principal
+
+const sumOf = (rows: Row[], amount: Amount) => sumAmounts(rows.flatMap((row) => amount(row) ?? []))
+const isPursuedAtCourt = (row: Row) => row.view === 'trial' || row.view === 'unpaid'
+
+/**
+ * Of the rows of one loan, returns those that count. Suits at court add up, unless the server says
+ * that one repeats another. A loan, a draft or an ended suit shows the same debt once more, so the
+ * largest of these counts only instead of them.
+ */
+const countedRowsOfLoan = (rows: Row[], amount: Amount): Row[] => {
+  const own = rows.filter((row) => !row.isDebtRepeated)
+  if (own.length < 2) return own
+  const fen = (some: Row[]) => toFen(sumOf(some, amount))
+  return own
+    .filter((row) => !isPursuedAtCourt(row))
+    .reduce((most, row) => (fen([row]) > fen(most) ? [row] : most), own.filter(isPursuedAtCourt))
+}
+
+const withoutRepeats = (rows: Row[], amount: Amount): Row[] => {
+  const loans = new Map<string, Row[]>()
+  for (const row of rows.filter(amount)) {
+    // Nothing is repeated by a debt of 0.
+    const key = (Number(amount(row)) && row.contractNo) || row.key
+    if (!loans.get(key)?.push(row)) loans.set(key, [row])
+  }
+  return [...loans.values()].flatMap((ofLoan) => countedRowsOfLoan(ofLoan, amount))
+}
+
+const describeStopped = (stopped: Row[]) => {
+  const priced = stopped.filter(provisionalDebtOf)
+  if (!priced.length) return '欠款待核定'
+  const sum = formatYuan(sumOf(withoutRepeats(priced, provisionalDebtOf), provisionalDebtOf))
+  return `欠款待核定（${priced.length < stopped.length ? `其中 ${priced.length} 件` : ''}暂计 ${sum} 元）`
+}
+
+export interface ListTotal {
+  /** In yuan. It is absent if no row has a debt that counts. */
+  sum?: string
+  /** How many of the counted debts are estimates. */
+  estimates: number
+  /** What the sum leaves out, such as 2 件欠款不明. */
+  omitted: string[]
+}
+
+export const totalOf = (rows: Row[]): ListTotal => {
+  const counted = withoutRepeats(rows, debtOf)
+  const open = rows.filter((row) => !debtOf(row))
+  const sold = open.filter((row) => owedOf(row)?.is_sold)
+  const stopped = open.filter((row) => owedOf(row)?.stopped && !owedOf(row)?.is_sold)
+  const unjudged = withoutRepeats(
+    rows.filter((row) => row.suit),
+    remainderOf,
+  )
+  const omitted: [number, string][] = [
+    [stopped.length, describeStopped(stopped)],
+    [open.length - sold.length - stopped.length, '欠款不明'],
+    [sold.length, '已转让'],
+    [rows.length - open.length - counted.length, '欠款与另案重复'],
+    [unjudged.length, `的未判本金 ${formatYuan(sumOf(unjudged, remainderOf))} 元`],
+  ]
+  return {
+    sum: counted.length ? sumOf(counted, debtOf) : undefined,
+    estimates: counted.filter((row) => owedOf(row)?.is_estimate).length,
+    omitted: omitted.flatMap(([n, words]) => (n ? `${n} 件${words}` : [])),
+  }
+}
