@@ -47,6 +47,7 @@ export const helpChapterForRoute = ({ path, query }: Route): string => {
   if (path.startsWith('/settings') && hasPermission('suit.review'))
     return 'reviewer.html#修改诉讼设置'
   if (path.startsWith('/suits/') && query.view === 'parties') return 'securities.html'
+  if (path === '/suits' && query.todo) return 'lists.html'
   if (path === '/suits' && query.stage === 'ready') return 'filing.html#下载立案材料'
   if (path === '/suits') return CHAPTERS_OF_LIST[String(query.view)] ?? 'officer.html#案件列表'
   if (path.startsWith('/suits/')) {
