@@ -116,12 +116,20 @@ const char *todo_row_button_label(const struct todo_display_row *r)
                                                      : d->next_step->button_label;
 }
 
+static bool is_first_item_of_its_loan(const struct todo_display_row *r, size_t index)
+{
+    for (size_t i = 0; i < index; i++)
+        if (r->first_item[i].loan_id == r->first_item[index].loan_id) return false;
+    return true;
+}
+
 static enum gz_err append_letters_page_url(const struct todo_display_row *r, struct buf *out)
 {
     if (r->n > TODO_LETTERS_MAX) return GZ_OK;
     for (size_t i = 0; i < r->n; i++)
-        TRY(buf_add_all(out, i == 0 ? "/notices?loans=" : ",",
-                        todo_row_text_at(r, r->first_item[i].text.loan)));
+        if (is_first_item_of_its_loan(r, i))
+            TRY(buf_add_all(out, i == 0 ? "/notices?loans=" : ",",
+                            todo_row_text_at(r, r->first_item[i].text.loan)));
     return buf_add_all(out, "&kind=", r->first_item->next_step->page);
 }
 

@@ -116,6 +116,22 @@ static void a_total_counts_each_debt_once_and_names_what_it_omits(void **state)
     }
 }
 
+#define JOINT(key, months)                                                                         \
+    ",{'event':'guarantee','on':'2019-01-02','party':'" key "','mode':'joint'," months "}"
+
+static void a_loan_with_two_items_in_a_row_gets_its_letters_once(void **state)
+{
+    (void)state;
+    w.order = TODOS_BY_KIND;
+    w.today = (struct date){2027, 1, 31};
+    for (int n = 3; n <= 5; n++)
+        give_loan(n, "2026-08-01", JOINT("G", "'months':6") JOINT("H", "'months':7"));
+    CHECK_PAGE(&w.yu, SHOW_ALL,
+               "3 件，共 6 项 /notices?loans=L3,L4,L5&kind=guarantor\n"
+               "3 笔逾期贷款可起诉 /suits?view=ready\n",
+               "who", "to");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -124,6 +140,7 @@ int main(void)
         WITH_BANK(a_joined_row_hides_neither_today_nor_another_kind),
         WITH_BANK(the_key_of_a_row_selects_its_cases_while_any_is_left),
         WITH_BANK(a_total_counts_each_debt_once_and_names_what_it_omits),
+        WITH_BANK(a_loan_with_two_items_in_a_row_gets_its_letters_once),
     };
     RUN_TESTS(tests);
 }
