@@ -193,6 +193,12 @@ def check_bookings(life):
     book(life, booked, date(2026, 3, 24), 400_000)
     check("a repayment's surplus pays the other loan", cash(life) == before + 6000
           and owed(life, *suits) == ["0.00", "6000.00"], (cash(life), owed(life, *suits)))
+    transfer(life, suits[1], "3900", on="2026-03-24")
+    question = next(act for item in stage(life, suits[1], "money")["items"]
+                    for act in item["acts"] if act["key"] == "same")
+    life.officer.ask(f"suits/{suits[1]}/judged", {"act": "same", **question["with"]})
+    check("one answer settles a doubt for both loans", cash(life) == before + 6000
+          and sum(map(Decimal, owed(life, *suits))) == 6000, (cash(life), owed(life, *suits)))
 
 
 def check_unknown_debt(life):
@@ -207,6 +213,18 @@ def check_unknown_debt(life):
           and "应予退还" not in str(stage(life, known, "money")), life.debt(known))
 
 
+def check_enforcement_number(life):
+    cells = {"案号": "(2022)鲁9902执5号", "申请执行日": "2022.9.1", **NO_INTEREST}
+    first, second = import_rows(life, row("E-1", 5, "1000", **cells), row("E-2", 5, "10", **cells))
+    check("without a trial's number, the enforcement's joins them",
+          "1,010.00" in stage(life, second, "loans").get("state", ""))
+    life.officer.ask(f"suits/{first}/days", {
+        "act": "enter", "event": "measure", "measure": "执行和解", "on": str(TODAY),
+        "suit": unquote(first), "reason": "法院笔录"}, "proof/1")
+    check("an agreement about one loan raises the question for the other",
+          "同案合同 E-1" in str(stage(life, second, "balance")), stage(life, second, "balance"))
+
+
 def main():
     set_simulated_date(date(2026, 3, 24))
     with Consortium() as chain:
@@ -215,6 +233,7 @@ def main():
         check_guarantor(life)
         check_bookings(life)
         check_unknown_debt(life)
+        check_enforcement_number(life)
     check.finish()
 
 
