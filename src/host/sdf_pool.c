@@ -16,7 +16,7 @@ enum {
     LOGIN_MS_PER_REST_MS = 4,
     WATCH_MS = 250,
     CLOSE_MS = 1000,
-    CLOSE_DURING_LOGIN_MS = 5000,
+    LATE_LOGIN_MS = 5000,
 };
 #define NO_ANSWER BYTES_LIT("密码设备无响应：请检查设备及其连接\n")
 
@@ -36,7 +36,7 @@ struct request {
 /* A thread has one session, and ends when that is closed. */
 struct thread {
     struct pool *pool;
-    enum { THREAD_IDLE, THREAD_LOGS_IN, THREAD_CALLS } state;
+    enum { THREAD_IDLE, THREAD_LOGS_IN, THREAD_CALLS, THREAD_ENDS } state;
     pthread_cond_t     has_work;
     struct request    *request; /* Whose call it makes; NULL once that caller has left. */
     size_t             call_at;
@@ -55,7 +55,8 @@ struct pool {
     TAILQ_HEAD(, request) requests;
     TAILQ_HEAD(, thread) threads;
     size_t         threads_n;
-    struct thread *logging_in; /* One thread at a time logs in, and holds no call meanwhile. */
+    unsigned       sessions_max; /* The most that any of its keys has asked for. */
+    struct thread *logging_in;   /* One thread at a time logs in, and holds no call meanwhile. */
     int64_t        now_ms, grow_at_ms;
     bool           is_closing;
     pthread_cond_t has_lost_thread;
@@ -266,6 +267,24 @@ static void do_work(struct thread *t)
     explicit_bzero(&t->call, sizeof t->call);
 }
 
+static void dismiss_thread(struct thread *t)
+{
+    TAILQ_REMOVE(&t->pool->threads, t, link);
+    t->state = THREAD_ENDS;
+    pthread_cond_signal(&t->has_work);
+}
+
+/* An overdue thread may have been replaced before it came back. The one with fewer logins goes, as
+ * soon as it is idle. */
+static void dismiss_surplus_thread(struct pool *p)
+{
+    struct thread *t, *least = NULL;
+    if (count_usable_threads(p) <= p->sessions_max) return;
+    TAILQ_FOREACH(t, &p->threads, link)
+        if (!is_overdue(t) && (least == NULL || t->rights_n < least->rights_n)) least = t;
+    if (least != NULL && least->state == THREAD_IDLE) dismiss_thread(least);
+}
+
 static void *run_thread(void *thread)
 {
     struct thread *t = thread;
@@ -273,14 +292,13 @@ static void *run_thread(void *thread)
     pthread_mutex_lock(&lock);
     for (;;) {
         while (t->state == THREAD_IDLE && !p->is_closing) pthread_cond_wait(&t->has_work, &lock);
-        if (t->state == THREAD_IDLE) break;
+        if (t->state == THREAD_IDLE) dismiss_thread(t);
+        if (t->state == THREAD_ENDS) break;
         do_work(t);
-        /* An overdue thread may have been replaced meanwhile. */
-        if (!t->session.is_open || count_usable_threads(p) > t->key.sessions) break;
+        if (t->session.is_open) dismiss_surplus_thread(p);
+        else dismiss_thread(t);
         give_out_work(p);
     }
-    TAILQ_REMOVE(&p->threads, t, link);
-    give_out_work(p);
     pthread_mutex_unlock(&lock);
     sdf_session_close(&t->session);
     pthread_cond_destroy(&t->has_work);
@@ -326,6 +344,7 @@ enum gz_err sdf_pool_call(const struct sdf_key *k, struct sdf_call *calls, size_
     struct pool *p = find_pool(k->library);
     if (p == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < n; i++) r.waiting |= UINT64_C(1) << i;
+    if (k->sessions > p->sessions_max) p->sessions_max = k->sessions;
     r.retries_left = count_usable_threads(p);
     cond_init(&r.has_ended);
     TAILQ_INSERT_TAIL(&p->requests, &r, link);
@@ -337,17 +356,29 @@ enum gz_err sdf_pool_call(const struct sdf_key *k, struct sdf_call *calls, size_
     return r.result;
 }
 
+/* A login that is cut off counts as a failure, so even an overdue one gets some more time. */
+static int64_t closing_deadline_ms(const struct pool *p, int64_t now_ms)
+{
+    const struct thread *t;
+    int64_t              until_ms = now_ms + CLOSE_MS;
+    TAILQ_FOREACH(t, &p->threads, link) {
+        const int64_t due_ms = t->session.deadline_ms, latest_ms = now_ms + t->key.timeout_ms;
+        const int64_t late_ms = (due_ms < latest_ms ? due_ms : latest_ms) + LATE_LOGIN_MS;
+        if (t->state == THREAD_LOGS_IN && late_ms > until_ms) until_ms = late_ms;
+    }
+    return until_ms;
+}
+
 void sdf_pool_close(void)
 {
     const int64_t now_ms = clock_monotonic_ms();
     TURN_TAKE(lock);
     for (struct pool *p = pools; p != NULL; p = p->next) {
         struct thread *t;
-        /* A login that is cut off counts as a failure. */
-        const int64_t  wait_ms = p->logging_in == NULL ? CLOSE_MS : CLOSE_DURING_LOGIN_MS;
+        const int64_t  until_ms = closing_deadline_ms(p, now_ms);
         p->is_closing = true;
         TAILQ_FOREACH(t, &p->threads, link) pthread_cond_signal(&t->has_work);
-        while (p->threads_n > 0 && cond_wait_until(&p->has_lost_thread, &lock, now_ms + wait_ms)) {
+        while (p->threads_n > 0 && cond_wait_until(&p->has_lost_thread, &lock, until_ms)) {
         }
     }
 }

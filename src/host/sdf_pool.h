@@ -10,5 +10,6 @@ enum { SDF_CALLS_MAX = 64 };
  */
 enum gz_err sdf_pool_call(const struct sdf_key *k, struct sdf_call *calls, size_t n,
                           struct buf *why);
-/* Closes all sessions, before the process ends. It waits a few seconds at most. */
+/* Closes all sessions, before the process ends. It waits a second at most, or for a login
+ * that is under way, its timeout and a few seconds. */
 void        sdf_pool_close(void);
