@@ -1,6 +1,9 @@
 /* The failed logins with one version of a password file. A device locks a password after a few
  * wrong tries, and no code tells a wrong password from a lost connection on every device. So each
- * failure counts, the tries are few and far apart, and only a success takes a key's failures back.
+ * failure counts, and the tries are few and far apart.
+ *
+ * A device may count for each key or for all of them. So a key's tries are used up by its own
+ * failures since its own last success, and by those of other keys since the last success of any.
  *
  * All processes of a machine share the count in /dev/shm, the one folder that all their units may
  * write. A copy beside each key file outlasts a reboot. */

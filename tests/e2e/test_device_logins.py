@@ -48,6 +48,14 @@ def check_hiccups(device):
     check("so nothing waits after it", not refusal(device))
 
 
+def check_scattered_hiccups(device):
+    for hour, purpose in enumerate(("witness", "receipt", "http")):
+        device.put("timeouts", 1)
+        refusal(device, purpose, hour * HOUR_S)
+        told = refusal(device, "log", hour * HOUR_S + HOUR_S // 2)
+        check("hiccups of keys that are not used again do not add up", not told, told)
+
+
 def check_wrong_password(device):
     device.put("locks_at", 4)
     device.put("password", "changed")
@@ -71,8 +79,9 @@ def check_one_wrong_key(device):
     device.describe(login_tries=2)
     for hour in range(4):
         refusal(device, "http", hour * HOUR_S)
-        refusal(device, "log", hour * HOUR_S + HOUR_S // 2)
+        told = refusal(device, "log", hour * HOUR_S + HOUR_S // 2)
     check("another key's success gives no new tries", device.count("refused") == 2)
+    check("and that key goes on working", not told, told)
 
 
 def check_killed_login(device):
@@ -87,11 +96,12 @@ def check_killed_login(device):
 
 
 def check_timeout(device):
-    device.put("login_ms", 1500)
-    device.describe(timeout="1s")
+    device.put("login_ms", 3000)
+    device.describe(timeout="1s", login_tries=1)
     check("a call may take only its time", "无响应" in refusal(device))
-    device.describe(timeout="30s")
-    check("which the device file sets", not refusal(device))
+    device.describe(timeout="30s", login_tries=1)
+    told = refusal(device)
+    check("which the device file sets, and the late login was no failure", not told, told)
 
 
 def check_no_password(device):
@@ -130,25 +140,45 @@ def check_running_bank(chain, device):
 def check_late_logins(chain, device):
     folder = chain.chain / "bank"
     for path in folder.glob("*master.key"):
-        path.write_text(path.read_text() + "timeout: 1s\n")
-    device.describe(timeout="1s")
+        path.write_text(path.read_text().replace("sessions: 8", "sessions: 1") + "timeout: 1s\n")
+    device.describe(timeout="1s", sessions=1)
     device.password_file.touch()
-    with device.having("login_ms", 1500):
+    with device.having("login_ms", 3000):
         check("logins that outlast the timeout are kept", push(chain, "late"))
     chain.stop("bank")
     device.describe()
 
 
+def start_config_check(chain, later_s=0):
+    return subprocess.Popen(
+        [PROGRAM, "check-config", chain.chain / "bank/config.yaml"], stdout=subprocess.PIPE,
+        text=True, env={**os.environ, "GUZHENG_TEST_CLOCK_OFFSET_S": str(later_s)})
+
+
 def check_reboot(chain, device):
-    config = chain.chain / "bank/config.yaml"
     device.password_file.write_text("wrong\n")
-    for hour in range(6):
-        os.environ["GUZHENG_TEST_CLOCK_OFFSET_S"] = str(hour * HOUR_S)
-        told = run("check-config", config).stdout
+    with device.having("login_ms", 60000), start_config_check(chain) as process:
+        until(lambda: device.count("refused"))
+        process.kill()
+    for hour in range(1, 5):
         device.forget_shared_count()
-    del os.environ["GUZHENG_TEST_CLOCK_OFFSET_S"]
-    check("the count outlasts reboots", device.count("refused") == 3 and "不再重试" in told, told)
+        told = start_config_check(chain, hour * HOUR_S).communicate()[0]
+    check("the count outlasts reboots, also one during a login",
+          device.count("refused") == 3 and "不再重试" in told, told)
     device.password_file.write_text(device.password)
+
+
+def check_reboot_of_two_services(chain, device):
+    """After each reboot a process with another key folder logs in first."""
+    device.put("refused")
+    with device.having("password.1", "its own"):
+        for hour in range(5):
+            refusal(device, "http", hour * HOUR_S)
+            start_config_check(chain, hour * HOUR_S + HOUR_S // 2).communicate()
+            device.forget_shared_count()
+    check("its success gives a refused key no new tries", device.count("refused") == 3,
+          device.count("refused"))
+    device.password_file.touch()
 
 
 def check_bank_without_password(chain, device):
@@ -166,12 +196,12 @@ def check_bank_without_password(chain, device):
 
 def main():
     with tempfile.TemporaryDirectory() as folder:
-        for part in (check_hiccups, check_wrong_password, check_one_wrong_key, check_killed_login,
-                     check_timeout, check_no_password):
+        for part in (check_hiccups, check_scattered_hiccups, check_wrong_password,
+                     check_one_wrong_key, check_killed_login, check_timeout, check_no_password):
             part(Device(SIMULATOR, Path(folder, part.__name__)))
     with Consortium(simulator=SIMULATOR) as chain:
         for part in (check_running_bank, check_late_logins, check_reboot,
-                     check_bank_without_password):
+                     check_reboot_of_two_services, check_bank_without_password):
             part(chain, chain.devices["bank"])
     check.finish()
 

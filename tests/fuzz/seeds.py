@@ -666,6 +666,7 @@ def from_court_sentences():
 def from_device_files():
     common = 'library: "/opt/厂商/lib\\x73df.so"\npassword_file: /etc/guzheng/device.password\n'
     put("device_key", f"{common}sessions: 8\nlog: 1\nmaster: 2\nlog_password_file: '/a b'\n")
+    put("device_key", "library: /a.so\ntimeout: 1m\nlogin_tries: 10\nlog: 1\n")
     for escape in ("x95", "x7f", "N", "L ", "uffff", "ufeff"):
         put("device_key", common.replace("x73", escape) + "log: 1\n")
     put("device_key", f"type: guzheng/sdf-key/v1\n{common}layout: compact\nindex: 3\n"
