@@ -3,11 +3,13 @@
 manual, also if rsyslog is killed while the log server is away."""
 import json
 import re
+import shlex
 import socket
 import subprocess
 from contextlib import contextmanager
 
 import jinja2
+import yaml
 
 from support.bank.audit_log import add_staff_account, open_sqlite, read_audit_entries
 from support.bank.bank_pages import PASSWORD, BankPageClient
@@ -15,15 +17,26 @@ from support.consortium import ROOT, Checks, Consortium, free_ports
 from support.waiting import until
 
 TYPED = "wang-xiaoming"
+ROLE = ROOT / "deploy/ansible/roles/service"
+
+
+def render(server, port, socket_path, options=""):
+    return jinja2.Template((ROLE / "templates/rsyslog.conf.j2").read_text("utf-8")).render(
+        guzheng_log_server=server, guzheng_log_port=port, service_audit_socket=socket_path,
+        guzheng_log_options=options)
+
+
+def role_installs(folder, options):
+    """Whether the role's template task would put the file with these options in its place."""
+    path = folder / "offered.conf"
+    path.write_text(render("127.0.0.1", 514, folder / "syslog.sock", options))
+    tasks = yaml.safe_load((ROLE / "tasks/rsyslog.yml").read_text("utf-8"))
+    task = next(filter(None, (task.get("ansible.builtin.template") for task in tasks)))
+    return subprocess.run(shlex.split(task["validate"] % path), check=False).returncode == 0
 
 
 def write_rules(folder, port):
     """Fills in the role's template, which must agree with the manual."""
-    def render(server, at, socket_path):
-        template = ROOT / "deploy/ansible/roles/service/templates/rsyslog.conf.j2"
-        return jinja2.Template(template.read_text("utf-8")).render(
-            guzheng_log_server=server, guzheng_log_port=at, service_audit_socket=socket_path)
-
     manual = (ROOT / "docs/ops/monitoring.md").read_text("utf-8")
     shown = re.search(r"```rsyslog(.*?)```", manual, re.S)[1]
     installed = render("logs.bank.example", 514, "/run/guzheng-audit.sock")
@@ -83,6 +96,8 @@ def main():
 
         check("an alarm stands while nobody listens", until(has_alarm))
         stored = until(lambda: read_audit_entries(database), lambda lines: TYPED in str(lines))
+        check("the role does not install options that rsyslog does not know",
+              role_installs(chain.folder, "") and not role_installs(chain.folder, 'tls="on"'))
         log_port = free_ports(1)
         write_rules(chain.folder, log_port)
         with rsyslog_until_killed(chain.folder):

@@ -1,3 +1,8 @@
+# This comes first, so that its failure leaves no service stopped or half configured.
+- name: Forward the audit log
+  ansible.builtin.include_tasks: rsyslog.yml
+  when: guzheng_log_server is defined
+
 # One machine is the source of the settings. The inventory's changes are made and checked there, and
 # the other machine gets a copy, with whatever was changed by hand on the source.
 - name: Choose the source
@@ -39,10 +44,6 @@
 
 - name: Configure the gateway
   ansible.builtin.import_tasks: gateway.yml
-
-- name: Forward the audit log
-  ansible.builtin.include_tasks: rsyslog.yml
-  when: guzheng_log_server is defined
 
 - name: Start the services
   ansible.builtin.import_tasks: start.yml
