@@ -1,6 +1,6 @@
 #!/bin/bash
 # Install what is missing on Debian 12.
-# `install-deps.sh [run|first|test|campaigns|soak|fuzz|engine]`:
+# `install-deps.sh [run|first|test|postgres|campaigns|soak|fuzz|engine]`:
 # `run` (default) is for `make run`, `first` for `make test`, and `test` for `make test-all` and
 # `make lint`. The other sets are for the targets of their names.
 # `install-deps.sh libraries` only names those that are compiled against.
@@ -27,7 +27,9 @@ test="$first openssh-client nftables debootstrap vde-switch vde-wirefilter
 # Go, for the tests with software of others, is not here: Debian 12 has 1.19, they need 1.24. Where
 # a newer one is on the PATH they run, else they are counted as skipped.
 [ "${DATABASE:-}" != postgres ] || run="$run postgresql"
-campaigns="python3-etcd patroni etcd-server libreoffice-calc-nogui libreoffice-writer-nogui"
+postgres="pgbouncer"
+campaigns="$postgres python3-etcd patroni etcd-server
+           libreoffice-calc-nogui libreoffice-writer-nogui"
 soak="$campaigns firefox-esr"
 fuzz="libclang-rt-14-dev"
 [ "$(uname -m)" != x86_64 ] || test="$test gcc-aarch64-linux-gnu libc6-dev-arm64-cross qemu-user"
@@ -36,12 +38,14 @@ case "${1:-run}" in
     run) wanted=$run ;;
     first) wanted="$run $first" ;;
     test | wide) wanted="$run $test" ;;
+    postgres) wanted="$run $test $postgres" ;;
     campaigns) wanted="$run $test $campaigns" ;;
     soak) wanted="$run $test $soak" ;;
     engine) wanted="$run golang-go" ;;
     fuzz) wanted="$run $test $fuzz" ;;
     libraries) printf '%s\n' $run | grep 'lib.*-dev$'; exit ;;
-    *) echo "usage: $0 [run|first|test|campaigns|soak|fuzz|engine|libraries]" >&2; exit 2 ;;
+    *) echo "usage: $0 [run|first|test|postgres|campaigns|soak|fuzz|engine|libraries]" >&2
+       exit 2 ;;
 esac
 
 if ! command -v dpkg-query >/dev/null; then

@@ -24,6 +24,7 @@ static const struct {
                                   "数据库正在等待备库确认，暂时无法保存新内容。请稍后重试。"},
     [DB_SERVER_LOST_COMMITS] = {"set_back",
                                 "数据库缺少已确认的内容，已停止保存新内容。请运维人员处理。"},
+    [DB_SERVER_LOCKED] = {"locked", "数据库被其他会话锁定，暂时无法保存新内容。请稍后重试。"},
 };
 
 enum gz_err outage_start_tracking(struct db_pool *pool)
@@ -75,21 +76,28 @@ const char *outage_database_state_name(enum db_server_state state)
     return states[state].name;
 }
 
+bool outage_has_cause_text(enum db_server_state state)
+{
+    return state == DB_SERVER_UNREACHABLE || state == DB_SERVER_LOCKED;
+}
+
 /* If the text of the outage's cause is not valid UTF-8, "cause" is null. */
 json_t *outage_encode(void)
 {
     const struct db_server_health h = outage_database_health();
     return json_pack("{s:s, s:I, s:s, s:o?}", "state", states[h.state].name, "for_ms",
                      (json_int_t)h.unhealthy_for_ms, "primary", h.primary, "cause",
-                     h.state == DB_SERVER_UNREACHABLE ? json_string(h.cause) : NULL);
+                     outage_has_cause_text(h.state) ? json_string(h.cause) : NULL);
 }
 
 void outage_probe_database(void)
 {
     DEFER(db_close) struct db *db = NULL;
     int64_t                    id = 0;
-    if (followed != NULL && db_session_open(followed_pool, &db) == GZ_OK)
-        (void)!record_last_id(db, &id);
+    if (followed == NULL || db_session_open(followed_pool, &db) != GZ_OK) return;
+    db_server_look_for_lock_holder(db);
+    /* The lock may cover the table, and then this read would only delay the next look. */
+    if (db_server_health(db).state != DB_SERVER_LOCKED) (void)!record_last_id(db, &id);
 }
 
 /* Probes the database server first, because a caller that lost its connection may be the first to

@@ -24,10 +24,11 @@ bool                    outage_stops_reading(void);
  * signing device, or NULL if there is none. */
 const char             *outage_sentence(void);
 /* Returns the database server's health as a new JSON object {"state", "for_ms", "primary",
- * "cause"}. "state" is "well", "away" (unreachable), "waits" (for its standby) or "set_back"
- * (committed data were lost). */
+ * "cause"}. "state" is "well", "away" (unreachable), "waits" (for its standby), "set_back"
+ * (committed data were lost) or "locked" (by another session). */
 json_t                 *outage_encode(void);
 const char             *outage_database_state_name(enum db_server_state state);
+bool                    outage_has_cause_text(enum db_server_state state);
 
 /* Reads one row in order to refresh the database server's known health. May block while
  * connecting. */

@@ -35,7 +35,7 @@ static void log_database_state_change(const struct db_server_health *before,
     else
         log_line(LOG_WARNING, "database", "takes no writes state=%s primary=%s cause=%s",
                  outage_database_state_name(now->state), now->primary,
-                 now->state == DB_SERVER_UNREACHABLE ? now->cause : "");
+                 outage_has_cause_text(now->state) ? now->cause : "");
 }
 
 /* Reports the database server's state in the log, metrics and alarms. This has its own thread,
@@ -53,6 +53,7 @@ static int64_t report_database_server_health(void *ctx)
     alarm_set_if(ALARM_DATABASE_WAITS, "",
                  alarm_condition_has_lasted(h.state == DB_SERVER_COMMIT_STALLED, WAITS_GRACE_MS,
                                             &w->waits_ms));
+    alarm_set_if(ALARM_DATABASE_LOCKED, "", h.state == DB_SERVER_LOCKED);
     alarm_set_if(ALARM_DATABASE_SET_BACK, "", h.state == DB_SERVER_LOST_COMMITS);
     return POLL_INTERVAL_MS;
 }

@@ -37,7 +37,8 @@ static const struct word log_words[] = {{"asking", "正在向各法院核对，�
 static const struct word database_words[] = {{"well", "正常"},
                                              {"away", "无法连接"},
                                              {"waits", "提交未获确认"},
-                                             {"set_back", "缺少已确认的内容"}};
+                                             {"set_back", "缺少已确认的内容"},
+                                             {"locked", "被其他会话锁定"}};
 static const struct word standing_words[] = {
     {"active", ""}, {"frozen", "，已冻结"}, {"suspended", "，已暂停"}, {"removed", "，已退出"}};
 

@@ -5,15 +5,17 @@
 
 #include "host/cond.h"
 #include "host/host.h"
+#include "store/db/pg_read_connections.h"
 #include "store/db/statement.h"
 
 struct db_pool {
-    struct db      *writer;
-    pthread_mutex_t lock; /* Protects the stack of idle connections. */
-    pthread_cond_t  given;
+    struct db                  *writer;
+    struct pg_read_connections *on_server; /* NULL on SQLite */
+    pthread_mutex_t             lock;      /* Protects the stack of idle connections. */
+    pthread_cond_t              given;
     /* The idle connections. They form a stack, because the most recently returned one has the
      * warmest cache. */
-    struct db      *idle;
+    struct db                  *idle;
 };
 
 static void return_connection_to_pool(struct db_pool *p, struct db *connection)
@@ -38,10 +40,16 @@ static struct db *take_idle_connection(struct db_pool *p, int64_t wait_ms)
     return connection;
 }
 
+static enum gz_err open_read_connection(const struct db_pool *p, struct db **out)
+{
+    return p->on_server == NULL ? db_open_beside(p->writer, out)
+                                : db_server_open_reader(p->writer, p->on_server, out);
+}
+
 static enum gz_err borrow_or_open_read_connection(struct db_pool *p, struct db **out)
 {
     *out = take_idle_connection(p, 0);
-    if (*out != NULL || db_open_beside(p->writer, out) == GZ_OK) return GZ_OK;
+    if (*out != NULL || open_read_connection(p, out) == GZ_OK) return GZ_OK;
     *out = take_idle_connection(p, DB_BUSY_MS);
     return *out == NULL ? GZ_BUSY : GZ_OK;
 }
@@ -56,9 +64,11 @@ enum gz_err db_pool_open(struct db **writer, struct db_pool **out)
     cond_init(&p->given);
     p->writer = own;
     own = NULL;
+    if (db_is_on_server(p->writer))
+        TRY(pg_read_connections_open(p->writer->link, DB_POOL_FIRST, &p->on_server));
     for (int i = 0; i < DB_POOL_FIRST; i++) {
         struct db *connection = NULL;
-        TRY(db_open_beside(p->writer, &connection));
+        TRY(open_read_connection(p, &connection));
         return_connection_to_pool(p, connection);
     }
     *out = p;
@@ -72,6 +82,7 @@ void db_pool_close(struct db_pool **pool)
     if (p == NULL) return;
     for (struct db *connection; (connection = take_idle_connection(p, 0)) != NULL;)
         db_close(&connection);
+    pg_read_connections_close(&p->on_server);
     db_close(&p->writer);
     (void)pthread_cond_destroy(&p->given);
     (void)pthread_mutex_destroy(&p->lock);

@@ -4,7 +4,9 @@
  * between statements therefore holds no connection.
  * If no reading connection is idle, the pool opens another and keeps it, so only the number of
  * threads limits its size. A smaller limit could deadlock: readers that wait for a lock in the
- * middle of a query could hold every connection while the lock's owner needs one. */
+ * middle of a query could hold every connection while the lock's owner needs one.
+ * On PostgreSQL such a reading connection is only a handle in memory. The handles share a fixed
+ * number of real connections (pg_read_connections.h). */
 #pragma once
 #include "store/db/db.h"
 

@@ -5,7 +5,8 @@
 #include "base/refusal.h"
 #include "host/host.h"
 #include "store/db/migration.h"
-#include "store/db/pg_reconnecting_link.h"
+#include "store/db/pg_lock_holder.h"
+#include "store/db/pg_read_connections.h"
 #include "store/db/pg_schema.h"
 #include "store/db/pg_transaction.h"
 
@@ -141,16 +142,23 @@ enum gz_err db_server_open(const struct db_server *server, enum db_kind kind, en
     return GZ_OK;
 }
 
-enum gz_err db_server_open_beside(const struct db *db, struct db **out)
+enum gz_err db_server_open_reader(const struct db *db, struct pg_read_connections *all,
+                                  struct db **out)
 {
     DEFER(db_close) struct db *other = NULL;
     TRY(db_new(db->schema, &other));
-    TRY(pg_link_open_second_connection(db->link, &other->link));
+    TRY(all == NULL ? pg_link_open_second_connection(db->link, &other->link)
+                    : pg_link_open_reader(db->link, all, &other->link));
     other->turn = write_turn_share(db->turn);
     TRY(attach_identity_database(other));
     *out = other;
     other = NULL;
     return GZ_OK;
+}
+
+enum gz_err db_server_open_beside(const struct db *db, struct db **out)
+{
+    return db_server_open_reader(db, NULL, out);
 }
 
 bool db_is_on_server(const struct db *db)
@@ -163,6 +171,15 @@ enum gz_err db_exit_if_standby_has_taken_over(struct db *db)
     if (!db_is_on_server(db) || db->writer->link->lease_epoch == 0) return GZ_OK;
     DB_BEGIN(db);
     return db_commit(db);
+}
+
+void db_server_look_for_lock_holder(struct db *db)
+{
+    struct db *reader = NULL;
+    if (!db_is_on_server(db) || !pg_primary_has_lock_timed_out(db->writer->link->primary)) return;
+    if (db_borrow(db, &reader) != GZ_OK) return;
+    pg_lock_holder_look_for_blocker(reader->link, db->writer->link);
+    db_give_back(db);
 }
 
 struct db_server_health db_server_health(const struct db *db)

@@ -55,14 +55,18 @@ enum db_server_state {
     /* The server has lost a commit that it confirmed to this process. db_begin returns GZ_IO until
      * the process is restarted. */
     DB_SERVER_LOST_COMMITS,
+    DB_SERVER_LOCKED, /* A write has timed out on a lock, and another session still holds one. */
 };
 struct db_server_health {
     enum db_server_state state;
     int64_t              unhealthy_for_ms;             /* How long the server has been unhealthy. */
     char                 primary[DB_SERVER_TEXT_SIZE]; /* The host:port that answered last. */
-    /* libpq's error message while no primary server is reachable. */
+    /* libpq's error message while no primary server is reachable, or the holder of the lock. */
     char                 cause[DB_SERVER_TEXT_SIZE];
 };
+/* After a write has timed out on a lock, asks the server who holds it. Only this call begins and
+ * ends DB_SERVER_LOCKED, so repeat it. Call it outside a transaction. */
+void                    db_server_look_for_lock_holder(struct db *db);
 /* Returns the server's health as this pool's connections last observed it, so it changes only while
  * the database is used. Thread-safe and non-blocking. SQLite always gives DB_SERVER_HEALTHY. */
 struct db_server_health db_server_health(const struct db *db);

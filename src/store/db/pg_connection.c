@@ -218,7 +218,8 @@ static const char settings[] =
     " WHERE current_setting('synchronous_commit') <> 'remote_apply';"
     "SET default_transaction_isolation = 'read committed'; SET lock_timeout = '10s';"
     "SET statement_timeout = 0; SET idle_session_timeout = 0;"
-    "SET idle_in_transaction_session_timeout = 0;"
+    /* Behind a pooler, nothing else ends the open transaction of a process that has died. */
+    "SET idle_in_transaction_session_timeout = '60s';"
     /* The program's queries were written for SQLite, which joins by nested loops over indexes.
      * These settings make PostgreSQL do the same. Otherwise a plan cached while a table was small
      * might scan the whole table after it has grown. */

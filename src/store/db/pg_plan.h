@@ -1,7 +1,8 @@
-/* Caches the PostgreSQL translation of an SQL statement for one connection, and encodes its
+/* Caches the PostgreSQL translation of an SQL statement for one link, and encodes its
  * parameter values. Parameter types are stated explicitly, because the server would otherwise infer
  * a 32-bit integer for `? = 0`. */
 #pragma once
+#include "core/crypto/hash.h"
 #include "store/db/pg_reconnecting_link.h"
 
 enum { PG_PARAMETERS_MAX = 24, PG_NAME_SIZE = 24, PG_BINARY = 1 };
@@ -32,7 +33,7 @@ struct pg_plan {
     bool                   wants_id;
     bool                   is_keyed; /* See db_mark_keyed. */
     Oid                    types[PG_PARAMETERS_MAX];
-    struct pg_prepared_or_cursor_name for_one, for_many;
+    struct hash            text_hash;
 };
 /* Translates an SQL text for PostgreSQL. `sql` and `schema` must outlive the resulting plan. */
 enum gz_err pg_plan_new(const char *sql, const char *schema, struct pg_plan **out);
@@ -56,6 +57,12 @@ struct pg_result_row_range {
     int             first, end;
 };
 
+/* Finds the name under which the link's present connection prepares the plan, for one set of values
+ * or for many (pg_statement_batch.h). The connection keeps the names, since links may share it. */
+enum pg_plan_form { PG_FOR_ONE, PG_FOR_MANY };
+enum gz_err pg_plan_find_name(const struct pg_plan *plan, enum pg_plan_form form,
+                              struct pg_link *link, struct pg_prepared_or_cursor_name **out);
+void        pg_prepared_names_free(struct pg_prepared_names **names);
 /* Queues the preparation of `text` under a new name. `types` has n items. */
 enum gz_err pg_plan_prepare(struct pg_link *link, struct pg_prepared_or_cursor_name *name,
                             const struct buf *text, int n, const Oid *types);

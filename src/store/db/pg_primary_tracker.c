@@ -16,11 +16,13 @@ struct pg_primary_tracker {
     _Atomic uint64_t              epoch;
     _Atomic bool                  is_lost, has_lost_commits;
 
-    pthread_mutex_t lock; /* Protects state, lost_ms, host and cause. Never held while waiting. */
+    pthread_mutex_t lock; /* Protects the members up to lock_holder. Never held while waiting. */
     _Atomic enum db_server_state state;
     int64_t                      lost_ms;
     struct pg_host               host;
     char                         cause[DB_SERVER_TEXT_SIZE];
+    _Atomic int64_t locked_since_ms; /* When the first write that timed out began to wait, or 0. */
+    char            lock_holder[DB_SERVER_TEXT_SIZE];
 
     /* Held by the thread that searches for the primary. Protects the members below. */
     pthread_mutex_t search_lock;
@@ -208,6 +210,30 @@ struct pg_commit_counters *pg_primary_commit_counters(struct pg_primary_tracker 
     return &p->commits;
 }
 
+/* --- health ----------------------------------------------------------------------------------- */
+
+void pg_primary_note_lock_timeout(struct pg_primary_tracker *p)
+{
+    pthread_mutex_lock(&p->lock);
+    if (p->locked_since_ms == 0) p->locked_since_ms = clock_monotonic_ms() - DB_BUSY_MS;
+    pthread_mutex_unlock(&p->lock);
+}
+
+bool pg_primary_has_lock_timed_out(const struct pg_primary_tracker *p)
+{
+    return p->locked_since_ms != 0;
+}
+
+void pg_primary_set_lock_holder(struct pg_primary_tracker *p, const char *holder)
+{
+    pthread_mutex_lock(&p->lock);
+    if (holder == NULL) p->locked_since_ms = 0;
+    /* Another thread's later answer may have ended the state meanwhile. */
+    (void)snprintf(p->lock_holder, sizeof p->lock_holder, "%s",
+                   holder == NULL || p->locked_since_ms == 0 ? "" : holder);
+    pthread_mutex_unlock(&p->lock);
+}
+
 struct db_server_health pg_primary_health(struct pg_primary_tracker *p)
 {
     const int64_t waiting_ms = p->commits.pending_since_ms, now_ms = clock_monotonic_ms();
@@ -216,6 +242,11 @@ struct db_server_health pg_primary_health(struct pg_primary_tracker *p)
     if (h.state != DB_SERVER_HEALTHY) h.unhealthy_for_ms = now_ms - p->lost_ms;
     (void)snprintf(h.primary, sizeof h.primary, "%s:%s", p->host.name, p->host.port);
     memcpy(h.cause, p->cause, sizeof h.cause);
+    if (h.state == DB_SERVER_HEALTHY && p->lock_holder[0] != 0) {
+        h.state = DB_SERVER_LOCKED;
+        h.unhealthy_for_ms = now_ms - p->locked_since_ms;
+        memcpy(h.cause, p->lock_holder, sizeof h.cause);
+    }
     pthread_mutex_unlock(&p->lock);
     if (h.state == DB_SERVER_HEALTHY && waiting_ms != 0 &&
         now_ms - waiting_ms > DB_SERVER_SLOW_MS) {

@@ -46,4 +46,9 @@ struct pg_commit_counters *pg_primary_commit_counters(struct pg_primary_tracker 
     "SELECT pg_logical_emit_message(true, 'guzheng', '');"                                         \
     "SELECT n FROM guzheng.last_commit WHERE who = %lld"
 
+/* A timeout is remembered until the holder of the lock is set to NULL, which means nobody. */
+void pg_primary_note_lock_timeout(struct pg_primary_tracker *p);
+bool pg_primary_has_lock_timed_out(const struct pg_primary_tracker *p);
+void pg_primary_set_lock_holder(struct pg_primary_tracker *p, const char *holder);
+
 struct db_server_health pg_primary_health(struct pg_primary_tracker *p);

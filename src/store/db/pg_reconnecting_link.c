@@ -5,19 +5,27 @@
 #include <stdlib.h>
 #include <sys/socket.h>
 
+#include "base/refusal.h"
 #include "host/alarm.h"
 #include "host/host.h"
+#include "store/db/pg_lock_holder.h"
+#include "store/db/pg_plan.h"
+#include "store/db/pg_read_connections.h"
 #include "store/db/pg_text_escape.h"
 #include "store/db/statement.h"
 
 enum { CANCEL_CHECK_MS = 100 }; /* How often a waiting call checks whether it was cancelled. */
+#define LOCK_TIMED_OUT "55P03"  /* an SQLSTATE */
 
 /* --- opening, closing and reopening the PostgreSQL connection --------------------------------- */
 
-static void set_up_newly_opened_connection(struct pg_link *link)
+static enum gz_err set_up_newly_opened_connection(struct pg_link *link)
 {
     link->connections++;
+    link->cursors_n = 0;
+    TRY(pg_lock_holder_replace_own_session(link));
     pg_connection_watch_warnings(link->c, &link->was_warned);
+    return GZ_OK;
 }
 
 static enum gz_err connect_to_primary(struct pg_link *link)
@@ -25,8 +33,7 @@ static enum gz_err connect_to_primary(struct pg_link *link)
     pg_connection_close(&link->c);
     link->epoch = pg_primary_times_lost(link->primary);
     TRY(pg_primary_connect(link->primary, &link->c));
-    set_up_newly_opened_connection(link);
-    return GZ_OK;
+    return set_up_newly_opened_connection(link);
 }
 
 enum gz_err pg_link_open(const struct db_server *server, struct pg_link **out, struct buf *why)
@@ -35,7 +42,8 @@ enum gz_err pg_link_open(const struct db_server *server, struct pg_link **out, s
     if (link == NULL) return GZ_MEMORY;
     link->lease_epoch = server->lease_epoch;
     TRY(pg_primary_tracker_open(server, &link->primary, &link->c, why));
-    set_up_newly_opened_connection(link);
+    if (set_up_newly_opened_connection(link) != GZ_OK)
+        return refuse(why, GZ_BUSY, "PostgreSQL 在连接后没有应答：请查看其日志\n");
     *out = link;
     link = NULL;
     return GZ_OK;
@@ -53,9 +61,36 @@ enum gz_err pg_link_open_second_connection(const struct pg_link *link, struct pg
     return GZ_OK;
 }
 
+enum gz_err pg_link_open_reader(const struct pg_link *link, struct pg_read_connections *lender,
+                                struct pg_link **out)
+{
+    struct pg_link *reader = calloc(1, sizeof *reader);
+    if (reader == NULL) return GZ_MEMORY;
+    reader->primary = pg_primary_tracker_add_reference(link->primary);
+    reader->lender = lender;
+    *out = reader;
+    return GZ_OK;
+}
+
+void pg_link_move_connection(struct pg_link *from, struct pg_link *to)
+{
+    assert(to->c == NULL && from->queued_n == 0 && !from->in_transaction);
+    to->c = from->c;
+    to->epoch = from->epoch;
+    to->connections = from->connections;
+    to->names = from->names;
+    to->cursors_n = from->cursors_n;
+    to->prepared = from->prepared;
+    to->mark = from->mark;
+    from->c = NULL;
+    from->prepared = NULL;
+    if (to->c != NULL) pg_connection_watch_warnings(to->c, &to->was_warned);
+}
+
 void pg_link_close(struct pg_link **link)
 {
     if (*link == NULL) return;
+    pg_prepared_names_free(&(*link)->prepared);
     pg_connection_close(&(*link)->c);
     pg_primary_tracker_release(&(*link)->primary);
     free(*link);
@@ -85,12 +120,12 @@ enum gz_err pg_link_ensure_connected(struct pg_link *link)
 /* Disables TCP's user timeout on both ends. That timeout also fires while the peer is alive but not
  * reading (tcp(7)), so a slow disk would abort a COPY. Keepalives still detect a dead peer. Errors
  * are ignored: either the connection is a Unix socket, or the caller's next statement will fail
- * too. */
-static void disable_tcp_user_timeout(PGconn *c)
+ * too. The limit on idle transactions goes as well, since a move pauses to read its source. */
+static void disable_timeouts(PGconn *c)
 {
     const unsigned none = 0;
     (void)setsockopt(PQsocket(c), IPPROTO_TCP, TCP_USER_TIMEOUT, &none, sizeof none);
-    PQclear(PQexec(c, "SET tcp_user_timeout = 0"));
+    PQclear(PQexec(c, "SET tcp_user_timeout = 0; SET idle_in_transaction_session_timeout = 0"));
 }
 
 PGconn *pg_link_raw_connection(struct db *db)
@@ -99,7 +134,7 @@ PGconn *pg_link_raw_connection(struct db *db)
     assert(link != NULL);
     link->has_written = link->is_patient = true;
     (void)PQsetnonblocking(link->c, 0);
-    disable_tcp_user_timeout(link->c);
+    disable_timeouts(link->c);
     return link->c;
 }
 
@@ -117,7 +152,7 @@ static enum gz_err error_of_sqlstate(const char *state)
         const char *state;
         enum gz_err error;
     } all[] = {{"23505", GZ_CONFLICT}, {"23", GZ_MALFORMED}, {"22003", GZ_LIMIT},
-               {"54", GZ_LIMIT},       {"40", GZ_BUSY},      {"55P03", GZ_BUSY},
+               {"54", GZ_LIMIT},       {"40", GZ_BUSY},      {LOCK_TIMED_OUT, GZ_BUSY},
                {"57", GZ_BUSY},        {"53200", GZ_MEMORY}, {"XX001", GZ_CORRUPT},
                {"XX002", GZ_CORRUPT}};
     for (size_t i = 0; i < COUNT_OF(all); i++)
@@ -141,6 +176,8 @@ static enum gz_err map_and_log_server_error(struct pg_link *link, const PGresult
     const char       *state = PQresultErrorField(r, PG_DIAG_SQLSTATE);
     /* SQLSTATE 25006 means that the server has become read-only, so it is no longer the primary. */
     if (state == NULL || strcmp(state, "25006") == 0) return close_and_mark_primary_lost(link);
+    if (strcmp(state, LOCK_TIMED_OUT) == 0 && link->lender == NULL)
+        pg_primary_note_lock_timeout(link->primary);
     const enum gz_err e = error_of_sqlstate(state);
     const bool        is_harmless = strncmp(state, "42", 2) == 0 || state[0] == '5';
     const char       *message = is_harmless ? PQresultErrorField(r, PG_DIAG_MESSAGE_PRIMARY) : "";
@@ -178,6 +215,7 @@ enum gz_err pg_link_run_sql(struct pg_link *link, const char *sql, PGresult **ou
 {
     DEFER(pg_result_free) PGresult *r = NULL;
     assert(!link->is_begin_due);
+    PG_CONNECTION_FOR_BLOCK(link, PG_ANY_CONNECTION);
     TRY(pg_link_flush(link));
     TRY(pg_link_ensure_connected(link));
     TRY(pg_link_check_sent(link, PQsendQuery(link->c, sql)));

@@ -19,20 +19,30 @@ struct pg_queued {
 };
 
 struct pg_link {
-    struct pg_primary_tracker *primary;
-    PGconn                    *c; /* NULL if the connection was lost. */
-    /* How many times the primary server had been lost when this connection was opened. If that
-     * count has risen since, the connection is replaced. */
-    uint64_t                   epoch;
+    struct pg_primary_tracker  *primary;
+    /* Of a pool's reader: who lends it a connection, and the number of the one last lent. */
+    struct pg_read_connections *lender;
+    int                         place;
+    bool                        is_lent_connection; /* True from the lending to the taking back. */
     /* In an active/standby pair of machines, the number of the takeover by which this process
      * became active (pg_lease.h). 0 on a single machine. */
-    int64_t                    lease_epoch;
+    int64_t                     lease_epoch;
+
+    /* These members belong to the connection, and pg_link_move_connection moves them. */
+    PGconn                   *c; /* NULL if the connection was lost, or none is lent. */
+    /* How many times the primary server had been lost when this connection was opened. If that
+     * count has risen since, the connection is replaced. */
+    uint64_t                  epoch;
     /* The number of times this link has connected. Prepared statements are lost at each
      * reconnect. */
-    uint64_t                   connections;
-    uint64_t                   names; /* Counts the names given to statements and cursors. */
-    bool                       in_transaction;
-    bool                       is_pipelined; /* The transaction is one of db_begin_pipelined. */
+    uint64_t                  connections;
+    uint64_t                  names;     /* Counts the names given to statements and cursors. */
+    size_t                    cursors_n; /* How many cursors are open on it. */
+    struct pg_prepared_names *prepared;  /* See pg_plan.h. */
+    uint64_t                  mark; /* Identifies its sessions on the server (pg_lock_holder.h). */
+
+    bool        in_transaction;
+    bool        is_pipelined; /* The transaction is one of db_begin_pipelined. */
     bool        is_begin_due; /* Its BEGIN has not been sent, and in_transaction is still false. */
     enum gz_err failure; /* Why a transaction must not go on, although the server would let it. */
     /* The transaction's buffered writes and prefetched results (db_bulk.h), or NULL. */
@@ -57,6 +67,10 @@ struct pg_link {
  * GZ_MALFORMED: the URL or the server's version is unusable. *why explains each. */
 enum gz_err pg_link_open(const struct db_server *server, struct pg_link **out, struct buf *why);
 enum gz_err pg_link_open_second_connection(const struct pg_link *link, struct pg_link **out);
+/* Makes a link that reads on the connections of `lender` (pg_read_connections.h). */
+enum gz_err pg_link_open_reader(const struct pg_link *link, struct pg_read_connections *lender,
+                                struct pg_link **out);
+void        pg_link_move_connection(struct pg_link *from, struct pg_link *to);
 void        pg_link_close(struct pg_link **link); /* Use with DEFER. */
 
 /* Call this before sending anything on link->c. It reconnects if necessary, except inside a

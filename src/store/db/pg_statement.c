@@ -5,6 +5,7 @@
 
 #include "host/host.h"
 #include "store/db/pg_bulk_write_and_prefetch.h"
+#include "store/db/pg_read_connections.h"
 #include "store/db/pg_transaction.h"
 
 enum { SQL_SIZE = 64, TYPE_BOOL = 16, TYPE_INT2 = 21, TYPE_INT4 = 23 };
@@ -23,14 +24,22 @@ static bool has_cursor(const struct pg_statement *s)
     return s->link->c != NULL && s->cursor.connection_number == s->link->connections;
 }
 
+static enum gz_err close_cursor(const struct pg_statement *s)
+{
+    char sql[SQL_SIZE];
+    PG_CONNECTION_FOR_BLOCK(s->link, s->cursor_place);
+    if (!has_cursor(s)) return GZ_OK;
+    s->link->cursors_n--;
+    if (PQtransactionStatus(s->link->c) == PQTRANS_INERROR) return GZ_OK;
+    (void)snprintf(sql, sizeof sql, "CLOSE %s", s->cursor.text);
+    TRY(pg_link_queue_sql(s->link, sql, NULL));
+    return pg_link_flush(s->link);
+}
+
 void pg_statement_free(struct pg_statement **statement)
 {
     struct pg_statement *s = *statement;
-    if (has_cursor(s) && PQtransactionStatus(s->link->c) != PQTRANS_INERROR) {
-        char sql[SQL_SIZE];
-        (void)snprintf(sql, sizeof sql, "CLOSE %s", s->cursor.text);
-        if (pg_link_queue_sql(s->link, sql, NULL) == GZ_OK) (void)!pg_link_flush(s->link);
-    }
+    if (s->cursor.connection_number != 0) (void)!close_cursor(s);
     pg_result_free(&s->answer);
     buf_fini(&s->values.encoded_values);
     free(s);
@@ -48,6 +57,7 @@ static enum gz_err queue_cursor_fetch(struct pg_statement *s)
 
 static enum gz_err fetch_next_rows_from_cursor(struct pg_statement *s)
 {
+    PG_CONNECTION_FOR_BLOCK(s->link, s->cursor_place);
     if (!has_cursor(s)) return GZ_BUSY;
     TRY(queue_cursor_fetch(s));
     TRY(pg_link_flush(s->link));
@@ -73,8 +83,13 @@ static enum gz_err queue_statement(void *ctx)
 
 static enum gz_err execute_on_server(struct pg_statement *s)
 {
+    PG_CONNECTION_FOR_BLOCK(s->link, PG_ANY_CONNECTION);
     TRY(pg_transaction_exchange(s->link, queue_statement, s));
-    if (s->is_long) s->cursor.connection_number = s->link->connections;
+    if (s->is_long) {
+        s->cursor.connection_number = s->link->connections;
+        s->cursor_place = s->link->place;
+        s->link->cursors_n++;
+    }
     s->rows = (struct pg_result_row_range){.result = s->answer, .end = PQntuples(s->answer)};
     return GZ_OK;
 }

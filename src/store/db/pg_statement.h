@@ -12,9 +12,10 @@ struct pg_statement {
     /* True if the rows are fetched through a cursor, PG_FETCH_ROWS at a time. */
     bool                              is_long;
     struct pg_prepared_or_cursor_name cursor;
+    int                        cursor_place; /* The link's `place` when the cursor was made. */
     /* The query result. NULL before execution, or if the rows were prefetched. */
-    PGresult                         *answer;
-    struct pg_result_row_range        rows;
+    PGresult                  *answer;
+    struct pg_result_row_range rows;
 };
 enum gz_err pg_statement_new(struct pg_link *link, struct pg_plan *plan, struct pg_statement **out);
 void        pg_statement_free(struct pg_statement **s);

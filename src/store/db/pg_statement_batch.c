@@ -100,11 +100,11 @@ static enum gz_err write_batch_select_sql(const struct pg_batch *b, struct bytes
     return buf_add_str(out, ") asked OFFSET 0) answer");
 }
 
-static enum gz_err prepare_batched_statement(const struct pg_batch *b, struct pg_link *link)
+static enum gz_err prepare_batched_statement(const struct pg_batch *b, struct pg_link *link,
+                                             struct pg_prepared_or_cursor_name *name)
 {
-    DEFER(buf_fini) struct buf         text = {0};
-    struct pg_prepared_or_cursor_name *name = &b->plan->for_many;
-    const struct bytes                 sql = buf_bytes(&b->plan->text);
+    DEFER(buf_fini) struct buf text = {0};
+    const struct bytes         sql = buf_bytes(&b->plan->text);
     if (b->plan->verb == PG_SELECT) TRY(write_batch_select_sql(b, sql, &text));
     if (b->plan->verb == PG_SIMPLE_INSERT) TRY(write_batch_insert_sql(b, sql, &text));
     if (b->plan->verb == PG_SIMPLE_UPDATE) TRY(write_batch_update_sql(b, sql, &text));
@@ -114,10 +114,11 @@ static enum gz_err prepare_batched_statement(const struct pg_batch *b, struct pg
 
 enum gz_err pg_batch_queue(struct pg_batch *b, struct pg_link *link, PGresult **out)
 {
-    const char *values[COUNT_OF(b->arrays)];
-    int         lengths[COUNT_OF(b->arrays)], formats[COUNT_OF(b->arrays)];
-    if (b->plan->for_many.connection_number != link->connections)
-        TRY(prepare_batched_statement(b, link));
+    const char                        *values[COUNT_OF(b->arrays)];
+    int                                lengths[COUNT_OF(b->arrays)], formats[COUNT_OF(b->arrays)];
+    struct pg_prepared_or_cursor_name *name = NULL;
+    TRY(pg_plan_find_name(b->plan, PG_FOR_MANY, link, &name));
+    if (name->connection_number != link->connections) TRY(prepare_batched_statement(b, link, name));
     for (int i = 0; i <= b->parameter_count; i++) {
         if (b->arrays[i].n > INT32_MAX) return GZ_LIMIT;
         write_binary_array_header(b, i);
@@ -127,7 +128,7 @@ enum gz_err pg_batch_queue(struct pg_batch *b, struct pg_link *link, PGresult **
     }
     const size_t changes = b->plan->verb == PG_SIMPLE_UPDATE ? b->n : 0;
     TRY(pg_link_queue(link, (struct pg_queued){.result = out, .changes = changes}));
-    const int sent = PQsendQueryPrepared(link->c, b->plan->for_many.text, 1 + b->parameter_count,
-                                         values, lengths, formats, PG_BINARY);
+    const int sent = PQsendQueryPrepared(link->c, name->text, 1 + b->parameter_count, values,
+                                         lengths, formats, PG_BINARY);
     return pg_link_check_sent(link, sent);
 }

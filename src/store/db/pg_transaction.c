@@ -6,11 +6,12 @@
 #include "host/host.h"
 #include "store/db/pg_bulk_write_and_prefetch.h"
 #include "store/db/pg_lease.h"
+#include "store/db/pg_lock_holder.h"
+#include "store/db/pg_read_connections.h"
 
 enum { SQL_SIZE = 320, ASK_AGAIN_US = 100 * 1000 };
 
-/* Advisory locks are per database, so every installation can use the same key, "GZDB". */
-#define LOCK_WRITER "SELECT pg_advisory_xact_lock(1197098050);"
+#define LOCK_WRITER "SELECT pg_advisory_xact_lock(" PG_WRITE_LOCK_KEY ");"
 
 /* Waits until the standby server has all earlier commits. The write lock is taken first, so that
  * repeated attempts to start the program leave at most one waiting session on the server. */
@@ -58,6 +59,7 @@ static enum gz_err exchange_once(struct pg_link *link, enum gz_err (*queue)(void
 
 enum gz_err pg_transaction_exchange(struct pg_link *link, enum gz_err (*queue)(void *), void *ctx)
 {
+    PG_CONNECTION_FOR_BLOCK(link, PG_ANY_CONNECTION);
     enum gz_err e = exchange_once(link, queue, ctx);
     if (link->was_cut && !link->in_transaction) e = exchange_once(link, queue, ctx);
     if (!link->is_begin_due) return e;
@@ -100,7 +102,8 @@ void pg_transaction_roll_back(struct pg_link *link)
 }
 
 /* Finds out whether a commit took effect after the connection broke. It takes the write lock first,
- * which waits for the old session in case that is still committing. */
+ * which waits for the old session in case that is still committing. Reconnecting ends that session
+ * if the commit has not reached it. */
 static enum gz_err check_if_interrupted_commit_took_effect(struct pg_link                  *link,
                                                            const struct pg_commit_counters *commits,
                                                            int64_t until_ms)

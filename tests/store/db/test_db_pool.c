@@ -3,6 +3,9 @@
 #include <stdatomic.h>
 
 #include "store/db/db_pool.h"
+#include "store/db/db_bulk.h"
+#include "store/db/pg_read_connections.h"
+#include "store/db/pg_statement.h"
 #include "store/db/statement.h"
 #include "store/db/wal.h"
 #include "store/store_fixture.h"
@@ -199,6 +202,57 @@ static void threads_read_what_they_have_written(void **state)
     assert_int_equal(count_matters(db), ROUNDS);
 }
 
+/* --- the limit on a server -------------------------------------------------------------------- */
+
+static int64_t count_server_sessions(void)
+{
+    DEFER(pg_result_free) PGresult *r = NULL;
+    assert_ok(pg_link_run_sql(db->writer->link,
+                              "SELECT count(*) FROM pg_stat_activity WHERE datname ="
+                              " current_database() AND backend_type = 'client backend'",
+                              &r));
+    return pg_result_first_int64(r);
+}
+
+/* Reads a cursor to its end, and asks a second session for something slow after each part. */
+static enum gz_err read_within_reading(void)
+{
+    enum { ROWS = 3 * PG_FETCH_ROWS };
+    DB_SESSION(outer, pool);
+    DB_SESSION(inner, pool);
+    DEFER(db_forget_reads) struct db     *keeper = db_keep_reads(outer);
+    DEFER(statement_end) struct statement rows = {0};
+    TRY(statement_read_long(outer, "SELECT generate_series(1, ?)", &rows));
+    bind_i64(&rows, ROWS);
+    for (int64_t i = 1; i <= ROWS; i++) {
+        DEFER(statement_end) struct statement slow = {0};
+        TRY(statement_row(&rows));
+        if (column_i64(&rows, 0) != i) return GZ_MISMATCH;
+        if (i % PG_FETCH_ROWS != 1) continue;
+        TRY(statement_read(inner, "SELECT 1 FROM pg_sleep(0.3)", &slow));
+        TRY(statement_row(&slow));
+    }
+    return keeper != NULL && statement_row(&rows) == GZ_MISSING ? GZ_OK : GZ_MISMATCH;
+}
+
+static void *read_nested_in_thread(void *failure)
+{
+    return read_within_reading() == GZ_OK ? NULL : failure;
+}
+
+static void nested_readers_share_a_fixed_number_of_connections(void **state)
+{
+    pthread_t threads[3 * PG_READ_CONNECTIONS_MAX];
+    void     *failed = NULL;
+    for (size_t i = 0; i < COUNT_OF(threads); i++)
+        assert_int_equal(pthread_create(&threads[i], NULL, read_nested_in_thread, state), 0);
+    for (size_t i = 0; i < COUNT_OF(threads); i++) {
+        assert_int_equal(pthread_join(threads[i], &failed), 0);
+        assert_null(failed);
+    }
+    assert_int_equal(count_server_sessions(), 1 + PG_READ_CONNECTIONS_MAX);
+}
+
 static void all_statements_stay_prepared_up_to_the_limit(void **state)
 {
     static char texts[DB_STATEMENTS_MAX + 1][16];
@@ -251,7 +305,11 @@ int main(void)
         POOL_TEST(only_the_writer_has_a_large_cache),
         POOL_TEST(all_statements_stay_prepared_up_to_the_limit),
     };
+    const struct CMUnitTest of_server[] = {
+        POOL_TEST(nested_readers_share_a_fixed_number_of_connections),
+    };
     (void)store_set_up;
+    if (tests_on_server() && cmocka_run_group_tests(of_server, NULL, NULL) != 0) return 1;
     if (!tests_on_server() && cmocka_run_group_tests(of_sqlite, NULL, NULL) != 0) return 1;
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;
 }

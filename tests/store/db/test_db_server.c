@@ -4,6 +4,7 @@
 #include <sys/wait.h>
 
 #include "store/db/db_bulk.h"
+#include "store/db/pg_lock_holder.h"
 #include "store/db/pg_statement.h"
 #include "store/evidence/audit.h"
 #include "store/store_fixture.h"
@@ -168,6 +169,25 @@ static void a_commit_without_an_answer_is_asked_about(void **state)
     assert_err(matter_get(db, hash_n(1).b, &m), GZ_MISSING);
 }
 
+/* As behind a proxy: the program's end of the connection is dead, and the server's stays open. */
+static void an_abandoned_session_is_ended(void **state)
+{
+    struct matter m;
+    int           dead[2];
+    (void)state;
+    assert_ok(db_begin(db));
+    add_matter(0, &m);
+    DEFER(file_close) int kept_open = dup(PQsocket(db->link->c));
+    assert_int_equal(socketpair(AF_UNIX, SOCK_STREAM, 0, dead), 0);
+    assert_true(dup2(dead[0], PQsocket(db->link->c)) >= 0);
+    file_close(&dead[0]);
+    file_close(&dead[1]);
+    assert_err(db_commit(db), GZ_BUSY);
+    assert_err(matter_get(db, hash_n(0).b, &m), GZ_MISSING);
+    take_in_many(0, 1);
+    assert_int_equal(recv(kept_open, &m, 1, MSG_DONTWAIT), 1); /* the server's last words */
+}
+
 static void a_pipelined_transaction_meets_the_same_losses(void **state)
 {
     struct matter m;
@@ -280,6 +300,38 @@ static void writers_that_share_no_turn_go_one_at_a_time(void **state)
     assert_int_equal(n, 200);
 }
 
+static enum gz_err write_one_audit_row(void)
+{
+    DB_BEGIN(db);
+    TRY(audit_add(db, &(struct audit){.at_ms = 1}));
+    return db_commit(db);
+}
+
+static void the_holder_of_a_lock_is_named_until_it_lets_go(void **state)
+{
+    static const char *const   locks[] = {"BEGIN; SELECT pg_advisory_xact_lock(" PG_WRITE_LOCK_KEY
+                                          ")",
+                                          "BEGIN; LOCK audit IN SHARE MODE"};
+    DEFER(db_close) struct db *other = server_open(&on_server, DB_OF_BANK);
+    char                       pid[32];
+    (void)state;
+    (void)snprintf(pid, sizeof pid, "pid=%d ", PQbackendPID(other->link->c));
+    assert_ok(pg_link_run_sql(db->link, "SET lock_timeout = 50", NULL));
+    for (size_t i = 0; i < COUNT_OF(locks); i++) {
+        assert_ok(pg_link_run_sql(other->link, locks[i], NULL));
+        db_server_look_for_lock_holder(db);
+        assert_int_equal(db_server_health(db).state, DB_SERVER_HEALTHY); /* nothing has failed */
+        assert_err(write_one_audit_row(), GZ_BUSY);
+        for (int look = 0; look < 2; look++) db_server_look_for_lock_holder(db);
+        assert_int_equal(db_server_health(db).state, DB_SERVER_LOCKED);
+        assert_non_null(strstr(db_server_health(db).cause, pid));
+        assert_ok(pg_link_run_sql(other->link, "ROLLBACK", NULL));
+        db_server_look_for_lock_holder(db);
+        assert_int_equal(db_server_health(db).state, DB_SERVER_HEALTHY);
+        assert_ok(write_one_audit_row());
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -291,10 +343,12 @@ int main(void)
         STORE_TEST(an_idle_connection_that_broke_is_not_felt),
         STORE_TEST(a_transaction_does_not_go_on_over_a_new_connection),
         STORE_TEST(a_commit_without_an_answer_is_asked_about),
+        STORE_TEST(an_abandoned_session_is_ended),
         STORE_TEST(a_pipelined_transaction_meets_the_same_losses),
         STORE_TEST(a_pipelined_transaction_checks_the_lease_first),
         STORE_TEST(a_server_that_is_away_is_told_and_found_again),
         STORE_TEST(nothing_is_written_to_a_server_that_lacks_a_commit),
+        STORE_TEST(the_holder_of_a_lock_is_named_until_it_lets_go),
         STORE_TEST(writers_that_share_no_turn_go_one_at_a_time)};
     RUN_TESTS(tests);
 }
