@@ -4,20 +4,6 @@
 
 enum { WEEK = 7, THURSDAY = 4 /* the weekday of 1970-01-01; Sunday is 0 */, SATURDAY = 6 };
 
-/* The holidays and make-up working days. Dates are ISO texts, which sort chronologically. */
-static const struct holiday_or_makeup_workday {
-    const char *first_date, *last_date;
-    bool        is_working_day;
-} exceptions[] = {
-#define REST_YEAR(year, announced, source)
-#define REST_DAYS(first, last, name) {first, last, false},
-#define WORKED_DAY(day)              {day, day, true},
-#include "../../data/legal/rest-days.tbl"
-#undef REST_YEAR
-#undef REST_DAYS
-#undef WORKED_DAY
-};
-
 bool holidays_are_known_for_year(int year)
 {
     return reference_data_has_year(reference_data_now(), year);
@@ -31,15 +17,7 @@ bool date_is_weekend(struct date d)
 
 bool date_is_working_day(struct date d)
 {
-    const enum reference_day added = reference_data_day(reference_data_now(), d);
-    if (added != REFERENCE_DAY_USUAL) return added == REFERENCE_DAY_WORKED;
-    char text[DATE_TEXT_SIZE];
-    (void)date_encode(d, text);
-    for (size_t i = 0; i < COUNT_OF(exceptions); i++)
-        if (strcmp(exceptions[i].first_date, text) <= 0 &&
-            strcmp(text, exceptions[i].last_date) <= 0)
-            return exceptions[i].is_working_day;
-    return !date_is_weekend(d);
+    return reference_data_is_working_day(reference_data_now(), d);
 }
 
 struct working_day_date first_working_day_on_or_after(struct date d)

@@ -2,76 +2,97 @@
 
 #include <limits.h>
 #include <stdlib.h>
+#include <unistd.h>
 
+#include "app/litigation/settings/suit_settings.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
+#include "base/text.h"
 #include "host/alarm.h"
 #include "host/file.h"
 #include "host/host.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
 #include "process/pair_config.h"
 
 enum { FILE_MODE = 0644 }; /* The service must be able to read what root has stored. */
 
+struct reference_version reference_file_version(struct bytes text)
+{
+    const struct hash        h = hash_of(SUITE_INTL, text);
+    struct reference_version version = {0};
+    text_to_hex((struct bytes){h.b, REFERENCE_VERSION_DIGITS / 2}, version.text);
+    return version;
+}
+
 enum gz_err reference_file_read(const struct config *c, struct buf *text,
                                 struct reference_data *out, struct buf *why)
 {
-    /* The dates were checked when the text was stored, and a clock may be set back. */
-    const struct date any_day = {REFERENCE_YEAR_FIRST + REFERENCE_YEARS, 1, 1};
-    char              path[PATH_MAX];
+    char path[PATH_MAX];
     TRY(path_join(pair_state_folder(c), REFERENCE_DATA_FILE, path, sizeof path));
     const enum gz_err e = file_read(path, REFERENCE_FILE_MAX, text);
     if (e != GZ_OK && e != GZ_MISSING) return refusef(why, e, "%s 无法读取，请检查权限", path);
-    return reference_data_decode(buf_bytes(text), any_day, out, why);
+    return reference_data_decode_stored(buf_bytes(text), out, why);
 }
 
-static enum gz_err check_nothing_is_lost(const struct config *c, const struct reference_data *next,
-                                         struct buf *why)
+enum gz_err reference_file_write(const struct config *c, struct bytes text, struct buf *why)
 {
-    static const char remedy[] = "请在 guzheng reference show 输出的内容之后添加，再整份导入";
-    DEFER(buf_fini) struct buf text = {0}, damage = {0};
-    struct reference_data      stored;
-    if (reference_file_read(c, &text, &stored, &damage) != GZ_OK) return GZ_OK;
-    for (int i = 0; i < REFERENCE_YEARS; i++)
-        if (stored.has_year[i] && !next->has_year[i])
-            return refusef(why, GZ_CONFLICT, "缺少已导入的 %d 年节假日安排：%s",
-                           REFERENCE_YEAR_FIRST + i, remedy);
-    if (next->quotes_n >= stored.quotes_n) return GZ_OK;
-    return refusef(why, GZ_CONFLICT, "缺少已导入的 LPR：%s", remedy);
-}
-
-enum gz_err reference_file_replace(const struct config *c, struct bytes text, struct buf *why)
-{
-    struct reference_data next;
-    char                  path[PATH_MAX];
-    if (text.n == 0) return refuse(why, GZ_MALFORMED, "文件是空的，请核对文件名");
-    TRY(reference_data_decode(text, date_in_beijing(clock_now()), &next, why));
-    TRY(check_nothing_is_lost(c, &next, why));
+    char path[PATH_MAX];
     TRY(path_join(pair_state_folder(c), REFERENCE_DATA_FILE, path, sizeof path));
-    const enum gz_err e = file_replace(path, text, FILE_MODE);
-    return e == GZ_OK ? e : refusef(why, e, "%s 无法写入：请先启动一次服务，并检查权限", path);
+    const bool is_done =
+        text.n == 0 ? unlink(path) == 0 : file_replace(path, text, FILE_MODE) == GZ_OK;
+    return is_done ? GZ_OK : refusef(why, GZ_IO, "%s 无法写入，请检查权限和磁盘", path);
 }
 
-/* Earlier versions stay allocated and linked, because readers take no lock. */
+/* --- putting the data in force ---------------------------------------------------------------- */
+
+/* Earlier data stay allocated and linked, because readers take no lock. */
+static struct installed_reference_data {
+    struct reference_data            data;
+    struct hash                      text_hash;
+    struct installed_reference_data *earlier;
+} * newest;
+static struct buf quotes_of_settings; /* struct prime_rate_announcement */
+
+/* The bank reads the file again later in its start, and reports its faults then. */
+static enum gz_err read_quotes_of_settings(const char *path)
+{
+    DEFER(json_unref) json_t      *settings = NULL;
+    DEFER(buf_fini) struct buf     unheard = {0};
+    struct prime_rate_announcement quote;
+    if (path[0] == 0 || suit_settings_read(path, &settings, &unheard) != GZ_OK) return GZ_OK;
+    JSON_EACH(row, json_object_get(settings, "lpr"))
+        if (suit_settings_decode_loan_prime_rate(row, &quote))
+            TRY(buf_add(&quotes_of_settings,
+                        (struct bytes){(const uint8_t *)&quote, sizeof quote}));
+    return GZ_OK;
+}
+
+static enum gz_err install_reference_data(struct bytes text, const struct reference_data *data)
+{
+    struct installed_reference_data *added = malloc(sizeof *added);
+    char                             day[DATE_TEXT_SIZE];
+    if (added == NULL) return GZ_MEMORY;
+    *added = (struct installed_reference_data){*data, hash_of(SUITE_INTL, text), newest};
+    reference_data_extend_lpr(&added->data, (const void *)quotes_of_settings.p,
+                              quotes_of_settings.n / sizeof(struct prime_rate_announcement));
+    newest = added;
+    reference_data_install(&added->data);
+    if (text.n > 0)
+        log_line(LOG_INFO, "reference", "data in force version=%s holidays_until=%d lpr_until=%s",
+                 reference_file_version(text).text, reference_data_last_year(data),
+                 date_encode(added->data.last_lpr_day, day));
+    return GZ_OK;
+}
+
 static enum gz_err install_stored_data(const struct config *c)
 {
-    static struct reference_version {
-        struct reference_data     data;
-        struct reference_version *earlier;
-    } * newest;
     DEFER(buf_fini) struct buf text = {0}, why = {0};
     struct reference_data      data;
     TRY(reference_file_read(c, &text, &data, &why));
-    if (data.version == reference_data_now()->version) return GZ_OK;
-    if (text.n == 0) return GZ_MISSING;
-    struct reference_version *added = malloc(sizeof *added);
-    if (added == NULL) return GZ_MEMORY;
-    *added = (struct reference_version){data, newest};
-    newest = added;
-    reference_data_install(&added->data);
-    char day[DATE_TEXT_SIZE];
-    log_line(LOG_INFO, "reference", "data in force holidays_until=%d lpr_until=%s",
-             reference_data_last_year(&data), date_encode(reference_data_last_lpr_day(&data), day));
-    return GZ_OK;
+    const struct hash text_hash = hash_of(SUITE_INTL, buf_bytes(&text));
+    if (bytes_eq(BYTES_OF(text_hash.b), BYTES_OF(newest->text_hash.b))) return GZ_OK;
+    return text.n == 0 ? GZ_MISSING : install_reference_data(buf_bytes(&text), &data);
 }
 
 static int64_t watch_reference_file(void *config)
@@ -83,8 +104,10 @@ static int64_t watch_reference_file(void *config)
     return ALARM_PROBE_MS;
 }
 
-enum gz_err reference_file_watch(struct config *c, struct worker **out)
+enum gz_err reference_file_watch(struct config *c, const char *suit_settings, struct worker **out)
 {
+    TRY(read_quotes_of_settings(suit_settings));
+    TRY(install_reference_data(BYTES_LIT(""), reference_data_built_in()));
     (void)watch_reference_file(c);
     return worker_start(watch_reference_file, c, out);
 }

@@ -4,12 +4,20 @@
 #include "host/worker.h"
 #include "litigation/reference_data.h"
 
-enum { REFERENCE_FILE_MAX = 256 * 1024 };
+enum { REFERENCE_FILE_MAX = 256 * 1024, REFERENCE_VERSION_DIGITS = 8 };
+
+/* The first digits of a text's SHA-256. Commands, the audit log and the process's log show it. */
+struct reference_version {
+    char text[REFERENCE_VERSION_DIGITS + 1];
+};
+struct reference_version reference_file_version(struct bytes text);
 
 /* Without a stored file, *text stays empty and *out has no additions. */
 enum gz_err reference_file_read(const struct config *c, struct buf *text,
                                 struct reference_data *out, struct buf *why);
-/* Stores the text, unless it is wrong or lacks a year or month that the stored one has. */
-enum gz_err reference_file_replace(const struct config *c, struct bytes text, struct buf *why);
-/* Puts the stored data in force now and whenever it changes, and keeps the alarm for holidays. */
-enum gz_err reference_file_watch(struct config *c, struct worker **out);
+/* Stores the text unchecked (see reference_load.h). An empty text removes the file. */
+enum gz_err reference_file_write(const struct config *c, struct bytes text, struct buf *why);
+/* Puts the stored data in force now and whenever it changes, and keeps the alarm for holidays. The
+ * quotes in the bank's file of settings for suits, if its path is not "", follow the stored ones.
+ */
+enum gz_err reference_file_watch(struct config *c, const char *suit_settings, struct worker **out);

@@ -1,6 +1,8 @@
 #!/usr/bin/python3
 """Holidays and LPR quotes are added to a running bank and platform, on 20 December 2027.
 The days of 2028, the quotes and all people are invented."""
+import hashlib
+import json
 from decimal import Decimal
 
 from support.bank.case_commands import PASSWORDS, CaseCommands
@@ -8,7 +10,7 @@ from support.consortium import Checks, Consortium, free_ports, run
 from support.court.court_services import CourtServices, file_and_accept_suits
 from support.court.judgment_files import prefilled_values
 from support.court.judgment_pdfs import text_to_pdf
-from support.loans.scripted_loan import CourtStaffClient
+from support.loans.scripted_loan import CourtStaffClient, StaffClient
 from support.recovery.backups import make_backup_key, restore, run_for_json
 from support.suits.motions import BankStaffClient
 from support.waiting import until
@@ -32,10 +34,14 @@ WHOLE = HOLIDAYS + QUOTES
 check = Checks()
 
 
-def load(config, text, encoding="utf-8"):
+def load(config, text, *options, encoding="utf-8"):
     file = config.with_name("added.txt")
     file.write_bytes(text.encode(encoding))
-    return run("reference", "load", file, "--config", config)
+    return run("reference", "load", file, "--config", config, *options)
+
+
+def version_of(text):
+    return hashlib.sha256(text.encode()).hexdigest()[:8]
 
 
 def wait_for_alarms(config, *subjects):
@@ -53,15 +59,55 @@ def check_refusals(config):
             ("2028-01-23", "2029-01-21", 3, "明年"), ("、中秋节", "", 2, "中秋"),
             (" 春节", "", 4, "请写作"), ("7.2 8", "0.072 0.08", 9, "百分数"),
             ("7.2 8", "8 7.2", 9, "一年期在前"), ("LPR 2027-03", "# ", 13, "2027 年 3 月"),
-            ("2027-12-20", "2027-12-21", 21, "今日")]:
+            ("2027-12-20", "2027-12-21", 21, "今日"),
+            ("2026-12-21", "2026-01-20", 9, "更正")]:
         done = load(config, WHOLE.replace(right, wrong))
         check(f"{wrong!r} for {right!r} is refused with line and cause", done.returncode == 1
               and f"第 {line} 行" in done.stderr and cause in done.stderr, done)
-    check("another encoding is named", "UTF-8" in load(config, WHOLE, "gb18030").stderr)
+    check("another encoding is named", "UTF-8" in load(config, WHOLE, encoding="gb18030").stderr)
     check("what was loaded cannot be left out",
           all("缺少已导入" in load(config, part).stderr for part in (HOLIDAYS, QUOTES)))
     check("a refusal changes nothing", QUOTES in before
           and run("reference", "show", "--config", config).stdout == before)
+
+
+def check_audit(config, port):
+    def audited():
+        return [(line["by"], line["reason"], line["item"], line["thing"]) for line in
+                auditor.ask("log", {"action": "reference.load"})["lines"]]
+
+    auditor = StaffClient(port, config, "fei", "auditor")
+    auditor.sign_in()
+    check("a load without a name is logged under the system's user",
+          audited() and all(line[0].startswith("os:") for line in audited()), audited())
+    more = WHOLE + "放假 2027-05-08 2027-05-16 临时\n"
+    signed = ("--by", "ren", "--reason", "临时通知")
+    before, preview = audited(), load(config, more, "--dry-run", *signed).stdout
+    check("a preview lists the changes, and makes none",
+          preview.startswith("新增 放假 2027-05-08 至 2027-05-16\n检查通过") and audited() == before
+          and "临时" not in run("reference", "show", "--config", config).stdout, preview)
+    check("an empty reason is refused", load(config, more, "--reason", " ").returncode == 1)
+    assert load(config, more, *signed).returncode == 0
+    corrected = WHOLE + "更正 LPR 2026-01-20 2.8 3.3\n"
+    said = load(config, corrected, *signed).stdout
+    changes = ["删除 放假 2027-05-08 至 2027-05-16", "新增 更正 LPR 2026-01-20 2.80% 3.30%"]
+    version = version_of(corrected)
+    check("a load says what it drops and adds",
+          said.splitlines()[:2] == changes and version in said, said)
+    check("the audit log has each change with person, reason and version",
+          audited()[:2] == [("ren", "临时通知", one, version) for one in changes[::-1]], audited())
+
+
+def check_quotes_of_settings(chain):
+    file = chain.folder / "overdue/suit-facts.json"
+    quote = {"on": "2027-12-20", "one_year": "3", "five_years": "3.5"}
+    chain.stop("bank")
+    file.write_text(json.dumps({**json.loads(file.read_text("utf-8")), "lpr": [quote]}), "utf-8")
+    next((chain.chain / "bank").rglob("reference-data.txt")).write_text(HOLIDAYS, "utf-8")
+    chain.start("bank")
+    check("the quotes of the suit settings follow the loaded ones",
+          until(lambda: f"version={version_of(HOLIDAYS)} holidays_until=2028 lpr_until=2028-01-19"
+                in (chain.folder / "bank.log").read_text("utf-8")))
 
 
 def check_platform(config, judge, case):
@@ -154,7 +200,9 @@ def main():
             judge.ask(f"{case}/docket", {"code": "decision_served", "party": party["place"]})
         check_bank(desk.config, courts.pages_port, suit)
         check_refusals(desk.config)
+        check_audit(desk.config, courts.pages_port)
         check_keeping(chain, platform, judge)
+        check_quotes_of_settings(chain)
     check.finish()
 
 

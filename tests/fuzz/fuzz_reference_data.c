@@ -10,8 +10,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (reference_data_decode((struct bytes){data, size}, (struct date){2027, 2, 1}, &read, &why) !=
         GZ_OK)
         require(bytes_starts(buf_bytes(&why), BYTES_LIT("第 ")));
-    else
-        require(date_to_days(reference_data_last_lpr_day(&read)) <
-                date_to_days((struct date){2027, 2, 20}));
+    else require(date_to_days(read.last_lpr_day) < date_to_days((struct date){2027, 2, 20}));
     return 0;
 }

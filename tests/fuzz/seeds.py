@@ -590,7 +590,7 @@ def from_typed_texts():
         put("file_name", title)
     put("file_name", "证" * 95 + ".pdf")
     for text in ("LPR 2026-12-21 3 3.5%\nLPR 2027-01-20 3 3.5 # 虚构\n上班 2027-03-06",
-                 "\ufeff放假\u30002027-12-31 2028-01-02 元旦\r\n"):
+                 "\ufeff放假\u30002027-12-31 2028-01-02 元旦\r\n", "更正 LPR 2026-01-20 2.8 3.3"):
         put("reference_data", text)
     for text in ("我已还款\t3,000元。\r\n请核对\u2028谢谢👍👍", "1\ufe0f\u20e32\u200b\u202e𠮷\0\x85",
                  "葛\U000e0100\u00a0\u2003\u3164\ufeff\r"):

@@ -15,7 +15,8 @@ json_t *audit_filter_actions_json(void)
     /* These commands work directly on the database and have no row in the permission table. */
     static const char *const commands[][2] = {{"account.begin", "建立首批管理员"},
                                               {"account.rescue", "双人恢复账号"},
-                                              {"account.change", "用命令变更账号"}};
+                                              {"account.change", "用命令变更账号"},
+                                              {"reference.load", "导入节假日安排和 LPR"}};
     json_t                  *list = json_array();
     for (enum act act = ACT_NONE + 1; act < ACTS; act++) {
         const struct permission *p = permission_of(act);
@@ -40,9 +41,11 @@ static bool is_route_served_by_listeners(const char *key, unsigned listeners)
 
 static bool action_can_occur_on_server(const struct audit_action_display_name *name, bool is_court)
 {
-    /* Of the audited actions that have no HTTP route, only those about sign-in and accounts also
-     * occur at a court. */
-    const bool is_shared = name->group == AUDIT_GROUP_SIGN_IN || name->group == AUDIT_GROUP_ACCOUNT;
+    /* Of the audited actions that have no HTTP route, only those about sign-in and accounts, and
+     * the load of reference data, also occur at a court. */
+    const bool is_shared = name->group == AUDIT_GROUP_SIGN_IN ||
+                           name->group == AUDIT_GROUP_ACCOUNT ||
+                           strcmp(name->keys[0], "reference.load") == 0;
     const unsigned listeners = is_court ? COURT_LISTENERS : ~(unsigned)COURT_LISTENERS;
     /* Actions on suits occur only at the bank. The route check below would miss this for suit
      * handovers, whose route also exists at courts. */

@@ -1,7 +1,6 @@
 /* guzheng restore: restores a backup. With --old-is-off, records the operator's confirmation that
  * no other copy of a restored bank is running. */
 #include <errno.h>
-#include <pwd.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
@@ -16,6 +15,7 @@
 #include "cli/print_usage_error.h"
 #include "host/error_text.h"
 #include "host/file.h"
+#include "host/invoking_user.h"
 #include "host/command_line_options.h"
 #include "log/comeback.h"
 #include "process/pair_config.h"
@@ -92,15 +92,6 @@ static bool parse_restore_options(int argc, char **argv, struct restore_command_
            o->folder[0] != 0 &&
            (o->confirmed_by == NULL || (text_says_something(bytes_str(o->confirmed_by)) &&
                                         strlen(o->confirmed_by) <= AUDIT_TEXT_MAX));
-}
-
-/* Returns the login name of the person who runs the command, even under sudo. */
-static const char *invoking_user_login_name(void)
-{
-    const char          *behind = getuid() == 0 ? getenv("SUDO_USER") : NULL;
-    const struct passwd *user = getpwuid(getuid());
-    if (behind != NULL && behind[0] != 0) return behind;
-    return user == NULL ? "?" : user->pw_name;
 }
 
 static enum gz_err refuse_restore(enum gz_err e, const char *sentence, struct buf *why)

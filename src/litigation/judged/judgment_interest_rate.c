@@ -7,13 +7,6 @@
 #include "litigation/statutory_rates.h"
 
 enum { MONTHS_OF_A_YEAR = 12, PER_CENT = 100, PER_MILLE = 1000, PER_MYRIAD = 10000 };
-enum { LPR_EVE = 19 }; /* the loan prime rate (LPR) is announced on the 20th of a month */
-
-#define LPR(year, month, day, one, five) {{year, month, day}, one, five},
-#define LPR_KNOWN_UNTIL(...)
-static const struct prime_rate_announcement lpr_changes[] = {
-#include "../../../data/legal/lpr.tbl"
-};
 
 /* --- calculating with a rate ------------------------------------------------------------------ */
 
@@ -26,31 +19,19 @@ static int64_t annual_rate_given_lpr_announcement(const struct judgment_rate    
     return r->ceiling != 0 && rate > r->ceiling ? r->ceiling : rate;
 }
 
-static struct prime_rate_announcement known_quote(const struct reference_data *added, size_t i)
-{
-    if (i < COUNT_OF(lpr_changes)) return lpr_changes[i];
-    const struct reference_quote *q = &added->quotes[i - COUNT_OF(lpr_changes)];
-    return (struct prime_rate_announcement){q->from, q->one_year, q->five_years};
-}
-
-/* The built-in table comes first, then the reference data, and for later days the quotes in the
- * suit settings. Days before the first announcement use the first announced rate. */
+/* Days before the first announcement use the first announced rate. */
 exact judgment_rate_sum_of_daily_values(const struct judgment_rate *r, int32_t first_day,
                                         int32_t end_day)
 {
     if (r->term == LPR_NONE)
         return end_day > first_day ? (exact)r->fixed_rate * (end_day - first_day) : 0;
-    const struct reference_data *added = reference_data_now();
-    const size_t                 known = COUNT_OF(lpr_changes) + added->quotes_n;
-    const int64_t                known_until = date_to_days(reference_data_last_lpr_day(added));
+    const struct reference_data *data = reference_data_now();
     exact                        sum = 0;
-    for (size_t i = known + r->newer_announcements.n; i-- > 0 && end_day > first_day;) {
-        const struct prime_rate_announcement q =
-            i < known ? known_quote(added, i) : r->newer_announcements.all[i - known];
-        const int32_t changed = (int32_t)date_to_days(q.from);
+    for (size_t i = data->quotes_n; i-- > 0 && end_day > first_day;) {
+        const int32_t changed = (int32_t)date_to_days(data->quotes[i].from);
         const int32_t from = i == 0 || changed < first_day ? first_day : changed;
-        if (from >= end_day || (i >= known && changed <= known_until)) continue;
-        sum += (exact)annual_rate_given_lpr_announcement(r, &q) * (end_day - from);
+        if (from >= end_day) continue;
+        sum += (exact)annual_rate_given_lpr_announcement(r, &data->quotes[i]) * (end_day - from);
         end_day = from;
     }
     return sum;
@@ -58,14 +39,7 @@ exact judgment_rate_sum_of_daily_values(const struct judgment_rate *r, int32_t f
 
 bool judgment_rate_is_estimate(const struct judgment_rate *r, int32_t day)
 {
-    if (r->term == LPR_NONE ||
-        day <= date_to_days(reference_data_last_lpr_day(reference_data_now())))
-        return false;
-    if (r->newer_announcements.n == 0) return true;
-    const struct date last = r->newer_announcements.all[r->newer_announcements.n - 1].from;
-    const struct date known = {last.year + last.month / MONTHS_OF_A_YEAR,
-                               last.month % MONTHS_OF_A_YEAR + 1, LPR_EVE};
-    return day > date_to_days(known);
+    return r->term != LPR_NONE && day > date_to_days(reference_data_now()->last_lpr_day);
 }
 
 /* --- parsing a rate's text -------------------------------------------------------------------- */
@@ -198,7 +172,7 @@ bool judgment_rate_decode(struct bytes text, int day_base, struct judgment_rate 
     struct judgment_rate r;
     if (!decode_floating_rate(text, &r) && !decode_fixed_rate(text, day_base, &r)) return false;
     const int64_t usual = (int64_t)LEGAL_SUPPORTED_YEARLY_PPM * PPM;
-    if (annual_rate_given_lpr_announcement(&r, &lpr_changes[0]) >
+    if (annual_rate_given_lpr_announcement(&r, &reference_data_built_in()->quotes[0]) >
         (r.assumed_period[0] == 0 ? RATE_WHOLE : usual))
         return false;
     *out = r;

@@ -15,30 +15,17 @@
 enum { JUDGED_RATE_TEXT_MAX = 40 /* the longest text of a rate, in characters */ };
 enum prime_rate_term { LPR_NONE, LPR_ONE_YEAR, LPR_FIVE_YEARS };
 
-/* One announcement of the loan prime rate (LPR). The rates are annual, in parts per million. */
-struct prime_rate_announcement {
-    struct date from;
-    int32_t     one_year, five_years;
-};
-/* Announcements of the loan prime rate (LPR), sorted by day, that extend the built-in table
- * data/legal/lpr.tbl. Where the two overlap, the table wins. */
-struct prime_rate_announcements {
-    struct prime_rate_announcement *all;
-    size_t                          n;
-};
-
 /* An interest rate that a judgment states: a fixed annual rate plus a multiple of each day's loan
  * prime rate (LPR). */
 struct judgment_rate {
     /* The fixed part of the annual rate, in units of 10⁻¹² */
-    int64_t                         fixed_rate;
-    enum prime_rate_term            term;
-    int64_t                         lpr_multiple_ppm;
+    int64_t              fixed_rate;
+    enum prime_rate_term term;
+    int64_t              lpr_multiple_ppm;
     /* The period, such as "月利率" (monthly rate), that was assumed because the rate's text names
      * none. It is "" if the text names its period. */
-    const char                     *assumed_period;
-    struct prime_rate_announcements newer_announcements;
-    int64_t                         ceiling; /* the highest annual rate, in 10⁻¹²; 0: none */
+    const char          *assumed_period;
+    int64_t              ceiling; /* the highest annual rate, in 10⁻¹²; 0: none */
 };
 /* Parses an interest rate from text. A daily rate is multiplied by day_base, the days in a year.
  * Returns false for an unknown format, or a rate of 0 or above 100% a year. To catch typos such as

@@ -56,8 +56,6 @@ struct confirmed_balance confirmed_balance_of_entry(const struct suit_in_history
     if (has_compound_rate(&b))
         b.is_unreadable |= !judgment_rate_decode(bytes_str(b.compound_text),
                                                  suit->judged.terms.day_base, &r->compound_rate);
-    r->compound_rate.newer_announcements = r->rate.newer_announcements =
-        suit->judged.terms.late.rate.newer_announcements;
     POOL_EACH(e, suit->entries)
         if (judgment_entry_is_in_force(e, ENTRY_IS_BALANCE_APPROVAL) &&
             strcmp(e->related_record, entry->record) == 0)

@@ -200,8 +200,8 @@ void judgment_add_recovery(struct loan_history *history, const struct received_p
     judged->payers.all[at] = payer;
 }
 
-/* Sets suit->part to the judgment's current operative part, and suit->judged to its terms, the
- * known loan prime rate (LPR) quotes and the money received. */
+/* Sets suit->part to the judgment's current operative part, and suit->judged to its terms and
+ * the money received. */
 static void set_current_operative_part(struct loan_history *history, struct suit_in_history *suit)
 {
     const struct judgment_entry *entry = judgment_current_operative_part(history, suit->reference);
@@ -213,14 +213,6 @@ static void set_current_operative_part(struct loan_history *history, struct suit
     *judged = (struct judged_debt_inputs){
         operative_part_debt_terms(suit->part, day, &history->pool),
         .is_unreadable = entry != NULL && entry->is_unreadable, .stops = judged->stops};
-    JSON_EACH(row, json_object_get(suit->judgment_json, "lpr")) {
-        struct prime_rate_announcement quote;
-        if (suit_settings_decode_loan_prime_rate(row, &quote))
-            POOL_APPEND(&history->pool, judged->terms.late.rate.newer_announcements, &quote);
-    }
-    const struct prime_rate_announcements quotes = judged->terms.late.rate.newer_announcements;
-    POOL_EACH(stage, judged->terms.on_principal) stage->rate.newer_announcements = quotes;
-    POOL_EACH(stage, judged->terms.on_interest) stage->rate.newer_announcements = quotes;
     confirmed_balance_apply_all(history, suit);
     POOL_EACH(m, suit->received_payments) judgment_add_recovery(history, m, judged);
 }
@@ -406,9 +398,7 @@ enum gz_err judgments_add_to_history(const struct litigation_context *l, const s
 {
     POOL_EACH(suit, history->suits) {
         const char *reference = suit->reference;
-        json_t     *quotes = json_object_get(l->settings, "lpr");
         if (suit->judgment_json == NULL) continue;
-        if (quotes != NULL) TRY(json_put(suit->judgment_json, "lpr", json_incref(quotes)));
         decode_judgment_entries(suit, &history->pool);
         later_papers_add_entered(history, suit);
         const struct suit_repayment_filter loan =

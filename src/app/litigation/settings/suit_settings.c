@@ -18,6 +18,7 @@
 #include "litigation/loan/loan_claim.h"
 #include "litigation/lenient_text_compare.h"
 #include "litigation/suit_field_schema.h"
+#include "litigation/reference_data.h"
 
 enum { LPR_PPM_MAX = 100000 }; /* A loan prime rate (LPR) above 10 % is taken for a typing error. */
 

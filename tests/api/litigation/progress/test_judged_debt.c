@@ -11,6 +11,7 @@
 #include "app/litigation/correction/suit_changes_since_draft.h"
 #include "app/record/loan_text_encryption.h"
 #include "host/json_path.h"
+#include "litigation/reference_data.h"
 #include "store/litigation/motion_row.h"
 
 /* The court does not say how many days it has granted for paying. */
@@ -659,10 +660,13 @@ static void the_settings_extend_the_table_of_the_lpr(void **state)
     take_step(&d, enter_judgment, "{'runs':'按另定的年利率','rate':'LPR'}");
     assert_debt(&d, "is_estimate", "true");
     assert_letter_says(&d, "元（估算，以人民法院核定为准）。");
-    json_object_set_new(d.settings, "lpr",
-                        json_of_quoted("[{'on':'2025-01-20','one_year':'9','five_years':'9'},"
-                                       "{'on':'2080-01-22','one_year':'3.6','five_years':'9'},"
-                                       "{'on':'2080-02-20','one_year':'7.2','five_years':'9'}]"));
+    static const struct prime_rate_announcement quotes[] = {{{2025, 1, 20}, 90000, 90000},
+                                                            {{2080, 1, 22}, 36000, 90000},
+                                                            {{2080, 2, 20}, 72000, 90000}};
+    static struct reference_data                extended;
+    extended = *reference_data_built_in();
+    reference_data_extend_lpr(&extended, quotes, COUNT_OF(quotes));
+    reference_data_install(&extended);
     assert_debt(&d, "is_estimate", "");
     assert_debt(&d, "owed/daily", "20.00");
     assert_letter_says(&d, "元。");
@@ -674,6 +678,7 @@ static void the_settings_extend_the_table_of_the_lpr(void **state)
     assert_debt(&d, "is_estimate", "true");
     d.today = "2025-06-02"; /* the program's own table goes first */
     assert_debt(&d, "owed/daily", "8.33");
+    reference_data_install(reference_data_built_in());
 }
 
 /* The fields are those that the release of 27 December 2026 stored, and the sums those it gave. */
