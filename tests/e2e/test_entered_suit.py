@@ -2,6 +2,7 @@
 """A suit that was not drafted here, on a loan known only from a ledger: its page, officer, debt,
 records, letters and motions, from the entered filing to the last yuan."""
 import http.client
+import itertools
 import json
 import shutil
 from datetime import datetime, timedelta, timezone
@@ -13,13 +14,15 @@ from support.suits import motions
 from support.suits.settlements import pdf_text
 from support.waiting import is_listening, until
 
+from old_cases import as_csv
+
 FIRST_NUMBER, NUMBER = "（2025）示0101民初76号", "（2025）示0101民初77号"
-LAST_NUMBER = "（2025）示0101民初79号"
 PARTIES = [{"role": "borrower", "kind": "person", "name": "石青禾", "address": "云汀市槐安路3号"},
            {"role": "guarantor", "kind": "person", "name": "石望川",
             "guarantee": {"mode": "joint"}}]
 # 100,000 at 3.6% for 100 days bear 1,000.00, and 1,750.00 for the delay.
 OWED = "107750.00"
+EVENTS = itertools.count(1)
 
 
 def today(days=0):
@@ -64,7 +67,7 @@ class OldCase:
         self.path = f"suits/{self.suit}"
 
     def push(self, kind, fields):
-        item = {"event_number": f"{len(fields)}-{self.contract}", "source": "core", "kind": kind,
+        item = {"event_number": f"E{next(EVENTS)}", "source": "core", "kind": kind,
                 "matter": self.contract, "fields": {
                     "contract_no": self.contract, "occurred_at": f"{today()} 00:00:00", **fields}}
         bank = http.client.HTTPConnection("127.0.0.1", self.w.chain.api_port, timeout=60)
@@ -105,7 +108,7 @@ class OldCase:
         return self.w.yu.must_send(f"loans/{self.loan}/events", {
             **prefilled_values(self.additions()[what]), "act": "add", "what": what,
             "occurred_at": today(), **fields},
-            **({"file": self.scan} if what == "loan.status" else {}))
+            **({"file/1": self.scan} if what in ("loan.status", "loan.contract") else {}))
 
     def stop(self):
         return self.debt().get("stopped", {}).get("cause")
@@ -123,6 +126,28 @@ class OldCase:
 
     def has_period(self):
         return '"code": "enforce"' in json.dumps(self.w.yu.must_send(f"{self.path}/days"))
+
+
+class ImportedCase(OldCase):
+    """The same case, won and with its balance, from a row of a sheet."""
+
+    def __init__(self, w, contract):
+        self.w, self.contract, self.scan = w, contract, make_court_pdf(["民事判决书"])
+        self.number = f"（{today(-400)[:4]}）鲁9902民初{contract[-2:]}号"
+        row = {"合同编号": contract, "借款人": "石青禾", "借款人住所": "云汀市槐安路3号",
+               "保证人": "石望川", "保证方式": "连带", "经办人": "yu", "法院": "示范县人民法院",
+               "经办支行": w.lender.get("sub_branch", "青棠支行"), "案号": self.number,
+               "起诉日": today(-400), "裁判日": today(-300), "生效日": today(-280),
+               "履行期限届满日": today(-270), "余额基准日": today(-100), "本金": "100000",
+               "利息": "5000", "年利率": "3.6", "复利年利率": "0"}
+        kept = w.yu.must_send("case-imports", {"act": "submit"},
+                              sheet=as_csv([list(row), list(row.values())]))
+        assert "id" in kept, kept
+        w.feng.must_send("case-imports", {"act": "approve", "id": str(kept["id"])})
+        self.suit = f"台账{kept['id']}-0002"
+        self.path = f"suits/{self.suit}"
+        until(lambda: w.yu.send(self.path)[0] == 200)
+        self.loan = w.yu.must_send(self.path)["id"]
 
 
 def check_page(w, case):
@@ -205,13 +230,6 @@ def check_payment(w, case):
     w.check("but stops the sum if it reverses nothing", case.stop() == "unmatched_money")
 
 
-def confirm_balance(w, case):
-    case.act("balance", on=today(-100), principal="100000", interest="5000", delay="照计",
-             reason="按台账核定", runs="按另定的利率", rate_text="年利率3.6%", compound_rate="不计")
-    w.feng.must_send(f"{case.path}/judged",
-                     {"act": "approve_balance", **case.offer(w.feng, "approve_balance")["with"]})
-
-
 def write_letter(w, case, kind):
     """Returns the letter's text, or why there is none."""
     said = w.yu.must_send("notices/write", {"loans": [case.loan], "kind": kind})
@@ -223,14 +241,19 @@ def write_letter(w, case, kind):
 def check_letters(w, case):
     text = write_letter(w, case, "demand")
     w.check("a letter needs no contract, and cites the judgment", all(
-        words in text for words in ("示范县人民法院", f"{LAST_NUMBER}民事判决书", "107,750.00元",
-                                    f"（编号{case.contract}）")), text)
+        words in text for words in ("示范县人民法院", f"{case.number}民事判决书",
+                                    "107,750.00元", f"（编号{case.contract}）")), text)
     text = write_letter(w, case, "guarantor")
     w.check("so does the guarantor's", "石望川" in text and "借款人石青禾" in text
-            and LAST_NUMBER in text and "0.00元" not in text, text)
+            and case.number in text and "0.00元" not in text, text)
 
 
 def check_contract_form(w, case):
+    def people():
+        return sorted((one["role"], one["name"]) for one in case.loan_page()["people"])
+
+    w.check("the loan's page lists the ledger's parties",
+            people() == [("保证人", "石望川"), ("借款人", "石青禾")], people())
     known = prefilled_values(case.additions()["loan.contract"])
     w.check("the contract's form has what the ledger knows, and no more",
             {key for key, value in known.items() if value}
@@ -242,7 +265,7 @@ def check_contract_form(w, case):
     w.check("or a party's record", known.get("borrower.phone") == "13900000002"
             and known.get("borrower.id_number") == "379999196005170018", known)
     w.check("which leaves the debt as it was", case.debt()["owed"]["total"] == OWED
-            and len(case.debt()["liable"]) == 2, case.debt())
+            and len(case.debt()["liable"]) == len(people()) == 2, (case.debt(), people()))
 
 
 def check_counter(w, case):
@@ -258,6 +281,49 @@ def check_counter(w, case):
             and until(lambda: "sum_stopped" in case.tasks(w.yu)), case.debt())
     case.agree_no_change()
     w.check("until a reviewer answers", case.debt()["owed"]["total"] == "106250.00", case.debt())
+
+
+def check_bookings(w, case):
+    def book(number, principal, interest):
+        case.push("loan.repayment", {"note_no": "JJ-3", "transaction_no": number, "penalty": "0.00",
+                                     "principal": principal, "interest": interest})
+
+    case.add("loan.repayment", total="250", principal="250", transaction_no="hx9")
+    book("HX9", "200.00", "0.00")
+    book("HX9", "0.00", "50.00")
+    w.check("a typed number proves a match, whatever the note and the split",
+            case.debt().get("owed", {}).get("total") == "106000.00", case.debt())
+    case.add("loan.repayment", total="90", principal="90", occurred_at=today(-2))
+    w.check("another sum is other money", not case.stop(), case.debt())
+    book("HX10", "60.00", "0.00")
+    book("HX11", "0.00", "30.00")
+    w.check("a booking in parts stops the sum", case.stop() == "unmatched_money", case.debt())
+    case.agree_no_change()
+
+
+def check_sold_notes(w, case):
+    for status, note in (("债权转让", "JJ-2"), ("债权转让", "JJ-3"), ("债权转回", "JJ-3")):
+        case.push("loan.status", {"status": status, "note_no": note})
+    w.check("one note's return leaves another sold", case.debt().get("is_sold"), case.debt())
+    case.push("loan.status", {"status": "债权转回", "note_no": "jj 2"})
+    w.check("until that returns too", not case.debt().get("is_sold"), case.debt())
+
+
+def check_other_borrower(w, case):
+    case.push("loan.party", {"role": "小微企业主", "name": "路秋实", "id_type": "居民身份证",
+                             "id_number": "379999198001010016", "phone": "13900000003"})
+    case.push("loan.repayment", {"note_no": "JJ-8", "principal": "5.00", "interest": "0.00",
+                                 "penalty": "0.00"})
+    note = prefilled_values(case.additions()["loan.repayment"])["note_no"]
+    w.check("no form proposes another borrower's note", note == case.contract, note)
+    case.add("loan.contract", amount="100000", rate="3.6", penalty_rate="5.4",
+             repayment_method="利随本清", occurred_at=today(-900), **{
+                 "borrower.kind": "小微企业主", "borrower.id_type": "居民身份证",
+                 "borrower.id_number": "379999196005170018", "borrower.phone": "13900000002",
+                 "term.start": today(-900), "term.end": today(-540)})
+    loan = case.loan_page()["loan"]
+    w.check("a contract without its drawdown does not make the loan undrawn",
+            loan["state"] != "尚未放款" and "left" not in loan, loan)
 
 
 def check_parties_and_status(w, case):
@@ -346,13 +412,14 @@ def main():
         check_released(w, second)
         check_orders(w, second)
         check_late_paper(w, second)
-        ordinary = OldCase(w, "TZ-2025-0044")
-        ordinary.win(LAST_NUMBER)
-        confirm_balance(w, ordinary)
+        ordinary = ImportedCase(w, "TZ-2025-0044")
         check_letters(w, ordinary)
         check_contract_form(w, ordinary)
         check_counter(w, ordinary)
+        check_bookings(w, ordinary)
+        check_sold_notes(w, ordinary)
         check_parties_and_status(w, ordinary)
+        check_other_borrower(w, ImportedCase(w, "TZ-2025-0055"))
     check.finish()
 
 

@@ -12,6 +12,7 @@
 #include "app/litigation/history/manual_event_forms.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "app/loan/conflicting_borrowers.h"
+#include "app/loan/ledger_conflict.h"
 #include "app/loan/party_named_in_record.h"
 #include "app/record/corrected_field.h"
 #include "base/beijing.h"
@@ -239,23 +240,26 @@ static bool parse_next_field_of_new_record_form(const struct kind *kind, struct 
     return false;
 }
 
-static json_t *loan_note_numbers(const struct loan_facts *f)
+/* The notes that records of this kind name, oldest first, but for another borrower's. */
+static json_t *notes_named_in_records(const struct loan_facts *f, const char *kind)
 {
-    json_t *list = json_array();
-    for (size_t i = 0; i < f->rows.records_n; i++)
-        if (record_is_current_and_of_kind(f, &f->rows.records[i], "loan.drawdown"))
-            json_array_append_new(
-                list, json_of_bytes(loan_field_value(f, &f->rows.records[i], "note_no")));
+    DEFER(ledger_conflict_fini) struct ledger_conflict conflict = ledger_conflict_find(f);
+    json_t                                            *list = json_array();
+    for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
+         r++)
+        if (record_is_current_and_of_kind(f, r, kind) && !ledger_conflict_excludes(&conflict, r))
+            json_array_append_new(list, json_of_bytes(loan_field_value(f, r, "note_no")));
     return list;
 }
 
 /* A record of money needs a note's number. Where no drawdown gives one, the loan's last repayment
  * does, or else the contract's number stands in for it. */
-static struct bytes note_number_without_drawdown(const struct loan_facts *f)
+static json_t *note_number_without_drawdown(const struct loan_facts *f)
 {
-    const struct bytes last =
-        loan_field_value(f, loan_newest_record_of_kind(f, "loan.repayment", 0), "note_no");
-    return last.n > 0 ? last : loan_field_value(f, loan_contract_or_ledger(f), "contract_no");
+    DEFER(json_unref) json_t *repaid = notes_named_in_records(f, "loan.repayment");
+    const size_t              n = json_array_size(repaid);
+    return n > 0 ? json_incref(json_array_get(repaid, n - 1))
+                 : json_of_bytes(loan_field_value(f, loan_contract_or_ledger(f), "contract_no"));
 }
 
 /* Builds one field of the form for adding a loan record. A timestamp field asks only for a date,
@@ -267,13 +271,14 @@ static struct form_field build_field_of_new_record_form(const struct new_record_
 {
     struct form_field input = form_field_from_record_field(x->field, x->label, owner);
     const bool        is_note = bytes_eq(x->field->name, BYTES_LIT("note_no"));
-    const json_t     *notes =
-        is_note ? transfer_json_ownership_to_array(owner, loan_note_numbers(f)) : NULL;
+    const json_t     *notes = NULL;
+    if (is_note)
+        notes = transfer_json_ownership_to_array(owner, notes_named_in_records(f, "loan.drawdown"));
     if (x->field->type == FIELD_TIME) input.type = TYPED_ANY_DAY;
     input.is_optional = !x->is_required;
     if (is_note && json_array_size(notes) == 0 && strcmp(a->kind, "loan.repayment") == 0) {
-        input.initial_value = json_string_value(transfer_json_ownership_to_array(
-            owner, json_of_bytes(note_number_without_drawdown(f))));
+        input.initial_value = json_string_value(
+            transfer_json_ownership_to_array(owner, note_number_without_drawdown(f)));
         input.hint = "该笔贷款没有放款记录。借据编号不详的，填合同编号。";
     }
     if (json_array_size(notes) == 0 || strcmp(a->kind, "loan.drawdown") == 0) return input;

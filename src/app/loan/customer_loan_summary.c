@@ -91,9 +91,9 @@ static bool loan_note_agrees_with_bank_balance(const struct loan_note *n, int64_
 static bool is_balance_unreliable_due_to_records(const struct loan_calc_result *a)
 {
     static const enum screening_finding_code doubts[] = {
-        SCREENING_LOAN_BORROWER, SCREENING_LOAN_DRAWDOWN,       SCREENING_LOAN_PLAN_SUM,
-        SCREENING_LOAN_REVERSAL, SCREENING_LOAN_STRAY,          SCREENING_LOAN_TRANSACTION,
-        SCREENING_LOAN_TWIN,     SCREENING_LOAN_PENALTY_UNKNOWN};
+        SCREENING_LOAN_BORROWER, SCREENING_LOAN_DRAWDOWN,   SCREENING_LOAN_PLAN_SUM,
+        SCREENING_LOAN_REVERSAL, SCREENING_LOAN_STRAY,      SCREENING_LOAN_TRANSACTION,
+        SCREENING_LOAN_TWIN,     SCREENING_LOAN_TYPED_TWIN, SCREENING_LOAN_PENALTY_UNKNOWN};
     for (size_t i = 0; i < COUNT_OF(doubts); i++)
         if (loan_find_screening_result(a, doubts[i]) != NULL) return true;
     return false;

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "app/loan/ledger_conflict.h"
+#include "app/record/entered_source.h"
 
 /* The fields whose corrections apply to both the contract and the borrower's party record. */
 static const struct {
@@ -64,7 +65,8 @@ static struct loan_record convert_record_to_calculation_input(struct calculation
 {
     struct loan_record out = {.event_id = r->event.n > 0 ? r->event : r->id,
                               .source = r->source,
-                              .fields = x->next_field};
+                              .fields = x->next_field,
+                              .is_typed = bytes_eq(r->source, BYTES_LIT(ENTERED_SOURCE))};
     if (loan_record_kind_from_name(r->kind) >= LOAN_KIND_CORRECTION) return out;
     for (size_t i = 0; i < r->fields_n; i++)
         *x->next_field++ = (struct loan_field_name_and_value){r->fields[i].name, r->fields[i].text};

@@ -232,6 +232,7 @@ static enum gz_err read_loan_record_json(const struct loan_json_cursor *g, void 
 {
     static const char *const names[] = {"event", "source", "kind", "fields", NULL};
     struct loan_record      *r = out;
+    r->is_typed = false;
     TRY(expect_json_object(g, names));
     TRY(read_json_string_member(g, "event", &r->event_id));
     TRY(read_json_string_member(g, "source", &r->source));

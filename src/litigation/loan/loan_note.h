@@ -114,4 +114,5 @@ static inline bool last_repayment_states_balance(const struct loan_note *n)
 }
 /* Returns a repayment record's principal, interest, penalty interest and compound interest. */
 struct loan_sums loan_sums_of_repayment(const struct loan_entry *repayment);
+bool             loan_sums_overlap(struct loan_sums a, struct loan_sums b); /* in any one part */
 struct loan_sums loan_sums_add(struct loan_sums a, struct loan_sums b);

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "litigation/loan/loan_calculation_state.h"
+#include "litigation/loan/repeated_repayment.h"
 
 struct loan_sums loan_sums_of_repayment(const struct loan_entry *repayment)
 {
@@ -17,6 +18,12 @@ struct loan_sums loan_sums_add(struct loan_sums a, struct loan_sums b)
 {
     return (struct loan_sums){a.principal + b.principal, a.interest + b.interest,
                               a.penalty + b.penalty, a.compound + b.compound};
+}
+
+bool loan_sums_overlap(struct loan_sums a, struct loan_sums b)
+{
+    return (a.principal > 0 && b.principal > 0) || (a.interest > 0 && b.interest > 0) ||
+           (a.penalty > 0 && b.penalty > 0) || (a.compound > 0 && b.compound > 0);
 }
 
 struct repayment_for_duplicate_check {
@@ -116,12 +123,6 @@ static void remove_duplicate_payments(struct loan_calculation               *c,
     p->n = kept;
 }
 
-static bool both_pay_same_debt_component(struct loan_sums a, struct loan_sums b)
-{
-    return (a.principal > 0 && b.principal > 0) || (a.interest > 0 && b.interest > 0) ||
-           (a.penalty > 0 && b.penalty > 0) || (a.compound > 0 && b.compound > 0);
-}
-
 /* Reports records that reuse a transaction number. Two records of the same day may share a number
  * if they pay different parts, such as principal and interest. */
 static void report_reused_transaction_numbers(struct loan_calculation                     *c,
@@ -137,7 +138,7 @@ static void report_reused_transaction_numbers(struct loan_calculation           
              i++) {
             const struct repayment_for_duplicate_check *y = &p->list[i];
             has_other_day |= y->entry->day != x->entry->day;
-            if (has_other_day || both_pay_same_debt_component(before, y->sums))
+            if (has_other_day || loan_sums_overlap(before, y->sums))
                 LOAN_REPORT(c, TRANSACTION, .note = y->entry->note, .record = y->entry);
             before = loan_sums_add(before, y->sums);
         }
@@ -189,6 +190,32 @@ static void report_possible_duplicate_payments(struct loan_calculation          
         while (end < p->n && compare_day_and_amounts(&p->list[first], &p->list[end]) == 0) end++;
         report_duplicates_among_equal_payments(c, p->list + first, end - first);
     }
+}
+
+/* Whether the checks above report this pair already. */
+static bool is_pair_reported(const struct loan_entry *a, const struct loan_entry *b)
+{
+    const struct loan_sums one = loan_sums_of_repayment(a), other = loan_sums_of_repayment(b);
+    const bool             lacks_number = !loan_entry_has_field(a, LOAN_TRANSACTION_NO) ||
+                              !loan_entry_has_field(b, LOAN_TRANSACTION_NO);
+    return repeated_repayment_reuses_number(a, b) ||
+           (lacks_number && a->day == b->day && compare_loan_sums(&one, &other) == 0);
+}
+
+/* No court passes money on before a suit, and instalments recur, so the search spans only days. */
+static void report_typed_duplicates(struct loan_calculation              *c,
+                                    const struct parsed_loan_record_list *own)
+{
+    enum { DAYS_APART = 7 };
+    const struct repayment_search near = {c->entries, c->input->records_n, DAYS_APART, DAYS_APART};
+    for (size_t i = 0; i < own->n; i++)
+        for (size_t k = 0; own->list[i]->record->is_typed && k < own->n; k++) {
+            const struct loan_entry *typed = own->list[i], *other = own->list[k];
+            if (!repeated_repayment_is_possible(&near, typed, other)) continue;
+            if (is_pair_reported(typed, other)) continue;
+            LOAN_REPORT(c, TYPED_TWIN, .note = typed->note, .record = typed);
+            LOAN_REPORT(c, TYPED_TWIN, .note = typed->note, .record = other);
+        }
 }
 
 /* --- applying reversals that cancel repayments ------------------------------------------------ */
@@ -270,6 +297,19 @@ static enum gz_err filter_out_duplicate_and_reversed_payments(
     return GZ_OK;
 }
 
+/* Without the drawdown, staff seldom know the note under which their repayment will be booked. */
+static void drop_typed_repayments_once_booked(struct loan_calculation *c)
+{
+    const struct parsed_loan_record_list *all = &c->entries_by_kind[LOAN_KIND_REPAYMENT];
+    const struct repayment_search         books = {.entries = c->entries, .n = c->input->records_n};
+    for (size_t i = 0; i < all->n; i++) {
+        struct loan_entry *e = all->list[i];
+        if (e->record->is_typed && e->use == LOAN_USE_COUNTS &&
+            repeated_repayment_is_booked(&books, e))
+            e->use = LOAN_USE_DUPLICATE;
+    }
+}
+
 /* No claim can be made from such records, so the problems that this finds are not reported. */
 enum gz_err loan_sift_repayments_without_notes(struct loan_calculation *c)
 {
@@ -291,6 +331,7 @@ enum gz_err loan_sift_repayments_without_notes(struct loan_calculation *c)
         }
         if (own.n > 0) TRY(filter_out_duplicate_and_reversed_payments(&unreported, &own));
     }
+    drop_typed_repayments_once_booked(c);
     c->is_full |= unreported.is_full;
     return GZ_OK;
 }
@@ -301,6 +342,7 @@ enum gz_err note_load_repayments(struct loan_calculation *c, struct loan_note *n
     int64_t                        repaid = 0;
     TRY(loan_select_entries_for_note(c, LOAN_KIND_REPAYMENT, n, &own));
     TRY(filter_out_duplicate_and_reversed_payments(c, &own));
+    report_typed_duplicates(c, &own);
     n->payments = arena_array(c->arena, own.n, sizeof(void *));
     if (n->payments == NULL || !value_timeline_init(&n->repaid, own.n + 1, c->arena))
         return GZ_MEMORY;

@@ -12,6 +12,7 @@ struct loan_record {
     struct bytes                            event_id, source, kind;
     size_t                                  fields_n;
     const struct loan_field_name_and_value *fields; /* if a name occurs twice, the later one wins */
+    bool                                    is_typed; /* by staff; never in `calc loan` */
 };
 
 enum record_use_in_claim {

@@ -1,6 +1,7 @@
 /* Whether a loan's records reach to today, which every all-clear on the phone needs. */
 #include "app/loan/customer_loan_summary.h"
 
+#include "app/record/entered_source.h"
 #include "check.h"
 #include "never_says.h"
 
@@ -59,6 +60,44 @@ static bool reaches_today(struct stored_screening_report told)
     return read_loan_with(told, 0).is_up_to_date;
 }
 
+/* The core system has booked 10.00 on 5 February, under a number that no other record has. */
+static bool is_clear_beside(const char *source, const char *day, const char *principal,
+                            const char *interest)
+{
+    struct voucher_field drawn[] = {FIELD("occurred_at", "2026-01-05"), FIELD("amount", "100.00"),
+                                    FIELD("term.end", "2027-01-05"),    FIELD("rate", "0"),
+                                    FIELD("term.start", "2026-01-05"),  FIELD("note_no", "J"),
+                                    FIELD("due_date", "2027-01-05"),    FIELD("instalment", "1"),
+                                    FIELD("principal", "100.00"),       FIELD("interest", "0.00")};
+    struct voucher_field booked[] = {
+        FIELD("occurred_at", "2026-02-05"), FIELD("principal", "10.00"), FIELD("interest", "0.00"),
+        FIELD("transaction_no", "20457"),   FIELD("penalty", "0.00"),    FIELD("note_no", "J")};
+    struct voucher_field other[COUNT_OF(booked)];
+    const char *const    texts[] = {day, principal, interest, "457"};
+    memcpy(other, booked, sizeof other);
+    for (size_t i = 0; i < COUNT_OF(texts); i++) other[i].text = bytes_str(texts[i]);
+    struct voucher_record records[] = {
+        RECORD("loan.contract", drawn), RECORD("loan.drawdown", drawn),
+        RECORD("loan.repayment_plan", drawn), RECORD("loan.repayment", other),
+        RECORD("loan.repayment", booked)};
+    records[3].source = bytes_str(source);
+    const struct loan_facts      f = {.rows = {.records = records, .records_n = COUNT_OF(records)}};
+    struct customer_loan_summary loan;
+    assert_ok(customer_loan_summary_as_of_today(&f, (struct interest_rules){0},
+                                                (struct date){2026, 3, 9}, &loan));
+    return loan.is_up_to_date;
+}
+
+static void a_typed_number_proves_no_second_repayment(void **state)
+{
+    (void)state;
+    assert_true(is_clear_beside("counter", "2026-02-05", "10.00", "0.00"));
+    assert_true(is_clear_beside(ENTERED_SOURCE, "2026-02-05", "11.00", "0.00"));
+    assert_true(is_clear_beside(ENTERED_SOURCE, "2026-01-06", "10.00", "0.00"));
+    assert_false(is_clear_beside(ENTERED_SOURCE, "2026-02-05", "10.00", "0.00"));
+    assert_false(is_clear_beside(ENTERED_SOURCE, "2026-02-03", "9.00", "1.00"));
+}
+
 static void an_open_note_needs_its_plan_and_no_word_against_it(void **state)
 {
     (void)state;
@@ -99,6 +138,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_later_repayment_hides_no_differing_balance),
+        cmocka_unit_test(a_typed_number_proves_no_second_repayment),
         cmocka_unit_test(an_open_note_needs_its_plan_and_no_word_against_it),
         cmocka_unit_test(the_next_instalment_leaves_out_what_was_prepaid),
         cmocka_unit_test(a_repaid_note_needs_a_balance_of_zero)};

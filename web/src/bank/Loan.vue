@@ -159,7 +159,7 @@ const addLoanRecord = async (action: PageAction, values: Values, files: FilesByF
       <aside v-if="data.people.length" class="panel side">
         <h2>当事人</h2>
         <dl class="pairs">
-          <template v-for="one in data.people" :key="one.record">
+          <template v-for="(one, i) in data.people" :key="i">
             <dt>{{ one.role }}</dt>
             <dd>
               <RouterLink

@@ -6,6 +6,7 @@
 #include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/draft/evidence_cosigning_dates.h"
 #include "app/litigation/history/debt_json.h"
+#include "app/litigation/history/liable_parties_and_collateral.h"
 #include "app/litigation/history/manual_loan_events.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/loan/loan_claim_calculation.h"
@@ -92,12 +93,15 @@ json_t *loan_row_json(const struct litigation_context *l, const struct loan_fact
     const struct voucher_record *contract = loan_contract_or_ledger(f);
     const struct voucher_record *numbered =
         contract == NULL && f->rows.records_n > 0 ? &f->rows.records[0] : contract;
-    struct customer_loan_summary m;
+    struct customer_loan_summary m = {0};
     struct loan_facts open = {.rows = f->rows, .matter_id = f->matter_id, .source = f->source};
-    const bool        is_counted =
+    const bool        has_summary =
         has_all_records && remainder_suit_narrow_facts(l, NULL, "", today, &open) == GZ_OK &&
         customer_loan_summary_as_of_today(&open, suit_settings_interest_rules(l->settings, f),
                                           today, &m) == GZ_OK;
+    /* A loan in a ledger of cases was drawn, whether or not a record says so. */
+    const bool is_counted =
+        has_summary && (m.is_drawn || loan_newest_record_of_kind(f, LEDGER_KIND, 0) == NULL);
     free(open.remainder);
     free(open.served_complaints.all);
     json_t *row = is_counted
@@ -242,7 +246,30 @@ static json_t *total_repaid_json(const struct loan_facts *f)
                      "interest", json_of_money(money_of_fen(loan_sums_total(all) - all.principal)));
 }
 
-static json_t *loan_parties_json(const struct loan_facts *f)
+static bool has_party_record(const struct loan_facts *f, const struct loan_person *p)
+{
+    for (size_t i = 0; i < f->rows.records_n; i++)
+        if (loan_obligations_is_record_of(f, &f->rows.records[i], p)) return true;
+    return false;
+}
+
+static void add_parties_known_from_ledger(const struct litigation_context *l,
+                                          const struct loan_facts *f, json_t *list)
+{
+    static const char *const roles[GROUNDS + 1] = {"借款人", "保证人", "抵押人或出质人", "当事人"};
+    DEFER(loan_obligations_fini) struct loan_obligations o = {0};
+    const struct voucher_record *ledger = loan_newest_record_of_kind(f, LEDGER_KIND, 0);
+    if (ledger == NULL || liable_parties_read(l, f, NULL, &o) != GZ_OK) return;
+    POOL_EACH(p, o.persons) {
+        if (p->ledger_key[0] == 0 || p->is_mistaken || has_party_record(f, p)) continue;
+        json_array_append_new(
+            list, JSON_OBJECT_OF(PUT("record", ledger->id),
+                                 PUT("role", roles[loan_obligations_main_ground(&o, p)]),
+                                 PUT("name", p->name), PUT("phone", "")));
+    }
+}
+
+static json_t *loan_parties_json(const struct litigation_context *l, const struct loan_facts *f)
 {
     const struct bytes own = loan_field_value(f, loan_first_contract(f), "borrower.kind");
     json_t            *list = json_array();
@@ -256,6 +283,7 @@ static json_t *loan_parties_json(const struct loan_facts *f)
                             json_of_bytes(loan_field_value(f, r, "name")), "phone",
                             json_of_bytes(loan_field_value(f, r, "phone"))));
     }
+    add_parties_known_from_ledger(l, f, list);
     return list;
 }
 
@@ -283,7 +311,7 @@ json_t *loan_page_json(const struct litigation_context *l, const struct loan_fac
         PUT("ends_on",
             loan_field_value(f, loan_newest_record_of_kind(f, "loan.contract", 0), "term.end")),
         PUT_IF(has_suit, "suit", s.reference), PUT("records", records),
-        PUT_IF_ANY("repaid", total_repaid_json(f)), PUT("people", loan_parties_json(f)),
+        PUT_IF_ANY("repaid", total_repaid_json(f)), PUT("people", loan_parties_json(l, f)),
         PUT_IF_ANY("awaits_review", unreviewed_loan_statuses_json(l->db, f)),
         PUT("additions", account_role_allows(who, ACT_SUIT_AMEND)
                              ? buttons_for_adding_records_json(l, f, today)

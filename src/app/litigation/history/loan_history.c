@@ -20,6 +20,7 @@
 #include "app/litigation/settings/suit_settings.h"
 #include "app/loan/loan_calculation_input.h"
 #include "base/beijing.h"
+#include "base/folded_number.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
@@ -222,21 +223,46 @@ static struct loan_sums debt_after_todays_payments(struct loan_sums today_debt, 
     return tomorrow_debt;
 }
 
-/* Without the drawdowns, nobody knows whether a note that is sold was the only one. */
+static bool is_counted_status(const struct loan_entry *e, const char *status)
+{
+    return e->kind == LOAN_KIND_STATUS && e->use == LOAN_USE_COUNTS &&
+           loan_entry_text_is(e, LOAN_STATUS, status);
+}
+
+static bool name_same_note(const struct loan_entry *a, const struct loan_entry *b)
+{
+    DEFER(buf_fini) struct buf one = {0}, other = {0};
+    return append_number_for_fuzzy_match(loan_entry_text(a, LOAN_NOTE_NO), &one) == GZ_OK &&
+           append_number_for_fuzzy_match(loan_entry_text(b, LOAN_NOTE_NO), &other) == GZ_OK &&
+           bytes_eq(buf_bytes(&one), buf_bytes(&other));
+}
+
+/* Whether the bank has since bought back the whole loan, or the note that was sold. */
+static bool is_sale_undone(const struct loan_calc_result *a, const struct loan_entry *sale)
+{
+    for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++) {
+        const bool is_later = e->day > sale->day || (e->day == sale->day && e > sale);
+        if (!is_later || !is_counted_status(e, "债权转回")) continue;
+        if (!loan_entry_has_field(e, LOAN_NOTE_NO) || name_same_note(e, sale)) return true;
+    }
+    return false;
+}
+
+/* Without the drawdowns, nobody knows whether a note that is sold or bought back was the only one.
+ */
 static struct loan_note_in_history status_of_loan_without_notes(const struct loan_calc_result *a)
 {
     struct loan_note_in_history whole = {.key = ""};
-    int32_t                     sold_or_bought_on = 0;
+    int32_t                     all_sold_on = INT32_MIN, bought_on = INT32_MIN;
     for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++) {
-        if (e->kind != LOAN_KIND_STATUS || e->use != LOAN_USE_COUNTS) continue;
-        whole.is_written_off |= loan_entry_text_is(e, LOAN_STATUS, "核销");
-        const bool is_sale = loan_entry_text_is(e, LOAN_STATUS, "债权转让");
-        if (!is_sale && !loan_entry_text_is(e, LOAN_STATUS, "债权转回")) continue;
-        if (e->day < sold_or_bought_on) continue;
-        sold_or_bought_on = e->day;
-        whole.is_sold = is_sale;
-        whole.is_partly_sold = is_sale && loan_entry_has_field(e, LOAN_NOTE_NO);
+        whole.is_written_off |= is_counted_status(e, "核销");
+        if (is_counted_status(e, "债权转回") && e->day > bought_on) bought_on = e->day;
+        if (!is_counted_status(e, "债权转让") || is_sale_undone(a, e)) continue;
+        whole.is_sold = true;
+        if (!loan_entry_has_field(e, LOAN_NOTE_NO) && e->day > all_sold_on) all_sold_on = e->day;
     }
+    const bool is_all_sold = all_sold_on != INT32_MIN && all_sold_on >= bought_on;
+    whole.is_partly_sold = whole.is_sold && !is_all_sold;
     return whole;
 }
 

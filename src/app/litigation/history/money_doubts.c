@@ -1,15 +1,16 @@
 #include "app/litigation/history/money_doubts.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/stopped_debt.h"
-#include "app/record/entered_source.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "litigation/judged/duplicate_payment.h"
 #include "litigation/lenient_text_compare.h"
+#include "litigation/loan/repeated_repayment.h"
 #include "litigation/namesake_party_labels.h"
 #include "store/litigation/newest_loan_record.h"
 
@@ -64,10 +65,11 @@ bool money_doubts_pair_counts_once(const struct received_payment *transfer,
            !have_two_numbers(transfer, repayment);
 }
 
+/* Money from another loan of the case counts as new, since no release has shared any. */
 static int64_t later_received_ms(const struct doubt_search *x, const char *one, const char *other)
 {
     const struct voucher *rows = &x->scope->facts->rows;
-    int64_t               ms = 0;
+    int64_t               ms = INT64_MAX;
     for (const struct voucher_record *r = rows->records; r < rows->records + rows->records_n; r++)
         if (bytes_equal_c_string(r->id, one) || bytes_equal_c_string(r->id, other))
             ms = r->received_ms;
@@ -90,56 +92,77 @@ static enum gz_err stop_for_doubtful_pair(const struct doubt_search     *x,
     return GZ_OK;
 }
 
+/* --- two transfers ---------------------------------------------------------------------------- */
+
+static int64_t undivided_fen(const struct received_payment *m)
+{
+    return m->divided_amount > 0 ? m->divided_amount : m->amount;
+}
+
+static bool is_wholly_booked(const struct received_payment *transfer)
+{
+    return fen_of_payment_in_bank_books(transfer) == undivided_fen(transfer);
+}
+
+/* The form refuses a second equal transfer of one day, unless it has another number. */
+static bool may_be_typed_twice(const struct received_payment *a, const struct received_payment *b)
+{
+    if (!a->is_staff_entered_transfer || !b->is_staff_entered_transfer) return false;
+    if (a->is_in_kind || b->is_in_kind) return false;
+    if (undivided_fen(a) != undivided_fen(b) || date_to_days(a->on) != date_to_days(b->on))
+        return false;
+    if (party_labels_differ(bytes_str(a->payer), bytes_str(b->payer))) return false;
+    return strcmp(a->transaction_no, b->transaction_no) != 0 &&
+           !(is_wholly_booked(a) && is_wholly_booked(b));
+}
+
+static enum gz_err stop_for_transfer(const struct doubt_search *x, const struct received_payment *m)
+{
+    POOL_EACH(booked, m->doubtful_repayments) TRY(stop_for_doubtful_pair(x, m, booked));
+    const struct debt_stop stop = {
+        STOP_UNMATCHED_MONEY, m->on, m->record,
+        .detail = "同一日登记了两笔金额相同的款项，暂按两笔计算。重复的，请撤销其中一笔。"};
+    for (const struct received_payment *other = x->suit->received_payments.all; other < m; other++)
+        if (may_be_typed_twice(other, m))
+            return add_unreleased_stop(x, stop, later_received_ms(x, other->record, m->record));
+    return GZ_OK;
+}
+
 /* --- repayments ------------------------------------------------------------------------------- */
 
-static bool is_typed_entry(const struct doubt_search *x, const struct loan_entry *e)
+static struct repayment_search search_in_books(const struct doubt_search *x)
 {
-    return bytes_equal_c_string(record_of_entry(x, e)->source, ENTERED_SOURCE);
+    const struct loan_calc_result *a = x->scope->calculation;
+    return (struct repayment_search){a->entries, a->entries_n, SAME_DAYS_BEFORE, SAME_DAYS_AFTER};
 }
 
-/* A number that somebody typed proves a match, but never a difference. */
-static bool are_known_as_different_money(const struct doubt_search *x, const struct loan_entry *a,
-                                         const struct loan_entry *b)
+static const struct loan_entry *earlier_record_of_same_money(const struct doubt_search *x,
+                                                             const struct loan_entry   *e)
 {
-    const struct loan_facts *f = x->scope->facts;
-    const struct bytes       one = loan_entry_text(a, LOAN_TRANSACTION_NO),
-                       other = loan_entry_text(b, LOAN_TRANSACTION_NO);
-    if (a->note != b->note) return true;
-    if (party_labels_differ(loan_field_value(f, record_of_entry(x, a), "party.name"),
-                            loan_field_value(f, record_of_entry(x, b), "party.name")))
-        return true;
-    return one.n > 0 && other.n > 0 && !id_numbers_match(one, other) && !is_typed_entry(x, a) &&
-           !is_typed_entry(x, b);
+    const struct repayment_search books = search_in_books(x);
+    if (fen_repaid_on_suit_notes(x->scope, e) == 0) return NULL;
+    for (const struct loan_entry *other = books.entries; other < e; other++)
+        if (repeated_repayment_is_possible(&books, e, other)) return other;
+    return NULL;
 }
 
-/* Staff enter what the core system has not reported, and it may report it after all. Two of the
- * system's own records are compared only where no drawdown lets the claim's checks do that. */
-static bool may_repeat_repayment(const struct doubt_search *x, const struct loan_entry *e,
-                                 const struct loan_entry *other)
-{
-    if (fen_repaid_on_suit_notes(x->scope, other) != entry_fen(e)) return false;
-    if (are_known_as_different_money(x, e, other)) return false;
-    const bool is_typed = is_typed_entry(x, e);
-    if (is_typed == is_typed_entry(x, other))
-        return e->day == other->day && (is_typed || (e->note == NULL && x->suit->is_entered));
-    const int32_t booked_later = is_typed ? other->day - e->day : e->day - other->day;
-    return booked_later >= -SAME_DAYS_BEFORE && booked_later <= SAME_DAYS_AFTER;
-}
-
-static bool repeats_earlier_record(const struct doubt_search *x, const struct loan_entry *e)
-{
-    if (fen_repaid_on_suit_notes(x->scope, e) == 0) return false;
-    for (const struct loan_entry *other = x->scope->calculation->entries; other < e; other++)
-        if (may_repeat_repayment(x, e, other)) return true;
-    return false;
-}
-
-/* Only a suit that was not drafted here can have such records without a screening result. */
+/* A reversal that comes before its repayment falsifies nothing. Without the drawdown, however, the
+ * repayment may lie in the balance and never come. */
 static bool fits_nothing(const struct doubt_search *x, const struct loan_entry *e)
 {
-    if (!x->suit->is_entered) return false;
-    return e->use == LOAN_USE_UNMATCHED ||
-           (e->use == LOAN_USE_UNMATCHED_REVERSAL && e->note == NULL);
+    const struct repayment_search books = search_in_books(x);
+    if (e->use != LOAN_USE_UNMATCHED_REVERSAL) return e->use == LOAN_USE_UNMATCHED;
+    return e->note == NULL || (is_entry_for_claimed_loan_note(x->scope, e) &&
+                               repeated_repayment_may_be_reversed(&books, e));
+}
+
+/* Releases doubted only the records without a note, and only in a suit that was not drafted here.
+ */
+static bool was_doubted_by_releases(const struct doubt_search *x, const struct loan_entry *e,
+                                    const struct loan_entry *twin)
+{
+    return x->suit->is_entered && e->note == NULL &&
+           (twin == NULL || (twin->day == e->day && entry_fen(twin) == entry_fen(e)));
 }
 
 static enum gz_err stop_for_repayment(const struct doubt_search *x, const struct loan_entry *e)
@@ -148,15 +171,16 @@ static enum gz_err stop_for_repayment(const struct doubt_search *x, const struct
     const struct voucher_record     *r = record_of_entry(x, e);
     const int32_t                    counted =
         judged->balance != NULL ? judged->balance->restart.day : judged->terms.deducted_until;
-    if (e->day <= counted) return GZ_OK;
-    const bool is_stray = fits_nothing(x, e);
-    if (!is_stray && !repeats_earlier_record(x, e)) return GZ_OK;
+    if (e->day <= counted || e->day < x->scope->since_day) return GZ_OK;
+    const struct loan_entry *twin = earlier_record_of_same_money(x, e);
+    if (twin == NULL && !fits_nothing(x, e)) return GZ_OK;
     const struct debt_stop stop = {
         STOP_UNMATCHED_MONEY, date_of_days(e->day), pool_copy_string(&x->history->pool, r->id),
-        .detail = is_stray ? "找不到该记录的借据或所冲正的还款，请对照账务核对“回款”。"
-                           : "另有一笔金额相同的还款，暂按两笔计算。重复的，请在贷款详情页将其中"
-                             "一笔的金额更正为 0。"};
-    if (e->note != NULL) return add_unreleased_stop(x, stop, r->received_ms);
+        .detail = twin == NULL
+                      ? "找不到该记录的借据或所冲正的还款，请对照账务核对“回款”。"
+                      : "另有金额或流水号相同的还款，暂均计入。重复的，请在贷款详情页将其中一笔的"
+                        "金额更正为 0。"};
+    if (!was_doubted_by_releases(x, e, twin)) return add_unreleased_stop(x, stop, r->received_ms);
     debt_stop_add(x->history, x->suit, stop);
     return GZ_OK;
 }
@@ -264,8 +288,7 @@ enum gz_err money_doubts_stop_sum(struct db *db, const struct suit_repayment_fil
                                   struct loan_history *h, struct suit_in_history *suit)
 {
     const struct doubt_search x = {db, scope, h, suit};
-    POOL_EACH(transfer, suit->received_payments)
-        POOL_EACH(m, transfer->doubtful_repayments) TRY(stop_for_doubtful_pair(&x, transfer, m));
+    POOL_EACH(transfer, suit->received_payments) TRY(stop_for_transfer(&x, transfer));
     for (size_t i = 0; i < scope->calculation->entries_n; i++) {
         const struct loan_entry *e = &scope->calculation->entries[i];
         if (e->kind != LOAN_KIND_REPAYMENT) continue;

@@ -282,6 +282,43 @@ static void a_typed_number_proves_no_difference(void **state)
     assert_int_equal(d.debt.recovered, 5230000);
 }
 
+static void a_transfer_may_be_typed_twice(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_awarded(state);
+    take_step(&d, enter_received_enforcement_money,
+              "{'on':'2025-06-23','amount':'60000','way':'法院执行款','voucher_no':'457'}");
+    take_step(&d, enter_received_enforcement_money,
+              "{'on':'2025-06-23','amount':'60000','way':'法院执行款','voucher_no':'20457'}");
+    assert_int_equal(cause_of_stop(&d), STOP_UNMATCHED_MONEY);
+    record_repayment(d.sued.loan, "2025-06-23", "60000.00", "0.00", ",'transaction_no':'20457'");
+    assert_int_equal(cause_of_stop(&d), STOP_UNMATCHED_MONEY);
+    record_repayment(d.sued.loan, "2025-06-23", "60000.00", "0.00", ",'transaction_no':'457'");
+    assert_int_equal(owed_today(&d), 0);
+}
+
+static void what_would_stop_a_claim_stops_a_judged_sum(void **state)
+{
+    static const char *const doubts[][3] = {
+        {"2025-06-20", "300.00", ""},
+        {"2025-06-21", "300.00", ",'transaction_no':'T1'"},
+        {"2025-06-23", "200.00", ",'reverses':'T1'"},
+    };
+    DEFER(judged_desk_fini) struct judged_desk d = open_awarded(state);
+    record_repayment(d.sued.loan, "2025-06-20", "300.00", "0.00", ",'transaction_no':'T1'");
+    record_repayment(d.sued.loan, "2025-06-20", "300.00", "0.00", ",'transaction_no':'T2'");
+    record_repayment(d.sued.loan, "2025-06-20", "0.00", "40.00", ",'transaction_no':'T2'");
+    record_repayment(d.sued.loan, "2025-06-22", "70.00", "0.00", ",'reverses':'T9'");
+    for (size_t i = 0; i < COUNT_OF(doubts); i++) {
+        assert_int_equal(cause_of_stop(&d), STOP_NONE);
+        record_repayment(d.sued.loan, doubts[i][0], doubts[i][1], "0.00", doubts[i][2]);
+        assert_int_equal(cause_of_stop(&d), STOP_UNMATCHED_MONEY);
+        agree_no_change(&d);
+    }
+    record_on(d.sued.loan, "2025-06-24", "loan.repayment",
+              "'note_no':'JJ-7','principal':'9.00','interest':'0.00','penalty':'0.00'");
+    assert_int_equal(cause_of_stop(&d), STOP_UNMATCHED_MONEY);
+}
+
 static void set_time_of_upgrade(struct judged_desk *d, int64_t ms)
 {
     struct db *db = litigation_of(d).db;
@@ -344,6 +381,8 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_waiver_stops_the_sum_until_a_balance_has_it),
         INSTALLED_TEST(a_waiver_stops_nothing_once_reversed_or_after_the_last_payment),
         INSTALLED_TEST(a_typed_number_proves_no_difference),
+        INSTALLED_TEST(a_transfer_may_be_typed_twice),
+        INSTALLED_TEST(what_would_stop_a_claim_stops_a_judged_sum),
         INSTALLED_TEST(what_a_release_passed_over_joins_the_list_of_old_stops),
     };
     assert(argc > 1);
