@@ -87,24 +87,33 @@ void todo_item_key(const struct todo_item *d, char out[TODO_KEY_SIZE])
     (void)snprintf(out + n, TODO_KEY_SIZE - n, ".%lld", (long long)d->loan_id);
 }
 
+static void narrow_key_to_day(char key[TODO_KEY_SIZE], struct date day)
+{
+    const size_t n = strlen(key);
+    (void)snprintf(key + n, TODO_KEY_SIZE - n, ".%d", (int)days_since_1970_or_zero(day));
+}
+
 void todo_keys_of_item(const struct todo_list *l, const struct todo_item *d,
                        char out[TODO_KEYS_N][TODO_KEY_SIZE])
 {
     todo_item_key(d, out[0]);
     todo_row_key(d, out[1]);
     todo_kind_key(l, d, out[2]);
-}
-
-static bool is_row_of_kind(const struct todo_display_row *r)
-{
-    return r->n > 1 && r->first_item->joined_n != 0;
+    memcpy(out[3], out[2], strlen(out[2]) + 1);
+    narrow_key_to_day(out[3], d->due_on);
 }
 
 static void write_key_of_row(const struct todo_display_row *r, char out[TODO_KEY_SIZE])
 {
-    if (is_row_of_kind(r)) todo_kind_key(r->list, r->first_item, out);
-    else if (r->n > 1) todo_row_key(r->first_item, out);
-    else todo_item_key(r->first_item, out);
+    const struct todo_item *d = r->first_item;
+    if (r->n == 1) {
+        todo_item_key(d, out);
+    } else if (d->joined_n == 0) {
+        todo_row_key(d, out);
+    } else {
+        todo_kind_key(r->list, d, out);
+        if (todo_row_has_one_day(r)) narrow_key_to_day(out, d->due_on);
+    }
 }
 
 struct todo_item_and_row_counts todo_count_between_days(const struct todo_list *l,
@@ -154,7 +163,7 @@ static void set_todo_row_totals(const struct todo_display_row *r,
         if (total->omitted_n > 0)
             json_object_set_new(row, "amount_omits", json_integer((json_int_t)total->omitted_n));
     }
-    if (is_row_of_kind(r))
+    if (!todo_row_has_one_day(r))
         json_object_set_new(row, "last_on", json_of_date(r->first_item[r->n - 1].due_on));
     if (since.year != 0) json_object_set_new(row, "since", json_of_date_or_null(since));
 }
@@ -253,18 +262,14 @@ static const struct group_wording *group_of_todo(const struct todo_list         
 }
 
 /* Returns the row that begins with the item at `index`. */
-static struct todo_display_row row_of_group_at(const struct todo_list     *l,
-                                               const struct group_wording *g, size_t index)
+static struct todo_display_row row_of_group_at(const struct todo_list *l, enum todo_order order,
+                                               size_t index)
 {
     const struct todo_item *first = todo_list_at(l, index);
     size_t                  n = 1;
     if (first->joined_n != 0) return (struct todo_display_row){l, first, first->joined_n};
-    while (index + n < todo_list_size(l) && first[n].joined_n == 0 &&
-           todos_share_display_row(first, first + n))
-        n++;
-    /* A few items about money get a row each, which says what happened in that case. Judgments stay
-     * together, because their row leads to the page that enters them at once. */
-    if (g == &stakes[STAKE_MONEY] && n <= TODO_ITEMS_APART && first->task != DAY_PART_DUE) n = 1;
+    while (index + n < todo_list_size(l) && todos_share_display_row(first, first + n)) n++;
+    if (order == TODOS_BY_STAKE && todo_kind_stays_apart(first, n, l->today)) n = 1;
     return (struct todo_display_row){l, first, n};
 }
 
@@ -278,7 +283,7 @@ static enum gz_err append_todo_group_and_rows(const struct todo_list            
     const struct group_wording *g = group_of_todo(l, v, begin);
     size_t                      rows = 0;
     while (*index < size && group_of_todo(l, v, *index) == g) {
-        const struct todo_display_row r = row_of_group_at(l, g, *index);
+        const struct todo_display_row r = row_of_group_at(l, v->order, *index);
         if (rows++ < v->max_rows) TRY(append_todo_row_with_loans(&r, v, rows_out));
         *index += r.n;
     }

@@ -39,8 +39,8 @@ enum gz_err todo_display_options_parse(const struct http_request   *r,
 void todo_row_key(const struct todo_item *d, char out[TODO_KEY_SIZE]);
 void todo_item_key(const struct todo_item *d, char out[TODO_KEY_SIZE]);
 
-/* The keys that select an item: its own, its row's and its kind's. */
-enum { TODO_KEYS_N = 3 };
+/* The keys that select an item: its own, its row's, its kind's, and its kind's on its day. */
+enum { TODO_KEYS_N = 4 };
 void todo_keys_of_item(const struct todo_list *l, const struct todo_item *d,
                        char out[TODO_KEYS_N][TODO_KEY_SIZE]);
 

@@ -26,6 +26,14 @@ void todo_kind_key(const struct todo_list *l, const struct todo_item *d, char ou
                    d->code, when, d->next_step->key, (unsigned)wording);
 }
 
+/* A few items about money get a row each, which says what happened in that case. Judgments stay
+ * together, because their row leads to the page that enters them at once. */
+bool todo_kind_stays_apart(const struct todo_item *d, size_t n, struct date today)
+{
+    return todo_stake_of(d, today) == STAKE_MONEY && n <= TODO_ITEMS_APART &&
+           d->task != DAY_PART_DUE;
+}
+
 struct placed_todo {
     char    kind[TODO_KEY_SIZE];
     int32_t day;
@@ -53,17 +61,29 @@ static int compare_by_row(const void *x, const void *y)
     return compare_by_day(a, b);
 }
 
-/* The n items are of one kind and sorted by day. Those of a single day share a row anyway. */
-static void join_kind_if_many(struct todo_list *l, struct placed_todo *kind, size_t n)
+static void join_into_row(struct todo_list *l, struct placed_todo *row, size_t n)
 {
-    struct todo_item *first = todo_list_at(l, kind->index);
-    size_t            row_index = kind->index;
-    if (kind[0].day == kind[n - 1].day) return;
-    if (n <= TODO_ITEMS_APART && todo_stake_of(first, l->today) != STAKE_REMINDER) return;
+    size_t row_index = row->index;
     for (size_t i = 0; i < n; i++)
-        if (kind[i].index < row_index) row_index = kind[i].index;
-    for (size_t i = 0; i < n; i++) kind[i].row_index = row_index;
-    first->joined_n = n;
+        if (row[i].index < row_index) row_index = row[i].index;
+    for (size_t i = 0; i < n; i++) row[i].row_index = row_index;
+    todo_list_at(l, row->index)->joined_n = n;
+}
+
+/* The n items are of one kind and sorted by day. */
+static void make_rows_of_kind(struct todo_list *l, struct placed_todo *kind, size_t n)
+{
+    const struct todo_item *first = todo_list_at(l, kind->index);
+    if (n > TODO_ITEMS_APART || todo_stake_of(first, l->today) == STAKE_REMINDER) {
+        join_into_row(l, kind, n);
+        return;
+    }
+    const bool stays_apart = todo_kind_stays_apart(first, n, l->today);
+    for (size_t begin = 0, end = 0; begin < n; begin = end) {
+        end++;
+        while (!stays_apart && end < n && kind[end].day == kind[begin].day) end++;
+        join_into_row(l, kind + begin, end - begin);
+    }
 }
 
 enum gz_err todo_kind_rows_join(struct todo_list *l)
@@ -82,7 +102,7 @@ enum gz_err todo_kind_rows_join(struct todo_list *l)
     qsort(all, n, sizeof *all, compare_by_kind);
     for (size_t begin = 0, end = 0; begin < n; begin = end) {
         while (end < n && strcmp(all[begin].kind, all[end].kind) == 0) end++;
-        join_kind_if_many(l, all + begin, end - begin);
+        make_rows_of_kind(l, all + begin, end - begin);
     }
     qsort(all, n, sizeof *all, compare_by_row);
     for (size_t i = 0; i < n; i++) moved[i] = *todo_list_at(l, all[i].index);

@@ -58,7 +58,7 @@ struct todo_item {
     /* A static caption for the item's amount; NULL if the item shows no amount. */
     const char                           *amount_label;
     bool                                  is_debt_known; /* `amount` is the loan's checked debt */
-    /* If not 0, the item begins a row of this many items of different days (todo_kind_rows.h). */
+    /* If not 0, the item begins a row of this many items of one kind (todo_kind_rows.h). */
     size_t                                joined_n;
     struct todo_item_text_offsets         text;
 };

@@ -59,11 +59,17 @@ static enum gz_err warn_of_rights_lost_if_suit_is_withdrawn(const struct todo_di
                     r->n == 1 ? "本案" : "这些案件", rights);
 }
 
+bool todo_row_has_one_day(const struct todo_display_row *r)
+{
+    return days_since_1970_or_zero(r->first_item->due_on) ==
+           days_since_1970_or_zero(r->first_item[r->n - 1].due_on);
+}
+
 static enum gz_err describe_court_delay(const struct todo_display_row *r, const char *court,
                                         struct buf *out)
 {
     const struct todo_item *d = r->first_item;
-    const bool              has_one_day = r->n == 1 || d->joined_n == 0;
+    const bool              has_one_day = todo_row_has_one_day(r);
     TRY(buf_add_all(out, court[0] == 0 ? "法院" : court, has_one_day ? "的期限为" : "的期限已过"));
     if (has_one_day) TRY(add_date_text(d->due_on, r->list->today, out));
     return buf_add_all(out, "，尚无进展。请", todo_row_text_at(r, d->text.action), "；",

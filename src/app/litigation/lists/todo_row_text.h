@@ -24,3 +24,6 @@ const char *todo_row_button_label(const struct todo_display_row *r);
 /* Appends the URL of the page for the row's action. Appends nothing if the row's items must be
  * handled one by one. */
 enum gz_err todo_row_append_action_url(const struct todo_display_row *r, struct buf *out);
+
+/* A row that joins a kind may hold several days, of which its first item has the earliest. */
+bool todo_row_has_one_day(const struct todo_display_row *r);

@@ -97,6 +97,35 @@ static void the_key_of_a_row_selects_its_cases_while_any_is_left(void **state)
     assert_null(row_at(one, 1));
 }
 
+/* The days of the loans from 20 on are doubtful, which gives their items another wording. */
+static json_t *page_with_doubts(const char *only_key)
+{
+    DEFER(todo_list_fini) struct todo_list l;
+    struct todo_display_options            v = VIEW(SHOW_ALL);
+    json_t                                *page = json_object();
+    v.only_key = only_key;
+    read_list(&w.yu, &l);
+    for (size_t i = 0; i < todo_list_size(&l); i++)
+        todo_list_at(&l, i)->is_doubtful = todo_list_at(&l, i)->loan_id >= 20;
+    assert_ok(dashboard_add_todos_to_json(&l, &v, page));
+    return page;
+}
+
+static void a_row_of_one_day_opens_no_case_of_another_row(void **state)
+{
+    (void)state;
+    w.order = TODOS_BY_KIND;
+    for (int n = 3; n <= 8; n++) give_limitation(n, n % 2 == 0 ? 2 : 21);
+    give_limitation(20, 2);
+    give_limitation(21, 2);
+    DEFER(json_unref) json_t *page = page_with_doubts(NULL);
+    assert_string_equal(json_member_str(row_at(page, 1), "who"), "2 件");
+    assert_null(json_object_get(row_at(page, 1), "last_on"));
+    DEFER(json_unref) json_t *opened = page_with_doubts(json_member_str(row_at(page, 1), "key"));
+    assert_string_equal(json_member_str(row_at(opened, 0), "who"), "2 件");
+    assert_null(row_at(opened, 1));
+}
+
 #define FROZEN(thing, until)                                                                       \
     "'event':'preserved','thing':'" thing "','kind':'deposit','until':'" until "'"
 
@@ -139,6 +168,7 @@ int main(void)
         WITH_BANK(a_few_rights_keep_their_names_but_two_reminders_do_not),
         WITH_BANK(a_joined_row_hides_neither_today_nor_another_kind),
         WITH_BANK(the_key_of_a_row_selects_its_cases_while_any_is_left),
+        WITH_BANK(a_row_of_one_day_opens_no_case_of_another_row),
         WITH_BANK(a_total_counts_each_debt_once_and_names_what_it_omits),
         WITH_BANK(a_loan_with_two_items_in_a_row_gets_its_letters_once),
     };
