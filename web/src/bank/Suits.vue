@@ -18,6 +18,7 @@ import { draftSuitsForLoans, drafting } from './suits/drafting'
 import { describeMeasure, type ListedLoan, type SuitListRow as Row } from './suits/rows'
 import { parseSort, sortAfterClick, sortRows } from './suits/sorting'
 import { useCaseSources } from './suits/sources'
+import { describeTotal, totalOf } from './suits/total'
 import { NO_FILTER, WHOLE_TAB, useUrlSyncedFilter } from './suits/url-filter'
 import * as views from './suits/views'
 import ActionButtons from './ui/ActionButtons.vue'
@@ -55,6 +56,7 @@ const found = computed(() => {
   const inStage = inView.value.filter((row) => !stage || views.isInStage(row, stage))
   return isLoaded.value ? sortRows(inStage, view.value, sort.value) : []
 })
+const total = computed(() => totalOf(found.value))
 // When the last case leaves the chosen stage, show the cases in their new stages.
 watch([found, filter], ([now, asked], [before, askedBefore]) => {
   if (asked === askedBefore && asked.stage && before.length && !now.length) change({ stage: '' })
@@ -159,7 +161,7 @@ const unscreened = computed(() =>
         :rows="found"
         :columns="views.exportedColumns(view)"
         :printed-columns="views.printedColumns(view)"
-        :filter="joinFilterLabels(conditions, unscreened)"
+        :filter="joinFilterLabels(conditions, unscreened, describeTotal(total))"
       />
     </template>
   </PageHeader>
@@ -198,7 +200,7 @@ const unscreened = computed(() =>
       :name="answers.filing!.new_batch"
       :is-by-hand="answers.filing!.is_by_hand"
     />
-    <ListTotal v-if="found.length" :rows="found" />
+    <ListTotal v-if="found.length" :count="found.length" :total="total" />
     <CaseTable
       v-if="isLoaded && listed.length"
       v-slot="{ row }"

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { joinRows, suitToListRow } from '../../src/bank/suits/rows'
 import { parseSort, sortAfterClick, sortRows } from '../../src/bank/suits/sorting'
-import { totalOf } from '../../src/bank/suits/total'
+import { describeTotal, totalOf } from '../../src/bank/suits/total'
 import { VIEWS, filterRows, isInStage, rowsOfView } from '../../src/bank/suits/views'
 import { CASE_STATES, RECORDS_CHANGED_BADGE, suitStateBadge } from '../../src/common/case-states'
 import { sortFilingsByUrgency, filingPagePath } from '../../src/court/filings/review-queue'
@@ -62,6 +62,7 @@ test.each([
   ['borrower', (borrower) => ({ borrower }), ['安然', '李明', '张三', '']],
   ['total', (total) => ({ total }), ['0.00', '9.50', '100.00', undefined]],
   ['due', (on) => ({ due: on && { on } }), ['2025-12-31', '2026-01-02', '2029-01-01', undefined]],
+  ['step', (rank) => ({ step: rank && { rank } }), [1, 2, 10, undefined]],
   ['officer', (officer) => ({ suit: { officer } }), ['曹文博', '冯志强', '于雅静', undefined]],
   ['lines', (reason) => ({ reason }), ['第 2 期', '第 10 期', '台账导入', '']],
   [
@@ -154,6 +155,24 @@ test('the debt of one loan counts once, however many rows show it', () => {
   expect(totalOf(twice)).toEqual(once)
   const [, mark] = viewOf('enforcement').columns.find(([name]) => name === '欠款与另案重复')
   expect(twice.filter(mark)).toEqual([twice[1]])
+})
+
+test.each(['fee', 'withdrawn'])('a suit on another note adds up in the stage %s too', (code) => {
+  const of = (total, more) => ({ contract_no: 'C', owed: { total, is_separate: true }, ...more })
+  const suits = [of('100.00'), of('60.00', { progress: { code } })]
+  expect(totalOf(rowsOf(suits))).toMatchObject({ sum: '160.00', omitted: [] })
+  const whole = { ...loan, contract_no: 'C', owed: { total: '170.00' } }
+  expect(totalOf(rowsOf(suits, [whole])).sum).toBe('170.00')
+  const ended = { progress: { code: 'withdrawn' }, owed: { total: '9.00', is_separate: false } }
+  expect(totalOf(rowsOf([...suits, of('', ended), of('', ended)])).sum).toBe('169.00')
+})
+
+test('the title of an export states the total and what it leaves out', () => {
+  const rows = rowsOf([{ owed: { total: '1000.00', is_estimate: true } }, { total: '80000.00' }])
+  expect(describeTotal(totalOf(rows))).toBe(
+    '欠款合计 1,000.00 元，其中 1 件为估算，未计入：1 件欠款不明',
+  )
+  expect(describeTotal(totalOf(rows.slice(1)))).toBe('无可合计的欠款，未计入：1 件欠款不明')
 })
 
 test('a claim or a fee without an amount is not 0', () => {

@@ -268,6 +268,15 @@ static bool is_debt_repeated(const struct loan_history *history, const char *sui
            money_fen(debt_total_owed_on_day(history, suit, date_of_days(d->day)).sum) > 0;
 }
 
+static bool is_debt_separate(const struct loan_history *history, const char *suit)
+{
+    POOL_EACH(other, history->suits)
+        if (strcmp(other->reference, suit) != 0 &&
+            loan_debt_suits_share_note(history, suit, other->reference))
+            return false;
+    return true;
+}
+
 /* Stores the debt of a suit, or of the loan if suit is NULL, as JSON text. Text takes less memory
  * than an object, and lists are assembled from text anyway. */
 static enum gz_err cache_debt_as_json(const struct loan_history *history, const char *suit,
@@ -277,6 +286,8 @@ static enum gz_err cache_debt_as_json(const struct loan_history *history, const 
     DEFER(buf_fini) struct buf text = {0};
     if (suit != NULL && is_debt_repeated(history, suit, to))
         TRY(json_put(debt, "is_repeated", json_true()));
+    if (suit != NULL && history->suits.n > 1)
+        TRY(json_put(debt, "is_separate", json_boolean(is_debt_separate(history, suit))));
     TRY(debt == NULL ? GZ_MEMORY : json_add_text(debt, &text));
     json_t *kept = json_stringn((const char *)text.p, text.n);
     return json_put(to->debts, suit == NULL ? "" : suit, kept);

@@ -244,6 +244,8 @@ static void the_debt_of_a_second_suit_on_one_note_is_marked_as_repeated(void **s
     assert_non_null(strstr(json_member_str(debts, "B"), "\"is_repeated\":true"));
     assert_null(strstr(json_member_str(debts, "A"), "is_repeated"));
     assert_null(strstr(json_member_str(debts, "C"), "is_repeated"));
+    assert_non_null(strstr(json_member_str(debts, "C"), "\"is_separate\":true"));
+    assert_non_null(strstr(json_member_str(debts, "A"), "\"is_separate\":false"));
 }
 
 static void a_suit_s_days_are_kept_before_they_are_listed(void **state)

@@ -1,17 +1,14 @@
 <script setup lang="ts">
-import { computed } from 'vue'
 import { formatYuan } from '../../common/format'
-import type { SuitListRow } from './rows'
-import { totalOf } from './total'
+import type { ListTotal as Total } from './total'
 
-const props = defineProps<{ rows: SuitListRow[] }>()
-const total = computed(() => totalOf(props.rows))
+defineProps<{ count: number; total: Total }>()
 </script>
 
 <template>
   <p class="bar total">
     <span>
-      共 {{ rows.length }} 件，<template v-if="total.sum"
+      共 {{ count }} 件，<template v-if="total.sum"
         >欠款合计 <b class="num">{{ formatYuan(total.sum) }} 元</b
         >{{ total.estimates ? `，其中 ${total.estimates} 件为估算` : '' }}</template
       ><template v-else>无可合计的欠款</template>

@@ -215,7 +215,8 @@ export const joinRows = (answers: ListAnswers): SuitListRow[] => {
   for (const { suit, progress, enforcement, is_debt_repeated } of answers.enforcement?.rows ?? []) {
     const { borrower, case_number, court } = suit
     const is_repeated = is_debt_repeated && Number(enforcement.owed.total) > 0
-    const owed = { ...enforcement.owed, is_repeated }
+    const is_separate = rows.get(suit.reference)?.suit?.owed?.is_separate
+    const owed = { ...enforcement.owed, is_repeated, is_separate }
     update(suit.reference, { borrower, case_number, court, progress, owed }, { enforcement })
   }
   for (const filing of answers.filing?.cases ?? []) {

@@ -21,7 +21,7 @@ const SORT_VALUES = {
   total: (row) => (row.total ? toFen(row.total) : undefined),
   stage: stageRank,
   lines: (row, view) => view.linesOrder?.(row) ?? (linesOf(row, view).join() || undefined),
-  step: nextStepKey,
+  step: (row) => (row.step || (row.due && row.view !== 'ended') ? nextStepKey(row) : undefined),
   due: (row) => row.due?.on,
   officer: (row) => row.suit?.officer || undefined,
 } satisfies Record<string, (row: Row, view: ListView) => SortValue>

@@ -14,16 +14,23 @@ const isPursuedAtCourt = (row: Row) => row.view === 'trial' || row.view === 'unp
 
 /**
  * Of the rows of one loan, returns those that count. Suits at court add up, unless the server says
- * that one repeats another. A loan, a draft or an ended suit shows the same debt once more, so the
- * largest of these counts only instead of them.
+ * that one repeats another, and so does any suit on notes of its own. Another suit shows their debt
+ * once more, and a loan or a draft shows the whole loan's. The largest of these counts only instead.
  */
 const countedRowsOfLoan = (rows: Row[], amount: Amount): Row[] => {
   const own = rows.filter((row) => !row.isDebtRepeated)
   if (own.length < 2) return own
   const fen = (some: Row[]) => toFen(sumOf(some, amount))
-  return own
-    .filter((row) => !isPursuedAtCourt(row))
-    .reduce((most, row) => (fen([row]) > fen(most) ? [row] : most), own.filter(isPursuedAtCourt))
+  const orLargest = (together: Row[], alone: Row[]) =>
+    alone.reduce((most, row) => (fen([row]) > fen(most) ? [row] : most), together)
+  const others = own.filter((row) => !isPursuedAtCourt(row))
+  const separate = (is?: boolean) => others.filter((row) => owedOf(row)?.is_separate === is)
+  const overlapping = own.filter((row) => isPursuedAtCourt(row) && !owedOf(row)?.is_separate)
+  const suits = [
+    ...own.filter((row) => owedOf(row)?.is_separate),
+    ...orLargest(overlapping, separate(false)),
+  ]
+  return orLargest(suits, separate(undefined))
 }
 
 const withoutRepeats = (rows: Row[], amount: Amount): Row[] => {
@@ -74,3 +81,13 @@ export const totalOf = (rows: Row[]): ListTotal => {
     omitted: omitted.flatMap(([n, words]) => (n ? `${n} 件${words}` : [])),
   }
 }
+
+/** The total in one line, for the title of an export or a printout. */
+export const describeTotal = ({ sum, estimates, omitted }: ListTotal): string =>
+  [
+    sum ? `欠款合计 ${formatYuan(sum)} 元` : '无可合计的欠款',
+    estimates && `其中 ${estimates} 件为估算`,
+    omitted.length && `未计入：${omitted.join('；')}`,
+  ]
+    .filter(Boolean)
+    .join('，')
