@@ -4,7 +4,6 @@
 #include "api/court/operative_part_view.h"
 #include "api/court/settlement_request_json.h"
 #include "app/court/comparison/suit_evidence_comparison.h"
-#include "app/court/desk/case_next_steps.h"
 #include "app/court/desk/cases_heard_together.h"
 #include "app/court/desk/filing_history.h"
 #include "app/court/desk/manual_docket_entry.h"
@@ -18,6 +17,7 @@
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "litigation/case/settlement_request_replies.h"
+#include "litigation/remand_for_retrial.h"
 #include "app/court_ruling_json.h"
 #include "app/court/desk/service_entry.h"
 
@@ -130,8 +130,7 @@ static json_t *case_decision_json(const struct decoded_suit *c)
 
 /* Returns the page's heading: the next step or, after a decision, whether the decision is final and
  * if not, why. */
-static json_t *case_page_heading_json(const struct decoded_suit *c,
-                                      const struct next_step    *first_step)
+json_t *case_page_heading_json(const struct decoded_suit *c, const struct next_step *first_step)
 {
     const struct decision_finality *f = &c->case_status.finality;
     const char                     *word = decoded_suit_decision_label(c);
@@ -170,6 +169,13 @@ static json_t *case_page_heading_json(const struct decoded_suit *c,
         return json_sprintf("%d月%d日 %s 开庭", day.month, day.day, first_step->at);
     if (first_step->kind != NEXT_WAITING || day.year == 0) return json_string(first_step->text);
     return json_sprintf("%s%d月%d日", first_step->text, day.month, day.day);
+}
+
+json_t *case_page_appeal_heading_json(const struct decoded_suit *c,
+                                      const struct next_step    *first_step)
+{
+    return remand_is_pending(&c->status.progress.docket) ? json_string("二审裁定发回重审")
+                                                         : case_page_heading_json(c, first_step);
 }
 
 static enum gz_err add_docket_to_case_page(const struct decoded_suit *c, const json_t *policy,
@@ -222,10 +228,13 @@ static enum gz_err build_case_page_json(const struct decoded_suit *c, json_t **o
     TRY(add_docket_to_case_page(c, policy, page));
     TRY(add_operative_part_to_case_page(c, page));
     TRY(suit_repayment_review_json(c, &records));
+    json_t *heading = staff_court_is_appeal_court_for(c->desk, c->suit)
+                          ? case_page_appeal_heading_json(c, next.all)
+                          : case_page_heading_json(c, next.all);
     json_t *members = JSON_OBJECT_OF(
         PUT("version", c->suit->version),
         PUT("state_label", court_filing_state_label(c->status.progress.state)),
-        PUT("heading", case_page_heading_json(c, next.all)), PUT("requests", json_incref(requests)),
+        PUT("heading", heading), PUT("requests", json_incref(requests)),
         PUT("records", json_incref(records)), PUT("parties", parties_json(c)),
         PUT_IF_ANY("decision", case_decision_json(c)),
         PUT("can_mediate", (bool)(mediation_statement_blocking_reason(c) == NULL &&

@@ -1,4 +1,5 @@
 /* The court and a defendant's deadlines, which the bank calculates too, follow from one docket. */
+#include "api/court/case_detail_page.h"
 #include "app/court/desk/decision_papers.h"
 #include "app/court/docket_duplicate_detection.h"
 #include "app/decoded_filing_status.h"
@@ -224,9 +225,23 @@ static void two_rulings_of_one_day_differ_by_their_papers(void **state)
                (struct date){2026, 11, 23}, LAST_DAY_APPEAL, "2026-12-07");
 }
 
+static void the_appeal_court_is_not_told_the_steps_of_a_retrial(void **state)
+{
+    DEFER(json_unref) json_t *remanded = json_of_quoted(STATUS_OF(SECOND(",'result':'remanded'")));
+    DEFER(decoded_suit_fini) struct decoded_suit c = {0};
+    const struct next_step step = {NEXT_WAITING, "答辩期届满", .on = {2027, 3, 20}};
+    (void)state;
+    assert_ok(court_status_decode(remanded, NULL, &c.status));
+    DEFER(json_unref) json_t *above = case_page_appeal_heading_json(&c, &step);
+    DEFER(json_unref) json_t *below = case_page_heading_json(&c, &step);
+    assert_string_equal(json_string_value(above), "二审裁定发回重审");
+    assert_string_equal(json_string_value(below), "答辩期届满3月20日");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_appeal_court_is_not_told_the_steps_of_a_retrial),
         cmocka_unit_test(a_struck_restart_takes_only_its_reported_services),
         cmocka_unit_test(a_service_reported_after_the_strike_restarts_nothing),
         cmocka_unit_test(two_rulings_of_one_day_differ_by_their_papers),
