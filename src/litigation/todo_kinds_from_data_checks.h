@@ -41,4 +41,7 @@
       "划分记录")                                                                                  \
     X(PART_REVIEW, "part_review", DAY_REVIEWER, "件案件登记的判项待复核",                          \
       "现按本行的登记计算。请对照文书确认；登记有误的，请更正。", "复核", "", "复核", PLACE_DAYS,  \
-      NULL, "复核登记")
+      NULL, "复核登记")                                                                            \
+    X(EARLY_SERVICE, "early_service", DAY_OFFICER, "件案件的公告送达日期或生效日过早",             \
+      "更正前，裁判可能尚未生效，不能申请执行。", "核对", "", "核对", PLACE_DAYS, NULL,            \
+      "公告送达")

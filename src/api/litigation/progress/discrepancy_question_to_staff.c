@@ -57,6 +57,7 @@ static const struct discrepancy_question_wording {
     [CHECK_OTHER_BORROWER] =
         {"同一合同编号下有另一借款人",
          .advice = "复核人划分记录以前，欠款暂停计算，这些记录中的还款不冲抵欠款，也不延长期限。"},
+    [CHECK_EARLY_SERVICE] = {"公告送达的日期或生效日过早", .advice = ""},
     [CHECK_PART_DIFFERS] = {"法院的判项数据与文书不一致",
                             .advice = "请对照文书重新登记判项。在此之前，所列欠款可能有误。"},
 };

@@ -243,6 +243,20 @@ static enum gz_err add_task_about_stops(struct loan_history *h, const struct sui
     return GZ_OK;
 }
 
+/* Without an operative part no sum is stopped, so this doubt needs a task of its own. */
+static void add_task_about_early_service(struct loan_history *h, const struct suit_in_history *suit)
+{
+    POOL_EACH(stop, suit->judged.stops) {
+        if (suit->part != NULL || stop->cause != STOP_EARLY_SERVICE) continue;
+        discrepancy_add_to_history(h,
+                                   (struct discrepancy_to_verify){CHECK_EARLY_SERVICE,
+                                                                  suit->reference, "",
+                                                                  .since = stop->since},
+                                   bytes_str(stop->detail));
+        return;
+    }
+}
+
 static enum gz_err add_adjustments(struct loan_history *h, struct suit_in_history *suit)
 {
     DEFER(debt_steps_fini) struct debt_calculation_steps steps = {0};
@@ -260,6 +274,7 @@ enum gz_err debt_stop_finish_history(struct loan_history *h)
     POOL_EACH(suit, h->suits) {
         TRY(keep_open_stops(h, suit)); /* A kept plan may have paid the debt meanwhile. */
         TRY(add_task_about_stops(h, suit));
+        add_task_about_early_service(h, suit);
         if (suit->judged.balance != NULL) TRY(add_adjustments(h, suit));
     }
     return GZ_OK;

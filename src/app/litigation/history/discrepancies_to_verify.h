@@ -26,6 +26,7 @@ enum discrepancy_kind {
     CHECK_MONEY_EXPECTED, /* a measure should have brought money */
     CHECK_AGREEMENT,      /* an 执行和解 on paper is broken, or leaves a rest to waive */
     CHECK_OTHER_BORROWER, /* app/loan/ledger_conflict.h */
+    CHECK_EARLY_SERVICE, /* a publication leaves the effect in doubt, and there is no sum to stop */
 };
 /* One discrepancy or manual entry that a person must verify. An absent text is "". */
 struct discrepancy_to_verify {

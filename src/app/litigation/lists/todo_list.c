@@ -415,7 +415,8 @@ const enum daily_todo_kind todo_task_of_check[] = {
     [CHECK_ENFORCEMENT_ENDED] = DAY_ENDED_REVIEW, [CHECK_SETTLED] = DAY_SETTLED_REVIEW,
     [CHECK_OPERATIVE_PART] = DAY_PART_REVIEW,     [CHECK_PART_DIFFERS] = DAY_PART_DIFFERS,
     [CHECK_MONEY_EXPECTED] = DAY_MONEY_EXPECTED,  [CHECK_AGREEMENT] = DAY_AGREEMENT,
-    [CHECK_REMAINDER] = DAY_REMAINDER_CHECK,      [CHECK_OTHER_BORROWER] = DAY_OTHER_BORROWER};
+    [CHECK_REMAINDER] = DAY_REMAINDER_CHECK,      [CHECK_OTHER_BORROWER] = DAY_OTHER_BORROWER,
+    [CHECK_EARLY_SERVICE] = DAY_EARLY_SERVICE};
 
 /* Adds a to-do item that asks staff to verify a discrepancy or manual entry in a loan's data. A
  * loan's discrepancies that lead to the same task share one item. Any reviewer with access to the

@@ -367,6 +367,22 @@ static void a_balance_says_how_much_of_the_instalments_it_has_met(void **state)
                      INSTALMENT_PLAN_RUNNING);
 }
 
+static void an_early_publication_is_one_task_with_or_without_a_part(void **state)
+{
+#define PUBLISHED_TOO_EARLY ENTRY("decision_served", "05-06", ",'party':2,'text':'公告送达'")
+    DEFER(judged_desk_fini)
+    struct judged_desk d =
+        open_desk(state, "2025-07-11",
+                  DOCKET(JUDGED "," PUBLISHED_TOO_EARLY "," ENTRY("effective", "05-22", "")));
+    read_debt(&d);
+    assert_true(has_task(&d, CHECK_EARLY_SERVICE));
+    assert_int_equal(d.history->checks.n, 1);
+    take_step(&d, enter_judgment, "{}");
+    read_debt(&d);
+    assert_false(has_task(&d, CHECK_EARLY_SERVICE));
+    assert_true(has_task(&d, CHECK_SUM_STOPPED) || has_task(&d, CHECK_OLD_STOP));
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
@@ -377,6 +393,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(confirming_the_calculated_figures_changes_nothing),
         INSTALLED_TEST(what_a_balance_did_not_know_stops_the_sum_again),
         INSTALLED_TEST(a_balance_reopens_a_paid_debt_and_leaves_earlier_cash_alone),
+        INSTALLED_TEST(an_early_publication_is_one_task_with_or_without_a_part),
         INSTALLED_TEST(old_data_stops_only_an_unpaid_debt),
         INSTALLED_TEST(a_waiver_stops_the_sum_until_a_balance_has_it),
         INSTALLED_TEST(a_waiver_stops_nothing_once_reversed_or_after_the_last_payment),
