@@ -19,6 +19,7 @@
 #include "api/litigation/report/recoveries_page.h"
 #include "api/litigation/report/suit_statistics_page.h"
 #include "api/litigation/suit/hand_in_route.h"
+#include "api/litigation/suit/memo_page.h"
 #include "api/litigation/suit/motion_page.h"
 #include "api/litigation/suit/litigation_settings_page.h"
 #include "api/litigation/suit/suit_page.h"
@@ -41,6 +42,7 @@ void bank_litigation_add_pages(struct bank_litigation *l, struct pages *pages)
     pages_add(pages, &l->page, filing_batch_routes, filing_batch_routes_n);
     pages_add(pages, &l->page, deadline_page_routes, deadline_page_routes_n);
     pages_add(pages, &l->page, progress_page_routes, progress_page_routes_n);
+    pages_add(pages, &l->page, memo_page_routes, memo_page_routes_n);
     pages_add(pages, &l->page, motion_routes, motion_routes_n);
     pages_add(pages, &l->page, decided_suit_page_routes, decided_suit_page_routes_n);
     pages_add(pages, &l->page, fees_page_routes, fees_page_routes_n);

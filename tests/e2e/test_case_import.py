@@ -23,6 +23,7 @@ from support.suits.settlements import pdf_text
 from support.waiting import is_listening, until
 from support.year.simulation import set_simulated_date
 
+import case_memos
 from old_cases import as_csv, old_case, table
 from suit_facts import COURTS
 
@@ -304,6 +305,16 @@ def check_appeals(life):
           and not lacking(life, pending))
 
 
+def check_memos_and_totals(life, lived, far):
+    for column, value in case_memos.WRONG:
+        faults = upload(life.officer, as_csv(table([case(0, **{column: value})])))["faults"]
+        check(f"{column} {value} is refused", [one["column"] for one in faults] == [column], faults)
+    suit = case_memos.check_totals(check, life, lambda rows: import_cases(
+        life, *(case(1000 + n, **cells) for n, cells in enumerate(rows))))
+    case_memos.check_memos(check, life, suit, far)
+    case_memos.check_secrecy(check, life, lived)
+
+
 def check_page(life):
     sheet = as_csv(table([case(400, **NO_EFFECT, **NO_FILING), case(401), case(402)]))
     world = SimpleNamespace(environment={"BANK": f"http://127.0.0.1:{life.world.port}",
@@ -441,7 +452,9 @@ def main():
     set_simulated_date(date(2026, 3, 24))
     with Consortium() as chain:
         life = Life(chain, InstalmentLoan())
+        case_memos.note_secret(life)
         lived = life.sue()
+        case_memos.check_package(check, life, lived)
         life.register(lived, date(2026, 4, 27))
         life.go_to(date(2026, 4, 27))
         life.decide(lived)
@@ -450,7 +463,8 @@ def main():
         before = untouched(life)
         check_reading(life)
         check_totals(life)
-        check_unknown_days(life, check_review(life))
+        far = check_review(life)
+        check_unknown_days(life, far)
         check_placeholders(life)
         check_unknown_application(life)
         check_appeals(life)
@@ -458,6 +472,7 @@ def main():
         check_recorded_loan(life, other)
         after = untouched(life)
         check("no cash, message, filing or evidence of a loan", after == before, (before, after))
+        check_memos_and_totals(life, lived, far)
         check_twin(life, lived, twin, row)
         check_crash(life)
         if os.environ.get("GUZHENG_TEST_DATABASE") != "postgres":

@@ -11,6 +11,7 @@ app_sources += files(
   'loan_facts_from_records.c',
   'loan_party_roles.c',
   'loan_access_scope.c',
+  'loan_memo.c',
   'conflicting_borrowers.c',
   'ledger_conflict.c',
   'loan_calculation_input.c',

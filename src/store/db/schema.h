@@ -62,7 +62,7 @@ extern const char schema_waivers[], schema_case_imports[], schema_suit_versions[
 extern const char schema_customer_phone[], schema_kept_files[];
 /* The bank's migration step for letters to debtors (schema_debtor_letters.c). */
 extern const char schema_notice_letters[];
-extern const char schema_procedures[];
+extern const char schema_procedures[], schema_loan_memos[];
 extern const char schema_suit_handovers[];
 /* The bank's migration step for to-do items (schema_todo_assignments.c). */
 extern const char schema_todo_assignments[];

@@ -184,6 +184,10 @@ const columns = computed<ExportColumn<RecoveryReportRow>[]>(() => [
         {{ formatRecoveryFigure(report.total, 'undated_fees') }} 元诉讼费的缴费日期不明</RouterLink
       >，未计入任何期间。
     </p>
+    <p v-if="report.unrated" class="note">
+      {{ report.unrated }}
+      件案件的起诉金额或截至期末的收回金额不详，未计入累计收回率：可在案件的“备注”中登记。
+    </p>
     <ReportChart
       v-if="report.monthly_cash.some(Number)"
       title="各月收回现金"

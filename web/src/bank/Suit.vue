@@ -20,6 +20,7 @@ import { sendAction } from './ui/send-action'
 import { provideSoleActions } from './ui/sole-actions'
 import type { PageAction, FilesByField, Values } from './ui/types'
 import OwedToday from './loan/OwedToday.vue'
+import CaseMemos from './suit/CaseMemos.vue'
 import ClaimCalculation from './suit/ClaimCalculation.vue'
 import RobotCollectedData from './suit/RobotCollectedData.vue'
 import RecordDeliveryStatus from './suit/RecordDeliveryStatus.vue'
@@ -143,6 +144,7 @@ const views = computed(() =>
     { key: 'collected', name: '机器人采集' },
     ...(isRegistered.value ? [] : [PROGRESS_TAB]),
     { key: 'settlement', name: '和解' },
+    { key: 'memos', name: '备注' },
   ].filter(({ key }) => !origin.value || !DRAFT_TABS.includes(key)),
 )
 const requestedTab = computed(() => (route.query.motion ? 'course' : route.query.view))
@@ -228,8 +230,8 @@ const reloadAndShowReassignment = async (message: string) => {
     <OwedToday
       v-if="page.owed"
       :owed="page.owed"
-      :recovered="isFiled ? page.recovered : undefined"
-      >{{ origin ? '已登记回款' : '已收回' }}</OwedToday
+      :recovered="isFiled ? (page.recovered_in_all ?? page.recovered) : undefined"
+      >{{ page.recovered_in_all ? '累计收回' : origin ? '已登记回款' : '已收回' }}</OwedToday
     >
     <Deadlines
       :key="`days ${page.id}`"
@@ -278,6 +280,14 @@ const reloadAndShowReassignment = async (message: string) => {
       <Settlement
         v-else-if="view === 'settlement'"
         :key="`settlement ${page.id}`"
+        :loan="page.id"
+        :reload-trigger="page"
+        @changed="reloadSuitData"
+      />
+      <CaseMemos
+        v-else-if="view === 'memos'"
+        :id="params.path.id"
+        :key="`memos ${params.path.id}`"
         :loan="page.id"
         :reload-trigger="page"
         @changed="reloadSuitData"

@@ -15,6 +15,7 @@ import ListTotal from './suits/ListTotal.vue'
 import LoanScreeningResults from './suits/LoanScreeningResults.vue'
 import SuitListFilters from './suits/SuitListFilters.vue'
 import { draftSuitsForLoans, drafting } from './suits/drafting'
+import { useListedMemos } from './suits/memos'
 import { describeMeasure, type ListedLoan, type SuitListRow as Row } from './suits/rows'
 import { parseSort, sortAfterClick, sortRows } from './suits/sorting'
 import { useCaseSources } from './suits/sources'
@@ -40,7 +41,10 @@ const { answers, rows, error, isLoaded, reload } = useCaseSources(
 )
 
 const branches = computed(() => [...new Set(rows.value.map((row) => row.branch))].filter(Boolean))
-const filtered = computed(() => views.filterRows(rows.value, filter.value, today.value))
+const memos = useListedMemos(() => !!filter.value.q)
+const filtered = computed(() =>
+  views.filterRows(rows.value, filter.value, today.value, memos.searchTextOf),
+)
 const tabs = computed(() =>
   views.VIEWS.map((tab) => ({
     ...tab,
@@ -158,8 +162,8 @@ const unscreened = computed(() =>
       <ListExportButtons
         v-if="found.length"
         :name="name"
-        :rows="found"
-        :columns="views.exportedColumns(view)"
+        :rows="() => memos.prepareExport(found)"
+        :columns="[...views.exportedColumns(view), ...memos.columns]"
         :printed-columns="views.printedColumns(view)"
         :filter="joinFilterLabels(conditions, unscreened, describeTotal(total))"
       />
@@ -181,6 +185,14 @@ const unscreened = computed(() =>
     />
     <EmptyState v-if="error" kind="error" title="列表加载失败" :says="error">
       <el-button size="small" @click="reload">重试</el-button>
+    </EmptyState>
+    <EmptyState
+      v-if="filter.q && memos.error.value"
+      kind="error"
+      title="备注加载失败，未在备注中查找"
+      :says="memos.error.value"
+    >
+      <el-button size="small" @click="memos.load">重试</el-button>
     </EmptyState>
     <EmptyState
       v-if="unscreened"
@@ -241,7 +253,7 @@ const unscreened = computed(() =>
       <RouterLink v-else :to="`/suits/${row.key}`">查看案件</RouterLink>
     </CaseTable>
     <EmptyState
-      v-else-if="isLoaded"
+      v-else-if="isLoaded && !memos.isLoading.value"
       kind="empty"
       title="暂无符合条件的案件"
       :says="conditions || '贷款逾期后自动列入“待起诉”，此后随案件进展转入各页签。'"

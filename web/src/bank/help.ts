@@ -56,6 +56,7 @@ export const helpChapterForRoute = ({ path, query }: Route): string => {
     if (query.view === 'course') return 'officer.html#跟踪案件进展'
     if (query.view === 'settlement') return 'officer.html#与借款人和解'
     if (query.view === 'collected') return 'robots.html#采集立案信息'
+    if (query.view === 'memos') return 'memos.html'
   }
   return CHAPTERS.find(([pattern]) => pattern.test(path))?.[1] ?? 'officer.html'
 }

@@ -1,6 +1,7 @@
 // A ledger's way from its upload to a supplied day. tests/e2e/test_case_import.py runs this.
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
+import { savedRows } from '../lists.js'
 import { sees, tap } from '../party.js'
 import { typedByUsers } from '../screen_text.js'
 import { BANK, checkPage, closeBrowser, openBrowser, openPage, signIn } from '../world.js'
@@ -45,4 +46,27 @@ test('a ledger is corrected, approved and imported', async () => {
   await sees(officer, '生效日不详')
   await checkPage(officer, 'import-undated')
   assert.doesNotMatch(await officer.locator('main').textContent(), /NaN|undefined/)
+})
+
+test('a memo is added, found and exported', async () => {
+  const page = await openPage(browser, `${BANK}/suits`)
+  await signIn(page, 'officer', PASSWORD)
+  await page.getByPlaceholder('备注').fill('上门两次')
+  await page.getByRole('link', { name: '池映雪' }).waitFor()
+  const [row, ...others] = await savedRows(page)
+  assert.deepEqual(
+    [row['起诉金额（元）'], row['含此前的累计收回（元）'], others],
+    [200000, 53000, []],
+  )
+  assert.match(row['备注'], /^2026-06-01 导入的备注：2023年上门两次\s/)
+  await page.getByRole('link', { name: '池映雪' }).click()
+  await sees(page, '累计收回')
+  await page.getByRole('tab', { name: '备注' }).click()
+  await sees(page, '<b>已搬家</b>')
+  await tap(page, '添加备注')
+  await page.locator('main textarea').fill('已约下周三面谈')
+  await page.locator('main button[type=submit]').click()
+  await page.locator('article', { hasText: '已约下周三面谈' }).waitFor()
+  await tap(page, '更正金额')
+  await checkPage(page, 'case-memos')
 })

@@ -303,7 +303,12 @@ test('a suit that was not drafted here has a page, and a balance gives its debt'
   await goTo(yu, `/suits/${encodeURIComponent(suit)}`)
   await head().getByText('手工登记', { exact: true }).waitFor()
   await hasNextStep(suit, '判决')
-  assert.deepEqual(await yu.getByRole('tab').allInnerTexts(), ['案件进展', '当事人', '和解'])
+  assert.deepEqual(await yu.getByRole('tab').allInnerTexts(), [
+    '案件进展',
+    '当事人',
+    '和解',
+    '备注',
+  ])
   const balance = { 核定基准日: day(0), 本金: '60,000', 此后的利息: '不再计息', 理由: '按台账核定' }
   await act(stage('回款'), '核定余额', { ...balance, 依据的文书: SCAN })
   await stage('余额核定').getByText('待复核的余额').waitFor()

@@ -136,11 +136,10 @@ static enum gz_err post_export_request_decision(void *ctx, struct page_call *cal
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
     (void)answer;
     TRY(acquire_litigation_context(ctx, call, &l));
-    if (json_member_is(call->body, "act", "allow"))
-        return change_export_request_state(l->db, call, EXPORT_APPROVED);
-    if (json_member_is(call->body, "act", "deny"))
-        return change_export_request_state(l->db, call, EXPORT_DENIED);
-    if (json_member_is(call->body, "act", "withdraw"))
+    const char *act = json_member_str(call->body, "act");
+    if (strcmp(act, "allow") == 0) return change_export_request_state(l->db, call, EXPORT_APPROVED);
+    if (strcmp(act, "deny") == 0) return change_export_request_state(l->db, call, EXPORT_DENIED);
+    if (strcmp(act, "withdraw") == 0)
         return change_export_request_state(l->db, call, EXPORT_WITHDRAWN);
     return add_reason_to_client_error(call, GZ_MALFORMED, "act 须为 allow、deny 或 withdraw");
 }

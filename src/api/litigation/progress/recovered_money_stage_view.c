@@ -253,8 +253,9 @@ void post_judgment_fill_recovery_stage(const struct post_judgment_context *o,
         .says =
             "法院划转的款项到账后在此登记。核心系统报送的还款与其流水号或金额相同的，只计一次。"};
     const struct judgment_debt_summary *debt = o->suit.debt;
-    const int64_t                       recovered = debt->recovered;
-    DEFER(json_unref) json_t           *sum = sentence_with_yuan_json("已收回 ", recovered, "");
+    const struct optional_amount all_cash = suit_totals_all_cash(o->suit.history, debt->suit);
+    const int64_t recovered = all_cash.is_known ? money_fen(all_cash.sum) : debt->recovered;
+    DEFER(json_unref) json_t *sum = sentence_with_yuan_json("已收回 ", recovered, "");
     if (debt->received.n == 0 && judgment_is_neither_final_nor_recorded(o)) return;
     if (debt->is_paid && debt->operative_part != NULL && debt->operative_part->is_stand_in &&
         debt->calculated.sums.paid_on == debt->operative_part->deducted_until) {
@@ -289,6 +290,8 @@ void post_judgment_fill_recovery_stage(const struct post_judgment_context *o,
         debt->is_paid ? "未到账，已经复核确认。此后到账的，仍请登记。"
                       : "未到账：到账后请登记；确实不会到账的，由复核人确认差额。");
     add_sentence_with_amount_to_stage(stage, "另有减免 ", debt->suit->waived_fen, "，不属于回款。");
+    add_sentence_with_amount_to_stage(stage, "累计收回含未逐笔列出的 ", recovered - debt->recovered,
+                                      "，见“备注”。");
     add_sentence_with_amount_to_stage(stage, "另有以物抵债 ", debt->in_kind, "，不计入现金收回。");
     add_received_payment_items(o, stage->items);
     add_remainder_to_stage(o, stage);

@@ -77,6 +77,21 @@ static json_t *recovery_report_rows_json(struct recovery_report_lines lines)
     return json_incref(list);
 }
 
+/* Counts the suits that were filed by the period's end, or may have been, and are not in its rate.
+ */
+static size_t count_suits_outside_rate(const struct recovery_report_data *r)
+{
+    const int32_t end = days_since_1970_or_zero(r->period.to);
+    size_t        n = 0;
+    for (size_t i = 0; i < r->suits.n; i++) {
+        const struct suit_report_entry *s = r->suits.all[i];
+        if (s->reference[0] == 0 || days_since_1970_or_zero(s->figures.filed_on) > end) continue;
+        n += !suit_figures_count_in_rate(&s->figures) ||
+             days_since_1970_or_zero(s->figures.rated_from) > end;
+    }
+    return n;
+}
+
 static enum gz_err get_recoveries(void *ctx, struct page_call *call, json_t **answer)
 {
     const struct litigation_pages_context                       *p = ctx;
@@ -88,6 +103,7 @@ static enum gz_err get_recoveries(void *ctx, struct page_call *call, json_t **an
     DEFER(json_unref)
     json_t *json = JSON_OBJECT_OF(PUT("from", r.period.from), PUT("to", r.period.to),
                                   PUT("left", suit_list_cache_unscreened_count(p->board)),
+                                  PUT("unrated", count_suits_outside_rate(&r)),
                                   PUT("total", recovery_figures_json(&report.total)),
                                   PUT("month_so_far", recovery_figures_json(&report.month_so_far)),
                                   PUT("year_so_far", recovery_figures_json(&report.year_so_far)));

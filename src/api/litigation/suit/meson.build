@@ -14,4 +14,6 @@ api_sources += files(
   'next_steps_panel.c',
   'suit_page.c',
   'suit_view.c',
+  'memo_page.c',
+  'suit_totals_view.c',
 )

@@ -380,6 +380,8 @@ static enum gz_err add_suit_stage_and_debt_to_page(const struct litigation_conte
     if (suit_route_is_told_by_staff(v->status.route))
         json_member_set(page, "case_number", bytes_str(suit->case_number));
     TRY(json_put(page, "recovered", json_of_money(money_of_fen(suit_recovered_fen(suit)))));
+    const struct optional_amount all_cash = suit_totals_all_cash(history, suit);
+    if (all_cash.is_known) TRY(json_put(page, "recovered_in_all", json_of_money(all_cash.sum)));
     json_t *owed = debt_full_json(history, v->row.id == 0 ? NULL : v->row.reference, v->today);
     return json_put(page, "owed", owed);
 }

@@ -390,6 +390,7 @@ static enum gz_err run_history_pass(const struct litigation_context *l, const st
     TRY(agreed_plan_add_to_history(l, f, a, h));
     if (judgment_remainder_release_after_plan(h)) TRY(recalculate_remainder(f, *q, h));
     TRY(add_recovered_payments_to_history(f, q, a, h));
+    suit_totals_add_to_history(f, h);
     TRY(enforcement_agreement_follow(f, h));
     TRY(enforcement_measure_expect_money(h));
     TRY(debt_stop_finish_history(h));

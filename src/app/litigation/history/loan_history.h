@@ -10,9 +10,9 @@
 #include "app/litigation/history/loan_party_lookup.h"
 #include "app/litigation/history/discrepancies_to_verify.h"
 #include "app/litigation/history/suit_recovered_payment.h"
+#include "app/litigation/history/suit_totals.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
 #include "app/loan/ledger_conflict.h"
-#include "litigation/docket_to_loan_events.h"
 
 struct loan_note_in_history {
     const char      *key;     /* events refer to the loan note by this key */
@@ -27,6 +27,7 @@ struct suit_in_history {
     struct unconfirmed_fee_payment    fee_sent;
     struct staff_entered_fee_payments fee_entered;
     struct suit_recovered_payments    receipts;
+    struct suit_totals                totals;
     int64_t costs; /* costs claimed in the complaint (实现债权的费用), in fen */
     struct complaint_declaration declaration;
     struct docket_summary        course;
@@ -93,8 +94,7 @@ struct loan_history {
 struct loan_history *loan_history_new(void);
 void                 loan_history_free(struct loan_history **h);
 enum gz_err          loan_history_check_out_of_memory(const struct loan_history *h);
-/* Reads a loan's history, including records that are not yet cosigned. The caller frees *out, and
- * must hold no transaction or key lock (key_gate.h). GZ_ERASED: the loan's data was destroyed. */
+/* Includes uncosigned records. Call it outside transactions and the key lock. May be GZ_ERASED. */
 enum gz_err          loan_history_read(const struct litigation_context *l, int64_t loan_id,
                                        struct date today, struct loan_history **out);
 enum gz_err          loan_history_read_records(const struct litigation_context *l, int64_t loan_id,

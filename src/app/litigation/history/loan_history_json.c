@@ -85,6 +85,9 @@ static const struct json_field_to_member_mapping suit_members[] = {
     OWN(suit_in_history, difference, SUM), OWN(suit_in_history, are_days_overruled, FLAG),
     OWN(suit_in_history, declaration.awaits_service, FLAG),
     OWN(suit_in_history, is_further_loan, FLAG),
+    OWN(suit_in_history, totals.claimed, SUM), OWN(suit_in_history, totals.recovered, SUM),
+    OWN(suit_in_history, totals.recovered_until, DATE),
+    OWN(suit_in_history, totals.written_off_on, DATE),
     OWN(suit_in_history, costs, NUMBER), OWN(suit_in_history, payment_code, TEXT),
     OWN(suit_in_history, fee_sent.covered, NUMBER), OWN(suit_in_history, fee_sent.on, DATE),
     OWN(suit_in_history, fee_sent.voucher, TEXT), OWN(suit_in_history, fee_sent.amount, NUMBER),
@@ -103,7 +106,7 @@ static const struct json_field_to_member_mapping receipt_members[] = {
     OWN(suit_recovered_payment, way, TEXT), OWN(suit_recovered_payment, is_in_kind, FLAG),
     OWN(suit_recovered_payment, payer, TEXT), OWN(suit_recovered_payment, number, TEXT),
     OWN(suit_recovered_payment, record, TEXT), OWN(suit_recovered_payment, is_written_off, FLAG),
-    {0}};
+    OWN(suit_recovered_payment, is_before_import, FLAG), {0}};
 static const struct json_field_to_member_mapping payment_members[] = {
     OWN(dated_sum, day, SMALL), OWN(dated_sum, amount, NUMBER), {0}};
 static const struct json_field_to_member_mapping stop_members[] = {

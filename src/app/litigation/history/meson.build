@@ -46,5 +46,6 @@ app_sources += files(
   'suit_progress.c',
   'void_entries.c',
   'suit_recovered_payment.c',
+  'suit_totals.c',
   'unknown_days.c',
 )

@@ -67,26 +67,45 @@ int32_t recovered_payment_first_day(const struct loan_calc_result *calculation)
     return first;
 }
 
-/* A repayment follows its own loan note. A transfer names none, so it follows its suit's notes. */
-static bool was_debt_written_off(const struct recovered_payments_builder *x, size_t suit_index,
-                                 const struct received_payment *m)
+/* Returns the earliest write-off of the loan note, or else of the suit's notes, or NULL. */
+static const struct loan_entry *find_write_off(const struct recovered_payments_builder *x,
+                                               size_t suit_index, const struct loan_note *note)
 {
-    const struct loan_entry *all = x->calculation->entries;
-    const struct loan_note  *note = NULL;
-    for (size_t i = 0; i < x->calculation->entries_n; i++)
-        if (bytes_equal_c_string(x->facts->rows.records[i].id, m->record)) note = all[i].note;
+    const struct loan_entry *first = NULL;
     for (size_t i = 0; i < x->calculation->entries_n; i++) {
-        const struct loan_entry *e = &all[i];
-        if (e->kind != LOAN_KIND_STATUS || e->day > date_to_days(m->on) ||
+        const struct loan_entry *e = &x->calculation->entries[i];
+        if (e->kind != LOAN_KIND_STATUS || (first != NULL && e->day >= first->day) ||
             (e->use != LOAN_USE_COUNTS && e->use != LOAN_USE_AFTER_CALCULATION_DATE) ||
             !loan_entry_text_is(e, LOAN_STATUS, "核销"))
             continue;
         if (e->note == NULL || e->note == note ||
             (note == NULL && suit_index != NO_SUIT &&
              is_entry_for_claimed_loan_note(&x->suits[suit_index].scope, e)))
-            return true;
+            first = e;
     }
-    return false;
+    return first;
+}
+
+/* A repayment follows its own loan note. A transfer names none, so it follows its suit's notes. */
+static bool was_debt_written_off(const struct recovered_payments_builder *x, size_t suit_index,
+                                 const struct received_payment *m)
+{
+    const struct loan_note *note = NULL;
+    for (size_t i = 0; i < x->calculation->entries_n; i++)
+        if (bytes_equal_c_string(x->facts->rows.records[i].id, m->record))
+            note = x->calculation->entries[i].note;
+    const struct loan_entry *write_off = find_write_off(x, suit_index, note);
+    return write_off != NULL && write_off->day <= date_to_days(m->on);
+}
+
+static void note_write_off_of_suit(const struct recovered_payments_builder *x,
+                                   struct suit_in_history                  *suit)
+{
+    const struct loan_entry *e = find_write_off(x, (size_t)(suit - x->history->suits.all), NULL);
+    if (e == NULL) return;
+    suit->totals.written_off_on = date_of_days(e->day);
+    suit->totals.write_off_record =
+        pool_copy_string(&x->history->pool, x->facts->rows.records[e->record_index].id);
 }
 
 /* --- splitting payments under the judgment or under the contract ------------------------------ */
@@ -179,6 +198,27 @@ static enum gz_err find_payments_for_suit_without_judgment(
     return pool_check_for_failed_allocation(&x->scratch);
 }
 
+/* An import adds no cash to any month, so its suit does not take over a repayment that was recorded
+ * before it, or that its balance allows for. Evidence numbers ascend with time. */
+static bool is_from_before_import(const struct recovered_payments_builder *x, size_t suit_index,
+                                  const struct received_payment *m)
+{
+    const char *reference = x->history->suits.all[suit_index].reference;
+    for (size_t i = 0; suit_reference_is_imported(reference) && i < x->facts->rows.records_n; i++) {
+        const struct voucher_record *r = &x->facts->rows.records[i];
+        struct date                  balanced;
+        if (!bytes_equal_c_string(voucher_recorded(r, BYTES_LIT("suit")), reference) ||
+            !bytes_equal_c_string(voucher_recorded(r, BYTES_LIT("source_system")),
+                                  IMPORT_SOURCE_SYSTEM))
+            continue;
+        if (strncmp(m->record, (const char *)r->id.p, r->id.n) < 0 ||
+            (date_decode(voucher_recorded(r, BYTES_LIT("day")), &balanced) == GZ_OK &&
+             date_to_days(m->on) <= date_to_days(balanced)))
+            return true;
+    }
+    return false;
+}
+
 /* Adds the received sum `m` to the payments that a suit has recovered. The sum is split into
  * principal, interest and costs as `by_judgment` says. Any rest is split as in the bank's books
  * (`by_books`). */
@@ -200,6 +240,8 @@ static void add_recovered_payment(struct recovered_payments_builder *x, size_t s
     move_fen_between_breakdowns(&by_books, m->amount - payment_breakdown_total(r.parts), &r.parts);
     r.parts.unsplit = m->amount - payment_breakdown_total(r.parts);
     r.is_written_off = was_debt_written_off(x, suit_index, m);
+    for (size_t i = 0; suit_index == NO_SUIT && i < x->history->suits.n; i++)
+        r.is_before_import |= is_from_before_import(x, i, m);
     struct suit_recovered_payments *to = suit_index == NO_SUIT
                                              ? &x->history->unsued_receipts
                                              : &x->history->suits.all[suit_index].receipts;
@@ -252,27 +294,6 @@ static void add_shares_of_repayments(struct recovered_payments_builder *x, size_
             add_recovered_payment(x, suit_index, m, money->breakdowns[m - money->payments.all],
                                   booked);
         }
-}
-
-/* An import adds no cash to any month, so its suit does not take over a repayment that was recorded
- * before it, or that its balance allows for. Evidence numbers ascend with time. */
-static bool is_from_before_import(const struct recovered_payments_builder *x, size_t suit_index,
-                                  const struct received_payment *m)
-{
-    const char *reference = x->history->suits.all[suit_index].reference;
-    for (size_t i = 0; suit_reference_is_imported(reference) && i < x->facts->rows.records_n; i++) {
-        const struct voucher_record *r = &x->facts->rows.records[i];
-        struct date                  balanced;
-        if (!bytes_equal_c_string(voucher_recorded(r, BYTES_LIT("suit")), reference) ||
-            !bytes_equal_c_string(voucher_recorded(r, BYTES_LIT("source_system")),
-                                  IMPORT_SOURCE_SYSTEM))
-            continue;
-        if (strncmp(m->record, (const char *)r->id.p, r->id.n) < 0 ||
-            (date_decode(voucher_recorded(r, BYTES_LIT("day")), &balanced) == GZ_OK &&
-             date_to_days(m->on) <= date_to_days(balanced)))
-            return true;
-    }
-    return false;
 }
 
 /* Returns how a repayment is split into principal, interest and costs by the newest operative part
@@ -339,6 +360,7 @@ enum gz_err add_recovered_payments_to_history(const struct loan_facts       *f,
         struct suit_payments_with_breakdowns *money = &x.suits[suit - history->suits.all];
         money->scope = suit_repayment_filter_build(f, calculation, history, suit->reference);
         money->payments = suit->received_payments;
+        note_write_off_of_suit(&x, suit);
         if (suit->judgment_json == NULL)
             TRY(find_payments_for_suit_without_judgment(&x, suit->reference, money));
         TRY(split_payments_into_judgment_debt_parts(&x, suit, money));

@@ -23,12 +23,16 @@ static json_t *previewed_case(const struct imported_case *c, json_t *same_number
     json_t *names = json_array();
     POOL_EACH(p, c->parties) json_array_append_new(names, json_string(p->name));
 #define CELL(name, column) PUT(name, case_sheet_text(c->row, column))
+#define CELL_IF_ANY(name, column)                                                                  \
+    PUT_IF(c->row->cells[column].n > 0, name, case_sheet_text(c->row, column))
     return JSON_OBJECT_OF(
         PUT("line", c->row->line), CELL("contract_no", COL_CONTRACT), PUT("parties", names),
         PUT("case_number", c->number), PUT("enforcement_number", c->enforcement_number),
         CELL("officer", COL_OFFICER), CELL("effective_on", COL_EFFECTIVE),
         CELL("balance_on", COL_BALANCE_DAY), CELL("principal", COL_PRINCIPAL),
         CELL("rate", COL_RATE), CELL("compound_rate", COL_COMPOUND_RATE),
+        CELL_IF_ANY("claimed", COL_CLAIMED), CELL_IF_ANY("recovered_before", COL_RECOVERED),
+        CELL_IF_ANY("written_off_on", COL_WRITTEN_OFF), CELL_IF_ANY("memo", COL_MEMO),
         PUT("freezes", c->row->cells[COL_ASSETS].n), PUT_IF_ANY("existing", c->existing),
         PUT_IF_ANY("same_number", same_number));
 }
@@ -267,8 +271,8 @@ static enum gz_err import_cases(const struct litigation_context *l, struct case_
                                   .now = clock_now()};
     TRY(case_import_check_open(&x, file, &why));
     if (x.sheet.rows.n != row.total) return GZ_MISMATCH;
-    const struct imported_records records = {l->bank, l->db,       x.now,
-                                             row.id,  author.name, reviewer.name};
+    const struct imported_records records = {l->bank,     l->db,         x.now,    row.id,
+                                             author.name, reviewer.name, author.id};
     while (row.state == CASE_IMPORT_RUNNING && !*is_ending) {
         TRY(import_next_cases(&x, records, &row));
         l->on_new_records(l->ctx);

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <wchar.h>
 
+#include "app/form/input_form.h"
 #include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
@@ -139,13 +140,20 @@ static bool may_stand_for_empty(enum case_column column, struct bytes sign)
            cell_sign_is_line(sign) || spaced_list_contains_word(BYTES_LIT("无 暂无 没有 /"), sign);
 }
 
+/* In these columns an empty cell is an unknown sum, and in the others it is none. */
+static bool is_earlier_total(enum case_column column)
+{
+    return column == COL_CLAIMED || column == COL_RECOVERED;
+}
+
 static enum gz_err read_value(struct row_reading *r, const struct mapping_column *column,
                               struct bytes text)
 {
     const struct kind_field *field = &fields[column->field];
-    const struct conversion  conversion = conversion_of(column, &text);
-    struct field_value       value = {0};
-    struct money             amount, *sum = &r->sheet->reading.sums[column->field];
+    if (column->field == COL_RECOVERED && bytes_eq(text, BYTES_LIT("无"))) text = BYTES_LIT("0");
+    const struct conversion conversion = conversion_of(column, &text);
+    struct field_value      value = {0};
+    struct money            amount, *sum = &r->sheet->reading.sums[column->field];
     const bool is_nothing = bytes_eq(text, BYTES_LIT("无")) || bytes_eq(text, BYTES_LIT("/"));
     const bool may_be_empty = may_stand_for_empty(column->field, text);
     TRY(conversion_apply(&conversion, text, &r->arena, &text, &value.defect));
@@ -156,7 +164,8 @@ static enum gz_err read_value(struct row_reading *r, const struct mapping_column
                          value.hint != NULL ? value.hint : cell_defect_hint(value.defect));
         text.n = 0;
     }
-    if (field->type == FIELD_MONEY && text.n == 0 && !is_nothing)
+    if (field->type == FIELD_MONEY && text.n == 0 && !is_nothing &&
+        !is_earlier_total(column->field))
         case_sheet_fault(r->sheet, &r->row, column->field, "不是金额：请查明后填写，没有的填 0");
     if (text.n == 0 && !may_be_empty)
         case_sheet_fault(r->sheet, &r->row, column->field, "含义不明：%s",
@@ -169,9 +178,28 @@ static enum gz_err read_value(struct row_reading *r, const struct mapping_column
                : GZ_OK;
 }
 
+/* Free text is kept as it was written, with its lines, but without other hidden characters. */
+static enum gz_err read_free_text(struct row_reading *r, enum case_column column, struct bytes text)
+{
+    DEFER(wiped_buf_fini) struct buf shown = {0};
+    if (bytes_eq(text, BYTES_LIT(SHEET_UNTOLD)))
+        case_sheet_fault(r->sheet, &r->row, column, "%s", cell_defect_hint(CELL_SHEET_FORMAT));
+    for (size_t at = 0; at < text.n;) {
+        const size_t   from = at;
+        const uint32_t rune = text_next_rune(text, &at);
+        if (rune == '\t') TRY(buf_add_byte(&shown, ' '));
+        else if (rune == '\n' || !text_is_hidden_rune(rune))
+            TRY(buf_add(&shown, bytes_slice(text, from, at)));
+    }
+    const char *kept = pool_copy_string(&r->sheet->pool, form_trim_whitespace(buf_bytes(&shown)));
+    if (kept[0] != 0) POOL_APPEND(&r->sheet->pool, r->row.cells[column], &kept);
+    return GZ_OK;
+}
+
 static enum gz_err read_cell(struct row_reading *r, const struct mapping_column *column,
                              struct bytes text)
 {
+    if (column->field == COL_MEMO) return read_free_text(r, COL_MEMO, text);
     struct case_cell *cell = &r->row.cells[column->field];
     const bool        has_numbers =
         column->field == COL_NUMBERS || column->field == COL_ENFORCEMENT_NUMBERS;
@@ -217,7 +245,8 @@ static enum gz_err read_total(struct row_reading *r, const struct row *row)
     struct case_total     total = {.cases_above = s->rows.n};
     memcpy(total.above, s->reading.sums, sizeof total.above);
     for (size_t i = 0; i < m->columns_n; i++)
-        if (m->columns[i].field >= COL_PRINCIPAL && m->columns[i].field <= COL_COSTS &&
+        if (m->columns[i].field != MAPPING_NO_FIELD &&
+            fields[m->columns[i].field].type == FIELD_MONEY &&
             strpbrk(pool_copy_string(&s->pool, row->cells[i].text), "0123456789") != NULL)
             TRY(read_cell(r, &m->columns[i], row->cells[i].text));
     memcpy(s->reading.sums, total.above, sizeof total.above);
@@ -249,8 +278,8 @@ static enum gz_err check_totals(struct case_sheet *s)
 {
     const bool is_whole = json_array_size(s->faults) == 0 && s->rows.n > 0;
     POOL_EACH(total, s->totals)
-        for (enum case_column i = COL_PRINCIPAL; is_whole && i <= COL_COSTS; i++)
-            check_total(s, total, i);
+        for (enum case_column i = 0; is_whole && i < CASE_COLUMNS; i++)
+            if (fields[i].type == FIELD_MONEY) check_total(s, total, i);
     return pool_check_for_failed_allocation(&s->pool);
 }
 

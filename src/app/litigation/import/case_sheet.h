@@ -49,7 +49,11 @@ enum { CASE_SHEET_MAX = 10 * 1024 * 1024, CASE_SHEET_ROWS_MAX = 20000 };
     X(COSTS, "其他费用", MONEY, WHOLE, "")                                                         \
     X(RATE, "年利率", RATE, WHOLE, "6.525%")                                                       \
     X(COMPOUND_RATE, "复利年利率", RATE, WHOLE, "6.525%")                                          \
-    X(DELAY, "此后的加倍利息", TEXT, WHOLE, "照计")
+    X(DELAY, "此后的加倍利息", TEXT, WHOLE, "照计")                                                \
+    X(CLAIMED, "起诉金额", MONEY, WHOLE, "128000.00")                                              \
+    X(RECOVERED, "此前已收回", MONEY, WHOLE, "30000.00")                                           \
+    X(WRITTEN_OFF, "核销日", DATE, WHOLE, "")                                                      \
+    X(MEMO, "备注", TEXT, WHOLE, "")
 
 enum case_column {
 #define CASE_COLUMN_ENUM(constant, ...) COL_##constant,

@@ -304,6 +304,13 @@ static void check_balance(struct imported_case *c)
     require_order(c, COL_APPEAL_DECIDED, COL_BALANCE_DAY);
 }
 
+static void check_earlier_totals(struct imported_case *c, struct date today)
+{
+    if (HAS(COL_CLAIMED) && !is_above_zero(c, COL_CLAIMED))
+        FAULT(COL_CLAIMED, "不能为 0：不详的请留空");
+    require_until(c, COL_WRITTEN_OFF, today);
+}
+
 struct imported_case imported_case_read(struct case_sheet *sheet, struct case_row *row,
                                         struct date today)
 {
@@ -326,5 +333,6 @@ struct imported_case imported_case_read(struct case_sheet *sheet, struct case_ro
     check_freezes(c, today);
     check_rates(c);
     check_balance(c);
+    check_earlier_totals(c, today);
     return read;
 }

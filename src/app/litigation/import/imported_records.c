@@ -7,6 +7,7 @@
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/unknown_days.h"
 #include "app/litigation/history/entered_suit.h"
+#include "app/loan/loan_memo.h"
 #include "app/record/make_record.h"
 #include "base/beijing.h"
 #include "base/heap_cleanup.h"
@@ -53,6 +54,12 @@ static enum gz_err give_fields(struct item_builder *b, const char *const *fields
     return GZ_OK;
 }
 
+static bool has_day_in_place_of_time(const struct item_builder *b)
+{
+    const size_t day = kind_find(b->kind, BYTES_LIT("occurred_on"));
+    return day < b->kind->fields_n && b->given[day];
+}
+
 static enum gz_err add_record(struct case_writer *w, const char *kind, const char *const *fields,
                               const char *const *defaults)
 {
@@ -72,8 +79,10 @@ static enum gz_err add_record(struct case_writer *w, const char *kind, const cha
     TRY(give_fields(&builder, defaults));
     TRY(give_fields(&builder,
                     FIELDS("contract_no", TEXT(COL_CONTRACT), "source_system", IMPORT_SOURCE_SYSTEM,
-                           "gen_mechanism", "人工", "collected_by", x->author, "occurred_at",
-                           time_encode(x->now, BEIJING_MINUTES, now))));
+                           "gen_mechanism", "人工", "collected_by", x->author)));
+    if (!has_day_in_place_of_time(&builder))
+        TRY(give_fields(&builder,
+                        FIELDS("occurred_at", time_encode(x->now, BEIJING_MINUTES, now))));
     item_builder_end(&builder, &item);
     if (item.defects_n > 0 && !w->c->row->is_wrong)
         IMPORTED_CASE_FAULT(w->c, CASE_COLUMNS, "%s：%s",
@@ -204,6 +213,30 @@ static enum gz_err add_balance(struct case_writer *w)
         FIELDS("event", "balance_approved", "title", "批准余额核定", "suit", w->reference));
 }
 
+/* The sheet's total of recoveries is of the same day as its balance, or else of the import. */
+static enum gz_err add_totals_and_write_off(struct case_writer *w)
+{
+    char        today[DATE_TEXT_SIZE];
+    const char *until = HAS(COL_BALANCE_DAY) ? TEXT(COL_BALANCE_DAY)
+                                             : date_encode(date_in_beijing(w->x->now), today);
+    if (HAS(COL_CLAIMED) || HAS(COL_RECOVERED))
+        TRY(add_record(w, TOTALS_KIND,
+                       FIELDS("suit", w->reference, "claimed", TEXT(COL_CLAIMED), "recovered",
+                              TEXT(COL_RECOVERED), "recovered_until",
+                              HAS(COL_RECOVERED) ? until : ""),
+                       NULL));
+    if (!HAS(COL_WRITTEN_OFF)) return GZ_OK;
+    return add_record(w, "loan.status",
+                      FIELDS("status", "核销", "occurred_on", TEXT(COL_WRITTEN_OFF)), NULL);
+}
+
+static enum gz_err add_memo(const struct case_writer *w, int64_t loan_id)
+{
+    const struct loan_memo memo = {0, w->x->author_id, time_to_ms(w->x->now),
+                                   case_sheet_header(COL_MEMO), TEXT(COL_MEMO)};
+    return HAS(COL_MEMO) ? loan_memo_add(w->x->bank, w->x->db, loan_id, &memo) : GZ_OK;
+}
+
 enum gz_err imported_records_add(const struct imported_records *x, const struct imported_case *c)
 {
     DEFER(case_writer_fini) struct case_writer writer = {x, c, .day = c->first_day};
@@ -218,6 +251,7 @@ enum gz_err imported_records_add(const struct imported_records *x, const struct 
     TRY(add_enforcement(w));
     TRY(add_freezes(w));
     TRY(add_balance(w));
+    TRY(add_totals_and_write_off(w));
     if (x->db == NULL) return GZ_OK;
     struct entered_suit suit = {.officer_id = c->officer_id,
                                 .at_ms = time_to_ms(x->now),
@@ -227,6 +261,7 @@ enum gz_err imported_records_add(const struct imported_records *x, const struct 
                                 .court = TEXT(COL_COURT)};
     TRY(matter_session_keep(x->db, &w->matter));
     TRY(joined_matter_loan(x->db, w->matter.matter.id, &suit.loan_id));
+    TRY(add_memo(w, suit.loan_id));
     TRY(entered_suit_add(x->bank, x->db, &suit));
     struct case_identity id;
     TRY(case_identity_of_texts(x->bank, suit.court, c->number, c->enforcement_number, &id));

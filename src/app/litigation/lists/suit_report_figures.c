@@ -67,10 +67,7 @@ static void set_outstanding_debt_figures(const struct loan_debt *debt, struct su
 
 int64_t suit_recovered_fen(const struct suit_in_history *suit)
 {
-    int64_t sum = 0;
-    POOL_EACH(receipt, suit->receipts)
-        if (!receipt->is_in_kind) sum += payment_breakdown_total(receipt->parts);
-    return sum;
+    return suit_totals_cash_until(suit, (struct date){0});
 }
 
 enum gz_err suit_figures_calculate(const struct loan_history *h, const struct suit_in_history *suit,
@@ -147,14 +144,20 @@ static bool is_remainder_sued_again(const struct loan_history *h, const struct s
            is_suit_filed_later(&all[later], &all[earlier]);
 }
 
-static void avoid_counting_debt_of_two_suits_twice(bool                 is_later_manually_entered,
+/* A suit that was not drafted here has a recovery rate only if both of its totals are stated. */
+static bool has_own_rate(const struct suit_in_history *suit)
+{
+    return !suit->is_entered || (suit->totals.claimed.is_known && suit->totals.recovered.is_known);
+}
+
+static void avoid_counting_debt_of_two_suits_twice(bool                 has_later_own_rate,
                                                    struct suit_figures *earlier,
                                                    struct suit_figures *later)
 {
     const int32_t filed = days_since_1970_or_zero(later->filed_on),
                   again = days_since_1970_or_zero(earlier->sued_again_on);
     if (is_suit_withdrawn_rejected_or_lost(earlier)) {
-        if (!is_later_manually_entered && (again == 0 || filed < again))
+        if (has_later_own_rate && (again == 0 || filed < again))
             earlier->sued_again_on = later->filed_on;
         return;
     }
@@ -164,21 +167,40 @@ static void avoid_counting_debt_of_two_suits_twice(bool                 is_later
 }
 
 /* Returns the index of the newest earlier suit about the same debt, or `suit_index` if there is
- * none. Withdrawn, rejected and lost suits count only if the suit at `suit_index` was entered by
- * hand and so has no known amount. */
+ * none. Withdrawn, rejected and lost suits count only if the suit at `suit_index` has no rate of
+ * its own. */
 static size_t find_earlier_suit_covering_debt(const struct loan_history *h,
                                               const struct suit_figures *all, size_t suit_index)
 {
     const struct suit_in_history *suits = h->suits.all;
     size_t                        found = suit_index;
     for (size_t i = 0; i < h->suits.n; i++)
-        if (!suits[i].is_entered &&
+        if (has_own_rate(&suits[i]) &&
             (is_remainder_sued_again(h, all, i, suit_index) ||
-             ((suits[suit_index].is_entered || !is_suit_withdrawn_rejected_or_lost(&all[i])) &&
+             ((!has_own_rate(&suits[suit_index]) || !is_suit_withdrawn_rejected_or_lost(&all[i])) &&
               is_debt_sued_again(h, all, i, suit_index))) &&
             (found == suit_index || is_suit_filed_later(&all[i], &all[found])))
             found = i;
     return found;
+}
+
+/* An earlier suit that covers the debt has the receipts from before an import, so the earlier cash
+ * of the later suit would count them twice. */
+static void add_stated_totals(const struct loan_history *h, const struct suit_in_history *suit,
+                              struct suit_figures *f)
+{
+    const struct earlier_cash earlier = suit_totals_earlier_cash(h, suit);
+    if (!suit->totals.claimed.is_known) return;
+    if (earlier.is_known && !f->is_covered_by_earlier_suit) {
+        f->rated_from = earlier.until;
+        f->cash_when_rated = earlier.fen + suit_totals_cash_until(suit, earlier.until);
+        f->recovered_for_rate += earlier.fen;
+        f->values[SUIT_FIGURE_RECOVERED_BEFORE] = figure_or_absent_if_not_positive(earlier.fen);
+    }
+    suit_figures_set_claimed_amount(f, suit->totals.claimed.sum);
+    if (earlier.is_known || f->is_covered_by_earlier_suit) return;
+    f->values[SUIT_FIGURE_UNRATED] = 1;
+    f->values[SUIT_FIGURE_RATE_BASE] = f->values[SUIT_FIGURE_PRICED_RECOVERED] = FIGURE_ABSENT;
 }
 
 void mark_suits_about_same_debt(const struct loan_history *h, struct suit_figures *all)
@@ -187,13 +209,21 @@ void mark_suits_about_same_debt(const struct loan_history *h, struct suit_figure
     for (size_t k = 0; k < h->suits.n; k++) {
         for (size_t i = 0; i < h->suits.n; i++)
             if (is_debt_sued_again(h, all, i, k))
-                avoid_counting_debt_of_two_suits_twice(suits[k].is_entered, &all[i], &all[k]);
+                avoid_counting_debt_of_two_suits_twice(has_own_rate(&suits[k]), &all[i], &all[k]);
         size_t covering = k;
         for (size_t next; (next = find_earlier_suit_covering_debt(h, all, covering)) != covering;)
             covering = next;
         all[k].is_covered_by_earlier_suit = covering != k;
         all[covering].recovered_for_rate += suit_recovered_fen(&suits[k]);
     }
+    for (size_t k = 0; k < h->suits.n; k++) add_stated_totals(h, &suits[k], &all[k]);
+}
+
+bool suit_figures_count_in_rate(const struct suit_figures *f)
+{
+    if (f->is_covered_by_earlier_suit) return true;
+    return f->values[SUIT_FIGURE_CLAIMED] != FIGURE_ABSENT &&
+           f->values[SUIT_FIGURE_UNRATED] == FIGURE_ABSENT;
 }
 
 void suit_figures_set_claimed_amount(struct suit_figures *f, struct money claimed)

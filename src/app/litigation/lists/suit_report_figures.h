@@ -12,12 +12,14 @@ enum figure_unit { FIGURE_IN_SUITS, FIGURE_IN_FEN, FIGURE_IN_DAYS };
 #define SUIT_FIGURES(X)                                                                            \
     X(SUITS, "suits", SUITS)                                                                       \
     X(UNPRICED, "unpriced", SUITS)                                                                 \
+    X(UNRATED, "unrated", SUITS)                                                                   \
     X(SUPPLEMENTED, "supplemented", SUITS)                                                         \
     X(DECIDED, "decided", SUITS)                                                                   \
     X(CLAIMED, "claimed", FEN)                                                                     \
     X(TRIED, "tried", FEN)                                                                         \
     X(AWARDED, "awarded", FEN)                                                                     \
     X(RECOVERED, "recovered", FEN)                                                                 \
+    X(RECOVERED_BEFORE, "recovered_before", FEN)                                                   \
     X(PRICED_RECOVERED, "priced_recovered", FEN)                                                   \
     X(RATE_BASE, "rate_base", FEN)                                                                 \
     X(OWED, "owed", FEN)                                                                           \
@@ -62,6 +64,10 @@ struct suit_figures {
     /* The fen recovered on this suit's debt, including by later suits, for calculating the recovery
      * rate. It is 0 if an earlier suit already claims this debt, and so counts that money. */
     int64_t                 recovered_for_rate;
+    /* A suit with stated totals (suit_totals.h) enters the recovery rate on their day, with all the
+     * fen that it had recovered by then. The day is absent for any other suit. */
+    struct date             rated_from;
+    int64_t                 cash_when_rated;
     bool                    is_stopped; /* the sum is stopped, so the debt counts as unknown */
     bool                    is_open;    /* the bank still pursues the suit or its debt */
     /* The outstanding debt and principal, in fen, while the bank pursues the suit; FIGURE_ABSENT if
@@ -76,12 +82,14 @@ enum gz_err suit_figures_calculate(const struct loan_history *h, const struct su
                                    struct suit_figures *out);
 /* Returns the total of the money recovered under the suit, in fen. */
 int64_t     suit_recovered_fen(const struct suit_in_history *suit);
-/* Marks the suits that are about the same debt, so that reports count the debt once. `all` has the
- * figures of each suit in the history `h`. */
+/* Marks the suits that are about the same debt, so that reports count the debt once, and then adds
+ * their stated totals. `all` has the figures of each suit in the history `h`. */
 void        mark_suits_about_same_debt(const struct loan_history *h, struct suit_figures *all);
 /* Fills in the suit's report figures that depend on the sum claimed, which the loan's history does
  * not contain. */
 void        suit_figures_set_claimed_amount(struct suit_figures *f, struct money claimed);
+/* Whether the suit's cash counts in the recovery rate. Call this after the claim is filled in. */
+bool        suit_figures_count_in_rate(const struct suit_figures *f);
 /* Returns the outstanding fee refund in fen: 0 if there is none, and -1 if its amount is unknown.
  * Pass a negative `claimed` if the sum claimed is unknown. */
 int64_t     suit_figures_expected_refund(const struct suit_figures *f, int64_t claimed);

@@ -117,7 +117,7 @@ static enum gz_err add_event_to_report(void *ctx, const struct debt_recovery_eve
     }
     TRY(add_figures_to_report_line(x, RECOVERY_BY_BRANCH, e->suit->groups[REPORT_BRANCH], &f,
                                    spans));
-    if (e->kind == RECOVERY_OF_NEW_SUIT) return GZ_OK;
+    if (e->kind == RECOVERY_OF_NEW_SUIT || e->kind == RECOVERY_OF_TOTALS) return GZ_OK;
     return add_figures_to_report_line(x, RECOVERY_BY_OFFICER, e->officer, &f,
                                       spans & ~(1u << SPAN_UNTIL));
 }

@@ -14,10 +14,12 @@ static int64_t zero_if_absent(int64_t value)
 }
 
 static struct debt_recovery_report_figures report_figures_of_recovered_payment(
-    struct payment_breakdown p, const struct suit_figures *suit)
+    const struct suit_recovered_payment *receipt, const struct suit_figures *suit)
 {
-    const bool is_priced =
-        suit->values[SUIT_FIGURE_CLAIMED] != FIGURE_ABSENT || suit->is_covered_by_earlier_suit;
+    const struct payment_breakdown p = receipt->parts;
+    const bool                     is_in_rate =
+        suit_figures_count_in_rate(suit) &&
+        days_since_1970_or_zero(receipt->on) > days_since_1970_or_zero(suit->rated_from);
     return (struct debt_recovery_report_figures){
         {[RECOVERY_RECEIPTS] = 1,
          [RECOVERY_CASH] = payment_breakdown_total(p),
@@ -26,7 +28,23 @@ static struct debt_recovery_report_figures report_figures_of_recovered_payment(
          [RECOVERY_COSTS] = p.costs,
          [RECOVERY_EXCESS] = p.excess,
          [RECOVERY_UNSPLIT] = p.unsplit,
-         [RECOVERY_RATE_CASH] = is_priced ? payment_breakdown_total(p) : 0}};
+         [RECOVERY_RATE_CASH] = is_in_rate ? payment_breakdown_total(p) : 0}};
+}
+
+static int64_t claim_in_base_of_rate(const struct suit_figures *suit)
+{
+    if (suit->is_covered_by_earlier_suit || !suit_figures_count_in_rate(suit)) return 0;
+    return suit->values[SUIT_FIGURE_CLAIMED];
+}
+
+static void count_open_suit(const struct suit_figures *suit, struct debt_recovery_report_figures *f)
+{
+    f->values[RECOVERY_STOPPED] = suit->is_stopped;
+    f->values[RECOVERY_PROVISIONAL] = zero_if_absent(suit->values[SUIT_FIGURE_PROVISIONAL]);
+    f->values[RECOVERY_OPEN] = 1;
+    f->values[RECOVERY_UNCOUNTED] = suit->open_debt == FIGURE_ABSENT;
+    f->values[RECOVERY_OWED] = zero_if_absent(suit->open_debt);
+    f->values[RECOVERY_OWED_PRINCIPAL] = zero_if_absent(suit->open_principal);
 }
 
 struct debt_recovery_report_figures report_figures_of_recovery_event(
@@ -34,14 +52,14 @@ struct debt_recovery_report_figures report_figures_of_recovery_event(
 {
     const struct suit_figures          *suit = &e->suit->figures;
     const int64_t                       claimed = zero_if_absent(suit->values[SUIT_FIGURE_CLAIMED]);
-    const int64_t                       base = suit->is_covered_by_earlier_suit ? 0 : claimed;
+    const int64_t                       base = claim_in_base_of_rate(suit);
     struct debt_recovery_report_figures f = {0};
     const bool                          is_sued = e->suit->reference[0] != 0;
     /* A case with several loans is filed and decided once. */
     const bool is_counted = suit->values[SUIT_FIGURE_SUITS] != FIGURE_ABSENT;
     switch (e->kind) {
     case RECOVERY_OF_RECEIPT:
-        if (is_sued) f = report_figures_of_recovered_payment(e->receipt->parts, suit);
+        if (is_sued) f = report_figures_of_recovered_payment(e->receipt, suit);
         f.values[RECOVERY_ALL_CASH] = payment_breakdown_total(e->receipt->parts);
         f.values[RECOVERY_ALL_PRINCIPAL] = e->receipt->parts.principal;
         f.values[e->receipt->is_written_off ? RECOVERY_WRITTEN_OFF_CASH
@@ -55,7 +73,11 @@ struct debt_recovery_report_figures report_figures_of_recovery_event(
     case RECOVERY_OF_FILING:
         f.values[RECOVERY_FILED] = is_counted;
         f.values[RECOVERY_CLAIMED] = claimed;
+        if (suit->rated_from.year == 0) f.values[RECOVERY_RATE_BASE] = base;
+        break;
+    case RECOVERY_OF_TOTALS:
         f.values[RECOVERY_RATE_BASE] = base;
+        f.values[RECOVERY_RATE_CASH] = suit->cash_when_rated;
         break;
     case RECOVERY_OF_NEW_SUIT:
         f.values[RECOVERY_RATE_BASE] = zero_if_absent(suit->values[SUIT_FIGURE_RATE_BASE]) - base;
@@ -78,14 +100,7 @@ struct debt_recovery_report_figures report_figures_of_recovery_event(
         if (e->adjustment > 0) f.values[RECOVERY_RAISED] = e->adjustment;
         else f.values[RECOVERY_LOWERED] = -e->adjustment;
         break;
-    case RECOVERY_OF_OPEN_SUIT:
-        f.values[RECOVERY_STOPPED] = suit->is_stopped;
-        f.values[RECOVERY_PROVISIONAL] = zero_if_absent(suit->values[SUIT_FIGURE_PROVISIONAL]);
-        f.values[RECOVERY_OPEN] = 1;
-        f.values[RECOVERY_UNCOUNTED] = suit->open_debt == FIGURE_ABSENT;
-        f.values[RECOVERY_OWED] = zero_if_absent(suit->open_debt);
-        f.values[RECOVERY_OWED_PRINCIPAL] = zero_if_absent(suit->open_principal);
-        break;
+    case RECOVERY_OF_OPEN_SUIT: count_open_suit(suit, &f); break;
     }
     f.values[RECOVERY_NET_FEES] =
         f.values[RECOVERY_FEES] + f.values[RECOVERY_OTHER_FEES] - f.values[RECOVERY_REFUNDED];
@@ -144,12 +159,23 @@ static enum gz_err visit_court_fee_events(const struct recovery_event_visit_cont
                                                                 .fee = rest});
 }
 
+/* A new suit takes the unpaid rest out of the rate's base, which must have been put in first. */
+static struct date day_when_new_suit_changes_rate(const struct suit_figures *f)
+{
+    if (f->sued_again_on.year == 0) return f->sued_again_on;
+    return days_since_1970_or_zero(f->rated_from) > days_since_1970_or_zero(f->sued_again_on)
+               ? f->rated_from
+               : f->sued_again_on;
+}
+
 static enum gz_err visit_suit_recovery_events(const struct recovery_event_visit_context *x)
 {
     const struct suit_figures       *f = &x->suit->figures;
-    const struct debt_recovery_event steps[] = {{RECOVERY_OF_FILING, .on = f->filed_on},
-                                                {RECOVERY_OF_NEW_SUIT, .on = f->sued_again_on},
-                                                {RECOVERY_OF_DECISION, .on = f->decided_on}};
+    const struct debt_recovery_event steps[] = {
+        {RECOVERY_OF_FILING, .on = f->filed_on},
+        {RECOVERY_OF_TOTALS, .on = f->rated_from},
+        {RECOVERY_OF_NEW_SUIT, .on = day_when_new_suit_changes_rate(f)},
+        {RECOVERY_OF_DECISION, .on = f->decided_on}};
     for (size_t i = 0; i < COUNT_OF(steps); i++)
         if (steps[i].on.year != 0) TRY(visit_recovery_event(x, steps[i]));
     POOL_EACH(r, x->suit->receipts)

@@ -68,6 +68,7 @@ enum debt_recovery_event_kind {
     RECOVERY_OF_PROPERTY,
     RECOVERY_OF_FILING,
     RECOVERY_OF_NEW_SUIT, /* the bank sued again for the unpaid rest of the debt */
+    RECOVERY_OF_TOTALS,   /* a suit with stated totals enters the recovery rate */
     RECOVERY_OF_DECISION,
     RECOVERY_OF_FEE,
     RECOVERY_OF_OTHER_FEE,

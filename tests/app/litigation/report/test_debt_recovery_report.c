@@ -15,6 +15,7 @@ static const struct date today = {2026, 4, 10};
 
 struct two_suits {
     bool                        is_on_paper[2]; /* so that the suit's claim is unknown */
+    struct suit_totals          totals[2];      /* unless these state it */
     struct loan_history        *history;
     struct suit_report_entry    suits[2], *list[2];
     struct suit_report_snapshot all;
@@ -45,7 +46,10 @@ static struct recovery_report_input read_suits(const char *events, struct two_su
             EVENT("accepted", "2026-01-16", "B") EVENT("fee_paid", "2026-03-02", "B") "%s]}",
         events);
     x->history = history_of_quoted(text);
-    for (size_t i = 0; i < 2; i++) x->history->suits.all[i].is_entered = x->is_on_paper[i];
+    for (size_t i = 0; i < 2; i++) {
+        x->history->suits.all[i].is_entered = x->is_on_paper[i];
+        x->history->suits.all[i].totals = x->totals[i];
+    }
     for (size_t i = 0; i < 2; i++) {
         const struct suit_in_history    *suit = &x->history->suits.all[i];
         struct case_status_known_to_bank facts;
@@ -163,6 +167,63 @@ static void both_reports_agree_on_cash_and_rate(void **state)
     }
 }
 
+#define YUAN(sum)                                                                                  \
+    {                                                                                              \
+        true, money_of_fen((sum)*100)                                                              \
+    }
+#define TOTALS(claimed, recovered, ...)                                                            \
+    {                                                                                              \
+        YUAN(claimed), YUAN(recovered), .recovered_until = { __VA_ARGS__ }                         \
+    }
+
+static void stated_totals_count_in_the_rate_once_and_in_no_month(void **state)
+{
+    const struct {
+        const char        *events;
+        struct suit_totals totals[2];
+        int64_t            rate_cash, rate_base;
+    } cases[] = {/* Of A's 40.00, the receipt of 30.00 is known. B is about the same debt. */
+                 {"", {TOTALS(100, 40, 2025, 12, 10)}, 7600, 10000},
+                 {"", {TOTALS(100, 40, 2025, 12, 9)}, 10600, 10000},
+                 {"", {TOTALS(100, 0, 2025, 12, 31)}, 6600, 10000},
+                 {"", {TOTALS(100, 40, 2025, 12, 10), TOTALS(72, 50, 2026, 2, 1)}, 7600, 10000},
+                 {WITHDRAWN, {TOTALS(100, 40, 2026, 2, 1), TOTALS(60, 0, 2026, 2, 1)}, 7600, 10000},
+                 {"", {{.claimed = YUAN(100)}}, 0, 0},
+                 {"", {{.recovered = YUAN(40), .recovered_until = {2026, 2, 1}}}, 0, 0}};
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
+        DEFER(two_suits_fini)
+        struct two_suits x = {{true, true}, .totals = {cases[i].totals[0], cases[i].totals[1]}};
+        struct recovery_report     by_event;
+        struct report_group_totals by_filing;
+        assert_ok(recovery_report_build(read_suits(cases[i].events, &x),
+                                        (struct report_period){{2025, 1, 1}, today}, &by_event));
+        assert_int_equal(by_event.total.values[RECOVERY_ALL_CASH], 6600);
+        assert_int_equal(by_event.total.values[RECOVERY_RATE_CASH], cases[i].rate_cash);
+        assert_int_equal(by_event.total.values[RECOVERY_RATE_BASE], cases[i].rate_base);
+        POOL_EACH(month, by_event.lines[RECOVERY_BY_MONTH])
+            assert_true(month->figures.values[RECOVERY_RATE_BASE] >= 0);
+        assert_ok(report_sum_figures_of_all_suits(&x.all, &by_filing));
+        assert_int_equal(by_filing.values[SUIT_FIGURE_PRICED_RECOVERED], cases[i].rate_cash);
+        assert_int_equal(by_filing.values[SUIT_FIGURE_RATE_BASE], cases[i].rate_base);
+    }
+}
+
+static void a_total_lacks_what_was_repaid_between_its_day_and_the_import(void **state)
+{
+    struct suit_recovered_payment paid[] = {
+        {{2026, 1, 31}, {.principal = 100}, .is_before_import = true},
+        {{2026, 2, 3}, {.principal = 20}, .is_before_import = true},
+        {{2026, 2, 4}, {.principal = 3}, .is_before_import = false}};
+    const struct loan_history    h = {.unsued_receipts = {paid, COUNT_OF(paid)}};
+    const struct suit_in_history suit = {IMPORTED_SUIT_FRONT "1-0002",
+                                         .totals = TOTALS(100, 40, 2026, 1, 31)};
+    const struct earlier_cash    cash = suit_totals_earlier_cash(&h, &suit);
+    (void)state;
+    assert_int_equal(cash.fen, 4020);
+    assert_int_equal(cash.until.day, 3);
+}
+
 /* Otherwise a period with only suit B would have cash in its rate, but no claim. */
 static void cash_counts_in_the_rate_of_the_suit_that_has_the_claim(void **state)
 {
@@ -216,6 +277,8 @@ int main(int argc, char **argv)
         cmocka_unit_test(a_list_has_the_events_of_its_sum),
         cmocka_unit_test(two_pending_suits_about_one_debt_count_it_once),
         cmocka_unit_test(both_reports_agree_on_cash_and_rate),
+        cmocka_unit_test(stated_totals_count_in_the_rate_once_and_in_no_month),
+        cmocka_unit_test(a_total_lacks_what_was_repaid_between_its_day_and_the_import),
         cmocka_unit_test(cash_counts_in_the_rate_of_the_suit_that_has_the_claim),
         INSTALLED_TEST(cash_stays_with_the_officer_of_its_day)};
     assert(argc > 1);

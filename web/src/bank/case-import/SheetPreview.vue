@@ -74,11 +74,17 @@ const sums = computed(() =>
           <td>
             {{ one.parties.join('、') }}
             <p class="note">{{ one.contract_no }}</p>
+            <p v-if="one.memo" class="note memo" translate="no">{{ one.memo }}</p>
           </td>
           <td>
             {{ one.case_number }}
             <p class="note">{{ one.enforcement_number }}</p>
             <p v-if="one.same_number" class="soon">{{ one.same_number }}</p>
+            <p v-if="one.claimed" class="note">起诉金额 {{ formatYuan(one.claimed) }} 元</p>
+            <p v-if="one.recovered_before" class="note">
+              此前已收回 {{ formatYuan(one.recovered_before) }} 元
+            </p>
+            <p v-if="one.written_off_on" class="note">核销日 {{ one.written_off_on }}</p>
           </td>
           <td v-if="one.existing" colspan="4" class="soon">
             该贷款已有案件 {{ one.existing }}，不再导入
@@ -109,6 +115,10 @@ const sums = computed(() =>
   display: grid;
   gap: 8px;
   padding: 12px 16px;
+}
+.memo {
+  max-width: 20em;
+  overflow-wrap: anywhere;
 }
 td {
   padding-block: 6px;

@@ -102,10 +102,16 @@ const columns = computed<ExportColumn<SuitReportRow>[]>(() => [
       <RouterLink v-if="report.total.unpriced" :to="linkToFigureSuits(report, 'unpriced')"
         >{{ report.total.unpriced }} 件无起诉金额，不计入收回率基数</RouterLink
       >
+      <RouterLink v-if="report.total.unrated" :to="linkToFigureSuits(report, 'unrated')"
+        >{{ report.total.unrated }} 件此前已收回的金额不详，不计入收回率</RouterLink
+      >
       <RouterLink
-        v-if="report.total.rate_base !== report.total.claimed"
+        v-else-if="report.total.rate_base !== report.total.claimed"
         :to="linkToFigureSuits(report, 'rate_base')"
         >再次起诉的债权在收回率中只计一次</RouterLink
+      >
+      <span v-if="report.total.recovered_before"
+        >收回率另含此前已收回的 {{ formatYuan(report.total.recovered_before) }} 元。</span
       >
       <span v-if="report.left" class="soon">数据正在更新，请稍后刷新。</span>
     </template>

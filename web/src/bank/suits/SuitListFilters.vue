@@ -44,7 +44,7 @@ const selects = computed<[keyof SuitListFilter, string, Option[]][]>(() => [
     <el-input
       :model-value="filter.q"
       clearable
-      placeholder="借款人、合同号、案号"
+      placeholder="借款人、合同号、案号、备注"
       aria-label="借款人或合同号、案号、法院"
       @update:model-value="(text: string) => emit('change', { q: text.trim() })"
     />

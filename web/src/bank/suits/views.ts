@@ -168,7 +168,7 @@ export const exportedColumns = (view: ListView): ExportColumn<Row>[] => [
 ]
 
 /** People type the brackets in case numbers and the dots in names in different ways. */
-const normalise = (text: string) =>
+export const normalise = (text: string) =>
   normaliseVariantCharacters(text.normalize('NFKC'))
     .replace(/[\s.·•‧∙⋅●・。()]/g, '')
     .toLowerCase()
@@ -180,8 +180,13 @@ const searchTextOf = (row: Row) => {
   return (row.searchText = normalise(join(borrower, numbers, court, branch, measures)))
 }
 
-/** Applies the filters that all tabs share. */
-export const filterRows = (rows: Row[], filter: SuitListFilter, today: string): Row[] => {
+/** Applies the filters that all tabs share. `memosOf` returns a row's memos, normalised. */
+export const filterRows = (
+  rows: Row[],
+  filter: SuitListFilter,
+  today: string,
+  memosOf?: (row: Row) => string,
+): Row[] => {
   const { branch, officer, within } = filter
   const text = normalise(filter.q)
   const isNear = (due: Row['due']) => due && daysBetween(today, due.on) <= within
@@ -190,7 +195,7 @@ export const filterRows = (rows: Row[], filter: SuitListFilter, today: string): 
       (!branch || row.branch === branch) &&
       (!officer || row.suit?.officer_id === officer) &&
       (!within || isNear(row.due) || isNear(row.expiry)) &&
-      (!text || searchTextOf(row).includes(text)),
+      (!text || searchTextOf(row).includes(text) || memosOf?.(row).includes(text)),
   )
 }
 

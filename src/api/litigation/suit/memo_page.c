@@ -1,0 +1,256 @@
+#include "api/litigation/suit/memo_page.h"
+
+#include "api/litigation/suit/suit_totals_view.h"
+#include "api/ui_action_button.h"
+#include "app/audit_note.h"
+#include "app/form/input_form.h"
+#include "app/litigation/litigation_context_pool.h"
+#include "app/loan/loan_access_scope.h"
+#include "app/loan/loan_memo.h"
+#include "base/beijing.h"
+#include "base/refusal.h"
+#include "base/text.h"
+#include "host/json_object_builder.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "store/evidence/matter.h"
+#include "store/evidence/search.h"
+#include "store/litigation/loan_memo_table.h"
+
+#define MEMO_IS_GONE "该条备注已删除：请刷新页面"
+
+struct memo_request {
+    struct litigation_context *l;
+    struct page_call          *call;
+    struct suit                suit; /* Its id is 0 if the path names a loan. */
+    int64_t                    loan_id;
+    struct loan_memos          memos;
+    struct loan_facts          facts;
+    struct loan_history       *history;
+};
+
+static void memo_request_fini(struct memo_request *r)
+{
+    loan_history_free(&r->history);
+    loan_facts_fini(&r->facts);
+    loan_memos_fini(&r->memos);
+    suit_fini(&r->suit);
+    litigation_context_release(&r->l);
+}
+
+static enum gz_err open_memo_request(const struct litigation_pages_context *p,
+                                     struct page_call *call, struct memo_request *r)
+{
+    r->call = call;
+    TRY(litigation_context_acquire(p->site->pool, &r->l, &call->why));
+    enum gz_err e = suit_get(r->l->db, call->path_values[0], &r->suit);
+    r->loan_id = r->suit.matter_id;
+    if (e == GZ_OK) audit_note_set_suit_for_next_loan(bytes_str(r->suit.reference));
+    if (e == GZ_MISSING) e = search_matter(r->l->db, call->path_values[0], &r->loan_id);
+    if (e == GZ_OK)
+        e = loan_check_user_access_and_audit(r->l->bank, r->l->db, &call->permit, r->loan_id);
+    if (e == GZ_MISSING) return refuse(&call->why, e, "贷款或案件不存在，或属于其他支行");
+    TRY(e);
+    return loan_memos_read(r->l->bank, r->l->db, r->loan_id, &r->memos);
+}
+
+/* The view's suit is empty if the path names a loan, or a suit that no court has received. */
+static enum gz_err read_totals_view(struct memo_request *r, struct suit_totals_view *out)
+{
+    const struct page_call *call = r->call;
+    TRY(loan_history_read_records(r->l, r->loan_id, &r->facts));
+    TRY(loan_history_build_from_records(r->l, &r->facts, date_in_beijing(call->now), &r->history));
+    *out = (struct suit_totals_view){{r->l->bank, r->l->db, &call->who, &call->permit, call->now},
+                                     &r->facts,
+                                     r->history,
+                                     loan_history_suit_by_reference(r->history, r->suit.reference)};
+    return GZ_OK;
+}
+
+/* --- one case --------------------------------------------------------------------------------- */
+
+static enum gz_err make_memo_json(struct db *db, const struct loan_memo *memo, json_t **out)
+{
+    struct account author;
+    TRY(account_get_by_id(db, memo->author_id, &author));
+    return json_assign_or_fail_if_null(
+        out,
+        JSON_OBJECT_OF(PUT("id", memo->id), PUT("by", author.person),
+                       PUT("on", date_in_beijing((struct time){.s = memo->at_ms / 1000})),
+                       PUT_IF(memo->label[0] != 0, "label", memo->label), PUT("text", memo->text)));
+}
+
+static bool may_delete_memo(const struct account *who, const struct loan_memo *memo)
+{
+    if (!account_role_allows(who, ACT_SUIT_ENTER)) return false;
+    return memo->author_id == who->id || account_role_allows(who, ACT_SUIT_CONFIRM);
+}
+
+static json_t *delete_action_json(const struct loan_memo *memo)
+{
+    return ui_action_button_json(&(struct ui_action_button){
+        .key = "delete",
+        .extra_body_fields = json_pack("{s:o}", "memo", json_sprintf("%lld", (long long)memo->id)),
+        .name = "删除备注",
+        .says = "删除后无法恢复。"});
+}
+
+static enum gz_err keep_memo_text(struct form_value *v)
+{
+    ((struct loan_memo *)v->form->ctx)->text = json_string_value(v->json);
+    return GZ_OK;
+}
+
+static const struct form_field memo_fields[] = {
+    {"text", "内容", TYPED_LONG, .max = LOAN_MEMO_TYPED_MAX, .check = keep_memo_text}, {0}};
+
+static enum gz_err add_totals_to_answer(struct memo_request *r, json_t *answer)
+{
+    struct suit_totals_view v;
+    if (r->suit.id == 0) return GZ_OK;
+    TRY(read_totals_view(r, &v));
+    if (v.suit->reference[0] == 0) return GZ_OK;
+    json_t *totals = suit_totals_view_json(v.history, v.suit);
+    TRY(json_put(answer, "totals", totals));
+    return suit_totals_view_add_actions(&v, totals);
+}
+
+static enum gz_err get_memos(void *ctx, struct page_call *call, json_t **answer)
+{
+    static const struct ui_action_button add = {
+        .key = "add",
+        .name = "添加备注",
+        .says = "备注仅供本行人员查看，不存证，不提供给法院和客户。",
+        .fields = memo_fields};
+    DEFER(memo_request_fini) struct memo_request r = {0};
+    DEFER(json_unref) json_t                    *list = json_array();
+    TRY(open_memo_request(ctx, call, &r));
+    POOL_EACH(memo, r.memos) {
+        json_t *shown = NULL;
+        TRY(make_memo_json(r.l->db, memo, &shown));
+        TRY(json_append(list, shown));
+        if (may_delete_memo(&call->who, memo))
+            TRY(json_put(shown, "act", delete_action_json(memo)));
+    }
+    DEFER(json_unref) json_t *page = JSON_OBJECT_OF(PUT("memos", json_incref(list)));
+    if (account_role_allows(&call->who, ACT_SUIT_ENTER))
+        TRY(json_put(page, "act", ui_action_button_json(&add)));
+    TRY(add_totals_to_answer(&r, page));
+    return json_assign_or_fail_if_null(answer, json_incref(page));
+}
+
+static enum gz_err add_typed_memo(struct memo_request *r)
+{
+    struct loan_memo             memo = {0, r->call->who.id, time_to_ms(r->call->now), .label = ""};
+    DEFER(form_fini) struct form form = {.body = r->call->body, .ctx = &memo};
+    TRY(form_read(&form, memo_fields, &r->call->why));
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(r->l->bank->gate);
+    DB_BEGIN(r->l->db);
+    TRY(loan_memo_add(r->l->bank, r->l->db, r->loan_id, &memo));
+    return db_commit(r->l->db);
+}
+
+static enum gz_err delete_named_memo(struct memo_request *r)
+{
+    const struct loan_memo *named = NULL;
+    uint64_t                id = 0;
+    if (text_to_u64(json_member_bytes(r->call->body, "memo"), INT64_MAX, &id) != GZ_OK)
+        return refuse(&r->call->why, GZ_MALFORMED, "请写明 memo：备注的编号");
+    POOL_EACH(memo, r->memos)
+        if (memo->id == (int64_t)id) named = memo;
+    if (named == NULL) return refuse(&r->call->why, GZ_CONFLICT, MEMO_IS_GONE);
+    if (!may_delete_memo(&r->call->who, named))
+        return refuse(&r->call->why, GZ_DENIED, "备注由添加人或复核人删除");
+    DB_BEGIN(r->l->db);
+    const enum gz_err e = loan_memo_row_delete(r->l->db, named->id);
+    if (e == GZ_MISSING) return refuse(&r->call->why, GZ_CONFLICT, MEMO_IS_GONE);
+    return e == GZ_OK ? db_commit(r->l->db) : e;
+}
+
+static enum gz_err enter_typed_totals(struct memo_request *r)
+{
+    struct suit_totals_view v;
+    TRY(read_totals_view(r, &v));
+    TRY(suit_totals_view_enter(&v, r->call->body, &r->call->why));
+    r->l->on_new_records(r->l->ctx);
+    return GZ_OK;
+}
+
+static enum gz_err post_memo_action(void *ctx, struct page_call *call, json_t **answer)
+{
+    static const struct {
+        const char *name, *says;
+        enum gz_err (*run)(struct memo_request *r);
+    } actions[] = {{"add", "已添加。", add_typed_memo},
+                   {"delete", "已删除。", delete_named_memo},
+                   {"totals", "已登记。", enter_typed_totals}};
+    DEFER(memo_request_fini) struct memo_request r = {0};
+    TRY(open_memo_request(ctx, call, &r));
+    for (size_t i = 0; i < COUNT_OF(actions); i++) {
+        if (!json_member_is(call->body, "act", actions[i].name)) continue;
+        TRY(actions[i].run(&r));
+        return json_assign_or_fail_if_null(answer, JSON_OBJECT_OF(PUT("says", actions[i].says)));
+    }
+    return refuse(&call->why, GZ_MALFORMED, "请写明 act：add、delete、totals");
+}
+
+/* --- all cases, for the list's search and export ---------------------------------------------- */
+
+static enum gz_err add_listed_totals(void *totals, const struct suit_report_figures_with_history *s)
+{
+    if (!s->suit->is_entered && s->suit->totals.written_off_on.year == 0) return GZ_OK;
+    return json_put(totals, s->suit->reference, suit_totals_view_json(s->history, s->suit));
+}
+
+static enum gz_err add_list_key_of_suit(void *keys, const struct suit *s)
+{
+    return json_append(keys, json_string(s->reference));
+}
+
+static enum gz_err add_listed_memos(const struct litigation_context *l,
+                                    const struct permission_request *permit, int64_t loan_id,
+                                    json_t *loans)
+{
+    DEFER(loan_memos_fini) struct loan_memos memos = {0};
+    DEFER(json_unref) json_t                *keys = json_array(), *list = json_array();
+    struct matter                            loan;
+    enum gz_err e = loan_check_user_access(l->bank, l->db, permit, loan_id);
+    if (e == GZ_OK) e = loan_memos_read(l->bank, l->db, loan_id, &memos);
+    if (e != GZ_OK) return e == GZ_MISSING || e == GZ_ERASED ? GZ_OK : e;
+    TRY(matter_get_id(l->db, loan_id, &loan));
+    TRY(json_append(keys, json_string(loan.handle)));
+    TRY(suit_list_of_loan(l->db, loan_id, add_list_key_of_suit, keys));
+    POOL_EACH(memo, memos) {
+        json_t *shown = NULL;
+        TRY(make_memo_json(l->db, memo, &shown));
+        TRY(json_append(list, shown));
+    }
+    return json_append(
+        loans, JSON_OBJECT_OF(PUT("keys", json_incref(keys)), PUT("memos", json_incref(list))));
+}
+
+static enum gz_err get_all_memos(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct litigation_pages_context                       *p = ctx;
+    DEFER(litigation_context_release) struct litigation_context *l = NULL;
+    DEFER(json_unref) json_t  *loans = json_array(), *totals = json_object();
+    DEFER(buf_fini) struct buf ids = {0};
+    TRY(litigation_pages_require_feature_available(p, call));
+    TRY(deadline_cache_each_suit(p->days, &call->permit, date_in_beijing(call->now),
+                                 add_listed_totals, totals));
+    TRY(litigation_context_acquire(p->site->pool, &l, &call->why));
+    TRY(loan_memo_row_list_loans(l->db, &ids));
+    const int64_t *all = (const void *)ids.p;
+    for (size_t i = 0; i < ids.n / sizeof *all; i++)
+        TRY(add_listed_memos(l, &call->permit, all[i], loans));
+    audit_note_set_number_of_items_listed(json_array_size(loans));
+    return json_assign_or_fail_if_null(answer, JSON_OBJECT_OF(PUT("loans", json_incref(loans)),
+                                                              PUT("totals", json_incref(totals))));
+}
+
+const struct page_route memo_page_routes[] = {
+    {"GET /api/suits/{id}/memos", get_memos},
+    {"POST /api/suits/{id}/memos", post_memo_action},
+    {"GET /api/memos", get_all_memos},
+};
+const size_t memo_page_routes_n = COUNT_OF(memo_page_routes);

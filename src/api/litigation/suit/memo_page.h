@@ -1,0 +1,8 @@
+/* The API for the staff's memos about a case, and for the totals and the write-off that stand
+ * beside them (data/api/pages/bank/memos.json). */
+#pragma once
+#include "api/litigation/suit_list_page.h"
+
+/* The handlers of these routes take a struct litigation_pages_context * as ctx. */
+extern const struct page_route memo_page_routes[];
+extern const size_t            memo_page_routes_n;

@@ -1,0 +1,78 @@
+#include "app/litigation/history/suit_totals.h"
+
+#include "app/litigation/history/loan_history.h"
+#include "litigation/suit_draft_state.h"
+
+static struct optional_amount read_amount_field(const struct loan_facts     *f,
+                                                const struct voucher_record *r, const char *field)
+{
+    struct optional_amount amount = {0};
+    amount.is_known = money_decode(loan_field_value(f, r, field), &amount.sum) == GZ_OK;
+    return amount;
+}
+
+/* A recovered sum without its day could not be told from the receipts, so it is unknown. */
+static void read_totals_record(const struct loan_facts *f, const struct voucher_record *r,
+                               struct suit_totals *out)
+{
+    out->claimed = read_amount_field(f, r, "claimed");
+    out->recovered = read_amount_field(f, r, "recovered");
+    if (date_decode(loan_field_value(f, r, "recovered_until"), &out->recovered_until) != GZ_OK)
+        out->recovered.is_known = false;
+}
+
+void suit_totals_add_to_history(const struct loan_facts *f, struct loan_history *h)
+{
+    POOL_EACH(suit, h->suits)
+        for (size_t i = 0; suit->is_entered && i < f->rows.records_n; i++) {
+            const struct voucher_record *r = &f->rows.records[i];
+            if (record_is_current_and_of_kind(f, r, TOTALS_KIND) &&
+                bytes_equal_c_string(loan_field_value(f, r, "suit"), suit->reference))
+                read_totals_record(f, r, &suit->totals);
+        }
+}
+
+int64_t suit_totals_cash_until(const struct suit_in_history *suit, struct date until)
+{
+    int64_t sum = 0;
+    POOL_EACH(receipt, suit->receipts)
+        if (!receipt->is_in_kind &&
+            (until.year == 0 || date_to_days(receipt->on) <= date_to_days(until)))
+            sum += payment_breakdown_total(receipt->parts);
+    return sum;
+}
+
+/* A repayment that was recorded before the import stays among the unsued receipts, although it has
+ * reduced the suit's debt. If it is later than the stated total, that total lacks it. */
+static bool was_paid_between_total_and_import(const struct suit_in_history        *suit,
+                                              const struct suit_recovered_payment *unsued)
+{
+    if (date_to_days(unsued->on) <= date_to_days(suit->totals.recovered_until)) return false;
+    return suit_reference_is_imported(suit->reference) && unsued->is_before_import;
+}
+
+struct earlier_cash suit_totals_earlier_cash(const struct loan_history    *h,
+                                             const struct suit_in_history *suit)
+{
+    const struct suit_totals *t = &suit->totals;
+    if (!t->recovered.is_known) return (struct earlier_cash){0};
+    /* The stated total includes the receipts up to its day, whenever they were entered. */
+    const int64_t rest =
+        money_fen(t->recovered.sum) - suit_totals_cash_until(suit, t->recovered_until);
+    struct earlier_cash cash = {true, rest > 0 ? rest : 0, t->recovered_until};
+    POOL_EACH(unsued, h->unsued_receipts) {
+        if (!was_paid_between_total_and_import(suit, unsued)) continue;
+        cash.fen += payment_breakdown_total(unsued->parts);
+        if (date_to_days(unsued->on) > date_to_days(cash.until)) cash.until = unsued->on;
+    }
+    return cash;
+}
+
+struct optional_amount suit_totals_all_cash(const struct loan_history    *h,
+                                            const struct suit_in_history *suit)
+{
+    const struct earlier_cash earlier = suit_totals_earlier_cash(h, suit);
+    return (struct optional_amount){
+        earlier.is_known,
+        money_of_fen(earlier.fen + suit_totals_cash_until(suit, (struct date){0}))};
+}
