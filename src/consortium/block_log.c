@@ -11,6 +11,7 @@
 #include "host/alarm.h"
 #include "host/cond.h"
 #include "host/host.h"
+#include "ledger/former_member.h"
 #include "log/misconduct.h"
 
 enum { PATH_SIZE = BLOCK_LOG_PATH, FOLDER_MODE = 0700, FILE_MODE = 0600 };
@@ -375,11 +376,11 @@ void block_log_status(struct block_log *b, struct block_log_status *out)
                                      .size = b->state.size,
                                      .conflicts = b->conflicts,
                                      .proposals = (unsigned)g->open_n,
-                                     .members = (unsigned)g->members_n,
                                      .voters = gov_voters(g),
                                      .is_below_minimum = gov_is_below_minimum(g),
                                      .is_missing = b->is_missing,
                                      .has_failed = b->has_failed};
+    for (size_t i = 0; i < g->members_n; i++) out->members += !former_member_is(&g->members[i]);
     for (const struct waiter *w = b->waiters; w != NULL; w = w->next) out->waiting++;
     pthread_mutex_unlock(&b->lock);
 }

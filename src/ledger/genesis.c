@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/json.h"
+#include "ledger/former_member.h"
 
 enum { NAME_MAX_BYTES = 64 };
 
@@ -12,27 +13,25 @@ static enum gz_err refuse(const char **why, const char *text)
     return GZ_MALFORMED;
 }
 
-static bool is_first_row_of(const struct genesis *g, size_t row)
+/* A continued log keeps such rows for its old entries. */
+static bool has_ended(const struct genesis *g, const struct genesis_row *r)
 {
-    for (size_t i = 0; i < row; i++)
-        if (bytes_eq(g->rows[i].name, g->rows[row].name)) return false;
-    return true;
+    return g->continues.size > 0 && r->until_index <= g->continues.size;
 }
 
-/* An organisation that had left when the log was continued keeps its rows for the old entries. */
-static bool has_left(const struct genesis *g, struct bytes name)
+static bool is_first_present_row(const struct genesis *g, size_t row)
 {
-    for (size_t i = 0; i < g->rows_n; i++)
-        if (bytes_eq(g->rows[i].name, name) && g->rows[i].until_index > g->continues.size)
+    for (size_t i = 0; i < row; i++)
+        if (!has_ended(g, &g->rows[i]) && bytes_eq(g->rows[i].name, g->rows[row].name))
             return false;
-    return g->continues.size > 0;
+    return !has_ended(g, &g->rows[row]);
 }
 
 bool genesis_is_declared(const struct genesis *g)
 {
     unsigned banks = 0, courts = 0, all = 0;
     for (size_t i = 0; i < g->rows_n; i++) {
-        if (!is_first_row_of(g, i) || has_left(g, g->rows[i].name)) continue;
+        if (!is_first_present_row(g, i)) continue;
         banks += bytes_eq(g->rows[i].role, BYTES_LIT("bank"));
         courts += bytes_eq(g->rows[i].role, BYTES_LIT("court"));
         all++;
@@ -197,7 +196,8 @@ static enum gz_err judge_row(const struct genesis *g, size_t i, const char **why
 {
     const struct genesis_row *r = &g->rows[i];
     if (!is_word(r->name, NAME_MAX_BYTES, false)) return refuse(why, "an organisation's name");
-    if (!is_role(r->role)) return refuse(why, "an organisation's role");
+    const bool has_role = former_member_has_row(r) ? has_ended(g, r) : is_role(r->role);
+    if (!has_role) return refuse(why, "an organisation's role");
     if (!is_key_of(&r->submission, KEY_SUBMISSION, r, g->suite) ||
         (r->has_receipt && !is_key_of(&r->receipt, KEY_RECEIPT, r, g->suite)))
         return refuse(why, "a key of another name, purpose or suite");

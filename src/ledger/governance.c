@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "ledger/former_member.h"
 #include "ledger/governance_state.h"
 
 static_assert(GOV_MEMBERS_MAX <= 64); /* votes are bits of 64 */
@@ -72,8 +73,9 @@ static enum gz_err take_row(struct governance *g, const struct genesis_row *r)
         struct gov_member *m = &g->members[at];
         memcpy(m->name, r->name.p, r->name.n);
         m->roles = GOV_SUBMITS | GOV_VALIDATES | GOV_WITNESSES;
-        m->standing = GOV_ACTIVE;
     }
+    /* The rows of one that has come back end with its present one. */
+    g->members[at].standing = former_member_has_row(r) ? GOV_REMOVED : GOV_ACTIVE;
     g->keys[g->keys_n++] =
         (struct gov_key){r->submission, (uint8_t)at, r->from_index, r->until_index};
     return GZ_OK;

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """From a bank's own log to the consortium chain: the log ends under a checkpoint of all courts, the
 four members import what was signed and go on from its root; the bank goes on with its numbers; old
-certificates stay valid by the policy history, new ones are too."""
+certificates stay valid by the policy history, new ones are too. One court stays behind."""
 import json
 import shutil
 import tempfile
@@ -51,6 +51,14 @@ def unfinished_is_refused(check, chain, root, early):
                       "--folder", root / "shared", folder / "member.json")
         check(f"{log.name}: without its closing checkpoint it is refused", refused.returncode == 1
               and not (root / "shared").exists(), refused.stderr)
+
+
+def former_court_has_no_vote(check, node, name):
+    state = json.loads(run("gov", "status", "--json", "--url", node.member.url).stdout)
+    gone = [m["name"] for m in state["members"] if m["standing"] == "removed"]
+    check("a court of the log that is not on the chain has no vote",
+          (state["voters"], state["needed"], gone) == (4, 3, [name]), state)
+    check("and the chain is as declared", node.status()["composition"] == "declared")
 
 
 def goes_on(check, cluster, chain, size, old, old_rows):
@@ -125,8 +133,11 @@ def main():
         early = Path(name) / "cosigned-by-two"
         old, size, old_rows = old_log(check, chain, early)
         unfinished_is_refused(check, chain, Path(name), early)
+        short, former, role = members.MEMBERS[-1]
+        members.MEMBERS[-1] = (short, "court.ly", role)
         with Cluster("gm", origin="guzheng/demo-gm", log=chain.chain / "bank/log",
                      log_genesis=chain.chain / "genesis.json") as cluster:
+            former_court_has_no_vote(check, cluster.all[0], former)
             goes_on(check, cluster, chain, size, old, old_rows)
     check.finish()
 

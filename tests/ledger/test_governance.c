@@ -80,6 +80,27 @@ static void a_member_and_the_policy_change_together_or_not_at_all(void **state)
     gov_world_fini(&w);
 }
 
+/* A released genesis has no former members, and must give the state that it always gave. */
+static void only_a_former_member_begins_without_a_vote(void **state)
+{
+    (void)state;
+    struct genesis_row rows[] = {
+        {.name = BYTES_LIT("left"), .role = BYTES_LIT("former"), .until_index = 5},
+        {.name = BYTES_LIT("back"), .role = BYTES_LIT("former"), .until_index = 5},
+        {.name = BYTES_LIT("released"), .role = BYTES_LIT("court"), .until_index = 5},
+        {.name = BYTES_LIT("back"), .role = BYTES_LIT("court"), .until_index = UINT64_MAX}};
+    const struct genesis     genesis = {.suite = SUITE_INTL,
+                                        .policy_text = BYTES_LIT("policy 2"),
+                                        .rows = rows,
+                                        .rows_n = COUNT_OF(rows),
+                                        .continues = {.size = 5, .policy_version = 2}};
+    static struct governance g;
+    assert_ok(gov_init(&g, &genesis));
+    assert_int_equal(gov_voters(&g), 2);
+    assert_int_equal(gov_find(&g, BYTES_LIT("left"))->standing, GOV_REMOVED);
+    assert_true(gov_may_submit(&g, BYTES_LIT("back")));
+}
+
 static void a_submitter_is_frozen_and_still_votes(void **state)
 {
     (void)state;
@@ -334,6 +355,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_fifth_is_admitted_and_removed),
         cmocka_unit_test(a_member_and_the_policy_change_together_or_not_at_all),
+        cmocka_unit_test(only_a_former_member_begins_without_a_vote),
         cmocka_unit_test(a_submitter_is_frozen_and_still_votes),
         cmocka_unit_test(suspension_takes_the_vote_for_a_while),
         cmocka_unit_test(what_fails_is_recorded_too),

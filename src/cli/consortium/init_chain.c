@@ -15,6 +15,8 @@
 #include "host/file.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "ledger/former_member.h"
 #include "ledger/governance.h"
 #include "ledger/policy_roster.h"
 #include "process/process.h"
@@ -141,12 +143,20 @@ static enum gz_err add_policy(const json_t *members, struct buf *out)
     return buf_add_str(out, "\nquorum members\n");
 }
 
+static void mark_if_former_member(const json_t *members, json_t *row)
+{
+    JSON_EACH(m, members)
+        if (json_member_is(m, "organisation", text_of(row, "name"))) return;
+    json_member_set(row, "role", BYTES_LIT(FORMER_MEMBER_ROLE));
+}
+
 /* Of a chain that continues a log: the log's keys for its indexes, the members' own from there on.
  */
 static json_t *organisations(const json_t *members, const struct continued_log *log)
 {
     json_t *list = log == NULL ? json_array() : continued_log_rows(log), *m;
     size_t  i;
+    json_array_foreach(list, i, m) mark_if_former_member(members, m);
     json_array_foreach(members, i, m)
         (void)json_array_append_new(
             list, json_pack("{s:s, s:s, s:s, s:O, s:I, s:n}", "name", text_of(m, "organisation"),
