@@ -241,6 +241,9 @@ def supervision(check, council):
     seen = run("gov", "status", "--member", member.folder, "--url", url)
     check("it sees who it is", "监督" in seen.stdout, seen.stdout + seen.stderr)
     cluster.all.pop()
+    council.carry([0, 1, 2], "leave", member.name)
+    check("it leaves, although it has no engine",
+          until(lambda: council.member(member.name)["standing"] == "removed"))
 
 
 def cosigning(check, council, bank, member):

@@ -2,13 +2,18 @@
 """On a running chain keys change, then a member, and then every node is lost and restored. No
 retired key returns, and the bank's certificates keep their times. e2e/production does the same
 with the playbooks."""
+import contextlib
 import json
+import os
 import shutil
+import subprocess
+import sys
+from pathlib import Path
 
 from support.bank.log_continuation import export_certificates, verify_certificates
 from support.chain_bank import Bank, is_published
 from support.cluster import Cluster, Newcomer
-from support.consortium import Checks, run
+from support.consortium import PROGRAM, ROOT, Checks, run
 from support.install.new_consortium import must_run_guzheng
 from support.waiting import until
 
@@ -39,6 +44,16 @@ def key_alarm_of(node):
     return next((a["cause"] for a in alarms if a["code"] == "keys_not_in_force"), "none")
 
 
+def health_of(node):
+    """The faults for which a playbook fails, as soon as the node has caught up."""
+    until(node.status, lambda s: s and s["engine"] and not s["engine"]["catching_up"])
+    done = subprocess.run(
+        [sys.executable, ROOT / "deploy/ansible/roles/health/files/health.py", node.member.address,
+         "--patience", "8", "--node", config_of(node)], capture_output=True, text=True, check=True,
+        env={**os.environ, "PATH": f"{Path(PROGRAM).parent}:{os.environ['PATH']}"})
+    return str(json.loads(done.stdout)["faults"])
+
+
 def refused(what, done, words):
     check(f"refused: {what}", done.returncode == 1 and words in done.stderr, done)
 
@@ -53,7 +68,7 @@ class Consortium:
         number = json.loads(must_run_guzheng("gov", "propose", *words, "--json", "--member",
                                              voters[0].member.folder))["proposal"]
         for node in voters[1:]:
-            until(lambda n=node: governance_at(n)["open"])
+            until(lambda n=node: number in [p["proposal"] for p in governance_at(n)["open"]])
             seen = until(lambda n=node: gov(n, "status").stdout, lambda text: "此后" in text)
             done = gov(node, "vote", number, "yes")
         check(f"one proposal does it: {words[0]}", "通过，已生效" in done.stdout, done)
@@ -103,12 +118,37 @@ class Consortium:
         self.bank.start()
         self.check_all_cosign("all cosign, the bank with its new keys")
 
+    @contextlib.contextmanager
+    def doubtful_proposals(self):
+        """The bank proposes a lower quorum, and a leaving that would silence another's engine."""
+        bank, voter, leaver = self.nodes[0], self.nodes[1], self.nodes[3]
+        lower = self.cluster.folder / "lower"
+        lower.write_text(governance_at(bank)["policy"]["text"].replace("members 3", "members 2"))
+        engine = description_of(voter)["validator"]["pub_key"]["value"]
+        numbers = [json.loads(gov(bank, "propose", *words, "--json").stdout)["proposal"]
+                   for words in (("close-policy", "rotated", "--new", lower),
+                                 ("leave", leaver.member.name, "--engine", engine))]
+        until(lambda: len(governance_at(voter)["open"]) == len(numbers))
+        seen = gov(voter, "status").stdout
+        check("voters are warned of a lower quorum", seen.count("! 门限") == 1, seen)
+        refused("another's engine key", gov(voter, "vote", numbers[1], "yes"), voter.member.name)
+        yield numbers
+        for number in numbers:
+            must_run_guzheng("gov", "withdraw", number, "--member", bank.member.folder)
+
     def change_keys_of_an_absent_court(self):
         node = self.nodes[2]
         path = self.describe_new_keys(node)[0]
         node.stop()
-        self.carry([n for n in self.nodes if n != node], "rekey", "--new", path)
+        with self.doubtful_proposals() as numbers:
+            self.carry([n for n in self.nodes if n != node], "rekey", "--new", path)
+            seen = gov(self.nodes[1], "status").stdout
+            check("proposals from the earlier policy are shown as outdated, and without keys",
+                  seen.count("无法生效") == len(numbers) and "启用" not in seen, seen)
+            refused("a vote for one", gov(self.nodes[1], "vote", numbers[0], "yes"), "无法生效")
         node.start()
+        report = health_of(node)
+        check("a playbook does not take it for healthy", "keys_not_in_force" in report, report)
         check("a node with retired keys starts, and says so when it has caught up",
               until(lambda: key_alarm_of(node), lambda level: level != "none") == "red")
         said = run("chain", "status", node.member.url)
@@ -155,6 +195,22 @@ class Consortium:
         self.nodes.append(node)
         self.check_all_cosign("the newcomer cosigns")
 
+    def leave_and_rejoin(self):
+        node = self.nodes.pop(2)
+        self.carry(self.nodes, "leave", node.member.name)
+        self.check_all_cosign("three go on again")
+        for keys in "log", "log,witness":
+            path = self.describe_new_keys(node, "--keys", keys)[0]
+            refused(f"a return with only a new {keys} key", gov(
+                self.nodes[0], "propose", "join", "--new", path), "--keys log,witness,submission")
+        path = self.describe_new_keys(node, "--keys", "log,witness,submission")[0]
+        self.carry(self.nodes, "join", "--new", path)
+        until(lambda: run("ledger", "adopt", "--node", config_of(node)).returncode == 0)
+        node.stop()
+        node.start()
+        self.nodes.insert(2, node)
+        self.check_all_cosign("a member returns with new keys")
+
     def restore(self, node):
         folder, place = node.member.folder, self.cluster.folder / f"backup-{node.member.short}"
         place.mkdir()
@@ -175,6 +231,7 @@ class Consortium:
         for node in self.nodes:
             if node == self.nodes[0]:
                 self.bank.stop()
+                shutil.rmtree(self.bank.folder / "log")  # its copy must cross every version again
             self.restore(node)
             if node == self.nodes[0]:
                 self.bank.start()
@@ -202,7 +259,10 @@ def play(cluster, bank):
     chain.try_stale_descriptions()
     chain.change_a_member()
     chain.try_stale_descriptions()
+    chain.leave_and_rejoin()
     chain.restore_every_node()
+    done = run("reconcile", "--socket", bank.socket)
+    check("the bank agrees with the present members", done.returncode == 0, done)
     history = cluster.folder / "history.json"
     history.write_text(gov(chain.nodes[3], "policy").stdout)
     after = proven_times(bank, history, "after")

@@ -191,8 +191,8 @@ static void print_node(const struct view *v)
            strcmp(member_text(s, "tunnel"), "gm") == 0 ? "国密隧道" : "未满足",
            strcmp(member_text(s, "composition"), "declared") == 0 ? "与申报一致" : "与申报不同");
     if (member_number(s, "proposals") > 0)
-        printf("    待表决的提案 %lld 件：guzheng gov status %s\n", member_number(s, "proposals"),
-               v->url);
+        printf("    待表决的提案 %lld 件：guzheng gov status --url %s\n",
+               member_number(s, "proposals"), v->url);
     print_cosigned(json_object_get(s, "members"), "");
     print_cosigned(json_object_get(s, "outside"), "链外 ");
 }

@@ -13,6 +13,7 @@
 #include "core/base64.h"
 #include "host/file.h"
 #include "host/json_ref.h"
+#include "host/json_type_conversions.h"
 
 enum { STATUS_REFUSED = 1, MEMBER_MAX = 64 * 1024 };
 
@@ -149,8 +150,15 @@ static enum gz_err send(struct gov_client *c, const struct options *o, struct go
     if (o->as_json || tx->statement.verb != GOV_PROPOSE) return GZ_OK;
     DEFER(json_unref) json_t *state = NULL;
     if (gov_client_get(c, "/governance", &state) == GZ_OK)
-        gov_text_change(state, json_object_get(made, "proposal"));
+        gov_text_change(state, gov_text_find_open(state, json_member_int(made, "proposal")));
     return GZ_OK;
+}
+
+static bool is_validator(const json_t *member)
+{
+    JSON_EACH(role, json_object_get(member, "roles"))
+        if (bytes_eq(json_string_bytes(role), BYTES_LIT("validate"))) return true;
+    return false;
 }
 
 /* Of a member that the state has no engine key of: the chain's beginning names it. */
@@ -159,7 +167,7 @@ static enum gz_err add_engine(struct gov_client *c, const struct options *o, str
     const json_t *m = gov_client_find(c, a->target);
     const bool    is_known = json_is_string(json_object_get(m, "engine"));
     if (a->kind != GOV_SUSPEND && a->kind != GOV_REMOVE) return GZ_OK;
-    if (m == NULL || (is_known && o->engine == NULL)) return GZ_OK;
+    if (m == NULL || (o->engine == NULL && (is_known || !is_validator(m)))) return GZ_OK;
     a->has_engine = true;
     if (o->engine == NULL) return gov_client_find_engine(c, a->target, a->engine);
     return base64_decode_exact(BASE64_STD_PADDED, bytes_str(o->engine), a->engine,
@@ -277,11 +285,20 @@ static enum gz_err propose(struct gov_client *c, const struct options *o)
     return send(c, o, &tx);
 }
 
+/* Whatever else is wrong with a vote, the node says. */
+static enum gz_err check_proposal_deserves_yes(const struct gov_client *c, uint64_t number)
+{
+    const json_t *proposal = gov_text_find_open(c->state, (json_int_t)number);
+    if (gov_text_is_outdated(c->state, proposal)) return say_bad("该提案", GOV_TEXT_OUTDATED);
+    return gov_client_check_engine(c, json_object_get(proposal, "act"));
+}
+
 static enum gz_err vote(struct gov_client *c, const struct options *o)
 {
     struct gov_tx tx = {.statement = {.verb = GOV_VOTE}};
     tx.statement.is_yes = strcmp(o->words[2], "yes") == 0;
     (void)text_to_u64(bytes_str(o->words[1]), INT64_MAX, &tx.statement.proposal);
+    if (tx.statement.is_yes) TRY(check_proposal_deserves_yes(c, tx.statement.proposal));
     return send(c, o, &tx);
 }
 

@@ -94,6 +94,25 @@ enum gz_err gov_client_find_engine(const struct gov_client *c, const char *name,
     return say(GZ_MISSING, "：引擎的创世文件中无此成员，请用 --engine 给出其引擎公钥", name);
 }
 
+enum gz_err gov_client_check_engine(const struct gov_client *c, const json_t *act)
+{
+    DEFER(json_unref) json_t *genesis = NULL;
+    const json_t             *engine = json_object_get(act, "engine"), *v;
+    char                      path[GOV_PATH_SIZE];
+    size_t                    i;
+    if (engine == NULL || strcmp(text_of(act, "kind"), "admit") == 0) return GZ_OK;
+    TRY(path_join(c->folder, "engine/config/genesis.json", path, sizeof path));
+    genesis = json_load_file(path, 0, NULL);
+    json_array_foreach(json_object_get(genesis, "validators"), i, v) {
+        const char *holder = text_of(v, "name");
+        if (!json_equal(json_object_get(json_object_get(v, "pub_key"), "value"), engine)) continue;
+        if (gov_client_find(c, holder) != NULL && strcmp(holder, text_of(act, "target")) != 0)
+            return say(GZ_MISMATCH, " 的引擎公钥被写入该提案，通过后该成员将退出共识：请投反对票",
+                       holder);
+    }
+    return GZ_OK;
+}
+
 /* --- a statement ------------------------------------------------------------------------------ */
 
 enum gz_err gov_client_open_key(struct gov_client *c)

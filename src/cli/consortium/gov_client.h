@@ -28,5 +28,8 @@ const json_t *gov_client_find(const struct gov_client *c, const char *name); /* 
 /* The engine key of a member that the state does not know yet: from the engine's genesis. */
 enum gz_err   gov_client_find_engine(const struct gov_client *c, const char *name,
                                      uint8_t out[GOV_ENGINE_KEY_SIZE]);
+/* Refuses an act that names one member with another founder's engine key. The chain cannot tell,
+ * and would take that founder out of the consensus. `act` may be NULL. */
+enum gz_err   gov_client_check_engine(const struct gov_client *c, const json_t *act);
 /* Completes tx (organisation, key, nonce), signs and sends it; *out: what came of it. */
 enum gz_err   gov_client_send(struct gov_client *c, struct gov_tx *tx, json_t **out);

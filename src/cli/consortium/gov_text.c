@@ -6,6 +6,7 @@
 
 #include "base/err.h"
 #include "cli/json_member.h"
+#include "ledger/policy_roster.h"
 
 struct word {
     const char *name, *text;
@@ -120,30 +121,47 @@ static void print_keys(const json_t *keys, const char *verb)
     }
 }
 
-static void print_change(const json_t *proposal)
+static void print_quorum(const json_t *quorum)
+{
+    const long long needed = member_number(quorum, "needed"), of = member_number(quorum, "of");
+    printf("  此后 %lld 家中 %lld 家共签即为固证\n", of, needed);
+    if (needed < (long long)policy_roster_quorum(ROSTER_CHAIN, (size_t)of))
+        printf("  ! 门限未超过三分之二，少数成员即可伪造存证\n");
+}
+
+const json_t *gov_text_find_open(const json_t *state, json_int_t number)
+{
+    const json_t *each;
+    size_t        i;
+    json_array_foreach(json_object_get(state, "open"), i, each)
+        if (member_number(each, "proposal") == number) return each;
+    return NULL;
+}
+
+bool gov_text_is_outdated(const json_t *state, const json_t *proposal)
+{
+    const long long version = member_number(json_object_get(proposal, "act"), "version");
+    return version > 0 && version < member_number(state, "policy_version");
+}
+
+void gov_text_change(const json_t *state, const json_t *proposal)
 {
     const json_t *change = json_object_get(proposal, "change");
     const json_t *quorum = json_object_get(change, "quorum"),
                  *act = json_object_get(proposal, "act");
     const bool closes = member_number(act, "version") > 0;
+    if (gov_text_is_outdated(state, proposal)) {
+        printf("  ! %s\n", GOV_TEXT_OUTDATED);
+        return;
+    }
     print_keys(json_object_get(change, "enters"), "启用");
     print_keys(json_object_get(change, "leaves"), "停用");
-    if (json_is_object(quorum))
-        printf("  此后 %lld 家中 %lld 家共签即为固证\n", member_number(quorum, "of"),
-               member_number(quorum, "needed"));
+    if (json_is_object(quorum)) print_quorum(quorum);
     else if (quorum != NULL)
         printf("  ! 新策略是手工编写的，请核对全文：\n%s\n", member_text(change, "policy"));
     else if (closes) printf("  ! 本节点无法显示密钥的变动：请升级后再表决\n");
     else if (strcmp(member_text(act, "kind"), "remove") == 0)
         printf("  信任策略不变：其中列有该机构的，其共签仍然有效，须另提 leave\n");
-}
-
-void gov_text_change(const json_t *state, const json_t *number)
-{
-    const json_t *each;
-    size_t        i;
-    json_array_foreach(json_object_get(state, "open"), i, each)
-        if (json_equal(json_object_get(each, "proposal"), number)) print_change(each);
 }
 
 static void print_member(const json_t *m)
@@ -183,7 +201,7 @@ void gov_text_state(const json_t *state)
                member_text(each, "proposer"));
         print_act(json_object_get(each, "act"));
         printf("\n");
-        print_change(each);
+        gov_text_change(state, each);
         print_names(json_object_get(each, "yes"), "  赞成 ");
         print_names(json_object_get(each, "no"), "  反对 ");
         printf("\n");

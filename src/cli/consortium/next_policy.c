@@ -82,6 +82,15 @@ static bool submits_with(const json_t *member, const struct key *k)
     return false;
 }
 
+static bool is_retired_submission_key(const json_t *state, const struct key *k)
+{
+    JSON_EACH(member, json_object_get(state, "members"))
+        JSON_EACH(row, json_object_get(member, "keys"))
+            if (is_vkey_of(json_object_get(row, "key"), k))
+                return !json_is_null(json_object_get(row, "until_index"));
+    return false;
+}
+
 /* --- Changing the roster ---------------------------------------------------------------------- */
 
 static bool decode_described_key(const json_t *description, const char *field,
@@ -156,14 +165,15 @@ static enum gz_err plan_new_keys(const json_t *state, struct policy_roster *r,
         return refuse_change(name, "已是成员：更换密钥请用 rekey");
     if (change == MEMBER_REKEYS && member == NULL)
         return refuse_change(name, "不是成员：接纳请用 join");
+    if (has_retired_key(state, seat) || is_retired_submission_key(state, &out->submission))
+        return refuse_change(name, "的描述中有已停用的密钥：请该机构执行 guzheng ledger new-keys "
+                                   "--keys log,witness,submission");
     if (member == NULL) out->kind = GOV_ADMIT;
     else if (!submits_with(member, &out->submission)) out->kind = GOV_ROTATE_KEY;
     const bool keeps_policy = is_seated(r, seat) || (change == MEMBER_REKEYS && !cosigns);
     if (keeps_policy && out->kind == GOV_CLOSE_POLICY)
         return refuse_change(name, "的描述中没有新密钥：请该机构执行 guzheng ledger new-keys");
     if (keeps_policy) return GZ_OK;
-    if (has_retired_key(state, seat))
-        return refuse_change(name, "的描述中有已停用的密钥：请该机构执行 guzheng ledger new-keys");
     TRY(put_seat(r, seat));
     return close_version(state, r, out);
 }

@@ -14,6 +14,8 @@ from typing import Any
 
 # A process raises some alarms only after their cause has lasted four seconds.
 STEADY_S, PAUSE_S, ANSWER_S = 6, 2, 30
+# A node that cosigns nothing judges its keys ten seconds after it has caught up.
+STEADY_WITHOUT_COSIGNING_S = 16
 # These alarms may be red while the system works.
 ABOUT_BUSINESS = {"right_near", "answer_due", "expiring", "fund_low", "drill_due", "robots_fail",
                   "sign_ins_fail", "filing_vanished", "publish_slow", "page_slow"}
@@ -61,6 +63,7 @@ class Host:
     def __init__(self, options: argparse.Namespace) -> None:
         self.options, self.report = options, Report()
         self.node_url, self.alarms, self.status = "", list[str](), list[str]()
+        self.steady_s = STEADY_S
         if options.service:
             settings = read_settings(options.service)
             socket = Path(options.service).parent / settings["socket"]
@@ -93,6 +96,7 @@ class Host:
                             "请查看 journalctl -u guzheng-node -u guzheng-engine -u nginx"):
             return
         self.check_alarms(answer["alarms"])
+        self.steady_s = STEADY_S if chain["members"] else STEADY_WITHOUT_COSIGNING_S
         if self.report.is_founding:
             return
         self.require(chain["clock_is_trusted"], "节点无法确认时钟准确，暂不共签：请检查校时和隧道")
@@ -145,8 +149,8 @@ class Host:
             well_since = float("inf") if report.faults else min(well_since, now)
             if report.catching_up_at > height:
                 began, height = now, report.catching_up_at
-            if now - well_since >= STEADY_S or (report.faults
-                                                and now - began >= self.options.patience):
+            if now - well_since >= self.steady_s or (report.faults
+                                                     and now - began >= self.options.patience):
                 break
             time.sleep(PAUSE_S)
         if command := self.status or self.alarms:
