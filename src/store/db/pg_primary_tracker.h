@@ -37,7 +37,10 @@ struct pg_commit_counters {
     _Atomic int64_t last_sent;
     _Atomic int64_t last_confirmed;   /* The number of the last commit that the server confirmed. */
     _Atomic int64_t pending_since_ms; /* When the pending commit was sent, or 0. */
+    _Atomic int64_t disk_full_ms;     /* When the server last had no room for a write. */
 };
+/* Small writes still succeed on a full disk, so only a commit this much later ends its alarm. */
+enum { PG_DISK_FULL_LASTS_MS = 60 * 1000 };
 struct pg_commit_counters *pg_primary_commit_counters(struct pg_primary_tracker *p);
 /* SQL that returns the number of this process's last commit; %lld is the process's random ID. The
  * dummy log message forces the query to wait until the standby server has received all earlier

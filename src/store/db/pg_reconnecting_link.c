@@ -16,6 +16,7 @@
 
 enum { CANCEL_CHECK_MS = 100 }; /* How often a waiting call checks whether it was cancelled. */
 #define LOCK_TIMED_OUT "55P03"  /* an SQLSTATE */
+#define DISK_IS_FULL   "53100"  /* another */
 
 /* --- opening, closing and reopening the PostgreSQL connection --------------------------------- */
 
@@ -168,6 +169,14 @@ static bool sqlstate_indicates_connection_pooler(const char *state)
            strcmp(state, "42P03") == 0;
 }
 
+static void note_obstacle_to_writes(struct pg_primary_tracker *primary, const char *state)
+{
+    if (strcmp(state, LOCK_TIMED_OUT) == 0) pg_primary_note_lock_timeout(primary);
+    if (strcmp(state, DISK_IS_FULL) != 0) return;
+    pg_primary_commit_counters(primary)->disk_full_ms = clock_monotonic_ms();
+    alarm_set_if(ALARM_DISK_REFUSED, "database", true);
+}
+
 /* Maps a server error to an error code and logs it. The server's message may quote stored data, so
  * it is logged only for errors about syntax, permissions or resources (classes 42 and 5x). */
 static enum gz_err map_and_log_server_error(struct pg_link *link, const PGresult *r)
@@ -176,8 +185,7 @@ static enum gz_err map_and_log_server_error(struct pg_link *link, const PGresult
     const char       *state = PQresultErrorField(r, PG_DIAG_SQLSTATE);
     /* SQLSTATE 25006 means that the server has become read-only, so it is no longer the primary. */
     if (state == NULL || strcmp(state, "25006") == 0) return close_and_mark_primary_lost(link);
-    if (strcmp(state, LOCK_TIMED_OUT) == 0 && link->lender == NULL)
-        pg_primary_note_lock_timeout(link->primary);
+    if (link->lender == NULL) note_obstacle_to_writes(link->primary, state);
     const enum gz_err e = error_of_sqlstate(state);
     const bool        is_harmless = strncmp(state, "42", 2) == 0 || state[0] == '5';
     const char       *message = is_harmless ? PQresultErrorField(r, PG_DIAG_MESSAGE_PRIMARY) : "";

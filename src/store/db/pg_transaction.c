@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <unistd.h>
 
+#include "host/alarm.h"
 #include "host/host.h"
 #include "store/db/pg_bulk_write_and_prefetch.h"
 #include "store/db/pg_lease.h"
@@ -135,8 +136,11 @@ static enum gz_err commit_write_transaction(struct pg_link *link)
             link, commits, commits->pending_since_ms + DB_SERVER_PATIENCE_MS);
     }
     commits->pending_since_ms = 0;
-    if (e == GZ_OK) commits->last_confirmed = commits->last_sent;
-    return e;
+    TRY(e);
+    commits->last_confirmed = commits->last_sent;
+    if (clock_monotonic_ms() - commits->disk_full_ms >= PG_DISK_FULL_LASTS_MS)
+        alarm_clear(ALARM_DISK_REFUSED, "database");
+    return GZ_OK;
 }
 
 /* Commits the transaction. Its status is checked first, because COMMIT after a failed statement

@@ -3,6 +3,7 @@
 #include <sys/socket.h>
 #include <sys/wait.h>
 
+#include "host/alarm.h"
 #include "store/db/db_bulk.h"
 #include "store/db/pg_lock_holder.h"
 #include "store/db/pg_statement.h"
@@ -188,6 +189,27 @@ static void an_abandoned_session_is_ended(void **state)
     assert_int_equal(recv(kept_open, &m, 1, MSG_DONTWAIT), 1); /* the server's last words */
 }
 
+/* A hardened server withdraws pg_terminate_backend. This role cannot do that, so a view that is
+ * found first makes the server refuse the same statement. */
+static void a_reconnect_needs_no_right_to_end_sessions(void **state)
+{
+    (void)state;
+    assert_ok(pg_link_run_sql(db->link, "CREATE TEMP VIEW pg_stat_activity AS SELECT 1 AS nothing",
+                              NULL));
+    assert_ok(pg_lock_holder_replace_own_session(db->link));
+    take_in_many(0, 1);
+}
+
+/* A pooler that does not reset its sessions may return the same one, with the mark on it. */
+static void a_reconnect_spares_the_new_session(void **state)
+{
+    const int pid = PQbackendPID(db->link->c);
+    (void)state;
+    assert_ok(pg_lock_holder_replace_own_session(db->link));
+    take_in_many(0, 1);
+    assert_int_equal(PQbackendPID(db->link->c), pid);
+}
+
 static void a_pipelined_transaction_meets_the_same_losses(void **state)
 {
     struct matter m;
@@ -332,6 +354,44 @@ static void the_holder_of_a_lock_is_named_until_it_lets_go(void **state)
     }
 }
 
+/* A long read blocks an administrator's ALTER TABLE, and every write queues behind that. */
+static void a_session_that_only_waits_for_a_table_is_named_too(void **state)
+{
+    DEFER(db_close) struct db *reader = server_open(&on_server, DB_OF_BANK);
+    DEFER(db_close) struct db *admin = server_open(&on_server, DB_OF_BANK);
+    char                       pid[32];
+    (void)state;
+    (void)snprintf(pid, sizeof pid, "pid=%d ", PQbackendPID(admin->link->c));
+    assert_ok(pg_link_run_sql(db->link, "SET lock_timeout = 50", NULL));
+    assert_ok(pg_link_run_sql(reader->link, "BEGIN; SELECT count(*) FROM audit", NULL));
+    assert_true(PQsendQuery(admin->link->c, "BEGIN; LOCK audit; ROLLBACK"));
+    for (int i = 0; i < 500 && write_one_audit_row() == GZ_OK; i++) usleep(10 * 1000);
+    db_server_look_for_lock_holder(db);
+    const struct db_server_health health = db_server_health(db);
+    assert_ok(pg_link_run_sql(reader->link, "ROLLBACK", NULL));
+    assert_int_equal(health.state, DB_SERVER_LOCKED);
+    assert_non_null(strstr(health.cause, pid));
+}
+
+static void a_full_disk_of_the_server_raises_an_alarm(void **state)
+{
+    (void)state;
+    assert_ok(pg_link_run_sql(db->link,
+                              "CREATE FUNCTION no_room() RETURNS trigger LANGUAGE plpgsql"
+                              " AS 'BEGIN RAISE disk_full; END';"
+                              "CREATE TRIGGER no_room BEFORE INSERT ON audit"
+                              " EXECUTE FUNCTION no_room()",
+                              NULL));
+    assert_err(write_one_audit_row(), GZ_IO);
+    assert_int_equal(alarm_cause_of(ALARM_DISK_REFUSED), ALARM_RED);
+    assert_ok(pg_link_run_sql(db->link, "DROP TRIGGER no_room ON audit", NULL));
+    assert_ok(write_one_audit_row());
+    assert_int_equal(alarm_cause_of(ALARM_DISK_REFUSED), ALARM_RED);
+    pg_primary_commit_counters(db->link->primary)->disk_full_ms -= PG_DISK_FULL_LASTS_MS;
+    assert_ok(write_one_audit_row());
+    assert_int_equal(alarm_cause_of(ALARM_DISK_REFUSED), ALARM_NONE);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -344,11 +404,15 @@ int main(void)
         STORE_TEST(a_transaction_does_not_go_on_over_a_new_connection),
         STORE_TEST(a_commit_without_an_answer_is_asked_about),
         STORE_TEST(an_abandoned_session_is_ended),
+        STORE_TEST(a_reconnect_needs_no_right_to_end_sessions),
+        STORE_TEST(a_reconnect_spares_the_new_session),
         STORE_TEST(a_pipelined_transaction_meets_the_same_losses),
         STORE_TEST(a_pipelined_transaction_checks_the_lease_first),
         STORE_TEST(a_server_that_is_away_is_told_and_found_again),
         STORE_TEST(nothing_is_written_to_a_server_that_lacks_a_commit),
         STORE_TEST(the_holder_of_a_lock_is_named_until_it_lets_go),
+        STORE_TEST(a_session_that_only_waits_for_a_table_is_named_too),
+        STORE_TEST(a_full_disk_of_the_server_raises_an_alarm),
         STORE_TEST(writers_that_share_no_turn_go_one_at_a_time)};
     RUN_TESTS(tests);
 }
