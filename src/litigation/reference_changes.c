@@ -41,6 +41,15 @@ static enum gz_err add_quoted_rate(struct buf *out, int32_t ppm)
     return buf_addf(out, " %d.%02d%%", whole, rest / PPM_PER_BASIS_POINT);
 }
 
+enum gz_err reference_changes_add_quote(const struct prime_rate_announcement *q, struct buf *lines)
+{
+    char text[DATE_TEXT_SIZE];
+    TRY(buf_add_all(lines, "LPR ", date_encode(q->from, text)));
+    TRY(add_quoted_rate(lines, q->one_year));
+    TRY(add_quoted_rate(lines, q->five_years));
+    return buf_add_byte(lines, '\n');
+}
+
 static bool are_same_quotes(const struct prime_rate_announcement *a,
                             const struct prime_rate_announcement *b)
 {
@@ -50,16 +59,12 @@ static bool are_same_quotes(const struct prime_rate_announcement *a,
 
 static enum gz_err list_quotes_only_in_own(const struct reference_comparison *c)
 {
-    char text[DATE_TEXT_SIZE];
     for (size_t month = 0; month < REFERENCE_MONTHS; month++) {
         const struct prime_rate_announcement *q = &c->own->written[month];
         if (q->from.day == 0 || are_same_quotes(q, &c->other->written[month])) continue;
         TRY(buf_add_all(c->lines, c->verb,
-                        reference_data_is_built_in_month(q->from) ? " 更正 LPR " : " LPR ",
-                        date_encode(q->from, text)));
-        TRY(add_quoted_rate(c->lines, q->one_year));
-        TRY(add_quoted_rate(c->lines, q->five_years));
-        TRY(buf_add_byte(c->lines, '\n'));
+                        reference_data_is_built_in_month(q->from) ? " 更正 " : " "));
+        TRY(reference_changes_add_quote(q, c->lines));
     }
     return GZ_OK;
 }

@@ -579,7 +579,7 @@ static enum gz_err start_court_platform(struct court_platform_process *p)
     TRY(expiry_watch_open_for_filer_keys(
         p->config, (struct admitted_filer_keys){p->admissions_n, p->admissions}, &p->expiries));
     TRY(open_database_and_encrypted_file_stores(p));
-    TRY(reference_file_watch(p->config, "", &p->reference_watch));
+    TRY(reference_file_watch(p->config, p->pool, "", &p->reference_watch));
     TRY(process_say("court", "实名管理 (people)",
                     process_people_open(p->config, p->pool, p->vaults[SIDE_IDENTITY]), &why));
     TRY(lock_chain_submission_file(p));

@@ -13,7 +13,9 @@
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "litigation/reference_changes.h"
 #include "process/pair_config.h"
+#include "process/reference_load.h"
 
 enum { FILE_MODE = 0644 }; /* The service must be able to read what root has stored. */
 
@@ -51,8 +53,11 @@ static struct installed_reference_data {
     struct reference_data            data;
     struct hash                      text_hash;
     struct installed_reference_data *earlier;
+    size_t                           first_of_settings; /* The index in data.quotes. */
+    bool                             is_audited;
 } * newest;
-static struct buf quotes_of_settings; /* struct prime_rate_announcement */
+static struct db_pool *audit_pool;
+static struct buf      quotes_of_settings; /* struct prime_rate_announcement */
 
 /* The bank reads the file again later in its start, and reports its faults then. */
 static enum gz_err read_quotes_of_settings(const char *path)
@@ -73,7 +78,8 @@ static enum gz_err install_reference_data(struct bytes text, const struct refere
     struct installed_reference_data *added = malloc(sizeof *added);
     char                             day[DATE_TEXT_SIZE];
     if (added == NULL) return GZ_MEMORY;
-    *added = (struct installed_reference_data){*data, hash_of(SUITE_INTL, text), newest};
+    *added = (struct installed_reference_data){*data, hash_of(SUITE_INTL, text), newest,
+                                               .first_of_settings = data->quotes_n};
     reference_data_extend_lpr(&added->data, (const void *)quotes_of_settings.p,
                               quotes_of_settings.n / sizeof(struct prime_rate_announcement));
     newest = added;
@@ -95,17 +101,30 @@ static enum gz_err install_stored_data(const struct config *c)
     return text.n == 0 ? GZ_MISSING : install_reference_data(buf_bytes(&text), &data);
 }
 
+static enum gz_err audit_data_in_force(const struct config *c)
+{
+    DEFER(buf_fini) struct buf lines = {0};
+    DB_SESSION(db, audit_pool);
+    for (size_t i = newest->first_of_settings; i < newest->data.quotes_n; i++)
+        TRY(reference_changes_add_quote(&newest->data.quotes[i], &lines));
+    TRY(reference_load_audit_file_without_load(c, db));
+    return reference_load_audit_quotes_of_settings(db, buf_bytes(&lines));
+}
+
 static int64_t watch_reference_file(void *config)
 {
     const struct date today = date_in_beijing(clock_now());
     alarm_set_if(ALARM_REFERENCE_DATA, "file", install_stored_data(config) != GZ_OK);
     alarm_set_if(ALARM_REFERENCE_DATA, "holidays",
                  reference_data_missing_year(reference_data_now(), today) != 0);
+    if (!newest->is_audited) newest->is_audited = audit_data_in_force(config) == GZ_OK;
     return ALARM_PROBE_MS;
 }
 
-enum gz_err reference_file_watch(struct config *c, const char *suit_settings, struct worker **out)
+enum gz_err reference_file_watch(struct config *c, struct db_pool *pool, const char *suit_settings,
+                                 struct worker **out)
 {
+    audit_pool = pool;
     TRY(read_quotes_of_settings(suit_settings));
     TRY(install_reference_data(BYTES_LIT(""), reference_data_built_in()));
     (void)watch_reference_file(c);

@@ -3,6 +3,7 @@
 #include "host/config.h"
 #include "host/worker.h"
 #include "litigation/reference_data.h"
+#include "store/db/db_pool.h"
 
 enum { REFERENCE_FILE_MAX = 256 * 1024, REFERENCE_VERSION_DIGITS = 8 };
 
@@ -19,5 +20,6 @@ enum gz_err reference_file_read(const struct config *c, struct buf *text,
 enum gz_err reference_file_write(const struct config *c, struct bytes text, struct buf *why);
 /* Puts the stored data in force now and whenever it changes, and keeps the alarm for holidays. The
  * quotes in the bank's file of settings for suits, if its path is not "", follow the stored ones.
- */
-enum gz_err reference_file_watch(struct config *c, const char *suit_settings, struct worker **out);
+ * What comes into force without a load gets its audit line here. */
+enum gz_err reference_file_watch(struct config *c, struct db_pool *pool, const char *suit_settings,
+                                 struct worker **out);

@@ -98,7 +98,7 @@ def check_audit(config, port):
           audited()[:2] == [("ren", "临时通知", one, version) for one in changes[::-1]], audited())
 
 
-def check_quotes_of_settings(chain):
+def check_data_without_a_load(chain, config, port):
     file = chain.folder / "overdue/suit-facts.json"
     quote = {"on": "2027-12-20", "one_year": "3", "five_years": "3.5"}
     chain.stop("bank")
@@ -108,6 +108,20 @@ def check_quotes_of_settings(chain):
     check("the quotes of the suit settings follow the loaded ones",
           until(lambda: f"version={version_of(HOLIDAYS)} holidays_until=2028 lpr_until=2028-01-19"
                 in (chain.folder / "bank.log").read_text("utf-8")))
+    auditor = StaffClient(port, config, "fen", "auditor")
+    auditor.sign_in()
+
+    def audited(action):
+        return [(line["item"], line["thing"])
+                for line in auditor.ask("log", {"action": action})["lines"]]
+
+    unloaded = [line[1] for line in audited("reference.load") if "没有导入记录" in line[0]]
+    check("a file that was edited in place has an audit line, and no loaded one has such a line",
+          unloaded == [version_of(HOLIDAYS)], audited("reference.load"))
+    assert load(config, WHOLE).returncode == 0
+    lines = until(lambda: audited("reference.settings"), lambda lines: len(lines) > 1)
+    check("so has a quote of the settings, and its replacement by a load",
+          [line[0] for line in lines] == ["各期均不再适用", "LPR 2027-12-20 3.00% 3.50%"], lines)
 
 
 def check_platform(config, judge, case):
@@ -202,7 +216,7 @@ def main():
         check_refusals(desk.config)
         check_audit(desk.config, courts.pages_port)
         check_keeping(chain, platform, judge)
-        check_quotes_of_settings(chain)
+        check_data_without_a_load(chain, desk.config, courts.pages_port)
     check.finish()
 
 
