@@ -53,8 +53,9 @@ bool loan_event_is_valid(const struct loan_event *e)
                               : e->choice >= ENFORCEMENT_END_PAID ? M(HOW)
                                                                   : 0);
     const struct loan_event_kind_schema *shape = &event_shapes[e->kind];
-    return e->kind < EVENT_KINDS && (shape->required_field_mask & ~present) == 0 &&
-           e->on.year != 0 && input_date_is_in_accepted_years(e->on) &&
+    const struct date                    day = e->on.year != 0 ? e->on : e->place;
+    return e->kind < EVENT_KINDS && (shape->required_field_mask & ~present) == 0 && day.year != 0 &&
+           input_date_is_in_accepted_years(day) &&
            (e->until.year == 0 || input_date_is_in_accepted_years(e->until)) &&
            (e->kind != EVENT_ACCEPTED || e->choice == CHOICE_NONE ||
             (e->choice >= PROCEDURE_TYPE_ORDINARY && e->choice <= PROCEDURE_TYPE_SMALL_CLAIM)) &&

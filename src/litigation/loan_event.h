@@ -40,6 +40,7 @@ struct loan_event {
     /* The event's party was inferred, because the docket records a service without naming the
      * party. This flag is ignored when events are encoded or compared. */
     bool        is_assumed;
+    struct date place; /* If `on` is unknown, the day by which the event is ordered. Never shown. */
 };
 
 extern const struct loan_event_kind_schema {
@@ -85,9 +86,10 @@ static inline struct date loan_event_date(const struct loan_event *e)
 {
     return e == NULL ? (struct date){0} : e->on;
 }
+/* Returns the day by which the event is ordered, even if its own is unknown; 0 if `e` is NULL. */
 static inline int32_t loan_event_days_since_1970(const struct loan_event *e)
 {
-    return days_since_1970_or_zero(loan_event_date(e));
+    return e == NULL ? 0 : days_since_1970_or_zero(e->on.year != 0 ? e->on : e->place);
 }
 
 static inline bool bytes_equal_c_string(struct bytes name, const char *text)

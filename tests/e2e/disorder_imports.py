@@ -36,6 +36,9 @@ class ImportedLife(EnforcedLife):
         return [step("import_suit", ENFORCED), *early, *recovery_steps(self.disorders),
                 Step("enter_number", ENFORCED, arrives)]
 
+    def edit_ledger(self, row):
+        return row
+
     def news(self, act, about=None):
         return (self.suits and IN_LEDGER.get(act)) or super().news(act, about)
 
@@ -93,6 +96,7 @@ class ImportHands(AppealHands):
                "申请执行日": ENFORCED, "余额基准日": PAY_BY, "本金": yuan(principal),
                "利息": yuan(sum(interest)), "年利率": life.note.penalty_rate / 10_000,
                "复利年利率": 0}
+        row = life.edit_ledger(row)
         kept = self.officer.ask("case-imports", {"act": "submit"}, "sheet/1",
                                 ("台账.csv", as_csv([list(row), list(map(str, row.values()))])))
         assert "id" in kept, kept

@@ -51,6 +51,7 @@ class Facts:
     next_at_court: dict = field(default_factory=dict)  # {page: (day, fen) or None}
     progress: dict = field(default_factory=dict)  # {page: (code, the code of its detail)}
     green: set = field(default_factory=set)  # pages
+    marked: set = field(default_factory=set)  # pages with an estimate, and earliest possible days
     cash: dict = field(default_factory=dict)
     months: Counter = field(default_factory=Counter)  # {month: cash}
     provisional: dict = field(default_factory=dict)  # {page: fen} of a stopped sum
@@ -91,6 +92,8 @@ class Facts:
             if progress["code"] == "paid":
                 self.green.add(page)
         self.add_sum(self.debts, page, dig(row, "owed", "total"))
+        if row.get("is_estimate") or dig(row, "owed", "is_estimate"):
+            self.marked.add(page)
         self.add_sum(self.provisional, page, dig(row, "owed", "stopped", "total"))
 
 
@@ -175,6 +178,8 @@ class Reader:
                 facts.add_day(facts.bank_days, "deadlines", code, party, row.get("last"))
             else:
                 facts.deadlines.append((row["code"], row.get("last")))
+                if "最早可能" in row["says"]:
+                    facts.marked.add(row["code"])
 
     def read_today(self, facts, life, lists):
         names = [life.handle, *(suit.reference for suit in life.suits)]
@@ -245,6 +250,8 @@ class Reader:
                 if notice.get("outdated"):  # an earlier one, which cannot be printed
                     continue
                 total = re.search(r"合计([\d,.]+)元", str(notice["rows"]))
+                if says(notice["rows"], "估算"):
+                    facts.marked.add(f"letter ({kind})")
                 facts.demands[f"letter ({kind})"] = total and total[1]
                 facts.add_sum(facts.debts, f"letter ({kind})", total and total[1].replace(",", ""))
 

@@ -13,8 +13,8 @@ from support.year.simulation import SETTLED_S
 from disorder_lives import END, START, with_twins
 from disorder_pages import Lists, Reader, Visitors
 from disorder_routes import RouteChoosingHands
-from disorder_rules import (NOTHING_TO_ASK, Fault, faults_of, remember_tasks, same_as_in_order,
-                            same_on_every_route, total_cash)
+from disorder_rules import (NOTHING_TO_ASK, Fault, faults_beside_twin, faults_of, remember_tasks,
+                            total_cash)
 from suit_year_checks import Phones
 from suit_year_court import Courts
 from suit_year_hands import RouteHands
@@ -109,8 +109,7 @@ class Play:
                  for life in lives if life in self.lives}
         for life, (facts, faults) in found.items():
             if is_evening and life.twin in found:
-                compare = same_on_every_route if 12 in life.rules else same_as_in_order
-                faults.extend(compare(facts, found[life.twin][0]))
+                faults.extend(faults_beside_twin(life, facts, found[life.twin][0]))
         if found and len(self.lives) == len(self.everybody):
             next(iter(found.values()))[1].extend(total_cash(self.lives, lists))
         return found

@@ -329,6 +329,36 @@ def same_on_every_route(facts, twin_facts):
             for what in sorted(own.keys() | right.keys()) if own.get(what) != right.get(what)]
 
 
+# --- 13. A blank day delays no last day, advances no enforcement, and marks a sum it changes ------
+
+def blanks_cost_nothing(facts, twin_facts):
+    """A confirmed balance is the debt, so the sum is still given. The report by months of filing
+    omits a suit without that day, and has no marks."""
+    own = dict(facts.deadlines)
+    for code, right in twin_facts.deadlines:
+        if code not in ("enforce", "renew", "retrial") or own.get(code) == right:
+            continue
+        if not own.get(code) or own[code] > right:
+            yield "deadlines", f"the last day to {code} is lost or later", own.get(code), right
+        elif code not in facts.marked:
+            yield "deadlines", f"the last day to {code} is not marked", own[code], right
+    for page, (stage, _) in facts.progress.items():
+        if stage == "enforceable" != twin_facts.progress[page][0]:
+            yield page, "enforcement is advanced", stage, twin_facts.progress[page][0]
+    for page, right in twin_facts.debts.items():
+        fen = facts.debts.get(page, right if page == "report" else None)
+        if fen is None or fen > right:
+            yield page, "the debt is lost or higher", fen, right
+        elif fen != right and page not in facts.marked and page != "report":
+            yield page, "another debt, without a mark", yuan(fen), yuan(right)
+
+
+def faults_beside_twin(life, facts, twin_facts):
+    if 13 in life.rules:
+        return [Fault(13, *found) for found in blanks_cost_nothing(facts, twin_facts)]
+    return (same_on_every_route if 12 in life.rules else same_as_in_order)(facts, twin_facts)
+
+
 RULES = {1: [same_debt, same_orders, same_plan, same_days, one_line, same_guarantee_periods],
          2: [green_is_paid], 4: [no_demand, fee_asked_once], 5: [deadlines_shown],
          6: [tasks_follow_reasons, named_tasks_follow], 7: [papers_kept_back],

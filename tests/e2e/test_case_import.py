@@ -56,6 +56,7 @@ DOUBTFUL = [({"此后的加倍利息": "无"}, "此后的加倍利息"), (ON_APP
             ({"生效日": "", "案号": "(2024)鲁9902民初1号、(2024)鲁99民终2号"}, "二审结果"),
             ({"生效日": "", "履行期限届满日": "2024.1.1"}, "履行期限届满日")]
 NO_EFFECT = {"生效日": "", "履行期限届满日": ""}
+OF_BALANCE = "'on': '2019-09-09', 'amount'|2019年9月9日及此前的加倍利息"
 NO_FILING = {"起诉日": "", "立案日": ""}
 MAPPING = """{kind: case.import, file: cases, source: ledger, charset: utf-8, format: csv,
 spreadsheet: true, event_number: [借款合同], matter: 合同编号,
@@ -114,7 +115,8 @@ def check_reading(life):
         "line": 5, "contract_no": "TZ-000002", "parties": ["路望川", "连知远", "连知夏"],
         "case_number": "（2024）鲁9902民初102号", "enforcement_number": "（2025）鲁9902执12号",
         "officer": "officer", "effective_on": "2024-12-27", "balance_on": "2026-05-01",
-        "principal": "115000.00", "rate": "6.525", "compound_rate": "6.525", "freezes": 2}]
+        "principal": "115000.00", "rate": "6.525", "compound_rate": "6.525", "freezes": 2,
+        "gaps": read["cases"][0]["gaps"]}]
           and not read["faults"], read)
     for way, sheet in {
             "GB 18030": text.encode("gb18030"), "UTF-16": text.replace(",", "\t").encode("utf-16"),
@@ -212,6 +214,22 @@ def stop_of(life, suit):
     return life.debt(suit).get("stopped", {}).get("cause")
 
 
+def earliest(life, suit):
+    return {row["code"]: (row["last"], row["state"])
+            for row in life.officer.ask(f"suits/{suit}/days")["rows"]
+            if row.get("is_earliest") and row["code"] != "retrial"}
+
+
+def pay(life, suit, amount):
+    life.officer.ask(f"suits/{suit}/judged", {"act": "transfer", "on": str(life.today),
+                                              "amount": amount, "way": "法院执行款"})
+
+
+def take_back(life, suit, record):
+    life.officer.ask(f"suits/{suit}/judged", {"act": "take_back", "record": record,
+                                              "reason": "有误"})
+
+
 def check_unknown_days(life, far):
     suits = judged, _, blank, ended, agreed = import_cases(
         life, case(300, **NO_EFFECT),
@@ -223,18 +241,27 @@ def check_unknown_days(life, far):
     check("unknown days form one list", not far.ask(ROUTE)["undated"] and lacks == [
         ["生效日"], ["生效日"], ["裁判日", "生效日"], ["裁判日", "查封到期日"],
         ["履行期限届满日"]], lacks)
-    tasks = [task for task in life.officer.todo_items() if "台账2" in str(task)]
-    check("and no task", not tasks, tasks)
-    check("no application prints an unknown day",
+    rows = [task for task in life.officer.todo_items() if task["code"] == "lacks_days"]
+    check("and one row of 待办事项", [(one["who"], one["to"]) for one in rows]
+          == [("5 件案件的日期不详", "/suits/import")], rows)
+    check("no application prints an unknown day, or comes too early",
           "裁判日不详" in str(life.officer.ask(f"suits/{ended}/motions"))
-          and "履行期限已届满" in application(life, agreed))
-    check("no period is over by a guess", "enforce" not in dict(deadlines(life, agreed)))
-    check("a sum that needs the day is stopped", [stop_of(life, one) for one in (
-        judged, agreed, ended)] == ["effect_unknown", "pay_by_unknown", None])
+          and "履行期限不详" in str(life.officer.ask(f"suits/{agreed}/motions")))
+    check("an earliest day stays when it has passed", earliest(life, agreed)
+          == {"enforce": ("2026-05-28", "doubtful")}, earliest(life, agreed))
+    check("a freeze without days has its reminder", "renew" in earliest(life, ended))
+    debts = [life.debt(one) for one in (judged, blank, agreed, ended)]
+    check("a balance is the debt, and delay interest waits for its day",
+          [(one["owed"]["delay"] != "0.00", "is_estimate" in one) for one in debts]
+          == [(False, True)] * 3 + [(True, False)], debts)
     supply(life, judged, "effective", on="2025-01-06")
-    check("a judgment's age does not make it overdue", stop_of(life, judged) == "pay_by_unknown")
+    check("a judgment's age does not make it overdue", life.debt(judged) | {"effective_on": None}
+          == debts[0] | {"effective_on": None}, life.debt(judged))
     check("the period's earliest end is a reminder",
-          ("enforce", "2027-01-06") in deadlines(life, judged), deadlines(life, judged))
+          earliest(life, judged) == {"enforce": ("2027-01-06", "running")}, earliest(life, judged))
+    pay(life, judged, "900000")
+    check("the least sum settles nothing", stop_of(life, judged) == "pay_by_unknown")
+    take_back(life, judged, life.debt(judged)["came_in"][0]["record"])
     supply(life, blank, "decided", on="2025-01-06")
     for suit in (blank, agreed):
         supply(life, suit, "effective", on="2025-02-06", until="2026-05-22")
@@ -254,7 +281,8 @@ def check_placeholders(life):
              此后的加倍利息="不计"))
     for route in ("suits", "enforcement", "filings", "today?open=all", *(
             f"suits/{dark}{part}" for part in ("", "/days", "/course", "/judged", "/motions"))):
-        shown = re.findall(".{60}(?:2019-09|2019年9月|day_unknown)", str(life.officer.ask(route)))
+        page = re.sub(OF_BALANCE, "", str(life.officer.ask(route)))
+        shown = re.findall(".{60}(?:2019-09|2019年9月|day_unknown)", page)
         check(f"{route} shows no placeholder", not shown, shown)
     check("no page claims a day of payment, or that nobody was served",
           "核定时已无欠款" in str(life.officer.ask(f"suits/{paid}/judged"))
@@ -287,6 +315,52 @@ def check_unknown_application(life):
               and ("enforce", "2027-01-06") in deadlines(life, suit), deadlines(life, suit))
 
 
+def check_ranges(life):
+    """The balances of 2026-05-01 are 100,000.00 without interest. A day of delay adds 17.50."""
+    plain_debt = {"余额基准日": "2026.5.1", "本金": "10", "利息": "0", "年利率": "0",
+                  "复利年利率": "0"}
+    no_trial = {**NO_FILING, **NO_EFFECT, "裁判日": ""}
+    rows = [case(501, **NO_EFFECT, 起诉日="2024.4.1", 立案日="2024.4.2", 裁判日="2024.6.17"),
+            case(503, **NO_EFFECT), case(506, **no_trial), case(504, **NO_EFFECT, 裁判日=""),
+            case(509, **NO_EFFECT, 申请执行日="2026.5.22", 执行立案日="", 执行结果="撤回申请",
+                 执行结束日="2026.5.25", 案号="(2024)鲁9902民初9号"),
+            case(507, **NO_EFFECT, 裁判日="2024.12.20")]
+    rows = [row | plain_debt for row in rows]
+    gaps = str(upload(life.officer, as_csv(table(rows[:1])))["cases"][0]["gaps"])
+    check("the preview names the gaps", "最早可能" in gaps and "声明保留" in gaps, gaps)
+    unenforced, ended, bare, undecided, late, december = import_cases(life, *rows)
+    check("the two years run from the judgment's own day, and end on a working day",
+          earliest(life, december) == {"enforce": ("2026-12-21", "running")})
+    tasks = [(one["kind"], one["on"]) for one in life.officer.todo_items()
+             if quote(one.get("suit", "")) == unenforced]
+    check("a judgment without a day of effect has the earliest end of its two years as a task",
+          tasks == [("申请执行时效（最早可能）", "2026-06-17")], tasks)
+    check("but is not enforced",
+          "生效日不详" in str(life.officer.ask(f"suits/{unenforced}/motions")))
+    for suit in (ended, bare):
+        debt = life.debt(suit)
+        check("an enforcement before the balance leaves no doubt about the sum",
+              debt["owed"]["total"] == "100542.50" and "is_estimate" not in debt, debt)
+    said = life.officer.send(f"suits/{bare}/judged", {"act": "judgment"})
+    check("orders need their decision's day", said[0] == 409 and "裁判日不详" in str(said), said)
+    check("delay interest runs from the latest possible day",
+          life.debt(late)["owed"]["delay"] == "175.00" and life.debt(late)["is_estimate"])
+    text = application(life, late)
+    check("the application reserves the rest, and names no unknown day",
+          "2026年5月22日及此前的加倍部分债务利息尚未核算" in text and "民事判决书已生效" in text
+          and "履行期限已届满" in text, text)
+    pay(life, undecided, "1000")
+    life.chain.wait_for_jobs()
+    listed = next(one for one in life.officer.ask("suits")["suits"]
+                  if quote(one["reference"]) == undecided)
+    page = life.officer.ask(f"suits/{undecided}/judged")
+    check("a balance needs no judgment", listed["owed"]["total"] == "99000.00"
+          and not page["is_judged"] and [one["key"] for one in page["stages"]]
+          == ["balance", "money"], (listed, page))
+    check("and stands for none", "尚无判决" in str(life.officer.ask(f"suits/{undecided}/motions")))
+    take_back(life, undecided, page["stages"][1]["items"][0]["key"])
+
+
 def check_appeals(life):
     def numbers(n):
         return {"案号": f"(2024)鲁9902民初{n}号、(2024)鲁99民终8号", "此后的加倍利息": "照计"}
@@ -301,6 +375,8 @@ def check_appeals(life):
         check(f"{result} on appeal", debt["owed"] == life.debt(plain_suit)["owed"]
               and debt["is_second"] and deadlines(life, suit) == deadlines(life, plain_suit)
               and all(one in text for one in (paper, "鲁99民终8号", "2024年12月20日")), text)
+    check("delay interest that was not given is reserved",
+          "2026年5月2日及此前的加倍部分债务利息尚未核算" in application(life, plain_suit))
     check("a pending appeal is one", "二审中" in str(life.officer.ask(f"suits/{pending}/judged"))
           and not lacking(life, pending))
 
@@ -390,6 +466,7 @@ def check_twin(life, lived, twin, row):
                            re.search("执行依据.*计息标准", paper)[0]) for paper in papers)
     check("the applications have the same title and requests", one[::2] == other[::2]
           and max(map(fen_between, one[1::2], other[1::2])) <= bounds["total"], (one, other))
+    check("neither reserves delay interest", "保留请求" not in "".join(papers))
     check("each asks for its own debt", f"{Decimal(ours['total']):,}元" in papers[0]
           and f"{Decimal(theirs['total']):,}元" in papers[1])
     facts = ["期内利息为基数，按年利率6.525%", "2026年5月13日"]
@@ -467,6 +544,7 @@ def main():
         check_unknown_days(life, far)
         check_placeholders(life)
         check_unknown_application(life)
+        check_ranges(life)
         check_appeals(life)
         twin, row = import_twin(life, lived)
         check_recorded_loan(life, other)

@@ -53,7 +53,8 @@ static enum gz_err add_event_to_input(struct identifier_numbering_state *r,
 {
     struct past_event *e = &in->events[in->events_n];
     *e = (struct past_event){.kind = event->kind,
-                             .on = day_number_of_date(event->on),
+                             .on =
+                                 day_number_of_date(event->on.year != 0 ? event->on : event->place),
                              .until = day_number_of_date(event->until),
                              .choice = event->choice,
                              .period_length = event->has_number ? event->number : NO_NUMBER,

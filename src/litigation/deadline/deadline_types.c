@@ -1,6 +1,7 @@
 #include "litigation/deadline/deadline_types.h"
 
 #include "litigation/deadline/deadline_rule.h"
+#include "litigation/deadline/legal_period_calendar.h"
 #include "litigation/deadline/past_loan_event.h"
 
 #define DAYS(n)                .period = DUTY_FIXED, .days = (n)
@@ -25,6 +26,22 @@
 const struct deadline_rule deadline_rules[LAST_DAY_CODES] = {
 #include "../../../data/legal/deadlines.tbl"
 };
+
+#undef DUTY
+#undef RIGHT
+#define EARLIEST(code, label, ...) {code, label "（最早可能）", __VA_ARGS__},
+#define DUTY(name, code, whose, by, first, only_if, length, last, then, ...)                       \
+    EARLIEST(code, __VA_ARGS__, false)
+#define RIGHT(name, code, length, ...) EARLIEST(code, __VA_ARGS__, true)
+
+const struct deadline_wording *deadline_wording_if_earliest(enum deadline_code code)
+{
+    static const struct deadline_wording wordings[LAST_DAY_CODES] = {
+#include "../../../data/legal/deadlines.tbl"
+    };
+    assert(code < LAST_DAY_CODES);
+    return &wordings[code];
+}
 
 const struct deadline_wording *deadline_wording(enum deadline_code code)
 {
@@ -51,6 +68,10 @@ int deadline_length_in_days(enum deadline_code duty, enum domicile domicile)
 
 struct working_day_date deadline_of_duty_started_on(enum deadline_code code, struct date start_date)
 {
+    const int months = deadline_rules[code].months[0];
+    if (months > 0)
+        return first_working_day_on_or_after(
+            date_of_days(period_add_months((int32_t)date_to_days(start_date), months)));
     return period_end_moved_to_working_day(start_date,
                                            deadline_length_in_days(code, DOMICILE_MAINLAND));
 }

@@ -22,6 +22,8 @@ struct deadline_wording {
     bool        is_right;
 };
 const struct deadline_wording *deadline_wording(enum deadline_code code);
+/* Returns the same words with a label that marks the day as only the earliest possible. */
+const struct deadline_wording *deadline_wording_if_earliest(enum deadline_code code);
 /* Finds a deadline by its code. Returns false, with *out unchanged, if there is none. */
 bool                           deadline_code_find(struct bytes text, enum deadline_code *out);
 

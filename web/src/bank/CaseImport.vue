@@ -143,7 +143,7 @@ const send = async (action: PageAction, values: Values, files: FilesByField, of?
     <section v-if="data?.undated.length" class="panel" aria-label="日期不详的案件">
       <div class="bar">
         <h2>日期不详的案件 {{ data.undated.length }} 件</h2>
-        <span class="note">相关期限无法计算。请查阅案卷，在该案的“期限”中登记或更正。</span>
+        <span class="note">请查阅案卷，在该案的“期限”中登记或更正，以免错过期限。</span>
       </div>
       <table class="sheet">
         <thead>

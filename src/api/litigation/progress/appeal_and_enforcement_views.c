@@ -178,22 +178,22 @@ static json_t *deadline_sentence_json(struct date day, const char *ending)
                         ending);
 }
 
-static void add_enforcement_dates(const struct post_judgment_context *o,
-                                  struct date                         application_deadline,
-                                  struct post_judgment_stage         *stage)
+static void add_enforcement_dates(const struct post_judgment_context *o, const struct deadline *row,
+                                  struct post_judgment_stage *stage)
 {
     const struct judgment_debt_summary *debt = o->suit.debt;
     const bool                          is_sure = debt->calculated.is_in_force;
     if (is_sure)
         post_judgment_stage_add_labelled_row(
             stage, "生效", sentence_with_date_json("", debt->calculated.effective_on, ""));
-    if (!(debt->unknown_days & UNKNOWN_PAY_BY))
-        post_judgment_stage_add_labelled_row(
-            stage, "最早申请日",
-            deadline_sentence_json(debt->enforce_from,
-                                   is_sure ? "，即履行期届满次日" : "，以无人上诉为前提"));
     post_judgment_stage_add_labelled_row(
-        stage, "截止日期", deadline_sentence_json(application_deadline, "，逾期对方可提出异议"));
+        stage, "最早申请日",
+        deadline_sentence_json(debt->enforce_from,
+                               is_sure ? "，即履行期届满次日" : "，以无人上诉为前提"));
+    if (row != NULL)
+        post_judgment_stage_add_labelled_row(
+            stage, row->is_earliest ? "截止日期（最早可能）" : "截止日期",
+            deadline_sentence_json(row->last, "，逾期对方可提出异议"));
 }
 
 static void offer_enforcement_application(const struct post_judgment_context *o,
@@ -201,14 +201,13 @@ static void offer_enforcement_application(const struct post_judgment_context *o,
                                           struct post_judgment_stage *stage)
 {
     const struct judgment_debt_summary *debt = o->suit.debt;
-    if (row == NULL && !is_waived &&
-        !(debt->unknown_days & (UNKNOWN_PAY_BY | UNKNOWN_APPLICATION | UNKNOWN_END)))
+    if (row == NULL && !is_waived && !(debt->unknown_days & (UNKNOWN_EFFECT | UNKNOWN_PAY_BY)))
         post_judgment_stage_add_text(
             stage,
             json_string("贷款账面已结清，不再提醒。判决中尚未履行的部分，两年内仍可申请执行。"));
-    if (debt->operative_part != NULL && debt->enforce_from.year == 0 &&
-        debt->suit->judged.balance == NULL)
-        post_judgment_stage_add_text(stage, json_string(UNKNOWN_DAYS_TO_PAY_ADVICE));
+    if (debt->operative_part != NULL && judgment_debt_summary_awaits_pay_by(debt))
+        post_judgment_stage_add_text(
+            stage, json_string(unknown_days_pay_by_advice(o->suit.history, o->suit.reference)));
     else if (debt->operative_part != NULL)
         add_link_to_draft_a_motion(
             o, "enforcement",
@@ -228,10 +227,10 @@ static void add_enforcement_decision_prompt(const struct post_judgment_context *
     const bool is_due = debt->calculated.is_in_force && !is_effect_in_doubt(debt) &&
                         from <= date_to_days(o->suit.today);
     const bool is_waived = row == NULL && find_suit_event(o, EVENT_WAIVED, "enforce") != NULL;
-    add_enforcement_dates(o, row == NULL ? (struct date){0} : row->last, stage);
+    add_enforcement_dates(o, row, stage);
     if (loan_event_has_choice_value(step, ENFORCEMENT_END_NO_ASSETS)) {
         post_judgment_stage_set_status(stage, "wait", "终结本次执行",
-                                       iso_date_text_of(unknown_days_event_date(step)).text);
+                                       iso_date_text_of(loan_event_date(step)).text);
         post_judgment_stage_add_text(stage,
                                      json_string("法院未查到财产。发现财产后可随时申请恢复执行。"));
     } else if (is_waived) post_judgment_stage_set_status(stage, "wait", "本行决定不申请", NULL);
@@ -239,9 +238,10 @@ static void add_enforcement_decision_prompt(const struct post_judgment_context *
         post_judgment_stage_set_status(stage, "info", "不申请，待复核", NULL);
     else if (is_effect_in_doubt(debt))
         post_judgment_stage_set_status(stage, "warn", EFFECT_IN_DOUBT, NULL);
-    else if ((debt->unknown_days & UNKNOWN_EFFECT) ||
-             (is_due && (debt->unknown_days & UNKNOWN_PAY_BY)))
-        post_judgment_stage_set_status(stage, "warn", is_due ? "履行期限不详" : "生效日不详", NULL);
+    else if ((debt->unknown_days & UNKNOWN_EFFECT) && !debt->calculated.is_in_force)
+        post_judgment_stage_set_status(stage, "warn", "生效日不详", NULL);
+    else if (is_due && judgment_debt_summary_awaits_pay_by(debt))
+        post_judgment_stage_set_status(stage, "warn", "履行期限不详", NULL);
     else if (is_due)
         post_judgment_stage_set_status(
             stage, "warn", step == NULL ? "可申请执行" : "申请已撤回，可再次申请", NULL);
@@ -280,7 +280,7 @@ void post_judgment_fill_enforcement_stage(const struct post_judgment_context *o,
     }
     if (debt->calculated.is_enforced_with_shortfall) {
         post_judgment_stage_set_status(stage, "info", "执行完毕",
-                                       iso_date_text_of(unknown_days_event_date(step)).text);
+                                       iso_date_text_of(loan_event_date(step)).text);
         return;
     }
     if (debt->operative_part != NULL && debt->owed.total == 0 && debt->calculated.stop == NULL)
@@ -294,7 +294,9 @@ void post_judgment_fill_enforcement_stage(const struct post_judgment_context *o,
     }
     if (is_running)
         post_judgment_stage_set_status(stage, "info", "执行中",
-                                       iso_date_text_of(unknown_days_event_date(step)).text);
+                                       iso_date_text_of(loan_event_date(step)).text);
     else add_enforcement_decision_prompt(o, step, stage);
+    if ((debt->unknown_days & UNKNOWN_EFFECT) && debt->calculated.is_in_force)
+        post_judgment_stage_add_text(stage, json_string("生效日不详：请在“期限”中补齐。"));
     add_debtor_asset_leads_to_stage(o, stage);
 }

@@ -153,8 +153,7 @@ void post_judgment_fill_balance_stage(const struct post_judgment_context *o,
     post_judgment_stage_set_status(stage, is_stopped ? "warn" : "info",
                                    is_stopped ? "待核定" : "已核定", NULL);
     if (debt_stop_has_cause(suit, STOP_EFFECT_UNKNOWN))
-        post_judgment_stage_add_text(stage,
-                                     json_string("补齐生效日后，方可计算欠款和申请执行的期间。"));
+        post_judgment_stage_add_text(stage, json_string("补齐生效日后，方可按判项计算欠款。"));
     else if (is_stopped)
         post_judgment_stage_add_text(
             stage,

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "api/ui_action_button.h"
-#include "app/litigation/history/unknown_days.h"
 #include "app/litigation/lists/motions_that_meet_deadlines.h"
 #include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
@@ -211,7 +210,7 @@ static json_t *button_to_enter_event_json(const struct deadline_action_context *
 {
     DEFER(json_unref)
     json_t *old = corrected == NULL ? NULL : json_deep_copy(corrected->field_values);
-    if (old != NULL && unknown_days_entry_date(corrected).year == 0) json_object_del(old, "on");
+    if (old != NULL && corrected->on.year == 0) json_object_del(old, "on");
     DEFER(json_unref)
     json_t *fields = json_array(), *with = json_pack("{s:s}", "event", form->event);
     struct manual_form_field_spec at;

@@ -11,7 +11,6 @@
 #include "app/litigation/history/manual_event_forms.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/loan/loan_claim_calculation.h"
-#include "app/litigation/history/unknown_days.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -31,8 +30,8 @@ static json_t *deadline_row_json(const struct loan_history *history, const struc
         PUT_IF(row->note[0] != 0, "note", row->note),
         PUT_IF(has_party, "party", manual_entry_party_label(history, row->party)),
         PUT_IF(has_suit, "suit", row->suit), PUT_IF(has_asset, "thing", row->asset_name),
-        PUT_IF(!unknown_days_is_placeholder(history, row->asset_suit, ON(PRESERVED), row->from),
-               "from", row->from),
+        PUT_IF(row->from.year != 0, "from", row->from),
+        PUT_IF(row->is_earliest, "is_earliest", json_true()),
         PUT_IF(row->last.year != 0, "last", row->last),
         PUT_IF(row->latest.year != 0, "latest", row->latest),
         PUT("state", deadline_state_name(row->state)), PUT_IF(row->time[0] != 0, "time", row->time),
@@ -115,7 +114,7 @@ enum gz_err manual_entry_describe_fields(const struct loan_history *history,
                                          const struct manual_entry *entry, struct buf *out)
 {
     struct bytes rest = bytes_str(entry->form->field_list);
-    if (strcmp(entry->code, UNKNOWN_DAY_CODE) == 0)
+    if (entry->on.year == 0)
         TRY(buf_add_str(out, entry->kind == EVENT_EFFECTIVE ? "日期不详（尚未生效的请撤销）"
                                                             : "日期不详"));
     for (struct manual_form_field_spec at; manual_entry_form_next_field(&rest, &at);) {
@@ -153,8 +152,7 @@ static json_t *manually_entered_event_json(struct db *db, const struct deadline_
     const bool fits =
         parse_stored_manual_entry(o->loan->history, entry->field_values, &read, &misfit) == GZ_OK;
     return JSON_OBJECT_OF(
-        PUT("record", entry->record),
-        PUT("on", json_string(iso_date_text_of(unknown_days_entry_date(entry)).text)),
+        PUT("record", entry->record), PUT("on", json_string(iso_date_text_of(entry->on).text)),
         PUT("title", manual_entry_title_json(entry)), PUT("says", buf_bytes(&description)),
         PUT("state", states[entry->state]), PUT_IF(entry->reason[0] != 0, "reason", entry->reason),
         PUT("by", account_holder_name_json(db, entry->entered_by)),

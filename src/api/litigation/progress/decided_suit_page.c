@@ -46,7 +46,7 @@ static enum gz_err load_decided_suit(const struct litigation_pages_context *p,
     if (e == GZ_MISSING) (void)buf_add_str(&call->why, "案件不存在，或属于其他支行");
     TRY(e);
     e = judgment_debt_summary_read(out->l, &out->loaded, out->loan.history, today, &out->debt);
-    out->is_judged = e == GZ_OK;
+    out->is_judged = e == GZ_OK && !out->debt.lacks_decision;
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
@@ -73,7 +73,7 @@ static enum gz_err get_decided_suit(void *ctx, struct page_call *call, json_t **
     DEFER(json_unref) json_t                                    *stages = json_array();
     TRY(load_decided_suit(ctx, call, &c));
     TRY(case_loans_view_append(c.l, c.loan.history, c.suit.reference, stages));
-    if (c.is_judged)
+    if (c.is_judged || c.debt.lacks_decision)
         TRY(post_judgment_append_stages(&(struct post_judgment_context){decided_suit_context_of(&c),
                                                                         &c.loan, &call->who,
                                                                         c.l->db},
@@ -114,6 +114,16 @@ static bool asks_for_act(const struct page_call *call, const char *name)
     return json_member_is(call->body, "act", name);
 }
 
+/* A suit that has a balance but no decision takes only the acts about its money. */
+static bool asks_for_act_on_balance(const struct page_call *call)
+{
+    static const char *const acts[] = {"transfer",  "same",    "apart",           "stop",
+                                       "no_change", "balance", "approve_balance", "take_back"};
+    for (size_t i = 0; i < COUNT_OF(acts); i++)
+        if (asks_for_act(call, acts[i])) return true;
+    return false;
+}
+
 static enum gz_err begin_entry(const struct decided_suit_request *c, struct page_call *call,
                                struct judgment_entry_request *out)
 {
@@ -123,7 +133,7 @@ static enum gz_err begin_entry(const struct decided_suit_request *c, struct page
         .loan_id = c->loan.facts.matter_id,
         .form = call->body,
         .why = &call->why};
-    if (!c->is_judged)
+    if (!c->is_judged && !(c->debt.lacks_decision && asks_for_act_on_balance(call)))
         return refuse(&call->why, GZ_CONFLICT,
                       "本案尚无判决或调解书：已收到的，请先在“期限”中登记");
     return read_form_field_upload(call, "proof", &out->scan);

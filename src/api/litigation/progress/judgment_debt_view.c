@@ -1,7 +1,6 @@
 #include "api/litigation/progress/judgment_debt_view.h"
 
 #include "app/litigation/history/debt_json.h"
-#include "app/litigation/history/unknown_days.h"
 #include "host/json_object_builder.h"
 
 #define PUT_FEN(name, fen)        PUT(name, money_of_fen(fen))
@@ -87,11 +86,10 @@ static json_t *awarded_and_owed_amounts_json(const struct judgment_debt_summary 
 json_t *judgment_debt_view_json(const struct judgment_debt_summary *d)
 {
     const struct loan_debt *c = &d->calculated;
-    const bool              has_period = !(d->unknown_days & UNKNOWN_PAY_BY);
 
     json_t *debt = JSON_OBJECT_OF(
         PUT("paper", decided_by_labels[d->decision_kind]),
-        PUT_IF(!(d->unknown_days & UNKNOWN_DECISION), "decided_on", d->decided_on),
+        PUT_IF(d->decided_on.year != 0, "decided_on", d->decided_on),
         PUT("is_second", d->is_decided_on_appeal),
         PUT("is_entered", (bool)(d->operative_part != NULL && !d->operative_part->is_stand_in)),
         PUT("asked", filed_claim_encode(&d->claim)), PUT_FEN_IF_ANY("unaccounted", c->shortfall),
@@ -100,9 +98,9 @@ json_t *judgment_debt_view_json(const struct judgment_debt_summary *d)
         PUT_FEN_IF_ANY("remitted", d->suit->waived_fen),
         PUT_IF_ANY("remainder", debt_remainder_json(&d->suit->remainder)),
         PUT("leads", asset_leads_json(d->suit)),
-        PUT_IF(c->is_in_force, "effective_on", c->effective_on),
-        PUT_IF(c->is_in_force && has_period, "pay_by", c->pay_by),
-        PUT_IF(d->enforce_from.year != 0 && has_period, "enforce_from", d->enforce_from),
+        PUT_IF(c->is_in_force && c->effective_on.year != 0, "effective_on", c->effective_on),
+        PUT_IF(c->is_in_force && c->pay_by.year != 0, "pay_by", c->pay_by),
+        PUT_IF(d->enforce_from.year != 0, "enforce_from", d->enforce_from),
         PUT("is_paid", d->is_paid), PUT_IF(d->is_paid, "paid_on", date_of_days(c->sums.paid_on)),
         PUT_IF(c->is_sold, "is_sold", json_true()));
     if (d->operative_part == NULL ||

@@ -484,8 +484,9 @@ static void fill_stage_with_entered_operative_part(const struct post_judgment_co
             stage, json_string("法院已退还诉讼费，但判项仍登记为全部由被告向本行支付。"
                                "已退还部分不能再向被告主张：请更正判项中的诉讼费。"));
     if (lacks_days)
-        post_judgment_stage_add_text(stage,
-                                     json_string("履行期限不详：" UNKNOWN_DAYS_TO_PAY_ADVICE));
+        post_judgment_stage_add_text(
+            stage, json_sprintf("履行期限不详：%s",
+                                unknown_days_pay_by_advice(o->suit.history, o->suit.reference)));
     add_outcome(debt->suit, entry, stage);
     add_rows_for_operative_part(&o->suit, debt->operative_part, stage);
     if (entry->has_scan) json_object_set_new(stage->json, "scan", json_string(entry->record));

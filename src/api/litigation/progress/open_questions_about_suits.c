@@ -5,6 +5,7 @@
 #include "api/litigation/progress/discrepancy_question_to_staff.h"
 #include "api/ui_action_button.h"
 #include "api/page_form_upload.h"
+#include "app/litigation/history/unknown_days.h"
 #include "app/litigation/history/manual_event_forms.h"
 #include "app/litigation/history/suit_progress.h"
 #include "base/chinese_date.h"
@@ -123,11 +124,13 @@ static bool lacks_finality_date(const struct loan_deadlines *loan, const char *s
 
 static void add_question_on_how_suit_ended(struct suit_question_builder *x)
 {
-    const size_t at = x->list.n;
-    if (x->suit->is_end_unknown && x->suit->is_entered)
-        add_question_to_staff_about_suit(x, "请补齐裁判日和生效日",
-                                         "台账未载这两个日期。登记后方可计算欠款和申请执行的期限。",
-                                         "decided settlement_served effective");
+    const size_t   at = x->list.n;
+    const unsigned days = unknown_days_needed(x->loan->history, x->suit->reference);
+    if (days & UNKNOWN_EFFECT)
+        add_question_to_staff_about_suit(
+            x, days & UNKNOWN_DECISION ? "请补齐裁判日和生效日" : "请补齐生效日",
+            "补齐之前，本行的期限按最早可能的日期提醒，或无法计算，可能已经届满。",
+            "decided settlement_served effective");
     else if (x->suit->is_end_unknown)
         add_question_to_staff_about_suit(
             x, "请登记结案方式",

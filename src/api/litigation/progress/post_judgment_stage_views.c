@@ -9,13 +9,15 @@ enum gz_err post_judgment_append_stages(const struct post_judgment_context *o, j
     static const struct {
         const char *key, *name;
         void (*fill)(const struct post_judgment_context *o, struct post_judgment_stage *stage);
-    } all[] = {{"balance", "余额核定", post_judgment_fill_balance_stage},
-               {"agreement", "执行和解", post_judgment_fill_agreement_stage},
-               {"money", "回款", post_judgment_fill_recovery_stage},
-               {"enforcement", "申请执行", post_judgment_fill_enforcement_stage},
-               {"appeal", "上诉", post_judgment_fill_appeal_stage},
-               {"judgment", "判决", post_judgment_fill_judgment_stage}};
+        bool needs_decision;
+    } all[] = {{"balance", "余额核定", post_judgment_fill_balance_stage, false},
+               {"agreement", "执行和解", post_judgment_fill_agreement_stage, true},
+               {"money", "回款", post_judgment_fill_recovery_stage, false},
+               {"enforcement", "申请执行", post_judgment_fill_enforcement_stage, true},
+               {"appeal", "上诉", post_judgment_fill_appeal_stage, true},
+               {"judgment", "判决", post_judgment_fill_judgment_stage, true}};
     for (size_t i = 0; i < COUNT_OF(all); i++) {
+        if (all[i].needs_decision && o->suit.debt->lacks_decision) continue;
         struct post_judgment_stage s = {.texts = json_array(),
                                         .facts = json_array(),
                                         .items = json_array(),
@@ -34,6 +36,7 @@ enum gz_err post_judgment_append_stages(const struct post_judgment_context *o, j
 bool judgment_is_neither_final_nor_recorded(const struct post_judgment_context *o)
 {
     const struct judgment_debt_summary *debt = o->suit.debt;
+    if (debt->lacks_decision) return false;
     POOL_EACH(e, debt->suit->entries)
         if (judgment_entry_is_in_force(e, ENTRY_IS_ASSET_LEAD)) return false;
     return debt->operative_part == NULL && !debt->is_paid && !debt->calculated.is_in_force &&

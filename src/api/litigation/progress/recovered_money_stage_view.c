@@ -1,6 +1,7 @@
 /* Builds the stage 收回的钱 (money recovered): the payments received and the amount still owed. */
 #include "app/litigation/history/shared_case.h"
 #include "api/litigation/progress/post_judgment_stage_views.h"
+#include "app/litigation/history/omitted_delay.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/money_doubts.h"
@@ -219,13 +220,16 @@ static void add_notes_on_bankrupt_or_defunct_debtors(const struct judgment_debt_
 static void add_warnings_on_uncertain_debt_amount(const struct judgment_debt_summary *debt,
                                                   struct post_judgment_stage         *stage)
 {
+    DEFER(buf_fini) struct buf omitted = {0};
+    if (omitted_delay_describe(debt->suit, &debt->calculated, &omitted) == GZ_OK && omitted.n > 0)
+        post_judgment_stage_add_text(stage, json_of_bytes(buf_bytes(&omitted)));
     if (debt->calculated.sums.lacks_late_penalty_figures) {
         post_judgment_stage_set_status(stage, "warn", "违约责任待登记", NULL);
         post_judgment_stage_add_text(
             stage,
             json_string("对方曾逾期付款，调解书约定的违约责任尚未计入欠款。"
                         "请更正登记，填写逾期违约金或逾期利率；不再主张的，逾期违约金填 0。"));
-    } else if (debt->is_estimate) {
+    } else if (debt->is_estimate && !debt->calculated.is_delay_deferred) {
         post_judgment_stage_add_text(
             stage, json_string("利息按系统所载最近一期 LPR 估算：请运维人员导入此后公布的 LPR。"));
     }

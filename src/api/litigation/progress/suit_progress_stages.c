@@ -4,7 +4,6 @@
 
 #include "api/litigation/progress/hearing_view.h"
 #include "api/ui_action_button.h"
-#include "app/litigation/history/unknown_days.h"
 #include "app/litigation/lists/court_fee_status.h"
 #include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
@@ -110,11 +109,11 @@ static void fill_filing_stage(struct suit_stage_builder *g)
     const char *number = g->suit->case_number;
     if (accepted != NULL)
         set_stage_state(g, "ok", number[0] == 0 ? "已立案" : number,
-                        iso_date_text_of(unknown_days_event_date(accepted)).text);
+                        iso_date_text_of(accepted->on).text);
     else if (filed != NULL)
         set_stage_state(g, is_suit_decided_or_ended(g) ? "wait" : "info",
                         is_suit_decided_or_ended(g) ? "法院曾收件" : "法院已收件，尚未立案",
-                        iso_date_text_of(unknown_days_event_date(filed)).text);
+                        iso_date_text_of(filed->on).text);
     add_labelled_text_to_suit_stage(g, "法院", json_string(g->suit->court), NULL);
     add_labelled_text_to_suit_stage(g, "审判员", json_string(g->suit->course.judge), NULL);
 }
@@ -277,15 +276,18 @@ static void fill_preservation_stage(struct suit_stage_builder *g)
         frozen += !is_over;
         if (first == NULL && !is_over) first = row;
         add_labelled_text_to_suit_stage(
-            g, row->asset_name, format_day_phrase(g, "至", row->latest, is_over ? "，已失效" : ""),
+            g, row->asset_name,
+            row->is_earliest ? json_string("到期日不详，可能已失效")
+                             : format_day_phrase(g, "至", row->latest, is_over ? "，已失效" : ""),
             is_over ? "bad" : NULL);
     }
     if (first == NULL) return;
     const bool is_near = first->level != DEADLINE_QUIET;
     DEFER(json_unref)
     json_t *state = is_near ? json_string("待申请续行保全") : json_sprintf("%zu 项保全中", frozen);
-    char ending[64];
-    (void)snprintf(ending, sizeof ending, "申请%s。", reference_data_holiday_note(first->last));
+    char ending[96];
+    (void)snprintf(ending, sizeof ending, "申请%s%s。", first->is_earliest ? "（最早可能）" : "",
+                   reference_data_holiday_note(first->last));
     DEFER(json_unref)
     json_t *text = format_day_phrase(g, "需续行的，最迟于", first->last, ending);
     set_stage_state(g, is_near ? "warn" : "ok", json_string_value(state), "");

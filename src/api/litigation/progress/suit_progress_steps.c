@@ -8,7 +8,6 @@
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/loan_history.h"
 #include "app/litigation/history/suit_progress.h"
-#include "app/litigation/history/unknown_days.h"
 #include "app/operative_part_json.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
@@ -185,7 +184,7 @@ static void add_manual_event_to_suit_steps(const struct suit_progress_inputs *s,
                   manual_entry_title_json(entry), "says", "", "papers", papers, "is_entered", 1);
     json_member_set(step, "says", is_waiver ? bytes_str(entry->reason) : buf_bytes(&description));
     insert_step_by_date(stages, suit_stage_of_event_code(code), json_incref(step));
-    if (unknown_days_entry_date(entry).year == 0) json_object_del(step, "on");
+    if (entry->on.year == 0) json_object_del(step, "on");
     json_decref(step);
 }
 

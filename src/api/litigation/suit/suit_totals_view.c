@@ -4,7 +4,6 @@
 #include "api/ui_action_button.h"
 #include "app/form/input_form.h"
 #include "app/litigation/history/suit_progress.h"
-#include "app/litigation/history/unknown_days.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
@@ -63,7 +62,7 @@ static void define_totals_form(const struct suit_totals_view *v, struct form *fo
         t->claimed.is_known ? money_encode(t->claimed.sum, claimed) : NULL,
         t->recovered.is_known ? money_encode(t->recovered.sum, recovered) : NULL,
         t->recovered.is_known ? date_encode(t->recovered_until, until) : NULL};
-    struct totals_form known = {.filed_on = unknown_days_event_date(suit_last_event_of_kinds(
+    struct totals_form known = {.filed_on = loan_event_date(suit_last_event_of_kinds(
                                     v->history, v->suit->reference, ON(FILED)))};
     form->today = date_in_beijing(v->by.now);
     form->ctx = &known;

@@ -4,12 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/deadline/earliest_deadlines.h"
 #include "app/litigation/deadline/enforcement_progress.h"
 #include "app/litigation/deadline/fee_refund_deadlines.h"
 #include "app/litigation/history/court_fee_payments.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/loan_debt.h"
-#include "app/litigation/history/unknown_days.h"
 #include "base/chinese_date.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
@@ -50,8 +50,7 @@ static enum gz_err describe_deadline_dates(const struct deadline *row, struct bu
     const bool is_bank_deadline = row->who == DEADLINE_OF_BANK && row->code != LAST_DAY_KEEP;
     TRY(append_date_between_texts(is_bank_deadline ? "按" : "至", row->last,
                                   is_bank_deadline ? "办理" : "为止", out));
-    if (row->latest.year == 0 && row->code == LAST_DAY_ENFORCE)
-        return buf_add_str(out, "（起算日不详，此为最早可能的届满日）");
+    if (row->is_earliest) return buf_add_str(out, "（起算日不详，此为最早可能的届满日）");
     if (row->latest.year == 0)
         return buf_add_str(out, is_bank_deadline ? "（另有观点认为此后仍未届满）" : "（可能延长）");
     if (date_to_days(row->latest) == date_to_days(row->last)) return GZ_OK;
@@ -221,7 +220,8 @@ static enum gz_err add_effect_of_appeal_settlement(const struct loan_history    
     struct loan_debt  debt;
     const enum gz_err e = loan_debt_on_day(
         history, (struct debt_suit_and_party_filter){.suit = suit->reference}, day, &debt);
-    if (e != GZ_OK || !debt.is_in_force) return e == GZ_CORRUPT ? GZ_OK : e;
+    if (e != GZ_OK || !debt.is_in_force || debt.effective_on.year == 0)
+        return e == GZ_CORRUPT ? GZ_OK : e;
     struct loan_event effective = {EVENT_EFFECTIVE, debt.effective_on,
                                    .suit = bytes_str(suit->reference)};
     TRY(start_enforcement_period_at_instalment_due(history, &suit->judged.terms, day, &effective));
@@ -248,6 +248,7 @@ static enum gz_err copy_events_with_payment_periods(const struct loan_history *h
         POOL_APPEND(&out->pool, *out, &e);
     }
     POOL_EACH(suit, history->suits) TRY(add_effect_of_appeal_settlement(history, suit, day, out));
+    earliest_deadlines_add_events(history, day, out);
     return pool_check_for_failed_allocation(&out->pool);
 }
 
@@ -315,31 +316,6 @@ static bool is_overtaken_by_judgment(const struct loan_history *h, const struct 
     return e != NULL && loan_event_days_since_1970(e) >= days_since_1970_or_zero(row->from);
 }
 
-enum { OF_ENFORCEMENT_PERIOD = UNKNOWN_PAY_BY | UNKNOWN_APPLICATION | UNKNOWN_END };
-
-/* Without a day of the enforcement period, only its earliest possible end is known. That is worth a
- * reminder, but its passing shows nothing. Nor is a right lost before a filing of unknown day. */
-static bool rests_on_unknown_day(const struct loan_history *h, struct date day,
-                                 const struct deadline *row)
-{
-    const unsigned days = unknown_days_of(h, row->suit);
-    const int32_t  last = days_since_1970_or_zero(row->last);
-    if (row->code == LAST_DAY_PERFORM) return unknown_days_lack_time_to_pay(h, row->suit);
-    if (row->code == LAST_DAY_SLOW) return days & UNKNOWN_APPLICATION;
-    if (row->code == LAST_DAY_APPEAL_TRIAL)
-        return unknown_days_is_placeholder(h, row->suit, ON(APPEAL_ACCEPTED), row->from);
-    if (row->who == DEADLINE_OF_COURT && row->code != LAST_DAY_REFUND)
-        return days & (UNKNOWN_ACCEPTANCE | UNKNOWN_DECISION | UNKNOWN_EFFECT);
-    if (last == 0 || last >= date_to_days(day) || row->state == DEADLINE_SUSPENDED_BY_SUIT)
-        return false;
-    if (row->code == LAST_DAY_ENFORCE) return days & OF_ENFORCEMENT_PERIOD;
-    POOL_EACH(e, h->events)
-        if (e->kind == EVENT_FILED && unknown_days_event_date(e).year == 0 && row->note[0] != 0 &&
-            last < loan_event_days_since_1970(e))
-            return true;
-    return false;
-}
-
 enum gz_err deadline_rows_calculate(const struct loan_history *history, struct date day,
                                     const struct loan_event *extra_event, struct deadline_rows *out)
 {
@@ -374,17 +350,14 @@ enum gz_err deadline_rows_calculate(const struct loan_history *history, struct d
                                     .is_provisional = r->is_provisional};
         set_deadline_display_names(history, &rows[i]);
         set_fee_payment_status(history, pool, &rows[i]);
-        if (r->code == LAST_DAY_ENFORCE &&
-            (unknown_days_of(history, rows[i].suit) & OF_ENFORCEMENT_PERIOD))
-            rows[i].latest = (struct date){0};
     }
     TRY(pool_check_for_failed_allocation(pool));
     struct deadline_rows all = {.all = rows};
     for (size_t i = 0; i < list.n; i++)
         if (!is_trial_deadline_of_remanded_case(history, &rows[i]) &&
-            !is_overtaken_by_judgment(history, &rows[i]) &&
-            !rests_on_unknown_day(history, day, &rows[i]))
+            !is_overtaken_by_judgment(history, &rows[i]))
             rows[all.n++] = rows[i];
+    earliest_deadlines_revise_rows(history, day, &all);
     TRY(fee_refund_deadlines_add(history, day, &all));
     TRY(enforcement_deadlines_add(history, day, pool, &all));
     POOL_EACH(row, all) mark_pending_waiver_or_court_inquiry(history, day, row);

@@ -25,6 +25,7 @@ struct deadline {
     /* After staff have asked the court about this deadline, reminders pause until this day. */
     struct date rests_until;
     bool        is_provisional;
+    bool        is_earliest; /* `last` is only the earliest possible day (earliest_deadlines.h) */
     /* The bank has sent the whole court fee, but the court has not confirmed it. */
     bool        is_paid;
     bool        is_overpaid;      /* the refund covers only an overpayment by the bank */

@@ -5,7 +5,6 @@
 #include "app/litigation/history/enforcement_measure.h"
 #include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/suit_progress.h"
-#include "app/litigation/history/unknown_days.h"
 #include "base/wiped_buf.h"
 #include "litigation/deadline/procedural_deadlines.h"
 
@@ -82,8 +81,7 @@ static void add_freeze_measure(struct enforcement_measure_list_builder *x,
     insert_enforcement_measure(
         x, (struct enforcement_measure_row){
                e->choice == FROZEN_DEPOSIT ? "冻结" : "查封", "", name_of_asset(x->h, e->asset),
-               unknown_days_event_date(e), until, "",
-               is_over || find_next_asset_event(x->h, e, ON(RELEASED)) != NULL});
+               e->on, until, "", is_over || find_next_asset_event(x->h, e, ON(RELEASED)) != NULL});
 }
 
 static void add_manually_entered_measure(struct enforcement_measure_list_builder *x,
@@ -124,8 +122,7 @@ static void add_seizure_proceeds_as_measure(struct enforcement_measure_list_buil
 static void add_enforcement_ended_without_assets(struct enforcement_measure_list_builder *x,
                                                  const struct loan_event                 *end)
 {
-    struct enforcement_measure_row m = {"终结本次执行", "", "", unknown_days_event_date(end),
-                                        .until_text = ""};
+    struct enforcement_measure_row m = {"终结本次执行", "", "", end->on, .until_text = ""};
     POOL_EACH(e, x->h->events)
         m.has_ended |= e->kind == EVENT_ENFORCEMENT && bytes_equal_c_string(e->suit, x->suit) &&
                        loan_event_days_since_1970(e) > loan_event_days_since_1970(end);

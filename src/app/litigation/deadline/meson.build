@@ -2,6 +2,7 @@ app_sources += files(
   'loan_work_during_business_suspension.c',
   'validate_manual_event.c',
   'calculate_loan_deadlines.c',
+  'earliest_deadlines.c',
   'enforcement_progress.c',
   'enter_deadline_event.c',
   'entered_appeal_paper.c',

@@ -5,7 +5,6 @@
 #include "app/litigation/history/enforcement_measure.h"
 #include "app/litigation/history/manual_event_forms.h"
 #include "app/litigation/history/suit_progress.h"
-#include "app/litigation/history/unknown_days.h"
 #include "base/refusal.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/court_reported_appeal.h"
@@ -65,7 +64,7 @@ static enum gz_err check_suit_filing_event(const struct entered_event_check_cont
         return refuse(x->why, GZ_CONFLICT,
                       "本案已提交法院：补正请登记“已提交补正材料”，另行起诉请选择“另案”");
     POOL_EACH(e, x->history->events)
-        if (bytes_equal_c_string(e->suit, suit) && unknown_days_event_date(e).year != 0 &&
+        if (bytes_equal_c_string(e->suit, suit) && e->on.year != 0 &&
             (e->kind != EVENT_PRESERVED || !suit_reference_is_imported(suit)) &&
             loan_event_days_since_1970(e) < loan_event_days_since_1970(x->event))
             return refuse_event_date(x, "on", "晚于本案的后续事项 ", e->on);
@@ -123,7 +122,7 @@ static enum gz_err check_event_fits_suit_stage(const struct entered_event_check_
     if (filed == NULL)
         return refuse(x->why, GZ_CONFLICT,
                       "该笔贷款下无已提交法院的此案件：请先登记“已在窗口起诉”");
-    if (on < days_since_1970_or_zero(unknown_days_event_date(filed)))
+    if (on < days_since_1970_or_zero(filed->on))
         return refuse_event_date(x, "on", "早于法院收件日 ", filed->on);
     if (loan_event_kind_is_in(x->event, ON_ENFORCEMENT_STEPS))
         return check_enforcement_event(x, suit);

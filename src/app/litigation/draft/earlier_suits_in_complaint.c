@@ -5,7 +5,6 @@
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/suit_progress.h"
-#include "app/litigation/history/unknown_days.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/earlier_suit_on_loan.h"
@@ -21,16 +20,16 @@ enum gz_err earlier_suits_add_to_complaint(const struct loan_history *history,
         const char              *reference = earlier->reference;
         const struct loan_event *filed = suit_last_event_of_kinds(history, reference, ON(FILED));
         const struct loan_event *end = suit_event_ending_without_judgment(history, reference);
-        const struct loan_event  judged = {EVENT_DECIDED,
-                                           .on = suit_summarise_decision(history, reference).on};
+        const struct loan_event  judged = {
+             EVENT_DECIDED, .on = suit_summarise_decision(history, reference).latest_on};
         if (judgment_remainder_exists(earlier)) end = &judged;
         if (filed == NULL || end == NULL || strcmp(reference, current_reference) == 0) continue;
         if (json_array_size(named) == SUIT_EARLIER_MAX) json_array_remove(named, 0);
-        json_t *one = json_pack(
-            "{s:s*, s:s*, s:o*, s:s, s:o}", "court", earlier->court[0] == 0 ? NULL : earlier->court,
-            "case_no", earlier->case_number[0] == 0 ? NULL : earlier->case_number, "filed_on",
-            json_of_date_unless_unset(unknown_days_event_date(filed)), "end",
-            event_shapes[end->kind].name, "ended_on", json_of_date(end->on));
+        json_t *one = json_pack("{s:s*, s:s*, s:o*, s:s, s:o}", "court",
+                                earlier->court[0] == 0 ? NULL : earlier->court, "case_no",
+                                earlier->case_number[0] == 0 ? NULL : earlier->case_number,
+                                "filed_on", json_of_date_unless_unset(filed->on), "end",
+                                event_shapes[end->kind].name, "ended_on", json_of_date(end->on));
         TRY(json_append(named, one));
         if (end != &judged) continue;
         TRY(json_put(one, "awarded", json_of_money(money_of_fen(earlier->part->sums.principal))));

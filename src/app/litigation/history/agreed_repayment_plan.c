@@ -274,7 +274,7 @@ static bool is_plan_replaced_by_mediation(const struct loan_history         *h,
     const int32_t from = days_since_1970_or_zero(s->agreed_on) + s->was_mediated;
     POOL_EACH(suit, h->suits)
         if (suit->part != NULL && suit->part->document_kind == DECIDED_BY_SETTLEMENT &&
-            days_since_1970_or_zero(suit_summarise_decision(h, suit->reference).on) >= from)
+            days_since_1970_or_zero(suit_summarise_decision(h, suit->reference).latest_on) >= from)
             return true;
     return basis == DEBT_SETTLEMENT && !s->was_mediated;
 }

@@ -50,6 +50,8 @@ struct confirmed_balance confirmed_balance_of_entry(const struct suit_in_history
         r->balances[i] = balance_fen(entry, confirmed_balance_components[i].key);
         b.total += r->balances[i];
     }
+    b.lacks_delay_interest =
+        balance_text(entry, confirmed_balance_components[OWED_DELAY_INTEREST].key)[0] == 0;
     b.is_unreadable =
         r->interest == RESTART_AT_NAMED_RATE &&
         !judgment_rate_decode(bytes_str(b.rate_text), suit->judged.terms.day_base, &r->rate);
@@ -97,12 +99,25 @@ int64_t confirmed_balance_money_until(const struct suit_in_history *suit, int32_
     return sum;
 }
 
+/* An appeal that sets a judgment aside voids the balances under it. After a suit has ended, the
+ * debt follows the loan's records or a later suit, if there are any. */
+bool confirmed_balance_counts_without_decision(const struct loan_history    *h,
+                                               const struct suit_in_history *suit)
+{
+    const char *reference = suit->reference;
+    if (!suit_reference_is_imported(reference) || suit->course.appeal_result != RESULT_ABSENT)
+        return false;
+    if (suit_last_event_of_kinds(h, reference, ON(DECIDED)) != NULL) return false;
+    if (suit_event_ending_without_judgment(h, reference) == NULL) return true;
+    return h->notes.n == 0 && suit == &h->suits.all[h->suits.n - 1];
+}
+
 struct operative_part *confirmed_balance_stand_in(struct loan_history          *h,
                                                   const struct suit_in_history *suit)
 {
     const struct suit_decision_summary j = suit_summarise_decision(h, suit->reference);
     const int32_t                      decided =
-        days_since_1970_or_zero(j.appeal_result == RESULT_UNKNOWN ? j.on : j.orders_on);
+        days_since_1970_or_zero(j.appeal_result == RESULT_UNKNOWN ? j.latest_on : j.orders_on);
     int32_t first = 0;
     POOL_EACH(e, suit->entries) {
         if (!judgment_entry_is_in_force(e, ENTRY_IS_BALANCE)) continue;

@@ -18,7 +18,8 @@ struct confirmed_balance {
     const struct judgment_entry *entry, *approval;
     struct debt_restart          restart;
     const char                  *rate_text, *compound_text;
-    bool                         is_unreadable; /* a named rate cannot be parsed */
+    bool                         is_unreadable;        /* a named rate cannot be parsed */
+    bool                         lacks_delay_interest; /* none was given, which is not zero */
     int64_t                      total;
 };
 #define BALANCE_NO_COMPOUND "不计"
@@ -36,6 +37,9 @@ bool    confirmed_balance_outlasts_plan(const struct loan_history    *h,
                                         const struct suit_in_history *suit, struct date day);
 /* Returns the total of the suit's recoveries up to and including `day`. */
 int64_t confirmed_balance_money_until(const struct suit_in_history *suit, int32_t day);
+/* Whether an undecided suit's balance is its debt. An import can give such a suit one. */
+bool    confirmed_balance_counts_without_decision(const struct loan_history    *h,
+                                                  const struct suit_in_history *suit);
 /* Returns the stand-in for a suit that has a balance but no operative part, or else NULL. */
 struct operative_part *confirmed_balance_stand_in(struct loan_history          *h,
                                                   const struct suit_in_history *suit);

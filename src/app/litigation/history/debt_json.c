@@ -1,3 +1,5 @@
+#include "app/litigation/history/omitted_delay.h"
+#include "app/litigation/history/unknown_days.h"
 #include "app/litigation/history/debt_json.h"
 
 #include "base/chinese_date.h"
@@ -13,6 +15,7 @@ static const struct {
     [DEBT_JUDGMENT] = {"judgment", "按判项计算，已扣除回款。"},
     [DEBT_SETTLEMENT] = {"settlement", "按调解书计算，已扣除回款。"},
     [DEBT_MIXED] = {"mixed", "已裁判的借据按裁判文书计算，其余逾期借据按合同计算。"},
+    [DEBT_BALANCE] = {"contract", "尚无裁判，已扣除回款。"},
 };
 
 /* Returns the debt, or a debt marked as unknown on any error, so that an unreadable judgment cannot
@@ -178,6 +181,15 @@ static bool awaits_service_of_complaint(const struct loan_history *h)
     return false;
 }
 
+static enum gz_err explain_unknown_days(const struct loan_history *h, const char *suit,
+                                        const struct loan_debt *d, struct buf *out)
+{
+    if (d->basis == DEBT_JUDGMENT && !d->is_in_force && !d->is_enforced_with_shortfall)
+        TRY(buf_add_str(out, unknown_days_of(h, suit) & UNKNOWN_EFFECT ? "生效日不详。"
+                                                                       : "判决尚未生效。"));
+    return omitted_delay_describe(loan_history_suit_by_reference(h, suit), d, out);
+}
+
 static enum gz_err explain_debt(const struct loan_history *h, const struct loan_debt *d,
                                 struct buf *out)
 {
@@ -204,8 +216,7 @@ static enum gz_err explain_debt(const struct loan_history *h, const struct loan_
     TRY(debt_describe_remainder(find_open_remainder(h, NULL), out));
     if (h->plan.standing.state == INSTALMENT_PLAN_RUNNING)
         TRY(buf_add_str(out, "和解方案履行中，此为违约后的应还金额。"));
-    if (d->basis == DEBT_JUDGMENT && !d->is_in_force && !d->is_enforced_with_shortfall)
-        TRY(buf_add_str(out, "判决尚未生效。"));
+    if (suit != NULL) TRY(explain_unknown_days(h, suit, d, out));
     if (loan_debt_awaits_enforcement_proceeds(d))
         TRY(buf_add_str(out, "已执行完毕，款项待到账：不再计息，也不再向债务人催收。"));
     else if (d->is_enforced_with_shortfall)

@@ -86,18 +86,27 @@ bool debt_stop_needs_fact(const struct debt_stop *stop)
     return stop->cause == STOP_EFFECT_UNKNOWN || stop->cause == STOP_OTHER_BORROWER;
 }
 
+static bool names_stop(const struct judgment_entry *e, const struct debt_stop *stop)
+{
+    if (!e->is_in_force || e->answered_stops[0] == 0 || debt_stop_needs_fact(stop)) return false;
+    const struct debt_stop_key key = debt_stop_key_of(stop);
+    return spaced_list_contains_word(bytes_str(e->answered_stops), bytes_str(key.text));
+}
+
+bool debt_stop_is_harmless(const struct suit_in_history *suit, const struct debt_stop *stop)
+{
+    POOL_EACH(e, suit->entries)
+        if (e->kind == ENTRY_IS_NO_CHANGE && names_stop(e, stop)) return true;
+    return false;
+}
+
 bool debt_stop_is_answered(const struct suit_in_history *suit, const struct debt_stop *stop)
 {
-    const struct debt_stop_key key = debt_stop_key_of(stop);
-    POOL_EACH(e, suit->entries) {
-        if (!e->is_in_force || debt_stop_needs_fact(stop) ||
-            !spaced_list_contains_word(bytes_str(e->answered_stops), bytes_str(key.text)))
-            continue;
-        if (e->kind == ENTRY_IS_NO_CHANGE ||
-            (suit->judged.balance != NULL && confirmed_balance_of_entry(suit, e).approval != NULL))
+    POOL_EACH(e, suit->entries)
+        if (suit->judged.balance != NULL && names_stop(e, stop) &&
+            confirmed_balance_of_entry(suit, e).approval != NULL)
             return true;
-    }
-    return false;
+    return debt_stop_is_harmless(suit, stop);
 }
 
 /* Only a person can tell whether a balance allows for money that was reported or reversed after it
@@ -230,7 +239,7 @@ static enum gz_err add_task_about_stops(struct loan_history *h, const struct sui
         return GZ_OK; /* The task is to accept those data. */
     /* Imported cases that lack a day have their own list. */
     if (suit->judged.stops.n == 1 && suit_reference_is_imported(suit->reference) &&
-        (first->cause == STOP_EFFECT_UNKNOWN || first->cause == STOP_PAY_BY_UNKNOWN))
+        debt_stop_needs_fact(first))
         return GZ_OK;
     for (enum debt_stop_cause cause = 0; cause < STOP_CAUSES; cause++)
         if (debt_stop_has_cause(suit, cause))

@@ -27,7 +27,7 @@ enum debt_stop_cause {
     STOP_APPEAL_UNSTATED = 15,   /* nobody has said what an appeal has left of the judgment */
     STOP_UNMATCHED_MONEY = 16,   /* a repayment fits no note, or may be recorded twice */
     STOP_EFFECT_UNKNOWN = 17,    /* only the day itself answers this (unknown_days.h) */
-    STOP_PAY_BY_UNKNOWN = 18,    /* the time to pay may have ended after the balance's day */
+    STOP_PAY_BY_UNKNOWN = 18,    /* delay interest may have begun, but nobody knows when */
     STOP_OTHER_BORROWER = 19,    /* only an assignment answers this (ledger_conflict.h) */
     STOP_EARLY_SERVICE = 20,     /* the decision's publication leaves its effect in doubt */
     STOP_CORRECTION = 21,        /* a correcting ruling that the data lack (later_papers.h) */
@@ -77,7 +77,9 @@ bool debt_stop_are_all_old(const struct suit_in_history *suit);
 /* Whether only the missing fact itself ends the stop, and neither a reviewer's word nor a balance.
  */
 bool debt_stop_needs_fact(const struct debt_stop *stop);
-/* Whether a reviewer has agreed that the cause changes no sum, or approved a balance for it. */
+/* Whether a reviewer has agreed that the cause changes no sum. */
+bool debt_stop_is_harmless(const struct suit_in_history *suit, const struct debt_stop *stop);
+/* Whether a reviewer has agreed to that, or approved a balance for the cause. */
 bool debt_stop_is_answered(const struct suit_in_history *suit, const struct debt_stop *stop);
 
 /* The word by which pages and stored answers name a stop. */

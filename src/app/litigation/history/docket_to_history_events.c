@@ -5,7 +5,6 @@
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/received_decision.h"
 #include "app/litigation/history/suit_progress.h"
-#include "app/litigation/history/unknown_days.h"
 #include "app/litigation/suit/court_name.h"
 #include "app/litigation/suit/suit_content_encryption.h"
 #include "app/litigation/suit/suit_versions.h"
@@ -326,9 +325,5 @@ void mark_closed_suits_with_unknown_outcome(struct loan_history *history)
             strcmp(suit->state, court_filing_state_name(COURT_CONCLUDED)) == 0 &&
             suit_last_event_of_kinds(history, reference,
                                      ON(DECIDED) | ON(EFFECTIVE) | ON_SUIT_ENDS) == NULL;
-        if (unknown_days_of(history, reference) & UNKNOWN_DECISION)
-            suit->is_end_unknown =
-                suit_last_event_of_kinds(
-                    history, reference, ON(DECISION_SERVED) | ON(EFFECTIVE) | ON_SUIT_ENDS) == NULL;
     }
 }

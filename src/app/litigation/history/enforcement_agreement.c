@@ -97,7 +97,7 @@ static bool is_offer_agreed_in_enforcement(struct loan_history          *h,
                 p->standing.since > date_to_days(measure->on));
     POOL_EACH(e, h->events)
         if (e->kind == EVENT_ENFORCEMENT && bytes_equal_c_string(e->suit, suit->reference) &&
-            date_to_days(e->on) <= p->agreed_day)
+            loan_event_days_since_1970(e) <= p->agreed_day)
             return covers;
     return false;
 }

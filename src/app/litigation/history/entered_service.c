@@ -1,7 +1,6 @@
 #include "app/litigation/history/entered_service.h"
 
 #include "app/litigation/history/suit_progress.h"
-#include "app/litigation/history/unknown_days.h"
 #include "base/refusal.h"
 #include "host/json_type_conversions.h"
 #include "litigation/case/service.h"
@@ -64,7 +63,7 @@ static struct date day_of_paper(const struct loan_history *h, const struct loan_
             day = suit->course.appeal_decided_on;
     POOL_EACH(e, h->events) {
         if (e->kind != event_of_paper(event->kind) || !bytes_eq(e->suit, event->suit)) continue;
-        const struct date own = unknown_days_event_date(e);
+        const struct date own = e->on;
         const bool        existed = own.year != 0 && date_to_days(own) <= date_to_days(event->on);
         if (day.year == 0 || existed) day = own;
     }
@@ -90,7 +89,7 @@ bool entered_service_doubts_effect(const struct loan_history *h, const struct lo
         if (!bytes_eq(e->suit, service->suit)) continue;
         const bool is_served = e->kind == service->kind && bytes_eq(e->party, service->party);
         if (is_served && e->record == NULL) return false;
-        if (e->kind == EVENT_EFFECTIVE) effective_on = unknown_days_event_date(e);
+        if (e->kind == EVENT_EFFECTIVE) effective_on = e->on;
         if (e->kind == EVENT_ACCEPTED && service->kind == EVENT_DECISION_SERVED)
             is_appealable = !loan_event_has_choice_value(e, PROCEDURE_TYPE_SMALL_CLAIM);
     }

@@ -56,7 +56,7 @@ static enum gz_err add_row_for_stored_filing(const struct litigation_context *l,
             continue;
         TRY(account_get(l->db, bytes_str(e->entered_by), &officer));
         suit.officer_id = officer.id;
-        suit.at_ms = time_to_ms(beijing_midnight(e->on));
+        suit.at_ms = time_to_ms(e->on.year != 0 ? beijing_midnight(e->on) : clock_now());
         DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
         DB_BEGIN(l->db);
         TRY(entered_suit_add(l->bank, l->db, &suit));

@@ -98,8 +98,8 @@ static enum gz_err flag_missing_enforcement_proceeds(struct loan_history        
     struct discrepancy_to_verify     check = {
             CHECK_MONEY_AWAITED, suit->reference, is_entered ? end->record : "", .since = end->on,
             .amount = {suit->part != NULL, money_of_fen(debt->shortfall)}};
-    TRY(buf_add_all(&text, is_entered ? "手工登记" : "法院告知", date_in_chinese(end->on).text,
-                    "执行完毕"));
+    TRY(buf_add_all(&text, is_entered ? "手工登记" : "法院告知",
+                    end->on.year == 0 ? "" : date_in_chinese(end->on).text, "执行完毕"));
     if (suit->part == NULL) TRY(buf_add_str(&text, "，判项尚未登记，未到账金额不明。"));
     else if (debt->shortfall == 0) TRY(buf_add_str(&text, "，调解书的违约责任尚未登记。"));
     else {

@@ -21,6 +21,9 @@ struct debt_adjustments {
 struct judged_debt_inputs {
     struct judgment_debt_terms terms; /* derived from the operative part */
     bool is_unreadable; /* a stored rate cannot be parsed, so the debt cannot be calculated */
+    /* The appeal's paper contradicts 维持原判, and no reviewer has found it harmless. A balance
+     * ends the stop, but does not bring back the first judgment's days. */
+    bool is_upholding_contradicted;
     /* The payments received, sorted by the day from which each reduces the debt. */
     struct dated_sums       recoveries;
     /* For each of the recoveries, the payer's party identifier; empty if the payer is unknown. */

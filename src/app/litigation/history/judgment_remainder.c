@@ -204,7 +204,7 @@ static const char *derive_terms(const struct loan_history *h, const struct suit_
     r->awarded += suit->part->sums.principal;
     r->deducted_until = suit->judged.terms.deducted_until;
     r->decided_on = days_since_1970_or_zero(
-        first != NULL ? first->on : suit_summarise_decision(h, suit->reference).on);
+        first != NULL ? first->on : suit_summarise_decision(h, suit->reference).latest_on);
     if (!loan_remainder_fit_to_plan(r, n, suit->judged.terms.counted_until,
                                     suit->judged.terms.awarded[OWED_INTEREST]))
         return "判项的未到期本金或利息与还款计划不符：请对照文书核对判项和还款计划。";
@@ -264,11 +264,11 @@ static void ask_for_remainder(struct loan_history *h, struct suit_in_history *su
         stopped_debt_ignoring_stops(h, suit->reference, h->day, &debt) != GZ_OK ||
         debt.sums.total > 0 || debt.is_all_sold)
         return;
-    discrepancy_add_to_history(
-        h,
-        (struct discrepancy_to_verify){CHECK_REMAINDER, suit->reference, "",
-                                       .since = suit_summarise_decision(h, suit->reference).on},
-        BYTES_LIT("判决的本金少于未还本金，账上仍有本金未还。"));
+    discrepancy_add_to_history(h,
+                               (struct discrepancy_to_verify){
+                                   CHECK_REMAINDER, suit->reference, "",
+                                   .since = suit_summarise_decision(h, suit->reference).latest_on},
+                               BYTES_LIT("判决的本金少于未还本金，账上仍有本金未还。"));
 }
 
 enum gz_err judgment_remainder_split(const struct loan_calc_result *a, struct loan_history *h,

@@ -1,6 +1,7 @@
 #include "app/litigation/history/loan_debt.h"
 
 #include "app/litigation/history/confirmed_balance.h"
+#include "app/litigation/history/day_range.h"
 #include "app/litigation/history/stopped_debt.h"
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/suit_progress.h"
@@ -145,6 +146,51 @@ static int64_t court_fee_paid_by_bearers(const struct suit_in_history *suit, str
     return by_bearers;
 }
 
+/* Returns a debt without sums that has the decision's days. What burdens the debtor runs from the
+ * latest possible day, and waits if there is none. */
+static struct loan_debt debt_with_days_of_decision(const struct loan_history      *h,
+                                                   const struct suit_in_history   *suit,
+                                                   struct judgment_effective_dates known,
+                                                   struct date                     day)
+{
+    struct loan_debt d = {
+        .sums = no_sums, .effective_on = known.effective_on, .pay_by = known.pay_by};
+    struct date in_force_by = known.effective_on;
+    if (unknown_days_of(h, suit->reference) & UNKNOWN_EFFECT) {
+        d.effective_on = (struct date){0};
+        d.pay_by = unknown_days_stated_pay_by(h, suit->reference);
+        in_force_by = day_range_of_effect(h, suit).latest;
+    }
+    d.is_in_force = in_force_by.year != 0 && date_to_days(in_force_by) <= date_to_days(day);
+    if (unknown_days_lack_pay_by(h, suit->reference)) {
+        d.pay_by = (struct date){0};
+        d.overdue_by = day_range_latest_pay_by(h, suit);
+    }
+    return d;
+}
+
+/* Returns the day after which delay interest runs. Without a balance an unknown one stops the sum,
+ * unless the debt is paid even with the most of that interest. */
+static int32_t day_before_delay(const struct suit_in_history *suit, const struct loan_debt *d,
+                                struct judgment_effective_dates known)
+{
+    struct date last = loan_debt_latest_pay_by(d);
+    if (!d->is_in_force) return OWED_NEVER;
+    if (suit->judged.balance == NULL && known.pay_by.year != 0) last = known.pay_by;
+    if (last.year != 0) return days_since_1970_or_zero(last);
+    return suit->judged.terms.instalments_n > 0 && d->effective_on.year == 0
+               ? suit->judged.terms.instalments[0].day
+               : OWED_NEVER;
+}
+
+static enum debt_basis basis_of_orders(const struct loan_history    *h,
+                                       const struct suit_in_history *suit)
+{
+    if (suit->part->document_kind == DECIDED_BY_SETTLEMENT) return DEBT_SETTLEMENT;
+    return suit->part->is_stand_in && !suit_has_known_decision(h, suit->reference) ? DEBT_BALANCE
+                                                                                   : DEBT_JUDGMENT;
+}
+
 /* Calculates when the court's decision takes effect, and what is owed under its operative part.
  * Interest stops when the borrower goes bankrupt. If the debt of one party is calculated, that
  * party's own bankruptcy stops it too. */
@@ -166,13 +212,7 @@ static enum gz_err calculate_judgment_debt(const struct loan_history        *h,
     const enum gz_err               e = judgment_effective_dates_of(&q, &memory, &effective_dates);
     if (e != GZ_OK) return e == GZ_MALFORMED ? GZ_CORRUPT : e;
     const int32_t all = find_bankruptcy_day(h, NULL), own = find_bankruptcy_day(h, scope.party);
-    const bool    has_last_day = !unknown_days_lack_time_to_pay(h, scope.suit);
-    *d = (struct loan_debt){.sums = no_sums,
-                            .effective_on = effective_dates.effective_on,
-                            .pay_by = has_last_day ? effective_dates.pay_by : (struct date){0},
-                            .is_in_force = effective_dates.effective_on.year != 0 &&
-                                           days_since_1970_or_zero(effective_dates.effective_on) <=
-                                               days_since_1970_or_zero(day)};
+    *d = debt_with_days_of_decision(h, suit, effective_dates, day);
     if (own != 0 && own <= days_since_1970_or_zero(day)) d->bankrupt_on = date_of_days(own);
     if (part == NULL || (part->is_stand_in && days_since_1970_or_zero(day) < part->deducted_until))
         return GZ_OK;
@@ -186,9 +226,9 @@ static enum gz_err calculate_judgment_debt(const struct loan_history        *h,
         terms.awarded[OWED_COURT_FEE] = court_fee_paid_by_bearers(suit, day);
     terms.stopped_on = at.stopped_on;
     terms.bankrupt_on = all == 0 || (own != 0 && own < all) ? own : all;
-    terms.pay_by = d->is_in_force ? days_since_1970_or_zero(effective_dates.pay_by) : OWED_NEVER;
+    terms.pay_by = day_before_delay(suit, d, effective_dates);
     terms.interest_until = d->interest_until = last_day_of_interest(suit, effective_dates);
-    d->basis = part->document_kind == DECIDED_BY_SETTLEMENT ? DEBT_SETTLEMENT : DEBT_JUDGMENT;
+    d->basis = basis_of_orders(h, suit);
     d->sums = judgment_debt_with_calculation_steps(&terms, suit->judged.recoveries,
                                                    days_since_1970_or_zero(day), steps);
     if (d->awaits_nightly_files) d->sums.pay_by = h->open_day;
@@ -202,8 +242,11 @@ static enum gz_err calculate_judgment_debt(const struct loan_history        *h,
                                              .late = terms.late};
         d->interest_until = 0;
     }
-    d->is_estimate = is_debt_estimated(&terms, &d->sums, days_since_1970_or_zero(day));
-    if (d->is_in_force && has_last_day) d->pay_by = date_of_days(d->sums.pay_by);
+    d->is_delay_deferred = d->sums.total > 0 && unknown_days_defer_delay_interest(h, suit);
+    d->is_estimate =
+        d->is_delay_deferred || is_debt_estimated(&terms, &d->sums, days_since_1970_or_zero(day));
+    if (d->is_in_force && !unknown_days_lack_pay_by(h, scope.suit))
+        d->pay_by = date_of_days(d->sums.pay_by);
     return GZ_OK;
 }
 
@@ -296,13 +339,14 @@ static enum gz_err calculate_debt_after_enforcement(const struct loan_history   
                                                     struct debt_days at, struct loan_debt *d,
                                                     struct debt_calculation_steps *steps)
 {
-    const struct date day = at.day, ended_on = suit_enforcement_completed_event(h, scope.suit)->on;
+    const struct date day = at.day;
+    const int32_t     ended =
+        loan_event_days_since_1970(suit_enforcement_completed_event(h, scope.suit));
     const struct suit_in_history *suit = loan_history_suit_by_reference(h, scope.suit);
     const struct operative_part  *part = suit->part;
     const struct debt_restart    *restart = restart_in_force(suit, day);
-    int32_t                       last =
-        (int32_t)lesser_of(days_since_1970_or_zero(day), days_since_1970_or_zero(ended_on));
-    struct loan_debt then;
+    int32_t                       last = (int32_t)lesser_of(days_since_1970_or_zero(day), ended);
+    struct loan_debt              then;
     if (at.stopped_on == 0 || at.stopped_on > last) at.stopped_on = last;
     if (restart != NULL && restart->day > last) last = restart->day;
     at.day = date_of_days(last);
@@ -326,7 +370,7 @@ static enum gz_err calculate_debt_after_enforcement(const struct loan_history   
     const bool    is_confirmed =
         suit->difference.is_known && (part != NULL || suit->is_entered) &&
         (suit->judged.balance == NULL ? d->shortfall <= confirmed : d->shortfall == confirmed);
-    if (is_confirmed) mark_debt_cleared(d, days_since_1970_or_zero(ended_on));
+    if (is_confirmed) mark_debt_cleared(d, ended);
     return GZ_OK;
 }
 
@@ -389,13 +433,19 @@ static bool is_suit_decided(const struct loan_history *h, const struct suit_in_h
     return suit->is_end_unknown || suit_has_known_decision(h, suit->reference);
 }
 
-/* Whether a decided suit claims the note. If `earlier_suit` is given, only suits filed after it
- * count. */
-static bool is_note_in_decided_suit(const struct loan_history *h, const char *note,
-                                    const struct suit_in_history *earlier_suit)
+/* Whether a decision or a confirmed balance has replaced the contract's calculation. */
+static bool has_own_debt(const struct loan_history *h, const struct suit_in_history *suit)
+{
+    return suit->part != NULL || is_suit_decided(h, suit);
+}
+
+/* Whether such a suit claims the note. If `earlier_suit` is given, only suits filed after it count.
+ */
+static bool is_note_in_own_debt(const struct loan_history *h, const char *note,
+                                const struct suit_in_history *earlier_suit)
 {
     POOL_EACH(suit, h->suits)
-        if ((earlier_suit == NULL || suit > earlier_suit) && is_suit_decided(h, suit) &&
+        if ((earlier_suit == NULL || suit > earlier_suit) && has_own_debt(h, suit) &&
             is_note_claimed_by_suit(h, suit->reference, note))
             return true;
     return false;
@@ -403,7 +453,10 @@ static bool is_note_in_decided_suit(const struct loan_history *h, const char *no
 
 bool loan_note_has_court_decision(const struct loan_history *h, const char *note)
 {
-    return is_note_in_decided_suit(h, note, NULL);
+    POOL_EACH(suit, h->suits)
+        if (is_suit_decided(h, suit) && is_note_claimed_by_suit(h, suit->reference, note))
+            return true;
+    return false;
 }
 
 /* Returns whether later suits have decided all of this suit's loan notes. Counting this suit too
@@ -414,7 +467,7 @@ static bool is_superseded_by_later_suits(const struct loan_history    *h,
     bool has_note = false;
     POOL_EACH(note, h->notes) {
         if (!is_note_claimed_by_suit(h, suit->reference, note->key)) continue;
-        if (!is_note_in_decided_suit(h, note->key, suit)) return false;
+        if (!is_note_in_own_debt(h, note->key, suit)) return false;
         has_note = true;
     }
     return has_note;
@@ -488,8 +541,8 @@ const char *loan_newest_suit_reference(const struct loan_history *h)
 static bool decision_counts_towards_debt(const struct loan_history    *h,
                                          const struct suit_in_history *suit, const char *scope_suit)
 {
-    if (!is_suit_decided(h, suit)) return false;
-    if (scope_suit != NULL && is_suit_decided(h, loan_history_suit_by_reference(h, scope_suit)))
+    if (!has_own_debt(h, suit)) return false;
+    if (scope_suit != NULL && has_own_debt(h, loan_history_suit_by_reference(h, scope_suit)))
         return strcmp(suit->reference, scope_suit) == 0;
     return !judgment_remainder_is_all_left(suit) && !is_superseded_by_later_suits(h, suit) &&
            (scope_suit == NULL || loan_debt_suits_share_note(h, scope_suit, suit->reference));
@@ -522,7 +575,7 @@ static void add_arrears_of_notes_without_judgment(const struct loan_history     
     bool             has_note = false;
     POOL_EACH(note, h->notes) {
         if ((scope.suit != NULL && !is_note_claimed_by_suit(h, scope.suit, note->key)) ||
-            is_note_in_decided_suit(h, note->key, NULL))
+            is_note_in_own_debt(h, note->key, NULL))
             continue;
         if (agreed_plan_has_settled_note(&h->plan, note->key, day)) d->is_plan_fulfilled = true;
         else overdue = loan_sums_add(overdue, note->overdue);
@@ -560,7 +613,8 @@ static void clear_debt_if_plan_fulfilled(const struct loan_history *h, const cha
 {
     const struct instalment_plan_status *plan = &h->plan.standing;
     if (plan->state != INSTALMENT_PLAN_FULFILLED) return;
-    const int32_t decided_on = days_since_1970_or_zero(suit_summarise_decision(h, suit).on);
+    const struct date latest = suit_summarise_decision(h, suit).latest_on;
+    const int32_t     decided_on = latest.year != 0 ? days_since_1970_or_zero(latest) : plan->since;
     if (plan->since > days_since_1970_or_zero(day) || decided_on > plan->since ||
         d->sums.paid_on <= plan->since)
         return;
@@ -642,7 +696,7 @@ static enum gz_err calculate_debt(const struct loan_history        *h,
         else add_to_total_debt(&debt, before.basis, before.sums, &parts);
         debt.is_estimate |= before.is_estimate;
     }
-    if (scope.suit == NULL || !is_suit_decided(h, loan_history_suit_by_reference(h, scope.suit)))
+    if (scope.suit == NULL || !has_own_debt(h, loan_history_suit_by_reference(h, scope.suit)))
         add_arrears_of_notes_without_judgment(h, scope, day, &debt, &parts);
     if (was_enforced_without_reported_decision(h, scope.suit)) {
         debt.is_enforced_with_shortfall = true;

@@ -14,17 +14,14 @@ enum debt_basis {
     DEBT_CONTRACT,
     DEBT_JUDGMENT,
     DEBT_SETTLEMENT,
-    /* The loan notes' debts have different sources: one follows the contract, say, and another a
-     * judgment. */
-    DEBT_MIXED,
+    DEBT_MIXED,   /* one loan note follows the contract, say, and another a judgment */
+    DEBT_BALANCE, /* the confirmed balance of a suit that has no decision */
 };
 
 /* Selects a part of the debt. {0} means the whole loan. */
 struct debt_suit_and_party_filter {
-    /* If not NULL, only the loan notes claimed in the suit with this reference count. */
-    const char *suit;
-    /* If not NULL, only the debt of the party with this identifier counts. */
-    const char *party;
+    const char *suit;  /* If not NULL, only the loan notes that this suit claims count. */
+    const char *party; /* If not NULL, only the debt of the party with this identifier counts. */
 };
 
 struct loan_debt {
@@ -36,8 +33,9 @@ struct loan_debt {
      * - Before a court's decision: the history was built for another day than the one asked for, or
      * the party is a guarantor, whose guarantee may cover less.
      * - After a decision: a loan prime rate (LPR) is unknown, staff have not entered a penalty, or
-     * the party's liability cap applies only to principal. */
-    bool                    is_estimate;
+     * the party's liability cap applies only to principal. Or delay interest is deferred, because
+     * nobody knows when it began (unknown_days.h). */
+    bool                    is_estimate, is_delay_deferred;
     /* Whether any selected loan note is sold, or written off. The amounts still include such
      * notes. */
     bool                    is_sold, is_written_off;
@@ -55,6 +53,7 @@ struct loan_debt {
      * dates assume that nobody appeals. An unknown date has the year 0. The fields below describe
      * the same decision. */
     struct date    effective_on, pay_by;
+    struct date    overdue_by; /* if `pay_by` is unknown, its latest possible day (day_range.h) */
     bool           is_in_force;
     /* True if payment was due yesterday, but the core banking system's nightly files may still
      * report it. */
@@ -83,11 +82,14 @@ static inline bool loan_debt_awaits_enforcement_proceeds(const struct loan_debt 
     return d->is_enforced_with_shortfall && d->sums.paid_on == OWED_NEVER;
 }
 
-/* Returns the first day on which the decision can be enforced. Requires a known payment deadline
- * (d->pay_by). */
+static inline struct date loan_debt_latest_pay_by(const struct loan_debt *d)
+{
+    return d->pay_by.year != 0 ? d->pay_by : d->overdue_by;
+}
+/* Returns the first day on which the decision can be enforced. Requires the day above. */
 static inline struct date loan_debt_first_enforceable_day(const struct loan_debt *d)
 {
-    return date_of_days(days_since_1970_or_zero(d->pay_by) + 1 + d->awaits_nightly_files);
+    return date_of_days(date_to_days(loan_debt_latest_pay_by(d)) + 1 + d->awaits_nightly_files);
 }
 
 /* Returns whether the loan note is claimed in a suit that the court has decided or concluded. */
@@ -98,8 +100,7 @@ bool        loan_debt_suits_share_note(const struct loan_history *h, const char 
  * Returns NULL if there is neither. */
 const char *loan_newest_suit_reference(const struct loan_history *h);
 
-/* Returns whether the payment `paid` reduces the debt under a judgment as of `day`. Payments that
- * the judgment has already deducted do not. */
+/* Whether `paid` reduces a judgment's debt as of `day`: one that it has deducted does not. */
 bool loan_debt_is_reduced_by_payment(const struct judged_debt_inputs *judged, struct dated_sum paid,
                                      struct date day);
 /* Fills *out with the calculation steps (debt_calculation_steps.h) that lead from what the court
@@ -109,8 +110,7 @@ struct debt_calculation_steps;
 enum gz_err loan_debt_list_calculation_steps(const struct loan_history *h, const char *suit,
                                              struct date day, struct debt_calculation_steps *out);
 
-/* Calculates the debt on `day`. GZ_CORRUPT: an operative part or its suit's events cannot be
- * evaluated. */
+/* Calculates the debt on `day`. GZ_CORRUPT: a suit's orders or events cannot be evaluated. */
 enum gz_err loan_debt_on_day(const struct loan_history *h, struct debt_suit_and_party_filter scope,
                              struct date day, struct loan_debt *out);
 /* Calculates the debt that may be demanded from a debtor. Unlike loan_debt_on_day, this omits money

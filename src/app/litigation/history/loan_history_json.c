@@ -1,6 +1,7 @@
 #include "app/litigation/history/loan_history_json.h"
 
 #include "app/litigation/history/suit_judgment_state.h"
+#include "app/litigation/history/unknown_days.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
@@ -39,7 +40,8 @@ static const struct json_field_to_member_mapping event_members[] = {
     EVENT("on", DATE, on), EVENT("suit", NAME, suit), EVENT("note", NAME, note),
     EVENT("party", NAME, party), EVENT("parties", NAMES, parties), EVENT("notes", NAMES, notes),
     EVENT("things", NAMES, assets), EVENT("thing", NAME, asset), EVENT("code", NAME, code),
-    EVENT("choice", CHOICE, choice), EVENT("until", DATE, until), EVENT("time", NAME, time), {0}};
+    EVENT("choice", CHOICE, choice), EVENT("until", DATE, until), EVENT("time", NAME, time),
+    EVENT("undated_at", DATE, place), {0}};
 static const struct json_field_to_member_mapping event_flags[] = {
     EVENT("sure", FLAG, is_delivered), EVENT("each", FLAG, is_per_instalment),
     EVENT("max", FLAG, has_max_amount), {0}};
@@ -88,6 +90,7 @@ static const struct json_field_to_member_mapping suit_members[] = {
     OWN(suit_in_history, totals.claimed, SUM), OWN(suit_in_history, totals.recovered, SUM),
     OWN(suit_in_history, totals.recovered_until, DATE),
     OWN(suit_in_history, totals.written_off_on, DATE),
+    OWN(suit_in_history, judged.is_upholding_contradicted, FLAG),
     OWN(suit_in_history, costs, NUMBER), OWN(suit_in_history, payment_code, TEXT),
     OWN(suit_in_history, fee_sent.covered, NUMBER), OWN(suit_in_history, fee_sent.on, DATE),
     OWN(suit_in_history, fee_sent.voucher, TEXT), OWN(suit_in_history, fee_sent.amount, NUMBER),
@@ -183,6 +186,8 @@ json_t *loan_event_encode(const struct loan_event *e)
     if (e->has_number)
         json_object_set_new(json, json_field_name_for_event_duration(e->kind),
                             json_integer(e->number));
+    /* Earlier releases need a day, and know an undated event only by its code. */
+    if (e->place.year != 0) json_object_set_new(json, "on", json_of_date(e->place));
     if (e->kind == EVENT_DEMAND) json_object_set_new(json, "sure", json_boolean(e->is_delivered));
     return encode_mapped_members_as_json(event_flags, e, json);
 }
@@ -304,7 +309,9 @@ struct loan_event loan_event_decode(const json_t *json, struct memory_pool *pool
 static void decode_events(const json_t *list, struct loan_event_list *out)
 {
     JSON_EACH(item, list) {
-        const struct loan_event e = loan_event_decode(item, &out->pool);
+        struct loan_event e = loan_event_decode(item, &out->pool);
+        if (e.place.year != 0 || bytes_equal_c_string(e.code, UNKNOWN_DAY_CODE))
+            unknown_days_mark_event(&e);
         POOL_APPEND(&out->pool, *out, &e);
     }
 }

@@ -73,6 +73,7 @@ static struct manual_entry decode_manual_entry_record(const struct voucher_recor
         .sum = manual_entry_fee_sum(members),
         .has_result_reason = voucher_recorded(r, BYTES_LIT(RESULT_REASON_KEY)).n > 0,
         .field_values = members};
+    if (strcmp(e.code, UNKNOWN_DAY_CODE) == 0) e.on = (struct date){0};
     const struct bytes says = voucher_recorded(r, BYTES_LIT(PAPER_SAYS_KEY));
     if (says.n > 0) e.paper_says = docket_outcome_from_name(pool_copy_string(&list->pool, says));
     e.review = discrepancy_resolution_chosen_by_form(e.form);
@@ -350,6 +351,7 @@ static enum gz_err add_manual_entry_to_history(const struct manual_entry *record
     event.record = pool_copy_string(&history->pool, bytes_str(recorded->record));
     TRY(pool_check_for_failed_allocation(&scratch));
     if (event.kind == EVENT_FILED && event.suit.n == 0) return GZ_OK;
+    if (recorded->on.year == 0) unknown_days_mark_event(&event);
     if (event.kind == EVENT_APPEAL_DECIDED)
         TRY(hold_result_against_paper(recorded, &event, history));
     if (loan_event_kind_is_in(&event, ON_ENFORCEMENT_STEPS)) {
@@ -368,7 +370,7 @@ static enum gz_err add_manual_entry_to_history(const struct manual_entry *record
         return domicile->kind == EVENT_MAINLAND
                    ? flag_domicile_differing_from_docket(&event, history)
                    : GZ_OK;
-    const bool is_remark = unknown_days_mark_event(recorded, &event) || event.kind == EVENT_ASKED ||
+    const bool is_remark = unknown_days_is_remark(&event) || event.kind == EVENT_ASKED ||
                            recorded->state == ENTERED_AWAITS_REVIEW;
     struct loan_event_list *list = is_remark ? &history->remarks : &history->events;
     set_suit_details_from_entry(entry, &event, history);

@@ -22,7 +22,7 @@ struct manual_entry {
     const char *loan_status; /* the loan status that the entry requests, or NULL */
     enum discrepancy_resolution_kind review;
     enum manual_entry_state          state;
-    struct date                      on;
+    struct date                      on; /* absent if it is unknown (unknown_days.h) */
     /* The evidence numbers of this entry, and of its first version before any correction. */
     const char                      *record, *first_record;
     const char *scan_record; /* the evidence number of the record with the scanned proof */

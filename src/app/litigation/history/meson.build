@@ -48,4 +48,6 @@ app_sources += files(
   'suit_recovered_payment.c',
   'suit_totals.c',
   'unknown_days.c',
+  'day_range.c',
+  'omitted_delay.c',
 )

@@ -232,7 +232,8 @@ static bool is_in_starting_figures(const struct doubt_search *x, int32_t day,
     if (judged->balance != NULL && day <= judged->balance->restart.day)
         return was_recorded_before(r, judged->balance->entry);
     if (day > judged->terms.deducted_until && day >= x->scope->since_day) return false;
-    const struct date decided_on = suit_summarise_decision(x->history, x->suit->reference).on;
+    const struct date decided_on =
+        suit_summarise_decision(x->history, x->suit->reference).latest_on;
     const struct date recorded_on = date_in_beijing((struct time){.s = r->received_ms / 1000});
     return date_to_days(recorded_on) <= days_since_1970_or_zero(decided_on);
 }

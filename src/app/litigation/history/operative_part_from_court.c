@@ -228,7 +228,7 @@ enum gz_err compare_staff_and_court_operative_parts(struct loan_history    *h,
         ((j.is_decided_on_appeal && j.appeal_result != RESULT_UPHELD) ||
          j.document_kind == DECIDED_BY_SETTLEMENT))
         court_part->state = COURT_PART_SUPERSEDED;
-    if (entry == NULL) suit->part_due_on = j.on;
+    if (entry == NULL) suit->part_due_on = j.latest_on;
     if (entry == NULL || is_operative_part_in_state(suit, COURT_PART_NOT_DOWNLOADED) ||
         suit_lacks_appeal_result(h, suit->reference))
         return GZ_OK;

@@ -224,7 +224,7 @@ enum gz_err overlooked_payments_add(const struct litigation_context    *l,
     const struct judgment_entry *entry = judgment_current_operative_part(history, suit->reference);
     if (entry == NULL || suit->is_entered) return GZ_OK;
     const struct operative_part *p = entry->part;
-    const struct date            decided_on = suit_summarise_decision(history, suit->reference).on;
+    const struct date decided_on = suit_summarise_decision(history, suit->reference).latest_on;
     struct search s = {*scope, scope->since_day, days_since_1970_or_zero(decided_on), .part = p};
     s.is_counted_through_service = suit->declaration.notes.n > 0;
     s.any_day.since_day = 0;

@@ -210,12 +210,15 @@ static enum gz_err inspect_upholding_paper(const struct paper_inspection  *x,
         "二审文书不是维持原判。请对照文书核对二审结果。", .is_from_old_data = x->is_old_entry};
     if (e == GZ_BUSY) {
         stop_for_busy_reader(x, stop);
+        x->suit->judged.is_upholding_contradicted |= !debt_stop_is_harmless(x->suit, &stop);
         return GZ_OK;
     }
     if (e == GZ_MISSING) return GZ_OK;
     TRY(e);
     TRY(decision_paper_appeal_result(&paper, &says));
-    if (appeal_paper_contradicts(says, RESULT_UPHELD)) debt_stop_add(x->history, x->suit, stop);
+    if (!appeal_paper_contradicts(says, RESULT_UPHELD)) return GZ_OK;
+    debt_stop_add(x->history, x->suit, stop);
+    x->suit->judged.is_upholding_contradicted |= !debt_stop_is_harmless(x->suit, &stop);
     return GZ_OK;
 }
 
@@ -250,16 +253,6 @@ enum gz_err paper_doubts_stop_sum(const struct litigation_context *l, struct loa
     struct paper_inspection x = {l, h, suit, entry, .is_old_entry = outcome.mark == MARK_UNSTATED};
     TRY(stop_unless_paper_upholds(&x));
     return stop_for_unseen_paper(&x);
-}
-
-bool paper_doubts_question_upholding(const struct suit_in_history *suit)
-{
-    POOL_EACH(stop, suit->judged.stops)
-        if (stop->cause == STOP_PAPER_CONTRADICTS &&
-            bytes_starts(bytes_str(stop->source), BYTES_LIT(SOURCE_APPEAL)) &&
-            !debt_stop_is_answered(suit, stop))
-            return true;
-    return false;
 }
 
 /* --- what the reviewer reads ------------------------------------------------------------------ */

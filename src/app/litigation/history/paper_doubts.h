@@ -18,8 +18,6 @@ const struct operative_part *paper_doubts_marked_part(const struct suit_in_histo
  * OCR. The suit must have its operative part. */
 enum gz_err paper_doubts_stop_sum(const struct litigation_context *l, struct loan_history *h,
                                   struct suit_in_history *suit);
-/* Whether the sum is stopped because the appeal's paper may not uphold the judgment. */
-bool        paper_doubts_question_upholding(const struct suit_in_history *suit);
 /* Appends a sentence for each reason and answer of the judge and the officer. `entry` may be NULL.
  */
 enum gz_err paper_doubts_describe_for_reviewer(const struct suit_in_history *suit,

@@ -54,13 +54,11 @@ static void list_known_decisions(const struct loan_history *h, const char *suit,
     else add_decision(d, DOCKET_APPEAL_DECISION, RESULT_SETTLED, course->mediated_on);
 }
 
-struct suit_decision_summary suit_summarise_decision(const struct loan_history *history,
-                                                     const char                *suit)
+static struct suit_decision_summary summarise_dated_steps(const struct loan_history *history,
+                                                          const char                *suit)
 {
     struct docket_entry entries[3];
     struct docket       known = {.entries = entries};
-    if (suit_event_ending_without_judgment(history, suit) != NULL)
-        return (struct suit_decision_summary){0};
     list_known_decisions(history, suit, &known);
     const struct case_decisions list = case_decisions_read(&known);
     if (list.title.newest_entry == NULL) {
@@ -78,6 +76,22 @@ struct suit_decision_summary suit_summarise_decision(const struct loan_history *
                                           .orders_on = list.orders.newest_entry->on,
                                           .has_first_orders =
                                               list.orders.newest_entry == list.first.newest_entry};
+}
+
+struct suit_decision_summary suit_summarise_decision(const struct loan_history *history,
+                                                     const char                *suit)
+{
+    if (suit_event_ending_without_judgment(history, suit) != NULL)
+        return (struct suit_decision_summary){0};
+    struct suit_decision_summary j = summarise_dated_steps(history, suit);
+    j.latest_on = j.on;
+    j.is_decided = j.on.year != 0;
+    if (!unknown_days_hide_decision(history, suit)) return j;
+    j.is_decided = true;
+    j.first_on = (struct date){0};
+    if (!j.is_decided_on_appeal) j.on = (struct date){0};
+    if (unknown_days_hide_settlement(history, suit)) j.document_kind = DECIDED_BY_SETTLEMENT;
+    return j;
 }
 
 bool suit_appeal_is_pending(const struct loan_history *history, const char *suit)
@@ -212,7 +226,8 @@ static void set_current_operative_part(struct loan_history *history, struct suit
         entry != NULL ? days_since_1970_or_zero(entry->on) : suit->part->deducted_until;
     *judged = (struct judged_debt_inputs){
         operative_part_debt_terms(suit->part, day, &history->pool),
-        .is_unreadable = entry != NULL && entry->is_unreadable, .stops = judged->stops};
+        .is_unreadable = entry != NULL && entry->is_unreadable, .stops = judged->stops,
+        .is_upholding_contradicted = judged->is_upholding_contradicted};
     confirmed_balance_apply_all(history, suit);
     POOL_EACH(m, suit->received_payments) judgment_add_recovery(history, m, judged);
 }
@@ -294,7 +309,7 @@ static enum gz_err set_judgment_payment_dates(struct loan_history    *history,
     struct bytes           whole = BYTES_LIT("全部借款");
     if (suit->is_entered && history->notes.n == 0 && (!is_paid || are_all_judgments_paid(history)))
         notes = (struct identifier_list){&whole, 1};
-    if (debt.effective_on.year == 0 || notes.n == 0) return GZ_OK;
+    if ((debt.effective_on.year == 0 && !debt.is_in_force) || notes.n == 0) return GZ_OK;
     if (is_paid) {
         const struct date on = debt.sums.paid_on < days_since_1970_or_zero(debt.effective_on)
                                    ? debt.effective_on
@@ -303,7 +318,7 @@ static enum gz_err set_judgment_payment_dates(struct loan_history    *history,
             loan_event_list_add(&history->events,
                                 (struct loan_event){EVENT_SETTLED, on, .note = *note});
     } else if ((debt.sums.total > 0 || debt.stop != NULL || debt.sums.lacks_late_penalty_figures) &&
-               debt.pay_by.year != 0 && !debt.is_sold &&
+               loan_debt_latest_pay_by(&debt).year != 0 && !debt.is_sold &&
                !debt_stop_has_cause(suit, STOP_PAY_BY_UNKNOWN) &&
                !is_enforcement_waived(history, suit->reference) &&
                suit_last_event_of_kinds(history, suit->reference,
@@ -330,7 +345,7 @@ static enum gz_err flag_settlement_lacking_effective_date(const struct loan_hist
         history, (struct debt_suit_and_party_filter){.suit = suit->reference}, history->day, &debt);
     if (e == GZ_OK && debt.effective_on.year == 0 && !debt.is_all_sold &&
         !debt.is_enforced_with_shortfall)
-        suit->effect_due_on = j.on;
+        suit->effect_due_on = j.latest_on;
     return e == GZ_CORRUPT ? GZ_OK : e;
 }
 

@@ -5,7 +5,7 @@
 #include "app/litigation/history/later_papers.h"
 
 struct suit_decision_summary {
-    struct date                 on; /* the decision's date; year 0 if undecided */
+    struct date                 on; /* the decision's date; year 0 if undecided or unknown */
     /* Whether the decision is a judgment or a court settlement; DECIDED_BY_UNKNOWN if only its
      * effective date was reported. */
     enum decision_document_kind document_kind;
@@ -14,12 +14,16 @@ struct suit_decision_summary {
     /* The days of the first instance's decision, and of the decision that has the orders. */
     struct date               first_on, orders_on;
     bool                      has_first_orders; /* No appeal is known to have replaced them. */
+    bool                      is_decided;
+    /* `on`, or if that is unknown the day of a later step. Like `orders_on`, it is then only for
+     * calculation, and absent if no such step is dated. */
+    struct date               latest_on;
 };
 struct suit_decision_summary suit_summarise_decision(const struct loan_history *history,
                                                      const char                *suit);
 static inline bool suit_has_known_decision(const struct loan_history *history, const char *suit)
 {
-    return suit_summarise_decision(history, suit).on.year != 0;
+    return suit_summarise_decision(history, suit).is_decided;
 }
 
 /* Whether an appeal against the judgment is neither decided nor withdrawn. */

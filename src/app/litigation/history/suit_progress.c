@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "app/litigation/history/judgment_remainder.h"
+#include "app/litigation/history/unknown_days.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
@@ -50,7 +51,8 @@ bool suit_judgment_is_appealed(const struct loan_history *history, const char *s
     const struct loan_event *appeal = suit_last_event_of_kinds(
         history, suit, ON(APPEALED) | ON(APPEAL_SERVED) | ON(APPEAL_ACCEPTED));
     if (judgment == NULL)
-        return appeal != NULL && suit_last_event_of_kinds(history, suit, ON(DECISION_SERVED));
+        return appeal != NULL && (suit_last_event_of_kinds(history, suit, ON(DECISION_SERVED)) ||
+                                  unknown_days_hide_decision(history, suit));
     return loan_event_days_since_1970(appeal) >= loan_event_days_since_1970(judgment);
 }
 

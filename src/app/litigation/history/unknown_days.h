@@ -1,7 +1,7 @@
 /* The days that a suit lacks. Any suit can lack the time to pay, and an entered or imported one
- * others too. An entry always has a day, so an imported one whose day is unknown has a placeholder,
- * and it and its event have the code below. A placeholder only keeps the steps in order: nothing
- * may show it, or count from it. */
+ * others too. day_range.h has their bounds. A record always has a day, so an imported entry whose
+ * day is unknown is stored with a placeholder and the code below. Its entry and its event have no
+ * day: the placeholder only keeps the event in order (`place` in struct loan_event). */
 #pragma once
 #include "app/litigation/history/manual_loan_events.h"
 
@@ -18,27 +18,36 @@ enum unknown_day {
     UNKNOWN_FREEZE_END = 1 << 7
 };
 
-/* Gives the entry's event the code if its day is unknown. Returns true if it must then be a remark,
- * because a period would run from its placeholder. */
-bool unknown_days_mark_event(const struct manual_entry *entry, struct loan_event *event);
-/* Keeps the placeholders in order with the days that staff have supplied since the import. */
+/* Takes the stored placeholder out of the event's day. */
+void unknown_days_mark_event(struct loan_event *event);
+/* Whether the event must be a remark, because a period would otherwise run from its place. */
+bool unknown_days_is_remark(const struct loan_event *event);
+/* Keeps the undated events in order with the days that staff have supplied since the import. */
 void unknown_days_place_events(struct loan_history *h);
-/* Stops the sum of a suit with an operative part or a balance, if an unknown day may change it. */
+/* Stops the sum of a suit with an operative part or a balance, if it needs an unknown day. */
 void unknown_days_stop_sum(struct loan_history *h, struct suit_in_history *suit);
 
-/* These return the day to show, which is absent if it is unknown or the event is NULL. */
-struct date unknown_days_event_date(const struct loan_event *e);
-struct date unknown_days_entry_date(const struct manual_entry *e);
+/* Whether an imported suit is decided, but no entry says when. */
+bool        unknown_days_hide_decision(const struct loan_history *h, const char *suit);
+/* Whether the import has named a 调解书 without its day. */
+bool        unknown_days_hide_settlement(const struct loan_history *h, const char *suit);
+/* Returns the day of the decision to show, which is absent if only its effect is dated. */
 struct date unknown_days_decision_date(const struct loan_history *h, const char *suit);
-/* Whether `day` is the placeholder of a step of this suit, of one of these kinds. */
-bool        unknown_days_is_placeholder(const struct loan_history *h, const char *suit,
-                                        loan_event_set kinds, struct date day);
+/* Returns the last day for payment that was entered with an unknown day of effect, if any. */
+struct date unknown_days_stated_pay_by(const struct loan_history *h, const char *suit);
+/* Whether this remark is a freeze without days, and nothing was entered for its asset since. */
+bool unknown_days_is_open_freeze(const struct loan_history *h, const struct loan_event *remark);
 
 /* Whether nobody has said how long a decision gives for payment. It then has no last day. An
- * imported suit without an operative part has rules of its own, and is never meant. */
-bool unknown_days_lack_time_to_pay(const struct loan_history *h, const char *suit);
-#define UNKNOWN_DAYS_TO_PAY_ADVICE                                                                 \
-    "请对照文书在判项中填写“履行天数”，或在“期限”中登记“判决或调解书生效”的付款期限。"
+ * entered suit with only a balance, and an imported one without orders, are never meant. */
+bool        unknown_days_lack_time_to_pay(const struct loan_history *h, const char *suit);
+/* Whether the last day for payment is unknown, for that or any other reason. */
+bool        unknown_days_lack_pay_by(const struct loan_history *h, const char *suit);
+/* Returns a sentence that tells staff how to supply that day. */
+const char *unknown_days_pay_by_advice(const struct loan_history *h, const char *suit);
+/* Whether delay interest may have begun after the suit's balance, and before it is counted. */
+bool        unknown_days_defer_delay_interest(const struct loan_history    *h,
+                                              const struct suit_in_history *suit);
 
 /* These return sets of enum unknown_day: all, or those that a sum, deadline or paper needs. */
 unsigned    unknown_days_of(const struct loan_history *h, const char *suit);

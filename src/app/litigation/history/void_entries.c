@@ -1,3 +1,4 @@
+#include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/void_entries.h"
 
 #include <stdio.h>
@@ -197,8 +198,13 @@ enum gz_err void_entries_load_judgments(const struct loan_facts       *f,
 {
     DEFER(pool_fini) struct memory_pool scratch = {0};
     POOL_EACH(suit, h->suits) {
-        if (!suit_has_known_decision(h, suit->reference)) continue;
-        json_t            *entries = judgment_entries_of_suit(f, suit->reference);
+        const bool is_decided = suit_has_known_decision(h, suit->reference);
+        if (!is_decided && !confirmed_balance_counts_without_decision(h, suit)) continue;
+        json_t *entries = judgment_entries_of_suit(f, suit->reference);
+        if (!is_decided && json_array_size(entries) == 0) {
+            json_decref(entries);
+            continue;
+        }
         struct void_papers papers = {0};
         suit->judgment_json = json_pack("{s:o}", "entries", entries);
         if (suit->judgment_json == NULL) return GZ_MEMORY;

@@ -26,8 +26,8 @@ bool               void_entries_spare_paid_suits(struct reported_appeals   *appe
  * drop_staff_events_contradicted_by_appeals, which removes them. */
 enum gz_err        void_entries_mark_events(struct db *db, const struct reported_appeals *appeals,
                                             struct loan_history *h);
-/* Sets judgment_json of each decided suit to its entries, with void operative parts marked as
- * replaced. Call this before judgments_add_to_history. */
+/* Sets judgment_json of each suit with a decision or a balance to its entries, with void operative
+ * parts marked as replaced. Call this before judgments_add_to_history. */
 enum gz_err        void_entries_load_judgments(const struct loan_facts       *f,
                                                const struct reported_appeals *appeals,
                                                struct loan_history           *h);

@@ -18,6 +18,22 @@ static_assert((int)CASE_IMPORT_NAME_MAX == (int)LOAN_BRANCH_MAX);
 
 /* --- the preview ------------------------------------------------------------------------------ */
 
+/* Says what follows from the cells that a right row leaves empty. */
+static json_t *gaps_of_case(const struct imported_case *c)
+{
+#define LACKS(column) (case_sheet_text(c->row, column)[0] == 0)
+    json_t *gaps = json_array();
+    if (!c->is_decided) return gaps;
+    if (LACKS(COL_PAY_BY))
+        json_array_append_new(gaps, json_string("履行期限届满日不详：期限按最早可能的日期提醒，"
+                                                "加倍利息从能确定逾期之日起算。"));
+    if (!LACKS(COL_PRINCIPAL) && LACKS(COL_DELAY_INTEREST) &&
+        strcmp(case_sheet_text(c->row, COL_DELAY), "不计") != 0)
+        json_array_append_new(gaps, json_string("加倍利息未填：基准日及此前的部分不计入欠款，"
+                                                "执行申请书将声明保留。没有的请填 0。"));
+    return gaps;
+}
+
 static json_t *previewed_case(const struct imported_case *c, json_t *same_number)
 {
     json_t *names = json_array();
@@ -33,8 +49,8 @@ static json_t *previewed_case(const struct imported_case *c, json_t *same_number
         CELL("rate", COL_RATE), CELL("compound_rate", COL_COMPOUND_RATE),
         CELL_IF_ANY("claimed", COL_CLAIMED), CELL_IF_ANY("recovered_before", COL_RECOVERED),
         CELL_IF_ANY("written_off_on", COL_WRITTEN_OFF), CELL_IF_ANY("memo", COL_MEMO),
-        PUT("freezes", c->row->cells[COL_ASSETS].n), PUT_IF_ANY("existing", c->existing),
-        PUT_IF_ANY("same_number", same_number));
+        PUT("gaps", gaps_of_case(c)), PUT("freezes", c->row->cells[COL_ASSETS].n),
+        PUT_IF_ANY("existing", c->existing), PUT_IF_ANY("same_number", same_number));
 }
 
 /* *summary gets the sheet's branch, and its number of rows only if it can be imported. */

@@ -31,8 +31,8 @@ void balance_entry_define_form(struct form *form, const struct decided_suit_cont
                                                                      confirmed_balance_delay_labels;
     const bool has_orders = judgment_current_operative_part(s->history, s->reference) != NULL;
     ASK(form, NULL, "on", "核定基准日", TYPED_DAY,
-        .hint =
-            "填写扣除该日及此前回款后的余额，利息计至前一日，加倍利息计至当日。未填的金额为 0。");
+        .hint = "填写扣除该日及此前回款后的余额，利息计至前一日，加倍利息计至当日。"
+                "加倍利息不详的留空，没有的填 0；其余未填的金额为 0。");
     for (size_t i = 0; i < COUNT_OF(order); i++) {
         const struct balance_component *c = &confirmed_balance_components[order[i]];
         if (order[i] != OWED_LATE_PENALTY || s->debt->decision_kind == DECIDED_BY_SETTLEMENT)

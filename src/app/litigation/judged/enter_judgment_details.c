@@ -53,6 +53,14 @@ enum gz_err store_judgment_record(struct judgment_entry_request *x, const json_t
 
 /* --- entering a decision's operative part ----------------------------------------------------- */
 
+/* An entry names its decision by a day, and the form holds the orders' own days against that. */
+static enum gz_err check_decision_has_day(const struct judgment_entry_request *x)
+{
+    return suit_summarise_decision(x->suit.history, x->suit.reference).latest_on.year != 0
+               ? GZ_OK
+               : refuse(x->why, GZ_CONFLICT, "裁判日不详：请先对照文书，在“期限”中登记或更正");
+}
+
 /* Sets the instance and the day of the decision whose orders are being entered. */
 static void name_decision(const struct decided_suit_context *s, json_t *entry)
 {
@@ -72,6 +80,7 @@ static enum gz_err open_uploaded_decision(const struct judgment_entry_request *x
     const struct decision_shelf shelf = decided_suit_shelf(&x->suit);
     struct expected_paper       step = officer_form_expected_paper(&x->suit, kind);
     step.reason = json_member_str(x->form, PAPER_REASON_KEY);
+    TRY(check_decision_has_day(x));
     if (x->scan.n == 0) return GZ_OK;
     TRY(decision_paper_read(x->scan, out, x->why));
     return received_decision_check(&shelf, step, out, x->why);

@@ -237,6 +237,13 @@ const struct operative_part *judgment_debt_summary_full_win(const struct judgmen
     return awards_less_than_claimed(d, p) ? NULL : p;
 }
 
+/* Without a balance, the sum itself needs the day. */
+bool judgment_debt_summary_awaits_pay_by(const struct judgment_debt_summary *d)
+{
+    if (d->calculated.pay_by.year != 0) return false;
+    return d->calculated.overdue_by.year == 0 || d->suit->judged.balance == NULL;
+}
+
 static enum gz_err set_debt_from_operative_part(const struct loan_history    *history,
                                                 const struct operative_part  *part,
                                                 struct judgment_debt_summary *d)
@@ -267,11 +274,13 @@ enum gz_err judgment_debt_summary_read(const struct litigation_context *l, struc
                                        struct judgment_debt_summary *out)
 {
     const struct suit_decision_summary j = suit_summarise_decision(history, s->row->reference);
-    if (j.on.year == 0) return GZ_MISSING;
+    const struct suit_in_history *suit = loan_history_suit_by_reference(history, s->row->reference);
+    if (!j.is_decided && suit->judgment_json == NULL) return GZ_MISSING;
     *out = (struct judgment_debt_summary){
-        .suit = loan_history_suit_by_reference(history, s->row->reference),
+        .suit = suit,
         .day = day,
-        .decided_on = j.on,
+        .decided_on = unknown_days_decision_date(history, suit->reference),
+        .lacks_decision = !j.is_decided,
         .unknown_days = unknown_days_of(history, s->row->reference),
         .decision_kind =
             j.document_kind == DECIDED_BY_UNKNOWN ? DECIDED_BY_JUDGMENT : j.document_kind,

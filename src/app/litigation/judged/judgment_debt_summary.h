@@ -36,6 +36,7 @@ struct judgment_debt_summary {
     /* The kind of decision: a judgment, unless it is known to be a court settlement. */
     enum decision_document_kind   decision_kind;
     bool                          is_decided_on_appeal;
+    bool                          lacks_decision; /* The suit has only a confirmed balance. */
     struct filed_claim            claim;
     /* What a judgment that grants the claim orders. It prefills the form for the orders. */
     struct filed_claim            granted;
@@ -105,3 +106,5 @@ bool    court_awarded_less_future_interest(const struct filed_claim    *claim,
                                            const struct operative_part *p);
 /* Returns how many fen less the operative part awards than the bank claimed. */
 int64_t claimed_minus_awarded_fen(const struct judgment_debt_summary *d);
+/* Whether enforcement waits, because nothing shows that the time to pay has ended. */
+bool    judgment_debt_summary_awaits_pay_by(const struct judgment_debt_summary *d);

@@ -264,7 +264,8 @@ static void begin_form(const struct decided_suit_context *s, enum decision_docum
 {
     f->suit = s;
     claim_beside_paper_init(&f->beside, &s->debt->claim, kind, &f->pool);
-    f->beside.definition.decided_on = days_since_1970_or_zero(s->debt->decided_on);
+    f->beside.definition.decided_on =
+        days_since_1970_or_zero(suit_summarise_decision(s->history, s->reference).latest_on);
     prepare_statement(f);
 }
 

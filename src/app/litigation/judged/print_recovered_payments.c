@@ -82,7 +82,7 @@ static enum gz_err print_recovered_payments_section(const void *ctx, struct writ
     bool                                               is_decided = false;
     TRY(loan_history_read(loan->l, loan->loan_id, loan->today, &history));
     POOL_EACH(suit, history->suits) {
-        is_decided |= suit_has_known_decision(history, suit->reference);
+        is_decided |= suit->part != NULL || suit_has_known_decision(history, suit->reference);
         if (suit->judgment_json != NULL)
             TRY(print_recovered_payments_of_suit(w, suit, loan->today));
     }

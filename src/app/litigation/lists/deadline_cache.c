@@ -7,6 +7,7 @@
 #include "app/litigation/lists/enforcement_list_row.h"
 #include "app/litigation/lists/settlement_cache.h"
 #include "app/litigation/lists/determine_suit_stage.h"
+#include "app/litigation/history/unknown_days.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/loan_history_json.h"
 #include "app/loan/loan_claim_calculation.h"
@@ -368,7 +369,8 @@ static bool loan_has_todo_without_deadline(const struct loan_history *history)
     POOL_EACH(suit, history->suits)
         if (suit->is_end_unknown || suit->part_due_on.year != 0 || suit->enforce_from.year != 0 ||
             suit->effect_due_on.year != 0 || suit->remainder.overdue_since.year != 0 ||
-            suit->course.unserved_on.year != 0)
+            suit->course.unserved_on.year != 0 ||
+            unknown_days_needed(history, suit->reference) != 0)
             return true;
     return history->checks.n > 0 || history->unclear_on.year != 0 ||
            history->unreviewed_on.year != 0;
@@ -411,8 +413,8 @@ static enum gz_err decrypt_history(const struct changed_history_loader *x,
     for (int i = 0; i < DAYS_HELD; i++)
         TRY(cache_deadlines_and_debts_for_day(h, h->history, x->today + i));
     if (h->history == NULL) TRY(replace_unreadable_history_with_empty(x->b->db, h));
-    loan_event_list_fini(&h->history->events);
     h->has_undated_task = loan_has_todo_without_deadline(h->history);
+    loan_event_list_fini(&h->history->events);
     return put_loan_in_cache(x->b, &h);
 }
 
@@ -690,7 +692,7 @@ enum gz_err deadline_cache_each_suit(struct deadline_cache *b, const struct perm
                                                          &h->lent_by, .figures = &all[k]};
             m.enforcement_row_json = json_string_value(
                 json_object_get(h->days[day % DAYS_HELD].enforcements, m.suit->reference));
-            if (all[k].filed_on.year != 0) TRY(visit(ctx, &m));
+            if (all[k].filed_day != 0) TRY(visit(ctx, &m));
         }
     }
     return GZ_OK;

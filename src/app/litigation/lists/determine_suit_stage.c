@@ -76,7 +76,7 @@ static struct case_milestones completed_case_steps(const struct loan_history *h,
         .is_rejected = loan_event_kind_is_in(latest, ON(RETURNED) | ON(REFUSED) | ON(DISMISSED)),
         .is_concluded = strcmp(loan_history_suit_by_reference(h, suit)->state, "concluded") == 0 ||
                         loan_history_suit_by_reference(h, suit)->is_end_unknown,
-        .is_decided = j.on.year != 0,
+        .is_decided = j.is_decided,
         .is_settlement = j.document_kind == DECIDED_BY_SETTLEMENT,
         .is_on_appeal = suit_appeal_is_pending(h, suit),
         .enforcement = enforcement_state_of_suit(h, suit)};
@@ -95,7 +95,7 @@ static enum gz_err add_judgment_debt_status_to_case_status(const struct loan_his
     if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
     facts->milestones.is_in_force = debt.is_in_force;
     facts->milestones.is_on_appeal &= !debt.is_in_force;
-    facts->pay_by = debt.awaits_nightly_files ? day : debt.pay_by;
+    facts->pay_by = debt.awaits_nightly_files ? day : loan_debt_latest_pay_by(&debt);
     facts->is_claim_sold = debt.is_all_sold;
     if (debt.is_enforced_with_shortfall)
         facts->debt =

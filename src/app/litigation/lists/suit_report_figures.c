@@ -76,9 +76,11 @@ enum gz_err suit_figures_calculate(const struct loan_history *h, const struct su
 {
     const char       *reference = suit->reference;
     const struct date accepted_on =
-        unknown_days_event_date(suit_last_event_of_kinds(h, reference, ON(ACCEPTED)));
-    int64_t *values = out->values;
-    out->filed_on = loan_event_date(suit_last_event_of_kinds(h, reference, ON(FILED)));
+        loan_event_date(suit_last_event_of_kinds(h, reference, ON(ACCEPTED)));
+    int64_t                 *values = out->values;
+    const struct loan_event *filed = suit_last_event_of_kinds(h, reference, ON(FILED));
+    out->filed_on = loan_event_date(filed);
+    out->filed_day = loan_event_days_since_1970(filed);
     const struct case_status at = suit_stage_from_facts(
         *facts, SUIT_APPROVED, (struct filing_steps_not_yet_in_docket){0}, day);
     out->unknown_days = unknown_days_of(h, reference);
@@ -94,8 +96,7 @@ enum gz_err suit_figures_calculate(const struct loan_history *h, const struct su
     values[SUIT_FIGURE_REFUNDS] =
         figure_or_absent_if_not_positive(suit_figures_expected_refund(out, -1));
     values[SUIT_FIGURE_COSTS] = figure_or_absent_if_not_positive(suit->costs);
-    if (!(out->unknown_days & UNKNOWN_FILING))
-        values[SUIT_FIGURE_ACCEPT_DAYS] = stage_duration_days(out->filed_on, accepted_on);
+    values[SUIT_FIGURE_ACCEPT_DAYS] = stage_duration_days(out->filed_on, accepted_on);
     out->fee_paid_on = suit->fee_entered.payments.n == 0
                            ? paid_court_fee_of_suit(h, suit).first_paid_on
                            : loan_event_date(suit_last_event_of_kinds(h, reference, ON(FEE_PAID)));
@@ -113,8 +114,7 @@ enum gz_err suit_figures_calculate(const struct loan_history *h, const struct su
 
 static bool is_suit_filed_later(const struct suit_figures *f, const struct suit_figures *other)
 {
-    const int32_t own = days_since_1970_or_zero(f->filed_on),
-                  earlier = days_since_1970_or_zero(other->filed_on);
+    const int32_t own = f->filed_day, earlier = other->filed_day;
     return earlier != 0 && (own == earlier ? f > other : own > earlier);
 }
 
@@ -133,7 +133,7 @@ static bool is_debt_sued_again(const struct loan_history *h, const struct suit_f
         !loan_debt_suits_share_note(h, suit->reference, h->suits.all[later].reference))
         return false;
     return is_suit_withdrawn_rejected_or_lost(&all[earlier]) || suit->paid_on.year == 0 ||
-           days_since_1970_or_zero(suit->paid_on) > days_since_1970_or_zero(all[later].filed_on);
+           days_since_1970_or_zero(suit->paid_on) > all[later].filed_day;
 }
 
 /* The earlier suit's claim included the remainder, so the recovery rate counts it there alone. */

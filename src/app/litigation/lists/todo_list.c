@@ -573,6 +573,7 @@ enum gz_err todo_list_add_deadlines(void *list, const struct loan_deadlines_view
         TRY(add_todos_about_judgment(l, loan, suit));
         TRY(add_instalment_todos(l, loan, suit));
         TRY(add_fee_refund_todo(l, loan, reference));
+        l->undated_n += find_suit_figures_in_loan(loan, reference)->needed_days != 0;
     }
     POOL_EACH(check, loan->history->checks) {
         if (check->kind == CHECK_OLD_STOP) l->old_stops_n++;
@@ -695,6 +696,8 @@ enum gz_err todo_list_sort_and_finish(struct todo_list *l)
     if (account_role_allows(l->viewer, ACT_SUIT_DRAFT)) TRY(sum_loans_ready_to_sue(l, &rest));
     TRY(todo_list_add_summary_of_tasks(
         l, &(struct daily_todo_group){.kind = DAY_OLD_STOPS, .tasks_n = l->old_stops_n}));
+    TRY(todo_list_add_summary_of_tasks(
+        l, &(struct daily_todo_group){.kind = DAY_LACKS_DAYS, .tasks_n = l->undated_n}));
     return todo_list_add_summary_of_tasks(
         l,
         &(struct daily_todo_group){.kind = DAY_SUE, .tasks_n = rest.loans_n, .amount = rest.total});

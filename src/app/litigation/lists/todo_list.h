@@ -39,13 +39,13 @@ struct todo_list {
     struct hearing_list        hearings; /* the hearings of the whole bank */
 
     struct buf items, suit_states, texts;
-    struct buf
-        calendar_items; /* Array of struct todo_item: deadlines that only the calendar shows. */
+    struct buf calendar_items; /* struct todo_item: deadlines that only the calendar shows */
     /* Unsued loans in default (struct unsued_loan); not marked ready if a deadline says to sue. */
     struct buf unsued_loans;
     struct loans_ready_to_sue_summary
            suable_summary; /* totals of the loans that could be sued today */
     size_t old_stops_n;    /* the suits whose sum only old data stops */
+    size_t undated_n;      /* the suits that lack a needed day */
     bool   are_suits_sorted;
 };
 /* Builds the sorted to-do list. The caller sets l->viewer, l->today and l->assignees.context, and

@@ -174,7 +174,7 @@ int64_t letter_fingerprint_of_suit_status(const struct loan_history *history)
     int64_t stops = 0;
     POOL_EACH(one, history->suits) stops += (int64_t)one->judged.stops.n;
     return 1 + (stops << 32) + loan_history_suit_by_reference(history, suit)->is_end_unknown +
-           days_since_1970_or_zero(suit_summarise_decision(history, suit).on);
+           days_since_1970_or_zero(suit_summarise_decision(history, suit).latest_on);
 }
 
 /* Whether the instalments of a court's mediation statement (调解书) are being paid on time, and
@@ -260,6 +260,7 @@ static const char *why_amounts_are_unknown(const struct loan_data_for_letters *l
     const bool is_decided = reference_of_newest_suit_if_decided(loan->history) != NULL;
     if (d->is_plan_fulfilled && is_debt_fully_paid(d)) return "和解方案已履行完毕";
     if (d->stop != NULL && (d->sums.total == 0 || !is_decided)) return "欠款待核定";
+    if (d->basis == DEBT_BALANCE) return "尚无裁判，欠款按核定的余额计算";
     if (d->basis == DEBT_UNKNOWN && is_decided) return "判项尚未登记，或未载明收件人的责任";
     if (!is_decided && loan_first_contract(&loan->facts) == NULL) return "无借款合同记录";
     if (d->basis != DEBT_UNKNOWN && !d->has_unreliable_records)

@@ -68,10 +68,7 @@ static enum gz_err copy_suit_into_report(void                                   
     const struct suit_snapshot_query_and_result *x = ctx;
     struct suit_report_snapshot                 *to = x->to;
     struct suit_figures                          figures = *m->figures;
-    if (figures.unknown_days & UNKNOWN_FILING) {
-        figures.filed_on = (struct date){0};
-        to->undated_n++;
-    }
+    if (figures.unknown_days & UNKNOWN_FILING) to->undated_n++;
     if (!x->from->is_wanted(x->from->ctx, &figures)) return GZ_OK;
     struct suit_report_entry *s = pool_alloc(&to->pool, sizeof *s);
     if (s == NULL) return GZ_MEMORY;

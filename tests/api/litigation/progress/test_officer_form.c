@@ -3,6 +3,8 @@
 
 #include "api/litigation/progress/post_judgment_stage_views.h"
 #include "app/litigation/event_fixture.h"
+#include "app/litigation/history/loan_history_json.h"
+#include "app/litigation/judged/balance_entry.h"
 #include "host/json_path.h"
 #include "host/json_type_conversions.h"
 #include "never_says.h"
@@ -352,6 +354,74 @@ static void the_bank_reads_an_appeal_that_the_court_has_not_read(void **state)
     assert_int_equal(d.debt.calculated.pay_by.year, 0);
 }
 
+static void confirm_balance(struct judged_desk *d, const char *typed)
+{
+    const struct account officer = d->officer;
+    d->scan = BYTES_LIT("%PDF-1.7 a");
+    take_step(d, balance_entry_enter, typed);
+    d->scan = (struct bytes){0};
+    d->officer = (struct account){.name = "feng", .branch = "一支行", .role = ROLE_REVIEWER};
+    take_step(d, balance_entry_approve, "{'record':true}");
+    d->officer = officer;
+}
+
+static bool page_shows(struct judged_desk *d, const char *words)
+{
+    DEFER(json_unref) json_t *stages = json_array();
+    read_debt(d);
+    assert_ok(post_judgment_append_stages(
+        &(struct post_judgment_context){suit_of(d), &(struct loan_deadlines){.history = d->history},
+                                        &d->officer, litigation_of(d).db},
+        stages));
+    return shows(stages, words);
+}
+
+#define RESTARTS      "'runs':'不再计息','delay':'照计','reason':'见二审'"
+#define SUMS          "'principal':'50000','interest':'0','penalty':'0','costs':'0','fee':'0',"
+#define BALANCE(more) "{'on':'2025-06-05'," SUMS RESTARTS more "}"
+
+static void a_balance_brings_back_no_day_of_a_judgment_that_was_not_upheld(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk    d = open_judged(state);
+    DEFER(json_unref) json_t                     *first = enter_first_judgment(&d);
+    DEFER(loan_history_free) struct loan_history *cached = NULL;
+    struct loan_debt                              listed;
+    court_reviews(&d, first, APPEAL_STEP ",'result':'upheld'", FREES);
+    confirm_balance(&d, BALANCE(""));
+    assert_int_equal(stop_of(&d), STOP_NONE);
+    assert_int_equal(d.debt.calculated.pay_by.year, 0);
+    assert_int_equal(d.debt.enforce_from.year + d.debt.suit->enforce_from.year, 0);
+    assert_true(d.debt.owed.total == 5000000 && d.debt.is_estimate);
+    DEFER(json_unref) json_t *kept = loan_history_encode(d.history);
+    assert_ok(loan_history_decode(kept, &cached));
+    assert_ok(
+        loan_debt_on_day(cached, (struct debt_suit_and_party_filter){0}, cached->day, &listed));
+    assert_true(listed.pay_by.year == 0 && listed.sums.total == 5000000);
+    assert_false(page_shows(&d, "motion=enforcement"));
+    /* Delay interest in a balance shows that the time to pay is over. 18 days add 157.50. */
+    confirm_balance(&d, BALANCE(",'delay_interest':'1'"));
+    assert_true(page_shows(&d, "motion=enforcement"));
+    assert_true(d.debt.owed.delay_interest == 15850 && !d.debt.is_estimate);
+}
+
+static void a_balance_does_not_make_unknown_days_zero(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    confirm_balance(&d, BALANCE(""));
+    assert_int_equal(stop_of(&d), STOP_NONE);
+    assert_int_equal(d.debt.calculated.pay_by.year + d.debt.suit->enforce_from.year, 0);
+    assert_true(d.debt.owed.delay_interest == 0 && d.debt.is_estimate);
+}
+
+static void a_judgment_that_was_not_upheld_is_not_mended_by_its_days(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    DEFER(json_unref) json_t                  *first = enter_first_judgment(&d);
+    court_reviews(&d, first, APPEAL_STEP ",'result':'upheld'", FREES);
+    assert_false(page_shows(&d, "填写“履行天数”"));
+    assert_true(page_shows(&d, "一审的履行期限不再适用"));
+}
+
 static void a_paper_that_changes_the_orders_leaves_no_day_and_no_way_round(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
@@ -522,6 +592,9 @@ int main(int argc, char **argv)
         INSTALLED_TEST(an_upheld_result_is_held_against_a_paper_that_comes_later),
         INSTALLED_TEST(a_reason_answers_the_paper_that_it_was_given_for),
         INSTALLED_TEST(the_bank_reads_an_appeal_that_the_court_has_not_read),
+        INSTALLED_TEST(a_balance_brings_back_no_day_of_a_judgment_that_was_not_upheld),
+        INSTALLED_TEST(a_balance_does_not_make_unknown_days_zero),
+        INSTALLED_TEST(a_judgment_that_was_not_upheld_is_not_mended_by_its_days),
         INSTALLED_TEST(a_paper_that_changes_the_orders_leaves_no_day_and_no_way_round),
         INSTALLED_TEST(a_decision_that_follows_a_reported_withdrawal_stops_the_sum),
         INSTALLED_TEST(a_decision_is_no_withdrawal_of_the_appeal),

@@ -87,7 +87,7 @@ static void an_enforcement_is_listed_with_its_measures_and_next_deadline(void **
     desk_enter(&d, "filed", "2026-01-05", "");
     desk_enter(&d, "accepted", "2026-01-05", ",'case_no':'（2026）鲁9902民初1号'");
     desk_enter(&d, "effective", "2026-04-01", "");
-    assert_listed(&d, "next", "[{'on':'2028-04-03','name':'申请执行时效'}]");
+    assert_listed(&d, "next", "[{'on':'2028-04-03','name':'申请执行时效（最早可能）'}]");
     assert_refused(&d, say_in_suit(&d, "'event':'measure'," BAN), "请先登记“已申请执行”");
     desk_enter(&d, "enforcement", "2026-05-06", "");
     desk_enter(&d, "enforcement_numbered", "2026-05-08", ",'case_no':'（2026）鲁9902执7号'");

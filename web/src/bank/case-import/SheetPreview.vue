@@ -75,6 +75,9 @@ const sums = computed(() =>
             {{ one.parties.join('、') }}
             <p class="note">{{ one.contract_no }}</p>
             <p v-if="one.memo" class="note memo" translate="no">{{ one.memo }}</p>
+            <p v-for="gap in one.existing ? [] : one.gaps" :key="gap" class="note soon">
+              {{ gap }}
+            </p>
           </td>
           <td>
             {{ one.case_number }}

@@ -7,6 +7,7 @@
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/history/enforcement_agreement.h"
 #include "app/litigation/history/loan_history_json.h"
+#include "app/litigation/history/omitted_delay.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/judged/enforcement_requests.h"
 #include "app/litigation/motion/kinds/enforcement_attachments.h"
@@ -52,8 +53,10 @@ static enum gz_err check_enforceable(struct motion_builder              *d,
         return refuse(d->why, GZ_CONFLICT, "执行申请已提交：请等待法院办理");
     if (loan_event_kind_is_in(last, ON(ENFORCEMENT)))
         return refuse(d->why, GZ_CONFLICT, "已申请执行：如有新的财产线索，请告知执行法官");
-    const unsigned unknown = unknown_days_of(d->context->history, debt->suit->reference) &
-                             (UNKNOWN_DECISION | UNKNOWN_EFFECT | UNKNOWN_END);
+    /* The text can do without the day of effect, if later steps show that the decision is final. */
+    const unsigned unknown =
+        debt->unknown_days &
+        (UNKNOWN_DECISION | UNKNOWN_END | (debt->calculated.is_in_force ? 0 : UNKNOWN_EFFECT));
     if (unknown != 0)
         return refuse_all(d->why, GZ_CONFLICT, unknown_days_label(unknown),
                           "不详，而申请书须写明：请对照文书，在“期限”中登记或更正");
@@ -68,9 +71,9 @@ static enum gz_err check_enforceable(struct motion_builder              *d,
     if (debt->operative_part == NULL)
         return refuse(d->why, GZ_CONFLICT,
                       "判项尚未登记：请先在“判决”中对照裁判文书登记，或核定余额");
-    if (unknown_days_lack_time_to_pay(d->context->history, debt->suit->reference) &&
-        debt->suit->judged.balance == NULL)
-        return refuse(d->why, GZ_CONFLICT, "履行期限不详：" UNKNOWN_DAYS_TO_PAY_ADVICE);
+    if (judgment_debt_summary_awaits_pay_by(debt))
+        return refuse_all(d->why, GZ_CONFLICT, "履行期限不详：",
+                          unknown_days_pay_by_advice(d->context->history, debt->suit->reference));
     if (debt->calculated.sums.lacks_late_penalty_figures && debt->owed.overdue == 0)
         return refuse(d->why, GZ_CONFLICT,
                       "调解书的违约责任尚未登记：请先更正登记，填写逾期违约金或逾期利率");
@@ -134,7 +137,7 @@ enum gz_err enforcement_application_read_debt(struct motion_builder *d)
 {
     const enum gz_err e = judgment_debt_summary_read(d->context->l, d->context->loaded,
                                                      d->context->history, d->day, &d->debt);
-    if (e == GZ_MISSING)
+    if (e == GZ_MISSING || d->debt.lacks_decision)
         return refuse(d->why, GZ_CONFLICT, "尚无判决书或调解书：文书作出并生效后，方可申请执行");
     TRY(e);
     TRY(check_enforceable(d, &d->debt));
@@ -145,7 +148,7 @@ enum gz_err enforcement_application_read_debt(struct motion_builder *d)
         motion_watch_fact_for_changes(d, "另有判项",
                                       json_string(d->debt.operative_part->further_orders));
     motion_watch_fact_for_changes(d, "裁判生效的日期",
-                                  json_of_date(d->debt.calculated.effective_on));
+                                  json_of_date_unless_unset(d->debt.calculated.effective_on));
     const struct date corrected_on = correcting_ruling_last_day(d->debt.suit->course.corrections);
     if (corrected_on.year != 0)
         motion_watch_fact_for_changes(d, "补正裁定", json_of_date(corrected_on));
@@ -226,7 +229,7 @@ static void show_debt_figures_to_reviewer(struct motion_builder *d, int64_t requ
     if (d->debt.calculated.sums.lacks_late_penalty_figures)
         motion_add_reviewer_warning(
             d, json_string("调解书的违约责任尚未登记，未计入申请金额：请先更正登记。"));
-    else if (d->debt.is_estimate)
+    else if (d->debt.is_estimate && !d->debt.calculated.is_delay_deferred)
         motion_add_reviewer_warning(
             d, json_string("利息按系统所载最近一期 LPR 估算：请核对此后的 LPR。"));
     if (owed->overdue < owed->total)
@@ -414,9 +417,8 @@ static enum gz_err set_judgment_template_fields(const struct motion_builder *d, 
         PUT_IF_ANY("appeal_number", course->appeal_number),
         PUT_IF_ANY("corrected_on",
                    json_of_date_unless_unset(correcting_ruling_last_day(course->corrections))),
-        PUT("effective_on", debt->calculated.effective_on),
-        PUT_IF(!(unknown_days_of(d->context->history, debt->suit->reference) & UNKNOWN_PAY_BY),
-               "pay_by", debt->calculated.pay_by),
+        PUT_IF_ANY("effective_on", json_of_date_unless_unset(debt->calculated.effective_on)),
+        PUT_IF_ANY("pay_by", json_of_date_unless_unset(debt->calculated.pay_by)),
         PUT("awarded", buf_bytes(&awarded)), PUT("rates", buf_bytes(&rates)),
         PUT_IF(part->counted_until != 0 && states_award, "counted_until",
                date_of_days(part->counted_until)),
@@ -435,6 +437,18 @@ static json_t *list_attachment_titles(const json_t                         *shee
     JSON_EACH(title, copies->missing_titles)
         json_array_append_new(lines, json_sprintf("%s（另行提交）", json_string_value(title)));
     return lines;
+}
+
+/* Adds the reservation of unknown delay interest to the requests, and tells the reviewer. */
+static enum gz_err reserve_omitted_delay(struct motion_builder *d, json_t *requests)
+{
+    DEFER(buf_fini) struct buf request = {0}, warning = {0};
+    TRY(omitted_delay_reserve(d->debt.suit, &d->debt.calculated, &request));
+    if (request.n == 0) return GZ_OK;
+    TRY(omitted_delay_describe(d->debt.suit, &d->debt.calculated, &warning));
+    TRY(buf_add_str(&warning, "申请书已声明保留；一并申请的，请先核定含加倍利息的余额。"));
+    motion_add_reviewer_warning(d, json_of_bytes(buf_bytes(&warning)));
+    return json_append(requests, json_of_bytes(buf_bytes(&request)));
 }
 
 /* Adds the application for enforcement, its debt calculation and the attached copies to the motion.
@@ -481,8 +495,7 @@ static void warn_about_title(struct motion_builder *d)
             d,
             json_string(
                 "判项未登记，金额按核定的余额计算，被申请人按起诉的被告列出：请对照文书核对各人的身份、责任、履行期限和优先受偿权，不符的须先登记判项。"));
-    if (d->debt.calculated.pay_by.year == 0 ||
-        (unknown_days_needed(d->context->history, d->debt.suit->reference) & UNKNOWN_PAY_BY))
+    if (d->debt.calculated.pay_by.year == 0)
         motion_add_reviewer_warning(
             d, json_string("履行期限届满日不详：请核对该期限已届满，且未超过申请执行的期间。"));
     if (d->debt.is_decided_on_appeal &&
@@ -511,6 +524,7 @@ enum gz_err enforcement_application_make_claim(struct motion_builder    *d,
     if (d->debt.owed.overdue < d->debt.owed.total)
         TRY(enforcement_requests_for_overdue_instalments(&d->debt, &arrears));
     out->requests = strip_final_punctuation(arrears != NULL ? arrears : d->debt.orders);
+    TRY(reserve_omitted_delay(d, out->requests));
     TRY(enforcement_sheet_make(d, out->amount, &sheet));
     out->sheet_titles = json_pack("[s]", ENFORCEMENT_SHEET_TITLE);
     return json_assign_or_fail_if_null(&out->sheets, json_pack("[O]", sheet));

@@ -1,0 +1,202 @@
+#include "app/litigation/deadline/earliest_deadlines.h"
+
+#include "app/litigation/history/day_range.h"
+#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/unknown_days.h"
+
+#define ON_ENFORCING (ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED))
+
+/* --- the events ------------------------------------------------------------------------------- */
+
+/* A decision that counts as final ends the periods for appeal, so it waits for them. */
+static bool may_still_be_appealed(const struct loan_history *h, const struct suit_in_history *suit,
+                                  struct date day)
+{
+    const struct loan_event *served =
+        suit_last_event_of_kinds(h, suit->reference, ON(DECISION_SERVED));
+    if (served == NULL || day_range_of_effect(h, suit).latest.year != 0) return false;
+    const int longest = deadline_length_in_days(LAST_DAY_APPEAL, DOMICILE_ABROAD);
+    return date_to_days(day) <=
+           date_to_days(period_end_moved_to_working_day(served->on, longest).date);
+}
+
+/* The effect stands after every other step. Only its last day for payment starts a period. */
+static void add_effect(const struct loan_history *h, const struct suit_in_history *suit,
+                       struct date day, struct loan_event_list *events)
+{
+    const struct date stated = unknown_days_stated_pay_by(h, suit->reference);
+    const struct date first = stated.year != 0 ? stated : day_range_earliest_pay_by(h, suit);
+    const bool is_applied_undated = unknown_days_of(h, suit->reference) & UNKNOWN_APPLICATION;
+    POOL_EACH(e, *events)
+        if (is_applied_undated && first.year != 0 && e->on.year == 0 &&
+            loan_event_kind_is_in(e, ON_ENFORCING) &&
+            bytes_equal_c_string(e->suit, suit->reference) &&
+            date_to_days(first) < loan_event_days_since_1970(e))
+            e->place = first;
+    const struct loan_event *filed = suit_last_event_of_kinds(h, suit->reference, ON(FILED));
+    const struct loan_event  effect = {
+         EVENT_EFFECTIVE, day,
+        first.year != 0 ? first : date_of_days(loan_event_days_since_1970(filed)),
+         .suit = bytes_str(suit->reference)};
+    if (filed != NULL) POOL_APPEND(&events->pool, *events, &effect);
+}
+
+void earliest_deadlines_add_events(const struct loan_history *h, struct date day,
+                                   struct loan_event_list *events)
+{
+    POOL_EACH(suit, h->suits) {
+        const unsigned days = unknown_days_needed(h, suit->reference);
+        if ((days & UNKNOWN_EFFECT) && !may_still_be_appealed(h, suit, day))
+            add_effect(h, suit, day, events);
+        if (!(days & UNKNOWN_FREEZE_END)) continue;
+        POOL_EACH(remark, h->remarks) {
+            struct loan_event freeze = *remark;
+            freeze.on = day_range_earliest_freeze(h, suit);
+            if (freeze.on.year != 0 && bytes_equal_c_string(remark->suit, suit->reference) &&
+                unknown_days_is_open_freeze(h, remark))
+                POOL_APPEND(&events->pool, *events, &freeze);
+        }
+    }
+}
+
+/* --- the rows --------------------------------------------------------------------------------- */
+
+static void mark_as_earliest(struct date day, struct deadline *row)
+{
+    const int32_t left = days_since_1970_or_zero(row->last) - days_since_1970_or_zero(day);
+    row->from = row->latest = (struct date){0};
+    if (row->last.year == 0) return;
+    row->is_earliest = true;
+    row->wording = deadline_wording_if_earliest(row->code);
+    if (left >= 0 || row->state == DEADLINE_SUSPENDED_BY_SUIT) return;
+    row->state = DEADLINE_DOUBTFUL;
+    if (row->level != DEADLINE_QUIET) row->level = deadline_level_for_days_left(left);
+}
+
+static bool starts_at_undated_step(const struct loan_history *h, const struct deadline *row,
+                                   enum loan_event_kind kind)
+{
+    POOL_EACH(e, h->events)
+        if (e->kind == kind && e->on.year == 0 && bytes_equal_c_string(e->asset, row->asset) &&
+            bytes_equal_c_string(e->suit, deadline_suit_reference(row)) &&
+            loan_event_days_since_1970(e) == days_since_1970_or_zero(row->from))
+            return true;
+    return false;
+}
+
+static void revise_renewal(const struct loan_history *h, struct date day, struct deadline *row)
+{
+    if (starts_at_undated_step(h, row, EVENT_PRESERVED)) row->from = (struct date){0};
+    POOL_EACH(remark, h->remarks) {
+        if (!bytes_equal_c_string(remark->asset, row->asset)) continue;
+        if (!unknown_days_is_open_freeze(h, remark)) continue;
+        row->asset_suit = loan_event_text_as_c_string(remark->suit);
+        mark_as_earliest(day, row);
+    }
+}
+
+/* Returns false if nothing bounds the period's start, so that any last day might be too late. */
+static bool revise_enforcement_period(const struct loan_history *h, struct date day,
+                                      struct deadline *row)
+{
+    const struct suit_in_history *suit = loan_history_suit_by_reference(h, row->suit);
+    const unsigned                days = unknown_days_of(h, row->suit);
+    const bool                    is_start_known = !(days & (UNKNOWN_EFFECT | UNKNOWN_PAY_BY)) ||
+                                unknown_days_stated_pay_by(h, row->suit).year != 0;
+    if (is_start_known && !(days & (UNKNOWN_APPLICATION | UNKNOWN_END))) return true;
+    /* The application may seem late only because the period is counted from its earliest day. */
+    if (loan_event_kind_is_in(suit_last_event_of_kinds(h, row->suit, ON_ENFORCING),
+                              ON(ENFORCEMENT)) &&
+        row->state != DEADLINE_SUSPENDED_BY_SUIT) {
+        row->state = DEADLINE_SUSPENDED_BY_SUIT;
+        row->level = DEADLINE_QUIET;
+    }
+    const struct date from = row->from;
+    mark_as_earliest(day, row);
+    if (!(days & UNKNOWN_EFFECT)) row->from = from; /* the effect, or a dated step after it */
+    if (is_start_known || !(days & UNKNOWN_EFFECT) || row->last.year == 0) return true;
+    return day_range_earliest_pay_by(h, suit).year != 0 ||
+           loan_event_date(suit_last_event_of_kinds(h, row->suit, ON(ENFORCEMENT))).year != 0;
+}
+
+/* This period runs from the effect itself. Returns false if it is certainly over or met. */
+static bool revise_retrial_period(const struct loan_history *h, struct date day,
+                                  struct deadline *row)
+{
+    const struct day_range effect =
+        day_range_of_effect(h, loan_history_suit_by_reference(h, row->suit));
+    if (effect.earliest.year == 0) return false;
+    if (suit_last_event_of_kinds(h, row->suit, ON(RETRIAL_ASKED)) != NULL) return false;
+    row->last = deadline_of_duty_started_on(LAST_DAY_RETRIAL, effect.earliest).date;
+    mark_as_earliest(day, row);
+    return effect.latest.year == 0 ||
+           date_to_days(day) <=
+               date_to_days(deadline_of_duty_started_on(LAST_DAY_RETRIAL, effect.latest).date);
+}
+
+/* A general guarantor's period runs from a vain enforcement. LAW 担保解释#28 */
+static bool follows_undated_enforcement(const struct loan_history *h, const struct deadline *row)
+{
+    if (row->code != LAST_DAY_GUARANTOR_LIMITATION ||
+        loan_history_party_by_key(h, row->party)->mode == GUARANTEE_MODE_JOINT)
+        return false;
+    POOL_EACH(e, h->events)
+        if (loan_event_kind_is_in(e, ON_ENFORCING) && e->on.year == 0) return true;
+    return false;
+}
+
+/* No right counts as lost before a filing whose day is unknown. */
+static bool may_have_been_sued_in_time(const struct loan_history *h, struct date day,
+                                       const struct deadline *row)
+{
+    const int32_t last = days_since_1970_or_zero(row->last);
+    if (last == 0 || last >= date_to_days(day) || row->state == DEADLINE_SUSPENDED_BY_SUIT)
+        return false;
+    POOL_EACH(e, h->events)
+        if (e->kind == EVENT_FILED && e->on.year == 0 && row->note[0] != 0 &&
+            last < loan_event_days_since_1970(e))
+            return true;
+    return false;
+}
+
+static bool is_court_deadline_known(const struct loan_history *h, const struct deadline *row)
+{
+    const unsigned days = unknown_days_of(h, row->suit);
+    if (row->code == LAST_DAY_SLOW) return !(days & UNKNOWN_APPLICATION);
+    if (row->code == LAST_DAY_REFUND) return !(days & UNKNOWN_EFFECT);
+    if (row->code == LAST_DAY_APPEAL_TRIAL)
+        return !starts_at_undated_step(h, row, EVENT_APPEAL_ACCEPTED);
+    return !(days & (UNKNOWN_ACCEPTANCE | UNKNOWN_DECISION | UNKNOWN_EFFECT));
+}
+
+/* Returns whether the row stays. */
+static bool revise_row(const struct loan_history *h, struct date day, struct deadline *row)
+{
+    if (row->who == DEADLINE_OF_COURT) return is_court_deadline_known(h, row);
+    if (row->code == LAST_DAY_ENFORCE) return revise_enforcement_period(h, day, row);
+    const unsigned days = unknown_days_of(h, row->suit);
+    if (row->code == LAST_DAY_PERFORM) {
+        if (!(days & UNKNOWN_EFFECT)) return !(days & UNKNOWN_PAY_BY);
+        row->from = (struct date){0};
+        return unknown_days_stated_pay_by(h, row->suit).year != 0;
+    }
+    if (row->code == LAST_DAY_RETRIAL && (days & UNKNOWN_EFFECT))
+        return revise_retrial_period(h, day, row);
+    if (row->code == LAST_DAY_RENEW) revise_renewal(h, day, row);
+    if (follows_undated_enforcement(h, row)) mark_as_earliest(day, row);
+    return !may_have_been_sued_in_time(h, day, row);
+}
+
+void earliest_deadlines_revise_rows(const struct loan_history *h, struct date day,
+                                    struct deadline_rows *rows)
+{
+    const size_t n = rows->n;
+    rows->n = 0;
+    for (size_t i = 0; i < n; i++) {
+        struct deadline row = rows->all[i];
+        if (!revise_row(h, day, &row)) continue;
+        if (row.code == LAST_DAY_RETRIAL && row.is_earliest) /* Its day has moved. */
+            (void)deadline_rows_insert(h, row, rows);
+        else rows->all[rows->n++] = row;
+    }
+}

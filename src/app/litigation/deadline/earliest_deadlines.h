@@ -1,0 +1,12 @@
+/* The deadlines that rest on an unknown day (history/unknown_days.h). The bank's own run from the
+ * earliest possible day, are marked, and stay when they have passed. Others' are left out. */
+#pragma once
+#include "app/litigation/deadline/calculate_loan_deadlines.h"
+
+/* Completes `events`, a copy of the history's, so that periods run from the earliest possible day.
+ * The result is only for the calculation of deadlines as of `day`. */
+void earliest_deadlines_add_events(const struct loan_history *h, struct date day,
+                                   struct loan_event_list *events);
+/* Marks the rows that were calculated from those events, and drops those that say nothing. */
+void earliest_deadlines_revise_rows(const struct loan_history *h, struct date day,
+                                    struct deadline_rows *rows);
