@@ -7,7 +7,7 @@ from urllib.parse import quote, unquote
 
 from support.consortium import Checks, Consortium
 from support.court.judgment_files import prefilled_values
-from support.loans.scripted_loan import ScriptedLoan
+from support.loans.scripted_loan import ScriptedLoan, StaffClient
 from support.suits.lived_suit import InstalmentLoan, Life
 from support.suits.motions import motion_api_path
 from support.suits.settlements import pdf_text
@@ -21,6 +21,8 @@ check = Checks()
 TODAY = date(2026, 3, 25)
 ENDED = {"申请执行日": "2022.9.1", "执行结果": "终本", "执行结束日": "2023.2.1"}
 NO_INTEREST = {"年利率": "0", "此后的加倍利息": "不计"}
+NO_BALANCE = dict.fromkeys(("余额基准日", "年利率", "复利年利率", "此后的加倍利息"), "")
+RECENT = {"裁判日": "2025.6.1", "生效日": "2025.6.20", "履行期限届满日": "2025.6.30", **NO_INTEREST}
 
 
 def row(contract, number, principal, **cells):
@@ -28,7 +30,7 @@ def row(contract, number, principal, **cells):
             "经办支行": "青棠支行", "经办人": "officer", "法院": "云汀市青棠区人民法院",
             "案号": f"(2022)鲁9902民初{number}号", "起诉日": "2022.3.1", "裁判日": "2022.6.1",
             "生效日": "2022.6.20", "履行期限届满日": "2022.6.30", **dict.fromkeys(ENDED, ""),
-            "余额基准日": "2026.2.18", "本金": principal, "利息": "", "加倍利息": "",
+            "余额基准日": "2026.2.18", "本金": principal, "利息": "", "加倍利息": "", "诉讼费": "",
             "年利率": "7.2", "复利年利率": "0", "此后的加倍利息": "照计"} | cells
 
 
@@ -120,13 +122,21 @@ def has_period(life, suit):
     return any(one["code"] == "enforce" and one["state"] == "running" for one in rows)
 
 
-def check_application(life, secured, plain):
-    route = f"suits/{plain}/motions"
+def draft_application(life, suit):
+    route = f"suits/{suit}/motions"
     offer = next(one for one in life.officer.ask(route)["offers"] if one["kind"] == "enforcement")
-    motion = life.officer.ask(route, {**prefilled_values(offer["act"]), "act": "draft",
-                                      "kind": "enforcement"})["motion"]
-    text, *sheets = ("".join(pdf_text(life.officer.ask(
-        f"{quote(motion_api_path(motion))}/papers/{n}")).split()) for n in (1, 2, 3))
+    return life.officer.ask(route, {**prefilled_values(offer["act"]), "act": "draft",
+                                    "kind": "enforcement"})["motion"]
+
+
+def paper(life, motion, number):
+    pdf = life.officer.ask(f"{quote(motion_api_path(motion))}/papers/{number}")
+    return "".join(pdf_text(pdf).split())
+
+
+def check_application(life, secured, plain):
+    motion = draft_application(life, plain)
+    text, *sheets = (paper(life, motion, n) for n in (1, 2, 3))
     check("the draft is current", "同案的其他贷款" not in str(
         life.officer.ask(quote(motion_api_path(motion)))))
     first, second = text.split("请求事项")[1].split("计息标准")[0].split("合同B-2项下")[:2]
@@ -151,10 +161,9 @@ def check_application(life, secured, plain):
 
 
 def check_guarantor(life):
-    recent = {"裁判日": "2025.6.1", "生效日": "2025.6.20", "履行期限届满日": "2025.6.30"}
     *suits, apart = import_rows(
-        life, row("B-1", 2, "50000", 保证人="连知远", 保证方式="连带", **NO_INTEREST, **recent),
-        row("B-2", 2, "50000", **NO_INTEREST, **recent),
+        life, row("B-1", 2, "50000", 保证人="连知远", 保证方式="连带", **RECENT),
+        row("B-2", 2, "50000", **RECENT),
         row("B-3", 2, "50000", 法院="澜屿县人民法院", **NO_INTEREST))
     for amount, fields, left in (("20000", {}, ["50000.00", "30000.00"]),
                                  ("10000", {"party": "连知远"}, ["40000.00", "30000.00"]),
@@ -190,6 +199,10 @@ def check_bookings(life):
     book(life, booked, date(2026, 3, 23), 200_000)
     check("it counts once", cash(life) == before + 2000
           and owed(life, *suits) == ["2500.00", "7500.00"], (cash(life), owed(life, *suits)))
+    letter, = life.officer.ask("notices/write", {
+        "loans": [life.officer.ask(f"suits/{suits[0]}/days")["loan"]], "kind": "demand"})["letters"]
+    text = str(life.officer.ask(f"notices/{letter['number']}")["rows"])
+    check("a letter demands what its loan's share leaves", "2,500.00元" in text, text)
     book(life, booked, date(2026, 3, 24), 400_000)
     check("a repayment's surplus pays the other loan", cash(life) == before + 6000
           and owed(life, *suits) == ["0.00", "6000.00"], (cash(life), owed(life, *suits)))
@@ -201,9 +214,27 @@ def check_bookings(life):
           and sum(map(Decimal, owed(life, *suits))) == 6000, (cash(life), owed(life, *suits)))
 
 
+def check_phone(life):
+    cells = {"借款人": life.loan.loan.party.name, "起诉日": "2026.3.11", "裁判日": "2026.3.12",
+             "生效日": "2026.3.23", "履行期限届满日": "2026.3.24"}
+    own, other = import_rows(life, row(life.loan.loan.number, 10, "", **cells, **NO_BALANCE),
+                             row("K-2", 10, "1000", **cells, **NO_INTEREST, 余额基准日="2026.3.24"))
+    offer = next(act for act in stage(life, own, "judgment")["acts"] if act["key"] == "judgment")
+    life.officer.ask(f"suits/{own}/judged", prefilled_values(offer) | {
+        "act": "judgment", "principal": "900000", "counted_until": "2026-03-11", "runs": "不再计息",
+        "day_base": "360", **dict.fromkeys(("interest", "penalty", "compound", "costs", "fee"), "0")
+    })
+    life.chain.wait_for_jobs()
+    before = Decimal(life.on_phone()["pay"]["amount"])
+    transfer(life, other, "4000", reason="先抵充本笔贷款")
+    life.chain.wait_for_jobs()
+    check("the phone deducts money that was entered on the other loan",
+          Decimal(life.on_phone()["pay"]["amount"]) == before - 3000, life.on_phone())
+
+
 def check_unknown_debt(life):
-    blank = dict.fromkeys(("余额基准日", "年利率", "复利年利率", "此后的加倍利息"), "")
-    known, _ = import_rows(life, row("D-1", 4, "1000", **NO_INTEREST), row("D-2", 4, "", **blank))
+    known, _ = import_rows(life, row("D-1", 4, "1000", **NO_INTEREST),
+                           row("D-2", 4, "", **NO_BALANCE))
     check("the total names what it omits", "不含" in stage(life, known, "loans")["state"])
     check("no application passes over that loan",
           "须包括同案合同 D-2" in str(life.officer.ask(f"suits/{known}/motions")))
@@ -222,7 +253,97 @@ def check_enforcement_number(life):
         "act": "enter", "event": "measure", "measure": "执行和解", "on": str(TODAY),
         "suit": unquote(first), "reason": "法院笔录"}, "proof/1")
     check("an agreement about one loan raises the question for the other",
-          "同案合同 E-1" in str(stage(life, second, "balance")), stage(life, second, "balance"))
+          "同案合同 E-1" in str(stage(life, second, "balance"))
+          and "撤销" not in str(stage(life, second, "balance")["items"][0]),
+          stage(life, second, "balance"))
+
+
+def stops(life, *suits):
+    return [life.debt(suit).get("stopped", {}).get("cause") for suit in suits]
+
+
+def answer_stop(life, suit):
+    items = life.reviewer.ask(f"suits/{suit}/judged")["stages"]
+    for act in (act for one in items for item in one["items"] for act in item["acts"]):
+        if act["key"] == "no_change":
+            life.reviewer.ask(f"suits/{suit}/judged",
+                              {"act": "no_change", "reason": "已核对", **act["with"]})
+
+
+def open_cases(life):
+    life.chain.wait_for_jobs()
+    return life.reviewer.ask("reports/recoveries")["total"]["open"]
+
+
+def check_three_loans(life):
+    before = open_cases(life)
+    suits = import_rows(
+        life, row("F-1", 6, "1000", **RECENT),
+        row("F-2", 6, "3000", 案号="（2022）鲁9902民初第006号", **RECENT),
+        row("F-3", 6, "6000", 法院="山东省云汀市青棠区法院", **RECENT))
+    check("three loans are one open case", open_cases(life) == before + 1)
+    transfer(life, suits[2], "5000", on="2026-03-10")
+    check("however its number and court are spelt",
+          listed_debts(life, *suits) == ["500.00", "1500.00", "3000.00"], owed(life, *suits))
+    for principal, causes in (("500", [None, None]), ("0", ["case_share"] * 2)):
+        record = life.officer.ask(f"suits/{suits[0]}/judged", {
+            "act": "balance", "on": "2026-03-20", "principal": principal, "reason": "按账面",
+            "runs": "不再计息", "delay": "不计"}, "proof/1")["record"]
+        life.reviewer.ask(f"suits/{suits[0]}/judged", {"act": "approve_balance", "record": record})
+        check(f"a balance of {principal} on one loan", stops(life, *suits[1:]) == causes)
+    answer_stop(life, suits[1])
+    check("a reviewer answers for each", stops(life, *suits) == [None, None, "case_share"])
+    check("the case stays open without its first loan", open_cases(life) == before + 1)
+
+
+def check_repeated_fee(life):
+    rows = [row(f"G-{n}", 7, "1000", 诉讼费="300", 起诉金额="2000", **RECENT) for n in (1, 2)]
+    note = submit(life, rows, "preview")["cases"][1]["same_number"]
+    check("the preview names a repeated fee and claim", "诉讼费" in note and "起诉金额" in note)
+    suits = import_rows(life, *rows)
+    check("and it is no checked sum", stops(life, *suits) == [None, "case_share"])
+    answer_stop(life, suits[1])
+    transfer(life, suits[0], "600")
+    check("until a reviewer has seen it", stops(life, *suits) == [None, None]
+          and owed(life, *suits) == ["1000.00", "1000.00"])
+
+
+def check_strangers(life):
+    """A mistyped number joins loans that have no person in common."""
+    rows = (row("H-1", 8, "1000", **RECENT), row("H-2", 8, "200", 经办支行="白鹭支行", **RECENT),
+            row("H-3", 8, "7777", 借款人="连知远", 经办支行="白鹭支行", **RECENT))
+    check("the preview names another borrower",
+          "借款人不同" in submit(life, rows, "preview")["cases"][2]["same_number"])
+    own, _, stranger = import_rows(life, *rows)
+    local = StaffClient(life.world.port, life.world.bank, "local", "officer", "青棠支行")
+    local.sign_in()
+    loans = local.ask(f"suits/{own}/judged")["stages"][0]
+    check("a sub-branch sees its debtor's case, and no stranger's loan", not loans["acts"]
+          and "1,200.00" in loans["state"] and "7,777" not in str(loans), loans)
+    text = paper(life, draft_application(life, own), 1)
+    check("the application leaves him out", "合计1,200.00元" in text and "连知远" not in text, text)
+    life.officer.ask(f"suits/{own}/days", {
+        "act": "enter", "on": str(TODAY), "reason": "法院通知", "event": "enforcement",
+        "suit": unquote(own)}, "proof/1")
+    check("and his period runs on", has_period(life, stranger))
+
+
+def check_many_loans(life):
+    rows = [row(f"J-{n}", 9, "100", **RECENT) for n in range(51)]
+    first, *_ = import_rows(life, *rows[:30])
+    transfer(life, first, "300")
+    check("thirty loans are one case", "2,700.00" in stage(life, first, "loans")["state"])
+    motion = draft_application(life, first)
+    for person, act in ((life.officer, "submit"), (life.reviewer, "approve")):
+        answer = person.send(quote(motion_api_path(motion)), {"act": act, "version": 1})
+        check(f"with one application to {act}", answer[0] == 200, answer)
+    answer = life.officer.send(quote(motion_api_path(motion)))
+    check("which can be sealed", answer[0] == 200, answer)
+    notes = [one["same_number"] for one in submit(life, rows[30:], "preview")["cases"]]
+    check("the preview names a placeholder", "不并为一案" in notes[-1], notes[-1])
+    import_rows(life, *rows[30:])
+    check("which joins nothing", "未并为一案" in stage(life, first, "loans")["state"]
+          and owed(life, first) == ["0.00"], stage(life, first, "loans"))
 
 
 def main():
@@ -234,6 +355,11 @@ def main():
         check_bookings(life)
         check_unknown_debt(life)
         check_enforcement_number(life)
+        check_three_loans(life)
+        check_repeated_fee(life)
+        check_strangers(life)
+        check_many_loans(life)
+        check_phone(life)
     check.finish()
 
 

@@ -12,6 +12,13 @@ void case_number_rows_fini(struct case_number_rows *rows)
     pool_fini(&rows->pool);
 }
 
+size_t case_number_rows_count_entered(const struct case_number_rows *rows)
+{
+    size_t n = 0;
+    POOL_EACH(row, *rows) n += row->is_entered;
+    return n;
+}
+
 static enum gz_err read_case_number_rows(struct statement *q, struct case_number_rows *out)
 {
     enum gz_err e;
@@ -43,8 +50,9 @@ static enum gz_err mark_sharing_loans_changed(struct db *db, const struct case_n
 {
     DEFER(case_number_rows_fini) struct case_number_rows rows = {0};
     if (row->is_entered) TRY(case_number_index_find(db, row->number, &rows));
-    POOL_EACH(one, rows)
-        if (rows.n > 1) TRY(loan_mark_changed(db, one->loan_id));
+    const size_t n = case_number_rows_count_entered(&rows); /* with this row */
+    if (n < 2 || n > CASE_LOANS_MAX + 1) return GZ_OK;
+    POOL_EACH(one, rows) TRY(loan_mark_changed(db, one->loan_id));
     return GZ_OK;
 }
 

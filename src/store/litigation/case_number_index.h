@@ -5,6 +5,9 @@
 #include "litigation/memory_pool.h"
 #include "store/db/db.h"
 
+/* A number that more entered suits have is taken for a placeholder, and joins none of them. */
+enum { CASE_LOANS_MAX = 50 };
+
 struct case_number_row {
     struct hash number;
     int64_t     loan_id;
@@ -16,7 +19,8 @@ struct case_number_rows {
     size_t                  n;
     struct memory_pool      pool;
 };
-void case_number_rows_fini(struct case_number_rows *rows);
+void   case_number_rows_fini(struct case_number_rows *rows);
+size_t case_number_rows_count_entered(const struct case_number_rows *rows);
 
 /* The rows of one number, ordered by loan, and the rows of one loan. */
 enum gz_err case_number_index_find(struct db *db, struct hash number, struct case_number_rows *out);

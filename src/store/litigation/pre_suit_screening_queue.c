@@ -3,6 +3,7 @@
 #include "litigation/loan_chain.h"
 #include "litigation/suit_draft_state.h"
 #include "store/db/sql_query_helpers.h"
+#include "store/litigation/case_number_index.h"
 #include "store/loan_matters.h"
 
 /* The queue is sorted by due_ms, lowest first. Values that are not real times act as priorities:
@@ -77,7 +78,8 @@ enum gz_err screening_queue_enqueue_changed_loans(struct db                     
         "INSERT INTO loan_look (loan_id, due_ms, turn) SELECT id, -" WATCHED ", 1 FROM"
         " (SELECT DISTINCT b.loan_id AS id FROM case_number a"
         "  JOIN case_number b ON b.number = a.number AND b.loan_id <> a.loan_id"
-        "  WHERE a.is_entered = 1 AND b.is_entered = 1 AND a.loan_id IN"
+        "  WHERE a.is_entered = 1 AND b.is_entered = 1 AND (SELECT count(*) FROM case_number s"
+        "   WHERE s.number = a.number AND s.is_entered = 1) <= ?5 AND a.loan_id IN"
         "  (SELECT c.matter_id FROM loan_change c WHERE c.place > ?1 AND c.place <= ?2 UNION"
         "   SELECT " LOAN_OF("r.matter_id") " FROM record r WHERE r.id > ?3 AND r.id <= ?4)) n"
         " WHERE true" OR_AGAIN;
@@ -94,7 +96,7 @@ enum gz_err screening_queue_enqueue_changed_loans(struct db                     
     TRY(DB_RUN(db, changes, from->last_change_number, to->last_change_number));
     TRY(DB_RUN(db, records, from->last_record_id, to->last_record_id));
     TRY(DB_RUN(db, same_case, from->last_change_number, to->last_change_number,
-               from->last_record_id, to->last_record_id));
+               from->last_record_id, to->last_record_id, (int64_t)CASE_LOANS_MAX));
     return store_screening_queue_progress(db, to);
 }
 

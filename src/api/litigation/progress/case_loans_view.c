@@ -1,14 +1,16 @@
 #include "api/litigation/progress/case_loans_view.h"
 
 #include "api/litigation/progress/post_judgment_stage_views.h"
+#include "app/litigation/history/case_identity.h"
 #include "app/litigation/history/shared_case.h"
 #include "app/litigation/history/stopped_debt.h"
+#include "app/loan/loan_access_scope.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 
 struct case_total {
     int64_t fen;
-    size_t  omitted; /* loans whose sum is unknown or stopped */
+    size_t  omitted; /* loans whose sum is unknown, stopped or hidden */
 };
 
 static json_t *describe_debt_of_loan(const struct loan_history *h, const char *reference,
@@ -46,34 +48,84 @@ static json_t *describe_total(struct case_total total, size_t loans_n)
     if (sum == NULL) return NULL;
     if (total.omitted == loans_n) return json_sprintf("%zu 笔贷款，欠款未确定", loans_n);
     if (total.omitted == 0) return json_sprintf("%zu 笔贷款，%s", loans_n, json_string_value(sum));
-    return json_sprintf("%zu 笔贷款，%s，不含欠款未确定的 %zu 笔", loans_n, json_string_value(sum),
+    return json_sprintf("%zu 笔贷款，%s，不含其中 %zu 笔", loans_n, json_string_value(sum),
                         total.omitted);
 }
 
-enum gz_err case_loans_view_append(const struct litigation_context *l, const struct loan_history *h,
-                                   const char *reference, json_t *stages)
+struct case_loans_view {
+    const struct litigation_context *l;
+    const struct permission_request *who;
+    const struct loan_history       *history;
+    const struct case_loan          *own;
+    json_t                          *facts, *actions;
+    struct case_total                total;
+};
+
+static enum gz_err add_fact(const struct case_loans_view *v, json_t *name, json_t *says)
 {
-    const struct shared_case *c = shared_case_of_suit(h, reference);
-    if (c == NULL || c->loans.n < 2) return GZ_OK;
-    DEFER(json_unref) json_t *facts = json_array(), *actions = json_array();
-    struct case_total         total = {0};
-    POOL_EACH(loan, c->loans) {
-        DEFER(loan_history_free) struct loan_history *other = NULL;
-        const bool is_own = strcmp(loan->reference, reference) == 0;
-        if (!is_own) TRY(loan_history_read(l, loan->id, h->day, &other));
-        if (!is_own) TRY(add_link_to_loan(loan, actions));
-        json_t *debt = describe_debt_of_loan(is_own ? h : other, loan->reference, &total);
-        TRY(json_append(facts, JSON_OBJECT_OF(PUT("name", json_sprintf("%s%s", loan->contract_no,
-                                                                       is_own ? "（本页）" : "")),
-                                              PUT("says", debt))));
+    return json_append(v->facts, JSON_OBJECT_OF(PUT("name", name), PUT("says", says)));
+}
+
+/* Staff see what their own debtors owe in the case, also to a sub-branch whose loan they cannot
+ * open. */
+static enum gz_err add_other_loan(struct case_loans_view *v, const struct case_loan *loan)
+{
+    DEFER(loan_facts_fini) struct loan_facts      f = {0};
+    DEFER(loan_history_free) struct loan_history *h = NULL;
+    const enum gz_err access = loan_check_user_access(v->l->bank, v->l->db, v->who, loan->id);
+    if (access != GZ_MISSING) TRY(access);
+    if (access != GZ_OK && !shared_case_has_common_party(v->own, loan)) {
+        v->total.omitted++;
+        return add_fact(v, json_string("其他支行的贷款"), json_string("当事人不同，请核对案号"));
     }
-    json_t *says =
-        json_pack("[s]", "本页的其他金额只是本笔贷款的。执行款和执行申请只在其中一笔登记，"
-                         "即适用于全案；保证人和担保物只对所担保的贷款负责。");
-    return json_append(stages, JSON_OBJECT_OF(PUT("key", "loans"), PUT("name", "本案贷款"),
-                                              PUT("state", describe_total(total, c->loans.n)),
-                                              PUT("tone", total.omitted > 0 ? "warn" : "info"),
-                                              PUT("says", says), PUT("facts", json_incref(facts)),
-                                              PUT("items", json_array()),
-                                              PUT("acts", json_incref(actions))));
+    if (access == GZ_OK) TRY(add_link_to_loan(loan, v->actions));
+    TRY(loan_history_read_records(v->l, loan->id, &f));
+    TRY(loan_history_build_beside(v->l, NULL, &f, v->history, &h));
+    return add_fact(v,
+                    json_sprintf("%s%s", loan->contract_no, access == GZ_OK ? "" : "（其他支行）"),
+                    describe_debt_of_loan(h, loan->reference, &v->total));
+}
+
+static json_t *stage_json(const struct case_loans_view *v, json_t *state, const char *says)
+{
+    return JSON_OBJECT_OF(PUT("key", "loans"), PUT("name", "本案贷款"), PUT("state", state),
+                          PUT("tone", v->total.omitted > 0 ? "warn" : "info"),
+                          PUT("says", json_pack("[s]", says)), PUT("facts", json_incref(v->facts)),
+                          PUT("items", json_array()), PUT("acts", json_incref(v->actions)));
+}
+
+static enum gz_err warn_of_placeholder(struct case_loans_view *v, const char *reference,
+                                       json_t *stages)
+{
+    DEFER(case_number_rows_fini) struct case_number_rows rows = {0};
+    struct case_identity                                 id;
+    TRY(case_identity_find_rows(v->l, v->history,
+                                loan_history_suit_by_reference(v->history, reference), &id, &rows));
+    v->total.omitted = case_number_rows_count_entered(&rows);
+    if (v->total.omitted <= CASE_LOANS_MAX) return GZ_OK;
+    return json_append(
+        stages,
+        stage_json(v, json_sprintf("%zu 笔贷款的案号相同，未并为一案", v->total.omitted),
+                   "案号有误的，请更正。确为一案的，执行款须自行分配，并逐笔登记和申请执行。"));
+}
+
+enum gz_err case_loans_view_append(const struct litigation_context *l,
+                                   const struct permission_request *who,
+                                   const struct loan_history *h, const char *reference,
+                                   json_t *stages)
+{
+    DEFER(json_unref) json_t *facts = json_array(), *actions = json_array();
+    struct case_loans_view    v = {l, who, h, .facts = facts, .actions = actions};
+    const struct shared_case *c = shared_case_of_suit(h, reference);
+    if (c == NULL) return warn_of_placeholder(&v, reference, stages);
+    if (c->loans.n < 2) return GZ_OK;
+    v.own = shared_case_find_loan(c, reference);
+    POOL_EACH(loan, c->loans)
+        TRY(loan != v.own ? add_other_loan(&v, loan)
+                          : add_fact(&v, json_sprintf("%s（本页）", loan->contract_no),
+                                     describe_debt_of_loan(h, reference, &v.total)));
+    return json_append(stages,
+                       stage_json(&v, describe_total(v.total, c->loans.n),
+                                  "本页的其他金额只是本笔贷款的。执行款和执行申请只在其中一笔登记，"
+                                  "即适用于全案；保证人和担保物只对所担保的贷款负责。"));
 }

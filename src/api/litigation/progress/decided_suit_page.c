@@ -72,7 +72,7 @@ static enum gz_err get_decided_suit(void *ctx, struct page_call *call, json_t **
     DEFER(decided_suit_request_fini) struct decided_suit_request c = {0};
     DEFER(json_unref) json_t                                    *stages = json_array();
     TRY(load_decided_suit(ctx, call, &c));
-    TRY(case_loans_view_append(c.l, c.loan.history, c.suit.reference, stages));
+    TRY(case_loans_view_append(c.l, &call->permit, c.loan.history, c.suit.reference, stages));
     if (c.is_judged || c.debt.lacks_decision)
         TRY(post_judgment_append_stages(&(struct post_judgment_context){decided_suit_context_of(&c),
                                                                         &c.loan, &call->who,

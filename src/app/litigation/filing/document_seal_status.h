@@ -11,7 +11,8 @@
 #define SEAL_MARK       "盖章）："   /* "stamp):", the text that marks where a document is sealed */
 #define AUTHORITY_TITLE "授权委托书" /* the power of attorney's title in data/forms/letters.txt */
 
-enum { SUIT_PAPERS_MAX = 24, PAPER_TITLE_SIZE = 128 };
+/* An application for enforcement has a sheet for each of its case's loans (CASE_LOANS_MAX). */
+enum { SUIT_PAPERS_MAX = 74, PAPER_TITLE_SIZE = 128 };
 
 struct document_seal_status {
     char         name[PAPER_TITLE_SIZE]; /* the file name, such as "complaint.pdf" */

@@ -19,13 +19,28 @@ static bool is_valid_case_number(struct bytes normalised)
            (uint8_t)text[YEAR_DIGITS] >= 0x80 && text[n - 1] >= '0' && text[n - 1] <= '9';
 }
 
+/* 山东省云汀市青棠区人民法院 and 青棠区法院 are one court, since their numbers are equal too. */
+static struct bytes short_name_of_court(const char *name)
+{
+    static const char *const regions[] = {"省", "自治区", "市"};
+    for (size_t i = 0; i < COUNT_OF(regions); i++)
+        for (const char *at; (at = strstr(name, regions[i])) != NULL; name = at) {
+            at += strlen(regions[i]);
+            if (strstr(at, "区") == NULL && strstr(at, "县") == NULL && strstr(at, "市") == NULL)
+                break;
+        }
+    const char *end = strstr(name, "人民法院");
+    if (end == NULL) end = strstr(name, "法院");
+    return end == NULL ? bytes_str(name) : bytes_slice(bytes_str(name), 0, (size_t)(end - name));
+}
+
 enum gz_err case_identity_of_texts(const struct bank *bank, const char *court, const char *trial,
                                    const char *enforcement, struct case_identity *out)
 {
     DEFER(buf_fini) struct buf number = {0}, name = {0};
     TRY(append_normalised_case_number(bytes_str(trial[0] != 0 ? trial : enforcement), &number));
     TRY(buf_add_byte(&number, 0));
-    TRY(append_normalised_case_number(bytes_str(court), &name));
+    TRY(append_normalised_case_number(short_name_of_court(court), &name));
     *out =
         (struct case_identity){.is_known = name.n > 0 && is_valid_case_number(buf_bytes(&number))};
     if (!out->is_known) return GZ_OK;
@@ -34,17 +49,41 @@ enum gz_err case_identity_of_texts(const struct bank *bank, const char *court, c
     return GZ_OK;
 }
 
+static const char *first_enforcement_number(const struct loan_history *h, const char *suit)
+{
+    POOL_EACH(e, h->enforcement_steps)
+        if (e->kind == EVENT_ENFORCEMENT_NUMBERED && e->code.n > 0 &&
+            bytes_equal_c_string(e->suit, suit))
+            return loan_event_text_as_c_string(e->code);
+    return "";
+}
+
 enum gz_err case_identity_of_suit(const struct bank *bank, const struct loan_history *h,
                                   const struct suit_in_history *suit, struct case_identity *out)
 {
-    const char *enforcement = "";
     *out = (struct case_identity){0};
     if (suit_last_event_of_kinds(h, suit->reference, ON(FILED)) == NULL) return GZ_OK;
-    POOL_EACH(e, h->enforcement_steps)
-        if (enforcement[0] == 0 && e->kind == EVENT_ENFORCEMENT_NUMBERED &&
-            bytes_equal_c_string(e->suit, suit->reference))
-            enforcement = loan_event_text_as_c_string(e->code);
-    return case_identity_of_texts(bank, suit->court, suit->case_number, enforcement, out);
+    return case_identity_of_texts(bank, suit->court, suit->case_number,
+                                  first_enforcement_number(h, suit->reference), out);
+}
+
+enum gz_err case_identity_add_text(const struct loan_history *h, const struct suit_in_history *suit,
+                                   struct buf *out)
+{
+    const char *number = suit->case_number[0] != 0 ? suit->case_number
+                                                   : first_enforcement_number(h, suit->reference);
+    TRY(append_normalised_case_number(bytes_str(number), out));
+    return append_normalised_case_number(short_name_of_court(suit->court), out);
+}
+
+enum gz_err case_identity_find_rows(const struct litigation_context *l,
+                                    const struct loan_history       *h,
+                                    const struct suit_in_history *suit, struct case_identity *id,
+                                    struct case_number_rows *out)
+{
+    *id = (struct case_identity){0};
+    if (suit->is_entered) TRY(case_identity_of_suit(l->bank, h, suit, id));
+    return id->is_known ? case_number_index_find(l->db, id->number, out) : GZ_OK;
 }
 
 bool case_identity_has_same_court(const struct case_identity *a, const struct case_identity *b)

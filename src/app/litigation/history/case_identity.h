@@ -13,6 +13,14 @@ enum gz_err case_identity_of_texts(const struct bank *bank, const char *court, c
                                    const char *enforcement, struct case_identity *out);
 enum gz_err case_identity_of_suit(const struct bank *bank, const struct loan_history *h,
                                   const struct suit_in_history *suit, struct case_identity *out);
+/* Appends a text that all loans of one case have in common. It needs no key. */
+enum gz_err case_identity_add_text(const struct loan_history *h, const struct suit_in_history *suit,
+                                   struct buf *out);
+/* Finds the index's rows with an entered suit's number. Another suit gets none. */
+enum gz_err case_identity_find_rows(const struct litigation_context *l,
+                                    const struct loan_history       *h,
+                                    const struct suit_in_history *suit, struct case_identity *id,
+                                    struct case_number_rows *out);
 bool case_identity_has_same_court(const struct case_identity *a, const struct case_identity *b);
 /* Sets *out to the loan's suit with this case's number, or NULL, and *own to its identity. */
 enum gz_err case_identity_find_suit(const struct bank *bank, const struct loan_history *h,

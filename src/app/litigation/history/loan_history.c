@@ -452,8 +452,9 @@ static enum gz_err build_loan_history(struct history_sources s, const struct loa
 {
     DEFER(loan_history_free) struct loan_history   *alone = NULL;
     DEFER(shared_case_release) struct shared_cases *cases = NULL;
+    if (s.is_alone || s.cases != NULL) return build_with_served_complaints(&s, q, a, out);
     TRY(build_with_served_complaints(&s, q, a, &alone));
-    if (!s.is_alone) TRY(shared_case_read_all(s.l, s.f->matter_id, alone, &cases));
+    TRY(shared_case_read_all(s.l, s.f->matter_id, alone, &cases));
     s.cases = cases;
     if (cases != NULL) return build_with_served_complaints(&s, q, a, out);
     *out = alone;
@@ -482,6 +483,14 @@ enum gz_err loan_history_build_alone(const struct litigation_context *l, const s
 {
     return calculate_debt_and_build_history((struct history_sources){l, f, .is_alone = true}, today,
                                             out);
+}
+
+enum gz_err loan_history_build_beside(const struct litigation_context *l, struct loaded_suit *suit,
+                                      const struct loan_facts   *f,
+                                      const struct loan_history *sibling, struct loan_history **out)
+{
+    return calculate_debt_and_build_history(
+        (struct history_sources){l, f, suit, .cases = sibling->shared_cases}, sibling->day, out);
 }
 
 static bool were_records_awaiting_cosignature_omitted(const struct loan_facts *f)

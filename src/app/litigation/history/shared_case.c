@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "app/litigation/history/case_identity.h"
+#include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/enforcement_measure.h"
 #include "app/litigation/history/liable_parties_and_collateral.h"
 #include "app/litigation/history/money_received_for_suit.h"
@@ -24,7 +25,7 @@ void shared_case_release(struct shared_cases **cases)
     *cases = NULL;
 }
 
-static struct case_loan *find_case_loan(const struct shared_case *c, const char *reference)
+const struct case_loan *shared_case_find_loan(const struct shared_case *c, const char *reference)
 {
     POOL_EACH(loan, c->loans)
         if (strcmp(loan->reference, reference) == 0) return loan;
@@ -35,7 +36,8 @@ const struct shared_case *shared_case_of_suit(const struct loan_history *h, cons
 {
     if (h->shared_cases == NULL) return NULL;
     POOL_EACH(c, *h->shared_cases)
-        if ((c->loans.n > 1 || c->lacks_a_loan) && find_case_loan(c, reference) != NULL) return c;
+        if ((c->loans.n > 1 || c->lacks_a_loan) && shared_case_find_loan(c, reference) != NULL)
+            return c;
     return NULL;
 }
 
@@ -47,6 +49,20 @@ const char *shared_case_author(const struct loan_history *h, const char *referen
     POOL_EACH(typed, c->typed_records)
         if (strcmp(typed->record, record) == 0) return typed->author;
     return NULL;
+}
+
+bool shared_case_is_same_party(const struct party_in_history *a, const struct party_in_history *b)
+{
+    const bool lacks_number = strcmp(a->key, a->name) == 0 || strcmp(b->key, b->name) == 0;
+    return strcmp(lacks_number ? a->name : a->key, lacks_number ? b->name : b->key) == 0;
+}
+
+bool shared_case_has_common_party(const struct case_loan *a, const struct case_loan *b)
+{
+    POOL_EACH(one, a->alone->parties)
+        POOL_EACH(other, b->alone->parties)
+            if (shared_case_is_same_party(one, other)) return true;
+    return false;
 }
 
 /* --- the steps of the enforcement ------------------------------------------------------------- */
@@ -86,11 +102,7 @@ static void collect_steps(struct shared_case *c, const struct case_loan *loan,
 {
     POOL_EACH(e, *events) {
         if (!is_step_of_whole_case(e) || !bytes_equal_c_string(e->suit, loan->reference)) continue;
-        const struct case_step step = {*e,
-                                       loan->reference,
-                                       loan->contract_no,
-                                       time_of_entry_ms(f, e),
-                                       loan->since_ms,
+        const struct case_step step = {*e, loan->reference, time_of_entry_ms(f, e),
                                        running_application_day(loan->alone, loan->reference, e)};
         POOL_APPEND(pool, c->steps, &step);
     }
@@ -117,14 +129,14 @@ static bool has_own_step(const struct loan_event_list *events, const char *suit,
 
 /* A step from before the loans were one case may have been about one loan alone, and the other's
  * period for enforcement must then run on. Nor does an application cover what was not yet due. */
-static bool does_step_cover_loan(const struct case_step *step, const struct case_loan *loan,
-                                 const struct loan_history *h)
+static bool does_step_cover_loan(const struct case_step *step, const struct case_loan *source,
+                                 const struct case_loan *loan, const struct loan_history *h)
 {
     const struct loan_event *e = &step->event;
     const int32_t            running = running_application_day(h, loan->reference, e);
-    if (strcmp(step->reference, loan->reference) == 0 || loan->suit->judgment_json == NULL)
-        return false;
-    if (step->entered_ms <= step->since_ms || step->entered_ms <= loan->since_ms) return false;
+    if (source == loan || loan->suit->judgment_json == NULL) return false;
+    if (!shared_case_has_common_party(source, loan)) return false;
+    if (step->entered_ms <= source->since_ms || step->entered_ms <= loan->since_ms) return false;
     if (has_own_step(&h->events, loan->reference, e) ||
         has_own_step(&h->enforcement_steps, loan->reference, e))
         return false;
@@ -135,15 +147,15 @@ static bool does_step_cover_loan(const struct case_step *step, const struct case
 }
 
 /* The terms of a stay or an agreement are entered for each loan, so the others wait for theirs. */
-static void stop_for_measure(const struct case_step *step, struct suit_in_history *suit,
-                             struct loan_history *h)
+static void stop_for_measure(const struct case_step *step, const struct case_loan *source,
+                             struct suit_in_history *suit, struct loan_history *h)
 {
     DEFER(buf_fini) struct buf detail = {0};
-    h->pool.has_failed |= buf_add_all(&detail, "同案合同 ", step->contract_no, " 已登记",
+    h->pool.has_failed |= buf_add_all(&detail, "同案合同 ", source->contract_no, " 已登记",
                                       enforcement_measure_label(&step->event),
                                       "：也涉及本笔贷款的，请按同一日期登记。") != GZ_OK;
     debt_stop_add(h, suit,
-                  (struct debt_stop){STOP_MARKED, step->event.on, step->event.record,
+                  (struct debt_stop){STOP_CASE_SHARE, step->event.on, step->event.record,
                                      .detail = pool_copy_string(&h->pool, buf_bytes(&detail))});
 }
 
@@ -151,10 +163,11 @@ static void add_steps(const struct shared_case *c, const struct case_loan *loan,
                       struct suit_in_history *suit, struct loan_history *h)
 {
     POOL_EACH(step, c->steps) {
-        struct loan_event e = step->event;
-        if (!does_step_cover_loan(step, loan, h)) continue;
+        struct loan_event       e = step->event;
+        const struct case_loan *source = shared_case_find_loan(c, step->reference);
+        if (!does_step_cover_loan(step, source, loan, h)) continue;
         e.suit = bytes_str(loan->reference);
-        if (e.kind == EVENT_MEASURE) stop_for_measure(step, suit, h);
+        if (e.kind == EVENT_MEASURE) stop_for_measure(step, source, suit, h);
         else if (e.kind == EVENT_ENFORCEMENT_NUMBERED)
             loan_event_list_add(&h->enforcement_steps, e);
         else loan_event_list_add(&h->events, e);
@@ -209,6 +222,8 @@ static enum gz_err add_loan_to_case(struct case_reading *x, const struct case_nu
     TRY(case_identity_find_suit(x->l->bank, h, row, &loan.suit, &own));
     if (loan.suit == NULL || !case_identity_has_same_court(&own, &x->identity)) return GZ_OK;
     loan.reference = loan.suit->reference;
+    /* A merged duplicate keeps its row in the index. */
+    if (shared_case_find_loan(x->into, loan.reference) != NULL) return GZ_OK;
     loan.contract_no = h->contract_no;
     loan.alone = h;
     TRY(count_securities(x->l, &f, &loan));
@@ -232,6 +247,39 @@ static void stop_for_missing_loan(struct case_loan *loan, struct memory_pool *po
     POOL_APPEND(pool, loan->stops, &stop);
 }
 
+/* Whether the decision or any balance has ever given the loan this amount. */
+static bool has_had_amount(const struct case_loan *loan, size_t component, int64_t amount)
+{
+    const struct judgment_debt_terms *terms = &loan->suit->judged.terms;
+    POOL_EACH(restart, terms->restarts)
+        if (restart->balances[component] == amount) return true;
+    return terms->awarded[component] == amount;
+}
+
+/* A ledger often repeats the whole case's fee on each of its rows. */
+static void stop_for_repeated_cost(const struct shared_case *c, struct case_loan *loan,
+                                   size_t component, struct memory_pool *pool)
+{
+    const struct judged_debt_inputs *judged = &loan->suit->judged;
+    const struct confirmed_balance  *b = judged->balance;
+    const int64_t                    amount =
+        b != NULL ? b->restart.balances[component] : judged->terms.awarded[component];
+    const struct case_loan *earlier = c->loans.all;
+    while (earlier < loan && !has_had_amount(earlier, component, amount)) earlier++;
+    if (amount <= 0 || earlier == loan) return;
+    DEFER(buf_fini) struct buf detail = {0};
+    pool->has_failed |= buf_add_all(&detail, confirmed_balance_components[component].label,
+                                    "与同案合同 ", earlier->contract_no,
+                                    " 的相同。全案只有一笔的，请核定余额，从本笔中除去。") != GZ_OK;
+    const struct debt_stop stop = {
+        STOP_CASE_SHARE,
+        b != NULL ? b->entry->on : suit_summarise_decision(loan->alone, loan->reference).on,
+        confirmed_balance_components[component].key,
+        .detail = pool_copy_string(pool, buf_bytes(&detail))};
+    POOL_APPEND(pool, loan->stops, &stop);
+    debt_stop_add(loan->alone, loan->suit, stop); /* The others' shares may depend on it. */
+}
+
 static enum gz_err read_case(struct case_reading *x, const struct case_number_rows *rows)
 {
     struct shared_case *c = x->into;
@@ -244,6 +292,8 @@ static enum gz_err read_case(struct case_reading *x, const struct case_number_ro
     POOL_EACH(loan, c->loans) {
         add_steps(c, loan, loan->suit, loan->alone);
         if (c->lacks_a_loan) stop_for_missing_loan(loan, x->pool);
+        stop_for_repeated_cost(c, loan, OWED_COURT_FEE, x->pool);
+        stop_for_repeated_cost(c, loan, OWED_COSTS, x->pool);
     }
     return shared_case_money_divide(c, x->pool);
 }
@@ -261,9 +311,9 @@ enum gz_err shared_case_read_all(const struct litigation_context *l, int64_t loa
     POOL_EACH(suit, alone->suits) {
         DEFER(case_number_rows_fini) struct case_number_rows rows = {0};
         struct case_reading                                  x = {l, .day = alone->day};
-        if (suit->is_entered) TRY(case_identity_of_suit(l->bank, alone, suit, &x.identity));
-        if (x.identity.is_known) TRY(case_number_index_find(l->db, x.identity.number, &rows));
+        TRY(case_identity_find_rows(l, alone, suit, &x.identity, &rows));
         if (!has_other_entered_loan(&rows, loan_id)) continue;
+        if (case_number_rows_count_entered(&rows) > CASE_LOANS_MAX) continue;
         if (*out == NULL) *out = calloc(1, sizeof **out);
         if (*out == NULL) return GZ_MEMORY;
         (*out)->holders = 1;
@@ -286,7 +336,7 @@ void shared_case_add_to_history(struct shared_cases *cases, struct loan_history 
     POOL_EACH(suit, h->suits) {
         const struct shared_case *c = shared_case_of_suit(h, suit->reference);
         if (c == NULL) continue;
-        const struct case_loan *loan = find_case_loan(c, suit->reference);
+        const struct case_loan *loan = shared_case_find_loan(c, suit->reference);
         suit->is_further_loan = loan != c->loans.all;
         add_steps(c, loan, suit, h);
     }
@@ -296,7 +346,7 @@ void shared_case_set_payments(struct loan_history *h, struct suit_in_history *su
 {
     const struct shared_case *c = shared_case_of_suit(h, suit->reference);
     if (c == NULL) return;
-    const struct case_loan *loan = find_case_loan(c, suit->reference);
+    const struct case_loan *loan = shared_case_find_loan(c, suit->reference);
     suit->received_payments = (struct received_payment_list){0};
     POOL_EACH(m, loan->payments)
         received_payment_list_insert(&suit->received_payments, *m, &h->pool);

@@ -19,8 +19,8 @@ struct case_loan {
 /* A step of the enforcement that staff have entered for one of the loans. */
 struct case_step {
     struct loan_event event;
-    const char       *reference, *contract_no;
-    int64_t           entered_ms, since_ms;
+    const char       *reference;
+    int64_t           entered_ms;
     int32_t           applied_on; /* that loan's own application that was running, or 0 */
 };
 struct shared_case {
@@ -51,6 +51,12 @@ void shared_case_release(struct shared_cases **cases); /* Use with DEFER. */
 /* Builds a history as if its suits had no other loans. loan_history.c implements this. */
 enum gz_err loan_history_build_alone(const struct litigation_context *l, const struct loan_facts *f,
                                      struct date today, struct loan_history **out);
+/* Builds the history of another loan of a case that `sibling` has already read and divided.
+ * `suit` may be NULL. loan_history.c implements this too. */
+enum gz_err loan_history_build_beside(const struct litigation_context *l, struct loaded_suit *suit,
+                                      const struct loan_facts   *f,
+                                      const struct loan_history *sibling,
+                                      struct loan_history      **out);
 /* Finds the cases of a loan whose history was built alone. *out stays NULL if it shares none. */
 enum gz_err shared_case_read_all(const struct litigation_context *l, int64_t loan_id,
                                  const struct loan_history *alone, struct shared_cases **out);
@@ -61,6 +67,13 @@ void        shared_case_set_payments(struct loan_history *h, struct suit_in_hist
 
 /* Returns the case of which the suit is a part, or NULL. A cached history knows none. */
 const struct shared_case *shared_case_of_suit(const struct loan_history *h, const char *reference);
+/* Returns the loan of the case that has this suit, or NULL. */
+const struct case_loan   *shared_case_find_loan(const struct shared_case *c, const char *reference);
+/* A party who has no identity number in one of the loans is known by his name. */
+bool shared_case_is_same_party(const struct party_in_history *a, const struct party_in_history *b);
+/* Loans without a person in common may share a number by mistake. No application or step of one
+ * counts for the other. */
+bool shared_case_has_common_party(const struct case_loan *a, const struct case_loan *b);
 /* Returns the account that typed this record on any loan of the suit's case, or NULL. */
-const char               *shared_case_author(const struct loan_history *h, const char *reference,
-                                             const char *record);
+const char *shared_case_author(const struct loan_history *h, const char *reference,
+                               const char *record);

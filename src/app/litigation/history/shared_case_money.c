@@ -1,14 +1,20 @@
 #include "app/litigation/history/shared_case_money.h"
 
+#include <stdlib.h>
+
+#include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/enforcement_measure.h"
 #include "app/litigation/history/loan_debt.h"
 #include "app/litigation/history/money_received_for_suit.h"
+#include "app/litigation/history/stopped_debt.h"
 #include "litigation/judged/debt_restart.h"
 #include "litigation/judged/payment_division.h"
 #include "litigation/statutory_rates.h"
 
 /* LAW 法释〔2014〕8号#1: 1.75 in ten thousand a day, by 360 days. */
 #define DELAY_YEARLY_RATE (LEGAL_DELAY_DAILY_PPM * (RATE_WHOLE / PPM) * 360)
+
+enum { ROUNDING_FEN_MAX = 100 };
 
 struct loan_in_division {
     struct case_loan          *loan;
@@ -21,7 +27,8 @@ struct loan_in_division {
 struct case_division {
     struct loan_in_division *all;
     size_t                   n;
-    struct competing_debt   *debts; /* one for each loan */
+    struct competing_debt   *debts;   /* one for each loan */
+    struct dated_sums        divided; /* the payments that no payer has named for a loan */
     struct memory_pool      *pool;
 };
 
@@ -72,7 +79,8 @@ static void reset_worksheet(struct loan_in_division *one)
     one->stopped_from = OWED_NEVER;
     POOL_EACH(stop, suit->judged.stops)
         if (stop->cause != STOP_EARLIER_MONEY && stop->cause != STOP_SAME_MONEY &&
-            date_to_days(stop->since) < one->stopped_from)
+            !debt_stop_is_answered(suit, stop) &&
+            days_since_1970_or_zero(stop->since) < one->stopped_from)
             one->stopped_from = days_since_1970_or_zero(stop->since);
     suit->judged.stops = (struct debt_stops){0};
     suit->judged.recoveries = (struct dated_sums){0};
@@ -82,19 +90,14 @@ static void reset_worksheet(struct loan_in_division *one)
 
 /* --- what each loan owed when a payment came -------------------------------------------------- */
 
-/* A party who has no identity number in one of the loans is known by his name. */
 static const struct liable_party *find_liable(const struct case_loan        *loan,
                                               const struct party_in_history *sought)
 {
     if (loan->suit->part == NULL) return NULL;
-    POOL_EACH(p, loan->suit->part->liable) {
-        const struct party_in_history *own = loan_history_party_by_key(loan->alone, p->key);
-        const bool                     lacks_number =
-            strcmp(own->key, own->name) == 0 || strcmp(sought->key, sought->name) == 0;
-        if (p->liability > LIABLE_NONE && strcmp(lacks_number ? own->name : own->key,
-                                                 lacks_number ? sought->name : sought->key) == 0)
+    POOL_EACH(p, loan->suit->part->liable)
+        if (p->liability > LIABLE_NONE &&
+            shared_case_is_same_party(loan_history_party_by_key(loan->alone, p->key), sought))
             return p;
-    }
     return NULL;
 }
 
@@ -246,6 +249,10 @@ static enum gz_err divide_payment(struct case_division *x, const struct received
         TRY(measure_debt(&x->all[i], m, &x->debts[i]));
     }
     if (!x->all[p.source].is_unknown) p.left = payment_division_apply(x->debts, x->n, m->amount);
+    const struct dated_sum whole = {
+        judgment_day_of_recovery(m, &x->all[p.source].loan->suit->judged), m->amount};
+    if (!x->all[p.source].is_unknown && x->debts[p.source].tie != TIE_NAMED)
+        POOL_APPEND(x->pool, x->divided, &whole);
     for (size_t i = 0; i < x->n; i++) {
         struct case_loan             *loan = x->all[i].loan;
         const struct received_payment share = share_of_loan(x, &p, i);
@@ -259,6 +266,64 @@ static enum gz_err divide_payment(struct case_division *x, const struct received
     }
     return GZ_OK;
 }
+
+/* --- a balance that contradicts the division -------------------------------------------------- */
+
+/* Returns the day of the last divided payment in (after, until], or 0. */
+static int32_t last_division_day(const struct case_division *x, int32_t after, int32_t until)
+{
+    int32_t last = 0;
+    POOL_EACH(m, x->divided)
+        if (m->day > after && m->day <= until) last = m->day;
+    return last;
+}
+
+static void stop_unconfirmed_loans(const struct case_division *x, const struct case_loan *source,
+                                   int32_t divided_on, int32_t confirmed_on)
+{
+    DEFER(buf_fini) struct buf key = {0}, detail = {0};
+    x->pool->has_failed |=
+        buf_addf(&key, "%lld/%d", (long long)source->id, (int)confirmed_on) != GZ_OK ||
+        buf_add_all(&detail, "同案合同 ", source->contract_no,
+                    " 核定的余额与分配回款后的计算不符：本笔分得的回款也有变化的，请核定余额。") !=
+            GZ_OK;
+    const struct debt_stop stop = {STOP_CASE_SHARE, date_of_days(confirmed_on),
+                                   pool_copy_string(x->pool, buf_bytes(&key)),
+                                   .detail = pool_copy_string(x->pool, buf_bytes(&detail))};
+    POOL_EACH(one, *x) {
+        const struct confirmed_balance *own = one->loan->suit->judged.balance;
+        if (own == NULL || own->restart.day < divided_on)
+            POOL_APPEND(x->pool, one->loan->stops, &stop);
+    }
+}
+
+/* A balance that differs from what a loan's shares leave may mean that the money was divided in
+ * another way. What that loan has gained, the others would have lost. */
+static enum gz_err compare_balances_with_shares(const struct case_division *x,
+                                                const struct case_loan     *loan)
+{
+    struct judgment_debt_terms *terms = &loan->suit->judged.terms;
+    const struct debt_restarts  restarts = terms->restarts;
+    int32_t                     after = terms->deducted_until;
+    POOL_EACH(restart, restarts) {
+        const int32_t    divided_on = last_division_day(x, after, restart->day);
+        struct loan_debt debt = {0};
+        after = restart->day;
+        if (divided_on == 0) continue;
+        terms->restarts.n = (size_t)(restart - restarts.all);
+        const enum gz_err e = stopped_debt_ignoring_stops(loan->alone, loan->reference,
+                                                          date_of_days(restart->day), &debt);
+        terms->restarts.n = restarts.n;
+        if (e != GZ_CORRUPT) TRY(e);
+        int64_t difference = debt.sums.total;
+        for (size_t i = 0; i < OWED_BALANCES; i++) difference -= restart->balances[i];
+        if (llabs(difference) > ROUNDING_FEN_MAX)
+            stop_unconfirmed_loans(x, loan, divided_on, restart->day);
+    }
+    return GZ_OK;
+}
+
+/* --- dividing all payments -------------------------------------------------------------------- */
 
 /* Seized money counts from the court's ruling, so it may overtake money that arrived before it. */
 static void sort_by_day_of_recovery(struct received_payment_list list)
@@ -285,5 +350,6 @@ enum gz_err shared_case_money_divide(struct shared_case *c, struct memory_pool *
     POOL_EACH(one, x) reset_worksheet(one);
     sort_by_day_of_recovery(payments);
     POOL_EACH(m, payments) TRY(divide_payment(&x, m));
+    POOL_EACH(loan, c->loans) TRY(compare_balances_with_shares(&x, loan));
     return pool_check_for_failed_allocation(pool);
 }

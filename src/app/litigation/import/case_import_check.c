@@ -22,7 +22,7 @@ enum gz_err case_import_check_open(struct case_import_check *x, struct case_shee
                                    struct buf *why)
 {
     x->line_by_contract = json_object();
-    x->first_row_by_number = json_object();
+    x->rows_by_number = json_object();
     TRY(case_sheet_read(file, x->now, &x->sheet, why));
     TRY(known_branches_init(&x->branches, permission_requester_unit(&x->permit)));
     TRY(known_branches_read(&x->branches, x->l->db, x->l->settings));
@@ -35,7 +35,7 @@ void case_import_check_fini(struct case_import_check *x)
     new_officer_candidates_fini(&x->officers);
     known_branches_fini(&x->branches);
     json_decref(x->line_by_contract);
-    json_decref(x->first_row_by_number);
+    json_decref(x->rows_by_number);
 }
 
 static enum gz_err check_contract_is_unique(struct case_import_check *x, struct imported_case *c)
@@ -191,11 +191,17 @@ enum gz_err case_import_check_row(struct case_import_check *x, struct case_row *
 
 /* --- case numbers that are already there ------------------------------------------------------ */
 
-#define JOINS_CASE    "导入后为同一案件的又一笔贷款"
-#define HAS_OWN_COURT "但法院名称不同，不并为一案：请核对"
+static const char *describe_joining(const struct imported_case *c, bool has_same_court,
+                                    const char *other_borrower)
+{
+    if (!has_same_court) return "但法院名称不同，不并为一案：请核对";
+    return strcmp(TEXT(COL_BORROWERS), other_borrower) == 0
+               ? "导入后为同一案件的又一笔贷款"
+               : "导入后为同一案件，但借款人不同：请核对";
+}
 
 static enum gz_err name_stored_case(const struct case_import_check *x,
-                                    const struct case_identity     *id,
+                                    const struct imported_case *c, const struct case_identity *id,
                                     const struct case_number_row *row, json_t **out)
 {
     DEFER(loan_facts_fini) struct loan_facts      f = {0};
@@ -207,36 +213,66 @@ static enum gz_err name_stored_case(const struct case_import_check *x,
     if (e != GZ_OK) return e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY ? e : GZ_OK;
     TRY(case_identity_find_suit(x->l->bank, h, row, &suit, &own));
     if (suit == NULL) return GZ_OK;
-    const char *outcome = case_identity_has_same_court(id, &own) ? JOINS_CASE : HAS_OWN_COURT;
+    const char *outcome = describe_joining(c, case_identity_has_same_court(id, &own), h->borrower);
     if (!suit->is_entered) outcome = "该案在本系统起诉，不含本合同，不并为一案：请核对";
     return json_assign_or_fail_if_null(
         out, json_sprintf("案号与已有案件 %s 相同，%s", suit->reference, outcome));
 }
 
-static enum gz_err name_earlier_row(struct case_import_check *x, const struct imported_case *c,
-                                    const struct case_identity *id, json_t **out)
+/* Notes the row among those that have its number, and returns them all, or NULL without memory. */
+static const json_t *note_row_with_number(struct case_import_check   *x,
+                                          const struct imported_case *c,
+                                          const struct case_identity *id)
 {
-    char        number[2 * HASH_SIZE + 1], court[2 * HASH_SIZE + 1];
-    const char *first_court;
-    int         line;
+    char number[2 * HASH_SIZE + 1], court[2 * HASH_SIZE + 1];
     text_to_hex(BYTES_OF(id->number.b), number);
     text_to_hex(BYTES_OF(id->court.b), court);
-    if (json_unpack(x->first_row_by_number, "{s:[is]}", number, &line, &first_court) != 0)
-        return json_put(x->first_row_by_number, number, json_pack("[is]", c->row->line, court));
-    return json_assign_or_fail_if_null(
-        out, json_sprintf("案号与第 %d 行相同，%s", line,
-                          strcmp(court, first_court) == 0 ? JOINS_CASE : HAS_OWN_COURT));
+    json_t *rows = NULL;
+    if (json_unpack(x->rows_by_number, "{s:o}", number, &rows) != 0) {
+        rows = json_array();
+        if (json_put(x->rows_by_number, number, rows) != GZ_OK) return NULL;
+    }
+    json_t *row = json_pack("[issss]", c->row->line, court, TEXT(COL_BORROWERS), TEXT(COL_FEE),
+                            TEXT(COL_CLAIMED));
+    return json_array_append_new(rows, row) == 0 ? rows : NULL;
+}
+
+static bool is_repeated_sum(const char *first, const char *own)
+{
+    return first[strspn(first, "0.")] != 0 && strcmp(first, own) == 0;
+}
+
+static json_t *name_first_row(const struct imported_case *c, const struct case_identity *id,
+                              json_t *first)
+{
+    char        own_court[2 * HASH_SIZE + 1];
+    const char *court, *borrower, *fee, *claimed;
+    int         line;
+    text_to_hex(BYTES_OF(id->court.b), own_court);
+    if (json_unpack(first, "[issss]", &line, &court, &borrower, &fee, &claimed) != 0) return NULL;
+    return json_sprintf(
+        "案号与第 %d 行相同，%s%s%s", line,
+        describe_joining(c, strcmp(court, own_court) == 0, borrower),
+        is_repeated_sum(fee, TEXT(COL_FEE)) ? "。诉讼费也相同：全案只有一笔的，请只填一行" : "",
+        is_repeated_sum(claimed, TEXT(COL_CLAIMED)) ? "。起诉金额也相同：请只填本合同的部分" : "");
 }
 
 enum gz_err case_import_check_number(struct case_import_check *x, const struct imported_case *c,
                                      json_t **out)
 {
-    DEFER(case_number_rows_fini) struct case_number_rows rows = {0};
+    DEFER(case_number_rows_fini) struct case_number_rows stored = {0};
     struct case_identity                                 id;
     TRY(case_identity_of_texts(x->l->bank, TEXT(COL_COURT), c->number, c->enforcement_number, &id));
     if (!id.is_known || c->existing != NULL) return GZ_OK;
-    TRY(case_number_index_find(x->l->db, id.number, &rows));
-    POOL_EACH(row, rows)
-        if (*out == NULL) TRY(name_stored_case(x, &id, row, out));
-    return *out != NULL ? GZ_OK : name_earlier_row(x, c, &id, out);
+    TRY(case_number_index_find(x->l->db, id.number, &stored));
+    const json_t *rows = note_row_with_number(x, c, &id);
+    if (rows == NULL) return GZ_MEMORY;
+    if (case_number_rows_count_entered(&stored) + json_array_size(rows) > CASE_LOANS_MAX)
+        return json_assign_or_fail_if_null(
+            out, json_sprintf("使用该案号的贷款超过 %d 笔，全部不并为一案：案号不详的请留空",
+                              CASE_LOANS_MAX));
+    POOL_EACH(row, stored)
+        if (*out == NULL) TRY(name_stored_case(x, c, &id, row, out));
+    if (*out != NULL || json_array_size(rows) == 1) return GZ_OK;
+    return json_assign_or_fail_if_null(out, name_first_row(c, &id, json_array_get(rows, 0)));
 }

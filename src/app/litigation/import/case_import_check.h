@@ -12,7 +12,7 @@ struct case_import_check {
     struct case_sheet             sheet;
     struct new_officer_candidates officers;
     struct known_branches         branches;
-    json_t                       *line_by_contract, *first_row_by_number;
+    json_t                       *line_by_contract, *rows_by_number;
 };
 /* The caller sets the first three members. It fails as case_sheet_read does. */
 enum gz_err case_import_check_open(struct case_import_check *x, struct case_sheet_file file,

@@ -36,7 +36,7 @@ static void add_decision_figures(const struct loan_history *h, const struct suit
     const struct date        decided_on =
         first != NULL ? first->on : unknown_days_decision_date(h, suit->reference);
     out->decided_on = decided_on;
-    if (!suit->is_further_loan) values[SUIT_FIGURE_DECIDED] = 1;
+    values[SUIT_FIGURE_DECIDED] = 1;
     values[SUIT_FIGURE_TRIAL_DAYS] = stage_duration_days(accepted_on, decided_on);
     if (debt == NULL) return;
     out->is_stopped = debt->stop != NULL;
@@ -65,6 +65,14 @@ static void set_outstanding_debt_figures(const struct loan_debt *debt, struct su
     out->open_principal = is_known ? debt->sums.balances[OWED_PRINCIPAL] : FIGURE_ABSENT;
 }
 
+/* A case with several loans enters the counts and the medians with its first loan. */
+static void omit_figures_of_whole_case(struct suit_figures *out)
+{
+    for (size_t i = 0; i < SUIT_FIGURES_N; i++)
+        if (figure_shapes[i].unit != FIGURE_IN_FEN && i != SUIT_FIGURE_COLLECT_DAYS)
+            out->values[i] = FIGURE_ABSENT;
+}
+
 int64_t suit_recovered_fen(const struct suit_in_history *suit)
 {
     return suit_totals_cash_until(suit, (struct date){0});
@@ -88,7 +96,7 @@ enum gz_err suit_figures_calculate(const struct loan_history *h, const struct su
     out->stage = at.stage;
     out->detail = at.detail;
     for (size_t i = 0; i < SUIT_FIGURES_N; i++) values[i] = FIGURE_ABSENT;
-    if (!suit->is_further_loan) values[SUIT_FIGURE_SUITS] = values[SUIT_FIGURE_UNPRICED] = 1;
+    values[SUIT_FIGURE_SUITS] = values[SUIT_FIGURE_UNPRICED] = 1;
     if (suit_last_event_of_kinds(h, reference, ON(SUPPLEMENT_DUE)) != NULL)
         values[SUIT_FIGURE_SUPPLEMENTED] = 1;
     values[SUIT_FIGURE_RECOVERED] = figure_or_absent_if_not_positive(suit_recovered_fen(suit));
@@ -109,6 +117,7 @@ enum gz_err suit_figures_calculate(const struct loan_history *h, const struct su
     if (facts->milestones.is_decided && !facts->milestones.is_rejected &&
         !facts->milestones.is_withdrawn)
         add_decision_figures(h, suit, accepted_on, debt, out);
+    if (suit->is_further_loan) omit_figures_of_whole_case(out);
     return GZ_OK;
 }
 

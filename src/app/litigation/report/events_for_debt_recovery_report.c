@@ -37,12 +37,14 @@ static int64_t claim_in_base_of_rate(const struct suit_figures *suit)
     return suit->values[SUIT_FIGURE_CLAIMED];
 }
 
-static void count_open_suit(const struct suit_figures *suit, struct debt_recovery_report_figures *f)
+static void count_open_suit(const struct suit_report_entry      *entry,
+                            struct debt_recovery_report_figures *f)
 {
-    f->values[RECOVERY_STOPPED] = suit->is_stopped;
+    const struct suit_figures *suit = &entry->figures;
+    f->values[RECOVERY_STOPPED] = entry->counts.is_stopped;
     f->values[RECOVERY_PROVISIONAL] = zero_if_absent(suit->values[SUIT_FIGURE_PROVISIONAL]);
-    f->values[RECOVERY_OPEN] = 1;
-    f->values[RECOVERY_UNCOUNTED] = suit->open_debt == FIGURE_ABSENT;
+    f->values[RECOVERY_OPEN] = entry->counts.is_open;
+    f->values[RECOVERY_UNCOUNTED] = entry->counts.is_uncounted;
     f->values[RECOVERY_OWED] = zero_if_absent(suit->open_debt);
     f->values[RECOVERY_OWED_PRINCIPAL] = zero_if_absent(suit->open_principal);
 }
@@ -100,7 +102,7 @@ struct debt_recovery_report_figures report_figures_of_recovery_event(
         if (e->adjustment > 0) f.values[RECOVERY_RAISED] = e->adjustment;
         else f.values[RECOVERY_LOWERED] = -e->adjustment;
         break;
-    case RECOVERY_OF_OPEN_SUIT: count_open_suit(suit, &f); break;
+    case RECOVERY_OF_OPEN_SUIT: count_open_suit(e->suit, &f); break;
     }
     f.values[RECOVERY_NET_FEES] =
         f.values[RECOVERY_FEES] + f.values[RECOVERY_OTHER_FEES] - f.values[RECOVERY_REFUNDED];

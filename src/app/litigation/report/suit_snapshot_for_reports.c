@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/history/case_identity.h"
 #include "app/litigation/history/unknown_days.h"
 
 void suit_report_snapshot_fini(struct suit_report_snapshot *s)
@@ -62,6 +63,20 @@ static void copy_receipts_and_fee_payments(const struct suit_report_figures_with
     POOL_EACH(one, from->judged.adjustments) POOL_APPEND(&to->pool, s->adjustments, one);
 }
 
+static enum gz_err note_open_case(const struct suit_report_figures_with_history *m,
+                                  struct suit_report_snapshot *to, struct suit_report_entry *s)
+{
+    DEFER(buf_fini) struct buf key = {0};
+    if (!s->figures.is_open) return GZ_OK;
+    s->counts = (struct open_case_counts){true, s->figures.open_debt == FIGURE_ABSENT,
+                                          s->figures.is_stopped};
+    if (!m->suit->is_entered) return GZ_OK;
+    TRY(case_identity_add_text(m->history, m->suit, &key));
+    if (key.n > 0) s->case_key = pool_copy_string(&to->pool, buf_bytes(&key));
+    s->is_further_loan = m->suit->is_further_loan;
+    return GZ_OK;
+}
+
 static enum gz_err copy_suit_into_report(void                                          *ctx,
                                          const struct suit_report_figures_with_history *m)
 {
@@ -90,6 +105,7 @@ static enum gz_err copy_suit_into_report(void                                   
                    [REPORT_COURT] = report_group_for_name(to, m->suit->court)},
         .figures = figures};
     if (x->from->with_payments) copy_receipts_and_fee_payments(m, to, s);
+    if (x->from->with_payments) TRY(note_open_case(m, to, s));
     POOL_APPEND(&to->pool, *to, &s);
     return pool_check_for_failed_allocation(&to->pool);
 }
@@ -102,6 +118,42 @@ static int compare_reference_with_suit(const void *reference, const void *item)
 static int compare_suits_by_reference(const void *a, const void *b)
 {
     return compare_reference_with_suit((*(struct suit_report_entry *const *)a)->reference, b);
+}
+
+static int compare_suits_by_case(const void *a, const void *b)
+{
+    const struct suit_report_entry *x = *(struct suit_report_entry *const *)a,
+                                   *y = *(struct suit_report_entry *const *)b;
+    int order = strcmp(x->case_key, y->case_key);
+    if (order == 0) order = x->is_further_loan - y->is_further_loan;
+    return order != 0 ? order : strcmp(x->reference, y->reference);
+}
+
+/* A case stays open as long as any of its loans that the user may see. */
+static enum gz_err count_each_open_case_once(struct suit_report_snapshot *snapshot)
+{
+    struct {
+        struct suit_report_entry **all;
+        size_t                     n;
+    } open = {0};
+    struct open_case_counts counted = {0};
+    for (size_t i = 0; i < snapshot->n; i++)
+        if (snapshot->all[i]->case_key != NULL)
+            POOL_APPEND(&snapshot->pool, open, &snapshot->all[i]);
+    TRY(pool_check_for_failed_allocation(&snapshot->pool));
+    if (open.n > 0) qsort((void *)open.all, open.n, sizeof(void *), compare_suits_by_case);
+    for (size_t i = 0; i < open.n; i++) {
+        struct suit_report_entry     *s = open.all[i];
+        const struct open_case_counts own = s->counts;
+        if (i == 0 || !s->is_further_loan || strcmp(s->case_key, open.all[i - 1]->case_key) != 0)
+            counted = (struct open_case_counts){0};
+        s->counts =
+            (struct open_case_counts){!counted.is_open, own.is_uncounted && !counted.is_uncounted,
+                                      own.is_stopped && !counted.is_stopped};
+        counted = (struct open_case_counts){true, own.is_uncounted || counted.is_uncounted,
+                                            own.is_stopped || counted.is_stopped};
+    }
+    return GZ_OK;
 }
 
 static enum gz_err fill_report_entry_from_cached_suit(void *ctx, const struct cached_suit *cached)
@@ -134,6 +186,7 @@ enum gz_err suit_report_snapshot_read(const struct suit_report_query *from,
                                        copy_suit_into_report,
                                        &(struct suit_snapshot_query_and_result){from, out}));
     if (out->n == 0) return GZ_OK;
+    TRY(count_each_open_case_once(out));
     qsort((void *)out->all, out->n, sizeof(void *), compare_suits_by_reference);
     return suit_list_cache_for_each_suit(from->suit_cache, from->who,
                                          &(struct list_cache_cursor){0},

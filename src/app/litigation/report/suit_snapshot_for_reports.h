@@ -21,6 +21,10 @@ struct report_period {
 struct report_group_key_and_name {
     const char *key, *name;
 };
+/* The counts of today's cases that a suit belongs to. */
+struct open_case_counts {
+    bool is_open, is_uncounted, is_stopped;
+};
 /* One filed suit as reports see it. Its strings are "" when unknown. A snapshot with payments
  * also has an entry without a reference for each loan's unsued receipts. */
 struct suit_report_entry {
@@ -42,6 +46,10 @@ struct suit_report_entry {
     struct dated_sums       fee_payments; /* the court fee payments that staff have entered */
     struct dated_sums       other_fees, refunds;
     struct debt_adjustments adjustments; /* copied with the payments */
+    /* Set with the payments. Of a case's open loans, only one is in each count. */
+    struct open_case_counts counts;
+    const char             *case_key; /* NULL unless the suit is entered and open */
+    bool                    is_further_loan;
 };
 struct suit_report_snapshot {
     struct suit_report_entry **all;

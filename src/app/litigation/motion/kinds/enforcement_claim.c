@@ -57,13 +57,30 @@ static bool may_be_left_out(const struct motion_builder *d)
            json_array_size(debt->orders) == 0 || !has_living_debtor(debt);
 }
 
+static const struct shared_case *case_of_motion(const struct motion_builder *d)
+{
+    const struct shared_case *c =
+        shared_case_of_suit(d->context->history, d->context->suit->reference);
+    return c != NULL && c->loans.n > 1 ? c : NULL;
+}
+
 static enum gz_err read_other_loan(const struct motion_builder *d, const struct case_loan *loan,
                                    struct other_loan *o)
 {
-    TRY(suit_get(d->context->l->db, bytes_str(loan->reference), &o->row));
-    TRY(motion_read_loan_snapshot(
-        &(struct motion_action_context){.l = d->context->l, .suit = &o->row}, &o->snapshot));
-    o->builder = (struct motion_builder){&o->snapshot.suit, d->day, .dependencies = json_object(),
+    const struct litigation_context *l = d->context->l;
+    struct motion_loan_snapshot     *s = &o->snapshot;
+    if (!shared_case_has_common_party(
+            loan, shared_case_find_loan(case_of_motion(d), d->context->suit->reference))) {
+        TRY(buf_add_str(&o->why, "两笔贷款没有相同的当事人，请核对案号"));
+        return buf_add_byte(&o->why, 0);
+    }
+    TRY(suit_get(l->db, bytes_str(loan->reference), &o->row));
+    TRY(loan_history_read_records(l, loan->id, &s->facts));
+    s->loaded = loaded_suit_init(l->bank, l->db, &o->row);
+    TRY(loan_history_build_beside(l, &s->loaded, &s->facts, d->context->history, &s->history));
+    s->suit = (struct motion_suit_context){l,         &o->row,    &s->loaded,
+                                           &s->facts, s->history, .today = d->context->today};
+    o->builder = (struct motion_builder){&s->suit, d->day, .dependencies = json_object(),
                                          .text = json_incref(d->text), .why = &o->why};
     TRY(court_case_file_of_suit(o->builder.context, &o->builder.file));
     const enum gz_err e = enforcement_application_read_debt(&o->builder);
@@ -77,13 +94,6 @@ static enum gz_err read_other_loan(const struct motion_builder *d, const struct 
 static bool is_own_loan(const struct motion_builder *d, const struct case_loan *loan)
 {
     return strcmp(loan->reference, d->context->suit->reference) == 0;
-}
-
-static const struct shared_case *case_of_motion(const struct motion_builder *d)
-{
-    const struct shared_case *c =
-        shared_case_of_suit(d->context->history, d->context->suit->reference);
-    return c != NULL && c->loans.n > 1 ? c : NULL;
 }
 
 static json_t *watched_facts_of(const struct other_loan *o)
