@@ -382,9 +382,6 @@ def check_appeals(life):
 
 
 def check_memos_and_totals(life, lived, far):
-    for column, value in case_memos.WRONG:
-        faults = upload(life.officer, as_csv(table([case(0, **{column: value})])))["faults"]
-        check(f"{column} {value} is refused", [one["column"] for one in faults] == [column], faults)
     suit = case_memos.check_totals(check, life, lambda rows: import_cases(
         life, *(case(1000 + n, **cells) for n, cells in enumerate(rows))))
     case_memos.check_memos(check, life, suit, far)

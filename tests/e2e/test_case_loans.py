@@ -297,9 +297,9 @@ def check_three_loans(life):
 
 
 def check_repeated_fee(life):
-    rows = [row(f"G-{n}", 7, "1000", 诉讼费="300", 起诉金额="2000", **RECENT) for n in (1, 2)]
+    rows = [row(f"G-{n}", 7, "1000", 诉讼费="300", **RECENT) for n in (1, 2)]
     note = submit(life, rows, "preview")["cases"][1]["same_number"]
-    check("the preview names a repeated fee and claim", "诉讼费" in note and "起诉金额" in note)
+    check("the preview names a repeated fee", "诉讼费" in note)
     suits = import_rows(life, *rows)
     check("and it is no checked sum", stops(life, *suits) == [None, "case_share"])
     answer_stop(life, suits[1])
@@ -346,6 +346,54 @@ def check_many_loans(life):
           and owed(life, first) == ["0.00"], stage(life, first, "loans"))
 
 
+def kept(life, suit):
+    page = life.officer.ask(f"suits/{suit}/memos")
+    sums = [page["totals"].get(name) for name in ("claimed", "recovered_before", "written_off_on")]
+    return sums, {one["label"]: one["text"] for one in page["memos"]}
+
+
+def check_unreadable_cells(life):
+    """A release passed over these columns, so nothing in them may refuse a sheet."""
+    def preview(*lines):
+        answer = life.officer.ask("case-imports", {"act": "preview"}, "sheet/1",
+                                  ("sheet", as_csv(list(lines))))
+        return [answer["new"], answer["faults"], answer["read_as"]["passed_over"]]
+
+    names = "起诉金额（万元）", "此前已收回", "核销日"
+    cells = [dict(zip(names, values, strict=True))
+             for values in (("约30", "-5", "是"), ("0", "7", "2026.6.2"))]
+    rows = [row(f"U-{n}", 60 + n, "1000", **one) for n, one in enumerate(cells)]
+    head, line = list(rows[1]), list(rows[1].values())
+    total = dict.fromkeys(head, "") | {"合同编号": "合计", "此前已收回": "2"}
+    check("their total may differ", preview(head, line, list(total.values())) == [1, [], []])
+    check("a heading may come twice",
+          preview([*head, "备注", "备注"], [*line, "甲", "乙"]) == [1, [], ["备注", "备注"]])
+    said = [one.get("unread", []) for one in submit(life, rows, "preview")["cases"]]
+    check("the preview names each such cell", [len(one) for one in said] == [3, 2]
+          and "起诉金额（万元）“约30”" in said[0][0], said)
+    shown = [kept(life, suit) for suit in import_rows(life, *rows)]
+    check("which is kept as labelled text, and as no sum or day", shown == [
+        ([None] * 3, cells[0]), ([None, "7.00", None], {names[0]: "0", names[2]: "2026.6.2"})],
+          shown)
+
+
+def check_repeated_totals(life):
+    def stating(contract, number, claimed, recovered):
+        return row(contract, number, "1000", 起诉金额=claimed, 此前已收回=recovered)
+
+    rows = [stating("R-1", 71, "30万", "500"), stating("S-1", 72, "300000", "0"),
+            stating("R-2", "071", "300000", "500"), stating("S-2", 72, "200", "0")]
+    sums = {one["column"]: one["sum"] for one in submit(life, rows, "preview")["read_as"]["sums"]}
+    shown = [kept(life, suit) for suit in import_rows(life, *rows)]
+    check("a sum that one case's rows repeat is no loan's own", shown == [
+        ([None] * 3, {"起诉金额": "30万", "此前已收回": "500"}), (["300000.00", "0.00", None], {}),
+        ([None] * 3, {"起诉金额": "300000", "此前已收回": "500"}), (["200.00", "0.00", None], {})]
+          and sums["起诉金额"] == "300200.00", (shown, sums))
+    later, = import_rows(life, stating("S-3", 72, "200", "0"))
+    check("nor if a later sheet repeats it",
+          kept(life, later) == ([None, "0.00", None], {"起诉金额": "200"}), kept(life, later))
+
+
 def main():
     set_simulated_date(date(2026, 3, 24))
     with Consortium() as chain:
@@ -355,6 +403,8 @@ def main():
         check_bookings(life)
         check_unknown_debt(life)
         check_enforcement_number(life)
+        check_repeated_totals(life)
+        check_unreadable_cells(life)
         check_three_loans(life)
         check_repeated_fee(life)
         check_strangers(life)

@@ -68,6 +68,15 @@ static enum gz_err ask_bank(const struct import_options *o, json_t **answer)
     return bank_client_call(bank, "/control/case-imports", request, answer);
 }
 
+static void print_remarks_on_case(const json_t *c)
+{
+    const long long line = member_number(c, "line");
+    const char     *existing = member_text(c, "existing");
+    if (existing[0] != 0) printf("第 %lld 行：已有案件 %s，不作改动\n", line, existing);
+    JSON_EACH(said, json_object_get(c, "unread"))
+        printf("第 %lld 行：%s\n", line, json_string_value(said));
+}
+
 static void print_preview(const json_t *answer)
 {
     const json_t *reading = json_object_get(answer, "read_as"),
@@ -75,10 +84,7 @@ static void print_preview(const json_t *answer)
     JSON_EACH(f, faults)
         printf("%s %s：%s\n", member_text(f, "cell"), member_text(f, "column"),
                member_text(f, "cause"));
-    JSON_EACH(c, json_object_get(answer, "cases"))
-        if (member_text(c, "existing")[0] != 0)
-            printf("第 %lld 行：已有案件 %s，不作改动\n", member_number(c, "line"),
-                   member_text(c, "existing"));
+    JSON_EACH(c, json_object_get(answer, "cases")) print_remarks_on_case(c);
     JSON_EACH(line, json_object_get(answer, "passed_lines"))
         printf("第 %lld 行：不是案件，已跳过\n", json_integer_value(line));
     JSON_EACH(name, json_object_get(reading, "passed_over"))

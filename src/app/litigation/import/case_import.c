@@ -34,9 +34,23 @@ static json_t *gaps_of_case(const struct imported_case *c)
     return gaps;
 }
 
+/* Returns a sentence about each cell that was set aside, or NULL if none was. */
+static json_t *describe_cells_set_aside(const struct imported_case *c)
+{
+    json_t *list = NULL;
+    for (size_t i = 0; c->existing == NULL && i < CASE_EXTRAS; i++) {
+        const struct case_extra *extra = &c->row->extras[i];
+        if (extra->cause == NULL) continue;
+        if (list == NULL) list = json_array();
+        json_array_append_new(list, json_sprintf("%s“%s”%s，仅存为备注：请导入后在“备注”页签中登记",
+                                                 extra->label, extra->written, extra->cause));
+    }
+    return list;
+}
+
 static json_t *previewed_case(const struct imported_case *c, json_t *same_number)
 {
-    json_t *names = json_array();
+    json_t *names = json_array(), *unread = describe_cells_set_aside(c);
     POOL_EACH(p, c->parties) json_array_append_new(names, json_string(p->name));
 #define CELL(name, column) PUT(name, case_sheet_text(c->row, column))
 #define CELL_IF_ANY(name, column)                                                                  \
@@ -50,7 +64,8 @@ static json_t *previewed_case(const struct imported_case *c, json_t *same_number
         CELL_IF_ANY("claimed", COL_CLAIMED), CELL_IF_ANY("recovered_before", COL_RECOVERED),
         CELL_IF_ANY("written_off_on", COL_WRITTEN_OFF), CELL_IF_ANY("memo", COL_MEMO),
         PUT("gaps", gaps_of_case(c)), PUT("freezes", c->row->cells[COL_ASSETS].n),
-        PUT_IF_ANY("existing", c->existing), PUT_IF_ANY("same_number", same_number));
+        PUT_IF_ANY("existing", c->existing), PUT_IF_ANY("same_number", same_number),
+        PUT_IF_ANY("unread", unread));
 }
 
 /* *summary gets the sheet's branch, and its number of rows only if it can be imported. */

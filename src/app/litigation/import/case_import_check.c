@@ -18,12 +18,119 @@
 #define FAULT(...)   IMPORTED_CASE_FAULT(c, __VA_ARGS__)
 #define TEXT(column) case_sheet_text(c->row, column)
 
+/* --- totals that the rows of one case repeat -------------------------------------------------- */
+
+/* Sheets often repeat the whole case's sum on each of its rows. Nothing tells that from equal sums
+ * of the contracts, so neither is counted until staff enter it. */
+#define REPEATED "与同案另一合同的相同，可能是全案的总额"
+
+static bool has_total(const struct case_row *row, enum case_column column)
+{
+    return strpbrk(case_sheet_text(row, column), "123456789") != NULL;
+}
+
+/* Notes the row's total under one of its case numbers. `first_rows` maps such keys to indexes. */
+static enum gz_err note_total(struct case_import_check *x, size_t index, enum case_column column,
+                              const char *number, json_t *first_rows, uint8_t *is_repeated)
+{
+    const struct case_row     *row = &x->sheet.rows.all[index];
+    DEFER(buf_fini) struct buf key = {0};
+    struct case_identity       id;
+    char                       hex[2 * HASH_SIZE + 1];
+    json_int_t                 first;
+    TRY(case_identity_of_texts(x->l->bank, case_sheet_text(row, COL_COURT), number, "", &id));
+    if (!id.is_known) return GZ_OK;
+    text_to_hex(BYTES_OF(id.number.b), hex);
+    TRY(buf_add_all(&key, hex, case_sheet_text(row, column)));
+    const char *name = pool_copy_string(&x->sheet.pool, buf_bytes(&key));
+    if (json_unpack(first_rows, "{s:I}", name, &first) != 0)
+        return json_put(first_rows, name, json_integer((json_int_t)index));
+    if ((size_t)first != index) is_repeated[first] = is_repeated[index] = true;
+    return GZ_OK;
+}
+
+static enum gz_err set_aside_totals_repeated_in_sheet(struct case_import_check *x,
+                                                      enum case_column          column)
+{
+    struct case_sheet         *s = &x->sheet;
+    DEFER(json_unref) json_t  *first_rows = json_object();
+    DEFER(buf_fini) struct buf flags = {0};
+    for (size_t i = 0; i < s->rows.n; i++) TRY(buf_add_byte(&flags, false));
+    uint8_t *is_repeated = flags.p;
+    for (size_t i = 0; i < s->rows.n; i++) {
+        const struct case_row *row = &s->rows.all[i];
+        const enum case_column numbers =
+            row->cells[COL_NUMBERS].n > 0 ? COL_NUMBERS : COL_ENFORCEMENT_NUMBERS;
+        if (!has_total(row, column)) continue;
+        POOL_EACH(number, row->cells[numbers])
+            TRY(note_total(x, i, column, *number, first_rows, is_repeated));
+    }
+    for (size_t i = 0; i < s->rows.n; i++)
+        if (is_repeated[i]) case_sheet_set_aside(s, &s->rows.all[i], column, REPEATED);
+    return GZ_OK;
+}
+
+/* A suit that the index of case numbers names. `suit` is NULL if it is gone or unreadable. */
+struct stored_case {
+    struct loan_facts       facts;
+    struct loan_history    *history;
+    struct suit_in_history *suit;
+    struct case_identity    identity;
+};
+
+static void stored_case_fini(struct stored_case *s)
+{
+    loan_history_free(&s->history);
+    loan_facts_fini(&s->facts);
+}
+
+static enum gz_err read_stored_case(const struct case_import_check *x,
+                                    const struct case_number_row *row, struct stored_case *out)
+{
+    enum gz_err e = loan_history_read_records(x->l, row->loan_id, &out->facts);
+    if (e == GZ_OK)
+        e = loan_history_build_alone(x->l, &out->facts, date_in_beijing(x->now), &out->history);
+    if (e != GZ_OK) return e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY ? e : GZ_OK;
+    return case_identity_find_suit(x->l->bank, out->history, row, &out->suit, &out->identity);
+}
+
+static void set_aside_total_if_equal(struct imported_case *c, enum case_column column,
+                                     struct optional_amount stored)
+{
+    char text[MONEY_TEXT_SIZE];
+    if (stored.is_known && has_total(c->row, column) &&
+        strcmp(TEXT(column), money_encode(stored.sum, text)) == 0)
+        case_sheet_set_aside(c->sheet, c->row, column, REPEATED);
+}
+
+static enum gz_err set_aside_totals_already_stored(const struct case_import_check *x,
+                                                   struct imported_case           *c)
+{
+    DEFER(case_number_rows_fini) struct case_number_rows rows = {0};
+    struct case_identity                                 id;
+    if (!has_total(c->row, COL_CLAIMED) && !has_total(c->row, COL_RECOVERED)) return GZ_OK;
+    TRY(case_identity_of_texts(x->l->bank, TEXT(COL_COURT), c->number, c->enforcement_number, &id));
+    if (id.is_known) TRY(case_number_index_find(x->l->db, id.number, &rows));
+    POOL_EACH(row, rows) {
+        DEFER(stored_case_fini) struct stored_case stored = {0};
+        TRY(read_stored_case(x, row, &stored));
+        if (stored.suit == NULL) continue;
+        set_aside_total_if_equal(c, COL_CLAIMED, stored.suit->totals.claimed);
+        set_aside_total_if_equal(c, COL_RECOVERED, stored.suit->totals.recovered);
+    }
+    return GZ_OK;
+}
+
+/* --- the sheet and its rows ------------------------------------------------------------------- */
+
 enum gz_err case_import_check_open(struct case_import_check *x, struct case_sheet_file file,
                                    struct buf *why)
 {
     x->line_by_contract = json_object();
     x->rows_by_number = json_object();
     TRY(case_sheet_read(file, x->now, &x->sheet, why));
+    TRY(set_aside_totals_repeated_in_sheet(x, COL_CLAIMED));
+    TRY(set_aside_totals_repeated_in_sheet(x, COL_RECOVERED));
     TRY(known_branches_init(&x->branches, permission_requester_unit(&x->permit)));
     TRY(known_branches_read(&x->branches, x->l->db, x->l->settings));
     return new_officer_candidates_read(x->l->db, x->permit.head_branch, &x->officers);
@@ -182,6 +289,7 @@ enum gz_err case_import_check_row(struct case_import_check *x, struct case_row *
     TRY(check_contract_is_unique(x, out));
     if (!row->cells[COL_CONTRACT].is_wrong) TRY(check_recorded_loan(x, out));
     if (out->existing == NULL) find_officer(x, out);
+    if (out->existing == NULL && !row->is_wrong) TRY(set_aside_totals_already_stored(x, out));
     if (!row->is_wrong)
         TRY(imported_records_add(
             &(struct imported_records){x->l->bank, .now = x->now, .author = "", .reviewer = ""},
@@ -204,16 +312,12 @@ static enum gz_err name_stored_case(const struct case_import_check *x,
                                     const struct imported_case *c, const struct case_identity *id,
                                     const struct case_number_row *row, json_t **out)
 {
-    DEFER(loan_facts_fini) struct loan_facts      f = {0};
-    DEFER(loan_history_free) struct loan_history *h = NULL;
-    struct suit_in_history                       *suit;
-    struct case_identity                          own;
-    enum gz_err e = loan_history_read_records(x->l, row->loan_id, &f);
-    if (e == GZ_OK) e = loan_history_build_alone(x->l, &f, date_in_beijing(x->now), &h);
-    if (e != GZ_OK) return e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY ? e : GZ_OK;
-    TRY(case_identity_find_suit(x->l->bank, h, row, &suit, &own));
+    DEFER(stored_case_fini) struct stored_case stored = {0};
+    TRY(read_stored_case(x, row, &stored));
+    const struct suit_in_history *suit = stored.suit;
     if (suit == NULL) return GZ_OK;
-    const char *outcome = describe_joining(c, case_identity_has_same_court(id, &own), h->borrower);
+    const char *outcome = describe_joining(c, case_identity_has_same_court(id, &stored.identity),
+                                           stored.history->borrower);
     if (!suit->is_entered) outcome = "该案在本系统起诉，不含本合同，不并为一案：请核对";
     return json_assign_or_fail_if_null(
         out, json_sprintf("案号与已有案件 %s 相同，%s", suit->reference, outcome));
@@ -232,8 +336,7 @@ static const json_t *note_row_with_number(struct case_import_check   *x,
         rows = json_array();
         if (json_put(x->rows_by_number, number, rows) != GZ_OK) return NULL;
     }
-    json_t *row = json_pack("[issss]", c->row->line, court, TEXT(COL_BORROWERS), TEXT(COL_FEE),
-                            TEXT(COL_CLAIMED));
+    json_t *row = json_pack("[isss]", c->row->line, court, TEXT(COL_BORROWERS), TEXT(COL_FEE));
     return json_array_append_new(rows, row) == 0 ? rows : NULL;
 }
 
@@ -246,15 +349,14 @@ static json_t *name_first_row(const struct imported_case *c, const struct case_i
                               json_t *first)
 {
     char        own_court[2 * HASH_SIZE + 1];
-    const char *court, *borrower, *fee, *claimed;
+    const char *court, *borrower, *fee;
     int         line;
     text_to_hex(BYTES_OF(id->court.b), own_court);
-    if (json_unpack(first, "[issss]", &line, &court, &borrower, &fee, &claimed) != 0) return NULL;
+    if (json_unpack(first, "[isss]", &line, &court, &borrower, &fee) != 0) return NULL;
     return json_sprintf(
-        "案号与第 %d 行相同，%s%s%s", line,
+        "案号与第 %d 行相同，%s%s", line,
         describe_joining(c, strcmp(court, own_court) == 0, borrower),
-        is_repeated_sum(fee, TEXT(COL_FEE)) ? "。诉讼费也相同：全案只有一笔的，请只填一行" : "",
-        is_repeated_sum(claimed, TEXT(COL_CLAIMED)) ? "。起诉金额也相同：请只填本合同的部分" : "");
+        is_repeated_sum(fee, TEXT(COL_FEE)) ? "。诉讼费也相同：全案只有一笔的，请只填一行" : "");
 }
 
 enum gz_err case_import_check_number(struct case_import_check *x, const struct imported_case *c,

@@ -105,6 +105,16 @@ void case_sheet_fault(struct case_sheet *s, struct case_row *row, enum case_colu
                                               PUT("column", header), PUT("cause", cause))) != GZ_OK;
 }
 
+void case_sheet_set_aside(struct case_sheet *s, struct case_row *row, enum case_column column,
+                          const char *cause)
+{
+    struct money amount, *sum = &s->reading.sums[column];
+    if (money_decode(bytes_str(case_sheet_text(row, column)), &amount) == GZ_OK)
+        *sum = money_of_fen(money_fen(*sum) - money_fen(amount));
+    row->cells[column].n = 0;
+    row->extras[column - COL_CLAIMED].cause = cause;
+}
+
 struct row_reading {
     struct case_sheet *sheet;
     struct time        now;
@@ -140,32 +150,30 @@ static bool may_stand_for_empty(enum case_column column, struct bytes sign)
            cell_sign_is_line(sign) || spaced_list_contains_word(BYTES_LIT("无 暂无 没有 /"), sign);
 }
 
-/* In these columns an empty cell is an unknown sum, and in the others it is none. */
-static bool is_earlier_total(enum case_column column)
-{
-    return column == COL_CLAIMED || column == COL_RECOVERED;
-}
-
 static enum gz_err read_value(struct row_reading *r, const struct mapping_column *column,
                               struct bytes text)
 {
     const struct kind_field *field = &fields[column->field];
-    if (column->field == COL_RECOVERED && bytes_eq(text, BYTES_LIT("无"))) text = BYTES_LIT("0");
-    const struct conversion conversion = conversion_of(column, &text);
-    struct field_value      value = {0};
-    struct money            amount, *sum = &r->sheet->reading.sums[column->field];
+    const struct conversion  conversion = conversion_of(column, &text);
+    struct field_value       value = {0};
+    struct money             amount, *sum = &r->sheet->reading.sums[column->field];
     const bool is_nothing = bytes_eq(text, BYTES_LIT("无")) || bytes_eq(text, BYTES_LIT("/"));
     const bool may_be_empty = may_stand_for_empty(column->field, text);
     TRY(conversion_apply(&conversion, text, &r->arena, &text, &value.defect));
     if (value.defect == CELL_NONE && text.n > 0)
         TRY(field_value_make(field, text, r->now, &r->arena, &value));
+    if (column->field >= COL_CLAIMED && (value.defect != CELL_NONE || text.n == 0)) {
+        if (value.defect != CELL_NONE)
+            case_sheet_set_aside(r->sheet, &r->row, column->field,
+                                 field->type == FIELD_MONEY ? "不是确切的金额" : "不是有效的日期");
+        return GZ_OK;
+    }
     if (value.defect != CELL_NONE) {
         case_sheet_fault(r->sheet, &r->row, column->field, "%s",
                          value.hint != NULL ? value.hint : cell_defect_hint(value.defect));
         text.n = 0;
     }
-    if (field->type == FIELD_MONEY && text.n == 0 && !is_nothing &&
-        !is_earlier_total(column->field))
+    if (field->type == FIELD_MONEY && text.n == 0 && !is_nothing)
         case_sheet_fault(r->sheet, &r->row, column->field, "不是金额：请查明后填写，没有的填 0");
     if (text.n == 0 && !may_be_empty)
         case_sheet_fault(r->sheet, &r->row, column->field, "含义不明：%s",
@@ -178,28 +186,44 @@ static enum gz_err read_value(struct row_reading *r, const struct mapping_column
                : GZ_OK;
 }
 
-/* Free text is kept as it was written, with its lines, but without other hidden characters. */
-static enum gz_err read_free_text(struct row_reading *r, enum case_column column, struct bytes text)
+/* Copies text as it was written, with its lines, but without other hidden characters. */
+static const char *copy_free_text(struct memory_pool *pool, struct bytes text)
 {
     DEFER(wiped_buf_fini) struct buf shown = {0};
-    if (bytes_eq(text, BYTES_LIT(SHEET_UNTOLD)))
-        case_sheet_fault(r->sheet, &r->row, column, "%s", cell_defect_hint(CELL_SHEET_FORMAT));
     for (size_t at = 0; at < text.n;) {
         const size_t   from = at;
         const uint32_t rune = text_next_rune(text, &at);
-        if (rune == '\t') TRY(buf_add_byte(&shown, ' '));
+        if (rune == '\t') pool->has_failed |= buf_add_byte(&shown, ' ') != GZ_OK;
         else if (rune == '\n' || !text_is_hidden_rune(rune))
-            TRY(buf_add(&shown, bytes_slice(text, from, at)));
+            pool->has_failed |= buf_add(&shown, bytes_slice(text, from, at)) != GZ_OK;
     }
-    const char *kept = pool_copy_string(&r->sheet->pool, form_trim_whitespace(buf_bytes(&shown)));
-    if (kept[0] != 0) POOL_APPEND(&r->sheet->pool, r->row.cells[column], &kept);
+    return pool_copy_string(pool, form_trim_whitespace(buf_bytes(&shown)));
+}
+
+static enum gz_err read_extra_cell(struct row_reading *r, const struct mapping_column *column,
+                                   struct bytes text)
+{
+    DEFER(buf_fini) struct buf label = {0};
+    struct case_extra         *extra = &r->row.extras[column->field - COL_CLAIMED];
+    const struct sheet_unit    unit = {UNIT_YUAN, column->conversion.power};
+    if (field_is_blank_text(text)) return GZ_OK;
+    TRY(buf_add(&label, fields[column->field].name));
+    if (unit.power != 0) TRY(buf_add_all(&label, "（", sheet_unit_name(unit), "）"));
+    extra->label = pool_copy_string(&r->sheet->pool, buf_bytes(&label));
+    extra->written = copy_free_text(&r->sheet->pool, text);
+    if (column->field == COL_RECOVERED && strcmp(extra->written, "无") == 0) text = BYTES_LIT("0");
+    if (column->field != COL_MEMO) return read_value(r, column, text);
+    if (strcmp(extra->written, SHEET_UNTOLD) == 0)
+        case_sheet_set_aside(r->sheet, &r->row, COL_MEMO, "的单元格格式无法读取");
+    else if (extra->written[0] != 0)
+        POOL_APPEND(&r->sheet->pool, r->row.cells[COL_MEMO], &extra->written);
     return GZ_OK;
 }
 
 static enum gz_err read_cell(struct row_reading *r, const struct mapping_column *column,
                              struct bytes text)
 {
-    if (column->field == COL_MEMO) return read_free_text(r, COL_MEMO, text);
+    if (column->field >= COL_CLAIMED) return read_extra_cell(r, column, text);
     struct case_cell *cell = &r->row.cells[column->field];
     const bool        has_numbers =
         column->field == COL_NUMBERS || column->field == COL_ENFORCEMENT_NUMBERS;
@@ -245,7 +269,7 @@ static enum gz_err read_total(struct row_reading *r, const struct row *row)
     struct case_total     total = {.cases_above = s->rows.n};
     memcpy(total.above, s->reading.sums, sizeof total.above);
     for (size_t i = 0; i < m->columns_n; i++)
-        if (m->columns[i].field != MAPPING_NO_FIELD &&
+        if (m->columns[i].field != MAPPING_NO_FIELD && m->columns[i].field < COL_CLAIMED &&
             fields[m->columns[i].field].type == FIELD_MONEY &&
             strpbrk(pool_copy_string(&s->pool, row->cells[i].text), "0123456789") != NULL)
             TRY(read_cell(r, &m->columns[i], row->cells[i].text));
@@ -306,23 +330,49 @@ static enum gz_err read_row(struct row_reading *r, const struct row *row)
     return GZ_OK;
 }
 
+static enum gz_err open_rows_with_mapping(const struct mapping *m, struct bytes content,
+                                          struct case_sheet *s, struct row_reader **out,
+                                          struct batch_refusal *refusal)
+{
+    struct row_defect defect = {0};
+    TRY(batch_text_open(m, content, &s->text, refusal));
+    const enum gz_err e = row_reader_open(&s->text.mapping, s->text.rows, out, &defect);
+    if (e != GZ_MALFORMED) return e;
+    return batch_refuse_header(&s->text.mapping, s->text.rows, &defect, refusal);
+}
+
+/* An extra heading that comes twice, or has a doubtful unit, must not refuse the sheet. Then the
+ * memo, or else every extra column, is passed over, and the preview lists it as unread. */
+static enum gz_err open_rows_with_template(struct bytes content, struct case_sheet *s,
+                                           struct row_reader **out, struct batch_refusal *refusal)
+{
+    static const size_t widths[] = {CASE_COLUMNS, COL_MEMO, COL_CLAIMED};
+    struct mapping      m = template_mapping;
+    enum gz_err         e = GZ_MALFORMED;
+    for (size_t i = 0; e == GZ_MALFORMED && i < COUNT_OF(widths); i++) {
+        row_reader_close(out);
+        batch_text_fini(&s->text);
+        *refusal = (struct batch_refusal){0};
+        m.columns_n = widths[i];
+        e = open_rows_with_mapping(&m, content, s, out, refusal);
+    }
+    return e;
+}
+
 static enum gz_err open_rows(struct case_sheet_file file, struct case_sheet *s,
                              struct row_reader **out, struct buf *why)
 {
-    const struct mapping *m = &template_mapping;
+    const struct mapping *own = &s->own_mapping.mapping;
     struct batch_refusal  refusal = {0};
-    struct row_defect     defect = {0};
     if (file.mapping.n > 0) {
         TRY(mapping_file_decode(file.mapping, "映射", &row_kind, 1, &s->own_mapping, why));
-        m = &s->own_mapping.mapping;
         if (!s->own_mapping.usable) return GZ_MALFORMED;
-        if (!m->spreadsheet || m->control.from != CONTROL_NONE)
+        if (!own->spreadsheet || own->control.from != CONTROL_NONE)
             return refuse(why, GZ_MALFORMED, "台账的映射须有 spreadsheet: true，且不能有 control");
     }
-    enum gz_err e = batch_text_open(m, file.content, &s->text, &refusal);
-    if (e == GZ_OK &&
-        (e = row_reader_open(&s->text.mapping, s->text.rows, out, &defect)) == GZ_MALFORMED)
-        e = batch_refuse_header(&s->text.mapping, s->text.rows, &defect, &refusal);
+    const enum gz_err e = file.mapping.n > 0
+                              ? open_rows_with_mapping(own, file.content, s, out, &refusal)
+                              : open_rows_with_template(file.content, s, out, &refusal);
     if (e == GZ_OK || refusal.hint == NULL) return e;
     return refuse_all(why, e, "台账无法读取。", pool_copy_string(&s->pool, refusal.column),
                       refusal.column.n > 0 ? "：" : "", refusal.hint);

@@ -306,9 +306,11 @@ static void check_balance(struct imported_case *c)
 
 static void check_earlier_totals(struct imported_case *c, struct date today)
 {
+    char text[DATE_TEXT_SIZE];
     if (HAS(COL_CLAIMED) && !is_above_zero(c, COL_CLAIMED))
-        FAULT(COL_CLAIMED, "不能为 0：不详的请留空");
-    require_until(c, COL_WRITTEN_OFF, today);
+        case_sheet_set_aside(c->sheet, c->row, COL_CLAIMED, "应大于 0");
+    if (strcmp(TEXT(COL_WRITTEN_OFF), date_encode(today, text)) > 0)
+        case_sheet_set_aside(c->sheet, c->row, COL_WRITTEN_OFF, "晚于今天");
 }
 
 struct imported_case imported_case_read(struct case_sheet *sheet, struct case_row *row,

@@ -230,11 +230,16 @@ static enum gz_err add_totals_and_write_off(struct case_writer *w)
                       FIELDS("status", "核销", "occurred_on", TEXT(COL_WRITTEN_OFF)), NULL);
 }
 
-static enum gz_err add_memo(const struct case_writer *w, int64_t loan_id)
+static enum gz_err add_memos(const struct case_writer *w, int64_t loan_id)
 {
-    const struct loan_memo memo = {0, w->x->author_id, time_to_ms(w->x->now),
-                                   case_sheet_header(COL_MEMO), TEXT(COL_MEMO)};
-    return HAS(COL_MEMO) ? loan_memo_add(w->x->bank, w->x->db, loan_id, &memo) : GZ_OK;
+    for (enum case_column column = COL_CLAIMED; column < CASE_COLUMNS; column++) {
+        const struct case_extra *extra = &w->c->row->extras[column - COL_CLAIMED];
+        const struct loan_memo   memo = {0, w->x->author_id, time_to_ms(w->x->now), extra->label,
+                                         extra->written};
+        if (extra->cause != NULL || (column == COL_MEMO && HAS(COL_MEMO)))
+            TRY(loan_memo_add(w->x->bank, w->x->db, loan_id, &memo));
+    }
+    return GZ_OK;
 }
 
 enum gz_err imported_records_add(const struct imported_records *x, const struct imported_case *c)
@@ -261,7 +266,7 @@ enum gz_err imported_records_add(const struct imported_records *x, const struct 
                                 .court = TEXT(COL_COURT)};
     TRY(matter_session_keep(x->db, &w->matter));
     TRY(joined_matter_loan(x->db, w->matter.matter.id, &suit.loan_id));
-    TRY(add_memo(w, suit.loan_id));
+    TRY(add_memos(w, suit.loan_id));
     TRY(entered_suit_add(x->bank, x->db, &suit));
     struct case_identity id;
     TRY(case_identity_of_texts(x->bank, suit.court, c->number, c->enforcement_number, &id));

@@ -8,7 +8,8 @@ const props = defineProps<{ preview: components['schemas']['CaseImportPreview'];
 const PAGE_ROWS = 100
 const shown = ref(PAGE_ROWS)
 const faults = computed(() => [...props.preview.faults].sort((a, b) => a.line - b.line))
-const isPlain = (one: (typeof props.preview.cases)[number]) => !one.existing && !one.same_number
+const isPlain = (one: (typeof props.preview.cases)[number]) =>
+  !one.existing && !one.same_number && !one.unread
 const cases = computed(() => [...props.preview.cases].sort((a, b) => +isPlain(a) - +isPlain(b)))
 const sums = computed(() =>
   props.preview.read_as.sums
@@ -83,6 +84,7 @@ const sums = computed(() =>
             {{ one.case_number }}
             <p class="note">{{ one.enforcement_number }}</p>
             <p v-if="one.same_number" class="soon">{{ one.same_number }}</p>
+            <p v-for="said in one.unread" :key="said" class="soon memo">{{ said }}</p>
             <p v-if="one.claimed" class="note">起诉金额 {{ formatYuan(one.claimed) }} 元</p>
             <p v-if="one.recovered_before" class="note">
               此前已收回 {{ formatYuan(one.recovered_before) }} 元
