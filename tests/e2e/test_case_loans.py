@@ -244,6 +244,21 @@ def check_unknown_debt(life):
           and "应予退还" not in str(stage(life, known, "money")), life.debt(known))
 
 
+def check_unknown_time_to_pay(life):
+    recent = {"裁判日": "2025.6.1", "生效日": "2025.6.20"}
+    rows = (row("F-1", 6, "1000", 履行期限届满日="2025.6.30", 利息="0", **recent),
+            row("F-2", 6, "1000", 履行期限届满日="", **recent))
+    gaps = ["按 0 计算" in str(one["gaps"]) for one in submit(life, rows, "preview")["cases"]]
+    check("the preview says that empty interest counts as none", gaps == [False, True], gaps)
+    due, undated = import_rows(life, *rows)
+    life.officer.ask(f"suits/{due}/days", {
+        "act": "enter", "event": "enforcement", "on": "2026-03-01", "suit": unquote(due),
+        "reason": "法院通知"}, "proof/1")
+    check("an application does not cover a loan that may not have been due",
+          has_period(life, undated) and life.debt(undated)["owed"]["delay"] == "0.00",
+          life.debt(undated))
+
+
 def check_enforcement_number(life):
     cells = {"案号": "(2022)鲁9902执5号", "申请执行日": "2022.9.1", **NO_INTEREST}
     first, second = import_rows(life, row("E-1", 5, "1000", **cells), row("E-2", 5, "10", **cells))
@@ -402,6 +417,7 @@ def main():
         check_guarantor(life)
         check_bookings(life)
         check_unknown_debt(life)
+        check_unknown_time_to_pay(life)
         check_enforcement_number(life)
         check_repeated_totals(life)
         check_unreadable_cells(life)

@@ -220,9 +220,6 @@ static void add_notes_on_bankrupt_or_defunct_debtors(const struct judgment_debt_
 static void add_warnings_on_uncertain_debt_amount(const struct judgment_debt_summary *debt,
                                                   struct post_judgment_stage         *stage)
 {
-    DEFER(buf_fini) struct buf omitted = {0};
-    if (omitted_delay_describe(debt->suit, &debt->calculated, &omitted) == GZ_OK && omitted.n > 0)
-        post_judgment_stage_add_text(stage, json_of_bytes(buf_bytes(&omitted)));
     if (debt->calculated.sums.lacks_late_penalty_figures) {
         post_judgment_stage_set_status(stage, "warn", "违约责任待登记", NULL);
         post_judgment_stage_add_text(
@@ -235,12 +232,26 @@ static void add_warnings_on_uncertain_debt_amount(const struct judgment_debt_sum
     }
 }
 
+/* Returns whether the debt leaves out any delay interest. */
+static bool add_note_on_omitted_delay(const struct judgment_debt_summary *debt,
+                                      struct post_judgment_stage         *stage)
+{
+    DEFER(buf_fini) struct buf note = {0};
+    if (omitted_delay_describe(debt->suit, &debt->calculated, &note) != GZ_OK || note.n == 0)
+        return false;
+    post_judgment_stage_add_text(stage, json_of_bytes(buf_bytes(&note)));
+    return true;
+}
+
 /* In a case with several loans, money is left only after all that its payer answers for. */
-static void add_excess_to_stage(const struct post_judgment_context *o,
-                                struct post_judgment_stage         *stage)
+static void add_excess_to_stage(const struct post_judgment_context *o, bool omits_delay,
+                                struct post_judgment_stage *stage)
 {
     const int64_t overpaid = o->suit.debt->owed.overpaid;
-    if (shared_case_of_suit(o->suit.history, o->suit.reference) == NULL)
+    if (omits_delay)
+        add_sentence_with_amount_to_stage(stage, "回款超出已计入的欠款 ", overpaid,
+                                          "，可能正是这部分加倍利息：请先核定含加倍利息的余额。");
+    else if (shared_case_of_suit(o->suit.history, o->suit.reference) == NULL)
         add_sentence_with_amount_to_stage(stage, "回款超出判决金额 ", overpaid,
                                           "：请核对，多收部分应予退还。");
     else
@@ -288,7 +299,8 @@ void post_judgment_fill_recovery_stage(const struct post_judgment_context *o,
     if (debt->calculated.stop != NULL)
         json_object_set_new(stage->json, "provisional_on",
                             json_of_date(debt->calculated.stop->since));
-    add_excess_to_stage(o, stage);
+    const bool omits_delay = add_note_on_omitted_delay(debt, stage);
+    add_excess_to_stage(o, omits_delay, stage);
     add_sentence_with_amount_to_stage(
         stage, "已执行完毕，按判项计算仍有 ", debt->calculated.shortfall,
         debt->is_paid ? "未到账，已经复核确认。此后到账的，仍请登记。"

@@ -41,11 +41,23 @@ static void add_effect(const struct loan_history *h, const struct suit_in_histor
     if (filed != NULL) POOL_APPEND(&events->pool, *events, &effect);
 }
 
+/* The events may still carry the time to pay of a judgment that an appeal has not upheld. The
+ * earliest possible time is none at all. */
+static void drop_time_to_pay(const struct suit_in_history *suit, struct loan_event_list *events)
+{
+    POOL_EACH(e, *events) {
+        if (!bytes_equal_c_string(e->suit, suit->reference)) continue;
+        if (loan_event_kind_is_in(e, ON(FILED) | ON(DECIDED))) e->has_number = false;
+        if (e->kind == EVENT_EFFECTIVE) e->until = (struct date){0};
+    }
+}
+
 void earliest_deadlines_add_events(const struct loan_history *h, struct date day,
                                    struct loan_event_list *events)
 {
     POOL_EACH(suit, h->suits) {
         const unsigned days = unknown_days_needed(h, suit->reference);
+        if (unknown_days_lack_time_to_pay(h, suit->reference)) drop_time_to_pay(suit, events);
         if ((days & UNKNOWN_EFFECT) && !may_still_be_appealed(h, suit, day))
             add_effect(h, suit, day, events);
         if (!(days & UNKNOWN_FREEZE_END)) continue;

@@ -5,9 +5,18 @@
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/unknown_days.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/earlier_suit_on_loan.h"
+
+/* The day is absent if only the judgment's effect is dated. The draft then asks for it. */
+static struct date day_of_judgment(const struct loan_history *history, const char *suit)
+{
+    return suit_summarise_decision(history, suit).document_kind == DECIDED_BY_UNKNOWN
+               ? (struct date){0}
+               : unknown_days_decision_date(history, suit);
+}
 
 /* LAW 民诉解释#212, 民诉解释#214
  * A plaintiff may sue again after a suit has ended without a judgment, or for what a judgment has
@@ -20,16 +29,16 @@ enum gz_err earlier_suits_add_to_complaint(const struct loan_history *history,
         const char              *reference = earlier->reference;
         const struct loan_event *filed = suit_last_event_of_kinds(history, reference, ON(FILED));
         const struct loan_event *end = suit_event_ending_without_judgment(history, reference);
-        const struct loan_event  judged = {
-             EVENT_DECIDED, .on = suit_summarise_decision(history, reference).latest_on};
+        const struct loan_event judged = {EVENT_DECIDED, .on = day_of_judgment(history, reference)};
         if (judgment_remainder_exists(earlier)) end = &judged;
         if (filed == NULL || end == NULL || strcmp(reference, current_reference) == 0) continue;
         if (json_array_size(named) == SUIT_EARLIER_MAX) json_array_remove(named, 0);
-        json_t *one = json_pack("{s:s*, s:s*, s:o*, s:s, s:o}", "court",
-                                earlier->court[0] == 0 ? NULL : earlier->court, "case_no",
-                                earlier->case_number[0] == 0 ? NULL : earlier->case_number,
-                                "filed_on", json_of_date_unless_unset(filed->on), "end",
-                                event_shapes[end->kind].name, "ended_on", json_of_date(end->on));
+        json_t *one =
+            json_pack("{s:s*, s:s*, s:o*, s:s, s:o*}", "court",
+                      earlier->court[0] == 0 ? NULL : earlier->court, "case_no",
+                      earlier->case_number[0] == 0 ? NULL : earlier->case_number, "filed_on",
+                      json_of_date_unless_unset(filed->on), "end", event_shapes[end->kind].name,
+                      "ended_on", json_of_date_unless_unset(end->on));
         TRY(json_append(named, one));
         if (end != &judged) continue;
         TRY(json_put(one, "awarded", json_of_money(money_of_fen(earlier->part->sums.principal))));

@@ -88,6 +88,7 @@ struct date day_range_earliest_pay_by(const struct loan_history    *h,
     const struct judgment_debt_terms *terms = &suit->judged.terms;
     const struct date                 effect = day_range_of_effect(h, suit).earliest;
     const int                         days = staff_entered_days_to_pay(suit);
+    if (unknown_days_lack_time_to_pay(h, suit->reference)) return effect;
     if (terms->instalments_n > 0)
         return later_of_known(effect, date_of_days(terms->instalments[0].day));
     return effect.year == 0 || days <= 0 ? effect : date_of_days(date_to_days(effect) + days);

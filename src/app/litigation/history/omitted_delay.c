@@ -6,7 +6,8 @@
 /* No delay interest precedes the last day for payment. LAW 法释〔2014〕8号#2 */
 static bool may_precede_balance(const struct confirmed_balance *b, const struct loan_debt *d)
 {
-    if (b == NULL || !b->lacks_delay_interest || !b->restart.has_delay) return false;
+    if (b == NULL || b->total == 0) return false;
+    if (!b->lacks_delay_interest || !b->restart.has_delay) return false;
     return d->is_in_force && days_since_1970_or_zero(d->pay_by) < b->restart.day;
 }
 
@@ -16,8 +17,7 @@ static struct date last_omitted_day(const struct suit_in_history *suit, const st
 {
     const struct confirmed_balance *b = suit->judged.balance;
     if (d->is_delay_deferred) return d->overdue_by;
-    return d->sums.total > 0 && may_precede_balance(b, d) ? date_of_days(b->restart.day)
-                                                          : (struct date){0};
+    return may_precede_balance(b, d) ? date_of_days(b->restart.day) : (struct date){0};
 }
 
 enum gz_err omitted_delay_describe(const struct suit_in_history *suit, const struct loan_debt *d,

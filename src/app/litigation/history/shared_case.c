@@ -127,8 +127,13 @@ static bool has_own_step(const struct loan_event_list *events, const char *suit,
     return false;
 }
 
+static bool was_overdue_on(const struct case_loan *loan, struct date day)
+{
+    return loan->pay_by.year != 0 && date_to_days(loan->pay_by) < days_since_1970_or_zero(day);
+}
+
 /* A step from before the loans were one case may have been about one loan alone, and the other's
- * period for enforcement must then run on. Nor does an application cover what was not yet due. */
+ * period for enforcement must then run on. Nor does an application cover what may not be due. */
 static bool does_step_cover_loan(const struct case_step *step, const struct case_loan *source,
                                  const struct case_loan *loan, const struct loan_history *h)
 {
@@ -140,8 +145,7 @@ static bool does_step_cover_loan(const struct case_step *step, const struct case
     if (has_own_step(&h->events, loan->reference, e) ||
         has_own_step(&h->enforcement_steps, loan->reference, e))
         return false;
-    if (e->kind == EVENT_ENFORCEMENT)
-        return running == 0 && days_since_1970_or_zero(loan->pay_by) < date_to_days(e->on);
+    if (e->kind == EVENT_ENFORCEMENT) return running == 0 && was_overdue_on(loan, e->on);
     if (e->kind == EVENT_MEASURE) return true;
     return running != 0 && (step->applied_on == 0 || step->applied_on == running);
 }
@@ -228,7 +232,7 @@ static enum gz_err add_loan_to_case(struct case_reading *x, const struct case_nu
     loan.alone = h;
     TRY(count_securities(x->l, &f, &loan));
     if (stopped_debt_ignoring_stops(h, loan.reference, x->day, &debt) == GZ_OK)
-        loan.pay_by = debt.pay_by;
+        loan.pay_by = loan_debt_latest_pay_by(&debt);
     POOL_APPEND(x->pool, x->into->loans, &loan);
     TRY(pool_check_for_failed_allocation(x->pool));
     h = NULL;

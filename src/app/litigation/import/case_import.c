@@ -23,6 +23,8 @@ static json_t *gaps_of_case(const struct imported_case *c)
 {
 #define LACKS(column) (case_sheet_text(c->row, column)[0] == 0)
     json_t *gaps = json_array();
+    if (!LACKS(COL_PRINCIPAL) && LACKS(COL_INTEREST))
+        json_array_append_new(gaps, json_string("利息未填：基准日之前的利息按 0 计算。"));
     if (!c->is_decided) return gaps;
     if (LACKS(COL_PAY_BY))
         json_array_append_new(gaps, json_string("履行期限届满日不详：期限按最早可能的日期提醒，"

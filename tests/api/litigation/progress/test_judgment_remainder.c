@@ -1,5 +1,6 @@
 /* A court awards the first of five instalments of 20,000.00, and rejects the acceleration. Each
  * instalment bears 2.00 of interest a day, and 3.00 once it is overdue. */
+#include "app/litigation/draft/earlier_suits_in_complaint.h"
 #include "app/litigation/draft/remainder_suit.h"
 #include "app/litigation/filing/payment_instructions.h"
 #include "app/litigation/history/debt_json.h"
@@ -243,6 +244,26 @@ static void what_the_first_judgment_refused_stops_the_second_suit(void **state)
     assert_second_suit_stops_for(&d, "前案判决：周建不承担责任");
 }
 
+static void assert_second_complaint_dates_judgment(struct judged_desk *d, const char *day)
+{
+    DEFER(json_unref) json_t *complaint = json_object();
+    read_debt(d);
+    assert_ok(earlier_suits_add_to_complaint(d->history, "T", complaint));
+    const json_t *earlier = json_array_get(json_object_get(complaint, "earlier"), 0);
+    assert_string_equal(json_member_str(earlier, "not_due"), "80000.00");
+    assert_string_equal(json_member_str(earlier, "ended_on"), day);
+}
+
+static void the_second_complaint_does_not_date_the_judgment_by_its_effect(void **state)
+{
+    DESK("2025-07-11", NULL);
+    set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(ACCEPTED "," ENTRY("effective", "06-03", "")));
+    take_step(&d, enter_judgment, PARTIAL);
+    assert_second_complaint_dates_judgment(&d, "");
+    set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(IN_FORCE));
+    assert_second_complaint_dates_judgment(&d, "2025-05-06");
+}
+
 static void the_terms_survive_as_text_and_a_cut_text_is_refused(void **state)
 {
     DEFER(buf_fini) struct buf text = {0};
@@ -400,6 +421,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_judgment_that_does_not_fit_the_plan_is_not_calculated),
         INSTALLED_TEST(a_remainder_of_several_notes_is_not_calculated),
         INSTALLED_TEST(what_the_first_judgment_refused_stops_the_second_suit),
+        INSTALLED_TEST(the_second_complaint_does_not_date_the_judgment_by_its_effect),
         cmocka_unit_test(the_terms_survive_as_text_and_a_cut_text_is_refused)};
     assert(argc > 1);
     (void)snprintf(installed_data, sizeof installed_data, "%s/../../data", argv[1]);

@@ -413,6 +413,37 @@ static void a_balance_does_not_make_unknown_days_zero(void **state)
     assert_true(d.debt.owed.delay_interest == 0 && d.debt.is_estimate);
 }
 
+/* The appeal may have given less than the first judgment's ten days, or none. */
+static void the_two_years_do_not_wait_for_the_days_of_a_judgment_that_was_not_upheld(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk       d = open_judged(state);
+    DEFER(json_unref) json_t                        *first = enter_first_judgment(&d);
+    DEFER(loan_deadlines_fini) struct loan_deadlines days = {0};
+    const struct litigation_context                  l = litigation_of(&d);
+    const struct permission_request                  permit =
+        account_build_permission_request(&d.officer, ACT_SUIT_ENTER);
+    struct deadline period = {0};
+    court_reviews(&d, first, APPEAL_STEP ",'result':'upheld'", FREES);
+    assert_ok(loan_deadlines_read(&l, &permit, d.sued.suit.matter_id, day_of_text(d.today), &days));
+    POOL_EACH(row, days.rows)
+        if (row->code == LAST_DAY_ENFORCE) period = *row;
+    assert_true(period.is_earliest);
+    assert_int_equal(date_to_days(period.last), date_to_days(day_of_text("2027-06-03")));
+}
+
+static void money_beyond_a_balance_may_be_the_delay_interest_that_it_left_blank(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    DEFER(json_unref) json_t                  *first = enter_first_judgment(&d);
+    confirm_balance(&d, "{'on':'2025-06-20'," SUMS RESTARTS "}");
+    record_repayment(d.sued.loan, "2025-06-21", "50000.00", "70.00", "");
+    assert_true(page_shows(&d, "2025年6月20日及此前的加倍利息未填写"));
+    assert_true(d.debt.owed.overpaid > 0);
+    assert_false(page_shows(&d, "应予退还"));
+    confirm_balance(&d, "{'on':'2025-06-20'," SUMS RESTARTS ",'delay_interest':'0'}");
+    assert_true(page_shows(&d, "应予退还"));
+}
+
 static void a_judgment_that_was_not_upheld_is_not_mended_by_its_days(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
@@ -594,6 +625,8 @@ int main(int argc, char **argv)
         INSTALLED_TEST(the_bank_reads_an_appeal_that_the_court_has_not_read),
         INSTALLED_TEST(a_balance_brings_back_no_day_of_a_judgment_that_was_not_upheld),
         INSTALLED_TEST(a_balance_does_not_make_unknown_days_zero),
+        INSTALLED_TEST(the_two_years_do_not_wait_for_the_days_of_a_judgment_that_was_not_upheld),
+        INSTALLED_TEST(money_beyond_a_balance_may_be_the_delay_interest_that_it_left_blank),
         INSTALLED_TEST(a_judgment_that_was_not_upheld_is_not_mended_by_its_days),
         INSTALLED_TEST(a_paper_that_changes_the_orders_leaves_no_day_and_no_way_round),
         INSTALLED_TEST(a_decision_that_follows_a_reported_withdrawal_stops_the_sum),
