@@ -315,6 +315,19 @@ def check_unknown_application(life):
               and ("enforce", "2027-01-06") in deadlines(life, suit), deadlines(life, suit))
 
 
+def check_freeze_without_end(life):
+    row = case(510, 查封财产="工资账户", 财产种类="存款", 查封日="2026.3.2", 查封到期日="无")
+    suit, = import_cases(life, row)
+
+    def is_asked():
+        return [lacking(life, suit) == ["查封到期日"],
+                "可能更早到期" in str(life.officer.ask(f"suits/{suit}/days"))]
+
+    check("a freeze's longest time is only assumed", is_asked() == [True, True], is_asked())
+    supply(life, suit, "preserved", until="2027-02-01")
+    check("until its end is supplied", is_asked() == [False, False], is_asked())
+
+
 def check_ranges(life):
     """The balances of 2026-05-01 are 100,000.00 without interest. A day of delay adds 17.50."""
     plain_debt = {"余额基准日": "2026.5.1", "本金": "10", "利息": "0", "年利率": "0",
@@ -542,6 +555,7 @@ def main():
         check_placeholders(life)
         check_unknown_application(life)
         check_ranges(life)
+        check_freeze_without_end(life)
         check_appeals(life)
         twin, row = import_twin(life, lived)
         check_recorded_loan(life, other)

@@ -122,6 +122,15 @@ static bool lacks_finality_date(const struct loan_deadlines *loan, const char *s
            suit_last_event_of_kinds(loan->history, suit, ON(DECIDED) | ON(DECISION_SERVED)) != NULL;
 }
 
+static void add_question_on_end_of_freeze(struct suit_question_builder *x)
+{
+    if (unknown_days_needed(x->loan->history, x->suit->reference) & UNKNOWN_FREEZE_END)
+        add_question_to_staff_about_suit(
+            x, "请补齐查封到期日",
+            "续行保全的期限暂按法定最长期限推算，查封可能更早到期。请对照法院文书更正。",
+            "preserved released");
+}
+
 static void add_question_on_how_suit_ended(struct suit_question_builder *x)
 {
     const size_t   at = x->list.n;
@@ -189,6 +198,7 @@ struct unresolved_suit_questions list_unresolved_suit_questions(const struct loa
         add_questions_about_incomplete_docket(&x);
         add_questions_on_unserved_defendants(&x);
         add_question_on_how_suit_ended(&x);
+        add_question_on_end_of_freeze(&x);
         if (!is_frozen ||
             suit_event_ending_without_judgment(loan->history, suit->reference) == NULL)
             continue;

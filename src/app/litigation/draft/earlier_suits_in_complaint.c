@@ -5,17 +5,17 @@
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/suit_progress.h"
-#include "app/litigation/history/unknown_days.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/earlier_suit_on_loan.h"
 
-/* The day is absent if only the judgment's effect is dated. The draft then asks for it. */
+/* The day is absent if only its service or effect is dated. The draft then asks for it. */
 static struct date day_of_judgment(const struct loan_history *history, const char *suit)
 {
-    return suit_summarise_decision(history, suit).document_kind == DECIDED_BY_UNKNOWN
-               ? (struct date){0}
-               : unknown_days_decision_date(history, suit);
+    const struct suit_decision_summary j = suit_summarise_decision(history, suit);
+    const bool                         is_dated = j.document_kind == DECIDED_BY_SETTLEMENT ||
+                          suit_last_event_of_kinds(history, suit, ON(DECIDED)) != NULL;
+    return is_dated ? j.on : (struct date){0};
 }
 
 /* LAW 民诉解释#212, 民诉解释#214

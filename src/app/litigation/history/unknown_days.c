@@ -199,6 +199,29 @@ static bool lacks_period_without_orders(const struct loan_history *h, const char
            unknown_days_stated_pay_by(h, suit).year == 0;
 }
 
+/* The reminder then assumes the longest time that the law allows, but a court may set less. */
+static bool is_freeze_without_end(const struct loan_history *h, const struct loan_event *freeze)
+{
+    if (freeze->kind != EVENT_PRESERVED || freeze->until.year != 0) return false;
+    POOL_EACH(e, h->events)
+        if (e != freeze && loan_event_kind_is_in(e, ON(PRESERVED) | ON(RELEASED)) &&
+            bytes_eq(e->asset, freeze->asset) &&
+            loan_event_days_since_1970(e) >= loan_event_days_since_1970(freeze))
+            return false;
+    return true;
+}
+
+static bool lacks_end_of_freeze(const struct loan_history *h, const char *suit)
+{
+    if (!suit_reference_is_imported(suit)) return false;
+    POOL_EACH(remark, h->remarks)
+        if (bytes_equal_c_string(remark->suit, suit) && unknown_days_is_open_freeze(h, remark))
+            return true;
+    POOL_EACH(e, h->events)
+        if (bytes_equal_c_string(e->suit, suit) && is_freeze_without_end(h, e)) return true;
+    return false;
+}
+
 unsigned unknown_days_of(const struct loan_history *h, const char *suit)
 {
     unsigned days = unknown_days_lack_time_to_pay(h, suit) ? UNKNOWN_PAY_BY : 0;
@@ -213,9 +236,7 @@ unsigned unknown_days_of(const struct loan_history *h, const char *suit)
     if (lacks_period_without_orders(h, suit)) days |= UNKNOWN_PAY_BY;
     if (is_undated(LAST(ON(ENFORCEMENT)))) days |= UNKNOWN_APPLICATION;
     if (is_undated(step) && step->kind == EVENT_ENFORCEMENT_ENDED) days |= UNKNOWN_END;
-    POOL_EACH(remark, h->remarks)
-        if (bytes_equal_c_string(remark->suit, suit) && unknown_days_is_open_freeze(h, remark))
-            days |= UNKNOWN_FREEZE_END;
+    if (lacks_end_of_freeze(h, suit)) days |= UNKNOWN_FREEZE_END;
     return days;
 }
 

@@ -260,6 +260,8 @@ static void the_second_complaint_does_not_date_the_judgment_by_its_effect(void *
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(ACCEPTED "," ENTRY("effective", "06-03", "")));
     take_step(&d, enter_judgment, PARTIAL);
     assert_second_complaint_dates_judgment(&d, "");
+    enter_step(&d, "{'event':'decision_served','on':'2025-05-12','party':'bank'}");
+    assert_second_complaint_dates_judgment(&d, "");
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(IN_FORCE));
     assert_second_complaint_dates_judgment(&d, "2025-05-06");
 }
