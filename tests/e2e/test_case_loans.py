@@ -246,8 +246,8 @@ def check_unknown_debt(life):
 
 def check_unknown_time_to_pay(life):
     recent = {"裁判日": "2025.6.1", "生效日": "2025.6.20"}
-    rows = (row("F-1", 6, "1000", 履行期限届满日="2025.6.30", 利息="0", **recent),
-            row("F-2", 6, "1000", 履行期限届满日="", **recent))
+    rows = (row("Q-1", 40, "1000", 履行期限届满日="2025.6.30", 利息="0", **recent),
+            row("Q-2", 40, "1000", 履行期限届满日="", **recent))
     gaps = ["按 0 计算" in str(one["gaps"]) for one in submit(life, rows, "preview")["cases"]]
     check("the preview says that empty interest counts as none", gaps == [False, True], gaps)
     due, undated = import_rows(life, *rows)
@@ -257,6 +257,9 @@ def check_unknown_time_to_pay(life):
     check("an application does not cover a loan that may not have been due",
           has_period(life, undated) and life.debt(undated)["owed"]["delay"] == "0.00",
           life.debt(undated))
+    transfer(life, due, "500")
+    check("nor does money pass it over without a question",
+          life.debt(due).get("stopped", {}).get("cause") == "case_share", life.debt(due))
 
 
 def check_enforcement_number(life):

@@ -7,6 +7,7 @@
 #include "app/litigation/history/loan_debt.h"
 #include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/stopped_debt.h"
+#include "app/litigation/history/unknown_days.h"
 #include "litigation/judged/debt_restart.h"
 #include "litigation/judged/payment_division.h"
 #include "litigation/statutory_rates.h"
@@ -23,6 +24,7 @@ struct loan_in_division {
     /* The rest is about the payment that is being divided. */
     const struct liable_party *payer;
     bool                       is_unknown; /* what the loan owed on that day */
+    bool may_be_due; /* It counts as not due only because its last day for payment is unknown. */
 };
 struct case_division {
     struct loan_in_division *all;
@@ -161,6 +163,7 @@ static enum gz_err measure_debt(struct loan_in_division *one, const struct recei
     const int32_t               day = judgment_day_of_recovery(m, &suit->judged);
     struct loan_debt            debt = {0};
     one->is_unknown = true;
+    one->may_be_due = false;
     if (suit->part == NULL || day <= terms->deducted_until) return GZ_OK;
     while (terms->restarts.n > 0 && terms->restarts.all[terms->restarts.n - 1].day >= day)
         terms->restarts.n--;
@@ -172,6 +175,8 @@ static enum gz_err measure_debt(struct loan_in_division *one, const struct recei
     if (e != GZ_CORRUPT) TRY(e);
     one->is_unknown = debt.basis == DEBT_UNKNOWN;
     if (one->is_unknown || debt.is_all_sold) return GZ_OK;
+    one->may_be_due =
+        debt.sums.overdue == 0 && unknown_days_lack_pay_by(one->loan->alone, suit->reference);
     out->total = debt.sums.total;
     out->overdue = debt.sums.overdue;
     out->delay_interest = debt.sums.balances[OWED_DELAY_INTEREST];
@@ -203,6 +208,14 @@ static bool may_change_share(const struct case_division *x, const struct divided
     return keeps_rest || (mine->share > 0 && !payment_division_prefers(mine, theirs));
 }
 
+/* Whether the loan `own` was paid before the loan `other`, which may have been just as due. */
+static bool may_have_overtaken(const struct case_division *x, size_t own, size_t other)
+{
+    const struct competing_debt *mine = &x->debts[own], *theirs = &x->debts[other];
+    if (!x->all[other].may_be_due || theirs->share == theirs->total) return false;
+    return mine->overdue > 0 && mine->share > 0 && mine->tie == theirs->tie;
+}
+
 /* Returns why a person must confirm the loan's share, or NULL. */
 static const char *doubt_about_share(const struct case_division *x, const struct divided_payment *p,
                                      size_t own)
@@ -213,6 +226,9 @@ static const char *doubt_about_share(const struct case_division *x, const struct
     for (size_t other = 0; other < x->n; other++)
         if (may_change_share(x, p, own, other))
             return "同案另一笔贷款在该日的欠款不明：请先补齐其余额，或核对本笔贷款分得的回款。";
+    for (size_t other = 0; other < x->n; other++)
+        if (may_have_overtaken(x, own, other))
+            return "同案另一笔贷款的付款期限不详，暂按未到期分配回款：请先补齐该日期。";
     return NULL;
 }
 
