@@ -67,6 +67,8 @@ static struct recovery_report_input read_suits(const char *events, struct two_su
             .reference = suit->reference,
             .groups = {[REPORT_BRANCH] = {"x", "x"}, [REPORT_OFFICER] = {suit->reference, ""}},
             .figures = figures[i],
+            .counts = {figures[i].is_open, figures[i].open_debt == FIGURE_ABSENT,
+                       figures[i].is_stopped},
             .receipts = suit->receipts,
             .fee_payments = suit->fee_entered.payments};
         x->list[i] = &x->suits[i];
