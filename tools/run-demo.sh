@@ -309,7 +309,10 @@ wait_for() { # what, command…: until it succeeds, at most 30 s, and all childr
         for child in "${children[@]}"; do
             kill -0 "$child" 2>/dev/null && continue
             tail -n 5 "$folder"/log/*.log >&2
-            fail "一个进程启动失败，见上" "a process failed to start; see above"
+            local status=0
+            wait "$child" || status=$?
+            fail "等待${what}时，进程 $child 退出（状态 $status），见上" \
+                "process $child ended with status $status while waiting for $what; see above"
         done
         sleep 0.1
     done
