@@ -69,6 +69,7 @@ again=${AGAIN:-make run}
 [ "$ledger" = log ] || again="LEDGER=$ledger $again"
 [ "${DEVICE:-}" != 1 ] || again="DEVICE=1 $again"
 children=()
+declare -A name_of_child
 validators=() # nodes and engines: the demonstration goes on when one of them is killed
 server=() # PostgreSQL, which outlasts the children
 clock=() # before a command: at another time than now
@@ -296,6 +297,7 @@ start() { # name command…
     mkdir -p "$folder/log"
     "${clock[@]}" "$@" >>"$folder/log/$name.log" 2>&1 6>&- 7>&- 9>&- &
     children+=($!)
+    name_of_child[$!]=$name
     localized "  $name  进程 $!  日志 $folder/log/$name.log" \
         "  $name  process $!  log $folder/log/$name.log"
 }
@@ -308,11 +310,11 @@ wait_for() { # what, command…: until it succeeds, at most 30 s, and all childr
         "$@" >/dev/null 2>&1 && return
         for child in "${children[@]}"; do
             kill -0 "$child" 2>/dev/null && continue
-            tail -n 5 "$folder"/log/*.log >&2
-            local status=0
+            local name=${name_of_child[$child]} status=0
             wait "$child" || status=$?
-            fail "等待${what}时，进程 $child 退出（状态 $status），见上" \
-                "process $child ended with status $status while waiting for $what; see above"
+            tail -n 20 "$folder/log/$name.log" >&2
+            fail "进程 $name 启动失败（退出状态 $status），见上" \
+                "the process $name failed to start (exit status $status); see above"
         done
         sleep 0.1
     done
