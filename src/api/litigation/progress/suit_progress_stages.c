@@ -4,6 +4,7 @@
 
 #include "api/litigation/progress/hearing_view.h"
 #include "api/ui_action_button.h"
+#include "app/litigation/deadline/earliest_deadlines.h"
 #include "app/litigation/lists/court_fee_status.h"
 #include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
@@ -264,33 +265,41 @@ static void fill_service_stage(struct suit_stage_builder *g)
 
 /* --- the stages from asset preservation to the end of the suit -------------------------------- */
 
+static json_t *describe_end_of_freeze(struct suit_stage_builder *g, const struct deadline *row)
+{
+    if (row->is_earliest) return json_string("到期日不详，可能已失效");
+    return format_day_phrase(g,
+                             earliest_deadlines_is_end_assumed(row) ? "到期日不详，最长至" : "至",
+                             row->latest, row->state == DEADLINE_EXPIRED ? "，已失效" : "");
+}
+
 static void fill_preservation_stage(struct suit_stage_builder *g)
 {
     const struct deadline *first = NULL;
     size_t                 frozen = 0;
+    bool                   lacks_end = false;
     POOL_EACH(row, g->source->action_context.loan->rows) {
         if (row->code != LAST_DAY_RENEW ||
             strcmp(deadline_suit_reference(row), g->source->reference) != 0)
             continue;
         const bool is_over = row->state == DEADLINE_EXPIRED;
         frozen += !is_over;
+        lacks_end |= !is_over && earliest_deadlines_is_end_assumed(row);
         if (first == NULL && !is_over) first = row;
-        add_labelled_text_to_suit_stage(
-            g, row->asset_name,
-            row->is_earliest ? json_string("到期日不详，可能已失效")
-                             : format_day_phrase(g, "至", row->latest, is_over ? "，已失效" : ""),
-            is_over ? "bad" : NULL);
+        add_labelled_text_to_suit_stage(g, row->asset_name, describe_end_of_freeze(g, row),
+                                        is_over ? "bad" : NULL);
     }
     if (first == NULL) return;
     const bool is_near = first->level != DEADLINE_QUIET;
     DEFER(json_unref)
     json_t *state = is_near ? json_string("待申请续行保全") : json_sprintf("%zu 项保全中", frozen);
-    char ending[96];
-    (void)snprintf(ending, sizeof ending, "申请%s%s。", first->is_earliest ? "（最早可能）" : "",
-                   reference_data_holiday_note(first->last));
+    char ending[192];
+    (void)snprintf(ending, sizeof ending, "申请%s%s。%s", first->is_earliest ? "（最早可能）" : "",
+                   reference_data_holiday_note(first->last),
+                   lacks_end ? "到期日不详的，期限可能更早：请对照裁定补齐。" : "");
     DEFER(json_unref)
     json_t *text = format_day_phrase(g, "需续行的，最迟于", first->last, ending);
-    set_stage_state(g, is_near ? "warn" : "ok", json_string_value(state), "");
+    set_stage_state(g, is_near || lacks_end ? "warn" : "ok", json_string_value(state), "");
     set_stage_message(g, json_string_value(text));
     json_array_append_new(g->actions,
                           link_to_motion_for_deadline_json(&g->source->action_context, first));

@@ -96,8 +96,28 @@ static bool starts_at_undated_step(const struct loan_history *h, const struct de
     return false;
 }
 
+static const struct deadline_wording renewal_with_assumed_end = {
+    "renew", "续行保全期限（到期日不详，可能更早）",
+    .required_action = "立即对照裁定补齐查封到期日，并申请续行查封、冻结",
+    .consequence = "查封、冻结失效，轮候保全顺位提前",
+    .legal_source = "保全规定18, 查封规定27, 民诉解释485"};
+
+bool earliest_deadlines_is_end_assumed(const struct deadline *row)
+{
+    return row->wording == &renewal_with_assumed_end;
+}
+
+static bool starts_at_freeze_without_end(const struct loan_history *h, const struct deadline *row)
+{
+    POOL_EACH(e, h->events)
+        if (bytes_equal_c_string(e->asset, row->asset) && unknown_days_lack_end_of_freeze(h, e))
+            return true;
+    return false;
+}
+
 static void revise_renewal(const struct loan_history *h, struct date day, struct deadline *row)
 {
+    if (starts_at_freeze_without_end(h, row)) row->wording = &renewal_with_assumed_end;
     if (starts_at_undated_step(h, row, EVENT_PRESERVED)) row->from = (struct date){0};
     POOL_EACH(remark, h->remarks) {
         if (!bytes_equal_c_string(remark->asset, row->asset)) continue;

@@ -10,3 +10,6 @@ void earliest_deadlines_add_events(const struct loan_history *h, struct date day
 /* Marks the rows that were calculated from those events, and drops those that say nothing. */
 void earliest_deadlines_revise_rows(const struct loan_history *h, struct date day,
                                     struct deadline_rows *rows);
+/* Whether a renewal's days follow from the longest statutory time, although a court may have set
+ * less. They are then the latest possible days. */
+bool earliest_deadlines_is_end_assumed(const struct deadline *row);

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/litigation/history/unknown_days.h"
 #include "app/litigation/history/enforcement_measure.h"
 #include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/suit_progress.h"
@@ -78,6 +79,7 @@ static void add_freeze_measure(struct enforcement_measure_list_builder *x,
         until =
             date_of_days(asset_freeze_statutory_end_day(loan_event_days_since_1970(e), e->choice));
     const bool is_over = days_since_1970_or_zero(until) < x->day;
+    if (unknown_days_lack_end_of_freeze(x->h, e)) until = (struct date){0};
     insert_enforcement_measure(
         x, (struct enforcement_measure_row){
                e->choice == FROZEN_DEPOSIT ? "冻结" : "查封", "", name_of_asset(x->h, e->asset),

@@ -200,9 +200,10 @@ static bool lacks_period_without_orders(const struct loan_history *h, const char
 }
 
 /* The reminder then assumes the longest time that the law allows, but a court may set less. */
-static bool is_freeze_without_end(const struct loan_history *h, const struct loan_event *freeze)
+bool unknown_days_lack_end_of_freeze(const struct loan_history *h, const struct loan_event *freeze)
 {
     if (freeze->kind != EVENT_PRESERVED || freeze->until.year != 0) return false;
+    if (!suit_reference_is_imported(loan_event_text_as_c_string(freeze->suit))) return false;
     POOL_EACH(e, h->events)
         if (e != freeze && loan_event_kind_is_in(e, ON(PRESERVED) | ON(RELEASED)) &&
             bytes_eq(e->asset, freeze->asset) &&
@@ -218,7 +219,8 @@ static bool lacks_end_of_freeze(const struct loan_history *h, const char *suit)
         if (bytes_equal_c_string(remark->suit, suit) && unknown_days_is_open_freeze(h, remark))
             return true;
     POOL_EACH(e, h->events)
-        if (bytes_equal_c_string(e->suit, suit) && is_freeze_without_end(h, e)) return true;
+        if (bytes_equal_c_string(e->suit, suit) && unknown_days_lack_end_of_freeze(h, e))
+            return true;
     return false;
 }
 

@@ -37,6 +37,9 @@ struct date unknown_days_decision_date(const struct loan_history *h, const char 
 struct date unknown_days_stated_pay_by(const struct loan_history *h, const char *suit);
 /* Whether this remark is a freeze without days, and nothing was entered for its asset since. */
 bool unknown_days_is_open_freeze(const struct loan_history *h, const struct loan_event *remark);
+/* Whether this event is an imported suit's freeze that has only its start, and is its asset's last
+ * event. */
+bool unknown_days_lack_end_of_freeze(const struct loan_history *h, const struct loan_event *freeze);
 
 /* Whether nobody has said how long a decision gives for payment. It then has no last day. An
  * entered suit with only a balance, and an imported one without orders, are never meant. */

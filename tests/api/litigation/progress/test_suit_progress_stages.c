@@ -2,6 +2,7 @@
 #include "api/litigation/progress/suit_progress_stages.h"
 
 #include "app/litigation/entering_fixture.h"
+#include "app/litigation/history/loan_history_json.h"
 #include "held_fixture.h"
 #include "never_says.h"
 
@@ -88,6 +89,49 @@ static void what_was_entered_makes_the_stages_newest_first(void **state)
     const char               *lines = lines_of(ended, "key", "state", "on");
     assert_ptr_equal(strstr(lines, "ended|裁定准许撤诉|2026-03-20\n"), lines);
     assert_non_null(strstr(lines, "service|已全部送达|2026-03-09\n"));
+}
+
+/* Returns the reminder's name and sentence, and the stages, of an account frozen on 2 March. */
+static json_t *texts_about_freeze(const char *suit, const char *more)
+{
+    char text[512];
+    (void)snprintf(text, sizeof text,
+                   "{'suits':{'%s':{}},'events':[{'event':'filed','on':'2026-03-01','suit':'%s',"
+                   "'parties':['B']},{'event':'preserved','on':'2026-03-02','suit':'%s',"
+                   "'thing':'存款','kind':'deposit'%s}]}",
+                   suit, suit, suit, more);
+    DEFER(json_unref) json_t                        *cached = json_of_quoted(text);
+    DEFER(buf_fini) struct buf                       sentence = {0};
+    DEFER(loan_deadlines_fini) struct loan_deadlines days = {.today = day_of_text("2026-03-20")};
+    const struct account                             officer = {.role = ROLE_OFFICER};
+    assert_ok(loan_history_decode(cached, &days.history));
+    assert_ok(deadline_rows_calculate(days.history, days.today, NULL, &days.rows));
+    const struct deadline *row = deadline_rows_find(&days.rows, LAST_DAY_RENEW, NULL);
+    assert_non_null(row);
+    assert_ok(deadline_describe(row, &sentence));
+    DEFER(json_unref)
+    json_t *stages = suit_progress_stages_json(&(struct suit_progress_inputs){
+        .action_context = {&days, &officer, NULL}, .reference = suit, .attendee = &nobody});
+    return JSON_OBJECT_OF(
+        PUT("name", row->wording->label), PUT("todo", row->wording->required_action),
+        PUT("sentence", buf_bytes(&sentence)),
+        PUT("asset", lines_of(part_of_stage(stages, "preservation", "facts"), "says", "", "")),
+        PUT("stage", json_string_value(part_of_stage(stages, "preservation", "says"))));
+}
+
+static void the_reminder_of_an_imported_freeze_without_an_end_says_so(void **state)
+{
+    (void)state;
+    DEFER(json_unref) json_t *open = texts_about_freeze("台账1-0004", "");
+    assert_non_null(strstr(json_member_str(open, "name"), "到期日不详，可能更早"));
+    assert_non_null(strstr(json_member_str(open, "todo"), "对照裁定"));
+    assert_non_null(strstr(json_member_str(open, "sentence"), "最长至2027年3月2日"));
+    assert_non_null(strstr(json_member_str(open, "asset"), "到期日不详"));
+    assert_non_null(strstr(json_member_str(open, "stage"), "可能更早"));
+    DEFER(json_unref) json_t *dated = texts_about_freeze("台账1-0004", ",'until':'2026-09-01'");
+    DEFER(json_unref) json_t *ordinary = texts_about_freeze("S", "");
+    assert_string_equal(json_member_str(dated, "name"), "续行保全期限");
+    assert_string_equal(json_member_str(ordinary, "name"), "续行保全期限");
 }
 
 #define FAILED(party)                                                                              \
@@ -180,6 +224,7 @@ int main(int argc, char **argv)
     const struct CMUnitTest tests[] = {
         INSTALLED_TEST(no_stage_is_green_without_its_event),
         INSTALLED_TEST(what_was_entered_makes_the_stages_newest_first),
+        cmocka_unit_test(the_reminder_of_an_imported_freeze_without_an_end_says_so),
         INSTALLED_TEST(a_failed_service_leads_to_the_address_until_he_is_served),
         INSTALLED_TEST(a_service_that_overtook_its_judgment_stands_under_the_judgment),
         INSTALLED_TEST(a_hearing_is_not_green_because_its_day_has_passed),

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "app/litigation/deadline/earliest_deadlines.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/motion/kinds/motion_builder.h"
@@ -71,6 +72,7 @@ static json_t *frozen_asset_json(const struct motion_builder *d, const struct de
         PUT("number", number), PUT("has_ended", motion_is_date_before_today(d, deadline->latest)),
         PUT("name", name != NULL ? json_incref(name) : json_string(deadline->asset_name)),
         PUT("kind", event_choices[freeze->choice].json_value),
+        PUT_IF(earliest_deadlines_is_end_assumed(deadline), "is_end_assumed", json_true()),
         PUT("ask_by", json_of_date_or_null(deadline->last)),
         PUT("until", json_of_date_or_null(deadline->latest)));
 }
@@ -92,6 +94,11 @@ static enum gz_err list_frozen_assets(const struct motion_builder *d, json_t **o
 
 /* --- building the motion's form --------------------------------------------------------------- */
 
+static bool is_end_assumed(const json_t *asset)
+{
+    return json_member_bool(asset, "is_end_assumed");
+}
+
 static json_t *describe_renewal_deadline(const struct motion_builder *d, const json_t *asset)
 {
     const struct date                     until = json_member_date(asset, "until");
@@ -100,6 +107,8 @@ static json_t *describe_renewal_deadline(const struct motion_builder *d, const j
                                           last = format_date_for_display(ask_by);
     if (motion_is_date_before_today(d, until))
         return json_sprintf("已于%s到期，不能续行：请作为新的财产另行申请。", end.text);
+    if (is_end_assumed(asset))
+        return json_sprintf("到期日不详，最迟%s到期，可能更早：请对照裁定补齐。", end.text);
     if (motion_is_date_before_today(d, ask_by))
         return json_sprintf(
             "%s到期，本应在%s前申请：请立即联系法院，未能及时续行的后果由本行承担。", end.text,
@@ -200,12 +209,14 @@ static enum gz_err add_freeze_renewals(struct motion_builder *d, struct assets_t
                *time = describe_renewal_deadline(d, asset);
         const char *name = json_member_str(asset, "name");
         if (json_object_get(d->values, json_string_value(key)) == NULL) continue;
-        if (motion_is_date_before_today(d, json_member_date(asset, "until")))
+        const struct date until = json_member_date(asset, "until");
+        if (motion_is_date_before_today(d, until))
             return refuse_all(d->why, GZ_MALFORMED, name, json_string_value(time));
         json_t *text = add_asset_to_freeze(assets, json_member_int(asset, "number"), name,
                                            json_member_str(asset, "kind"));
-        json_array_append_new(assets->renewal_lines, json_pack("{s:o, s:O}", "text", text, "until",
-                                                               json_object_get(asset, "until")));
+        json_array_append_new(
+            assets->renewal_lines,
+            JSON_OBJECT_OF(PUT("text", text), PUT_IF(!is_end_assumed(asset), "until", until)));
         motion_show_figure_to_reviewer(d, "续行", NULL, json_incref(text));
         motion_add_reviewer_warning(d, json_sprintf("%s：%s", name, json_string_value(time)));
     }
