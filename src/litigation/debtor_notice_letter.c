@@ -61,6 +61,7 @@ static const struct suit_field_schema notice_fact_list[] = {
     NOTICE_FACT(MONEY, paid),        NOTICE_FACT(MONEY, daily),
     NOTICE_FACT(TEXT, account_name), NOTICE_FACT(TEXT, account_number),
     NOTICE_FACT(TEXT, account_bank), NOTICE_FACT(TEXT, own_tail),
+    NOTICE_FACT(TRUTH, omits_delay), NOTICE_FACT(DATE, omitted_until),
 };
 static const struct suit_object_schema notice_group = {.size = sizeof(struct debtor_letter_values),
                                                        .facts = notice_fact_list,

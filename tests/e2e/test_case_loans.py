@@ -251,6 +251,9 @@ def check_unknown_time_to_pay(life):
     gaps = ["按 0 计算" in str(one["gaps"]) for one in submit(life, rows, "preview")["cases"]]
     check("the preview says that empty interest counts as none", gaps == [False, True], gaps)
     due, undated = import_rows(life, *rows)
+    marks = ["台账未填利息" in str(life.officer.ask(f"suits/{one}/judged"))
+             for one in (due, undated)]
+    check("and so does the case's page", marks == [False, True], marks)
     life.officer.ask(f"suits/{due}/days", {
         "act": "enter", "event": "enforcement", "on": "2026-03-01", "suit": unquote(due),
         "reason": "法院通知"}, "proof/1")

@@ -210,6 +210,12 @@ test.each([
   expect(suitToListRow({ state: 'approved', progress: { code }, owed }).view).toBe(view),
 )
 
+test('a paid suit names the delay interest that its balance left blank', () => {
+  const paid = { state: 'approved', progress: { code: 'paid' }, case_number: '民初1号' }
+  expect(suitToListRow({ ...paid, owed: { omits_delay: true } }).reason).toBe('加倍利息未核算')
+  expect(suitToListRow({ ...paid, owed: {} }).reason).not.toContain('加倍利息')
+})
+
 test('a dropped suit has neither a state nor a deadline', () => {
   expect(suitStateBadge({ state: 'dropped', filed: { stage: 'filed' } })).toBeUndefined()
   expect(suitToListRow({ state: 'dropped', expiry }).expiry).toBeUndefined()

@@ -5,6 +5,7 @@
 #include "api/litigation/progress/deadline_actions.h"
 #include "api/litigation/progress/post_judgment_stage_views.h"
 #include "app/litigation/deadline/enforcement_progress.h"
+#include "app/litigation/history/omitted_delay.h"
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/history/unknown_days.h"
@@ -266,6 +267,14 @@ void post_judgment_fill_enforcement_stage(const struct post_judgment_context *o,
     const char *number = enforcement_case_number(o->suit.history, o->suit.reference);
     if (number[0] != 0)
         post_judgment_stage_add_labelled_row(stage, "执行案号", json_string(number));
+    if (debt->is_paid && !loan_event_has_choice_value(step, ENFORCEMENT_END_PAID) &&
+        omitted_delay_exists(debt->suit, &debt->calculated)) {
+        post_judgment_stage_set_status(stage, "warn", "已清偿，加倍利息未核算", NULL);
+        post_judgment_stage_add_text(
+            stage,
+            json_string("结案或解除查封之前，请核定含加倍利息的余额；没有或不再主张的填 0。"));
+        return;
+    }
     if (debt->is_paid) {
         if (is_running)
             post_judgment_stage_add_text(stage,

@@ -5,6 +5,7 @@
 #include "api/litigation/progress/post_judgment_stage_views.h"
 #include "api/ui_action_button.h"
 #include "app/litigation/history/debt_json.h"
+#include "app/litigation/history/omitted_delay.h"
 #include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/lists/todo_row_text.h"
 #include "app/litigation/lists/todo_stake.h"
@@ -160,6 +161,20 @@ static json_t *prompt_for_question_json(const struct next_decision_context    *x
                      (int)(q - x->questions->all));
 }
 
+static json_t *prompt_for_outlook_json(const struct loan_deadlines  *loan,
+                                       const struct suit_in_history *suit, enum suit_stage stage)
+{
+    const struct debt_suit_and_party_filter scope = {.suit = suit->reference};
+    struct loan_debt                        debt;
+    if (stage == STAGE_PAID &&
+        loan_debt_on_day(loan->history, scope, loan->today, &debt) == GZ_OK &&
+        omitted_delay_exists(suit, &debt))
+        return json_pack("{s:s, s:s, s:b}", "title", "已计入的欠款已付清，加倍利息未核算", "says",
+                         "请核定含加倍利息的余额；没有或不再主张的填 0。", "is_waiting", true);
+    return json_pack("{s:s, s:s, s:b}", "title", outlooks[stage].title, "says",
+                     outlooks[stage].message, "is_waiting", true);
+}
+
 /* Chooses the prompt at the top of a suit's page. In order of priority, it is about: a deadline
  * within a week; an obstacle to calculating or enforcing the debt; a deadline within a month; an
  * unresolved question. */
@@ -182,8 +197,7 @@ static json_t *choose_next_decision_prompt(const struct next_decision_context *x
     if (suit->remainder.principal > 0 &&
         (stage == STAGE_PAID || suit->remainder.overdue_since.year != 0))
         return prompt_for_remainder_json(x->action_context->loan->history, &suit->remainder);
-    return json_pack("{s:s, s:s, s:b}", "title", outlooks[stage].title, "says",
-                     outlooks[stage].message, "is_waiting", true);
+    return prompt_for_outlook_json(x->action_context->loan, suit, stage);
 }
 
 static bool is_question_of_task(const struct unresolved_suit_question *q, enum daily_todo_kind task)

@@ -259,6 +259,17 @@ static void add_excess_to_stage(const struct post_judgment_context *o, bool omit
                                           overpaid, "：请核对付款人，确属多收的应予退还。");
 }
 
+static void set_paid_status(const struct judgment_debt_summary *debt,
+                            struct post_judgment_stage         *stage)
+{
+    const struct iso_date_text on = iso_date_text_of(date_of_days(debt->calculated.sums.paid_on));
+    if (debt->calculated.is_enforced_with_shortfall)
+        post_judgment_stage_set_status(stage, "ok", "已结清，差额已确认", on.text);
+    else if (omitted_delay_exists(debt->suit, &debt->calculated))
+        post_judgment_stage_set_status(stage, "warn", "已清偿，加倍利息未核算", on.text);
+    else post_judgment_stage_set_status(stage, "ok", "已清偿", on.text);
+}
+
 void post_judgment_fill_recovery_stage(const struct post_judgment_context *o,
                                        struct post_judgment_stage         *stage)
 {
@@ -276,10 +287,7 @@ void post_judgment_fill_recovery_stage(const struct post_judgment_context *o,
         debt->calculated.sums.paid_on == debt->operative_part->deducted_until) {
         post_judgment_stage_set_status(stage, "info", "核定时已无欠款", NULL);
     } else if (debt->is_paid) {
-        post_judgment_stage_set_status(
-            stage, "ok",
-            debt->calculated.is_enforced_with_shortfall ? "已结清，差额已确认" : "已清偿",
-            iso_date_text_of(date_of_days(debt->calculated.sums.paid_on)).text);
+        set_paid_status(debt, stage);
         post_judgment_stage_add_text(stage,
                                      sentence_with_yuan_json("起诉后累计收回 ", recovered, "。"));
     } else if (debt->calculated.is_enforced_with_shortfall) {

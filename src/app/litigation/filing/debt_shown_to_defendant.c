@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/litigation/history/omitted_delay.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/loan/loan_claim_calculation.h"
 #include "app/loan/conflicting_borrowers.h"
@@ -171,6 +172,8 @@ enum gz_err defendant_debt_set_judgment_fields(const struct defendant_judgment_d
     if (is_freed || now->calculated.stop != NULL || now->calculated.is_enforced_with_shortfall ||
         is_enforced_in_full(status) || defendant_debt_differs_from_total(now, debtor))
         return GZ_OK;
+    /* The page presents this sum as all that is needed to pay the debt off. */
+    if (omitted_delay_exists(now->suit, &now->calculated)) return GZ_OK;
     json_t *owed = JSON_OBJECT_OF(PUT("today", money_of_fen(now->owed.total)),
                                   PUT("tomorrow", judgment_debt->total_tomorrow),
                                   PUT("delay", money_of_fen(now->owed.delay_interest)));

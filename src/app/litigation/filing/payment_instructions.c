@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "app/litigation/history/enforcement_agreement.h"
+#include "app/litigation/history/omitted_delay.h"
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/settings/suit_settings.h"
@@ -297,6 +298,21 @@ static const struct judged_debt_inputs *schedule_of_agreement(const struct loan_
     return NULL;
 }
 
+/* A sum that leaves out delay interest is the least that is owed. Paying it frees only somebody who
+ * has reached his cap, unless the court has completed enforcement. */
+static void allow_for_omitted_delay(const struct loan_history *h, const char *suit,
+                                    const struct facts_for_payment_due *c, struct payment_due *due)
+{
+    const struct loan_debt *own = &c->party_share;
+    if (!c->is_decided || suit_enforcement_completed_event(h, suit) != NULL) return;
+    if (!omitted_delay_exists(loan_history_suit_by_reference(h, suit), &c->debt)) return;
+    if (own->liability_cap > 0 && own->liability_cap_left == 0) return;
+    if (due->kind == PAY_JUDGED) due->is_estimate |= !due->is_capped;
+    if (due->ground == GROUND_SETTLED)
+        *due = (struct payment_due){PAY_UNKNOWN, .ground = c->is_decision_served ? GROUND_JUDGMENT
+                                                                                 : GROUND_CONTRACT};
+}
+
 static enum gz_err calculate_payment_due(const struct loan_as_seen_by_debtor *l,
                                          struct payment_instructions         *out)
 {
@@ -313,6 +329,7 @@ static enum gz_err calculate_payment_due(const struct loan_as_seen_by_debtor *l,
             l->facts, suit_settings_interest_rules(l->settings, l->facts), h->day, &loan));
     c.are_records_complete = loan.is_up_to_date;
     out->due = payment_due_under_plan_or_suit(&who, &c);
+    allow_for_omitted_delay(h, suit, &c, &out->due);
     out->due.is_stopped = c.debt.stop != NULL && c.is_decision_served;
     out->fee = find_fee_order(l, suit, &c);
     out->decision_deadline = payment_deadline_under_decision(&out->due, &c);

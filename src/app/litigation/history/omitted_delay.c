@@ -7,23 +7,27 @@
 static bool may_precede_balance(const struct confirmed_balance *b, const struct loan_debt *d)
 {
     if (b == NULL || b->total == 0) return false;
+    if (d->is_plan_fulfilled && d->sums.total == 0) return false; /* The plan waives the rest. */
     if (!b->lacks_delay_interest || !b->restart.has_delay) return false;
     return d->is_in_force && days_since_1970_or_zero(d->pay_by) < b->restart.day;
 }
 
-/* Returns the last day whose delay interest is left out. It is absent if there is no such day, or
- * if none of that interest is counted yet. */
-static struct date last_omitted_day(const struct suit_in_history *suit, const struct loan_debt *d)
+struct date omitted_delay_last_day(const struct suit_in_history *suit, const struct loan_debt *d)
 {
     const struct confirmed_balance *b = suit->judged.balance;
     if (d->is_delay_deferred) return d->overdue_by;
     return may_precede_balance(b, d) ? date_of_days(b->restart.day) : (struct date){0};
 }
 
+bool omitted_delay_exists(const struct suit_in_history *suit, const struct loan_debt *d)
+{
+    return d->is_delay_deferred || may_precede_balance(suit->judged.balance, d);
+}
+
 enum gz_err omitted_delay_describe(const struct suit_in_history *suit, const struct loan_debt *d,
                                    struct buf *out)
 {
-    const struct date last = last_omitted_day(suit, d);
+    const struct date last = omitted_delay_last_day(suit, d);
     if (d->is_delay_deferred) TRY(buf_add_str(out, "履行期限届满日不详，"));
     if (last.year == 0)
         return d->is_delay_deferred ? buf_add_str(out, "加倍利息暂未计入。") : GZ_OK;
@@ -34,7 +38,7 @@ enum gz_err omitted_delay_describe(const struct suit_in_history *suit, const str
 enum gz_err omitted_delay_reserve(const struct suit_in_history *suit, const struct loan_debt *d,
                                   struct buf *out)
 {
-    const struct date last = last_omitted_day(suit, d);
+    const struct date last = omitted_delay_last_day(suit, d);
     if (last.year == 0) return GZ_OK;
     return buf_add_all(out, date_in_chinese(last).text,
                        "及此前的加倍部分债务利息尚未核算，未计入上述金额，申请人保留请求的权利");

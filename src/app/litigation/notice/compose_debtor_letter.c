@@ -6,6 +6,7 @@
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/due_by_complaint.h"
 #include "app/litigation/history/judgment_remainder.h"
+#include "app/litigation/history/omitted_delay.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/suit/compose_suit.h"
@@ -223,6 +224,14 @@ static const char *ask_for_justification(const struct loan_data_for_letters *loa
                : "和解方案履行中，请按方案提醒还款：为保全保证期间等确需发函的，请说明理由";
 }
 
+static const char *why_paid_judgment_needs_no_letter(const struct loan_history *h, const char *suit,
+                                                     const struct loan_debt *d)
+{
+    return omitted_delay_exists(loan_history_suit_by_reference(h, suit), d)
+               ? "已计入的欠款已付清，加倍利息未核算：如需催收，请先核定含加倍利息的余额"
+               : "按裁判文书已无欠款，无需起草通知";
+}
+
 const char *why_no_letter_is_allowed_for_loan(const struct loan_data_for_letters *loan,
                                               enum debtor_letter_kind             kind)
 {
@@ -243,7 +252,8 @@ const char *why_no_letter_is_allowed_for_loan(const struct loan_data_for_letters
         return "本案已执行完毕，不能再向债务人催收：款项未到账的，请向法院领款";
     if (d.sums.lacks_late_penalty_figures && is_debt_fully_paid(&d))
         return "调解书的违约责任尚未登记：请先在案件中更正登记，填写逾期违约金或逾期利率";
-    if (is_decided && is_debt_fully_paid(&d)) return "按裁判文书已无欠款，无需起草通知";
+    if (is_decided && is_debt_fully_paid(&d))
+        return why_paid_judgment_needs_no_letter(loan->history, suit, &d);
     if (is_decided && kind == NOTICE_ACCELERATION && loan_sums_total(d.contract_debt) == 0)
         return "借款已经裁判，无需宣布提前到期：如需催收，请起草催收函";
     if (!is_decided && (a->default_status == LOAN_IN_ORDER || is_debt_fully_paid(&d)))
@@ -314,6 +324,19 @@ static json_t *format_penalty_rates(const struct loan_claim *c)
     return json_of_bytes(buf_bytes(&text_buffer));
 }
 
+/* The total may cover several suits, so the letter names the latest day that any of them omits. */
+static void reserve_omitted_delay(const struct loan_history *h, struct debtor_letter_values *out)
+{
+    POOL_EACH(suit, h->suits) {
+        struct loan_debt d;
+        if (stopped_debt_ignoring_stops(h, suit->reference, h->day, &d) != GZ_OK) continue;
+        const struct date last = omitted_delay_last_day(suit, &d);
+        out->omits_delay |= omitted_delay_exists(suit, &d);
+        if (days_since_1970_or_zero(last) > days_since_1970_or_zero(out->omitted_until))
+            out->omitted_until = last;
+    }
+}
+
 /* Sets a letter's amounts from the debt under a court's decision. `parts` receives the text that
  * itemises the debt, and *out points into that text. */
 static enum gz_err set_amounts_from_judgment(const struct loan_history *h,
@@ -326,6 +349,7 @@ static enum gz_err set_amounts_from_judgment(const struct loan_history *h,
     out->is_estimate = d->is_estimate;
     if (d->stop != NULL) out->stopped_on = d->stop->since;
     POOL_EACH(suit, h->suits) out->is_confirmed |= suit->judged.balance != NULL;
+    if (out->is_confirmed) reserve_omitted_delay(h, out);
     if (!out->has_undecided && h->suits.n == 1) out->paid = amount_paid_under_judgment(h);
     if (!out->has_undecided) out->daily = money_of_fen(d->sums.daily_increase);
     if (d->sums.overdue < d->sums.total) out->due = money_of_fen(d->sums.overdue);

@@ -3,8 +3,12 @@
 
 #include "api/litigation/progress/post_judgment_stage_views.h"
 #include "app/litigation/event_fixture.h"
+#include "app/litigation/filing/debt_shown_to_defendant.h"
+#include "app/litigation/filing/payment_instructions.h"
+#include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/loan_history_json.h"
 #include "app/litigation/judged/balance_entry.h"
+#include "app/litigation/notice/compose_debtor_letter.h"
 #include "host/json_path.h"
 #include "host/json_type_conversions.h"
 #include "never_says.h"
@@ -431,17 +435,101 @@ static void the_two_years_do_not_wait_for_the_days_of_a_judgment_that_was_not_up
     assert_int_equal(date_to_days(period.last), date_to_days(day_of_text("2027-06-03")));
 }
 
+#define BLANK_DELAY "{'on':'2025-06-20'," SUMS RESTARTS "}"
+#define ZERO_DELAY  "{'on':'2025-06-20'," SUMS RESTARTS ",'delay_interest':'0'}"
+
 static void money_beyond_a_balance_may_be_the_delay_interest_that_it_left_blank(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
     DEFER(json_unref) json_t                  *first = enter_first_judgment(&d);
-    confirm_balance(&d, "{'on':'2025-06-20'," SUMS RESTARTS "}");
+    confirm_balance(&d, BLANK_DELAY);
     record_repayment(d.sued.loan, "2025-06-21", "50000.00", "70.00", "");
     assert_true(page_shows(&d, "2025年6月20日及此前的加倍利息未填写"));
     assert_true(d.debt.owed.overpaid > 0);
     assert_false(page_shows(&d, "应予退还"));
-    confirm_balance(&d, "{'on':'2025-06-20'," SUMS RESTARTS ",'delay_interest':'0'}");
+    confirm_balance(&d, ZERO_DELAY);
     assert_true(page_shows(&d, "应予退还"));
+}
+
+static bool letter_says(struct judged_desk *d, enum debtor_letter_part part, const char *words)
+{
+    DEFER(letter_loan_data_fini) struct loan_data_for_letters loan = {0};
+    DEFER(json_unref) json_t                                 *letter = NULL;
+    const struct litigation_context                           l = litigation_of(d);
+    assert_ok(letter_loan_data_load(&l, d->history->id, day_of_text(d->today), &loan));
+    const char *refusal = why_no_letter_is_allowed_for_loan(&loan, NOTICE_DEMAND);
+    if (refusal != NULL) return strstr(refusal, words) != NULL;
+    const struct letter_compose_request order = {NOTICE_DEMAND, json_array_get(loan.parties, 0),
+                                                 "TZ-1", ""};
+    assert_ok(letter_compose(&loan, &order, &letter));
+    return shows(json_array_get(json_object_get(letter, "rows"), part), words);
+}
+
+static void a_letter_reserves_the_delay_interest_that_a_balance_left_blank(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    DEFER(json_unref) json_t                  *first = enter_first_judgment(&d);
+    confirm_balance(&d, BLANK_DELAY);
+    assert_true(letter_says(&d, NOTICE_ROW_LETTER,
+                            "2025年6月20日及此前的加倍部分债务利息尚未核算，未计入上述金额，"
+                            "我行保留请求的权利。"));
+    assert_true(letter_says(&d, NOTICE_ROW_MESSAGE, "我行保留请求的权利"));
+    confirm_balance(&d, ZERO_DELAY);
+    assert_true(letter_says(&d, NOTICE_ROW_LETTER, "合计"));
+    assert_false(letter_says(&d, NOTICE_ROW_LETTER, "保留请求"));
+}
+
+static struct payment_due payment_shown_to_borrower(struct judged_desk *d)
+{
+    DEFER(loan_facts_fini) struct loan_facts                     f = {0};
+    DEFER(payment_instructions_fini) struct payment_instructions pay = {0};
+    static const struct suit_served_on_defendant                 none;
+    const struct litigation_context                              l = litigation_of(d);
+    read_debt(d);
+    assert_ok(loan_history_read_records(&l, d->sued.suit.matter_id, &f));
+    const struct person_role_in_loan lin = {PERSON_BORROWER, BYTES_LIT(LIN),
+                                            loan_first_contract(&f)};
+    assert_ok(payment_instructions_calculate(
+        &(struct loan_as_seen_by_debtor){d->settings, &f, &lin, d->history, &none}, &pay));
+    return pay.due;
+}
+
+/* The page calls this sum what is needed to pay everything off. */
+static bool is_payoff_shown_to_borrower(const struct judged_desk *d)
+{
+    DEFER(json_unref) json_t            *shown = json_object();
+    const struct defendant_judgment_debt debt = {&d->debt, .keys = {.keys = {LIN}, .n = 1}};
+    assert_ok(defendant_debt_set_judgment_fields(
+        &debt, &(struct defendant_case_status){.may_see_decision = true}, shown));
+    return json_object_get(shown, "owed") != NULL;
+}
+
+static bool is_reserved_in_list(const struct judged_desk *d)
+{
+    DEFER(loan_history_free) struct loan_history *cached = NULL;
+    DEFER(json_unref) json_t                     *kept = loan_history_encode(d->history);
+    assert_ok(loan_history_decode(kept, &cached));
+    DEFER(json_unref) json_t *owed = debt_brief_json(cached, "S", cached->day);
+    return json_member_bool(owed, "omits_delay");
+}
+
+static void a_paid_balance_does_not_settle_the_delay_interest_that_it_left_blank(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    DEFER(json_unref) json_t                  *first = enter_first_judgment(&d);
+    confirm_balance(&d, BLANK_DELAY);
+    assert_true(payment_shown_to_borrower(&d).is_estimate);
+    assert_false(is_payoff_shown_to_borrower(&d));
+    record_repayment(d.sued.loan, "2025-06-21", "50000.00", "70.00", "");
+    assert_int_equal(payment_shown_to_borrower(&d).kind, PAY_UNKNOWN);
+    assert_false(is_payoff_shown_to_borrower(&d));
+    assert_true(page_shows(&d, "已清偿，加倍利息未核算") && is_reserved_in_list(&d));
+    assert_false(page_shows(&d, "无需申请") || letter_says(&d, NOTICE_ROW_LETTER, "已无欠款"));
+    confirm_balance(&d, ZERO_DELAY);
+    assert_int_equal(payment_shown_to_borrower(&d).ground, GROUND_SETTLED);
+    assert_true(is_payoff_shown_to_borrower(&d) && page_shows(&d, "已清偿"));
+    assert_false(page_shows(&d, "未核算") || is_reserved_in_list(&d));
+    assert_true(letter_says(&d, NOTICE_ROW_LETTER, "已无欠款"));
 }
 
 static void a_judgment_that_was_not_upheld_is_not_mended_by_its_days(void **state)
@@ -627,6 +715,8 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_balance_does_not_make_unknown_days_zero),
         INSTALLED_TEST(the_two_years_do_not_wait_for_the_days_of_a_judgment_that_was_not_upheld),
         INSTALLED_TEST(money_beyond_a_balance_may_be_the_delay_interest_that_it_left_blank),
+        INSTALLED_TEST(a_letter_reserves_the_delay_interest_that_a_balance_left_blank),
+        INSTALLED_TEST(a_paid_balance_does_not_settle_the_delay_interest_that_it_left_blank),
         INSTALLED_TEST(a_judgment_that_was_not_upheld_is_not_mended_by_its_days),
         INSTALLED_TEST(a_paper_that_changes_the_orders_leaves_no_day_and_no_way_round),
         INSTALLED_TEST(a_decision_that_follows_a_reported_withdrawal_stops_the_sum),
