@@ -36,6 +36,7 @@ static const struct prime_rate_announcement built_in_changes[] = {
 #include "../../data/legal/lpr.tbl"
 };
 // clang-format off
+// NOLINTBEGIN(readability-duplicate-include): each inclusion takes other columns of the table.
 static const struct reference_data built_in = {
     .quotes_n = COUNT_OF(built_in_changes),
     .quotes = {
@@ -49,6 +50,7 @@ static const struct reference_data built_in = {
 #include "../../data/legal/lpr.tbl"
     },
 };
+// NOLINTEND(readability-duplicate-include)
 // clang-format on
 
 static const char *const holidays[] = {"元旦", "春节", "清明", "劳动", "端午", "中秋", "国庆"};

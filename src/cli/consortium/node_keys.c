@@ -167,7 +167,7 @@ static enum gz_err adopt_key(const struct node_files *f, const struct decided_ke
                              const struct member_key *k)
 {
     char       next[LEDGER_PATH_SIZE], id[2 * KEY_ID_SIZE + 1], suffix[SUFFIX_SIZE];
-    struct key key;
+    struct key key = {0};
     TRY(path_append_suffix(k->path, NEXT_KEY_SUFFIX, next));
     if (access(next, F_OK) != 0) return GZ_MISSING;
     TRY(process_say("ledger", next, read_public_key(f, k->purpose, next, &key), &(struct buf){0}));

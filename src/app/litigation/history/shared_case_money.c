@@ -361,6 +361,7 @@ enum gz_err shared_case_money_divide(struct shared_case *c, struct memory_pool *
     struct case_division x = {.debts = pool_alloc(pool, (c->loans.n + 1) * sizeof *x.debts),
                               .pool = pool};
     POOL_EACH(loan, c->loans) POOL_APPEND(pool, x, &(struct loan_in_division){.loan = loan});
+    if (x.all == NULL) return pool_check_for_failed_allocation(pool);
     const struct received_payment_list payments = gather_payments(&x);
     TRY(pool_check_for_failed_allocation(pool));
     POOL_EACH(one, x) reset_worksheet(one);

@@ -269,8 +269,7 @@ static enum gz_err read_total(struct row_reading *r, const struct row *row)
     struct case_total     total = {.cases_above = s->rows.n};
     memcpy(total.above, s->reading.sums, sizeof total.above);
     for (size_t i = 0; i < m->columns_n; i++)
-        if (m->columns[i].field != MAPPING_NO_FIELD && m->columns[i].field < COL_CLAIMED &&
-            fields[m->columns[i].field].type == FIELD_MONEY &&
+        if (m->columns[i].field < COL_CLAIMED && fields[m->columns[i].field].type == FIELD_MONEY &&
             strpbrk(pool_copy_string(&s->pool, row->cells[i].text), "0123456789") != NULL)
             TRY(read_cell(r, &m->columns[i], row->cells[i].text));
     memcpy(s->reading.sums, total.above, sizeof total.above);
