@@ -250,6 +250,10 @@ const takeJudgment = async (suit) => {
   await take('suit-judgment', officer, [officer.locator('.stage table')], {
     from: officer.getByRole('tablist'),
   })
+  const memo = '已电话联系借款人，对方称下月回款后先还一部分。'
+  await call(officer, `${path}/memos`, { act: 'add', text: memo })
+  await officer.goto(`/${path}?view=memos`)
+  await take('suit-memos', officer, [memo], { from: officer.getByRole('tablist') })
   await officer.goto('/today')
   await take('today', officer, [suit.borrower])
 }
