@@ -13,6 +13,8 @@ const MANUALS = {
   filing: '窗口或在线立案',
   judgments: '判决和回款',
   'case-import': '导入存量案件',
+  lists: '排序和合计',
+  memos: '备注和核销',
   'personal-data': '客户信息',
   reviewer: '复核人员',
   reports: '报表与诉讼费',
