@@ -20,7 +20,7 @@ from signing import sign
 PART = 21
 PASSWORD = "a long password of staff"
 MODES = {"joint": "连带责任保证", "general": "一般保证"}
-SCAN = (ROOT / "docs/pictures/bank.png").read_bytes()
+SCAN = (ROOT / "tests/support/loans/scan.png").read_bytes()  # OCR reads no case number in it
 
 
 class ScriptedLoan:
