@@ -37,7 +37,9 @@ def main():
                   for name in part}
     check("the campaigns run all that CI leaves out", everything - always == occasional)
     targets = run_tests.targets_of_tests(BUILD, {"intake/charset"})
-    check("a unit test builds only its own program", targets == ["tests/test_intake"], targets)
+    programs = [target for target in targets if not target.startswith("data/fonts/")]
+    check("a unit test builds only its own program and the fonts",
+          programs == ["tests/test_intake"] and targets != programs, targets)
     check("a script builds every program",
           "all" in run_tests.targets_of_tests(BUILD, {"e2e/suits"}))
     check.finish()
