@@ -1,0 +1,117 @@
+/* What the workflow of an import (case_import.h) asks of a kind of import: cases, or loans with
+ * their plans, repayments and scans. An item is what is accepted or refused whole, such as a case's
+ * row, or a loan with all its rows and scans. */
+#pragma once
+#include "app/litigation/litigation_context.h"
+#include "base/money.h"
+#include "litigation/memory_pool.h"
+#include "store/people/loan_branch.h"
+#include "store/people/user_account.h"
+
+struct import_row;
+struct import_sheet;
+struct sheet_kind;
+
+/* A PDF or picture that can be opened. */
+struct import_scan {
+    const char  *name; /* UTF-8; from a ZIP, with its folders: "HT-001/合同.pdf" */
+    struct bytes content;
+    const char  *unused_because; /* `open` sets it if the scan matches nothing, or several items */
+};
+/* It outlives the kind's state. */
+struct import_source {
+    const struct litigation_context *l;
+    struct permission_request        permit;
+    struct time                      now;
+    struct import_sheet             *sheets; /* may be several of one sheet kind, or none */
+    struct import_scan              *scans;
+    size_t                           sheets_n, scans_n;
+    /* The upload came without choices, as releases took it: one sheet of cases. An item that is
+     * already there is then IMPORT_EQUAL, and is not compared. */
+    bool                             only_adds;
+};
+
+enum import_verdict {
+    IMPORT_NEW,
+    IMPORT_EQUAL,
+    IMPORT_CHANGED,  /* something will be written, perhaps beside conflicts */
+    IMPORT_CONFLICT, /* it differs, but nothing will be written */
+    IMPORT_WRONG     /* the workflow sets this if one of the item's rows has a fault */
+};
+/* Texts for people. `before` is "" if the value is added. They must not depend on the clock: an
+ * item is written only if its verdict and changes are still those that the reviewer saw. */
+struct import_change {
+    const char *label, *before, *after;
+    const char *conflict; /* why it will not be written, or NULL */
+};
+struct import_fact {
+    const char *label, *value;
+};
+struct import_place {
+    struct import_sheet *sheet;
+    struct import_row   *row;
+};
+struct import_sum {
+    bool         is_known;
+    struct money amount;
+};
+/* clang-format off */
+struct import_sentences { const char **all; size_t n; };
+
+/* `check` gets it zeroed. Its texts and lists live in `pool`, or at least as long as the kind's
+ * state. A NULL text and the year 0 are unknown. */
+struct import_item {
+    struct memory_pool  pool;
+    enum import_verdict verdict;
+    const char         *contract_no, *borrower;
+    struct loan_branch  branch; /* decides who may see the import */
+    /* All its rows, the main one first. If one is wrong, they all come back in the file. */
+    struct { struct import_place *all; size_t n; }  rows;
+    struct { struct import_fact *all; size_t n; }   facts; /* a few, such as 案号 or 扫描件 */
+    struct { struct import_change *all; size_t n; } changes;
+
+    struct import_sum debt_today, debt_on_balance_day, bank_balance;
+    struct date       balance_on, deadline_on;
+    const char       *deadline_label;
+    /* What would stop its sum or complaint, and what else a person should know. The preview counts
+     * equal sentences and says them once, so leave a row's own figures out where you can. */
+    struct import_sentences stops, notices;
+
+    void   *plan;     /* the kind's own, for `write` */
+    json_t *released; /* if only_adds: its entry in the answer's "cases"; the workflow frees it */
+};
+/* clang-format on */
+enum import_purpose {
+    IMPORT_TO_PREVIEW,
+    IMPORT_TO_WRITE /* the outcome (debts, deadline, stops, notices) is not needed */
+};
+struct import_writing {
+    const struct bank    *bank;
+    struct db            *db; /* in a transaction, and inside the key gate */
+    struct time           now;
+    int64_t               import_id;
+    const struct account *author, *reviewer;
+};
+
+struct import_kind {
+    const char                     *name, *label; /* "cases", "案件" */
+    const struct sheet_kind *const *sheet_kinds;  /* ends with NULL */
+    bool                            takes_scans;
+    size_t                          state_size, items_per_commit;
+
+    /* `state` starts zeroed. The number and order of the items must follow from the upload alone,
+     * not from the database, because a half-written import resumes at an index. A row that belongs
+     * to no item gets its fault here. `close` is called even if `open` fails. */
+    enum gz_err (*open)(void *state, struct import_source *source, size_t *items_n);
+    void (*close)(void *state);
+    /* Notes faults in the sheets, and records nothing. It is called outside a transaction, at most
+     * once for an item and in rising order; after a restart it does not begin at 0. */
+    enum gz_err (*check)(void *state, size_t index, enum import_purpose purpose,
+                         struct import_item *out);
+    /* Only for a new or changed item. All items of one commit are checked before the first is
+     * written. It must send nothing to a customer or a court. */
+    enum gz_err (*write)(void *state, const struct import_item *item,
+                         const struct import_writing *w);
+};
+extern const struct import_kind        case_import_kind, loan_import_kind;
+extern const struct import_kind *const import_kinds[]; /* ends with NULL */
