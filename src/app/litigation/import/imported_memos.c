@@ -1,0 +1,71 @@
+#include "app/litigation/import/imported_memos.h"
+
+#include <string.h>
+
+#include "app/litigation/import/import_comparison.h"
+#include "app/loan/loan_memo.h"
+#include "base/wiped_buf.h"
+#include "store/litigation/loan_memo_table.h"
+
+static bool has_whole_lines(const char *text, const char *lines)
+{
+    const size_t n = strlen(lines);
+    for (const char *at = strstr(text, lines); at != NULL; at = strstr(at + 1, lines))
+        if ((at == text || at[-1] == '\n') && (at[n] == 0 || at[n] == '\n')) return true;
+    return false;
+}
+
+void imported_memos_add(struct imported_memos *memos, struct import_item *item, const char *label,
+                        const char *text)
+{
+    DEFER(wiped_buf_fini) struct buf joined = {0};
+    struct memory_pool              *pool = &item->pool;
+    if (text[0] == 0) return;
+    /* A memo without a label is a typed one, which an import must never replace. */
+    if (label[0] == 0) label = "无列名";
+    POOL_EACH(memo, *memos) {
+        if (strcmp(memo->label, label) != 0) continue;
+        if (has_whole_lines(memo->text, text)) return;
+        pool->has_failed |= buf_add_all(&joined, memo->text, "\n", text) != GZ_OK;
+        memo->text = pool_copy_string(pool, buf_bytes(&joined));
+        return;
+    }
+    const struct imported_memo memo = {pool_copy_string(pool, bytes_str(label)),
+                                       .text = pool_copy_string(pool, bytes_str(text))};
+    POOL_APPEND(pool, *memos, &memo);
+}
+
+enum gz_err imported_memos_compare(struct imported_memos *memos, struct import_item *item,
+                                   const struct litigation_context *l, int64_t loan_id)
+{
+    DEFER(loan_memos_fini) struct loan_memos stored = {0};
+    size_t                                   kept_n = 0;
+    if (memos->n == 0) return GZ_OK;
+    TRY(loan_memos_read(l->bank, l->db, loan_id, &stored));
+    POOL_EACH(memo, *memos) {
+        struct import_value in_force = {0};
+        POOL_EACH(old, stored) {
+            if (memo->replaced_id != 0 || strcmp(old->label, memo->label) != 0) continue;
+            in_force = (struct import_value){old->text, SET_BY_IMPORT};
+            memo->replaced_id = old->id;
+        }
+        if (import_comparison_note(item, memo->label, memo->text, in_force) != VALUE_EQUAL)
+            memos->all[kept_n++] = *memo;
+    }
+    memos->n = kept_n;
+    return pool_check_for_failed_allocation(&item->pool);
+}
+
+enum gz_err imported_memos_write(const struct imported_memos *memos, const struct import_writing *w,
+                                 int64_t loan_id)
+{
+    POOL_EACH(memo, *memos) {
+        const enum gz_err e =
+            memo->replaced_id == 0 ? GZ_OK : loan_memo_row_delete(w->db, memo->replaced_id);
+        if (e != GZ_MISSING) TRY(e);
+        TRY(loan_memo_add(
+            w->bank, w->db, loan_id,
+            &(struct loan_memo){0, w->author->id, time_to_ms(w->now), memo->label, memo->text}));
+    }
+    return GZ_OK;
+}
