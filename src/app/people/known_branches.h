@@ -3,7 +3,7 @@
 #pragma once
 #include <jansson.h>
 
-#include "store/db/db.h"
+#include "store/people/loan_branch.h"
 
 /* The known branches and sub-branches. All members except `form_options` are JSON objects that
  * serve as sets of names. */
@@ -28,6 +28,14 @@ void        known_branches_fini(struct known_branches *u);
 /* Adds the branches and sub-branches that are named in contracts, in staff accounts and in the
  * settings for suits (`settings`, which may be NULL). */
 enum gz_err known_branches_read(struct known_branches *u, struct db *db, const json_t *settings);
+
+/* Finds a sub-branch by its name, ignoring spaces and character width. *out has the name as the
+ * bank spells it, and the lender, by default the bank's name. GZ_MISSING: it is unknown.
+ * GZ_CONFLICT: two lenders have one of that name. */
+enum gz_err known_branches_find(const struct known_branches *u, struct bytes name,
+                                struct loan_branch *out);
+/* Returns a new sorted array of the courts that the settings name. */
+json_t     *known_branches_courts(const json_t *settings);
 
 bool known_branches_is_in_contracts_or_config(const struct known_branches *u,
                                               struct bytes                 branch_name);
