@@ -1,5 +1,6 @@
 /* The columns of a sheet of cases (case_sheet.h). docs/user/case-import.md explains them. */
 #pragma once
+#include "app/litigation/import/sheet_kind.h"
 
 /* X(constant, header, type, how the cell is divided, the template's example). The days from FILED
  * to ENDED stand in the order in which they happen. */
@@ -54,3 +55,4 @@ enum case_column {
 #undef CASE_COLUMN_ENUM
         CASE_COLUMNS
 };
+extern const struct sheet_kind case_sheet_kind;

@@ -1,0 +1,64 @@
+/* Reads a person's workbook or CSV file into typed rows, with the reader of batch files and the
+ * guesser of mappings. One reading serves the survey, the preview and the import. */
+#pragma once
+#include "app/litigation/import/import_sheet.h"
+#include "app/litigation/import/sheet_choices.h"
+#include "base/time.h"
+
+enum {
+    IMPORT_FILE_MAX = 20 * 1024 * 1024, /* of all files of an upload */
+    IMPORT_SHEETS_MAX = 64,
+    IMPORT_COLUMNS_MAX = CATALOG_COLUMNS_MAX,
+    IMPORT_ROWS_MAX = 200000,   /* of all sheets that are read */
+    IMPORT_CELLS_MAX = 4000000, /* their rows times their columns */
+};
+#define IMPORT_FILE_TOO_LARGE "文件超过 20 MB：请拆分后分别导入"
+
+struct import_upload {
+    struct bytes name, content; /* the name may be empty */
+};
+struct import_source {
+    const struct import_upload     *files; /* together they are read like one workbook */
+    size_t                          files_n;
+    const struct sheet_kind *const *kinds; /* what a sheet may be; the list ends with NULL */
+    /* With choices, even empty ones, a person sees the survey, and the rest is guessed. NULL is for
+     * released clients: one sheet of one file, of the first kind, is read, by the template's
+     * headings or by `mapping`, and nothing is guessed. */
+    const struct sheet_choices     *choices;
+    const struct sheet_choices     *remembered; /* of earlier files, or NULL */
+    struct bytes                    mapping;    /* the text of a mapping file, or empty */
+    struct time                     now;
+};
+
+struct import_fault {
+    const struct import_sheet *sheet;
+    unsigned                   line;
+    char                       letters[3]; /* of the cell's column, or "" */
+    const char                *heading, *cause;
+    bool                       blocks; /* it is no row's own, and makes the file is_blocked */
+};
+struct import_file {
+    struct memory_pool pool;
+    struct {
+        struct import_sheet *all;
+        size_t               n;
+    } sheets; /* every visible one that is not empty */
+    struct {
+        struct import_fault *all;
+        size_t               n;
+    } faults;
+    /* A fault concerns more than its row, so no row may go ahead: a required column is missing, an
+     * amount is not confirmed, or a total differs. */
+    bool                 is_blocked;
+    /* All that was chosen, remembered or guessed, if the source had choices. Store these with the
+     * file, so that it reads the same again, and remember them for the next. */
+    struct sheet_choices choices;
+    struct file_reading *reading; /* the reader's own */
+};
+
+/* *out starts as {0}, must not move, borrows the source's contents and kinds, and needs fini even
+ * after an error. GZ_MALFORMED or GZ_LIMIT, with *why: the whole file is unreadable. A wrong cell
+ * is no error. A sheet that lacks a required column has a fault and no rows. */
+enum gz_err import_file_read(const struct import_source *source, struct import_file *out,
+                             struct buf *why);
+void        import_file_fini(struct import_file *f);

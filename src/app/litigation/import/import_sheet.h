@@ -1,0 +1,74 @@
+/* One sheet of an uploaded file (import_file.h), as typed rows. Texts live in the file's pool. */
+#pragma once
+#include "app/litigation/import/sheet_kind.h"
+#include "base/money.h"
+#include "litigation/memory_pool.h"
+
+/* A cell's values as records write them: 2026-03-05, 1200.00 in yuan, 6.525 in percent a year, or
+ * a vocabulary's stored word. "" holds the place of a value that is not known. */
+struct import_cell {
+    const char **all;
+    size_t       n;
+    const char  *written;   /* the cell's text, or NULL if it is blank or absent */
+    const char  *set_aside; /* why it lost its value and is only to be kept as text, or NULL */
+    bool         is_wrong;
+};
+/* A filled cell of a column that is kept as text. Labels are unique within a sheet. */
+struct import_text {
+    const char *label, *text;
+};
+struct import_row {
+    unsigned            line;
+    unsigned            serial; /* unique in the file; in the first sheet that is read, the line */
+    bool                is_wrong;
+    struct import_cell *cells; /* by the index of the kind's column */
+    struct {
+        struct import_text *all;
+        size_t              n;
+    } texts;
+    const char **written; /* every column's text, for the file of refused rows */
+};
+struct import_rows {
+    struct import_row *all;
+    size_t             n;
+};
+
+struct import_sheet {
+    struct import_file      *file;
+    struct memory_pool      *pool; /* the file's */
+    const char              *name; /* unique; a CSV file's is the file's */
+    const struct sheet_kind *kind; /* NULL: it is left out, and has no rows */
+    struct import_rows       rows;
+    struct import_rows       unreadable; /* wrong rows without cells, such as shifted ones */
+    struct {
+        unsigned *all;
+        size_t    n;
+    } passed_lines;              /* totals, signatures, repeated headings and the example */
+    struct sheet_layout *layout; /* the reader's own */
+};
+
+/* In place of a column, for a fault of the whole row. */
+enum { IMPORT_WHOLE_ROW = CATALOG_FIELDS_MAX };
+/* Notes the first fault of a cell, and marks the cell and its row as wrong. */
+__attribute__((format(printf, 4, 5))) void import_sheet_fault(struct import_sheet *s,
+                                                              struct import_row *row, size_t column,
+                                                              const char *format, ...);
+/* Takes a cell's value away. `cause` must live as long as the file. */
+void        import_sheet_set_aside(struct import_sheet *s, struct import_row *row, size_t column,
+                                   const char *cause);
+bool        import_sheet_has_column(const struct import_sheet *s, size_t column);
+/* The file's own heading, or the template's if the file lacks the column. */
+const char *import_sheet_heading(const struct import_sheet *s, size_t column);
+/* The same with a unit other than yuan, to label a cell's written text: 起诉金额（万元）. */
+const char *import_sheet_label(const struct import_sheet *s, size_t column);
+
+/* Returns the cell's value for the i-th person or asset, or "". A lone value holds for all. */
+static inline const char *import_row_value(const struct import_row *row, size_t column, size_t i)
+{
+    const struct import_cell *cell = &row->cells[column];
+    return cell->n == 1 ? cell->all[0] : i < cell->n ? cell->all[i] : "";
+}
+static inline const char *import_row_text(const struct import_row *row, size_t column)
+{
+    return import_row_value(row, column, 0);
+}
