@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/json.h"
+#include "core/self_signed.h"
 #include "core/verify.h"
 
 struct gz_policy {
@@ -197,7 +198,7 @@ static enum gz_err report_of(const struct verify_report *r, struct arena *arena,
         out->outcomes[i] = (enum gz_outcome)r->outcomes[i];
         out->details[i] = verify_detail(r, i + 1);
     }
-    out->quorum_time = r->quorum_time;
+    out->quorum_time = verify_witnessed_time(r);
     out->proven_time = r->proven_time;
     out->index = r->index;
     out->size = r->checkpoint.size;

@@ -4,8 +4,13 @@
 
 #include "base/text.h"
 #include "core/base64.h"
+#include "core/self_signed.h"
 
 static const uint8_t dash[] = {0xe2, 0x80, 0x94, ' '}; /* EM DASH, space */
+
+/* They differ, so that the bank's own dated signature can never be read as a witness's. */
+static const char cosigned_head[] = "cosignature/v1\ntime ";
+static const char self_signed_head[] = "self-signed/v1\ntime ";
 
 /* UTF-8, and no control character but LF. */
 static bool is_note_text(struct bytes text)
@@ -112,17 +117,23 @@ enum gz_err checkpoint_encode(const struct checkpoint *c, struct buf *out)
 /* Appends what stands before the note text; GZ_MEMORY only. */
 enum gz_err cosignature_message(uint64_t time, struct bytes text, struct buf *out)
 {
-    TRY(buf_addf(out, "cosignature/v1\ntime %llu\n", (unsigned long long)time));
+    TRY(buf_addf(out, "%s%llu\n", cosigned_head, (unsigned long long)time));
+    return buf_add(out, text);
+}
+
+enum gz_err self_signed_message(uint64_t time, struct bytes text, struct buf *out)
+{
+    TRY(buf_addf(out, "%s%llu\n", self_signed_head, (unsigned long long)time));
     return buf_add(out, text);
 }
 
 /* The same message without a heap. False: longer than any checkpoint of ours. */
-static bool cosigned_bytes(uint64_t time, struct bytes text, uint8_t out[NOTE_COSIGNED_MAX],
-                           size_t *n)
+static bool dated_bytes(const char *head, uint64_t time, struct bytes text,
+                        uint8_t out[NOTE_COSIGNED_MAX], size_t *n)
 {
     char         digits[TEXT_U64_SIZE];
-    struct bytes parts[] = {BYTES_LIT("cosignature/v1\ntime "),
-                            bytes_str(text_of_u64(time, digits)), BYTES_LIT("\n"), text};
+    struct bytes parts[] = {bytes_str(head), bytes_str(text_of_u64(time, digits)), BYTES_LIT("\n"),
+                            text};
     size_t       at = 0;
     for (size_t i = 0; i < COUNT_OF(parts); i++) {
         if (parts[i].n > NOTE_COSIGNED_MAX - at) return false;
@@ -133,14 +144,15 @@ static bool cosigned_bytes(uint64_t time, struct bytes text, uint8_t out[NOTE_CO
     return true;
 }
 
-static enum gz_err verify_cosignature(const struct note_line *line, const struct key *k,
-                                      struct bytes text, struct key_cache *cache, uint64_t *time)
+static enum gz_err verify_dated_line(const struct note_line *line, const struct key *k,
+                                     struct bytes text, struct key_cache *cache, uint64_t *time)
 {
+    const char    *head = k->purpose == KEY_WITNESS ? cosigned_head : self_signed_head;
     uint8_t        message[NOTE_COSIGNED_MAX];
     size_t         n = 0;
     const uint64_t t = read_be64(line->blob);
     if (line->blob_n != COSIGNATURE_BLOB_SIZE) return GZ_MISMATCH;
-    if (t < 1 || t > INT64_MAX || !cosigned_bytes(t, text, message, &n)) return GZ_MISMATCH;
+    if (t < 1 || t > INT64_MAX || !dated_bytes(head, t, text, message, &n)) return GZ_MISMATCH;
     TRY(key_cache_verify(cache, k, (struct bytes){message, n}, line->blob + 8));
     *time = t;
     return GZ_OK;
@@ -151,11 +163,21 @@ enum gz_err note_verify_known_line(const struct note_line *line, const struct ke
 {
     if (!bytes_eq(line->name, bytes_str(k->name)) || memcmp(line->id, k->id, KEY_ID_SIZE) != 0)
         return GZ_MISSING;
-    if (k->purpose == KEY_WITNESS) return verify_cosignature(line, k, text, cache, time);
+    if (k->purpose == KEY_WITNESS) return verify_dated_line(line, k, text, cache, time);
     if (line->blob_n != KEY_SIGNATURE_SIZE) return GZ_MISMATCH;
     TRY(key_cache_verify(cache, k, text, line->blob));
     *time = 0;
     return GZ_OK;
+}
+
+enum gz_err self_signed_verify_line(const struct note_line *line, const struct key *log,
+                                    struct bytes text, struct key_cache *cache, uint64_t *time)
+{
+    assert(log->purpose == KEY_LOG);
+    if (!bytes_eq(line->name, BYTES_LIT(SELF_SIGNED_LINE_NAME)) ||
+        memcmp(line->id, log->id, KEY_ID_SIZE) != 0)
+        return GZ_MISSING;
+    return verify_dated_line(line, log, text, cache, time);
 }
 
 enum gz_err note_verify_line(const struct note_line *line, const struct key *k, struct bytes text,

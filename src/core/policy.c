@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "core/self_signed.h"
 
 /* A witness or a group: what a group's line may name. */
 struct member {
@@ -21,6 +22,7 @@ struct policy {
     size_t        *children; /* positions in members */
     bool           has_quorum;
     size_t         quorum;
+    struct bytes   self_signer; /* the name on the self line; empty without one */
 };
 
 struct parser {
@@ -163,14 +165,25 @@ static enum gz_err set_quorum(struct parser *p, struct bytes line)
     return GZ_OK;
 }
 
+static enum gz_err set_self_signer(struct parser *p, struct bytes line)
+{
+    const uint8_t *from = NULL, *to = NULL;
+    for (struct bytes word; (word = next_item(&line)).n != 0; to = word.p + word.n)
+        if (from == NULL) from = word.p;
+    if (policy_is_self_signed(p->policy)) return refuse(p, "two self lines");
+    if (from == NULL || to - from > SELF_SIGNER_NAME_MAX)
+        return refuse(p, "the self line needs a name of at most 256 bytes");
+    p->policy->self_signer = (struct bytes){from, (size_t)(to - from)};
+    return GZ_OK;
+}
+
 static const struct {
     struct bytes keyword;
     enum gz_err (*take)(struct parser *, struct bytes);
 } rows[] = {
-    {{(const uint8_t *)"log", 3}, add_log},
-    {{(const uint8_t *)"witness", 7}, add_witness},
-    {{(const uint8_t *)"group", 5}, add_group},
-    {{(const uint8_t *)"quorum", 6}, set_quorum},
+    {{(const uint8_t *)"log", 3}, add_log},          {{(const uint8_t *)"witness", 7}, add_witness},
+    {{(const uint8_t *)"group", 5}, add_group},      {{(const uint8_t *)"quorum", 6}, set_quorum},
+    {{(const uint8_t *)"self", 4}, set_self_signer},
 };
 
 static enum gz_err take_line(struct parser *p, struct bytes line)
@@ -270,7 +283,11 @@ static enum gz_err take_text(struct parser *p, struct bytes text)
     while (bytes_take_line(&text, &line)) TRY(take_copied_line(p, line, text));
     TRY(take_copied_line(p, text, (struct bytes){0})); /* a last line without its LF */
     if (p->policy->logs_n == 0) return refuse(p, "no log");
-    if (!p->policy->has_quorum) return refuse(p, "no quorum");
+    if (!policy_is_self_signed(p->policy))
+        return p->policy->has_quorum ? GZ_OK : refuse(p, "no quorum");
+    /* Beside witnesses, the bank's own signature would be a way around them. */
+    if (p->policy->members_n > 0 || p->policy->logs_n > 1)
+        return refuse(p, "a self line goes with one log line and nothing else");
     return GZ_OK;
 }
 
@@ -316,6 +333,16 @@ const struct key *policy_witness(const struct policy *p, size_t i, struct bytes 
     return &p->witnesses[i];
 }
 
+bool policy_is_self_signed(const struct policy *p)
+{
+    return p != NULL && p->self_signer.n > 0;
+}
+
+struct bytes policy_self_signer(const struct policy *p)
+{
+    return p->self_signer;
+}
+
 /* --- judging a note --------------------------------------------------------------------------- */
 
 /* Is the quorum met by the witnesses that signed (time not 0) by limit? Members come after what
@@ -353,6 +380,7 @@ static uint64_t quorum_time(const struct policy *p, const uint64_t *times)
 struct tally {
     struct bytes origin;
     bool         has_log;
+    uint64_t     stated; /* the earliest time on a self-signed log's own lines; 0: absent */
     uint64_t     times[POLICY_MEMBERS_MAX]; /* earliest of each witness; 0: absent */
 };
 
@@ -366,6 +394,11 @@ static enum gz_err count_line(const struct policy *p, const struct note_line *li
         if (e == GZ_MISMATCH) return e;
         if (e == GZ_OK && bytes_eq(bytes_str(p->logs[i].name), tally->origin))
             tally->has_log = true;
+    }
+    if (policy_is_self_signed(p)) {
+        const enum gz_err e = self_signed_verify_line(line, &p->logs[0], text, cache, &time);
+        if (e == GZ_MISMATCH) return e;
+        if (e == GZ_OK && (tally->stated == 0 || time < tally->stated)) tally->stated = time;
     }
     for (size_t i = 0; i < p->witnesses_n; i++) {
         const enum gz_err e = note_verify_known_line(line, &p->witnesses[i], text, cache, &time);
@@ -391,10 +424,11 @@ enum gz_err policy_check_known_note(const struct policy *p, const struct note *n
             return GZ_MISMATCH;
         }
     for (size_t i = 0; i < p->witnesses_n; i++) q.witnesses += tally.times[i] != 0;
-    q.time = quorum_time(p, tally.times);
+    q.time = policy_is_self_signed(p) ? tally.stated : quorum_time(p, tally.times);
     *why = "no log of this origin signed it";
     if (!tally.has_log) return GZ_MISMATCH;
-    *why = "the quorum of witnesses is not met";
+    *why = policy_is_self_signed(p) ? "the bank has not dated the checkpoint"
+                                    : "the quorum of witnesses is not met";
     if (q.time == 0) return GZ_MISMATCH;
     *why = NULL;
     *out = q;

@@ -2,6 +2,7 @@
 
 #include "core/json.h"
 #include "core/policy.h"
+#include "core/self_signed.h"
 
 static enum gz_err refuse(const char **why, const char *text)
 {
@@ -86,6 +87,9 @@ static enum gz_err judge_row(const struct row *r, struct bytes origin,
     v->text = r->policy;
     v->closing_note = r->closing;
     TRY(policy_decode(r->policy, arena, &v->policy, why));
+    if (before != NULL && !policy_is_self_signed(before->policy) &&
+        policy_is_self_signed(v->policy))
+        return refuse(why, "a self-signed version follows one with witnesses");
     if (!r->has_to) return GZ_OK;
     if (r->to_size <= from) return refuse(why, "a version without a size");
     if (bytes_eq(r->closed, BYTES_LIT("rotated"))) v->closed = POLICY_ROTATED;
@@ -204,4 +208,10 @@ const struct policy_version *policy_history_at(const struct policy_history *h, u
         if (size > v->from_size && (v->closed == POLICY_OPEN || size <= v->to_size)) return v;
     }
     return NULL;
+}
+
+bool policy_history_is_self_signed_at(const struct policy_history *h, uint64_t index)
+{
+    const struct policy_version *v = policy_history_at(h, index + 1);
+    return v != NULL && policy_is_self_signed(v->policy);
 }

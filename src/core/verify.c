@@ -4,12 +4,16 @@
 
 #include "core/base64.h"
 #include "core/json.h"
+#include "core/self_signed.h"
 
 enum { TOLERANCE_S = 300 };
 
 static const char no_original[] = "a disclosed original was not given";
 static const char no_consistency[] =
     "the keys of that time are closed: a consistency proof to the closing checkpoint is needed";
+static const char no_witness[] =
+    "the bank has signed this itself, and no third party has witnessed it";
+static const char stolen_key[] = "the bank has signed this itself, with a key that was stolen";
 
 struct verification {
     struct verify_given   given;
@@ -199,6 +203,8 @@ static enum gz_err check_consistency(struct verification *v)
         return fail(v, "the consistency proof is not at most 63 hashes");
     if (version->closed == POLICY_OPEN) return GZ_OK;
     if (!v->certificate.has_consistency) {
+        /* The proof protects the witnesses' word, and a self-signed certificate has none. */
+        if (policy_is_self_signed(version->policy)) return GZ_OK;
         r->reason = no_consistency;
         return GZ_MISSING;
     }
@@ -206,6 +212,12 @@ static enum gz_err check_consistency(struct verification *v)
                                   version->closing.size, version->closing.root, &path) != GZ_OK)
         return fail(v, "the closing checkpoint does not continue this tree");
     return GZ_OK;
+}
+
+/* A thief of the keys could have signed any earlier time, so then only the closing one counts. */
+static uint64_t signed_time(const struct verify_report *r)
+{
+    return r->version->closed == POLICY_COMPROMISED ? r->version->closing_time : r->quorum_time;
 }
 
 static enum gz_err judge_signatures(struct verification *v)
@@ -222,9 +234,15 @@ static enum gz_err judge_signatures(struct verification *v)
                                 &v->note, &quorum, r->witness_times, &why) != GZ_OK)
         return fail(v, why);
     r->quorum_time = quorum.time;
-    r->proven_time =
-        r->version->closed == POLICY_COMPROMISED ? r->version->closing_time : quorum.time;
+    if (!policy_is_self_signed(r->version->policy)) r->proven_time = signed_time(r);
     return GZ_OK;
+}
+
+/* What check 5 lacks where it is incomplete. */
+static const char *lack_of_checkpoint(const struct verify_report *r)
+{
+    if (!policy_is_self_signed(r->version->policy)) return no_consistency;
+    return r->version->closed == POLICY_COMPROMISED ? stolen_key : no_witness;
 }
 
 static enum gz_err check_checkpoint(struct verification *v, struct bytes wire)
@@ -243,7 +261,10 @@ static enum gz_err check_checkpoint(struct verification *v, struct bytes wire)
     r->version = policy_history_at(v->given.history, r->checkpoint.size);
     if (r->version == NULL) return fail(v, "no policy version judges a tree of this size");
     TRY(judge_signatures(v));
-    return check_consistency(v);
+    TRY(check_consistency(v));
+    if (!policy_is_self_signed(r->version->policy)) return GZ_OK;
+    r->reason = lack_of_checkpoint(r);
+    return GZ_MISSING;
 }
 
 /* --- 6 times ---------------------------------------------------------------------------------- */
@@ -275,7 +296,7 @@ static enum gz_err check_times(struct verification *v, struct bytes wire)
 {
     (void)wire;
     struct verify_report *r = v->report;
-    const struct time     proven = {(int64_t)r->proven_time, 0};
+    const struct time     proven = {(int64_t)signed_time(r), 0};
     TRY(read_occurred_at(v));
     if (is_later(r->entry.recorded_at, proven))
         return fail(v, "recorded_at is more than 300 s after the proven time");
@@ -380,7 +401,7 @@ void verify_find_files(struct verify_report *r, const struct verify_file *files,
     if (r->result == VERIFY_INVALID) return; /* by a check behind this one */
     const bool is_whole = r->outcomes[4] != OUTCOME_INCOMPLETE;
     r->result = is_whole ? VERIFY_VALID : VERIFY_INCOMPLETE;
-    r->reason = is_whole ? NULL : no_consistency;
+    r->reason = is_whole ? NULL : lack_of_checkpoint(r);
 }
 
 void verify_judge_timestamps(struct verify_report *r, enum timestamp_state state)
@@ -431,7 +452,7 @@ const char *verify_detail(const struct verify_report *r, unsigned check)
     case OUTCOME_FAILED: return r->reason;
     case OUTCOME_INCOMPLETE:
         if (check == VERIFY_CHECKS) return r->node_detail;
-        return check == 3 ? no_original : no_consistency;
+        return check == 3 ? no_original : lack_of_checkpoint(r);
     case OUTCOME_NOT_CHECKED:
         if (check != 7) return "no node was asked";
         return r->timestamps_n == 0 ? "no timestamp is attached"
@@ -439,6 +460,23 @@ const char *verify_detail(const struct verify_report *r, unsigned check)
     case OUTCOME_PASSED: return check == VERIFY_CHECKS ? r->node_detail : NULL;
     default: return NULL;
     }
+}
+
+uint64_t verify_stated_time(const struct verify_report *r)
+{
+    const bool is_signed = r->result != VERIFY_INVALID && r->quorum_time != 0;
+    return is_signed && policy_is_self_signed(r->version->policy) ? r->quorum_time : 0;
+}
+
+uint64_t verify_witnessed_time(const struct verify_report *r)
+{
+    return r->proven_time == 0 ? 0 : r->quorum_time;
+}
+
+bool verify_lacks_only_witness(const struct verify_report *r)
+{
+    const bool lacks_node = r->outcomes[VERIFY_CHECKS - 1] == OUTCOME_INCOMPLETE;
+    return r->result == VERIFY_INCOMPLETE && r->reason == no_witness && !lacks_node;
 }
 
 uint64_t verify_time_after(struct time received, uint64_t time)

@@ -4,6 +4,7 @@
 #include "base/chinese_date.h"
 #include "base/money.h"
 #include "core/json.h"
+#include "core/self_signed.h"
 #include "document/paper_head.h"
 
 enum field_print_format { PART_TEXT, PART_YUAN, PART_DAY, PART_FILE_NAME };
@@ -109,6 +110,14 @@ static enum gz_err add_beijing_date_and_time(struct date day, struct time t, str
     return buf_addf(out, " %.5s", time_encode(t, BEIJING_MINUTES, text) + DATE_TEXT_SIZE);
 }
 
+static enum gz_err write_stated_time(struct writing *w, const char *label, uint64_t unix_s)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    TRY(page_add_time(unix_s, &text));
+    TRY(buf_add_str(&text, "（提交机构自称）"));
+    return write_certificate_fact_row(w, label, &text);
+}
+
 /* Prints when the event happened and when it was recorded as evidence, with a warning if the
  * recording was late. It never says "on time", because the original document has not been checked
  * at this point. */
@@ -125,6 +134,12 @@ static enum gz_err write_event_and_recording_times(struct writing               
                                : f->is_made   ? "为起诉制作"
                                               : "发生时间未载明"));
     TRY(write_certificate_fact_row(w, "发生", &happened));
+    if (verify_stated_time(r) != 0)
+        return write_stated_time(w, "存证", verify_time_shown(r, verify_stated_time(r)));
+    const bool was_recorded_earlier =
+        f->fixed.year != 0 &&
+        date_to_days(date_in_beijing(r->entry.recorded_at)) < date_to_days(f->fixed);
+    if (was_recorded_earlier) TRY(write_stated_time(w, "登记", (uint64_t)r->entry.recorded_at.s));
     TRY(add_beijing_date_and_time(f->fixed, proven, &fixed));
     TRY(write_certificate_fact_row(w, "存证", &fixed));
     if (fixing_days(f) == 0 || f->fixed.year == 0) return GZ_OK;
@@ -148,6 +163,14 @@ static enum gz_err write_cosigning_organisations(struct writing *w, const struct
     return write_certificate_fact_row(w, "见证机构", &names);
 }
 
+/* Where no court witnesses, a time stamp is the only thing that does not come from the bank. */
+static enum gz_err write_timestamp_row(struct writing *w, const struct verify_report *r)
+{
+    const char *text =
+        r->timestamps_n == 0 ? "未附" : "附有时间戳。其签发机构和时间，须凭该机构的证书另行核验。";
+    return write_labelled_text_row(w, "时间戳", bytes_str(text));
+}
+
 enum gz_err certificate_write_facts(struct writing *w, const struct certificate_page *page)
 {
     DEFER(buf_fini) struct buf  text = {0};
@@ -162,7 +185,8 @@ enum gz_err certificate_write_facts(struct writing *w, const struct certificate_
         TRY(write_certificate_fact_row(w, kind_facts[i].label, &text));
     }
     TRY(write_event_and_recording_times(w, page));
-    TRY(write_cosigning_organisations(w, r, page->directory));
+    if (verify_stated_time(r) == 0) TRY(write_cosigning_organisations(w, r, page->directory));
+    else TRY(write_timestamp_row(w, r));
     return write_labelled_text_row(w, "存证方式",
                                    bytes_str(describe_who_operates_ledger(r->version->policy)));
 }

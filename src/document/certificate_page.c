@@ -3,6 +3,7 @@
 #include "base/text.h"
 #include "core/base64.h"
 #include "core/json.h"
+#include "core/self_signed.h"
 #include "document/certificate_facts.h"
 #include "document/paper_head.h"
 #include "document/pdf_archive.h"
@@ -13,6 +14,7 @@ struct writer {
     struct writing                 w;
     const struct certificate_page *page;
     const struct verify_report    *r;
+    bool                           is_self_signed;
 };
 
 static enum gz_err add_base64(struct hash h, struct buf *out)
@@ -31,13 +33,16 @@ static enum gz_err write_head(struct writer *x)
                  (unsigned long long)x->r->index));
     TRY(add_base64(x->r->fingerprint, &locator));
     TRY(buf_addf(&locator, ":%.*s", (int)e->id.n, (const char *)e->id.p));
+    const struct bytes submitter = x->is_self_signed ? policy_self_signer(x->r->version->policy)
+                                                     : directory_name(x->page->directory, e->org);
     const struct paper_head head = {.title = "存证证书",
                                     .subtitle = BYTES_LIT("电子数据存证　附可离线核验的证书数据"),
                                     .label = "提交机构",
-                                    .value = directory_name(x->page->directory, e->org),
+                                    .value = submitter,
                                     .directory = x->page->directory,
                                     .fingerprint = &x->r->fingerprint,
-                                    .locator = buf_bytes(&locator)};
+                                    .locator = buf_bytes(&locator),
+                                    .has_no_court = x->is_self_signed};
     TRY(write_paper_head(&x->w, &head));
     if (e->supersedes.n > 0)
         TRY(write_value_beside_qr(&x->w, "本条更正", e->supersedes, PAGE_STRONG));
@@ -48,6 +53,8 @@ static enum gz_err write_head(struct writer *x)
 static enum gz_err write_conclusion(struct writer *x)
 {
     DEFER(buf_fini) struct buf text = {0};
+    if (x->is_self_signed)
+        return write_banner(&x->w, BYTES_LIT(SELF_SIGNED_LABEL "。\n存证时间是本行自己的陈述。"));
     TRY(buf_add_str(&text, "本记录不晚于 "));
     TRY(page_add_time(verify_time_shown(x->r, x->r->proven_time), &text));
     TRY(buf_add_str(&text, "已存证。\n此后的任何改动均可核验发现。"));
@@ -222,6 +229,7 @@ static enum gz_err write_times(struct writer *x)
         TRY(write_time_of(x, "发生时间", bytes_str(time_encode(r->occurred_at, 8 * 60, occurred))));
     TRY(write_time_of(x, "登记时间", r->entry.recorded_at_text));
     TRY(page_add_time(verify_time_shown(r, r->quorum_time), &quorum));
+    if (x->is_self_signed) return write_time_of(x, "签署时间", buf_bytes(&quorum));
     TRY(write_value(&x->w, "共签达标时间", buf_bytes(&quorum), PAGE_BODY));
     TRY(buf_add_str(&proven, "不晚于 "));
     TRY(page_add_time(verify_time_shown(r, r->proven_time), &proven));
@@ -258,7 +266,7 @@ static enum gz_err write_position(struct writer *x)
 {
     DEFER(buf_fini) struct buf fingerprint = {0}, position = {0}, root = {0};
     const struct checkpoint   *c = &x->r->checkpoint;
-    TRY(write_heading(&x->w, "账本中的位置与共签"));
+    TRY(write_heading(&x->w, x->is_self_signed ? "账本中的位置" : "账本中的位置与共签"));
     TRY(add_base64(x->r->fingerprint, &fingerprint));
     TRY(write_value(&x->w, "哈希值（数字指纹）", buf_bytes(&fingerprint), PAGE_MONO));
     TRY(fonts_add_text(x->w.fonts, c->origin, &position));
@@ -271,10 +279,10 @@ static enum gz_err write_position(struct writer *x)
                     x->r->entry.suite == SUITE_GM ? BYTES_LIT("国密：SM3 哈希，SM2 签名")
                                                   : BYTES_LIT("国际：SHA-256 哈希，Ed25519 签名"),
                     PAGE_BODY));
-    TRY(write_value(&x->w, "凭法院的策略离线核验",
+    TRY(write_value(&x->w, x->is_self_signed ? "凭本行的策略离线核验" : "凭法院的策略离线核验",
                     BYTES_LIT("guzheng verify --policy POLICY certificate.pdf [original ...]"),
                     PAGE_MONO));
-    return write_witnesses(x);
+    return x->is_self_signed ? GZ_OK : write_witnesses(x);
 }
 
 /* --- what to make of it ----------------------------------------------------------------------- */
@@ -288,18 +296,26 @@ static enum gz_err write_limits(struct writer *x)
     };
     TRY(write_heading(&x->w, "本证书不证明"));
     for (size_t i = 0; i < COUNT_OF(lines); i++) TRY(write_paragraph(&x->w, PAGE_BODY, lines[i]));
-    return GZ_OK;
+    if (!x->is_self_signed) return GZ_OK;
+    return write_paragraph(&x->w, PAGE_BODY,
+                           "4. 存证时间属实，以及本行此后未重新制作本记录（经核验的时间戳除外）。");
 }
 
 static enum gz_err write_how(struct writer *x)
 {
+    static const char *const own_lines[] = {
+        "1. 向本行索取信任策略文件，用核验程序核对本 PDF 和原文件。纸质件、照片和截图无法核对。",
+        "2. 核验只能说明文件与本行自行签署的记录是否一致。二维码本身不具有证明作用。",
+    };
     static const char *const lines[] = {
         "1. 扫描二维码，或在核验网址输入其下方的 16 位查询码，可查询该记录的存证时间。",
         "2. 请确认该网址属于法院，再将本 PDF 和原文件放入该页。纸质件、照片和截图无法核对。",
         "3. 结论为“有效”，且页面显示的内容与待证事实相符，方可采信。二维码本身不具有证明作用。",
     };
+    const char *const *shown = x->is_self_signed ? own_lines : lines;
+    const size_t       n = x->is_self_signed ? COUNT_OF(own_lines) : COUNT_OF(lines);
     TRY(write_heading(&x->w, "核验方法"));
-    for (size_t i = 0; i < COUNT_OF(lines); i++) TRY(write_paragraph(&x->w, PAGE_BODY, lines[i]));
+    for (size_t i = 0; i < n; i++) TRY(write_paragraph(&x->w, PAGE_BODY, shown[i]));
     return GZ_OK;
 }
 
@@ -328,7 +344,7 @@ enum gz_err certificate_pdf(struct fonts *fonts, const struct certificate_page *
     assert(page->report->result != VERIFY_INVALID && page->report->version != NULL);
     TRY(buf_addf(&foot, "存证证书 %.*s", (int)e->id.n, (const char *)e->id.p));
     TRY(sheet_new(fonts, buf_bytes(&foot), &sheet));
-    struct writer x = {{fonts, sheet}, page, page->report};
+    struct writer x = {{fonts, sheet}, page, page->report, verify_stated_time(page->report) != 0};
     TRY(write_all(&x));
     TRY(sheet_draw(sheet, &drawn));
     TRY(buf_addf(&title, "存证证书 %.*s", (int)e->id.n, (const char *)e->id.p));

@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "base/base32.h"
+#include "core/self_signed.h"
 #include "document/printed_text.h"
 #include "host/json_member.h"
 
@@ -21,6 +22,7 @@ const char *court_verification_page_url(const json_t *directory)
 
 const char *describe_who_operates_ledger(const struct policy *policy)
 {
+    if (policy_is_self_signed(policy)) return "账本由本行自行记录并签名，密钥和时钟均由本行掌握。";
     return policy_count_logs(policy) == 1
                ? "账本由一家机构记录，各见证机构留存副本并共同签名，不是联盟链。"
                : "账本由多个节点记录，各见证机构共同签名；是否为联盟链，以联盟的公告为准。";
@@ -62,6 +64,7 @@ enum gz_err write_paper_head(struct writing *w, const struct paper_head *head)
     TRY(write_line_beside_qr_code(w, PAGE_SUBTITLE, head->subtitle));
     TRY(fonts_add_text(w->fonts, head->value, &value));
     TRY(write_value_beside_qr(w, head->label, buf_bytes(&value), PAGE_BODY));
+    if (head->has_no_court) return GZ_OK;
     TRY(fonts_add_text(w->fonts, bytes_str(page[0] != 0 ? page : "请向法院查询"), &address));
     return write_value_beside_qr(w, "核验网址", buf_bytes(&address), PAGE_BODY);
 }

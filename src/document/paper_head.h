@@ -33,6 +33,7 @@ struct paper_head {
     /* What the QR code contains when the court has no web page for verifying evidence. If this is
      * empty, the code contains the record's hash. */
     struct bytes       locator;
+    bool               has_no_court; /* No address for verifying is printed. */
 };
 /* Writes the document's heading. The text may be untrusted: unprintable characters are replaced, as
  * they are in write_banner. */

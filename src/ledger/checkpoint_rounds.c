@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "core/self_signed.h"
+
 enum gz_err checkpoint_rounds_init(struct checkpoint_rounds *p, const struct policy *policy,
                                    uint64_t published_size)
 {
@@ -63,6 +65,15 @@ static void take_cosigned(struct checkpoint_rounds *p, const struct round_event 
     if (p->published_size < r->size) p->published_size = r->size;
 }
 
+/* A self-signed log waits for nobody. */
+static void take_signed(struct checkpoint_rounds *p, struct round_actions *out)
+{
+    p->is_signed = true;
+    if (!policy_is_self_signed(p->policy)) return;
+    add_action(out, (struct round_action){ROUND_KEEP, 0, p->flight_size, 0});
+    if (p->published_size < p->flight_size) p->published_size = p->flight_size;
+}
+
 /* 409 tells the size to prove from. A second one in a row could go round for ever: then it waits.
  */
 static void take_conflict(struct checkpoint_rounds *p, int64_t now_ms, const struct round_event *e,
@@ -86,7 +97,7 @@ static void take_event(struct checkpoint_rounds *p, int64_t now_ms, const struct
     case ROUND_EV_COMMITTED:
         if (p->tree_size < e->size) p->tree_size = e->size;
         return;
-    case ROUND_EV_SIGNED: p->is_signed = true; return;
+    case ROUND_EV_SIGNED: take_signed(p, out); return;
     case ROUND_EV_COSIGNED: take_cosigned(p, e, out); return;
     case ROUND_EV_CONFLICT: take_conflict(p, now_ms, e, out); return;
     case ROUND_EV_FAILED: fail_witness(&p->witnesses[e->witness], now_ms); return;

@@ -82,10 +82,10 @@ static enum gz_err decode_group(struct bytes text, struct policy_roster *r)
     uint64_t     quorum = 1;
     size_t       members = 0;
     if (!take_line_of(&rest, "group", &line)) {
-        /* A single witness needs no group until a second one joins. */
+        /* A bank alone or a single witness needs no group until another one joins. */
         r->group = BYTES_LIT("courts");
         r->quorum = 1;
-        return r->n == 1 ? GZ_OK : GZ_MISMATCH;
+        return r->n <= 1 ? GZ_OK : GZ_MISMATCH;
     }
     r->group = take_word(&line);
     const struct bytes threshold = take_word(&line);

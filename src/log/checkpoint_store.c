@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "core/self_signed.h"
 #include "host/file.h"
 #include "host/host.h"
 #include "log/policies.h"
@@ -417,11 +418,24 @@ uint64_t checkpoint_store_size_by(struct checkpoint_store *s, uint64_t time)
     return from == 0 ? 0 : s->items[from - 1].size;
 }
 
+/* Returns the position of the first checkpoint from `at` on that witnesses have signed, or s->n. */
+static size_t first_witnessed(const struct checkpoint_store *s, size_t at)
+{
+    while (s->policies != NULL && at < s->n) {
+        const struct policy_term term = policies_at(s->policies, s->items[at].size);
+        if (!policy_is_self_signed(term.policy)) break;
+        at = term.closed == 0 ? s->n : position(s, term.until + 1);
+    }
+    return at;
+}
+
+/* Once a court has joined a bank that was alone, its first signature proves the older records. */
 enum gz_err checkpoint_store_covering(struct checkpoint_store *s, uint64_t index, struct buf *note,
                                       struct kept_checkpoint *out)
 {
     LOCKED(s);
-    return get(s, position(s, index + 1), note, out);
+    const size_t first = position(s, index + 1), witnessed = first_witnessed(s, first);
+    return get(s, witnessed < s->n ? witnessed : first, note, out);
 }
 
 /* --- for fsck --------------------------------------------------------------------------------- */

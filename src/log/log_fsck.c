@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
+#include "core/self_signed.h"
 #include "ledger/block_state.h"
 #include "ledger/genesis.h"
 #include "log/checkpoint_store.h"
@@ -96,7 +97,7 @@ static const char *signature_defect(const struct work *w, const struct note *not
     const char          *why;
     if (n.is_wrong) return "a signature does not verify";
     if (n.logs == 0) return "the signature of the log is missing";
-    if (n.witnesses == 0) return "no witness has cosigned it";
+    if (n.witnesses == 0 && !policy_is_self_signed(policy)) return "no witness has cosigned it";
     if (w->kind == LOG_FSCK_MIRROR) return NULL;
     if (policy_check_note(policy, note, &q, NULL, &why) != GZ_OK)
         return "its cosignatures are no quorum";

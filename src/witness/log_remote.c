@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/base64.h"
+#include "core/self_signed.h"
 #include "host/alarm.h"
 #include "host/host.h"
 #include "witness/governance_copy.h"
@@ -248,7 +249,8 @@ enum gz_err log_remote_first_time(const struct log_remote *r, struct http_client
         !is_in_mirror(r, &c))
         return GZ_BUSY;
     const uint64_t time = quorum_time_of(r, buf_bytes(&a.body), &c);
-    if (time == 0) return GZ_BUSY;
+    const bool     is_self_signed = policy_is_self_signed(policies_at(r->policies, c.size).policy);
+    if (time == 0 || is_self_signed) return GZ_BUSY;
     *out = time;
     return GZ_OK;
 }

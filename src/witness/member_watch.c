@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "core/self_signed.h"
 #include "host/host.h"
 #include "host/http_client.h"
 #include "host/worker.h"
@@ -94,7 +95,7 @@ static bool has_quorum(const struct policy *policy, const struct members_seen *s
 {
     uint64_t times[POLICY_MEMBERS_MAX] = {0};
     for (size_t i = 0; i < seen->n; i++) times[i] = seen->members[i].is_reachable;
-    return policy_is_met(policy, times);
+    return policy_is_self_signed(policy) || policy_is_met(policy, times);
 }
 
 /* Returns the time since which new log entries have been waiting without any being cosigned, or 0

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "core/self_signed.h"
 #include "host/alarm.h"
 #include "host/cond.h"
 #include "host/host.h"
@@ -51,6 +52,19 @@ static struct sent *find_sent(struct publisher *p, uint64_t size)
     return NULL;
 }
 
+/* Appends the line with which a bank alone states the time of a checkpoint. */
+static enum gz_err add_own_dated_line(struct signer *log, struct bytes text, struct buf *lines)
+{
+    DEFER(buf_fini) struct buf message = {0};
+    uint8_t                    blob[COSIGNATURE_BLOB_SIZE];
+    const uint64_t             now = (uint64_t)clock_now().s;
+    TRY(self_signed_message(now, text, &message));
+    write_be64(blob, now);
+    TRY(signer_sign(log, buf_bytes(&message), blob + sizeof now));
+    return note_add_line(BYTES_LIT(SELF_SIGNED_LINE_NAME), signer_key(log)->id, BYTES_OF(blob),
+                         lines);
+}
+
 static enum gz_err sign(struct publisher *p, uint64_t size)
 {
     DEFER(buf_fini) struct buf note = {0}, line = {0};
@@ -58,6 +72,8 @@ static enum gz_err sign(struct publisher *p, uint64_t size)
     TRY(chain_root(p->o.chain, size, &c.root));
     TRY(checkpoint_encode(&c, &note));
     TRY(signer_sign_note(p->o.signer, buf_bytes(&note), &line));
+    if (policy_is_self_signed(p->o.policy))
+        TRY(add_own_dated_line(p->o.signer, buf_bytes(&note), &line));
     TRY(buf_add_byte(&note, '\n'));
     TRY(buf_add(&note, buf_bytes(&line)));
     buf_fini(&p->sent[ROUND_RECENT - 1].note);

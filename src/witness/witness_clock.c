@@ -10,6 +10,7 @@
 #include "host/cond.h"
 #include "host/host.h"
 #include "host/http_client.h"
+#include "witness/unchecked_clock.h"
 
 enum { URL_SIZE = 512, URLS_MAX = 128, ASK_TIMEOUT_MS = 1000, AGAIN_MS = 1000 };
 enum { FIRST_AGAIN_MS = 25 }; /* Peers that start together listen within a moment of each other. */
@@ -28,6 +29,7 @@ struct peer {
 };
 struct witness_clock_check {
     enum witness_clock how;
+    bool               is_unchecked;
     struct peer       *peers;
     size_t             peers_n;
     pthread_mutex_t    lock; /* all below, and what is known of the peers */
@@ -116,6 +118,7 @@ static bool is_far_off(struct witness_clock_check *c)
 
 static enum witness_clock_state judge_clock(struct witness_clock_check *c)
 {
+    if (c->is_unchecked) return WITNESS_CLOCK_TRUSTED;
     if (c->how == WITNESS_CLOCK_KERNEL)
         return clock_is_synchronised() ? WITNESS_CLOCK_TRUSTED : WITNESS_CLOCK_UNSYNCHRONISED;
     pthread_mutex_lock(&c->lock);
@@ -171,6 +174,13 @@ enum gz_err witness_clock_open(enum witness_clock how, const char *const *urls, 
     }
     *out = c;
     c = NULL;
+    return GZ_OK;
+}
+
+enum gz_err unchecked_clock_open(struct witness_clock_check **out)
+{
+    TRY(witness_clock_open(WITNESS_CLOCK_KERNEL, NULL, 0, out));
+    (*out)->is_unchecked = true;
     return GZ_OK;
 }
 

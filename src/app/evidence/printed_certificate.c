@@ -3,6 +3,7 @@
 #include "app/verify/bank_directory.h"
 #include "app/verify/render.h"
 #include "base/wiped_buf.h"
+#include "core/self_signed.h"
 #include "host/json_ref.h"
 
 enum gz_err printed_certificate_write(struct db *db, struct fonts *fonts,
@@ -17,7 +18,7 @@ enum gz_err printed_certificate_write(struct db *db, struct fonts *fonts,
     TRY(buf_reserve(&memory, room));
     struct arena arena = {.p = memory.p, .cap = room};
     TRY(verify_certificate(buf_bytes(&c->gzcert), &history, files, c->files_n, &arena, &report));
-    if (report.result != VERIFY_VALID) return GZ_CORRUPT;
+    if (report.result != VERIFY_VALID && !verify_lacks_only_witness(&report)) return GZ_CORRUPT;
     DEFER(json_unref) json_t *directory = NULL;
     TRY(bank_directory_read(db, &directory));
     return render_certificate(fonts, &report, buf_bytes(&c->gzcert), NULL,

@@ -9,6 +9,7 @@
 #include "base/wiped_buf.h"
 #include "core/base64.h"
 #include "core/json.h"
+#include "core/self_signed.h"
 #include "core/verify.h"
 #include "host/turn.h"
 #include "intake/kind_file.h"
@@ -257,13 +258,13 @@ static enum gz_err add_consistency(const struct bank *bank, uint64_t size, struc
 
 /* In place of the first checkpoint that covers the record, one soon behind it that an authority has
  * stamped. */
-static enum gz_err prefer_stamped(const struct bank *bank, struct db *db, uint64_t index,
+static enum gz_err prefer_stamped(const struct bank *bank, struct db *db,
                                   struct kept_checkpoint *kept, struct buf *note, struct buf *stamp)
 {
     DEFER(buf_fini) struct buf token = {0}, stamped = {0};
     struct kept_checkpoint     later;
     uint64_t                   size;
-    enum gz_err                e = timestamp_covering(db, index, &size, &token);
+    enum gz_err                e = timestamp_covering(db, kept->size - 1, &size, &token);
     if (e == GZ_OK)
         e = checkpoint_store_at(log_service_checkpoints(bank->log), size, &stamped, &later);
     if (e == GZ_MISSING) return GZ_OK;
@@ -285,7 +286,7 @@ static enum gz_err prove(const struct bank *bank, struct db *db, const struct re
     const enum gz_err e = log_service_checkpoint_covering(bank->log, r->index, &note, &kept);
     if (e == GZ_MISSING) return GZ_BUSY;
     TRY(e);
-    TRY(prefer_stamped(bank, db, r->index, &kept, &note, &out->stamp));
+    TRY(prefer_stamped(bank, db, &kept, &note, &out->stamp));
     TRY(chain_inclusion(log_service_chain(bank->log), r->index, kept.size, &path));
     TRY(add_consistency(bank, kept.size, out));
     out->checkpoint_size = kept.size;
@@ -344,7 +345,8 @@ static enum gz_err check(const struct proved *proof, struct bytes wire,
     TRY(verify_with(wire, &given, &arena, &report));
     copy_verified_checkpoint(&own, &verified_checkpoints[slot]);
     const bool is_left_open = report.result == VERIFY_INCOMPLETE && choice->files_n == 0;
-    return report.result == VERIFY_VALID || is_left_open ? GZ_OK : GZ_CORRUPT;
+    const bool is_whole = report.result == VERIFY_VALID || verify_lacks_only_witness(&report);
+    return is_whole || is_left_open ? GZ_OK : GZ_CORRUPT;
 }
 
 /* The certificate is of the record as it was fixed; who gets it is told what came later. */

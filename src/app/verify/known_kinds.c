@@ -86,7 +86,7 @@ bool report_occurred_on(const struct verify_report *r, struct date *out)
 
 enum lateness report_lateness(const struct verify_report *r, uint64_t *late_after_s)
 {
-    if (!r->has_entry || r->quorum_time == 0 || r->quorum_time > INT64_MAX / 1000)
+    if (!r->has_entry || r->proven_time == 0 || r->quorum_time > INT64_MAX / 1000)
         return LATENESS_UNKNOWN;
     const struct kind *k = find(r->entry.kind);
     if (k == NULL) return LATENESS_UNKNOWN;

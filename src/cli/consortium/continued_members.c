@@ -1,6 +1,7 @@
 #include "cli/consortium/continued_members.h"
 
 #include "cli/init_address.h"
+#include "core/self_signed.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "ledger/governance_state.h"
@@ -50,6 +51,24 @@ enum gz_err continued_members_read(const char *description, const char *leaver,
     return refuse_members(description, "不是 guzheng init-court 写出的机构说明，或已被改动");
 }
 
+enum gz_err continued_members_set_log_url(const char *url, struct continued_members *out)
+{
+    struct init_address at;
+    if (url == NULL) return GZ_OK;
+    if (strlen(url) >= sizeof out->log_url || !init_address_decode(url, &at) || at.way == INIT_TLS)
+        return refuse_members(url, "不能作为账本的地址：请写成 http://10.1.0.2:18080 的形式");
+    (void)snprintf(out->log_url, sizeof out->log_url, "%s", url);
+    return GZ_OK;
+}
+
+static void find_log_url(const struct genesis *g, struct continued_members *out)
+{
+    struct policy_roster roster;
+    if (policy_roster_decode(g->policy_text, ROSTER_WITNESSED, &roster) != GZ_OK) return;
+    (void)snprintf(out->log_url, sizeof out->log_url, "%.*s", (int)roster.log_url.n,
+                   (const char *)roster.log_url.p);
+}
+
 /* Returns the first witness of `p` whose name `other` lacks, or NULL. */
 static const struct key *find_witness_only_in(const struct policy *p, const struct policy *other,
                                               struct bytes *url)
@@ -72,6 +91,7 @@ void continued_members_find(const struct genesis *old, const struct genesis *nex
     const struct key *newcomer = find_witness_only_in(next->policy, old->policy, &url);
     if (leaver != NULL) memcpy(out->leaver, leaver->name, sizeof out->leaver);
     if (newcomer == NULL || url.n == 0) return;
+    if (policy_is_self_signed(old->policy)) find_log_url(next, out);
     for (const struct genesis_row *r = next->rows; r < next->rows + next->rows_n; r++) {
         if (r->until_index != UINT64_MAX || !bytes_eq(r->name, bytes_str(newcomer->name))) continue;
         out->witness = *newcomer;
@@ -134,9 +154,14 @@ enum gz_err continued_members_apply(const struct continued_members *m, uint64_t 
 {
     DEFER(buf_fini) struct buf next = {0};
     struct policy_roster       roster;
+    const bool                 has_log_url = m->log_url[0] != 0;
+    if (has_log_url && !has_newcomer(m)) return refuse_members("--url", "须与 --admit 同用");
     if (!has_newcomer(m) && m->leaver[0] == 0) return GZ_OK;
     if (policy_roster_decode(buf_bytes(policy), ROSTER_WITNESSED, &roster) != GZ_OK)
         return refuse_members("现行信任策略", "是手工编写的，无法据以增减法院");
+    if (has_log_url && roster.n > 0)
+        return refuse_members("--url", "只用于首家法院加入：此后账本的地址不能改");
+    if (has_log_url) roster.log_url = bytes_str(m->log_url);
     if (has_newcomer(m)) TRY(admit_court(m, size, &roster, rows));
     if (m->leaver[0] != 0) TRY(dismiss_witness(m->leaver, size, &roster, rows));
     TRY(policy_roster_encode(&roster, &next));
@@ -154,6 +179,7 @@ void continued_members_print(const struct continued_members *m, const struct gen
         fprintf(to, "  加入  %s  %s  共签公钥 %s\n", m->witness.name, m->url,
                 json_string_value(vkey));
     if (m->leaver[0] != 0) fprintf(to, "  退出  %s，其共签密钥停用\n", m->leaver);
-    if (policy_roster_decode(next->policy_text, ROSTER_WITNESSED, &roster) == GZ_OK)
-        fprintf(to, "  此后 %zu 家中 %zu 家共签即为固证\n", roster.n, roster.quorum);
+    if (policy_roster_decode(next->policy_text, ROSTER_WITNESSED, &roster) != GZ_OK) return;
+    fprintf(to, "  此后 %zu 家中 %zu 家共签即为固证；法院从 %.*s 取账本\n", roster.n, roster.quorum,
+            (int)roster.log_url.n, (const char *)roster.log_url.p);
 }

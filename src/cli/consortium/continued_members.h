@@ -14,11 +14,15 @@ struct continued_members {
         receipt; /* The newcomer's; only a platform has a receipt key. */
     char url[NEWCOMER_URL_SIZE];
     char leaver[KEY_NAME_MAX + 1];
+    /* Where the first court reaches a bank that was alone. Empty: the address stays. */
+    char log_url[NEWCOMER_URL_SIZE];
 };
 /* `description` is the path of the file that the newcomer's `guzheng init-court` wrote. It and
  * `leaver` may be NULL. */
 enum gz_err continued_members_read(const char *description, const char *leaver,
                                    struct continued_members *out);
+/* `url` may be NULL. */
+enum gz_err continued_members_set_log_url(const char *url, struct continued_members *out);
 /* Finds the first court that only `next` has, and the first witness that only `old` has. */
 void        continued_members_find(const struct genesis *old, const struct genesis *next,
                                    struct continued_members *out);

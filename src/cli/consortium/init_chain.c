@@ -25,7 +25,7 @@ enum { STATUS_FAILED = 1, PATH_SIZE = 1024, FOLDER_MODE = 0755, FILE_MODE = 0644
 enum { MEMBERS_MAX = 64, MEMBER_SIZE_MAX = 64 * 1024, BFT_MEMBERS_MIN = 4 };
 
 struct options {
-    const char              *folder, *admit, *without;
+    const char              *folder, *admit, *without, *url;
     struct continued_options continues;
     size_t                   new_keys_n;
     const char              *new_keys[CONTINUED_KEYS_MAX]; /* files */
@@ -36,7 +36,7 @@ static const char usage[] =
     "usage: guzheng init-chain [--continues LOG --genesis OLD [--at SIZE]]\n"
     "                          --folder C MEMBER.json…\n"
     "       guzheng init-chain --continues LOG --genesis OLD [--at SIZE] --new-keys K\n"
-    "                          [--admit 法院.json] [--without NAME] --folder C\n"
+    "                          [--admit 法院.json [--url U]] [--without NAME] --folder C\n"
     "       guzheng init-chain --policy [--without NAME] MEMBER.json…\n"
     "  由各机构的 member.json "
     "汇成联盟链的共同文件：genesis.json、policy、引擎的创世文件、成员表。\n"
@@ -51,6 +51,7 @@ static const char usage[] =
     "  --new-keys   不建联盟链，仍由银行保存账本、法院共签，只换 K 所列的密钥\n"
     "               （guzheng ledger new-keys 的输出）；可多次给出\n"
     "  --admit      与 --new-keys 同用：接纳一家法院（init-court 写出的机构说明）\n"
+    "  --url        首家法院加入自行存证的银行时，法院取账本的地址；以后不能改\n"
     "  --without    去掉一家共签方\n"
     "  --compromised  足以达到门限的共签密钥已泄露：旧证书只证明到接续的时间\n"
     "  --policy     只打印下一版信任策略，供 guzheng gov propose close-policy：向这些成员的节点\n"
@@ -322,6 +323,7 @@ static enum gz_err make_witnessed(const struct options *o)
     char                                           created_at[TIME_TEXT_SIZE];
     for (size_t i = 0; i < o->new_keys_n; i++) TRY(continued_keys_read(o->new_keys[i], &keys));
     TRY(continued_members_read(o->admit, o->without, &keys.members));
+    TRY(continued_members_set_log_url(o->url, &keys.members));
     TRY(continued_log_read(&o->continues, &log));
     TRY(continued_keys_apply(&keys, &log, &policy, &rows));
     const struct founding f = {.origin = log.sides.genesis.origin,
@@ -375,6 +377,7 @@ static bool take_option(struct options *o, int c)
     else if (c == 'k' && o->new_keys_n < CONTINUED_KEYS_MAX) o->new_keys[o->new_keys_n++] = optarg;
     else if (c == 'p') o->policy = true;
     else if (c == 'A') o->admit = optarg;
+    else if (c == 'u') o->url = optarg;
     else if (c == 'w') o->without = optarg;
     else return false;
     return true;
@@ -382,17 +385,13 @@ static bool take_option(struct options *o, int c)
 
 static bool parse(int argc, char **argv, struct options *o)
 {
-    static const struct option longs[] = {{"folder", required_argument, NULL, 'f'},
-                                          {"continues", required_argument, NULL, 'c'},
-                                          {"genesis", required_argument, NULL, 'g'},
-                                          {"at", required_argument, NULL, 'a'},
-                                          {"new-keys", required_argument, NULL, 'k'},
-                                          {"compromised", no_argument, NULL, 'x'},
-                                          {"policy", no_argument, NULL, 'p'},
-                                          {"without", required_argument, NULL, 'w'},
-                                          {"help", no_argument, NULL, 'h'},
-                                          {"admit", required_argument, NULL, 'A'},
-                                          {NULL, 0, NULL, 0}};
+    static const struct option longs[] = {
+        {"folder", required_argument, NULL, 'f'},   {"continues", required_argument, NULL, 'c'},
+        {"genesis", required_argument, NULL, 'g'},  {"at", required_argument, NULL, 'a'},
+        {"new-keys", required_argument, NULL, 'k'}, {"compromised", no_argument, NULL, 'x'},
+        {"policy", no_argument, NULL, 'p'},         {"without", required_argument, NULL, 'w'},
+        {"help", no_argument, NULL, 'h'},           {"admit", required_argument, NULL, 'A'},
+        {"url", required_argument, NULL, 'u'},      {NULL, 0, NULL, 0}};
     for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
         if (c == 'h') return o->help = true;
         if (!take_option(o, c)) return false;
@@ -403,7 +402,7 @@ static bool parse(int argc, char **argv, struct options *o)
     if (continues != (log->genesis != NULL)) return false;
     if (!continues && (log->at > 0 || log->is_compromised || o->new_keys_n > 0)) return false;
     if (o->new_keys_n > 0) return o->folder != NULL && !o->policy;
-    if (o->admit != NULL) return false;
+    if (o->admit != NULL || o->url != NULL) return false;
     if (o->policy) return o->folder == NULL && !continues;
     return o->folder != NULL && o->without == NULL;
 }

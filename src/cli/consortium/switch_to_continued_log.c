@@ -11,6 +11,7 @@
 #include "cli/consortium/ledger_command.h"
 #include "cli/consortium/consortium_member_config.h"
 #include "cli/history_digest.h"
+#include "core/self_signed.h"
 #include "host/error_text.h"
 #include "host/host.h"
 #include "log/comeback.h"
@@ -359,6 +360,17 @@ static enum gz_err install_new_genesis(const struct log_switch_state *a)
     return file_replace(path, buf_bytes(&a->new_genesis.wire), FILE_MODE);
 }
 
+static const char *describe_earlier_certificates(const struct log_switch_state *a)
+{
+    const struct policy_version *last = policies_last_earlier(a->policies);
+    if (policy_is_self_signed(a->new_genesis.genesis.policy)) return "  仍为" SELF_SIGNED_LABEL;
+    if (policy_is_self_signed(last->policy))
+        return "  此前的证书仍为银行自行存证；重新出具的证书只证明到法院首次共签的时间。\n"
+               "  启动后请执行 guzheng reconcile --record，以取得首次共签";
+    return last->closed == POLICY_ROTATED ? "  此前的证书保持原来的时间 (rotated)"
+                                          : "  此前的证书只证明到接续的时间 (compromised)";
+}
+
 static void print_log_switch_result(const struct log_switch_state *a, bool was_adopted)
 {
     printf("%s %s在第 %llu 条接续的账本，创世文件 H(genesis.json) = %s\n", a->member.organisation,
@@ -367,9 +379,7 @@ static void print_log_switch_result(const struct log_switch_state *a, bool was_a
     history_digest_print(&a->new_genesis);
     continued_keys_print(&a->replaced);
     continued_members_print(&a->replaced.members, &a->new_genesis.genesis, stdout);
-    puts(policies_last_earlier(a->policies)->closed == POLICY_ROTATED
-             ? "  此前的证书保持原来的时间 (rotated)"
-             : "  此前的证书只证明到接续的时间 (compromised)");
+    puts(describe_earlier_certificates(a));
     for (size_t i = 0; i < a->member.keys_n; i++)
         if (a->is_new_key[i])
             printf("  已换上新的 %s 密钥：%s\n", process_purpose_word(a->member.keys[i].purpose),

@@ -5,6 +5,7 @@
 #include "base/beijing.h"
 #include "base/text.h"
 #include "cli/init_address.h"
+#include "core/self_signed.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -145,11 +146,18 @@ static size_t court_quorum_size(const struct init_member_organisations *m)
     return policy_roster_quorum(ROSTER_WITNESSED, count_courts(m));
 }
 
+/* Only a bank that starts alone describes itself with a full name. */
+static const char *bank_full_name(const struct init_member_organisations *m)
+{
+    return json_member_str(m->bank, "full_name");
+}
+
 static enum gz_err build_trust_policy_text(struct init_member_organisations *m)
 {
     struct buf *out = &m->policy;
     TRY(buf_addf(out, "log %s %s\n", json_member_str(m->bank, "log"),
                  json_member_str(m->bank, "url")));
+    if (count_courts(m) == 0) return buf_addf(out, "self %s\n", bank_full_name(m));
     for (size_t i = 1; i <= count_courts(m); i++) {
         const json_t *court = json_array_get(m->list, i);
         TRY(buf_addf(out, "witness %s %s %s\n", member_organisation_name(court),
@@ -192,8 +200,11 @@ static enum gz_err build_genesis_file(struct init_transaction *r, const char *cr
                                       struct init_member_organisations *m)
 {
     if (m->bank == NULL) return init_print_error(r, "其中缺少银行：还须给出 init-bank 写出的文件");
-    if (count_courts(m) == 0)
-        return init_print_error(r, "其中缺少法院：还须给出 init-court 写出的文件");
+    if (count_courts(m) == 0 && bank_full_name(m)[0] == 0)
+        return init_print_error(r, "其中缺少法院：还须给出 init-court 写出的文件；"
+                                   "尚无法院加入的，请改用 guzheng start");
+    if (strchr(bank_full_name(m), '\n') != NULL)
+        return init_print_error(r, "银行全称不能换行：请写在一行内");
     TRY(build_trust_policy_text(m));
     DEFER(json_unref)
     json_t *genesis =
@@ -310,6 +321,10 @@ static void print_hash_of_shared_setup_file(const struct init_member_organisatio
 void init_members_print_with_hashes(const struct init_member_organisations *m)
 {
     DEFER(buf_fini) struct buf list = {0};
+    if (count_courts(m) == 0) {
+        printf("账本 %s：" SELF_SIGNED_LABEL "\n", json_member_str(m->bank, "origin"));
+        return;
+    }
     printf("账本 %s：%zu 家法院中 %zu 家共签即为固证\n", json_member_str(m->bank, "origin"),
            count_courts(m), court_quorum_size(m));
     JSON_EACH(member, m->list)

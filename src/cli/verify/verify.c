@@ -35,8 +35,8 @@ static const char usage[] =
     "或凭 --log 所给的\n"
     "            整部日志、几家法院的副本判断；后者可以证明漏记\n"
     "  --genesis 联盟的 genesis.json；默认 /etc/guzheng/genesis.json\n"
-    "退出码：0 有效，1 无效、不能核验，或所给文件没有核对，3 尚不完整，\n"
-    "        2 参数错误，或策略不可用\n";
+    "退出码：0 有效，1 无效、不能核验，或所给文件没有核对，3 尚不完整，或银行自行存证、\n"
+    "        未经第三方见证，2 参数错误，或策略不可用\n";
 
 struct arguments {
     const char           *policy, *genesis, *logs[LOG_SEARCH_BASES_MAX];

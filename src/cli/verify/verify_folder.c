@@ -10,6 +10,7 @@
 #include "app/verify/known_kinds.h"
 #include "cli/commands.h"
 #include "cli/verify/folder_files.h"
+#include "core/self_signed.h"
 #include "core/verify_set.h"
 #include "host/path_text.h"
 
@@ -17,7 +18,7 @@
 struct record {
     enum verify_result result;
     bool               is_read, is_unjudged, is_uncompared, is_late, is_corrected;
-    bool               lacks_original;
+    bool               lacks_original, lacks_only_witness;
     size_t             correction; /* in corrections, from 1: what it says as a correction */
     const char        *set_reason;
 };
@@ -134,6 +135,7 @@ static void note_result(struct record *record, const struct verified *v, bool is
     record->is_uncompared = verified_is_uncompared(v);
     record->is_late = !is_invalid && report_lateness(&v->report, &late_after_s) == LATENESS_LATE;
     record->is_corrected = !is_invalid && verified_is_corrected(v);
+    record->lacks_only_witness = verified_lacks_only_witness(v);
     record->lacks_original = v->report.files_missing > 0;
 }
 
@@ -331,7 +333,7 @@ static enum gz_err replay(struct batch *b)
 
 struct totals {
     size_t             of[VERIFY_INCOMPLETE + 1], unreadable, unjudged, uncompared;
-    size_t             late, corrected, stray;
+    size_t             late, corrected, stray, self_signed;
     bool               lacks_original;
     bool               is_altered; /* a file of a list may be a missing original, altered */
     enum verify_result worst;
@@ -355,6 +357,7 @@ static struct totals count_all(const struct batch *b)
         t.unjudged += r->is_unjudged;
         t.uncompared += r->is_uncompared;
         t.late += r->is_late;
+        t.self_signed += r->result == VERIFY_INCOMPLETE && r->lacks_only_witness;
         t.corrected += r->is_corrected;
         t.lacks_original |= r->lacks_original;
     }
@@ -442,6 +445,9 @@ static void print_summary_json(const struct batch *b, const struct totals *t)
         "conflicts", (json_int_t)b->conflicts, "missing", (json_int_t)b->missing, "late",
         (json_int_t)t->late, "corrected", (json_int_t)t->corrected, "not_checked",
         unchecked_json(b));
+    if (t->self_signed > 0)
+        (void)json_object_set_new(json_object_get(json, "summary"), "self_signed",
+                                  json_integer((json_int_t)t->self_signed));
     json_dumpf(json, stdout, JSON_COMPACT | JSON_ENSURE_ASCII);
     putchar('\n');
     json_decref(json);
@@ -459,6 +465,8 @@ static void print_overall(const struct batch *b, const struct totals *t)
         printf(zh ? "%zu 份均有效；同一事项另有 %llu 条记录未包含在内\n"
                   : "all %zu are valid; %llu other records of the same matters are not here\n",
                t->of[VERIFY_VALID], (unsigned long long)b->absent);
+    else if (t->worst == VERIFY_INCOMPLETE && t->self_signed == b->files.certificates.n)
+        puts(zh ? SELF_SIGNED_LABEL : "recorded by the bank itself, witnessed by no third party");
     else if (t->worst != VERIFY_INVALID || is_altered) puts(wording_result(lang, t->worst));
     else if (t->unjudged > 0) puts(zh ? "有证书不能核验" : "some could not be verified");
     else puts(zh ? "有文件没有核对" : "some files were not compared");
@@ -470,8 +478,9 @@ static void print_summary(const struct batch *b, const struct totals *t)
     printf(zh ? "共 %zu 份证书：有效 %zu，无效 %zu，尚不完整 %zu（其中无法读取 %zu）"
               : "%zu certificates: %zu valid, %zu invalid, %zu incomplete (%zu of them unreadable)",
            b->files.certificates.n, t->of[VERIFY_VALID],
-           t->of[VERIFY_INVALID] - t->unjudged - t->uncompared, t->of[VERIFY_INCOMPLETE],
-           t->unreadable);
+           t->of[VERIFY_INVALID] - t->unjudged - t->uncompared,
+           t->of[VERIFY_INCOMPLETE] - t->self_signed, t->unreadable);
+    if (t->self_signed > 0) printf(zh ? "，自行存证 %zu" : ", %zu self-signed", t->self_signed);
     if (t->unjudged > 0) printf(zh ? "，不能核验 %zu" : ", %zu not to be verified", t->unjudged);
     if (t->uncompared > 0) printf(zh ? "，没有核对 %zu" : ", %zu not compared", t->uncompared);
     if (t->late > 0) printf(zh ? "；延迟存证 %zu 份" : "; %zu late", t->late);

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "cli/verify/verify_report.h"
 #include "core/base64.h"
+#include "core/self_signed.h"
 #include "host/path_text.h"
 
 /* Into an object, or the process ends: half a report must never look like a whole one. */
@@ -135,7 +136,7 @@ static json_t *witnesses_json(const struct verify_report *r)
 
 static json_t *times_json(const struct verify_report *r)
 {
-    const bool          has_lag = r->quorum_time != 0 && r->quorum_time <= TIME_SHOWN_MAX;
+    const bool          has_lag = r->proven_time != 0 && r->quorum_time <= TIME_SHOWN_MAX;
     char                occurred[TIME_TEXT_SIZE];
     uint64_t            late_after_s;
     const enum lateness lateness = report_lateness(r, &late_after_s);
@@ -144,7 +145,7 @@ static json_t *times_json(const struct verify_report *r)
     set(o, "occurred_at",
         r->has_occurred_at ? json_string(time_encode(r->occurred_at, BEIJING_MINUTES, occurred))
                            : json_null());
-    set(o, "quorum_time", unix_time(r->quorum_time));
+    set(o, "quorum_time", unix_time(verify_witnessed_time(r)));
     set(o, "proven_time", unix_time(r->proven_time));
     set(o, "lag_recorded_ms",
         has_lag ? json_integer(verify_lag_ms(r, r->entry.recorded_at)) : json_null());
@@ -154,6 +155,16 @@ static json_t *times_json(const struct verify_report *r)
     set(o, "late",
         lateness == LATENESS_UNKNOWN ? json_null() : json_boolean(lateness == LATENESS_LATE));
     set(o, "witnesses", witnesses_json(r));
+    return o;
+}
+
+static json_t *self_signed_json(const struct verified *v)
+{
+    const struct verify_report *r = &v->report;
+    json_t                     *o = json_object();
+    set(o, "signer", text(policy_self_signer(r->version->policy)));
+    set(o, "stated_time", unix_time(verify_stated_time(r)));
+    set(o, "lacks_only_witness", json_boolean(verified_lacks_only_witness(v)));
     return o;
 }
 
@@ -260,8 +271,9 @@ json_t *verify_report_json(enum lang lang, const struct verified *v)
     set(o, "uncompared", json_boolean(verified_is_uncompared(v)));
     set(o, "files_missing", json_integer((json_int_t)r->files_missing));
     set(o, "position", position_json(r));
-    set(o, "quorum_time", unix_time(r->quorum_time));
+    set(o, "quorum_time", unix_time(verify_witnessed_time(r)));
     set(o, "proven_time", unix_time(r->proven_time));
+    if (verify_stated_time(r) != 0) set(o, "self_signed", self_signed_json(v));
     set(o, "times", times_json(r));
     set(o, "timestamps", timestamps_json(&v->timestamps));
     set(o, "notes", notes_json(&v->notes));

@@ -8,6 +8,7 @@
 #include "cli/commands.h"
 #include "core/base64.h"
 #include "core/receipt.h"
+#include "core/self_signed.h"
 #include "process/process.h"
 #include "witness/log_search.h"
 
@@ -54,6 +55,15 @@ static enum gz_err check_signature(const struct genesis *g, struct judged *j)
     return receipt_verify(&j->note, &j->receipt, keys, n, &j->reason);
 }
 
+/* The bank's own time cannot show that it kept its promise, and a court that joined later cannot
+ * show that it broke it. */
+static bool is_beyond_witnesses(const struct receipt_request *r, uint64_t index, struct judged *j)
+{
+    if (!policy_history_is_self_signed_at(r->history, index)) return false;
+    j->reason = "the bank has signed this itself, and no third party has witnessed it";
+    return true;
+}
+
 /* By the certificate of the same record, valid by itself. */
 static enum gz_err decide_by_certificate(const struct receipt_request *r, struct judged *j)
 {
@@ -68,6 +78,7 @@ static enum gz_err decide_by_certificate(const struct receipt_request *r, struct
         !bytes_eq(v.report.entry.org, j->receipt.org) ||
         !bytes_eq(v.report.checkpoint.origin, j->receipt.origin))
         return GZ_MISMATCH;
+    if (is_beyond_witnesses(r, v.report.index, j)) return GZ_OK;
     j->is_decided = true;
     j->has_index = true;
     j->index = v.report.index;
@@ -98,6 +109,7 @@ static enum gz_err decide_by_log(const struct receipt_request *r, struct judged 
     const enum gz_err       e = log_search(&s, &found, &j->reason);
     if (e == GZ_MISSING) return GZ_OK; /* nothing published: undecided */
     TRY(e);
+    if (is_beyond_witnesses(r, found.found ? found.index : found.size - 1, j)) return GZ_OK;
     j->is_decided = true;
     j->has_index = found.found;
     j->index = found.index;

@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "core/base64.h"
 #include "core/json.h"
+#include "core/self_signed.h"
 #include "document/read_fields.h"
 #include "host/json_ref.h"
 
@@ -31,6 +32,11 @@ const char *verified_reason(const struct verified *v)
 bool verified_is_sound(const struct verified *v)
 {
     return v->set_reason == NULL && v->report.result != VERIFY_INVALID;
+}
+
+bool verified_lacks_only_witness(const struct verified *v)
+{
+    return verified_result(v) == VERIFY_INCOMPLETE && verify_lacks_only_witness(&v->report);
 }
 
 bool verified_is_uncompared(const struct verified *v)
@@ -197,6 +203,9 @@ static const char *next_of_incomplete(enum lang lang, const struct verify_report
             lang, "请把证书所列的原件一并给出，或给出装有证书和原件的文件夹，重新核验",
             "give the originals listed below too, or the folder that holds them, and verify "
             "again");
+    if (verify_stated_time(r) != 0)
+        return pick(lang, "已有法院加入的，请向该行索取重新出具的证书",
+                    "if a court has joined, ask the bank for a new certificate");
     if (r->outcomes[4] == OUTCOME_INCOMPLETE)
         return pick(lang, "请向任一节点索取带一致性证明的证书，重新核验",
                     "ask any node for the certificate with a consistency proof, and verify again");
@@ -213,6 +222,36 @@ static void print_valid(FILE *out, enum lang lang, const struct verified *v)
     fputs(pick(lang, "。本记录不晚于 ", ". This record existed not later than "), out);
     print_cosigned(out, lang, &v->report, v->report.proven_time);
     fputs(pick(lang, " 已存证，此后未被改动。\n", " and was not altered since.\n"), out);
+}
+
+static void print_self_signed(FILE *out, enum lang lang, const struct verified *v)
+{
+    const struct verify_report *r = &v->report;
+    fputs(pick(lang, "核验结论：" SELF_SIGNED_LABEL "。\n证书与 ",
+               "Verdict: recorded by the bank itself, and witnessed by no third party.\n"
+               "The certificate agrees with the log that "),
+          out);
+    text_print(out, policy_self_signer(r->version->policy));
+    fputs(pick(lang, " 自行签署的账本一致。该行自称于 ", " has signed itself. It states the time "),
+          out);
+    print_cosigned(out, lang, r, verify_stated_time(r));
+    fputs(
+        pick(lang,
+             " 存证。\n密钥由该行自己掌握，本核验不能证明这一时间，也不能排除该行事后重新制作。\n",
+             ".\nThe bank holds the key, so this neither proves that time nor rules out that the "
+             "bank made the record anew.\n"),
+        out);
+    if (v->timestamps.n > 0)
+        fputs(
+            pick(lang, "另附时间戳，已通过核验：本记录不晚于下列时间戳的时间已存在。\n",
+                 "A time stamp holds: the record existed not later than the stamp's time below.\n"),
+            out);
+    else if (r->timestamps_n > 0)
+        fputs(pick(lang, "另附时间戳，尚未核验：请以 --tsa 给出时间戳机构的证书。\n",
+                   "A time stamp is attached but not checked: give its authority with --tsa.\n"),
+              out);
+    if (r->version->closed != POLICY_OPEN)
+        fprintf(out, pick(lang, "下一步：%s。\n", "Next: %s.\n"), next_of_incomplete(lang, r));
 }
 
 /* Nothing speaks against the certificate, and nothing is known of the file. */
@@ -232,6 +271,7 @@ static void print_verdict(FILE *out, enum lang lang, const struct verified *v)
     const enum verify_result result = verified_result(v);
     const unsigned           check = verified_check(v);
     if (verified_is_uncompared(v)) return print_uncompared(out, lang, v);
+    if (verified_lacks_only_witness(v)) return print_self_signed(out, lang, v);
     fprintf(out, "%s%s", pick(lang, "核验结论：", "Verdict: "), wording_result(lang, result));
     if (result == VERIFY_VALID) return print_valid(out, lang, v);
     if (result == VERIFY_INCOMPLETE)
@@ -321,7 +361,8 @@ static void print_entry(FILE *out, enum lang lang, const struct verify_report *r
     }
     fprintf(out, "%s%.*s\n", pick(lang, "\n  哈希值    ", "\n  fingerprint "), (int)n, fingerprint);
     if (r->outcomes[3] != OUTCOME_PASSED || r->checkpoint.size == 0) return;
-    fputs(pick(lang, "  链上位置  ", "  position    "), out);
+    const char *place = verify_stated_time(r) != 0 ? "  账本位置  " : "  链上位置  ";
+    fputs(pick(lang, place, "  position    "), out);
     text_print(out, r->checkpoint.origin);
     fprintf(out, pick(lang, "，第 %llu 号（自 0 起，账本共 %llu 条）\n", ", index %llu of %llu\n"),
             (unsigned long long)r->index, (unsigned long long)r->checkpoint.size);
@@ -532,7 +573,12 @@ static void print_times(FILE *out, enum lang lang, const struct verify_report *r
                 pick(lang, "  发生日期            %s（提交机构自称）\n",
                      "  occurred_on            %s (the submitter's statement)\n"),
                 date_encode(day, text));
-    if (r->quorum_time == 0) return;
+    if (verify_stated_time(r) != 0) {
+        fputs(pick(lang, "  存证时间            ", "  stated time            "), out);
+        print_cosigned(out, lang, r, verify_stated_time(r));
+        fputs(pick(lang, "（提交机构自称）\n", " (the submitter's statement)\n"), out);
+    }
+    if (r->proven_time == 0) return;
     fputs(pick(lang, "  共签达标时间        ", "  quorum time            "), out);
     print_cosigned(out, lang, r, r->quorum_time);
     fputs(
@@ -593,7 +639,11 @@ static void print_limits(FILE *out, enum lang lang, const struct verify_report *
                "  - what printed pages or pictures around the certificate show;\n"),
           out);
     if (r->version == NULL) return; /* it failed before its policy was chosen */
-    if (policy_count_logs(r->version->policy) == 1)
+    if (policy_is_self_signed(r->version->policy))
+        fputs(pick(lang, "  - 银行以外有人留存或签署过该账本。\n",
+                   "  - that anybody but the bank has kept or signed the log.\n"),
+              out);
+    else if (policy_count_logs(r->version->policy) == 1)
         fputs(
             pick(lang,
                  "  - 账本是联盟链：该账本由一家机构记录，各见证机构留存副本并共签，不是联盟链。\n",
@@ -664,6 +714,12 @@ void verify_report_line(FILE *out, enum lang lang, const struct verified *v)
     const enum verify_result result = verified_result(v);
     const char              *reason = verified_reason(v);
     text_print_path(out, v->path);
+    if (verified_lacks_only_witness(v)) {
+        fprintf(out, "%s%s", pick(lang, "：", ": "), wording_reason(lang, reason));
+        print_remarks(out, lang, v);
+        fputc('\n', out);
+        return;
+    }
     fprintf(out, "%s%s", pick(lang, "：", ": "),
             verified_is_uncompared(v) ? pick(lang, "没有核对", "not compared")
                                       : wording_verdict(lang, result, reason));

@@ -1,6 +1,7 @@
 #include "report.h"
 
 #include "core/base64.h"
+#include "core/self_signed.h"
 
 enum { HASH_TEXT = 44 };
 
@@ -92,9 +93,9 @@ static void write_witnesses(struct writer *w, const struct verify_report *r)
 
 static void write_times(struct writer *w, const struct verify_report *r)
 {
-    write_number(w, "quorum_time", (int64_t)r->quorum_time);
+    write_number(w, "quorum_time", (int64_t)verify_witnessed_time(r));
     write_number(w, "proven_time", (int64_t)r->proven_time);
-    if (r->has_entry && r->quorum_time != 0)
+    if (r->has_entry && r->proven_time != 0)
         write_number(w, "lag_recorded_ms", verify_lag_ms(r, r->entry.recorded_at));
     if (r->has_occurred_at) {
         write_number(w, "occurred_s", r->occurred_at.s);
@@ -102,6 +103,12 @@ static void write_times(struct writer *w, const struct verify_report *r)
         write_number(w, "lag_occurred_ms", verify_lag_ms(r, r->occurred_at));
     }
     write_witnesses(w, r);
+    if (verify_stated_time(r) == 0) return;
+    write_open(w, "self_signed", "{");
+    write_text(w, "signer", policy_self_signer(r->version->policy));
+    write_number(w, "stated_time", (int64_t)verify_stated_time(r));
+    write_number(w, "lacks_only_witness", verify_lacks_only_witness(r));
+    write_close(w, "}");
 }
 
 void report_write(struct writer *w, const struct verify_report *r, const struct verify_file *files,

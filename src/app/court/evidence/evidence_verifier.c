@@ -6,6 +6,7 @@
 #include "app/verify/known_kinds.h"
 #include "app/verify/policy_history.h"
 #include "app/verify/report_fixing.h"
+#include "core/self_signed.h"
 
 enum { FILES_CHECK = 3, PAUSE_MS = 20 };
 
@@ -165,6 +166,8 @@ static enum evidence_verification_result classify_verify_report(const struct ver
     if (file != NULL && !is_file_disclosed(r, &file->sm3)) return GATE_DIFFERS;
     /* The court's copy of the chain does not have this record yet. */
     if (node == OUTCOME_INCOMPLETE) return GATE_PENDING;
+    /* The plaintiff's own signature is no better than no certificate. */
+    if (verify_stated_time(r) != 0) return GATE_UNCERTIFIED;
     if (r->version != NULL && r->version->closed == POLICY_COMPROMISED) return GATE_KEY_REVOKED;
     return was_recorded_late(r) ? GATE_LATE : GATE_MATCHES;
 }
