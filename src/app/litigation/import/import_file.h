@@ -17,7 +17,7 @@ enum {
 struct import_upload {
     struct bytes name, content; /* the name may be empty */
 };
-struct import_source {
+struct sheet_source {
     const struct import_upload     *files; /* together they are read like one workbook */
     size_t                          files_n;
     const struct sheet_kind *const *kinds; /* what a sheet may be; the list ends with NULL */
@@ -59,6 +59,6 @@ struct import_file {
 /* *out starts as {0}, must not move, borrows the source's contents and kinds, and needs fini even
  * after an error. GZ_MALFORMED or GZ_LIMIT, with *why: the whole file is unreadable. A wrong cell
  * is no error. A sheet that lacks a required column has a fault and no rows. */
-enum gz_err import_file_read(const struct import_source *source, struct import_file *out,
+enum gz_err import_file_read(const struct sheet_source *source, struct import_file *out,
                              struct buf *why);
 void        import_file_fini(struct import_file *f);

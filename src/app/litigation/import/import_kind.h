@@ -23,7 +23,7 @@ struct import_source {
     const struct litigation_context *l;
     struct permission_request        permit;
     struct time                      now;
-    struct import_sheet             *sheets; /* may be several of one sheet kind, or none */
+    struct import_sheet             *sheets; /* some may be left out, or of one kind */
     struct import_scan              *scans;
     size_t                           sheets_n, scans_n;
     /* The upload came without choices, as releases took it: one sheet of cases. An item that is
@@ -112,6 +112,7 @@ struct import_kind {
      * written. It must send nothing to a customer or a court. */
     enum gz_err (*write)(void *state, const struct import_item *item,
                          const struct import_writing *w);
+    void (*release_plan)(void *plan); /* of every checked item that has one; may be NULL */
 };
 extern const struct import_kind        case_import_kind, loan_import_kind;
 extern const struct import_kind *const import_kinds[]; /* ends with NULL */
