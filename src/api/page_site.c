@@ -29,6 +29,7 @@
 #include "host/json_ref.h"
 #include "host/json_text.h"
 #include "litigation/reference_data.h"
+#include "store/people/bank_identity.h"
 
 /* --- writing JSON and error responses --------------------------------------------------------- */
 
@@ -134,12 +135,15 @@ static json_t *allowed_actions_json(const struct page_site *s, const struct acco
 static json_t *session_json(const struct page_site *s, const struct account *who,
                             const struct login_session *session, struct time now)
 {
-    const struct bytes organisation = s->house.name(s->house.ctx, bytes_str(who->branch));
+    const struct bytes         organisation = s->house.name(s->house.ctx, bytes_str(who->branch));
+    const struct bank_identity bank = bank_identity_now();
     return JSON_OBJECT_OF(
         PUT("user", who->name), PUT("person", who->person), PUT("role", role_name(who->role)),
         PUT("role_label", role_label(who->role)), PUT("house", organisation),
         PUT("place", who->branch), PUT("csrf", session->csrf), PUT("today", date_in_beijing(now)),
         PUT("holidays_until", (int64_t)reference_data_last_year(reference_data_now())),
+        PUT_IF(s->listener == AT_CUSTOMER_PAGES && bank.hotline[0] != 0, "hotline",
+               bytes_str(bank.hotline)),
         PUT("may", allowed_actions_json(s, who)));
 }
 

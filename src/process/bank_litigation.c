@@ -4,14 +4,15 @@
 
 #include "app/litigation/settings/settings_file_errors.h"
 #include "app/litigation/settings/suit_settings.h"
+#include "app/settings_rows.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
+#include "core/self_signed.h"
 #include "host/file.h"
 #include "host/host.h"
 #include "host/json_ref.h"
-#include "host/json_type_conversions.h"
 #include "jobs/case_import_job.h"
 #include "process/process_config.h"
 #include "process/reminder_ways.h"
@@ -122,6 +123,8 @@ enum gz_err bank_litigation_open(const struct config *config, const struct bank 
     (void)pthread_mutex_init(&out->site.lock, NULL);
     out->page.bank = bank;
     out->page.site = &out->site;
+    out->settings_page.needs_timestamps =
+        policy_is_self_signed(bank->policy) && config_text(config, "tsa_url")[0] == 0;
     record_counts_cache_init(&out->page.record_counts);
     response_cache_init(&out->page.answers);
     ocr_stall_reason_init(&out->page.ocr_stall);
@@ -165,15 +168,8 @@ enum gz_err bank_litigation_remind(const struct config *config, struct bank_liti
 
 struct bytes bank_litigation_house(void *l, struct bytes unit)
 {
-    const json_t *settings = settings_shelf_now(((const struct bank_litigation *)l)->shelf);
-    struct bytes  found = {0};
-    JSON_EACH(row, json_object_get(settings, "branches")) {
-        const struct bytes lender = json_member_bytes(row, "lender");
-        const bool         matches_unit =
-            unit.n > 0 &&
-            (bytes_ends(lender, unit) || bytes_eq(json_member_bytes(row, "sub_branch"), unit));
-        if (lender.n > 0 && (found.n == 0 || matches_unit)) found = lender;
-    }
+    const json_t      *settings = settings_shelf_now(((const struct bank_litigation *)l)->shelf);
+    const struct bytes found = settings_lender_of_unit(settings, unit);
     return found.n == 0 ? BYTES_LIT("银行工作台") : found;
 }
 

@@ -2,6 +2,7 @@
  * in which to enter them. */
 #pragma once
 #include "api/litigation/suit/document_stamping_page.h"
+#include "api/litigation/suit/litigation_settings_page.h"
 #include "api/litigation/suit_list_page.h"
 #include "app/litigation/filing/electronic_seal_client.h"
 #include "app/litigation/settings_shelf.h"
@@ -25,6 +26,7 @@ struct bank_litigation {
     struct reminder_channels        channels;
     struct job                     *reminders; /* NULL if neither mail nor chat is configured. */
     struct settings_shelf          *shelf;
+    struct settings_page            settings_page;
     /* The RPA robots' scripts, loaded here only for their table that translates bank values into
      * lawsuit wording. NULL if they are invalid. */
     struct flow_library            *flows;

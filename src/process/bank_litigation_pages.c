@@ -35,7 +35,8 @@ void bank_litigation_add_pages(struct bank_litigation *l, struct pages *pages)
     pages_add(pages, &l->page, loans_page_routes, loans_page_routes_n);
     pages_add(pages, &l->page, notices_page_routes, notices_page_routes_n);
     pages_add(pages, &l->page, settlements_page_routes, settlements_page_routes_n);
-    pages_add(pages, &l->site, settings_page_routes, settings_page_routes_n);
+    l->settings_page.pool = l->site.pool;
+    pages_add(pages, &l->settings_page, settings_page_routes, settings_page_routes_n);
     pages_add(pages, &l->page, today_routes, today_routes_n);
     pages_add(pages, &l->page, case_import_routes, case_import_routes_n);
     pages_add(pages, &l->page, handover_routes, handover_routes_n);

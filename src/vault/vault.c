@@ -15,6 +15,7 @@
 #include "vault/hmac.h"
 #include "vault/master_device.h"
 #include "vault/vault_peek.h"
+#include "vault/vault_look.h"
 
 static_assert((int)VAULT_KEY_SIZE == (int)SM4_KEY_SIZE, "the sealed form is the cipher's");
 static_assert((int)VAULT_NONCE_SIZE == (int)SM4_GCM_NONCE_SIZE, "the sealed form is the cipher's");
@@ -286,6 +287,16 @@ static enum gz_err look_at_vault(struct vault *v, const struct vault_options *o,
     if (cipher_init() != GZ_OK) return say(why, GZ_IO, "libgcrypt", "too old, or without SM4");
     TRY(open_keys(v, &looking, &filled, why));
     return check_folder(v, FOLDER_LOOKED_AT, why);
+}
+
+enum gz_err vault_look(const struct vault_options *o, const struct vault_state *state,
+                       struct vault **out, struct buf *why)
+{
+    DEFER(vault_close) struct vault *v = calloc(1, sizeof *v);
+    TRY(look_at_vault(v, o, state, why));
+    *out = v;
+    v = NULL;
+    return GZ_OK;
 }
 
 enum gz_err vault_check(const struct vault_options *o, const struct vault_state *state,

@@ -40,8 +40,8 @@ def check_running_month(chain, config, port, check):
     said = about(port, lambda figures: figures["months"][0]["records"] >= 3)
     check("anybody reads the declaration and the validity of its assessments",
           [one.get("until") for one in said["declaration"]["assessments"]] == [None, "2026-09-01"])
-    check("and both channels",
-          [one["phone"] for one in said["channels"]] == ["95533", "010-66001918"],
+    check("and both channels, but no hotline that nobody has given",
+          [one["phone"] for one in said["channels"]] == ["", "010-66001918"],
           said["channels"])
     check("a figure about one person is left out", "users" not in said["figures"], said["figures"])
     for number in range(4):

@@ -7,6 +7,7 @@ from loans import LENDER, Loan
 from parties import FIRM, OWNER, Party
 
 UNKNOWN = "不详"
+HOTLINE = "95533"
 COURTS = {"青棠支行": "云汀市青棠区人民法院", "石榴峪支行": "云汀市石榴峪区人民法院",
           "澜屿支行": "澜屿县人民法院", "白鹭支行": "白鹭县人民法院",
           "开发区支行": "云汀经济技术开发区人民法院"}
@@ -66,4 +67,5 @@ def matter(loan: Loan) -> dict[str, Any]:
 def suit_facts(loans: list[Loan]) -> dict[str, Any]:
     """Members are called as in the suit that they become part of. A defendant is known by his
     id_number or credit_code, a branch and a text by the fields of loan.contract."""
-    return {"branches": branches(), "texts": texts(), "matters": [matter(loan) for loan in loans]}
+    return {"bank": [{"name": LENDER, "hotline": HOTLINE}], "branches": branches(),
+            "texts": texts(), "matters": [matter(loan) for loan in loans]}

@@ -135,6 +135,7 @@ const takeLoans = async (loan) => {
   // An open request would put its reminder at the top of the reviewer's later pictures.
   await call(reviewer, `exports/${number}/events`, { act: 'allow' })
   await reviewer.goto('/settings')
+  await reviewer.getByText('青棠支行').first().click()
   await take('settings', reviewer, [reviewer.locator('main .pairs')])
 }
 

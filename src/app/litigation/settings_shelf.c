@@ -3,12 +3,13 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "app/settings_rows.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "host/turn.h"
-#include "litigation/lenient_text_compare.h"
 #include "store/litigation/setting_change.h"
+#include "store/people/bank_identity.h"
 
 enum { ABOUT_SIZE = 48 };
 
@@ -21,41 +22,10 @@ struct settings_shelf {
 
 /* --- matching and patching rows of the settings ----------------------------------------------- */
 
-/* Whether the settings row applies to the sub-branch or contract template that `scope` identifies.
- * A field that the row or `scope` omits matches everything. */
-static bool settings_row_applies_to(const json_t *row, const json_t *scope)
-{
-    const char *member;
-    json_t     *name;
-    json_object_foreach((json_t *)(uintptr_t)scope, member, name) {
-        const struct bytes own = json_member_bytes(row, member);
-        if (own.p != NULL &&
-            texts_compare_leniently(json_member_bytes(scope, member), own) != TEXTS_SAME)
-            return false;
-    }
-    return true;
-}
-
 json_t *settings_find_matching_row(const json_t *settings, const char *list_name,
                                    const json_t *scope)
 {
-    JSON_EACH(row, json_object_get(settings, list_name)) {
-        if (settings_row_applies_to(row, scope)) return row;
-    }
-    return NULL;
-}
-
-/* Whether the settings row `a` is restricted in a way that `b` is not, for example to one
- * sub-branch. */
-static bool is_settings_scope_narrower(const json_t *a, const json_t *b)
-{
-    static const char *const members[] = {"lender", "sub_branch", "template_id",
-                                          "template_version"};
-    for (size_t i = 0; i < COUNT_OF(members); i++)
-        if (json_is_string(json_object_get(a, members[i])) &&
-            !json_is_string(json_object_get(b, members[i])))
-            return true;
-    return false;
+    return settings_row_find(settings, settings_scope_of(list_name, scope));
 }
 
 static enum gz_err apply_json_merge_patch(json_t *target, json_t *patch)
@@ -87,21 +57,25 @@ static enum gz_err append_patched_settings_row(json_t *rows, json_t *row, const 
     return json_array_append(rows, own) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-/* Applies a change to the settings table `before`, giving `rows`. A loan uses the first row that
- * matches it. So to change a general row for just one sub-branch or template, a changed copy is
- * inserted before it. */
-static enum gz_err apply_change_to_settings_rows(const json_t *before, const json_t *change,
-                                                 json_t *rows)
+/* Applies a change to one list of the settings `before`, giving `rows`. A loan uses the first row
+ * that matches it. So to change a general row for just one sub-branch or template, a changed copy
+ * is inserted before it. */
+static enum gz_err apply_change_to_settings_rows(const json_t *before, const char *list,
+                                                 const json_t *change, json_t *rows)
 {
-    const json_t *names = json_object_get(change, "for");
-    bool          is_covered = false;
-    JSON_EACH(row, before) {
-        const bool is_met = !is_covered && settings_row_applies_to(row, names);
+    const struct settings_scope scope = settings_scope_of(list, json_object_get(change, "for"));
+    const json_t               *excepted = json_object_get(change, "except");
+    bool                        is_covered = false;
+    JSON_EACH(row, json_object_get(before, list)) {
+        const struct settings_scope own = settings_scope_of(list, row);
+        DEFER(json_unref) json_t   *names = excepted == NULL ? NULL : settings_scope_encode(own);
+        const bool is_met = !is_covered && settings_row_overlaps(before, row, scope) &&
+                            !json_array_contains(excepted, names);
         if (is_met) TRY(append_patched_settings_row(rows, row, change));
-        if ((!is_met || is_settings_scope_narrower(names, row)) &&
+        if ((!is_met || settings_scope_is_narrower(scope, own)) &&
             json_array_append(rows, row) != 0)
             return GZ_MEMORY;
-        is_covered |= is_met && !is_settings_scope_narrower(row, names);
+        is_covered |= is_met && !settings_scope_is_narrower(own, scope);
     }
     return is_covered ? GZ_OK : append_patched_settings_row(rows, NULL, change);
 }
@@ -122,7 +96,7 @@ static enum gz_err make_next_settings_version(const json_t *before, json_t *chan
 {
     const char               *list = json_member_str(change, "list");
     DEFER(json_unref) json_t *rows = json_array();
-    TRY(apply_change_to_settings_rows(json_object_get(before, list), change, rows));
+    TRY(apply_change_to_settings_rows(before, list, change, rows));
     DEFER(json_unref)
     json_t *version = json_pack("{s:O, s:O, s:I}", list, rows, "page_change", change,
                                 "page_changes", (json_int_t)settings_version_number(before) + 1);
@@ -147,7 +121,10 @@ const json_t *settings_shelf_now(struct settings_shelf *s)
 static enum gz_err activate_settings_version(struct settings_shelf *s, json_t *version)
 {
     TURN_TAKE(s->lock);
-    return json_array_append(s->versions, version) == 0 ? GZ_OK : GZ_MEMORY;
+    if (json_array_append(s->versions, version) != 0) return GZ_MEMORY;
+    bank_identity_set(settings_bank_name(version), settings_bank_hotline(version),
+                      settings_bank_name(json_array_get(s->versions, 0)));
+    return GZ_OK;
 }
 
 /* --- storing and loading changes of the settings ---------------------------------------------- */
@@ -183,17 +160,21 @@ static enum gz_err decrypt_and_apply_settings_change(struct settings_shelf      
 enum gz_err settings_shelf_open(const struct bank *bank, struct db *db, json_t *file,
                                 struct settings_shelf **out)
 {
+    static const char *const lists[] = {"lpr", "branches", "texts", "matters", "bank"};
+
     DEFER(settings_shelf_close) struct settings_shelf *s = calloc(1, sizeof *s);
     DEFER(setting_change_fini) struct setting_change   c = {0};
     enum gz_err                                        e;
     if (s == NULL) return GZ_MEMORY;
     (void)pthread_mutex_init(&s->lock, NULL);
     s->bank = bank;
-    s->versions =
-        json_pack("[{s:O*, s:O*, s:O*, s:O*}]", "lpr", json_object_get(file, "lpr"), "branches",
-                  json_object_get(file, "branches"), "texts", json_object_get(file, "texts"),
-                  "matters", json_object_get(file, "matters"));
-    if (s->versions == NULL) return GZ_MEMORY;
+    s->versions = json_array();
+    DEFER(json_unref) json_t *first = json_object();
+    for (size_t i = 0; i < COUNT_OF(lists); i++) {
+        json_t *rows = json_object_get(file, lists[i]);
+        if (rows != NULL) TRY(json_put(first, lists[i], json_incref(rows)));
+    }
+    TRY(activate_settings_version(s, first));
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
     while ((e = setting_change_next(db, &c)) == GZ_OK)
         TRY(decrypt_and_apply_settings_change(s, &c));

@@ -2,8 +2,9 @@
  * each change in the web UI adds a version. Versions are immutable and live as long as this store,
  * so readers need no lock. All functions are thread-safe.
  * A change is a JSON object with these fields (any others are only for display):
- * - "list": the settings table to change, "branches" or "texts";
+ * - "list": the settings table to change, "bank", "branches" or "texts";
  * - "for": the values that select a row of that table; an omitted field matches all;
+ * - "except": the names of rows that keep their own values, if any;
  * - "patch": a JSON merge patch (RFC 7386) for the row; objects that become empty are removed. */
 #pragma once
 #include <jansson.h>
@@ -28,8 +29,7 @@ size_t        settings_version_number(const json_t *settings);
  * version. */
 const json_t *settings_last_change(const json_t *settings);
 
-/* Returns the first row of this settings list that applies to the sub-branch or contract template
- * in `scope`, a JSON object of strings. Returns NULL if none does. */
+/* As settings_row_find, for the names in the JSON object `scope`. */
 json_t *settings_find_matching_row(const json_t *settings, const char *list_name,
                                    const json_t *scope);
 

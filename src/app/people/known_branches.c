@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/settings_rows.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "base/words.h"
@@ -11,83 +12,190 @@
 #include "store/people/loan_branch.h"
 #include "store/people/staff_account_lifecycle.h"
 
-static enum gz_err add_branch_name_to_set(json_t *set, struct bytes name)
+/* Who names a sub-branch. An earlier source is trusted more about its lender. */
+enum branch_source { FROM_SETTINGS, FROM_CONTRACTS, FROM_ACCOUNTS };
+struct branch_entry {
+    struct loan_branch names; /* either may be empty */
+    enum branch_source source;
+    bool               is_closed;
+};
+
+#define ENTRY_EACH(e, u)                                                                           \
+    for (const struct branch_entry *(e) = first_entry(u); (e) != NULL; (e) = next_entry(u, e))
+
+static const struct branch_entry *first_entry(const struct known_branches *u)
 {
-    if (name.n == 0 || name.n > PERMIT_UNIT_MAX || !text_is_utf8(name)) return GZ_OK;
-    return json_object_setn_new(set, (const char *)name.p, name.n, json_true()) == 0 ? GZ_OK
-                                                                                     : GZ_MEMORY;
+    return u->entries.n == 0 ? NULL : (const void *)u->entries.p;
+}
+
+static const struct branch_entry *next_entry(const struct known_branches *u,
+                                             const struct branch_entry   *e)
+{
+    return (const uint8_t *)(e + 1) < u->entries.p + u->entries.n ? e + 1 : NULL;
+}
+
+static void copy_name_if_usable(struct bytes name, char out[LOAN_BRANCH_MAX + 1])
+{
+    if (name.n == 0 || name.n > LOAN_BRANCH_MAX || !text_is_utf8(name)) return;
+    memcpy(out, name.p, name.n);
+    out[name.n] = 0;
+}
+
+static enum gz_err add_sorted_name(json_t *names, const char *name)
+{
+    size_t at = 0;
+    int    order = 1;
+    while (at < json_array_size(names) &&
+           (order = strcmp(json_string_value(json_array_get(names, at)), name)) < 0)
+        at++;
+    if (name[0] == 0 || order == 0) return GZ_OK;
+    return json_array_insert_new(names, at, json_string(name)) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err add_entry(struct known_branches *u, enum branch_source source,
+                             struct bytes lender, struct bytes sub_branch)
+{
+    const struct bytes successor =
+        sub_branch_successor(&closed_sub_branch_registry_get()->closed, sub_branch);
+    struct branch_entry e = {.source = source, .is_closed = !bytes_eq(successor, sub_branch)};
+    copy_name_if_usable(lender, e.names.lender);
+    copy_name_if_usable(sub_branch, e.names.sub_branch);
+    TRY(buf_add(&u->entries, (struct bytes){(const uint8_t *)&e, sizeof e}));
+    if (!e.is_closed) return add_sorted_name(u->form_options, e.names.sub_branch);
+    return source == FROM_ACCOUNTS ? GZ_OK : add_entry(u, source, lender, successor);
 }
 
 enum gz_err known_branches_init(struct known_branches *u, struct bytes branch_name)
 {
-    *u = (struct known_branches){json_object(), json_object(), json_object(), json_array()};
-    return add_branch_name_to_set(u->from_contracts, branch_name);
+    *u = (struct known_branches){.from_accounts = json_object(), .form_options = json_array()};
+    return add_entry(u, FROM_SETTINGS, BYTES_LIT(""), branch_name);
 }
 
 void known_branches_fini(struct known_branches *u)
 {
-    json_decref(u->from_contracts);
-    json_decref(u->lender_names);
+    buf_fini(&u->entries);
     json_decref(u->from_accounts);
     json_decref(u->form_options);
 }
 
-static enum gz_err add_branches_of_contract(void *units, struct bytes lender,
-                                            struct bytes sub_branch)
+static enum gz_err add_branch_of_contract(void *units, struct bytes lender, struct bytes sub_branch)
 {
-    const struct known_branches *u = units;
-    TRY(add_branch_name_to_set(u->lender_names, lender));
-    return add_branch_name_to_set(
-        u->from_contracts,
-        sub_branch_successor(&closed_sub_branch_registry_get()->closed, sub_branch));
+    return add_entry(units, FROM_CONTRACTS, lender, sub_branch);
 }
 
-static void build_branch_form_options(const struct known_branches *u)
-{
-    json_t *const sets[] = {u->from_contracts, u->from_accounts};
-    json_t       *options = u->form_options, *value;
-    const char   *name;
-    for (size_t i = 0; i < COUNT_OF(sets); i++)
-        json_object_foreach(sets[i], name, value) {
-            const struct bytes unit = bytes_str(name);
-            size_t             at = 0;
-            if (i > 0 && json_object_get(u->from_contracts, name) != NULL) continue;
-            if (!bytes_eq(sub_branch_successor(&closed_sub_branch_registry_get()->closed, unit),
-                          unit))
-                continue;
-            while (at < json_array_size(options) &&
-                   strcmp(json_string_value(json_array_get(options, at)), name) < 0)
-                at++;
-            json_array_insert_new(options, at, json_string(name));
-        }
-}
-
-enum gz_err known_branches_read(struct known_branches *u, struct db *db, const json_t *settings)
+static enum gz_err add_units_of_accounts(struct known_branches *u, struct db *db)
 {
     DEFER(wiped_buf_fini) struct buf list = {0};
-    TRY(loan_branches_visit_distinct(db, add_branches_of_contract, u));
-    JSON_EACH(row, json_object_get(settings, "branches"))
-        TRY(add_branches_of_contract(u, json_member_bytes(row, "lender"),
-                                     json_member_bytes(row, "sub_branch")));
     TRY(staff_account_list(db, &list));
     const struct staff_member *all = (const void *)list.p;
     for (size_t i = 0; i < list.n / sizeof *all; i++) {
         const struct staff_account_status *a = &all[i].lifecycle;
-        if (a->state == ACCOUNT_NONE ? !all[i].account.is_disabled : a->state != ACCOUNT_LEFT)
-            TRY(add_branch_name_to_set(u->from_accounts, bytes_str(a->post.unit)));
+        const char                        *unit = a->post.unit;
+        const bool                         is_in_use =
+            a->state == ACCOUNT_NONE ? !all[i].account.is_disabled : a->state != ACCOUNT_LEFT;
+        if (!is_in_use || unit[0] == 0 || !text_is_utf8(bytes_str(unit))) continue;
+        if (json_object_get(u->from_accounts, unit) != NULL) continue;
+        TRY(json_put(u->from_accounts, unit, json_true()));
+        TRY(add_entry(u, FROM_ACCOUNTS, BYTES_LIT(""), bytes_str(unit)));
     }
-    build_branch_form_options(u);
     return GZ_OK;
 }
 
+enum gz_err known_branches_read(struct known_branches *u, struct db *db, const json_t *settings)
+{
+    copy_name_if_usable(settings_bank_name(settings), u->default_lender);
+    TRY(add_entry(u, FROM_SETTINGS, settings_bank_name(settings), BYTES_LIT("")));
+    JSON_EACH(row, json_object_get(settings, "branches")) {
+        const struct settings_scope scope = settings_scope_of("branches", row);
+        TRY(add_entry(u, FROM_SETTINGS, scope.names[0], scope.names[1]));
+    }
+    TRY(loan_branches_visit_distinct(db, add_branch_of_contract, u));
+    return add_units_of_accounts(u, db);
+}
+
+json_t *known_branches_courts(const json_t *settings)
+{
+    json_t *courts = json_array();
+    JSON_EACH(row, json_object_get(settings, "branches"))
+        (void)!add_sorted_name(courts, json_member_str(row, "court"));
+    return courts;
+}
+
+/* --- finding a sub-branch and its lender ------------------------------------------------------ */
+
+static enum branch_match match_entry(const struct branch_entry *e, struct bytes name)
+{
+    if (name.n == 0) return BRANCH_OTHER;
+    return settings_branch_match(bytes_str(e->names.lender), bytes_str(e->names.sub_branch), name);
+}
+
+/* Finds the only lender that this source names for the sub-branch, or for any if that is NULL.
+ * GZ_MISSING: it names none. GZ_CONFLICT: it names several. */
+static enum gz_err find_only_lender(const struct known_branches *u, enum branch_source source,
+                                    const char *sub_branch, const char **out)
+{
+    const char *found = NULL;
+    ENTRY_EACH(e, u)
+    {
+        if (e->source != source || e->names.lender[0] == 0) continue;
+        if (sub_branch != NULL && strcmp(e->names.sub_branch, sub_branch) != 0) continue;
+        if (found != NULL && strcmp(found, e->names.lender) != 0) return GZ_CONFLICT;
+        found = e->names.lender;
+    }
+    if (found == NULL) return GZ_MISSING;
+    *out = found;
+    return GZ_OK;
+}
+
+static enum gz_err find_lender(const struct known_branches *u, const char *sub_branch,
+                               const char **out)
+{
+    enum gz_err e = find_only_lender(u, FROM_SETTINGS, sub_branch, out);
+    if (e != GZ_MISSING) return e;
+    if (find_only_lender(u, FROM_CONTRACTS, sub_branch, out) == GZ_OK) return GZ_OK;
+    *out = u->default_lender;
+    if (u->default_lender[0] != 0) return GZ_OK;
+    e = find_only_lender(u, FROM_SETTINGS, NULL, out);
+    if (e == GZ_MISSING) e = find_only_lender(u, FROM_CONTRACTS, NULL, out);
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err known_branches_find(const struct known_branches *u, struct bytes name,
+                                struct loan_branch *out)
+{
+    const struct branch_entry *found = NULL;
+    const char                *lender = "";
+    enum branch_match          best = BRANCH_WHOLE_LENDER;
+    ENTRY_EACH(e, u)
+    {
+        const enum branch_match match = match_entry(e, name);
+        if (match <= best || e->names.sub_branch[0] == 0) continue;
+        best = match;
+        found = e;
+    }
+    if (found == NULL) return GZ_MISSING;
+    TRY(find_lender(u, found->names.sub_branch, &lender));
+    *out = found->names;
+    copy_name_if_usable(bytes_str(lender), out->lender);
+    return GZ_OK;
+}
+
+static bool is_open_and_trusted(const struct branch_entry *e)
+{
+    return e->source != FROM_ACCOUNTS && !e->is_closed;
+}
+
+/* Access compares names exactly, so another spelling is no unit for an account. */
 bool known_branches_is_in_contracts_or_config(const struct known_branches *u,
                                               struct bytes                 branch_name)
 {
-    const char *lender;
-    json_t     *value;
-    json_object_foreach(u->lender_names, lender, value)
-        if (bytes_ends(bytes_str(lender), branch_name)) return true;
-    return json_object_getn(u->from_contracts, (const char *)branch_name.p, branch_name.n) != NULL;
+    ENTRY_EACH(e, u)
+    {
+        const enum branch_match match = match_entry(e, branch_name);
+        if (is_open_and_trusted(e) && (match == BRANCH_EXACT || match == BRANCH_WHOLE_LENDER))
+            return true;
+    }
+    return false;
 }
 
 /* --- finding the known branch name nearest to a typed one ------------------------------------- */
@@ -119,10 +227,12 @@ static size_t rank_name_similarity(struct bytes unit, struct bytes name)
 /* Returns NULL if no known name is similar. */
 static const char *find_nearest_branch(const struct known_branches *u, struct bytes unit)
 {
-    const char *name, *nearest = NULL;
-    json_t     *value;
+    const char *nearest = NULL;
     size_t      best = SIZE_MAX;
-    json_object_foreach(u->from_contracts, name, value) {
+    ENTRY_EACH(e, u)
+    {
+        const char *name = e->names.sub_branch;
+        if (name[0] == 0 || !is_open_and_trusted(e)) continue;
         const size_t rank = rank_name_similarity(unit, bytes_str(name));
         if (rank >= best) continue;
         best = rank;

@@ -1,24 +1,21 @@
-/* The branches and sub-branches to which a bank's staff can belong. Staff see only the loans whose
- * contract names their unit exactly, so an account with a misspelt unit would see no loans. */
+/* The one list of the bank's sub-branches, for staff accounts and imports. Staff see only the loans
+ * whose contract names their unit exactly, so an account with a misspelt unit would see none. */
 #pragma once
 #include <jansson.h>
 
+#include "base/buf.h"
 #include "store/people/loan_branch.h"
 
-/* The known branches and sub-branches. All members except `form_options` are JSON objects that
- * serve as sets of names. */
 struct known_branches {
-    /* The bank's own branch, and the open sub-branches named in contracts or settings. */
-    json_t *from_contracts;
-    /* The full names of the branches that appear as lenders in contracts. Users may abbreviate such
-     * a name by leaving out its beginning; it then still stands for the whole branch. */
-    json_t *lender_names;
-    /* The branch and sub-branch names found in staff accounts. Some may be misspelt or not yet in
-     * any contract. */
-    json_t *from_accounts;
+    /* The bank's own branch, and the sub-branches and lenders that contracts or settings name. */
+    struct buf entries;
+    char       default_lender[LOAN_BRANCH_MAX + 1];
+    /* The branch and sub-branch names found in staff accounts, as a set. Some may be misspelt or
+     * not yet in any contract. */
+    json_t    *from_accounts;
     /* A sorted array of the open branches and sub-branches that contracts, settings or staff
      * accounts mention. */
-    json_t *form_options;
+    json_t    *form_options;
 };
 /* Initialises the set of known branch names so that it holds only branch_name, the branch that runs
  * this system. */

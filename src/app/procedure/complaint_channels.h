@@ -6,5 +6,5 @@
  * readers. */
 void    complaint_address_set(const char *address);
 /* Returns the channels for complaints as a new array of {"name", "phone", "says"}, where "says" is
- * a text for the customer. */
+ * a text for the customer. The bank's "phone" is empty while its hotline is unknown. */
 json_t *complaint_channels_json(void);

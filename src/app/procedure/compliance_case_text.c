@@ -125,8 +125,10 @@ enum gz_err compliance_draft_service_shutdown_notice(const struct compliance_cas
                  json_member_str(json_array_get(f->events, 0), "reason")));
     TRY(buf_add_str(out, "您的贷款合同继续有效。请保存证据包，服务终止后仍可核验。\n"
                          "如有疑问或需要投诉，请联系：\n"));
-    JSON_EACH(c, channels)
-        TRY(buf_add_all(out, json_member_str(c, "name"), " ", json_member_str(c, "phone"), "，",
+    JSON_EACH(c, channels) {
+        const char *phone = json_member_str(c, "phone");
+        TRY(buf_add_all(out, json_member_str(c, "name"), phone[0] == 0 ? "" : " ", phone, "，",
                         json_member_str(c, "says"), "\n"));
+    }
     return GZ_OK;
 }

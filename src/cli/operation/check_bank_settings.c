@@ -2,6 +2,7 @@
 #include <unistd.h>
 
 #include "app/evidence/take_inbox.h"
+#include "app/litigation/settings/lacking_settings.h"
 #include "app/litigation/settings/settings_file_errors.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/operation/declaration_to_regulator.h"
@@ -12,13 +13,17 @@
 #include "document/font.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_type_conversions.h"
 #include "host/handwritten_json.h"
+#include "host/sdf_key.h"
 #include "process/bank_calls.h"
 #include "process/bank_court.h"
 #include "process/bank_litigation.h"
 #include "process/bank_phone.h"
 #include "process/expiry_watch.h"
 #include "process/process_store.h"
+#include "store/litigation/setting_change.h"
+#include "vault/vault_look.h"
 
 /* --- Checking the settings for recording evidence --------------------------------------------- */
 
@@ -127,21 +132,44 @@ static void check_time_of_day_settings(const struct config_check_context *c)
 
 /* --- Checking the settings for suits ---------------------------------------------------------- */
 
-static void check_litigation_settings_file(const struct config_check_context *c)
+/* Reads the changes made on the settings page, and alters nothing. The bank may be running. */
+static enum gz_err read_settings_in_force(const struct config_check_context *c, json_t *file,
+                                          json_t **out)
 {
-    DEFER(json_unref) json_t  *settings = NULL;
+    DEFER(buf_fini) struct buf                         unheard = {0};
+    DEFER(db_close) struct db                         *db = NULL;
+    DEFER(vault_close) struct vault                   *vault = NULL;
+    DEFER(settings_shelf_close) struct settings_shelf *shelf = NULL;
+    DEFER(setting_change_fini) struct setting_change   first = {0};
+    struct vault_options                               options[SIDES];
+    struct vault_state                                 state;
+    const char *database = get_valid_setting_text(c, "database");
+    if (store_engine_configured(c->config) == STORE_POSTGRES)
+        TRY(c->is_offline ? GZ_BUSY : process_open_store(c->config, DB_LOOK, &db, &unheard));
+    else TRY(database[0] == 0 ? GZ_MISSING : db_look(database, DB_OF_BANK, &db, &unheard));
+    TRY(setting_change_next(db, &first));
+    process_vault_options(c->config, options);
+    const struct vault_options *own = &options[SIDE_BUSINESS];
+    const bool needs_network = own->master.device != NULL || sdf_key_is_file(own->master.path);
+    if (c->is_offline && needs_network) return GZ_BUSY;
+    TRY(vault_state_get(db, SIDE_BUSINESS, &state));
+    if (vault_look(own, &state, &vault, &unheard) != GZ_OK) return GZ_DENIED;
+    const struct bank bank = {.vault = vault};
+    TRY(settings_shelf_open(&bank, db, file, &shelf));
+    return json_assign_or_fail_if_null(out, json_deep_copy(settings_shelf_now(shelf)));
+}
+
+static void check_settings_in_force(const struct config_check_context *c, const char *path,
+                                    json_t *file)
+{
+    DEFER(json_unref) json_t  *changed = NULL;
     DEFER(buf_fini) struct buf why = {0};
-    const char                *path = get_valid_setting_text(c, "suits");
-    if (path[0] == 0) return;
+    const enum gz_err          e = read_settings_in_force(c, file, &changed);
+    const json_t              *settings = e == GZ_OK ? changed : file;
+    if (e != GZ_OK && e != GZ_MISSING)
+        check_report_mark_as_skipped(c, "网页上保存的设置（须先能读数据库和主密钥）");
+    if (settings == NULL) return;
     check_report_mark_as_checked(c, "诉讼设置");
-    const enum gz_err e = suit_settings_read(path, &settings, &why);
-    check_report_add_if_error(c, "suits", e, &why, "请按 docs/dev/litigation.md（Settings）改正");
-    /* Invalid settings do not end the check as long as the file is valid JSON, so that all of its
-     * errors are reported at once. */
-    if (e != GZ_OK && handwritten_json_read_file(path, SUIT_SETTINGS_MAX, &settings, &why) != GZ_OK)
-        return;
-    *c->is_incomplete |= settings_report_unknown_fields(path, settings, &why) != GZ_OK;
-    check_report_add_error_lines(c, CHECK_ERROR, "suits", &why, "请改正");
     *c->is_incomplete |=
         settings_report_missing_or_bad_values(path, settings, clock_now(), &why) != GZ_OK;
     *c->is_incomplete |=
@@ -150,6 +178,29 @@ static void check_litigation_settings_file(const struct config_check_context *c)
     *c->is_incomplete |=
         settings_report_missing_signing_place(path, settings, PLACE_ABSENT, &why) != GZ_OK;
     check_report_add_error_lines(c, CHECK_HINT, "suits", &why, "请补填");
+    *c->is_incomplete |= lacking_settings_describe(settings, clock_now(), &why) != GZ_OK;
+    if (why.n > 0)
+        check_report_add_problemf(c, CHECK_HINT, "suits",
+                                  "尚未填写%.*s，无法起诉：请复核人在网页“设置”中填写", (int)why.n,
+                                  (const char *)why.p);
+}
+
+static void check_litigation_settings(const struct config_check_context *c)
+{
+    DEFER(json_unref) json_t  *file = NULL;
+    DEFER(buf_fini) struct buf why = {0};
+    const char                *path = get_valid_setting_text(c, "suits");
+    if (path[0] == 0) return check_settings_in_force(c, path, NULL);
+    check_report_mark_as_checked(c, "诉讼设置");
+    const enum gz_err e = suit_settings_read(path, &file, &why);
+    check_report_add_if_error(c, "suits", e, &why, "请按 docs/dev/litigation.md（Settings）改正");
+    /* Invalid settings do not end the check as long as the file is valid JSON, so that all of its
+     * errors are reported at once. */
+    if (e != GZ_OK && handwritten_json_read_file(path, SUIT_SETTINGS_MAX, &file, &why) != GZ_OK)
+        return;
+    *c->is_incomplete |= settings_report_unknown_fields(path, file, &why) != GZ_OK;
+    check_report_add_error_lines(c, CHECK_ERROR, "suits", &why, "请改正");
+    check_settings_in_force(c, path, file);
 }
 
 static void check_phone_app_settings(const struct config_check_context *c, const struct genesis *g)
@@ -254,7 +305,7 @@ void check_bank_config(const struct config_check_context *c)
     check_root_certificates(c, "signature_roots", &roots);
     check_inbox_folder_settings(c);
     check_time_of_day_settings(c);
-    check_litigation_settings_file(c);
+    check_litigation_settings(c);
     check_official_seal_service_settings(c);
     check_mail_and_chat_settings(c);
     check_expiry_date_settings(c);

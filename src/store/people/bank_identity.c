@@ -16,8 +16,7 @@ struct bank_identity bank_identity_now(void)
 bool bank_identity_is_head_office(struct bytes unit)
 {
     TURN_TAKE(lock);
-    return unit.n > 0 &&
-           (bytes_eq(unit, bytes_str(in_force.name)) || bytes_eq(unit, bytes_str(in_file.name)));
+    return unit.n > 0 && bytes_eq(unit, bytes_str(in_file.name));
 }
 
 static void copy_text_if_it_fits(struct bytes text, char *out, size_t size)

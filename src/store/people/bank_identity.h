@@ -11,8 +11,9 @@ struct bank_identity {
 };
 struct bank_identity bank_identity_now(void);
 
-/* Whether staff of this unit work for the whole bank: the unit is the bank's full name. The name in
- * the settings file counts too, so that a change of name on the page locks nobody out. */
+/* Whether staff of this unit work for the whole bank: the unit is the bank's name in the settings
+ * file. The name on the page does not count, so that a change there neither locks anybody out nor
+ * lets its author see another lender's loans. */
 bool bank_identity_is_head_office(struct bytes unit);
 
 /* For the store of the settings. A text that is too long counts as not given. */

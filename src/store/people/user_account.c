@@ -3,6 +3,7 @@
 #include "host/alarm.h"
 #include "store/db/row_sum.h"
 #include "store/db/sql_query_helpers.h"
+#include "store/people/bank_identity.h"
 #include "store/people/closed_sub_branch_registry.h"
 
 #define COLUMNS "id, name, person, branch, role, password, disabled, failures, failed_ms, row_sum"
@@ -16,7 +17,9 @@ struct closed_sub_branch_registry *closed_sub_branch_registry_get(void)
 struct permission_request account_build_permission_request(const struct account *a, enum act act)
 {
     struct permission_request p = {.act = act, .role = a->role, .account = a->id};
-    p.is_branch_wide = role_is_branch_wide(a->role);
+    p.is_branch_wide =
+        role_is_branch_wide(a->role) || ((ROLES_OF_STAFF & account_role_bit(a)) != 0 &&
+                                         bank_identity_is_head_office(bytes_str(a->branch)));
     p.closed = &closed_sub_branch_registry_get()->closed;
     memcpy(p.unit, a->branch, sizeof p.unit);
     return p;

@@ -17,8 +17,8 @@ import { sendAction } from './ui/send-action'
 import type { FilesByField, PageAction, WorklistEntry, Values } from './ui/types'
 
 /**
- * The litigation settings (plaintiff, court, contract terms) of one sub-branch or one standard
- * contract text.
+ * The litigation settings (plaintiff, court, contract terms) of the bank, one sub-branch or one
+ * standard contract text.
  */
 type BranchOrContractSettings = components['schemas']['SettingPlace']
 type SettingsForm = BranchOrContractSettings['forms'][number]
@@ -41,6 +41,10 @@ const needsCompletion = (settings: BranchOrContractSettings) =>
   isUsedByAnyLoan(settings) && incompleteForms(settings).length > 0
 const settingsTitle = (settings: BranchOrContractSettings) =>
   settings.forms[0]?.values.find(({ path }) => path === 'contract/title')?.text || settings.title
+const describeUse = (settings: BranchOrContractSettings) => {
+  if (settings.list === 'bank') return '各支行通用'
+  return isUsedByAnyLoan(settings) ? `${settings.loans} 笔贷款` : '暂无贷款使用'
+}
 const settingsToWorklistItem = (
   settings: BranchOrContractSettings,
 ): WorklistEntry & { place: BranchOrContractSettings } => {
@@ -48,7 +52,7 @@ const settingsToWorklistItem = (
   return {
     key: settingsKey(settings),
     title: settingsTitle(settings),
-    when: isUsedByAnyLoan(settings) ? `${settings.loans} 笔贷款` : '暂无贷款使用',
+    when: describeUse(settings),
     ...(needsCompletion(settings) && { tone: 'warn', state: `缺少${names.join('、')}` }),
     place: settings,
   }
@@ -62,6 +66,10 @@ const groups = computed(() => {
     {
       name: '待补填',
       items: allSettings.value.filter(needsCompletion).map(settingsToWorklistItem),
+    },
+    {
+      name: '本行',
+      items: others.filter(({ list }) => list === 'bank').map(settingsToWorklistItem),
     },
     {
       name: '支行',
@@ -78,11 +86,13 @@ const title = computed(() => {
     allSettings.value.filter((p) => p.list === list && needsCompletion(p)).length
   const [branches, texts] = [wanted('branches'), wanted('texts')]
   const counts = [branches && `${branches} 家支行`, texts && `${texts} 种合同`].filter(Boolean)
-  return counts.length ? `${counts.join('、')}待补填，补填后方可起诉` : '诉讼设置'
+  if (counts.length) return `${counts.join('、')}待补填，补填后方可起诉`
+  return data.value?.lacking ? '完成首次设置后方可起诉' : '诉讼设置'
 })
 const mayChange = computed(() => allSettings.value.some(({ forms }) => forms[0]?.act))
 
 const selectedKey = ref<string>()
+const pageActions = ref<InstanceType<typeof ActionButtons>>()
 const opened = new Map<string, unknown>()
 /**
  * Opens the first matching settings form that applies to the loan named in the URL. Returns false
@@ -106,6 +116,8 @@ const isFormRequestedInUrl = ({ key, values }: SettingsForm) =>
 const stop = watch(data, async () => {
   stop()
   await nextTick()
+  const first = data.value?.acts?.find(({ key }) => key === 'first')
+  if (first && !loan) return pageActions.value?.ensureActionFormOpen(first)
   if (!(await openForm(isFormRequestedInUrl)) && !(await openForm((form) => form.is_lacking)))
     await openForm(({ key }) => key === 'court')
 })
@@ -131,29 +143,39 @@ const openNextIncompleteFormOrReturn = async () => {
         <ActionButtons v-if="back" :acts="[{ key: 'back', name: '返回本案', to: back }]" />
       </template>
     </PageHeader>
+    <section v-if="data.lacking || data.acts?.length" class="steps" aria-label="本行的设置">
+      <p v-if="data.lacking">
+        <StatusBadge tone="warn" plain class="lacking">尚未填写：{{ data.lacking }}</StatusBadge>
+      </p>
+      <ActionButtons
+        v-if="data.acts?.length"
+        ref="pageActions"
+        :acts="data.acts"
+        :run="saveSettingsForm"
+        @done="openNextIncompleteFormOrReturn"
+      />
+    </section>
+    <EmptyState
+      v-if="data.needs_timestamps"
+      kind="partial"
+      title="本行自行存证，未经第三方见证"
+      says="建议接入时间戳机构，由第三方证明记录的时间：请运维人员在配置文件中填写 tsa_url 和 tsa_roots。"
+    />
     <EmptyState
       v-if="data.is_behind"
       kind="partial"
       title="部分贷款尚未处理完毕"
       says="其所属支行和合同文本将在几分钟后列出。"
     />
-    <EmptyState
-      v-else-if="!allSettings.length"
-      kind="empty"
-      title="暂无贷款"
-      says="通过“数据接入”提交合同后，合同所载的支行和合同文本将在此列示。"
-    />
-    <Worklist
-      v-if="allSettings.length"
-      v-model="selectedKey"
-      :groups="groups"
-      label="支行和合同文本"
-    >
+    <Worklist v-model="selectedKey" :groups="groups" label="支行和合同文本">
       <template #default="{ item: { key, place } }">
         <div :key="key" class="stack">
           <h2>
             {{ place.title }}<span class="note">&emsp;{{ place.for.lender }}</span>
           </h2>
+          <p v-if="place.list === 'bank'" class="note">
+            以下设置用于所有支行；支行另有设置的，以支行的为准。
+          </p>
           <section
             v-for="form in place.forms"
             :id="`form-${form.key}`"
@@ -213,6 +235,15 @@ const openNextIncompleteFormOrReturn = async () => {
 </template>
 
 <style scoped>
+.steps {
+  display: grid;
+  gap: 10px;
+  max-width: 860px;
+  margin-bottom: var(--s4);
+}
+.lacking {
+  white-space: normal;
+}
 .form {
   display: grid;
   gap: 8px;

@@ -10,6 +10,8 @@ export interface Session {
   /** The name of the organisation: the bank's branch, or the court. */
   house: string
   place: string
+  /** On the customers' pages, the bank's hotline if it is known. */
+  hotline?: string
   csrf: string
   today: string
   /** The last year whose holidays are known. */

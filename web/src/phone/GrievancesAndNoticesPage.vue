@@ -70,7 +70,11 @@ const formatDate = (iso: string) =>
     </section>
     <section class="card">
       <h2>其他投诉渠道</h2>
-      <a v-for="one in data.channels" :key="one.phone" class="link" :href="`tel:${one.phone}`"
+      <a
+        v-for="one in data.channels"
+        :key="one.name"
+        class="link"
+        :href="one.phone ? `tel:${one.phone}` : undefined"
         ><span
           >{{ one.name }} <span class="phone">{{ one.phone }}</span><i class="small">{{
             one.says

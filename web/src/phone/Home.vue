@@ -12,7 +12,6 @@ import PaymentSummary from './PaymentSummary.vue'
 import SuitStageSummary from './SuitStageSummary.vue'
 import LoadingOrError from './LoadingOrError.vue'
 import {
-  BANK_PHONE,
   isUnderRepaymentPlan,
   isPaymentShownFirst,
   shouldShowPrincipal,
@@ -219,8 +218,8 @@ const signOut = async () => {
           >{{ one.says }}<i v-if="home.loans.length > 1" class="small">{{ one.of }}</i></span
         >
       </RouterLink>
-      <a class="link line" :href="`tel:${BANK_PHONE}`"
-        ><span>拨银行客服 {{ BANK_PHONE }}</span></a
+      <a v-if="session?.hotline" class="link line" :href="`tel:${session.hotline}`"
+        ><span>拨银行客服 {{ session.hotline }}</span></a
       >
     </section>
 

@@ -11,7 +11,7 @@ import MediationInstalments from './MediationInstalments.vue'
 import { buildPaymentSummary } from './payment-text'
 import PaymentSummary from './PaymentSummary.vue'
 import LoadingOrError from './LoadingOrError.vue'
-import { BANK_PHONE, PART_NAMES, shouldShowPrincipal } from './display-text'
+import { PART_NAMES, shouldShowPrincipal } from './display-text'
 
 const id = String(useRoute().params.loan)
 const {
@@ -118,7 +118,9 @@ const nothingDueText = computed((): string | undefined => {
           可以带身份证到{{ loan.contract.branch ?? '贷款的支行' }}，说“还贷款”。不要转账给个人。
         </p>
         <p v-if="!loan.overdue_days" class="small">想提前还，请先问银行当天的利息。</p>
-        <a class="button quiet" :href="`tel:${BANK_PHONE}`">拨客服 {{ BANK_PHONE }}</a>
+        <a v-if="session?.hotline" class="button quiet" :href="`tel:${session.hotline}`"
+          >拨客服 {{ session.hotline }}</a
+        >
       </div>
     </section>
 

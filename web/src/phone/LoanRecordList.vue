@@ -6,7 +6,7 @@ import { useLoad } from '../common/use-load'
 import StatusBadge from '../common/StatusBadge.vue'
 import { createRecordVerifier, fetchLoanRecords, verdicts } from './loan-records'
 import LoadingOrError from './LoadingOrError.vue'
-import { BANK_PHONE } from './display-text'
+import { tellBankText } from './hotline'
 
 const loan = String(useRoute().params.loan)
 const { data, error, reload } = useLoad(() => fetchLoanRecords(loan))
@@ -52,7 +52,7 @@ const verifyUncheckedRecords = async () => {
       <div class="body">
         <p>银行为每笔贷款都留下记录，以后改动能查出来（存证）。核对在您的手机上完成，不收费。</p>
         <p v-if="failed.length" class="why">
-          请点开下面标出的记录，保存证书，再拨 {{ BANK_PHONE }} 告诉银行。
+          请点开下面标出的记录，保存证书，再{{ tellBankText }}。
         </p>
         <p v-else-if="!open.length && late.length" class="partial">
           其中 {{ late.length }} 条不是当天存证的，存证以前有没有改过，不能证明。

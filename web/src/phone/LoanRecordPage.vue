@@ -17,7 +17,7 @@ import {
   verdicts,
 } from './loan-records'
 import LoadingOrError from './LoadingOrError.vue'
-import { BANK_PHONE } from './display-text'
+import { tellBankText } from './hotline'
 
 const { params } = useRoute()
 const [loan, id] = [String(params.loan), String(params.record)]
@@ -76,7 +76,7 @@ const downloadFileName = (fileNumber: string) =>
             家法院见证了存证。这只说明没有改动，不说明内容一定对。
           </p>
         </template>
-        <p v-else class="why">请保存证书和文件，再拨 {{ BANK_PHONE }} 告诉银行。</p>
+        <p v-else class="why">请保存证书和文件，再{{ tellBankText }}。</p>
         <div v-for="n in disclosedFileNumbers(data.report)" :key="n" class="file">
           <OpenFileButton
             class="button"

@@ -4,7 +4,7 @@ import { NoBreak } from '../common/NoBreak'
 import { session } from '../common/session'
 import CourtFee from './CourtFee.vue'
 import { buildPaymentSummary } from './payment-text'
-import { BANK_PHONE, type LoanPaymentInfo } from './display-text'
+import type { LoanPaymentInfo } from './display-text'
 
 /** The payment summary that all pages share: how much to pay, by when, and into which account. */
 const { of } = defineProps<{ of: LoanPaymentInfo; label?: string }>()
@@ -12,7 +12,7 @@ const summary = computed(() =>
   buildPaymentSummary(of.pay, of.pay_ground, session.value?.today ?? ''),
 )
 const account = computed(() => of.pay?.account)
-const call = computed(() => of.pay?.call ?? BANK_PHONE)
+const call = computed(() => of.pay?.call ?? session.value?.hotline)
 const groupDigitsInFours = (accountNumber: string) => accountNumber.replace(/.{4}(?=.)/g, '$& ')
 </script>
 
@@ -40,8 +40,9 @@ const groupDigitsInFours = (accountNumber: string) => accountNumber.replace(/.{4
       >
     </p>
     <p v-if="of.pay && (!account || !of.pay.amount)" class="account">
-      {{ account ? '有疑问' : '还到哪个账户' }}，请拨
-      <a :href="`tel:${call}`">{{ call }}</a> 问银行。
+      {{ account ? '有疑问' : '还到哪个账户' }}，请<template v-if="call"
+        >拨 <a :href="`tel:${call}`">{{ call }}</a> 问银行。</template
+      ><template v-else>问银行。</template>
     </p>
     <CourtFee v-if="of.court_fee" :fee="of.court_fee" :today="session?.today ?? ''" />
     <slot />

@@ -16,7 +16,6 @@ export type LoanPaymentInfo = Pick<
 export type Claim = Schemas['PhoneClaim']
 export type EvidenceItem = Schemas['PhoneEvidence']
 
-export const BANK_PHONE = '95533'
 export const yuanToFen = (amount: string): number => Number(amount.replace('.', ''))
 export const formatFenAsYuan = (fen: number): string => formatYuan((fen / 100).toFixed(2))
 

@@ -6,11 +6,14 @@
 #include "api/ui_action_button.h"
 #include "app/litigation/settings/bank_licence.h"
 #include "app/litigation/settings/change_suit_settings.h"
+#include "app/litigation/settings/first_settings.h"
+#include "app/litigation/settings/lacking_settings.h"
 #include "app/litigation/settings_shelf.h"
 #include "app/loan/find_loans.h"
 #include "app/loan/loan_access_scope.h"
+#include "app/settings_rows.h"
 #include "base/refusal.h"
-#include "host/json_path.h"
+#include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "store/evidence/search.h"
@@ -19,25 +22,43 @@ enum { HISTORY_MAX = 100 };
 
 #define FOR_BRANCH "只用于这家支行"
 #define FOR_ALL    "用于本行所有支行"
+#define ACT_FIRST  "first"
+#define ACT_BRANCH "sub_branch"
 
-/* The fields at the end of a settings form: where the change applies, and the reason for it. Only a
- * sub-branch's forms ask where it applies. */
-static const struct form_field change_fields[] = {
-    {"reach", "适用范围", TYPED_CHOICE, .initial_value = FOR_BRANCH,
-     .choices = FORM_CHOICES({FOR_BRANCH, NULL}, {FOR_ALL, NULL})},
-    {"reason", "修改原因", .hint = "记入操作日志。"},
-    {0}};
+static const struct form_field reach_field = {
+    "reach", "适用范围", TYPED_CHOICE, .initial_value = FOR_BRANCH,
+    .choices = FORM_CHOICES({FOR_BRANCH, NULL}, {FOR_ALL, NULL})};
 
-/* A sub-branch or a contract template for which the settings page's forms are being built. */
+static json_t *reason_field_json(const char *proposed)
+{
+    return form_field_to_json(&(struct form_field){"reason", "修改原因", .hint = "记入操作日志。",
+                                                   .initial_value = proposed});
+}
+
+static json_t *names_and_version_json(const json_t *settings, const json_t *names)
+{
+    return JSON_OBJECT_OF(PUT("for", names), PUT("seen", settings_version_number(settings)));
+}
+
+/* --- the forms of the bank, a sub-branch or a contract text ----------------------------------- */
+
 struct settings_forms_builder {
     const json_t *settings;
-    json_t       *branch_or_template;
-    /* The settings of the sub-branch or contract template whose forms are being built; NULL if
-     * none. */
-    const json_t *current_settings;
+    const json_t *names; /* of the sub-branch or text; an empty object for the bank */
     bool          may_change;
     struct time   now;
 };
+
+static bool is_for_whole_bank(const struct settings_forms_builder *p)
+{
+    return json_object_size(p->names) == 0;
+}
+
+static const json_t *row_of_form(const struct settings_forms_builder   *p,
+                                 const struct settings_form_definition *form)
+{
+    return settings_find_matching_row(p->settings, form->list_key, p->names);
+}
 
 /* Returns the settings with which to prefill a form. The plaintiff is the lender, not the
  * sub-branch, so a sub-branch without plaintiff details gets those of another sub-branch of the
@@ -46,85 +67,162 @@ static const json_t *settings_to_prefill_form(const struct settings_forms_builde
                                               const struct settings_form_definition *form)
 {
     const struct settings_form_field_definition *first = setting_fields;
-    const json_t *lender = json_path_get(p->branch_or_template, "for/lender");
+    const json_t                                *own = row_of_form(p, form);
+    struct settings_scope of_lender = settings_scope_of(form->list_key, p->names);
+    of_lender.names[1] = (struct bytes){0};
     while (!setting_form_has_field(form, first)) first++;
     if (!bytes_starts(bytes_str(first->path), BYTES_LIT("plaintiff/")) ||
-        setting_value_as_text(first, p->current_settings)[0] != 0 ||
-        !setting_form_is_incomplete(form, p->current_settings, p->now))
-        return p->current_settings;
-    JSON_EACH(row, json_object_get(p->settings, form->list_key)) {
-        if (json_equal(json_object_get(row, "lender"), lender) &&
+        setting_value_as_text(first, own)[0] != 0 || !setting_form_is_incomplete(form, own, p->now))
+        return own;
+    JSON_EACH(row, json_object_get(p->settings, form->list_key))
+        if (settings_row_overlaps(p->settings, row, of_lender) &&
             setting_value_as_text(first, row)[0] != 0)
             return row;
-    }
-    return p->current_settings;
+    return own;
 }
 
 static const char *prefilled_setting_text(const struct settings_forms_builder         *p,
                                           const struct settings_form_field_definition *f,
                                           const json_t                                *row)
 {
-    const char *own = setting_value_as_text(f, row);
-    if (own[0] == 0 && strcmp(f->path, "plaintiff/name") == 0)
-        return json_member_str(json_object_get(p->branch_or_template, "for"), "lender");
-    return own[0] == 0 && f->type == SETTING_CHOICE && f->need == SETTING_OPTIONAL ? SETTING_UNSET
-                                                                                   : own;
+    const char *own = setting_value_or_default(f, row);
+    if (own[0] != 0 || strcmp(f->path, SETTING_PLAINTIFF_NAME) != 0) return own;
+    const char *lender = json_member_str(p->names, "lender");
+    return lender[0] != 0 ? lender : (const char *)settings_bank_name(p->settings).p;
 }
 
 static json_t *settings_form_button_json(const struct settings_forms_builder   *p,
                                          const struct settings_form_definition *form,
                                          const char                            *verb)
 {
+    const bool                is_of_branches = strcmp(form->list_key, "branches") == 0;
     DEFER(json_unref) json_t *name = json_sprintf("%s%s", verb, form->name);
     DEFER(json_unref)
     json_t *explanation = json_sprintf(
-        "%s保存后立即生效；尚未提交法院且内容因此变化的案件，须重新起草。", form->hint);
+        "%s%s保存后立即生效；尚未提交法院且内容因此变化的案件，须重新起草。", form->hint,
+        is_of_branches && is_for_whole_bank(p) ? "用于未另行设置此项的所有支行。" : "");
     const json_t *row = settings_to_prefill_form(p, form);
     json_t       *fields = json_array();
     for (const struct settings_form_field_definition *f = setting_fields;
          f < setting_fields + setting_fields_n; f++)
         if (setting_form_has_field(form, f))
             json_array_append_new(fields, setting_field_json(f, prefilled_setting_text(p, f, row)));
+    if (is_of_branches && !is_for_whole_bank(p))
+        json_array_append_new(fields, form_field_to_json(&reach_field));
+    json_array_append_new(fields, reason_field_json(NULL));
     return ui_action_button_json(&(struct ui_action_button){
         .key = form->key,
-        .extra_body_fields =
-            json_pack("{s:O, s:I}", "for", json_object_get(p->branch_or_template, "for"), "seen",
-                      (json_int_t)settings_version_number(p->settings)),
+        .extra_body_fields = names_and_version_json(p->settings, p->names),
         .name = json_string_value(name),
         .says = json_string_value(explanation),
         .success_text = "已保存并生效。",
-        .fields_json = fields,
-        .fields = strcmp(form->list_key, "branches") == 0 ? change_fields : change_fields + 1});
+        .fields_json = fields});
 }
 
 static json_t *settings_form_json(const struct settings_forms_builder   *p,
                                   const struct settings_form_definition *form)
 {
-    const bool is_lacking = setting_form_is_incomplete(form, p->current_settings, p->now);
-    json_t    *values = json_array();
+    const json_t *row = row_of_form(p, form);
+    const bool    is_incomplete = setting_form_is_incomplete(form, row, p->now);
+    /* A bank whose sub-branches each have their own settings needs no general ones. */
+    const bool    is_lacking =
+        is_for_whole_bank(p) ? lacking_settings_include(p->settings, form) : is_incomplete;
+    json_t *values = json_array();
     for (const struct settings_form_field_definition *f = setting_fields;
          f < setting_fields + setting_fields_n; f++)
         if (setting_form_has_field(form, f))
             json_array_append_new(
-                values, json_pack("{s:s, s:s, s:o}", "path", f->path, "label", f->label, "text",
-                                  setting_masked_display_value(f, p->current_settings)));
-    return json_pack(
-        "{s:s, s:s, s:b, s:o, s:o*}", "key", form->key, "name", form->name, "is_lacking",
-        is_lacking, "values", values, "act",
-        p->may_change ? settings_form_button_json(p, form, is_lacking ? "补填" : "修改") : NULL);
+                values, JSON_OBJECT_OF(PUT("path", f->path), PUT("label", f->label),
+                                       PUT("text", setting_masked_display_value(f, row))));
+    return JSON_OBJECT_OF(
+        PUT("key", form->key), PUT("name", form->name), PUT("is_lacking", is_lacking),
+        PUT("values", values),
+        PUT_IF(p->may_change, "act",
+               settings_form_button_json(p, form, is_incomplete ? "补填" : "修改")));
 }
 
-static enum gz_err add_settings_forms_to_branch_or_template(struct settings_forms_builder *p)
+static json_t *forms_of_place_json(const struct settings_forms_builder *p, const char *list)
 {
-    const char   *list = json_member_str(p->branch_or_template, "list");
-    const json_t *names = json_object_get(p->branch_or_template, "for");
-    json_t       *forms = json_array();
-    p->current_settings = settings_find_matching_row(p->settings, list, names);
-    for (size_t i = 0; i < setting_forms_n; i++)
-        if (strcmp(setting_forms[i].list_key, list) == 0)
-            json_array_append_new(forms, settings_form_json(p, &setting_forms[i]));
-    return json_put(p->branch_or_template, "forms", forms);
+    json_t *forms = json_array();
+    for (const struct settings_form_definition *f = setting_forms;
+         f < setting_forms + setting_forms_n; f++)
+        if (strcmp(f->list_key, list) == 0 ||
+            (is_for_whole_bank(p) && strcmp(f->list_key, "branches") == 0))
+            json_array_append_new(forms, settings_form_json(p, f));
+    return forms;
 }
+
+/* --- the steps of a new bank ------------------------------------------------------------------ */
+
+static const json_t *names_of_most_used_text(const json_t *places)
+{
+    const json_t *found = NULL;
+    json_int_t    most = -1;
+    JSON_EACH(place, places) {
+        const json_int_t loans = json_member_int(place, "loans");
+        if (!json_member_is(place, "list", "texts") || loans <= most) continue;
+        most = loans;
+        found = place;
+    }
+    return json_object_get(found, "for");
+}
+
+static json_t *first_settings_button_json(const json_t *settings, const json_t *places)
+{
+    const json_t             *text = names_of_most_used_text(places);
+    DEFER(json_unref) json_t *title = settings_scope_title(settings_scope_of("texts", text));
+    DEFER(json_unref)
+    json_t *explanation = json_sprintf("以下是起诉状必需的内容，各支行通用；合同条款用于“%s”。"
+                                       "代理人、收款账户和其他条款可在保存后补充。",
+                                       json_string_value(title));
+    json_t *fields = first_settings_fields_json(settings, text);
+    json_array_append_new(fields, reason_field_json("首次设置"));
+    return ui_action_button_json(
+        &(struct ui_action_button){.key = ACT_FIRST,
+                                   .extra_body_fields = names_and_version_json(settings, text),
+                                   .name = "完成首次设置",
+                                   .says = json_string_value(explanation),
+                                   .success_text = "已保存并生效。",
+                                   .is_primary = true,
+                                   .fields_json = fields});
+}
+
+/* Returns a new object. A new sub-branch belongs to its author's lender if the settings tell
+ * lenders apart, and otherwise to the bank, whatever its contracts call it. */
+static json_t *names_for_new_branch(const json_t *settings, const struct permission_request *p)
+{
+    return JSON_OBJECT_OF(
+        PUT_IF(settings_have_lender(settings, p->head_branch), "lender", p->head_branch));
+}
+
+static json_t *add_branch_button_json(void)
+{
+    json_t *fields = json_array();
+    for (const struct form_field *f = first_settings_branch_fields; f->key != NULL; f++)
+        json_array_append_new(fields, form_field_to_json(f));
+    json_array_append_new(fields, reason_field_json("添加支行"));
+    return ui_action_button_json(
+        &(struct ui_action_button){.key = ACT_BRANCH,
+                                   .name = "添加支行",
+                                   .says = "新支行沿用“本行”的设置，添加后即可导入其贷款和案件。",
+                                   .success_text = "已添加。",
+                                   .fields_json = fields});
+}
+
+static json_t *page_buttons_json(const json_t *settings, const struct permission_request *p,
+                                 const json_t *places, struct bytes lacking)
+{
+    DEFER(json_unref) json_t *whole_bank = json_object();
+    DEFER(json_unref) json_t *of_branch = names_for_new_branch(settings, p);
+    json_t                   *acts = json_array();
+    if (lacking.n > 0 && settings_user_may_change(p, places, whole_bank))
+        json_array_append_new(acts, first_settings_button_json(settings, places));
+    if (settings_user_may_change(p, places, of_branch))
+        json_array_append_new(acts, add_branch_button_json());
+    return acts;
+}
+
+/* --- the routes ------------------------------------------------------------------------------- */
 
 static json_t *settings_history_json(const struct litigation_context *l)
 {
@@ -155,31 +253,39 @@ static enum gz_err read_requested_loan(const struct litigation_context *l, struc
 
 static enum gz_err get_suit_settings(void *ctx, struct page_call *call, json_t **answer)
 {
-    const char *loan = http_query(call->request, "loan");
+    const struct settings_page *page = ctx;
+    const char                 *loan = http_query(call->request, "loan");
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
     DEFER(loan_facts_fini) struct loan_facts                     asked = {0};
     DEFER(json_unref) json_t                                    *places = NULL;
+    DEFER(buf_fini) struct buf                                   lacking = {0};
     bool                                                         is_behind = false;
-    TRY(litigation_context_acquire(((struct case_site *)ctx)->pool, &l, &call->why));
+    TRY(litigation_context_acquire(page->pool, &l, &call->why));
     if (loan != NULL) TRY(read_requested_loan(l, call, bytes_str(loan), &asked));
     TRY(loan_search_index_update_if_writable(l->bank, l->db, &is_behind));
     TRY(settings_list_branches_and_templates(l, loan == NULL ? NULL : &asked, &places));
     JSON_EACH(place, places) {
-        struct settings_forms_builder p = {l->settings, place, .now = call->now};
-        p.may_change = settings_user_may_change(&call->permit, places,
-                                                json_object_get(p.branch_or_template, "for"));
-        TRY(add_settings_forms_to_branch_or_template(&p));
+        struct settings_forms_builder p = {l->settings, json_object_get(place, "for"),
+                                           .now = call->now};
+        p.may_change = settings_user_may_change(&call->permit, places, p.names);
+        TRY(json_put(place, "forms", forms_of_place_json(&p, json_member_str(place, "list"))));
     }
-    *answer = json_pack("{s:O, s:o, s:b}", "places", places, "history", settings_history_json(l),
-                        "is_behind", is_behind);
+    TRY(lacking_settings_describe(l->settings, call->now, &lacking));
+    *answer = JSON_OBJECT_OF(
+        PUT("places", json_incref(places)), PUT("history", settings_history_json(l)),
+        PUT("is_behind", is_behind), PUT_IF(lacking.n > 0, "lacking", buf_bytes(&lacking)),
+        PUT("acts", page_buttons_json(l->settings, &call->permit, places, buf_bytes(&lacking))),
+        PUT("needs_timestamps", page->needs_timestamps));
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 
 static enum gz_err post_suit_settings(void *ctx, struct page_call *call, json_t **answer)
 {
-    const json_t                  *body = call->body;
+    const json_t *body = call->body;
+    const char   *act = json_member_str(body, "act");
+    const bool    is_first = strcmp(act, ACT_FIRST) == 0, is_branch = strcmp(act, ACT_BRANCH) == 0;
     struct settings_change_request c = {.who = &call->who,
-                                        .form = setting_form_named(json_member_str(body, "act")),
+                                        .form = setting_form_named(act),
                                         .scope_names = json_object_get(body, "for"),
                                         .is_for_all_branches =
                                             json_member_is(body, "reach", FOR_ALL),
@@ -191,10 +297,17 @@ static enum gz_err post_suit_settings(void *ctx, struct page_call *call, json_t 
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
     DEFER(json_unref) json_t                                    *places = NULL;
     (void)answer;
-    TRY(litigation_context_acquire(((struct case_site *)ctx)->pool, &l, &call->why));
+    TRY(litigation_context_acquire(((const struct settings_page *)ctx)->pool, &l, &call->why));
     TRY(settings_list_branches_and_templates(l, NULL, &places));
-    if (!settings_user_may_change(&call->permit, places, c.scope_names))
+    DEFER(json_unref)
+    json_t *reached = is_first    ? json_object()
+                      : is_branch ? names_for_new_branch(l->settings, &call->permit)
+                                  : json_incref(c.scope_names);
+    if (!settings_user_may_change(&call->permit, places, reached))
         return refuse(&call->why, GZ_DENIED, permission_refusal(ACT_SETTING_CHANGE));
+    if (is_first) return first_settings_save(l, &c, &call->why);
+    c.scope_names = reached;
+    if (is_branch) return first_settings_add_branches(l, &c, &call->why);
     TRY(read_form_field_upload(call, BANK_LICENCE_FORM, &c.licence));
     if (c.form != NULL) return settings_apply_change(l, &c, &call->why);
     return refuse(&call->why, GZ_MALFORMED, "表单不存在：请刷新页面后重试");

@@ -122,10 +122,10 @@ static const struct compared_suit_field defendant_members[] = {
     {"guarantee/signed_on", "保证合同签订日"},
 };
 static const struct compared_suit_field suit_members[] = {
-    {"contract/no", "合同编号"},      {"contract/signed_on", "合同签订日"},
-    {"contract/place", "合同签订地"}, {"contract/amount", "合同金额"},
-    {"contract/from", "借款起始日"},  {"contract/to", "借款到期日"},
-    {"contract/method", "还款方式"},  {"contract/bp", "加点（基点）"},
+    {"contract/no", "合同编号"},     {"contract/signed_on", "合同签订日"},
+    {"contract/amount", "合同金额"}, {"contract/from", "借款起始日"},
+    {"contract/to", "借款到期日"},   {"contract/method", "还款方式"},
+    {"contract/bp", "加点（基点）"},
 };
 
 static const char *name_of_defendant(const json_t *d)

@@ -157,32 +157,12 @@ static enum gz_err check_contract_is_unique(struct case_import_check *x, struct 
     return GZ_OK;
 }
 
-/* The settings name the lender. An entry without a sub-branch holds for every known one. */
 static void find_branch(const struct case_import_check *x, struct imported_case *c)
 {
-    DEFER(json_unref)
-    json_t *name = json_string(TEXT(COL_SUB_BRANCH)),
-           *settings = json_copy((json_t *)(uintptr_t)x->l->settings);
-    json_t     *entries = NULL;
-    const char *lenders[2] = {0};
-    size_t      n[2] = {0};
-    (void)json_unpack(settings, "{s:o}", "branches", &entries);
-    JSON_EACH(entry, entries) {
-        const char *lender = "", *unit = "";
-        (void)json_unpack(entry, "{s?s, s?s}", "lender", &lender, "sub_branch", &unit);
-        const bool is_own = strcmp(unit, TEXT(COL_SUB_BRANCH)) == 0;
-        if (!is_own && (unit[0] != 0 || !json_array_contains(x->branches.form_options, name)))
-            continue;
-        lenders[is_own] = lender;
-        n[is_own]++;
-    }
-    const bool has_own = n[true] > 0;
-    if (n[has_own] != 1) {
+    if (known_branches_find(&x->branches, bytes_str(TEXT(COL_SUB_BRANCH)), &c->lent_by) != GZ_OK) {
         FAULT(COL_SUB_BRANCH, "诉讼设置中没有该支行，或有同名支行：请核对名称，或先在“设置”中添加");
         return;
     }
-    (void)snprintf(c->lent_by.lender, sizeof c->lent_by.lender, "%s", lenders[has_own]);
-    (void)snprintf(c->lent_by.sub_branch, sizeof c->lent_by.sub_branch, "%s", TEXT(COL_SUB_BRANCH));
     if (!loan_branch_is_in_user_scope(&x->permit, &c->lent_by))
         FAULT(COL_SUB_BRANCH, "不在本人的权限范围内：请由该支行或分行的人员办理");
 }

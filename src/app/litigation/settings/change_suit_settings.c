@@ -4,61 +4,36 @@
 
 #include "app/litigation/settings/bank_licence.h"
 #include "app/loan/find_loans.h"
+#include "app/settings_rows.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
+#include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "intake/field_value.h"
-#include "litigation/lenient_text_compare.h"
 #include "store/litigation/loan_and_suit_list_cache.h"
+#include "store/people/bank_identity.h"
 
 /* --- listing the sub-branches and contract templates that can have settings ------------------- */
 
-static const struct json_keys_of_branch_or_template_list {
-    const char *json_key, *id_fields[2];
-} place_lists[] = {{"branches", {"lender", "sub_branch"}},
-                   {"texts", {"template_id", "template_version"}}};
-
-static json_t *branch_or_template_title(const char *list_key, const json_t *names)
+static json_t *find_place(const json_t *places, struct settings_scope scope)
 {
-    const char *unit = json_member_str(names, "sub_branch");
-    const char *text = json_member_str(names, "template_id");
-    const char *version = json_member_str(names, "template_version");
-    if (strcmp(list_key, "branches") == 0)
-        return json_string(unit[0] == 0 ? "未载明支行的贷款" : unit);
-    if (text[0] == 0) return json_string("未载明文本编号的合同");
-    return json_sprintf("%s%s%s", text, version[0] == 0 ? "" : " ", version);
+    JSON_EACH(place, places)
+        if (json_member_is(place, "list", scope.list) &&
+            settings_row_overlaps(NULL, json_object_get(place, "for"), scope))
+            return place;
+    return NULL;
 }
 
-static bool is_branch_or_template_identified_by(
-    const json_t *entry, const struct json_keys_of_branch_or_template_list *list,
-    const struct bytes wanted_names[2])
+/* Finds a sub-branch or contract template in `places`, and appends it if it is new. Returns NULL if
+ * out of memory. */
+static json_t *find_or_add_place(json_t *places, struct settings_scope scope)
 {
-    for (size_t i = 0; i < 2; i++) {
-        const struct bytes own =
-            json_member_bytes(json_object_get(entry, "for"), list->id_fields[i]);
-        if (own.p == NULL || texts_compare_leniently(wanted_names[i], own) != TEXTS_SAME)
-            return false;
-    }
-    return true;
-}
-
-/* Finds a sub-branch or contract template in the array `entries` by its two identifying names, and
- * appends it if it is new. Returns NULL if out of memory. */
-static json_t *find_or_add_branch_or_contract_template(
-    json_t *entries, const struct json_keys_of_branch_or_template_list *list,
-    const struct bytes wanted_names[2])
-{
-    json_t *place;
-    size_t  i;
-    json_array_foreach(entries, i, place) {
-        if (is_branch_or_template_identified_by(place, list, wanted_names)) return place;
-    }
-    json_t *names = json_pack("{s:o, s:o}", list->id_fields[0], json_of_bytes(wanted_names[0]),
-                              list->id_fields[1], json_of_bytes(wanted_names[1]));
-    place = json_pack("{s:s, s:o, s:o, s:i}", "list", list->json_key, "title",
-                      branch_or_template_title(list->json_key, names), "for", names, "loans", 0);
-    return json_array_append_new(entries, place) == 0 ? place : NULL;
+    json_t *place = find_place(places, scope);
+    if (place != NULL) return place;
+    place = JSON_OBJECT_OF(PUT("list", scope.list), PUT("title", settings_scope_title(scope)),
+                           PUT("for", settings_scope_encode(scope)), PUT("loans", json_integer(0)));
+    return json_array_append_new(places, place) == 0 ? place : NULL;
 }
 
 /* Adds `loans` to the loan counts of the sub-branch and the contract template in `label`. The
@@ -68,11 +43,11 @@ static enum gz_err count_loans_per_branch_and_template(void *entries,
                                                        const struct loan_lender_and_template *label,
                                                        uint64_t                               loans)
 {
-    const struct bytes scope_names[][2] = {{label->lender, label->sub_branch},
-                                           {label->template_id, label->template_version}};
-    for (size_t i = 0; i < COUNT_OF(place_lists); i++) {
-        json_t *place =
-            find_or_add_branch_or_contract_template(entries, &place_lists[i], scope_names[i]);
+    const struct settings_scope scopes[] = {
+        settings_scope_of_loan("branches", label->lender, label->sub_branch),
+        settings_scope_of_loan("texts", label->template_id, label->template_version)};
+    for (size_t i = 0; i < COUNT_OF(scopes); i++) {
+        json_t *place = find_or_add_place(entries, scopes[i]);
         json_t *count = json_object_get(place, "loans");
         if (json_integer_set(count, json_integer_value(count) + (json_int_t)loans) != 0 ||
             (loans == 0 && json_object_set_new(place, "is_asked", json_true()) != 0))
@@ -83,18 +58,26 @@ static enum gz_err count_loans_per_branch_and_template(void *entries,
 
 /* Adds to `entries` the sub-branches or contract templates that the settings name but no loan does.
  * Such a name may be misspelt, which staff should see. */
-static enum gz_err add_branches_and_templates_in_settings(
-    const json_t *settings, const struct json_keys_of_branch_or_template_list *list,
-    json_t *entries)
+static enum gz_err add_places_in_settings(const json_t *settings, const char *list, json_t *entries)
 {
-    JSON_EACH(row, json_object_get(settings, list->json_key)) {
-        const struct bytes wanted[] = {json_member_bytes(row, list->id_fields[0]),
-                                       json_member_bytes(row, list->id_fields[1])};
-        if (wanted[0].p != NULL && wanted[1].p != NULL &&
-            find_or_add_branch_or_contract_template(entries, list, wanted) == NULL)
-            return GZ_MEMORY;
+    JSON_EACH(row, json_object_get(settings, list)) {
+        const struct settings_scope scope = settings_scope_of(list, row);
+        DEFER(json_unref) json_t   *names = settings_scope_encode(scope);
+        const bool                  is_general = json_object_size(names) == 0;
+        if (is_general || !settings_names_are_valid(list, names)) continue;
+        if (find_or_add_place(entries, scope) == NULL) return GZ_MEMORY;
     }
     return GZ_OK;
+}
+
+/* A bank without loans still needs somewhere to enter itself and its first contract text. */
+static enum gz_err add_places_of_every_bank(json_t *places)
+{
+    const struct bytes none = {0};
+    if (find_place(places, settings_scope_of("texts", NULL)) == NULL &&
+        find_or_add_place(places, settings_scope_of_loan("texts", none, none)) == NULL)
+        return GZ_MEMORY;
+    return find_or_add_place(places, settings_scope_of("bank", NULL)) == NULL ? GZ_MEMORY : GZ_OK;
 }
 
 enum gz_err settings_list_branches_and_templates(const struct litigation_context *l,
@@ -106,30 +89,55 @@ enum gz_err settings_list_branches_and_templates(const struct litigation_context
         const struct loan_lender_and_template own = loan_branch_and_template_of(extra_loan);
         TRY(count_loans_per_branch_and_template(places, &own, 0));
     }
-    for (size_t i = 0; i < COUNT_OF(place_lists); i++)
-        TRY(add_branches_and_templates_in_settings(l->settings, &place_lists[i], places));
+    TRY(add_places_in_settings(l->settings, "branches", places));
+    TRY(add_places_in_settings(l->settings, "texts", places));
+    TRY(add_places_of_every_bank(places));
     *out = json_incref(places);
     return GZ_OK;
+}
+
+static bool may_change_for_lender(const struct permission_request *p, struct bytes lender)
+{
+    struct permission_request changing = *p;
+    changing.act = ACT_SETTING_CHANGE;
+    return permission_check(&changing, &(struct permission_target){.head_branch = lender}) ==
+           VERDICT_ALLOWED;
+}
+
+static bool reaches_every_lender(const json_t *names)
+{
+    return names != NULL && settings_scope_of("branches", names).names[0].p == NULL &&
+           settings_scope_of("texts", names).names[0].p == NULL;
 }
 
 bool settings_user_may_change(const struct permission_request *p,
                               const json_t *branches_and_templates, const json_t *names)
 {
-    struct permission_request changing = *p;
-    struct permission_target  lent = {.head_branch = json_member_bytes(names, "lender")};
-    bool                      has_lender = false;
-    changing.act = ACT_SETTING_CHANGE;
-    if (lent.head_branch.n > 0) return permission_check(&changing, &lent) == VERDICT_ALLOWED;
+    const struct bank_identity bank = bank_identity_now();
+    const struct bytes         own = settings_scope_of("branches", names).names[0];
+    if (own.n > 0) return may_change_for_lender(p, own);
+    bool has_lender = bank.name[0] != 0;
+    bool may_any = has_lender && may_change_for_lender(p, bytes_str(bank.name));
     JSON_EACH(place, branches_and_templates) {
-        lent.head_branch = json_member_bytes(json_object_get(place, "for"), "lender");
-        has_lender |= lent.head_branch.n > 0;
-        if (lent.head_branch.n > 0 && permission_check(&changing, &lent) == VERDICT_ALLOWED)
-            return true;
+        const struct bytes lender =
+            settings_scope_of("branches", json_object_get(place, "for")).names[0];
+        if (lender.n == 0) continue;
+        has_lender = true;
+        if (may_change_for_lender(p, lender)) may_any = true;
+        else if (reaches_every_lender(names) && json_member_int(place, "loans") > 0) return false;
     }
-    return !has_lender &&
-           permission_check(&changing,
-                            &(struct permission_target){
-                                .head_branch = permission_requester_unit(p)}) == VERDICT_ALLOWED;
+    return has_lender ? may_any : may_change_for_lender(p, permission_requester_unit(p));
+}
+
+bool settings_names_are_valid(const char *list, const json_t *names)
+{
+    const struct settings_scope scope = settings_scope_of(list, names);
+    const bool has_first = scope.names[0].p != NULL, has_second = scope.names[1].p != NULL;
+    if (!json_is_object(names) || json_object_size(names) != (size_t)has_first + has_second)
+        return false;
+    if (strcmp(list, "texts") == 0) return has_first && has_second;
+    if (strcmp(list, "branches") == 0) return has_second || !has_first;
+    return !has_first && !has_second;
 }
 
 /* --- validating and storing a change of settings ---------------------------------------------- */
@@ -150,11 +158,41 @@ static void list_setting_differences(const struct settings_form_definition *form
                                                   "after", setting_masked_display_value(f, after)));
 }
 
-static json_t *lender_and_sub_branch_json(const struct settings_change_request *c,
-                                          const char                           *sub_branch)
+static struct settings_scope scope_of_change(const struct settings_change_request *c)
 {
-    return json_pack("{s:s, s:s}", "lender", json_member_str(c->scope_names, "lender"),
-                     "sub_branch", sub_branch);
+    return settings_scope_of(c->form->list_key, c->scope_names);
+}
+
+static bool is_general_change(const struct settings_change_request *c)
+{
+    return strcmp(c->form->list_key, "branches") == 0 && json_object_size(c->scope_names) == 0 &&
+           !c->is_for_all_branches;
+}
+
+/* A sub-branch follows the bank's general settings, form by form, until it has other values. */
+static bool has_own_values(const json_t *settings, const struct settings_form_definition *form,
+                           const json_t *row)
+{
+    DEFER(json_unref) json_t *differences = json_array();
+    list_setting_differences(form, "", settings_find_matching_row(settings, form->list_key, NULL),
+                             row, differences);
+    return setting_form_is_given(form, row) && json_array_size(differences) > 0;
+}
+
+enum branch_rows { ROWS_THAT_FOLLOW, ROWS_WITH_OWN_VALUES };
+/* Returns a new array of the names of those rows. The general row itself is not among them. */
+static json_t *list_branch_rows(const json_t *settings, const struct settings_form_definition *form,
+                                enum branch_rows which)
+{
+    json_t *list = json_array();
+    JSON_EACH(row, json_object_get(settings, form->list_key)) {
+        DEFER(json_unref)
+        json_t *names = settings_scope_encode(settings_scope_of(form->list_key, row));
+        if (json_object_size(names) > 0 &&
+            has_own_values(settings, form, row) == (which == ROWS_WITH_OWN_VALUES))
+            json_array_append(list, names);
+    }
+    return list;
 }
 
 /* Returns a new array that names each sub-branch or contract template affected by a change of
@@ -162,19 +200,23 @@ static json_t *lender_and_sub_branch_json(const struct settings_change_request *
 static json_t *list_branches_or_templates_hit_by_change(const struct litigation_context      *l,
                                                         const struct settings_change_request *c)
 {
-    json_t *all = json_pack("[o]", json_copy(c->scope_names));
-    if (!c->is_for_all_branches || strcmp(c->form->list_key, "branches") != 0) return all;
-    const json_t *own = settings_find_matching_row(l->settings, "branches", c->scope_names);
-    JSON_EACH(row, json_object_get(l->settings, "branches")) {
-        const char *unit = json_string_value(json_object_get(row, "sub_branch"));
-        if (unit == NULL || row == own) continue;
-        DEFER(json_unref) json_t *names = lender_and_sub_branch_json(c, unit);
-        if (settings_find_matching_row(l->settings, "branches", names) == row)
-            json_array_append(all, names);
+    json_t               *all = json_pack("[o]", json_copy(c->scope_names));
+    struct settings_scope other = scope_of_change(c);
+    if (is_general_change(c)) {
+        DEFER(json_unref)
+        json_t *following = list_branch_rows(l->settings, c->form, ROWS_THAT_FOLLOW);
+        (void)json_array_extend(all, following);
     }
-    DEFER(json_unref) json_t *others = lender_and_sub_branch_json(c, "其他支行");
-    if (settings_find_matching_row(l->settings, "branches", others) != own)
-        json_array_append(all, others);
+    if (!c->is_for_all_branches || strcmp(c->form->list_key, "branches") != 0) return all;
+    const json_t *own = settings_row_find(l->settings, other);
+    JSON_EACH(row, json_object_get(l->settings, "branches")) {
+        other.names[1] = settings_scope_of("branches", row).names[1];
+        if (other.names[1].p != NULL && row != own && settings_row_find(l->settings, other) == row)
+            json_array_append_new(all, settings_scope_encode(other));
+    }
+    other.names[1] = BYTES_LIT("其他支行");
+    if (settings_row_find(l->settings, other) != own)
+        json_array_append_new(all, settings_scope_encode(other));
     return all;
 }
 
@@ -187,8 +229,10 @@ static json_t *list_changed_setting_values(const struct litigation_context      
     DEFER(json_unref) json_t *reached = list_branches_or_templates_hit_by_change(l, c);
     json_t                   *rows = json_array(), *names;
     size_t                    i;
+    if (c->values == NULL) return rows;
     json_array_foreach(reached, i, names) {
-        DEFER(json_unref) json_t *whose = branch_or_template_title(c->form->list_key, names);
+        DEFER(json_unref)
+        json_t *whose = settings_scope_title(settings_scope_of(c->form->list_key, names));
         list_setting_differences(c->form, i == 0 || whose == NULL ? "" : json_string_value(whose),
                                  settings_find_matching_row(l->settings, c->form->list_key, names),
                                  patch, rows);
@@ -215,33 +259,58 @@ static json_t *encode_settings_change(const struct litigation_context      *l,
 {
     DEFER(json_unref) json_t *names = json_copy(c->scope_names);
     DEFER(json_unref)
-    json_t *place = c->is_for_all_branches
-                        ? json_string("各支行")
-                        : branch_or_template_title(c->form->list_key, c->scope_names);
-    char    at[TIME_TEXT_SIZE];
+    json_t *place =
+        c->is_for_all_branches ? json_string("各支行") : settings_scope_title(scope_of_change(c));
+    char at[TIME_TEXT_SIZE];
     if (c->is_for_all_branches) (void)json_object_del(names, "sub_branch");
-    return json_pack("{s:s, s:O, s:O, s:s++, s:o, s:o, s:s, s:s}", "list", c->form->list_key, "for",
-                     names, "patch", patch, "title", json_string_value(place), "：", c->form->name,
-                     "rows", list_changed_setting_values(l, c, patch), "reason",
-                     json_of_bytes(c->reason), "by", c->who->person, "at",
-                     time_encode((struct time){.s = c->now.s}, BEIJING_MINUTES, at));
+    return json_pack(
+        "{s:s, s:O, s:o*, s:O, s:s++, s:o, s:o, s:s, s:s}", "list", c->form->list_key, "for", names,
+        "except",
+        is_general_change(c) ? list_branch_rows(l->settings, c->form, ROWS_WITH_OWN_VALUES) : NULL,
+        "patch", patch, "title", json_string_value(place), "：",
+        c->is_new_branch ? "添加支行" : c->form->name, "rows",
+        list_changed_setting_values(l, c, patch), "reason", json_of_bytes(c->reason), "by",
+        c->who->person, "at", time_encode((struct time){.s = c->now.s}, BEIJING_MINUTES, at));
 }
 
-static bool is_valid_branch_or_template_identifier(const struct settings_form_definition *form,
-                                                   const json_t                          *names)
+/* Staff work for the whole bank if its name ends with their unit, so a name that does not would
+ * take the loans and this page away from its author. */
+static enum gz_err check_bank_name(const struct litigation_context      *l,
+                                   const struct settings_change_request *c, const json_t *patch,
+                                   struct buf *why)
 {
-    const struct json_keys_of_branch_or_template_list *of =
-        &place_lists[strcmp(form->list_key, place_lists[0].json_key) != 0];
-    return json_object_size(names) == 2 &&
-           json_is_string(json_object_get(names, of->id_fields[0])) &&
-           json_is_string(json_object_get(names, of->id_fields[1]));
+    const struct bytes name = json_member_bytes(patch, "name");
+    if (name.n == 0 || bytes_eq(name, settings_bank_name(l->settings))) return GZ_OK;
+    const struct permission_request author =
+        account_build_permission_request(c->who, ACT_SETTING_CHANGE);
+    const struct bytes unit = permission_requester_unit(&author);
+    if (may_change_for_lender(&author, name)) return GZ_OK;
+    return refusef(why, GZ_MALFORMED,
+                   "“本行名称”须以您所在的机构“%.*s”结尾，否则该机构的人员看不到全行的贷款",
+                   (int)unit.n, (const char *)unit.p);
+}
+
+static enum gz_err read_patch(const struct litigation_context      *l,
+                              const struct settings_change_request *c, json_t **patch,
+                              struct buf *why)
+{
+    if (c->is_new_branch && c->values == NULL)
+        return json_assign_or_fail_if_null(patch, json_object());
+    const json_t             *row = settings_row_find(l->settings, scope_of_change(c));
+    DEFER(json_unref) json_t *values = json_copy((json_t *)(uintptr_t)c->values);
+    for (const struct settings_form_field_definition *f = setting_fields;
+         f < setting_fields + setting_fields_n; f++)
+        if (f->is_kept_if_omitted && json_object_get(values, f->path) == NULL)
+            TRY(json_put(values, f->path, json_string(setting_value_as_text(f, row))));
+    TRY(setting_form_values_to_json_patch(c->form, values, c->now, patch, why));
+    return check_bank_name(l, c, *patch, why);
 }
 
 static enum gz_err check_change_request(const struct litigation_context      *l,
                                         const struct settings_change_request *c, struct buf *why)
 {
     const struct kind_field reason = {.type = FIELD_TEXT, .max = SETTING_REASON_MAX};
-    if (!is_valid_branch_or_template_identifier(c->form, c->scope_names))
+    if (!settings_names_are_valid(c->form->list_key, c->scope_names))
         return refuse(why, GZ_MALFORMED, "未指定支行或合同文本：请刷新页面后重试");
     if (form_trim_whitespace(c->reason).n == 0 ||
         field_check_text(&reason, c->reason) == CELL_LENGTH || field_has_hidden(c->reason))
@@ -256,7 +325,7 @@ enum gz_err settings_apply_change(const struct litigation_context      *l,
     DEFER(json_unref) json_t  *patch = NULL;
     DEFER(buf_fini) struct buf detail = {0};
     TRY(check_change_request(l, c, why));
-    TRY(setting_form_values_to_json_patch(c->form, c->values, c->now, &patch, why));
+    TRY(read_patch(l, c, &patch, why));
     DEFER(json_unref) json_t *change = json_object();
     if (c->form == setting_form_named(BANK_LICENCE_FORM))
         TRY(bank_licence_add(c->licence, settings_version_number(l->settings) + 1, patch, change,
@@ -269,6 +338,7 @@ enum gz_err settings_apply_change(const struct litigation_context      *l,
                             .who = bytes_str(c->who->name),
                             .detail = buf_bytes(&detail)};
     const enum gz_err  e = settings_shelf_add(l->settings_store, l->db, l->settings, change, &a);
+    if (e == GZ_MALFORMED && c->may_change_nothing) return GZ_OK;
     if (e == GZ_MALFORMED) return refuse(why, e, "与当前设置相同，无需保存");
     if (e == GZ_CONFLICT) return refuse(why, e, "设置刚被他人修改：请重新提交");
     TRY(e);

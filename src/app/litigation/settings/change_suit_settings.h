@@ -10,15 +10,18 @@ enum { SETTING_REASON_MAX = 200 /* in characters */ };
 
 /* Lists the sub-branches and contract templates named in loans or in the settings. Each is {"list",
  * "for" (its identifying names), "title", "loans" (a count)}. If `extra_loan` is not NULL, its
- * sub-branch and template are included and marked with "is_asked". */
+ * sub-branch and template are included and marked with "is_asked". There is always a template, and
+ * the last entry is the bank itself, whose forms hold for all sub-branches. */
 enum gz_err settings_list_branches_and_templates(const struct litigation_context *l,
                                                  const struct loan_facts *extra_loan, json_t **out);
 /* Whether the user may change the settings of the sub-branch or contract template `names`. With
  * NULL, asks whether the user may change any entry of `branches_and_templates`. Staff of a lender's
- * head office may change that lender's sub-branches and all templates. If no lender is named
- * anywhere, the user's own unit counts as the head office. */
+ * head office may change that lender's sub-branches and all templates, and what names no lender if
+ * no other has loans. If no lender is named anywhere, the user's own unit is the head office. */
 bool        settings_user_may_change(const struct permission_request *p,
                                      const json_t *branches_and_templates, const json_t *names);
+/* Whether `names` can be the subject of a change to this list of the settings. */
+bool        settings_names_are_valid(const char *list, const json_t *names);
 
 struct settings_change_request {
     const struct account                  *who;
@@ -29,7 +32,9 @@ struct settings_change_request {
     const json_t *values;
     struct bytes  reason;
     struct time   now;
-    struct bytes  licence; /* the uploaded scan, for that form */
+    struct bytes  licence;       /* the uploaded scan, for that form */
+    bool          is_new_branch; /* `values` may then be NULL */
+    bool          may_change_nothing;
 };
 /* Validates and stores a change of the settings, with who made it, when and why, and the old and
  * new values. GZ_MALFORMED: a value is wrong or nothing changes. GZ_CONFLICT: somebody changed the

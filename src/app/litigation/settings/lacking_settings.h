@@ -5,7 +5,9 @@
 #include "base/buf.h"
 #include "base/time.h"
 
-/* Appends the names of the forms that are still to be filled in, such as 原告、法院、合同条款.
- * Appends nothing once one sub-branch and one contract text are complete; what a further one lacks
- * is told on its loans. `settings` may be NULL. */
+struct settings_form_definition;
+/* Whether a complaint needs this form, and it is filled in nowhere. What one further sub-branch or
+ * contract text lacks is told on its loans. `settings` may be NULL. */
+bool lacking_settings_include(const json_t *settings, const struct settings_form_definition *form);
+/* Appends the names of those forms, such as 原告、法院, or nothing if there are none. */
 enum gz_err lacking_settings_describe(const json_t *settings, struct time now, struct buf *out);

@@ -5,14 +5,17 @@
 
 #include "app/litigation/settings/suit_settings_form.h"
 #include "app/litigation/settings/suit_settings.h"
+#include "app/litigation/settings_shelf.h"
+#include "app/settings_rows.h"
 #include "base/wiped_buf.h"
 #include "host/file.h"
+#include "host/json_path.h"
 #include "host/json_ref.h"
 #include "host/handwritten_json.h"
 #include "host/typed_word.h"
 #include "litigation/suit_field_schema.h"
 
-enum { PLACE_SIZE = 256, OWN_MAX = 4, NAME_SHOWN_MAX = 40 };
+enum { PLACE_SIZE = 256, OWN_MAX = 5, NAME_SHOWN_MAX = 40 };
 
 /* The fields allowed in one object of the settings file: the names in `settings_only`, plus the
  * suit fields defined by the schema `group`. */
@@ -22,11 +25,12 @@ struct allowed_settings_fields {
     const char *allowed_suit_fields; /* which of the suit object's fields are allowed; NULL: all */
 };
 static const struct allowed_settings_fields of_file = {
-    .settings_only = {"branches", "texts", "matters", "lpr"}};
+    .settings_only = {"branches", "texts", "matters", "bank", "lpr"}};
 static const struct allowed_settings_fields of_rows[] = {
     {{"lender", "sub_branch", "terms", "account"}, &suit_group, "form court mediation plaintiff"},
     {{"template_id", "template_version", "terms"}, &suit_group, "contract"},
     {{"contract_no", "costs", "evidence"}, &suit_group, NULL},
+    {.settings_only = {"name", "hotline"}},
 };
 
 static bool is_allowed_suit_field(const struct allowed_settings_fields *m,
@@ -133,6 +137,40 @@ enum gz_err settings_report_unknown_fields(const char *path, const json_t *setti
     return add_line_numbers_to_errors(path, &lines, out);
 }
 
+/* --- judging the settings in force ------------------------------------------------------------ */
+
+static bool is_row_blank(const char *list, const json_t *row)
+{
+    for (size_t i = 0; i < setting_forms_n; i++)
+        if (strcmp(setting_forms[i].list_key, list) == 0 &&
+            setting_form_is_given(&setting_forms[i], row))
+            return false;
+    return true;
+}
+
+/* Once the page has changed the settings, a row is no longer at a line of the file. A blank one is
+ * then left from the file of a new installation. */
+static bool is_row_judged(const json_t *settings, const char *list, const json_t *row)
+{
+    return settings_version_number(settings) == 0 || !is_row_blank(list, row);
+}
+
+static enum gz_err add_place_of_row(const json_t *settings, const char *list, size_t i,
+                                    struct buf *lines)
+{
+    const json_t *row = json_array_get(json_object_get(settings, list), i);
+    if (settings_version_number(settings) == 0) return buf_addf(lines, "%s/%zu: ", list, i);
+    DEFER(json_unref) json_t *title = settings_scope_title(settings_scope_of(list, row));
+    return title == NULL ? GZ_MEMORY : buf_add_all(lines, "“", json_string_value(title), "”");
+}
+
+static enum gz_err add_report(const char *path, const json_t *settings, const struct buf *lines,
+                              struct buf *out)
+{
+    return settings_version_number(settings) == 0 ? add_line_numbers_to_errors(path, lines, out)
+                                                  : buf_add(out, buf_bytes(lines));
+}
+
 enum gz_err settings_report_missing_or_bad_values(const char *path, const json_t *settings,
                                                   struct time now, struct buf *out)
 {
@@ -145,13 +183,14 @@ enum gz_err settings_report_missing_or_bad_values(const char *path, const json_t
             DEFER(json_unref) json_t  *patch = NULL;
             DEFER(buf_fini) struct buf why = {0};
             const enum gz_err e = setting_form_validate_stored_values(f, row, now, &patch, &why);
-            if (e != GZ_MALFORMED) TRY(e);
-            else
-                TRY(buf_addf(&lines, "%s/%zu: %s不全或有误（%.*s）：请在此文件或网页“设置”中补填\n",
-                             f->list_key, i, f->name, (int)why.n, (const char *)why.p));
+            if (e == GZ_OK || !is_row_judged(settings, f->list_key, row)) continue;
+            if (e != GZ_MALFORMED) return e;
+            TRY(add_place_of_row(settings, f->list_key, i, &lines));
+            TRY(buf_addf(&lines, "%s不全或有误（%.*s）：请在网页“设置”或设置文件中补填\n", f->name,
+                         (int)why.n, (const char *)why.p));
         }
     }
-    return add_line_numbers_to_errors(path, &lines, out);
+    return add_report(path, settings, &lines, out);
 }
 
 enum gz_err settings_report_missing_signing_place(const char *path, const json_t *settings,
@@ -162,12 +201,12 @@ enum gz_err settings_report_missing_signing_place(const char *path, const json_t
     const json_t              *row;
     size_t                     i;
     json_array_foreach(json_object_get(settings, "texts"), i, row) {
-        const json_t *place = json_object_get(json_object_get(row, "contract"), "place");
+        const json_t *place = json_path_get(row, "contract/place");
         if (json_string_length(place) > 0 || (place == NULL) != (which == PLACE_ABSENT)) continue;
-        TRY(buf_addf(&lines,
-                     "texts/%zu: 未填写合同签订地点，除手机银行、网上银行签订的以外，贷款无法起诉："
-                     "请在 contract 中填写 place\n",
-                     i));
+        if (!is_row_judged(settings, "texts", row)) continue;
+        TRY(add_place_of_row(settings, "texts", i, &lines));
+        TRY(buf_add_str(&lines, "未填写合同签订地点，除手机银行、网上银行签订的以外，贷款无法起诉："
+                                "请在网页“设置”中填写，或在 contract 中填写 place\n"));
     }
-    return add_line_numbers_to_errors(path, &lines, out);
+    return add_report(path, settings, &lines, out);
 }

@@ -10,8 +10,8 @@
  * may have comment fields whose names begin with _. */
 enum gz_err settings_report_unknown_fields(const char *path, const json_t *settings,
                                            struct buf *out);
-/* Reports missing or invalid values in the settings file. Only the file is checked, so a reported
- * value may already have been overridden on the settings page. */
+/* Reports missing or invalid values in the settings in force. A row is named by its line in the
+ * file at `path`, or by its title once the settings page has changed anything. */
 enum gz_err settings_report_missing_or_bad_values(const char *path, const json_t *settings,
                                                   struct time now, struct buf *out);
 /* How a contract template's settings lack the place of signing. A blank field is a mistake. An

@@ -6,6 +6,7 @@
 #include "app/litigation/settings_shelf.h"
 #include "app/loan/conflicting_borrowers.h"
 #include "app/record/loan_number.h"
+#include "app/settings_rows.h"
 #include "base/beijing.h"
 #include "base/folded_number.h"
 #include "base/refusal.h"
@@ -16,7 +17,6 @@
 #include "host/handwritten_json.h"
 #include "litigation/json_value_parsers.h"
 #include "litigation/loan/loan_claim.h"
-#include "litigation/lenient_text_compare.h"
 #include "litigation/suit_field_schema.h"
 #include "litigation/reference_data.h"
 
@@ -128,7 +128,7 @@ static enum gz_err check_loan_prime_rates(const char *path, const json_t *settin
 
 enum gz_err suit_settings_read(const char *path, json_t **out, struct buf *why)
 {
-    static const char *const  lists[] = {"branches", "texts", "matters", "lpr"};
+    static const char *const  lists[] = {"branches", "texts", "matters", "lpr", "bank"};
     DEFER(json_unref) json_t *settings = NULL;
     TRY(handwritten_json_read_file(path, SUIT_SETTINGS_MAX, &settings, why));
     for (size_t i = 0; i < COUNT_OF(lists); i++) {
@@ -139,9 +139,10 @@ enum gz_err suit_settings_read(const char *path, json_t **out, struct buf *why)
     }
     /* Whitespace is trimmed, except in the contract templates ("texts"), whose clauses must stay
      * exactly as they were signed. */
-    if (trim_nested_json_strings(json_object_get(settings, "branches")) != 0 ||
-        trim_nested_json_strings(json_object_get(settings, "matters")) != 0)
-        return GZ_MEMORY;
+    for (size_t i = 0; i < COUNT_OF(lists); i++)
+        if (strcmp(lists[i], "texts") != 0 && strcmp(lists[i], "lpr") != 0 &&
+            trim_nested_json_strings(json_object_get(settings, lists[i])) != 0)
+            return GZ_MEMORY;
     TRY(check_interest_rules(path, settings, why));
     TRY(check_loan_prime_rates(path, settings, why));
     *out = json_incref(settings);
@@ -150,40 +151,19 @@ enum gz_err suit_settings_read(const char *path, json_t **out, struct buf *why)
 
 /* --- looking up settings rows ----------------------------------------------------------------- */
 
-/* Returns true if the row's field equals the text. A row without the field matches every text. */
-static bool settings_row_field_matches(const json_t *row, const char *member, struct bytes text)
-{
-    const char *wanted = json_string_value(json_object_get(row, member));
-    return wanted == NULL || texts_compare_leniently(text, bytes_str(wanted)) == TEXTS_SAME;
-}
-
-/* Returns the first entry of the settings list `rows` whose two JSON fields named in `members` have
- * the values in `wanted`, or NULL. */
-static json_t *find_settings_row(const json_t *rows, const char *const members[2],
-                                 const struct bytes wanted[2])
-{
-    JSON_EACH(row, rows)
-        if (settings_row_field_matches(row, members[0], wanted[0]) &&
-            settings_row_field_matches(row, members[1], wanted[1]))
-            return row;
-    return NULL;
-}
-
 json_t *suit_settings_for_branch(const json_t *settings, const struct loan_facts *f)
 {
-    static const char *const members[] = {"lender", "sub_branch"};
-    const struct bytes       texts[] = {loan_lender_or_sub_branch_name(f, members[0]),
-                                        loan_lender_or_sub_branch_name(f, members[1])};
-    return find_settings_row(json_object_get(settings, "branches"), members, texts);
+    return settings_row_find(
+        settings, settings_scope_of_loan("branches", loan_lender_or_sub_branch_name(f, "lender"),
+                                         loan_lender_or_sub_branch_name(f, "sub_branch")));
 }
 
 static json_t *find_row_of_contract_text(const json_t *settings, const struct loan_facts *f)
 {
-    static const char *const     members[] = {"template_id", "template_version"};
     const struct voucher_record *first = loan_first_contract(f);
-    const struct bytes           texts[] = {loan_field_value(f, first, members[0]),
-                                            loan_field_value(f, first, members[1])};
-    return find_settings_row(json_object_get(settings, "texts"), members, texts);
+    return settings_row_find(
+        settings, settings_scope_of_loan("texts", loan_field_value(f, first, "template_id"),
+                                         loan_field_value(f, first, "template_version")));
 }
 
 struct interest_rules suit_settings_interest_rules(const json_t            *settings,
@@ -208,6 +188,14 @@ struct branch_repayment_account suit_settings_repayment_account(const json_t    
                                              values[2], values[3]};
 }
 
+/* The bank's name decides which rules hold for a loan without a lender. */
+static void add_default_lender_to_rules(const json_t *settings, json_t *rules)
+{
+    const struct bytes name = settings_bank_name(settings);
+    if (json_array_size(rules) > 0 && settings_have_lender(settings, name))
+        json_array_append_new(rules, json_of_bytes(name));
+}
+
 static json_t *all_interest_rules(const json_t *settings)
 {
     json_t *list = json_array();
@@ -219,6 +207,7 @@ static json_t *all_interest_rules(const json_t *settings)
     }
     JSON_EACH(row, json_object_get(settings, "texts"))
         if (json_object_size(terms_of_row(row)) > 0) json_array_append(list, row);
+    add_default_lender_to_rules(settings, list);
     return list;
 }
 
@@ -236,6 +225,7 @@ json_t *suit_settings_list_branch_interest_rules(const json_t *settings)
                               json_pack("[O?, O?, O?]", json_object_get(row, "lender"),
                                         json_object_get(row, "sub_branch"), terms_of_row(row)));
     }
+    add_default_lender_to_rules(settings, list);
     return list;
 }
 

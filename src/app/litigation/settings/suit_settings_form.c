@@ -13,22 +13,29 @@
 #include "litigation/loan/loan_claim.h"
 #include "litigation/court_document_generator.h"
 #include "litigation/suit_json_reader.h"
+#include "store/people/bank_identity.h"
 
 enum { LINE_MAX_CHARACTERS = 200, LONG_MAX_CHARACTERS = 1000, VALUE_ROOM = 1024 };
+enum { HOTLINE_MIN = 5 };
 
 const struct settings_form_definition setting_forms[] = {
-    {"lender", "原告", "branches", "按营业执照填写。"},
-    {"head", "负责人", "branches", "写入起诉状和负责人身份证明书。"},
-    {"service", "送达地址", "branches", "法院文书的收件地址。"},
-    {"agents", "代理人", "branches", "最多两名。如需删除某一代理人，请清空其各项信息。"},
-    {"court", "法院", "branches", "该支行的贷款均向此法院起诉。"},
-    {"terms", "计息规则", "branches", "合同记录未载明的，按此处设置计算；保存后将重新计算欠款。"},
+    {SETTING_BANK_FORM, "本行名称和客服电话", "bank",
+     "显示在工作台、证书和客户网页上。起诉状上的名称在“原告”中修改。", .is_needed = true},
+    {"lender", "原告", "branches", "按营业执照填写。", .is_needed = true},
+    {"head", "负责人", "branches", "写入起诉状和负责人身份证明书。", .is_needed = true},
+    {"service", "送达地址", "branches", "法院文书的收件地址。", .is_needed = true},
+    {"agents", "代理人", "branches", "最多两名。如需删除某一代理人，请清空其各项信息。",
+     .is_needed = true},
+    {"court", "法院", "branches", "该支行的贷款均向此法院起诉。", .is_needed = true},
+    {"terms", "计息规则", "branches",
+     .hint = "合同记录未载明的，按此处设置计算；保存后将重新计算欠款。"},
     {"account", "收款账户", "branches",
-     "本行接收还款、执行款和退费的账户，写入执行、调解和撤诉申请书。"
-     "通知和手机页面向担保人、有裁判的借款人和未记录还款账号的借款人显示。"},
-    {BANK_LICENCE_FORM, "营业执照", "branches", "随强制执行申请书提交。换发执照后请重新上传。"},
-    {"text", "名称和条款", "texts", "条款编号按合同原文填写，例如“第五条”。"},
-    {"penalty", "罚息", "texts", "适用于使用该文本的全部贷款；保存后将重新计算欠款。"},
+     .hint = "本行接收还款、执行款和退费的账户，写入执行、调解和撤诉申请书。"
+             "通知和手机页面向担保人、有裁判的借款人和未记录还款账号的借款人显示。"},
+    {BANK_LICENCE_FORM, "营业执照", "branches",
+     .hint = "随强制执行申请书提交。换发执照后请重新上传。"},
+    {"text", "名称和条款", "texts", "条款编号按合同原文填写，例如“第五条”。", .is_needed = true},
+    {"penalty", "罚息", "texts", .hint = "适用于使用该文本的全部贷款；保存后将重新计算欠款。"},
 };
 const size_t setting_forms_n = COUNT_OF(setting_forms);
 
@@ -52,7 +59,11 @@ const size_t setting_forms_n = COUNT_OF(setting_forms);
           .hint = "未设置时：" unset "。")
 
 const struct settings_form_field_definition setting_fields[] = {
-    FIELD("lender", "plaintiff/name", "原告名称", TEXT),
+    FIELD(SETTING_BANK_FORM, "name", "本行名称", BANK_NAME,
+          .hint = "营业执照上的全称，也是默认的原告和贷款人。"),
+    FIELD(SETTING_BANK_FORM, "hotline", "客服电话", HOTLINE, MAY_LACK,
+          .hint = "向客户公示；不填则不显示。"),
+    FIELD("lender", SETTING_PLAINTIFF_NAME, "原告名称", TEXT),
     FIELD("lender", "plaintiff/address", "原告住所地", TEXT),
     FIELD("lender", "plaintiff/registered", "原告登记地", TEXT, MAY_LACK),
     FIELD("lender", "plaintiff/credit_code", "原告信用代码", CREDIT_CODE),
@@ -70,8 +81,10 @@ const struct settings_form_field_definition setting_fields[] = {
     AGENT("0", "代理人一"),
     AGENT("1", "代理人二"),
     FIELD("court", "court", "受诉法院", COURT),
-    FIELD("court", "form", "起诉状表格", FORM, .hint = "受诉法院采用的示范文本的发布年份。"),
-    FIELD("court", "mediation", "考虑先行调解", CHOICE, .choices = "是、否、暂不确定"),
+    FIELD("court", "form", "起诉状表格", FORM, .hint = "受诉法院采用的示范文本的发布年份。",
+          .proposed = "2025-07"),
+    FIELD("court", "mediation", "考虑先行调解", CHOICE, .choices = "是、否、暂不确定",
+          .proposed = "暂不确定"),
     TERM("rest_days", "还款日遇节假日", "顺延、仅到期日顺延、不顺延", "顺延"),
     FIELD("terms", "terms/grace_days", "宽限期天数", DAYS, MAY_LACK),
     TERM("allocation", "还款顺序", "费用利息本金、先本后息、逾期90天后先本后息", "费用利息本金"),
@@ -83,13 +96,18 @@ const struct settings_form_field_definition setting_fields[] = {
     FIELD(BANK_LICENCE_FORM, BANK_LICENCE_PATH, "执照扫描件", FILE, MAY_LACK,
           .hint = "加盖公章的复印件，PDF、JPEG 或 PNG，不超过 5 MB。"),
     FIELD("text", "contract/title", "合同名称", TEXT),
+    FIELD("text", "contract/place", "合同签订地点", TEXT, .need = SETTING_USUAL,
+          .is_kept_if_omitted = true,
+          .hint = "在手机银行、网上银行签订的合同不用此项；其他合同缺少此项则无法起诉。"),
     FIELD("text", "contract/revolving", "是循环额度", TRUTH, .choices = "是、否"),
-    FIELD("text", "contract/clauses/rate", "利率条款", TEXT),
+    FIELD("text", "contract/clauses/rate", "利率条款", TEXT, .hint = "条款编号，例如“第五条”。"),
     FIELD("text", "contract/clauses/penalty", "罚息条款", TEXT),
     FIELD("text", "contract/clauses/compound", "复利条款", TEXT, MAY_LACK),
     FIELD("text", "contract/clauses/acceleration", "提前到期条款", TEXT, MAY_LACK),
     FIELD("text", "contract/clauses/costs", "费用承担条款", TEXT, MAY_LACK),
     FIELD("text", "contract/clauses/service", "送达条款", TEXT, MAY_LACK),
+    FIELD("text", "contract/clauses/guarantee", "保证条款", TEXT, MAY_LACK,
+          .is_kept_if_omitted = true),
     FIELD("text", "contract/clauses/jurisdiction/no", "管辖条款", TEXT, .need = SETTING_TOGETHER),
     FIELD("text", "contract/clauses/jurisdiction/text", "管辖条款原文", LONG,
           .need = SETTING_TOGETHER),
@@ -129,6 +147,50 @@ const char *setting_value_as_text(const struct settings_form_field_definition *f
     return json_is_string(value) ? json_string_value(value) : "";
 }
 
+const char *setting_value_or_default(const struct settings_form_field_definition *f,
+                                     const json_t                                *settings_row)
+{
+    const char *own = setting_value_as_text(f, settings_row);
+    if (own[0] != 0) return own;
+    if (f->proposed != NULL) return f->proposed;
+    return f->type == SETTING_CHOICE && f->need == SETTING_OPTIONAL ? SETTING_UNSET : "";
+}
+
+static json_t *collect_form_values(
+    const struct settings_form_definition *form, const json_t *row,
+    const char *(*text_of)(const struct settings_form_field_definition *, const json_t *))
+{
+    json_t *values = json_object();
+    for (const struct settings_form_field_definition *f = setting_fields;
+         f < setting_fields + setting_fields_n; f++)
+        if (setting_form_has_field(form, f))
+            json_object_set_new(values, f->path, json_string(text_of(f, row)));
+    return values;
+}
+
+json_t *setting_form_values(const struct settings_form_definition *form, const json_t *row)
+{
+    return collect_form_values(form, row, setting_value_or_default);
+}
+
+static bool has_chosen_no_agents(const json_t *row)
+{
+    const json_t *agents = json_path_get(row, "plaintiff/agents");
+    return json_is_array(agents) && json_array_size(agents) == 0;
+}
+
+bool setting_form_is_given(const struct settings_form_definition *form, const json_t *row)
+{
+    for (const struct settings_form_field_definition *f = setting_fields;
+         f < setting_fields + setting_fields_n; f++) {
+        /* The blank file of a new installation has values in these fields. */
+        const bool is_preset = f->proposed != NULL || f->type == SETTING_TRUTH;
+        if (setting_form_has_field(form, f) && !is_preset && setting_value_as_text(f, row)[0] != 0)
+            return true;
+    }
+    return form == setting_form_named("agents") && has_chosen_no_agents(row);
+}
+
 json_t *setting_masked_display_value(const struct settings_form_field_definition *f,
                                      const json_t                                *row)
 {
@@ -166,6 +228,13 @@ static bool is_email(struct bytes text)
            bytes_find(text, ' ') == text.n;
 }
 
+static bool is_hotline(struct bytes text)
+{
+    for (size_t i = 0; i < text.n; i++)
+        if (text.p[i] != '-' && (text.p[i] < '0' || text.p[i] > '9')) return false;
+    return text.n >= HOTLINE_MIN && text.n <= BANK_HOTLINE_MAX;
+}
+
 /* Applies the checks that are specific to settings, such as the form of a court's name. Returns an
  * error message, or NULL if the text is valid. */
 static const char *setting_text_error(const struct settings_form_field_definition *f,
@@ -176,6 +245,8 @@ static const char *setting_text_error(const struct settings_form_field_definitio
     if (!suit_text_is_printable(text)) return "含有无法打印的字符，请删除或改用常用字";
     if (f->type == SETTING_COURT && !bytes_ends(text, BYTES_LIT("法院")))
         return "请填写法院全称，例如“云汀市青棠区人民法院”";
+    if (f->type == SETTING_HOTLINE && !is_hotline(text)) return "请只填写一个号码，例如 0531-96588";
+    if (f->type == SETTING_BANK_NAME && text.n > BANK_NAME_MAX) return "请填写 32 字以内的名称";
     if (f->type == SETTING_EMAIL && !is_email(text)) return "格式应为 name@example.com";
     if (f->type == SETTING_SURCHARGE && !loan_contract_term_default_is_valid(surcharge))
         return "请填写 0 至 100 的数字，至多两位小数，不带百分号，例如 50";
@@ -238,7 +309,8 @@ static struct form_field form_field_for_setting(const struct settings_form_field
                                        : is_phone      ? TYPED_PHONE
                                        : is_long       ? TYPED_LONG
                                                        : TYPED_TEXT,
-                               .is_optional = f->need == SETTING_OPTIONAL,
+                               .is_optional =
+                                   f->need == SETTING_OPTIONAL || f->need == SETTING_USUAL,
                                .hint = f->hint,
                                .max = is_long ? LONG_MAX_CHARACTERS : LINE_MAX_CHARACTERS,
                                .options = choices,
@@ -320,11 +392,7 @@ enum gz_err setting_form_validate_stored_values(const struct settings_form_defin
                                                 const json_t *row, struct time now, json_t **patch,
                                                 struct buf *why)
 {
-    DEFER(json_unref) json_t *values = json_object();
-    for (const struct settings_form_field_definition *f = setting_fields;
-         f < setting_fields + setting_fields_n; f++)
-        if (setting_form_has_field(form, f))
-            json_object_set_new(values, f->path, json_string(setting_value_as_text(f, row)));
+    DEFER(json_unref) json_t *values = collect_form_values(form, row, setting_value_as_text);
     return setting_form_values_to_json_patch(form, values, now, patch, why);
 }
 

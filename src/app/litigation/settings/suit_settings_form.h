@@ -7,7 +7,9 @@
 #include "app/form/input_form.h"
 #include "base/time.h"
 
-#define SETTING_UNSET "不设" /* the choice that removes a value */
+#define SETTING_UNSET          "不设" /* the choice that removes a value */
+#define SETTING_BANK_FORM      "bank"
+#define SETTING_PLAINTIFF_NAME "plaintiff/name"
 
 enum setting_type {
     SETTING_TEXT,
@@ -17,6 +19,8 @@ enum setting_type {
     SETTING_COURT,
     SETTING_FORM, /* chooses which version of the complaint template to use */
     SETTING_PHONE,
+    SETTING_HOTLINE,
+    SETTING_BANK_NAME,
     SETTING_EMAIL,
     SETTING_ID_NUMBER,
     SETTING_CREDIT_CODE,
@@ -28,6 +32,7 @@ enum setting_type {
 enum setting_requirement {
     SETTING_REQUIRED,
     SETTING_OPTIONAL,
+    SETTING_USUAL, /* optional, but most loans need it, so a new bank is asked for it */
     /* The fields of one group, such as a bank account, must be all filled in or all empty. */
     SETTING_TOGETHER,
 };
@@ -36,16 +41,19 @@ struct settings_form_field_definition {
     enum setting_type        type;
     enum setting_requirement need;
     const char              *choices; /* the values to choose from, separated by 、 */
-    const char              *hint;
+    const char              *hint, *proposed;
+    /* Released clients do not know the field, so an answer without it keeps its value. */
+    bool                     is_kept_if_omitted;
 };
 extern const struct settings_form_field_definition setting_fields[];
 extern const size_t                                setting_fields_n;
 
 struct settings_form_definition {
     const char *key, *name;
-    /* The list in the settings that this form edits: "branches", or "texts" (contract templates) */
+    /* The list in the settings that this form edits: "bank", "branches" or "texts". */
     const char *list_key;
     const char *hint;
+    bool        is_needed; /* by every complaint */
 };
 extern const struct settings_form_definition setting_forms[];
 extern const size_t                          setting_forms_n;
@@ -59,6 +67,13 @@ bool setting_form_has_field(const struct settings_form_definition       *form,
  * from `settings_row`, which may be NULL. */
 const char *setting_value_as_text(const struct settings_form_field_definition *f,
                                   const json_t                                *settings_row);
+/* Likewise, but an unset value gives the one that the form proposes. */
+const char *setting_value_or_default(const struct settings_form_field_definition *f,
+                                     const json_t                                *settings_row);
+/* Returns those values for a whole form, as a new object that is keyed by JSON path. */
+json_t     *setting_form_values(const struct settings_form_definition *form, const json_t *row);
+/* Whether anybody has filled in this form in `row`, rightly or not. */
+bool        setting_form_is_given(const struct settings_form_definition *form, const json_t *row);
 /* Returns a setting's value for read-only display, with an identity number masked. The result is a
  * new reference. */
 json_t     *setting_masked_display_value(const struct settings_form_field_definition *f,

@@ -3,6 +3,7 @@
 
 #include "app/installed_fixture.h"
 #include "app/litigation/settings_shelf.h"
+#include "app/people/known_branches.h"
 #include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
@@ -164,6 +165,82 @@ static void the_house_of_the_loans_changes_whatever_the_file_says(void **state)
     assert_false(settings_user_may_change(&p, none, NULL));
 }
 
+/* The general row of the bank, not one lender's. */
+static enum gz_err save_general_court(struct desk *d, const char *values)
+{
+    DEFER(json_unref) json_t            *said = json_of(values), *names = json_object();
+    const struct settings_change_request c = {.who = &(struct account){.name = "feng"},
+                                              .form = setting_form_named("court"),
+                                              .scope_names = names,
+                                              .seen_version =
+                                                  settings_version_number(d->l.settings),
+                                              .values = said,
+                                              .reason = BYTES_LIT("换了"),
+                                              .now = clock_now()};
+    const enum gz_err                    e = settings_apply_change(&d->l, &c, &d->why);
+    d->l.settings = settings_shelf_now(d->l.settings_store);
+    return e;
+}
+
+static void a_sub_branch_follows_the_bank_until_it_has_its_own_value(void **state)
+{
+    DEFER(desk_fini) struct desk d = {0};
+    open_desk(&d, *state);
+    assert_ok(save_form(&d, "二支行", "terms", "{'terms/grace_days':'3'}"));
+    assert_ok(save_general_court(&d, "{" COURT("新法院") "}"));
+    open_desk(&d, *state);
+    assert_string_equal(value_of(&d, "甲分行", "一支行", "court"), "一法院");
+    assert_string_equal(value_of(&d, "甲分行", "二支行", "court"), "新法院");
+    assert_string_equal(value_of(&d, "乙分行", "三支行", "court"), "新法院");
+}
+
+static void a_loan_without_a_lender_is_the_banks_own(void **state)
+{
+    DEFER(desk_fini) struct desk d = {0};
+    d.file = json_of("{'bank':[{'name':'乙分行'}],'branches':[{'lender':'甲分行','court':'甲法院'},"
+                     "{'lender':'乙分行','court':'乙法院'}]}");
+    open_desk(&d, *state);
+    assert_string_equal(value_of(&d, "", "一支行", "court"), "乙法院");
+    assert_string_equal(value_of(&d, "丙分行", "一支行", "court"), "");
+}
+
+static void a_sub_branch_is_found_with_its_lender(void **state)
+{
+    struct installed_bank                           *b = *state;
+    DEFER(known_branches_fini) struct known_branches u = {0};
+    struct loan_branch                               found;
+    DEFER(json_unref)
+    json_t *settings = json_of("{'bank':[{'name':'某行'}],'branches':[{'sub_branch':'一支行(新)'},"
+                               "{'lender':'甲分行','sub_branch':'二支行'},"
+                               "{'lender':'乙分行','sub_branch':'二支行'},"
+                               "{'lender':'乙分行','sub_branch':'三支行'}]}");
+    assert_ok(known_branches_init(&u, BYTES_LIT("某行")));
+    assert_ok(known_branches_read(&u, b->f.db, settings));
+    assert_ok(known_branches_find(&u, BYTES_LIT("一 支行（新）"), &found));
+    assert_string_equal(found.sub_branch, "一支行(新)");
+    assert_string_equal(found.lender, "某行");
+    assert_false(known_branches_is_in_contracts_or_config(&u, BYTES_LIT("一支行（新）")));
+    assert_ok(known_branches_find(&u, BYTES_LIT("三支行"), &found));
+    assert_string_equal(found.lender, "乙分行");
+    assert_err(known_branches_find(&u, BYTES_LIT("二支行"), &found), GZ_CONFLICT);
+    assert_err(known_branches_find(&u, BYTES_LIT("四支行"), &found), GZ_MISSING);
+    assert_err(known_branches_find(&u, BYTES_LIT(" "), &found), GZ_MISSING);
+    assert_int_equal(json_array_size(u.form_options), 4);
+}
+
+static void what_holds_for_all_lenders_is_not_one_lenders_to_change(void **state)
+{
+    DEFER(json_unref) json_t *general = json_object();
+    DEFER(json_unref)
+    json_t *places = json_of("[{'for':{'lender':'某行甲分行'},'loans':1},"
+                             "{'for':{'lender':'某行乙分行'},'loans':0}]");
+    const struct permission_request p = {.role = ROLE_REVIEWER, .unit = "甲分行"};
+    (void)state;
+    assert_true(settings_user_may_change(&p, places, general));
+    assert_ok(json_path_set(json_array_get(places, 1), "loans", json_integer(1)));
+    assert_false(settings_user_may_change(&p, places, general));
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
@@ -172,6 +249,10 @@ int main(int argc, char **argv)
         INSTALLED_TEST(wrong_values_are_told_together_and_nothing_is_kept),
         INSTALLED_TEST(nobody_overwrites_what_he_has_not_seen),
         cmocka_unit_test(the_house_of_the_loans_changes_whatever_the_file_says),
+        cmocka_unit_test(what_holds_for_all_lenders_is_not_one_lenders_to_change),
+        INSTALLED_TEST(a_sub_branch_follows_the_bank_until_it_has_its_own_value),
+        INSTALLED_TEST(a_loan_without_a_lender_is_the_banks_own),
+        INSTALLED_TEST(a_sub_branch_is_found_with_its_lender),
     };
     assert(argc > 1);
     (void)snprintf(installed_data, sizeof installed_data, "%s/../../data", argv[1]);
