@@ -22,6 +22,7 @@ fields:
   - {name: pay_mode, label: 支付方式, type: enum, choices: [自主支付, 受托支付], class: C2, mask: none, store: business, required: false}
   - {name: payee.name, label: 收款人, type: text, max: 96, class: C2, mask: name, required: false}
   - {name: repayment_method, label: 还款方式, type: text, max: 96, class: C2, mask: none, store: business, required: false}
+  - {name: interest_day, label: 付息日（几号）, type: text, max: 2, class: C2, mask: none, store: business, required: false}   # 按月或按季付息、到期还本的，写明后无需还款计划
   - {name: transaction_no, label: 核心交易流水号, type: text, max: 40, class: C2, mask: last6, store: business, required: false}
   - {name: confirm.method, label: 支用确认方式, type: enum, choices: [人脸比对与活体检测, 短信核验, 数字证书, 柜面核验, 多重核验], class: C1, mask: none, required: false}
   - {name: confirm.result, label: 支用确认结果, type: enum, choices: [通过, 不通过], class: C2, mask: none, store: business, required: false}

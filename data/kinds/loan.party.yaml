@@ -16,6 +16,9 @@ fields:
   - {name: credit_code, label: 统一社会信用代码, type: credit_code, class: C2, mask: id, required: false, required_when: id_type=营业执照}
   - {name: person.name, label: 法定代表人或经营者, type: text, max: 96, class: C2, mask: name, required: false}
   - {name: enterprise.name, label: 经营实体名称, type: text, max: 96, class: C2, mask: name, required: false}
+  - {name: person.post, label: 法定代表人职务, type: text, max: 32, class: C1, mask: none, required: false}
+  - {name: enterprise.type, label: 单位组织形式, type: text, max: 32, class: C1, mask: none, required: false}
+  - {name: enterprise.ownership, label: 所有制性质, type: enum, choices: [民营, 国有, 国有控股, 国有参股, 其他], class: C1, mask: none, required: false}
   - {name: sex, label: 性别, type: enum, choices: [男, 女], class: C2, mask: hidden, required: false}
   - {name: birth_date, label: 出生日期, type: date, class: C2, mask: hidden, required: false}
   - {name: people, label: 民族, type: text, max: 16, class: C2, mask: hidden, required: false}
@@ -30,6 +33,11 @@ fields:
   - {name: guarantee.max, label: 最高债权额, type: money, positive: true, class: C2, mask: hidden, store: business, required: false}
   - {name: guarantee.title, label: 保证合同名称, type: text, max: 64, class: C1, mask: none, required: false}
   - {name: guarantee.signed_on, label: 保证合同签订日, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}
+  - {name: security.object, label: 担保物, type: text, max: 256, class: C2, mask: hidden, required: false}   # 抵押人、出质人：每件担保物、每名所有人一条记录
+  - {name: security.signed_on, label: 担保合同签订日, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}
+  - {name: security.registered, label: 担保登记种类, type: enum, choices: [正式, 预告, 未登记], class: C1, mask: none, required: false}
+  - {name: security.max, label: 担保物的最高债权额, type: money, positive: true, class: C2, mask: hidden, store: business, required: false}
+  - {name: security.fixed_on, label: 担保债权的确定日, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}
   - {name: occurred_at, label: 采集时间, type: time, class: C2, mask: none, store: business, required: true}
   - {name: occurred_on, label: 采集日期, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}   # 来源只有日期时，代替 occurred_at
   - {name: file/1, label: 证件影像, type: file, class: C2, mask: hidden, required: false}

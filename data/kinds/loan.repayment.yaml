@@ -17,6 +17,7 @@ fields:
   - {name: penalty, label: 罚息金额, type: money, class: C2, mask: hidden, store: business, required: true}
   - {name: balance, label: 余额, type: money, class: C2, mask: hidden, store: business, required: false}
   - {name: compound, label: 复利金额, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: unsplit, label: 未分本息部分, type: money, class: C2, mask: hidden, store: business, required: false}   # 以上四项之外、不知还的是哪一项的金额
   - {name: channel, label: 还款渠道, type: enum, choices: [手机银行, 网上银行, 柜面, 自动扣款, 代偿, 减免], class: C1, mask: none, required: false}
   - {name: transaction_no, label: 核心交易流水号, type: text, max: 40, class: C2, mask: last6, store: business, required: false}
   - {name: reverses, label: 所冲正的流水号, type: text, max: 40, class: C2, mask: last6, store: business, required: false}

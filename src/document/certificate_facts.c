@@ -6,6 +6,7 @@
 #include "core/json.h"
 #include "core/self_signed.h"
 #include "document/paper_head.h"
+#include "litigation/import_source.h"
 
 enum field_print_format { PART_TEXT, PART_YUAN, PART_DAY, PART_FILE_NAME };
 /* A certificate field to print in the summary, with the text that goes before and after its
@@ -15,6 +16,7 @@ struct certificate_summary_field {
     enum field_print_format format;
 };
 static const struct certificate_summary_field document_parts[] = {
+    {"paper", "", "", PART_TEXT},
     {"file/1", "", "", PART_FILE_NAME},
     {"contract_no", "合同编号 ", "", PART_TEXT},
     {"note_no", "借据编号 ", "", PART_TEXT},
@@ -32,10 +34,15 @@ static const struct certificate_summary_field loan_parts[] = {{"amount", "", " �
                                                               {"term.end", "", "到期", PART_DAY},
                                                               {NULL, NULL, NULL, PART_TEXT}};
 static const struct certificate_summary_field repayment_parts[] = {
-    {"reverses", "冲正流水号 ", " 的还款", PART_TEXT}, {"principal", "本金 ", " 元", PART_YUAN},
-    {"interest", "利息 ", " 元", PART_YUAN},           {"penalty", "罚息 ", " 元", PART_YUAN},
-    {"compound", "复利 ", " 元", PART_YUAN},           {"channel", "渠道是", "", PART_TEXT},
-    {"party.name", "还款人是 ", "", PART_TEXT},        {NULL, NULL, NULL, PART_TEXT}};
+    {"reverses", "冲正流水号 ", " 的还款", PART_TEXT},
+    {"principal", "本金 ", " 元", PART_YUAN},
+    {"interest", "利息 ", " 元", PART_YUAN},
+    {"penalty", "罚息 ", " 元", PART_YUAN},
+    {"compound", "复利 ", " 元", PART_YUAN},
+    {"channel", "渠道是", "", PART_TEXT},
+    {"unsplit", "未分本息的 ", " 元", PART_YUAN},
+    {"party.name", "还款人是 ", "", PART_TEXT},
+    {NULL, NULL, NULL, PART_TEXT}};
 static const struct certificate_summary_field rate_parts[] = {{"from", "自", "起", PART_DAY},
                                                               {"rate", "年利率 ", "%", PART_TEXT},
                                                               {NULL, NULL, NULL, PART_TEXT}};
@@ -171,6 +178,15 @@ static enum gz_err write_timestamp_row(struct writing *w, const struct verify_re
     return write_labelled_text_row(w, "时间戳", bytes_str(text));
 }
 
+static enum gz_err write_note_on_import(struct writing *w, const struct verify_report *r)
+{
+    for (const struct disclosure *d = r->disclosures; d < r->disclosures + r->disclosures_n; d++)
+        if (bytes_eq(d->name, BYTES_LIT("source_system")) &&
+            bytes_eq(d->value, BYTES_LIT("\"" IMPORT_SOURCE_SYSTEM "\"")))
+            return write_value(w, "来源", BYTES_LIT(IMPORT_PROVES "。"), PAGE_STRONG);
+    return GZ_OK;
+}
+
 enum gz_err certificate_write_facts(struct writing *w, const struct certificate_page *page)
 {
     DEFER(buf_fini) struct buf  text = {0};
@@ -185,6 +201,7 @@ enum gz_err certificate_write_facts(struct writing *w, const struct certificate_
         TRY(write_certificate_fact_row(w, kind_facts[i].label, &text));
     }
     TRY(write_event_and_recording_times(w, page));
+    TRY(write_note_on_import(w, r));
     if (verify_stated_time(r) == 0) TRY(write_cosigning_organisations(w, r, page->directory));
     else TRY(write_timestamp_row(w, r));
     return write_labelled_text_row(w, "存证方式",

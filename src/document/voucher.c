@@ -1,3 +1,4 @@
+#include "document/imported_record.h"
 #include "document/voucher.h"
 
 #include <stdlib.h>
@@ -60,6 +61,14 @@ static enum gz_err write_unpublished(struct voucher_writer *x)
     return write_paragraph(&x->w, PAGE_STRONG, (const char *)text.p);
 }
 
+static enum gz_err write_imported(struct voucher_writer *x, const struct voucher_record *drawdown)
+{
+    for (const struct voucher_record *r = x->v->records; r < x->v->records + x->v->records_n; r++)
+        if (r->note == drawdown->note && voucher_is_imported(r) && !voucher_is_replaced(x->v, r))
+            return write_paragraph(&x->w, PAGE_BODY, "本笔借据有记录" IMPORT_PROVES "。");
+    return GZ_OK;
+}
+
 /* --- what the note says ----------------------------------------------------------------------- */
 
 enum from { FROM_CONTRACT, FROM_DRAWDOWN };
@@ -83,6 +92,7 @@ static const struct line lines[] = {
     {FROM_DRAWDOWN, "occurred_at", NULL, SHOW_TIME, true},
     {FROM_DRAWDOWN, "term.end", NULL, SHOW_TEXT, true},
     {FROM_CONTRACT, "repayment_method", NULL, SHOW_TEXT, false},
+    {FROM_DRAWDOWN, "interest_day", NULL, SHOW_TEXT, false},
     {FROM_CONTRACT, "purpose", NULL, SHOW_TEXT, false},
     {FROM_DRAWDOWN, "pay_mode", NULL, SHOW_TEXT, false},
     {FROM_DRAWDOWN, "payee.name", NULL, SHOW_TEXT, false},
@@ -169,6 +179,7 @@ static enum gz_err write_note(struct voucher_writer *x, const struct voucher_rec
 {
     TRY(write_title(x));
     TRY(write_unpublished(x));
+    TRY(write_imported(x, drawdown));
     TRY(write_lines(x, contract, drawdown));
     if (x->v->form == VOUCHER_NOTE) TRY(voucher_write_rates(x, drawdown->note));
     if (x->v->form == VOUCHER_NOTE) TRY(voucher_write_plan(x, drawdown->note));

@@ -109,6 +109,11 @@ static enum gz_err add_remark(const struct voucher_writer *x, const struct vouch
     if (r->uncounted != NULL) return buf_add_all(out, r->uncounted, "\n");
     if (bytes_eq(channel, BYTES_LIT("减免"))) TRY(buf_add_str(out, "银行减免，不是实际付款\n"));
     if (bytes_eq(channel, BYTES_LIT("代偿"))) TRY(buf_add_str(out, "保证人代偿\n"));
+    if (voucher_value(x->v, r, "unsplit").text.n > 0) {
+        TRY(buf_add_str(out, "未分本息的还款（元）："));
+        TRY(voucher_add_value(x, r, "unsplit", SHOW_AMOUNT, out));
+        TRY(buf_add_byte(out, '\n'));
+    }
     if (reversed_by(x, r).n == 0) return GZ_OK;
     TRY(buf_add_str(out, "冲正流水号 "));
     TRY(fonts_add_text(x->w.fonts, reversed_by(x, r), out));
@@ -232,7 +237,8 @@ enum gz_err voucher_write_numbers(struct voucher_writer *x, uint64_t note)
 
 /* --- repayments and their sums ---------------------------------------------------------------- */
 
-static const char *const parts[] = {"principal", "interest", "penalty", "compound"};
+static const char *const parts[] = {"principal", "interest", "penalty", "compound", "unsplit"};
+enum { PART_UNSPLIT = COUNT_OF(parts) - 1 };
 struct sums {
     struct money of[COUNT_OF(parts)];
 };
@@ -306,7 +312,8 @@ static enum gz_err write_balance(struct voucher_writer *x, const struct voucher_
 static enum gz_err write_sums(struct voucher_writer *x, const struct voucher_record *drawdown,
                               size_t n)
 {
-    static const char *const labels[] = {"还本合计", "还息合计", "罚息合计", "复利合计"};
+    static const char *const labels[] = {"还本合计", "还息合计", "罚息合计", "复利合计",
+                                         "未分本息的还款合计"};
     struct sums              sums;
     const enum gz_err        e = add_up(x, n, &sums);
     TRY(write_heading(&x->w, "合计"));
@@ -315,9 +322,12 @@ static enum gz_err write_sums(struct voucher_writer *x, const struct voucher_rec
     if (e == GZ_LIMIT)
         return write_paragraph(&x->w, PAGE_STRONG, "冲正多于还款，不作合计：请核对各条记录。");
     TRY(e);
+    const bool has_unsplit = money_cmp(sums.of[PART_UNSPLIT], (struct money){0}) > 0;
     for (size_t k = 0; k < COUNT_OF(labels); k++)
-        if (k < 3 || money_cmp(sums.of[k], (struct money){0}) > 0)
+        if ((k < 3 && !has_unsplit) || money_cmp(sums.of[k], (struct money){0}) > 0)
             TRY(write_sum(x, labels[k], sums.of[k]));
+    if (has_unsplit)
+        return write_paragraph(&x->w, PAGE_BODY, "有还款未载明本息各多少，本明细不计算本金余额。");
     const enum gz_err b = write_balance(x, drawdown, n, sums.of[0]);
     return b == GZ_MALFORMED ? GZ_OK : b;
 }

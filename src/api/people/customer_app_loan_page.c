@@ -8,6 +8,7 @@
 #include "app/loan/conflicting_borrowers.h"
 #include "app/loan/customer_loan_summary.h"
 #include "app/people/customer_loans.h"
+#include "app/loan/loan_paper.h"
 #include "base/beijing.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -131,7 +132,8 @@ static json_t *loan_contract_json(const struct customer_loan_with_suit *p)
 {
     const struct loan_facts     *f = &p->facts;
     const struct voucher_record *r = loan_first_contract(f);
-    return json_pack("{s:o, s:o, s:o, s:o, s:o}", "record", json_of_bytes_or_null(r->id), "number",
+    return json_pack("{s:o, s:o, s:o, s:o, s:o}", "record",
+                     json_of_bytes_or_null(loan_paper_of_contract(f)->id), "number",
                      json_of_bytes_or_null(loan_field_value(f, r, "contract_no")), "rate",
                      json_of_bytes_or_null(loan_field_value(f, r, "rate")), "branch",
                      json_of_bytes_or_null(loan_field_value(f, r, "sub_branch")), "account_tail",

@@ -18,11 +18,12 @@ static const struct {
                       "clause.acceleration clause.jurisdiction clause.costs clause.service method"},
     {"loan.party", "name role id_number credit_code address service_address phone person.name "
                    "enterprise.name"},
-    {"loan.drawdown", "note_no amount rate term.end repayment_method payee.name"},
+    {"loan.drawdown", "note_no amount rate term.end repayment_method interest_day payee.name"},
     {"loan.repayment_plan", "note_no instalment due_date principal interest plan_version"},
     {"loan.repayment", "note_no principal interest penalty compound balance balance.interest "
                        "balance.penalty balance.compound balance.as_of channel transaction_no "
-                       "overdue_since reverses"},
+                       "overdue_since reverses unsplit"},
+    {"loan.paper", "paper"},
     {"loan.notice", "notice_no notice_kind delivery note_no delivered_at delivered_on "
                     "overdue_since party.name party.id_number"},
     {"loan.rate", "rate from note_no"},

@@ -9,6 +9,7 @@ app_sources += files(
   'join_matters.c',
   'loan_claim_calculation.c',
   'loan_facts_from_records.c',
+  'loan_paper.c',
   'loan_party_roles.c',
   'loan_access_scope.c',
   'loan_memo.c',

@@ -2,6 +2,7 @@
 
 #include "app/kept_holder.h"
 #include "app/loan/court_visible_fields.h"
+#include "app/loan/loan_paper.h"
 #include "app/loan/party_named_in_record.h"
 #include "app/record/issue_certificate.h"
 #include "litigation/suit_field_schema.h"
@@ -38,6 +39,16 @@ static bool is_notice_addressed_to_person(const struct loan_facts          *f,
     return naming == RECORD_NAMES_NOBODY ? is_borrower(me) : naming == RECORD_NAMES_PERSON;
 }
 
+static bool paper_concerns_person(const struct loan_facts *f, const struct person_role_in_loan *me,
+                                  const struct voucher_record *r)
+{
+    const struct bytes number = loan_field_value(f, r, "subject.number");
+    for (enum loan_paper paper = 0; paper < LOAN_PAPERS; paper++)
+        LOAN_PAPER_EACH(current, f, paper, number)
+    if (current == r) return paper < LOAN_PAPER_IDENTITY || bytes_eq(number, me->id_number);
+    return false;
+}
+
 static bool record_concerns_person(const struct loan_facts *f, const struct person_role_in_loan *me,
                                    const struct voucher_record *r)
 {
@@ -49,6 +60,7 @@ static bool record_concerns_person(const struct loan_facts *f, const struct pers
     if (IS_AMONG(r->kind, "consent.grant consent.withdrawal identity.check image.recognition "
                           "credit.personal_inquiry credit.enterprise_inquiry"))
         return is_person_data_subject_of_record(f, me, r);
+    if (IS_AMONG(r->kind, LOAN_PAPER_KIND)) return paper_concerns_person(f, me, r);
     if (IS_AMONG(r->kind, "loan.notice")) return is_notice_addressed_to_person(f, me, r);
     if (IS_AMONG(r->kind, "loan.settlement")) return is_borrower(me);
     return IS_AMONG(r->kind,

@@ -218,7 +218,8 @@ static int32_t find_fully_repaid_day(const struct loan_note *n)
 
 static bool lacks_needed_repayment_plan(const struct loan_calculation *c, const struct loan_note *n)
 {
-    return n->plans_n == 0 &&
+    const bool has_interest_days = n->rows[0].interest > 0;
+    return n->plans_n == 0 && !has_interest_days &&
            !bytes_eq(repayment_method_from_bank_text(note_recorded_repayment_method(c, n))
                          .court_form_label,
                      BYTES_LIT(REPAID_AT_ONCE));

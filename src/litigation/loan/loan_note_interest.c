@@ -234,6 +234,7 @@ enum gz_err note_compute_interest(struct loan_calculation *c, struct loan_note *
         if (row->interest == 0) continue;
         row->interest_due =
             interest_for_period(&n->bearing_principal, &n->rates, from, row->due, convention);
+        if (n->plans_n == 0) row->interest = row->interest_due;
         from = row->due;
     }
     return GZ_OK;

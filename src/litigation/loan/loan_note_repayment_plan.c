@@ -16,9 +16,16 @@ static int compare_records_by_plan_version(const struct loan_entry *x, const str
     return order != 0 || version.n > 0 ? order : (x->day > y->day) - (x->day < y->day);
 }
 
+/* An imported instalment may have no number, and is then known by its due day. */
+static struct bytes instalment_key(const struct loan_entry *e)
+{
+    return loan_entry_text(e, loan_entry_has_field(e, LOAN_INSTALMENT) ? LOAN_INSTALMENT
+                                                                       : LOAN_DUE_DATE);
+}
+
 static int compare_records_by_instalment_no(const struct loan_entry *x, const struct loan_entry *y)
 {
-    return bytes_cmp(loan_entry_text(x, LOAN_INSTALMENT), loan_entry_text(y, LOAN_INSTALMENT));
+    return bytes_cmp(instalment_key(x), instalment_key(y));
 }
 
 static int compare_instalment_records(const void *a, const void *b)
@@ -163,6 +170,7 @@ static enum gz_err merge_repayment_plans(struct loan_calculation *c, struct loan
         for (; i > 0 && plan.n > 0 && plan.rows->due <= plan.day; plan.n--) plan.rows++;
         if (plan.n == 0) continue;
         if (i == 0) {
+            if (plan.day == 0) plan.day = n->drawn_on; /* an imported plan may be undated */
             plan.interest_start_days = &n->drawn_on;
             plan.interest_start_days_n = 1;
         } else {
@@ -176,6 +184,46 @@ static enum gz_err merge_repayment_plans(struct loan_calculation *c, struct loan
     n->plans_n = kept;
     return GZ_OK;
 }
+
+/* --- interest days in place of a plan --------------------------------------------------------- */
+
+/* Returns the months from one interest day to the next, if the note repays its principal at the end
+ * and states that day. Otherwise it returns 0. */
+static int months_between_interest_days(const struct loan_calculation *c, const struct loan_note *n)
+{
+    const int64_t      day = loan_entry_numeric_value(n->drawdown, LOAN_INTEREST_DAY);
+    const struct bytes method =
+        repayment_method_from_bank_text(note_recorded_repayment_method(c, n)).court_form_label;
+    if (day < 1 || day > 31) return 0;
+    if (bytes_eq(method, BYTES_LIT("按月" INTEREST_THEN_PRINCIPAL))) return 1;
+    return bytes_eq(method, BYTES_LIT("按季" INTEREST_THEN_PRINCIPAL)) ? 3 : 0;
+}
+
+/* Quarterly interest is due in a quarter's last month. A month that is too short has its last day.
+ * The rows' interest only marks the day, until note_compute_interest replaces it. */
+static enum gz_err list_interest_days(struct loan_calculation *c, struct loan_note *n, int months)
+{
+    enum { SHORTEST_MONTH_DAYS = 28, MONTHS = 12 };
+    const int32_t     end = loan_entry_day(n->drawdown, LOAN_TERM_END);
+    const int         day = (int)loan_entry_numeric_value(n->drawdown, LOAN_INTEREST_DAY);
+    const struct date first = date_of_days(n->drawn_on);
+    const size_t      most = end > n->drawn_on ? (size_t)(end - n->drawn_on) : 0;
+    n->rows = arena_array(c->arena, most / SHORTEST_MONTH_DAYS + 2, sizeof *n->rows);
+    if (n->rows == NULL) return GZ_MEMORY;
+    for (int month = first.year * MONTHS + first.month - 1;; month++) {
+        struct date due = {month / MONTHS, month % MONTHS + 1, day};
+        while (!date_is_real(due)) due.day--;
+        const int32_t on = (int32_t)date_to_days(due);
+        if (on >= end) break;
+        if (on > n->drawn_on && due.month % months == 0)
+            n->rows[n->rows_n++] = (struct loan_instalment){.due = on, .interest = 1};
+    }
+    n->rows[n->rows_n++] =
+        (struct loan_instalment){.due = end, .principal = n->drawn, .interest = 1};
+    return GZ_OK;
+}
+
+/* --- a note's schedule ------------------------------------------------------------------------ */
 
 /* Sets the note's maturity. Principal that no plan covers is due on that day. */
 static void set_note_maturity(struct loan_calculation *c, struct loan_note *n)
@@ -208,6 +256,8 @@ enum gz_err note_load_repayment_plans(struct loan_calculation *c, struct loan_no
     n->rows = arena_array(c->arena, own.n + n->plans_n + 1, sizeof *n->rows);
     if (n->rows == NULL) return GZ_MEMORY;
     TRY(merge_repayment_plans(c, n));
+    const int months = n->plans_n == 0 ? months_between_interest_days(c, n) : 0;
+    if (months > 0) TRY(list_interest_days(c, n, months));
     set_note_maturity(c, n);
     return GZ_OK;
 }

@@ -5,6 +5,7 @@
 
 #include "litigation/loan/loan_calculation_state.h"
 #include "litigation/loan/repeated_repayment.h"
+#include "litigation/loan/unsplit_repayment.h"
 
 struct loan_sums loan_sums_of_repayment(const struct loan_entry *repayment)
 {
@@ -229,9 +230,14 @@ static void apply_payment_reversal(struct loan_calculation                    *c
     struct loan_entry *e = reversal->entry;
     struct loan_sums   sums = {0};
     size_t             end = 0;
-    for (; end < n && list[end].entry->day <= e->day; end++)
+    bool               is_unsplit = loan_entry_has_field(e, LOAN_UNSPLIT);
+    for (; end < n && list[end].entry->day <= e->day; end++) {
         if (list[end].entry->use == LOAN_USE_COUNTS) sums = loan_sums_add(sums, list[end].sums);
-    if (reversal->transaction_no.n == 0 || compare_loan_sums(&sums, &reversal->sums) != 0) {
+        is_unsplit |= loan_entry_has_field(list[end].entry, LOAN_UNSPLIT);
+    }
+    const bool is_equal = is_unsplit ? loan_sums_total(sums) == loan_sums_total(reversal->sums)
+                                     : compare_loan_sums(&sums, &reversal->sums) == 0;
+    if (reversal->transaction_no.n == 0 || !is_equal) {
         e->use = LOAN_USE_UNMATCHED_REVERSAL;
         LOAN_REPORT(c, REVERSAL, .note = e->note, .record = e);
         return;
@@ -354,6 +360,7 @@ enum gz_err note_load_repayments(struct loan_calculation *c, struct loan_note *n
             LOAN_REPORT(c, PAID_TODAY, .note = n);
         }
         if (e->use != LOAN_USE_COUNTS) continue;
+        TRY(unsplit_repayment_divide(c, n, e));
         n->payments[n->payments_n++] = e;
         repaid += loan_entry_numeric_value(e, LOAN_PRINCIPAL);
         value_timeline_set_from_day(&n->repaid, e->day, repaid);

@@ -40,6 +40,7 @@ static const struct {
     FIELD(ID_NUMBER, "id_number", AS_TEXT),
     FIELD(INSTALMENT, "instalment", AS_TEXT),
     FIELD(INTEREST, "interest", AS_MONEY),
+    FIELD(INTEREST_DAY, "interest_day", AS_NUMBER_OF_DAYS),
     FIELD(NAME, "name", AS_TEXT),
     FIELD(NOTE_NO, "note_no", AS_TEXT),
     FIELD(NOTICE_KIND, "notice_kind", AS_TEXT),
@@ -63,6 +64,7 @@ static const struct {
     FIELD(TERM_END, "term.end", AS_DATE),
     FIELD(TERM_START, "term.start", AS_DATE),
     FIELD(TRANSACTION_NO, "transaction_no", AS_TEXT),
+    FIELD(UNSPLIT, "unsplit", AS_MONEY),
     FIELD(VALUE, "value", AS_TEXT),
 #undef FIELD
 };
@@ -82,7 +84,7 @@ const struct loan_record_kind_schema loan_kinds[LOAN_KINDS] = {
     [LOAN_KIND_DRAWDOWN] = {"loan.drawdown",
                             BIT(OCCURRED_AT) | BIT(NOTE_NO) | BIT(AMOUNT) | BIT(RATE) |
                                 BIT(TERM_END),
-                            BIT(REPAYMENT_METHOD)},
+                            BIT(REPAYMENT_METHOD) | BIT(INTEREST_DAY)},
     [LOAN_KIND_PLAN] = {"loan.repayment_plan",
                         BIT(OCCURRED_AT) | BIT(NOTE_NO) | BIT(INSTALMENT) | BIT(DUE_DATE) |
                             BIT(PRINCIPAL) | BIT(INTEREST),
@@ -93,7 +95,7 @@ const struct loan_record_kind_schema loan_kinds[LOAN_KINDS] = {
                              BIT(COMPOUND) | BIT(BALANCE) | BIT(BALANCE_INTEREST) |
                                  BIT(BALANCE_PENALTY) | BIT(BALANCE_COMPOUND) | BIT(BALANCE_AS_OF) |
                                  BIT(CHANNEL) | BIT(TRANSACTION_NO) | BIT(OVERDUE_SINCE) |
-                                 BIT(REVERSES)},
+                                 BIT(REVERSES) | BIT(UNSPLIT)},
     [LOAN_KIND_NOTICE] = {"loan.notice", BIT(OCCURRED_AT) | BIT(NOTICE_KIND) | BIT(DELIVERY),
                           BIT(NOTE_NO) | BIT(DELIVERED_AT) | BIT(OVERDUE_SINCE) | BIT(PARTY_NAME) |
                               BIT(PARTY_NUMBER)},

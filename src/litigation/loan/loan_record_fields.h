@@ -44,6 +44,7 @@ enum loan_field {
     LOAN_ID_NUMBER,
     LOAN_INSTALMENT,
     LOAN_INTEREST,
+    LOAN_INTEREST_DAY,
     LOAN_NAME,
     LOAN_NOTE_NO,
     LOAN_NOTICE_KIND,
@@ -67,6 +68,7 @@ enum loan_field {
     LOAN_TERM_END,
     LOAN_TERM_START,
     LOAN_TRANSACTION_NO,
+    LOAN_UNSPLIT,
     LOAN_VALUE,
     LOAN_FIELDS_N, /* the number of fields; also stands for any field not listed here */
 };

@@ -2,6 +2,8 @@
 
 #include <stdlib.h>
 
+#include "litigation/import_source.h"
+
 static uint64_t field_mask_of_record_kind(enum loan_record_kind kind)
 {
     return kind == LOAN_KINDS ? 0
@@ -46,6 +48,14 @@ bool loan_entry_text_is(const struct loan_entry *e, enum loan_field field, const
 int32_t loan_entry_day(const struct loan_entry *e, enum loan_field field)
 {
     return loan_entry_has_field(e, field) ? (int32_t)loan_entry_numeric_value(e, field) : e->day;
+}
+
+bool loan_entry_is_imported(const struct loan_entry *e)
+{
+    for (size_t i = 0; i < e->record->fields_n; i++)
+        if (bytes_eq(e->record->fields[i].name, BYTES_LIT("source_system")))
+            return bytes_eq(e->record->fields[i].value, BYTES_LIT(IMPORT_SOURCE_SYSTEM));
+    return false;
 }
 
 bool loan_entry_is_acceleration(const struct loan_entry *e)
@@ -154,6 +164,20 @@ static enum gz_err load_record_field_texts(struct loan_entry *e, struct arena *a
     return GZ_OK;
 }
 
+/* What a source system must send, but a bank's sheets seldom have and no sum depends on. */
+static const uint64_t unknown_to_imports[LOAN_KINDS] = {
+    [LOAN_KIND_CONTRACT] = LOAN_FIELD_BIT(LOAN_OCCURRED_AT),
+    [LOAN_KIND_PARTY] = LOAN_FIELD_BIT(LOAN_OCCURRED_AT),
+    [LOAN_KIND_PLAN] = LOAN_FIELD_BIT(LOAN_OCCURRED_AT) | LOAN_FIELD_BIT(LOAN_INSTALMENT),
+    [LOAN_KIND_REPAYMENT] = LOAN_FIELD_BIT(LOAN_PRINCIPAL) | LOAN_FIELD_BIT(LOAN_INTEREST) |
+                            LOAN_FIELD_BIT(LOAN_PENALTY)};
+
+static bool is_field_needed(const struct loan_entry *e, enum loan_field field)
+{
+    if ((loan_kinds[e->kind].required_fields & LOAN_FIELD_BIT(field)) == 0) return false;
+    return (unknown_to_imports[e->kind] & LOAN_FIELD_BIT(field)) == 0 || !loan_entry_is_imported(e);
+}
+
 static void parse_entry_field_values(struct loan_entry *e)
 {
     struct parsed_loan_field *v = e->values;
@@ -161,11 +185,17 @@ static void parse_entry_field_values(struct loan_entry *e)
     e->use = LOAN_USE_COUNTS;
     for (uint64_t left = field_mask_of_record_kind(e->kind); left != 0; left &= left - 1, v++) {
         const enum loan_field field = (enum loan_field)__builtin_ctzll(left);
-        const bool is_needed = (loan_kinds[e->kind].required_fields & LOAN_FIELD_BIT(field)) != 0;
-        if (v->text.n == 0 ? is_needed : !loan_field_decode(field, v->text, &v->number))
+        if (v->text.n == 0 ? is_field_needed(e, field)
+                           : !loan_field_decode(field, v->text, &v->number))
             e->use = LOAN_USE_UNREADABLE;
     }
-    e->day = (int32_t)loan_entry_numeric_value(e, LOAN_OCCURRED_AT);
+    /* A contract whose day of signing is unknown is placed at the start of its term. */
+    const bool is_undated = e->use == LOAN_USE_COUNTS && !loan_entry_has_field(e, LOAN_OCCURRED_AT);
+    e->day = (int32_t)loan_entry_numeric_value(e, is_undated ? LOAN_TERM_START : LOAN_OCCURRED_AT);
+    /* It counts as interest until it is divided (unsplit_repayment.h), to keep the total. */
+    if (loan_entry_has_field(e, LOAN_UNSPLIT))
+        find_entry_field_value(e, LOAN_INTEREST)->number +=
+            loan_entry_numeric_value(e, LOAN_UNSPLIT);
 }
 
 enum gz_err loan_entries_from_records(const struct loan_record *records, size_t n,

@@ -65,6 +65,8 @@ bool    loan_entry_text_is(const struct loan_entry *e, enum loan_field field, co
  * date. */
 int32_t loan_entry_day(const struct loan_entry *e, enum loan_field field);
 
+/* Whether an import has made the record from a person's sheet. */
+bool loan_entry_is_imported(const struct loan_entry *e);
 /* Whether the entry is a notice that declares the loan due early or terminates the contract. */
 bool loan_entry_is_acceleration(const struct loan_entry *e);
 /* Whether the entry is a notice that neither accelerates the loan nor states a default date. */

@@ -123,6 +123,7 @@ const addLoanRecord = async (action: PageAction, values: Values, files: FilesByF
         </ActionButtons>
       </template>
     </PageHeader>
+    <p v-if="data.imported" class="soft">{{ data.imported }}。</p>
     <section v-if="isAdding" class="panel side adding no-print" aria-label="补录">
       <p class="soft">
         {{

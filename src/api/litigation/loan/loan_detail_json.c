@@ -15,6 +15,7 @@
 #include "app/loan/party_named_in_record.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
+#include "document/imported_record.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "intake/masked_text.h"
@@ -122,11 +123,12 @@ json_t *loan_row_json(const struct litigation_context *l, const struct loan_fact
 
 /* The fields that distinguish a record from others of its kind in a one-line summary. */
 static const struct record_summary_fields {
-    const char *kind, *fields[5];
+    const char *kind, *fields[6];
 } record_briefs[] = {
     {"loan.contract", {"amount", "rate", "channel"}},
     {"loan.drawdown", {"amount", "note_no"}},
-    {"loan.repayment", {"principal", "interest", "penalty", "compound", "channel"}},
+    {"loan.repayment", {"principal", "interest", "penalty", "compound", "unsplit", "channel"}},
+    {"loan.paper", {"paper"}},
     {"loan.repayment_plan", {"due_date", "principal", "interest"}},
     {"loan.rate", {"rate", "from"}},
     {"loan.notice", {"notice_kind", "party.name", "channel", "delivery"}},
@@ -298,6 +300,14 @@ static json_t *unreviewed_loan_statuses_json(struct db *db, const struct loan_fa
     return list;
 }
 
+static bool has_imported_loan_record(const struct loan_facts *f)
+{
+    for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
+         r++)
+        if (bytes_starts(r->kind, BYTES_LIT("loan.")) && voucher_is_imported(r)) return true;
+    return false;
+}
+
 json_t *loan_page_json(const struct litigation_context *l, const struct loan_facts *f,
                        const struct account *who, struct date today)
 {
@@ -312,6 +322,7 @@ json_t *loan_page_json(const struct litigation_context *l, const struct loan_fac
             loan_field_value(f, loan_newest_record_of_kind(f, "loan.contract", 0), "term.end")),
         PUT_IF(has_suit, "suit", s.reference), PUT("records", records),
         PUT_IF_ANY("repaid", total_repaid_json(f)), PUT("people", loan_parties_json(l, f)),
+        PUT_IF(has_imported_loan_record(f), "imported", "有记录" IMPORT_PROVES),
         PUT_IF_ANY("awaits_review", unreviewed_loan_statuses_json(l->db, f)),
         PUT("additions", account_role_allows(who, ACT_SUIT_AMEND)
                              ? buttons_for_adding_records_json(l, f, today)

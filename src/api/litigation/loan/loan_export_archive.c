@@ -101,7 +101,7 @@ static bool is_loan_record(struct bytes kind)
 
 static bool is_loan_document_kind(struct bytes kind)
 {
-    return bytes_eq(kind, BYTES_LIT("loan.contract")) ||
+    return bytes_eq(kind, BYTES_LIT("loan.contract")) || bytes_eq(kind, BYTES_LIT("loan.paper")) ||
            bytes_eq(kind, BYTES_LIT("loan.drawdown")) || bytes_eq(kind, BYTES_LIT("loan.notice"));
 }
 

@@ -6,10 +6,10 @@
 #include "litigation/lenient_text_compare.h"
 
 /* The fields that decide whether and how a repayment counts. The amounts come first. */
-enum { PRINCIPAL, INTEREST, DAY = 4, NOTE, NUMBER, REVERSES, FIELDS };
-static const enum loan_field fields[FIELDS] = {LOAN_PRINCIPAL,      LOAN_INTEREST,    LOAN_PENALTY,
-                                               LOAN_COMPOUND,       LOAN_OCCURRED_AT, LOAN_NOTE_NO,
-                                               LOAN_TRANSACTION_NO, LOAN_REVERSES};
+enum { PRINCIPAL, INTEREST, DAY = 5, NOTE, NUMBER, REVERSES, FIELDS };
+static const enum loan_field fields[FIELDS] = {
+    LOAN_PRINCIPAL,   LOAN_INTEREST, LOAN_PENALTY,        LOAN_COMPOUND, LOAN_UNSPLIT,
+    LOAN_OCCURRED_AT, LOAN_NOTE_NO,  LOAN_TRANSACTION_NO, LOAN_REVERSES};
 
 /* What the records said of a repayment from the day `since` on. Days are counted since 1970. */
 struct version {

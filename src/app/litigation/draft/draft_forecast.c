@@ -4,6 +4,7 @@
 #include "app/litigation/draft/select_suit_evidence.h"
 #include "app/litigation/draft/validate_suit_documents.h"
 #include "app/litigation/suit/suit_evidence_list.h"
+#include "app/loan/loan_paper.h"
 #include "base/beijing.h"
 #include "document/signature/pdf_signature.h"
 #include "host/json_ref.h"
@@ -14,7 +15,7 @@ static enum gz_err reverify_signed_contract(const struct litigation_context *l, 
                                             struct screened_loan *s)
 {
     const struct bytes recorded =
-        loan_field_value(&s->facts, loan_first_contract(&s->facts), "signature.result");
+        loan_field_value(&s->facts, loan_paper_of_contract(&s->facts), "signature.result");
     if (bytes_eq(recorded, bytes_str(pdf_signature_word(PDF_SIGNATURE_NONE)))) return GZ_OK;
     const enum gz_err e = contract_signature_reverify(l->bank, l->db, &s->facts, now, &s->findings);
     return e == GZ_BUSY ? GZ_OK : e;

@@ -3,6 +3,7 @@
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "app/verify/report_fixing.h"
 #include "base/beijing.h"
+#include "document/imported_record.h"
 #include "litigation/loan/loan_record_fields.h"
 
 /* Returns the date of the record's event and the date on which the courts cosigned the record. A
@@ -35,7 +36,9 @@ enum gz_err evidence_event_and_cosigning_dates(const struct bank *bank, const st
         .fixed = out->fixed, .is_made = true, .basis.is_checked = cited.is_complete};
     for (size_t i = 0; i < cited.n; i++) {
         const struct fixing days = event_and_cosigning_dates(bank, f, cited.rows[i]);
-        add_source_record_to_delay_statistics(out, &days);
+        /* An imported plan may be undated. It is late, as its drawdown shows. */
+        if (days.happened.year == 0 && voucher_is_imported(cited.rows[i])) out->basis.records++;
+        else add_source_record_to_delay_statistics(out, &days);
     }
     return GZ_OK;
 }

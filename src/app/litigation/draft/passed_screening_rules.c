@@ -1,5 +1,6 @@
 #include "app/litigation/draft/passed_screening_rules.h"
 
+#include "app/loan/loan_paper.h"
 #include "document/signature/pdf_signature.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -19,7 +20,7 @@ static unsigned data_available_for_loan_note_checks(const struct screened_loan *
 
 static unsigned data_available_for_screening_rules(const struct screened_loan *s)
 {
-    const struct voucher_record *contract = loan_first_contract(&s->facts);
+    const struct voucher_record *contract = loan_paper_of_contract(&s->facts);
     const json_t *clauses = json_object_get(json_object_get(s->suit, "contract"), "clauses");
     unsigned      basis = BASIS_SUIT | data_available_for_loan_note_checks(s);
     if (s->facts.rows.unpublished == 0) basis |= BASIS_RECORDS;

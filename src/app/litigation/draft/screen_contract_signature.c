@@ -1,5 +1,6 @@
 #include "app/litigation/draft/screen_contract_signature.h"
 
+#include "app/loan/loan_paper.h"
 #include "app/loan/verify_evidence.h"
 #include "document/signature/pdf_signature.h"
 
@@ -52,7 +53,7 @@ enum gz_err screen_contract_signatures(const struct loan_facts *f, const struct 
 {
     const struct loan_screening_result *agreed =
         loan_find_screening_result(&claim->calculation, SCREENING_LOAN_SUPPLEMENT);
-    TRY(screen_recorded_signature(f, loan_first_contract(f), "借款合同", out));
+    TRY(screen_recorded_signature(f, loan_paper_of_contract(f), "借款合同", out));
     for (size_t i = 0; agreed != NULL && i < agreed->records_n; i++)
         TRY(screen_recorded_signature(
             f, loan_claim_source_record_of_entry(claim, agreed->records[i]), "补充协议", out));
@@ -65,7 +66,7 @@ enum gz_err contract_signature_reverify(const struct bank *bank, struct db *db,
 {
     DEFER(buf_fini) struct buf   original = {0};
     struct pdf_signatures        found;
-    const struct voucher_record *contract = loan_first_contract(f);
+    const struct voucher_record *contract = loan_paper_of_contract(f);
     if (contract == NULL || record_reports_broken_signature(f, contract)) return GZ_OK;
     const enum gz_err e = evidence_read_first_file(bank, db, contract->id, &original);
     if (e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;

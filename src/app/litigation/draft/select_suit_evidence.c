@@ -14,6 +14,7 @@
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/litigation/screening_results.h"
+#include "app/loan/loan_paper.h"
 #include "app/loan/party_named_in_record.h"
 #include "app/loan/verify_evidence.h"
 #include "base/heap_cleanup.h"
@@ -25,6 +26,7 @@
 #include "host/json_type_conversions.h"
 #include "litigation/lenient_text_compare.h"
 #include "litigation/loan/loan_remainder.h"
+#include "litigation/security_wording.h"
 #include "litigation/suit_derived_values.h"
 #include "litigation/suit_field_schema.h"
 #include "store/evidence/record.h"
@@ -296,16 +298,42 @@ static const json_t *sued_individual_of(const json_t *defendant)
                                                       : NULL;
 }
 
+static enum gz_err add_imported_papers(struct evidence_selection_context *x,
+                                       struct suit_evidence_item          item_template,
+                                       enum loan_paper paper, struct bytes number)
+{
+    LOAN_PAPER_EACH(r, x->f, paper, number)
+    TRY(add_record_file_to_evidence(x, item_template, r, 1));
+    return GZ_OK;
+}
+
 static enum gz_err add_identity_paper(struct evidence_selection_context *x,
                                       struct suit_evidence_item          item_template,
                                       enum identity_document_owner_kind owner, struct bytes number)
 {
     const struct voucher_record *r;
     TRY(identity_paper_find(x->l->db, x->f, owner, number, &r));
-    return r == NULL ? GZ_OK : add_record_file_to_evidence(x, item_template, r, 1);
+    return r == NULL ? add_imported_papers(x, item_template, LOAN_PAPER_IDENTITY, number)
+                     : add_record_file_to_evidence(x, item_template, r, 1);
 }
 
-static enum gz_err add_identity_documents_to_evidence(struct evidence_selection_context *x)
+static enum gz_err add_imported_papers_of_securities(struct evidence_selection_context *x,
+                                                     json_t *defendant, struct bytes label)
+{
+    const struct bytes number = bytes_str(defendant_id_number_or_name(defendant));
+    bool               owns_collateral = false;
+    JSON_EACH(item, json_object_get(x->suit, "collateral"))
+        owns_collateral |= security_wording_has_owner(json_member_bytes(item, "owner"), label);
+    if (json_object_get(defendant, "guarantee") != NULL)
+        TRY(add_imported_papers(x,
+                                (struct suit_evidence_item){.kind = "guarantee", .subject = label},
+                                LOAN_PAPER_GUARANTEE, number));
+    if (!owns_collateral) return GZ_OK;
+    return add_imported_papers(x, (struct suit_evidence_item){.kind = "security", .subject = label},
+                               LOAN_PAPER_SECURITY, number);
+}
+
+static enum gz_err add_papers_of_defendants_to_evidence(struct evidence_selection_context *x)
 {
     const json_t *defendants = json_object_get(x->suit, "defendants");
     JSON_EACH(defendant, defendants) {
@@ -317,6 +345,7 @@ static enum gz_err add_identity_documents_to_evidence(struct evidence_selection_
                 ? add_identity_paper(x, like, IMAGE_OF_PERSON,
                                      json_member_bytes(person, "id_number"))
                 : add_identity_paper(x, like, IMAGE_OF_FIRM, json_member_bytes(d, "credit_code")));
+        TRY(add_imported_papers_of_securities(x, defendant, like.subject));
     }
     return pool_check_for_failed_allocation(&x->out->labels);
 }
@@ -399,7 +428,14 @@ static enum gz_err add_contracts_to_evidence(struct evidence_selection_context *
 {
     const struct loan_screening_result *agreed =
         loan_find_screening_result(&x->claim->calculation, SCREENING_LOAN_SUPPLEMENT);
-    TRY(add_record_to_evidence(x, "contract", (struct bytes){NULL, 0}, loan_first_contract(x->f)));
+    const struct bytes        nobody = {0};
+    struct suit_evidence_item annex = {
+        .kind = "contract", .annex_kind = "original", .subject = BYTES_LIT("其余扫描件")};
+    TRY(add_record_to_evidence(x, "contract", nobody, loan_paper_of_contract(x->f)));
+    TRY(add_imported_papers(x, annex, LOAN_PAPER_CONTRACT, nobody));
+    annex.kind = "drawdown";
+    annex.subject = BYTES_LIT("扫描件");
+    TRY(add_imported_papers(x, annex, LOAN_PAPER_NOTE, nobody));
     for (size_t i = 0; agreed != NULL && i < agreed->records_n; i++)
         TRY(add_record_to_evidence(
             x, "contract", BYTES_LIT(EVIDENCE_ABOUT_SUPPLEMENT),
@@ -617,7 +653,7 @@ enum gz_err evidence_select_for_suit(const struct litigation_context *litigation
     if (l == NULL) return GZ_MEMORY;
     struct evidence_selection_context x = {
         .l = litigation, .f = f, .claim = claim, .suit = suit, .out = l};
-    TRY(add_identity_documents_to_evidence(&x));
+    TRY(add_papers_of_defendants_to_evidence(&x));
     TRY(add_identity_checks_to_evidence(&x));
     TRY(add_contracts_to_evidence(&x));
     TRY(add_loan_statement_to_evidence(&x, "drawdown", "借据及放款记录", VOUCHER_NOTE));

@@ -2,8 +2,7 @@
  * page and motions. It has no complaint, so its parties are always the loan's present ones. */
 #pragma once
 #include "app/litigation/history/loan_history.h"
-
-#define IMPORT_SOURCE_SYSTEM "台账导入" /* in each record that an import makes */
+#include "litigation/import_source.h"
 
 struct entered_suit {
     int64_t     loan_id, officer_id, at_ms;

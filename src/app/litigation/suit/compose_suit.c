@@ -6,6 +6,7 @@
 #include "app/litigation/collected/fill_suit_from_robot_data.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/suit/apply_record_corrections.h"
+#include "app/litigation/suit/recorded_collateral.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/litigation/suit/suit_parties_from_records.h"
 #include "app/litigation/suit/suit_selection.h"
@@ -154,10 +155,14 @@ static enum gz_err append_loan_note_to_suit(json_t *list, const struct loan_note
 {
     const int64_t    judged = n->remainder == NULL ? 0 : n->remainder->awarded;
     struct loan_sums paid = n->paid_before;
-    for (size_t i = 0; i < n->payments_n; i++)
+    bool             is_unsplit = false; /* the books then have no principal of their own */
+    for (size_t i = 0; i < n->payments_n; i++) {
         paid = loan_sums_add(paid, loan_sums_of_repayment(n->payments[i]));
+        is_unsplit |= !loan_entry_has_field(n->payments[i], LOAN_PRINCIPAL);
+    }
     const int64_t counted = n->drawn - judged - n->claimed.principal;
-    const bool    is_as_counted = n->remainder != NULL || last_repayment_states_balance(n) ||
+    const bool    is_as_counted = n->remainder != NULL || is_unsplit ||
+                               last_repayment_states_balance(n) ||
                                llabs(counted - paid.principal) <= LOAN_LITTLE_FEN;
     const int64_t principal = is_as_counted ? counted : paid.principal;
     const int64_t interest = loan_sums_total(paid) - principal;
@@ -313,6 +318,7 @@ static enum gz_err merge_sources(const struct loan_facts *f, const json_t *setti
     for (size_t i = 0; i < COUNT_OF(of_records); i++)
         (void)json_object_set_new(recorded, of_records[i],
                                   json_deep_copy(json_object_get(suit, of_records[i])));
+    TRY(recorded_collateral_add(f, json_object_get(suit, "defendants"), suit));
     TRY(fill_suit_from_robot_data(collected, suit, NULL));
     enum gz_err e = merge_staff_input_into_suit(f, suit, suit_settings_for_loan(settings, f), why);
     if (e == GZ_OK) e = merge_staff_input_into_suit(f, suit, input.field_values, why);

@@ -1,5 +1,6 @@
 app_sources += files(
   'amended_claim_total.c',
+  'recorded_collateral.c',
   'records_cited_by_exhibit.c',
   'compose_suit.c',
   'apply_record_corrections.c',

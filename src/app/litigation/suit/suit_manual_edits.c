@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "app/litigation/suit/apply_record_corrections.h"
+#include "app/litigation/suit/loan_obligations.h"
 #include "app/record/loan_text_encryption.h"
 #include "base/wiped_buf.h"
 #include "host/json_path.h"
@@ -219,12 +220,26 @@ static enum gz_err apply_add_or_drop_edit_to_list(json_t *list, const struct edi
     return GZ_OK;
 }
 
+/* A record of the collateral may have been corrected since the edit. */
+static json_t *find_collateral(const json_t *list, json_t *named)
+{
+    const struct loan_security wanted = loan_obligations_decode_collateral(named);
+    json_t                    *found = json_array_get(list, index_of_item(list, named));
+    JSON_EACH(item, list) {
+        const struct loan_security s = loan_obligations_decode_collateral(item);
+        if (found == NULL && s.state == SECURITY_CLAIMED && s.kind == wanted.kind &&
+            strcmp(s.object, wanted.object) == 0)
+            found = item;
+    }
+    return found;
+}
+
 /* The bank keeps its right to collateral that a suit leaves out, so the item is only marked. */
 static enum gz_err mark_collateral_dropped(json_t *list, const struct edit_step *step,
                                            json_t *owners)
 {
     DEFER(json_unref) json_t *named = item_of_list_step(step, owners);
-    json_t                   *item = json_array_get(list, index_of_item(list, named));
+    json_t                   *item = find_collateral(list, named);
     const char               *fate = step->edit_adds_collateral ? DROPPED_REPLACED
                                      : step->is_mistaken        ? DROPPED_MISTAKEN
                                                                 : DROPPED_LEFT_OUT;

@@ -6,6 +6,7 @@
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/loan/ledger_conflict.h"
 #include "app/loan/loan_claim_calculation.h"
+#include "app/loan/loan_paper.h"
 #include "app/loan/party_classification.h"
 #include "base/text.h"
 #include "host/json_ref.h"
@@ -26,6 +27,7 @@ static json_t *legal_representative_of_firm(const struct loan_facts     *f,
 {
     json_t *head = json_object();
     json_member_set(head, "name", loan_field_value(f, r, "person.name"));
+    json_member_set(head, "post", loan_field_value(f, r, "person.post"));
     json_member_set(head, "phone", loan_field_value(f, r, "phone"));
     return head;
 }
@@ -48,8 +50,11 @@ static json_t *build_defendant_from_record(const struct loan_facts     *f,
         json_member_set(d, "credit_code", loan_field_value(f, r, "credit_code"));
         json_member_set(d, "address", loan_field_value(f, r, "address"));
     }
-    if (strcmp(kind, "firm") == 0)
+    if (strcmp(kind, "firm") == 0) {
         json_object_set_new(d, "head", legal_representative_of_firm(f, r));
+        json_member_set(d, "type", loan_field_value(f, r, "enterprise.type"));
+        json_member_set(d, "ownership", loan_field_value(f, r, "enterprise.ownership"));
+    }
     if (strcmp(kind, "trader") == 0) {
         /* If a sole trader's licence has no trade name (字号), the record repeats the owner's name
          * there. */
@@ -82,6 +87,9 @@ static json_t *guarantee_terms_from_record(const struct loan_facts     *f,
     if (mode.n == 0) return NULL;
     json_t *g =
         json_pack("{s:s}", "mode", bytes_eq(mode, BYTES_LIT("一般保证")) ? "general" : "joint");
+    /* A guarantee without a title counts as part of the loan contract, unless it has a paper. */
+    if (loan_paper_next(f, LOAN_PAPER_GUARANTEE, party_id_or_credit_code(f, r), NULL) != NULL)
+        json_member_set(g, "title", bytes_str(loan_paper_labels[LOAN_PAPER_GUARANTEE]));
     json_member_set(g, "title", loan_field_value(f, r, "guarantee.title"));
     json_member_set(g, "max", loan_field_value(f, r, "guarantee.max"));
     if (loan_parse_beijing_date(recorded_day.n > 0
@@ -220,7 +228,9 @@ enum gz_err suit_contract_from_record(const struct loan_facts *f, json_t **out)
     json_member_set(c, "method", method.court_form_label);
     json_member_set(c, "bp", loan_field_value(f, r, "rate_bp"));
     json_object_set_new(c, "clauses", contract_clauses_from_record(f, r));
-    TRY(set_date_field(c, "signed_on", loan_field_value(f, r, "occurred_at")));
+    /* An import may not know the day of signing. The draft's validation then asks for it. */
+    const struct bytes signed_on = loan_field_value(f, r, "occurred_at");
+    if (r == NULL || signed_on.n > 0) TRY(set_date_field(c, "signed_on", signed_on));
     TRY(set_date_field(c, "from", loan_field_value(f, r, "term.start")));
     return set_date_field(c, "to", loan_field_value(f, r, "term.end"));
 }

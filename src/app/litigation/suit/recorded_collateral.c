@@ -1,0 +1,76 @@
+#include "app/litigation/suit/recorded_collateral.h"
+
+#include "app/litigation/suit/suit_manual_edits.h"
+#include "app/loan/conflicting_borrowers.h"
+#include "app/loan/party_classification.h"
+#include "base/wiped_buf.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "litigation/security_wording.h"
+
+/* Returns 抵押 or 质押 if the record describes collateral, or else NULL. */
+static const char *kind_of_collateral(const struct loan_facts *f, const struct voucher_record *r)
+{
+    if (!record_is_current_and_of_kind(f, r, "loan.party")) return NULL;
+    if (loan_field_value(f, r, "security.object").n == 0) return NULL;
+    if (record_names_conflicting_borrower(f, r)) return NULL;
+    const struct bytes role = loan_field_value(f, r, "role");
+    if (bytes_eq(role, BYTES_LIT("抵押人"))) return security_wording_kinds[SECURED_BY_MORTGAGE];
+    return bytes_eq(role, BYTES_LIT("出质人")) ? security_wording_kinds[SECURED_BY_PLEDGE] : NULL;
+}
+
+static bool describe_same_thing(const struct loan_facts *f, const struct voucher_record *a,
+                                const struct voucher_record *b)
+{
+    return kind_of_collateral(f, a) == kind_of_collateral(f, b) &&
+           bytes_eq(loan_field_value(f, a, "security.object"),
+                    loan_field_value(f, b, "security.object"));
+}
+
+static enum gz_err add_owner(const struct loan_facts *f, const struct voucher_record *r,
+                             const json_t *defendants, struct buf *owners)
+{
+    DEFER(wiped_buf_fini) struct buf key = {0};
+    const struct bytes               number = party_id_or_credit_code(f, r);
+    TRY(buf_add(&key, number.n > 0 ? number : loan_field_value(f, r, "name")));
+    TRY(buf_add_byte(&key, 0));
+    const json_t *owner =
+        json_array_get(defendants, defendant_find_index(f, defendants, (const char *)key.p));
+    DEFER(json_unref) json_t *label = defendant_unique_display_name(defendants, owner);
+    const struct bytes        name =
+        owner != NULL ? json_string_bytes(label) : loan_field_value(f, r, "name");
+    if (security_wording_has_owner(buf_bytes(owners), name)) return GZ_OK;
+    TRY(buf_add_str(owners, owners->n > 0 ? SECURITY_OWNERS_SEPARATOR : ""));
+    return buf_add(owners, name);
+}
+
+static enum gz_err add_item(const struct loan_facts *f, const struct voucher_record *first,
+                            const json_t *defendants, json_t *list)
+{
+    DEFER(wiped_buf_fini) struct buf owners = {0};
+    const struct bytes               registered = loan_field_value(f, first, "security.registered");
+    for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
+         r++) {
+        if (!describe_same_thing(f, r, first)) continue;
+        if (r < first) return GZ_OK; /* it is listed already */
+        TRY(add_owner(f, r, defendants, &owners));
+    }
+    json_t *item = json_pack("{s:s}", "kind", kind_of_collateral(f, first));
+    json_member_set(item, "owner", buf_bytes(&owners));
+    json_member_set(item, "object", loan_field_value(f, first, "security.object"));
+    json_member_set(item, "signed_on", loan_field_value(f, first, "security.signed_on"));
+    json_member_set(item, "max", loan_field_value(f, first, "security.max"));
+    json_member_set(item, "fixed_on", loan_field_value(f, first, "security.fixed_on"));
+    if (!bytes_eq(registered, BYTES_LIT("未登记"))) json_member_set(item, "registered", registered);
+    return json_append(list, item);
+}
+
+enum gz_err recorded_collateral_add(const struct loan_facts *f, const json_t *defendants,
+                                    json_t *suit)
+{
+    DEFER(json_unref) json_t *list = json_array();
+    for (size_t i = 0; i < f->rows.records_n; i++)
+        if (kind_of_collateral(f, &f->rows.records[i]) != NULL)
+            TRY(add_item(f, &f->rows.records[i], defendants, list));
+    return json_array_size(list) == 0 ? GZ_OK : json_put(suit, "collateral", json_incref(list));
+}
