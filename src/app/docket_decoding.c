@@ -295,7 +295,8 @@ json_t *suit_stage_json(enum suit_stage stage, enum suit_substage detail)
     const struct suit_stage_wording w = suit_stage_wording(stage),
                                     more = suit_substage_wording(detail);
     return json_pack(
-        "{s:s, s:s, s:s, s:o*}", "code", w.code, "label", w.label, "tone", w.colour_class, "detail",
+        "{s:s, s:s, s:s, s:o*}", "code", w.code, "label", w.label, "tone",
+        more.colour_class != NULL ? more.colour_class : w.colour_class, "detail",
         more.code == NULL ? NULL : json_pack("{s:s, s:s}", "code", more.code, "label", more.label));
 }
 

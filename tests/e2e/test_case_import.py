@@ -321,7 +321,7 @@ def check_freeze_without_end(life):
 
     def is_asked():
         return [lacking(life, suit) == ["查封到期日"],
-                "可能更早到期" in str(life.officer.ask(f"suits/{suit}/days"))]
+                "随时可能到期" in str(life.officer.ask(f"suits/{suit}/days"))]
 
     check("a freeze's longest time is only assumed", is_asked() == [True, True], is_asked())
     supply(life, suit, "preserved", until="2027-02-01")

@@ -279,6 +279,38 @@ def check_enforcement_number(life):
           stage(life, second, "balance"))
 
 
+def check_numbers_of_both_kinds(life):
+    """Rows name one case by its trial's number, by its enforcement's, or by both."""
+    trial, enforcement = "(2022)鲁9902民初81号", "(2022)鲁9902执81号"
+    cells = {"申请执行日": "2022.9.1", **NO_INTEREST}
+    before = open_cases(life)
+    suits = import_rows(life, row("N-1", 81, "1000", 案号=enforcement, **cells),
+                        row("N-2", 81, "3000", **cells))
+    check("two numbers are two cases", open_cases(life) == before + 2)
+    suits += import_rows(life, row("N-3", 81, "6000", 案号=f"{trial}；{enforcement}", **cells))
+    check("until a row has both", open_cases(life) == before + 1)
+    transfer(life, suits[0], "5000")
+    check("then money for one is no excess, and reaches the others",
+          listed_debts(life, *suits) == ["500.00", "1500.00", "3000.00"], owed(life, *suits))
+
+
+def check_claim_on_one_row(life):
+    def rate():
+        life.chain.wait_for_jobs()
+        report = life.reviewer.ask("reports/recoveries")
+        return Decimal(report["total"].get("rate_base", 0)), report["unrated"]
+
+    def stating(contract, number, claimed):
+        return row(contract, number, "1000", 起诉金额=claimed, 此前已收回=claimed and "0")
+
+    base, unrated = rate()
+    import_rows(life, stating("T-1", 82, ""), stating("T-2", 82, "9000"), stating("T-3", 82, ""))
+    check("a claim on one row may be the whole case's, so the case is outside the rate",
+          rate() == (base, unrated + 1), rate())
+    import_rows(life, stating("V-1", 83, "4000"), stating("V-2", 83, "5000"))
+    check("with a claim for each loan it counts", rate() == (base + 9000, unrated + 1), rate())
+
+
 def stops(life, *suits):
     return [life.debt(suit).get("stopped", {}).get("cause") for suit in suits]
 
@@ -425,6 +457,8 @@ def main():
         check_unknown_debt(life)
         check_unknown_time_to_pay(life)
         check_enforcement_number(life)
+        check_numbers_of_both_kinds(life)
+        check_claim_on_one_row(life)
         check_repeated_totals(life)
         check_unreadable_cells(life)
         check_three_loans(life)

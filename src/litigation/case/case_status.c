@@ -11,7 +11,8 @@ struct suit_stage_wording suit_substage_wording(enum suit_substage detail)
 {
     static const struct suit_stage_wording table[STAGE_DETAILS_N] = {
         [DETAIL_AWAITING_MONEY] = {.code = "awaiting_money", .label = DETAIL_AWAITING_MONEY_WORDS},
-        [DETAIL_FEE_SENT] = {.code = "fee_sent", .label = DETAIL_FEE_SENT_WORDS}};
+        [DETAIL_FEE_SENT] = {.code = "fee_sent", .label = DETAIL_FEE_SENT_WORDS},
+        [DETAIL_RESERVED] = {"delay_reserved", DETAIL_RESERVED_WORDS, "warn"}};
     return table[detail];
 }
 
@@ -127,6 +128,7 @@ static enum suit_substage suit_substage_shown_to_bank(const struct case_status_k
 {
     if (stage == STAGE_ENFORCING && bank->milestones.enforcement == ENFORCEMENT_PAID)
         return DETAIL_AWAITING_MONEY;
+    if (stage == STAGE_PAID && bank->omits_delay) return DETAIL_RESERVED;
     const bool is_before_decision = stage >= STAGE_RECEIVED && stage <= STAGE_HEARD;
     return bank->is_court_fee_in_transit && is_before_decision ? DETAIL_FEE_SENT : DETAIL_NONE;
 }

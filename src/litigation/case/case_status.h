@@ -45,12 +45,13 @@ struct suit_stage_wording {
 };
 struct suit_stage_wording suit_stage_wording(enum suit_stage stage);
 
-/* Status labels that the bank's pages show while a payment is sent but not yet received. */
+/* Labels that replace the stage's: money is on its way, or delay interest is reserved. */
 #define DETAIL_AWAITING_MONEY_WORDS "执行完毕，款项待到账"
 #define DETAIL_FEE_SENT_WORDS       "已付待到账"
-enum suit_substage { DETAIL_NONE, DETAIL_AWAITING_MONEY, DETAIL_FEE_SENT, STAGE_DETAILS_N };
-/* Returns the API code and label of a suit's sub-stage, such as "court fee sent". The code is NULL
- * for DETAIL_NONE. */
+#define DETAIL_RESERVED_WORDS       "已清偿，加倍利息未核算"
+enum suit_substage { DETAIL_NONE, DETAIL_AWAITING_MONEY, DETAIL_FEE_SENT, DETAIL_RESERVED };
+enum { STAGE_DETAILS_N = DETAIL_RESERVED + 1 };
+/* The code is NULL for DETAIL_NONE, and the colour is NULL if the stage's own holds. */
 struct suit_stage_wording suit_substage_wording(enum suit_substage detail);
 
 enum case_enforcement_state {
@@ -86,10 +87,10 @@ struct case_status_known_to_bank {
     enum suit_draft_state  draft_state;
     struct case_milestones milestones;
     enum case_debt_state   debt;
-    bool is_court_fee_in_transit; /* the bank has paid a court fee that the court has not confirmed
-                                   */
-    bool is_claim_sold;           /* the bank has sold the whole adjudicated claim */
-    struct date pay_by;           /* due date of the first unpaid instalment; year 0: unknown */
+    bool        is_court_fee_in_transit; /* the bank has paid, and the court has not confirmed it */
+    bool        omits_delay;             /* the debt leaves out delay interest that is unknown */
+    bool        is_claim_sold;           /* the bank has sold the whole adjudicated claim */
+    struct date pay_by; /* due date of the first unpaid instalment; year 0: unknown */
 };
 
 struct case_status_input {

@@ -99,8 +99,10 @@ static enum gz_err warn_of_placeholder(struct case_loans_view *v, const char *re
 {
     DEFER(case_number_rows_fini) struct case_number_rows rows = {0};
     struct case_identity                                 id;
-    TRY(case_identity_find_rows(v->l, v->history,
-                                loan_history_suit_by_reference(v->history, reference), &id, &rows));
+    const struct suit_in_history *suit = loan_history_suit_by_reference(v->history, reference);
+    if (!suit->is_entered) return GZ_OK;
+    TRY(case_identity_of_suit(v->l->bank, v->history, suit, &id));
+    if (id.is_known) TRY(case_number_index_find(v->l->db, id.number, &rows));
     v->total.omitted = case_number_rows_count_entered(&rows);
     if (v->total.omitted <= CASE_LOANS_MAX) return GZ_OK;
     return json_append(

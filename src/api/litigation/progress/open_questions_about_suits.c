@@ -127,7 +127,7 @@ static void add_question_on_end_of_freeze(struct suit_question_builder *x)
     if (unknown_days_needed(x->loan->history, x->suit->reference) & UNKNOWN_FREEZE_END)
         add_question_to_staff_about_suit(
             x, "请补齐查封到期日",
-            "续行保全的期限暂按法定最长期限推算，查封可能更早到期。请对照法院文书更正。",
+            "到期日不详，查封随时可能到期，续行保全暂按查封日提醒。请对照法院文书更正。",
             "preserved released");
 }
 

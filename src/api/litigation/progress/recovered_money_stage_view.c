@@ -266,7 +266,7 @@ static void set_paid_status(const struct judgment_debt_summary *debt,
     if (debt->calculated.is_enforced_with_shortfall)
         post_judgment_stage_set_status(stage, "ok", "已结清，差额已确认", on.text);
     else if (omitted_delay_exists(debt->suit, &debt->calculated))
-        post_judgment_stage_set_status(stage, "warn", "已清偿，加倍利息未核算", on.text);
+        post_judgment_stage_set_status(stage, "warn", DETAIL_RESERVED_WORDS, on.text);
     else post_judgment_stage_set_status(stage, "ok", "已清偿", on.text);
 }
 

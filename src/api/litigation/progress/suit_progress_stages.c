@@ -296,7 +296,7 @@ static void fill_preservation_stage(struct suit_stage_builder *g)
     char ending[192];
     (void)snprintf(ending, sizeof ending, "申请%s%s。%s", first->is_earliest ? "（最早可能）" : "",
                    reference_data_holiday_note(first->last),
-                   lacks_end ? "到期日不详的，期限可能更早：请对照裁定补齐。" : "");
+                   lacks_end ? "到期日不详的，请对照裁定补齐。" : "");
     DEFER(json_unref)
     json_t *text = format_day_phrase(g, "需续行的，最迟于", first->last, ending);
     set_stage_state(g, is_near || lacks_end ? "warn" : "ok", json_string_value(state), "");

@@ -85,7 +85,8 @@ static size_t count_suits_outside_rate(const struct recovery_report_data *r)
     size_t        n = 0;
     for (size_t i = 0; i < r->suits.n; i++) {
         const struct suit_report_entry *s = r->suits.all[i];
-        if (s->reference[0] == 0 || days_since_1970_or_zero(s->figures.filed_on) > end) continue;
+        if (s->reference[0] == 0 || s->is_further_loan) continue;
+        if (days_since_1970_or_zero(s->figures.filed_on) > end) continue;
         n += !suit_figures_count_in_rate(&s->figures) ||
              days_since_1970_or_zero(s->figures.rated_from) > end;
     }

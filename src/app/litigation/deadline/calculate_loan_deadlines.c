@@ -50,12 +50,13 @@ static enum gz_err describe_deadline_dates(const struct deadline *row, struct bu
     const bool is_bank_deadline = row->who == DEADLINE_OF_BANK && row->code != LAST_DAY_KEEP;
     TRY(append_date_between_texts(is_bank_deadline ? "按" : "至", row->last,
                                   is_bank_deadline ? "办理" : "为止", out));
+    if (earliest_deadlines_is_end_assumed(row))
+        return append_date_between_texts("（到期日不详，随时可能失效，保全最长至", row->latest,
+                                         "）", out);
     if (row->is_earliest) return buf_add_str(out, "（起算日不详，此为最早可能的届满日）");
     if (row->latest.year == 0)
         return buf_add_str(out, is_bank_deadline ? "（另有观点认为此后仍未届满）" : "（可能延长）");
     if (date_to_days(row->latest) == date_to_days(row->last)) return GZ_OK;
-    if (earliest_deadlines_is_end_assumed(row))
-        return append_date_between_texts("（按法定期限推算，保全最长至", row->latest, "）", out);
     if (row->code == LAST_DAY_RENEW)
         return append_date_between_texts("（保全至", row->latest, "止）", out);
     return append_date_between_texts("（另有观点认为至", row->latest, "）", out);

@@ -97,7 +97,7 @@ static bool starts_at_undated_step(const struct loan_history *h, const struct de
 }
 
 static const struct deadline_wording renewal_with_assumed_end = {
-    "renew", "续行保全期限（到期日不详，可能更早）",
+    "renew", "续行保全期限（到期日不详，最早可能）",
     .required_action = "立即对照裁定补齐查封到期日，并申请续行查封、冻结",
     .consequence = "查封、冻结失效，轮候保全顺位提前",
     .legal_source = "保全规定18, 查封规定27, 民诉解释485"};
@@ -115,9 +115,23 @@ static bool starts_at_freeze_without_end(const struct loan_history *h, const str
     return false;
 }
 
+/* The law limits only a freeze's longest time, so it may have ended on any day since its start.
+ * `latest` keeps that limit, after which the freeze is certainly over. LAW 民诉解释#485 */
+static void renew_from_start_of_freeze(struct date day, struct deadline *row)
+{
+    const struct deadline longest = *row;
+    if (row->state != DEADLINE_EXPIRED) {
+        row->last = row->from;
+        mark_as_earliest(day, row);
+    }
+    row->from = longest.from;
+    row->latest = longest.latest;
+    row->wording = &renewal_with_assumed_end;
+}
+
 static void revise_renewal(const struct loan_history *h, struct date day, struct deadline *row)
 {
-    if (starts_at_freeze_without_end(h, row)) row->wording = &renewal_with_assumed_end;
+    if (starts_at_freeze_without_end(h, row)) renew_from_start_of_freeze(day, row);
     if (starts_at_undated_step(h, row, EVENT_PRESERVED)) row->from = (struct date){0};
     POOL_EACH(remark, h->remarks) {
         if (!bytes_equal_c_string(remark->asset, row->asset)) continue;
@@ -227,8 +241,9 @@ void earliest_deadlines_revise_rows(const struct loan_history *h, struct date da
     for (size_t i = 0; i < n; i++) {
         struct deadline row = rows->all[i];
         if (!revise_row(h, day, &row)) continue;
-        if (row.code == LAST_DAY_RETRIAL && row.is_earliest) /* Its day has moved. */
-            (void)deadline_rows_insert(h, row, rows);
+        const bool has_moved =
+            days_since_1970_or_zero(row.last) != days_since_1970_or_zero(rows->all[i].last);
+        if (has_moved) (void)deadline_rows_insert(h, row, rows);
         else rows->all[rows->n++] = row;
     }
 }

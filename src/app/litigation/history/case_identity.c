@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/litigation/history/shared_case.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/record/lookup_hash.h"
 #include "base/folded_number.h"
@@ -34,28 +35,44 @@ static struct bytes short_name_of_court(const char *name)
     return end == NULL ? bytes_str(name) : bytes_slice(bytes_str(name), 0, (size_t)(end - name));
 }
 
-enum gz_err case_identity_of_texts(const struct bank *bank, const char *court, const char *trial,
-                                   const char *enforcement, struct case_identity *out)
+bool case_identity_has_number(const struct case_identity *id, struct hash number)
 {
-    DEFER(buf_fini) struct buf number = {0}, name = {0};
-    TRY(append_normalised_case_number(bytes_str(trial[0] != 0 ? trial : enforcement), &number));
-    TRY(buf_add_byte(&number, 0));
-    TRY(append_normalised_case_number(short_name_of_court(court), &name));
-    *out =
-        (struct case_identity){.is_known = name.n > 0 && is_valid_case_number(buf_bytes(&number))};
-    if (!out->is_known) return GZ_OK;
-    lookup_hash_loan(bank, buf_bytes(&number), out->number.b);
-    lookup_hash_loan(bank, buf_bytes(&name), out->court.b);
+    POOL_EACH(own, id->numbers)
+        if (bytes_eq(BYTES_OF(own->b), BYTES_OF(number.b))) return true;
+    return false;
+}
+
+static enum gz_err add_number(const struct bank *bank, struct bytes text, struct case_identity *id)
+{
+    DEFER(buf_fini) struct buf normalised = {0};
+    struct hash                number;
+    TRY(append_normalised_case_number(text, &normalised));
+    TRY(buf_add_byte(&normalised, 0));
+    if (!is_valid_case_number(buf_bytes(&normalised))) return GZ_OK;
+    lookup_hash_loan(bank, buf_bytes(&normalised), number.b);
+    if (id->numbers.n == CASE_NUMBERS_MAX || case_identity_has_number(id, number)) return GZ_OK;
+    id->numbers.all[id->numbers.n++] = number;
+    id->number = id->numbers.all[0];
     return GZ_OK;
 }
 
-static const char *first_enforcement_number(const struct loan_history *h, const char *suit)
+static enum gz_err add_court(const struct bank *bank, const char *court, struct case_identity *id)
 {
-    POOL_EACH(e, h->enforcement_steps)
-        if (e->kind == EVENT_ENFORCEMENT_NUMBERED && e->code.n > 0 &&
-            bytes_equal_c_string(e->suit, suit))
-            return loan_event_text_as_c_string(e->code);
-    return "";
+    DEFER(buf_fini) struct buf name = {0};
+    TRY(append_normalised_case_number(short_name_of_court(court), &name));
+    if (name.n == 0) id->numbers.n = 0;
+    id->is_known = id->numbers.n > 0;
+    if (id->is_known) lookup_hash_loan(bank, buf_bytes(&name), id->court.b);
+    return GZ_OK;
+}
+
+enum gz_err case_identity_of_texts(const struct bank *bank, const char *court, const char *trial,
+                                   const char *enforcement, struct case_identity *out)
+{
+    *out = (struct case_identity){0};
+    TRY(add_number(bank, bytes_str(trial), out));
+    TRY(add_number(bank, bytes_str(enforcement), out));
+    return add_court(bank, court, out);
 }
 
 enum gz_err case_identity_of_suit(const struct bank *bank, const struct loan_history *h,
@@ -63,27 +80,11 @@ enum gz_err case_identity_of_suit(const struct bank *bank, const struct loan_his
 {
     *out = (struct case_identity){0};
     if (suit_last_event_of_kinds(h, suit->reference, ON(FILED)) == NULL) return GZ_OK;
-    return case_identity_of_texts(bank, suit->court, suit->case_number,
-                                  first_enforcement_number(h, suit->reference), out);
-}
-
-enum gz_err case_identity_add_text(const struct loan_history *h, const struct suit_in_history *suit,
-                                   struct buf *out)
-{
-    const char *number = suit->case_number[0] != 0 ? suit->case_number
-                                                   : first_enforcement_number(h, suit->reference);
-    TRY(append_normalised_case_number(bytes_str(number), out));
-    return append_normalised_case_number(short_name_of_court(suit->court), out);
-}
-
-enum gz_err case_identity_find_rows(const struct litigation_context *l,
-                                    const struct loan_history       *h,
-                                    const struct suit_in_history *suit, struct case_identity *id,
-                                    struct case_number_rows *out)
-{
-    *id = (struct case_identity){0};
-    if (suit->is_entered) TRY(case_identity_of_suit(l->bank, h, suit, id));
-    return id->is_known ? case_number_index_find(l->db, id->number, out) : GZ_OK;
+    TRY(add_number(bank, bytes_str(suit->case_number), out));
+    POOL_EACH(e, h->enforcement_steps)
+        if (e->kind == EVENT_ENFORCEMENT_NUMBERED && bytes_equal_c_string(e->suit, suit->reference))
+            TRY(add_number(bank, e->code, out));
+    return add_court(bank, suit->court, out);
 }
 
 bool case_identity_has_same_court(const struct case_identity *a, const struct case_identity *b)
@@ -103,7 +104,8 @@ enum gz_err case_identity_find_suit(const struct bank *bank, const struct loan_h
     for (size_t i = h->suits.n; i-- > 0;) {
         *out = &h->suits.all[i];
         TRY(case_identity_of_suit(bank, h, *out, own));
-        if (own->is_known && is_same_entry(row, own->number, (*out)->is_entered)) return GZ_OK;
+        if (row->is_entered == (*out)->is_entered && case_identity_has_number(own, row->number))
+            return GZ_OK;
     }
     *out = NULL;
     return GZ_OK;
@@ -130,21 +132,35 @@ static enum gz_err replace_entries(struct db *db, const struct case_number_rows 
     return db_commit(db);
 }
 
+static void add_entry(struct case_number_rows *rows, struct case_number_row row, struct hash number)
+{
+    row.number = number;
+    if (!has_entry(rows, &row)) POOL_APPEND(&rows->pool, *rows, &row);
+}
+
+/* The loans of a case may be linked only through a third. Each also gets the first loan's number,
+ * so that a change of one finds all the others. */
+static enum gz_err add_entries_of_suit(const struct bank *bank, const struct loan_history *h,
+                                       const struct suit_in_history *suit, int64_t loan_id,
+                                       struct case_number_rows *rows)
+{
+    const struct shared_case    *c = shared_case_of_suit(h, suit->reference);
+    const struct case_number_row row = {
+        .loan_id = loan_id, .is_entered = suit->is_entered, .since_ms = time_to_ms(clock_now())};
+    struct case_identity id;
+    TRY(case_identity_of_suit(bank, h, suit, &id));
+    POOL_EACH(number, id.numbers) add_entry(rows, row, *number);
+    if (c != NULL) add_entry(rows, row, c->loans.all[0].identity.number);
+    return pool_check_for_failed_allocation(&rows->pool);
+}
+
 enum gz_err case_identity_update_index(const struct litigation_context *l, int64_t loan_id,
                                        const struct loan_history *h)
 {
     DEFER(case_number_rows_fini) struct case_number_rows stored = {0}, wanted = {0};
-    bool                                                 is_stored = true;
     TRY(case_number_index_of_loan(l->db, loan_id, &stored));
-    POOL_EACH(suit, h->suits) {
-        struct case_identity id;
-        TRY(case_identity_of_suit(l->bank, h, suit, &id));
-        const struct case_number_row row = {id.number, loan_id, suit->is_entered,
-                                            time_to_ms(clock_now())};
-        if (!id.is_known || has_entry(&wanted, &row)) continue;
-        POOL_APPEND(&wanted.pool, wanted, &row);
-        is_stored &= has_entry(&stored, &row);
-    }
-    TRY(pool_check_for_failed_allocation(&wanted.pool));
-    return is_stored && stored.n == wanted.n ? GZ_OK : replace_entries(l->db, &stored, &wanted);
+    POOL_EACH(suit, h->suits) TRY(add_entries_of_suit(l->bank, h, suit, loan_id, &wanted));
+    bool is_stored = stored.n == wanted.n;
+    POOL_EACH(row, wanted) is_stored &= has_entry(&stored, row);
+    return is_stored ? GZ_OK : replace_entries(l->db, &stored, &wanted);
 }

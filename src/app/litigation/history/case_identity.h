@@ -3,26 +3,26 @@
 #include "app/litigation/history/loan_history.h"
 #include "store/litigation/case_number_index.h"
 
+enum { CASE_NUMBERS_MAX = 8 };
+
 /* Keyed hashes, which do not depend on how brackets, spaces and digits were typed. */
 struct case_identity {
     bool        is_known; /* there is a court, and a valid number */
-    struct hash number, court;
+    struct hash number;   /* the trial's, and only without one the first enforcement's */
+    struct hash court;
+    /* That number and the enforcements' numbers. A ledger often names a case by one of them. */
+    struct {
+        struct hash all[CASE_NUMBERS_MAX];
+        size_t      n;
+    } numbers;
 };
-/* The trial's number counts, and only without one the first enforcement's. */
 enum gz_err case_identity_of_texts(const struct bank *bank, const char *court, const char *trial,
                                    const char *enforcement, struct case_identity *out);
 enum gz_err case_identity_of_suit(const struct bank *bank, const struct loan_history *h,
                                   const struct suit_in_history *suit, struct case_identity *out);
-/* Appends a text that all loans of one case have in common. It needs no key. */
-enum gz_err case_identity_add_text(const struct loan_history *h, const struct suit_in_history *suit,
-                                   struct buf *out);
-/* Finds the index's rows with an entered suit's number. Another suit gets none. */
-enum gz_err case_identity_find_rows(const struct litigation_context *l,
-                                    const struct loan_history       *h,
-                                    const struct suit_in_history *suit, struct case_identity *id,
-                                    struct case_number_rows *out);
+bool        case_identity_has_number(const struct case_identity *id, struct hash number);
 bool case_identity_has_same_court(const struct case_identity *a, const struct case_identity *b);
-/* Sets *out to the loan's suit with this case's number, or NULL, and *own to its identity. */
+/* Sets *out to the loan's suit with the row's number, or NULL, and *own to its identity. */
 enum gz_err case_identity_find_suit(const struct bank *bank, const struct loan_history *h,
                                     const struct case_number_row *row, struct suit_in_history **out,
                                     struct case_identity *own);

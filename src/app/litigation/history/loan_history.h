@@ -32,8 +32,8 @@ struct suit_in_history {
     struct complaint_declaration declaration;
     struct docket_summary        course;
     bool is_at_counter /* filed on paper */, is_entered /* known only from manual entries */;
-    bool is_further_loan; /* of a case that reports count with its first loan (shared_case.h) */
-    bool is_end_unknown;  /* the case is concluded, but its outcome is unknown */
+    struct place_in_case in_case;
+    bool                 is_end_unknown;     /* the case is concluded, but its outcome is unknown */
     const char *settlement_signature_record; /* the newest signing's ID, or NULL; not cached */
     struct court_payment_period court_payment_period;
     struct optional_amount      difference; /* unpaid after enforcement, as a reviewer confirmed */

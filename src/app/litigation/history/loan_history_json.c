@@ -86,7 +86,8 @@ static const struct json_field_to_member_mapping suit_members[] = {
     OWN(suit_in_history, enforce_from, DATE), OWN(suit_in_history, effect_due_on, DATE),
     OWN(suit_in_history, difference, SUM), OWN(suit_in_history, are_days_overruled, FLAG),
     OWN(suit_in_history, declaration.awaits_service, FLAG),
-    OWN(suit_in_history, is_further_loan, FLAG),
+    OWN(suit_in_history, in_case.first, TEXT), OWN(suit_in_history, in_case.is_further, FLAG),
+    OWN(suit_in_history, in_case.lacks_totals, FLAG),
     OWN(suit_in_history, totals.claimed, SUM), OWN(suit_in_history, totals.recovered, SUM),
     OWN(suit_in_history, totals.recovered_until, DATE),
     OWN(suit_in_history, totals.written_off_on, DATE),
@@ -150,7 +151,7 @@ static int encode_mapped_member_as_json(const struct json_field_to_member_mappin
     const enum loan_event_multiple_choice_value *choice = value_ptr;
 #define SET_IF(is_present, value) ((is_present) ? json_object_set_new(to, m->name, value) : 0)
     switch (m->type) {
-    case AS_TEXT: return SET_IF(**text != 0, json_string(*text));
+    case AS_TEXT: return SET_IF(*text != NULL && **text != 0, json_string(*text));
     case AS_NAME: return SET_IF(name->n > 0, json_stringn((const char *)name->p, name->n));
     case AS_NAMES: return SET_IF(names->all != NULL, encode_name_list(*names));
     case AS_DATE: return SET_IF(day->year != 0, json_of_date(*day));

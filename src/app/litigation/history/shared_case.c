@@ -2,7 +2,6 @@
 
 #include <stdlib.h>
 
-#include "app/litigation/history/case_identity.h"
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/enforcement_measure.h"
 #include "app/litigation/history/liable_parties_and_collateral.h"
@@ -186,7 +185,20 @@ struct case_reading {
     struct case_identity             identity;
     struct shared_case              *into;
     struct memory_pool              *pool;
+    struct {
+        struct hash *all; /* those of the loans that have been found so far */
+        size_t       n;
+    } numbers;
 };
+
+static void note_numbers(struct case_reading *x, const struct case_identity *id)
+{
+    POOL_EACH(number, id->numbers) {
+        bool is_new = true;
+        POOL_EACH(noted, x->numbers) is_new &= !bytes_eq(BYTES_OF(noted->b), BYTES_OF(number->b));
+        if (is_new) POOL_APPEND(x->pool, x->numbers, number);
+    }
+}
 
 /* A guarantor whom the decision has freed secures nothing. */
 static enum gz_err count_securities(const struct litigation_context *l, const struct loan_facts *f,
@@ -218,13 +230,13 @@ static enum gz_err add_loan_to_case(struct case_reading *x, const struct case_nu
 {
     DEFER(loan_facts_fini) struct loan_facts      f = {0};
     DEFER(loan_history_free) struct loan_history *h = NULL;
-    struct case_loan     loan = {.id = row->loan_id, .since_ms = row->since_ms};
-    struct case_identity own;
-    struct loan_debt     debt;
+    struct case_loan loan = {.id = row->loan_id, .since_ms = row->since_ms};
+    struct loan_debt debt;
     TRY(loan_history_read_records(x->l, row->loan_id, &f));
     TRY(loan_history_build_alone(x->l, &f, x->day, &h));
-    TRY(case_identity_find_suit(x->l->bank, h, row, &loan.suit, &own));
-    if (loan.suit == NULL || !case_identity_has_same_court(&own, &x->identity)) return GZ_OK;
+    TRY(case_identity_find_suit(x->l->bank, h, row, &loan.suit, &loan.identity));
+    if (loan.suit == NULL || !case_identity_has_same_court(&loan.identity, &x->identity))
+        return GZ_OK;
     loan.reference = loan.suit->reference;
     /* A merged duplicate keeps its row in the index. */
     if (shared_case_find_loan(x->into, loan.reference) != NULL) return GZ_OK;
@@ -236,6 +248,7 @@ static enum gz_err add_loan_to_case(struct case_reading *x, const struct case_nu
     POOL_APPEND(x->pool, x->into->loans, &loan);
     TRY(pool_check_for_failed_allocation(x->pool));
     h = NULL;
+    note_numbers(x, &loan.identity);
     collect_typed_records(x, &f);
     collect_steps(x->into, &loan, &f, &loan.alone->events, x->pool);
     collect_steps(x->into, &loan, &f, &loan.alone->enforcement_steps, x->pool);
@@ -284,14 +297,44 @@ static void stop_for_repeated_cost(const struct shared_case *c, struct case_loan
     debt_stop_add(loan->alone, loan->suit, stop); /* The others' shares may depend on it. */
 }
 
-static enum gz_err read_case(struct case_reading *x, const struct case_number_rows *rows)
+/* A loan has been part of the case since it got its main number, whichever number found it. */
+static enum gz_err add_row_to_case(struct case_reading *x, const struct case_number_row *row)
+{
+    POOL_EACH(loan, x->into->loans) {
+        if (loan->id != row->loan_id || !case_identity_has_number(&loan->identity, row->number))
+            continue;
+        if (bytes_eq(BYTES_OF(loan->identity.number.b), BYTES_OF(row->number.b)))
+            loan->since_ms = row->since_ms;
+        return GZ_OK;
+    }
+    const enum gz_err e = add_loan_to_case(x, row);
+    if (e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
+    x->into->lacks_a_loan |= e != GZ_OK;
+    return GZ_OK;
+}
+
+static enum gz_err add_loans_with_number(struct case_reading *x, struct hash number)
+{
+    DEFER(case_number_rows_fini) struct case_number_rows rows = {0};
+    TRY(case_number_index_find(x->l->db, number, &rows));
+    if (case_number_rows_count_entered(&rows) > CASE_LOANS_MAX) return GZ_OK;
+    POOL_EACH(row, rows)
+        if (row->is_entered) TRY(add_row_to_case(x, row));
+    return GZ_OK;
+}
+
+static int compare_loans(const void *a, const void *b)
+{
+    const struct case_loan *x = a, *y = b;
+    return x->id != y->id ? (x->id > y->id) - (x->id < y->id) : strcmp(x->reference, y->reference);
+}
+
+static enum gz_err read_case(struct case_reading *x)
 {
     struct shared_case *c = x->into;
-    POOL_EACH(row, *rows) {
-        const enum gz_err e = row->is_entered ? add_loan_to_case(x, row) : GZ_OK;
-        if (e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
-        c->lacks_a_loan |= e != GZ_OK;
-    }
+    note_numbers(x, &x->identity);
+    for (size_t i = 0; i < x->numbers.n; i++) TRY(add_loans_with_number(x, x->numbers.all[i]));
+    if (c->loans.n > 0) qsort(c->loans.all, c->loans.n, sizeof *c->loans.all, compare_loans);
     if (c->steps.n > 0) qsort(c->steps.all, c->steps.n, sizeof *c->steps.all, compare_steps);
     POOL_EACH(loan, c->loans) {
         add_steps(c, loan, loan->suit, loan->alone);
@@ -302,22 +345,26 @@ static enum gz_err read_case(struct case_reading *x, const struct case_number_ro
     return shared_case_money_divide(c, x->pool);
 }
 
-static bool has_other_entered_loan(const struct case_number_rows *rows, int64_t loan_id)
+static enum gz_err is_any_number_shared(const struct case_reading *x, int64_t loan_id, bool *out)
 {
-    POOL_EACH(row, *rows)
-        if (row->is_entered && row->loan_id != loan_id) return true;
-    return false;
+    POOL_EACH(number, x->identity.numbers) {
+        DEFER(case_number_rows_fini) struct case_number_rows rows = {0};
+        TRY(case_number_index_find(x->l->db, *number, &rows));
+        if (case_number_rows_count_entered(&rows) > CASE_LOANS_MAX) continue;
+        POOL_EACH(row, rows) *out |= row->is_entered && row->loan_id != loan_id;
+    }
+    return GZ_OK;
 }
 
 enum gz_err shared_case_read_all(const struct litigation_context *l, int64_t loan_id,
                                  const struct loan_history *alone, struct shared_cases **out)
 {
     POOL_EACH(suit, alone->suits) {
-        DEFER(case_number_rows_fini) struct case_number_rows rows = {0};
-        struct case_reading                                  x = {l, .day = alone->day};
-        TRY(case_identity_find_rows(l, alone, suit, &x.identity, &rows));
-        if (!has_other_entered_loan(&rows, loan_id)) continue;
-        if (case_number_rows_count_entered(&rows) > CASE_LOANS_MAX) continue;
+        struct case_reading x = {l, .day = alone->day};
+        bool                is_shared = false;
+        if (suit->is_entered) TRY(case_identity_of_suit(l->bank, alone, suit, &x.identity));
+        TRY(is_any_number_shared(&x, loan_id, &is_shared));
+        if (!is_shared) continue;
         if (*out == NULL) *out = calloc(1, sizeof **out);
         if (*out == NULL) return GZ_MEMORY;
         (*out)->holders = 1;
@@ -325,12 +372,22 @@ enum gz_err shared_case_read_all(const struct litigation_context *l, int64_t loa
         POOL_APPEND(x.pool, **out, &(struct shared_case){0});
         TRY(pool_check_for_failed_allocation(x.pool));
         x.into = &(*out)->all[(*out)->n - 1];
-        TRY(read_case(&x, &rows));
+        TRY(read_case(&x));
     }
     return GZ_OK;
 }
 
 /* --- building a history with its cases -------------------------------------------------------- */
+
+/* A ledger often has the whole case's sums on one of its rows. Nobody can tell that from a loan's
+ * own sums until every loan has them. */
+static bool lacks_totals_of_a_loan(const struct shared_case *c)
+{
+    POOL_EACH(loan, c->loans)
+        if (!loan->suit->totals.claimed.is_known || !loan->suit->totals.recovered.is_known)
+            return true;
+    return false;
+}
 
 void shared_case_add_to_history(struct shared_cases *cases, struct loan_history *h)
 {
@@ -341,7 +398,9 @@ void shared_case_add_to_history(struct shared_cases *cases, struct loan_history 
         const struct shared_case *c = shared_case_of_suit(h, suit->reference);
         if (c == NULL) continue;
         const struct case_loan *loan = shared_case_find_loan(c, suit->reference);
-        suit->is_further_loan = loan != c->loans.all;
+        suit->in_case =
+            (struct place_in_case){pool_copy_string(&h->pool, bytes_str(c->loans.all[0].reference)),
+                                   loan != c->loans.all, lacks_totals_of_a_loan(c)};
         add_steps(c, loan, suit, h);
     }
 }

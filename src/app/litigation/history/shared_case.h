@@ -1,14 +1,15 @@
-/* A case with several loans: entered or imported suits that have one court and one case number.
- * Each loan keeps its own suit, parties and records. Its history is built once alone, and again
- * with what the case's other loans add: its shares of the money (shared_case_money.h), and the
- * steps of the enforcement. */
+/* A case with several loans: entered or imported suits that have one court and a case number
+ * in common, the trial's or an enforcement's. Each loan keeps its own suit, parties and records.
+ * Its history is built once alone, and again with what the case's other loans add: its shares of
+ * the money (shared_case_money.h), and the steps of the enforcement. */
 #pragma once
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/case_identity.h"
 
 struct case_loan {
     const char                  *reference, *contract_no;
     int64_t                      id, since_ms; /* since_ms: when the loan joined the case */
     size_t                       securities;
+    struct case_identity         identity;
     /* The history built alone, which the division uses as its worksheet. Show nothing from it. */
     struct loan_history         *alone;
     struct suit_in_history      *suit;

@@ -17,6 +17,13 @@ struct suit_totals {
     const char            *write_off_record;
 };
 
+/* What reports need to know of a suit that shares its case (shared_case.h). */
+struct place_in_case {
+    const char *first;      /* the reference of the case's first loan; NULL or "" if it is alone */
+    bool        is_further; /* Reports count the case with its first loan. */
+    bool        lacks_totals; /* Some loan of the case lacks one of the two sums. */
+};
+
 struct loan_history;
 struct suit_in_history;
 void suit_totals_add_to_history(const struct loan_facts *f, struct loan_history *h);

@@ -2,6 +2,7 @@
 
 #include "app/litigation/draft/validate_suit_documents.h"
 #include "app/litigation/history/loan_debt.h"
+#include "app/litigation/history/omitted_delay.h"
 #include "app/litigation/history/suit_progress.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -103,6 +104,7 @@ static enum gz_err add_judgment_debt_status_to_case_status(const struct loan_his
     if (part == NULL || debt.is_enforced_with_shortfall) return GZ_OK;
     const bool awards_money = part->is_stand_in || awarded_sums_total(part->sums) > 0 ||
                               debt.stop != NULL || debt.sums.total > 0;
+    facts->omits_delay = omitted_delay_exists(loan_history_suit_by_reference(h, suit), &debt);
     facts->milestones.is_settlement = part->document_kind == DECIDED_BY_SETTLEMENT;
     facts->debt = !awards_money                     ? CASE_DEBT_DENIED
                   : debt.sums.paid_on != OWED_NEVER ? CASE_DEBT_PAID

@@ -117,7 +117,7 @@ enum gz_err suit_figures_calculate(const struct loan_history *h, const struct su
     if (facts->milestones.is_decided && !facts->milestones.is_rejected &&
         !facts->milestones.is_withdrawn)
         add_decision_figures(h, suit, accepted_on, debt, out);
-    if (suit->is_further_loan) omit_figures_of_whole_case(out);
+    if (suit->in_case.is_further) omit_figures_of_whole_case(out);
     return GZ_OK;
 }
 
@@ -156,6 +156,7 @@ static bool is_remainder_sued_again(const struct loan_history *h, const struct s
 /* A suit that was not drafted here has a recovery rate only if both of its totals are stated. */
 static bool has_own_rate(const struct suit_in_history *suit)
 {
+    if (suit->in_case.lacks_totals) return false;
     return !suit->is_entered || (suit->totals.claimed.is_known && suit->totals.recovered.is_known);
 }
 
@@ -200,15 +201,16 @@ static void add_stated_totals(const struct loan_history *h, const struct suit_in
 {
     const struct earlier_cash earlier = suit_totals_earlier_cash(h, suit);
     if (!suit->totals.claimed.is_known) return;
-    if (earlier.is_known && !f->is_covered_by_earlier_suit) {
+    if (has_own_rate(suit) && !f->is_covered_by_earlier_suit) {
         f->rated_from = earlier.until;
         f->cash_when_rated = earlier.fen + suit_totals_cash_until(suit, earlier.until);
         f->recovered_for_rate += earlier.fen;
         f->values[SUIT_FIGURE_RECOVERED_BEFORE] = figure_or_absent_if_not_positive(earlier.fen);
     }
     suit_figures_set_claimed_amount(f, suit->totals.claimed.sum);
-    if (earlier.is_known || f->is_covered_by_earlier_suit) return;
-    f->values[SUIT_FIGURE_UNRATED] = 1;
+    if (has_own_rate(suit) || f->is_covered_by_earlier_suit) return;
+    if (!suit->in_case.is_further) f->values[SUIT_FIGURE_UNRATED] = 1;
+    f->is_unrated = true;
     f->values[SUIT_FIGURE_RATE_BASE] = f->values[SUIT_FIGURE_PRICED_RECOVERED] = FIGURE_ABSENT;
 }
 
@@ -231,8 +233,7 @@ void mark_suits_about_same_debt(const struct loan_history *h, struct suit_figure
 bool suit_figures_count_in_rate(const struct suit_figures *f)
 {
     if (f->is_covered_by_earlier_suit) return true;
-    return f->values[SUIT_FIGURE_CLAIMED] != FIGURE_ABSENT &&
-           f->values[SUIT_FIGURE_UNRATED] == FIGURE_ABSENT;
+    return f->values[SUIT_FIGURE_CLAIMED] != FIGURE_ABSENT && !f->is_unrated;
 }
 
 void suit_figures_set_claimed_amount(struct suit_figures *f, struct money claimed)

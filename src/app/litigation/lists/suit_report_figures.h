@@ -69,6 +69,7 @@ struct suit_figures {
      * fen that it had recovered by then. The day is absent for any other suit. */
     struct date             rated_from;
     int64_t                 cash_when_rated;
+    bool                    is_unrated; /* it has a claim, but lacks another sum of the rate */
     bool                    is_stopped; /* the sum is stopped, so the debt counts as unknown */
     bool                    is_open;    /* the bank still pursues the suit or its debt */
     /* The outstanding debt and principal, in fen, while the bank pursues the suit; FIGURE_ABSENT if

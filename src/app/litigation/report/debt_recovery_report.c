@@ -143,7 +143,7 @@ static void add_report_lines_per_suit_stage(const struct report_accumulator *x)
 {
     static const struct debt_recovery_report_figures nothing;
     for (enum suit_stage stage = 0; stage < SUIT_STAGES_N; stage++)
-        for (enum suit_substage detail = 0; detail < STAGE_DETAILS_N; detail++) {
+        for (enum suit_substage detail = 0; (int)detail < STAGE_DETAILS_N; detail++) {
             const struct recovery_report_line line = {report_group_for_suit_stage(stage, detail),
                                                       x->stages[stage][detail]};
             /* A loan's case may be counted in another stage. */

@@ -4,7 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/history/case_identity.h"
 #include "app/litigation/history/unknown_days.h"
 
 void suit_report_snapshot_fini(struct suit_report_snapshot *s)
@@ -63,18 +62,14 @@ static void copy_receipts_and_fee_payments(const struct suit_report_figures_with
     POOL_EACH(one, from->judged.adjustments) POOL_APPEND(&to->pool, s->adjustments, one);
 }
 
-static enum gz_err note_open_case(const struct suit_report_figures_with_history *m,
-                                  struct suit_report_snapshot *to, struct suit_report_entry *s)
+static void note_open_case(const struct suit_report_figures_with_history *m,
+                           struct suit_report_snapshot *to, struct suit_report_entry *s)
 {
-    DEFER(buf_fini) struct buf key = {0};
-    if (!s->figures.is_open) return GZ_OK;
+    if (!s->figures.is_open) return;
     s->counts = (struct open_case_counts){true, s->figures.open_debt == FIGURE_ABSENT,
                                           s->figures.is_stopped};
-    if (!m->suit->is_entered) return GZ_OK;
-    TRY(case_identity_add_text(m->history, m->suit, &key));
-    if (key.n > 0) s->case_key = pool_copy_string(&to->pool, buf_bytes(&key));
-    s->is_further_loan = m->suit->is_further_loan;
-    return GZ_OK;
+    const char *first = copy_text_into_report_pool(to, m->suit->in_case.first);
+    if (first[0] != 0) s->case_key = first;
 }
 
 static enum gz_err copy_suit_into_report(void                                          *ctx,
@@ -103,9 +98,10 @@ static enum gz_err copy_suit_into_report(void                                   
                    [REPORT_BRANCH] = report_group_for_sub_branch(to, m->lent_by),
                    [REPORT_OFFICER] = {"", ""},
                    [REPORT_COURT] = report_group_for_name(to, m->suit->court)},
-        .figures = figures};
+        .figures = figures,
+        .is_further_loan = m->suit->in_case.is_further};
     if (x->from->with_payments) copy_receipts_and_fee_payments(m, to, s);
-    if (x->from->with_payments) TRY(note_open_case(m, to, s));
+    if (x->from->with_payments) note_open_case(m, to, s);
     POOL_APPEND(&to->pool, *to, &s);
     return pool_check_for_failed_allocation(&to->pool);
 }
@@ -124,8 +120,7 @@ static int compare_suits_by_case(const void *a, const void *b)
 {
     const struct suit_report_entry *x = *(struct suit_report_entry *const *)a,
                                    *y = *(struct suit_report_entry *const *)b;
-    int order = strcmp(x->case_key, y->case_key);
-    if (order == 0) order = x->is_further_loan - y->is_further_loan;
+    const int order = strcmp(x->case_key, y->case_key);
     return order != 0 ? order : strcmp(x->reference, y->reference);
 }
 
@@ -145,7 +140,7 @@ static enum gz_err count_each_open_case_once(struct suit_report_snapshot *snapsh
     for (size_t i = 0; i < open.n; i++) {
         struct suit_report_entry     *s = open.all[i];
         const struct open_case_counts own = s->counts;
-        if (i == 0 || !s->is_further_loan || strcmp(s->case_key, open.all[i - 1]->case_key) != 0)
+        if (i == 0 || strcmp(s->case_key, open.all[i - 1]->case_key) != 0)
             counted = (struct open_case_counts){0};
         s->counts =
             (struct open_case_counts){!counted.is_open, own.is_uncounted && !counted.is_uncounted,

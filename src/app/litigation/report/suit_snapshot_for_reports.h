@@ -48,7 +48,7 @@ struct suit_report_entry {
     struct debt_adjustments adjustments; /* copied with the payments */
     /* Set with the payments. Of a case's open loans, only one is in each count. */
     struct open_case_counts counts;
-    const char             *case_key; /* NULL unless the suit is entered and open */
+    const char             *case_key; /* NULL unless the suit is open and shares its case */
     bool                    is_further_loan;
 };
 struct suit_report_snapshot {

@@ -1,4 +1,5 @@
 /* The officer's form is filled from the paper, and every entry is held against it. */
+#include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/judged/officer_form.h"
 
 #include "api/litigation/progress/post_judgment_stage_views.h"
@@ -513,6 +514,17 @@ static bool is_reserved_in_list(const struct judged_desk *d)
     return json_member_bool(owed, "omits_delay");
 }
 
+static bool is_badge_green(const struct judged_desk *d)
+{
+    struct case_status_known_to_bank facts;
+    assert_ok(suit_stage_facts_from_history(d->history, "S", d->history->day, &facts));
+    const struct case_status at = suit_stage_from_facts(
+        facts, SUIT_APPROVED, (struct filing_steps_not_yet_in_docket){0}, d->history->day);
+    DEFER(json_unref) json_t *badge = suit_stage_json(at.stage, at.detail);
+    assert_int_equal(at.stage, STAGE_PAID);
+    return json_member_is(badge, "tone", "ok");
+}
+
 static void a_paid_balance_does_not_settle_the_delay_interest_that_it_left_blank(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
@@ -525,11 +537,12 @@ static void a_paid_balance_does_not_settle_the_delay_interest_that_it_left_blank
     assert_false(is_payoff_shown_to_borrower(&d));
     assert_true(page_shows(&d, "已清偿，加倍利息未核算") && is_reserved_in_list(&d));
     assert_false(page_shows(&d, "无需申请") || letter_says(&d, NOTICE_ROW_LETTER, "已无欠款"));
+    assert_false(is_badge_green(&d));
     confirm_balance(&d, ZERO_DELAY);
     assert_int_equal(payment_shown_to_borrower(&d).ground, GROUND_SETTLED);
     assert_true(is_payoff_shown_to_borrower(&d) && page_shows(&d, "已清偿"));
     assert_false(page_shows(&d, "未核算") || is_reserved_in_list(&d));
-    assert_true(letter_says(&d, NOTICE_ROW_LETTER, "已无欠款"));
+    assert_true(letter_says(&d, NOTICE_ROW_LETTER, "已无欠款") && is_badge_green(&d));
 }
 
 static void a_judgment_that_was_not_upheld_is_not_mended_by_its_days(void **state)
