@@ -76,7 +76,10 @@
   /** Notes the timers that a click has set: a page may ask its server only when one is up. */
   const watchTimers = (win) => {
     const onPress = ({ type }) => {
-      if (type === 'pointerdown') for (const one of every()) one.__awaited?.clear()
+      for (const one of type === 'pointerdown' ? every() : []) {
+        one.__awaited?.clear()
+        one.__hasFailed = false
+      }
       goOnWith(0)
     }
     for (const type of ['pointerdown', 'click']) win.addEventListener(type, onPress, true)
@@ -97,6 +100,9 @@
       win.__asking = open.add(id).size
       if (isCaused()) win.__awaited.set(id, cause.deep)
       return Boolean(robot.answers)
+    })
+    overhear(win, 'failed', (id) => {
+      win.__hasFailed ||= win.__awaited.has(id)
     })
     overhear(win, 'asked', (id) => {
       open.delete(id)
@@ -150,6 +156,8 @@
   robot.willCause = () => goOnWith(0)
   /** Something that the last click has begun is not over. */
   robot.isAwaiting = () => every().some((win) => win.__awaited?.size > 0)
+  /** A request that the last click has caused got an error, or no answer. */
+  robot.hasClickFailed = () => every().some((win) => win.__hasFailed)
   /** A file came in place of a page. */
   robot.stays = () => every().forEach((win) => delete win.__leaving)
 })((window.__robot ??= {}))

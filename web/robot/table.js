@@ -300,7 +300,10 @@
     const point = button ? robot.pointOf(button) : null
     // Rows that the page speaks of and nobody has seen are missing.
     const isCut = more && !isLast && (isOld || !point)
-    if (isOld || isCut) return { again: true, missing: isCut ? next.slice(0, 1) : [] }
+    // The old rows also stay if the request for the next ones has failed.
+    const isRefused = isOld && !isLast && robot.hasClickFailed()
+    if (isCut || isRefused) return { again: true, missing: next.slice(0, 1) }
+    if (isOld) return { again: true, missing: [] }
     return { ...read, next: point, page: robot.pageName() }
   }
 

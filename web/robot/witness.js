@@ -25,8 +25,10 @@
 
   let requests = 0
   let answers = 0
-  const tellAsked = (id) => {
+  /** The status is 0 if no answer came. */
+  const tellAsked = (id, status) => {
     answers++
+    if (status === 0 || status >= 400) tell('failed', id)
     tell('asked', id)
   }
   line.addEventListener('guzheng:idle', (event) => answers < requests && event.preventDefault())
@@ -40,7 +42,7 @@
         const text = this.responseType === 'json' ? stringify(this.response) : this.response
         if (typeof text === 'string') tell('answer', text)
       })
-    this.addEventListener('loadend', () => tellAsked(id))
+    this.addEventListener('loadend', () => tellAsked(id, this.status))
     return apply(send, this, arguments)
   }
   window.fetch = function () {
@@ -52,11 +54,11 @@
           .clone()
           .text()
           .then((text) => tell('answer', text), String)
-      tellAsked(id)
+      tellAsked(id, answer.type === 'opaque' ? 200 : answer.status)
       return answer
     }
     return apply(fetch, window, arguments).then(passOn, (error) => {
-      tellAsked(id)
+      tellAsked(id, 0)
       throw error
     })
   }
