@@ -17,6 +17,7 @@ import {
 } from './loan/amount-owed'
 import PageHeader from './ui/PageHeader.vue'
 import RevealMasked from './ui/RevealMasked.vue'
+import { suitLabel } from './suit/types'
 
 /**
  * This page searches all loans by any detail that a customer can give. The search text is stored in
@@ -86,7 +87,7 @@ const COLUMNS: ExportColumn<(typeof loans.value)[number]>[] = [
 const SUIT_COLUMNS: ExportColumn<NonNullable<typeof data.value>['suits'][number]>[] = [
   ['借款人', (suit) => suit.borrower],
   ['案号', (suit) => suit.case_number],
-  ['案件编号', (suit) => suit.reference],
+  ['案件编号', (suit) => suitLabel(suit.reference)],
 ]
 const fetchAllMatchingLoans = async () => {
   const all = await fetchSearchResults(found.value!.asked, 'all')
@@ -194,7 +195,7 @@ const fetchAllMatchingSuits = async () =>
               <RouterLink :to="`/suits/${suit.reference}`">{{ suit.borrower }}</RouterLink>
             </th>
             <td class="num">{{ suit.case_number ?? '暂无' }}</td>
-            <td class="num soft">{{ suit.reference }}</td>
+            <td class="num soft">{{ suitLabel(suit.reference) }}</td>
           </tr>
         </tbody>
       </table>

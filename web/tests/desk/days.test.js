@@ -124,6 +124,10 @@ test('a suit that was handed in at the counter is followed on paper', async () =
     .getAttribute('href')
   const kept = await yu.evaluate(async (url) => (await fetch(url)).text(), BANK + scan)
   assert.ok(kept.startsWith('%PDF'))
+
+  await yu.getByLabel('查找姓名').fill('（2026）鲁9902民初77号')
+  await yu.keyboard.press('Enter')
+  await yu.getByRole('cell', { name: '手工登记的案件' }).waitFor()
 })
 
 test('a suit that came back is brought again, at the counter', async () => {
