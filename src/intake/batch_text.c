@@ -247,6 +247,13 @@ static enum gz_err validate_and_normalise_text_file(struct batch_text *t, struct
     return reject_html_or_xml(&t->mapping, t->rows, why);
 }
 
+enum gz_err batch_text_decode(const struct mapping *m, struct bytes content, struct batch_text *out,
+                              struct batch_refusal *why)
+{
+    *out = (struct batch_text){.mapping = *m, .rows = content};
+    return validate_and_normalise_text_file(out, why);
+}
+
 enum gz_err batch_text_open(const struct mapping *m, struct bytes content, struct batch_text *out,
                             struct batch_refusal *why)
 {

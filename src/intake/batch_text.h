@@ -24,4 +24,8 @@ struct batch_text {
  * rejected, with the reason in *why. Call batch_text_fini even then. */
 enum gz_err batch_text_open(const struct mapping *m, struct bytes content, struct batch_text *out,
                             struct batch_refusal *why);
+/* Takes only the first step for a file that is no workbook: checks that it is text, and finds its
+ * charset. */
+enum gz_err batch_text_decode(const struct mapping *m, struct bytes content, struct batch_text *out,
+                              struct batch_refusal *why);
 void        batch_text_fini(struct batch_text *t); /* Wipes and frees the text. Use with DEFER. */

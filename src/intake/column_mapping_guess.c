@@ -21,6 +21,7 @@ struct column_guess_context {
     const struct sample           *sample;
     struct time                    now;
     struct guessed_column_mapping *guess;
+    const char *const             *usual; /* Further names for each field, or NULL. */
 };
 
 static size_t find_column_of_field(const struct guessed_column_mapping *g,
@@ -114,9 +115,11 @@ static enum gz_err list_column_field_matches(const struct column_guess_context *
     const struct kind *k = t->guess->kind;
     for (size_t column = 0; column < t->sample->columns_n; column++)
         for (size_t field = 0; field < k->fields_n && is_unassigned_column(t, column); field++) {
-            const struct column_field_match p = {
-                header_score_for_field(k, &k->fields[field], t->sample->headers[column]), column,
-                field};
+            const struct bytes header = t->sample->headers[column];
+            const unsigned     own = header_score_for_field(k, &k->fields[field], header);
+            const unsigned     usual =
+                t->usual == NULL ? NAME_NONE : header_score_among_names(t->usual[field], header);
+            const struct column_field_match p = {own > usual ? own : usual, column, field};
             if (p.score > NAME_NONE)
                 TRY(buf_add(out, (struct bytes){(const uint8_t *)&p, sizeof p}));
         }
@@ -298,10 +301,18 @@ static long score_mapping_guess(const struct guessed_column_mapping *g)
     return weight;
 }
 
+enum gz_err guess_fields_by_headers(const struct sample *s, const struct kind *k,
+                                    const char *const *usual, struct time now,
+                                    struct guessed_column_mapping *out)
+{
+    *out = (struct guessed_column_mapping){.kind = k};
+    return assign_columns_to_fields_by_header(&(struct column_guess_context){s, now, out, usual});
+}
+
 enum gz_err guess_fields_of_columns(const struct sample *s, const struct kind *k, struct time now,
                                     struct guessed_column_mapping *out)
 {
-    const struct column_guess_context t = {s, now, out};
+    const struct column_guess_context t = {s, now, .guess = out};
     *out = (struct guessed_column_mapping){.kind = k};
     TRY(guess_row_id_column_by_header(s, now, out));
     if (s->has_header) TRY(assign_columns_to_fields_by_header(&t));

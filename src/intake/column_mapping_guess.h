@@ -30,6 +30,11 @@ struct guessed_column_mapping {
 };
 enum gz_err guess_fields_of_columns(const struct sample *s, const struct kind *k, struct time now,
                                     struct guessed_column_mapping *out);
+/* Guesses from the headers alone, and looks for no row ID. `usual` has further names for each
+ * field, separated by spaces. A field that is `derived` gets no column. */
+enum gz_err guess_fields_by_headers(const struct sample *s, const struct kind *k,
+                                    const char *const *usual, struct time now,
+                                    struct guessed_column_mapping *out);
 /* Returns the index of the column that was guessed to hold field `f`, or GUESS_NONE. */
 size_t      mapping_guess_get_column_of_field(const struct guessed_column_mapping *g,
                                               const struct kind_field             *f);

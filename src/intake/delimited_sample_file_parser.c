@@ -9,11 +9,12 @@
 #include "intake/sample_file_reader.h"
 #include "intake/row_reader.h"
 #include "intake/sheet_currency_unit.h"
+#include "intake/table_row.h"
 
 enum {
     HEAD_ROWS = 20,   /* The header row is sought within this many rows. */
     JUDGED_ROWS = 60, /* Rows examined to choose the delimiter. */
-    VALUE_DIGITS = 4, /* This many consecutive digits mark a value, not a header. */
+    NAMES_MIN = 4,    /* So many names make a header row, however wide the table is. */
     NAME_SIZE = 16,
 };
 
@@ -104,23 +105,10 @@ static struct mapping choose_delimiter(const struct sample *s, size_t *width)
 
 /* --- finding the header row ------------------------------------------------------------------- */
 
-static bool looks_like_numeric_data(struct bytes cell)
-{
-    size_t run = 0, longest = 0, others = 0;
-    cell = trim_cell(cell);
-    for (size_t i = 0; i < cell.n; i++) {
-        const bool is_digit = cell.p[i] >= '0' && cell.p[i] <= '9';
-        run = is_digit ? run + 1 : 0;
-        longest = run > longest ? run : longest;
-        others += !is_digit && cell.p[i] != '.';
-    }
-    return longest >= VALUE_DIGITS || (longest > 0 && others == 0);
-}
-
 static size_t count_numeric_cells(const struct sample_line *line)
 {
     size_t n = 0;
-    for (size_t i = 0; i < line->n; i++) n += looks_like_numeric_data(line->cells[i]);
+    for (size_t i = 0; i < line->n; i++) n += table_cell_is_value(line->cells[i]);
     return n;
 }
 
@@ -169,7 +157,7 @@ static enum gz_err find_sample_header_row(const struct mapping *m, struct sample
         *rest = at;
         s->is_saved |= i > 0;
     }
-    if (2 * head.filled_n < s->columns_n && head.filled_n < VALUE_DIGITS) {
+    if (2 * head.filled_n < s->columns_n && head.filled_n < NAMES_MIN) {
         *rest = buf_bytes(&s->text);
         return name_columns_by_position(s);
     }

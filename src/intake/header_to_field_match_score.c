@@ -21,8 +21,8 @@ static const struct {
     const char *fields, *names;
 } known_names[] = {
     {"", "contract_no",
-     "合同号 借款合同编号 借款合同号 贷款合同编号 贷款合同号 合同号码 contractno "
-     "contractid loancontractno agreementno"},
+     "合同号 借款合同编号 借款合同号 贷款合同编号 贷款合同号 合同号码 协议编号 "
+     "contractno contractid loancontractno agreementno"},
     {"", "note_no",
      "借据号 借据号码 贷款借据号 借据 noteno noteid duebillno billno iouno receiptno "
      "loanno loanid"},
@@ -327,6 +327,12 @@ static unsigned score_raw_header_for_field(const struct kind *k, const struct ki
         normalise_column_header(bytes_slice(name, (size_t)(slash - name.p), name.n));
     const unsigned of_last = score_normalised_header(k, f, normalised_header_bytes(&last));
     return higher_score(score, of_last < NAME_SYNONYM ? of_last : NAME_SYNONYM);
+}
+
+unsigned header_score_among_names(const char *names, struct bytes header)
+{
+    const struct normalised_header name = normalise_column_header(header_text_read(header).name);
+    return score_header_against_names(names, normalised_header_bytes(&name), NAME_SYNONYM + 1);
 }
 
 bool header_names_actual_not_scheduled_value(struct bytes header)

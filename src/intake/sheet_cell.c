@@ -7,7 +7,7 @@
 #include "intake/cell_sign.h"
 
 enum {
-    NUMBER_SIZE_MAX = 24,
+    NUMBER_SIZE_MAX = 40,
     MONEY_PLACES = 2,
     ROOM = 72,
 };
@@ -129,6 +129,23 @@ static uint64_t power_of_ten(unsigned n)
     return p;
 }
 
+/* A difference of binary numbers keeps their errors: =100000-99481.76 gives 518.240000000005. An
+ * amount within a millionth of a yuan of a whole fen is that fen. `kept` decimals make a fen. */
+static void drop_binary_noise(struct decimal_number *n, unsigned kept)
+{
+    enum { CLEAN_PLACES = 4, DIGITS = 15 };
+    if (n->decimal_places <= kept + CLEAN_PLACES) return;
+    const unsigned extra = n->decimal_places - kept;
+    if (extra >= DIGITS + CLEAN_PLACES) {
+        *n = (struct decimal_number){0};
+        return;
+    }
+    const uint64_t fen = power_of_ten(extra), rest = n->digits % fen;
+    const uint64_t noise = power_of_ten(extra - CLEAN_PLACES);
+    if (rest < noise || fen - rest < noise)
+        *n = (struct decimal_number){(n->digits + fen / 2) / fen, kept};
+}
+
 static enum gz_err copy_text_to_arena(struct arena *arena, const char *from, struct bytes *text)
 {
     const struct bytes made = bytes_str(from);
@@ -143,7 +160,9 @@ enum gz_err sheet_read_money(struct bytes *text, struct arena *arena)
 {
     struct decimal_number n;
     char                  made[MONEY_TEXT_SIZE];
-    if (!parse_decimal_number(*text, &n) || n.decimal_places > MONEY_PLACES) return GZ_OK;
+    if (!parse_decimal_number(*text, &n)) return GZ_OK;
+    drop_binary_noise(&n, MONEY_PLACES);
+    if (n.decimal_places > MONEY_PLACES) return GZ_OK;
     const uint64_t fen = n.digits * power_of_ten(MONEY_PLACES - n.decimal_places);
     return copy_text_to_arena(arena, money_encode(money_of_fen((int64_t)fen), made), text);
 }
@@ -151,7 +170,7 @@ enum gz_err sheet_read_money(struct bytes *text, struct arena *arena)
 enum gz_err sheet_scale_money(int power, struct bytes *text, struct arena *arena,
                               enum cell_defect *defect)
 {
-    struct decimal_number n;
+    struct decimal_number n = {0};
     struct money          plain;
     char                  made[MONEY_TEXT_SIZE];
     /* Text that is not a number is left for later validation to reject. An amount that cannot be
@@ -159,6 +178,7 @@ enum gz_err sheet_scale_money(int power, struct bytes *text, struct arena *arena
      * unit. */
     const bool            is_number = parse_decimal_number(*text, &n);
     if (!is_number && money_decode(*text, &plain) != GZ_OK) return GZ_OK;
+    if (is_number) drop_binary_noise(&n, (unsigned)(MONEY_PLACES + power));
     int places = is_number ? (int)n.decimal_places - power : MONEY_PLACES + 1;
     for (; places < MONEY_PLACES && n.digits <= fen_max / 10; places++) n.digits *= 10;
     if (places != MONEY_PLACES || n.digits > fen_max) {

@@ -92,3 +92,18 @@ bool table_cell_is_ditto(struct bytes cell)
         if (bytes_eq(text, bytes_str(marks[i]))) return true;
     return false;
 }
+
+bool table_cell_is_value(struct bytes cell)
+{
+    enum { VALUE_DIGITS = 4 };
+    size_t run = 0, longest = 0, others = 0;
+    while (cell.n > 0 && cell.p[0] <= ' ') cell = bytes_slice(cell, 1, cell.n);
+    while (cell.n > 0 && cell.p[cell.n - 1] <= ' ') cell.n--;
+    for (size_t i = 0; i < cell.n; i++) {
+        const bool is_digit = cell.p[i] >= '0' && cell.p[i] <= '9';
+        run = is_digit ? run + 1 : 0;
+        longest = run > longest ? run : longest;
+        others += !is_digit && cell.p[i] != '.';
+    }
+    return longest >= VALUE_DIGITS || (longest > 0 && others == 0);
+}

@@ -12,3 +12,5 @@ enum cell_defect table_row_is(const struct bytes *cells, size_t n, size_t event)
 bool             table_row_is_total(struct bytes cell);
 /* Returns true for a ditto mark, such as 同上 ("same as above") or 〃. */
 bool             table_cell_is_ditto(struct bytes cell);
+/* Returns true for a number, or a text with four digits in a row. Headers are hardly such. */
+bool             table_cell_is_value(struct bytes cell);

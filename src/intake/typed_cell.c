@@ -259,14 +259,21 @@ static bool has_char_other_than_upper_alnum(struct bytes code)
     return false;
 }
 
-/* Replaces spaces used as thousands separators, as in 1 234 567.00, with commas. */
+/* Replaces spaces of any width used as thousands separators, as in 1 234 567.00, with commas. */
 static enum gz_err normalise_thousands_spaces(struct bytes *text, struct arena *arena)
 {
-    if (bytes_find(*text, ' ') == text->n) return GZ_OK;
+    if (bytes_find(*text, ' ') == text->n && text_is_plain(*text)) return GZ_OK;
     uint8_t *p = arena_alloc(arena, text->n);
+    size_t   n = 0;
     if (p == NULL) return GZ_MEMORY;
-    for (size_t i = 0; i < text->n; i++) p[i] = text->p[i] == ' ' ? ',' : text->p[i];
-    *text = (struct bytes){p, text->n};
+    for (size_t at = 0, from; at < text->n;) {
+        from = at;
+        const uint32_t r = text_next_rune(*text, &at);
+        const bool     is_space = r != '\t' && field_is_blank(r);
+        if (is_space) p[n++] = ',';
+        while (!is_space && from < at) p[n++] = text->p[from++];
+    }
+    *text = (struct bytes){p, n};
     return GZ_OK;
 }
 

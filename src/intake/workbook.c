@@ -1,11 +1,11 @@
 #include "intake/workbook.h"
 
+#include <stdio.h>
 #include <string.h>
 #include <zip.h>
 
 #include "base/text.h"
-
-static const char sheet_name[] = "xl/worksheets/sheet1.xml";
+#include "intake/workbook_sheets.h"
 
 #define XML_HEAD "<?xml version=\"1.0\" encoding=\"UTF-8\" standalone=\"yes\"?>\n"
 #define OFFICE   "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
@@ -20,36 +20,26 @@ static const char sheet_name[] = "xl/worksheets/sheet1.xml";
     "applyNumberFormat=\"1\" applyFont=\"1\" applyFill=\"1\"/>"
 #define CELL_STYLES                                                                                \
     CELL_STYLE("0", "0") CELL_STYLE("1", "0") CELL_STYLE("2", "2") CELL_STYLE("3", "0")
-static const struct {
-    const char *name, *content;
-} parts[] = {
-    {"[Content_Types].xml",
-     XML_HEAD "<Types xmlns=\"" PACKAGE "content-types\">"
-              "<Default Extension=\"rels\" ContentType=\"application/vnd.openxmlformats-package"
-              ".relationships+xml\"/><Default Extension=\"xml\" ContentType=\"application/xml\"/>"
-              "<Override PartName=\"/xl/workbook.xml\" ContentType=\"" TYPES "sheet.main+xml\"/>"
-              "<Override PartName=\"/xl/styles.xml\" ContentType=\"" TYPES "styles+xml\"/>"
-              "<Override PartName=\"/xl/worksheets/sheet1.xml\" ContentType=\"" TYPES
-              "worksheet+xml\"/></Types>"},
-    {"_rels/.rels", XML_HEAD "<Relationships xmlns=\"" PACKAGE "relationships\"><Relationship "
-                             "Id=\"rId1\" Type=\"" OFFICE "/officeDocument\" "
-                             "Target=\"xl/workbook.xml\"/></Relationships>"},
-    {"xl/_rels/workbook.xml.rels",
-     XML_HEAD "<Relationships xmlns=\"" PACKAGE "relationships\"><Relationship Id=\"rId1\" "
-              "Type=\"" OFFICE "/worksheet\" Target=\"worksheets/sheet1.xml\"/><Relationship "
-              "Id=\"rId2\" Type=\"" OFFICE "/styles\" Target=\"styles.xml\"/></Relationships>"},
-    {"xl/styles.xml", XML_HEAD
-     "<styleSheet xmlns=\"" SHEETS "\"><fonts count=\"4\"><font><sz val=\"11\"/></font>"
-     "<font><b/><sz val=\"11\"/></font><font><b/><sz val=\"11\"/><color rgb=\"FFB0261E\"/></font>"
-     "<font><sz val=\"11\"/><color rgb=\"FFB0261E\"/></font></fonts>"
-     "<fills count=\"3\"><fill><patternFill patternType=\"none\"/></fill><fill><patternFill "
-     "patternType=\"gray125\"/></fill><fill><patternFill patternType=\"solid\"><fgColor "
-     "rgb=\"FFFBE9E7\"/></patternFill></fill></fills><borders count=\"1\"><border/></borders>"
-     "<cellStyleXfs count=\"1\"><xf numFmtId=\"0\" fontId=\"0\" fillId=\"0\" borderId=\"0\"/>"
-     "</cellStyleXfs><cellXfs count=\"4\">" CELL_STYLES
-     "</cellXfs><cellStyles count=\"1\"><cellStyle name=\"Normal\" xfId=\"0\" builtinId=\"0\"/>"
-     "</cellStyles></styleSheet>"},
-};
+static const char content_types[] =
+    XML_HEAD "<Types xmlns=\"" PACKAGE "content-types\">"
+             "<Default Extension=\"rels\" ContentType=\"application/vnd.openxmlformats-package"
+             ".relationships+xml\"/><Default Extension=\"xml\" ContentType=\"application/xml\"/>"
+             "<Override PartName=\"/xl/workbook.xml\" ContentType=\"" TYPES "sheet.main+xml\"/>"
+             "<Override PartName=\"/xl/styles.xml\" ContentType=\"" TYPES "styles+xml\"/>";
+static const char root_relations[] =
+    XML_HEAD "<Relationships xmlns=\"" PACKAGE "relationships\"><Relationship Id=\"rId1\" "
+             "Type=\"" OFFICE "/officeDocument\" Target=\"xl/workbook.xml\"/></Relationships>";
+static const char styles[] = XML_HEAD
+    "<styleSheet xmlns=\"" SHEETS "\"><fonts count=\"4\"><font><sz val=\"11\"/></font>"
+    "<font><b/><sz val=\"11\"/></font><font><b/><sz val=\"11\"/><color rgb=\"FFB0261E\"/></font>"
+    "<font><sz val=\"11\"/><color rgb=\"FFB0261E\"/></font></fonts>"
+    "<fills count=\"3\"><fill><patternFill patternType=\"none\"/></fill><fill><patternFill "
+    "patternType=\"gray125\"/></fill><fill><patternFill patternType=\"solid\"><fgColor "
+    "rgb=\"FFFBE9E7\"/></patternFill></fill></fills><borders count=\"1\"><border/></borders>"
+    "<cellStyleXfs count=\"1\"><xf numFmtId=\"0\" fontId=\"0\" fillId=\"0\" borderId=\"0\"/>"
+    "</cellStyleXfs><cellXfs count=\"4\">" CELL_STYLES
+    "</cellXfs><cellStyles count=\"1\"><cellStyle name=\"Normal\" xfId=\"0\" builtinId=\"0\"/>"
+    "</cellStyles></styleSheet>";
 
 bool workbook_has_char_escape_prefix(struct bytes text)
 {
@@ -114,7 +104,53 @@ static enum gz_err add_zip_member(zip_t *zip, const char *name, struct bytes con
     return GZ_MEMORY;
 }
 
-static enum gz_err write_workbook_zip(zip_source_t *into, struct bytes book, struct bytes sheet)
+/* The parts that list a workbook's sheets. */
+struct workbook_index {
+    struct buf types, relations, book;
+};
+
+static void workbook_index_fini(struct workbook_index *x)
+{
+    buf_fini(&x->types);
+    buf_fini(&x->relations);
+    buf_fini(&x->book);
+}
+
+static enum gz_err list_sheet(struct workbook_index *x, size_t number, const char *name)
+{
+    TRY(buf_addf(&x->types,
+                 "<Override PartName=\"/xl/worksheets/sheet%zu.xml\" ContentType=\"" TYPES
+                 "worksheet+xml\"/>",
+                 number));
+    TRY(buf_addf(&x->relations,
+                 "<Relationship Id=\"rId%zu\" Type=\"" OFFICE
+                 "/worksheet\" Target=\"worksheets/sheet%zu.xml\"/>",
+                 number, number));
+    TRY(buf_add_str(&x->book, "<sheet name=\""));
+    for (const char *c = name; *c != 0; c++)
+        TRY(strchr("&<\"", *c) != NULL ? buf_addf(&x->book, "&#%d;", *c)
+                                       : buf_add_byte(&x->book, (uint8_t)*c));
+    return buf_addf(&x->book, "\" sheetId=\"%zu\" r:id=\"rId%zu\"/>", number, number);
+}
+
+static enum gz_err list_sheets(const struct worksheet_draft *sheets, size_t n,
+                               struct workbook_index *x)
+{
+    TRY(buf_add_str(&x->types, content_types));
+    TRY(buf_add_str(&x->relations, XML_HEAD "<Relationships xmlns=\"" PACKAGE "relationships\">"));
+    TRY(buf_add_str(&x->book,
+                    XML_HEAD "<workbook xmlns=\"" SHEETS "\" xmlns:r=\"" OFFICE "\"><sheets>"));
+    for (size_t i = 0; i < n; i++) TRY(list_sheet(x, i + 1, sheets[i].name));
+    TRY(buf_add_str(&x->types, "</Types>"));
+    TRY(buf_addf(&x->relations,
+                 "<Relationship Id=\"rId%zu\" Type=\"" OFFICE
+                 "/styles\" Target=\"styles.xml\"/></Relationships>",
+                 n + 1));
+    return buf_add_str(&x->book, "</sheets></workbook>");
+}
+
+static enum gz_err write_workbook_zip(zip_source_t *into, const struct workbook_index *x,
+                                      const struct worksheet_draft *sheets, size_t n)
 {
     zip_source_keep(into); /* Take an extra reference, because closing the archive releases one. */
     DEFER(discard_zip_archive) zip_t *zip = zip_open_from_source(into, ZIP_TRUNCATE, NULL);
@@ -122,10 +158,16 @@ static enum gz_err write_workbook_zip(zip_source_t *into, struct bytes book, str
         zip_source_free(into);
         return GZ_MEMORY;
     }
-    for (size_t i = 0; i < COUNT_OF(parts); i++)
-        TRY(add_zip_member(zip, parts[i].name, bytes_str(parts[i].content)));
-    TRY(add_zip_member(zip, "xl/workbook.xml", book));
-    TRY(add_zip_member(zip, sheet_name, sheet));
+    TRY(add_zip_member(zip, "[Content_Types].xml", buf_bytes(&x->types)));
+    TRY(add_zip_member(zip, "_rels/.rels", bytes_str(root_relations)));
+    TRY(add_zip_member(zip, "xl/_rels/workbook.xml.rels", buf_bytes(&x->relations)));
+    TRY(add_zip_member(zip, "xl/styles.xml", bytes_str(styles)));
+    TRY(add_zip_member(zip, "xl/workbook.xml", buf_bytes(&x->book)));
+    for (size_t i = 0; i < n; i++) {
+        char path[64];
+        (void)snprintf(path, sizeof path, "xl/worksheets/sheet%zu.xml", i + 1);
+        TRY(add_zip_member(zip, path, buf_bytes(&sheets[i].xml)));
+    }
     if (zip_close(zip) != 0) return GZ_MEMORY;
     zip = NULL;
     return GZ_OK;
@@ -143,14 +185,28 @@ static enum gz_err copy_zip_source_to_buf(zip_source_t *from, struct buf *out)
     return e;
 }
 
+static enum gz_err pack_sheets(const struct worksheet_draft *sheets, size_t n, struct buf *out)
+{
+    DEFER(workbook_index_fini) struct workbook_index listed = {0};
+    TRY(list_sheets(sheets, n, &listed));
+    zip_source_t *packed = zip_source_buffer_create(NULL, 0, 0, NULL);
+    if (packed == NULL) return GZ_MEMORY;
+    enum gz_err e = write_workbook_zip(packed, &listed, sheets, n);
+    if (e == GZ_OK) e = copy_zip_source_to_buf(packed, out);
+    zip_source_free(packed);
+    return e;
+}
+
+enum gz_err workbook_sheets_write(struct worksheet_draft *sheets, size_t n, struct buf *out)
+{
+    for (size_t i = 0; i < n; i++)
+        TRY(buf_add_str(&sheets[i].xml, "</row></sheetData></worksheet>"));
+    return pack_sheets(sheets, n, out);
+}
+
 enum gz_err workbook_write_xlsx(struct buf *sheet, struct workbook_write_options options,
                                 struct buf *out)
 {
-    DEFER(buf_fini) struct buf book = {0};
-    TRY(buf_add_all(&book,
-                    XML_HEAD "<workbook xmlns=\"" SHEETS "\" xmlns:r=\"" OFFICE
-                             "\"><sheets><sheet name=\"",
-                    options.sheet_name, "\" sheetId=\"1\" r:id=\"rId1\"/></sheets></workbook>"));
     TRY(buf_add_str(sheet, "</row></sheetData>"));
     if (options.dropdown_choices != NULL)
         TRY(buf_addf(
@@ -160,10 +216,5 @@ enum gz_err workbook_write_xlsx(struct buf *sheet, struct workbook_write_options
             options.dropdown_column, options.dropdown_column, WORKBOOK_ROWS_MAX,
             options.dropdown_choices));
     TRY(buf_add_str(sheet, "</worksheet>"));
-    zip_source_t *packed = zip_source_buffer_create(NULL, 0, 0, NULL);
-    if (packed == NULL) return GZ_MEMORY;
-    enum gz_err e = write_workbook_zip(packed, buf_bytes(&book), buf_bytes(sheet));
-    if (e == GZ_OK) e = copy_zip_source_to_buf(packed, out);
-    zip_source_free(packed);
-    return e;
+    return pack_sheets(&(struct worksheet_draft){options.sheet_name, *sheet}, 1, out);
 }

@@ -1,4 +1,5 @@
-/* Implements workbook_read: chooses a sheet, and converts its cells to the text that users see. */
+/* Reads workbooks for workbook.h and workbook_sheets.h: converts cells to the text that users see.
+ */
 #include <libxml/xmlreader.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,6 +9,7 @@
 #include "intake/sheet_number_formatting.h"
 #include "intake/worksheet_csv_writer.h"
 #include "intake/sheet_currency_unit.h"
+#include "intake/workbook_sheets.h"
 #include "intake/workbook_zip_parts.h"
 
 enum { PATH_SIZE = WORKBOOK_PATH_SIZE, FORMATS_MAX = 65536 };
@@ -39,21 +41,24 @@ struct workbook_reader {
     struct worksheet_csv_writer rows;
     struct buf                  cell;
     bool                        is_formula, has_value;
-    bool divides; /* Some cell's format scales its number, showing 230000 as 23.0. */
+    bool   divides; /* Some cell's format scales its number, showing 230000 as 23.0. */
+    /* Reading ends when the sheet has more rows than this that are not empty. */
+    size_t rows_max;
+    size_t elements_left; /* Rows and cells that may still be read. */
 };
 
-static void workbook_free(struct workbook_reader **w)
+void workbook_sheets_close(struct workbook_reader **w)
 {
     if (*w == NULL) return;
     worksheet_csv_fini(&(*w)->rows);
     wiped_buf_fini(&(*w)->cell);
-    if ((*w)->xml != NULL) xmlFreeTextReader((*w)->xml);
     if ((*w)->zip != NULL) zip_discard((*w)->zip);
     buf_fini(&(*w)->formats);
     buf_fini(&(*w)->custom_formats);
     wiped_buf_fini(&(*w)->shared_strings);
     free((*w)->ends);
     free(*w);
+    *w = NULL;
 }
 
 /* --- reading the XML parts of the ZIP file ---------------------------------------------------- */
@@ -89,25 +94,36 @@ static bool is_at_xml_node(const struct workbook_reader *w, int type, const char
            strcmp((const char *)xmlTextReaderConstLocalName(w->xml), name) == 0;
 }
 
+static bool has_too_many_rows(const struct workbook_reader *w)
+{
+    return w->rows.filled_rows > w->rows_max;
+}
+
+static enum gz_err visit_xml_nodes(struct workbook_reader *w,
+                                   enum gz_err (*visit_node)(struct workbook_reader *w))
+{
+    for (bool more = true; more && !has_too_many_rows(w);) {
+        TRY(advance_xml_node(w, &more));
+        if (more) TRY(visit_node(w));
+    }
+    return GZ_OK;
+}
+
 /* Calls `visit_node` for each XML node of the ZIP member `name`. Returns GZ_MISSING if the workbook
  * has no such member. */
 static enum gz_err visit_xml_nodes_of_part(struct workbook_reader *w, const char *name,
                                            enum gz_err (*visit_node)(struct workbook_reader *w))
 {
-    DEFER(wiped_buf_fini) struct buf text = {0};
-    TRY(workbook_part_unpack(w->zip, name, &w->size_budget, &text));
-    if (w->xml != NULL) xmlFreeTextReader(w->xml);
-    w->xml = xmlReaderForMemory((const char *)text.p, (int)text.n, NULL, NULL,
-                                XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING |
-                                    XML_PARSE_HUGE);
+    DEFER(workbook_part_close) struct workbook_part part = {0};
+    TRY(workbook_part_open(w->zip, name, &w->size_budget, &part));
+    w->xml =
+        xmlReaderForIO(workbook_part_read, NULL, &part, NULL, NULL,
+                       XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING | XML_PARSE_HUGE);
     if (w->xml == NULL) return GZ_MEMORY;
-    for (bool more = true; more;) {
-        TRY(advance_xml_node(w, &more));
-        if (more) TRY(visit_node(w));
-    }
+    const enum gz_err e = visit_xml_nodes(w, visit_node);
     xmlFreeTextReader(w->xml);
     w->xml = NULL;
-    return GZ_OK;
+    return e != GZ_OK || has_too_many_rows(w) ? e : workbook_part_check_end(&part);
 }
 
 /* Copies attribute `name`, in any namespace, to `out`, truncated to `size`. `out` is empty if the
@@ -381,6 +397,8 @@ static enum gz_err begin_worksheet_row(struct workbook_reader *w)
 static enum gz_err read_worksheet_node(struct workbook_reader *w)
 {
     char range[64];
+    if (xmlTextReaderNodeType(w->xml) == XML_READER_TYPE_ELEMENT && w->elements_left-- == 0)
+        return GZ_LIMIT;
     if (is_at_xml_node(w, XML_READER_TYPE_ELEMENT, "row")) return begin_worksheet_row(w);
     if (is_at_xml_node(w, XML_READER_TYPE_ELEMENT, "c")) return read_worksheet_cell(w);
     if (is_at_xml_node(w, XML_READER_TYPE_END_ELEMENT, "row"))
@@ -456,17 +474,60 @@ static enum gz_err convert_best_sheet_to_csv(struct workbook_reader *w, struct b
     return GZ_MALFORMED;
 }
 
+static enum gz_err open_reader(struct bytes content, size_t elements_max,
+                               struct workbook_reader **out)
+{
+    struct workbook_reader *w = *out = calloc(1, sizeof *w);
+    if (w == NULL) return GZ_MEMORY;
+    w->size_budget = WORKBOOK_UNPACKED_MAX;
+    w->rows_max = SIZE_MAX;
+    w->elements_left = elements_max;
+    TRY(open_workbook(w, content));
+    const enum gz_err e = read_sheet_list_and_styles(w);
+    return e == GZ_MISSING ? GZ_MALFORMED : e;
+}
+
 enum gz_err workbook_read(struct bytes content, const struct workbook_read_options *options,
                           struct buf *csv, enum cell_defect *defect)
 {
-    DEFER(workbook_free) struct workbook_reader *w = calloc(1, sizeof *w);
-    if (w == NULL) return GZ_MEMORY;
-    w->rows.options = *options;
-    w->size_budget = WORKBOOK_UNPACKED_MAX;
+    DEFER(workbook_sheets_close) struct workbook_reader *w = NULL;
     *defect = CELL_WORKBOOK;
-    TRY(open_workbook(w, content));
-    enum gz_err e = read_sheet_list_and_styles(w);
-    if (e == GZ_OK) e = convert_best_sheet_to_csv(w, csv, defect);
+    enum gz_err e = open_reader(content, SIZE_MAX, &w);
+    if (e == GZ_OK) {
+        w->rows.options = *options;
+        e = convert_best_sheet_to_csv(w, csv, defect);
+    }
     if (e == GZ_LIMIT) *defect = CELL_WORKBOOK_SIZE;
+    return e == GZ_MISSING ? GZ_MALFORMED : e;
+}
+
+/* --- reading every sheet ---------------------------------------------------------------------- */
+
+enum gz_err workbook_sheets_open(struct bytes content, struct workbook_reader **out)
+{
+    return open_reader(content, WORKBOOK_ELEMENTS_MAX, out);
+}
+
+size_t workbook_sheets_count(const struct workbook_reader *w)
+{
+    return w->sheets_n;
+}
+
+enum gz_err workbook_sheets_read(struct workbook_reader *w, const struct worksheet_request *request,
+                                 struct buf *csv, struct worksheet_result *out)
+{
+    const struct worksheet_list_entry *sheet = &w->sheets[request->index];
+    assert(request->index < w->sheets_n && request->columns_n <= WORKBOOK_COLUMNS_MAX);
+    worksheet_csv_begin_sheet(&w->rows, csv);
+    w->rows.match = SHEET_ROWS; /* The caller finds the header himself. */
+    w->rows.header_line = request->header_line;
+    w->rows.columns = request->columns_n;
+    for (size_t i = 0; i < request->columns_n; i++) w->rows.conversions[i] = request->modes[i];
+    w->rows_max = request->rows_max;
+    w->divides = false;
+    const enum gz_err e = visit_xml_nodes_of_part(w, sheet->path, read_worksheet_node);
+    *out = (struct worksheet_result){
+        {.has_scaled_format = w->divides}, has_too_many_rows(w), w->rows.defect};
+    memcpy(out->info.name, sheet->name, sizeof sheet->name);
     return e == GZ_MISSING ? GZ_MALFORMED : e;
 }

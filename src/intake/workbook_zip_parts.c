@@ -72,26 +72,41 @@ static enum gz_err find_zip_member_index(zip_t *zip, const char *name, zip_uint6
     return e;
 }
 
-static void close_zip_member(zip_file_t **f)
-{
-    if (*f != NULL) zip_fclose(*f);
-}
-
-enum gz_err workbook_part_unpack(zip_t *zip, const char *name, size_t *size_budget, struct buf *out)
+enum gz_err workbook_part_open(zip_t *zip, const char *name, size_t *size_budget,
+                               struct workbook_part *out)
 {
     zip_stat_t   stat;
     zip_uint64_t at = 0;
-    uint8_t      more;
     TRY(find_zip_member_index(zip, name, &at));
     if (zip_stat_index(zip, at, 0, &stat) != 0 || (stat.valid & ZIP_STAT_SIZE) == 0)
         return GZ_MALFORMED;
     if (stat.size > *size_budget) return GZ_LIMIT;
-    *size_budget -= stat.size;
-    DEFER(close_zip_member) zip_file_t *f = zip_fopen_index(zip, at, 0);
-    if (f == NULL) return GZ_MALFORMED;
-    TRY(buf_reserve(out, stat.size));
-    if (zip_fread(f, out->p, stat.size) != (zip_int64_t)stat.size) return GZ_MALFORMED;
-    out->n = stat.size;
-    /* libzip verifies the checksum only on a read past the end. */
-    return zip_fread(f, &more, 1) == 0 ? GZ_OK : GZ_MALFORMED;
+    *out = (struct workbook_part){zip_fopen_index(zip, at, 0), .left = stat.size};
+    out->size_budget = size_budget;
+    return out->file == NULL ? GZ_MALFORMED : GZ_OK;
+}
+
+int workbook_part_read(void *part, char *out, int size)
+{
+    struct workbook_part *p = part;
+    const zip_int64_t     n = p->is_damaged ? -1 : zip_fread(p->file, out, (zip_uint64_t)size);
+    p->is_damaged = n < 0 || (size_t)n > p->left;
+    if (p->is_damaged) return -1;
+    p->left -= (size_t)n;
+    *p->size_budget -= (size_t)n;
+    return (int)n;
+}
+
+/* libzip verifies the checksum only on a read past the end. */
+enum gz_err workbook_part_check_end(struct workbook_part *part)
+{
+    char rest[4096];
+    while (workbook_part_read(part, rest, sizeof rest) > 0) {
+    }
+    return part->is_damaged || part->left > 0 ? GZ_MALFORMED : GZ_OK;
+}
+
+void workbook_part_close(struct workbook_part *part)
+{
+    if (part->file != NULL) zip_fclose(part->file);
 }

@@ -15,7 +15,7 @@ void worksheet_csv_begin_sheet(struct worksheet_csv_writer *r, struct buf *csv)
     r->csv = csv;
     r->match = SHEET_NO_HEADER;
     r->defect = CELL_NONE;
-    r->rows_written = r->columns = r->header_line = r->cells_n = 0;
+    r->rows_written = r->filled_rows = r->columns = r->header_line = r->cells_n = 0;
     r->omitted_column = WORKBOOK_COLUMNS_MAX;
     r->has_unit = false;
 }
@@ -169,6 +169,7 @@ enum gz_err worksheet_csv_end_row(struct worksheet_csv_writer *r)
     for (size_t i = 0; i < used; i++) r->cells[i].n = 0;
     r->cells_n = 0;
     r->rows_written++;
+    r->filled_rows += n > 0;
     if (r->csv->n > WORKBOOK_CSV_MAX) return GZ_LIMIT;
     return buf_add_byte(r->csv, '\n');
 }

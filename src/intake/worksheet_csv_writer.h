@@ -15,6 +15,7 @@ struct worksheet_csv_writer {
     enum cell_defect defect; /* The error that rejects the workbook if this sheet is chosen. */
     /* The number of rows written, and the header's column count (0 until the header is found). */
     size_t           rows_written, columns;
+    size_t           filled_rows; /* The rows written that are not empty. */
     size_t           header_line; /* The header's line number. */
     /* A title states a unit for the amounts, such as 万元 (10,000 yuan). */
     bool             has_unit;

@@ -146,7 +146,7 @@ def check_reading(life):
                                             执行结果="无", 案号="(2024) 鲁9902 民初 100 号")))
     check("clear cells of those kinds are read", sound["new"] == 1, sound)
     unread = upload(life.officer, plain(case(0, 欠息="5", 担保人="路望川", 已收利息="1", 备注="无",
-                                             利息="0", 起诉本金不导入="9")))["faults"]
+                                             利息="0", 起诉本金="9")))["faults"]
     check("a debt or a party under another header is not passed over",
           [one["cause"].split("”")[0] for one in unread] == ["“欠息", "“担保人"], unread)
     firm = upload(life.officer, plain(case(0, 借款人="青禾商贸有限公司")))

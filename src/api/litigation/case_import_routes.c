@@ -5,6 +5,7 @@
 #include "api/socket_command_helpers.h"
 #include "app/litigation/history/unknown_days.h"
 #include "app/litigation/import/case_import.h"
+#include "app/litigation/import/sheet_export.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/text.h"
@@ -76,7 +77,8 @@ static enum gz_err get_imports(void *ctx, struct page_call *call, json_t **answe
 static enum gz_err get_template(void *ctx, struct page_call *call, json_t **answer)
 {
     (void)ctx, (void)answer;
-    TRY(case_sheet_write_template(&call->reply->body));
+    TRY(sheet_export_template((const struct sheet_kind *[]){&case_sheet_kind, NULL},
+                              &call->reply->body));
     call->reply->status = 200;
     call->reply->content_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
     return content_disposition_add_header(BYTES_LIT("案件台账.xlsx"), &call->reply->fields);

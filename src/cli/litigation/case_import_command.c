@@ -1,7 +1,8 @@
 /* guzheng case-import: brings in a bank's spreadsheet of existing cases. */
 #include <stdio.h>
 
-#include "app/litigation/import/case_sheet.h"
+#include "app/litigation/import/case_column.h"
+#include "app/litigation/import/sheet_export.h"
 #include "cli/bank_client.h"
 #include "cli/commands.h"
 #include "cli/json_member.h"
@@ -41,10 +42,10 @@ static enum gz_err attach_file(json_t *request, const char *name, const char *pa
 {
     DEFER(buf_fini) struct buf content = {0}, text = {0};
     if (path == NULL || request == NULL) return GZ_OK;
-    const enum gz_err e = file_read(path, CASE_SHEET_MAX, &content);
+    const enum gz_err e = file_read(path, IMPORT_FILE_MAX, &content);
     if (e != GZ_OK) {
         fprintf(stderr, "guzheng case-import: %s: %s\n", path,
-                e == GZ_LIMIT ? CASE_SHEET_TOO_LARGE : error_text(e));
+                e == GZ_LIMIT ? IMPORT_FILE_TOO_LARGE : error_text(e));
         return GZ_MALFORMED;
     }
     TRY(base64_add(BASE64_STD_PADDED, buf_bytes(&content), &text));
@@ -111,7 +112,9 @@ static void print_imports(const json_t *imports)
 static int print_template(void)
 {
     DEFER(buf_fini) struct buf xlsx = {0};
-    return case_sheet_write_template(&xlsx) != GZ_OK || fwrite(xlsx.p, 1, xlsx.n, stdout) != xlsx.n;
+    return sheet_export_template((const struct sheet_kind *[]){&case_sheet_kind, NULL}, &xlsx) !=
+               GZ_OK ||
+           fwrite(xlsx.p, 1, xlsx.n, stdout) != xlsx.n;
 }
 
 int command_case_import(int argc, char **argv)

@@ -2,6 +2,7 @@
 
 #include "app/litigation/import/case_import_check.h"
 #include "app/litigation/import/imported_records.h"
+#include "app/litigation/import/sheet_survey.h"
 #include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
@@ -21,7 +22,7 @@ static_assert((int)CASE_IMPORT_NAME_MAX == (int)LOAN_BRANCH_MAX);
 /* Says what follows from the cells that a right row leaves empty. */
 static json_t *gaps_of_case(const struct imported_case *c)
 {
-#define LACKS(column) (case_sheet_text(c->row, column)[0] == 0)
+#define LACKS(column) (import_row_text(c->row, column)[0] == 0)
     json_t *gaps = json_array();
     if (!LACKS(COL_PRINCIPAL) && LACKS(COL_INTEREST))
         json_array_append_new(gaps, json_string("利息未填：基准日之前的利息按 0 计算。"));
@@ -30,7 +31,7 @@ static json_t *gaps_of_case(const struct imported_case *c)
         json_array_append_new(gaps, json_string("履行期限届满日不详：期限按最早可能的日期提醒，"
                                                 "加倍利息从能确定逾期之日起算。"));
     if (!LACKS(COL_PRINCIPAL) && LACKS(COL_DELAY_INTEREST) &&
-        strcmp(case_sheet_text(c->row, COL_DELAY), "不计") != 0)
+        strcmp(import_row_text(c->row, COL_DELAY), "不计") != 0)
         json_array_append_new(gaps, json_string("加倍利息未填：基准日及此前的部分不计入欠款，"
                                                 "执行申请书将声明保留。没有的请填 0。"));
     return gaps;
@@ -40,12 +41,13 @@ static json_t *gaps_of_case(const struct imported_case *c)
 static json_t *describe_cells_set_aside(const struct imported_case *c)
 {
     json_t *list = NULL;
-    for (size_t i = 0; c->existing == NULL && i < CASE_EXTRAS; i++) {
-        const struct case_extra *extra = &c->row->extras[i];
-        if (extra->cause == NULL) continue;
+    for (size_t i = 0; c->existing == NULL && i < CASE_COLUMNS; i++) {
+        const struct import_cell *cell = &c->row->cells[i];
+        if (cell->set_aside == NULL) continue;
         if (list == NULL) list = json_array();
         json_array_append_new(list, json_sprintf("%s“%s”%s，仅存为备注：请导入后在“备注”页签中登记",
-                                                 extra->label, extra->written, extra->cause));
+                                                 import_sheet_label(c->sheet, i), cell->written,
+                                                 cell->set_aside));
     }
     return list;
 }
@@ -54,9 +56,9 @@ static json_t *previewed_case(const struct imported_case *c, json_t *same_number
 {
     json_t *names = json_array(), *unread = describe_cells_set_aside(c);
     POOL_EACH(p, c->parties) json_array_append_new(names, json_string(p->name));
-#define CELL(name, column) PUT(name, case_sheet_text(c->row, column))
+#define CELL(name, column) PUT(name, import_row_text(c->row, column))
 #define CELL_IF_ANY(name, column)                                                                  \
-    PUT_IF(c->row->cells[column].n > 0, name, case_sheet_text(c->row, column))
+    PUT_IF(c->row->cells[column].n > 0, name, import_row_text(c->row, column))
     return JSON_OBJECT_OF(
         PUT("line", c->row->line), CELL("contract_no", COL_CONTRACT), PUT("parties", names),
         PUT("case_number", c->number), PUT("enforcement_number", c->enforcement_number),
@@ -78,10 +80,9 @@ static enum gz_err preview_file(const struct case_import_request *r, struct case
     struct case_import_check  x = {r->l, account_build_permission_request(r->who, ACT_SUIT_ENTER),
                                    .now = r->now};
     DEFER(json_unref) json_t *cases = json_array();
-    json_t                   *reading = NULL;
     size_t                    new_n = 0;
     TRY(case_import_check_open(&x, file, r->why));
-    POOL_EACH(row, x.sheet.rows) {
+    POOL_EACH(row, x.sheet->rows) {
         struct imported_case c;
         TRY(case_import_check_row(&x, row, &c));
         if (row->is_wrong) continue;
@@ -95,12 +96,10 @@ static enum gz_err preview_file(const struct case_import_request *r, struct case
         TRY(case_import_check_number(&x, &c, &same_number));
         TRY(json_append(cases, previewed_case(&c, same_number)));
     }
-    summary->total = new_n > 0 && json_array_size(x.sheet.faults) == 0 ? x.sheet.rows.n : 0;
-    TRY(batch_reading_json(&x.sheet.reading, &x.sheet.text, &reading));
-    return json_assign_or_fail_if_null(
-        answer, JSON_OBJECT_OF(PUT("new", new_n), PUT("cases", json_incref(cases)),
-                               PUT("read_as", reading), PUT("faults", json_incref(x.sheet.faults)),
-                               PUT("passed_lines", json_incref(x.sheet.passed_lines))));
+    summary->total = new_n > 0 && x.file.faults.n == 0 ? x.sheet->rows.n : 0;
+    TRY(json_assign_or_fail_if_null(
+        answer, JSON_OBJECT_OF(PUT("new", new_n), PUT("cases", json_incref(cases)))));
+    return sheet_survey_add_reading(&x.file, *answer);
 }
 
 enum gz_err case_import_preview(const struct case_import_request *r, json_t **answer)
@@ -274,7 +273,7 @@ static enum gz_err import_next_cases(struct case_import_check *x, struct importe
     size_t               n = 0;
     if (!witness_clock_is_trusted(records.bank->clock) || !disk_has_room()) return GZ_BUSY;
     for (; n < CASES_PER_COMMIT && done + n < row->total; n++)
-        TRY(case_import_check_row(x, &x->sheet.rows.all[done + n], &cases[n]));
+        TRY(case_import_check_row(x, &x->sheet->rows.all[done + n], &cases[n]));
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(records.bank->gate);
     DB_BEGIN(records.db);
     records.now = clock_now();
@@ -303,7 +302,7 @@ static enum gz_err import_cases(const struct litigation_context *l, struct case_
     struct case_import_check x = {l, account_build_permission_request(&reviewer, ACT_SUIT_ENTER),
                                   .now = clock_now()};
     TRY(case_import_check_open(&x, file, &why));
-    if (x.sheet.rows.n != row.total) return GZ_MISMATCH;
+    if (x.sheet->rows.n != row.total) return GZ_MISMATCH;
     const struct imported_records records = {l->bank,     l->db,         x.now,    row.id,
                                              author.name, reviewer.name, author.id};
     while (row.state == CASE_IMPORT_RUNNING && !*is_ending) {

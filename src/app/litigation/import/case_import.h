@@ -1,7 +1,7 @@
 /* The import of a bank's existing cases: one person submits a sheet without faults, a reviewer
  * approves it, and a job adds its cases. data/api/pages/bank/case_imports.json has the answers. */
 #pragma once
-#include "app/litigation/import/case_sheet.h"
+#include "app/litigation/import/case_import_check.h"
 #include "app/litigation/litigation_context.h"
 #include "store/people/user_account.h"
 

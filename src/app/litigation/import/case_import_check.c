@@ -16,7 +16,7 @@
 #include "host/json_type_conversions.h"
 
 #define FAULT(...)   IMPORTED_CASE_FAULT(c, __VA_ARGS__)
-#define TEXT(column) case_sheet_text(c->row, column)
+#define TEXT(column) import_row_text(c->row, column)
 
 /* --- totals that the rows of one case repeat -------------------------------------------------- */
 
@@ -24,25 +24,25 @@
  * of the contracts, so neither is counted until staff enter it. */
 #define REPEATED "与同案另一合同的相同，可能是全案的总额"
 
-static bool has_total(const struct case_row *row, enum case_column column)
+static bool has_total(const struct import_row *row, enum case_column column)
 {
-    return strpbrk(case_sheet_text(row, column), "123456789") != NULL;
+    return strpbrk(import_row_text(row, column), "123456789") != NULL;
 }
 
 /* Notes the row's total under one of its case numbers. `first_rows` maps such keys to indexes. */
 static enum gz_err note_total(struct case_import_check *x, size_t index, enum case_column column,
                               const char *number, json_t *first_rows, uint8_t *is_repeated)
 {
-    const struct case_row     *row = &x->sheet.rows.all[index];
+    const struct import_row   *row = &x->sheet->rows.all[index];
     DEFER(buf_fini) struct buf key = {0};
     struct case_identity       id;
     char                       hex[2 * HASH_SIZE + 1];
     json_int_t                 first;
-    TRY(case_identity_of_texts(x->l->bank, case_sheet_text(row, COL_COURT), number, "", &id));
+    TRY(case_identity_of_texts(x->l->bank, import_row_text(row, COL_COURT), number, "", &id));
     if (!id.is_known) return GZ_OK;
     text_to_hex(BYTES_OF(id.number.b), hex);
-    TRY(buf_add_all(&key, hex, case_sheet_text(row, column)));
-    const char *name = pool_copy_string(&x->sheet.pool, buf_bytes(&key));
+    TRY(buf_add_all(&key, hex, import_row_text(row, column)));
+    const char *name = pool_copy_string(x->sheet->pool, buf_bytes(&key));
     if (json_unpack(first_rows, "{s:I}", name, &first) != 0)
         return json_put(first_rows, name, json_integer((json_int_t)index));
     if ((size_t)first != index) is_repeated[first] = is_repeated[index] = true;
@@ -52,21 +52,21 @@ static enum gz_err note_total(struct case_import_check *x, size_t index, enum ca
 static enum gz_err set_aside_totals_repeated_in_sheet(struct case_import_check *x,
                                                       enum case_column          column)
 {
-    struct case_sheet         *s = &x->sheet;
+    struct import_sheet       *s = x->sheet;
     DEFER(json_unref) json_t  *first_rows = json_object();
     DEFER(buf_fini) struct buf flags = {0};
     for (size_t i = 0; i < s->rows.n; i++) TRY(buf_add_byte(&flags, false));
     uint8_t *is_repeated = flags.p;
     for (size_t i = 0; i < s->rows.n; i++) {
-        const struct case_row *row = &s->rows.all[i];
-        const enum case_column numbers =
+        const struct import_row *row = &s->rows.all[i];
+        const enum case_column   numbers =
             row->cells[COL_NUMBERS].n > 0 ? COL_NUMBERS : COL_ENFORCEMENT_NUMBERS;
         if (!has_total(row, column)) continue;
         POOL_EACH(number, row->cells[numbers])
             TRY(note_total(x, i, column, *number, first_rows, is_repeated));
     }
     for (size_t i = 0; i < s->rows.n; i++)
-        if (is_repeated[i]) case_sheet_set_aside(s, &s->rows.all[i], column, REPEATED);
+        if (is_repeated[i]) import_sheet_set_aside(s, &s->rows.all[i], column, REPEATED);
     return GZ_OK;
 }
 
@@ -100,7 +100,7 @@ static void set_aside_total_if_equal(struct imported_case *c, enum case_column c
     char text[MONEY_TEXT_SIZE];
     if (stored.is_known && has_total(c->row, column) &&
         strcmp(TEXT(column), money_encode(stored.sum, text)) == 0)
-        case_sheet_set_aside(c->sheet, c->row, column, REPEATED);
+        import_sheet_set_aside(c->sheet, c->row, column, REPEATED);
 }
 
 static enum gz_err set_aside_totals_already_stored(const struct case_import_check *x,
@@ -128,7 +128,12 @@ enum gz_err case_import_check_open(struct case_import_check *x, struct case_shee
 {
     x->line_by_contract = json_object();
     x->rows_by_number = json_object();
-    TRY(case_sheet_read(file, x->now, &x->sheet, why));
+    const struct sheet_source source = {&(struct import_upload){.content = file.content}, 1,
+                                        (const struct sheet_kind *[]){&case_sheet_kind, NULL},
+                                        .mapping = file.mapping, .now = x->now};
+    TRY(import_file_read(&source, &x->file, why));
+    POOL_EACH(sheet, x->file.sheets)
+        if (sheet->kind != NULL) x->sheet = sheet;
     TRY(set_aside_totals_repeated_in_sheet(x, COL_CLAIMED));
     TRY(set_aside_totals_repeated_in_sheet(x, COL_RECOVERED));
     TRY(known_branches_init(&x->branches, permission_requester_unit(&x->permit)));
@@ -138,7 +143,7 @@ enum gz_err case_import_check_open(struct case_import_check *x, struct case_shee
 
 void case_import_check_fini(struct case_import_check *x)
 {
-    case_sheet_fini(&x->sheet);
+    import_file_fini(&x->file);
     new_officer_candidates_fini(&x->officers);
     known_branches_fini(&x->branches);
     json_decref(x->line_by_contract);
@@ -150,7 +155,7 @@ static enum gz_err check_contract_is_unique(struct case_import_check *x, struct 
     DEFER(buf_fini) struct buf folded = {0};
     int                        line;
     TRY(folded_number_add(bytes_str(TEXT(COL_CONTRACT)), &folded));
-    const char *key = pool_copy_string(&x->sheet.pool, buf_bytes(&folded));
+    const char *key = pool_copy_string(x->sheet->pool, buf_bytes(&folded));
     if (json_unpack(x->line_by_contract, "{s:i}", key, &line) != 0)
         return json_put(x->line_by_contract, key, json_integer(c->row->line));
     FAULT(COL_CONTRACT, "与第 %d 行重复：每个合同只导入一件案件，另案请导入后登记", line);
@@ -206,7 +211,7 @@ static enum gz_err find_existing_suit(struct db *db, int64_t loan_id, const stru
             bytes_eq(buf_bytes(&known), buf_bytes(&given)))
             found = known.n > 0 ? suit->case_number : suit->reference;
     }
-    if (found != NULL) c->existing = pool_copy_string(&c->sheet->pool, bytes_str(found));
+    if (found != NULL) c->existing = pool_copy_string(c->sheet->pool, bytes_str(found));
     return GZ_OK;
 }
 
@@ -223,7 +228,7 @@ static void compare_with_records(const struct loan_history *h, struct imported_c
         const char *key = loan_history_find_party_key(h, bytes_str(p->key));
         is_known &= key != NULL;
         has_common_borrower |= key != NULL && p->guarantee == NULL && is_borrower(h, key);
-        if (key != NULL) p->key = pool_copy_string(&c->sheet->pool, bytes_str(key));
+        if (key != NULL) p->key = pool_copy_string(c->sheet->pool, bytes_str(key));
         else if (h->parties.n > 0)
             FAULT(p->guarantee == NULL ? COL_BORROWERS : COL_GUARANTORS,
                   "与该合同已存证的当事人不符：请核对名称和证件号码，漏记的先在贷款详情页补录");
@@ -261,10 +266,10 @@ static enum gz_err check_recorded_loan(const struct case_import_check *x, struct
     return GZ_OK;
 }
 
-enum gz_err case_import_check_row(struct case_import_check *x, struct case_row *row,
+enum gz_err case_import_check_row(struct case_import_check *x, struct import_row *row,
                                   struct imported_case *out)
 {
-    *out = imported_case_read(&x->sheet, row, date_in_beijing(x->now));
+    *out = imported_case_read(x->sheet, row, date_in_beijing(x->now));
     find_branch(x, out);
     TRY(check_contract_is_unique(x, out));
     if (!row->cells[COL_CONTRACT].is_wrong) TRY(check_recorded_loan(x, out));
@@ -274,7 +279,7 @@ enum gz_err case_import_check_row(struct case_import_check *x, struct case_row *
         TRY(imported_records_add(
             &(struct imported_records){x->l->bank, .now = x->now, .author = "", .reviewer = ""},
             out));
-    return pool_check_for_failed_allocation(&x->sheet.pool);
+    return pool_check_for_failed_allocation(x->sheet->pool);
 }
 
 /* --- case numbers that are already there ------------------------------------------------------ */

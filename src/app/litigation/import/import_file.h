@@ -30,13 +30,6 @@ struct sheet_source {
     struct time                     now;
 };
 
-struct import_fault {
-    const struct import_sheet *sheet;
-    unsigned                   line;
-    char                       letters[3]; /* of the cell's column, or "" */
-    const char                *heading, *cause;
-    bool                       blocks; /* it is no row's own, and makes the file is_blocked */
-};
 struct import_file {
     struct memory_pool pool;
     struct {

@@ -17,6 +17,13 @@ struct import_cell {
 struct import_text {
     const char *label, *text;
 };
+struct import_fault {
+    const struct import_sheet *sheet;
+    unsigned                   line;
+    char                       letters[3]; /* of the cell's column, or "" */
+    const char                *heading, *cause;
+    bool                       blocks; /* it is no row's own, and makes the file is_blocked */
+};
 struct import_row {
     unsigned            line;
     unsigned            serial; /* unique in the file; in the first sheet that is read, the line */
@@ -26,7 +33,10 @@ struct import_row {
         struct import_text *all;
         size_t              n;
     } texts;
-    const char **written; /* every column's text, for the file of refused rows */
+    struct {
+        struct import_fault *all;
+        size_t               n;
+    } faults;
 };
 struct import_rows {
     struct import_row *all;
@@ -57,9 +67,9 @@ __attribute__((format(printf, 4, 5))) void import_sheet_fault(struct import_shee
 void        import_sheet_set_aside(struct import_sheet *s, struct import_row *row, size_t column,
                                    const char *cause);
 bool        import_sheet_has_column(const struct import_sheet *s, size_t column);
-/* The file's own heading, or the template's if the file lacks the column. */
+/* The file's own heading if it is another than the template's, and else the template's. */
 const char *import_sheet_heading(const struct import_sheet *s, size_t column);
-/* The same with a unit other than yuan, to label a cell's written text: 起诉金额（万元）. */
+/* The template's, with a unit other than yuan, to label a cell's text: 起诉金额（万元）. */
 const char *import_sheet_label(const struct import_sheet *s, size_t column);
 
 /* Returns the cell's value for the i-th person or asset, or "". A lone value holds for all. */

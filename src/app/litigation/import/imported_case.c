@@ -9,60 +9,15 @@
 #include "litigation/suit_field_schema.h"
 
 #define FAULT(...)   IMPORTED_CASE_FAULT(c, __VA_ARGS__)
-#define TEXT(column) case_sheet_text(c->row, column)
+#define TEXT(column) import_row_text(c->row, column)
 #define HAS(column)  (c->row->cells[column].n > 0)
 
 enum { YEARS_AHEAD_MAX = 20, RATE_PERCENT_MAX = 36, RENEWED_EARLY_DAYS = 92 };
 
-static const struct {
-    enum case_column column;
-    const char      *offered;
-    struct {
-        const char *stored, *typed;
-    } words[3];
-} choices[] = {
-    {COL_GUARANTEES,
-     "连带或一般",
-     {{"joint", "连带 连带责任 连带保证 连带责任保证"}, {"general", "一般 一般保证"}}},
-    {COL_PAPER,
-     "判决或调解，未结案的留空",
-     {{"judgment", "判决 判决书 民事判决书"}, {"settlement", "调解 调解书 民事调解书"}}},
-    {COL_APPEAL_RESULT,
-     "维持原判、改判或调解",
-     {{"维持原判", "维持 维持原判"}, {"改判", "改判"}, {"调解", "调解"}}},
-    {COL_END,
-     "终本、撤回申请或执行完毕，执行中的留空",
-     {{"没有财产而终结", "终本 终结本次执行 终结本次执行程序"},
-      {"撤回申请", "撤回 撤回申请"},
-      {"执行完毕", "执行完毕"}}},
-    {COL_ASSET_KINDS,
-     "存款、动产、不动产或其他",
-     {{"存款", "存款 银行存款 账户 银行账户"},
-      {"动产", "动产 车辆 设备"},
-      {"不动产或其他", "不动产 房产 土地 股权 其他 不动产或其他"}}},
-    {COL_DELAY, "照计或不计", {{"照计", "照计"}, {"不计", "不计"}}},
-};
-
-static void read_choices(struct imported_case *c)
-{
-    for (size_t i = 0; i < COUNT_OF(choices); i++)
-        POOL_EACH(value, c->row->cells[choices[i].column]) {
-            const char *stored = NULL;
-            for (size_t k = 0; k < COUNT_OF(choices[i].words) && choices[i].words[k].typed != NULL;
-                 k++)
-                if (spaced_list_contains_word(bytes_str(choices[i].words[k].typed),
-                                              bytes_str(*value)))
-                    stored = choices[i].words[k].stored;
-            if (stored == NULL) FAULT(choices[i].column, "无法识别：请填写%s", choices[i].offered);
-            else *value = stored;
-        }
-    c->is_settlement = strcmp(TEXT(COL_PAPER), "settlement") == 0;
-}
-
 static void require_with(struct imported_case *c, enum case_column given, enum case_column needed)
 {
     if (HAS(given) && !HAS(needed))
-        FAULT(needed, "未填写：已填“%s”的，请一并填写", case_sheet_header(given));
+        FAULT(needed, "未填写：已填“%s”的，请一并填写", import_sheet_heading(c->sheet, given));
 }
 
 static void require_one_each(struct imported_case *c, enum case_column list,
@@ -71,7 +26,7 @@ static void require_one_each(struct imported_case *c, enum case_column list,
     if (HAS(detail) && c->row->cells[detail].n != c->row->cells[list].n &&
         !c->row->cells[list].is_wrong)
         FAULT(detail, "有 %zu 项，而“%s”有 %zu 项：请按相同顺序逐项填写，用分号隔开，不详的写“无”",
-              c->row->cells[detail].n, case_sheet_header(list), c->row->cells[list].n);
+              c->row->cells[detail].n, import_sheet_heading(c->sheet, list), c->row->cells[list].n);
 }
 
 #define CONTAINS(text, ...) words_any_in(bytes_str(text), WORDS(__VA_ARGS__))
@@ -104,14 +59,14 @@ static void read_parties(struct imported_case *c, enum case_column names, enum c
     require_one_each(c, names, numbers);
     require_one_each(c, names, numbers + 1);
     for (size_t i = 0; i < c->row->cells[names].n; i++) {
-        struct imported_party p = {case_sheet_value(c->row, names, i),
-                                   case_sheet_value(c->row, numbers, i),
-                                   .address = case_sheet_value(c->row, numbers + 1, i)};
+        struct imported_party p = {import_row_value(c->row, names, i),
+                                   import_row_value(c->row, numbers, i),
+                                   .address = import_row_value(c->row, numbers + 1, i)};
         const bool            has_number = p.number[0] != 0;
         p.key = has_number ? p.number : p.name;
         p.is_firm = has_number ? !check_digit_passes(id_number_check(bytes_str(p.number), today))
                                : CONTAINS(p.name, "公司", "合作社", "合伙");
-        if (names == COL_GUARANTORS) p.guarantee = case_sheet_value(c->row, COL_GUARANTEES, i);
+        if (names == COL_GUARANTORS) p.guarantee = import_row_value(c->row, COL_GUARANTEES, i);
         const bool is_short = strlen(p.name) <= strlen("欧阳某某") || CONTAINS(p.name, "·");
         if (has_number && p.is_firm && !check_digit_passes(credit_code_check(bytes_str(p.number))))
             FAULT(numbers, "第 %zu 项不是有效的身份证号码或统一社会信用代码：请核对", i + 1);
@@ -128,7 +83,7 @@ static void read_parties(struct imported_case *c, enum case_column names, enum c
         POOL_EACH(other, c->parties)
             if (strcmp(other->key, p.key) == 0)
                 FAULT(has_number ? numbers : names, "同一人出现两次：请核对");
-        POOL_APPEND(&c->sheet->pool, c->parties, &p);
+        POOL_APPEND(c->sheet->pool, c->parties, &p);
     }
 }
 
@@ -165,7 +120,7 @@ static long year_of_number(const char *number)
 static void read_numbers(struct imported_case *c, enum case_column column)
 {
     POOL_EACH(value, c->row->cells[column]) {
-        const char *number = standard_number(&c->sheet->pool, *value);
+        const char *number = standard_number(c->sheet->pool, *value);
         if (number == NULL) {
             FAULT(column, "不是一审、二审、执行或保全案号：请逐个写全，如（2023）鲁9902民初101号");
             continue;
@@ -188,9 +143,9 @@ static void read_numbers(struct imported_case *c, enum case_column column)
 static void require_order(struct imported_case *c, enum case_column earlier, enum case_column later)
 {
     for (size_t i = 0; i < c->row->cells[later].n && !c->row->cells[earlier].is_wrong; i++) {
-        const char *day = case_sheet_value(c->row, later, i);
-        if (day[0] != 0 && strcmp(day, case_sheet_value(c->row, earlier, i)) < 0)
-            FAULT(later, "早于“%s”：请核对这两个日期", case_sheet_header(earlier));
+        const char *day = import_row_value(c->row, later, i);
+        if (day[0] != 0 && strcmp(day, import_row_value(c->row, earlier, i)) < 0)
+            FAULT(later, "早于“%s”：请核对这两个日期", import_sheet_heading(c->sheet, earlier));
     }
 }
 
@@ -247,12 +202,12 @@ static void check_freezes(struct imported_case *c, struct date today)
     if (c->row->cells[COL_FROZEN].n > 1) require_one_each(c, COL_ASSETS, COL_FROZEN);
     /* An end that even a fresh renewal cannot reach would let the freeze lapse unannounced. */
     for (size_t i = 0; i < c->row->cells[COL_FROZEN_UNTIL].n; i++) {
-        const char *kind = case_sheet_value(c->row, COL_ASSET_KINDS, i);
+        const char *kind = import_row_value(c->row, COL_ASSET_KINDS, i);
         const int   years = strcmp(kind, "存款") == 0 ? 1 : strcmp(kind, "动产") == 0 ? 2 : 3;
         const struct date last =
             date_of_days(date_to_days(today) + 365 * years + RENEWED_EARLY_DAYS);
         char text[DATE_TEXT_SIZE];
-        if (strcmp(case_sheet_value(c->row, COL_FROZEN_UNTIL, i), date_encode(last, text)) > 0)
+        if (strcmp(import_row_value(c->row, COL_FROZEN_UNTIL, i), date_encode(last, text)) > 0)
             FAULT(COL_FROZEN_UNTIL, "第 %zu 项超过 %d 年的最长期限：请核对日期和顺序", i + 1,
                   years);
     }
@@ -308,12 +263,12 @@ static void check_earlier_totals(struct imported_case *c, struct date today)
 {
     char text[DATE_TEXT_SIZE];
     if (HAS(COL_CLAIMED) && !is_above_zero(c, COL_CLAIMED))
-        case_sheet_set_aside(c->sheet, c->row, COL_CLAIMED, "应大于 0");
+        import_sheet_set_aside(c->sheet, c->row, COL_CLAIMED, "应大于 0");
     if (strcmp(TEXT(COL_WRITTEN_OFF), date_encode(today, text)) > 0)
-        case_sheet_set_aside(c->sheet, c->row, COL_WRITTEN_OFF, "晚于今天");
+        import_sheet_set_aside(c->sheet, c->row, COL_WRITTEN_OFF, "晚于今天");
 }
 
-struct imported_case imported_case_read(struct case_sheet *sheet, struct case_row *row,
+struct imported_case imported_case_read(struct import_sheet *sheet, struct import_row *row,
                                         struct date today)
 {
     struct imported_case read = {
@@ -324,7 +279,7 @@ struct imported_case imported_case_read(struct case_sheet *sheet, struct case_ro
     if (!bytes_ends(bytes_str(TEXT(COL_COURT)), BYTES_LIT("法院")) ||
         CONTAINS(TEXT(COL_COURT), "、", "，", "；", "/", " "))
         FAULT(COL_COURT, "请填写一审法院的全称，它将印在申请书上");
-    read_choices(c);
+    c->is_settlement = strcmp(TEXT(COL_PAPER), "settlement") == 0;
     read_parties(c, COL_BORROWERS, COL_BORROWER_IDS, today);
     read_parties(c, COL_GUARANTORS, COL_GUARANTOR_IDS, today);
     require_with(c, COL_GUARANTORS, COL_GUARANTEES);

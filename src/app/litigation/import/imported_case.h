@@ -1,6 +1,7 @@
 /* What one row of a sheet of cases means. Texts live in the sheet's pool, and "" is unknown. */
 #pragma once
-#include "app/litigation/import/case_sheet.h"
+#include "app/litigation/import/case_column.h"
+#include "app/litigation/import/import_sheet.h"
 #include "store/people/loan_branch.h"
 
 struct imported_party {
@@ -10,8 +11,8 @@ struct imported_party {
     bool        is_firm;
 };
 struct imported_case {
-    struct case_sheet *sheet;
-    struct case_row   *row;
+    struct import_sheet *sheet;
+    struct import_row   *row;
     struct {
         struct imported_party *all;
         size_t                 n;
@@ -25,9 +26,9 @@ struct imported_case {
     int64_t            officer_id;
     const char        *existing; /* the suit that the loan already has, or NULL */
 };
-#define IMPORTED_CASE_FAULT(c, ...) case_sheet_fault((c)->sheet, (c)->row, __VA_ARGS__)
+#define IMPORTED_CASE_FAULT(c, ...) import_sheet_fault((c)->sheet, (c)->row, __VA_ARGS__)
 
 /* Notes in the sheet each cell that is ambiguous or contradicts another. Choices in the row are
  * replaced by the words that records use, so a row is read only once. */
-struct imported_case imported_case_read(struct case_sheet *sheet, struct case_row *row,
+struct imported_case imported_case_read(struct import_sheet *sheet, struct import_row *row,
                                         struct date today);

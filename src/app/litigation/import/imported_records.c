@@ -16,10 +16,11 @@
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "intake/item_builder.h"
+#include "intake/kind_file.h"
 #include "store/evidence/joined_matter.h"
 #include "store/litigation/suit_table.h"
 
-#define TEXT(column) case_sheet_text(w->c->row, column)
+#define TEXT(column) import_row_text(w->c->row, column)
 #define HAS(column)  (TEXT(column)[0] != 0)
 /* Names and values in turn. An empty value is left out. */
 #define FIELDS(...) ((const char *const[]){__VA_ARGS__, NULL})
@@ -85,8 +86,8 @@ static enum gz_err add_record(struct case_writer *w, const char *kind, const cha
                         FIELDS("occurred_at", time_encode(x->now, BEIJING_MINUTES, now))));
     item_builder_end(&builder, &item);
     if (item.defects_n > 0 && !w->c->row->is_wrong)
-        IMPORTED_CASE_FAULT(w->c, CASE_COLUMNS, "%s：%s",
-                            pool_copy_string(&w->c->sheet->pool, item.defects[0].column),
+        IMPORTED_CASE_FAULT(w->c, IMPORT_WHOLE_ROW, "%s：%s",
+                            pool_copy_string(w->c->sheet->pool, item.defects[0].column),
                             item.defects[0].hint);
     if (x->db == NULL) return GZ_OK;
     if (item.defects_n > 0) return GZ_CONFLICT;
@@ -177,13 +178,13 @@ static enum gz_err add_enforcement(struct case_writer *w)
 
 static enum gz_err add_freezes(struct case_writer *w)
 {
-    const struct case_row *row = w->c->row;
+    const struct import_row *row = w->c->row;
     for (size_t i = 0; i < row->cells[COL_ASSETS].n; i++) {
         w->day = w->c->first_day;
-        TRY(add_event(w, "preserved", case_sheet_value(row, COL_FROZEN, i),
-                      FIELDS("thing", case_sheet_value(row, COL_ASSETS, i), "thing_kind",
-                             case_sheet_value(row, COL_ASSET_KINDS, i), "until",
-                             case_sheet_value(row, COL_FROZEN_UNTIL, i))));
+        TRY(add_event(w, "preserved", import_row_value(row, COL_FROZEN, i),
+                      FIELDS("thing", import_row_value(row, COL_ASSETS, i), "thing_kind",
+                             import_row_value(row, COL_ASSET_KINDS, i), "until",
+                             import_row_value(row, COL_FROZEN_UNTIL, i))));
     }
     return GZ_OK;
 }
@@ -232,12 +233,18 @@ static enum gz_err add_totals_and_write_off(struct case_writer *w)
 
 static enum gz_err add_memos(const struct case_writer *w, int64_t loan_id)
 {
+    struct loan_memo memo = {0, w->x->author_id, time_to_ms(w->x->now), "", ""};
     for (enum case_column column = COL_CLAIMED; column < CASE_COLUMNS; column++) {
-        const struct case_extra *extra = &w->c->row->extras[column - COL_CLAIMED];
-        const struct loan_memo   memo = {0, w->x->author_id, time_to_ms(w->x->now), extra->label,
-                                         extra->written};
-        if (extra->cause != NULL || (column == COL_MEMO && HAS(COL_MEMO)))
+        const struct import_cell *cell = &w->c->row->cells[column];
+        memo.label = import_sheet_label(w->c->sheet, column);
+        memo.text = cell->written;
+        if (cell->set_aside != NULL || (column == COL_MEMO && HAS(COL_MEMO)))
             TRY(loan_memo_add(w->x->bank, w->x->db, loan_id, &memo));
+    }
+    POOL_EACH(kept, w->c->row->texts) {
+        memo.label = kept->label;
+        memo.text = kept->text;
+        TRY(loan_memo_add(w->x->bank, w->x->db, loan_id, &memo));
     }
     return GZ_OK;
 }

@@ -1,0 +1,416 @@
+#include "app/litigation/import/import_file.h"
+
+#include <stdio.h>
+
+#include "app/litigation/import/sheet_assignment.h"
+#include "app/litigation/import/sheet_rows.h"
+#include "base/refusal.h"
+#include "base/wiped_buf.h"
+
+/* Titles and headings, which the limits on rows do not count. */
+enum { HEAD_ROWS = BATCH_HEAD_ROWS + 3 };
+
+static const struct mapping any_table = {.format = ROWS_CSV,
+                                         .delimiter = {(const uint8_t *)",", 1},
+                                         .corrects_field = -1,
+                                         .spreadsheet = true,
+                                         .ignores_unknown = true};
+
+/* --- opening the sheets ----------------------------------------------------------------------- */
+
+static bool has_sheet_named(const struct import_file *f, const char *name)
+{
+    POOL_EACH(s, f->sheets)
+        if (s->name != NULL && strcmp(s->name, name) == 0) return true;
+    return false;
+}
+
+static void name_sheet(struct import_sheet *s, struct bytes given)
+{
+    const char *own = sheet_layout_copy_heading(s->pool, given), *name = own;
+    for (unsigned n = 2; has_sheet_named(s->file, name) && !s->pool->has_failed; n++) {
+        char numbered[300];
+        (void)snprintf(numbered, sizeof numbered, "%s（%u）", own, n);
+        name = pool_copy_string(s->pool, bytes_str(numbered));
+    }
+    s->name = name;
+}
+
+static void release_sheet(struct import_sheet *s)
+{
+    if (s->layout == NULL) return;
+    batch_text_fini(&s->layout->text);
+    wiped_buf_fini(&s->layout->top);
+    if (s->layout->sample != NULL) sample_fini(s->layout->sample);
+}
+
+static enum gz_err add_sheet(struct import_file *f, struct import_sheet **out, struct buf *why)
+{
+    if (f->sheets.n == IMPORT_SHEETS_MAX)
+        return refusef(why, GZ_LIMIT, "工作表超过 %d 张：请删去或隐藏无须导入的",
+                       IMPORT_SHEETS_MAX);
+    *out = &f->sheets.all[f->sheets.n++];
+    **out = (struct import_sheet){f, &f->pool,
+                                  .layout = pool_alloc(&f->pool, sizeof(struct sheet_layout))};
+    return (*out)->layout == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+static bool is_blank_table(struct bytes rows)
+{
+    for (size_t i = 0; i < rows.n; i++)
+        if (strchr("\", \r\n", rows.p[i]) == NULL) return false;
+    return true;
+}
+
+static enum gz_err read_head_or_drop(struct import_sheet *s, struct bytes name, struct buf *why)
+{
+    name_sheet(s, name);
+    if (!is_blank_table(s->layout->text.rows)) return sheet_layout_read_head(s, why);
+    release_sheet(s);
+    s->file->sheets.n--;
+    return GZ_OK;
+}
+
+static enum gz_err refuse_workbook(enum gz_err e, struct buf *why)
+{
+    if (e == GZ_MALFORMED)
+        return refuse_all(why, e, "表格无法读取。", cell_defect_hint(CELL_WORKBOOK));
+    if (e != GZ_LIMIT) return e;
+    return refuse(
+        why, e,
+        "工作簿过大，常见原因是大量空白行列设有格式：请将数据复制到新的工作簿，或拆分后导入");
+}
+
+static enum gz_err open_worksheet(struct import_file *f, struct workbook_reader *workbook,
+                                  size_t index, struct buf *why)
+{
+    const struct worksheet_request top = {index, .rows_max = HEAD_ROWS + SAMPLED_ROWS};
+    struct worksheet_result        result;
+    struct import_sheet           *s = NULL;
+    TRY(add_sheet(f, &s, why));
+    struct sheet_layout *l = s->layout;
+    l->workbook = workbook;
+    l->index = index;
+    TRY(refuse_workbook(workbook_sheets_read(workbook, &top, &l->top, &result), why));
+    l->text = (struct batch_text){any_table, buf_bytes(&l->top), .sheet = result.info};
+    l->text.mapping.charset = CHARSET_UTF8;
+    l->text.mapping.is_sheet = true;
+    return read_head_or_drop(s, bytes_str(result.info.name), why);
+}
+
+static enum gz_err open_upload(struct import_file *f, const struct import_upload *upload,
+                               struct buf *why)
+{
+    if (!workbook_is_one(upload->content)) {
+        struct batch_refusal refusal = {0};
+        struct import_sheet *s = NULL;
+        TRY(add_sheet(f, &s, why));
+        const enum gz_err e =
+            batch_text_decode(&any_table, upload->content, &s->layout->text, &refusal);
+        TRY(import_sheet_refuse(&f->pool, e, &refusal, why));
+        return read_head_or_drop(s, upload->name, why);
+    }
+    struct workbook_reader *workbook = NULL;
+    const enum gz_err       e = workbook_sheets_open(upload->content, &workbook);
+    f->reading->workbooks.all[f->reading->workbooks.n++] = workbook;
+    TRY(refuse_workbook(e, why));
+    for (size_t i = 0; i < workbook_sheets_count(workbook); i++)
+        TRY(open_worksheet(f, workbook, i, why));
+    return GZ_OK;
+}
+
+/* An amount in yuan is rounded as it is shown. In 万元 that would lose whole yuan. */
+static enum number_to_text_mode number_mode_of(const struct import_sheet *s,
+                                               const struct file_column  *c)
+{
+    if (c->use.field >= KEPT_AS_TEXT) return SHEET_AS_TEXT;
+    const enum field_type type = s->kind->columns[c->use.field].type;
+    if (type == FIELD_TEXT) return SHEET_AS_TEXT;
+    return type == FIELD_MONEY && c->power == 0 ? SHEET_AS_AMOUNT : SHEET_AS_VALUE;
+}
+
+static enum gz_err unpack_worksheet(struct import_sheet *s, struct buf *why)
+{
+    struct sheet_layout           *l = s->layout;
+    enum number_to_text_mode       modes[BATCH_CELLS_MAX] = {0};
+    struct worksheet_result        result;
+    const struct worksheet_request all = {l->index, sheet_rows_left(s) + HEAD_ROWS,
+                                          l->text.mapping.titles, l->text.head->header.cells_n,
+                                          modes};
+    POOL_EACH(c, l->columns) modes[c->cell] = number_mode_of(s, c);
+    TRY(refuse_workbook(workbook_sheets_read(l->workbook, &all, &l->text.made, &result), why));
+    if (result.is_cut) return sheet_rows_refuse_too_many(s, why);
+    if (result.defect != CELL_NONE && s->file->reading->source.choices == NULL)
+        return refuse_all(why, GZ_MALFORMED, "表格无法读取。", cell_defect_hint(result.defect));
+    if (result.defect != CELL_NONE)
+        import_sheet_block(s, NULL, "%s", cell_defect_hint(result.defect));
+    l->text.rows = row_cut_end(&l->text.mapping, buf_bytes(&l->text.made));
+    l->text.sheet = result.info;
+    return GZ_OK;
+}
+
+/* --- reading as a person chose ---------------------------------------------------------------- */
+
+/* Notes what keeps the rows from being read at all. */
+static enum gz_err check_assignment(struct import_sheet *s, bool *is_usable)
+{
+    DEFER(buf_fini) struct buf missing = {0};
+    const size_t               faults = s->file->faults.n;
+    bool                       has_any = false;
+    POOL_EACH(c, s->layout->columns) {
+        if (c->use.field >= KEPT_AS_TEXT) continue;
+        const struct file_column *first = s->layout->of_field[c->use.field];
+        has_any = true;
+        if (first != c)
+            import_sheet_block(s, c, "与“%s”列都指定为“%s”：请只指定一列，需要相加的先在表格中相加",
+                               first->heading, s->kind->columns[c->use.field].heading);
+    }
+    TRY(sheet_assignment_list_missing(s, &missing));
+    if (missing.n > 0 || !has_any)
+        import_sheet_block(s, NULL, "缺少%s：请指定对应的列，或不导入该表",
+                           missing.n > 0 ? pool_copy_string(s->pool, buf_bytes(&missing))
+                                         : s->kind->columns[0].heading);
+    *is_usable = s->file->faults.n == faults;
+    return GZ_OK;
+}
+
+static enum gz_err read_chosen_sheet(struct import_sheet *s, struct buf *why)
+{
+    bool is_usable;
+    TRY(check_assignment(s, &is_usable));
+    TRY(sheet_layout_map(s));
+    if (is_usable && s->layout->workbook != NULL) TRY(unpack_worksheet(s, why));
+    TRY(sheet_layout_check_units(s));
+    POOL_EACH(c, s->layout->columns)
+        if (c->needs_confirmation)
+            import_sheet_block(s, c, "待确认：请核对本列是否为“%s”，以及它的单位",
+                               s->kind->columns[c->use.field].heading);
+    return is_usable ? sheet_rows_read(s, why) : GZ_OK;
+}
+
+static void record_sheet_choices(const struct import_sheet *s, struct sheet_choices *out)
+{
+    struct sheet_choice sheet = {s->name, .kind = s->kind == NULL ? USE_NONE : s->kind->name};
+    POOL_EACH(c, s->layout->columns) {
+        const struct column_choice column = {c->heading, sheet_assignment_use_name(s, c), c->unit,
+                                             c->stated, !c->needs_confirmation};
+        POOL_APPEND(&out->pool, sheet.columns, &column);
+    }
+    POOL_APPEND(&out->pool, out->sheets, &sheet);
+}
+
+static enum gz_err read_as_chosen(struct import_file *f, struct buf *why)
+{
+    bool has_kind = false;
+    POOL_EACH(s, f->sheets) {
+        if (s->layout->columns.n > 0) TRY(sheet_assignment_make(s));
+        if (s->kind != NULL) TRY(read_chosen_sheet(s, why));
+        record_sheet_choices(s, &f->choices);
+        has_kind |= s->kind != NULL;
+    }
+    if (!has_kind)
+        import_sheet_block(f->sheets.all, NULL,
+                           "没有可导入的表：请指定各表的内容，列名须在前 20 行内");
+    POOL_EACH(noted, f->reading->words) {
+        const struct word_choice word = {noted->column->key, noted->word, noted->means};
+        if (word.means != NULL) POOL_APPEND(&f->choices.pool, f->choices.words, &word);
+    }
+    return pool_check_for_failed_allocation(&f->choices.pool);
+}
+
+/* --- reading for a client that makes no choices ----------------------------------------------- */
+
+/* Prefers a sheet with the required headings and rows, then one with only the headings. */
+static enum gz_err rank_sheet(struct import_sheet *s, unsigned *rank)
+{
+    DEFER(buf_fini) struct buf missing = {0};
+    *rank = 0;
+    if (s->layout->columns.n > 0) TRY(sheet_assignment_make(s));
+    if (s->kind == NULL) return GZ_OK;
+    sheet_assignment_drop_guesses(s);
+    TRY(sheet_assignment_list_missing(s, &missing));
+    *rank = missing.n > 0 ? 1 : s->layout->sample->rows_n == 0 ? 2 : 3;
+    return GZ_OK;
+}
+
+static enum gz_err choose_only_sheet(struct import_file *f, struct import_sheet **out,
+                                     struct buf *why)
+{
+    enum { HAS_ROWS = 3 };
+    unsigned best = 0, rank;
+    POOL_EACH(s, f->sheets) {
+        TRY(rank_sheet(s, &rank));
+        if (rank == HAS_ROWS && best == HAS_ROWS)
+            return refuse_all(why, GZ_MALFORMED, "表格无法读取。",
+                              cell_defect_hint(CELL_WORKBOOK_SHEETS));
+        if (rank <= best) continue;
+        best = rank;
+        *out = s;
+    }
+    return best > 0 ? GZ_OK
+                    : refuse(why, GZ_MALFORMED,
+                             "表格无法读取。前 20 行中未找到列名行：请对照模板检查列名");
+}
+
+static enum gz_err check_template_headings(const struct import_sheet *s, struct buf *why)
+{
+    DEFER(buf_fini) struct buf missing = {0};
+    POOL_EACH(c, s->layout->columns) {
+        const size_t field = c->use.template_field;
+        if (field != UNDECIDED && c->use.field == KEPT_AS_TEXT &&
+            (s->kind->columns[field].traits & COLUMN_LENIENT) == 0)
+            return refuse_all(why, GZ_MALFORMED, "表格无法读取。", c->name, "：",
+                              cell_defect_hint(CELL_HEADER_TWICE));
+    }
+    TRY(sheet_assignment_list_missing(s, &missing));
+    if (missing.n == 0) return GZ_OK;
+    return refusef(why, GZ_MALFORMED,
+                   "表格无法读取。缺少%.*s：请改用模板的列名，或在页面上导入并指定各列",
+                   (int)missing.n, (const char *)missing.p);
+}
+
+/* Nobody looks at a guess here, so one that would change a debt or a right is a fault. */
+static void check_unread(struct import_sheet *read)
+{
+    POOL_EACH(c, read->layout->columns) {
+        if (c->resembles == UNDECIDED) continue;
+        const struct sheet_column *like = &read->kind->columns[c->resembles];
+        if ((like->traits & COLUMN_WEIGHTY) != 0)
+            import_sheet_block(
+                read, NULL,
+                "“%s”列未读取，但可能是“%s”：请改用模板的列名，或在页面上导入并指定该列",
+                c->heading, like->heading);
+    }
+    POOL_EACH(s, read->file->sheets) {
+        if (s == read || s->kind == NULL) continue;
+        if (s->layout->sample->rows_n > 0)
+            import_sheet_block(
+                s, NULL, "工作表“%s”未读取，但可能也是%s：请在页面上导入；无须导入的，请删去或隐藏",
+                s->name, s->kind->label);
+        s->kind = NULL;
+    }
+}
+
+/* An amount that may be set aside must not refuse the sheet by a doubtful unit either. */
+static enum gz_err map_without_doubt(struct import_sheet *s)
+{
+    struct sheet_layout *l = s->layout;
+    TRY(sheet_layout_map(s));
+    if (l->unit_doubt == NULL) return GZ_OK;
+    for (size_t i = 0; i < s->kind->columns_n; i++) {
+        const struct sheet_column *column = &s->kind->columns[i];
+        if (l->of_field[i] == NULL || column->type != FIELD_MONEY) continue;
+        if ((column->traits & COLUMN_LENIENT) == 0) continue;
+        l->of_field[i]->use.field = KEPT_AS_TEXT;
+        l->of_field[i]->label = l->of_field[i]->heading;
+        l->of_field[i] = NULL;
+    }
+    return sheet_layout_map(s);
+}
+
+static enum gz_err read_by_template(struct import_file *f, struct buf *why)
+{
+    struct import_sheet *s = f->sheets.all;
+    TRY(choose_only_sheet(f, &s, why));
+    TRY(check_template_headings(s, why));
+    check_unread(s);
+    TRY(map_without_doubt(s));
+    if (s->layout->workbook != NULL) TRY(unpack_worksheet(s, why));
+    TRY(sheet_layout_check_units(s));
+    if (s->layout->unit_doubt != NULL)
+        return refuse_all(why, GZ_MALFORMED, "表格无法读取。", s->layout->unit_doubt);
+    return sheet_rows_read(s, why);
+}
+
+/* A mapping chooses its own sheet and unpacks it whole, so the rows are counted beforehand. */
+static enum gz_err count_rows_of_workbook(struct import_sheet *s, struct bytes content,
+                                          struct buf *why)
+{
+    DEFER(workbook_sheets_close) struct workbook_reader *workbook = NULL;
+    TRY(refuse_workbook(workbook_sheets_open(content, &workbook), why));
+    for (size_t i = 0; i < workbook_sheets_count(workbook); i++) {
+        DEFER(wiped_buf_fini) struct buf csv = {0};
+        const struct worksheet_request   all = {i, .rows_max = IMPORT_ROWS_MAX + HEAD_ROWS};
+        struct worksheet_result          result;
+        TRY(refuse_workbook(workbook_sheets_read(workbook, &all, &csv, &result), why));
+        if (result.is_cut) return sheet_rows_refuse_too_many(s, why);
+    }
+    return GZ_OK;
+}
+
+static enum gz_err read_by_mapping(struct import_file *f, struct buf *why)
+{
+    struct file_reading  *r = f->reading;
+    const struct mapping *own = &r->own_mapping.mapping;
+    const struct bytes    content = r->source.files[0].content;
+    struct batch_refusal  refusal = {0};
+    struct import_sheet  *s = NULL;
+    TRY(add_sheet(f, &s, why));
+    s->kind = r->source.kinds[0];
+    r->own_kind = (struct kind_file){
+        .kind = sheet_layout_fields(&f->pool, s->kind, NAMED_BY_HEADING), .usable = true};
+    TRY(pool_check_for_failed_allocation(&f->pool));
+    TRY(mapping_file_decode(r->source.mapping, "映射", &r->own_kind, 1, &r->own_mapping, why));
+    if (!r->own_mapping.usable) return GZ_MALFORMED;
+    if (!own->spreadsheet || own->control.from != CONTROL_NONE)
+        return refuse(why, GZ_MALFORMED, "台账的映射须有 spreadsheet: true，且不能有 control");
+    if (workbook_is_one(content)) TRY(count_rows_of_workbook(s, content, why));
+    TRY(import_sheet_refuse(&f->pool, batch_text_open(own, content, &s->layout->text, &refusal),
+                            &refusal, why));
+    name_sheet(s, bytes_str(s->layout->text.sheet.name));
+    sheet_layout_follow_mapping(s);
+    TRY(pool_check_for_failed_allocation(&f->pool));
+    return sheet_rows_read(s, why);
+}
+
+/* --- the file --------------------------------------------------------------------------------- */
+
+static enum gz_err begin_reading(const struct sheet_source *source, struct import_file *f,
+                                 struct buf *why)
+{
+    size_t size = 0;
+    for (size_t i = 0; i < source->files_n; i++) size += source->files[i].content.n;
+    if (size == 0) return refuse(why, GZ_MALFORMED, "表格未上传或为空：请重新选择文件");
+    if (size + source->mapping.n > IMPORT_FILE_MAX)
+        return refuse(why, GZ_LIMIT, IMPORT_FILE_TOO_LARGE);
+    if (source->files_n > (source->choices == NULL ? 1 : IMPORT_SHEETS_MAX))
+        return refuse(why, GZ_LIMIT, "文件过多：请分别导入");
+    struct file_reading *r = f->reading = pool_alloc(&f->pool, sizeof *f->reading);
+    f->sheets.all = pool_alloc(&f->pool, IMPORT_SHEETS_MAX * sizeof *f->sheets.all);
+    if (r == NULL || f->sheets.all == NULL) return GZ_MEMORY;
+    r->source = *source;
+    r->source.kinds = r->kinds;
+    for (size_t i = 0; source->kinds[i] != NULL && (i == 0 || source->choices != NULL); i++) {
+        assert(i + 1 < COUNT_OF(r->kinds));
+        r->kinds[i] = source->kinds[i];
+    }
+    return GZ_OK;
+}
+
+static enum gz_err read_sheets(struct import_file *f, struct buf *why)
+{
+    const struct sheet_source *source = &f->reading->source;
+    if (source->choices == NULL && source->mapping.n > 0) return read_by_mapping(f, why);
+    for (size_t i = 0; i < source->files_n; i++) TRY(open_upload(f, &source->files[i], why));
+    if (f->sheets.n == 0) return refuse(why, GZ_MALFORMED, "表格为空：请重新选择文件");
+    return source->choices == NULL ? read_by_template(f, why) : read_as_chosen(f, why);
+}
+
+enum gz_err import_file_read(const struct sheet_source *source, struct import_file *out,
+                             struct buf *why)
+{
+    TRY(begin_reading(source, out, why));
+    const enum gz_err e = read_sheets(out, why);
+    for (size_t i = 0; i < out->reading->workbooks.n; i++)
+        workbook_sheets_close(&out->reading->workbooks.all[i]);
+    return e == GZ_OK ? pool_check_for_failed_allocation(&out->pool) : e;
+}
+
+void import_file_fini(struct import_file *f)
+{
+    POOL_EACH(s, f->sheets) release_sheet(s);
+    if (f->reading != NULL) mapping_file_fini(&f->reading->own_mapping);
+    sheet_choices_fini(&f->choices);
+    pool_fini(&f->pool);
+    *f = (struct import_file){0};
+}

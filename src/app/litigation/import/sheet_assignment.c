@@ -1,0 +1,356 @@
+#include "app/litigation/import/sheet_assignment.h"
+
+#include "app/litigation/import/sheet_export.h"
+#include "compliance/tripwire.h"
+#include "intake/column_mapping_guess.h"
+#include "intake/header_text.h"
+#include "intake/header_to_field_match_score.h"
+#include "litigation/suit_field_schema.h"
+
+/* A sheet beside others is taken for a kind if it has so many of its columns, and required ones. */
+enum { FIT_COLUMNS = 3, FIT_REQUIRED = 2 };
+/* What speaks for a kind. */
+enum { PER_COLUMN = 2, PER_MISSING = -3, FOR_NAME = 5 };
+
+static bool is_listed(const char *list, struct bytes word)
+{
+    return list != NULL && word.n > 0 && spaced_list_contains_word(bytes_str(list), word);
+}
+
+static size_t find_template_heading(const struct sheet_kind *k, struct bytes heading)
+{
+    const struct header_text says = header_text_read(heading);
+    for (size_t i = 0; i < k->columns_n; i++) {
+        const enum field_type type = k->columns[i].type;
+        if (header_text_is(heading, bytes_str(k->columns[i].heading))) return i;
+        if (!header_text_is(says.name, bytes_str(k->columns[i].heading))) continue;
+        /* 罚息（%） is a rate, and no amount called 罚息. */
+        if (says.is_percent && type != FIELD_RATE) continue;
+        if (says.unit.says == UNIT_UNSAID || type == FIELD_MONEY) return i;
+    }
+    return UNDECIDED;
+}
+
+static size_t find_usual_heading(const struct sheet_kind *k, struct bytes heading)
+{
+    const size_t       own = find_template_heading(k, heading);
+    const struct bytes name = header_text_read(heading).name;
+    for (size_t i = 0; own == UNDECIDED && i < k->columns_n; i++)
+        if (is_listed(k->columns[i].headings, name)) return i;
+    return own;
+}
+
+bool sheet_assignment_knows(const void *kinds, struct bytes heading)
+{
+    for (const struct sheet_kind *const *k = kinds; *k != NULL; k++)
+        if (find_usual_heading(*k, heading) != UNDECIDED) return true;
+    return false;
+}
+
+bool sheet_assignment_requires(const struct sheet_column *column)
+{
+    return (column->traits & (COLUMN_REQUIRED | COLUMN_REQUIRED_HEADING)) != 0;
+}
+
+/* --- one attempt, with one kind --------------------------------------------------------------- */
+
+struct attempt {
+    struct import_sheet     *sheet;
+    const struct sheet_kind *kind;
+    struct kind              fields;
+    const char              *usual[CATALOG_FIELDS_MAX];
+    bool                     is_taken[CATALOG_FIELDS_MAX];
+    struct bytes             probes[IMPORT_COLUMNS_MAX]; /* the headings as they are compared */
+    struct column_use        uses[IMPORT_COLUMNS_MAX];
+};
+
+/* Returns the kind's column that the guesser surely takes the heading for, or UNDECIDED. */
+static size_t find_resembled_field(const struct attempt *t, struct bytes heading, unsigned least)
+{
+    size_t best = UNDECIDED;
+    for (size_t i = 0; heading.n > 0 && i < t->kind->columns_n; i++) {
+        const unsigned own = header_score_for_field(&t->fields, &t->fields.fields[i], heading);
+        const unsigned usual = header_score_among_names(t->usual[i], heading);
+        if (own < least && usual < least) continue;
+        least = (own > usual ? own : usual) + 1;
+        best = i;
+    }
+    return best;
+}
+
+static void cut_ending(struct bytes *text, const char *ending)
+{
+    if (bytes_ends(*text, bytes_str(ending))) text->n -= strlen(ending);
+}
+
+/* Whether amounts below this merged heading mean what their own headings say. */
+static bool is_plain_group(const struct sheet_kind *k, const char *group)
+{
+    static const char *const endings[] = {"情况", "明细", "构成", "信息", "金额", "其中"};
+    static const char *const times[] = {"当前", "目前", "现", "期末", "月末", "日", "底", "末"};
+    struct bytes             name = header_text_read(bytes_str(group)).name;
+    for (size_t i = 0; i < COUNT_OF(endings); i++) cut_ending(&name, endings[i]);
+    /* 截至2026年11月30日 says only when. */
+    const bool is_dated = bytes_starts(name, BYTES_LIT("截"));
+    for (size_t i = 0; i < COUNT_OF(times); i++) {
+        const uint8_t *at = name.n == 0 ? NULL : memmem(name.p, name.n, times[i], strlen(times[i]));
+        if (at != NULL && (is_dated || at == name.p))
+            name = bytes_slice(name, (size_t)(at - name.p) + strlen(times[i]), name.n);
+    }
+    return name.n == 0 || is_listed(k->amount_groups, name);
+}
+
+/* Two headings count together (执行 / 案号), or else the lower one alone. */
+static void compare_heading(struct attempt *t, size_t i)
+{
+    const struct file_column *c = &t->sheet->layout->columns.all[i];
+    const struct bytes        name = bytes_str(c->name);
+    size_t                   *own = &t->uses[i].template_field;
+    t->probes[i] = name;
+    *own = find_template_heading(t->kind, name);
+    if (c->group[0] == 0) return;
+    DEFER(buf_fini) struct buf both = {0};
+    t->sheet->pool->has_failed |=
+        buf_add(&both, header_text_read(bytes_str(c->group)).name) != GZ_OK ||
+        buf_add(&both, name) != GZ_OK;
+    const size_t joined = find_usual_heading(t->kind, buf_bytes(&both));
+    if (joined != UNDECIDED) {
+        t->probes[i] = bytes_str(pool_copy_string(t->sheet->pool, buf_bytes(&both)));
+        if (joined != *own) *own = find_template_heading(t->kind, t->probes[i]);
+        return;
+    }
+    const size_t alone = find_resembled_field(t, name, NAME_PARTIAL);
+    if (alone == UNDECIDED || t->kind->columns[alone].type != FIELD_MONEY) return;
+    if (is_plain_group(t->kind, c->group)) return;
+    t->probes[i] = (struct bytes){0};
+    *own = UNDECIDED;
+}
+
+static size_t find_field_of_use(const struct sheet_kind *k, const char *use)
+{
+    if (strcmp(use, USE_AS_TEXT) == 0) return KEPT_AS_TEXT;
+    if (strcmp(use, USE_NONE) == 0) return LEFT_OUT;
+    for (size_t i = 0; i < k->columns_n; i++)
+        if (strcmp(k->columns[i].key, use) == 0) return i;
+    return UNDECIDED;
+}
+
+static void take_field(struct attempt *t, struct column_use *use, size_t field)
+{
+    use->field = field;
+    if (field < KEPT_AS_TEXT) t->is_taken[field] = true;
+}
+
+/* A person may choose one field twice, and is told. What is remembered just gives way. */
+static void apply_choices(struct attempt *t, const struct sheet_choice *sheet, bool is_remembered)
+{
+    for (size_t i = 0; i < t->sheet->layout->columns.n; i++)
+        POOL_EACH(choice, sheet->columns) {
+            struct column_use *use = &t->uses[i];
+            if (use->field != UNDECIDED) break;
+            if (strcmp(choice->heading, t->sheet->layout->columns.all[i].heading) != 0) continue;
+            const size_t field = find_field_of_use(t->kind, choice->use);
+            if (is_remembered && field < KEPT_AS_TEXT && t->is_taken[field]) continue;
+            if (field == UNDECIDED) continue;
+            take_field(t, use, field);
+            use->origin = is_remembered ? BY_MEMORY : BY_CHOICE;
+            use->choice = choice;
+        }
+}
+
+static const struct sheet_choice *find_sheet_choice(const struct sheet_choices *c, const char *name)
+{
+    if (c == NULL) return NULL;
+    POOL_EACH(sheet, c->sheets)
+        if (strcmp(sheet->name, name) == 0) return sheet;
+    return NULL;
+}
+
+static void apply_chosen_and_remembered(struct attempt *t)
+{
+    const struct sheet_source *source = &t->sheet->file->reading->source;
+    const struct sheet_choice *chosen = find_sheet_choice(source->choices, t->sheet->name);
+    if (chosen != NULL) apply_choices(t, chosen, false);
+    if (source->choices == NULL || source->remembered == NULL) return;
+    POOL_EACH(sheet, source->remembered->sheets)
+        if (strcmp(sheet->kind, t->kind->name) == 0) apply_choices(t, sheet, true);
+}
+
+static void leave_out_what_is_no_data(struct attempt *t)
+{
+    const struct sheet_layout *l = t->sheet->layout;
+    bool                       is_export = false;
+    POOL_EACH(c, l->columns) is_export |= is_listed(t->kind->export_mark, bytes_str(c->name));
+    for (size_t i = 0; i < l->columns.n; i++) {
+        const struct bytes name = bytes_str(l->columns.all[i].name);
+        const bool         is_calculated = is_export && is_listed(t->kind->calculated, name);
+        const bool         is_ours = bytes_eq(name, BYTES_LIT(SHEET_CAUSES_HEADING));
+        if (t->uses[i].field != UNDECIDED) continue;
+        if (is_calculated || is_ours || header_text_counts_rows(name)) t->uses[i].field = LEFT_OUT;
+    }
+}
+
+/* A heading that comes twice is left to the guesser. */
+static void apply_template_headings(struct attempt *t)
+{
+    const size_t n = t->sheet->layout->columns.n;
+    size_t       count[UNDECIDED + 1] = {0};
+    for (size_t i = 0; i < n; i++)
+        count[t->uses[i].template_field] += t->uses[i].field == UNDECIDED;
+    for (struct column_use *use = t->uses; use < t->uses + n; use++) {
+        const size_t field = use->template_field;
+        if (use->field != UNDECIDED || field == UNDECIDED) continue;
+        if (count[field] == 1 && !t->is_taken[field]) take_field(t, use, field);
+    }
+}
+
+static enum gz_err apply_guesses(struct attempt *t, struct kind_field *fields)
+{
+    const struct sheet_layout    *l = t->sheet->layout;
+    struct guessed_column_mapping guess;
+    for (size_t i = 0; i < t->kind->columns_n; i++) fields[i].derived = t->is_taken[i];
+    for (size_t i = 0; i < l->columns.n; i++)
+        l->sample->headers[i] = t->uses[i].field == UNDECIDED ? t->probes[i] : (struct bytes){0};
+    TRY(guess_fields_by_headers(l->sample, &t->fields, t->usual,
+                                t->sheet->file->reading->source.now, &guess));
+    for (size_t i = 0; i < l->columns.n; i++) {
+        const struct kind_field *field = guess.columns[i].field;
+        if (t->uses[i].field != UNDECIDED) continue;
+        take_field(t, &t->uses[i], field == NULL ? KEPT_AS_TEXT : (size_t)(field - fields));
+        t->uses[i].origin = BY_GUESS;
+    }
+    return GZ_OK;
+}
+
+static enum gz_err try_kind(struct import_sheet *s, const struct sheet_kind *k, struct attempt *t)
+{
+    *t = (struct attempt){s, k, .fields = sheet_layout_fields(s->pool, k, NAMED_BY_KEY)};
+    TRY(pool_check_for_failed_allocation(s->pool));
+    for (size_t i = 0; i < k->columns_n; i++)
+        t->usual[i] = k->columns[i].headings == NULL ? "" : k->columns[i].headings;
+    for (size_t i = 0; i < s->layout->columns.n; i++) {
+        /* What authenticates a person is never kept, whoever chooses it. */
+        const bool is_secret = tripwire_name(bytes_str(s->layout->columns.all[i].name));
+        t->uses[i].field = is_secret ? LEFT_OUT : UNDECIDED;
+        compare_heading(t, i);
+    }
+    apply_chosen_and_remembered(t);
+    leave_out_what_is_no_data(t);
+    apply_template_headings(t);
+    return apply_guesses(t, (struct kind_field *)(uintptr_t)t->fields.fields);
+}
+
+/* --- choosing the kind ------------------------------------------------------------------------ */
+
+/* Returns false if the sheet does not look like the kind at all. */
+static bool weigh_attempt(const struct attempt *t, long *weight)
+{
+    const struct import_sheet *s = t->sheet;
+    size_t                     taken = 0, required = 0, missing = 0;
+    for (size_t i = 0; i < t->kind->columns_n; i++) {
+        const bool is_required = sheet_assignment_requires(&t->kind->columns[i]);
+        taken += t->is_taken[i];
+        required += is_required && t->is_taken[i];
+        missing += is_required && !t->is_taken[i];
+    }
+    *weight = PER_COLUMN * (long)taken + PER_MISSING * (long)missing;
+    if (strstr(s->name, t->kind->label) != NULL) *weight += FOR_NAME;
+    if (s->file->sheets.n == 1) return true;
+    return taken >= FIT_COLUMNS && (required >= FIT_REQUIRED || missing == 0);
+}
+
+/* A sheet's name alone does not bring an earlier decision back, since most are called Sheet1. */
+static bool has_same_headings(const struct sheet_choice *earlier, const struct sheet_layout *l)
+{
+    if (earlier->columns.n != l->columns.n) return false;
+    for (size_t i = 0; i < l->columns.n; i++)
+        if (strcmp(earlier->columns.all[i].heading, l->columns.all[i].heading) != 0) return false;
+    return true;
+}
+
+static bool is_offered_kind(const struct sheet_source *source, const char *name)
+{
+    for (const struct sheet_kind *const *k = source->kinds; *k != NULL; k++)
+        if (strcmp((*k)->name, name) == 0) return true;
+    return false;
+}
+
+/* Returns the name of the kind that a person has given the sheet, now or earlier, or NULL. Leaving
+ * a sheet out is never remembered for another name: last year's and this year's look alike. */
+static const char *find_decided_kind(const struct import_sheet *s)
+{
+    const struct sheet_source *source = &s->file->reading->source;
+    const struct sheet_choice *chosen = find_sheet_choice(source->choices, s->name);
+    if (chosen != NULL &&
+        (strcmp(chosen->kind, USE_NONE) == 0 || is_offered_kind(source, chosen->kind)))
+        return chosen->kind;
+    if (source->choices == NULL || source->remembered == NULL) return NULL;
+    const struct sheet_choice *named = find_sheet_choice(source->remembered, s->name);
+    if (named != NULL && has_same_headings(named, s->layout) &&
+        (strcmp(named->kind, USE_NONE) == 0 || is_offered_kind(source, named->kind)))
+        return named->kind;
+    POOL_EACH(earlier, source->remembered->sheets)
+        if (is_offered_kind(source, earlier->kind) && has_same_headings(earlier, s->layout))
+            return earlier->kind;
+    return NULL;
+}
+
+static void adopt_attempt(const struct attempt *t)
+{
+    struct sheet_layout *l = t->sheet->layout;
+    t->sheet->kind = t->kind;
+    memset(l->of_field, 0, sizeof l->of_field);
+    for (size_t i = 0; i < l->columns.n; i++) {
+        struct file_column *c = &l->columns.all[i];
+        c->use = t->uses[i];
+        c->resembles = UNDECIDED;
+        if (c->use.field < KEPT_AS_TEXT && l->of_field[c->use.field] == NULL)
+            l->of_field[c->use.field] = c;
+        if (c->use.field != KEPT_AS_TEXT) continue;
+        const bool   is_grouped_away = t->probes[i].n == 0;
+        const size_t field = find_resembled_field(
+            t, is_grouped_away ? bytes_str(c->name) : t->probes[i], NAME_SYNONYM);
+        /* 已收回 / 本金 beside the real 本金 needs no second look. */
+        if (field != UNDECIDED && !(is_grouped_away && t->is_taken[field])) c->resembles = field;
+    }
+}
+
+enum gz_err sheet_assignment_make(struct import_sheet *s)
+{
+    const char    *decided = find_decided_kind(s);
+    struct attempt t;
+    long           most = 0, weight;
+    for (const struct sheet_kind *const *k = s->file->reading->source.kinds; *k != NULL; k++) {
+        if (decided != NULL && strcmp(decided, (*k)->name) != 0) continue;
+        TRY(try_kind(s, *k, &t));
+        const bool fits = weigh_attempt(&t, &weight) || decided != NULL;
+        if (!fits || (s->kind != NULL && weight <= most)) continue;
+        most = weight;
+        adopt_attempt(&t);
+    }
+    return pool_check_for_failed_allocation(s->pool);
+}
+
+void sheet_assignment_drop_guesses(struct import_sheet *s)
+{
+    POOL_EACH(c, s->layout->columns) {
+        if (c->use.origin != BY_GUESS || c->use.field >= KEPT_AS_TEXT) continue;
+        s->layout->of_field[c->use.field] = NULL;
+        c->resembles = c->use.field;
+        c->use.field = KEPT_AS_TEXT;
+    }
+}
+
+enum gz_err sheet_assignment_list_missing(const struct import_sheet *s, struct buf *out)
+{
+    for (size_t i = 0; i < s->kind->columns_n; i++)
+        if (sheet_assignment_requires(&s->kind->columns[i]) && !import_sheet_has_column(s, i))
+            TRY(buf_add_all(out, out->n > 0 ? "、" : "", s->kind->columns[i].heading));
+    return GZ_OK;
+}
+
+const char *sheet_assignment_use_name(const struct import_sheet *s, const struct file_column *c)
+{
+    if (c->use.field < KEPT_AS_TEXT) return s->kind->columns[c->use.field].key;
+    return c->use.field == KEPT_AS_TEXT ? USE_AS_TEXT : USE_NONE;
+}

@@ -1,0 +1,16 @@
+/* Decides a sheet's kind and the use of each column: as chosen, as remembered, by the template's
+ * heading, or as guessed, in that order. */
+#pragma once
+#include "app/litigation/import/sheet_layout.h"
+
+/* Whether any of the kinds, a list that ends with NULL, knows the heading. */
+bool        sheet_assignment_knows(const void *kinds, struct bytes heading);
+/* Sets s->kind, which stays NULL if the sheet is left out, and the columns' uses. */
+enum gz_err sheet_assignment_make(struct import_sheet *s);
+/* Takes the guesses back, for a client that shows them to nobody. */
+void        sheet_assignment_drop_guesses(struct import_sheet *s);
+bool        sheet_assignment_requires(const struct sheet_column *column);
+/* Appends the headings of the required columns that the sheet lacks, separated by 、. */
+enum gz_err sheet_assignment_list_missing(const struct import_sheet *s, struct buf *out);
+/* Returns the column's use as choices name it. */
+const char *sheet_assignment_use_name(const struct import_sheet *s, const struct file_column *c);

@@ -1,0 +1,292 @@
+#include "app/litigation/import/sheet_cells.h"
+
+#include <stdio.h>
+
+#include "base/ascii.h"
+#include "base/text.h"
+#include "intake/cell_sign.h"
+#include "intake/field_value.h"
+#include "litigation/suit_field_schema.h"
+
+enum { VALUES_MAX = 30, NOTED_WORDS_MAX = 2000, WAN_POWER = 4 };
+
+/* One cell while it is read. */
+struct cell_reading {
+    struct row_reading          *r;
+    struct import_sheet         *sheet;
+    const struct mapping_column *mapped;
+    const struct sheet_column   *column;
+    size_t                       field;
+    struct import_cell          *cell;
+};
+#define FAULT(...) import_sheet_fault(c->sheet, &c->r->row, c->field, __VA_ARGS__)
+#define HAS(trait) ((c->column->traits & (trait)) != 0)
+
+/* --- words ------------------------------------------------------------------------------------ */
+
+static const struct sheet_word *find_word(const struct sheet_column *column, const char *typed)
+{
+    for (const struct sheet_word *w = column->words; w != NULL && w->stored != NULL; w++)
+        if (spaced_list_contains_word(bytes_str(w->typed), bytes_str(typed))) return w;
+    return NULL;
+}
+
+static bool may_mean(const struct sheet_column *column, const char *means)
+{
+    if (means[0] == 0) return (column->traits & COLUMN_REQUIRED) == 0;
+    if (column->words == NULL) return true;
+    for (const struct sheet_word *w = column->words; w->stored != NULL; w++)
+        if (strcmp(w->stored, means) == 0) return true;
+    return false;
+}
+
+static const char *find_chosen_meaning(const struct cell_reading *c, const char *word)
+{
+    const struct sheet_source  *source = &c->sheet->file->reading->source;
+    const struct sheet_choices *lists[] = {source->choices, source->remembered};
+    for (size_t i = 0; i < COUNT_OF(lists) && lists[i] != NULL; i++)
+        POOL_EACH(choice, lists[i]->words)
+            if (strcmp(choice->word, word) == 0 && strcmp(choice->field, c->column->key) == 0 &&
+                may_mean(c->column, choice->means))
+                return pool_copy_string(c->sheet->pool, bytes_str(choice->means));
+    return NULL;
+}
+
+/* Counts the word for the survey, and returns what a person chose for it, or NULL. */
+static const char *note_word(const struct cell_reading *c, const char *word)
+{
+    struct file_reading *reading = c->sheet->file->reading;
+    if (reading->source.choices == NULL) return NULL;
+    POOL_EACH(noted, reading->words) {
+        if (noted->column != c->column || strcmp(noted->word, word) != 0) continue;
+        noted->n++;
+        return noted->means;
+    }
+    if (reading->words.n == NOTED_WORDS_MAX) return NULL;
+    const struct noted_word noted = {c->column, word, find_chosen_meaning(c, word), 1};
+    POOL_APPEND(c->sheet->pool, reading->words, &noted);
+    return noted.means;
+}
+
+static const char *advise_on_words(const struct cell_reading *c)
+{
+    DEFER(buf_fini) struct buf all = {0};
+    if (c->column->advice != NULL) return c->column->advice;
+    for (const struct sheet_word *w = c->column->words; w != NULL && w->stored != NULL; w++)
+        c->sheet->pool->has_failed |= buf_addf(&all, "%s%.*s", all.n > 0 ? "、" : "",
+                                               (int)strcspn(w->typed, " "), w->typed) != GZ_OK;
+    return all.n == 0 ? "确切的内容" : pool_copy_string(c->sheet->pool, buf_bytes(&all));
+}
+
+/* A word that a person has declared to be no value is kept, so that nothing is lost. */
+static const char *translate_word(const struct cell_reading *c, const char *word)
+{
+    const struct sheet_word *known = find_word(c->column, word);
+    if (known != NULL) return known->stored;
+    const char *means = note_word(c, word);
+    if (means == NULL && c->column->words != NULL) FAULT("无法识别：请填写%s", advise_on_words(c));
+    if (means == NULL) return word;
+    const struct import_text kept = {import_sheet_label(c->sheet, c->field), c->cell->written};
+    const size_t             n = c->r->row.texts.n;
+    if (means[0] == 0 && (n == 0 || c->r->row.texts.all[n - 1].label != kept.label))
+        POOL_APPEND(c->sheet->pool, c->r->row.texts, &kept);
+    return means;
+}
+
+/* --- amounts and rates ------------------------------------------------------------------------ */
+
+static bool cut_suffix(struct bytes *text, const char *suffix)
+{
+    const bool has_it = text->n > strlen(suffix) && bytes_ends(*text, bytes_str(suffix));
+    if (has_it) text->n -= strlen(suffix);
+    return has_it;
+}
+
+static enum column_unit unit_of_cell(const struct cell_reading *c)
+{
+    const struct file_column *own = c->sheet->layout->of_field[c->field];
+    return own == NULL ? IN_NONE : own->unit;
+}
+
+/* Lets an amount name its own unit, and treats 无 and dashes in a text as no value. */
+static struct conversion conversion_of(const struct cell_reading *c, struct bytes *text)
+{
+    struct conversion to = c->mapped->conversion;
+    if (to.sheet == SHEET_MONEY && !to.fen && (cut_suffix(text, "万元") || cut_suffix(text, "万")))
+        to.power = WAN_POWER;
+    if (unit_of_cell(c) == IN_PERMILLE_MONTH) (void)cut_suffix(text, "‰");
+    if (to.sheet == SHEET_TEXT) to.sheet = SHEET_NAME;
+    if (HAS(COLUMN_IDENTITIES)) to.sheet = SHEET_ID_NUMBER;
+    to.half_width |= HAS(COLUMN_IDENTITIES | COLUMN_CASE_NUMBERS);
+    return to;
+}
+
+/* 105.000 is 105 yuan, or 105,000 as some systems group digits. */
+static bool may_be_grouped_by_point(struct bytes text)
+{
+    enum { GROUP = 3 };
+    while (text.n > 0 && text.p[0] == ' ') text = bytes_slice(text, 1, text.n);
+    while (text.n > 0 && text.p[text.n - 1] == ' ') text.n--;
+    const size_t point = bytes_find(text, '.');
+    if (point == 0 || point > GROUP || text.n != point + 1 + GROUP) return false;
+    for (size_t i = 0; i < text.n; i++)
+        if (i != point && !ascii_is_digit(text.p[i])) return false;
+    return text.p[0] != '0' && text.p[text.n - 1] == '0';
+}
+
+/* Turns a rate a month into one a year. Text that is no number is left for the field to refuse. */
+static enum gz_err annualise_rate(const struct cell_reading *c, struct bytes *text)
+{
+    enum { PLACES_MAX = 8, DIGITS_MAX = 12, SIZE = 48 };
+    const size_t point = bytes_find(*text, '.');
+    uint64_t     digits = 0, one = unit_of_cell(c) == IN_PERMILLE_MONTH ? 10 : 1;
+    int          places = one > 1;
+    if (text->n > DIGITS_MAX || text->n > point + 1 + PLACES_MAX) return GZ_OK;
+    for (size_t i = 0; i < text->n; i++) {
+        if (i == point) continue;
+        if (!ascii_is_digit(text->p[i])) return GZ_OK;
+        digits = 10 * digits + (text->p[i] - (unsigned)'0');
+        if (i < point) continue;
+        one *= 10;
+        places++;
+    }
+    char *yearly = arena_alloc(&c->r->arena, SIZE);
+    if (yearly == NULL) return GZ_MEMORY;
+    (void)snprintf(yearly, SIZE, "%llu.%0*llu", (unsigned long long)(12 * digits / one), places,
+                   (unsigned long long)(12 * digits % one));
+    *text = bytes_str(yearly);
+    return sheet_read_rate(RATE_PERCENT, text, &c->r->arena);
+}
+
+/* --- values ----------------------------------------------------------------------------------- */
+
+static const char *explain_defect(const struct cell_reading *c, const struct field_value *value)
+{
+    const int  power = c->mapped->conversion.power;
+    const bool speaks_of_yuan = value->defect == CELL_MONEY || value->defect == CELL_MONEY_MARK ||
+                                value->defect == CELL_MONEY_PLACES;
+    if (power == 0 || !speaks_of_yuan)
+        return value->hint != NULL ? value->hint : cell_defect_hint(value->defect);
+    DEFER(buf_fini) struct buf said = {0};
+    c->sheet->pool->has_failed |=
+        buf_add_all(&said, "本列金额以", sheet_unit_name((struct sheet_unit){UNIT_YUAN, power}),
+                    "为单位：请只写数字，不带货币符号和单位") != GZ_OK;
+    return pool_copy_string(c->sheet->pool, buf_bytes(&said));
+}
+
+/* Sets *wrong to the cause if the text is no value of the column. */
+static enum gz_err convert_value(const struct cell_reading *c, struct bytes *text,
+                                 const char **wrong)
+{
+    const struct conversion to = conversion_of(c, text);
+    const enum column_unit  unit = unit_of_cell(c);
+    const bool              is_monthly = unit == IN_PERMILLE_MONTH || unit == IN_PERCENT_MONTH;
+    struct field_value      value = {0};
+    if (c->column->type == FIELD_MONEY && to.power == 0 && may_be_grouped_by_point(*text))
+        *wrong = "有三位小数，无法判断“.”是否为千分位：金额请写作 105.00 或 105000";
+    if (unit == IN_PERMILLE_MONTH && bytes_find(*text, '%') < text->n)
+        *wrong = "写有 %，而本列的单位是 ‰：请核对本列的单位";
+    if (*wrong != NULL) return GZ_OK;
+    TRY(conversion_apply(&to, *text, &c->r->arena, text, &value.defect));
+    if (value.defect == CELL_NONE && text->n > 0) {
+        if (is_monthly) TRY(annualise_rate(c, text));
+        TRY(field_value_make(&c->sheet->layout->text.mapping.kind->fields[c->field], *text,
+                             c->sheet->file->reading->source.now, &c->r->arena, &value));
+    }
+    if (value.defect != CELL_NONE) *wrong = explain_defect(c, &value);
+    return GZ_OK;
+}
+
+/* A sign such as 不详 gives no value. In some columns that would state a fact. */
+static void check_sign(const struct cell_reading *c, struct bytes sign)
+{
+    const bool is_nothing = bytes_eq(sign, BYTES_LIT("无")) || bytes_eq(sign, BYTES_LIT("/"));
+    const bool is_none = is_nothing || cell_sign_is_line(sign) ||
+                         spaced_list_contains_word(BYTES_LIT("暂无 没有"), sign);
+    if (c->column->type == FIELD_MONEY && !is_nothing) FAULT("不是金额：请查明后填写，没有的填 0");
+    if (HAS(COLUMN_NO_SIGNS)) FAULT("含义不明：请填写%s", advise_on_words(c));
+    if (HAS(COLUMN_EMPTY_IS_NONE) && !is_none) FAULT("含义不明：请查明后填写，没有的留空");
+}
+
+static const char *cause_for_setting_aside(enum field_type type)
+{
+    if (type == FIELD_MONEY) return "不是确切的金额";
+    return type == FIELD_DATE ? "不是有效的日期" : "无法读取";
+}
+
+static enum gz_err read_value(const struct cell_reading *c, struct bytes written)
+{
+    struct bytes text = written;
+    const char  *wrong = NULL;
+    TRY(convert_value(c, &text, &wrong));
+    if (HAS(COLUMN_LENIENT) && wrong != NULL)
+        import_sheet_set_aside(c->sheet, &c->r->row, c->field,
+                               cause_for_setting_aside(c->column->type));
+    if (HAS(COLUMN_LENIENT) && (wrong != NULL || text.n == 0)) return GZ_OK;
+    if (wrong != NULL) {
+        FAULT("%s", wrong);
+        text.n = 0;
+    }
+    if (text.n == 0) check_sign(c, written);
+    const char *value = c->cell->written;
+    if (!bytes_eq(text, bytes_str(value))) value = pool_copy_string(c->sheet->pool, text);
+    if (text.n > 0 && (c->column->words != NULL || c->column->names != NAMES_NONE))
+        value = translate_word(c, value);
+    POOL_APPEND(c->sheet->pool, *c->cell, &value);
+    struct money amount, *sum = &c->sheet->layout->reading.sums[c->field];
+    if (c->column->type == FIELD_MONEY && money_decode(text, &amount) == GZ_OK &&
+        money_add(*sum, amount, sum) != GZ_OK)
+        FAULT("各行之和过大：请核对金额和单位");
+    return GZ_OK;
+}
+
+static bool is_separator(const struct sheet_column *column, struct bytes character)
+{
+    return column->separators != NULL &&
+           memmem(column->separators, strlen(column->separators), character.p, character.n) != NULL;
+}
+
+static enum gz_err read_values(const struct cell_reading *c, struct bytes text)
+{
+    if (c->column->separators == NULL) return read_value(c, text);
+    for (size_t from = 0, at = 0; at < text.n && c->cell->n <= VALUES_MAX;) {
+        const size_t before = at;
+        const bool   ends_number = text_next_rune(text, &at) == U'号' && HAS(COLUMN_CASE_NUMBERS);
+        const bool   divides = is_separator(c->column, bytes_slice(text, before, at));
+        if (!divides && !ends_number && at < text.n) continue;
+        const struct bytes part = bytes_slice(text, from, divides ? before : at);
+        if (!field_is_blank_text(part)) TRY(read_value(c, part));
+        from = at;
+    }
+    return GZ_OK;
+}
+
+static void read_free_text(const struct cell_reading *c)
+{
+    if (strcmp(c->cell->written, SHEET_UNTOLD) == 0)
+        import_sheet_set_aside(c->sheet, &c->r->row, c->field, "的单元格格式无法读取");
+    else if (c->cell->written[0] != 0) POOL_APPEND(c->sheet->pool, *c->cell, &c->cell->written);
+}
+
+enum gz_err sheet_cells_read(struct row_reading *r, const struct mapping_column *column,
+                             struct bytes text)
+{
+    const size_t               field = column->field;
+    const struct cell_reading *c = &(struct cell_reading){
+        r, r->sheet, column, &r->sheet->kind->columns[field], field, &r->row.cells[field]};
+    if (field_is_blank_text(text)) return GZ_OK;
+    c->cell->written = sheet_layout_copy_text(c->sheet->pool, text);
+    if (HAS(COLUMN_FREE_TEXT)) {
+        read_free_text(c);
+        return GZ_OK;
+    }
+    if (HAS(COLUMN_NONE_IS_ZERO) && strcmp(c->cell->written, "无") == 0) text = BYTES_LIT("0");
+    TRY(read_values(c, text));
+    if (c->cell->n == 1 && c->cell->all[0][0] == 0) c->cell->n = 0;
+    if (c->cell->n > VALUES_MAX) FAULT("一格至多 %d 项：其余请导入后登记", VALUES_MAX);
+    /* A closed vocabulary has no word for a gap in a list. */
+    POOL_EACH(value, *c->cell)
+        if (c->column->words != NULL && (*value)[0] == 0)
+            FAULT("无法识别：请填写%s", advise_on_words(c));
+    return GZ_OK;
+}

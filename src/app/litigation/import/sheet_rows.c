@@ -1,0 +1,241 @@
+#include "app/litigation/import/sheet_rows.h"
+
+#include <stdlib.h>
+
+#include "app/litigation/import/sheet_cells.h"
+#include "base/refusal.h"
+#include "base/wiped_buf.h"
+#include "base/words.h"
+#include "intake/field_value.h"
+
+/* A row of totals, and the sums of the rows above it. */
+struct stated_total {
+    struct import_row row;
+    size_t            rows_above;
+    struct money     *above;
+};
+struct sheet_reading {
+    struct import_sheet *sheet;
+    struct {
+        struct stated_total *all;
+        size_t               n;
+    } totals;
+    bool has_lost_row; /* one that may have held amounts could not be read */
+};
+
+/* --- totals ----------------------------------------------------------------------------------- */
+
+static bool is_totalled(const struct import_sheet *s, size_t field)
+{
+    return field < s->kind->columns_n && s->kind->columns[field].type == FIELD_MONEY &&
+           (s->kind->columns[field].traits & COLUMN_LENIENT) == 0;
+}
+
+/* A total that is wrong or unreadable may mean a lost row or a wrong unit anywhere. */
+static void block_by_faults_since(struct import_file *f, size_t first)
+{
+    for (size_t i = first; i < f->faults.n; i++) f->is_blocked = f->faults.all[i].blocks = true;
+}
+
+static enum gz_err read_total(struct sheet_reading *t, struct row_reading *r, const struct row *row)
+{
+    struct import_sheet  *s = t->sheet;
+    const struct mapping *m = &s->layout->text.mapping;
+    const size_t          size = s->kind->columns_n * sizeof(struct money);
+    const size_t          faults = s->file->faults.n;
+    struct stated_total   total = {.rows_above = s->rows.n, .above = pool_alloc(s->pool, size)};
+    if (total.above == NULL) return GZ_MEMORY;
+    memcpy(total.above, s->layout->reading.sums, size);
+    for (size_t i = 0; i < m->columns_n; i++)
+        if (is_totalled(s, m->columns[i].field) &&
+            strpbrk(pool_copy_string(s->pool, row->cells[i].text), "0123456789") != NULL)
+            TRY(sheet_cells_read(r, &m->columns[i], row->cells[i].text));
+    memcpy(s->layout->reading.sums, total.above, size);
+    block_by_faults_since(s->file, faults);
+    total.row = r->row;
+    POOL_APPEND(s->pool, t->totals, &total);
+    return GZ_OK;
+}
+
+/* A spreadsheet adds unrounded values, and each row is up to half a fen off its own. */
+static bool is_sum_of_rows(int64_t stated, int64_t sum, size_t rows)
+{
+    return rows > 0 && (uint64_t)llabs(stated - sum) <= rows / 2;
+}
+
+/* A total or subtotal covers the rows between it and another total, or either end of the sheet. */
+static void check_total(struct sheet_reading *t, struct stated_total *total, size_t field)
+{
+    struct import_sheet *s = t->sheet;
+    const struct money   all = s->layout->reading.sums[field];
+    struct money         stated;
+    char                 text[MONEY_TEXT_SIZE];
+    if (money_decode(bytes_str(import_row_text(&total->row, field)), &stated) != GZ_OK) return;
+    const int64_t above = money_fen(total->above[field]), fen = money_fen(stated);
+    if (is_sum_of_rows(fen, above, total->rows_above) ||
+        is_sum_of_rows(fen, money_fen(all) - above, s->rows.n - total->rows_above))
+        return;
+    POOL_EACH(other, t->totals)
+        if (is_sum_of_rows(fen, llabs(above - money_fen(other->above[field])),
+                           (size_t)llabs((int64_t)other->rows_above - (int64_t)total->rows_above)))
+            return;
+    import_sheet_fault(s, &total->row, field,
+                       "与各行之和不符，全表各行共 %s 元：请核对有无漏行、舍入或单位错误",
+                       money_encode(all, text));
+}
+
+static bool has_wrong_cell(const struct import_sheet *s, size_t field)
+{
+    POOL_EACH(row, s->rows)
+        if (row->cells[field].is_wrong) return true;
+    return false;
+}
+
+static void check_totals(struct sheet_reading *t)
+{
+    struct import_sheet *s = t->sheet;
+    const size_t         faults = s->file->faults.n;
+    if (t->has_lost_row || s->rows.n == 0) return;
+    for (size_t field = 0; field < s->kind->columns_n; field++) {
+        if (!is_totalled(s, field) || has_wrong_cell(s, field)) continue;
+        POOL_EACH(total, t->totals) check_total(t, total, field);
+    }
+    block_by_faults_since(s->file, faults);
+}
+
+/* --- rows ------------------------------------------------------------------------------------- */
+
+static bool is_example(const struct import_sheet *s, struct bytes first)
+{
+    for (size_t i = 0; bytes_starts(first, BYTES_LIT(SHEET_EXAMPLE)) && i < s->kind->columns_n; i++)
+        if (s->kind->columns[i].example != NULL &&
+            bytes_eq(first, bytes_str(s->kind->columns[i].example)))
+            return true;
+    return false;
+}
+
+/* A sparse row can look like a line for signatures, but it has a number and no colon. */
+static bool is_beside_table(const struct import_sheet *s, const struct row *row)
+{
+    const enum cell_defect what = row->defects_n == 0 ? CELL_NONE : row->defects[0].what;
+    const struct bytes     first = row->event.text;
+    if (what == CELL_SIGNATURE)
+        return strpbrk(pool_copy_string(s->pool, first), "0123456789") == NULL ||
+               words_any_in(first, WORDS(":", "："));
+    return what == CELL_TOTAL || what == CELL_HEADER_AGAIN || is_example(s, first);
+}
+
+static enum gz_err read_cells(struct row_reading *r, const struct row *row)
+{
+    struct import_sheet  *s = r->sheet;
+    const struct mapping *m = &s->layout->text.mapping;
+    for (size_t i = 0; i < m->columns_n; i++) {
+        const struct file_column *c = s->layout->of_mapping[i];
+        const struct bytes        text = row->cells[i].text;
+        if (c->use.field < KEPT_AS_TEXT) TRY(sheet_cells_read(r, &m->columns[i], text));
+        if (c->use.field != KEPT_AS_TEXT || field_is_blank_text(text)) continue;
+        const struct import_text kept = {c->label, sheet_layout_copy_text(s->pool, text)};
+        if (kept.text[0] != 0) POOL_APPEND(s->pool, r->row.texts, &kept);
+    }
+    for (size_t i = 0; i < m->constants_n; i++)
+        TRY(sheet_cells_read(r, &(struct mapping_column){.field = m->constants[i].field},
+                             m->constants[i].text));
+    for (size_t i = 0; i < s->kind->columns_n; i++)
+        if ((s->kind->columns[i].traits & COLUMN_REQUIRED) != 0 && r->row.cells[i].n == 0)
+            import_sheet_fault(s, &r->row, i, "未填写：请补填");
+    return GZ_OK;
+}
+
+static enum gz_err read_row(struct sheet_reading *t, struct row_reading *r, const struct row *row)
+{
+    struct import_sheet *s = t->sheet;
+    r->row.cells = pool_alloc(s->pool, s->kind->columns_n * sizeof *r->row.cells);
+    if (r->row.cells == NULL) return GZ_MEMORY;
+    if (row->defects_n > 0 && row->defects[0].what == CELL_TOTAL) TRY(read_total(t, r, row));
+    if (is_beside_table(s, row)) {
+        POOL_APPEND(s->pool, s->passed_lines, &row->line);
+        return GZ_OK;
+    }
+    for (size_t i = 0; i < row->defects_n; i++) {
+        import_sheet_fault(s, &r->row, IMPORT_WHOLE_ROW, "%s",
+                           cell_defect_hint(row->defects[i].what));
+        t->has_lost_row |= row->defects[i].what != CELL_LONE;
+    }
+    if (!row->has_cells) {
+        POOL_APPEND(s->pool, s->unreadable, &r->row);
+        return GZ_OK;
+    }
+    TRY(read_cells(r, row));
+    POOL_APPEND(s->pool, s->rows, &r->row);
+    s->layout->reading.rows++;
+    return GZ_OK;
+}
+
+/* --- limits ----------------------------------------------------------------------------------- */
+
+static size_t rows_left_of_kind(const struct import_sheet *s)
+{
+    size_t left = s->kind->rows_max == 0 ? IMPORT_ROWS_MAX : s->kind->rows_max;
+    POOL_EACH(other, s->file->sheets)
+        if (other->kind == s->kind && other != s) left -= other->rows.n;
+    return left;
+}
+
+size_t sheet_rows_left(const struct import_sheet *s)
+{
+    const struct file_reading *reading = s->file->reading;
+    const size_t               of_kind = rows_left_of_kind(s);
+    const size_t               of_file = IMPORT_ROWS_MAX - reading->rows;
+    const size_t               columns = s->layout->columns.n > 0 ? s->layout->columns.n : 1;
+    const size_t               by_cells = (IMPORT_CELLS_MAX - reading->cells) / columns;
+    const size_t               by_rows = of_kind < of_file ? of_kind : of_file;
+    return by_rows < by_cells ? by_rows : by_cells;
+}
+
+enum gz_err sheet_rows_refuse_too_many(const struct import_sheet *s, struct buf *why)
+{
+    if (s->kind->rows_max > 0 && sheet_rows_left(s) == rows_left_of_kind(s))
+        return refusef(why, GZ_LIMIT, "%s超过 %zu,%03zu 行：请拆分后分别导入", s->kind->label,
+                       s->kind->rows_max / 1000, s->kind->rows_max % 1000);
+    return refusef(why, GZ_LIMIT, "各表合计超过 %d 万行或 %d 万个单元格：请拆分后分别导入",
+                   IMPORT_ROWS_MAX / 10000, IMPORT_CELLS_MAX / 10000);
+}
+
+static enum gz_err open_rows(struct import_sheet *s, struct row_reader **out, struct buf *why)
+{
+    const struct batch_text *text = &s->layout->text;
+    struct row_defect        defect = {0};
+    struct batch_refusal     refusal = {0};
+    enum gz_err              e = row_reader_open(&text->mapping, text->rows, out, &defect);
+    if (e == GZ_MALFORMED) e = batch_refuse_header(&text->mapping, text->rows, &defect, &refusal);
+    return import_sheet_refuse(s->pool, e, &refusal, why);
+}
+
+enum gz_err sheet_rows_read(struct import_sheet *s, struct buf *why)
+{
+    DEFER(row_reader_close) struct row_reader *reader = NULL;
+    DEFER(wiped_buf_fini) struct buf           memory = {0};
+    struct file_reading                       *reading = s->file->reading;
+    struct sheet_reading                       t = {.sheet = s};
+    const size_t                               left = sheet_rows_left(s);
+    const unsigned                             serial = reading->serial;
+    struct row                                 row;
+    TRY(open_rows(s, &reader, why));
+    TRY(buf_reserve(&memory, ROW_MEMORY));
+    s->layout->is_read = true;
+    for (size_t n = 0; n <= left; n++) {
+        struct row_reading r = {s, .arena = {.p = memory.p, .cap = ROW_MEMORY}};
+        const enum gz_err  e = row_reader_next(reader, &r.arena, &row);
+        if (e == GZ_MISSING) {
+            reading->rows += n;
+            reading->cells += n * s->layout->columns.n;
+            check_totals(&t);
+            return pool_check_for_failed_allocation(s->pool);
+        }
+        TRY(e);
+        r.row.line = row.line;
+        reading->serial = r.row.serial = serial + row.line;
+        TRY(read_row(&t, &r, &row));
+    }
+    return sheet_rows_refuse_too_many(s, why);
+}

@@ -1,0 +1,400 @@
+/* A person's file becomes typed rows: by the template, as guessed, as chosen and as remembered. */
+#include "app/litigation/import/import_file.h"
+
+#include "app/litigation/import/case_column.h"
+#include "app/litigation/import/sheet_export.h"
+#include "app/litigation/import/sheet_survey.h"
+#include "base/beijing.h"
+#include "check.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "intake/workbook_sheets.h"
+
+#define HEAD "合同编号,借款人,经办支行,经办人,法院,案号"
+#define ROW  "HT-1,张三,一支行,yu,青棠区人民法院,"
+
+static const struct sheet_column payment_columns[] = {
+    {"note_no", "借据编号", FIELD_TEXT, .traits = COLUMN_REQUIRED, SHEET_EXAMPLE "JJ-1"},
+    {"paid_on", "还款日", FIELD_DATE, .traits = COLUMN_REQUIRED, "2026-01-05", "交易日期"},
+    {"principal", "实还本金", FIELD_MONEY, .example = "100.00"}};
+static const struct sheet_kind        payments = {"repayments", "还款", payment_columns,
+                                                  .columns_n = COUNT_OF(payment_columns)};
+static const struct sheet_kind *const kinds[] = {&case_sheet_kind, &payments, NULL};
+
+struct reading {
+    struct import_file file;
+    struct buf         why;
+    json_t            *survey, *preview;
+    enum gz_err        e;
+};
+
+static void reading_fini(struct reading *r)
+{
+    import_file_fini(&r->file);
+    buf_fini(&r->why);
+    json_decref(r->survey);
+    json_decref(r->preview);
+    *r = (struct reading){0};
+}
+#define READING(name) DEFER(reading_fini) struct reading name = {0}
+
+/* `choices` is JSON with single quotes, or NULL for a released client. */
+static void read_remembering(struct reading *r, struct bytes content, const char *choices,
+                             const struct sheet_choices *remembered)
+{
+    DEFER(sheet_choices_fini) struct sheet_choices chosen = {0};
+    DEFER(buf_fini) struct buf                     text = {0};
+    struct survey_name                             officer = {"yu", "于雅静"};
+    reading_fini(r);
+    for (const char *c = choices; c != NULL && *c != 0; c++)
+        assert_ok(buf_add_byte(&text, *c == '\'' ? '"' : (uint8_t)*c));
+    DEFER(json_unref) json_t *json = choices == NULL ? json_object() : json_parse(buf_bytes(&text));
+    assert_ok(sheet_choices_decode(json, &chosen, &r->why));
+    const struct sheet_source source = {&(struct import_upload){.content = content},
+                                        1,
+                                        kinds,
+                                        choices == NULL ? NULL : &chosen,
+                                        remembered,
+                                        .now = beijing_midnight((struct date){2026, 12, 1})};
+    r->e = import_file_read(&source, &r->file, &r->why);
+    assert_ok(buf_add_byte(&r->why, 0));
+    if (r->e != GZ_OK) return;
+    r->preview = json_object();
+    assert_ok(sheet_survey_add_reading(&r->file, r->preview));
+    if (choices != NULL)
+        assert_ok(sheet_survey_encode(
+            &r->file, (struct survey_names[NAMES_KINDS]){[NAMES_OFFICERS] = {&officer, 1}},
+            &r->survey));
+}
+
+static void read_text(struct reading *r, const char *csv, const char *choices)
+{
+    read_remembering(r, bytes_str(csv), choices, NULL);
+    if (r->e != GZ_OK) fail_msg("%s", r->why.p);
+}
+
+static const char *value_at(const struct reading *r, size_t row, size_t column)
+{
+    assert_true(row < r->file.sheets.all->rows.n);
+    return import_row_text(&r->file.sheets.all->rows.all[row], column);
+}
+
+static void expect_in(const json_t *json, const char *part)
+{
+    char *text = json_dumps(json, JSON_COMPACT);
+    for (char *c = text; *c != 0; c++)
+        if (*c == '"') *c = '\'';
+    if (strstr(text, part) == NULL) fail_msg("no %s in %s", part, text);
+    free(text);
+}
+
+static void expect_no_fault(const struct reading *r)
+{
+    expect_in(r->preview, "'faults':[]");
+    assert_false(r->file.is_blocked);
+}
+
+/* Each text is a sheet's name and its lines. A cell that begins with = is stored as a number. */
+static void make_workbook(const char *const *sheets, size_t n, struct buf *out)
+{
+    struct worksheet_draft drafts[3] = {0};
+    char                   names[3][64];
+    for (size_t i = 0; i < n; i++) {
+        const char *at = strchr(sheets[i], '\n');
+        (void)snprintf(names[i], sizeof names[i], "%.*s", (int)(at - sheets[i]), sheets[i]);
+        drafts[i].name = names[i];
+        struct buf *xml = &drafts[i].xml;
+        assert_ok(workbook_begin_sheet(xml, 1));
+        for (at++; *at != 0; at++) {
+            const size_t size = strcspn(at, ",\n");
+            assert_ok(*at == '=' ? buf_addf(xml, "<c><v>%.*s</v></c>", (int)size - 1, at + 1)
+                                 : workbook_add_cell(xml, (struct bytes){(const uint8_t *)at, size},
+                                                     WORKBOOK_PLAIN));
+            at += size;
+            if (*at == '\n') assert_ok(workbook_end_row(xml));
+        }
+    }
+    out->n = 0;
+    assert_ok(workbook_sheets_write(drafts, n, out));
+    for (size_t i = 0; i < n; i++) buf_fini(&drafts[i].xml);
+}
+
+/* --- columns ---------------------------------------------------------------------------------- */
+
+static void a_banks_own_headings_are_guessed(void **state)
+{
+    static const char csv[] =
+        "诉讼台账\n序号,协议编号,被执行人,支行,客户经理,管辖法院,诉讼案号,判决日期,"
+        "生效时间,抵押物,查询密码\n1," ROW ",2024.5.6,2024.6.1,厂房,123456\n";
+    READING(r);
+    (void)state;
+    read_text(&r, csv, "{}");
+    expect_no_fault(&r);
+    assert_string_equal(value_at(&r, 0, COL_CONTRACT), "HT-1");
+    assert_string_equal(value_at(&r, 0, COL_BORROWERS), "张三");
+    assert_string_equal(value_at(&r, 0, COL_DECIDED), "2024-05-06");
+    assert_string_equal(value_at(&r, 0, COL_EFFECTIVE), "2024-06-01");
+    const struct import_row *row = r.file.sheets.all->rows.all;
+    assert_int_equal(row->texts.n, 1);
+    assert_string_equal(row->texts.all->label, "抵押物");
+    assert_string_equal(row->texts.all->text, "厂房");
+    expect_in(r.survey, "'heading':'查询密码','stated_unit':'','values':[],'use':'none'");
+    read_remembering(&r, bytes_str(csv), NULL, NULL);
+    assert_int_equal(r.e, GZ_MALFORMED);
+    assert_non_null(strstr((char *)r.why.p, "缺少合同编号、借款人、经办支行、经办人、法院、案号"));
+}
+
+static void an_amount_under_another_heading_is_no_debt(void **state)
+{
+    static const char recovered[] = HEAD ",已收回,\n,,,,,,本金,利息\n" ROW ",180000,9000\n";
+    static const char both[] =
+        ",,,,,,已收回,,当前欠款情况\n" HEAD ",本金,利息,本金\n" ROW ",18,9,30\n";
+    READING(r);
+    (void)state;
+    read_text(&r, recovered, "{}");
+    assert_string_equal(value_at(&r, 0, COL_PRINCIPAL), "");
+    expect_in(r.survey,
+              "'heading':'已收回 / 利息','stated_unit':'','values':['9000'],'use':'text'");
+    read_text(&r, recovered, NULL);
+    assert_string_equal(value_at(&r, 0, COL_PRINCIPAL), "");
+    assert_true(r.file.is_blocked);
+    expect_in(r.preview, "“已收回 / 本金”列未读取");
+    read_text(&r, both, "{}");
+    assert_string_equal(value_at(&r, 0, COL_PRINCIPAL), "30.00");
+    assert_true(r.file.is_blocked);
+}
+
+static void without_choices_no_debt_or_party_is_passed_over(void **state)
+{
+    READING(r);
+    (void)state;
+    read_text(&r, HEAD ",起诉时间,起诉本金不导入,备注,备注\n" ROW ",2024.1.2,9,甲,乙\n", NULL);
+    expect_no_fault(&r);
+    expect_in(r.preview, "'passed_over':['起诉时间','起诉本金不导入','备注','备注']");
+    assert_string_equal(r.file.sheets.all->rows.all->texts.all[3].label, "备注（2）");
+    read_text(&r, HEAD ",利息,欠\033息,担保人,保全到期日\n" ROW ",0,5,李四,2027.1.1\n", NULL);
+    assert_int_equal(r.file.faults.n, 3);
+    expect_in(r.preview, "“欠息”列未读取");
+}
+
+static void amounts_wait_for_their_units(void **state)
+{
+    static const char csv[] =
+        "金额单位：万元\n" HEAD ",本金,诉讼费,月利率\n" ROW ",30,3087,5.4375\n";
+    static const char plain[] = HEAD ",本金,诉讼费,月利率\n" ROW ",300000,3087,5.4375‰\n";
+    READING(r);
+    READING(next);
+    (void)state;
+    read_text(&r, csv, "{}");
+    assert_int_equal(r.file.faults.n, 3);
+    expect_in(r.survey, "'stated_unit':'万元','values':['3087'],'use':'fee','unit':'wan',"
+                        "'origin':'template','needs_confirmation':true");
+    read_text(
+        &r, csv,
+        "{'sheets':[{'name':'','kind':'cases','columns':["
+        "{'heading':'本金','use':'principal','unit':'wan','confirmed':true},"
+        "{'heading':'诉讼费','use':'fee','unit':'yuan','confirmed':true},"
+        "{'heading':'月利率','use':'yearly_rate','unit':'permille_month','confirmed':true}]}]}");
+    expect_no_fault(&r);
+    assert_string_equal(value_at(&r, 0, COL_PRINCIPAL), "300000.00");
+    assert_string_equal(value_at(&r, 0, COL_FEE), "3087.00");
+    assert_string_equal(value_at(&r, 0, COL_RATE), "6.525");
+    read_remembering(&next, bytes_str(csv), "{}", &r.file.choices);
+    expect_no_fault(&next);
+    assert_string_equal(value_at(&next, 0, COL_FEE), "3087.00");
+    /* Without its title, the file is no longer in 万元. */
+    read_remembering(&next, bytes_str(plain), "{}", &r.file.choices);
+    assert_string_equal(value_at(&next, 0, COL_PRINCIPAL), "300000.00");
+    assert_string_equal(value_at(&next, 0, COL_RATE), "6.525");
+    read_text(&r, HEAD ",本金（美元）\n" ROW ",30\n", "{}");
+    assert_true(r.file.is_blocked);
+    expect_in(r.survey, "'unit_doubt':'列“本金”为外币");
+}
+
+static void one_field_takes_one_column(void **state)
+{
+    READING(r);
+    (void)state;
+    read_text(&r, HEAD ",罚息,复利\n" ROW ",5,6\n",
+              "{'sheets':[{'name':'','kind':'cases','columns':[{'heading':'罚息','use':'penalty'},"
+              "{'heading':'复利','use':'penalty'},{'heading':'法院','use':'none'}]}]}");
+    assert_int_equal(r.file.sheets.all->rows.n, 0);
+    expect_in(r.preview, "与“罚息”列都指定为“罚息复利”");
+    expect_in(r.survey, "'missing':['法院']");
+}
+
+static void each_unknown_word_is_chosen_once(void **state)
+{
+    static const char csv[] = HEAD ",财产种类,结案方式\n"
+                                   "HT-1,张三,一支行,小于,某法院,,门面,和了\n"
+                                   "HT-2,李四,一支行,于雅静,某法院,,存款；门面,\n";
+    READING(r);
+    READING(next);
+    (void)state;
+    read_text(&r, csv, "{}");
+    expect_in(r.survey,
+              "'options':[{'value':'yu','label':'于雅静'}],'words':[{'word':'小于','n':1}]");
+    expect_in(r.survey, "'words':[{'word':'门面','n':2}]");
+    expect_in(r.preview, "'n':2,'cells':['G2','G3']");
+    assert_false(r.file.is_blocked);
+    read_text(&r, csv,
+              "{'words':[{'field':'asset_kinds','word':'门面','means':'不动产或其他'},"
+              "{'field':'officer','word':'小于','means':'yu'},"
+              "{'field':'paper','word':'和了','means':'no such word'},"
+              "{'field':'paper','word':'和了','means':''}]}");
+    read_remembering(&next, bytes_str(csv), "{}", &r.file.choices);
+    expect_no_fault(&next);
+    assert_string_equal(value_at(&next, 0, COL_OFFICER), "yu");
+    assert_string_equal(value_at(&next, 0, COL_ASSET_KINDS), "不动产或其他");
+    assert_string_equal(value_at(&next, 0, COL_PAPER), "");
+    assert_string_equal(next.file.sheets.all->rows.all->texts.all->text, "和了");
+}
+
+/* --- sheets ----------------------------------------------------------------------------------- */
+
+static void every_sheet_is_read_or_named(void **state)
+{
+    static const char *const sheets[] = {
+        "2025年\n" HEAD "\n" ROW "\n", "说明\n填表须知\n每件案件一行\n",
+        "2024年\n借款合同号,被执行人,经办支行,经办人,法院,案号\n" ROW "\n" ROW "\n"};
+    DEFER(buf_fini) struct buf xlsx = {0};
+    READING(r);
+    (void)state;
+    make_workbook(sheets, 3, &xlsx);
+    read_remembering(&r, buf_bytes(&xlsx), "{}", NULL);
+    expect_no_fault(&r);
+    expect_in(r.preview, "'unread_sheets':['说明']");
+    assert_int_equal(r.file.sheets.all[2].rows.n, 2);
+    assert_int_not_equal(r.file.sheets.all[2].rows.all->serial,
+                         r.file.sheets.all->rows.all->serial);
+    read_remembering(&r, buf_bytes(&xlsx), "{'sheets':[{'name':'2025年','kind':'none'}]}", NULL);
+    expect_in(r.preview, "'unread_sheets':['2025年','说明']");
+    read_remembering(&r, buf_bytes(&xlsx), NULL, NULL);
+    assert_true(r.file.is_blocked);
+    expect_in(r.preview, "工作表“2024年”未读取");
+    make_workbook(sheets, 2, &xlsx);
+    read_remembering(&r, buf_bytes(&xlsx), NULL, NULL);
+    expect_no_fault(&r);
+}
+
+static void the_template_has_a_sheet_for_each_kind_and_no_row(void **state)
+{
+    DEFER(buf_fini) struct buf xlsx = {0};
+    READING(r);
+    (void)state;
+    assert_ok(sheet_export_template(kinds, &xlsx));
+    read_remembering(&r, buf_bytes(&xlsx), "{}", NULL);
+    expect_no_fault(&r);
+    for (size_t i = 0; kinds[i] != NULL; i++) {
+        assert_ptr_equal(r.file.sheets.all[i].kind, kinds[i]);
+        assert_int_equal(r.file.sheets.all[i].rows.n, 0);
+    }
+}
+
+static void refused_rows_come_back_and_are_read_alike(void **state)
+{
+    DEFER(buf_fini) struct buf xlsx = {0}, second = {0};
+    READING(r);
+    (void)state;
+    read_text(&r,
+              "单位：万元\n" HEAD ",欠款,\n,,,,,,本金,利息\n" ROW ",1,0\n"
+              "HT-2,李四,同上,yu,某法院,,2.5,约3\n合计,,,,,,3.5,\n",
+              NULL);
+    assert_false(r.file.is_blocked);
+    assert_ok(sheet_export_refused_rows(&r.file, &xlsx));
+    for (struct buf *from = &xlsx; from != NULL; from = from == &xlsx ? &second : NULL) {
+        read_remembering(&r, buf_bytes(from), NULL, NULL);
+        assert_int_equal(r.file.sheets.all->rows.n, 1);
+        assert_string_equal(value_at(&r, 0, COL_SUB_BRANCH), "一支行");
+        assert_string_equal(value_at(&r, 0, COL_PRINCIPAL), "25000.00");
+        assert_int_equal(r.file.sheets.all->rows.all->texts.n, 0);
+        expect_in(r.preview, "'passed_over':['未导入原因']");
+        expect_in(r.preview, "'cell':'H4','column':'利息','cause':'本列金额以万元为单位");
+        if (from == &xlsx) assert_ok(sheet_export_refused_rows(&r.file, &second));
+    }
+    read_text(&r, HEAD "\n" ROW "\n", NULL);
+    assert_int_equal(sheet_export_refused_rows(&r.file, &second), GZ_MISSING);
+}
+
+/* --- cells and limits ------------------------------------------------------------------------- */
+
+static void amounts_are_read_as_people_mean_them(void **state)
+{
+    static const char *const   cells[][2] = {{"=518.240000000005", "518.24"},
+                                             {"=518.239999999991", "518.24"},
+                                             {"=1.4551915228366852E-11", "0.00"},
+                                             {"105\u00a0000", "105000.00"},
+                                             {"105.000", ""},
+                                             {"105.000万", "1050000.00"},
+                                             {"1050.000", "1050.00"},
+                                             {"=518.2401", ""}};
+    DEFER(buf_fini) struct buf xlsx = {0};
+    READING(r);
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(cells); i++) {
+        char sheet[256];
+        (void)snprintf(sheet, sizeof sheet, "一\n" HEAD ",本金\n" ROW ",%s\n", cells[i][0]);
+        make_workbook((const char *[]){sheet}, 1, &xlsx);
+        read_remembering(&r, buf_bytes(&xlsx), NULL, NULL);
+        assert_string_equal(value_at(&r, 0, COL_PRINCIPAL), cells[i][1]);
+        assert_int_equal(r.file.faults.n, cells[i][1][0] == 0);
+    }
+}
+
+static void a_total_may_differ_by_rounding_only(void **state)
+{
+#define THREE HEAD ",利息,裁判日\n" ROW ",374.58,\n" ROW ",374.58,\n" ROW ",374.58,"
+    READING(r);
+    (void)state;
+    read_text(&r, THREE "\n合计,,,,,,1123.75,\n", NULL);
+    expect_no_fault(&r);
+    /* A wrong row elsewhere does not let the others go ahead unchecked. */
+    read_text(&r, THREE "某日\n合计,,,,,,1123.76,\n", NULL);
+    assert_true(r.file.is_blocked);
+}
+
+static void reading_ends_at_the_first_row_too_many(void **state)
+{
+    static const struct sheet_kind few = {"few", "还款", payment_columns, 3, .rows_max = 1000};
+    DEFER(buf_fini) struct buf     xlsx = {0}, why = {0};
+    (void)state;
+    for (size_t rows = 1000; rows <= 1200; rows += 200) {
+        DEFER(import_file_fini) struct import_file file = {0};
+        struct worksheet_draft                     draft = {.name = "一"};
+        assert_ok(workbook_begin_sheet(&draft.xml, 2));
+        for (size_t i = 0; i <= rows; i++) {
+            assert_ok(workbook_add_cell(&draft.xml, bytes_str(i == 0 ? "借据编号" : "J1"), 0));
+            assert_ok(workbook_add_cell(&draft.xml, bytes_str(i == 0 ? "还款日" : "20260105"), 0));
+            assert_ok(workbook_end_row(&draft.xml));
+        }
+        /* Reading on would find the workbook damaged. */
+        if (rows > few.rows_max) assert_ok(buf_add_str(&draft.xml, "<broken"));
+        xlsx.n = 0;
+        assert_ok(workbook_sheets_write(&draft, 1, &xlsx));
+        buf_fini(&draft.xml);
+        const struct sheet_source source = {&(struct import_upload){.content = buf_bytes(&xlsx)}, 1,
+                                            .kinds = (const struct sheet_kind *[]){&few, NULL}};
+        assert_int_equal(import_file_read(&source, &file, &why),
+                         rows > few.rows_max ? GZ_LIMIT : GZ_OK);
+    }
+    assert_true(bytes_starts(buf_bytes(&why), BYTES_LIT("还款超过 1,000 行")));
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_banks_own_headings_are_guessed),
+        cmocka_unit_test(an_amount_under_another_heading_is_no_debt),
+        cmocka_unit_test(without_choices_no_debt_or_party_is_passed_over),
+        cmocka_unit_test(amounts_wait_for_their_units),
+        cmocka_unit_test(one_field_takes_one_column),
+        cmocka_unit_test(each_unknown_word_is_chosen_once),
+        cmocka_unit_test(every_sheet_is_read_or_named),
+        cmocka_unit_test(the_template_has_a_sheet_for_each_kind_and_no_row),
+        cmocka_unit_test(refused_rows_come_back_and_are_read_alike),
+        cmocka_unit_test(amounts_are_read_as_people_mean_them),
+        cmocka_unit_test(a_total_may_differ_by_rounding_only),
+        cmocka_unit_test(reading_ends_at_the_first_row_too_many),
+    };
+    RUN_TESTS(tests);
+}
