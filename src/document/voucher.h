@@ -16,6 +16,10 @@ struct voucher_record {
     struct bytes          corrected_name, corrected_label; /* of a correction: which field */
     struct bytes          source, event;                   /* who has sent it, under which number */
     bool                  is_unpublished;
+    /* An import would add it (import_records.h). Its file n is then bit n - 1 of planned_files. */
+    bool                  is_planned;
+    uint8_t               planned_files;
+    bool                  is_outranked; /* it counts as replaced by its twin (imported_twin.h) */
     /* How many of the next records neither correct nor are corrected, so that a search for
      * corrections can skip them. 0 is always valid; a copy of only some records must reset it. */
     uint32_t              uncorrected_after;
@@ -27,6 +31,9 @@ struct voucher_record {
     const char           *uncounted; /* why a repayment is left out of the sums; NULL: it is not */
     size_t                fields_n;
     struct voucher_field *fields;
+    /* The twin that it has outranked, which supplies the fields that it lacks; and the drawdown
+     * whose note number it has instead of its own. Either may be NULL. */
+    const struct voucher_record *twin, *renumbered_by;
 };
 /* Writes what the records alone do not tell, behind the last note's repayments. */
 struct voucher_closing {

@@ -53,8 +53,8 @@ static size_t skip_uncorrected(const struct voucher *v, size_t at)
     return at + 1 + v->records[at].uncorrected_after;
 }
 
-struct voucher_text voucher_value(const struct voucher *v, const struct voucher_record *r,
-                                  const char *name)
+static struct voucher_text corrected_value(const struct voucher *v, const struct voucher_record *r,
+                                           const char *name)
 {
     struct voucher_text out = {.text = text_of(r, name)};
     if (r == NULL || r->corrected_by.n == 0) return out;
@@ -66,11 +66,32 @@ struct voucher_text voucher_value(const struct voucher *v, const struct voucher_
     return out;
 }
 
+/* How a record came about is its own, and so is how it divides a repayment. */
+bool voucher_takes_from_twin(struct bytes name)
+{
+    static const char *const own[] = {"source_system", "gen_mechanism", "collected_by", "principal",
+                                      "interest",      "penalty",       "compound",     "unsplit"};
+    for (size_t i = 0; i < COUNT_OF(own); i++)
+        if (bytes_eq(name, bytes_str(own[i]))) return false;
+    return !bytes_starts(name, BYTES_LIT("signature."));
+}
+
+struct voucher_text voucher_value(const struct voucher *v, const struct voucher_record *r,
+                                  const char *name)
+{
+    if (r != NULL && r->renumbered_by != NULL && strcmp(name, "note_no") == 0)
+        return corrected_value(v, r->renumbered_by, name);
+    const struct voucher_text own = corrected_value(v, r, name);
+    if (own.text.n > 0 || r == NULL || r->twin == NULL) return own;
+    return voucher_takes_from_twin(bytes_str(name)) ? corrected_value(v, r->twin, name) : own;
+}
+
 struct bytes voucher_label(const struct voucher *v, const struct voucher_record *r,
                            const char *name)
 {
     const struct voucher_field  *f = field_of(r, bytes_str(name));
     const struct voucher_record *by = voucher_value(v, r, name).by;
+    if (f == NULL && r != NULL) f = field_of(r->twin, bytes_str(name));
     return f != NULL ? f->label : by != NULL ? by->corrected_label : (struct bytes){NULL, 0};
 }
 
@@ -101,7 +122,7 @@ bool voucher_is_replaced(const struct voucher *v, const struct voucher_record *r
     for (size_t i = 0; r->corrected_by.n > 0 && i < v->records_n; i = skip_uncorrected(v, i))
         if (bytes_eq(v->records[i].corrects, r->id) && bytes_eq(v->records[i].kind, r->kind))
             return true;
-    return false;
+    return r->is_outranked;
 }
 
 static bool is_wanted(const struct voucher *v, const struct voucher_record *r, const char *kind,

@@ -12,6 +12,8 @@ struct voucher_text {
  * none. This is the one place that applies corrections. r NULL: nothing. */
 struct voucher_text voucher_value(const struct voucher *v, const struct voucher_record *r,
                                   const char *name);
+/* Whether a record takes this field from its twin, if it lacks the field itself. */
+bool                voucher_takes_from_twin(struct bytes name);
 /* What the record itself says in the field of this name or label. */
 struct bytes        voucher_recorded(const struct voucher_record *r, struct bytes name_or_label);
 struct bytes        voucher_label(const struct voucher *v, const struct voucher_record *r,
@@ -21,10 +23,10 @@ const struct voucher_record *voucher_corrected_record(const struct voucher      
                                                       const struct voucher_record *correction);
 /* For whoever has read the records: one whose note's number was corrected goes to that note.
  * It also sets `uncorrected_after`. */
-void                voucher_join_notes(struct voucher_record *records, size_t n);
-/* Does a later record of the same kind stand in its place? A correction of one value replaces none.
- */
-bool                voucher_is_replaced(const struct voucher *v, const struct voucher_record *r);
+void                         voucher_join_notes(struct voucher_record *records, size_t n);
+/* Does a later record of the same kind, or its twin, stand in its place? A correction of one value
+ * replaces none. */
+bool voucher_is_replaced(const struct voucher *v, const struct voucher_record *r);
 /* The newest record of the kind that no other of its kind replaces; note 0: of any. NULL: none. */
 const struct voucher_record *voucher_find(const struct voucher *v, const char *kind, uint64_t note);
 /* Those of a kind and note (0: any) that none replaces, by the field `by`, then in the order of

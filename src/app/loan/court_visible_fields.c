@@ -28,6 +28,7 @@ static const struct {
                     "overdue_since party.name party.id_number"},
     {"loan.rate", "rate from note_no"},
     {"loan.status", "status note_no party.name party.id_number"},
+    {"loan.balance", "note_no balance balance.interest balance.penalty balance.compound"},
     {"loan.settlement", "offer_no owed amount plan party.name"},
     {"identity.check", "subject.name subject.id_number subject.credit_code occasion method result "
                        "liveness"},

@@ -70,8 +70,9 @@ static void set_next_instalment(const struct loan_calc_result *a, const struct l
 static bool earlier_balance_agrees(const struct loan_note *n, int64_t outstanding_fen)
 {
     const struct bank_balance_comparison *b = &n->bank_balances;
-    if (b->repayment == NULL || b->principal == b->our_principal) return true;
-    for (size_t i = n->payments_n - 1; n->payments[i] != b->repayment; i--)
+    if (b->statement == NULL || b->principal == b->our_principal) return true;
+    if (b->statement->kind == LOAN_KIND_BALANCE) return false;
+    for (size_t i = n->payments_n - 1; n->payments[i] != b->statement; i--)
         outstanding_fen += loan_sums_of_repayment(n->payments[i]).principal;
     return b->principal == outstanding_fen;
 }
@@ -82,6 +83,8 @@ static bool loan_note_agrees_with_bank_balance(const struct loan_note *n, int64_
     const bool               has_balance = last != NULL && loan_entry_has_field(last, LOAN_BALANCE);
     const bool               agrees =
         has_balance && loan_entry_numeric_value(last, LOAN_BALANCE) == outstanding_fen;
+    const struct bank_balance_comparison *b = &n->bank_balances;
+    if (n->balance != NULL && b->statement == n->balance && b->is_unexplained) return false;
     if (outstanding_fen <= 0) return agrees;
     return n->plans_n > 0 && (has_balance ? agrees : earlier_balance_agrees(n, outstanding_fen));
 }

@@ -60,18 +60,43 @@ static void add_corrected_borrower_fields(struct calculation_record_builder *x,
     }
 }
 
+/* The record's own fields follow these, and so override them. */
+static void add_fields_of_twin(struct calculation_record_builder *x, const struct voucher_record *r)
+{
+    struct loan_field_name_and_value *const first = x->next_field;
+    for (size_t i = 0; i < r->twin->fields_n; i++)
+        *x->next_field++ =
+            (struct loan_field_name_and_value){r->twin->fields[i].name, r->twin->fields[i].text};
+    (void)add_corrected_fields(x, r->twin);
+    const struct loan_field_name_and_value *const end = x->next_field;
+    x->next_field = first;
+    for (const struct loan_field_name_and_value *field = first; field < end; field++)
+        if (voucher_takes_from_twin(field->name)) *x->next_field++ = *field;
+}
+
+/* What a source system has reported too is no longer only typed. */
+static bool is_only_typed(const struct voucher_record *r)
+{
+    return bytes_eq(r->source, BYTES_LIT(ENTERED_SOURCE)) &&
+           (r->twin == NULL || bytes_eq(r->twin->source, BYTES_LIT(ENTERED_SOURCE)));
+}
+
 static struct loan_record convert_record_to_calculation_input(struct calculation_record_builder *x,
                                                               const struct voucher_record       *r)
 {
     struct loan_record out = {.event_id = r->event.n > 0 ? r->event : r->id,
                               .source = r->source,
                               .fields = x->next_field,
-                              .is_typed = bytes_eq(r->source, BYTES_LIT(ENTERED_SOURCE))};
-    if (loan_record_kind_from_name(r->kind) >= LOAN_KIND_CORRECTION) return out;
+                              .is_typed = is_only_typed(r)};
+    if (loan_record_kind_from_name(r->kind) >= LOAN_KIND_CORRECTION || r->is_outranked) return out;
+    if (r->twin != NULL) add_fields_of_twin(x, r);
     for (size_t i = 0; i < r->fields_n; i++)
         *x->next_field++ = (struct loan_field_name_and_value){r->fields[i].name, r->fields[i].text};
     if (r->corrected_by.n > 0 && !add_corrected_fields(x, r)) return out;
     add_corrected_borrower_fields(x, r);
+    if (r->renumbered_by != NULL)
+        *x->next_field++ = (struct loan_field_name_and_value){BYTES_LIT("note_no"),
+                                                              loan_field_value(x->f, r, "note_no")};
     out.kind = r->kind;
     out.fields_n = (size_t)(x->next_field - out.fields);
     return out;
@@ -95,7 +120,9 @@ enum gz_err loan_calc_input_from_records(const struct loan_facts *f,
     const size_t                 n = f->rows.records_n;
     size_t                       fields_n =
         json_object_size(interest_rules.of_branch) + json_object_size(interest_rules.of_text);
-    for (size_t i = 0; i < n; i++) fields_n += rows[i].fields_n + SHARED_MAX + 1;
+    for (size_t i = 0; i < n; i++)
+        fields_n +=
+            rows[i].fields_n + (rows[i].twin == NULL ? 0 : rows[i].twin->fields_n) + SHARED_MAX + 2;
     TRY(buf_reserve(memory, n * (sizeof(struct loan_record) + sizeof(void *)) +
                                 fields_n * sizeof(struct loan_field_name_and_value)));
     struct arena                      arena = {memory->p, 0, memory->cap};

@@ -5,9 +5,11 @@
 
 #include "app/loan/issue_voucher.h"
 #include "app/loan/conflicting_borrowers.h"
+#include "app/loan/imported_twin.h"
 #include "app/loan/ledger_conflict.h"
 #include "app/record/correction_target.h"
 #include "core/base64.h"
+#include "litigation/lenient_text_compare.h"
 #include "litigation/loan/loan_record_fields.h"
 #include "litigation/loan/loan_remainder.h"
 
@@ -117,6 +119,49 @@ static enum gz_err build_record_array(struct loan_facts *f, size_t n)
     for (const struct loan_record_node *r = f->list; r != NULL; r = r->next)
         records[f->rows.records_n++] = r->record;
     voucher_join_notes(records, n);
+    return imported_twin_mark_all(records, n);
+}
+
+/* Gives the last record its place, its note, and its link from the record that it corrects. */
+static void link_planned_record(struct voucher_record *records, struct voucher_record *last)
+{
+    const bool         is_renumbering = bytes_eq(last->corrected_name, BYTES_LIT("note_no"));
+    const struct bytes number =
+        voucher_recorded(last, is_renumbering ? BYTES_LIT("value") : BYTES_LIT("note_no"));
+    uint64_t newest_note = 0;
+    last->seq = last->entry_seq = last == records ? 1 : last[-1].seq + 1;
+    for (struct voucher_record *r = records; r < last; r++) {
+        if (bytes_eq(r->id, last->corrects)) r->corrected_by = last->id;
+        if (r->note > newest_note) newest_note = r->note;
+        if (number.n > 0 && last->note == 0 &&
+            id_numbers_match(voucher_recorded(r, BYTES_LIT("note_no")), number))
+            last->note = r->note;
+    }
+    if (number.n > 0 && last->note == 0) last->note = newest_note + 1;
+}
+
+enum gz_err loan_facts_append_planned(struct loan_facts *f, const struct voucher_record *planned,
+                                      size_t n)
+{
+    struct voucher_record *records =
+        realloc((void *)(uintptr_t)f->rows.records, (f->rows.records_n + n + 1) * sizeof *records);
+    if (records == NULL) return GZ_MEMORY;
+    f->rows.records = records;
+    for (size_t i = 0; i < n; i++) {
+        struct voucher_record *last = &records[f->rows.records_n++];
+        *last = planned[i];
+        last->matter_id = f->matter_id;
+        link_planned_record(records, last);
+    }
+    for (struct voucher_record *r = records; r < records + f->rows.records_n; r++) {
+        r->is_unpublished = false;
+        r->twin = r->renumbered_by = NULL; /* they led into the old array */
+    }
+    f->rows.unpublished = 0;
+    voucher_join_notes(records, f->rows.records_n);
+    TRY(imported_twin_mark_all(records, f->rows.records_n));
+    const struct voucher_record *contract = loan_newest_record_of_kind(f, "loan.contract", 0);
+    if (contract != NULL) f->source = contract->source;
     return GZ_OK;
 }
 

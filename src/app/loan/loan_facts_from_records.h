@@ -63,6 +63,12 @@ enum gz_err loan_facts_read_for_calculation(const struct bank *bank, struct db *
 enum gz_err loan_facts_read_party_records(const struct bank *bank, struct db *db,
                                           struct bytes loan_handle, struct loan_facts *out);
 
+/* Appends records that are only planned, whose texts must outlive `f`, and treats all records as
+ * published. For a loan that has no records yet, `f` is empty but for matter_id. */
+enum { LOAN_NOT_STORED = -1 };
+enum gz_err loan_facts_append_planned(struct loan_facts *f, const struct voucher_record *planned,
+                                      size_t n);
+
 /* Returns the sequence number of the newest record that was read, or 0. */
 static inline uint64_t loan_facts_newest_record_seq(const struct loan_facts *f)
 {

@@ -5,6 +5,7 @@ app_sources += files(
   'claim_from_disclosed_records.c',
   'find_loans.c',
   'find_unmatched_loan_records.c',
+  'imported_twin.c',
   'issue_voucher.c',
   'join_matters.c',
   'loan_claim_calculation.c',

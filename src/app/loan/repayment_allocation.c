@@ -121,9 +121,9 @@ enum gz_err repayment_list_misallocated(const struct loan_facts *f,
     for (const struct loan_note *n = c.calculation.notes;
          n < c.calculation.notes + c.calculation.notes_n; n++) {
         struct claim_result r;
-        /* Skip a loan note whose last repayment states the remaining balance, because the
+        /* Skip a loan note for which the bank has stated the remaining balance, because the
          * pre-filing checks already verify that balance. */
-        if (!n->is_sued || last_repayment_states_balance(n)) continue;
+        if (!n->is_sued || loan_note_has_current_balance(n)) continue;
         const int64_t booked =
             n->drawn - value_timeline_value_on_day(&n->repaid, (int32_t)date_to_days(today));
         if (llabs(booked - n->claimed.principal) <= LOAN_LITTLE_FEN) continue;

@@ -38,6 +38,16 @@ enum gz_err evidence_read_file(const struct bank *bank, struct db *db, struct by
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
+enum gz_err evidence_record_has_file(struct db *db, const struct voucher_record *r,
+                                     unsigned file_number, bool *out)
+{
+    uint64_t size = 0;
+    if (!r->is_planned)
+        TRY(evidence_file_size(db, (struct evidence_file){r->id, file_number}, &size));
+    *out = size > 0 || (r->is_planned && (r->planned_files >> (file_number - 1) & 1) != 0);
+    return GZ_OK;
+}
+
 struct verify_file evidence_file_digests(struct bytes original)
 {
     return (struct verify_file){.size = original.n,

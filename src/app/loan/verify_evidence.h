@@ -13,6 +13,10 @@ struct evidence_file {
 
 /* Sets *out to the file's size, or to 0 if the record has no such file. */
 enum gz_err evidence_file_size(struct db *db, struct evidence_file which, uint64_t *out);
+/* Also knows a record that an import only plans. */
+struct voucher_record;
+enum gz_err evidence_record_has_file(struct db *db, const struct voucher_record *r,
+                                     unsigned file_number, bool *out);
 /* Appends the record's first original file to `out`. GZ_MISSING: the record has none. */
 enum gz_err evidence_read_first_file(const struct bank *bank, struct db *db, struct bytes id,
                                      struct buf *out);

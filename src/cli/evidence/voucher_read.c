@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "app/loan/imported_twin.h"
 #include "document/voucher_rows.h"
 
 void voucher_answer_fini(struct voucher_answer *a)
@@ -67,6 +68,7 @@ enum gz_err voucher_answer_read(const json_t *answer, struct voucher_answer *out
         used += out->records[i].fields_n;
     }
     voucher_join_notes(out->records, n);
+    TRY(imported_twin_mark_all(out->records, n));
     out->voucher = (struct voucher){.organisation = text(answer, "organisation"),
                                     .origin = text(answer, "origin"),
                                     .matter = text(answer, "matter"),

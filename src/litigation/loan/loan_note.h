@@ -41,15 +41,15 @@ struct loan_repayment_plan {
 /* A loan note's balances on one day, as the bank states them and as this program calculates
  * them. */
 struct bank_balance_comparison {
-    /* The repayment record that states the bank's balances; NULL if there is none to compare
-     * with. */
-    const struct loan_entry *repayment;
+    const struct loan_entry *statement; /* a balance record or a repayment; NULL: there is none */
     int32_t                  as_of;
     int64_t                  principal, our_principal;
-    bool                     has_interest;
+    bool                     has_interest, is_unexplained; /* the latter stops the suit */
     /* The unpaid interest as the bank states it and as calculated. Penalty and compound interest
      * are included if the bank states them. */
     int64_t                  interest, our_interest;
+    /* What remains of their difference if the bank leaves out that day, or what is not yet due. */
+    int64_t                  least_interest_gap;
 };
 
 struct loan_note {
@@ -98,6 +98,7 @@ struct loan_note {
     /* The number of instalments in the claim's schedule, including those not yet due. */
     size_t                 instalments_n;
     struct bytes repayment_method; /* the repayment method, in the wording of the court's form */
+    const struct loan_entry       *balance; /* its newest balance record, or NULL */
     struct bank_balance_comparison bank_balances;
 };
 
@@ -105,13 +106,8 @@ static inline int64_t loan_sums_total(struct loan_sums s)
 {
     return s.principal + s.interest + s.penalty + s.compound;
 }
-/* Whether the note's newest repayment record states the bank's own balance of the note, and that
- * balance was compared with the calculated one. */
-static inline bool last_repayment_states_balance(const struct loan_note *n)
-{
-    return n->bank_balances.repayment != NULL &&
-           n->bank_balances.repayment == n->payments[n->payments_n - 1];
-}
+/* Whether a balance of the bank's that includes the newest repayment was compared with ours. */
+bool             loan_note_has_current_balance(const struct loan_note *n);
 /* Returns a repayment record's principal, interest, penalty interest and compound interest. */
 struct loan_sums loan_sums_of_repayment(const struct loan_entry *repayment);
 bool             loan_sums_overlap(struct loan_sums a, struct loan_sums b); /* in any one part */

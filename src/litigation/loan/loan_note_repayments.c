@@ -188,8 +188,11 @@ static void report_possible_duplicate_payments(struct loan_calculation          
 {
     sort_payments(p, compare_by_day_amounts_and_balance);
     for (size_t first = 0, end = 0; first < p->n; first = end) {
-        while (end < p->n && compare_day_and_amounts(&p->list[first], &p->list[end]) == 0) end++;
-        report_duplicates_among_equal_payments(c, p->list + first, end - first);
+        size_t reported_n = 0;
+        for (; end < p->n && compare_day_and_amounts(&p->list[first], &p->list[end]) == 0; end++)
+            reported_n += !loan_entry_is_imported(p->list[end].entry);
+        /* Equal rows of a sheet are several payments. */
+        if (reported_n > 0) report_duplicates_among_equal_payments(c, p->list + first, end - first);
     }
 }
 

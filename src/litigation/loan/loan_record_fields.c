@@ -102,6 +102,8 @@ const struct loan_record_kind_schema loan_kinds[LOAN_KINDS] = {
     [LOAN_KIND_RATE] = {"loan.rate", BIT(OCCURRED_AT) | BIT(RATE) | BIT(FROM), BIT(NOTE_NO)},
     [LOAN_KIND_STATUS] = {"loan.status", BIT(OCCURRED_AT) | BIT(STATUS),
                           BIT(NOTE_NO) | BIT(PARTY_NAME) | BIT(PARTY_NUMBER)},
+    [LOAN_KIND_BALANCE] = {"loan.balance", BIT(OCCURRED_AT) | BIT(NOTE_NO) | BIT(BALANCE),
+                           BIT(BALANCE_INTEREST) | BIT(BALANCE_PENALTY) | BIT(BALANCE_COMPOUND)},
     [LOAN_KIND_CORRECTION] = {"evidence.correction", BIT(CORRECTS) | BIT(FIELD), BIT(VALUE)},
 };
 

@@ -11,6 +11,7 @@ enum loan_record_kind {
     LOAN_KIND_NOTICE,
     LOAN_KIND_RATE,
     LOAN_KIND_STATUS,
+    LOAN_KIND_BALANCE,
     LOAN_KIND_CORRECTION,
     LOAN_KINDS, /* the number of kinds; also stands for any kind not listed here */
 };

@@ -47,6 +47,15 @@ static bool has_systems_number(const struct loan_entry *e)
     return !e->record->is_typed && loan_entry_has_field(e, LOAN_TRANSACTION_NO);
 }
 
+/* The higher a record's origin, the less it proves. */
+enum repayment_origin { FROM_SYSTEM, FROM_SHEET, FROM_STAFF };
+
+static enum repayment_origin origin_of(const struct loan_entry *e)
+{
+    if (!e->record->is_typed) return FROM_SYSTEM;
+    return loan_entry_is_imported(e) ? FROM_SHEET : FROM_STAFF;
+}
+
 bool repeated_repayment_reuses_number(const struct loan_entry *a, const struct loan_entry *b)
 {
     return share_transaction_number(a, b) &&
@@ -62,7 +71,7 @@ static int64_t fen_booked_under_number(const struct repayment_search *s,
     for (const struct loan_entry *e = s->entries; e < s->entries + s->n; e++) {
         const bool is_booking = is_counted_repayment(e) || e->use == LOAN_USE_REVERSED ||
                                 (with_duplicates && e->use == LOAN_USE_DUPLICATE);
-        if (e->kind == LOAN_KIND_REPAYMENT && is_booking && !e->record->is_typed &&
+        if (e->kind == LOAN_KIND_REPAYMENT && is_booking && origin_of(e) < origin_of(typed) &&
             are_both_or_neither_waivers(e, typed) && share_transaction_number(e, typed))
             sum += repayment_fen(e);
     }
@@ -85,7 +94,7 @@ static bool is_part_of(const struct repayment_search *s, const struct loan_entry
     if (rest <= 0) return rest == 0;
     for (const struct loan_entry *e = s->entries; e < s->entries + s->n; e++) {
         if (e == part || e->day != part->day || !is_counted_repayment(e)) continue;
-        if (e->record->is_typed != part->record->is_typed || repayment_fen(e) > rest) continue;
+        if (origin_of(e) != origin_of(part) || repayment_fen(e) > rest) continue;
         if (n < OTHER_PARTS_MAX && are_both_or_neither_waivers(e, part))
             others[n++] = repayment_fen(e);
     }
@@ -133,10 +142,12 @@ bool repeated_repayment_is_possible(const struct repayment_search *s, const stru
                                     const struct loan_entry *b)
 {
     if (a == b || !is_counted_repayment(a) || !is_counted_repayment(b)) return false;
-    const struct loan_entry *typed = a->record->is_typed ? a : b, *booked = typed == a ? b : a;
-    const bool               is_alike = a->record->is_typed == b->record->is_typed
-                                            ? may_be_reported_twice(a, b)
-                                            : may_be_booking_of(s, booked, typed);
+    const enum repayment_origin one = origin_of(a), other = origin_of(b);
+    /* Two rows of a sheet are two payments, and the bank's balance vouches for them. */
+    if (one == FROM_SHEET && other == FROM_SHEET) return false;
+    const struct loan_entry *typed = one > other ? a : b, *booked = typed == a ? b : a;
+    const bool               is_alike =
+        one == other ? may_be_reported_twice(a, b) : may_be_booking_of(s, booked, typed);
     if (!is_alike || !are_both_or_neither_waivers(a, b)) return false;
     if (share_transaction_number(a, b)) return true;
     return !party_labels_differ(payer_of(a), payer_of(b)) && !leave_different_balances(a, b);

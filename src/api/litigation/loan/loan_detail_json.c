@@ -135,6 +135,7 @@ static const struct record_summary_fields {
     {"loan.party", {"role", "name"}},
     {"loan.settlement", {"party.name", "amount"}},
     {"loan.status", {"status", "party.name"}},
+    {"loan.balance", {"balance", "balance.interest", "balance.penalty", "balance.compound"}},
     {"identity.check", {"subject.name", "method", "result"}},
     {"image.recognition", {"image_kind", "subject.name"}},
     {"case.scan", {"image_kind", "subject.name"}},
@@ -193,6 +194,7 @@ static enum gz_err summarise_record(const struct kind *kind, const struct loan_f
                            b->fields[i] != NULL;
              i++)
             TRY(append_named_field_to_summary(kind, f, r, b->fields[i], out));
+    if (r->is_outranked) return buf_add_str(out, "（与另一来源的记录重复，不计入）");
     return voucher_is_replaced(&f->rows, r) ? buf_add_str(out, "（已被后续记录取代）") : GZ_OK;
 }
 

@@ -339,7 +339,7 @@ enum gz_err uncounted_repayments_find(const struct uncounted_repayments_input *i
     place_records(&s);
     for (size_t i = 0; i < rows->records_n; i++)
         if (bytes_eq(rows->records[i].kind, BYTES_LIT("loan.repayment")) &&
-            !s.places[i].is_followed)
+            !s.places[i].is_followed && !rows->records[i].is_outranked)
             TRY(follow_repayment(&s, i));
     POOL_EACH(h, s.histories) list_losses(&s, h);
     return pool_check_for_failed_allocation(&pool);

@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "app/loan/imported_twin.h"
 #include "app/verify/known_kinds.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -160,6 +161,7 @@ static enum gz_err convert_json_records_to_structs(struct bank_records_proved_by
         link_correction_to_record(p, i);
     }
     TRY(group_records_by_loan_note(p));
+    TRY(imported_twin_mark_all(p->records, n));
     *out = *p;
     *p = (struct bank_records_proved_by_evidence){0};
     return GZ_OK;

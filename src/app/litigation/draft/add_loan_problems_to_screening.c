@@ -102,7 +102,8 @@ static const char *reason_for_suing_despite_balance_gap(const struct screening_r
                                                         const struct loan_note         *n)
 {
     POOL_EACH(one, *f)
-        if ((one->id == SCREENING_LOAN_BALANCE || one->id == SCREENING_LOAN_BOOKS_LESS) &&
+        if ((one->id == SCREENING_LOAN_BALANCE || one->id == SCREENING_LOAN_BOOKS_GAP ||
+             one->id == SCREENING_LOAN_BOOKS_LESS) &&
             bytes_eq(bytes_str(one->note), n->no))
             return one->override_reason;
     return NULL;

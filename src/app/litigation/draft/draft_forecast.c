@@ -31,7 +31,7 @@ static enum gz_err validate_with_evidence(const struct litigation_context *l, st
     struct litigation_context                                 without_rendering = *l;
     without_rendering.fonts = NULL;
     TRY(evidence_select_for_suit(&without_rendering, &s->facts, &s->claim, s->suit, &selected));
-    TRY(evidence_list_forecast_json(l, selected, today, &items));
+    TRY(evidence_list_forecast_json(l, &s->facts, selected, today, &items));
     TRY(suit_evidence_store_items(suit, items));
     return suit_validate_documents(suit, false, &s->findings);
 }

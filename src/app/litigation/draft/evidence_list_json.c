@@ -43,6 +43,7 @@ static json_t *evidence_item_json(const struct suit_evidence_item *l, struct evi
 }
 
 enum gz_err evidence_list_forecast_json(const struct litigation_context *litigation,
+                                        const struct loan_facts         *f,
                                         const struct suit_evidence_list *l, struct date today,
                                         json_t **out)
 {
@@ -50,10 +51,13 @@ enum gz_err evidence_list_forecast_json(const struct litigation_context *litigat
     const struct verified_evidence intact = {EVIDENCE_INTACT, 1, today};
     for (const struct suit_evidence_item *item = l->list; item < l->list + l->n; item++) {
         struct evidence_file file = {item->id, item->file_number};
-        uint64_t             size = 1;
+        bool                 has_file = true;
         if (item->exhibit != NULL) file.record_id = BYTES_LIT(PLACEHOLDER_EVIDENCE_ID);
-        else TRY(evidence_file_size(litigation->db, file, &size));
-        if (size > 0) TRY(json_append(list, evidence_item_json(item, file, &intact)));
+        else
+            TRY(evidence_record_has_file(litigation->db,
+                                         loan_record_by_evidence_number(f, item->id),
+                                         item->file_number, &has_file));
+        if (has_file) TRY(json_append(list, evidence_item_json(item, file, &intact)));
     }
     return json_assign_or_fail_if_null(out, json_incref(list));
 }

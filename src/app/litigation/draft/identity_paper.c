@@ -22,9 +22,9 @@ enum gz_err identity_paper_find(struct db *db, const struct loan_facts *f,
     for (size_t i = f->rows.records_n; *out == NULL && number.n > 0 && i > 0; i--) {
         const struct voucher_record *r = &f->rows.records[i - 1];
         if (!party_record_names_paper(f, r, owner, number)) continue;
-        uint64_t size;
-        TRY(evidence_file_size(db, (struct evidence_file){r->id, 1}, &size));
-        if (size > 0) *out = r;
+        bool has_file;
+        TRY(evidence_record_has_file(db, r, 1, &has_file));
+        if (has_file) *out = r;
     }
     return GZ_OK;
 }

@@ -208,42 +208,51 @@ static enum gz_err screen_omissions(const struct litigation_context     *l,
     return suit_omissions_screen(&o, &s->findings);
 }
 
+enum gz_err loan_screen_facts(const struct litigation_context     *l,
+                              const struct loan_screening_request *asked, struct screened_loan *s,
+                              struct buf *why)
+{
+    TRY(screen_for_other_debt_recovery_route(l, s));
+    TRY(add_screening_result_with_count(s, SCREENING_SCREEN_UNPUBLISHED,
+                                        s->facts.rows.unpublished));
+    TRY(suit_manual_edits_read(l->bank, l->db, s->facts.matter_id, &s->manual_edits));
+    TRY(calculate_claim_for_screening(l, asked, s, why));
+    DEFER(json_unref) json_t *collected = NULL;
+    TRY(loan_collected_data_read(l, &s->facts, &collected));
+    if (s->claim.notes_n > 0) {
+        const enum gz_err e =
+            suit_compose(&s->facts, &s->claim, l->settings, collected,
+                         &(struct suit_staff_input){asked->typed_fields, .edits = s->manual_edits},
+                         asked->today, &s->suit, why);
+        if (e != GZ_OK && !is_error_in_loan_data(e)) return e;
+        if (e != GZ_OK) TRY(add_error_as_screening_result(s, SCREENING_SCREEN_SETTINGS, why));
+    }
+    TRY(loan_screening_results_add(&s->claim, s->suit, &s->findings));
+    if (s->suit != NULL) {
+        TRY(screen_earlier_suits_and_time_limits(l, asked, s));
+        TRY(screen_omissions(l, asked, collected, s));
+        TRY(screen_contract_signatures(&s->facts, &s->claim, &s->findings));
+        TRY(screen_adverse_records(&s->facts, &s->claim, s->suit, &s->findings));
+        TRY(find_conflicts_with_robot_data(&s->facts, s->suit, collected, &s->findings));
+        TRY(screen_unfinished_robot_tasks(s, l->db));
+        TRY(screen_pending_scans(s, l->db));
+        TRY(report_systems_robots_could_not_read(s, collected));
+    }
+    return GZ_OK;
+}
+
 enum gz_err loan_screen_for_suit(const struct litigation_context     *l,
                                  const struct loan_screening_request *asked,
                                  struct screened_loan *out, struct buf *why)
 {
     DEFER(screened_loan_fini) struct screened_loan s = {0};
     const char                                    *sentence = "";
-    enum gz_err e = loan_facts_read(l->bank, l->db, asked->is_contract_number, asked->loan,
-                                    &s.facts, &sentence);
+    const enum gz_err e = loan_facts_read(l->bank, l->db, asked->is_contract_number, asked->loan,
+                                          &s.facts, &sentence);
     if (e == GZ_LIMIT) return screen_oversized_loan(l, asked, sentence, out);
     if (e != GZ_OK) (void)buf_add_str(why, sentence);
     TRY(e);
-    TRY(screen_for_other_debt_recovery_route(l, &s));
-    TRY(add_screening_result_with_count(&s, SCREENING_SCREEN_UNPUBLISHED,
-                                        s.facts.rows.unpublished));
-    TRY(suit_manual_edits_read(l->bank, l->db, s.facts.matter_id, &s.manual_edits));
-    TRY(calculate_claim_for_screening(l, asked, &s, why));
-    DEFER(json_unref) json_t *collected = NULL;
-    TRY(loan_collected_data_read(l, &s.facts, &collected));
-    if (s.claim.notes_n > 0) {
-        e = suit_compose(&s.facts, &s.claim, l->settings, collected,
-                         &(struct suit_staff_input){asked->typed_fields, .edits = s.manual_edits},
-                         asked->today, &s.suit, why);
-        if (e != GZ_OK && !is_error_in_loan_data(e)) return e;
-        if (e != GZ_OK) TRY(add_error_as_screening_result(&s, SCREENING_SCREEN_SETTINGS, why));
-    }
-    TRY(loan_screening_results_add(&s.claim, s.suit, &s.findings));
-    if (s.suit != NULL) {
-        TRY(screen_earlier_suits_and_time_limits(l, asked, &s));
-        TRY(screen_omissions(l, asked, collected, &s));
-        TRY(screen_contract_signatures(&s.facts, &s.claim, &s.findings));
-        TRY(screen_adverse_records(&s.facts, &s.claim, s.suit, &s.findings));
-        TRY(find_conflicts_with_robot_data(&s.facts, s.suit, collected, &s.findings));
-        TRY(screen_unfinished_robot_tasks(&s, l->db));
-        TRY(screen_pending_scans(&s, l->db));
-        TRY(report_systems_robots_could_not_read(&s, collected));
-    }
+    TRY(loan_screen_facts(l, asked, &s, why));
     *out = s;
     s = (struct screened_loan){0};
     return GZ_OK;

@@ -35,6 +35,11 @@ struct loan_screening_request {
 enum gz_err loan_screen_for_suit(const struct litigation_context     *l,
                                  const struct loan_screening_request *asked,
                                  struct screened_loan *out, struct buf *why);
+/* The same for the records in s->facts, which is all that `s` has so far. It ignores asked->loan.
+ */
+enum gz_err loan_screen_facts(const struct litigation_context     *l,
+                              const struct loan_screening_request *asked, struct screened_loan *s,
+                              struct buf *why);
 /* Returns true if the loan is in default. It can also return true if the records are inconclusive,
  * so that lists of defaulted loans show such a loan. */
 bool        screened_loan_is_in_default(const struct screened_loan *s);

@@ -135,6 +135,7 @@ static enum gz_err add_record_files_as_annexes(struct evidence_selection_context
 {
     DEFER(record_fini) struct record whole = {0};
     struct file_numbers_of_record    files = {.min_number = first_file_number};
+    if (r->is_planned) return GZ_OK; /* no annex decides whether a draft stops */
     TRY(record_get(x->l->db, r->id, &whole));
     TRY(record_list_files(x->l->db, whole.id, add_file_number_to_list, &files));
     for (size_t i = 0; i < files.n; i++) {
@@ -605,9 +606,9 @@ static enum gz_err render_interest_table(struct evidence_selection_context *x, c
  * incomplete, nothing is added, and validation of the suit reports the gap. */
 static enum gz_err add_interest_calculation_to_evidence(struct evidence_selection_context *x)
 {
-    static const char *const kinds[] = {
-        "loan.contract", "loan.drawdown", "loan.repayment_plan", "loan.repayment",
-        "loan.notice",   "loan.rate",     "loan.status",         NULL};
+    static const char *const   kinds[] = {"loan.contract",  "loan.drawdown", "loan.repayment_plan",
+                                          "loan.repayment", "loan.notice",   "loan.rate",
+                                          "loan.status",    "loan.balance",  NULL};
     DEFER(buf_fini) struct buf pdf = {0};
     struct generated_exhibit  *e;
     DEFER(json_unref) json_t  *suit = suit_copy_with_placeholder_evidence(x->suit);

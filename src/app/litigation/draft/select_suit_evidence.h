@@ -68,5 +68,6 @@ enum gz_err evidence_list_verify_and_build_json(const struct bank *bank, struct 
 /* Returns the list that drafting would build today if every file were intact, as new JSON. It reads
  * no file, so its page counts and the exhibits' numbers are placeholders. */
 enum gz_err evidence_list_forecast_json(const struct litigation_context *litigation,
+                                        const struct loan_facts         *f,
                                         const struct suit_evidence_list *l, struct date today,
                                         json_t **out);

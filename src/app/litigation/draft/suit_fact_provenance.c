@@ -341,15 +341,19 @@ static json_t *balance_comparison_json(const struct loan_facts *f, const struct 
 {
     const int64_t            end = cutoff.year == 0 ? INT64_MAX : date_to_days(cutoff);
     const struct loan_entry *known = NULL;
-    json_int_t               since = 0;
-    int64_t                  repaid_fen = 0;
+    const struct loan_entry *stated =
+        n->balance != NULL && n->balance->day <= end ? n->balance : NULL;
+    json_int_t since = 0;
+    int64_t    repaid_fen = 0;
     for (size_t k = n->payments_n; known == NULL && k-- > 0;) {
         const struct loan_entry *e = n->payments[k];
         if (e->day >= end) continue;
+        if (stated != NULL && e->day <= stated->day) break;
         if (loan_entry_has_field(e, LOAN_BALANCE)) known = e;
         else since++, repaid_fen += loan_sums_of_repayment(e).principal;
     }
-    if (known == NULL || (since > 0 && n->bank_balances.repayment == NULL)) return json_null();
+    if (known == NULL) known = stated;
+    if (known == NULL || (since > 0 && n->bank_balances.statement == NULL)) return json_null();
     const struct voucher_record *r = loan_claim_source_record_of_entry(c, known);
     const struct bytes           as_of = loan_field_value(f, r, "balance.as_of");
     const struct bytes           principal = json_member_bytes(claimed, "principal");

@@ -21,7 +21,8 @@ struct import_record {
     const char        *kind;
     /* An empty value is left out, even if a feed would have to send it. A field that is named twice
      * keeps its first value, also an empty one. `defaults` may be NULL. The list adds contract_no
-     * and the source's fields, and occurred_at (now) unless that or occurred_on is given. */
+     * and the source's fields, and, except to a `loan.` kind, the present as the time if none is
+     * given. */
     const char *const *fields, *const *defaults;
     struct bytes files[IMPORT_FILES_MAX]; /* file/1 and file/2; borrowed as long as the list */
     const void  *place; /* the caller's, such as a row; it comes back in a fault */
@@ -31,7 +32,8 @@ struct import_record_fault {
     const char *field, *label, *hint; /* "rate", "年利率", and cause and remedy in Chinese */
 };
 
-/* Set the first four members, whose texts must outlive the list. */
+/* Set the first four members, whose texts must outlive the list. `author` may be "" until writing.
+ */
 struct import_records {
     const struct bank *bank;
     struct time        now;
@@ -66,6 +68,7 @@ enum gz_err import_records_write(const struct import_records *list, struct db *d
 
 struct loan_facts;
 /* Reads the loan's stored records, if it has any, followed by the list's as if they were written
- * and published. It records nothing. Fails as loan_facts_read does, except with GZ_MISSING. */
+ * and published. The result points into the list. Fails as loan_facts_read does, except with
+ * GZ_MISSING. */
 enum gz_err import_records_read_facts(const struct import_records *list, struct db *db,
                                       struct loan_facts *out, const char **why);

@@ -4,6 +4,8 @@ app_sources += files(
   'case_import_check.c',
   'import_comparison.c',
   'import_file.c',
+  'import_outcome.c',
+  'import_records.c',
   'import_sheet.c',
   'imported_case.c',
   'imported_memos.c',

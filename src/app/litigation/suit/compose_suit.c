@@ -149,8 +149,8 @@ static enum gz_err fill_gaps_from_draft(const struct loan_facts *f, const json_t
 
 /* Appends a loan note to the suit's list, with the principal and interest paid so far. The bank's
  * books may have applied more of a late payment to principal than the claim's calculation does. The
- * calculated principal is used if the last repayment states a balance, or if the books agree apart
- * from rounding. Otherwise the booked principal is used. */
+ * calculated principal is used if the bank has stated a current balance, or if the books agree
+ * apart from rounding. Otherwise the booked principal is used. */
 static enum gz_err append_loan_note_to_suit(json_t *list, const struct loan_note *n)
 {
     const int64_t    judged = n->remainder == NULL ? 0 : n->remainder->awarded;
@@ -162,7 +162,7 @@ static enum gz_err append_loan_note_to_suit(json_t *list, const struct loan_note
     }
     const int64_t counted = n->drawn - judged - n->claimed.principal;
     const bool    is_as_counted = n->remainder != NULL || is_unsplit ||
-                               last_repayment_states_balance(n) ||
+                               loan_note_has_current_balance(n) ||
                                llabs(counted - paid.principal) <= LOAN_LITTLE_FEN;
     const int64_t principal = is_as_counted ? counted : paid.principal;
     const int64_t interest = loan_sums_total(paid) - principal;

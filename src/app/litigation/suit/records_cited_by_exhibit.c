@@ -30,6 +30,31 @@ static bool does_correction_change_court_visible_field(const struct voucher_reco
            court_may_see_record_field(corrected->kind, correction->corrected_name);
 }
 
+/* A twin is cited only where the record's values depend on it, so that a court which knows no twins
+ * does not count it as well. */
+static bool depends_on_twin(const struct loan_facts *f, const struct voucher_record *r)
+{
+    if (r->twin == NULL) return false;
+    if (r->twin->corrected_by.n > 0) return true;
+    for (const struct voucher_field *x = r->twin->fields; x < r->twin->fields + r->twin->fields_n;
+         x++)
+        if (voucher_takes_from_twin(x->name) && court_may_see_record_field(r->kind, x->name) &&
+            voucher_recorded(r, x->name).n == 0)
+            return true;
+    for (size_t i = 0; bytes_eq(r->kind, BYTES_LIT("loan.drawdown")) && i < f->rows.records_n; i++)
+        if (f->rows.records[i].renumbered_by == r) return true;
+    return false;
+}
+
+static bool is_needed_to_read(const struct loan_facts *f, const struct voucher_record *r,
+                              const struct voucher_record *cited)
+{
+    if (r == cited || does_correction_change_court_visible_field(r, cited)) return true;
+    if (cited->twin == NULL) return false;
+    return (r == cited->twin || does_correction_change_court_visible_field(r, cited->twin)) &&
+           depends_on_twin(f, cited);
+}
+
 enum gz_err write_citation_of_records(const struct loan_facts            *f,
                                       const struct voucher_record *const *records, size_t n,
                                       struct buf *out, size_t *cited_n)
@@ -40,9 +65,7 @@ enum gz_err write_citation_of_records(const struct loan_facts            *f,
     for (size_t i = 0; i < f->rows.records_n; i++) {
         const struct voucher_record *r = &f->rows.records[i];
         size_t                       k = 0;
-        while (k < n && records[k] != r &&
-               !does_correction_change_court_visible_field(r, records[k]))
-            k++;
+        while (k < n && !is_needed_to_read(f, r, records[k])) k++;
         if (k < n) list[found++] = citation_entry_for_record(f->matter_id, r);
     }
     const enum gz_err e = exhibit_citation_encode(list, found, out);

@@ -35,7 +35,7 @@ static int set_up(void **state)
                                                    .accelerated_on = LOAN_NEVER,
                                                    .payments_n = 1,
                                                    .payments = &w->payment,
-                                                   .bank_balances.repayment = w->payment};
+                                                   .bank_balances.statement = w->payment};
     w->notes[0].reminder = &w->entry;
     w->loan = (struct screened_loan){
         .facts.rows = {.records_n = COUNT_OF(w->records), .records = w->records},
@@ -78,7 +78,7 @@ static void with_all_records_all_rules_have_run(void **state)
 static void what_is_not_there_was_not_checked(void **state)
 {
     struct world *w = *state;
-    w->notes[1].bank_balances.repayment = NULL;
+    w->notes[1].bank_balances.statement = NULL;
     /* One of two notes has no balance of the bank's books. */
     NEVER_SAYS("计算相符", assert_false(is_said(w, "passed", "计算相符")));
     assert_true(is_said(w, "unchecked", "金额"));
