@@ -382,7 +382,7 @@ static enum gz_err check_caller_role(const struct page_site *s, const struct rou
     call->permit = account_build_permission_request(&call->who, route->act);
     call->permit.head_branch =
         s->house.name(s->house.ctx, permission_requester_unit(&call->permit));
-    if (route_admits(route, call->who.role))
+    if (route_admits(route, call->permit.role))
         return sensitive_action_check_prerequisites(s->pool, call, &call->security_state);
     TRY(route->asks == ASKS_ROLE_WORDS
             ? page_write_problem(call->reply, 403, err_name(GZ_DENIED),

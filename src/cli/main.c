@@ -13,6 +13,7 @@ static const struct command {
     const char *name, *sentence;
     int (*run)(int argc, char **argv);
 } commands[] = {
+    {"start", "单独启动一家银行，目录为空的先建立 (start a bank alone)", command_start},
     {"verify", "核验存证证书与原件 (check certificates and originals, off line)", command_verify},
     {"witness", "法院的共签进程 (a court's witness)", command_witness},
     {"bank", "银行进程：受理、固证、出证 (the bank's process)", command_bank},

@@ -68,6 +68,12 @@ enum gz_err bank_operation_open(const struct config *config, struct bank_litigat
     TRY(expiry_watch_open(config, &out->expiries));
     out->page.has_notifications = reminder_channels_are_configured(&l->channels);
     pages_add(pages, &out->page, alarms_page_routes, alarms_page_routes_n);
+    out->first_steps =
+        (struct first_steps_page){.bank = l->page.bank,
+                                  .settings = l->shelf,
+                                  .backup_folder = config_text(config, "backup_folder"),
+                                  .has_stand_ins = config_count(config, "stand_ins") > 0};
+    pages_add(pages, &out->first_steps, first_steps_page_routes, first_steps_page_routes_n);
     TRY(register_compliance_procedure_routes(config, l, pages, out));
     return start_monitoring_jobs(config, l, out);
 }

@@ -4,6 +4,7 @@
 #include "api/operation/about_and_compliance_pages.h"
 #include "api/operation/alarms_page.h"
 #include "api/operation/compliance_procedure_routes.h"
+#include "api/operation/first_steps_page.h"
 #include "jobs/monitoring_jobs.h"
 #include "process/bank_litigation.h"
 #include "process/expiry_watch.h"
@@ -14,6 +15,8 @@ struct bank_operation {
     struct job                    *measuring, *timing, *telling, *reporting;
     struct alarms_page_context     page;
     struct procedure_route_context procedures;
+    /* The caller sets first_steps.backups before the web UI opens. */
+    struct first_steps_page        first_steps;
     /* The "about" page. The caller sets about.audit before calling bank_operation_open. */
     struct about_page              about;
     /* The context pointer passed to the two callbacks that follow. Set it and both callbacks before

@@ -14,6 +14,7 @@
 #include "process/node_urls.h"
 #include "process/process_journal.h"
 #include "process/reminder_ways.h"
+#include "store/people/stand_in.h"
 
 enum { PORT_MAX = 65535, ADDRESS_MAX = 45 };
 
@@ -31,7 +32,7 @@ enum { PORT_MAX = 65535, ADDRESS_MAX = 45 };
 #define URL_ROW(row)                                                                               \
     {                                                                                              \
         .name = row, .type = CONFIG_STRING, .min = 8, .max = PROCESS_URL_MAX,                      \
-        .sentence = "日志的地址，如 http://127.0.0.1:18080；仅从该地址获取交易"                    \
+        .sentence = "日志的地址，如 http://127.0.0.1:18080；仅从该地址获取交易"   \
     }
 #define ORGANISATION_ROW                                                                           \
     {                                                                                              \
@@ -149,6 +150,8 @@ const struct config_row bank_config[] = {
     PAIR_ROWS,
     BACKUP_ROWS,
     JOURNAL_ROWS,
+    CHOICE_ROW("keeper_file_with_backups", "false|true", "false",
+               "true 为把封存的主密钥放在 backup_folder，随每次备份更新；否则放在 journal_folder"),
     {.name = "operators",
      .type = CONFIG_STRINGS,
      .max = DESTROY_OPERATORS_MAX,
@@ -292,6 +295,12 @@ const struct config_row bank_config[] = {
      .sentence = "每份文书等待签章服务的最长时间"},
     PAGES_ROWS,
     DIRECTORY_ROWS,
+    {.name = "stand_ins",
+     .type = CONFIG_STRINGS,
+     .max = STAND_INS_MAX,
+     .preset = "",
+     .sentence =
+         "兼任管理员的登录名：经办申请账号，复核审批账号，两人均可备份；启用实名管理后失效"},
     {.name = "customer_port",
      .type = CONFIG_INTEGER,
      .max = 65535,
@@ -301,8 +310,9 @@ const struct config_row bank_config[] = {
     OPTIONAL_ROW("customer_url", CONFIG_STRING, PROCESS_URL_MAX,
                  "客户网页的公开地址，如 https://m.bank.example，不带路径"),
     MESSAGE_ROWS,
-    MINUTE_ROW("remind_last_call", "14:00", "当日到期且未办理的事项再次提醒的时刻，"
-                                            "不论是否已有人查看"),
+    MINUTE_ROW("remind_last_call", "14:00",
+               "当日到期且未办理的事项再次提醒的时刻，"
+               "不论是否已有人查看"),
     REMIND_EVERY_ROW,
     EXPIRY_ROW,
     OPTIONAL_ROW("complaint_address", CONFIG_STRING, 300, "受理投诉的网点地址，向客户公示"),
@@ -319,9 +329,8 @@ const struct config_row bank_config[] = {
      .type = CONFIG_STRING,
      .max = PROCESS_URL_MAX - 1,
      .preset = "",
-     .sentence =
-         "外部时间戳机构 (RFC 3161) 的地址，检查点由其另加时间戳；"
-         "留空则不启用。启用须作为申报事项的变更办理"},
+     .sentence = "外部时间戳机构 (RFC 3161) 的地址，检查点由其另加时间戳；"
+                 "留空则不启用。启用须作为申报事项的变更办理"},
     {.name = "tsa_roots",
      .type = CONFIG_PATH,
      .max = PROCESS_PATH_MAX,
@@ -338,9 +347,8 @@ const struct config_row bank_config[] = {
      .min = 5,
      .max = 5,
      .preset = "07:00",
-     .sentence =
-         "夜间文件到齐的时刻（北京时间 HH:MM）：此前收到的未匹配记录，自该时刻起提示；"
-"逾期贷款的记录清点也在该时刻登记"},
+     .sentence = "夜间文件到齐的时刻（北京时间 HH:MM）：此前收到的未匹配记录，自该时刻起提示；"
+                 "逾期贷款的记录清点也在该时刻登记"},
     {.name = "inbox",
      .type = CONFIG_PATH,
      .max = PROCESS_PATH_MAX,
@@ -369,9 +377,8 @@ const struct config_row bank_config[] = {
      .type = CONFIG_STRING,
      .max = 5,
      .preset = "",
-     .sentence =
-         "机器人自动到旧系统采集新增逾期贷款立案信息的开始时刻（如 20:00，北京时间）；"
-         "留空则由人工交办"},
+     .sentence = "机器人自动到旧系统采集新增逾期贷款立案信息的开始时刻（如 20:00，北京时间）；"
+                 "留空则由人工交办"},
     {.name = "site_read_every",
      .type = CONFIG_DURATION,
      .min = 1000,
@@ -489,9 +496,8 @@ const struct config_row node_config[] = {
      .type = CONFIG_INTEGER,
      .max = INT32_MAX,
      .preset = "200000",
-     .sentence =
-         "共识引擎保留的最近区块数量，至少 1000；0 为全部。更早的由引擎删去："
-         "交易、联盟事务与检查点都在账本中，停机更久的成员改从快照开始"},
+     .sentence = "共识引擎保留的最近区块数量，至少 1000；0 为全部。更早的由引擎删去："
+                 "交易、联盟事务与检查点都在账本中，停机更久的成员改从快照开始"},
     {.name = "test_keep_blocks",
      .type = CONFIG_INTEGER,
      .max = INT32_MAX,

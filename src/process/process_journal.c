@@ -66,7 +66,9 @@ enum gz_err process_attach_journal(const struct config *c, const char *process_n
 enum gz_err process_read_keepers(const struct config *c, struct keepers *out, struct buf *why)
 {
     TRY(backup_read_public_keys(c, "keeper_keys", &out->readers, why));
-    TRY(copy_path_setting(c, "journal_folder", out->folder));
+    static const char choice[] = "keeper_file_with_backups";
+    const bool is_with_backups = config_row_named(c, choice) != NULL && process_is_set(c, choice);
+    TRY(copy_path_setting(c, is_with_backups ? "backup_folder" : "journal_folder", out->folder));
     if (out->readers.keys_n == 0 || out->readers.keys_n == KEEPERS) return GZ_OK;
     return refuse(why, GZ_MALFORMED, "keeper_keys 须是两名保管人的两把公钥\n");
 }

@@ -7,6 +7,7 @@
 #include "process/court_config.h"
 #include "process/directory_config.h"
 #include "process/process.h"
+#include "store/people/stand_in.h"
 
 static bool config_requires_named_user_accounts(const struct config *c)
 {
@@ -59,6 +60,9 @@ enum gz_err process_people_open(const struct config *c, struct db_pool *pool,
     bool is_named;
     TRY(process_set_totp_issuer(c));
     TRY(process_people_are_named(c, db, &is_named));
+    const bool is_bank = config_source(c).rows != court_config;
+    for (size_t i = 0; is_bank && i < config_count(c, "stand_ins"); i++)
+        stand_in_appoint(config_text_at(c, "stand_ins", i));
     real_name_login_configure(is_named, identity);
     real_name_login_set_database_pool(pool);
     TRY(ldap_config_apply(c));

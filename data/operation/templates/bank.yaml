@@ -39,10 +39,19 @@ master_device: @master_device@
 @end
 @if packaged
 socket: /run/guzheng/bank.sock
+@if recovery_keys
+@else
 #backup_folder: /mnt/guzheng-journal/bank-backups
+@end
 #journal_folder: /mnt/guzheng-journal/bank
 @else
 socket: bank.sock
+@end
+@if recovery_keys
+backup_folder: @backup_folder@
+backup_keys: @recovery_keys@
+keeper_keys: @recovery_keys@
+keeper_file_with_backups: true
 @end
 
 # ==== 受理 ====
@@ -81,6 +90,9 @@ suits: suits.json
 @if pages
 pages_port: @pages_local@
 pages_url: @pages@
+@end
+@if stand_ins
+stand_ins: [@stand_ins@]
 @end
 @if customers
 customer_port: @customers_local@

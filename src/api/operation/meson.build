@@ -10,4 +10,5 @@ api_sources += files(
   'compliance_procedure_view.c',
   'alarm_subject_label.c',
   'backup_route.c',
+  'first_steps_page.c',
 )

@@ -195,12 +195,33 @@ static enum gz_err prune_backup_journal_after_backup(const struct backup_runner 
     return backup_journal_prune_after_backup(db, &made->journal_bounds, &unheard);
 }
 
+/* With `keeper_file_with_backups`, a backup is usable only once the escrow file lies beside it. */
+static enum gz_err seal_master_keys_beside_backups(const struct backup_runner *d, struct buf *why)
+{
+    const struct bank *bank = d->options.source.bank;
+    if (!keepers_are_named(bank->keepers) || d->options.backup_folder[0] == 0 ||
+        strcmp(bank->keepers->folder, d->options.backup_folder) != 0)
+        return GZ_OK;
+    struct vault *const vaults[SIDES] = {
+        [SIDE_BUSINESS] = bank->vault, [SIDE_IDENTITY] = bank->identity};
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
+    DB_SESSION(db, bank->pool);
+    return keeper_file_seal(bank->keepers, vaults, db, why);
+}
+
+static bool is_on_data_disk(const struct backup_runner *d, const char *folder)
+{
+    struct stat a, b;
+    return stat(folder, &a) == 0 && stat(d->options.data_folder, &b) == 0 && a.st_dev == b.st_dev;
+}
+
 static enum gz_err make_backup_and_save_state(struct backup_runner *d, const char *folder,
                                               struct created_backup *out, struct buf *why)
 {
     struct backup_state s = d->state;
     backup_config_hash_compute(d->options.source.config, d->config_hash);
     TRY(backup_create(&d->options.source, folder, out, why));
+    if (is_configured_backup_folder(d, folder)) TRY(seal_master_keys_beside_backups(d, why));
     s.made_s = backup_made_at(&out->label).s;
     s.generation = out->label.generation;
     backup_file_name(&out->label, s.name);
@@ -224,6 +245,7 @@ static enum gz_err make_backup_and_save_state(struct backup_runner *d, const cha
             log_line(LOG_WARNING, "backup", "the backup folder cannot be marked");
         memcpy(s.backup_folder_id, d->backup_folder_id, sizeof s.backup_folder_id);
         s.folder_backup_s = s.made_s;
+        s.is_on_data_disk = is_on_data_disk(d, folder);
         s.folder_backup_generation = s.generation;
         d->next_test_ms = 0;
         alarm_set_level(ALARM_BACKUP_OLD, "not_made", ALARM_NONE);

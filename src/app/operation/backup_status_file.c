@@ -38,6 +38,7 @@ void backup_state_read(const char *folder, struct backup_state *out)
     copy_json_string_member(j, "settings", out->config_hash, sizeof out->config_hash);
     copy_json_string_member(j, "shelf", out->backup_folder_id, sizeof out->backup_folder_id);
     out->is_backup_folder_gone = json_member_bool(j, "shelf_is_gone");
+    out->is_on_data_disk = json_member_bool(j, "shelf_is_on_data_disk");
 }
 
 enum gz_err backup_state_write(const char *folder, const struct backup_state *s)
@@ -50,7 +51,7 @@ enum gz_err backup_state_write(const char *folder, const struct backup_state *s)
         PUT("name", s->name), PUT("sum", s->checksum), PUT("shelved", s->folder_backup_s),
         PUT("shelved_generation", s->folder_backup_generation), PUT("tested", s->tested_s),
         PUT("proved_ms", s->tested_backup_made_ms), PUT("settings", s->config_hash),
-        PUT("shelf", s->backup_folder_id),
+        PUT("shelf", s->backup_folder_id), PUT("shelf_is_on_data_disk", s->is_on_data_disk),
         PUT("shelf_is_gone", (bool)((int)s->is_backup_folder_gone)));
     char *text = json_dumps(j, JSON_INDENT(1));
     if (text == NULL) return GZ_MEMORY;

@@ -23,6 +23,7 @@ struct backup_state {
     char     config_hash[BACKUP_CONFIG_HASH_SIZE];
     char backup_folder_id[BACKUP_FOLDER_ID_SIZE]; /* ID of the backup_folder last used; "": none */
     bool is_backup_folder_gone;
+    bool is_on_data_disk; /* backup_folder shares the data folder's file system */
 };
 /* Sets *out to all zeros if the file is missing or unreadable. */
 void        backup_state_read(const char *folder, struct backup_state *out);

@@ -75,5 +75,9 @@ enum gz_err journal_stake_encode(const struct bank *bank, json_t **out)
                      h.is_enabled && db_is_on_server(db) ? encode_wal_status(h.wal_status) : NULL);
     if (vault_objects(bank->vault) != NULL)
         json_object_set_new(*out, "needs_object_store", json_true());
+    struct backup_state backups = {0};
+    if (bank->folder != NULL) backup_state_read(bank->folder, &backups);
+    if (since_s != 0 && backups.is_on_data_disk)
+        json_object_set_new(*out, "is_backup_on_data_disk", json_true());
     return *out == NULL ? GZ_MEMORY : add_restorable_until_time_to_status(bank, &h, *out);
 }

@@ -9,6 +9,7 @@ app_sources += files(
   'outdated_database_check.c',
   'postgres_wal_archive_check.c',
   'backup_journal_sender.c',
+  'first_steps.c',
   'journal_stake.c',
   'backup_journal_state.c',
   'send_alarm_notifications.c',

@@ -11,6 +11,7 @@
 #include "base/wiped_buf.h"
 #include "host/host.h"
 #include "store/people/sign_in_session.h"
+#include "store/people/stand_in.h"
 
 static enum gz_err add_account_to_roster(struct staff_change_context       *o,
                                          const struct staff_account_status *lifecycle)
@@ -92,16 +93,20 @@ struct hash activation_code_hash(struct bytes typed)
     return hash_of(SUITE_GM, BYTES_OF(plain));
 }
 
-/* Issues an activation code of 80 bits, in four groups of characters that cannot be confused with
- * one another. */
-static enum gz_err issue_activation_code(struct staff_change_context *o, struct staff_member *s)
+void activation_code_draw(char out[ACTIVATION_CODE_SIZE])
 {
-    static const char       letters[] = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789";
-    struct staff_invitation given = {.account = s->account, .last_day = s->lifecycle.invited_until};
-    uint8_t                 drawn[ACTIVATION_CODE_SIZE - 1];
+    static const char letters[] = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789";
+    uint8_t           drawn[ACTIVATION_CODE_SIZE - 1];
     random_bytes(drawn, sizeof drawn);
     for (size_t i = 0; i < sizeof drawn; i++)
-        given.code[i] = (char)(i % 5 == 4 ? '-' : letters[drawn[i] % (sizeof letters - 1)]);
+        out[i] = (char)(i % 5 == 4 ? '-' : letters[drawn[i] % (sizeof letters - 1)]);
+    out[sizeof drawn] = 0;
+}
+
+static enum gz_err issue_activation_code(struct staff_change_context *o, struct staff_member *s)
+{
+    struct staff_invitation given = {.account = s->account, .last_day = s->lifecycle.invited_until};
+    activation_code_draw(given.code);
     s->activation_code_hash = activation_code_hash(bytes_str(given.code));
     random_bytes(s->totp_seed.b, sizeof s->totp_seed.b);
     return buf_add(&o->invitations, (struct bytes){(const uint8_t *)&given, sizeof given});
@@ -193,14 +198,19 @@ static enum gz_err apply_account_event_effect(struct staff_change_context   *o,
     return GZ_OK;
 }
 
+struct event_actor staff_change_actor(const struct staff_change_context *o)
+{
+    if (o->actor == NULL) return (struct event_actor){o->now, BYTES_LIT(""), ROLE_TIMER};
+    return (struct event_actor){o->now, bytes_str(o->actor->name),
+                                stand_in_role(o->actor, ACT_ACCOUNT_READ)};
+}
+
 enum gz_err staff_apply_account_event(struct staff_change_context *o, struct staff_member *s,
                                       struct account_event e, struct buf *why)
 {
     const struct staff_account_status before = s->lifecycle;
     struct account_event_side_effects effects = {0};
-    e.by = o->actor == NULL
-               ? (struct event_actor){o->now, BYTES_LIT(""), ROLE_TIMER}
-               : (struct event_actor){o->now, bytes_str(o->actor->name), o->actor->role};
+    e.by = staff_change_actor(o);
     const enum event_refusal no = account_handle_event(&o->roster, &s->lifecycle, &e, &effects);
     if (no != STEP_ACCEPTED) return refuse(why, GZ_CONFLICT, account_refusal_text(no));
     if (o->actor != NULL) audit_note_add_accessed_object(bytes_str(s->lifecycle.name));

@@ -110,3 +110,20 @@ enum gz_err staff_password_store(struct db *db, struct staff_member *s,
     TRY(account_update(db, &s->account));
     return staff_account_put_lifecycle(db, s);
 }
+
+enum gz_err staff_password_set_one_time(struct db *db, struct account *a, struct bytes password)
+{
+    TRY(password_hash(password, a->password));
+    a->failures = 0;
+    TRY(account_update(db, a));
+    return former_password_add(db, a);
+}
+
+enum gz_err staff_password_is_one_time(struct db *db, const struct account *a, bool *out)
+{
+    struct former_passwords former;
+    TRY(former_passwords_get(db, a->id, &former));
+    *out = false;
+    for (size_t i = 0; i < former.n; i++) *out = *out || strcmp(former.hash[i], a->password) == 0;
+    return GZ_OK;
+}

@@ -205,6 +205,16 @@ static enum gz_err check_password_not_expired(const struct sign_in_attempt *t)
     return GZ_OK;
 }
 
+/* GZ_CONFLICT: the user must choose a password of his own first. */
+static enum gz_err check_password_is_not_one_time(const struct sign_in_attempt *t)
+{
+    bool is_one_time = false;
+    if (t->credentials->new_password.n > 0 || is_password_in_ldap(t)) return GZ_OK;
+    TRY(staff_password_is_one_time(t->db, &t->staff.account, &is_one_time));
+    return is_one_time ? refuse(t->why, GZ_CONFLICT, "这是一次性密码：请在登录页面设置新密码")
+                       : GZ_OK;
+}
+
 /* Signs in with a password and a one-time code. A failure counts towards locking the account only
  * if the password or the code was right, so a stranger cannot lock anyone out.
  * The account is read again inside the transaction, so that parallel guesses are all counted. If
@@ -278,6 +288,7 @@ enum gz_err staff_sign_in(struct db *db, const struct credentials *c, struct tim
     if (c->invitation.n > 0) TRY(authenticate_by_invitation(&t));
     else if (staff_has_second_factor(&t.staff)) TRY(authenticate_by_password_and_totp(&t));
     else TRY(authenticate_by_password(&t));
+    TRY(check_password_is_not_one_time(&t));
     if (c->invitation.n > 0 || c->new_password.n > 0) TRY(set_new_password(&t));
     else if (is_password_in_ldap(&t)) TRY(replace_local_password_by_ldap(&t));
     *who = t.staff.account;

@@ -233,6 +233,8 @@ static void print_journal(const json_t *j)
     if (json_is_true(json_object_get(j, "needs_object_store")))
         printf("；对象存储中的原件不在备份中");
     putchar('\n');
+    if (json_is_true(json_object_get(j, "is_backup_on_data_disk")))
+        puts("        备份目录与数据在同一块磁盘上：未复制到别处的备份会一同丢失");
     if (trouble[0] != 0) printf("        暂停受理。%s\n", trouble);
     print_journal_rows(json_object_get(j, "rows"));
     print_restore_limit(j);

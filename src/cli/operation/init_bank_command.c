@@ -3,10 +3,13 @@
  * chain runs it once, with --node. */
 #include <stdio.h>
 
+#include "app/people/first_accounts.h"
 #include "cli/commands.h"
 #include "cli/init_template.h"
+#include "cli/operation/init_bank_alone.h"
 #include "cli/operation/init_master_keys.h"
 #include "cli/operation/init_member_organisations.h"
+#include "cli/operation/init_recovery_keys.h"
 #include "cli/operation/init_settings_from_chain_node.h"
 #include "cli/operation/init_command_options.h"
 #include "host/file.h"
@@ -59,7 +62,7 @@ static const char usage[] =
     "  --port         银行进程的端口，默认 18080；另用其后的五个端口\n"
     "  --platform     法院受理平台的地址，用于生成网关配置\n"
     "  --api-port     即 --push http://127.0.0.1:P\n"
-    "  写成 http://127.0.0.1:端口 的地址不经网关，供在一台机器上试用。\n"
+    "  写成 http://127.0.0.1:端口 的地址不经网关。尚无法院加入的银行，请改用 guzheng start。\n"
     "退出码：0 完成，1 未完成（不留下任何文件），2 参数错误\n";
 
 static const char *const bank_options[] = {
@@ -100,6 +103,13 @@ static enum gz_err add_bank_template_values(struct init_transaction   *r,
 
 /* --- The first step of init-bank: keys and editable files ------------------------------------- */
 
+static enum gz_err encode_settings_with_bank_name(const struct init_options *o, struct buf *out)
+{
+    DEFER(json_unref)
+    json_t *settings = json_pack("{s:[{s:s}]}", "bank", "name", json_member_str(o->values, "bank"));
+    return init_serialise_json(settings, out);
+}
+
 /* Writes the bank's editable definitions of record types, and example field mappings for imported
  * files. The examples are inactive, so that no real file is recorded as demo data. With --node they
  * are active, for backward compatibility. */
@@ -120,7 +130,8 @@ static enum gz_err write_record_kinds_and_field_mappings(struct init_transaction
                        is_mapping && !is_option_given(o, "node") ? "example-" : "", name);
         TRY(init_write_file(r, o->folder, path, built_in[i].content));
     }
-    TRY(init_template_fill("suits.json", NULL, &suits));
+    if (is_option_given(o, "bank")) TRY(encode_settings_with_bank_name(o, &suits));
+    else TRY(init_template_fill("suits.json", NULL, &suits));
     return init_write_file(r, o->folder, "suits.json", buf_bytes(&suits));
 }
 
@@ -132,6 +143,8 @@ static enum gz_err run_first_bank_setup_step(struct init_transaction   *r,
     json_t                   *origin = json_incref(json_object_get(o->values, "origin"));
     if (origin == NULL) origin = json_sprintf("guzheng/%s", json_member_str(o->values, "name"));
     TRY(json_put(described, "origin", origin));
+    if (is_option_given(o, "bank"))
+        TRY(json_put(described, "full_name", json_incref(json_object_get(o->values, "bank"))));
     TRY(add_bank_template_values(r, o, values));
     TRY(init_lock_empty_folder(r, o->folder, INIT_PRIVATE));
     for (size_t i = 0; i < COUNT_OF(bank_keys); i++)
@@ -198,6 +211,26 @@ static enum gz_err configure_bank_to_join_consortium(struct init_transaction   *
     TRY(write_bank_keys_and_config(r, o, values));
     init_members_print_with_hashes(&members);
     return init_template_fill("bank-joined.txt", values, output);
+}
+
+/* --- Both steps at once, for a bank alone (guzheng start) ------------------------------------- */
+
+enum gz_err init_bank_alone(struct init_transaction *r, const struct init_options *o)
+{
+    DEFER(init_members_fini) struct init_member_organisations members = {0};
+    DEFER(buf_fini) struct buf                                next_steps = {0};
+    DEFER(json_unref) json_t                                 *values = json_copy(o->values);
+    char description[INIT_PATH_SIZE], *files[] = {description};
+    if (snprintf(description, sizeof description, "%s/%s.json", o->folder,
+                 json_member_str(values, "name")) >= (int)sizeof description)
+        return GZ_LIMIT;
+    TRY(run_first_bank_setup_step(r, o, &next_steps));
+    TRY(init_members_from_files(r, files, COUNT_OF(files), &members));
+    TRY(init_write_members_policy_and_genesis(r, &members, o->folder));
+    TRY(add_bank_template_values(r, o, values));
+    TRY(init_recovery_keys_create(r, o, values));
+    TRY(json_put(values, "stand_ins", json_string(FIRST_OFFICER_LOGIN ", " FIRST_REVIEWER_LOGIN)));
+    return write_bank_keys_and_config(r, o, values);
 }
 
 /* --- Setting up a bank that uses a node of the consortium chain (--node) ---------------------- */

@@ -11,12 +11,14 @@
 
 #include "base/text.h"
 #include "cli/operation/init_member_organisations.h"
+#include "cli/shown_text.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/court_filing_json.h"
 #include "process/commands.h"
 #include "process/process.h"
 #include "process/process_config.h"
+#include "store/people/bank_identity.h"
 
 enum {
     OPTIONS_MAX = 24,
@@ -107,6 +109,14 @@ static bool is_absolute_path(const char *text)
     return text[0] == '/' && is_valid_path_option(text);
 }
 
+static bool is_name_of_bank_or_person(const char *text)
+{
+    const size_t n = strlen(text);
+    return n <= BANK_NAME_MAX && text_says_something(bytes_str(text)) &&
+           is_terminal_safe_text(text) && text[0] != ' ' && text[n - 1] != ' ';
+}
+
+#define NAME_FORM    "至多 32 个汉字，不能为空，首尾不带空格，不含换行等不可见字符"
 #define GUARDED_FORM "须为 https://主机名[:端口]（只在本机用的：http://127.0.0.1:端口），不带路径"
 
 static const struct init_option_rule {
@@ -117,6 +127,10 @@ static const struct init_option_rule {
 } option_rules[] = {
     {"name", init_is_organisation_name, "须为小写字母、数字、点和连字符，至多 40 个，如 xcrcb.yt",
      false},
+    {"bank", is_name_of_bank_or_person, "须为银行的全称，" NAME_FORM, false},
+    {"officer", is_name_of_bank_or_person, "须为姓名，" NAME_FORM, false},
+    {"reviewer", is_name_of_bank_or_person, "须为姓名，" NAME_FORM, false},
+    {"backups", is_absolute_path, "须为目录的完整路径", false},
     {"origin", init_is_valid_chain_name, "须为小写字母、数字、点、连字符和斜线，如 guzheng/yunting",
      false},
     {"suite", is_crypto_suite_name, "须为 gm 或 intl", false},

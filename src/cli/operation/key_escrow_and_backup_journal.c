@@ -46,6 +46,7 @@ struct key_escrow_command_state {
     struct config *config;
     struct db     *db;
     struct vault  *vaults[SIDES];
+    struct keepers custodians;
     struct buf     why;
 };
 static void key_escrow_command_state_fini(struct key_escrow_command_state *c)
@@ -71,7 +72,8 @@ static enum gz_err open_database(struct key_escrow_command_state *c)
 
 static enum gz_err choose_escrow_folder(struct key_escrow_command_state *c)
 {
-    if (c->folder == NULL) c->folder = config_text(c->config, "journal_folder");
+    TRY(process_read_keepers(c->config, &c->custodians, &c->why));
+    if (c->folder == NULL) c->folder = c->custodians.folder;
     if (c->folder[0] != 0) return GZ_OK;
     return refuse_key_escrow_command(c, "配置中缺少 journal_folder：用 --to 或 --from 指明目录");
 }
@@ -168,7 +170,7 @@ static enum gz_err start_new_backup_journal(struct key_escrow_command_state *c)
     TRY(process_open_vaults(c->config, c->db, c->vaults, &c->why));
     backup_journal_save_write_position_in_db(c->db, c->vaults[SIDE_BUSINESS]);
     if (!keepers_are_named(&custodians)) return GZ_OK;
-    c->folder = config_text(c->config, "journal_folder");
+    TRY(choose_escrow_folder(c));
     TRY(keeper_file_seal(&custodians, c->vaults, c->db, &c->why));
     return print_master_key_version_and_escrow_path(c, "已封存给两名保管人");
 }

@@ -5,6 +5,7 @@
 #include "store/db/sql_query_helpers.h"
 #include "store/people/bank_identity.h"
 #include "store/people/closed_sub_branch_registry.h"
+#include "store/people/stand_in.h"
 
 #define COLUMNS "id, name, person, branch, role, password, disabled, failures, failed_ms, row_sum"
 
@@ -16,7 +17,7 @@ struct closed_sub_branch_registry *closed_sub_branch_registry_get(void)
 
 struct permission_request account_build_permission_request(const struct account *a, enum act act)
 {
-    struct permission_request p = {.act = act, .role = a->role, .account = a->id};
+    struct permission_request p = {.act = act, .role = stand_in_role(a, act), .account = a->id};
     p.is_branch_wide =
         role_is_branch_wide(a->role) || ((ROLES_OF_STAFF & account_role_bit(a)) != 0 &&
                                          bank_identity_is_head_office(bytes_str(a->branch)));
@@ -27,7 +28,7 @@ struct permission_request account_build_permission_request(const struct account 
 
 bool account_role_allows(const struct account *a, enum act act)
 {
-    return permission_names(act, a->role);
+    return permission_names(act, stand_in_role(a, act));
 }
 
 unsigned account_role_bit(const struct account *a)

@@ -7,6 +7,7 @@ import { useKeyboardShortcuts } from '../common/keyboard'
 import ListExportButtons from '../common/ListExportButtons.vue'
 import { joinFilterLabels, type ExportColumn } from '../common/list-export'
 import { bank } from './api-client'
+import FirstSteps from './todos/FirstSteps.vue'
 import TodoRow from './todos/TodoRow.vue'
 import TwoWeekCalendar from './todos/TwoWeekCalendar.vue'
 import ReassignTodosForm from './todos/ReassignTodosForm.vue'
@@ -202,6 +203,7 @@ const fetchAllTodosForExport = async (): Promise<Partial<TodoItem>[]> => [
           查看全部日期
         </button>
       </p>
+      <FirstSteps />
       <WorklistDeadlines v-if="work.length" :items="work" />
       <section v-if="groups.length" class="panel">
         <template v-for="group in groups" :key="group.name">

@@ -49,8 +49,8 @@ const CASES: MenuEntryKey[] = ['suits', 'fees', 'notices']
 
 /** Each role's menu, in groups. The first entry is the start page. */
 const MENUS: Record<string, MenuEntryKey[][]> = {
-  officer: [['today'], CASES, ['intake', 'grievances', 'settings']],
-  reviewer: [['review', 'today'], CASES, ['reports', 'exports', 'settings']],
+  officer: [['today'], CASES, ['intake', 'grievances', 'accounts', 'settings']],
+  reviewer: [['review', 'today'], CASES, ['reports', 'exports', 'accounts', 'settings']],
   chief: [['reports', 'today'], CASES, ['grievances', 'alarms', 'accounts', 'settings']],
   protection: [['grievances', 'today'], CASES, ['compliance', 'settings']],
   treasurer: [['fees'], ['compensations', 'today']],

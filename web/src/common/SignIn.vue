@@ -32,9 +32,12 @@ const box = ref<HTMLDialogElement>()
 const isActivating = computed(() => step.value === 'invitation' || step.value === 'enrol')
 const isSecondStep = computed(() => step.value === 'renew' || step.value === 'enrol')
 const enrolsByDirectory = computed(() => !!enrolment.value?.uses_directory)
-const asksCode = computed(
-  () => isSecondStep.value || (step.value === 'sign-in' && signInRequirements.value.asks_code),
-)
+/** An account with a one-time password has no authenticator yet. */
+const renewsWithCode = ref(false)
+const asksCode = computed(() => {
+  if (step.value === 'renew') return renewsWithCode.value
+  return step.value === 'enrol' || (step.value === 'sign-in' && signInRequirements.value.asks_code)
+})
 const passwordHelp = computed(() =>
   signInRequirements.value.uses_directory
     ? '请使用本单位的统一身份密码，遗忘或过期的在统一身份认证系统中处理。管理员使用本系统的密码。'
@@ -67,6 +70,7 @@ const postCredentials = async () => {
   if (answer.status === NEEDS_NEW_PASSWORD) {
     renewalCause.value = reply.detail
     step.value = 'renew'
+    renewsWithCode.value = !!secrets.code
     secrets.code = ''
   } else if (!answer.ok) why.value = reply.detail
   else if (step.value === 'invitation') {

@@ -1,0 +1,111 @@
+#include "api/operation/first_steps_page.h"
+
+#include "app/operation/first_steps.h"
+#include "base/refusal.h"
+#include "host/json_object_builder.h"
+#include "host/json_ref.h"
+#include "host/path_text.h"
+
+static enum gz_err describe_settings_step(const struct first_steps *s, const struct account *who,
+                                          struct buf *out)
+{
+    TRY(buf_add_str(out, "起诉状还需要："));
+    TRY(buf_add(out, buf_bytes(&s->lacking_settings)));
+    return buf_add_str(out,
+                       account_role_allows(who, ACT_SETTING_CHANGE) ? "。" : "。请复核人员填写。");
+}
+
+static enum gz_err describe_import_step(const struct first_steps *s, const struct account *who,
+                                        struct buf *out)
+{
+    (void)s;
+    (void)who;
+    return buf_add_str(out, "经办人员上传本行现有的表格和扫描件，复核人员批准后导入。");
+}
+
+static enum gz_err describe_backup_step(const struct first_steps *s, const struct account *who,
+                                        struct buf *out)
+{
+    if (s->backup_folder[0] == 0)
+        return buf_add_str(out, "尚未配置自动备份：请运维人员按《备份与恢复》配置。");
+    TRY(buf_add_str(out, "系统每天自动备份。"));
+    if (s->first_loan_ms == 0) return buf_add_str(out, "导入贷款后，可在这里立即备份。");
+    TRY(buf_add_str(out, "已导入的贷款还没有备份。"));
+    return account_role_allows(who, ACT_BACKUP) ? GZ_OK : buf_add_str(out, "运维岗可以立即备份。");
+}
+
+static enum gz_err describe_recovery_keys_step(const struct first_steps *s,
+                                               const struct account *who, struct buf *out)
+{
+    char shown[BACKUP_PATH_SIZE];
+    (void)who;
+    return buf_add_all(out, "恢复备份需要恢复密钥，它们还在服务器的 ",
+                       path_text(s->recovery_keys, shown, sizeof shown),
+                       " 中，会随磁盘一同丢失。请运维人员把两个文件分别交给两人，"
+                       "与备份分开保管，再从服务器删除。系统不另存副本。");
+}
+
+static const struct {
+    const char *key, *title;
+    enum gz_err (*describe)(const struct first_steps *s, const struct account *who,
+                            struct buf *out);
+} wording[FIRST_STEPS] = {
+    [FIRST_STEP_SETTINGS] = {"settings", "填写诉讼设置", describe_settings_step},
+    [FIRST_STEP_IMPORT] = {"import", "导入贷款和案件", describe_import_step},
+    [FIRST_STEP_BACKUP] = {"backup", "完成首次备份", describe_backup_step},
+    [FIRST_STEP_RECOVERY_KEYS] = {"recovery_keys", "保管恢复密钥", describe_recovery_keys_step},
+};
+
+static enum gz_err add_open_steps(const struct first_steps *s, const struct account *who,
+                                  json_t *list)
+{
+    for (enum first_step step = 0; step < FIRST_STEPS; step++) {
+        DEFER(buf_fini) struct buf says = {0};
+        if (!first_steps_is_open(s, step)) continue;
+        TRY(wording[step].describe(s, who, &says));
+        TRY(json_append(list, JSON_OBJECT_OF(PUT("key", wording[step].key),
+                                             PUT("title", wording[step].title),
+                                             PUT("says", buf_bytes(&says)))));
+    }
+    return GZ_OK;
+}
+
+static json_t *newest_backup_json(const struct first_steps *s)
+{
+    char              shown[BACKUP_PATH_SIZE];
+    const struct time made = {s->backup_s, 0};
+    return JSON_OBJECT_OF(PUT("made_at", made),
+                          PUT("folder", path_text(s->backup_folder, shown, sizeof shown)),
+                          PUT("is_on_data_disk", s->is_backup_on_data_disk));
+}
+
+static enum gz_err get_first_steps(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct first_steps_page             *p = ctx;
+    DEFER(first_steps_fini) struct first_steps s = {0};
+    DEFER(json_unref) json_t                  *steps = json_array();
+    TRY(first_steps_read(p->bank, settings_shelf_now(p->settings), p->backup_folder, &s));
+    const bool has_loans = s.first_loan_ms != 0, has_folder = s.backup_folder[0] != 0;
+    if (p->has_stand_ins || !has_loans) TRY(add_open_steps(&s, &call->who, steps));
+    const bool may_back_up = has_loans && has_folder && account_role_allows(&call->who, ACT_BACKUP);
+    const bool shows_backup = p->has_stand_ins && has_folder && s.backup_s != 0;
+    return json_assign_or_fail_if_null(
+        answer, JSON_OBJECT_OF(PUT("steps", json_incref(steps)), PUT("may_back_up", may_back_up),
+                               PUT_IF(shows_backup, "backup", newest_backup_json(&s))));
+}
+
+static enum gz_err post_backup(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct first_steps_page *p = ctx;
+    struct created_backup          made;
+    (void)answer;
+    if (p->backup_folder[0] == 0)
+        return refuse(&call->why, GZ_CONFLICT, "尚未配置备份目录：请运维人员按《备份与恢复》配置");
+    return backup_runner_make_backup(p->backups, NULL, &made, &call->why);
+}
+
+const struct page_route first_steps_page_routes[] = {
+    {"GET /api/first-steps", get_first_steps},
+    {"POST /api/backup", post_backup},
+};
+const size_t first_steps_page_routes_n = COUNT_OF(first_steps_page_routes);

@@ -1,0 +1,32 @@
+/* What a new bank still has to do. Nothing is stored: each step follows from facts, and is gone
+ * once they have changed. */
+#pragma once
+#include <jansson.h>
+
+#include "app/bank.h"
+#include "app/operation/backup_labels_and_file_names.h"
+
+/* `guzheng start` leaves the recovery keys in this folder of the bank's data folder. */
+#define RECOVERY_KEYS_FOLDER "recovery-keys"
+
+enum first_step {
+    FIRST_STEP_SETTINGS,
+    FIRST_STEP_IMPORT,
+    FIRST_STEP_BACKUP,
+    FIRST_STEP_RECOVERY_KEYS,
+    FIRST_STEPS
+};
+
+struct first_steps {
+    struct buf lacking_settings; /* Their names; empty once a complaint can be drafted. */
+    int64_t    first_loan_ms;    /* When the first loan came in; 0: none has. */
+    int64_t    backup_s;         /* When the newest backup was begun; 0: none is known. */
+    char       backup_folder[BACKUP_PATH_SIZE]; /* Absolute if it exists; "": not configured. */
+    bool       is_backup_on_data_disk;
+    char       recovery_keys[BACKUP_PATH_SIZE]; /* Their folder; "" once they have been removed. */
+};
+void first_steps_fini(struct first_steps *s); /* Use with DEFER. */
+
+enum gz_err first_steps_read(const struct bank *bank, const json_t *settings,
+                             const char *backup_folder, struct first_steps *out);
+bool        first_steps_is_open(const struct first_steps *s, enum first_step step);

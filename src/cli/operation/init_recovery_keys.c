@@ -1,0 +1,57 @@
+#include "cli/operation/init_recovery_keys.h"
+
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "app/operation/first_steps.h"
+#include "cli/init_template.h"
+#include "host/file.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "process/device_keys.h"
+
+static enum gz_err create_recovery_key(struct init_transaction *r, const char *folder,
+                                       const char *name, json_t *public_keys)
+{
+    DEFER(buf_fini) struct buf vkey = {0};
+    char                       path[INIT_PATH_SIZE];
+    struct key                 key;
+    if (snprintf(path, sizeof path, "%s/%s.pem", folder, name) >= (int)sizeof path) return GZ_LIMIT;
+    TRY(init_track_path_for_rollback(r, path));
+    TRY(device_keys_create((struct wanted_key){NULL, SUITE_GM, KEY_BACKUP, bytes_str(name)}, path,
+                           &key));
+    TRY(key_encode(&key, &vkey));
+    return json_append(public_keys, json_of_bytes(buf_bytes(&vkey)));
+}
+
+/* A missing folder is never created: if its disk is not mounted, backups would land on this one. */
+static enum gz_err choose_backup_folder(struct init_transaction *r, const struct init_options *o,
+                                        json_t *values)
+{
+    const char *given = json_member_str(o->values, "backups");
+    char        real[PATH_MAX];
+    if (given[0] == 0)
+        return json_put(values, "backup_folder",
+                        json_string(o->uses_package_folders ? INIT_BACKUP_FOLDER : "backups"));
+    if (realpath(given, real) == NULL || !init_path_exists(real, ".") || access(real, W_OK) != 0)
+        return init_print_error(r,
+                                "--backups %s 不是可写的目录：请先挂载磁盘，建立该目录，"
+                                "并使其属于运行银行的用户",
+                                given);
+    return json_put(values, "backup_folder", quote_value_for_yaml(json_string(real)));
+}
+
+enum gz_err init_recovery_keys_create(struct init_transaction *r, const struct init_options *o,
+                                      json_t *values)
+{
+    static const char *const  names[KEEPERS] = {"recovery-1", "recovery-2"};
+    DEFER(json_unref) json_t *public_keys = json_array();
+    char                      folder[INIT_PATH_SIZE];
+    TRY(choose_backup_folder(r, o, values));
+    TRY(path_join(o->folder, RECOVERY_KEYS_FOLDER, folder, sizeof folder));
+    TRY(init_make_folder(r, folder, INIT_PRIVATE));
+    for (size_t i = 0; i < KEEPERS; i++) TRY(create_recovery_key(r, folder, names[i], public_keys));
+    return json_put(values, "recovery_keys", quote_value_for_yaml(json_incref(public_keys)));
+}

@@ -1,0 +1,295 @@
+/* guzheng start: sets up a bank alone if its folder is empty, and runs it. */
+#include <fcntl.h>
+#include <getopt.h>
+#include <limits.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include "app/operation/first_steps.h"
+#include "app/people/first_accounts.h"
+#include "base/text.h"
+#include "cli/bank_client.h"
+#include "cli/commands.h"
+#include "cli/init_template.h"
+#include "cli/operation/init_bank_alone.h"
+#include "cli/operation/packaged_service.h"
+#include "host/file.h"
+#include "host/folder_list.h"
+#include "host/host.h"
+#include "host/json_object_builder.h"
+#include "host/json_ref.h"
+#include "host/stream.h"
+#include "host/worker.h"
+#include "process/process.h"
+#include "process/process_store.h"
+
+enum { DEFAULT_PORT = 18401, LOWEST_PORT = 1025, HIGHEST_PORT = 65530 };
+enum { NAME_RANDOM_BYTES = 4, READY_POLL_MS = 50, NO_MORE_POLLS_MS = 24 * 3600 * 1000 };
+
+static const char usage[] =
+    "usage: guzheng start --bank 银行全称 [--folder F] [--port P] [--pages U] [--backups 目录]\n"
+    "                     [--officer 姓名] [--reviewer 姓名] [--name N]\n"
+    "  单独启动一家银行：不需要法院，数据保存在 SQLite 中，只监听 127.0.0.1。\n"
+    "  目录为空的，先生成密钥、配置和两个账号（经办、复核），显示其一次性密码；不含演示数据。\n"
+    "  再次执行同一命令即再次启动，尚未使用的一次性密码随之更换。\n"
+    "  以 root 在默认目录执行的，启用并启动服务 guzheng-bank；其余情况在前台运行，Ctrl-C 停止。\n"
+    "  --bank      银行的全称，与营业执照一致；日后在“设置”页面修改。再次启动时可以省略\n"
+    "  --folder    默认 " INIT_STATE_FOLDER
+    "/bank（须已安装软件包）；另行指定的，全部文件均在其中\n"
+    "以下各项只用于首次启动：\n"
+    "  --port      工作台的端口，默认 18401；账本另用其前的一个端口\n"
+    "  --pages     其他电脑打开工作台的地址，如 https://suits.bank.example，据此生成 nginx.conf\n"
+    "  --backups   存放备份的目录，须已存在，宜在另一块磁盘上；默认在本机\n"
+    "  --officer, --reviewer  两个账号的使用人，记入办理记录；默认为“经办人员”“复核人员”\n"
+    "  --name      本行在账本中的名称，如 xcrcb.yt，以后不能改；默认随机生成\n"
+    "退出码：0 已停止或服务已启动，1 未能启动，2 参数错误\n";
+
+static const char *const start_options[] = {"bank",    "port",     "pages", "backups",
+                                            "officer", "reviewer", "name",  NULL};
+static const struct init_command_syntax start_form = {"start", usage, INIT_STATE_FOLDER "/bank",
+                                                      start_options};
+
+struct start {
+    struct init_options     options;
+    /* Holds the refusals of this command. Only the set-up writes files through it. */
+    struct init_transaction run;
+    char                    config_path[INIT_PATH_SIZE];
+    struct config          *config;
+    int                     lock;
+    struct first_accounts   accounts;
+    bool                    is_new, is_announced;
+};
+
+static void start_fini(struct start *s)
+{
+    init_options_fini(&s->options);
+    config_free(&s->config);
+    file_close(&s->lock);
+    first_accounts_fini(&s->accounts);
+}
+
+static const char *given_option(const struct start *s, const char *name)
+{
+    return json_string_value(json_object_get(s->options.values, name));
+}
+
+static long chosen_port(const struct start *s)
+{
+    const char *given = given_option(s, "port");
+    return given == NULL ? DEFAULT_PORT : strtol(given, NULL, 10);
+}
+
+static enum gz_err check_port_is_free(struct start *s, long port, const char *remedy)
+{
+    DEFER(http_server_close) struct http_server *trial = NULL;
+    const struct http_options o = {.address = "127.0.0.1", .port = (uint16_t)port, .threads = 1};
+    if (http_server_open(&o, &trial) != GZ_BUSY) return GZ_OK;
+    return init_print_error(&s->run, "端口 %ld 已被其他程序占用：请停止该程序，或%s", port, remedy);
+}
+
+/* --- The first start -------------------------------------------------------------------------- */
+
+static int is_somebodys_file(const struct dirent *d)
+{
+    return strcmp(d->d_name, ".") != 0 && strcmp(d->d_name, "..") != 0 &&
+           strcmp(d->d_name, "lost+found") != 0;
+}
+
+/* A folder with a database is never cleared, even if its set-up was killed at the last moment. */
+static bool needs_setup(const char *folder)
+{
+    DEFER(folder_list_fini) struct folder_list files = {0};
+    if (!init_is_folder_setup_complete(folder)) return !init_path_exists(folder, "bank.sqlite");
+    return folder_list_read(folder, is_somebodys_file, &files) != GZ_OK || files.n == 0;
+}
+
+static enum gz_err add_default_bank_options(struct start *s)
+{
+    json_t *values = s->options.values;
+    uint8_t drawn[NAME_RANDOM_BYTES];
+    char    suffix[2 * sizeof drawn + 1];
+    random_bytes(drawn, sizeof drawn);
+    text_to_hex(BYTES_OF(drawn), suffix);
+    DEFER(json_unref)
+    json_t *defaults =
+        JSON_OBJECT_OF(PUT("name", json_sprintf("bank.%s", suffix)), PUT("clock-check", "peers"),
+                       PUT("port", json_sprintf("%ld", chosen_port(s))),
+                       PUT("url", json_sprintf("http://127.0.0.1:%ld", chosen_port(s) - 1)),
+                       PUT("pages", json_sprintf("http://127.0.0.1:%ld", chosen_port(s))));
+    return json_object_update_missing(values, defaults) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err write_bank_folder(struct start *s)
+{
+    static const char remedy[] = "用 --port 另选端口（同时使用它和它前面的一个）";
+    TRY(init_check_installed_folders(&s->run, &s->options));
+    if (given_option(s, "bank") == NULL)
+        return init_print_error(&s->run, "%s 中还没有银行：请用 --bank 给出银行的全称",
+                                s->options.folder);
+    TRY(check_port_is_free(s, chosen_port(s), remedy));
+    TRY(check_port_is_free(s, chosen_port(s) - 1, remedy));
+    TRY(add_default_bank_options(s));
+    return init_bank_alone(&s->run, &s->options);
+}
+
+/* The transaction blocks the signals that end a process, but the bank must get them again. */
+static enum gz_err set_up_bank_alone(struct start *s)
+{
+    sigset_t before;
+    pthread_sigmask(SIG_SETMASK, NULL, &before);
+    s->run = init_transaction_begin(start_form.command);
+    s->is_new = init_transaction_commit_or_undo(&s->run, write_bank_folder(s)) == STATUS_OK;
+    s->run = (struct init_transaction){.command = start_form.command};
+    pthread_sigmask(SIG_SETMASK, &before, NULL);
+    return s->is_new ? GZ_OK : GZ_MALFORMED;
+}
+
+/* --- Every start ------------------------------------------------------------------------------ */
+
+/* An option that differs from the first start would silently have no effect. */
+static enum gz_err check_options_are_unchanged(struct start *s, const json_t *first)
+{
+    const char   *name;
+    const json_t *value;
+    json_object_foreach(s->options.values, name, value) {
+        const json_t *before = json_object_get(first, name);
+        if (json_equal(value, before)) continue;
+        return init_print_error(&s->run,
+                                "%s 中已有“%s”，而 --%s 与首次启动时不同：再次启动请去掉该项，"
+                                "新建银行请用 --folder 另选空目录。\n"
+                                "  名称在“设置”页面修改，端口、地址和备份目录在 %s 中修改",
+                                s->options.folder, json_member_str(first, "bank"), name,
+                                s->config_path);
+    }
+    return GZ_OK;
+}
+
+static enum gz_err read_first_options(struct start *s, json_t **out)
+{
+    const char *folder = s->options.folder;
+    if (!init_path_exists(folder, "config.yaml"))
+        return init_print_error(&s->run, "%s 中已有其他文件，未作改动：请用 --folder 另选空目录",
+                                folder);
+    if (init_path_exists(folder, "setup.json"))
+        TRY(init_read_json(&s->run, folder, "setup.json", out));
+    if (json_member_str(*out, "bank")[0] == 0)
+        return init_print_error(&s->run,
+                                "%s 不是 guzheng start 建立的，未作改动：请用 --folder 另选空目录。"
+                                "其中是银行的，用 guzheng bank --config %s 启动",
+                                folder, s->config_path);
+    return check_options_are_unchanged(s, *out);
+}
+
+/* The lock covers another start whose bank does not answer yet, and the socket covers a service. */
+static enum gz_err check_bank_is_stopped(struct start *s)
+{
+    static const char remedy[] = "修改 config.yaml 中的 pages_port、pages_url 和 listen_port";
+    const long        port = config_integer(s->config, "pages_port");
+    char              path[INIT_PATH_SIZE];
+    TRY(path_join(s->options.folder, "setup.json", path, sizeof path));
+    TRY(file_open(path, O_RDONLY, 0, &s->lock));
+    if (flock(s->lock, LOCK_EX | LOCK_NB) != 0 ||
+        bank_client_is_answered(config_text(s->config, "socket")))
+        return init_print_error(&s->run,
+                                "%s 中的银行已在运行，无须再次启动：请打开 http://127.0.0.1:%ld/\n"
+                                "  一次性密码遗失的，先停止银行（Ctrl-C，或 systemctl stop "
+                                "guzheng-bank），再执行本命令",
+                                s->options.folder, port);
+    TRY(check_port_is_free(s, port, remedy));
+    return check_port_is_free(s, config_integer(s->config, "listen_port"), remedy);
+}
+
+static enum gz_err issue_first_accounts(struct start *s, const json_t *first, struct buf *why)
+{
+    DEFER(db_close) struct db *db = NULL;
+    s->accounts.bank_name = json_member_str(first, "bank");
+    s->accounts.persons[FIRST_OFFICER] = json_string_value(json_object_get(first, "officer"));
+    s->accounts.persons[FIRST_REVIEWER] = json_string_value(json_object_get(first, "reviewer"));
+    TRY(process_open_database(s->config, &db, why));
+    return first_accounts_issue(db, &s->accounts);
+}
+
+/* The accounts come after the set-up's transaction. If they are interrupted, the next start makes
+ * them. */
+static enum gz_err prepare_bank(struct start *s)
+{
+    DEFER(json_unref) json_t  *first = NULL;
+    DEFER(buf_fini) struct buf why = {0};
+    TRY(path_join(s->options.folder, "config.yaml", s->config_path, sizeof s->config_path));
+    if (needs_setup(s->options.folder)) TRY(set_up_bank_alone(s));
+    TRY(read_first_options(s, &first));
+    TRY(process_say("start", "配置文件不可用",
+                    config_read(s->config_path, bank_config, bank_config_n, &s->config, &why),
+                    &why));
+    TRY(check_bank_is_stopped(s));
+    return process_say("start", "未能建立账号，排除原因后请再次执行本命令",
+                       issue_first_accounts(s, first, &why), &why);
+}
+
+/* Passwords go to standard output only. The bank's log goes to standard error. */
+static enum gz_err announce_bank(const struct start *s, bool is_service)
+{
+    DEFER(buf_fini) struct buf head = {0};
+    const char                *url = config_text(s->config, "pages_url");
+    const bool                 has_gateway = bytes_starts(bytes_str(url), BYTES_LIT("https://"));
+    const bool                 has_keys = init_path_exists(s->options.folder, RECOVERY_KEYS_FOLDER);
+    DEFER(json_unref)
+    json_t *values = JSON_OBJECT_OF(
+        PUT("folder", s->options.folder), PUT("port", config_integer(s->config, "pages_port")),
+        PUT("backups", config_text(s->config, "backup_folder")),
+        PUT_IF(s->is_new, "new", json_true()), PUT_IF(has_gateway, "gateway", url),
+        PUT_IF(is_service, "service", json_true()), PUT_IF(has_keys, "keys", RECOVERY_KEYS_FOLDER),
+        PUT_IF(s->accounts.passwords.n > 0, "passwords", json_true()));
+    if (values == NULL) return GZ_MEMORY;
+    TRY(init_template_fill("bank-started.txt", values, &head));
+    stream_write(stdout, &head);
+    stream_write(stdout, &s->accounts.passwords);
+    return fflush(stdout) == 0 ? GZ_OK : GZ_IO;
+}
+
+static int64_t announce_bank_once_it_answers(void *ctx)
+{
+    struct start *s = ctx;
+    if (!s->is_announced && bank_client_is_answered(config_text(s->config, "socket")))
+        s->is_announced = announce_bank(s, false) == GZ_OK;
+    return s->is_announced ? NO_MORE_POLLS_MS : READY_POLL_MS;
+}
+
+static int run_bank_in_foreground(struct start *s)
+{
+    DEFER(worker_stop) struct worker *announcer = NULL;
+    char                              command[] = "bank", option[] = "--config";
+    char                             *arguments[] = {command, option, s->config_path, NULL};
+    if (prepare_bank(s) != GZ_OK) return PROCESS_FAILED;
+    process_begin();
+    if (worker_start(announce_bank_once_it_answers, s, &announcer) != GZ_OK) return PROCESS_FAILED;
+    optind = 0; /* Makes getopt begin again. */
+    return command_bank((int)COUNT_OF(arguments) - 1, arguments);
+}
+
+static int prepare_bank_for_service(void *ctx)
+{
+    struct start *s = ctx;
+    return prepare_bank(s) == GZ_OK && announce_bank(s, true) == GZ_OK ? STATUS_OK : PROCESS_FAILED;
+}
+
+int command_start(int argc, char **argv)
+{
+    DEFER(start_fini) struct start s = {.run.command = start_form.command, .lock = -1};
+    const int                      status = init_options_parse(&start_form, argc, argv, &s.options);
+    if (status != PROCESS_GO_ON) return status;
+    if (s.options.join_folder != NULL) return init_print_usage_error(&start_form, "没有 --join");
+    if (chosen_port(&s) < LOWEST_PORT || chosen_port(&s) > HIGHEST_PORT)
+        return init_print_usage_error(&start_form, "--port 须在 %d 至 %d 之间", LOWEST_PORT,
+                                      HIGHEST_PORT);
+    const char *pages = given_option(&s, "pages");
+    if (pages != NULL && !bytes_starts(bytes_str(pages), BYTES_LIT("https://")))
+        return init_print_usage_error(&start_form, "--pages 须为 https 地址；本机的端口用 --port");
+    if (!s.options.uses_package_folders || geteuid() != 0) return run_bank_in_foreground(&s);
+    if (packaged_service_has_manager())
+        return packaged_service_start("guzheng-bank", prepare_bank_for_service, &s);
+    return packaged_service_become_user() == GZ_OK ? run_bank_in_foreground(&s) : PROCESS_FAILED;
+}

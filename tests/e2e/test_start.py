@@ -1,0 +1,195 @@
+#!/usr/bin/python3
+"""guzheng start: a bank alone from an empty folder. Its refusals and interruptions, its first
+accounts, the steps on 待办事项, and a restore with nothing but the backups and one recovery key."""
+import json
+import os
+import shutil
+import signal
+import socket
+import subprocess
+import tempfile
+import time
+from pathlib import Path
+
+from support.alone import BANK, OFFICER, PASSWORD, REVIEWER, Alone
+from support.consortium import PROGRAM, ROOT, Checks, run
+from support.page_client import PageClient
+from support.waiting import until
+
+
+def contents(folder):
+    return {path: path.is_file() and path.read_bytes() for path in folder.rglob("*")}
+
+
+def check_refused(check, arguments, *words, status=1):
+    done = run(*arguments)
+    check(f"refused: {words[0]}", done.returncode == status and not done.stdout
+          and all(word in done.stderr for word in words), done)
+
+
+def check_first_start_is_refused(check, bank):
+    start = bank.command()
+    check_refused(check, ["start", "--folder", bank.folder], "还没有银行", "--bank")
+    check_refused(check, ["start", "--folder", bank.folder, "--bank", "甲\nself 乙"], "全称", status=2)
+    check_refused(check, [*start, "--pages", "http://10.1.0.2:80"], "https", status=2)
+    check_refused(check, [*start, "--backups", bank.folder.with_name("unmounted")], "请先挂载")
+    for port in bank.port, bank.port - 1:
+        with socket.create_server(("127.0.0.1", port)):
+            check_refused(check, start, f"端口 {port} 已被其他程序占用", "--port")
+    check("no refusal has left a file", not bank.folder.exists())
+    bank.folder.mkdir()
+    for name, cause in ("台账.xlsx", "已有其他文件"), ("config.yaml", "不是 guzheng start 建立的"):
+        (bank.folder / name).write_text("somebody's own")
+        before = contents(bank.folder)
+        check_refused(check, start, cause, "另选空目录")
+        check("a foreign folder stays as it is", contents(bank.folder) == before)
+    shutil.rmtree(bank.folder)
+
+
+def check_interruptions(check, bank):
+    for writes in 0, 7, 25:
+        full = subprocess.run([PROGRAM, *bank.command()], capture_output=True, check=False,
+                              env={**os.environ, "GUZHENG_TEST_FAULT": f"write:{writes}:ENOSPC"})
+        check(f"a disk that is full after {writes} writes leaves nothing",
+              full.returncode == 1 and not bank.folder.exists(), full)
+    with subprocess.Popen([PROGRAM, *bank.command()], stdout=subprocess.DEVNULL,
+                          stderr=subprocess.DEVNULL) as killed:
+        while not (bank.folder / "log.pem").exists() and killed.poll() is None:
+            time.sleep(0.001)
+        killed.kill()
+
+
+def check_first_accounts(check, bank):
+    said = bank.start()
+    check("after a kill it starts, and says where, how from other desks, and which key to keep",
+          all(word in said for word in (f"http://127.0.0.1:{bank.port}/", "ssh -N -L", "恢复密钥")),
+          said)
+    check_refused(check, bank.command(), "已在运行", f"http://127.0.0.1:{bank.port}/")
+    stranger = PageClient(bank.port)
+    status, answer = stranger.call("POST", "session",
+                                   {"user": OFFICER, "password": bank.one_time[OFFICER]})
+    check("a one-time password opens no session", status == 409, answer)
+    first = dict(bank.one_time)
+    session = bank.sign_in(OFFICER).call("GET", "session")[1]
+    check("the officer works for the whole bank",
+          (session["role"], session["place"]) == ("officer", BANK), session)
+    check("Ctrl-C stops it", bank.stop(signal.SIGINT) == 0)
+    check_refused(check, ["start", "--folder", bank.folder, "--bank", "澜屿银行"], f"已有“{BANK}”")
+    with socket.create_server(("127.0.0.1", bank.port)):
+        check_refused(check, bank.command(), "已被其他程序占用", "pages_port")
+    bank.start()
+    check("only the unused password is renewed", list(bank.one_time) == [REVIEWER], bank.one_time)
+    for user, password in first.items():
+        status, _ = stranger.call("POST", "session", {"user": user, "password": password,
+                                                      "new_password": PASSWORD + " again"})
+        check(f"the earlier password of {user} is void", status == 403, status)
+    kept = bank.log.read_bytes() + b"".join(filter(None, contents(bank.folder).values()))
+    check("no password is in the log or in a file", not any(
+        password.encode() in kept for password in (*first.values(), *bank.one_time.values())))
+
+
+def check_colleague(check, bank, officer, reviewer):
+    invitation = {"act": "invite", "person": "孙敏", "number": "1007", "role": "经办", "unit": BANK}
+    check("the reviewer requests no account",
+          reviewer.call("POST", "accounts", invitation)[0] == 403)
+    status, answer = officer.call("POST", "accounts", invitation)
+    check("the officer requests an account", status == 200, answer)
+    approval = {"act": "allow", "seen": 2**62}
+    check("and cannot approve it", officer.call("POST", "accounts/1007/events", approval)[0] == 403)
+    status, answer = reviewer.call("POST", "accounts/1007/events", approval)
+    check("the reviewer does", status == 200 and len(answer["invitations"]) == 1, answer)
+    check("neither has an administrator's other rights",
+          {client.call("GET", path)[0] for client in (officer, reviewer)
+           for path in ("callers", "log")} == {403})
+    subprocess.run([PROGRAM, "account", "add", "--config", bank.config, "--name", "qian",
+                    "--person", "钱进", "--branch", BANK, "--role", "officer", "--by", "test"],
+                   input=PASSWORD + "\n", text=True, capture_output=True, check=True)
+    other = bank.sign_in("qian")
+    check("another officer stands in for nobody",
+          (other.call("GET", "accounts")[0], other.call("POST", "backup")[0]) == (403, 403))
+
+
+def open_steps(client):
+    return [step["key"] for step in client.call("GET", "first-steps")[1]["steps"]]
+
+
+def submit_a_loan(bank, place):
+    """The example mappings are read at the next start."""
+    shutil.copytree(bank.folder / "example-mappings", bank.folder / "mappings", dirs_exist_ok=True)
+    bank.stop()
+    bank.start()
+    subprocess.run([ROOT / "tools/demo/make-batch.py", "--now", str(int(time.time())), "--loans",
+                    "1", place / "batch"], check=True, capture_output=True)
+    done = run("submit", "--socket", bank.socket, "--wait", place / "batch")
+    assert done.returncode == 0, done
+
+
+def check_steps(check, bank, officer, place):
+    empty = until(lambda: officer.call("GET", "first-steps")[1], lambda page: "backup" in page)
+    check("an empty bank has every step, although it has backed itself up", open_steps(officer)
+          == ["import", "backup", "recovery_keys"] and not empty["may_back_up"], empty)
+    check("it has no invented record", not run("find", "--socket", bank.socket, "--json", "--from",
+                                               "2000-01-01", "--to", "2099-01-01").stdout)
+    submit_a_loan(bank, place)
+    until(lambda: "import" not in open_steps(officer))
+    time.sleep(1)  # A backup's time is kept in whole seconds.
+    status, answer = officer.call("POST", "backup")
+    page = officer.call("GET", "first-steps")[1]
+    check("the officer's backup ends that step", status == 200
+          and open_steps(officer) == ["recovery_keys"], (answer, page))
+    check("page and status say that it lies on the data's disk", page["backup"]["is_on_data_disk"]
+          and page["backup"]["folder"] == str((bank.folder / "backups").resolve())
+          and "同一块磁盘" in run("status", "--socket", bank.socket).stdout, page)
+    (bank.folder / "recovery-keys").rename(place / "safe")
+    check("with the keys gone, no step is left", open_steps(officer) == [])
+    status = run("status", "--socket", bank.socket)
+    check("a healthy bank alone has no alarm", status.returncode == 0
+          and officer.call("GET", "alarms")[1]["title"] == "暂无告警", status)
+    checked = run("check-config", "--offline", bank.config)
+    check("and no defect in its configuration", checked.returncode == 0, checked)
+
+
+def list_records(bank):
+    found = run("find", "--socket", bank.socket, "--json", "--from", "2000-01-01", "--to",
+                "2099-01-01").stdout
+    return sorted(json.loads(line)["id"] for line in found.splitlines())
+
+
+def check_restore(check, bank, place):
+    """Follows docs/ops/start.md."""
+    records, copy, key = list_records(bank), place / "copy", place / "safe/recovery-2.pem"
+    bank.stop(signal.SIGKILL)
+    shutil.copytree(bank.folder / "backups", copy)
+    shutil.rmtree(bank.folder)
+    for step in (["restore", copy, "--folder", bank.folder, "--key", key],
+                 ["keepers", "recover", "--config", bank.config, "--key", key, "--from", copy],
+                 ["restore", "--old-is-off", bank.folder, "--by", "王敏"]):
+        done = run(*step)
+        check(f"{step[0]} works from the copy", done.returncode == 0, done)
+    said = bank.start()
+    check("the same command starts the restored bank, with no new password",
+          not bank.one_time and "恢复密钥" not in said, said)
+    check("it has every record", records and list_records(bank) == records)
+    officer = bank.sign_in(OFFICER)
+    until(lambda: not open_steps(officer))
+    proved = run("backup", "check", "--socket", bank.socket)
+    check("it backs itself up again, and every original opens", proved.returncode == 0, proved)
+    status = run("status", "--socket", bank.socket)
+    check("and is healthy", status.returncode == 0, status)
+
+
+def main():
+    check = Checks()
+    with tempfile.TemporaryDirectory() as name, Alone(name) as bank:
+        check_first_start_is_refused(check, bank)
+        check_interruptions(check, bank)
+        check_first_accounts(check, bank)
+        officer, reviewer = bank.sign_in(OFFICER), bank.sign_in(REVIEWER)
+        check_colleague(check, bank, officer, reviewer)
+        check_steps(check, bank, officer, Path(name))
+        check_restore(check, bank, Path(name))
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,62 @@
+"""A bank that `guzheng start` has started alone, with the sessions of its two first accounts."""
+import re
+import signal
+import subprocess
+from pathlib import Path
+
+from support.consortium import PROGRAM, free_ports
+from support.page_client import PageClient
+from support.waiting import until
+
+BANK = "云汀农村商业银行股份有限公司"
+OFFICER, REVIEWER = "jingban", "fuhe"
+PASSWORD = "plum trees flower by the river"
+
+
+class Alone:
+    """The bank lives in `place`/bank. Its output is kept beside that folder."""
+
+    def __init__(self, place):
+        self.folder = Path(place) / "bank"
+        self.config, self.socket = self.folder / "config.yaml", self.folder / "bank.sock"
+        self.terminal, self.log = Path(place) / "terminal.txt", Path(place) / "bank.log"
+        self.port = free_ports(2) + 1
+        self.process = None
+        self.one_time = {}
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *_):
+        self.stop()
+
+    def command(self):
+        return ["start", "--bank", BANK, "--folder", str(self.folder), "--port", str(self.port)]
+
+    def start(self, env=None):
+        """Returns what the command has printed."""
+        with self.terminal.open("w") as terminal, self.log.open("a") as log:
+            self.process = subprocess.Popen([PROGRAM, *self.command()], stdout=terminal,
+                                            stderr=log, env=env)
+        until(lambda: self.process.poll() is not None or "工作台" in self.terminal.read_text())
+        assert self.process.poll() is None, self.log.read_text()
+        said = self.terminal.read_text()
+        self.one_time = dict(re.findall(r"登录名 (\S+) +一次性密码 (\S+)", said))
+        return said
+
+    def stop(self, how=signal.SIGTERM):
+        """Returns the exit status, or None if the bank was not running."""
+        process, self.process = self.process, None
+        if process is None:
+            return None
+        process.send_signal(how)
+        return process.wait()
+
+    def sign_in(self, user):
+        """Replaces the one-time password at the first sign-in."""
+        client = PageClient(self.port)
+        if user in self.one_time:
+            client.start_session(user=user, password=self.one_time.pop(user), new_password=PASSWORD)
+        else:
+            client.start_session(user=user, password=PASSWORD)
+        return client
