@@ -11,7 +11,7 @@ import tempfile
 import time
 from pathlib import Path
 
-from support.alone import BANK, OFFICER, PASSWORD, REVIEWER, Alone
+from support.alone import BANK, FIRST_SETTINGS, OFFICER, PASSWORD, REVIEWER, Alone
 from support.consortium import PROGRAM, ROOT, Checks, run
 from support.page_client import PageClient
 from support.waiting import until
@@ -30,7 +30,8 @@ def check_refused(check, arguments, *words, status=1):
 def check_first_start_is_refused(check, bank):
     start = bank.command()
     check_refused(check, ["start", "--folder", bank.folder], "还没有银行", "--bank")
-    check_refused(check, ["start", "--folder", bank.folder, "--bank", "甲\nself 乙"], "全称", status=2)
+    check_refused(check, ["start", "--folder", bank.folder, "--bank", "甲\nself 乙"], "全称",
+                  status=2)
     check_refused(check, [*start, "--pages", "http://10.1.0.2:80"], "https", status=2)
     check_refused(check, [*start, "--backups", bank.folder.with_name("unmounted")], "请先挂载")
     for port in bank.port, bank.port - 1:
@@ -113,6 +114,15 @@ def open_steps(client):
     return [step["key"] for step in client.call("GET", "first-steps")[1]["steps"]]
 
 
+def save_first_settings(reviewer):
+    act = next(one for one in reviewer.call("GET", "settings")[1]["acts"] if one["key"] == "first")
+    values = {one["key"]: FIRST_SETTINGS.get(one["label"], one.get("known", ""))
+              for one in act["fields"]}
+    status, answer = reviewer.call("POST", "settings",
+                                   values | act.get("with", {}) | {"act": "first"})
+    assert status == 200, answer
+
+
 def submit_a_loan(bank, place):
     """The example mappings are read at the next start."""
     shutil.copytree(bank.folder / "example-mappings", bank.folder / "mappings", dirs_exist_ok=True)
@@ -127,9 +137,10 @@ def submit_a_loan(bank, place):
 def check_steps(check, bank, officer, place):
     empty = until(lambda: officer.call("GET", "first-steps")[1], lambda page: "backup" in page)
     check("an empty bank has every step, although it has backed itself up", open_steps(officer)
-          == ["import", "backup", "recovery_keys"] and not empty["may_back_up"], empty)
-    check("it has no invented record", not run("find", "--socket", bank.socket, "--json", "--from",
-                                               "2000-01-01", "--to", "2099-01-01").stdout)
+          == ["settings", "import", "backup", "recovery_keys"] and not empty["may_back_up"], empty)
+    check("it has no invented record", not list_records(bank))
+    save_first_settings(bank.sign_in(REVIEWER))
+    check("the settings end their step", open_steps(officer)[0] == "import")
     submit_a_loan(bank, place)
     until(lambda: "import" not in open_steps(officer))
     time.sleep(1)  # A backup's time is kept in whole seconds.
@@ -156,7 +167,7 @@ def list_records(bank):
 
 
 def check_restore(check, bank, place):
-    """Follows docs/ops/start.md."""
+    """Follows docs/ops/backup-restore.md."""
     records, copy, key = list_records(bank), place / "copy", place / "safe/recovery-2.pem"
     bank.stop(signal.SIGKILL)
     shutil.copytree(bank.folder / "backups", copy)
@@ -178,6 +189,15 @@ def check_restore(check, bank, place):
     check("and is healthy", status.returncode == 0, status)
 
 
+def check_named_people(check, bank):
+    bank.stop()
+    with bank.config.open("a") as config:
+        config.write("people: named\n")
+    bank.start()
+    check("real-name management ends the standing in",
+          bank.sign_in(REVIEWER).call("GET", "accounts")[0] == 403)
+
+
 def main():
     check = Checks()
     with tempfile.TemporaryDirectory() as name, Alone(name) as bank:
@@ -188,6 +208,7 @@ def main():
         check_colleague(check, bank, officer, reviewer)
         check_steps(check, bank, officer, Path(name))
         check_restore(check, bank, Path(name))
+        check_named_people(check, bank)
     check.finish()
 
 

@@ -11,6 +11,14 @@ from support.waiting import until
 BANK = "云汀农村商业银行股份有限公司"
 OFFICER, REVIEWER = "jingban", "fuhe"
 PASSWORD = "plum trees flower by the river"
+# The answers to the settings page's first form, by their labels. The bank's name is already there.
+FIRST_SETTINGS = {
+    "原告住所地": "山东省云汀市青棠区迎宾路66号", "原告信用代码": "91379999MA0YTFH131",
+    "原告类型": "股份有限公司", "原告所有制": "民营", "负责人姓名": "冯志强",
+    "负责人职务": "董事长", "负责人电话": "15410000001", "负责人身份证号": "379999197403180179",
+    "原告送达地址": "山东省云汀市青棠区迎宾路66号", "收件人": "于雅静", "收件电话": "15410000012",
+    "受诉法院": "云汀市青棠区人民法院", "合同名称": "借款合同", "合同签订地点": "云汀市青棠区",
+    "是循环额度": "否", "利率条款": "第三条", "罚息条款": "第五条"}
 
 
 class Alone:

@@ -46,7 +46,7 @@ enum gz_err        staff_prepare_account_for_login_name(struct db *db, const cha
 /* Returns whether the account has a password hash or the placeholder for an LDAP password. An
  * account with neither has never been usable. */
 bool               staff_has_password(const struct staff_member *s);
-/* Draws 80 random bits, as four groups of characters that cannot be confused with one another. */
+/* Draws 80 random bits, as four groups of characters that are not easily confused. */
 void               activation_code_draw(char out[ACTIVATION_CODE_SIZE]);
 /* Hashes a typed activation code, ignoring case, spaces and hyphens. */
 struct hash        activation_code_hash(struct bytes typed);
