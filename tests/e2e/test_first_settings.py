@@ -10,7 +10,7 @@ from support.loans.claim_examples import ExampleLoan, load_loan_vectors, push_ex
 from support.page_client import PageClient
 from support.waiting import until
 
-NAME, HOTLINE = "云川农村商业银行股份有限公司", "0531-96588"
+NAME, HOTLINE = "云川农村商业银行股份有限公司", "0599-96000"
 COURT, OWN_COURT, PLACE = "云汀市青棠区人民法院", "澜屿县人民法院", "云汀市青棠区"
 STAFF = {"yu": ("officer", NAME), "feng": ("reviewer", NAME), "xue": ("officer", "石桥支行")}
 TYPED = {

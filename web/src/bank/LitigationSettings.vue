@@ -117,8 +117,8 @@ const stop = watch(data, async () => {
   stop()
   await nextTick()
   const first = data.value?.acts?.find(({ key }) => key === 'first')
-  if (first && !loan) return pageActions.value?.ensureActionFormOpen(first)
-  if (!(await openForm(isFormRequestedInUrl)) && !(await openForm((form) => form.is_lacking)))
+  if (first && !loan) await pageActions.value?.ensureActionFormOpen(first)
+  else if (!(await openForm(isFormRequestedInUrl)) && !(await openForm((form) => form.is_lacking)))
     await openForm(({ key }) => key === 'court')
 })
 

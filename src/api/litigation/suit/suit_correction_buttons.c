@@ -317,10 +317,11 @@ static bool begins_with(const char *text, const char *prefix)
 void correction_add_buttons_for_suit_field(const struct next_draft_preview *m, const json_t *suit,
                                            const char *json_pointer, json_t *actions)
 {
-    static const char *const of_settings[] = {
-        "/plaintiff",          "/court",           "/form", "/mediation", "/contract/title",
-        "/contract/revolving", "/contract/clauses"};
-    const char *rest = "";
+    static const char *const of_settings[] = {"/plaintiff",      "/court",
+                                              "/form",           "/mediation",
+                                              "/contract/title", "/contract/revolving",
+                                              "/contract/place", "/contract/clauses"};
+    const char              *rest = "";
     if (json_pointer[0] != '/') return;
     const json_t *named = suit_list_item_at_json_pointer(suit, json_pointer, "defendants", &rest);
     const json_t *d =

@@ -98,7 +98,7 @@ const struct settings_form_field_definition setting_fields[] = {
     FIELD("text", "contract/title", "合同名称", TEXT),
     FIELD("text", "contract/place", "合同签订地点", TEXT, .need = SETTING_USUAL,
           .is_kept_if_omitted = true,
-          .hint = "在手机银行、网上银行签订的合同不用此项；其他合同缺少此项则无法起诉。"),
+          .hint = "手机银行、网上银行签订的合同以记录为准；其他合同缺少此项则无法起诉。"),
     FIELD("text", "contract/revolving", "是循环额度", TRUTH, .choices = "是、否"),
     FIELD("text", "contract/clauses/rate", "利率条款", TEXT, .hint = "条款编号，例如“第五条”。"),
     FIELD("text", "contract/clauses/penalty", "罚息条款", TEXT),
@@ -245,7 +245,8 @@ static const char *setting_text_error(const struct settings_form_field_definitio
     if (!suit_text_is_printable(text)) return "含有无法打印的字符，请删除或改用常用字";
     if (f->type == SETTING_COURT && !bytes_ends(text, BYTES_LIT("法院")))
         return "请填写法院全称，例如“云汀市青棠区人民法院”";
-    if (f->type == SETTING_HOTLINE && !is_hotline(text)) return "请只填写一个号码，例如 0531-96588";
+    if (f->type == SETTING_HOTLINE && !is_hotline(text))
+        return "请只填写一个号码，只含数字和连字符";
     if (f->type == SETTING_BANK_NAME && text.n > BANK_NAME_MAX) return "请填写 32 字以内的名称";
     if (f->type == SETTING_EMAIL && !is_email(text)) return "格式应为 name@example.com";
     if (f->type == SETTING_SURCHARGE && !loan_contract_term_default_is_valid(surcharge))

@@ -7,6 +7,7 @@
 #include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "store/people/bank_identity.h"
 
 /* JSON with ' for ". */
 static json_t *json_of(const char *quoted)
@@ -204,6 +205,28 @@ static void a_loan_without_a_lender_is_the_banks_own(void **state)
     assert_string_equal(value_of(&d, "丙分行", "一支行", "court"), "");
 }
 
+static bool is_head_office(const char *unit)
+{
+    struct account who = {.role = ROLE_OFFICER};
+    (void)snprintf(who.branch, sizeof who.branch, "%s", unit);
+    return account_build_permission_request(&who, ACT_SUIT_READ).is_branch_wide;
+}
+
+static void a_new_name_on_the_page_changes_nobodys_access(void **state)
+{
+    DEFER(desk_fini) struct desk d = {0};
+    DEFER(json_unref) json_t    *said = json_of("{'name':'新名银行'}"), *names = json_object();
+    const struct account         who = {.role = ROLE_REVIEWER, .branch = "旧名银行"};
+    d.file = json_of("{'bank':[{'name':'旧名银行'}]}");
+    open_desk(&d, *state);
+    const struct settings_change_request c = {&who, setting_form_named("bank"), names,
+                                              .values = said, .reason = BYTES_LIT("更名")};
+    assert_ok(settings_apply_change(&d.l, &c, &d.why));
+    assert_string_equal(bank_identity_now().name, "新名银行");
+    assert_true(is_head_office("旧名银行"));
+    assert_false(is_head_office("新名银行") || is_head_office("一支行"));
+}
+
 static void a_sub_branch_is_found_with_its_lender(void **state)
 {
     struct installed_bank                           *b = *state;
@@ -252,6 +275,7 @@ int main(int argc, char **argv)
         cmocka_unit_test(what_holds_for_all_lenders_is_not_one_lenders_to_change),
         INSTALLED_TEST(a_sub_branch_follows_the_bank_until_it_has_its_own_value),
         INSTALLED_TEST(a_loan_without_a_lender_is_the_banks_own),
+        INSTALLED_TEST(a_new_name_on_the_page_changes_nobodys_access),
         INSTALLED_TEST(a_sub_branch_is_found_with_its_lender),
     };
     assert(argc > 1);
