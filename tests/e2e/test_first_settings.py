@@ -67,6 +67,7 @@ class NewBank(CaseCommands):
 def check_first_form(bank):
     check("an officer is told what is lacking, and offered nothing",
           "法院" in (page := bank.settings("yu"))["lacking"] and page["acts"] == [], page)
+    check("courts witness this bank, so it needs no timestamps", not page["needs_timestamps"])
     check("no hotline is invented", bank.hotline() == "")
     first = bank.page_act("first")
     asked = [one["label"] for one in first["fields"] if not one.get("known")]

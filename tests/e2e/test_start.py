@@ -71,7 +71,10 @@ def check_first_accounts(check, bank):
                                    {"user": OFFICER, "password": bank.one_time[OFFICER]})
     check("a one-time password opens no session", status == 409, answer)
     first = dict(bank.one_time)
-    session = bank.sign_in(OFFICER).call("GET", "session")[1]
+    officer = bank.sign_in(OFFICER)
+    session = officer.call("GET", "session")[1]
+    check("the settings page recommends timestamps",
+          officer.call("GET", "settings")[1]["needs_timestamps"])
     check("the officer works for the whole bank",
           (session["role"], session["place"]) == ("officer", BANK), session)
     check("Ctrl-C stops it", bank.stop(signal.SIGINT) == 0)

@@ -6,7 +6,6 @@
 #include "app/operation/backup_status_file.h"
 #include "host/file.h"
 #include "host/folder_list.h"
-#include "host/host.h"
 #include "store/operation/first_loan.h"
 
 void first_steps_fini(struct first_steps *s)
@@ -39,7 +38,7 @@ enum gz_err first_steps_read(const struct bank *bank, const json_t *settings,
     if (!backups.is_on_data_disk || realpath(backup_folder, out->backup_folder) == NULL)
         TRY(path_join("", backup_folder, out->backup_folder, sizeof out->backup_folder));
     TRY(find_recovery_keys(bank->folder, out->recovery_keys));
-    TRY(lacking_settings_describe(settings, clock_now(), &out->lacking_settings));
+    TRY(lacking_settings_describe(settings, &out->lacking_settings));
     DB_SESSION(db, bank->pool);
     return first_loan_received_ms(db, &out->first_loan_ms);
 }

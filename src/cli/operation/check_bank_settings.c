@@ -178,7 +178,7 @@ static void check_settings_in_force(const struct config_check_context *c, const 
     *c->is_incomplete |=
         settings_report_missing_signing_place(path, settings, PLACE_ABSENT, &why) != GZ_OK;
     check_report_add_error_lines(c, CHECK_HINT, "suits", &why, "请补填");
-    *c->is_incomplete |= lacking_settings_describe(settings, clock_now(), &why) != GZ_OK;
+    *c->is_incomplete |= lacking_settings_describe(settings, &why) != GZ_OK;
     if (why.n > 0)
         check_report_add_problemf(c, CHECK_HINT, "suits",
                                   "尚未填写%.*s，无法起诉：请复核人在网页“设置”中填写", (int)why.n,

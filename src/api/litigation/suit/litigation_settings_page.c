@@ -270,7 +270,7 @@ static enum gz_err get_suit_settings(void *ctx, struct page_call *call, json_t *
         p.may_change = settings_user_may_change(&call->permit, places, p.names);
         TRY(json_put(place, "forms", forms_of_place_json(&p, json_member_str(place, "list"))));
     }
-    TRY(lacking_settings_describe(l->settings, call->now, &lacking));
+    TRY(lacking_settings_describe(l->settings, &lacking));
     *answer = JSON_OBJECT_OF(
         PUT("places", json_incref(places)), PUT("history", settings_history_json(l)),
         PUT("is_behind", is_behind), PUT_IF(lacking.n > 0, "lacking", buf_bytes(&lacking)),

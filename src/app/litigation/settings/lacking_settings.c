@@ -15,10 +15,9 @@ bool lacking_settings_include(const json_t *settings, const struct settings_form
     return true;
 }
 
-enum gz_err lacking_settings_describe(const json_t *settings, struct time now, struct buf *out)
+enum gz_err lacking_settings_describe(const json_t *settings, struct buf *out)
 {
     const size_t before = out->n;
-    (void)now;
     for (const struct settings_form_definition *f = setting_forms;
          f < setting_forms + setting_forms_n; f++)
         if (lacking_settings_include(settings, f))

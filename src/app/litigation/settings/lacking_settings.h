@@ -3,11 +3,10 @@
 #include <jansson.h>
 
 #include "base/buf.h"
-#include "base/time.h"
 
 struct settings_form_definition;
 /* Whether a complaint needs this form, and it is filled in nowhere. What one further sub-branch or
  * contract text lacks is told on its loans. `settings` may be NULL. */
 bool lacking_settings_include(const json_t *settings, const struct settings_form_definition *form);
 /* Appends the names of those forms, such as 原告、法院, or nothing if there are none. */
-enum gz_err lacking_settings_describe(const json_t *settings, struct time now, struct buf *out);
+enum gz_err lacking_settings_describe(const json_t *settings, struct buf *out);
