@@ -1,4 +1,5 @@
-/* Adds the cases of approved imports, also after a restart. */
+/* The two jobs of imports. One writes approved imports, also after a restart. The other makes the
+ * surveys and previews of drafts, and is woken for each. */
 #pragma once
 #include "app/litigation/litigation_context_pool.h"
 #include "jobs/job.h"
@@ -6,4 +7,8 @@
 struct case_import_job_options {
     struct litigation_pool *pool;
 };
-extern const struct background_job_definition case_import_job;
+struct import_draft_job_options {
+    struct litigation_pool *pool;
+    struct import_desk     *desk;
+};
+extern const struct background_job_definition case_import_job, import_draft_job;

@@ -11,6 +11,7 @@ enum {
     CONTROL_BODY_MAX = 64 * 1024,
     /* A command may carry a motion to withdraw a suit, as a file in Base64. */
     CASES_BODY_MAX = 16 * 1024 * 1024,
+    IMPORT_BODY_MAX = 32 * 1024 * 1024, /* a sheet in Base64 */
 };
 
 static struct bank_commands *cast_to_bank_commands(void *ctx)
@@ -33,7 +34,7 @@ static enum gz_err handle_suit_command(void *ctx, const struct http_request *r,
 static enum gz_err handle_case_import_command(void *ctx, const struct http_request *r,
                                               struct http_reply *reply)
 {
-    return case_import_routes_command(&cast_to_bank_commands(ctx)->litigation->site, r, reply);
+    return case_import_routes_command(&cast_to_bank_commands(ctx)->litigation->imports, r, reply);
 }
 
 static enum gz_err handle_audit_log_command(void *ctx, const struct http_request *r,
@@ -92,7 +93,7 @@ enum gz_err bank_commands_listen(struct bank_commands *c, const struct config *c
     static const struct http_route control_routes[] = {
         {"POST", "/control/robots", handle_robot_command, ROBOT_BODY_MAX},
         {"POST", "/control/cases", handle_suit_command, CASES_BODY_MAX},
-        {"POST", "/control/case-imports", handle_case_import_command, CASES_BODY_MAX},
+        {"POST", "/control/case-imports", handle_case_import_command, IMPORT_BODY_MAX},
         {"POST", "/control/log", handle_audit_log_command, CONTROL_BODY_MAX},
         {"GET", "/control/alarms", alarm_handle_control_request, 0},
         {"POST", "/control/alarms", alarm_handle_control_request, ALARM_REQUEST_MAX},

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/litigation/import/import_desk.h"
 #include "app/litigation/settings/settings_file_errors.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/settings_rows.h"
@@ -65,6 +66,11 @@ static void fill_deadline_and_suit_list_caches(const struct litigation_pages_con
     (void)!suit_list_cache_refresh(page->board);
 }
 
+static void wake_import_draft_job(void *ctx)
+{
+    job_wake(((struct bank_litigation *)ctx)->import_drafts);
+}
+
 /* Screening and deadline calculation always run. The in-memory suit list, the search index and OCR
  * are needed only with a web UI. */
 static enum gz_err start_litigation_jobs(const struct config             *config,
@@ -83,7 +89,9 @@ static enum gz_err start_litigation_jobs(const struct config             *config
     TRY(JOB_OPEN(screening_job, l->bank, &x->job, .litigation = with_pool,
                  .suit_list = x->page.board, .days = x->page.days));
     TRY(JOB_OPEN(case_import_job, l->bank, &x->case_imports, .pool = x->site.pool));
+    TRY(import_desk_new(&x->imports.desk));
     if (!has_pages) return GZ_OK;
+    TRY(JOB_OPEN(import_draft_job, l->bank, &x->import_drafts, x->site.pool, x->imports.desk));
     TRY(job_open(&loan_index_job, l->bank, NULL, &x->index));
     return JOB_OPEN(recognition_job, l->bank, &x->reader, .litigation = *l,
                     .engine = config_text(config, "recognition"),
@@ -125,6 +133,8 @@ enum gz_err bank_litigation_open(const struct config *config, const struct bank 
     out->page.site = &out->site;
     out->settings_page.needs_timestamps =
         policy_is_self_signed(bank->policy) && config_text(config, "tsa_url")[0] == 0;
+    out->imports =
+        (struct import_site){&out->page, .ctx = out, .on_new_draft = wake_import_draft_job};
     record_counts_cache_init(&out->page.record_counts);
     response_cache_init(&out->page.answers);
     ocr_stall_reason_init(&out->page.ocr_stall);
@@ -175,6 +185,8 @@ struct bytes bank_litigation_house(void *l, struct bytes unit)
 
 void bank_litigation_close(struct bank_litigation *l)
 {
+    job_close(&l->import_drafts);
+    import_desk_free(&l->imports.desk);
     job_close(&l->case_imports);
     job_close(&l->reminders);
     reminder_channels_fini(&l->channels);

@@ -1,6 +1,7 @@
 /* The litigation part of the bank process. It is active if the bank has suit settings, or a web UI
  * in which to enter them. */
 #pragma once
+#include "api/litigation/case_import_routes.h"
 #include "api/litigation/suit/document_stamping_page.h"
 #include "api/litigation/suit/litigation_settings_page.h"
 #include "api/litigation/suit_list_page.h"
@@ -22,7 +23,8 @@ struct bank_litigation {
     struct job                     *reader;
     /* The job that builds the loan search index; NULL without suits or without a web UI. */
     struct job                     *index;
-    struct job                     *case_imports;
+    struct import_site              imports;
+    struct job                     *case_imports, *import_drafts;
     struct reminder_channels        channels;
     struct job                     *reminders; /* NULL if neither mail nor chat is configured. */
     struct settings_shelf          *shelf;

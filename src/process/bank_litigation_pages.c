@@ -38,7 +38,7 @@ void bank_litigation_add_pages(struct bank_litigation *l, struct pages *pages)
     l->settings_page.pool = l->site.pool;
     pages_add(pages, &l->settings_page, settings_page_routes, settings_page_routes_n);
     pages_add(pages, &l->page, today_routes, today_routes_n);
-    pages_add(pages, &l->page, case_import_routes, case_import_routes_n);
+    pages_add(pages, &l->imports, case_import_routes, case_import_routes_n);
     pages_add(pages, &l->page, handover_routes, handover_routes_n);
     pages_add(pages, &l->page, filing_batch_routes, filing_batch_routes_n);
     pages_add(pages, &l->page, deadline_page_routes, deadline_page_routes_n);

@@ -24,6 +24,7 @@ from support.waiting import is_listening, until
 from support.year.simulation import set_simulated_date
 
 import case_memos
+import case_workflow
 from old_cases import as_csv, old_case, table
 from suit_facts import COURTS
 
@@ -402,7 +403,7 @@ def check_memos_and_totals(life, lived, far):
 
 
 def check_page(life):
-    sheet = as_csv(table([case(400, **NO_EFFECT, **NO_FILING), case(401), case(402)]))
+    sheet = as_csv(table([case(400, **NO_EFFECT, **NO_FILING), case(401), case(402), case(403)]))
     world = SimpleNamespace(environment={"BANK": f"http://127.0.0.1:{life.world.port}",
                                          "PASSWORD": PASSWORD, "SHEET": sheet.decode()})
     with patch.dict(os.environ, LD_PRELOAD=""):  # Node does not start under libfaketime.
@@ -564,6 +565,7 @@ def main():
         check_memos_and_totals(life, lived, far)
         check_twin(life, lived, twin, row)
         check_crash(life)
+        case_workflow.check_workflow(check, life, far)
         if os.environ.get("GUZHENG_TEST_DATABASE") != "postgres":
             check_page(life)
     check.finish()

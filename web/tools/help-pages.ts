@@ -12,7 +12,7 @@ const MANUALS = {
   due: '宣布提前到期',
   filing: '窗口或在线立案',
   judgments: '判决和回款',
-  'case-import': '导入存量案件',
+  'case-import': '导入贷款和案件',
   lists: '排序和合计',
   memos: '备注和核销',
   'personal-data': '客户信息',

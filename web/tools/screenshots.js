@@ -157,9 +157,10 @@ const takeIntake = async () => {
 
 const takeCaseImport = async () => {
   await officer.goto('/suits/import')
-  await officer.locator('main .acts button').first().click()
   await officer.locator('input[type=file]').first().setInputFiles(`${FOLDER}/old-cases.csv`)
-  await officer.locator('main button[type=submit]').click()
+  await officer.locator('main select').first().waitFor()
+  for (const box of await officer.locator('main input[type=checkbox]').all()) await box.check()
+  await officer.locator('main .next button').click()
   await take('case-import', officer, [CASE_NUMBER])
 }
 

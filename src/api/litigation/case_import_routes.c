@@ -1,10 +1,14 @@
 #include "api/litigation/case_import_routes.h"
 
+#include <stdio.h>
+
 #include "api/content_disposition.h"
 #include "api/page_form_upload.h"
 #include "api/socket_command_helpers.h"
 #include "app/litigation/history/unknown_days.h"
 #include "app/litigation/import/case_import.h"
+#include "app/litigation/import/import_bundle.h"
+#include "app/litigation/import/import_kind.h"
 #include "app/litigation/import/sheet_export.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
@@ -17,35 +21,95 @@
 
 #define UNKNOWN_ACT "act: preview, submit, list, show, approve or return"
 
-static enum gz_err run_import_act(struct case_import_request r, const json_t *body, json_t **answer)
+struct import_act {
+    const char *name;
+    enum gz_err (*run)(const struct case_import_request *r, json_t **answer);
+    bool needs_page;
+};
+static const struct import_act acts[] = {
+    {"preview", case_import_preview, false}, {"submit", case_import_submit, false},
+    {"list", case_import_list, false},       {"show", case_import_show, false},
+    {"approve", case_import_approve, false}, {"return", case_import_return, false},
+    {"upload", case_import_upload, true},    {"choose", case_import_choose, true},
+    {"try", case_import_try, true},          {"review", case_import_review, true},
+    {"discard", case_import_discard, true}};
+
+static const struct import_act *find_act(const json_t *body)
 {
-    static const struct {
-        const char *name;
-        enum gz_err (*run)(const struct case_import_request *r, json_t **answer);
-    } acts[] = {{"preview", case_import_preview}, {"submit", case_import_submit},
-                {"list", case_import_list},       {"show", case_import_show},
-                {"approve", case_import_approve}, {"return", case_import_return}};
-    uint64_t id;
-    if (text_to_u64(command_request_string_field(body, "id"), INT64_MAX, &id) == GZ_OK)
-        r.id = (int64_t)id;
-    r.reason = command_request_string_field(body, "reason");
     for (size_t i = 0; i < COUNT_OF(acts); i++)
         if (bytes_eq(command_request_string_field(body, "act"), bytes_str(acts[i].name)))
-            return acts[i].run(&r, answer);
-    return refuse(r.why, GZ_MALFORMED, UNKNOWN_ACT);
+            return &acts[i];
+    return NULL;
+}
+
+static int64_t number_or_zero(struct bytes text)
+{
+    uint64_t number;
+    return text_to_u64(text, INT64_MAX, &number) == GZ_OK ? (int64_t)number : 0;
+}
+
+static enum gz_err run_import_act(const struct import_act *act, struct case_import_request r,
+                                  const json_t *body, json_t **answer)
+{
+    r.id = number_or_zero(command_request_string_field(body, "id"));
+    r.draft = number_or_zero(command_request_string_field(body, "draft"));
+    r.reason = command_request_string_field(body, "reason");
+    r.choices = json_object_get(body, "choices");
+    return act->run(&r, answer);
+}
+
+/* --- the pages -------------------------------------------------------------------------------- */
+
+static enum gz_err begin_page_request(const struct import_site *site, struct page_call *call,
+                                      struct litigation_context **l,
+                                      struct case_import_request *out)
+{
+    TRY(litigation_context_acquire(site->pages->site->pool, l, &call->why));
+    *out = (struct case_import_request){*l, &call->who, call->now, site->desk, .why = &call->why};
+    return GZ_OK;
+}
+
+/* The body's "names" gives each file's name by its part, such as "scan/1". */
+static enum gz_err bundle_uploaded_files(struct page_call *call, struct import_bundle *out)
+{
+    static const char *const fields[] = {
+        [BUNDLED_SHEET] = "sheet", [BUNDLED_SCAN] = "scan", [BUNDLED_MAPPING] = "mapping"};
+    const json_t *names = json_object_get(call->body, "names");
+    for (size_t role = 0; role < COUNT_OF(fields); role++) {
+        struct bundled_file file = {.role = (enum bundled_role)role};
+        for (size_t n = 1; page_call_get_uploaded_file(call, fields[role], n, &file.content); n++) {
+            char part[MULTIPART_NAME_MAX + 1];
+            (void)snprintf(part, sizeof part, "%s/%zu", fields[role], n);
+            const struct bytes name = command_request_string_field(names, part);
+            file.name = name.n == 0 ? "" : (const char *)name.p;
+            TRY(import_bundle_add(out, file, &call->why));
+        }
+    }
+    return GZ_OK;
 }
 
 static enum gz_err post_import_act(void *ctx, struct page_call *call, json_t **answer)
 {
-    const struct litigation_pages_context                       *p = ctx;
+    const struct import_site                                    *site = ctx;
+    const struct import_act                                     *act = find_act(call->body);
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
-    TRY(litigation_context_acquire(p->site->pool, &l, &call->why));
-    struct case_import_request r = {l, &call->who, call->now, .why = &call->why};
-    if (page_call_get_uploaded_file(call, "sheet", 2, &r.file.content))
-        return refuse(&call->why, GZ_MALFORMED, "“台账”每次只能上传一份：请分别导入");
-    (void)page_call_get_uploaded_file(call, "sheet", 1, &r.file.content);
-    (void)page_call_get_uploaded_file(call, "mapping", 1, &r.file.mapping);
-    return run_import_act(r, call->body, answer);
+    DEFER(import_bundle_fini) struct import_bundle               bundle = {0};
+    struct case_import_request                                   r;
+    TRY(begin_page_request(site, call, &l, &r));
+    if (act == NULL) return refuse(&call->why, GZ_MALFORMED, UNKNOWN_ACT);
+    TRY(bundle_uploaded_files(call, &bundle));
+    r.bundle = &bundle;
+    const enum gz_err e = run_import_act(act, r, call->body, answer);
+    if (act->needs_page) site->on_new_draft(site->ctx);
+    return e;
+}
+
+static enum gz_err get_draft(void *ctx, struct page_call *call, json_t **answer)
+{
+    DEFER(litigation_context_release) struct litigation_context *l = NULL;
+    struct case_import_request                                   r;
+    TRY(begin_page_request(ctx, call, &l, &r));
+    return case_import_show_draft(&r, answer);
 }
 
 static enum gz_err add_undated_suit(void *list, const struct suit_report_figures_with_history *s)
@@ -64,61 +128,99 @@ static enum gz_err add_undated_suit(void *list, const struct suit_report_figures
 
 static enum gz_err get_imports(void *ctx, struct page_call *call, json_t **answer)
 {
-    const struct litigation_pages_context                       *p = ctx;
+    const struct import_site                                    *site = ctx;
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
     DEFER(json_unref) json_t                                    *undated = json_array();
-    TRY(litigation_context_acquire(p->site->pool, &l, &call->why));
-    TRY(deadline_cache_each_suit(p->days, &call->permit, date_in_beijing(call->now),
+    struct case_import_request                                   r;
+    TRY(begin_page_request(site, call, &l, &r));
+    TRY(deadline_cache_each_suit(site->pages->days, &call->permit, date_in_beijing(call->now),
                                  add_undated_suit, undated));
-    TRY(case_import_list(&(struct case_import_request){l, .who = &call->who}, answer));
+    TRY(case_import_list(&r, answer));
     return json_put(*answer, "undated", json_incref(undated));
+}
+
+static struct bytes query_or_empty(const struct page_call *call, const char *name)
+{
+    const char *value = http_query(call->request, name);
+    return bytes_str(value == NULL ? "" : value);
+}
+
+static enum gz_err reply_with_workbook(struct http_reply *reply, const char *stem, const char *end)
+{
+    DEFER(buf_fini) struct buf name = {0};
+    TRY(buf_add_all(&name, stem, end, ".xlsx"));
+    reply->status = 200;
+    reply->content_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+    return content_disposition_add_header(buf_bytes(&name), &reply->fields);
 }
 
 static enum gz_err get_template(void *ctx, struct page_call *call, json_t **answer)
 {
     (void)ctx, (void)answer;
-    TRY(sheet_export_template((const struct sheet_kind *[]){&case_sheet_kind, NULL},
-                              &call->reply->body));
-    call->reply->status = 200;
-    call->reply->content_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
-    return content_disposition_add_header(BYTES_LIT("案件台账.xlsx"), &call->reply->fields);
+    const struct bytes name = query_or_empty(call, "kind");
+    for (const struct import_kind *const *kind = import_kinds; *kind != NULL; kind++) {
+        if (name.n > 0 && !bytes_eq(name, bytes_str((*kind)->name))) continue;
+        TRY(sheet_export_template((*kind)->sheet_kinds, &call->reply->body));
+        return reply_with_workbook(call->reply, (*kind)->label, "台账");
+    }
+    return refuse(&call->why, GZ_MISSING, "没有这种模板：请在导入页面下载");
+}
+
+static enum gz_err get_refused_rows(void *ctx, struct page_call *call, json_t **answer)
+{
+    (void)answer;
+    DEFER(litigation_context_release) struct litigation_context *l = NULL;
+    struct case_import_request                                   r;
+    TRY(begin_page_request(ctx, call, &l, &r));
+    r.id = number_or_zero(query_or_empty(call, "id"));
+    r.draft = number_or_zero(query_or_empty(call, "draft"));
+    TRY(case_import_add_rest(&r, &call->reply->body));
+    return reply_with_workbook(call->reply, "未导入的行", "");
 }
 
 const struct page_route case_import_routes[] = {
-    {"GET /api/case-imports", get_imports},
-    {"GET /api/case-imports/template", get_template},
+    {"GET /api/case-imports", get_imports},      {"GET /api/case-imports/template", get_template},
+    {"GET /api/case-imports/draft", get_draft},  {"GET /api/case-imports/rest", get_refused_rows},
     {"POST /api/case-imports", post_import_act},
 };
 const size_t case_import_routes_n = COUNT_OF(case_import_routes);
 
-static enum gz_err decode_file(const json_t *body, const char *name, struct buf *out)
+/* --- the command ------------------------------------------------------------------------------ */
+
+static enum gz_err bundle_encoded_file(struct bytes text, enum bundled_role role,
+                                       struct import_bundle *out, struct buf *why)
 {
-    const struct bytes text = command_request_string_field(body, name);
-    TRY(buf_reserve(out, base64_decoded_max(text.n)));
-    return base64_decode(BASE64_STD_PADDED, text, out->p, out->cap, &out->n);
+    DEFER(wiped_buf_fini) struct buf file = {0};
+    if (text.n == 0) return GZ_OK;
+    TRY(buf_reserve(&file, base64_decoded_max(text.n)));
+    TRY(base64_decode(BASE64_STD_PADDED, text, file.p, file.cap, &file.n));
+    return import_bundle_add(out, (struct bundled_file){role, "", "", buf_bytes(&file)}, why);
 }
 
-static enum gz_err run_import_command(struct case_site *site, const struct http_request *r,
+static enum gz_err run_import_command(const struct import_site *site, const struct http_request *r,
                                       json_t **answer, struct buf *why)
 {
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
     DEFER(json_unref) json_t                                    *body = json_parse(r->body);
-    DEFER(wiped_buf_fini) struct buf                             sheet = {0}, mapping = {0};
+    DEFER(import_bundle_fini) struct import_bundle               bundle = {0};
+    const struct import_act                                     *act = find_act(body);
     struct routed                                                found;
     struct account                                               who;
     if (route_find(AT_BANK_SOCKET, r, body, &found) != GZ_OK)
         return refuse(why, GZ_MALFORMED, UNKNOWN_ACT);
-    TRY(litigation_context_acquire(site->pool, &l, why));
+    TRY(litigation_context_acquire(site->pages->site->pool, &l, why));
     TRY(command_authorise_user(l->db, found.route, body, &who, why));
-    TRY(decode_file(body, "sheet", &sheet));
-    TRY(decode_file(body, "mapping", &mapping));
+    if (act == NULL || act->needs_page) return refuse(why, GZ_MALFORMED, UNKNOWN_ACT);
+    TRY(bundle_encoded_file(command_request_string_field(body, "sheet"), BUNDLED_SHEET, &bundle,
+                            why));
+    TRY(bundle_encoded_file(command_request_string_field(body, "mapping"), BUNDLED_MAPPING, &bundle,
+                            why));
     return run_import_act(
-        (struct case_import_request){
-            l, &who, clock_now(), {buf_bytes(&sheet), buf_bytes(&mapping)}, .why = why},
+        act, (struct case_import_request){l, &who, clock_now(), site->desk, &bundle, .why = why},
         body, answer);
 }
 
-enum gz_err case_import_routes_command(struct case_site *site, const struct http_request *r,
+enum gz_err case_import_routes_command(const struct import_site *site, const struct http_request *r,
                                        struct http_reply *reply)
 {
     DEFER(json_unref) json_t  *answer = NULL;

@@ -78,13 +78,53 @@ static void print_remarks_on_case(const json_t *c)
         printf("第 %lld 行：%s\n", line, json_string_value(said));
 }
 
+static void print_cause(const json_t *cause)
+{
+    const json_t *cells = json_object_get(cause, "cells");
+    for (size_t i = 0; i < json_array_size(cells); i++)
+        printf("%s%s", i > 0 ? "、" : "", json_string_value(json_array_get(cells, i)));
+    if (member_number(cause, "n") > (long long)json_array_size(cells))
+        printf(" 等 %lld 处", member_number(cause, "n"));
+    printf(" %s：%s\n", member_text(cause, "column"), member_text(cause, "cause"));
+}
+
+static void print_causes_and_unread_sheets(const json_t *reading)
+{
+    JSON_EACH(cause, json_object_get(reading, "causes")) print_cause(cause);
+    JSON_EACH(name, json_object_get(reading, "unread_sheets"))
+        printf("未读取的工作表：%s\n", json_string_value(name));
+}
+
+static void print_item(const json_t *item)
+{
+    const char *contract = member_text(item, "contract_no");
+    JSON_EACH(change, json_object_get(item, "changes")) {
+        const char *conflict = member_text(change, "conflict");
+        printf("%s %s：%s → %s%s%s\n", contract, member_text(change, "label"),
+               member_text(change, "before"), member_text(change, "after"),
+               conflict[0] == 0 ? "" : "，不覆盖：", conflict);
+    }
+    JSON_EACH(stop, json_object_get(item, "stops"))
+        printf("%s：%s\n", contract, json_string_value(stop));
+}
+
+/* Prints a waiting import that came through the page. */
+static void print_comparison(const json_t *preview)
+{
+    const json_t *counts = json_object_get(preview, "counts");
+    print_causes_and_unread_sheets(json_object_get(preview, "reading"));
+    JSON_EACH(item, json_object_get(preview, "items")) print_item(item);
+    printf(
+        "%s：新增 %lld，有变更 %lld，无变化 %lld，冲突 %lld，有误 %lld。各列的对应和欠款见页面\n",
+        member_text(preview, "label"), member_number(counts, "new"),
+        member_number(counts, "changed"), member_number(counts, "equal"),
+        member_number(counts, "conflict"), member_number(counts, "wrong"));
+}
+
 static void print_preview(const json_t *answer)
 {
-    const json_t *reading = json_object_get(answer, "read_as"),
-                 *faults = json_object_get(answer, "faults");
-    JSON_EACH(f, faults)
-        printf("%s %s：%s\n", member_text(f, "cell"), member_text(f, "column"),
-               member_text(f, "cause"));
+    const json_t *reading = json_object_get(answer, "read_as");
+    print_causes_and_unread_sheets(answer);
     JSON_EACH(c, json_object_get(answer, "cases")) print_remarks_on_case(c);
     JSON_EACH(line, json_object_get(answer, "passed_lines"))
         printf("第 %lld 行：不是案件，已跳过\n", json_integer_value(line));
@@ -94,7 +134,8 @@ static void print_preview(const json_t *answer)
                                        : json_string_value(name));
     JSON_EACH(sum, json_object_get(reading, "sums"))
         printf("%s合计 %s 元\n", member_text(sum, "column"), member_text(sum, "sum"));
-    printf("新案件 %lld 件，错误 %zu 处\n", member_number(answer, "new"), json_array_size(faults));
+    printf("新案件 %lld 件，错误 %lld 处\n", member_number(answer, "new"),
+           member_number(answer, "faults_n"));
     if (member_number(answer, "id") > 0)
         printf("已提交复核：第 %lld 批\n", member_number(answer, "id"));
 }
@@ -139,11 +180,13 @@ int command_case_import(int argc, char **argv)
     if (o.user == NULL && !saved_session_token_exists()) return print_usage_and_fail(usage);
     const enum gz_err e = ask_bank(&o, &answer);
     if (e != GZ_OK) return e == GZ_IO ? STATUS_FAILED : STATUS_REFUSED;
-    const json_t *faults = json_object_get(answer, "faults");
+    const json_t *faults = json_object_get(answer, "faults"),
+                 *preview = json_object_get(answer, "preview");
     if (o.json) {
         json_dumpf(answer, stdout, JSON_INDENT(1));
         putchar('\n');
     } else if (faults != NULL) print_preview(answer);
+    else if (preview != NULL) print_comparison(preview);
     else print_imports(json_object_get(answer, "imports"));
     return json_array_size(faults) > 0 ? STATUS_REFUSED : STATUS_OK;
 }

@@ -752,9 +752,7 @@ static const char *const bank_steps[] = {
     schema_hearing_attendees,
     schema_motions,
     schema_screening_order,
-    schema_change_counts,
-    schema_former_approvals, schema_settlements,
-    schema_staff,
+    schema_change_counts, schema_former_approvals, schema_settlements, schema_staff,
     schema_customer_phone,
     schema_procedures,
     schema_audit_lines,
@@ -767,6 +765,7 @@ static const char *const bank_steps[] = {
     schema_record_deliveries,
     schema_suit_handovers, schema_journal_position, schema_upgrade_mark, schema_case_imports,
     schema_suit_versions, schema_news_mark, schema_case_numbers, schema_loan_memos,
+    schema_import_parts,
 };
 
 /* The migration steps of the courts' database: a bank's record tables, plus those for filings. */

@@ -23,6 +23,30 @@ const char schema_case_imports[] =
     " sealed BLOB NOT NULL"
     ") STRICT;";
 
+/* See store/litigation/case_import_row.h. An earlier release deletes an import's parts too, through
+ * the cascade. */
+const char schema_import_parts[] =
+    "ALTER TABLE case_import ADD COLUMN kind TEXT NOT NULL DEFAULT '';"
+    "ALTER TABLE case_import ADD COLUMN changed INTEGER NOT NULL DEFAULT 0;"
+    "ALTER TABLE case_import ADD COLUMN overtaken INTEGER NOT NULL DEFAULT 0;"
+    "CREATE TABLE case_import_part ("
+    " id INTEGER PRIMARY KEY,"
+    " import_id INTEGER NOT NULL REFERENCES case_import_file (import_id) ON DELETE CASCADE,"
+    " sealed BLOB NOT NULL"
+    ") STRICT;"
+    "CREATE INDEX case_import_part_import ON case_import_part (import_id, id);"
+    "CREATE TABLE case_import_rest ("
+    " import_id INTEGER PRIMARY KEY REFERENCES case_import (id),"
+    " kept_ms INTEGER NOT NULL,"
+    " sealed BLOB NOT NULL"
+    ") STRICT;"
+    "CREATE INDEX case_import_rest_kept ON case_import_rest (kept_ms);"
+    "CREATE TABLE import_choice ("
+    " id INTEGER PRIMARY KEY,"
+    " headings BLOB NOT NULL UNIQUE,"
+    " sealed BLOB NOT NULL"
+    ") STRICT;";
+
 /* See store/litigation/case_number_index.h. */
 const char schema_case_numbers[] = "CREATE TABLE case_number ("
                                    " number BLOB NOT NULL CHECK (length(number) = 32),"

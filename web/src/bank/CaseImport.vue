@@ -1,177 +1,182 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef } from 'vue'
-import type { components } from '../api/bank'
+import { computed, ref, watch } from 'vue'
 import EmptyState from '../common/EmptyState.vue'
-import { getDataOrThrow, getJson } from '../common/client'
-import { longDateTime } from '../common/format'
+import { getDataOrThrow, getJson, postJson } from '../common/client'
 import { hasPermission, session, type Session } from '../common/session'
 import { useLoad } from '../common/use-load'
 import { bank } from './api-client'
-import SheetPreview from './case-import/SheetPreview.vue'
+import ImportFiles from './case-import/ImportFiles.vue'
+import ImportHistory from './case-import/ImportHistory.vue'
+import ImportPreview from './case-import/ImportPreview.vue'
+import SheetColumns from './case-import/SheetColumns.vue'
+import UndatedCases from './case-import/UndatedCases.vue'
+import UnknownWords from './case-import/UnknownWords.vue'
+import './case-import/import.css'
+import { IMPORTS, type Import, type Sheet, type Survey } from './case-import/types'
+import { useDraft } from './case-import/use-draft'
 import ActionButtons from './ui/ActionButtons.vue'
 import PageHeader from './ui/PageHeader.vue'
-import { sendAction } from './ui/send-action'
-import type { FilesByField, PageAction, Values } from './ui/types'
+import type { PageAction, Values } from './ui/types'
 
-type Import = components['schemas']['CaseImport']
-type Preview = components['schemas']['CaseImportPreview']
-const PATH = '/api/case-imports'
-const PAGE_ROWS = 100
-const UPLOAD: PageAction = {
-  key: 'preview',
-  name: '上传并预览',
-  main: true,
-  fields: [
-    { key: 'sheet', label: '台账', kind: 'file', accept: '.xlsx,.csv,.txt' },
-    {
-      key: 'mapping',
-      label: '映射',
-      kind: 'file',
-      accept: '.yaml',
-      optional: true,
-      hint: '列名与模板相同的，无需映射。',
-    },
-  ],
-}
-
-const { data, error, reload, startPolling } = useLoad(() => getDataOrThrow(bank.GET(PATH)), 15)
+const { data, error, reload, startPolling } = useLoad(() => getDataOrThrow(bank.GET(IMPORTS)), 15)
 startPolling(2, () => !!data.value?.imports.some((one) => one.state === 'running'))
-const shown = ref(PAGE_ROWS)
-/** The open preview, of uploaded files or of an import that awaits review. */
-const open = shallowRef<{ preview: Preview; files: FilesByField; of?: Import }>()
+const mayImport = hasPermission('suit.enter')
+const work = useDraft(mayImport)
+const { draft, survey, files } = work
+const submitted = ref(0)
+// The preview appears above the columns, at whose foot it was asked for.
+watch(
+  () => draft.value.preview,
+  (preview) => preview && scrollTo(0, 0),
+)
 
-const actsOf = (one: Import): PageAction[] => [
-  { key: 'show', name: '查看' },
-  ...(one.is_own || hasPermission('suit.confirm')
-    ? [
-        {
-          key: 'return',
-          name: one.is_own ? '撤回' : '退回',
-          fields: [{ key: 'reason', label: '理由' }],
-        },
-      ]
-    : []),
-]
-const nextActs = computed((): PageAction[] => {
-  if (!open.value?.preview.new || open.value.preview.faults.length) return []
-  if (!open.value.of) return [{ key: 'submit', name: '提交复核', main: true }]
-  if (open.value.of.is_own || !hasPermission('suit.confirm')) return []
-  const says = '批准后，台账中的余额即为本人批准的核定余额。导入不能整批撤销，有误的须逐案更正。'
-  return [{ key: 'approve', name: '批准导入', main: true, says }]
+const reviewed = computed(() => data.value?.imports.find(({ id }) => id === draft.value.reviewed))
+const isFixed = computed(() => !!draft.value.reviewed)
+const refusal = computed(
+  () => work.error.value || (draft.value.state === 'failed' ? draft.value.says : ''),
+)
+const changeSheet = (index: number, sheet: Sheet) => {
+  const sheets = survey.value!.sheets.map((other, i) => (i === index ? sheet : other))
+  work.choose('choose', { ...survey.value!, sheets })
+}
+const changeWords = (words: Survey['words']) => work.choose('choose', { ...survey.value!, words })
+/** What the person must still do before the preview, or ''. */
+const lacking = computed(() => {
+  const sheets = survey.value?.sheets.filter(({ kind }) => kind !== 'none') ?? []
+  const unconfirmed = sheets.flatMap((s) => s.columns).filter((c) => c.needs_confirmation).length
+  if (sheets.some(({ missing }) => missing.length)) return '还有必需的列未对应。'
+  return unconfirmed ? `还有 ${unconfirmed} 列金额或利率待核对：请确认含义和单位后勾选。` : ''
 })
-const send = async (action: PageAction, values: Values, files: FilesByField, of?: Import) => {
-  const preview = await sendAction<Preview>(
-    PATH,
-    action,
-    { ...values, id: `${of?.id ?? ''}` },
-    files,
-  )
-  open.value = preview.faults && !preview.id ? { preview, files, of } : undefined
+
+const nextActs = computed((): PageAction[] => {
+  if (!draft.value.preview?.can_go_ahead) return []
+  if (!isFixed.value) return [{ key: 'submit', name: '提交复核', main: true }]
+  if (reviewed.value?.state !== 'waiting' || reviewed.value.is_own) return []
+  const says =
+    '批准后按本预览写入新增和变更的内容，案件的余额即为本人批准的核定余额。导入不能整批撤销。'
+  return hasPermission('suit.confirm')
+    ? [{ key: 'approve', name: '批准导入', main: true, says }]
+    : []
+})
+const post = async (body: object) => {
+  const answer = (await postJson(IMPORTS, body)) as { id?: number }
+  submitted.value = answer.id ?? 0
   await reload()
-  if (of && !open.value) session.value = (await getJson('/api/session')) as Session
+  session.value = (await getJson('/api/session')) as Session
+}
+const submitOrApprove = async ({ key: act }: PageAction) => {
+  await post({ act, id: `${draft.value.reviewed ?? ''}`, draft: draft.value.draft })
+  work.reload()
+}
+const actOnImport = async ({ id }: Import, { key: act }: PageAction, values: Values) => {
+  if (act === 'review') return work.review(id)
+  await post({ ...values, act, id: `${id}` })
+  if (draft.value.reviewed === id) work.reload()
 }
 </script>
 
 <template>
-  <PageHeader title="导入存量案件">
-    上传本行的案件台账，经复核人批准后导入。导入不通知客户和法院，也不新增回款。
+  <PageHeader title="导入贷款和案件">
+    上传本行的表格，对应各列，预览结果，经复核人批准后导入。导入不通知客户和法院。
     <template #do>
-      <a :href="`${PATH}/template`" download="案件台账.xlsx">下载台账模板</a>
-      <ActionButtons v-if="hasPermission('suit.enter')" :acts="[UPLOAD]" :run="send" />
+      <el-button v-if="draft.preview || survey" @click="work.discard">{{
+        isFixed ? '关闭预览' : '放弃本次上传'
+      }}</el-button>
     </template>
   </PageHeader>
-  <div class="stack">
-    <SheetPreview
-      v-if="open"
-      :preview="open.preview"
-      :name="open.of ? `第 ${open.of.id} 批` : '预览'"
+  <div class="stack parts">
+    <ImportFiles v-if="mayImport && !isFixed" :files="files" @change="work.upload" />
+    <p v-if="submitted && draft.state === 'none'" role="status">
+      第 {{ submitted }} 批已提交，请另一名复核人在本页批准。
+    </p>
+    <ImportPreview
+      v-if="draft.preview"
+      :key="draft.draft"
+      :preview="draft.preview"
+      :name="isFixed ? `第 ${draft.reviewed} 批` : '预览'"
     >
-      <ActionButtons
-        :key="open.of?.id"
-        :acts="nextActs"
-        :run="(act) => send(act, {}, open!.files, open!.of)"
+      <template #links>
+        <a
+          v-if="draft.preview.has_rest"
+          :href="`${IMPORTS}/rest?${isFixed ? `id=${draft.reviewed}` : `draft=${draft.draft}`}`"
+          download
+          >下载有误的行</a
+        >
+      </template>
+      <p v-if="draft.preview.has_rest && draft.preview.can_go_ahead" class="soft">
+        有误的不导入，也不影响其余的。请下载后按所注原因修改，再次上传。
+      </p>
+      <ActionButtons :acts="nextActs" :run="submitOrApprove" />
+    </ImportPreview>
+    <template v-if="survey">
+      <SheetColumns
+        v-for="(sheet, i) in survey.sheets"
+        :key="sheet.name"
+        :sheet="sheet"
+        :kinds="survey.kinds"
+        :is-fixed="isFixed"
+        @change="(changed) => changeSheet(i, changed)"
       />
-    </SheetPreview>
-    <section class="panel" aria-label="导入记录">
+      <UnknownWords
+        v-if="survey.words.length"
+        :words="survey.words"
+        :is-fixed="isFixed"
+        @change="changeWords"
+      />
+    </template>
+    <div
+      v-if="refusal || draft.says || (survey && !draft.preview)"
+      class="panel next"
+      aria-live="polite"
+    >
+      <p v-if="refusal" class="urgent" role="alert">{{ refusal }}</p>
+      <p v-else-if="draft.state === 'working'">
+        {{ draft.says }}
+        <template v-if="draft.total">
+          <progress :value="draft.done" :max="draft.total" aria-label="预览进度" />
+          {{ draft.done }} / {{ draft.total }}，可以离开本页
+        </template>
+      </p>
+      <p v-else :class="{ soon: lacking }">{{ lacking || '预览不保存任何记录。' }}</p>
+      <el-button
+        v-if="survey && !isFixed"
+        type="primary"
+        :disabled="!!lacking || !!draft.total"
+        @click="work.choose('try')"
+        >预览导入结果</el-button
+      >
+    </div>
+    <section class="panel import-part" aria-label="导入记录">
       <div class="bar"><h2>导入记录</h2></div>
       <EmptyState v-if="error" kind="error" title="导入记录加载失败" :says="error" />
       <EmptyState v-else-if="!data" kind="loading" />
       <EmptyState v-else-if="!data.imports.length" kind="empty" title="暂无导入记录" />
-      <table v-else class="sheet">
-        <thead>
-          <tr>
-            <th>批次</th>
-            <th>提交</th>
-            <th>状态</th>
-            <th>进度</th>
-          </tr>
-        </thead>
-        <tbody>
-          <tr v-for="one in data.imports" :key="one.id">
-            <td>第 {{ one.id }} 批，{{ one.rows }} 件</td>
-            <td>
-              {{ one.by }} <span class="note">{{ longDateTime(one.at) }}</span>
-            </td>
-            <td>
-              {{ one.label }} <span class="note">{{ one.decided_by }}</span>
-            </td>
-            <td v-if="one.state === 'waiting'">
-              <ActionButtons
-                v-if="hasPermission('suit.enter')"
-                small
-                :acts="actsOf(one)"
-                :run="(act, values) => send(act, values, {}, one)"
-              />
-            </td>
-            <td v-else-if="one.state === 'returned'">{{ one.reason }}</td>
-            <td v-else>
-              <progress
-                v-if="one.state === 'running'"
-                aria-label="导入进度"
-                :value="one.imported + one.existing + one.refused"
-                :max="one.rows"
-              />
-              已导入 {{ one.imported }} 件，已有 {{ one.existing }} 件
-              <p v-if="one.refused || one.state === 'lapsed'" class="urgent">
-                其余未导入：请重新上传原台账，已有的案件不会重复。
-              </p>
-            </td>
-          </tr>
-        </tbody>
-      </table>
+      <ImportHistory v-else :imports="data.imports" :run="actOnImport" />
     </section>
-    <section v-if="data?.undated.length" class="panel" aria-label="日期不详的案件">
-      <div class="bar">
-        <h2>日期不详的案件 {{ data.undated.length }} 件</h2>
-        <span class="note">请查阅案卷，在该案的“期限”中登记或更正，以免错过期限。</span>
-      </div>
-      <table class="sheet">
-        <thead>
-          <tr>
-            <th>借款人</th>
-            <th>案号</th>
-            <th>支行</th>
-            <th>缺少</th>
-          </tr>
-        </thead>
-        <tbody>
-          <tr v-for="one in data.undated.slice(0, shown)" :key="one.reference">
-            <td>
-              <RouterLink :to="`/suits/${one.reference}?view=course`">{{
-                one.borrower
-              }}</RouterLink>
-            </td>
-            <td>{{ one.case_number }}</td>
-            <td>{{ one.sub_branch }}</td>
-            <td>{{ one.lacks.join('、') }}</td>
-          </tr>
-          <tr v-if="data.undated.length > shown">
-            <td colspan="4">
-              <button type="button" class="link" @click="shown += PAGE_ROWS">显示更多</button>
-            </td>
-          </tr>
-        </tbody>
-      </table>
-    </section>
+    <UndatedCases v-if="data?.undated.length" :cases="data.undated" />
   </div>
 </template>
+
+<style scoped>
+.parts {
+  grid-template-columns: minmax(0, 1fr);
+}
+.next {
+  position: sticky;
+  bottom: 0;
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  justify-content: space-between;
+  gap: 8px 16px;
+  padding: 10px 16px;
+  border-color: var(--line-strong);
+}
+.next p {
+  flex: 1 1 200px;
+}
+progress {
+  margin: 0 8px;
+  accent-color: var(--brand);
+}
+</style>

@@ -152,7 +152,7 @@ const unscreened = computed(() =>
         >
         <a href="/api/hearings/calendar" download>导出全部日历</a>
       </template>
-      <RouterLink v-else to="/suits/import">导入存量案件</RouterLink>
+      <RouterLink v-else to="/suits/import">导入贷款和案件</RouterLink>
       <el-button
         v-if="hasPermission('robot.collect') && lacking.length"
         :loading="robots.isSending.value"
@@ -259,6 +259,9 @@ const unscreened = computed(() =>
       :says="conditions || '贷款逾期后自动列入“待起诉”，此后随案件进展转入各页签。'"
     >
       <el-button v-if="conditions" @click="change(NO_FILTER)">清除条件</el-button>
+      <RouterLink v-else-if="hasPermission('suit.enter')" to="/suits/import"
+        >从表格导入现有的贷款或案件</RouterLink
+      >
     </EmptyState>
     <EmptyState v-else-if="!error" kind="loading" />
   </section>

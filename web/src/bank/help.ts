@@ -11,7 +11,7 @@ const CHAPTERS: [RegExp, string][] = [
   [/^\/reports/, 'reports.html#查看报表'],
   [/^\/fees/, 'reports.html#缴纳诉讼费'],
   [/^\/review/, 'reviewer.html#复核起诉材料'],
-  [/^\/suits\/import$/, 'case-import.html#导入台账'],
+  [/^\/suits\/import$/, 'case-import.html#导入的步骤'],
   [/^\/suits\/./, 'officer.html#核对和修改案件'],
   [/^\/seals/, 'officer.html#盖章'],
   [/^\/exports/, 'personal-data.html#批量导出'],

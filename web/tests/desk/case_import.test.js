@@ -16,30 +16,61 @@ const openImport = async (user) => {
   await signIn(page, user, PASSWORD)
   return page
 }
-const upload = async (page, text) => {
-  await tap(page, '上传并预览')
-  const file = { name: '台账.csv', mimeType: 'text/csv', buffer: Buffer.from(text) }
-  await page.locator('input[type=file]').first().setInputFiles(file)
-  await page.locator('main button[type=submit]').click()
+const upload = (page, text) =>
+  page
+    .locator('input[type=file]')
+    .setInputFiles({ name: '案件.csv', mimeType: 'text/csv', buffer: Buffer.from(text) })
+const checkWideAndNarrow = async (page, name) => {
+  const wide = page.viewportSize()
+  await checkPage(page, name)
+  await page.setViewportSize({ width: 390, height: 800 })
+  await checkPage(page, `${name}-narrow`)
+  await page.setViewportSize(wide)
 }
 
-test('a ledger is corrected, approved and imported', async () => {
+test('a ledger with its own words is assigned, previewed, approved and imported', async () => {
   const officer = await openImport('officer')
-  await upload(officer, SHEET.replace('连带', '连代'))
-  await sees(officer, 'F4')
-  await checkPage(officer, 'import-faults')
-  await upload(officer, SHEET)
-  await sees(officer, '复利年利率 6.525%')
-  await checkPage(officer, 'import-preview')
+  await sees(officer, '将表格和扫描件拖至此处')
+  await checkPage(officer, 'import-empty')
+  const own = SHEET.replace('经办支行', '归属').replace(',年利率', ',判决利率')
+  await upload(officer, own.replaceAll('连带', '全额担保').replace('TZ-000404', '甲、乙'))
+  await sees(officer, '还需要“经办支行”')
+  await officer.getByLabel('“归属”导入为').selectOption('sub_branch')
+  await officer.getByLabel('“全额担保”导入为').selectOption({ label: '连带' })
+  await sees(officer, '1 列金额或利率待核对')
+  assert.ok(await officer.getByRole('button', { name: '预览导入结果' }).isDisabled())
+  await checkWideAndNarrow(officer, 'import-columns')
+  await officer.getByLabel('已核对“判决利率”').check()
+  await tap(officer, '预览导入结果')
+  await sees(officer, '可导入案件 3 件，1 件有误')
+  await sees(officer, 'A7')
+  const preview = officer.getByRole('region', { name: '导入预览' })
+  assert.equal(await preview.getByText('加倍利息未填').count(), 1, 'a common cause is said once')
+  await checkWideAndNarrow(officer, 'import-preview')
+  await officer.reload()
+  const saved = officer.waitForEvent('download')
+  await preview.getByRole('link', { name: '下载有误的行' }).click()
+  assert.equal((await saved).suggestedFilename(), '未导入的行.xlsx')
   await tap(officer, '提交复核')
   await sees(officer, '待复核')
 
   const page = await openImport('reviewer')
   await tap(page, '查看')
+  await page.getByRole('row', { name: /归属.*经办支行/ }).waitFor()
+  await page.getByRole('row', { name: /全额担保.*处.*连带/ }).waitFor()
+  await checkPage(page, 'import-review')
   await tap(page, '批准导入')
   await page.locator('main button[type=submit]').click()
-  await sees(page, '已导入 3 件')
+  await sees(page, '已导入 3 项，未导入 1 项')
   await checkPage(page, 'import-done')
+
+  await upload(officer, own.replace(',10.5,', ',30,'))
+  await sees(officer, '沿用上次的选择')
+  await tap(officer, '预览导入结果')
+  await preview.getByRole('row', { name: /有变更.*105,?000\.00.*→.*300,?000\.00/ }).waitFor()
+  await checkPage(officer, 'import-changes')
+  await tap(officer, '放弃本次上传')
+  await sees(officer, '将表格和扫描件拖至此处')
 
   await officer.reload()
   await officer.getByRole('row', { name: '民初501号' }).getByRole('link').click()

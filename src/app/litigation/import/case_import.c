@@ -1,156 +1,20 @@
 #include "app/litigation/import/case_import.h"
 
-#include "app/litigation/import/case_import_check.h"
-#include "app/litigation/import/imported_records.h"
-#include "app/litigation/import/sheet_survey.h"
+#include <stdatomic.h>
+#include <stdio.h>
+
+#include "app/litigation/import/import_desk.h"
+#include "app/litigation/import/import_writer.h"
 #include "base/refusal.h"
 #include "base/text.h"
-#include "base/wiped_buf.h"
-#include "host/disk_room.h"
-#include "host/host.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
-#include "store/litigation/case_import_row.h"
 
-enum { CASES_PER_COMMIT = 10 };
 static_assert((int)CASE_IMPORT_NAME_MAX == (int)LOAN_BRANCH_MAX);
-#define SEALED_AS BYTES_LIT("case import")
-#define DECIDED   "该批台账已批准、退回或失效：请查看导入记录"
+#define DECIDED  "该批台账已批准、退回或失效：请查看导入记录"
+#define OUTDATED "预览已过期，或已在另一窗口更改：请刷新页面后重新预览"
 
-/* --- the preview ------------------------------------------------------------------------------ */
-
-/* Says what follows from the cells that a right row leaves empty. */
-static json_t *gaps_of_case(const struct imported_case *c)
-{
-#define LACKS(column) (import_row_text(c->row, column)[0] == 0)
-    json_t *gaps = json_array();
-    if (!LACKS(COL_PRINCIPAL) && LACKS(COL_INTEREST))
-        json_array_append_new(gaps, json_string("利息未填：基准日之前的利息按 0 计算。"));
-    if (!c->is_decided) return gaps;
-    if (LACKS(COL_PAY_BY))
-        json_array_append_new(gaps, json_string("履行期限届满日不详：期限按最早可能的日期提醒，"
-                                                "加倍利息从能确定逾期之日起算。"));
-    if (!LACKS(COL_PRINCIPAL) && LACKS(COL_DELAY_INTEREST) &&
-        strcmp(import_row_text(c->row, COL_DELAY), "不计") != 0)
-        json_array_append_new(gaps, json_string("加倍利息未填：基准日及此前的部分不计入欠款，"
-                                                "执行申请书将声明保留。没有的请填 0。"));
-    return gaps;
-}
-
-/* Returns a sentence about each cell that was set aside, or NULL if none was. */
-static json_t *describe_cells_set_aside(const struct imported_case *c)
-{
-    json_t *list = NULL;
-    for (size_t i = 0; c->existing == NULL && i < CASE_COLUMNS; i++) {
-        const struct import_cell *cell = &c->row->cells[i];
-        if (cell->set_aside == NULL) continue;
-        if (list == NULL) list = json_array();
-        json_array_append_new(list, json_sprintf("%s“%s”%s，仅存为备注：请导入后在“备注”页签中登记",
-                                                 import_sheet_label(c->sheet, i), cell->written,
-                                                 cell->set_aside));
-    }
-    return list;
-}
-
-static json_t *previewed_case(const struct imported_case *c, json_t *same_number)
-{
-    json_t *names = json_array(), *unread = describe_cells_set_aside(c);
-    POOL_EACH(p, c->parties) json_array_append_new(names, json_string(p->name));
-#define CELL(name, column) PUT(name, import_row_text(c->row, column))
-#define CELL_IF_ANY(name, column)                                                                  \
-    PUT_IF(c->row->cells[column].n > 0, name, import_row_text(c->row, column))
-    return JSON_OBJECT_OF(
-        PUT("line", c->row->line), CELL("contract_no", COL_CONTRACT), PUT("parties", names),
-        PUT("case_number", c->number), PUT("enforcement_number", c->enforcement_number),
-        CELL("officer", COL_OFFICER), CELL("effective_on", COL_EFFECTIVE),
-        CELL("balance_on", COL_BALANCE_DAY), CELL("principal", COL_PRINCIPAL),
-        CELL("rate", COL_RATE), CELL("compound_rate", COL_COMPOUND_RATE),
-        CELL_IF_ANY("claimed", COL_CLAIMED), CELL_IF_ANY("recovered_before", COL_RECOVERED),
-        CELL_IF_ANY("written_off_on", COL_WRITTEN_OFF), CELL_IF_ANY("memo", COL_MEMO),
-        PUT("gaps", gaps_of_case(c)), PUT("freezes", c->row->cells[COL_ASSETS].n),
-        PUT_IF_ANY("existing", c->existing), PUT_IF_ANY("same_number", same_number),
-        PUT_IF_ANY("unread", unread));
-}
-
-/* *summary gets the sheet's branch, and its number of rows only if it can be imported. */
-static enum gz_err preview_file(const struct case_import_request *r, struct case_sheet_file file,
-                                struct case_import_row *summary, json_t **answer)
-{
-    DEFER(case_import_check_fini)
-    struct case_import_check  x = {r->l, account_build_permission_request(r->who, ACT_SUIT_ENTER),
-                                   .now = r->now};
-    DEFER(json_unref) json_t *cases = json_array();
-    size_t                    new_n = 0;
-    TRY(case_import_check_open(&x, file, r->why));
-    POOL_EACH(row, x.sheet->rows) {
-        struct imported_case c;
-        TRY(case_import_check_row(&x, row, &c));
-        if (row->is_wrong) continue;
-        if (json_array_size(cases) == 0) {
-            memcpy(summary->lender, c.lent_by.lender, sizeof summary->lender);
-            memcpy(summary->sub_branch, c.lent_by.sub_branch, sizeof summary->sub_branch);
-        }
-        if (strcmp(summary->sub_branch, c.lent_by.sub_branch) != 0) summary->sub_branch[0] = 0;
-        new_n += c.existing == NULL;
-        json_t *same_number = NULL;
-        TRY(case_import_check_number(&x, &c, &same_number));
-        TRY(json_append(cases, previewed_case(&c, same_number)));
-    }
-    summary->total = new_n > 0 && x.file.faults.n == 0 ? x.sheet->rows.n : 0;
-    TRY(json_assign_or_fail_if_null(
-        answer, JSON_OBJECT_OF(PUT("new", new_n), PUT("cases", json_incref(cases)))));
-    return sheet_survey_add_reading(&x.file, *answer);
-}
-
-enum gz_err case_import_preview(const struct case_import_request *r, json_t **answer)
-{
-    return preview_file(r, r->file, &(struct case_import_row){0}, answer);
-}
-
-/* --- the kept file ---------------------------------------------------------------------------- */
-
-static enum gz_err keep_file(const struct case_import_request *r, struct case_import_row *row)
-{
-    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(r->l->bank->gate);
-    DEFER(vault_key_fini) struct vault_key key = {0};
-    DEFER(wiped_buf_fini) struct buf       plain = {0}, sealed = {0};
-    uint8_t                                wrapped[VAULT_WRAPPED_SIZE], size[sizeof(uint32_t)];
-    write_be32(size, (uint32_t)r->file.mapping.n);
-    TRY(buf_add(&plain, BYTES_OF(size)));
-    TRY(buf_add(&plain, r->file.mapping));
-    TRY(buf_add(&plain, r->file.content));
-    TRY(vault_key_make(r->l->bank->identity, SEALED_AS, &key, wrapped));
-    TRY(vault_seal(&key, SEALED_AS, buf_bytes(&plain), &sealed));
-    DB_BEGIN(r->l->db);
-    TRY(case_import_row_add(r->l->db, row, BYTES_OF(wrapped), buf_bytes(&sealed)));
-    return db_commit(r->l->db);
-}
-
-static enum gz_err open_file(const struct litigation_context *l, int64_t id, struct buf *plain,
-                             struct case_sheet_file *out)
-{
-    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
-    DEFER(vault_key_fini) struct vault_key key = {0};
-    DEFER(buf_fini) struct buf             wrapped = {0}, sealed = {0};
-    TRY(case_import_row_get_file(l->db, id, &wrapped, &sealed));
-    TRY(vault_key_unwrap(l->bank->identity, SEALED_AS, buf_bytes(&wrapped), &key));
-    TRY(vault_unseal(&key, SEALED_AS, buf_bytes(&sealed), plain));
-    const size_t middle = sizeof(uint32_t) + read_be32(plain->p);
-    out->mapping = bytes_slice(buf_bytes(plain), sizeof(uint32_t), middle);
-    out->content = bytes_slice(buf_bytes(plain), middle, plain->n);
-    return GZ_OK;
-}
-
-enum gz_err case_import_submit(const struct case_import_request *r, json_t **answer)
-{
-    struct case_import_row row = {.asked_by = r->who->id, .asked_ms = time_to_ms(r->now)};
-    TRY(preview_file(r, r->file, &row, answer));
-    if (row.total == 0) return GZ_OK;
-    TRY(keep_file(r, &row));
-    return json_put(*answer, "id", json_integer(row.id));
-}
-
-/* --- the review ------------------------------------------------------------------------------- */
+/* --- the list --------------------------------------------------------------------------------- */
 
 static bool is_visible(const struct account *who, const struct case_import_row *row)
 {
@@ -160,30 +24,42 @@ static bool is_visible(const struct account *who, const struct case_import_row *
     return row->asked_by == who->id || permission_target_is_in_scope(&permit, &target);
 }
 
-enum gz_err case_import_list(const struct case_import_request *r, json_t **answer)
+static const struct import_kind *kind_of_row(const struct case_import_row *row)
+{
+    for (const struct import_kind *const *kind = import_kinds; *kind != NULL; kind++)
+        if (strcmp((*kind)->name, row->kind) == 0) return *kind;
+    return import_kinds[0];
+}
+
+static enum gz_err add_import_to_list(const struct case_import_request *r,
+                                      const struct case_import_row *row, json_t *list)
 {
     static const char *const states[] = {"waiting", "running", "done", "returned", "lapsed"};
     static const char *const labels[] = {"待复核", "导入中", "已导入", "已退回", "已中止"};
+    struct account           author, reviewer = {0};
+    TRY(account_get_by_id(r->l->db, row->asked_by, &author));
+    if (row->decided_by != 0) TRY(account_get_by_id(r->l->db, row->decided_by, &reviewer));
+    return json_append(
+        list,
+        JSON_OBJECT_OF(
+            PUT("id", row->id), PUT("state", states[row->state]), PUT("label", labels[row->state]),
+            PUT("at", json_of_epoch_ms_or_null(row->asked_ms)), PUT("by", author.person),
+            PUT("is_own", (bool)(author.id == r->who->id)), PUT("decided_by", reviewer.person),
+            PUT("reason", row->reason), PUT("rows", row->total), PUT("imported", row->imported),
+            PUT("existing", row->existing), PUT("refused", row->refused),
+            PUT("kind_label", kind_of_row(row)->label), PUT("changed", row->changed),
+            PUT("overtaken", row->overtaken), PUT("has_rest", row->has_rest)));
+}
+
+enum gz_err case_import_list(const struct case_import_request *r, json_t **answer)
+{
     DEFER(json_unref) json_t *list = json_array();
     struct case_import_row    row = {.id = INT64_MAX};
     enum gz_err               e;
-    while ((e = case_import_row_get_up_to(r->l->db, row.id - 1, &row)) == GZ_OK) {
-        struct account author, reviewer = {0};
-        if (!is_visible(r->who, &row)) continue;
-        TRY(account_get_by_id(r->l->db, row.asked_by, &author));
-        if (row.decided_by != 0) TRY(account_get_by_id(r->l->db, row.decided_by, &reviewer));
-        TRY(json_append(
-            list,
-            JSON_OBJECT_OF(
-                PUT("id", row.id), PUT("state", states[row.state]), PUT("label", labels[row.state]),
-                PUT("at", json_of_epoch_ms_or_null(row.asked_ms)), PUT("by", author.person),
-                PUT("is_own", (bool)(author.id == r->who->id)), PUT("decided_by", reviewer.person),
-                PUT("reason", row.reason), PUT("rows", row.total), PUT("imported", row.imported),
-                PUT("existing", row.existing), PUT("refused", row.refused))));
-    }
-    return e != GZ_MISSING
-               ? e
-               : json_assign_or_fail_if_null(answer, json_pack("{s:O}", "imports", list));
+    while ((e = case_import_row_get_up_to(r->l->db, row.id - 1, &row)) == GZ_OK)
+        if (is_visible(r->who, &row)) TRY(add_import_to_list(r, &row, list));
+    if (e != GZ_MISSING) return e;
+    return json_assign_or_fail_if_null(answer, json_pack("{s:O}", "imports", list));
 }
 
 enum gz_err case_import_remind(struct db *db, const struct account *who, json_t *notices)
@@ -192,61 +68,289 @@ enum gz_err case_import_remind(struct db *db, const struct account *who, json_t 
     enum gz_err            e;
     while ((e = case_import_row_get_up_to(db, row.id - 1, &row)) == GZ_OK)
         if (row.state == CASE_IMPORT_WAITING && row.asked_by != who->id && is_visible(who, &row))
-            return json_append(notices, json_string("“诉讼案件”的“导入存量案件”中有台账待复核。"));
+            return json_append(notices,
+                               json_string("“诉讼案件”的“导入贷款和案件”中有台账待复核。"));
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-static enum gz_err find_waiting(const struct case_import_request *r, struct case_import_row *out)
+static enum gz_err find_visible(const struct case_import_request *r, struct case_import_row *out)
 {
     const enum gz_err e = case_import_row_get_up_to(r->l->db, r->id, out);
     if (e != GZ_MISSING) TRY(e);
     if (e == GZ_MISSING || out->id != r->id || !is_visible(r->who, out))
         return refuse(r->why, GZ_MISSING, "该批台账不存在，或含其他支行的案件：请核对批次");
+    return GZ_OK;
+}
+
+static enum gz_err find_waiting(const struct case_import_request *r, struct case_import_row *out)
+{
+    TRY(find_visible(r, out));
     return out->state == CASE_IMPORT_WAITING ? GZ_OK : refuse(r->why, GZ_CONFLICT, DECIDED);
 }
 
-static enum gz_err preview_waiting(const struct case_import_request *r, struct case_import_row *row,
-                                   json_t **answer)
+/* --- drafts ----------------------------------------------------------------------------------- */
+
+static json_t *encode_draft(const struct import_draft *d)
 {
-    DEFER(wiped_buf_fini) struct buf plain = {0};
-    struct case_sheet_file           file;
-    TRY(find_waiting(r, row));
-    TRY(open_file(r->l, r->id, &plain, &file));
-    return preview_file(r, file, row, answer);
+    static const char *const doings[] = {"正在排队", "正在检查扫描件", "正在读取表格",
+                                         "正在核对和计算"};
+    const enum draft_stage stage = d->stage;
+    const bool             is_working = stage < DRAFT_READY, has_failed = stage == DRAFT_FAILED;
+    const char            *state = has_failed ? "failed" : "ready";
+    return JSON_OBJECT_OF(
+        PUT("state", is_working ? "working" : state),
+        PUT("draft", json_sprintf("%lld", (long long)d->number)),
+        PUT_IF(d->order.reviewed.id != 0, "reviewed", d->order.reviewed.id),
+        PUT_IF(is_working, "says", doings[stage]),
+        PUT_IF(is_working, "done", (size_t)d->progress.done),
+        PUT_IF(is_working, "total", (size_t)d->progress.total),
+        PUT_IF(has_failed, "says",
+               d->why.n > 0 ? buf_bytes(&d->why) : BYTES_LIT("未能完成：请稍后重试")),
+        PUT_IF(!is_working, "survey", json_incref(d->survey)),
+        PUT_IF(!is_working, "preview", json_incref(d->preview.answer)));
+}
+
+enum gz_err case_import_show_draft(const struct case_import_request *r, json_t **answer)
+{
+    DEFER(import_desk_release) struct import_draft *d = import_desk_hold(r->desk, r->who->id);
+    return json_assign_or_fail_if_null(answer, d == NULL ? JSON_OBJECT_OF(PUT("state", "none"))
+                                                         : encode_draft(d));
+}
+
+/* Holds the draft only if it is the one that the person has seen. */
+static enum gz_err hold_seen_draft(const struct case_import_request *r, struct import_draft **out)
+{
+    *out = import_desk_hold(r->desk, r->who->id);
+    if (*out == NULL) return refuse(r->why, GZ_MISSING, "上传的文件已过期：请重新上传");
+    const bool is_seen = (*out)->number == r->draft && (*out)->order.reviewed.id == r->id;
+    return is_seen ? GZ_OK : refuse(r->why, GZ_CONFLICT, OUTDATED);
+}
+
+static enum gz_err hold_seen_preview(const struct case_import_request *r, struct import_draft **out)
+{
+    TRY(hold_seen_draft(r, out));
+    const bool has_preview = (*out)->stage == DRAFT_READY && (*out)->preview.answer != NULL;
+    return has_preview ? GZ_OK : refuse(r->why, GZ_CONFLICT, "预览尚未完成：请先预览");
+}
+
+enum gz_err case_import_upload(const struct case_import_request *r, json_t **answer)
+{
+    DEFER(json_unref) json_t *no_choices = json_object();
+    const struct draft_order  order = {r->who->id, *r->who,
+                                       .choices = r->choices != NULL ? r->choices : no_choices};
+    if (no_choices == NULL) return GZ_MEMORY;
+    if (r->bundle->files.n == 0)
+        return refuse(r->why, GZ_MALFORMED, "未上传文件：请选择表格或扫描件");
+    if (import_bundle_count(r->bundle, BUNDLED_MAPPING) > 0)
+        return refuse(r->why, GZ_MALFORMED, "在页面上对应各列时不使用映射：请只上传表格和扫描件");
+    TRY(import_desk_add(r->desk, &order, r->bundle, r->why));
+    return case_import_show_draft(r, answer);
+}
+
+static enum gz_err revise_draft(const struct case_import_request *r, struct draft_order order,
+                                json_t **answer)
+{
+    DEFER(import_desk_release) struct import_draft *d = NULL;
+    DEFER(sheet_choices_fini) struct sheet_choices  checked = {0};
+    if (r->id != 0) return refuse(r->why, GZ_CONFLICT, "已提交的批次不能更改：请退回后重新上传");
+    TRY(hold_seen_draft(r, &d));
+    order.account_id = r->who->id;
+    order.scope_of = *r->who;
+    order.choices = r->choices != NULL ? r->choices : d->order.choices;
+    TRY(sheet_choices_decode(order.choices, &checked, r->why));
+    TRY(import_desk_revise(d, &order, r->why));
+    return case_import_show_draft(r, answer);
+}
+
+enum gz_err case_import_choose(const struct case_import_request *r, json_t **answer)
+{
+    return revise_draft(r, (struct draft_order){0}, answer);
+}
+
+enum gz_err case_import_try(const struct case_import_request *r, json_t **answer)
+{
+    return revise_draft(r, (struct draft_order){.wants_preview = true}, answer);
+}
+
+static enum gz_err order_review(const struct case_import_request *r, struct draft_order *out)
+{
+    struct account author;
+    *out = (struct draft_order){r->who->id, .wants_preview = true};
+    TRY(find_waiting(r, &out->reviewed));
+    TRY(account_get_by_id(r->l->db, out->reviewed.asked_by, &author));
+    out->scope_of = *import_writer_scope_of(&author, r->who);
+    return GZ_OK;
+}
+
+enum gz_err case_import_review(const struct case_import_request *r, json_t **answer)
+{
+    struct draft_order order;
+    TRY(order_review(r, &order));
+    TRY(import_desk_add(r->desk, &order, &(struct import_bundle){0}, r->why));
+    return case_import_show_draft(r, answer);
+}
+
+enum gz_err case_import_discard(const struct case_import_request *r, json_t **answer)
+{
+    DEFER(import_desk_release) struct import_draft *d = import_desk_hold(r->desk, r->who->id);
+    if (d != NULL) import_desk_drop(d);
+    return case_import_show_draft(r, answer);
+}
+
+enum gz_err case_import_add_rest(const struct case_import_request *r, struct buf *xlsx)
+{
+    DEFER(import_desk_release) struct import_draft *d = NULL;
+    struct case_import_row                          row;
+    enum gz_err                                     e = GZ_MISSING;
+    if (r->id != 0) {
+        TRY(find_visible(r, &row));
+        e = import_storage_open_rest(r->l, row.id, xlsx);
+    } else {
+        TRY(hold_seen_preview(r, &d));
+        if (d->preview.rest.n > 0) e = buf_add(xlsx, buf_bytes(&d->preview.rest));
+    }
+    if (e != GZ_MISSING) return e;
+    return refuse(r->why, e, "没有未导入的行，或其文件已过期删除：请重新上传原文件并预览");
+}
+
+/* --- previews that a request makes itself ----------------------------------------------------- */
+
+/* *survey is set only if the upload has choices. */
+static enum gz_err preview_in_turn(const struct case_import_request *r, struct import_reading shell,
+                                   struct import_preview *out, json_t **survey)
+{
+    DEFER(import_desk_end_turn) struct import_desk *turn = NULL;
+    TRY(import_desk_take_turn(r->desk, &turn, r->why));
+    DEFER(import_reading_fini) struct import_reading reading = shell;
+    TRY(import_reading_begin(&reading, r->why));
+    if (reading.choices == NULL) return import_preview_make_released(&reading, out, r->why);
+    TRY(import_reading_survey(&reading, survey));
+    return import_preview_make(&reading, &(struct import_progress){0}, out, r->why);
+}
+
+static enum gz_err preview_released_upload(const struct case_import_request *r,
+                                           struct import_preview            *out)
+{
+    const size_t sheets_n = import_bundle_count(r->bundle, BUNDLED_SHEET);
+    if (sheets_n == 0) return refuse(r->why, GZ_MALFORMED, "台账未上传或为空：请重新选择文件");
+    if (sheets_n > 1 || import_bundle_count(r->bundle, BUNDLED_SCAN) > 0)
+        return refuse(r->why, GZ_MALFORMED, "“台账”每次只能上传一份：请分别导入");
+    return preview_in_turn(r, (struct import_reading){r->l, r->who, .bundle = r->bundle}, out,
+                           NULL);
+}
+
+static enum gz_err preview_waiting(const struct case_import_request *r,
+                                   const struct draft_order *order, struct import_preview *out,
+                                   json_t **survey)
+{
+    DEFER(stored_import_fini) struct stored_import stored = {0};
+    TRY(import_storage_open(r->l, &order->reviewed, &stored));
+    return preview_in_turn(
+        r,
+        (struct import_reading){r->l, &order->scope_of, &stored.bundle, .choices = stored.choices},
+        out, survey);
+}
+
+enum gz_err case_import_preview(const struct case_import_request *r, json_t **answer)
+{
+    DEFER(import_preview_fini) struct import_preview p = {0};
+    TRY(preview_released_upload(r, &p));
+    return json_assign_or_fail_if_null(answer, json_incref(p.answer));
 }
 
 enum gz_err case_import_show(const struct case_import_request *r, json_t **answer)
 {
-    return preview_waiting(r, &(struct case_import_row){0}, answer);
+    DEFER(import_preview_fini) struct import_preview p = {0};
+    DEFER(json_unref) json_t                        *survey = NULL;
+    struct draft_order                               order;
+    TRY(order_review(r, &order));
+    TRY(preview_waiting(r, &order, &p, &survey));
+    if (p.choices == NULL) return json_assign_or_fail_if_null(answer, json_incref(p.answer));
+    return json_assign_or_fail_if_null(answer,
+                                       JSON_OBJECT_OF(PUT("state", "ready"), PUT("reviewed", r->id),
+                                                      PUT_IF_ANY("survey", json_incref(survey)),
+                                                      PUT("preview", json_incref(p.answer))));
 }
 
-static enum gz_err change_state(struct db *db, struct case_import_row *row,
-                                enum case_import_state next)
+/* --- submitting and deciding ------------------------------------------------------------------ */
+
+static enum gz_err keep_upload(const struct case_import_request *r,
+                               const struct import_bundle *bundle, const struct import_preview *p,
+                               int64_t *id)
 {
-    DB_BEGIN(db);
-    TRY(case_import_row_update(db, row, next));
-    return db_commit(db);
+    struct case_import_row row = {
+        .asked_by = r->who->id, .asked_ms = time_to_ms(r->now), .total = p->items_n};
+    memcpy(row.lender, p->scope.lender, sizeof row.lender);
+    memcpy(row.sub_branch, p->scope.sub_branch, sizeof row.sub_branch);
+    if (p->choices != NULL) (void)snprintf(row.kind, sizeof row.kind, "%s", p->kind->name);
+    TRY(import_storage_add(r->l, &row, bundle, p));
+    *id = row.id;
+    return GZ_OK;
 }
 
-static enum gz_err decide_import(const struct case_import_request *r, struct case_import_row *row,
-                                 enum case_import_state next, json_t **answer)
+static enum gz_err submit_draft(const struct case_import_request *r, json_t **answer)
 {
-    row->decided_by = r->who->id;
-    const enum gz_err e = change_state(r->l->db, row, next);
+    DEFER(import_desk_release) struct import_draft *d = NULL;
+    int64_t                                         id = 0;
+    if (r->id != 0) return refuse(r->why, GZ_CONFLICT, "该批已经提交：请等待复核");
+    TRY(hold_seen_preview(r, &d));
+    if (!d->preview.can_go_ahead)
+        return refuse(r->why, GZ_CONFLICT, "没有可导入的内容：请按预览的提示修改后重新上传");
+    if (atomic_exchange(&d->is_submitted, true)) return refuse(r->why, GZ_CONFLICT, OUTDATED);
+    const enum gz_err e = keep_upload(r, d->bundle, &d->preview, &id);
+    d->is_submitted = e == GZ_OK;
+    TRY(e);
+    import_desk_drop(d);
+    TRY(case_import_list(r, answer));
+    return json_put(*answer, "id", json_integer(id));
+}
+
+enum gz_err case_import_submit(const struct case_import_request *r, json_t **answer)
+{
+    DEFER(import_preview_fini) struct import_preview p = {0};
+    int64_t                                          id = 0;
+    if (r->draft != 0) return submit_draft(r, answer);
+    TRY(preview_released_upload(r, &p));
+    if (p.can_go_ahead) {
+        TRY(keep_upload(r, r->bundle, &p, &id));
+        TRY(json_put(p.answer, "id", json_integer(id)));
+    }
+    return json_assign_or_fail_if_null(answer, json_incref(p.answer));
+}
+
+static enum gz_err answer_decision(const struct case_import_request *r, enum gz_err e,
+                                   json_t **answer)
+{
+    DEFER(import_desk_release) struct import_draft *d = import_desk_hold(r->desk, r->who->id);
     if (e == GZ_MISSING) return refuse(r->why, GZ_CONFLICT, DECIDED);
-    return e == GZ_OK ? case_import_list(r, answer) : e;
+    TRY(e);
+    if (d != NULL && d->order.reviewed.id == r->id) import_desk_drop(d);
+    return case_import_list(r, answer);
 }
 
 enum gz_err case_import_approve(const struct case_import_request *r, json_t **answer)
 {
-    DEFER(json_unref) json_t *preview = NULL;
-    struct case_import_row    row;
-    TRY(preview_waiting(r, &row, &preview));
-    if (row.asked_by == r->who->id)
+    DEFER(import_desk_release) struct import_draft  *d = NULL;
+    DEFER(import_preview_fini) struct import_preview own = {0};
+    DEFER(json_unref) json_t                        *survey = NULL;
+    struct draft_order                               order;
+    TRY(order_review(r, &order));
+    if (order.reviewed.asked_by == r->who->id)
         return refuse(r->why, GZ_DENIED, "本人提交的台账须由另一人复核");
-    if (row.total == 0)
+    TRY(r->draft != 0 ? hold_seen_preview(r, &d) : preview_waiting(r, &order, &own, &survey));
+    const struct import_preview *seen = d != NULL ? &d->preview : &own;
+    if (!seen->can_go_ahead)
         return refuse(r->why, GZ_CONFLICT, "该批台账现有错误，或案件均已存在：请重新查看后退回");
-    return decide_import(r, &row, CASE_IMPORT_RUNNING, answer);
+    order.reviewed.decided_by = r->who->id;
+    return answer_decision(r, import_storage_approve(r->l, &order.reviewed, seen), answer);
+}
+
+static enum gz_err store_return(struct db *db, struct case_import_row *row)
+{
+    DB_BEGIN(db);
+    TRY(case_import_row_update(db, row, CASE_IMPORT_RETURNED));
+    TRY(case_import_row_put_rest(db, row->id, 0, (struct bytes){0}));
+    return db_commit(db);
 }
 
 enum gz_err case_import_return(const struct case_import_request *r, json_t **answer)
@@ -259,68 +363,6 @@ enum gz_err case_import_return(const struct case_import_request *r, json_t **ans
         return refuse(r->why, GZ_MALFORMED, "“理由”未填写或过长：请在 100 字以内写明");
     memcpy(row.reason, r->reason.p, r->reason.n);
     row.reason[r->reason.n] = 0;
-    return decide_import(r, &row, CASE_IMPORT_RETURNED, answer);
-}
-
-/* --- adding the cases ------------------------------------------------------------------------- */
-
-/* Each row is checked again, because suits and accounts may have changed since the approval. */
-static enum gz_err import_next_cases(struct case_import_check *x, struct imported_records records,
-                                     struct case_import_row *row)
-{
-    struct imported_case cases[CASES_PER_COMMIT];
-    const size_t         done = row->imported + row->existing + row->refused;
-    size_t               n = 0;
-    if (!witness_clock_is_trusted(records.bank->clock) || !disk_has_room()) return GZ_BUSY;
-    for (; n < CASES_PER_COMMIT && done + n < row->total; n++)
-        TRY(case_import_check_row(x, &x->sheet->rows.all[done + n], &cases[n]));
-    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(records.bank->gate);
-    DB_BEGIN(records.db);
-    records.now = clock_now();
-    for (const struct imported_case *c = cases; c < cases + n; c++) {
-        uint64_t *count = c->row->is_wrong      ? &row->refused
-                          : c->existing != NULL ? &row->existing
-                                                : &row->imported;
-        if (count == &row->imported) TRY(imported_records_add(&records, c));
-        ++*count;
-    }
-    TRY(case_import_row_update(records.db, row,
-                               done + n < row->total ? CASE_IMPORT_RUNNING : CASE_IMPORT_DONE));
-    return db_commit(records.db);
-}
-
-static enum gz_err import_cases(const struct litigation_context *l, struct case_import_row row,
-                                const _Atomic bool *is_ending)
-{
-    DEFER(wiped_buf_fini) struct buf plain = {0}, why = {0};
-    struct case_sheet_file           file;
-    struct account                   author, reviewer;
-    TRY(account_get_by_id(l->db, row.asked_by, &author));
-    TRY(account_get_by_id(l->db, row.decided_by, &reviewer));
-    TRY(open_file(l, row.id, &plain, &file));
-    DEFER(case_import_check_fini)
-    struct case_import_check x = {l, account_build_permission_request(&reviewer, ACT_SUIT_ENTER),
-                                  .now = clock_now()};
-    TRY(case_import_check_open(&x, file, &why));
-    if (x.sheet->rows.n != row.total) return GZ_MISMATCH;
-    const struct imported_records records = {l->bank,     l->db,         x.now,    row.id,
-                                             author.name, reviewer.name, author.id};
-    while (row.state == CASE_IMPORT_RUNNING && !*is_ending) {
-        TRY(import_next_cases(&x, records, &row));
-        l->on_new_records(l->ctx);
-    }
-    return GZ_OK;
-}
-
-enum gz_err case_import_run(const struct litigation_context *l, int64_t id,
-                            const _Atomic bool *is_ending)
-{
-    struct case_import_row row;
-    TRY(case_import_row_get_up_to(l->db, id, &row));
-    const enum gz_err e = import_cases(l, row, is_ending);
-    if (e == GZ_OK || e == GZ_BUSY || e == GZ_IO || e == GZ_MEMORY) return e;
-    /* Another attempt would fail again, and hold up the imports behind this one. */
-    log_line(LOG_WARNING, "suits", "case import %lld stopped: %s", (long long)id, err_name(e));
-    TRY(case_import_row_get_up_to(l->db, id, &row));
-    return change_state(l->db, &row, CASE_IMPORT_LAPSED);
+    row.decided_by = r->who->id;
+    return answer_decision(r, store_return(r->l->db, &row), answer);
 }

@@ -123,17 +123,10 @@ static enum gz_err set_aside_totals_already_stored(const struct case_import_chec
 
 /* --- the sheet and its rows ------------------------------------------------------------------- */
 
-enum gz_err case_import_check_open(struct case_import_check *x, struct case_sheet_file file,
-                                   struct buf *why)
+enum gz_err case_import_check_open(struct case_import_check *x)
 {
     x->line_by_contract = json_object();
     x->rows_by_number = json_object();
-    const struct sheet_source source = {&(struct import_upload){.content = file.content}, 1,
-                                        (const struct sheet_kind *[]){&case_sheet_kind, NULL},
-                                        .mapping = file.mapping, .now = x->now};
-    TRY(import_file_read(&source, &x->file, why));
-    POOL_EACH(sheet, x->file.sheets)
-        if (sheet->kind != NULL) x->sheet = sheet;
     TRY(set_aside_totals_repeated_in_sheet(x, COL_CLAIMED));
     TRY(set_aside_totals_repeated_in_sheet(x, COL_RECOVERED));
     TRY(known_branches_init(&x->branches, permission_requester_unit(&x->permit)));
@@ -143,7 +136,6 @@ enum gz_err case_import_check_open(struct case_import_check *x, struct case_shee
 
 void case_import_check_fini(struct case_import_check *x)
 {
-    import_file_fini(&x->file);
     new_officer_candidates_fini(&x->officers);
     known_branches_fini(&x->branches);
     json_decref(x->line_by_contract);

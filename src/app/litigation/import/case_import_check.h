@@ -5,24 +5,18 @@
 #include "app/litigation/lists/reassign_suits.h"
 #include "app/people/known_branches.h"
 
-/* `mapping` is the text of a mapping file, or empty for the template's headers. */
-struct case_sheet_file {
-    struct bytes content, mapping;
-};
 struct case_import_check {
     const struct litigation_context *l;
     struct permission_request        permit;
     struct time                      now;
 
-    struct import_file            file;
     struct import_sheet          *sheet; /* the one that was read */
     struct new_officer_candidates officers;
     struct known_branches         branches;
     json_t                       *line_by_contract, *rows_by_number;
 };
-/* The caller sets the first three members. It fails as import_file_read does. */
-enum gz_err case_import_check_open(struct case_import_check *x, struct case_sheet_file file,
-                                   struct buf *why);
+/* The caller sets the first four members. */
+enum gz_err case_import_check_open(struct case_import_check *x);
 void        case_import_check_fini(struct case_import_check *x);
 /* Reads the row, and notes its faults in the sheet. Call it outside a transaction. */
 enum gz_err case_import_check_row(struct case_import_check *x, struct import_row *row,

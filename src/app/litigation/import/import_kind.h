@@ -64,7 +64,7 @@ struct import_item {
     struct memory_pool  pool;
     enum import_verdict verdict;
     const char         *contract_no, *borrower;
-    struct loan_branch  branch; /* decides who may see the import */
+    struct loan_branch  lent_by; /* decides who may see the import */
     /* All its rows, the main one first. If one is wrong, they all come back in the file. */
     struct { struct import_place *all; size_t n; }  rows;
     struct { struct import_fact *all; size_t n; }   facts; /* a few, such as 案号 or 扫描件 */

@@ -1,0 +1,70 @@
+/* The uploads that people are still working on, one for each account. A *draft* is one version of
+ * an upload and its choices, with the survey and preview that a job makes for it. Drafts stay in
+ * memory, so after a restart the files must be uploaded again. Thread-safe. */
+#pragma once
+#include "app/litigation/import/import_storage.h"
+
+enum { IMPORT_DRAFT_KEPT_MS = 4 * 3600 * 1000 };
+
+enum draft_stage {
+    DRAFT_QUEUED,
+    DRAFT_UNPACKING,
+    DRAFT_READING,
+    DRAFT_CHECKING,
+    DRAFT_READY,
+    DRAFT_FAILED
+};
+struct draft_order {
+    int64_t                account_id;
+    struct account         scope_of; /* whose access decides which items are allowed */
+    struct case_import_row reviewed; /* a waiting import; its ID is 0 for an upload */
+    json_t                *choices;  /* of an upload; borrowed */
+    bool                   wants_preview;
+};
+struct import_draft {
+    int64_t                  number; /* never repeats */
+    struct draft_order       order;
+    _Atomic enum draft_stage stage;
+    struct import_progress   progress;
+    _Atomic bool             is_submitted;
+
+    /* These may be read only once the draft is ready or has failed. */
+    const struct import_bundle *bundle;
+    json_t                     *survey;
+    struct import_preview       preview;
+    struct buf                  why;
+
+    /* The desk's own. */
+    struct import_desk  *desk;
+    struct import_draft *newer;
+    struct draft_files  *files;
+    unsigned             holders;
+    int64_t              used_ms;
+    _Atomic size_t       preview_bytes;
+};
+
+enum gz_err import_desk_new(struct import_desk **out);
+void        import_desk_free(struct import_desk **desk); /* after its job has stopped */
+
+/* Both replace the account's draft, and cancel the work on it. The first takes over *bundle, which
+ * is empty for a review. The second keeps the files of `earlier`. GZ_BUSY comes with *why. */
+enum gz_err import_desk_add(struct import_desk *desk, const struct draft_order *order,
+                            struct import_bundle *bundle, struct buf *why);
+enum gz_err import_desk_revise(struct import_draft *earlier, const struct draft_order *order,
+                               struct buf *why);
+/* Returns the account's draft, or NULL. It stays valid until it is released. */
+struct import_draft *import_desk_hold(struct import_desk *desk, int64_t account_id);
+void                 import_desk_release(struct import_draft **draft); /* Use with DEFER. */
+/* Takes a held draft off the desk. */
+void                 import_desk_drop(struct import_draft *draft);
+
+/* For the job: drops expired drafts, and holds the oldest queued one, or returns NULL. */
+struct import_draft *import_desk_hold_next(struct import_desk *desk);
+void                 import_desk_work_on(struct import_draft *draft, struct litigation_pool *pool);
+void                 import_desk_cancel_all(struct import_desk *desk);
+
+/* Only one upload is read at a time, because that takes much memory. A request that reads one
+ * itself waits for its turn. GZ_BUSY, with *why: too many are waiting already. */
+enum gz_err import_desk_take_turn(struct import_desk *desk, struct import_desk **turn,
+                                  struct buf *why);
+void        import_desk_end_turn(struct import_desk **turn); /* Use with DEFER. */

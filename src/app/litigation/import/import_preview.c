@@ -1,0 +1,254 @@
+#include "app/litigation/import/import_preview.h"
+
+#include <stdio.h>
+
+#include "app/litigation/import/sheet_export.h"
+#include "app/litigation/import/sheet_survey.h"
+#include "base/wiped_buf.h"
+#include "host/json_object_builder.h"
+#include "host/json_ref.h"
+
+enum { VERDICTS = IMPORT_WRONG + 1, ROW_KEY_SIZE = 32, FAULTS_OF_ITEM_MAX = 20 };
+static const char *const verdict_names[VERDICTS] = {"new", "equal", "changed", "conflict", "wrong"};
+
+void import_preview_fini(struct import_preview *p)
+{
+    json_decref(p->answer);
+    json_decref(p->choices);
+    buf_fini(&p->fingerprints);
+    wiped_buf_fini(&p->rest);
+    *p = (struct import_preview){0};
+}
+
+struct preview_writer {
+    struct import_reading *r;
+    struct import_preview *out;
+    size_t                 counts[VERDICTS];
+    json_t                *items;
+    json_t                *faults_by_row; /* the list of faults of each wrong row's item */
+    json_t                *latest_faults; /* borrowed from the last of the items */
+    struct {
+        struct import_place *all;
+        size_t               n;
+    } companions; /* right rows of wrong items */
+};
+
+static void preview_writer_fini(struct preview_writer *w)
+{
+    json_decref(w->items);
+    json_decref(w->faults_by_row);
+}
+
+static void count_item(struct preview_writer *w, const struct import_item *item)
+{
+    struct loan_branch *scope = &w->out->scope;
+    size_t              right_n = 0;
+    for (size_t i = 0; i < IMPORT_WRONG; i++) right_n += w->counts[i];
+    w->counts[item->verdict]++;
+    if (item->verdict == IMPORT_WRONG) return;
+    if (right_n == 0) *scope = item->lent_by;
+    if (strcmp(scope->sub_branch, item->lent_by.sub_branch) != 0) scope->sub_branch[0] = 0;
+}
+
+/* A released client's file is held back by any fault. */
+static void decide_whether_it_goes_ahead(const struct preview_writer *w)
+{
+    const struct import_reading *r = w->r;
+    const bool is_held_back = r->source.only_adds ? r->file.faults.n > 0 : r->file.is_blocked;
+    w->out->kind = r->kind;
+    w->out->items_n = r->items_n;
+    w->out->can_go_ahead = !is_held_back && w->counts[IMPORT_NEW] + w->counts[IMPORT_CHANGED] > 0;
+}
+
+enum gz_err import_preview_make_released(struct import_reading *r, struct import_preview *out,
+                                         struct buf *why)
+{
+    DEFER(preview_writer_fini) struct preview_writer w = {r, out, .items = json_array()};
+    TRY(import_reading_open_items(r, why));
+    for (size_t i = 0; i < r->items_n; i++) {
+        DEFER(checked_item_fini) struct checked_item c = {0};
+        TRY(import_reading_check(r, i, IMPORT_TO_WRITE, &c));
+        count_item(&w, &c.item);
+        if (c.item.verdict != IMPORT_WRONG) TRY(json_append(w.items, json_incref(c.item.released)));
+    }
+    decide_whether_it_goes_ahead(&w);
+    TRY(json_assign_or_fail_if_null(
+        &out->answer,
+        JSON_OBJECT_OF(PUT("new", w.counts[IMPORT_NEW]), PUT("cases", json_incref(w.items)))));
+    return sheet_survey_add_reading(&r->file, out->answer);
+}
+
+/* --- the items -------------------------------------------------------------------------------- */
+
+static const char *text_or_empty(const char *text)
+{
+    return text == NULL ? "" : text;
+}
+
+static json_t *encode_sentences(struct import_sentences sentences)
+{
+    json_t *list = json_array();
+    POOL_EACH(sentence, sentences) json_array_append_new(list, json_string(*sentence));
+    return list;
+}
+
+static json_t *encode_item(const struct import_item *item, json_t *faults)
+{
+    const struct import_place *first = item->rows.n == 0 ? NULL : item->rows.all;
+    json_t                    *facts = json_array(), *changes = json_array();
+    POOL_EACH(fact, item->facts)
+        json_array_append_new(facts,
+                              JSON_OBJECT_OF(PUT("label", fact->label), PUT("value", fact->value)));
+    POOL_EACH(change, item->changes)
+        json_array_append_new(changes, JSON_OBJECT_OF(PUT("label", change->label),
+                                                      PUT("before", text_or_empty(change->before)),
+                                                      PUT("after", text_or_empty(change->after)),
+                                                      PUT_IF_ANY("conflict", change->conflict)));
+#define PUT_SUM(name, sum) PUT_IF((sum).is_known, name, (sum).amount)
+    return JSON_OBJECT_OF(PUT("verdict", verdict_names[item->verdict]),
+                          PUT_IF(first != NULL, "sheet", first->sheet->name),
+                          PUT_IF(first != NULL, "line", first->row->line),
+                          PUT("contract_no", text_or_empty(item->contract_no)),
+                          PUT("borrower", text_or_empty(item->borrower)), PUT("facts", facts),
+                          PUT("changes", changes), PUT_SUM("debt_today", item->debt_today),
+                          PUT_SUM("debt_on_balance_day", item->debt_on_balance_day),
+                          PUT_SUM("bank_balance", item->bank_balance),
+                          PUT_IF_ANY("balance_on", json_of_date_unless_unset(item->balance_on)),
+                          PUT_IF_ANY("deadline_on", json_of_date_unless_unset(item->deadline_on)),
+                          PUT_IF_ANY("deadline_label", item->deadline_label),
+                          PUT("stops", encode_sentences(item->stops)),
+                          PUT("notices", encode_sentences(item->notices)),
+                          PUT("faults", json_incref(faults)));
+}
+
+static const char *key_of_row(const struct preview_writer *w, const struct import_sheet *sheet,
+                              unsigned line, char out[ROW_KEY_SIZE])
+{
+    (void)snprintf(out, ROW_KEY_SIZE, "%td:%u", sheet - w->r->file.sheets.all, line);
+    return out;
+}
+
+static enum gz_err add_item(struct preview_writer *w, const struct import_item *item)
+{
+    DEFER(json_unref) json_t *faults = json_array();
+    char                      key[ROW_KEY_SIZE];
+    count_item(w, item);
+    TRY(json_append(w->items, encode_item(item, faults)));
+    w->latest_faults = faults;
+    if (item->verdict != IMPORT_WRONG) return GZ_OK;
+    POOL_EACH(place, item->rows) {
+        if (!place->row->is_wrong) POOL_APPEND(&w->r->pool, w->companions, place);
+        TRY(json_put(w->faults_by_row, key_of_row(w, place->sheet, place->row->line, key),
+                     json_incref(faults)));
+    }
+    return pool_check_for_failed_allocation(&w->r->pool);
+}
+
+/* --- the faults ------------------------------------------------------------------------------- */
+
+/* A wrong row that belongs to no item is shown like one. */
+static enum gz_err add_fault_to_its_item(struct preview_writer *w, const struct import_fault *fault)
+{
+    char    key[ROW_KEY_SIZE];
+    json_t *faults =
+        json_object_get(w->faults_by_row, key_of_row(w, fault->sheet, fault->line, key));
+    if (faults == NULL) {
+        struct import_sheet *sheets = w->r->file.sheets.all;
+        struct import_row    row = {.line = fault->line, .is_wrong = true};
+        struct import_place  place = {sheets + (fault->sheet - sheets), &row};
+        TRY(add_item(w, &(struct import_item){.verdict = IMPORT_WRONG, .rows = {&place, 1}}));
+        faults = w->latest_faults;
+    }
+    if (json_array_size(faults) == FAULTS_OF_ITEM_MAX) return GZ_OK;
+    return json_append(faults, sheet_survey_encode_fault(fault));
+}
+
+static enum gz_err sort_faults(struct preview_writer *w, json_t *blocking)
+{
+    POOL_EACH(fault, w->r->file.faults)
+        TRY(fault->blocks ? json_append(blocking, sheet_survey_encode_fault(fault))
+                          : add_fault_to_its_item(w, fault));
+    return GZ_OK;
+}
+
+static enum gz_err write_refused_rows(struct preview_writer *w)
+{
+    if (w->counts[IMPORT_WRONG] == 0 || w->r->source.only_adds) return GZ_OK;
+    POOL_EACH(place, w->companions)
+        import_sheet_fault(place->sheet, place->row, IMPORT_WHOLE_ROW,
+                           "本行无误，因同一合同的其他行有误而一并退回");
+    const enum gz_err e = sheet_export_refused_rows(&w->r->file, &w->out->rest);
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+/* --- the whole -------------------------------------------------------------------------------- */
+
+static json_t *list_unused_scans(const struct import_reading *r)
+{
+    json_t *list = json_array();
+    POOL_EACH(file, r->bundle->files)
+        if (file->fault[0] != 0)
+            json_array_append_new(
+                list, JSON_OBJECT_OF(PUT("name", file->name), PUT("cause", file->fault)));
+    for (size_t i = 0; i < r->source.scans_n; i++) {
+        const struct import_scan *scan = &r->source.scans[i];
+        if (scan->unused_because != NULL)
+            json_array_append_new(
+                list, JSON_OBJECT_OF(PUT("name", scan->name), PUT("cause", scan->unused_because)));
+    }
+    return list;
+}
+
+/* The reviewer also sees wrong rows, unused scans and the values of sheets that are left out. If
+ * the uploader has wide access, those may be of any sub-branch. */
+static void widen_scope_to_all_that_is_shown(const struct preview_writer *w, size_t unused_scans_n)
+{
+    bool shows_more = w->counts[IMPORT_WRONG] > 0 || unused_scans_n > 0;
+    POOL_EACH(sheet, w->r->file.sheets) shows_more |= sheet->kind == NULL;
+    const struct permission_target whole_branch = {.head_branch = bytes_str(w->out->scope.lender)};
+    if (shows_more && permission_target_is_in_scope(&w->r->source.permit, &whole_branch))
+        w->out->scope.sub_branch[0] = 0;
+}
+
+static enum gz_err encode_preview(struct preview_writer *w)
+{
+    DEFER(json_unref)
+    json_t *blocking = json_array(), *counts = json_object(), *unused = list_unused_scans(w->r);
+    struct import_preview *out = w->out;
+    TRY(sort_faults(w, blocking));
+    decide_whether_it_goes_ahead(w);
+    widen_scope_to_all_that_is_shown(w, json_array_size(unused));
+    for (size_t i = 0; i < VERDICTS; i++)
+        TRY(json_put(counts, verdict_names[i], JSON_OF(w->counts[i])));
+    DEFER(json_unref) json_t *reading = json_object();
+    const bool                has_sheets = w->r->file.sheets.n > 0;
+    if (has_sheets) TRY(sheet_survey_add_reading(&w->r->file, reading));
+    TRY(write_refused_rows(w));
+    return json_assign_or_fail_if_null(
+        &out->answer,
+        JSON_OBJECT_OF(PUT("kind", out->kind->name), PUT("label", out->kind->label),
+                       PUT("can_go_ahead", out->can_go_ahead), PUT("counts", json_incref(counts)),
+                       PUT("blocking", json_incref(blocking)), PUT("items", json_incref(w->items)),
+                       PUT("scans", import_bundle_count(w->r->bundle, BUNDLED_SCAN)),
+                       PUT("unused_scans", json_incref(unused)),
+                       PUT("has_rest", (bool)(out->rest.n > 0)),
+                       PUT_IF(has_sheets, "reading", json_incref(reading))));
+}
+
+enum gz_err import_preview_make(struct import_reading *r, struct import_progress *progress,
+                                struct import_preview *out, struct buf *why)
+{
+    DEFER(preview_writer_fini)
+    struct preview_writer w = {r, out, .items = json_array(), .faults_by_row = json_object()};
+    if (r->choices != NULL) TRY(sheet_choices_encode(&r->file.choices, &out->choices));
+    TRY(import_reading_open_items(r, why));
+    progress->total = r->items_n;
+    for (progress->done = 0; progress->done < r->items_n; progress->done++) {
+        DEFER(checked_item_fini) struct checked_item c = {0};
+        if (progress->is_cancelled) return GZ_BUSY;
+        TRY(import_reading_check(r, progress->done, IMPORT_TO_PREVIEW, &c));
+        TRY(buf_add(&out->fingerprints, BYTES_OF(c.fingerprint)));
+        TRY(add_item(&w, &c.item));
+    }
+    return encode_preview(&w);
+}

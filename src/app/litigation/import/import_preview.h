@@ -1,0 +1,23 @@
+/* What an import would do. data/api/pages/bank/case_imports.json has the answers. */
+#pragma once
+#include "app/litigation/import/import_reading.h"
+
+struct import_preview {
+    json_t                   *answer;
+    json_t                   *choices; /* all that count, to be stored; NULL if none came */
+    const struct import_kind *kind;
+    size_t                    items_n;
+    bool                      can_go_ahead; /* something would be written, and nothing forbids it */
+    struct loan_branch        scope;        /* its sub-branch is empty if it needs wide access */
+    struct buf                fingerprints; /* of the items in turn */
+    struct buf                rest;         /* the workbook of refused rows, or empty */
+};
+void import_preview_fini(struct import_preview *p);
+
+/* Both take a reading that has begun, and fail as import_reading_open_items does. The first answers
+ * with an ImportPreview, and returns GZ_BUSY if it was cancelled. The second answers a released
+ * client with a CaseImportPreview. */
+enum gz_err import_preview_make(struct import_reading *r, struct import_progress *progress,
+                                struct import_preview *out, struct buf *why);
+enum gz_err import_preview_make_released(struct import_reading *r, struct import_preview *out,
+                                         struct buf *why);

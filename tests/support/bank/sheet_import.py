@@ -1,0 +1,106 @@
+"""Drives an import through the page's routes: upload, choices, preview and approval."""
+from support.waiting import until
+
+ROUTE = "case-imports"
+
+
+def ask(staff, path, body=None, files=None):
+    status, answer = until(lambda: staff.call("POST" if body else "GET", path, body, files),
+                           lambda said: said[0] != 429)
+    assert status == 200, (path, status, answer)
+    return answer
+
+
+def finished_draft(staff):
+    return until(lambda: ask(staff, f"{ROUTE}/draft"), lambda draft: draft["state"] != "working")
+
+
+def review(reviewer, number):
+    """Returns the reviewer's draft of a waiting import."""
+    ask(reviewer, ROUTE, {"act": "review", "id": str(number)})
+    draft = finished_draft(reviewer)
+    assert draft["state"] == "ready", draft
+    return draft
+
+
+def approve(reviewer, draft):
+    ask(reviewer, ROUTE, {"act": "approve", "id": str(draft["reviewed"]), "draft": draft["draft"]})
+
+
+def finished_import(staff, number):
+    return until(lambda: next(one for one in ask(staff, ROUTE)["imports"] if one["id"] == number),
+                 lambda one: one["state"] != "running")
+
+
+class SheetImport:
+    """`staff` is a signed-in PageClient. `sheets` and `scans` map file names to contents."""
+
+    def __init__(self, staff, sheets, scans=None):
+        self.staff = staff
+        files = {f"{field}/{n}": file for field, some in (("sheet", sheets), ("scan", scans or {}))
+                 for n, file in enumerate(some.items(), 1)}
+        ask(staff, ROUTE, {"act": "upload", "names": {part: files[part][0] for part in files}},
+            {part: ("file", files[part][1]) for part in files})
+        self.draft = finished_draft(staff)
+
+    @property
+    def survey(self):
+        return self.draft.get("survey", {"sheets": [], "words": []})
+
+    def columns(self):
+        return [column for sheet in self.survey["sheets"] for column in sheet["columns"]]
+
+    def send(self, act, *, confirms=False):
+        sheets = [{"name": sheet["name"], "kind": sheet["kind"], "columns": [
+            {**{key: column[key] for key in ("heading", "use", "unit") if key in column},
+             "confirmed": confirms or not column["needs_confirmation"]}
+            for column in sheet["columns"]]} for sheet in self.survey["sheets"]]
+        words = [{"field": field["field"], "word": one["word"], "means": one["means"]}
+                 for field in self.survey["words"] for one in field["words"] if "means" in one]
+        ask(self.staff, ROUTE, {"act": act, "draft": self.draft["draft"],
+                                "choices": {"sheets": sheets, "words": words}})
+        self.draft = finished_draft(self.staff)
+
+    def set_kind(self, name, kind):
+        next(one for one in self.survey["sheets"] if one["name"] == name).update(kind=kind,
+                                                                                 columns=[])
+        self.send("choose")
+
+    def assign(self, heading, use, unit=None):
+        columns = [one for one in self.columns() if one["heading"] == heading]
+        assert columns, [one["heading"] for one in self.columns()]
+        for column in columns:
+            column.pop("unit", None)
+            column.update({"use": use, "unit": unit} if unit else {"use": use})
+        self.send("choose")
+
+    def mean(self, word, means):
+        words = [one for field in self.survey["words"] for one in field["words"]
+                 if one["word"] == word]
+        assert words, self.survey["words"]
+        for one in words:
+            one["means"] = means
+        self.send("choose")
+
+    def preview(self):
+        """Confirms every guess first."""
+        self.send("try", confirms=True)
+        assert self.draft["state"] == "ready", self.draft.get("says")
+        return self.draft["preview"]
+
+    def rest(self):
+        which = f"id={self.draft['id']}" if "id" in self.draft else f"draft={self.draft['draft']}"
+        return ask(self.staff, f"{ROUTE}/rest?{which}")
+
+    def submit(self):
+        preview = self.draft.get("preview") or self.preview()
+        assert preview["can_go_ahead"], preview
+        self.draft["id"] = ask(self.staff, ROUTE,
+                               {"act": "submit", "draft": self.draft["draft"]})["id"]
+        return self.draft["id"]
+
+    def carry_out(self, reviewer):
+        """Returns the import's row in the list, once it has ended."""
+        number = self.submit()
+        approve(reviewer, review(reviewer, number))
+        return finished_import(self.staff, number)

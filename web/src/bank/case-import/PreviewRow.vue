@@ -1,0 +1,93 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import StatusBadge from '../../common/StatusBadge.vue'
+import { formatYuan } from '../../common/format'
+import { remarksOf, VERDICTS } from './remarks'
+import type { Item } from './types'
+
+/** What the import would do with one loan or case. `common` has the sentences said above it. */
+const props = defineProps<{ item: Item; common: string[] }>()
+const CHANGES_SHOWN = 8
+const showsAll = ref(false)
+const changes = computed(() =>
+  [...props.item.changes]
+    .sort((a, b) => Number(!a.conflict) - Number(!b.conflict))
+    .slice(0, showsAll.value ? undefined : CHANGES_SHOWN),
+)
+const remarks = computed(() =>
+  remarksOf(props.item).map((one) => ({ ...one, number: props.common.indexOf(one.text) + 1 })),
+)
+const differs = computed(() => {
+  const { bank_balance: booked, debt_on_balance_day: calculated } = props.item
+  return !!booked && !!calculated && booked !== calculated
+})
+</script>
+
+<template>
+  <tr>
+    <td>
+      <StatusBadge :tone="VERDICTS[item.verdict].tone">{{
+        VERDICTS[item.verdict].name
+      }}</StatusBadge>
+      <p v-if="item.line" class="note" :title="item.sheet">第 {{ item.line }} 行</p>
+    </td>
+    <td>
+      {{ item.borrower }}
+      <p class="note" translate="no">{{ item.contract_no || item.sheet }}</p>
+      <p v-for="(fact, i) in item.facts" :key="i" class="note">
+        {{ fact.label }} <span translate="no">{{ fact.value }}</span>
+      </p>
+    </td>
+    <td v-if="item.bank_balance" class="right" data-label="账面余额">
+      <span class="num">{{ formatYuan(item.bank_balance) }}</span>
+      <p class="note">{{ item.balance_on }}</p>
+    </td>
+    <td v-else></td>
+    <td v-if="item.debt_on_balance_day" class="right" data-label="同日计算的欠款">
+      <span class="num">{{ formatYuan(item.debt_on_balance_day) }}</span>
+      <p v-if="differs" class="note soon">与账面不同</p>
+    </td>
+    <td v-else></td>
+    <td v-if="item.debt_today" class="right" data-label="今日欠款">
+      <span class="num">{{ formatYuan(item.debt_today) }}</span>
+    </td>
+    <td v-else></td>
+    <td v-if="item.deadline_on" data-label="最近的期限">
+      <span class="num">{{ item.deadline_on }}</span>
+      <p class="note">{{ item.deadline_label }}</p>
+    </td>
+    <td v-else></td>
+    <td>
+      <p v-for="(change, i) in changes" :key="i" :class="{ soon: change.conflict }">
+        {{ change.label }}：<span translate="no"
+          >{{ change.before || '未填' }} → <b>{{ change.after }}</b></span
+        >
+        <template v-if="change.conflict">（不覆盖：{{ change.conflict }}）</template>
+      </p>
+      <p v-if="item.changes.length > changes.length">
+        <button type="button" class="link" @click="showsAll = true">
+          显示全部 {{ item.changes.length }} 处变更
+        </button>
+      </p>
+      <component
+        :is="one.number ? 'span' : 'p'"
+        v-for="(one, i) in remarks"
+        :key="`remark ${i}`"
+        class="remark"
+        :class="one.look"
+        :title="one.number ? one.text : undefined"
+      >
+        <span v-if="one.place" translate="no">{{ `${one.place} ` }}</span>{{
+          one.number ? `见第 ${one.number} 条` : one.text
+        }}
+      </component>
+    </td>
+  </tr>
+</template>
+
+<style scoped>
+span.remark {
+  display: inline-block;
+  margin-right: 12px;
+}
+</style>

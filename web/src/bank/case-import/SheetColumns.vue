@@ -1,0 +1,174 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { Column, Sheet, Survey } from './types'
+
+/** One sheet of the upload: what it holds, and what each of its columns means. */
+const props = defineProps<{ sheet: Sheet; kinds: Survey['kinds']; isFixed: boolean }>()
+const emit = defineEmits<{ change: [sheet: Sheet] }>()
+const OTHER_USES = [
+  { value: 'text', label: '存为备注' },
+  { value: 'none', label: '不导入' },
+]
+const ORIGINS = { template: '', chosen: '', guessed: '系统推测', remembered: '沿用上次的选择' }
+
+const kind = computed(() => props.kinds.find(({ value }) => value === props.sheet.kind))
+const fields = computed(() => kind.value?.fields ?? [])
+const labelOf = (use: string) =>
+  [...fields.value, ...OTHER_USES].find(({ value }) => value === use)?.label ?? use
+const unitsOf = (column: Column) => fields.value.find(({ value }) => value === column.use)?.units
+const unitOf = (column: Column) =>
+  unitsOf(column)?.find(({ value }) => value === column.unit)?.label
+const valueOf = (event: Event) => (event.target as HTMLSelectElement).value
+
+/** Without columns, the server guesses them anew for the kind. */
+const chooseKind = (event: Event) =>
+  emit('change', { ...props.sheet, kind: valueOf(event), columns: [], missing: [] })
+/** A field has one column, so the column that had it is kept as text. */
+const changeColumn = (column: Column, change: Partial<Column>) => {
+  const isTaken = (other: Column) => other.use === change.use && other.use !== 'none'
+  const columns = props.sheet.columns.map((other): Column => {
+    if (other === column) return { ...other, ...change }
+    return isTaken(other) ? { ...other, use: 'text', unit: undefined } : other
+  })
+  emit('change', { ...props.sheet, columns })
+}
+const chooseUse = (column: Column, use: string) =>
+  changeColumn(column, { use, unit: undefined, needs_confirmation: true })
+const chooseUnit = (column: Column, unit: string) =>
+  changeColumn(column, { unit, needs_confirmation: false })
+</script>
+
+<template>
+  <section class="panel import-part" :aria-label="`工作表${sheet.name}`">
+    <div class="bar">
+      <h2>
+        <span translate="no">{{ sheet.name || '表格' }}</span>
+        <span v-if="sheet.rows !== undefined" class="note count">{{ sheet.rows }} 行</span>
+      </h2>
+      <span v-if="isFixed">{{ kind?.label ?? '不导入' }}</span>
+      <label v-else>
+        本表内容
+        <select :value="sheet.kind" @change="chooseKind">
+          <option v-for="one in kinds" :key="one.value" :value="one.value">{{ one.label }}</option>
+          <option value="none">不导入</option>
+        </select>
+      </label>
+    </div>
+    <div v-if="!kind" class="remarks">
+      <p class="soon">本表不会导入。</p>
+      <p class="note" translate="no">{{ sheet.columns.map((c) => c.heading).join('、') }}</p>
+    </div>
+    <div v-else-if="sheet.missing.length || sheet.unit_doubt" class="remarks">
+      <p v-if="sheet.missing.length" class="urgent">
+        还需要{{ sheet.missing.map((name) => `“${name}”`).join('') }}：请在下方选择对应的列。
+        表中没有的，请补上该列后重新上传。
+      </p>
+      <p v-if="sheet.unit_doubt" class="soon">{{ sheet.unit_doubt }}</p>
+    </div>
+    <table v-if="kind" class="sheet rows">
+      <thead>
+        <tr>
+          <th class="heading">表中的列</th>
+          <th>前三个值</th>
+          <th class="use">导入为</th>
+          <th class="unit">单位</th>
+        </tr>
+      </thead>
+      <tbody>
+        <tr
+          v-for="column in sheet.columns"
+          :key="column.letters"
+          :class="{ open: unitsOf(column) && column.needs_confirmation }"
+        >
+          <th scope="row" translate="no">
+            <span class="note letters">{{ column.letters }}</span>{{ column.heading }}
+          </th>
+          <td class="soft" translate="no">
+            <span v-for="(value, i) in column.values" :key="i" class="value">{{ value }}</span>
+          </td>
+          <td>
+            <template v-if="isFixed">{{ labelOf(column.use) }}</template>
+            <select
+              v-else
+              :value="column.use"
+              :aria-label="`“${column.heading}”导入为`"
+              @change="chooseUse(column, valueOf($event))"
+            >
+              <option v-for="one in OTHER_USES" :key="one.value" :value="one.value">
+                {{ one.label }}
+              </option>
+              <option v-for="one in fields" :key="one.value" :value="one.value">
+                {{ one.label }}{{ one.required ? '（必需）' : '' }}
+              </option>
+            </select>
+            <p v-if="column.resembles" class="note soon">
+              是否为“{{ column.resembles }}”？备注不参与计算
+            </p>
+            <span v-else-if="column.use !== 'text'" class="note origin">{{
+              ORIGINS[column.origin]
+            }}</span>
+          </td>
+          <td v-if="!unitsOf(column)"></td>
+          <td v-else>
+            <template v-if="isFixed">{{ unitOf(column) }}</template>
+            <template v-else>
+              <select
+                :value="column.unit"
+                :aria-label="`“${column.heading}”的单位`"
+                @change="chooseUnit(column, valueOf($event))"
+              >
+                <option v-for="one in unitsOf(column)" :key="one.value" :value="one.value">
+                  {{ one.label }}
+                </option>
+              </select>
+              <label class="confirm nowrap">
+                <input
+                  type="checkbox"
+                  :checked="!column.needs_confirmation"
+                  :aria-label="`已核对“${column.heading}”`"
+                  @change="changeColumn(column, { needs_confirmation: !column.needs_confirmation })"
+                />
+                已核对
+              </label>
+            </template>
+            <p v-if="column.stated_unit" class="note">表中注明：{{ column.stated_unit }}</p>
+          </td>
+        </tr>
+      </tbody>
+    </table>
+  </section>
+</template>
+
+<style scoped>
+thead .heading {
+  width: 19%;
+}
+thead .use,
+thead .unit {
+  width: 26%;
+}
+.rows tbody th {
+  white-space: normal;
+}
+.rows tbody th,
+.rows td {
+  padding-block: 4px;
+}
+.count,
+.origin,
+.confirm {
+  margin-left: 8px;
+}
+.letters {
+  display: inline-block;
+  min-width: 24px;
+}
+.value + .value {
+  margin-left: 8px;
+  padding-left: 8px;
+  border-left: 1px solid var(--line-strong);
+}
+.open {
+  background: var(--warn-soft);
+}
+</style>

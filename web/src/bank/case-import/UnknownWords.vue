@@ -1,0 +1,59 @@
+<script setup lang="ts">
+import type { Survey } from './types'
+
+/** The words, officers, sub-branches and courts that the program does not know, each once. */
+type Field = Survey['words'][number]
+const props = defineProps<{ words: Field[]; isFixed: boolean }>()
+const emit = defineEmits<{ change: [words: Field[]] }>()
+
+/** A meaning may be the empty text, so the drop-down's values are places in its options. */
+const placeOf = (field: Field, means?: string) =>
+  field.options.findIndex(({ value }) => value === means)
+const chooseMeaning = (field: Field, word: string, event: Event) => {
+  const means = field.options[Number((event.target as HTMLSelectElement).value)]?.value
+  const words = field.words.map((one) => (one.word === word ? { ...one, means } : one))
+  emit(
+    'change',
+    props.words.map((other) => (other === field ? { ...field, words } : other)),
+  )
+}
+</script>
+
+<template>
+  <section class="panel import-part" aria-label="表中的用语">
+    <div class="bar">
+      <h2>表中的用语和名称</h2>
+      <span v-if="!isFixed" class="note">选择一次，适用于全表。未选择的按原文读取。</span>
+    </div>
+    <table class="sheet rows">
+      <thead>
+        <tr>
+          <th>列</th>
+          <th>表中写作</th>
+          <th>导入为</th>
+        </tr>
+      </thead>
+      <tbody v-for="field in words" :key="field.field">
+        <tr v-for="one in field.words" :key="one.word">
+          <th scope="row">{{ field.label }}</th>
+          <td>
+            <span translate="no">{{ one.word }}</span> <span class="note">{{ one.n }} 处</span>
+          </td>
+          <td v-if="isFixed">{{ field.options[placeOf(field, one.means)]?.label ?? '未选择' }}</td>
+          <td v-else>
+            <select
+              :value="placeOf(field, one.means)"
+              :aria-label="`“${one.word}”导入为`"
+              @change="chooseMeaning(field, one.word, $event)"
+            >
+              <option :value="-1">未选择</option>
+              <option v-for="(option, i) in field.options" :key="i" :value="i">
+                {{ option.label }}
+              </option>
+            </select>
+          </td>
+        </tr>
+      </tbody>
+    </table>
+  </section>
+</template>

@@ -1,0 +1,44 @@
+import type { Tone } from '../../common/StatusBadge.vue'
+import type { Item } from './types'
+
+/** In the order in which the preview lists them. */
+export const VERDICTS: Record<Item['verdict'], { name: string; tone: Tone }> = {
+  wrong: { name: '有误', tone: 'bad' },
+  conflict: { name: '冲突', tone: 'warn' },
+  changed: { name: '有变更', tone: 'info' },
+  new: { name: '新增', tone: 'ok' },
+  equal: { name: '无变化', tone: 'wait' },
+}
+
+/** A sentence about an item. Only `place` differs between items that have the same cause. */
+export interface Remark {
+  text: string
+  place?: string
+  look: 'urgent' | 'soon' | 'soft'
+}
+export const remarksOf = (item: Item): Remark[] => [
+  ...item.faults.map(({ sheet, cell, column, cause }): Remark => ({
+    text: column ? `${column}：${cause}` : cause,
+    place: sheet && sheet !== item.sheet ? `${sheet} ${cell}` : cell,
+    look: 'urgent',
+  })),
+  ...item.stops.map((text): Remark => ({ text, look: 'soon' })),
+  ...item.notices.map((text): Remark => ({ text, look: 'soft' })),
+]
+
+const COMMON_FROM = 3
+const COMMON_MAX = 20
+const LOOKS = ['urgent', 'soon', 'soft']
+/** The sentences that many items share, the gravest first. The preview says each of them once. */
+export const commonRemarks = (items: Item[]): (Remark & { items: Set<Item> })[] => {
+  const byText = new Map<string, Remark & { items: Set<Item> }>()
+  for (const item of items)
+    for (const { text, look } of remarksOf(item)) {
+      if (!byText.has(text)) byText.set(text, { text, look, items: new Set() })
+      byText.get(text)!.items.add(item)
+    }
+  return [...byText.values()]
+    .filter((one) => one.items.size >= COMMON_FROM)
+    .sort((a, b) => LOOKS.indexOf(a.look) - LOOKS.indexOf(b.look) || b.items.size - a.items.size)
+    .slice(0, COMMON_MAX)
+}

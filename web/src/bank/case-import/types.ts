@@ -1,0 +1,13 @@
+import type { components } from '../../api/bank'
+
+type Schemas = components['schemas']
+export type Import = Schemas['CaseImport']
+export type Draft = Schemas['ImportDraft']
+export type Preview = Schemas['ImportPreview']
+export type Item = Schemas['ImportItem']
+export type Survey = Schemas['SheetSurvey']
+export type Sheet = Survey['sheets'][number]
+export type Column = Sheet['columns'][number]
+export type Choices = Schemas['SheetChoices']
+
+export const IMPORTS = '/api/case-imports'

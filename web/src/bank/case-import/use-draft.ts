@@ -1,0 +1,143 @@
+import { onUnmounted, ref, shallowRef, type Ref, type ShallowRef } from 'vue'
+import { getJson, postForm, postJson } from '../../common/client'
+import { normalisedFileName } from '../intake/file-selection'
+import { IMPORTS, type Choices, type Draft, type Survey } from './types'
+
+const FIRST_POLL_MS = 150
+const POLL_MS = 1500
+const UPLOAD_MAX = 100 * 1024 * 1024
+const FILES_MAX = 250
+
+/** An old workbook counts as a sheet too, so that the server can say how to convert it. */
+const isSheetFile = (file: File) => /\.(xls[xmb]?|et|ods|csv|tsv|txt)$/i.test(file.name)
+
+const choicesOf = (survey: Survey): Choices => ({
+  sheets: survey.sheets.map(({ name, kind, columns }) => ({
+    name,
+    kind,
+    columns: columns.map(({ heading, use, unit, needs_confirmation: isOpen }) => ({
+      heading,
+      use,
+      unit,
+      confirmed: !isOpen,
+    })),
+  })),
+  words: survey.words.flatMap(({ field, words }) =>
+    words.flatMap(({ word, means }) => (means === undefined ? [] : [{ field, word, means }])),
+  ),
+})
+
+const formOf = (files: File[], choices?: Choices) => {
+  const form = new FormData()
+  const names: Record<string, string> = {}
+  const counts = { sheet: 0, scan: 0 }
+  for (const file of files) {
+    const field = isSheetFile(file) ? 'sheet' : 'scan'
+    const part = `${field}/${++counts[field]}`
+    names[part] = normalisedFileName(file)
+    form.append(part, file, 'file')
+  }
+  form.append('event', JSON.stringify({ act: 'upload', names, choices }))
+  return form
+}
+
+export interface DraftControls {
+  draft: ShallowRef<Draft>
+  /** The server's survey with the user's latest choices. */
+  survey: Ref<Survey | undefined>
+  files: ShallowRef<File[]>
+  error: Ref<string>
+  upload: (files: File[]) => void
+  /** Sends the choices in `survey`. With `try`, the server makes the preview too. */
+  choose: (act: 'choose' | 'try', survey?: Survey) => void
+  review: (id: number) => void
+  discard: () => void
+  reload: () => void
+}
+
+/** Follows the user's draft, which the server works on in the background. */
+export const useDraft = (mayImport: boolean): DraftControls => {
+  const draft = shallowRef<Draft>({ state: 'none' })
+  const survey = ref<Survey>()
+  const files = shallowRef<File[]>([])
+  const error = ref('')
+  let version: string | undefined
+  let latest = 0
+  let sending: Promise<unknown> = Promise.resolve()
+  onUnmounted(() => latest++)
+
+  const follow = async (first: Draft, isCurrent: () => boolean) => {
+    let answer = first
+    for (let wait = FIRST_POLL_MS; isCurrent(); wait = Math.min(2 * wait, POLL_MS)) {
+      draft.value = answer
+      version = answer.draft
+      if (answer.state !== 'working') {
+        if (answer.survey || answer.state !== 'failed') survey.value = answer.survey
+        return
+      }
+      await new Promise((done) => setTimeout(done, wait))
+      if (isCurrent()) answer = (await getJson(`${IMPORTS}/draft`)) as Draft
+    }
+  }
+  /** Requests go out one at a time, since each names the version that the one before has made. */
+  const send = (request: () => Promise<unknown>, says = '') => {
+    const number = ++latest
+    const isCurrent = () => number === latest
+    error.value = ''
+    draft.value = { state: 'working', says }
+    const sent = sending.then(async () => {
+      const answer = (await request()) as Draft
+      version = answer.draft
+      return answer
+    })
+    sending = sent.catch(() => undefined)
+    sent
+      .then((answer) => follow(answer, isCurrent))
+      .catch((refused: Error) => {
+        if (!isCurrent()) return
+        draft.value = { state: 'failed' }
+        error.value = refused.message
+      })
+  }
+  const forget = () => {
+    survey.value = undefined
+    files.value = []
+  }
+  const discard = () => {
+    forget()
+    send(() => postJson(IMPORTS, { act: 'discard' }))
+  }
+  const upload = (chosen: File[]) => {
+    if (!chosen.length) return discard()
+    if (chosen.length > FILES_MAX) {
+      error.value = `一次至多选择 ${FILES_MAX} 个文件：请把扫描件压缩为 ZIP 文件后上传。`
+      return
+    }
+    if (chosen.reduce((sum, file) => sum + file.size, 0) > UPLOAD_MAX) {
+      error.value = '文件合计超过 100 MB：请先导入表格，再分批上传扫描件。'
+      return
+    }
+    const [before, after] = [files.value.filter(isSheetFile), chosen.filter(isSheetFile)]
+    const hasSameSheets = before.length === after.length && after.every((f) => before.includes(f))
+    const kept = hasSameSheets && after.length ? survey.value : undefined
+    const form = formOf(chosen, kept && choicesOf(kept))
+    survey.value = undefined
+    files.value = chosen
+    send(() => postForm(IMPORTS.replace('/api/', '/api/with-files/'), form), '正在上传')
+  }
+  const choose = (act: 'choose' | 'try', edited = survey.value) => {
+    const choices = edited && choicesOf(edited)
+    survey.value = edited
+    send(() => postJson(IMPORTS, { act, draft: version, choices }), '正在读取表格')
+  }
+  const review = (id: number) => {
+    forget()
+    send(() => postJson(IMPORTS, { act: 'review', id: `${id}` }), '正在读取表格')
+  }
+  const reload = () => {
+    forget()
+    send(() => getJson(`${IMPORTS}/draft`))
+  }
+  if (mayImport) reload()
+  return { draft, survey, files, error, upload, choose, review, discard, reload }
+}
