@@ -27,7 +27,7 @@ fields:
   - {name: hour, label: 开庭时刻, type: text, max: 5, class: C1, mask: none, required: false}
   - {name: way, label: 适用程序, type: enum, choices: [普通程序, 简易程序, 小额诉讼], class: C1, mask: none, required: false}
   - {name: days, label: 履行天数, type: text, max: 4, class: C1, mask: none, required: false}
-  - {name: how, label: 执行结果, type: enum, choices: [执行完毕, 没有财产而终结, 撤回申请], class: C2, mask: none, store: business, required: false}
+  - {name: how, label: 执行结果, type: enum, choices: [执行完毕, 没有财产而终结, 撤回申请, 终结执行], class: C2, mask: none, store: business, required: false}
   - {name: right, label: 期限代码, type: text, max: 32, class: C1, mask: none, required: false}
   - {name: about, label: 所更正、撤销或复核的证据编号, type: text, max: 64, class: C1, mask: none, required: false}
   - {name: reason, label: 说明或理由, type: text, max: 500, class: C2, mask: hidden, required: false}

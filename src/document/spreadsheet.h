@@ -4,7 +4,7 @@
 #include "document/office_xml_text.h"
 
 #define SPREADSHEET_MEDIA_TYPE OFFICE_MEDIA_TYPE "spreadsheetml.sheet"
-enum { SPREADSHEET_COLUMNS_MAX = 64, SPREADSHEET_ROWS_MAX = 1000000 };
+enum { SPREADSHEET_COLUMNS_MAX = 256, SPREADSHEET_ROWS_MAX = 1000000 };
 
 /* The type of a column's values. A cell that does not parse as that type, such as 合计 ("total"),
  * stays text. */

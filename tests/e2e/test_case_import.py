@@ -24,6 +24,7 @@ from support.waiting import is_listening, until
 from support.year.simulation import set_simulated_date
 
 import case_memos
+import case_revisions
 import case_workflow
 from old_cases import as_csv, old_case, table
 from suit_facts import COURTS
@@ -405,9 +406,11 @@ def check_memos_and_totals(life, lived, far):
 def check_page(life):
     sheet = as_csv(table([case(400, **NO_EFFECT, **NO_FILING), case(401), case(402), case(403)]))
     world = SimpleNamespace(environment={"BANK": f"http://127.0.0.1:{life.world.port}",
-                                         "PASSWORD": PASSWORD, "SHEET": sheet.decode()})
+                                         "PASSWORD": PASSWORD, "SHEET": sheet.decode(),
+                                         "EXPORT": str(life.chain.folder / "export.xlsx")})
     with patch.dict(os.environ, LD_PRELOAD=""):  # Node does not start under libfaketime.
         check("the page", run_browser_test(world, "case_import", []))
+    case_revisions.check_export(check, life, (life.chain.folder / "export.xlsx").read_bytes())
 
 
 def deadlines(life, suit):
@@ -525,6 +528,7 @@ def check_crash(life):
     check("the rest follows, once", finish(life) == ("done", CRASHED, 0)
           and sql(entries)[0][0] == before + 9 * CRASHED)
     check("the same file brings nothing new", upload(life.officer, sheet)["new"] == 0)
+    case_revisions.check_released_import(check, life, sheet)
 
 
 def untouched(life):
@@ -563,6 +567,7 @@ def main():
         after = untouched(life)
         check("no cash, message, filing or evidence of a loan", after == before, (before, after))
         check_memos_and_totals(life, lived, far)
+        case_revisions.check_revisions(check, life)
         check_twin(life, lived, twin, row)
         check_crash(life)
         case_workflow.check_workflow(check, life, far)

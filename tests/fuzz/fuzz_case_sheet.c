@@ -1,7 +1,7 @@
 /* A bank's ledger of cases, and after a zero byte its mapping. A refusal gives its reason, a wrong
  * row has a fault to show, and an accepted row has a party and only real days and amounts. The
  * survey can be encoded, its choices read the same rows again, and refused rows can be exported. */
-#include "app/litigation/import/imported_case.h"
+#include "app/litigation/import/case_rules.h"
 #include "app/litigation/import/sheet_export.h"
 #include "app/litigation/import/sheet_survey.h"
 #include "base/beijing.h"
@@ -12,13 +12,13 @@
 
 static const struct date today = {2026, 12, 1};
 
-static void check_accepted_case(const struct imported_case *c)
+static void check_accepted_case(const struct imported_case *c, const struct import_row *row)
 {
     struct date  day;
     struct money amount;
     require(c->parties.n > 0);
     for (size_t column = 0; column < CASE_COLUMNS; column++)
-        POOL_EACH(value, c->row->cells[column]) {
+        POOL_EACH(value, row->cells[column]) {
             const struct bytes    text = bytes_str(*value);
             const enum field_type type = case_sheet_kind.columns[column].type;
             require(text_is_utf8(text));
@@ -38,9 +38,13 @@ static bool read_and_check(const struct sheet_source *source, struct import_file
     }
     POOL_EACH(sheet, file->sheets)
         POOL_EACH(row, sheet->rows) {
-            const struct imported_case c = imported_case_read(sheet, row, today);
+            struct imported_case c = imported_case_empty(sheet->pool, today);
+            imported_case_decode(&c, row, NULL);
+            case_rules_check_new(&c);
+            POOL_EACH(fault, c.faults)
+                import_sheet_fault(sheet, row, fault->column, "%s", fault->cause);
             if (row->is_wrong) require(row->faults.n > 0);
-            else check_accepted_case(&c);
+            else check_accepted_case(&c, row);
         }
     require(sheet_survey_add_reading(file, preview) == GZ_OK);
     const enum gz_err e = sheet_export_refused_rows(file, &xlsx);

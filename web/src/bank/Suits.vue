@@ -163,7 +163,7 @@ const unscreened = computed(() =>
         v-if="found.length"
         :name="name"
         :rows="() => memos.prepareExport(found)"
-        :columns="[...views.exportedColumns(view), ...memos.columns]"
+        :columns="memos.addColumns(views.exportedColumns(view))"
         :printed-columns="views.printedColumns(view)"
         :filter="joinFilterLabels(conditions, unscreened, describeTotal(total))"
       />

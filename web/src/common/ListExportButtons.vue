@@ -38,10 +38,10 @@ const runExport = async (output: (table: ExportTable) => Promise<void>) => {
   refusal.value = ''
   try {
     const { name, filter, rows, total } = props
+    const all = Array.isArray(rows) ? rows : await rows()
+    // Fetching the rows may have added columns.
     const columns = (output === printTable && props.printedColumns) || props.columns
-    await output(
-      buildExportTable(name, filter, columns, Array.isArray(rows) ? rows : await rows(), total),
-    )
+    await output(buildExportTable(name, filter, columns, all, total))
   } catch (refused) {
     refusal.value = (refused as Error).message
   }

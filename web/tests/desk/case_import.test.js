@@ -1,7 +1,7 @@
 // A ledger's way from its upload to a supplied day. tests/e2e/test_case_import.py runs this.
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { savedRows } from '../lists.js'
+import { download, savedRows } from '../lists.js'
 import { sees, tap } from '../party.js'
 import { typedByUsers } from '../screen_text.js'
 import { BANK, checkPage, closeBrowser, openBrowser, openPage, signIn } from '../world.js'
@@ -89,7 +89,7 @@ test('a memo is added, found and exported', async () => {
     [row['起诉金额（元）'], row['含此前的累计收回（元）'], others],
     [200000, 53000, []],
   )
-  assert.match(row['备注'], /^2026-06-01 导入的备注：2023年上门两次\s/)
+  assert.match(row['备注'], /^2023年上门两次\s/)
   await page.getByRole('link', { name: '池映雪' }).click()
   await sees(page, '累计收回')
   await page.getByRole('tab', { name: '备注' }).click()
@@ -100,4 +100,11 @@ test('a memo is added, found and exported', async () => {
   await page.locator('article', { hasText: '已约下周三面谈' }).waitFor()
   await tap(page, '更正金额')
   await checkPage(page, 'case-memos')
+})
+
+test('the whole list is exported, to be imported again', async () => {
+  const page = await openPage(browser, `${BANK}/suits`)
+  await signIn(page, 'officer', PASSWORD)
+  const file = await download(page, page.getByText('导出 Excel'))
+  await file.saveAs(process.env.EXPORT)
 })

@@ -245,7 +245,7 @@ static void add_enforcement_decision_prompt(const struct post_judgment_context *
         post_judgment_stage_set_status(stage, "warn", "履行期限不详", NULL);
     else if (is_due)
         post_judgment_stage_set_status(
-            stage, "warn", step == NULL ? "可申请执行" : "申请已撤回，可再次申请", NULL);
+            stage, "warn", step == NULL ? "可申请执行" : "已终结执行，可再次申请", NULL);
     else
         post_judgment_stage_set_status(
             stage, "wait", debt->calculated.is_in_force ? "履行期未届满" : "尚未生效", NULL);

@@ -4,6 +4,7 @@
 #include "api/ui_action_button.h"
 #include "app/audit_note.h"
 #include "app/form/input_form.h"
+#include "app/litigation/import/case_export.h"
 #include "app/litigation/litigation_context_pool.h"
 #include "app/loan/loan_access_scope.h"
 #include "app/loan/loan_memo.h"
@@ -17,6 +18,7 @@
 #include "store/evidence/search.h"
 #include "store/litigation/loan_memo_table.h"
 
+enum { EXPORTED_CASES_MAX = 50 };
 #define MEMO_IS_GONE "该条备注已删除：请刷新页面"
 
 struct memo_request {
@@ -229,6 +231,42 @@ static enum gz_err add_listed_memos(const struct litigation_context *l,
         loans, JSON_OBJECT_OF(PUT("keys", json_incref(keys)), PUT("memos", json_incref(list))));
 }
 
+static enum gz_err add_exported_case(const struct litigation_context *l,
+                                     const struct page_call *call, struct bytes reference,
+                                     json_t *cases)
+{
+    DEFER(suit_fini) struct suit suit = {0};
+    json_t                      *cells = NULL;
+    enum gz_err                  e = suit_get(l->db, reference, &suit);
+    if (e == GZ_OK && !suit_reference_is_imported(suit.reference)) return GZ_OK;
+    if (e == GZ_OK) e = loan_check_user_access(l->bank, l->db, &call->permit, suit.matter_id);
+    if (e == GZ_OK)
+        e = case_export_cells(l, suit.matter_id, suit.reference, date_in_beijing(call->now),
+                              &cells);
+    if (e != GZ_OK) return e == GZ_MISSING || e == GZ_ERASED ? GZ_OK : e;
+    return json_put(cases, suit.reference, cells);
+}
+
+/* Each case is read from its records, so an export asks for a few at a time. */
+static enum gz_err get_exported_cases(const struct litigation_pages_context *p,
+                                      struct page_call *call, struct bytes references,
+                                      json_t **answer)
+{
+    DEFER(litigation_context_release) struct litigation_context *l = NULL;
+    DEFER(json_unref) json_t                                    *cases = json_object();
+    TRY(litigation_context_acquire(p->site->pool, &l, &call->why));
+    for (size_t n = 1; references.n > 0; n++) {
+        const size_t end = bytes_find(references, ',');
+        if (n > EXPORTED_CASES_MAX)
+            return refuse(&call->why, GZ_MALFORMED, "cases 至多 50 件：请分次读取");
+        TRY(add_exported_case(l, call, bytes_slice(references, 0, end), cases));
+        references = bytes_slice(references, end + (end < references.n), references.n);
+    }
+    audit_note_set_number_of_items_listed(json_object_size(cases));
+    return json_assign_or_fail_if_null(
+        answer, json_pack("{s:[], s:{}, s:O}", "loans", "totals", "cases", cases));
+}
+
 static enum gz_err get_all_memos(void *ctx, struct page_call *call, json_t **answer)
 {
     const struct litigation_pages_context                       *p = ctx;
@@ -236,6 +274,8 @@ static enum gz_err get_all_memos(void *ctx, struct page_call *call, json_t **ans
     DEFER(json_unref) json_t  *loans = json_array(), *totals = json_object();
     DEFER(buf_fini) struct buf ids = {0};
     TRY(litigation_pages_require_feature_available(p, call));
+    const char *cases = http_query(call->request, "cases");
+    if (cases != NULL) return get_exported_cases(p, call, bytes_str(cases), answer);
     TRY(deadline_cache_each_suit(p->days, &call->permit, date_in_beijing(call->now),
                                  add_listed_totals, totals));
     TRY(litigation_context_acquire(p->site->pool, &l, &call->why));

@@ -127,7 +127,9 @@ const struct manual_entry_field entered_members[] = {
     {"way", "way", "审理程序", .type = ENTERED_CHOICE,
      .choice_labels = {"普通程序", "简易程序", "小额诉讼"}, .choice_codes = {"ordinary", "simple", "small"}},
     {"how", "how", "结果", .type = ENTERED_CHOICE,
-     .choice_labels = {"执行完毕", "没有财产而终结", "撤回申请"}, .choice_codes = {"paid", "none", "withdrawn"}},
+     .choice_labels = {"执行完毕", "没有财产而终结", "撤回申请", "终结执行"},
+     /* Whatever its ground, 终结执行 leaves the bank no more time than a withdrawal does. */
+     .choice_codes = {"paid", "none", "withdrawn", "withdrawn"}},
     {"result", "result", "二审结果", .type = ENTERED_CHOICE,
      .choice_labels = {"维持原判", "改判", "调解", "发回重审", "驳回起诉", "准许撤回起诉"},
      .choice_codes = {"upheld", "changed", "settled", "remanded", "suit_dismissed",

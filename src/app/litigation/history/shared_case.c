@@ -4,6 +4,7 @@
 
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/enforcement_measure.h"
+#include "app/litigation/history/entered_suit.h"
 #include "app/litigation/history/liable_parties_and_collateral.h"
 #include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/shared_case_money.h"
@@ -87,11 +88,15 @@ static bool is_step_of_whole_case(const struct loan_event *e)
     return e->kind == EVENT_ENFORCEMENT_NUMBERED || loan_event_kind_is_in(e, ON_ENFORCEMENT_COURSE);
 }
 
+/* A sheet's row speaks of its own loan, whenever it is imported. So its steps count as old. */
 static int64_t time_of_entry_ms(const struct loan_facts *f, const struct loan_event *e)
 {
-    for (size_t i = 0; e->record != NULL && i < f->rows.records_n; i++)
-        if (bytes_equal_c_string(f->rows.records[i].id, e->record))
-            return f->rows.records[i].received_ms;
+    for (size_t i = 0; e->record != NULL && i < f->rows.records_n; i++) {
+        const struct voucher_record *r = &f->rows.records[i];
+        if (!bytes_equal_c_string(r->id, e->record)) continue;
+        const struct bytes system = voucher_recorded(r, BYTES_LIT("source_system"));
+        return bytes_equal_c_string(system, IMPORT_SOURCE_SYSTEM) ? 0 : r->received_ms;
+    }
     return 0;
 }
 

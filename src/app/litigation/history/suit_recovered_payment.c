@@ -199,11 +199,13 @@ static enum gz_err find_payments_for_suit_without_judgment(
 }
 
 /* An import adds no cash to any month, so its suit does not take over a repayment that was recorded
- * before it, or that its balance allows for. Evidence numbers ascend with time. */
+ * before it, or that its balance allows for. Evidence numbers ascend with time. A later import of
+ * the same case takes no recovery away from it. */
 static bool is_from_before_import(const struct recovered_payments_builder *x, size_t suit_index,
                                   const struct received_payment *m)
 {
     const char *reference = x->history->suits.all[suit_index].reference;
+    int64_t     imported_ms = 0;
     for (size_t i = 0; suit_reference_is_imported(reference) && i < x->facts->rows.records_n; i++) {
         const struct voucher_record *r = &x->facts->rows.records[i];
         struct date                  balanced;
@@ -211,6 +213,8 @@ static bool is_from_before_import(const struct recovered_payments_builder *x, si
             !bytes_equal_c_string(voucher_recorded(r, BYTES_LIT("source_system")),
                                   IMPORT_SOURCE_SYSTEM))
             continue;
+        if (imported_ms != 0 && r->received_ms != imported_ms) return false;
+        imported_ms = r->received_ms;
         if (strncmp(m->record, (const char *)r->id.p, r->id.n) < 0 ||
             (date_decode(voucher_recorded(r, BYTES_LIT("day")), &balanced) == GZ_OK &&
              date_to_days(m->on) <= date_to_days(balanced)))

@@ -8,14 +8,14 @@ static const struct sheet_column columns[CASE_COLUMNS] = {
     [COL_CONTRACT] = {"contract_no", "合同编号", FIELD_TEXT, COLUMN_REQUIRED,
         SHEET_EXAMPLE "HT-2021-001", "合同号 借款合同号 借款合同编号 贷款合同号 协议编号 协议号",
         LIST, .max = 40},
-    [COL_BORROWERS] = {"borrowers", "借款人", FIELD_TEXT, COLUMN_REQUIRED, "张三",
+    [COL_BORROWERS] = {"borrowers", "借款人", FIELD_TEXT, COLUMN_REQUIRED_HEADING, "张三",
         "借款人名称 借款人姓名 客户 客户名称 客户姓名 户名 债务人 被告 被执行人", LIST},
-    [COL_SUB_BRANCH] = {"sub_branch", "经办支行", FIELD_TEXT, COLUMN_REQUIRED, "某某支行",
+    [COL_SUB_BRANCH] = {"sub_branch", "经办支行", FIELD_TEXT, COLUMN_REQUIRED_HEADING, "某某支行",
         "支行 支行名称 所属支行 经办行 经办机构 机构 机构名称 所属机构 网点",
         .names = NAMES_SUB_BRANCHES},
-    [COL_OFFICER] = {"officer", "经办人", FIELD_TEXT, COLUMN_REQUIRED, "姓名或登录名",
+    [COL_OFFICER] = {"officer", "经办人", FIELD_TEXT, COLUMN_REQUIRED_HEADING, "姓名或登录名",
         "经办人员 客户经理 管户经理 管户人 责任人 清收责任人", .names = NAMES_OFFICERS},
-    [COL_COURT] = {"court", "法院", FIELD_TEXT, COLUMN_REQUIRED, "某某县人民法院",
+    [COL_COURT] = {"court", "法院", FIELD_TEXT, COLUMN_REQUIRED_HEADING, "某某县人民法院",
         "管辖法院 受理法院 一审法院 审理法院 立案法院 法院名称", .names = NAMES_COURTS},
     [COL_NUMBERS] = {"case_numbers", "案号", FIELD_TEXT,
         COLUMN_REQUIRED_HEADING | COLUMN_CASE_NUMBERS,
@@ -55,9 +55,10 @@ static const struct sheet_column columns[CASE_COLUMNS] = {
     [COL_PAY_BY] = {"pay_by", "履行期限届满日", FIELD_DATE, 0, "2023-06-05",
         "履行期限 履行期届满日 履行截止日"},
     [COL_PAPER] = {"paper", "结案方式", FIELD_TEXT, COLUMN_EMPTY_IS_NONE, "判决",
-        "文书类型 裁判方式", .advice = "判决或调解，未结案的留空",
+        "文书类型 裁判方式", .advice = "判决、调解或仲裁，未结案的留空",
         .words = SHEET_WORDS({"judgment", "判决 判决书 民事判决书 判决结案"},
                              {"settlement", "调解 调解书 民事调解书 调解结案"},
+                             {"arbitration", "仲裁 仲裁裁决 仲裁裁决书 裁决 裁决书"},
                              {"", "未结案 审理中"})},
     [COL_APPEAL_RESULT] = {"appeal_result", "二审结果", FIELD_TEXT,
         COLUMN_WEIGHTY | COLUMN_EMPTY_IS_NONE, NULL, "二审裁判结果 二审判决结果",
@@ -66,9 +67,12 @@ static const struct sheet_column columns[CASE_COLUMNS] = {
                              {"", "未上诉"})},
     [COL_END] = {"enforcement_end", "执行结果", FIELD_TEXT, COLUMN_WEIGHTY | COLUMN_EMPTY_IS_NONE,
         "终本", "执行状态 执行情况 执行结案方式",
-        .advice = "终本、撤回申请或执行完毕，执行中的留空",
+        .advice = "执行中、执行和解、终本、终结执行、撤回申请或执行完毕",
         .words = SHEET_WORDS({"没有财产而终结", "终本 已终本 终结本次执行 终结本次执行程序"},
                              {"撤回申请", "撤回申请 撤回"}, {"执行完毕", "执行完毕 已执行完毕"},
+                             {"终结执行", "终结执行 已终结执行"},
+                             {"执行中", "执行中 正在执行 在执 恢复执行 恢复执行中"},
+                             {"执行和解", "执行和解 和解 已和解 和解履行中"},
                              {"", "未申请执行"})},
     [COL_ASSETS] = {"assets", "查封财产", FIELD_TEXT, COLUMN_WEIGHTY | COLUMN_EMPTY_IS_NONE,
         "某路1号房产；尾号0001账户", "保全财产 冻结财产 查封物 查封资产 查封冻结财产 保全标的",
@@ -115,10 +119,12 @@ static const struct sheet_column columns[CASE_COLUMNS] = {
 /* clang-format on */
 
 const struct sheet_kind case_sheet_kind = {
-    "cases",
-    "案件台账",
-    columns,
-    CASE_COLUMNS,
-    .rows_max = 20000,
+    "cases", "案件台账", columns, CASE_COLUMNS, .rows_max = 20000,
     .amount_groups = "欠款 欠 结欠 尚欠 拖欠 未还 未收回 余额 欠款余额 贷款余额 债权 债权余额 "
-                     "本息 本息余额 欠款本息 费用 垫付费用"};
+                     "本息 本息余额 欠款本息 费用 垫付费用",
+    /* web/src/bank/suits/views.ts and memos.ts define these columns. */
+    .export_mark = "金额说明 届满事项 人工备注",
+    .calculated = "欠款（元） 金额说明 状态 情况 下一步 期限事项 截止日期 逾期起始日 最早届满 "
+                  "届满事项 批次 标的额（元） 本行期限 法院首次收件 法院审查截止日 开庭日期 时间 "
+                  "法庭 审判员 出庭人员 冲突 申请或立案日 欠款与另案重复 已收回（元） 执行措施 "
+                  "下一执行期限 执行期限事项 此前已收回的截至日 含此前的累计收回（元） 人工备注"};

@@ -1,211 +1,207 @@
 #include "app/litigation/import/case_import_check.h"
 
-#include <stdio.h>
-
-#include "app/litigation/history/case_identity.h"
-#include "app/litigation/history/shared_case.h"
 #include "app/evidence/enter_record_by_hand.h"
 #include "app/litigation/history/suit_progress.h"
-#include "app/litigation/import/imported_records.h"
+#include "app/litigation/import/case_export.h"
+#include "app/litigation/import/case_list_revision.h"
+#include "app/litigation/import/case_number_check.h"
+#include "app/litigation/import/case_rules.h"
 #include "app/loan/loan_access_scope.h"
 #include "app/record/loan_number.h"
 #include "base/beijing.h"
 #include "base/folded_number.h"
-#include "base/text.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
-#define FAULT(...)   IMPORTED_CASE_FAULT(c, __VA_ARGS__)
-#define TEXT(column) import_row_text(c->row, column)
+#define FAULT(...)  imported_case_fault(&c->given, __VA_ARGS__)
+#define TEXT(value) c->given.values[value]
+#define HAS(value)  imported_case_has(&c->given, value)
 
-/* --- totals that the rows of one case repeat -------------------------------------------------- */
+/* --- the rows --------------------------------------------------------------------------------- */
 
-/* Sheets often repeat the whole case's sum on each of its rows. Nothing tells that from equal sums
- * of the contracts, so neither is counted until staff enter it. */
-#define REPEATED "与同案另一合同的相同，可能是全案的总额"
-
-static bool has_total(const struct import_row *row, enum case_column column)
+/* A bank's own sheet may number its cases under the same heading. */
+static enum gz_err find_exported_reference(struct db *db, struct case_row *row)
 {
-    return strpbrk(import_row_text(row, column), "123456789") != NULL;
+    POOL_EACH(text, row->place.row->texts) {
+        DEFER(suit_fini) struct suit suit = {0};
+        if (strcmp(text->label, EXPORTED_REFERENCE) != 0) continue;
+        const enum gz_err e = suit_get(db, bytes_str(text->text), &suit);
+        if (e == GZ_OK) row->reference = text->text;
+        else if (e != GZ_MISSING) return e;
+    }
+    return GZ_OK;
 }
 
-/* Notes the row's total under one of its case numbers. `first_rows` maps such keys to indexes. */
-static enum gz_err note_total(struct case_import_check *x, size_t index, enum case_column column,
-                              const char *number, json_t *first_rows, uint8_t *is_repeated)
+/* An export has a row for each of a loan's suits. */
+static enum gz_err add_row(struct case_import_check *x, struct import_place place,
+                           json_t *line_by_contract)
 {
-    const struct import_row   *row = &x->sheet->rows.all[index];
     DEFER(buf_fini) struct buf key = {0};
-    struct case_identity       id;
-    char                       hex[2 * HASH_SIZE + 1];
-    json_int_t                 first;
-    TRY(case_identity_of_texts(x->l->bank, import_row_text(row, COL_COURT), number, "", &id));
-    if (!id.is_known) return GZ_OK;
-    text_to_hex(BYTES_OF(id.number.b), hex);
-    TRY(buf_add_all(&key, hex, import_row_text(row, column)));
-    const char *name = pool_copy_string(x->sheet->pool, buf_bytes(&key));
-    if (json_unpack(first_rows, "{s:I}", name, &first) != 0)
-        return json_put(first_rows, name, json_integer((json_int_t)index));
-    if ((size_t)first != index) is_repeated[first] = is_repeated[index] = true;
+    struct case_row            row = {place, .reference = ""};
+    int                        line;
+    if (!x->source->only_adds) TRY(find_exported_reference(x->source->l->db, &row));
+    TRY(folded_number_add(bytes_str(import_row_text(place.row, COL_CONTRACT)), &key));
+    TRY(buf_add_all(&key, " ", row.reference));
+    const char *name = pool_copy_string(&x->pool, buf_bytes(&key));
+    if (json_unpack(line_by_contract, "{s:i}", name, &line) == 0) row.duplicate_of = (unsigned)line;
+    else TRY(json_put(line_by_contract, name, json_integer(place.row->line)));
+    POOL_APPEND(&x->pool, x->rows, &row);
     return GZ_OK;
 }
 
-static enum gz_err set_aside_totals_repeated_in_sheet(struct case_import_check *x,
-                                                      enum case_column          column)
+enum gz_err case_import_check_open(struct case_import_check *x, const struct import_source *source)
 {
-    struct import_sheet       *s = x->sheet;
-    DEFER(json_unref) json_t  *first_rows = json_object();
-    DEFER(buf_fini) struct buf flags = {0};
-    for (size_t i = 0; i < s->rows.n; i++) TRY(buf_add_byte(&flags, false));
-    uint8_t *is_repeated = flags.p;
-    for (size_t i = 0; i < s->rows.n; i++) {
-        const struct import_row *row = &s->rows.all[i];
-        const enum case_column   numbers =
-            row->cells[COL_NUMBERS].n > 0 ? COL_NUMBERS : COL_ENFORCEMENT_NUMBERS;
-        if (!has_total(row, column)) continue;
-        POOL_EACH(number, row->cells[numbers])
-            TRY(note_total(x, i, column, *number, first_rows, is_repeated));
-    }
-    for (size_t i = 0; i < s->rows.n; i++)
-        if (is_repeated[i]) import_sheet_set_aside(s, &s->rows.all[i], column, REPEATED);
-    return GZ_OK;
-}
-
-/* A suit that the index of case numbers names. `suit` is NULL if it is gone or unreadable. */
-struct stored_case {
-    struct loan_facts       facts;
-    struct loan_history    *history;
-    struct suit_in_history *suit;
-    struct case_identity    identity;
-};
-
-static void stored_case_fini(struct stored_case *s)
-{
-    loan_history_free(&s->history);
-    loan_facts_fini(&s->facts);
-}
-
-static enum gz_err read_stored_case(const struct case_import_check *x,
-                                    const struct case_number_row *row, struct stored_case *out)
-{
-    enum gz_err e = loan_history_read_records(x->l, row->loan_id, &out->facts);
-    if (e == GZ_OK)
-        e = loan_history_build_alone(x->l, &out->facts, date_in_beijing(x->now), &out->history);
-    if (e != GZ_OK) return e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY ? e : GZ_OK;
-    return case_identity_find_suit(x->l->bank, out->history, row, &out->suit, &out->identity);
-}
-
-static void set_aside_total_if_equal(struct imported_case *c, enum case_column column,
-                                     struct optional_amount stored)
-{
-    char text[MONEY_TEXT_SIZE];
-    if (stored.is_known && has_total(c->row, column) &&
-        strcmp(TEXT(column), money_encode(stored.sum, text)) == 0)
-        import_sheet_set_aside(c->sheet, c->row, column, REPEATED);
-}
-
-static enum gz_err set_aside_totals_already_stored(const struct case_import_check *x,
-                                                   struct imported_case           *c)
-{
-    DEFER(case_number_rows_fini) struct case_number_rows rows = {0};
-    struct case_identity                                 id;
-    if (!has_total(c->row, COL_CLAIMED) && !has_total(c->row, COL_RECOVERED)) return GZ_OK;
-    TRY(case_identity_of_texts(x->l->bank, TEXT(COL_COURT), c->number, c->enforcement_number, &id));
-    if (id.is_known) TRY(case_number_index_find(x->l->db, id.number, &rows));
-    POOL_EACH(row, rows) {
-        DEFER(stored_case_fini) struct stored_case stored = {0};
-        TRY(read_stored_case(x, row, &stored));
-        if (stored.suit == NULL) continue;
-        set_aside_total_if_equal(c, COL_CLAIMED, stored.suit->totals.claimed);
-        set_aside_total_if_equal(c, COL_RECOVERED, stored.suit->totals.recovered);
-    }
-    return GZ_OK;
-}
-
-/* --- the sheet and its rows ------------------------------------------------------------------- */
-
-enum gz_err case_import_check_open(struct case_import_check *x)
-{
-    x->line_by_contract = json_object();
+    DEFER(json_unref) json_t *line_by_contract = json_object();
+    x->source = source;
     x->rows_by_number = json_object();
-    TRY(set_aside_totals_repeated_in_sheet(x, COL_CLAIMED));
-    TRY(set_aside_totals_repeated_in_sheet(x, COL_RECOVERED));
-    TRY(known_branches_init(&x->branches, permission_requester_unit(&x->permit)));
-    TRY(known_branches_read(&x->branches, x->l->db, x->l->settings));
-    return new_officer_candidates_read(x->l->db, x->permit.head_branch, &x->officers);
+    for (struct import_sheet *s = source->sheets; s < source->sheets + source->sheets_n; s++)
+        POOL_EACH(row, s->rows) TRY(add_row(x, (struct import_place){s, row}, line_by_contract));
+    TRY(case_number_check_rows(x));
+    TRY(pool_check_for_failed_allocation(&x->pool));
+    TRY(known_branches_init(&x->branches, permission_requester_unit(&source->permit)));
+    TRY(known_branches_read(&x->branches, source->l->db, source->l->settings));
+    return new_officer_candidates_read(source->l->db, source->permit.head_branch, &x->officers);
 }
 
 void case_import_check_fini(struct case_import_check *x)
 {
     new_officer_candidates_fini(&x->officers);
     known_branches_fini(&x->branches);
-    json_decref(x->line_by_contract);
     json_decref(x->rows_by_number);
+    pool_fini(&x->pool);
 }
 
-static enum gz_err check_contract_is_unique(struct case_import_check *x, struct imported_case *c)
-{
-    DEFER(buf_fini) struct buf folded = {0};
-    int                        line;
-    TRY(folded_number_add(bytes_str(TEXT(COL_CONTRACT)), &folded));
-    const char *key = pool_copy_string(x->sheet->pool, buf_bytes(&folded));
-    if (json_unpack(x->line_by_contract, "{s:i}", key, &line) != 0)
-        return json_put(x->line_by_contract, key, json_integer(c->row->line));
-    FAULT(COL_CONTRACT, "与第 %d 行重复：每个合同只导入一件案件，另案请导入后登记", line);
-    return GZ_OK;
-}
+/* --- sub-branches and officers ---------------------------------------------------------------- */
 
-static void find_branch(const struct case_import_check *x, struct imported_case *c)
+/* A loan's own records override the sheet. */
+static void find_branch(const struct case_import_check *x, struct checked_case *c)
 {
-    if (known_branches_find(&x->branches, bytes_str(TEXT(COL_SUB_BRANCH)), &c->lent_by) != GZ_OK) {
+    struct loan_branch named = {0};
+    if (known_branches_find(&x->branches, bytes_str(TEXT(COL_SUB_BRANCH)), &named) != GZ_OK)
         FAULT(COL_SUB_BRANCH, "诉讼设置中没有该支行，或有同名支行：请核对名称，或先在“设置”中添加");
-        return;
-    }
-    if (!loan_branch_is_in_user_scope(&x->permit, &c->lent_by))
+    else if (!loan_branch_is_in_user_scope(&x->source->permit, &named))
         FAULT(COL_SUB_BRANCH, "不在本人的权限范围内：请由该支行或分行的人员办理");
+    if (c->lent_by.sub_branch[0] == 0) c->lent_by = named;
 }
 
-static void find_officer(const struct case_import_check *x, struct imported_case *c)
+static void compare_branch(const struct case_import_check *x, const struct checked_case *c,
+                           struct import_item *item)
+{
+    struct loan_branch named;
+    const char        *given = TEXT(COL_SUB_BRANCH), *own = c->lent_by.sub_branch;
+    if (given[0] == 0 || own[0] == 0 || strcmp(given, own) == 0) return;
+    if (known_branches_find(&x->branches, bytes_str(given), &named) == GZ_OK &&
+        strcmp(named.sub_branch, own) == 0)
+        return;
+    case_list_revision_note(
+        item, COL_SUB_BRANCH, NULL,
+        (struct import_change){.before = own, given, "导入不变更经办支行：请在贷款详情页更正"});
+}
+
+static bool is_called(const struct account *a, const char *name)
+{
+    return strcmp(a->person, name) == 0 || strcmp(a->name, name) == 0;
+}
+
+static void find_officer(const struct case_import_check *x, struct checked_case *c)
 {
     const struct account *all = (const void *)x->officers.accounts.p;
+    const bool            is_branch_known = !(c->given.wrong & CASE_VALUE(COL_SUB_BRANCH));
     size_t                found = 0;
     for (size_t i = 0; i < x->officers.accounts.n / sizeof *all; i++) {
-        if (strcmp(all[i].person, TEXT(COL_OFFICER)) != 0 &&
-            strcmp(all[i].name, TEXT(COL_OFFICER)) != 0)
-            continue;
+        if (!is_called(&all[i], TEXT(COL_OFFICER))) continue;
         const struct permission_request permit =
             account_build_permission_request(&all[i], ACT_SUIT_DRAFT);
-        if (!c->row->cells[COL_SUB_BRANCH].is_wrong &&
-            !loan_branch_is_in_user_scope(&permit, &c->lent_by))
-            continue;
-        c->officer_id = all[i].id;
+        if (is_branch_known && !loan_branch_is_in_user_scope(&permit, &c->lent_by)) continue;
+        c->officer = &all[i];
         found++;
     }
     if (found == 0) FAULT(COL_OFFICER, "此人没有可办理该支行案件的经办账号：请填写一名现任经办人");
     if (found > 1) FAULT(COL_OFFICER, "有同名的经办人：请改填登录名");
 }
 
-/* Only a suit that has ended without a judgment, under another number, leaves room for this one. */
-static enum gz_err find_existing_suit(struct db *db, int64_t loan_id, const struct loan_history *h,
-                                      struct imported_case *c)
+/* --- the loan and its suits ------------------------------------------------------------------- */
+
+/* Leaves c->stored without a history if the contract has no loan, or one that may not be used. */
+static enum gz_err read_loan(const struct case_import_check *x, struct checked_case *c)
 {
-    DEFER(suit_fini) struct suit newest = {0};
-    const char                  *found = NULL;
-    const enum gz_err            e = suit_get_newest_of_loan(db, loan_id, &newest);
-    if (e != GZ_MISSING) TRY(e);
-    if (e == GZ_OK && suit_event_ending_without_judgment(h, newest.reference) == NULL)
-        found = newest.reference;
-    POOL_EACH(suit, h->suits) {
-        DEFER(buf_fini) struct buf known = {0}, given = {0};
-        if (suit_last_event_of_kinds(h, suit->reference, ON(FILED)) == NULL) continue;
-        TRY(append_normalised_case_number(bytes_str(suit->case_number), &known));
-        TRY(append_normalised_case_number(bytes_str(c->number), &given));
-        if (suit_event_ending_without_judgment(h, suit->reference) == NULL ||
-            bytes_eq(buf_bytes(&known), buf_bytes(&given)))
-            found = known.n > 0 ? suit->case_number : suit->reference;
-    }
-    if (found != NULL) c->existing = pool_copy_string(c->sheet->pool, bytes_str(found));
+    const struct litigation_context *l = x->source->l;
+    const char                      *contract = import_row_text(c->row->place.row, COL_CONTRACT);
+    int64_t                          loan_id;
+    if (c->row->place.row->cells[COL_CONTRACT].n != 1) return GZ_OK;
+    enum gz_err e = loan_number_search(l->bank, l->db, BYTES_LIT(ENTERED_SOURCE),
+                                       bytes_str(contract), &loan_id);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    e = loan_branch_of(l->bank, l->db, loan_id, &c->lent_by);
+    if (e == GZ_OK) e = stored_case_read_loan(&c->stored, l, loan_id, c->given.today);
+    if (e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
+    if (e == GZ_OK && (c->stored.history->parties.n == 0 ||
+                       loan_branch_is_in_user_scope(&x->source->permit, &c->lent_by)))
+        return GZ_OK;
+    FAULT(COL_CONTRACT, "该贷款属于其他支行、已销毁或无法读取：请核对编号，或删去本行");
+    stored_case_fini(&c->stored);
+    c->lent_by = (struct loan_branch){0};
     return GZ_OK;
 }
+
+struct suit_search {
+    const char *named;
+    const char *found; /* a reference */
+};
+
+static enum gz_err note_named_suit(void *ctx, const struct suit *s)
+{
+    struct suit_search *search = ctx;
+    if (strcmp(s->reference, search->named) == 0) search->found = search->named;
+    return GZ_OK;
+}
+
+/* Only a suit that has ended without a judgment, under another number, leaves room for a new one.
+ * Sets *out to the reference of the row's suit, or NULL. */
+static enum gz_err find_existing_suit(struct db *db, struct checked_case *c, const char *number,
+                                      const char **out)
+{
+    DEFER(suit_fini) struct suit newest = {0};
+    const struct loan_history   *h = c->stored.history;
+    struct suit_search           search = {.named = c->row->reference};
+    const char                  *open = NULL, *same = NULL;
+    if (search.named[0] != 0) {
+        TRY(suit_list_of_loan(db, c->stored.loan_id, note_named_suit, &search));
+        *out = search.found;
+        return GZ_OK;
+    }
+    const enum gz_err e = suit_get_newest_of_loan(db, c->stored.loan_id, &newest);
+    if (e != GZ_MISSING) TRY(e);
+    if (e == GZ_OK && suit_event_ending_without_judgment(h, newest.reference) == NULL)
+        open = pool_copy_string(&c->pool, bytes_str(newest.reference));
+    POOL_EACH(suit, h->suits) {
+        if (suit_last_event_of_kinds(h, suit->reference, ON(FILED)) == NULL) continue;
+        if (suit_event_ending_without_judgment(h, suit->reference) == NULL) open = suit->reference;
+        if (imported_case_has_same_number(suit->case_number, number)) same = suit->reference;
+    }
+    *out = same != NULL && (open == NULL || number[0] != 0) ? same : open;
+    return GZ_OK;
+}
+
+static enum gz_err read_existing_suit(const struct case_import_check *x, struct checked_case *c)
+{
+    struct imported_case first_look = imported_case_empty(&c->pool, c->given.today);
+    const char          *reference = NULL;
+    imported_case_decode(&first_look, c->row->place.row, NULL);
+    if (c->stored.history != NULL)
+        TRY(find_existing_suit(x->source->l->db, c, first_look.values[COL_NUMBERS], &reference));
+    if (reference == NULL && c->row->reference[0] != 0)
+        FAULT(COL_CONTRACT,
+              "不是“" EXPORTED_REFERENCE
+              "”所指案件的合同：导入不更改合同编号，新案件请清空“" EXPORTED_REFERENCE "”");
+    if (reference == NULL) return GZ_OK;
+    const char *number = loan_history_suit_by_reference(c->stored.history, reference)->case_number;
+    c->existing = number[0] != 0 ? number : reference;
+    return x->source->only_adds ? GZ_OK
+                                : stored_case_read_suit(&c->stored, x->source->l, reference);
+}
+
+/* --- a new case ------------------------------------------------------------------------------- */
 
 static bool is_borrower(const struct loan_history *h, const char *key)
 {
@@ -213,145 +209,140 @@ static bool is_borrower(const struct loan_history *h, const char *key)
     return !party->is_guarantor && !party->is_owner;
 }
 
-static void compare_with_records(const struct loan_history *h, struct imported_case *c)
+static void compare_with_records(const struct loan_history *h, struct checked_case *c)
 {
     bool has_common_borrower = false, is_known = true;
-    POOL_EACH(p, c->parties) {
+    POOL_EACH(p, c->given.parties) {
         const char *key = loan_history_find_party_key(h, bytes_str(p->key));
         is_known &= key != NULL;
-        has_common_borrower |= key != NULL && p->guarantee == NULL && is_borrower(h, key);
-        if (key != NULL) p->key = pool_copy_string(c->sheet->pool, bytes_str(key));
+        has_common_borrower |= key != NULL && !p->is_guarantor && is_borrower(h, key);
+        if (key != NULL) p->key = key;
         else if (h->parties.n > 0)
-            FAULT(p->guarantee == NULL ? COL_BORROWERS : COL_GUARANTORS,
+            FAULT(imported_case_party_column(p, PARTY_NAME),
                   "与该合同已存证的当事人不符：请核对名称和证件号码，漏记的先在贷款详情页补录");
     }
-    if (is_known && c->parties.n > 0 && !has_common_borrower)
+    if (is_known && c->given.parties.n > 0 && !has_common_borrower)
         FAULT(COL_BORROWERS, "在该合同已存证的记录中不是借款人：请核对合同编号和各当事人的地位");
-    bool has_drawdown = false, is_lent = false;
+    bool        has_drawdown = false, is_lent = false;
+    const char *first_day = imported_case_first_day(&c->given);
     POOL_EACH(e, h->events) {
-        char day[DATE_TEXT_SIZE];
         has_drawdown |= e->kind == EVENT_LENT;
-        is_lent |= e->kind == EVENT_LENT && strcmp(date_encode(e->on, day), c->first_day) <= 0;
+        is_lent |= e->kind == EVENT_LENT && strcmp(iso_date_text_of(e->on).text, first_day) <= 0;
     }
     if (has_drawdown && !is_lent) FAULT(COL_FILED, "早于已存证的放款日：请核对日期和合同编号");
 }
 
-static enum gz_err check_recorded_loan(const struct case_import_check *x, struct imported_case *c)
+static enum gz_err check_new_case(const struct case_import_check *x, struct checked_case *c,
+                                  struct import_item *item)
 {
-    DEFER(loan_history_free) struct loan_history *h = NULL;
-    const struct litigation_context              *l = x->l;
-    struct loan_branch                            branch;
-    int64_t                                       loan_id;
-    enum gz_err e = loan_number_search(l->bank, l->db, BYTES_LIT(ENTERED_SOURCE),
-                                       bytes_str(TEXT(COL_CONTRACT)), &loan_id);
-    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    e = loan_branch_of(l->bank, l->db, loan_id, &branch);
-    if (e == GZ_OK) e = loan_history_read(l, loan_id, date_in_beijing(x->now), &h);
-    if (e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
-    if (e != GZ_OK || (h->parties.n > 0 && !loan_branch_is_in_user_scope(&x->permit, &branch))) {
-        FAULT(COL_CONTRACT, "该贷款属于其他支行、已销毁或无法读取：请核对编号，或删去本行");
-        return GZ_OK;
-    }
-    if (branch.sub_branch[0] != 0) c->lent_by = branch;
-    TRY(find_existing_suit(l->db, loan_id, h, c));
-    if (c->existing == NULL) compare_with_records(h, c);
+    case_rules_check_new(&c->given);
+    find_branch(x, c);
+    item->verdict = c->existing != NULL ? IMPORT_EQUAL : IMPORT_NEW;
+    if (c->existing != NULL) return GZ_OK;
+    if (c->stored.history != NULL) compare_with_records(c->stored.history, c);
+    find_officer(x, c);
+    if (c->given.faults.n == 0) TRY(case_number_check_totals(x, c));
+    c->revision = case_revision_of_new(&c->given);
     return GZ_OK;
 }
 
-enum gz_err case_import_check_row(struct case_import_check *x, struct import_row *row,
-                                  struct imported_case *out)
+/* --- a case that is already there ------------------------------------------------------------- */
+
+/* The export also lists the loans that are not sued yet. */
+static bool names_only_a_loan(const struct checked_case *c)
 {
-    *out = imported_case_read(x->sheet, row, date_in_beijing(x->now));
-    find_branch(x, out);
-    TRY(check_contract_is_unique(x, out));
-    if (!row->cells[COL_CONTRACT].is_wrong) TRY(check_recorded_loan(x, out));
-    if (out->existing == NULL) find_officer(x, out);
-    if (out->existing == NULL && !row->is_wrong) TRY(set_aside_totals_already_stored(x, out));
-    if (!row->is_wrong)
-        TRY(imported_records_add(
-            &(struct imported_records){x->l->bank, .now = x->now, .author = "", .reviewer = ""},
-            out));
-    return pool_check_for_failed_allocation(x->sheet->pool);
+    for (size_t value = COL_NUMBERS; value < CASE_VALUES; value++)
+        if (HAS(value) && value != COL_WRITTEN_OFF && value != COL_MEMO) return false;
+    return c->stored.history != NULL && !HAS(COL_OFFICER);
 }
 
-/* --- case numbers that are already there ------------------------------------------------------ */
-
-static const char *describe_joining(const struct imported_case *c, bool has_same_court,
-                                    const char *other_borrower)
+static void add_notice(struct import_item *item, const char *sentence)
 {
-    if (!has_same_court) return "但法院名称不同，不并为一案：请核对";
-    return strcmp(TEXT(COL_BORROWERS), other_borrower) == 0
-               ? "导入后为同一案件的又一笔贷款"
-               : "导入后为同一案件，但借款人不同：请核对";
+    POOL_APPEND(&item->pool, item->notices, &sentence);
 }
 
-static enum gz_err name_stored_case(const struct case_import_check *x,
-                                    const struct imported_case *c, const struct case_identity *id,
-                                    const struct case_number_row *row, json_t **out)
+static enum gz_err compare_case(const struct case_import_check *x, struct checked_case *c,
+                                struct import_item *item)
 {
-    DEFER(stored_case_fini) struct stored_case stored = {0};
-    TRY(read_stored_case(x, row, &stored));
-    const struct suit_in_history *suit = stored.suit;
-    if (suit == NULL) return GZ_OK;
-    const char *outcome = describe_joining(c, case_identity_has_same_court(id, &stored.identity),
-                                           stored.history->borrower);
-    if (!suit->is_entered) outcome = "该案在本系统起诉，不含本合同，不并为一案：请核对";
-    return json_assign_or_fail_if_null(
-        out, json_sprintf("案号与已有案件 %s 相同，%s", suit->reference, outcome));
+    const struct stored_case *s = &c->stored;
+    const bool                is_imported = suit_reference_is_imported(s->row.reference);
+    if (is_called(&s->officer, TEXT(COL_OFFICER)) || s->row.id == 0) TEXT(COL_OFFICER) = "";
+    /* The list takes these two from the complaint. */
+    if (!suit_reference_is_entered(s->row.reference)) TEXT(COL_COURT) = TEXT(COL_CLAIMED) = "";
+    if (!is_imported) add_notice(item, CASE_IS_NOT_IMPORTED "。");
+    if (is_imported && HAS(COL_OFFICER) && s->setters[COL_OFFICER] == SET_BY_IMPORT)
+        find_officer(x, c);
+    if (c->officer != NULL && strcmp(c->officer->person, s->officer.person) != 0)
+        TEXT(COL_OFFICER) = c->officer->person;
+    if (is_imported) TRY(case_number_check_totals(x, c));
+    compare_branch(x, c, item);
+    c->revision = case_revision_of_stored(&c->given, &c->stored, item);
+    if (!(c->revision.changed & CASE_VALUE(COL_OFFICER))) c->officer = NULL;
+    return GZ_OK;
 }
 
-/* Notes the row among those that have its number, and returns them all, or NULL without memory. */
-static const json_t *note_row_with_number(struct case_import_check   *x,
-                                          const struct imported_case *c,
-                                          const struct case_identity *id)
+/* --- the row ---------------------------------------------------------------------------------- */
+
+static void set_aside(struct checked_case *c, size_t column, const char *cause)
 {
-    char number[2 * HASH_SIZE + 1], court[2 * HASH_SIZE + 1];
-    text_to_hex(BYTES_OF(id->number.b), number);
-    text_to_hex(BYTES_OF(id->court.b), court);
-    json_t *rows = NULL;
-    if (json_unpack(x->rows_by_number, "{s:o}", number, &rows) != 0) {
-        rows = json_array();
-        if (json_put(x->rows_by_number, number, rows) != GZ_OK) return NULL;
+    import_sheet_set_aside(c->row->place.sheet, c->row->place.row, column, cause);
+    TEXT(column) = "";
+}
+
+static void set_aside_impossible_totals(struct checked_case *c)
+{
+    if (HAS(COL_CLAIMED) && !imported_case_is_above_zero(&c->given, COL_CLAIMED))
+        set_aside(c, COL_CLAIMED, "应大于 0");
+    if (strcmp(TEXT(COL_WRITTEN_OFF), iso_date_text_of(c->given.today).text) > 0)
+        set_aside(c, COL_WRITTEN_OFF, "晚于今天");
+}
+
+static enum gz_err collect_memos(const struct case_import_check *x, struct checked_case *c,
+                                 struct import_item *item)
+{
+    const struct import_place place = c->row->place;
+    for (size_t column = COL_CLAIMED; column < CASE_COLUMNS; column++) {
+        const struct import_cell *cell = &place.row->cells[column];
+        if (cell->written != NULL &&
+            (cell->set_aside != NULL || (column == COL_MEMO && HAS(column))))
+            imported_memos_add(&c->memos, item, import_sheet_label(place.sheet, column),
+                               cell->written);
     }
-    json_t *row = json_pack("[isss]", c->row->line, court, TEXT(COL_BORROWERS), TEXT(COL_FEE));
-    return json_array_append_new(rows, row) == 0 ? rows : NULL;
+    imported_memos_add(&c->memos, item, "仲裁", c->given.arbitration);
+    POOL_EACH(text, place.row->texts)
+        if (text->text != c->row->reference)
+            imported_memos_add(&c->memos, item, case_export_memo_label(text->label), text->text);
+    if (c->stored.history == NULL) return GZ_OK;
+    const size_t first = item->changes.n;
+    TRY(imported_memos_compare(&c->memos, item, x->source->l, c->stored.loan_id));
+    if (c->revision.stored == NULL) item->changes.n = first;
+    if (c->revision.stored == NULL || suit_reference_is_imported(c->stored.row.reference))
+        return GZ_OK;
+    for (size_t i = first; i < item->changes.n; i++)
+        item->changes.all[i].conflict = CASE_IS_NOT_IMPORTED;
+    c->memos.n = 0;
+    return GZ_OK;
 }
 
-static bool is_repeated_sum(const char *first, const char *own)
+enum gz_err case_import_check_row(struct case_import_check *x, struct checked_case *c,
+                                  struct import_item *item)
 {
-    return first[strspn(first, "0.")] != 0 && strcmp(first, own) == 0;
-}
-
-static json_t *name_first_row(const struct imported_case *c, const struct case_identity *id,
-                              json_t *first)
-{
-    char        own_court[2 * HASH_SIZE + 1];
-    const char *court, *borrower, *fee;
-    int         line;
-    text_to_hex(BYTES_OF(id->court.b), own_court);
-    if (json_unpack(first, "[isss]", &line, &court, &borrower, &fee) != 0) return NULL;
-    return json_sprintf(
-        "案号与第 %d 行相同，%s%s", line,
-        describe_joining(c, strcmp(court, own_court) == 0, borrower),
-        is_repeated_sum(fee, TEXT(COL_FEE)) ? "。诉讼费也相同：全案只有一笔的，请只填一行" : "");
-}
-
-enum gz_err case_import_check_number(struct case_import_check *x, const struct imported_case *c,
-                                     json_t **out)
-{
-    DEFER(case_number_rows_fini) struct case_number_rows stored = {0};
-    struct case_identity                                 id;
-    TRY(case_identity_of_texts(x->l->bank, TEXT(COL_COURT), c->number, c->enforcement_number, &id));
-    if (!id.is_known || c->existing != NULL) return GZ_OK;
-    TRY(case_number_index_find(x->l->db, id.number, &stored));
-    const json_t *rows = note_row_with_number(x, c, &id);
-    if (rows == NULL) return GZ_MEMORY;
-    if (case_number_rows_count_entered(&stored) + json_array_size(rows) > CASE_LOANS_MAX)
-        return json_assign_or_fail_if_null(
-            out, json_sprintf("使用该案号的贷款超过 %d 笔，全部不并为一案：案号不详的请留空",
-                              CASE_LOANS_MAX));
-    POOL_EACH(row, stored)
-        if (*out == NULL) TRY(name_stored_case(x, c, &id, row, out));
-    if (*out != NULL || json_array_size(rows) == 1) return GZ_OK;
-    return json_assign_or_fail_if_null(out, name_first_row(c, &id, json_array_get(rows, 0)));
+    c->given = imported_case_empty(&c->pool, date_in_beijing(x->source->now));
+    if (c->row->duplicate_of != 0)
+        FAULT(COL_CONTRACT, "与第 %u 行重复：每个合同只导入一件案件，另案请导入后登记",
+              c->row->duplicate_of);
+    TRY(read_loan(x, c));
+    TRY(read_existing_suit(x, c));
+    const bool is_compared = c->existing != NULL && !x->source->only_adds;
+    imported_case_decode(&c->given, c->row->place.row, is_compared ? &c->stored.in_force : NULL);
+    set_aside_impossible_totals(c);
+    if (!is_compared && !x->source->only_adds && names_only_a_loan(c)) {
+        item->verdict = IMPORT_EQUAL;
+        add_notice(item, "该贷款尚未起诉，本行也没有经办人、案号和诉讼日期，不导入。");
+        return GZ_OK;
+    }
+    TRY(is_compared ? compare_case(x, c, item) : check_new_case(x, c, item));
+    if (is_compared || c->existing == NULL) TRY(collect_memos(x, c, item));
+    if (is_compared) item->verdict = import_comparison_verdict(item);
+    return pool_check_for_failed_allocation(&c->pool);
 }

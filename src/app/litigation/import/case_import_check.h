@@ -1,27 +1,47 @@
-/* Compares the rows of a sheet of cases with the bank's sub-branches, officers, loans and suits. */
+/* Holds a row of a sheet of cases against the bank's sub-branches, officers, loans and suits. */
 #pragma once
-#include "app/litigation/import/import_file.h"
-#include "app/litigation/import/imported_case.h"
+#include "app/litigation/import/case_revision.h"
+#include "app/litigation/import/imported_memos.h"
 #include "app/litigation/lists/reassign_suits.h"
 #include "app/people/known_branches.h"
 
-struct case_import_check {
-    const struct litigation_context *l;
-    struct permission_request        permit;
-    struct time                      now;
+/* The heading under which the list's export names a row's suit. */
+#define EXPORTED_REFERENCE "案件编号"
 
-    struct import_sheet          *sheet; /* the one that was read */
+/* What the open import knows of one row before it is checked. */
+struct case_row {
+    struct import_place place;
+    const char         *reference;       /* of the stored suit that the row names, or "" */
+    unsigned            duplicate_of;    /* the line of an earlier row with its contract, or 0 */
+    case_value_set      repeated_totals; /* another row of the same case states the same sum */
+};
+struct case_import_check {
+    const struct import_source   *source;
     struct new_officer_candidates officers;
     struct known_branches         branches;
-    json_t                       *line_by_contract, *rows_by_number;
+    struct {
+        struct case_row *all;
+        size_t           n;
+    } rows;
+    json_t            *rows_by_number; /* case_number_check.h */
+    struct memory_pool pool;
 };
-/* The caller sets the first four members. */
-enum gz_err case_import_check_open(struct case_import_check *x);
+enum gz_err case_import_check_open(struct case_import_check *x, const struct import_source *source);
 void        case_import_check_fini(struct case_import_check *x);
-/* Reads the row, and notes its faults in the sheet. Call it outside a transaction. */
-enum gz_err case_import_check_row(struct case_import_check *x, struct import_row *row,
-                                  struct imported_case *out);
-/* Sets *out to a new sentence if another loan or an earlier row has the row's case number. Call it
- * once for each row without faults, in order. */
-enum gz_err case_import_check_number(struct case_import_check *x, const struct imported_case *c,
-                                     json_t **out);
+
+/* It starts as {0} but for its row, and must not move. */
+struct checked_case {
+    const struct case_row *row;
+    struct memory_pool     pool;
+    struct imported_case   given;
+    struct stored_case     stored;
+    struct case_revision   revision;
+    struct imported_memos  memos;
+    struct loan_branch     lent_by;
+    const struct account  *officer;  /* the new one, or NULL */
+    const char            *existing; /* the number or reference of the loan's suit, or NULL */
+};
+/* Sets the item's verdict and changes. Faults go into c->given. Call it outside a
+ * transaction. */
+enum gz_err case_import_check_row(struct case_import_check *x, struct checked_case *c,
+                                  struct import_item *item);

@@ -1,24 +1,26 @@
 /* The import of cases (import_kind.h). An item is one row. */
-#include "app/litigation/import/case_import_check.h"
-#include "app/litigation/import/import_kind.h"
+#include <stdio.h>
+
+#include "app/litigation/history/case_identity.h"
+#include "app/litigation/history/entered_suit.h"
+#include "app/litigation/import/case_number_check.h"
+#include "app/litigation/import/import_outcome.h"
 #include "app/litigation/import/imported_records.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+
+#define TEXT(value) c->given.values[value]
+#define HAS(value)  imported_case_has(&c->given, value)
 
 enum { CASES_PER_COMMIT = 10 };
 
 static enum gz_err open_cases(void *state, struct import_source *source, size_t *items_n)
 {
     struct case_import_check *x = state;
-    *x = (struct case_import_check){source->l, source->permit, .now = source->now};
-    for (struct import_sheet *s = source->sheets; s < source->sheets + source->sheets_n; s++) {
-        if (s->kind != NULL && x->sheet == NULL) x->sheet = s;
-        else
-            POOL_EACH(row, s->rows)
-                import_sheet_fault(s, row, IMPORT_WHOLE_ROW, "每次只导入一张案件表：请另行上传");
-    }
-    *items_n = x->sheet->rows.n;
-    return case_import_check_open(x);
+    TRY(case_import_check_open(x, source));
+    *items_n = x->rows.n;
+    return GZ_OK;
 }
 
 static void close_cases(void *state)
@@ -26,86 +28,228 @@ static void close_cases(void *state)
     case_import_check_fini(state);
 }
 
-/* Says what follows from the cells that a right row leaves empty. */
-static json_t *gaps_of_case(const struct imported_case *c)
+static void release_case(void *plan)
 {
-#define LACKS(column) (import_row_text(c->row, column)[0] == 0)
-    json_t *gaps = json_array();
-    if (!LACKS(COL_PRINCIPAL) && LACKS(COL_INTEREST))
-        json_array_append_new(gaps, json_string("利息未填：基准日之前的利息按 0 计算。"));
-    if (!c->is_decided) return gaps;
-    if (LACKS(COL_PAY_BY))
-        json_array_append_new(gaps, json_string("履行期限届满日不详：期限按最早可能的日期提醒，"
-                                                "加倍利息从能确定逾期之日起算。"));
-    if (!LACKS(COL_PRINCIPAL) && LACKS(COL_DELAY_INTEREST) &&
-        strcmp(import_row_text(c->row, COL_DELAY), "不计") != 0)
-        json_array_append_new(gaps, json_string("加倍利息未填：基准日及此前的部分不计入欠款，"
-                                                "执行申请书将声明保留。没有的请填 0。"));
-    return gaps;
+    struct checked_case *c = plan;
+    stored_case_fini(&c->stored);
+    pool_fini(&c->pool);
+}
+
+/* --- the records ------------------------------------------------------------------------------ */
+
+struct case_records {
+    struct import_records list;
+    char                  reference[SUIT_REFERENCE_MAX + 1], reason[96];
+};
+
+static void case_records_fini(struct case_records *r)
+{
+    import_records_fini(&r->list);
+}
+
+/* A preview has no accounts, and its import has the number 0. */
+static enum gz_err list_records(const struct import_item *item, const struct import_writing *w,
+                                struct case_records *out)
+{
+    const struct checked_case *c = item->plan;
+    const struct import_row   *row = c->row->place.row;
+    (void)snprintf(out->reason, sizeof out->reason, IMPORT_REASON_FRONT "第 %lld 批第 %u 行）",
+                   (long long)w->import_id, row->line);
+    (void)snprintf(out->reference, sizeof out->reference, IMPORTED_SUIT_FRONT "%lld-%04u",
+                   (long long)w->import_id, row->serial);
+    if (c->revision.stored != NULL)
+        memcpy(out->reference, c->stored.row.reference, sizeof out->reference);
+    out->list = (struct import_records){w->bank, w->now, TEXT(COL_CONTRACT),
+                                        .author = w->author == NULL ? "" : w->author->name};
+    const struct imported_origin origin = {
+        out->reference, out->reason, w->reviewer == NULL ? "" : w->reviewer->name, &c->lent_by};
+    return imported_records_list(&c->revision, &origin, &out->list);
+}
+
+/* --- what the preview says -------------------------------------------------------------------- */
+
+static int64_t fen_of(const struct imported_case *c, size_t sum)
+{
+    struct money amount;
+    return money_decode(bytes_str(c->values[sum]), &amount) == GZ_OK ? money_fen(amount) : 0;
+}
+
+/* Says what follows from the cells that a right row leaves empty, and which look doubtful. */
+static json_t *describe_gaps(const struct imported_case *c)
+{
+#define LACKS(value) !imported_case_has(c, value)
+    const bool has_balance = !LACKS(COL_PRINCIPAL), is_decided = imported_case_is_decided(c);
+    const struct {
+        bool        applies;
+        const char *sentence;
+    } gaps[] = {
+        {has_balance && LACKS(COL_INTEREST), "利息未填：基准日之前的利息按 0 计算。"},
+        {is_decided && LACKS(COL_PAY_BY),
+         "履行期限届满日不详：期限按最早可能的日期提醒，加倍利息从能确定逾期之日起算。"},
+        {is_decided && has_balance && LACKS(COL_DELAY_INTEREST) &&
+             strcmp(c->values[COL_DELAY], "不计") != 0,
+         "加倍利息未填：基准日及此前的部分不计入欠款，执行申请书将声明保留。没有的请填 0。"},
+        {fen_of(c, COL_FEE) + fen_of(c, COL_COSTS) > fen_of(c, COL_PRINCIPAL),
+         "诉讼费和其他费用多于本金：请核对这几列的金额单位。"},
+        {strcmp(c->values[COL_END], END_AGREED) == 0,
+         "执行和解：按执行中导入，欠款标为待核定。请在该案的“期限”中登记和解日期，再登记条款。"},
+        {c->arbitration[0] != 0,
+         "仲裁案号存为备注，未填生效日的以裁决日为生效日。依据仲裁文书的执行申请书请另行起草。"}};
+    json_t *list = json_array();
+    for (size_t i = 0; i < COUNT_OF(gaps); i++)
+        if (gaps[i].applies) json_array_append_new(list, json_string(gaps[i].sentence));
+    return list;
 }
 
 /* Returns a sentence about each cell that was set aside, or NULL if none was. */
-static json_t *describe_cells_set_aside(const struct imported_case *c)
+static json_t *describe_cells_set_aside(const struct checked_case *c)
 {
-    json_t *list = NULL;
-    for (size_t i = 0; c->existing == NULL && i < CASE_COLUMNS; i++) {
-        const struct import_cell *cell = &c->row->cells[i];
+    const struct import_place place = c->row->place;
+    json_t                   *list = NULL;
+    for (size_t column = COL_CLAIMED; column < CASE_COLUMNS; column++) {
+        const struct import_cell *cell = &place.row->cells[column];
         if (cell->set_aside == NULL) continue;
         if (list == NULL) list = json_array();
         json_array_append_new(list, json_sprintf("%s“%s”%s，仅存为备注：请导入后在“备注”页签中登记",
-                                                 import_sheet_label(c->sheet, i), cell->written,
-                                                 cell->set_aside));
+                                                 import_sheet_label(place.sheet, column),
+                                                 cell->written, cell->set_aside));
     }
     return list;
 }
 
-static json_t *previewed_case(const struct imported_case *c, json_t *same_number)
+static json_t *encode_released_case(const struct checked_case *c, json_t *same_number)
 {
-    json_t *names = json_array(), *unread = describe_cells_set_aside(c);
-    POOL_EACH(p, c->parties) json_array_append_new(names, json_string(p->name));
-#define CELL(name, column) PUT(name, import_row_text(c->row, column))
-#define CELL_IF_ANY(name, column)                                                                  \
-    PUT_IF(c->row->cells[column].n > 0, name, import_row_text(c->row, column))
+    json_t *names = json_array(),
+           *unread = c->existing == NULL ? describe_cells_set_aside(c) : NULL;
+    POOL_EACH(p, c->given.parties) json_array_append_new(names, json_string(p->of[PARTY_NAME]));
+#define CELL(name, value)        PUT(name, TEXT(value))
+#define CELL_IF_ANY(name, value) PUT_IF(HAS(value), name, TEXT(value))
     return JSON_OBJECT_OF(
-        PUT("line", c->row->line), CELL("contract_no", COL_CONTRACT), PUT("parties", names),
-        PUT("case_number", c->number), PUT("enforcement_number", c->enforcement_number),
-        CELL("officer", COL_OFFICER), CELL("effective_on", COL_EFFECTIVE),
-        CELL("balance_on", COL_BALANCE_DAY), CELL("principal", COL_PRINCIPAL),
-        CELL("rate", COL_RATE), CELL("compound_rate", COL_COMPOUND_RATE),
-        CELL_IF_ANY("claimed", COL_CLAIMED), CELL_IF_ANY("recovered_before", COL_RECOVERED),
+        PUT("line", c->row->place.row->line), CELL("contract_no", COL_CONTRACT),
+        PUT("parties", names), CELL("case_number", COL_NUMBERS),
+        CELL("enforcement_number", COL_ENFORCEMENT_NUMBERS), CELL("officer", COL_OFFICER),
+        CELL("effective_on", COL_EFFECTIVE), CELL("balance_on", COL_BALANCE_DAY),
+        CELL("principal", COL_PRINCIPAL), CELL("rate", COL_RATE),
+        CELL("compound_rate", COL_COMPOUND_RATE), CELL_IF_ANY("claimed", COL_CLAIMED),
+        CELL_IF_ANY("recovered_before", COL_RECOVERED),
         CELL_IF_ANY("written_off_on", COL_WRITTEN_OFF), CELL_IF_ANY("memo", COL_MEMO),
-        PUT("gaps", gaps_of_case(c)), PUT("freezes", c->row->cells[COL_ASSETS].n),
-        PUT_IF_ANY("existing", c->existing), PUT_IF_ANY("same_number", same_number),
+        PUT("gaps", describe_gaps(&c->given)), PUT("freezes", c->given.freezes.n),
+        PUT_IF_ANY("existing", c->existing), PUT_IF_ANY("same_number", json_incref(same_number)),
         PUT_IF_ANY("unread", unread));
 }
+
+static void add_notice(struct import_item *item, const json_t *sentence)
+{
+    const char *copy = pool_copy_string(&item->pool, json_string_bytes(sentence));
+    POOL_APPEND(&item->pool, item->notices, &copy);
+}
+
+static void add_fact(struct import_item *item, const struct imported_case *c, size_t value)
+{
+    const struct import_fact fact = {imported_case_label(value),
+                                     imported_case_word(&item->pool, value, c->values[value])};
+    if (fact.value != NULL && fact.value[0] != 0) POOL_APPEND(&item->pool, item->facts, &fact);
+}
+
+static void describe_case(struct import_item *item, const json_t *same_number)
+{
+    static const size_t        shown[] = {COL_NUMBERS, COL_ENFORCEMENT_NUMBERS, COL_END,
+                                          COL_OFFICER, COL_PRINCIPAL,           COL_RATE};
+    const struct checked_case *c = item->plan;
+    struct imported_case       revised = c->revision.revised;
+    revised.arbitration = c->given.arbitration;
+    for (size_t i = 0; i < COUNT_OF(shown); i++) add_fact(item, &revised, shown[i]);
+    int64_t balance = 0;
+    for (size_t sum = COL_PRINCIPAL; sum <= COL_COSTS; sum++) balance += fen_of(&revised, sum);
+    if (date_decode(bytes_str(revised.values[COL_BALANCE_DAY]), &item->balance_on) == GZ_OK)
+        item->bank_balance = (struct import_sum){true, money_of_fen(balance)};
+    if (item->verdict != IMPORT_NEW && item->verdict != IMPORT_CHANGED) return;
+    DEFER(json_unref) json_t *gaps = describe_gaps(&revised), *unread = describe_cells_set_aside(c);
+    JSON_EACH(sentence, gaps) add_notice(item, sentence);
+    JSON_EACH(sentence, unread) add_notice(item, sentence);
+    if (same_number != NULL) add_notice(item, same_number);
+}
+
+/* --- checking --------------------------------------------------------------------------------- */
 
 static enum gz_err check_case(void *state, size_t index, enum import_purpose purpose,
                               struct import_item *item)
 {
-    struct case_import_check *x = state;
-    const struct import_place place = {x->sheet, &x->sheet->rows.all[index]};
-    struct imported_case     *c = item->plan = pool_alloc(&item->pool, sizeof *c);
-    json_t                   *same_number = NULL;
-    (void)purpose;
+    DEFER(case_records_fini) struct case_records records = {0};
+    DEFER(json_unref) json_t                    *same_number = NULL;
+    struct case_import_check                    *x = state;
+    const struct import_source                  *source = x->source;
+    struct checked_case *c = item->plan = pool_alloc(&item->pool, sizeof *c);
     if (c == NULL) return GZ_MEMORY;
+    c->row = &x->rows.all[index];
+    const struct import_place place = c->row->place;
     POOL_APPEND(&item->pool, item->rows, &place);
-    TRY(case_import_check_row(x, place.row, c));
-    item->contract_no = import_row_text(place.row, COL_CONTRACT);
-    item->borrower = import_row_text(place.row, COL_BORROWERS);
+    TRY(case_import_check_row(x, c, item));
     item->lent_by = c->lent_by;
-    item->verdict = c->existing == NULL ? IMPORT_NEW : IMPORT_EQUAL;
+    item->contract_no = TEXT(COL_CONTRACT);
+    item->borrower = HAS(COL_BORROWERS) || c->existing == NULL ? TEXT(COL_BORROWERS)
+                                                               : c->stored.history->borrower;
+    POOL_EACH(fault, c->given.faults)
+        import_sheet_fault(place.sheet, place.row, fault->column, "%s", fault->cause);
+    const bool is_planned = c->revision.revised.pool != NULL;
+    if (is_planned && !place.row->is_wrong)
+        TRY(list_records(item, &(struct import_writing){source->l->bank, .now = source->now},
+                         &records));
+    if (records.list.faults.n > 0)
+        import_sheet_fault(place.sheet, place.row, IMPORT_WHOLE_ROW, "%s：%s",
+                           records.list.faults.all->label, records.list.faults.all->hint);
     if (place.row->is_wrong) return GZ_OK;
-    TRY(case_import_check_number(x, c, &same_number));
-    return json_assign_or_fail_if_null(&item->released, previewed_case(c, same_number));
+    if (item->verdict == IMPORT_NEW) TRY(case_number_check_describe(x, c, &same_number));
+    if (source->only_adds)
+        return json_assign_or_fail_if_null(&item->released, encode_released_case(c, same_number));
+    if (purpose == IMPORT_TO_WRITE || !is_planned) return GZ_OK;
+    describe_case(item, same_number);
+    return import_outcome_calculate(source->l, &records.list, item);
+}
+
+/* --- writing ---------------------------------------------------------------------------------- */
+
+static enum gz_err add_suit(const struct checked_case *c, const struct import_writing *w,
+                            int64_t loan_id, const char *reference)
+{
+    const struct entered_suit suit = {loan_id,        c->officer->id,     time_to_ms(w->now),
+                                      reference,      TEXT(COL_CONTRACT), TEXT(COL_BORROWERS),
+                                      TEXT(COL_COURT)};
+    struct case_identity      id;
+    TRY(entered_suit_add(w->bank, w->db, &suit));
+    TRY(case_identity_of_texts(w->bank, suit.court, TEXT(COL_NUMBERS),
+                               TEXT(COL_ENFORCEMENT_NUMBERS), &id));
+    const struct case_number_row row = {id.number, loan_id, true, suit.at_ms};
+    return id.is_known ? case_number_index_add(w->db, &row) : GZ_OK;
+}
+
+/* A colleague who has handed the suit over since the check prevails. */
+static enum gz_err hand_suit_over(const struct checked_case *c, const struct import_writing *w,
+                                  const char *reason)
+{
+    DEFER(buf_fini) struct buf     result = {0}, why = {0};
+    const struct stored_case      *s = &c->stored;
+    const struct suit_reassignment change = {w->db, w->author, c->officer, bytes_str(reason),
+                                             .now = w->now};
+    struct assigned_suit suit = {s->row.id, s->row.matter_id, s->loan_id, .officer = s->officer.id};
+    memcpy(suit.reference, s->row.reference, sizeof suit.reference);
+    const enum gz_err e = suits_reassign(&change, (struct assigned_suits){&suit, 1}, &result, &why);
+    return e == GZ_CONFLICT ? GZ_OK : e;
 }
 
 static enum gz_err write_case(void *state, const struct import_item *item,
                               const struct import_writing *w)
 {
-    const struct imported_records records = {
-        w->bank, w->db, w->now, w->import_id, w->author->name, w->reviewer->name, w->author->id};
+    DEFER(case_records_fini) struct case_records records = {0};
+    const struct checked_case                   *c = item->plan;
+    int64_t                                      loan_id;
     (void)state;
-    return imported_records_add(&records, item->plan);
+    TRY(list_records(item, w, &records));
+    if (records.list.faults.n > 0) return GZ_CONFLICT;
+    TRY(import_records_write(&records.list, w->db, w->now, &loan_id));
+    TRY(imported_memos_write(&c->memos, w, loan_id != 0 ? loan_id : c->stored.loan_id));
+    if (c->revision.stored == NULL) return add_suit(c, w, loan_id, records.reference);
+    return c->officer == NULL ? GZ_OK : hand_suit_over(c, w, records.reason);
 }
 
 const struct import_kind case_import_kind = {
@@ -117,4 +261,5 @@ const struct import_kind case_import_kind = {
     .open = open_cases,
     .close = close_cases,
     .check = check_case,
-    .write = write_case};
+    .write = write_case,
+    .release_plan = release_case};

@@ -1,34 +1,81 @@
-/* What one row of a sheet of cases means. Texts live in the sheet's pool, and "" is unknown. */
+/* What a row of a sheet of cases says. A case that is already there is read into the same struct
+ * (stored_case.h). Values are written as in records, so days compare as texts. "" is unknown. */
 #pragma once
 #include "app/litigation/import/case_column.h"
 #include "app/litigation/import/import_sheet.h"
-#include "store/people/loan_branch.h"
+#include "base/date.h"
 
+/* A case has one value for each column. COL_NUMBERS has the first instance's number, and
+ * COL_ENFORCEMENT_NUMBERS the newest one. The columns of parties and freezes have their first. */
+enum { CASE_APPEAL_NUMBER = CASE_COLUMNS, CASE_VALUES };
+typedef uint64_t case_value_set;
+#define CASE_VALUE(value)             ((case_value_set)1 << (value))
+#define CASE_VALUE_RANGE(first, last) (2 * CASE_VALUE(last) - CASE_VALUE(first))
+#define CASE_BALANCE_VALUES           CASE_VALUE_RANGE(COL_BALANCE_DAY, COL_DELAY)
+
+/* The results of an enforcement that do not end it. */
+#define END_RUNNING "执行中"
+#define END_AGREED  "执行和解"
+
+enum party_field { PARTY_NAME, PARTY_NUMBER, PARTY_ADDRESS, PARTY_GUARANTEE, PARTY_FIELDS };
 struct imported_party {
-    const char *name, *number, *address;
-    const char *key;       /* by which the loan's events name the party */
-    const char *guarantee; /* "joint" or "general"; NULL for a borrower */
-    bool        is_firm;
+    const char *of[PARTY_FIELDS]; /* the guarantee is "joint" or "general" */
+    bool        is_guarantor;
+    const char *key;   /* by which the loan's events name the party */
+    size_t      place; /* among the borrowers or the guarantors, from 1 */
 };
+/* In the order of the columns from COL_ASSETS on. */
+enum freeze_field { FREEZE_ASSET, FREEZE_KIND, FREEZE_ON, FREEZE_UNTIL, FREEZE_FIELDS };
+struct imported_freeze {
+    const char *of[FREEZE_FIELDS];
+    const char *replaced_record; /* of the entry that this one corrects, or "" */
+    size_t      place;           /* from 1 */
+};
+struct imported_fault {
+    size_t      column; /* or IMPORT_WHOLE_ROW */
+    const char *cause;
+};
+/* clang-format off */
 struct imported_case {
-    struct import_sheet *sheet;
-    struct import_row   *row;
-    struct {
-        struct imported_party *all;
-        size_t                 n;
-    } parties;
-    const char *number, *appeal_number, *enforcement_number;
-    const char *first_day; /* the earliest day that the row gives */
-    bool        is_settlement, is_decided, is_enforced, bears_interest, bears_compound;
-
-    /* These are set by case_import_check_row. */
-    struct loan_branch lent_by;
-    int64_t            officer_id;
-    const char        *existing; /* the suit that the loan already has, or NULL */
+    struct memory_pool *pool; /* has its texts and lists, unless they are the row's */
+    struct date         today;
+    const char         *values[CASE_VALUES];
+    const char         *arbitration; /* what the row says of an arbitral award, or "" */
+    struct { struct imported_party *all; size_t n; }  parties;
+    struct { struct imported_freeze *all; size_t n; } freezes;
+    struct { const char **all; size_t n; }            numbers; /* all that the row gives */
+    struct { struct imported_fault *all; size_t n; }  faults;
+    case_value_set      wrong; /* the columns that have a fault, here or from the reader */
 };
-#define IMPORTED_CASE_FAULT(c, ...) import_sheet_fault((c)->sheet, (c)->row, __VA_ARGS__)
+/* clang-format on */
 
-/* Notes in the sheet each cell that is ambiguous or contradicts another. Choices in the row are
- * replaced by the words that records use, so a row is read only once. */
-struct imported_case imported_case_read(struct import_sheet *sheet, struct import_row *row,
-                                        struct date today);
+struct imported_case imported_case_empty(struct memory_pool *pool, struct date today);
+/* Adds the row's values to an empty case, with faults for ambiguous lists and numbers. A number
+ * that `in_force` has keeps its spelling, however odd. `in_force` may be NULL. */
+void                 imported_case_decode(struct imported_case *c, const struct import_row *row,
+                                          const struct imported_case *in_force);
+/* Notes the first fault of a column. */
+__attribute__((format(printf, 3, 4))) void imported_case_fault(struct imported_case *c,
+                                                               size_t column, const char *format,
+                                                               ...);
+
+static inline bool imported_case_has(const struct imported_case *c, size_t value)
+{
+    return c->values[value][0] != 0;
+}
+bool        imported_case_is_above_zero(const struct imported_case *c, size_t value);
+bool        imported_case_is_settlement(const struct imported_case *c);
+bool        imported_case_is_enforced(const struct imported_case *c);
+bool        imported_case_has_ended_enforcement(const struct imported_case *c);
+bool        imported_case_is_final(const struct imported_case *c);
+bool        imported_case_is_decided(const struct imported_case *c);
+bool        imported_case_is_firm(const struct imported_party *p, struct date today);
+/* Whether two case numbers differ only in brackets, spaces and the width of characters. */
+bool        imported_case_has_same_number(const char *a, const char *b);
+/* The day of the earliest dated step, or else the balance's. */
+const char *imported_case_first_day(const struct imported_case *c);
+size_t      imported_case_party_column(const struct imported_party *p, enum party_field field);
+/* The template's heading of a value. */
+const char *imported_case_label(size_t value);
+/* Returns a value as people write it, such as 终本. It is NULL if the column has no word for it. */
+const char *imported_case_word(struct memory_pool *pool, size_t value, const char *stored);

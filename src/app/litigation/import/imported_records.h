@@ -1,16 +1,14 @@
-/* Turns an imported case into the entries that staff would have made by hand, and into its suit.
- * Each record names the import as its source. None proves that a loan was made. */
+/* Turns a revision into the entries that staff would have made by hand. None proves that a loan was
+ * made. A changed value replaces its entry, as a correction on the case's page does. */
 #pragma once
-#include "app/bank.h"
-#include "app/litigation/import/imported_case.h"
+#include "app/litigation/import/case_revision.h"
+#include "store/people/loan_branch.h"
 
-struct imported_records {
-    const struct bank *bank;
-    struct db         *db; /* in a transaction and inside the key gate; NULL: only validate */
-    struct time        now;
-    int64_t            import_id;
-    const char        *author, *reviewer; /* login names */
-    int64_t            author_id;
+struct imported_origin {
+    const char               *reference; /* the suit's */
+    const char               *reason;    /* names the import and the line */
+    const char               *reviewer;  /* a login name */
+    const struct loan_branch *lent_by;   /* for a new case */
 };
-/* Validation notes its faults in the sheet. GZ_CONFLICT: a record was refused; roll back. */
-enum gz_err imported_records_add(const struct imported_records *x, const struct imported_case *c);
+enum gz_err imported_records_list(const struct case_revision   *r,
+                                  const struct imported_origin *origin, struct import_records *out);

@@ -5,6 +5,7 @@
 
 #include "app/litigation/suit/apply_record_corrections.h"
 #include "app/litigation/suit/loan_obligations.h"
+#include "app/litigation/suit/suit_parties_from_records.h"
 #include "app/record/loan_text_encryption.h"
 #include "base/wiped_buf.h"
 #include "host/json_path.h"
@@ -144,7 +145,8 @@ static bool defendant_had_id_number_or_name(const struct loan_facts *f, const js
 {
     return defendant_had_id_before_correction(f, defendant, "credit_code", id_number_or_name) ||
            defendant_had_id_before_correction(f, defendant, "id_number", id_number_or_name) ||
-           defendant_matches_name(defendant, id_number_or_name);
+           defendant_matches_name(defendant, id_number_or_name) ||
+           bytes_equal_c_string(id_number_or_name, suit_parties_ledger_key(defendant));
 }
 
 size_t defendant_find_index(const struct loan_facts *f, const json_t *defendants,

@@ -151,6 +151,12 @@ static void add_or_update_defendant(json_t *defendants, json_t *defendant)
     json_array_append_new(defendants, defendant);
 }
 
+const char *suit_parties_ledger_key(const json_t *party)
+{
+    const char *kept = json_member_str(party, LEDGER_PARTY_KEY);
+    return kept[0] != 0 ? kept : defendant_id_number_or_name(party);
+}
+
 /* Adds the parties whom only an imported ledger names. It may know a party by name alone. */
 static void add_ledger_defendants(const struct loan_facts *f, const struct voucher_record *r,
                                   json_t *list)
@@ -160,7 +166,7 @@ static void add_ledger_defendants(const struct loan_facts *f, const struct vouch
         const char *key = defendant_id_number_or_name(d);
         bool is_known = key[0] == 0 || defendant_find_index(f, list, key) < json_array_size(list);
         JSON_EACH(other, list) is_known |= strcmp(defendant_name(other), key) == 0;
-        json_object_set_new(d, LEDGER_PARTY_KEY, json_string(key));
+        json_object_set_new(d, LEDGER_PARTY_KEY, json_string(suit_parties_ledger_key(d)));
         if (!is_known) json_array_append(list, d);
     }
 }

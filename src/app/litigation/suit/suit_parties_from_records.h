@@ -6,6 +6,8 @@
 
 /* The member that keeps how an imported ledger named a party, whatever staff correct later. */
 #define LEDGER_PARTY_KEY "ledger_key"
+/* Returns the key of a party in a ledger's record. A later import that corrects him keeps it. */
+const char *suit_parties_ledger_key(const json_t *party);
 
 /* Returns the defendants for a suit's JSON: borrowers, guarantors and owners of collateral, each
  * once, in the order of their records. The result is a new reference, or NULL if out of memory. */

@@ -1,4 +1,4 @@
-import { computed, watch } from 'vue'
+import { computed, nextTick, shallowRef, watch } from 'vue'
 import type { components } from '../../api/bank'
 import { getDataOrThrow } from '../../common/client'
 import type { ExportColumn } from '../../common/list-export'
@@ -8,17 +8,33 @@ import type { SuitListRow as Row } from './rows'
 import { normalise } from './views'
 
 type Memo = components['schemas']['Memo']
+type Cases = Record<string, Record<string, string>>
 type Sum = 'claimed' | 'recovered_before' | 'recovered_in_all'
 
 /** A cell of Excel holds 32,767 characters. */
 const CELL_MAX = 32_000
 const exportedText = (memos: Memo[]) => {
-  const text = memos
-    .map(({ on, by, label, text }) => `${on} ${label ? `导入的${label}` : by}：${text}`)
-    .join('\n')
+  const text = memos.map(({ on, by, text }) => `${on} ${by}：${text}`).join('\n')
   return text.length > CELL_MAX
     ? `${[...text].slice(0, CELL_MAX / 2).join('')}…（其余见案件页面）`
     : text
+}
+
+/** The template's columns, with which an imported case can be edited and imported again. */
+const CASE_HEADINGS = {
+  text: '执行案号 保证人 保证方式 结案方式 二审结果 执行结果 查封财产 财产种类 查封日 查封到期日 年利率 复利年利率 此后的加倍利息',
+  date: '起诉日 立案日 裁判日 二审裁判日 生效日 履行期限届满日 申请执行日 执行立案日 执行结束日 余额基准日',
+  money: '本金 利息 罚息复利 加倍利息 诉讼费 其他费用',
+}
+const CASES_PER_REQUEST = 50
+const readCases = async (rows: Row[]) => {
+  const references = rows.map(({ key }) => key).filter((key) => key.startsWith('台账'))
+  const all: Cases = {}
+  while (references.length) {
+    const query = { cases: references.splice(0, CASES_PER_REQUEST).join(',') }
+    Object.assign(all, (await getDataOrThrow(bank.GET('/api/memos', { params: { query } }))).cases)
+  }
+  return all
 }
 
 const filedSum = ({ suit }: Row) => (suit?.filed || suit?.is_at_counter ? suit.total : undefined)
@@ -46,24 +62,53 @@ export const useListedMemos = (isSearching: () => boolean) => {
   const totalsOf = (row: Row) => data.value?.totals[row.key]
   const statedSum = (row: Row, sum: Sum) =>
     totalsOf(row)?.is_entered ? (totalsOf(row)?.[sum] ?? '不详') : undefined
+  const memosOf = (row: Row) => byKey.value.get(row.key)?.memos ?? []
+  const labelled = (label: string) => (row: Row) =>
+    memosOf(row).find((memo) => memo.label === label)?.text
+  const exported = shallowRef({ labels: [] as string[], cases: {} as Cases })
+  const caseColumns = (['date', 'money', 'text'] as const).flatMap((type) =>
+    CASE_HEADINGS[type]
+      .split(' ')
+      .map((name): ExportColumn<Row> => [
+        name,
+        (row) => exported.value.cases[row.key]?.[name],
+        type,
+      ]),
+  )
   const columns: ExportColumn<Row>[] = [
     ['起诉金额（元）', (row) => statedSum(row, 'claimed') ?? filedSum(row), 'money'],
     ['此前已收回（元）', (row) => statedSum(row, 'recovered_before'), 'money'],
     ['此前已收回的截至日', (row) => totalsOf(row)?.recovered_until, 'date'],
     ['含此前的累计收回（元）', (row) => statedSum(row, 'recovered_in_all'), 'money'],
     ['核销日', (row) => totalsOf(row)?.written_off_on, 'date'],
-    ['备注', (row) => exportedText(byKey.value.get(row.key)?.memos ?? [])],
+    ['人工备注', (row) => exportedText(memosOf(row).filter(({ label }) => !label))],
+    ['备注', labelled('备注')],
   ]
   return {
-    columns,
+    /** Appends the memos and totals to the list's own columns, and what an import needs. */
+    addColumns: (own: ExportColumn<Row>[]): ExportColumn<Row>[] => [
+      ...own,
+      ...columns,
+      ...(Object.keys(exported.value.cases).length ? caseColumns : []).filter(
+        ([name]) => !own.some(([ownName]) => ownName === name),
+      ),
+      ...exported.value.labels.map((label): ExportColumn<Row> => [
+        `导入的${label}`,
+        labelled(label),
+      ]),
+    ],
     error,
     isLoading,
     load,
     searchTextOf: (row: Row) => byKey.value.get(row.key)?.searchText ?? '',
-    /** Returns the rows once `columns` has fresh values for them. */
+    /** Returns the rows once the columns have fresh values for them. */
     prepareExport: async (rows: Row[]) => {
       await load()
       if (error.value) throw new Error(error.value)
+      const labels = new Set(rows.flatMap(memosOf).flatMap(({ label }) => label ?? []))
+      labels.delete('备注')
+      exported.value = { labels: [...labels], cases: await readCases(rows) }
+      await nextTick()
       return rows
     },
   }

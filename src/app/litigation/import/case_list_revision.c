@@ -1,0 +1,328 @@
+#include "app/litigation/import/case_list_revision.h"
+
+#include "app/litigation/import/case_rules.h"
+#include "base/text.h"
+#include "base/wiped_buf.h"
+#include "base/words.h"
+#include "litigation/lenient_text_compare.h"
+
+struct list_comparison {
+    struct imported_case *given;
+    struct case_revision *revision;
+    struct stored_case   *stored;
+    struct import_item   *item;
+};
+
+static const char *copy_as_word(struct memory_pool *pool, size_t value, const char *stored)
+{
+    const char *word = imported_case_word(pool, value, stored);
+    return pool_copy_string(pool, bytes_str(word != NULL ? word : stored));
+}
+
+void case_list_revision_note(struct import_item *item, size_t value, const char *whose,
+                             struct import_change change)
+{
+    DEFER(wiped_buf_fini) struct buf label = {0};
+    struct memory_pool              *pool = &item->pool;
+    pool->has_failed |= buf_add_str(&label, imported_case_label(value)) != GZ_OK;
+    if (whose != NULL) pool->has_failed |= buf_add_all(&label, "（", whose, "）") != GZ_OK;
+    change.label = pool_copy_string(pool, buf_bytes(&label));
+    change.before = copy_as_word(pool, value, change.before);
+    change.after = copy_as_word(pool, value, change.after);
+    POOL_APPEND(pool, item->changes, &change);
+}
+
+/* Returns why nothing of this case may be written, or NULL. */
+static const char *why_case_is_closed(const struct list_comparison *x)
+{
+    return suit_reference_is_imported(x->stored->row.reference) ? NULL : CASE_IS_NOT_IMPORTED;
+}
+
+/* Lists a cell that differs. Returns whether it is to be written. */
+static bool note_if_different(const struct list_comparison *x, size_t column, const char *whose,
+                              const char *given, struct import_value in_force)
+{
+    const enum import_difference difference = import_comparison_of(given, in_force);
+    const char                  *conflict = difference == VALUE_IN_CONFLICT
+                                                ? import_comparison_conflict(in_force.setter)
+                                                : why_case_is_closed(x);
+    if (difference == VALUE_EQUAL) return false;
+    case_list_revision_note(x->item, column, whose,
+                            (struct import_change){.before = in_force.text, given, conflict});
+    return conflict == NULL;
+}
+
+/* --- parties ---------------------------------------------------------------------------------- */
+
+static bool has_number_of(const struct imported_party *given, const struct stored_party *p)
+{
+    const struct bytes number = bytes_str(given->of[PARTY_NUMBER]);
+    return number.n > 0 && (id_numbers_match(number, bytes_str(p->party.of[PARTY_NUMBER])) ||
+                            id_numbers_match(number, bytes_str(p->ledger_key)));
+}
+
+static bool has_name_of(const struct imported_party *given, const struct stored_party *p)
+{
+    const char *name = given->of[PARTY_NAME], *imported = p->in_ledger.of[PARTY_NAME];
+    return texts_compare_leniently(bytes_str(name), bytes_str(p->party.of[PARTY_NAME])) ==
+               TEXTS_SAME ||
+           (imported != NULL && strcmp(name, imported) == 0);
+}
+
+static struct word_letters letters_of(const char *name)
+{
+    struct word_letters letters = {0};
+    for (size_t at = 0; name[at] != 0 && letters.n < WORD_LETTERS_MAX;)
+        letters.all[letters.n++] = text_next_rune(bytes_str(name), &at);
+    return letters;
+}
+
+/* A similar name, where an old one is gone, corrects it. Any other is a further party's, because a
+ * mistaken replacement would free somebody. */
+static bool has_place_of(const struct imported_party *given, const struct stored_party *p)
+{
+    const bool are_both_numbered =
+        given->of[PARTY_NUMBER][0] != 0 && p->party.of[PARTY_NUMBER][0] != 0;
+    const struct word_letters name = letters_of(given->of[PARTY_NAME]),
+                              old = letters_of(p->party.of[PARTY_NAME]);
+    return 2 * words_edit_distance(&name, &old) <= old.n && given->place == p->party.place &&
+           given->is_guarantor == p->party.is_guarantor && !are_both_numbered;
+}
+
+static bool is_paired(const struct stored_party *const *pairs, size_t n,
+                      const struct stored_party *p)
+{
+    for (size_t i = 0; i < n; i++)
+        if (pairs[i] == p) return true;
+    return false;
+}
+
+/* Returns for each party of the row the stored one, or NULL. The array is NULL without memory. */
+static const struct stored_party **pair_parties(const struct list_comparison *x)
+{
+    static bool (*const tests[])(const struct imported_party *, const struct stored_party *) = {
+        has_number_of, has_name_of, has_place_of};
+    const size_t                n = x->given->parties.n;
+    const struct stored_party **pairs = pool_alloc(x->given->pool, (n + 1) * sizeof(void *));
+    size_t                      places[2] = {0};
+    POOL_EACH(p, x->stored->parties)
+        if (p->is_sued) p->party.place = ++places[p->party.is_guarantor];
+    for (size_t test = 0; pairs != NULL && test < COUNT_OF(tests); test++)
+        for (size_t i = 0; i < n; i++)
+            POOL_EACH(p, x->stored->parties)
+                if (pairs[i] == NULL && !is_paired(pairs, n, p) &&
+                    tests[test](&x->given->parties.all[i], p))
+                    pairs[i] = p;
+    return pairs;
+}
+
+static void compare_party(const struct list_comparison *x, const struct imported_party *given,
+                          const struct stored_party *p)
+{
+    struct ledger_party_change change = {p->in_ledger, p};
+    const char                *name = p->party.of[PARTY_NAME];
+    bool                       is_changed = false;
+    if (given->is_guarantor != p->party.is_guarantor && why_case_is_closed(x) == NULL) {
+        case_list_revision_note(
+            x->item, imported_case_party_column(given, PARTY_NAME), NULL,
+            (struct import_change){.before = "", name, "此人在本案中的地位不同：请在该案页面更正"});
+        return;
+    }
+    for (enum party_field field = 0; field < PARTY_FIELDS; field++) {
+        const struct import_value in_force = {p->party.of[field], p->setters[field]};
+        /* The list calls the borrower as the loan does, whatever staff have corrected in a suit. */
+        if (field == PARTY_NAME && strcmp(given->of[field], x->stored->history->borrower) == 0)
+            continue;
+        if (!note_if_different(x, imported_case_party_column(given, field),
+                               field == PARTY_NAME ? NULL : name, given->of[field], in_force))
+            continue;
+        change.party.of[field] = given->of[field];
+        is_changed = true;
+    }
+    if (!is_changed) return;
+    change.party.place = given->place;
+    change.party.key = "";
+    case_rules_check_party(x->given, &change.party);
+    POOL_APPEND(x->given->pool, x->revision->party_changes, &change);
+}
+
+/* Only a ledger's own list of parties can grow. Other records must name a party first. */
+static const char *why_party_cannot_join(const struct list_comparison *x,
+                                         const struct stored_party    *known)
+{
+    if (why_case_is_closed(x) != NULL) return why_case_is_closed(x);
+    POOL_EACH(p, x->stored->parties)
+        if (known == NULL && p->ledger_key[0] == 0)
+            return "该合同已存证的当事人中没有此人：漏记的，请先在贷款详情页补录";
+    const struct manual_entry *filed = x->stored->steps[IMPORTED_FILING];
+    POOL_EACH(e, x->stored->entries)
+        if (known != NULL && filed != NULL && strcmp(e->first_record, filed->first_record) == 0 &&
+            strstr(stored_case_entry_field(x->stored, e, "parties"), known->party.key) != NULL)
+            return import_comparison_conflict(SET_BY_STAFF);
+    return filed == NULL ? import_comparison_conflict(SET_BY_STAFF) : NULL;
+}
+
+static void add_defendant(const struct list_comparison *x, const struct imported_party *given,
+                          const struct stored_party *known)
+{
+    const struct ledger_party_change change = {.party = *given};
+    const char                      *conflict = why_party_cannot_join(x, known);
+    case_list_revision_note(x->item, imported_case_party_column(given, PARTY_NAME), NULL,
+                            (struct import_change){.before = "", given->of[PARTY_NAME], conflict});
+    if (conflict != NULL) return;
+    POOL_APPEND(x->given->pool, x->revision->revised.parties,
+                known != NULL ? &known->party : given);
+    if (known != NULL) return;
+    case_rules_check_party(x->given, given);
+    if (given->is_guarantor && given->of[PARTY_GUARANTEE][0] == 0)
+        imported_case_fault(x->given, COL_GUARANTEES, "未填写：新增保证人的，请一并填写");
+    POOL_APPEND(x->given->pool, x->revision->party_changes, &change);
+}
+
+/* A mistyped contract number must not rewrite somebody else's case. */
+static bool is_other_case(const struct list_comparison *x, const struct stored_party *const *pairs)
+{
+    const struct imported_case *given = x->given;
+    const char                 *number = given->values[COL_NUMBERS];
+    if (!imported_case_has(given, COL_BORROWERS) || why_case_is_closed(x) != NULL) return false;
+    if (number[0] != 0 && strcmp(number, x->stored->in_force.values[COL_NUMBERS]) == 0)
+        return false;
+    for (size_t i = 0; i < given->parties.n; i++) {
+        const struct imported_party *p = &given->parties.all[i];
+        if (!p->is_guarantor && pairs[i] != NULL &&
+            (has_number_of(p, pairs[i]) || has_name_of(p, pairs[i])))
+            return false;
+    }
+    return true;
+}
+
+void case_list_revision_compare_parties(struct imported_case *given, struct case_revision *r,
+                                        struct import_item *item)
+{
+    const struct list_comparison x = {given, r, r->stored, item};
+    const struct stored_party  **pairs = pair_parties(&x);
+    if (pairs == NULL) return;
+    if (is_other_case(&x, pairs))
+        imported_case_fault(
+            given, COL_BORROWERS,
+            "与该合同已有案件的借款人不同：请核对合同编号；更正名称的，请填写该案的案号");
+    for (size_t i = 0; i < given->parties.n; i++) {
+        const struct imported_party *p = &given->parties.all[i];
+        const bool                   is_listed =
+            !p->is_guarantor && strcmp(p->of[PARTY_NAME], r->stored->history->borrower) == 0;
+        if (pairs[i] != NULL && (pairs[i]->is_sued || is_listed || why_case_is_closed(&x) != NULL))
+            compare_party(&x, p, pairs[i]);
+        else if (!is_listed) add_defendant(&x, p, pairs[i]);
+    }
+}
+
+/* --- freezes ---------------------------------------------------------------------------------- */
+
+static bool is_same_day_or_blank(const struct imported_freeze *given, const struct stored_freeze *f,
+                                 enum freeze_field day)
+{
+    return given->of[day][0] == 0 || strcmp(given->of[day], f->freeze.of[day]) == 0;
+}
+
+/* A ledger often keeps the first day of a renewed freeze, and an old file its first end too. */
+static void forget_earlier_freezes(const struct stored_case *s, const struct stored_freeze *newest,
+                                   struct imported_freeze *given)
+{
+    POOL_EACH(f, s->freezes) {
+        if (f == newest || f->is_release || f->is_revoked ||
+            !stored_case_freeze_is_of(f, given->of[FREEZE_ASSET]) ||
+            !is_same_day_or_blank(given, f, FREEZE_ON))
+            continue;
+        if (is_same_day_or_blank(given, f, FREEZE_UNTIL)) given->of[FREEZE_UNTIL] = "";
+        given->of[FREEZE_ON] = "";
+    }
+}
+
+static void plan_freeze(const struct list_comparison *x, const struct imported_freeze *f)
+{
+    case_rules_check_freeze(x->given, f);
+    POOL_APPEND(x->given->pool, x->revision->revised.freezes, f);
+}
+
+static const char *describe_freeze(struct memory_pool *pool, const struct imported_freeze *f)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    const char                      *on = f->of[FREEZE_ON], *until = f->of[FREEZE_UNTIL];
+    pool->has_failed |=
+        buf_add_all(&text, f->of[FREEZE_ASSET], "，", on[0] != 0 ? on : "查封日不详", " 至 ",
+                    until[0] != 0 ? until : "到期日不详") != GZ_OK;
+    return pool_copy_string(pool, buf_bytes(&text));
+}
+
+/* Adds a first freeze or a renewal. `last` is the asset's freeze so far, or NULL. */
+static void add_freeze(const struct list_comparison *x, struct imported_freeze f,
+                       const struct stored_freeze *last, const char *conflict)
+{
+    struct memory_pool *pool = x->given->pool;
+    if (why_case_is_closed(x) != NULL) conflict = why_case_is_closed(x);
+    case_list_revision_note(
+        x->item, COL_ASSETS, NULL,
+        (struct import_change){.before = last == NULL ? "" : describe_freeze(pool, &last->freeze),
+                               describe_freeze(pool, &f),
+                               conflict});
+    if (last != NULL) f.of[FREEZE_ASSET] = last->thing;
+    if (last != NULL && f.of[FREEZE_KIND][0] == 0) f.of[FREEZE_KIND] = last->freeze.of[FREEZE_KIND];
+    if (conflict == NULL) plan_freeze(x, &f);
+}
+
+static void correct_freeze(const struct list_comparison *x, const struct imported_freeze *given,
+                           const struct stored_freeze *f)
+{
+    struct imported_freeze corrected = f->freeze;
+    bool                   is_changed = false;
+    corrected.of[FREEZE_ASSET] = f->thing;
+    corrected.place = given->place;
+    for (size_t field = FREEZE_KIND; field < FREEZE_FIELDS; field++) {
+        const struct import_value in_force = {f->freeze.of[field], f->setters[field]};
+        if (!note_if_different(x, COL_ASSETS + field, given->of[FREEZE_ASSET], given->of[field],
+                               in_force))
+            continue;
+        corrected.of[field] = given->of[field];
+        is_changed = true;
+    }
+    if (is_changed) plan_freeze(x, &corrected);
+}
+
+/* A renewal begins later and ends later. Without its own day, a later end corrects the entry. */
+static bool is_renewal(const struct imported_freeze *given, const struct stored_freeze *last)
+{
+    const char *const *old = last->freeze.of;
+    return old[FREEZE_ON][0] != 0 && strcmp(given->of[FREEZE_ON], old[FREEZE_ON]) > 0 &&
+           strcmp(given->of[FREEZE_UNTIL], old[FREEZE_UNTIL]) > 0;
+}
+
+static void compare_freeze(const struct list_comparison *x, struct imported_freeze given)
+{
+    const struct asset_entries e = stored_case_find_asset(x->stored, given.of[FREEZE_ASSET]);
+    const char                *by_staff = import_comparison_conflict(SET_BY_STAFF);
+    const char                *on = given.of[FREEZE_ON];
+    const bool is_revoked = e.revoked != NULL && is_same_day_or_blank(&given, e.revoked, FREEZE_ON);
+    if (e.freeze == NULL) {
+        add_freeze(x, given, NULL, is_revoked ? by_staff : NULL);
+        return;
+    }
+    forget_earlier_freezes(x->stored, e.freeze, &given);
+    if (is_same_day_or_blank(&given, e.freeze, FREEZE_ON) &&
+        is_same_day_or_blank(&given, e.freeze, FREEZE_UNTIL))
+        correct_freeze(x, &given, e.freeze);
+    else if (e.release != NULL)
+        add_freeze(x, given, e.freeze,
+                   strcmp(on, e.release->freeze.of[FREEZE_ON]) > 0
+                       ? NULL
+                       : "该财产已登记解除查封：再次查封的，请填写新的查封日");
+    else if (is_renewal(&given, e.freeze))
+        add_freeze(x, given, e.freeze, is_revoked ? by_staff : NULL);
+    else correct_freeze(x, &given, e.freeze);
+}
+
+void case_list_revision_compare_freezes(struct imported_case *given, struct case_revision *r,
+                                        struct import_item *item)
+{
+    const struct list_comparison x = {given, r, r->stored, item};
+    POOL_EACH(f, given->freezes) compare_freeze(&x, *f);
+}

@@ -1,0 +1,15 @@
+/* The part of a revision (case_revision.h) that compares lists: the parties and the freezes. A row
+ * that omits one of them takes nothing away. */
+#pragma once
+#include "app/litigation/import/case_revision.h"
+
+#define CASE_IS_NOT_IMPORTED "该案在本系统起草或登记，不随台账更改：请在该案页面办理"
+
+/* Appends a change of stored values to the item, in people's words. Its label is the value's, after
+ * the name of the party or asset `whose`, which may be NULL. */
+void case_list_revision_note(struct import_item *item, size_t value, const char *whose,
+                             struct import_change change);
+void case_list_revision_compare_parties(struct imported_case *given, struct case_revision *r,
+                                        struct import_item *item);
+void case_list_revision_compare_freezes(struct imported_case *given, struct case_revision *r,
+                                        struct import_item *item);

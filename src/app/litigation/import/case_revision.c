@@ -1,0 +1,300 @@
+#include "app/litigation/import/case_revision.h"
+
+#include "app/litigation/import/case_list_revision.h"
+#include "app/litigation/import/case_rules.h"
+
+#define GIVEN(value)    x->given->values[value]
+#define IN_FORCE(value) x->stored->in_force.values[value]
+#define CASE_VALUE_EACH(value, set)                                                                \
+    for (size_t value = 0; (value) < CASE_VALUES; (value)++)                                       \
+        if ((set)&CASE_VALUE(value))
+
+#define ENFORCEMENT_DAYS CASE_VALUE_RANGE(COL_APPLIED, COL_ENDED)
+#define BALANCE_SUMS     CASE_VALUE_RANGE(COL_PRINCIPAL, COL_COSTS)
+#define DEPENDS          "与本行未采用的修改相关，一并不导入"
+
+/* The values that are compared. Those of one set are written together or not at all. */
+static const case_value_set groups[] = {
+    CASE_VALUE(COL_OFFICER),
+    CASE_VALUE(COL_COURT),
+    CASE_VALUE(COL_NUMBERS),
+    CASE_VALUE(COL_FILED),
+    CASE_VALUE(COL_ACCEPTED),
+    CASE_VALUE(COL_DECIDED) | CASE_VALUE(COL_PAPER),
+    CASE_VALUE(COL_APPEAL_DECIDED) | CASE_VALUE(COL_APPEAL_RESULT) | CASE_VALUE(CASE_APPEAL_NUMBER),
+    CASE_VALUE(COL_EFFECTIVE),
+    CASE_VALUE(COL_PAY_BY),
+    CASE_VALUE(COL_APPLIED),
+    CASE_VALUE(COL_ENFORCED) | CASE_VALUE(COL_ENFORCEMENT_NUMBERS),
+    CASE_VALUE(COL_ENDED) | CASE_VALUE(COL_END),
+    CASE_BALANCE_VALUES,
+    CASE_VALUE(COL_CLAIMED),
+    CASE_VALUE(COL_RECOVERED),
+    CASE_VALUE(COL_WRITTEN_OFF)};
+
+struct value_comparison {
+    struct imported_case *given;
+    struct stored_case   *stored;
+    struct import_item   *item;
+    case_value_set        differing;
+    const char           *conflicts[CASE_VALUES]; /* why a differing value is not written */
+};
+
+static void add_notice(const struct value_comparison *x, const char *sentence)
+{
+    POOL_APPEND(&x->item->pool, x->item->notices, &sentence);
+}
+
+/* The sheet's total of recoveries is of the same day as its balance, or else of the import. */
+static const char *day_of_recovered_sum(const struct imported_case *given)
+{
+    if (imported_case_has(given, COL_BALANCE_DAY)) return given->values[COL_BALANCE_DAY];
+    return pool_copy_string(given->pool, bytes_str(iso_date_text_of(given->today).text));
+}
+
+struct case_revision case_revision_of_new(const struct imported_case *given)
+{
+    struct case_revision r = {.revised = *given, .recovered_until = day_of_recovered_sum(given)};
+    CASE_VALUE_EACH(value, ~(case_value_set)0)
+        if (imported_case_has(given, value)) r.changed |= CASE_VALUE(value);
+    return r;
+}
+
+/* --- cells that speak of another time --------------------------------------------------------- */
+
+/* An enforcement that has ended is resumed under a new number, or on a later day. Anything else
+ * corrects it. */
+static bool is_resumed_enforcement(const struct value_comparison *x)
+{
+    const char *number = GIVEN(COL_ENFORCEMENT_NUMBERS), *old = IN_FORCE(COL_ENFORCEMENT_NUMBERS),
+               *ended_on = IN_FORCE(COL_ENDED);
+    if (x->stored->steps[IMPORTED_ENFORCEMENT_END] == NULL) return false;
+    if (number[0] != 0 && strcmp(number, old) == 0) return false;
+    POOL_EACH(earlier, x->stored->earlier)
+        if (imported_case_has_same_number(*earlier, number)) return false;
+    if (ended_on[0] != 0 &&
+        (strcmp(GIVEN(COL_APPLIED), ended_on) > 0 || strcmp(GIVEN(COL_ENFORCED), ended_on) > 0))
+        return true;
+    if (number[0] == 0) return false;
+    POOL_EACH(listed, x->given->numbers)
+        if (imported_case_has_same_number(*listed, old)) return true;
+    const bool is_running =
+        GIVEN(COL_END)[0] != 0 && !imported_case_has_ended_enforcement(x->given);
+    const bool is_later_year = ended_on[0] != 0 && strncmp(number + strlen("（"), ended_on, 4) > 0;
+    return is_running || is_later_year ||
+           (strstr(number, "恢") != NULL && strstr(old, "恢") == NULL);
+}
+
+/* A ledger often keeps the days of the first enforcement, and an old file has nothing else. */
+static void forget_earlier_enforcements(struct value_comparison *x)
+{
+    const struct stored_case *s = x->stored;
+    case_value_set            earlier = 0;
+    if (s->earlier.end[0] == 0) return;
+    CASE_VALUE_EACH(value, ENFORCEMENT_DAYS | CASE_VALUE(COL_ENFORCEMENT_NUMBERS)) {
+        if (GIVEN(value)[0] == 0 || strcmp(GIVEN(value), IN_FORCE(value)) == 0) continue;
+        bool is_earlier =
+            value != COL_ENFORCEMENT_NUMBERS && strcmp(GIVEN(value), s->earlier.ended_on) < 0;
+        POOL_EACH(old, s->earlier) is_earlier |= imported_case_has_same_number(*old, GIVEN(value));
+        if (!is_earlier) continue;
+        earlier |= CASE_VALUE(value);
+        GIVEN(value) = "";
+    }
+    const bool names_present = GIVEN(COL_ENDED)[0] != 0 || GIVEN(COL_ENFORCEMENT_NUMBERS)[0] != 0;
+    const bool repeats_end = strcmp(GIVEN(COL_END), s->earlier.end) == 0 &&
+                             (!names_present || (earlier & CASE_VALUE(COL_ENDED)));
+    if (repeats_end) GIVEN(COL_END) = "";
+    if (earlier != 0 || repeats_end)
+        add_notice(x, "本案已恢复执行：属于此前执行的日期、案号和结果不导入。");
+}
+
+static void compare_enforcements(struct value_comparison *x)
+{
+    if (is_resumed_enforcement(x)) {
+        stored_case_end_enforcement(x->stored);
+        add_notice(x, "作为恢复执行登记，此前的执行记录保留。");
+    }
+    forget_earlier_enforcements(x);
+    if (strcmp(GIVEN(COL_END), END_RUNNING) == 0 && strcmp(IN_FORCE(COL_END), END_AGREED) == 0)
+        GIVEN(COL_END) = "";
+}
+
+static bool is_later_balance(const struct value_comparison *x)
+{
+    return strcmp(GIVEN(COL_BALANCE_DAY), IN_FORCE(COL_BALANCE_DAY)) > 0;
+}
+
+static void forget_earlier_sums(struct value_comparison *x)
+{
+    const struct stored_case *s = x->stored;
+    const char               *day = GIVEN(COL_BALANCE_DAY);
+    if (day[0] == 0) return;
+    const bool  is_earlier = strcmp(day, IN_FORCE(COL_BALANCE_DAY)) < 0;
+    const char *until =
+        import_comparison_field(&s->facts, s->totals, "recovered_until", x->given->pool).text;
+    if (is_earlier && strcmp(day, until) < 0) GIVEN(COL_RECOVERED) = "";
+    if (!is_earlier) return;
+    CASE_VALUE_EACH(value, CASE_BALANCE_VALUES) GIVEN(value) = "";
+    add_notice(
+        x,
+        "余额基准日早于现行的核定余额，本行的余额不导入：基准日有误的，请在该案撤销余额后重新导入。");
+}
+
+/* --- conflicts -------------------------------------------------------------------------------- */
+
+static void withhold(struct value_comparison *x, case_value_set values, const char *why)
+{
+    CASE_VALUE_EACH(value, values & x->differing)
+        if (x->conflicts[value] == NULL) x->conflicts[value] = why;
+}
+
+static case_value_set accepted_values(const struct value_comparison *x)
+{
+    case_value_set accepted = 0;
+    CASE_VALUE_EACH(value, x->differing)
+        if (x->conflicts[value] == NULL) accepted |= CASE_VALUE(value);
+    return accepted;
+}
+
+/* The day and the sums of a later balance overwrite nothing. Its rates would. */
+static void compare_value(struct value_comparison *x, size_t value)
+{
+    struct import_value in_force = stored_case_value(x->stored, value);
+    if (is_later_balance(x) && value >= COL_BALANCE_DAY && value <= COL_COSTS)
+        in_force.setter = SET_BY_NOBODY;
+    const enum import_difference difference = import_comparison_of(GIVEN(value), in_force);
+    if (difference != VALUE_EQUAL) x->differing |= CASE_VALUE(value);
+    if (difference == VALUE_IN_CONFLICT)
+        x->conflicts[value] = import_comparison_conflict(in_force.setter);
+}
+
+/* Returns why no row may give this case a balance, or NULL. */
+static const char *why_balance_needs_staff(const struct value_comparison *x)
+{
+    const struct stored_case *s = x->stored;
+    const char               *day = GIVEN(COL_BALANCE_DAY);
+    if (s->is_balance_special)
+        return "本案按判项或另定的方式计算，或有余额待复核：请在该案页面核定余额";
+    if (day[0] != 0 && strcmp(day, s->revoked_balance_day) == 0)
+        return "该日的余额已由本行人员撤销，不再导入：请在该案页面核定余额";
+    const struct suit_in_history *suit =
+        loan_history_suit_by_reference(s->history, s->row.reference);
+    if (!is_later_balance(x) && debt_stop_has_cause(suit, STOP_EARLIER_MONEY))
+        return "核定后又有基准日之前的回款：请在该案页面重新核定余额";
+    return NULL;
+}
+
+static void find_conflicts(struct value_comparison *x)
+{
+    for (size_t i = 0; i < COUNT_OF(groups); i++)
+        CASE_VALUE_EACH(value, groups[i]) compare_value(x, value);
+    const char *why = why_balance_needs_staff(x);
+    if (why != NULL) withhold(x, CASE_BALANCE_VALUES, why);
+    if (!suit_reference_is_imported(x->stored->row.reference))
+        withhold(x, x->differing, CASE_IS_NOT_IMPORTED);
+    for (size_t i = 0; i < COUNT_OF(groups); i++)
+        if ((accepted_values(x) & groups[i]) != (x->differing & groups[i]))
+            withhold(x, groups[i], DEPENDS);
+}
+
+/* --- the case after the changes --------------------------------------------------------------- */
+
+static struct imported_case apply_values(const struct value_comparison *x, case_value_set changed)
+{
+    struct imported_case c = imported_case_empty(x->given->pool, x->given->today);
+    memcpy(c.values, x->stored->in_force.values, sizeof c.values);
+    if (changed & CASE_VALUE(COL_BALANCE_DAY)) changed |= BALANCE_SUMS;
+    CASE_VALUE_EACH(value, changed) c.values[value] = GIVEN(value);
+    if (!imported_case_has_ended_enforcement(&c) && !(changed & CASE_VALUE(COL_ENDED)))
+        c.values[COL_ENDED] = "";
+    return c;
+}
+
+/* A later balance states every sum anew. A sum that it left blank could be neither carried on nor
+ * taken for zero. */
+static void check_new_balance(const struct value_comparison *x, struct imported_case *c)
+{
+    if (GIVEN(COL_BALANCE_DAY)[0] == 0)
+        imported_case_fault(c, COL_BALANCE_DAY, "未填写：修改余额或利率的，请写明基准日");
+    CASE_VALUE_EACH(sum, is_later_balance(x) ? BALANCE_SUMS : 0)
+        if (GIVEN(sum)[0] == 0 && imported_case_is_above_zero(&x->stored->in_force, sum))
+            imported_case_fault(c, sum,
+                                "未填写：此前的余额有此项，请填写新基准日的金额，没有的填 0");
+}
+
+/* Returns the case with the faults that these changes bring. Staff's own entries need not keep the
+ * rules of a sheet, and a decision may come after the balance. */
+static struct imported_case check_changes(const struct value_comparison *x, case_value_set changed)
+{
+    struct imported_case before = apply_values(x, 0), after = apply_values(x, changed);
+    size_t               kept_n = 0;
+    if (changed == 0) return after;
+    case_rules_check_values(&before);
+    if (changed & CASE_BALANCE_VALUES) check_new_balance(x, &after);
+    else after.wrong |= CASE_VALUE(COL_BALANCE_DAY);
+    case_rules_check_values(&after);
+    POOL_EACH(fault, after.faults) {
+        bool is_old = false;
+        POOL_EACH(old, before.faults)
+            is_old |= old->column == fault->column && strcmp(old->cause, fault->cause) == 0;
+        if (fault->column == COL_BALANCE_DAY || (changed & CASE_VALUE(fault->column)) || !is_old)
+            after.faults.all[kept_n++] = *fault;
+    }
+    after.faults.n = kept_n;
+    return after;
+}
+
+/* The row fits together, but not without its conflicts. So a change depends on one of them. */
+static void withhold_dependent_changes(struct value_comparison *x)
+{
+    const case_value_set accepted = accepted_values(x);
+    if (accepted == x->differing || check_changes(x, accepted).faults.n == 0 ||
+        check_changes(x, x->differing).faults.n > 0)
+        return;
+    case_value_set dependent = accepted & CASE_VALUE_RANGE(COL_NUMBERS, COL_DELAY);
+    dependent |= CASE_VALUE(CASE_APPEAL_NUMBER);
+    for (size_t i = 0; i < COUNT_OF(groups); i++)
+        if ((dependent & groups[i]) &&
+            check_changes(x, accepted & ~(dependent & ~groups[i])).faults.n == 0)
+            dependent &= ~groups[i];
+    withhold(x, dependent, DEPENDS);
+}
+
+static void list_differences(const struct value_comparison *x)
+{
+    CASE_VALUE_EACH(value, x->differing)
+        case_list_revision_note(
+            x->item, value, NULL,
+            (struct import_change){.before = IN_FORCE(value), GIVEN(value), x->conflicts[value]});
+}
+
+static void warn_of_void_balance(const struct value_comparison *x, const struct case_revision *r)
+{
+    const case_value_set decisions = CASE_VALUE(COL_DECIDED) | CASE_VALUE(COL_APPEAL_DECIDED);
+    const char          *day = r->revised.values[COL_BALANCE_DAY];
+    bool                 is_void = false;
+    CASE_VALUE_EACH(decided, r->changed & decisions)
+        is_void |= day[0] != 0 && strcmp(day, r->revised.values[decided]) < 0;
+    if (is_void) add_notice(x, "裁判晚于余额基准日，原余额不再适用：请填写裁判之后的余额。");
+}
+
+struct case_revision case_revision_of_stored(struct imported_case *given, struct stored_case *s,
+                                             struct import_item *item)
+{
+    struct value_comparison x = {given, s, .item = item};
+    if (suit_reference_is_imported(s->row.reference)) compare_enforcements(&x);
+    struct case_revision r = {s, .recovered_until = day_of_recovered_sum(given)};
+    forget_earlier_sums(&x);
+    find_conflicts(&x);
+    withhold_dependent_changes(&x);
+    list_differences(&x);
+    r.changed = accepted_values(&x);
+    r.revised = check_changes(&x, r.changed);
+    POOL_EACH(fault, r.revised.faults)
+        imported_case_fault(given, fault->column, "%s", fault->cause);
+    r.revised.values[COL_CONTRACT] = given->values[COL_CONTRACT];
+    warn_of_void_balance(&x, &r);
+    case_list_revision_compare_parties(given, &r, item);
+    case_list_revision_compare_freezes(given, &r, item);
+    return r;
+}

@@ -1,0 +1,42 @@
+/* Which entry (case.event) holds which values of an imported case. The one table serves to write
+ * the entries, to read them back and to correct them. */
+#pragma once
+#include "app/litigation/import/imported_case.h"
+
+/* In the order in which they happen. */
+enum imported_step {
+    IMPORTED_FILING,
+    IMPORTED_ACCEPTANCE,
+    IMPORTED_DECISION,
+    IMPORTED_APPEAL,
+    IMPORTED_APPEAL_RESULT,
+    IMPORTED_EFFECT,
+    IMPORTED_APPLICATION,
+    IMPORTED_ENFORCEMENT_NUMBER,
+    IMPORTED_ENFORCEMENT_END,
+    IMPORTED_STEPS
+};
+#define SETTLEMENT_EVENT "settlement_served" /* stands for the decision's event after 调解 */
+/* How the reasons of an import's entries and hand-overs begin. */
+#define IMPORT_REASON_FRONT "台账导入（"
+/* An application's reason has the day of an enforcement that has no number. */
+#define ENFORCED_ON_FRONT "；执行立案日 "
+/* The reason for which an import stops the sum. */
+#define AGREEMENT_STOP "台账记载执行和解：请在“期限”中登记和解日期，再登记和解条款"
+
+struct imported_field {
+    const char *name; /* in the record; NULL ends a list */
+    size_t      value;
+};
+extern const struct imported_step_shape {
+    const char           *event;
+    size_t                day; /* CASE_VALUES if no column has it */
+    struct imported_field fields[3];
+} imported_steps[IMPORTED_STEPS];
+/* The day and the sums of a balance (case.judgment). */
+extern const struct imported_field imported_steps_balance[];
+
+/* Whether the case's values show that this step has happened. */
+bool           imported_steps_include(const struct imported_case *c, enum imported_step step);
+/* The values that the step's entry has in this case, also in its event or its reason. */
+case_value_set imported_steps_values(const struct imported_case *c, enum imported_step step);

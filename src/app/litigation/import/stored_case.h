@@ -1,0 +1,71 @@
+/* A suit that is already there, as a row of a sheet would state it, with who set each value. An
+ * import compares its rows with this, and the list's export writes it. */
+#pragma once
+#include "app/litigation/history/manual_loan_events.h"
+#include "app/litigation/import/import_comparison.h"
+#include "app/litigation/import/imported_steps.h"
+#include "store/litigation/suit_table.h"
+
+struct stored_party {
+    struct imported_party party;
+    enum import_setter    setters[PARTY_FIELDS];
+    const char           *ledger_key; /* "" unless only an imported ledger names him */
+    struct imported_party in_ledger;  /* as that ledger has him, before staff's corrections */
+    bool                  is_sued;
+};
+struct stored_freeze {
+    struct imported_freeze freeze; /* replaced_record is its own entry's */
+    enum import_setter     setters[FREEZE_FIELDS];
+    const char            *thing; /* as its entry names the asset */
+    bool                   is_revoked, is_release;
+};
+
+/* clang-format off */
+/* It starts as {0}, and must not move. */
+struct stored_case {
+    struct memory_pool    pool;
+    int64_t               loan_id;
+    struct loan_facts     facts;
+    struct loan_history  *history;
+    struct manual_entries entries;
+
+    /* stored_case_read_suit sets the rest. */
+    struct suit           row;
+    struct account        officer;
+    struct imported_case  in_force; /* its values; the parties and freezes follow */
+    enum import_setter    setters[CASE_VALUES];
+    struct { struct stored_party *all; size_t n; }  parties;
+    struct { struct stored_freeze *all; size_t n; } freezes; /* every entry, in order */
+    const struct manual_entry *steps[IMPORTED_STEPS]; /* in force, or NULL */
+    /* The days and numbers of the enforcements before the present one, and how the last ended. */
+    struct { const char **all; size_t n; const char *ended_on, *end; } earlier;
+
+    const struct voucher_record *balance, *totals, *write_off; /* in force, or NULL */
+    bool        is_balance_special; /* a row cannot state it, or one awaits its reviewer */
+    const char *revoked_balance_day; /* the latest that staff have revoked, or "" */
+};
+/* clang-format on */
+void stored_case_fini(struct stored_case *s); /* Wipes and frees. Use with DEFER. */
+
+/* Call these outside a transaction and the key lock. The first fails as loan_history_read does. */
+enum gz_err stored_case_read_loan(struct stored_case *s, const struct litigation_context *l,
+                                  int64_t loan_id, struct date today);
+enum gz_err stored_case_read_suit(struct stored_case *s, const struct litigation_context *l,
+                                  const char *reference);
+/* Turns the ended enforcement into an earlier one, so that a resumed one can be added. */
+void        stored_case_end_enforcement(struct stored_case *s);
+
+static inline struct import_value stored_case_value(const struct stored_case *s, size_t value)
+{
+    return (struct import_value){s->in_force.values[value], s->setters[value]};
+}
+/* Returns a field of an entry's record. */
+const char *stored_case_entry_field(const struct stored_case *s, const struct manual_entry *e,
+                                    const char *field);
+
+/* The newest of an asset's entries, or NULL. A release counts only if no freeze has followed it. */
+struct asset_entries {
+    const struct stored_freeze *freeze, *release, *revoked;
+};
+struct asset_entries stored_case_find_asset(const struct stored_case *s, const char *asset);
+bool                 stored_case_freeze_is_of(const struct stored_freeze *f, const char *asset);
