@@ -109,7 +109,8 @@ def check_scope(check, life):
     check("a sub-branch does not see another's wrong row",
           number not in [one["id"] for one in near.ask(ROUTE)["imports"]])
     life.officer.ask(ROUTE, {"act": "return", "id": str(number), "reason": "传错了"})
-    check("a returned import leaves no file", life.officer.send(f"{ROUTE}/rest?id={number}")[0] == 404
+    check("a returned import leaves no file",
+          life.officer.send(f"{ROUTE}/rest?id={number}")[0] == 404
           and not life.chain.databases["bank"].sql("SELECT 1 FROM case_import_part"))
 
 
