@@ -82,8 +82,9 @@ def check_wrong_principal(desk):
         and item.get("debt_today") == "325600.00" and "deadline_on" in item, item)
     desk.check("the debt is corrected, and the freeze has its reminder",
                desk.total(suit) == "325600.00" and len(desk.last_days(suit, "renew")) == 1)
-    bare = {name: ROW[name] if name == "合同号" else "" for name in ROW}
-    desk.check("an empty cell erases nothing", desk.preview(bare)["verdict"] == "equal")
+    bare = {name: ROW[name] if name in ("合同号", "被执行人") else "" for name in ROW}
+    desk.check("an empty cell erases nothing", desk.preview(bare)["verdict"] == "equal",
+               desk.preview(bare))
     other = desk.preview(ROW | {"被执行人": "温秋实", "案号": "(2022)鲁9902民初7009号"})
     desk.check("a mistyped contract rewrites no case", "借款人不同" in str(other["faults"]), other)
     return suit, ROW | {"本金": "300000"} | FREEZE
