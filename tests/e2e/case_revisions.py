@@ -14,8 +14,8 @@ ROW = {"合同号": "XG-1", "被执行人": "石青禾", "保证人": "连知远
        "案号": "(2022)鲁9902民初7001号", "执行案号": "(2022)鲁9902执7001号", "起诉日": "2022.3.1",
        "判决日期": "2022.5.6", "生效时间": "2022.5.26", "履行期限届满日": "2022.6.5",
        "申请执行日": "2022.7.4", "执行结果": "已终本", "执行结束日": "2022.12.20",
-       "余额基准日": "2026.5.22", "本金": "30000", "利息": "25000", "加倍利息": "0", "年利率": "7.2%",
-       "复利年利率": "0", "此后的加倍利息": "不计", "抵押物": "槐安路1号"}
+       "余额基准日": "2026.5.22", "本金": "30000", "利息": "25000", "加倍利息": "0",
+       "年利率": "7.2%", "复利年利率": "0", "此后的加倍利息": "不计", "抵押物": "槐安路1号"}
 FREEZE = {"查封财产": "槐安路住宅", "财产种类": "住宅", "查封日": "2023.6.26",
           "查封到期日": "2026.6.25"}
 
@@ -147,14 +147,14 @@ def check_later_events(desk, suit, row):
     defendants = str(desk.officer.ask(f"suits/{suit}/facts")["defendants"])
     desk.check("parties are corrected and added", desk.cells(suit)["保证人"] == "连知远；连知夏"
                and "石清禾" in defendants and "石青禾" not in defendants, defendants)
-    desk.carry_out({name: "" for name in row} | {"合同号": "XG-1", "核销日": "2025.12.30"})
+    desk.carry_out(dict.fromkeys(row, "") | {"合同号": "XG-1", "核销日": "2025.12.30"})
     totals = desk.officer.ask(f"suits/{suit}/memos")["totals"]
     desk.check("as are the totals and the write-off",
                (totals["claimed"], totals["written_off_on"]) == ("400000.00", "2025-12-30"), totals)
 
 
 def check_edited_cells(desk, suit):
-    row = {name: "" for name in ("借款人", "支行", "经办人", "法院", "案号")}
+    row = dict.fromkeys(("借款人", "支行", "经办人", "法院", "案号"), "")
     row |= {"合同号": "XG-1", "案件编号": unquote(suit), "金额说明": "估算"} | desk.cells(suit)
     desk.check("the exported cells are equal", desk.preview(row)["verdict"] == "equal",
                desk.preview(row))
