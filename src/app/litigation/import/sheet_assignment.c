@@ -141,9 +141,26 @@ static void take_field(struct attempt *t, struct column_use *use, size_t field)
     if (field < KEPT_AS_TEXT) t->is_taken[field] = true;
 }
 
+static bool is_heading_of_causes(const char *heading)
+{
+    return strcmp(heading, SHEET_CAUSES_HEADING) == 0;
+}
+
+/* Whether an earlier choice was made for such a sheet. Its name says little: most are Sheet1. */
+static bool has_same_headings(const struct sheet_choice *earlier, const struct sheet_layout *l)
+{
+    size_t then = earlier->columns.n, now = l->columns.n;
+    then -= then > 0 && is_heading_of_causes(earlier->columns.all[then - 1].heading);
+    now -= now > 0 && is_heading_of_causes(l->columns.all[now - 1].heading);
+    for (size_t i = 0; then == now && i < now; i++)
+        if (strcmp(earlier->columns.all[i].heading, l->columns.all[i].heading) != 0) return false;
+    return then == now;
+}
+
 /* A person may choose one field twice, and is told. What is remembered just gives way. */
 static void apply_choices(struct attempt *t, const struct sheet_choice *sheet, bool is_remembered)
 {
+    const bool is_for_such_sheet = !is_remembered || has_same_headings(sheet, t->sheet->layout);
     for (size_t i = 0; i < t->sheet->layout->columns.n; i++)
         POOL_EACH(choice, sheet->columns) {
             struct column_use *use = &t->uses[i];
@@ -155,6 +172,7 @@ static void apply_choices(struct attempt *t, const struct sheet_choice *sheet, b
             take_field(t, use, field);
             use->origin = is_remembered ? BY_MEMORY : BY_CHOICE;
             use->choice = choice;
+            use->is_confirmed = choice->is_confirmed && is_for_such_sheet;
         }
 }
 
@@ -172,6 +190,9 @@ static void apply_chosen_and_remembered(struct attempt *t)
     const struct sheet_choice *chosen = find_sheet_choice(source->choices, t->sheet->name);
     if (chosen != NULL) apply_choices(t, chosen, false);
     if (source->choices == NULL || source->remembered == NULL) return;
+    POOL_EACH(sheet, source->remembered->sheets)
+        if (strcmp(sheet->kind, t->kind->name) == 0 && has_same_headings(sheet, t->sheet->layout))
+            apply_choices(t, sheet, true);
     POOL_EACH(sheet, source->remembered->sheets)
         if (strcmp(sheet->kind, t->kind->name) == 0) apply_choices(t, sheet, true);
 }
@@ -257,15 +278,6 @@ static bool weigh_attempt(const struct attempt *t, long *weight)
     if (strstr(s->name, t->kind->label) != NULL) *weight += FOR_NAME;
     if (s->file->sheets.n == 1) return true;
     return taken >= FIT_COLUMNS && (required >= FIT_REQUIRED || missing == 0);
-}
-
-/* A sheet's name alone does not bring an earlier decision back, since most are called Sheet1. */
-static bool has_same_headings(const struct sheet_choice *earlier, const struct sheet_layout *l)
-{
-    if (earlier->columns.n != l->columns.n) return false;
-    for (size_t i = 0; i < l->columns.n; i++)
-        if (strcmp(earlier->columns.all[i].heading, l->columns.all[i].heading) != 0) return false;
-    return true;
 }
 
 static bool is_offered_kind(const struct sheet_source *source, const char *name)

@@ -320,7 +320,7 @@ static bool is_as_in_template(const struct import_sheet *s, const struct file_co
 
 static bool is_confirmed(const struct import_sheet *s, const struct file_column *c)
 {
-    const bool is_chosen = has_valid_unit_choice(s, c) && c->use.choice->is_confirmed;
+    const bool is_chosen = has_valid_unit_choice(s, c) && c->use.is_confirmed;
     if (s->layout->unit_doubt != NULL && type_of_column(s, c) == FIELD_MONEY)
         return is_chosen && c->use.origin == BY_CHOICE;
     return is_chosen || is_as_in_template(s, c);

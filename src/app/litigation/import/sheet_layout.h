@@ -14,6 +14,7 @@ struct column_use {
     enum { BY_TEMPLATE, BY_GUESS, BY_MEMORY, BY_CHOICE } origin;
     const struct column_choice *choice; /* what was chosen or remembered, or NULL */
     size_t template_field;              /* whose heading in the template it has, or UNDECIDED */
+    bool   is_confirmed;                /* by that choice, for a sheet with these very headings */
 };
 struct file_column {
     size_t            cell;

@@ -31,7 +31,6 @@ static bool is_totalled(const struct import_sheet *s, size_t field)
            (s->kind->columns[field].traits & COLUMN_LENIENT) == 0;
 }
 
-/* A total that is wrong or unreadable may mean a lost row or a wrong unit anywhere. */
 static void block_by_faults_since(struct import_file *f, size_t first)
 {
     for (size_t i = first; i < f->faults.n; i++) f->is_blocked = f->faults.all[i].blocks = true;
@@ -91,6 +90,7 @@ static bool has_wrong_cell(const struct import_sheet *s, size_t field)
     return false;
 }
 
+/* A wrong total may mean a lost row or a wrong unit anywhere, so it holds back every row. */
 static void check_totals(struct sheet_reading *t)
 {
     struct import_sheet *s = t->sheet;
@@ -146,6 +146,12 @@ static enum gz_err read_cells(struct row_reading *r, const struct row *row)
     return GZ_OK;
 }
 
+/* The rows of a second table would come back below the first one's headings and unit. */
+static bool is_in_second_table(enum cell_defect what)
+{
+    return what == CELL_HEADER_CHANGED || what == CELL_UNIT_CHANGED;
+}
+
 static enum gz_err read_row(struct sheet_reading *t, struct row_reading *r, const struct row *row)
 {
     struct import_sheet *s = t->sheet;
@@ -157,8 +163,10 @@ static enum gz_err read_row(struct sheet_reading *t, struct row_reading *r, cons
         return GZ_OK;
     }
     for (size_t i = 0; i < row->defects_n; i++) {
+        const size_t faults = s->file->faults.n;
         import_sheet_fault(s, &r->row, IMPORT_WHOLE_ROW, "%s",
                            cell_defect_hint(row->defects[i].what));
+        if (is_in_second_table(row->defects[i].what)) block_by_faults_since(s->file, faults);
         t->has_lost_row |= row->defects[i].what != CELL_LONE;
     }
     if (!row->has_cells) {

@@ -211,6 +211,32 @@ static void amounts_wait_for_their_units(void **state)
     expect_in(r.survey, "'unit_doubt':'列“本金”为外币");
 }
 
+static void a_confirmation_holds_only_for_the_same_headings(void **state)
+{
+    READING(r);
+    READING(next);
+    (void)state;
+    read_text(&r, HEAD ",本金\n" ROW ",30\n",
+              "{'sheets':[{'name':'','kind':'cases','columns':["
+              "{'heading':'本金','use':'principal','unit':'wan','confirmed':true}]}]}");
+    read_remembering(&next, BYTES_LIT(HEAD ",本金,未导入原因\n" ROW ",30,\n"), "{}",
+                     &r.file.choices);
+    expect_no_fault(&next);
+    assert_string_equal(value_at(&next, 0, COL_PRINCIPAL), "300000.00");
+    read_remembering(&next, BYTES_LIT(HEAD ",本金,备注\n" ROW ",300000,\n"), "{}", &r.file.choices);
+    expect_in(next.survey, "'unit':'wan','origin':'remembered','needs_confirmation':true");
+}
+
+static void a_second_table_holds_back_the_first(void **state)
+{
+    READING(r);
+    (void)state;
+    read_text(&r, HEAD ",本金\n" ROW ",30\n" HEAD ",本金\n" ROW ",30\n", "{}");
+    expect_no_fault(&r);
+    read_text(&r, HEAD ",本金\n" ROW ",30\n" HEAD ",本金（万元）\n" ROW ",30\n", "{}");
+    assert_true(r.file.is_blocked);
+}
+
 static void one_field_takes_one_column(void **state)
 {
     READING(r);
@@ -387,6 +413,8 @@ int main(void)
         cmocka_unit_test(an_amount_under_another_heading_is_no_debt),
         cmocka_unit_test(without_choices_no_debt_or_party_is_passed_over),
         cmocka_unit_test(amounts_wait_for_their_units),
+        cmocka_unit_test(a_confirmation_holds_only_for_the_same_headings),
+        cmocka_unit_test(a_second_table_holds_back_the_first),
         cmocka_unit_test(one_field_takes_one_column),
         cmocka_unit_test(each_unknown_word_is_chosen_once),
         cmocka_unit_test(every_sheet_is_read_or_named),
