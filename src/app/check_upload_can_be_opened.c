@@ -54,3 +54,10 @@ enum gz_err uploaded_file_check_can_be_opened(struct bytes file, struct buf *why
                                                : check_image_opens(file, why);
     return e == GZ_MALFORMED ? refuse(why, e, "，也可以改用截图或照片") : e;
 }
+
+enum gz_err uploaded_paper_check(struct bytes file, struct buf *why)
+{
+    if (file.n == 0 || content_type_of(file)[0] == 0) return GZ_OK;
+    return content_is_pdf(file) ? uploaded_pdf_check_can_be_opened(file, why)
+                                : check_image_opens(file, why);
+}

@@ -1,5 +1,5 @@
-/* Checks that a file uploaded by a customer or defendant can be opened, because the upload receipt
- * assures them that it can. For files that the mobile app encrypts, web/src/phone/file-check.ts
+/* Checks that a file that a person uploads can be opened, because a receipt or a permanent record
+ * will rest on it. For files that the mobile app encrypts, web/src/phone/file-check.ts
  * makes the same checks. */
 #pragma once
 #include "base/buf.h"
@@ -11,3 +11,6 @@
 enum gz_err uploaded_file_check_can_be_opened(struct bytes file, struct buf *why);
 /* The same where only a PDF will do, so the advice offers no picture in its place. */
 enum gz_err uploaded_pdf_check_can_be_opened(struct bytes pdf, struct buf *why);
+/* The same for a paper that staff upload. No file, or one of a type that content_type_of does not
+ * know, passes: the caller knows whether it needs one, and which types it takes. */
+enum gz_err uploaded_paper_check(struct bytes file, struct buf *why);

@@ -338,10 +338,14 @@ def check_three_loans(life):
     transfer(life, suits[2], "5000", on="2026-03-10")
     check("however its number and court are spelt",
           listed_debts(life, *suits) == ["500.00", "1500.00", "3000.00"], owed(life, *suits))
+    balance = {"act": "balance", "on": "2026-03-20", "reason": "按账面", "runs": "不再计息",
+               "delay": "不计"}
+    said = life.officer.send(f"suits/{suits[0]}/judged", balance | {"principal": "500"}, "proof/1",
+                             ("裁定.pdf", b"%PDF-1.4\nx\n%%EOF\n"))
+    check("a balance's paper must open", said[0] == 400 and "没有页面" in str(said), said)
     for principal, causes in (("500", [None, None]), ("0", ["case_share"] * 2)):
-        record = life.officer.ask(f"suits/{suits[0]}/judged", {
-            "act": "balance", "on": "2026-03-20", "principal": principal, "reason": "按账面",
-            "runs": "不再计息", "delay": "不计"}, "proof/1")["record"]
+        record = life.officer.ask(f"suits/{suits[0]}/judged", balance | {"principal": principal},
+                                  "proof/1")["record"]
         life.reviewer.ask(f"suits/{suits[0]}/judged", {"act": "approve_balance", "record": record})
         check(f"a balance of {principal} on one loan", stops(life, *suits[1:]) == causes)
     answer_stop(life, suits[1])

@@ -6,6 +6,7 @@
 #include "api/litigation/principal_interest_split_actions.h"
 #include "api/ui_action_button.h"
 #include "api/page_form_upload.h"
+#include "app/check_upload_can_be_opened.h"
 #include "app/form/input_form.h"
 #include "app/litigation/deadline/enter_deadline_event.h"
 #include "app/litigation/history/liable_parties_and_collateral.h"
@@ -156,7 +157,8 @@ enum gz_err read_form_field_upload(struct page_call *call, const char *key, stru
     if (page_call_get_uploaded_file(call, key, 2, out))
         return refuse(&call->why, GZ_MALFORMED, "每栏只能上传一个文件：多页请扫描为一个 PDF");
     *out = (struct bytes){0};
-    if (!page_call_get_uploaded_file(call, key, 1, out) || out->n > 0) return GZ_OK;
+    if (!page_call_get_uploaded_file(call, key, 1, out) || out->n > 0)
+        return uploaded_paper_check(*out, &call->why);
     return refuse(&call->why, GZ_MALFORMED, "所选文件为空：请重新扫描或导出");
 }
 

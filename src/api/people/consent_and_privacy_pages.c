@@ -4,6 +4,7 @@
 #include "api/people/dates_records_were_sent_to_court.h"
 #include "api/people/customer_app_handlers.h"
 #include "api/people/consent_and_privacy_view.h"
+#include "app/check_upload_can_be_opened.h"
 #include "app/loan/loan_access_scope.h"
 #include "app/privacy/consent_grant_and_withdrawal.h"
 #include "app/privacy/personal_data_report.h"
@@ -36,7 +37,7 @@ static enum gz_err init_privacy_request_context(const struct privacy_pages *p, s
     if (page_call_get_uploaded_file(call, "scan", 2, &x->signed_document_scan))
         return refuse(x->why, GZ_MALFORMED, "只能上传一个文件：请将多页扫描为一份 PDF");
     (void)page_call_get_uploaded_file(call, "scan", 1, &x->signed_document_scan);
-    return GZ_OK;
+    return uploaded_paper_check(x->signed_document_scan, x->why);
 }
 
 /* Used in a handler: opens a database session, and declares the request's context as a variable

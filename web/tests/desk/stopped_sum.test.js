@@ -37,9 +37,9 @@ test('the officer finds the case and enters its balance', async () => {
   await stage.getByRole('radio', { name: '按判项' }).check()
   await stage.getByLabel('理由').fill('按执行法院的计算')
   await stage.locator('input[type=file]').setInputFiles({
-    name: '裁定.pdf',
-    mimeType: 'application/pdf',
-    buffer: Buffer.from('%PDF-1.7 a'),
+    name: '裁定.png',
+    mimeType: 'image/png',
+    buffer: await page.screenshot(),
   })
   await checkPage(page, 'stopped-form')
   await stage.locator('button[type=submit]').click()

@@ -4,6 +4,7 @@
 
 #include "api/litigation/loan/debtor_letter_json.h"
 #include "api/page_form_upload.h"
+#include "app/check_upload_can_be_opened.h"
 #include "app/litigation/notice/record_debtor_letter_delivery.h"
 #include "app/litigation/notice/draft_debtor_letters.h"
 #include "base/beijing.h"
@@ -27,7 +28,8 @@ static enum gz_err read_delivery_receipt_file(struct page_call *call, struct byt
     if (page_call_get_uploaded_file(call, "receipt", 2, out))
         return refuse(&call->why, GZ_MALFORMED, "“回执”只能上传一个文件：多页请扫描为一个 PDF");
     *out = (struct bytes){0};
-    if (!page_call_get_uploaded_file(call, "receipt", 1, out) || out->n > 0) return GZ_OK;
+    if (!page_call_get_uploaded_file(call, "receipt", 1, out) || out->n > 0)
+        return uploaded_paper_check(*out, &call->why);
     return refuse(&call->why, GZ_MALFORMED, "“回执”文件为空：请重新扫描或拍照");
 }
 

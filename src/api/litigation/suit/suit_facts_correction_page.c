@@ -4,6 +4,7 @@
 
 #include "api/litigation/suit/suit_correction_buttons.h"
 #include "api/page_form_upload.h"
+#include "app/check_upload_can_be_opened.h"
 #include "app/litigation/collected/fill_suit_from_robot_data.h"
 #include "app/litigation/correction/correct_suit.h"
 #include "app/litigation/correction/correction_history.h"
@@ -496,6 +497,7 @@ enum gz_err suit_facts_apply_correction(const struct litigation_context *l, stru
         if (r.files_n == CORRECTION_FILES_MAX)
             return refuse(&call->why, GZ_MALFORMED,
                           "每次最多上传 10 个文件：请合并为一个 PDF，或分次上传");
+        TRY(uploaded_paper_check(file, &call->why));
         r.files[r.files_n++] = file;
     }
     TRY(suit_apply_correction(l, &r, &call->why));
