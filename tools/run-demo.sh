@@ -969,6 +969,7 @@ decided=()
 [ -d "$folder/overdue" ] || rm -rf "$folder/decided" # of a start that was interrupted
 draw overdue "$home/tools/demo/make_overdue.py" --archive "$folder/archive" "${decided[@]}"
 [ -f "$folder/old-cases.csv" ] || "$home/tools/demo/old_cases.py" "$folder/old-cases.csv"
+[ -f "$folder/old-loans.xlsx" ] || "$home/tools/demo/old_loans.py" "$folder"
 draw batch "$home/tools/demo/make_portfolio.py" --loans "${LOANS:-20}"
 play_back
 begin_step "启动各进程" "Starting the processes"

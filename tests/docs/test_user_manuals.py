@@ -15,7 +15,7 @@ COURT = ["web/src/court", "web/src/common", "src/app", "src/litigation"]
 TOUR = [*BANK, *COURT, "web/src/phone"]
 SCREENS = {"case-import": BANK, "personal-data": BANK, "privacy": BANK,
            "officer": BANK, "reviewer": BANK, "robots": BANK, "court": COURT,
-           "memos": BANK,
+           "memos": BANK, "loan-import": BANK,
            "callers": BANK, "procedures": BANK, "judgments": BANK, "filing": BANK,
            "securities": BANK, "due": BANK, "lists": BANK,
            "borrower": ["web/src/phone", "src/app/procedure"],

@@ -13,6 +13,7 @@ const MANUALS = {
   filing: '窗口或在线立案',
   judgments: '判决和回款',
   'case-import': '导入贷款和案件',
+  'loan-import': '贷款表和扫描件',
   lists: '排序和合计',
   memos: '备注和核销',
   'personal-data': '客户信息',

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "litigation/import_source.h"
+#include "litigation/loan/imported_fields.h"
 
 static uint64_t field_mask_of_record_kind(enum loan_record_kind kind)
 {
@@ -164,18 +165,11 @@ static enum gz_err load_record_field_texts(struct loan_entry *e, struct arena *a
     return GZ_OK;
 }
 
-/* What a source system must send, but a bank's sheets seldom have and no sum depends on. */
-static const uint64_t unknown_to_imports[LOAN_KINDS] = {
-    [LOAN_KIND_CONTRACT] = LOAN_FIELD_BIT(LOAN_OCCURRED_AT),
-    [LOAN_KIND_PARTY] = LOAN_FIELD_BIT(LOAN_OCCURRED_AT),
-    [LOAN_KIND_PLAN] = LOAN_FIELD_BIT(LOAN_OCCURRED_AT) | LOAN_FIELD_BIT(LOAN_INSTALMENT),
-    [LOAN_KIND_REPAYMENT] = LOAN_FIELD_BIT(LOAN_PRINCIPAL) | LOAN_FIELD_BIT(LOAN_INTEREST) |
-                            LOAN_FIELD_BIT(LOAN_PENALTY)};
-
 static bool is_field_needed(const struct loan_entry *e, enum loan_field field)
 {
     if ((loan_kinds[e->kind].required_fields & LOAN_FIELD_BIT(field)) == 0) return false;
-    return (unknown_to_imports[e->kind] & LOAN_FIELD_BIT(field)) == 0 || !loan_entry_is_imported(e);
+    return (imported_fields_optional(e->kind) & LOAN_FIELD_BIT(field)) == 0 ||
+           !loan_entry_is_imported(e);
 }
 
 static void parse_entry_field_values(struct loan_entry *e)

@@ -2,6 +2,7 @@
 import { computed, nextTick, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import EmptyState from '../common/EmptyState.vue'
+import HelpLink from '../common/HelpLink.vue'
 import StatusBadge from '../common/StatusBadge.vue'
 import { getDataOrThrow } from '../common/client'
 import { longDate, formatYuan } from '../common/format'
@@ -24,6 +25,7 @@ import type { PageAction, FilesByField, Values } from './ui/types'
  * field, and `?add=` opens the form for adding a record by hand.
  */
 const route = useRoute()
+const IMPORTED_HELP = 'loan-import.html#导入的记录能证明什么'
 const router = useRouter()
 const back = useReturnPath()
 const getQueryParam = (name: string) => route.query[name]?.toString()
@@ -123,7 +125,9 @@ const addLoanRecord = async (action: PageAction, values: Values, files: FilesByF
         </ActionButtons>
       </template>
     </PageHeader>
-    <p v-if="data.imported" class="soft">{{ data.imported }}。</p>
+    <p v-if="data.imported" class="soft">
+      {{ data.imported }}。<HelpLink :chapter="IMPORTED_HELP" />
+    </p>
     <section v-if="isAdding" class="panel side adding no-print" aria-label="补录">
       <p class="soft">
         {{

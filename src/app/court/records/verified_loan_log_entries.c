@@ -16,6 +16,8 @@
 #include "store/court/loan_evidence_batches_held_by_court.h"
 #include "witness/log_correction_lookup.h"
 #include "witness/log_cosigning_time.h"
+#include "litigation/import_source.h"
+#include "litigation/loan/imported_fields.h"
 
 enum { BINDING_SIZE = sizeof "records/" + ENTRY_ID_SIZE, DAY_S = 24 * 3600 };
 
@@ -362,6 +364,8 @@ static struct loan_record_at_court convert_log_entry_for_completeness_check(
     json_object_foreach(e->fields, name, value)
         if (json_string_length(value) > 0)
             l.disclosed_field_mask |= LOAN_FIELD_BIT(loan_field_from_name(l.kind, bytes_str(name)));
+    if (bytes_eq(verified_entry_field(e, "source_system"), BYTES_LIT(IMPORT_SOURCE_SYSTEM)))
+        l.disclosed_field_mask |= imported_fields_excused(l.kind, l.disclosed_field_mask);
     return l;
 }
 

@@ -1,0 +1,266 @@
+#include "app/litigation/import/loan_grouping.h"
+
+#include <stdlib.h>
+
+#include "app/litigation/import/import_sheet.h"
+#include "app/litigation/import/loan_column.h"
+#include "app/loan/find_loans.h"
+#include "app/loan/loan_access_scope.h"
+#include "app/record/entered_source.h"
+#include "app/record/loan_number.h"
+#include "base/beijing.h"
+#include "base/folded_number.h"
+#include "base/wiped_buf.h"
+#include "base/words.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "litigation/lenient_text_compare.h"
+
+void loan_grouping_fini(struct loan_grouping *g)
+{
+    json_decref(g->by_contract);
+    json_decref(g->by_note);
+    json_decref(g->by_person);
+    pool_fini(&g->pool);
+}
+
+/* --- the indexes ------------------------------------------------------------------------------ */
+
+/* Sets *out to the number's array of loans, which is empty if the number is new. */
+static enum gz_err look_up(json_t *index, struct bytes number, json_t **out)
+{
+    DEFER(wiped_buf_fini) struct buf key = {0};
+    TRY(folded_number_add(number, &key));
+    TRY(buf_add_byte(&key, 0));
+    *out = json_object_get(index, (const char *)key.p);
+    if (*out != NULL) return GZ_OK;
+    *out = json_array();
+    return json_object_set_new_nocheck(index, (const char *)key.p, *out) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static size_t loan_at(const json_t *loans, size_t i)
+{
+    return (size_t)json_integer_value(json_array_get(loans, i));
+}
+
+static enum gz_err add_once(json_t *loans, size_t loan)
+{
+    for (size_t i = json_array_size(loans); i-- > 0;)
+        if (loan_at(loans, i) == loan) return GZ_OK;
+    return json_append(loans, json_integer((json_int_t)loan));
+}
+
+static enum gz_err index_cell(json_t *index, const struct import_cell *cell, size_t loan)
+{
+    POOL_EACH(number, *cell) {
+        json_t *loans;
+        if ((*number)[0] == 0) continue;
+        TRY(look_up(index, bytes_str(*number), &loans));
+        TRY(add_once(loans, loan));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err find_or_add_loan(struct loan_grouping *g, struct bytes contract_no, size_t *out)
+{
+    json_t *loans;
+    TRY(look_up(g->by_contract, contract_no, &loans));
+    if (json_array_size(loans) == 0) {
+        TRY(add_once(loans, g->n));
+        POOL_APPEND(&g->pool, *g,
+                    (&(struct loan_group){.contract_no = pool_copy_string(&g->pool, contract_no)}));
+    }
+    *out = loan_at(loans, 0);
+    return pool_check_for_failed_allocation(&g->pool);
+}
+
+/* --- stored loans ----------------------------------------------------------------------------- */
+
+struct stored_search {
+    const char *const *fields;
+    struct bytes       number;
+    json_t            *contracts;
+};
+
+/* The search also finds numbers that merely end so. */
+static enum gz_err note_found_loan(void *ctx, const struct loan_facts *f,
+                                   const struct loan_search_match *match)
+{
+    const struct stored_search *s = ctx;
+    const struct bytes contract_no = loan_field_value(f, loan_contract_or_ledger(f), "contract_no");
+    (void)match;
+    for (size_t i = 0; i < f->rows.records_n && contract_no.n > 0; i++)
+        for (const char *const *field = s->fields; *field != NULL; field++)
+            if (id_numbers_match(loan_field_value(f, &f->rows.records[i], *field), s->number))
+                return json_append(s->contracts, json_of_bytes(contract_no));
+    return GZ_OK;
+}
+
+/* Returns a new array of the contract numbers of the loans within reach that have this number. */
+static enum gz_err search_stored_loans(struct loan_grouping *g, const char *const *fields,
+                                       struct bytes number, json_t **out)
+{
+    enum { INDEX_ROUNDS_MAX = 20 };
+    const struct litigation_context *l = g->source->l;
+    DEFER(buf_fini) struct buf       why = {0};
+    struct stored_search             s = {fields, number, *out = json_array()};
+    bool                             has_more = !g->is_search_prepared;
+    for (size_t i = 0; has_more && i < INDEX_ROUNDS_MAX; i++)
+        TRY(loan_search_index_update_if_writable(l->bank, l->db, &has_more));
+    g->is_search_prepared = true;
+    const struct loan_search search = {l->bank, l->db,           &g->source->permit,
+                                       &s,      note_found_loan, FIND_LOANS_MAX};
+    const enum gz_err        e = loans_find(&search, number, &has_more, &why);
+    return e == GZ_MALFORMED ? GZ_OK : e;
+}
+
+/* --- rows ------------------------------------------------------------------------------------- */
+
+static enum gz_err group_row_of_loans(struct loan_grouping *g, struct import_place at)
+{
+    static const size_t numbers[] = {LOANS_BORROWER_ID,     LOANS_HEAD_ID,
+                                     LOANS_CO_BORROWER_IDS, LOANS_GUARANTOR_IDS,
+                                     LOANS_MORTGAGOR_IDS,   LOANS_PLEDGOR_IDS};
+    const char         *contract_no = import_row_text(at.row, COLUMN_CONTRACT);
+    size_t              loan;
+    if (contract_no[0] == 0) return GZ_OK; /* the reader has refused the row */
+    TRY(find_or_add_loan(g, bytes_str(contract_no), &loan));
+    POOL_APPEND(&g->pool, g->all[loan].rows, &at);
+    for (size_t i = 0; i < COUNT_OF(numbers); i++)
+        TRY(index_cell(g->by_person, &at.row->cells[numbers[i]], loan));
+    return index_cell(g->by_note, &at.row->cells[COLUMN_NOTE], loan);
+}
+
+static enum gz_err group_row_by_contract(struct loan_grouping *g, struct import_place at)
+{
+    const char *contract_no = import_row_text(at.row, COLUMN_CONTRACT);
+    size_t      loan;
+    if (contract_no[0] == 0) return GZ_OK;
+    TRY(find_or_add_loan(g, bytes_str(contract_no), &loan));
+    POOL_APPEND(&g->pool, g->all[loan].rows, &at);
+    return GZ_OK;
+}
+
+/* A search that found no single loan leaves two null entries, so that it is not repeated. */
+static enum gz_err find_stored_note(struct loan_grouping *g, struct bytes note, json_t *loans)
+{
+    DEFER(json_unref) json_t *contracts = NULL;
+    size_t                    loan;
+    TRY(search_stored_loans(g, WORDS("note_no"), note, &contracts));
+    if (json_array_size(contracts) != 1) {
+        TRY(json_append(loans, json_null()));
+        return json_append(loans, json_null());
+    }
+    TRY(find_or_add_loan(g, json_string_bytes(json_array_get(contracts, 0)), &loan));
+    return add_once(loans, loan);
+}
+
+static enum gz_err group_row_by_note(struct loan_grouping *g, struct import_place at)
+{
+    const struct bytes note = bytes_str(import_row_text(at.row, COLUMN_NOTE));
+    json_t            *loans = NULL;
+    if (import_row_text(at.row, COLUMN_CONTRACT)[0] != 0) return GZ_OK;
+    if (note.n > 0) TRY(look_up(g->by_note, note, &loans));
+    if (note.n > 0 && json_array_size(loans) == 0) TRY(find_stored_note(g, note, loans));
+    if (json_array_size(loans) == 1) POOL_APPEND(&g->pool, g->all[loan_at(loans, 0)].rows, &at);
+    else if (note.n == 0)
+        import_sheet_fault(at.sheet, at.row, COLUMN_CONTRACT, "未填写：请填写合同编号或借据编号");
+    else
+        import_sheet_fault(at.sheet, at.row, COLUMN_NOTE,
+                           "没有该借据，或几笔贷款都有该编号：请核对，或一并填写合同编号");
+    return GZ_OK;
+}
+
+typedef enum gz_err (*row_grouper)(struct loan_grouping *g, struct import_place at);
+
+static enum gz_err group_rows(struct loan_grouping *g, const struct sheet_kind *kind,
+                              row_grouper group)
+{
+    for (struct import_sheet *s = g->source->sheets; s < g->source->sheets + g->source->sheets_n;
+         s++) {
+        if (s->kind != kind) continue;
+        POOL_EACH(row, s->rows) TRY(group(g, (struct import_place){s, row}));
+    }
+    return GZ_OK;
+}
+
+/* --- scans ------------------------------------------------------------------------------------ */
+
+static enum gz_err is_contract_number(void *ctx, struct bytes text, bool *out)
+{
+    struct loan_grouping            *g = ctx;
+    const struct litigation_context *l = g->source->l;
+    json_t                          *loans;
+    int64_t                          id;
+    TRY(look_up(g->by_contract, text, &loans));
+    *out = json_array_size(loans) > 0;
+    if (*out) return GZ_OK;
+    enum gz_err e = loan_number_search(l->bank, l->db, BYTES_LIT(ENTERED_SOURCE), text, &id);
+    if (e == GZ_OK) e = loan_check_user_access(l->bank, l->db, &g->source->permit, id);
+    *out = e == GZ_OK;
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+/* Appends the contract numbers of the person's loans in the sheets, or else of the stored ones. */
+static enum gz_err find_loans_of_person(struct loan_grouping *g, struct bytes number, json_t **out)
+{
+    json_t *loans;
+    TRY(look_up(g->by_person, number, &loans));
+    if (json_array_size(loans) == 0)
+        return search_stored_loans(g, WORDS("id_number", "credit_code"), number, out);
+    *out = json_array();
+    for (size_t i = 0; i < json_array_size(loans); i++)
+        TRY(json_append(*out, json_string(g->all[loan_at(loans, i)].contract_no)));
+    return GZ_OK;
+}
+
+static enum gz_err add_scan(struct loan_grouping *g, struct bytes contract_no,
+                            const struct loan_scan *scan)
+{
+    size_t loan;
+    TRY(find_or_add_loan(g, contract_no, &loan));
+    POOL_APPEND(&g->pool, g->all[loan].scans, scan);
+    return GZ_OK;
+}
+
+static enum gz_err group_scan(struct loan_grouping *g, struct import_scan *file)
+{
+    DEFER(json_unref) json_t    *contracts = NULL;
+    struct loan_scan             scan = {.file = file};
+    const struct scan_name_query query = {file->name, date_in_beijing(g->source->now),
+                                          is_contract_number, g};
+    TRY(scan_name_read(&query, &scan.name));
+    file->unused_because = scan.name.unusable_because;
+    if (file->unused_because != NULL) return GZ_OK;
+    if (scan.name.contract_no.n > 0) return add_scan(g, scan.name.contract_no, &scan);
+    TRY(find_loans_of_person(g, scan.name.person, &contracts));
+    if (json_array_size(contracts) == 0)
+        file->unused_because = "没有哪笔贷款的当事人是该证件号码：请核对，或先导入贷款";
+    else if (json_array_size(contracts) > 1 && scan.name.paper != LOAN_PAPER_IDENTITY)
+        file->unused_because = "此人有几笔贷款：请在文件名中加上合同编号";
+    else
+        JSON_EACH(no, contracts) TRY(add_scan(g, json_string_bytes(no), &scan));
+    return GZ_OK;
+}
+
+static int compare_scans_by_name(const void *a, const void *b)
+{
+    const struct loan_scan *x = a, *y = b;
+    return strverscmp(x->file->name, y->file->name);
+}
+
+enum gz_err loan_grouping_init(struct loan_grouping *g, struct import_source *source)
+{
+    *g = (struct loan_grouping){source, .by_contract = json_object(), .by_note = json_object(),
+                                .by_person = json_object()};
+    TRY(group_rows(g, &loans_sheet_kind, group_row_of_loans));
+    TRY(group_rows(g, &plans_sheet_kind, group_row_by_contract));
+    TRY(group_rows(g, &repayments_sheet_kind, group_row_by_contract));
+    TRY(group_rows(g, &plans_sheet_kind, group_row_by_note));
+    TRY(group_rows(g, &repayments_sheet_kind, group_row_by_note));
+    for (size_t i = 0; i < source->scans_n; i++) TRY(group_scan(g, &source->scans[i]));
+    POOL_EACH(loan, *g)
+        if (loan->scans.n > 1)
+            qsort(loan->scans.all, loan->scans.n, sizeof *loan->scans.all, compare_scans_by_name);
+    return pool_check_for_failed_allocation(&g->pool);
+}

@@ -1,0 +1,35 @@
+/* Sorts an upload's rows and scans by the loan that they belong to. */
+#pragma once
+#include "app/litigation/import/import_kind.h"
+#include "app/litigation/import/scan_name.h"
+
+struct loan_scan {
+    struct import_scan *file;
+    struct scan_name    name;
+};
+struct loan_group {
+    const char *contract_no;
+    struct {
+        struct import_place *all; /* its rows of loans come first */
+        size_t               n;
+    } rows;
+    struct {
+        struct loan_scan *all; /* sorted by name */
+        size_t            n;
+    } scans;
+};
+/* The loans of the sheets come first, in their order. Stored loans that only a note's number or a
+ * scan names follow. */
+struct loan_grouping {
+    struct import_source *source;
+    struct loan_group    *all;
+    size_t                n;
+    /* Each maps a folded number to an array of indexes. */
+    json_t               *by_contract, *by_note, *by_person;
+    bool                  is_search_prepared;
+    struct memory_pool    pool;
+};
+/* A row that belongs to no loan gets a fault, and such a scan its `unused_because`. Call
+ * loan_grouping_fini after an error too. */
+enum gz_err loan_grouping_init(struct loan_grouping *g, struct import_source *source);
+void        loan_grouping_fini(struct loan_grouping *g);

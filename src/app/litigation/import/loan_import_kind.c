@@ -1,0 +1,243 @@
+/* The import of loans that are not yet sued, with their plans, repayments and scans. An item is one
+ * contract. docs/dev/loan-import.md describes the steps. */
+#include <stdio.h>
+#include <string.h>
+
+#include "app/litigation/import/import_comparison.h"
+#include "app/litigation/import/import_outcome.h"
+#include "app/litigation/import/import_sheet.h"
+#include "app/litigation/import/loan_column.h"
+#include "app/litigation/import/loan_revision.h"
+#include "app/litigation/lists/reassign_suits.h"
+#include "app/loan/loan_access_scope.h"
+#include "app/people/known_branches.h"
+#include "base/beijing.h"
+
+enum { LOAN_ROWS_MAX = 5000, LOANS_PER_COMMIT = 5 };
+
+struct loan_import {
+    struct import_source         *source;
+    struct loan_grouping          grouping;
+    struct known_branches         branches;
+    struct new_officer_candidates officers;
+};
+struct loan_plan {
+    struct imported_loan  loan;
+    struct loan_facts     stored;
+    struct import_records records;
+};
+
+static enum gz_err open_loan_import(void *state, struct import_source *source, size_t *items_n)
+{
+    struct loan_import *x = state;
+    x->source = source;
+    TRY(known_branches_init(&x->branches, permission_requester_unit(&source->permit)));
+    TRY(known_branches_read(&x->branches, source->l->db, source->l->settings));
+    TRY(new_officer_candidates_read(source->l->db, source->permit.head_branch, &x->officers));
+    TRY(loan_grouping_init(&x->grouping, source));
+    *items_n = x->grouping.n;
+    return GZ_OK;
+}
+
+static void close_loan_import(void *state)
+{
+    struct loan_import *x = state;
+    loan_grouping_fini(&x->grouping);
+    known_branches_fini(&x->branches);
+    new_officer_candidates_fini(&x->officers);
+}
+
+static void release_loan_plan(void *plan)
+{
+    struct loan_plan *p = plan;
+    import_records_fini(&p->records);
+    loan_facts_fini(&p->stored);
+}
+
+/* --- refusing a loan -------------------------------------------------------------------------- */
+
+/* A loan of which only scans have come has no row to carry a fault. */
+static void refuse_loan(struct import_item *item, const char *cause)
+{
+    item->verdict = IMPORT_WRONG;
+    if (item->rows.n == 0) POOL_APPEND(&item->pool, item->stops, &cause);
+    else
+        import_sheet_fault(item->rows.all->sheet, item->rows.all->row, COLUMN_CONTRACT, "%s",
+                           cause);
+}
+
+static bool is_refused(const struct import_item *item)
+{
+    POOL_EACH(at, item->rows)
+        if (at->row->is_wrong) return true;
+    return item->verdict == IMPORT_WRONG;
+}
+
+/* --- the stored loan, its sub-branch and its officer ------------------------------------------ */
+
+static enum gz_err read_stored_loan(const struct loan_import *x, struct loan_plan *p,
+                                    struct import_item *item)
+{
+    const struct litigation_context *l = x->source->l;
+    const char                      *why;
+    enum gz_err e = import_records_read_facts(&p->records, l->db, &p->stored, &why);
+    const struct voucher_record *contract = e == GZ_OK ? loan_contract_or_ledger(&p->stored) : NULL;
+    if (contract != NULL) e = loan_branch_of(l->bank, l->db, p->stored.matter_id, &item->lent_by);
+    if (e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
+    if (e != GZ_OK ||
+        (contract != NULL && !loan_branch_is_in_user_scope(&x->source->permit, &item->lent_by))) {
+        item->lent_by = (struct loan_branch){0};
+        refuse_loan(item, "该贷款属于其他支行、已销毁或无法读取：请核对编号，或删去本行");
+        return GZ_OK;
+    }
+    if (contract == NULL && p->loan.item->borrower == NULL)
+        refuse_loan(item, "没有该合同：请核对编号，或与“贷款”表一并导入");
+    if (contract == NULL) return GZ_OK;
+    p->records.contract_no =
+        pool_copy_string(&item->pool, loan_field_value(&p->stored, contract, "contract_no"));
+    if (item->borrower == NULL)
+        item->borrower =
+            pool_copy_string(&item->pool, loan_field_value(&p->stored, contract, "borrower.name"));
+    return GZ_OK;
+}
+
+static void set_contract_value(struct imported_entry *contract, const char *field, const char *text)
+{
+    imported_entry_set(
+        contract,
+        (struct imported_value){field, pool_copy_string(&contract->item->pool, bytes_str(text)),
+                                contract->place, LOANS_SUB_BRANCH, VALUE_AT_FIRST});
+}
+
+/* A new loan without a sub-branch belongs to the one that imports it, or else to the whole bank. */
+static void find_branch(const struct loan_import *x, struct loan_plan *p, struct import_item *item)
+{
+    const struct permission_request *permit = &x->source->permit;
+    struct imported_entry           *contract = p->loan.contract;
+    struct imported_value           *named = imported_entry_find(contract, "sub_branch");
+    const struct import_place        at = contract->place;
+    const bool                       is_new = loan_contract_or_ledger(&p->stored) == NULL;
+    struct loan_branch               found = item->lent_by;
+    enum gz_err                      e = GZ_OK;
+    const bool is_as_stored = named != NULL && strcmp(named->text, found.sub_branch) == 0;
+    if (named != NULL && !is_as_stored)
+        e = known_branches_find(&x->branches, bytes_str(named->text), &found);
+    if (named == NULL && is_new &&
+        !permission_target_is_in_scope(permit, &(struct permission_target){0}))
+        e = known_branches_find(&x->branches, permission_requester_unit(permit), &found);
+    if (e != GZ_OK)
+        import_sheet_fault(at.sheet, at.row, LOANS_SUB_BRANCH,
+                           "没有该支行，或有同名支行：请选择对应的支行，或先在“设置”中添加");
+    else if (!loan_branch_is_in_user_scope(permit, &found))
+        import_sheet_fault(at.sheet, at.row, LOANS_SUB_BRANCH,
+                           "不在本人的权限范围内：请由该支行或分行的人员办理");
+    if (is_new) item->lent_by = found;
+    if (named == NULL) set_contract_value(contract, "sub_branch", found.sub_branch);
+    else named->text = pool_copy_string(&item->pool, bytes_str(found.sub_branch));
+    set_contract_value(contract, "lender", found.lender);
+}
+
+/* Only a suit has an officer, namely whoever drafts it. Until then his name is a memo. */
+static void keep_officer(const struct loan_import *x, struct imported_loan *loan)
+{
+    const struct import_place at = loan->contract->place;
+    const char               *named = import_row_text(at.row, LOANS_OFFICER), *person = "";
+    const struct account     *all = (const void *)x->officers.accounts.p;
+    if (named[0] == 0) return;
+    for (size_t i = 0; i < x->officers.accounts.n / sizeof *all; i++) {
+        const struct permission_request permit =
+            account_build_permission_request(&all[i], ACT_SUIT_DRAFT);
+        const bool is_named = strcmp(all[i].person, named) == 0 || strcmp(all[i].name, named) == 0;
+        if (is_named && loan_branch_is_in_user_scope(&permit, &loan->item->lent_by))
+            person = all[i].person;
+    }
+    if (person[0] == 0)
+        import_sheet_fault(at.sheet, at.row, LOANS_OFFICER,
+                           "此人没有可办理该支行贷款的经办账号：请选择一名现任经办人，或将该列作为"
+                           "备注保留");
+    imported_memos_add(&loan->memos, loan->item, "经办人", person);
+}
+
+/* --- checking and writing one loan ------------------------------------------------------------ */
+
+static void count_rows(const struct imported_loan *loan)
+{
+    const struct {
+        const char *label, *unit;
+        size_t      n;
+    } counts[] = {{"借据", "笔", loan->notes.n},
+                  {"还款计划", "期", loan->instalments.n},
+                  {"还款", "笔", loan->repayments.n}};
+    for (size_t i = 0; i < COUNT_OF(counts); i++) {
+        const struct import_fact fact = {
+            counts[i].label,
+            imported_entry_format(loan->item, "%zu %s", counts[i].n, counts[i].unit)};
+        if (counts[i].n > 0) POOL_APPEND(&loan->item->pool, loan->item->facts, &fact);
+    }
+}
+
+static enum gz_err read_loan(const struct loan_import *x, const struct loan_group *group,
+                             struct loan_plan *p, struct import_item *item)
+{
+    item->contract_no = group->contract_no;
+    POOL_EACH(at, group->rows) POOL_APPEND(&item->pool, item->rows, at);
+    if (group->rows.n > 0 && group->rows.all->sheet->kind == &loans_sheet_kind)
+        item->borrower = import_row_text(group->rows.all->row, LOANS_BORROWER);
+    TRY(read_stored_loan(x, p, item));
+    if (group->rows.n > LOAN_ROWS_MAX) refuse_loan(item, "同一合同超过 5,000 行：请核对合同编号");
+    if (item->verdict == IMPORT_WRONG) return GZ_OK;
+    TRY(imported_loan_read(&p->loan));
+    count_rows(&p->loan);
+    if (p->loan.contract == NULL) return GZ_OK;
+    find_branch(x, p, item);
+    if (!p->loan.contract->place.row->cells[LOANS_SUB_BRANCH].is_wrong) keep_officer(x, &p->loan);
+    return GZ_OK;
+}
+
+static enum gz_err check_loan(void *state, size_t index, enum import_purpose purpose,
+                              struct import_item *item)
+{
+    const struct loan_import        *x = state;
+    const struct litigation_context *l = x->source->l;
+    const struct loan_group         *group = &x->grouping.all[index];
+    struct loan_plan                *p = item->plan = pool_alloc(&item->pool, sizeof *p);
+    if (p == NULL) return GZ_MEMORY;
+    p->loan = (struct imported_loan){item, .today = date_in_beijing(x->source->now)};
+    p->records = (struct import_records){l->bank, x->source->now, group->contract_no, .author = ""};
+    TRY(read_loan(x, group, p, item));
+    if (is_refused(item)) return pool_check_for_failed_allocation(&item->pool);
+    TRY(loan_revision_make(
+        &(struct loan_revision){&p->loan, item, &p->stored, .records = &p->records}, group));
+    if (p->records.faults.n > 0) item->verdict = IMPORT_WRONG;
+    if (is_refused(item)) return GZ_OK;
+    if (p->stored.rows.records_n > 0) {
+        TRY(imported_memos_compare(&p->loan.memos, item, l, p->stored.matter_id));
+        item->verdict = import_comparison_verdict(item);
+    }
+    return purpose == IMPORT_TO_PREVIEW ? import_outcome_calculate(l, &p->records, item) : GZ_OK;
+}
+
+static enum gz_err write_loan(void *state, const struct import_item *item,
+                              const struct import_writing *w)
+{
+    struct loan_plan *p = item->plan;
+    int64_t           loan_id;
+    (void)state;
+    p->records.author = w->author->name;
+    TRY(import_records_write(&p->records, w->db, w->now, &loan_id));
+    return imported_memos_write(&p->loan.memos, w, loan_id != 0 ? loan_id : p->stored.matter_id);
+}
+
+const struct import_kind loan_import_kind = {
+    .name = "loans",
+    .label = "贷款",
+    .sheet_kinds = (const struct sheet_kind *const[]){&loans_sheet_kind, &plans_sheet_kind,
+                                                      &repayments_sheet_kind, NULL},
+    .takes_scans = true,
+    .state_size = sizeof(struct loan_import),
+    .items_per_commit = LOANS_PER_COMMIT,
+    .open = open_loan_import,
+    .close = close_loan_import,
+    .check = check_loan,
+    .write = write_loan,
+    .release_plan = release_loan_plan};

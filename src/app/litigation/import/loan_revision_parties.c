@@ -1,0 +1,125 @@
+/* Compares an imported loan's persons with the stored ones. */
+#include <string.h>
+
+#include "app/litigation/import/import_sheet.h"
+#include "app/litigation/import/loan_column.h"
+#include "app/litigation/import/loan_revision.h"
+#include "app/litigation/suit/compose_suit.h"
+#include "document/imported_record.h"
+#include "litigation/lenient_text_compare.h"
+
+#define TEXT(e, field) imported_entry_text(e, field)
+
+/* --- the borrower ----------------------------------------------------------------------------- */
+
+/* A firm's contract also has its head's number, and may have no other. */
+static bool is_borrower_of_contract(const struct loan_revision *r, const struct voucher_record *s,
+                                    const struct imported_entry *borrower)
+{
+    const char *code = TEXT(borrower, "credit_code");
+    const bool  has_name = loan_revision_has_or_had(r, s, "borrower.name", TEXT(borrower, "name"));
+    if (code[0] != 0 && loan_field_value(r->stored, s, "borrower.credit_code").n > 0)
+        return loan_revision_has_or_had(r, s, "borrower.credit_code", code);
+    const bool is_person = loan_revision_has_or_had(r, s, "borrower.kind", "小微企业主");
+    if (code[0] != 0) return has_name && !is_person;
+    return loan_revision_has_or_had(r, s, "borrower.id_number", TEXT(borrower, "id_number")) &&
+           (is_person || has_name);
+}
+
+/* Without a contract, a sheet of cases or a party's record may have named the borrowers. */
+static enum gz_err is_among_borrowers(const struct loan_revision  *r,
+                                      const struct imported_entry *borrower, bool *out)
+{
+    DEFER(loan_obligations_fini) struct loan_obligations o = {0};
+    const struct bytes number = bytes_str(imported_loan_party_number(borrower));
+    bool               has_borrower = false, is_among = false;
+    if (r->stored->rows.records_n > 0)
+        TRY(suit_compose_obligations(r->stored, NULL, NULL, (struct suit_staff_input){0}, &o));
+    POOL_EACH(one, o.obligations) {
+        if (one->ground != GROUND_BORROWER) continue;
+        has_borrower = true;
+        is_among |= id_numbers_match(bytes_str(one->person->key), number) ||
+                    strcmp(one->person->key, TEXT(borrower, "name")) == 0;
+    }
+    *out = is_among || !has_borrower;
+    return GZ_OK;
+}
+
+static enum gz_err refuse_other_borrower(const struct loan_revision  *r,
+                                         const struct imported_entry *borrower)
+{
+    const struct voucher_record *s = loan_newest_record_of_kind(r->stored, "loan.contract", 0);
+    bool                         is_same = s != NULL && is_borrower_of_contract(r, s, borrower);
+    if (s == NULL) TRY(is_among_borrowers(r, borrower, &is_same));
+    if (!is_same)
+        import_sheet_fault(borrower->place.sheet, borrower->place.row, LOANS_BORROWER_ID,
+                           "该合同编号下已有另一名借款人：请核对合同编号；已有记录有误的，请先在"
+                           "贷款详情页更正");
+    return GZ_OK;
+}
+
+/* --- finding a party's record ----------------------------------------------------------------- */
+
+static bool has_role(const struct loan_revision *r, const struct voucher_record *s,
+                     const struct imported_entry *e)
+{
+    if (imported_loan_is_main_role(bytes_str(TEXT(e, "role"))))
+        return imported_loan_is_main_role(loan_field_value(r->stored, s, "role"));
+    return loan_revision_has_or_had(r, s, "role", TEXT(e, "role"));
+}
+
+/* The passes of the search. A looser one sees only what the stricter ones have left. */
+enum party_likeness { SAME_NUMBER_AND_THING, SAME_NAME_AND_THING, SAME_NUMBER, PARTY_LIKENESSES };
+
+static bool is_alike(const struct loan_revision *r, const struct voucher_record *s,
+                     const struct imported_entry *e, enum party_likeness likeness)
+{
+    const char *number = imported_loan_party_number(e), *thing = TEXT(e, "security.object");
+    const bool  has_number = loan_revision_has_or_had(r, s, "credit_code", number) ||
+                            loan_revision_has_or_had(r, s, "id_number", number);
+    const bool lacks_thing =
+        thing[0] == 0 || loan_field_value(r->stored, s, "security.object").n == 0;
+    const bool has_thing = lacks_thing || loan_revision_has_or_had(r, s, "security.object", thing);
+    if (!has_role(r, s, e)) return false;
+    if (likeness == SAME_NUMBER_AND_THING) return has_number && has_thing;
+    if (likeness == SAME_NUMBER) return has_number;
+    return has_thing && loan_revision_has_or_had(r, s, "name", TEXT(e, "name"));
+}
+
+static const struct voucher_record *match_party(struct loan_revision        *r,
+                                                const struct imported_entry *e,
+                                                enum party_likeness          likeness)
+{
+    UNMATCHED_EACH(s, r, "loan.party")
+    {
+        if (!is_alike(r, s, e, likeness)) continue;
+        loan_revision_match(r, s);
+        return s;
+    }
+    return NULL;
+}
+
+enum gz_err loan_revision_of_parties(struct loan_revision *r)
+{
+    const struct imported_entries parties = r->loan->parties;
+    if (parties.n == 0) return GZ_OK;
+    const struct voucher_record **found = pool_alloc(&r->item->pool, parties.n * sizeof(void *));
+    if (found == NULL) return GZ_MEMORY;
+    TRY(refuse_other_borrower(r, parties.all[0]));
+    for (enum party_likeness likeness = 0; likeness < PARTY_LIKENESSES; likeness++)
+        for (size_t i = 0; i < parties.n; i++)
+            if (found[i] == NULL) found[i] = match_party(r, parties.all[i], likeness);
+    for (size_t i = 0; i < parties.n; i++) {
+        const struct imported_entry *e = parties.all[i];
+        const char                  *thing = TEXT(e, "security.object");
+        TRY(found[i] != NULL ? loan_revision_compare(r, e, found[i])
+                             : loan_revision_add(r, e, thing[0] != 0 ? thing : TEXT(e, "name")));
+    }
+    UNMATCHED_EACH(s, r, "loan.party")
+    if (voucher_is_imported(s))
+        imported_entry_notice(
+            r->item, imported_entry_format(
+                         r->item, "此前导入的%s%s不在本表中，仍然保留：有误的请在案件页面删除",
+                         loan_revision_text(r, s, "role"), loan_revision_text(r, s, "name")));
+    return GZ_OK;
+}

@@ -1,0 +1,193 @@
+#include "app/litigation/import/scan_name.h"
+
+#include <string.h>
+
+#include "base/ascii.h"
+#include "base/identity_document.h"
+#include "base/words.h"
+#include "litigation/lenient_text_compare.h"
+
+enum {
+    NUMBER_BYTES_MIN = 3,
+    NUMBER_BYTES_MAX = 120,
+    DOCUMENT_NUMBER_MIN = 8,
+    SUFFIX_DIGITS_MAX = 14, /* more digits beside a dash are somebody's number */
+};
+
+/* --- where a number can begin and end --------------------------------------------------------- */
+
+static bool is_letter_or_digit(uint8_t c)
+{
+    return ascii_is_digit(c) || ((c | 0x20) >= 'a' && (c | 0x20) <= 'z');
+}
+
+static bool is_separator(uint8_t c)
+{
+    return c < 0x80 && !is_letter_or_digit(c);
+}
+
+static size_t length_of_run_from(struct bytes text, size_t at)
+{
+    size_t n = 0;
+    while (at + n < text.n && is_letter_or_digit(text.p[at + n])) n++;
+    return n;
+}
+
+/* A dash before a short number joins it to what precedes. So HT-1-2 is never taken for HT-1, even
+ * if only that one is known. */
+static bool is_joining_dash(struct bytes text, size_t at)
+{
+    if (at + 1 >= text.n || text.p[at] != '-' || !ascii_is_digit(text.p[at + 1])) return false;
+    return length_of_run_from(text, at + 1) <= SUFFIX_DIGITS_MAX;
+}
+
+static bool is_inside_word(struct bytes text, size_t at)
+{
+    if (at == 0 || at == text.n) return false;
+    return (text.p[at] & 0xc0) == 0x80 ||
+           (is_letter_or_digit(text.p[at - 1]) && is_letter_or_digit(text.p[at]));
+}
+
+/* A name or an identity number before a dash is no part of the number that follows. */
+static bool can_begin_number(struct bytes text, size_t at)
+{
+    if (is_inside_word(text, at) || is_separator(text.p[at])) return false;
+    if (at == 0 || !is_joining_dash(text, at - 1)) return true;
+    size_t before = 0;
+    while (before + 1 < at && is_letter_or_digit(text.p[at - before - 2])) before++;
+    return before == 0 || before == ID_NUMBER_SIZE;
+}
+
+static bool could_be_number(struct bytes text, size_t from, size_t to)
+{
+    bool has_digit = false;
+    if (to - from < NUMBER_BYTES_MIN || to - from > NUMBER_BYTES_MAX) return false;
+    if (is_inside_word(text, to) || is_joining_dash(text, to)) return false;
+    if (is_separator(text.p[to - 1])) return false;
+    for (size_t i = from; i < to; i++) {
+        if (text.p[i] == '/') return false;
+        has_digit |= ascii_is_digit(text.p[i]) || text.p[i] == 0xef; /* or a full-width one */
+    }
+    return has_digit;
+}
+
+/* --- the numbers in a name -------------------------------------------------------------------- */
+
+/* The longer number wins, as 借字1号补 does over 借字1号. HT-1_2 may also be a page of HT-1. */
+static bool is_part_of(struct bytes part, struct bytes whole)
+{
+    if (part.p < whole.p || part.p + part.n > whole.p + whole.n) return false;
+    for (const uint8_t *c = whole.p; c < whole.p + whole.n; c++)
+        if ((c < part.p || c >= part.p + part.n) && strchr("_ (", *c) != NULL) return false;
+    return true;
+}
+
+static enum gz_err find_contracts_from(const struct scan_name_query *q, struct bytes text,
+                                       size_t from, struct scan_name *out)
+{
+    for (size_t to = text.n; to > from; to--) {
+        const struct bytes part = bytes_slice(text, from, to);
+        bool               is_known;
+        if (!could_be_number(text, from, to)) continue;
+        if (out->contract_no.n > 0 && is_part_of(part, out->contract_no)) continue;
+        TRY(q->is_contract(q->ctx, part, &is_known));
+        if (!is_known) continue;
+        if (out->contract_no.n > 0 && !id_numbers_match(part, out->contract_no))
+            out->unusable_because = "文件名符合几个合同编号：请只写一个，页码写作“第2页”";
+        out->contract_no = part;
+    }
+    return GZ_OK;
+}
+
+/* Beside a contract's number, a short run could as well be a date or a scanner's count. */
+static bool is_persons_number(struct bytes run, struct date today, struct bytes contract_no)
+{
+    if (run.n < DOCUMENT_NUMBER_MIN || run.n > ID_NUMBER_SIZE) return false;
+    if (contract_no.n > 0 && (run.n < ID_NUMBER_SIZE || bytes_eq(run, contract_no))) return false;
+    uint8_t upper[ID_NUMBER_SIZE];
+    for (size_t i = 0; i < run.n; i++) upper[i] = run.p[i] >= 'a' ? run.p[i] - 0x20 : run.p[i];
+    run.p = upper;
+    return check_digit_passes(credit_code_check(run)) ||
+           check_digit_passes(identity_document_check(DOCUMENTS, run, today));
+}
+
+static void find_person(struct bytes text, struct date today, struct scan_name *out)
+{
+    for (size_t at = 0; at < text.n; at++) {
+        const struct bytes run = bytes_slice(text, at, at + length_of_run_from(text, at));
+        at += run.n;
+        if (!is_persons_number(run, today, out->contract_no) || run.n < out->person.n) continue;
+        if (run.n == out->person.n && !id_numbers_match(run, out->person))
+            out->unusable_because = "文件名中有几个证件号码：请每人一个文件";
+        out->person = run;
+    }
+}
+
+/* --- the words in a name ---------------------------------------------------------------------- */
+
+/* The first row that fits counts: 抵押借款合同 is the loan's contract. */
+static const struct {
+    enum loan_paper    paper;
+    const char *const *words;
+} wordings[] = {
+    {LOAN_PAPERS, WORDS("催收", "通知", "回执", "判决", "裁定", "调解", "征信", "授权", "流水",
+                        "申请", "展期", "补充协议", "结婚证", "户口", "还款计划", "还款明细")},
+    {LOAN_PAPER_IDENTITY, WORDS("身份证", "执照", "护照", "通行证", "证件")},
+    {LOAN_PAPER_CONTRACT, WORDS("借款合同", "贷款合同", "授信合同", "借款协议", "贷款协议")},
+    {LOAN_PAPER_SECURITY, WORDS("抵押", "质押", "他项", "不动产", "登记证", "房产证")},
+    {LOAN_PAPER_GUARANTEE, WORDS("保证", "担保合同", "担保书", "担保函")},
+    {LOAN_PAPER_NOTE, WORDS("借据", "凭证")},
+    {LOAN_PAPER_CONTRACT, WORDS("合同", "协议")}};
+
+static bool find_wording(struct bytes text, struct scan_name *out)
+{
+    for (size_t i = 0; i < COUNT_OF(wordings); i++) {
+        if (!words_any_in(text, wordings[i].words)) continue;
+        out->paper = wordings[i].paper;
+        if (out->paper == LOAN_PAPERS)
+            out->unusable_because = "不是合同、借据、证件或担保材料：请在案件页面补充证据";
+        return true;
+    }
+    return false;
+}
+
+static struct bytes last_part_of(struct bytes path)
+{
+    size_t from = path.n;
+    while (from > 0 && path.p[from - 1] != '/') from--;
+    return bytes_slice(path, from, path.n);
+}
+
+/* Without a word in the file's name or its folder's, the number in the file's name decides. */
+static void find_paper(struct bytes path, struct scan_name *out)
+{
+    const struct bytes file = last_part_of(path);
+    const bool         names_contract = out->contract_no.n > 0 && out->contract_no.p >= file.p;
+    const bool         names_person = out->person.n > 0 && out->person.p >= file.p;
+    if (find_wording(file, out)) return;
+    out->paper = names_person ? LOAN_PAPER_IDENTITY : LOAN_PAPER_CONTRACT;
+    if (names_person && !names_contract) return;
+    const struct bytes folder =
+        last_part_of(bytes_slice(path, 0, file.n < path.n ? path.n - file.n - 1 : 0));
+    /* A folder such as 抵押贷款 or 合同及证件 says nothing of one file. */
+    const bool is_mixed = words_any_in(folder, WORDS("贷款", "及", "和", "、", "资料"));
+    if (names_contract && !is_mixed && find_wording(folder, out)) return;
+    if (names_contract == names_person)
+        out->unusable_because = "看不出是什么材料：请在文件名中写明，如“借款合同”或“身份证”";
+}
+
+enum gz_err scan_name_read(const struct scan_name_query *q, struct scan_name *out)
+{
+    const char        *dot = strrchr(q->path, '.');
+    const bool         has_extension = dot != NULL && strchr(dot, '/') == NULL;
+    const struct bytes path = {(const uint8_t *)q->path,
+                               has_extension ? (size_t)(dot - q->path) : strlen(q->path)};
+    *out = (struct scan_name){0};
+    for (size_t from = 0; from < path.n; from++)
+        if (can_begin_number(path, from)) TRY(find_contracts_from(q, path, from, out));
+    find_person(path, q->today, out);
+    if (out->contract_no.n == 0 && out->person.n == 0)
+        out->unusable_because = "文件名中没有已知的合同编号或证件号码：请核对，或先导入贷款";
+    if (out->unusable_because == NULL) find_paper(path, out);
+    return GZ_OK;
+}

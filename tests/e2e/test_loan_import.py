@@ -1,0 +1,243 @@
+#!/usr/bin/python3
+"""A bank imports loans that it has not yet sued: from a workbook under its own headings and a ZIP
+of scans to a drafted complaint, and then again with corrections. All people are invented."""
+import json
+import subprocess
+from datetime import date, timedelta
+
+from support.bank.case_commands import PASSWORDS, CaseCommands
+from support.bank.sheet_import import SheetImport
+from support.consortium import PROGRAM, Checks, Consortium, free_ports
+from support.court.court_services import CourtServices
+from support.evidence_client import Api
+from support.loans.scripted_loan import CourtStaffClient
+from support.suits.motions import BankStaffClient
+from support.suits.settlements import pdf_text
+from support.waiting import until
+
+from old_loans import NUMBERS, UNKNOWN_HEADINGS, as_workbook, as_zip, old_loans, scan, scans
+from suit_facts import suit_facts
+
+check = Checks()
+SHEETS = old_loans(date.today())
+LOANS, PLANS, REPAID = SHEETS
+SCANS = scans(SHEETS)
+KINDS = {LOANS: "loans", PLANS: "plans", REPAID: "repayments"}
+
+
+class Bank(CaseCommands):
+    branch = "云汀分行"
+
+    def __init__(self, chain):
+        super().__init__(chain)
+        courts, court_port = CourtServices(chain, 0), free_ports(1)
+        port, platform = courts.pages_port, courts.place / "platform.yaml"
+        with open(platform, "a", encoding="utf-8") as config:
+            config.write(f"pages_port: {court_port}\n")
+        courts.start("court")
+        self.set_up()
+        self.clerk = CourtStaffClient(court_port, platform, "clerk", "clerk", "鲁9902")
+        self.clerk.sign_in()
+        self.officer, self.reviewer = (BankStaffClient(port, name, PASSWORDS[name])
+                                       for name in ("yu", "feng"))
+
+    def write_loans(self, folder, _now):
+        folder.mkdir()
+        (folder / "suit-facts.json").write_text(json.dumps(suit_facts([])))
+
+    def upload(self, sheets=None, files=None):
+        """Returns the import, and its preview's items by contract number."""
+        one = SheetImport(self.officer, {"贷款.xlsx": as_workbook(sheets)} if sheets else {},
+                          files and {"影像.zip": as_zip(files)})
+        assert all(sheet["kind"] == KINDS[sheet["name"]] for sheet in one.survey["sheets"])
+        for column in one.columns():
+            if UNKNOWN_HEADINGS.get(column["heading"], column["use"]) != column["use"]:
+                one.assign(column["heading"], UNKNOWN_HEADINGS[column["heading"]])
+        return one, {item.get("contract_no"): item for item in one.preview()["items"]}
+
+    def approve(self, one):
+        row = one.carry_out(self.reviewer)
+        assert row["state"] == "done" and row["refused"] == 0, row
+        self.chain.wait_for_jobs()
+
+    def loan_id(self, contract):
+        return self.officer.must_send("loans/find", {"text": contract})["loans"][0]["id"]
+
+    def records(self, contract, kind):
+        page = self.officer.must_send(f"loans/{self.loan_id(contract)}/records")
+        return [one for one in page["records"] if one["kind"] == kind]
+
+    def stops(self, contract):
+        drafted = until(lambda: self.ask("yu", "draft", contract)[1]["drafts"][0],
+                        lambda d: "unpublished" not in str(d) and d["outcome"] != "waiting")
+        self.reference = drafted.get("reference")
+        return [one["code"] for one in drafted["findings"] if one["level"] == "停止"]
+
+    def papers(self):
+        suit = json.dumps(self.ask("yu", "show", self.reference)[1]["suit"])
+        return "".join(subprocess.run([PROGRAM, "papers", paper, "--json"], text=True, check=True,
+                                      input=suit, capture_output=True).stdout
+                       for paper in ("complaint", "evidence"))
+
+
+def rows_of(contract, **cells):
+    return [row | cells for row in SHEETS[LOANS] if row["协议号"] == contract]
+
+
+def repayments_of(contract):
+    notes = [row["借据号"] for row in rows_of(contract)]
+    return [dict(row) for row in SHEETS[REPAID] if row["借据号"] in notes]
+
+
+def changes(item):
+    return [(one["before"], one["after"], "conflict" in one) for one in item["changes"]]
+
+
+def check_template(bank):
+    template = bank.officer.must_send("case-imports/template?kind=loans")
+    one = SheetImport(bank.officer, {"模板.xlsx": template})
+    check("the template's sheets and columns are all recognised",
+          [sheet["kind"] for sheet in one.survey["sheets"]] == list(KINDS.values())
+          and not [c for c in one.columns() if c["use"] in ("text", "none")], one.draft)
+
+
+def check_first_import(bank):
+    strays = {name: scan("合同") for name in (
+        "XD-1011.pdf", "XD-101-2.pdf", "XD-101、XD-102.pdf", "XD-101催收函.pdf",
+        "XD-103身份证.pdf")}
+    late = {name: SCANS[name] for name in ("XD-101.pdf", f"证件/{NUMBERS['岑望舒']}.pdf")}
+    early = {name: file for name, file in SCANS.items() if name not in late}
+    one, items = bank.upload(SHEETS, early | strays)
+    unused = {scan["name"] for scan in one.draft["preview"]["unused_scans"]}
+    check("scans that match nothing, several or no known paper are listed", unused == set(strays),
+          unused)
+    check("the preview tells which loans would be stopped",
+          {no: bool(item["stops"]) for no, item in items.items() if item["verdict"] == "new"} == {
+              "XD-101": True, "XD-102": False, "XD-103": False, "XD-104": False, "XD-105": True,
+              "XD-106": True}, items)
+    bank.approve(one)
+    check("a loan without its scans lacks evidence", set(bank.stops("XD-101")) == {"proof"})
+    check("a mere mention of a mortgage stops the draft", bank.stops("XD-105") == ["security"])
+    check("forgotten repayments do not pass", "balance" in bank.stops("XD-106"))
+    one, items = bank.upload(files=late)
+    check("later scans find their loan", len(items["XD-101"]["changes"]) == 2, items)
+    bank.approve(one)
+
+
+def check_complaints(bank):
+    expected = {"XD-101": ["岑望舒", "200,000.00", "按月计息、到期一次性还本", "10.8%"],
+                "XD-102": ["350,000.00", "闻竹君为上述债务提供连带责任保证", "《保证合同》"],
+                "XD-103": ["晏清和、祝南枝", "望江路13号房产", "抵押合同及登记证明"],
+                "XD-104": ["青棠区听澜茶叶店", "邵听澜", "150,000.00"]}
+    for contract, words in expected.items():
+        stops = bank.stops(contract)
+        check(f"{contract} is drafted without a stop", not stops, stops)
+        text = bank.papers() if bank.reference else ""
+        lacking = [word for word in [*words, "事后从表格或扫描件导入"] if word not in text]
+        check(f"the papers of {contract} have its facts", not lacking, (lacking, text))
+        check("no imported paper counts as recorded at once", "当日存证" not in text, text)
+    page = bank.officer.must_send(f"loans/{bank.loan_id('XD-101')}/records")
+    check("the loan's page says what its records prove", "导入以后" in page["imported"])
+    paper = bank.records("XD-101", "loan.paper")[0]["id"]
+    printed = bank.officer.must_send(f"loans/{bank.loan_id('XD-101')}/print",
+                                     {"records": paper})
+    check("so does a printed certificate", "事后从表格或扫描件导入" in pdf_text(printed))
+    memos = bank.officer.must_send(f"suits/{bank.loan_id('XD-101')}/memos")
+    check("another column is kept", "五级分类" in str(memos) and "次级" in str(memos), memos)
+    alarms = set(bank.chain.alarm_codes()) - set(bank.alarms)
+    check("no alarm is raised", not alarms, alarms)
+
+
+def check_at_court(bank):
+    assert not bank.stops("XD-103")
+    assert bank.ask("feng", "approve", bank.reference, "--confirm")[0] == 0
+    until(lambda: bank.ask("yu", "file", bank.reference), lambda answer: answer[0] == 0)
+    page = until(lambda: bank.clerk.send(f"filings/ccb.sd/{bank.reference}")[1],
+                 lambda page: page.get("records", {}).get("result") in ("whole", "withheld"))
+    results = {one["what"]: one["result"] for one in page["checks"]}
+    check("the court recalculates the claim, and takes no absent field for a withheld one",
+          results["本金"] == results["罚息"] == "matches" and "differs" not in results.values()
+          and page["records"]["result"] == "whole", page["checks"])
+
+
+def check_second_import(bank):
+    _, items = bank.upload(SHEETS, SCANS)
+    check("the same upload changes nothing", {i["verdict"] for i in items.values()} == {"equal"},
+          items)
+    twins = [{"借据号": "JJ7001", "入账日期": str(date.today() - timedelta(1)),
+              "实还金额": "50"}] * 2
+    changed = repayments_of("XD-105")
+    changed[0]["实还金额"] = "1.00"
+    sheets = {LOANS: rows_of("XD-105", **{"投放（万元）": "31", "押品": "某处房产",
+                                          "产权人": "阮青川"}),
+              REPAID: [*twins, *changed]}
+    one, items = bank.upload(sheets)
+    check("two equal repayments are two", changes(items["XD-101"]) == [("", "50.00 元", False)] * 2,
+          items["XD-101"])
+    check("the note, the contract that follows it, a repayment and a security are changed",
+          sorted(changes(items["XD-105"])) == [
+              ("", "某处房产", False), (repayments_of("XD-105")[0]["实还金额"], "1.00", False),
+              *[("300000.00", "310000.00", False)] * 2], items["XD-105"])
+    bank.approve(one)
+    _, items = bank.upload(sheets)
+    check("and they stay two", {i["verdict"] for i in items.values()} == {"equal"}
+          and len(bank.records("XD-101", "loan.repayment")) == 10, items)
+
+
+def check_conflicts(bank):
+    party = bank.records("XD-106", "loan.party")[0]["id"]
+    bank.officer.must_send(f"loans/{bank.loan_id('XD-106')}/events", {
+        "act": "correct", "record": party, "field": "address", "value": "新址1号",
+        "reason": "迁居"})
+    paid = {"借据号": "JJ7007", "入账日期": str(date.today() - timedelta(2)), "实还金额": "700"}
+    status, _, answer = Api(bank.chain).post({
+        "event_number": "R1", "source": "demo", "kind": "loan.repayment", "matter": "XD-106",
+        "fields": {"contract_no": "XD-106", "note_no": "JJ7007", "occurred_on": paid["入账日期"],
+                   "principal": "600.00", "interest": "0.00", "penalty": "0.00",
+                   "transaction_no": "T1"}})
+    assert status < 300, answer
+    _, items = bank.upload({LOANS: rows_of("XD-106"), REPAID: [paid | {"流水号": "T1"}]})
+    check("what staff or the core system recorded is not overwritten",
+          items["XD-106"]["verdict"] == "conflict" and changes(items["XD-106"]) == [
+              ("新址1号", rows_of("XD-106")[0]["联系地址"], True),
+              ("600.00", "700.00", True)], items)
+
+
+def check_refusals(bank):
+    wrong = [({"协议号": "XD-101", "用信主体": "佟见微", "证件号": NUMBERS["佟见微"]},
+              "另一名借款人"),
+             ({"协议号": "XD-105", "借据号": "JJ9", "投放（万元）": "31",
+               **{key: rows_of("XD-105")[0][key] for key in ("用信主体", "证件号")}}, "同日同额"),
+             ({"证件号": "379999197806123010"}, "有效的证件号码"),
+             ({"网点": "青堂支行"}, "没有该支行"),
+             ({"结欠本金": "200000.01"}, "多于放款金额"), ({"扣息日": "10日和25日"}, "每月的几号"),
+             ({"表内外挂账": ""}, "未填写"), ({"罚息利率": "9%"}, "不符"),
+             ({"担保人": "甲一、乙二", "担保人证件号": NUMBERS["佟见微"]}, "逐项填写")]
+    rows = [rows_of("XD-101", 协议号=f"XD-2{n}", 借据号=f"N{n}")[0] | cells
+            for n, (cells, _) in enumerate(wrong)]
+    low = rows_of("XD-101", 协议号="XD-300", 借据号="", 逾期加收比例="", 罚息利率="0.8%", 签约日="")
+    _, items = bank.upload({LOANS: rows + low})
+    for row, (_, cause) in zip(rows, wrong, strict=True):
+        check(f"a row is refused: {cause}", cause in str(items[row["协议号"]].get("faults")),
+              items[row["协议号"]])
+    check("a low penalty rate is reported, and a missing day of signing is not invented",
+          items["XD-300"]["verdict"] == "new" and "罚息利率低于" in str(items["XD-300"]["notices"])
+          and "合同签订日期" in str(items["XD-300"]["stops"]), items["XD-300"])
+
+
+def main():
+    with Consortium() as chain:
+        bank = Bank(chain)
+        bank.alarms = chain.alarm_codes()
+        check_template(bank)
+        check_first_import(bank)
+        check_complaints(bank)
+        check_at_court(bank)
+        check_second_import(bank)
+        check_conflicts(bank)
+        check_refusals(bank)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
