@@ -22,7 +22,7 @@ static enum gz_err write_title(struct voucher_writer *x)
         .kept = true};
     const char *const     made = x->v->is_for_suit
                                      ? "为起诉制作，不是当时的原件；依据的是分别存证的记录"
-                                     : "由本系统依据已固证的数据生成";
+                                     : "由本系统依据已存证的数据生成";
     const struct page_row under = {.cells_n = 1,
                                    .cells = {{bytes_str(made), PAGE_SUBTITLE, PAGE_CENTER, 0}}};
     const struct page_row space = {.cells_n = 1, .cells = {{.text = BYTES_LIT(" ")}}};
@@ -129,10 +129,11 @@ static enum gz_err write_lines(struct voucher_writer *x, const struct voucher_re
 static enum gz_err write_how(struct voucher_writer *x)
 {
     static const char *const before[] = {
-        ("1. 本件由已固证的数据排版生成，不是当时签署的原件；页面可另行印制，"
+        ("1. 本件由已存证的数据排版生成，不是当时签署的原件；页面可另行印制，"
          "本身不具有证明作用。"),
         "2. 每条内容以其证据编号的存证证书为准：向银行取得证书，其哈希值须与本件所印的相同。",
-        "3. 信任策略向法院或其公告取得，用核验程序核验证书与原件，无需联网和账号：",
+        ("3. 信任策略向法院或其公告取得（证书注明自行存证的，向银行取得），"
+         "用核验程序核验证书与原件，无需联网和账号："),
     };
     TRY(write_heading(&x->w, "核验方法"));
     for (size_t i = 0; i < COUNT_OF(before); i++) {

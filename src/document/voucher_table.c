@@ -185,7 +185,7 @@ enum gz_err voucher_write_plan(struct voucher_writer *x, uint64_t note)
         {"计划版本", "plan_version", SHOW_TEXT, PAGE_RIGHT, 0}};
     const size_t n = voucher_list(x->v, "loan.repayment_plan", note, "due_date", x->rows);
     TRY(write_heading(&x->w, "还款计划"));
-    if (n == 0) return write_paragraph(&x->w, PAGE_BODY, "无已固证的还款计划。");
+    if (n == 0) return write_paragraph(&x->w, PAGE_BODY, "无已存证的还款计划。");
     return write_rows(x, columns, COUNT_OF(columns), n);
 }
 
@@ -361,7 +361,7 @@ enum gz_err voucher_write_repayments(struct voucher_writer       *x,
 {
     const size_t n = voucher_list(x->v, "loan.repayment", drawdown->note, "occurred_at", x->rows);
     TRY(write_heading(&x->w, "还款明细"));
-    if (n == 0) return write_paragraph(&x->w, PAGE_BODY, "无已固证的还款记录。");
+    if (n == 0) return write_paragraph(&x->w, PAGE_BODY, "无已存证的还款记录。");
     TRY(write_repayment_rows(x, n));
     return write_sums(x, drawdown, n);
 }

@@ -2,6 +2,7 @@
 
 #include "base/beijing.h"
 #include "base/chinese_date.h"
+#include "core/self_signed.h"
 
 #include <stdio.h>
 
@@ -40,7 +41,7 @@ bool recording_delay_is_late(const struct fixing *dates)
 const char *recording_delay_status_colour(const struct fixing *dates)
 {
     const int64_t days = fixing_days(dates);
-    if (days == 0) return "ok";
+    if (days == 0) return dates->is_self_signed ? "wait" : "ok";
     const bool lacks_day = days < 0 && date_is_present(dates->fixed) && !dates->is_made;
     return lacks_day || recording_delay_is_late(dates) ? "warn" : "wait";
 }
@@ -49,6 +50,7 @@ const char *recording_delay_short_label(const struct fixing *dates, char out[DEL
 {
     const int64_t days = fixing_days(dates);
     if (!date_is_present(dates->fixed)) return "未存证";
+    if (dates->is_self_signed && days == 0) return "自行存证";
     if (dates->is_made && days < 0) return "原始记录未核对";
     if (dates->is_made) return days == 0 ? "原始记录当日存证" : "原始记录存在延迟存证";
     if (!date_is_present(dates->happened)) return "发生时间未载明";
@@ -72,7 +74,7 @@ static enum gz_err describe_recording_delay_of_sources(const struct fixing *date
                     all, late, (long long)days);
 }
 
-enum gz_err fixing_add_sentence(const struct fixing *f, struct buf *out)
+static enum gz_err describe_recording_delay(const struct fixing *f, struct buf *out)
 {
     static const char unproved[] = "；无法证明存证前是否改动。";
     const int64_t     days = fixing_days(f);
@@ -90,6 +92,12 @@ enum gz_err fixing_add_sentence(const struct fixing *f, struct buf *out)
     TRY(buf_addf(out, "形成，延迟 %lld 天，于", (long long)days));
     if (f->fixed.year != f->happened.year) TRY(buf_addf(out, "%d年", f->fixed.year));
     return buf_addf(out, "%d月%d日存证%s", f->fixed.month, f->fixed.day, unproved);
+}
+
+enum gz_err fixing_add_sentence(const struct fixing *f, struct buf *out)
+{
+    TRY(describe_recording_delay(f, out));
+    return f->is_self_signed ? buf_add_str(out, SELF_SIGNED_LABEL "。") : GZ_OK;
 }
 
 struct time fixing_latest_time(struct date day)

@@ -21,6 +21,7 @@ struct fixing {
     /* The document was generated for the suit from other records. Its recording delay is then the
      * longest delay of those records. */
     bool        is_made;
+    bool        is_self_signed; /* `fixed` is only the bank's own statement. */
     struct {
         bool        is_checked; /* every source record was verified and has both dates */
         uint64_t    records, at_once;
@@ -41,8 +42,8 @@ int64_t fixing_days(const struct fixing *f);
 /* Whether the evidence was recorded more than RECORDING_LATE_DAYS after the event (固定得很晚). */
 bool    recording_delay_is_late(const struct fixing *dates);
 
-/* Returns the UI's status colour for the recording delay: "ok", "wait" or "warn". Only a delay of 0
- * days gives "ok". */
+/* Returns the UI's status colour for the recording delay: "ok", "wait" or "warn". Only a witnessed
+ * delay of 0 days gives "ok". */
 const char *recording_delay_status_colour(const struct fixing *dates);
 /* Returns a short Chinese label for the recording delay, for use in a table column. It says, for
  * example, "recorded on the same day" or "recorded 197 days late". */

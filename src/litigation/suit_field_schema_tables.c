@@ -333,7 +333,7 @@ static const struct suit_field_schema exhibit_facts[] = {
     OPTIONAL(exhibit, DATE, happened_on, "证据形成日期"),
     OPTIONAL(exhibit, DATE, fixed_on, "证据存证日期"),
     OPTIONAL(exhibit, TEXT, timing, "存证间隔"),
-    OPTIONAL(exhibit, TEXT, timing_tone, "存证间隔的类别", .choices = "ok wait warn"),
+    OPTIONAL(exhibit, TEXT, timing_tone, "存证间隔的类别", .choices = "ok wait warn own"),
     OPTIONAL(exhibit, TRUTH, is_made, "是否为起诉制作"),
     OPTIONAL(exhibit, TRUTH, is_copy, "是否为缩小的副本"),
     FACT(exhibit, TRUTH, has_guarantee, .from = "/evidence"),

@@ -1,5 +1,7 @@
 #include "witness/log_cosigning_time.h"
 
+#include "core/self_signed.h"
+#include "log/policies.h"
 #include "witness/log_inside.h"
 
 struct first_cosigning_time_of_log_entry log_find_cosigning_time(struct log_service *s,
@@ -16,4 +18,18 @@ struct first_cosigning_time_of_log_entry log_find_cosigning_time(struct log_serv
         return known;
     return (struct first_cosigning_time_of_log_entry){first < known.time ? first : known.time,
                                                       true};
+}
+
+bool log_checkpoint_is_self_signed(struct log_service *s, uint64_t size)
+{
+    return policy_is_self_signed(s->policies == NULL ? s->policy
+                                                     : policies_at(s->policies, size).policy);
+}
+
+bool log_entry_is_self_signed(struct log_service *s, uint64_t index)
+{
+    struct kept_checkpoint kept;
+    return log_checkpoint_is_self_signed(s, index + 1) &&
+           checkpoint_store_covering(s->store, index, NULL, &kept) == GZ_OK &&
+           log_checkpoint_is_self_signed(s, kept.size);
 }

@@ -15,3 +15,7 @@ struct first_cosigning_time_of_log_entry {
  * REMOTE_LOOKUP_MS while it queries a remote log server. */
 struct first_cosigning_time_of_log_entry log_find_cosigning_time(struct log_service *s,
                                                                  uint64_t            index);
+/* Whether the checkpoint of this size has only the bank's own signature. */
+bool log_checkpoint_is_self_signed(struct log_service *s, uint64_t size);
+/* The same of the checkpoint that a certificate of this entry would have. */
+bool log_entry_is_self_signed(struct log_service *s, uint64_t index);

@@ -44,7 +44,7 @@ def repayments(folder):
     check("compound interest that nobody owes is no row", "复利" not in first)
     check("the second note: its own page, the drawdown that counts",
           "JJ2" in second and "555.00" in second and "999.00" not in second, second)
-    check("and no repayment", "无已固证的还款" in second and "还本合计" not in second)
+    check("and no repayment", "无已存证的还款" in second and "还本合计" not in second)
 
 
 def posted_late(folder):
@@ -88,7 +88,7 @@ def note(folder):
     run(MAKER, again, "note", 0)
     first = "".join(pages(out))
     check("capital figures", "人民币（大写）壹佰元整" in first, first)
-    check("no plan is said", "无已固证的还款计划" in first)
+    check("no plan is said", "无已存证的还款计划" in first)
     check("same voucher, same bytes", out.read_bytes() == again.read_bytes())
     run(MAKER, out, "note", 0, "masked")
     check("a masked view says so on each note", "".join(pages(out)).count("遮盖视图") == 2)

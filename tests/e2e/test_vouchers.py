@@ -47,7 +47,7 @@ def in_full(check, chain, loan, folder):
     text = text_of(out)
     wanted = [loan.note, loan.number, loan.contract["借款人名称"], loan.contract["证件号码"],
               grouped(loan.drawdown["放款金额"]), loan.drawdown["收款账号"], "元整", "借据",
-              "由本系统依据已固证的数据生成", "还款计划", "2027-03-21", "核验方法"]
+              "由本系统依据已存证的数据生成", "还款计划", "2027-03-21", "核验方法"]
     check("it says what was recorded", all(w.replace(" ", "") in text for w in wanted),
           [w for w in wanted if w.replace(" ", "") not in text])
     ids = {r["id"]: r for r in records(chain, "--contract", loan.number)}

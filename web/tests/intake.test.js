@@ -126,7 +126,7 @@ test('refused rows are shown, downloaded, mended and taken', async () => {
   ]
   await choose(page, [[`repayment_12月 还款 (1).txt`, fileOf([...rows(9), ...bad, ...rows(3, 9)])]])
   await heading(page, '已接收 12 行，4 行未接收')
-  await page.getByText('已取得法院共签').waitFor()
+  await page.getByText('均已存证').waitFor()
   assert.equal(await page.locator('.wrong').count(), 5)
   await page.getByText('该日期不存在').waitFor()
   await page.getByText('空', { exact: true }).waitFor()

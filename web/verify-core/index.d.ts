@@ -58,6 +58,8 @@ export interface Report {
   /** Unix seconds. */
   quorum_time: number | null;
   proven_time: number | null;
+  /** Only where the bank alone has signed. The result is then "incomplete", and no time is proved. */
+  self_signed?: { signer: string; stated_time: number; lacks_only_witness: boolean };
   times: {
     recorded_at: string | null;
     occurred_at: string | null;

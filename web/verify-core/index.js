@@ -91,6 +91,9 @@ function reportOf(raw, name, originals) {
     position: raw.position ?? null,
     quorum_time: raw.quorum_time || null,
     proven_time: raw.proven_time || null,
+    ...(raw.self_signed && {
+      self_signed: { ...raw.self_signed, lacks_only_witness: !!raw.self_signed.lacks_only_witness },
+    }),
     times: timesOf(raw),
     timestamps: [],
     notes: null,

@@ -11,6 +11,7 @@
 #include "app/verify/policy_history.h"
 #include "base/base32.h"
 #include "base/text.h"
+#include "core/self_signed.h"
 #include "document/paper_head.h"
 #include "host/host.h"
 #include "host/json_object_builder.h"
@@ -194,6 +195,8 @@ static enum gz_err get_organisation_names(struct public_pages_api *p, const stru
     DEFER(json_unref)
     json_t *j = json_pack("{s:s%, s:O*}", "name", p->organisation_name.p, p->organisation_name.n,
                           "member_names", names);
+    if (policy_is_self_signed(p->bank->policy))
+        json_member_set(j, "self_signer", policy_self_signer(p->bank->policy));
     return reply_with_json(reply, j);
 }
 
@@ -303,6 +306,8 @@ static enum gz_err add_log_entry_to_list(struct public_pages_api *p, uint64_t en
                           cosigned.is_known_earliest, "corrected_by",
                           is_corrected ? json_integer((json_int_t)by) : json_null(), "witnesses",
                           entry_witness_names_json(log, entry_index));
+    if (log_entry_is_self_signed(log, entry_index))
+        (void)json_object_set_new(j, "is_self_signed", json_true());
     return json_array_append_new(list, j) == 0 ? add_log_entry_record_kind(p, entry_index, j)
                                                : GZ_MEMORY;
 }

@@ -4,10 +4,12 @@
 
 #include "core/base64.h"
 #include "host/json_ref.h"
+#include "witness/log_cosigning_time.h"
 
 struct answer {
-    json_t  *records;
-    uint64_t published_size;
+    struct log_service *log;
+    json_t             *records;
+    uint64_t            published_size;
 };
 
 /* The furthest state that it has reached. */
@@ -50,6 +52,8 @@ static enum gz_err add(void *ctx, const struct found_record *f)
         (json_int_t)r->received_ms, "sequenced_ms", ms_or_null(r->sequenced_ms), "published_ms",
         ms_or_null(r->published_ms), "corrects", text_or_null(f->corrects), "corrected_by",
         text_or_null(f->corrected_by));
+    if (r->has_index && log_entry_is_self_signed(a->log, r->index))
+        json_object_set_new(o, "self_signed", json_true());
     json_object_set_new(o, "erased", json_boolean(f->is_erased));
     json_object_set_new(o, "about", text_or_null(f->about));
     json_object_set_new(o, "notes_n", json_integer((json_int_t)f->notes_n));
@@ -83,7 +87,7 @@ enum gz_err find_route(const struct bank *bank, struct db *db, struct bytes body
     int64_t                   next = 0;
     if (by == NULL || find_by_of(by, &q.by) != GZ_OK) return GZ_MALFORMED;
     log_service_status(bank->log, &log);
-    struct answer     a = {json_array(), log.published_size};
+    struct answer     a = {bank->log, json_array(), log.published_size};
     const enum gz_err e = find_records(bank, db, &q, add, &a, &next);
     DEFER(json_unref)
     json_t *answer = json_pack("{s:o, s:o}", "records", a.records, "next",

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "core/self_signed.h"
 #include "host/json_object_builder.h"
 
 void log_seen_take(const struct bank *bank, struct log_seen *out)
@@ -51,7 +52,8 @@ static json_t *witness_status_json(const struct log_witness_status    *witness,
 json_t *log_seen_json(const struct bank *bank, const struct log_seen *snapshot)
 {
     const struct log_status *s = &snapshot->log;
-    const unsigned           needed = policy_witness_quorum_size(log_service_policy(bank->log));
+    const struct policy     *policy = log_service_policy(bank->log);
+    const unsigned           needed = policy_witness_quorum_size(policy);
     json_t                  *witnesses = json_array();
     for (size_t i = 0; i < s->witnesses_n; i++)
         (void)json_array_append_new(
@@ -66,5 +68,8 @@ json_t *log_seen_json(const struct bank *bank, const struct log_seen *snapshot)
             snapshot->courts.n == 0 ? json_null() : json_boolean(snapshot->courts.has_quorum)),
         PUT("needed", needed == 0 ? json_null() : json_integer((json_int_t)needed)),
         PUT("waiting_since", unix_time_or_null_json(snapshot->courts.waits_since)),
-        PUT("is_chain", (bool)((int)(policy_count_logs(log_service_policy(bank->log)) > 1))));
+        PUT_IF_ANY("self_signer", policy_is_self_signed(policy)
+                                      ? json_of_bytes(policy_self_signer(policy))
+                                      : NULL),
+        PUT("is_chain", (bool)((int)(policy_count_logs(policy) > 1))));
 }

@@ -376,7 +376,7 @@ static json_t *button_for_adding_record_json(const struct litigation_context    
     const struct kind        *kind = catalog_kind(l->bank->catalog, bytes_str(a->kind));
     DEFER(json_unref) json_t *owner = json_array(), *name = json_sprintf("补录%s", a->name);
     DEFER(json_unref)
-    json_t    *explanation = json_sprintf("%s登记后即上链，不可删除。", a->explanation);
+    json_t    *explanation = json_sprintf("%s登记后即存证，不可删除。", a->explanation);
     const bool is_repayment = strcmp(a->key, "loan.repayment") == 0;
     /* The array has three extra slots: two for form fields that are inserted below, and one for the
      * terminating {0}. */

@@ -264,7 +264,7 @@ enum gz_err procedure_list_json(const struct compliance_page_context *v, enum pr
 {
     static const char *const contexts[] = {
         "7 个工作日内答复。投诉不影响法院的期限。", "认定、审批、支付由三人分别办理。",
-        "先联络，再报告。每一步均上链存证。", "提前 60 日制定计划，提前 30 日通知客户。"};
+        "先联络，再报告。每一步均存证。", "提前 60 日制定计划，提前 30 日通知客户。"};
     DEFER(json_unref)
     json_t *open = json_array(), *waiting = json_array(), *fund = json_array(),
            *ended = json_array(), *begin = json_array();

@@ -143,7 +143,7 @@ static enum gz_err select_records_for_export(struct export_file_list *g, struct 
         if (at == g->records_n) g->records[g->records_n++] = r;
     }
     if (is_known) return GZ_OK;
-    return refuse(g->why, GZ_MISSING, "有记录尚未经法院共签，或不属于该笔贷款：请稍后办理");
+    return refuse(g->why, GZ_MISSING, "有记录尚未完成存证，或不属于该笔贷款：请稍后办理");
 }
 
 /* --- exporting as one PDF --------------------------------------------------------------------- */

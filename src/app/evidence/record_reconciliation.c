@@ -33,7 +33,7 @@ static void add_number(struct report *r, const char *name, uint64_t v)
 static const char *verdict_word(const struct reconcile_result *r)
 {
     if (r->differences > 0) return "不一致";
-    if (reconcile_was_alone(r)) return "没有与法院比对";
+    if (r->witnesses == 0 || reconcile_was_alone(r)) return "没有与法院比对";
     return r->silent + r->behind > 0 ? "部分没有比对" : "一致";
 }
 

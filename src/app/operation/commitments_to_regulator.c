@@ -6,6 +6,7 @@
 #include "app/operation/record_operations_report.h"
 #include "app/procedure/complaint_and_incident_statistics.h"
 #include "base/beijing.h"
+#include "core/self_signed.h"
 #include "host/alarm.h"
 #include "host/json_type_conversions.h"
 #include "store/operation/public_statistics.h"
@@ -38,6 +39,17 @@ static enum gz_err find_last_court_cosignature_time(const struct commitment_chec
 {
     (void)subject;
     return stats_last_cosigning_time(s->db, &out->at);
+}
+
+/* Without a court, nothing shows that a fingerprint was recorded in time. */
+static enum gz_err find_last_witnessed_time(const struct commitment_check_context  *s,
+                                            const char                             *subject,
+                                            struct evidence_that_commitment_is_met *out)
+{
+    if (!policy_is_self_signed(s->bank->policy))
+        return find_last_court_cosignature_time(s, subject, out);
+    (void)snprintf(out->outcome_text, sizeof out->outcome_text, SELF_SIGNED_LABEL);
+    return GZ_OK;
 }
 
 static enum gz_err find_last_filing_time(const struct commitment_check_context  *s,
@@ -171,7 +183,7 @@ static enum gz_err check_if_declared_assessment_expired(const struct commitment_
 #define PAPER(word) NULL, check_if_declared_assessment_expired, (word), "", .keeper = KEPT_OUTSIDE
 
 static const struct regulatory_commitment promises[] = {
-    {"recorded", "数字指纹及时上链", "guzheng status", find_last_court_cosignature_time,
+    {"recorded", "数字指纹及时上链", "guzheng status", find_last_witnessed_time,
      .label = "获得法院共签",
      .alarms = {"quorum_lost", "publish_slow", "publish_stopped", "log_stopped"}},
     {"compared", "定期比对链上链下数据", "guzheng reconcile --record", find_latest_report_outcome,

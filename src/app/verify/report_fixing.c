@@ -45,11 +45,12 @@ json_t *recording_delay_to_json(const struct fixing *f)
                           json_of_date_unless_unset(f->basis.since), "records",
                           (json_int_t)f->basis.records, "at_once", (json_int_t)f->basis.at_once,
                           "days", (json_int_t)f->basis.days, "checked", fixing_days(f) >= 0);
-    return json_pack("{s:o*, s:o*, s:o*, s:s, s:s, s:b}", "happened",
+    return json_pack("{s:o*, s:o*, s:o*, s:s, s:s, s:b, s:o*}", "happened",
                      json_of_date_unless_unset(f->happened), "fixed",
                      json_of_date_unless_unset(f->fixed), "basis", basis, "short",
                      recording_delay_short_label(f, label), "tone",
-                     recording_delay_status_colour(f), "is_late", recording_delay_is_late(f));
+                     recording_delay_status_colour(f), "is_late", recording_delay_is_late(f),
+                     "is_self_signed", f->is_self_signed ? json_true() : NULL);
 }
 
 struct fixing recording_delay_from_json(const json_t *json)

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/self_signed.h"
 #include "host/json_type_conversions.h"
 
 bool comparison_was_alone(const json_t *result)
@@ -19,6 +20,8 @@ void comparison_print_verdict(const json_t *result)
     const long long whole = json_member_int(result, "witnesses") - silent - behind;
     const bool      is_sample = strcmp(json_member_str(result, "extent"), "full") != 0;
     if (differences > 0) printf("比对不一致：%lld 处差异", differences);
+    else if (json_member_int(result, "witnesses") == 0)
+        printf("%s数据库与账本之间无差异。" SELF_SIGNED_LABEL, is_sample ? "抽样部分的" : "");
     else if (comparison_was_alone(result))
         printf("未与法院比对：各法院均无响应。本行的数据库与日志之间无差异");
     else if (silent + behind == 0)

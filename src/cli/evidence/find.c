@@ -149,6 +149,7 @@ static const char *state_label(const json_t *r)
     static const char *const labels[][2] = {
         {"received", "已受理"}, {"integrated", "已入账待共签"}, {"published", "已固证"}};
     if (json_is_true(json_object_get(r, "erased"))) return "已销毁";
+    if (json_is_true(json_object_get(r, "self_signed"))) return "自行存证";
     for (size_t i = 0; i < COUNT_OF(labels); i++)
         if (strcmp(labels[i][0], state) == 0) return labels[i][1];
     return state;
@@ -197,7 +198,8 @@ static void print_history(const json_t *r)
     printf("  上链      %s", time_at(r, "sequenced_ms", t));
     if (json_is_integer(json_object_get(r, "index")))
         printf("，第 %lld 号", (long long)json_integer_value(json_object_get(r, "index")));
-    printf("\n  固证      %s\n", time_at(r, "published_ms", t));
+    const bool is_self_signed = json_is_true(json_object_get(r, "self_signed"));
+    printf("\n  %s  %s\n", is_self_signed ? "自行存证" : "固证    ", time_at(r, "published_ms", t));
     if (json_is_true(json_object_get(r, "erased")))
         puts("  已销毁    内容已依法销毁，无法再解密；哈希值仍在账本中");
     if (text_at(r, "corrects")[0] != 0) printf("  更正对象  %s\n", text_at(r, "corrects"));

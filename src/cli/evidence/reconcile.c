@@ -114,19 +114,23 @@ static void print_people(const json_t *answer)
     printf("  库        %lld 条记录，重读原件 %lld 份，依法销毁 %lld 条\n",
            member_number(answer, "records"), member_number(answer, "originals"),
            member_number(answer, "erased"));
-    printf("  日志      %lld 条（已固证 %lld 条），根 %s\n", member_number(answer, "entries"),
-           member_number(answer, "log_size"), root_text(member_text(answer, "root"), root));
+    const bool has_courts = member_number(answer, "witnesses") > 0;
+    printf("  日志      %lld 条（已%s %lld 条），根 %s\n", member_number(answer, "entries"),
+           has_courts ? "固证" : "签署", member_number(answer, "log_size"),
+           root_text(member_text(answer, "root"), root));
     if (member_number(answer, "waiting") > 0)
-        printf("  等待共签  %lld 条已受理，待法院共签；不计为差异\n",
+        printf(has_courts ? "  等待共签  %lld 条已受理，待法院共签；不计为差异\n"
+                          : "  等待签署  %lld 条已受理；不计为差异\n",
                member_number(answer, "waiting"));
     if (member_number(answer, "lost") > 0)
         printf("  丢失记录  %lld 条，随旧备份丢失，导入时已确认；链上哈希值仍在\n",
                member_number(answer, "lost"));
-    printf("  法院副本  %lld 个，其中 %lld 个无响应；比对 %lld 条\n",
-           member_number(answer, "witnesses"), member_number(answer, "silent"),
-           member_number(answer, "mirror_entries"));
-    print_lag("上链时延", json_object_get(answer, "sequenced"));
-    print_lag("固证时延", json_object_get(answer, "published"));
+    if (has_courts)
+        printf("  法院副本  %lld 个，其中 %lld 个无响应；比对 %lld 条\n",
+               member_number(answer, "witnesses"), member_number(answer, "silent"),
+               member_number(answer, "mirror_entries"));
+    print_lag(has_courts ? "上链时延" : "入账时延", json_object_get(answer, "sequenced"));
+    print_lag(has_courts ? "固证时延" : "签署时延", json_object_get(answer, "published"));
     printf("  差异      %lld 处\n", member_number(answer, "differences"));
 }
 

@@ -10,6 +10,7 @@
 #include "cli/json_member.h"
 #include "cli/pair_lines.h"
 #include "cli/shown_text.h"
+#include "core/self_signed.h"
 #include "host/json_ref.h"
 
 enum { STATUS_ALARM = 1, STATUS_NO_ANSWER = 4 };
@@ -67,13 +68,20 @@ static void print_database(const json_t *d)
     if (cause[0] != 0) printf("        %s\n", cause);
 }
 
-static void print_records(const json_t *r)
+static bool is_self_signed(const json_t *log)
+{
+    return json_object_get(log, "self_signer") != NULL;
+}
+
+static void print_records(const json_t *r, const json_t *log)
 {
     if (!json_is_object(r)) {
         puts("记录    数据库恢复后方可统计");
         return;
     }
-    printf("记录    共 %lld 条：已固证 %lld，已入账待共签 %lld，待入账 %lld\n",
+    printf(is_self_signed(log)
+               ? "记录    共 %lld 条：已存证 %lld，已入账待签署 %lld，待入账 %lld\n"
+               : "记录    共 %lld 条：已固证 %lld，已入账待共签 %lld，待入账 %lld\n",
            member_number(r, "total"), member_number(r, "published"), member_number(r, "integrated"),
            member_number(r, "received"));
     if (member_number(r, "outbox") == 0) return;
@@ -102,16 +110,19 @@ static void print_log(const json_t *log, bool is_held)
 {
     size_t  i;
     json_t *w;
-    printf("账本    %s：%lld 条，其中 %lld 条已由%s共签",
+    printf("账本    %s：%lld 条，其中 %lld 条已由%s%s",
            is_held ? "等待人工确认，尚不写入"
                    : word_of(log_words, COUNT_OF(log_words), member_text(log, "state")),
            member_number(log, "size"), member_number(log, "published_size"),
-           status_cosigner_word(log));
+           is_self_signed(log) ? "本行" : status_cosigner_word(log),
+           is_self_signed(log) ? "签署" : "共签");
     if (member_number(log, "quorum_time") > 0) {
         printf("，最近一次 ");
         print_time(member_number(log, "quorum_time"));
     }
     putchar('\n');
+    if (is_self_signed(log))
+        printf("        %s：" SELF_SIGNED_LABEL "\n", member_text(log, "self_signer"));
     json_array_foreach(json_object_get(log, "witnesses"), i, w) print_witness(log, w);
 }
 
@@ -140,7 +151,8 @@ static const char *publishing_word(const json_t *status)
         return "等待数据库";
     const bool lacks_courts = json_is_false(json_object_get(log, "has_quorum")) ||
                               json_is_integer(json_object_get(log, "waiting_since"));
-    return lacks_courts ? "等待法院共签，恢复后自动继续" : "等待账本接收，自动重试";
+    return lacks_courts && !is_self_signed(log) ? "等待法院共签，恢复后自动继续"
+                                                : "等待账本接收，自动重试";
 }
 
 /* Of the watched folder nobody sees an answer. */
@@ -267,10 +279,11 @@ static unsigned print_status(const json_t *status)
 {
     if (json_object_get(status, "log") == NULL) return print_brief_status(status);
     print_database(json_object_get(status, "database"));
-    print_records(json_object_get(status, "records"));
+    print_records(json_object_get(status, "records"), json_object_get(status, "log"));
     print_lost(json_object_get(status, "lost"));
     print_log(json_object_get(status, "log"), json_is_object(json_object_get(status, "comeback")));
-    printf("固证    %s\n", publishing_word(status));
+    printf("%s    %s\n", is_self_signed(json_object_get(status, "log")) ? "存证" : "固证",
+           publishing_word(status));
     if (json_is_true(json_object_get(status, "push_is_forwarded")))
         puts("推送    网关转发到了不验签的 api_port：请改用签名接口 (calls_port)");
     print_inbox(json_object_get(status, "inbox"));

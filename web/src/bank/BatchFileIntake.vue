@@ -62,7 +62,7 @@ onUnmounted(() => clearTimeout(timer))
 
 <template>
   <h1 aria-live="polite">{{ heading }}</h1>
-  <p class="soft context">核心系统导出的文件经逐行校验后封存、上链。校验通过的行不受错误行影响。</p>
+  <p class="soft context">核心系统导出的文件经逐行校验后封存、存证。校验通过的行不受错误行影响。</p>
   <p v-if="hasPermission('suit.enter')" class="by-hand no-print">
     现有贷款和案件的 Excel 表格及扫描件，请在<RouterLink to="/suits/import"
       >导入贷款和案件</RouterLink

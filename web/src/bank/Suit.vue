@@ -245,8 +245,8 @@ const reloadAndShowReassignment = async (message: string) => {
       <template #card>
         <CurrentTasks :page="page" @done="reloadAfterAction" />
         <p v-if="isDrafting" class="panel waits no-print" role="status">
-          <StatusBadge tone="wait">待法院共签</StatusBadge>
-          新记录尚未取得法院共签。共签完成后自动继续起草，无需重复操作；可浏览其他页面，但请勿关闭本窗口。
+          <StatusBadge tone="wait">正在存证</StatusBadge>
+          新记录尚未完成存证。完成后自动继续起草，无需重复操作；可浏览其他页面，但请勿关闭本窗口。
         </p>
       </template>
       <template #ended><SueAgainButton :page="page" /></template>

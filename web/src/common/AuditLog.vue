@@ -112,9 +112,10 @@ const fetchAllLogEntries = async () => {
       >请立即报告负责人，并保留数据库和此前的备份。</span
     >
     <template v-else-if="state?.head"
-      >{{ longDateTime(state.head.at) }} 之前的 {{ state.head.count }} 条已将摘要上链。</template
+      >{{ longDateTime(state.head.at) }} 之前的
+      {{ state.head.count }} 条已将摘要写入账本。</template
     >
-    <template v-else-if="state">尚无摘要上链。</template>
+    <template v-else-if="state">尚无摘要写入账本。</template>
     <template v-if="state?.compared_at"
       >上次全量比对：{{ longDateTime(state.compared_at) }}。</template
     >

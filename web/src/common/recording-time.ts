@@ -13,12 +13,16 @@ import { daysBetween, longDate, monthDay } from './format'
 export interface EvidenceRecordingDates {
   happened?: string
   fixed?: string
+  /** `fixed` is only the bank's own statement. */
+  is_self_signed?: boolean
   /**
    * Set only for a document that the bank generated for a lawsuit from earlier records. It
    * summarises those source records, including their longest recording delay.
    */
   basis?: { since?: string; records: number; at_once: number; days: number; checked: boolean }
 }
+
+export const SELF_SIGNED_LABEL = '本行自行存证，未经第三方见证'
 
 /** A delay of up to this many days is normal, because of nightly batches and weekends. */
 const LATE_DAYS = 3
@@ -39,6 +43,7 @@ export const isRecordedLate = (dates: EvidenceRecordingDates): boolean =>
 
 const recordingDelayLabel = (dates: EvidenceRecordingDates, delayDays: number): string => {
   if (!dates.fixed) return '未存证'
+  if (dates.is_self_signed && delayDays === 0) return '自行存证'
   if (dates.basis)
     return delayDays < 0
       ? '原始记录未核对'
@@ -51,14 +56,15 @@ const recordingDelayLabel = (dates: EvidenceRecordingDates, delayDays: number): 
 
 /**
  * Returns a short badge that states how late the evidence was recorded. It is green only if the
- * evidence was recorded on the day of the event.
+ * evidence was witnessed on the day of the event.
  */
 export const recordingDelayBadge = (
   dates: EvidenceRecordingDates,
 ): { tone: 'ok' | 'wait' | 'warn'; short: string } => {
   const days = recordingDelayDays(dates)
   const lacksDay = days < 0 && dates.fixed && !dates.basis
-  const tone = days === 0 ? 'ok' : lacksDay || isRecordedLate(dates) ? 'warn' : 'wait'
+  const isPrompt = days === 0 && !dates.is_self_signed
+  const tone = isPrompt ? 'ok' : lacksDay || isRecordedLate(dates) ? 'warn' : 'wait'
   return { tone, short: recordingDelayLabel(dates, days) }
 }
 
@@ -73,11 +79,7 @@ const describeSourceRecordDelay = (
   return `${all}中，${late} 条延迟存证，最长延迟 ${delayDays} 天；无法证明存证前是否改动。`
 }
 
-/**
- * Returns the sentence that says when the evidence arose and how much later it was recorded.
- * Clerks, judges and borrowers all see this sentence, on screen and in print.
- */
-export const describeRecordingDelay = (dates: EvidenceRecordingDates): string => {
+const describeDates = (dates: EvidenceRecordingDates): string => {
   if (!dates.fixed) return '该材料未存证，其形成时间和是否改动需以其他方式证明。'
   const days = recordingDelayDays(dates)
   if (dates.basis)
@@ -89,6 +91,13 @@ export const describeRecordingDelay = (dates: EvidenceRecordingDates): string =>
   const day = isSameYear ? monthDay(dates.fixed) : longDate(dates.fixed)
   return `${longDate(dates.happened)}形成，延迟 ${days} 天，于${day}存证${UNPROVED}`
 }
+
+/**
+ * Returns the sentence that says when the evidence arose and how much later it was recorded.
+ * Clerks, judges and borrowers all see this sentence, on screen and in print.
+ */
+export const describeRecordingDelay = (dates: EvidenceRecordingDates): string =>
+  describeDates(dates) + (dates.is_self_signed ? `${SELF_SIGNED_LABEL}。` : '')
 
 const dayInBeijing = (ms: number): string | undefined => {
   const day = new Date(ms + 8 * 3600_000)

@@ -14,6 +14,8 @@ import { hasCertificatePassed, type VerifiedCertificate } from './verify/verify_
 import { TOO_OLD } from './verify/classify_files'
 import {
   describeBadPdfSignature,
+  isReportSelfSigned,
+  lacksOnlyWitness,
   provenTimeForDisplay,
   recordingDelayMsIfLate,
 } from './verify/report_summary'
@@ -21,7 +23,7 @@ import {
 /** The result for one certificate: the verdict, the checks made, and what is not proven. */
 const props = defineProps<{ judged: VerifiedCertificate }>()
 defineEmits<{ servedPolicy: [] }>()
-const t = useTranslations()
+const t = useTranslations(() => isReportSelfSigned(props.judged.report))
 const TONES: Record<string, Tone> = {
   valid: 'ok',
   invalid: 'bad',
@@ -71,10 +73,13 @@ const corrections = computed(() =>
   }),
 )
 const unmatchedFiles = computed(() => report.value.strays.map(escapeInvisible))
+const selfSigned = computed(() => report.value.self_signed)
 const heading = computed(() => {
   const { result, failedCheck: check, reason } = props.judged
   if (remedy.value) return t.value.reason(reason!)
   if (result === 'invalid') return t.value.invalid[check! - 1]
+  if (lacksOnlyWitness(props.judged)) return t.value.selfSigned.label
+  if (selfSigned.value && report.value.files_missing === 0) return t.value.reason(reason!)
   if (result === 'incomplete') return t.value.incomplete(report.value.files_missing)
   return t.value.valid(
     t.value.date(provenTimeForDisplay(report.value)),
@@ -90,6 +95,11 @@ const says = computed(() => {
   if (remedy.value) return remedy.value
   if (altered.value.length > 0) return t.value.altered(altered.value) + t.value.nextStep(check!)
   if (result === 'invalid') return (check === 3 ? t.value.changed : '') + t.value.nextStep(check!)
+  if (selfSigned.value && files_missing === 0) {
+    const { signer, stated_time, lacks_only_witness } = selfSigned.value
+    const says = t.value.selfSigned.says(escapeInvisible(signer), t.value.time(stated_time))
+    return lacks_only_witness ? says : t.value.nextStep(5)
+  }
   if (result === 'incomplete')
     return files_missing > 0 ? t.value.addFiles(missing.value) : t.value.addProof
   return t.value.existed(
@@ -127,6 +137,18 @@ const showsSameDayLabel = computed(
     props.judged.result === 'valid' &&
     !unmatchedFiles.value.length,
 )
+/** The submitter's own time is shown if it lies on an earlier day than the witnesses'. */
+const earlierStatement = computed(() => {
+  const { entry, proven_time } = report.value
+  if (!entry || !proven_time) return []
+  const recorded = Date.parse(entry.recorded_at) / 1000
+  const isEarlier = recorded < proven_time && t.value.date(recorded) !== t.value.date(proven_time)
+  return isEarlier ? [t.value.recordedEarlier(t.value.time(recorded))] : []
+})
+const timestampNote = computed(() => {
+  const hasStamp = report.value.checks[6]?.detail !== 'no timestamp is attached'
+  return selfSigned.value && hasStamp ? [t.value.selfSigned.stamp] : []
+})
 /** Caveats for the judge about evidence that passed: a bad PDF signature, or late recording. */
 const remarks = computed(() => {
   if (!hasCertificatePassed(props.judged)) return []
@@ -140,6 +162,8 @@ const remarks = computed(() => {
       ? [t.value.fixed(recordingDates.value)]
       : []),
     ...(late === undefined ? [] : [t.value.late(t.value.lag(late))]),
+    ...earlierStatement.value,
+    ...timestampNote.value,
   ]
 })
 const now = computed(() => (void props.judged, Date.now() / 1000))
@@ -152,6 +176,9 @@ const printPage = () => window.print()
     <h1>
       <StatusBadge v-if="remedy" tone="warn" plain>{{
         judged.hasUncomparedFile ? t.uncompared : t.unjudged
+      }}</StatusBadge>
+      <StatusBadge v-else-if="lacksOnlyWitness(judged)" tone="warn" plain>{{
+        t.selfSigned.word
       }}</StatusBadge>
       <StatusBadge v-else :tone="TONES[judged.result]!" plain>{{
         t.result[judged.result]
@@ -180,7 +207,9 @@ const printPage = () => window.print()
           ><StatusBadge
             :tone="TONES[c.outcome] ?? (c.outcome === 'incomplete' ? 'warn' : 'wait')"
             plain
-            >{{ t.outcome[c.outcome] }}</StatusBadge
+            >{{
+              selfSigned && c.name === 'checkpoint' ? t.selfSigned.outcome : t.outcome[c.outcome]
+            }}</StatusBadge
           >
         </li>
         <li v-if="judged.failedCheck === 9">
@@ -200,7 +229,10 @@ const printPage = () => window.print()
         </ul>
         <p>{{ t.judge }}</p>
       </section>
-      <PolicyAndPageHashes @served-policy="$emit('servedPolicy')" />
+      <PolicyAndPageHashes
+        :is-self-signed="isReportSelfSigned(report)"
+        @served-policy="$emit('servedPolicy')"
+      />
       <button class="print no-print" type="button" @click="printPage">{{ t.print }}</button>
     </aside>
   </div>

@@ -21,6 +21,7 @@ import {
 } from './verify/verify_files'
 import {
   describeBadPdfSignature,
+  lacksOnlyWitness,
   provenTimeForDisplay,
   recordingDelayMsIfLate,
 } from './verify/report_summary'
@@ -65,6 +66,8 @@ const verdict = computed((): { tone: Tone; word: string; says: string } => {
   const altered = countRecords((one) => !hasCertificatePassed(one)) - unjudged
   const said = (says: string) => ({ tone: TONES[result], word: t.value.result[result], says })
   if (result === 'valid') return said(t.value.severalValid(of))
+  if (result === 'incomplete' && countRecords(lacksOnlyWitness) === of)
+    return { tone: 'warn', word: t.value.selfSigned.word, says: t.value.selfSigned.several(of) }
   if (result === 'incomplete')
     return said(
       t.value.severalIncomplete(
@@ -244,6 +247,9 @@ const summarizeResult = (certificate: VerifiedCertificate) => {
             }}</StatusBadge>
             <StatusBadge v-else-if="one.hasUncomparedFile" tone="warn" plain>{{
               t.uncompared
+            }}</StatusBadge>
+            <StatusBadge v-else-if="lacksOnlyWitness(one)" tone="warn" plain>{{
+              t.selfSigned.word
             }}</StatusBadge>
             <StatusBadge v-else :tone="TONES[one.result]" plain>{{
               t.result[one.result]

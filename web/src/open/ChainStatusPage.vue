@@ -11,7 +11,7 @@ import ChainMembers from './ChainMembers.vue'
 import { rateLimitMessage } from './server-busy'
 import { open } from './client'
 import { useTranslations } from './language'
-import { memberDisplayName } from './member-names'
+import { memberDisplayName, selfSigner } from './member-names'
 
 /** The public status page: whether the chain runs, how fast, and which members are behind. */
 const translations = useTranslations()
@@ -38,6 +38,8 @@ const state = computed((): { tone: Tone; word: string; says: string } => {
   if (chain.value!.is_held) return { tone: 'warn', word: t.value.stopped, says: t.value.holds }
   if (state === 'stopped') return { tone: 'bad', word: t.value.stopped, says: t.value.stops }
   if (isHeld.value) return { tone: 'warn', word: t.value.slow, says: t.value.waits }
+  const { word, label } = translations.value.selfSigned
+  if (selfSigner.value) return { tone: 'wait', word, says: label }
   if (members.length === 0) return { tone: 'wait', word: t.value.unknown, says: '' }
   const says = average_ms === null ? t.value.goesOn : t.value.fixedIn(average_ms)
   const isWhole = members.every((m) => m.state === 'level' || m.standing === 'removed')

@@ -74,7 +74,9 @@ const rows = computed(() =>
         <dt>{{ t.kind }}</dt>
         <dd>{{ t.kindName(report.entry.kind) }}</dd>
         <dt>{{ t.org }}</dt>
-        <dd translate="no">{{ memberDisplayName(report.entry.org) }}</dd>
+        <dd translate="no">
+          {{ escapeInvisible(report.self_signed?.signer ?? memberDisplayName(report.entry.org)) }}
+        </dd>
         <dt>{{ t.id }}</dt>
         <dd class="mono" translate="no">{{ report.entry.id }}</dd>
         <dt>{{ t.fingerprint }}</dt>

@@ -7,7 +7,7 @@ import { rateLimitMessage } from './server-busy'
 import { open } from './client'
 import { useTranslations } from './language'
 import { parseLookupCode } from './fingerprint-lookup-code'
-import { memberDisplayName } from './member-names'
+import { memberDisplayName, selfSigner } from './member-names'
 
 type ChainEntryLocation = components['schemas']['Place']
 
@@ -71,13 +71,15 @@ watch(
   (isLeading) => emit('leads', isLeading),
   { immediate: true },
 )
-const describeProvenTime = (entry: ChainEntryLocation) =>
-  entry.time === 0
-    ? t.value.findWaits
-    : t.value[entry.is_first ? 'findBy' : 'findByLater'](translations.value.time(entry.time))
+const describeProvenTime = (entry: ChainEntryLocation) => {
+  const { time, selfSigned, comma } = translations.value
+  if (entry.time === 0) return t.value.findWaits
+  if (entry.is_self_signed) return selfSigned.label + comma + selfSigned.stated(time(entry.time))
+  return t.value[entry.is_first ? 'findBy' : 'findByLater'](time(entry.time))
+}
 const describeChainEntry = (entry: ChainEntryLocation) =>
   [
-    t.value.findAt(entry.index, memberDisplayName(entry.org)),
+    t.value.findAt(entry.index, selfSigner.value || memberDisplayName(entry.org)),
     entry.witnesses?.length ? t.value.findWitnesses(entry.witnesses.map(memberDisplayName)) : '',
     entry.corrected_by === null ? '' : t.value.findCorrected(entry.corrected_by),
   ]

@@ -4,6 +4,7 @@ import { useTranslations } from './language'
 import { escapeInvisible } from './escape-invisible'
 import type { DroppedFile } from './verify/dropped_files'
 import { createDownloadUrl } from './verify/embedded_archive'
+import { lacksOnlyWitness } from './verify/report_summary'
 import type { VerifiedCertificate } from './verify/verify_files'
 
 /**
@@ -20,7 +21,7 @@ const urls: string[] = []
 const links = computed(() =>
   props.embedded
     .filter(({ path }) => props.judged.report.originals.some((one) => one.path === path))
-    .filter(() => props.judged.result === 'valid')
+    .filter(() => props.judged.result === 'valid' || lacksOnlyWitness(props.judged))
     .map(({ file }) => {
       const url = createDownloadUrl(file)
       urls.push(url)

@@ -4,8 +4,9 @@ import { isServed } from './verify/verifier_source'
 import { pageDigest, policy } from './verify/trust_policy'
 
 /** Shows the hashes of the trust policy and the page, to compare with those a court published. */
+const props = withDefaults(defineProps<{ isSelfSigned?: boolean }>(), { isSelfSigned: undefined })
 defineEmits<{ servedPolicy: [] }>()
-const t = useTranslations()
+const t = useTranslations(() => props.isSelfSigned)
 const splitDigestIntoGroups = (digest: string) => digest.match(/.{8}/g)?.join(' ')
 </script>
 

@@ -1,7 +1,7 @@
 import createClient from 'openapi-fetch'
 import { ref } from 'vue'
 import type { paths } from '../api/open'
-import { memberNames } from './member-names'
+import { memberNames, selfSigner } from './member-names'
 
 export const open = createClient<paths>({ baseUrl: location.origin })
 
@@ -10,7 +10,8 @@ export const hostOrganisationName = ref('')
 void open
   .GET('/open/api/house')
   .then(({ data }) => {
-    hostOrganisationName.value = data?.name ?? ''
+    selfSigner.value = data?.self_signer ?? ''
+    hostOrganisationName.value = data?.self_signer ?? data?.name ?? ''
     memberNames.value = new Map(Object.entries(data?.member_names ?? {}))
   })
   .catch(() => {})

@@ -7,6 +7,7 @@ import { checks, kinds, reasons, remedies } from 'virtual:verifier-texts'
 import {
   recordingDelayDays,
   describeRecordingDelay,
+  SELF_SIGNED_LABEL,
   type EvidenceRecordingDates,
 } from '../common/recording-time'
 
@@ -67,9 +68,22 @@ const zh = {
     `正在核验，第 ${formatCount(done)} 个文件，共 ${formatCount(of)} 个`,
 
   result: { valid: '有效', invalid: '无效', incomplete: '尚不完整' },
+  /** The verdict for a certificate that only the bank has signed, and in which all else holds. */
+  selfSigned: {
+    word: '自行存证',
+    label: SELF_SIGNED_LABEL,
+    says: (bank: string, when: string) =>
+      `与${bank}自行签署的记录一致。该行自称于 ${when}（北京时间）存证；密钥由该行自己掌握，这一时间未经证明。`,
+    stated: (when: string) => `自称于 ${when} 存证`,
+    several: (of: number) => `${formatCount(of)} 份证书均为${SELF_SIGNED_LABEL}`,
+    stamp: '证书附有时间戳，本页不核验时间戳。请用 guzheng verify --tsa 核验其签发机构和时间。',
+    outcome: '无',
+  },
   thing: (files: number) =>
     files === 0 ? '该记录' : files === 1 ? '该文件' : `这 ${files} 份文件`,
   valid: (when: string, thing: string) => `${when}以后，${thing}未改动`,
+  recordedEarlier: (when: string) =>
+    `登记机构自称于 ${when} 登记。这是其自己的陈述，见证机构只证明上述较晚的时间。`,
   existed: (when: string, org: string) => `不晚于 ${when}（北京时间）已存在。登记机构为 ${org}。`,
   incomplete: (files: number): string =>
     files > 0 ? '证书核验无误，缺少原件' : '证书核验无误，缺少一致性证明',
@@ -379,9 +393,22 @@ const en: typeof zh = {
   working: (done, of) => `Checking file ${formatCount(done)} of ${formatCount(of)}`,
 
   result: { valid: 'Valid', invalid: 'Invalid', incomplete: 'Incomplete' },
+  selfSigned: {
+    word: 'Self-signed',
+    label: 'Recorded by the bank itself, and witnessed by no third party',
+    says: (bank, when) =>
+      `It agrees with a record that ${bank} has signed itself. The bank states the time ${when} (Beijing time). It holds the key, so that time is not proved.`,
+    stated: (when) => `said to be recorded on ${when}`,
+    several: (of) => `No third party has witnessed any of the ${formatCount(of)} certificates`,
+    stamp:
+      'A time stamp is attached, which this page does not check. Use guzheng verify --tsa to check its authority and time.',
+    outcome: 'None',
+  },
   thing: (files) =>
     files === 0 ? 'This record has' : files === 1 ? 'This file has' : `These ${files} files have`,
   valid: (when, thing) => `${thing} not changed since ${when}`,
+  recordedEarlier: (when) =>
+    `The submitter states that it recorded this on ${when}. The witnesses prove only the later time above.`,
   existed: (when, org) => `It existed not later than ${when} (Beijing time). Recorded by ${org}.`,
   incomplete: (files) =>
     files > 0

@@ -17,6 +17,7 @@ import RecordingTimeline from '../common/RecordingTimeline.vue'
 import { storeEvidenceCheckResult } from './evidence-check-results'
 import { phone } from './client'
 import OpenFileButton from './OpenFileButton.vue'
+import SelfSignedNote from './SelfSignedNote.vue'
 import LoadingOrError from './LoadingOrError.vue'
 import { CANNOT_CHECK, downloadVerifiableEvidence } from './verify-evidence'
 import { evidenceSubtitle, whatEvidenceProves, evidenceDisplayName } from './display-text'
@@ -167,6 +168,11 @@ const verdict = computed(() => {
           >。
         </p>
       </template>
+      <template v-else-if="report?.self_signed?.lacks_only_witness">
+        <h2><StatusBadge tone="wait" plain>和银行自己的记录一样</StatusBadge></h2>
+        <SelfSignedNote :bank="report.self_signed.signer" />
+        <p class="not">是不是您本人签的、内容对不对，您都可以向法院提出意见（质证）。</p>
+      </template>
       <template v-else-if="report">
         <h2><StatusBadge tone="warn" plain>现在还不能完成核对</StatusBadge></h2>
         <p>法院的记录还没有到齐。请明天再核对一次。</p>
@@ -176,7 +182,10 @@ const verdict = computed(() => {
         <p v-if="recordingDates && !isAtOnce" class="when">
           {{ describeRecordingDelay(recordingDates) }}
         </p>
-        <p class="small">
+        <p v-if="recordingDates?.is_self_signed" class="small">
+          您可以在手机上核对它和银行自己的记录是否一样，不收费。
+        </p>
+        <p v-else class="small">
           银行为它留下了记录，以后改动能查出来（存证）。在您的手机上核对，断网也可以，不收费。
         </p>
         <p v-if="fileError || why" class="why" role="alert">{{ fileError || why }}</p>
@@ -191,7 +200,7 @@ const verdict = computed(() => {
           {{ proof ? (isBusy ? '正在核对' : '核对这份文件') : '正在加载文件' }}
         </button>
       </template>
-      <details v-if="report">
+      <details v-if="report && !report.self_signed">
         <summary>不想只靠银行的页面？</summary>
         <p class="small">
           这一页由银行提供。打开{{

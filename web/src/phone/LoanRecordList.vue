@@ -4,16 +4,20 @@ import { useRoute } from 'vue-router'
 import { longDate } from '../common/format'
 import { useLoad } from '../common/use-load'
 import StatusBadge from '../common/StatusBadge.vue'
-import { createRecordVerifier, fetchLoanRecords, verdicts } from './loan-records'
+import { createRecordVerifier, fetchLoanRecords, hasPassed, verdicts } from './loan-records'
 import LoadingOrError from './LoadingOrError.vue'
 import { tellBankText } from './hotline'
+import SelfSignedNote from './SelfSignedNote.vue'
 
 const loan = String(useRoute().params.loan)
 const { data, error, reload } = useLoad(() => fetchLoanRecords(loan))
 const records = computed(() => data.value?.records ?? [])
 const open = computed(() => records.value.filter(({ id }) => !verdicts.has(id)))
 const failed = computed(() =>
-  records.value.filter(({ id }) => verdicts.has(id) && verdicts.get(id)?.result !== 'valid'),
+  records.value.filter(({ id }) => verdicts.has(id) && !hasPassed(verdicts.get(id))),
+)
+const isSelfSigned = computed(() =>
+  records.value.some(({ id }) => verdicts.get(id)?.result === 'self_signed'),
 )
 const late = computed(() => records.value.filter(({ id }) => verdicts.get(id)?.tone !== 'ok'))
 const groups = computed(() =>
@@ -47,13 +51,19 @@ const verifyUncheckedRecords = async () => {
         <template v-else-if="open.length || !records.length"
           >和您有关的记录有 {{ records.length }} 条</template
         >
+        <template v-else-if="isSelfSigned"
+          >{{ records.length }} 条记录都和银行自己的记录一样</template
+        >
         <template v-else>{{ records.length }} 条记录，存证以后都没有改过</template>
       </h2>
       <div class="body">
-        <p>银行为每笔贷款都留下记录，以后改动能查出来（存证）。核对在您的手机上完成，不收费。</p>
+        <p>
+          银行为每笔贷款都留下记录（存证），您可以核对内容是否一样。核对在您的手机上完成，不收费。
+        </p>
         <p v-if="failed.length" class="why">
           请点开下面标出的记录，保存证书，再{{ tellBankText }}。
         </p>
+        <SelfSignedNote v-else-if="isSelfSigned" />
         <p v-else-if="!open.length && late.length" class="partial">
           其中 {{ late.length }} 条不是当天存证的，存证以前有没有改过，不能证明。
         </p>

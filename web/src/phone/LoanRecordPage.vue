@@ -8,11 +8,13 @@ import { useLoad } from '../common/use-load'
 import StatusBadge from '../common/StatusBadge.vue'
 import TextWithUntranslatedNames from '../common/TextWithUntranslatedNames.vue'
 import OpenFileButton from './OpenFileButton.vue'
+import SelfSignedNote from './SelfSignedNote.vue'
 import {
   disclosedFileNumbers,
   KEPT_KIND,
   createRecordVerifier,
   fetchLoanRecords,
+  hasPassed,
   recordUrl,
   verdicts,
 } from './loan-records'
@@ -76,6 +78,10 @@ const downloadFileName = (fileNumber: string) =>
             家法院见证了存证。这只说明没有改动，不说明内容一定对。
           </p>
         </template>
+        <SelfSignedNote
+          v-else-if="data.verdict.result === 'self_signed'"
+          :bank="data.report.self_signed?.signer"
+        />
         <p v-else class="why">请保存证书和文件，再{{ tellBankText }}。</p>
         <div v-for="n in disclosedFileNumbers(data.report)" :key="n" class="file">
           <OpenFileButton
@@ -94,7 +100,7 @@ const downloadFileName = (fileNumber: string) =>
             >保存证书</OpenFileButton
           >
         </div>
-        <details>
+        <details v-if="!data.report.self_signed">
           <summary>不想只靠银行的页面？</summary>
           <p class="small">
             把文件和证书保存下来，在法院网站的“核验”页再核对一次。那里显示的策略指纹应当也是
@@ -103,7 +109,7 @@ const downloadFileName = (fileNumber: string) =>
         </details>
       </div>
     </section>
-    <section v-if="data.verdict.result === 'valid'" class="card">
+    <section v-if="hasPassed(data.verdict)" class="card">
       <h2>存证的内容</h2>
       <RouterLink
         v-for="one in data.corrections"

@@ -150,7 +150,7 @@ const encryptAndUploadFile = async () => {
         <p v-else class="link">
           <span
             ><i>第 {{ i + 1 }} 份 {{ one.title }}</i
-            ><i class="small">银行已经收到，正在等法院记录。不用再留。</i></span
+            ><i class="small">银行已经收到，正在存证。不用再留。</i></span
           >
         </p>
       </template>

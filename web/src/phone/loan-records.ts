@@ -16,16 +16,21 @@ export const disclosedFileNumbers = (report: Report): string[] =>
   Object.keys(report.disclosed).flatMap((name) => /^file\/(\d+)$/.exec(name)?.[1] ?? [])
 
 interface RecordCheckBadge {
-  result: Report['result']
+  result: Report['result'] | 'self_signed'
   tone: Tone
   label: string
 }
 /** The verification results by evidence number. They last until the page is closed. */
 export const verdicts = reactive(new Map<string, RecordCheckBadge>())
 
+export const hasPassed = (badge?: RecordCheckBadge): boolean =>
+  badge?.result === 'valid' || badge?.result === 'self_signed'
+
 const recordCheckBadge = (report: Report, recordId: string): RecordCheckBadge => {
   const result = report.entry?.id === recordId ? report.result : 'invalid'
   if (result === 'invalid') return { result, tone: 'bad', label: '和存证时不一样' }
+  if (report.self_signed?.lacks_only_witness)
+    return { result: 'self_signed', tone: 'wait', label: '和银行自己的记录一样' }
   if (result === 'incomplete') return { result, tone: 'warn', label: '现在还不能完成核对' }
   const isPrompt =
     report.entry?.kind === KEPT_KIND ||

@@ -215,7 +215,7 @@ void dashboard_add_background_job_progress(const struct dashboard_job_progress *
     json_t        *jobs = json_array();
     if (waiting > 0)
         add_background_job_row(jobs, "业务记录存证",
-                               json_sprintf("其余 %llu 条待法院共签", (unsigned long long)waiting),
+                               json_sprintf("其余 %llu 条正在存证", (unsigned long long)waiting),
                                all - waiting, all);
     if (p->loans_to_screen > 0)
         add_background_job_row(

@@ -210,8 +210,10 @@ static json_t *blockchain_recording_delay_json(const struct litigation_context *
     if (r->is_unpublished || evidence_event_and_cosigning_dates(l->bank, f, r, &dates) != GZ_OK)
         return NULL;
     if (r->corrected_name.n > 0) dates.happened = date_in_beijing(event_time);
-    return json_pack("{s:s, s:I, s:b}", "says", recording_delay_short_label(&dates, label), "days",
-                     (json_int_t)fixing_days(&dates), "is_late", recording_delay_is_late(&dates));
+    return json_pack("{s:s, s:I, s:b, s:o*}", "says", recording_delay_short_label(&dates, label),
+                     "days", (json_int_t)fixing_days(&dates), "is_late",
+                     recording_delay_is_late(&dates), "is_self_signed",
+                     dates.is_self_signed ? json_true() : NULL);
 }
 
 static json_t *record_list_row_json(const struct litigation_context *l, const struct loan_facts *f,

@@ -461,7 +461,7 @@ json_t *actions_on_manually_entered_event_json(const struct deadline_action_cont
     if (waits && account_role_allows(o->who, ACT_SUIT_CONFIRM) &&
         strcmp(entry->entered_by, o->who->name) != 0) {
         struct ui_action_button consent = confirm;
-        if (is_status) consent.says = "同意后即登记该贷款状态并上链，不可删除。";
+        if (is_status) consent.says = "同意后即登记该贷款状态并存证，不可删除。";
         add_button_for_manually_entered_event(consent, entry, actions);
         add_button_for_manually_entered_event(back, entry, actions);
         return actions;

@@ -111,7 +111,7 @@ static enum gz_err add_original_file_to_archive(struct suit_archive *a, const ch
     const enum gz_err certified =
         evidence_issue_court_certificate(a->l->bank, a->l->db, file, buf_bytes(&original), &proof);
     if (certified == GZ_MEMORY || certified == GZ_IO) return certified;
-    e.note = certified == GZ_OK ? "原件" : "无存证证书：尚待法院共签，或未通过核验";
+    e.note = certified == GZ_OK ? "原件" : "无存证证书：尚未完成存证，或未通过核验";
     TRY(add_file_to_archive(a, e, &original));
     e.extension = ".gzcert";
     e.note = "存证证书";

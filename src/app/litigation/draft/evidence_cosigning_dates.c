@@ -5,6 +5,7 @@
 #include "base/beijing.h"
 #include "document/imported_record.h"
 #include "litigation/loan/loan_record_fields.h"
+#include "witness/log_cosigning_time.h"
 
 /* Returns the date of the record's event and the date on which the courts cosigned the record. A
  * correction has its own cosigning date, but the event date of the record that it corrects. */
@@ -15,8 +16,10 @@ static struct fixing event_and_cosigning_dates(const struct bank *bank, const st
     const struct voucher_record *event = is_correction ? voucher_corrected_record(&f->rows, r) : r;
     struct fixing                days = {0};
     struct kept_checkpoint       kept;
-    if (log_service_checkpoint_covering(bank->log, r->index, NULL, &kept) == GZ_OK)
+    if (log_service_checkpoint_covering(bank->log, r->index, NULL, &kept) == GZ_OK) {
         days.fixed = date_in_beijing((struct time){(int64_t)kept.quorum_time, 0});
+        days.is_self_signed = log_checkpoint_is_self_signed(bank->log, kept.size);
+    }
     if (loan_parse_beijing_date(voucher_recorded(event, BYTES_LIT("occurred_at")),
                                 &days.happened) != GZ_OK)
         days.happened = (struct date){0};
@@ -32,8 +35,10 @@ enum gz_err evidence_event_and_cosigning_dates(const struct bank *bank, const st
     if (!is_record_kind_suit_exhibit(r->kind) ||
         bytes_eq(voucher_recorded(r, BYTES_LIT("records_n")), BYTES_LIT("0")))
         return GZ_OK;
-    *out = (struct fixing){
-        .fixed = out->fixed, .is_made = true, .basis.is_checked = cited.is_complete};
+    *out = (struct fixing){.fixed = out->fixed,
+                           .is_self_signed = out->is_self_signed,
+                           .is_made = true,
+                           .basis.is_checked = cited.is_complete};
     for (size_t i = 0; i < cited.n; i++) {
         const struct fixing days = event_and_cosigning_dates(bank, f, cited.rows[i]);
         /* An imported plan may be undated. It is late, as its drawdown shows. */

@@ -141,7 +141,7 @@ const char *exhibits_cosigning_delay_reason(const struct litigation_context *l)
     if (trouble != NULL) return trouble;
     return publish_stop_why(l->bank, l->db) != NULL
                ? "本行数据由旧备份恢复，已暂停存证：请在运维人员处理后再起草"
-               : "证据材料尚未取得法院共签：请稍后重新起草";
+               : "证据材料尚未完成存证：请稍后重新起草";
 }
 
 enum gz_err exhibits_wait_for_cosigning(const struct litigation_context *l,

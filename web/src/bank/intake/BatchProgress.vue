@@ -23,7 +23,7 @@ const steps = computed((): { name: string; n: number; says: string; tone: Tone }
     unrecordedRowCount(b) > 0 ? `${formatCount(unrecordedRowCount(b))} 行退回` : '无退回'
   const before = b.repeated > 0 ? `，${formatCount(b.repeated)} 行此前已接收` : ''
   const published = b.accepted - b.unpublished
-  const cosigned = published > 0 ? '已取得法院共签' : '无新增'
+  const recorded = published > 0 ? '均已存证' : '无新增'
   return [
     { name: '读取', n: b.rows, says: b.charset ?? '', tone },
     {
@@ -34,9 +34,9 @@ const steps = computed((): { name: string; n: number; says: string; tone: Tone }
     },
     { name: '封存', n: b.accepted, says: '原值仅保存在本行', tone },
     {
-      name: '上链并公布',
+      name: '写入账本',
       n: published,
-      says: b.unpublished > 0 ? `其余 ${formatCount(b.unpublished)} 行待法院共签` : cosigned,
+      says: b.unpublished > 0 ? `其余 ${formatCount(b.unpublished)} 行正在存证` : recorded,
       tone: tone === 'ok' && b.unpublished > 0 ? 'info' : tone,
     },
   ]

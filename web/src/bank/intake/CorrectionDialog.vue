@@ -49,7 +49,7 @@ const submitCorrection = async () => {
   <dialog ref="dialog" :aria-label="form?.title">
     <form v-if="form" @submit.prevent="submitCorrection">
       <h2>{{ form.title }}</h2>
-      <p>{{ form.explanation }}登记后即上链，不可删除。</p>
+      <p>{{ form.explanation }}登记后即存证，不可删除。</p>
       <p v-if="about" class="soft">
         合同 {{ about.contract_no }} 的{{ about.kind }}，事件 {{ about.event_number }}
       </p>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, onMounted, reactive, ref } from 'vue'
+import { SELF_SIGNED_LABEL } from '../../common/recording-time'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { downloadResponseAsFile } from '../../common/client'
 import ListExportButtons from '../../common/ListExportButtons.vue'
@@ -25,8 +26,10 @@ const heading = computed(() => {
   const all = props.records.length
   const waiting = props.records.filter(({ fixing }) => !fixing).length
   const late = props.records.filter(({ fixing }) => fixing?.is_late).length
-  const fixed = waiting ? `${all} 条记录，${waiting} 条待法院共签` : `${all} 条记录均已存证`
-  return late ? `${fixed}，${late} 条延迟存证` : fixed
+  const fixed = waiting ? `${all} 条记录，${waiting} 条正在存证` : `${all} 条记录均已存证`
+  const isSelfSigned = props.records.some(({ fixing }) => fixing?.is_self_signed)
+  const counts = late ? `${fixed}，${late} 条延迟存证` : fixed
+  return isSelfSigned ? `${counts}。${SELF_SIGNED_LABEL}` : counts
 })
 
 const expandedKind = props.records.find(({ id }) => id === props.expandedRecord)?.kind
@@ -65,7 +68,7 @@ const COLUMNS: ExportColumn<RecordTableRow>[] = [
   ['日期', (row) => row.date, 'date'],
   ['事项', (row) => row.title],
   ['内容', (row) => row.details],
-  ['存证间隔', (row) => row.recordingDelay?.says ?? '待法院共签'],
+  ['存证间隔', (row) => row.recordingDelay?.says ?? '正在存证'],
   ['存证编号', (row) => row.record?.id],
 ]
 </script>
@@ -130,7 +133,7 @@ const COLUMNS: ExportColumn<RecordTableRow>[] = [
             {{ row.details }}<span v-if="row.record?.is_corrected" class="note">&ensp;已更正</span>
           </td>
           <td>
-            <StatusBadge v-if="!row.recordingDelay" tone="info" plain>待法院共签</StatusBadge>
+            <StatusBadge v-if="!row.recordingDelay" tone="info" plain>正在存证</StatusBadge>
             <StatusBadge v-else-if="row.recordingDelay.is_late" tone="warn" plain>{{
               row.recordingDelay.says
             }}</StatusBadge>

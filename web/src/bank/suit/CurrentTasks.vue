@@ -164,7 +164,7 @@ const dispatchSuitAction = async (
     />
     <p v-if="statusMessage" class="soft" role="status">{{ statusMessage }}</p>
     <p v-if="hasPendingAction(here)" class="soft">已确认，即将发出。</p>
-    <p v-if="isDrafting" class="soft" role="status">正在整理证据并等待法院共签，通常需要数秒。</p>
+    <p v-if="isDrafting" class="soft" role="status">正在整理证据并存证，通常需要数秒。</p>
     <div v-if="offersPackage" class="package">
       <DownloadPackages :references="[page.reference]" is-primary @downloaded="emit('done')" />
     </div>

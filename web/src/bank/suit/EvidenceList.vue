@@ -5,6 +5,7 @@ import StatusBadge from '../../common/StatusBadge.vue'
 import RecordingTimeline from '../../common/RecordingTimeline.vue'
 import { getDataOrThrow } from '../../common/client'
 import {
+  SELF_SIGNED_LABEL,
   timelineDateRange,
   describeRecordingDelay,
   recordingDelayBadge,
@@ -72,6 +73,7 @@ const late = computed(
   () => items.value.filter((item) => item.fixing && isRecordedLate(item.fixing)).length,
 )
 const isAtOnce = computed(() => items.value.every((item) => item.words?.tone === 'ok'))
+const isSelfSigned = computed(() => items.value.some((item) => item.fixing?.is_self_signed))
 const axis = computed(() =>
   timelineDateRange(
     items.value.map((item) => item.fixing),
@@ -110,6 +112,9 @@ const evidenceOriginalUrl = (fileId: string) =>
     <template v-else>
       <div class="verdict" aria-live="polite">
         <StatusBadge v-if="wrong.length" tone="bad">{{ wrong.length }} 项不一致</StatusBadge>
+        <StatusBadge v-else-if="isSelfSigned" tone="wait"
+          >{{ items.length }} 项与本行记录一致。{{ SELF_SIGNED_LABEL }}</StatusBadge
+        >
         <StatusBadge v-else-if="isAtOnce" tone="ok">{{ items.length }} 项全部一致</StatusBadge>
         <StatusBadge v-else-if="!late" tone="wait">{{ items.length }} 项存证后均未改动</StatusBadge>
         <StatusBadge v-if="late" tone="warn">{{ late }} 份证据延迟存证</StatusBadge>

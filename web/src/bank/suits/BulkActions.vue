@@ -62,7 +62,7 @@ const clearDraftingResults = () => (drafting.results = [])
         件</span
       >
       <progress :value="drafting.results.length" :max="drafting.of" aria-label="已完成的件数" />
-      <p v-if="drafting.isWaiting" class="soft">新记录待法院共签，共签完成后自动继续生成。</p>
+      <p v-if="drafting.isWaiting" class="soft">新记录正在存证，完成后自动继续生成。</p>
       <span class="note">可浏览其他页面，请勿关闭浏览器</span>
     </template>
     <template v-else>

@@ -2,7 +2,7 @@
  * Derives the facts that are shown to the user from a verification report, as
  * src/cli/verify/verify_report.c does.
  */
-import type { Report } from 'verify-core'
+import type { Report, Result } from 'verify-core'
 import { kinds } from 'virtual:verifier-texts'
 
 /**
@@ -35,3 +35,11 @@ export const describeBadPdfSignature = ({ disclosed }: Report): string | undefin
   if (result !== '有效但其后被改动' && result !== '无效') return undefined
   return typeof detail === 'string' ? detail : ''
 }
+
+/** Whether only the bank has signed. Undefined if the verification failed before it could tell. */
+export const isReportSelfSigned = ({ self_signed, proven_time }: Report): boolean | undefined =>
+  self_signed ? true : proven_time ? false : undefined
+
+/** Whether a witness is all that the certificate lacks, after its comparison with the others. */
+export const lacksOnlyWitness = (one: { result: Result; report: Report }): boolean =>
+  one.result === 'incomplete' && !!one.report.self_signed?.lacks_only_witness

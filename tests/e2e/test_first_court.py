@@ -1,0 +1,292 @@
+#!/usr/bin/python3
+"""A bank starts alone and hands in a suit, and nothing calls its own key a court. Then one court
+joins, and every record, suit and certificate is kept. With the argument `chain`, the log goes on to
+become a consortium chain."""
+import io
+import json
+import re
+import shutil
+import subprocess
+import sys
+import urllib.request
+import zipfile
+from datetime import datetime, timedelta, timezone
+
+from support.bank import log_continuation
+from support.bank.case_commands import PASSWORDS, CaseCommands, run_with_stdin
+from support.bank.log_continuation import adopt_new_log, export_certificates, generate_new_keys
+from support.chain_bank import Bank, is_published
+from support.cluster import Cluster
+from support.consortium import COURTS, PROGRAM, Checks, count, run, verify
+from support.install.new_consortium import NAMES, InstalledConsortium, must_run_guzheng
+from support.loans.generated_loans import write_overdue_loans
+from support.suits.motions import BankStaffClient
+from support.suits.settlements import pdf_text
+from support.time_authority import TimeAuthority
+from support.waiting import is_listening, until
+
+import members
+
+FULL_NAME = "云川农村商业银行股份有限公司"
+LABEL = "本行自行存证，未经第三方见证"
+UNEARNED = re.compile("共签|见证机构|联盟链|区块链|链上|已固证|当日存证|请向法院查询|法院副本")
+COURT = COURTS[0]
+check = Checks()
+
+
+class BankAlone(InstalledConsortium):
+    """The folder that `guzheng start` makes, with staff and overdue loans."""
+
+    def set_up(self, tsa_settings):
+        self.port, self.config = self.base_port + 1, self.bank / "config.yaml"
+        with open(self.folder / "bank.log", "ab") as log:
+            self.children["bank"] = subprocess.Popen(
+                [PROGRAM, "start", "--bank", FULL_NAME, "--folder", self.bank, "--port",
+                 str(self.port)], stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+        self.wait_ready()
+        self.stop("bank")
+        self.policy = shutil.copy(self.bank / "policy", self.folder / "own-policy")
+        overdue = self.folder / "overdue"
+        write_overdue_loans(overdue)
+        shutil.copytree(self.bank / "example-mappings", self.bank / "mappings", dirs_exist_ok=True)
+        self.config.write_text(self.config.read_text().replace(
+            "suits: suits.json", f"suits: {overdue}/suit-facts.json") + tsa_settings)
+        self.start("bank")
+        self.wait_ready()
+        for name, role in ("yu", "officer"), ("feng", "reviewer"):
+            made = run_with_stdin(PASSWORDS[name], "account", "add", "--config", self.config,
+                                  "--name", name, "--person", name, "--branch", "云汀分行",
+                                  "--role", role, "--by", "test")
+            assert made.returncode == 0, made.stderr
+        for day in sorted(path for path in overdue.iterdir() if path.is_dir()):
+            assert count(self.submit(day), "refused") == 0
+        self.contracts = [loan["contract_no"] for loan in json.loads(
+            (overdue / "suit-facts.json").read_text())["matters"]]
+
+    def officer(self):
+        until(lambda: is_listening(self.port))
+        return BankStaffClient(self.port, "yu", PASSWORDS["yu"])
+
+    def read_public(self, path):
+        with urllib.request.urlopen(f"http://127.0.0.1:{self.port}/open/api/{path}") as answer:
+            return json.load(answer)
+
+    def approve_suit(self, contract):
+        desk = CaseCommands(self)
+        row = until(lambda: desk.ask("yu", "draft", contract)[1]["drafts"][0],
+                    lambda row: not row.get("waits"))
+        assert (said := desk.ask("feng", "approve", row["reference"], "--confirm"))[0] == 0, said
+        return row["reference"]
+
+    def package_texts(self, reference):
+        """The text of each paper that the package for filing has beside the originals."""
+        package = self.officer().must_send(f"suits/{reference}/package", {"file_mb": 20})
+        with zipfile.ZipFile(io.BytesIO(package)) as z:
+            return {name: "".join(pdf_text(z.read(name)).split()) for name in z.namelist()
+                    if name.endswith(".pdf") and "原件" not in name}
+
+
+def check_says_self_signed(what, text):
+    check(f"{what} says that no third party has witnessed", LABEL in text, text[:2000])
+    check(f"{what} claims no court and no chain", not UNEARNED.search(text),
+          re.findall(f".{{0,30}}(?:{UNEARNED.pattern}).{{0,30}}", text))
+
+
+def reports_by_record(policy, folder):
+    return {one["entry"]["id"]: one
+            for one in log_continuation.verify_certificates(policy, folder) if "entry" in one}
+
+
+def stated_times(reports):
+    """The bank's own time of each certificate that is self-signed and otherwise sound."""
+    return {record: one["self_signed"]["stated_time"] for record, one in reports.items()
+            if one["result"] == "incomplete" and one["proven_time"] is None
+            and one["quorum_time"] is None and one["self_signed"]["signer"] == FULL_NAME}
+
+
+def check_commands_alone(bank):
+    status = run("status", "--socket", bank.socket)
+    check_says_self_signed("status", status.stdout)
+    check("no alarm comes from being alone", not bank.alarm_codes(), status.stdout)
+    compared = run("reconcile", "--socket", bank.socket, "--record")
+    check_says_self_signed("reconcile", compared.stdout)
+    found = must_run_guzheng("find", "--socket", bank.socket, "--contract", bank.contracts[0])
+    check("never says 「已固证」: no court has signed",
+          "自行存证" in found and "已固证" not in found, found)
+
+
+def check_certificate_alone(bank, authority):
+    """Returns the record whose certificate it has checked."""
+    record = log_continuation.find_all_records(bank.socket)[0]
+    folder = bank.folder / "printed"
+    package = folder / "one.zip"
+
+    def verify_stamped():
+        shutil.rmtree(folder, ignore_errors=True)
+        folder.mkdir()
+        must_run_guzheng("certificate", "--socket", bank.socket, "--all", "--package", "-o",
+                         folder / "one.gzcert", record["id"])
+        return verify(bank.policy, "--tsa", authority.root.root, package)
+
+    status, report = until(verify_stamped, lambda answer: answer[1]["timestamps"])
+    check("a program cannot take it for witnessed, even with a time stamp",
+          status == 3 and report["self_signed"]["lacks_only_witness"]
+          and report["times"]["witnesses"] == {} and report["proven_time"] is None, report)
+    said = run("verify", "--policy", bank.policy, "--tsa", authority.root.root, package).stdout
+    verdict = said.partition("证书：")[0]
+    check_says_self_signed("verify", verdict)
+    check("it names the bank and the time stamp",
+          FULL_NAME in verdict and "时间戳，已通过核验" in verdict, said)
+    with zipfile.ZipFile(package) as z:
+        printed = "".join(pdf_text(z.read("certificate.pdf")).split())
+    check_says_self_signed("the printed certificate", printed)
+    check("it has the full name, and promises no detection",
+          FULL_NAME in printed and "附有时间戳" in printed and "均可核验发现" not in printed,
+          printed)
+    receipt = log_continuation.export_receipt(bank.socket, record, bank.folder / "receipts")
+    status, _ = verify(bank.policy, "--genesis", bank.bank / "genesis.json", receipt, package)
+    check("the bank's own time does not show a promise to be kept", status == 3, status)
+    return record
+
+
+def is_self_signed_in_public(bank, record):
+    [entry] = bank.read_public(f"entries?fingerprint={record['fingerprint']}")["entries"]
+    return "self_signer" in bank.read_public("house"), "is_self_signed" in entry
+
+
+def hand_in_suit(bank):
+    reference, officer = bank.approve_suit(bank.contracts[0]), bank.officer()
+    page = officer.must_send(f"suits/{reference}")
+    buttons = [act["name"] for act in page["now"]["acts"]]
+    check("no platform is offered",
+          "下载立案材料" in buttons and "提交法院" not in buttons, buttons)
+    check("never says 「当日存证」: only the bank has signed",
+          all(one["fixing"]["is_self_signed"] and one["fixing"]["tone"] != "ok"
+              for one in page["evidence"]), page["evidence"])
+    check_says_self_signed("the package", "".join(bank.package_texts(reference).values()))
+    today = datetime.now(timezone(timedelta(hours=8))).date().isoformat()
+    said = officer.must_send("hand-ins", {"references": [reference], "on": today})
+    check("the suit is handed in", said["refused"] == [], said)
+    return reference
+
+
+def continue_log(bank, *options):
+    return run("init-chain", "--continues", bank.bank / "log", "--genesis",
+               bank.bank / "genesis.json", *generate_new_keys(bank.config), *options, "--folder",
+               bank.shared)
+
+
+def admit_first_court(bank):
+    must_run_guzheng(*bank.init_command(COURT))
+    description = bank.chain / COURT / f"witness/{NAMES[COURT]}.json"
+    [own] = json.loads((bank.bank / "members.json").read_text())
+    posing = bank.folder / "posing.json"
+    posing.write_text(json.dumps({**own, "role": "court"}))
+    url = f"http://localhost:{bank.base_port}"
+    bank.stop("bank")
+    for what, options, words in (
+            ("the bank as a court", ("--admit", posing), "不是 guzheng init-court"),
+            ("an address without a court", ("--url", url), "须与 --admit 同用"),
+            ("what is no address", ("--admit", description, "--url", "h 1"), "不能作为账本的地址")):
+        done = continue_log(bank, *options)
+        check(f"refused: {what}", done.returncode == 1 and words in done.stderr, done)
+    made = continue_log(bank, "--admit", description, "--url", url)
+    check("one court is enough", "1 家中 1 家" in made.stdout and url in made.stdout, made)
+    done = adopt_new_log(bank.shared, bank.config, "--admit", NAMES[COURT])
+    check("the bank agrees", done.returncode == 0 and "法院首次共签" in done.stdout, done)
+    rows = json.loads((bank.shared / "genesis.json").read_text())["organisations"]
+    check("only the court is a court",
+          {row["name"] for row in rows if row["role"] == "court"} == {NAMES[COURT]}, rows)
+    must_run_guzheng(*bank.join_command(COURT), "--filer", own["http"])
+
+
+def check_court_vouches_from_its_first_signature(bank, before):
+    """Returns the reports on new certificates of all records."""
+    history = bank.shared / "policy-history.json"
+    bank.start("bank")
+    bank.wait_ready()
+    waiting = reports_by_record(history, export_certificates(bank.socket, bank.folder / "waiting"))
+    check("until the court signs, nothing is witnessed",
+          stated_times(waiting).keys() == waiting.keys() >= before.keys(), len(waiting))
+    latest = max(stated_times(waiting).values())
+    until(lambda: datetime.now().timestamp() > latest + 1)
+    bank.start(COURT)
+    until(lambda: run("reconcile", "--socket", bank.socket, "--record").returncode == 0)
+    until(bank.status, log_continuation.is_fully_cosigned)
+    old = reports_by_record(history, bank.folder / "before")
+    check("the old certificates are self-signed as before",
+          stated_times(old) == stated_times(before), len(old))
+    after = reports_by_record(history, export_certificates(bank.socket, bank.folder / "after"))
+    times = {after[record]["proven_time"] for record in before}
+    check("every old record is proved as of the court's first signature, and no earlier",
+          len(times) == 1 and times.pop() > latest
+          and {one["result"] for one in after.values()} == {"valid"}, times)
+    return after
+
+
+def check_suits_are_kept(bank, reference, filed):
+    page = bank.officer().must_send(f"suits/{reference}")
+    check("the suit that was handed in is unchanged",
+          (page["suit"], page["now"]["title"]) == (filed["suit"], filed["now"]["title"]),
+          page["now"])
+    lists = "".join(bank.package_texts(bank.approve_suit(bank.contracts[1])).values())
+    check("a new suit on old records names the court", f"见证机构{NAMES[COURT]}" in lists
+          and "存证时间是本行自己的陈述" not in lists, lists[:2000])
+
+
+def check_chain(bank, before, after):
+    genesis = json.loads((bank.bank / "genesis.json").read_text())
+    members.MEMBERS[0] = ("bank", genesis["organisations"][0]["name"], "bank")
+    with Cluster("gm", origin=genesis["origin"], log=bank.bank / "log",
+                 log_genesis=bank.bank / "genesis.json") as cluster:
+        history, on_chain = cluster.chain / "policy-history.json", Bank(cluster, bank.bank)
+        config = on_chain.folder / "config.yaml"
+        done = adopt_new_log(cluster.chain / "shared", config)
+        check("the bank moves to the chain", done.returncode == 0, done)
+        on_chain.start()
+        try:
+            on_chain.submit(on_chain.batch(part=2, loans=1))
+            on_chain.until(is_published)
+            last = reports_by_record(history,
+                                     export_certificates(on_chain.socket, bank.folder / "last"))
+        finally:
+            on_chain.stop()
+        check("the first certificates are still self-signed",
+              stated_times(reports_by_record(history, bank.folder / "before"))
+              == stated_times(before))
+        check("and every record keeps the first court's time", len(last) > len(after)
+              and all(last[record]["proven_time"] == one["proven_time"]
+                      for record, one in after.items()))
+
+
+def main():
+    with BankAlone() as bank:
+        authority = TimeAuthority(bank.folder / "authority")
+        url, server = authority.serve()
+        bank.set_up(f"tsa_url: {url}\ntsa_every: 1s\ntsa_roots: {authority.root.root}\n")
+        check_commands_alone(bank)
+        record = check_certificate_alone(bank, authority)
+        check("the public pages know", is_self_signed_in_public(bank, record) == (True, True))
+        reference = hand_in_suit(bank)
+        filed = bank.officer().must_send(f"suits/{reference}")
+        until(bank.status, log_continuation.is_fully_cosigned)
+        before = reports_by_record(bank.policy,
+                                   export_certificates(bank.socket, bank.folder / "before"))
+        check("all certificates are self-signed", before and stated_times(before).keys()
+              == before.keys())
+        admit_first_court(bank)
+        after = check_court_vouches_from_its_first_signature(bank, before)
+        check("so do the public pages", is_self_signed_in_public(bank, record) == (False, False))
+        check_suits_are_kept(bank, reference, filed)
+        until(bank.status, log_continuation.is_fully_cosigned)
+        bank.stop_all()
+        checked = run("fsck", "--config", bank.config)
+        check("the log is whole", checked.returncode == 0, checked)
+        if sys.argv[1:] == ["chain"]:
+            check_chain(bank, before, after)
+        server.shutdown()
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
