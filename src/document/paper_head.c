@@ -64,7 +64,8 @@ enum gz_err write_paper_head(struct writing *w, const struct paper_head *head)
     TRY(write_line_beside_qr_code(w, PAGE_SUBTITLE, head->subtitle));
     TRY(fonts_add_text(w->fonts, head->value, &value));
     TRY(write_value_beside_qr(w, head->label, buf_bytes(&value), PAGE_BODY));
-    if (head->has_no_court) return GZ_OK;
+    if (head->has_no_court)
+        return write_value_beside_qr(w, "第三方见证", BYTES_LIT("无"), PAGE_BODY);
     TRY(fonts_add_text(w->fonts, bytes_str(page[0] != 0 ? page : "请向法院查询"), &address));
     return write_value_beside_qr(w, "核验网址", buf_bytes(&address), PAGE_BODY);
 }

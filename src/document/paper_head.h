@@ -33,7 +33,7 @@ struct paper_head {
     /* What the QR code contains when the court has no web page for verifying evidence. If this is
      * empty, the code contains the record's hash. */
     struct bytes       locator;
-    bool               has_no_court; /* No address for verifying is printed. */
+    bool               has_no_court; /* This is said in place of the address for verifying. */
 };
 /* Writes the document's heading. The text may be untrusted: unprintable characters are replaced, as
  * they are in write_banner. */

@@ -29,7 +29,9 @@ import members
 
 FULL_NAME = "云川农村商业银行股份有限公司"
 LABEL = "本行自行存证，未经第三方见证"
-UNEARNED = re.compile("共签|见证机构|联盟链|区块链|链上|已固证|当日存证|请向法院查询|法院副本")
+# The customers' own consents speak of a 证据链.
+UNEARNED = re.compile(
+    "共签|见证机构|联盟链|区块链|(?<!证据)链上|已固证|当日存证|请向法院查询|法院副本")
 COURT = COURTS[0]
 check = Checks()
 
@@ -119,7 +121,7 @@ def check_certificate_alone(bank, authority):
     """Returns the record whose certificate it has checked."""
     record = log_continuation.find_all_records(bank.socket)[0]
     folder = bank.folder / "printed"
-    package = folder / "one.zip"
+    package = folder / "one.gzcert.zip"
 
     def verify_stamped():
         shutil.rmtree(folder, ignore_errors=True)
@@ -143,6 +145,7 @@ def check_certificate_alone(bank, authority):
     check("it has the full name, and promises no detection",
           FULL_NAME in printed and "附有时间戳" in printed and "均可核验发现" not in printed,
           printed)
+    check("it keeps the day of the event", "发生时间未载明" not in printed, printed)
     receipt = log_continuation.export_receipt(bank.socket, record, bank.folder / "receipts")
     status, _ = verify(bank.policy, "--genesis", bank.bank / "genesis.json", receipt, package)
     check("the bank's own time does not show a promise to be kept", status == 3, status)
@@ -198,6 +201,9 @@ def admit_first_court(bank):
     check("only the court is a court",
           {row["name"] for row in rows if row["role"] == "court"} == {NAMES[COURT]}, rows)
     must_run_guzheng(*bank.join_command(COURT), "--filer", own["http"])
+    # Without time stamps, a certificate always leads to the first checkpoint that fits.
+    settings = re.sub(r"^tsa_.*\n", "", bank.config.read_text(), flags=re.MULTILINE)
+    bank.config.write_text(settings + (bank.platform / "for-bank.yaml").read_text())
 
 
 def check_court_vouches_from_its_first_signature(bank, before):
@@ -226,12 +232,21 @@ def check_court_vouches_from_its_first_signature(bank, before):
 
 def check_suits_are_kept(bank, reference, filed):
     page = bank.officer().must_send(f"suits/{reference}")
-    check("the suit that was handed in is unchanged",
-          (page["suit"], page["now"]["title"]) == (filed["suit"], filed["now"]["title"]),
-          page["now"])
-    lists = "".join(bank.package_texts(bank.approve_suit(bank.contracts[1])).values())
-    check("a new suit on old records names the court", f"见证机构{NAMES[COURT]}" in lists
-          and "存证时间是本行自己的陈述" not in lists, lists[:2000])
+    check("the suit that was handed in is unchanged", page["suit"] == filed["suit"], page["suit"])
+    check("its evidence is witnessed now",
+          not any("is_self_signed" in one["fixing"] for one in page["evidence"]), page["evidence"])
+    bank.start("court")
+    until(lambda: "running origin=" in bank.log("court"))
+    desk, later = CaseCommands(bank), bank.approve_suit(bank.contracts[1])
+    until(lambda: desk.ask("yu", "file", later), lambda answer: answer[0] == 0)
+
+    def told():
+        suits = [one for one in desk.ask("yu", "status")[1]["suits"] if one["reference"] == later]
+        return suits and suits[0]["filings"][0]["status"]
+
+    evidence = until(told)["evidence"]
+    check("the court's platform verifies a suit on old records", evidence and all(
+        one["result"] != "uncertified" and one["fixing"]["fixed"] for one in evidence), evidence)
 
 
 def check_chain(bank, before, after):
@@ -240,8 +255,8 @@ def check_chain(bank, before, after):
     with Cluster("gm", origin=genesis["origin"], log=bank.bank / "log",
                  log_genesis=bank.bank / "genesis.json") as cluster:
         history, on_chain = cluster.chain / "policy-history.json", Bank(cluster, bank.bank)
-        config = on_chain.folder / "config.yaml"
-        done = adopt_new_log(cluster.chain / "shared", config)
+        shutil.copytree(bank.bank / "log", on_chain.folder / "log")
+        done = adopt_new_log(cluster.chain / "shared", on_chain.folder / "config.yaml")
         check("the bank moves to the chain", done.returncode == 0, done)
         on_chain.start()
         try:

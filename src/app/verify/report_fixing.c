@@ -2,6 +2,7 @@
 
 #include "app/verify/known_kinds.h"
 #include "base/beijing.h"
+#include "core/self_signed.h"
 #include "host/json_type_conversions.h"
 
 bool is_record_kind_suit_exhibit(struct bytes kind)
@@ -25,8 +26,10 @@ struct fixing report_fixing(const struct verify_report *r)
      * 9999. */
     static const uint64_t year_9999_s = 253370764800;
     struct fixing         f = {0};
-    if (!r->has_entry || r->proven_time == 0 || r->proven_time > year_9999_s) return f;
-    f.fixed = date_in_beijing((struct time){(int64_t)verify_time_shown(r, r->proven_time), 0});
+    const bool            is_proven = r->proven_time != 0 && r->proven_time <= year_9999_s;
+    if (!r->has_entry || (!is_proven && verify_stated_time(r) == 0)) return f;
+    if (is_proven)
+        f.fixed = date_in_beijing((struct time){(int64_t)verify_time_shown(r, r->proven_time), 0});
     f.is_made =
         is_record_kind_suit_exhibit(r->entry.kind) && !is_exhibit_citing_no_evidence_records(r);
     if (r->has_occurred_at && !f.is_made && r->occurred_at.s < (int64_t)year_9999_s)

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "base/refusal.h"
+#include "core/self_signed.h"
 #include "host/error_text.h"
 #include "witness/last_cosigned.h"
 #include "witness/log_address.h"
@@ -162,9 +163,12 @@ static enum gz_err gather_signed_checkpoints(struct log_sides *s, uint64_t size,
     return GZ_OK;
 }
 
+typedef enum gz_err (*line_verifier)(const struct note_line *line, const struct key *k,
+                                     struct bytes text, struct key_cache *cache, uint64_t *time);
+
 /* Searches the signed checkpoints in `all` for a signature of `text` by `key`, and appends the
  * first such signature line. Appends nothing if there is none. */
-static enum gz_err append_signature_made_by_key(const struct key                    *key,
+static enum gz_err append_signature_made_by_key(const struct key *key, line_verifier verify,
                                                 const struct signed_checkpoint_list *all,
                                                 struct bytes text, struct buf *out)
 {
@@ -175,7 +179,7 @@ static enum gz_err append_signature_made_by_key(const struct key                
         if (note_decode(buf_bytes(&all->list[i]), &note) != GZ_OK) continue;
         for (const uint8_t *from = note.lines.p; note_next_line(&note.lines, &line);
              from = note.lines.p)
-            if (note_verify_line(&line, key, text, &time) == GZ_OK)
+            if (verify(&line, key, text, NULL, &time) == GZ_OK)
                 return buf_add(out, (struct bytes){from, (size_t)(note.lines.p - from)});
     }
     return GZ_OK;
@@ -194,9 +198,14 @@ static enum gz_err merge_checkpoint_signatures(const struct policy              
     TRY(buf_add(&out->note, text));
     TRY(buf_add_byte(&out->note, '\n'));
     for (size_t i = 0; i < policy_count_logs(policy); i++)
-        TRY(append_signature_made_by_key(policy_log(policy, i), all, text, &out->note));
+        TRY(append_signature_made_by_key(policy_log(policy, i), note_verify_known_line, all, text,
+                                         &out->note));
     for (size_t i = 0; i < policy_count_witnesses(policy); i++)
-        TRY(append_signature_made_by_key(policy_witness(policy, i, NULL), all, text, &out->note));
+        TRY(append_signature_made_by_key(policy_witness(policy, i, NULL), note_verify_known_line,
+                                         all, text, &out->note));
+    if (policy_is_self_signed(policy))
+        TRY(append_signature_made_by_key(policy_log(policy, 0), self_signed_verify_line, all, text,
+                                         &out->note));
     if (note_decode(buf_bytes(&out->note), &note) != GZ_OK ||
         policy_check_note(policy, &note, &quorum, NULL, &why) != GZ_OK)
         return GZ_MISSING;

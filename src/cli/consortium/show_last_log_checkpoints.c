@@ -94,8 +94,9 @@ static void print_court_checkpoint(const json_t *court)
 static void print_last_checkpoints(const struct ledger_options *o, const json_t *report,
                                    bool has_copy_with_checkpoint)
 {
-    printf("达到门限的最后一个检查点：%lld 条，根哈希 %s，共签于 %s\n",
+    printf("达到门限的最后一个检查点：%lld 条，根哈希 %s，%s于 %s\n",
            json_member_int(report, "size"), json_member_str(report, "root"),
+           json_array_size(json_object_get(report, "courts")) == 0 ? "本行自行签署" : "共签",
            json_member_str(report, "quorum_time"));
     JSON_EACH(one, json_object_get(report, "sides")) print_log_copy_status(one);
     JSON_EACH(one, json_object_get(report, "courts")) print_court_checkpoint(one);
