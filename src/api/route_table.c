@@ -51,7 +51,7 @@ const struct route     route_table[] = {
     {BANK, "GET /api/about/{month}/certificate", ACT_OPEN, ASKS_ROLE, BUDGET_STRANGER_FILE},
     {BANK, "GET /api/compliance", ACT_STATUS, ASKS_ROLE},
     {BANK, "GET /api/publishing", ACT_STATUS, ASKS_ROLE},
-    {BANK, "GET /api/first-steps", ACT_SUIT_LIST, ASKS_ROLE},
+    {BANK, "GET /api/first-steps", ACT_SETTING_READ, ASKS_ROLE},
     {BANK, "POST /api/backup", ACT_BACKUP, ASKS_ROLE},
     {BANK, "GET /api/alarms", ACT_ALARM_READ, ASKS_ROLE},
     {BANK, "POST /api/alarms/note", ACT_ALARM_NOTE, ASKS_ROLE},

@@ -107,6 +107,8 @@ WITHOUT_THING = {"GET /api/cases", "GET /api/judgments", "GET /api/forwards", "G
 # test_procedures.py checks who reaches a complaint.
 WITHOUT_THING |= {route.name for route in ROUTES
                   if re.search("/api/(grievances|compensations|incidents|exit)", route.path)}
+# A backup is of the whole bank.
+WITHOUT_THING.add("POST /api/backup")
 # test_case_import.py checks who reaches an import.
 WITHOUT_THING |= {route.name for route in ROUTES if "/case-imports" in route.path}
 # test_reports.py checks who reaches a figure or a fee.

@@ -6,66 +6,42 @@
 #include "host/json_ref.h"
 #include "host/path_text.h"
 
-static enum gz_err describe_settings_step(const struct first_steps *s, const struct account *who,
-                                          struct buf *out)
-{
-    TRY(buf_add_str(out, "起诉状还需要："));
-    TRY(buf_add(out, buf_bytes(&s->lacking_settings)));
-    return buf_add_str(out,
-                       account_role_allows(who, ACT_SETTING_CHANGE) ? "。" : "。请复核人员填写。");
-}
-
-static enum gz_err describe_import_step(const struct first_steps *s, const struct account *who,
-                                        struct buf *out)
-{
-    (void)s;
-    (void)who;
-    return buf_add_str(out, "经办人员上传本行现有的表格和扫描件，复核人员批准后导入。");
-}
-
-static enum gz_err describe_backup_step(const struct first_steps *s, const struct account *who,
-                                        struct buf *out)
-{
-    if (s->backup_folder[0] == 0)
-        return buf_add_str(out, "尚未配置自动备份：请运维人员按《备份与恢复》配置。");
-    TRY(buf_add_str(out, "系统每天自动备份。"));
-    if (s->first_loan_ms == 0) return buf_add_str(out, "导入贷款后，可在这里立即备份。");
-    TRY(buf_add_str(out, "已导入的贷款还没有备份。"));
-    return account_role_allows(who, ACT_BACKUP) ? GZ_OK : buf_add_str(out, "运维岗可以立即备份。");
-}
-
-static enum gz_err describe_recovery_keys_step(const struct first_steps *s,
-                                               const struct account *who, struct buf *out)
-{
-    char shown[BACKUP_PATH_SIZE];
-    (void)who;
-    return buf_add_all(out, "恢复备份需要恢复密钥，它们还在服务器的 ",
-                       path_text(s->recovery_keys, shown, sizeof shown),
-                       " 中，会随磁盘一同丢失。请运维人员把两个文件分别交给两人，"
-                       "与备份分开保管，再从服务器删除。系统不另存副本。");
-}
-
 static const struct {
-    const char *key, *title;
-    enum gz_err (*describe)(const struct first_steps *s, const struct account *who,
-                            struct buf *out);
+    const char *key, *title, *advice;
 } wording[FIRST_STEPS] = {
-    [FIRST_STEP_SETTINGS] = {"settings", "填写诉讼设置", describe_settings_step},
-    [FIRST_STEP_IMPORT] = {"import", "导入贷款和案件", describe_import_step},
-    [FIRST_STEP_BACKUP] = {"backup", "完成首次备份", describe_backup_step},
-    [FIRST_STEP_RECOVERY_KEYS] = {"recovery_keys", "保管恢复密钥", describe_recovery_keys_step},
+    [FIRST_STEP_SETTINGS] = {"settings", "填写诉讼设置", "由复核人员填写起诉状所需的内容："},
+    [FIRST_STEP_IMPORT] = {"import", "导入贷款和案件",
+                           "经办人员上传本行现有的表格和扫描件，复核人员批准后导入。"},
+    [FIRST_STEP_BACKUP] = {"backup", "完成首次备份", NULL},
+    [FIRST_STEP_RECOVERY_KEYS] = {"recovery_keys", "保管恢复密钥",
+                                  "恢复备份需要恢复密钥，系统不另存副本。请运维人员把两个密钥文件"
+                                  "分别交给两人，与备份分开保管，再从服务器删除。它们现在位于"},
 };
 
-static enum gz_err add_open_steps(const struct first_steps *s, const struct account *who,
-                                  json_t *list)
+static const char *backup_advice(const struct first_steps *s)
 {
+    if (s->backup_folder[0] == 0) return "尚未配置自动备份：请运维人员按《备份与恢复》配置。";
+    return s->first_loan_ms == 0 ? "系统每天自动备份。导入贷款后，可以立即备份一次。"
+                                 : "已导入的贷款还没有备份。系统每天自动备份，也可以立即备份。";
+}
+
+static enum gz_err add_open_steps(const struct first_steps *s, json_t *list)
+{
+    char keys[BACKUP_PATH_SIZE];
+    (void)path_text(s->recovery_keys, keys, sizeof keys);
     for (enum first_step step = 0; step < FIRST_STEPS; step++) {
         DEFER(buf_fini) struct buf says = {0};
         if (!first_steps_is_open(s, step)) continue;
-        TRY(wording[step].describe(s, who, &says));
-        TRY(json_append(list, JSON_OBJECT_OF(PUT("key", wording[step].key),
-                                             PUT("title", wording[step].title),
-                                             PUT("says", buf_bytes(&says)))));
+        TRY(buf_add_str(&says,
+                        step == FIRST_STEP_BACKUP ? backup_advice(s) : wording[step].advice));
+        if (step == FIRST_STEP_SETTINGS) {
+            TRY(buf_add(&says, buf_bytes(&s->lacking_settings)));
+            TRY(buf_add_str(&says, "。"));
+        }
+        TRY(json_append(
+            list, JSON_OBJECT_OF(PUT("key", wording[step].key), PUT("title", wording[step].title),
+                                 PUT("says", buf_bytes(&says)),
+                                 PUT_IF(step == FIRST_STEP_RECOVERY_KEYS, "folder", keys))));
     }
     return GZ_OK;
 }
@@ -86,7 +62,7 @@ static enum gz_err get_first_steps(void *ctx, struct page_call *call, json_t **a
     DEFER(json_unref) json_t                  *steps = json_array();
     TRY(first_steps_read(p->bank, settings_shelf_now(p->settings), p->backup_folder, &s));
     const bool has_loans = s.first_loan_ms != 0, has_folder = s.backup_folder[0] != 0;
-    if (p->has_stand_ins || !has_loans) TRY(add_open_steps(&s, &call->who, steps));
+    if (p->has_stand_ins || !has_loans) TRY(add_open_steps(&s, steps));
     const bool may_back_up = has_loans && has_folder && account_role_allows(&call->who, ACT_BACKUP);
     const bool shows_backup = p->has_stand_ins && has_folder && s.backup_s != 0;
     return json_assign_or_fail_if_null(

@@ -38,7 +38,9 @@ const minuteOf = (time: string) => time.slice(0, 16).replace('T', ' ')
     <ul>
       <li v-for="step in data.steps" :key="step.key">
         <b>{{ step.title }}</b>
-        <span class="soft">{{ step.says }}</span>
+        <span class="soft"
+          >{{ step.says }} <code v-if="step.folder">{{ step.folder }}</code></span
+        >
         <RouterLink v-if="LINKS[step.key]" :to="LINKS[step.key]!.to">{{
           LINKS[step.key]!.name
         }}</RouterLink>
@@ -46,7 +48,8 @@ const minuteOf = (time: string) => time.slice(0, 16).replace('T', ' ')
     </ul>
   </section>
   <p v-if="data?.backup" class="note backup no-print">
-    最近备份：{{ minuteOf(data.backup.made_at) }}。备份目录为服务器的 {{ data.backup.folder }}。{{
+    最近备份：{{ minuteOf(data.backup.made_at) }}。备份目录为服务器的
+    <code>{{ data.backup.folder }}</code>。{{
       data.backup.is_on_data_disk
         ? '它与数据在同一块磁盘上，磁盘损坏时会一同丢失：请运维人员定期把整个目录复制到别处。'
         : ''
