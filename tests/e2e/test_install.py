@@ -11,7 +11,7 @@ from pathlib import Path
 
 from support.consortium import PROGRAM, ROOT, SKIPPED, Checks
 from support.install.debian_chroot import USER, DebianChroot, why_chroot_cannot_run
-from support.install.installed_bank import check_installed_bank
+from support.install.installed_bank import check_bank_alone, check_installed_bank
 
 BUILD = Path(PROGRAM).parent
 
@@ -99,6 +99,7 @@ def main():
                     check_demonstration(check, root, "/opt/guzheng/bin/guzheng-demo")
             elif install_package(check, root, package):
                 check_demonstration(check, root, "guzheng-demo")
+                check_bank_alone(check, root)
                 check_installed_bank(check, root)
                 check_engine(check, root)
     check.finish()

@@ -22,8 +22,10 @@ g init-bank --join C
 g init-court --join C
 cd /var/lib/guzheng/bank && service cp example-mappings/* mappings/
 """
-FIRST_DAY = SERVICE + """
+AWAIT = """
 await() { for _ in $(seq 1200); do "$@" >/dev/null 2>&1 && return; sleep 0.1; done; exit 1; }
+"""
+FIRST_DAY = SERVICE + AWAIT + """
 core() { setpriv --reuid visitor --regid users --groups guzheng-drop sh -c "umask 027 && $1"; }
 await test -S /run/guzheng/court.sock
 await service guzheng status
@@ -32,6 +34,29 @@ core 'cd /tmp/batch && cp files/* /srv/guzheng/in/files/ && cp contract_*.txt /s
 await core 'test -f /srv/guzheng/done/contract_*.txt'
 core 'cat /srv/guzheng/done/*.result.csv'
 service guzheng status
+"""
+# The chroot has no systemd. A script stands in for systemctl, and only notes what it is asked.
+START_ALONE = """set -e
+mkdir -p /run/systemd/system /usr/local/bin
+printf '#!/bin/sh\\necho "$@" >/tmp/systemctl\\n' >/usr/local/bin/systemctl
+chmod +x /usr/local/bin/systemctl
+guzheng start --bank 云汀农村商业银行
+rm -r /run/systemd /usr/local/bin/systemctl
+"""
+AWAIT_BACKUP = SERVICE + AWAIT + """await service guzheng status
+await test -f /var/backups/guzheng/bank/master-keys.sealed
+"""
+# The steps of docs/ops/backup-restore.md. Without systemd, `start` stays in the foreground.
+RESTORE_ALONE = SERVICE + AWAIT + """set -e
+cd /var/lib/guzheng && mv bank/recovery-keys/recovery-1.pem /tmp/key.pem
+rm -r bank /var/lib/guzheng-keys/bank
+service guzheng restore /var/backups/guzheng/bank --folder bank --key /tmp/key.pem
+service guzheng keepers recover --config bank/config.yaml --key /tmp/key.pem \\
+    --from /var/backups/guzheng/bank
+service guzheng restore --old-is-off bank --by 王敏
+guzheng start &
+await service guzheng status
+kill $! && wait $!
 """
 
 
@@ -50,6 +75,25 @@ umask {settings["UMask"]}
 exec setpriv --reuid {settings["User"]} --regid {settings["User"]} --init-groups --reset-env \\
     {settings["ExecStart"]}' &
 """
+
+
+def check_bank_alone(check, root):
+    """Leaves the package's folders empty again."""
+    state = root.path / "var/lib/guzheng"
+    done = root.run("sh", "-c", START_ALONE, who=0)
+    if not check("root starts a bank alone", done.returncode == 0
+                 and "一次性密码" in done.stdout, done):
+        return
+    check("which enables the service", (root.path / "tmp/systemctl").read_text().split()
+          == ["enable", "--now", "--quiet", "guzheng-bank"])
+    done = root.run("sh", "-c", service_start_command(root, "bank") + AWAIT_BACKUP, who=0)
+    check("the unit runs that bank, which backs itself up", done.returncode == 0, done)
+    done = root.run("sh", "-c", RESTORE_ALONE, who=0)
+    check("one recovery key restores it", done.returncode == 0, done)
+    check("no file is left to root", {path.stat().st_uid for path in state.rglob("*")}
+          == {state.stat().st_uid})
+    root.run("rm", "-r", "/var/lib/guzheng/bank", "/var/lib/guzheng-keys/bank",
+             "/var/backups/guzheng/bank", who=0)
 
 
 def check_installed_bank(check, root):
