@@ -1,6 +1,9 @@
 """A later sheet is compared with the cases that are there, and corrects them. test_case_import.py
 runs these checks."""
+import io
 from urllib.parse import quote, unquote
+
+import openpyxl
 
 from support.bank.sheet_import import SheetImport
 from support.court.judgment_files import prefilled_values
@@ -203,6 +206,14 @@ def check_export(check, life, workbook):
     others = [item for item in preview["items"] if item["verdict"] != "equal"]
     check("the unedited export is all equal", preview["counts"]["equal"] > 10 and not others
           and not preview["blocking"], (others[:3], preview["blocking"]))
+    book, edited = openpyxl.load_workbook(io.BytesIO(workbook)), io.BytesIO()
+    _, _, names, *rows = book.active.rows
+    cells = [{name.value: cell for name, cell in zip(names, row, strict=True)} for row in rows]
+    next(row for row in cells if row["合同号"].value == "XG-1")["本金"].value = 123456
+    book.save(edited)
+    items = SheetImport(life.officer, {"诉讼案件.xlsx": edited.getvalue()}).preview()["items"]
+    found = [change for item in items for change in changes(item)]
+    check("an edited cell is its one change", found == [("本金", "300000.00", "123456.00")], found)
 
 
 def check_revisions(check, life):
