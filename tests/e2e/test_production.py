@@ -562,6 +562,13 @@ def change_member(_reader, site, _cases):
           and "court.qt" not in policy, policy)
 
 
+def check_audit_forwarding(who, site):
+    before = site.log_server.count_audit_lines()
+    site.must_run("node1", "guzheng reconcile")
+    after = until(site.log_server.count_audit_lines, lambda count: count > before)
+    check(f"{who} forwards its audit log", after > before, site.log_server.lines[-3:])
+
+
 def restore_singles(reader, site, _cases):
     def lose(role):
         site.hosts[site.active_machine_name(role)].destroy()
@@ -571,10 +578,12 @@ def restore_singles(reader, site, _cases):
     core = core_system_of(site)
     core.push_repayments(3)
     keys = [plain_keys_on(site, role) for role in ROLES]
+    check_audit_forwarding("the bank", site)
     lose("bank")
     site.interrupt_playbook("bank-control", RESTORE, "Confirm that the old machines are off")
     reader.run_step(reader.steps[-1], ["bank-control"])
     check_cosigning(site, core, "node1")
+    check_audit_forwarding("the restored bank", site)
     lose("court")
     reader.run_step(reader.steps[-1], ["court-control"])
     check_cosigning(site, core, "node2")

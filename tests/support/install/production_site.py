@@ -13,6 +13,7 @@ import yaml
 
 from support.consortium import ROOT
 from support.install.database_hosts import PatroniClient
+from support.install.log_server import LogServer
 from support.install.manual_runner import PASSWORD, SITES, SimulatedOperator
 from support.install.new_consortium import BANK, CASE_KEY
 from support.install.two_releases import command_output
@@ -23,10 +24,10 @@ from support.waiting import until
 from sdf_device import Device
 
 NET, PLAYBOOKS = "10.1.0", "/usr/share/guzheng/ansible"
-OUTSIDE, STORE_PORT, CASES_PORT = f"{NET}.254", 9000, 8800
+OUTSIDE, STORE_PORT, CASES_PORT, LOG_PORT = f"{NET}.254", 9000, 8800, 5514
 MANAGED = "openssh-server, python3-apt, postgresql-15"
 SERVER_PACKAGES = f"{MANAGED}, python3-etcd, patroni, etcd-server, haproxy"
-PROGRAM_PACKAGES = f"{MANAGED}, ansible-core"
+PROGRAM_PACKAGES = f"{MANAGED}, ansible-core, rsyslog"
 ROLES = ["bank", "court"]
 NODES = {"node1": BANK, "node2": "court.sd", "node3": "court.yt", "node4": "court.qt"}
 # Maps each Ansible control machine to the example inventory that its operator copies.
@@ -258,7 +259,8 @@ class ProductionSite(SimulatedOperator):
 
 
 class SinglesSite(ProductionSite):
-    """The bank has its keys in a simulated device from the start. The platform's stands ready."""
+    """The bank has its keys in a simulated device from the start. The platform's stands ready.
+    The bank forwards its audit log."""
     layouts = CONTROLS | dict.fromkeys(GROUPS["control"], "single")
     names, managed = SINGLES_NAMES, NODES
 
@@ -270,7 +272,9 @@ class SinglesSite(ProductionSite):
             Device(SIMULATOR, self.network_storage_path(role, "device")).describe(
                 library="/nas/device/libsdf.so", password_file="/nas/device.password")
             self.must_run(name, "chown -R 970 /nas/device*", "root")
-        self.edit_inventory("bank-control", object_store=None, device=DEVICE_FILE)
+        self.log_server = LogServer(OUTSIDE, LOG_PORT)
+        self.edit_inventory("bank-control", object_store=None, device=DEVICE_FILE,
+                            log_server=OUTSIDE, log_port=LOG_PORT)
         self.edit_inventory("court-control", "node2", object_store=None, calls=None, **{
             name: court[f"guzheng_{name}"]
             for name in ("role", "name", "pages", "public", "courts")})
