@@ -203,6 +203,21 @@ def check_conflicts(bank):
               ("600.00", "700.00", True)], items)
 
 
+def check_papers_again(bank):
+    loan, name = bank.loan_id("XD-106"), "XD-106.pdf"
+    paper = next(one for one in bank.records("XD-106", "loan.paper") if "借款合同" in one["says"])
+    bank.officer.must_send(f"loans/{loan}/events", {
+        "act": "correct", "record": paper["id"], "field": "paper", "value": "不使用",
+        "reason": "传错"})
+    undated = rows_of("XD-102", 协议号="XD-107", 借据号="N7", 保证合同签订日="")
+    _, items = bank.upload({LOANS: undated},
+                           {name: SCANS[name], "XD-107保证合同.pdf": scan("保证合同")})
+    check("a scan that staff have rejected stays out", items["XD-106"]["verdict"] == "conflict",
+          items)
+    check("a separate guarantee does not borrow the contract's day",
+          "保证合同签订日期" in str(items["XD-107"]["stops"]), items)
+
+
 def check_refusals(bank):
     wrong = [({"协议号": "XD-101", "用信主体": "佟见微", "证件号": NUMBERS["佟见微"]},
               "另一名借款人"),
@@ -235,6 +250,7 @@ def main():
         check_at_court(bank)
         check_second_import(bank)
         check_conflicts(bank)
+        check_papers_again(bank)
         check_refusals(bank)
     check.finish()
 

@@ -78,7 +78,8 @@ def old_loans(today: date) -> Sheets:
     export.lend("XD-102", FIRM, 60_000_000, EQUAL_PRINCIPAL, 5).update({
         "法人代表": "闻竹君", "法人职务": "执行董事", "企业类型": "有限公司", "所有制": "私营",
         "主担保方式": "保证", "担保人": "闻竹君", "担保人证件号": NUMBERS["闻竹君"],
-        "担保人住址": address("闻竹君"), "保证类型": "连带", "保证期限": "3年"})
+        "担保人住址": address("闻竹君"), "保证类型": "连带", "保证期限": "3年",
+        "保证合同签订日": str(export.start - timedelta(1))})
     export.lend("XD-103", "晏清和", 45_000_000, EQUAL_INSTALMENT, 6).update({
         "共借人": "祝南枝", "共借人证件号": NUMBERS["祝南枝"], "共借人住址": address("祝南枝"),
         "主担保方式": "抵押", "押品": f"{address('晏清和')}房产", "产权人": "晏清和、祝南枝",

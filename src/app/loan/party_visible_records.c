@@ -45,7 +45,7 @@ static bool paper_concerns_person(const struct loan_facts *f, const struct perso
     const struct bytes number = loan_field_value(f, r, "subject.number");
     for (enum loan_paper paper = 0; paper < LOAN_PAPERS; paper++)
         LOAN_PAPER_EACH(current, f, paper, number)
-    if (current == r) return paper < LOAN_PAPER_IDENTITY || bytes_eq(number, me->id_number);
+            if (current == r) return paper < LOAN_PAPER_IDENTITY || bytes_eq(number, me->id_number);
     return false;
 }
 

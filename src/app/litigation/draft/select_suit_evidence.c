@@ -304,7 +304,7 @@ static enum gz_err add_imported_papers(struct evidence_selection_context *x,
                                        enum loan_paper paper, struct bytes number)
 {
     LOAN_PAPER_EACH(r, x->f, paper, number)
-    TRY(add_record_file_to_evidence(x, item_template, r, 1));
+        TRY(add_record_file_to_evidence(x, item_template, r, 1));
     return GZ_OK;
 }
 

@@ -176,8 +176,7 @@ static const struct voucher_record *find_unnumbered_drawdown(const struct loan_r
     const bool                   has_number = TEXT(e, "note_no")[0] != 0;
     const struct voucher_record *only = NULL;
     size_t                       n = 0;
-    UNMATCHED_EACH(s, r, "loan.drawdown")
-    {
+    UNMATCHED_EACH(s, r, "loan.drawdown") {
         const bool may_be_it =
             !has_number || loan_revision_has_or_had(r, s, "note_no", r->records->contract_no);
         if (has_same_day_and_amount(r, s, e) && may_be_it) return s;
@@ -200,8 +199,7 @@ static void list_notes(struct loan_revision *r)
 {
     POOL_EACH(e, r->loan->notes) {
         struct revised_note note = {TEXT(*e, "note_no"), TEXT(*e, "occurred_on"), .entry = *e};
-        UNMATCHED_EACH(s, r, "loan.drawdown")
-        {
+        UNMATCHED_EACH(s, r, "loan.drawdown") {
             if (!loan_revision_has_or_had(r, s, "note_no", note.number)) continue;
             note.stored = s;
             loan_revision_match(r, s);
@@ -216,8 +214,7 @@ static void list_notes(struct loan_revision *r)
         note->number = r->records->contract_no;
         imported_entry_notice(r->item, "未给出借据编号，以合同编号代替");
     }
-    UNMATCHED_EACH(s, r, "loan.drawdown")
-    {
+    UNMATCHED_EACH(s, r, "loan.drawdown") {
         const struct revised_note note = {STORED(s, "note_no"), STORED(s, "occurred_on"),
                                           .stored = s};
         bool                      is_listed = false;
@@ -318,9 +315,9 @@ static enum gz_err revise_balance(struct loan_revision *r, struct imported_entry
 {
     set_note_number(e, note->number);
     UNMATCHED_EACH(s, r, BALANCE_KIND)
-    if (loan_revision_is_of_note(r, s, note->number) &&
-        loan_revision_has_or_had(r, s, "occurred_on", TEXT(e, "occurred_on")))
-        return loan_revision_compare(r, e, s);
+        if (loan_revision_is_of_note(r, s, note->number) &&
+            loan_revision_has_or_had(r, s, "occurred_on", TEXT(e, "occurred_on")))
+            return loan_revision_compare(r, e, s);
     return loan_revision_add(
         r, e, FORMAT("本金 %s 元，欠息 %s 元", TEXT(e, "balance"), TEXT(e, "balance.interest")));
 }
@@ -356,8 +353,7 @@ static enum gz_err revise_instalment(struct loan_revision *r, struct imported_en
     if (strcmp(TEXT(e, "due_date"), note->lent_on) < 0)
         FAULT(e, PLANS_DUE, "早于放款日：请核对日期和借据编号");
     if (r->notes.n > 1) e->title = FORMAT("借据%s的%s", note->number, e->title);
-    UNMATCHED_EACH(s, r, "loan.repayment_plan")
-    {
+    UNMATCHED_EACH(s, r, "loan.repayment_plan") {
         if (!is_same_instalment(r, s, e) || !loan_revision_is_of_note(r, s, note->number)) continue;
         struct imported_value *number = imported_entry_find(e, "instalment");
         if (number != NULL && !voucher_is_imported(s)) number->use = VALUE_AT_FIRST;

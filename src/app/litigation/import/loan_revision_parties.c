@@ -90,8 +90,7 @@ static const struct voucher_record *match_party(struct loan_revision        *r,
                                                 const struct imported_entry *e,
                                                 enum party_likeness          likeness)
 {
-    UNMATCHED_EACH(s, r, "loan.party")
-    {
+    UNMATCHED_EACH(s, r, "loan.party") {
         if (!is_alike(r, s, e, likeness)) continue;
         loan_revision_match(r, s);
         return s;
@@ -116,10 +115,10 @@ enum gz_err loan_revision_of_parties(struct loan_revision *r)
                              : loan_revision_add(r, e, thing[0] != 0 ? thing : TEXT(e, "name")));
     }
     UNMATCHED_EACH(s, r, "loan.party")
-    if (voucher_is_imported(s))
-        imported_entry_notice(
-            r->item, imported_entry_format(
-                         r->item, "此前导入的%s%s不在本表中，仍然保留：有误的请在案件页面删除",
-                         loan_revision_text(r, s, "role"), loan_revision_text(r, s, "name")));
+        if (voucher_is_imported(s))
+            imported_entry_notice(
+                r->item, imported_entry_format(
+                             r->item, "此前导入的%s%s不在本表中，仍然保留：有误的请在案件页面删除",
+                             loan_revision_text(r, s, "role"), loan_revision_text(r, s, "name")));
     return GZ_OK;
 }

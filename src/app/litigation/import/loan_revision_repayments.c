@@ -111,8 +111,7 @@ static bool is_alike(const struct loan_revision *r, const struct repayment_pair 
 static void find_partner(struct loan_revision *r, const struct repayment_pairs *pairs,
                          struct repayment_pair *p, enum payment_likeness likeness)
 {
-    UNMATCHED_EACH(s, r, "loan.repayment")
-    {
+    UNMATCHED_EACH(s, r, "loan.repayment") {
         if (!is_alike(r, p, s, likeness)) continue;
         if (!loan_revision_is_of_note(r, s, TEXT(p->row, "note_no"))) continue;
         if (likeness == SAME_SUM && !is_covered(r, pairs, s)) continue;
@@ -223,10 +222,11 @@ enum gz_err loan_revision_of_repayments(struct loan_revision *r)
             if (p->stored == NULL) find_partner(r, &pairs, p, likeness);
     POOL_EACH(p, pairs) TRY(p->stored == NULL ? add_repayment(r, p) : correct_repayment(r, p));
     UNMATCHED_EACH(s, r, "loan.repayment")
-    if (voucher_is_imported(s) && is_covered(r, &pairs, s) && total_of_record(r, s).now > 0)
-        imported_entry_notice(
-            r->item,
-            FORMAT("此前导入的 %s 的还款不在本表中，仍然计入：有误的请在贷款详情页将金额更正为 0",
-                   loan_revision_text(r, s, "occurred_on")));
+        if (voucher_is_imported(s) && is_covered(r, &pairs, s) && total_of_record(r, s).now > 0)
+            imported_entry_notice(
+                r->item,
+                FORMAT(
+                    "此前导入的 %s 的还款不在本表中，仍然计入：有误的请在贷款详情页将金额更正为 0",
+                    loan_revision_text(r, s, "occurred_on")));
     return GZ_OK;
 }

@@ -1,6 +1,7 @@
 /* Finds whose paper each scan of an imported loan is, and records those that are new. */
 #include <string.h>
 
+#include "app/litigation/import/import_comparison.h"
 #include "app/litigation/import/loan_revision.h"
 #include "base/text.h"
 #include "litigation/lenient_text_compare.h"
@@ -104,22 +105,37 @@ static const char *day_of_paper(const struct loan_revision *r, enum loan_paper p
                           : loan_revision_text(r, loan_first_contract(r->stored), "occurred_on");
 }
 
+/* Whether staff have said that this file is another paper, or none. */
+static bool is_reassigned(const struct loan_revision *r, const char *sm3,
+                          const struct paper_holder *h)
+{
+    UNMATCHED_EACH(s, r, LOAN_PAPER_KIND)
+        if (loan_field_value_and_its_correction(r->stored, s, "paper").by != NULL &&
+            loan_revision_has_or_had(r, s, "file_sm3", sm3) &&
+            strcmp(loan_revision_text(r, s, "subject.number"), h->number) == 0)
+            return true;
+    return false;
+}
+
 static enum gz_err add_paper(struct loan_revision *r, const struct loan_scan *scan,
                              const struct paper_holder *h)
 {
     const enum loan_paper paper = scan->name.paper;
-    const char           *slash = strrchr(scan->file->name, '/');
-    const char           *name = slash == NULL ? scan->file->name : slash + 1, *before = "";
+    const char           *name = scan->file->name, *before = "";
     const struct hash     digest = hash_of(SUITE_GM, scan->file->content);
     char                  sm3[2 * HASH_SIZE + 1];
     text_to_hex(BYTES_OF(digest.b), sm3);
-    LOAN_PAPER_EACH(s, r->stored, paper, bytes_str(h->number))
-    {
+    LOAN_PAPER_EACH(s, r->stored, paper, bytes_str(h->number)) {
         if (loan_revision_has_or_had(r, s, "file_sm3", sm3)) return GZ_OK;
         if (strcmp(loan_revision_text(r, s, "upload_name"), name) == 0) before = "同名的另一文件";
     }
     const char *label =
         FORMAT("%s%s%s", h->name, h->name[0] != 0 ? "的" : "", loan_paper_labels[paper]);
+    if (is_reassigned(r, sm3, h)) {
+        const struct import_value in_force = {"已改作他用或不使用", SET_BY_STAFF};
+        (void)import_comparison_note(r->item, label, name, in_force);
+        return GZ_OK;
+    }
     if (r->stored->rows.records_n > 0)
         POOL_APPEND(&r->item->pool, r->item->changes,
                     (&(struct import_change){label, before, name, NULL}));

@@ -9,6 +9,7 @@
 #include "app/loan/loan_paper.h"
 #include "app/loan/party_classification.h"
 #include "base/text.h"
+#include "document/imported_record.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/repayment_method_wording.h"
@@ -88,11 +89,15 @@ static json_t *guarantee_terms_from_record(const struct loan_facts     *f,
     json_t *g =
         json_pack("{s:s}", "mode", bytes_eq(mode, BYTES_LIT("一般保证")) ? "general" : "joint");
     /* A guarantee without a title counts as part of the loan contract, unless it has a paper. */
-    if (loan_paper_next(f, LOAN_PAPER_GUARANTEE, party_id_or_credit_code(f, r), NULL) != NULL)
-        json_member_set(g, "title", bytes_str(loan_paper_labels[LOAN_PAPER_GUARANTEE]));
+    const bool has_paper =
+        loan_paper_next(f, LOAN_PAPER_GUARANTEE, party_id_or_credit_code(f, r), NULL) != NULL;
+    if (has_paper) json_member_set(g, "title", bytes_str(loan_paper_labels[LOAN_PAPER_GUARANTEE]));
+    /* A sheet that does not date a separate guarantee says nothing about its day. */
+    const bool is_separate = has_paper || loan_field_value(f, r, "guarantee.title").n > 0;
+    const bool is_undated = is_separate && voucher_is_imported(r);
     json_member_set(g, "title", loan_field_value(f, r, "guarantee.title"));
     json_member_set(g, "max", loan_field_value(f, r, "guarantee.max"));
-    if (loan_parse_beijing_date(recorded_day.n > 0
+    if (loan_parse_beijing_date(recorded_day.n > 0 || is_undated
                                     ? recorded_day
                                     : loan_field_value(f, loan_first_contract(f), "occurred_at"),
                                 &day) == GZ_OK)
