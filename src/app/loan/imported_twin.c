@@ -175,17 +175,20 @@ static bool lend_same_money(const struct matching *m, const struct candidate *im
            is_equal_in(m, imported, reported, LOAN_OCCURRED_AT);
 }
 
-/* Whatever was imported or entered under the sheet's number follows its note. */
-static void renumber_note(struct matching *m, struct candidate *imported,
-                          struct candidate *reported)
+/* The note keeps the number that was recorded first, because suits and entries may refer to it.
+ * Whatever has the other number follows. Evidence numbers ascend with time. */
+static void join_notes(struct matching *m, struct candidate *imported, struct candidate *reported)
 {
-    const struct bytes number = text_of(m, imported, "note_no");
+    const bool is_imported_first = bytes_cmp(imported->record->id, reported->record->id) < 0;
+    const struct candidate *first = is_imported_first ? imported : reported;
+    const struct bytes      other = text_of(m, is_imported_first ? reported : imported, "note_no");
     outrank(reported, imported);
+    if (bytes_eq(other, text_of(m, first, "note_no"))) return;
     for (struct voucher_record *r = m->records; r < m->records + m->rows.records_n; r++) {
-        if (r == imported->record) continue;
-        if (!id_numbers_match(voucher_value(&m->rows, r, "note_no").text, number)) continue;
-        r->renumbered_by = reported->record;
-        r->note = reported->record->note;
+        if (r == first->record) continue;
+        if (!id_numbers_match(voucher_value(&m->rows, r, "note_no").text, other)) continue;
+        r->renumbered_by = first->record;
+        r->note = first->record->note;
     }
 }
 
@@ -356,8 +359,8 @@ enum gz_err imported_twin_mark_all(struct voucher_record *records, size_t n)
     if (gather_candidates(&m, "loan.contract")) pair_twins(&m, are_one_contract, prefer_reported);
     if (gather_candidates(&m, "loan.party")) pair_twins(&m, are_one_party, prefer_reported);
     if (gather_candidates(&m, "loan.drawdown")) {
-        pair_twins(&m, have_one_note_number, prefer_reported);
-        pair_twins(&m, lend_same_money, renumber_note);
+        pair_twins(&m, have_one_note_number, join_notes);
+        pair_twins(&m, lend_same_money, join_notes);
     }
     if (gather_candidates(&m, "loan.repayment_plan"))
         POOL_EACH(row, m.imported)

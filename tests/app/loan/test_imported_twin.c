@@ -154,6 +154,16 @@ static void a_note_under_the_contracts_number_is_the_pushed_note(void **state)
     assert_owes(*state, OWED, NULL);
     push_payment(*state, "2024-05-01", "300.00", "");
     assert_owes(*state, OWED, NULL);
+    DEFER(screened_loan_fini) struct screened_loan s = {0};
+    screen_stored(*state, NEW_YEAR, &s);
+    assert_true(bytes_eq(s.claim.calculation.notes[0].no, BYTES_LIT("HT-2")));
+}
+
+static void an_import_under_another_number_follows_the_pushed_note(void **state)
+{
+    push_loan(*state);
+    import_loan(*state, "HT-2");
+    assert_is_one_loan(*state);
 }
 
 static void part_of_a_plan_replaces_nothing(void **state)
@@ -243,6 +253,7 @@ int main(int argc, char **argv)
         SUED_TEST(a_later_push_is_the_same_loan),
         SUED_TEST(an_earlier_push_is_the_same_loan),
         SUED_TEST(a_note_under_the_contracts_number_is_the_pushed_note),
+        SUED_TEST(an_import_under_another_number_follows_the_pushed_note),
         SUED_TEST(part_of_a_plan_replaces_nothing),
         SUED_TEST(a_later_contract_is_an_agreement_and_a_strangers_is_a_conflict),
         SUED_TEST(a_payment_that_comes_both_ways_counts_once_or_is_questioned),

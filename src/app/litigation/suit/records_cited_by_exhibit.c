@@ -35,7 +35,7 @@ static bool does_correction_change_court_visible_field(const struct voucher_reco
 static bool depends_on_twin(const struct loan_facts *f, const struct voucher_record *r)
 {
     if (r->twin == NULL) return false;
-    if (r->twin->corrected_by.n > 0) return true;
+    if (r->twin->corrected_by.n > 0 || r->renumbered_by == r->twin) return true;
     for (const struct voucher_field *x = r->twin->fields; x < r->twin->fields + r->twin->fields_n;
          x++)
         if (voucher_takes_from_twin(x->name) && court_may_see_record_field(r->kind, x->name) &&
