@@ -10,9 +10,9 @@ from support.loans.scripted_loan import StaffClient
 from support.waiting import until
 from support.year.simulation import SETTLED_S
 
+from disorder_intakes import IntakeHands
 from disorder_lives import END, START, with_twins
 from disorder_pages import Lists, Reader, Visitors
-from disorder_routes import RouteChoosingHands
 from disorder_rules import (NOTHING_TO_ASK, Fault, faults_beside_twin, faults_of, remember_tasks,
                             total_cash)
 from suit_year_checks import Phones
@@ -37,8 +37,8 @@ class Play:
         self.courts, self.phones = Courts(world, hands), Phones(world)
         self.office = Office(self.staff["officer"], self.staff["reviewer"], hands, lambda _: None)
         self.visitors = Visitors(party_page)
-        self.hands = RouteChoosingHands(world, self.office, self.courts, self.phones, self.visitors,
-                                        self.staff)
+        self.hands = IntakeHands(world, self.office, self.courts, self.phones, self.visitors,
+                                 self.staff)
         self.reader = Reader(self.staff, self.courts, self.phones, self.visitors)
         self.facts = {}  # of the lives that have not changed since they were read
         self.kinds, self.readings = defaultdict(list), 0  # {kind of fault: lives}
@@ -156,6 +156,8 @@ class Play:
             person.sign_in()
         if today == START:
             self.world.submit_nightly_batch(self.lives, today)
+        self.hands.take_in_loans(self.lives, today)
+        if today == START:
             DaysWatch(self.staff["officer"]).find_handles(self.lives)
         for life in self.lives:
             for role in ("clerk", "judge") if life.steps[0].act == "file" else ():

@@ -311,7 +311,7 @@ def stopped_sum_withheld(life, facts):
         yield page, "gives a stopped sum", yuan(fen), None
 
 
-# --- 12. The route to court changes no debt and no legal deadline ---------------------------------
+# --- 12. The route to court and the way of intake change no debt and no legal deadline ------------
 
 def bound_to_no_route(facts):
     """What the bank's own pages state. A phone shows only a suit that a court has reported."""
@@ -325,7 +325,7 @@ def bound_to_no_route(facts):
 
 def same_on_every_route(facts, twin_facts):
     own, right = bound_to_no_route(facts), bound_to_no_route(twin_facts)
-    return [Fault(12, what, "differs from the suit on the platform", own.get(what), right.get(what))
+    return [Fault(12, what, "differs from its ordinary twin", own.get(what), right.get(what))
             for what in sorted(own.keys() | right.keys()) if own.get(what) != right.get(what)]
 
 
