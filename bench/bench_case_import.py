@@ -1,24 +1,39 @@
 #!/usr/bin/python3
 """How long a bank takes to preview a sheet of existing cases, and to list them with their deadlines
 after the approval: a tenth of them and all of them at an idle bank, and then all of them at the
-bank of bench_pages.py, while its staff work. There is no peer.
+bank of bench_pages.py, while its staff work. These have no peer.
+
+The same banks preview a workbook of as many loans, each with twelve rows of plan and repayments.
+The peer is LibreOffice, which only opens that workbook and saves its sheets as CSV.
 
     GUZHENG=build/guzheng bench/bench_case_import.py [CASES [SUITS [PAGES [PLANS]]]]
 """
+import shutil
+import subprocess
 import sys
 import time
-from datetime import date
+from datetime import date, timedelta
+from pathlib import Path
 from typing import Any
 
+from support.bank.sheet_import import SheetImport
 from support.bank.suit_corrections import BankWithWebUi
 from support.consortium import Consortium
 from support.loans.claim_examples import BankWithoutLoans
 
 from bench_pages import add_copies, add_plans, make_originals, staff_at_work, wait_until
+from check_digits import REGION, id_number
+from documents import TEMPLATE_VERSION, TEMPLATES
+from interest import EQUAL_PRINCIPAL, make_plan
+from loans import add_months
 from old_cases import as_csv, old_case, table
+from old_loans import RATE, Sheets, address, as_workbook, yuan
+from parties import OWNER
 from table import head, row
 
 SIZES = [5000, 5000, 400, 1000]
+INSTALMENTS, PAID = 8, 4
+EVERY_SHEET_AS_CSV = "csv:Text - txt - csv (StarCalc):44,34,76,1,,0,false,true,false,false,false,-1"
 
 
 def is_listed(desk: Any, cases: int) -> bool:
@@ -57,17 +72,89 @@ def measure_idle(cases: int) -> float:
     return seconds
 
 
+def make_workbook(loans: int) -> bytes:
+    """Each loan has matured, and its balance is of the day of its last payment."""
+    sheets: Sheets = {"贷款": [], "还款计划": [], "还款": []}
+    for n in range(loans):
+        start = add_months(date.today().replace(day=1 + n % 28), -INSTALMENTS - 3)
+        dues = [add_months(start, month + 1) for month in range(INSTALMENTS)]
+        lent, of_loan = 8_000_000 + 800 * n, {"合同编号": f"XD{n:06}"}
+        plan = make_plan(EQUAL_PRINCIPAL, lent, RATE, 360, start, dues)
+        born = date(1970, 1, 1) + timedelta(days=n)
+        sheets["贷款"].append(of_loan | {
+            "借据编号": f"JJ{n:06}", "借款人": "岑望舒", "借款人住所": address("岑望舒"),
+            "借款人证件号码": id_number(REGION, f"{born:%Y%m%d}", 301), "经办支行": "青棠支行",
+            "合同签订日": str(start), "放款金额": yuan(lent), "放款日": str(start),
+            "到期日": str(dues[-1]), "年利率": "7.2%", "罚息年利率": "10.8%", "担保方式": "信用",
+            "还款方式": EQUAL_PRINCIPAL, "节假日顺延": "不顺延", "余额基准日": str(dues[PAID - 1]),
+            "合同文本编号": TEMPLATES[OWNER][0], "合同文本版本": TEMPLATE_VERSION,
+            "本金余额": yuan(sum(one[1] for one in plan[PAID:])), "欠息": "0.00"})
+        sheets["还款计划"] += [of_loan | {"应还日期": str(due), "应还本金": yuan(principal),
+                                          "应还利息": yuan(interest)}
+                               for due, principal, interest in plan]
+        sheets["还款"] += [of_loan | {"还款日期": str(due), "还本金额": yuan(principal),
+                                      "还息金额": yuan(interest)}
+                           for due, principal, interest in plan[:PAID]]
+    return bytes(as_workbook(sheets))
+
+
+def preview_loans(desk: Any, workbook: bytes, loans: int) -> float:
+    """Returns the milliseconds from the upload to the finished preview."""
+    begin = time.monotonic()
+    preview = SheetImport(desk.pages["yu"], {"贷款.xlsx": workbook}).preview()
+    spent_ms = (time.monotonic() - begin) * 1000
+    assert preview["counts"]["new"] == loans, preview["counts"]
+    assert all("debt_today" in item for item in preview["items"]), preview["items"][:3]
+    return spent_ms
+
+
+def measure_peer(workbook: bytes, folder: Path) -> float:
+    """The first call makes LibreOffice's profile, and is not counted."""
+    if not shutil.which("soffice"):
+        print("LibreOffice is left out: no soffice on the PATH")
+        return 0
+    folder.mkdir()
+    for content in (make_workbook(1), workbook):
+        (folder / "loans.xlsx").write_bytes(content)
+        begin = time.monotonic()
+        subprocess.run(["soffice", f"-env:UserInstallation=file://{folder}/profile", "--headless",
+                        "--convert-to", EVERY_SHEET_AS_CSV, "--outdir", str(folder),
+                        str(folder / "loans.xlsx")], check=True, capture_output=True)
+    if not list(folder.glob("*.csv")):
+        print("LibreOffice is left out: it cannot open spreadsheets here")
+        return 0
+    return (time.monotonic() - begin) * 1000
+
+
+def measure_loans_idle(loans: int) -> float:
+    workbook = make_workbook(loans)
+    with Consortium() as chain:
+        desk = BankWithoutLoans(chain)
+        spent_ms = preview_loans(desk, workbook, loans)
+        status = Path(f"/proc/{chain.children['bank'].pid}/status").read_text(encoding="ascii")
+        row(f"{loans} loans previewed, ms", spent_ms, measure_peer(workbook, chain.folder / "peer"),
+            "at most 60000")
+        row("  the bank's most memory, MB", int(status.split("VmHWM:")[1].split()[0]) / 1000, 0,
+            "at most 500")
+        desk.court.close()
+    return spent_ms
+
+
 def main() -> None:
     cases, suits, pages, plans = [*map(int, sys.argv[1:]), *SIZES[len(sys.argv) - 1:]]
-    head(f"import of existing cases; ms of {pages} pages, {suits} suits", "")
+    head(f"import of cases and loans; ms of {pages} pages, {suits} suits", "LibreOffice")
     tenth, whole = measure_idle(cases // 10), measure_idle(cases)
     row(f"{cases} cases, times as long as {cases // 10}", f"{whole / tenth:.1f}", 0, "at most 12")
+    tenth, whole = measure_loans_idle(cases // 10), measure_loans_idle(cases)
+    row(f"{cases} loans, times as long as {cases // 10}", f"{whole / tenth:.1f}", 0, "at most 12")
     with Consortium() as chain:
-        desk, sheet = BankWithWebUi(chain), make_sheet(cases)
+        desk, sheet, workbook = BankWithWebUi(chain), make_sheet(cases), make_workbook(cases)
         suit = make_originals(desk)
         add_copies(desk, suits)
         add_plans(desk, plans)
         with staff_at_work(desk, suit, pages):
+            row(f"busy bank: {cases} loans previewed, ms", preview_loans(desk, workbook, cases), 0,
+                "at most 60000")
             measure(desk, sheet, f"busy bank: {cases} cases")
 
 
