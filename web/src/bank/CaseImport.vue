@@ -79,7 +79,7 @@ const actOnImport = async ({ id }: Import, { key: act }: PageAction, values: Val
   <PageHeader title="导入贷款和案件">
     上传本行的表格，对应各列，预览结果，经复核人批准后导入。导入不通知客户和法院。
     <template #do>
-      <el-button v-if="draft.preview || survey" @click="work.discard">{{
+      <el-button v-if="draft.preview || survey || isFixed" @click="work.discard">{{
         isFixed ? '关闭预览' : '放弃本次上传'
       }}</el-button>
     </template>

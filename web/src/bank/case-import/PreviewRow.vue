@@ -17,6 +17,8 @@ const changes = computed(() =>
 const remarks = computed(() =>
   remarksOf(props.item).map((one) => ({ ...one, number: props.common.indexOf(one.text) + 1 })),
 )
+const withGroupedDigits = (text: string) =>
+  /^[1-9]\d*\.\d\d$/.test(text) ? formatYuan(text) : text
 const differs = computed(() => {
   const { bank_balance: booked, debt_on_balance_day: calculated } = props.item
   return !!booked && !!calculated && booked !== calculated
@@ -34,8 +36,10 @@ const differs = computed(() => {
     <td>
       {{ item.borrower }}
       <p class="note" translate="no">{{ item.contract_no || item.sheet }}</p>
-      <p v-for="(fact, i) in item.facts" :key="i" class="note">
-        {{ fact.label }} <span translate="no">{{ fact.value }}</span>
+      <p class="note">
+        <span v-for="(fact, i) in item.facts" :key="i" class="fact">
+          {{ fact.label }} <span translate="no">{{ withGroupedDigits(fact.value) }}</span>
+        </span>
       </p>
     </td>
     <td v-if="item.bank_balance" class="right" data-label="账面余额">
@@ -60,7 +64,8 @@ const differs = computed(() => {
     <td>
       <p v-for="(change, i) in changes" :key="i" :class="{ soon: change.conflict }">
         {{ change.label }}：<span translate="no"
-          >{{ change.before || '未填' }} → <b>{{ change.after }}</b></span
+          >{{ withGroupedDigits(change.before) || '未填' }} →
+          <b>{{ withGroupedDigits(change.after) }}</b></span
         >
         <template v-if="change.conflict">（不覆盖：{{ change.conflict }}）</template>
       </p>
@@ -86,7 +91,8 @@ const differs = computed(() => {
 </template>
 
 <style scoped>
-span.remark {
+span.remark,
+.fact {
   display: inline-block;
   margin-right: 12px;
 }

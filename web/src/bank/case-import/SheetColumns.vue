@@ -163,10 +163,13 @@ thead .unit {
   display: inline-block;
   min-width: 24px;
 }
-.value + .value {
-  margin-left: 8px;
-  padding-left: 8px;
-  border-left: 1px solid var(--line-strong);
+.value {
+  display: inline-block;
+}
+.value:not(:last-child) {
+  margin-right: 8px;
+  padding-right: 8px;
+  border-right: 1px solid var(--line-strong);
 }
 .open {
   background: var(--warn-soft);
