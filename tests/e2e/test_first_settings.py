@@ -102,6 +102,19 @@ def check_sub_branches(bank):
     check("a released client does not send the place of signing", status == 200, said)
 
 
+def check_removal(bank):
+    def remove(name, user="feng"):
+        return bank.save(offered, {"支行名称": name, "修改原因": "误加"}, user)[0]
+    offered = bank.page_act("remove_sub_branch")
+    answers = [remove("西关支行", "yu"), remove("石桥支行"), remove("西关支行"), remove("西关支行")]
+    page = bank.settings()
+    listed = [one["title"] for one in page["places"] if one["list"] == "branches"]
+    check("a reviewer removes a sub-branch, once, unless an account names it", (answers, listed)
+          == ([403, 409, 200, 409], ["石桥支行", "东关支行"]), (answers, listed))
+    check("the history says so", page["history"][0]["title"] == "西关支行：删除支行")
+    return lambda: check("a sub-branch that has since got a loan stays", remove("东关支行") == 409)
+
+
 def push_loan(bank, n, sub_branch):
     vector = next(v for v in load_loan_vectors() if v["about"] == "nothing was ever paid")
     loan = ExampleLoan(n, vector["input"]["records"])
@@ -151,7 +164,9 @@ def main():
         bank = NewBank(chain)
         check_first_form(bank)
         check_sub_branches(bank)
+        check_late_removal = check_removal(bank)
         check_complaints(bank)
+        check_late_removal()
         check_config_command(bank)
     check.finish()
 

@@ -80,6 +80,20 @@ static enum gz_err apply_change_to_settings_rows(const json_t *before, const cha
     return is_covered ? GZ_OK : append_patched_settings_row(rows, NULL, change);
 }
 
+static enum gz_err copy_rows_of_other_branches(const json_t *before, const json_t *change,
+                                               json_t *rows)
+{
+    const struct settings_scope removed =
+        settings_scope_of("branches", json_object_get(change, "for"));
+    JSON_EACH(row, json_object_get(before, "branches")) {
+        const bool serves_others =
+            settings_scope_is_narrower(removed, settings_scope_of("branches", row));
+        if (serves_others || !settings_row_overlaps(before, row, removed))
+            TRY(json_append(rows, json_incref(row)));
+    }
+    return GZ_OK;
+}
+
 /* --- versions of the settings ----------------------------------------------------------------- */
 
 size_t settings_version_number(const json_t *settings)
@@ -96,7 +110,9 @@ static enum gz_err make_next_settings_version(const json_t *before, json_t *chan
 {
     const char               *list = json_member_str(change, "list");
     DEFER(json_unref) json_t *rows = json_array();
-    TRY(apply_change_to_settings_rows(before, list, change, rows));
+    if (json_member_bool(change, "is_removal"))
+        TRY(copy_rows_of_other_branches(before, change, rows));
+    else TRY(apply_change_to_settings_rows(before, list, change, rows));
     DEFER(json_unref)
     json_t *version = json_pack("{s:O, s:O, s:I}", list, rows, "page_change", change,
                                 "page_changes", (json_int_t)settings_version_number(before) + 1);

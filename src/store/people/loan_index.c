@@ -2,6 +2,7 @@
 
 #include "store/db/sql_query_helpers.h"
 #include "store/loan_matters.h"
+#include "store/people/loan_index_branches.h"
 
 static_assert(LOAN_INDEX_PART == 256, "as the statements below have it");
 
@@ -85,6 +86,13 @@ enum gz_err loan_index_count_by_template(struct db *db, loan_template_count_visi
         TRY(visit(ctx, &l, column_u64(&q, 4)));
     }
     return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err loan_index_visit_branches(struct db *db, loan_branch_visitor visit, void *ctx)
+{
+    DB_QUERY(q, db, "SELECT DISTINCT lender, sub_branch FROM loan_label");
+    DB_EACH_ROW(q) TRY(visit(ctx, column_bytes(&q, 0), column_bytes(&q, 1)));
+    return GZ_OK;
 }
 
 /* --- finding the loans to index --------------------------------------------------------------- */

@@ -24,6 +24,7 @@ enum { HISTORY_MAX = 100 };
 #define FOR_ALL    "用于本行所有支行"
 #define ACT_FIRST  "first"
 #define ACT_BRANCH "sub_branch"
+#define ACT_REMOVE "remove_sub_branch"
 
 static const struct form_field reach_field = {
     "reach", "适用范围", TYPED_CHOICE, .initial_value = FOR_BRANCH,
@@ -209,16 +210,50 @@ static json_t *add_branch_button_json(void)
                                    .fields_json = fields});
 }
 
+/* Returns a new object that gives each removable sub-branch's names under its title. */
+static json_t *removable_branches(const struct permission_request *p, const json_t *places)
+{
+    json_t *found = json_object();
+    JSON_EACH(place, places) {
+        json_t            *names = json_object_get(place, "for");
+        const struct bytes name = settings_scope_of("branches", names).names[1];
+        if (name.n > 0 && json_member_int(place, "loans") == 0 &&
+            settings_user_may_change(p, places, names))
+            (void)json_object_setn(found, (const char *)name.p, name.n, names);
+    }
+    return found;
+}
+
+static json_t *remove_branch_button_json(json_t *removable)
+{
+    DEFER(json_unref) json_t *options = json_array();
+    const char               *name;
+    json_t                   *names, *fields = json_array();
+    json_object_foreach(removable, name, names) json_array_append_new(options, json_string(name));
+    json_array_append_new(fields, form_field_to_json(&(struct form_field){
+                                      "branch", "支行名称", TYPED_CHOICE, .options = options}));
+    json_array_append_new(fields, reason_field_json(NULL));
+    return ui_action_button_json(&(struct ui_action_button){
+        .key = ACT_REMOVE,
+        .name = "删除支行",
+        .says = "用于删除误加的支行及其设置。已有贷款、案件或人员的支行不能删除。",
+        .success_text = "已删除。",
+        .fields_json = fields});
+}
+
 static json_t *page_buttons_json(const json_t *settings, const struct permission_request *p,
                                  const json_t *places, struct bytes lacking)
 {
     DEFER(json_unref) json_t *whole_bank = json_object();
     DEFER(json_unref) json_t *of_branch = names_for_new_branch(settings, p);
+    DEFER(json_unref) json_t *removable = removable_branches(p, places);
     json_t                   *acts = json_array();
     if (lacking.n > 0 && settings_user_may_change(p, places, whole_bank))
         json_array_append_new(acts, first_settings_button_json(settings, places));
     if (settings_user_may_change(p, places, of_branch))
         json_array_append_new(acts, add_branch_button_json());
+    if (json_object_size(removable) > 0)
+        json_array_append_new(acts, remove_branch_button_json(removable));
     return acts;
 }
 
@@ -279,6 +314,15 @@ static enum gz_err get_suit_settings(void *ctx, struct page_call *call, json_t *
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 
+static enum gz_err remove_chosen_branch(const struct litigation_context *l, struct page_call *call,
+                                        const json_t *places, struct settings_change_request *c)
+{
+    DEFER(json_unref) json_t *removable = removable_branches(&call->permit, places);
+    c->scope_names = json_object_get(removable, json_member_str(call->body, "branch"));
+    if (c->scope_names != NULL) return settings_remove_branch(l, c, &call->why);
+    return refuse(&call->why, GZ_CONFLICT, "该支行已删除、已有贷款，或不由您管理：请刷新页面");
+}
+
 static enum gz_err post_suit_settings(void *ctx, struct page_call *call, json_t **answer)
 {
     const json_t *body = call->body;
@@ -299,6 +343,7 @@ static enum gz_err post_suit_settings(void *ctx, struct page_call *call, json_t 
     (void)answer;
     TRY(litigation_context_acquire(((const struct settings_page *)ctx)->pool, &l, &call->why));
     TRY(settings_list_branches_and_templates(l, NULL, &places));
+    if (strcmp(act, ACT_REMOVE) == 0) return remove_chosen_branch(l, call, places, &c);
     DEFER(json_unref)
     json_t *reached = is_first    ? json_object()
                       : is_branch ? names_for_new_branch(l->settings, &call->permit)

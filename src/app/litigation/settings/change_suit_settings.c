@@ -4,6 +4,7 @@
 
 #include "app/litigation/settings/bank_licence.h"
 #include "app/loan/find_loans.h"
+#include "app/people/known_branches.h"
 #include "app/settings_rows.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
@@ -13,6 +14,7 @@
 #include "intake/field_value.h"
 #include "store/litigation/loan_and_suit_list_cache.h"
 #include "store/people/bank_identity.h"
+#include "store/people/loan_index_branches.h"
 
 /* --- listing the sub-branches and contract templates that can have settings ------------------- */
 
@@ -110,12 +112,30 @@ static bool reaches_every_lender(const json_t *names)
            settings_scope_of("texts", names).names[0].p == NULL;
 }
 
+/* Loans without a lender belong to the bank, and whoever names the bank can end its name with his
+ * own unit. So a sub-branch must not set up the bank while others have such loans. */
+static bool would_take_over_other_branches(const struct permission_request *p, const json_t *places)
+{
+    const struct bytes unit = permission_requester_unit(p);
+    if (!bytes_ends(unit, BYTES_LIT("支行")) || may_change_for_lender(p, BYTES_LIT("")))
+        return false;
+    JSON_EACH(place, places) {
+        const struct settings_scope own =
+            settings_scope_of("branches", json_object_get(place, "for"));
+        const bool is_of_other = own.names[1].n > 0 && !bytes_eq(own.names[1], unit);
+        if (is_of_other && own.names[0].n == 0 && json_member_int(place, "loans") > 0) return true;
+    }
+    return false;
+}
+
 bool settings_user_may_change(const struct permission_request *p,
                               const json_t *branches_and_templates, const json_t *names)
 {
     const struct bank_identity bank = bank_identity_now();
     const struct bytes         own = settings_scope_of("branches", names).names[0];
     if (own.n > 0) return may_change_for_lender(p, own);
+    if (reaches_every_lender(names) && would_take_over_other_branches(p, branches_and_templates))
+        return false;
     bool has_lender = bank.name[0] != 0;
     bool may_any = has_lender && may_change_for_lender(p, bytes_str(bank.name));
     JSON_EACH(place, branches_and_templates) {
@@ -319,18 +339,11 @@ static enum gz_err check_change_request(const struct litigation_context      *l,
     return refuse(why, GZ_CONFLICT, "这些项目刚被他人修改：请刷新页面，查看后再修改");
 }
 
-enum gz_err settings_apply_change(const struct litigation_context      *l,
-                                  const struct settings_change_request *c, struct buf *why)
+static enum gz_err store_change(const struct litigation_context      *l,
+                                const struct settings_change_request *c, json_t *change,
+                                struct buf *why)
 {
-    DEFER(json_unref) json_t  *patch = NULL;
     DEFER(buf_fini) struct buf detail = {0};
-    TRY(check_change_request(l, c, why));
-    TRY(read_patch(l, c, &patch, why));
-    DEFER(json_unref) json_t *change = json_object();
-    if (c->form == setting_form_named(BANK_LICENCE_FORM))
-        TRY(bank_licence_add(c->licence, settings_version_number(l->settings) + 1, patch, change,
-                             why));
-    if (json_object_update_new(change, encode_settings_change(l, c, patch)) != 0) return GZ_MEMORY;
     TRY(buf_add_all(&detail, json_member_str(change, "title"), "；",
                     json_member_str(change, "reason")));
     const struct audit a = {.at_ms = time_to_ms(c->now),
@@ -347,4 +360,66 @@ enum gz_err settings_apply_change(const struct litigation_context      *l,
     DB_BEGIN(l->db);
     TRY(list_cache_invalidate_suits_awaiting_filing(l->db));
     return db_commit(l->db);
+}
+
+enum gz_err settings_apply_change(const struct litigation_context      *l,
+                                  const struct settings_change_request *c, struct buf *why)
+{
+    DEFER(json_unref) json_t *patch = NULL;
+    TRY(check_change_request(l, c, why));
+    TRY(read_patch(l, c, &patch, why));
+    DEFER(json_unref) json_t *change = json_object();
+    if (c->form == setting_form_named(BANK_LICENCE_FORM))
+        TRY(bank_licence_add(c->licence, settings_version_number(l->settings) + 1, patch, change,
+                             why));
+    if (json_object_update_new(change, encode_settings_change(l, c, patch)) != 0) return GZ_MEMORY;
+    return store_change(l, c, change, why);
+}
+
+/* --- removing a sub-branch -------------------------------------------------------------------- */
+
+/* Returns GZ_CONFLICT, which ends the visit, if the loan's sub-branch is the one in `name`. */
+static enum gz_err stop_at_branch(void *name, struct bytes lender, struct bytes sub_branch)
+{
+    const struct bytes *wanted = name;
+    return settings_branch_match(lender, sub_branch, *wanted) >= BRANCH_RESPELT ? GZ_CONFLICT
+                                                                                : GZ_OK;
+}
+
+static enum gz_err check_branch_is_unused(const struct litigation_context *l, struct bytes name,
+                                          struct buf *why)
+{
+    DEFER(known_branches_fini) struct known_branches used = {0};
+    bool                                             is_behind = false;
+    TRY(loan_search_index_update_if_writable(l->bank, l->db, &is_behind));
+    if (is_behind) return refuse(why, GZ_CONFLICT, "部分贷款尚未处理完毕：请几分钟后再删除");
+    const enum gz_err e = loan_index_visit_branches(l->db, stop_at_branch, &name);
+    if (e == GZ_CONFLICT) return refuse(why, e, "已有贷款或案件属于该支行，不能删除");
+    TRY(e);
+    TRY(known_branches_init(&used, BYTES_LIT("")));
+    TRY(known_branches_read(&used, l->db, NULL));
+    if (known_branches_find(&used, name, &(struct loan_branch){0}) == GZ_MISSING) return GZ_OK;
+    return refuse(why, GZ_CONFLICT,
+                  "仍有人员属于该支行，或该支行承接了其他支行的贷款：请先在“人员与权限”中核对");
+}
+
+enum gz_err settings_remove_branch(const struct litigation_context      *l,
+                                   const struct settings_change_request *c, struct buf *why)
+{
+    struct settings_change_request removal = *c;
+    removal.form = setting_form_named("court");
+    removal.seen_version = settings_version_number(l->settings);
+    const struct bytes name = scope_of_change(&removal).names[1];
+    char               at[TIME_TEXT_SIZE];
+    if (name.n == 0) return refuse(why, GZ_MALFORMED, "未指定支行：请刷新页面后重试");
+    TRY(check_change_request(l, &removal, why));
+    TRY(check_branch_is_unused(l, name, why));
+    DEFER(json_unref)
+    json_t *change =
+        json_pack("{s:s, s:O, s:b, s:{}, s:o, s:[], s:o, s:s, s:s}", "list", "branches", "for",
+                  c->scope_names, "is_removal", 1, "patch", "title",
+                  json_sprintf("%.*s：删除支行", (int)name.n, (const char *)name.p), "rows",
+                  "reason", json_of_bytes(c->reason), "by", c->who->person, "at",
+                  time_encode((struct time){.s = c->now.s}, BEIJING_MINUTES, at));
+    return change == NULL ? GZ_MEMORY : store_change(l, c, change, why);
 }

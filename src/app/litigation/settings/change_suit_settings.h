@@ -41,3 +41,7 @@ struct settings_change_request {
  * same values after the user saw them. *why then has a message. */
 enum gz_err settings_apply_change(const struct litigation_context      *l,
                                   const struct settings_change_request *c, struct buf *why);
+/* Removes the rows of the sub-branch c->scope_names, as a stored change with "is_removal".
+ * GZ_CONFLICT with *why: a loan, a case or an account names it. */
+enum gz_err settings_remove_branch(const struct litigation_context      *l,
+                                   const struct settings_change_request *c, struct buf *why);

@@ -264,6 +264,37 @@ static void what_holds_for_all_lenders_is_not_one_lenders_to_change(void **state
     assert_false(settings_user_may_change(&p, places, general));
 }
 
+static void a_sub_branch_cannot_name_the_bank_of_other_sub_branches(void **state)
+{
+    DEFER(json_unref) json_t *general = json_object();
+    DEFER(json_unref)
+    json_t *places = json_of("[{'for':{'lender':'','sub_branch':'一支行'},'loans':1}]");
+    struct permission_request p = {.role = ROLE_REVIEWER, .unit = "二支行"};
+    (void)state;
+    bank_identity_set(BYTES_LIT(""), BYTES_LIT(""), BYTES_LIT(""));
+    assert_false(settings_user_may_change(&p, places, general));
+    (void)snprintf(p.unit, sizeof p.unit, "一支行");
+    assert_true(settings_user_may_change(&p, places, general));
+    (void)snprintf(p.unit, sizeof p.unit, "甲分行");
+    assert_true(settings_user_may_change(&p, places, general));
+}
+
+static void a_removed_sub_branch_takes_only_its_own_rows(void **state)
+{
+    DEFER(desk_fini) struct desk d = {0};
+    DEFER(json_unref) json_t    *names = json_of("{'lender':'甲分行','sub_branch':'一支行'}");
+    const struct settings_change_request c = {&(struct account){.name = "feng"},
+                                              .scope_names = names, .reason = BYTES_LIT("误加")};
+    d.file = json_of("{'branches':[{'lender':'甲分行','sub_branch':'一支行','court':'一法院'},"
+                     "{'lender':'乙分行','sub_branch':'一支行','court':'乙法院'},"
+                     "{'lender':'甲分行','court':'甲法院'}]}");
+    open_desk(&d, *state);
+    assert_ok(settings_remove_branch(&d.l, &c, &d.why));
+    open_desk(&d, *state);
+    assert_string_equal(value_of(&d, "甲分行", "一支行", "court"), "甲法院");
+    assert_string_equal(value_of(&d, "乙分行", "一支行", "court"), "乙法院");
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
@@ -273,6 +304,8 @@ int main(int argc, char **argv)
         INSTALLED_TEST(nobody_overwrites_what_he_has_not_seen),
         cmocka_unit_test(the_house_of_the_loans_changes_whatever_the_file_says),
         cmocka_unit_test(what_holds_for_all_lenders_is_not_one_lenders_to_change),
+        cmocka_unit_test(a_sub_branch_cannot_name_the_bank_of_other_sub_branches),
+        INSTALLED_TEST(a_removed_sub_branch_takes_only_its_own_rows),
         INSTALLED_TEST(a_sub_branch_follows_the_bank_until_it_has_its_own_value),
         INSTALLED_TEST(a_loan_without_a_lender_is_the_banks_own),
         INSTALLED_TEST(a_new_name_on_the_page_changes_nobodys_access),
