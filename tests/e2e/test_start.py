@@ -147,6 +147,9 @@ def check_steps(check, bank, officer, place):
     submit_a_loan(bank, place)
     until(lambda: "import" not in open_steps(officer))
     time.sleep(1)  # A backup's time is kept in whole seconds.
+    elsewhere = run("backup", "--socket", bank.socket, "--to", place / "elsewhere")
+    check("a backup without the escrow file ends no step",
+          elsewhere.returncode == 0 and "backup" in open_steps(officer), elsewhere)
     status, answer = officer.call("POST", "backup")
     page = officer.call("GET", "first-steps")[1]
     check("the officer's backup ends that step", status == 200
@@ -175,6 +178,7 @@ def check_restore(check, bank, place):
     bank.stop(signal.SIGKILL)
     shutil.copytree(bank.folder / "backups", copy)
     shutil.rmtree(bank.folder)
+    check_refused(check, [*bank.command(), "--backups", copy], "已有一家银行的备份")
     for step in (["restore", copy, "--folder", bank.folder, "--key", key],
                  ["keepers", "recover", "--config", bank.config, "--key", key, "--from", copy],
                  ["restore", "--old-is-off", bank.folder, "--by", "王敏"]):
@@ -192,8 +196,15 @@ def check_restore(check, bank, place):
     check("and is healthy", status.returncode == 0, status)
 
 
-def check_named_people(check, bank):
+def check_named_people(check, bank, place):
     bank.stop()
+    (place / "safe").rename(bank.folder / "recovery-keys")
+    bank.config.write_text(bank.config.read_text().replace("stand_ins:", "#stand_ins:"))
+    bank.start()
+    check("keys on the server are a step also without stand-ins",
+          open_steps(bank.sign_in(OFFICER)) == ["recovery_keys"])
+    bank.stop()
+    bank.config.write_text(bank.config.read_text().replace("#stand_ins:", "stand_ins:"))
     with bank.config.open("a") as config:
         config.write("people: named\n")
     bank.start()
@@ -211,7 +222,7 @@ def main():
         check_colleague(check, bank, officer, reviewer)
         check_steps(check, bank, officer, Path(name))
         check_restore(check, bank, Path(name))
-        check_named_people(check, bank)
+        check_named_people(check, bank, Path(name))
     check.finish()
 
 

@@ -62,7 +62,9 @@ static enum gz_err get_first_steps(void *ctx, struct page_call *call, json_t **a
     DEFER(json_unref) json_t                  *steps = json_array();
     TRY(first_steps_read(p->bank, settings_shelf_now(p->settings), p->backup_folder, &s));
     const bool has_loans = s.first_loan_ms != 0, has_folder = s.backup_folder[0] != 0;
-    if (p->has_stand_ins || !has_loans) TRY(add_open_steps(&s, steps));
+    const bool is_new_bank =
+        p->has_stand_ins || !has_loans || first_steps_is_open(&s, FIRST_STEP_RECOVERY_KEYS);
+    if (is_new_bank) TRY(add_open_steps(&s, steps));
     const bool may_back_up = has_loans && has_folder && account_role_allows(&call->who, ACT_BACKUP);
     const bool shows_backup = p->has_stand_ins && has_folder && s.backup_s != 0;
     return json_assign_or_fail_if_null(

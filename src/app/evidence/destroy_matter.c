@@ -213,7 +213,8 @@ enum gz_err destroy_choose_keepers(const struct keepers *configured, const char 
     if (keys_to[0] == 0) return GZ_OK;
     if (keepers_are_named(out) && out->folder[0] == 0) return choose_last_folder(keys_to, out, why);
     TRY(buf_add_str(why, keepers_are_named(out)
-                             ? "主密钥仅封存一份，位于 journal_folder：请勿指定 --keys-to\n"
+                             ? "主密钥仅封存一份，位于 journal_folder 或备份目录：请勿指定 "
+                               "--keys-to\n"
                              : "配置中缺少 keeper_keys，--keys-to 无法封存：请先填写两名保管人\n"));
     return GZ_DENIED;
 }

@@ -33,7 +33,9 @@ enum gz_err first_steps_read(const struct bank *bank, const json_t *settings,
 {
     struct backup_state backups;
     backup_state_read(bank->folder, &backups);
-    out->backup_s = backups.is_backup_folder_gone ? 0 : backups.made_s;
+    /* A backup that was made elsewhere has no escrow file beside it, and nobody copies it away. */
+    out->backup_s = backup_folder[0] == 0 ? backups.made_s : backups.folder_backup_s;
+    if (backups.is_backup_folder_gone) out->backup_s = 0;
     out->is_backup_on_data_disk = backups.is_on_data_disk;
     if (!backups.is_on_data_disk || realpath(backup_folder, out->backup_folder) == NULL)
         TRY(path_join("", backup_folder, out->backup_folder, sizeof out->backup_folder));

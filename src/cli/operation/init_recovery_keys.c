@@ -11,6 +11,7 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "process/device_keys.h"
+#include "vault/keeper_file.h"
 
 static enum gz_err create_recovery_key(struct init_transaction *r, const char *folder,
                                        const char *name, json_t *public_keys)
@@ -26,12 +27,24 @@ static enum gz_err create_recovery_key(struct init_transaction *r, const char *f
     return json_append(public_keys, json_of_bytes(buf_bytes(&vkey)));
 }
 
+/* The folder has room for one escrow file, so a second bank could never finish a backup there. */
+static enum gz_err check_folder_is_no_other_banks(struct init_transaction *r, const char *folder)
+{
+    if (!keeper_file_is_in(folder)) return GZ_OK;
+    return init_print_error(r,
+                            "%s 中已有一家银行的备份：要恢复它，请按《备份与恢复》操作；"
+                            "新建银行请用 --backups 另选目录",
+                            folder);
+}
+
 /* A missing folder is never created: if its disk is not mounted, backups would land on this one. */
 static enum gz_err choose_backup_folder(struct init_transaction *r, const struct init_options *o,
                                         json_t *values)
 {
     const char *given = json_member_str(o->values, "backups");
     char        real[PATH_MAX];
+    if (given[0] != 0) TRY(check_folder_is_no_other_banks(r, given));
+    else if (o->uses_package_folders) TRY(check_folder_is_no_other_banks(r, INIT_BACKUP_FOLDER));
     if (given[0] == 0)
         return json_put(values, "backup_folder",
                         json_string(o->uses_package_folders ? INIT_BACKUP_FOLDER : "backups"));
