@@ -6,7 +6,7 @@ export const VERDICTS: Record<Item['verdict'], { name: string; tone: Tone }> = {
   wrong: { name: '有误', tone: 'bad' },
   conflict: { name: '冲突', tone: 'warn' },
   changed: { name: '有变更', tone: 'info' },
-  new: { name: '新增', tone: 'ok' },
+  new: { name: '新增', tone: 'info' },
   equal: { name: '无变化', tone: 'wait' },
 }
 
