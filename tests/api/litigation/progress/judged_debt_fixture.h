@@ -1,0 +1,85 @@
+/* What the tests of the debt under a judgment share. */
+#pragma once
+#include "app/litigation/judged/judgment_debt_summary.h"
+
+#include "api/litigation/progress/judgment_debt_view.h"
+#include "app/litigation/history_fixture.h"
+#include "app/litigation/judged_fixture.h"
+#include "app/litigation/history/debt_json.h"
+#include "app/litigation/history/money_received_for_suit.h"
+#include "app/litigation/notice/compose_debtor_letter.h"
+#include "app/litigation/deadline/calculate_loan_deadlines.h"
+#include "app/litigation/correction/suit_changes_since_draft.h"
+#include "app/record/loan_text_encryption.h"
+#include "host/json_path.h"
+#include "litigation/reference_data.h"
+#include "store/litigation/motion_row.h"
+
+/* The court does not say how many days it has granted for paying. */
+#define UNTIMED                                                                                    \
+    ACCEPTED                                                                                       \
+    "," ENTRY("decision", "05-06", ",'result':'judgment'") "," ENTRY("effective", "06-03", "")
+
+/* "": there is no such member. Truths are "true" and "false". */
+static inline void assert_debt(struct judged_desk *d, const char *path, const char *text)
+{
+    read_debt(d);
+    DEFER(json_unref)
+    json_t       *debt = d->debt.suit == NULL ? NULL : judgment_debt_view_json(&d->debt);
+    const json_t *value = json_path_get(debt, path);
+    const char   *own = json_is_boolean(value) ? (json_is_true(value) ? "true" : "false")
+                        : value == NULL        ? ""
+                                               : json_string_value(value);
+    if (own == NULL || strcmp(own, text) != 0) fail_msg("%s: %s, not %s", path, own, text);
+}
+
+static inline bool has_row(struct judged_desk *d, const char *code)
+{
+    DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
+    read_debt(d);
+    assert_ok(deadline_rows_calculate(d->history, day_of_text(d->today), NULL, &rows));
+    POOL_EACH(row, rows)
+        if (strcmp(row->wording->api_name, code) == 0) return true;
+    return false;
+}
+
+static inline void assert_refused(struct judged_desk *d, judged_step step, const char *typed,
+                                  const char *words)
+{
+    if (try_step(d, step, typed) == GZ_OK || strstr(d->why, words) == NULL)
+        fail_msg("%s: %s", typed, d->why);
+}
+
+static inline void add_amendment(const struct judged_desk *d, const char *reference,
+                                 enum motion_state state, const char *quoted)
+{
+    const struct litigation_context l = litigation_of(d);
+    DEFER(buf_fini) struct buf      text = {0};
+    DEFER(motion_row_fini)
+    struct motion_row row = {.suit_id = d->sued.suit.id,
+                             .kind = "amendment",
+                             .state = state,
+                             .version = 1,
+                             .drafted_by = d->sued.suit.drafted_by};
+    char              about[128];
+    (void)snprintf(row.reference, sizeof row.reference, "%s", reference);
+    (void)snprintf(about, sizeof about, MOTION_PART_ABOUT, "text", reference);
+    set_quoted(&text, quoted);
+    assert_ok(loan_text_encrypt(l.bank, l.db, d->sued.suit.matter_id, bytes_str(about),
+                                buf_bytes(&text), &row.sealed));
+    assert_ok(buf_add(&row.story, buf_bytes(&row.sealed)));
+    assert_ok(db_begin(l.db));
+    assert_ok(motion_row_put(l.db, &row));
+    assert_ok(db_commit(l.db));
+}
+
+static inline void assert_enforceable_until(struct judged_desk *d, const char *day)
+{
+    DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
+    struct date                                    latest = {0};
+    read_debt(d);
+    assert_ok(deadline_rows_calculate(d->history, day_of_text(d->today), NULL, &rows));
+    POOL_EACH(row, rows)
+        if (row->code == LAST_DAY_ENFORCE) latest = row->latest;
+    assert_string_equal(iso_date_text_of(latest).text, day);
+}
