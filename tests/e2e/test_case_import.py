@@ -326,6 +326,10 @@ def check_freeze_without_end(life):
                 "随时可能到期" in str(life.officer.ask(f"suits/{suit}/days"))]
 
     check("a freeze's longest time is only assumed", is_asked() == [True, True], is_asked())
+    offer = next(one for one in life.officer.ask(f"suits/{suit}/motions")["offers"]
+                 if one["kind"] == "preservation")
+    check("so its renewal is preselected",
+          "续行" in prefilled_values(offer["act"]).values(), offer)
     supply(life, suit, "preserved", until="2027-02-01")
     check("until its end is supplied", is_asked() == [False, False], is_asked())
 

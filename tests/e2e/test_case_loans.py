@@ -294,7 +294,37 @@ def check_numbers_of_both_kinds(life):
           listed_debts(life, *suits) == ["500.00", "1500.00", "3000.00"], owed(life, *suits))
 
 
+def check_two_decisions(life):
+    """The court has enforced two judgments under one number."""
+    def enforced(contract, trial, principal, **cells):
+        withdrawn = ENDED | {"执行结果": "撤回申请", "执行结束日": "2025.2.1"}
+        return row(contract, 0, principal, 案号=f"{trial}(2022)鲁9902执84号", **withdrawn,
+                   **NO_INTEREST, **cells)
+
+    rows = (enforced("W-1", "(2022)鲁9902民初84号；", "1000", 起诉金额="7000"),
+            enforced("W-2", "(2022)鲁9902民初85号；", "200", 起诉金额=""),
+            enforced("W-3", "", "30", 起诉金额="7000", 裁判日="2022.6.2"),
+            enforced("W-4", "", "4", 起诉金额=""))
+    notes = [one.get("same_number", "") for one in submit(life, rows, "preview")["cases"]]
+    check("the preview names the enforcement's number too", "第 2 行" in notes[1], notes)
+    first, second, third, fourth = import_rows(life, *rows)
+    check("a claim repeated under it is no loan's own", kept(life, third)[0][0] is None)
+    check("no application lacks a number that the case has",
+          "缺少一审案号" in str(life.officer.ask(f"suits/{fourth}/motions")))
+    text = paper(life, draft_application(life, first), 1)
+    check("an application asks only for what its judgment gives", "合计1,004.00元" in text, text)
+    life.officer.ask(f"suits/{first}/days", {
+        "act": "enter", "on": str(TODAY), "reason": "法院通知", "event": "enforcement",
+        "suit": unquote(first)}, "proof/1")
+    applied = ["已申请执行" in str(life.officer.ask(f"suits/{suit}/motions"))
+               for suit in (first, second, third, fourth)]
+    check("and counts for no other judgment", applied == [True, False, False, True], applied)
+
+
 def check_claim_on_one_row(life):
+    def unrated_suits():
+        return life.reviewer.ask("reports?from=2022-01-01&to=2022-12-31")["total"].get("unrated", 0)
+
     def rate():
         life.chain.wait_for_jobs()
         report = life.reviewer.ask("reports/recoveries")
@@ -304,9 +334,11 @@ def check_claim_on_one_row(life):
         return row(contract, number, "1000", 起诉金额=claimed, 此前已收回=claimed and "0")
 
     base, unrated = rate()
+    before = unrated_suits()
     import_rows(life, stating("T-1", 82, ""), stating("T-2", 82, "9000"), stating("T-3", 82, ""))
     check("a claim on one row may be the whole case's, so the case is outside the rate",
           rate() == (base, unrated + 1), rate())
+    check("and the report on suits says so", unrated_suits() == before + 1, unrated_suits())
     import_rows(life, stating("V-1", 83, "4000"), stating("V-2", 83, "5000"))
     check("with a claim for each loan it counts", rate() == (base + 9000, unrated + 1), rate())
 
@@ -398,9 +430,14 @@ def check_many_loans(life):
     check("which can be sealed", answer[0] == 200, answer)
     notes = [one["same_number"] for one in submit(life, rows[30:], "preview")["cases"]]
     check("the preview names a placeholder", "不并为一案" in notes[-1], notes[-1])
-    import_rows(life, *rows[30:])
-    check("which joins nothing", "未并为一案" in stage(life, first, "loans")["state"]
-          and owed(life, first) == ["0.00"], stage(life, first, "loans"))
+    enforcement = "(2025)鲁9902执9号"
+    linked = [row(f"JE-{n}", 9, "100", **RECENT, 申请执行日="2025.9.1", 案号=enforcement)
+              for n in range(21)]
+    linked[0]["案号"] += "；" + rows[0]["案号"]
+    for what, more in (("51 loans under two numbers", linked), ("or under one", rows[30:])):
+        import_rows(life, *more)
+        check(f"{what} are not joined", "未并为一案" in stage(life, first, "loans")["state"]
+              and owed(life, first) == ["0.00"], stage(life, first, "loans"))
 
 
 def kept(life, suit):
@@ -462,6 +499,7 @@ def main():
         check_unknown_time_to_pay(life)
         check_enforcement_number(life)
         check_numbers_of_both_kinds(life)
+        check_two_decisions(life)
         check_claim_on_one_row(life)
         check_repeated_totals(life)
         check_unreadable_cells(life)

@@ -97,17 +97,21 @@ static json_t *stage_json(const struct case_loans_view *v, json_t *state, const 
 static enum gz_err warn_of_placeholder(struct case_loans_view *v, const char *reference,
                                        json_t *stages)
 {
-    DEFER(case_number_rows_fini) struct case_number_rows rows = {0};
-    struct case_identity                                 id;
+    struct case_identity          id;
     const struct suit_in_history *suit = loan_history_suit_by_reference(v->history, reference);
     if (!suit->is_entered) return GZ_OK;
     TRY(case_identity_of_suit(v->l->bank, v->history, suit, &id));
-    if (id.is_known) TRY(case_number_index_find(v->l->db, id.number, &rows));
-    v->total.omitted = case_number_rows_count_entered(&rows);
-    if (v->total.omitted <= CASE_LOANS_MAX) return GZ_OK;
+    bool has_too_many = shared_case_is_too_large(v->history, reference);
+    POOL_EACH(number, id.numbers) {
+        DEFER(case_number_rows_fini) struct case_number_rows rows = {0};
+        TRY(case_number_index_find(v->l->db, *number, &rows));
+        has_too_many |= case_number_rows_count_entered(&rows) > CASE_LOANS_MAX;
+    }
+    if (!has_too_many) return GZ_OK;
+    v->total.omitted = CASE_LOANS_MAX;
     return json_append(
         stages,
-        stage_json(v, json_sprintf("%zu 笔贷款的案号相同，未并为一案", v->total.omitted),
+        stage_json(v, json_sprintf("超过 %d 笔贷款有相同的案号，未并为一案", CASE_LOANS_MAX),
                    "案号有误的，请更正。确为一案的，执行款须自行分配，并逐笔登记和申请执行。"));
 }
 

@@ -122,6 +122,7 @@ static void renew_from_start_of_freeze(struct date day, struct deadline *row)
     const struct deadline longest = *row;
     if (row->state != DEADLINE_EXPIRED) {
         row->last = row->from;
+        row->level = deadline_level_for_days_left(date_to_days(row->last) - date_to_days(day));
         mark_as_earliest(day, row);
     }
     row->from = longest.from;

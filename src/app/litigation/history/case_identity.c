@@ -71,6 +71,7 @@ enum gz_err case_identity_of_texts(const struct bank *bank, const char *court, c
 {
     *out = (struct case_identity){0};
     TRY(add_number(bank, bytes_str(trial), out));
+    out->has_trial_number = out->numbers.n > 0;
     TRY(add_number(bank, bytes_str(enforcement), out));
     return add_court(bank, court, out);
 }
@@ -81,6 +82,7 @@ enum gz_err case_identity_of_suit(const struct bank *bank, const struct loan_his
     *out = (struct case_identity){0};
     if (suit_last_event_of_kinds(h, suit->reference, ON(FILED)) == NULL) return GZ_OK;
     TRY(add_number(bank, bytes_str(suit->case_number), out));
+    out->has_trial_number = out->numbers.n > 0;
     POOL_EACH(e, h->enforcement_steps)
         if (e->kind == EVENT_ENFORCEMENT_NUMBERED && bytes_equal_c_string(e->suit, suit->reference))
             TRY(add_number(bank, e->code, out));

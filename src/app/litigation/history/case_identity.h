@@ -8,7 +8,8 @@ enum { CASE_NUMBERS_MAX = 8 };
 /* Keyed hashes, which do not depend on how brackets, spaces and digits were typed. */
 struct case_identity {
     bool        is_known; /* there is a court, and a valid number */
-    struct hash number;   /* the trial's, and only without one the first enforcement's */
+    bool        has_trial_number;
+    struct hash number; /* the trial's, and only without one the first enforcement's */
     struct hash court;
     /* That number and the enforcements' numbers. A ledger often names a case by one of them. */
     struct {

@@ -32,13 +32,26 @@ const struct case_loan *shared_case_find_loan(const struct shared_case *c, const
     return NULL;
 }
 
-const struct shared_case *shared_case_of_suit(const struct loan_history *h, const char *reference)
+static const struct shared_case *find_case_of_suit(const struct loan_history *h,
+                                                   const char                *reference)
 {
     if (h->shared_cases == NULL) return NULL;
     POOL_EACH(c, *h->shared_cases)
         if ((c->loans.n > 1 || c->lacks_a_loan) && shared_case_find_loan(c, reference) != NULL)
             return c;
     return NULL;
+}
+
+const struct shared_case *shared_case_of_suit(const struct loan_history *h, const char *reference)
+{
+    const struct shared_case *c = find_case_of_suit(h, reference);
+    return c != NULL && !c->is_too_large ? c : NULL;
+}
+
+bool shared_case_is_too_large(const struct loan_history *h, const char *reference)
+{
+    const struct shared_case *c = find_case_of_suit(h, reference);
+    return c != NULL && c->is_too_large;
 }
 
 const char *shared_case_author(const struct loan_history *h, const char *reference,
@@ -63,6 +76,15 @@ bool shared_case_has_common_party(const struct case_loan *a, const struct case_l
         POOL_EACH(other, b->alone->parties)
             if (shared_case_is_same_party(one, other)) return true;
     return false;
+}
+
+bool shared_case_has_same_decision(const struct case_loan *a, const struct case_loan *b)
+{
+    if (a->identity.has_trial_number && b->identity.has_trial_number)
+        return bytes_eq(BYTES_OF(a->identity.number.b), BYTES_OF(b->identity.number.b));
+    const struct date one = suit_summarise_decision(a->alone, a->reference).on,
+                      other = suit_summarise_decision(b->alone, b->reference).on;
+    return one.year != 0 && date_to_days(one) == days_since_1970_or_zero(other);
 }
 
 /* --- the steps of the enforcement ------------------------------------------------------------- */
@@ -149,7 +171,9 @@ static bool does_step_cover_loan(const struct case_step *step, const struct case
     if (has_own_step(&h->events, loan->reference, e) ||
         has_own_step(&h->enforcement_steps, loan->reference, e))
         return false;
-    if (e->kind == EVENT_ENFORCEMENT) return running == 0 && was_overdue_on(loan, e->on);
+    if (e->kind == EVENT_ENFORCEMENT)
+        return running == 0 && was_overdue_on(loan, e->on) &&
+               shared_case_has_same_decision(source, loan);
     if (e->kind == EVENT_MEASURE) return true;
     return running != 0 && (step->applied_on == 0 || step->applied_on == running);
 }
@@ -338,7 +362,11 @@ static enum gz_err read_case(struct case_reading *x)
 {
     struct shared_case *c = x->into;
     note_numbers(x, &x->identity);
-    for (size_t i = 0; i < x->numbers.n; i++) TRY(add_loans_with_number(x, x->numbers.all[i]));
+    for (size_t i = 0; i < x->numbers.n; i++) {
+        TRY(add_loans_with_number(x, x->numbers.all[i]));
+        c->is_too_large = c->loans.n > CASE_LOANS_MAX;
+        if (c->is_too_large) return GZ_OK;
+    }
     if (c->loans.n > 0) qsort(c->loans.all, c->loans.n, sizeof *c->loans.all, compare_loans);
     if (c->steps.n > 0) qsort(c->steps.all, c->steps.n, sizeof *c->steps.all, compare_steps);
     POOL_EACH(loan, c->loans) {

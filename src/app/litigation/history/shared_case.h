@@ -40,6 +40,7 @@ struct shared_case {
         size_t n;
     } typed_records;
     bool lacks_a_loan; /* one that has its number is destroyed or unreadable */
+    bool is_too_large; /* Its numbers link more than CASE_LOANS_MAX loans, so it joins none. */
 };
 /* The cases of one loan's suits. The histories that were built with them hold them together. */
 struct shared_cases {
@@ -75,6 +76,10 @@ bool shared_case_is_same_party(const struct party_in_history *a, const struct pa
 /* Loans without a person in common may share a number by mistake. No application or step of one
  * counts for the other. */
 bool shared_case_has_common_party(const struct case_loan *a, const struct case_loan *b);
+/* A court may enforce several decisions under one number. An application rests on one of them. */
+bool shared_case_has_same_decision(const struct case_loan *a, const struct case_loan *b);
+/* Whether the suit stays alone only because its numbers link too many loans. */
+bool shared_case_is_too_large(const struct loan_history *h, const char *reference);
 /* Returns the account that typed this record on any loan of the suit's case, or NULL. */
 const char *shared_case_author(const struct loan_history *h, const char *reference,
                                const char *record);

@@ -73,11 +73,11 @@ enum gz_err case_number_check_rows(struct case_import_check *x)
     DEFER(json_unref) json_t *first_rows = json_object();
     POOL_EACH(own, x->rows) {
         const struct import_row *row = own->place.row;
-        const size_t             numbers =
-            row->cells[COL_NUMBERS].n > 0 ? COL_NUMBERS : COL_ENFORCEMENT_NUMBERS;
         for (size_t total = COL_CLAIMED; total <= COL_RECOVERED; total++) {
             if (strpbrk(import_row_text(row, total), "123456789") == NULL) continue;
-            POOL_EACH(number, row->cells[numbers])
+            POOL_EACH(number, row->cells[COL_NUMBERS])
+                TRY(note_total(x, own, total, *number, first_rows));
+            POOL_EACH(number, row->cells[COL_ENFORCEMENT_NUMBERS])
                 TRY(note_total(x, own, total, *number, first_rows));
         }
     }
@@ -96,7 +96,7 @@ static enum gz_err find_totals_of_other_loans(const struct case_import_check *x,
     DEFER(case_number_rows_fini) struct case_number_rows rows = {0};
     struct case_identity                                 id;
     TRY(identify_case(x, c, &id));
-    if (id.is_known) TRY(case_number_index_find(x->source->l->db, id.number, &rows));
+    POOL_EACH(number, id.numbers) TRY(case_number_index_find(x->source->l->db, *number, &rows));
     POOL_EACH(row, rows) {
         DEFER(indexed_suit_fini) struct indexed_suit other = {0};
         if (row->loan_id != c->stored.loan_id) TRY(read_indexed_suit(x, row, &other));
@@ -153,10 +153,10 @@ static enum gz_err name_indexed_suit(const struct case_import_check *x,
 
 /* Notes the row among those that have its number, and returns them all, or NULL without memory. */
 static const json_t *note_row_with_number(struct case_import_check *x, const struct checked_case *c,
-                                          const struct case_identity *id)
+                                          const struct case_identity *id, struct hash one)
 {
     char number[2 * HASH_SIZE + 1], court[2 * HASH_SIZE + 1];
-    text_to_hex(BYTES_OF(id->number.b), number);
+    text_to_hex(BYTES_OF(one.b), number);
     text_to_hex(BYTES_OF(id->court.b), court);
     json_t *rows = NULL;
     if (json_unpack(x->rows_by_number, "{s:o}", number, &rows) != 0) {
@@ -187,22 +187,30 @@ static json_t *name_first_row(const struct checked_case *c, const struct case_id
         is_repeated_sum(fee, TEXT(COL_FEE)) ? "。诉讼费也相同：全案只有一笔的，请只填一行" : "");
 }
 
-enum gz_err case_number_check_describe(struct case_import_check *x, const struct checked_case *c,
-                                       json_t **out)
+/* Notes the row under one of its numbers, and describes what has it too, unless *out is set. */
+static enum gz_err describe_number(struct case_import_check *x, const struct checked_case *c,
+                                   const struct case_identity *id, struct hash number, json_t **out)
 {
     DEFER(case_number_rows_fini) struct case_number_rows stored = {0};
-    struct case_identity                                 id;
-    TRY(identify_case(x, c, &id));
-    if (!id.is_known) return GZ_OK;
-    TRY(case_number_index_find(x->source->l->db, id.number, &stored));
-    const json_t *rows = note_row_with_number(x, c, &id);
+    const json_t *rows = note_row_with_number(x, c, id, number);
     if (rows == NULL) return GZ_MEMORY;
+    if (*out != NULL) return GZ_OK;
+    TRY(case_number_index_find(x->source->l->db, number, &stored));
     if (case_number_rows_count_entered(&stored) + json_array_size(rows) > CASE_LOANS_MAX)
         return json_assign_or_fail_if_null(
             out, json_sprintf("使用该案号的贷款超过 %d 笔，全部不并为一案：案号不详的请留空",
                               CASE_LOANS_MAX));
     POOL_EACH(row, stored)
-        if (*out == NULL) TRY(name_indexed_suit(x, c, &id, row, out));
+        if (*out == NULL) TRY(name_indexed_suit(x, c, id, row, out));
     if (*out != NULL || json_array_size(rows) == 1) return GZ_OK;
-    return json_assign_or_fail_if_null(out, name_first_row(c, &id, json_array_get(rows, 0)));
+    return json_assign_or_fail_if_null(out, name_first_row(c, id, json_array_get(rows, 0)));
+}
+
+enum gz_err case_number_check_describe(struct case_import_check *x, const struct checked_case *c,
+                                       json_t **out)
+{
+    struct case_identity id;
+    TRY(identify_case(x, c, &id));
+    POOL_EACH(number, id.numbers) TRY(describe_number(x, c, &id, *number, out));
+    return GZ_OK;
 }

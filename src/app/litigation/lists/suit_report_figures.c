@@ -200,6 +200,7 @@ static void add_stated_totals(const struct loan_history *h, const struct suit_in
                               struct suit_figures *f)
 {
     const struct earlier_cash earlier = suit_totals_earlier_cash(h, suit);
+    if (suit->in_case.lacks_totals && !suit->in_case.is_further) f->values[SUIT_FIGURE_UNRATED] = 1;
     if (!suit->totals.claimed.is_known) return;
     if (has_own_rate(suit) && !f->is_covered_by_earlier_suit) {
         f->rated_from = earlier.until;

@@ -114,6 +114,7 @@ static json_t *texts_about_freeze(const char *suit, const char *more)
         .action_context = {&days, &officer, NULL}, .reference = suit, .attendee = &nobody});
     return JSON_OBJECT_OF(
         PUT("name", row->wording->label), PUT("todo", row->wording->required_action),
+        PUT("is_quiet", json_boolean(row->level == DEADLINE_QUIET)),
         PUT("sentence", buf_bytes(&sentence)),
         PUT("asset", lines_of(part_of_stage(stages, "preservation", "facts"), "says", "", "")),
         PUT("stage", json_string_value(part_of_stage(stages, "preservation", "says"))));
@@ -131,6 +132,8 @@ static void the_reminder_of_an_imported_freeze_without_an_end_says_so(void **sta
     assert_non_null(strstr(json_member_str(open, "sentence"), "按2026年3月2日办理"));
     DEFER(json_unref) json_t *dated = texts_about_freeze("台账1-0004", ",'until':'2026-09-01'");
     DEFER(json_unref) json_t *ordinary = texts_about_freeze("S", "");
+    assert_false(json_member_bool(open, "is_quiet"));
+    assert_true(json_member_bool(ordinary, "is_quiet"));
     assert_string_equal(json_member_str(dated, "name"), "续行保全期限");
     assert_string_equal(json_member_str(ordinary, "name"), "续行保全期限");
 }

@@ -138,7 +138,8 @@ static enum gz_err add_freeze_renewal_form_field(struct motion_builder *d, const
     const struct form_field field = {json_string_value(key), json_member_str(asset, "name"),
                                      TYPED_CHOICE,           .is_optional = true,
                                      .choices = renewals,    .hint = json_string_value(hint)};
-    return motion_add_form_field(d, &field, renewals[left < 0 || left > RENEWAL_OFFER_DAYS].word);
+    const bool may_end_soon = left >= 0 && (left <= RENEWAL_OFFER_DAYS || is_end_assumed(asset));
+    return motion_add_form_field(d, &field, renewals[!may_end_soon].word);
 }
 
 static enum gz_err build_asset_freeze_form(struct motion_builder *d)

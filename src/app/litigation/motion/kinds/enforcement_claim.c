@@ -64,14 +64,26 @@ static const struct shared_case *case_of_motion(const struct motion_builder *d)
     return c != NULL && c->loans.n > 1 ? c : NULL;
 }
 
+/* Returns NULL if one application can cover both. */
+static const char *why_loans_need_two_applications(const struct case_loan *a,
+                                                   const struct case_loan *b)
+{
+    if (!shared_case_has_common_party(a, b)) return "两笔贷款没有相同的当事人，请核对案号";
+    if (!shared_case_has_same_decision(a, b))
+        return "一审案号或裁判日不同或不详，不能确定是同一份裁判文书，请核对，或在其页面另行申请";
+    return NULL;
+}
+
 static enum gz_err read_other_loan(const struct motion_builder *d, const struct case_loan *loan,
                                    struct other_loan *o)
 {
     const struct litigation_context *l = d->context->l;
     struct motion_loan_snapshot     *s = &o->snapshot;
-    if (!shared_case_has_common_party(
-            loan, shared_case_find_loan(case_of_motion(d), d->context->suit->reference))) {
-        TRY(buf_add_str(&o->why, "两笔贷款没有相同的当事人，请核对案号"));
+    const struct case_loan          *own =
+        shared_case_find_loan(case_of_motion(d), d->context->suit->reference);
+    const char *why_apart = why_loans_need_two_applications(own, loan);
+    if (why_apart != NULL) {
+        TRY(buf_add_str(&o->why, why_apart));
         return buf_add_byte(&o->why, 0);
     }
     TRY(suit_get(l->db, bytes_str(loan->reference), &o->row));
@@ -84,6 +96,10 @@ static enum gz_err read_other_loan(const struct motion_builder *d, const struct 
                                          .text = json_incref(d->text), .why = &o->why};
     TRY(court_case_file_of_suit(o->builder.context, &o->builder.file));
     const enum gz_err e = enforcement_application_read_debt(&o->builder);
+    /* The application cites the decision by the number that its own loan has. */
+    if (e == GZ_OK && loan->identity.has_trial_number && !own->identity.has_trial_number)
+        return refuse_all(d->why, GZ_CONFLICT, "本笔贷款缺少一审案号：请在同案合同 ",
+                          loan->contract_no, " 的页面申请");
     if (e != GZ_CONFLICT) return e;
     TRY(buf_add_byte(&o->why, 0));
     if (may_be_left_out(&o->builder)) return GZ_OK;
