@@ -78,6 +78,10 @@ def check_choices(check, life, far):
     check("and read the refused row again", [
         (one["contract_no"], one["verdict"]) for one in rest.preview()["items"]]
         == [(rows[2]["合同编号"], "wrong")], rest.draft)
+    other = SheetImport(far, ledger(*rows)).survey
+    check("another sub-branch gets the columns, but confirms them and chooses its own names",
+          not other["sheets"][0]["missing"] and not other["is_complete"]
+          and not any("means" in one for field in other["words"] for one in field["words"]), other)
     again = SheetImport(life.officer, ledger(*rows[:2])).preview()
     check("the same rows bring nothing",
           verdicts(again) == ["equal", "equal"] and not again["can_go_ahead"], again)

@@ -247,15 +247,18 @@ static enum gz_err survey_and_preview(struct import_draft *d, struct import_read
 static enum gz_err work_on_upload(struct import_draft *d, const struct litigation_context *l)
 {
     DEFER(sheet_choices_fini) struct sheet_choices remembered = {0};
+    const struct permission_request                permit =
+        account_build_permission_request(&d->order.scope_of, ACT_SUIT_ENTER);
+    const struct bytes sub_branch = permission_requester_unit(&permit);
     TRY(unpack_files_of_draft(d));
-    TRY(import_storage_recall(l, &remembered));
+    TRY(import_storage_recall(l, sub_branch, &remembered));
     DEFER(import_reading_fini)
     struct import_reading r = {l, &d->order.scope_of, d->bundle, d->order.choices,
                                .remembered = &remembered};
     TRY(survey_and_preview(d, &r));
     /* They are remembered before the submission, because a corrected file often comes first. */
     const bool has_chosen = d->order.wants_preview && r.file.sheets.n > 0;
-    return has_chosen ? import_storage_remember(l, &r.file.choices) : GZ_OK;
+    return has_chosen ? import_storage_remember(l, sub_branch, &r.file.choices) : GZ_OK;
 }
 
 static enum gz_err work_on_review(struct import_draft *d, const struct litigation_context *l)

@@ -174,13 +174,37 @@ static enum gz_err check_assignment(struct import_sheet *s, bool *is_usable)
     return GZ_OK;
 }
 
+/* The page sends back as confirmed whatever needed no confirmation, so a unit below the rows must
+ * be found before they can be read. Too many rows are no refusal yet: the kind may be a bad guess.
+ */
+static enum gz_err check_units_of_unusable_sheet(struct import_sheet *s)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    struct batch_text         *text = &s->layout->text;
+    const struct bytes         first_rows = text->rows;
+    const enum gz_err          e = unpack_worksheet(s, &why);
+    if (e != GZ_LIMIT && e != GZ_MALFORMED) TRY(e);
+    TRY(sheet_layout_check_units(s));
+    text->rows = first_rows;
+    wiped_buf_fini(&text->made);
+    return GZ_OK;
+}
+
+static enum gz_err check_units_of_whole_sheet(struct import_sheet *s, bool is_usable,
+                                              struct buf *why)
+{
+    if (s->layout->workbook == NULL) return sheet_layout_check_units(s);
+    if (!is_usable) return check_units_of_unusable_sheet(s);
+    TRY(unpack_worksheet(s, why));
+    return sheet_layout_check_units(s);
+}
+
 static enum gz_err read_chosen_sheet(struct import_sheet *s, struct buf *why)
 {
     bool is_usable;
     TRY(check_assignment(s, &is_usable));
     TRY(sheet_layout_map(s));
-    if (is_usable && s->layout->workbook != NULL) TRY(unpack_worksheet(s, why));
-    TRY(sheet_layout_check_units(s));
+    TRY(check_units_of_whole_sheet(s, is_usable, why));
     POOL_EACH(c, s->layout->columns)
         if (c->needs_confirmation)
             import_sheet_block(s, c, "待确认：请核对本列是否为“%s”，以及它的单位",

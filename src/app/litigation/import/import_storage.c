@@ -210,11 +210,19 @@ enum gz_err import_storage_drop_old_rest(struct db *db, struct time now)
 
 /* --- remembered choices ----------------------------------------------------------------------- */
 
+/* A stored text is the sub-branch of the person who chose, with its NUL, and then the choices. */
+
+static bool is_of_sub_branch(struct bytes text, struct bytes sub_branch)
+{
+    return bytes_eq(bytes_slice(text, 0, bytes_find(text, 0)), sub_branch);
+}
+
 /* Only the sheets that are read count, since the first line of another may be somebody's data. */
-static struct hash hash_headings(const struct sheet_choices *choices)
+static struct hash hash_headings(struct bytes sub_branch, const struct sheet_choices *choices)
 {
     struct hasher h;
     hasher_init(&h, SUITE_GM);
+    hasher_add(&h, sub_branch);
     POOL_EACH(sheet, choices->sheets) {
         if (strcmp(sheet->kind, USE_NONE) == 0) continue;
         POOL_EACH(column, sheet->columns) hasher_add(&h, bytes_str(column->heading));
@@ -222,14 +230,16 @@ static struct hash hash_headings(const struct sheet_choices *choices)
     return hasher_end(&h);
 }
 
-enum gz_err import_storage_remember(const struct litigation_context *l,
-                                    const struct sheet_choices      *choices)
+enum gz_err import_storage_remember(const struct litigation_context *l, struct bytes sub_branch,
+                                    const struct sheet_choices *choices)
 {
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
     DEFER(json_unref) json_t              *json = NULL;
     DEFER(wiped_buf_fini) struct buf       plain = {0}, sealed = {0};
-    const struct hash                      headings = hash_headings(choices);
+    const struct hash                      headings = hash_headings(sub_branch, choices);
     TRY(sheet_choices_encode(choices, &json));
+    TRY(buf_add(&plain, sub_branch));
+    TRY(buf_add_byte(&plain, 0));
     TRY(json_add_text(json, &plain));
     TRY(seal_with_own_key(l->bank, AS_CHOICES, buf_bytes(&plain), &sealed));
     DB_BEGIN(l->db);
@@ -237,15 +247,45 @@ enum gz_err import_storage_remember(const struct litigation_context *l,
     return db_commit(l->db);
 }
 
-enum gz_err import_storage_recall(const struct litigation_context *l, struct sheet_choices *out)
+enum chosen_in { CHOSEN_HERE, CHOSEN_ELSEWHERE };
+static enum gz_err add_stored_choices(const struct litigation_context *l, struct bytes sub_branch,
+                                      enum chosen_in wanted, struct sheet_choices *out)
 {
-    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
     for (int64_t id = INT64_MAX;;) {
         DEFER(wiped_buf_fini) struct buf sealed = {0}, plain = {0}, why = {0};
         enum gz_err                      e = case_import_row_earlier_choices(l->db, &id, &sealed);
         if (e == GZ_OK) e = unseal_with_own_key(l->bank, AS_CHOICES, buf_bytes(&sealed), &plain);
         if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-        DEFER(json_unref) json_t *json = json_parse(buf_bytes(&plain));
+        const struct bytes text = buf_bytes(&plain);
+        if (is_of_sub_branch(text, sub_branch) != (wanted == CHOSEN_HERE)) continue;
+        DEFER(json_unref)
+        json_t *json = json_parse(bytes_slice(text, bytes_find(text, 0) + 1, text.n));
         TRY(json == NULL ? GZ_MEMORY : sheet_choices_decode(json, out, &why));
     }
+}
+
+/* The reader passes over a kind or use that it does not know. */
+static void keep_only_as_proposal(struct sheet_choice *sheet)
+{
+    if (strcmp(sheet->kind, USE_NONE) == 0) sheet->kind = "";
+    POOL_EACH(column, sheet->columns) {
+        column->is_confirmed = false;
+        if (strcmp(column->use, USE_NONE) == 0 || strcmp(column->use, USE_AS_TEXT) == 0)
+            column->use = "";
+    }
+}
+
+/* Another sub-branch's 区法院 or 老于 is another one, and what it confirmed or left out says
+ * nothing about this file. Only its assignment of columns is proposed. */
+enum gz_err import_storage_recall(const struct litigation_context *l, struct bytes sub_branch,
+                                  struct sheet_choices *out)
+{
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
+    TRY(add_stored_choices(l, sub_branch, CHOSEN_HERE, out));
+    const size_t own_sheets_n = out->sheets.n, own_words_n = out->words.n;
+    TRY(add_stored_choices(l, sub_branch, CHOSEN_ELSEWHERE, out));
+    out->words.n = own_words_n;
+    for (size_t i = own_sheets_n; i < out->sheets.n; i++)
+        keep_only_as_proposal(&out->sheets.all[i]);
+    return GZ_OK;
 }

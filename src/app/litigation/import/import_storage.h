@@ -28,6 +28,8 @@ enum gz_err import_storage_open_rest(const struct litigation_context *l, int64_t
 /* Deletes one file of refused rows that is older than IMPORT_REST_DAYS, if there is any. */
 enum gz_err import_storage_drop_old_rest(struct db *db, struct time now);
 
-enum gz_err import_storage_remember(const struct litigation_context *l,
-                                    const struct sheet_choices      *choices);
-enum gz_err import_storage_recall(const struct litigation_context *l, struct sheet_choices *out);
+/* Choices are remembered for a sub-branch, whose own come first in *out. */
+enum gz_err import_storage_remember(const struct litigation_context *l, struct bytes sub_branch,
+                                    const struct sheet_choices *choices);
+enum gz_err import_storage_recall(const struct litigation_context *l, struct bytes sub_branch,
+                                  struct sheet_choices *out);

@@ -31,10 +31,18 @@ static const struct sheet_word *find_word(const struct sheet_column *column, con
     return NULL;
 }
 
-static bool may_mean(const struct sheet_column *column, const char *means)
+static bool fits_cell(const struct cell_reading *c, struct bytes text)
 {
+    size_t characters = 0;
+    for (size_t at = 0; at < text.n; characters++) (void)text_next_rune(text, &at);
+    return text_is_plain(text) && characters <= c->sheet->layout->mapped.fields[c->field].max;
+}
+
+static bool may_mean(const struct cell_reading *c, const char *means)
+{
+    const struct sheet_column *column = c->column;
     if (means[0] == 0) return (column->traits & COLUMN_REQUIRED) == 0;
-    if (column->words == NULL) return true;
+    if (column->words == NULL) return fits_cell(c, bytes_str(means));
     for (const struct sheet_word *w = column->words; w->stored != NULL; w++)
         if (strcmp(w->stored, means) == 0) return true;
     return false;
@@ -47,7 +55,7 @@ static const char *find_chosen_meaning(const struct cell_reading *c, const char 
     for (size_t i = 0; i < COUNT_OF(lists) && lists[i] != NULL; i++)
         POOL_EACH(choice, lists[i]->words)
             if (strcmp(choice->word, word) == 0 && strcmp(choice->field, c->column->key) == 0 &&
-                may_mean(c->column, choice->means))
+                may_mean(c, choice->means))
                 return pool_copy_string(c->sheet->pool, bytes_str(choice->means));
     return NULL;
 }

@@ -307,20 +307,36 @@ static void label_column(struct import_sheet *s, struct file_column *c, struct s
             join_texts(s->pool, WORDS(c->heading, "（原表单位：", sheet_unit_name(of_table), "）"));
 }
 
+static bool shares_template_heading(const struct sheet_layout *l, const struct file_column *c)
+{
+    POOL_EACH(other, l->columns)
+        if (other != c && other->use.template_field == c->use.template_field) return true;
+    return false;
+}
+
 /* Only the template's own heading, with at most its own unit, is no guess. */
 static bool is_as_in_template(const struct import_sheet *s, const struct file_column *c)
 {
     const struct sheet_unit own = s->layout->text.head->units[c->cell];
     if (c->use.template_field != c->use.field || strcmp(c->heading, c->name) != 0) return false;
-    if (c->use.origin == BY_GUESS) return false;
+    if (c->use.origin == BY_GUESS || shares_template_heading(s->layout, c)) return false;
     if (type_of_column(s, c) == FIELD_RATE) return c->unit == IN_PERCENT;
     if (own.says == UNIT_UNSAID) return c->unit == IN_YUAN && c->stated <= IN_YUAN;
     return c->unit == c->stated;
 }
 
+/* Nothing in the file would show that its author has since gone back to the usual unit. */
+static bool has_unit_from_memory_alone(const struct import_sheet *s, const struct file_column *c)
+{
+    if (c->use.origin != BY_MEMORY) return false;
+    if (type_of_column(s, c) == FIELD_RATE) return c->unit != c->stated;
+    return c->stated == IN_NONE && c->unit != IN_YUAN;
+}
+
 static bool is_confirmed(const struct import_sheet *s, const struct file_column *c)
 {
     const bool is_chosen = has_valid_unit_choice(s, c) && c->use.is_confirmed;
+    if (has_unit_from_memory_alone(s, c)) return false;
     if (s->layout->unit_doubt != NULL && type_of_column(s, c) == FIELD_MONEY)
         return is_chosen && c->use.origin == BY_CHOICE;
     return is_chosen || is_as_in_template(s, c);

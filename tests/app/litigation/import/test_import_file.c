@@ -177,6 +177,22 @@ static void without_choices_no_debt_or_party_is_passed_over(void **state)
     expect_in(r.preview, "“欠息”列未读取");
 }
 
+static void without_choices_a_released_ledger_is_still_taken(void **state)
+{
+    static const char *const headings[] = {
+        "本金（不导入）", "欠息不导入", "担保人(不导入)", "已收利息", "已还本金", "已收回本金",
+        "利息合计",       "本息合计",   "查封法院",       "执行法官", "执行法院", "担保人信息"};
+    char csv[256];
+    READING(r);
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(headings); i++) {
+        (void)snprintf(csv, sizeof csv, HEAD ",%s\n" ROW ",5\n", headings[i]);
+        read_text(&r, csv, NULL);
+        assert_int_equal(r.file.sheets.all->rows.all->texts.n, 1);
+        expect_no_fault(&r);
+    }
+}
+
 static void amounts_wait_for_their_units(void **state)
 {
     static const char csv[] =
@@ -216,15 +232,57 @@ static void a_confirmation_holds_only_for_the_same_headings(void **state)
     READING(r);
     READING(next);
     (void)state;
-    read_text(&r, HEAD ",本金\n" ROW ",30\n",
+    read_text(&r, HEAD ",结欠本金\n" ROW ",30\n",
               "{'sheets':[{'name':'','kind':'cases','columns':["
-              "{'heading':'本金','use':'principal','unit':'wan','confirmed':true}]}]}");
-    read_remembering(&next, BYTES_LIT(HEAD ",本金,未导入原因\n" ROW ",30,\n"), "{}",
+              "{'heading':'结欠本金','use':'principal','unit':'yuan','confirmed':true}]}]}");
+    read_remembering(&next, BYTES_LIT(HEAD ",结欠本金,未导入原因\n" ROW ",30,\n"), "{}",
                      &r.file.choices);
     expect_no_fault(&next);
-    assert_string_equal(value_at(&next, 0, COL_PRINCIPAL), "300000.00");
-    read_remembering(&next, BYTES_LIT(HEAD ",本金,备注\n" ROW ",300000,\n"), "{}", &r.file.choices);
+    read_remembering(&next, BYTES_LIT(HEAD ",结欠本金,备注\n" ROW ",30,\n"), "{}", &r.file.choices);
+    expect_in(next.survey, "'unit':'yuan','origin':'remembered','needs_confirmation':true");
+}
+
+static void a_unit_that_the_file_does_not_show_is_confirmed_each_time(void **state)
+{
+    READING(r);
+    READING(next);
+    (void)state;
+    read_text(&r, HEAD ",本金,年利率\n" ROW ",30,5.4375\n",
+              "{'sheets':[{'name':'','kind':'cases','columns':["
+              "{'heading':'本金','use':'principal','unit':'wan','confirmed':true},"
+              "{'heading':'年利率','use':'yearly_rate','unit':'permille_month','confirmed':true}"
+              "]}]}");
+    expect_no_fault(&r);
+    read_remembering(&next, BYTES_LIT(HEAD ",本金,年利率\n" ROW ",300000,6.525\n"), "{}",
+                     &r.file.choices);
     expect_in(next.survey, "'unit':'wan','origin':'remembered','needs_confirmation':true");
+    expect_in(next.survey, "'permille_month','origin':'remembered','needs_confirmation':true");
+}
+
+static void one_of_two_equal_headings_is_a_guess(void **state)
+{
+    READING(r);
+    (void)state;
+    read_text(&r, HEAD ",本金,本金\n" ROW ",500000,30000\n",
+              "{'sheets':[{'name':'','kind':'cases','columns':["
+              "{'heading':'本金','use':'principal','unit':'yuan','confirmed':false}]}]}");
+    assert_true(r.file.is_blocked);
+}
+
+/* The page sends back as confirmed whatever needed no confirmation. */
+static void a_unit_below_the_rows_is_seen_while_a_column_is_missing(void **state)
+{
+    DEFER(buf_fini) struct buf sheet = {0}, xlsx = {0};
+    READING(r);
+    (void)state;
+    assert_ok(buf_add_str(&sheet, "台账\n合同编号,借款人,经办支行,经办人,法院,本金\n"));
+    for (int i = 0; i < 200; i++) assert_ok(buf_add_str(&sheet, ROW "=30\n"));
+    assert_ok(buf_add_str(&sheet, "金额单位：万元\n"));
+    assert_ok(buf_add_byte(&sheet, 0));
+    make_workbook(&(const char *){(const char *)sheet.p}, 1, &xlsx);
+    read_remembering(&r, buf_bytes(&xlsx), "{}", NULL);
+    expect_in(r.survey, "'missing':['案号']");
+    expect_in(r.survey, "'origin':'template','needs_confirmation':true");
 }
 
 static void a_second_table_holds_back_the_first(void **state)
@@ -274,6 +332,18 @@ static void each_unknown_word_is_chosen_once(void **state)
     assert_string_equal(value_at(&next, 0, COL_ASSET_KINDS), "不动产或其他");
     assert_string_equal(value_at(&next, 0, COL_PAPER), "");
     assert_string_equal(next.file.sheets.all->rows.all->texts.all->text, "和了");
+}
+
+static void a_chosen_name_is_one_that_a_cell_could_hold(void **state)
+{
+    READING(r);
+    (void)state;
+    read_text(&r, HEAD "\n" ROW "\n",
+              "{'words':[{'field':'officer','word':'yu','means':'y\\u001bu'},"
+              "{'field':'sub_branch','word':'一支行','means':'"
+              "12345678901234567890123456789012345678901234567890123456789012345'}]}");
+    assert_string_equal(value_at(&r, 0, COL_OFFICER), "yu");
+    assert_string_equal(value_at(&r, 0, COL_SUB_BRANCH), "一支行");
 }
 
 /* --- sheets ----------------------------------------------------------------------------------- */
@@ -412,11 +482,16 @@ int main(void)
         cmocka_unit_test(a_banks_own_headings_are_guessed),
         cmocka_unit_test(an_amount_under_another_heading_is_no_debt),
         cmocka_unit_test(without_choices_no_debt_or_party_is_passed_over),
+        cmocka_unit_test(without_choices_a_released_ledger_is_still_taken),
         cmocka_unit_test(amounts_wait_for_their_units),
         cmocka_unit_test(a_confirmation_holds_only_for_the_same_headings),
+        cmocka_unit_test(a_unit_that_the_file_does_not_show_is_confirmed_each_time),
+        cmocka_unit_test(one_of_two_equal_headings_is_a_guess),
+        cmocka_unit_test(a_unit_below_the_rows_is_seen_while_a_column_is_missing),
         cmocka_unit_test(a_second_table_holds_back_the_first),
         cmocka_unit_test(one_field_takes_one_column),
         cmocka_unit_test(each_unknown_word_is_chosen_once),
+        cmocka_unit_test(a_chosen_name_is_one_that_a_cell_could_hold),
         cmocka_unit_test(every_sheet_is_read_or_named),
         cmocka_unit_test(the_template_has_a_sheet_for_each_kind_and_no_row),
         cmocka_unit_test(refused_rows_come_back_and_are_read_alike),
