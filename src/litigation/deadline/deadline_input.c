@@ -52,17 +52,18 @@ static enum gz_err add_event_to_input(struct identifier_numbering_state *r,
                                       const struct loan_event *event, struct deadline_input *in)
 {
     struct past_event *e = &in->events[in->events_n];
-    *e = (struct past_event){.kind = event->kind,
-                             .on =
-                                 day_number_of_date(event->on.year != 0 ? event->on : event->place),
-                             .until = day_number_of_date(event->until),
-                             .choice = event->choice,
-                             .period_length = event->has_number ? event->number : NO_NUMBER,
-                             .is_delivered = event->is_delivered,
-                             .is_per_instalment = event->is_per_instalment,
-                             .has_max_amount = event->has_max_amount,
-                             .index = in->events_n++,
-                             .text = event->kind == EVENT_WAIVED ? event->code : event->time};
+    *e = (struct past_event){
+        .kind = event->kind,
+        .on = day_number_of_date(event->on.year != 0 ? event->on : event->place),
+        .until = day_number_of_date(event->until),
+        .choice = event->choice,
+        .period_length = event->has_number ? event->number : NO_NUMBER,
+        .is_delivered = event->is_delivered,
+        .is_per_instalment = event->is_per_instalment,
+        .has_max_amount = event->has_max_amount,
+        .index = in->events_n++,
+        .text = loan_event_kind_is_in(event, ON(WAIVED) | ON(ENFORCEMENT_ENDED)) ? event->code
+                                                                                 : event->time};
     TRY(queue_name_for_numeric_id(r, event->party, &e->party));
     TRY(queue_name_for_numeric_id(r, event->note, &e->note));
     TRY(queue_name_for_numeric_id(r, event->suit, &e->suit));

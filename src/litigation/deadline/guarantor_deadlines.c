@@ -4,6 +4,7 @@
  * dates: one that every court accepts, and a later one that only some courts accept. */
 #include "litigation/deadline/deadline_rule.h"
 #include "litigation/deadline/restartable_legal_period.h"
+#include "litigation/terminated_enforcement.h"
 
 /* A general guarantor becomes liable once enforcement against the borrower has run this long
  * without result. LAW 担保解释#28 */
@@ -157,17 +158,34 @@ static int32_t find_day_general_guarantor_is_liable(const struct loan_timeline *
     return day;
 }
 
+/* A termination may have been for want of property, which makes a general guarantor liable at once.
+ * Returns the day of the first, or NO_DAY. */
+static int32_t find_day_of_termination(const struct loan_timeline *c,
+                                       const struct timeline_suit *judged)
+{
+    int32_t day = NO_DAY;
+    for (const struct past_event *e = c->events; judged != NULL && e < c->events + c->events_n; e++)
+        if (e->kind == EVENT_ENFORCEMENT_ENDED && e->suit == judged->filed->suit &&
+            bytes_equal_c_string(e->text, TERMINATED_CODE))
+            day = earlier_day(day, e->on);
+    return day;
+}
+
+/* The period runs from `certain` at the latest, and perhaps from `possible`. Either may be NO_DAY.
+ */
 static void add_guarantor_limitation_deadline(struct loan_timeline                        *c,
                                               const struct guarantee_period_for_loan_note *s,
-                                              int32_t                                      from)
+                                              int32_t certain, int32_t possible)
 {
+    const int32_t from = earlier_day(certain, possible);
     if (from > c->day) return;
-    struct unevaluated_deadline row = restartable_period_compute(
-        c, (struct start_of_restartable_legal_period){.code = LAST_DAY_GUARANTOR_LIMITATION,
-                                                      .safe_start = from,
-                                                      .latest_start = from,
-                                                      .note = s->note,
-                                                      .guarantor = s->party});
+    struct unevaluated_deadline row =
+        restartable_period_compute(c, (struct start_of_restartable_legal_period){
+                                          .code = LAST_DAY_GUARANTOR_LIMITATION,
+                                          .safe_start = from,
+                                          .latest_start = certain == NO_DAY ? from : certain,
+                                          .note = s->note,
+                                          .guarantor = s->party});
     row.is_suspended_by_suit =
         row.is_suspended_by_suit && s->guarantor->defendant_status_by_suit[row.suit].is_defendant;
     if (!row.is_suspended_by_suit) row.suit = 0;
@@ -189,11 +207,11 @@ static void add_guarantee_deadline(struct loan_timeline                        *
         mode == GUARANTEE_MODE_GENERAL ? NO_DAY : find_first_demand_day(s, &is_perhaps_kept);
     if (mode == GUARANTEE_MODE_JOINT ? asked != NO_DAY
                                      : mode == GUARANTEE_MODE_GENERAL && suits.was_filed_in_time) {
-        add_guarantor_limitation_deadline(
-            c, s,
-            mode == GUARANTEE_MODE_JOINT
-                ? asked
-                : find_day_general_guarantor_is_liable(c, suits.judged_suit));
+        if (mode == GUARANTEE_MODE_JOINT) add_guarantor_limitation_deadline(c, s, asked, NO_DAY);
+        else
+            add_guarantor_limitation_deadline(
+                c, s, find_day_general_guarantor_is_liable(c, suits.judged_suit),
+                find_day_of_termination(c, suits.judged_suit));
         return;
     }
     const uint32_t holder =

@@ -13,6 +13,7 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/reference_data.h"
+#include "litigation/terminated_enforcement.h"
 
 /* Finds the bank's own deadline with this code in the suit, or returns NULL. */
 static const struct deadline *find_bank_deadline(const struct post_judgment_context *o,
@@ -216,6 +217,13 @@ static void offer_enforcement_application(const struct post_judgment_context *o,
     else post_judgment_stage_add_text(stage, json_string("登记判项或核定余额后方可起草申请书。"));
 }
 
+static const char *describe_right_to_apply(const struct loan_event *last_end)
+{
+    if (last_end == NULL) return "可申请执行";
+    return bytes_equal_c_string(last_end->code, TERMINATED_CODE) ? "已终结执行，可再次申请"
+                                                                 : "申请已撤回，可再次申请";
+}
+
 /* Fills the page's enforcement stage for a suit in which no enforcement is running. `step` is the
  * latest enforcement event, or NULL. */
 static void add_enforcement_decision_prompt(const struct post_judgment_context *o,
@@ -244,8 +252,7 @@ static void add_enforcement_decision_prompt(const struct post_judgment_context *
     else if (is_due && judgment_debt_summary_awaits_pay_by(debt))
         post_judgment_stage_set_status(stage, "warn", "履行期限不详", NULL);
     else if (is_due)
-        post_judgment_stage_set_status(
-            stage, "warn", step == NULL ? "可申请执行" : "已终结执行，可再次申请", NULL);
+        post_judgment_stage_set_status(stage, "warn", describe_right_to_apply(step), NULL);
     else
         post_judgment_stage_set_status(
             stage, "wait", debt->calculated.is_in_force ? "履行期未届满" : "尚未生效", NULL);

@@ -14,6 +14,7 @@
 #include "host/json_type_conversions.h"
 #include "litigation/judged/appeal_paper.h"
 #include "litigation/judged/expected_paper.h"
+#include "litigation/terminated_enforcement.h"
 
 #define BETWEEN "、"
 enum { DAYS_MAX = 1200 };
@@ -127,7 +128,7 @@ const struct manual_entry_field entered_members[] = {
     {"way", "way", "审理程序", .type = ENTERED_CHOICE,
      .choice_labels = {"普通程序", "简易程序", "小额诉讼"}, .choice_codes = {"ordinary", "simple", "small"}},
     {"how", "how", "结果", .type = ENTERED_CHOICE,
-     .choice_labels = {"执行完毕", "没有财产而终结", "撤回申请", "终结执行"},
+     .choice_labels = {"执行完毕", "没有财产而终结", "撤回申请", TERMINATED_LABEL},
      /* Whatever its ground, 终结执行 leaves the bank no more time than a withdrawal does. */
      .choice_codes = {"paid", "none", "withdrawn", "withdrawn"}},
     {"result", "result", "二审结果", .type = ENTERED_CHOICE,
@@ -499,6 +500,8 @@ struct loan_event manual_entry_to_event(const json_t *entry, struct memory_pool 
                                 form_field_text_to_json_value(m, json_member_str(entry, m->key)));
     if (json_member_is(entry, "event", event_shapes[EVENT_ENFORCEMENT_NUMBERED].name))
         json_object_set(event, "code", json_object_get(entry, "case_no"));
+    if (json_member_is(entry, "how", TERMINATED_LABEL))
+        json_object_set_new(event, "code", json_string(TERMINATED_CODE));
     pool->has_failed |= event == NULL;
     return loan_event_decode(event, pool);
 }

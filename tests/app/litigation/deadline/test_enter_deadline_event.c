@@ -140,6 +140,29 @@ static void who_is_not_sued_is_not_held(void **state)
     assert_row(&d, "guarantee", "state", "running");
 }
 
+static void a_terminated_enforcement_may_make_a_general_guarantor_liable(void **state)
+{
+    struct desk d = desk_open(state, "2026-09-01");
+    record_on(
+        d.loan, "2024-03-01", "loan.party",
+        "'role':'保证人','name':'王岚','id_type':'居民身份证','id_number':'379999197005170071',"
+        "'guarantee.mode':'一般保证','guarantee.months':'24'");
+    desk_enter(&d, "filed", "2026-01-05", ",'parties':'林晓岚'");
+    desk_enter(&d, "accepted", "2026-01-05", "");
+    desk_enter(&d, "decided", "2026-03-10", ",'days':'10'");
+    desk_enter(&d, "effective", "2026-04-01", "");
+    desk_enter(&d, "enforcement", "2026-05-07", "");
+    desk_enter(&d, "enforcement_ended", "2026-06-08", ",'how':'撤回申请'");
+    assert_row(&d, "guarantor_limitation", "last", "");
+    assert_ok(say_as(&d, &d.officer, revoke_manual_loan_event, "{'reason':'误录'}"));
+    desk_enter(&d, "enforcement_ended", "2026-06-08", ",'how':'终结执行'");
+    assert_row(&d, "guarantor_limitation", "last", "2029-06-08");
+    assert_row(&d, "guarantor_limitation", "latest", "2030-05-07");
+    /* Only some courts count the two years from the end. */
+    assert_row(&d, "enforce", "last", "2028-05-08");
+    assert_row(&d, "enforce", "latest", "2028-06-08");
+}
+
 static bool is_sued_besides(const struct desk *d, const char *suit)
 {
     DEFER(loan_deadlines_fini) struct loan_deadlines days = desk_read(d);
@@ -377,6 +400,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_suit_on_paper_runs_to_its_enforcement),
         INSTALLED_TEST(an_enforcement_is_listed_with_its_measures_and_next_deadline),
         INSTALLED_TEST(who_is_not_sued_is_not_held),
+        INSTALLED_TEST(a_terminated_enforcement_may_make_a_general_guarantor_liable),
         INSTALLED_TEST(a_suit_on_paper_stands_against_another_until_it_ends),
         INSTALLED_TEST(what_cannot_have_happened_is_refused),
         INSTALLED_TEST(blanks_and_unseen_characters_are_no_reason),
