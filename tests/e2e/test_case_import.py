@@ -24,6 +24,7 @@ from support.waiting import is_listening, until
 from support.year.simulation import set_simulated_date
 
 import case_memos
+import case_old_sheets
 import case_revisions
 import case_workflow
 from old_cases import as_csv, old_case, table
@@ -572,6 +573,7 @@ def main():
         check("no cash, message, filing or evidence of a loan", after == before, (before, after))
         check_memos_and_totals(life, lived, far)
         case_revisions.check_revisions(check, life)
+        case_old_sheets.check_old_sheets(check, life)
         check_twin(life, lived, twin, row)
         check_crash(life)
         case_workflow.check_workflow(check, life, far)

@@ -110,14 +110,17 @@ static bool is_step_of_whole_case(const struct loan_event *e)
     return e->kind == EVENT_ENFORCEMENT_NUMBERED || loan_event_kind_is_in(e, ON_ENFORCEMENT_COURSE);
 }
 
-/* A sheet's row speaks of its own loan, whenever it is imported. So its steps count as old. */
+/* A sheet's row speaks of its own loan, whenever it is imported. So its steps count as old. A step
+ * that it merely adds to is as old as before. */
 static int64_t time_of_entry_ms(const struct loan_facts *f, const struct loan_event *e)
 {
-    for (size_t i = 0; e->record != NULL && i < f->rows.records_n; i++) {
-        const struct voucher_record *r = &f->rows.records[i];
-        if (!bytes_equal_c_string(r->id, e->record)) continue;
+    struct bytes id = bytes_str(e->record == NULL ? "" : e->record);
+    for (size_t i = f->rows.records_n; id.n > 0 && i > 0; i--) {
+        const struct voucher_record *r = &f->rows.records[i - 1];
+        if (!bytes_eq(r->id, id)) continue;
         const struct bytes system = voucher_recorded(r, BYTES_LIT("source_system"));
-        return bytes_equal_c_string(system, IMPORT_SOURCE_SYSTEM) ? 0 : r->received_ms;
+        if (!bytes_equal_c_string(system, IMPORT_SOURCE_SYSTEM)) return r->received_ms;
+        id = voucher_recorded(r, BYTES_LIT("about"));
     }
     return 0;
 }

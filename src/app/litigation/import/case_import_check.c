@@ -297,6 +297,20 @@ static void set_aside_impossible_totals(struct checked_case *c)
         set_aside(c, COL_WRITTEN_OFF, "晚于今天");
 }
 
+/* `changes` has one change for each of the row's memos. */
+static void withhold_memos(struct checked_case *c, struct import_change *changes)
+{
+    const bool is_imported = suit_reference_is_imported(c->stored.row.reference);
+    size_t     kept_n = 0;
+    for (size_t i = 0; i < c->memos.n; i++) {
+        if (!is_imported) changes[i].conflict = CASE_IS_NOT_IMPORTED;
+        else if (c->revision.is_row_outdated && c->memos.all[i].replaced_id != 0)
+            changes[i].conflict = ROW_IS_OUTDATED;
+        else c->memos.all[kept_n++] = c->memos.all[i];
+    }
+    c->memos.n = kept_n;
+}
+
 static enum gz_err collect_memos(const struct case_import_check *x, struct checked_case *c,
                                  struct import_item *item)
 {
@@ -316,11 +330,7 @@ static enum gz_err collect_memos(const struct case_import_check *x, struct check
     const size_t first = item->changes.n;
     TRY(imported_memos_compare(&c->memos, item, x->source->l, c->stored.loan_id));
     if (c->revision.stored == NULL) item->changes.n = first;
-    if (c->revision.stored == NULL || suit_reference_is_imported(c->stored.row.reference))
-        return GZ_OK;
-    for (size_t i = first; i < item->changes.n; i++)
-        item->changes.all[i].conflict = CASE_IS_NOT_IMPORTED;
-    c->memos.n = 0;
+    else if (c->memos.n > 0) withhold_memos(c, &item->changes.all[first]);
     return GZ_OK;
 }
 

@@ -6,6 +6,9 @@
 #include "base/words.h"
 #include "litigation/lenient_text_compare.h"
 
+/* The shortest statutory term is a year, and a freeze is renewed near its end. */
+enum { DAYS_BEFORE_RENEWAL_MIN = 180 };
+
 struct list_comparison {
     struct imported_case *given;
     struct case_revision *revision;
@@ -47,6 +50,7 @@ static bool note_if_different(const struct list_comparison *x, size_t column, co
                                                 ? import_comparison_conflict(in_force.setter)
                                                 : why_case_is_closed(x);
     if (difference == VALUE_EQUAL) return false;
+    if (difference == VALUE_CHANGED && x->revision->is_row_outdated) conflict = ROW_IS_OUTDATED;
     case_list_revision_note(x->item, column, whose,
                             (struct import_change){.before = in_force.text, given, conflict});
     return conflict == NULL;
@@ -66,7 +70,8 @@ static bool has_name_of(const struct imported_party *given, const struct stored_
     const char *name = given->of[PARTY_NAME], *imported = p->in_ledger.of[PARTY_NAME];
     return texts_compare_leniently(bytes_str(name), bytes_str(p->party.of[PARTY_NAME])) ==
                TEXTS_SAME ||
-           (imported != NULL && strcmp(name, imported) == 0);
+           (imported != NULL && strcmp(name, imported) == 0) ||
+           (name[0] != 0 && strcmp(name, p->ledger_key) == 0);
 }
 
 static struct word_letters letters_of(const char *name)
@@ -288,12 +293,29 @@ static void correct_freeze(const struct list_comparison *x, const struct importe
     if (is_changed) plan_freeze(x, &corrected);
 }
 
-/* A renewal begins later and ends later. Without its own day, a later end corrects the entry. */
-static bool is_renewal(const struct imported_freeze *given, const struct stored_freeze *last)
+static bool was_day_corrected(const struct stored_case *s, const char *thing, struct date day)
+{
+    POOL_EACH(e, s->entries)
+        if (e->kind == EVENT_PRESERVED && e->state == ENTERED_REPLACED &&
+            days_since_1970_or_zero(e->on) == date_to_days(day) &&
+            strcmp(stored_case_entry_field(s, e, "thing"), thing) == 0)
+            return true;
+    return false;
+}
+
+/* A renewal begins much later and ends later. Anything else corrects the entry, or conflicts with
+ * it: taken for a renewal, a sheet's mistake would put off the reminder that staff have set. */
+static bool is_renewal(const struct stored_case *s, const struct imported_freeze *given,
+                       const struct stored_freeze *last)
 {
     const char *const *old = last->freeze.of;
-    return old[FREEZE_ON][0] != 0 && strcmp(given->of[FREEZE_ON], old[FREEZE_ON]) > 0 &&
-           strcmp(given->of[FREEZE_UNTIL], old[FREEZE_UNTIL]) > 0;
+    struct date        on, old_on;
+    if (date_decode(bytes_str(given->of[FREEZE_ON]), &on) != GZ_OK ||
+        date_decode(bytes_str(old[FREEZE_ON]), &old_on) != GZ_OK)
+        return false;
+    return date_to_days(on) - date_to_days(old_on) >= DAYS_BEFORE_RENEWAL_MIN &&
+           strcmp(given->of[FREEZE_UNTIL], old[FREEZE_UNTIL]) > 0 &&
+           !was_day_corrected(s, last->thing, on);
 }
 
 static void compare_freeze(const struct list_comparison *x, struct imported_freeze given)
@@ -315,7 +337,7 @@ static void compare_freeze(const struct list_comparison *x, struct imported_free
                    strcmp(on, e.release->freeze.of[FREEZE_ON]) > 0
                        ? NULL
                        : "该财产已登记解除查封：再次查封的，请填写新的查封日");
-    else if (is_renewal(&given, e.freeze))
+    else if (is_renewal(x->stored, &given, e.freeze))
         add_freeze(x, given, e.freeze, is_revoked ? by_staff : NULL);
     else correct_freeze(x, &given, e.freeze);
 }

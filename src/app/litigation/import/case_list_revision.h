@@ -4,6 +4,8 @@
 #include "app/litigation/import/case_revision.h"
 
 #define CASE_IS_NOT_IMPORTED "该案在本系统起草或登记，不随台账更改：请在该案页面办理"
+#define ROW_IS_OUTDATED                                                                            \
+    "本行的余额基准日早于已导入的台账，不覆盖：确需更正的，请清空本行余额和利率各列"
 
 /* Appends a change of stored values to the item, in people's words. Its label is the value's, after
  * the name of the party or asset `whose`, which may be NULL. */

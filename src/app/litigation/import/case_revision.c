@@ -36,6 +36,7 @@ struct value_comparison {
     struct imported_case *given;
     struct stored_case   *stored;
     struct import_item   *item;
+    bool                  is_row_outdated;
     case_value_set        differing;
     const char           *conflicts[CASE_VALUES]; /* why a differing value is not written */
 };
@@ -62,27 +63,53 @@ struct case_revision case_revision_of_new(const struct imported_case *given)
 
 /* --- cells that speak of another time --------------------------------------------------------- */
 
+/* Only the day of its balance tells how old a row is. */
+static bool is_row_outdated(const struct value_comparison *x)
+{
+    const char *day = GIVEN(COL_BALANCE_DAY);
+    return day[0] != 0 && strcmp(day, IN_FORCE(COL_BALANCE_DAY)) < 0 &&
+           strcmp(day, x->stored->imported_balance_day) < 0;
+}
+
+/* A number from before the end cannot resume it. Nor can a first number, which only fills a gap. */
+static bool is_number_of_resumption(const struct value_comparison *x, const char *number)
+{
+    const char *old = IN_FORCE(COL_ENFORCEMENT_NUMBERS), *ended_on = IN_FORCE(COL_ENDED);
+    const int   after_end = ended_on[0] == 0 ? 0 : strncmp(number + strlen("（"), ended_on, 4);
+    if (after_end != 0) return after_end > 0;
+    if (strstr(number, "恢") != NULL && strstr(old, "恢") == NULL) return true;
+    if (old[0] == 0) return false;
+    POOL_EACH(listed, x->given->numbers)
+        if (imported_case_has_same_number(*listed, old)) return true;
+    return GIVEN(COL_END)[0] != 0 && !imported_case_has_ended_enforcement(x->given);
+}
+
 /* An enforcement that has ended is resumed under a new number, or on a later day. Anything else
  * corrects it. */
 static bool is_resumed_enforcement(const struct value_comparison *x)
 {
     const char *number = GIVEN(COL_ENFORCEMENT_NUMBERS), *old = IN_FORCE(COL_ENFORCEMENT_NUMBERS),
                *ended_on = IN_FORCE(COL_ENDED);
-    if (x->stored->steps[IMPORTED_ENFORCEMENT_END] == NULL) return false;
+    if (x->stored->steps[IMPORTED_ENFORCEMENT_END] == NULL || x->is_row_outdated) return false;
     if (number[0] != 0 && strcmp(number, old) == 0) return false;
     POOL_EACH(earlier, x->stored->earlier)
         if (imported_case_has_same_number(*earlier, number)) return false;
     if (ended_on[0] != 0 &&
         (strcmp(GIVEN(COL_APPLIED), ended_on) > 0 || strcmp(GIVEN(COL_ENFORCED), ended_on) > 0))
         return true;
-    if (number[0] == 0) return false;
-    POOL_EACH(listed, x->given->numbers)
-        if (imported_case_has_same_number(*listed, old)) return true;
-    const bool is_running =
-        GIVEN(COL_END)[0] != 0 && !imported_case_has_ended_enforcement(x->given);
-    const bool is_later_year = ended_on[0] != 0 && strncmp(number + strlen("（"), ended_on, 4) > 0;
-    return is_running || is_later_year ||
-           (strstr(number, "恢") != NULL && strstr(old, "恢") == NULL);
+    return number[0] != 0 && is_number_of_resumption(x, number);
+}
+
+/* `earlier` has the row's cells that were about an earlier enforcement, and are blank by now. */
+static bool is_result_of_earlier_enforcement(const struct value_comparison *x,
+                                             case_value_set                 earlier)
+{
+    const bool is_end_earlier = (earlier & CASE_VALUE(COL_ENDED)) != 0;
+    const bool names_present = GIVEN(COL_ENDED)[0] != 0 || GIVEN(COL_ENFORCEMENT_NUMBERS)[0] != 0;
+    if (strcmp(GIVEN(COL_END), x->stored->earlier.end) == 0)
+        return is_end_earlier || !names_present;
+    if (names_present || GIVEN(COL_APPLIED)[0] != 0 || GIVEN(COL_ENFORCED)[0] != 0) return false;
+    return is_end_earlier || (earlier != 0 && strcmp(GIVEN(COL_END), END_RUNNING) == 0);
 }
 
 /* A ledger often keeps the days of the first enforcement, and an old file has nothing else. */
@@ -100,9 +127,7 @@ static void forget_earlier_enforcements(struct value_comparison *x)
         earlier |= CASE_VALUE(value);
         GIVEN(value) = "";
     }
-    const bool names_present = GIVEN(COL_ENDED)[0] != 0 || GIVEN(COL_ENFORCEMENT_NUMBERS)[0] != 0;
-    const bool repeats_end = strcmp(GIVEN(COL_END), s->earlier.end) == 0 &&
-                             (!names_present || (earlier & CASE_VALUE(COL_ENDED)));
+    const bool repeats_end = is_result_of_earlier_enforcement(x, earlier);
     if (repeats_end) GIVEN(COL_END) = "";
     if (earlier != 0 || repeats_end)
         add_notice(x, "本案已恢复执行：属于此前执行的日期、案号和结果不导入。");
@@ -166,6 +191,7 @@ static void compare_value(struct value_comparison *x, size_t value)
     if (difference != VALUE_EQUAL) x->differing |= CASE_VALUE(value);
     if (difference == VALUE_IN_CONFLICT)
         x->conflicts[value] = import_comparison_conflict(in_force.setter);
+    if (difference == VALUE_CHANGED && x->is_row_outdated) x->conflicts[value] = ROW_IS_OUTDATED;
 }
 
 /* Returns why no row may give this case a balance, or NULL. */
@@ -278,12 +304,22 @@ static void warn_of_void_balance(const struct value_comparison *x, const struct 
     if (is_void) add_notice(x, "裁判晚于余额基准日，原余额不再适用：请填写裁判之后的余额。");
 }
 
+static void warn_of_revoked_end(const struct value_comparison *x, const struct case_revision *r)
+{
+    if (imported_case_has_ended_enforcement(&x->stored->in_force) &&
+        !imported_case_has_ended_enforcement(&r->revised))
+        add_notice(
+            x, "原“执行结束”的登记将撤销，不再提醒申请执行时效：恢复执行的，请填写新的执行案号。");
+}
+
 struct case_revision case_revision_of_stored(struct imported_case *given, struct stored_case *s,
                                              struct import_item *item)
 {
     struct value_comparison x = {given, s, .item = item};
+    x.is_row_outdated = is_row_outdated(&x);
     if (suit_reference_is_imported(s->row.reference)) compare_enforcements(&x);
-    struct case_revision r = {s, .recovered_until = day_of_recovered_sum(given)};
+    struct case_revision r = {s, .recovered_until = day_of_recovered_sum(given),
+                              .is_row_outdated = x.is_row_outdated};
     forget_earlier_sums(&x);
     find_conflicts(&x);
     withhold_dependent_changes(&x);
@@ -294,6 +330,7 @@ struct case_revision case_revision_of_stored(struct imported_case *given, struct
         imported_case_fault(given, fault->column, "%s", fault->cause);
     r.revised.values[COL_CONTRACT] = given->values[COL_CONTRACT];
     warn_of_void_balance(&x, &r);
+    warn_of_revoked_end(&x, &r);
     case_list_revision_compare_parties(given, &r, item);
     case_list_revision_compare_freezes(given, &r, item);
     return r;

@@ -10,6 +10,7 @@ struct case_revision {
     struct imported_case revised;
     case_value_set       changed;
     const char          *recovered_until;
+    bool                 is_row_outdated; /* a newer sheet has been imported: it only fills gaps */
 
     struct ledger_party_changes party_changes;
 };

@@ -356,7 +356,7 @@ static void read_judgment_entries(struct stored_case *s)
     DEFER(json_unref) json_t *list = judgment_entries_of_suit(&s->facts, s->row.reference);
     const char               *entered = "";
     bool                      has_orders = false, is_agreed = false;
-    s->revoked_balance_day = "";
+    s->revoked_balance_day = s->imported_balance_day = "";
     JSON_EACH(stored, list) {
         const struct judgment_entry e = judgment_entry_decode(stored, &s->pool);
         const char                 *day = copy_day(s, e.on);
@@ -370,6 +370,8 @@ static void read_judgment_entries(struct stored_case *s)
             continue;
         s->balance = record_of(s, entered);
         entered = "";
+        if (import_comparison_setter(s->balance) == SET_BY_IMPORT)
+            s->imported_balance_day = recorded_text(s, s->balance, "day");
     }
     s->is_balance_special = entered[0] != 0 || (has_orders && s->balance == NULL);
     if (s->balance != NULL) read_balance_values(s);

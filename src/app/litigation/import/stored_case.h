@@ -43,6 +43,7 @@ struct stored_case {
     const struct voucher_record *balance, *totals, *write_off; /* in force, or NULL */
     bool        is_balance_special; /* a row cannot state it, or one awaits its reviewer */
     const char *revoked_balance_day; /* the latest that staff have revoked, or "" */
+    const char *imported_balance_day; /* of the last balance that an import gave, or "" */
 };
 /* clang-format on */
 void stored_case_fini(struct stored_case *s); /* Wipes and frees. Use with DEFER. */
