@@ -7,7 +7,7 @@ import { typedByUsers } from '../screen_text.js'
 import { BANK, checkPage, closeBrowser, openBrowser, openPage, signIn } from '../world.js'
 
 const { PASSWORD, SHEET } = process.env
-typedByUsers('officer', 'reviewer')
+typedByUsers('officer', 'reviewer', 'near', 'second')
 const browser = await openBrowser()
 after(() => closeBrowser(browser))
 
