@@ -6,6 +6,7 @@
 #include "core/self_signed.h"
 #include "document/certificate_facts.h"
 #include "document/paper_head.h"
+#include "host/json_member.h"
 #include "document/pdf_archive.h"
 #include "document/read_fields.h"
 #include "host/json_ref.h"
@@ -24,6 +25,15 @@ static enum gz_err add_base64(struct hash h, struct buf *out)
 
 /* --- head ------------------------------------------------------------------------------------- */
 
+/* A bank prints only its own certificates, so its own name serves until the courts list one. */
+static struct bytes submitter_name(const struct writer *x)
+{
+    if (x->is_self_signed) return policy_self_signer(x->r->version->policy);
+    const struct bytes listed = directory_name(x->page->directory, x->r->entry.org);
+    const struct bytes own = bytes_str(json_member_str(x->page->directory, "own_name"));
+    return own.n > 0 && bytes_eq(listed, x->r->entry.org) ? own : listed;
+}
+
 static enum gz_err write_head(struct writer *x)
 {
     DEFER(buf_fini) struct buf locator = {0};
@@ -33,12 +43,10 @@ static enum gz_err write_head(struct writer *x)
                  (unsigned long long)x->r->index));
     TRY(add_base64(x->r->fingerprint, &locator));
     TRY(buf_addf(&locator, ":%.*s", (int)e->id.n, (const char *)e->id.p));
-    const struct bytes submitter = x->is_self_signed ? policy_self_signer(x->r->version->policy)
-                                                     : directory_name(x->page->directory, e->org);
     const struct paper_head head = {.title = "存证证书",
                                     .subtitle = BYTES_LIT("电子数据存证　附可离线核验的证书数据"),
                                     .label = "提交机构",
-                                    .value = submitter,
+                                    .value = submitter_name(x),
                                     .directory = x->page->directory,
                                     .fingerprint = &x->r->fingerprint,
                                     .locator = buf_bytes(&locator),

@@ -5,6 +5,6 @@
 
 #include "store/db/db.h"
 
-/* Reads the stored directory of the chain's members into *out, a new reference. It is an empty
- * object if the bank has never contacted a court. */
+/* Reads the stored directory of the chain's members into *out, a new reference. If the bank has
+ * never contacted a court, it holds at most `own_name`, the full name in the bank's settings. */
 enum gz_err bank_directory_read(struct db *db, json_t **out);
