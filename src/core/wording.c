@@ -12,7 +12,7 @@ static const struct {
     {"原件", "files", "所给文件不是存证时的原件，请核对是否选错文件，或索取未经改动的原件",
      "a given file is not the original: check that it is the right file, ask for the unaltered "
      "one"},
-    {"上链位置", "inclusion", "该记录不在检查点所指的账本中，请勿采信；请向出具方重新索取证书",
+    {"账本位置", "inclusion", "该记录不在检查点所指的账本中，请勿采信；请向出具方重新索取证书",
      "the record is not in the log of that checkpoint: do not rely on it, ask for a new "
      "certificate"},
     {"检查点与共签", "checkpoint",

@@ -56,7 +56,7 @@ static enum gz_err write_unpublished(struct voucher_writer *x)
 {
     DEFER(buf_fini) struct buf text = {0};
     if (x->v->unpublished == 0) return GZ_OK;
-    TRY(buf_addf(&text, "本笔贷款另有 %llu 条记录尚未固证，未列入。%c",
+    TRY(buf_addf(&text, "本笔贷款另有 %llu 条记录尚未完成存证，未列入。%c",
                  (unsigned long long)x->v->unpublished, 0));
     return write_paragraph(&x->w, PAGE_STRONG, (const char *)text.p);
 }

@@ -20,10 +20,22 @@ struct first_cosigning_time_of_log_entry log_find_cosigning_time(struct log_serv
                                                       true};
 }
 
+static const struct policy *policy_of_checkpoint(struct log_service *s, uint64_t size)
+{
+    return s->policies == NULL || size == 0 ? s->policy : policies_at(s->policies, size).policy;
+}
+
 bool log_checkpoint_is_self_signed(struct log_service *s, uint64_t size)
 {
-    return policy_is_self_signed(s->policies == NULL ? s->policy
-                                                     : policies_at(s->policies, size).policy);
+    return policy_is_self_signed(policy_of_checkpoint(s, size));
+}
+
+struct bytes log_self_signer(struct log_service *s)
+{
+    struct log_status status;
+    log_service_status(s, &status);
+    const struct policy *policy = policy_of_checkpoint(s, status.published_size);
+    return policy_is_self_signed(policy) ? policy_self_signer(policy) : (struct bytes){0};
 }
 
 bool log_entry_is_self_signed(struct log_service *s, uint64_t index)

@@ -16,6 +16,9 @@ struct first_cosigning_time_of_log_entry {
 struct first_cosigning_time_of_log_entry log_find_cosigning_time(struct log_service *s,
                                                                  uint64_t            index);
 /* Whether the checkpoint of this size has only the bank's own signature. */
-bool log_checkpoint_is_self_signed(struct log_service *s, uint64_t size);
+bool         log_checkpoint_is_self_signed(struct log_service *s, uint64_t size);
 /* The same of the checkpoint that a certificate of this entry would have. */
-bool log_entry_is_self_signed(struct log_service *s, uint64_t index);
+bool         log_entry_is_self_signed(struct log_service *s, uint64_t index);
+/* Returns the bank's full name while nobody else has signed its log, and otherwise nothing. A court
+ * that is admitted changes this only with its first signature. */
+struct bytes log_self_signer(struct log_service *s);

@@ -38,6 +38,15 @@ class SecondVerifierTest(unittest.TestCase):
                     found.rule,
                 )
 
+    def test_a_self_signed_log_is_refused(self):
+        """This verifier knows only witnessed logs, and the spec then wants it to refuse."""
+        row = next(row for row in self.rows_of("vectors.json") if row["result"] == "valid")
+        witnessed = vector_file(row["policy"])
+        log = next(line for line in witnessed.splitlines(keepends=True) if line.startswith(b"log "))
+        for policy in log, witnessed:
+            found = Verification(vector_file(row["certificate"]), policy + b"self A Bank\n")
+            self.assertEqual((found.result, found.rule), ("unusable", "a line of a policy"))
+
     def test_sets(self):
         for row in self.rows_of("sets.json"):
             with self.subTest(row["about"], policy=row["policy"]):

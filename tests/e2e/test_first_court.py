@@ -18,6 +18,7 @@ from support.bank.log_continuation import adopt_new_log, export_certificates, ge
 from support.chain_bank import Bank, is_published
 from support.cluster import Cluster
 from support.consortium import COURTS, PROGRAM, Checks, count, run, verify
+from support.court.court_client import PDF, FilingClient, SigningKey, build_filing, evidence_item
 from support.install.new_consortium import NAMES, InstalledConsortium, must_run_guzheng
 from support.loans.generated_loans import write_overdue_loans
 from support.suits.motions import BankStaffClient
@@ -31,7 +32,7 @@ FULL_NAME = "云川农村商业银行股份有限公司"
 LABEL = "本行自行存证，未经第三方见证"
 # The customers' own consents speak of a 证据链.
 UNEARNED = re.compile(
-    "共签|见证机构|联盟链|区块链|(?<!证据)链上|已固证|当日存证|请向法院查询|法院副本")
+    "共签|见证机构|联盟链|区块链|(?<!证据)链上|上链(?!内容)|已固证|当日存证|请向法院查询|法院副本")
 COURT = COURTS[0]
 check = Checks()
 
@@ -50,6 +51,9 @@ class BankAlone(InstalledConsortium):
         self.policy = shutil.copy(self.bank / "policy", self.folder / "own-policy")
         overdue = self.folder / "overdue"
         write_overdue_loans(overdue)
+        facts = json.loads((overdue / "suit-facts.json").read_text())
+        facts["bank"] = [{"name": FULL_NAME}]
+        (overdue / "suit-facts.json").write_text(json.dumps(facts))
         shutil.copytree(self.bank / "example-mappings", self.bank / "mappings", dirs_exist_ok=True)
         self.config.write_text(self.config.read_text().replace(
             "suits: suits.json", f"suits: {overdue}/suit-facts.json") + tsa_settings)
@@ -62,8 +66,7 @@ class BankAlone(InstalledConsortium):
             assert made.returncode == 0, made.stderr
         for day in sorted(path for path in overdue.iterdir() if path.is_dir()):
             assert count(self.submit(day), "refused") == 0
-        self.contracts = [loan["contract_no"] for loan in json.loads(
-            (overdue / "suit-facts.json").read_text())["matters"]]
+        self.contracts = [loan["contract_no"] for loan in facts["matters"]]
 
     def officer(self):
         until(lambda: is_listening(self.port))
@@ -86,6 +89,17 @@ class BankAlone(InstalledConsortium):
         with zipfile.ZipFile(io.BytesIO(package)) as z:
             return {name: "".join(pdf_text(z.read(name)).split()) for name in z.namelist()
                     if name.endswith(".pdf") and "原件" not in name}
+
+
+class OtherFiler(FilingClient):
+    """Somebody who hands the bank's certificates to the court's platform."""
+
+    def __init__(self, bank):
+        super().__init__(bank.base_port + 5, SigningKey(bank.folder / "other.pem", "other.sd"))
+
+    def ask(self, method, target, body=b"", kind=None, **changes):
+        return super().ask(method, target, body, kind, base=f"http://127.0.0.1:{self.port}",
+                           **changes)
 
 
 def check_says_self_signed(what, text):
@@ -115,6 +129,12 @@ def check_commands_alone(bank):
     found = must_run_guzheng("find", "--socket", bank.socket, "--contract", bank.contracts[0])
     check("never says 「已固证」: no court has signed",
           "自行存证" in found and "已固证" not in found, found)
+    history = describe_record(bank, log_continuation.find_all_records(bank.socket)[0])
+    check("a record's history has no chain", not UNEARNED.search(history), history)
+
+
+def describe_record(bank, record):
+    return must_run_guzheng("history", "--socket", bank.socket, "--id", record["id"])
 
 
 def check_certificate_alone(bank, authority):
@@ -137,6 +157,7 @@ def check_certificate_alone(bank, authority):
     said = run("verify", "--policy", bank.policy, "--tsa", authority.root.root, package).stdout
     verdict = said.partition("证书：")[0]
     check_says_self_signed("verify", verdict)
+    check("no check is named after a chain", "上链" not in said, said)
     check("it names the bank and the time stamp",
           FULL_NAME in verdict and "时间戳，已通过核验" in verdict, said)
     with zipfile.ZipFile(package) as z:
@@ -195,12 +216,15 @@ def admit_first_court(bank):
         check(f"refused: {what}", done.returncode == 1 and words in done.stderr, done)
     made = continue_log(bank, "--admit", description, "--url", url)
     check("one court is enough", "1 家中 1 家" in made.stdout and url in made.stdout, made)
+    check("the bank is told to save its time stamps before it agrees",
+          "时间戳" in made.stdout and "certificate --all --every" in made.stdout, made)
     done = adopt_new_log(bank.shared, bank.config, "--admit", NAMES[COURT])
     check("the bank agrees", done.returncode == 0 and "法院首次共签" in done.stdout, done)
     rows = json.loads((bank.shared / "genesis.json").read_text())["organisations"]
     check("only the court is a court",
           {row["name"] for row in rows if row["role"] == "court"} == {NAMES[COURT]}, rows)
-    must_run_guzheng(*bank.join_command(COURT), "--filer", own["http"])
+    must_run_guzheng(*bank.join_command(COURT), "--filer", own["http"], "--filer",
+                     OtherFiler(bank).key.vkey)
     # Without time stamps, a certificate always leads to the first checkpoint that fits.
     settings = re.sub(r"^tsa_.*\n", "", bank.config.read_text(), flags=re.MULTILINE)
     bank.config.write_text(settings + (bank.platform / "for-bank.yaml").read_text())
@@ -214,6 +238,12 @@ def check_court_vouches_from_its_first_signature(bank, before):
     waiting = reports_by_record(history, export_certificates(bank.socket, bank.folder / "waiting"))
     check("until the court signs, nothing is witnessed",
           stated_times(waiting).keys() == waiting.keys() >= before.keys(), len(waiting))
+    status = run("status", "--socket", bank.socket).stdout
+    check("never says 「已由法院共签」: a court is admitted, but has not signed",
+          LABEL in status and "已固证" not in status and "已由法院" not in status, status)
+    compared = run("reconcile", "--socket", bank.socket).stdout
+    check("nor does reconcile", "已签署" in compared and "已固证" not in compared, compared)
+    check("nor do the public pages", "self_signer" in bank.read_public("house"))
     latest = max(stated_times(waiting).values())
     until(lambda: datetime.now().timestamp() > latest + 1)
     bank.start(COURT)
@@ -228,6 +258,41 @@ def check_court_vouches_from_its_first_signature(bank, before):
           len(times) == 1 and times.pop() > latest
           and {one["result"] for one in after.values()} == {"valid"}, times)
     return after
+
+
+def check_find_has_both_times(bank, record, proven_time):
+    lines = dict(line.split(maxsplit=1) for line in describe_record(bank, record).splitlines())
+    check("find dates an old record's 固证 by the court's first signature",
+          "自行存证" in lines
+          and datetime.fromisoformat(lines["固证"]).timestamp() >= proven_time, lines)
+
+
+def check_reissued_certificate(bank, record):
+    must_run_guzheng("certificate", "--socket", bank.socket, "--all", "--package", "-o",
+                     bank.folder / "printed/again.gzcert", record["id"])
+    with zipfile.ZipFile(bank.folder / "printed/again.gzcert.zip") as z:
+        printed = "".join(pdf_text(z.read("certificate.pdf")).split())
+    check("a new certificate names the court, and still the bank in full",
+          FULL_NAME in printed and NAMES[COURT] in printed and "见证机构" in printed, printed)
+
+
+def check_platform_takes_own_signature_for_none(bank):
+    original = next((bank.folder / "before/files").rglob("*.pdf"))
+    own, witnessed = ((bank.folder / when / f"{original.parent.name}.gzcert").read_bytes()
+                      for when in ("before", "after"))
+    filer, content = OtherFiler(bank), original.read_bytes()
+    for upload in PDF, content, own, witnessed:
+        filer.put(upload)
+    items = [evidence_item(1, content, own), evidence_item(2, content, witnessed),
+             evidence_item(3, PDF, own)]
+    [answer] = filer.post(build_filing("OWN", evidence=items))
+    found = answer["status"]["evidence"]
+    check("the platform counts a self-signed certificate as none, and gives it no day",
+          [one["result"] for one in found] in (["uncertified", "matches", "differs"],
+                                               ["uncertified", "late", "differs"])
+          and "fixed" not in found[0].get("fixing", {}), answer)
+    report = filer.get(f"/v1/files/{answer['status']['docket'][-1]['files'][0]['sm3']}")[2].decode()
+    check("its report says why", LABEL in report and report.count("不晚于：") == 1, report)
 
 
 def check_suits_are_kept(bank, reference, filed):
@@ -292,7 +357,10 @@ def main():
         admit_first_court(bank)
         after = check_court_vouches_from_its_first_signature(bank, before)
         check("so do the public pages", is_self_signed_in_public(bank, record) == (False, False))
+        check_find_has_both_times(bank, record, after[record["id"]]["proven_time"])
+        check_reissued_certificate(bank, record)
         check_suits_are_kept(bank, reference, filed)
+        check_platform_takes_own_signature_for_none(bank)
         until(bank.status, log_continuation.is_fully_cosigned)
         bank.stop_all()
         checked = run("fsck", "--config", bank.config)

@@ -133,7 +133,7 @@ def unpublished(check, chain, loan, folder):
     voucher(chain, "repayments", out, "--contract", loan.number)
     text = text_of(out)
     check("what is not fixed yet is counted, not shown",
-          "另有1条记录尚未固证" in text and "98,765.43" not in text, text)
+          "另有1条记录尚未完成存证" in text and "98,765.43" not in text, text)
 
 
 def main():

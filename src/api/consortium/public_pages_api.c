@@ -11,7 +11,6 @@
 #include "app/verify/policy_history.h"
 #include "base/base32.h"
 #include "base/text.h"
-#include "core/self_signed.h"
 #include "document/paper_head.h"
 #include "host/host.h"
 #include "host/json_object_builder.h"
@@ -193,10 +192,11 @@ static enum gz_err get_organisation_names(struct public_pages_api *p, const stru
     if (p->directory == NULL) (void)!read_stored_member_directory(p->bank, &stored);
     const json_t *names = json_object_get(stored != NULL ? stored : p->directory, "member_names");
     DEFER(json_unref)
-    json_t *j = json_pack("{s:s%, s:O*}", "name", p->organisation_name.p, p->organisation_name.n,
-                          "member_names", names);
-    if (policy_is_self_signed(p->bank->policy))
-        json_member_set(j, "self_signer", policy_self_signer(p->bank->policy));
+    json_t    *j = json_pack("{s:s%, s:O*}", "name", p->organisation_name.p, p->organisation_name.n,
+                             "member_names", names);
+    const bool is_bank = p->directory == NULL;
+    const struct bytes self_signer = log_self_signer(p->bank->log);
+    if (is_bank && self_signer.n > 0) json_member_set(j, "self_signer", self_signer);
     return reply_with_json(reply, j);
 }
 

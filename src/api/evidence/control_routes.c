@@ -30,6 +30,7 @@
 #include "app/record/publish_stop.h"
 #include "base/text.h"
 #include "document/recognition/recognition.h"
+#include "core/self_signed.h"
 #include "host/alarm_json.h"
 #include "host/disk_room.h"
 #include "host/host.h"
@@ -453,6 +454,12 @@ static void issued_fini(struct issued_certificate *c)
     issued_certificate_fini(c);
 }
 
+static const char *describe_wait_for_certificate(const struct bank *bank)
+{
+    return policy_is_self_signed(bank->policy) ? "该记录尚未完成存证，请稍后重试"
+                                               : "该记录尚未达到法院共签门限，请稍后重试";
+}
+
 static enum gz_err post_certificates(struct control_site *s, const struct control_call *call,
                                      struct http_reply *reply)
 {
@@ -473,7 +480,7 @@ static enum gz_err post_certificates(struct control_site *s, const struct contro
     if (outage_explains(e)) return e;
     if (e == GZ_MISSING) return reply_problem(e, why, reply);
     if (stop != NULL) return reply_problem(e, stop, reply);
-    if (e == GZ_BUSY) return reply_problem(e, "该记录尚未达到法院共签门限，请稍后重试", reply);
+    if (e == GZ_BUSY) return reply_problem(e, describe_wait_for_certificate(s->o.bank), reply);
     TRY(e);
     if (choice.all || names != NULL) e = command_disclose_record(db, bytes_str(id), &why);
     if (e == GZ_CONFLICT) return reply_problem(e, why, reply);

@@ -37,6 +37,21 @@ static json_t *notes_json(const struct found_record *f)
     return list;
 }
 
+/* A record from before the first court was published by the bank alone, so `published_ms` is only
+ * the bank's statement. A court that has signed since then proves a later time. */
+static void add_who_has_signed(struct log_service *log, uint64_t index, json_t *record)
+{
+    enum { MS_PER_S = 1000 };
+    struct kept_checkpoint kept;
+    if (!log_checkpoint_is_self_signed(log, index + 1)) return;
+    const bool is_witnessed = log_service_checkpoint_covering(log, index, NULL, &kept) == GZ_OK &&
+                              !log_checkpoint_is_self_signed(log, kept.size);
+    if (is_witnessed)
+        json_object_set_new(record, "witnessed_ms",
+                            ms_or_null((int64_t)kept.quorum_time * MS_PER_S));
+    else json_object_set_new(record, "self_signed", json_true());
+}
+
 static enum gz_err add(void *ctx, const struct found_record *f)
 {
     struct answer       *a = ctx;
@@ -52,8 +67,7 @@ static enum gz_err add(void *ctx, const struct found_record *f)
         (json_int_t)r->received_ms, "sequenced_ms", ms_or_null(r->sequenced_ms), "published_ms",
         ms_or_null(r->published_ms), "corrects", text_or_null(f->corrects), "corrected_by",
         text_or_null(f->corrected_by));
-    if (r->has_index && log_entry_is_self_signed(a->log, r->index))
-        json_object_set_new(o, "self_signed", json_true());
+    if (r->has_index) add_who_has_signed(a->log, r->index, o);
     json_object_set_new(o, "erased", json_boolean(f->is_erased));
     json_object_set_new(o, "about", text_or_null(f->about));
     json_object_set_new(o, "notes_n", json_integer((json_int_t)f->notes_n));

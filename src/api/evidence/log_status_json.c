@@ -2,8 +2,8 @@
 
 #include <string.h>
 
-#include "core/self_signed.h"
 #include "host/json_object_builder.h"
+#include "witness/log_cosigning_time.h"
 
 void log_seen_take(const struct bank *bank, struct log_seen *out)
 {
@@ -54,6 +54,7 @@ json_t *log_seen_json(const struct bank *bank, const struct log_seen *snapshot)
     const struct log_status *s = &snapshot->log;
     const struct policy     *policy = log_service_policy(bank->log);
     const unsigned           needed = policy_witness_quorum_size(policy);
+    const struct bytes       self_signer = log_self_signer(bank->log);
     json_t                  *witnesses = json_array();
     for (size_t i = 0; i < s->witnesses_n; i++)
         (void)json_array_append_new(
@@ -68,8 +69,6 @@ json_t *log_seen_json(const struct bank *bank, const struct log_seen *snapshot)
             snapshot->courts.n == 0 ? json_null() : json_boolean(snapshot->courts.has_quorum)),
         PUT("needed", needed == 0 ? json_null() : json_integer((json_int_t)needed)),
         PUT("waiting_since", unix_time_or_null_json(snapshot->courts.waits_since)),
-        PUT_IF_ANY("self_signer", policy_is_self_signed(policy)
-                                      ? json_of_bytes(policy_self_signer(policy))
-                                      : NULL),
+        PUT_IF(self_signer.n > 0, "self_signer", self_signer),
         PUT("is_chain", (bool)((int)(policy_count_logs(policy) > 1))));
 }

@@ -7,6 +7,7 @@
 #include "core/base64.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "witness/log_cosigning_time.h"
 
 static json_t *lag_json(const struct lag *l)
 {
@@ -81,6 +82,7 @@ enum gz_err reconcile_route(const struct bank *bank, struct db *db, struct bytes
         TRY(record_reconciliation(bank, db, result));
     DEFER(json_unref) json_t *answer = reconcile_result_json(result);
     json_object_set(answer, "found", list);
+    if (log_self_signer(bank->log).n > 0) json_object_set_new(answer, "self_signed", json_true());
     char *text = json_dumps(answer, JSON_COMPACT);
     if (text == NULL) return GZ_MEMORY;
     const enum gz_err e = buf_add_str(&reply->body, text);

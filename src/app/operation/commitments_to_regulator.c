@@ -11,6 +11,7 @@
 #include "host/json_type_conversions.h"
 #include "store/operation/public_statistics.h"
 #include "store/people/audit_line.h"
+#include "witness/log_cosigning_time.h"
 
 enum { PROOF_TEXT_SIZE = 256, RECENT_AUDIT_LINES = 200 };
 
@@ -31,6 +32,8 @@ struct regulatory_commitment {
     const char                       *alarms[4];
     enum commitment_responsible_party keeper;
     const char                       *note;
+    /* In place of `text` for a bank alone, which can keep the commitment but has no chain */
+    const char                       *text_alone;
 };
 
 static enum gz_err find_last_court_cosignature_time(const struct commitment_check_context  *s,
@@ -46,7 +49,7 @@ static enum gz_err find_last_witnessed_time(const struct commitment_check_contex
                                             const char                             *subject,
                                             struct evidence_that_commitment_is_met *out)
 {
-    if (!policy_is_self_signed(s->bank->policy))
+    if (log_self_signer(s->bank->log).n == 0)
         return find_last_court_cosignature_time(s, subject, out);
     (void)snprintf(out->outcome_text, sizeof out->outcome_text, SELF_SIGNED_LABEL);
     return GZ_OK;
@@ -187,10 +190,11 @@ static const struct regulatory_commitment promises[] = {
      .label = "获得法院共签",
      .alarms = {"quorum_lost", "publish_slow", "publish_stopped", "log_stopped"}},
     {"compared", "定期比对链上链下数据", "guzheng reconcile --record", find_latest_report_outcome,
-     "reconcile-", "比对", .alarms = {"evidence_differs", "compare_failed"}},
+     "reconcile-", "比对", .alarms = {"evidence_differs", "compare_failed"},
+     .text_alone = "定期比对账本与数据库"},
     {"fingerprints", "上链的只有数字指纹", "guzheng chain entry --index N URL",
      find_last_court_cosignature_time, .label = "指纹写入账本",
-     .note = "由账本格式保证；起诉材料另行提交法院"},
+     .note = "由账本格式保证；起诉材料另行提交法院", .text_alone = "写入账本的只有数字指纹"},
     {"consent", "授权同意、最小必要、脱敏展示（JR/T 0171）", "guzheng history --contract N",
      find_last_consent_time, "consent.enter", "登记客户授权或请求",
      .note = "缺少所需授权的数据不予接收"},
@@ -250,6 +254,11 @@ static const char *commitment_fulfilment_status_code(
     return proof->at.s != 0 ? "held" : "unproven";
 }
 
+static const char *commitment_title(const struct regulatory_commitment *p, const struct bank *bank)
+{
+    return p->text_alone != NULL && policy_is_self_signed(bank->policy) ? p->text_alone : p->text;
+}
+
 enum gz_err regulatory_commitments_to_json(const struct commitment_check_context *sources,
                                            json_t                                *list)
 {
@@ -262,7 +271,8 @@ enum gz_err regulatory_commitments_to_json(const struct commitment_check_context
         if (p->find_evidence != NULL) TRY(p->find_evidence(sources, p->subject, &proof));
         proof.is_broken |= alarm != NULL;
         json_t *row = json_pack(
-            "{ss ss ss ss* ss* so ss* ss*}", "key", p->key, "promise", p->text, "state",
+            "{ss ss ss ss* ss* so ss* ss*}", "key", p->key, "promise",
+            commitment_title(p, sources->bank), "state",
             commitment_fulfilment_status_code(p, &proof), "command", p->command, "note", p->note,
             "result", json_sprintf("%s%s", proof.at.s != 0 ? p->label : "", proof.outcome_text),
             "at", proof.at.s != 0 ? time_encode(proof.at, BEIJING_MINUTES, at) : NULL, "alarm",

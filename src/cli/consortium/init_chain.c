@@ -11,6 +11,7 @@
 #include "cli/consortium/engine_files.h"
 #include "cli/consortium/next_policy.h"
 #include "cli/has_option.h"
+#include "core/self_signed.h"
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/host.h"
@@ -314,6 +315,19 @@ static enum gz_err print_continued(const char *folder, const struct continued_ke
     return GZ_OK;
 }
 
+/* A certificate has one checkpoint. Once a court has signed, that is the court's, and a time stamp
+ * on the bank's earlier checkpoint no longer fits. */
+static void warn_of_earlier_timestamps(const struct continued_log  *log,
+                                       const struct continued_keys *keys)
+{
+    const bool admits_court = keys->members.witness.name[0] != 0;
+    if (!admits_court || !policy_is_self_signed(log->sides.genesis.genesis.policy)) return;
+    puts("注意：法院共签后，重新出具的证书不再附有此前的时间戳；已导出的证书不受影响。\n"
+         "  配置过 tsa_url 而尚未导出的，请暂缓 ledger adopt：启动银行进程，执行\n"
+         "  guzheng certificate --all --every -o 目录\n"
+         "  并长期保存该目录，再停止进程，换一个 --folder 重新执行本命令");
+}
+
 static enum gz_err make_witnessed(const struct options *o)
 {
     DEFER(continued_log_fini) struct continued_log log = {0};
@@ -334,6 +348,7 @@ static enum gz_err make_witnessed(const struct options *o)
                                .log = &log};
     TRY(folder_make(o->folder, FOLDER_MODE));
     TRY(put_founding(o->folder, &f));
+    warn_of_earlier_timestamps(&log, &keys);
     return print_continued(o->folder, &keys);
 }
 

@@ -21,7 +21,7 @@ static const char usage[] =
     "       guzheng certificate [--socket PATH] [--disclose a,b|--all|--masked] --every|--matter H|"
     "--contract N -o FOLDER [--pdf] [--package]\n"
     "  从运行中的银行进程获取存证证书及其原件。\n"
-    "  ID          已固证记录的证据编号 (UUID)\n"
+    "  ID          已存证记录的证据编号 (UUID)\n"
     "  --disclose  向持证人披露的字段，逗号分隔；默认不披露任何字段\n"
     "  --all       披露全部字段\n"
     "  --masked    只披露不须遮盖的字段；其余在 --pdf 的页面上按类别的展示规则遮盖显示\n"
@@ -31,13 +31,13 @@ static const char usage[] =
     "  --package   另写 FILE.zip：证据包，含证书、PDF 与所披露的原件\n"
     "  --vouchers  另写 FILE.note.pdf 与 FILE.repayments.pdf：该笔贷款的借据与还款明细\n"
     "              (证据包的格式只许有证书与原件，故写在证据包旁边)\n"
-    "  --every     全部已固证的记录，每条一份，写入 FOLDER；已有的不重写；所选字段须每条都有\n"
+    "  --every     全部已存证的记录，每条一份，写入 FOLDER；已有的不重写；所选字段须每条都有\n"
     "  --matter H  同 --every，只限一笔贷款：事项句柄（见 guzheng history）\n"
     "  --contract N  同上，以合同编号指明；文件名为 次序-类别-证据编号，如 003-还款-….gzcert\n"
     "  --socket    银行进程的套接字；默认 $GUZHENG_SOCKET，否则 /run/guzheng/bank.sock\n"
     "  已有的其他文件、披露内容不同的证书，都不会覆盖。文件含个人信息，只有本用户可读 "
     "(0600)。\n"
-    "退出码：0 完成，1 拒绝：记录不存在、尚未固证、已销毁，或该处已有其他文件，\n"
+    "退出码：0 完成，1 拒绝：记录不存在、尚未完成存证、已销毁，或该处已有其他文件，\n"
     "        2 参数错误，4 银行进程无响应，或无法写入\n";
 
 struct options {

@@ -24,7 +24,7 @@ static const char usage[] =
     "  条件（一个）：\n"
     "    --id UUID            证据编号\n"
     "    --fingerprint F      哈希值（base64url）\n"
-    "    --index N            链上序号\n"
+    "    --index N            账本中的序号\n"
     "    --event N            来源系统的事件编号\n"
     "    --contract N         合同编号：同一笔贷款的全部记录\n"
     "    --matter H           事项句柄：同上\n"
@@ -142,6 +142,11 @@ static const char *time_at(const json_t *r, const char *name, char out[TIME_TEXT
     return time_encode(t, BEIJING_MINUTES, out);
 }
 
+static bool is_self_signed(const json_t *r)
+{
+    return json_is_true(json_object_get(r, "self_signed"));
+}
+
 /* What was destroyed by order is on the chain as before, but nobody reads it any more. */
 static const char *state_label(const json_t *r)
 {
@@ -149,7 +154,7 @@ static const char *state_label(const json_t *r)
     static const char *const labels[][2] = {
         {"received", "已受理"}, {"integrated", "已入账待共签"}, {"published", "已固证"}};
     if (json_is_true(json_object_get(r, "erased"))) return "已销毁";
-    if (json_is_true(json_object_get(r, "self_signed"))) return "自行存证";
+    if (is_self_signed(r)) return strcmp(state, "published") == 0 ? "自行存证" : "已入账待签署";
     for (size_t i = 0; i < COUNT_OF(labels); i++)
         if (strcmp(labels[i][0], state) == 0) return labels[i][1];
     return state;
@@ -195,11 +200,13 @@ static void print_history(const json_t *r)
     printf("  来源      %s，事件 %s%s%s\n", text_at(r, "source"), text_at(r, "event_number"),
            text_at(r, "batch")[0] != 0 ? "，文件 " : "", text_at(r, "batch"));
     printf("  受理      %s\n", time_at(r, "received_ms", t));
-    printf("  上链      %s", time_at(r, "sequenced_ms", t));
+    const bool is_witnessed_later = json_is_integer(json_object_get(r, "witnessed_ms"));
+    const bool began_alone = is_self_signed(r) || is_witnessed_later;
+    printf("  %s      %s", began_alone ? "入账" : "上链", time_at(r, "sequenced_ms", t));
     if (json_is_integer(json_object_get(r, "index")))
         printf("，第 %lld 号", (long long)json_integer_value(json_object_get(r, "index")));
-    const bool is_self_signed = json_is_true(json_object_get(r, "self_signed"));
-    printf("\n  %s  %s\n", is_self_signed ? "自行存证" : "固证    ", time_at(r, "published_ms", t));
+    printf("\n  %s  %s\n", began_alone ? "自行存证" : "固证    ", time_at(r, "published_ms", t));
+    if (is_witnessed_later) printf("  固证      %s\n", time_at(r, "witnessed_ms", t));
     if (json_is_true(json_object_get(r, "erased")))
         puts("  已销毁    内容已依法销毁，无法再解密；哈希值仍在账本中");
     if (text_at(r, "corrects")[0] != 0) printf("  更正对象  %s\n", text_at(r, "corrects"));

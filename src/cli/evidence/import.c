@@ -68,8 +68,8 @@ static void print_people(const json_t *answer, bool is_done, const struct option
         puts("无可导入的交易：链上以本机构名义提交的交易均已在库中");
         return;
     }
-    printf("%s\n  交易      %lld 笔\n  在库记录  %lld 条，得到链上位置\n"
-           "  丢失记录  %lld 条：内容随旧备份丢失，链上哈希值仍在\n",
+    printf("%s\n  交易      %lld 笔\n  在库记录  %lld 条，得到账本中的位置\n"
+           "  丢失记录  %lld 条：内容随旧备份丢失，哈希值仍在账本中\n",
            is_done ? "已导入，继续上链" : "未作改动", member_number(answer, "submissions"),
            member_number(answer, "records"), member_number(answer, "lost"));
     if (unnoted > 0)

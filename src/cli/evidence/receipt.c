@@ -11,8 +11,8 @@ enum { PATH_SIZE = 256, RECEIPT_MODE = 0644 };
 
 static const char usage[] =
     "usage: guzheng receipt [--socket PATH] [-o FILE] ID\n"
-    "  获取一条已受理存证的回执（.gzreceipt）：银行签名承诺在所载时间之前由法院共签固证。"
-    "\n"
+    "  获取一条已受理存证的回执（.gzreceipt）：银行签名承诺在所载时间之前由法院共签固证。\n"
+    "  银行自行存证的，回执不能证明这一承诺已履行。\n"
     "  ID 为证据编号 (UUID)。回执用 guzheng verify --genesis F FILE 核验。\n"
     "退出码：0 完成，1 证据编号不存在，2 参数错误，4 银行进程无响应\n";
 

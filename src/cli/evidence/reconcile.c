@@ -15,7 +15,7 @@ static const char usage[] =
     "双方的值与修复方法。\n"
     "  待法院共签的记录不计为差异。无响应的法院未比对，将逐一列出。\n"
     "  --sample  只抽样比对；默认为全量\n"
-    "  --record  把结果作为一条存证上链\n"
+    "  --record  把结果作为一条记录存证\n"
     "  --json    以 JSON 输出\n"
     "退出码：0 无差异，1 有差异，2 参数错误，3 各法院均无响应，未比对，\n"
     "        4 银行进程无响应\n";
@@ -115,22 +115,23 @@ static void print_people(const json_t *answer)
            member_number(answer, "records"), member_number(answer, "originals"),
            member_number(answer, "erased"));
     const bool has_courts = member_number(answer, "witnesses") > 0;
+    const bool is_witnessed = !json_is_true(json_object_get(answer, "self_signed"));
     printf("  日志      %lld 条（已%s %lld 条），根 %s\n", member_number(answer, "entries"),
-           has_courts ? "固证" : "签署", member_number(answer, "log_size"),
+           is_witnessed ? "固证" : "签署", member_number(answer, "log_size"),
            root_text(member_text(answer, "root"), root));
     if (member_number(answer, "waiting") > 0)
         printf(has_courts ? "  等待共签  %lld 条已受理，待法院共签；不计为差异\n"
                           : "  等待签署  %lld 条已受理；不计为差异\n",
                member_number(answer, "waiting"));
     if (member_number(answer, "lost") > 0)
-        printf("  丢失记录  %lld 条，随旧备份丢失，导入时已确认；链上哈希值仍在\n",
+        printf("  丢失记录  %lld 条，随旧备份丢失，导入时已确认；哈希值仍在账本中\n",
                member_number(answer, "lost"));
     if (has_courts)
         printf("  法院副本  %lld 个，其中 %lld 个无响应；比对 %lld 条\n",
                member_number(answer, "witnesses"), member_number(answer, "silent"),
                member_number(answer, "mirror_entries"));
-    print_lag(has_courts ? "上链时延" : "入账时延", json_object_get(answer, "sequenced"));
-    print_lag(has_courts ? "固证时延" : "签署时延", json_object_get(answer, "published"));
+    print_lag(is_witnessed ? "上链时延" : "入账时延", json_object_get(answer, "sequenced"));
+    print_lag(is_witnessed ? "固证时延" : "签署时延", json_object_get(answer, "published"));
     printf("  差异      %lld 处\n", member_number(answer, "differences"));
 }
 

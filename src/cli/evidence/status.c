@@ -151,8 +151,9 @@ static const char *publishing_word(const json_t *status)
         return "等待数据库";
     const bool lacks_courts = json_is_false(json_object_get(log, "has_quorum")) ||
                               json_is_integer(json_object_get(log, "waiting_since"));
-    return lacks_courts && !is_self_signed(log) ? "等待法院共签，恢复后自动继续"
-                                                : "等待账本接收，自动重试";
+    const bool is_alone =
+        is_self_signed(log) && json_array_size(json_object_get(log, "witnesses")) == 0;
+    return lacks_courts && !is_alone ? "等待法院共签，恢复后自动继续" : "等待账本接收，自动重试";
 }
 
 /* Of the watched folder nobody sees an answer. */
@@ -188,7 +189,7 @@ static void print_lost(const json_t *lost)
     if (member_number(lost, "items") == 0) return;
     printf("丢失    %lld 条，自 ", member_number(lost, "items"));
     print_time(member_number(lost, "since_ms") / 1000);
-    puts("起：内容随旧备份丢失，链上哈希值仍在");
+    puts("起：内容随旧备份丢失，哈希值仍在账本中");
 }
 
 /* Only a journal on PostgreSQL has this. */

@@ -29,7 +29,7 @@ static const char usage[] =
     "单行错误不影响其余各行。\n"
     "  未传完的文件 (.part、.filepart 等)、子目录和系统文件不予接收，并给出说明。\n"
     "  --look    仅预览 Excel、WPS 所存文件的读取结果，不登记\n"
-    "  --wait    等待已接收的记录全部固证（法院共签达到门限）\n"
+    "  --wait    等待已接收的记录全部完成存证（有法院加入的，即共签达到门限）\n"
     "  --json    按 JSON 输出银行进程的答复\n"
     "  --result  每个文件的结果写入 FOLDER/<文件名>.result.csv：先列错误，后列计数；"
     "目录不存在时自动建立\n"
@@ -155,6 +155,13 @@ static void say_passed_over(const json_t *answer)
     }
 }
 
+static const char *published_word(const json_t *status)
+{
+    const bool is_self_signed =
+        json_object_get(json_object_get(status, "log"), "self_signer") != NULL;
+    return is_self_signed ? "已自行存证" : "已固证";
+}
+
 /* Until nothing waits for publication; a progress line on a terminal. */
 static enum gz_err wait_published(struct bank_client *bank)
 {
@@ -165,7 +172,8 @@ static enum gz_err wait_published(struct bank_client *bank)
         TRY(bank_client_ask(bank, "/control/status", &status));
         json_t *records = json_object_get(status, "records");
         if (records == NULL) {
-            fputs("\n本机已成为备机；记录已受理，请在主机上用 guzheng status 查看固证进度\n", stderr);
+            fputs("\n本机已成为备机；记录已受理，请在主机上用 guzheng status 查看固证进度\n",
+                  stderr);
             return GZ_IO;
         }
         if (json_is_null(records)) { /* the database is away */
@@ -174,7 +182,7 @@ static enum gz_err wait_published(struct bank_client *bank)
         }
         long long total = member_number(records, "total"),
                   published = member_number(records, "published");
-        if (terminal) fprintf(stderr, "\r已固证 %lld / %lld", published, total);
+        if (terminal) fprintf(stderr, "\r%s %lld / %lld", published_word(status), published, total);
         if (published == total) break;
         const char *state = json_string_value(json_object_get(status, "publishing"));
         const bool  is_outage = member_number(json_object_get(status, "database"), "for_ms") > 0;

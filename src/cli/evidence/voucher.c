@@ -15,7 +15,7 @@ enum { FOLDER_MODE = 0700, STATUS_REFUSED = 1, STATUS_FAILED = 4 };
 static const char usage[] =
     "usage: guzheng voucher note|repayments [--socket PATH] [--contract] [--source S] [--masked] "
     "-o OUT MATTER…\n"
-    "  将已固证的数据排版为可阅读的借据 (note) 或还款明细 (repayments)，PDF/A-3b，"
+    "  将已存证的数据排版为可阅读的借据 (note) 或还款明细 (repayments)，PDF/A-3b，"
     "每张借据一节。\n"
     "  MATTER      贷款的事项句柄（见 guzheng history）；用 --contract 时为合同编号\n"
     "  --source S  该来源须登记过该笔贷款；凭证仍列出各个来源的记录\n"

@@ -25,7 +25,7 @@ static enum gz_err ask(struct bank_client *bank, const struct voucher_order *o, 
 
 static enum gz_err say(const char *what, enum gz_err e)
 {
-    if (e == GZ_MISSING) fprintf(stderr, "guzheng: %s：合同或放款尚无已固证的记录，未生成\n", what);
+    if (e == GZ_MISSING) fprintf(stderr, "guzheng: %s：合同或放款尚无已存证的记录，未生成\n", what);
     else if (e != GZ_OK) fprintf(stderr, "guzheng: %s：%s\n", what, error_text(e));
     return e;
 }

@@ -52,7 +52,7 @@ const formatBeijingTime = (unixMs: number): string => {
 }
 const heading = computed(() => {
   const found = data.value?.found.length ?? 0
-  if (data.value?.import) return '数据库落后于账本，已暂停上链'
+  if (data.value?.import) return '数据库落后于账本，已暂停存证'
   if (found) return `法院有 ${found} 件申请待核实`
   return data.value ? '暂无待接管事项' : '恢复'
 })
@@ -75,7 +75,7 @@ const heading = computed(() => {
     </p>
 
     <section v-if="data.import" class="panel" aria-labelledby="import">
-      <h2 id="import">链上和法院已有、本行缺失的数据</h2>
+      <h2 id="import">本行数据库缺失的数据</h2>
       <dl class="pair">
         <dt>缺失时段</dt>
         <dd>
@@ -89,7 +89,7 @@ const heading = computed(() => {
         <dd>
           <span class="num">{{ data.import.lost.toLocaleString() }} 条</span>&emsp;<span
             class="note"
-            >内容已丢失，链上仅存哈希值（数字指纹）</span
+            >内容已丢失，账本中仅存哈希值（数字指纹）</span
           >
         </dd>
         <dt>法院的申请</dt>
@@ -109,14 +109,14 @@ const heading = computed(() => {
           :loading="isBusy"
           :disabled="data.import.unnoted > 0 && !withUnnoted"
           @click="importFromChainAndCourt"
-          >接管并恢复上链</el-button
+          >接管并恢复存证</el-button
         >
         <p v-else class="note">由复核人或运维岗决定接管。</p>
       </div>
     </section>
 
     <section v-if="result?.done" class="panel done" role="status">
-      已接管 {{ result.submissions }} 笔交易，{{ result.records }} 条记录已取得链上位置。
+      已接管 {{ result.submissions }} 笔交易，{{ result.records }} 条记录已找回账本中的位置。
       <template v-if="result.court === 'silent'">法院平台无响应，恢复后将自动接管案件。</template>
     </section>
 
@@ -159,7 +159,7 @@ const heading = computed(() => {
       <p>
         {{ data.lost.items.toLocaleString() }} 条，自
         {{ formatBeijingTime(data.lost.since_ms) }}
-        起。内容随旧备份丢失，链上哈希值仍在；来源系统重新报送后即重新存证。
+        起。内容随旧备份丢失，哈希值仍在账本中；来源系统重新报送后即重新存证。
       </p>
     </section>
   </template>

@@ -246,7 +246,7 @@ const reloadAndShowReassignment = async (message: string) => {
         <CurrentTasks :page="page" @done="reloadAfterAction" />
         <p v-if="isDrafting" class="panel waits no-print" role="status">
           <StatusBadge tone="wait">正在存证</StatusBadge>
-          新记录尚未完成存证。完成后自动继续起草，无需重复操作；可浏览其他页面，但请勿关闭本窗口。
+          新记录尚未完成存证，有法院加入的须等其共签。完成后自动继续起草，无需重复操作；可浏览其他页面，但请勿关闭本窗口。
         </p>
       </template>
       <template #ended><SueAgainButton :page="page" /></template>

@@ -66,7 +66,7 @@ static enum gz_err post_import_data_lost_in_backup_restore(void *ctx, struct pag
                               json_member_bool(call->body, "unnoted"));
     if (order == NULL) return GZ_MEMORY;
     const enum gz_err e = p->site->import(p->site->ctx, order, answer);
-    if (e == GZ_CONFLICT) (void)buf_add_str(&call->why, "已完成接管，正在上链：请刷新页面");
+    if (e == GZ_CONFLICT) (void)buf_add_str(&call->why, "已完成接管，正在存证：请刷新页面");
     return e;
 }
 

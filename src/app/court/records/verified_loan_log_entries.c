@@ -84,6 +84,8 @@ static struct date find_earliest_proven_date(struct verified_loan_log_entries  *
     struct kept_checkpoint kept = {0};
     struct date            day = report_fixing(&c->report).fixed;
     if (c->result == GATE_KEY_REVOKED || day.year == 0) return (struct date){0};
+    /* The court's copy may still end with the bank's own checkpoints, whose times prove nothing. */
+    if (log_entry_is_self_signed(log, c->report.index)) return day;
     (void)!log_service_checkpoint_covering(log, c->report.index, NULL, &kept);
     if (kept.size < c->report.checkpoint.size)
         day = earlier_of_date_and_timestamp(day, kept.quorum_time);

@@ -8,6 +8,7 @@
 #include "app/record/publish_stop.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
+#include "core/self_signed.h"
 #include "host/host.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -139,9 +140,10 @@ const char *exhibits_cosigning_delay_reason(const struct litigation_context *l)
 {
     const char *trouble = object_store_trouble();
     if (trouble != NULL) return trouble;
-    return publish_stop_why(l->bank, l->db) != NULL
-               ? "本行数据由旧备份恢复，已暂停存证：请在运维人员处理后再起草"
-               : "证据材料尚未完成存证：请稍后重新起草";
+    if (publish_stop_why(l->bank, l->db) != NULL)
+        return "本行数据由旧备份恢复，已暂停存证：请在运维人员处理后再起草";
+    return policy_is_self_signed(l->bank->policy) ? "证据材料尚未完成存证：请稍后重新起草"
+                                                  : "证据材料尚未取得法院共签：请稍后重新起草";
 }
 
 enum gz_err exhibits_wait_for_cosigning(const struct litigation_context *l,
