@@ -148,20 +148,20 @@ static enum gz_err annualise_rate(const struct cell_reading *c, struct bytes *te
     enum { PLACES_MAX = 8, DIGITS_MAX = 12, SIZE = 48 };
     const size_t point = bytes_find(*text, '.');
     uint64_t     digits = 0, one = unit_of_cell(c) == IN_PERMILLE_MONTH ? 10 : 1;
-    int          places = one > 1;
     if (text->n > DIGITS_MAX || text->n > point + 1 + PLACES_MAX) return GZ_OK;
     for (size_t i = 0; i < text->n; i++) {
         if (i == point) continue;
         if (!ascii_is_digit(text->p[i])) return GZ_OK;
         digits = 10 * digits + (text->p[i] - (unsigned)'0');
-        if (i < point) continue;
-        one *= 10;
-        places++;
+        if (i > point) one *= 10;
     }
     char *yearly = arena_alloc(&c->r->arena, SIZE);
     if (yearly == NULL) return GZ_MEMORY;
-    (void)snprintf(yearly, SIZE, "%llu.%0*llu", (unsigned long long)(12 * digits / one), places,
-                   (unsigned long long)(12 * digits % one));
+    /* Adding `one` keeps the fraction's leading zeros, and its own digit gives way to the point. */
+    const int whole = snprintf(yearly, SIZE / 2, "%llu", (unsigned long long)(12 * digits / one));
+    (void)snprintf(yearly + whole, SIZE / 2, "%llu", (unsigned long long)(12 * digits % one + one));
+    yearly[whole] = '.';
+    if (one == 1) yearly[whole] = 0;
     *text = bytes_str(yearly);
     return sheet_read_rate(RATE_PERCENT, text, &c->r->arena);
 }
