@@ -53,6 +53,7 @@ fields:
   - {name: read_seconds, label: 阅读时长（秒）, type: text, max: 8, class: C1, mask: none, required: false}
   - {name: device_sm3, label: 设备标识的 SM3, type: text, max: 64, class: C2, mask: hidden, store: business, required: false}
   - {name: ip, label: 网络地址, type: text, max: 45, class: C2, mask: ip, required: false}
+  - {name: from_note, label: 按借据记入的项目, type: text, max: 64, class: C1, mask: none, required: false}   # 导入的表格未提供、未经对照合同的项目
   - {name: signature.result, label: 电子签名核验结果, type: enum, choices: [未签名, 有效, 有效但证书未被信任, 无效, 不支持, 有效但其后被改动], class: C1, mask: none, required: false, derived: true}
   - {name: signature.signer, label: 签名人, type: text, max: 200, class: C2, mask: name, required: false, derived: true}
   - {name: signature.time, label: 签名时间, type: text, max: 64, class: C2, mask: none, store: business, required: false, derived: true}

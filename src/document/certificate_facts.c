@@ -29,10 +29,12 @@ static const struct certificate_summary_field signer_parts[] = {
     {"signature.signer", "文件中的电子签名出自 ", "", PART_TEXT},
     {"signature.result", "核验电子签名：", "", PART_TEXT},
     {NULL, NULL, NULL, PART_TEXT}};
-static const struct certificate_summary_field loan_parts[] = {{"amount", "", " 元", PART_YUAN},
-                                                              {"rate", "年利率 ", "%", PART_TEXT},
-                                                              {"term.end", "", "到期", PART_DAY},
-                                                              {NULL, NULL, NULL, PART_TEXT}};
+static const struct certificate_summary_field loan_parts[] = {
+    {"amount", "", " 元", PART_YUAN},
+    {"rate", "年利率 ", "%", PART_TEXT},
+    {"term.end", "", "到期", PART_DAY},
+    {"from_note", "其中", "按借据记入，未对照合同", PART_TEXT},
+    {NULL, NULL, NULL, PART_TEXT}};
 static const struct certificate_summary_field repayment_parts[] = {
     {"reverses", "冲正流水号 ", " 的还款", PART_TEXT},
     {"principal", "本金 ", " 元", PART_YUAN},

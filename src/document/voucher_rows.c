@@ -69,8 +69,9 @@ static struct voucher_text corrected_value(const struct voucher *v, const struct
 /* How a record came about is its own, and so is how it divides a repayment. */
 bool voucher_takes_from_twin(struct bytes name)
 {
-    static const char *const own[] = {"source_system", "gen_mechanism", "collected_by", "principal",
-                                      "interest",      "penalty",       "compound",     "unsplit"};
+    static const char *const own[] = {"source_system", "gen_mechanism", "collected_by",
+                                      "principal",     "interest",      "penalty",
+                                      "compound",      "unsplit",       "from_note"};
     for (size_t i = 0; i < COUNT_OF(own); i++)
         if (bytes_eq(name, bytes_str(own[i]))) return false;
     return !bytes_starts(name, BYTES_LIT("signature."));

@@ -1,6 +1,7 @@
 #include "intake/column_mapping_guess.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "compliance/tripwire.h"
 #include "intake/header_text.h"
@@ -100,6 +101,7 @@ static enum gz_err test_column_values_with_lenient_parsing(const struct column_g
 struct column_field_match {
     unsigned score;
     size_t   column, field;
+    bool     is_preferred; /* it has the first of the field's further names */
 };
 
 static int compare_column_matches(const void *one, const void *other)
@@ -107,7 +109,14 @@ static int compare_column_matches(const void *one, const void *other)
     const struct column_field_match *a = one, *b = other;
     if (a->score != b->score) return a->score > b->score ? -1 : 1;
     if (a->field != b->field) return a->field < b->field ? -1 : 1;
+    if (a->is_preferred != b->is_preferred) return a->is_preferred ? -1 : 1;
     return a->column < b->column ? -1 : a->column > b->column;
+}
+
+static bool is_first_of_names(const char *names, struct bytes header)
+{
+    return header_text_is(header_text_read(header).name,
+                          bytes_slice(bytes_str(names), 0, strcspn(names, " ")));
 }
 
 static enum gz_err list_column_field_matches(const struct column_guess_context *t, struct buf *out)
@@ -119,7 +128,9 @@ static enum gz_err list_column_field_matches(const struct column_guess_context *
             const unsigned     own = header_score_for_field(k, &k->fields[field], header);
             const unsigned     usual =
                 t->usual == NULL ? NAME_NONE : header_score_among_names(t->usual[field], header);
-            const struct column_field_match p = {own > usual ? own : usual, column, field};
+            const struct column_field_match p = {own > usual ? own : usual, column, field,
+                                                 usual > NAME_NONE &&
+                                                     is_first_of_names(t->usual[field], header)};
             if (p.score > NAME_NONE)
                 TRY(buf_add(out, (struct bytes){(const uint8_t *)&p, sizeof p}));
         }

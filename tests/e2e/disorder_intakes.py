@@ -62,6 +62,8 @@ class IntakeLife(RoutedLife):
                "借款人证件号码": party.person.id_number if is_person else party.credit_code,
                "借款人住所": party.address, "借款人电话": party.phone, "经办支行": loan.sub_branch,
                "合同签订日": loan.start, "放款金额": yuan(loan.amount_fen), "放款日": loan.start,
+               "合同金额": contract["amount"], "合同起始日": contract["term.start"],
+               "合同到期日": contract["term.end"],
                "到期日": self.note.maturity, "年利率": f"{percent(loan.rate)}%",
                "还款方式": loan.method, "罚息年利率": f"{percent(loan.penalty_rate)}%",
                "余额基准日": START - days(1), "本金余额": yuan(principal),

@@ -71,7 +71,12 @@ class Bank(CaseCommands):
         drafted = until(lambda: self.ask("yu", "draft", contract)[1]["drafts"][0],
                         lambda d: "unpublished" not in str(d) and d["outcome"] != "waiting")
         self.reference = drafted.get("reference")
+        self.codes = [one["code"] for one in drafted["findings"]]
         return [one["code"] for one in drafted["findings"] if one["level"] == "停止"]
+
+    def recoveries(self, query=""):
+        since = f"{date.today().year - 2}-01-01"
+        return self.reviewer.must_send(f"reports/recoveries?from={since}{query}")
 
     def papers(self):
         suit = json.dumps(self.ask("yu", "show", self.reference)[1]["suit"])
@@ -116,8 +121,10 @@ def check_first_import(bank):
               "XD-101": True, "XD-102": False, "XD-103": False, "XD-104": False, "XD-105": True,
               "XD-106": True}, items)
     bank.approve(one)
+    check("balances and punctual repayments are no recovered cash", not bank.recoveries()["total"])
     check("a loan without its scans lacks evidence", set(bank.stops("XD-101")) == {"proof"})
-    check("a mere mention of a mortgage stops the draft", bank.stops("XD-105") == ["security"])
+    check("a mere mention of a mortgage stops the draft, as do the contract's unknown terms",
+          sorted(bank.stops("XD-105")) == ["records", "security"])
     check("forgotten repayments do not pass", "balance" in bank.stops("XD-106"))
     one, items = bank.upload(files=late)
     check("later scans find their loan", len(items["XD-101"]["changes"]) == 2, items)
@@ -174,6 +181,8 @@ def check_second_import(bank):
     one, items = bank.upload(sheets)
     check("two equal repayments are two", changes(items["XD-101"]) == [("", "50.00 元", False)] * 2,
           items["XD-101"])
+    check("but no balance vouches for them", "可能重复" in str(items["XD-101"]["stops"]),
+          items["XD-101"])
     check("the note, the contract that follows it, a repayment and a security are changed",
           sorted(changes(items["XD-105"])) == [
               ("", "某处房产", False), (repayments_of("XD-105")[0]["实还金额"], "1.00", False),
@@ -182,6 +191,112 @@ def check_second_import(bank):
     _, items = bank.upload(sheets)
     check("and they stay two", {i["verdict"] for i in items.values()} == {"equal"}
           and len(bank.records("XD-101", "loan.repayment")) == 10, items)
+
+
+def check_wrong_sheets(bank):
+    """Each loan is a copy of one that can be sued, with one mistake."""
+    lent = rows_of("XD-101")[0]
+    plan = [row for row in SHEETS[PLANS] if row["协议号"] == "XD-102"]
+    paid, paid_by_plan = repayments_of("XD-101"), repayments_of("XD-102")
+    mistakes = {
+        "nothing": ("XD-101", {}, [], paid, None),
+        "forgotten repayments": ("XD-101", {}, [], [], "欠息少于计算"),
+        "doubled repayments": ("XD-101", {}, [], paid * 2, "余额"),
+        "a monthly rate": ("XD-101", {"执行利率": "0.6%"}, [], paid, "余额"),
+        "a balance of another day": (
+            "XD-101", {"数据日期": paid[-1]["入账日期"]}, [], paid, "欠息多于计算"),
+        "the first day's balance": (
+            "XD-101", {"数据日期": lent["起息日"], "表内外挂账": "0"}, [], [], "早于逾期起日"),
+        "a plan without its end": ("XD-102", {}, plan[:-3], paid_by_plan, "欠息"),
+        "a plan without one row": ("XD-102", {}, plan[:7] + plan[8:], paid_by_plan, "还款计划"),
+        "a plan of too much": ("XD-102", {}, [*plan[:-1], plan[-1] | {"计划本金": "90000"}],
+                               paid_by_plan, "还款计划")}
+    sheets = {LOANS: [], PLANS: [], REPAID: []}
+    for n, (model, cells, instalments, payments, _) in enumerate(mistakes.values()):
+        sheets[LOANS] += rows_of(model, 协议号=f"XD-4{n}", 借据号=f"W{n}", **cells)
+        sheets[PLANS] += [row | {"协议号": f"XD-4{n}"} for row in instalments]
+        sheets[REPAID] += [row | {"借据号": f"W{n}"} for row in payments]
+    _, items = bank.upload(sheets)
+    for n, (mistake, (*_, word)) in enumerate(mistakes.items()):
+        stops = [one for one in items[f"XD-4{n}"]["stops"] if "缺少证据" not in one]
+        check(f"the preview stops for {mistake}", word in str(stops) if word else not stops,
+              items[f"XD-4{n}"])
+
+
+def check_untold_terms(bank):
+    [row] = rows_of("XD-101", 协议号="XD-500", 借据号="")
+    untold = row | {"授信额度": "", "额度起始日": "", "额度到期日": ""}
+    paid = [one | {"借据号": "", "协议号": "XD-500"} for one in repayments_of("XD-101")]
+    files = {"XD-500.pdf": scan("合同", "XD-101"), "XD-500身份证.pdf": scan("身份证")}
+    bank.approve(bank.upload({LOANS: [untold], REPAID: paid}, files)[0])
+    check("a note's amount and term are not taken for the contract's",
+          bank.stops("XD-500") == ["records"])
+    printed = pdf_text(bank.officer.must_send(f"loans/{bank.loan_id('XD-500')}/print", {
+        "records": bank.records("XD-500", "loan.contract")[0]["id"]}))
+    check("the certificate says where they are from", "按借据记入" in printed, printed)
+    bank.approve(bank.upload({LOANS: [row]})[0])
+    check("a sheet that states the same values confirms them", not bank.stops("XD-500"))
+    check("the reviewer is warned of another contract's scan", "contract_text" in bank.codes)
+    check("the contract's number is not given as the note's",
+          "（XD-500项下）" in str(bank.records("XD-500", "loan.drawdown")))
+    before = bank.upload({LOANS: [row]})[1]["XD-500"]["debt_today"]
+    status, _, answer = Api(bank.chain).post({
+        "event_number": "D1", "source": "demo", "kind": "loan.drawdown", "matter": "XD-500",
+        "fields": {"contract_no": "XD-500", "note_no": "JJ500", "occurred_on": row["起息日"],
+                   "amount": "200000.00", "rate": "7.2", "term.end": row["止息日"],
+                   "payee.account": "6200991111222233334"}})
+    assert status < 300, answer
+    item = bank.upload({LOANS: [row], REPAID: paid})[1]["XD-500"]
+    check("a push with the real number is the same drawdown",
+          (item["verdict"], item["debt_today"]) == ("equal", before), item)
+
+
+def check_old_file(bank):
+    old = rows_of("XD-104")
+    newer = rows_of("XD-104", 数据日期=str(date.today() - timedelta(1)), 联系地址="新址2号")
+    bank.approve(bank.upload({LOANS: newer})[0])
+    _, items = bank.upload({LOANS: old})
+    check("an old file does not undo a newer one",
+          changes(items["XD-104"]) == [("新址2号", old[0]["联系地址"], True)], items)
+
+
+def check_cash_and_messages(bank):
+    day = date.today() - timedelta(40)
+    paid = {"借据号": "JJ7007", "入账日期": str(day), "实还金额": "321"}
+    bank.approve(bank.upload({REPAID: [paid]})[0])
+    cash = [until(lambda: bank.recoveries(f"&to={day}")["total"].get("unsued_cash")),
+            bank.recoveries(f"&to={day.replace(day=1) - timedelta(1)}")["total"]]
+    check("a repayment of arrears counts in its own month", cash == ["321.00", {}], cash)
+    check("no customer gets a message",
+          bank.chain.databases["bank"].sql("SELECT count(*) FROM customer_message") == [(0,)])
+
+
+def check_edits_on_suits_page(bank):
+    loan, [row] = bank.loan_id("XD-102"), rows_of("XD-102")
+
+    def edit(label, **values):
+        entries = bank.officer.must_send(f"suits/{loan}/facts")["defendants"][1]["entries"]
+        offer = next(entry for entry in entries if entry["label"] == label)["acts"][0]
+        bank.officer.must_send(f"suits/{loan}/events", {
+            "act": offer["event"], **offer["with"], "source": "合同原件", **values})
+
+    edit("保证合同", mode="general", title="保证合同", signed_on=row["保证合同签订日"], months="24")
+    edit("住所地", value="云汀市青棠区新址3号")
+    _, items = bank.upload({LOANS: [row | {"保证期限": "1年", "担保人住址": "别处4号"}]})
+    check("what staff edited on the suit's page is not overwritten",
+          sorted(changes(items["XD-102"])) == [
+              ("24", "12", True), ("一般保证", "连带责任保证", True),
+              ("云汀市青棠区新址3号", "别处4号", True)], items)
+
+
+def check_joined_headings(bank):
+    row = {"贷款金额": "9", "贷款利率": "5%", "借据金额": "8", "借据利率": "6%"}
+    one = SheetImport(bank.officer, {"贷款.xlsx": as_workbook({"贷款": [
+        {"合同编号": "XD-600", **row, "还款方式": "等额本金", "放款日": "2026-01-05"}]})})
+    one.set_kind("贷款", "loans")
+    check("of a contract's and a note's column, the note's is guessed",
+          [c["use"] for c in one.columns() if c["heading"] in row]
+          == ["contract_amount", "text", "lent", "rate"], one.columns())
 
 
 def check_conflicts(bank):
@@ -221,9 +336,11 @@ def check_papers_again(bank):
 def check_refusals(bank):
     wrong = [({"协议号": "XD-101", "用信主体": "佟见微", "证件号": NUMBERS["佟见微"]},
               "另一名借款人"),
-             ({"协议号": "XD-105", "借据号": "JJ9", "投放（万元）": "31",
+             ({"协议号": "XD-105", "借据号": "JJ9", "投放（万元）": "31", "授信额度": "",
                **{key: rows_of("XD-105")[0][key] for key in ("用信主体", "证件号")}}, "同日同额"),
              ({"证件号": "379999197806123010"}, "有效的证件号码"),
+             # This one has a credit code's check digit.
+             ({"证件号": "379999197806121040"}, "有效的证件号码"),
              ({"网点": "青堂支行"}, "没有该支行"),
              ({"结欠本金": "200000.01"}, "多于放款金额"), ({"扣息日": "10日和25日"}, "每月的几号"),
              ({"表内外挂账": ""}, "未填写"), ({"罚息利率": "9%"}, "不符"),
@@ -247,8 +364,14 @@ def main():
         check_template(bank)
         check_first_import(bank)
         check_complaints(bank)
+        check_cash_and_messages(bank)
         check_at_court(bank)
         check_second_import(bank)
+        check_wrong_sheets(bank)
+        check_untold_terms(bank)
+        check_old_file(bank)
+        check_edits_on_suits_page(bank)
+        check_joined_headings(bank)
         check_conflicts(bank)
         check_papers_again(bank)
         check_refusals(bank)

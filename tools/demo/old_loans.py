@@ -59,6 +59,7 @@ class Export:
         row = {"协议号": contract, "借据号": note, "用信主体": borrower,
                "证件号": NUMBERS[borrower], "联系地址": address(borrower), "网点": "青棠支行",
                "签约日": str(self.start - timedelta(2)), "投放（万元）": f"{fen / 1_000_000:g}",
+               "授信额度": yuan(fen), "额度起始日": str(self.start), "额度到期日": str(dues[-1]),
                "起息日": str(self.start), "止息日": str(dues[-1]), "执行利率": "7.2%",
                "逾期加收比例": "50%", "偿还方式": "先息后本" if method == BULLET else method,
                "扣息日": "每月10日" if method == BULLET else "", "节假日是否顺延": "否",
@@ -72,7 +73,8 @@ class Export:
 
 
 def old_loans(today: date) -> Sheets:
-    """Four contracts can be sued. One only mentions its mortgage, and one lacks its repayments."""
+    """Four contracts can be sued. One only mentions its mortgage and lacks its own amount and term,
+    and one lacks its repayments."""
     export = Export(today)
     export.lend("XD-101", "岑望舒", 20_000_000, BULLET, 8)
     export.lend("XD-102", FIRM, 60_000_000, EQUAL_PRINCIPAL, 5).update({
@@ -87,7 +89,8 @@ def old_loans(today: date) -> Sheets:
     for fen in (10_000_000, 5_000_000):
         export.lend("XD-104", SHOP, fen, BULLET, 9).update({
             "法人代表": "邵听澜", "法人身份证号": NUMBERS["邵听澜"], "授信额度": "200000"})
-    export.lend("XD-105", "阮青川", 30_000_000, BULLET, 10)["主担保方式"] = "抵押"
+    export.lend("XD-105", "阮青川", 30_000_000, BULLET, 10).update({
+        "主担保方式": "抵押", "授信额度": "", "额度起始日": "", "额度到期日": ""})
     export.lend("XD-106", "蔺远山", 12_000_000, EQUAL_PRINCIPAL, 4)
     del export.sheets["回收流水"][-4:]
     return export.sheets

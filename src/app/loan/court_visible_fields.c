@@ -15,7 +15,8 @@ static const struct {
     {"loan.contract", "amount rate term.start term.end repayment_method rate_type penalty_rate "
                       "day_base compound_rule rest_days grace_days allocation borrower.name "
                       "borrower.id_number borrower.credit_code lender guarantee guarantor.name "
-                      "clause.acceleration clause.jurisdiction clause.costs clause.service method"},
+                      "clause.acceleration clause.jurisdiction clause.costs clause.service method "
+                      "from_note"},
     {"loan.party", "name role id_number credit_code address service_address phone person.name "
                    "enterprise.name"},
     {"loan.drawdown", "note_no amount rate term.end repayment_method interest_day payee.name"},

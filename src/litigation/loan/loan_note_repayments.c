@@ -191,7 +191,7 @@ static void report_possible_duplicate_payments(struct loan_calculation          
         size_t reported_n = 0;
         for (; end < p->n && compare_day_and_amounts(&p->list[first], &p->list[end]) == 0; end++)
             reported_n += !loan_entry_is_imported(p->list[end].entry);
-        /* Equal rows of a sheet are several payments. */
+        /* report_typed_duplicates judges equal rows of a sheet. */
         if (reported_n > 0) report_duplicates_among_equal_payments(c, p->list + first, end - first);
     }
 }
@@ -202,8 +202,10 @@ static bool is_pair_reported(const struct loan_entry *a, const struct loan_entry
     const struct loan_sums one = loan_sums_of_repayment(a), other = loan_sums_of_repayment(b);
     const bool             lacks_number = !loan_entry_has_field(a, LOAN_TRANSACTION_NO) ||
                               !loan_entry_has_field(b, LOAN_TRANSACTION_NO);
+    const bool are_rows_of_sheet = loan_entry_is_imported(a) && loan_entry_is_imported(b);
     return repeated_repayment_reuses_number(a, b) ||
-           (lacks_number && a->day == b->day && compare_loan_sums(&one, &other) == 0);
+           (lacks_number && !are_rows_of_sheet && a->day == b->day &&
+            compare_loan_sums(&one, &other) == 0);
 }
 
 /* No court passes money on before a suit, and instalments recur, so the search spans only days. */

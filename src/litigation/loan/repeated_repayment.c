@@ -138,13 +138,32 @@ static bool leave_different_balances(const struct loan_entry *a, const struct lo
            memcmp(&one, &other, sizeof one) == 0;
 }
 
+static bool precedes_balance(const struct repayment_search *s, const struct loan_entry *paid)
+{
+    for (const struct loan_entry *e = s->entries; e < s->entries + s->n; e++)
+        if (e->kind == LOAN_KIND_BALANCE && e->use == LOAN_USE_COUNTS && e->day >= paid->day &&
+            bytes_eq(loan_entry_text(e, LOAN_NOTE_NO), loan_entry_text(paid, LOAN_NOTE_NO)))
+            return true;
+    return false;
+}
+
+/* Two rows of a sheet are two payments if their numbers say so, or a later balance vouches. */
+static bool are_two_rows_of_sheet(const struct repayment_search *s, const struct loan_entry *a,
+                                  const struct loan_entry *b)
+{
+    if (origin_of(a) != FROM_SHEET || origin_of(b) != FROM_SHEET) return false;
+    const bool have_own_numbers = loan_entry_has_field(a, LOAN_TRANSACTION_NO) &&
+                                  loan_entry_has_field(b, LOAN_TRANSACTION_NO) &&
+                                  !share_transaction_number(a, b);
+    return a->day != b->day || have_own_numbers || precedes_balance(s, a);
+}
+
 bool repeated_repayment_is_possible(const struct repayment_search *s, const struct loan_entry *a,
                                     const struct loan_entry *b)
 {
     if (a == b || !is_counted_repayment(a) || !is_counted_repayment(b)) return false;
     const enum repayment_origin one = origin_of(a), other = origin_of(b);
-    /* Two rows of a sheet are two payments, and the bank's balance vouches for them. */
-    if (one == FROM_SHEET && other == FROM_SHEET) return false;
+    if (are_two_rows_of_sheet(s, a, b)) return false;
     const struct loan_entry *typed = one > other ? a : b, *booked = typed == a ? b : a;
     const bool               is_alike =
         one == other ? may_be_reported_twice(a, b) : may_be_booking_of(s, booked, typed);

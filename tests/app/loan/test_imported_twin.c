@@ -209,7 +209,7 @@ static void a_payment_that_comes_both_ways_counts_once_or_is_questioned(void **s
     import_loan_as_of_june(x);
     import_payment(x, "2024-07-01", "");
     import_payment(x, "2024-07-01", "");
-    assert_owes(x, OWED - 20000, NULL);
+    assert_owes(x, OWED - 20000, "typed_twin"); /* no later balance vouches for two */
     push_payment(x, "2024-07-01", "100.00", ",'transaction_no':'T1'");
     push_payment(x, "2024-07-01", "100.00", ",'transaction_no':'T2'");
     push_payment(x, "2024-08-01", "100.00", ",'transaction_no':'T3'");

@@ -10,6 +10,7 @@
 #include "app/litigation/draft/remainder_suit.h"
 #include "app/litigation/draft/screen_for_adverse_evidence.h"
 #include "app/litigation/draft/screen_contract_signature.h"
+#include "app/litigation/draft/screen_imported_loan.h"
 #include "app/litigation/draft/earlier_suits_in_complaint.h"
 #include "app/litigation/draft/add_loan_problems_to_screening.h"
 #include "app/litigation/draft/suit_omissions.h"
@@ -231,6 +232,7 @@ enum gz_err loan_screen_facts(const struct litigation_context     *l,
     if (s->suit != NULL) {
         TRY(screen_earlier_suits_and_time_limits(l, asked, s));
         TRY(screen_omissions(l, asked, collected, s));
+        TRY(screen_imported_loan(s));
         TRY(screen_contract_signatures(&s->facts, &s->claim, &s->findings));
         TRY(screen_adverse_records(&s->facts, &s->claim, s->suit, &s->findings));
         TRY(find_conflicts_with_robot_data(&s->facts, s->suit, collected, &s->findings));

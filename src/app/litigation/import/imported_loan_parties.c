@@ -4,6 +4,7 @@
 #include "app/litigation/import/import_sheet.h"
 #include "app/litigation/import/imported_loan.h"
 #include "app/litigation/import/loan_column.h"
+#include "base/ascii.h"
 #include "base/identity_document.h"
 #include "base/words.h"
 #include "litigation/suit_field_schema.h"
@@ -99,6 +100,22 @@ static const char *number_of_namesake(const struct imported_loan *loan, const ch
     return found;
 }
 
+/* One mistyped identity number in 31 has a credit code's check digit, but it keeps its birthday. A
+ * firm's or a shop's code begins with 9, as no region's number does. */
+static bool is_credit_code(struct bytes number)
+{
+    enum { BORN_AT = 6, BORN_DIGITS = 8, FIRST_YEAR = 1900, LAST_YEAR = 2099 };
+    if (!check_digit_passes(credit_code_check(number))) return false;
+    struct bytes digits = bytes_slice(number, BORN_AT, BORN_AT + BORN_DIGITS);
+    struct date  born = {0};
+    (void)ascii_take_digits(&digits, 4, &born.year);
+    (void)ascii_take_digits(&digits, 2, &born.month);
+    (void)ascii_take_digits(&digits, 2, &born.day);
+    const bool has_birthday =
+        digits.n == 0 && born.year >= FIRST_YEAR && born.year <= LAST_YEAR && date_is_real(born);
+    return number.p[0] == '9' || !has_birthday;
+}
+
 static const char *main_role_of(const struct row_person *p)
 {
     if (!p->is_firm) return "小微企业主";
@@ -119,7 +136,7 @@ static struct row_person read_person(const struct imported_loan *loan, struct im
     const struct bytes number = bytes_str(p.number);
     if (number.n > 0 && check_digit_passes(identity_document_check(DOCUMENTS, number, loan->today)))
         p.document = identity_document_name(identity_document_of(number, loan->today));
-    else if (number.n > 0 && check_digit_passes(credit_code_check(number))) p.is_firm = true;
+    else if (number.n > 0 && is_credit_code(number)) p.is_firm = true;
     else if (number.n > 0)
         FAULT(numbers, "第 %zu 项不是有效的证件号码或统一社会信用代码：请核对", i + 1);
     if (p.document[0] != 0 && sounds_like_firm(p.name))

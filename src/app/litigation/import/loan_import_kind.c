@@ -9,9 +9,11 @@
 #include "app/litigation/import/loan_column.h"
 #include "app/litigation/import/loan_revision.h"
 #include "app/litigation/lists/reassign_suits.h"
+#include "app/litigation/suit/suit_manual_edits.h"
 #include "app/loan/loan_access_scope.h"
 #include "app/people/known_branches.h"
 #include "base/beijing.h"
+#include "host/json_ref.h"
 
 enum { LOAN_ROWS_MAX = 5000, LOANS_PER_COMMIT = 5 };
 
@@ -206,8 +208,11 @@ static enum gz_err check_loan(void *state, size_t index, enum import_purpose pur
     p->records = (struct import_records){l->bank, x->source->now, group->contract_no, .author = ""};
     TRY(read_loan(x, group, p, item));
     if (is_refused(item)) return pool_check_for_failed_allocation(&item->pool);
+    DEFER(json_unref) json_t *edits = NULL;
+    if (p->stored.rows.records_n > 0)
+        TRY(suit_manual_edits_read(l->bank, l->db, p->stored.matter_id, &edits));
     TRY(loan_revision_make(
-        &(struct loan_revision){&p->loan, item, &p->stored, .records = &p->records}, group));
+        &(struct loan_revision){&p->loan, item, &p->stored, edits, .records = &p->records}, group));
     if (p->records.faults.n > 0) item->verdict = IMPORT_WRONG;
     if (is_refused(item)) return GZ_OK;
     if (p->stored.rows.records_n > 0) {

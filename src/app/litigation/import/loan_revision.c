@@ -5,6 +5,7 @@
 #include "app/litigation/import/import_comparison.h"
 #include "app/litigation/import/import_sheet.h"
 #include "app/litigation/import/loan_column.h"
+#include "app/loan/terms_from_note.h"
 #include "base/folded_number.h"
 #include "base/wiped_buf.h"
 #include "document/imported_record.h"
@@ -77,8 +78,7 @@ bool loan_revision_is_of_note(const struct loan_revision *r, const struct vouche
         if (note->entry == NULL || strcmp(note->number, number) != 0) continue;
         if (loan_revision_has_or_had(r, s, "note_no", TEXT(note->entry, "note_no"))) return true;
     }
-    /* An earlier sheet without note numbers has left the contract's in their place. */
-    return r->notes.n == 1 && loan_revision_has_or_had(r, s, "note_no", r->records->contract_no);
+    return r->notes.n == 1 && loan_revision_has_or_had(r, s, "note_no", r->unnumbered);
 }
 
 /* --- adding and correcting -------------------------------------------------------------------- */
@@ -113,8 +113,8 @@ static bool means_the_same(const char *field, const char *given, const char *sto
     return a.is_complete == b.is_complete && memcmp(a.mentions, b.mentions, sizeof a.mentions) == 0;
 }
 
-static const char *label_of_value(const struct loan_revision *r, const struct imported_entry *e,
-                                  const char *field)
+const char *loan_revision_label(const struct loan_revision *r, const struct imported_entry *e,
+                                const char *field)
 {
     const struct kind *kind = catalog_kind(r->records->bank->catalog, bytes_str(e->kind));
     for (size_t i = 0; i < kind->fields_n; i++)
@@ -131,8 +131,15 @@ static enum gz_err compare_value(struct loan_revision *r, const struct imported_
     in_force.text = STORED(s, v->field);
     if (import_comparison_of(v->text, in_force) == VALUE_EQUAL) return GZ_OK;
     if (means_the_same(v->field, v->text, in_force.text)) return GZ_OK;
-    if (import_comparison_note(r->item, label_of_value(r, e, v->field), v->text, in_force) ==
-        VALUE_IN_CONFLICT)
+    const char *label = loan_revision_label(r, e, v->field);
+    if (r->is_outdated && import_comparison_of(v->text, in_force) == VALUE_CHANGED) {
+        const struct import_change change = {
+            label, in_force.text, v->text,
+            "本表的余额基准日早于已有的余额，视为旧表，不覆盖：请用最新的表，或在贷款详情页更正"};
+        POOL_APPEND(&r->item->pool, r->item->changes, &change);
+        return GZ_OK;
+    }
+    if (import_comparison_note(r->item, label, v->text, in_force) == VALUE_IN_CONFLICT)
         return GZ_OK;
     return import_records_correct(
         r->records, &(struct import_correction){s, v->field, v->text, "依据再次导入的表格", e});
@@ -178,7 +185,7 @@ static const struct voucher_record *find_unnumbered_drawdown(const struct loan_r
     size_t                       n = 0;
     UNMATCHED_EACH(s, r, "loan.drawdown") {
         const bool may_be_it =
-            !has_number || loan_revision_has_or_had(r, s, "note_no", r->records->contract_no);
+            !has_number || loan_revision_has_or_had(r, s, "note_no", r->unnumbered);
         if (has_same_day_and_amount(r, s, e) && may_be_it) return s;
         if (has_same_day_and_amount(r, s, e))
             FAULT(e, COLUMN_NOTE,
@@ -211,8 +218,8 @@ static void list_notes(struct loan_revision *r)
         if (note->stored != NULL) loan_revision_match(r, note->stored);
         if (note->stored != NULL) note->number = STORED(note->stored, "note_no");
         if (note->number[0] != 0) continue;
-        note->number = r->records->contract_no;
-        imported_entry_notice(r->item, "未给出借据编号，以合同编号代替");
+        note->number = r->unnumbered;
+        imported_entry_notice(r->item, "未给出借据编号，文书中以“（合同编号项下）”指代");
     }
     UNMATCHED_EACH(s, r, "loan.drawdown") {
         const struct revised_note note = {STORED(s, "note_no"), STORED(s, "occurred_on"),
@@ -266,8 +273,7 @@ static bool follows_its_note(const struct loan_revision *r, const struct voucher
 {
     const char         *field = strcmp(v->field, "term.start") == 0 ? "occurred_on" : v->field;
     struct memory_pool *pool = &r->item->pool;
-    if (import_comparison_field(r->stored, contract, v->field, pool).setter != SET_BY_IMPORT)
-        return false;
+    if (!terms_from_note_is_unconfirmed(r->stored, contract, v->field)) return false;
     if (r->notes.n != r->loan->notes.n) return false;
     POOL_EACH(note, r->notes)
         if (note->entry != NULL && note->entry->place.row == v->place.row)
@@ -290,25 +296,46 @@ static void pass_over_penalty_of_other_rate(struct loan_revision        *r,
     imported_entry_notice(r->item, "本行的利率与已有合同的不同，罚息利率未作比较：请对照合同核对");
 }
 
+/* Lists the terms that neither this sheet nor an earlier one has stated. `stored` may be NULL. */
+static void list_terms_from_note(struct loan_revision *r, const struct voucher_record *stored)
+{
+    struct imported_entry *e = r->loan->contract;
+    const char            *labels = "";
+    for (size_t i = 0; i < TERMS_FROM_NOTE; i++) {
+        const struct imported_value *v = imported_entry_find(e, terms_from_note[i].field);
+        if (v == NULL || v->use != VALUE_FROM_NOTE) continue;
+        if (stored != NULL && !terms_from_note_lists(r->stored, stored, v->field)) continue;
+        labels = FORMAT("%s%s%s", labels, labels[0] != 0 ? "、" : "", terms_from_note[i].label);
+    }
+    imported_entry_set(e, (struct imported_value){TERMS_FROM_NOTE_FIELD, labels, e->place,
+                                                  LOANS_LIMIT, VALUE_STATED});
+}
+
 static enum gz_err revise_contract(struct loan_revision *r)
 {
     struct imported_entry       *e = r->loan->contract;
     const struct voucher_record *s = loan_newest_record_of_kind(r->stored, "loan.contract", 0);
     if (e == NULL) return GZ_OK;
-    POOL_EACH(v, e->values) {
-        const bool is_term = strcmp(v->field, "amount") == 0 || strcmp(v->field, "term.end") == 0;
-        if (s == NULL && v->use == VALUE_FROM_NOTE && is_term)
-            imported_entry_notice(r->item,
-                                  "未给出的合同金额或期限按借据的记入：额度合同请补上这几列");
-        if (s != NULL && v->use == VALUE_FROM_NOTE && follows_its_note(r, s, v))
-            v->use = VALUE_STATED;
-    }
+    list_terms_from_note(r, s);
     if (s == NULL) return loan_revision_add(r, e, FORMAT("%s 元", TEXT(e, "amount")));
+    POOL_EACH(v, e->values)
+        if (v->use == VALUE_FROM_NOTE && follows_its_note(r, s, v)) v->use = VALUE_STATED;
     pass_over_penalty_of_other_rate(r, s);
     return loan_revision_compare(r, e, s);
 }
 
 /* --- balances and plans ----------------------------------------------------------------------- */
+
+/* The balance's day dates the whole sheet. */
+static bool has_later_balance(const struct loan_revision *r)
+{
+    for (size_t i = 0; i < r->loan->balances.n && i < r->notes.n; i++)
+        UNMATCHED_EACH(s, r, BALANCE_KIND)
+            if (loan_revision_is_of_note(r, s, r->notes.all[i].number) &&
+                strcmp(STORED(s, "occurred_on"), TEXT(r->loan->balances.all[i], "occurred_on")) > 0)
+                return true;
+    return false;
+}
 
 static enum gz_err revise_balance(struct loan_revision *r, struct imported_entry *e,
                                   const struct revised_note *note)
@@ -385,7 +412,12 @@ enum gz_err loan_revision_make(struct loan_revision *r, const struct loan_group 
 {
     r->is_matched = pool_alloc(&r->item->pool, r->stored->rows.records_n + 1);
     if (r->is_matched == NULL) return GZ_MEMORY;
+    r->unnumbered = FORMAT("（%s项下）", r->records->contract_no);
     list_notes(r);
+    r->is_outdated = has_later_balance(r);
+    if (r->is_outdated)
+        imported_entry_notice(
+            r->item, "已有基准日更晚的余额，欠款仍按它核对：其日期有误的，请在贷款详情页更正");
     TRY(pool_check_for_failed_allocation(&r->item->pool));
     TRY(revise_contract(r));
     TRY(loan_revision_of_parties(r));

@@ -2,6 +2,8 @@
  * and what an import may change becomes a correction. The item's changes list both, and the
  * conflicts. */
 #pragma once
+#include <jansson.h>
+
 #include "app/litigation/import/import_records.h"
 #include "app/litigation/import/imported_loan.h"
 #include "app/litigation/import/loan_grouping.h"
@@ -16,15 +18,18 @@ struct loan_revision {
     struct imported_loan    *loan;
     struct import_item      *item;
     const struct loan_facts *stored;
+    const json_t            *edits; /* staff's, on the suit's page (suit_manual_edits.h) */
     struct import_records   *records;
 
-    bool *is_matched; /* for each stored record: an entry has been compared with it */
+    const char *unnumbered;  /* what stands for the number of a note that has none */
+    bool        is_outdated; /* a later balance than the sheet's is stored */
+    bool       *is_matched;  /* for each stored record: an entry has been compared with it */
     struct {
         struct revised_note *all; /* those of loan->notes come first */
         size_t               n;
     } notes;
 };
-/* The caller sets the first four members. Whatever refuses the loan is a fault of its rows. */
+/* The caller sets the first five members. Whatever refuses the loan is a fault of its rows. */
 enum gz_err loan_revision_make(struct loan_revision *r, const struct loan_group *group);
 
 /* --- for its parts, which have files of their own --------------------------------------------- */
@@ -51,6 +56,9 @@ const struct revised_note *loan_revision_find_note(struct loan_revision  *r,
                                                    struct imported_entry *e);
 bool        loan_revision_is_of_note(const struct loan_revision *r, const struct voucher_record *s,
                                      const char *number);
+/* Returns how the preview names a field of the entry. */
+const char *loan_revision_label(const struct loan_revision *r, const struct imported_entry *e,
+                                const char *field);
 /* `summary` is what the preview shows of the new record. */
 enum gz_err loan_revision_add(struct loan_revision *r, const struct imported_entry *e,
                               const char *summary);

@@ -1,11 +1,14 @@
 /* Compares an imported loan's persons with the stored ones. */
 #include <string.h>
 
+#include "app/litigation/import/import_comparison.h"
 #include "app/litigation/import/import_sheet.h"
 #include "app/litigation/import/loan_column.h"
 #include "app/litigation/import/loan_revision.h"
 #include "app/litigation/suit/compose_suit.h"
+#include "app/litigation/suit/suit_to_record_field_map.h"
 #include "document/imported_record.h"
+#include "host/json_path.h"
 #include "litigation/lenient_text_compare.h"
 
 #define TEXT(e, field) imported_entry_text(e, field)
@@ -98,6 +101,105 @@ static const struct voucher_record *match_party(struct loan_revision        *r,
     return NULL;
 }
 
+/* --- what staff have edited on the suit's page ------------------------------------------------ */
+
+/* The loan's persons and securities, as the records alone give them and as staff have left them. */
+struct edited_parties {
+    struct loan_obligations recorded, edited;
+};
+
+static void edited_parties_fini(struct edited_parties *x)
+{
+    loan_obligations_fini(&x->recorded);
+    loan_obligations_fini(&x->edited);
+}
+
+/* Where a suit has a field of a party's record, beside those of party_origins. */
+static const struct suit_field_source_in_record further_origins[] = {
+    {"guarantee/mode", "guarantee.mode"},  {"guarantee/months", "guarantee.months"},
+    {"guarantee/max", "guarantee.max"},    {"guarantee/title", "guarantee.title"},
+    {"head/post", "person.post"},          {"type", "enterprise.type"},
+    {"ownership", "enterprise.ownership"}, {"guarantee/signed_on", "guarantee.signed_on"}};
+
+/* Returns a defendant's value as a record writes it, or "". */
+static const char *text_in_suit(const struct loan_revision *r, const json_t *details,
+                                const char *path)
+{
+    const json_t *value = json_path_get(details, path);
+    const char   *text = json_is_string(value) ? json_string_value(value) : "";
+    if (json_is_null(value)) return "0"; /* no period of guarantee was agreed */
+    if (json_is_integer(value))
+        return imported_entry_format(r->item, "%lld", (long long)json_integer_value(value));
+    if (strcmp(text, "joint") == 0) return "连带责任保证";
+    return strcmp(text, "general") == 0 ? "一般保证" : text;
+}
+
+/* Notes a conflict if the cell differs from staff's text. The value is then not written. */
+static void hold_back(struct loan_revision *r, const struct imported_entry *e,
+                      struct imported_value *v, const char *staffs_text)
+{
+    if (import_comparison_note(r->item, loan_revision_label(r, e, v->field), v->text,
+                               (struct import_value){staffs_text, SET_BY_STAFF}) != VALUE_EQUAL)
+        v->use = VALUE_AT_FIRST;
+}
+
+static const json_t *details_of(const struct loan_revision *r, const struct loan_obligations *o,
+                                const struct voucher_record *s)
+{
+    POOL_EACH(p, o->persons)
+        if (loan_obligations_is_record_of(r->stored, s, p)) return p->details;
+    return NULL;
+}
+
+static void hold_back_edited_details(struct loan_revision *r, const struct edited_parties *x,
+                                     const struct imported_entry *e, const struct voucher_record *s)
+{
+    const json_t *recorded = details_of(r, &x->recorded, s), *edited = details_of(r, &x->edited, s);
+    for (size_t i = 0; edited != NULL && i < PARTY_ORIGINS + COUNT_OF(further_origins); i++) {
+        const struct suit_field_source_in_record *o =
+            i < PARTY_ORIGINS ? &party_origins[i] : &further_origins[i - PARTY_ORIGINS];
+        struct imported_value *v = imported_entry_find(e, o->record_field);
+        /* A shop's record has the shop's address, not its owner's. */
+        if (v == NULL || v->use != VALUE_STATED || strcmp(o->suit_path, "operator/address") == 0)
+            continue;
+        const char *now = text_in_suit(r, edited, o->suit_path);
+        if (strcmp(text_in_suit(r, recorded, o->suit_path), now) != 0) hold_back(r, e, v, now);
+    }
+}
+
+/* Staff who describe a thing anew, or strike it out, leave the record's description behind. */
+static void hold_back_dropped_security(struct loan_revision *r, const struct edited_parties *x,
+                                       const struct imported_entry *e,
+                                       const struct voucher_record *s)
+{
+    const char *thing = loan_revision_text(r, s, "security.object");
+    bool        is_dropped = false;
+    POOL_EACH(one, x->edited.securities)
+        is_dropped |=
+            one->state != SECURITY_CLAIMED && thing[0] != 0 && strcmp(one->object, thing) == 0;
+    POOL_EACH(v, e->values)
+        if (is_dropped && bytes_starts(bytes_str(v->field), BYTES_LIT("security.")))
+            hold_back(r, e, v, loan_revision_text(r, s, v->field));
+}
+
+static enum gz_err hold_back_what_staff_edited(struct loan_revision               *r,
+                                               const struct voucher_record *const *found)
+{
+    DEFER(edited_parties_fini) struct edited_parties x = {0};
+    if (json_array_size(r->edits) == 0) return GZ_OK;
+    TRY(suit_compose_obligations(r->stored, NULL, NULL, (struct suit_staff_input){0}, &x.recorded));
+    TRY(suit_compose_obligations(r->stored, NULL, NULL,
+                                 (struct suit_staff_input){.edits = r->edits}, &x.edited));
+    for (size_t i = 0; i < r->loan->parties.n; i++) {
+        if (found[i] == NULL) continue;
+        hold_back_edited_details(r, &x, r->loan->parties.all[i], found[i]);
+        hold_back_dropped_security(r, &x, r->loan->parties.all[i], found[i]);
+    }
+    return GZ_OK;
+}
+
+/* --- all parties ------------------------------------------------------------------------------ */
+
 enum gz_err loan_revision_of_parties(struct loan_revision *r)
 {
     const struct imported_entries parties = r->loan->parties;
@@ -108,6 +210,7 @@ enum gz_err loan_revision_of_parties(struct loan_revision *r)
     for (enum party_likeness likeness = 0; likeness < PARTY_LIKENESSES; likeness++)
         for (size_t i = 0; i < parties.n; i++)
             if (found[i] == NULL) found[i] = match_party(r, parties.all[i], likeness);
+    TRY(hold_back_what_staff_edited(r, found));
     for (size_t i = 0; i < parties.n; i++) {
         const struct imported_entry *e = parties.all[i];
         const char                  *thing = TEXT(e, "security.object");

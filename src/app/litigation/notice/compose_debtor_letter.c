@@ -14,6 +14,7 @@
 #include "app/litigation/suit/suit_selection.h"
 #include "app/loan/conflicting_borrowers.h"
 #include "app/loan/party_named_in_record.h"
+#include "app/loan/terms_from_note.h"
 #include "base/wiped_buf.h"
 #include "document/court_document_pdf.h"
 #include "host/json_object_builder.h"
@@ -443,7 +444,9 @@ static struct debtor_letter_values letter_values_without_amounts(
         .contract_title = resolve_contract_term_for_letter(loan, "title", (struct bytes){0}),
         .clause = resolve_contract_term_for_letter(
             loan, "clauses/acceleration", loan_field_value(f, contract, "clause.acceleration")),
-        .amount = money_or_zero(loan_field_value(f, contract, "amount"))};
+        .amount = money_or_zero(terms_from_note_is_unconfirmed(f, contract, "amount")
+                                    ? (struct bytes){0}
+                                    : loan_field_value(f, contract, "amount"))};
     (void)loan_parse_beijing_date(loan_field_value(f, contract, "occurred_at"), &facts.signed_on);
     facts.is_secured = loan->history->things.n > 0;
     JSON_EACH(item, loan->parties) facts.is_secured |= !json_member_is(item, "role", "borrower");

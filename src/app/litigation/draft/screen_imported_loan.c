@@ -1,0 +1,51 @@
+#include "app/litigation/draft/screen_imported_loan.h"
+
+#include "app/litigation/history/suit_progress.h"
+#include "app/loan/terms_from_note.h"
+
+static enum gz_err screen_terms_from_note(struct screened_loan *s)
+{
+    DEFER(buf_fini) struct buf   reason = {0};
+    const struct voucher_record *contract = loan_first_contract(&s->facts);
+    for (const struct term_from_note *t = terms_from_note; t < terms_from_note + TERMS_FROM_NOTE;
+         t++)
+        if (t->is_in_complaint && terms_from_note_is_unconfirmed(&s->facts, contract, t->field))
+            TRY(buf_add_all(&reason, reason.n > 0 ? "、" : "起诉状须写明", t->label));
+    if (reason.n == 0) return GZ_OK;
+    TRY(buf_add_str(&reason, "，导入的表格未提供"));
+    return screening_results_add_with_reason(&s->findings, SCREENING_SCREEN_RECORDS,
+                                             buf_bytes(&reason),
+                                             "请对照合同在表中补上这几列，再次导入");
+}
+
+/* Only the bank's balance shows that a sheet's repayments are complete. One from before the default
+ * says nothing about the payment that is claimed to be missing. A source system that reports the
+ * note's repayments vouches for them itself. */
+static bool is_default_unconfirmed(const struct loan_note *n)
+{
+    if (!n->is_sued || !loan_entry_is_imported(n->drawdown) || n->balance == NULL) return false;
+    for (size_t i = 0; i < n->payments_n; i++)
+        if (!n->payments[i]->record->is_typed) return false;
+    return n->balance->day < n->overdue_since;
+}
+
+/* A payment during a suit may move the default past the balance on which it was filed. */
+static enum gz_err screen_day_of_balance(struct screened_loan *s)
+{
+    const struct loan_calc_result *a = &s->claim.calculation;
+    POOL_EACH(e, s->history->events)
+        if (loan_event_kind_is_in(e, ON(FILED))) return GZ_OK;
+    for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++)
+        if (is_default_unconfirmed(n))
+            return screening_results_add_with_reason(
+                &s->findings, SCREENING_SCREEN_RECORDS,
+                BYTES_LIT("账面余额的基准日早于逾期起日，不能说明其后没有还款"),
+                "请导入最近的余额，以及其间的全部还款");
+    return GZ_OK;
+}
+
+enum gz_err screen_imported_loan(struct screened_loan *s)
+{
+    TRY(screen_terms_from_note(s));
+    return screen_day_of_balance(s);
+}
