@@ -9,19 +9,10 @@ import sys
 import tempfile
 from pathlib import Path
 
-from support.consortium import PROGRAM, ROOT, SKIPPED, Checks
+from support.consortium import ROOT, SKIPPED, Checks
 from support.install.debian_chroot import USER, DebianChroot, why_chroot_cannot_run
+from support.install.debian_package import BUILD, make_package
 from support.install.installed_bank import check_bank_alone, check_installed_bank
-
-BUILD = Path(PROGRAM).parent
-
-
-def make_package(folder):
-    made = subprocess.run([ROOT / "tools/make-package.sh", BUILD, folder], text=True,
-                          capture_output=True, check=False)
-    if made.returncode != 0:
-        sys.exit(made.stdout + made.stderr)
-    return Path(made.stdout.strip())
 
 
 def install_package(check, root, package):

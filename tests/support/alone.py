@@ -24,7 +24,8 @@ FIRST_SETTINGS = {
 class Alone:
     """The bank lives in `place`/bank. Its output is kept beside that folder."""
 
-    def __init__(self, place):
+    def __init__(self, place, program=PROGRAM):
+        self.program = program
         self.folder = Path(place) / "bank"
         self.config, self.socket = self.folder / "config.yaml", self.folder / "bank.sock"
         self.terminal, self.log = Path(place) / "terminal.txt", Path(place) / "bank.log"
@@ -44,7 +45,7 @@ class Alone:
     def start(self, env=None):
         """Returns what the command has printed."""
         with self.terminal.open("w") as terminal, self.log.open("a") as log:
-            self.process = subprocess.Popen([PROGRAM, *self.command()], stdout=terminal,
+            self.process = subprocess.Popen([self.program, *self.command()], stdout=terminal,
                                             stderr=log, env=env)
         until(lambda: self.process.poll() is not None or "工作台" in self.terminal.read_text())
         assert self.process.poll() is None, self.log.read_text()

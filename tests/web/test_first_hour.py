@@ -1,69 +1,80 @@
 #!/usr/bin/python3
 """The first hour of a bank alone, in a browser: from an empty folder to an enforcement application,
-with no edited file and no restart. GUZHENG names the program, such as /usr/bin/guzheng.
-
-Not yet in a suite: the loan is still pushed, where the hour uploads a workbook and scans."""
+with no edited file and no restart. `test_first_hour.py package` plays it on the program of the
+Debian package."""
 import json
 import os
 import sys
 import tempfile
+import zipfile
+from datetime import date
 from pathlib import Path
 from types import SimpleNamespace
 
-from desk_sentences import plain_loan
-from support.alone import FIRST_SETTINGS, PASSWORD, Alone
+from support.alone import BANK, FIRST_SETTINGS, PASSWORD, Alone
 from support.bank.staff_ui import run_browser_test
 from support.clock import WITH_FAKETIME
-from support.consortium import free_ports
+from support.consortium import PROGRAM, Checks
 from support.court.judgment_files import make_court_pdf
+from support.install.debian_package import unpack_program
+from support.suits.settlements import pdf_text
 
+from old_loans import as_workbook, as_zip, old_loans, scans
+
+BORROWER = "岑望舒"
 JUDGMENT = [
     "云汀市青棠区人民法院", "民事判决书", "（2027）鲁9902民初7号", "判决如下：",
-    "一、限被告{borrower}于本判决生效后三日内归还原告本金100000元及利息2200元；",
-    "二、驳回原告的其他诉讼请求。", "案件受理费1172元，由被告{borrower}负担。",
+    f"一、限被告{BORROWER}于本判决生效后三日内归还原告本金200000元及利息2200元；",
+    "二、驳回原告的其他诉讼请求。", f"案件受理费2167元，由被告{BORROWER}负担。",
     "如不服本判决，可以上诉。"]
+
+check = Checks()
 
 
 def write_papers(place):
-    loan = plain_loan()
-    contract = next(item["fields"] for item in loan.items if item["kind"] == "loan.contract")
-    for name in "lender", "template_id", "template_version", "sub_branch":
-        del contract[name]
-    (place / "loan.ndjson").write_text("".join(json.dumps(item) + "\n" for item in loan.items))
-    borrower = next(item["fields"]["name"] for item in loan.items if item["kind"] == "loan.party")
-    (place / "judgment.pdf").write_bytes(
-        make_court_pdf([line.format(borrower=borrower) for line in JUDGMENT]))
-    (place / "notice.pdf").write_bytes(make_court_pdf(["生效证明"]))
-    return borrower
+    """The bank numbers no contract texts, and has a word of its own for a way of repaying."""
+    sheets = old_loans(date.today())
+    for row in sheets["不良清单"]:
+        del row["合同模板"], row["合同版本"]
+        row["偿还方式"] = row["偿还方式"].replace("先息后本", "息月清本尾清")
+    (place / "不良贷款.xlsx").write_bytes(as_workbook(sheets))
+    (place / "影像.zip").write_bytes(as_zip(scans(sheets)))
+    (place / "判决书.pdf").write_bytes(make_court_pdf(JUDGMENT))
+    (place / "通知.pdf").write_bytes(make_court_pdf(["生效证明"]))
 
 
-def open_push_port(bank):
-    """Goes once the loan is imported on the page."""
-    port = free_ports(1)
-    bank.start()
-    bank.stop()
-    with bank.config.open("a") as config:
-        config.write(f"api_port: {port}\n")
-    return f"http://127.0.0.1:{port}"
+def check_filing_papers(path):
+    with zipfile.ZipFile(path) as package:
+        texts = {name: pdf_text(package.read(name)) for name in package.namelist()
+                 if name.endswith(".pdf")}
+    complaint = next(text for name, text in texts.items() if "01_起诉状" in name)
+    lacking = [fact for fact in (BANK, FIRST_SETTINGS["受诉法院"], BORROWER, "XD-101", "200,000.00",
+                                 "按月计息、到期一次性还本") if fact not in complaint]
+    check("the complaint has what the settings and the workbook say", not lacking, lacking)
+    whole = "".join(texts.values())
+    check("the papers say that nobody has witnessed the records",
+          "本行自行存证，未经第三方见证" in whole and "法院已共签" not in whole, list(texts))
 
 
 def main():
-    with tempfile.TemporaryDirectory() as name, Alone(name) as bank:
+    with tempfile.TemporaryDirectory() as name:
         place = Path(name)
-        push = open_push_port(bank)
+        program = unpack_program(place) if sys.argv[1:] == ["package"] else PROGRAM
+        write_papers(place)
         # The script lets the court's weeks pass by writing to this file.
         (place / "clock").write_text("+0")
-        bank.start({**os.environ, "LD_PRELOAD": WITH_FAKETIME, "FAKETIME_CACHE_DURATION": "1",
-                    "FAKETIME_TIMESTAMP_FILE": str(place / "clock"),
-                    "FAKETIME_DONT_FAKE_MONOTONIC": "1", "FAKETIME_FORCE_MONOTONIC_FIX": "0"})
-        world = SimpleNamespace(environment={
-            "BANK": f"http://127.0.0.1:{bank.port}", "FOLDER": name, "PUSH": push,
-            "ONE_TIME": json.dumps(bank.one_time), "PASSWORD": PASSWORD,
-            "SETTINGS": json.dumps(FIRST_SETTINGS), "BORROWER": write_papers(place)})
-        is_good = run_browser_test(world, "first_hour", sys.argv[1:])
-        if not is_good:
-            print(bank.log.read_text()[-3000:])
-    sys.exit(0 if is_good else 1)
+        with Alone(place, program) as bank:
+            bank.start({**os.environ, "LD_PRELOAD": WITH_FAKETIME, "FAKETIME_CACHE_DURATION": "1",
+                        "FAKETIME_TIMESTAMP_FILE": str(place / "clock"),
+                        "FAKETIME_DONT_FAKE_MONOTONIC": "1", "FAKETIME_FORCE_MONOTONIC_FIX": "0"})
+            world = SimpleNamespace(environment={
+                "BANK": f"http://127.0.0.1:{bank.port}", "FOLDER": name, "BORROWER": BORROWER,
+                "ONE_TIME": json.dumps(bank.one_time), "PASSWORD": PASSWORD,
+                "SETTINGS": json.dumps(FIRST_SETTINGS)})
+            if check("the hour is played to its end", run_browser_test(world, "first_hour", []),
+                     bank.log.read_text()[-3000:]):
+                check_filing_papers(place / "立案材料.zip")
+    check.finish()
 
 
 if __name__ == "__main__":

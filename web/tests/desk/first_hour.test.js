@@ -9,7 +9,7 @@ import { reloadUntil, until } from '../wait.js'
 import { BANK, FOLDER, checkPage, closeBrowser, openBrowser } from '../world.js'
 import { openPage, sendNow, signIn } from '../world.js'
 
-const { BORROWER, ONE_TIME, PASSWORD, PUSH, SETTINGS } = process.env
+const { BORROWER, ONE_TIME, PASSWORD, SETTINGS, SHOTS } = process.env
 const DAYS_AT_COURT = 60
 const browser = await openBrowser()
 after(() => closeBrowser(browser))
@@ -43,6 +43,14 @@ const hasSteps = async (page, titles) => {
   await until(async () => (await shown()).join() === titles.join(), `the steps ${titles}`)
 }
 
+let steps = 0
+/** No page offers what needs a court's platform, or takes the bank's own key for a court. */
+const checkStep = async (page, name) => {
+  await checkPage(page, `first-${String(++steps).padStart(2, '0')}-${name}`)
+  assert.equal(await page.getByRole('button', { name: '提交法院' }).count(), 0, name)
+  assert.doesNotMatch(await page.locator('body').innerText(), /法院已?(共签|见证)/, name)
+}
+
 const signInFirst = async (user) => {
   const page = await openPage(browser, BANK)
   page.setDefaultTimeout(30000)
@@ -57,53 +65,90 @@ part('both replace their passwords, and the empty list leads to the settings', a
   officer = await signInFirst('jingban')
   reviewer = await signInFirst('fuhe')
   await hasSteps(reviewer, ['填写诉讼设置', '导入贷款和案件', '完成首次备份', '保管恢复密钥'])
-  await checkPage(reviewer, 'first-steps')
+  await checkStep(reviewer, 'steps')
   await tap(reviewer, '打开设置')
+  await sees(reviewer, '完成首次设置')
+  await checkStep(reviewer, 'settings-empty')
   await fill(region(reviewer, '本行的设置'), JSON.parse(SETTINGS))
   await reviewer.getByText('尚未填写').waitFor({ state: 'detached' })
+  await tap(reviewer, '添加支行')
+  await fill(reviewer, { 支行名称: '青棠支行' })
+  await reviewer.locator('.acts form').waitFor({ state: 'detached' })
+  await checkStep(reviewer, 'settings')
   await hasSteps(reviewer, ['导入贷款和案件', '完成首次备份', '保管恢复密钥'])
 })
 
-// To be replaced by the workbook with unfamiliar headings, its scans, and the reviewer's approval.
-const importLoan = async () => {
-  const body = readFileSync(`${FOLDER}/loan.ndjson`)
-  const headers = { 'Content-Type': 'application/x-ndjson' }
-  await (await fetch(`${PUSH}/v1/evidence/batches`, { method: 'POST', headers, body })).text()
-}
+const COLUMNS = { 用信主体: '借款人', '投放（万元）': '放款金额', 表内外挂账: '欠息' }
 
-part('the loan comes in and is backed up', async () => {
+part('a workbook in the words of the bank is assigned and previewed with its scans', async () => {
   await tap(officer, '打开导入')
-  await officer.waitForURL('**/suits/import')
-  await importLoan()
+  await sees(officer, '将表格和扫描件拖至此处')
+  await checkStep(officer, 'import-empty')
+  const files = ['不良贷款.xlsx', '影像.zip'].map((name) => `${FOLDER}/${name}`)
+  await officer.locator('input[type=file]').setInputFiles(files)
+  await sees(officer, '还有必需的列未对应')
+  await checkStep(officer, 'import-guessed')
+  for (const [heading, field] of Object.entries(COLUMNS))
+    await officer.getByLabel(`“${heading}”导入为`).selectOption({ label: `${field}（必需）` })
+  await officer.getByLabel('“息月清本尾清”导入为').selectOption({ label: '按月付息到期还本' })
+  await sees(officer, '列金额或利率待核对')
+  for (const box of await officer.getByRole('checkbox', { name: '已核对' }).all()) await box.check()
+  await tap(officer, '预览导入结果')
+  await sees(officer, '可导入贷款 6 笔')
+  await sees(officer, /扫描件 (\d+) 份，\1 份已对应/)
+  await checkStep(officer, 'import-preview')
+  await tap(officer, '提交复核')
+  await sees(officer, '请另一名复核人在本页批准')
+})
+
+part('the second person approves the import, and the loans are backed up', async () => {
+  await menu(reviewer, '复核')
+  await reviewer.reload()
+  await reviewer.waitForLoadState('networkidle')
+  await checkStep(reviewer, 'import-waiting')
+  await menu(reviewer, '诉讼案件')
+  await tap(reviewer, '导入贷款和案件')
+  await tap(region(reviewer, '导入记录'), '查看')
+  await tap(reviewer, '批准导入')
+  await checkStep(reviewer, 'import-review')
+  await reviewer.locator('main button[type=submit]').click()
+  await sees(reviewer, '已导入 6 项')
+  await checkStep(reviewer, 'import-done')
   await hasSteps(officer, ['完成首次备份', '保管恢复密钥'])
   renameSync(`${FOLDER}/bank/recovery-keys`, `${FOLDER}/safe`)
   await tap(officer, '立即备份')
   await hasSteps(officer, [])
   await sees(officer, '同一块磁盘')
-  await checkPage(officer, 'first-steps-done')
+  await checkStep(officer, 'steps-done')
 })
 
 part('a complaint is drafted, approved, downloaded and handed in', async () => {
   await menu(officer, '诉讼案件')
   await officer.getByRole('row', { name: BORROWER }).getByRole('checkbox').check()
+  await checkStep(officer, 'loans')
   await tap(officer, '生成起诉材料')
   const drafted = region(officer, '生成起诉材料')
   await sees(drafted, '已生成 1 件')
+  await checkStep(officer, 'drafted')
   await drafted.getByRole('link').first().click()
   await officer.waitForURL('**/suits/*')
   suit = officer.url().split('?')[0]
 
   await menu(reviewer, '复核')
-  await sendNow(reviewer, () => reviewer.getByRole('button', { name: /批准/ }).first().click())
+  const approve = reviewer.getByRole('button', { name: /批准/ }).first()
+  await approve.waitFor()
+  await checkStep(reviewer, 'review')
+  await sendNow(reviewer, () => approve.click())
   await reloadUntil(officer, officer.getByRole('button', { name: '下载立案材料' }))
-  assert.equal(await officer.getByRole('button', { name: '提交法院' }).count(), 0)
+  await checkStep(officer, 'approved')
   const saved = officer.waitForEvent('download')
   await tap(officer, '下载立案材料')
-  assert.ok(readFileSync(await (await saved).path()).includes('01_起诉状'))
+  const file = await saved
+  for (const folder of [FOLDER, SHOTS].filter(Boolean)) await file.saveAs(`${folder}/立案材料.zip`)
   await tap(officer, '登记已提交')
   await fill(officer, { 法院收件日: day(0) })
   await officer.getByRole('button', { name: '登记已提交' }).first().waitFor({ state: 'detached' })
-  await checkPage(officer, 'first-handed-in')
+  await checkStep(officer, 'handed-in')
 })
 
 const enter = async (name, values) => {
@@ -127,18 +172,19 @@ part('weeks later, a judgment in other words leads to the enforcement applicatio
   await enter('法院立案', {
     立案日: day(3),
     案号: '（2027）鲁9902民初7号',
-    证明材料: paper('notice.pdf'),
+    证明材料: paper('通知.pdf'),
   })
-  await enter('收到判决书', { 收到日: day(20), 受送达人: '本行', 证明材料: paper('judgment.pdf') })
+  await enter('收到判决书', { 收到日: day(20), 受送达人: '本行', 证明材料: paper('判决书.pdf') })
   const judgment = region(officer, '判决')
   await tap(judgment, '登记判项')
-  assert.equal(await judgment.getByLabel('本金', { exact: true }).inputValue(), '100,000.00')
+  assert.equal(await judgment.getByLabel('本金', { exact: true }).inputValue(), '200,000.00')
   assert.equal(await judgment.getByLabel('履行天数', { exact: true }).inputValue(), '3')
+  await checkStep(officer, 'judgment')
   await judgment.locator('button[type=submit]').click()
   await sees(judgment, '部分支持')
-  await enter('判决或调解书生效', { 生效日: day(40), 证明材料: paper('notice.pdf') })
+  await enter('判决或调解书生效', { 生效日: day(40), 证明材料: paper('通知.pdf') })
   await tap(region(officer, '下一步'), '起草执行申请书')
   await region(officer, '向法院申请').locator('button[type=submit]').click()
   await sees(region(officer, '向法院申请'), '提交复核')
-  await checkPage(officer, 'first-enforcement')
+  await checkStep(officer, 'enforcement')
 })
