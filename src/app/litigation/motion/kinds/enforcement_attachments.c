@@ -6,6 +6,7 @@
 #include "app/litigation/filing/document_seal_status.h"
 #include "app/litigation/filing/electronic_seal_client.h"
 #include "app/litigation/history/manual_loan_events.h"
+#include "app/litigation/history/received_decision.h"
 #include "app/litigation/motion/kinds/copy_attachment_as_pdf.h"
 #include "app/litigation/motion/kinds/motion_applicant.h"
 #include "app/litigation/settings/bank_licence.h"
@@ -142,6 +143,37 @@ static json_t *find_files_of_court_decision(const struct enforcement_attachment_
     return sources;
 }
 
+/* Adds the scans that came with other entries, such as 收到判决书. Such a scan may show only a
+ * receipt of service, so its title must be that of a decision. */
+static enum gz_err add_received_scans(const struct enforcement_attachment_search *x,
+                                      enum deciding_court_instance instance, json_t *sources)
+{
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    const struct motion_suit_context   *m = x->d->context;
+    const struct decision_shelf     shelf = {m->l->bank, m->l->db, m->history, m->suit->reference};
+    const struct received_decisions papers = received_decision_list(&shelf, instance, &pool);
+    const bool                      is_mediated =
+        x->d->debt.decision_kind == DECIDED_BY_SETTLEMENT &&
+        x->d->debt.is_decided_on_appeal == (instance == DECIDED_IN_SECOND_INSTANCE);
+    POOL_EACH(stored, papers) {
+        DEFER(decision_paper_fini) struct decision_paper paper = {0};
+        if (stored->filing_id != 0) continue;
+        const enum gz_err e = received_decision_read(&shelf, stored, SCANS_ARE_RECOGNISED, &paper);
+        if (e != GZ_MISSING) TRY(e);
+        if (paper.heading.title == (is_mediated ? TITLE_MEDIATION : TITLE_JUDGMENT))
+            TRY(json_append(sources, file_reference_of_scan(stored->key)));
+    }
+    return pool_check_for_failed_allocation(&pool);
+}
+
+static enum gz_err attach_decision(struct enforcement_attachment_search *x, const char *title,
+                                   enum deciding_court_instance instance)
+{
+    DEFER(json_unref) json_t *sources = find_files_of_court_decision(x, instance);
+    if (json_array_size(sources) == 0) TRY(add_received_scans(x, instance, sources));
+    return attach_first_usable_file_or_list_missing(x, "other", title, json_incref(sources));
+}
+
 /* A court often enters the day of effect without issuing a certificate. */
 static enum gz_err attach_proof_of_effect(struct enforcement_attachment_search *x)
 {
@@ -168,13 +200,10 @@ static enum gz_err attach_court_documents(struct enforcement_attachment_search *
     const char                         *paper = decided_by_labels[debt->decision_kind];
     DEFER(json_unref) json_t           *second = json_sprintf("二审%s", paper);
     if (second == NULL) return GZ_MEMORY;
-    TRY(attach_first_usable_file_or_list_missing(
-        x, "other", debt->is_decided_on_appeal ? "一审民事判决书" : paper,
-        find_files_of_court_decision(x, DECIDED_IN_FIRST_INSTANCE)));
+    TRY(attach_decision(x, debt->is_decided_on_appeal ? "一审民事判决书" : paper,
+                        DECIDED_IN_FIRST_INSTANCE));
     if (debt->is_decided_on_appeal)
-        TRY(attach_first_usable_file_or_list_missing(
-            x, "other", json_string_value(second),
-            find_files_of_court_decision(x, DECIDED_IN_SECOND_INSTANCE)));
+        TRY(attach_decision(x, json_string_value(second), DECIDED_IN_SECOND_INSTANCE));
     POOL_EACH(one, debt->suit->course.corrections)
         TRY(attach_first_usable_file_or_list_missing(
             x, "other", "补正裁定书",
