@@ -58,7 +58,7 @@ static const struct sheet_column loans[LOANS_COLUMNS] = {
         "还息日 扣息日 结息日 每月还款日 每月付息日 约定还款日 扣款日"},
     [LOANS_PENALTY_RATE] = {"penalty_rate", "罚息年利率", FIELD_RATE, 0, "9%",
         "罚息利率 逾期利率 逾期年利率 逾期执行利率"},
-    [LOANS_SURCHARGE] = {"penalty_surcharge", "罚息上浮幅度", FIELD_RATE, 0, NULL,
+    [LOANS_SURCHARGE] = {"penalty_surcharge", "罚息上浮幅度", FIELD_RATE, COLUMN_PROPORTION, NULL,
         "罚息上浮 罚息上浮比例 罚息浮动比例 逾期上浮 逾期上浮比例 逾期加收比例 逾期加罚比例"},
     [LOANS_BALANCE_DAY] = {"balance_on", "余额基准日", FIELD_DATE, REQUIRED, "2026-09-30",
         "数据日期 统计日期 截止日期 截至日期 余额日期 报表日期 基准日"},

@@ -22,6 +22,7 @@ enum sheet_column_trait {
     COLUMN_CASE_NUMBERS = 1 << 8,  /* of a text: in half width, and 号 ends a value */
     /* The sheet must have it, but a row may leave it empty. */
     COLUMN_REQUIRED_HEADING = 1 << 9,
+    COLUMN_PROPORTION = 1 << 10, /* of a rate: a share of another rate, so it has no period */
 };
 /* The bank's own names. The reader only replaces them as a person chose; the kind checks them. */
 enum sheet_names { NAMES_NONE, NAMES_OFFICERS, NAMES_SUB_BRANCHES, NAMES_COURTS, NAMES_KINDS };

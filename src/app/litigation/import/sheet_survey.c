@@ -16,13 +16,24 @@ static enum gz_err add_option(json_t *options, const char *value, struct bytes l
 
 /* --- what may be chosen ----------------------------------------------------------------------- */
 
-static enum gz_err encode_field(const struct sheet_column *c, json_t *fields)
+static enum gz_err add_unit_options(const struct sheet_column *c, json_t *units)
 {
-    DEFER(json_unref) json_t *units = json_array();
+    if (c->traits & COLUMN_PROPORTION) {
+        TRY(add_option(units, sheet_choices_unit_name(IN_PERCENT), BYTES_LIT("%")));
+        return add_option(units, sheet_choices_unit_name(IN_FRACTION),
+                          BYTES_LIT("小数（0.5 即 50%）"));
+    }
     for (enum column_unit unit = IN_YUAN; unit < COLUMN_UNITS; unit++)
         if (c->type == (unit >= IN_PERCENT ? FIELD_RATE : FIELD_MONEY))
             TRY(add_option(units, sheet_choices_unit_name(unit),
                            bytes_str(sheet_choices_unit_label(unit))));
+    return GZ_OK;
+}
+
+static enum gz_err encode_field(const struct sheet_column *c, json_t *fields)
+{
+    DEFER(json_unref) json_t *units = json_array();
+    TRY(add_unit_options(c, units));
     return json_append(
         fields, JSON_OBJECT_OF(PUT("value", c->key), PUT("label", c->heading),
                                PUT("required", sheet_assignment_requires(c)),

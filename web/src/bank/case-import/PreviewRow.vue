@@ -15,7 +15,9 @@ const changes = computed(() =>
     .slice(0, showsAll.value ? undefined : CHANGES_SHOWN),
 )
 const remarks = computed(() =>
-  remarksOf(props.item).map((one) => ({ ...one, number: props.common.indexOf(one.text) + 1 })),
+  remarksOf(props.item)
+    .map((one) => ({ ...one, number: props.common.indexOf(one.text) + 1 }))
+    .sort((a, b) => a.number - b.number),
 )
 const withGroupedDigits = (text: string) =>
   /^[1-9]\d*\.\d\d$/.test(text) ? formatYuan(text) : text

@@ -60,8 +60,9 @@ const chooseUnit = (column: Column, unit: string) =>
     </div>
     <div v-else-if="sheet.missing.length || sheet.unit_doubt" class="remarks">
       <p v-if="sheet.missing.length" class="urgent">
-        还需要{{ sheet.missing.map((name) => `“${name}”`).join('') }}：请在下方选择对应的列。
-        表中没有的，请补上该列后重新上传。
+        还需要{{
+          sheet.missing.map((name) => `“${name}”`).join('')
+        }}：请在下方选择对应的列。表中没有的，请补上该列后重新上传。
       </p>
       <p v-if="sheet.unit_doubt" class="soon">{{ sheet.unit_doubt }}</p>
     </div>
