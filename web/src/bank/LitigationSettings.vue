@@ -157,9 +157,10 @@ const openNextIncompleteFormOrReturn = async () => {
     </section>
     <EmptyState
       v-if="data.needs_timestamps"
+      class="notice"
       kind="partial"
       title="本行自行存证，未经第三方见证"
-      says="建议接入时间戳机构，由第三方证明记录的时间：请运维人员在配置文件中填写 tsa_url 和 tsa_roots。"
+      says="建议接入时间戳机构，由第三方证明记录的时间：请运维人员办理，所需配置见“帮助”。"
     />
     <EmptyState
       v-if="data.is_behind"
@@ -239,6 +240,9 @@ const openNextIncompleteFormOrReturn = async () => {
   display: grid;
   gap: 10px;
   max-width: 860px;
+  margin-bottom: var(--s4);
+}
+.notice {
   margin-bottom: var(--s4);
 }
 .lacking {

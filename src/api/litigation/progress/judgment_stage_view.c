@@ -449,7 +449,7 @@ static json_t *why_judgment_form_not_prefilled(const struct judgment_debt_summar
     if (debt->suit->is_entered)
         return json_string(
             "请对照文书登记，以计算对方当前欠款。历年回款不全的，可在“回款”中核定余额。");
-    return json_string("法院尚未发来判项。请对照文书登记，以计算对方当前欠款。");
+    return json_string("判项尚未登记。请对照文书登记，以计算对方当前欠款。");
 }
 
 static void fill_stage_with_entered_operative_part(const struct post_judgment_context *o,

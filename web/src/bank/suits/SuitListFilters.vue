@@ -76,7 +76,7 @@ const selects = computed<[keyof SuitListFilter, string, Option[]][]>(() => [
   width: 124px;
 }
 .el-input {
-  width: 190px;
+  width: 224px;
 }
 .stage,
 .batch {
