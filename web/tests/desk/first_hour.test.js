@@ -53,7 +53,6 @@ const checkStep = async (page, name) => {
 
 const signInFirst = async (user) => {
   const page = await openPage(browser, BANK)
-  page.setDefaultTimeout(30000)
   await signIn(page, user, JSON.parse(ONE_TIME)[user])
   await sees(page, '这是一次性密码')
   for (const name of ['new_password', 'repeated']) await page.fill(`input[name=${name}]`, PASSWORD)
@@ -92,6 +91,7 @@ part('a workbook in the words of the bank is assigned and previewed with its sca
     await officer.getByLabel(`“${heading}”导入为`).selectOption({ label: `${field}（必需）` })
   await officer.getByLabel('“息月清本尾清”导入为').selectOption({ label: '按月付息到期还本' })
   await sees(officer, '列金额或利率待核对')
+  assert.doesNotMatch(await officer.getByLabel('“逾期加收比例”的单位').innerText(), /利率/)
   for (const box of await officer.getByRole('checkbox', { name: '已核对' }).all()) await box.check()
   await tap(officer, '预览导入结果')
   await sees(officer, '可导入贷款 6 笔')
@@ -102,9 +102,8 @@ part('a workbook in the words of the bank is assigned and previewed with its sca
 })
 
 part('the second person approves the import, and the loans are backed up', async () => {
-  await menu(reviewer, '复核')
   await reviewer.reload()
-  await reviewer.waitForLoadState('networkidle')
+  await sees(reviewer, '有台账待复核')
   await checkStep(reviewer, 'import-waiting')
   await menu(reviewer, '诉讼案件')
   await tap(reviewer, '导入贷款和案件')
@@ -167,7 +166,6 @@ part('weeks later, a judgment in other words leads to the enforcement applicatio
     'the end of the session',
   )
   officer = await openPage(browser, `${suit}?view=course`)
-  officer.setDefaultTimeout(20000)
   await signIn(officer, 'jingban', PASSWORD)
   await enter('法院立案', {
     立案日: day(3),
@@ -186,5 +184,7 @@ part('weeks later, a judgment in other words leads to the enforcement applicatio
   await tap(region(officer, '下一步'), '起草执行申请书')
   await region(officer, '向法院申请').locator('button[type=submit]').click()
   await sees(region(officer, '向法院申请'), '提交复核')
+  await sees(officer, '申请执行202,')
+  await officer.getByRole('link', { name: /^民事判决书/ }).waitFor()
   await checkStep(officer, 'enforcement')
 })
