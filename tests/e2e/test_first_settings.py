@@ -45,7 +45,8 @@ class NewBank(CaseCommands):
         return next(act for act in self.settings()["acts"] if act["key"] == key)
 
     def form(self, title, key):
-        return next(form for place in self.settings()["places"] if place["title"] == title
+        page = self.settings()
+        return next(form for place in [page["bank"], *page["places"]] if place["title"] == title
                     for form in place["forms"] if form["key"] == key)
 
     def save(self, act, typed, user="feng", without=None):

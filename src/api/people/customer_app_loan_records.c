@@ -15,10 +15,10 @@ static json_t *record_schema_for_customer_json(const struct kind *kind)
     json_t *fields = json_array();
     for (const struct kind_field *x = kind->fields; x < kind->fields + kind->fields_n; x++)
         if (party_may_see_record_field(kind->name, x->name))
-            json_array_append_new(fields, json_pack("{s:o, s:o, s:s}", "name",
-                                                    json_of_bytes_or_null(x->name), "label",
-                                                    json_of_bytes_or_null(x->label), "type",
-                                                    field_type_name(x->type)));
+            json_array_append_new(
+                fields, json_pack("{s:o, s:o, s:s, s:b}", "name", json_of_bytes_or_null(x->name),
+                                  "label", json_of_bytes_or_null(x->label), "type",
+                                  field_type_name(x->type), "optional", !x->required));
     return json_pack("{s:o, s:o}", "label", json_of_bytes_or_null(kind->label), "fields", fields);
 }
 

@@ -57,9 +57,10 @@ const settingsToWorklistItem = (
     place: settings,
   }
 }
-const allSettings = computed(() =>
-  [...(data.value?.places ?? [])].sort((a, b) => a.list.localeCompare(b.list)),
-)
+const allSettings = computed(() => {
+  const { bank, places = [] } = data.value ?? {}
+  return [...places, ...(bank ? [bank] : [])].sort((a, b) => a.list.localeCompare(b.list))
+})
 const groups = computed(() => {
   const others = allSettings.value.filter((settings) => !needsCompletion(settings))
   return [

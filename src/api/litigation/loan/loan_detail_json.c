@@ -401,12 +401,12 @@ json_t *loan_record_json(const struct litigation_context *l, const struct loan_f
         if (now.text.n == 0 && act == NULL) continue;
         const bool is_internal = record_field_is_internal(r->kind, field->name);
         json_array_append_new(
-            fields, json_pack("{s:O, s:o, s:o, s:o*, s:o*, s:O*, s:o*}", "name", name, "label",
+            fields, json_pack("{s:O, s:o, s:o, s:o*, s:o*, s:O*, s:o*, s:b}", "name", name, "label",
                               json_of_bytes(field->label), "text",
                               record_field_display_text_json(field, now.text), "corrected",
                               field_correction_json(l->db, field, &now), "act", act, "words",
                               json_object_get(display_text, json_string_value(name)), "is_internal",
-                              is_internal ? json_true() : NULL));
+                              is_internal ? json_true() : NULL, "optional", !field->required));
     }
     return json_pack("{s:o, s:o, s:o}", "from", record_author_json(l->db, r), "event",
                      json_of_bytes(r->event), "fields", fields);

@@ -286,6 +286,16 @@ static enum gz_err read_requested_loan(const struct litigation_context *l, struc
     return loan_facts_read_contract(l->bank, l->db, false, handle, out);
 }
 
+/* Released clients take every item of `places` for a sub-branch or a contract text. */
+static enum gz_err put_places(json_t *answer, const json_t *places)
+{
+    DEFER(json_unref) json_t *others = json_array();
+    JSON_EACH(place, places)
+        TRY(json_member_is(place, "list", "bank") ? json_put(answer, "bank", json_incref(place))
+                                                  : json_append(others, json_incref(place)));
+    return json_put(answer, "places", json_incref(others));
+}
+
 static enum gz_err get_suit_settings(void *ctx, struct page_call *call, json_t **answer)
 {
     const struct settings_page *page = ctx;
@@ -307,11 +317,11 @@ static enum gz_err get_suit_settings(void *ctx, struct page_call *call, json_t *
     }
     TRY(lacking_settings_describe(l->settings, &lacking));
     *answer = JSON_OBJECT_OF(
-        PUT("places", json_incref(places)), PUT("history", settings_history_json(l)),
-        PUT("is_behind", is_behind), PUT_IF(lacking.n > 0, "lacking", buf_bytes(&lacking)),
+        PUT("history", settings_history_json(l)), PUT("is_behind", is_behind),
+        PUT_IF(lacking.n > 0, "lacking", buf_bytes(&lacking)),
         PUT("acts", page_buttons_json(l->settings, &call->permit, places, buf_bytes(&lacking))),
         PUT("needs_timestamps", page->needs_timestamps));
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return *answer == NULL ? GZ_MEMORY : put_places(*answer, places);
 }
 
 static enum gz_err remove_chosen_branch(const struct litigation_context *l, struct page_call *call,
