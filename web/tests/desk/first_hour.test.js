@@ -123,6 +123,10 @@ part('the second person approves the import, and the loans are backed up', async
 
 part('a complaint is drafted, approved, downloaded and handed in', async () => {
   await menu(officer, '诉讼案件')
+  await sees(officer, '共 6 件')
+  await officer.getByLabel('全选当前列出的可起草的贷款').check()
+  await sees(officer, '已选 4 件')
+  await tap(officer, '取消选择')
   await officer.getByRole('row', { name: BORROWER }).getByRole('checkbox').check()
   await checkStep(officer, 'loans')
   await tap(officer, '生成起诉材料')

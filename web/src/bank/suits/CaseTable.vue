@@ -56,7 +56,7 @@ const { first, shown, before, after } = useVirtualScroll(
 const mayChoose = (row: Row) => !!row.view && hasPermission(row.loan ? 'suit.draft' : 'suit.assign')
 const choose = (row: Row) => mayChoose(row) && emit('choose', [row], !props.chosen.has(row.key))
 const isOfLoans = computed(() => hasPermission('suit.draft') && props.rows.some((row) => row.loan))
-const maySue = ({ loan }: Row) => loan?.result === 'ready' || loan?.may_declare_due
+const maySue = ({ loan }: Row) => !!loan && (loan.result !== 'stop' || loan.may_declare_due)
 const choosable = computed(() =>
   props.rows.filter((row) => (isOfLoans.value ? maySue(row) : mayChoose(row))),
 )
@@ -101,7 +101,7 @@ useKeyboardShortcuts({
               type="checkbox"
               :checked="choosable.length > 0 && hasAll"
               :disabled="!choosable.length"
-              :aria-label="`全选当前列出的${isOfLoans ? '可起诉贷款' : '案件'}`"
+              :aria-label="`全选当前列出的${isOfLoans ? '可起草的贷款' : '案件'}`"
               @change="emit('choose', choosable, !hasAll)"
             />
           </th>
