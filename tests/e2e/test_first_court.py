@@ -239,7 +239,7 @@ def check_court_vouches_from_its_first_signature(bank, before):
     check("until the court signs, nothing is witnessed",
           stated_times(waiting).keys() == waiting.keys() >= before.keys(), len(waiting))
     status = run("status", "--socket", bank.socket).stdout
-    check("never says 「已由法院共签」: a court is admitted, but has not signed",
+    check("never says 「已固证」: a court is admitted, but has not signed",
           LABEL in status and "已固证" not in status and "已由法院" not in status, status)
     compared = run("reconcile", "--socket", bank.socket).stdout
     check("nor does reconcile", "已签署" in compared and "已固证" not in compared, compared)

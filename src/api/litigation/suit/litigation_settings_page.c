@@ -286,16 +286,6 @@ static enum gz_err read_requested_loan(const struct litigation_context *l, struc
     return loan_facts_read_contract(l->bank, l->db, false, handle, out);
 }
 
-/* Released clients take every item of `places` for a sub-branch or a contract text. */
-static enum gz_err put_places(json_t *answer, const json_t *places)
-{
-    DEFER(json_unref) json_t *others = json_array();
-    JSON_EACH(place, places)
-        TRY(json_member_is(place, "list", "bank") ? json_put(answer, "bank", json_incref(place))
-                                                  : json_append(others, json_incref(place)));
-    return json_put(answer, "places", json_incref(others));
-}
-
 static enum gz_err get_suit_settings(void *ctx, struct page_call *call, json_t **answer)
 {
     const struct settings_page *page = ctx;
@@ -309,19 +299,26 @@ static enum gz_err get_suit_settings(void *ctx, struct page_call *call, json_t *
     if (loan != NULL) TRY(read_requested_loan(l, call, bytes_str(loan), &asked));
     TRY(loan_search_index_update_if_writable(l->bank, l->db, &is_behind));
     TRY(settings_list_branches_and_templates(l, loan == NULL ? NULL : &asked, &places));
+    /* Released clients take every item of `places` for a sub-branch or a contract text. */
+    DEFER(json_unref) json_t *listed = json_array();
+    json_t                   *bank = NULL;
     JSON_EACH(place, places) {
+        const char                   *list = json_member_str(place, "list");
         struct settings_forms_builder p = {l->settings, json_object_get(place, "for"),
                                            .now = call->now};
         p.may_change = settings_user_may_change(&call->permit, places, p.names);
-        TRY(json_put(place, "forms", forms_of_place_json(&p, json_member_str(place, "list"))));
+        TRY(json_put(place, "forms", forms_of_place_json(&p, list)));
+        if (strcmp(list, "bank") == 0) bank = place;
+        else TRY(json_append(listed, json_incref(place)));
     }
     TRY(lacking_settings_describe(l->settings, &lacking));
     *answer = JSON_OBJECT_OF(
+        PUT("places", json_incref(listed)), PUT_IF_ANY("bank", json_incref(bank)),
         PUT("history", settings_history_json(l)), PUT("is_behind", is_behind),
         PUT_IF(lacking.n > 0, "lacking", buf_bytes(&lacking)),
         PUT("acts", page_buttons_json(l->settings, &call->permit, places, buf_bytes(&lacking))),
         PUT("needs_timestamps", page->needs_timestamps));
-    return *answer == NULL ? GZ_MEMORY : put_places(*answer, places);
+    return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 
 static enum gz_err remove_chosen_branch(const struct litigation_context *l, struct page_call *call,
