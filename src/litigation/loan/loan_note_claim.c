@@ -100,6 +100,16 @@ static enum gz_err list_claim_instalments(struct loan_calculation *c, struct loa
     return GZ_OK;
 }
 
+/* Returns the principal on which the claim charges interest from its first day. That includes an
+ * unpaid instalment whose due day was moved, although the plan's interest on it has ended. */
+static int64_t principal_left_at_default(const struct loan_note *n)
+{
+    const int64_t planned =
+        value_timeline_value_on_day(&n->bearing_principal, n->overdue_since - 1);
+    const int64_t claimed = money_fen(n->claim_input.principal);
+    return claimed - planned > LOAN_LITTLE_FEN ? claimed : planned;
+}
+
 /* Computes how much interest the borrower had paid in advance when the default began. Interest on
  * principal that was already repaid is left out, because the claim covers only the remaining
  * principal. */
@@ -108,13 +118,15 @@ static enum gz_err find_interest_prepaid_at_default(struct loan_calculation *c,
                                                     int64_t *out)
 {
     const int32_t         eve = n->overdue_since - 1;
-    const int64_t         left = value_timeline_value_on_day(&n->bearing_principal, eve);
+    const int64_t         left = principal_left_at_default(n);
     struct value_timeline gone;
     if (!value_timeline_init(&gone, n->bearing_principal.n, c->arena)) return GZ_MEMORY;
     for (size_t i = 0;
-         i < n->bearing_principal.n && n->bearing_principal.periods[i].first_day <= eve; i++)
+         i < n->bearing_principal.n && n->bearing_principal.periods[i].first_day <= eve; i++) {
+        const int64_t then = n->bearing_principal.periods[i].value;
         value_timeline_set_from_day(&gone, n->bearing_principal.periods[i].first_day,
-                                    n->bearing_principal.periods[i].value - left);
+                                    then > left ? then - left : 0);
+    }
     *out = note_arrears_on_day(n, n->accelerated_on, eve).interest_repaid -
            note_interest_between_days(&gone, &n->rates, from, n->overdue_since, n->day_base);
     return GZ_OK;

@@ -163,6 +163,30 @@ static void a_reversal_needs_only_the_total_of_an_unsplit_payment(void **state)
     assert_false(is_found(&l, SCREENING_LOAN_REVERSAL));
 }
 
+/* 10 May 2025 is a Saturday, so the interest runs for 122 days, until the Monday. */
+static void interest_paid_before_a_moved_maturity_is_not_claimed_again(void **state)
+{
+    static const struct {
+        const char *day, *principal;
+        int64_t     interest;
+    } cases[] = {{"2025-04-20", "0.00", 22000},
+                 {"2025-05-10", "0.00", 22000},
+                 {"2025-04-20", "18000.00", 11000}};
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
+        LOAN(l, IMPORT_SOURCE_SYSTEM);
+        ADD(&l, "loan.contract", "amount", "36000.00", "rate", "10", "term.start", "2025-01-10",
+            "term.end", "2025-05-10", "penalty_rate", "15");
+        ADD(&l, "loan.drawdown", "note_no", "1", "amount", "36000.00", "rate", "10", "occurred_on",
+            "2025-01-10", "term.end", "2025-05-10", "repayment_method", "利随本清");
+        ADD(&l, "loan.repayment", "note_no", "1", "occurred_on", cases[i].day, "principal",
+            cases[i].principal, "interest", "1000.00");
+        const struct loan_note *n = calculate(&l);
+        assert_day(n->overdue_since, 5, 12);
+        assert_int_equal(n->claimed.interest, cases[i].interest);
+    }
+}
+
 static void a_source_system_must_still_send_everything(void **state)
 {
     LOAN(l, "核心系统");
@@ -183,6 +207,7 @@ int main(void)
         cmocka_unit_test(a_total_pays_its_instalment_early_on_time_or_late),
         cmocka_unit_test(a_part_payment_ends_no_arrears),
         cmocka_unit_test(a_reversal_needs_only_the_total_of_an_unsplit_payment),
+        cmocka_unit_test(interest_paid_before_a_moved_maturity_is_not_claimed_again),
         cmocka_unit_test(a_source_system_must_still_send_everything),
     };
     RUN_TESTS(tests);
