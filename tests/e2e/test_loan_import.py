@@ -157,6 +157,9 @@ def check_complaints(bank):
 
 def check_at_court(bank):
     assert not bank.stops("XD-103")
+    shown = bank.reviewer.must_send(f"reviews/{bank.reference}")
+    check("the reviewer vouches for scans that were matched by name alone",
+          "只按文件名对应" in str(shown["to_confirm"]), shown["to_confirm"])
     assert bank.ask("feng", "approve", bank.reference, "--confirm")[0] == 0
     until(lambda: bank.ask("yu", "file", bank.reference), lambda answer: answer[0] == 0)
     page = until(lambda: bank.clerk.send(f"filings/ccb.sd/{bank.reference}")[1],

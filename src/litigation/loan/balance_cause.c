@@ -9,6 +9,7 @@
 static const struct {
     const char *advice;
     const char *term, *value; /* the lender's setting under which the books would agree */
+    const char *second_term, *second_value;
 } causes[BALANCE_CAUSES] = {
     [BALANCE_AGREES] = {""},
     [BALANCE_NOT_YET_DUE] = {"账面余额未含当期尚未到期的利息或余额日当天的利息，其余一致"},
@@ -21,6 +22,9 @@ static const struct {
                                  "compound_rule", "不计收"},
     [BALANCE_PRINCIPAL_FIRST] = {"按“先本后息”计算，即与账面余额相符" IN_SETTINGS, "allocation",
                                  "先本后息"},
+    [BALANCE_SIMPLE_AND_REST_DAYS] =
+        {"按“不计收复利”且“还款日遇休息日不顺延”计算，即与账面余额相符" IN_SETTINGS,
+         "compound_rule", "不计收", "rest_days", "不顺延"},
     [BALANCE_NO_REPAYMENTS] = {"账面余额少于计算的欠款，且没有任何还款记录：请一并导入还款明细"},
     [BALANCE_MISSING_REPAYMENTS] = {"账面余额少于计算的欠款，可能缺少还款或减免：请核对还款明细"},
     [BALANCE_UNEXPLAINED] =
@@ -56,21 +60,27 @@ static enum fit fit_of_loan(const struct loan_calc_result *a, const struct loan_
     return fit;
 }
 
+static enum gz_err add_setting(struct buf *settings, const char *term, const char *value)
+{
+    if (term == NULL) return GZ_OK;
+    const struct loan_field_name_and_value one = {bytes_str(term), bytes_str(value)};
+    return buf_add(settings, (struct bytes){(const uint8_t *)&one, sizeof one});
+}
+
 /* The first of two settings of one name counts. None counts against the contract's record. */
 static enum gz_err fit_under_other_term(struct loan_calc_input q, enum balance_cause cause,
                                         enum fit *out)
 {
-    DEFER(wiped_buf_fini) struct buf       settings = {0}, memory = {0};
-    const struct loan_field_name_and_value term = {bytes_str(causes[cause].term),
-                                                   bytes_str(causes[cause].value)};
-    struct loan_calc_result                a;
-    const struct loan_note                *worst;
-    const char                            *why;
-    TRY(buf_add(&settings, (struct bytes){(const uint8_t *)&term, sizeof term}));
+    DEFER(wiped_buf_fini) struct buf settings = {0}, memory = {0};
+    struct loan_calc_result          a;
+    const struct loan_note          *worst;
+    const char                      *why;
+    TRY(add_setting(&settings, causes[cause].term, causes[cause].value));
+    TRY(add_setting(&settings, causes[cause].second_term, causes[cause].second_value));
     TRY(buf_add(&settings,
-                (struct bytes){(const uint8_t *)q.settings, q.settings_n * sizeof term}));
+                (struct bytes){(const uint8_t *)q.settings, q.settings_n * sizeof *q.settings}));
     q.settings = (const void *)settings.p;
-    q.settings_n++;
+    q.settings_n = settings.n / sizeof *q.settings;
     const enum gz_err e = loan_calculate_claim(&q, &memory, &a, &why);
     /* A year of 365 days is no cause if the plan contradicts it. */
     const bool        is_possible = e == GZ_OK && (cause != BALANCE_DAY_BASE ||

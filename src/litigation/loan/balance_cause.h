@@ -11,7 +11,8 @@ enum balance_cause {
     BALANCE_DAY_BASE,        /* their year has 365 days */
     BALANCE_SIMPLE_INTEREST, /* they charge no compound interest */
     BALANCE_PRINCIPAL_FIRST,
-    BALANCE_NO_REPAYMENTS, /* the books are lower, and the note has no repayment at all */
+    BALANCE_SIMPLE_AND_REST_DAYS, /* no compound interest, and no moved due day either */
+    BALANCE_NO_REPAYMENTS,        /* the books are lower, and the note has no repayment at all */
     BALANCE_MISSING_REPAYMENTS,
     BALANCE_UNEXPLAINED,
     BALANCE_CAUSES

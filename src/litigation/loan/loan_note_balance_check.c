@@ -107,6 +107,11 @@ static int64_t stated_interest(const struct loan_entry *e)
            loan_entry_numeric_value(e, LOAN_BALANCE_COMPOUND);
 }
 
+static bool may_state_all_interest(const struct loan_entry *e)
+{
+    return e->kind == LOAN_KIND_BALANCE && loan_entry_has_field(e, LOAN_BALANCE_INTEREST);
+}
+
 /* Adds up the parts that the record states. They are compared as one sum, because banking systems
  * split them differently. A sheet's one column 欠息 often holds all three, so a balance record is
  * read in the way that fits better. */
@@ -116,9 +121,8 @@ static int64_t interest_as_stated(const struct loan_entry *e, struct loan_sums o
     const int64_t named = (loan_entry_has_field(e, LOAN_BALANCE_INTEREST) ? ours.interest : 0) +
                           (loan_entry_has_field(e, LOAN_BALANCE_PENALTY) ? ours.penalty : 0) +
                           (loan_entry_has_field(e, LOAN_BALANCE_COMPOUND) ? ours.compound : 0);
-    const bool may_hold_all =
-        e->kind == LOAN_KIND_BALANCE && loan_entry_has_field(e, LOAN_BALANCE_INTEREST);
-    return may_hold_all && llabs(stated_interest(e) - all) < llabs(stated_interest(e) - named)
+    return may_state_all_interest(e) &&
+                   llabs(stated_interest(e) - all) < llabs(stated_interest(e) - named)
                ? all
                : named;
 }
@@ -157,8 +161,12 @@ static void compare_interest_with_bank(struct loan_calculation *c, struct loan_n
     if (loan_entry_has_field(e, LOAN_BALANCE_INTEREST))
         tolerance += interest_accrued_not_yet_due(n, b->as_of);
     if (is_own_record) tolerance += interest_awaiting_moved_day(n, b->as_of);
+    if (llabs(b->interest - b->our_interest) <= tolerance) return;
+    /* If neither reading fits, what matters is that the claim asks for more than the books show. */
+    const int64_t all = ours.interest + ours.penalty + ours.compound;
+    if (may_state_all_interest(e) && b->our_interest < b->interest && b->interest < all)
+        b->our_interest = all;
     const int64_t more = b->interest - b->our_interest;
-    if (llabs(more) <= tolerance) return;
     b->is_unexplained |= more < 0 || is_own_record;
     loan_report_screening_problem(c,
                                   more < 0        ? SCREENING_LOAN_BOOKS_LESS

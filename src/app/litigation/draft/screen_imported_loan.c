@@ -2,6 +2,7 @@
 
 #include "app/litigation/history/suit_progress.h"
 #include "app/loan/terms_from_note.h"
+#include "base/wiped_buf.h"
 
 static enum gz_err screen_terms_from_note(struct screened_loan *s)
 {
@@ -44,8 +45,31 @@ static enum gz_err screen_day_of_balance(struct screened_loan *s)
     return GZ_OK;
 }
 
+static bool is_imported_note(const struct loan_calc_result *a, const char *number)
+{
+    for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++)
+        if (bytes_equal_c_string(n->no, number)) return loan_entry_is_imported(n->drawdown);
+    return false;
+}
+
+/* The usual remedy is to type the plan, one instalment at a time. A sheet has shorter ways. */
+static enum gz_err advise_on_missing_plans(struct screened_loan *s)
+{
+    POOL_EACH(one, s->findings) {
+        DEFER(wiped_buf_fini) struct buf message = {0};
+        if (one->id != SCREENING_LOAN_NO_PLAN) continue;
+        if (!is_imported_note(&s->claim.calculation, one->note)) continue;
+        one->remedy = "按月或按季付息、到期还本的，请在贷款表中补上“付息日”，再次导入；"
+                      "分期还本的，请导入还款计划";
+        TRY(buf_add_all(&message, one->reason, "：", one->remedy));
+        one->message = pool_copy_string(&s->findings.pool, buf_bytes(&message));
+    }
+    return pool_check_for_failed_allocation(&s->findings.pool);
+}
+
 enum gz_err screen_imported_loan(struct screened_loan *s)
 {
+    TRY(advise_on_missing_plans(s));
     TRY(screen_terms_from_note(s));
     return screen_day_of_balance(s);
 }

@@ -2,6 +2,7 @@
 
 #include "app/litigation/draft/render_suit_documents.h"
 #include "app/litigation/suit/mentioned_securities.h"
+#include "app/loan/loan_paper.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -112,6 +113,13 @@ static enum gz_err ask_about_absences(const struct suit_facts *s, json_t *list)
     return s->preserved != NULL ? GZ_OK : json_append(list, json_string("本行未申请诉前保全"));
 }
 
+/* Nothing reads an imported scan, so a wrong name puts another loan's paper into the evidence. */
+static enum gz_err ask_about_scans(const struct loan_facts *f, json_t *list)
+{
+    if (loan_paper_next(f, LOAN_PAPER_CONTRACT, (struct bytes){0}, NULL) == NULL) return GZ_OK;
+    return json_append(list, json_string("导入的扫描件确属本案（系统只按文件名对应，未核对内容）"));
+}
+
 enum gz_err suit_omissions_add_to_json(const struct loan_facts *f, struct loaded_suit *draft,
                                        json_t *answer)
 {
@@ -125,5 +133,6 @@ enum gz_err suit_omissions_add_to_json(const struct loan_facts *f, struct loaded
     TRY(ask_about_securities(f, s, list));
     TRY(ask_about_omissions(s, list));
     TRY(ask_about_absences(s, list));
+    TRY(ask_about_scans(f, list));
     return json_put(answer, "to_confirm", json_incref(list));
 }

@@ -70,6 +70,7 @@ static void add_findings(const struct screening_results *findings, struct import
         const char *text = one->id == SCREENING_PAPER_MISSING ? one->reason : one->title;
         if (one->level == SCREENING_STOP) add_sentence(item, &item->stops, text);
         if (one->level == SCREENING_NOTICE) add_sentence(item, &item->notices, text);
+        if (one->id == SCREENING_LOAN_NO_PLAN) add_sentence(item, &item->notices, one->remedy);
     }
 }
 

@@ -200,12 +200,27 @@ struct stated_units {
     struct mapping_column columns[IMPORT_COLUMNS_MAX];
 };
 
+/* The reader of batch files takes a unit in a heading that it passes over for the table's. On the
+ * page such a column is just another amount, as 评估金额（万元） is, unless it says 单位. */
+static void leave_units_to_their_columns(struct saved_head *head)
+{
+    struct batch_header *at = &head->header;
+    size_t               kept = 0;
+    for (size_t i = 0; i < at->passed_n; i++) {
+        const size_t cell = at->passed[i];
+        if (head->units[cell].says == UNIT_UNSAID || words_any_in(head->names[cell], WORDS("单位")))
+            at->passed[kept++] = cell;
+    }
+    at->passed_n = kept;
+}
+
 static enum gz_err find_stated_units(struct import_sheet *s, struct stated_units *out)
 {
     struct sheet_layout *l = s->layout;
     struct mapping       m = l->text.mapping;
     struct batch_refusal doubt = {0};
     out->head = *l->text.head;
+    if (s->file->reading->source.choices != NULL) leave_units_to_their_columns(&out->head);
     for (size_t i = 0; i < m.columns_n; i++) {
         out->columns[i] = m.columns[i];
         out->columns[i].conversion.power = 0;

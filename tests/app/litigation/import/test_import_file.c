@@ -2,6 +2,7 @@
 #include "app/litigation/import/import_file.h"
 
 #include "app/litigation/import/case_column.h"
+#include "app/litigation/import/loan_column.h"
 #include "app/litigation/import/sheet_export.h"
 #include "app/litigation/import/sheet_survey.h"
 #include "base/beijing.h"
@@ -191,6 +192,32 @@ static void without_choices_a_released_ledger_is_still_taken(void **state)
         assert_int_equal(r.file.sheets.all->rows.all->texts.n, 1);
         expect_no_fault(&r);
     }
+}
+
+static void a_kept_columns_unit_is_only_its_own(void **state)
+{
+    READING(r);
+    (void)state;
+    read_text(&r, HEAD ",本金,评估金额（万元）\n" ROW ",300000,50\n", "{}");
+    expect_in(r.survey, "'stated_unit':'','values':['300000'],'use':'principal','unit':'yuan'");
+    read_text(&r, HEAD ",本金,金额单位：万元\n" ROW ",30,\n", "{}");
+    expect_in(r.survey, "'stated_unit':'万元','values':['30'],'use':'principal','unit':'wan'");
+}
+
+static void a_sheet_of_recoveries_is_no_plan(void **state)
+{
+    static const char csv[] =
+        "合同号,收回日期,收回本金,收回利息,收回合计\nHT-1,2025-07-20,0,500,500\n";
+    static const struct sheet_kind *const offered[] = {&plans_sheet_kind, &repayments_sheet_kind,
+                                                       NULL};
+    const struct sheet_source source = {&(struct import_upload){.content = bytes_str(csv)}, 1,
+                                        offered, &(struct sheet_choices){0},
+                                        .now = beijing_midnight((struct date){2026, 12, 1})};
+    READING(r);
+    (void)state;
+    assert_ok(import_file_read(&source, &r.file, &r.why));
+    assert_ptr_equal(r.file.sheets.all->kind, &repayments_sheet_kind);
+    assert_true(import_sheet_has_column(r.file.sheets.all, REPAID_DAY));
 }
 
 static void amounts_wait_for_their_units(void **state)
@@ -483,6 +510,8 @@ int main(void)
         cmocka_unit_test(an_amount_under_another_heading_is_no_debt),
         cmocka_unit_test(without_choices_no_debt_or_party_is_passed_over),
         cmocka_unit_test(without_choices_a_released_ledger_is_still_taken),
+        cmocka_unit_test(a_kept_columns_unit_is_only_its_own),
+        cmocka_unit_test(a_sheet_of_recoveries_is_no_plan),
         cmocka_unit_test(amounts_wait_for_their_units),
         cmocka_unit_test(a_confirmation_holds_only_for_the_same_headings),
         cmocka_unit_test(a_unit_that_the_file_does_not_show_is_confirmed_each_time),

@@ -172,6 +172,7 @@ static void a_difference_gets_its_likely_cause(void **state)
                  {"compound_rule", "3520.00", NULL, BALANCE_SIMPLE_INTEREST},
                  {"purpose", "3540.00", NULL, BALANCE_UNEXPLAINED},
                  {"purpose", "9000.00", "欠息多于计算", BALANCE_UNEXPLAINED},
+                 {"purpose", "1000.00", "欠息少于计算", BALANCE_MISSING_REPAYMENTS},
                  {"purpose", "310.00", NULL, BALANCE_AGREES}}; /* without penalty interest */
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         DEFER(import_records_fini) struct import_records list = start_list(*state);
@@ -185,6 +186,29 @@ static void a_difference_gets_its_likely_cause(void **state)
         assert_int_equal(says(item.stops, cases[i].stop == NULL ? "欠息" : cases[i].stop),
                          cases[i].stop != NULL);
     }
+}
+
+static void books_may_differ_by_two_terms_at_once(void **state)
+{
+    DEFER(import_records_fini) struct import_records list = start_list(*state);
+    plan_contract(&list, IMPORT_FIELDS("rest_days", "", "compound_rule", ""));
+    plan_note(&list, NOTE);
+    plan_interest_paid(&list, NOTE);
+    plan_balance(&list, NOTE, "2024-09-30", "100000.00", "2140.00");
+    DEFER(item_fini) struct import_item item = preview(*state, &list);
+    assert_true(says(item.notices, "“不计收复利”且“还款日遇休息日不顺延”"));
+}
+
+static void a_note_without_a_plan_is_told_of_the_interest_day(void **state)
+{
+    DEFER(import_records_fini) struct import_records list = start_list(*state);
+    plan_contract(&list, NULL);
+    plan_borrower(&list, text_pdf_receipt());
+    PLAN_RECORD(&list, "loan.drawdown", "note_no", NOTE, "amount", "100000.00", "rate", "3.6",
+                "term.end", "2024-06-01", "occurred_on", "2024-03-01");
+    DEFER(item_fini) struct import_item item = preview(*state, &list);
+    assert_true(says(item.stops, "缺少还款计划"));
+    assert_true(says(item.notices, "“付息日”"));
 }
 
 static void a_refused_value_names_its_place_and_is_not_written(void **state)
@@ -239,6 +263,8 @@ int main(int argc, char **argv)
         SUED_TEST(forgotten_repayments_stop_until_they_are_imported),
         SUED_TEST(the_newest_balance_counts_and_can_be_corrected),
         SUED_TEST(a_difference_gets_its_likely_cause),
+        SUED_TEST(books_may_differ_by_two_terms_at_once),
+        SUED_TEST(a_note_without_a_plan_is_told_of_the_interest_day),
         SUED_TEST(a_refused_value_names_its_place_and_is_not_written),
         SUED_TEST(a_case_owes_its_balance_as_previewed)};
     assert(argc > 1);
