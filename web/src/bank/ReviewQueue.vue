@@ -248,6 +248,10 @@ const decisionsElsewhere = computed(() => {
   const counts = menuCounts.data.value?.counts
   return Math.max(counts?.decisions ?? 0, counts?.worklists ?? 0)
 })
+const imports = useLoad(() => getDataOrThrow(bank.GET('/api/case-imports')))
+const hasWaitingImport = computed(() =>
+  imports.data.value?.imports.some(({ state, is_own }) => state === 'waiting' && !is_own),
+)
 /**
  * The to-do tasks that ask the reviewer to confirm that a suit continues although its records have
  * changed. They are shown as links, because each is decided on its case's own page.
@@ -363,6 +367,14 @@ const confirmationTasks = computed(() =>
       title="当前列表已处理完毕"
       says="操作发出后，将继续列出后续案件。"
     />
+    <EmptyState
+      v-else-if="hasWaitingImport"
+      kind="partial"
+      title="另有导入待复核"
+      says="导入的贷款和案件不在本页复核。"
+    >
+      <RouterLink to="/suits/import">查看导入记录</RouterLink>
+    </EmptyState>
     <EmptyState
       v-else-if="decisionsElsewhere"
       kind="partial"

@@ -26,7 +26,7 @@ static const struct sheet_column loans[LOANS_COLUMNS] = {
     [LOANS_BORROWER_HOME] = {"borrower_home", "借款人住所", FIELD_TEXT, 0, "某某县某某路1号",
         "住所 住所地 住址 地址 居住地址 家庭住址 户籍地址 联系地址 借款人住址 借款人地址", LINES},
     [LOANS_BORROWER_PHONE] = {"borrower_phone", "借款人电话", FIELD_PHONE, COLUMN_LENIENT, NULL,
-        "电话 联系电话 手机 手机号 手机号码 联系方式 借款人手机号", LIST},
+        "电话 联系电话 联系手机 手机 手机号 手机号码 联系方式 借款人手机号", LIST},
     [LOANS_SUB_BRANCH] = {"sub_branch", "经办支行", FIELD_TEXT, 0, "某某支行",
         "支行 支行名称 所属支行 经办行 经办机构 机构 机构名称 所属机构 贷款机构 网点",
         .names = NAMES_SUB_BRANCHES},
@@ -40,7 +40,7 @@ static const struct sheet_column loans[LOANS_COLUMNS] = {
         "放款日期 放款时间 发放日 发放日期 起息日 起息日期 借款日期 出账日期 借据起始日 "
         "借据生效日期 生效日期"},
     [LOANS_DUE] = {"due_on", "到期日", FIELD_DATE, REQUIRED, "2026-03-05",
-        "借据到期日 借据到期日期 到期日期 贷款到期日 止息日"},
+        "借据到期日 借据到期日期 到期日期 贷款到期日 止息日 止期"},
     [LOANS_RATE] = {"rate", "年利率", FIELD_RATE, REQUIRED, "6%",
         "借据利率 利率 执行利率 执行年利率 贷款利率 月利率 执行月利率"},
     [LOANS_METHOD] = {"method", "还款方式", FIELD_TEXT, REQUIRED, "按月付息到期还本",
