@@ -47,6 +47,12 @@ class IntakeLife(RoutedLife):
                 noise("recalculate", DECIDED), *super().tell_story(parties, rng)]
 
     @property
+    def cash(self):
+        """The imported payment counts before the core system has reported it."""
+        is_only_imported = self.news("import_payment") and not self.news("pay")
+        return super().cash + (self.amount_of("1") if is_only_imported else 0)
+
+    @property
     def note_in_sheets(self):
         return "" if "no note number" in self.disorders else self.note_number
 

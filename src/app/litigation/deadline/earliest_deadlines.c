@@ -116,15 +116,19 @@ static bool starts_at_freeze_without_end(const struct loan_history *h, const str
 }
 
 /* The law limits only a freeze's longest time, so it may have ended on any day since its start.
- * `latest` keeps that limit, after which the freeze is certainly over. LAW 民诉解释#485 */
+ * LAW 民诉解释#485 */
+static void fall_due_at_start(struct date day, struct deadline *row)
+{
+    if (row->from.year != 0) row->last = row->from;
+    row->level = deadline_level_for_days_left(date_to_days(row->last) - date_to_days(day));
+    mark_as_earliest(day, row);
+}
+
+/* `latest` keeps the longest time, after which the freeze is certainly over. */
 static void renew_from_start_of_freeze(struct date day, struct deadline *row)
 {
     const struct deadline longest = *row;
-    if (row->state != DEADLINE_EXPIRED) {
-        row->last = row->from;
-        row->level = deadline_level_for_days_left(date_to_days(row->last) - date_to_days(day));
-        mark_as_earliest(day, row);
-    }
+    if (row->state != DEADLINE_EXPIRED) fall_due_at_start(day, row);
     row->from = longest.from;
     row->latest = longest.latest;
     row->wording = &renewal_with_assumed_end;
@@ -138,7 +142,7 @@ static void revise_renewal(const struct loan_history *h, struct date day, struct
         if (!bytes_equal_c_string(remark->asset, row->asset)) continue;
         if (!unknown_days_is_open_freeze(h, remark)) continue;
         row->asset_suit = loan_event_text_as_c_string(remark->suit);
-        mark_as_earliest(day, row);
+        fall_due_at_start(day, row);
     }
 }
 
