@@ -155,8 +155,12 @@ const takeIntake = async () => {
   await take('intake', officer, [/-02-30/])
 }
 
-const takeCaseImport = async () => {
+const takeImports = async () => {
   await officer.goto('/suits/import')
+  await officer.locator('input[type=file]').first().setInputFiles(`${FOLDER}/old-loans.xlsx`)
+  await take('loan-import', officer, [officer.locator('main select')])
+  await officer.getByRole('button', { name: '放弃本次上传' }).click()
+  await officer.locator('main select').first().waitFor({ state: 'detached' })
   await officer.locator('input[type=file]').first().setInputFiles(`${FOLDER}/old-cases.csv`)
   await officer.locator('main select').first().waitFor()
   for (const box of await officer.locator('main input[type=checkbox]').all()) await box.check()
@@ -486,7 +490,7 @@ try {
   const waiting = loans.toSorted((a, b) => a.contract_no.localeCompare(b.contract_no))
   await takeLoans(waiting[0])
   await takeIntake()
-  await takeCaseImport()
+  await takeImports()
   await takeCallers()
   const [filed, returned, judged] = [waiting[1], waiting[2], waiting[4]].map(draft)
   await takeDrafting(filed, returned)
