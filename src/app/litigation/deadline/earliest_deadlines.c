@@ -120,7 +120,8 @@ static bool starts_at_freeze_without_end(const struct loan_history *h, const str
 static void fall_due_at_start(struct date day, struct deadline *row)
 {
     if (row->from.year != 0) row->last = row->from;
-    row->level = deadline_level_for_days_left(date_to_days(row->last) - date_to_days(day));
+    row->level = deadline_level_for_days_left(days_since_1970_or_zero(row->last) -
+                                              days_since_1970_or_zero(day));
     mark_as_earliest(day, row);
 }
 

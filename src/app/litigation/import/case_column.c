@@ -3,6 +3,9 @@
 #define LIST  .separators = SHEET_NAMES
 #define LINES .separators = SHEET_LINES
 
+/* A column leaves out the members that it does not need. */
+#pragma GCC diagnostic ignored "-Wmissing-field-initializers"
+
 /* clang-format off */
 static const struct sheet_column columns[CASE_COLUMNS] = {
     [COL_CONTRACT] = {"contract_no", "合同编号", FIELD_TEXT, COLUMN_REQUIRED,

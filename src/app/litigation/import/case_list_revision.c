@@ -329,15 +329,14 @@ static void compare_freeze(const struct list_comparison *x, struct imported_free
         return;
     }
     forget_earlier_freezes(x->stored, e.freeze, &given);
-    if (is_same_day_or_blank(&given, e.freeze, FREEZE_ON) &&
-        is_same_day_or_blank(&given, e.freeze, FREEZE_UNTIL))
-        correct_freeze(x, &given, e.freeze);
-    else if (e.release != NULL)
+    const bool has_other_days = !is_same_day_or_blank(&given, e.freeze, FREEZE_ON) ||
+                                !is_same_day_or_blank(&given, e.freeze, FREEZE_UNTIL);
+    if (has_other_days && e.release != NULL)
         add_freeze(x, given, e.freeze,
                    strcmp(on, e.release->freeze.of[FREEZE_ON]) > 0
                        ? NULL
                        : "该财产已登记解除查封：再次查封的，请填写新的查封日");
-    else if (is_renewal(x->stored, &given, e.freeze))
+    else if (has_other_days && is_renewal(x->stored, &given, e.freeze))
         add_freeze(x, given, e.freeze, is_revoked ? by_staff : NULL);
     else correct_freeze(x, &given, e.freeze);
 }

@@ -13,8 +13,9 @@ static size_t significant_length(const char *text)
     const char *point = text + strspn(text, DIGITS);
     size_t      n = strlen(text);
     if (point == text || *point != '.' || point[1 + strspn(point + 1, DIGITS)] != 0) return n;
-    while (text[n - 1] == '0') n--;
-    return n - (text[n - 1] == '.');
+    const size_t whole = (size_t)(point - text);
+    while (n > whole + 1 && text[n - 1] == '0') n--;
+    return n == whole + 1 ? whole : n;
 }
 
 enum import_difference import_comparison_of(const char *given, struct import_value in_force)

@@ -46,9 +46,10 @@ static void release_sheet(struct import_sheet *s)
 
 static enum gz_err add_sheet(struct import_file *f, struct import_sheet **out, struct buf *why)
 {
-    if (f->sheets.n == IMPORT_SHEETS_MAX)
-        return refusef(why, GZ_LIMIT, "工作表超过 %d 张：请删去或隐藏无须导入的",
-                       IMPORT_SHEETS_MAX);
+    if (f->sheets.n == IMPORT_SHEETS_MAX) {
+        TRY(buf_addf(why, "工作表超过 %d 张：请删去或隐藏无须导入的", IMPORT_SHEETS_MAX));
+        return GZ_LIMIT;
+    }
     *out = &f->sheets.all[f->sheets.n++];
     **out = (struct import_sheet){f, &f->pool,
                                   .layout = pool_alloc(&f->pool, sizeof(struct sheet_layout))};

@@ -20,7 +20,7 @@
 #include "litigation/import_source.h"
 #include "store/evidence/joined_matter.h"
 
-const char IMPORT_PREVIOUS_RECORD[] = "(previous)";
+const char import_previous_record[] = "(previous)";
 
 /* What item_builder.h asks for beside twice a text's length. */
 enum { MEMORY_A_FIELD = 1024 };
@@ -133,7 +133,7 @@ static enum gz_err make_item(const struct import_records *list, const struct pla
     room->builder.kind = p->kind;
     POOL_EACH(field, p->given)
         TRY(give_text(&room->builder, field->name,
-                      field->text == IMPORT_PREVIOUS_RECORD ? previous : field->text));
+                      field->text == import_previous_record ? previous : field->text));
     if (given_text(p, "collected_by") == NULL)
         TRY(give_text(&room->builder, "collected_by", list->author));
     if (happens_with_import(p))
@@ -158,7 +158,7 @@ static void take_fields(struct import_records *list, const char *const *fields,
         if (given_text(p, fields[0]) != NULL) continue;
         const struct given_field field = {
             pool_copy_string(&list->pool, bytes_str(fields[0])),
-            fields[1] == IMPORT_PREVIOUS_RECORD
+            fields[1] == import_previous_record
                 ? fields[1]
                 : pool_copy_string(&list->pool, bytes_str(fields[1]))};
         POOL_APPEND(&list->pool, p->given, &field);

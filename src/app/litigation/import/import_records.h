@@ -14,7 +14,7 @@
 /* Field names and values in turn, as records write them: 2026-01-03, 12.00, 保证人. */
 #define IMPORT_FIELDS(...) ((const char *const[]){__VA_ARGS__, NULL})
 /* As a value, it stands for the evidence number of the record that was added just before. */
-extern const char IMPORT_PREVIOUS_RECORD[];
+extern const char import_previous_record[];
 
 enum { IMPORT_FILES_MAX = 2 };
 struct import_record {

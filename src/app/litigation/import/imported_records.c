@@ -199,7 +199,7 @@ static enum gz_err add_balance(const struct case_writer *w)
                       HAS(COL_DELAY) ? TEXT(COL_DELAY) : confirmed_balance_delay_labels[true])));
     return add_record(w, JUDGMENT_KIND,
                       IMPORT_FIELDS("event", "balance_approved", "title", "批准余额核定", "suit",
-                                    reference, "about", IMPORT_PREVIOUS_RECORD, "collected_by",
+                                    reference, "about", import_previous_record, "collected_by",
                                     w->origin->reviewer),
                       NULL);
 }

@@ -7,6 +7,9 @@
 
 enum { INSTALMENT_ROWS_MAX = 200000 };
 
+/* A column leaves out the members that it does not need. */
+#pragma GCC diagnostic ignored "-Wmissing-field-initializers"
+
 /* clang-format off */
 #define CONTRACT_COLUMN(traits) [COLUMN_CONTRACT] = {"contract_no", "合同编号", FIELD_TEXT, traits, \
     SHEET_EXAMPLE "HT-2025-001", \

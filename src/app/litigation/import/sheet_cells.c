@@ -158,8 +158,9 @@ static enum gz_err annualise_rate(const struct cell_reading *c, struct bytes *te
     char *yearly = arena_alloc(&c->r->arena, SIZE);
     if (yearly == NULL) return GZ_MEMORY;
     /* Adding `one` keeps the fraction's leading zeros, and its own digit gives way to the point. */
-    const int whole = snprintf(yearly, SIZE / 2, "%llu", (unsigned long long)(12 * digits / one));
-    (void)snprintf(yearly + whole, SIZE / 2, "%llu", (unsigned long long)(12 * digits % one + one));
+    const unsigned long long year = 12ULL * digits;
+    const int                whole = snprintf(yearly, SIZE / 2, "%llu", year / one);
+    (void)snprintf(yearly + whole, SIZE / 2, "%llu", year % one + one);
     yearly[whole] = '.';
     if (one == 1) yearly[whole] = 0;
     *text = bytes_str(yearly);

@@ -418,7 +418,8 @@ enum gz_err sheet_layout_map(struct import_sheet *s)
     struct stated_units  stated;
     l->mapped = sheet_layout_fields(s->pool, s->kind, NAMED_BY_HEADING);
     if (l->text.columns == NULL) l->text.columns = calloc(l->columns.n, sizeof *l->text.columns);
-    if (l->text.columns == NULL || s->pool->has_failed) return GZ_MEMORY;
+    if (l->text.columns == NULL || l->mapped.fields == NULL || s->pool->has_failed)
+        return GZ_MEMORY;
     m->kind = &l->mapped;
     m->columns = l->text.columns;
     place_columns(s);

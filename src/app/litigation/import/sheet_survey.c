@@ -255,6 +255,7 @@ enum gz_err sheet_survey_add_reading(const struct import_file *f, json_t *previe
         else if (first == NULL) first = s;
     }
     if (first == NULL) first = f->sheets.all;
+    if (first == NULL) return GZ_MALFORMED;
     POOL_EACH(line, first->passed_lines) TRY(json_append(passed, json_integer(*line)));
     TRY(encode_reading(first, &reading));
     const int e = json_object_update_new(

@@ -14,7 +14,7 @@
 #include "store/litigation/suit_handover.h"
 
 /* These stand for a field's name. */
-static const char DAY_FIELD[] = "", PAPER_FIELD[] = "event";
+static const char day_field[] = "", paper_field[] = "event";
 
 void stored_case_fini(struct stored_case *s)
 {
@@ -63,8 +63,8 @@ static const struct voucher_record *record_of(const struct stored_case *s, const
 const char *stored_case_entry_field(const struct stored_case *s, const struct manual_entry *e,
                                     const char *field)
 {
-    if (field == DAY_FIELD) return copy_day(s, e->on);
-    if (field == PAPER_FIELD) return e->kind == EVENT_DECIDED ? "judgment" : "settlement";
+    if (field == day_field) return copy_day(s, e->on);
+    if (field == paper_field) return e->kind == EVENT_DECIDED ? "judgment" : "settlement";
     return recorded_text(s, record_of(s, e->record), field);
 }
 
@@ -138,10 +138,10 @@ static void read_step(struct stored_case *s, enum imported_step step,
     }
     if (e == NULL) return;
     if (is_in_force(e)) s->steps[step] = e;
-    read_value_of_step(s, e, shape->day, DAY_FIELD);
+    read_value_of_step(s, e, shape->day, day_field);
     for (const struct imported_field *f = shape->fields; f->name != NULL; f++)
         read_value_of_step(s, e, f->value, f->name);
-    if (step == IMPORTED_DECISION) read_value_of_step(s, e, COL_PAPER, PAPER_FIELD);
+    if (step == IMPORTED_DECISION) read_value_of_step(s, e, COL_PAPER, paper_field);
     if (step == IMPORTED_APPLICATION && !is_in_force(e)) s->setters[COL_END] = SET_BY_STAFF;
 }
 
@@ -262,7 +262,7 @@ static void read_steps_of_others(struct stored_case *s)
 
 static void read_freezes(struct stored_case *s)
 {
-    static const char *const fields[FREEZE_FIELDS] = {"thing", "thing_kind", DAY_FIELD, "until"};
+    static const char *const fields[FREEZE_FIELDS] = {"thing", "thing_kind", day_field, "until"};
     POOL_EACH(e, s->entries) {
         const bool is_release = e->kind == EVENT_RELEASED && is_in_force(e);
         const bool is_freeze = e->kind == EVENT_PRESERVED &&

@@ -241,7 +241,7 @@ static void a_case_owes_its_balance_as_previewed(void **state)
                 confirmed_balance_interest_labels[RESTART_AT_NAMED_RATE], "rate_text", "年利率3.6%",
                 "compound_rate", BALANCE_NO_COMPOUND, "reason", "依据本行案件台账");
     PLAN_RECORD(&list, "case.judgment", "event", "balance_approved", "title", "批准余额核定",
-                "suit", SUIT, "about", IMPORT_PREVIOUS_RECORD, "collected_by", "feng");
+                "suit", SUIT, "about", import_previous_record, "collected_by", "feng");
     DEFER(item_fini) struct import_item item = {.balance_on = day_of_text("2024-12-31")};
     assert_ok(import_outcome_calculate(&x->l, &list, &item));
     assert_sum(item.debt_on_balance_day, 10050000);
