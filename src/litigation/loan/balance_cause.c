@@ -6,6 +6,8 @@
 
 #define IN_SETTINGS "。与合同一致的，请在“设置”中修改计息规则"
 
+/* Only some causes have a setting. */
+#pragma GCC diagnostic ignored "-Wmissing-field-initializers"
 static const struct {
     const char *advice;
     const char *term, *value; /* the lender's setting under which the books would agree */
