@@ -10,7 +10,7 @@ import { pathToFileURL } from "node:url";
 import { runVectors } from "./vectors.mjs";
 
 const { PACKAGE, VECTORS, GUZHENG } = process.env;
-const SIZE_MAX = 64 * 1024;
+const SIZE_MAX = 68 * 1024;
 const api = await import(pathToFileURL(path.join(PACKAGE, "index.js")));
 const read = (name) => readFile(path.join(VECTORS, name));
 
