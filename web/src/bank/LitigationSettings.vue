@@ -57,6 +57,8 @@ const settingsToWorklistItem = (
     place: settings,
   }
 }
+const givenValues = ({ values, more_values }: SettingsForm) =>
+  [...values, ...more_values].filter(({ text }) => text)
 const allSettings = computed(() => {
   const { bank, places = [] } = data.value ?? {}
   return [...places, ...(bank ? [bank] : [])].sort((a, b) => a.list.localeCompare(b.list))
@@ -189,8 +191,8 @@ const openNextIncompleteFormOrReturn = async () => {
               {{ form.name
               }}<StatusBadge v-if="form.is_lacking" tone="warn" plain>待补填</StatusBadge>
             </h3>
-            <dl v-if="form.values.some(({ text }) => text)" class="pairs">
-              <template v-for="one in form.values.filter(({ text }) => text)" :key="one.path">
+            <dl v-if="givenValues(form).length" class="pairs">
+              <template v-for="one in givenValues(form)" :key="one.path">
                 <dt>{{ one.label }}</dt>
                 <dd>{{ one.text }}</dd>
               </template>

@@ -86,6 +86,8 @@ static const char *prefilled_setting_text(const struct settings_forms_builder   
                                           const struct settings_form_field_definition *f,
                                           const json_t                                *row)
 {
+    /* A released client sends these back, and would so set a proposal for every sub-branch. */
+    if (f->proposed != NULL && is_for_whole_bank(p)) return setting_value_as_text(f, row);
     const char *own = setting_value_or_default(f, row);
     if (own[0] != 0 || strcmp(f->path, SETTING_PLAINTIFF_NAME) != 0) return own;
     const char *lender = json_member_str(p->names, "lender");
@@ -128,16 +130,18 @@ static json_t *settings_form_json(const struct settings_forms_builder   *p,
     /* A bank whose sub-branches each have their own settings needs no general ones. */
     const bool    is_lacking =
         is_for_whole_bank(p) ? lacking_settings_include(p->settings, form) : is_incomplete;
-    json_t *values = json_array();
+    /* Released clients know the length of `values`, so newer fields have a list of their own. */
+    json_t *values = json_array(), *more_values = json_array();
     for (const struct settings_form_field_definition *f = setting_fields;
          f < setting_fields + setting_fields_n; f++)
         if (setting_form_has_field(form, f))
             json_array_append_new(
-                values, JSON_OBJECT_OF(PUT("path", f->path), PUT("label", f->label),
-                                       PUT("text", setting_masked_display_value(f, row))));
+                f->is_kept_if_omitted ? more_values : values,
+                JSON_OBJECT_OF(PUT("path", f->path), PUT("label", f->label),
+                               PUT("text", setting_masked_display_value(f, row))));
     return JSON_OBJECT_OF(
         PUT("key", form->key), PUT("name", form->name), PUT("is_lacking", is_lacking),
-        PUT("values", values),
+        PUT("values", values), PUT("more_values", more_values),
         PUT_IF(p->may_change, "act",
                settings_form_button_json(p, form, is_incomplete ? "补填" : "修改")));
 }
