@@ -86,8 +86,8 @@ static const char *prefilled_setting_text(const struct settings_forms_builder   
                                           const struct settings_form_field_definition *f,
                                           const json_t                                *row)
 {
-    /* A released client sends these back, and would so set a proposal for every sub-branch. */
-    if (f->proposed != NULL && is_for_whole_bank(p)) return setting_value_as_text(f, row);
+    /* A released client sends these back unread, so only the first settings propose a value. */
+    if (f->proposed != NULL) return setting_value_as_text(f, row);
     const char *own = setting_value_or_default(f, row);
     if (own[0] != 0 || strcmp(f->path, SETTING_PLAINTIFF_NAME) != 0) return own;
     const char *lender = json_member_str(p->names, "lender");
