@@ -321,6 +321,16 @@ def check_two_decisions(life):
     check("and counts for no other judgment", applied == [True, False, False, True], applied)
 
 
+def check_money_across_judgments(life):
+    cells = {"申请执行日": "2022.9.1", **NO_INTEREST}
+    suits = import_rows(life, *(
+        row(f"W-{n}", n, "1000", 案号=f"(2022)鲁9902民初{n}号；(2022)鲁9902执191号", **cells)
+        for n in (191, 192)))
+    transfer(life, suits[0], "500")
+    check("money that passes to another judgment is no checked sum",
+          stops(life, *suits) == ["case_share"] * 2, stops(life, *suits))
+
+
 def check_claim_on_one_row(life):
     def unrated_suits():
         return life.reviewer.ask("reports?from=2022-01-01&to=2022-12-31")["total"].get("unrated", 0)
@@ -500,6 +510,7 @@ def main():
         check_enforcement_number(life)
         check_numbers_of_both_kinds(life)
         check_two_decisions(life)
+        check_money_across_judgments(life)
         check_claim_on_one_row(life)
         check_repeated_totals(life)
         check_unreadable_cells(life)

@@ -216,6 +216,19 @@ static bool may_have_overtaken(const struct case_division *x, size_t own, size_t
     return mine->overdue > 0 && mine->share > 0 && mine->tie == theirs->tie;
 }
 
+/* Two judgments may have been enforced apart when the money came, and nothing records since when
+ * they have had one enforcement. */
+static bool crosses_judgments(const struct case_division *x, const struct divided_payment *p,
+                              size_t own)
+{
+    for (size_t taker = 0; taker < x->n; taker++) {
+        if (taker == p->source || x->debts[taker].share == 0) continue;
+        if (own != taker && own != p->source) continue;
+        if (!shared_case_has_same_decision(x->all[taker].loan, x->all[p->source].loan)) return true;
+    }
+    return false;
+}
+
 /* Returns why a person must confirm the loan's share, or NULL. */
 static const char *doubt_about_share(const struct case_division *x, const struct divided_payment *p,
                                      size_t own)
@@ -229,6 +242,8 @@ static const char *doubt_about_share(const struct case_division *x, const struct
     for (size_t other = 0; other < x->n; other++)
         if (may_have_overtaken(x, own, other))
             return "同案另一笔贷款的付款期限不详，暂按未到期分配回款：请先补齐该日期。";
+    if (crosses_judgments(x, p, own))
+        return "回款暂在执行案号相同的不同裁判之间分配：请核对款项的归属。";
     return NULL;
 }
 
