@@ -86,7 +86,7 @@ static bool gather_candidates(struct matching *m, const char *kind)
     return m->imported.n > 0;
 }
 
-static void outrank(struct candidate *winner, struct candidate *loser)
+static void outrank_twin(struct candidate *winner, struct candidate *loser)
 {
     winner->is_taken = loser->is_taken = loser->record->is_outranked = true;
     winner->record->twin = loser->record;
@@ -110,7 +110,7 @@ static void prefer_reported(struct matching *m, struct candidate *imported,
                             struct candidate *reported)
 {
     (void)m;
-    outrank(reported, imported);
+    outrank_twin(reported, imported);
 }
 
 /* --- contracts and parties -------------------------------------------------------------------- */
@@ -182,7 +182,7 @@ static void join_notes(struct matching *m, struct candidate *imported, struct ca
     const bool is_imported_first = bytes_cmp(imported->record->id, reported->record->id) < 0;
     const struct candidate *first = is_imported_first ? imported : reported;
     const struct bytes      other = text_of(m, is_imported_first ? reported : imported, "note_no");
-    outrank(reported, imported);
+    outrank_twin(reported, imported);
     if (bytes_eq(other, text_of(m, first, "note_no"))) return;
     for (struct voucher_record *r = m->records; r < m->records + m->rows.records_n; r++) {
         if (r == first->record) continue;
@@ -295,8 +295,8 @@ static void keep_earlier_if_equal(struct matching *m, struct candidate *imported
     for (size_t i = 0; i < COUNT_OF(repaid_parts); i++)
         is_equal = is_equal && is_equal_in(m, imported, reported, repaid_parts[i]);
     if (is_equal && bytes_cmp(imported->record->id, reported->record->id) < 0)
-        outrank(imported, reported);
-    else outrank(reported, imported);
+        outrank_twin(imported, reported);
+    else outrank_twin(reported, imported);
 }
 
 static void pair_repayments(struct matching *m)

@@ -167,7 +167,7 @@ static void forget_earlier_sums(struct value_comparison *x)
 
 /* --- conflicts -------------------------------------------------------------------------------- */
 
-static void withhold(struct value_comparison *x, case_value_set values, const char *why)
+static void withhold_change(struct value_comparison *x, case_value_set values, const char *why)
 {
     CASE_VALUE_EACH(value, values & x->differing)
         if (x->conflicts[value] == NULL) x->conflicts[value] = why;
@@ -215,12 +215,12 @@ static void find_conflicts(struct value_comparison *x)
     for (size_t i = 0; i < COUNT_OF(groups); i++)
         CASE_VALUE_EACH(value, groups[i]) compare_value(x, value);
     const char *why = why_balance_needs_staff(x);
-    if (why != NULL) withhold(x, CASE_BALANCE_VALUES, why);
+    if (why != NULL) withhold_change(x, CASE_BALANCE_VALUES, why);
     if (!suit_reference_is_imported(x->stored->row.reference))
-        withhold(x, x->differing, CASE_IS_NOT_IMPORTED);
+        withhold_change(x, x->differing, CASE_IS_NOT_IMPORTED);
     for (size_t i = 0; i < COUNT_OF(groups); i++)
         if ((accepted_values(x) & groups[i]) != (x->differing & groups[i]))
-            withhold(x, groups[i], DEPENDS);
+            withhold_change(x, groups[i], DEPENDS);
 }
 
 /* --- the case after the changes --------------------------------------------------------------- */
@@ -283,7 +283,7 @@ static void withhold_dependent_changes(struct value_comparison *x)
         if ((dependent & groups[i]) &&
             check_changes(x, accepted & ~(dependent & ~groups[i])).faults.n == 0)
             dependent &= ~groups[i];
-    withhold(x, dependent, DEPENDS);
+    withhold_change(x, dependent, DEPENDS);
 }
 
 static void list_differences(const struct value_comparison *x)
