@@ -216,6 +216,12 @@ static bool may_have_overtaken(const struct case_division *x, size_t own, size_t
     return mine->overdue > 0 && mine->share > 0 && mine->tie == theirs->tie;
 }
 
+static bool has_other_trial(const struct case_loan *a, const struct case_loan *b)
+{
+    if (!a->identity.has_trial_number || !b->identity.has_trial_number) return false;
+    return !shared_case_has_same_decision(a, b);
+}
+
 /* Two judgments may have been enforced apart when the money came, and nothing records since when
  * they have had one enforcement. */
 static bool crosses_judgments(const struct case_division *x, const struct divided_payment *p,
@@ -224,7 +230,7 @@ static bool crosses_judgments(const struct case_division *x, const struct divide
     for (size_t taker = 0; taker < x->n; taker++) {
         if (taker == p->source || x->debts[taker].share == 0) continue;
         if (own != taker && own != p->source) continue;
-        if (!shared_case_has_same_decision(x->all[taker].loan, x->all[p->source].loan)) return true;
+        if (has_other_trial(x->all[taker].loan, x->all[p->source].loan)) return true;
     }
     return false;
 }

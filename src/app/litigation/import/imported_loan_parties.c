@@ -229,8 +229,8 @@ static void check_lengths(struct import_place at, const struct party_columns *li
 }
 
 /* Appends a word to a value that every row may add to. */
-static void mention_security(struct imported_loan *loan, struct import_place at, size_t column,
-                             const char *field, const char *word)
+static void mention_in_contract(struct imported_loan *loan, struct import_place at, size_t column,
+                                const char *field, const char *word)
 {
     struct imported_value *known = imported_entry_find(loan->contract, field);
     if (known == NULL) set_value(loan->contract, at, column, field, word);
@@ -244,8 +244,8 @@ static void mention_ownerless_things(struct imported_loan *loan, struct import_p
                                      const struct party_columns *list)
 {
     if (list->things == 0 || CELL(list->things).n == 0 || CELL(list->names).n > 0) return;
-    mention_security(loan, at, list->things, "guarantee",
-                     list->things == LOANS_PLEDGED ? "质押" : "抵押");
+    mention_in_contract(loan, at, list->things, "guarantee",
+                        list->things == LOANS_PLEDGED ? "质押" : "抵押");
     import_sheet_set_aside(at.sheet, at.row, list->things, "未写明所有人");
 }
 
@@ -260,7 +260,7 @@ static void read_list(struct imported_loan *loan, struct import_place at,
         if (at.row->is_wrong) continue;
         /* A bare name may be a firm's or a person's. The contract's record then mentions it. */
         if (list->names == LOANS_GUARANTORS && p.number[0] == 0) {
-            mention_security(loan, at, list->names, "guarantor.name", p.name);
+            mention_in_contract(loan, at, list->names, "guarantor.name", p.name);
             continue;
         }
         if (things_n == 0) add_party(loan, at, list, &p);
@@ -278,6 +278,6 @@ void imported_loan_read_parties(struct imported_loan *loan, struct import_place 
     if ((TEXT(LOANS_SECURITY_MAX)[0] == 0) != (TEXT(LOANS_SECURITY_FIXED)[0] == 0))
         FAULT(LOANS_SECURITY_FIXED, "最高额担保须有最高债权额和债权确定日：请同时填写，或均不填写");
     POOL_EACH(word, CELL(LOANS_SECURED))
-        mention_security(loan, at, LOANS_SECURED, "guarantee", *word);
+        mention_in_contract(loan, at, LOANS_SECURED, "guarantee", *word);
     for (size_t i = 0; i < COUNT_OF(lists); i++) read_list(loan, at, &lists[i]);
 }
