@@ -18,7 +18,7 @@ sys.path.append(str(ROOT / "tools"))
 from tidy import tracked
 
 INDEX = "docs/README.md"
-ENGLISH_WORDS_MAX = 56000
+ENGLISH_WORDS_MAX = 53500
 MANUAL_CHARACTERS_MAX = {"user": 14000, "ops": 18000}
 CITATION = re.compile(r"(?<![a-z-])(docs/[A-Za-z0-9_/-]+\.md)(?:#([\w-]+))?")
 HTML_LINK = re.compile(r"""\b(?:href|src)=["']([^"']+)""")
