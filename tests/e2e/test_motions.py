@@ -12,6 +12,7 @@ from support.bank.case_commands import PASSWORDS, CaseCommands, run_with_stdin
 from support.consortium import ROOT, Checks, Consortium
 from support.court.court_services import (
     PASSWORD, CourtServices, draft_and_approve_all, file_and_accept_suits)
+from support.court.judgment_pdfs import text_to_pdf
 from support.suits import motions
 from support.suits.motions import BankStaffClient, act, motion_api_path
 from support.waiting import is_listening, until
@@ -36,7 +37,7 @@ class MotionSetup:
         self.config = self.desk.config.read_text("utf-8")
         self.sign_in()
         self.ruling = chain.folder / "ruling.pdf"
-        self.ruling.write_bytes(self.yu.must_send(f"suits/{self.suits[0]}/papers/head.pdf"))
+        self.ruling.write_bytes(text_to_pdf("民事裁定书"))
 
     def start_bank(self, setting=""):
         self.desk.config.write_text(self.config + setting, "utf-8")
@@ -196,7 +197,7 @@ def check_amendment(w):
 
 def check_counter(w):
     suit, check = w.suits[2], w.check
-    receipt = scan_of(w, w.ruling.read_bytes(), "1")
+    receipt = scan_of(w, w.yu.must_send(f"suits/{w.suits[0]}/papers/head.pdf"), "1")
     w.yu.must_send(f"suits/{suit}/days", {"act": "enter", "event": "filed", "on": today()},
                    proof=receipt)
     motion = motions.draft(w.yu, suit, "withdrawal", reason="settled")

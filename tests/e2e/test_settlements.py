@@ -10,6 +10,7 @@ from support.bank.case_commands import PASSWORDS, CaseCommands
 from support.bank.mock_app_server import start_mock_app_server
 from support.consortium import Checks, Consortium, free_ports
 from support.court.court_services import file_and_accept_suits
+from support.court.judgment_pdfs import text_to_pdf
 from support.destruction import order
 from support.loans.scripted_loan import SCAN, CourtStaffClient, StaffClient
 from support.robots.faulty_proxy import FaultyProxy
@@ -230,8 +231,9 @@ def check_mediation(w, loan, judge):
     w.check("the judge gets the request with the plan", "前归还1,234.56元" in pdf_text(pdf)
             and "按和解协议制作调解书" in str(judge.ask("cases")), pdf_text(pdf))
     until(lambda: "settlement_request" not in loan.officer_todos())
+    decision = text_to_pdf("民事调解书")
     judge.ask(f"{case}/docket", {"code": "decision", "result": "mediation", "reason": "代班",
-                                 "text": "分期归还"}, "paper/1", ("调解书.pdf", pdf))
+                                 "text": "分期归还"}, "paper/1", ("调解书.pdf", decision))
     motions.wait(officer, motion, lambda m: m["state"] == "accepted")
     until(lambda: "part_due" in loan.officer_todos())
     w.check_refused("an unserved decision stays closed", loan.phone.call("GET", f"{path}/decision"),
@@ -248,7 +250,7 @@ def check_mediation(w, loan, judge):
                    "settlement_instalment"} & set(loan.officer_todos()) == {"instalment"})
     w.check("nor does its sum reach the phone", "owed" not in loan.phone.ask(loan.path))
     judge.ask(f"{case}/docket", {"code": "effective", "on": w.date_in_days(0), "text": "当庭签收"})
-    until(lambda: loan.phone.ask(f"{path}/decision") == pdf)
+    until(lambda: loan.phone.ask(f"{path}/decision") == decision)
 
 
 def check_later(w, unpaid, mediated):
