@@ -8,9 +8,9 @@ from suit_facts import COURTS
 from suit_year_checks import unequal
 from suit_year_loan import fen_of, half_fee, yuan
 
-COUNTS = ["suits", "unpriced", "supplemented", "decided"]
-SUMS = ["claimed", "tried", "awarded", "recovered", "priced_recovered", "rate_base", "owed",
-        "provisional", "fees", "costs"]
+COUNTS = ["suits", "unpriced", "unrated", "supplemented", "decided"]
+SUMS = ["claimed", "tried", "awarded", "recovered", "recovered_before", "priced_recovered",
+        "rate_base", "owed", "provisional", "fees", "costs"]
 STAGES = {"accept_days": ("filed", "accepted"), "trial_days": ("accepted", "decided"),
           "force_days": ("decided", "effective"), "collect_days": ("effective", "settled")}
 EVENT_FIGURES = ["receipts", "cash", "principal", "interest", "costs", "excess", "unsplit", "filed",

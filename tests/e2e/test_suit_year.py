@@ -47,6 +47,17 @@ class Course:
     waits_for: Any = None  # a day, or what its steps have yielded
 
 
+def count_known_rows(loans, today):
+    """Until staff have entered a settlement's terms, the bank knows no day for payment, and only
+    the earliest last day for enforcement."""
+    rows = count_rows(loans, today)
+    for loan in loans:
+        if loan.suits and loan.suit.agreed_days and not loan.debt:
+            rows[loan] = [row | {"latest": None} if row["code"] == "enforce" else row
+                          for row in rows[loan] if row["code"] != "perform"]
+    return rows
+
+
 class Year:
     def __init__(self, world, loans, hands, check):
         self.world, self.loans, self.check, self.today = world, list(loans), check, None
@@ -238,7 +249,7 @@ class Year:
         while True:
             self.rounds += 1
             self.run_courts()
-            rows = count_rows(self.loans, today)
+            rows = count_known_rows(self.loans, today)
             self.await_agreement("the page of today is right", lambda r=rows: self.compare_today(r))
             if not self.work():
                 break
