@@ -25,12 +25,24 @@ DECISIONS = {"accept": [["press", "登记立案"], ["pressIfAsked", "仍登记"]
              "return": [["press", "退回"]], "register": [["press", "登记(上诉|申请执行|执行)"]]}
 
 
+def moves_beside_paper(act, values):
+    """The form for an operative part asks its questions once the fields are filled."""
+    return [["unfold"],
+            *(["typeBesidePaper", field["key"], values[field["key"]]]
+              for field in act["fields"] if field["key"] in values),
+            *(["answerBesidePaper", key, value] for key, value in values.items()
+              if key.startswith(("sentence.", "reason."))),
+            ["submit"]]
+
+
 def moves_of(act, values, near):
     """A form that the server offers."""
     if act.get("with", {}).get("form") == "own":
         return [["press", "添加补充内容", near], ["type", "补充的内容", values["text"]],
                 ["type", "修改原因", values["why"]], ["press", "保存修改"]]
     moves = [["press", re.escape(act["name"]), near]]
+    if act["key"] in ("judgment", "settlement"):
+        return moves + moves_beside_paper(act, values)
     if near == "向法院申请":
         moves = [["motion", act["name"], act["key"]]]
     for field in act.get("fields", []):

@@ -3,9 +3,11 @@ what the page behind it says. Only what no page can know comes from the script: 
 that came by post, and the errands of a loan."""
 from collections import Counter
 
+from support.court.judgment_files import explain_answers, prefilled_values
 from support.waiting import until
-from support.year.borrower import BANK, BORROWER
+from support.year.borrower import BANK, BORROWER, days
 
+from suit_year_court import PAYING_DAYS
 from suit_year_hands import acts_in, offered
 from suit_year_loan import LATE_PER_CENT, JudgedDebt, SettledDebt, Suit, yuan
 
@@ -182,16 +184,29 @@ class Office:
         self.act(f"suits/{reference}/judged", offered(self.judged(loan), key), values,
                  [f"/suits/{reference}?view=course"])
 
+    def type_part(self, loan, key, **decided):
+        """The form proposes nothing of the claim. The paper gives it all, but for `decided`."""
+        suit, claim = loan.suit, loan.suit.claim
+        typed = {name: yuan(getattr(claim, name))
+                 for name in ("principal", "interest", "penalty", "compound")} | {
+            "costs": "0", "fee": yuan(suit.halved_fee), "counted_until": str(claim.day - days(1)),
+            "runs": "按合同约定", "day_base": str(loan.note.base),
+            **{f"liable.{n}": "还款" if party == BORROWER else "连带责任"
+               for n, party in enumerate(loan.party_names, 1)}} | decided
+        proposed = {"act": key, **prefilled_values(offered(self.judged(loan), key))}
+        route = f"suits/{suit.reference}/judged/reading"
+        self.press_judged(loan, key, **explain_answers(
+            lambda answers: self.officer.ask(route, proposed | answers), typed))
+
     def enter_settlement(self, loan):
         debt = SettledDebt(loan.note, loan.suit, loan.detours)
         lines = zip(loan.suit.agreed_days, debt.amounts, strict=True)
         lateness = ({"delay": "不计，另有违约责任", "late_rate": f"年利率{LATE_PER_CENT}%"}
                     if debt.has_penalty else {"delay": "照计"})
-        self.press_judged(loan, "settlement", penalty="0", compound="0", runs="不再计息",
-                          fee=yuan(loan.suit.halved_fee),
-                          instalments="\n".join(f"{day} {yuan(fen)}" for day, fen in lines),
-                          on_default="其余各期一并到期" if "broken settlement" in loan.detours
-                          else "只能执行到期的各期", **lateness)
+        self.type_part(loan, "settlement", penalty="0", compound="0", runs="不再计息",
+                       instalments="\n".join(f"{day} {yuan(fen)}" for day, fen in lines),
+                       on_default="其余各期一并到期" if "broken settlement" in loan.detours
+                       else "只能执行到期的各期", **lateness)
         loan.debt = debt
         loan.suit.awarded = loan.suit.claim.principal + loan.suit.claim.interest
         loan.set_time_to_pay(debt.plan[-1][0])
@@ -208,14 +223,14 @@ class Office:
         """The first instance gives a bank that is to appeal no penalty interest."""
         suit = loan.suit
         if "appeal" in loan.detours:
-            self.press_judged(loan, "judgment", fee=yuan(suit.halved_fee),
-                              penalty=yuan(suit.claim.penalty * suit.is_final))
+            self.type_part(loan, "judgment", days=str(PAYING_DAYS),
+                           penalty=yuan(suit.claim.penalty * suit.is_final))
         elif loan.gets_data:
             assert until(lambda: self.has_court_part(loan)), "the court's operative part comes"
             self.press_judged(loan, "judgment")
             self.done["accepted operative part"] += 1
         else:
-            self.press_judged(loan, "judgment", fee=yuan(suit.halved_fee))
+            self.type_part(loan, "judgment", days=str(PAYING_DAYS))
         if suit.is_final or "appeal" not in loan.detours:
             loan.debt = JudgedDebt(loan.note, suit)
         suit.awarded = suit.claim.total - (0 if loan.debt else suit.claim.penalty)

@@ -44,6 +44,16 @@ def prefilled_values(form):
             if "known" in field and not field.get("is_superseded")}
 
 
+def explain_answers(read, answers):
+    """Returns the answers of an officer who stands by what he typed beside the paper: he gives each
+    reason that the form asks for, and says that it holds each unread sentence. `read` posts
+    answers to the route that holds them against the paper."""
+    answers = answers | {"beside_paper": "1"}
+    asked = read(answers)["paper_form"]
+    return (answers | {one["key"]: "held" for one in asked["sentences"]}
+            | {one["key"]: "已核对原件" for one in asked["reasons"]})
+
+
 def docx_paragraphs(docx):
     xml = zipfile.ZipFile(io.BytesIO(docx)).read("word/document.xml").decode()
     return [unescape(re.sub("<[^>]*>", "", paragraph)) for paragraph in xml.split("</w:p>")]

@@ -5,10 +5,12 @@ import urllib.request
 from collections.abc import Callable
 from datetime import datetime, timedelta, timezone
 from decimal import Decimal
+from functools import partial
 from typing import Any
 
 from support.bank.case_commands import run_with_stdin
 from support.case_system_events import report_case_event
+from support.court.judgment_files import explain_answers
 from support.evidence_client import Api
 from support.page_client import PageClient
 from support.suits import motions
@@ -153,14 +155,15 @@ def check_judgment_shown(chain: Any, staff: BankJsonClient, reference: str,
     check("no sum is told before the judgment's is entered", first.suit_status()["judgment"]
           and not first.suit_status()["judged"] and not first.suit_status()["owed"],
           first.suit_status())
-    stages = staff.ask(f"suits/{reference}/judged")["stages"]
-    act = next(a for stage in stages for a in stage["acts"] if a["key"] == "judgment")
-    known = {field["key"]: field["known"] for field in act["fields"] if field.get("known")}
-    answer = staff.ask(f"suits/{reference}/judged", {
-        "days": "10", **known, "act": "judgment", "principal": "5000.00", "not_due": "0",
-        "liable.2": "不承担责任"})
+    route = f"suits/{reference}/judged"
+    asked = staff.ask(route)["debt"]["asked"]
+    typed = {key: asked[key] for key in ("interest", "penalty", "compound", "costs", "fee",
+                                         "counted_until", "day_base")}
+    answer = staff.ask(route, explain_answers(partial(staff.ask, f"{route}/reading"), typed | {
+        "act": "judgment", "principal": "5000.00", "not_due": "0", "days": "10",
+        "runs": "按合同约定", "liable.1": "还款", "liable.2": "不承担责任"}))
     assert "record" in answer, answer
-    given = staff.ask(f"suits/{reference}/judged")["debt"]
+    given = staff.ask(route)["debt"]
     chain.wait_for_jobs()
     shown = first.suit_status()
     check("he reads what was judged, and owes what the bank counts",

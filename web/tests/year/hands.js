@@ -91,7 +91,8 @@ const paperOf = ({ name, content }) => ({
   buffer: Buffer.from(content, 'base64'),
 })
 
-const openForm = (page) => page.locator('main .acts form').first()
+const openForm = (page) => page.locator('main :is(.acts, .beside-paper) form').first()
+const placeOf = (page, key) => openForm(page).locator(`[data-key="${key}"]`)
 const moves = {
   press,
   /** A motion that meets a deadline has a link above the tabs in place of its button. */
@@ -127,6 +128,16 @@ const moves = {
   attach: (page, file) => page.locator('input[type=file]').last().setInputFiles(paperOf(file)),
   field: (page, label, value) =>
     fillField(openForm(page), label, value.content ? paperOf(value) : value),
+  unfold: async (page) => {
+    await openForm(page).waitFor()
+    const button = openForm(page).getByRole('button', { name: '显示其余' })
+    if (await button.count()) await button.click()
+  },
+  typeBesidePaper: (page, key, value) => fillField(placeOf(page, key), '', value),
+  answerBesidePaper: (page, key, value) =>
+    key.startsWith('sentence.')
+      ? placeOf(page, key).locator(`input[value=${value}]`).check()
+      : placeOf(page, key).locator('input').fill(value),
   submit: (page) => openForm(page).locator('button[type=submit]').click(),
 }
 
@@ -149,11 +160,15 @@ const answerTo = async (page, posted) => {
   return { status: answer.status(), said: await answer.json().catch(() => ({})) }
 }
 
+/** A form that has the server read its paper stores nothing by that. */
+const isAct = (answer) =>
+  answer.request().method() === 'POST' && !/\/(judged\/reading|docket\/paper)$/.test(answer.url())
+
 const work = async (order) => {
   const page = await windowOf(order)
   try {
     await goTo(page, order.away, order.page)
-    const posted = page.waitForResponse((answer) => answer.request().method() === 'POST')
+    const posted = page.waitForResponse(isAct)
     posted.catch(() => undefined)
     for (const [i, [move, ...rest]] of order.moves.entries()) {
       if (i === order.moves.findLastIndex(([one]) => one !== 'pressIfAsked'))
