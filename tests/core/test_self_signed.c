@@ -84,7 +84,7 @@ static void make_note(const struct signing *s, struct buf *note)
     assert_ok(buf_add(note, buf_bytes(&lines)));
 }
 
-static struct verify_report verify(struct signing s)
+static struct verify_report verify_certificate_signed_as(struct signing s)
 {
     DEFER(buf_fini) struct buf   note = {0}, proof = {0};
     struct merkle_path           path = {.n = s.size - 1, .path = {leaf_of_entry()}};
@@ -175,15 +175,19 @@ static void the_banks_signature_is_a_statement_and_proves_no_time(void **state)
 {
     (void)state;
     use_policy("log %\nself \t" NAME " \n");
-    expect_self_signed(verify((struct signing){1, &bank, .stated = NOON_S}));
-    expect_self_signed(verify((struct signing){1, &bank, .stated = NOON_S, .cosigned = NOON_S}));
-    expect_failure(CHECKPOINT_CHECK, verify((struct signing){1, &bank, .cosigned = NOON_S}));
-    expect_failure(CHECKPOINT_CHECK, verify((struct signing){1, &stranger, .stated = NOON_S}));
+    expect_self_signed(verify_certificate_signed_as((struct signing){1, &bank, .stated = NOON_S}));
+    expect_self_signed(verify_certificate_signed_as(
+        (struct signing){1, &bank, .stated = NOON_S, .cosigned = NOON_S}));
     expect_failure(CHECKPOINT_CHECK,
-                   verify((struct signing){1, &bank, &stranger, .stated = NOON_S}));
+                   verify_certificate_signed_as((struct signing){1, &bank, .cosigned = NOON_S}));
     expect_failure(CHECKPOINT_CHECK,
-                   verify((struct signing){1, &bank, .stated = NOON_S, .dates_as_witness = true}));
-    expect_failure(TIMES_CHECK, verify((struct signing){1, &bank, .stated = NOON_S - 301}));
+                   verify_certificate_signed_as((struct signing){1, &stranger, .stated = NOON_S}));
+    expect_failure(CHECKPOINT_CHECK, verify_certificate_signed_as(
+                                         (struct signing){1, &bank, &stranger, .stated = NOON_S}));
+    expect_failure(CHECKPOINT_CHECK, verify_certificate_signed_as((struct signing){
+                                         1, &bank, .stated = NOON_S, .dates_as_witness = true}));
+    expect_failure(TIMES_CHECK, verify_certificate_signed_as(
+                                    (struct signing){1, &bank, .stated = NOON_S - 301}));
 }
 
 static void the_library_reports_no_time_and_no_witness(void **state)
@@ -193,7 +197,7 @@ static void the_library_reports_no_time_and_no_witness(void **state)
     const struct gz_report *r = NULL;
     const char             *why = NULL;
     use_policy("log %\nself " NAME);
-    (void)verify((struct signing){1, &bank, .stated = NOON_S});
+    (void)verify_certificate_signed_as((struct signing){1, &bank, .stated = NOON_S});
     assert_ok(gz_policy_read((struct gz_bytes){policy_text.p, policy_text.n},
                              (struct gz_memory){policy_room, ROOM}, &policy, &why));
     const struct gz_input input = {.certificate = {certificate.p, certificate.n}};
@@ -206,10 +210,11 @@ static void an_old_certificate_stays_self_signed_when_a_court_joins(void **state
 {
     (void)state;
     let_court_join("rotated");
-    expect_self_signed(verify((struct signing){1, &bank, .stated = NOON_S}));
-    expect_self_signed(verify((struct signing){1, &bank, .stated = NOON_S, .cosigned = NOON_S}));
-    const struct verify_report anew =
-        verify((struct signing){2, &next_bank, .stated = NOON_S, .cosigned = NOON_S + 86400});
+    expect_self_signed(verify_certificate_signed_as((struct signing){1, &bank, .stated = NOON_S}));
+    expect_self_signed(verify_certificate_signed_as(
+        (struct signing){1, &bank, .stated = NOON_S, .cosigned = NOON_S}));
+    const struct verify_report anew = verify_certificate_signed_as(
+        (struct signing){2, &next_bank, .stated = NOON_S, .cosigned = NOON_S + 86400});
     assert_int_equal(anew.result, VERIFY_VALID);
     assert_int_equal(anew.proven_time, NOON_S + 86400);
     assert_int_equal(verify_stated_time(&anew), 0);
@@ -220,8 +225,10 @@ static void the_bank_alone_signs_nothing_after_a_court_has_joined(void **state)
     (void)state;
     struct policy_history h;
     let_court_join("rotated");
-    expect_failure(CHECKPOINT_CHECK, verify((struct signing){2, &bank, .stated = NOON_S}));
-    expect_failure(CHECKPOINT_CHECK, verify((struct signing){2, &next_bank, .stated = NOON_S}));
+    expect_failure(CHECKPOINT_CHECK,
+                   verify_certificate_signed_as((struct signing){2, &bank, .stated = NOON_S}));
+    expect_failure(CHECKPOINT_CHECK,
+                   verify_certificate_signed_as((struct signing){2, &next_bank, .stated = NOON_S}));
     use_history("log %\\nwitness c $\\nquorum c", (struct signing){1, &bank, .cosigned = NOON_S},
                 "rotated", "log &\\nself " NAME);
     assert_string_equal(decode_policy(&h), "a self-signed version follows one with witnesses");
@@ -231,7 +238,8 @@ static void a_stolen_key_is_not_even_the_banks_statement(void **state)
 {
     (void)state;
     let_court_join("compromised");
-    const struct verify_report r = verify((struct signing){1, &bank, .stated = NOON_S});
+    const struct verify_report r =
+        verify_certificate_signed_as((struct signing){1, &bank, .stated = NOON_S});
     assert_int_equal(r.result, VERIFY_INCOMPLETE);
     assert_int_equal(r.proven_time, 0);
     assert_false(verify_lacks_only_witness(&r));

@@ -12,7 +12,7 @@
 #define NEW_YEAR "2025-01-01"
 enum { OWED = 10352000 };
 
-static struct test_loan pushed(struct sued *x)
+static struct test_loan loan_for_pushes(struct sued *x)
 {
     return (struct test_loan){x->loan.b, "HT-2"};
 }
@@ -21,7 +21,7 @@ static struct test_loan pushed(struct sued *x)
 static void push_contract(struct sued *x, const char *day, const char *number, const char *end)
 {
     record_on(
-        pushed(x), day, "loan.contract",
+        loan_for_pushes(x), day, "loan.contract",
         "'borrower.kind':'小微企业主','borrower.name':'林晓岚','borrower.id_type':'居民身份证',"
         "'borrower.id_number':'%s','borrower.phone':'15400000001','amount':'100000.00',"
         "'rate':'3.6','term.start':'2024-03-01','term.end':'%s','repayment_method':'按月付息'",
@@ -31,7 +31,7 @@ static void push_contract(struct sued *x, const char *day, const char *number, c
 static void push_instalments(struct sued *x, size_t from, size_t to)
 {
     for (size_t i = from; i < to; i++)
-        record_on(pushed(x), "2024-03-01", "loan.repayment_plan",
+        record_on(loan_for_pushes(x), "2024-03-01", "loan.repayment_plan",
                   "'note_no':'" NOTE "','plan_version':'1','instalment':'%s','due_date':'%s',"
                   "'principal':'%s','interest':'%s'",
                   instalments[i][0], instalments[i][1], instalments[i][2], instalments[i][3]);
@@ -39,7 +39,7 @@ static void push_instalments(struct sued *x, size_t from, size_t to)
 
 static void push_payment(struct sued *x, const char *day, const char *interest, const char *more)
 {
-    record_on(pushed(x), day, "loan.repayment",
+    record_on(loan_for_pushes(x), day, "loan.repayment",
               "'note_no':'" NOTE "','principal':'0.00','interest':'%s','penalty':'0.00'%s",
               interest, more);
 }
@@ -47,10 +47,10 @@ static void push_payment(struct sued *x, const char *day, const char *interest, 
 static void push_loan(struct sued *x)
 {
     push_contract(x, "2024-02-28", LIN, "2024-06-01");
-    record_on(pushed(x), "2024-02-28", "loan.party",
+    record_on(loan_for_pushes(x), "2024-02-28", "loan.party",
               "'role':'小微企业主','name':'林晓岚','id_type':'居民身份证','id_number':'" LIN
               "','address':'同心路212号'");
-    record_drawdown(pushed(x), "2024-03-01", NOTE, "2024-06-01");
+    record_drawdown(loan_for_pushes(x), "2024-03-01", NOTE, "2024-06-01");
     push_instalments(x, 0, COUNT_OF(instalments));
     push_payment(x, "2024-04-01", "310.00", ",'transaction_no':'T1'");
     push_payment(x, "2024-05-01", "300.00", "");
@@ -150,7 +150,7 @@ static void an_earlier_push_is_the_same_loan(void **state)
 static void a_note_under_the_contracts_number_is_the_pushed_note(void **state)
 {
     import_loan(*state, "HT-2");
-    record_drawdown(pushed(*state), "2024-03-01", NOTE, "2024-06-01");
+    record_drawdown(loan_for_pushes(*state), "2024-03-01", NOTE, "2024-06-01");
     assert_owes(*state, OWED, NULL);
     push_payment(*state, "2024-05-01", "300.00", "");
     assert_owes(*state, OWED, NULL);
@@ -241,7 +241,7 @@ static void the_sources_reversal_and_correction_reach_an_imported_payment(void *
     assert_owes(x, OWED, NULL);
     import_payment(x, "2024-08-01", "");
     push_payment(x, "2024-08-01", "100.00", "");
-    record_on(pushed(x), "2024-08-05", "evidence.correction",
+    record_on(loan_for_pushes(x), "2024-08-05", "evidence.correction",
               "'corrects':'E%u','field':'interest','value':'40.00','reason':'录入有误'",
               life_events_sent);
     assert_owes(x, OWED - 4000, NULL);

@@ -37,7 +37,8 @@ static void add_record(struct sample_loan *l, const char *kind, const char *cons
 }
 
 /* 36,000.00 at 10 %, which is 10.00 a day. */
-static void lend(struct sample_loan *l, const char *method, const char *interest_day)
+static void add_contract_and_drawdown(struct sample_loan *l, const char *method,
+                                      const char *interest_day)
 {
     ADD(l, "loan.contract", "amount", "36000.00", "rate", "10", "term.start", "2025-01-10",
         "term.end", "2025-04-10", "penalty_rate", "15", "rest_days", "不顺延");
@@ -46,8 +47,8 @@ static void lend(struct sample_loan *l, const char *method, const char *interest
         interest_day);
 }
 
-static void plan(struct sample_loan *l, const char *due, const char *principal,
-                 const char *interest)
+static void add_instalment(struct sample_loan *l, const char *due, const char *principal,
+                           const char *interest)
 {
     ADD(l, "loan.repayment_plan", "note_no", "1", "due_date", due, "principal", principal,
         "interest", interest);
@@ -55,18 +56,18 @@ static void plan(struct sample_loan *l, const char *due, const char *principal,
 
 static void lend_in_three_parts(struct sample_loan *l)
 {
-    lend(l, "等额本金", "");
-    plan(l, "2025-02-10", "12000.00", "310.00");
-    plan(l, "2025-03-10", "12000.00", "186.67");
-    plan(l, "2025-04-10", "12000.00", "103.33");
+    add_contract_and_drawdown(l, "等额本金", "");
+    add_instalment(l, "2025-02-10", "12000.00", "310.00");
+    add_instalment(l, "2025-03-10", "12000.00", "186.67");
+    add_instalment(l, "2025-04-10", "12000.00", "103.33");
 }
 
-static void pay(struct sample_loan *l, const char *day, const char *total)
+static void add_unsplit_repayment(struct sample_loan *l, const char *day, const char *total)
 {
     ADD(l, "loan.repayment", "note_no", "1", "occurred_on", day, "unsplit", total);
 }
 
-static const struct loan_note *calculate(struct sample_loan *l)
+static const struct loan_note *calculate_note(struct sample_loan *l)
 {
     const struct loan_calc_input q = {{2025, 6, 1}, .records_n = l->n, .records = l->records};
     const char                  *why;
@@ -89,18 +90,18 @@ static void an_interest_day_gives_the_claim_of_the_plan_that_it_replaces(void **
     LOAN(planned, IMPORT_SOURCE_SYSTEM);
     LOAN(unplanned, IMPORT_SOURCE_SYSTEM);
     (void)state;
-    lend(&planned, "按月付息到期还本", "");
-    plan(&planned, "2025-01-31", "0.00", "210.00");
-    plan(&planned, "2025-02-28", "0.00", "280.00");
-    plan(&planned, "2025-03-31", "0.00", "310.00");
-    plan(&planned, "2025-04-10", "36000.00", "100.00");
-    lend(&unplanned, "按月付息到期还本", "31");
-    pay(&planned, "2025-01-31", "210.00");
-    pay(&unplanned, "2025-01-31", "210.00");
-    const struct loan_note *n = calculate(&unplanned);
+    add_contract_and_drawdown(&planned, "按月付息到期还本", "");
+    add_instalment(&planned, "2025-01-31", "0.00", "210.00");
+    add_instalment(&planned, "2025-02-28", "0.00", "280.00");
+    add_instalment(&planned, "2025-03-31", "0.00", "310.00");
+    add_instalment(&planned, "2025-04-10", "36000.00", "100.00");
+    add_contract_and_drawdown(&unplanned, "按月付息到期还本", "31");
+    add_unsplit_repayment(&planned, "2025-01-31", "210.00");
+    add_unsplit_repayment(&unplanned, "2025-01-31", "210.00");
+    const struct loan_note *n = calculate_note(&unplanned);
     assert_day(n->overdue_since, 2, 28);
     assert_int_equal(n->claimed.interest, 69000);
-    assert_memory_equal(&n->claimed, &calculate(&planned)->claimed, sizeof n->claimed);
+    assert_memory_equal(&n->claimed, &calculate_note(&planned)->claimed, sizeof n->claimed);
     assert_false(is_found(&unplanned, SCREENING_LOAN_NO_PLAN));
     assert_false(is_found(&planned, SCREENING_LOAN_RATE));
 }
@@ -111,12 +112,12 @@ static void only_monthly_and_quarterly_interest_needs_no_plan(void **state)
     LOAN(annuity, IMPORT_SOURCE_SYSTEM);
     LOAN(dayless, IMPORT_SOURCE_SYSTEM);
     (void)state;
-    lend(&quarterly, "按季付息到期还本", "21");
-    lend(&annuity, "等额本息", "21");
-    lend(&dayless, "按月付息到期还本", "");
-    assert_day(calculate(&quarterly)->overdue_since, 3, 21);
-    (void)calculate(&annuity);
-    (void)calculate(&dayless);
+    add_contract_and_drawdown(&quarterly, "按季付息到期还本", "21");
+    add_contract_and_drawdown(&annuity, "等额本息", "21");
+    add_contract_and_drawdown(&dayless, "按月付息到期还本", "");
+    assert_day(calculate_note(&quarterly)->overdue_since, 3, 21);
+    (void)calculate_note(&annuity);
+    (void)calculate_note(&dayless);
     assert_true(is_found(&annuity, SCREENING_LOAN_NO_PLAN));
     assert_true(is_found(&dayless, SCREENING_LOAN_NO_PLAN));
 }
@@ -131,8 +132,8 @@ static void a_total_pays_its_instalment_early_on_time_or_late(void **state)
     for (size_t i = 0; i < COUNT_OF(payments); i++) {
         LOAN(l, IMPORT_SOURCE_SYSTEM);
         lend_in_three_parts(&l);
-        pay(&l, payments[i][0], payments[i][1]);
-        const struct loan_note *n = calculate(&l);
+        add_unsplit_repayment(&l, payments[i][0], payments[i][1]);
+        const struct loan_note *n = calculate_note(&l);
         assert_day(n->overdue_since, 3, 10);
         assert_int_equal(n->claimed.principal, 2400000);
         assert_int_equal(loan_sums_of_repayment(n->payments[0]).interest, 31000);
@@ -144,8 +145,8 @@ static void a_part_payment_ends_no_arrears(void **state)
     LOAN(l, IMPORT_SOURCE_SYSTEM);
     (void)state;
     lend_in_three_parts(&l);
-    pay(&l, "2025-02-10", "5310.00");
-    const struct loan_note *n = calculate(&l);
+    add_unsplit_repayment(&l, "2025-02-10", "5310.00");
+    const struct loan_note *n = calculate_note(&l);
     assert_day(n->overdue_since, 2, 10);
     assert_int_equal(n->claimed.principal, 3100000);
 }
@@ -159,7 +160,7 @@ static void a_reversal_needs_only_the_total_of_an_unsplit_payment(void **state)
         "transaction_no", "T1");
     ADD(&l, "loan.repayment", "note_no", "1", "occurred_on", "2025-02-11", "principal", "12000.00",
         "interest", "310.00", "reverses", "T1");
-    assert_int_equal(calculate(&l)->claimed.principal, 3600000);
+    assert_int_equal(calculate_note(&l)->claimed.principal, 3600000);
     assert_false(is_found(&l, SCREENING_LOAN_REVERSAL));
 }
 
@@ -181,7 +182,7 @@ static void interest_paid_before_a_moved_maturity_is_not_claimed_again(void **st
             "2025-01-10", "term.end", "2025-05-10", "repayment_method", "利随本清");
         ADD(&l, "loan.repayment", "note_no", "1", "occurred_on", cases[i].day, "principal",
             cases[i].principal, "interest", "1000.00");
-        const struct loan_note *n = calculate(&l);
+        const struct loan_note *n = calculate_note(&l);
         assert_day(n->overdue_since, 5, 12);
         assert_int_equal(n->claimed.interest, cases[i].interest);
     }
@@ -192,8 +193,8 @@ static void a_source_system_must_still_send_everything(void **state)
     LOAN(l, "核心系统");
     (void)state;
     lend_in_three_parts(&l);
-    pay(&l, "2025-02-10", "12310.00");
-    (void)calculate(&l);
+    add_unsplit_repayment(&l, "2025-02-10", "12310.00");
+    (void)calculate_note(&l);
     for (size_t i = 0; i < l.n; i++)
         assert_true((l.result.entries[i].use == LOAN_USE_UNREADABLE) ==
                     (l.result.entries[i].kind != LOAN_KIND_DRAWDOWN));

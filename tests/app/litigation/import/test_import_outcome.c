@@ -17,7 +17,7 @@ static void item_fini(struct import_item *item)
     pool_fini(&item->pool);
 }
 
-static struct import_item preview(struct sued *x, const struct import_records *list)
+static struct import_item calculate_outcome(struct sued *x, const struct import_records *list)
 {
     struct import_item item = {0};
     if (list->faults.n > 0) fail_msg("%s: %s", list->faults.all->field, list->faults.all->hint);
@@ -25,7 +25,7 @@ static struct import_item preview(struct sued *x, const struct import_records *l
     return item;
 }
 
-static bool says(struct import_sentences list, const char *words)
+static bool has_sentence_with(struct import_sentences list, const char *words)
 {
     POOL_EACH(sentence, list)
         if (strstr(*sentence, words) != NULL) return true;
@@ -57,7 +57,7 @@ static enum gz_err keep_if_imported(void *ctx, const struct cached_list_entry *e
 /* Writes the list, and compares the list of loans in default with the preview. */
 static void assert_listed_as_previewed(struct sued *x, struct import_records *list)
 {
-    DEFER(item_fini) struct import_item item = preview(x, list);
+    DEFER(item_fini) struct import_item item = calculate_outcome(x, list);
     struct listed_loan                  found = {.x = x};
     size_t                              stops_n = 0;
     write_list(x, list);
@@ -73,7 +73,7 @@ static void assert_listed_as_previewed(struct sued *x, struct import_records *li
         const char *title = json_member_str(
             finding, json_member_is(finding, "code", "missing") ? "reason" : "title");
         if (!json_member_is(finding, "grade", "stop")) continue;
-        if (!says(item.stops, title)) fail_msg("not previewed: %s", title);
+        if (!has_sentence_with(item.stops, title)) fail_msg("not previewed: %s", title);
         stops_n += json_object_get(titles, title) == NULL;
         json_object_set_new(titles, title, json_true());
     }
@@ -87,15 +87,15 @@ static void a_preview_records_nothing_and_equals_the_list(void **state)
     int64_t                                          before = 0, after = 0;
     plan_whole_loan(&list, NOTE);
     assert_ok(newest_record_id_get(x->l.db, &before));
-    DEFER(item_fini) struct import_item item = preview(x, &list);
+    DEFER(item_fini) struct import_item item = calculate_outcome(x, &list);
     assert_ok(newest_record_id_get(x->l.db, &after));
     assert_int_equal(before, after);
     assert_sum(item.bank_balance, 10352000);
     assert_sum(item.debt_on_balance_day, 10352000);
     assert_int_equal(date_to_days(item.balance_on), date_to_days(day_of_text("2024-12-31")));
     assert_string_equal(item.deadline_label, "诉讼时效");
-    assert_false(says(item.stops, "余额") || says(item.stops, "欠息") ||
-                 says(item.notices, "账面"));
+    assert_false(has_sentence_with(item.stops, "余额") || has_sentence_with(item.stops, "欠息") ||
+                 has_sentence_with(item.notices, "账面"));
     assert_listed_as_previewed(x, &list);
 }
 
@@ -109,7 +109,9 @@ static void a_planned_scan_counts_as_evidence(void **state)
     plan_borrower(&without, (struct bytes){0});
     plan_note(&without, NOTE);
     plan_interest_paid(&without, NOTE);
-    DEFER(item_fini) struct import_item whole = preview(x, &with), lacking = preview(x, &without);
+    DEFER(item_fini)
+    struct import_item whole = calculate_outcome(x, &with),
+                       lacking = calculate_outcome(x, &without);
     assert_int_equal(whole.stops.n, 0);
     assert_int_equal(lacking.stops.n, 1);
     assert_listed_as_previewed(x, &without);
@@ -123,15 +125,15 @@ static void forgotten_repayments_stop_until_they_are_imported(void **state)
     plan_borrower(&list, text_pdf_receipt());
     plan_note(&list, NOTE);
     plan_balance(&list, NOTE, "2024-12-31", "100000.00", "3520.00");
-    DEFER(item_fini) struct import_item first = preview(x, &list);
+    DEFER(item_fini) struct import_item first = calculate_outcome(x, &list);
     assert_sum(first.debt_on_balance_day, 10413000);
-    assert_true(says(first.stops, "欠息少于计算"));
-    assert_true(says(first.notices, balance_cause_advice(BALANCE_NO_REPAYMENTS)));
+    assert_true(has_sentence_with(first.stops, "欠息少于计算"));
+    assert_true(has_sentence_with(first.notices, balance_cause_advice(BALANCE_NO_REPAYMENTS)));
     assert_listed_as_previewed(x, &list);
 
     plan_interest_paid(&list, NOTE);
-    DEFER(item_fini) struct import_item second = preview(x, &list);
-    assert_false(says(second.stops, "欠息"));
+    DEFER(item_fini) struct import_item second = calculate_outcome(x, &list);
+    assert_false(has_sentence_with(second.stops, "欠息"));
     assert_listed_as_previewed(x, &list);
 }
 
@@ -145,20 +147,21 @@ static void the_newest_balance_counts_and_can_be_corrected(void **state)
     write_list(x, &list);
     plan_balance(&list, NOTE, "2025-01-10", "90000.00", "3670.00");
     plan_balance(&list, NOTE, "2024-11-30", "100000.00", "3055.00");
-    DEFER(item_fini) struct import_item lower = preview(x, &list);
-    assert_true(says(lower.stops, "余额与欠款计算不一致"));
-    NEVER_SAYS("即与账面余额相符", assert_false(says(lower.notices, "即与账面余额相符")));
-    assert_true(says(lower.notices, balance_cause_advice(BALANCE_MISSING_REPAYMENTS)));
+    DEFER(item_fini) struct import_item lower = calculate_outcome(x, &list);
+    assert_true(has_sentence_with(lower.stops, "余额与欠款计算不一致"));
+    NEVER_SAYS("即与账面余额相符",
+               assert_false(has_sentence_with(lower.notices, "即与账面余额相符")));
+    assert_true(has_sentence_with(lower.notices, balance_cause_advice(BALANCE_MISSING_REPAYMENTS)));
     write_list(x, &list);
 
     assert_ok(import_records_read_facts(&list, x->l.db, &stored, &why));
     const struct voucher_record *wrong = &stored.rows.records[stored.rows.records_n - 2];
     assert_ok(import_records_correct(
         &list, &(struct import_correction){wrong, "balance", "100000.00", .reason = "台账更正"}));
-    DEFER(item_fini) struct import_item mended = preview(x, &list);
+    DEFER(item_fini) struct import_item mended = calculate_outcome(x, &list);
     assert_sum(mended.bank_balance, 10367000);
     assert_sum(mended.debt_on_balance_day, 10367000);
-    assert_false(says(mended.stops, "余额"));
+    assert_false(has_sentence_with(mended.stops, "余额"));
     assert_listed_as_previewed(x, &list);
 }
 
@@ -180,11 +183,13 @@ static void a_difference_gets_its_likely_cause(void **state)
         plan_note(&list, NOTE);
         plan_interest_paid(&list, NOTE);
         plan_balance(&list, NOTE, "2024-12-31", "100000.00", cases[i].interest);
-        DEFER(item_fini) struct import_item item = preview(*state, &list);
-        if (cases[i].cause == BALANCE_AGREES) assert_false(says(item.notices, "账面"));
-        else if (!says(item.notices, balance_cause_advice(cases[i].cause))) fail_msg("case %zu", i);
-        assert_int_equal(says(item.stops, cases[i].stop == NULL ? "欠息" : cases[i].stop),
-                         cases[i].stop != NULL);
+        DEFER(item_fini) struct import_item item = calculate_outcome(*state, &list);
+        if (cases[i].cause == BALANCE_AGREES) assert_false(has_sentence_with(item.notices, "账面"));
+        else if (!has_sentence_with(item.notices, balance_cause_advice(cases[i].cause)))
+            fail_msg("case %zu", i);
+        assert_int_equal(
+            has_sentence_with(item.stops, cases[i].stop == NULL ? "欠息" : cases[i].stop),
+            cases[i].stop != NULL);
     }
 }
 
@@ -195,8 +200,8 @@ static void books_may_differ_by_two_terms_at_once(void **state)
     plan_note(&list, NOTE);
     plan_interest_paid(&list, NOTE);
     plan_balance(&list, NOTE, "2024-09-30", "100000.00", "2140.00");
-    DEFER(item_fini) struct import_item item = preview(*state, &list);
-    assert_true(says(item.notices, "“不计收复利”且“还款日遇休息日不顺延”"));
+    DEFER(item_fini) struct import_item item = calculate_outcome(*state, &list);
+    assert_true(has_sentence_with(item.notices, "“不计收复利”且“还款日遇休息日不顺延”"));
 }
 
 static void a_note_without_a_plan_is_told_of_the_interest_day(void **state)
@@ -206,9 +211,9 @@ static void a_note_without_a_plan_is_told_of_the_interest_day(void **state)
     plan_borrower(&list, text_pdf_receipt());
     PLAN_RECORD(&list, "loan.drawdown", "note_no", NOTE, "amount", "100000.00", "rate", "3.6",
                 "term.end", "2024-06-01", "occurred_on", "2024-03-01");
-    DEFER(item_fini) struct import_item item = preview(*state, &list);
-    assert_true(says(item.stops, "缺少还款计划"));
-    assert_true(says(item.notices, "“付息日”"));
+    DEFER(item_fini) struct import_item item = calculate_outcome(*state, &list);
+    assert_true(has_sentence_with(item.stops, "缺少还款计划"));
+    assert_true(has_sentence_with(item.notices, "“付息日”"));
 }
 
 static void a_refused_value_names_its_place_and_is_not_written(void **state)
@@ -232,9 +237,9 @@ static void a_case_owes_its_balance_as_previewed(void **state)
                 "[{\"role\":\"borrower\",\"kind\":\"person\",\"name\":\"林晓岚\"}]");
     PLAN_RECORD(&list, "case.event", "event", "filed", "title", "起诉", "suit", SUIT, "occurred_at",
                 "2024-07-01 00:00:00", "reason", "台账导入", "court", COURT, "parties", "林晓岚");
-    DEFER(item_fini) struct import_item unknown = preview(x, &list);
+    DEFER(item_fini) struct import_item unknown = calculate_outcome(x, &list);
     assert_false(unknown.debt_today.is_known);
-    assert_true(says(unknown.stops, "欠款不详"));
+    assert_true(has_sentence_with(unknown.stops, "欠款不详"));
 
     PLAN_RECORD(&list, "case.judgment", "event", "balance", "title", "余额核定", "suit", SUIT,
                 "day", "2024-12-31", "principal", "100000.00", "interest", "500.00", "runs",
