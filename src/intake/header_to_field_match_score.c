@@ -260,12 +260,20 @@ static unsigned score_header_as_pinyin(struct bytes name, struct bytes header)
     return bytes_eq(normalised_header_bytes(&initials), header) ? NAME_PINYIN_INITIALS : NAME_NONE;
 }
 
-static unsigned score_header_against_name(struct bytes name, struct bytes header,
-                                          unsigned exact_match_score)
+static bool is_header_of_amount(struct bytes header)
+{
+    return bytes_ends(header, BYTES_LIT("amount")) || bytes_ends(header, BYTES_LIT("金额"));
+}
+
+/* `type` is that of the field which has the name. */
+static unsigned score_header_against_name(struct bytes name, enum field_type type,
+                                          struct bytes header, unsigned exact_match_score)
 {
     const struct bytes behind =
         bytes_starts(header, name) ? bytes_slice(header, name.n, header.n) : header;
     if (bytes_eq(name, header)) return exact_match_score;
+    /* 借据金额 is a sum, although 借据 alone names the note's number. */
+    if (type != FIELD_MONEY && is_header_of_amount(header)) return NAME_NONE;
     if (behind.n < header.n &&
         (bytes_eq(behind, BYTES_LIT("amount")) || bytes_eq(behind, BYTES_LIT("金额"))))
         return NAME_SYNONYM;
@@ -282,12 +290,12 @@ static unsigned higher_score(unsigned a, unsigned b)
     return a > b ? a : b;
 }
 
-static unsigned score_header_against_names(const char *names, struct bytes header,
-                                           unsigned exact_match_score)
+static unsigned score_header_against_names(const char *names, enum field_type type,
+                                           struct bytes header, unsigned exact_match_score)
 {
     unsigned best = NAME_NONE;
     for (struct bytes rest = bytes_str(names), name; next_space_separated_word(&rest, &name);)
-        best = higher_score(best, score_header_against_name(name, header, exact_match_score));
+        best = higher_score(best, score_header_against_name(name, type, header, exact_match_score));
     return best;
 }
 
@@ -296,9 +304,9 @@ static unsigned score_normalised_header(const struct kind *k, const struct kind_
 {
     const struct normalised_header own = normalise_column_header(f->name),
                                    label = normalise_column_header(f->label);
-    unsigned best =
-        higher_score(score_header_against_name(normalised_header_bytes(&label), header, NAME_EXACT),
-                     score_header_against_name(normalised_header_bytes(&own), header, NAME_EXACT));
+    unsigned best = higher_score(
+        score_header_against_name(normalised_header_bytes(&label), f->type, header, NAME_EXACT),
+        score_header_against_name(normalised_header_bytes(&own), f->type, header, NAME_EXACT));
     for (size_t i = 0; i < COUNT_OF(known_names); i++) {
         bool is_of_field = false;
         for (struct bytes rest = bytes_str(known_names[i].fields), name;
@@ -306,8 +314,9 @@ static unsigned score_normalised_header(const struct kind *k, const struct kind_
             is_of_field |= bytes_eq(name, f->name);
         const bool is_of_kind = bytes_eq(bytes_str(known_names[i].kind), k->name);
         if (is_of_field && (is_of_kind || known_names[i].kind[0] == 0))
-            best = higher_score(best, score_header_against_names(known_names[i].names, header,
-                                                                 NAME_SYNONYM + is_of_kind));
+            best =
+                higher_score(best, score_header_against_names(known_names[i].names, f->type, header,
+                                                              NAME_SYNONYM + is_of_kind));
     }
     return best;
 }
@@ -329,10 +338,11 @@ static unsigned score_raw_header_for_field(const struct kind *k, const struct ki
     return higher_score(score, of_last < NAME_SYNONYM ? of_last : NAME_SYNONYM);
 }
 
-unsigned header_score_among_names(const char *names, struct bytes header)
+unsigned header_score_among_names(const char *names, enum field_type type, struct bytes header)
 {
     const struct normalised_header name = normalise_column_header(header_text_read(header).name);
-    return score_header_against_names(names, normalised_header_bytes(&name), NAME_SYNONYM + 1);
+    return score_header_against_names(names, type, normalised_header_bytes(&name),
+                                      NAME_SYNONYM + 1);
 }
 
 bool header_names_actual_not_scheduled_value(struct bytes header)
@@ -396,7 +406,8 @@ bool header_is_unsuitable_for_row_id(struct bytes header)
 unsigned header_score_as_row_id(struct bytes header)
 {
     const struct normalised_header name = normalise_column_header(header_text_read(header).name);
-    return higher_score(
-        score_header_against_names(event_names, normalised_header_bytes(&name), NAME_EXACT),
-        score_header_against_names(serial_names, normalised_header_bytes(&name), NAME_SYNONYM));
+    return higher_score(score_header_against_names(event_names, FIELD_TEXT,
+                                                   normalised_header_bytes(&name), NAME_EXACT),
+                        score_header_against_names(serial_names, FIELD_TEXT,
+                                                   normalised_header_bytes(&name), NAME_SYNONYM));
 }

@@ -14,8 +14,8 @@ enum header_match_score {
 };
 unsigned header_score_for_field(const struct kind *k, const struct kind_field *f,
                                 struct bytes header);
-/* Scores the header against further usual names of a field, separated by spaces. */
-unsigned header_score_among_names(const char *names, struct bytes header);
+/* Scores the header against further usual names of a field of that type, separated by spaces. */
+unsigned header_score_among_names(const char *names, enum field_type type, struct bytes header);
 /* Scores how likely the header names a column of unique row IDs: NAME_EXACT for a name such as
  * 事件编号 (event number), NAME_SYNONYM for a serial number such as 流水号. */
 unsigned header_score_as_row_id(struct bytes header);

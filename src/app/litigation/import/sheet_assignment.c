@@ -70,7 +70,8 @@ static size_t find_resembled_field(const struct attempt *t, struct bytes heading
     size_t best = UNDECIDED;
     for (size_t i = 0; heading.n > 0 && i < t->kind->columns_n; i++) {
         const unsigned own = header_score_for_field(&t->fields, &t->fields.fields[i], heading);
-        const unsigned usual = header_score_among_names(t->usual[i], heading);
+        const unsigned usual =
+            header_score_among_names(t->usual[i], t->fields.fields[i].type, heading);
         if (own < least && usual < least) continue;
         least = (own > usual ? own : usual) + 1;
         best = i;

@@ -165,6 +165,18 @@ static void an_amount_under_another_heading_is_no_debt(void **state)
     assert_true(r.file.is_blocked);
 }
 
+static void an_amount_is_not_the_thing_that_its_heading_begins_with(void **state)
+{
+    READING(r);
+    (void)state;
+    read_text(&r, HEAD ",保全财产金额,利息金额\n" ROW ",200,7\n", "{}");
+    expect_in(r.survey, "'values':['200'],'use':'text'");
+    expect_in(r.survey, "'values':['7'],'use':'interest'");
+    read_text(&r, "借据金额,还款日,实还本金\n90000,2026-01-05,7\n", "{}");
+    assert_ptr_equal(r.file.sheets.all->kind, &payments);
+    expect_in(r.survey, "'values':['90000'],'use':'text'");
+}
+
 static void without_choices_no_debt_or_party_is_passed_over(void **state)
 {
     READING(r);
@@ -508,6 +520,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_banks_own_headings_are_guessed),
         cmocka_unit_test(an_amount_under_another_heading_is_no_debt),
+        cmocka_unit_test(an_amount_is_not_the_thing_that_its_heading_begins_with),
         cmocka_unit_test(without_choices_no_debt_or_party_is_passed_over),
         cmocka_unit_test(without_choices_a_released_ledger_is_still_taken),
         cmocka_unit_test(a_kept_columns_unit_is_only_its_own),
