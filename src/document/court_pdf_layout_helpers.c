@@ -11,6 +11,8 @@ enum {
      * characters precede its first checkbox. */
     OPTION_START_MAX = 4,
     SEAL_WIDTH = MM_10(880),
+    SEAL_HEIGHT = MM_10(400),
+    GAP_BESIDE_SEAL = MM_10(150),
 };
 
 size_t court_pdf_find_substring(struct bytes text, const char *needle)
@@ -175,7 +177,7 @@ static enum gz_err write_closing_lines_in_area(struct grid *g, struct bytes line
 {
     static const struct grid_row_style row_styles[END_PARTS] = {
         [END_ABOVE] = {.space_above = MM_10(30), .keep_with_next = true},
-        [END_SEAL] = {.space_above = MM_10(40), .min_height = MM_10(400), .keep_with_next = true},
+        [END_SEAL] = {.space_above = MM_10(40), .min_height = SEAL_HEIGHT, .keep_with_next = true},
         [END_BELOW] = {0}};
     const uint8_t *const start = lines.p;
     const size_t         closing = find_formal_closing_line(lines);
@@ -203,5 +205,21 @@ enum gz_err court_pdf_write_closing_lines(struct grid *g, struct bytes lines, en
 {
     for (enum position_relative_to_seal_area part = 0; part < END_PARTS; part++)
         TRY(write_closing_lines_in_area(g, lines, style, part));
+    return GZ_OK;
+}
+
+enum gz_err court_pdf_write_notes_beside_seal(struct grid *g, struct bytes lines)
+{
+    static const struct grid_row_style row_style = {
+        .space_above = MM_10(40), .min_height = SEAL_HEIGHT, .avoid_split = true};
+    struct paragraph note = {.style = LINE_SMALL};
+    TRY(grid_add_row(g, &row_style));
+    grid_add_cell(g, grid_content_width(g) - GAP_BESIDE_SEAL - SEAL_WIDTH, GRID_TOP);
+    for (struct bytes rest = lines; court_pdf_take_text_line(&rest, &note.text);)
+        if (position_of_line_relative_to_seal(note.text) != END_SEAL) TRY(grid_add_text(g, &note));
+    grid_add_cell(g, GAP_BESIDE_SEAL, GRID_TOP);
+    grid_add_cell(g, 0, GRID_TOP);
+    for (struct bytes line; court_pdf_take_text_line(&lines, &line);)
+        if (position_of_line_relative_to_seal(line) == END_SEAL) TRY(write_signature_line(g, line));
     return GZ_OK;
 }

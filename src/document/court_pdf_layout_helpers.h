@@ -30,6 +30,9 @@ enum gz_err court_pdf_write_paragraphs(struct grid *g, struct bytes text, enum t
  * above it. */
 enum gz_err court_pdf_write_closing_lines(struct grid *g, struct bytes lines,
                                           enum text_style style);
+/* Like that, but with the other lines in small print to the left of the seal's block. It needs the
+ * width of a landscape page. */
+enum gz_err court_pdf_write_notes_beside_seal(struct grid *g, struct bytes lines);
 
 enum gz_err court_pdf_write_form(struct grid *g, const struct paper *p);
 enum gz_err court_pdf_write_table_document(struct grid *g, const struct paper *p);

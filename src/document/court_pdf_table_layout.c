@@ -2,6 +2,8 @@
  * pages. */
 #include "document/court_pdf_layout_helpers.h"
 
+#include "litigation/import_source.h"
+
 enum { COLUMNS_MAX = GRID_CELLS_MAX, LIST_PAD = MM_10(13) };
 
 struct table_column {
@@ -13,6 +15,8 @@ struct table_layout {
     enum grid_orientation orientation;
     size_t                columns_n;
     struct table_column   columns[COLUMNS_MAX];
+    /* The closing notes stand beside the seal, and only the last row must share their page. */
+    bool                  has_compact_end;
 };
 /* The columns of the court's standard table of case facts (要素表): code, fact, value, source,
  * evidence. */
@@ -48,6 +52,21 @@ static const struct table_layout timed_evidence = {.orientation = GRID_LANDSCAPE
                                                                {MM_10(680), LINE_LEFT, LINE_CODE},
                                                                {MM_10(120), LINE_CENTER, LINE_LIST},
                                                                {MM_10(390), LINE_LEFT, LINE_LIST}}};
+/* The list of an imported loan has longer notes, and its records are late. The other lists keep
+ * their layout, because a stamped scan is compared with its paper page by page. */
+static const struct table_layout imported_evidence = {
+    .orientation = GRID_LANDSCAPE,
+    .has_compact_end = true,
+    .columns_n = 9,
+    .columns = {{MM_10(110), LINE_CENTER, LINE_LIST},
+                {MM_10(330), LINE_LEFT, LINE_LIST},
+                {MM_10(190), LINE_LEFT, LINE_LIST},
+                {0, LINE_LEFT, LINE_LIST},
+                {MM_10(110), LINE_CENTER, LINE_LIST},
+                {MM_10(140), LINE_CENTER, LINE_LIST},
+                {MM_10(670), LINE_LEFT, LINE_CODE},
+                {MM_10(120), LINE_CENTER, LINE_LIST},
+                {MM_10(400), LINE_LEFT, LINE_LIST}}};
 /* The interest table's columns: number, item, period, days, formula, amount. */
 static const struct table_layout interest = {.orientation = GRID_LANDSCAPE,
                                              .columns_n = 6,
@@ -121,12 +140,12 @@ static enum gz_err write_table_rows(struct grid *g, const struct table_layout *l
                                     size_t skipped_cells, bool keep_with_next)
 {
     for (size_t i = 0; i < n; i++) {
-        const struct grid_row_style row_style = {.pad = LIST_PAD,
-                                                 .framed = true,
-                                                 .keep_with_next =
-                                                     i + 2 == n || (keep_with_next && i + 1 == n),
-                                                 .avoid_split = true,
-                                                 .has_header_above = true};
+        const struct grid_row_style row_style = {
+            .pad = LIST_PAD,
+            .framed = true,
+            .keep_with_next = (i + 2 == n && !l->has_compact_end) || (keep_with_next && i + 1 == n),
+            .avoid_split = true,
+            .has_header_above = true};
         if (rows[i].cells_n != l->columns_n + skipped_cells) return GZ_MALFORMED;
         TRY(grid_add_row(g, &row_style));
         TRY(write_table_cells(g, l, rows[i].cells + skipped_cells, false));
@@ -145,16 +164,26 @@ enum gz_err court_pdf_write_annex_table(struct grid *g, const struct court_docum
     return write_table_rows(g, &annex, rows + 1, n - 1, KEY_AND_TITLE, false);
 }
 
+static const struct table_layout *choose_evidence_layout(const struct paper *p)
+{
+    enum { SOURCE_CELL = 2 };
+    if (p->columns.cells_n != timed_evidence.columns_n) return &evidence;
+    for (size_t i = 0; i < p->rows_n; i++)
+        if (bytes_eq(p->rows[i].cells[SOURCE_CELL], BYTES_LIT(IMPORT_SOURCE_SYSTEM)))
+            return &imported_evidence;
+    return &timed_evidence;
+}
+
 enum gz_err court_pdf_write_table_document(struct grid *g, const struct paper *p)
 {
     const struct table_layout *l = p->kind == PAPER_ELEMENTS   ? &elements
-                                   : p->kind == PAPER_EVIDENCE ? &evidence
+                                   : p->kind == PAPER_EVIDENCE ? choose_evidence_layout(p)
                                                                : &interest;
-    if (l == &evidence && p->columns.cells_n == timed_evidence.columns_n) l = &timed_evidence;
     if (p->columns.cells_n != l->columns_n) return GZ_MALFORMED;
     grid_begin_document(g, l->orientation);
     TRY(write_title_and_intro_text(g, p->title, p->head));
     TRY(write_table_header(g, l, p->columns.cells));
     TRY(write_table_rows(g, l, p->rows, p->rows_n, 0, p->foot.n > 0));
+    if (l->has_compact_end) return court_pdf_write_notes_beside_seal(g, p->foot);
     return court_pdf_write_closing_lines(g, p->foot, LINE_SMALL);
 }

@@ -109,11 +109,6 @@ static enum gz_err add_remark(const struct voucher_writer *x, const struct vouch
     if (r->uncounted != NULL) return buf_add_all(out, r->uncounted, "\n");
     if (bytes_eq(channel, BYTES_LIT("减免"))) TRY(buf_add_str(out, "银行减免，不是实际付款\n"));
     if (bytes_eq(channel, BYTES_LIT("代偿"))) TRY(buf_add_str(out, "保证人代偿\n"));
-    if (voucher_value(x->v, r, "unsplit").text.n > 0) {
-        TRY(buf_add_str(out, "未分本息的还款（元）："));
-        TRY(voucher_add_value(x, r, "unsplit", SHOW_AMOUNT, out));
-        TRY(buf_add_byte(out, '\n'));
-    }
     if (reversed_by(x, r).n == 0) return GZ_OK;
     TRY(buf_add_str(out, "冲正流水号 "));
     TRY(fonts_add_text(x->w.fonts, reversed_by(x, r), out));
@@ -332,6 +327,31 @@ static enum gz_err write_sums(struct voucher_writer *x, const struct voucher_rec
     return b == GZ_MALFORMED ? GZ_OK : b;
 }
 
+static bool is_stated_in_any_row(const struct voucher_writer *x, size_t n, const char *name)
+{
+    for (size_t i = 0; i < n; i++)
+        if (voucher_value(x->v, x->rows[i], name).text.n > 0) return true;
+    return false;
+}
+
+/* Where some repayments are known only as totals, a column that would stay empty is left out. */
+static enum gz_err write_rows_with_totals(struct voucher_writer *x, size_t n)
+{
+    static const struct column amounts[] = {
+        {"还本（元）", "principal", SHOW_AMOUNT, PAGE_RIGHT, 0},
+        {"还息（元）", "interest", SHOW_AMOUNT, PAGE_RIGHT, 0},
+        {"罚息（元）", "penalty", SHOW_AMOUNT, PAGE_RIGHT, 0},
+        {"复利（元）", "compound", SHOW_AMOUNT, PAGE_RIGHT, 0},
+        {"未分本息（元）", "unsplit", SHOW_AMOUNT, PAGE_RIGHT, 0},
+        {"余额（元）", "balance", SHOW_AMOUNT, PAGE_RIGHT, 0}};
+    struct column columns[1 + COUNT_OF(amounts)] = {
+        {"还款时间", "occurred_at", SHOW_TIME, PAGE_LEFT, 72}};
+    size_t columns_n = 1;
+    for (size_t i = 0; i < COUNT_OF(amounts); i++)
+        if (is_stated_in_any_row(x, n, amounts[i].name)) columns[columns_n++] = amounts[i];
+    return write_rows(x, columns, columns_n, n);
+}
+
 /* With a column more where compound interest was paid on any of them. */
 static enum gz_err write_repayment_rows(struct voucher_writer *x, size_t n)
 {
@@ -362,6 +382,7 @@ enum gz_err voucher_write_repayments(struct voucher_writer       *x,
     const size_t n = voucher_list(x->v, "loan.repayment", drawdown->note, "occurred_at", x->rows);
     TRY(write_heading(&x->w, "还款明细"));
     if (n == 0) return write_paragraph(&x->w, PAGE_BODY, "无已存证的还款记录。");
-    TRY(write_repayment_rows(x, n));
+    if (is_stated_in_any_row(x, n, "unsplit")) TRY(write_rows_with_totals(x, n));
+    else TRY(write_repayment_rows(x, n));
     return write_sums(x, drawdown, n);
 }

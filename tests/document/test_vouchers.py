@@ -70,6 +70,19 @@ def adjusted(folder):
     check("a new rate stands at its note", "2026-03-213.75%" in second and "利率调整" not in first)
 
 
+def totals_only(folder):
+    out = folder / "total.pdf"
+    run(MAKER, out, "total", 0)
+    text = "".join(pages(out))
+    check("a total has its own column, and no empty ones beside it",
+          "还款时间未分本息（元）2026-03-031,234,567.89" in text, text)
+    run(MAKER, out, "total", 2)
+    text = "".join(pages(out))
+    check("split repayments beside it keep theirs",
+          "还本（元）还息（元）罚息（元）未分本息（元）余额（元）" in text
+          and "2026-03-031,234,567.89" in text and "还本合计200.00元" in text, text)
+
+
 def long_list(folder):
     out = folder / "long.pdf"
     check("a list of 1000", run(MAKER, out, "repayments", 1000).returncode == 0)
@@ -98,7 +111,7 @@ def note(folder):
 
 def main():
     with tempfile.TemporaryDirectory() as name:
-        for test in (repayments, posted_late, adjusted, long_list, note):
+        for test in (repayments, posted_late, adjusted, totals_only, long_list, note):
             test(Path(name))
     return 1 if failed else 0
 

@@ -101,6 +101,13 @@ static void add_adjustments(struct voucher *v)
     set(r, "rate", "年利率", "3.75");
 }
 
+static void add_total(struct voucher *v)
+{
+    struct voucher_record *r = add(v, "loan.repayment", 1);
+    set(r, "occurred_at", "还款时间", "2026-03-03");
+    set(r, "unsplit", "未分本息部分", "1234567.89");
+}
+
 int main(int argc, char **argv)
 {
     DEFER(fonts_close) struct fonts *fonts = NULL;
@@ -119,6 +126,7 @@ int main(int argc, char **argv)
     fill(&v, n);
     if (strcmp(argv[2], "empty") == 0) v.records_n = 1;
     if (strcmp(argv[2], "late") == 0) post_late(&v);
+    if (strcmp(argv[2], "total") == 0) add_total(&v);
     if (bytes_ends(bytes_str(argv[2]), BYTES_LIT("adjusted"))) add_adjustments(&v);
     const enum gz_err e = voucher_pdf(fonts, &v, &pdf);
     if (e != GZ_OK) printf("%s\n", err_name(e));
