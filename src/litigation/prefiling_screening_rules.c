@@ -2,7 +2,7 @@
 
 static const struct screening_rule groups[] = {
     {"记录", "现有记录均已存证，可据以计算欠款", GROUP_RECORDS, BASIS_RECORDS, false},
-    {"金额", "放款、还款和欠款计算相符；本金等于最后一次还款后的核心系统余额", GROUP_SUMS,
+    {"金额", "放款、还款和欠款计算相符；本金等于最后一次还款后的账面余额", GROUP_SUMS,
      BASIS_RECORDS | BASIS_BALANCES, false},
     {"到期", "起诉的本金均已到期", GROUP_DUE, BASIS_RECORDS, false},
     {"重复起诉", "本行存证记录中无该笔贷款的诉讼；不含法院的记录", GROUP_EARLIER, BASIS_RECORDS,
@@ -29,7 +29,7 @@ const char *screening_rule_missing_input_message(const struct screening_rule *ru
     } lacks[] = {
         {BASIS_SUIT, "须先处理导致暂不能起诉的问题"},
         {BASIS_RECORDS, "有记录正在存证"},
-        {BASIS_BALANCES, "有借据无核心系统余额可供核对"},
+        {BASIS_BALANCES, "有借据无账面余额可供核对"},
         {BASIS_NOTICE, "无已送达的催收或提前到期通知，只能自到期日起算"},
         {BASIS_SIGNATURE, "合同无可信的电子签名，请查看原件"},
         {BASIS_CLAUSE, "缺少争议解决条款的文本，请查看合同"},

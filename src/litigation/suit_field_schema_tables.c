@@ -366,11 +366,11 @@ static const struct suit_object_schema own_group =
 
 static const struct suit_field_schema books_facts[] = {
     NEEDED(books, TEXT, no, "借据编号"),
-    NEEDED(books, DATE, as_of, "核心系统余额的日期"),
-    NEEDED(books, MONEY, principal, "核心系统尚欠本金"),
-    OPTIONAL(books, MONEY, interest, "核心系统欠息合计"),
-    OPTIONAL(books, TRUTH, has_interest, "核心系统是否记载欠息"),
-    NEEDED(books, MONEY, difference, "与核心系统的差额"),
+    NEEDED(books, DATE, as_of, "账面余额的日期"),
+    NEEDED(books, MONEY, principal, "账面尚欠本金"),
+    OPTIONAL(books, MONEY, interest, "账面欠息合计"),
+    OPTIONAL(books, TRUTH, has_interest, "账面是否记载欠息"),
+    NEEDED(books, MONEY, difference, "与账面的差额"),
     NEEDED(books, TEXT, reason, "差额的原因"),
 };
 static const struct suit_object_schema books_group = GROUP(books, books_facts, .max = 100);

@@ -54,6 +54,12 @@ def check_filing_papers(path):
     whole = "".join(texts.values())
     check("the papers say that nobody has witnessed the records",
           "本行自行存证，未经第三方见证" in whole and "法院已共签" not in whole, list(texts))
+    check("no paper names a core system", "核心系统" not in whole,
+          [name for name, text in texts.items() if "核心系统" in text])
+    evidence = next(text for name, text in texts.items() if "04_证据目录" in name)
+    first_page, _, rest = evidence.partition("第1页，共")
+    check("the five exhibits, the notes and the seal are listed on one page",
+          "由原告事后" in first_page and rest.startswith("1页"), first_page)
 
 
 def main():

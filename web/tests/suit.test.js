@@ -85,19 +85,16 @@ test('the principal agrees with the books only by balances of the claim’s day'
   }
   const [note] = said.suit.notes
   const { cutoff } = said.suit.claim
-  assert.match(
-    await agreeWith(cutoff, [note]),
-    /本金与核心系统余额一致\s+利息、罚息.*未与核心系统核对/,
-  )
+  assert.match(await agreeWith(cutoff, [note]), /本金与账面余额一致\s+利息、罚息.*未与账面核对/)
   assert.doesNotMatch(
     await agreeWith(note.drawn_on, [note]),
     /一致/,
-    'never says 「本金与核心系统余额一致」: the balance is of a day long before the claim’s',
+    'never says 「本金与账面余额一致」: the balance is of a day long before the claim’s',
   )
   assert.doesNotMatch(
     await agreeWith(cutoff, [note, note]),
     /一致/,
-    'never says 「本金与核心系统余额一致」: one of two notes has no balance',
+    'never says 「本金与账面余额一致」: one of two notes has no balance',
   )
   await page.context().close()
 })

@@ -176,7 +176,7 @@ test('a new record changes the screening, over which a person goes on with a rea
   const { said } = await ask(page, '/api/suits')
   const loan = said.loans.find((row) => row.result === 'ready' && repay(row.contract_no, '1.00'))
   // Until the courts have cosigned the record, that is what stops it.
-  const { reason } = await screened(page, loan.id, 'stop', '核心系统余额')
+  const { reason } = await screened(page, loan.id, 'stop', '账面余额与欠款')
   await showLoans(page, 'stop')
   const row = page.locator('tr', { hasText: loan.contract_no })
   // It is chosen for a letter, never for a draft without a reason.

@@ -202,9 +202,9 @@ test('own text and a reason for going on stand first, and are marked in the pape
   await feng.locator('ins').getByText('门店仍在经营').waitFor()
   await feng.locator('tr.marked').getByText('门店仍在经营').waitFor()
   assert.equal(
-    await feng.getByText('本金与核心系统余额一致').count(),
+    await feng.getByText('本金与账面余额一致').count(),
     0,
-    'never says 「本金与核心系统余额一致」: the reviewer is told that the books differ',
+    'never says 「本金与账面余额一致」: the reviewer is told that the books differ',
   )
   if (process.env.SHOTS) await checkPage(feng, 'queue-reason-1024')
 })

@@ -326,7 +326,7 @@ const ROWS = [
   {
     key: 'balance',
     spoil: (loan) => loan.set('loan.repayment', { balance: '90000.00' }),
-    says: '核心系统尚欠本金',
+    says: '账面尚欠本金',
     mend: (here) => explain(here, '核心系统把一笔暂收款记成了本金'),
     paper: '暂收款记成了本金',
   },

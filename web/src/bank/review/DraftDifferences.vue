@@ -88,7 +88,7 @@ const doubtful = computed(() => evidence.value.filter((item) => !item.is_intact)
         >{{ late }} 份证据延迟存证，法院可见</StatusBadge
       >
       <StatusBadge v-else tone="ok" plain>{{ evidence.length }} 项证据一致</StatusBadge>
-      <span class="note">证据于起草时核验；利息未与核心系统核对</span>
+      <span class="note">证据于起草时核验；利息未与账面核对</span>
     </p>
   </section>
 </template>

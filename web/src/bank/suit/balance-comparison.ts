@@ -20,29 +20,29 @@ export const compareWithBookedPrincipal = (
   page: SuitPageData,
 ): { tone: Tone; word: string; notes: string[] } => {
   const { balances } = page
-  // The core banking system's balance may predate a repayment. A difference from such a balance
-  // counts only if the pre-suit check reported it, because that check allows for later repayments.
+  // The booked balance may predate a repayment. A difference from such a balance counts only if the
+  // pre-suit check reported it, because that check allows for later repayments.
   const finding = page.findings.find((f) => f.code === 'balance')
   const differing = balances.filter((b) => b.own !== b.ours && (!b.repaid_since || finding))
   if (differing.length) {
     const decision = finding?.decision
     const notes = differing.map(
-      (b) => `借据 ${b.note}：核心系统 ${formatYuan(b.own)}，按合同计算 ${formatYuan(b.ours)}`,
+      (b) => `借据 ${b.note}：账面 ${formatYuan(b.own)}，按合同计算 ${formatYuan(b.ours)}`,
     )
     if (decision) notes.push(`选定按合同计算：${decision}`)
-    return { tone: 'warn', word: '本金与核心系统不一致', notes }
+    return { tone: 'warn', word: '本金与账面不一致', notes }
   }
   if (!balances.length)
     return {
       tone: 'wait',
-      word: '无核心系统余额可供核对',
+      word: '无账面余额可供核对',
       notes: ['没有载明余额且可供核对的还款记录'],
     }
   const unbooked = (page.suit?.notes?.length ?? 0) - balances.length
   if (unbooked > 0)
     return {
       tone: 'wait',
-      word: `${unbooked} 笔借据无核心系统余额可供核对`,
+      word: `${unbooked} 笔借据无账面余额可供核对`,
       notes: ['其余借据的本金与最后记录的余额相同；利息、罚息、复利未核对'],
     }
   // A balance from before the last interest day cannot reveal a later repayment that was never
@@ -54,13 +54,13 @@ export const compareWithBookedPrincipal = (
       tone: 'wait',
       word: `本金仅核对至 ${longDate(oldest)}`,
       notes: [
-        '与该日的核心系统余额相符；此后的余额及利息、罚息、复利未核对',
+        '与该日的账面余额相符；此后的余额及利息、罚息、复利未核对',
         ...(since ? [`此后的 ${since} 笔还款未载明余额`] : []),
       ],
     }
   return {
     tone: 'ok',
-    word: '本金与核心系统余额一致',
-    notes: ['利息、罚息、复利由固证按合同计算，未与核心系统核对'],
+    word: '本金与账面余额一致',
+    notes: ['利息、罚息、复利由固证按合同计算，未与账面核对'],
   }
 }
