@@ -14,6 +14,7 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "host/turn.h"
+#include "store/robot/robot_access.h"
 
 enum { CONTRACTS_MAX = 2000 };
 
@@ -77,6 +78,13 @@ static enum gz_err get_robots_overview(void *ctx, struct page_call *call, json_t
     return mask_customer_data_in_json(&call->who, *answer);
 }
 
+static enum gz_err note_that_robot_exists(void *has_robot, const struct robot_heartbeat *r)
+{
+    (void)r;
+    *(bool *)has_robot = true;
+    return GZ_OK;
+}
+
 static enum gz_err get_counts_of_robot_work_awaiting_staff(void *ctx, struct page_call *call,
                                                            json_t **answer)
 {
@@ -84,9 +92,12 @@ static enum gz_err get_counts_of_robot_work_awaiting_staff(void *ctx, struct pag
     DEFER(robot_page_request_close) struct robot_page_request v = {0};
     TRY(robot_page_request_open(p, call, &v));
     struct robot_pending_work_counts w;
+    bool                             has_robot = false;
     TRY(robot_pending_work_counts_get(p->answers, &v.access_checker, &w));
-    *answer = json_pack("{s:I, s:I, s:I}", "questions", (json_int_t)w.questions, "stopped",
-                        (json_int_t)w.stopped_tasks, "scans", (json_int_t)w.scans);
+    TRY(robot_heartbeat_list(v.task_context.db, 0, note_that_robot_exists, &has_robot));
+    *answer = json_pack("{s:I, s:I, s:I, s:b}", "questions", (json_int_t)w.questions, "stopped",
+                        (json_int_t)w.stopped_tasks, "scans", (json_int_t)w.scans, "has_robot",
+                        has_robot);
     return GZ_OK;
 }
 

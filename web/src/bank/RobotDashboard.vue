@@ -4,13 +4,13 @@ import { useRoute, useRouter } from 'vue-router'
 import EmptyState from '../common/EmptyState.vue'
 import { getDataOrThrow } from '../common/client'
 import { useLoad } from '../common/use-load'
-import { hasPermission } from '../common/session'
 import { bank } from './api-client'
 import RobotQuestionDialog from './robots/RobotQuestionDialog.vue'
 import StartCollectionDialog from './robots/StartCollectionDialog.vue'
 import ActiveRobots from './robots/ActiveRobots.vue'
 import CollectionTasks from './robots/CollectionTasks.vue'
 import TasksNeedingAttention from './robots/TasksNeedingAttention.vue'
+import { mayStartCollection } from './robots/attention-counts'
 import { formatHoursAndMinutes, stopTasks, type TaskGroupState } from './robots/labels'
 
 /**
@@ -75,10 +75,7 @@ const stopAllRobotTasks = async () => {
     </div>
     <div class="acts no-print">
       <el-button v-if="robots?.open" @click="stopping?.showModal()">全部停止</el-button>
-      <el-button
-        v-if="hasPermission('robot.collect')"
-        type="primary"
-        @click="isCollectionDialogOpen = true"
+      <el-button v-if="mayStartCollection" type="primary" @click="isCollectionDialogOpen = true"
         >发起机器人采集</el-button
       >
     </div>

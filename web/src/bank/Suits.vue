@@ -7,6 +7,7 @@ import { hasPermission, session } from '../common/session'
 import FiledCaseDetails from './FiledCaseDetails.vue'
 import SubmitSuits from './SubmitSuits.vue'
 import { useMenuCounts } from './menu-counts'
+import { mayStartCollection } from './robots/attention-counts'
 import { useRobotCollection } from './robots/collection-request'
 import BulkActions from './suits/BulkActions.vue'
 import CaseTable from './suits/CaseTable.vue'
@@ -154,7 +155,7 @@ const unscreened = computed(() =>
       </template>
       <RouterLink v-else to="/suits/import">导入贷款和案件</RouterLink>
       <el-button
-        v-if="hasPermission('robot.collect') && lacking.length"
+        v-if="mayStartCollection && lacking.length"
         :loading="robots.isSending.value"
         @click="collect(lacking)"
         >采集缺失信息（{{ lacking.length }} 件）</el-button

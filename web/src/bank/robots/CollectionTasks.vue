@@ -10,6 +10,7 @@ import { useLoad } from '../../common/use-load'
 import ListExportButtons from '../../common/ListExportButtons.vue'
 import { fetchAllPages, type ExportColumn } from '../../common/list-export'
 import { bank } from '../api-client'
+import { mayStartCollection } from './attention-counts'
 import {
   TASK_GROUP_BADGES,
   TASK_TONES,
@@ -107,7 +108,7 @@ const fetchAllTaskGroups = () =>
       v-if="!all"
       kind="empty"
       title="今日暂无采集任务"
-      says="请点击上方“发起机器人采集”，或在“诉讼案件”中勾选逾期贷款。"
+      :says="mayStartCollection ? '请点击上方“发起机器人采集”，或在“诉讼案件”中勾选逾期贷款。' : ''"
     />
     <template v-else>
       <StatusCountChart

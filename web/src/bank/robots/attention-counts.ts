@@ -4,7 +4,7 @@ import { CURRENT_CAPTIONS } from '../../common/client'
 import { hasPermission, session } from '../../common/session'
 
 const EVERY_MS = 10_000
-const NOTHING = { questions: 0, stopped: 0, scans: 0 }
+const NOTHING = { questions: 0, stopped: 0, scans: 0, has_robot: false }
 const waiting = ref(NOTHING)
 const title = document.title
 
@@ -14,7 +14,7 @@ const refreshAttentionCounts = async (): Promise<void> => {
     headers: { ...CURRENT_CAPTIONS, 'X-Unattended': '1' },
   }).catch(() => undefined)
   if (answer?.status === 401) {
-    waiting.value = NOTHING
+    waiting.value = { ...NOTHING, has_robot: waiting.value.has_robot }
     document.title = `请重新登录 - ${title}`
     return
   }
@@ -38,6 +38,11 @@ export const useRobotAttentionCount = (): Ref<number> => {
   onUnmounted(() => clearInterval(timer))
   return computed(() => waiting.value.questions + waiting.value.stopped + waiting.value.scans)
 }
+
+/** A robot that is not running now counts too, since the tasks wait for it. */
+export const mayStartCollection = computed(
+  () => hasPermission('robot.collect') && waiting.value.has_robot,
+)
 
 /** The same number, divided between the tabs where the work is done. */
 export const robotTabCounts = computed<Record<string, number>>(() => ({

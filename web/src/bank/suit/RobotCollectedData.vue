@@ -5,8 +5,8 @@ import EmptyState from '../../common/EmptyState.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { getDataOrThrow } from '../../common/client'
 import { useLoad } from '../../common/use-load'
-import { hasPermission } from '../../common/session'
 import { bank } from '../api-client'
+import { mayStartCollection } from '../robots/attention-counts'
 import { useRobotCollection } from '../robots/collection-request'
 import { TASK_TONES } from '../robots/labels'
 import CollectedValueSource from './CollectedValueSource.vue'
@@ -26,7 +26,7 @@ watch(() => props.id, reload)
 const stops = computed(() => data.value?.conflicts.filter((c) => c.grade === 'stop').length ?? 0)
 const heading = computed(() => {
   const { state, conflicts, facts, systems } = data.value!
-  if (state === 'none') return '尚未发起机器人采集'
+  if (state === 'none') return '暂无机器人采集的内容'
   if (state === 'running' && !facts.length) return '机器人正在采集'
   const open = systems.filter((system) => system.state !== 'done').length
   if (stops.value) return `${stops.value} 处各系统数据不一致，核对前不能起诉`
@@ -60,7 +60,7 @@ const requestRobotCollection = async () => {
       <header>
         <h2>{{ heading }}</h2>
         <el-button
-          v-if="hasPermission('robot.collect') && contract && data.state !== 'running'"
+          v-if="mayStartCollection && contract && data.state !== 'running'"
           :loading="isSending"
           @click="requestRobotCollection"
           >{{ data.state === 'none' ? '发起机器人采集' : '重新采集' }}</el-button

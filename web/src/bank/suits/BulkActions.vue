@@ -5,6 +5,7 @@ import { hasPermission } from '../../common/session'
 import DraftLetterButton from '../notices/DraftLetterButton.vue'
 import { MAX_LOANS_PER_LINK } from '../notices/letters'
 import ReassignCases from '../officers/ReassignCases.vue'
+import { mayStartCollection } from '../robots/attention-counts'
 import type { RobotCollectionRequest } from '../robots/collection-request'
 import BulkHandIn from './BulkHandIn.vue'
 import DownloadPackages from './DownloadPackages.vue'
@@ -133,7 +134,9 @@ const clearDraftingResults = () => (drafting.results = [])
     >
     <DraftLetterButton v-if="chosen.length <= MAX_LOANS_PER_LINK" :loans="keys" />
     <span v-else class="note">起草通知每次最多 {{ MAX_LOANS_PER_LINK }} 件</span>
-    <el-button :loading="robots.isSending.value" @click="emit('collect')">发起机器人采集</el-button>
+    <el-button v-if="mayStartCollection" :loading="robots.isSending.value" @click="emit('collect')"
+      >发起机器人采集</el-button
+    >
     <el-button text @click="emit('clear')">取消选择</el-button>
   </section>
   <section v-else-if="chosen.length" class="bulk no-print" aria-label="批量移交">
