@@ -152,16 +152,33 @@ static bool is_staff_web_ui(const struct page_site *s)
     return s->listener == AT_BANK_PAGES || s->listener == AT_COURT_PAGES;
 }
 
+struct session_notices {
+    json_t *sentences;
+    json_t *links; /* For a sentence, the page on which its matter is settled. */
+};
+
+static enum gz_err add_import_notice(struct db *db, const struct account *who,
+                                     struct session_notices n)
+{
+    const size_t at = json_array_size(n.sentences);
+    TRY(case_import_remind(db, who, n.sentences));
+    const char *sentence = json_string_value(json_array_get(n.sentences, at));
+    if (sentence == NULL) return GZ_OK;
+    return json_object_set_new(n.links, sentence, json_string("/suits/import")) == 0 ? GZ_OK
+                                                                                     : GZ_MEMORY;
+}
+
 static enum gz_err add_bank_warning_banners(const struct page_site *s, struct db *db,
                                             const struct account *who, struct time now,
-                                            json_t *list)
+                                            struct session_notices n)
 {
     struct permission_request decider = account_build_permission_request(who, ACT_EXPORT_ALLOW);
     decider.head_branch = s->house.name(s->house.ctx, permission_requester_unit(&decider));
-    if (account_role_allows(who, ACT_ACCOUNT_ASK)) TRY(add_unmasking_limit_warnings(db, now, list));
-    if (account_role_allows(who, ACT_SUIT_CONFIRM)) TRY(case_import_remind(db, who, list));
+    if (account_role_allows(who, ACT_ACCOUNT_ASK))
+        TRY(add_unmasking_limit_warnings(db, now, n.sentences));
+    if (account_role_allows(who, ACT_SUIT_CONFIRM)) TRY(add_import_notice(db, who, n));
     return account_role_allows(who, ACT_EXPORT_ALLOW)
-               ? export_add_approval_reminder(db, &decider, now, list)
+               ? export_add_approval_reminder(db, &decider, now, n.sentences)
                : GZ_OK;
 }
 
@@ -170,11 +187,14 @@ static enum gz_err reply_with_session_info(const struct page_site *s, const stru
                                            struct http_reply *reply)
 {
     DEFER(json_unref) json_t *answer = session_json(s, who, session, now), *notices = json_array();
+    DEFER(json_unref) json_t *links = json_object();
     DB_SESSION(db, s->pool);
     if (answer == NULL) return GZ_MEMORY;
     if (is_staff_web_ui(s)) TRY(staff_add_account_reminders(db, who, now, notices));
-    if (s->listener == AT_BANK_PAGES) TRY(add_bank_warning_banners(s, db, who, now, notices));
+    if (s->listener == AT_BANK_PAGES)
+        TRY(add_bank_warning_banners(s, db, who, now, (struct session_notices){notices, links}));
     if (json_array_size(notices) > 0) json_object_set(answer, "notices", notices);
+    if (json_object_size(links) > 0) json_object_set(answer, "notice_links", links);
     return page_write_json(reply, 200, answer);
 }
 

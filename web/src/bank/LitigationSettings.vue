@@ -272,4 +272,21 @@ const openNextIncompleteFormOrReturn = async () => {
 .history th {
   white-space: normal;
 }
+@media screen and (max-width: 700px) {
+  .history tr {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 2px 12px;
+    padding: 8px 16px;
+    border-top: 1px solid var(--line);
+  }
+  .history .sheet tr > * {
+    padding: 0;
+    border: 0;
+  }
+  .history th,
+  .history td:last-child {
+    flex-basis: 100%;
+  }
+}
 </style>

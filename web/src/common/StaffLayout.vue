@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { computed, ref } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import HelpLink from './HelpLink.vue'
 import StatusBadge from './StatusBadge.vue'
@@ -78,6 +78,9 @@ const signOut = async () => {
   await fetch('/api/session/end', { method: 'POST' })
   location.assign('/')
 }
+const notices = computed(() =>
+  session.value?.notices?.map((notice) => ({ notice, to: session.value?.notice_links?.[notice] })),
+)
 </script>
 
 <template>
@@ -148,8 +151,9 @@ const signOut = async () => {
         title="数据库暂不可用，正在等待恢复"
         says="无需刷新或重新登录。已填写的内容仍保留，恢复后将自动继续刚才的操作。"
       />
-      <p v-for="notice in session?.notices" :key="notice" class="account-notice no-print">
+      <p v-for="{ notice, to } in notices" :key="notice" class="account-notice no-print">
         <StatusBadge tone="warn">{{ notice }}</StatusBadge>
+        <RouterLink v-if="to && to !== $route.path" :to="to">前往该页</RouterLink>
       </p>
       <slot v-if="session" />
     </main>
@@ -164,6 +168,9 @@ const signOut = async () => {
   text-decoration: underline;
 }
 .account-notice {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 4px 12px;
   margin-bottom: 10px;
 }
 .desk {

@@ -22,6 +22,8 @@ export interface Session {
   may: string[]
   /** Warnings about accounts, shown at the top of every page. */
   notices?: string[]
+  /** For a notice, the page on which it is settled. */
+  notice_links?: Record<string, string>
 }
 
 export const session = shallowRef<Session | null>(null)

@@ -44,11 +44,23 @@ const hasSteps = async (page, titles) => {
 }
 
 let steps = 0
-/** No page offers what needs a court's platform, or takes the bank's own key for a court. */
+/** No page offers what needs a court's platform or a robot, or takes the bank's own key for a court. */
 const checkStep = async (page, name) => {
   await checkPage(page, `first-${String(++steps).padStart(2, '0')}-${name}`)
   assert.equal(await page.getByRole('button', { name: '提交法院' }).count(), 0, name)
-  assert.doesNotMatch(await page.locator('body').innerText(), /法院已?(共签|见证)/, name)
+  const unearned = /法院已?(共签|见证)|发起机器人采集|与核心系统|核心系统余额/
+  assert.doesNotMatch(await page.locator('body').innerText(), unearned, name)
+}
+
+/** On a phone, no value is squeezed into a column of a few characters. */
+const checkNarrow = async (page, name, values) => {
+  const LEAST_PX = 150
+  const wide = page.viewportSize()
+  await page.setViewportSize({ width: 390, height: 844 })
+  await checkPage(page, `first-${name}-narrow`)
+  const widths = await values.evaluateAll((all) => all.map((one) => one.clientWidth))
+  assert.ok(widths.length && Math.min(...widths) >= LEAST_PX, `${name}: ${widths}`)
+  await page.setViewportSize(wide)
 }
 
 const signInFirst = async (user) => {
@@ -65,6 +77,7 @@ part('both replace their passwords, and the empty list leads to the settings', a
   reviewer = await signInFirst('fuhe')
   await hasSteps(reviewer, ['填写诉讼设置', '导入贷款和案件', '完成首次备份', '保管恢复密钥'])
   await checkStep(reviewer, 'steps')
+  await checkNarrow(reviewer, 'steps', region(reviewer, '开始使用').locator('li > span'))
   await tap(reviewer, '打开设置')
   await sees(reviewer, '完成首次设置')
   await checkStep(reviewer, 'settings-empty')
@@ -74,6 +87,7 @@ part('both replace their passwords, and the empty list leads to the settings', a
   await fill(reviewer, { 支行名称: '青棠支行' })
   await reviewer.locator('.acts form').waitFor({ state: 'detached' })
   await checkStep(reviewer, 'settings')
+  await checkNarrow(reviewer, 'settings', region(reviewer, '修改记录').locator('dd'))
   await hasSteps(reviewer, ['导入贷款和案件', '完成首次备份', '保管恢复密钥'])
 })
 
@@ -106,7 +120,8 @@ part('the second person approves the import, and the loans are backed up', async
   await sees(reviewer, '有台账待复核')
   await checkStep(reviewer, 'import-waiting')
   await menu(reviewer, '复核')
-  await tap(reviewer, '查看导入记录')
+  await sees(reviewer, '查看导入记录')
+  await tap(reviewer, '前往该页')
   await tap(region(reviewer, '导入记录'), '查看')
   await tap(reviewer, '批准导入')
   await checkStep(reviewer, 'import-review')

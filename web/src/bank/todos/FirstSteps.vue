@@ -86,4 +86,10 @@ li + li {
 .failure {
   color: var(--bad);
 }
+@media (max-width: 700px) {
+  li {
+    grid-template-columns: minmax(0, 1fr);
+    gap: 2px;
+  }
+}
 </style>
