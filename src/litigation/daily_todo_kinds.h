@@ -72,7 +72,7 @@ enum daily_todo_staff_role { DAY_OFFICER = 1, DAY_REVIEWER = 2 };
       "请向法院申请退费并提交收款账户，到账后登记。金额以法院文书为准。", "办理退费", "",          \
       "办理退费", PLACE_DAYS, "/fees?list=refunds", "退费")                                        \
     X(SET_BACK, "set_back", DAY_OFFICER | DAY_REVIEWER, "次恢复尚未完成",                          \
-      "数据库落后于账本，已暂停上链；数据接收不受影响。", "接管", "", "接管", PLACE_PAGE,          \
+      "数据库落后于账本，已暂停存证；数据接收不受影响。", "接管", "", "接管", PLACE_PAGE,          \
       "/restored", "恢复")                                                                         \
     X(FOUND, "found", DAY_OFFICER | DAY_REVIEWER, "件法院清单中的申请，本行无记录",                \
       "其缴费、补正期限照常计算；也可能是本行密钥被盗用。", "核实", "", "核实", PLACE_PAGE,        \

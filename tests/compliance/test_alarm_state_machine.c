@@ -86,6 +86,23 @@ static void each_code_names_one_row(void **state)
     assert_int_equal(alarm_code_decode(BYTES_LIT("court"), &found), GZ_MISSING);
 }
 
+static void what_a_bank_alone_can_raise_names_no_chain_or_court(void **state)
+{
+    static const enum alarm_code codes[] = {
+        ALARM_PUBLISH_STOPPED, ALARM_PUBLISH_FAILS,    ALARM_PUBLISH_SLOW,
+        ALARM_LOG_STOPPED,     ALARM_CLOCK_WRONG,      ALARM_STORE_OLD,
+        ALARM_TAKEN_OVER,      ALARM_EVIDENCE_DIFFERS, ALARM_AUDIT_ALTERED};
+    static const char *const unearned[] = {"链", "法院", "共签"};
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(codes); i++) {
+        const struct alarm_row *row = alarm_row_of(codes[i]);
+        for (size_t k = 0; k < COUNT_OF(unearned); k++)
+            if (strstr(row->sentence, unearned[k]) != NULL ||
+                strstr(row->remedy, unearned[k]) != NULL)
+                fail_msg("%s says %s", row->code, unearned[k]);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -94,6 +111,7 @@ int main(void)
         cmocka_unit_test(a_note_ends_only_those_that_wait_for_one),
         cmocka_unit_test(a_higher_level_wants_a_new_note),
         cmocka_unit_test(each_code_names_one_row),
+        cmocka_unit_test(what_a_bank_alone_can_raise_names_no_chain_or_court),
     };
     RUN_TESTS(tests);
 }

@@ -172,6 +172,16 @@ def list_records(bank):
     return sorted(json.loads(line)["id"] for line in found.splitlines())
 
 
+def check_unconfirmed_copy(check, bank):
+    bank.start()
+    status = until(lambda: run("status", "--socket", bank.socket).stdout,
+                   lambda said: "--old-is-off" in said)
+    said = status + str(bank.sign_in(OFFICER).call("GET", "publishing")[1])
+    check("a copy that waits speaks of no chain and no court", "已暂停存证" in said
+          and not any(word in said for word in ("上链", "链上", "共签")), said)
+    bank.stop()
+
+
 def check_restore(check, bank, place):
     """Follows docs/ops/backup-restore.md."""
     records, copy, key = list_records(bank), place / "copy", place / "safe/recovery-2.pem"
@@ -180,10 +190,12 @@ def check_restore(check, bank, place):
     shutil.rmtree(bank.folder)
     check_refused(check, [*bank.command(), "--backups", copy], "已有一家银行的备份")
     for step in (["restore", copy, "--folder", bank.folder, "--key", key],
-                 ["keepers", "recover", "--config", bank.config, "--key", key, "--from", copy],
-                 ["restore", "--old-is-off", bank.folder, "--by", "王敏"]):
+                 ["keepers", "recover", "--config", bank.config, "--key", key, "--from", copy]):
         done = run(*step)
         check(f"{step[0]} works from the copy", done.returncode == 0, done)
+    check_unconfirmed_copy(check, bank)
+    done = run("restore", "--old-is-off", bank.folder, "--by", "王敏")
+    check("the copy is confirmed", done.returncode == 0, done)
     said = bank.start()
     check("the same command starts the restored bank, with no new password",
           not bank.one_time and "恢复密钥" not in said, said)

@@ -8,7 +8,7 @@ steps:
   - clock: 密钥被盗用
   - forge: bank
   - expect: {alarm: chain_conflict, within: detect_s, say: 告警：同一编号存在两份不同的交易}
-  - expect: {alarm: publish_stopped, within: detect_s, say: 告警：已暂停上链}
+  - expect: {alarm: publish_stopped, within: detect_s, say: 告警：已暂停存证}
   - expect: {records: accepted, within: recover_s, say: 新记录照常受理}
   - wait: 2
   - stop: [bank]

@@ -582,7 +582,7 @@ enum gz_err control_import(struct control_site *s, struct bytes body, struct htt
 {
     bool is_done = false;
     if (strcmp(s->o.publish_state(s->o.ctx), "stopped") != 0)
-        return reply_problem(GZ_CONFLICT, "银行进程未暂停上链，无需导入", reply);
+        return reply_problem(GZ_CONFLICT, "银行进程未暂停存证，无需导入", reply);
     DB_SESSION(db, s->o.bank->pool);
     struct file_turns *turn = file_turns_take(&s->intake);
     enum gz_err        e = lost_time_notice(s->o.bank, db);

@@ -6,7 +6,7 @@ static const struct blockchain_outage_banner {
     const char *name, *title, *remedy;
 } banners[] = {
     [PUBLISHING_COPY] = {"copy", "新记录暂不能完成存证：本行数据由旧副本恢复",
-                         "如原实例仍在运行，两者同时写入将导致法院永久停止共签。"
+                         "如原实例仍在运行，两者同时写入将导致账本永久分叉。"
                          "请运维人员先关停旧机器，再按部署手册的“从备份恢复银行进程”确认"},
     [PUBLISHING_BEHIND] =
         {"behind", "新记录暂不能完成存证：数据库落后于账本",

@@ -54,7 +54,7 @@ static const char *const names[][2] = {
     {"not_made", "备份未完成"},
     {"originals", "原件"},
     {"others", "其他"},
-    {"outbox", "待上链记录"},
+    {"outbox", "待入账记录"},
     {"phone", "手机"},
     {"reading", "读取"},
     {"record", "存证记录"},

@@ -34,7 +34,7 @@ enum reconcile_extent {
       "日志疑似由旧备份恢复：重启银行进程，将从法院副本补齐")                                      \
     X(OVERDUE, "overdue", "已过承诺时限仍未固证", "检查共签法院与网络；见 guzheng status")         \
     X(VAULT_DAMAGED, "vault_damaged", "保险库中的披露项损坏，或与存证记录不符",                    \
-      "由备份恢复所指的库；恢复前请勿清除备份，链上哈希值仍然有效")                                \
+      "由备份恢复所指的库；恢复前请勿清除备份，账本中的哈希值仍然有效")                            \
     X(VAULT_LOST, "vault_lost", "保险库缺少该记录的部分内容或其密钥",                              \
       "由备份恢复所指的库及其主密钥；若是依法销毁，须有销毁记录")                                  \
     X(ORIGINAL_DAMAGED, "original_damaged", "保险库中的原件损坏，或与其摘要不符",                  \

@@ -56,7 +56,7 @@ static enum gz_err unlock_backup(struct trial_restore *r, struct buf *why)
     uint64_t                               generation = 0;
     TRY(backup_read_master_key_generation(s->bank, &generation));
     if (!backup_labels_are_of_same_process(&r->backup.label, &s->label))
-        reason = "不是本机构在这条链上的备份";
+        reason = "不是本机构在这个账本上的备份";
     else if (r->backup.label.generation < generation)
         reason = "此后更换过主密钥（如销毁贷款），该备份已作废 (backup_void)："
                  "请立即运行 guzheng backup";

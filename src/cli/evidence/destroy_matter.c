@@ -21,7 +21,7 @@ enum { STATUS_REFUSED = 1, STATUS_FAILED = 3 };
 static const char usage[] =
     "usage: guzheng destroy-matter --config F --order FILE [--keys-to FOLDER]\n"
     "  依两名经办人签名的指令，销毁一笔贷款的密钥：本机构控制的内容（含备份）从此不可读，\n"
-    "  已出具的证书与链上的证明仍然有效。银行进程在运行时由该进程执行，其间短暂暂停受理；"
+    "  已出具的证书与账本中的证明仍然有效。银行进程在运行时由该进程执行，其间短暂暂停受理；"
     "\n"
     "  停止时由本命令办理。完成后立即重做备份：\n"
     "  此前的备份，其密钥由已销毁的主密钥保护，不能再用于恢复。\n"

@@ -13,14 +13,14 @@
 
 static const char usage[] =
     "usage: guzheng import [--socket PATH] [--by NAME [--unnoted]] [--json]\n"
-    "  数据库由旧备份恢复后，链上有本机构名义的交易而库中没有，银行进程（或法院受理平台）因此停止上链。\n"
-    "  如有更新的备份，应先恢复；否则由本命令导入这些交易的编号，然后继续上链。\n"
+    "  数据库由旧备份恢复后，账本中有本机构名义的交易而库中没有，银行进程（或法院受理平台）因此暂停存证。\n"
+    "  如有更新的备份，应先恢复；否则由本命令导入这些交易的编号，然后继续存证。\n"
     "  --socket    银行进程或受理平台的套接字，默认 $GUZHENG_SOCKET\n"
     "  --by NAME   决定导入的人员，记入操作日志；未指定则仅查看，不作改动\n"
     "  --unnoted   连同 submitted 文件中没有的交易一起导入：仅当该文件也由旧备份恢复时\n"
     "  --json      以 JSON 输出\n"
     "退出码：0 已导入，或无需导入，1 仅查看，未导入，2 参数错误，\n"
-    "        4 进程无响应，或上链正常，无需导入\n";
+    "        4 进程无响应，或存证正常，无需导入\n";
 
 struct options {
     const char *socket, *by;
@@ -65,12 +65,12 @@ static void print_people(const json_t *answer, bool is_done, const struct option
                     since_ms = member_number(answer, "since_ms");
     char since[STATUS_TIME_SIZE];
     if (member_number(answer, "submissions") == 0) {
-        puts("无可导入的交易：链上以本机构名义提交的交易均已在库中");
+        puts("无可导入的交易：账本中以本机构名义提交的交易均已在库中");
         return;
     }
     printf("%s\n  交易      %lld 笔\n  在库记录  %lld 条，得到账本中的位置\n"
            "  丢失记录  %lld 条：内容随旧备份丢失，哈希值仍在账本中\n",
-           is_done ? "已导入，继续上链" : "未作改动", member_number(answer, "submissions"),
+           is_done ? "已导入，继续存证" : "未作改动", member_number(answer, "submissions"),
            member_number(answer, "records"), member_number(answer, "lost"));
     if (unnoted > 0)
         printf("  注意      %lld 笔不在 submitted 文件中：若该文件不是由旧备份恢复，"
@@ -91,7 +91,7 @@ static void print_what_waits(struct bank_client *bank)
     if (bank_client_ask(bank, "/control/status", &status) != GZ_OK) return;
     const json_t *comeback = json_object_get(status, "comeback");
     if (json_is_object(comeback))
-        fprintf(stderr, "还须确认无其他副本在运行，方可继续上链：guzheng restore --old-is-off %s\n",
+        fprintf(stderr, "还须确认无其他副本在运行，方可继续存证：guzheng restore --old-is-off %s\n",
                 json_string_value(json_object_get(comeback, "folder")));
 }
 

@@ -154,6 +154,6 @@ enum gz_err order_words_print(const struct destroy_order *order, const struct no
     print_destruction_order_signers(note);
     puts("执行之后，本机构所存的该笔贷款的全部内容，连同所有备份中的，任何人均无法再读取，"
          "不可恢复。\n"
-         "已出具的证书与链上的证明仍然有效。");
+         "已出具的证书与账本中的证明仍然有效。");
     return GZ_OK;
 }

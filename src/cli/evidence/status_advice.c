@@ -175,8 +175,8 @@ static void warn_if_restore_awaits_confirmation(struct printed_warnings *a, cons
     const json_t *restore_confirmation = json_object_get(status, "comeback");
     if (!json_is_object(restore_confirmation)) return;
     print_status_warning(a, ALARM_PUBLISH_STOPPED,
-                         "本行数据由旧副本恢复，已暂停上链；数据接收不受影响。如另一副本仍在运行，"
-                         "两个副本同时写入会使法院永久停止共签。请确认旧机器已关停，"
+                         "本行数据由旧副本恢复，已暂停存证；数据接收不受影响。如另一副本仍在运行，"
+                         "两个副本同时写入会使账本永久分叉。请确认旧机器已关停，"
                          "再运行 guzheng restore --old-is-off %s",
                          json_string_value(json_object_get(restore_confirmation, "folder")));
 }
@@ -188,13 +188,13 @@ static void warn_if_chain_publishing_stopped(struct printed_warnings *a, const j
     if (json_member_bool(status, "wants_import"))
         print_status_warning(
             a, ALARM_STORE_OLD,
-            "数据库落后于账本，很可能由较早的备份恢复，已暂停上链；数据接收不受影响。"
+            "数据库落后于账本，很可能由较早的备份恢复，已暂停存证；数据接收不受影响。"
             "如有备份流水或更新的备份，请先据此恢复 (guzheng restore --journal)；"
             "否则请运行 guzheng import：该命令先列出差额，"
             "加 --by 后才接管");
     else if (!json_is_object(json_object_get(status, "comeback")))
         print_status_warning(a, ALARM_PUBLISH_STOPPED,
-                             "账本不接受本行的交易，已暂停上链；数据接收不受影响。"
+                             "账本不接受本行的交易，已暂停存证；数据接收不受影响。"
                              "原因见银行进程日志中 publish 的 alarm，排除后重启");
 }
 

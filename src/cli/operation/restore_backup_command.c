@@ -43,8 +43,8 @@ static const char usage[] =
     "  --keys-from FOLDER   封存主密钥的目录：销毁贷款之前的备份，据此拒绝\n"
     "  --sum HEX            备份的清单摘要，见日报或 guzheng backup 的输出；"
     "不一致则不恢复\n"
-    "  银行由旧副本恢复后，如原副本仍在运行，两个副本同时写入账本，法院将永久停止共签。\n"
-    "  因此恢复的副本暂不上链（数据接收不受影响），待人工确认：无其他副本在运行，"
+    "  银行由旧副本恢复后，如原副本仍在运行，两个副本同时写入，账本将永久分叉，已加入的法院随即停止共签。\n"
+    "  因此恢复的副本暂不存证（数据接收不受影响），待人工确认：无其他副本在运行，"
     "也不会再启动。\n"
     "  --old-is-off FOLDER  确认；FOLDER 是银行进程的目录（其中有 config.yaml），进程是否在运行\n"
     "                       均可。运行中的进程数秒内自动继续\n"
@@ -144,7 +144,7 @@ static enum gz_err explain_that_nothing_waits(const struct restore_command_optio
     bool is_confirmed = comeback->noticed_s != 0;
     if (!is_confirmed) TRY(find_earlier_confirmation(config, &is_confirmed, why));
     const char *sentence =
-        is_confirmed ? "已确认，无需再次确认。如仍未上链，请用 guzheng status 查看原因"
+        is_confirmed ? "已确认，无需再次确认。如存证仍未恢复，请用 guzheng status 查看原因"
                      : "无待确认事项，未作改动。刚恢复的副本请先启动：与法院核对后如需确认，"
                        "guzheng status 将给出提示";
     if (!is_confirmed && !o->is_only_if_needed) return refuse_restore(GZ_MISSING, sentence, why);

@@ -112,7 +112,7 @@ static void print_steps_after_restore(const struct backup_restore_options *o,
     print_config_paths_outside_folder(o->target_folder, manifest);
     if (role == BACKUP_BANK)
         printf(
-            "- 关停旧机器之后确认；此前只受理、不上链：guzheng restore --old-is-off %s --by 姓名\n",
+            "- 关停旧机器之后确认；此前只受理、不写入账本：guzheng restore --old-is-off %s --by 姓名\n",
             o->target_folder);
     else puts("- 先关停旧机器：同一把密钥不可同时在两处使用");
     if (r->backup.content.needs_object_store)

@@ -21,7 +21,7 @@ static const char usage[] =
     "  审计管理员查询、导出、比对操作日志；法院受理平台用 guzheng court log。\n"
     "  find       从新到旧列出 100 条；--before N 从第 N 条之后继续\n"
     "  export     导出为 CSV，单次至多 100000 条；不覆盖已有文件\n"
-    "  check      逐条校验哈希值，并与链上的全部摘要比对\n"
+    "  check      逐条校验哈希值，并与账本中的全部摘要比对\n"
     "  --user     登录名；密码从标准输入读取。已用 guzheng sign-in 登录的可省略\n"
     "  --socket   进程的本机套接字\n"
     "条件：\n"
@@ -141,7 +141,7 @@ static int run_audit_log_command(int argc, char **argv, enum socket_service serv
         (void)json_dumpf(answer, stdout, JSON_INDENT(1));
         putchar('\n');
     } else if (is_check) {
-        printf("%s。共 %lld 条，前 %lld 条的摘要已上链\n", json_member_str(answer, "says"),
+        printf("%s。共 %lld 条，前 %lld 条的摘要已写入账本\n", json_member_str(answer, "says"),
                json_member_int(answer, "count"),
                json_member_int(json_object_get(answer, "head"), "count"));
     } else {
