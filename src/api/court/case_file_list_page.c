@@ -14,6 +14,7 @@
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
+#include "store/db/db_kept_reads.h"
 
 static struct time time_from_unix_ms(int64_t ms)
 {
@@ -251,7 +252,7 @@ static enum gz_err handle_case_file_list_request(void *ctx, struct page_call *ca
                               call->path_values[0].p,
                               call->path_values[0].n + 1 + call->path_values[1].n,
     };
-    DB_SESSION(db, s->court->records->pool);
+    DB_SESSION_KEEPING_READS(db, s->court->records->pool);
     const struct court_staff_context d = staff_context_for_request(s, db, call);
     TRY(case_dossier_find_suit(&d, name, &suit, &call->why));
     if (call->permit.act == ACT_DESK_PASS)

@@ -15,6 +15,7 @@
 #include "host/json_ref.h"
 #include "host/turn.h"
 #include "store/court/case_feed_position.h"
+#include "store/db/db_kept_reads.h"
 
 static enum gz_err find_requested_suit(const struct court *court, struct db *db,
                                        struct page_call *call, struct court_staff_context *desk,
@@ -78,7 +79,7 @@ static enum gz_err build_manual_case_system_tasks_json(const struct court_staff_
 static enum gz_err get_manual_case_system_tasks(void *ctx, struct page_call *call, json_t **answer)
 {
     const struct court_staff_api_context *s = ctx;
-    DB_SESSION(db, s->court->records->pool);
+    DB_SESSION_KEEPING_READS(db, s->court->records->pool);
     DEFER(filing_row_fini) struct filing_row suit = {0};
     struct court_staff_context               desk;
     TRY(find_requested_suit(s->court, db, call, &desk, &suit));

@@ -35,6 +35,7 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "host/turn.h"
+#include "store/db/db_kept_reads.h"
 
 /* Returns the context for a court staff member's request. It grants access only to the filings of
  * the user's own court. Access to another court's filing may be granted only later, by the function
@@ -143,7 +144,7 @@ static enum gz_err get_filing_file(void *ctx, struct page_call *call, json_t **a
     struct court_staff_api_context *s = ctx;
     const char                     *type = NULL;
     (void)answer;
-    DB_SESSION(db, s->court->records->pool);
+    DB_SESSION_KEEPING_READS(db, s->court->records->pool);
     const struct court_staff_context d = staff_context_for_request(s, db, call);
     if (bytes_eq(call->path_values[2], BYTES_LIT("case.html")))
         return send_whole_case_as_html_file(&d, call);
@@ -160,7 +161,7 @@ static enum gz_err get_filing_file(void *ctx, struct page_call *call, json_t **a
 static enum gz_err get_filing_review_page(void *ctx, struct page_call *call, json_t **answer)
 {
     struct court_staff_api_context *s = ctx;
-    DB_SESSION(db, s->court->records->pool);
+    DB_SESSION_KEEPING_READS(db, s->court->records->pool);
     const struct court_staff_context d = staff_context_for_request(s, db, call);
     return filing_review_build_json(&d, filing_name_from_path(call), answer, &call->why);
 }
@@ -195,7 +196,7 @@ static enum gz_err get_cases_by_next_step(void *ctx, struct page_call *call, jso
 static enum gz_err get_case_detail(void *ctx, struct page_call *call, json_t **answer)
 {
     struct court_staff_api_context *s = ctx;
-    DB_SESSION(db, s->court->records->pool);
+    DB_SESSION_KEEPING_READS(db, s->court->records->pool);
     const struct court_staff_context d = staff_context_for_request(s, db, call);
     return case_page_build_json(&d, filing_name_from_path(call), answer, &call->why);
 }
@@ -230,7 +231,7 @@ static enum gz_err load_dispute_and_build_page(
     const struct court_staff_api_context *s, struct page_call                  *call,
     enum gz_err (*build_page)(const struct case_dispute *, json_t **), json_t **answer)
 {
-    DB_SESSION(db, s->court->records->pool);
+    DB_SESSION_KEEPING_READS(db, s->court->records->pool);
     const struct court_staff_context        d = staff_context_for_request(s, db, call);
     DEFER(dispute_fini) struct case_dispute c = {0};
     int64_t                                 suit_id = 0;
@@ -248,7 +249,7 @@ static enum gz_err send_claim_calculation(const struct court_staff_api_context *
                                           struct page_call                     *call,
                                           enum calculation_sheet_format         format)
 {
-    DB_SESSION(db, s->court->records->pool);
+    DB_SESSION_KEEPING_READS(db, s->court->records->pool);
     const struct court_staff_context        d = staff_context_for_request(s, db, call);
     DEFER(dispute_fini) struct case_dispute c = {0};
     int64_t                                 suit_id = 0;
@@ -278,7 +279,7 @@ static enum gz_err load_case_and_build_page(
     const struct court_staff_api_context *s, struct page_call                          *call,
     enum gz_err (*build_page)(const struct case_with_defendants *, json_t **), json_t **answer)
 {
-    DB_SESSION(db, s->court->records->pool);
+    DB_SESSION_KEEPING_READS(db, s->court->records->pool);
     const struct court_staff_context d = staff_context_for_request(s, db, call);
     DEFER(case_with_defendants_fini) struct case_with_defendants c = {0};
     int64_t                                                      suit_id = 0;

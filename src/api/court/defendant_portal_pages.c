@@ -21,6 +21,7 @@
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "store/db/db_bulk.h"
 
 enum { FORM_NAME_SIZE = 32 };
 
@@ -71,6 +72,7 @@ struct page_authenticator defendant_portal_authenticator(struct defendant_portal
 struct defendant_request_context {
     struct page_call                    *call;
     struct court_staff_context           desk;
+    struct db                           *keeps_reads; /* from db_keep_reads */
     /* The signed-in user's session. call->caller_data owns it. */
     struct party_session                *session;
     const struct defendant_access_grant *access;
@@ -79,6 +81,7 @@ struct defendant_request_context {
 
 static void defendant_request_context_fini(struct defendant_request_context *p)
 {
+    db_forget_reads(&p->keeps_reads);
     db_close(&p->desk.db);
 }
 
@@ -118,6 +121,7 @@ static enum gz_err defendant_request_context_open(struct defendant_request_conte
     p->call = call;
     p->desk = (struct court_staff_context){s->court, .user = call->who, .now = call->now};
     TRY(db_session_open(s->court->records->pool, &p->desk.db));
+    if (strcmp(call->request->method, "GET") == 0) p->keeps_reads = db_keep_reads(p->desk.db);
     p->session = call->caller_data.data;
     case_set_user_time_and_database(&p->session->party_case, &p->desk);
     TRY(select_represented_defendant(p));

@@ -5,6 +5,7 @@
 #include "api/court/settlement_request_json.h"
 #include "app/court/comparison/suit_evidence_comparison.h"
 #include "app/court/desk/ancillary_orders.h"
+#include "app/court/evidence/evidence_uploads.h"
 #include "app/court/filing_json_helpers.h"
 #include "app/court/party/party_litigation_agent.h"
 #include "app/court/party/defendant_document_draft.h"
@@ -87,25 +88,35 @@ static bool defendant_disputes_evidence_item(const struct case_defendant *d,
     return false;
 }
 
-static json_t *plaintiff_evidence_json(const struct case_with_defendants *c,
-                                       const struct case_defendant       *d)
-{
-    json_t *list = json_array();
-    POOL_EACH(item, c->decoded.filing.evidence) {
-        const struct evidence_result checked =
-            evidence_result_of(&c->decoded.results, item->number);
+struct plaintiff_evidence_list {
+    const struct case_with_defendants *party_case;
+    const struct case_defendant       *reader;
+    json_t                            *rows;
+};
 
-        json_t *row = JSON_OBJECT_OF(
-            PUT("number", item->number), PUT("name", item->name), PUT("source", item->source),
-            PUT("proves", item->proves), PUT("result", evidence_result_name(checked.result)),
-            PUT("result_label", evidence_result_label(checked.result)),
-            PUT_IF_ANY("fixing", checked.recording_delay),
-            PUT("has_certificate", (bool)(item->certificate[0] != 0)),
-            PUT("is_private", evidence_is_hidden_from_defendant(c, d, item)),
-            PUT("is_disputed", defendant_disputes_evidence_item(d, item->number)));
-        (void)json_array_append_new(list, row);
-    }
-    return list;
+static enum gz_err add_plaintiff_evidence_row(void *ctx, const struct filed_evidence_item *item)
+{
+    const struct plaintiff_evidence_list *l = ctx;
+    const struct evidence_result          checked =
+        evidence_result_of(&l->party_case->decoded.results, item->number);
+
+    json_t *row = JSON_OBJECT_OF(
+        PUT("number", item->number), PUT("name", item->name), PUT("source", item->source),
+        PUT("proves", item->proves), PUT("result", evidence_result_name(checked.result)),
+        PUT("result_label", evidence_result_label(checked.result)),
+        PUT_IF_ANY("fixing", checked.recording_delay),
+        PUT("has_certificate", (bool)(item->certificate[0] != 0)),
+        PUT("is_private", evidence_is_hidden_from_defendant(l->party_case, l->reader, item)),
+        PUT("is_disputed", defendant_disputes_evidence_item(l->reader, item->number)));
+    return json_append(l->rows, row);
+}
+
+static enum gz_err list_plaintiff_evidence(const struct case_with_defendants *c,
+                                           const struct case_defendant *d, json_t *rows)
+{
+    return evidence_uploads_visit_items(c->desk.db, c->suit.id, &c->decoded.filing,
+                                        add_plaintiff_evidence_row,
+                                        &(struct plaintiff_evidence_list){c, d, rows});
 }
 
 static json_t *served_documents_json(const struct case_with_defendants *c,
@@ -349,8 +360,9 @@ static enum gz_err suit_details_for_served_defendant_json(const struct case_with
     const struct filed_suit_defendant_view filed = case_data_for_defence_form(c, d->position);
     struct defendant_deadlines             days = {0};
     DEFER(served_decision_terms_fini) struct served_decision_terms orders = {0};
-    DEFER(json_unref) json_t                                      *records = NULL;
+    DEFER(json_unref) json_t *records = NULL, *evidence = json_array();
     TRY(suit_repayment_review_json(&c->decoded, &records));
+    TRY(list_plaintiff_evidence(c, d, evidence));
     TRY(defendant_draft_read(c, d->position, &draft));
     TRY(read_served_decision_terms(c, d, &orders));
     TRY(compute_party_deadlines(c, d, &orders, &days));
@@ -373,7 +385,7 @@ static enum gz_err suit_details_for_served_defendant_json(const struct case_with
         PUT("rulings", rulings_for_defendant_json(c, d)),
         PUT_IF_ANY("challenge", party_jurisdiction_challenge_state(c, d)),
         PUT("documents", served_documents_json(c, d, json_object_get(rules, "labels"))),
-        PUT("evidence", plaintiff_evidence_json(c, d)), PUT("papers", d->papers_n),
+        PUT("evidence", json_incref(evidence)), PUT("papers", d->papers_n),
         PUT("has_draft", (bool)(json_object_size(draft) > 0)), PUT("agents", json_incref(agents)),
         PUT("file_bytes", json_integer(PARTY_FILE_MAX)),
         PUT("contact", filed_suit_defendant_contact_json(&filed)),

@@ -11,6 +11,7 @@
 #include "base/beijing.h"
 #include "host/json_type_conversions.h"
 #include "store/court/lost_docket_entry.h"
+#include "store/db/db_bulk.h"
 
 static const struct {
     const char *name, *word;
@@ -231,17 +232,35 @@ static int compare_inbox_rows(const void *a, const void *b)
     return x->row.id < y->row.id ? -1 : x->row.id > y->row.id;
 }
 
+struct inbox_row_writer {
+    struct suit_list_context *lister;
+    const struct inbox_row   *rows;
+    struct buf               *out;
+};
+
+static enum gz_err foresee_inbox_row(void *ctx, size_t i)
+{
+    const struct inbox_row_writer *w = ctx;
+    return listed_suit_foresee_row(w->lister, w->rows[i].row.id);
+}
+
+static enum gz_err write_inbox_row(void *ctx, size_t i)
+{
+    const struct inbox_row_writer *w = ctx;
+    if (i > 0) TRY(buf_add_byte(w->out, ','));
+    return listed_suit_write_row(w->lister, &w->rows[i].row, inbox_tab_api_name(w->rows[i].view),
+                                 w->out);
+}
+
 static enum gz_err write_inbox_rows(struct inbox_search_results *l, struct buf *out)
 {
     struct inbox_row *found = (struct inbox_row *)(void *)l->matching_rows.p;
     const size_t      n = l->matching_rows.n / sizeof *found;
     if (n > 0) qsort(found, n, sizeof *found, compare_inbox_rows);
     TRY(buf_add_str(out, "{\"filings\":["));
-    for (size_t i = 0; i < n && i < l->search->rows_max; i++) {
-        if (i > 0) TRY(buf_add_byte(out, ','));
-        TRY(listed_suit_write_row(&l->lister, &found[i].row, inbox_tab_api_name(found[i].view),
-                                  out));
-    }
+    TRY(db_read_many(l->lister.desk.db, n < l->search->rows_max ? n : l->search->rows_max,
+                     foresee_inbox_row, write_inbox_row,
+                     &(struct inbox_row_writer){&l->lister, found, out}));
     return buf_addf(out, "],\"total\":%zu}", n);
 }
 

@@ -13,6 +13,7 @@
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/turn.h"
+#include "store/db/db_kept_reads.h"
 
 static struct court_staff_context staff_context_for_request(const struct court_staff_api_context *s,
                                                             struct db              *db,
@@ -34,7 +35,7 @@ static enum gz_err get_cases_by_hearing_stage(void *ctx, struct page_call *call,
 static enum gz_err get_joint_hearing_case(void *ctx, struct page_call *call, json_t **answer)
 {
     const struct court_staff_api_context *s = ctx;
-    DB_SESSION(db, s->court->records->pool);
+    DB_SESSION_KEEPING_READS(db, s->court->records->pool);
     DEFER(filing_row_fini) struct filing_row suit = {0};
     DEFER(dispute_fini) struct case_dispute  c = {0};
     const struct court_staff_context         d = staff_context_for_request(s, db, call);

@@ -8,6 +8,7 @@
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/turn.h"
+#include "store/db/db_kept_reads.h"
 
 struct judgment_page_context {
     struct court_staff_context desk;
@@ -51,7 +52,7 @@ static json_t *judgment_court_fee_json(const struct proposed_judgment *j)
 static enum gz_err get_judgment_drafting_status(void *ctx, struct page_call *call, json_t **answer)
 {
     const struct court_staff_api_context *s = ctx;
-    DB_SESSION(db, s->court->records->pool);
+    DB_SESSION_KEEPING_READS(db, s->court->records->pool);
     DEFER(judgment_page_context_fini) struct judgment_page_context c = {0};
     TRY(load_judgment_page_context(s->court, db, call, &c));
     const struct proposed_judgment *j = &c.judgment;
@@ -93,7 +94,7 @@ static enum gz_err post_judgment_payment_terms(void *ctx, struct page_call *call
 static enum gz_err get_judgment_draft_docx(void *ctx, struct page_call *call, json_t **answer)
 {
     const struct court_staff_api_context *s = ctx;
-    DB_SESSION(db, s->court->records->pool);
+    DB_SESSION_KEEPING_READS(db, s->court->records->pool);
     DEFER(judgment_page_context_fini) struct judgment_page_context c = {0};
     (void)answer;
     audit_note_set_reason(BYTES_LIT(JUDGMENT_DRAFT_AUDITED));

@@ -9,6 +9,7 @@
 #include "document/docx_writer.h"
 #include "host/json_object_builder.h"
 #include "host/turn.h"
+#include "store/db/db_kept_reads.h"
 
 struct mediation_page_context {
     struct court_staff_context  desk;
@@ -44,7 +45,7 @@ static enum gz_err load_mediation_page_context(const struct court *court, struct
 static enum gz_err get_mediation_form(void *ctx, struct page_call *call, json_t **answer)
 {
     const struct court_staff_api_context *s = ctx;
-    DB_SESSION(db, s->court->records->pool);
+    DB_SESSION_KEEPING_READS(db, s->court->records->pool);
     DEFER(mediation_page_context_fini) struct mediation_page_context c = {0};
     TRY(load_mediation_page_context(s->court, db, call, &c));
     TRY(mediation_statement_prefilled_form(&c.court_case, answer));

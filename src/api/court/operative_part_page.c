@@ -7,6 +7,7 @@
 #include "host/json_object_builder.h"
 #include "host/turn.h"
 #include "litigation/judged/judgment_heading.h"
+#include "store/db/db_kept_reads.h"
 
 struct operative_part_page_context {
     struct court_staff_context  desk;
@@ -57,7 +58,7 @@ static enum gz_err load_operative_part_page_context(const struct court *court, s
 static enum gz_err get_operative_part_form(void *ctx, struct page_call *call, json_t **answer)
 {
     const struct court_staff_api_context *s = ctx;
-    DB_SESSION(db, s->court->records->pool);
+    DB_SESSION_KEEPING_READS(db, s->court->records->pool);
     DEFER(operative_part_page_context_fini) struct operative_part_page_context c = {0};
     DEFER(prefilled_operative_form_fini) struct prefilled_operative_part_form  offer = {0};
     TRY(load_operative_part_page_context(s->court, db, call, http_query(call->request, "kind"),

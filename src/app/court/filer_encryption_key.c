@@ -23,6 +23,15 @@ static enum gz_err create_filer_with_key(const struct court *c, struct db *db,
     return db_commit(db);
 }
 
+static enum gz_err unwrap_filer_key(const struct court *c, const struct filer *f,
+                                    struct court_filer *out)
+{
+    out->id = f->id;
+    memcpy(out->name, f->name, sizeof out->name);
+    return vault_key_unwrap(c->records->identity, bytes_str(f->name),
+                            (struct bytes){f->wrapped, f->wrapped_n}, &out->encryption_key);
+}
+
 enum gz_err court_filer_load_or_create(const struct court *c, struct db *db,
                                        struct bytes organisation, struct court_filer *out)
 {
@@ -33,31 +42,21 @@ enum gz_err court_filer_load_or_create(const struct court *c, struct db *db,
         e = filer_get(db, organisation, &f);
     }
     TRY(e);
-    out->id = f.id;
-    memcpy(out->name, f.name, sizeof out->name);
-    return vault_key_unwrap(c->records->identity, organisation,
-                            (struct bytes){f.wrapped, f.wrapped_n}, &out->encryption_key);
+    return unwrap_filer_key(c, &f, out);
 }
 
-/* The state of a search for a filer's name by ID. */
-struct filer_name_search {
-    int64_t    id;
-    struct buf name;
-};
-
-static enum gz_err copy_filer_name_if_id_matches(void *ctx, const struct filer *f)
+/* `ctx` is a struct filer that has only its ID so far. */
+static enum gz_err copy_filer_if_id_matches(void *ctx, const struct filer *f)
 {
-    struct filer_name_search *x = ctx;
-    return f->id == x->id ? buf_add_str(&x->name, f->name) : GZ_OK;
+    struct filer *wanted = ctx;
+    if (f->id == wanted->id) *wanted = *f;
+    return GZ_OK;
 }
 
 enum gz_err court_filer_load_by_id(const struct court *c, struct db *db, int64_t id,
                                    struct court_filer *out)
 {
-    struct filer_name_search x = {.id = id};
-    enum gz_err              e = filer_list(db, copy_filer_name_if_id_matches, &x);
-    if (e == GZ_OK)
-        e = x.name.n == 0 ? GZ_MISSING : court_filer_load_or_create(c, db, buf_bytes(&x.name), out);
-    buf_fini(&x.name);
-    return e;
+    struct filer f = {.id = id};
+    TRY(filer_list(db, copy_filer_if_id_matches, &f));
+    return f.name[0] == 0 ? GZ_MISSING : unwrap_filer_key(c, &f, out);
 }

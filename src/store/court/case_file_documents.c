@@ -1,5 +1,6 @@
 #include "store/court/case_file_documents.h"
 
+#include "store/court/upload_columns.h"
 #include "store/db/sql_query_helpers.h"
 
 enum gz_err case_file_list_create_for_suit(struct db *db, int64_t filed_id)
@@ -118,34 +119,35 @@ enum gz_err case_file_item_row_set_state(struct db *db, int64_t filed_id, int nu
 }
 
 #define SELECT_ITEMS                                                                               \
-    "SELECT filed_id, number, origin, slot, upload_id, submitter, evidence, is_restricted,"        \
-    " is_struck, state, added_ms, changed_ms, name, note, lacks_mark FROM file_item i"
+    "SELECT filed_id, number, origin, slot, submitter, evidence, is_restricted, is_struck,"        \
+    " state, added_ms, changed_ms, name, note, lacks_mark, " UPLOAD_COLUMNS                        \
+    " FROM file_item i" JOIN_UPLOAD
 
-static enum gz_err visit_file_item_row(struct db *db, const struct statement *q,
-                                       file_item_visitor visit, void *ctx)
+static enum gz_err visit_file_item_row(const struct statement *q, file_item_visitor visit,
+                                       void *ctx)
 {
     struct case_file_item_row r = {.filed_id = column_i64(q, 0),
                                    .number = (int)column_i64(q, 1),
-                                   .submitter_position = (int)column_i64(q, 5),
-                                   .evidence_number = column_i64(q, 6),
-                                   .is_restricted = column_i64(q, 7) != 0,
-                                   .is_restriction_pending = column_i64(q, 14) != 0,
-                                   .is_struck_out = column_i64(q, 8) != 0,
-                                   .state = (enum case_file_item_state)column_i64(q, 9),
-                                   .added_ms = column_i64(q, 10),
-                                   .changed_ms = column_i64(q, 11)};
+                                   .submitter_position = (int)column_i64(q, 4),
+                                   .evidence_number = column_i64(q, 5),
+                                   .is_restricted = column_i64(q, 6) != 0,
+                                   .is_restriction_pending = column_i64(q, 13) != 0,
+                                   .is_struck_out = column_i64(q, 7) != 0,
+                                   .state = (enum case_file_item_state)column_i64(q, 8),
+                                   .added_ms = column_i64(q, 9),
+                                   .changed_ms = column_i64(q, 10)};
     TRY(column_text(q, 2, r.origin, sizeof r.origin));
     TRY(column_text(q, 3, r.slot, sizeof r.slot));
-    TRY(upload_get_by_id(db, column_i64(q, 4), &r.file));
-    return visit(ctx, &r, column_bytes(q, 12),
-                 column_is_null(q, 13) ? (struct bytes){0} : column_bytes(q, 13));
+    TRY(upload_columns_read(q, 14, &r.file));
+    return visit(ctx, &r, column_bytes(q, 11),
+                 column_is_null(q, 12) ? (struct bytes){0} : column_bytes(q, 12));
 }
 
 enum gz_err case_file_item_row_each_in_suit(struct db *db, int64_t filed_id,
                                             file_item_visitor visit, void *ctx)
 {
     DB_QUERY(q, db, SELECT_ITEMS " WHERE filed_id = ? ORDER BY number", filed_id);
-    DB_EACH_ROW(q) TRY(visit_file_item_row(db, &q, visit, ctx));
+    DB_EACH_ROW(q) TRY(visit_file_item_row(&q, visit, ctx));
     return GZ_OK;
 }
 
@@ -159,7 +161,7 @@ enum gz_err case_file_item_visit_next_to_send(struct db *db, int64_t now_ms,
                      " AND EXISTS (SELECT 1 FROM file_list l WHERE l.filed_id = i.filed_id"
                      "  AND l.listed = l.changes) ORDER BY next_ms, filed_id, number LIMIT 1";
     DB_FIRST_ROW(q, db, sql, now_ms);
-    return visit_file_item_row(db, &q, visit, ctx);
+    return visit_file_item_row(&q, visit, ctx);
 }
 
 enum gz_err case_file_visit_items_to_import_by_hand(struct db *db, file_item_visitor visit,
@@ -167,7 +169,7 @@ enum gz_err case_file_visit_items_to_import_by_hand(struct db *db, file_item_vis
 {
     DB_QUERY(q, db, SELECT_ITEMS " WHERE state IN (3, 4) AND is_struck = 0 AND state = ?",
              FILE_MANUAL);
-    DB_EACH_ROW(q) TRY(visit_file_item_row(db, &q, visit, ctx));
+    DB_EACH_ROW(q) TRY(visit_file_item_row(&q, visit, ctx));
     return GZ_OK;
 }
 

@@ -1,6 +1,7 @@
 #include "store/court/defendant_case_data.h"
 
 #include "litigation/court_filing_state.h"
+#include "store/court/upload_columns.h"
 #include "store/db/sql_query_helpers.h"
 
 #define OF_PARTY " WHERE filed_id = ? AND place = ?"
@@ -110,8 +111,9 @@ static enum defendant_document_kind read_document_kind(const struct statement *q
 enum gz_err defendant_document_list(struct db *db, struct defendant_row_key key,
                                     party_paper_visitor visit, void *ctx)
 {
-    DB_QUERY(q, db, "SELECT " PAPER_COLUMNS " FROM party_paper" OF_PARTY " ORDER BY number",
-             key.filed_id, key.participant_position);
+    static const char sql[] = "SELECT " PAPER_COLUMNS ", " UPLOAD_COLUMNS
+                              " FROM party_paper" JOIN_UPLOAD OF_PARTY " ORDER BY number";
+    DB_QUERY(q, db, sql, key.filed_id, key.participant_position);
     DB_EACH_ROW(q) {
         const enum defendant_document_kind  kind = read_document_kind(&q);
         const struct defendant_document_row row = {
@@ -127,7 +129,9 @@ enum gz_err defendant_document_list(struct db *db, struct defendant_row_key key,
             .sent_ms = column_i64(&q, 8),
             .removed_ms = kind > PARTY_PAPER_REQUEST ? 0 : column_i64(&q, 9),
             .encrypted_data = column_bytes(&q, 10)};
-        TRY(visit(ctx, &row));
+        struct upload file;
+        TRY(upload_columns_read(&q, 14, &file));
+        TRY(visit(ctx, &row, &file));
     }
     return GZ_OK;
 }

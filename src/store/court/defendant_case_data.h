@@ -47,7 +47,9 @@ struct defendant_document_row {
  * encrypted data. */
 enum gz_err defendant_document_put(struct db *db, struct defendant_row_key key,
                                    const struct defendant_document_row *row);
-typedef enum gz_err (*party_paper_visitor)(void *ctx, const struct defendant_document_row *row);
+struct upload;
+typedef enum gz_err (*party_paper_visitor)(void *ctx, const struct defendant_document_row *row,
+                                           const struct upload *file);
 /* Visits the defendant's documents in order of number, including removed ones. */
 enum gz_err defendant_document_list(struct db *db, struct defendant_row_key key,
                                     party_paper_visitor visit, void *ctx);

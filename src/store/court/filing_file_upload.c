@@ -1,36 +1,34 @@
 #include "store/court/filing_file_upload.h"
 
+#include "store/court/upload_columns.h"
 #include "store/db/sql_query_helpers.h"
 
-#define COLUMNS                                                                                    \
-    "id, filer_id, sm3, sha256, size, received, media_type, coalesce(blob, ''), touched_ms"
-
-static enum gz_err read_upload(const struct statement *q, struct upload *out)
+enum gz_err upload_columns_read(const struct statement *q, int first, struct upload *out)
 {
-    struct upload u = {.id = column_i64(q, 0),
-                       .filer_id = column_i64(q, 1),
-                       .size = column_u64(q, 4),
-                       .received_bytes = column_u64(q, 5),
-                       .last_activity_ms = column_i64(q, 8)};
-    TRY(column_hash(q, 2, u.sm3.b));
-    TRY(column_hash(q, 3, u.sha256.b));
-    TRY(column_text(q, 6, u.media_type, sizeof u.media_type));
-    TRY(column_text(q, 7, u.vault_file_name, sizeof u.vault_file_name));
+    struct upload u = {.id = column_i64(q, first),
+                       .filer_id = column_i64(q, first + 1),
+                       .size = column_u64(q, first + 4),
+                       .received_bytes = column_u64(q, first + 5),
+                       .last_activity_ms = column_i64(q, first + 8)};
+    TRY(column_hash(q, first + 2, u.sm3.b));
+    TRY(column_hash(q, first + 3, u.sha256.b));
+    TRY(column_text(q, first + 6, u.media_type, sizeof u.media_type));
+    TRY(column_text(q, first + 7, u.vault_file_name, sizeof u.vault_file_name));
     *out = u;
     return GZ_OK;
 }
 
 enum gz_err upload_get(struct db *db, int64_t filer_id, const struct hash *sm3, struct upload *out)
 {
-    DB_FIRST_ROW(q, db, "SELECT " COLUMNS " FROM upload WHERE filer_id = ? AND sm3 = ?", filer_id,
-                 BLOB(BYTES_OF(sm3->b)));
-    return read_upload(&q, out);
+    DB_FIRST_ROW(q, db, "SELECT " UPLOAD_COLUMNS " FROM upload WHERE filer_id = ? AND sm3 = ?",
+                 filer_id, BLOB(BYTES_OF(sm3->b)));
+    return upload_columns_read(&q, 0, out);
 }
 
 enum gz_err upload_get_by_id(struct db *db, int64_t id, struct upload *out)
 {
-    DB_FIRST_ROW(q, db, "SELECT " COLUMNS " FROM upload WHERE id = ?", id);
-    return read_upload(&q, out);
+    DB_FIRST_ROW(q, db, "SELECT " UPLOAD_COLUMNS " FROM upload WHERE id = ?", id);
+    return upload_columns_read(&q, 0, out);
 }
 
 /* For speed, the query first finds the upload by its digest and only then checks its filing.
@@ -39,12 +37,12 @@ enum gz_err upload_find_in_filing(struct db *db, int64_t filed_id, const struct 
                                   struct upload *out)
 {
     static const char sql[] =
-        "SELECT " COLUMNS " FROM upload WHERE sm3 = ?1"
+        "SELECT " UPLOAD_COLUMNS " FROM upload WHERE sm3 = ?1"
         " AND filer_id = (SELECT filer_id FROM filed WHERE id = ?2)"
         " AND EXISTS (SELECT 1 FROM filed f CROSS JOIN filed_upload u"
         "  WHERE (f.id = ?2 OR f.about_id = ?2) AND u.upload_id = upload.id AND u.filed_id = f.id)";
     DB_FIRST_ROW(q, db, sql, BLOB(BYTES_OF(sm3->b)), filed_id);
-    return read_upload(&q, out);
+    return upload_columns_read(&q, 0, out);
 }
 
 enum gz_err upload_put(struct db *db, struct upload *u)
@@ -83,11 +81,11 @@ enum gz_err upload_uses_encrypted_file(struct db *db, const char *file_name, boo
 
 static enum gz_err find_expired_upload(struct db *db, int64_t before_ms, struct upload *out)
 {
-    static const char sql[] = "SELECT " COLUMNS " FROM upload WHERE touched_ms < ? AND NOT EXISTS"
-                              " (SELECT 1 FROM filed_upload f WHERE f.upload_id = upload.id)"
-                              " LIMIT 1";
+    static const char sql[] =
+        "SELECT " UPLOAD_COLUMNS " FROM upload WHERE touched_ms < ? AND NOT EXISTS"
+        " (SELECT 1 FROM filed_upload f WHERE f.upload_id = upload.id) LIMIT 1";
     DB_FIRST_ROW(q, db, sql, before_ms);
-    return read_upload(&q, out);
+    return upload_columns_read(&q, 0, out);
 }
 
 enum gz_err upload_delete_one_expired(struct db *db, int64_t before_ms, struct upload *out)

@@ -13,6 +13,7 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "store/court/court_staff_action_history.h"
+#include "store/db/db_bulk.h"
 
 static json_t *find_docket_entry_of_transfer(const json_t *docket, const struct filing_transfer *t)
 {
@@ -81,8 +82,19 @@ json_t *filing_history_labelled_docket(const struct court_status *status, const 
 
 struct docket_staff_details_builder {
     const struct court_staff_context *desk;
+    const struct filing_row          *filing;
     json_t                           *docket;
 };
+
+/* Changes nothing if its query fails, so it also serves as db_read_many's dry run. */
+static enum gz_err add_staff_name_to_docket_entry(void *ctx, size_t i)
+{
+    const struct docket_staff_details_builder *trail = ctx;
+    json_t                                    *entry = json_array_get(trail->docket, i);
+    const struct docket_entry                  e = docket_entry_decode(entry);
+    if (e.actor != BY_CLERK && e.actor != BY_JUDGE) return GZ_OK;
+    return add_acting_staff_name(trail->desk, trail->filing, time_to_ms(e.recorded_at), entry);
+}
 
 static enum gz_err add_court_names_to_transfer_entry(void *ctx, const struct filing_transfer *t)
 {
@@ -106,12 +118,12 @@ enum gz_err filing_history_add_staff_details(const struct court_staff_context *d
                                              const struct filing_row *f, json_t *docket)
 {
     DEFER(json_unref) json_t           *corrections = NULL;
-    struct docket_staff_details_builder trail = {d, docket};
+    struct docket_staff_details_builder trail = {d, f, docket};
     TRY(case_corrections_list(d, f, &corrections));
+    TRY(db_read_many(d->db, json_array_size(docket), add_staff_name_to_docket_entry,
+                     add_staff_name_to_docket_entry, &trail));
     JSON_EACH(entry, docket) {
         const struct docket_entry e = docket_entry_decode(entry);
-        if (e.actor == BY_CLERK || e.actor == BY_JUDGE)
-            TRY(add_acting_staff_name(d, f, time_to_ms(e.recorded_at), entry));
         if (e.code == DOCKET_CORRECTED && e.result == RESULT_DATA &&
             json_object_set_new(entry, "changes",
                                 corrected_values_json(corrections, time_to_ms(e.recorded_at))) != 0)

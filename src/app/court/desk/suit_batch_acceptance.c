@@ -15,6 +15,7 @@
 #include "host/json_type_conversions.h"
 #include "store/court/suits_in_bulk_acceptance.h"
 #include "store/court/lost_docket_entry.h"
+#include "store/db/db_bulk.h"
 
 enum { SAMPLE_MIN = 3, SAMPLE_ONE_IN = 10, BATCH_MEMBERS_MIN = SAMPLE_MIN + 2 };
 enum { SUITS_CONSIDERED_MAX = 1000, BATCH_REMARK_SIZE = 128 };
@@ -30,8 +31,8 @@ struct suits_awaiting_acceptance {
     struct suit_list_context lister;
     /* Array of int64_t: IDs of the suits whose docket lost entries in a database restore. */
     struct buf               lost_entry_suit_ids;
-    /* Array of struct filing_list_row: the suits that are in no batch */
-    struct buf               unbatched;
+    /* Arrays of struct filing_list_row: all waiting suits, and those that are in no batch */
+    struct buf               waiting, unbatched;
     struct buf batch_ids; /* array of int64_t: IDs of the batches that have waiting suits */
 };
 
@@ -39,6 +40,7 @@ static void suits_awaiting_acceptance_fini(struct suits_awaiting_acceptance *w)
 {
     suit_list_context_fini(&w->lister);
     buf_fini(&w->lost_entry_suit_ids);
+    buf_fini(&w->waiting);
     buf_fini(&w->unbatched);
     buf_fini(&w->batch_ids);
 }
@@ -60,12 +62,30 @@ static enum gz_err collect_suit_with_lost_docket_entries(void *set, const struct
     return id_set_add(set, f->id);
 }
 
-static enum gz_err add_batch_candidate(void *ctx, const struct filing_list_row *r)
+static enum gz_err collect_waiting_suit(void *suits, const struct filing_list_row *r)
+{
+    if (r->is_follow_up || r->is_approved) return GZ_OK;
+    return buf_add(suits, (struct bytes){(const uint8_t *)r, sizeof *r});
+}
+
+static const struct filing_list_row *suit_in_array(const struct buf *suits, size_t i)
+{
+    return (const struct filing_list_row *)(const void *)suits->p + i;
+}
+
+static enum gz_err foresee_batch_of_suit(void *ctx, size_t i)
+{
+    const struct suits_awaiting_acceptance *w = ctx;
+    return acceptance_batch_get_suit(w->lister.desk.db, suit_in_array(&w->waiting, i)->id,
+                                     &(struct acceptance_batch_suit){0});
+}
+
+static enum gz_err add_batch_candidate(void *ctx, size_t i)
 {
     struct suits_awaiting_acceptance *w = ctx;
+    const struct filing_list_row     *r = suit_in_array(&w->waiting, i);
     struct acceptance_batch_suit      m;
-    if (r->is_follow_up || r->is_approved) return GZ_OK;
-    const enum gz_err e = acceptance_batch_get_suit(w->lister.desk.db, r->id, &m);
+    const enum gz_err                 e = acceptance_batch_get_suit(w->lister.desk.db, r->id, &m);
     if (e == GZ_MISSING)
         return buf_add(&w->unbatched, (struct bytes){(const uint8_t *)r, sizeof *r});
     TRY(e);
@@ -82,7 +102,10 @@ static enum gz_err find_suits_awaiting_acceptance(struct suits_awaiting_acceptan
     TRY(suit_list_context_begin(&w->lister, court));
     TRY(list_filings_with_lost_docket_entry(d->db, court, collect_suit_with_lost_docket_entries,
                                             &w->lost_entry_suit_ids));
-    return filing_list_index_each(d->court->index, d->db, court, received, add_batch_candidate, w);
+    TRY(filing_list_index_each(d->court->index, d->db, court, received, collect_waiting_suit,
+                               &w->waiting));
+    return db_read_many(d->db, w->waiting.n / sizeof(struct filing_list_row), foresee_batch_of_suit,
+                        add_batch_candidate, w);
 }
 
 static enum gz_err read_suit_list_row_json(struct suits_awaiting_acceptance *w,
@@ -114,6 +137,27 @@ static int compare_review_deadlines(const void *a, const void *b)
 typedef enum gz_err (*eligible_suit_visitor)(void *ctx, const struct filing_list_row *r,
                                              const struct suit_summary_for_batch_acceptance *s);
 
+struct eligible_suit_search {
+    struct suits_awaiting_acceptance *suits;
+    eligible_suit_visitor             visit;
+    void                             *ctx;
+};
+
+static enum gz_err foresee_unbatched_suit(void *ctx, size_t i)
+{
+    const struct eligible_suit_search *x = ctx;
+    return listed_suit_foresee_row(&x->suits->lister, suit_in_array(&x->suits->unbatched, i)->id);
+}
+
+static enum gz_err visit_unbatched_suit_if_eligible(void *ctx, size_t i)
+{
+    const struct eligible_suit_search       *x = ctx;
+    const struct filing_list_row            *r = suit_in_array(&x->suits->unbatched, i);
+    struct suit_summary_for_batch_acceptance s;
+    TRY(read_batch_eligibility_of_suit(x->suits, r, &s));
+    return s.is_eligible ? x->visit(x->ctx, r, &s) : GZ_OK;
+}
+
 /* Visits the suits that passed all automatic checks and are in no batch yet, the earliest review
  * deadline first. */
 static enum gz_err visit_batch_eligible_suits(struct suits_awaiting_acceptance *w,
@@ -122,12 +166,9 @@ static enum gz_err visit_batch_eligible_suits(struct suits_awaiting_acceptance *
     struct filing_list_row *suits = (void *)w->unbatched.p;
     const size_t            n = w->unbatched.n / sizeof *suits;
     if (n > 0) qsort(suits, n, sizeof *suits, compare_review_deadlines);
-    for (size_t i = 0; i < n && i < SUITS_CONSIDERED_MAX; i++) {
-        struct suit_summary_for_batch_acceptance s;
-        TRY(read_batch_eligibility_of_suit(w, &suits[i], &s));
-        if (s.is_eligible) TRY(visit(ctx, &suits[i], &s));
-    }
-    return GZ_OK;
+    return db_read_many(w->lister.desk.db, n < SUITS_CONSIDERED_MAX ? n : SUITS_CONSIDERED_MAX,
+                        foresee_unbatched_suit, visit_unbatched_suit_if_eligible,
+                        &(struct eligible_suit_search){w, visit, ctx});
 }
 
 /* --- creating an acceptance batch and picking its sample -------------------------------------- */
@@ -239,12 +280,32 @@ static enum gz_err read_sampled_suit_outcome(struct db *db, const struct accepta
     return GZ_OK;
 }
 
-static enum gz_err add_suit_to_batch_status(struct suits_awaiting_acceptance   *w,
-                                            const struct acceptance_batch_suit *m,
-                                            struct batch_sample_status         *b)
+struct batch_status_reader {
+    struct suits_awaiting_acceptance   *suits;
+    const struct acceptance_batch_suit *members;
+    struct batch_sample_status         *status;
+};
+
+static enum gz_err foresee_batch_member(void *ctx, size_t i)
 {
-    DEFER(json_unref) json_t *row = NULL;
-    struct filing_list_row    r;
+    const struct batch_status_reader *x = ctx;
+    struct db                        *db = x->suits->lister.desk.db;
+    const int64_t                     id = x->members[i].filed_id;
+    (void)!filing_list_row_get(db, id, &(struct filing_list_row){0});
+    (void)!acceptance_batch_get_suit(db, id, &(struct acceptance_batch_suit){0});
+    if (x->members[i].is_sample)
+        (void)!read_sampled_suit_outcome(db, &x->members[i], &(enum batch_sample_result){0});
+    return listed_suit_foresee_row(&x->suits->lister, id);
+}
+
+static enum gz_err add_suit_to_batch_status(void *ctx, size_t i)
+{
+    const struct batch_status_reader   *x = ctx;
+    struct suits_awaiting_acceptance   *w = x->suits;
+    const struct acceptance_batch_suit *m = &x->members[i];
+    struct batch_sample_status         *b = x->status;
+    DEFER(json_unref) json_t           *row = NULL;
+    struct filing_list_row              r;
     TRY(filing_list_row_get(w->lister.desk.db, m->filed_id, &r));
     if (m->is_sample) {
         enum batch_sample_result result;
@@ -275,8 +336,8 @@ static enum gz_err load_batch_sample_status(struct suits_awaiting_acceptance *w,
     struct acceptance_batch_suit members[BATCH_MEMBERS_MAX];
     *b = (struct batch_sample_status){.samples = json_array(), .unsampled = json_array()};
     TRY(acceptance_batch_list_suits(w->lister.desk.db, id, members, &b->size));
-    for (size_t i = 0; i < b->size; i++) TRY(add_suit_to_batch_status(w, &members[i], b));
-    return GZ_OK;
+    return db_read_many(w->lister.desk.db, b->size, foresee_batch_member, add_suit_to_batch_status,
+                        &(struct batch_status_reader){w, members, b});
 }
 
 static const json_t *find_unsampled_suit_in_batch(const struct batch_sample_status *b,

@@ -274,6 +274,12 @@ static enum gz_err read_cached_list_row(struct suit_list_context     *l,
                                        last_valid_day);
 }
 
+enum gz_err listed_suit_foresee_row(struct suit_list_context *l, int64_t suit_id)
+{
+    l->text.n = 0;
+    return build_cache_key_of_suit_evidence_check(l->desk.db, suit_id, &l->text);
+}
+
 /* Appends the suit's list row. The field "view" is added to the cached row each time, because it
  * differs between clerks and judges. */
 enum gz_err listed_suit_write_row(struct suit_list_context *l, const struct filing_list_row *r,

@@ -45,6 +45,8 @@ struct suit_summary_for_batch_acceptance {
 enum gz_err listed_suit_read_batch_eligibility(struct suit_list_context                 *l,
                                                const struct filing_list_row             *r,
                                                struct suit_summary_for_batch_acceptance *out);
+/* For db_read_many: asks what the two functions above ask about a suit whose row is cached. */
+enum gz_err listed_suit_foresee_row(struct suit_list_context *l, int64_t suit_id);
 /* Whether the suit belongs in the list of cases: it is registered, was appealed, has a pending
  * request, or awaits a document from the case system. */
 bool        suit_belongs_in_active_case_list(const struct filing_list_row *r);

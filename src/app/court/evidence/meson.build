@@ -5,6 +5,7 @@ app_sources += files(
   'evidence_verifier.c',
   'evidence_verification_results.c',
   'verify_filed_evidence.c',
+  'evidence_uploads.c',
   'evidence_verification_report.c',
   'bank_records_proved_by_evidence.c',
   'verification_report_store.c',

@@ -77,14 +77,15 @@ static bool is_visible_to_higher_court(const struct defendant_document *p)
     return p->is_sent || p->kind == PARTY_PAPER_ADDRESS;
 }
 
-static enum gz_err load_defendant_document(void *ctx, const struct defendant_document_row *row)
+static enum gz_err load_defendant_document(void *ctx, const struct defendant_document_row *row,
+                                           const struct upload *file)
 {
     const struct defendant_load_context *l = ctx;
     struct case_defendant               *d = l->defendant;
     struct submitted_document            p = {.machine_state = row->document,
                                               .received_at = court_time_of_ms(row->received_ms),
-                                              .sent_at = court_time_of_ms(row->sent_ms)};
-    TRY(upload_get_by_id(l->party_case->desk.db, row->upload_id, &p.file));
+                                              .sent_at = court_time_of_ms(row->sent_ms),
+                                              .file = *file};
     d->files_size += p.file.size;
     d->machine.last_document_no = p.machine_state.number;
     if (p.machine_state.kind == PARTY_PAPER_EVIDENCE)

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "app/court/evidence/evidence_uploads.h"
 #include "app/court/filing_content.h"
 #include "app/loan/court_visible_fields.h"
 #include "app/verify/known_kinds.h"
@@ -257,7 +258,6 @@ static enum gz_err verify_filed_certificate(struct evidence_certificate_verify_c
                                             const char *sm3, struct verified_certificate *out)
 {
     const struct court_staff_context *d = x->entries->desk;
-    struct hash                       digest;
     struct upload                     file;
     if (!x->is_verifier_ready) {
         evidence_verifier_fini(&x->verifier);
@@ -265,8 +265,7 @@ static enum gz_err verify_filed_certificate(struct evidence_certificate_verify_c
         x->verifier.wait_left_ms = 0;
         x->is_verifier_ready = true;
     }
-    TRY(text_from_hex(bytes_str(sm3), digest.b, HASH_SIZE));
-    TRY(upload_find_in_filing(d->db, x->entries->suit->id, &digest, &file));
+    TRY(evidence_uploads_find(d->db, x->entries->suit->id, sm3, &file));
     return evidence_verifier_check_file(&x->verifier, &x->entries->filer, NULL, &file, out);
 }
 
@@ -292,17 +291,22 @@ static enum gz_err verify_certificate_and_add_its_log_entry(
     return json_append(h->unsaved_seen, json_string(sm3));
 }
 
+static enum gz_err add_log_entries_of_item(void *ctx, const struct filed_evidence_item *item)
+{
+    TRY(verify_certificate_and_add_its_log_entry(ctx, item->certificate));
+    JSON_EACH(sm3, item->records)
+        TRY(verify_certificate_and_add_its_log_entry(ctx, json_string_value(sm3)));
+    return GZ_OK;
+}
+
 enum gz_err verified_entries_add_from_evidence(struct verified_loan_log_entries *h,
                                                const struct filing_content      *filing,
                                                bool                             *is_pending)
 {
     DEFER(evidence_certificate_context_fini)
     struct evidence_certificate_verify_context x = {.entries = h};
-    POOL_EACH(item, filing->evidence) {
-        TRY(verify_certificate_and_add_its_log_entry(&x, item->certificate));
-        JSON_EACH(sm3, item->records)
-            TRY(verify_certificate_and_add_its_log_entry(&x, json_string_value(sm3)));
-    }
+    TRY(evidence_uploads_visit_items(h->desk->db, h->suit->id, filing, add_log_entries_of_item,
+                                     &x));
     *is_pending = x.is_pending;
     return GZ_OK;
 }
