@@ -18,8 +18,8 @@ BANK = 1
 class ServedSuit:
     """A registered suit against a borrower and a guarantor, both served, with a hearing ahead."""
 
-    def __init__(self, chain):
-        self.courts, self.desk = CourtServices(chain), CaseCommands(chain)
+    def __init__(self, chain, desk=None):
+        self.courts, self.desk = CourtServices(chain), desk or CaseCommands(chain)
         self.page, self.port = DefendantPortal(chain), free_ports(1)
         with open(self.courts.place / "platform.yaml", "a", encoding="utf-8") as config:
             config.write(f"pages_port: {self.port}\n")
