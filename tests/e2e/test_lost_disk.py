@@ -4,9 +4,10 @@ keeper's key everything that was acknowledged is there again, and a destroyed lo
 GUZHENG_SOAK 50,000 rows and 6,000 pushes come first."""
 import os
 import shutil
+import signal
 import time
 
-from support.consortium import count, run
+from support.consortium import COURTS, count, run
 from support.court.court_client import CourtPlatform, build_filing, sm3
 from support.destruction import Office, said
 from support.evidence_client import Api, batch, lines, open_api, repayment
@@ -58,6 +59,10 @@ def submit_rows(chain, result):
 
 
 def lose_under_load(chain, acknowledged):
+    def sequenced():
+        records = chain.status()["records"]
+        return records["integrated"] + records["published"]
+
     chain.batch(2, 2)
     callers = [RecordPusher(chain, f"C{i}", acknowledged) for i in range(CALLERS)]
     check("a large original is taken", callers[0].push("large", make_pdf("large", LARGE)) == 201)
@@ -65,9 +70,18 @@ def lose_under_load(chain, acknowledged):
         caller.start()
     rows = submit_rows(chain, "accepted")
     until(lambda: len(acknowledged) > PUSHES)
+    for court in COURTS:  # The end of the log is on the bank's disk alone.
+        chain.stop(court)
+    for _ in range(2):  # The first answer may be for a submission that a court had fetched.
+        before = sequenced()
+        until(sequenced, lambda now, before=before: now > before)
+    pushes = len(acknowledged)  # A later acknowledgement puts the log's answer into the journal.
+    until(lambda: len(acknowledged) > pushes + CALLERS)
     chain.kill("bank")
     for caller in callers:
         caller.join()
+    for court in COURTS:
+        chain.start(court)
     return rows
 
 
@@ -84,6 +98,7 @@ def check_all_is_there(chain, office, acknowledged, rows):
     check("all is published", until(
         lambda: (records := chain.status()["records"])["published"] == records["total"]),
         chain.status())
+    check("also what the log had answered and no court had", "sent again" in chain.log("bank"))
     taken = run("import", "--socket", chain.socket)
     check("import has nothing to take over", "无需导入" in said(taken)
           and not chain.status()["wants_import"] and chain.status()["lost"]["items"] == 0,
@@ -195,11 +210,20 @@ def bank_loses_its_disk(chain):
 
 # --- the courts' platform ------------------------------------------------------------------------
 
+def move_witness_to_restored_platform(chain, new):
+    """The two share `submitted`. A witness that read the old file would take the platform's next
+    submission for a stolen key. The manual restores to the old path, where this holds anyway."""
+    chain.stop("court-high")
+    config = chain.place / "config.yaml"
+    config.write_text(config.read_text().replace("submitted: submitted",
+                                                 f"submitted: {new / 'submitted'}"))
+    chain.place = new
+
+
 def check_first_backup(chain, config):
     """The journal has brought the database further than the platform's copy of the log."""
     shelf = chain.folder / "new-shelf"
     config.write_text(f"backup_folder: {shelf}\n" + config.read_text())
-    chain.stop("court-high")
     chain.start("court")
     until(lambda: is_listening(chain.court_port))
     run_jobs_once(chain.children["court"].pid)
@@ -237,7 +261,7 @@ def court_loses_its_disk(chain):
           forgotten.returncode == 0 and "--without-journal" in refused, said(forgotten) + refused)
     shutil.rmtree(new)
     court.restore_and_start(backup, new)
-    chain.place = new
+    move_witness_to_restored_platform(chain, new)
     check_first_backup(chain, court.config)
     filer = chain.start_platform()
     check("court: each acknowledged filing is there with its receipt",
@@ -245,12 +269,62 @@ def court_loses_its_disk(chain):
     answer = filer.put(scan[:1], len(scan), 0, sm3(scan))
     check("and the uploaded file", answer[2].get("received") == len(scan)
           and any(p.stat().st_size > len(scan) for p in new.rglob("?" * 32)), answer)
+    filer.post(build_filing("J-later"))
+    check("court: its witness cosigns the next receipt", has_certificate(chain, filer, "J-later"),
+          chain.log("court-high"))
+    return filer
+
+
+def has_certificate(chain, filer, reference):
+    """Waits for the certificate of a filing's receipt, or for a process that gives up."""
+    def is_issued():
+        return filer.get(f"/v1/filings/{reference}/certificate")[0] == 200
+
+    until(lambda: is_issued() or "cosign_stopped" in chain.log("court-high")
+          or "publish_stopped" in chain.log("court"))
+    return is_issued()
+
+
+def lose_answered_receipt(chain, filer, reference):
+    """The bank's log answers the platform, and loses its end before any court has a copy."""
+    log, older, platform = chain.chain / "bank/log", chain.folder / "older", chain.children["court"]
+    chain.wait_for_jobs()
+    size = chain.status()["log"]["size"]
+    chain.stop("bank")
+    shutil.copytree(log, older)
+    filer.post(build_filing(reference))
+    platform.send_signal(signal.SIGSTOP)
+    chain.start_all()
+    until(lambda: chain.status()["log"]["state"] == "running")
+    for court in COURTS:
+        chain.stop(court)
+    platform.send_signal(signal.SIGCONT)
+    until(lambda: chain.status()["log"]["size"] > size)
+    run_jobs_once(platform.pid)
+    chain.kill("bank")
+    shutil.rmtree(log)
+    older.rename(log)
+    chain.start_all()
+    until(lambda: filer.check(build_filing("X"))[0] != 503)  # The platform trusts its clock.
+
+
+def platform_resends_lost_receipts(chain, filer):
+    lose_answered_receipt(chain, filer, "L1")
+    filer.post(build_filing("L2"))
+    check("court: a receipt that the log lost is sent again before the next one",
+          has_certificate(chain, filer, "L1") and has_certificate(chain, filer, "L2"),
+          chain.log("court"))
+    lose_answered_receipt(chain, filer, "L3")
+    chain.submit(chain.batch(3, 1)[0])
+    check("court: and when a record of the bank has taken its index",
+          has_certificate(chain, filer, "L3"), chain.log("court"))
+    check("court: an alarm reports it", "code=taken_over" in chain.log("court"))
 
 
 def main():
     with CourtPlatform() as chain:
         chain.start_all()
-        court_loses_its_disk(chain)
+        platform_resends_lost_receipts(chain, court_loses_its_disk(chain))
         chain.stop("court")
         bank_loses_its_disk(chain)
         check("all stop when asked", set(chain.stop_all()) == {0})

@@ -16,6 +16,7 @@ app_sources += files(
   'loan_number.c',
   'loan_text_encryption.c',
   'lookup_hash.c',
+  'lost_submissions.c',
   'make_record.c',
   'matter_choice.c',
   'matter_keys.c',

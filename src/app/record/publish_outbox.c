@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/record/lost_submissions.h"
 #include "core/submission.h"
 #include "host/alarm.h"
 #include "host/host.h"
@@ -258,6 +259,15 @@ static enum gz_err refused(const struct bank *bank, struct db *db, struct wave *
     return taken(bank, db, w, 1, out);
 }
 
+/* The log expects an earlier number. Unless that is explained, publishing stops for this reason. */
+static enum gz_err resend_or_stop(const struct bank *bank, struct db *db, const struct wave *w,
+                                  const char *why, enum publish_outcome *out)
+{
+    bool is_requeued = false;
+    TRY(lost_submissions_requeue_from(bank, db, w->answers[0].expected, &is_requeued));
+    return is_requeued ? GZ_OK : stop(why, w->list[0].seq, out);
+}
+
 static size_t count_taken(const struct wave *w)
 {
     size_t n = 0;
@@ -286,10 +296,12 @@ static enum gz_err send(const struct bank *bank, struct db *db, struct wave *w,
     if (n > 0) return taken(bank, db, w, n, out);
     switch (w->answers[0].result) {
     case LEDGER_WAITING:
-        return stop("the log expects an earlier number than the store has answered", s->seq, out);
+        return resend_or_stop(bank, db, w,
+                              "the log expects an earlier number than the store has answered", out);
     case LEDGER_CONFLICT: return stop_running(bank, db, s->seq, out);
     case LEDGER_DENIED: return refused(bank, db, w, out);
-    case LEDGER_BEYOND_WINDOW: return stop("the log is far behind the store", s->seq, out);
+    case LEDGER_BEYOND_WINDOW:
+        return resend_or_stop(bank, db, w, "the log is far behind the store", out);
     default: return stop("the log refuses our submission as defective", s->seq, out);
     }
 }
@@ -300,6 +312,7 @@ enum gz_err publish_outbox(const struct bank *bank, struct db *db, uint64_t *mar
     DEFER(wave_fini) struct wave w = {0};
     size_t                       first = 0;
     *out = PUBLISH_IDLE;
+    TRY(lost_submissions_recover(bank, db));
     enum gz_err e = load_wave(bank, db, &w);
     if (e == GZ_MISSING) {
         TRY(gather(bank, db, marked, &first));

@@ -10,8 +10,8 @@ enum publish_outcome {
     PUBLISH_SENT,    /* what was sent was taken; there may be more */
     PUBLISH_MORE,    /* likewise, it was full, and the next is stored */
     PUBLISH_LATER,   /* the log does not accept now: the same bytes again later */
-    PUBLISH_STOPPED, /* the log refuses ours as defective, or has lost what it had: nothing is sent
-                        until somebody has looked */
+    PUBLISH_STOPPED, /* the log refuses ours as defective, or has lost what was published: nothing
+                        is sent until somebody has looked */
     PUBLISH_BEHIND,  /* nor here: the log holds what our store does not know, which was set back to
                         an older backup (import_submissions.h) */
     PUBLISH_COPY,    /* nor here: another copy of this bank may run (comeback.h) */

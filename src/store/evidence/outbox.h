@@ -29,7 +29,7 @@ struct outbox_row {
 };
 enum gz_err outbox_next(struct db *db, struct outbox_row *rows, size_t max, size_t *n);
 
-/* A stored submission. Those without an answer are the last ones: some on the chain, else one. */
+/* A stored submission. Those without an answer are the last ones. */
 struct outbox_submission {
     uint64_t   seq;
     uint32_t   count;
@@ -75,6 +75,9 @@ enum gz_err outbox_lost(struct db *db, uint64_t *n, int64_t *since_ms);
 /* When somebody imported last; 0: never. */
 enum gz_err outbox_last_import(struct db *db, int64_t *at_ms);
 
+/* The log has lost the submissions from this number on: their bytes stay and are sent again, and
+ * their records wait again. *records: those that had a place. In a transaction. */
+enum gz_err outbox_forget_answers(struct db *db, uint64_t seq, uint64_t *records);
 /* The log goes on from an earlier size (docs/dev/chain.md): the submissions from this number on are
  * forgotten, and their records wait again. *records: those that had a place. In a transaction. */
 enum gz_err outbox_rewind(struct db *db, uint64_t seq, uint64_t *records);

@@ -1,5 +1,5 @@
-/* Recovers from a fork of the evidence log. Records that were logged only in the abandoned branch
- * are queued for submission to the log again. */
+/* Recovers from a fork of the evidence log, or from the loss of its end. Records that were logged
+ * only in the abandoned part are queued for submission to the log again. */
 #include "store/db/sql_query_helpers.h"
 #include "store/evidence/outbox_inside.h"
 
@@ -46,14 +46,19 @@ static enum gz_err requeue_records_from_log_index(struct db *db, uint64_t index,
     return DB_RUN(db, "UPDATE place SET count = ?1 - log_index" REACHING, index);
 }
 
-enum gz_err outbox_rewind(struct db *db, uint64_t seq, uint64_t *records)
+enum gz_err outbox_forget_answers(struct db *db, uint64_t seq, uint64_t *records)
 {
     uint64_t          index = 0;
     const enum gz_err e = find_log_index_of_next_accepted_submission(db, seq, &index);
     *records = 0;
     if (e != GZ_MISSING) TRY(e);
     if (e == GZ_OK) TRY(requeue_records_from_log_index(db, index, records));
-    TRY(DB_RUN(db, "DELETE FROM submission_answer WHERE seq >= ?", seq));
+    return DB_RUN(db, "DELETE FROM submission_answer WHERE seq >= ?", seq);
+}
+
+enum gz_err outbox_rewind(struct db *db, uint64_t seq, uint64_t *records)
+{
+    TRY(outbox_forget_answers(db, seq, records));
     return DB_RUN(db, "DELETE FROM submission WHERE seq >= ?", seq);
 }
 
