@@ -143,7 +143,8 @@ def check_own_words(case, pdf, known, guarantor):
           and [one["reason"] for one in part["check"]["remarks"]] == ["笔误", "漏写"], part)
     part = case.confirm(known | {"reason": "更正", "uncompared_reason": "已核对"})
     check("a released request with the draft's values stops the sum",
-          "20000元" in part["further_orders"] and not part["is_compared"], part)
+          "20000元" in part["further_orders"] and not part["is_compared"]
+          and part["check_label"] == "未经比对", part)
 
 
 def check_wordings(case, papers):
@@ -180,6 +181,19 @@ def check_paper_without_text(case, known):
     check("与草稿相同 is offered only without text, as the judge's own statement",
           form["paper_form"]["statement"] == "与草稿相同" and case.is_refused(known)
           and case.confirm(stated)["check_label"] == "未经比对", form["paper_form"])
+    again = prefilled_values(case.judge.ask(case.form)) | BESIDE | {"reason": "更正"}
+    check("never says 「已人工核对」: a statement is only confirmed again",
+          case.confirm(again)["check_label"] == "未经比对")
+
+
+def check_correcting_ruling(case, pdf):
+    checked = case.confirm(prefilled_values(case.seal(pdf)) | BESIDE)
+    case.judge.ask(f"{case.path}/docket", {"code": "correcting_ruling", "text": "补正"}, "paper/1",
+                   ("裁定书.pdf", text_to_pdf("民事裁定书\n裁定如下：\n“十日”补正为“三十日”。")))
+    labels = [part["check_label"]
+              for part in (checked, case.judge.ask(case.path)["operative"]["confirmed"])]
+    check("never says 「已人工核对」: a ruling has corrected the paper since",
+          labels == ["已人工核对", "未经比对"], labels)
 
 
 def main():
@@ -216,6 +230,7 @@ def main():
                         known, guarantor)
         check_added_orders(case, known, strange, extended)
         check_paper_without_text(case, known)
+        check_correcting_ruling(case, papers[0])
     check.finish()
 
 

@@ -6,6 +6,7 @@
 #include "base/chinese_date.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
+#include "litigation/correcting_ruling.h"
 #include "litigation/loan_event.h"
 
 #define PUT_FEN(name, fen) PUT(name, money_of_fen(fen))
@@ -76,8 +77,9 @@ static json_t *late_penalty_json(const struct operative_part *p)
 json_t *operative_part_view_json(const struct decoded_suit *c, const struct operative_part *p,
                                  int defendant_number)
 {
-    const bool is_doubted = c->status.part_differs_since.year != 0;
-    json_t    *liable = json_array(), *instalments = json_array();
+    const bool is_doubted = c->status.part_differs_since.year != 0 ||
+                            correcting_ruling_outdates_part(&c->status.progress.docket);
+    json_t *liable = json_array(), *instalments = json_array();
     POOL_EACH(one, p->liable)
         if (defendant_number == 0 || one->party_number == defendant_number)
             json_array_append_new(

@@ -21,8 +21,9 @@ bool paper_form_request_is_released(const json_t *request)
     return paper_form_is_blank(json_object_get(request, "beside_paper"));
 }
 
-bool paper_form_request_is_statement(const json_t *request)
+bool paper_form_is_stated(const struct paper_form *f, const json_t *request)
 {
+    if (f->starts_unchecked && !paper_form_is_readable(f)) return true;
     return !paper_form_is_blank(json_object_get(request, "by_statement"));
 }
 
@@ -234,7 +235,7 @@ static enum gz_err check_nothing_is_assumed(const struct paper_form *f, const js
 static enum paper_mark mark_of(const struct paper_form *f, const json_t *request,
                                struct paper_outcome outcome)
 {
-    const bool is_statement = paper_form_request_is_statement(request);
+    const bool is_statement = paper_form_is_stated(f, request);
     if (f->is_equal) return MARK_EQUAL;
     if (!f->has_paper && !paper_form_is_readable(f)) return MARK_UNCOMPARED;
     if (!is_statement && !paper_form_request_is_released(request)) return MARK_CHECKED;

@@ -36,6 +36,8 @@ struct paper_form {
      * and the answers of the part that they amend. Those fill the unread fields that are kept. */
     const struct standing_orders     *standing;
     const json_t                     *amended;
+    /* Beside a scan, the form starts with a part that was only stated, so nobody types it. */
+    bool                              starts_unchecked;
 };
 
 bool    paper_form_is_readable(const struct paper_form *f);
@@ -48,8 +50,8 @@ json_t *paper_form_json(const struct paper_form *f, const struct form *form,
 
 /* A released request lacks the member `beside_paper`. It has at most a general reason. */
 bool paper_form_request_is_released(const json_t *request);
-/* Whether the person has only taken over the statement's answers. */
-bool paper_form_request_is_statement(const json_t *request);
+/* Whether the person has only taken over a statement's answers, now or in an earlier part. */
+bool paper_form_is_stated(const struct paper_form *f, const json_t *request);
 /* Returns the initial values of the declared `fields` as a new request. A released program sends
  * the superseded fields too. */
 enum paper_request_age { REQUEST_IS_CURRENT, REQUEST_IS_RELEASED };

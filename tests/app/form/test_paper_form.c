@@ -282,6 +282,8 @@ static void only_a_paper_that_bears_a_statement_out_makes_it_checked(void **stat
     open_form(&whole, WHOLE, bank_fees);
     assert_label(&whole, "{'by_statement':'1'}", "已人工核对");
     assert_label(&whole, "{'by_statement':'1','principal':'100000'}", "未经比对");
+    assert_label(&whole, "{'principal':'100000'}", "未经比对");
+    assert_label(&whole, "{'days':null}", "未经比对");
 
     open_form(&cut, PAYS "。", bank_fees);
     assert_has(cut.page,

@@ -375,14 +375,13 @@ static void add_link_to_paper(const struct decided_suit_context *s,
 }
 
 /* Says how the part was held against its paper. `entry` is NULL while the court's part waits. */
-static void add_outcome(const struct suit_in_history *suit, const struct judgment_entry *entry,
+static void add_outcome(const struct decided_suit_context *s, const struct judgment_entry *entry,
                         struct post_judgment_stage *stage)
 {
     DEFER(wiped_buf_fini) struct buf remarks = {0};
-    const struct operative_part     *marked =
-        entry == NULL ? &suit->court_part->part : paper_doubts_marked_part(suit, entry);
-    json_object_set_new(stage->json, "check_label", json_string(paper_doubts_label(marked)));
-    if (paper_doubts_describe_for_reviewer(suit, entry, &remarks) == GZ_OK)
+    const struct decision_shelf      shelf = decided_suit_shelf(s);
+    json_object_set_new(stage->json, "check_label", json_string(paper_doubts_label(&shelf, entry)));
+    if (paper_doubts_describe_for_reviewer(s->debt->suit, entry, &remarks) == GZ_OK)
         post_judgment_stage_add_text(stage, json_of_bytes_unless_empty(buf_bytes(&remarks)));
 }
 
@@ -417,7 +416,7 @@ static void offer_to_adopt_court_judgment_terms(const struct post_judgment_conte
         post_judgment_stage_add_text(stage, json_sprintf("法院的说明：%s", court_terms->remark));
     if (court_terms->differs_since.year == 0)
         post_judgment_stage_add_text(stage, describe_comparison(&court_terms->part));
-    add_outcome(debt->suit, NULL, stage);
+    add_outcome(&o->suit, NULL, stage);
     if (court_terms->part.differences.n > 0)
         json_object_set_new(stage->json, "differences",
                             orders_differences_encode(court_terms->part.differences));
@@ -466,8 +465,8 @@ static void fill_stage_with_entered_operative_part(const struct post_judgment_co
     const bool differs = court_terms != NULL && court_terms->differences[0] != 0;
     const bool lacks_days =
         unknown_days_lack_time_to_pay(o->suit.history, o->suit.reference) && !debt->is_paid;
-    const bool is_unshown_win = is_granted_in_full(debt) &&
-                                !paper_doubts_are_none(paper_doubts_marked_part(debt->suit, entry));
+    const struct decision_shelf shelf = decided_suit_shelf(&o->suit);
+    const bool is_unshown_win = is_granted_in_full(debt) && !paper_doubts_are_none(&shelf, entry);
     const bool is_in_doubt = suit_judgment_is_in_doubt(debt->suit) || lacks_days || is_unshown_win;
     post_judgment_stage_set_status(
         stage, is_less || is_twice || is_due || differs || is_in_doubt ? "warn" : "ok",
@@ -487,7 +486,7 @@ static void fill_stage_with_entered_operative_part(const struct post_judgment_co
         post_judgment_stage_add_text(
             stage, json_sprintf("履行期限不详：%s",
                                 unknown_days_pay_by_advice(o->suit.history, o->suit.reference)));
-    add_outcome(debt->suit, entry, stage);
+    add_outcome(&o->suit, entry, stage);
     add_rows_for_operative_part(&o->suit, debt->operative_part, stage);
     if (entry->has_scan) json_object_set_new(stage->json, "scan", json_string(entry->record));
     add_button_to_enter_operative_part(o, debt->decision_kind, is_due || is_unchecked, stage);

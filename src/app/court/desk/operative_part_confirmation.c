@@ -316,6 +316,19 @@ static enum gz_err answer_ancillary_fields(const struct case_with_defendants *c,
     return operative_part_form_prefill_ancillary(&proposed.part, answers);
 }
 
+/* Beside a scan, the form starts with the newest stored part of its kind. */
+static enum gz_err note_unchecked_start(const struct decoded_suit      *c,
+                                        const struct decision_document *decision,
+                                        struct paper_form              *paper)
+{
+    DEFER(case_operative_part_fini) struct case_operative_part earlier = {0};
+    TRY(case_operative_part_read(c, court_status_newest_part(&c->status), &earlier));
+    paper->starts_unchecked = earlier.stored != NULL &&
+                              earlier.part.document_kind == decision->kind &&
+                              earlier.part.outcome.mark == MARK_UNCOMPARED;
+    return GZ_OK;
+}
+
 /* What a released request leaves out comes from the draft only if the texts are then equal, or if
  * the paper cannot be read. */
 static enum gz_err read_request(const struct case_with_defendants *c,
@@ -372,6 +385,7 @@ enum gz_err operative_part_validate(const struct case_with_defendants *court_cas
     out->part.case_number = pool_copy_string(&out->pool, bytes_str(c->status.case_number));
     out->part.pdf_hash = pool_copy_string(&out->pool, bytes_str(decision->sm3));
     TRY(check_day_base_is_chosen(&out->part, answers, why));
+    TRY(note_unchecked_start(c, decision, &out->check.paper));
     if (!decision->is_draft)
         TRY(paper_check_conclude(&out->check, answers, &out->form, &out->part, why));
     /* The judge's reason is stored in the filing's status, which must not name anybody, so the

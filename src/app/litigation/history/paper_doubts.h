@@ -3,15 +3,16 @@
 #pragma once
 #include "app/litigation/history/staff_judgment_entries.h"
 #include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/received_decision.h"
 
 /* Whether the paper has the part's text, or a person has checked the part beside it. */
-bool                         paper_doubts_is_shown(const struct operative_part *p);
-const char                  *paper_doubts_label(const struct operative_part *p);
-/* Whether the part is shown, and no value or sentence disagrees with the paper or is unanswered. */
-bool                         paper_doubts_are_none(const struct operative_part *p);
-/* Returns the part whose mark applies to the entry: the court's, if the entry only repeats it. */
-const struct operative_part *paper_doubts_marked_part(const struct suit_in_history *suit,
-                                                      const struct judgment_entry  *entry);
+bool        paper_doubts_is_shown(const struct operative_part *p);
+/* Returns the entry's mark, or that of the court's waiting part if `entry` is NULL. */
+const char *paper_doubts_label(const struct decision_shelf *shelf,
+                               const struct judgment_entry *entry);
+/* Whether the entry's check still holds, and no value or sentence disagrees with the paper or is
+ * unanswered. */
+bool paper_doubts_are_none(const struct decision_shelf *shelf, const struct judgment_entry *entry);
 
 /* Stops the sum for what a released request has left open, and for a paper that contradicts the
  * current entry and that its officer has not seen. That paper is read, so this may run Poppler and

@@ -269,10 +269,21 @@ static void begin_form(const struct decided_suit_context *s, enum decision_docum
     prepare_statement(f);
 }
 
+/* Whether the earlier answers come from a statement of the judge or of an officer. */
+static bool are_earlier_answers_stated(const struct officer_form *f)
+{
+    const struct court_operative_part *sent = waiting_court_part(f);
+    if (f->earlier == NULL) return false;
+    if (sent != NULL) return sent->part.outcome.mark == MARK_UNCOMPARED;
+    return judgment_last_entered_operative_part(f->suit->history, f->suit->reference)
+               ->statement[0] != 0;
+}
+
 static enum gz_err propose_values(struct officer_form *f)
 {
     json_decref(f->initial_values);
     if (f->earlier == NULL) f->beside.form.earlier = f->earlier = earlier_answers(f);
+    f->beside.form.starts_unchecked = are_earlier_answers_stated(f);
     if (f->amended == NULL) f->beside.form.amended = f->amended = amended_answers(f);
     f->beside.definition.initial_values = f->initial_values = paper_form_propose(&f->beside.form);
     return f->initial_values == NULL ? GZ_MEMORY : pool_check_for_failed_allocation(&f->pool);

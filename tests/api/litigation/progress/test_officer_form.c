@@ -714,6 +714,34 @@ static void the_form_applies_a_correcting_ruling(void **state)
     assert_int_equal(
         try_step(&d, enter_judgment, "{" NEW ",'replaces':true,'reason':'未变','penalty':'4000'}"),
         GZ_MALFORMED);
+    NEVER_SAYS("已人工核对", assert_stage(&d, "check_label", "未经比对"));
+}
+
+static void a_check_holds_only_for_the_paper_that_was_seen(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    DEFER(json_unref) json_t                  *first = enter_first_judgment(&d);
+    court_sends(&d, SMALL);
+    assert_stage(&d, "check_label", "未经比对");
+    set_docket(&d, "");
+    assert_stage(&d, "check_label", "未经比对");
+    NEVER_SAYS("全部支持", assert_stage(&d, "tone", "warn"));
+    set_docket(&d, json_string_value(first));
+    assert_stage(&d, "check_label", "已人工核对");
+}
+
+static void a_statement_is_not_checked_by_confirming_it_again_beside_a_scan(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    court_sends(&d, "示范县人民法院");
+    take_step(&d, enter_judgment, "{" NEW ",'by_statement':'1','days':'10','fee':'0'}");
+    for (int i = 0; i < 2; i++) {
+        take_step(&d, enter_judgment, "{" NEW ",'replaces':true,'reason':'更正','days':'15'}");
+        assert_stage(&d, "check_label", "未经比对");
+    }
+    court_sends(&d, FULL);
+    take_step(&d, enter_judgment, "{" NEW ",'replaces':true,'reason':'按文书'}");
+    assert_stage(&d, "check_label", "已人工核对");
 }
 
 int main(int argc, char **argv)
@@ -745,6 +773,8 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_wrong_paper_from_the_court_proposes_nothing),
         INSTALLED_TEST(the_form_joins_the_first_judgment_and_its_appeal),
         INSTALLED_TEST(the_form_applies_a_correcting_ruling),
+        INSTALLED_TEST(a_check_holds_only_for_the_paper_that_was_seen),
+        INSTALLED_TEST(a_statement_is_not_checked_by_confirming_it_again_beside_a_scan),
         INSTALLED_TEST(every_way_in_checks_the_heading),
         INSTALLED_TEST(a_file_sent_with_a_released_request_is_read)};
     assert(argc > 1);
