@@ -5,6 +5,7 @@ from datetime import date, datetime, time
 from decimal import Decimal
 from urllib.parse import quote, unquote
 
+from support.bank.sheet_import import SheetImport
 from support.consortium import Checks, Consortium
 from support.court.judgment_files import prefilled_values
 from support.loans.scripted_loan import ScriptedLoan, StaffClient
@@ -115,6 +116,23 @@ def check_example(life):
     life.officer.ask(f"suits/{small}/judged",
                      {"act": "take_back", "record": record, "reason": "登记有误"})
     check("revoking it restores both", listed_debts(life, *suits) == ["40525.00", "413937.50"])
+
+
+def check_previewed_share(life):
+    def previewed(*rows):
+        sheet = as_csv([list(rows[0]), *(list(one.values()) for one in rows)])
+        items = SheetImport(life.officer, {"台账.csv": sheet}).preview()["items"]
+        return ["debt_today" in item for item in items]
+
+    first, second = row("V-1", 91, "40000"), row("V-2", 91, "300000")
+    check("loans of a case without money have their own debts", all(previewed(first, second)))
+    suit, = import_rows(life, first)
+    transfer(life, suit, "30000")
+    check("so has a case's only loan", previewed(first | {"本金": "50000"}) == [True])
+    check("no debt is previewed that the division of the money will change",
+          previewed(first, second) + previewed(second) == [False] * 3)
+    import_rows(life, second)
+    check("nor for a corrected balance", previewed(first | {"本金": "1000"}) == [False])
 
 
 def has_period(life, suit):
@@ -519,6 +537,7 @@ def main():
         check_strangers(life)
         check_many_loans(life)
         check_phone(life)
+        check_previewed_share(life)
     check.finish()
 
 

@@ -11,9 +11,10 @@
 /* What the open import knows of one row before it is checked. */
 struct case_row {
     struct import_place place;
-    const char         *reference;       /* of the stored suit that the row names, or "" */
-    unsigned            duplicate_of;    /* the line of an earlier row with its contract, or 0 */
-    case_value_set      repeated_totals; /* another row of the same case states the same sum */
+    const char         *reference;    /* of the stored suit that the row names, or "" */
+    unsigned            duplicate_of; /* the line of an earlier row with its contract, or 0 */
+    /* The totals, and the court, that another row with one of its case numbers states too. */
+    case_value_set      repeated;
 };
 struct case_import_check {
     const struct import_source   *source;

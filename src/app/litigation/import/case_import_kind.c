@@ -170,6 +170,18 @@ static void describe_case(struct import_item *item, const json_t *same_number)
     if (same_number != NULL) add_notice(item, same_number);
 }
 
+/* A loan's share of its case's money depends on the other loans, which are previewed apart. */
+static enum gz_err withhold_shared_debt(const struct case_import_check *x, struct import_item *item)
+{
+    const char *notice = "本案的回款由几笔贷款分摊，导入后重新计算：今日欠款请届时在案件中查看。";
+    bool        is_shared;
+    TRY(case_number_check_shares_money(x, item->plan, &is_shared));
+    if (!is_shared) return GZ_OK;
+    item->debt_today = (struct import_sum){0};
+    POOL_APPEND(&item->pool, item->notices, &notice);
+    return pool_check_for_failed_allocation(&item->pool);
+}
+
 /* --- checking --------------------------------------------------------------------------------- */
 
 static enum gz_err check_case(void *state, size_t index, enum import_purpose purpose,
@@ -204,7 +216,8 @@ static enum gz_err check_case(void *state, size_t index, enum import_purpose pur
         return json_assign_or_fail_if_null(&item->released, encode_released_case(c, same_number));
     if (purpose == IMPORT_TO_WRITE || !is_planned) return GZ_OK;
     describe_case(item, same_number);
-    return import_outcome_calculate(source->l, &records.list, item);
+    TRY(import_outcome_calculate(source->l, &records.list, item));
+    return withhold_shared_debt(x, item);
 }
 
 /* --- writing ---------------------------------------------------------------------------------- */

@@ -43,10 +43,10 @@ static enum gz_err read_indexed_suit(const struct case_import_check *x,
                                    &out->identity);
 }
 
-/* --- totals that the rows of one case repeat -------------------------------------------------- */
+/* --- values that the rows of one case repeat -------------------------------------------------- */
 
-/* Notes the row's total under one of its case numbers. `first_rows` maps such keys to indexes. */
-static enum gz_err note_total(struct case_import_check *x, struct case_row *own, size_t column,
+/* Notes the row's value under one of its case numbers. `first_rows` maps such keys to indexes. */
+static enum gz_err note_value(struct case_import_check *x, struct case_row *own, size_t column,
                               const char *number, json_t *first_rows)
 {
     const struct import_row   *row = own->place.row;
@@ -63,8 +63,18 @@ static enum gz_err note_total(struct case_import_check *x, struct case_row *own,
     if (json_unpack(first_rows, "{s:I}", name, &first) != 0)
         return json_put(first_rows, name, json_integer(own - x->rows.all));
     if (&x->rows.all[first] == own) return GZ_OK;
-    x->rows.all[first].repeated_totals |= CASE_VALUE(column);
-    own->repeated_totals |= CASE_VALUE(column);
+    x->rows.all[first].repeated |= CASE_VALUE(column);
+    own->repeated |= CASE_VALUE(column);
+    return GZ_OK;
+}
+
+static enum gz_err note_under_all_numbers(struct case_import_check *x, struct case_row *own,
+                                          size_t column, json_t *first_rows)
+{
+    POOL_EACH(number, own->place.row->cells[COL_NUMBERS])
+        TRY(note_value(x, own, column, *number, first_rows));
+    POOL_EACH(number, own->place.row->cells[COL_ENFORCEMENT_NUMBERS])
+        TRY(note_value(x, own, column, *number, first_rows));
     return GZ_OK;
 }
 
@@ -72,14 +82,10 @@ enum gz_err case_number_check_rows(struct case_import_check *x)
 {
     DEFER(json_unref) json_t *first_rows = json_object();
     POOL_EACH(own, x->rows) {
-        const struct import_row *row = own->place.row;
-        for (size_t total = COL_CLAIMED; total <= COL_RECOVERED; total++) {
-            if (strpbrk(import_row_text(row, total), "123456789") == NULL) continue;
-            POOL_EACH(number, row->cells[COL_NUMBERS])
-                TRY(note_total(x, own, total, *number, first_rows));
-            POOL_EACH(number, row->cells[COL_ENFORCEMENT_NUMBERS])
-                TRY(note_total(x, own, total, *number, first_rows));
-        }
+        TRY(note_under_all_numbers(x, own, COL_COURT, first_rows));
+        for (size_t total = COL_CLAIMED; total <= COL_RECOVERED; total++)
+            if (strpbrk(import_row_text(own->place.row, total), "123456789") != NULL)
+                TRY(note_under_all_numbers(x, own, total, first_rows));
     }
     return GZ_OK;
 }
@@ -111,7 +117,7 @@ static enum gz_err find_totals_of_other_loans(const struct case_import_check *x,
 
 enum gz_err case_number_check_totals(const struct case_import_check *x, struct checked_case *c)
 {
-    case_value_set fresh = 0, repeated = c->row->repeated_totals;
+    case_value_set fresh = 0, repeated = c->row->repeated;
     for (size_t total = COL_CLAIMED; total <= COL_RECOVERED; total++)
         if (imported_case_is_above_zero(&c->given, total) &&
             import_comparison_of(TEXT(total), stored_case_value(&c->stored, total)) != VALUE_EQUAL)
@@ -122,6 +128,39 @@ enum gz_err case_number_check_totals(const struct case_import_check *x, struct c
         import_sheet_set_aside(c->row->place.sheet, c->row->place.row, total, REPEATED);
         TEXT(total) = "";
     }
+    return GZ_OK;
+}
+
+/* --- money that the loans of one case share --------------------------------------------------- */
+
+static enum gz_err has_received_money(const struct case_import_check *x,
+                                      const struct case_identity     *id,
+                                      const struct case_number_row *row, bool *out)
+{
+    DEFER(indexed_suit_fini) struct indexed_suit stored = {0};
+    TRY(read_indexed_suit(x, row, &stored));
+    *out = stored.suit != NULL && case_identity_has_same_court(id, &stored.identity) &&
+           stored.suit->received_payments.n > 0;
+    return GZ_OK;
+}
+
+enum gz_err case_number_check_shares_money(const struct case_import_check *x,
+                                           const struct checked_case *c, bool *out)
+{
+    DEFER(case_number_rows_fini) struct case_number_rows rows = {0};
+    struct case_identity                                 id;
+    const char *const                                   *values = c->revision.revised.values;
+    bool has_other_loan = (c->row->repeated & CASE_VALUE(COL_COURT)) != 0;
+    *out = false;
+    TRY(case_identity_of_texts(x->source->l->bank, values[COL_COURT], values[COL_NUMBERS],
+                               values[COL_ENFORCEMENT_NUMBERS], &id));
+    POOL_EACH(number, id.numbers) TRY(case_number_index_find(x->source->l->db, *number, &rows));
+    /* So many loans are no case. Each can stand under each of the numbers. */
+    if (case_number_rows_count_entered(&rows) > CASE_LOANS_MAX * id.numbers.n) return GZ_OK;
+    POOL_EACH(row, rows) has_other_loan |= row->is_entered && row->loan_id != c->stored.loan_id;
+    if (!has_other_loan) return GZ_OK;
+    POOL_EACH(row, rows)
+        if (row->is_entered && !*out) TRY(has_received_money(x, &id, row, out));
     return GZ_OK;
 }
 
