@@ -336,6 +336,30 @@ def check_papers_again(bank):
           "保证合同签订日期" in str(items["XD-107"]["stops"]), items)
 
 
+def check_doubtful_sheets(bank):
+    """Each row is a copy of one that can be sued, and only its scans are left out."""
+    last_year = old_loans(date.today() - timedelta(365))
+    old = last_year[LOANS][0] | {"协议号": "XD-700", "借据号": "O1"}
+    paid = [one | {"借据号": "O1"} for one in last_year[REPAID] if one["借据号"] == "JJ7001"]
+    [guaranteed] = rows_of("XD-102", 协议号="XD-701", 借据号="O2")
+    at_once = guaranteed | {"协议号": "XD-702", "借据号": "O3",
+                            "保证合同签订日": guaranteed["签约日"]}
+    rows = [old, guaranteed, at_once,
+            *rows_of("XD-103", 协议号="XD-703", 借据号="O4", 抵押登记="未登记"),
+            *rows_of("XD-103", 协议号="XD-704", 借据号="O5")]
+    _, items = bank.upload({LOANS: rows, REPAID: paid})
+
+    def loans_with(level, words):
+        return [no for no, item in items.items() if words in str(item[level])]
+
+    check("never says 「可起诉」: the balance is a year old",
+          loans_with("notices", "余额已超过") == ["XD-700"], items)
+    check("never says 「可起诉」: a guarantee of another day lacks its paper",
+          loans_with("stops", "保证合同") == ["XD-701"], items)
+    check("never says 「可起诉」: the mortgage is not registered",
+          loans_with("notices", "抵押未登记") == ["XD-703"], items)
+
+
 def check_refusals(bank):
     wrong = [({"协议号": "XD-101", "用信主体": "佟见微", "证件号": NUMBERS["佟见微"]},
               "另一名借款人"),
@@ -344,7 +368,9 @@ def check_refusals(bank):
              ({"证件号": "379999197806123010"}, "有效的证件号码"),
              # This one has a credit code's check digit.
              ({"证件号": "379999197806121040"}, "有效的证件号码"),
-             ({"网点": "青堂支行"}, "没有该支行"),
+             ({"网点": "青堂支行"}, "没有该支行"), ({"额度到期日": "2020-01-01"}, "早于放款日"),
+             ({"借据号": "JJ7001"}, "合同XD-101下也有该借据"),
+             ({"借据号": "N50"}, "也有该借据"), ({"借据号": "N50"}, "也有该借据"),
              ({"结欠本金": "200000.01"}, "多于放款金额"), ({"扣息日": "10日和25日"}, "每月的几号"),
              ({"表内外挂账": ""}, "未填写"), ({"罚息利率": "9%"}, "不符"),
              ({"担保人": "甲一、乙二", "担保人证件号": NUMBERS["佟见微"]}, "逐项填写")]
@@ -377,6 +403,7 @@ def main():
         check_joined_headings(bank)
         check_conflicts(bank)
         check_papers_again(bank)
+        check_doubtful_sheets(bank)
         check_refusals(bank)
     check.finish()
 

@@ -4,6 +4,9 @@
 #include "app/loan/terms_from_note.h"
 #include "base/wiped_buf.h"
 
+/* Banks export their balances at least once a quarter. The finding's text has this number too. */
+enum { BALANCE_AGE_DAYS_MAX = 100 };
+
 static enum gz_err screen_terms_from_note(struct screened_loan *s)
 {
     DEFER(buf_fini) struct buf   reason = {0};
@@ -19,30 +22,34 @@ static enum gz_err screen_terms_from_note(struct screened_loan *s)
                                              "请对照合同在表中补上这几列，再次导入");
 }
 
-/* Only the bank's balance shows that a sheet's repayments are complete. One from before the default
- * says nothing about the payment that is claimed to be missing. A source system that reports the
- * note's repayments vouches for them itself. */
-static bool is_default_unconfirmed(const struct loan_note *n)
+/* Only the bank's balance shows that a sheet's repayments are complete. A source system that
+ * reports the note's repayments vouches for them itself. */
+static bool rests_on_balance(const struct loan_note *n)
 {
     if (!n->is_sued || !loan_entry_is_imported(n->drawdown) || n->balance == NULL) return false;
     for (size_t i = 0; i < n->payments_n; i++)
         if (!n->payments[i]->record->is_typed) return false;
-    return n->balance->day < n->overdue_since;
+    return true;
 }
 
-/* A payment during a suit may move the default past the balance on which it was filed. */
+/* A balance from before the default says nothing about the payment that is claimed to be missing.
+ * But a payment during a suit may move the default past the balance on which it was filed. */
 static enum gz_err screen_day_of_balance(struct screened_loan *s)
 {
     const struct loan_calc_result *a = &s->claim.calculation;
     POOL_EACH(e, s->history->events)
         if (loan_event_kind_is_in(e, ON(FILED))) return GZ_OK;
-    for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++)
-        if (is_default_unconfirmed(n))
+    bool is_old = false;
+    for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++) {
+        if (!rests_on_balance(n)) continue;
+        is_old |= date_to_days(a->day) - n->balance->day > BALANCE_AGE_DAYS_MAX;
+        if (n->balance->day < n->overdue_since)
             return screening_results_add_with_reason(
                 &s->findings, SCREENING_SCREEN_RECORDS,
                 BYTES_LIT("账面余额的基准日早于逾期起日，不能说明其后没有还款"),
                 "请导入最近的余额，以及其间的全部还款");
-    return GZ_OK;
+    }
+    return is_old ? screening_results_add(&s->findings, SCREENING_SCREEN_BALANCE_OLD, NULL) : GZ_OK;
 }
 
 static bool is_imported_note(const struct loan_calc_result *a, const char *number)

@@ -17,6 +17,7 @@
 #include "app/litigation/history/loan_history.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/settings/suit_settings.h"
+#include "app/litigation/suit/recorded_collateral.h"
 #include "app/litigation/suit/answers_to_suit_draft_problems.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "base/text.h"
@@ -199,6 +200,20 @@ static enum gz_err screen_earlier_suits_and_time_limits(
     return screen_expired_rights(s->history, s->suit, request->today, &s->findings);
 }
 
+/* A mortgage on land or buildings arises only with its registration. One on movables arises
+ * without, and no record tells the two apart. LAW 民法典#402 */
+static enum gz_err screen_unregistered_mortgages(const struct loan_obligations *o,
+                                                 struct screened_loan          *s)
+{
+    POOL_EACH(one, o->securities) {
+        if (one->kind != SECURED_BY_MORTGAGE || one->state != SECURITY_CLAIMED) continue;
+        const struct bytes object = bytes_str(one->object);
+        if (!one->is_registered && recorded_collateral_is_unregistered(&s->facts, object))
+            TRY(screening_results_add(&s->findings, SCREENING_SCREEN_UNREGISTERED, &object));
+    }
+    return GZ_OK;
+}
+
 static enum gz_err screen_omissions(const struct litigation_context     *l,
                                     const struct loan_screening_request *asked,
                                     const json_t *collected, struct screened_loan *s)
@@ -206,6 +221,7 @@ static enum gz_err screen_omissions(const struct litigation_context     *l,
     DEFER(loan_obligations_fini) struct loan_obligations o = {0};
     const struct suit_staff_input input = {asked->typed_fields, .edits = s->manual_edits};
     TRY(suit_compose_obligations(&s->facts, l->settings, collected, input, &o));
+    TRY(screen_unregistered_mortgages(&o, s));
     return suit_omissions_screen(&o, &s->findings);
 }
 

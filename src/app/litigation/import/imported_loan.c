@@ -95,6 +95,8 @@ static struct note_row decode_note_row(struct imported_loan *loan, struct import
     n.penalty_rate = read_penalty_rate(loan, at, n.rate);
     if (is_before(n.lent_on, n.signed_on)) FAULT(LOANS_SIGNED, "晚于放款日：请核对这两个日期");
     if (is_before(n.due_on, n.lent_on)) FAULT(LOANS_DUE, "早于放款日：请核对这两个日期");
+    if (is_before(day_in(at, LOANS_TERM_END), n.lent_on))
+        FAULT(LOANS_TERM_END, "早于放款日：请核对这两个日期；合同已展期的，填写展期后的到期日");
     if (is_before(n.balance_on, n.lent_on))
         FAULT(LOANS_BALANCE_DAY, "早于放款日：请核对这两个日期");
     if (is_before(loan->today, n.balance_on)) FAULT(LOANS_BALANCE_DAY, "晚于今日：请核对");

@@ -16,6 +16,8 @@
 #include "host/json_type_conversions.h"
 #include "litigation/lenient_text_compare.h"
 
+enum { LOANS_OF_A_NOTE_MAX = 4 };
+
 void loan_grouping_fini(struct loan_grouping *g)
 {
     json_decref(g->by_contract);
@@ -77,10 +79,23 @@ static enum gz_err find_or_add_loan(struct loan_grouping *g, struct bytes contra
 /* --- stored loans ----------------------------------------------------------------------------- */
 
 struct stored_search {
-    const char *const *fields;
-    struct bytes       number;
-    json_t            *contracts;
+    const char *const       *fields;
+    struct bytes             number;
+    json_t                  *contracts;
+    const struct import_row *twin_of; /* If it is set, only a loan with this row's drawdown fits. */
 };
+
+static bool has_drawdown_of_row(const struct loan_facts *f, const struct voucher_record *r,
+                                const struct import_row *row)
+{
+    const struct voucher_record *contract = loan_contract_or_ledger(f);
+    const struct bytes           borrower = bytes_str(import_row_text(row, LOANS_BORROWER_ID));
+    return record_is_current_and_of_kind(f, r, "loan.drawdown") &&
+           bytes_eq(loan_field_value(f, r, "amount"),
+                    bytes_str(import_row_text(row, LOANS_AMOUNT))) &&
+           (id_numbers_match(loan_field_value(f, contract, "borrower.id_number"), borrower) ||
+            id_numbers_match(loan_field_value(f, contract, "borrower.credit_code"), borrower));
+}
 
 /* The search also finds numbers that merely end so. */
 static enum gz_err note_found_loan(void *ctx, const struct loan_facts *f,
@@ -91,26 +106,27 @@ static enum gz_err note_found_loan(void *ctx, const struct loan_facts *f,
     (void)match;
     for (size_t i = 0; i < f->rows.records_n && contract_no.n > 0; i++)
         for (const char *const *field = s->fields; *field != NULL; field++)
-            if (id_numbers_match(loan_field_value(f, &f->rows.records[i], *field), s->number))
+            if (id_numbers_match(loan_field_value(f, &f->rows.records[i], *field), s->number) &&
+                (s->twin_of == NULL || has_drawdown_of_row(f, &f->rows.records[i], s->twin_of)))
                 return json_append(s->contracts, json_of_bytes(contract_no));
     return GZ_OK;
 }
 
 /* Returns a new array of the contract numbers of the loans within reach that have this number. */
-static enum gz_err search_stored_loans(struct loan_grouping *g, const char *const *fields,
-                                       struct bytes number, json_t **out)
+static enum gz_err search_stored_loans(struct loan_grouping *g, struct stored_search s,
+                                       json_t **out)
 {
     enum { INDEX_ROUNDS_MAX = 20 };
     const struct litigation_context *l = g->source->l;
     DEFER(buf_fini) struct buf       why = {0};
-    struct stored_search             s = {fields, number, *out = json_array()};
     bool                             has_more = !g->is_search_prepared;
+    s.contracts = *out = json_array();
     for (size_t i = 0; has_more && i < INDEX_ROUNDS_MAX; i++)
         TRY(loan_search_index_update_if_writable(l->bank, l->db, &has_more));
     g->is_search_prepared = true;
     const struct loan_search search = {l->bank, l->db,           &g->source->permit,
                                        &s,      note_found_loan, FIND_LOANS_MAX};
-    const enum gz_err        e = loans_find(&search, number, &has_more, &why);
+    const enum gz_err        e = loans_find(&search, s.number, &has_more, &why);
     return e == GZ_MALFORMED ? GZ_OK : e;
 }
 
@@ -146,7 +162,8 @@ static enum gz_err find_stored_note(struct loan_grouping *g, struct bytes note, 
 {
     DEFER(json_unref) json_t *contracts = NULL;
     size_t                    loan;
-    TRY(search_stored_loans(g, WORDS("note_no"), note, &contracts));
+    TRY(search_stored_loans(g, (struct stored_search){WORDS("note_no"), .number = note},
+                            &contracts));
     if (json_array_size(contracts) != 1) {
         TRY(json_append(loans, json_null()));
         return json_append(loans, json_null());
@@ -184,6 +201,59 @@ static enum gz_err group_rows(struct loan_grouping *g, const struct sheet_kind *
     return GZ_OK;
 }
 
+/* --- one drawdown under two contract numbers -------------------------------------------------- */
+
+static bool has_row_of_same_drawdown(const struct loan_group *other, const struct import_row *row)
+{
+    static const size_t columns[] = {COLUMN_NOTE, LOANS_BORROWER_ID, LOANS_AMOUNT};
+    POOL_EACH(at, other->rows) {
+        bool is_same = at->sheet->kind == &loans_sheet_kind;
+        for (size_t i = 0; is_same && i < COUNT_OF(columns); i++)
+            is_same =
+                strcmp(import_row_text(at->row, columns[i]), import_row_text(row, columns[i])) == 0;
+        if (is_same) return true;
+    }
+    return false;
+}
+
+/* Sets *out to the contract number of another loan with the row's drawdown, or to NULL. */
+static enum gz_err find_twin(struct loan_grouping *g, const struct loan_group *own,
+                             const struct import_row *row, const char **out)
+{
+    DEFER(json_unref) json_t *stored = NULL;
+    const struct bytes        note = bytes_str(import_row_text(row, COLUMN_NOTE));
+    json_t                   *loans;
+    *out = NULL;
+    TRY(look_up(g->by_note, note, &loans));
+    /* A number that many loans have, such as 1, only counts the notes within a contract. */
+    if (json_array_size(loans) > LOANS_OF_A_NOTE_MAX) return GZ_OK;
+    for (size_t i = 0; i < json_array_size(loans); i++) {
+        const struct loan_group *other = &g->all[loan_at(loans, i)];
+        if (other != own && has_row_of_same_drawdown(other, row)) *out = other->contract_no;
+    }
+    if (*out != NULL) return GZ_OK;
+    TRY(search_stored_loans(g, (struct stored_search){WORDS("note_no"), note, .twin_of = row},
+                            &stored));
+    if (json_array_size(stored) > 0)
+        *out = pool_copy_string(&g->pool, json_string_bytes(json_array_get(stored, 0)));
+    return pool_check_for_failed_allocation(&g->pool);
+}
+
+enum gz_err loan_grouping_refuse_twins(struct loan_grouping *g, const struct loan_group *own)
+{
+    POOL_EACH(at, own->rows) {
+        const char *twin;
+        if (at->sheet->kind != &loans_sheet_kind || import_row_text(at->row, COLUMN_NOTE)[0] == 0)
+            continue;
+        TRY(find_twin(g, own, at->row, &twin));
+        if (twin != NULL)
+            import_sheet_fault(at->sheet, at->row, COLUMN_NOTE,
+                               "合同%s下也有该借据，借款人和金额均相同：请核对合同编号和借据编号",
+                               twin);
+    }
+    return GZ_OK;
+}
+
 /* --- scans ------------------------------------------------------------------------------------ */
 
 static enum gz_err is_contract_number(void *ctx, struct bytes text, bool *out)
@@ -207,7 +277,8 @@ static enum gz_err find_loans_of_person(struct loan_grouping *g, struct bytes nu
     json_t *loans;
     TRY(look_up(g->by_person, number, &loans));
     if (json_array_size(loans) == 0)
-        return search_stored_loans(g, WORDS("id_number", "credit_code"), number, out);
+        return search_stored_loans(
+            g, (struct stored_search){WORDS("id_number", "credit_code"), .number = number}, out);
     *out = json_array();
     for (size_t i = 0; i < json_array_size(loans); i++)
         TRY(json_append(*out, json_string(g->all[loan_at(loans, i)].contract_no)));

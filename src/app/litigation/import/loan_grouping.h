@@ -33,3 +33,6 @@ struct loan_grouping {
  * loan_grouping_fini after an error too. */
 enum gz_err loan_grouping_init(struct loan_grouping *g, struct import_source *source);
 void        loan_grouping_fini(struct loan_grouping *g);
+/* Refuses each row of a new loan whose note, borrower and amount another loan has too, in the
+ * upload or among the stored loans. A mistyped contract number would otherwise double the debt. */
+enum gz_err loan_grouping_refuse_twins(struct loan_grouping *g, const struct loan_group *own);

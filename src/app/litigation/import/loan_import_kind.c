@@ -199,7 +199,7 @@ static enum gz_err read_loan(const struct loan_import *x, const struct loan_grou
 static enum gz_err check_loan(void *state, size_t index, enum import_purpose purpose,
                               struct import_item *item)
 {
-    const struct loan_import        *x = state;
+    struct loan_import              *x = state;
     const struct litigation_context *l = x->source->l;
     const struct loan_group         *group = &x->grouping.all[index];
     struct loan_plan                *p = item->plan = pool_alloc(&item->pool, sizeof *p);
@@ -207,6 +207,8 @@ static enum gz_err check_loan(void *state, size_t index, enum import_purpose pur
     p->loan = (struct imported_loan){item, .today = date_in_beijing(x->source->now)};
     p->records = (struct import_records){l->bank, x->source->now, group->contract_no, .author = ""};
     TRY(read_loan(x, group, p, item));
+    if (!is_refused(item) && loan_contract_or_ledger(&p->stored) == NULL)
+        TRY(loan_grouping_refuse_twins(&x->grouping, group));
     if (is_refused(item)) return pool_check_for_failed_allocation(&item->pool);
     DEFER(json_unref) json_t *edits = NULL;
     if (p->stored.rows.records_n > 0)

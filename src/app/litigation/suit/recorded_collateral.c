@@ -65,6 +65,17 @@ static enum gz_err add_item(const struct loan_facts *f, const struct voucher_rec
     return json_append(list, item);
 }
 
+bool recorded_collateral_is_unregistered(const struct loan_facts *f, struct bytes object)
+{
+    for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
+         r++)
+        if (kind_of_collateral(f, r) != NULL &&
+            bytes_eq(loan_field_value(f, r, "security.object"), object) &&
+            bytes_eq(loan_field_value(f, r, "security.registered"), BYTES_LIT("未登记")))
+            return true;
+    return false;
+}
+
 enum gz_err recorded_collateral_add(const struct loan_facts *f, const json_t *defendants,
                                     json_t *suit)
 {

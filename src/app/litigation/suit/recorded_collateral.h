@@ -8,3 +8,5 @@
  * several owners, who are named as in `defendants`. */
 enum gz_err recorded_collateral_add(const struct loan_facts *f, const json_t *defendants,
                                     json_t *suit);
+/* Whether a record says that this thing is not registered. Silence does not say so. */
+bool        recorded_collateral_is_unregistered(const struct loan_facts *f, struct bytes object);

@@ -76,6 +76,20 @@ static json_t *build_defendant_from_record(const struct loan_facts     *f,
     return d;
 }
 
+/* A guarantee without a title counts as part of the loan contract, unless it has a scan, or a sheet
+ * gives it another day than the contract's. */
+static bool has_own_guarantee_paper(const struct loan_facts *f, const struct voucher_record *r)
+{
+    struct date own, of_contract;
+    if (loan_paper_next(f, LOAN_PAPER_GUARANTEE, party_id_or_credit_code(f, r), NULL) != NULL)
+        return true;
+    return voucher_is_imported(r) &&
+           loan_parse_beijing_date(loan_field_value(f, r, "guarantee.signed_on"), &own) == GZ_OK &&
+           loan_parse_beijing_date(loan_field_value(f, loan_first_contract(f), "occurred_at"),
+                                   &of_contract) == GZ_OK &&
+           date_to_days(own) != date_to_days(of_contract);
+}
+
 /* Returns the guarantee's terms from the guarantor's record, or NULL if the record lacks the mode
  * (joint or general). */
 static json_t *guarantee_terms_from_record(const struct loan_facts     *f,
@@ -88,9 +102,7 @@ static json_t *guarantee_terms_from_record(const struct loan_facts     *f,
     if (mode.n == 0) return NULL;
     json_t *g =
         json_pack("{s:s}", "mode", bytes_eq(mode, BYTES_LIT("一般保证")) ? "general" : "joint");
-    /* A guarantee without a title counts as part of the loan contract, unless it has a paper. */
-    const bool has_paper =
-        loan_paper_next(f, LOAN_PAPER_GUARANTEE, party_id_or_credit_code(f, r), NULL) != NULL;
+    const bool has_paper = has_own_guarantee_paper(f, r);
     if (has_paper) json_member_set(g, "title", bytes_str(loan_paper_labels[LOAN_PAPER_GUARANTEE]));
     /* A sheet that does not date a separate guarantee says nothing about its day. */
     const bool is_separate = has_paper || loan_field_value(f, r, "guarantee.title").n > 0;
