@@ -223,11 +223,18 @@ static const char *cause_for_setting_aside(enum field_type type)
     return type == FIELD_DATE ? "不是有效的日期" : "无法读取";
 }
 
+/* A column's own word, such as 未登记, may elsewhere be a sign for an empty cell. */
+static bool is_word_of_column(const struct cell_reading *c, struct bytes written)
+{
+    return c->column->words != NULL &&
+           find_word(c->column, pool_copy_string(c->sheet->pool, written)) != NULL;
+}
+
 static enum gz_err read_value(const struct cell_reading *c, struct bytes written)
 {
     struct bytes text = written;
     const char  *wrong = NULL;
-    TRY(convert_value(c, &text, &wrong));
+    if (!is_word_of_column(c, written)) TRY(convert_value(c, &text, &wrong));
     if (HAS(COLUMN_LENIENT) && wrong != NULL)
         import_sheet_set_aside(c->sheet, &c->r->row, c->field,
                                cause_for_setting_aside(c->column->type));
