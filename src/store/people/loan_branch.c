@@ -8,6 +8,12 @@
  * partial indexes on `record` exactly, or SQLite will not use them. */
 #define OF_BRANCH "kind IN ('loan.contract', 'evidence.correction')"
 
+/* A correction of a party or a repayment cannot move a loan. One of a correction may. */
+#define CORRECTS_OTHER_KIND                                                                        \
+    "EXISTS (SELECT 1 FROM correction c JOIN record t ON t.id = c.corrects"                        \
+    " WHERE c.record_id = r.id"                                                                    \
+    " AND t.kind NOT IN ('loan.contract', 'case.ledger', 'evidence.correction'))"
+
 static struct row_sum loan_branch_checksum(struct branch_record as_of, const struct loan_branch *b)
 {
     struct row_sum sum;
@@ -23,8 +29,9 @@ enum gz_err loan_branch_get(struct db *db, int64_t matter_id, struct loan_branch
 {
     static const char sql[] =
         "SELECT lender, sub_branch, record_id, row_sum FROM loan_branch b WHERE matter_id = ?1"
-        " AND NOT EXISTS (SELECT 1 FROM record INDEXED BY record_branch_matter WHERE " OF_BRANCH
-        " AND matter_id IN " MATTERS_OF("?1") " AND id > b.record_id)";
+        " AND NOT EXISTS (SELECT 1 FROM record r INDEXED BY record_branch_matter WHERE " OF_BRANCH
+        " AND matter_id IN " MATTERS_OF("?1") " AND id > b.record_id"
+                                              " AND NOT " CORRECTS_OTHER_KIND ")";
     struct loan_branch b;
     DB_FIRST_ROW(q, db, sql, matter_id);
     TRY(column_text(&q, 0, b.lender, sizeof b.lender));

@@ -54,6 +54,9 @@ static int set_up(void **state)
                  FIELD("field") FIELD("value"));
     write_joined(f, "mappings/correction.yaml", correction_mapping,
                  "  field: field\n  value: value\n");
+    write_joined(f, "kinds/loan.party.yaml", "kind: loan.party", strchr(fixture_kind, '\n'));
+    write_joined(f, "mappings/party.yaml", "kind: loan.party\nfile: party",
+                 strstr(fixture_mapping, "\nsource"));
     fixture_open(f);
     record_contracts(f, "E1|L1|甲|1.00||" LENDER "|青棠支行\nE2|L2|乙|2.00||" LENDER "|\n"
                         "E3|L3|丙|3.00|||青棠支行\n");
@@ -114,6 +117,21 @@ static void a_correction_counts_at_once(void **state)
     assert_false(unit_reaches(f, "澜屿支行", 2));
 }
 
+/* Without its row, each list would read all of the loan's records while other pages wait. */
+static void a_correction_of_a_party_keeps_the_row(void **state)
+{
+    struct bank_fixture *f = *state;
+    submit_rows(f, "party", "event|contract|name|amount|file\n", "P1|L1|丁|1.00|\n");
+    catch_up(f);
+    record_corrections(f, "K1|L1|P1|录错|borrower.name|戊\n");
+    assert_row(f, 1, "青棠支行");
+    record_corrections(f, "K2|L1|E1|录错|sub_branch|澜屿支行\n");
+    assert_true(unit_reaches(f, "澜屿支行", 1));
+    catch_up(f);
+    record_corrections(f, "K3|L1|K2|又录错|value|白鹭支行\n");
+    assert_true(unit_reaches(f, "白鹭支行", 1));
+}
+
 static void a_damaged_row_admits_nobody_else(void **state)
 {
     struct bank_fixture *f = *state;
@@ -150,6 +168,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {REACH_TEST(each_reaches_his_own),
                                        REACH_TEST(a_correction_counts_at_once),
+                                       REACH_TEST(a_correction_of_a_party_keeps_the_row),
                                        REACH_TEST(a_damaged_row_admits_nobody_else),
                                        REACH_TEST(loans_of_an_earlier_version_get_their_rows)};
     RUN_TESTS(tests);
