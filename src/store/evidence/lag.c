@@ -96,13 +96,19 @@ enum gz_err lag_overdue(struct db *db, int64_t before_ms, uint64_t *n, int64_t *
     return GZ_OK;
 }
 
-enum gz_err lag_received(struct db *db, int64_t from_ms, uint64_t *n)
+#define COUNT_AND_NEWEST "SELECT count(*), (SELECT coalesce(max(id), 0) FROM record) FROM record"
+
+enum gz_err lag_received(struct db *db, int64_t from_ms, struct received_records *count)
 {
+    static const char all[] = COUNT_AND_NEWEST " WHERE received_ms >= ?";
+    static const char newer[] = COUNT_AND_NEWEST " WHERE +received_ms >= ? AND id > ?";
     DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT count(*) FROM record WHERE received_ms >= ?", &q));
+    TRY(statement_read(db, count->newest_id == 0 ? all : newer, &q));
     bind_i64(&q, from_ms);
+    if (count->newest_id != 0) bind_i64(&q, count->newest_id);
     TRY(statement_row(&q));
-    *n = column_u64(&q, 0);
+    count->n += column_u64(&q, 0);
+    count->newest_id = column_i64(&q, 1);
     return GZ_OK;
 }
 

@@ -17,5 +17,10 @@ enum gz_err lag_newest(struct db *db, uint64_t n, int64_t *received_ms);
 enum gz_err lag_overdue(struct db *db, int64_t before_ms, uint64_t *n, int64_t *oldest_ms);
 /* The largest size of the log that the database has noted as published; 0: none. */
 enum gz_err lag_published_size(struct db *db, uint64_t *size);
-/* How many were received from from_ms on. */
-enum gz_err lag_received(struct db *db, int64_t from_ms, uint64_t *n);
+/* Counts the records received from from_ms on. Begin with {0}; a further call with the same
+ * from_ms reads only the records that have come since. */
+struct received_records {
+    uint64_t n;
+    int64_t  newest_id;
+};
+enum gz_err lag_received(struct db *db, int64_t from_ms, struct received_records *count);

@@ -18,6 +18,22 @@ static void the_newest_are_counted_from_the_end(void **state)
     assert_int_equal(at_ms, 0);
 }
 
+static void a_later_count_adds_the_new_records(void **state)
+{
+    (void)state;
+    struct received_records count = {0};
+    assert_ok(lag_received(db, 1003, &count));
+    assert_int_equal(count.n, 0);
+    take_in_many(0, 2); /* received at 1000 and 1001 */
+    assert_ok(lag_received(db, 1003, &count));
+    assert_int_equal(count.n, 0);
+    take_in_many(2, 5);
+    for (int again = 0; again < 2; again++) {
+        assert_ok(lag_received(db, 1003, &count));
+        assert_int_equal(count.n, 4);
+    }
+}
+
 static void expect_overdue(int64_t before_ms, uint64_t n, int64_t oldest_ms)
 {
     uint64_t got = 99;
@@ -83,6 +99,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         STORE_TEST(the_newest_are_counted_from_the_end),
+        STORE_TEST(a_later_count_adds_the_new_records),
         STORE_TEST(what_is_not_published_is_overdue),
         STORE_TEST(postgresql_does_not_scan_all_records_for_the_overdue),
     };

@@ -211,7 +211,7 @@ static json_t *recent_events_json(const struct dashboard_totals *t)
 void dashboard_add_background_job_progress(const struct dashboard_job_progress *p, json_t *answer)
 {
     const uint64_t waiting = p->records.not_yet_cosigned;
-    const uint64_t all = p->records.received > waiting ? p->records.received : waiting;
+    const uint64_t all = p->records.received.n > waiting ? p->records.received.n : waiting;
     json_t        *jobs = json_array();
     if (waiting > 0)
         add_background_job_row(jobs, "业务记录存证",
@@ -223,7 +223,7 @@ void dashboard_add_background_job_progress(const struct dashboard_job_progress *
             0, 0);
     json_array_extend(jobs, json_object_get(answer, "jobs"));
     json_object_set_new(answer, "jobs", jobs);
-    add_recent_event_row(json_object_get(answer, "since"), "收到业务记录", p->records.received,
+    add_recent_event_row(json_object_get(answer, "since"), "收到业务记录", p->records.received.n,
                          NULL);
     json_object_set_new(answer, "unseen", json_integer((json_int_t)p->loans_to_screen));
 }

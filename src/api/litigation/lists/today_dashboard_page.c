@@ -147,7 +147,7 @@ static struct hash dashboard_version_tag(struct hash                          di
     struct hasher mark;
     hasher_init(&mark, SUITE_GM);
     hasher_add(&mark, BYTES_OF(digest.b));
-    cache_version_add_number(&mark, progress->records.received);
+    cache_version_add_number(&mark, progress->records.received.n);
     cache_version_add_number(&mark, progress->records.not_yet_cosigned);
     cache_version_add_number(&mark, progress->loans_to_screen);
     return hasher_end(&mark);

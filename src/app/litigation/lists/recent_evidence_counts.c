@@ -1,7 +1,6 @@
 #include "app/litigation/lists/recent_evidence_counts.h"
 
 #include "host/host.h"
-#include "store/evidence/lag.h"
 
 enum { SHARED_MS = 500, SHARED_TIMES = 20 };
 
@@ -31,7 +30,7 @@ enum gz_err record_counts_cache_get(struct record_counts_cache *f, struct db *db
     pthread_mutex_lock(&f->lock);
     const bool holds = f->since_s == since_s && begin_ms < f->until_ms;
     if (!holds) f->until_ms = INT64_MAX;
-    *out = f->cached_counts;
+    *out = f->since_s == since_s ? f->cached_counts : (struct recent_record_counts){0};
     pthread_mutex_unlock(&f->lock);
     if (holds) return GZ_OK;
 

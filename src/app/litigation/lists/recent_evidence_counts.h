@@ -1,14 +1,16 @@
 /* Counts the evidence records received since yesterday, and those that the courts have not cosigned
- * yet. A count may scan hundreds of thousands of rows, so all requests share a cached result. It is
- * kept for twenty times as long as the count took, but at least half a second. */
+ * yet. A count may scan hundreds of thousands of rows, so all requests share a cached result, and
+ * only new records are added to it. It is kept for twenty times as long as the count took, but at
+ * least half a second. */
 #pragma once
 #include <pthread.h>
 
 #include "base/time.h"
-#include "store/db/db.h"
+#include "store/evidence/lag.h"
 
 struct recent_record_counts {
-    uint64_t received, not_yet_cosigned;
+    struct received_records received;
+    uint64_t                not_yet_cosigned;
 };
 struct record_counts_cache {
     pthread_mutex_t             lock; /* guards all fields below */
