@@ -1,15 +1,25 @@
 #!/usr/bin/python3
 """Pushes, batches and pages wait for few round trips to PostgreSQL."""
+import itertools
+from datetime import date, timedelta
+
+from support.bank.audit_log import add_staff_account
+from support.bank.bank_pages import PASSWORD
+from support.bank.case_commands import PASSWORDS
 from support.bank.suit_corrections import DraftedSuit
 from support.consortium import Checks, Consortium
+from support.court.judgment_files import make_court_pdf
 from support.evidence_client import batch, lines, repayment
 from support.services.round_trips import (
     CASE_ROUTES, CountedBank, CourtWithWaitingSuits, RoundTripCounter)
+from support.suits.motions import BankStaffClient
+from support.waiting import until
 
-TRIES = 200
+TRIES, HEARINGS = 200, 6
 COURT_PAGES = {"inbox": 7, "batches": 9, "case list": 8, "filing": 24, "case": 25, "files": 18,
                "defendants": 16, "contest": 37, "sitting": 35, "judgment": 34, "mediation": 39,
                "defendant's suit": 19}
+ROWS = itertools.count(1)
 check = Checks()
 
 
@@ -34,6 +44,46 @@ def check_page(counter, client, path, most):
     check(f"{path} takes at most {most} round trips", 0 < counts[-1] <= most, min(counts))
 
 
+def count_rebuild(bank, officer):
+    """Each number of rows is a view of its own, which the bank builds when it is first opened."""
+    return min(bank.of_page(officer, f"today?rows={next(ROWS)}") for _ in range(30))
+
+
+def add_hearing(desk, officer, loan, number):
+    """Enters a suit with a hearing, and hands the hearing to a new colleague."""
+    def enter(event, days, **more):
+        return officer.must_send(f"suits/{loan}/days", {
+            "act": "enter", "event": event, "on": str(date.today() + timedelta(days)), **more},
+            proof=make_court_pdf(["传票"]))
+
+    def list_unhanded():
+        rows = officer.must_send("today?duties=all&open=all")["duties"]
+        return [duty["key"] for row in rows if row["code"] == "hearing"
+                for duty in row.get("loans", [row]) if duty["loan"] == loan]
+
+    suit = enter("filed", -2, court="示范县人民法院")["suit"]
+    enter("accepted", -2, suit=suit, case_no=f"（{date.today().year}）示0101民初{number + 1}号")
+    enter("hearing", -1, suit=suit, until=str(date.today() + timedelta(2)))
+    name, key = f"staff{number}", until(list_unhanded)[0]
+    add_staff_account(desk.config, name, name, "officer", desk.branch, PASSWORD)
+    takers = officer.must_send(f"today/colleagues?duties=all&key={key}")["colleagues"]
+    taker = next(one["id"] for one in takers if one["person"] == name)
+    officer.must_send("today/hand", {"duties": "all", "key": key, "to": taker})
+
+
+def check_rebuild(bank):
+    officer = BankStaffClient(bank.desk.port, "yu", PASSWORDS["yu"])
+    loans = [officer.must_send("loans/find", {"text": suit["contract_no"]})["loans"][0]["id"]
+             for suit in officer.must_send("suits")["suits"] if suit["state"] == "drafted"]
+    add_hearing(bank.desk, officer, loans[0], 0)
+    with_one = count_rebuild(bank, officer)
+    for number in range(1, HEARINGS):
+        add_hearing(bank.desk, officer, loans[number], number)
+    with_all = count_rebuild(bank, officer)
+    check("more hearings and assignees add no round trip to the to-do list",
+          0 < with_all <= with_one + 1, (with_one, with_all))
+
+
 def check_bank():
     with Consortium() as chain:
         bank = CountedBank(chain)
@@ -51,6 +101,7 @@ def check_bank():
             suit.correct_field(suit.event_number("loan.party"), "name", name)
         check_page(bank, officer, f"suits/{reference}/facts", 15)
         check_intake(bank)
+        check_rebuild(bank)
 
 
 def check_court():

@@ -6,6 +6,7 @@
 #include "app/loan/loan_access_scope.h"
 #include "base/time.h"
 #include "base/wiped_buf.h"
+#include "store/db/db_bulk.h"
 
 /* --- reading one hearing ---------------------------------------------------------------------- */
 
@@ -29,8 +30,9 @@ static enum gz_err copy_hearing_texts(struct hearing *h)
     return GZ_OK;
 }
 
-enum gz_err hearing_read(struct db *db, int64_t loan_id, const struct loan_history *history,
-                         const struct deadline *row, struct hearing *out)
+/* Leaves the attendee empty, because the deadline cache may be locked. */
+static enum gz_err copy_hearing(int64_t loan_id, const struct loan_history *history,
+                                const struct deadline *row, struct hearing *out)
 {
     const char                   *reference = row->suit;
     const struct suit_in_history *suit = loan_history_suit_by_reference(history, reference);
@@ -48,7 +50,6 @@ enum gz_err hearing_read(struct db *db, int64_t loan_id, const struct loan_histo
                         .room = suit->course.room,
                         .judge = suit->course.judge,
                         .case_number = suit->case_number};
-    TRY(hearing_goer_get(db, loan_id, reference, &h.attendee));
     TRY(copy_hearing_texts(&h));
     if (time_minute_decode(bytes_str(h.hour), &h.slot.start_minute) != GZ_OK)
         h.slot.start_minute = HEARING_NO_HOUR;
@@ -56,6 +57,16 @@ enum gz_err hearing_read(struct db *db, int64_t loan_id, const struct loan_histo
     h.slot.room = bytes_str(h.room);
     *out = h;
     h.texts = (struct buf){0};
+    return GZ_OK;
+}
+
+enum gz_err hearing_read(struct db *db, int64_t loan_id, const struct loan_history *history,
+                         const struct deadline *row, struct hearing *out)
+{
+    struct hearing_goer attendee;
+    TRY(hearing_goer_get(db, loan_id, row->suit, &attendee));
+    TRY(copy_hearing(loan_id, history, row, out));
+    out->attendee = attendee;
     return GZ_OK;
 }
 
@@ -75,7 +86,7 @@ static enum gz_err add_hearings_from_deadline_rows(struct hearing_list          
     POOL_EACH(row, *rows) {
         if (row->code != LAST_DAY_HEARING) continue;
         DEFER(hearing_fini) struct hearing h = {0};
-        TRY(hearing_read(l->db, loan->loan_id, loan->history, row, &h));
+        TRY(copy_hearing(loan->loan_id, loan->history, row, &h));
         h.is_in_viewer_scope =
             l->who == NULL || loan_branch_is_in_user_scope(l->who, loan->lent_by);
         TRY(buf_add(&l->hearings, (struct bytes){(const uint8_t *)&h, sizeof h}));
@@ -100,18 +111,26 @@ static int compare_hearings(const void *x, const void *y)
     return (a->loan_id > b->loan_id) - (a->loan_id < b->loan_id);
 }
 
-void hearing_list_sort(struct hearing_list *l)
+static enum gz_err read_attendee(void *list, size_t i)
+{
+    const struct hearing_list *l = list;
+    struct hearing            *all = (void *)l->hearings.p;
+    return hearing_goer_get(l->db, all[i].loan_id, all[i].suit, &all[i].attendee);
+}
+
+enum gz_err hearing_list_finish(struct hearing_list *l)
 {
     const size_t n = l->hearings.n / sizeof(struct hearing);
-    if (n > 0) qsort(l->hearings.p, n, sizeof(struct hearing), compare_hearings);
+    if (n == 0) return GZ_OK;
+    qsort(l->hearings.p, n, sizeof(struct hearing), compare_hearings);
+    return db_read_many(l->db, n, read_attendee, read_attendee, l);
 }
 
 enum gz_err hearing_list_read(struct hearing_list *l, struct deadline_cache *deadlines,
                               struct date today)
 {
     TRY(deadline_cache_each_loan(deadlines, NULL, today, hearing_list_add_loan, l));
-    hearing_list_sort(l);
-    return GZ_OK;
+    return hearing_list_finish(l);
 }
 
 /* Returns the number of hearings on that date, and points *first at the first of them. */

@@ -39,9 +39,10 @@ void        hearing_list_fini(struct hearing_list *l); /* Frees the list. Use wi
  * rest. */
 enum gz_err hearing_list_read(struct hearing_list *l, struct deadline_cache *deadlines,
                               struct date today);
-/* Adds one loan's hearings to the list. Call hearing_list_sort after the last loan. */
+/* Adds one loan's hearings to the list. After the last loan, hearing_list_finish sorts the list and
+ * reads all attendees together. */
 enum gz_err hearing_list_add_loan(void *list, const struct loan_deadlines_view *loan);
-void        hearing_list_sort(struct hearing_list *l);
+enum gz_err hearing_list_finish(struct hearing_list *l);
 
 static inline size_t hearing_list_items(const struct hearing_list *l, const struct hearing **out)
 {

@@ -6,12 +6,17 @@
 struct todo_assignee_cache {
     struct assignee_lookup_context context;
     struct buf assignments, accounts; /* arrays of struct todo_assignment and struct account */
+    struct buf expected;              /* array of int64_t: the accounts to read together */
     struct staff_absences absences;
 };
 /* Loads the to-do assignments and staff absences. The caller sets r->context and zeroes the
  * rest. */
 enum gz_err todo_assignee_cache_read(struct todo_assignee_cache *r);
 void        todo_assignee_cache_fini(struct todo_assignee_cache *r);
+/* Saves a round trip to PostgreSQL for each person. todo_assignee_cache_read_accounts reads the
+ * accounts of all assignments, and those that todo_assignee_cache_expect has named. */
+enum gz_err todo_assignee_cache_expect(struct todo_assignee_cache *r, int64_t account);
+enum gz_err todo_assignee_cache_read_accounts(struct todo_assignee_cache *r);
 
 /* The facts about a to-do item that determine its assignee. */
 struct assignee_query {

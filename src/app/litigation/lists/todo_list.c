@@ -718,10 +718,25 @@ static void set_todo_amounts_to_current_debt(struct todo_list *l, struct deadlin
         }
 }
 
+static enum gz_err expect_officer_of_suit(void *assignees, const struct cached_suit *s)
+{
+    return todo_assignee_cache_expect(assignees, s->metadata.officer_id);
+}
+
+/* Other pages wait while a cache is visited, so the visits should not ask the database. */
+static enum gz_err read_assignees_before_visits(struct todo_list *l, struct suit_list_cache *suits,
+                                                const struct permission_request *who)
+{
+    TRY(suit_list_cache_for_each_suit(suits, who, &(struct list_cache_cursor){0},
+                                      expect_officer_of_suit, &l->assignees));
+    return todo_assignee_cache_read_accounts(&l->assignees);
+}
+
 enum gz_err todo_list_read(struct todo_list *l, struct suit_list_cache *suits,
                            struct deadline_cache *deadlines, const struct permission_request *who)
 {
     TRY(todo_list_begin(l));
+    TRY(read_assignees_before_visits(l, suits, who));
     TRY(hearing_list_read(&l->hearings, deadlines, l->today));
     TRY(suit_list_cache_unsued_loans(suits, who, &l->unsued_loans));
     TRY(sum_loans_ready_to_sue(l, &l->suable_summary));

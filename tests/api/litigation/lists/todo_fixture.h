@@ -149,7 +149,7 @@ static inline void read_list(const struct account *who, struct todo_list *l)
             assert_ok(buf_add(&l->unsued_loans, (struct bytes){(const uint8_t *)&one, sizeof one}));
     }
     visit_loans(hearing_list_add_loan, &l->hearings);
-    hearing_list_sort(&l->hearings);
+    assert_ok(hearing_list_finish(&l->hearings));
     visit_loans(todo_list_add_deadlines, l);
     assert_ok(todo_list_sort_and_finish(l));
 }
