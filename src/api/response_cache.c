@@ -5,26 +5,36 @@
 #include "base/wiped_buf.h"
 #include "host/host.h"
 
+struct built_response {
+    /* `version` is a hash that changes with the response's source data; all zero until the first
+     * build. `digest` is the hash of the response's text. */
+    struct hash              version, digest;
+    struct buf               text;
+    /* The accounts to which a shared response does not apply. */
+    struct account_id_filter excluded_accounts;
+};
+
 struct cached_response {
-    /* The lock of the whole cache, not this entry's lock, protects this member and the next
-     * three. */
+    /* The lock of the whole cache protects these members. */
     struct cached_response *next;
     struct hash             key;
     size_t                  in_use_n;
     int64_t                 last_used_ms;
 
-    /* Protects the response's text, version, digest and the other fields below. */
-    pthread_mutex_t lock;
-    /* `version` is a hash that changes with the response's source data; all zero until the first
-     * build. `digest` is the hash of the response's text. */
-    struct hash     version, digest;
-    /* When the cached response was last confirmed to be current. */
-    int64_t         validated_ms;
-    uint64_t        validated_arrivals; /* So many requests had arrived when that check began. */
-    struct buf      text;
-    struct account_id_filter
-        excluded_accounts; /* The accounts to which a shared response does not apply. */
+    /* The one request that checks and rebuilds the response holds this lock. */
+    pthread_mutex_t refresh_lock;
+    uint64_t        validated_arrivals; /* So many requests had arrived when the check began. */
+
+    /* Nobody asks the database under this lock. A change of the members below needs both locks. */
+    pthread_mutex_t       lock;
+    struct built_response last;
+    int64_t               validated_ms; /* When `last` was last confirmed to be current. */
 };
+
+static void built_response_fini(struct built_response *r)
+{
+    wiped_buf_fini(&r->text);
+}
 
 void cache_version_add_number(struct hasher *version, uint64_t n)
 {
@@ -49,8 +59,9 @@ static void free_cache_entry(struct cached_response **link)
 {
     struct cached_response *a = *link;
     *link = a->next;
+    (void)pthread_mutex_destroy(&a->refresh_lock);
     (void)pthread_mutex_destroy(&a->lock);
-    wiped_buf_fini(&a->text);
+    built_response_fini(&a->last);
     free(a);
 }
 
@@ -73,8 +84,12 @@ static struct cached_response *acquire_cache_entry(struct response_cache *k, str
     while (*at != NULL && !hash_eq((*at)->key, key)) at = &(*at)->next;
     struct cached_response *a = *at != NULL ? *at : calloc(1, sizeof *a);
     if (a == NULL) return NULL;
-    if (*at != NULL) *at = a->next;
-    else (void)pthread_mutex_init(&a->lock, NULL);
+    if (*at != NULL) {
+        *at = a->next;
+    } else {
+        (void)pthread_mutex_init(&a->refresh_lock, NULL);
+        (void)pthread_mutex_init(&a->lock, NULL);
+    }
     a->next = k->first;
     a->key = key;
     a->last_used_ms = clock_monotonic_ms();
@@ -88,7 +103,7 @@ static void evict_surplus_entries(struct response_cache *k)
     size_t        n = 0, size = 0;
     for (struct cached_response **at = &k->first; *at != NULL;) {
         const bool is_free = (*at)->in_use_n == 0;
-        if (is_free) size += (*at)->text.n;
+        if (is_free) size += (*at)->last.text.n;
         const bool is_surplus = ++n > RESPONSE_CACHE_MAX || size > RESPONSE_CACHE_SIZE_MAX ||
                                 (*at)->last_used_ms < oldest_ms;
         if (is_free && is_surplus) free_cache_entry(at);
@@ -98,10 +113,10 @@ static void evict_surplus_entries(struct response_cache *k)
 
 /* --- rebuilding and reading one cached response ----------------------------------------------- */
 
-static bool is_over_rebuild_time_budget(struct response_cache *k, int64_t now_ms)
+static bool is_over_rebuild_time_budget(struct response_cache *k)
 {
     pthread_mutex_lock(&k->lock);
-    const int64_t owed_ms = k->build_debt_until_ms - now_ms;
+    const int64_t owed_ms = k->build_debt_until_ms - clock_monotonic_ms();
     pthread_mutex_unlock(&k->lock);
     return owed_ms > RESPONSE_BUILD_SHARE * RESPONSE_BUILD_BURST_MS;
 }
@@ -120,64 +135,87 @@ static void deduct_rebuild_time_from_budget(struct response_cache *k, int64_t be
     pthread_mutex_unlock(&k->lock);
 }
 
-/* A check that began after a request's arrival holds for that request too. With a remote database,
- * polls arrive faster than they could check one by one. */
+static enum gz_err rebuild_response(struct response_cache *k, struct cached_response *a,
+                                    const struct cached_response_request *q, bool is_shared,
+                                    struct hash version)
+{
+    DEFER(built_response_fini) struct built_response made = {.version = version};
+    const int64_t                                    begun_ms = clock_monotonic_ms();
+    TRY(q->build(q->ctx, is_shared ? &made.excluded_accounts : NULL, &made.text));
+    made.digest = hash_of(SUITE_GM, buf_bytes(&made.text));
+    deduct_rebuild_time_from_budget(k, begun_ms);
+    pthread_mutex_lock(&a->lock);
+    const struct built_response replaced = a->last;
+    a->last = made;
+    pthread_mutex_unlock(&a->lock);
+    made = replaced;
+    return GZ_OK;
+}
+
+/* The caller holds a->refresh_lock. */
 static enum gz_err rebuild_response_if_outdated(struct response_cache *k, struct cached_response *a,
                                                 const struct cached_response_request *q,
-                                                uint64_t                              arrival,
-                                                struct account_id_filter *excluded_accounts)
+                                                bool                                  is_shared)
 {
     const uint64_t arrivals = k->arrivals;
-    const int64_t  now_ms = clock_monotonic_ms();
-    const bool     is_built = !hash_eq(a->version, (struct hash){0});
+    const int64_t  begun_ms = clock_monotonic_ms();
     struct hasher  sources;
-    if (is_built && arrival <= a->validated_arrivals) return GZ_OK;
-    if (q->is_poll && is_built && now_ms - a->validated_ms < RESPONSE_STALE_MS &&
-        is_over_rebuild_time_budget(k, now_ms))
-        return GZ_OK;
     hasher_init(&sources, SUITE_GM);
     TRY(q->read_version(q->ctx, &sources));
     const struct hash version = hasher_end(&sources);
-    a->validated_ms = now_ms;
+    if (!hash_eq(version, a->last.version)) TRY(rebuild_response(k, a, q, is_shared, version));
     a->validated_arrivals = arrivals;
-    if (hash_eq(version, a->version)) return GZ_OK;
-    const int64_t begun_ms = clock_monotonic_ms();
-    a->version = (struct hash){0};
-    wiped_buf_fini(&a->text);
-    a->text = (struct buf){0};
-    a->excluded_accounts = (struct account_id_filter){0};
-    TRY(q->build(q->ctx, excluded_accounts, &a->text));
-    a->version = version;
-    a->digest = hash_of(SUITE_GM, buf_bytes(&a->text));
-    deduct_rebuild_time_from_budget(k, begun_ms);
+    pthread_mutex_lock(&a->lock);
+    a->validated_ms = begun_ms;
+    pthread_mutex_unlock(&a->lock);
     return GZ_OK;
 }
 
-/* Refreshes a cached response that several accounts share. If the response does not apply to the
- * caller's account, sets *needs_personal_response. The entry's lock must be held. */
-static enum gz_err refresh_shared_response(struct response_cache *k, struct cached_response *a,
-                                           const struct cached_response_request *q,
-                                           uint64_t arrival, bool *needs_personal_response)
+static bool has_recent_response(struct cached_response *a)
 {
-    if (!account_id_filter_may_contain(&a->excluded_accounts, q->permit->account))
-        TRY(rebuild_response_if_outdated(k, a, q, arrival, &a->excluded_accounts));
-    *needs_personal_response =
-        account_id_filter_may_contain(&a->excluded_accounts, q->permit->account);
-    return GZ_OK;
+    pthread_mutex_lock(&a->lock);
+    const bool is_built = !hash_eq(a->last.version, (struct hash){0});
+    const bool is_recent = clock_monotonic_ms() - a->validated_ms < RESPONSE_STALE_MS;
+    pthread_mutex_unlock(&a->lock);
+    return is_built && is_recent;
 }
 
-/* Copies a cached response to *out: the user's personal response if `needs_personal_response` is
- * NULL, otherwise the response shared by users with the same access. If the shared response does
- * not suit this user, sets *needs_personal_response instead. */
+static bool is_account_excluded(struct cached_response *a, int64_t account)
+{
+    pthread_mutex_lock(&a->lock);
+    const bool is_excluded = account_id_filter_may_contain(&a->last.excluded_accounts, account);
+    pthread_mutex_unlock(&a->lock);
+    return is_excluded;
+}
+
+/* A poll never waits for another request's rebuild: hundreds of waiting polls would occupy all of
+ * the server's threads. Other requests wait, and a check that began after their arrival holds for
+ * them too. */
+static enum gz_err refresh_response(struct response_cache *k, struct cached_response *a,
+                                    const struct cached_response_request *q, bool is_shared)
+{
+    const uint64_t arrival = ++k->arrivals;
+    if (q->is_poll && has_recent_response(a)) {
+        if (is_over_rebuild_time_budget(k)) return GZ_OK;
+        if (pthread_mutex_trylock(&a->refresh_lock) != 0) return GZ_OK;
+    } else {
+        pthread_mutex_lock(&a->refresh_lock);
+    }
+    const enum gz_err e =
+        arrival <= a->validated_arrivals ? GZ_OK : rebuild_response_if_outdated(k, a, q, is_shared);
+    pthread_mutex_unlock(&a->refresh_lock);
+    return e;
+}
+
+/* Copies to *out the response that users with the same access share, or else the user's personal
+ * one. *is_copied is false if the shared response does not apply to this user. */
 static enum gz_err copy_cached_response(struct response_cache                *k,
-                                        const struct cached_response_request *q,
-                                        bool *needs_personal_response, struct buf *out,
-                                        struct hash *digest)
+                                        const struct cached_response_request *q, bool is_shared,
+                                        struct buf *out, struct hash *digest, bool *is_copied)
 {
     struct hasher key;
     hasher_init(&key, SUITE_GM);
-    cache_version_add_number(&key, needs_personal_response == NULL ? (uint64_t)q->permit->account
-                                                                   : UINT64_MAX);
+    cache_version_add_number(&key, is_shared ? UINT64_MAX : (uint64_t)q->permit->account);
     cache_version_add_number(&key, q->permit->act);
     cache_version_add_access_scope(&key, q->permit);
     hasher_add(&key, q->route_key);
@@ -186,14 +224,13 @@ static enum gz_err copy_cached_response(struct response_cache                *k,
     pthread_mutex_unlock(&k->lock);
     if (a == NULL) return GZ_MEMORY;
 
-    const uint64_t arrival = ++k->arrivals;
+    const int64_t account = q->permit->account;
+    enum gz_err e = is_account_excluded(a, account) ? GZ_OK : refresh_response(k, a, q, is_shared);
     pthread_mutex_lock(&a->lock);
-    enum gz_err e = needs_personal_response == NULL
-                        ? rebuild_response_if_outdated(k, a, q, arrival, NULL)
-                        : refresh_shared_response(k, a, q, arrival, needs_personal_response);
-    if (e == GZ_OK && (needs_personal_response == NULL || !*needs_personal_response)) {
-        e = buf_add(out, buf_bytes(&a->text));
-        *digest = a->digest;
+    *is_copied = !account_id_filter_may_contain(&a->last.excluded_accounts, account);
+    if (e == GZ_OK && *is_copied) {
+        e = buf_add(out, buf_bytes(&a->last.text));
+        *digest = a->last.digest;
     }
     pthread_mutex_unlock(&a->lock);
 
@@ -207,7 +244,7 @@ static enum gz_err copy_cached_response(struct response_cache                *k,
 enum gz_err response_cache_get(struct response_cache *k, const struct cached_response_request *q,
                                struct buf *out, struct hash *digest)
 {
-    bool needs_own = true;
-    if (q->is_shared) TRY(copy_cached_response(k, q, &needs_own, out, digest));
-    return needs_own ? copy_cached_response(k, q, NULL, out, digest) : GZ_OK;
+    bool is_copied = false;
+    if (q->is_shared) TRY(copy_cached_response(k, q, true, out, digest, &is_copied));
+    return is_copied ? GZ_OK : copy_cached_response(k, q, false, out, digest, &is_copied);
 }

@@ -102,7 +102,6 @@ static enum gz_err get_filed_suits_and_batches(void *ctx, struct page_call *call
     const struct date                      today = date_in_beijing(call->now);
     const char                            *asked = client_version_tag(call);
     struct list_cache_cursor               cursor = {0};
-    struct suit_list_change_counters       now;
     char                                   mark[3 * TEXT_U64_SIZE];
     const size_t                           prefix_length =
         (size_t)snprintf(mark, sizeof mark, "%llx-%d-",
@@ -112,10 +111,10 @@ static enum gz_err get_filed_suits_and_batches(void *ctx, struct page_call *call
     if (strncmp(asked, mark, prefix_length) == 0)
         (void)(text_to_u64(bytes_str(asked + prefix_length), UINT64_MAX,
                            &cursor.last_seen_change) == GZ_OK);
-    TRY(suit_list_cache_update_suit_stages(p->board, p->days, today));
-    TRY(suit_list_cache_version(p->board, &now));
-    cursor.current_change = now.suit_change_count;
-    if (cursor.last_seen_change != now.suit_change_count) {
+    const bool is_poll = cursor.last_seen_change != 0;
+    if (is_poll) TRY(suit_list_cache_poll(p->board, p->days, today, &cursor.current_change));
+    else TRY(suit_list_cache_update_suit_stages(p->board, p->days, today));
+    if (!is_poll || cursor.last_seen_change != cursor.current_change) {
         bool is_by_hand;
         TRY(files_only_by_hand(p->site, &call->why, &is_by_hand));
         TRY(filed_suit_list_write_json(p->board, &call->permit, today, is_by_hand, &cursor,

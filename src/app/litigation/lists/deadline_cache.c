@@ -1,23 +1,19 @@
 #include "app/litigation/lists/deadline_cache.h"
 
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/lists/enforcement_list_row.h"
+#include "app/litigation/lists/cached_loan.h"
 #include "app/litigation/lists/settlement_cache.h"
-#include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/history/unknown_days.h"
-#include "app/litigation/history/debt_json.h"
-#include "app/litigation/history/loan_history_json.h"
 #include "app/loan/loan_claim_calculation.h"
 #include "app/loan/loan_access_scope.h"
 #include "app/record/loan_text_encryption.h"
 #include "base/beijing.h"
-#include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_ref.h"
-#include "host/json_text.h"
 #include "host/json_type_conversions.h"
 #include "store/db/db_bulk.h"
 #include "store/evidence/identity.h"
@@ -28,46 +24,15 @@
 enum {
     BATCH_HISTORIES = 50,
     DEBTS_WAIT_MS = 100,
-    /* Today and tomorrow are both cached, so that no request waits for a recalculation at
-     * midnight. */
-    DAYS_HELD = 2,
-};
-
-struct cached_deadlines_for_day {
-    int64_t              day; /* days since 1970; 0: not calculated */
-    /* The deadlines to show on the to-do list, and the additional ones to show only in the
-     * calendar. */
-    struct deadline_rows todo_rows, calendar_rows;
-
-    /* True if a court owes the bank a refund of a court fee. The task of claiming the refund is
-     * listed earlier than the refund's deadline. */
-    bool                   has_refund;
-    struct optional_amount owed;
-    /* The debts as JSON texts, keyed by suit reference, with the key "" for the whole loan. */
-    json_t                *debts;
-    struct buf             stage_inputs; /* array of struct facts_determining_suit_stage */
-    /* Array of struct suit_figures, in the order of the history's suits. */
-    struct buf             figures;
-    /* The rows for the list of cases in enforcement, as JSON texts keyed by suit reference. */
-    json_t                *enforcements;
-};
-struct cached_loan {
-    int64_t                         id;
-    /* The loan's history as JSON, which takes less memory than the decoded events. */
-    struct buf                      history_json;
-    /* The loan's history, parsed from `history_json`, without its list of events. */
-    struct loan_history            *history;
-    bool                            has_failed, has_undated_task;
-    /* The loan may have been destroyed or moved to another branch. */
-    bool                            is_stale;
-    struct loan_branch              lent_by;
-    struct cached_deadlines_for_day days[DAYS_HELD]; /* indexed by day number modulo DAYS_HELD */
+    UNTIL_DONE_MS = INT_MAX,
 };
 
 struct deadline_cache {
     const struct bank *bank;
-    pthread_mutex_t    lock; /* guards all fields below */
+    _Atomic uint64_t   arrivals; /* counts the callers that want current data */
+    pthread_mutex_t    lock;     /* guards all fields below */
     struct db         *db;
+    uint64_t           loaded_arrivals; /* So many had arrived when the last whole load began. */
 
     /* The last positions read in the database's three change logs: for loan histories, for loans,
      * and for records that may change a loan's branch. */
@@ -87,27 +52,6 @@ struct deadline_cache {
 
     struct settlement_cache settlements;
 };
-
-static void cached_day_fini(struct cached_deadlines_for_day *d)
-{
-    deadline_rows_fini(&d->todo_rows);
-    deadline_rows_fini(&d->calendar_rows);
-    json_decref(d->debts);
-    json_decref(d->enforcements);
-    buf_fini(&d->stage_inputs);
-    buf_fini(&d->figures);
-}
-
-static void cached_loan_free(struct cached_loan **loan)
-{
-    struct cached_loan *h = *loan;
-    if (h == NULL) return;
-    for (size_t i = 0; i < DAYS_HELD; i++) cached_day_fini(&h->days[i]);
-    loan_history_free(&h->history);
-    wiped_buf_fini(&h->history_json);
-    free(h);
-    *loan = NULL;
-}
 
 enum gz_err deadline_cache_new(const struct bank *bank, struct deadline_cache **out)
 {
@@ -183,179 +127,6 @@ static enum gz_err put_loan_in_cache(struct deadline_cache *b, struct cached_loa
     return GZ_OK;
 }
 
-/* --- calculating deadlines -------------------------------------------------------------------- */
-
-static bool is_todo_list_deadline(const struct deadline *row)
-{
-    return row->level != DEADLINE_QUIET ||
-           (row->who == DEADLINE_OF_COURT && row->rests_until.year == 0 &&
-            row->state != DEADLINE_RUNNING);
-}
-
-static bool is_deadline_shown_in_calendar(const struct deadline *deadline)
-{
-    return deadline->code == LAST_DAY_FEE || deadline->code == LAST_DAY_SUPPLEMENT ||
-           deadline->code == LAST_DAY_HEARING || deadline->code == LAST_DAY_ACCEPT;
-}
-
-/* Returns the placeholder for a loan whose deadlines cannot be calculated. Any of those deadlines
- * may expire on any day, so the placeholder is due today. */
-struct deadline placeholder_for_incalculable_deadlines(struct date today)
-{
-    static const struct deadline_wording wording = {
-        "uncounted", "无法计算期限",
-        .required_action = "请运维人员对账，定位无法读取的记录；该笔贷款的期限暂由人工核对",
-        .consequence = "可能错过诉讼时效和保证期间"};
-    struct deadline row = deadline_blank;
-    row.wording = &wording;
-    row.from = row.last = today;
-    row.state = DEADLINE_DOUBTFUL;
-    row.level = DEADLINE_RED;
-    return row;
-}
-
-/* Calculates the loan's deadlines, and stores those for the to-do list and the calendar in `to`.
- * *all receives every deadline, including those shown in neither, and stays empty if the
- * calculation fails. */
-static enum gz_err calculate_todo_and_calendar_deadlines(const struct cached_loan        *h,
-                                                         const struct loan_history       *history,
-                                                         struct cached_deadlines_for_day *to,
-                                                         struct deadline_rows            *all)
-{
-    DEFER(pool_fini) struct memory_pool pool = {0};
-    /* The deadlines in these two temporary lists borrow their texts instead of copying them. */
-    struct deadline_rows                listed = {0}, ahead = {0};
-    const struct date                   day = date_of_days(to->day);
-    const struct deadline               uncounted = placeholder_for_incalculable_deadlines(day);
-    const enum gz_err                   e =
-        history == NULL ? GZ_CORRUPT : deadline_rows_calculate(history, day, NULL, all);
-    if (e == GZ_MEMORY) return e;
-    if (e != GZ_OK && !h->has_failed)
-        log_line(LOG_WARNING, "screening", "no last days: %s matter=%lld", err_name(e),
-                 (long long)h->id);
-    if (e != GZ_OK || h->has_failed) POOL_APPEND(&pool, listed, &uncounted);
-    POOL_EACH(row, *all) {
-        if (is_todo_list_deadline(row)) POOL_APPEND(&pool, listed, row);
-        else if (is_deadline_shown_in_calendar(row)) POOL_APPEND(&pool, ahead, row);
-    }
-    TRY(pool_check_for_failed_allocation(&pool));
-    TRY(deadline_rows_copy(listed.all, listed.n, &to->todo_rows));
-    return deadline_rows_copy(ahead.all, ahead.n, &to->calendar_rows);
-}
-
-/* Decodes the cached loan's history from its JSON text. *out stays NULL if the text is damaged. */
-static enum gz_err decode_history_of_cached_loan(const struct cached_loan *h,
-                                                 struct loan_history     **out)
-{
-    DEFER(json_unref)
-    json_t           *json = json_parse(buf_bytes(&h->history_json));
-    const enum gz_err e = loan_history_decode(json, out);
-    return e == GZ_CORRUPT ? GZ_OK : e;
-}
-
-static bool is_day_cached(const struct cached_loan *h, int64_t day)
-{
-    return h->days[day % DAYS_HELD].day == day;
-}
-
-/* Whether the suit's debt is left out of totals, because another open suit carries it too. */
-static bool is_debt_repeated(const struct loan_history *history, const char *suit,
-                             const struct cached_deadlines_for_day *d)
-{
-    const struct suit_figures *f = find_suit_figures_in_loan(
-        &(struct loan_deadlines_view){.history = history, .figures = (const void *)d->figures.p},
-        suit);
-    return f->is_open && f->open_debt == 0 &&
-           money_fen(debt_total_owed_on_day(history, suit, date_of_days(d->day)).sum) > 0;
-}
-
-static bool is_debt_separate(const struct loan_history *history, const char *suit)
-{
-    POOL_EACH(other, history->suits)
-        if (strcmp(other->reference, suit) != 0 &&
-            loan_debt_suits_share_note(history, suit, other->reference))
-            return false;
-    return true;
-}
-
-/* Stores the debt of a suit, or of the loan if suit is NULL, as JSON text. Text takes less memory
- * than an object, and lists are assembled from text anyway. */
-static enum gz_err cache_debt_as_json(const struct loan_history *history, const char *suit,
-                                      struct cached_deadlines_for_day *to)
-{
-    DEFER(json_unref) json_t  *debt = debt_brief_json(history, suit, date_of_days(to->day));
-    DEFER(buf_fini) struct buf text = {0};
-    if (suit != NULL && is_debt_repeated(history, suit, to))
-        TRY(json_put(debt, "is_repeated", json_true()));
-    if (suit != NULL && history->suits.n > 1)
-        TRY(json_put(debt, "is_separate", json_boolean(is_debt_separate(history, suit))));
-    TRY(debt == NULL ? GZ_MEMORY : json_add_text(debt, &text));
-    json_t *kept = json_stringn((const char *)text.p, text.n);
-    return json_put(to->debts, suit == NULL ? "" : suit, kept);
-}
-
-static enum gz_err cache_loan_and_suit_debts(const struct loan_history       *history,
-                                             struct cached_deadlines_for_day *to)
-{
-    to->debts = json_object();
-    to->owed = debt_total_owed_on_day(history, NULL, date_of_days(to->day));
-    POOL_EACH(suit, history->suits) TRY(cache_debt_as_json(history, suit->reference, to));
-    return cache_debt_as_json(history, NULL, to);
-}
-
-static enum gz_err cache_suit_stages_and_report_figures(int64_t                          loan_id,
-                                                        const struct loan_history       *history,
-                                                        const struct deadline_rows      *deadlines,
-                                                        struct cached_deadlines_for_day *to)
-{
-    POOL_EACH(suit, history->suits) {
-        struct facts_determining_suit_stage one = {.loan_id = loan_id};
-        (void)snprintf(one.reference, sizeof one.reference, "%s", suit->reference);
-        TRY(suit_stage_facts_from_history(history, suit->reference, date_of_days(to->day),
-                                          &one.facts));
-        TRY(buf_add(&to->stage_inputs, (struct bytes){(const uint8_t *)&one, sizeof one}));
-        struct suit_figures figures = {.fee = court_fee_status_of_suit(history, suit, deadlines)};
-        TRY(suit_figures_calculate(history, suit, &one.facts, date_of_days(to->day), &figures));
-        TRY(buf_add(&to->figures, (struct bytes){(const uint8_t *)&figures, sizeof figures}));
-        if (is_enforcement_stage(figures.stage))
-            TRY(enforcement_row_add_to_json(history, suit, deadlines, date_of_days(to->day),
-                                            &to->enforcements));
-    }
-    mark_suits_about_same_debt(history, (void *)to->figures.p);
-    return GZ_OK;
-}
-
-static enum gz_err cache_deadlines_and_debts_for_day(struct cached_loan        *h,
-                                                     const struct loan_history *history,
-                                                     int64_t                    day)
-{
-    DEFER(cached_day_fini) struct cached_deadlines_for_day made = {.day = day};
-    DEFER(deadline_rows_fini) struct deadline_rows         deadlines = {0};
-    TRY(calculate_todo_and_calendar_deadlines(h, history, &made, &deadlines));
-    made.has_refund = deadline_rows_find(&deadlines, LAST_DAY_REFUND, NULL) != NULL;
-    if (history != NULL)
-        TRY(cache_suit_stages_and_report_figures(h->id, history, &deadlines, &made));
-    if (history != NULL) TRY(cache_loan_and_suit_debts(history, &made));
-    cached_day_fini(&h->days[day % DAYS_HELD]);
-    h->days[day % DAYS_HELD] = made;
-    made = (struct cached_deadlines_for_day){0};
-    return GZ_OK;
-}
-
-/* Calculates and caches the loan's deadlines and debts for `day_count` days from `first_day`,
- * skipping days that are already cached. */
-static enum gz_err cache_deadlines_and_debts_for_days(struct cached_loan *h, int64_t first_day,
-                                                      int day_count)
-{
-    DEFER(loan_history_free) struct loan_history *history = NULL;
-    for (int64_t day = first_day; day < first_day + day_count; day++) {
-        if (is_day_cached(h, day)) continue;
-        if (history == NULL) TRY(decode_history_of_cached_loan(h, &history));
-        TRY(cache_deadlines_and_debts_for_day(h, history, day));
-    }
-    return GZ_OK;
-}
-
 /* --- loading changes from the database -------------------------------------------------------- */
 
 struct changed_history_loader {
@@ -409,9 +180,8 @@ static enum gz_err decrypt_history(const struct changed_history_loader *x,
                               : loan_text_decrypt(x->b->bank, x->b->db, h->id, CACHED_HISTORY_ABOUT,
                                                   kept->encrypted_history, &h->history_json);
     if (e != GZ_OK && e != GZ_CORRUPT) return e;
-    if (e == GZ_OK) TRY(decode_history_of_cached_loan(h, &h->history));
-    for (int i = 0; i < DAYS_HELD; i++)
-        TRY(cache_deadlines_and_debts_for_day(h, h->history, x->today + i));
+    if (e == GZ_OK) TRY(cached_loan_decode_history(h, &h->history));
+    for (int i = 0; i < DAYS_HELD; i++) TRY(cached_loan_calculate_day(h, h->history, x->today + i));
     if (h->history == NULL) TRY(replace_unreadable_history_with_empty(x->b->db, h));
     h->has_undated_task = loan_has_todo_without_deadline(h->history);
     loan_event_list_fini(&h->history->events);
@@ -536,6 +306,18 @@ static enum gz_err read_feeds(void *ctx, size_t step)
     return mark_changed_loans_stale(r->b);
 }
 
+/* A load that began after the caller's arrival serves him too, so a queue of callers shares one
+ * round trip to the database. */
+static enum gz_err load_changes_unless_shared(struct feed_reading *r, uint64_t arrival)
+{
+    struct deadline_cache *b = r->b;
+    const uint64_t         arrivals = b->arrivals;
+    if (arrival <= b->loaded_arrivals) return GZ_OK;
+    TRY(db_read_many(b->db, 1, foresee_feeds, read_feeds, r));
+    if (!r->has_more) b->loaded_arrivals = arrivals;
+    return GZ_OK;
+}
+
 struct outdated_loans {
     struct deadline_cache *b;
     int64_t                today;
@@ -557,20 +339,23 @@ static enum gz_err refresh_outdated_loan(void *ctx, size_t i)
     const struct outdated_loans *x = ctx;
     struct cached_loan          *h = x->all[i];
     const enum gz_err            e = h->is_stale ? refresh_loan_branch(x->b, h) : GZ_OK;
-    if (e == GZ_OK) return cache_deadlines_and_debts_for_days(h, x->today, x->days);
+    if (e == GZ_OK) return cached_loan_calculate_days(h, x->today, x->days);
     if (e != GZ_ERASED) return e;
     remove_cached_loan(x->b, h->id);
     return GZ_OK;
 }
 
-/* Loads changed loans from the database, then calculates each loan's deadlines for `days` days from
- * today. Stops at the time until_ms. After an error the next call resumes where this one
- * stopped. */
-static enum gz_err refresh_deadline_cache_until_timeout(struct deadline_cache *b, int64_t today,
-                                                        int days, int64_t until_ms, bool *has_more)
+/* Takes the lock, also on failure. Loads changed loans from the database, then calculates each
+ * loan's deadlines for `days` days from today. Stops after `ms`, and after an error; the next call
+ * resumes there. */
+static enum gz_err lock_and_refresh(struct deadline_cache *b, int64_t today, int days, int ms,
+                                    bool *has_more)
 {
+    const uint64_t arrival = ++b->arrivals;
+    pthread_mutex_lock(&b->lock);
+    const int64_t       until_ms = clock_monotonic_ms() + ms;
     struct feed_reading reading = {b, today, until_ms, false};
-    TRY(db_read_many(b->db, 1, foresee_feeds, read_feeds, &reading));
+    TRY(load_changes_unless_shared(&reading, arrival));
     *has_more = reading.has_more;
     if (b->last_refresh.changes == b->changes && b->last_refresh.first_day == today &&
         b->last_refresh.days >= days)
@@ -580,7 +365,8 @@ static enum gz_err refresh_deadline_cache_until_timeout(struct deadline_cache *b
         struct outdated_loans x = {b, today, .days = days};
         while (i > 0 && x.n < COUNT_OF(x.all)) {
             struct cached_loan *h = b->loans[--i];
-            if (h->is_stale || !is_day_cached(h, today) || !is_day_cached(h, today + days - 1))
+            if (h->is_stale || !cached_loan_has_day(h, today) ||
+                !cached_loan_has_day(h, today + days - 1))
                 x.all[x.n++] = h;
         }
         if (x.n == 0) break;
@@ -598,17 +384,14 @@ enum gz_err deadline_cache_refresh(struct deadline_cache *b, struct date today, 
                                    bool *has_more)
 {
     DEFER(unlock_deadline_cache) pthread_mutex_t *held = &b->lock;
-    pthread_mutex_lock(held);
-    return refresh_deadline_cache_until_timeout(b, date_to_days(today), DAYS_HELD,
-                                                clock_monotonic_ms() + ms, has_more);
+    return lock_and_refresh(b, date_to_days(today), DAYS_HELD, ms, has_more);
 }
 
 enum gz_err deadline_cache_version(struct deadline_cache *b, struct date today, uint64_t *out)
 {
     DEFER(unlock_deadline_cache) pthread_mutex_t *held = &b->lock;
     bool                                          has_more;
-    pthread_mutex_lock(held);
-    TRY(refresh_deadline_cache_until_timeout(b, date_to_days(today), 1, INT64_MAX, &has_more));
+    TRY(lock_and_refresh(b, date_to_days(today), 1, UNTIL_DONE_MS, &has_more));
     *out = b->changes;
     return GZ_OK;
 }
@@ -629,7 +412,7 @@ enum gz_err deadline_cache_visit_history(int64_t loan_id, const struct loan_hist
     DEFER(cached_loan_free) struct cached_loan *h = calloc(1, sizeof *h);
     if (h == NULL) return GZ_MEMORY;
     h->id = loan_id;
-    TRY(cache_deadlines_and_debts_for_day(h, history, date_to_days(today)));
+    TRY(cached_loan_calculate_day(h, history, date_to_days(today)));
     return visit_cached_day(h, history, date_to_days(today), visit, ctx);
 }
 
@@ -639,8 +422,7 @@ enum gz_err deadline_cache_each_loan(struct deadline_cache *b, const struct perm
     DEFER(unlock_deadline_cache) pthread_mutex_t *held = &b->lock;
     const int64_t                                 day = date_to_days(today);
     bool                                          has_more;
-    pthread_mutex_lock(held);
-    TRY(refresh_deadline_cache_until_timeout(b, day, 1, INT64_MAX, &has_more));
+    TRY(lock_and_refresh(b, day, 1, UNTIL_DONE_MS, &has_more));
     for (size_t i = 0; i < b->n; i++) {
         const struct cached_loan              *h = b->loans[i];
         const struct cached_deadlines_for_day *d = &h->days[day % DAYS_HELD];
@@ -668,7 +450,7 @@ struct optional_amount deadline_cache_loan_debt(struct deadline_cache *b, struct
     const int64_t                                 day = date_to_days(today);
     pthread_mutex_lock(held);
     const size_t at = index_of_loan(b, loan_id);
-    if (at == b->n || b->loans[at]->id != loan_id || !is_day_cached(b->loans[at], day))
+    if (at == b->n || b->loans[at]->id != loan_id || !cached_loan_has_day(b->loans[at], day))
         return (struct optional_amount){0};
     return b->loans[at]->days[day % DAYS_HELD].owed;
 }
@@ -679,8 +461,7 @@ enum gz_err deadline_cache_each_suit(struct deadline_cache *b, const struct perm
     DEFER(unlock_deadline_cache) pthread_mutex_t *held = &b->lock;
     const int64_t                                 day = date_to_days(today);
     bool                                          has_more;
-    pthread_mutex_lock(held);
-    TRY(refresh_deadline_cache_until_timeout(b, day, 1, INT64_MAX, &has_more));
+    TRY(lock_and_refresh(b, day, 1, UNTIL_DONE_MS, &has_more));
     for (size_t i = 0; i < b->n; i++) {
         const struct cached_loan  *h = b->loans[i];
         const struct buf          *kept = &h->days[day % DAYS_HELD].figures;
@@ -705,8 +486,7 @@ enum gz_err deadline_cache_each_unsued(struct deadline_cache           *b,
     static const struct suit_figures              none;
     DEFER(unlock_deadline_cache) pthread_mutex_t *held = &b->lock;
     bool                                          has_more;
-    pthread_mutex_lock(held);
-    TRY(refresh_deadline_cache_until_timeout(b, date_to_days(today), 1, INT64_MAX, &has_more));
+    TRY(lock_and_refresh(b, date_to_days(today), 1, UNTIL_DONE_MS, &has_more));
     for (size_t i = 0; i < b->n; i++) {
         const struct cached_loan *h = b->loans[i];
         if (h->history->unsued_receipts.n == 0 ||
@@ -758,13 +538,11 @@ enum gz_err deadline_cache_debts_json(struct deadline_cache *b, struct date toda
     DEFER(json_unref) json_t                     *all = json_object();
     const int64_t                                 day = date_to_days(today);
     bool                                          has_more;
-    pthread_mutex_lock(held);
-    TRY(refresh_deadline_cache_until_timeout(b, day, 1, clock_monotonic_ms() + DEBTS_WAIT_MS,
-                                             &has_more));
+    TRY(lock_and_refresh(b, day, 1, DEBTS_WAIT_MS, &has_more));
     for (size_t i = 0; i < b->n; i++) {
         json_t *debts = b->loans[i]->days[day % DAYS_HELD].debts;
         char    id[24];
-        if (debts == NULL || !is_day_cached(b->loans[i], day)) continue;
+        if (debts == NULL || !cached_loan_has_day(b->loans[i], day)) continue;
         (void)snprintf(id, sizeof id, "%lld", (long long)b->loans[i]->id);
         if (json_object_set_nocheck(all, id, debts) != 0) return GZ_MEMORY;
     }
@@ -779,12 +557,10 @@ enum gz_err deadline_cache_copy_suit_stage_facts(struct deadline_cache *b, struc
     DEFER(unlock_deadline_cache) pthread_mutex_t *held = &b->lock;
     const int64_t                                 day = date_to_days(today);
     bool                                          has_more;
-    pthread_mutex_lock(held);
-    TRY(refresh_deadline_cache_until_timeout(b, day, 1, clock_monotonic_ms() + DEBTS_WAIT_MS,
-                                             &has_more));
+    TRY(lock_and_refresh(b, day, 1, DEBTS_WAIT_MS, &has_more));
     if (!has_more && version == b->changes + 1) return GZ_OK;
     for (size_t i = 0; i < b->n; i++)
-        if (is_day_cached(b->loans[i], day))
+        if (cached_loan_has_day(b->loans[i], day))
             TRY(buf_add(&out->all, buf_bytes(&b->loans[i]->days[day % DAYS_HELD].stage_inputs)));
     out->version = has_more ? 0 : b->changes + 1;
     out->day = today;

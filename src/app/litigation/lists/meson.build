@@ -2,6 +2,7 @@ app_sources += files(
   'unix_time_to_date.c',
   'officer_caseload.c',
   'filed_case_list_row.c',
+  'cached_loan.c',
   'choose_hearing_attendee.c',
   'deadline_cache.c',
   'deadline_metrics.c',

@@ -58,8 +58,11 @@ struct suit_list_row {
 struct suit_list_cache {
     const struct bank *bank;
     _Atomic size_t     screening_backlog;
-    pthread_mutex_t    lock; /* guards all fields below */
+    pthread_mutex_t    poll_lock; /* held by the one poll that refreshes the cache */
+    _Atomic uint64_t   arrivals;  /* counts the callers that want current data */
+    pthread_mutex_t    lock;      /* guards all fields below */
     struct db         *db;
+    uint64_t           loaded_arrivals; /* So many had arrived when the last load began. */
 
     /* Whether the initial load from the database is done. */
     bool       is_loaded;
@@ -79,8 +82,8 @@ struct suit_list_cache {
     size_t                 suits_n;
     struct suit_list_row **suits; /* indexed by suit id; NULL for an unused id */
     /* A counter that grows with each change to a listed suit. Clients use it to fetch only
-     * changes. */
-    uint64_t               suit_change_count;
+     * changes. Polls read it without the lock. */
+    _Atomic uint64_t       suit_change_count;
     uint64_t               load_count;
     /* Clients poll for changed suits by sending the change counter of their last fetch. A client
      * whose counter is below this value needs the full list. */
@@ -93,6 +96,7 @@ enum gz_err suit_list_cache_new(const struct bank *bank, struct suit_list_cache 
     uint8_t                                             run[8];
     if (b == NULL) return GZ_MEMORY;
     b->bank = bank;
+    (void)pthread_mutex_init(&b->poll_lock, NULL);
     (void)pthread_mutex_init(&b->lock, NULL);
     /* Start the change counter at a random value, so that a client's value from before a restart is
      * not mistaken for a current one. */
@@ -113,6 +117,7 @@ void suit_list_cache_free(struct suit_list_cache **cache)
         if (b->suits[i] != NULL) cached_suit_fini(&b->suits[i]->cached);
         free(b->suits[i]);
     }
+    (void)pthread_mutex_destroy(&b->poll_lock);
     (void)pthread_mutex_destroy(&b->lock);
     db_close(&b->db);
     buf_fini(&b->rules_text);
@@ -532,16 +537,23 @@ static enum gz_err foresee_changes(void *ctx, size_t step)
     return GZ_OK;
 }
 
-static enum gz_err load_changes_into_cache(struct suit_list_cache *b)
+/* Takes the lock, also on failure, and loads the changes. A load that began after the caller's
+ * arrival serves him too, so a queue of callers shares one round trip to the database. */
+static enum gz_err lock_and_load_changes(struct suit_list_cache *b)
 {
-    return db_read_many(b->db, 1, foresee_changes, read_changes, b);
+    const uint64_t arrival = ++b->arrivals;
+    pthread_mutex_lock(&b->lock);
+    if (arrival <= b->loaded_arrivals) return GZ_OK;
+    const uint64_t arrivals = b->arrivals;
+    TRY(db_read_many(b->db, 1, foresee_changes, read_changes, b));
+    b->loaded_arrivals = arrivals;
+    return GZ_OK;
 }
 
 enum gz_err suit_list_cache_refresh(struct suit_list_cache *b)
 {
     DEFER(unlock_list_cache) pthread_mutex_t *held = &b->lock;
-    pthread_mutex_lock(held);
-    return load_changes_into_cache(b);
+    return lock_and_load_changes(b);
 }
 
 static uint64_t change_counter_of_cached_stage_facts(struct suit_list_cache *b, struct date today)
@@ -578,9 +590,20 @@ enum gz_err suit_list_cache_version(struct suit_list_cache           *b,
                                     struct suit_list_change_counters *out)
 {
     DEFER(unlock_list_cache) pthread_mutex_t *held = &b->lock;
-    pthread_mutex_lock(held);
-    TRY(load_changes_into_cache(b));
+    TRY(lock_and_load_changes(b));
     *out = (struct suit_list_change_counters){b->load_count, b->suit_change_count};
+    return GZ_OK;
+}
+
+enum gz_err suit_list_cache_poll(struct suit_list_cache *b, struct deadline_cache *deadlines,
+                                 struct date today, uint64_t *suit_change_count)
+{
+    if (pthread_mutex_trylock(&b->poll_lock) == 0) {
+        DEFER(unlock_list_cache) pthread_mutex_t *held = &b->poll_lock;
+        TRY(suit_list_cache_update_suit_stages(b, deadlines, today));
+        TRY(suit_list_cache_refresh(b));
+    }
+    *suit_change_count = b->suit_change_count;
     return GZ_OK;
 }
 
@@ -609,8 +632,7 @@ enum gz_err suit_list_cache_for_each_suit(struct suit_list_cache          *b,
                                           cached_suit_visitor visit, void *ctx)
 {
     DEFER(unlock_list_cache) pthread_mutex_t *held = &b->lock;
-    pthread_mutex_lock(held);
-    TRY(load_changes_into_cache(b));
+    TRY(lock_and_load_changes(b));
     if (cursor->last_seen_change < b->full_reload_stamp ||
         cursor->last_seen_change > b->suit_change_count)
         cursor->last_seen_change = 0;
@@ -657,8 +679,7 @@ enum gz_err suit_list_cache_write_json(struct suit_list_cache          *b,
     DEFER(unlock_list_cache) pthread_mutex_t *held = &b->lock;
     size_t                                    counts[VERDICTS_N] = {0};
     struct suit_list_json_writer              x = {debts, out};
-    pthread_mutex_lock(held);
-    TRY(load_changes_into_cache(b));
+    TRY(lock_and_load_changes(b));
     TRY(buf_add_str(out, "{\"suits\":["));
     TRY(visit_suits_in_scope(b, who, write_suit_row_json, &x));
     TRY(buf_add_str(out, "],\"loans\":["));
@@ -681,8 +702,7 @@ enum gz_err suit_list_cache_unsued_loans(struct suit_list_cache          *b,
                                          const struct permission_request *who, struct buf *out)
 {
     DEFER(unlock_list_cache) pthread_mutex_t *held = &b->lock;
-    pthread_mutex_lock(held);
-    TRY(load_changes_into_cache(b));
+    TRY(lock_and_load_changes(b));
     for (const struct loan_list_row *l = b->loans; l < b->loans + b->loans_n; l++) {
         if (l->is_sued || !is_row_in_access_scope(who, &l->owner)) continue;
         const struct date ends =
@@ -701,8 +721,7 @@ enum gz_err suit_list_cache_loan_row(struct suit_list_cache          *b,
     DEFER(unlock_list_cache) pthread_mutex_t              *held = &b->lock;
     DEFER(cached_list_entry_fini) struct cached_list_entry o = {0};
     DEFER(json_unref) json_t                              *detail = NULL;
-    pthread_mutex_lock(held);
-    TRY(load_changes_into_cache(b));
+    TRY(lock_and_load_changes(b));
     const struct loan_list_row *l = NULL;
     for (size_t i = 0; i < b->loans_n && l == NULL; i++)
         if (bytes_eq(bytes_str(b->loans[i].id), id)) l = &b->loans[i];
@@ -718,8 +737,7 @@ enum gz_err suit_list_cache_loan_row(struct suit_list_cache          *b,
 void copy_staff_entered_outcome_from_cache(struct suit_list_cache *b, int64_t suit_id, json_t *to)
 {
     DEFER(unlock_list_cache) pthread_mutex_t *held = &b->lock;
-    pthread_mutex_lock(held);
-    if (load_changes_into_cache(b) != GZ_OK || (size_t)suit_id >= b->suits_n) return;
+    if (lock_and_load_changes(b) != GZ_OK || (size_t)suit_id >= b->suits_n) return;
     const struct suit_list_row *s = b->suits[suit_id];
     if (s == NULL) return;
     DEFER(json_unref) json_t *brief = cached_suit_list_summary(&s->cached);

@@ -34,6 +34,10 @@ struct suit_list_change_counters {
 };
 enum gz_err suit_list_cache_version(struct suit_list_cache           *b,
                                     struct suit_list_change_counters *out);
+/* Updates the stages, refreshes the cache and returns that counter of listed suits. While one poll
+ * does so, the others get the counter as it stands, without waiting. Thread-safe. */
+enum gz_err suit_list_cache_poll(struct suit_list_cache *b, struct deadline_cache *deadlines,
+                                 struct date today, uint64_t *suit_change_count);
 
 /* The functions below are thread-safe, and return only loans that the user `who` may access.
  * suit_list_cache_write_json appends both lists as one JSON object: "loans" (earliest deadline

@@ -1,0 +1,201 @@
+#include "app/litigation/lists/cached_loan.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/litigation/history/debt_json.h"
+#include "app/litigation/history/loan_history_json.h"
+#include "app/litigation/lists/determine_suit_stage.h"
+#include "app/litigation/lists/enforcement_list_row.h"
+#include "base/wiped_buf.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+#include "host/json_text.h"
+#include "host/json_type_conversions.h"
+
+static void cached_day_fini(struct cached_deadlines_for_day *d)
+{
+    deadline_rows_fini(&d->todo_rows);
+    deadline_rows_fini(&d->calendar_rows);
+    json_decref(d->debts);
+    json_decref(d->enforcements);
+    buf_fini(&d->stage_inputs);
+    buf_fini(&d->figures);
+}
+
+void cached_loan_free(struct cached_loan **loan)
+{
+    struct cached_loan *h = *loan;
+    if (h == NULL) return;
+    for (size_t i = 0; i < DAYS_HELD; i++) cached_day_fini(&h->days[i]);
+    loan_history_free(&h->history);
+    wiped_buf_fini(&h->history_json);
+    free(h);
+    *loan = NULL;
+}
+
+static bool is_todo_list_deadline(const struct deadline *row)
+{
+    return row->level != DEADLINE_QUIET ||
+           (row->who == DEADLINE_OF_COURT && row->rests_until.year == 0 &&
+            row->state != DEADLINE_RUNNING);
+}
+
+static bool is_deadline_shown_in_calendar(const struct deadline *deadline)
+{
+    return deadline->code == LAST_DAY_FEE || deadline->code == LAST_DAY_SUPPLEMENT ||
+           deadline->code == LAST_DAY_HEARING || deadline->code == LAST_DAY_ACCEPT;
+}
+
+/* Returns the placeholder for a loan whose deadlines cannot be calculated. Any of those deadlines
+ * may expire on any day, so the placeholder is due today. */
+struct deadline placeholder_for_incalculable_deadlines(struct date today)
+{
+    static const struct deadline_wording wording = {
+        "uncounted", "无法计算期限",
+        .required_action = "请运维人员对账，定位无法读取的记录；该笔贷款的期限暂由人工核对",
+        .consequence = "可能错过诉讼时效和保证期间"};
+    struct deadline row = deadline_blank;
+    row.wording = &wording;
+    row.from = row.last = today;
+    row.state = DEADLINE_DOUBTFUL;
+    row.level = DEADLINE_RED;
+    return row;
+}
+
+/* Calculates the loan's deadlines, and stores those for the to-do list and the calendar in `to`.
+ * *all receives every deadline, including those shown in neither, and stays empty if the
+ * calculation fails. */
+static enum gz_err calculate_todo_and_calendar_deadlines(const struct cached_loan        *h,
+                                                         const struct loan_history       *history,
+                                                         struct cached_deadlines_for_day *to,
+                                                         struct deadline_rows            *all)
+{
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    /* The deadlines in these two temporary lists borrow their texts instead of copying them. */
+    struct deadline_rows                listed = {0}, ahead = {0};
+    const struct date                   day = date_of_days(to->day);
+    const struct deadline               uncounted = placeholder_for_incalculable_deadlines(day);
+    const enum gz_err                   e =
+        history == NULL ? GZ_CORRUPT : deadline_rows_calculate(history, day, NULL, all);
+    if (e == GZ_MEMORY) return e;
+    if (e != GZ_OK && !h->has_failed)
+        log_line(LOG_WARNING, "screening", "no last days: %s matter=%lld", err_name(e),
+                 (long long)h->id);
+    if (e != GZ_OK || h->has_failed) POOL_APPEND(&pool, listed, &uncounted);
+    POOL_EACH(row, *all) {
+        if (is_todo_list_deadline(row)) POOL_APPEND(&pool, listed, row);
+        else if (is_deadline_shown_in_calendar(row)) POOL_APPEND(&pool, ahead, row);
+    }
+    TRY(pool_check_for_failed_allocation(&pool));
+    TRY(deadline_rows_copy(listed.all, listed.n, &to->todo_rows));
+    return deadline_rows_copy(ahead.all, ahead.n, &to->calendar_rows);
+}
+
+enum gz_err cached_loan_decode_history(const struct cached_loan *h, struct loan_history **out)
+{
+    DEFER(json_unref)
+    json_t           *json = json_parse(buf_bytes(&h->history_json));
+    const enum gz_err e = loan_history_decode(json, out);
+    return e == GZ_CORRUPT ? GZ_OK : e;
+}
+
+bool cached_loan_has_day(const struct cached_loan *h, int64_t day)
+{
+    return h->days[day % DAYS_HELD].day == day;
+}
+
+/* Whether the suit's debt is left out of totals, because another open suit carries it too. */
+static bool is_debt_repeated(const struct loan_history *history, const char *suit,
+                             const struct cached_deadlines_for_day *d)
+{
+    const struct suit_figures *f = find_suit_figures_in_loan(
+        &(struct loan_deadlines_view){.history = history, .figures = (const void *)d->figures.p},
+        suit);
+    return f->is_open && f->open_debt == 0 &&
+           money_fen(debt_total_owed_on_day(history, suit, date_of_days(d->day)).sum) > 0;
+}
+
+static bool is_debt_separate(const struct loan_history *history, const char *suit)
+{
+    POOL_EACH(other, history->suits)
+        if (strcmp(other->reference, suit) != 0 &&
+            loan_debt_suits_share_note(history, suit, other->reference))
+            return false;
+    return true;
+}
+
+/* Stores the debt of a suit, or of the loan if suit is NULL, as JSON text. Text takes less memory
+ * than an object, and lists are assembled from text anyway. */
+static enum gz_err cache_debt_as_json(const struct loan_history *history, const char *suit,
+                                      struct cached_deadlines_for_day *to)
+{
+    DEFER(json_unref) json_t  *debt = debt_brief_json(history, suit, date_of_days(to->day));
+    DEFER(buf_fini) struct buf text = {0};
+    if (suit != NULL && is_debt_repeated(history, suit, to))
+        TRY(json_put(debt, "is_repeated", json_true()));
+    if (suit != NULL && history->suits.n > 1)
+        TRY(json_put(debt, "is_separate", json_boolean(is_debt_separate(history, suit))));
+    TRY(debt == NULL ? GZ_MEMORY : json_add_text(debt, &text));
+    json_t *kept = json_stringn((const char *)text.p, text.n);
+    return json_put(to->debts, suit == NULL ? "" : suit, kept);
+}
+
+static enum gz_err cache_loan_and_suit_debts(const struct loan_history       *history,
+                                             struct cached_deadlines_for_day *to)
+{
+    to->debts = json_object();
+    to->owed = debt_total_owed_on_day(history, NULL, date_of_days(to->day));
+    POOL_EACH(suit, history->suits) TRY(cache_debt_as_json(history, suit->reference, to));
+    return cache_debt_as_json(history, NULL, to);
+}
+
+static enum gz_err cache_suit_stages_and_report_figures(int64_t                          loan_id,
+                                                        const struct loan_history       *history,
+                                                        const struct deadline_rows      *deadlines,
+                                                        struct cached_deadlines_for_day *to)
+{
+    POOL_EACH(suit, history->suits) {
+        struct facts_determining_suit_stage one = {.loan_id = loan_id};
+        (void)snprintf(one.reference, sizeof one.reference, "%s", suit->reference);
+        TRY(suit_stage_facts_from_history(history, suit->reference, date_of_days(to->day),
+                                          &one.facts));
+        TRY(buf_add(&to->stage_inputs, (struct bytes){(const uint8_t *)&one, sizeof one}));
+        struct suit_figures figures = {.fee = court_fee_status_of_suit(history, suit, deadlines)};
+        TRY(suit_figures_calculate(history, suit, &one.facts, date_of_days(to->day), &figures));
+        TRY(buf_add(&to->figures, (struct bytes){(const uint8_t *)&figures, sizeof figures}));
+        if (is_enforcement_stage(figures.stage))
+            TRY(enforcement_row_add_to_json(history, suit, deadlines, date_of_days(to->day),
+                                            &to->enforcements));
+    }
+    mark_suits_about_same_debt(history, (void *)to->figures.p);
+    return GZ_OK;
+}
+
+enum gz_err cached_loan_calculate_day(struct cached_loan *h, const struct loan_history *history,
+                                      int64_t day)
+{
+    DEFER(cached_day_fini) struct cached_deadlines_for_day made = {.day = day};
+    DEFER(deadline_rows_fini) struct deadline_rows         deadlines = {0};
+    TRY(calculate_todo_and_calendar_deadlines(h, history, &made, &deadlines));
+    made.has_refund = deadline_rows_find(&deadlines, LAST_DAY_REFUND, NULL) != NULL;
+    if (history != NULL)
+        TRY(cache_suit_stages_and_report_figures(h->id, history, &deadlines, &made));
+    if (history != NULL) TRY(cache_loan_and_suit_debts(history, &made));
+    cached_day_fini(&h->days[day % DAYS_HELD]);
+    h->days[day % DAYS_HELD] = made;
+    made = (struct cached_deadlines_for_day){0};
+    return GZ_OK;
+}
+
+enum gz_err cached_loan_calculate_days(struct cached_loan *h, int64_t first_day, int day_count)
+{
+    DEFER(loan_history_free) struct loan_history *history = NULL;
+    for (int64_t day = first_day; day < first_day + day_count; day++) {
+        if (cached_loan_has_day(h, day)) continue;
+        if (history == NULL) TRY(cached_loan_decode_history(h, &history));
+        TRY(cached_loan_calculate_day(h, history, day));
+    }
+    return GZ_OK;
+}
