@@ -170,12 +170,20 @@ def click_through(browser: Browser, reference: str, over: threading.Event) -> No
             over.wait(0.2)
 
 
-def correct_names(browser: Browser, suit: Any, over: threading.Event) -> list[float]:
-    """ms from each acknowledgement until the list of batches has the new name."""
+def other_originals(desk: Any, opened: Any) -> list[Any]:
+    listed = [case["reference"] for case in desk.get_page("filings")["cases"]]
+    return [DraftedSuit(desk, reference) for reference in listed
+            if reference != opened.reference and not reference.startswith("COPY")]
+
+
+def correct_names(browser: Browser, suits: list[Any], over: threading.Event) -> list[float]:
+    """ms from each acknowledgement until the list of batches has the new name. The suits take
+    turns, because no real loan gets hundreds of corrections."""
     lags_ms: list[float] = []
     browser.news("filings")
     while not lags_ms or not over.wait(1.03):
         name = f"林晓{chr(ord('岚') + len(lags_ms))}"
+        suit = suits[len(lags_ms) % len(suits)]
         suit.correct_field(suit.event_number("loan.party"), "name", name)
         begin = time.monotonic()
         wait_until(lambda: name.encode() in browser.news("filings"), 0.05)  # noqa: B023
@@ -222,13 +230,14 @@ def staff_at_work(desk: Any, suit: Any, pages: int) -> Iterator[None]:
         browsers = list(pool.map(lambda number: sign_in_staff(desk, number), range(pages)))
     desk.sign_in_staff()  # the connections have been idle for long
     hand_out_duties(desk, max(1, pages // 20))
+    corrected = other_originals(desk, suit)
     person, over = Browser(desk, "yu"), threading.Event()
     with ThreadPoolExecutor(pages + 2) as pool:
         try:
             jobs = [pool.submit(stay_open, b, i, pages, over) for i, b in enumerate(browsers)]
             time.sleep(TICK_S)  # until each is open
             jobs.append(pool.submit(click_through, person, suit.reference, over))
-            lags = pool.submit(correct_names, Browser(desk, "yu"), suit, over)
+            lags = pool.submit(correct_names, Browser(desk, "yu"), corrected, over)
             yield
         finally:
             over.set()

@@ -11,6 +11,7 @@
 
 #include "app/litigation/history/repayment_settlement_store.h"
 #include "app/litigation/suit/filing_encryption.h"
+#include "app/loan/loan_access_scope.h"
 #include "app/record/loan_text_encryption.h"
 #include "base/beijing.h"
 #include "base/text.h"
@@ -163,6 +164,13 @@ static enum gz_err add_plan(struct copying *x, int64_t loan_id)
     return list_cache_invalidate_loan(x->db, loan_id);
 }
 
+/* The audit log records its heads in a matter of its own, which may fall among the loans. */
+static bool is_loan(const struct copying *x, int64_t matter_id)
+{
+    struct loan_branch lent_by;
+    return loan_branch_of(&x->bank, x->db, matter_id, &lent_by) == GZ_OK && lent_by.lender[0] != 0;
+}
+
 static enum gz_err add_plans(const char *config, const char *count, struct buf *why)
 {
     DEFER(copying_fini) struct copying x = {0};
@@ -173,7 +181,11 @@ static enum gz_err add_plans(const char *config, const char *count, struct buf *
     TRY(open_copying(config, &x, why));
     DB_BEGIN(x.db);
     while (matter_get_id(x.db, newest + 1, &m) == GZ_OK) newest++;
-    for (int64_t id = newest; id > newest - (int64_t)n; id--) TRY(add_plan(&x, id));
+    for (int64_t id = newest; id > 0 && n > 0; id--) {
+        if (!is_loan(&x, id)) continue;
+        TRY(add_plan(&x, id));
+        n--;
+    }
     return db_commit(x.db);
 }
 
@@ -190,7 +202,7 @@ static enum gz_err copy_all(const char *config, const char *days, struct buf *wh
     if (originals == 0) return GZ_MISSING;
     DB_BEGIN(x.db);
     for (int64_t id = 1; (e = matter_get_id(x.db, id, &m)) == GZ_OK; id++)
-        if (m.last_seq == 1) TRY(copy_suit(&x, id % (int64_t)originals + 1, id));
+        if (m.last_seq == 1 && is_loan(&x, id)) TRY(copy_suit(&x, id % (int64_t)originals + 1, id));
     return e == GZ_MISSING ? db_commit(x.db) : e;
 }
 
