@@ -131,9 +131,14 @@ def submit_a_loan(bank, place):
     shutil.copytree(bank.folder / "example-mappings", bank.folder / "mappings", dirs_exist_ok=True)
     bank.stop()
     bank.start()
+    submit_batch(bank, place, 1)
+
+
+def submit_batch(bank, place, part):
+    batch = place / f"batch-{part}"
     subprocess.run([ROOT / "tools/demo/make-batch.py", "--now", str(int(time.time())), "--loans",
-                    "1", place / "batch"], check=True, capture_output=True)
-    done = run("submit", "--socket", bank.socket, "--wait", place / "batch")
+                    "1", "--part", str(part), batch], check=True, capture_output=True)
+    done = run("submit", "--socket", bank.socket, "--wait", batch)
     assert done.returncode == 0, done
 
 
@@ -208,6 +213,40 @@ def check_restore(check, bank, place):
     check("and is healthy", status.returncode == 0, status)
 
 
+def check_restore_with_journal(check, bank, place):
+    """No court has the log's entries since the backup, and the journal has only the database."""
+    journal, copy, key = place / "journal", place / "second-copy", place / "safe/recovery-2.pem"
+    bank.stop()
+    journal.mkdir()
+    with bank.config.open("a") as config:
+        config.write(f"journal_folder: {journal}\n")
+    earlier = set(bank.folder.glob("backups/*.gzbackup"))
+    bank.start()
+    until(lambda: set(bank.folder.glob("backups/*.gzbackup")) - earlier)
+    for part in 2, 3:  # The second one brings the log's answer for the first into the journal.
+        submit_batch(bank, place, part)
+    log = (bank.folder / "log/chain/submissions").read_bytes()
+    bank.stop(signal.SIGKILL)
+    shutil.copytree(bank.folder / "backups", copy)
+    shutil.rmtree(bank.folder)
+    for step in (["restore", copy, "--folder", bank.folder, "--key", key, "--journal", journal],
+                 ["keepers", "recover", "--config", bank.config, "--key", key, "--from", copy],
+                 ["restore", "--old-is-off", bank.folder, "--by", "王敏"]):
+        done = run(*step)
+        check(f"{step[0]} works with a journal", done.returncode == 0, done)
+    check("the backup lacks the end of the log",
+          (bank.folder / "log/chain/submissions").stat().st_size < len(log))
+    bank.start()
+    submit_batch(bank, place, 4)
+    check("the log is the same again, and goes on",
+          (bank.folder / "log/chain/submissions").read_bytes().startswith(log)
+          and "sent again" in bank.log.read_text())
+    compared = run("reconcile", "--socket", bank.socket)
+    check("the database agrees with it", compared.returncode == 0, compared)
+    backed_up = run("backup", "--socket", bank.socket)
+    check("and it can be backed up", backed_up.returncode == 0, backed_up)
+
+
 def check_named_people(check, bank, place):
     bank.stop()
     (place / "safe").rename(bank.folder / "recovery-keys")
@@ -234,6 +273,7 @@ def main():
         check_colleague(check, bank, officer, reviewer)
         check_steps(check, bank, officer, Path(name))
         check_restore(check, bank, Path(name))
+        check_restore_with_journal(check, bank, Path(name))
         check_named_people(check, bank, Path(name))
     check.finish()
 

@@ -1,5 +1,6 @@
 #include "app/record/lost_submissions.h"
 
+#include "core/self_signed.h"
 #include "core/submission.h"
 #include "host/alarm.h"
 #include "host/host.h"
@@ -114,6 +115,32 @@ static enum gz_err requeue_lost_tail(const struct bank *bank, struct db *db, str
     return GZ_OK;
 }
 
+/* GZ_MISSING: it has no answer, or the log would give it another index than before. */
+static enum gz_err replay_submission(const struct bank *bank, struct db *db, uint64_t seq)
+{
+    DEFER(outbox_submission_fini) struct outbox_submission stored = {0};
+    struct log_answer                                      answer;
+    uint64_t                                               index = 0;
+    TRY(outbox_get_index(db, seq, &index));
+    if (index != chain_size(log_service_chain(bank->log))) return GZ_MISSING;
+    TRY(outbox_get(db, seq, &stored));
+    TRY(log_service_submit(bank->log, buf_bytes(&stored.wire), &answer));
+    progress_note();
+    return answer.result == LEDGER_EXECUTED ? GZ_OK : GZ_CORRUPT;
+}
+
+/* No court has a copy of a self-signed log, so a restore loses all of it since the backup. The bank
+ * is its only sender: the stored bytes give the same tree again, and issued certificates fit it. */
+static enum gz_err replay_self_signed_log(const struct bank *bank, struct db *db,
+                                          uint64_t first_seq)
+{
+    enum gz_err e;
+    uint64_t    seq = first_seq;
+    while ((e = replay_submission(bank, db, seq)) == GZ_OK) seq++;
+    if (seq > first_seq) report_resending(first_seq);
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
 /* Our own log has every submission that it answered, once it runs. A mirror follows with a delay,
  * so it shows a loss only when it has grown past the index. */
 static bool shows_loss(const struct bank *bank, uint64_t log_size, uint64_t index)
@@ -135,6 +162,8 @@ enum gz_err lost_submissions_recover(const struct bank *bank, struct db *db)
     const enum gz_err         e = outbox_get_index(db, tail.first_seq, &tail.first_index);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     if (!shows_loss(bank, log_size, tail.first_index)) return GZ_OK;
+    if (policy_is_self_signed(log_service_policy(bank->log)))
+        return replay_self_signed_log(bank, db, tail.first_seq);
     return requeue_lost_tail(bank, db, &tail, &is_requeued);
 }
 
