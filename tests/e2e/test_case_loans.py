@@ -124,7 +124,7 @@ def check_previewed_share(life):
         items = SheetImport(life.officer, {"台账.csv": sheet}).preview()["items"]
         return ["debt_today" in item for item in items]
 
-    first, second = row("V-1", 91, "40000"), row("V-2", 91, "300000")
+    first, second = row("SH-1", 891, "40000"), row("SH-2", 891, "300000")
     check("loans of a case without money have their own debts", all(previewed(first, second)))
     suit, = import_rows(life, first)
     transfer(life, suit, "30000")
