@@ -377,7 +377,11 @@ def check_refusals(bank):
     rows = [rows_of("XD-101", 协议号=f"XD-2{n}", 借据号=f"N{n}")[0] | cells
             for n, (cells, _) in enumerate(wrong)]
     low = rows_of("XD-101", 协议号="XD-300", 借据号="", 逾期加收比例="", 罚息利率="0.8%", 签约日="")
-    _, items = bank.upload({LOANS: rows + low})
+    renewals = [rows_of("XD-101", 协议号=f"XD-30{n}", 起息日=str(
+        date.fromisoformat(rows[0]["起息日"]) + timedelta(n)))[0] for n in (1, 2)]
+    _, items = bank.upload({LOANS: rows + low + renewals})
+    check("a note number and amount may recur on another day",
+          items["XD-301"]["verdict"] == items["XD-302"]["verdict"] == "new", items["XD-301"])
     for row, (_, cause) in zip(rows, wrong, strict=True):
         check(f"a row is refused: {cause}", cause in str(items[row["协议号"]].get("faults")),
               items[row["协议号"]])

@@ -85,12 +85,23 @@ struct stored_search {
     const struct import_row *twin_of; /* If it is set, only a loan with this row's drawdown fits. */
 };
 
+static bool is_lent_on_day_of_row(const struct loan_facts *f, const struct voucher_record *r,
+                                  const struct import_row *row)
+{
+    struct date day;
+    char        text[DATE_TEXT_SIZE];
+    return loan_parse_beijing_date(loan_field_value(f, r, "occurred_on"), &day) == GZ_OK &&
+           strcmp(date_encode(day, text), import_row_text(row, LOANS_LENT)) == 0;
+}
+
+/* A renewal may repeat its predecessor's note number and amount, but not its day. */
 static bool has_drawdown_of_row(const struct loan_facts *f, const struct voucher_record *r,
                                 const struct import_row *row)
 {
     const struct voucher_record *contract = loan_contract_or_ledger(f);
     const struct bytes           borrower = bytes_str(import_row_text(row, LOANS_BORROWER_ID));
     return record_is_current_and_of_kind(f, r, "loan.drawdown") &&
+           is_lent_on_day_of_row(f, r, row) &&
            bytes_eq(loan_field_value(f, r, "amount"),
                     bytes_str(import_row_text(row, LOANS_AMOUNT))) &&
            (id_numbers_match(loan_field_value(f, contract, "borrower.id_number"), borrower) ||
@@ -205,7 +216,7 @@ static enum gz_err group_rows(struct loan_grouping *g, const struct sheet_kind *
 
 static bool has_row_of_same_drawdown(const struct loan_group *other, const struct import_row *row)
 {
-    static const size_t columns[] = {COLUMN_NOTE, LOANS_BORROWER_ID, LOANS_AMOUNT};
+    static const size_t columns[] = {COLUMN_NOTE, LOANS_BORROWER_ID, LOANS_AMOUNT, LOANS_LENT};
     POOL_EACH(at, other->rows) {
         bool is_same = at->sheet->kind == &loans_sheet_kind;
         for (size_t i = 0; is_same && i < COUNT_OF(columns); i++)
@@ -247,9 +258,9 @@ enum gz_err loan_grouping_refuse_twins(struct loan_grouping *g, const struct loa
             continue;
         TRY(find_twin(g, own, at->row, &twin));
         if (twin != NULL)
-            import_sheet_fault(at->sheet, at->row, COLUMN_NOTE,
-                               "合同%s下也有该借据，借款人和金额均相同：请核对合同编号和借据编号",
-                               twin);
+            import_sheet_fault(
+                at->sheet, at->row, COLUMN_NOTE,
+                "合同%s下也有该借据，借款人、金额和放款日均相同：请核对合同编号和借据编号", twin);
     }
     return GZ_OK;
 }
