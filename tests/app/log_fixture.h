@@ -8,11 +8,12 @@ struct fixture_log {
     struct buf          genesis;
     struct log_service *log;
     char                folder[FIXTURE_PATH];
+    bool                is_self_signed;
 };
 
 static inline void make_genesis(const struct bank_fixture *f, struct fixture_log *w)
 {
-    DEFER(buf_fini) struct buf log = {0}, witness = {0}, bank = {0}, court = {0};
+    DEFER(buf_fini) struct buf log = {0}, witness = {0}, bank = {0}, court = {0}, quorum = {0};
     struct key                 log_key, witness_key, court_key;
     assert_ok(signer_create(fixture_path(f, "log.pem"), SUITE_GM, KEY_LOG,
                             BYTES_LIT("guzheng/test"), &log_key));
@@ -28,6 +29,9 @@ static inline void make_genesis(const struct bank_fixture *f, struct fixture_log
     assert_ok(key_encode(&log_key, &log));
     assert_ok(key_encode(&witness_key, &witness));
     assert_ok(key_encode(signer_key(f->signer), &bank));
+    assert_ok(w->is_self_signed ? buf_add_str(&quorum, "self ccb.sd")
+                                : buf_addf(&quorum, "witness w %.*s %s\\nquorum w", (int)witness.n,
+                                           (char *)witness.p, f->peer_url));
     assert_ok(buf_addf(&w->genesis,
                        "{\"type\":\"guzheng/genesis/v1\",\"origin\":\"guzheng/test\","
                        "\"suite\":\"gm\",\"created_at\":\"2026-01-01T00:00:00Z\","
@@ -35,10 +39,10 @@ static inline void make_genesis(const struct bank_fixture *f, struct fixture_log
                        "\"submission\":\"%.*s\",\"receipt\":null,\"from_index\":0,"
                        "\"until_index\":null},{\"name\":\"court.sd\",\"role\":\"court\","
                        "\"submission\":\"%.*s\",\"receipt\":null,\"from_index\":0,"
-                       "\"until_index\":null}],\"policy\":\"log %.*s\\nwitness w %.*s %s\\n"
-                       "quorum w\\n\",\"continues\":null}",
+                       "\"until_index\":null}],\"policy\":\"log %.*s\\n%.*s"
+                       "\\n\",\"continues\":null}",
                        (int)bank.n, (char *)bank.p, (int)court.n, (char *)court.p, (int)log.n,
-                       (char *)log.p, (int)witness.n, (char *)witness.p, f->peer_url));
+                       (char *)log.p, (int)quorum.n, (char *)quorum.p));
 }
 
 static inline void open_log(struct bank_fixture *f, struct fixture_log *w)

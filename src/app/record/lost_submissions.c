@@ -136,6 +136,9 @@ static enum gz_err replay_self_signed_log(const struct bank *bank, struct db *db
 {
     enum gz_err e;
     uint64_t    seq = first_seq;
+    bool        has_foreign = false;
+    TRY(has_foreign_submission(bank, db, first_seq - 1, &has_foreign));
+    if (has_foreign) return GZ_OK;
     while ((e = replay_submission(bank, db, seq)) == GZ_OK) seq++;
     if (seq > first_seq) report_resending(first_seq);
     return e == GZ_MISSING ? GZ_OK : e;

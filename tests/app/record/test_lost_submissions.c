@@ -40,11 +40,11 @@ static void add_contract(struct bank_fixture *f, const char *row)
 }
 
 /* Records 1 and 2 are in the log's backup. Record 3 is in submission 2, and only in the log. */
-static int set_up(void **state)
+static int set_up_log(void **state, bool is_self_signed)
 {
     (void)correction_set_up(state);
     struct bank_fixture *f = *state;
-    fixture_log = (struct fixture_log){0};
+    fixture_log = (struct fixture_log){.is_self_signed = is_self_signed};
     fixture_log_init(f, &fixture_log);
     wait_until_log_runs();
     assert_int_equal(publish_all(f), PUBLISH_IDLE);
@@ -52,6 +52,16 @@ static int set_up(void **state)
     add_contract(f, "E3|L3|丙|3.00|\n");
     assert_int_equal(publish_all(f), PUBLISH_IDLE);
     return 0;
+}
+
+static int set_up(void **state)
+{
+    return set_up_log(state, false);
+}
+
+static int set_up_alone(void **state)
+{
+    return set_up_log(state, true);
 }
 
 static int tear_down(void **state)
@@ -172,6 +182,8 @@ int main(void)
         CASE(a_correction_follows_its_target_to_the_new_index),
         CASE(a_log_that_has_lost_published_entries_stops_the_publishing),
         CASE(so_does_a_submission_of_another_copy_of_the_bank),
+        cmocka_unit_test_setup_teardown(so_does_a_submission_of_another_copy_of_the_bank,
+                                        set_up_alone, tear_down),
     };
     RUN_TESTS(tests);
 }
