@@ -225,9 +225,11 @@ static enum gz_err copy_cached_response(struct response_cache                *k,
     if (a == NULL) return GZ_MEMORY;
 
     const int64_t account = q->permit->account;
-    enum gz_err e = is_account_excluded(a, account) ? GZ_OK : refresh_response(k, a, q, is_shared);
+    const bool    was_excluded = is_account_excluded(a, account);
+    enum gz_err   e = was_excluded ? GZ_OK : refresh_response(k, a, q, is_shared);
     pthread_mutex_lock(&a->lock);
-    *is_copied = !account_id_filter_may_contain(&a->last.excluded_accounts, account);
+    *is_copied =
+        !was_excluded && !account_id_filter_may_contain(&a->last.excluded_accounts, account);
     if (e == GZ_OK && *is_copied) {
         e = buf_add(out, buf_bytes(&a->last.text));
         *digest = a->last.digest;

@@ -11,7 +11,7 @@
 /* A correction of a party or a repayment cannot move a loan. One of a correction may. */
 #define CORRECTS_OTHER_KIND                                                                        \
     "EXISTS (SELECT 1 FROM correction c JOIN record t ON t.id = c.corrects"                        \
-    " WHERE c.record_id = r.id"                                                                    \
+    " WHERE c.record_id = r.id AND r.kind = 'evidence.correction'"                                 \
     " AND t.kind NOT IN ('loan.contract', 'case.ledger', 'evidence.correction'))"
 
 static struct row_sum loan_branch_checksum(struct branch_record as_of, const struct loan_branch *b)

@@ -313,6 +313,7 @@ static enum gz_err load_changes_unless_shared(struct feed_reading *r, uint64_t a
     struct deadline_cache *b = r->b;
     const uint64_t         arrivals = b->arrivals;
     if (arrival <= b->loaded_arrivals) return GZ_OK;
+    b->loaded_arrivals = 0; /* A failed or unfinished load serves nobody. */
     TRY(db_read_many(b->db, 1, foresee_feeds, read_feeds, r));
     if (!r->has_more) b->loaded_arrivals = arrivals;
     return GZ_OK;

@@ -545,6 +545,7 @@ static enum gz_err lock_and_load_changes(struct suit_list_cache *b)
     pthread_mutex_lock(&b->lock);
     if (arrival <= b->loaded_arrivals) return GZ_OK;
     const uint64_t arrivals = b->arrivals;
+    b->loaded_arrivals = 0; /* A failed load leaves the rows half updated, and serves nobody. */
     TRY(db_read_many(b->db, 1, foresee_changes, read_changes, b));
     b->loaded_arrivals = arrivals;
     return GZ_OK;
