@@ -15,6 +15,7 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/lenient_text_compare.h"
+#include "litigation/loan/loan_record_fields.h"
 
 enum { LOANS_OF_A_NOTE_MAX = 4 };
 
