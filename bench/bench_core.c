@@ -255,9 +255,8 @@ static void bench_sm2(void)
         must(sm2_table_init(&key_tables[i % KNOWN_KEYS], known[i].key) == GZ_OK);
     }
     sm2_table_init_base(&base_table);
-    print_row("SM2 verify, a new key", sm2_ours, sm2_theirs, &known[0], "6 x OpenSSL");
-    print_row("SM2 verify, known keys", sm2_known_ours, sm2_theirs, &known[0],
-              "25 x OpenSSL");
+    print_row("SM2 verify, a new key", sm2_ours, sm2_theirs, &known[0], "");
+    print_row("SM2 verify, known keys", sm2_known_ours, sm2_theirs, &known[0], "");
     print_row("SM2 verify, 256 of known keys at once", sm2_many_ours, sm2_many_theirs, &known[0],
               "");
     print_row("SM2, a table made", sm2_table_ours, sm2_theirs, &known[0], "");

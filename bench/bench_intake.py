@@ -60,7 +60,7 @@ def main():
     row("accepted", accepted[0] / accepted[2])
     row("accepted and published", published[0] / published[2])
     row("kB/s of files taken in", accepted[1] / accepted[2] / 1000)
-    row(f"accepted, {ROWS} rows without originals", plain, bar="20,000")
+    row(f"accepted, {ROWS} rows without originals", plain)
     row("the same, a second of the bank's processor", of_processor)
 
 

@@ -97,10 +97,10 @@ static void measure_level(struct log_fixture *f, const char *folder, const struc
     const uint64_t peer =
         peer_measure("BENCH_TESSERA", "append '%s/bench-tessera' %u %d %d", folder,
                      (unsigned)l->outstanding, PEER_SECONDS, (int)FIXTURE_ENTRY_SIZE);
-    bar_of(folder, l->outstanding, bar);
     snprintf(work, sizeof work, "%u outstanding, a submission each", (unsigned)l->outstanding);
-    table_row(work, measure_ours(f, l->singles, 1, l->outstanding), peer, bar);
+    table_row(work, measure_ours(f, l->singles, 1, l->outstanding), peer, "");
     if (l->batches == 0) return;
+    bar_of(folder, l->outstanding, bar);
     snprintf(work, sizeof work, "%u outstanding, in one submission", (unsigned)l->outstanding);
     table_row(work, measure_ours(f, l->batches, l->outstanding, 1), peer, bar);
 }

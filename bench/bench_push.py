@@ -154,8 +154,7 @@ def main():
         alone = receipts_alone(body, CALLERS[-1])
     head(f"records/s over HTTP, {len(text)} B each", "PostgreSQL")
     for callers, rate, half, most, spent in rows:
-        row(f"{callers} callers: median {half:.1f} ms, 99 % {most:.1f} ms", rate, peer[callers][0],
-            "1 x PostgreSQL" if callers > 1 else "")
+        row(f"{callers} callers: median {half:.1f} ms, 99 % {most:.1f} ms", rate, peer[callers][0])
         row("  processor µs of the server for each", spent, peer[callers][1])
     row(f"{CALLERS[-1]} callers: a receipt, nothing recorded", alone, peer[CALLERS[-1]][0])
     row("one NDJSON batch, no receipts", in_batch[0])

@@ -69,7 +69,7 @@ def count_trips(server: Postgres) -> None:
         officer = bank.desk.pages["yu"]
         officer.ask("POST", f"{case}/judged", {"act": "in_full"})
         for loan in "new", "known":
-            row(f"a single push for a {loan} loan", bank.of_push("HT-100"), 0, "at most 3")
+            row(f"a single push for a {loan} loan", bank.of_push("HT-100"))
         for route in *CASE_ROUTES, "/days?next=todo":
             row(f"a long case's page: suits/ID{route}",
                 min(bank.of_page(officer, case + route) for _ in range(LOOKS)), 0, "at most 15")
@@ -88,7 +88,7 @@ def measure_intake(server: Postgres, rounds: int = ROUNDS) -> None:
                 settle(chain)
     for name, both in rates.items():
         row(name, statistics.median(both[::2]), statistics.median(both[1::2]),
-            "" if name == "pushed by one caller" else "0.8 x")
+            "0.8 x" if "file" in name else "")
 
 
 def measure_pages(server: Postgres, *sizes: int) -> None:

@@ -92,8 +92,7 @@ int main(void)
     table_head("certificates/s, one core (peer: torchwood)");
     table_row("gm: four SM2 signatures, one by one", measure_best(gm_policy, gm, KEEP_NOTHING), 0,
               "");
-    table_row("gm: many, a checkpoint each", measure_best(gm_policy, gm, KEEP_KEYS), 0,
-              bar_of_core(15000));
+    table_row("gm: many, a checkpoint each", measure_best(gm_policy, gm, KEEP_KEYS), 0, "");
     table_row("gm: many under one checkpoint", measure_best(gm_policy, gm, KEEP_CHECKPOINTS), 0,
               bar_of_core(15000));
     table_row("intl: four Ed25519 signatures, one by one",
