@@ -72,7 +72,8 @@ static int ask_during_check(unsigned failing)
     }
     for (size_t i = 0; i <= WAITERS; i++) {
         assert_int_equal(pthread_join(threads[i], NULL), 0);
-        assert_int_equal(answers[i] == 'a', i == 0);
+        if (i == 0) continue; /* It may already get the waiters' response. */
+        assert_int_not_equal(answers[i], 'a');
         current += answers[i] == 'b';
     }
     source = 'c';

@@ -146,9 +146,9 @@ static void count_request(struct visited_court *v, const char *route, const char
     const struct page_authenticator people = defendant_portal_authenticator(&site);
     const struct page_route        *found = party_page_routes;
     DEFER(json_unref) json_t       *body = json_loads(body_text, 0, NULL), *answer = NULL;
-    struct page_call call = {.request = &(struct http_request){.internal = &without_fields},
-                             .now = clock_now(),
-                             .body = body};
+    const struct http_request       request = {.method = route[0] == 'G' ? "GET" : "POST",
+                                               .internal = &without_fields};
+    struct page_call                call = {.request = &request, .now = clock_now(), .body = body};
     while (strcmp(found->route, route) != 0) found++;
     call_counts_reset();
     lines_decrypted = 0;

@@ -80,6 +80,13 @@ static void assert_listed_as_previewed(struct sued *x, struct import_records *li
     assert_int_equal(stops_n, item.stops.n);
 }
 
+static bool reports_difference(const struct import_item *item)
+{
+    for (enum balance_cause c = BALANCE_AGREES + 1; c <= BALANCE_UNEXPLAINED; c++)
+        if (has_sentence_with(item->notices, balance_cause_advice(c))) return true;
+    return false;
+}
+
 static void a_preview_records_nothing_and_equals_the_list(void **state)
 {
     struct sued                                     *x = *state;
@@ -95,7 +102,7 @@ static void a_preview_records_nothing_and_equals_the_list(void **state)
     assert_int_equal(date_to_days(item.balance_on), date_to_days(day_of_text("2024-12-31")));
     assert_string_equal(item.deadline_label, "诉讼时效");
     assert_false(has_sentence_with(item.stops, "余额") || has_sentence_with(item.stops, "欠息") ||
-                 has_sentence_with(item.notices, "账面"));
+                 reports_difference(&item));
     assert_listed_as_previewed(x, &list);
 }
 
@@ -184,7 +191,7 @@ static void a_difference_gets_its_likely_cause(void **state)
         plan_interest_paid(&list, NOTE);
         plan_balance(&list, NOTE, "2024-12-31", "100000.00", cases[i].interest);
         DEFER(item_fini) struct import_item item = calculate_outcome(*state, &list);
-        if (cases[i].cause == BALANCE_AGREES) assert_false(has_sentence_with(item.notices, "账面"));
+        if (cases[i].cause == BALANCE_AGREES) assert_false(reports_difference(&item));
         else if (!has_sentence_with(item.notices, balance_cause_advice(cases[i].cause)))
             fail_msg("case %zu", i);
         assert_int_equal(
