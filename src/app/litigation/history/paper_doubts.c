@@ -313,10 +313,10 @@ enum gz_err paper_doubts_describe_for_reviewer(const struct suit_in_history *sui
     const struct operative_part *sent = court_operative_part_if_ready(suit);
     if (sent != NULL) TRY(describe_remarks("法官核对文书时：", sent->outcome, out));
     if (entry == NULL) return GZ_OK;
+    /* Values that the judge has confirmed keep his mark, but need no reviewer at the bank. */
     const bool is_from_court = sent != NULL && suit->court_part->differences[0] == 0;
-    if (entry->statement[0] != 0 && !paper_doubts_is_shown(find_marked_part(suit, entry)))
-        TRY(buf_add_str(out, is_from_court ? "判项沿用法院未经比对的数据。"
-                                           : "判项由经办人按本行的请求或和解方案填入，未经比对。"));
+    if (entry->statement[0] != 0 && !is_from_court && !paper_doubts_is_shown(entry->part))
+        TRY(buf_add_str(out, "判项由经办人按本行的请求或和解方案填入，未经比对。"));
     if (entry->paper_reason[0] != 0)
         TRY(buf_add_all(out, PAPER_REASON_LABEL "：", entry->paper_reason, "。"));
     return describe_remarks("经办人核对文书时：", entry->part->outcome, out);
