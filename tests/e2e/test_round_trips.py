@@ -1,6 +1,10 @@
 #!/usr/bin/python3
-"""Pushes, batches and pages wait for few round trips to PostgreSQL."""
+"""Pushes, batches and pages wait for few round trips to PostgreSQL.
+
+With the argument `court`, it checks all of the court's pages. Otherwise it checks the court's
+lists, which are short enough to fit between two rounds of a busy background job."""
 import itertools
+import sys
 from datetime import date, timedelta
 
 from support.bank.audit_log import add_staff_account
@@ -19,6 +23,7 @@ TRIES, HEARINGS = 200, 6
 COURT_PAGES = {"inbox": 7, "batches": 9, "case list": 8, "filing": 24, "case": 25, "files": 18,
                "defendants": 16, "contest": 37, "sitting": 35, "judgment": 34, "mediation": 39,
                "defendant's suit": 19}
+COURT_LISTS = ("inbox", "batches", "case list")
 ROWS = itertools.count(1)
 check = Checks()
 
@@ -44,9 +49,10 @@ def check_page(counter, client, path, most):
     check(f"{path} takes at most {most} round trips", 0 < counts[-1] <= most, min(counts))
 
 
-def count_rebuild(bank, officer):
-    """Each number of rows is a view of its own, which the bank builds when it is first opened."""
-    return min(bank.of_page(officer, f"today?rows={next(ROWS)}") for _ in range(30))
+def count_rebuild(bank, viewer):
+    """Each number of rows is a view of its own, which the bank builds when it is first opened.
+    The viewer has no duty of his own, which would take a second build."""
+    return min(bank.of_page(viewer, f"today?rows={next(ROWS)}") for _ in range(30))
 
 
 def add_hearing(desk, officer, loan, number):
@@ -75,11 +81,13 @@ def check_rebuild(bank):
     officer = BankStaffClient(bank.desk.port, "yu", PASSWORDS["yu"])
     loans = [officer.must_send("loans/find", {"text": suit["contract_no"]})["loans"][0]["id"]
              for suit in officer.must_send("suits")["suits"] if suit["state"] == "drafted"]
+    add_staff_account(bank.desk.config, "viewer", "viewer", "officer", bank.desk.branch, PASSWORD)
+    viewer = BankStaffClient(bank.desk.port, "viewer", PASSWORD)
     add_hearing(bank.desk, officer, loans[0], 0)
-    with_one = count_rebuild(bank, officer)
+    with_one = count_rebuild(bank, viewer)
     for number in range(1, HEARINGS):
         add_hearing(bank.desk, officer, loans[number], number)
-    with_all = count_rebuild(bank, officer)
+    with_all = count_rebuild(bank, viewer)
     check("more hearings and assignees add no round trip to the to-do list",
           0 < with_all <= with_one + 1, (with_one, with_all))
 
@@ -104,16 +112,20 @@ def check_bank():
         check_rebuild(bank)
 
 
-def check_court():
+def check_court(names):
     with Consortium() as chain:
         counter = RoundTripCounter(chain, "court")
         for name, (client, path) in CourtWithWaitingSuits(chain, suits=4).pages().items():
-            check_page(counter, client, path, COURT_PAGES[name])
+            if name in names:
+                check_page(counter, client, path, COURT_PAGES[name])
 
 
 def main():
-    check_bank()
-    check_court()
+    if sys.argv[1:] == ["court"]:
+        check_court(COURT_PAGES)
+    else:
+        check_bank()
+        check_court(COURT_LISTS)
     check.finish()
 
 
