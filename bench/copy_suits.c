@@ -11,13 +11,13 @@
 
 #include "app/litigation/history/repayment_settlement_store.h"
 #include "app/litigation/suit/filing_encryption.h"
-#include "app/loan/loan_access_scope.h"
 #include "app/record/loan_text_encryption.h"
 #include "base/beijing.h"
 #include "base/text.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "process/process_store.h"
+#include "store/db/sql_query_helpers.h"
 #include "store/evidence/matter.h"
 #include "store/litigation/progress_of_sending_records_to_court.h"
 #include "store/litigation/filing.h"
@@ -167,8 +167,10 @@ static enum gz_err add_plan(struct copying *x, int64_t loan_id)
 /* The audit log records its heads in a matter of its own, which may fall among the loans. */
 static bool is_loan(const struct copying *x, int64_t matter_id)
 {
-    struct loan_branch lent_by;
-    return loan_branch_of(&x->bank, x->db, matter_id, &lent_by) == GZ_OK && lent_by.lender[0] != 0;
+    static const char sql[] =
+        "SELECT count(*) FROM record WHERE matter_id = ? AND kind = 'loan.contract'";
+    int64_t contracts = 0;
+    return DB_VALUE(&contracts, x->db, sql, matter_id) == GZ_OK && contracts > 0;
 }
 
 static enum gz_err add_plans(const char *config, const char *count, struct buf *why)
