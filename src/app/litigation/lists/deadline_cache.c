@@ -50,6 +50,8 @@ struct deadline_cache {
     size_t               n, cap;
     struct cached_loan **loans; /* sorted by id */
 
+    /* Visitors hold only the read lock, because they take long. A refresh holds both locks. */
+    pthread_rwlock_t        settlements_lock;
     struct settlement_cache settlements;
 };
 
@@ -59,6 +61,7 @@ enum gz_err deadline_cache_new(const struct bank *bank, struct deadline_cache **
     if (b == NULL) return GZ_MEMORY;
     b->bank = bank;
     (void)pthread_mutex_init(&b->lock, NULL);
+    (void)pthread_rwlock_init(&b->settlements_lock, NULL);
     TRY(db_session_open(bank->pool, &b->db));
     TRY(loan_change_feed_last_position(b->db, &b->loan_change_position));
     TRY(newest_contract_or_correction_id(b->db, &b->branch_record_position));
@@ -74,6 +77,7 @@ void deadline_cache_free(struct deadline_cache **cache)
     for (size_t i = 0; i < b->n; i++) cached_loan_free(&b->loans[i]);
     settlement_cache_fini(&b->settlements);
     (void)pthread_mutex_destroy(&b->lock);
+    (void)pthread_rwlock_destroy(&b->settlements_lock);
     db_close(&b->db);
     free((void *)b->loans);
     free(b);
@@ -512,24 +516,59 @@ static enum gz_err find_loan_branch(const struct deadline_cache *b, int64_t id,
     return GZ_OK;
 }
 
+static void unlock_settlements(pthread_rwlock_t **lock)
+{
+    pthread_rwlock_unlock(*lock);
+}
+
+static enum gz_err refresh_settlements(struct deadline_cache *b)
+{
+    const struct date today = date_in_beijing(clock_now());
+    bool              is_current;
+    TRY(settlement_cache_is_current(&b->settlements, b->db, today, &is_current));
+    if (is_current) return GZ_OK;
+    DEFER(unlock_settlements) pthread_rwlock_t *held = &b->settlements_lock;
+    pthread_rwlock_wrlock(held);
+    return settlement_cache_refresh(&b->settlements, b->bank, b->db, today);
+}
+
+struct chosen_settlement {
+    const struct repayment_settlement *settlement;
+    struct loan_branch                 lent_by;
+};
+
+/* Fills *out with struct chosen_settlement. On success, the caller holds the read lock. */
+static enum gz_err choose_and_lock_settlements(struct deadline_cache           *b,
+                                               const struct permission_request *who, int64_t since,
+                                               struct buf *out)
+{
+    DEFER(unlock_deadline_cache) pthread_mutex_t *held = &b->lock;
+    pthread_mutex_lock(held);
+    TRY(mark_changed_loans_stale(b));
+    TRY(refresh_settlements(b));
+    POOL_EACH(one, b->settlements) {
+        struct chosen_settlement chosen = {.settlement = &one->settlement};
+        if (one->ended_day < since) continue;
+        const enum gz_err e = find_loan_branch(b, one->settlement.loan_id, &chosen.lent_by);
+        if (e == GZ_MISSING || e == GZ_ERASED || e == GZ_CORRUPT) continue;
+        TRY(e);
+        if (loan_branch_is_in_user_scope(who, &chosen.lent_by))
+            TRY(buf_add(out, (struct bytes){(const uint8_t *)&chosen, sizeof chosen}));
+    }
+    pthread_rwlock_rdlock(&b->settlements_lock);
+    return GZ_OK;
+}
+
 enum gz_err deadline_cache_each_settlement(struct deadline_cache           *b,
                                            const struct permission_request *who, int64_t since,
                                            listed_settlement_visitor visit, void *ctx)
 {
-    DEFER(unlock_deadline_cache) pthread_mutex_t *held = &b->lock;
-    const struct date                             today = date_in_beijing(clock_now());
-    pthread_mutex_lock(held);
-    TRY(mark_changed_loans_stale(b));
-    TRY(settlement_cache_refresh(&b->settlements, b->bank, b->db, today));
-    POOL_EACH(one, b->settlements) {
-        struct loan_branch lent_by;
-        if (one->ended_day < since) continue;
-        const enum gz_err e = find_loan_branch(b, one->settlement.loan_id, &lent_by);
-        if (e == GZ_MISSING || e == GZ_ERASED || e == GZ_CORRUPT) continue;
-        TRY(e);
-        if (loan_branch_is_in_user_scope(who, &lent_by))
-            TRY(visit(ctx, &one->settlement, &lent_by));
-    }
+    DEFER(buf_fini) struct buf chosen = {0};
+    TRY(choose_and_lock_settlements(b, who, since, &chosen));
+    DEFER(unlock_settlements) pthread_rwlock_t *held = &b->settlements_lock;
+    const struct chosen_settlement             *all = (const void *)chosen.p;
+    for (size_t i = 0; i < chosen.n / sizeof *all; i++)
+        TRY(visit(ctx, all[i].settlement, &all[i].lent_by));
     return GZ_OK;
 }
 

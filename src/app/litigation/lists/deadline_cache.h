@@ -82,8 +82,8 @@ enum gz_err deadline_cache_each_unsued(struct deadline_cache           *b,
 typedef enum gz_err (*listed_settlement_visitor)(void *ctx, const struct repayment_settlement *s,
                                                  const struct loan_branch *lent_by);
 /* Visits the settlements that `who` may access and that had not ended before the day `since`. The
- * cache omits settlements that ended more than SETTLEMENT_LISTED_DAYS ago. Thread-safe; the cache
- * stays locked while `visit` runs. */
+ * cache omits settlements that ended more than SETTLEMENT_LISTED_DAYS ago. Thread-safe; several
+ * threads may visit at once. `visit` must not call the cache. */
 enum gz_err deadline_cache_each_settlement(struct deadline_cache           *b,
                                            const struct permission_request *who, int64_t since,
                                            listed_settlement_visitor visit, void *ctx);

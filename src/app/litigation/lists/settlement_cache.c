@@ -89,13 +89,21 @@ static enum gz_err decrypt_or_reuse_settlement(void *ctx, size_t i)
     return GZ_OK;
 }
 
+enum gz_err settlement_cache_is_current(const struct settlement_cache *c, struct db *db,
+                                        struct date today, bool *out)
+{
+    uint64_t changes;
+    TRY(table_change_count_get(db, CHANGES_OF_TODOS, &changes));
+    *out = date_to_days(today) == c->day && changes == c->changes;
+    return GZ_OK;
+}
+
 enum gz_err settlement_cache_refresh(struct settlement_cache *c, const struct bank *bank,
                                      struct db *db, struct date today)
 {
     DEFER(settlement_cache_fini) struct settlement_cache old = {0}, now = {0};
     now.day = date_to_days(today);
     TRY(table_change_count_get(db, CHANGES_OF_TODOS, &now.changes));
-    if (now.day == c->day && now.changes == c->changes) return GZ_OK;
     old = *c;
     *c = (struct settlement_cache){0};
     TRY(settlement_rows_visit_not_ended_before(db, now.day - SETTLEMENT_LISTED_DAYS,

@@ -20,6 +20,8 @@ struct settlement_cache {
 };
 void settlement_cache_fini(struct settlement_cache *c); /* Wipes and frees the cache. */
 
+enum gz_err settlement_cache_is_current(const struct settlement_cache *c, struct db *db,
+                                        struct date today, bool *out);
 /* Reloads the cache, decrypting only the rows that have changed. A destroyed or damaged settlement
  * is left out, so that it does not hide the others. */
 enum gz_err settlement_cache_refresh(struct settlement_cache *c, const struct bank *bank,

@@ -2,10 +2,12 @@
  * leaves it, and that nobody vanishes from it. */
 #include "app/litigation/lists/deadline_cache.h"
 
+#include <pthread.h>
 #include <sqlite3.h>
 
 #include "app/litigation/lists/deadline_metrics.h"
 #include "app/litigation/lists/loan_screening_job.h"
+#include "app/litigation/plan_fixture.h"
 #include "app/litigation/sued_fixture.h"
 #include "app/log_fixture.h"
 #include "app/record/loan_text_encryption.h"
@@ -337,6 +339,58 @@ static void a_loan_that_was_repaid_late_keeps_its_cash_and_has_no_deadline(void 
     assert_board(&d, NULL, "2024-12-01", "");
 }
 
+struct second_reader {
+    struct deadline_cache *board;
+    pthread_t              thread;
+    size_t                 settlements_n;
+    bool                   has_ended;
+};
+
+static enum gz_err count_settlement(void *n, const struct repayment_settlement *s,
+                                    const struct loan_branch *lent_by)
+{
+    (void)s;
+    (void)lent_by;
+    ++*(size_t *)n;
+    return GZ_OK;
+}
+
+static void *read_settlements(void *ctx)
+{
+    struct second_reader           *r = ctx;
+    const struct permission_request who = {.act = ACT_SUIT_LIST, .unit = "一支行"};
+    (void)!deadline_cache_each_settlement(r->board, &who, 0, count_settlement, &r->settlements_n);
+    return NULL;
+}
+
+static enum gz_err wait_for_second_reader(void *ctx, const struct repayment_settlement *s,
+                                          const struct loan_branch *lent_by)
+{
+    enum { HANG_S = 20 };
+    struct second_reader *r = ctx;
+    (void)s;
+    (void)lent_by;
+    assert_int_equal(pthread_create(&r->thread, NULL, read_settlements, r), 0);
+    r->has_ended =
+        pthread_timedjoin_np(r->thread, NULL, &(struct timespec){time(NULL) + HANG_S, 0}) == 0;
+    return GZ_OK;
+}
+
+static void nobody_waits_while_the_settlements_are_visited(void **state)
+{
+    DEFER(desk_fini) struct desk    d = open_desk(state);
+    const struct permission_request who = {.act = ACT_SUIT_LIST, .unit = "一支行"};
+    struct second_reader            other = {.board = d.board};
+    set_today("2024-11-02");
+    lend_guaranteed(&d, "HT-1", "一支行");
+    look_at_all(&d);
+    store_old_plan(&(struct litigation_context){.bank = &d.b->f.bank, .db = d.b->f.db}, 1,
+                   SETTLEMENT_AGREED, "2024-11-01", "2024-12-01", 100000);
+    assert_ok(deadline_cache_each_settlement(d.board, &who, 0, wait_for_second_reader, &other));
+    assert_true(other.has_ended);
+    assert_int_equal(other.settlements_n, 1);
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
@@ -351,6 +405,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(one_screening_lists_a_suit_and_its_deadlines_however_many_loans_wait),
         INSTALLED_TEST(a_loan_that_was_repaid_late_keeps_its_cash_and_has_no_deadline),
         INSTALLED_TEST(a_destroyed_loan_goes_at_once),
+        INSTALLED_TEST(nobody_waits_while_the_settlements_are_visited),
     };
     assert(argc > 1);
     (void)snprintf(installed_data, sizeof installed_data, "%s/../../data", argv[1]);
