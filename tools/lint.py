@@ -7,6 +7,7 @@ had. Files from before this check stand in tools/lint-exempt.txt and are left al
 GUZHENG_SOAK=1: the analyzer follows the paths of each function as far as it does by default.
 C files that passed before and have not changed are not analysed again (lint_cache.py).
 SINCE=COMMIT: only the files that differ from this commit are checked.
+`lint.py ROOT BUILD --install` only installs ruff and mypy.
 """
 import fcntl
 import os
@@ -172,6 +173,9 @@ def main() -> int:
         new = [path for path in new if path in changed]
         with_web = any(path.is_relative_to(top) for path in changed for top in ("web", "data/api"))
     try:
+        if sys.argv[3:] == ["--install"]:
+            python_tools(build)
+            return 0
         # C comes last, so that a tool which cannot be installed is reported before the long wait.
         good = [not stale,
                 check_python(root, build, [path for path in new if path.suffix == ".py"]),
