@@ -249,6 +249,18 @@ static void mention_ownerless_things(struct imported_loan *loan, struct import_p
     import_sheet_set_aside(at.sheet, at.row, list->things, "未写明所有人");
 }
 
+/* A guarantor answers for another's debt (民法典 681), so he is none of the borrowers. */
+static bool is_borrower(const struct imported_loan *loan, const struct row_person *p)
+{
+    POOL_EACH(party, loan->parties) {
+        const char *role = imported_entry_text(*party, "role");
+        const bool  borrows =
+            imported_loan_is_main_role(bytes_str(role)) || strcmp(role, "共同借款人") == 0;
+        if (borrows && strcmp(imported_loan_party_number(*party), p->number) == 0) return true;
+    }
+    return false;
+}
+
 static void read_list(struct imported_loan *loan, struct import_place at,
                       const struct party_columns *list)
 {
@@ -263,6 +275,9 @@ static void read_list(struct imported_loan *loan, struct import_place at,
             mention_in_contract(loan, at, list->names, "guarantor.name", p.name);
             continue;
         }
+        if (list->names == LOANS_GUARANTORS && is_borrower(loan, &p))
+            FAULT(list->names,
+                  "第 %zu 项是借款人，不能为自己作保证：请核对；提供抵押的，写作抵押人", i + 1);
         if (things_n == 0) add_party(loan, at, list, &p);
         for (size_t k = 0; k < things_n; k++) {
             p.thing = import_row_value(at.row, list->things, k);
