@@ -62,7 +62,7 @@ const formatMonthlyFigures = (m: components['schemas']['MonthFigures']) => ({
       <h2>投诉渠道</h2>
       <p class="soft">本行在 7 个工作日内答复。客户也可以在手机银行的本服务页面提交投诉。</p>
       <p v-for="one in data.channels" :key="one.name">
-        <b>{{ one.name }}</b>
+        <b>{{ one.name }}&nbsp;</b>
         <a v-if="one.phone" :href="`tel:${one.phone}`">{{ one.phone }}</a><br />{{ one.says }}
       </p>
       <h2>运行情况</h2>
