@@ -2,6 +2,7 @@
  * the chain in the court's name. It keeps a local copy of the chain, updated from the court's chain
  * server. */
 #include <stdio.h>
+#include <string.h>
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -266,6 +267,8 @@ static enum gz_err open_chain_mirror(struct court_platform_process *p)
                     is_chain != is_log ? GZ_OK : GZ_MALFORMED, &why));
     TRY(path_join(config_text(p->config, "folder"), "mirror", folder, sizeof folder));
     chain_site_prefix(p->genesis.genesis.origin, prefix);
+    /* After a restore the platform may read the log itself, whose paths have no prefix. */
+    if (strcmp(mirror, log) == 0) prefix[0] = 0;
     (void)snprintf(p->mirror, sizeof p->mirror, "%s%s", mirror, prefix);
     const struct log_options o = {.folder = folder,
                                   .genesis = buf_bytes(&p->genesis.wire),
