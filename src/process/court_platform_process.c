@@ -2,8 +2,8 @@
  * the chain in the court's name. It keeps a local copy of the chain, updated from the court's chain
  * server. */
 #include <stdio.h>
-#include <string.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "api/chain_routes.h"
