@@ -1,6 +1,8 @@
 """The lives of test_disorder.py whose judged suit comes from the bank's ledger. No court here has
 it, so staff enter its enforcement. The ledger's balance allows for an earlier payment, which the
 core system may report only after the import."""
+import threading
+
 from support.year.borrower import BORROWER, GUARANTOR
 
 from disorder_appeals import AppealHands, number_of
@@ -81,6 +83,9 @@ def make_imported_life(number, seed):
 
 
 class ImportHands(AppealHands):
+    # A person has one draft of an import at a time, and the bank refuses a fifth waiting import.
+    one_upload = threading.Lock()
+
     def import_suit(self, life, _one):
         """The balance bears no compound interest, so the account keeps its interest as penalty."""
         *interest, principal = life.ledger_books().due(PAY_BY)
@@ -97,10 +102,11 @@ class ImportHands(AppealHands):
                "利息": yuan(sum(interest)), "年利率": life.note.penalty_rate / 10_000,
                "复利年利率": 0}
         row = life.edit_ledger(row)
-        kept = self.officer.ask("case-imports", {"act": "submit"}, "sheet/1",
-                                ("台账.csv", as_csv([list(row), list(map(str, row.values()))])))
-        assert "id" in kept, kept
-        self.staff.reviewer.ask("case-imports", {"act": "approve", "id": str(kept["id"])})
+        sheet = ("台账.csv", as_csv([list(row), list(map(str, row.values()))]))
+        with self.one_upload:
+            kept = self.officer.ask("case-imports", {"act": "submit"}, "sheet/1", sheet)
+            assert "id" in kept, kept
+            self.staff.reviewer.ask("case-imports", {"act": "approve", "id": str(kept["id"])})
         reference = f"台账{kept['id']}-0002"
         yield lambda: self.officer.send(f"suits/{reference}")[0] == 200
         life.suits.append(Suit(reference, Claim(PAY_BY, 0, sum(interest), 0, principal)))

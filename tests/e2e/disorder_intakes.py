@@ -1,8 +1,6 @@
 """The lives of test_disorder.py whose loan comes from the bank's sheets. The core system pushes it
 as well before, or only after the suit is filed, or never. The payment during the suit may come both
 ways too. The twin's loan is only pushed, and rule 12 compares the two."""
-import threading
-
 from support.bank.sheet_import import SheetImport
 from support.loans.scripted_loan import SCAN
 from support.waiting import until
@@ -120,8 +118,6 @@ def as_sheet(rows):
 
 
 class IntakeHands(RouteChoosingHands):
-    one_upload = threading.Lock()  # a person has one draft of an import at a time
-
     def import_sheets(self, sheets, scans=None):
         with self.one_upload:
             upload = SheetImport(self.officer, {f"{name}.csv": as_sheet(rows)

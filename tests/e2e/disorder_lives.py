@@ -474,6 +474,11 @@ class Life(SuedLoan):
         counts, staff = self.governing(act, about), self.news(f"enter_{act}", about)
         return staff and (counts.on, counts.until) != (staff.on, staff.until)
 
+    @property
+    def is_entered_during_publication(self):
+        """The court counts the borrower as served when the publication ends, and staff earlier."""
+        return self.news("report_publication", BORROWER) and self.news("enter_served", BORROWER)
+
     def last_of(self, *acts):
         return next((one.act for one in reversed(self.told) if one.act in acts), None)
 
@@ -678,7 +683,8 @@ class Life(SuedLoan):
             "money that has not arrived": state == "awaiting",
             "a debt settled by hand": state == "paid" and self.news("transfer")
             and not self.news("verify"),
-            "two days of service": self.differs("served", BORROWER),
+            "two days of service": self.differs("served", BORROWER)
+            or self.is_entered_during_publication,
             "two days of effect": self.differs("effective"),
             "a name that fits two parties": self.news("notice_by_name"),
         }.items() if holds}
