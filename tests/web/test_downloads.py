@@ -94,7 +94,7 @@ class Files(unittest.TestCase):
         for body in (b"", b"\xff\n", list_export_body(TYPES, ROWS)[:-1], list_export_body([], []),
                      list_export_body(TYPES, ROWS, count=5), list_export_body(TYPES, ROWS, count=3),
                      list_export_body(TYPES, [["a"]]), list_export_body(["text"], [[1]]),
-                     list_export_body(["formula"], []), list_export_body(["text"] * 65, []),
+                     list_export_body(["formula"], []), list_export_body(["text"] * 257, []),
                      list_export_body(TYPES, ROWS, has_total=True)):
             self.assertIn("不完整", export_list_to_excel(self.yu, body).body["detail"])
         for body in list_export_body(["text"],
