@@ -11,7 +11,10 @@
 #include "witness/governance_copy.h"
 #include "witness/mirror.h"
 
-enum { URL_SIZE = REMOTE_URL_MAX + 64 };
+enum {
+    URL_SIZE = REMOTE_URL_MAX + 64,
+    MISSED_PER_ROUND = 200, /* checkpoints; the mirror goes on between the rounds */
+};
 
 static void json_free(json_t **j)
 {
@@ -143,7 +146,6 @@ enum gz_err log_remote_size(const struct log_remote *r, struct http_client *http
     return GZ_OK;
 }
 
-/* Does it meet the policy, and is it of our chain? */
 /* Unix seconds; 0: it is no checkpoint of ours that meets its policy. */
 static uint64_t quorum_time_of(const struct log_remote *r, struct bytes wire,
                                const struct checkpoint *c)
@@ -236,18 +238,27 @@ static bool is_in_mirror(const struct log_remote *r, const struct checkpoint *c)
     return chain_root(r->chain, c->size, &root) == GZ_OK && hash_eq(root, c->root);
 }
 
+/* Fetches the log's first checkpoint over an entry, without checking its signatures. Returns
+ * GZ_BUSY if the log does not answer, and GZ_MISSING if it has none that agrees with the mirror. */
+static enum gz_err fetch_covering(const struct log_remote *r, struct http_client *http,
+                                  uint64_t index, struct http_answer *a, struct checkpoint *c)
+{
+    char path[64], url[URL_SIZE];
+    (void)snprintf(path, sizeof path, "/checkpoint?covers=%llu", (unsigned long long)index);
+    TRY(url_at(r->submit_url != NULL ? r->submit_url : current_url(r), path, url));
+    if (http_get(http, url, REMOTE_LOOKUP_MS, CHECKPOINT_NOTE_MAX, a) != GZ_OK) return GZ_BUSY;
+    if (a->status == 429 || a->status >= 502) return GZ_BUSY;
+    if (a->status != 200 || !read_checkpoint(buf_bytes(&a->body), c)) return GZ_MISSING;
+    const bool is_ours = bytes_eq(c->origin, r->origin) && is_in_mirror(r, c);
+    return is_ours && c->size > index ? GZ_OK : GZ_MISSING;
+}
+
 enum gz_err log_remote_first_time(const struct log_remote *r, struct http_client *http,
                                   uint64_t index, uint64_t *out)
 {
     DEFER(http_answer_fini) struct http_answer a = {0};
-    char                                       path[64], url[URL_SIZE];
     struct checkpoint                          c;
-    (void)snprintf(path, sizeof path, "/checkpoint?covers=%llu", (unsigned long long)index);
-    TRY(url_at(r->submit_url != NULL ? r->submit_url : current_url(r), path, url));
-    if (http_get(http, url, REMOTE_LOOKUP_MS, CHECKPOINT_NOTE_MAX, &a) != GZ_OK ||
-        a.status != 200 || !read_checkpoint(buf_bytes(&a.body), &c) || c.size <= index ||
-        !is_in_mirror(r, &c))
-        return GZ_BUSY;
+    if (fetch_covering(r, http, index, &a, &c) != GZ_OK) return GZ_BUSY;
     const uint64_t time = quorum_time_of(r, buf_bytes(&a.body), &c);
     const bool     is_self_signed = policy_is_self_signed(policies_at(r->policies, c.size).policy);
     if (time == 0 || is_self_signed) return GZ_BUSY;
@@ -288,6 +299,31 @@ static uint64_t kept_size(const struct log_remote *r)
     return checkpoint_store_newest(r->store, NULL, &k) == GZ_OK ? k.size : 0;
 }
 
+/* Keeps the checkpoints between the last kept one and the log's newest, because a certificate
+ * proves the time of the first one over its record. The caller keeps the newest only after
+ * LOG_REMOTE_EQUAL, so an interrupted walk resumes and nothing is issued with a later time
+ * meanwhile. A log that lacks old checkpoints, or serves a bad one, ends the walk. */
+static enum log_remote_result keep_missed(const struct log_remote *r, struct http_client *http,
+                                          uint64_t newest_size, uint64_t newest_time)
+{
+    for (size_t i = 0; i < MISSED_PER_ROUND; i++) {
+        DEFER(http_answer_fini) struct http_answer a = {0};
+        struct kept_checkpoint                     last = {0};
+        struct checkpoint                          c;
+        (void)!checkpoint_store_newest(r->store, NULL, &last);
+        if (last.size + 1 >= newest_size || last.quorum_time == newest_time)
+            return LOG_REMOTE_EQUAL;
+        const enum gz_err fetched = fetch_covering(r, http, last.size, &a, &c);
+        if (fetched == GZ_BUSY) return LOG_REMOTE_UNREACHABLE;
+        if (fetched != GZ_OK || c.size >= newest_size) return LOG_REMOTE_EQUAL;
+        const enum gz_err kept =
+            checkpoint_store_put(r->store, buf_bytes(&a.body), 0, CHECKPOINT_ORDINARY);
+        if (kept == GZ_IO) return LOG_REMOTE_UNWRITTEN;
+        if (kept != GZ_OK) return LOG_REMOTE_EQUAL;
+    }
+    return LOG_REMOTE_NEWS;
+}
+
 /* The newest checkpoint at base, of our chain. */
 static enum log_remote_result fetch_checkpoint(const struct log_remote *r, struct http_client *http,
                                                const char *base, struct http_answer *a,
@@ -315,10 +351,13 @@ static enum log_remote_result follow_witness(const struct log_remote *r, struct 
     if (e != LOG_REMOTE_NEWS) return e;
     e = fetch_checkpoint(r, http, r->submit_url, &published, &c);
     if (e != LOG_REMOTE_NEWS) return e;
-    if (!is_good(r, buf_bytes(&published.body), &c)) return LOG_REMOTE_UNREACHABLE;
+    const uint64_t time = quorum_time_of(r, buf_bytes(&published.body), &c);
+    if (time == 0) return LOG_REMOTE_UNREACHABLE;
     if (c.size > chain_size(r->chain)) return LOG_REMOTE_NEWS; /* the witness is about to have it */
     if (!is_in_mirror(r, &c)) return LOG_REMOTE_CONTRADICTED;
     const bool is_known = c.size <= kept_size(r);
+    e = keep_missed(r, http, c.size, time);
+    if (e != LOG_REMOTE_EQUAL) return e;
     e = keep(r, buf_bytes(&published.body)); /* also for cosignatures that have come since */
     return e == LOG_REMOTE_NEWS && is_known ? LOG_REMOTE_EQUAL : e;
 }
@@ -348,9 +387,14 @@ enum log_remote_result log_remote_follow(const struct log_remote *r, struct http
     if (a.status != 200 || !read_checkpoint(buf_bytes(&a.body), &c)) return LOG_REMOTE_UNREACHABLE;
     const uint64_t kept = kept_size(r);
     const bool     is_news = c.size > kept;
-    if (is_news && !is_good(r, buf_bytes(&a.body), &c)) return LOG_REMOTE_UNREACHABLE;
-    const enum log_remote_result reached = is_news ? reach(r, http, &c) : LOG_REMOTE_NEWS;
-    if (reached != LOG_REMOTE_NEWS) return reached;
+    if (is_news) {
+        const uint64_t time = quorum_time_of(r, buf_bytes(&a.body), &c);
+        if (time == 0) return LOG_REMOTE_UNREACHABLE;
+        const enum log_remote_result reached = reach(r, http, &c);
+        if (reached != LOG_REMOTE_NEWS) return reached;
+        const enum log_remote_result missed = keep_missed(r, http, c.size, time);
+        if (missed != LOG_REMOTE_EQUAL) return missed;
+    }
     const enum log_remote_result closings = keep_closings(r, http);
     if (closings == LOG_REMOTE_CONTRADICTED || closings == LOG_REMOTE_FAILED) return closings;
     if (is_news) return keep(r, buf_bytes(&a.body));

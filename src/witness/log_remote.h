@@ -37,13 +37,13 @@ enum log_remote_result {
     LOG_REMOTE_UNWRITTEN,    /* the disk refused a write, which the next call repeats */
     LOG_REMOTE_FAILED        /* own files; final until the chain is opened again */
 };
-/* Bring the mirror to the newest checkpoint of the node and keep that. */
+/* Brings the mirror to the node's newest checkpoint, and keeps it after those that were missed. */
 enum log_remote_result log_remote_follow(const struct log_remote *r, struct http_client *http);
 /* When the first checkpoint that the log has over this entry met its quorum, in Unix seconds; it is
  * verified by the policy and the mirror. GZ_BUSY: no such answer within REMOTE_LOOKUP_MS. */
 enum gz_err            log_remote_first_time(const struct log_remote *r, struct http_client *http,
                                              uint64_t index, uint64_t *out);
 /* Asks every node for its newest checkpoint, and tells r->nodes. */
-void log_remote_survey(const struct log_remote *r, struct http_client *http);
+void                   log_remote_survey(const struct log_remote *r, struct http_client *http);
 /* Entries that the node has now, published or not. GZ_BUSY: no answer. */
 enum gz_err log_remote_size(const struct log_remote *r, struct http_client *http, uint64_t *out);

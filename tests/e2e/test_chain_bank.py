@@ -7,6 +7,7 @@ import shutil
 import time
 
 from support import outside
+from support.bank.log_continuation import verify_certificates
 from support.chain_bank import Bank, carried, close_policy, is_published
 from support.cluster import Cluster
 from support.consortium import Checks, count, rows, run, verify
@@ -179,6 +180,23 @@ def keys_were_stolen(check, bank, cluster, old):
     check("the stolen one's are put off", any(late > 0 for late in times.values()), times)
 
 
+def copy_is_rebuilt(check, bank, cluster):
+    """A bank that has lost its copy of the log fetches the old checkpoints too."""
+    def times():
+        folder = cluster.folder / "certificates-rebuilt"
+        issue_all(bank, folder)
+        return {report["entry"]["id"]: report["times"]["quorum_time"]
+                for report in verify_certificates(cluster.folder / "policy-history.json", folder)}
+    before = times()
+    bank.stop()
+    shutil.rmtree(bank.folder / "log")
+    bank.start()
+    after = until(times, lambda found: found.keys() == before.keys())
+    check("a rebuilt copy proves no later time", len(set(before.values())) > 3 and
+          all(after[record] <= first for record, first in before.items()),
+          (set(before.values()), set(after.values())))
+
+
 def member_is_removed(check, bank, cluster):
     """The policy still names it; whoever compares does not ask it any more."""
     def asked():
@@ -304,6 +322,7 @@ def main():
             policy_is_closed(check, bank, cluster, one)
             keys_were_stolen(check, bank, cluster, one)
             node_dies(check, bank, cluster)
+            copy_is_rebuilt(check, bank, cluster)
             member_is_removed(check, bank, cluster)
             restored(check, bank)
             changed_byte(check, cluster)

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """On a running chain keys change, then a member, and then every node is lost and restored. No
-retired key returns, and the bank's certificates keep their times while it has its copy of the log.
-e2e/production does the same with the playbooks."""
+retired key returns, and the bank's certificates keep their times. e2e/production does the same
+with the playbooks."""
 import contextlib
 import json
 import os
@@ -250,11 +250,6 @@ def proven_times(bank, policy, name):
             for report in verify_certificates(policy, folder)}
 
 
-def save_policy_history(node, path):
-    path.write_text(gov(node, "policy").stdout)
-    return path
-
-
 def play(cluster, bank):
     chain = Consortium(cluster, bank)
     chain.check_all_cosign("the founders cosign")
@@ -265,18 +260,14 @@ def play(cluster, bank):
     chain.change_a_member()
     chain.try_stale_descriptions()
     chain.leave_and_rejoin()
-    history = save_policy_history(chain.nodes[3], cluster.folder / "changed.json")
-    changed = proven_times(bank, history, "changed")
-    check("the first records keep their times", before and before.items() < changed.items(),
-          (before, changed))
     chain.restore_every_node()
     done = run("reconcile", "--socket", bank.socket)
     check("the bank agrees with the present members", done.returncode == 0, done)
-    history = save_policy_history(chain.nodes[3], cluster.folder / "restored.json")
+    history = cluster.folder / "history.json"
+    history.write_text(gov(chain.nodes[3], "policy").stdout)
     after = proven_times(bank, history, "after")
-    # A new copy of the log fetches only the last checkpoint of each closed policy.
-    check("all records are proved, the first with the last time of the founding policy",
-          {after[record] for record in before} == {max(before.values())}
+    check("all records are proved, the first with their times",
+          before and before.items() < after.items()
           and {result for result, _ in after.values()} == {"valid"}, (before, after))
 
 
