@@ -1,5 +1,6 @@
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 
+#include <stdint.h>
 #include <stdlib.h>
 
 #include "app/loan/court_visible_fields.h"
@@ -46,27 +47,63 @@ static bool depends_on_twin(const struct loan_facts *f, const struct voucher_rec
     return false;
 }
 
-static bool is_needed_to_read(const struct loan_facts *f, const struct voucher_record *r,
-                              const struct voucher_record *cited)
+/* The records that an exhibit shows, and the twins that they depend on. They are sorted by address,
+ * because a loan may have tens of thousands. */
+struct shown_records {
+    const struct voucher_record **rows;
+    size_t                        n;
+};
+
+static void shown_records_fini(struct shown_records *shown)
 {
-    if (r == cited || does_correction_change_court_visible_field(r, cited)) return true;
-    if (cited->twin == NULL) return false;
-    return (r == cited->twin || does_correction_change_court_visible_field(r, cited->twin)) &&
-           depends_on_twin(f, cited);
+    free((void *)shown->rows);
+}
+
+static int compare_addresses(const void *left, const void *right)
+{
+    const uintptr_t a = (uintptr_t) * (const struct voucher_record *const *)left;
+    const uintptr_t b = (uintptr_t) * (const struct voucher_record *const *)right;
+    return (a > b) - (a < b);
+}
+
+static enum gz_err shown_records_collect(const struct loan_facts            *f,
+                                         const struct voucher_record *const *records, size_t n,
+                                         struct shown_records *out)
+{
+    out->rows = (const struct voucher_record **)calloc(2 * n + 1, sizeof(void *));
+    if (out->rows == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < n; i++) {
+        out->rows[out->n++] = records[i];
+        if (depends_on_twin(f, records[i])) out->rows[out->n++] = records[i]->twin;
+    }
+    qsort((void *)out->rows, out->n, sizeof(void *), compare_addresses);
+    return GZ_OK;
+}
+
+static bool is_needed_to_read(const struct shown_records *shown, const struct voucher_record *r)
+{
+    if (bsearch((const void *)&r, (const void *)shown->rows, shown->n, sizeof(void *),
+                compare_addresses) != NULL)
+        return true;
+    if (r->corrected_name.n == 0) return false;
+    for (size_t i = 0; i < shown->n; i++)
+        if (does_correction_change_court_visible_field(r, shown->rows[i])) return true;
+    return false;
 }
 
 enum gz_err write_citation_of_records(const struct loan_facts            *f,
                                       const struct voucher_record *const *records, size_t n,
                                       struct buf *out, size_t *cited_n)
 {
+    DEFER(shown_records_fini) struct shown_records shown = {0};
+    TRY(shown_records_collect(f, records, n, &shown));
     struct cited_record *list = calloc(f->rows.records_n + 1, sizeof *list);
     size_t               found = 0;
     if (list == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < f->rows.records_n; i++) {
         const struct voucher_record *r = &f->rows.records[i];
-        size_t                       k = 0;
-        while (k < n && !is_needed_to_read(f, r, records[k])) k++;
-        if (k < n) list[found++] = citation_entry_for_record(f->matter_id, r);
+        if (is_needed_to_read(&shown, r))
+            list[found++] = citation_entry_for_record(f->matter_id, r);
     }
     const enum gz_err e = exhibit_citation_encode(list, found, out);
     free(list);
