@@ -20,7 +20,7 @@ from urllib.parse import parse_qs, urlsplit
 
 from support.bank.case_commands import CaseCommands
 from support.case_system_events import report_case_event
-from support.consortium import PROGRAM, Checks, Consortium, run
+from support.consortium import COURTS, PROGRAM, Checks, Consortium, run
 from support.court.court_services import SOAK, CourtServices, file_and_accept_suits
 from support.evidence_client import Api, batch, lines, wait_published
 from support.suits.defendant_phone_checks import (
@@ -135,8 +135,11 @@ class DeliverySetup:
         set_simulated_date(self.day(n))
         self.courts.start("cases")
         self.courts.start("court")
-        self.chain.start_all()
+        for name in COURTS:
+            self.chain.start(name)
+        # The bank starts last: after days of refusals, a missed attempt costs it half an hour.
         until(lambda: is_listening(self.courts.case_port) and is_listening(Gateway.court_port))
+        self.chain.start_all()
         until(lambda: self.chain.status()["clock_is_trusted"])
 
     def sql(self, text, *values):
@@ -190,8 +193,16 @@ class DeliverySetup:
         before = len(Gateway.deliveries)
         act()
         until(lambda: is_enough(Gateway.deliveries[before:]))
-        until(lambda: not self.sql("SELECT 1 FROM record_delivery WHERE tally_id > 0"))
+        until(lambda: not self.is_delivering())
         return Gateway.deliveries[before:]
+
+    def is_delivering(self):
+        return bool(self.sql("SELECT 1 FROM record_delivery WHERE tally_id > 0"))
+
+    def wait_for_rest(self):
+        """Waits out the extra tally that follows when the court dates its report of a gap in a
+        later second than the delivery's tally."""
+        until(lambda: self.stays_quiet(lambda: None) and not self.is_delivering())
 
     @staticmethod
     def stays_quiet(act):
@@ -348,9 +359,11 @@ def check_damage(w):
     Gateway.refusal = 0
     w.delivered(lambda: w.repay("360.00"), lambda new: any(
         e["fields"].get("interest") == "360.00" for d in new for e in d.entries))
-    [new] = w.delivered(lambda: w.repay("370.00"))
+    w.wait_for_rest()
+    new = w.delivered(lambda: w.repay("370.00"))[0]
     check("a damaged record neither holds up later ones nor has them sent again",
           new.answer["result"] == "gap" and len(new.entries) == 2, (new.numbers, new.answer))
+    w.wait_for_rest()
     w.sql(damage, number, "DAMAGED")
     check("staff are told of it", "已损坏" in w.shown()["delivery"]["fault"])
     new = w.delivered(lambda: w.repay("380.00"))
@@ -374,6 +387,7 @@ def restore_bank(w):
 
 
 def check_setting_and_restored_bank(w):
+    w.wait_for_rest()
     w.copy("bank", w.desk.config.parent)
     append_lines(w.desk.config, "deliver_records: false")
     restart_bank(w)
@@ -382,7 +396,7 @@ def check_setting_and_restored_bank(w):
     held = Gateway.deliveries[-1].held(w.head)
     [new] = w.delivered(lambda: w.repay("500.00"))
     check("a restored bank continues where the court stands", new.answer["result"] == "whole"
-          and new.numbers == [held + 1, held + 2], (new.numbers, new.answer))
+          and new.numbers == [held + 1, held + 2], (held, new.numbers, new.answer))
     w.copy("bank", w.desk.config.parent)
     restart_bank(w)
     w.delivered(lambda: w.repay("510.00"))
