@@ -242,9 +242,12 @@ def looked_up(chain, port, certificate):
     check("the court's page has the time of the certificate", first["is_first"]
           and first["time"] <= said["proven_time"] + 1, (first, said["proven_time"]))
     chain.kill("bank")
-    later = place()
-    check("while the log is away it knows that it has a later one only",
-          not later["is_first"] and later["time"] > first["time"], later)
+    alone = place()
+    check("while the log is away the page still has that time", alone["time"] == first["time"],
+          (alone, first))
+    ends_its_checkpoint = said["position"]["size"] == alone["index"] + 1
+    check("but it calls it the first only if no earlier checkpoint can exist",
+          alone["is_first"] == ends_its_checkpoint, (alone, said["position"]))
 
 
 def main():

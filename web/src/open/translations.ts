@@ -301,7 +301,7 @@ const zh = {
       `账本第 ${formatCount(index)} 号（自 0 起），由 ${org} 登记`,
     findBy: (when: string) => `不晚于 ${when} 存证`,
     findByLater: (when: string) =>
-      `仅查询到较晚的一次共签（${when}），实际存证时间可能更早，请查看证书或稍后再查询`,
+      `暂时无法确认此次共签（${when}）是否为最早的一次，实际存证时间可能更早，请查看证书或稍后再查询`,
     findWaits: '待法院共签',
     findCorrected: (by: number) => `已由第 ${formatCount(by)} 号更正，请以更正后的记录为准`,
     findFailed: '查询失败，请稍后重试。',
@@ -650,7 +650,7 @@ const en: typeof zh = {
     findAt: (index, org) => `At index ${formatCount(index)} (from 0), recorded by ${org}`,
     findBy: (when) => `fixed not later than ${when}`,
     findByLater: (when) =>
-      `only a later cosignature is known here (${when}); it may have been fixed earlier, as its certificate tells`,
+      `this cosignature (${when}) cannot now be confirmed as the first; it may have been fixed earlier, as its certificate tells`,
     findWaits: 'waits for the courts to cosign',
     findCorrected: (by) => `corrected by index ${formatCount(by)}, which counts`,
     findFailed: 'The search did not work. Try again later.',
