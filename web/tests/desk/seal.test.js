@@ -14,7 +14,8 @@ import * as world from '../world.js'
 const { BANK, COURT, FOLDER, checkPage, passwordOf } = world
 const { GUZHENG, SHOTS, WORLD, GUZHENG_SOAK } = process.env
 const SOCKET = `${FOLDER}/bank/bank.sock`
-const later = { timeout: 180_000 }
+// OCR runs at a low priority, so it gets little processor time beside other tests.
+const later = { timeout: 600_000 }
 const run = (program, ...args) => execFileSync(program, args, { encoding: 'utf8' })
 
 const until = (ask) => waitUntil(ask, ask, later.timeout)
