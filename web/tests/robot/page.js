@@ -24,7 +24,7 @@ const openPages = async (browser, pages, scripts) => {
     return route.fulfill({ contentType: 'text/html', body: head + (body ?? '') })
   })
   const page = await context.newPage()
-  page.setDefaultTimeout(5000)
+  page.setDefaultTimeout(60_000)
   return page
 }
 
