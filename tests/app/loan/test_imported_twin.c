@@ -56,11 +56,22 @@ static void push_loan(struct sued *x)
     push_payment(x, "2024-05-01", "300.00", "");
 }
 
+/* Evidence numbers of one millisecond have no order, and the earlier of two twins is kept. */
+static void wait_for_next_millisecond(void)
+{
+    enum { NS_PER_MS = 1000000 };
+    const struct time begun = clock_now();
+    struct time       now = begun;
+    while (now.s == begun.s && now.ns / NS_PER_MS == begun.ns / NS_PER_MS) now = clock_now();
+}
+
 static void import_loan(struct sued *x, const char *note)
 {
+    wait_for_next_millisecond();
     DEFER(import_records_fini) struct import_records list = start_list(x);
     plan_whole_loan(&list, note);
     write_list(x, &list);
+    wait_for_next_millisecond();
 }
 
 static json_t *record_as_disclosed(const struct voucher_record *r)
