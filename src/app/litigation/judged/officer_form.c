@@ -282,6 +282,7 @@ static bool are_earlier_answers_stated(const struct officer_form *f)
 static enum gz_err propose_values(struct officer_form *f)
 {
     json_decref(f->initial_values);
+    f->beside.definition.initial_values = f->initial_values = NULL; /* Proposing reads them. */
     if (f->earlier == NULL) f->beside.form.earlier = f->earlier = earlier_answers(f);
     f->beside.form.starts_unchecked = are_earlier_answers_stated(f);
     if (f->amended == NULL) f->beside.form.amended = f->amended = amended_answers(f);
