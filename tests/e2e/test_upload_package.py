@@ -17,6 +17,7 @@ from PIL import Image
 from support.bank.bank_pages import BankPageClient
 from support.bank.case_commands import PASSWORDS, CaseCommands
 from support.consortium import Consortium, free_ports, run
+from support.court.judgment_files import make_court_pdf
 from support.documents.minimal_files import png
 from support.evidence_client import Api
 from support.waiting import until
@@ -70,8 +71,10 @@ def must(client, path, body=None, files=None):
 
 
 def draft(loan):
-    return until(lambda: must(YU, "drafts", {"loans": [loan["id"]]})["drafts"][0],
-                 lambda row: not row.get("waits"))["reference"]
+    row = until(lambda: must(YU, "drafts", {"loans": [loan["id"]]})["drafts"][0],
+                lambda row: not row.get("waits"))
+    assert "reference" in row, row
+    return row["reference"]
 
 
 def approve(reference):
@@ -162,6 +165,23 @@ class IdentityCard(unittest.TestCase):
             self.assertIn("复核通过后", refusal(reference))
         demands = must(YU, f"suits/{stopped}")["now"]["demands"]
         self.assertEqual([row["code"] for row in demands].count("proof"), 1)
+
+
+class AttachedContract(unittest.TestCase):
+    def warnings_after_attaching(self, loan, contract_no, borrower):
+        lines = [f"合同编号：{contract_no}", f"借款人：{borrower}", "借款人应当按期归还借款本息。"]
+        attach(loan, "借款合同", make_court_pdf(lines), kind="借款合同")
+        findings = must(YU, f"suits/{draft(loan)}")["findings"]
+        return [one["reason"] for one in findings if "文字中未找到" in one["reason"]]
+
+    def test_another_borrowers_contract_gets_a_warning(self):
+        [warning] = self.warnings_after_attaching(LOANS[7], "QT-88", "苗知远")
+        self.assertIn(f"合同编号“{LOANS[7]['contract_no']}”", warning)
+
+    def test_the_loans_own_contract_gets_none(self):
+        loan = LOANS[8]
+        found = self.warnings_after_attaching(loan, loan["contract_no"], loan["borrower"])
+        self.assertEqual(found, [])
 
 
 class Package(unittest.TestCase):

@@ -562,6 +562,14 @@ static bool is_about_unsued_party(const struct evidence_selection_context *x, co
                json_array_size(defendants);
 }
 
+/* Drafting replaces the suit's `evidence` while the list is still in use, so items own their texts.
+ */
+static struct bytes copy_member(struct evidence_selection_context *x, const json_t *item,
+                                const char *name)
+{
+    return bytes_str(pool_copy_string(&x->out->labels, json_member_bytes(item, name)));
+}
+
 /* Adds the evidence that staff have chosen, such as an invoice, whose purpose does not follow from
  * a record's kind. A record of another loan is skipped; validation of the suit then reports the
  * missing evidence. */
@@ -571,7 +579,7 @@ static enum gz_err add_evidence_chosen_by_staff(struct evidence_selection_contex
         const struct voucher_record *r =
             loan_record_by_evidence_number(x->f, json_member_bytes(item, "id"));
         const bool  is_added = json_member_bool(item, "is_added");
-        const char *kind = json_member_str(item, "kind");
+        const char *kind = pool_copy_string(&x->out->labels, json_member_bytes(item, "kind"));
         if (r == NULL || json_object_get(item, "is_unused") != NULL ||
             (is_added ? is_about_unsued_party(x, item)
                       : !spaced_list_contains_word(BYTES_LIT("cost security succession guarantee"),
@@ -580,15 +588,15 @@ static enum gz_err add_evidence_chosen_by_staff(struct evidence_selection_contex
         TRY(add_evidence_item(
             x, (struct suit_evidence_item){
                    .kind = kind,
-                   .subject = json_member_bytes(item, "about"),
+                   .subject = copy_member(x, item, "about"),
                    .source_system = is_added ? BYTES_LIT("原告提供")
                                              : loan_field_value(x->f, r, "source_system"),
-                   .title = json_member_bytes(item, "called"),
-                   .purpose = json_member_bytes(item, "proves"),
+                   .title = copy_member(x, item, "called"),
+                   .purpose = copy_member(x, item, "proves"),
                    .id = r->id}));
         TRY(add_remaining_files_of_record_as_annexes(x, kind, r));
     }
-    return GZ_OK;
+    return pool_check_for_failed_allocation(&x->out->labels);
 }
 
 static enum gz_err render_interest_table(struct evidence_selection_context *x, const char *text,

@@ -34,7 +34,7 @@ struct suit_evidence_list {
     struct generated_exhibit  exhibits[EVIDENCE_EXHIBITS_MAX];
     /* The buffers that each exhibit's cited_records points into. */
     struct buf                exhibit_citations[EVIDENCE_EXHIBITS_MAX];
-    /* Owns the defendants' display names that the evidence items point to. */
+    /* Owns the items' texts that come from the suit's JSON, such as the defendants' names. */
     struct memory_pool        labels;
 };
 /* Frees the selected evidence. Use with DEFER. */
