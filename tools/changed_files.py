@@ -1,4 +1,4 @@
-"""What `SINCE=COMMIT` means to the linter and to the test runner."""
+"""What `SINCE=COMMIT` means to the linter."""
 import subprocess
 from pathlib import Path
 

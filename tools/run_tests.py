@@ -5,7 +5,6 @@ Each WHAT is a suite of tests/meson.build or the name of a test, such as e2e/fil
 with its times, its slowest tests, why tests were skipped, the checks that failed, and
 "N passed, N failed, N skipped".
 GUZHENG_SOAK=1 lengthens the tests, for instance to 200 rounds of kill -9 in place of 10.
-SINCE=COMMIT leaves out an occasional test unless its script or its folders differ from that commit.
 """
 import json
 import os
@@ -20,9 +19,6 @@ from itertools import takewhile
 from pathlib import Path
 from typing import Any
 
-from changed_files import changed_since
-
-ROOT = Path(__file__).resolve().parent.parent
 SLOWEST = 20
 LINES, WIDTH = 40, 300  # of a failed test's output in the summary
 REASON_LINES = 6
@@ -56,14 +52,7 @@ def read_plan(build: Path, part: str) -> list[dict[str, Any]]:
     return plan
 
 
-def is_affected(command: list[str], folders: list[str], changed: set[Path]) -> bool:
-    """Whether a changed file is part of the test's command or lies in one of its folders."""
-    named = {Path(os.path.normpath(word)) for word in command}
-    return any(ROOT / path in named or any(map(path.is_relative_to, folders)) for path in changed)
-
-
-def choose_tests(build: Path, wanted: set[str],
-                 changed: set[Path] | None) -> tuple[list[str], list[str]]:
+def choose_tests(build: Path, wanted: set[str]) -> tuple[list[str], list[str]]:
     """The names of the wanted tests: those that run side by side, and those that run alone."""
     together: list[str] = []
     alone: list[str] = []
@@ -72,10 +61,6 @@ def choose_tests(build: Path, wanted: set[str],
         labels = {test["name"], *(suite.partition(":")[2] for suite in test["suite"])}
         unknown -= labels
         if not labels & wanted:
-            continue
-        folders = test["env"].get("GUZHENG_TESTED_FOLDERS", "").split()
-        if folders and changed is not None and not is_affected(test["cmd"], folders, changed):
-            print(f"{test['name']}: left to `make campaigns`, because its folders are unchanged")
             continue
         (alone if "alone" in labels else together).append(test["name"])
     if unknown:
@@ -169,9 +154,7 @@ def main() -> int:
     ninja = ["ninja", "-C", str(build), *quiet]
     if subprocess.call([*ninja, "build.ninja"]) != 0:
         return 1
-    since = os.environ.pop("SINCE", None)  # The test of the linter must not inherit it.
-    together, alone = choose_tests(build, set(sys.argv[2:]),
-                                   changed_since(ROOT, since) if since else None)
+    together, alone = choose_tests(build, set(sys.argv[2:]))
     if subprocess.call([*ninja, *targets_of_tests(build, {*together, *alone})]) != 0:
         return 1
     built, logs = time.monotonic(), build / "meson-logs"
