@@ -50,8 +50,21 @@ static void a_paper_admits_only_its_own_result(void **state)
     }
 }
 
+static void a_paper_that_decides_the_appeal_is_no_withdrawal(void **state)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    (void)state;
+    assert_int_equal(appeal_paper_check_withdrawal(RESULT_PARTLY, &why), GZ_MALFORMED);
+    assert_int_equal(appeal_paper_check_withdrawal(RESULT_UPHELD, &why), GZ_MALFORMED);
+    assert_int_equal(appeal_paper_check_withdrawal(RESULT_WITHDRAWN, &why), GZ_OK);
+    assert_int_equal(appeal_paper_check_withdrawal(RESULT_ABSENT, &why), GZ_OK);
+}
+
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(a_paper_admits_only_its_own_result)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_paper_admits_only_its_own_result),
+        cmocka_unit_test(a_paper_that_decides_the_appeal_is_no_withdrawal),
+    };
     RUN_TESTS(tests);
 }

@@ -5,11 +5,13 @@
 #include "check.h"
 #include "litigation/judged/decision_reading.h"
 
-#define PAYS      "被告林晓岚于本判决生效后十日内归还原告示范银行"
-#define PRINCIPAL PAYS "本金300000元"
-#define SUMS      PRINCIPAL "及截至2026年3月2日的利息930元、罚息3195元"
-#define FEE       "案件受理费5862元，由被告林晓岚负担。"
-#define HEADING   "民事判决书\n（2026）鲁9902民初1号\n原告：示范银行。\n判决如下：\n"
+#define PAYS            "被告林晓岚于本判决生效后十日内归还原告示范银行"
+#define PRINCIPAL       PAYS "本金300000元"
+#define SUMS            PRINCIPAL "及截至2026年3月2日的利息930元、罚息3195元"
+#define FEE             "案件受理费5862元，由被告林晓岚负担。"
+#define HEADING         "民事判决书\n（2026）鲁9902民初1号\n原告：示范银行。\n判决如下：\n"
+#define SURETY(limit)   "；被告周明" limit "承担连带责任"
+#define PROVIDER(limit) "；原告对被告周明提供的槐安路8号房屋" limit "优先受偿"
 enum { TEXT_SIZE = 4096, ROUNDS = 400 };
 
 static const struct reading_case names = {(const char *const[]){"示范银行"},
@@ -185,6 +187,21 @@ static const char *const patterns[][2] = {
      "total=2931 fee=2931"},
     {PRINCIPAL "。诉讼费6262元（内有受理费5862元、公告费400元），原告负担62元，林晓岚负担6200元。",
      "total=6262 fee=6200"},
+    {PRINCIPAL "。案件受理费（5862元），公告费（400元），由被告林晓岚负担。",
+     "total=6262 fee=6262"},
+    {PRINCIPAL "。案件受理费（原告已预交）5862元，由被告林晓岚负担。", "total=5862 fee=5862"},
+    {PRINCIPAL "。案件受理费5862元、保全费2020元，由林晓岚直接付给示范银行。",
+     "total=7882 fee=7882 bank=7882"},
+    {PRINCIPAL "。受理费5862元，林晓岚负担5000元并由林晓岚向本院交纳，原告负担862元。",
+     "fee=5000 bank=0"},
+    {PRINCIPAL SURETY("在最高额25万元内") PROVIDER("在最高额25万元内") "。" FEE,
+     "priority=1 liable=debtor,none,joint<250000"},
+    {PRINCIPAL PROVIDER("在最高额25万元内") SURETY("在最高额25万元内") "。" FEE,
+     "priority=1 liable=debtor,none,joint<250000"},
+    {PRINCIPAL PROVIDER("") SURETY("在最高额25万元内") "。" FEE, "liable=debtor,none,joint<250000"},
+    {PRINCIPAL SURETY("在最高额25万元内") PROVIDER("") "。" FEE, "liable=debtor,none,joint<250000"},
+    {"被告林晓岚（在最高额25万元内）于本判决生效后十日内归还原告本金300000元。" FEE,
+     "liable=debtor<250000,none,none"},
 };
 
 static void each_pattern_is_wholly_read(void **state)
@@ -242,6 +259,17 @@ static const char *const traps[][2] = {
     {PRINCIPAL "。案件受理费5862元，减半收取，由被告林晓岚负担。", "fee=? total=?"},
     {PRINCIPAL "。案件受理费5862元，原告负担62元，被告林晓岚负担5000元。", "total=5862 fee=?"},
     {PRINCIPAL "。案件受理费5862元，由原告和被告林晓岚负担。", "fee=?"},
+    {PRINCIPAL SURETY("在最高额25万元内") PROVIDER("在最高额10万元内") "。" FEE,
+     "liable=debtor,?,?"},
+    {PRINCIPAL PROVIDER("在最高额10万元内") SURETY("在最高额25万元内") "。" FEE,
+     "liable=debtor,?,?"},
+    {PRINCIPAL PROVIDER("在最高额10万元内") SURETY("") "。" FEE, "liable=debtor,?,?"},
+    {PRINCIPAL SURETY("") "；被告周明承担一般保证责任。" FEE, "liable=debtor,?,?"},
+    {PRINCIPAL "，最高额25万元。" FEE, "liable=debtor,?,? unread=1"},
+    {PRINCIPAL "及被告周明（最高额25万元）的利息930元。" FEE, "liable=debtor,?,?"},
+    {PRINCIPAL "。受理费50元。", "total=50 fee=? unread=1"},
+    {PRINCIPAL "。受理费5862元，保全费2020元，保全费2020元，由被告林晓岚负担。", "total=? fee=?"},
+    {PRINCIPAL "。受理费5862元，林晓岚负担5000元，林晓岚向本院交纳。", "total=5862 fee=?"},
     {PRINCIPAL "。", "principal=300000 periods=? fee=? liable=debtor,?,?"},
 };
 
