@@ -146,6 +146,9 @@ def check_repaid_after_the_counter(w, s):
     check = w.check
     s.enter("filed")
     s.enter("accepted", case_no="（2027）示0101民初1号")
+    [filing] = w.ask("yu", "status", s.reference)[1]["suits"][0]["filings"]
+    check("its status has the entered number",
+          filing["status"]["case_number"] == "（2027）示0101民初1号", filing)
     owed = s.page()["suit"]["result"]["notes"][0]
     first = {part: owed[part] for part in ("interest", "penalty", "compound")}
     s.pay(days=0, principal=str(Decimal("58371.01") - sum(map(Decimal, first.values()))), **first)
@@ -275,6 +278,10 @@ def check_many(w, first, second, third, never):
             and first.tasks() == second.tasks() == set(), said)
     said = w.ask("yu", "handed-in", third.reference, "--on", today(), "--way", "邮寄")
     w.check("the command enters it too", said[0] == 0 and third.page()["is_at_counter"], said)
+    status = w.ask("yu", "status", third.reference)[1]["suits"][0]["filings"][0]["status"]
+    w.check("its status has the released lists, and nothing in the court's name", status == {
+        "reference": third.reference, "kind": "first_instance", "evidence": [], "docket": [],
+        "is_entered_by_hand": True}, status)
     said = w.ask("yu", "file", first.reference)
     w.check("it is not filed a second time online", said[0] == 1 and "重复" in said[1], said)
 

@@ -21,8 +21,8 @@
 #include "store/litigation/suit_table.h"
 
 struct filing_list_builder {
-    struct db *db;
-    json_t    *list;
+    const struct litigation_context *l;
+    json_t                          *list;
 };
 
 static json_t *parse_json_or_null(struct bytes text)
@@ -42,17 +42,38 @@ static enum gz_err append_filing_task_json(void *ctx, const struct filing_todo *
     return changed_loan_task_add_to_json(&change, task);
 }
 
+/* No court reports on a suit that staff have handed in. Scripts still expect a status for every
+ * filed suit, so it holds what staff have entered, and nothing in the court's name. */
+static enum gz_err encode_entered_status(const struct litigation_context *l, const struct filing *f,
+                                         json_t **out)
+{
+    DEFER(loan_history_free) struct loan_history *history = NULL;
+    const enum gz_err                             e =
+        loan_history_read(l, f->matter_id, date_in_beijing(clock_now()), &history);
+    if (e != GZ_ERASED) TRY(e);
+    const char *case_number =
+        e == GZ_OK ? loan_history_suit_by_reference(history, f->reference)->case_number : "";
+    return json_assign_or_fail_if_null(
+        out, JSON_OBJECT_OF(PUT("reference", f->reference), PUT("kind", f->kind),
+                            PUT_IF(case_number[0] != 0, "case_number", case_number),
+                            PUT("evidence", json_array()), PUT("docket", json_array()),
+                            PUT("is_entered_by_hand", (bool)true)));
+}
+
 static enum gz_err append_filing_json(const struct filing_list_builder *x, const struct filing *f)
 {
     DEFER(json_unref) json_t *tasks = json_array();
     const char               *label;
-    TRY(filing_display_state(x->db, f, &label));
-    TRY(filing_todo_list(x->db, f->id, append_filing_task_json, tasks));
-    json_t *row = JSON_OBJECT_OF(PUT("reference", f->reference), PUT("kind", f->kind),
-                                 PUT("state", filing_state_name(f->context.state)),
-                                 PUT("label", label), PUT("sent_s", f->context.sent_s),
-                                 PUT("due_s", f->due_s), PUT("tasks", json_incref(tasks)),
-                                 PUT("status", parse_json_or_null(buf_bytes(&f->status))));
+    json_t                   *status = NULL;
+    TRY(filing_display_state(x->l->db, f, &label));
+    TRY(filing_todo_list(x->l->db, f->id, append_filing_task_json, tasks));
+    if (hand_in_owns_filing(f)) TRY(encode_entered_status(x->l, f, &status));
+    else status = parse_json_or_null(buf_bytes(&f->status));
+    json_t *row =
+        JSON_OBJECT_OF(PUT("reference", f->reference), PUT("kind", f->kind),
+                       PUT("state", filing_state_name(f->context.state)), PUT("label", label),
+                       PUT("sent_s", f->context.sent_s), PUT("due_s", f->due_s),
+                       PUT("tasks", json_incref(tasks)), PUT("status", status));
     return json_append(x->list, row);
 }
 
@@ -61,8 +82,8 @@ static enum gz_err append_filed_suit_json(void *ctx, const struct suit *s)
     const struct filing_list_builder            *x = ctx;
     DEFER(json_unref) json_t                    *filings = json_array();
     DEFER(suit_filings_fini) struct suit_filings all = {0};
-    const struct filing_list_builder             inner = {x->db, filings};
-    TRY(suit_filings_load_without_statuses(x->db, s->id, &all));
+    const struct filing_list_builder             inner = {x->l, filings};
+    TRY(suit_filings_load_without_statuses(x->l->db, s->id, &all));
     POOL_EACH(f, all) TRY(append_filing_json(&inner, &f->row));
     if (json_array_size(filings) == 0) return GZ_OK;
     json_t *row = json_pack("{s:s, s:O}", "reference", s->reference, "filings", filings);
@@ -92,12 +113,13 @@ enum gz_err filings_known_only_to_court_json(struct db *db, json_t **out)
     return GZ_OK;
 }
 
-enum gz_err filings_of_suits_json(struct db *db, struct bytes reference, json_t **out,
-                                  struct buf *why)
+enum gz_err filings_of_suits_json(const struct litigation_context *l, struct bytes reference,
+                                  json_t **out, struct buf *why)
 {
+    struct db                   *db = l->db;
     DEFER(json_unref) json_t    *suits = json_array();
     DEFER(suit_fini) struct suit s = {0};
-    struct filing_list_builder   x = {db, suits};
+    struct filing_list_builder   x = {l, suits};
     if (reference.n == 0) TRY(suit_list(db, append_filed_suit_json, &x));
     else {
         const enum gz_err e = suit_get(db, reference, &s);

@@ -1,5 +1,5 @@
 /* Encodes suits with their court filings as JSON for bank staff. Each filing has its open staff
- * tasks and the latest "status" that the court reported (or null):
+ * tasks and the latest "status" that the court reported, or that staff have entered (or null):
  *
  * {"suits":[{"reference","filings":[{"reference","kind","state","label","sent_s","due_s",
  * "tasks":[{"task","words","told_ms","detail"}],"status"}]}]} */
@@ -13,8 +13,8 @@
 /* Returns a new JSON object with the filings of one suit. With an empty `reference` it covers all
  * filed suits, and adds the filings that only the court knows as "found". GZ_MISSING: no such
  * suit. */
-enum gz_err filings_of_suits_json(struct db *db, struct bytes reference, json_t **out,
-                                  struct buf *why);
+enum gz_err filings_of_suits_json(const struct litigation_context *l, struct bytes reference,
+                                  json_t **out, struct buf *why);
 /* Lists, as a JSON array, the filings that the court has but the bank's database lacks, and that
  * staff have yet to resolve. */
 enum gz_err filings_known_only_to_court_json(struct db *db, json_t **out);

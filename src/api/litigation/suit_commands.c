@@ -91,7 +91,7 @@ static enum gz_err run_suit_status_command(const struct suit_command_context *c,
                                            json_t **answer, struct buf *why)
 {
     (void)who;
-    TRY(filings_of_suits_json(c->l->db, command_request_string_field(request, "reference"), answer,
+    TRY(filings_of_suits_json(c->l, command_request_string_field(request, "reference"), answer,
                               why));
     TRY(filings_add_task_details_to_json(c->l, *answer));
     const bool wants_papers = json_member_bool(request, "papers");
@@ -201,7 +201,7 @@ static enum gz_err run_command_to_mark_filing_task_done(const struct suit_comman
     if (e == GZ_MISSING && why->n == 0)
         (void)buf_add_str(why, "该待办不存在：见 guzheng case status");
     TRY(e);
-    TRY(filings_of_suits_json(c->l->db, (struct bytes){0}, answer, why));
+    TRY(filings_of_suits_json(c->l, (struct bytes){0}, answer, why));
     return filings_add_task_details_to_json(c->l, *answer);
 }
 
@@ -215,7 +215,7 @@ static enum gz_err run_link_filing_to_loan_command(const struct suit_command_con
         c->l, who, command_request_string_field(request, "reference"),
         command_request_string_field(request, "contract_no"), why));
     c->site->list_court(c->site->ctx);
-    TRY(filings_of_suits_json(c->l->db, (struct bytes){0}, answer, why));
+    TRY(filings_of_suits_json(c->l, (struct bytes){0}, answer, why));
     return filings_add_task_details_to_json(c->l, *answer);
 }
 
