@@ -151,6 +151,16 @@ def check_complaints(bank):
               told == (court, NAME, "梁振宇", PLACE), told)
 
 
+def check_lacking_hotline(bank):
+    def steps():
+        return [one["key"] for one in bank.pages["yu"].ask("GET", "first-steps")[1]["steps"]]
+    check("a bank at work that has a hotline has no step", steps() == [], steps())
+    act = bank.form("本行", "bank")["act"]
+    bank.save(act, {"客服电话": "", "修改原因": "停用"})
+    check("one without a hotline is told so", steps() == ["hotline"], steps())
+    bank.save(bank.form("本行", "bank")["act"], {"客服电话": HOTLINE, "修改原因": "恢复"})
+
+
 def check_config_command(bank):
     check("check-config finds the page's settings complete",
           (remarks := bank.remarks_on_settings()) == [], remarks)
@@ -168,6 +178,7 @@ def main():
         check_late_removal = check_removal(bank)
         check_complaints(bank)
         check_late_removal()
+        check_lacking_hotline(bank)
         check_config_command(bank)
     check.finish()
 

@@ -13,6 +13,7 @@ OFFICER, REVIEWER = "jingban", "fuhe"
 PASSWORD = "plum trees flower by the river"
 # The answers to the settings page's first form, by their labels. The bank's name is already there.
 FIRST_SETTINGS = {
+    "客服电话": "0599-96000",
     "原告住所地": "山东省云汀市青棠区迎宾路66号", "原告信用代码": "91379999MA0YTFH131",
     "原告类型": "股份有限公司", "原告所有制": "民营", "负责人姓名": "冯志强",
     "负责人职务": "董事长", "负责人电话": "15410000001", "负责人身份证号": "379999197403180179",

@@ -10,6 +10,8 @@ static const struct {
     const char *key, *title, *advice;
 } wording[FIRST_STEPS] = {
     [FIRST_STEP_SETTINGS] = {"settings", "填写诉讼设置", "由复核人员填写起诉状所需的内容："},
+    [FIRST_STEP_HOTLINE] = {"hotline", "填写客服电话",
+                            "客户网页上没有本行的客服电话：请复核人员在设置的“本行”中填写。"},
     [FIRST_STEP_IMPORT] = {"import", "导入贷款和案件",
                            "经办人员上传本行现有的表格和扫描件，复核人员批准后导入。"},
     [FIRST_STEP_BACKUP] = {"backup", "完成首次备份", NULL},
@@ -25,13 +27,23 @@ static const char *backup_advice(const struct first_steps *s)
                                  : "已导入的贷款还没有备份。系统每天自动备份，也可以立即备份。";
 }
 
-static enum gz_err add_open_steps(const struct first_steps *s, json_t *list)
+enum bank_age { BANK_IS_NEW, BANK_IS_AT_WORK };
+
+/* The first settings ask for the hotline too. A bank at work is reminded of nothing else. */
+static bool is_shown(const struct first_steps *s, enum first_step step, enum bank_age age)
+{
+    if (!first_steps_is_open(s, step)) return false;
+    if (age == BANK_IS_AT_WORK) return step == FIRST_STEP_HOTLINE;
+    return step != FIRST_STEP_HOTLINE || !first_steps_is_open(s, FIRST_STEP_SETTINGS);
+}
+
+static enum gz_err add_open_steps(const struct first_steps *s, enum bank_age age, json_t *list)
 {
     char keys[BACKUP_PATH_SIZE];
     (void)path_text(s->recovery_keys, keys, sizeof keys);
     for (enum first_step step = 0; step < FIRST_STEPS; step++) {
         DEFER(buf_fini) struct buf says = {0};
-        if (!first_steps_is_open(s, step)) continue;
+        if (!is_shown(s, step, age)) continue;
         TRY(buf_add_str(&says,
                         step == FIRST_STEP_BACKUP ? backup_advice(s) : wording[step].advice));
         if (step == FIRST_STEP_SETTINGS) {
@@ -64,7 +76,7 @@ static enum gz_err get_first_steps(void *ctx, struct page_call *call, json_t **a
     const bool has_loans = s.first_loan_ms != 0, has_folder = s.backup_folder[0] != 0;
     const bool is_new_bank =
         p->has_stand_ins || !has_loans || first_steps_is_open(&s, FIRST_STEP_RECOVERY_KEYS);
-    if (is_new_bank) TRY(add_open_steps(&s, steps));
+    TRY(add_open_steps(&s, is_new_bank ? BANK_IS_NEW : BANK_IS_AT_WORK, steps));
     const bool may_back_up = has_loans && has_folder && account_role_allows(&call->who, ACT_BACKUP);
     const bool shows_backup = p->has_stand_ins && has_folder && s.backup_s != 0;
     return json_assign_or_fail_if_null(

@@ -4,6 +4,7 @@
 
 #include "app/litigation/settings/lacking_settings.h"
 #include "app/operation/backup_status_file.h"
+#include "app/settings_rows.h"
 #include "host/file.h"
 #include "host/folder_list.h"
 #include "store/operation/first_loan.h"
@@ -41,6 +42,7 @@ enum gz_err first_steps_read(const struct bank *bank, const json_t *settings,
         TRY(path_join("", backup_folder, out->backup_folder, sizeof out->backup_folder));
     TRY(find_recovery_keys(bank->folder, out->recovery_keys));
     TRY(lacking_settings_describe(settings, &out->lacking_settings));
+    out->has_hotline = settings_bank_hotline(settings).n > 0;
     DB_SESSION(db, bank->pool);
     return first_loan_received_ms(db, &out->first_loan_ms);
 }
@@ -55,6 +57,7 @@ bool first_steps_is_open(const struct first_steps *s, enum first_step step)
 {
     switch (step) {
     case FIRST_STEP_SETTINGS: return s->lacking_settings.n > 0;
+    case FIRST_STEP_HOTLINE: return !s->has_hotline;
     case FIRST_STEP_IMPORT: return s->first_loan_ms == 0;
     case FIRST_STEP_BACKUP: return !has_backup_with_loans(s);
     case FIRST_STEP_RECOVERY_KEYS: return s->recovery_keys[0] != 0;

@@ -11,6 +11,7 @@
 
 enum first_step {
     FIRST_STEP_SETTINGS,
+    FIRST_STEP_HOTLINE,
     FIRST_STEP_IMPORT,
     FIRST_STEP_BACKUP,
     FIRST_STEP_RECOVERY_KEYS,
@@ -19,8 +20,9 @@ enum first_step {
 
 struct first_steps {
     struct buf lacking_settings; /* Their names; empty once a complaint can be drafted. */
-    int64_t    first_loan_ms;    /* When the first loan came in; 0: none has. */
-    int64_t    backup_s;         /* When the newest backup was begun; 0: none is known. */
+    bool       has_hotline;
+    int64_t    first_loan_ms; /* When the first loan came in; 0: none has. */
+    int64_t    backup_s;      /* When the newest backup was begun; 0: none is known. */
     char       backup_folder[BACKUP_PATH_SIZE]; /* Absolute if it exists; "": not configured. */
     bool       is_backup_on_data_disk;
     char       recovery_keys[BACKUP_PATH_SIZE]; /* Their folder; "" once they have been removed. */

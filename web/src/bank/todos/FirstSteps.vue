@@ -7,6 +7,7 @@ import { bank } from '../api-client'
 /** Leads a new bank through its first steps, and says where its backups lie. */
 const LINKS: Record<string, { to: string; name: string }> = {
   settings: { to: '/settings', name: '打开设置' },
+  hotline: { to: '/settings', name: '打开设置' },
   import: { to: '/suits/import', name: '打开导入' },
 }
 const POLL_S = 10
