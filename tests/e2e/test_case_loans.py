@@ -489,7 +489,7 @@ def check_unreadable_cells(life):
     total = dict.fromkeys(head, "") | {"合同编号": "合计", "此前已收回": "2"}
     check("their total may differ", preview(head, line, list(total.values())) == [1, [], []])
     check("a heading may come twice",
-          preview([*head, "备注", "备注"], [*line, "甲", "乙"]) == [1, [], ["备注", "备注"]])
+          preview([*head, "备注", "备注"], [*line, "甲", "乙"]) == [1, [], []])
     said = [one.get("unread", []) for one in submit(life, rows, "preview")["cases"]]
     check("the preview names each such cell", [len(one) for one in said] == [3, 2]
           and "起诉金额（万元）“约30”" in said[0][0], said)

@@ -132,6 +132,8 @@ static void print_preview(const json_t *answer)
         printf("未读取的列：%s\n", field_has_hidden(json_string_bytes(name))
                                        ? "（列名含换行等字符）"
                                        : json_string_value(name));
+    JSON_EACH(name, json_object_get(answer, "memo_columns"))
+        printf("存为备注的列：%s\n", json_string_value(name));
     JSON_EACH(sum, json_object_get(reading, "sums"))
         printf("%s合计 %s 元\n", member_text(sum, "column"), member_text(sum, "sum"));
     printf("新案件 %lld 件，错误 %lld 处\n", member_number(answer, "new"),

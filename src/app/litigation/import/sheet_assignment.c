@@ -158,6 +158,13 @@ static bool has_same_headings(const struct sheet_choice *earlier, const struct s
     return then == now;
 }
 
+/* Such a heading leaves its column out, whatever is remembered. Only a choice for this very file
+ * takes the column in. */
+static bool is_marked_as_left_out(const struct file_column *c)
+{
+    return strstr(c->heading, "不导入") != NULL;
+}
+
 /* A person may choose one field twice, and is told. What is remembered just gives way. */
 static void apply_choices(struct attempt *t, const struct sheet_choice *sheet, bool is_remembered)
 {
@@ -190,6 +197,10 @@ static void apply_chosen_and_remembered(struct attempt *t)
     const struct sheet_source *source = &t->sheet->file->reading->source;
     const struct sheet_choice *chosen = find_sheet_choice(source->choices, t->sheet->name);
     if (chosen != NULL) apply_choices(t, chosen, false);
+    for (size_t i = 0; i < t->sheet->layout->columns.n; i++)
+        if (t->uses[i].field == UNDECIDED &&
+            is_marked_as_left_out(&t->sheet->layout->columns.all[i]))
+            t->uses[i].field = LEFT_OUT;
     if (source->choices == NULL || source->remembered == NULL) return;
     POOL_EACH(sheet, source->remembered->sheets)
         if (strcmp(sheet->kind, t->kind->name) == 0 && has_same_headings(sheet, t->sheet->layout))

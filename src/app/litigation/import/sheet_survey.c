@@ -235,11 +235,24 @@ static enum gz_err encode_reading(const struct import_sheet *s, json_t **out)
                                                                                      : s->name);
     if (text.head != NULL && s->file->reading->source.mapping.n == 0) {
         head = *text.head;
-        POOL_EACH(c, l->columns)
+        head.header.passed_n = 0;
+        POOL_EACH(c, l->columns) {
             head.names[c->cell] = bytes_str(c->group[0] == 0 ? c->name : c->heading);
+            if (c->use.field == LEFT_OUT) head.header.passed[head.header.passed_n++] = c->cell;
+        }
         text.head = &head;
     }
     return batch_reading_json(&l->reading, &text, out);
+}
+
+static json_t *list_memo_columns(const struct import_file *f)
+{
+    json_t *headings = json_array();
+    POOL_EACH(s, f->sheets)
+        POOL_EACH(c, s->layout->columns)
+            if (s->layout->is_read && c->use.field == KEPT_AS_TEXT)
+                json_array_append_new(headings, json_string(c->heading));
+    return headings;
 }
 
 enum gz_err sheet_survey_add_reading(const struct import_file *f, json_t *preview)
@@ -263,6 +276,7 @@ enum gz_err sheet_survey_add_reading(const struct import_file *f, json_t *previe
         JSON_OBJECT_OF(PUT("read_as", json_incref(reading)), PUT("faults", json_incref(faults)),
                        PUT("faults_n", f->faults.n), PUT("causes", json_incref(causes)),
                        PUT("passed_lines", json_incref(passed)),
+                       PUT("memo_columns", list_memo_columns(f)),
                        PUT("unread_sheets", json_incref(unread))));
     return e == 0 ? GZ_OK : GZ_MEMORY;
 }

@@ -183,8 +183,9 @@ static void without_choices_no_debt_or_party_is_passed_over(void **state)
     (void)state;
     read_text(&r, HEAD ",起诉时间,起诉本金不导入,备注,备注\n" ROW ",2024.1.2,9,甲,乙\n", NULL);
     expect_no_fault(&r);
-    expect_in(r.preview, "'passed_over':['起诉时间','起诉本金不导入','备注','备注']");
-    assert_string_equal(r.file.sheets.all->rows.all->texts.all[3].label, "备注（2）");
+    expect_in(r.preview, "'passed_over':['起诉本金不导入']");
+    expect_in(r.preview, "'memo_columns':['起诉时间','备注','备注（2）']");
+    assert_string_equal(r.file.sheets.all->rows.all->texts.all[2].label, "备注（2）");
     read_text(&r, HEAD ",利息,欠\033息,担保人,保全到期日\n" ROW ",0,5,李四,2027.1.1\n", NULL);
     assert_int_equal(r.file.faults.n, 3);
     expect_in(r.preview, "“欠息”列未读取");
@@ -201,9 +202,25 @@ static void without_choices_a_released_ledger_is_still_taken(void **state)
     for (size_t i = 0; i < COUNT_OF(headings); i++) {
         (void)snprintf(csv, sizeof csv, HEAD ",%s\n" ROW ",5\n", headings[i]);
         read_text(&r, csv, NULL);
-        assert_int_equal(r.file.sheets.all->rows.all->texts.n, 1);
+        assert_int_equal(r.file.sheets.all->rows.all->texts.n,
+                         strstr(headings[i], "不导入") == NULL);
         expect_no_fault(&r);
     }
+}
+
+static void a_heading_can_leave_its_column_out(void **state)
+{
+    static const char csv[] = HEAD ",内部意见（不导入）\n" ROW ",体弱\n";
+    READING(r);
+    READING(next);
+    (void)state;
+    read_text(&r, csv,
+              "{'sheets':[{'name':'','kind':'cases','columns':["
+              "{'heading':'内部意见（不导入）','use':'text'}]}]}");
+    assert_int_equal(r.file.sheets.all->rows.all->texts.n, 1);
+    read_remembering(&next, bytes_str(csv), "{}", &r.file.choices);
+    expect_in(next.survey, "'values':['体弱'],'use':'none'");
+    assert_int_equal(next.file.sheets.all->rows.all->texts.n, 0);
 }
 
 static void a_kept_columns_unit_is_only_its_own(void **state)
@@ -523,6 +540,7 @@ int main(void)
         cmocka_unit_test(an_amount_is_not_the_thing_that_its_heading_begins_with),
         cmocka_unit_test(without_choices_no_debt_or_party_is_passed_over),
         cmocka_unit_test(without_choices_a_released_ledger_is_still_taken),
+        cmocka_unit_test(a_heading_can_leave_its_column_out),
         cmocka_unit_test(a_kept_columns_unit_is_only_its_own),
         cmocka_unit_test(a_sheet_of_recoveries_is_no_plan),
         cmocka_unit_test(amounts_wait_for_their_units),
