@@ -32,7 +32,7 @@ fields:
   - {name: rate_bp, label: 加点（基点）, type: text, max: 8, class: C2, mask: none, store: business, required: false}
   - {name: penalty_rate, label: 罚息年利率, type: rate, class: C2, mask: none, store: business, required: false}
   - {name: day_base, label: 计息年天数, type: enum, choices: [360, 365], class: C1, mask: none, required: false}
-  - {name: compound_rule, label: 复利, type: enum, choices: [计收, 不计收], class: C1, mask: none, required: false}
+  - {name: compound_rule, label: 复利, type: enum, choices: [计收, 不计收, 按罚息利率计收], class: C1, mask: none, required: false}
   - {name: rest_days, label: 节假日顺延, type: enum, choices: [顺延, 仅到期日顺延, 不顺延], class: C1, mask: none, required: false}
   - {name: grace_days, label: 宽限期天数, type: text, max: 3, class: C1, mask: none, required: false}
   - {name: allocation, label: 还款顺序, type: enum, choices: [费用利息本金, 先本后息, 逾期90天后先本后息], class: C1, mask: none, required: false}

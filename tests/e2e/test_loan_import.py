@@ -22,6 +22,7 @@ check = Checks()
 SHEETS = old_loans(date.today())
 LOANS, PLANS, REPAID = SHEETS
 SCANS = scans(SHEETS)
+SHEETS[LOANS][2]["是否计收复利"] = "按罚息利率"  # XD-103, which goes to the court
 KINDS = {LOANS: "loans", PLANS: "plans", REPAID: "repayments"}
 
 
@@ -134,7 +135,8 @@ def check_first_import(bank):
 def check_complaints(bank):
     expected = {"XD-101": ["岑望舒", "200,000.00", "按月计息、到期一次性还本", "10.8%"],
                 "XD-102": ["350,000.00", "闻竹君为上述债务提供连带责任保证", "《保证合同》"],
-                "XD-103": ["晏清和、祝南枝", "望江路13号房产", "抵押合同及登记证明"],
+                "XD-103": ["晏清和、祝南枝", "望江路13号房产", "抵押合同及登记证明",
+                           "复利以未付期内利息为基数，按罚息利率计算"],
                 "XD-104": ["青棠区听澜茶叶店", "邵听澜", "150,000.00"]}
     for contract, words in expected.items():
         stops = bank.stops(contract)
@@ -166,8 +168,9 @@ def check_at_court(bank):
                  lambda page: page.get("records", {}).get("result") in ("whole", "withheld"))
     results = {one["what"]: one["result"] for one in page["checks"]}
     check("the court recalculates the claim, and takes no absent field for a withheld one",
-          results["本金"] == results["罚息"] == "matches" and "differs" not in results.values()
-          and page["records"]["result"] == "whole", page["checks"])
+          results["本金"] == results["罚息"] == results["复利"] == "matches"
+          and "differs" not in results.values() and page["records"]["result"] == "whole",
+          page["checks"])
 
 
 def check_second_import(bank):

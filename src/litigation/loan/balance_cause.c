@@ -22,6 +22,8 @@ static const struct {
     [BALANCE_DAY_BASE] = {"按一年 365 天计算，即与账面余额相符" IN_SETTINGS, "day_base", "365"},
     [BALANCE_SIMPLE_INTEREST] = {"按“不计收复利”计算，即与账面余额相符" IN_SETTINGS,
                                  "compound_rule", "不计收"},
+    [BALANCE_PENALTY_COMPOUND] = {"复利“按罚息利率计收”，即与账面余额相符" IN_SETTINGS,
+                                  "compound_rule", "按罚息利率计收"},
     [BALANCE_PRINCIPAL_FIRST] = {"按“先本后息”计算，即与账面余额相符" IN_SETTINGS, "allocation",
                                  "先本后息"},
     [BALANCE_SIMPLE_AND_REST_DAYS] =
@@ -91,6 +93,15 @@ static enum gz_err fit_under_other_term(struct loan_calc_input q, enum balance_c
     return e == GZ_MEMORY ? e : GZ_OK;
 }
 
+/* A term that is already in force would only repeat the calculation. */
+static bool is_worth_trying(const struct loan_calc_result *a, enum balance_cause cause)
+{
+    if (causes[cause].term == NULL) return false;
+    const enum loan_field field =
+        loan_field_from_name(LOAN_KIND_CONTRACT, bytes_str(causes[cause].term));
+    return !loan_entry_text_is(a->contract, field, causes[cause].value);
+}
+
 static enum balance_cause cause_in_records(const struct loan_note *n)
 {
     const struct bank_balance_comparison *b = &n->bank_balances;
@@ -111,7 +122,7 @@ enum gz_err balance_cause_find(const struct loan_calc_input *q, const struct loa
     *out = cause_in_records(worst);
     for (enum balance_cause cause = 0; cause < BALANCE_CAUSES; cause++) {
         enum fit then = DOES_NOT_FIT;
-        if (causes[cause].term != NULL) TRY(fit_under_other_term(*q, cause, &then));
+        if (is_worth_trying(a, cause)) TRY(fit_under_other_term(*q, cause, &then));
         if (then > FITS_BY_ANOTHER_CUTOFF) continue;
         *out = cause;
         break;

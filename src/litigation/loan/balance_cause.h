@@ -7,9 +7,10 @@ enum balance_cause {
     BALANCE_AGREES,      /* to within rounding, or there is none to compare with */
     BALANCE_NOT_YET_DUE, /* the books leave out the current period's interest, or the last day's */
     BALANCE_REST_DAYS,   /* the books move no due day */
-    BALANCE_REST_DAYS_END,   /* they move only the maturity */
-    BALANCE_DAY_BASE,        /* their year has 365 days */
-    BALANCE_SIMPLE_INTEREST, /* they charge no compound interest */
+    BALANCE_REST_DAYS_END,    /* they move only the maturity */
+    BALANCE_DAY_BASE,         /* their year has 365 days */
+    BALANCE_SIMPLE_INTEREST,  /* they charge no compound interest */
+    BALANCE_PENALTY_COMPOUND, /* they charge it at the penalty rate within the term too */
     BALANCE_PRINCIPAL_FIRST,
     BALANCE_SIMPLE_AND_REST_DAYS, /* no compound interest, and no moved due day either */
     BALANCE_NO_REPAYMENTS,        /* the books are lower, and the note has no repayment at all */

@@ -22,11 +22,12 @@ static const struct {
     const char     *values[3];
 } choices[] = {{LOAN_REST_DAYS, {"顺延", "仅到期日顺延", "不顺延"}},
                {LOAN_ALLOCATION, {"费用利息本金", "先本后息", "逾期90天后先本后息"}},
-               {LOAN_COMPOUND_RULE, {"计收", "不计收"}}};
+               {LOAN_COMPOUND_RULE, {"计收", "不计收", "按罚息利率计收"}}};
 
 const char loan_settings_hint[] =
     "请写成带引号的文字：rest_days 是顺延、仅到期日顺延或不顺延，grace_days 是天数，"
-    "allocation 是费用利息本金、先本后息或逾期90天后先本后息，compound_rule 是计收或不计收，"
+    "allocation 是费用利息本金、先本后息或逾期90天后先本后息，"
+    "compound_rule 是计收、不计收或按罚息利率计收，"
     "day_base 是 360 或 365；合同文本的 penalty_surcharge 是 0 至 100 的百分数，至多两位小数";
 
 bool loan_contract_term_default_is_valid(struct loan_field_name_and_value setting)

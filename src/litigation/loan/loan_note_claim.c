@@ -34,6 +34,8 @@ static void set_claim_contract_terms(const struct loan_calculation *c, struct lo
         q->bankruptcy_on = date_of_days(c->bankruptcy_on > from ? c->bankruptcy_on : from);
     if (loan_entry_text_is(contract, LOAN_COMPOUND_RULE, "不计收"))
         q->compound_mode = COMPOUND_NONE;
+    if (loan_entry_text_is(contract, LOAN_COMPOUND_RULE, "按罚息利率计收"))
+        q->compound_mode = COMPOUND_PENALTY_ALWAYS;
     if (loan_entry_text_is(contract, LOAN_ALLOCATION, "先本后息"))
         q->allocation = ALLOCATION_PRINCIPAL_FIRST;
     if (loan_entry_text_is(contract, LOAN_ALLOCATION, "逾期90天后先本后息"))

@@ -53,6 +53,13 @@ static bool is_same_repayment_method(struct bytes recorded, struct bytes externa
                     repayment_method_from_bank_text(external).court_form_label);
 }
 
+/* A ledger's 计收 says only that compound interest is charged, and not at which rate. */
+static bool is_same_compound_rule(struct bytes recorded, struct bytes external)
+{
+    return is_same_text(recorded, external) || (bytes_eq(recorded, BYTES_LIT("按罚息利率计收")) &&
+                                                is_same_text(BYTES_LIT("计收"), external));
+}
+
 static const struct loan_term_comparison_rule {
     enum screening_finding_code id;
     /* The value's display label, its field in the contract's record, and its name in the data read
@@ -70,7 +77,7 @@ static const struct loan_term_comparison_rule {
     {SCREENING_CONFLICT_TERMS, "还款方式", "repayment_method", "约定还款方式",
      is_same_repayment_method, NULL},
     {SCREENING_CONFLICT_TERMS, "计息年天数", "day_base", "计息年天数", is_same_text, "360"},
-    {SCREENING_CONFLICT_TERMS, "复利", "compound_rule", "复利", is_same_text, "计收"},
+    {SCREENING_CONFLICT_TERMS, "复利", "compound_rule", "复利", is_same_compound_rule, "计收"},
     {SCREENING_CONFLICT_ID_TYPE, "借款人的证件类型", "borrower.id_type", "身份证件", is_same_text,
      NULL},
 };

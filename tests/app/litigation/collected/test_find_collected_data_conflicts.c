@@ -13,7 +13,8 @@
         .name = BYTES_LIT(n), .label = BYTES_LIT(n), .text = BYTES_LIT(t)                          \
     }
 static struct voucher_field contract[] = {FIELD("borrower.id_type", "居民身份证"),
-                                          FIELD("borrower.id_number", "1")};
+                                          FIELD("borrower.id_number", "1"),
+                                          FIELD("compound_rule", "")};
 static struct voucher_field borrower[] = {FIELD("role", "小微企业主"), FIELD("name", "甲"),
                                           FIELD("id_type", "居民身份证"), FIELD("id_number", "1")};
 static struct voucher_field guarantor[] = {FIELD("role", "保证人"), FIELD("name", "乙"),
@@ -139,6 +140,10 @@ static void terms_that_the_record_leaves_out_are_compared(void **state)
     assert_found(ALONE, NONE, LOAN("'计息年天数':'360','复利':'计收'"), "");
     assert_found(ALONE, NONE, LOAN("'计息年天数':'365'"), "停止 conflict_terms\n");
     assert_found(ALONE, NONE, LOAN("'复利':'不计收'"), "停止 conflict_terms\n");
+    contract[2] = (struct voucher_field)FIELD("compound_rule", "按罚息利率计收");
+    assert_found(ALONE, NONE, LOAN("'复利':'计收'"), "");
+    assert_found(ALONE, NONE, LOAN("'复利':'不计收'"), "停止 conflict_terms\n");
+    contract[2] = (struct voucher_field)FIELD("compound_rule", "");
 }
 
 #define NOTE_OF(values) "{'about':'note','of':'','values':{'借据编号':'J1'" values "}," SOURCE "}"

@@ -211,6 +211,22 @@ static void books_may_differ_by_two_terms_at_once(void **state)
     assert_true(has_sentence_with(item.notices, "“不计收复利”且“还款日遇休息日不顺延”"));
 }
 
+/* Nothing was paid: 920.00 of interest, 3,210.00 of penalty interest, and compound interest at
+ * 5.4 % of 12.79, 11.03 and 9.95 on the three instalments. */
+static void books_may_compound_at_the_penalty_rate(void **state)
+{
+    static const char *const rules[] = {"", "按罚息利率计收"};
+    for (size_t i = 0; i < COUNT_OF(rules); i++) {
+        DEFER(import_records_fini) struct import_records list = start_list(*state);
+        plan_contract(&list, IMPORT_FIELDS("compound_rule", rules[i]));
+        plan_note(&list, NOTE);
+        plan_balance(&list, NOTE, "2024-12-31", "100000.00", "4163.77");
+        DEFER(item_fini) struct import_item item = calculate_outcome(*state, &list);
+        assert_int_equal(has_sentence_with(item.notices, "“按罚息利率计收”"), i == 0);
+        assert_sum(item.debt_on_balance_day, i == 0 ? 10416235 : 10416377);
+    }
+}
+
 static void a_note_without_a_plan_is_told_of_the_interest_day(void **state)
 {
     DEFER(import_records_fini) struct import_records list = start_list(*state);
@@ -276,6 +292,7 @@ int main(int argc, char **argv)
         SUED_TEST(the_newest_balance_counts_and_can_be_corrected),
         SUED_TEST(a_difference_gets_its_likely_cause),
         SUED_TEST(books_may_differ_by_two_terms_at_once),
+        SUED_TEST(books_may_compound_at_the_penalty_rate),
         SUED_TEST(a_note_without_a_plan_is_told_of_the_interest_day),
         SUED_TEST(a_refused_value_names_its_place_and_is_not_written),
         SUED_TEST(a_case_owes_its_balance_as_previewed)};
