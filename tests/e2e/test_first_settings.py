@@ -20,6 +20,8 @@ TYPED = {
     "负责人身份证号": "379999197403180179", "原告送达地址": "山东省云汀市青棠区迎宾路66号",
     "收件人": "于雅静", "收件电话": "15410000012", "受诉法院": COURT, "合同名称": "借款合同",
     "合同签订地点": PLACE, "是循环额度": "否", "利率条款": "第三条", "罚息条款": "第五条"}
+# Words in the labels that the first release of that form did not have.
+ADDED = ("代理人", "还款", "宽限期", "复利", "计息", "提前到期", "上浮")
 
 check = Checks()
 
@@ -71,8 +73,17 @@ def check_first_form(bank):
     check("courts witness this bank, so it needs no timestamps", not page["needs_timestamps"])
     check("no hotline is invented", bank.hotline() == "")
     first = bank.page_act("first")
-    asked = [one["label"] for one in first["fields"] if not one.get("known")]
+    asked = [one["label"] for one in first["fields"] if not one.get("known")
+             and not any(word in one["label"] for word in ADDED)]
     check("one form asks for what a complaint needs, the name once", asked == list(TYPED), asked)
+    needed = {one["label"] for one in first["fields"]
+              if not one.get("optional") and not one.get("known")}
+    check("it insists on one agent and the rules of interest, and presumes none",
+          "代理人二姓名" not in needed
+          and needed >= {"代理人一姓名", "代理人一权限", "复利", "计息年天数"}, needed)
+    first["fields"] = [one for one in first["fields"] if one.get("known") or one["label"] in TYPED]
+    status, said = bank.save(bank.page_act("first"), TYPED | {"代理人一姓名": "于雅静"})
+    check("half an agent is refused", status == 400 and "代理人一电话" in said["detail"], said)
     check("an officer cannot save it", bank.save(first, TYPED, "yu")[0] == 403)
     status, said = bank.save(first, TYPED | {"客服电话": "见官网", "受诉法院": "青棠"})
     check("all mistakes are told together", status == 400
@@ -80,7 +91,10 @@ def check_first_form(bank):
     status, said = bank.save(first, TYPED | {"本行名称": "云川农商银行"})
     check("a name that would lock its author out is refused", status == 400, said)
     check("and nothing was saved", bank.settings()["history"] == [])
-    check("it is saved", (said := bank.save(first, TYPED))[0] == 200, said)
+    check("it is saved as a released client sends it", (said := bank.save(first, TYPED))[0] == 200,
+          said)
+    check("and what was not answered is no change", not any(
+        word in one["title"] for one in bank.settings()["history"] for word in ("计息", "罚息")))
     check("but not twice", bank.save(first, TYPED)[0] == 409)
     check("nothing is lacking", "lacking" not in (page := bank.settings()) and not any(
         form["is_lacking"] for place in page["places"] for form in place["forms"]), page)

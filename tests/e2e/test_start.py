@@ -11,7 +11,7 @@ import tempfile
 import time
 from pathlib import Path
 
-from support.alone import BANK, FIRST_SETTINGS, OFFICER, PASSWORD, REVIEWER, Alone
+from support.alone import BANK, OFFICER, PASSWORD, REVIEWER, Alone, save_first_settings
 from support.consortium import PROGRAM, ROOT, Checks, run
 from support.page_client import PageClient
 from support.waiting import until
@@ -115,15 +115,6 @@ def check_colleague(check, bank, officer, reviewer):
 
 def open_steps(client):
     return [step["key"] for step in client.call("GET", "first-steps")[1]["steps"]]
-
-
-def save_first_settings(reviewer):
-    act = next(one for one in reviewer.call("GET", "settings")[1]["acts"] if one["key"] == "first")
-    values = {one["key"]: FIRST_SETTINGS.get(one["label"], one.get("known", ""))
-              for one in act["fields"]}
-    status, answer = reviewer.call("POST", "settings",
-                                   values | act.get("with", {}) | {"act": "first"})
-    assert status == 200, answer
 
 
 def submit_a_loan(bank, place):

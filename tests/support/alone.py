@@ -18,8 +18,13 @@ FIRST_SETTINGS = {
     "原告类型": "股份有限公司", "原告所有制": "民营", "负责人姓名": "冯志强",
     "负责人职务": "董事长", "负责人电话": "15410000001", "负责人身份证号": "379999197403180179",
     "原告送达地址": "山东省云汀市青棠区迎宾路66号", "收件人": "于雅静", "收件电话": "15410000012",
+    "代理人一姓名": "于雅静", "代理人一单位": BANK, "代理人一职务": "客户经理",
+    "代理人一电话": "15410000012", "代理人一身份证号": "379999199005120225",
+    "代理人一权限": "特别授权",
+    "还款日遇节假日": "顺延", "还款顺序": "费用利息本金", "复利": "计收", "计息年天数": "360",
     "受诉法院": "云汀市青棠区人民法院", "合同名称": "借款合同", "合同签订地点": "云汀市青棠区",
-    "是循环额度": "否", "利率条款": "第三条", "罚息条款": "第五条"}
+    "是循环额度": "否", "利率条款": "第三条", "罚息条款": "第五条", "复利条款": "第五条",
+    "提前到期条款": "第九条"}
 
 
 class Alone:
@@ -70,3 +75,11 @@ class Alone:
         else:
             client.start_session(user=user, password=PASSWORD)
         return client
+
+
+def save_first_settings(reviewer, typed=FIRST_SETTINGS):
+    act = next(one for one in reviewer.call("GET", "settings")[1]["acts"] if one["key"] == "first")
+    values = {one["key"]: typed.get(one["label"], one.get("known", "")) for one in act["fields"]}
+    status, answer = reviewer.call("POST", "settings",
+                                   values | act.get("with", {}) | {"act": "first"})
+    assert status == 200, answer

@@ -51,6 +51,9 @@ def check_filing_papers(path):
     lacking = [fact for fact in (BANK, FIRST_SETTINGS["受诉法院"], BORROWER, "XD-101", "200,000.00",
                                  "按月计息、到期一次性还本") if fact not in complaint]
     check("the complaint has what the settings and the workbook say", not lacking, lacking)
+    check("the agent of the first settings has a power of attorney", any(
+        "授权委托书" in text and FIRST_SETTINGS["代理人一身份证号"] in text
+        for text in texts.values()), list(texts))
     whole = "".join(texts.values())
     check("the papers say that nobody has witnessed the records",
           "本行自行存证，未经第三方见证" in whole and "法院已共签" not in whole, list(texts))

@@ -178,7 +178,8 @@ static json_t *first_settings_button_json(const json_t *settings, const json_t *
     DEFER(json_unref) json_t *title = settings_scope_title(settings_scope_of("texts", text));
     DEFER(json_unref)
     json_t *explanation = json_sprintf("以下是起诉状必需的内容，各支行通用；合同条款用于“%s”。"
-                                       "代理人、收款账户和其他条款可在保存后补充。",
+                                       "计息规则用于合同记录未载明的贷款。"
+                                       "收款账户和其他条款可在保存后补充。",
                                        json_string_value(title));
     json_t *fields = first_settings_fields_json(settings, text);
     json_array_append_new(fields, reason_field_json("首次设置"));

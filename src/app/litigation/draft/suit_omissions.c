@@ -107,6 +107,8 @@ static enum gz_err ask_about_omissions(const struct suit_facts *s, json_t *list)
 static enum gz_err ask_about_absences(const struct suit_facts *s, json_t *list)
 {
     const struct suit_clauses *clauses = s->contract->clauses;
+    if (s->plaintiff->agents.n == 0)
+        TRY(json_append(list, json_string("本案不委托诉讼代理人，由负责人本人办理")));
     if (clauses->jurisdiction == NULL)
         TRY(json_append(list, json_string("合同没有管辖或仲裁条款")));
     if (clauses->service.n == 0) TRY(json_append(list, json_string("合同没有送达地址条款")));

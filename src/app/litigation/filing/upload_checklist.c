@@ -22,6 +22,9 @@ static enum gz_err list_papers_to_add(const struct upload_checklist *c,
     if (!c->has_licence)
         TRY(buf_add_str(out, "□ 本行营业执照复印件（在“设置”中上传后自动附入）\n"));
     TRY(buf_addf(out, "□ 负责人%.*s的居民身份证复印件\n", TEXT(plaintiff->head->name)));
+    if (plaintiff->agents.n == 0) /* LAW 民事诉讼法#62 */
+        TRY(buf_add_str(out,
+                        "□ 授权委托书（负责人不亲自办理的，请在“设置”中填写代理人，重新起草）\n"));
     for (size_t i = 0; i < plaintiff->agents.n; i++)
         TRY(buf_addf(out, "□ 代理人%.*s的身份证复印件和劳动关系证明；律师为执业证和所函\n",
                      TEXT(agents[i].name)));

@@ -16,20 +16,28 @@ static bool is_bank_form(const struct settings_form_definition *form)
     return form == setting_form_named(SETTING_BANK_FORM);
 }
 
-/* The bank's name is shown with the plaintiff's details, because it is the plaintiff's name. */
-static bool is_form_asked(const json_t *settings, const struct settings_form_definition *form)
-{
-    if (is_bank_form(form) && lacking_settings_include(settings, setting_form_named("lender")))
-        return true;
-    return lacking_settings_include(settings, form);
-}
-
 static bool is_field_asked(const struct settings_form_definition       *form,
                            const struct settings_form_field_definition *f)
 {
     if (!setting_form_has_field(form, f) || strcmp(f->path, SETTING_PLAINTIFF_NAME) == 0)
         return false;
-    return is_bank_form(form) || f->need == SETTING_REQUIRED || f->need == SETTING_USUAL;
+    return is_bank_form(form) || f->need == SETTING_REQUIRED || f->at_first != SETTING_LATER;
+}
+
+static bool has_asked_field(const struct settings_form_definition *form)
+{
+    for (size_t i = 0; i < setting_fields_n; i++)
+        if (is_field_asked(form, &setting_fields[i])) return true;
+    return false;
+}
+
+/* The bank's name is shown with the plaintiff's details, because it is the plaintiff's name. */
+static bool is_form_asked(const json_t *settings, const struct settings_form_definition *form)
+{
+    if (is_bank_form(form) && lacking_settings_include(settings, setting_form_named("lender")))
+        return true;
+    if (form->is_needed) return lacking_settings_include(settings, form);
+    return has_asked_field(form) && lacking_settings_is_blank(settings, form);
 }
 
 /* Returns a new object. Only a contract text is named; the other forms hold for the whole bank. */
@@ -54,8 +62,9 @@ static void add_asked_fields(const struct settings_form_definition *form, const 
          f < setting_fields + setting_fields_n; f++) {
         struct settings_form_field_definition asked = *f;
         if (!is_field_asked(form, f)) continue;
-        if (asked.need == SETTING_USUAL) asked.need = SETTING_REQUIRED;
-        json_array_append_new(fields, setting_field_json(&asked, setting_value_or_default(f, row)));
+        if (f->at_first == SETTING_ASKED) asked.need = SETTING_REQUIRED;
+        json_array_append_new(fields,
+                              setting_field_json(&asked, setting_value_or_default(&asked, row)));
     }
     (void)json_object_set_new(
         json_array_get(fields, first), "heading",
@@ -86,6 +95,17 @@ static json_t *answers_to_form(const json_t *settings, const struct settings_for
         if (answer != NULL) (void)json_object_set(values, f->path, answer);
     }
     return values;
+}
+
+static bool has_any_answer(json_t *values)
+{
+    const char *path;
+    json_t     *value;
+    json_object_foreach(values, path, value) {
+        const struct bytes text = form_trim_whitespace(json_string_bytes(value));
+        if (text.n > 0 && !bytes_eq(text, BYTES_LIT(SETTING_UNSET))) return true;
+    }
+    return false;
 }
 
 static enum gz_err check_all_answers(const json_t                         *settings,
@@ -135,6 +155,7 @@ enum gz_err first_settings_save(const struct litigation_context      *l,
         DEFER(json_unref) json_t      *values = answers_to_form(l->settings, form, c);
         DEFER(json_unref) json_t      *names = names_for_form(form, c->scope_names);
         struct settings_change_request one = *c;
+        if (!form->is_needed && !has_any_answer(values)) continue;
         one.form = form;
         one.values = values;
         one.scope_names = names;

@@ -5,6 +5,8 @@
 #include "base/buf.h"
 
 struct settings_form_definition;
+/* Whether this form is filled in nowhere. `settings` may be NULL. */
+bool lacking_settings_is_blank(const json_t *settings, const struct settings_form_definition *form);
 /* Whether a complaint needs this form, and it is filled in nowhere. What one further sub-branch or
  * contract text lacks is told on its loans. `settings` may be NULL. */
 bool lacking_settings_include(const json_t *settings, const struct settings_form_definition *form);

@@ -44,19 +44,22 @@ const size_t setting_forms_n = COUNT_OF(setting_forms);
         .form = (form_), .path = path_, .label = label_, .type = SETTING_##type_, __VA_ARGS__      \
     }
 #define MAY_LACK .need = SETTING_OPTIONAL
-#define AGENT_FIELD(at, who, member, label, type, ...)                                             \
+#define ASKED    .at_first = SETTING_ASKED
+#define OFFERED  .at_first = SETTING_OFFERED
+#define AGENT_FIELD(at, who, first, member, label, type, ...)                                      \
     FIELD("agents", "plaintiff/agents/" at "/" member, who label, type, .need = SETTING_TOGETHER,  \
-          __VA_ARGS__)
-#define AGENT(at, who)                                                                             \
-    AGENT_FIELD(at, who, "name", "姓名", TEXT), AGENT_FIELD(at, who, "employer", "单位", TEXT),    \
-        AGENT_FIELD(at, who, "post", "职务", TEXT),                                                \
-        AGENT_FIELD(at, who, "phone", "电话", PHONE,                                               \
+          .at_first = (first), __VA_ARGS__)
+#define AGENT(at, who, first)                                                                      \
+    AGENT_FIELD(at, who, first, "name", "姓名", TEXT),                                             \
+        AGENT_FIELD(at, who, first, "employer", "单位", TEXT),                                     \
+        AGENT_FIELD(at, who, first, "post", "职务", TEXT),                                         \
+        AGENT_FIELD(at, who, first, "phone", "电话", PHONE,                                        \
                     .hint = "通过法院网站立案须使用代理人本人的手机号，不能与负责人的相同。"),     \
-        AGENT_FIELD(at, who, "id_number", "身份证号", ID_NUMBER),                                  \
-        AGENT_FIELD(at, who, "special", "权限", TRUTH, .choices = "特别授权、一般授权")
-#define TERM(name, label, words, unset)                                                            \
-    FIELD("terms", "terms/" name, label, CHOICE, MAY_LACK, .choices = SETTING_UNSET "、" words,    \
-          .hint = "未设置时：" unset "。")
+        AGENT_FIELD(at, who, first, "id_number", "身份证号", ID_NUMBER),                           \
+        AGENT_FIELD(at, who, first, "special", "权限", TRUTH, .choices = "特别授权、一般授权")
+#define TERM(name, label, words, advice)                                                           \
+    FIELD("terms", "terms/" name, label, CHOICE, MAY_LACK, ASKED,                                  \
+          .choices = SETTING_UNSET "、" words, .hint = (advice))
 
 const struct settings_form_field_definition setting_fields[] = {
     FIELD(SETTING_BANK_FORM, "name", "本行名称", BANK_NAME,
@@ -78,32 +81,35 @@ const struct settings_form_field_definition setting_fields[] = {
     FIELD("service", "plaintiff/service/receiver", "收件人", TEXT),
     FIELD("service", "plaintiff/service/phone", "收件电话", PHONE),
     FIELD("service", "plaintiff/service/email", "电子邮箱", EMAIL, MAY_LACK),
-    AGENT("0", "代理人一"),
-    AGENT("1", "代理人二"),
+    AGENT("0", "代理人一", SETTING_ASKED),
+    AGENT("1", "代理人二", SETTING_LATER),
     FIELD("court", "court", "受诉法院", COURT),
     FIELD("court", "form", "起诉状表格", FORM, .hint = "受诉法院采用的示范文本的发布年份。",
           .proposed = "2025-07"),
     FIELD("court", "mediation", "考虑先行调解", CHOICE, .choices = "是、否、暂不确定",
           .proposed = "暂不确定"),
-    TERM("rest_days", "还款日遇节假日", "顺延、仅到期日顺延、不顺延", "顺延"),
-    FIELD("terms", "terms/grace_days", "宽限期天数", DAYS, MAY_LACK),
-    TERM("allocation", "还款顺序", "费用利息本金、先本后息、逾期90天后先本后息", "费用利息本金"),
-    TERM("compound_rule", "复利", "计收、不计收", "计收，并提醒复核人"),
-    TERM("day_base", "计息年天数", "360、365", "根据还款计划判断，无法判断时按 360"),
+    TERM("rest_days", "还款日遇节假日", "顺延、仅到期日顺延、不顺延", "未设置时：顺延。"),
+    FIELD("terms", "terms/grace_days", "宽限期天数", DAYS, MAY_LACK, OFFERED),
+    TERM("allocation", "还款顺序", "费用利息本金、先本后息、逾期90天后先本后息",
+         "未设置时：费用利息本金。"),
+    TERM("compound_rule", "复利", "计收、不计收、按罚息利率计收",
+         "“计收”指借款到期前按合同利率、到期后按罚息利率。未设置时：计收，并提醒复核人。"),
+    TERM("day_base", "计息年天数", "360、365", "未设置时：根据还款计划判断，无法判断时按 360。"),
     FIELD("account", "account/name", "户名", TEXT, .need = SETTING_TOGETHER),
     FIELD("account", "account/number", "账号", ACCOUNT, .need = SETTING_TOGETHER),
     FIELD("account", "account/bank", "开户行", TEXT, .need = SETTING_TOGETHER),
     FIELD(BANK_LICENCE_FORM, BANK_LICENCE_PATH, "执照扫描件", FILE, MAY_LACK,
           .hint = "加盖公章的复印件，PDF、JPEG 或 PNG，不超过 5 MB。"),
     FIELD("text", "contract/title", "合同名称", TEXT),
-    FIELD("text", "contract/place", "合同签订地点", TEXT, .need = SETTING_USUAL,
+    FIELD("text", "contract/place", "合同签订地点", TEXT, MAY_LACK, ASKED,
           .is_kept_if_omitted = true,
           .hint = "手机银行、网上银行签订的合同以记录为准；其他合同缺少此项则无法起诉。"),
     FIELD("text", "contract/revolving", "是循环额度", TRUTH, .choices = "是、否"),
     FIELD("text", "contract/clauses/rate", "利率条款", TEXT, .hint = "条款编号，例如“第五条”。"),
     FIELD("text", "contract/clauses/penalty", "罚息条款", TEXT),
-    FIELD("text", "contract/clauses/compound", "复利条款", TEXT, MAY_LACK),
-    FIELD("text", "contract/clauses/acceleration", "提前到期条款", TEXT, MAY_LACK),
+    FIELD("text", "contract/clauses/compound", "复利条款", TEXT, MAY_LACK, OFFERED),
+    FIELD("text", "contract/clauses/acceleration", "提前到期条款", TEXT, MAY_LACK, OFFERED,
+          .hint = "合同有此条款的请务必填写，否则起诉未到期的贷款时逐件提醒。"),
     FIELD("text", "contract/clauses/costs", "费用承担条款", TEXT, MAY_LACK),
     FIELD("text", "contract/clauses/service", "送达条款", TEXT, MAY_LACK),
     FIELD("text", "contract/clauses/guarantee", "保证条款", TEXT, MAY_LACK,
@@ -112,6 +118,7 @@ const struct settings_form_field_definition setting_fields[] = {
     FIELD("text", "contract/clauses/jurisdiction/text", "管辖条款原文", LONG,
           .need = SETTING_TOGETHER),
     FIELD("penalty", "terms/" LOAN_SURCHARGE_SETTING, "罚息上浮幅度（%）", SURCHARGE, MAY_LACK,
+          OFFERED,
           .hint =
               "按罚息条款填写，例如 50。合同记录未载明罚息年利率或其低于借款利率的，按此计算。"),
 };
@@ -173,9 +180,14 @@ json_t *setting_form_values(const struct settings_form_definition *form, const j
     return collect_form_values(form, row, setting_value_or_default);
 }
 
+static const json_t *agents_of(const json_t *row)
+{
+    return json_path_get(row, "plaintiff/agents");
+}
+
 static bool has_chosen_no_agents(const json_t *row)
 {
-    const json_t *agents = json_path_get(row, "plaintiff/agents");
+    const json_t *agents = agents_of(row);
     return json_is_array(agents) && json_array_size(agents) == 0;
 }
 
@@ -310,8 +322,7 @@ static struct form_field form_field_for_setting(const struct settings_form_field
                                        : is_phone      ? TYPED_PHONE
                                        : is_long       ? TYPED_LONG
                                                        : TYPED_TEXT,
-                               .is_optional =
-                                   f->need == SETTING_OPTIONAL || f->need == SETTING_USUAL,
+                               .is_optional = f->need == SETTING_OPTIONAL,
                                .hint = f->hint,
                                .max = is_long ? LONG_MAX_CHARACTERS : LINE_MAX_CHARACTERS,
                                .options = choices,
@@ -405,7 +416,6 @@ bool setting_form_is_incomplete(const struct settings_form_definition *form, con
     if (setting_form_validate_stored_values(form, row, now, &patch, &why) != GZ_OK) return true;
     /* The settings must have a list of the plaintiff's agents, even an empty one. The list may have
      * at most two agents, because the form has room for only two. */
-    const json_t *agents = json_path_get(row, "plaintiff/agents");
-    return json_path_get(patch, "plaintiff/agents") != NULL &&
-           (!json_is_array(agents) || json_array_size(agents) > 2);
+    const json_t *agents = agents_of(row);
+    return agents_of(patch) != NULL && (!json_is_array(agents) || json_array_size(agents) > 2);
 }

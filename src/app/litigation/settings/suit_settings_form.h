@@ -32,18 +32,21 @@ enum setting_type {
 enum setting_requirement {
     SETTING_REQUIRED,
     SETTING_OPTIONAL,
-    SETTING_USUAL, /* optional, but most loans need it, so a new bank is asked for it */
     /* The fields of one group, such as a bank account, must be all filled in or all empty. */
     SETTING_TOGETHER,
 };
+/* How the first settings show a field that may stay empty. The page insists on one that is asked,
+ * but a request without it is accepted, as released clients send it. */
+enum setting_first_question { SETTING_LATER, SETTING_OFFERED, SETTING_ASKED };
 struct settings_form_field_definition {
-    const char              *form, *path, *label;
-    enum setting_type        type;
-    enum setting_requirement need;
-    const char              *choices; /* the values to choose from, separated by 、 */
-    const char              *hint, *proposed;
+    const char                 *form, *path, *label;
+    enum setting_type           type;
+    enum setting_requirement    need;
+    enum setting_first_question at_first;
+    const char                 *choices; /* the values to choose from, separated by 、 */
+    const char                 *hint, *proposed;
     /* Released clients do not know the field, so an answer without it keeps its value. */
-    bool                     is_kept_if_omitted;
+    bool                        is_kept_if_omitted;
 };
 extern const struct settings_form_field_definition setting_fields[];
 extern const size_t                                setting_fields_n;
