@@ -96,6 +96,12 @@ void screening_results_override(struct screening_results *f, const json_t *reaso
             f, one, json_member_str(reasons, screening_finding_definition_of(one->id)->code));
 }
 
+bool screening_result_is_declaration(const struct screening_result *one)
+{
+    return one->id == SCREENING_PAPER_DECLARES_DUE ||
+           (one->id == SCREENING_LOAN_NOT_DUE && one->override_reason != NULL);
+}
+
 /* --- converting screening results to and from JSON -------------------------------------------- */
 
 /* Finds the kind of a stored screening result from its "code" and "source" (the check that raised
@@ -177,8 +183,14 @@ json_t *screening_result_json(const struct screening_result *one)
 
 json_t *screening_results_json(const struct screening_results *f)
 {
-    DEFER(json_unref) json_t *list = json_array();
-    POOL_EACH(one, *f)
-        if (json_array_append_new(list, screening_result_json(one)) != 0) return NULL;
+    DEFER(json_unref) json_t      *list = json_array();
+    const struct screening_result *stop = screening_results_find(f, SCREENING_LOAN_NOT_DUE);
+    const struct screening_result *notice = screening_results_find(f, SCREENING_PAPER_DECLARES_DUE);
+    POOL_EACH(one, *f) {
+        struct screening_result shown = *one;
+        if (notice != NULL && one != notice && screening_result_is_declaration(one)) continue;
+        if (one == notice && stop != NULL) shown.override_reason = stop->override_reason;
+        if (json_array_append_new(list, screening_result_json(&shown)) != 0) return NULL;
+    }
     return json_incref(list);
 }

@@ -72,7 +72,11 @@ void screening_result_override(struct screening_results *f, struct screening_res
  * maps the results' codes to reasons: {"balance": "…"}. */
 void screening_results_override(struct screening_results *f, const json_t *reasons);
 
+/* Whether the finding says only that the complaint declares the loan due: the answered stop
+ * `not_due`, or the papers' notice of it. A reviewer may confirm that for many drafts at once. */
+bool screening_result_is_declaration(const struct screening_result *one);
+
 /* These two functions encode screening results for storage and for clients. Both return a new
- * reference, or NULL if out of memory. */
+ * reference, or NULL if out of memory. The list tells a declaration once, as `declares_due`. */
 json_t *screening_result_json(const struct screening_result *one);
 json_t *screening_results_json(const struct screening_results *f);

@@ -27,10 +27,11 @@ import {
 } from './review/decisions'
 import {
   filingKindLabel,
+  describeBulkConfirmation,
   describeCloseReviewReasons,
   type DraftAwaitingReview,
 } from './review/draft-labels'
-import { describeAmountTotal } from './suits/rows'
+import { DECLARE_DUE, describeAmountTotal } from './suits/rows'
 import { useMenuCounts, type ApiSchemas } from './menu-counts'
 
 /**
@@ -61,7 +62,7 @@ const draftToWorklistItem = (draft: DraftAwaitingReview) => ({
     draft.due && daysBetween(session.value!.today, draft.due) <= NEAR_DAYS ? draft.due : undefined,
   when: `起诉金额 ${formatYuanOrUnknown(draft.total)}`,
   state: draft.marks.length ? filingKindLabel(draft) : undefined,
-  says: describeCloseReviewReasons(draft),
+  says: describeCloseReviewReasons(draft) || (draft.declares_due ? DECLARE_DUE : ''),
   draft,
 })
 const buildDraftGroup = (
@@ -205,7 +206,7 @@ const notYet = computed(() => {
 const bulkApprovalAction = computed<PageAction>(() => ({
   key: batch.value.map(draftVersionKey).join(),
   name: `批准${usual.value.n > batch.value.length ? '前' : '这'} ${batch.value.length} 件`,
-  says: `起诉金额合计 ${describeAmountTotal(batch.value.map((draft) => draft.total))}。均无补充内容、更正或待确认的提醒。批准即确认：各起诉状未列出的担保、管辖条款、送达地址条款和诉前保全均不存在。每件均记录由您批准。`,
+  says: `起诉金额合计 ${describeAmountTotal(batch.value.map((draft) => draft.total))}。均无补充内容、更正或须逐件确认的提醒。批准即确认：${describeBulkConfirmation(batch.value)}。每件均记录由您批准。`,
   main: !notYet.value,
   not: notYet.value,
 }))

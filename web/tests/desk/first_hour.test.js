@@ -155,6 +155,8 @@ part('a complaint is drafted, approved, downloaded and handed in', async () => {
   await menu(reviewer, '复核')
   const approve = reviewer.getByRole('button', { name: /批准/ }).first()
   await approve.waitFor()
+  await sees(reviewer, '只按文件名对应')
+  assert.doesNotMatch(await approve.innerText(), /提醒/)
   await checkStep(reviewer, 'review')
   await sendNow(reviewer, () => approve.click())
   await reloadUntil(officer, officer.getByRole('button', { name: '下载立案材料' }))

@@ -167,3 +167,15 @@ test("a file for the phone's check waits for its turn, but not for a used-up bud
   answerNext(429, { code: 'too_many', detail: '打开文件的次数太多' })
   await expect(fetchFile('/phone/api/file')).rejects.toThrow('次数太多')
 })
+
+test('a bulk approval confirms the declarations that its form has counted', async () => {
+  const { approveDraftsInBulk } = await import('../../src/bank/review/decisions')
+  const { describeBulkConfirmation } = await import('../../src/bank/review/draft-labels')
+  const matured = { reference: 'S1', version: 1 }
+  const mixed = [matured, { reference: 'S2', version: 1, declares_due: true }]
+  expect(describeBulkConfirmation([matured])).not.toMatch('提前到期')
+  expect(describeBulkConfirmation(mixed)).toMatch(/^其中 1 件以起诉状宣布提前到期；导入的扫描件/)
+  approveDraftsInBulk([matured])
+  approveDraftsInBulk(mixed)
+  expect(acts.pendingActions.map((one) => one.request.body.confirms_due)).toEqual([true, false])
+})

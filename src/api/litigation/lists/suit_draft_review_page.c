@@ -180,14 +180,14 @@ static enum gz_err post_review_decision(void *ctx, struct page_call *call, json_
  * drafts. */
 static enum gz_err approve_one_draft_of_batch(const struct suit_access_context      *v,
                                               const struct reviewer_accessing_queue *r,
-                                              const json_t *item, json_t *refused)
+                                              struct suit_review_request review, const json_t *item,
+                                              json_t *refused)
 {
-    DEFER(buf_fini) struct buf       why = {0};
-    const char                      *reference = json_member_str(item, "reference");
-    const struct suit_review_request review = {.action = SUIT_APPROVE,
-                                               .reference = bytes_str(reference),
-                                               .version = draft_version_in_request(item)};
-    enum gz_err                      e = suit_check_access_by_reference(v, review.reference, &why);
+    DEFER(buf_fini) struct buf why = {0};
+    const char                *reference = json_member_str(item, "reference");
+    review.reference = bytes_str(reference);
+    review.version = draft_version_in_request(item);
+    enum gz_err e = suit_check_access_by_reference(v, review.reference, &why);
     if (e == GZ_OK)
         e = review_queue_check_may_approve_draft(r, review.reference, review.version,
                                                  REVIEW_TOGETHER, &why);
@@ -212,8 +212,11 @@ static enum gz_err post_bulk_approval(void *ctx, struct page_call *call, json_t 
         return refusef(&call->why, GZ_MALFORMED, "每次可批准 1 至 %d 件", REVIEW_LISTED_MAX);
     TRY(litigation_context_acquire(p->site->pool, &l, &call->why));
     const struct suit_access_context v = {l, p->board, &call->who, &call->permit};
+    const struct suit_review_request for_all = {.action = SUIT_APPROVE,
+                                                .is_declaration_confirmed =
+                                                    json_member_bool(call->body, "confirms_due")};
     for (size_t i = 0; i < n; i++)
-        TRY(approve_one_draft_of_batch(&v, &r, json_array_get(wanted, i), refused));
+        TRY(approve_one_draft_of_batch(&v, &r, for_all, json_array_get(wanted, i), refused));
     return json_assign_or_fail_if_null(answer, json_pack("{s:O}", "refused", refused));
 }
 

@@ -172,6 +172,10 @@ static void add_row_for_failed_pre_suit_check(struct next_steps_panel_state *n, 
     const bool  is_stop = f->level == SCREENING_STOP;
     const bool  has_reason = decision != NULL || f->can_override;
     if (has_reason && f != screening_results_find(findings, f->id)) return;
+    /* The row of the answered stop already says that the complaint declares the loan due. */
+    if (f->id == SCREENING_PAPER_DECLARES_DUE &&
+        screening_results_find(findings, SCREENING_LOAN_NOT_DUE) != NULL)
+        return;
     DEFER(json_unref)
     json_t                      *key = has_reason ? screening_override_storage_key(f->id)
                                                   : row_key_of_failed_pre_suit_check(f, is_todays);

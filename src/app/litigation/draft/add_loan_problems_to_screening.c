@@ -68,6 +68,15 @@ static enum gz_err add_loan_screening_result(const struct loan_claim            
     return one->records == NULL ? GZ_MEMORY : pool_check_for_failed_allocation(&f->pool);
 }
 
+/* The bank has stated the surcharge once for a contract text, as it states its other rules of
+ * interest. Only a record that contradicts it needs the reviewer. */
+static bool is_gap_filled_by_setting(const struct loan_calc_result      *a,
+                                     const struct loan_screening_result *found)
+{
+    return found->code == SCREENING_LOAN_PENALTY_SET &&
+           !loan_entry_has_field(a->contract, LOAN_PENALTY_RATE);
+}
+
 /* If nothing is overdue, that result comes first and has the code `not_overdue`, even for a fully
  * repaid loan. API clients rely on that code and position. */
 enum gz_err loan_screening_results_add(const struct loan_claim *c, const json_t *suit,
@@ -82,6 +91,7 @@ enum gz_err loan_screening_results_add(const struct loan_claim *c, const json_t 
             found.code == SCREENING_LOAN_PARTY_GONE || found.code == SCREENING_LOAN_PARTY_BANKRUPT;
         if (found.code == SCREENING_LOAN_SETTLED) continue;
         if (loan_result_is_flat_rate(&found)) found.code = SCREENING_SCREEN_FLAT_RATE;
+        if (is_gap_filled_by_setting(a, &found)) found.code = SCREENING_SCREEN_PENALTY_SET;
         if (is_of_party &&
             !find_dead_or_bankrupt_defendant(a, &a->findings[i], suit, &found.message_args[0]))
             continue;

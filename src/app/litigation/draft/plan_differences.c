@@ -11,7 +11,7 @@
 struct difference_totals {
     uint64_t periods_n;
     int64_t  planned, claimed;
-    bool     is_moved, is_rate_changed, is_repaid_early;
+    bool     is_moved, is_rate_changed, is_repaid_early, needs_review;
 };
 
 /* `number` counts the notes sued on, from 1. */
@@ -35,6 +35,15 @@ static json_t *difference_json(const struct loan_note *n, const struct claim_tab
         PUT_IF(d->is_repaid_early, "is_repaid_early", d->is_repaid_early));
 }
 
+/* The reviewer would only be asked whether due days move, which the contract's record or the bank's
+ * settings have answered. The interest table still explains the difference to the court. */
+static bool follows_from_stated_terms(const struct loan_calc_result *a,
+                                      const struct plan_difference  *d)
+{
+    const bool is_only_moved = d->moved != NULL && !d->is_rate_changed && !d->is_repaid_early;
+    return is_only_moved && loan_entry_has_field(a->contract, LOAN_REST_DAYS);
+}
+
 static enum gz_err list_differences(const struct loan_calc_result *a,
                                     const struct claim_result *result, json_t *list,
                                     struct difference_totals *totals)
@@ -50,6 +59,7 @@ static enum gz_err list_differences(const struct loan_calc_result *a,
         totals->periods_n++;
         totals->planned += d.planned;
         totals->claimed += (int64_t)row.amount;
+        totals->needs_review |= !follows_from_stated_terms(a, &d);
         totals->is_moved |= d.moved != NULL;
         totals->is_rate_changed |= d.is_rate_changed;
         totals->is_repaid_early |= d.is_repaid_early;
@@ -94,5 +104,5 @@ enum gz_err plan_differences_add_to_suit(const struct loan_claim *claim, json_t 
     TRY(list_differences(&claim->calculation, &result, list, &totals));
     if (totals.periods_n == 0) return GZ_OK;
     TRY(json_put(suit, "plan_differences", json_incref(list)));
-    return findings == NULL ? GZ_OK : warn_reviewer(&totals, findings);
+    return findings == NULL || !totals.needs_review ? GZ_OK : warn_reviewer(&totals, findings);
 }

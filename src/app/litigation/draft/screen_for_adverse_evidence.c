@@ -3,6 +3,7 @@
 #include "app/loan/party_named_in_record.h"
 #include "base/wiped_buf.h"
 #include "document/identity_check_summary.h"
+#include "document/imported_record.h"
 #include "host/json_path.h"
 #include "host/json_type_conversions.h"
 #include "litigation/lenient_text_compare.h"
@@ -78,6 +79,13 @@ static enum gz_err add_name_if_identity_unchecked(const struct loan_facts *f,
     if (checks.passed != NULL || checks.failed != NULL) return GZ_OK;
     if (names->n > 0) TRY(buf_add_str(names, "、"));
     return buf_add(names, name);
+}
+
+/* No sheet has an identity check. An imported contract is proved by its signed paper, which is
+ * presumed genuine. LAW 最高人民法院关于民事诉讼证据的若干规定#92 */
+static bool needs_identity_checks(const struct loan_facts *f)
+{
+    return !voucher_is_imported(loan_first_contract(f));
 }
 
 /* Warns of signers without an identity check. A guarantor with a separate guarantee contract did
@@ -168,5 +176,5 @@ enum gz_err screen_adverse_records(const struct loan_facts *f, const struct loan
 {
     TRY(screen_failed_identity_checks(f, suit, out));
     TRY(screen_returned_notices(f, claim, out));
-    return screen_missing_identity_checks(f, suit, out);
+    return needs_identity_checks(f) ? screen_missing_identity_checks(f, suit, out) : GZ_OK;
 }

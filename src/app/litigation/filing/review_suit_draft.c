@@ -77,7 +77,7 @@ static enum gz_err validate_documents_for_approval(const struct litigation_conte
     DEFER(buf_fini) struct buf                  text = {0};
     DEFER(parsed_suit_free) struct parsed_suit *suit = NULL;
     const struct suit_document_problems        *defects;
-    bool                                        has_notices = snapshot->screening.warnings_n > 0;
+    size_t                                      unconfirmed_n = snapshot->screening.warnings_n;
     if (!hash_eq(snapshot->content_hash, s->content_hash))
         return refuse(why, GZ_CONFLICT, redrafted_message);
     TRY(refuse_if_rights_expired(&snapshot->screening, why));
@@ -88,9 +88,11 @@ static enum gz_err validate_documents_for_approval(const struct litigation_conte
         if (rule_is_superseded_by_deadline_check(d->rule)) continue;
         if (screening_finding_definition_of(d->rule)->level == SCREENING_STOP)
             return refuse(why, GZ_CONFLICT, advice_text_for_web(ADVICE_CHECKS_FAILED));
-        has_notices = true;
+        unconfirmed_n += d->rule != SCREENING_PAPER_DECLARES_DUE || !r->is_declaration_confirmed;
     }
-    if (has_notices && !r->are_warnings_confirmed)
+    POOL_EACH(one, snapshot->screening)
+        if (r->is_declaration_confirmed && screening_result_is_declaration(one)) unconfirmed_n--;
+    if (unconfirmed_n > 0 && !r->are_warnings_confirmed)
         return refuse(why, GZ_CONFLICT, advice_text_for_web(ADVICE_WARNINGS_UNCONFIRMED));
     return GZ_OK;
 }

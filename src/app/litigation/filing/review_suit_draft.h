@@ -11,8 +11,9 @@ struct suit_review_request {
     struct bytes           reference;
     /* The version of the draft that was reviewed; 0 accepts any version */
     uint64_t               version;
-    bool are_warnings_confirmed; /* the reviewer confirms having read the warnings (提醒) */
-    struct bytes reason;         /* required for SUIT_RETURN and SUIT_DROP */
+    bool are_warnings_confirmed;   /* the reviewer confirms having read the warnings (提醒) */
+    bool is_declaration_confirmed; /* he confirms only that the complaint declares the loan due */
+    struct bytes reason;           /* required for SUIT_RETURN and SUIT_DROP */
 };
 /* Checks that the user may perform this review action on the suit in its current state. The
  * documents' content is not checked. GZ_DENIED: the user lacks the role, drafted the suit or is its

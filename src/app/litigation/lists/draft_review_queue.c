@@ -17,7 +17,7 @@ struct waiting_draft {
     const char  *reference;        /* The suit's reference, borrowed from the suit list cache. */
     uint64_t     version, batch_number;
     unsigned     review_reasons;
-    bool         is_opened;
+    bool         is_opened, declares_due;
     /* True if the draft is still waiting, or was opened before it left the queue. Otherwise a draft
      * that was sampled for a spot check must be replaced. */
     bool         is_accounted_for;
@@ -57,7 +57,8 @@ enum gz_err find_reasons_to_review_draft_closely(struct loaded_suit             
         marks |= strcmp(topic, "own") == 0 ? REVIEW_OWN_TEXT : REVIEW_MENDED;
     }
     POOL_EACH(one, *findings)
-        if (one->level == SCREENING_NOTICE)
+        if (screening_result_is_declaration(one)) marks |= REVIEW_DECLARES_DUE;
+        else if (one->level == SCREENING_NOTICE)
             marks |= one->override_reason != NULL ? REVIEW_REASON : REVIEW_NOTICE;
     *out = marks;
     return GZ_OK;
@@ -219,7 +220,9 @@ static enum gz_err add_waiting_draft(void *ctx, const struct cached_suit *s)
                               .deadline_day = ends.year == 0 ? INT64_MAX : date_to_days(ends),
                               .reference = s->reference,
                               .version = s->review.version,
-                              .review_reasons = s->review.review_reasons,
+                              .review_reasons =
+                                  s->review.review_reasons & ~(unsigned)REVIEW_DECLARES_DUE,
+                              .declares_due = (s->review.review_reasons & REVIEW_DECLARES_DUE) != 0,
                               .total = c->total};
     carry_over_review_state(known, &d);
     if (x->text != NULL) {
@@ -282,6 +285,7 @@ static enum gz_err write_waiting_draft_json(const struct waiting_draft *d, struc
     TRY(buf_add(out, bytes_slice(text, d->text_at, d->text_at + d->text_n)));
     if (d->deadline_day != INT64_MAX)
         TRY(buf_add_all(out, ",\"due\":\"", date_encode(date_of_days(d->deadline_day), day), "\""));
+    if (d->declares_due) TRY(buf_add_str(out, ",\"declares_due\":true"));
     TRY(buf_addf(out, ",\"version\":%llu,\"marks\":[", (unsigned long long)d->version));
     for (size_t i = 0; i < COUNT_OF(names); i++)
         if ((d->review_reasons & 1u << i) != 0)

@@ -31,6 +31,8 @@ enum reason_to_review_draft_closely {
 #define REVIEW_MARK_ENUM(bit, constant, name) REVIEW_##constant = 1 << (bit),
     REVIEW_MARKS(REVIEW_MARK_ENUM)
 #undef REVIEW_MARK_ENUM
+    /* This bit is stored with the reasons but is none: a bulk approval can confirm it. */
+    REVIEW_DECLARES_DUE = 1 << 7,
 };
 
 /* Sets *out to the reasons (bits of enum reason_to_review_draft_closely) why the draft needs close

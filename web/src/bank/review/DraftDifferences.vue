@@ -5,6 +5,7 @@ import { isRecordedLate } from '../../common/recording-time'
 import ManualEditDiff from '../ui/ManualEditDiff.vue'
 import { compareWithBookedPrincipal } from '../suit/balance-comparison'
 import type { ScreeningResult } from '../suit/types'
+import { DECLARE_DUE } from '../suits/rows'
 import type { ApiSchemas } from '../menu-counts'
 import CourtPlatformWarnings from './CourtPlatformWarnings.vue'
 import type { DraftChangeSummary } from './draft-changes'
@@ -51,8 +52,8 @@ const doubtful = computed(() => evidence.value.filter((item) => !item.is_intact)
           <StatusBadge tone="warn" plain>提醒</StatusBadge>
         </dt>
         <dd>
-          <p>{{ notice.title }}：{{ notice.reason }}</p>
-          <p v-if="notice.decision">
+          <p>{{ notice.title === notice.reason ? '' : `${notice.title}：` }}{{ notice.reason }}</p>
+          <p v-if="notice.decision && notice.decision !== DECLARE_DUE">
             <b>起草人的理由：{{ notice.decision }}</b>
           </p>
           <p v-if="notice.effect" class="note">{{ notice.effect }}</p>

@@ -11,6 +11,7 @@ export interface DraftVersion {
   reference: string
   version: number
   borrower?: string
+  declares_due?: boolean
 }
 
 export const BULK_APPROVAL_PAGE = '/review'
@@ -86,7 +87,10 @@ export const approveDraftsInBulk = (drafts: DraftVersion[]): void =>
     name: `与模板一致的 ${drafts.length} 件`,
     page: BULK_APPROVAL_PAGE,
     url: '/api/reviews',
-    body: { suits: drafts.map(({ reference, version }) => ({ reference, version })) },
+    body: {
+      suits: drafts.map(({ reference, version }) => ({ reference, version })),
+      confirms_due: drafts.some((draft) => draft.declares_due),
+    },
     refusalsIn: (answer: ApiSchemas['ReviewRefusals']) =>
       answer.refused.map((one) => `${one.reference} 未批准：${one.why}`),
   })

@@ -22,3 +22,15 @@ export const describeCloseReviewReasons = (draft: DraftAwaitingReview): string =
     .join('，')
 export const filingKindLabel = (draft: DraftAwaitingReview): string =>
   draft.filed?.stage === 'supplement' ? '补正' : '起诉'
+
+/** What a reviewer confirms once for all the drafts that he approves together. */
+export const describeBulkConfirmation = (drafts: DraftAwaitingReview[]): string => {
+  const declaring = drafts.filter((draft) => draft.declares_due).length
+  return [
+    declaring && `其中 ${declaring} 件以起诉状宣布提前到期`,
+    '导入的扫描件确属各案（系统只按文件名对应）',
+    '各起诉状未列出的担保、管辖条款、送达地址条款和诉前保全均不存在',
+  ]
+    .filter(Boolean)
+    .join('；')
+}
