@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "base/words.h"
 #include "intake/header_text.h"
 #include "intake/kind_file.h"
 
@@ -265,6 +266,12 @@ static bool is_header_of_amount(struct bytes header)
     return bytes_ends(header, BYTES_LIT("amount")) || bytes_ends(header, BYTES_LIT("金额"));
 }
 
+/* 欠息天数 is no amount, although 欠息 is one. */
+static bool is_header_of_count(struct bytes header)
+{
+    return words_any_in(header, WORDS("天数", "月数", "期数", "次数", "笔数", "户数"));
+}
+
 /* `type` is that of the field which has the name. */
 static unsigned score_header_against_name(struct bytes name, enum field_type type,
                                           struct bytes header, unsigned exact_match_score)
@@ -274,6 +281,7 @@ static unsigned score_header_against_name(struct bytes name, enum field_type typ
     if (bytes_eq(name, header)) return exact_match_score;
     /* 借据金额 is a sum, although 借据 alone names the note's number. */
     if (type != FIELD_MONEY && is_header_of_amount(header)) return NAME_NONE;
+    if (type == FIELD_MONEY && is_header_of_count(header)) return NAME_NONE;
     if (behind.n < header.n &&
         (bytes_eq(behind, BYTES_LIT("amount")) || bytes_eq(behind, BYTES_LIT("金额"))))
         return NAME_SYNONYM;

@@ -39,6 +39,13 @@ bool table_row_is_total(struct bytes cell)
     return false;
 }
 
+/* Excel labels its own subtotals with their group, as in 青棠支行 汇总. */
+static bool is_subtotal_label(struct bytes cell)
+{
+    return bytes_ends(cell, BYTES_LIT(" 汇总")) || bytes_ends(cell, BYTES_LIT("行汇总")) ||
+           bytes_eq(cell, BYTES_LIT("汇总"));
+}
+
 /* Returns true for a cell of a sign-off line, such as 制表人：于雅静 ("prepared by"). */
 static bool is_signature_line_cell(struct bytes cell)
 {
@@ -64,9 +71,13 @@ enum cell_defect table_row_is(const struct bytes *cells, size_t n, size_t event)
     bool       is_total = false, is_signed = false;
     if (bytes_eq(number, BYTES_LIT("Total")) || bytes_eq(number, BYTES_LIT("TOTAL")))
         return CELL_TOTAL;
+    if (is_subtotal_label(number)) return CELL_TOTAL;
     if (may_be_data && (event == 0 || cells[0].n == 0 || cells[0].p[0] < 0x80)) return CELL_NONE;
     for (size_t i = 0; i < n; i++) {
         if (field_is_blank_text(cells[i])) continue;
+        if (filled == 0 && !may_be_data &&
+            (is_subtotal_label(cells[i]) || table_row_is_total(cells[i])))
+            return CELL_TOTAL;
         is_total |= filled < 2 && table_row_is_total(cells[i]);
         is_signed |= is_signature_line_cell(cells[i]);
         filled++;

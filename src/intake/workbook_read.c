@@ -41,10 +41,13 @@ struct workbook_reader {
     struct worksheet_csv_writer rows;
     struct buf                  cell;
     bool                        is_formula, has_value;
-    bool   divides; /* Some cell's format scales its number, showing 230000 as 23.0. */
+    bool        divides; /* Some cell's format scales its number, showing 230000 as 23.0. */
     /* Reading ends when the sheet has more rows than this that are not empty. */
-    size_t rows_max;
-    size_t elements_left; /* Rows and cells that may still be read. */
+    size_t      rows_max;
+    size_t      elements_left; /* Rows and cells that may still be read. */
+    struct buf *merges; /* If it is set, merged cells are listed there instead of being refused. */
+    bool        is_row_hidden;
+    size_t      hidden_rows;
 };
 
 void workbook_sheets_close(struct workbook_reader **w)
@@ -390,23 +393,39 @@ static enum gz_err begin_worksheet_row(struct workbook_reader *w)
     uint64_t line = 0;
     copy_xml_attribute(w, "r", number, sizeof number);
     if (number[0] != 0) TRY(text_to_u64(bytes_str(number), WORKBOOK_ROWS_MAX, &line));
+    copy_xml_attribute(w, "hidden", number, sizeof number);
+    w->is_row_hidden = strcmp(number, "1") == 0 || strcmp(number, "true") == 0;
     while (w->rows.rows_written + 1 < line) TRY(worksheet_csv_end_row(&w->rows));
     return xmlTextReaderIsEmptyElement(w->xml) ? worksheet_csv_end_row(&w->rows) : GZ_OK;
 }
 
+static enum gz_err end_worksheet_row(struct workbook_reader *w)
+{
+    const size_t filled_before = w->rows.filled_rows;
+    TRY(worksheet_csv_end_row(&w->rows));
+    if (w->is_row_hidden && w->rows.rows_written > w->rows.header_line)
+        w->hidden_rows += w->rows.filled_rows - filled_before;
+    return GZ_OK;
+}
+
+static enum gz_err read_merged_cells(struct workbook_reader *w)
+{
+    char text[64];
+    copy_xml_attribute(w, "ref", text, sizeof text);
+    const struct worksheet_merge range = worksheet_csv_read_range(text);
+    if (w->merges == NULL) worksheet_csv_check_merged_cells(&w->rows, range);
+    if (w->merges == NULL || range.first_line <= w->rows.header_line) return GZ_OK;
+    return buf_add(w->merges, (struct bytes){(const uint8_t *)&range, sizeof range});
+}
+
 static enum gz_err read_worksheet_node(struct workbook_reader *w)
 {
-    char range[64];
     if (xmlTextReaderNodeType(w->xml) == XML_READER_TYPE_ELEMENT && w->elements_left-- == 0)
         return GZ_LIMIT;
     if (is_at_xml_node(w, XML_READER_TYPE_ELEMENT, "row")) return begin_worksheet_row(w);
     if (is_at_xml_node(w, XML_READER_TYPE_ELEMENT, "c")) return read_worksheet_cell(w);
-    if (is_at_xml_node(w, XML_READER_TYPE_END_ELEMENT, "row"))
-        return worksheet_csv_end_row(&w->rows);
-    if (!is_at_xml_node(w, XML_READER_TYPE_ELEMENT, "mergeCell")) return GZ_OK;
-    copy_xml_attribute(w, "ref", range, sizeof range);
-    worksheet_csv_check_merged_cells(&w->rows, range);
-    return GZ_OK;
+    if (is_at_xml_node(w, XML_READER_TYPE_END_ELEMENT, "row")) return end_worksheet_row(w);
+    return is_at_xml_node(w, XML_READER_TYPE_ELEMENT, "mergeCell") ? read_merged_cells(w) : GZ_OK;
 }
 
 /* --- opening the workbook and choosing the sheet to import ------------------------------------ */
@@ -524,10 +543,12 @@ enum gz_err workbook_sheets_read(struct workbook_reader *w, const struct workshe
     w->rows.columns = request->columns_n;
     for (size_t i = 0; i < request->columns_n; i++) w->rows.conversions[i] = request->modes[i];
     w->rows_max = request->rows_max;
+    w->merges = request->merges;
+    w->hidden_rows = 0;
     w->divides = false;
     const enum gz_err e = visit_xml_nodes_of_part(w, sheet->path, read_worksheet_node);
     *out = (struct worksheet_result){
-        {.has_scaled_format = w->divides}, has_too_many_rows(w), w->rows.defect};
+        {.has_scaled_format = w->divides}, has_too_many_rows(w), w->rows.defect, w->hidden_rows};
     memcpy(out->info.name, sheet->name, sizeof sheet->name);
     return e == GZ_MISSING ? GZ_MALFORMED : e;
 }

@@ -12,19 +12,26 @@ enum gz_err workbook_sheets_open(struct bytes content, struct workbook_reader **
 void        workbook_sheets_close(struct workbook_reader **w);
 size_t      workbook_sheets_count(const struct workbook_reader *w); /* the visible ones */
 
+/* Lines count from 1, and cells from 0. */
+struct worksheet_merge {
+    size_t first_line, last_line, first_cell, last_cell;
+};
 struct worksheet_request {
     size_t                          index;
     /* Unpacking ends after so many rows that are not empty, and is_cut says if there were more. */
     size_t                          rows_max;
-    /* The heading's last line, or 0 if it is not known yet. No cell below may span rows. */
+    /* The heading's last line, or 0 if it is not known yet. */
     size_t                          header_line;
     size_t                          columns_n;
     const enum number_to_text_mode *modes; /* of the first columns_n columns */
+    /* If it is set, it receives a struct worksheet_merge for each range below the heading. */
+    struct buf                     *merges;
 };
 struct worksheet_result {
     struct workbook_sheet_info info;
     bool                       is_cut;
-    enum cell_defect           defect; /* why the sheet cannot be used, or CELL_NONE */
+    enum cell_defect           defect;      /* why the sheet cannot be used, or CELL_NONE */
+    size_t                     hidden_rows; /* below the heading, and not empty */
 };
 /* Appends a sheet to `csv` as workbook_read does. Returns GZ_MALFORMED or GZ_LIMIT. */
 enum gz_err workbook_sheets_read(struct workbook_reader *w, const struct worksheet_request *request,

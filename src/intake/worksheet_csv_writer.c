@@ -184,15 +184,20 @@ static uint64_t row_of_cell_reference(struct bytes reference)
     return row;
 }
 
+struct worksheet_merge worksheet_csv_read_range(const char *range)
+{
+    const char        *colon = strchr(range, ':'), *last = colon == NULL ? range : colon + 1;
+    const struct bytes first = {(const uint8_t *)range, strcspn(range, ":")};
+    return (struct worksheet_merge){
+        row_of_cell_reference(first), row_of_cell_reference(bytes_str(last)),
+        column_of_cell_reference(range, 0), column_of_cell_reference(last, 0)};
+}
+
 /* Marks the sheet for rejection if data cells are merged across rows. Users see the value in every
  * row, but only the first row stores it. Merged cells above the data are allowed. A sheet without a
  * header row is rejected for its missing header instead. */
-void worksheet_csv_check_merged_cells(struct worksheet_csv_writer *r, const char *range)
+void worksheet_csv_check_merged_cells(struct worksheet_csv_writer *r, struct worksheet_merge range)
 {
-    const struct bytes place = bytes_str(range);
-    const size_t       at = bytes_find(place, ':');
-    const uint64_t     from = row_of_cell_reference(bytes_slice(place, 0, at));
-    const uint64_t     to =
-        at == place.n ? from : row_of_cell_reference(bytes_slice(place, at + 1, place.n));
+    const size_t from = range.first_line, to = range.last_line;
     if (from != to && to > r->header_line && r->header_line > 0) r->defect = CELL_WORKBOOK_MERGED;
 }

@@ -1,8 +1,7 @@
 /* Converts a worksheet's rows to CSV (RFC 4180, UTF-8), one line per row, and finds the header row
  * among them. The caller supplies each cell as its displayed text. */
 #pragma once
-#include "intake/sheet_number_formatting.h"
-#include "intake/workbook.h"
+#include "intake/workbook_sheets.h"
 
 /* How much of the expected table a sheet contains: no header, only the row ID column's header, a
  * header row, or a header row and data. The first sheet with the highest value is imported. */
@@ -40,7 +39,9 @@ enum gz_err worksheet_csv_add_cell(struct worksheet_csv_writer *r, const char *c
                                    struct bytes text);
 /* Ends the current row. Returns GZ_LIMIT if the CSV exceeds WORKBOOK_CSV_MAX. */
 enum gz_err worksheet_csv_end_row(struct worksheet_csv_writer *r);
-/* Checks a range of merged cells, such as "A5:B7", and marks the sheet for rejection if the range
+/* Decodes a range such as "A5:B7". */
+struct worksheet_merge worksheet_csv_read_range(const char *range);
+/* Checks a range of merged cells, and marks the sheet for rejection if the range
  * spans data rows. Call it after all rows. */
-void        worksheet_csv_check_merged_cells(struct worksheet_csv_writer *r, const char *range);
-void        worksheet_csv_fini(struct worksheet_csv_writer *r); /* Wipes and frees the cells. */
+void worksheet_csv_check_merged_cells(struct worksheet_csv_writer *r, struct worksheet_merge range);
+void worksheet_csv_fini(struct worksheet_csv_writer *r); /* Wipes and frees the cells. */

@@ -62,6 +62,7 @@ static const struct suit_field_schema notice_fact_list[] = {
     NOTICE_FACT(TEXT, account_name), NOTICE_FACT(TEXT, account_number),
     NOTICE_FACT(TEXT, account_bank), NOTICE_FACT(TEXT, own_tail),
     NOTICE_FACT(TRUTH, omits_delay), NOTICE_FACT(DATE, omitted_until),
+    NOTICE_FACT(TRUTH, lacks_rate),
 };
 static const struct suit_object_schema notice_group = {.size = sizeof(struct debtor_letter_values),
                                                        .facts = notice_fact_list,

@@ -93,6 +93,8 @@ static void print_causes_and_unread_sheets(const json_t *reading)
     JSON_EACH(cause, json_object_get(reading, "causes")) print_cause(cause);
     JSON_EACH(name, json_object_get(reading, "unread_sheets"))
         printf("未读取的工作表：%s\n", json_string_value(name));
+    const long long hidden = member_number(reading, "hidden_rows");
+    if (hidden > 0) printf("隐藏的 %lld 行也会导入\n", hidden);
 }
 
 static void print_item(const json_t *item)

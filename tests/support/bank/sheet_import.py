@@ -54,7 +54,10 @@ class SheetImport:
         sheets = [{"name": sheet["name"], "kind": sheet["kind"], "columns": [
             {**{key: column[key] for key in ("heading", "use", "unit") if key in column},
              "confirmed": confirms or not column["needs_confirmation"]}
-            for column in sheet["columns"]]} for sheet in self.survey["sheets"]]
+            for column in sheet["columns"]], "fields": [
+            {key: question[key] for key in ("field", "value", "column") if key in question}
+            for question in sheet["questions"] if "origin" in question]}
+            for sheet in self.survey["sheets"]]
         words = [{"field": field["field"], "word": one["word"], "means": one["means"]}
                  for field in self.survey["words"] for one in field["words"] if "means" in one]
         ask(self.staff, ROUTE, {"act": act, "draft": self.draft["draft"],
@@ -72,6 +75,13 @@ class SheetImport:
         for column in columns:
             column.pop("unit", None)
             column.update({"use": use, "unit": unit} if unit else {"use": use})
+        self.send("choose")
+
+    def questions(self):
+        return {one["label"]: one for sheet in self.survey["sheets"] for one in sheet["questions"]}
+
+    def answer(self, label, value="", column=""):
+        self.questions()[label].update(value=value, column=column, origin="chosen")
         self.send("choose")
 
     def mean(self, word, means):

@@ -70,8 +70,8 @@ static enum gz_err describe_balance(const struct post_judgment_context *o,
         TRY(buf_add_str(out, "。台账未填利息，基准日之前的利息按 0 计算，可能少计"));
     TRY(buf_add_str(out, "。此后的利息"));
     TRY(confirmed_balance_describe_interest(b, out));
-    return buf_add_all(out, "，加倍利息", confirmed_balance_delay_labels[b->restart.has_delay],
-                       "。理由：", b->entry->entered.reason);
+    return buf_add_all(out, "，加倍利息", confirmed_balance_delay_label(b), "。理由：",
+                       b->entry->entered.reason);
 }
 
 static void add_answer_item(const struct post_judgment_context *o, const struct judgment_entry *e,

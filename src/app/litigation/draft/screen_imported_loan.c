@@ -52,6 +52,22 @@ static enum gz_err screen_day_of_balance(struct screened_loan *s)
     return is_old ? screening_results_add(&s->findings, SCREENING_SCREEN_BALANCE_OLD, NULL) : GZ_OK;
 }
 
+/* A sheet may come without a dated balance. Nothing then shows what has been repaid. */
+static enum gz_err screen_notes_without_balance(struct screened_loan *s)
+{
+    const struct loan_calc_result *a = &s->claim.calculation;
+    for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++) {
+        bool is_vouched_for = n->balance != NULL || !loan_entry_is_imported(n->drawdown);
+        for (size_t i = 0; i < n->payments_n; i++)
+            is_vouched_for |= !n->payments[i]->record->is_typed;
+        if (n->is_sued && !is_vouched_for)
+            return screening_results_add_with_reason(&s->findings, SCREENING_SCREEN_RECORDS,
+                                                     BYTES_LIT("缺少账面余额，不能确定已还多少"),
+                                                     "请导入本金余额、欠息及其基准日");
+    }
+    return GZ_OK;
+}
+
 static bool is_imported_note(const struct loan_calc_result *a, const char *number)
 {
     for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++)
@@ -78,5 +94,6 @@ enum gz_err screen_imported_loan(struct screened_loan *s)
 {
     TRY(advise_on_missing_plans(s));
     TRY(screen_terms_from_note(s));
+    TRY(screen_notes_without_balance(s));
     return screen_day_of_balance(s);
 }

@@ -33,6 +33,17 @@ static bool has_compound_rate(const struct confirmed_balance *b)
     return b->compound_text[0] != 0 && strcmp(b->compound_text, BALANCE_NO_COMPOUND) != 0;
 }
 
+/* Only an import stores a balance without its paper. Staff's form leaves none of these open. */
+static void find_gaps_of_ledger(struct confirmed_balance *b)
+{
+    const struct debt_restart *r = &b->restart;
+    if (b->entry->has_scan || b->entry->related_record[0] != 0) return;
+    b->lacks_rate = r->interest == RESTART_AS_JUDGED && r->balances[OWED_PRINCIPAL] > 0;
+    b->lacks_compound_rate = r->interest == RESTART_AT_NAMED_RATE && b->compound_text[0] == 0 &&
+                             r->balances[OWED_INTEREST] > 0;
+    b->lacks_rule_of_delay = balance_text(b->entry, "delay")[0] == 0 && b->total > 0;
+}
+
 struct confirmed_balance confirmed_balance_of_entry(const struct suit_in_history *suit,
                                                     const struct judgment_entry  *entry)
 {
@@ -52,6 +63,7 @@ struct confirmed_balance confirmed_balance_of_entry(const struct suit_in_history
     }
     b.lacks_delay_interest =
         balance_text(entry, confirmed_balance_components[OWED_DELAY_INTEREST].key)[0] == 0;
+    find_gaps_of_ledger(&b);
     b.is_unreadable =
         r->interest == RESTART_AT_NAMED_RATE &&
         !judgment_rate_decode(bytes_str(b.rate_text), suit->judged.terms.day_base, &r->rate);
@@ -161,10 +173,17 @@ void confirmed_balance_apply_all(struct loan_history *h, struct suit_in_history 
     }
 }
 
+const char *confirmed_balance_delay_label(const struct confirmed_balance *b)
+{
+    return b->lacks_rule_of_delay ? "暂未核算"
+                                  : confirmed_balance_delay_labels[b->restart.has_delay];
+}
+
 enum gz_err confirmed_balance_describe_interest(const struct confirmed_balance *b, struct buf *out)
 {
     const struct debt_restart *r = &b->restart;
     if (r->interest == RESTART_WITHOUT_INTEREST) return buf_add_str(out, "不再计算");
+    if (b->lacks_rate) return buf_add_str(out, "暂未核算");
     if (r->base > 0) {
         TRY(buf_add_str(out, "以本金中"));
         TRY(money_add_grouped(money_of_fen(r->base), out));

@@ -20,6 +20,8 @@ struct confirmed_balance {
     const char                  *rate_text, *compound_text;
     bool                         is_unreadable;        /* a named rate cannot be parsed */
     bool                         lacks_delay_interest; /* none was given, which is not zero */
+    /* A ledger left these open. What is unknown does not run, and the bank reserves it. */
+    bool                         lacks_rate, lacks_compound_rate, lacks_rule_of_delay;
     int64_t                      total;
 };
 #define BALANCE_NO_COMPOUND "不计"
@@ -47,6 +49,8 @@ struct operative_part *confirmed_balance_stand_in(struct loan_history          *
  * entered before it for the same or a later day. */
 void confirmed_balance_apply_all(struct loan_history *h, struct suit_in_history *suit);
 
+/* Returns 照计, 不计 or 暂未核算. */
+const char *confirmed_balance_delay_label(const struct confirmed_balance *b);
 /* Appends which interest runs on, without a full stop. */
 enum gz_err confirmed_balance_describe_interest(const struct confirmed_balance *b, struct buf *out);
 /* Appends the names of those who entered and approved the balance. */

@@ -169,8 +169,10 @@ json_t *debt_brief_json(const struct loan_history *h, const char *suit, struct d
 {
     const struct loan_debt d = get_debt_or_unknown_on_error(h, suit, day);
     json_t                *owed = debt_summary_json(h, &d, day);
-    if (suit != NULL && omitted_delay_exists(loan_history_suit_by_reference(h, suit), &d))
+    if (suit != NULL && omitted_delay_is_statutory(loan_history_suit_by_reference(h, suit), &d))
         json_object_set_new(owed, "omits_delay", json_true());
+    if (suit != NULL && omitted_delay_lacks_rate(loan_history_suit_by_reference(h, suit)))
+        json_object_set_new(owed, "lacks_rate", json_true());
     json_object_set_new(owed, "remainder", debt_remainder_json(find_open_remainder(h, suit)));
     return owed;
 }

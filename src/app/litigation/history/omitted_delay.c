@@ -19,15 +19,44 @@ struct date omitted_delay_last_day(const struct suit_in_history *suit, const str
     return may_precede_balance(b, d) ? date_of_days(b->restart.day) : (struct date){0};
 }
 
+static bool lacks_rule_of_delay(const struct suit_in_history *suit)
+{
+    return suit->judged.balance != NULL && suit->judged.balance->lacks_rule_of_delay;
+}
+
+bool omitted_delay_is_statutory(const struct suit_in_history *suit, const struct loan_debt *d)
+{
+    return d->is_delay_deferred || may_precede_balance(suit->judged.balance, d) ||
+           lacks_rule_of_delay(suit);
+}
+
+bool omitted_delay_lacks_rate(const struct suit_in_history *suit)
+{
+    const struct confirmed_balance *b = suit->judged.balance;
+    return b != NULL && (b->lacks_rate || b->lacks_compound_rate);
+}
+
 bool omitted_delay_exists(const struct suit_in_history *suit, const struct loan_debt *d)
 {
-    return d->is_delay_deferred || may_precede_balance(suit->judged.balance, d);
+    return omitted_delay_is_statutory(suit, d) || omitted_delay_lacks_rate(suit);
+}
+
+static enum gz_err name_interest_without_rate(const struct confirmed_balance *b, struct buf *out)
+{
+    return buf_add_all(out, date_in_chinese(date_of_days(b->restart.day)).text, "起的",
+                       b->lacks_rate ? "利息" : "复利");
 }
 
 enum gz_err omitted_delay_describe(const struct suit_in_history *suit, const struct loan_debt *d,
                                    struct buf *out)
 {
     const struct date last = omitted_delay_last_day(suit, d);
+    if (omitted_delay_lacks_rate(suit)) {
+        TRY(buf_add_str(out, "利率不详，"));
+        TRY(name_interest_without_rate(suit->judged.balance, out));
+        TRY(buf_add_str(out, "未计入欠款。"));
+    }
+    if (lacks_rule_of_delay(suit)) return buf_add_str(out, "是否计加倍利息不详，暂未计入。");
     if (d->is_delay_deferred) TRY(buf_add_str(out, "履行期限届满日不详，"));
     if (last.year == 0)
         return d->is_delay_deferred ? buf_add_str(out, "加倍利息暂未计入。") : GZ_OK;
@@ -39,7 +68,14 @@ enum gz_err omitted_delay_reserve(const struct suit_in_history *suit, const stru
                                   struct buf *out)
 {
     const struct date last = omitted_delay_last_day(suit, d);
-    if (last.year == 0) return GZ_OK;
-    return buf_add_all(out, date_in_chinese(last).text,
-                       "及此前的加倍部分债务利息尚未核算，未计入上述金额，申请人保留请求的权利");
+    const bool        has_delay = last.year != 0 || lacks_rule_of_delay(suit);
+    if (!has_delay && !omitted_delay_lacks_rate(suit)) return GZ_OK;
+    if (omitted_delay_lacks_rate(suit)) {
+        TRY(name_interest_without_rate(suit->judged.balance, out));
+        TRY(buf_add_str(out, has_delay ? "，以及" : ""));
+    }
+    if (last.year != 0 && !lacks_rule_of_delay(suit))
+        TRY(buf_add_all(out, date_in_chinese(last).text, "及此前的"));
+    return buf_add_all(out, has_delay ? "加倍部分债务利息" : "",
+                       "尚未核算，未计入上述金额，申请人保留请求的权利");
 }

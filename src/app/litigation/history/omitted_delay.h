@@ -1,10 +1,13 @@
 /* The delay interest (加倍利息) that a debt leaves out, because nobody has given it with the
  * balance, or because nobody knows when it began. It is unknown and not zero, so the bank reserves
- * it. */
+ * it. So it does the interest after a ledger's balance that has no rate. */
 #pragma once
 #include "app/litigation/history/loan_debt.h"
 
-bool        omitted_delay_exists(const struct suit_in_history *suit, const struct loan_debt *d);
+/* Whether the debt leaves out interest of either sort. */
+bool omitted_delay_exists(const struct suit_in_history *suit, const struct loan_debt *d);
+bool omitted_delay_is_statutory(const struct suit_in_history *suit, const struct loan_debt *d);
+bool omitted_delay_lacks_rate(const struct suit_in_history *suit);
 /* Returns the last day whose delay interest is left out. It is absent if there is no such day, or
  * if none of that interest is counted yet. */
 struct date omitted_delay_last_day(const struct suit_in_history *suit, const struct loan_debt *d);

@@ -3,6 +3,7 @@
 #include "app/evidence/enter_record_by_hand.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/import/case_export.h"
+#include "app/litigation/import/case_gap.h"
 #include "app/litigation/import/case_list_revision.h"
 #include "app/litigation/import/case_number_check.h"
 #include "app/litigation/import/case_rules.h"
@@ -73,11 +74,18 @@ void case_import_check_fini(struct case_import_check *x)
 
 /* --- sub-branches and officers ---------------------------------------------------------------- */
 
-/* A loan's own records override the sheet. */
+/* A loan's own records override the sheet. A case without a sub-branch belongs to the one that
+ * imports it, or else to the whole bank. */
 static void find_branch(const struct case_import_check *x, struct checked_case *c)
 {
-    struct loan_branch named = {0};
-    if (known_branches_find(&x->branches, bytes_str(TEXT(COL_SUB_BRANCH)), &named) != GZ_OK)
+    struct loan_branch               named = {0};
+    const struct permission_request *permit = &x->source->permit;
+    const struct bytes               name =
+        HAS(COL_SUB_BRANCH) ? bytes_str(TEXT(COL_SUB_BRANCH)) : permission_requester_unit(permit);
+    if (!HAS(COL_SUB_BRANCH) &&
+        permission_target_is_in_scope(permit, &(struct permission_target){0}))
+        return;
+    if (known_branches_find(&x->branches, name, &named) != GZ_OK)
         FAULT(COL_SUB_BRANCH, "诉讼设置中没有该支行，或有同名支行：请核对名称，或先在“设置”中添加");
     else if (!loan_branch_is_in_user_scope(&x->source->permit, &named))
         FAULT(COL_SUB_BRANCH, "不在本人的权限范围内：请由该支行或分行的人员办理");
@@ -229,7 +237,8 @@ static void compare_with_records(const struct loan_history *h, struct checked_ca
         has_drawdown |= e->kind == EVENT_LENT;
         is_lent |= e->kind == EVENT_LENT && strcmp(iso_date_text_of(e->on).text, first_day) <= 0;
     }
-    if (has_drawdown && !is_lent) FAULT(COL_FILED, "早于已存证的放款日：请核对日期和合同编号");
+    if (has_drawdown && !is_lent && first_day[0] != 0)
+        FAULT(COL_FILED, "早于已存证的放款日：请核对日期和合同编号");
 }
 
 static enum gz_err check_new_case(const struct case_import_check *x, struct checked_case *c,
@@ -240,7 +249,7 @@ static enum gz_err check_new_case(const struct case_import_check *x, struct chec
     item->verdict = c->existing != NULL ? IMPORT_EQUAL : IMPORT_NEW;
     if (c->existing != NULL) return GZ_OK;
     if (c->stored.history != NULL) compare_with_records(c->stored.history, c);
-    find_officer(x, c);
+    if (HAS(COL_OFFICER)) find_officer(x, c);
     if (c->given.faults.n == 0) TRY(case_number_check_totals(x, c));
     c->revision = case_revision_of_new(&c->given);
     return GZ_OK;
@@ -315,7 +324,7 @@ static enum gz_err collect_memos(const struct case_import_check *x, struct check
                                  struct import_item *item)
 {
     const struct import_place place = c->row->place;
-    for (size_t column = COL_CLAIMED; column < CASE_COLUMNS; column++) {
+    for (size_t column = 0; column < CASE_COLUMNS; column++) {
         const struct import_cell *cell = &place.row->cells[column];
         if (cell->written != NULL &&
             (cell->set_aside != NULL || (column == COL_MEMO && HAS(column))))
@@ -351,6 +360,7 @@ enum gz_err case_import_check_row(struct case_import_check *x, struct checked_ca
         add_notice(item, "该贷款尚未起诉，本行也没有经办人、案号和诉讼日期，不导入。");
         return GZ_OK;
     }
+    case_gap_set_aside(&c->given, is_compared ? &c->stored : NULL, c->row->place.row);
     TRY(is_compared ? compare_case(x, c, item) : check_new_case(x, c, item));
     if (is_compared || c->existing == NULL) TRY(collect_memos(x, c, item));
     if (is_compared) item->verdict = import_comparison_verdict(item);

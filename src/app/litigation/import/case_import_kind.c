@@ -79,10 +79,18 @@ static json_t *describe_gaps(const struct imported_case *c)
 {
 #define LACKS(value) !imported_case_has(c, value)
     const bool has_balance = !LACKS(COL_PRINCIPAL), is_decided = imported_case_is_decided(c);
+    const bool owes = imported_case_is_above_zero(c, COL_PRINCIPAL);
     const struct {
         bool        applies;
         const char *sentence;
     } gaps[] = {
+        {LACKS(COL_COURT), "法院不详：补齐后才能起草申请书。"},
+        {owes && LACKS(COL_RATE), "年利率不详：余额不续计利息，执行申请书将声明保留。"},
+        {imported_case_is_above_zero(c, COL_RATE) && fen_of(c, COL_INTEREST) > 0 &&
+             LACKS(COL_COMPOUND_RATE),
+         "复利年利率不详：不续计复利，执行申请书将声明保留。不计复利的请填 0。"},
+        {owes && imported_case_lacks_rule_of_delay(c),
+         "调解书是否计加倍利息不详：暂不计算，执行申请书将声明保留。"},
         {has_balance && LACKS(COL_INTEREST), "利息未填：基准日之前的利息按 0 计算。"},
         {is_decided && LACKS(COL_PAY_BY),
          "履行期限届满日不详：期限按最早可能的日期提醒，加倍利息从能确定逾期之日起算。"},
@@ -101,15 +109,22 @@ static json_t *describe_gaps(const struct imported_case *c)
     return list;
 }
 
-/* Returns a sentence about each cell that was set aside, or NULL if none was. */
+/* Returns a sentence about each cell that was set aside, or NULL if none was. The cells that one
+ * gap has made useless share theirs. */
 static json_t *describe_cells_set_aside(const struct checked_case *c)
 {
     const struct import_place place = c->row->place;
     json_t                   *list = NULL;
-    for (size_t column = COL_CLAIMED; column < CASE_COLUMNS; column++) {
+    const char               *gap = NULL;
+    for (size_t column = 0; column < CASE_COLUMNS; column++) {
         const struct import_cell *cell = &place.row->cells[column];
-        if (cell->set_aside == NULL) continue;
+        if (cell->set_aside == NULL || cell->set_aside == gap) continue;
         if (list == NULL) list = json_array();
+        if ((case_sheet_kind.columns[column].traits & COLUMN_LENIENT) == 0) {
+            gap = cell->set_aside;
+            json_array_append_new(list, json_string(gap));
+            continue;
+        }
         json_array_append_new(list, json_sprintf("%s“%s”%s，仅存为备注：请导入后在“备注”页签中登记",
                                                  import_sheet_label(place.sheet, column),
                                                  cell->written, cell->set_aside));
@@ -161,13 +176,17 @@ static void describe_case(struct import_item *item, const json_t *same_number)
     for (size_t i = 0; i < COUNT_OF(shown); i++) add_fact(item, &revised, shown[i]);
     int64_t balance = 0;
     for (size_t sum = COL_PRINCIPAL; sum <= COL_COSTS; sum++) balance += fen_of(&revised, sum);
-    if (date_decode(bytes_str(revised.values[COL_BALANCE_DAY]), &item->balance_on) == GZ_OK)
+    if (imported_case_has(&revised, COL_PRINCIPAL) &&
+        date_decode(bytes_str(revised.values[COL_BALANCE_DAY]), &item->balance_on) == GZ_OK)
         item->bank_balance = (struct import_sum){true, money_of_fen(balance)};
     if (item->verdict != IMPORT_NEW && item->verdict != IMPORT_CHANGED) return;
     DEFER(json_unref) json_t *gaps = describe_gaps(&revised), *unread = describe_cells_set_aside(c);
     JSON_EACH(sentence, gaps) add_notice(item, sentence);
     JSON_EACH(sentence, unread) add_notice(item, sentence);
     if (same_number != NULL) add_notice(item, same_number);
+    const char *unassigned = "经办人不详：暂由提交人经办。";
+    if (item->verdict == IMPORT_NEW && c->officer == NULL)
+        POOL_APPEND(&item->pool, item->notices, &unassigned);
 }
 
 /* A loan's share of its case's money depends on the other loans, which are previewed apart. */
@@ -225,7 +244,8 @@ static enum gz_err check_case(void *state, size_t index, enum import_purpose pur
 static enum gz_err add_suit(const struct checked_case *c, const struct import_writing *w,
                             int64_t loan_id, const char *reference)
 {
-    const struct entered_suit suit = {loan_id,        c->officer->id,     time_to_ms(w->now),
+    const struct account     *officer = c->officer != NULL ? c->officer : w->author;
+    const struct entered_suit suit = {loan_id,        officer->id,        time_to_ms(w->now),
                                       reference,      TEXT(COL_CONTRACT), TEXT(COL_BORROWERS),
                                       TEXT(COL_COURT)};
     struct case_identity      id;

@@ -179,8 +179,6 @@ static void add_defendant(const struct list_comparison *x, const struct imported
                 known != NULL ? &known->party : given);
     if (known != NULL) return;
     case_rules_check_party(x->given, given);
-    if (given->is_guarantor && given->of[PARTY_GUARANTEE][0] == 0)
-        imported_case_fault(x->given, COL_GUARANTEES, "未填写：新增保证人的，请一并填写");
     POOL_APPEND(x->given->pool, x->revision->party_changes, &change);
 }
 

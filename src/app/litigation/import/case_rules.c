@@ -12,14 +12,8 @@
 #define HAS(value)          imported_case_has(c, value)
 #define ABOVE_ZERO(value)   imported_case_is_above_zero(c, value)
 #define CONTAINS(text, ...) words_any_in(bytes_str(text), WORDS(__VA_ARGS__))
-#define NEEDED_WITH         "未填写：已填“%s”的，请一并填写"
 
 enum { YEARS_AHEAD_MAX = 20, RATE_PERCENT_MAX = 36, RENEWED_EARLY_DAYS = 92 };
-
-static void require_with(struct imported_case *c, size_t given, size_t needed)
-{
-    if (HAS(given) && !HAS(needed)) FAULT(needed, NEEDED_WITH, imported_case_label(given));
-}
 
 /* --- parties and freezes ---------------------------------------------------------------------- */
 
@@ -72,7 +66,6 @@ void case_rules_check_freeze(struct imported_case *c, const struct imported_free
 {
     const char *kind = f->of[FREEZE_KIND], *on = f->of[FREEZE_ON], *until = f->of[FREEZE_UNTIL];
     char        text[DATE_TEXT_SIZE];
-    if (kind[0] == 0) FAULT(COL_ASSET_KINDS, NEEDED_WITH, imported_case_label(COL_ASSETS));
     if (strcmp(on, date_encode(c->today, text)) > 0) FAULT(COL_FROZEN, "晚于 %s：请核对", text);
     else if (until[0] != 0 && strcmp(until, on) < 0)
         FAULT(COL_FROZEN_UNTIL, "早于“%s”：请核对这两个日期", imported_case_label(COL_FROZEN));
@@ -122,61 +115,42 @@ static void check_days(struct imported_case *c)
 
 static void check_results(struct imported_case *c)
 {
-    require_with(c, COL_ENDED, COL_END);
     if (HAS(COL_ENDED) && HAS(COL_END) && !imported_case_has_ended_enforcement(c))
         FAULT(COL_ENDED, "执行尚未结束：请留空；因和解而终结执行的，“执行结果”请填“终结执行”");
-    require_with(c, COL_APPEAL_DECIDED, COL_APPEAL_RESULT);
-    require_with(c, COL_APPEAL_RESULT, COL_APPEAL_DECIDED);
-    require_with(c, COL_APPEAL_RESULT, COL_DECIDED);
     if (imported_case_is_settlement(c) && HAS(COL_APPEAL_RESULT))
         FAULT(COL_PAPER, "调解书不能上诉：此列请填一审的结案方式");
-    if (HAS(CASE_APPEAL_NUMBER) && imported_case_is_final(c) && !HAS(COL_APPEAL_RESULT))
-        FAULT(COL_APPEAL_RESULT, "未填写：有二审案号的请填写，撤回上诉的请删去二审案号");
 }
 
 /* --- the balance ------------------------------------------------------------------------------ */
 
 static void check_rates(struct imported_case *c)
 {
-    const bool bears_interest = ABOVE_ZERO(COL_RATE);
     for (size_t rate = COL_RATE; rate <= COL_COMPOUND_RATE; rate++) {
         const long percent = strtol(TEXT(rate), NULL, 10);
         if (ABOVE_ZERO(rate) && (percent == 0 || percent > RATE_PERCENT_MAX))
             FAULT(rate, "不在 1%% 至 36%% 之间：请按“6.525%%”填写年利率，不再计息的填 0");
     }
-    if (bears_interest && ABOVE_ZERO(COL_INTEREST) && !HAS(COL_COMPOUND_RATE))
-        FAULT(COL_COMPOUND_RATE, "未填写：请按文书填写“利息”此后计收复利的年利率，不计复利的填 0");
-    if (!ABOVE_ZERO(COL_COMPOUND_RATE)) return;
-    if (HAS(COL_RATE) && !bears_interest)
+    if (ABOVE_ZERO(COL_COMPOUND_RATE) && HAS(COL_RATE) && !ABOVE_ZERO(COL_RATE))
         FAULT(COL_COMPOUND_RATE, "本金已不再计息：请核对这两个利率");
-    if (ABOVE_ZERO(COL_INTEREST) && !HAS(COL_PENALTY))
-        FAULT(COL_PENALTY,
-              "未填写：只有期内利息计收复利，请将罚息和复利从“利息”中分出，没有的填 0");
 }
 
 static void check_balance(struct imported_case *c)
 {
-    if (strcmp(TEXT(COL_END), "执行完毕") == 0 && !HAS(COL_PRINCIPAL))
-        FAULT(COL_PRINCIPAL, "未填写：已执行完毕的，请填 0");
-    for (size_t sum = COL_PRINCIPAL; sum <= COL_COSTS; sum++) {
-        require_with(c, sum, COL_PRINCIPAL);
+    for (size_t sum = COL_PRINCIPAL; sum <= COL_COSTS; sum++)
         if (strcmp(TEXT(COL_END), "执行完毕") == 0 && ABOVE_ZERO(sum))
             FAULT(COL_END, "已执行完毕，但仍有余额：请核对");
-    }
-    require_with(c, COL_BALANCE_DAY, COL_PRINCIPAL);
-    require_with(c, COL_PRINCIPAL, COL_BALANCE_DAY);
-    require_with(c, COL_PRINCIPAL, COL_RATE);
-    if (imported_case_is_settlement(c) || strcmp(TEXT(COL_APPEAL_RESULT), "调解") == 0)
-        require_with(c, COL_PRINCIPAL, COL_DELAY);
+    if (!HAS(COL_PRINCIPAL)) return;
     require_order(c, HAS(COL_DECIDED) ? COL_DECIDED : COL_EFFECTIVE, COL_BALANCE_DAY);
     require_order(c, COL_APPEAL_DECIDED, COL_BALANCE_DAY);
 }
 
 void case_rules_check_values(struct imported_case *c)
 {
-    if (!bytes_ends(bytes_str(TEXT(COL_COURT)), BYTES_LIT("法院")) ||
-        CONTAINS(TEXT(COL_COURT), "、", "，", "；", "/", " "))
-        FAULT(COL_COURT, "请填写一审法院的全称，它将印在申请书上；仲裁案件填执行法院");
+    const bool names_one_court = bytes_ends(bytes_str(TEXT(COL_COURT)), BYTES_LIT("法院")) &&
+                                 !CONTAINS(TEXT(COL_COURT), "、", "，", "；", "/", " ");
+    if (HAS(COL_COURT) && !names_one_court)
+        FAULT(COL_COURT,
+              "不是一家法院的名称：请填写一审法院的全称，它将印在申请书上；仲裁案件填执行法院");
     check_days(c);
     check_results(c);
     check_rates(c);
@@ -185,12 +159,8 @@ void case_rules_check_values(struct imported_case *c)
 
 void case_rules_check_new(struct imported_case *c)
 {
-    for (size_t column = COL_BORROWERS; column <= COL_COURT; column++)
-        if (!HAS(column)) FAULT(column, "未填写：请补填，每件案件占一行");
+    if (!HAS(COL_BORROWERS)) FAULT(COL_BORROWERS, "未填写：请补填，每件案件占一行");
     POOL_EACH(p, c->parties) case_rules_check_party(c, p);
-    require_with(c, COL_GUARANTORS, COL_GUARANTEES);
-    if (imported_case_first_day(c)[0] == 0)
-        FAULT(COL_FILED, "本案没有任何日期：请至少填写一个诉讼日期或余额基准日");
     case_rules_check_values(c);
     POOL_EACH(f, c->freezes) case_rules_check_freeze(c, f);
 }

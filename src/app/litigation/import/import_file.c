@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "app/litigation/import/sheet_answer.h"
 #include "app/litigation/import/sheet_assignment.h"
 #include "app/litigation/import/sheet_rows.h"
 #include "base/refusal.h"
@@ -41,6 +42,7 @@ static void release_sheet(struct import_sheet *s)
     if (s->layout == NULL) return;
     batch_text_fini(&s->layout->text);
     wiped_buf_fini(&s->layout->top);
+    buf_fini(&s->layout->merges);
     if (s->layout->sample != NULL) sample_fini(s->layout->sample);
 }
 
@@ -135,9 +137,12 @@ static enum gz_err unpack_worksheet(struct import_sheet *s, struct buf *why)
     struct sheet_layout           *l = s->layout;
     enum number_to_text_mode       modes[BATCH_CELLS_MAX] = {0};
     struct worksheet_result        result;
-    const struct worksheet_request all = {l->index, sheet_rows_left(s) + HEAD_ROWS,
-                                          l->text.mapping.titles, l->text.head->header.cells_n,
-                                          modes};
+    const struct worksheet_request all = {l->index,
+                                          sheet_rows_left(s) + HEAD_ROWS,
+                                          l->text.mapping.titles,
+                                          l->text.head->header.cells_n,
+                                          modes,
+                                          &l->merges};
     POOL_EACH(c, l->columns) modes[c->cell] = number_mode_of(s, c);
     TRY(refuse_workbook(workbook_sheets_read(l->workbook, &all, &l->text.made, &result), why));
     if (result.is_cut) return sheet_rows_refuse_too_many(s, why);
@@ -147,6 +152,7 @@ static enum gz_err unpack_worksheet(struct import_sheet *s, struct buf *why)
         import_sheet_block(s, NULL, "%s", cell_defect_hint(result.defect));
     l->text.rows = row_cut_end(&l->text.mapping, buf_bytes(&l->text.made));
     l->text.sheet = result.info;
+    l->hidden_rows = result.hidden_rows;
     return GZ_OK;
 }
 
@@ -162,9 +168,9 @@ static enum gz_err check_assignment(struct import_sheet *s, bool *is_usable)
         if (c->use.field >= KEPT_AS_TEXT) continue;
         const struct file_column *first = s->layout->of_field[c->use.field];
         has_any = true;
-        if (first != c)
-            import_sheet_block(s, c, "与“%s”列都指定为“%s”：请只指定一列，需要相加的先在表格中相加",
-                               first->heading, s->kind->columns[c->use.field].heading);
+        if (first != c && s->kind->columns[c->use.field].type != FIELD_MONEY)
+            import_sheet_block(s, c, "与“%s”列都指定为“%s”：请只指定一列", first->heading,
+                               s->kind->columns[c->use.field].heading);
     }
     TRY(sheet_assignment_list_missing(s, &missing));
     if (missing.n > 0 || !has_any)
@@ -203,8 +209,9 @@ static enum gz_err check_units_of_whole_sheet(struct import_sheet *s, bool is_us
 static enum gz_err read_chosen_sheet(struct import_sheet *s, struct buf *why)
 {
     bool is_usable;
-    TRY(check_assignment(s, &is_usable));
     TRY(sheet_layout_map(s));
+    TRY(sheet_answer_settle_all(s));
+    TRY(check_assignment(s, &is_usable));
     TRY(check_units_of_whole_sheet(s, is_usable, why));
     POOL_EACH(c, s->layout->columns)
         if (c->needs_confirmation)
@@ -221,6 +228,7 @@ static void record_sheet_choices(const struct import_sheet *s, struct sheet_choi
                                              c->stated, !c->needs_confirmation};
         POOL_APPEND(&out->pool, sheet.columns, &column);
     }
+    POOL_EACH(answer, s->layout->answers) POOL_APPEND(&out->pool, sheet.fields, &answer->choice);
     POOL_APPEND(&out->pool, out->sheets, &sheet);
 }
 

@@ -18,24 +18,31 @@ __attribute__((format(printf, 2, 0))) static const char *format_cause(struct mem
     return sheet_layout_copy_text(pool, cause);
 }
 
+void import_sheet_fault_in(struct import_sheet *s, struct import_row *row, size_t field,
+                           const struct file_column *own, const char *cause)
+{
+    struct import_fault fault = {s, row->line, .heading = "", .cause = cause};
+    row->is_wrong = true;
+    if (field < s->kind->columns_n) {
+        if (row->cells[field].is_wrong) return;
+        row->cells[field].is_wrong = true;
+        const bool is_first = own == NULL || own == s->layout->of_field[field];
+        fault.heading = is_first ? import_sheet_heading(s, field) : own->heading;
+        if (own != NULL) sheet_layout_letters(own->cell, fault.letters);
+    }
+    POOL_APPEND(s->pool, row->faults, &fault);
+    POOL_APPEND(s->pool, s->file->faults, &fault);
+}
+
 void import_sheet_fault(struct import_sheet *s, struct import_row *row, size_t column,
                         const char *format, ...)
 {
-    struct import_fault fault = {s, row->line, .heading = ""};
-    row->is_wrong = true;
-    if (column < s->kind->columns_n) {
-        const struct file_column *own = s->layout->of_field[column];
-        if (row->cells[column].is_wrong) return;
-        row->cells[column].is_wrong = true;
-        fault.heading = import_sheet_heading(s, column);
-        if (own != NULL) sheet_layout_letters(own->cell, fault.letters);
-    }
     va_list arguments;
     va_start(arguments, format);
-    fault.cause = format_cause(s->pool, format, arguments);
+    const char *cause = format_cause(s->pool, format, arguments);
     va_end(arguments);
-    POOL_APPEND(s->pool, row->faults, &fault);
-    POOL_APPEND(s->pool, s->file->faults, &fault);
+    import_sheet_fault_in(s, row, column,
+                          column < s->kind->columns_n ? s->layout->of_field[column] : NULL, cause);
 }
 
 void import_sheet_block(struct import_sheet *s, const struct file_column *column,
@@ -71,6 +78,8 @@ bool import_sheet_has_column(const struct import_sheet *s, size_t column)
     const struct mapping *m = &s->layout->text.mapping;
     for (size_t i = 0; i < m->constants_n; i++)
         if (m->constants[i].field == column) return true;
+    POOL_EACH(a, s->layout->answers)
+        if (a->field == column) return a->column != NULL || a->value.n > 0;
     return s->layout->of_field[column] != NULL;
 }
 

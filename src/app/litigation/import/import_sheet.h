@@ -12,6 +12,7 @@ struct import_cell {
     const char  *written;   /* the cell's text, or NULL if it is blank or absent */
     const char  *set_aside; /* why it lost its value and is only to be kept as text, or NULL */
     bool         is_wrong;
+    bool         is_negative; /* of a COLUMN_SIGNED, whose value has no sign */
 };
 /* A filled cell of a column that is kept as text. Labels are unique within a sheet. */
 struct import_text {
@@ -66,6 +67,7 @@ __attribute__((format(printf, 4, 5))) void import_sheet_fault(struct import_shee
 /* Takes a cell's value away. `cause` must live as long as the file. */
 void        import_sheet_set_aside(struct import_sheet *s, struct import_row *row, size_t column,
                                    const char *cause);
+/* An answer for the whole sheet counts as a column. */
 bool        import_sheet_has_column(const struct import_sheet *s, size_t column);
 /* The file's own heading if it is another than the template's, and else the template's. */
 const char *import_sheet_heading(const struct import_sheet *s, size_t column);

@@ -52,6 +52,13 @@ bool imported_case_is_settlement(const struct imported_case *c)
     return strcmp(c->values[COL_PAPER], "settlement") == 0;
 }
 
+bool imported_case_lacks_rule_of_delay(const struct imported_case *c)
+{
+    const bool is_agreed =
+        imported_case_is_settlement(c) || strcmp(c->values[COL_APPEAL_RESULT], "调解") == 0;
+    return is_agreed && !HAS(COL_DELAY);
+}
+
 bool imported_case_is_enforced(const struct imported_case *c)
 {
     return HAS(COL_APPLIED) || HAS(COL_ENFORCED) || HAS(COL_END) || HAS(COL_ENFORCEMENT_NUMBERS);
@@ -153,8 +160,7 @@ static void decode_parties(struct imported_case *c, const struct import_row *row
 
 static void decode_freezes(struct imported_case *c, const struct import_row *row)
 {
-    if (HAS(COL_FROZEN) && !HAS(COL_ASSETS))
-        FAULT(COL_ASSETS, "未填写：已填“%s”的，请一并填写", imported_case_label(COL_FROZEN));
+    if (row->cells[COL_ASSETS].n == 0) return;
     require_one_each(c, row, COL_ASSETS, COL_ASSET_KINDS);
     require_one_each(c, row, COL_ASSETS, COL_FROZEN_UNTIL);
     if (row->cells[COL_FROZEN].n > 1) require_one_each(c, row, COL_ASSETS, COL_FROZEN);
@@ -170,6 +176,15 @@ static void decode_freezes(struct imported_case *c, const struct import_row *row
     }
 }
 
+/* Returns the size of a Chinese bracket at the start of the text, as in 【2023】, or 0. */
+static size_t size_of_bracket(const char *text)
+{
+    for (const char *const *mark = WORDS("【", "】", "〔", "〕", "〖", "〗", "﹝", "﹞");
+         *mark != NULL; mark++)
+        if (bytes_starts(bytes_str(text), bytes_str(*mark))) return strlen(*mark);
+    return 0;
+}
+
 /* Returns the number as courts print it, or NULL. `typed` is in half width. */
 static const char *standard_number(struct memory_pool *pool, const char *typed)
 {
@@ -180,7 +195,8 @@ static const char *standard_number(struct memory_pool *pool, const char *typed)
         if (n > 0 && ascii_is_digit((uint8_t)*typed) && ascii_is_digit((uint8_t)bare[n - 1]) &&
             typed[-1] != bare[n - 1])
             return NULL;
-        if (strchr(" /()[]-~.+", *typed) == NULL) bare[n++] = *typed;
+        if (size_of_bracket(typed) > 0) typed += size_of_bracket(typed) - 1;
+        else if (strchr(" /()[]-~.+", *typed) == NULL) bare[n++] = *typed;
     }
     if (sscanf(bare, "%4[0-9]%199s", year, rest) != 2 || strlen(year) != 4 ||
         (uint8_t)rest[0] < 0x80)

@@ -65,6 +65,9 @@ static inline bool imported_case_has(const struct imported_case *c, size_t value
 }
 bool        imported_case_is_above_zero(const struct imported_case *c, size_t value);
 bool        imported_case_is_settlement(const struct imported_case *c);
+/* A judgment bears delay interest by law. A settlement may have put its own penalty in its place.
+ */
+bool        imported_case_lacks_rule_of_delay(const struct imported_case *c);
 bool        imported_case_is_enforced(const struct imported_case *c);
 bool        imported_case_has_ended_enforcement(const struct imported_case *c);
 bool        imported_case_is_final(const struct imported_case *c);

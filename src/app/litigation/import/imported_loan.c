@@ -2,9 +2,11 @@
 
 #include <string.h>
 
+#include "app/litigation/import/equal_balances.h"
 #include "app/litigation/import/import_records.h"
 #include "app/litigation/import/import_sheet.h"
 #include "app/litigation/import/loan_column.h"
+#include "app/litigation/import/repayment_reversal.h"
 #include "base/ascii.h"
 #include "base/identity_document.h"
 #include "base/words.h"
@@ -174,6 +176,14 @@ static void read_interest_day(struct imported_entry *note, struct import_place a
                                      at, LOANS_INTEREST_DAY, VALUE_STATED});
 }
 
+/* Such a row still has a balance's entry, because notes and balances share their index. */
+static void set_aside_incomplete_balance(struct import_place at)
+{
+    if (HAS(LOANS_BALANCE_DAY) && HAS(LOANS_PRINCIPAL)) return;
+    for (size_t column = LOANS_PRINCIPAL; column <= LOANS_COMPOUND; column++)
+        at.row->cells[column].set_aside = HAS(LOANS_PRINCIPAL) ? "余额基准日不详" : "本金余额不详";
+}
+
 static void read_note(struct imported_loan *loan, struct import_place at)
 {
     struct import_item *item = loan->item;
@@ -191,6 +201,7 @@ static void read_note(struct imported_loan *loan, struct import_place at)
     if (note == NULL || balance == NULL) return;
     imported_entry_copy_cells(note, at, note_columns, 0);
     imported_entry_copy_cells(balance, at, balance_columns, 0);
+    set_aside_incomplete_balance(at);
     read_interest_day(note, at);
 }
 
@@ -251,6 +262,22 @@ struct note_rows {
     size_t           n;
 };
 
+/* Each note counts once, however many rows it has. */
+static void take_sum_of_notes(struct imported_loan *loan, struct note_rows rows)
+{
+    int64_t lent = 0;
+    char    text[MONEY_TEXT_SIZE];
+    if (imported_entry_find(loan->contract, "amount") != NULL) return;
+    POOL_EACH(note, loan->notes) {
+        if (fen_in((*note)->place, LOANS_AMOUNT) < 0) return;
+        lent += fen_in((*note)->place, LOANS_AMOUNT);
+    }
+    const char *sum =
+        imported_entry_format(loan->item, "%s", money_encode(money_of_fen(lent), text));
+    imported_entry_set(loan->contract, (struct imported_value){"amount", sum, rows.all->at,
+                                                               LOANS_AMOUNT, VALUE_FROM_NOTE});
+}
+
 static void complete_contract(struct imported_loan *loan, struct note_rows rows)
 {
     const struct note_row *first = rows.all, *last = rows.all;
@@ -259,8 +286,7 @@ static void complete_contract(struct imported_loan *loan, struct note_rows rows)
         if (is_before(last->due_on, n->due_on)) last = n;
     }
     const struct import_place at = first->at;
-    if (loan->notes.n > 1 && imported_entry_find(loan->contract, "amount") == NULL)
-        FAULT(LOANS_LIMIT, "未填写：同一合同有几笔借据的，请填写合同金额");
+    if (loan->notes.n > 1) take_sum_of_notes(loan, rows);
     take_from_note(loan, "amount", at, LOANS_AMOUNT);
     take_from_note(loan, "term.start", at, LOANS_LENT);
     take_from_note(loan, "term.end", last->at, LOANS_DUE);
@@ -328,8 +354,6 @@ static void read_repayment(struct imported_loan *loan, struct import_place at)
     if (total < 0 && !at.row->is_wrong) FAULT(REPAID_TOTAL, "未填写：请填写总额，或本金和利息");
     if (total < parts) FAULT(REPAID_TOTAL, "少于本行各项之和：请核对");
     if (is_before(loan->today, day_in(at, REPAID_DAY))) FAULT(REPAID_DAY, "晚于今日：请核对");
-    if (is_reversal && !HAS(REPAID_REVERSES))
-        FAULT(REPAID_REVERSES, "未填写：请填写原还款的流水号，或删去冲正和被冲正的两行");
     if (total <= 0) return;
     const char *title = imported_entry_format(loan->item, "%s 的还款", TEXT(REPAID_DAY));
     struct imported_entry *e =
@@ -407,6 +431,8 @@ enum gz_err imported_loan_read(struct imported_loan *loan)
         else read_repayment(loan, *at);
         has_wrong_row |= at->row->is_wrong;
     }
+    equal_balances_refuse_unconfirmed(loan->item);
+    if (!has_wrong_row) repayment_reversal_pair_all(loan);
     TRY(pool_check_for_failed_allocation(&loan->item->pool));
     if (has_wrong_row) return GZ_OK;
     if (rows.n > 0 && loan->parties.n > 0) complete_contract(loan, rows);

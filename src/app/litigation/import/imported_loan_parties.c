@@ -144,6 +144,7 @@ static struct row_person read_person(const struct imported_loan *loan, struct im
     if (!is_one_name(&p))
         FAULT(list->names, "无法确定有哪几人：请写出每人的全名，用顿号隔开，不加说明");
     if (p.is_firm) p.document = "营业执照";
+    if (list->role == NULL && number.n == 0) p.is_firm = sounds_like_firm(p.name);
     if (p.role == NULL) p.role = main_role_of(&p);
     return p;
 }

@@ -177,26 +177,31 @@ static enum gz_err add_freeze(struct case_writer *w, const struct imported_freez
 static enum gz_err add_balance(const struct case_writer *w)
 {
     struct field_list fields = {0};
-    char              rate[48] = "", compound[48] = BALANCE_NO_COMPOUND;
+    char              rate[48] = "", compound[48] = "";
     const bool        bears_interest = imported_case_is_above_zero(w->c, COL_RATE);
     const char       *reference = w->origin->reference;
     if (!(w->r->changed & CASE_BALANCE_VALUES) || !HAS(COL_PRINCIPAL)) return GZ_OK;
     if (bears_interest) (void)snprintf(rate, sizeof rate, "年利率%s%%", TEXT(COL_RATE));
-    if (imported_case_is_above_zero(w->c, COL_COMPOUND_RATE))
+    if (HAS(COL_COMPOUND_RATE) && HAS(COL_RATE))
+        (void)snprintf(compound, sizeof compound, BALANCE_NO_COMPOUND);
+    if (bears_interest && imported_case_is_above_zero(w->c, COL_COMPOUND_RATE))
         (void)snprintf(compound, sizeof compound, "年利率%s%%", TEXT(COL_COMPOUND_RATE));
     add_fields_of_values(w, imported_steps_balance, &fields);
     if (w->stored != NULL && w->stored->balance != NULL)
         add_field(
             &fields, "about",
             pool_copy_string(w->c->pool, voucher_recorded(w->stored->balance, BYTES_LIT("about"))));
-    const char *runs = confirmed_balance_interest_labels[bears_interest ? RESTART_AT_NAMED_RATE
-                                                                        : RESTART_WITHOUT_INTEREST];
-    TRY(add_record(
-        w, JUDGMENT_KIND, fields.all,
-        IMPORT_FIELDS("event", "balance", "title", "余额核定", "suit", reference, "reason",
-                      "依据本行案件台账", "runs", runs, "rate_text", rate, "compound_rate",
-                      compound, "delay",
-                      HAS(COL_DELAY) ? TEXT(COL_DELAY) : confirmed_balance_delay_labels[true])));
+    /* Without a rate the interest follows orders that nobody has entered, so none runs. */
+    const char *runs = confirmed_balance_interest_labels[bears_interest  ? RESTART_AT_NAMED_RATE
+                                                         : HAS(COL_RATE) ? RESTART_WITHOUT_INTEREST
+                                                                         : RESTART_AS_JUDGED];
+    const char *delay = HAS(COL_DELAY) || imported_case_lacks_rule_of_delay(w->c)
+                            ? TEXT(COL_DELAY)
+                            : confirmed_balance_delay_labels[true];
+    TRY(add_record(w, JUDGMENT_KIND, fields.all,
+                   IMPORT_FIELDS("event", "balance", "title", "余额核定", "suit", reference,
+                                 "reason", "依据本行案件台账", "runs", runs, "rate_text", rate,
+                                 "compound_rate", compound, "delay", delay)));
     return add_record(w, JUDGMENT_KIND,
                       IMPORT_FIELDS("event", "balance_approved", "title", "批准余额核定", "suit",
                                     reference, "about", import_previous_record, "collected_by",

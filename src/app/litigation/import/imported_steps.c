@@ -24,7 +24,7 @@ const struct imported_field imported_steps_balance[] = {
 
 static bool is_appeal_pending(const struct imported_case *c)
 {
-    return HAS(CASE_APPEAL_NUMBER) && !HAS(COL_APPEAL_RESULT);
+    return HAS(CASE_APPEAL_NUMBER) && !HAS(COL_APPEAL_RESULT) && !HAS(COL_APPEAL_DECIDED);
 }
 
 bool imported_steps_include(const struct imported_case *c, enum imported_step step)

@@ -18,12 +18,12 @@ static json_t *encode_party(const struct imported_party *p, struct date today)
 {
     const bool  is_firm = imported_case_is_firm(p, today);
     const char *number = p->of[PARTY_NUMBER], *address = p->of[PARTY_ADDRESS];
-    return JSON_OBJECT_OF(
-        PUT("role", p->is_guarantor ? "guarantor" : "borrower"),
-        PUT("kind", is_firm ? "firm" : "person"), PUT("name", p->of[PARTY_NAME]),
-        PUT_IF(number[0] != 0, is_firm ? "credit_code" : "id_number", number),
-        PUT_IF(address[0] != 0, "address", address),
-        PUT_IF(p->is_guarantor, "guarantee", json_pack("{s:s}", "mode", p->of[PARTY_GUARANTEE])));
+    return JSON_OBJECT_OF(PUT("role", p->is_guarantor ? "guarantor" : "borrower"),
+                          PUT("kind", is_firm ? "firm" : "person"), PUT("name", p->of[PARTY_NAME]),
+                          PUT_IF(number[0] != 0, is_firm ? "credit_code" : "id_number", number),
+                          PUT_IF(address[0] != 0, "address", address),
+                          PUT_IF(p->of[PARTY_GUARANTEE][0] != 0, "guarantee",
+                                 json_pack("{s:s}", "mode", p->of[PARTY_GUARANTEE])));
 }
 
 static const char *text_at(const json_t *details, const char *path)

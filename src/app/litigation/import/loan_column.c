@@ -3,6 +3,8 @@
 #define LIST     .separators = SHEET_NAMES
 #define LINES    .separators = SHEET_LINES, .max = 256
 #define REQUIRED COLUMN_REQUIRED
+#define ASKED    COLUMN_REQUIRED_HEADING
+#define SIGNED   (COLUMN_SIGNED | COLUMN_NONE_IS_ZERO)
 #define IDS      COLUMN_IDENTITIES
 
 enum { INSTALMENT_ROWS_MAX = 200000 };
@@ -22,7 +24,7 @@ static const struct sheet_column loans[LOANS_COLUMNS] = {
     NOTE_COLUMN,
     [LOANS_BORROWER] = {"borrower", "借款人", FIELD_TEXT, REQUIRED, "张三",
         "借款人名称 借款人姓名 客户 客户名称 客户姓名 户名 债务人", LIST, .max = 96},
-    [LOANS_BORROWER_ID] = {"borrower_id", "借款人证件号码", FIELD_TEXT, REQUIRED | IDS,
+    [LOANS_BORROWER_ID] = {"borrower_id", "借款人证件号码", FIELD_TEXT, ASKED | IDS,
         "身份证号码或统一社会信用代码",
         "证件号码 证件号 身份证号 身份证号码 借款人证件号 借款人身份证号 客户证件号 客户证件号码 "
         "统一社会信用代码", LIST},
@@ -37,16 +39,16 @@ static const struct sheet_column loans[LOANS_COLUMNS] = {
         "经办人员 客户经理 管户经理 管户人 责任人 清收责任人", .names = NAMES_OFFICERS},
     [LOANS_SIGNED] = {"signed_on", "合同签订日", FIELD_DATE, 0, "2025-03-03",
         "签订日期 签订日 签约日 签约日期 签署日期 合同签订日期 合同日期"},
-    [LOANS_AMOUNT] = {"lent", "放款金额", FIELD_MONEY, REQUIRED, "100000.00",
+    [LOANS_AMOUNT] = {"lent", "放款金额", FIELD_MONEY, ASKED, "100000.00",
         "借据金额 贷款金额 借款金额 发放金额 放款额 出账金额"},
-    [LOANS_LENT] = {"lent_on", "放款日", FIELD_DATE, REQUIRED, "2025-03-05",
+    [LOANS_LENT] = {"lent_on", "放款日", FIELD_DATE, ASKED, "2025-03-05",
         "放款日期 放款时间 发放日 发放日期 起息日 起息日期 借款日期 出账日期 借据起始日 "
         "借据生效日期 生效日期"},
-    [LOANS_DUE] = {"due_on", "到期日", FIELD_DATE, REQUIRED, "2026-03-05",
+    [LOANS_DUE] = {"due_on", "到期日", FIELD_DATE, ASKED, "2026-03-05",
         "借据到期日 借据到期日期 到期日期 贷款到期日 止息日 止期"},
-    [LOANS_RATE] = {"rate", "年利率", FIELD_RATE, REQUIRED, "6%",
+    [LOANS_RATE] = {"rate", "年利率", FIELD_RATE, ASKED, "6%",
         "借据利率 利率 执行利率 执行年利率 贷款利率 月利率 执行月利率"},
-    [LOANS_METHOD] = {"method", "还款方式", FIELD_TEXT, REQUIRED, "按月付息到期还本",
+    [LOANS_METHOD] = {"method", "还款方式", FIELD_TEXT, ASKED, "按月付息到期还本",
         "还款方法 还本付息方式 偿还方式",
         .words = SHEET_WORDS(
             {"按月付息到期还本", "按月付息到期还本 按月付息，到期还本 按月付息、到期还本 先息后本 "
@@ -63,11 +65,11 @@ static const struct sheet_column loans[LOANS_COLUMNS] = {
         "罚息利率 逾期利率 逾期年利率 逾期执行利率"},
     [LOANS_SURCHARGE] = {"penalty_surcharge", "罚息上浮幅度", FIELD_RATE, COLUMN_PROPORTION, NULL,
         "罚息上浮 罚息上浮比例 罚息浮动比例 逾期上浮 逾期上浮比例 逾期加收比例 逾期加罚比例"},
-    [LOANS_BALANCE_DAY] = {"balance_on", "余额基准日", FIELD_DATE, REQUIRED, "2026-09-30",
+    [LOANS_BALANCE_DAY] = {"balance_on", "余额基准日", FIELD_DATE, ASKED, "2026-09-30",
         "数据日期 统计日期 截止日期 截至日期 余额日期 报表日期 基准日"},
-    [LOANS_PRINCIPAL] = {"principal", "本金余额", FIELD_MONEY, REQUIRED, "100000.00",
+    [LOANS_PRINCIPAL] = {"principal", "本金余额", FIELD_MONEY, ASKED, "100000.00",
         "借据余额 贷款余额 剩余本金 尚欠本金 结欠本金 未还本金 余额"},
-    [LOANS_INTEREST] = {"interest", "欠息", FIELD_MONEY, REQUIRED | COLUMN_NONE_IS_ZERO, "200.00",
+    [LOANS_INTEREST] = {"interest", "欠息", FIELD_MONEY, ASKED | COLUMN_NONE_IS_ZERO, "200.00",
         "欠息余额 欠息金额 欠还利息 拖欠利息 尚欠利息 结欠利息 应收未收利息 利息"},
     [LOANS_PENALTY] = {"penalty", "欠罚息", FIELD_MONEY, COLUMN_NONE_IS_ZERO, "5250.00",
         "罚息 罚息余额 拖欠罚息 尚欠罚息 结欠罚息 应收罚息"},
@@ -174,6 +176,8 @@ static const struct sheet_column loans[LOANS_COLUMNS] = {
     [LOANS_SECURITY_MAX] = {"security_max", "抵质押最高债权额", FIELD_MONEY, 0, NULL, "最高抵押额"},
     [LOANS_SECURITY_FIXED] = {"security_fixed_on", "抵质押债权确定日", FIELD_DATE, 0, NULL,
         "债权确定日"},
+    [LOANS_BALANCE_SCOPE] = {"balance_scope", "余额口径", FIELD_TEXT, 0, NULL,
+        .words = SHEET_WORDS({"借据", "每笔借据各自的余额 借据 按借据"})},
 };
 
 static const struct sheet_column plans[PLANS_COLUMNS] = {
@@ -194,15 +198,15 @@ static const struct sheet_column repayments[REPAID_COLUMNS] = {
     NOTE_COLUMN,
     [REPAID_DAY] = {"paid_on", "还款日期", FIELD_DATE, REQUIRED, "2025-04-21",
         "还款日 还款时间 实还日期 实际还款日 交易日期 入账日期 记账日期 收回日期 归还日期"},
-    [REPAID_TOTAL] = {"total", "还款金额", FIELD_MONEY, 0, "516.67",
+    [REPAID_TOTAL] = {"total", "还款金额", FIELD_MONEY, COLUMN_SIGNED, "516.67",
         "实还金额 还款总额 还款合计 实还合计 收回合计 收回金额 交易金额 发生额 金额"},
-    [REPAID_PRINCIPAL] = {"principal", "还本金额", FIELD_MONEY, COLUMN_NONE_IS_ZERO, "0.00",
+    [REPAID_PRINCIPAL] = {"principal", "还本金额", FIELD_MONEY, SIGNED, "0.00",
         "实还本金 归还本金 还款本金 已还本金 收回本金 还本 本金"},
-    [REPAID_INTEREST] = {"interest", "还息金额", FIELD_MONEY, COLUMN_NONE_IS_ZERO, "516.67",
+    [REPAID_INTEREST] = {"interest", "还息金额", FIELD_MONEY, SIGNED, "516.67",
         "实还利息 归还利息 还款利息 已还利息 收回利息 还息 利息"},
-    [REPAID_PENALTY] = {"penalty", "罚息金额", FIELD_MONEY, COLUMN_NONE_IS_ZERO, "0.00",
+    [REPAID_PENALTY] = {"penalty", "罚息金额", FIELD_MONEY, SIGNED, "0.00",
         "实还罚息 归还罚息 已还罚息 罚息"},
-    [REPAID_COMPOUND] = {"compound", "复利金额", FIELD_MONEY, COLUMN_NONE_IS_ZERO, "0.00",
+    [REPAID_COMPOUND] = {"compound", "复利金额", FIELD_MONEY, SIGNED, "0.00",
         "实还复利 归还复利 复利 复息"},
     [REPAID_NUMBER] = {"transaction_no", "交易流水号", FIELD_TEXT, 0, NULL, "流水号 核心流水号",
         .max = 40},

@@ -267,12 +267,14 @@ static enum gz_err revise_notes(struct loan_revision *r)
 
 /* --- the contract ----------------------------------------------------------------------------- */
 
-/* A term that an import once took from a note follows that note's correction. */
+/* A term that an import once took from a note follows that note's correction. So does one that
+ * the note lacked then. */
 static bool follows_its_note(const struct loan_revision *r, const struct voucher_record *contract,
                              const struct imported_value *v)
 {
     const char         *field = strcmp(v->field, "term.start") == 0 ? "occurred_on" : v->field;
     struct memory_pool *pool = &r->item->pool;
+    if (STORED(contract, v->field)[0] == 0) return true;
     if (!terms_from_note_is_unconfirmed(r->stored, contract, v->field)) return false;
     if (r->notes.n != r->loan->notes.n) return false;
     POOL_EACH(note, r->notes)
@@ -304,7 +306,9 @@ static void list_terms_from_note(struct loan_revision *r, const struct voucher_r
     for (size_t i = 0; i < TERMS_FROM_NOTE; i++) {
         const struct imported_value *v = imported_entry_find(e, terms_from_note[i].field);
         if (v == NULL || v->use != VALUE_FROM_NOTE) continue;
-        if (stored != NULL && !terms_from_note_lists(r->stored, stored, v->field)) continue;
+        const bool is_stated = stored != NULL && STORED(stored, v->field)[0] != 0 &&
+                               !terms_from_note_lists(r->stored, stored, v->field);
+        if (is_stated) continue;
         labels = FORMAT("%s%s%s", labels, labels[0] != 0 ? "、" : "", terms_from_note[i].label);
     }
     imported_entry_set(e, (struct imported_value){TERMS_FROM_NOTE_FIELD, labels, e->place,
@@ -331,7 +335,8 @@ static bool has_later_balance(const struct loan_revision *r)
 {
     for (size_t i = 0; i < r->loan->balances.n && i < r->notes.n; i++)
         UNMATCHED_EACH(s, r, BALANCE_KIND)
-            if (loan_revision_is_of_note(r, s, r->notes.all[i].number) &&
+            if (TEXT(r->loan->balances.all[i], "occurred_on")[0] != 0 &&
+                loan_revision_is_of_note(r, s, r->notes.all[i].number) &&
                 strcmp(STORED(s, "occurred_on"), TEXT(r->loan->balances.all[i], "occurred_on")) > 0)
                 return true;
     return false;
@@ -340,6 +345,7 @@ static bool has_later_balance(const struct loan_revision *r)
 static enum gz_err revise_balance(struct loan_revision *r, struct imported_entry *e,
                                   const struct revised_note *note)
 {
+    if (TEXT(e, "occurred_on")[0] == 0 || TEXT(e, "balance")[0] == 0) return GZ_OK;
     set_note_number(e, note->number);
     UNMATCHED_EACH(s, r, BALANCE_KIND)
         if (loan_revision_is_of_note(r, s, note->number) &&

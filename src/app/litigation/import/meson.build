@@ -1,6 +1,7 @@
 app_sources += files(
   'case_column.c',
   'case_export.c',
+  'case_gap.c',
   'case_import.c',
   'case_import_check.c',
   'case_import_kind.c',
@@ -8,6 +9,7 @@ app_sources += files(
   'case_number_check.c',
   'case_revision.c',
   'case_rules.c',
+  'equal_balances.c',
   'import_bundle.c',
   'import_comparison.c',
   'import_desk.c',
@@ -36,7 +38,9 @@ app_sources += files(
   'loan_revision_parties.c',
   'loan_revision_repayments.c',
   'loan_revision_scans.c',
+  'repayment_reversal.c',
   'scan_name.c',
+  'sheet_answer.c',
   'sheet_assignment.c',
   'sheet_cells.c',
   'sheet_choices.c',
@@ -44,5 +48,6 @@ app_sources += files(
   'sheet_layout.c',
   'sheet_rows.c',
   'sheet_survey.c',
+  'sheet_title.c',
   'stored_case.c',
 )

@@ -7,10 +7,10 @@
 #include "intake/header_to_field_match_score.h"
 #include "litigation/suit_field_schema.h"
 
-/* A sheet beside others is taken for a kind if it has so many of its columns, and required ones. */
-enum { FIT_COLUMNS = 3, FIT_REQUIRED = 2 };
+/* A sheet beside others is taken for a kind if it has so many of its columns, and expected ones. */
+enum { FIT_COLUMNS = 3, FIT_EXPECTED = 2 };
 /* What speaks for a kind. */
-enum { PER_COLUMN = 2, PER_MISSING = -3, FOR_NAME = 5 };
+enum { PER_COLUMN = 2, PER_MISSING = -1, PER_MISSING_REQUIRED = -3, FOR_NAME = 5 };
 
 static bool is_listed(const char *list, struct bytes word)
 {
@@ -47,7 +47,7 @@ bool sheet_assignment_knows(const void *kinds, struct bytes heading)
     return false;
 }
 
-bool sheet_assignment_requires(const struct sheet_column *column)
+bool sheet_assignment_expects(const struct sheet_column *column)
 {
     return (column->traits & (COLUMN_REQUIRED | COLUMN_REQUIRED_HEADING)) != 0;
 }
@@ -165,17 +165,22 @@ static bool is_marked_as_left_out(const struct file_column *c)
     return strstr(c->heading, "不导入") != NULL;
 }
 
-/* A person may choose one field twice, and is told. What is remembered just gives way. */
+/* A person may choose one field twice: amounts are added, and of others he is told. What is
+ * remembered gives way to an earlier choice. */
 static void apply_choices(struct attempt *t, const struct sheet_choice *sheet, bool is_remembered)
 {
     const bool is_for_such_sheet = !is_remembered || has_same_headings(sheet, t->sheet->layout);
+    bool       was_taken[CATALOG_FIELDS_MAX];
+    memcpy(was_taken, t->is_taken, sizeof was_taken);
     for (size_t i = 0; i < t->sheet->layout->columns.n; i++)
         POOL_EACH(choice, sheet->columns) {
             struct column_use *use = &t->uses[i];
             if (use->field != UNDECIDED) break;
             if (strcmp(choice->heading, t->sheet->layout->columns.all[i].heading) != 0) continue;
             const size_t field = find_field_of_use(t->kind, choice->use);
-            if (is_remembered && field < KEPT_AS_TEXT && t->is_taken[field]) continue;
+            if (is_remembered && field < KEPT_AS_TEXT &&
+                (t->kind->columns[field].type == FIELD_MONEY ? was_taken : t->is_taken)[field])
+                continue;
             if (field == UNDECIDED) continue;
             take_field(t, use, field);
             use->origin = is_remembered ? BY_MEMORY : BY_CHOICE;
@@ -192,10 +197,25 @@ static const struct sheet_choice *find_sheet_choice(const struct sheet_choices *
     return NULL;
 }
 
+const struct sheet_choice *sheet_assignment_chosen(const struct import_sheet *s)
+{
+    return find_sheet_choice(s->file->reading->source.choices, s->name);
+}
+
+const struct sheet_choice *sheet_assignment_remembered(const struct import_sheet *s)
+{
+    const struct sheet_choices *all = s->file->reading->source.remembered;
+    if (all == NULL) return NULL;
+    POOL_EACH(sheet, all->sheets)
+        if (strcmp(sheet->kind, s->kind->name) == 0 && has_same_headings(sheet, s->layout))
+            return sheet;
+    return NULL;
+}
+
 static void apply_chosen_and_remembered(struct attempt *t)
 {
     const struct sheet_source *source = &t->sheet->file->reading->source;
-    const struct sheet_choice *chosen = find_sheet_choice(source->choices, t->sheet->name);
+    const struct sheet_choice *chosen = sheet_assignment_chosen(t->sheet);
     if (chosen != NULL) apply_choices(t, chosen, false);
     for (size_t i = 0; i < t->sheet->layout->columns.n; i++)
         if (t->uses[i].field == UNDECIDED &&
@@ -237,6 +257,40 @@ static void apply_template_headings(struct attempt *t)
     }
 }
 
+/* The columns into which ledgers split one amount. */
+static const struct {
+    const char *kind, *field, *headings;
+} usual_addends[] = {
+#define ON_AND_OFF_BOOKS                                                                           \
+    "表内欠息 表外欠息 表内利息 表外利息 表内欠息余额 表外欠息余额 表内应收利息 表外应收利息"
+    {"loans", "interest", ON_AND_OFF_BOOKS},
+    {"cases", "interest", ON_AND_OFF_BOOKS},
+    {"cases", "penalty", "罚息 复利 复息"},
+    {"cases", "costs", "律师费 保全费 公告费 评估费"}};
+
+static bool is_addend(const struct attempt *t, size_t column, const char *headings)
+{
+    return t->uses[column].field == UNDECIDED &&
+           is_listed(headings, header_text_read(t->probes[column]).name);
+}
+
+static void propose_sums(struct attempt *t)
+{
+    const size_t n = t->sheet->layout->columns.n;
+    for (size_t k = 0; k < COUNT_OF(usual_addends); k++) {
+        if (strcmp(usual_addends[k].kind, t->kind->name) != 0) continue;
+        const size_t field = find_field_of_use(t->kind, usual_addends[k].field);
+        size_t       found = 0;
+        for (size_t i = 0; i < n; i++) found += is_addend(t, i, usual_addends[k].headings);
+        if (found < 2 || t->is_taken[field]) continue;
+        for (size_t i = 0; i < n; i++) {
+            if (!is_addend(t, i, usual_addends[k].headings)) continue;
+            take_field(t, &t->uses[i], field);
+            t->uses[i].origin = BY_GUESS;
+        }
+    }
+}
+
 static enum gz_err apply_guesses(struct attempt *t, struct kind_field *fields)
 {
     const struct sheet_layout    *l = t->sheet->layout;
@@ -270,6 +324,7 @@ static enum gz_err try_kind(struct import_sheet *s, const struct sheet_kind *k, 
     apply_chosen_and_remembered(t);
     leave_out_what_is_no_data(t);
     apply_template_headings(t);
+    if (s->file->reading->source.choices != NULL) propose_sums(t);
     return apply_guesses(t, (struct kind_field *)(uintptr_t)t->fields.fields);
 }
 
@@ -279,17 +334,19 @@ static enum gz_err try_kind(struct import_sheet *s, const struct sheet_kind *k, 
 static bool weigh_attempt(const struct attempt *t, long *weight)
 {
     const struct import_sheet *s = t->sheet;
-    size_t                     taken = 0, required = 0, missing = 0;
+    size_t                     taken = 0, expected = 0, missing = 0, vital = 0;
     for (size_t i = 0; i < t->kind->columns_n; i++) {
-        const bool is_required = sheet_assignment_requires(&t->kind->columns[i]);
+        const bool is_expected = sheet_assignment_expects(&t->kind->columns[i]);
         taken += t->is_taken[i];
-        required += is_required && t->is_taken[i];
-        missing += is_required && !t->is_taken[i];
+        expected += is_expected && t->is_taken[i];
+        missing += is_expected && !t->is_taken[i];
+        vital += (t->kind->columns[i].traits & COLUMN_REQUIRED) != 0 && !t->is_taken[i];
     }
-    *weight = PER_COLUMN * (long)taken + PER_MISSING * (long)missing;
+    *weight =
+        PER_COLUMN * (long)taken + PER_MISSING * (long)missing + PER_MISSING_REQUIRED * (long)vital;
     if (strstr(s->name, t->kind->label) != NULL) *weight += FOR_NAME;
     if (s->file->sheets.n == 1) return true;
-    return taken >= FIT_COLUMNS && (required >= FIT_REQUIRED || missing == 0);
+    return taken >= FIT_COLUMNS && (expected >= FIT_EXPECTED || missing == 0);
 }
 
 static bool is_offered_kind(const struct sheet_source *source, const char *name)
@@ -304,7 +361,7 @@ static bool is_offered_kind(const struct sheet_source *source, const char *name)
 static const char *find_decided_kind(const struct import_sheet *s)
 {
     const struct sheet_source *source = &s->file->reading->source;
-    const struct sheet_choice *chosen = find_sheet_choice(source->choices, s->name);
+    const struct sheet_choice *chosen = sheet_assignment_chosen(s);
     if (chosen != NULL &&
         (strcmp(chosen->kind, USE_NONE) == 0 || is_offered_kind(source, chosen->kind)))
         return chosen->kind;
@@ -365,10 +422,18 @@ void sheet_assignment_drop_guesses(struct import_sheet *s)
     }
 }
 
+bool sheet_assignment_lacks(const struct import_sheet *s, size_t field)
+{
+    const struct sheet_column *column = &s->kind->columns[field];
+    const bool                 is_asked = s->file->reading->source.choices != NULL;
+    if (import_sheet_has_column(s, field)) return false;
+    return is_asked ? (column->traits & COLUMN_REQUIRED) != 0 : sheet_assignment_expects(column);
+}
+
 enum gz_err sheet_assignment_list_missing(const struct import_sheet *s, struct buf *out)
 {
     for (size_t i = 0; i < s->kind->columns_n; i++)
-        if (sheet_assignment_requires(&s->kind->columns[i]) && !import_sheet_has_column(s, i))
+        if (sheet_assignment_lacks(s, i))
             TRY(buf_add_all(out, out->n > 0 ? "、" : "", s->kind->columns[i].heading));
     return GZ_OK;
 }

@@ -4,12 +4,18 @@
 #include "app/litigation/import/sheet_layout.h"
 
 /* Whether any of the kinds, a list that ends with NULL, knows the heading. */
-bool        sheet_assignment_knows(const void *kinds, struct bytes heading);
+bool                       sheet_assignment_knows(const void *kinds, struct bytes heading);
 /* Sets s->kind, which stays NULL if the sheet is left out, and the columns' uses. */
-enum gz_err sheet_assignment_make(struct import_sheet *s);
+enum gz_err                sheet_assignment_make(struct import_sheet *s);
 /* Takes the guesses back, for a client that shows them to nobody. */
-void        sheet_assignment_drop_guesses(struct import_sheet *s);
-bool        sheet_assignment_requires(const struct sheet_column *column);
+void                       sheet_assignment_drop_guesses(struct import_sheet *s);
+/* Returns what a person chose for this sheet, or for the last one with its headings, or NULL. */
+const struct sheet_choice *sheet_assignment_chosen(const struct import_sheet *s);
+const struct sheet_choice *sheet_assignment_remembered(const struct import_sheet *s);
+/* Whether a sheet of the kind usually has the column. */
+bool                       sheet_assignment_expects(const struct sheet_column *column);
+/* Whether the sheet lacks a field without which it cannot be read. */
+bool                       sheet_assignment_lacks(const struct import_sheet *s, size_t field);
 /* Appends the headings of the required columns that the sheet lacks, separated by 、. */
 enum gz_err sheet_assignment_list_missing(const struct import_sheet *s, struct buf *out);
 /* Returns the column's use as choices name it. */

@@ -1,26 +1,31 @@
 #include "app/litigation/import/sheet_cells.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 
+#include "app/form/input_form.h"
 #include "base/ascii.h"
 #include "base/text.h"
 #include "intake/cell_sign.h"
 #include "intake/field_value.h"
+#include "intake/sheet_time.h"
+#include "intake/typed_cell.h"
 #include "litigation/suit_field_schema.h"
 
 enum { VALUES_MAX = 30, NOTED_WORDS_MAX = 2000, WAN_POWER = 4 };
 
 /* One cell while it is read. */
 struct cell_reading {
-    struct row_reading          *r;
-    struct import_sheet         *sheet;
-    const struct mapping_column *mapped;
-    const struct sheet_column   *column;
-    size_t                       field;
-    struct import_cell          *cell;
+    struct row_reading        *r;
+    struct import_sheet       *sheet;
+    const struct file_column  *own; /* NULL for a value of the whole sheet */
+    struct conversion          conversion;
+    const struct sheet_column *column;
+    size_t                     field;
+    struct import_cell        *cell;
 };
-#define FAULT(...) import_sheet_fault(c->sheet, &c->r->row, c->field, __VA_ARGS__)
-#define HAS(trait) ((c->column->traits & (trait)) != 0)
+#define FAULT(cause) import_sheet_fault_in(c->sheet, &c->r->row, c->field, c->own, cause)
+#define HAS(trait)   ((c->column->traits & (trait)) != 0)
 
 /* --- words ------------------------------------------------------------------------------------ */
 
@@ -34,8 +39,9 @@ static const struct sheet_word *find_word(const struct sheet_column *column, con
 static bool fits_cell(const struct cell_reading *c, struct bytes text)
 {
     size_t characters = 0;
-    for (size_t at = 0; at < text.n; characters++) (void)text_next_rune(text, &at);
-    return text_is_plain(text) && characters <= c->sheet->layout->mapped.fields[c->field].max;
+    for (size_t at = 0; at < text.n; characters++)
+        if (text_is_hidden_rune(text_next_rune(text, &at))) return false;
+    return characters <= c->sheet->layout->mapped.fields[c->field].max;
 }
 
 static bool may_mean(const struct cell_reading *c, const char *means)
@@ -64,7 +70,7 @@ static const char *find_chosen_meaning(const struct cell_reading *c, const char 
 static const char *note_word(const struct cell_reading *c, const char *word)
 {
     struct file_reading *reading = c->sheet->file->reading;
-    if (reading->source.choices == NULL) return NULL;
+    if (reading->source.choices == NULL || c->own == NULL) return NULL;
     POOL_EACH(noted, reading->words) {
         if (noted->column != c->column || strcmp(noted->word, word) != 0) continue;
         noted->n++;
@@ -76,28 +82,38 @@ static const char *note_word(const struct cell_reading *c, const char *word)
     return noted.means;
 }
 
-static const char *advise_on_words(const struct cell_reading *c)
+static const char *advise_on_words(const struct cell_reading *c, const char *cause)
 {
     DEFER(buf_fini) struct buf all = {0};
-    if (c->column->advice != NULL) return c->column->advice;
-    for (const struct sheet_word *w = c->column->words; w != NULL && w->stored != NULL; w++)
-        c->sheet->pool->has_failed |= buf_addf(&all, "%s%.*s", all.n > 0 ? "、" : "",
+    const struct sheet_word   *words = c->column->words;
+    const char                *advice = c->column->advice;
+    if (advice == NULL) advice = words == NULL ? "确切的内容" : "";
+    c->sheet->pool->has_failed |= buf_add_all(&all, cause, "：请填写", advice) != GZ_OK;
+    for (const struct sheet_word *w = words; advice[0] == 0 && w->stored != NULL; w++)
+        c->sheet->pool->has_failed |= buf_addf(&all, "%s%.*s", w > words ? "、" : "",
                                                (int)strcspn(w->typed, " "), w->typed) != GZ_OK;
-    return all.n == 0 ? "确切的内容" : pool_copy_string(c->sheet->pool, buf_bytes(&all));
+    return pool_copy_string(c->sheet->pool, buf_bytes(&all));
 }
 
-/* A word that a person has declared to be no value is kept, so that nothing is lost. */
+static void keep_cell_as_text(const struct cell_reading *c, const char *label)
+{
+    const struct import_text kept = {label, c->cell->written};
+    const size_t             n = c->r->row.texts.n;
+    if (n == 0 || c->r->row.texts.all[n - 1].label != label)
+        POOL_APPEND(c->sheet->pool, c->r->row.texts, &kept);
+}
+
+/* A word that a person has declared to be no value is kept, so that nothing is lost. So is the name
+ * of an officer whom another replaces. */
 static const char *translate_word(const struct cell_reading *c, const char *word)
 {
     const struct sheet_word *known = find_word(c->column, word);
     if (known != NULL) return known->stored;
     const char *means = note_word(c, word);
-    if (means == NULL && c->column->words != NULL) FAULT("无法识别：请填写%s", advise_on_words(c));
+    if (means == NULL && c->column->words != NULL) FAULT(advise_on_words(c, "无法识别"));
     if (means == NULL) return word;
-    const struct import_text kept = {import_sheet_label(c->sheet, c->field), c->cell->written};
-    const size_t             n = c->r->row.texts.n;
-    if (means[0] == 0 && (n == 0 || c->r->row.texts.all[n - 1].label != kept.label))
-        POOL_APPEND(c->sheet->pool, c->r->row.texts, &kept);
+    if (c->column->names == NAMES_OFFICERS) keep_cell_as_text(c, "原经办人");
+    else if (means[0] == 0) keep_cell_as_text(c, import_sheet_label(c->sheet, c->field));
     return means;
 }
 
@@ -112,14 +128,13 @@ static bool cut_suffix(struct bytes *text, const char *suffix)
 
 static enum column_unit unit_of_cell(const struct cell_reading *c)
 {
-    const struct file_column *own = c->sheet->layout->of_field[c->field];
-    return own == NULL ? IN_NONE : own->unit;
+    return c->own == NULL ? IN_NONE : c->own->unit;
 }
 
 /* Lets an amount name its own unit, and treats 无 and dashes in a text as no value. */
 static struct conversion conversion_of(const struct cell_reading *c, struct bytes *text)
 {
-    struct conversion to = c->mapped->conversion;
+    struct conversion to = c->conversion;
     if (to.sheet == SHEET_MONEY && !to.fen && (cut_suffix(text, "万元") || cut_suffix(text, "万")))
         to.power = WAN_POWER;
     if (unit_of_cell(c) == IN_PERMILLE_MONTH) (void)cut_suffix(text, "‰");
@@ -167,11 +182,28 @@ static enum gz_err annualise_rate(const struct cell_reading *c, struct bytes *te
     return sheet_read_rate(RATE_PERCENT, text, &c->r->arena);
 }
 
+/* Takes the sign from -310.00 or (310.00), and returns whether there was one. */
+static bool cut_minus(struct bytes *text)
+{
+    static const char *const signs[][2] = {{"-", ""},   {"−", ""},  {"－", ""},  {"¥-", ""},
+                                           {"￥-", ""}, {"(", ")"}, {"（", "）"}};
+    const struct bytes       bare = form_trim_whitespace(*text);
+    for (size_t i = 0; i < COUNT_OF(signs); i++) {
+        const struct bytes front = bytes_str(signs[i][0]), end = bytes_str(signs[i][1]);
+        if (bare.n <= front.n + end.n || !bytes_starts(bare, front) || !bytes_ends(bare, end))
+            continue;
+        if (cell_sign_is_line(bare)) return false;
+        *text = bytes_slice(bare, front.n, bare.n - end.n);
+        return true;
+    }
+    return false;
+}
+
 /* --- values ----------------------------------------------------------------------------------- */
 
 static const char *explain_defect(const struct cell_reading *c, const struct field_value *value)
 {
-    const int  power = c->mapped->conversion.power;
+    const int  power = c->conversion.power;
     const bool speaks_of_yuan = value->defect == CELL_MONEY || value->defect == CELL_MONEY_MARK ||
                                 value->defect == CELL_MONEY_PLACES;
     if (power == 0 || !speaks_of_yuan)
@@ -181,6 +213,19 @@ static const char *explain_defect(const struct cell_reading *c, const struct fie
         buf_add_all(&said, "本列金额以", sheet_unit_name((struct sheet_unit){UNIT_YUAN, power}),
                     "为单位：请只写数字，不带货币符号和单位") != GZ_OK;
     return pool_copy_string(c->sheet->pool, buf_bytes(&said));
+}
+
+/* Systems export a day with the time of its booking. */
+static enum gz_err drop_time_of_day(const struct cell_reading *c, struct bytes *text)
+{
+    const size_t day_size = strlen("2026-01-21");
+    struct bytes moment = *text;
+    if (text->n <= day_size) return GZ_OK;
+    TRY(sheet_time_read(SHEET_TIME_MOMENT, &moment, &c->r->arena));
+    if (moment.n >= strlen("2026-01-21 21:05:33") && moment.p[day_size] == ' ' &&
+        moment.p[strlen("2026-01-21 21")] == ':')
+        *text = bytes_slice(moment, 0, day_size);
+    return GZ_OK;
 }
 
 /* Sets *wrong to the cause if the text is no value of the column. */
@@ -199,6 +244,7 @@ static enum gz_err convert_value(const struct cell_reading *c, struct bytes *tex
     TRY(conversion_apply(&to, *text, &c->r->arena, text, &value.defect));
     if (value.defect == CELL_NONE && text->n > 0) {
         if (is_monthly) TRY(annualise_rate(c, text));
+        if (c->column->type == FIELD_DATE) TRY(drop_time_of_day(c, text));
         TRY(field_value_make(&c->sheet->layout->text.mapping.kind->fields[c->field], *text,
                              c->sheet->file->reading->source.now, &c->r->arena, &value));
     }
@@ -213,7 +259,7 @@ static void check_sign(const struct cell_reading *c, struct bytes sign)
     const bool is_none = is_nothing || cell_sign_is_line(sign) ||
                          spaced_list_contains_word(BYTES_LIT("暂无 没有"), sign);
     if (c->column->type == FIELD_MONEY && !is_nothing) FAULT("不是金额：请查明后填写，没有的填 0");
-    if (HAS(COLUMN_NO_SIGNS)) FAULT("含义不明：请填写%s", advise_on_words(c));
+    if (HAS(COLUMN_NO_SIGNS)) FAULT(advise_on_words(c, "含义不明"));
     if (HAS(COLUMN_EMPTY_IS_NONE) && !is_none) FAULT("含义不明：请查明后填写，没有的留空");
 }
 
@@ -240,7 +286,7 @@ static enum gz_err read_value(const struct cell_reading *c, struct bytes written
                                cause_for_setting_aside(c->column->type));
     if (HAS(COLUMN_LENIENT) && (wrong != NULL || text.n == 0)) return GZ_OK;
     if (wrong != NULL) {
-        FAULT("%s", wrong);
+        FAULT(sheet_layout_copy_text(c->sheet->pool, bytes_str(wrong)));
         text.n = 0;
     }
     if (text.n == 0) check_sign(c, written);
@@ -250,9 +296,9 @@ static enum gz_err read_value(const struct cell_reading *c, struct bytes written
         value = translate_word(c, value);
     POOL_APPEND(c->sheet->pool, *c->cell, &value);
     struct money amount, *sum = &c->sheet->layout->reading.sums[c->field];
-    if (c->column->type == FIELD_MONEY && money_decode(text, &amount) == GZ_OK &&
-        money_add(*sum, amount, sum) != GZ_OK)
-        FAULT("各行之和过大：请核对金额和单位");
+    if (c->column->type != FIELD_MONEY || money_decode(text, &amount) != GZ_OK) return GZ_OK;
+    if (c->cell->is_negative) *sum = money_of_fen(money_fen(*sum) - money_fen(amount));
+    else if (money_add(*sum, amount, sum) != GZ_OK) FAULT("各行之和过大：请核对金额和单位");
     return GZ_OK;
 }
 
@@ -284,25 +330,81 @@ static void read_free_text(const struct cell_reading *c)
     else if (c->cell->written[0] != 0) POOL_APPEND(c->sheet->pool, *c->cell, &c->cell->written);
 }
 
-enum gz_err sheet_cells_read(struct row_reading *r, const struct mapping_column *column,
-                             struct bytes text)
+static enum gz_err read_cell(const struct cell_reading *c, struct bytes text)
 {
-    const size_t               field = column->field;
-    const struct cell_reading *c = &(struct cell_reading){
-        r, r->sheet, column, &r->sheet->kind->columns[field], field, &r->row.cells[field]};
-    if (field_is_blank_text(text)) return GZ_OK;
     c->cell->written = sheet_layout_copy_text(c->sheet->pool, text);
     if (HAS(COLUMN_FREE_TEXT)) {
         read_free_text(c);
         return GZ_OK;
     }
     if (HAS(COLUMN_NONE_IS_ZERO) && strcmp(c->cell->written, "无") == 0) text = BYTES_LIT("0");
+    if (HAS(COLUMN_SIGNED)) c->cell->is_negative = cut_minus(&text);
     TRY(read_values(c, text));
     if (c->cell->n == 1 && c->cell->all[0][0] == 0) c->cell->n = 0;
-    if (c->cell->n > VALUES_MAX) FAULT("一格至多 %d 项：其余请导入后登记", VALUES_MAX);
+    if (c->cell->n > VALUES_MAX) FAULT("一格至多 30 项：其余请导入后登记");
     /* A closed vocabulary has no word for a gap in a list. */
     POOL_EACH(value, *c->cell)
-        if (c->column->words != NULL && (*value)[0] == 0)
-            FAULT("无法识别：请填写%s", advise_on_words(c));
+        if (c->column->words != NULL && (*value)[0] == 0) FAULT(advise_on_words(c, "无法识别"));
     return GZ_OK;
+}
+
+/* --- sums of columns -------------------------------------------------------------------------- */
+
+static int64_t signed_fen_of(const struct import_cell *cell)
+{
+    struct money amount;
+    if (cell->n == 0 || money_decode(bytes_str(cell->all[0]), &amount) != GZ_OK) return 0;
+    return cell->is_negative ? -money_fen(amount) : money_fen(amount);
+}
+
+/* A sum is set aside as a whole if one of its parts is. */
+static enum gz_err add_cell_to_sum(const struct cell_reading *c, struct bytes text)
+{
+    DEFER(buf_fini) struct buf written = {0};
+    const struct import_cell   before = *c->cell;
+    char                       sum[MONEY_TEXT_SIZE];
+    *c->cell = (struct import_cell){.set_aside = before.set_aside, .is_wrong = before.is_wrong};
+    TRY(read_cell(c, text));
+    TRY(buf_add_all(&written, before.written, " + ", c->cell->written));
+    c->cell->written = pool_copy_string(c->sheet->pool, buf_bytes(&written));
+    if (before.n + c->cell->n == 0) return GZ_OK;
+    const int64_t fen = signed_fen_of(&before) + signed_fen_of(c->cell);
+    const char   *value =
+        pool_copy_string(c->sheet->pool, bytes_str(money_encode(money_of_fen(llabs(fen)), sum)));
+    c->cell->is_negative = fen < 0;
+    c->cell->all = NULL;
+    c->cell->n = 0;
+    POOL_APPEND(c->sheet->pool, *c->cell, &value);
+    if (c->cell->set_aside != NULL)
+        import_sheet_set_aside(c->sheet, &c->r->row, c->field, c->cell->set_aside);
+    return GZ_OK;
+}
+
+static enum gz_err read_field(struct row_reading *r, size_t field, const struct file_column *own,
+                              struct conversion conversion, struct bytes text)
+{
+    const struct cell_reading c = {
+        r, r->sheet, own, conversion, &r->sheet->kind->columns[field], field, &r->row.cells[field]};
+    if (field_is_blank_text(text)) return GZ_OK;
+    const bool is_addend = c.column->type == FIELD_MONEY && c.cell->written != NULL;
+    return is_addend ? add_cell_to_sum(&c, text) : read_cell(&c, text);
+}
+
+enum gz_err sheet_cells_read(struct row_reading *r, size_t index, size_t field, struct bytes text)
+{
+    const struct sheet_layout *l = r->sheet->layout;
+    return read_field(r, field, l->of_mapping[index], l->text.mapping.columns[index].conversion,
+                      text);
+}
+
+enum gz_err sheet_cells_read_constant(struct row_reading *r, size_t field, struct bytes text)
+{
+    return read_field(r, field, NULL, (struct conversion){0}, text);
+}
+
+enum gz_err sheet_cells_read_answer(struct row_reading *r, size_t field, struct bytes text)
+{
+    struct conversion typed = {0};
+    typed_cell_enable_lenient_parsing(&r->sheet->layout->mapped.fields[field], &typed);
+    return read_field(r, field, NULL, typed, text);
 }

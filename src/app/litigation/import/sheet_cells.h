@@ -7,6 +7,9 @@ struct row_reading {
     struct arena         arena;
     struct import_row    row;
 };
-/* Reads a cell of an assigned column into r->row, and notes its faults. */
-enum gz_err sheet_cells_read(struct row_reading *r, const struct mapping_column *column,
-                             struct bytes text);
+/* Reads a cell of the mapping's column `index` into a field of r->row, and notes its faults. An
+ * amount is added to what the field already has. */
+enum gz_err sheet_cells_read(struct row_reading *r, size_t index, size_t field, struct bytes text);
+/* The same for a value that a mapping gives every row, or a person does. */
+enum gz_err sheet_cells_read_constant(struct row_reading *r, size_t field, struct bytes text);
+enum gz_err sheet_cells_read_answer(struct row_reading *r, size_t field, struct bytes text);

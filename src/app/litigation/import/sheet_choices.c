@@ -83,6 +83,13 @@ static struct sheet_choice take_sheet(struct decoding *d, const json_t *json)
         column.stated = take_unit(d, one, "stated");
         POOL_APPEND(d->pool, sheet.columns, &column);
     }
+    const json_t *fields = take_list(d, json, "fields", COLUMNS_MAX);
+    JSON_EACH(one, fields) {
+        struct field_choice field = {.field = take_text(d, one, "field")};
+        field.value = take_text(d, one, "value");
+        field.column = take_text(d, one, "column");
+        POOL_APPEND(d->pool, sheet.fields, &field);
+    }
     return sheet;
 }
 
@@ -111,7 +118,10 @@ enum gz_err sheet_choices_decode(const json_t *json, struct sheet_choices *out, 
 
 static enum gz_err encode_sheet(const struct sheet_choice *sheet, json_t *sheets)
 {
-    DEFER(json_unref) json_t *columns = json_array();
+    DEFER(json_unref) json_t *columns = json_array(), *fields = json_array();
+    POOL_EACH(f, sheet->fields)
+        TRY(json_append(fields, JSON_OBJECT_OF(PUT("field", f->field), PUT("value", f->value),
+                                               PUT("column", f->column))));
     POOL_EACH(c, sheet->columns)
         TRY(json_append(
             columns, JSON_OBJECT_OF(PUT("heading", c->heading), PUT("use", c->use),
@@ -119,7 +129,8 @@ static enum gz_err encode_sheet(const struct sheet_choice *sheet, json_t *sheets
                                     PUT_IF(c->stated != IN_NONE, "stated", units[c->stated].name),
                                     PUT_IF(c->unit != IN_NONE, "confirmed", c->is_confirmed))));
     return json_append(sheets, JSON_OBJECT_OF(PUT("name", sheet->name), PUT("kind", sheet->kind),
-                                              PUT("columns", json_incref(columns))));
+                                              PUT("columns", json_incref(columns)),
+                                              PUT("fields", json_incref(fields))));
 }
 
 enum gz_err sheet_choices_encode(const struct sheet_choices *c, json_t **out)

@@ -35,6 +35,11 @@ struct column_choice {
     enum column_unit stated; /* what the file itself said when this was chosen */
     bool             is_confirmed;
 };
+/* For a field without a column of its own: one value for the whole sheet, or the heading of a
+ * column that another field has. If both are "", the field is unknown. */
+struct field_choice {
+    const char *field, *value, *column;
+};
 struct sheet_choice {
     const char *name;
     const char *kind; /* USE_NONE leaves the sheet out */
@@ -42,6 +47,10 @@ struct sheet_choice {
         struct column_choice *all;
         size_t                n;
     } columns;
+    struct {
+        struct field_choice *all;
+        size_t               n;
+    } fields;
 };
 /* `means` is "" if the cell is to count as empty. The word is then kept as labelled text. */
 struct word_choice {

@@ -20,9 +20,11 @@ enum sheet_column_trait {
     COLUMN_NONE_IS_ZERO = 1 << 6,  /* of an amount: 无 means 0, and not "unknown" */
     COLUMN_IDENTITIES = 1 << 7,    /* of a text: identity numbers or credit codes, unchecked */
     COLUMN_CASE_NUMBERS = 1 << 8,  /* of a text: in half width, and 号 ends a value */
-    /* The sheet must have it, but a row may leave it empty. */
+    /* The page asks for it if the sheet lacks it. Where nobody can be asked, the sheet must have
+     * it. A row may leave it empty. */
     COLUMN_REQUIRED_HEADING = 1 << 9,
     COLUMN_PROPORTION = 1 << 10, /* of a rate: a share of another rate, so it has no period */
+    COLUMN_SIGNED = 1 << 11,     /* of an amount: it may be negative */
 };
 /* The bank's own names. The reader only replaces them as a person chose; the kind checks them. */
 enum sheet_names { NAMES_NONE, NAMES_OFFICERS, NAMES_SUB_BRANCHES, NAMES_COURTS, NAMES_KINDS };

@@ -79,7 +79,7 @@ struct kind sheet_layout_fields(struct memory_pool *pool, const struct sheet_kin
         fields[i] = (struct kind_field){bytes_str(is_guessed ? c->key : c->heading),
                                         bytes_str(c->heading),
                                         c->type,
-                                        .required = is_guessed ? sheet_assignment_requires(c)
+                                        .required = is_guessed ? sheet_assignment_expects(c)
                                                                : c->traits & COLUMN_REQUIRED,
                                         .max = c->max == 0 ? TEXT_CHARACTERS : c->max,
                                         .not_before = -1,
@@ -398,7 +398,8 @@ static void place_columns(struct import_sheet *s)
     *at = (struct batch_header){.cells_n = at->cells_n};
     l->text.mapping.columns_n = 0;
     for (size_t i = 0; i < s->kind->columns_n; i++)
-        if (l->of_field[i] != NULL) map_column(s, l->of_field[i]);
+        POOL_EACH(c, l->columns)
+            if (c->use.field == i) map_column(s, c);
     POOL_EACH(c, l->columns) {
         is_named[c->cell] = true;
         if (c->use.field == KEPT_AS_TEXT) map_column(s, c);

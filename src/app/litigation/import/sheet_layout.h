@@ -9,9 +9,10 @@ enum { SHOWN_VALUES = 3, SAMPLED_ROWS = 100 };
 /* In place of the index of a kind's column. */
 enum { KEPT_AS_TEXT = CATALOG_FIELDS_MAX, LEFT_OUT, UNDECIDED };
 
+enum use_origin { BY_TEMPLATE, BY_GUESS, BY_MEMORY, BY_CHOICE };
 struct column_use {
-    size_t field;
-    enum { BY_TEMPLATE, BY_GUESS, BY_MEMORY, BY_CHOICE } origin;
+    size_t                      field; /* An amount that several columns have is their sum. */
+    enum use_origin             origin;
     const struct column_choice *choice; /* what was chosen or remembered, or NULL */
     size_t template_field;              /* whose heading in the template it has, or UNDECIDED */
     bool   is_confirmed;                /* by that choice, for a sheet with these very headings */
@@ -27,6 +28,15 @@ struct file_column {
     int               power; /* an amount is in 10^power yuan */
     bool              needs_confirmation;
 };
+/* What a field takes in place of a column of its own (sheet_answer.h). */
+struct field_answer {
+    size_t                    field;
+    enum use_origin           origin;
+    struct field_choice       choice;
+    const struct file_column *column; /* or NULL */
+    struct import_cell        value;
+    const char               *fault; /* why the choice cannot be used, or NULL */
+};
 
 struct sheet_layout {
     struct batch_text       text; /* its mapping has the assigned columns, then the kept ones */
@@ -40,6 +50,12 @@ struct sheet_layout {
         struct file_column *all;
         size_t              n;
     } columns;
+    struct {
+        struct field_answer *all;
+        size_t               n;
+    } answers;
+    struct buf          merges;      /* struct worksheet_merge, of those below the headings */
+    size_t              hidden_rows; /* they are read like the others */
     struct file_column *of_mapping[IMPORT_COLUMNS_MAX], *of_field[CATALOG_FIELDS_MAX];
     const char         *unit_doubt; /* why the units that the sheet states cannot be used */
     bool                is_read;
@@ -90,6 +106,9 @@ const char *sheet_layout_copy_heading(struct memory_pool *pool, struct bytes tex
 __attribute__((format(printf, 3, 4))) void import_sheet_block(struct import_sheet      *s,
                                                               const struct file_column *column,
                                                               const char *format, ...);
+/* As import_sheet_fault, for a cell of `own`, which may be NULL. */
+void        import_sheet_fault_in(struct import_sheet *s, struct import_row *row, size_t field,
+                                  const struct file_column *own, const char *cause);
 /* Returns `e`, and words the refusal if the reader of batch files gave one. */
 enum gz_err import_sheet_refuse(struct memory_pool *pool, enum gz_err e,
                                 const struct batch_refusal *refusal, struct buf *why);

@@ -20,7 +20,13 @@ struct sheet_reading {
         struct stated_total *all;
         size_t               n;
     } totals;
-    bool has_lost_row; /* one that may have held amounts could not be read */
+    bool   has_lost_row; /* one that may have held amounts could not be read */
+    size_t merges_begun;
+    /* By the mapping's column: the merged cells that began last, and what they show. */
+    struct {
+        const struct worksheet_merge *range;
+        struct bytes                  text;
+    } merged[IMPORT_COLUMNS_MAX];
 };
 
 /* --- totals ----------------------------------------------------------------------------------- */
@@ -36,6 +42,17 @@ static void block_by_faults_since(struct import_file *f, size_t first)
     for (size_t i = first; i < f->faults.n; i++) f->is_blocked = f->faults.all[i].blocks = true;
 }
 
+/* A sum of columns is checked only if each of them has its total. */
+static bool states_whole_total(const struct import_sheet *s, const struct row *row, size_t field)
+{
+    const struct mapping *m = &s->layout->text.mapping;
+    for (size_t i = 0; i < m->columns_n; i++)
+        if (m->columns[i].field == field &&
+            strpbrk(pool_copy_string(s->pool, row->cells[i].text), "0123456789") == NULL)
+            return false;
+    return true;
+}
+
 static enum gz_err read_total(struct sheet_reading *t, struct row_reading *r, const struct row *row)
 {
     struct import_sheet  *s = t->sheet;
@@ -46,9 +63,8 @@ static enum gz_err read_total(struct sheet_reading *t, struct row_reading *r, co
     if (total.above == NULL) return GZ_MEMORY;
     memcpy(total.above, s->layout->reading.sums, size);
     for (size_t i = 0; i < m->columns_n; i++)
-        if (is_totalled(s, m->columns[i].field) &&
-            strpbrk(pool_copy_string(s->pool, row->cells[i].text), "0123456789") != NULL)
-            TRY(sheet_cells_read(r, &m->columns[i], row->cells[i].text));
+        if (is_totalled(s, m->columns[i].field) && states_whole_total(s, row, m->columns[i].field))
+            TRY(sheet_cells_read(r, i, m->columns[i].field, row->cells[i].text));
     memcpy(s->layout->reading.sums, total.above, size);
     block_by_faults_since(s->file, faults);
     total.row = r->row;
@@ -70,17 +86,19 @@ static void check_total(struct sheet_reading *t, struct stated_total *total, siz
     struct money         stated;
     char                 text[MONEY_TEXT_SIZE];
     if (money_decode(bytes_str(import_row_text(&total->row, field)), &stated) != GZ_OK) return;
-    const int64_t above = money_fen(total->above[field]), fen = money_fen(stated);
+    const int64_t above = money_fen(total->above[field]);
+    const int64_t fen =
+        total->row.cells[field].is_negative ? -money_fen(stated) : money_fen(stated);
     if (is_sum_of_rows(fen, above, total->rows_above) ||
         is_sum_of_rows(fen, money_fen(all) - above, s->rows.n - total->rows_above))
         return;
     POOL_EACH(other, t->totals)
-        if (is_sum_of_rows(fen, llabs(above - money_fen(other->above[field])),
+        if (is_sum_of_rows(llabs(fen), llabs(above - money_fen(other->above[field])),
                            (size_t)llabs((int64_t)other->rows_above - (int64_t)total->rows_above)))
             return;
-    import_sheet_fault(s, &total->row, field,
-                       "与各行之和不符，全表各行共 %s 元：请核对有无漏行、舍入或单位错误",
-                       money_encode(all, text));
+    import_sheet_fault(
+        s, &total->row, field, "与各行之和不符，全表各行共 %s%s 元：请核对有无漏行、舍入或单位错误",
+        money_fen(all) < 0 ? "-" : "", money_encode(money_of_fen(llabs(money_fen(all))), text));
 }
 
 static bool has_wrong_cell(const struct import_sheet *s, size_t field)
@@ -101,6 +119,48 @@ static void check_totals(struct sheet_reading *t)
         POOL_EACH(total, t->totals) check_total(t, total, field);
     }
     block_by_faults_since(s->file, faults);
+}
+
+/* --- merged cells ----------------------------------------------------------------------------- */
+
+static int compare_merges(const void *one, const void *other)
+{
+    const struct worksheet_merge *a = one, *b = other;
+    return (a->first_line > b->first_line) - (a->first_line < b->first_line);
+}
+
+/* Returns whether cells that are merged across columns begin in this row. */
+static bool begin_merges(struct sheet_reading *t, const struct row *row)
+{
+    const struct sheet_layout    *l = t->sheet->layout;
+    const struct worksheet_merge *all = (const void *)l->merges.p;
+    bool                          is_wide = false;
+    for (; t->merges_begun < l->merges.n / sizeof *all; t->merges_begun++) {
+        const struct worksheet_merge *range = &all[t->merges_begun];
+        if (range->first_line > row->line) break;
+        if (range->first_line < row->line) continue;
+        is_wide |= range->last_cell > range->first_cell;
+        for (size_t i = 0; range->last_line > row->line && i < l->text.mapping.columns_n; i++) {
+            if (l->of_mapping[i]->cell != range->first_cell || !row->has_cells) continue;
+            t->merged[i].range = range;
+            t->merged[i].text = bytes_str(pool_copy_string(t->sheet->pool, row->cells[i].text));
+        }
+    }
+    return is_wide;
+}
+
+/* People see a merged cell's value in each of its rows. Nobody can tell whose an amount is. */
+static void spread_merged_cells(struct sheet_reading *t, struct row_reading *r, struct row *row)
+{
+    struct import_sheet *s = t->sheet;
+    for (size_t i = 0; s->layout->merges.n > 0 && i < s->layout->text.mapping.columns_n; i++) {
+        const struct file_column *c = s->layout->of_mapping[i];
+        if (t->merged[i].text.n == 0 || t->merged[i].range->last_line < row->line) continue;
+        if (c->use.field < KEPT_AS_TEXT && s->kind->columns[c->use.field].type == FIELD_MONEY)
+            import_sheet_fault_in(s, &r->row, c->use.field, c,
+                                  "金额跨行合并：请取消合并，逐行填写");
+        else row->cells[i].text = t->merged[i].text;
+    }
 }
 
 /* --- rows ------------------------------------------------------------------------------------- */
@@ -132,14 +192,17 @@ static enum gz_err read_cells(struct row_reading *r, const struct row *row)
     for (size_t i = 0; i < m->columns_n; i++) {
         const struct file_column *c = s->layout->of_mapping[i];
         const struct bytes        text = row->cells[i].text;
-        if (c->use.field < KEPT_AS_TEXT) TRY(sheet_cells_read(r, &m->columns[i], text));
+        if (c->use.field < KEPT_AS_TEXT) TRY(sheet_cells_read(r, i, c->use.field, text));
+        POOL_EACH(answer, s->layout->answers)
+            if (answer->column == c) TRY(sheet_cells_read(r, i, answer->field, text));
         if (c->use.field != KEPT_AS_TEXT || field_is_blank_text(text)) continue;
         const struct import_text kept = {c->label, sheet_layout_copy_text(s->pool, text)};
         if (kept.text[0] != 0) POOL_APPEND(s->pool, r->row.texts, &kept);
     }
     for (size_t i = 0; i < m->constants_n; i++)
-        TRY(sheet_cells_read(r, &(struct mapping_column){.field = m->constants[i].field},
-                             m->constants[i].text));
+        TRY(sheet_cells_read_constant(r, m->constants[i].field, m->constants[i].text));
+    POOL_EACH(answer, s->layout->answers)
+        if (answer->column == NULL) r->row.cells[answer->field] = answer->value;
     for (size_t i = 0; i < s->kind->columns_n; i++)
         if ((s->kind->columns[i].traits & COLUMN_REQUIRED) != 0 && r->row.cells[i].n == 0)
             import_sheet_fault(s, &r->row, i, "未填写：请补填");
@@ -152,13 +215,15 @@ static bool is_in_second_table(enum cell_defect what)
     return what == CELL_HEADER_CHANGED || what == CELL_UNIT_CHANGED;
 }
 
-static enum gz_err read_row(struct sheet_reading *t, struct row_reading *r, const struct row *row)
+static enum gz_err read_row(struct sheet_reading *t, struct row_reading *r, struct row *row)
 {
     struct import_sheet *s = t->sheet;
+    const bool           is_footnote =
+        begin_merges(t, row) && row->defects_n > 0 && row->defects[0].what == CELL_LONE;
     r->row.cells = pool_alloc(s->pool, s->kind->columns_n * sizeof *r->row.cells);
     if (r->row.cells == NULL) return GZ_MEMORY;
     if (row->defects_n > 0 && row->defects[0].what == CELL_TOTAL) TRY(read_total(t, r, row));
-    if (is_beside_table(s, row)) {
+    if (is_footnote || is_beside_table(s, row)) {
         POOL_APPEND(s->pool, s->passed_lines, &row->line);
         return GZ_OK;
     }
@@ -173,6 +238,7 @@ static enum gz_err read_row(struct sheet_reading *t, struct row_reading *r, cons
         POOL_APPEND(s->pool, s->unreadable, &r->row);
         return GZ_OK;
     }
+    spread_merged_cells(t, r, row);
     TRY(read_cells(r, row));
     POOL_APPEND(s->pool, s->rows, &r->row);
     s->layout->reading.rows++;
@@ -231,6 +297,9 @@ enum gz_err sheet_rows_read(struct import_sheet *s, struct buf *why)
     TRY(open_rows(s, &reader, why));
     TRY(buf_reserve(&memory, ROW_MEMORY));
     s->layout->is_read = true;
+    if (s->layout->merges.n > 0)
+        qsort(s->layout->merges.p, s->layout->merges.n / sizeof(struct worksheet_merge),
+              sizeof(struct worksheet_merge), compare_merges);
     for (size_t n = 0; n <= left; n++) {
         struct row_reading r = {s, .arena = {.p = memory.p, .cap = ROW_MEMORY}};
         const enum gz_err  e = row_reader_next(reader, &r.arena, &row);

@@ -2,12 +2,15 @@
 
 #include <stdio.h>
 
+#include "app/litigation/import/sheet_answer.h"
 #include "app/litigation/import/sheet_assignment.h"
 #include "compliance/tripwire.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
+#include "intake/cell_sign.h"
 
 enum { CAUSES_MAX = 200, CELLS_PER_CAUSE = 5 };
+static const char *const origins[] = {"template", "guessed", "remembered", "chosen"};
 
 static enum gz_err add_option(json_t *options, const char *value, struct bytes label)
 {
@@ -36,7 +39,8 @@ static enum gz_err encode_field(const struct sheet_column *c, json_t *fields)
     TRY(add_unit_options(c, units));
     return json_append(
         fields, JSON_OBJECT_OF(PUT("value", c->key), PUT("label", c->heading),
-                               PUT("required", sheet_assignment_requires(c)),
+                               PUT("required", (bool)((c->traits & COLUMN_REQUIRED) != 0)),
+                               PUT_IF(c->type == FIELD_MONEY, "is_amount", json_true()),
                                PUT_IF(json_array_size(units) > 0, "units", json_incref(units))));
 }
 
@@ -55,7 +59,8 @@ static enum gz_err add_first_values(const struct sample *sample, size_t column, 
     DEFER(pool_fini) struct memory_pool pool = {0};
     for (size_t i = 0; i < sample->rows_n && json_array_size(values) < SHOWN_VALUES; i++) {
         const char *value = sheet_layout_copy_heading(&pool, sample->cells[i][column]);
-        if (value[0] != 0) TRY(json_append(values, json_string(value)));
+        if (value[0] != 0 && cell_sign_of(bytes_str(value)) == SIGN_VALUE)
+            TRY(json_append(values, json_string(value)));
     }
     return pool_check_for_failed_allocation(&pool);
 }
@@ -71,7 +76,6 @@ static const char *name_stated_unit(const struct sheet_layout *l, const struct f
 static enum gz_err encode_column(const struct import_sheet *s, const struct file_column *c,
                                  json_t *columns)
 {
-    static const char *const   origins[] = {"template", "guessed", "remembered", "chosen"};
     const struct sheet_layout *l = s->layout;
     DEFER(json_unref) json_t  *values = json_array();
     char                       letters[3];
@@ -90,21 +94,76 @@ static enum gz_err encode_column(const struct import_sheet *s, const struct file
                                                       s->kind->columns[c->resembles].heading)));
 }
 
-static enum gz_err encode_sheet(const struct import_sheet *s, json_t *sheets)
+/* An answer is read like a cell, so a word's value is the word that people write. */
+static enum gz_err add_answer_options(const struct sheet_column *c,
+                                      const struct survey_names *names, json_t *options)
+{
+    for (const struct sheet_word *w = c->words; w != NULL && w->stored != NULL; w++) {
+        const struct bytes word = bytes_slice(bytes_str(w->typed), 0, strcspn(w->typed, " "));
+        if (w->stored[0] != 0)
+            TRY(json_append(options, JSON_OBJECT_OF(PUT("value", word), PUT("label", word))));
+    }
+    POOL_EACH(name, names[c->names]) TRY(add_option(options, name->value, bytes_str(name->label)));
+    return GZ_OK;
+}
+
+/* The bank need not have listed a court, but its officers and sub-branches must be known. */
+static bool takes_typed_text(const struct sheet_column *c)
+{
+    return c->words == NULL && (c->names == NAMES_NONE || c->names == NAMES_COURTS);
+}
+
+static const char *example_of_answer(const struct sheet_column *c)
+{
+    if (c->type == FIELD_MONEY) return "0";
+    const bool is_own = c->example != NULL && strstr(c->example, SHEET_EXAMPLE) == NULL;
+    return is_own ? c->example : c->type == FIELD_RATE ? "50%" : "";
+}
+
+static enum gz_err encode_question(const struct import_sheet *s, size_t field,
+                                   const struct survey_names *names, json_t *questions)
+{
+    DEFER(json_unref) json_t  *options = json_array(), *columns = json_array();
+    const struct sheet_column *c = &s->kind->columns[field];
+    const struct field_answer *a = sheet_answer_find(s, field);
+    const char                *if_unknown = sheet_answer_question(s, field);
+    if (if_unknown == NULL) return GZ_OK;
+    TRY(add_answer_options(c, names, options));
+    POOL_EACH(other, s->layout->columns)
+        if (sheet_answer_may_share(s, field, other))
+            TRY(json_append(columns, json_string(other->heading)));
+    return json_append(questions,
+                       JSON_OBJECT_OF(PUT("field", c->key), PUT("label", c->heading),
+                                      PUT("if_unknown", if_unknown),
+                                      PUT("options", json_incref(options)),
+                                      PUT("columns", json_incref(columns)),
+                                      PUT_IF(takes_typed_text(c), "example", example_of_answer(c)),
+                                      PUT_IF(a != NULL, "value", a->choice.value),
+                                      PUT_IF(a != NULL, "column", a->choice.column),
+                                      PUT_IF(a != NULL, "origin", origins[a->origin]),
+                                      PUT_IF(a != NULL && a->fault != NULL, "fault", a->fault)));
+}
+
+static enum gz_err encode_sheet(const struct import_sheet *s, const struct survey_names *names,
+                                json_t *sheets)
 {
     DEFER(json_unref) json_t  *columns = json_array(), *missing = json_array();
+    DEFER(json_unref) json_t  *questions = json_array();
     const struct sheet_layout *l = s->layout;
     POOL_EACH(c, l->columns) TRY(encode_column(s, c, columns));
-    for (size_t i = 0; s->kind != NULL && i < s->kind->columns_n; i++)
-        if (sheet_assignment_requires(&s->kind->columns[i]) && !import_sheet_has_column(s, i))
+    for (size_t i = 0; s->kind != NULL && i < s->kind->columns_n; i++) {
+        if (sheet_assignment_lacks(s, i))
             TRY(json_append(missing, json_string(s->kind->columns[i].heading)));
+        TRY(encode_question(s, i, names, questions));
+    }
     return json_append(
-        sheets, JSON_OBJECT_OF(
-                    PUT("name", s->name), PUT("kind", s->kind == NULL ? USE_NONE : s->kind->name),
-                    PUT("header_line", l->text.head == NULL ? 0U : l->text.head->line),
-                    PUT_IF(l->is_read, "rows", s->rows.n + s->unreadable.n),
-                    PUT_IF_ANY("unit_doubt", l->unit_doubt), PUT("missing", json_incref(missing)),
-                    PUT("columns", json_incref(columns))));
+        sheets,
+        JSON_OBJECT_OF(
+            PUT("name", s->name), PUT("kind", s->kind == NULL ? USE_NONE : s->kind->name),
+            PUT("header_line", l->text.head == NULL ? 0U : l->text.head->line),
+            PUT_IF(l->is_read, "rows", s->rows.n + s->unreadable.n),
+            PUT_IF_ANY("unit_doubt", l->unit_doubt), PUT("missing", json_incref(missing)),
+            PUT("columns", json_incref(columns)), PUT("questions", json_incref(questions))));
 }
 
 /* --- words ------------------------------------------------------------------------------------ */
@@ -125,8 +184,8 @@ static enum gz_err add_meanings(const struct sheet_column *c, const struct surve
             TRY(add_option(options, w->stored,
                            bytes_slice(bytes_str(w->typed), 0, strcspn(w->typed, " "))));
     POOL_EACH(name, *names) TRY(add_option(options, name->value, bytes_str(name->label)));
-    if (sheet_assignment_requires(c)) return GZ_OK;
-    return add_option(options, "", BYTES_LIT("按未填写处理，原文存为备注"));
+    if ((c->traits & COLUMN_REQUIRED) != 0) return GZ_OK;
+    return add_option(options, "", BYTES_LIT("不详，原文存为备注"));
 }
 
 static enum gz_err encode_words(const struct import_file *f, const struct sheet_column *c,
@@ -141,9 +200,11 @@ static enum gz_err encode_words(const struct import_file *f, const struct sheet_
                                                   PUT_IF_ANY("means", w->means))));
     if (json_array_size(words) == 0) return GZ_OK;
     TRY(add_meanings(c, names, options));
-    return json_append(lists, JSON_OBJECT_OF(PUT("field", c->key), PUT("label", c->heading),
-                                             PUT("options", json_incref(options)),
-                                             PUT("words", json_incref(words))));
+    return json_append(
+        lists,
+        JSON_OBJECT_OF(PUT("field", c->key), PUT("label", c->heading),
+                       PUT("options", json_incref(options)), PUT("words", json_incref(words)),
+                       PUT_IF(takes_typed_text(c), "example", example_of_answer(c))));
 }
 
 enum gz_err sheet_survey_encode(const struct import_file *f,
@@ -156,7 +217,7 @@ enum gz_err sheet_survey_encode(const struct import_file *f,
         for (size_t i = 0; i < (*k)->columns_n; i++)
             TRY(encode_words(f, &(*k)->columns[i], names, words));
     }
-    POOL_EACH(s, f->sheets) TRY(encode_sheet(s, sheets));
+    POOL_EACH(s, f->sheets) TRY(encode_sheet(s, names, sheets));
     return json_assign_or_fail_if_null(out, JSON_OBJECT_OF(PUT("is_complete", (bool)!f->is_blocked),
                                                            PUT("kinds", json_incref(kinds)),
                                                            PUT("sheets", json_incref(sheets)),
@@ -224,12 +285,29 @@ static enum gz_err add_causes(const struct import_file *f, json_t *list)
     return GZ_OK;
 }
 
+/* A sum of columns has one total, under its field's name. Reversals can leave none. */
+static void select_totals(const struct import_sheet *s, struct mapping_column *columns)
+{
+    const size_t n = s->layout->text.mapping.columns_n;
+    for (size_t i = 0; i < n; i++)
+        if (columns[i].field != MAPPING_NO_FIELD &&
+            money_fen(s->layout->reading.sums[columns[i].field]) < 0)
+            columns[i].field = MAPPING_NO_FIELD;
+    for (size_t i = n; i-- > 1;) {
+        if (columns[i].field == MAPPING_NO_FIELD || columns[i].field != columns[i - 1].field)
+            continue;
+        columns[i - 1].header = bytes_str(s->kind->columns[columns[i].field].heading);
+        columns[i].field = MAPPING_NO_FIELD;
+    }
+}
+
 /* Names the columns by their whole headings, which are free of control characters. */
 static enum gz_err encode_reading(const struct import_sheet *s, json_t **out)
 {
     const struct sheet_layout *l = s->layout;
     struct batch_text          text = l->text;
     struct saved_head          head;
+    struct mapping_column      columns[IMPORT_COLUMNS_MAX];
     (void)snprintf(text.sheet.name, sizeof text.sheet.name, "%s",
                    l->text.sheet.name[0] == 0 || strlen(s->name) > WORKBOOK_NAME_MAX ? ""
                                                                                      : s->name);
@@ -241,6 +319,9 @@ static enum gz_err encode_reading(const struct import_sheet *s, json_t **out)
             if (c->use.field == LEFT_OUT) head.header.passed[head.header.passed_n++] = c->cell;
         }
         text.head = &head;
+        for (size_t i = 0; i < text.mapping.columns_n; i++) columns[i] = text.mapping.columns[i];
+        select_totals(s, columns);
+        text.mapping.columns = columns;
     }
     return batch_reading_json(&l->reading, &text, out);
 }
@@ -260,10 +341,12 @@ enum gz_err sheet_survey_add_reading(const struct import_file *f, json_t *previe
     DEFER(json_unref) json_t  *faults = json_array(), *causes = json_array();
     DEFER(json_unref) json_t  *unread = json_array(), *passed = json_array(), *reading = NULL;
     const struct import_sheet *first = NULL;
+    size_t                     hidden_rows = 0;
     for (size_t i = 0; i < f->faults.n && i < SURVEY_FAULTS_MAX; i++)
         TRY(json_append(faults, sheet_survey_encode_fault(&f->faults.all[i])));
     TRY(add_causes(f, causes));
     POOL_EACH(s, f->sheets) {
+        hidden_rows += s->layout->hidden_rows;
         if (!s->layout->is_read) TRY(json_append(unread, json_string(s->name)));
         else if (first == NULL) first = s;
     }
@@ -275,7 +358,7 @@ enum gz_err sheet_survey_add_reading(const struct import_file *f, json_t *previe
         preview,
         JSON_OBJECT_OF(PUT("read_as", json_incref(reading)), PUT("faults", json_incref(faults)),
                        PUT("faults_n", f->faults.n), PUT("causes", json_incref(causes)),
-                       PUT("passed_lines", json_incref(passed)),
+                       PUT("passed_lines", json_incref(passed)), PUT("hidden_rows", hidden_rows),
                        PUT("memo_columns", list_memo_columns(f)),
                        PUT("unread_sheets", json_incref(unread))));
     return e == 0 ? GZ_OK : GZ_MEMORY;

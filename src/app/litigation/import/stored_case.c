@@ -339,6 +339,11 @@ static void read_balance_values(struct stored_case *s)
     values[COL_COMPOUND_RATE] = compound[0] == 0 || strcmp(compound, BALANCE_NO_COMPOUND) == 0
                                     ? "0"
                                     : figure_of_rate(s, compound);
+    /* What an import left blank is unknown. */
+    if (setter == SET_BY_IMPORT && compound[0] == 0) values[COL_COMPOUND_RATE] = "";
+    if (setter == SET_BY_IMPORT &&
+        strcmp(runs, confirmed_balance_interest_labels[RESTART_AS_JUDGED]) == 0)
+        values[COL_RATE] = "";
     values[COL_DELAY] = recorded_text(s, s->balance, "delay");
     if (values[COL_RATE] == NULL || values[COL_COMPOUND_RATE] == NULL) {
         values[COL_RATE] = values[COL_COMPOUND_RATE] = "";

@@ -229,9 +229,9 @@ static enum gz_err write_guarantor_requests(const struct judgment_debt_summary *
 {
     POOL_EACH(one, d->liable) {
         const struct liable_party *as = &one->judged;
-        const bool                 is_general = as->liability == LIABLE_GENERAL;
-        const bool                 is_surety = is_general || as->liability == LIABLE_JOINT;
-        if (!is_surety && as->limit == 0) continue;
+        const bool is_general = as->liability == LIABLE_GENERAL && !one->is_mode_unknown;
+        const bool is_surety = is_general || as->liability == LIABLE_JOINT;
+        if (!is_surety && !one->is_mode_unknown && as->limit == 0) continue;
         if (party_has_paid_liability_cap(one) || one->ceased_on.year != 0) continue;
         TRY(buf_add_all(out, out->n == 0 ? "" : "；", one->name, "对上述债务"));
         if (as->liability != LIABLE_DEBTOR && d->operative_part->is_fee_on_debtors_only &&

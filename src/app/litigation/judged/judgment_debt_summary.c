@@ -80,6 +80,8 @@ static enum gz_err add_liable_parties(const struct loan_history    *history,
             .is_less_than_claimed = court_reduced_party_liability(&d->claim, given),
             .has_used_part_of_cap = own.liability_cap_left < own.liability_cap,
             .is_behind_collateral = own.is_behind_collateral,
+            .is_mode_unknown =
+                d->operative_part->is_stand_in && party->is_guarantor && party->mode == CHOICE_NONE,
             .limit_left = own.liability_cap_left,
             .ceased_on = party->gone_on,
             .bankrupt_on = own.bankrupt_on};

@@ -13,6 +13,7 @@ struct judgment_debtor {
     /* True if the party's liability is capped, and his payments have used up part of the cap. */
     bool                has_used_part_of_cap;
     bool        is_behind_collateral; /* He owes only what the borrower's collateral leaves. */
+    bool        is_mode_unknown; /* Neither orders nor a ledger say what kind of guarantor he is. */
     int64_t     limit_left;
     struct date ceased_on, bankrupt_on; /* ceased_on: the day of death or deregistration */
 };

@@ -332,7 +332,8 @@ static void reserve_omitted_delay(const struct loan_history *h, struct debtor_le
         struct loan_debt d;
         if (stopped_debt_ignoring_stops(h, suit->reference, h->day, &d) != GZ_OK) continue;
         const struct date last = omitted_delay_last_day(suit, &d);
-        out->omits_delay |= omitted_delay_exists(suit, &d);
+        out->omits_delay |= omitted_delay_is_statutory(suit, &d);
+        out->lacks_rate |= omitted_delay_lacks_rate(suit);
         if (days_since_1970_or_zero(last) > days_since_1970_or_zero(out->omitted_until))
             out->omitted_until = last;
     }

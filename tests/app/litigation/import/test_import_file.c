@@ -3,9 +3,11 @@
 
 #include "app/litigation/import/case_column.h"
 #include "app/litigation/import/loan_column.h"
+#include "app/litigation/import/sheet_answer.h"
 #include "app/litigation/import/sheet_export.h"
 #include "app/litigation/import/sheet_survey.h"
 #include "base/beijing.h"
+#include "base/words.h"
 #include "check.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -21,12 +23,15 @@ static const struct sheet_column payment_columns[] = {
 static const struct sheet_kind        payments = {"repayments", "还款", payment_columns,
                                                   .columns_n = COUNT_OF(payment_columns)};
 static const struct sheet_kind *const kinds[] = {&case_sheet_kind, &payments, NULL};
+static const struct sheet_kind *const loan_kinds[] = {&loans_sheet_kind, &repayments_sheet_kind,
+                                                      NULL};
 
 struct reading {
     struct import_file file;
     struct buf         why;
     json_t            *survey, *preview;
     enum gz_err        e;
+    bool               is_of_loans;
 };
 
 static void reading_fini(struct reading *r)
@@ -35,7 +40,7 @@ static void reading_fini(struct reading *r)
     buf_fini(&r->why);
     json_decref(r->survey);
     json_decref(r->preview);
-    *r = (struct reading){0};
+    *r = (struct reading){.is_of_loans = r->is_of_loans};
 }
 #define READING(name) DEFER(reading_fini) struct reading name = {0}
 
@@ -45,6 +50,7 @@ static void read_remembering(struct reading *r, struct bytes content, const char
 {
     DEFER(sheet_choices_fini) struct sheet_choices chosen = {0};
     DEFER(buf_fini) struct buf                     text = {0};
+    static const struct sheet_choices              none;
     struct survey_name                             officer = {"yu", "于雅静"};
     reading_fini(r);
     for (const char *c = choices; c != NULL && *c != 0; c++)
@@ -53,9 +59,9 @@ static void read_remembering(struct reading *r, struct bytes content, const char
     assert_ok(sheet_choices_decode(json, &chosen, &r->why));
     const struct sheet_source source = {&(struct import_upload){.content = content},
                                         1,
-                                        kinds,
+                                        r->is_of_loans ? loan_kinds : kinds,
                                         choices == NULL ? NULL : &chosen,
-                                        remembered,
+                                        remembered != NULL ? remembered : &none,
                                         .now = beijing_midnight((struct date){2026, 12, 1})};
     r->e = import_file_read(&source, &r->file, &r->why);
     assert_ok(buf_add_byte(&r->why, 0));
@@ -331,13 +337,13 @@ static void a_unit_below_the_rows_is_seen_while_a_column_is_missing(void **state
     DEFER(buf_fini) struct buf sheet = {0}, xlsx = {0};
     READING(r);
     (void)state;
-    assert_ok(buf_add_str(&sheet, "台账\n合同编号,借款人,经办支行,经办人,法院,本金\n"));
+    assert_ok(buf_add_str(&sheet, "台账\n甲,借款人,经办支行,经办人,法院,本金\n"));
     for (int i = 0; i < 200; i++) assert_ok(buf_add_str(&sheet, ROW "=30\n"));
     assert_ok(buf_add_str(&sheet, "金额单位：万元\n"));
     assert_ok(buf_add_byte(&sheet, 0));
     make_workbook(&(const char *){(const char *)sheet.p}, 1, &xlsx);
     read_remembering(&r, buf_bytes(&xlsx), "{}", NULL);
-    expect_in(r.survey, "'missing':['案号']");
+    expect_in(r.survey, "'missing':['合同编号']");
     expect_in(r.survey, "'origin':'template','needs_confirmation':true");
 }
 
@@ -351,16 +357,179 @@ static void a_second_table_holds_back_the_first(void **state)
     assert_true(r.file.is_blocked);
 }
 
-static void one_field_takes_one_column(void **state)
+static void a_text_takes_one_column(void **state)
 {
     READING(r);
     (void)state;
-    read_text(&r, HEAD ",罚息,复利\n" ROW ",5,6\n",
-              "{'sheets':[{'name':'','kind':'cases','columns':[{'heading':'罚息','use':'penalty'},"
-              "{'heading':'复利','use':'penalty'},{'heading':'法院','use':'none'}]}]}");
+    read_text(&r, HEAD ",甲\n" ROW ",乙法院\n",
+              "{'sheets':[{'name':'','kind':'cases','columns':[{'heading':'法院','use':'court'},"
+              "{'heading':'甲','use':'court'},{'heading':'合同编号','use':'none'}]}]}");
     assert_int_equal(r.file.sheets.all->rows.n, 0);
-    expect_in(r.preview, "与“罚息”列都指定为“罚息复利”");
-    expect_in(r.survey, "'missing':['法院']");
+    expect_in(r.preview, "与“法院”列都指定为“法院”");
+    expect_in(r.survey, "'missing':['合同编号']");
+}
+
+static void an_amount_is_the_sum_of_its_columns(void **state)
+{
+    static const char csv[] = HEAD ",表内欠息,表外欠息（万元）\n" ROW ",100.50,0.2\n" ROW
+                                   ",,1\n" ROW ",7,\n合计,,,,,,107.50,1.2\n";
+    READING(r);
+    READING(next);
+    (void)state;
+    read_text(&r, csv, "{}");
+    expect_in(r.survey,
+              "'use':'interest','unit':'wan','origin':'guessed','needs_confirmation':true");
+    read_text(&r, csv,
+              "{'sheets':[{'name':'','kind':'cases','columns':["
+              "{'heading':'表内欠息','use':'interest','confirmed':true},"
+              "{'heading':'表外欠息（万元）','use':'interest','confirmed':true}]}]}");
+    read_remembering(&next, bytes_str(csv), "{}", &r.file.choices);
+    expect_no_fault(&next);
+    assert_string_equal(value_at(&next, 0, COL_INTEREST), "2100.50");
+    assert_string_equal(value_at(&next, 1, COL_INTEREST), "10000.00");
+    assert_string_equal(value_at(&next, 2, COL_INTEREST), "7.00");
+    expect_in(next.preview, "'sums':[{'column':'利息','sum':'12107.50','unit':null}]");
+    read_text(&r, HEAD ",表内欠息,表外欠息\n" ROW ",1,约2\n", "{}");
+    expect_in(r.preview, "'cell':'H2','column':'表外欠息'");
+    read_text(&r, HEAD ",表内欠息,表外欠息\n" ROW ",1,2\n", NULL);
+    expect_no_fault(&r);
+}
+
+#define ANSWERS(kind, fields) "{'sheets':[{'name':'','kind':'" kind "','fields':[" fields "]}]}"
+
+static void a_missing_field_is_asked_for_and_blocks_nothing(void **state)
+{
+    static const char csv[] = "合同编号,借款人,本金\nHT-1,张三,5\n";
+    READING(r);
+    READING(next);
+    (void)state;
+    read_text(&r, csv, "{}");
+    expect_no_fault(&r);
+    expect_in(r.survey, "'field':'yearly_rate','label':'年利率','if_unknown':'余额不续计利息'");
+    assert_null(sheet_answer_question(r.file.sheets.all, COL_GUARANTEES));
+    read_text(&r, csv,
+              ANSWERS("cases", "{'field':'balance_on','value':'2026年10月31日'},"
+                               "{'field':'yearly_rate','value':'6.5%'},"
+                               "{'field':'court','value':'澜屿县人民法院'},"
+                               "{'field':'principal','value':'0'}"));
+    expect_no_fault(&r);
+    assert_string_equal(value_at(&r, 0, COL_BALANCE_DAY), "2026-10-31");
+    assert_string_equal(value_at(&r, 0, COL_PRINCIPAL), "5.00");
+    read_remembering(&next, bytes_str(csv), "{}", &r.file.choices);
+    assert_string_equal(value_at(&next, 0, COL_RATE), "6.50");
+    assert_string_equal(value_at(&next, 0, COL_COURT), "澜屿县人民法院");
+    assert_string_equal(value_at(&next, 0, COL_BALANCE_DAY), "");
+    read_text(&r, csv, ANSWERS("cases", "{'field':'balance_on','value':'上月底'}"));
+    assert_true(r.file.is_blocked);
+    read_text(&r, csv, ANSWERS("cases", "{'field':'interest','value':'0'}"));
+    assert_string_equal(value_at(&r, 0, COL_INTEREST), "0.00");
+    read_text(&r, csv, ANSWERS("cases", "{'field':'interest','value':'9'}"));
+    expect_in(r.survey, "'fault':'各行的金额不同");
+}
+
+static void a_field_shares_a_column_but_not_the_balance(void **state)
+{
+    static const char csv[] =
+        "合同编号,借款人,放款金额（万元）,放款日,本金余额\nHT-1,张三,20,2025.4.15,9\n";
+    READING(r);
+    (void)state;
+    r.is_of_loans = true;
+    read_text(&r, csv,
+              ANSWERS("loans", "{'field':'contract_amount','column':'放款金额（万元）'},"
+                               "{'field':'contract_from','column':'放款日'}"));
+    expect_no_fault(&r);
+    assert_string_equal(value_at(&r, 0, LOANS_LIMIT), "200000.00");
+    assert_string_equal(value_at(&r, 0, LOANS_TERM_START), "2025-04-15");
+    read_text(&r, "合同编号,借款人,本金余额\nHT-1,张三,9\n",
+              ANSWERS("loans", "{'field':'lent','column':'本金余额'}"));
+    assert_true(r.file.is_blocked);
+    assert_string_equal(value_at(&r, 0, LOANS_AMOUNT), "");
+}
+
+static void the_day_in_the_title_is_proposed(void **state)
+{
+    static const char *const titles[][2] = {
+        {"诉讼台账（截至2026年10月31日）", "2026-10-31"},
+        {"2026年2月末诉讼台账", "2026-02-28"},
+        {"台账20261031", "2026-10-31"},
+        {"数据日期：2026/9/30　制表日期：2026/10/8", "2026-09-30"},
+        {"制表日期：2026-10-08", ""},
+        {"2026.1.1至2026.9.30", ""},
+        {"2026年诉讼台账", ""},
+        {"截至2026年12月31日", ""}};
+    char csv[256];
+    READING(r);
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(titles); i++) {
+        (void)snprintf(csv, sizeof csv, "%s\n" HEAD ",本金\n" ROW ",5\n", titles[i][0]);
+        read_text(&r, csv, "{}");
+        assert_string_equal(value_at(&r, 0, COL_BALANCE_DAY), titles[i][1]);
+    }
+    read_text(&r, "截至2026年10月31日\n" HEAD ",本金\n" ROW ",5\n",
+              ANSWERS("cases", "{'field':'balance_on'}"));
+    assert_string_equal(value_at(&r, 0, COL_BALANCE_DAY), "");
+}
+
+static void an_ordinary_export_is_read(void **state)
+{
+    READING(r);
+    (void)state;
+    r.is_of_loans = true;
+    read_text(&r,
+              "合同编号,还款日期,还款金额\nHT-1,2026-01-21 21:05:33,310.00\n"
+              "HT-1,2026/1/22 9:05,−310.00\nHT-1,2026-01-23,\"(1,000.00)\"\n合计,,-1000\n",
+              "{}");
+    expect_no_fault(&r);
+    assert_string_equal(value_at(&r, 0, REPAID_DAY), "2026-01-21");
+    assert_string_equal(value_at(&r, 1, REPAID_DAY), "2026-01-22");
+    assert_string_equal(value_at(&r, 2, REPAID_TOTAL), "1000.00");
+    assert_true(r.file.sheets.all->rows.all[1].cells[REPAID_TOTAL].is_negative);
+    read_text(&r, "合同编号,还款日期,还款金额\nHT-1,2026-01-21,-5\n合计,,6\n", "{}");
+    expect_in(r.preview, "全表各行共 -5.00 元");
+    read_text(&r,
+              "经办支行,合同编号,借款人,放款金额,本金余额,欠息天数\n青棠支行,HT-1,张三,9,5,30\n"
+              "青棠支行 汇总,,,9,5,30\n总计,,,9,5,30\n",
+              "{}");
+    expect_no_fault(&r);
+    expect_in(r.preview, "'passed_lines':[3,4]");
+    expect_in(r.survey, "'values':['30'],'use':'text'");
+}
+
+static void merged_and_hidden_rows_concern_only_themselves(void **state)
+{
+    static const char *const   rows[] = {HEAD ",本金,走访",
+                                         ROW ",1,已上门",
+                                         "HT-2,李四,,yu,某法院,,2,",
+                                         "HT-3,王五,二支行,yu,某法院,,3,",
+                                         "HT-4,赵六,二支行,yu,某法院,,,",
+                                         "以上数据未经审计"};
+    DEFER(buf_fini) struct buf xlsx = {0};
+    struct worksheet_draft     draft = {.name = "一"};
+    READING(r);
+    (void)state;
+    assert_ok(workbook_begin_sheet(&draft.xml, 1));
+    for (size_t i = 0; i < COUNT_OF(rows); i++) {
+        if (i == 2) assert_ok(buf_add_str(&draft.xml, "<row r='3' hidden='1'>"));
+        for (const char *at = rows[i]; at != NULL; at = strchr(at, ',')) {
+            at += *at == ',';
+            assert_ok(workbook_add_cell(&draft.xml,
+                                        (struct bytes){(const uint8_t *)at, strcspn(at, ",")}, 0));
+        }
+        assert_ok(workbook_end_row(&draft.xml));
+        if (i == 1) draft.xml.n -= strlen("<row>");
+    }
+    for (const char *const *range = WORDS("A6:H8", "G4:G5", "C2:C3", "H2:H3"); *range != NULL;
+         range++)
+        assert_ok(buf_addf(&draft.xml, "<mergeCell ref='%s'/>", *range));
+    assert_ok(workbook_sheets_write(&draft, 1, &xlsx));
+    buf_fini(&draft.xml);
+    read_remembering(&r, buf_bytes(&xlsx), "{}", NULL);
+    assert_false(r.file.is_blocked);
+    assert_string_equal(value_at(&r, 1, COL_SUB_BRANCH), "一支行");
+    expect_in(r.preview, "'n':2,'cells':['G4','G5']");
+    expect_in(r.preview, "'faults_n':2");
+    expect_in(r.preview, "'passed_lines':[6]");
+    expect_in(r.preview, "'hidden_rows':1");
 }
 
 static void each_unknown_word_is_chosen_once(void **state)
@@ -372,8 +541,7 @@ static void each_unknown_word_is_chosen_once(void **state)
     READING(next);
     (void)state;
     read_text(&r, csv, "{}");
-    expect_in(r.survey,
-              "'options':[{'value':'yu','label':'于雅静'}],'words':[{'word':'小于','n':1}]");
+    expect_in(r.survey, "'label':'不详，原文存为备注'}],'words':[{'word':'小于','n':1}]");
     expect_in(r.survey, "'words':[{'word':'门面','n':2}]");
     expect_in(r.preview, "'n':2,'cells':['G2','G3']");
     assert_false(r.file.is_blocked);
@@ -387,7 +555,8 @@ static void each_unknown_word_is_chosen_once(void **state)
     assert_string_equal(value_at(&next, 0, COL_OFFICER), "yu");
     assert_string_equal(value_at(&next, 0, COL_ASSET_KINDS), "不动产或其他");
     assert_string_equal(value_at(&next, 0, COL_PAPER), "");
-    assert_string_equal(next.file.sheets.all->rows.all->texts.all->text, "和了");
+    assert_string_equal(next.file.sheets.all->rows.all->texts.all[0].text, "小于");
+    assert_string_equal(next.file.sheets.all->rows.all->texts.all[1].text, "和了");
 }
 
 static void a_chosen_name_is_one_that_a_cell_could_hold(void **state)
@@ -400,6 +569,11 @@ static void a_chosen_name_is_one_that_a_cell_could_hold(void **state)
               "12345678901234567890123456789012345678901234567890123456789012345'}]}");
     assert_string_equal(value_at(&r, 0, COL_OFFICER), "yu");
     assert_string_equal(value_at(&r, 0, COL_SUB_BRANCH), "一支行");
+    read_text(&r, HEAD "\n" ROW "\n",
+              "{'words':[{'field':'sub_branch','word':'一支行','means':'青棠支行'},"
+              "{'field':'court','word':'青棠区人民法院','means':'云汀市青棠区人民法院'}]}");
+    assert_string_equal(value_at(&r, 0, COL_SUB_BRANCH), "青棠支行");
+    assert_string_equal(value_at(&r, 0, COL_COURT), "云汀市青棠区人民法院");
 }
 
 /* --- sheets ----------------------------------------------------------------------------------- */
@@ -549,7 +723,13 @@ int main(void)
         cmocka_unit_test(one_of_two_equal_headings_is_a_guess),
         cmocka_unit_test(a_unit_below_the_rows_is_seen_while_a_column_is_missing),
         cmocka_unit_test(a_second_table_holds_back_the_first),
-        cmocka_unit_test(one_field_takes_one_column),
+        cmocka_unit_test(a_text_takes_one_column),
+        cmocka_unit_test(an_amount_is_the_sum_of_its_columns),
+        cmocka_unit_test(a_missing_field_is_asked_for_and_blocks_nothing),
+        cmocka_unit_test(a_field_shares_a_column_but_not_the_balance),
+        cmocka_unit_test(the_day_in_the_title_is_proposed),
+        cmocka_unit_test(an_ordinary_export_is_read),
+        cmocka_unit_test(merged_and_hidden_rows_concern_only_themselves),
         cmocka_unit_test(each_unknown_word_is_chosen_once),
         cmocka_unit_test(a_chosen_name_is_one_that_a_cell_could_hold),
         cmocka_unit_test(every_sheet_is_read_or_named),

@@ -116,6 +116,7 @@ static void a_planned_scan_counts_as_evidence(void **state)
     plan_borrower(&without, (struct bytes){0});
     plan_note(&without, NOTE);
     plan_interest_paid(&without, NOTE);
+    plan_balance(&without, NOTE, "2024-12-31", "100000.00", "3520.00");
     DEFER(item_fini)
     struct import_item whole = calculate_outcome(x, &with),
                        lacking = calculate_outcome(x, &without);

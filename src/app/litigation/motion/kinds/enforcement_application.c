@@ -203,7 +203,10 @@ static json_t *list_respondent_names(struct motion_builder *d)
             motion_add_reviewer_warning(
                 d, json_sprintf("%s已进入破产程序：对其的执行应当中止，请向管理人申报债权。",
                                 one->name));
-        if (one->judged.liability == LIABLE_GENERAL)
+        if (one->is_mode_unknown)
+            motion_add_reviewer_warning(
+                d, json_sprintf("%s的保证方式不详：请对照文书核对。", one->name));
+        else if (one->judged.liability == LIABLE_GENERAL)
             motion_add_reviewer_warning(
                 d, json_sprintf("%s为一般保证人：先执行借款人的财产，不能清偿的部分方由其承担。",
                                 one->name));
@@ -446,7 +449,7 @@ static enum gz_err reserve_omitted_delay(struct motion_builder *d, json_t *reque
     TRY(omitted_delay_reserve(d->debt.suit, &d->debt.calculated, &request));
     if (request.n == 0) return GZ_OK;
     TRY(omitted_delay_describe(d->debt.suit, &d->debt.calculated, &warning));
-    TRY(buf_add_str(&warning, "申请书已声明保留；一并申请的，请先核定含加倍利息的余额。"));
+    TRY(buf_add_str(&warning, "申请书已声明保留；一并申请的，请先重新核定余额。"));
     motion_add_reviewer_warning(d, json_of_bytes(buf_bytes(&warning)));
     return json_append(requests, json_of_bytes(buf_bytes(&request)));
 }

@@ -80,7 +80,7 @@ enum gz_err enforcement_describe_interest_rates(const struct motion_builder *d, 
         TRY(append_prefixed_yuan("为", b->total, out));
         TRY(buf_add_str(out, "，此后从该余额起算，一般债务利息"));
         TRY(confirmed_balance_describe_interest(b, out));
-        TRY(buf_add_all(out, "，加倍部分", confirmed_balance_delay_labels[b->restart.has_delay]));
+        TRY(buf_add_all(out, "，加倍部分", confirmed_balance_delay_label(b)));
     }
     return out->n == start || d->debt.interest_stopped_on.year == 0
                ? GZ_OK

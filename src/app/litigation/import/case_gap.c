@@ -1,0 +1,146 @@
+#include "app/litigation/import/case_gap.h"
+
+#include "app/litigation/import/import_comparison.h"
+
+#define GIVEN(value) x->given->values[value]
+
+struct gap_search {
+    struct imported_case *given;
+    struct stored_case   *stored;
+    struct import_row    *row;
+};
+
+static bool is_known(const struct gap_search *x, size_t value)
+{
+    return imported_case_has(x->given, value) ||
+           (x->stored != NULL && imported_case_has(&x->stored->in_force, value));
+}
+
+/* A cell that cannot be read has its own fault, and is no gap. */
+static bool is_unknown(const struct gap_search *x, size_t value)
+{
+    return !is_known(x, value) && !x->row->cells[value].is_wrong;
+}
+
+static void set_aside(const struct gap_search *x, size_t first, size_t last, const char *cause)
+{
+    for (size_t column = first; column <= last; column++) {
+        if (x->row->cells[column].n > 0) x->row->cells[column].set_aside = cause;
+        GIVEN(column) = "";
+    }
+}
+
+/* --- the balance ------------------------------------------------------------------------------ */
+
+/* An edited export may correct one figure of the stored balance, and repeat or omit the rest. */
+static bool speaks_of_stored_balance(const struct gap_search *x)
+{
+    if (x->stored == NULL || !imported_case_has(&x->stored->in_force, COL_PRINCIPAL)) return false;
+    const char *const *in_force = x->stored->in_force.values;
+    if (GIVEN(COL_BALANCE_DAY)[0] != 0)
+        return strcmp(GIVEN(COL_BALANCE_DAY), in_force[COL_BALANCE_DAY]) == 0;
+    for (size_t value = COL_PRINCIPAL; value <= COL_DELAY; value++)
+        if (import_comparison_of(GIVEN(value), (struct import_value){.text = in_force[value]}) !=
+            VALUE_EQUAL)
+            return false;
+    return true;
+}
+
+/* A new case keeps a lone day, because it dates the total that was recovered. */
+static void drop_incomplete_balance(const struct gap_search *x)
+{
+    const bool has_day = GIVEN(COL_BALANCE_DAY)[0] != 0,
+               has_principal = GIVEN(COL_PRINCIPAL)[0] != 0;
+    if ((has_day && has_principal) || speaks_of_stored_balance(x)) return;
+    set_aside(x, COL_PRINCIPAL, COL_COSTS,
+              has_principal ? "余额基准日不详：余额只存为备注，不计入欠款。"
+                            : "本金不详：利息和费用只存为备注，不计入欠款。");
+    for (size_t value = COL_RATE; value <= COL_DELAY; value++) GIVEN(value) = "";
+    if (x->stored != NULL) GIVEN(COL_BALANCE_DAY) = "";
+}
+
+/* A ledger keeps the fees that the bank once advanced, long after they were paid back. */
+static void drop_fees_of_paid_case(const struct gap_search *x)
+{
+    if (strcmp(GIVEN(COL_END), "执行完毕") != 0) return;
+    if (imported_case_is_above_zero(x->given, COL_PRINCIPAL)) return;
+    for (size_t fee = COL_FEE; fee <= COL_COSTS; fee++) {
+        if (!imported_case_is_above_zero(x->given, fee)) continue;
+        set_aside(x, fee, fee, "已执行完毕：诉讼费和其他费用只存为备注，不计入欠款。");
+        GIVEN(fee) = "0.00";
+    }
+}
+
+/* Only interest within the term bears compound interest, and one sum may hold more than that.
+ * Without the principal's rate, no interest runs at all. */
+static void drop_unusable_compound_rate(const struct gap_search *x)
+{
+    if (is_unknown(x, COL_RATE)) GIVEN(COL_COMPOUND_RATE) = "";
+    if (imported_case_is_above_zero(x->given, COL_COMPOUND_RATE) &&
+        imported_case_is_above_zero(x->given, COL_INTEREST) && is_unknown(x, COL_PENALTY))
+        set_aside(x, COL_COMPOUND_RATE, COL_COMPOUND_RATE,
+                  "罚息复利不详：“利息”可能含罚息，暂不续计复利。没有罚息的请填 0。");
+}
+
+/* --- steps and freezes ------------------------------------------------------------------------ */
+
+static void drop_steps_without_their_pair(const struct gap_search *x)
+{
+    if (is_unknown(x, COL_END))
+        set_aside(x, COL_ENDED, COL_ENDED, "执行结果不详：执行结束日只存为备注，请导入后登记。");
+    if (!is_unknown(x, COL_APPEAL_DECIDED)) return;
+    const bool  has_ended = GIVEN(COL_APPEAL_RESULT)[0] != 0 || imported_case_is_final(x->given);
+    const char *cause = "二审裁判日不详：二审只存为备注，申请执行之前请登记二审结果。";
+    set_aside(x, COL_APPEAL_RESULT, COL_APPEAL_RESULT, cause);
+    if (!has_ended || GIVEN(CASE_APPEAL_NUMBER)[0] == 0) return;
+    x->row->cells[COL_NUMBERS].set_aside = cause;
+    GIVEN(CASE_APPEAL_NUMBER) = "";
+}
+
+/* Returns the kind whose word the asset's name ends with, as 槐安路房产 does, or "". */
+static const char *kind_in_name(const char *asset)
+{
+    const char *kind = "";
+    size_t      longest = 0;
+    for (const struct sheet_word *w = case_sheet_kind.columns[COL_ASSET_KINDS].words;
+         w->stored != NULL; w++)
+        for (const char *word = w->typed; *word != 0; word += strspn(word, " ")) {
+            const struct bytes one = {(const uint8_t *)word, strcspn(word, " ")};
+            word += one.n;
+            if (one.n <= longest || !bytes_ends(bytes_str(asset), one)) continue;
+            longest = one.n;
+            kind = w->stored;
+        }
+    return kind;
+}
+
+/* A freeze's kind decides how long it lasts, so none can be entered without it. */
+static void drop_freezes_without_kind(const struct gap_search *x)
+{
+    size_t kept_n = 0;
+    if (GIVEN(COL_ASSETS)[0] == 0)
+        set_aside(x, COL_FROZEN, COL_FROZEN_UNTIL, "查封财产不详：查封只存为备注，不提醒续封。");
+    POOL_EACH(f, x->given->freezes) {
+        const bool is_stored =
+            x->stored != NULL &&
+            stored_case_find_asset(x->stored, f->of[FREEZE_ASSET]).freeze != NULL;
+        if (!is_stored && f->of[FREEZE_KIND][0] == 0)
+            f->of[FREEZE_KIND] = kind_in_name(f->of[FREEZE_ASSET]);
+        if (is_stored || f->of[FREEZE_KIND][0] != 0) x->given->freezes.all[kept_n++] = *f;
+    }
+    if (kept_n < x->given->freezes.n)
+        set_aside(x, COL_ASSETS, COL_FROZEN_UNTIL,
+                  "财产种类不详：该项查封只存为备注，不提醒续封，请导入后登记。");
+    x->given->freezes.n = kept_n;
+}
+
+void case_gap_set_aside(struct imported_case *given, struct stored_case *stored,
+                        struct import_row *row)
+{
+    const struct gap_search x = {given, stored, row};
+    drop_fees_of_paid_case(&x);
+    drop_incomplete_balance(&x);
+    drop_unusable_compound_rate(&x);
+    drop_steps_without_their_pair(&x);
+    drop_freezes_without_kind(&x);
+}

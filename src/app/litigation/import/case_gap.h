@@ -1,0 +1,9 @@
+/* A gap refuses no row of cases. What cannot be used without the missing value is kept as a memo
+ * instead, and the preview says so. */
+#pragma once
+#include "app/litigation/import/stored_case.h"
+
+/* Takes such values out of `given`, and marks their cells as set aside. `stored` is the case that
+ * is already there, whose values fill gaps too, or NULL. */
+void case_gap_set_aside(struct imported_case *given, struct stored_case *stored,
+                        struct import_row *row);

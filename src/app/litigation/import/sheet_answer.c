@@ -1,0 +1,179 @@
+#include "app/litigation/import/sheet_answer.h"
+
+#include "app/litigation/import/equal_balances.h"
+#include "app/litigation/import/sheet_assignment.h"
+#include "app/litigation/import/sheet_cells.h"
+#include "app/litigation/import/sheet_title.h"
+#include "base/wiped_buf.h"
+#include "litigation/suit_field_schema.h"
+
+#define BALANCE_DAY "balance_on"
+
+/* --- what is asked ---------------------------------------------------------------------------- */
+
+/* A field is asked for if the sheet has the field `with`, lacks `unless`, and `applies`. */
+static const struct question {
+    const char *kind, *field, *if_unknown;
+    const char *with, *unless;
+    bool (*applies)(const struct import_sheet *s);
+} questions[] = {
+    {"cases", "sub_branch", .if_unknown = "归上传人所在的支行或分行"},
+    {"cases", "officer", .if_unknown = "暂由提交人经办"},
+    {"cases", "court", .if_unknown = "不能起草申请书"},
+    {"cases", "guarantees", "申请书不写明保证方式", .with = "guarantors"},
+    {"cases", BALANCE_DAY, "余额只存为备注", .with = "principal"},
+    {"cases", "principal", "没有欠款金额", .with = "borrowers"},
+    {"cases", "interest", "基准日之前的利息不计入欠款", .with = "principal"},
+    {"cases", "yearly_rate", "余额不续计利息", .with = "principal"},
+    {"cases", "compound_rate", "不续计复利", .with = "interest"},
+    {"cases", "delay", "判决的照计，调解的暂不计", .with = "principal"},
+    {"loans", "sub_branch", .if_unknown = "归上传人所在的支行或分行"},
+    {"loans", "signed_on", .if_unknown = "补齐后才能起草"},
+    {"loans", "contract_amount", .if_unknown = "补齐后才能起草"},
+    {"loans", "contract_from", .if_unknown = "补齐后才能起草"},
+    {"loans", "contract_to", .if_unknown = "补齐后才能起草"},
+    {"loans", "borrower_id", .if_unknown = "补齐后才能起草"},
+    {"loans", "lent", .if_unknown = "补齐后才能起草"},
+    {"loans", "lent_on", .if_unknown = "补齐后才能起草"},
+    {"loans", "due_on", .if_unknown = "补齐后才能起草"},
+    {"loans", "method", .if_unknown = "补齐后才能起草"},
+    {"loans", "principal", .if_unknown = "补齐后才能起草"},
+    {"loans", "rate", .if_unknown = "余额不续计利息"},
+    {"loans", "penalty_surcharge", "", .unless = "penalty_rate"},
+    {"loans", BALANCE_DAY, .if_unknown = "余额只存为备注"},
+    {"loans", "interest_complete", "起诉状保留其余利息", .with = "interest"},
+    {"loans", "balance_scope", "几笔借据余额相同的合同不导入", .applies = equal_balances_exist},
+    {"loans", "guarantee_mode", "补齐后才能起草", .with = "guarantors"},
+    {"loans", "guarantee_months", "补齐后才能起草", .with = "guarantors"}};
+
+static size_t find_field(const struct sheet_kind *k, const char *key)
+{
+    for (size_t i = 0; i < k->columns_n; i++)
+        if (strcmp(k->columns[i].key, key) == 0) return i;
+    return UNDECIDED;
+}
+
+static bool has_field(const struct import_sheet *s, const char *key)
+{
+    const size_t field = find_field(s->kind, key);
+    return field != UNDECIDED && import_sheet_has_column(s, field);
+}
+
+static bool is_worth_asking(const struct import_sheet *s, const struct question *q)
+{
+    if (q->with != NULL && !has_field(s, q->with)) return false;
+    if (q->unless != NULL && has_field(s, q->unless)) return false;
+    return q->applies == NULL || q->applies(s);
+}
+
+const char *sheet_answer_question(const struct import_sheet *s, size_t field)
+{
+    const struct sheet_column *column = &s->kind->columns[field];
+    if (s->layout->of_field[field] != NULL) return NULL;
+    const bool has_answer = sheet_answer_find(s, field) != NULL;
+    for (const struct question *q = questions; q < questions + COUNT_OF(questions); q++)
+        if (strcmp(q->kind, s->kind->name) == 0 && strcmp(q->field, column->key) == 0)
+            return has_answer || is_worth_asking(s, q) ? q->if_unknown : NULL;
+    if ((column->traits & COLUMN_REQUIRED) != 0) return "本表不能导入";
+    return has_answer || sheet_assignment_expects(column) ? "" : NULL;
+}
+
+/* --- what may be answered --------------------------------------------------------------------- */
+
+/* What was agreed or drawn may well be one figure. What is still owed or was paid never is. */
+static bool is_granted_amount(const struct sheet_column *c)
+{
+    return spaced_list_contains_word(BYTES_LIT("lent contract_amount guarantee_max security_max"),
+                                     bytes_str(c->key));
+}
+
+bool sheet_answer_may_share(const struct import_sheet *s, size_t field, const struct file_column *c)
+{
+    if (c->use.field >= KEPT_AS_TEXT) return false;
+    const struct sheet_column *own = &s->kind->columns[field],
+                              *other = &s->kind->columns[c->use.field];
+    if (own->type != other->type || ((own->traits ^ other->traits) & COLUMN_PROPORTION) != 0)
+        return false;
+    return own->type != FIELD_MONEY || (is_granted_amount(own) && is_granted_amount(other));
+}
+
+static const char *take_shared_column(const struct import_sheet *s, struct field_answer *a)
+{
+    POOL_EACH(c, s->layout->columns)
+        if (strcmp(c->heading, a->choice.column) == 0 && sheet_answer_may_share(s, a->field, c))
+            a->column = c;
+    return a->column != NULL ? NULL : "不能使用所选的列：请另选一列";
+}
+
+static enum gz_err take_value(struct import_sheet *s, struct field_answer *a)
+{
+    DEFER(wiped_buf_fini) struct buf memory = {0};
+    TRY(buf_reserve(&memory, ROW_MEMORY));
+    struct row_reading r = {s, .arena = {.p = memory.p, .cap = ROW_MEMORY}};
+    const size_t       faults_n = s->file->faults.n;
+    r.row.cells = pool_alloc(s->pool, s->kind->columns_n * sizeof *r.row.cells);
+    if (r.row.cells == NULL) return GZ_MEMORY;
+    TRY(sheet_cells_read_answer(&r, a->field, bytes_str(a->choice.value)));
+    s->file->faults.n = faults_n; /* They are the answer's, and no row's. */
+    const struct import_cell *cell = &r.row.cells[a->field];
+    const bool                is_amount = s->kind->columns[a->field].type == FIELD_MONEY;
+    if (r.row.faults.n > 0) a->fault = r.row.faults.all->cause;
+    else if (cell->set_aside != NULL) a->fault = cell->set_aside;
+    else if (is_amount && cell->n > 0 && strcmp(cell->all[0], "0.00") != 0)
+        a->fault = "各行的金额不同：请选择所在的列，均为零的填 0";
+    else a->value = *cell;
+    return GZ_OK;
+}
+
+/* --- where answers come from ------------------------------------------------------------------ */
+
+const struct field_answer *sheet_answer_find(const struct import_sheet *s, size_t field)
+{
+    POOL_EACH(a, s->layout->answers)
+        if (a->field == field) return a;
+    return NULL;
+}
+
+static enum gz_err add_answer(struct import_sheet *s, struct field_choice choice,
+                              enum use_origin origin)
+{
+    const size_t field = find_field(s->kind, choice.field);
+    if (field == UNDECIDED || s->layout->of_field[field] != NULL) return GZ_OK;
+    if (sheet_answer_find(s, field) != NULL) return GZ_OK;
+    struct field_answer a = {field, origin,
+                             .choice = {s->kind->columns[field].key,
+                                        sheet_layout_copy_text(s->pool, bytes_str(choice.value)),
+                                        pool_copy_string(s->pool, bytes_str(choice.column))}};
+    if (a.choice.column[0] != 0) a.fault = take_shared_column(s, &a);
+    else TRY(take_value(s, &a));
+    if (a.fault != NULL)
+        import_sheet_block(s, NULL, "%s：%s", s->kind->columns[field].heading, a.fault);
+    POOL_APPEND(s->pool, s->layout->answers, &a);
+    return pool_check_for_failed_allocation(s->pool);
+}
+
+/* Last month's day must never date this month's figures. */
+static bool holds_for_next_file(const struct import_sheet *s, const struct field_choice *choice)
+{
+    const size_t field = find_field(s->kind, choice->field);
+    if (field == UNDECIDED) return false;
+    return choice->column[0] != 0 ||
+           (choice->value[0] != 0 && s->kind->columns[field].type != FIELD_DATE);
+}
+
+enum gz_err sheet_answer_settle_all(struct import_sheet *s)
+{
+    const struct sheet_choice *chosen = sheet_assignment_chosen(s),
+                              *earlier = sheet_assignment_remembered(s);
+    const char *day = NULL;
+    if (chosen != NULL)
+        POOL_EACH(choice, chosen->fields) TRY(add_answer(s, *choice, BY_CHOICE));
+    if (earlier != NULL)
+        POOL_EACH(choice, earlier->fields)
+            if (holds_for_next_file(s, choice)) TRY(add_answer(s, *choice, BY_MEMORY));
+    /* An upload that a release stored has no answers, and must read as its submitter saw it. */
+    if (s->file->reading->source.remembered != NULL && has_field(s, "principal"))
+        TRY(sheet_title_find_day(s, &day));
+    return day == NULL ? GZ_OK
+                       : add_answer(s, (struct field_choice){BALANCE_DAY, day, ""}, BY_GUESS);
+}

@@ -1,0 +1,17 @@
+/* The fields that have no column of their own. The page asks for those that are needed, and an
+ * answer gives the field one value for the whole sheet, or another field's column. A field without
+ * an answer is unknown. */
+#pragma once
+#include "app/litigation/import/sheet_layout.h"
+
+/* Takes the answers that were chosen, remembered or proposed, for a sheet whose columns are
+ * assigned. An answer that cannot be used holds back the file. */
+enum gz_err                sheet_answer_settle_all(struct import_sheet *s);
+/* Returns NULL if nobody has answered or proposed anything for the field. */
+const struct field_answer *sheet_answer_find(const struct import_sheet *s, size_t field);
+/* Whether the field may take a column that already has a use. */
+bool                       sheet_answer_may_share(const struct import_sheet *s, size_t field,
+                                                  const struct file_column *c);
+/* Returns what follows if the field stays unknown, which may be "". It is NULL if the page need not
+ * ask for the field. Call it after the rows are read. */
+const char                *sheet_answer_question(const struct import_sheet *s, size_t field);

@@ -1,0 +1,176 @@
+#!/usr/bin/python3
+"""A gap in a sheet refuses no row, and stops only what depends on it. All people are invented."""
+import tempfile
+from datetime import date, timedelta
+
+from support.alone import OFFICER, PASSWORD, REVIEWER, Alone, save_first_settings
+from support.bank.sheet_import import SheetImport
+from support.consortium import Checks
+from support.suits.motions import BankStaffClient, draft, motion_api_path
+from support.suits.settlements import pdf_text
+from support.waiting import until
+
+from old_cases import as_csv, old_case
+from old_loans import NUMBERS
+
+check = Checks()
+TODAY = date.today()
+DAY = TODAY - timedelta(30)
+
+
+class Desk:
+    def __init__(self, bank):
+        bank.sign_in(OFFICER)
+        save_first_settings(bank.sign_in(REVIEWER))
+        self.officer, self.reviewer = (BankStaffClient(bank.port, name, PASSWORD)
+                                       for name in (OFFICER, REVIEWER))
+
+    def upload(self, *sheets):
+        files = {}
+        for n, rows in enumerate(sheets):
+            names = list(dict.fromkeys(name for row in rows for name in row))
+            files[f"{n}.csv"] = as_csv([names, *([row.get(name, "") for name in names]
+                                                 for row in rows)])
+        return SheetImport(self.officer, files)
+
+    def carry_out(self, one):
+        """Returns the preview's items by contract number."""
+        items = items_of(one)
+        done = one.carry_out(self.reviewer)
+        check("every row is imported", done["state"] == "done" and done["refused"] == 0,
+              (done, [item["faults"] for item in items.values()]))
+        return items
+
+    def suit(self, contract):
+        return until(lambda: next((one for one in self.officer.must_send("suits")["suits"]
+                                   if one["contract_no"] == contract and "owed" in one), None))
+
+    def page(self, contract, part):
+        return self.officer.must_send(f"suits/{self.suit(contract)['reference']}/{part}")
+
+    def application(self, contract):
+        suit = self.suit(contract)["reference"]
+        path = motion_api_path(draft(self.officer, suit, "enforcement"))
+        return "".join(pdf_text(self.officer.must_send(f"{path}/papers/1")).split())
+
+
+def items_of(one):
+    return {item["contract_no"]: item for item in one.preview()["items"]}
+
+
+def case(n, contract, **cells):
+    """A judged case that owes 100,000.00 and 500.00 on DAY. Nobody has applied for enforcement."""
+    return old_case(3 * n, TODAY, OFFICER) | {
+        "合同编号": contract, "经办支行": "", "余额基准日": str(DAY), "本金": "100000",
+        "利息": "500", "加倍利息": "0", "年利率": "7.2%", "复利年利率": "0",
+        "此后的加倍利息": "不计"} | cells
+
+
+def check_cases(desk):
+    gaps = {
+        "WHOLE": {}, "RATE": {"年利率": "", "保证方式": ""}, "COMPOUND": {"复利年利率": ""},
+        "SETTLED": {"结案方式": "调解", "此后的加倍利息": ""}, "DAY": {"余额基准日": ""},
+        "COURT": {"法院": "", "经办人": ""},
+        "KIND": {"查封财产": "槐安路房产；一批货", "财产种类": ""},
+        "PAID": {"执行结果": "执行完毕", "本金": "0", "利息": "0", "诉讼费": "1197"},
+        "END": {"执行结束日": str(DAY)}, "APPEAL": {"二审结果": "维持原判"},
+        "RESULT": {"二审裁判日": str(TODAY - timedelta(560))}}
+    rows = [case(n, contract, **cells) for n, (contract, cells) in enumerate(gaps.items())]
+    rows.append({"合同编号": "BARE", "借款人": "石青禾", "案号": "【2024】鲁9902民初9号"})
+    items = desk.carry_out(desk.upload(rows))
+    totals = {contract: item.get("debt_today") for contract, item in items.items()}
+    check("only a known rate runs, and only a dated balance is a debt", [totals[one] for one in (
+        "WHOLE", "RATE", "COMPOUND", "DAY", "PAID")] == [
+            "101100.00", "100500.00", "101100.00", None, "0.00"], totals)
+    notices = {"RATE": "年利率不详", "COMPOUND": "复利年利率不详", "DAY": "余额只存为备注",
+               "SETTLED": "是否计加倍利息不详", "COURT": "暂由提交人经办", "KIND": "不提醒续封",
+               "END": "执行结果不详", "APPEAL": "二审裁判日不详", "PAID": "只存为备注"}
+    for contract, words in notices.items():
+        check(f"the preview says {words}", words in str(items[contract]["notices"])
+              and words not in str(items["WHOLE"]["notices"]), items[contract])
+    check("the list and the case say that the balance stands still",
+          desk.suit("RATE")["owed"].get("lacks_rate")
+          and "lacks_rate" not in desk.suit("WHOLE")["owed"]
+          and "利率不详" in str(desk.page("RATE", "judged")), desk.suit("RATE"))
+    text = desk.application("RATE")
+    check("the application reserves the interest, and invents no kind of guarantee",
+          "起的利息尚未核算" in text and "连知远对上述债务承担文书确定的责任" in text, text)
+    check("or the compound interest", "起的复利尚未核算" in desk.application("COMPOUND"))
+    check("or a settlement's delay interest",
+          "加倍部分债务利息尚未核算" in desk.application("SETTLED"))
+    check("an unknown court stops the application",
+          "法院未登记" in str(desk.page("COURT", "motions")))
+    check("an undated balance is a memo", "100000" in str(desk.page("DAY", "memos")))
+    days = str(desk.page("KIND", "days"))
+    check("a freeze whose name tells its kind is watched",
+          "槐安路房产" in days and "一批货" not in days)
+    check("a number in Chinese brackets is read", "（2024）鲁9902民初9号" in str(desk.suit("BARE")))
+    again = items_of(desk.upload(rows))
+    check("the same gaps change nothing", {one["verdict"] for one in again.values()} == {"equal"},
+          [one for one in again.values() if one["verdict"] != "equal"])
+    filled = desk.carry_out(desk.upload([case(n, contract) for n, contract in enumerate(gaps)
+                                         if contract in ("RATE", "DAY", "COURT")]))
+    check("a later file fills them", {one["debt_today"] for one in filled.values()} == {"101100.00"}
+          and "法院未登记" not in str(desk.page("COURT", "motions")), filled)
+
+
+def loan(contract, **cells):
+    return {"合同编号": contract, "借据编号": f"J{contract}", "借款人": "岑望舒",
+            "借款人证件号码": NUMBERS["岑望舒"], "放款金额": "200000", "放款日": "2025-04-15",
+            "到期日": "2026-04-14", "年利率": "7.2%", "还款方式": "利随本清",
+            "余额基准日": str(DAY), "本金余额": "150000", "欠息": "7875"} | cells
+
+
+def check_loans(desk):
+    lacking = list(loan(""))[3:]
+    rows = [loan(f"G{n}", **{name: ""}) for n, name in enumerate(lacking)]
+    rows.append({"合同编号": "G99", "借款人": "云汀市竹君食品有限公司"})
+    items = desk.carry_out(desk.upload(rows))
+    for name, stop in (("借款人证件号码", "身份证号码"), ("余额基准日", "缺少账面余额")):
+        stops = items[f"G{lacking.index(name)}"]["stops"]
+        check(f"without {name} the draft is stopped", stop in str(stops), stops)
+    again = items_of(desk.upload(rows))
+    check("the same gaps change nothing", {one["verdict"] for one in again.values()} == {"equal"},
+          [one for one in again.values() if one["verdict"] != "equal"])
+    filled = desk.carry_out(desk.upload([loan(f"G{n}") for n in range(len(lacking))]))
+    outcomes = {(one["verdict"], one.get("bank_balance")) for one in filled.values()}
+    check("a later file fills them", outcomes == {("changed", "157875.00")}, filled)
+    check("equal balances of two contracts need no answer",
+          "余额口径" not in desk.upload([loan("A"), loan("B")]).questions())
+    one = desk.upload([loan("TWO"), loan("TWO", 借据编号="J2", 放款日="2025-04-16")])
+    check("equal balances of one contract wait for an answer",
+          "另一笔借据相同" in str(items_of(one)["TWO"]["faults"]), one.draft["preview"])
+    one.answer("余额口径", one.questions()["余额口径"]["options"][0]["value"])
+    check("which lets them in", items_of(one)["TWO"].get("bank_balance") == "315750.00",
+          one.draft["preview"])
+
+
+def check_reversals(desk):
+    def paid(contract, *sums):
+        return [{"合同编号": contract, "还款日期": f"2026-05-1{n} 21:05:33", "还款金额": one}
+                for n, one in enumerate(sums)]
+
+    loans = [loan(contract, 本金余额="", 欠息="") for contract in ("R1", "R2", "R3")]
+    rows = [*paid("R1", "310"), *paid("R2", "310", "310", "-310.00"), *paid("R3", "300", "-310")]
+    items = items_of(desk.upload(loans, rows))
+    check("a negative sum cancels an equal earlier payment",
+          items["R2"]["debt_today"] == items["R1"]["debt_today"], items)
+    check("and no other", "找不到所冲正的还款" in str(items["R3"]["faults"]), items["R3"])
+    desk.carry_out(desk.upload(loans[:2], [*paid("R1", "310"), *paid("R2", "310", "310")]))
+    later = desk.carry_out(desk.upload(rows[:4]))
+    check("also one that an earlier file brought",
+          later["R2"]["debt_today"] == items["R1"]["debt_today"], later)
+
+
+def main():
+    with tempfile.TemporaryDirectory() as place, Alone(place) as bank:
+        bank.start()
+        desk = Desk(bank)
+        check_cases(desk)
+        check_loans(desk)
+        check_reversals(desk)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
