@@ -24,11 +24,18 @@ const mayImport = hasPermission('suit.enter')
 const work = useDraft(mayImport)
 const { draft, survey, files } = work
 const submitted = ref(0)
-// The preview appears above the columns, at whose foot it was asked for.
-watch(
-  () => draft.value.preview,
-  (preview) => preview && scrollTo(0, 0),
-)
+
+const STEPS = { file: '选择文件', columns: '对应各列', preview: '预览结果' }
+type Step = keyof typeof STEPS
+const step = ref<Step>('file')
+const furthest = computed((): Step => {
+  if (draft.value.preview) return 'preview'
+  return survey.value ? 'columns' : 'file'
+})
+const isReached = (one: Step) =>
+  ({ file: true, columns: !!survey.value, preview: !!draft.value.preview })[one]
+watch(furthest, (reached) => (step.value = reached))
+watch(step, () => scrollTo(0, 0))
 
 const reviewed = computed(() => data.value?.imports.find(({ id }) => id === draft.value.reviewed))
 const isFixed = computed(() => !!draft.value.reviewed)
@@ -44,7 +51,10 @@ const changeWords = (words: Survey['words']) => work.choose('choose', { ...surve
 const lacking = computed(() => {
   const sheets = survey.value?.sheets.filter(({ kind }) => kind !== 'none') ?? []
   const unconfirmed = sheets.flatMap((s) => s.columns).filter((c) => c.needs_confirmation).length
-  if (sheets.some(({ missing }) => missing.length)) return '还有必需的列未对应。'
+  const missing = sheets.flatMap((s) => s.missing)
+  const wrong = sheets.flatMap((s) => s.questions).find(({ fault }) => fault)
+  if (missing.length) return `还有必需的列未对应：${missing.join('、')}。`
+  if (wrong) return `${wrong.label}：${wrong.fault}`
   return unconfirmed ? `还有 ${unconfirmed} 列金额或利率待核对：请确认含义和单位后勾选。` : ''
 })
 
@@ -54,8 +64,9 @@ const nextActs = computed((): PageAction[] => {
   if (reviewed.value?.state !== 'waiting' || reviewed.value.is_own) return []
   const says =
     '批准后按本预览写入新增和变更的内容，案件的余额即为本人批准的核定余额。导入不能整批撤销。'
+  const giveBack = { key: 'return', name: '退回', fields: [{ key: 'reason', label: '理由' }] }
   return hasPermission('suit.confirm')
-    ? [{ key: 'approve', name: '批准导入', main: true, says }]
+    ? [{ key: 'approve', name: '批准导入', main: true, says }, giveBack]
     : []
 })
 const post = async (body: object) => {
@@ -64,20 +75,21 @@ const post = async (body: object) => {
   await reload()
   session.value = (await getJson('/api/session')) as Session
 }
-const submitOrApprove = async ({ key: act }: PageAction) => {
-  await post({ act, id: `${draft.value.reviewed ?? ''}`, draft: draft.value.draft })
-  work.reload()
-}
 const actOnImport = async ({ id }: Import, { key: act }: PageAction, values: Values) => {
   if (act === 'review') return work.review(id)
   await post({ ...values, act, id: `${id}` })
   if (draft.value.reviewed === id) work.reload()
 }
+const submitOrDecide = async (action: PageAction, values: Values) => {
+  if (action.key === 'return') return actOnImport(reviewed.value!, action, values)
+  await post({ act: action.key, id: `${draft.value.reviewed ?? ''}`, draft: draft.value.draft })
+  work.reload()
+}
 </script>
 
 <template>
   <PageHeader title="导入贷款和案件">
-    上传本行的表格，对应各列，预览结果，经复核人批准后导入。导入不通知客户和法院。
+    复核人批准后导入，不通知客户和法院。
     <template #do>
       <el-button v-if="draft.preview || survey || isFixed" @click="work.discard">{{
         isFixed ? '关闭预览' : '放弃本次上传'
@@ -85,12 +97,29 @@ const actOnImport = async ({ id }: Import, { key: act }: PageAction, values: Val
     </template>
   </PageHeader>
   <div class="stack parts">
-    <ImportFiles v-if="mayImport && !isFixed" :files="files" @change="work.upload" />
+    <nav v-if="mayImport" class="steps" aria-label="导入的步骤">
+      <button
+        v-for="(name, key, i) in STEPS"
+        :key="key"
+        type="button"
+        :aria-current="step === key ? 'step' : undefined"
+        :disabled="!isReached(key)"
+        @click="step = key"
+      >
+        {{ i + 1 }} {{ name }}
+      </button>
+    </nav>
+    <ImportFiles
+      v-if="mayImport && !isFixed"
+      v-show="step === 'file'"
+      :files="files"
+      @change="work.upload"
+    />
     <p v-if="submitted && draft.state === 'none'" role="status">
       第 {{ submitted }} 批已提交，请另一名复核人在本页批准。
     </p>
     <ImportPreview
-      v-if="draft.preview"
+      v-if="draft.preview && step === 'preview'"
       :key="draft.draft"
       :preview="draft.preview"
       :name="isFixed ? `第 ${draft.reviewed} 批` : '预览'"
@@ -106,9 +135,9 @@ const actOnImport = async ({ id }: Import, { key: act }: PageAction, values: Val
       <p v-if="draft.preview.has_rest && draft.preview.can_go_ahead" class="soft">
         有误的不导入，也不影响其余的。请下载后按所注原因修改，再次上传。
       </p>
-      <ActionButtons :acts="nextActs" :run="submitOrApprove" />
+      <ActionButtons :acts="nextActs" :run="submitOrDecide" />
     </ImportPreview>
-    <template v-if="survey">
+    <template v-if="survey && step === 'columns'">
       <SheetColumns
         v-for="(sheet, i) in survey.sheets"
         :key="sheet.name"
@@ -125,7 +154,7 @@ const actOnImport = async ({ id }: Import, { key: act }: PageAction, values: Val
       />
     </template>
     <div
-      v-if="refusal || draft.says || (survey && !draft.preview)"
+      v-if="refusal || draft.says || (step === 'columns' && !isFixed)"
       class="panel next"
       aria-live="polite"
     >
@@ -139,27 +168,51 @@ const actOnImport = async ({ id }: Import, { key: act }: PageAction, values: Val
       </p>
       <p v-else :class="{ soon: lacking }">{{ lacking || '预览不保存任何记录。' }}</p>
       <el-button
-        v-if="survey && !isFixed"
+        v-if="step === 'columns' && !isFixed"
         type="primary"
         :disabled="!!lacking || !!draft.total"
         @click="work.choose('try')"
         >预览导入结果</el-button
       >
     </div>
-    <section class="panel import-part" aria-label="导入记录">
+    <section v-if="step === 'file'" class="panel import-part" aria-label="导入记录">
       <div class="bar"><h2>导入记录</h2></div>
       <EmptyState v-if="error" kind="error" title="导入记录加载失败" :says="error" />
       <EmptyState v-else-if="!data" kind="loading" />
       <EmptyState v-else-if="!data.imports.length" kind="empty" title="暂无导入记录" />
       <ImportHistory v-else :imports="data.imports" :run="actOnImport" />
     </section>
-    <UndatedCases v-if="data?.undated.length" :cases="data.undated" />
+    <UndatedCases v-if="step === 'file' && data?.undated.length" :cases="data.undated" />
   </div>
 </template>
 
 <style scoped>
 .parts {
   grid-template-columns: minmax(0, 1fr);
+}
+.steps {
+  display: flex;
+  gap: 4px;
+  border-bottom: 1px solid var(--line);
+}
+.steps button {
+  padding: 6px 14px;
+  border: 0;
+  border-bottom: 3px solid transparent;
+  background: none;
+  color: var(--ink-2);
+  font: inherit;
+  white-space: nowrap;
+  cursor: pointer;
+}
+.steps button:disabled {
+  color: var(--ink-3);
+  cursor: default;
+}
+.steps button[aria-current] {
+  border-color: var(--brand);
+  color: var(--brand-dark);
+  font-weight: 600;
 }
 .next {
   position: sticky;

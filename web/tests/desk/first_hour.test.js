@@ -102,7 +102,7 @@ part('a workbook in the words of the bank is assigned and previewed with its sca
   await sees(officer, '还有必需的列未对应')
   await checkStep(officer, 'import-guessed')
   for (const [heading, field] of Object.entries(COLUMNS))
-    await officer.getByLabel(`“${heading}”导入为`).selectOption({ label: `${field}（必需）` })
+    await officer.getByLabel(`“${heading}”导入为`).selectOption({ label: field })
   await officer.getByLabel('“息月清本尾清”导入为').selectOption({ label: '按月付息到期还本' })
   await sees(officer, '列金额或利率待核对')
   assert.doesNotMatch(await officer.getByLabel('“逾期加收比例”的单位').innerText(), /利率/)

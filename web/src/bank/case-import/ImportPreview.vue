@@ -15,9 +15,11 @@ const search = ref('')
 const remark = ref(-1)
 const page = ref(0)
 const scansShown = ref(10)
-watch([tab, search, remark], () => (page.value = 0))
+const showsRoutine = ref(false)
+watch([tab, search, remark, showsRoutine], () => (page.value = 0))
 
-const unit = computed(() => (props.preview.kind === 'cases' ? '件' : '笔'))
+const isLoan = computed(() => props.preview.kind !== 'cases')
+const unit = computed(() => (isLoan.value ? '笔' : '件'))
 const heading = computed(() => {
   const { counts, can_go_ahead: canGoAhead, label } = props.preview
   const wrong = counts.wrong ? `，${counts.wrong} ${unit.value}有误` : ''
@@ -34,13 +36,24 @@ const common = computed(() => commonRemarks(props.preview.items))
 const commonTexts = computed(() => common.value.map(({ text }) => text))
 const rankOf = (item: Item) => 2 * ORDER.indexOf(item.verdict) + Number(!item.stops.length)
 const sorted = computed(() => [...props.preview.items].sort((a, b) => rankOf(a) - rankOf(b)))
-const found = computed(() =>
+const matching = computed(() =>
   sorted.value.filter(
     (item) =>
       (tab.value === 'all' || item.verdict === tab.value) &&
       (common.value[remark.value]?.items.has(item) ?? true) &&
       `${item.contract_no} ${item.borrower}`.includes(search.value.trim()),
   ),
+)
+/** Rows whose only news is a later day's balance are one line, unless a person looks for some. */
+const routineN = computed(() =>
+  search.value.trim() || remark.value >= 0
+    ? 0
+    : matching.value.filter((item) => item.is_routine).length,
+)
+const found = computed(() =>
+  showsRoutine.value || !routineN.value
+    ? matching.value
+    : matching.value.filter((item) => !item.is_routine),
 )
 const pages = computed(() => Math.ceil(found.value.length / PAGE_ROWS))
 const listed = computed(() =>
@@ -51,6 +64,11 @@ const sums = computed(() =>
     .map(({ column, sum }) => `${column} ${formatYuan(sum)} 元`)
     .join('，'),
 )
+const otherColumns = computed(() => {
+  const { memo_columns: memos = [], read_as: reading } = props.preview.reading ?? {}
+  const all = { 存为备注: memos, 不导入: reading?.passed_over ?? [] }
+  return Object.fromEntries(Object.entries(all).filter(([, columns]) => columns.length))
+})
 const toggleRemark = (index: number) => {
   remark.value = remark.value === index ? -1 : index
   tab.value = 'all'
@@ -75,19 +93,25 @@ const toggleRemark = (index: number) => {
       <p v-if="preview.reading?.passed_lines?.length" class="note">
         第 {{ preview.reading.passed_lines.join('、') }} 行是合计、表头、说明或示例，已跳过。
       </p>
+      <p v-if="preview.reading?.hidden_rows" class="soon">
+        表中有 {{ preview.reading.hidden_rows }} 行被隐藏或筛选掉，它们也会导入。
+      </p>
+      <p v-for="(columns, use) in otherColumns" :key="use" class="note">
+        {{ use }}的列：<span translate="no">{{ columns.join('、') }}</span>
+      </p>
       <p v-if="preview.scans" class="soft">
         扫描件 {{ preview.scans }} 份，{{ preview.scans - preview.unused_scans.length }} 份已对应。
       </p>
       <slot />
     </div>
-    <ol v-if="common.length" class="remarks" aria-label="共同的原因">
+    <ul v-if="common.length" class="remarks" aria-label="共同的原因">
       <li v-for="(one, i) in common" :key="i">
-        <span :class="one.look">{{ i + 1 }}. {{ one.text }}</span>
+        <span :class="one.look">{{ one.text }}</span>
         <button type="button" class="link only" @click="toggleRemark(i)">
           {{ remark === i ? '查看全部' : `查看这 ${one.items.size} ${unit}` }}
         </button>
       </li>
-    </ol>
+    </ul>
     <div v-if="preview.unused_scans.length" class="remarks">
       <h3 class="soon">{{ preview.unused_scans.length }} 份扫描件不会导入</h3>
       <p v-for="(scan, i) in preview.unused_scans.slice(0, scansShown)" :key="i">
@@ -107,13 +131,24 @@ const toggleRemark = (index: number) => {
         <el-button size="small" :disabled="page === 0" @click="page--">上一页</el-button>
         <el-button size="small" :disabled="page + 1 >= pages" @click="page++">下一页</el-button>
       </div>
-      <table class="sheet rows">
+      <p v-if="routineN" class="remarks">
+        <span
+          >{{ routineN }} {{ unit }}只有新基准日的余额，照常导入。<button
+            type="button"
+            class="link"
+            @click="showsRoutine = !showsRoutine"
+          >
+            {{ showsRoutine ? '收起' : '展开' }}
+          </button></span
+        >
+      </p>
+      <table v-if="listed.length" class="sheet rows">
         <thead>
           <tr>
             <th class="verdict">结果</th>
             <th class="who">借款人和合同</th>
             <th class="figure right">账面余额（元）</th>
-            <th class="figure right">同日计算（元）</th>
+            <th v-if="isLoan" class="figure right">同日计算（元）</th>
             <th class="figure right">今日欠款（元）</th>
             <th class="figure">最近的期限</th>
             <th>变更和待处理事项</th>
@@ -125,6 +160,7 @@ const toggleRemark = (index: number) => {
             :key="`${item.sheet} ${item.line} ${item.contract_no}`"
             :item="item"
             :common="commonTexts"
+            :is-loan="isLoan"
           />
         </tbody>
       </table>

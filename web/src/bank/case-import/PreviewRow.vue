@@ -6,7 +6,7 @@ import { remarksOf, VERDICTS } from './remarks'
 import type { Item } from './types'
 
 /** What the import would do with one loan or case. `common` has the sentences said above it. */
-const props = defineProps<{ item: Item; common: string[] }>()
+const props = defineProps<{ item: Item; common: string[]; isLoan: boolean }>()
 const CHANGES_SHOWN = 8
 const showsAll = ref(false)
 const changes = computed(() =>
@@ -16,8 +16,8 @@ const changes = computed(() =>
 )
 const remarks = computed(() =>
   remarksOf(props.item)
-    .map((one) => ({ ...one, number: props.common.indexOf(one.text) + 1 }))
-    .sort((a, b) => a.number - b.number),
+    .map((one) => ({ ...one, isCommon: props.common.includes(one.text) }))
+    .sort((a, b) => Number(a.isCommon) - Number(b.isCommon)),
 )
 const withGroupedDigits = (text: string) =>
   /^[1-9]\d*\.\d\d$/.test(text) ? formatYuan(text) : text
@@ -38,7 +38,7 @@ const differs = computed(() => {
     <td>
       {{ item.borrower }}
       <p class="note" translate="no">{{ item.contract_no || item.sheet }}</p>
-      <p class="note">
+      <p v-if="isLoan" class="note">
         <span v-for="(fact, i) in item.facts" :key="i" class="fact">
           {{ fact.label }} <span translate="no">{{ withGroupedDigits(fact.value) }}</span>
         </span>
@@ -49,11 +49,11 @@ const differs = computed(() => {
       <p class="note">{{ item.balance_on }}</p>
     </td>
     <td v-else></td>
-    <td v-if="item.debt_on_balance_day" class="right" data-label="同日计算的欠款">
+    <td v-if="isLoan && item.debt_on_balance_day" class="right" data-label="同日计算的欠款">
       <span class="num">{{ formatYuan(item.debt_on_balance_day) }}</span>
       <p v-if="differs" class="note soon">与账面不同</p>
     </td>
-    <td v-else></td>
+    <td v-else-if="isLoan"></td>
     <td v-if="item.debt_today" class="right" data-label="今日欠款">
       <span class="num">{{ formatYuan(item.debt_today) }}</span>
     </td>
@@ -77,15 +77,15 @@ const differs = computed(() => {
         </button>
       </p>
       <component
-        :is="one.number ? 'span' : 'p'"
+        :is="one.isCommon ? 'span' : 'p'"
         v-for="(one, i) in remarks"
         :key="`remark ${i}`"
         class="remark"
         :class="one.look"
-        :title="one.number ? one.text : undefined"
+        :title="one.isCommon ? one.text : undefined"
       >
         <span v-if="one.place" translate="no">{{ `${one.place} ` }}</span>{{
-          one.number ? `见第 ${one.number} 条` : one.text
+          one.isCommon ? one.name : one.text
         }}
       </component>
     </td>

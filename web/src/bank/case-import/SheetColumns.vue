@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import SheetQuestions from './SheetQuestions.vue'
 import type { Column, Sheet, Survey } from './types'
 
 /** One sheet of the upload: what it holds, and what each of its columns means. */
@@ -22,10 +23,17 @@ const valueOf = (event: Event) => (event.target as HTMLSelectElement).value
 
 /** Without columns, the server guesses them anew for the kind. */
 const chooseKind = (event: Event) =>
-  emit('change', { ...props.sheet, kind: valueOf(event), columns: [], missing: [] })
-/** A field has one column, so the column that had it is kept as text. */
+  emit('change', { ...props.sheet, kind: valueOf(event), columns: [], missing: [], questions: [] })
+const isAmount = (use?: string) => fields.value.some((one) => one.value === use && one.is_amount)
+const addendsOf = (column: Column) =>
+  props.sheet.columns
+    .filter((other) => other !== column && other.use === column.use && isAmount(column.use))
+    .map(({ heading }) => `“${heading}”`)
+    .join('')
+/** Amounts are added. Any other field has one column, so the one that had it is kept as text. */
 const changeColumn = (column: Column, change: Partial<Column>) => {
-  const isTaken = (other: Column) => other.use === change.use && other.use !== 'none'
+  const isTaken = (other: Column) =>
+    other.use === change.use && other.use !== 'none' && !isAmount(change.use)
   const columns = props.sheet.columns.map((other): Column => {
     if (other === column) return { ...other, ...change }
     return isTaken(other) ? { ...other, use: 'text', unit: undefined } : other
@@ -58,14 +66,15 @@ const chooseUnit = (column: Column, unit: string) =>
       <p class="soon">本表不会导入。</p>
       <p class="note" translate="no">{{ sheet.columns.map((c) => c.heading).join('、') }}</p>
     </div>
-    <div v-else-if="sheet.missing.length || sheet.unit_doubt" class="remarks">
-      <p v-if="sheet.missing.length" class="urgent">
-        还需要{{
-          sheet.missing.map((name) => `“${name}”`).join('')
-        }}：请在下方选择对应的列。表中没有的，请补上该列后重新上传。
-      </p>
-      <p v-if="sheet.unit_doubt" class="soon">{{ sheet.unit_doubt }}</p>
-    </div>
+    <template v-else>
+      <SheetQuestions
+        :sheet="sheet"
+        :fields="fields"
+        :is-fixed="isFixed"
+        @change="emit('change', $event)"
+      />
+      <p v-if="sheet.unit_doubt" class="remarks soon">{{ sheet.unit_doubt }}</p>
+    </template>
     <table v-if="kind" class="sheet rows">
       <thead>
         <tr>
@@ -99,12 +108,13 @@ const chooseUnit = (column: Column, unit: string) =>
                 {{ one.label }}
               </option>
               <option v-for="one in fields" :key="one.value" :value="one.value">
-                {{ one.label }}{{ one.required ? '（必需）' : '' }}
+                {{ one.label }}
               </option>
             </select>
             <p v-if="column.resembles" class="note soon">
               是否为“{{ column.resembles }}”？备注不参与计算
             </p>
+            <p v-else-if="addendsOf(column)" class="note soon">与{{ addendsOf(column) }}相加</p>
             <span v-else-if="column.use !== 'text'" class="note origin">{{
               ORIGINS[column.origin]
             }}</span>

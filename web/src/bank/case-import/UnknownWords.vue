@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import TypedValue from './TypedValue.vue'
 import type { Survey } from './types'
 
 /** The words, officers, sub-branches and courts that the program does not know, each once. */
@@ -9,8 +10,10 @@ const emit = defineEmits<{ change: [words: Field[]] }>()
 /** A meaning may be the empty text, so the drop-down's values are places in its options. */
 const placeOf = (field: Field, means?: string) =>
   field.options.findIndex(({ value }) => value === means)
-const chooseMeaning = (field: Field, word: string, event: Event) => {
-  const means = field.options[Number((event.target as HTMLSelectElement).value)]?.value
+const typedOf = (field: Field, means?: string) => (placeOf(field, means) < 0 ? (means ?? '') : '')
+const chosenIn = (field: Field, event: Event) =>
+  field.options[Number((event.target as HTMLSelectElement).value)]?.value
+const setMeaning = (field: Field, word: string, means?: string) => {
   const words = field.words.map((one) => (one.word === word ? { ...one, means } : one))
   emit(
     'change',
@@ -28,8 +31,8 @@ const chooseMeaning = (field: Field, word: string, event: Event) => {
     <table class="sheet rows">
       <thead>
         <tr>
-          <th>列</th>
-          <th>表中写作</th>
+          <th class="field">列</th>
+          <th class="word">表中写作</th>
           <th>导入为</th>
         </tr>
       </thead>
@@ -39,21 +42,42 @@ const chooseMeaning = (field: Field, word: string, event: Event) => {
           <td>
             <span translate="no">{{ one.word }}</span> <span class="note">{{ one.n }} 处</span>
           </td>
-          <td v-if="isFixed">{{ field.options[placeOf(field, one.means)]?.label ?? '未选择' }}</td>
+          <td v-if="isFixed">
+            {{ field.options[placeOf(field, one.means)]?.label ?? one.means ?? '未选择' }}
+          </td>
           <td v-else>
             <select
               :value="placeOf(field, one.means)"
               :aria-label="`“${one.word}”导入为`"
-              @change="chooseMeaning(field, one.word, $event)"
+              @change="setMeaning(field, one.word, chosenIn(field, $event))"
             >
-              <option :value="-1">未选择</option>
+              <option :value="-1">{{ typedOf(field, one.means) ? '另行填写' : '未选择' }}</option>
               <option v-for="(option, i) in field.options" :key="i" :value="i">
                 {{ option.label }}
               </option>
             </select>
+            <TypedValue
+              v-if="field.example !== undefined"
+              :value="typedOf(field, one.means)"
+              :label="`“${one.word}”的全称`"
+              :example="field.example"
+              @finish="setMeaning(field, one.word, $event || undefined)"
+            />
           </td>
         </tr>
       </tbody>
     </table>
   </section>
 </template>
+
+<style scoped>
+thead .field {
+  width: 19%;
+}
+thead .word {
+  width: 29%;
+}
+select {
+  width: 200px;
+}
+</style>

@@ -13,17 +13,21 @@ export const VERDICTS: Record<Item['verdict'], { name: string; tone: Tone }> = {
 /** A sentence about an item. Only `place` differs between items that have the same cause. */
 export interface Remark {
   text: string
+  /** The cause in a few words, without its remedy. */
+  name: string
   place?: string
   look: 'urgent' | 'soon' | 'soft'
 }
+const nameOf = (text: string) => text.split(/[：。]/)[0]!
 export const remarksOf = (item: Item): Remark[] => [
   ...item.faults.map(({ sheet, cell, column, cause }): Remark => ({
     text: column ? `${column}：${cause}` : cause,
+    name: column ? `${column}：${nameOf(cause)}` : nameOf(cause),
     place: sheet && sheet !== item.sheet ? `${sheet} ${cell}` : cell,
     look: 'urgent',
   })),
-  ...item.stops.map((text): Remark => ({ text, look: 'soon' })),
-  ...item.notices.map((text): Remark => ({ text, look: 'soft' })),
+  ...item.stops.map((text): Remark => ({ text, name: nameOf(text), look: 'soon' })),
+  ...item.notices.map((text): Remark => ({ text, name: nameOf(text), look: 'soft' })),
 ]
 
 const COMMON_FROM = 3
@@ -33,8 +37,8 @@ const LOOKS = ['urgent', 'soon', 'soft']
 export const commonRemarks = (items: Item[]): (Remark & { items: Set<Item> })[] => {
   const byText = new Map<string, Remark & { items: Set<Item> }>()
   for (const item of items)
-    for (const { text, look } of remarksOf(item)) {
-      if (!byText.has(text)) byText.set(text, { text, look, items: new Set() })
+    for (const { text, name, look } of remarksOf(item)) {
+      if (!byText.has(text)) byText.set(text, { text, name, look, items: new Set() })
       byText.get(text)!.items.add(item)
     }
   return [...byText.values()]

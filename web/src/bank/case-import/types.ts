@@ -8,6 +8,8 @@ export type Item = Schemas['ImportItem']
 export type Survey = Schemas['SheetSurvey']
 export type Sheet = Survey['sheets'][number]
 export type Column = Sheet['columns'][number]
+export type Question = Schemas['SheetQuestion']
+export type Field = Survey['kinds'][number]['fields'][number]
 export type Choices = Schemas['SheetChoices']
 
 export const IMPORTS = '/api/case-imports'

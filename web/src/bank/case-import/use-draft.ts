@@ -12,9 +12,12 @@ const FILES_MAX = 250
 const isSheetFile = (file: File) => /\.(xls[xmb]?|et|ods|csv|tsv|txt)$/i.test(file.name)
 
 const choicesOf = (survey: Survey): Choices => ({
-  sheets: survey.sheets.map(({ name, kind, columns }) => ({
+  sheets: survey.sheets.map(({ name, kind, columns, questions }) => ({
     name,
     kind,
+    fields: questions
+      .filter(({ origin }) => origin)
+      .map(({ field, value, column }) => ({ field, value, column })),
     columns: columns.map(({ heading, use, unit, needs_confirmation: isOpen }) => ({
       heading,
       use,

@@ -160,6 +160,7 @@ export const suitToListRow = (suit: ListedSuit): SuitListRow => {
     reason:
       recordsChangedNote(suit) ??
       (suit.owed?.stopped && describeStoppedSum(suit.owed)) ??
+      (suit.owed?.lacks_rate ? '利率不详' : undefined) ??
       (suit.owed?.omits_delay ? '加倍利息未核算' : undefined) ??
       origin ??
       (number ? '' : suit.reference),
