@@ -243,6 +243,7 @@ def schema(rows: list[Row]) -> str:
         "words": text("reason and remedy in one line"),
     }
     sometimes = {
+        "offers_books": {"type": "boolean", "description": "the reason 按账面余额起诉 lifts it"},
         "decision": text("the reason of whoever went on over it"),
         "lacks": text("of missing: what is to be filled in"),
         "evidence_kind": text("of proof and check: the kind of evidence"),

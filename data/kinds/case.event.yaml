@@ -49,4 +49,12 @@ fields:
   - {name: paper_says, label: 从凭据读出的二审结果的代码, type: text, max: 16, class: C2, mask: none, store: business, required: false}
   - {name: result_reason, label: 结果与文书不同的理由, type: text, max: 64, class: C2, mask: hidden, required: false}
   - {name: paper_reason, label: 采用该文书的理由, type: text, max: 64, class: C2, mask: hidden, required: false}
+  - {name: books.note_no, label: 账面余额的借据编号, type: text, max: 64, class: C2, mask: last6, store: business, required: false}
+  - {name: books.principal, label: 账面本金余额, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: books.interest, label: 账面欠息, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: books.penalty, label: 账面罚息, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: books.compound, label: 账面复利, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: books.overdue, label: 账面逾期本金, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: books.overdue_since, label: 账面首次逾期日, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}
+  - {name: books.complete, label: 账面欠息是否完整, type: enum, choices: [是, 否], class: C2, mask: none, store: business, required: false}
   - {name: file/1, label: 凭据, type: file, class: C2, mask: hidden, required: false}

@@ -16,4 +16,5 @@ fields:
   - {name: terms, label: 按贷款人设置计算的条件, type: text, max: 200, class: C1, mask: none, required: false}
   - {name: occurred_at, label: 生成时间, type: time, class: C2, mask: none, store: business, required: true}
   - {name: remainder, label: 前案判决未处理部分的计算条件, type: text, max: 4000, class: C2, mask: hidden, store: business, required: false}
+  - {name: basis, label: 作为起算点的账面余额, type: text, max: 12000, class: C2, mask: hidden, store: business, required: false}
   - {name: file/1, label: 材料, type: file, class: C2, mask: hidden, required: true}

@@ -1,4 +1,4 @@
-# 存证类别：账面余额。银行账上一笔借据在某日日终尚欠的金额，只用于核对，不改变计算的欠款。以日期最晚的一条为准。
+# 存证类别：账面余额。银行账上一笔借据在某日日终尚欠的金额，以日期最晚的一条为准；记录不能解释余额的，欠款从余额起算。
 kind: loan.balance
 label: 账面余额
 basis: contract
@@ -16,3 +16,7 @@ fields:
   - {name: balance.interest, label: 欠息余额, type: money, class: C2, mask: hidden, store: business, required: false}   # 未写罚息、复利余额的，可以是三项的合计
   - {name: balance.penalty, label: 罚息余额, type: money, class: C2, mask: hidden, store: business, required: false}
   - {name: balance.compound, label: 复利余额, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: balance.overdue, label: 逾期本金, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: overdue_since, label: 首次逾期日, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}
+  - {name: overdue_days, label: 逾期天数, type: text, max: 6, class: C2, mask: none, store: business, required: false}   # 含余额日当天；0 表示没有逾期
+  - {name: interest_complete, label: 欠息是否完整, type: enum, choices: [是, 否], class: C2, mask: none, store: business, required: false}   # 是：含表外欠息、罚息和复利，并计至余额日

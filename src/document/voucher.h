@@ -43,7 +43,8 @@ struct voucher_closing {
 struct voucher {
     enum voucher_form            form;
     bool                         masked;
-    bool                         is_for_suit; /* an exhibit, of which the page says so */
+    bool                         may_lack_repayments; /* so it calculates no balance */
+    bool                         is_for_suit;         /* an exhibit, of which the page says so */
     struct bytes                 organisation, origin, matter;
     uint64_t                     log_size;    /* published when it was made */
     uint64_t                     unpublished; /* records of the loan that are not in it */

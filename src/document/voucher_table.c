@@ -321,6 +321,9 @@ static enum gz_err write_sums(struct voucher_writer *x, const struct voucher_rec
     for (size_t k = 0; k < COUNT_OF(labels); k++)
         if ((k < 3 && !has_unsplit) || money_cmp(sums.of[k], (struct money){0}) > 0)
             TRY(write_sum(x, labels[k], sums.of[k]));
+    if (x->v->may_lack_repayments)
+        return write_paragraph(&x->w, PAGE_BODY,
+                               "本明细只列已存证的还款，欠款以《欠款明细》的账面余额为准。");
     if (has_unsplit)
         return write_paragraph(&x->w, PAGE_BODY, "有还款未载明本息各多少，本明细不计算本金余额。");
     const enum gz_err b = write_balance(x, drawdown, n, sums.of[0]);

@@ -22,7 +22,7 @@ void claim_account_post_penalty_interest(struct claim_interest_account *a)
 static exact unrounded_compound_interest(const struct claim_interest_account *a,
                                          const struct claim_interest_period  *period)
 {
-    if (!period->is_due) return 0;
+    if (!period->is_due || period->is_simple) return 0;
     return period->unrounded_compound +
            (exact)period->unpaid * (a->compound_rate_sum - period->rate_sum_at_update);
 }
@@ -48,7 +48,7 @@ static void pay_interest_of_period(struct claim_interest_account *a,
     period->rate_sum_at_update = a->compound_rate_sum;
     period->unpaid -= amount;
     a->interest_unpaid -= amount;
-    if (period->is_due) a->compounding_interest -= amount;
+    if (period->is_due && !period->is_simple) a->compounding_interest -= amount;
     if (period->payments_n++ == 0) period->payments = a->period_payments_n;
     a->period_payments[a->period_payments_n++] =
         (struct value_timeline_period){a->day, period->unpaid};
@@ -118,6 +118,9 @@ static int32_t oldest_unpaid_principal_due_day(const struct claim_interest_accou
 
 bool claim_account_is_overdue_more_than_days(const struct claim_interest_account *a, int days)
 {
+    const struct date since = a->note->overdue_since;
+    const bool        has_arrears = a->overdue > 0 || a->interest_unpaid > 0;
+    if (has_arrears && since.year != 0 && a->day - date_to_days(since) > days) return true;
     if (a->paid < a->principal && a->day - oldest_unpaid_principal_due_day(a) > days) return true;
     for (size_t i = a->first_unpaid_period; i < a->periods_n; i++)
         if (a->periods[i].unpaid > 0) return a->day - a->periods[i].pay_day > days;

@@ -25,6 +25,13 @@ static const struct json_field_schema payment_members[] = {
     {MEMBER(claim_payment, date), .type = FORM_DATE, .required = true},
     {MEMBER(claim_payment, amount), .type = FORM_MONEY, .required = true},
 };
+static const struct json_field_schema split_payment_members[] = {
+    {MEMBER(claim_split_payment, date), .type = FORM_DATE, .required = true},
+    {MEMBER(claim_split_payment, principal), .type = FORM_MONEY},
+    {MEMBER(claim_split_payment, interest), .type = FORM_MONEY},
+    {MEMBER(claim_split_payment, penalty), .type = FORM_MONEY},
+    {MEMBER(claim_split_payment, compound), .type = FORM_MONEY},
+};
 static const struct json_field_schema cost_members[] = {
     {MEMBER(claim_recovery_cost, name), .type = FORM_TEXT, .required = true},
     {MEMBER(claim_recovery_cost, amount), .type = FORM_MONEY, .required = true},
@@ -37,6 +44,8 @@ static const struct json_struct_schema instalment_form = {
     FORM_OF(claim_instalment, instalment_members), NULL};
 static const struct json_struct_schema payment_form = {FORM_OF(claim_payment, payment_members),
                                                        NULL};
+static const struct json_struct_schema split_payment_form = {
+    FORM_OF(claim_split_payment, split_payment_members), NULL};
 static const struct json_struct_schema cost_form = {FORM_OF(claim_recovery_cost, cost_members),
                                                     NULL};
 
@@ -94,6 +103,14 @@ static const struct json_field_schema note_members[] = {
     {LIST_MEMBER(claim_loan_note, payments, payment_form, CLAIM_PAYMENTS_MAX),
      .hint = PAYMENTS_HINT},
     {LIST_MEMBER(claim_loan_note, costs, cost_form, CLAIM_COSTS_MAX), .hint = COSTS_HINT},
+    {MEMBER(claim_loan_note, from_books), .type = FORM_TRUTH},
+    {MEMBER(claim_loan_note, books_interest), .type = FORM_MONEY},
+    {MEMBER(claim_loan_note, books_penalty), .type = FORM_MONEY},
+    {MEMBER(claim_loan_note, books_compound), .type = FORM_MONEY},
+    {MEMBER(claim_loan_note, compound_from), .type = FORM_DATE},
+    {MEMBER(claim_loan_note, overdue_since), .type = FORM_DATE},
+    {LIST_MEMBER(claim_loan_note, split_payments, split_payment_form, CLAIM_PAYMENTS_MAX),
+     .hint = PAYMENTS_HINT},
 };
 
 #define NOTE_FORM_FROM(first)                                                                      \

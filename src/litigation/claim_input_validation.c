@@ -42,10 +42,12 @@ static bool is_before(struct date a, struct date b)
 static enum gz_err check_loan_note_date_order(const struct claim_validation_context *c)
 {
     const struct claim_loan_note *n = c->note;
-    if (is_before(n->maturity, n->interest_from))
+    const bool                    may_be_due_earlier = n->from_books;
+    if (!may_be_due_earlier && is_before(n->maturity, n->interest_from))
         TRY(reject_claim_field(c, "maturity", REFUSAL_ORDER, "到期日早于起息日：请核对两个日期"));
-    if (n->accelerated_on.year != 0 && (is_before(n->accelerated_on, n->interest_from) ||
-                                        is_before(n->maturity, n->accelerated_on)))
+    if (n->accelerated_on.year != 0 &&
+        ((!may_be_due_earlier && is_before(n->accelerated_on, n->interest_from)) ||
+         is_before(n->maturity, n->accelerated_on)))
         TRY(reject_claim_field(c, "accelerated_on", REFUSAL_ORDER,
                                "提前到期日不在起息日与到期日之间：请核对，或者删去"));
     if (n->cutoff.year != 0 && is_before(n->cutoff, n->interest_from))
@@ -112,6 +114,24 @@ static enum gz_err check_payment_dates(const struct claim_validation_context *c,
     return GZ_OK;
 }
 
+static enum gz_err check_start_from_books(const struct claim_validation_context *c)
+{
+    const struct claim_loan_note *n = c->note;
+    const int64_t                 stated =
+        money_fen(n->books_interest) + money_fen(n->books_penalty) + money_fen(n->books_compound);
+    const bool has_days = n->compound_from.year != 0 || n->overdue_since.year != 0;
+    if (!n->from_books && (stated > 0 || has_days || n->split_payments_n > 0))
+        return reject_claim_field(c, "from_books", REFUSAL_CONFLICT,
+                                  "账面欠息和已拆分的还款只用于从账面余额起算：请写 true");
+    for (size_t i = 0; i < n->split_payments_n; i++) {
+        const struct date day = n->split_payments[i].date;
+        if (is_before(day, n->interest_from) || !is_before(day, claim_cutoff_date(c->in, n)))
+            TRY(report_order_error_in_list_item(c, "split_payments", i, "date",
+                                                "还款不在起息日与截止日之间：请核对"));
+    }
+    return GZ_OK;
+}
+
 /* Whether every penalty rate that the note's surcharge gives is a whole number of 10⁻¹². */
 static bool is_surcharge_exact(const struct claim_loan_note *n)
 {
@@ -148,6 +168,7 @@ static enum gz_err check_loan_note(const struct claim_validation_context *c,
     TRY(check_instalment_schedule(c));
     TRY(check_payment_dates(c, n->payments, n->payments_n, n->interest_from,
                             claim_cutoff_date(c->in, n)));
+    TRY(check_start_from_books(c));
     TRY(check_penalty_terms(c));
     if (n->cutoff.year != 0 && sortable_date_key(n->cutoff) != sortable_date_key(common_cutoff))
         return reject_claim_field(c, "cutoff", REFUSAL_CONFLICT,

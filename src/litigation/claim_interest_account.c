@@ -91,10 +91,12 @@ int64_t claim_account_interest_not_due(const struct claim_interest_account *a)
     int64_t sum = 0;
     if (a->all_due_day <= a->cutoff) return 0;
     for (const struct claim_interest_period *item = a->periods; item < a->periods + a->periods_n;
-         item++)
-        if (!item->is_due ||
-            (item->pay_day == a->cutoff && !is_contractual_posting_day(a->note, a->cutoff)))
-            sum += item->unpaid;
+         item++) {
+        const bool is_of_books = item->from == item->pay_day;
+        const bool is_cut_short =
+            item->pay_day == a->cutoff && !is_contractual_posting_day(a->note, a->cutoff);
+        if (!is_of_books && (!item->is_due || is_cut_short)) sum += item->unpaid;
+    }
     return sum;
 }
 
@@ -115,7 +117,8 @@ static void update_penalty_and_compound_rates(struct claim_interest_account *a)
     const bool by_contract = mode == COMPOUND_CONTRACT_THEN_PENALTY && a->day < a->all_due_day;
     a->penalty_rate = claim_penalty_rate(a->note, a->contract_rate);
     a->compound_rate = mode == COMPOUND_NONE ? 0 : by_contract ? a->contract_rate : a->penalty_rate;
-    if (a->is_bankrupt) a->compound_rate = 0;
+    const bool lacks_base = a->note->from_books && a->note->compound_from.year == 0;
+    if (a->is_bankrupt || lacks_base) a->compound_rate = 0;
     value_timeline_set_from_day(&a->contract_over_time, a->day,
                                 a->is_bankrupt ? 0 : a->contract_rate);
     value_timeline_set_from_day(&a->penalty_over_time, a->day,
@@ -146,6 +149,7 @@ static void post_period_interest(struct claim_interest_account *a)
             (struct claim_interest_period){.from = a->period_from,
                                            .pay_day = a->day,
                                            .due = a->period_due,
+                                           .is_simple = a->note->from_books,
                                            .year_days = a->period_year_days,
                                            .interest = interest,
                                            .posted = interest - a->interest_prepaid,
@@ -167,7 +171,7 @@ static void mark_posted_interest_due(struct claim_interest_account *a)
         if (!item->is_due && item->due <= a->day) {
             item->is_due = true;
             item->rate_sum_at_update = a->compound_rate_sum;
-            a->compounding_interest += item->unpaid;
+            if (!item->is_simple) a->compounding_interest += item->unpaid;
         }
         if (item->is_due && i == a->first_undue_period) a->first_undue_period++;
         if (!item->is_due && item->due < a->next[EVENT_INTEREST_DUE])
@@ -276,11 +280,12 @@ static enum gz_err allocate_account_arrays(struct claim_interest_account *a, siz
     const int32_t                 end = last_interest_posting_day(a);
     const size_t                  months = end > a->day ? (size_t)(end - a->day) / 28 + 2 : 0;
     const size_t                  posted = n->posting == POSTING_AT_MATURITY ? 1 : months;
-    const size_t                  items = n->pay_days_n > 0 ? n->pay_days_n + 1 : posted;
-    const size_t                  rates = n->rate_steps_n + 3;
-    const size_t                  amounts = n->schedule_n + payments_max + 2;
+    const size_t items = (n->pay_days_n > 0 ? n->pay_days_n + 1 : posted) + n->from_books;
+    const size_t rates = n->rate_steps_n + 3;
+    const size_t amounts = n->schedule_n + payments_max + 2;
     a->periods = arena_array(arena, items, sizeof *a->periods);
-    a->period_payments = arena_array(arena, items + payments_max, sizeof *a->period_payments);
+    a->period_payments =
+        arena_array(arena, items + payments_max + n->split_payments_n, sizeof *a->period_payments);
     a->penalty_spans = arena_array(arena, payments_max + 1, sizeof *a->penalty_spans);
     const bool fits = value_timeline_init(&a->contract_over_time, rates, arena) &&
                       value_timeline_init(&a->penalty_over_time, rates, arena) &&
@@ -290,6 +295,25 @@ static enum gz_err allocate_account_arrays(struct claim_interest_account *a, siz
     return fits && a->periods != NULL && a->period_payments != NULL && a->penalty_spans != NULL
                ? GZ_OK
                : GZ_MEMORY;
+}
+
+/* Enters the interest that the bank's balance shows as unpaid. */
+static void enter_balance_of_books(struct claim_interest_account *a)
+{
+    const struct claim_loan_note *n = a->note;
+    const int64_t                 interest = money_fen(n->books_interest);
+    int32_t due = n->compound_from.year == 0 ? a->day : (int32_t)date_to_days(n->compound_from);
+    if (due > a->all_due_day) due = a->all_due_day;
+    if (due < a->day) due = a->day;
+    a->interest_unpaid = interest;
+    a->penalty_unpaid = money_fen(n->books_penalty);
+    a->compound_closed = money_fen(n->books_compound);
+    if (next_scheduled_instalment_day(a) == a->day)
+        a->not_due_previous_day -= money_fen(n->schedule[0].principal);
+    if (interest == 0) return;
+    a->next[EVENT_INTEREST_DUE] = due;
+    a->periods[a->periods_n++] = (struct claim_interest_period){
+        .from = a->day, .pay_day = a->day, .due = due, .posted = interest, .unpaid = interest};
 }
 
 enum gz_err claim_account_open(struct claim_interest_account *a, const struct claim_input *in,
@@ -307,6 +331,7 @@ enum gz_err claim_account_open(struct claim_interest_account *a, const struct cl
     a->next[EVENT_RATE_CHANGE] = next_rate_change_day(a);
     a->next[EVENT_INSTALMENT] = next_scheduled_instalment_day(a);
     a->next[EVENT_INTEREST_DUE] = NEVER;
+    if (note->from_books) enter_balance_of_books(a);
     begin_interest_period(a);
     apply_events_of_current_day(a);
     return GZ_OK;

@@ -9,11 +9,12 @@
 
 /* The interest of one period, which is charged on the period's interest payment day. */
 struct claim_interest_period {
-    int32_t from, pay_day; /* the period's first day, and the day after its last */
-    int32_t due;           /* compound interest accrues from this day on */
-    bool    is_due;        /* the interest has fallen due */
-    int     year_days;     /* the days per year in the interest formula */
-    int64_t interest;      /* the period's interest, rounded */
+    /* The period's first day, and the day after its last; equal for a balance's interest. */
+    int32_t from, pay_day;
+    int32_t due;               /* compound interest accrues from this day on */
+    bool    is_due, is_simple; /* the interest has fallen due; it bears no compound interest */
+    int     year_days;         /* the days per year in the interest formula */
+    int64_t interest;          /* the period's interest, rounded */
     /* `posted` is the period's interest minus any prepayment. `unpaid` is the part still owed. */
     int64_t posted, unpaid;
     /* The sum of all daily compound interest rates up to this period's last update. */

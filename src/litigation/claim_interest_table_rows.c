@@ -5,8 +5,8 @@
 
 const char *claim_table_row_kind_name(enum claim_table_row_kind kind)
 {
-    static const char *const names[] = {"principal", "interest", "penalty",
-                                        "compound",  "cost",     "payment"};
+    static const char *const names[] = {"principal", "books", "interest", "penalty",
+                                        "compound",  "cost",  "payment"};
     return names[kind];
 }
 
@@ -90,19 +90,34 @@ static bool is_one_month(const struct claim_loan_note *note, int32_t period_days
     return claim_days_per_year(0, note->months, period_days) != 0;
 }
 
+static void fill_row_of_books(const struct claim_loan_note *note, size_t part,
+                              struct claim_table_row *out)
+{
+    const bool         is_lump = note->compound_from.year == 0;
+    const char *const  names[] = {is_lump ? "利息" : "期内利息", "罚息", "复利"};
+    const struct money amounts[] = {note->books_interest, note->books_penalty,
+                                    note->books_compound};
+    out->name = bytes_str(names[part]);
+    out->payment_date = date_of_days(date_to_days(note->interest_from) - 1);
+    out->amount = money_fen(amounts[part]);
+}
+
 /* Fills in row number `row_index` of this kind in a loan note's interest calculation table. Returns
  * false if there is no such row. */
 static bool fill_row_of_interest_table(const struct claim_interest_account *a,
                                        enum claim_table_row_kind kind, size_t row_index,
                                        struct claim_table_row *out)
 {
-    const size_t counts[] = {1, a->periods_n, a->penalty_spans_n, a->periods_n};
+    const size_t counts[] = {1, CLAIM_INTEREST_KINDS, a->periods_n, a->penalty_spans_n,
+                             a->periods_n};
     if (row_index == counts[kind]) return false;
     if (kind == STEP_PRINCIPAL) {
         out->amount = a->principal;
+    } else if (kind == STEP_BOOKS) {
+        fill_row_of_books(a->note, row_index, out);
     } else if (kind == STEP_INTEREST) {
         const struct claim_interest_period *item = &a->periods[row_index];
-        out->amount = item->interest;
+        out->amount = item->interest; /* 0 for the interest of the books */
         out->year_days = item->year_days;
         if (is_one_month(a->note, item->pay_day - item->from))
             out->month_days = item->pay_day - item->from;
@@ -155,7 +170,7 @@ static bool next_cost_row(struct claim_table_row_iterator *s, struct claim_table
         if (s->row_index == (note == NULL ? in->costs_n : note->costs_n)) continue;
         const struct claim_recovery_cost *c = &costs[s->row_index++];
         *out = (struct claim_table_row){
-            .kind = STEP_COST, .cost_name = c->name, .amount = money_fen(c->amount)};
+            .kind = STEP_COST, .name = c->name, .amount = money_fen(c->amount)};
         return true;
     }
     s->kind = STEP_PAYMENT;

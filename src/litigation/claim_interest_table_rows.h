@@ -6,6 +6,7 @@
 
 enum claim_table_row_kind {
     STEP_PRINCIPAL, /* the full principal; payments are subtracted in later rows */
+    STEP_BOOKS,     /* one kind of interest that the bank's balance shows as unpaid */
     STEP_INTEREST,  /* the interest of one period */
     STEP_PENALTY,   /* a row for the penalty interest between two payments */
     STEP_COMPOUND,  /* a row for the compound interest on one period's interest */
@@ -46,8 +47,8 @@ struct claim_table_row {
     bool                          is_note_monthly; /* the loan note sets `months` */
     int32_t                       month_days; /* the period's days if it counts as a month, or 0 */
     struct interest_span_iterator interest_spans;
-    struct bytes                  cost_name;    /* the cost's name; only in a cost row */
-    struct date                   payment_date; /* the payment's date; only in a payment row */
+    struct bytes                  name; /* of a cost, or of the kind of interest in the books */
+    struct date                   payment_date; /* of a payment, or of the books' balance */
     struct claim_payment_split    split;
 };
 /* An iterator over the rows of a claim's interest calculation table. Start with {.result = …}. Rows

@@ -196,14 +196,45 @@ static enum gz_err allocate_one_payment(struct claim_loan_note_accounts *b,
     return record_payment_share_per_loan_note(b, allocations, payment->date);
 }
 
+/* --- a payment that states its split ---------------------------------------------------------- */
+
+/* The books may know of interest that the claim lacks, so what is left of the stated interest is no
+ * excess and pays no principal. */
+static enum gz_err apply_split_payment(struct claim_loan_note_accounts  *b,
+                                       const struct claim_split_payment *payment, int32_t day,
+                                       struct claim_interest_account *a)
+{
+    struct payment_allocation_to_loan_note  allocations[CLAIM_NOTES_MAX] = {0};
+    struct payment_allocation_to_loan_note *v = &allocations[a - b->accounts];
+    struct claim_payment_split             *s = &v->split;
+    const int64_t interest = money_fen(payment->interest), penalty = money_fen(payment->penalty),
+                  compound = money_fen(payment->compound);
+    struct payment_being_allocated p = {.accounts = b, .day = day};
+    v->account = a;
+    claim_account_accrue_until(a, day);
+    claim_account_post_penalty_interest(a);
+    s->interest = claim_account_pay(a, CLAIM_BALANCE_INTEREST, interest);
+    s->interest += claim_account_pay(a, CLAIM_BALANCE_ACCRUED, interest - (int64_t)s->interest);
+    s->penalty = claim_account_pay(a, CLAIM_BALANCE_PENALTY, penalty);
+    s->compound = claim_account_pay(a, CLAIM_BALANCE_COMPOUND, compound);
+    p.unallocated =
+        interest + penalty + compound - (int64_t)(s->interest + s->penalty + s->compound);
+    pay_balances_in_order(&p, v, &(struct ordered_balances_to_pay){2, {INTEREST_GROUP, ACCRUED}});
+    p.unallocated = money_fen(payment->principal);
+    pay_balances_in_order(&p, v, &(struct ordered_balances_to_pay){2, {OVERDUE, NOT_DUE}});
+    b->overpaid += p.unallocated;
+    return record_payment_share_per_loan_note(b, allocations, payment->date);
+}
+
 /* --- applying all payments in date order ------------------------------------------------------ */
 
 struct dated_payment {
-    int32_t                        day;
+    int32_t                           day;
     /* position in the input, which orders payments of the same day */
-    size_t                         input_position;
-    const struct claim_payment    *payment;
-    struct claim_interest_account *target_account;
+    size_t                            input_position;
+    const struct claim_payment       *payment;
+    struct claim_interest_account    *target_account;
+    const struct claim_split_payment *split; /* in place of `payment`, or NULL */
 };
 
 static int dated_payment_cmp(const void *a, const void *b)
@@ -219,24 +250,37 @@ static size_t append_dated_payments(const struct claim_payment *payments, size_t
 {
     for (size_t i = 0; i < n; i++, at++)
         list[at] = (struct dated_payment){(int32_t)date_to_days(payments[i].date), at, &payments[i],
-                                          target_account};
+                                          target_account, NULL};
+    return at;
+}
+
+static size_t append_split_payments(struct claim_interest_account *a, struct dated_payment *list,
+                                    size_t at)
+{
+    const struct claim_split_payment *payments = a->note->split_payments;
+    for (size_t i = 0; i < a->note->split_payments_n; i++, at++)
+        list[at] = (struct dated_payment){(int32_t)date_to_days(payments[i].date), at, NULL, a,
+                                          &payments[i]};
     return at;
 }
 
 enum gz_err claim_loan_note_accounts_apply_payments(struct claim_loan_note_accounts *b)
 {
     const struct claim_input *in = b->in;
-    size_t                    n = in->payments_n, at;
-    for (size_t i = 0; i < in->notes_n; i++) n += in->notes[i].payments_n;
+    size_t                    n = in->payments_n, at = 0;
+    for (size_t i = 0; i < in->notes_n; i++)
+        n += in->notes[i].payments_n + in->notes[i].split_payments_n;
     struct dated_payment *list = arena_array(b->arena, n, sizeof *list);
     if (list == NULL) return GZ_MEMORY;
-    at = append_dated_payments(in->payments, in->payments_n, NULL, list, 0);
+    for (size_t i = 0; i < in->notes_n; i++) at = append_split_payments(&b->accounts[i], list, at);
+    at = append_dated_payments(in->payments, in->payments_n, NULL, list, at);
     for (size_t i = 0; i < in->notes_n; i++)
         at = append_dated_payments(in->notes[i].payments, in->notes[i].payments_n, &b->accounts[i],
                                    list, at);
     if (n > 1) qsort(list, n, sizeof *list, dated_payment_cmp);
-    for (size_t i = 0; i < n; i++)
-        TRY(allocate_one_payment(b, list[i].payment, list[i].day, list[i].target_account));
+    for (const struct dated_payment *p = list; p < list + n; p++)
+        TRY(p->split != NULL ? apply_split_payment(b, p->split, p->day, p->target_account)
+                             : allocate_one_payment(b, p->payment, p->day, p->target_account));
     return GZ_OK;
 }
 
@@ -266,7 +310,8 @@ enum gz_err claim_loan_note_accounts_open(struct claim_loan_note_accounts *b,
     for (size_t i = 0; i < in->notes_n; i++) {
         const struct claim_loan_note  *n = &in->notes[i];
         struct claim_interest_account *a = &b->accounts[b->accounts_n++];
-        TRY(claim_account_open(a, in, n, in->payments_n + n->payments_n, arena));
+        TRY(claim_account_open(a, in, n, in->payments_n + n->payments_n + n->split_payments_n,
+                               arena));
         if (a->all_due_day < first_due) first_due = a->all_due_day;
         costs_n += n->costs_n;
     }

@@ -173,11 +173,11 @@ static enum gz_err append_calculation_row(const struct claim_table_row *step, st
     char date[DATE_TEXT_SIZE];
     TRY(buf_add_all(out, "{\"kind\":\"", claim_table_row_kind_name(step->kind), "\""));
     if (step->kind != STEP_COST) TRY(append_integer_field("note", step->note_number, out));
-    if (step->kind == STEP_COST) {
+    if (step->kind == STEP_COST || step->kind == STEP_BOOKS) {
         TRY(buf_add_str(out, ",\"name\":"));
-        TRY(json_add_string(step->cost_name, out));
+        TRY(json_add_string(step->name, out));
     }
-    if (step->kind == STEP_PAYMENT)
+    if (step->kind == STEP_PAYMENT || step->kind == STEP_BOOKS)
         TRY(buf_add_all(out, ",\"date\":\"", date_encode(step->payment_date, date), "\""));
     if (step->days > 0) {
         TRY(buf_add_byte(out, ','));

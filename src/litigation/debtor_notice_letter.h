@@ -45,6 +45,10 @@ struct debtor_letter_values {
     /* `costs` are the costs claimed in a pending suit. `paid_today` is what the debtor paid today,
      * which the letter's amounts have already deducted. */
     struct money costs, paid_today;
+    /* The day of the newest balance from which the amounts start, if any. With `is_lump`, all
+     * interest is in `interest`. */
+    struct date  books_on;
+    bool         is_lump, reserves_interest;
     bool         is_secured;
     struct bytes rates; /* the yearly penalty rates of the notes, such as "5.4%、6.525%" */
 

@@ -8,7 +8,7 @@
 enum { FORM_MEMBERS_MAX = 32 };
 
 enum form_type {
-    FORM_MONEY,  /* stored as struct money; must be above zero */
+    FORM_MONEY,  /* stored as struct money; must be above zero, which stands for absent */
     FORM_RATE,   /* an annual rate, stored as int64_t in 10⁻¹² */
     FORM_DATE,   /* a date, stored as struct date */
     FORM_NUMBER, /* an integer, stored as int; must pass the field's validation function */

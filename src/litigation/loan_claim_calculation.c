@@ -25,7 +25,7 @@ static fen min_fen(fen a, fen b)
 /* Returns all interest, penalty and compound interest that accrued on a note, paid or not. */
 static fen sum_accrued_interest_of_note(const struct claim_interest_account *a)
 {
-    fen sum = claim_account_compound_interest(a);
+    fen sum = claim_account_compound_interest(a) - money_fen(a->note->books_compound);
     for (size_t i = 0; i < a->periods_n; i++) sum += a->periods[i].interest;
     for (size_t i = 0; i < a->penalty_spans_n; i++) sum += a->penalty_spans[i].amount;
     return sum;
@@ -120,6 +120,9 @@ static unsigned collect_claim_warning_flags(const struct claim_loan_note_account
     for (size_t i = 0; i < b->accounts_n; i++) {
         const struct claim_interest_account *a = &b->accounts[i];
         if (a->all_due_day >= a->cutoff && a->not_due_previous_day > 0) found |= WARNING_NOT_DUE;
+        /* Nothing shows how the interest in the books has accrued, so their rate must tell. */
+        if (a->note->from_books && a->penalty_rate > (int64_t)LEGAL_SUPPORTED_YEARLY_PPM * PPM)
+            found |= WARNING_OVER_24_PERCENT;
         if (is_penalty_rate_over_limit(a->note, a->all_due_day)) found |= WARNING_SURCHARGE_HIGH;
     }
     return found;

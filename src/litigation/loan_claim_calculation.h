@@ -16,6 +16,10 @@
  * bears compound interest: at the contract rate until the note is fully due, and then at the
  * penalty rate. Nothing else bears interest.
  *
+ * A note that starts from the books opens with their unpaid interest. Only their contract interest
+ * bears compound interest, from compound_from or from the day on which the note is fully due. A
+ * split payment pays the parts that it states, before the other payments of its day.
+ *
  * A day is 1/day_base of a year. If the note sets `months`, a period of 28 to 31 days bears the
  * contract interest of a twelfth of a year.
  *

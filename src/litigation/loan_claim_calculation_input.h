@@ -41,6 +41,11 @@ struct claim_payment {
     struct date  date;
     struct money amount;
 };
+/* A payment that states what it has paid. */
+struct claim_split_payment {
+    struct date  date;
+    struct money principal, interest, penalty, compound;
+};
 struct claim_recovery_cost {
     struct bytes name;
     struct money amount;
@@ -80,6 +85,14 @@ struct claim_loan_note {
     enum claim_interest_kind            interest_order[CLAIM_INTEREST_KINDS];
     const struct claim_payment         *payments; /* payments for this note alone */
     const struct claim_recovery_cost   *costs;
+    /* The note starts from the bank's balance of the day before `interest_from`. Only then may it
+     * have the members below, and be due before that day. */
+    bool                                from_books;
+    struct money books_interest, books_penalty, books_compound; /* unpaid on that day */
+    /* If `compound_from` is absent, `books_interest` bears no compound interest. */
+    struct date  compound_from, overdue_since;
+    size_t       split_payments_n;
+    const struct claim_split_payment *split_payments;
 };
 extern const struct claim_loan_note claim_note_defaults;
 

@@ -31,6 +31,7 @@ static bool find_field_value_error(const struct json_field_schema *field, const 
 {
     switch (field->type) {
     case FORM_MONEY:
+        if (!field->required && money_fen(*(const struct money *)value) == 0) return false;
         *code = money_fen(*(const struct money *)value) <= 0 ? REFUSAL_POSITIVE : REFUSAL_MONEY;
         return *code == REFUSAL_POSITIVE ||
                money_fen(*(const struct money *)value) > INPUT_MONEY_MAX_FEN;

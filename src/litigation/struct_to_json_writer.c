@@ -20,6 +20,8 @@ static bool field_needs_writing(const struct json_struct_schema *schema,
     size_t              size = field->type < COUNT_OF(sizes) ? sizes[field->type] : 0;
     if (field->type == FORM_LIST) return list_field_item_count(field, object) > 0;
     if (field->type == FORM_DATE) return ((const struct date *)(const void *)value)->year != 0;
+    if (field->type == FORM_MONEY && !field->required)
+        return money_fen(*(const struct money *)(const void *)value) != 0;
     if (field->required || field->is_always_written || schema->defaults == NULL) return true;
     for (size_t i = 0; field->type == FORM_ORDER && field->choices[i] != NULL; i++)
         size += sizeof(int);

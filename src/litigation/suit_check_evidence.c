@@ -101,7 +101,9 @@ enum gz_err suit_check_evidence(const struct suit_facts *s, struct suit_document
         TRY(report_if_exhibit_missing(s, d, "security", BYTES_LIT("担保合同及登记证明"),
                                       collateral[i].owner));
     TRY(report_if_exhibit_missing(s, d, "drawdown", BYTES_LIT("借据及放款凭证"), anybody));
-    TRY(report_if_exhibit_missing(s, d, "repayment", BYTES_LIT("还款明细"), anybody));
+    /* On the books, the checklist asks for the core system's statement instead. */
+    if (s->derived->on_books == NULL)
+        TRY(report_if_exhibit_missing(s, d, "repayment", BYTES_LIT("还款明细"), anybody));
     TRY(report_if_exhibit_missing(s, d, "calculation", BYTES_LIT("利息计算表"), anybody));
     for (size_t i = 0; i < s->evidence.n; i++)
         TRY(check_exhibit_integrity_and_date(s, &exhibits[i], d));

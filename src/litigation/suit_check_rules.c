@@ -111,8 +111,10 @@ static enum gz_err check_suit_date_consistency(const struct suit_facts       *s,
                   date = date_to_days(s->date);
     const bool in_order = signed_on <= overdue && overdue < cutoff && cutoff <= date + 1;
     TRY(add_problem_if_rule_broken(d, !in_order, SCREENING_PAPER_DATES));
-    return add_problem_if_rule_broken(d, date - cutoff > CUTOFF_AGE_MAX,
-                                      SCREENING_PAPER_OLD_CUTOFF);
+    /* A claim on the books ends with their day, whose age the screening judges. */
+    return add_problem_if_rule_broken(
+        d, s->derived->on_books == NULL && date - cutoff > CUTOFF_AGE_MAX,
+        SCREENING_PAPER_OLD_CUTOFF);
 }
 
 static bool claim_has_bankruptcy_date(const struct suit_facts *s)

@@ -1,6 +1,7 @@
 /* The claim's terms and calculated amounts that a suit's documents print, and the totals and dates
  * derived from the whole suit. Pure. */
 #pragma once
+#include "litigation/suit_book_balance.h"
 #include "litigation/suit_data_model.h"
 
 struct suit_word {
@@ -114,4 +115,5 @@ struct suit_derived {
     struct suit_struct_array      costs;
     /* The terms of the first loan note. All loan notes of a contract have the same terms. */
     const struct suit_claim_note *terms;
+    const struct suit_on_books   *on_books; /* NULL if all notes start from their records */
 };

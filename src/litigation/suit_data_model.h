@@ -75,16 +75,16 @@ struct suit_note {
         struct bytes at;
         struct money principal, interest;
     } * paid;
-    const struct suit_claim_note  *claim;  /* the note's input to the claim calculation */
-    const struct suit_result_note *result; /* the note's calculated amounts */
+    const struct suit_balance     *balance; /* NULL unless the note starts from the books */
+    const struct suit_claim_note  *claim;   /* the note's input to the claim calculation */
+    const struct suit_result_note *result;  /* the note's calculated amounts */
 };
 struct suit_exhibit {
     struct bytes at, kind, about, source, id, check, called, proves, annex;
     struct bytes timing, timing_tone; /* Label and UI colour for the exhibit's recording delay */
     struct date  on, happened_on, fixed_on;
     bool         has_guarantee; /* the exhibit is a loan contract with a guarantee clause */
-    bool         is_made;       /* the exhibit was generated for the suit from the loan's records */
-    bool         is_copy;       /* the exhibit is a smaller copy of an oversized file */
+    bool         is_made /* generated from the records */, is_copy /* of an oversized file */;
     uint64_t     file /* index among its record's files */, pages, number, first_page, last_page;
     const struct suit_party *party;  /* the defendant that the exhibit is about, or NULL */
     struct suit_struct_array things; /* the assets covered (suit_collateral_item) */
@@ -96,7 +96,7 @@ struct suit_books { /* the bank's book balances of a loan note, if they differ f
     bool         has_interest;
 };
 struct suit_facts {
-    struct bytes                 at, form, court, mediation;
+    struct bytes                 at, form, court, mediation, basis /* as in loan_basis.h */;
     struct date                  date, overdue_since, reminded_on;
     const struct suit_plaintiff *plaintiff;
     const struct suit_contract  *contract;

@@ -120,6 +120,25 @@ static enum gz_err copy_terms_of_first_loan_note(struct arena *arena, const stru
     return GZ_OK;
 }
 
+static enum gz_err summarise_balances(struct arena *arena, const struct suit_facts *s,
+                                      struct suit_derived *d)
+{
+    const struct suit_note *notes = s->notes.first;
+    struct suit_on_books   *all = arena_alloc(arena, sizeof *all);
+    if (all == NULL) return GZ_MEMORY;
+    all->at = BYTES_LIT("/notes");
+    for (size_t i = 0; i < s->notes.n; i++) {
+        const struct suit_balance *b = notes[i].balance;
+        if (b == NULL) continue;
+        all->has_lump |= b->is_lump;
+        all->reserves_interest |= !b->is_complete;
+        all->has_current_rate |= b->is_rate_current;
+        all->lacks_default_day |= b->default_on.year == 0;
+        d->on_books = all;
+    }
+    return GZ_OK;
+}
+
 /* --- finding the last day through which the borrower has paid interest ------------------------ */
 
 /* Finds the day through which a loan note's interest is paid, by applying the interest payments to
@@ -270,7 +289,8 @@ enum gz_err suit_compute_derived_values(struct arena *arena, struct suit_facts *
     TRY(sum_drawdowns_and_repayments(s, d));
     derive_due_dates(s, d);
     TRY(copy_terms_of_first_loan_note(arena, s, d));
-    TRY(derive_interest_paid_through_date(s, d));
+    TRY(summarise_balances(arena, s, d));
+    if (d->on_books == NULL) TRY(derive_interest_paid_through_date(s, d));
     TRY(sum_interest_bearing_amounts_by_rate(arena, s, d));
     TRY(sum_declared_notes_by_rate(arena, s, d));
     TRY(collect_claimed_costs(arena, s, d));

@@ -265,15 +265,15 @@ static const struct suit_object_schema split_group =
     FACT(step, type_, name_, .label = "计算步骤", .needed = (kinds), __VA_ARGS__)
 static const struct suit_field_schema step_facts[] = {
     NEEDED(step, TEXT, kind, "计算步骤",
-           .choices = "principal interest penalty compound cost payment"),
-    BY_KIND(NUMBER, note, "principal interest penalty compound payment"),
-    BY_KIND(TEXT, name, "cost"),
+           .choices = "principal books interest penalty compound cost payment"),
+    BY_KIND(NUMBER, note, "principal books interest penalty compound payment"),
+    BY_KIND(TEXT, name, "books cost"),
     BY_KIND(DATE, from, "interest penalty compound"),
     BY_KIND(DATE, to, "interest penalty compound"),
     BY_KIND(NUMBER, days, "interest penalty compound"),
     BY_KIND(FORMULA, formula, "interest penalty compound"),
     OPTIONAL(step, FORMULA, printed_formula, "计算步骤"),
-    BY_KIND(DATE, date, "payment"),
+    BY_KIND(DATE, date, "books payment"),
     BY_KIND(GROUP, split, "payment", .group = &split_group),
     NEEDED(step, TAKEN, amount, "计算步骤"),
     VIEW(step, DAY_BEFORE, until, to),
@@ -302,6 +302,17 @@ static const struct suit_object_schema result_group =
 
 /* --- schemas of the suit's top-level JSON object and its smaller parts ------------------------ */
 
+static const struct suit_field_schema balance_facts[] = {
+    NEEDED(balance, DATE, as_of, "账面余额的日期"),
+    NEEDED(balance, MONEY, principal, "账面尚欠本金"),
+    OPTIONAL(balance, MONEY, overdue_principal, "账面逾期本金"),
+    OPTIONAL(balance, DATE, default_on, "账面的逾期起日"),
+    OPTIONAL(balance, TRUTH, is_lump, "账面欠息是否未分项"),
+    OPTIONAL(balance, TRUTH, is_complete, "账面欠息是否完整"),
+    OPTIONAL(balance, TRUTH, is_rate_current, "利率是否为现执行利率"),
+};
+static const struct suit_object_schema balance_group = GROUP(balance, balance_facts);
+
 static const struct suit_field_schema paid_facts[] = {
     NEEDED(paid, MONEY, principal, "借据已还本金"),
     NEEDED(paid, MONEY, interest, "借据已还利息"),
@@ -315,6 +326,7 @@ static const struct suit_field_schema  note_facts[] = {
      NEEDED(note, GROUP, paid, "借据已还金额", .group = &paid_group),
      OPTIONAL(note, MONEY, judged, "前案判决的本金"),
      OPTIONAL(note, TRUTH, due_by_complaint, "是否以起诉状宣布提前到期"),
+     OPTIONAL(note, GROUP, balance, "作为起算点的账面余额", .group = &balance_group),
      FACT(note, GROUP, claim, .group = &claim_note_group),
      FACT(note, GROUP, result, .group = &result_note_group),
 };
@@ -422,6 +434,7 @@ static const struct suit_field_schema suit_facts_facts[] = {
     OPTIONAL(facts, DATE, reminded_on, "最近一次催收日期"),
     NEEDED(facts, GROUP, claim, "债权计算的输入", .group = &claim_group),
     NEEDED(facts, GROUP, result, "债权计算的结果", .group = &result_group),
+    OPTIONAL(facts, TEXT, basis, "各借据起算的账面余额"),
     OPTIONAL(facts, LIST, books, "核心系统的记载", .group = &books_group),
     OPTIONAL(facts, LIST, plan_differences, "与还款计划的差异", .group = &plan_difference_group),
     NEEDED(facts, LIST, evidence, "证据", .group = &exhibit_group),
@@ -461,6 +474,13 @@ static const struct suit_field_schema succession_facts[] = {
     FACT(succession, DATE, on),
     FACT(succession, LIST, heirs, .group = &party_group, .from = "/defendants"),
 };
+static const struct suit_field_schema on_books_facts[] = {
+    FACT(on_books, TRUTH, has_lump, .from = "."),
+    FACT(on_books, TRUTH, reserves_interest, .from = "."),
+    FACT(on_books, TRUTH, has_current_rate, .from = "."),
+    FACT(on_books, TRUTH, lacks_default_day, .from = "."),
+};
+static const struct suit_object_schema on_books_group = GROUP(on_books, on_books_facts);
 static const struct suit_object_schema bearing_group = GROUP(interest_base, bearing_facts);
 static const struct suit_object_schema declared_group = GROUP(declared_base, declared_facts);
 static const struct suit_object_schema guarantors_group = GROUP(guarantors, guarantors_facts);
@@ -502,6 +522,7 @@ static const struct suit_field_schema derived_facts[] = {
     FACT(derived, LIST, later_penalty, .group = &bearing_group, .from = "/result/notes"),
     FACT(derived, LIST, later_compound, .group = &bearing_group, .from = "/result/notes"),
     FACT(derived, LIST, costs, .group = &step_group, .from = "/result/steps"),
+    FACT(derived, GROUP, on_books, .group = &on_books_group),
     FACT(derived, GROUP, terms, .group = &claim_note_group),
 };
 const struct suit_object_schema derived_group = GROUP(derived, derived_facts);

@@ -137,7 +137,9 @@ def check_drafts(desk, check):
         row = rows.get(loan.no, {"outcome": "", "findings": []})
         stops = {f["code"] for f in loan.answer["findings"] if f["level"] == "stop"}
         by_papers = any(f["source"] == "paper" and f["grade"] == "stop" for f in row["findings"])
-        if (row["outcome"] == "drafted") == bool(stops - set(DECIDABLE)) and not by_papers:
+        is_repaid = any(f["code"] == "balance" and not f["can_decide"] for f in row["findings"])
+        is_stopped = bool(stops - set(DECIDABLE)) or is_repaid
+        if (row["outcome"] == "drafted") == is_stopped and not by_papers:
             wrong.append((loan.no, stops, row))
         if row["outcome"] == "drafted" and not by_papers:
             loan.reference, loan.version, loan.filed_on = row["reference"], 1, None

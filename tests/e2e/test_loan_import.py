@@ -24,6 +24,7 @@ LOANS, PLANS, REPAID = SHEETS
 SCANS = scans(SHEETS)
 SHEETS[LOANS][2]["是否计收复利"] = "按罚息利率"  # XD-103, which goes to the court
 KINDS = {LOANS: "loans", PLANS: "plans", REPAID: "repayments"}
+ON_BOOKS, DIFFERS = "从账面余额起算", "相差较大"
 
 
 class Bank(CaseCommands):
@@ -37,6 +38,7 @@ class Bank(CaseCommands):
             config.write(f"pages_port: {court_port}\n")
         courts.start("court")
         self.set_up()
+        self.port = port
         self.clerk = CourtStaffClient(court_port, platform, "clerk", "clerk", "鲁9902")
         self.clerk.sign_in()
         self.officer, self.reviewer = (BankStaffClient(port, name, PASSWORDS[name])
@@ -120,13 +122,14 @@ def check_first_import(bank):
     check("the preview tells which loans would be stopped",
           {no: bool(item["stops"]) for no, item in items.items() if item["verdict"] == "new"} == {
               "XD-101": True, "XD-102": False, "XD-103": False, "XD-104": False, "XD-105": True,
-              "XD-106": True}, items)
+              "XD-106": False}, items)
     bank.approve(one)
     check("balances and punctual repayments are no recovered cash", not bank.recoveries()["total"])
     check("a loan without its scans lacks evidence", set(bank.stops("XD-101")) == {"proof"})
     check("a mere mention of a mortgage stops the draft, as do the contract's unknown terms",
           sorted(bank.stops("XD-105")) == ["records", "security"])
-    check("forgotten repayments do not pass", "balance" in bank.stops("XD-106"))
+    check("a loan without its repayments is sued on its balance",
+          not bank.stops("XD-106") and "books" in bank.codes, bank.codes)
     one, items = bank.upload(files=late)
     check("later scans find their loan", len(items["XD-101"]["changes"]) == 2, items)
     bank.approve(one)
@@ -206,17 +209,17 @@ def check_wrong_sheets(bank):
     paid, paid_by_plan = repayments_of("XD-101"), repayments_of("XD-102")
     mistakes = {
         "nothing": ("XD-101", {}, [], paid, None),
-        "forgotten repayments": ("XD-101", {}, [], [], "欠息少于计算"),
-        "doubled repayments": ("XD-101", {}, [], paid * 2, "余额"),
-        "a monthly rate": ("XD-101", {"执行利率": "0.6%"}, [], paid, "余额"),
+        "forgotten repayments": ("XD-101", {}, [], [], ON_BOOKS),
+        "doubled repayments": ("XD-101", {}, [], paid * 2, DIFFERS),
+        "a monthly rate": ("XD-101", {"执行利率": "0.6%"}, [], paid, DIFFERS),
         "a balance of another day": (
-            "XD-101", {"数据日期": paid[-1]["入账日期"]}, [], paid, "欠息多于计算"),
+            "XD-101", {"数据日期": paid[-1]["入账日期"]}, [], paid, DIFFERS),
         "the first day's balance": (
             "XD-101", {"数据日期": lent["起息日"], "表内外挂账": "0"}, [], [], "早于逾期起日"),
-        "a plan without its end": ("XD-102", {}, plan[:-3], paid_by_plan, "欠息"),
-        "a plan without one row": ("XD-102", {}, plan[:7] + plan[8:], paid_by_plan, "还款计划"),
+        "a plan without its end": ("XD-102", {}, plan[:-3], paid_by_plan, ON_BOOKS),
+        "a plan without one row": ("XD-102", {}, plan[:7] + plan[8:], paid_by_plan, ON_BOOKS),
         "a plan of too much": ("XD-102", {}, [*plan[:-1], plan[-1] | {"计划本金": "90000"}],
-                               paid_by_plan, "还款计划")}
+                               paid_by_plan, ON_BOOKS)}
     sheets = {LOANS: [], PLANS: [], REPAID: []}
     for n, (model, cells, instalments, payments, _) in enumerate(mistakes.values()):
         sheets[LOANS] += rows_of(model, 协议号=f"XD-4{n}", 借据号=f"W{n}", **cells)
@@ -225,8 +228,9 @@ def check_wrong_sheets(bank):
     _, items = bank.upload(sheets)
     for n, (mistake, (*_, word)) in enumerate(mistakes.items()):
         stops = [one for one in items[f"XD-4{n}"]["stops"] if "缺少证据" not in one]
-        check(f"the preview stops for {mistake}", word in str(stops) if word else not stops,
-              items[f"XD-4{n}"])
+        said = str(stops + items[f"XD-4{n}"]["notices"])
+        check(f"the preview tells of {mistake}",
+              word in said if word else not stops and ON_BOOKS not in said, items[f"XD-4{n}"])
 
 
 def check_untold_terms(bank):
@@ -374,7 +378,7 @@ def check_refusals(bank):
              ({"网点": "青堂支行"}, "没有该支行"), ({"额度到期日": "2020-01-01"}, "早于放款日"),
              ({"借据号": "JJ7001"}, "合同XD-101下也有该借据"),
              ({"借据号": "N50"}, "也有该借据"), ({"借据号": "N50"}, "也有该借据"),
-             ({"结欠本金": "200000.01"}, "多于放款金额"), ({"扣息日": "10日和25日"}, "每月的几号"),
+             ({"扣息日": "10日和25日"}, "每月的几号"),
              ({"用信主体": ""}, "未填写"), ({"罚息利率": "9%"}, "不符"),
              ({"用信主体": "佟见微", "证件号": NUMBERS["佟见微"], "担保人": "佟见微",
                "担保人证件号": NUMBERS["佟见微"]}, "不能为自己"),

@@ -110,7 +110,11 @@ def make_loans(days):
     wrong = Loan(owner, 4, days)
     wrong.pay(days[1])
     wrong.default(days)
-    correct(wrong, "loan.repayment", "balance", "1.00")
+    correct(wrong, "loan.repayment", "balance", "900000.00")
+    lower = Loan(owner, 10, days)
+    lower.pay(days[1])
+    lower.default(days)
+    correct(lower, "loan.repayment", "balance", "1.00")
     early = Loan(owner, 5, days)
     early.notify(days[3], LETTER)
     changed = Loan(owner, 6, days).default(days)
@@ -119,7 +123,8 @@ def make_loans(days):
     face = next(e for e in stolen.diary.events if e.kind == "identity.check")
     face.values.update(result="不通过", liveness="不通过")
     return {"many": many, "shop": shop, "security": security, "wrong": wrong, "early": early,
-            "changed": changed, "large": large, "habits": make_habits(days), "stolen": stolen}
+            "changed": changed, "large": large, "habits": make_habits(days), "stolen": stolen,
+            "lower": lower}
 
 
 def change_contract(life, folder, signer):
@@ -200,9 +205,18 @@ def check_decision(desk, check, life):
     table = subprocess.run([PROGRAM, "papers", "interest"], input=json.dumps(shown["suit"]),
                            capture_output=True, encoding="utf-8", check=False).stdout
     check("and with the bank's own figure to the court",
-          "记载尚欠本金1.00元；与本表相差" in table and "原因：已与核心系统对账" in table, table)
+          "记载尚欠本金900,000.00元；与本表相差" in table
+          and "原因：已与核心系统对账" in table, table)
     status, said = desk.ask("feng", "approve", drafted["reference"])
     check("who must confirm it", status == 1 and "confirm" in said, said)
+
+
+def check_repaid_principal(desk, check, life):
+    drafted, _ = draft(desk, life, "--decide", "balance=已与核心系统对账")
+    check("no reason claims principal that the books show as repaid",
+          drafted["outcome"] == "stopped"
+          and [(f["code"], f["can_decide"]) for f in drafted["findings"]] == [("balance", False)],
+          drafted)
 
 
 def check_habits(desk, check, life, days):
@@ -352,6 +366,7 @@ def main():
         check_people(desk, check, loans)
         check_not_due(desk, check, loans["early"])
         check_decision(desk, check, loans["wrong"])
+        check_repaid_principal(desk, check, loans["lower"])
         check_habits(desk, check, loans["habits"], days)
         check_costs(desk, check, loans["shop"])
         check_other_source(desk, check, loans["shop"])

@@ -73,8 +73,8 @@ class Export:
 
 
 def old_loans(today: date) -> Sheets:
-    """Four contracts can be sued. One only mentions its mortgage and lacks its own amount and term,
-    and one lacks its repayments."""
+    """Five contracts can be sued, of which one lacks its repayments. The sixth only mentions its
+    mortgage, and lacks its own amount and term."""
     export = Export(today)
     export.lend("XD-101", "岑望舒", 20_000_000, BULLET, 8)
     export.lend("XD-102", FIRM, 60_000_000, EQUAL_PRINCIPAL, 5).update({

@@ -174,7 +174,9 @@ test('a chosen loan is drafted by the server; when its suit is given up, it is b
 test('a new record changes the screening, over which a person goes on with a reason', async () => {
   const page = await openList()
   const { said } = await ask(page, '/api/suits')
-  const loan = said.loans.find((row) => row.result === 'ready' && repay(row.contract_no, '1.00'))
+  const loan = said.loans.find(
+    (row) => row.result === 'ready' && repay(row.contract_no, '9000000.00'),
+  )
   // Until the courts have cosigned the record, that is what stops it.
   const { reason } = await screened(page, loan.id, 'stop', '账面余额与欠款')
   await showLoans(page, 'stop')

@@ -50,6 +50,12 @@ static const struct new_record_form_definition {
      "减免"},
     {"reversal", "loan.repayment", "冲正", "四项金额按原还款填写，两笔均不再计入。",
      "note_no reverses! occurred_at=冲正日 principal0 interest0 penalty0 compound0", NULL},
+    {"loan.balance", "loan.balance", "录入账面余额",
+     "按核心系统的余额填写，复核人同意后生效。罚息、复利不单列的，合计填入“欠息”。"
+     "欠息含表外欠息、罚息和复利且计至余额日的，才算完整。",
+     "note_no occurred_at=余额日 balance balance.interest!=欠息 balance.penalty=罚息"
+     " balance.compound=复利 balance.overdue overdue_since interest_complete! file/1",
+     NULL},
     {"loan.rate", "loan.rate", "利率调整", "自生效日起按该利率计息；未选择借据时适用于全部借据。",
      "note_no rate=年利率（%） from", NULL},
     {"loan.repayment_plan", "loan.repayment_plan", "还款计划", "还款计划中的一期。",
@@ -196,10 +202,12 @@ static enum gz_err run_record_correction_action(const struct manual_record_conte
     if (r == NULL || field == NULL || !is_correctable_on_page(kind, field, f, r))
         return refuse(&call->why, GZ_MALFORMED, "该笔贷款无此可更正的项目：请刷新页面后重试");
     DEFER(json_unref)
-    json_t *now = record_field_display_text_json(
-        field, loan_field_value(f, r, json_member_str(call->body, "field")));
-    if (json_equal(now, json_object_get(call->body, "value")))
-        return refuse(&call->why, GZ_CONFLICT, "与当前内容相同，无需更正");
+    json_t *name = json_of_bytes(c.field), *value = json_of_bytes(c.value);
+    if (name == NULL) return GZ_MEMORY;
+    DEFER(json_unref)
+    json_t *now =
+        record_field_display_text_json(field, loan_field_value(f, r, json_string_value(name)));
+    if (json_equal(now, value)) return refuse(&call->why, GZ_CONFLICT, "与当前内容相同，无需更正");
     if (bytes_eq(r->kind, BYTES_LIT("loan.status")) && bytes_eq(field->name, BYTES_LIT("status")) &&
         !loan_status_needs_no_review(kind, c.value))
         return refuse(&call->why, GZ_CONFLICT,
@@ -291,6 +299,11 @@ static struct form_field build_field_of_new_record_form(const struct new_record_
     return input;
 }
 
+static bool is_balance_form(const struct new_record_form_definition *a)
+{
+    return strcmp(a->kind, "loan.balance") == 0;
+}
+
 /* Returns whether staff may add this kind of record to the loan. A loan exists once a contract or
  * a ledger names its borrower. Until then its number may be mistyped, and it takes only a contract.
  */
@@ -298,7 +311,9 @@ static bool can_add_record_to_loan(const struct new_record_form_definition *a,
                                    const struct loan_facts                 *f)
 {
     if (strcmp(a->kind, "loan.contract") == 0) return loan_first_contract(f) == NULL;
-    return loan_contract_or_ledger(f) != NULL;
+    if (!is_balance_form(a)) return loan_contract_or_ledger(f) != NULL;
+    DEFER(json_unref) json_t *notes = notes_named_in_records(f, "loan.drawdown");
+    return json_array_size(notes) > 0;
 }
 
 /* LAW 民法典#546: for a sale of the debt, the form asks for the buyer and the date of notification
@@ -373,8 +388,10 @@ static json_t *button_for_adding_record_json(const struct litigation_context    
                                              const struct new_record_form_definition *a,
                                              const struct loan_facts *f, struct date today)
 {
-    const struct kind        *kind = catalog_kind(l->bank->catalog, bytes_str(a->kind));
-    DEFER(json_unref) json_t *owner = json_array(), *name = json_sprintf("补录%s", a->name);
+    const struct kind *kind = catalog_kind(l->bank->catalog, bytes_str(a->kind));
+    DEFER(json_unref)
+    json_t *owner = json_array(),
+           *name = is_balance_form(a) ? json_string(a->name) : json_sprintf("补录%s", a->name);
     DEFER(json_unref)
     json_t    *explanation = json_sprintf("%s登记后即存证，不可删除。", a->explanation);
     const bool is_repayment = strcmp(a->key, "loan.repayment") == 0;
@@ -457,6 +474,47 @@ static struct manual_record_context manual_record_context_of(const struct litiga
     return (struct manual_record_context){l->bank, l->db, &call->who, &call->permit, call->now};
 }
 
+static enum gz_err submit_record_for_review(const struct litigation_context *l,
+                                            const struct loan_facts *f, struct page_call *call,
+                                            const json_t *entry, struct record_edit_result *out)
+{
+    DEFER(loan_deadlines_fini) struct loan_deadlines loan = {0};
+    if (entry == NULL) return GZ_MEMORY;
+    TRY(loan_deadlines_read(l, &call->permit, f->matter_id, date_in_beijing(call->now), &loan));
+    DEFER(deadline_action_request_fini)
+    struct deadline_action_request x = {.context = manual_record_context_of(l, call),
+                                        .deadlines = &loan,
+                                        .input = entry,
+                                        .why = &call->why};
+    TRY(read_form_field_upload(call, "file/1", &x.scan));
+    TRY(request_loan_status_change(&x));
+    memcpy(out->record_id, x.record, sizeof out->record_id);
+    return buf_add_str(&out->message, "已提交复核，复核人同意后生效。");
+}
+
+static enum gz_err submit_balance_for_review(const struct litigation_context         *l,
+                                             const struct new_record_form_definition *a,
+                                             const struct loan_facts *f, struct page_call *call,
+                                             struct record_edit_result *out)
+{
+    const struct kind           *kind = catalog_kind(l->bank->catalog, bytes_str(a->kind));
+    DEFER(json_unref) json_t    *owner = json_array();
+    DEFER(form_fini) struct form form = {.body = call->body, .today = date_in_beijing(call->now)};
+    struct new_record_form_field x;
+    for (struct bytes rest = bytes_str(a->fields);
+         parse_next_field_of_new_record_form(kind, &rest, &x);) {
+        struct form_field field = build_field_of_new_record_form(a, &x, f, owner);
+        if (field.key == NULL) return GZ_MEMORY;
+        if (field.type == TYPED_ANY_DAY) field.type = TYPED_DAY;
+        field.may_be_zero = true;
+        if (field.type != TYPED_FILE) form_read_field(&form, &field);
+    }
+    TRY(form_finish_and_report_errors(&form, &call->why));
+    json_object_set(form.values, "on", json_object_get(form.values, "occurred_at"));
+    json_member_set(form.values, "event", bytes_str(typed_balance_form.event));
+    return submit_record_for_review(l, f, call, form.values, out);
+}
+
 /* Submits a loan's sale or write-off for review. A sale must name its buyer, unless it comes from
  * an older client that has no field "buyer". */
 static enum gz_err submit_loan_sale_or_write_off_for_review(const struct litigation_context *l,
@@ -464,9 +522,8 @@ static enum gz_err submit_loan_sale_or_write_off_for_review(const struct litigat
                                                             struct page_call                *call,
                                                             struct record_edit_result       *out)
 {
-    DEFER(loan_deadlines_fini) struct loan_deadlines loan = {0};
-    const json_t                                    *body = call->body;
-    const struct manual_entry_form                  *form =
+    const json_t                   *body = call->body;
+    const struct manual_entry_form *form =
         review_form_for_sale_or_write_off(form_trim_whitespace(json_member_bytes(body, "status")));
     if (form == NULL) return refuse(&call->why, GZ_MALFORMED, "状态：请从列表中选择");
     const bool  knows_buyer = json_object_get(body, "buyer") != NULL;
@@ -478,17 +535,7 @@ static enum gz_err submit_loan_sale_or_write_off_for_review(const struct litigat
     json_t *request_body = json_pack(
         "{s:s, s:s, s:s, s:s}", "event", form->event, "on", json_member_str(body, "occurred_at"),
         "buyer", json_member_str(body, buyer), "until", json_member_str(body, "notified_on"));
-    if (request_body == NULL) return GZ_MEMORY;
-    TRY(loan_deadlines_read(l, &call->permit, f->matter_id, date_in_beijing(call->now), &loan));
-    DEFER(deadline_action_request_fini)
-    struct deadline_action_request x = {.context = manual_record_context_of(l, call),
-                                        .deadlines = &loan,
-                                        .input = request_body,
-                                        .why = &call->why};
-    TRY(read_form_field_upload(call, "file/1", &x.scan));
-    TRY(request_loan_status_change(&x));
-    memcpy(out->record_id, x.record, sizeof out->record_id);
-    return buf_add_str(&out->message, "已提交复核，复核人同意后生效。");
+    return submit_record_for_review(l, f, call, request_body, out);
 }
 
 static enum gz_err run_add_record_action(const struct litigation_context *l,
@@ -504,6 +551,7 @@ static enum gz_err run_add_record_action(const struct litigation_context *l,
     if (strcmp(a->key, "loan.status") == 0 &&
         !loan_status_needs_no_review(kind, json_member_bytes(body, "status")))
         return submit_loan_sale_or_write_off_for_review(l, f, call, out);
+    if (is_balance_form(a)) return submit_balance_for_review(l, a, f, call, out);
     TRY(buf_add_str(&out->message, "已补录。"));
     if (strcmp(a->key, "loan.repayment") == 0)
         TRY(repayment_split_into_principal_interest(l, f, call, body, &out->message));
@@ -520,14 +568,15 @@ static enum gz_err dispatch_record_edit_action(const struct litigation_context *
                                                struct record_edit_result *out)
 {
     const struct manual_record_context x = manual_record_context_of(l, call);
-    const bool                         is_addition = json_member_is(call->body, "act", "add");
-    if (json_member_is(call->body, "act", "preview")) {
+    const char                        *act = json_member_str(call->body, "act");
+    const bool                         is_addition = strcmp(act, "add") == 0;
+    if (strcmp(act, "preview") == 0) {
         DEFER(json_unref) json_t *body = json_deep_copy(call->body);
         return repayment_split_into_principal_interest(l, f, call, body, &out->message);
     }
     if (is_addition && !json_member_is(call->body, "what", RESPLIT_KEY))
         return run_add_record_action(l, f, call, out);
-    if (!is_addition && !json_member_is(call->body, "act", "correct"))
+    if (!is_addition && strcmp(act, "correct") != 0)
         return refuse(&call->why, GZ_MALFORMED, "请写明 act：correct 或 add");
     TRY(buf_add_str(&out->message, "已更正。"));
     return is_addition ? repayment_correct_recorded_splits(l, f, call, out->record_id)

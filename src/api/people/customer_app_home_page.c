@@ -82,7 +82,9 @@ static json_t *home_loan_row_json(const struct customer_home_page_builder *h,
         l->overdue_since.year == 0 ? 0 : date_to_days(h->today) - date_to_days(l->overdue_since);
     return JSON_OBJECT_OF(
         PUT("borrowed_on", l->borrowed_on), PUT("is_drawn", l->is_drawn), PUT("role", role),
-        PUT("debtor", debtor), PUT("left", l->outstanding_principal), PUT("overdue_days", late),
+        PUT("debtor", debtor), PUT("left", l->outstanding_principal),
+        PUT("overdue_days", l->lacks_default_day && late < 1 ? 1 : late),
+        PUT_IF(l->lacks_default_day, "lacks_default_day", json_true()),
         PUT("next_due", json_of_date_or_null(l->next_due)), PUT("reaches_today", l->is_up_to_date));
 }
 

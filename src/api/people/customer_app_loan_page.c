@@ -162,6 +162,9 @@ enum gz_err customer_app_get_loan(void *site, struct page_call *call, json_t **a
         &p.payment_due, today, loan));
     TRY(customer_app_add_amount_due(&p, loan));
     if (brief.is_up_to_date && brief.overdue_since.year != 0) TRY(add_overdue_sum(&p, ask, loan));
+    if (brief.books_on.year != 0)
+        TRY(json_put(loan, "books",
+                     JSON_OBJECT_OF(PUT("on", brief.books_on), PUT("is_lump", brief.is_lump))));
     *answer = json_incref(loan);
     return GZ_OK;
 }

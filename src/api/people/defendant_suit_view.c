@@ -7,6 +7,7 @@
 #include "app/litigation/history/due_by_complaint.h"
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/suit/suit_evidence_list.h"
+#include "app/loan/books_claim.h"
 #include "app/loan/loan_claim_calculation.h"
 #include "base/beijing.h"
 #include "host/json_object_builder.h"
@@ -175,6 +176,7 @@ static json_t *payments_deducted_from_claim_json(const json_t *suit)
     json_t       *list = json_array();
     append_payments_json(claim, list);
     JSON_EACH(note, json_object_get(claim, "notes")) append_payments_json(note, list);
+    books_claim_append_split_payments(claim, list);
     return list;
 }
 
@@ -239,6 +241,7 @@ static enum gz_err claim_amounts_json(const json_t *suit, json_t **out)
         inclusive_end_date_json(json_member_bytes(json_object_get(suit, "claim"), "cutoff")));
     json_object_set_new(claim, "penalty_from", penalty_start_date_json(suit));
     json_object_set_new(claim, "payments", payments_deducted_from_claim_json(suit));
+    json_object_set_new(claim, "books", books_claim_encode_for_defendant(suit));
     return GZ_OK;
 }
 
@@ -251,7 +254,8 @@ enum gz_err customer_app_claim_calculation_json(const struct customer_loan_with_
         const struct bytes from = json_member_bytes(step, "from"),
                            on = json_member_bytes(step, "date");
         const struct bytes printed = json_member_bytes(step, "printed_formula");
-        const struct bytes formula = printed.n > 0 ? printed : json_member_bytes(step, "formula");
+        const char        *plain = json_member_is(step, "kind", "books") ? "name" : "formula";
+        const struct bytes formula = printed.n > 0 ? printed : json_member_bytes(step, plain);
         json_array_append_new(
             list,
             json_pack("{s:O, s:o, s:o, s:I, s:O, s:o}", "kind", json_object_get(step, "kind"),

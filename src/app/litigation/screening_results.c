@@ -89,11 +89,15 @@ void screening_result_override(struct screening_results *f, struct screening_res
     screening_result_make_warning(f, one);
 }
 
+const char *screening_reason_in_request(const json_t *reasons, enum screening_finding_code id)
+{
+    return json_member_str(reasons, screening_finding_definition_of(id)->code);
+}
+
 void screening_results_override(struct screening_results *f, const json_t *reasons)
 {
     POOL_EACH(one, *f)
-        screening_result_override(
-            f, one, json_member_str(reasons, screening_finding_definition_of(one->id)->code));
+        screening_result_override(f, one, screening_reason_in_request(reasons, one->id));
 }
 
 bool screening_result_is_declaration(const struct screening_result *one)
@@ -175,6 +179,7 @@ json_t *screening_result_json(const struct screening_result *one)
                        PUT_IF(one->evidence_kind[0] != 0, "evidence_kind", one->evidence_kind),
                        PUT_IF(one->evidence_about[0] != 0, "evidence_about", one->evidence_about),
                        PUT_IF(one->evidence_id[0] != 0, "evidence_id", one->evidence_id),
+                       PUT_IF(one->offers_books, "offers_books", one->offers_books),
                        PUT_IF_ANY("decision", one->override_reason));
     return one->stored_json == NULL || json_object_update(row, one->stored_json) == 0
                ? json_incref(row)

@@ -13,6 +13,7 @@ struct screening_result {
     enum screening_severity     level;
     /* An officer who gives a reason can turn this blocking result into a warning. */
     bool                        can_override;
+    bool                        offers_books; /* the reason BOOKS_CLAIM_CHOICE lifts it */
     const char                 *place, *title, *reason, *effect, *remedy;
     const char                 *message; /* reason and remedy in one line */
     const char *override_reason; /* the officer's reason for an override; NULL if there is none */
@@ -71,6 +72,7 @@ void screening_result_override(struct screening_results *f, struct screening_res
 /* Overrides each screening result for which an officer has given a reason. `reasons` is NULL or
  * maps the results' codes to reasons: {"balance": "…"}. */
 void screening_results_override(struct screening_results *f, const json_t *reasons);
+const char *screening_reason_in_request(const json_t *reasons, enum screening_finding_code id);
 
 /* Whether the finding says only that the complaint declares the loan due: the answered stop
  * `not_due`, or the papers' notice of it. A reviewer may confirm that for many drafts at once. */

@@ -1,5 +1,6 @@
 #include "app/loan/claim_from_disclosed_records.h"
 
+#include "app/loan/books_claim.h"
 #include "app/loan/loan_claim_calculation.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -12,7 +13,7 @@ struct bytes claim_from_disclosed_exhibit_field(const struct voucher *v, const c
     struct bytes text = {0};
     for (size_t i = 0; i < v->records_n; i++)
         if (bytes_eq(v->records[i].kind, BYTES_LIT("case.exhibit")) &&
-            bytes_eq(voucher_value(v, &v->records[i], "title").text, BYTES_LIT(CALCULATION_TITLE)))
+            books_claim_is_calculation_title(voucher_value(v, &v->records[i], "title").text))
             text = voucher_value(v, &v->records[i], field).text;
     return text;
 }
@@ -82,6 +83,15 @@ static enum gz_err add_later_rate_changes(const struct loan_note *n, int32_t cut
     return GZ_OK;
 }
 
+/* A court starts from a balance only if the exhibit says so. */
+static struct loan_basis basis_of_disclosed_exhibit(const struct voucher *records,
+                                                    struct date           cutoff)
+{
+    const struct bytes balances = claim_from_disclosed_exhibit_field(records, "basis");
+    return (struct loan_basis){balances.n > 0 ? LOAN_BASIS_OF_SUIT : LOAN_BASIS_RECORDS, balances,
+                               days_since_1970_or_zero(cutoff)};
+}
+
 enum gz_err claim_from_disclosed_records(const struct voucher *records, struct date cutoff,
                                          struct date served_on, json_t *costs, json_t **out)
 {
@@ -91,7 +101,8 @@ enum gz_err claim_from_disclosed_records(const struct voucher *records, struct d
     struct served_complaint   served = {.day = days_since_1970_or_zero(served_on)};
     const struct loan_facts   facts = {.rows = *records,
                                        .remainder = stated.n > 0 ? &remainder : NULL,
-                                       .served_complaints = {&served, served_on.year != 0}};
+                                       .served_complaints = {&served, served_on.year != 0},
+                                       .basis = basis_of_disclosed_exhibit(records, cutoff)};
     DEFER(json_unref) json_t *terms = interest_settings_from_disclosed_exhibit(records);
     DEFER(loan_claim_fini) struct loan_claim claim = {0};
     DEFER(buf_fini) struct buf               why = {0};
@@ -107,7 +118,7 @@ enum gz_err claim_from_disclosed_records(const struct voucher *records, struct d
         if (!note->is_sued) continue;
         drawn += note->drawn;
         json_t *input = json_array_get(asked, sued_n++);
-        TRY(add_full_repayment_plan(note, input));
+        if (note->books == NULL) TRY(add_full_repayment_plan(note, input));
         TRY(add_later_rate_changes(note, days_since_1970_or_zero(cutoff), input));
     }
     if (json_object_set_new(claim.result_json, "drawn", json_of_money(money_of_fen(drawn))) != 0 ||

@@ -29,7 +29,8 @@ static const struct {
                     "overdue_since party.name party.id_number"},
     {"loan.rate", "rate from note_no"},
     {"loan.status", "status note_no party.name party.id_number"},
-    {"loan.balance", "note_no balance balance.interest balance.penalty balance.compound"},
+    {"loan.balance", "note_no balance balance.interest balance.penalty balance.compound "
+                     "balance.overdue overdue_since overdue_days interest_complete"},
     {"loan.settlement", "offer_no owed amount plan party.name"},
     {"identity.check", "subject.name subject.id_number subject.credit_code occasion method result "
                        "liveness"},
@@ -39,7 +40,7 @@ static const struct {
                           "read.id_number read.credit_code read.valid_until result"},
     {"case.scan", "image_kind subject.name subject.id_number subject.credit_code read.name "
                   "read.id_number read.credit_code read.valid_until result"},
-    {"case.exhibit", "title records records_n terms remainder"},
+    {"case.exhibit", "title records records_n terms remainder basis"},
     /* A correction is sent to a court only if the corrected field is disclosed
      * (records_cited_by_exhibit.c). */
     {"evidence.correction", "corrects field value"},

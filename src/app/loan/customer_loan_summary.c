@@ -31,7 +31,7 @@ struct upcoming_instalment customer_loan_unpaid_part_of_instalment(
     const struct loan_instalment *instalment, struct date today)
 {
     const int64_t day = date_to_days(today);
-    if (instalment->is_early_repayment || instalment->adjusted_due < day ||
+    if (n->books != NULL || instalment->is_early_repayment || instalment->adjusted_due < day ||
         n->accelerated_on <= day || value_timeline_value_on_day(&n->repaid, LOAN_NEVER) >= n->drawn)
         return (struct upcoming_instalment){0};
     const struct note_arrears then = note_arrears_on_day(n, LOAN_NEVER, instalment->adjusted_due);
@@ -84,6 +84,7 @@ static bool loan_note_agrees_with_bank_balance(const struct loan_note *n, int64_
     const bool               agrees =
         has_balance && loan_entry_numeric_value(last, LOAN_BALANCE) == outstanding_fen;
     const struct bank_balance_comparison *b = &n->bank_balances;
+    if (n->books != NULL) return !n->books->is_above_later_principal;
     if (n->balance != NULL && b->statement == n->balance && b->is_unexplained) return false;
     if (outstanding_fen <= 0) return agrees;
     return n->plans_n > 0 && (has_balance ? agrees : earlier_balance_agrees(n, outstanding_fen));
@@ -94,9 +95,10 @@ static bool loan_note_agrees_with_bank_balance(const struct loan_note *n, int64_
 static bool is_balance_unreliable_due_to_records(const struct loan_calc_result *a)
 {
     static const enum screening_finding_code doubts[] = {
-        SCREENING_LOAN_BORROWER, SCREENING_LOAN_DRAWDOWN,   SCREENING_LOAN_PLAN_SUM,
-        SCREENING_LOAN_REVERSAL, SCREENING_LOAN_STRAY,      SCREENING_LOAN_TRANSACTION,
-        SCREENING_LOAN_TWIN,     SCREENING_LOAN_TYPED_TWIN, SCREENING_LOAN_PENALTY_UNKNOWN};
+        SCREENING_LOAN_BORROWER,   SCREENING_LOAN_DRAWDOWN,     SCREENING_LOAN_PLAN_SUM,
+        SCREENING_LOAN_REVERSAL,   SCREENING_LOAN_STRAY,        SCREENING_LOAN_TRANSACTION,
+        SCREENING_LOAN_TWIN,       SCREENING_LOAN_TYPED_TWIN,   SCREENING_LOAN_PENALTY_UNKNOWN,
+        SCREENING_LOAN_BOOKS_OVER, SCREENING_LOAN_TERMS_MISSING};
     for (size_t i = 0; i < COUNT_OF(doubts); i++)
         if (loan_find_screening_result(a, doubts[i]) != NULL) return true;
     return false;
@@ -107,6 +109,11 @@ static void add_loan_note_to_summary(const struct loan_calc_result *a, const str
 {
     const int64_t left = n->drawn - value_timeline_value_on_day(&n->repaid, LOAN_NEVER);
     out->is_up_to_date &= loan_note_agrees_with_bank_balance(n, left);
+    if (n->books != NULL) {
+        keep_earlier_date(&out->books_on, n->books->balance.day);
+        out->is_lump |= n->books->balance.is_lump;
+        out->lacks_default_day |= !n->books->is_default_day_known;
+    }
     if (a->default_status == LOAN_IN_DEFAULT)
         keep_earlier_date(&out->overdue_since, n->overdue_since);
     if (left <= 0) return;
@@ -155,7 +162,7 @@ static struct loan_sums arrears_of_note(const struct loan_note        *n,
     for (size_t i = 0; i < start_of_day->notes_n; i++)
         if (bytes_eq(start_of_day->notes[i].no, n->no)) claimed = start_of_day->notes[i].claimed;
     for (size_t i = 0; i < n->payments_n; i++)
-        if (n->payments[i]->day == day)
+        if (n->payments[i]->day == day && (n->books == NULL || day > n->books->balance.day))
             paid = loan_sums_add(paid, loan_sums_of_repayment(n->payments[i]));
     const struct note_arrears due = note_arrears_on_day(n, n->accelerated_on, day);
     const bool                is_all_claimed =

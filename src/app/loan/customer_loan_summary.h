@@ -15,6 +15,9 @@ struct customer_loan_summary {
     struct date  overdue_since; /* The first missed due date. Year 0: nothing is overdue. */
     struct date  next_due;      /* The next due date that is not overdue. Year 0: none. */
     struct money next_sum;      /* The amount still to be paid on next_due. */
+    struct date  books_on;      /* The oldest balance from which the figures start. Year 0: none. */
+    bool         is_lump;       /* The books give all interest as one sum. */
+    bool         lacks_default_day; /* `overdue_since` is only the latest possible day. */
     /* True if the figures are known to be current; otherwise "nothing overdue" may only mean
      * missing data. All records must be on the chain and free of doubt. Each loan note must match
      * the bank's last recorded balance, and have a repayment plan or a recorded balance of zero. */

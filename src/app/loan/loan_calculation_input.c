@@ -146,6 +146,7 @@ enum gz_err loan_calc_input_from_records(const struct loan_facts *f,
     out->records_n = n;
     out->remainder = f->remainder;
     out->served_complaints = f->served_complaints;
+    out->basis = f->basis;
     out->settings = x.next_field;
     add_interest_rules_to_input(&x, interest_rules.of_branch);
     add_interest_rules_to_input(&x, interest_rules.of_text);

@@ -53,6 +53,7 @@ enum gz_err loan_claim_classify_records_by_loan_note(const struct loan_facts *f,
 {
     struct loan_facts whole = *f;
     whole.remainder = NULL;
+    whole.basis = (struct loan_basis){.rule = LOAN_BASIS_RECORDS};
     return loan_claim_calculate(&whole, (struct interest_rules){0},
                                 (struct date){INPUT_YEAR_LAST, 12, 31}, out);
 }
@@ -160,6 +161,27 @@ enum gz_err loan_claim_calculate_and_encode_json(const struct loan_facts *f,
     *out = c;
     c = (struct loan_claim){0};
     return GZ_OK;
+}
+
+int64_t loan_claim_total(const struct loan_claim *c)
+{
+    return money_fen(json_member_money(c->result_json, "total"));
+}
+
+enum gz_err loan_claim_encode_for_complaint(const struct loan_claim *c, json_t **input,
+                                            json_t **result)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    const struct date          cutoff = loan_basis_complaint_cutoff(&c->calculation);
+    if (c->input_json == NULL ||
+        date_to_days(cutoff) == date_to_days(c->calculation.claim.cutoff)) {
+        *input = json_incref(c->input_json);
+        *result = json_incref(c->result_json);
+        return GZ_OK;
+    }
+    *input = json_copy(c->input_json);
+    TRY(json_put(*input, "cutoff", json_of_date(cutoff)));
+    return calculate_claim_from_input_json(*input, result, &why);
 }
 
 bool loan_note_is_in_list(const json_t *numbers, struct bytes no)

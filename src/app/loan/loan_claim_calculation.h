@@ -36,6 +36,12 @@ enum gz_err loan_claim_calculate_and_encode_json(const struct loan_facts *f,
                                                  struct interest_rules    interest_rules,
                                                  struct date day, json_t *costs,
                                                  struct loan_claim *out, struct buf *why);
+/* Returns the fen claimed as of the calculation's day, with the costs; 0 if `c` has no JSON. */
+int64_t     loan_claim_total(const struct loan_claim *c);
+/* Gives new references to the input and result that a complaint states. On the books they end with
+ * the balance's day (loan_basis_complaint_cutoff). Both are NULL if `c` has none. */
+enum gz_err loan_claim_encode_for_complaint(const struct loan_claim *c, json_t **input,
+                                            json_t **result);
 /* Restricts a claim from loan_claim_calculate to the loan notes in the array `numbers`, and encodes
  * its input and result as JSON. `costs` is a JSON array of the costs claimed, or NULL.
  * GZ_MALFORMED: the costs are invalid, as *why explains. */

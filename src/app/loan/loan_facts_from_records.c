@@ -8,6 +8,7 @@
 #include "app/loan/imported_twin.h"
 #include "app/loan/ledger_conflict.h"
 #include "app/record/correction_target.h"
+#include "base/wiped_buf.h"
 #include "core/base64.h"
 #include "litigation/lenient_text_compare.h"
 #include "litigation/loan/loan_record_fields.h"
@@ -37,6 +38,7 @@ void loan_facts_fini(struct loan_facts *f)
     free((void *)(uintptr_t)f->rows.records);
     free(f->remainder);
     free(f->served_complaints.all);
+    wiped_buf_fini(&f->basis_text);
     *f = (struct loan_facts){0};
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 #include "app/bank.h"
 #include "document/voucher_rows.h"
+#include "litigation/loan/loan_basis.h"
 #include "litigation/loan/served_complaint.h"
 #include "store/db/db.h"
 
@@ -21,6 +22,8 @@ struct loan_facts {
     struct loan_remainder   *remainder;
     /* The complaints whose service has made notes due early (history/due_by_complaint.h). Owned. */
     struct served_complaints served_complaints;
+    struct loan_basis        basis; /* Its text is in `basis_text`, or outlives the facts. */
+    struct buf               basis_text;
 };
 void        loan_facts_fini(struct loan_facts *f); /* Wipes and frees. Use with DEFER. */
 /* Sets f->remainder to a copy of `r`. Does nothing if `r` is NULL. */

@@ -3,8 +3,8 @@
 #include "document/imported_record.h"
 #include "litigation/lenient_text_compare.h"
 
-const char *const loan_paper_labels[LOAN_PAPERS] = {"借款合同", "借据", "身份证件", "保证合同",
-                                                    "抵押或质押材料"};
+const char *const loan_paper_labels[LOAN_PAPERS] = {"借款合同", "借据",     "还款明细",
+                                                    "身份证件", "保证合同", "抵押或质押材料"};
 
 static bool agree_in(const struct voucher_record *a, const struct voucher_record *b,
                      const char *field)

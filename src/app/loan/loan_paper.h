@@ -8,7 +8,8 @@
 enum loan_paper {
     LOAN_PAPER_CONTRACT,
     LOAN_PAPER_NOTE,
-    LOAN_PAPER_IDENTITY, /* this and the following belong to one party */
+    LOAN_PAPER_REPAYMENTS, /* the core system's own statement */
+    LOAN_PAPER_IDENTITY,   /* this and the following belong to one party */
     LOAN_PAPER_GUARANTEE,
     LOAN_PAPER_SECURITY,
     LOAN_PAPERS

@@ -19,6 +19,7 @@ app_sources += files(
   'ledger_conflict.c',
   'loan_calculation_input.c',
   'loan_tally.c',
+  'books_claim.c',
   'customer_loan_summary.c',
   'opened_rows.c',
   'party_visible_records.c',

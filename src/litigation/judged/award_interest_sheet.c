@@ -27,7 +27,7 @@ static enum gz_err claim_step_to_sheet_row(const struct claim_table_row *step, s
     DEFER(buf_fini) struct buf formula = {0};
     *out = (struct suit_step){
         .kind = bytes_str(claim_table_row_kind_name(step->kind)),
-        .name = step->cost_name,
+        .name = step->name,
         .from = step->from,
         .to = step->to,
         .date = step->payment_date,

@@ -36,7 +36,9 @@ static void apply_write_off_and_assignment(struct loan_calculation *c, struct lo
             n->written_off_on = e->day;
     }
     n->is_sold = assigned != NULL;
-    if (n->is_sold) LOAN_REPORT(c, ASSIGNED, .record = assigned);
+    if (!n->is_sold) return;
+    n->sold_on = assigned->day;
+    LOAN_REPORT(c, ASSIGNED, .record = assigned);
 }
 
 void loan_apply_status_records(struct loan_calculation *c)

@@ -83,6 +83,7 @@ static enum gz_err fit_under_other_term(struct loan_calc_input q, enum balance_c
     TRY(add_setting(&settings, causes[cause].second_term, causes[cause].second_value));
     TRY(buf_add(&settings,
                 (struct bytes){(const uint8_t *)q.settings, q.settings_n * sizeof *q.settings}));
+    q.basis = (struct loan_basis){.rule = LOAN_BASIS_RECORDS};
     q.settings = (const void *)settings.p;
     q.settings_n = settings.n / sizeof *q.settings;
     const enum gz_err e = loan_calculate_claim(&q, &memory, &a, &why);
@@ -119,7 +120,8 @@ enum gz_err balance_cause_find(const struct loan_calc_input *q, const struct loa
         *out = now == FITS_EXACTLY ? BALANCE_AGREES : BALANCE_NOT_YET_DUE;
         return GZ_OK;
     }
-    *out = cause_in_records(worst);
+    /* A note on the books needs no advice on its history, but a setting may spare it the books. */
+    *out = worst->books != NULL ? BALANCE_AGREES : cause_in_records(worst);
     for (enum balance_cause cause = 0; cause < BALANCE_CAUSES; cause++) {
         enum fit then = DOES_NOT_FIT;
         if (is_worth_trying(a, cause)) TRY(fit_under_other_term(*q, cause, &then));

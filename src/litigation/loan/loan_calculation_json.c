@@ -64,6 +64,17 @@ static enum gz_err add_claim_input_and_totals_json(const struct loan_calc_result
     return buf_add_byte(out, '}');
 }
 
+static enum gz_err add_basis_json(const struct loan_calc_result *a, struct buf *out)
+{
+    DEFER(buf_fini) struct buf balances = {0};
+    char                       day[DATE_TEXT_SIZE];
+    TRY(loan_basis_encode(a, &balances));
+    if (balances.n == 0) return GZ_OK;
+    TRY(append_prefix_and_json_string(",\"basis\":", buf_bytes(&balances), out));
+    return buf_add_all(out, ",\"complaint_cutoff\":\"",
+                       date_encode(loan_basis_complaint_cutoff(a), day), "\"");
+}
+
 static enum gz_err add_loan_parties_json(const struct loan_calc_result *a, struct buf *out)
 {
     for (size_t i = 0; i < a->parties_n; i++) {
@@ -104,6 +115,7 @@ enum gz_err loan_result_encode_json(const struct loan_calc_result              *
     TRY(add_sued_notes_json(a, out));
     TRY(buf_add_str(out, "],"));
     TRY(add_claim_input_and_totals_json(a, out));
+    if (a->notes_n > 0) TRY(add_basis_json(a, out));
     TRY(buf_add_str(out, ",\"parties\":["));
     TRY(add_loan_parties_json(a, out));
     TRY(buf_add_all(out, "],\"facts\":\"", facts, "\""));

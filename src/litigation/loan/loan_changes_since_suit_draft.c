@@ -56,6 +56,9 @@ bool loan_problem_newly_blocks_filing(const struct loan_screening_result        
     if (screening_finding_definition_of(result->code)->level != SCREENING_STOP ||
         result->code == SCREENING_LOAN_SETTLED || result->code == SCREENING_LOAN_PAID_TODAY)
         return false;
+    /* The suit's own balance has passed this test, and a newer one cannot undo the default. */
+    if (result->code == SCREENING_LOAN_BOOKS_ACCRUED && result->note->books->unexplained > 0)
+        return false;
     for (size_t i = 0; i < at_drafting->findings_n; i++)
         if (is_same_screening_result(result, &at_drafting->findings[i])) return false;
     return true;
@@ -74,11 +77,21 @@ static bool has_same_parties(const struct loan_calc_result                 *now,
     return true;
 }
 
+static bool is_in_balance_of_suit(const struct loan_entry *e)
+{
+    const struct note_books *books = e->note->books;
+    return books != NULL && books->unexplained == 0 && e->day <= books->balance.day;
+}
+
+/* Money that only a newer balance shows counts as a repayment does. */
 static int64_t sum_repayments_since_day(const struct loan_calc_result *now, int64_t day)
 {
     int64_t sum = 0;
+    for (const struct loan_note *n = now->notes; n < now->notes + now->notes_n; n++)
+        if (n->books != NULL) sum += n->books->unexplained;
     for (const struct loan_entry *e = now->entries; e < now->entries + now->entries_n; e++)
         if (e->kind == LOAN_KIND_REPAYMENT && e->note != NULL && e->day >= day &&
+            !is_in_balance_of_suit(e) &&
             (e->use == LOAN_USE_COUNTS || e->use == LOAN_USE_AFTER_CALCULATION_DATE))
             sum += loan_sums_total(loan_sums_of_repayment(e));
     return sum;
@@ -120,8 +133,10 @@ enum gz_err loan_find_changes_since_suit_was_drafted(
     const struct loan_claim_saved_with_draft_suit *suit, struct loan_changes_since_suit_draft *out,
     const char **why)
 {
+    /* The digest lacks some fields of a balance. */
+    const bool                           is_on_books = q->basis.balances.n > 0;
     struct loan_changes_since_suit_draft s = {
-        .are_records_unchanged = hash_eq(now->records_digest, suit->records_digest),
+        .are_records_unchanged = !is_on_books && hash_eq(now->records_digest, suit->records_digest),
         .repaid_since = sum_repayments_since_day(now, date_to_days(suit->day)),
         .at_drafting = suit->claimed};
     if (!s.are_records_unchanged) {

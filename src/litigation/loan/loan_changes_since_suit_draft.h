@@ -13,7 +13,8 @@ struct screening_result_in_draft_suit {
 struct loan_claim_saved_with_draft_suit {
     struct date                                  day;
     struct hash                                  records_digest;
-    struct loan_sums                             claimed; /* all zero if there was no claim */
+    struct bytes                                 balances; /* as in struct loan_basis */
+    struct loan_sums                             claimed;  /* all zero if there was no claim */
     size_t                                       findings_n, parties_n;
     const struct screening_result_in_draft_suit *findings;
     const struct loan_party                     *parties;

@@ -2,8 +2,7 @@
 
 #include <stdlib.h>
 
-#include "litigation/loan/loan_calculation_state.h"
-#include "litigation/loan/loan_remainder.h"
+#include "litigation/loan/note_basis.h"
 
 enum { MEMORY_FIRST = 32 * 1024, MEMORY_A_RECORD = 1024 };
 
@@ -20,6 +19,7 @@ static int compare_entries_by_day(const void *a, const void *b)
 enum gz_err loan_parse_records_and_index_by_kind(struct loan_calculation *c)
 {
     TRY(loan_entries_from_records(c->input->records, c->input->records_n, c->arena, &c->entries));
+    note_basis_admit_incomplete_terms(c);
     struct loan_entry *const end = c->entries + c->input->records_n;
     struct loan_entry      **next = arena_array(c->arena, c->input->records_n, sizeof(void *));
     if (next == NULL) return GZ_MEMORY;
@@ -72,13 +72,8 @@ static enum gz_err list_distinct_loan_parties(struct loan_calculation *c,
 
 static enum gz_err calculate_and_check_note_claim(struct loan_calculation *c, struct loan_note *n)
 {
-    TRY(note_load_repayments(c, n));
-    TRY(note_load_repayment_plans(c, n));
-    TRY(loan_remainder_apply(c, n));
-    TRY(note_compute_interest(c, n));
-    note_find_default(c, n);
-    TRY(note_calculate_claim(c, n));
-    TRY(note_compare_with_bank_balances(c, n));
+    TRY(note_basis_calculate(c, n));
+    if (n->balance == NULL) TRY(note_compare_with_bank_balances(c, n));
     if (!n->is_sued) return GZ_OK;
     note_report_data_warnings(c, n);
     return note_infer_repayment_method(c, n);
@@ -92,6 +87,8 @@ static enum gz_err combine_claims_of_notes(struct loan_calculation *c, struct lo
     for (const struct loan_note *n = c->notes; n < c->notes + c->notes_n; n++) {
         if (!n->is_sued) continue;
         asked[out->claim.notes_n++] = n->claim_input;
+        if (n->books != NULL && n->books->balance.day == c->day)
+            out->claim.cutoff = n->claim_input.interest_from;
         out->claimed = loan_sums_add(out->claimed, n->claimed);
     }
     if (out->claim.notes_n <= CLAIM_NOTES_MAX) return GZ_OK;

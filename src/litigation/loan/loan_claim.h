@@ -3,6 +3,7 @@
  * rules. No other code builds a claim's input from records. Pure. */
 #pragma once
 #include "base/buf.h"
+#include "litigation/loan/loan_basis.h"
 #include "litigation/loan/served_complaint.h"
 #include "litigation/prefiling_screening_results.h"
 #include "litigation/loan/loan_note.h"
@@ -21,6 +22,7 @@ struct loan_calc_input {
     const struct loan_field_name_and_value *settings;
     const struct loan_remainder            *remainder; /* what a judgment has left open, or NULL */
     struct served_complaints                served_complaints;
+    struct loan_basis                       basis;
 };
 /* The one setting that is no field of a contract's record: a percentage with up to two decimals. */
 #define LOAN_SURCHARGE_SETTING "penalty_surcharge"

@@ -3,6 +3,7 @@
 #include "litigation/loan/loan_calculation_state.h"
 #include "litigation/loan/loan_note_default.h"
 #include "litigation/loan/loan_remainder.h"
+#include "litigation/loan/note_basis.h"
 #include "litigation/repayment_method_wording.h"
 
 struct loan_event_derivation_state {
@@ -193,19 +194,20 @@ static bool is_paid_after_acceleration(const struct loan_calculation *c, const s
 static enum gz_err calculate_note_default_day(struct loan_calculation *c, struct loan_note *n,
                                               int32_t *out)
 {
-    TRY(note_compute_interest(c, n));
-    note_find_default(c, n);
     c->is_undecided = false;
     c->too_large = NULL;
-    const enum gz_err e = note_calculate_claim(c, n);
-    if (e == GZ_MEMORY) return e;
+    const enum gz_err e = note_basis_calculate(c, n);
+    if (e == GZ_MEMORY || n->rates.n == 0) return e;
     const bool is_owed = e != GZ_OK || c->is_undecided || n->is_sued;
-    *out = is_owed && !is_paid_after_acceleration(c, n) ? n->overdue_since : LOAN_NEVER;
+    if (n->books != NULL) *out = is_owed ? n->books->earliest_default_day : LOAN_NEVER;
+    else *out = is_owed && !is_paid_after_acceleration(c, n) ? n->overdue_since : LOAN_NEVER;
     return GZ_OK;
 }
 
 static int32_t find_fully_repaid_day(const struct loan_note *n)
 {
+    if (n->books != NULL && n->books->balance.principal <= LOAN_LITTLE_FEN)
+        return n->books->balance.day;
     if (n->payments_n == 0) return LOAN_NEVER;
     const struct loan_entry *last = n->payments[n->payments_n - 1];
     const bool               is_left =
@@ -229,14 +231,12 @@ static enum gz_err add_events_of_loan_note(struct loan_event_derivation_state *x
                                            struct loan_note                   *n)
 {
     int32_t missed_on = LOAN_NEVER;
-    TRY(note_load_repayments(x->calculation, n));
-    TRY(note_load_repayment_plans(x->calculation, n));
-    TRY(loan_remainder_apply(x->calculation, n));
     TRY(calculate_note_default_day(x->calculation, n, &missed_on));
     if (add_drawdown_and_maturity_events(x, n) > n->maturity) add_acceleration_notice_events(x, n);
     else if (n->accelerated_on != LOAN_NEVER) ADD_DERIVED(x, CALLED, n, .on = n->accelerated_on);
     const int32_t repaid_on = missed_on == LOAN_NEVER ? find_fully_repaid_day(n) : LOAN_NEVER;
-    if (repaid_on == LOAN_NEVER && lacks_needed_repayment_plan(x->calculation, n)) {
+    if (repaid_on == LOAN_NEVER && n->books == NULL &&
+        lacks_needed_repayment_plan(x->calculation, n)) {
         const int32_t recorded = find_bank_stated_default_day(x->calculation, n);
         if (recorded < missed_on) missed_on = recorded;
     }

@@ -211,6 +211,8 @@ static enum gz_err read_claim_saved_with_draft(const struct loan_json_cursor    
     TRY(read_json_list_member(g, "parties",
                               (struct json_list_item_reader){sizeof *out->parties, read_party_json},
                               (void *)&out->parties, &out->parties_n));
+    if (reader_for_object_field(g, "basis").node != NULL)
+        TRY(read_json_string_member(g, "basis", &out->balances));
     const struct loan_json_cursor facts = reader_for_object_field(g, "facts");
     struct bytes                  hex = {0};
     TRY(read_json_string(&facts, &hex));
@@ -277,10 +279,20 @@ static enum gz_err read_defaults_for_missing_contract_terms(const struct loan_js
         (void *)&q->settings, &q->settings_n);
 }
 
+static enum gz_err read_basis(const struct loan_json_cursor *root, struct loan_basis *out)
+{
+    const struct loan_json_cursor g = reader_for_object_field(root, "basis");
+    struct bytes                  word = BYTES_LIT("records");
+    if (g.node != NULL) TRY(read_json_string(&g, &word));
+    out->rule = bytes_eq(word, BYTES_LIT("books")) ? LOAN_BASIS_BOOKS : LOAN_BASIS_RECORDS;
+    if (out->rule == LOAN_BASIS_BOOKS || bytes_eq(word, BYTES_LIT("records"))) return GZ_OK;
+    return add_json_value_error(&g, REFUSAL_ENUM, "请写 records（按记录）或 books（按账面余额）");
+}
+
 static enum gz_err read_loan_calculation_input(const struct loan_json_cursor   *root,
                                                struct loan_calculation_request *out)
 {
-    static const char *const names[] = {"day", "records", "settings", "suit", NULL};
+    static const char *const names[] = {"day", "records", "settings", "basis", "suit", NULL};
     struct loan_calc_input  *q = &out->input;
     *out = (struct loan_calculation_request){0};
     TRY(expect_json_object(root, names));
@@ -289,12 +301,18 @@ static enum gz_err read_loan_calculation_input(const struct loan_json_cursor   *
         root, "records", (struct json_list_item_reader){sizeof *q->records, read_loan_record_json},
         (void *)&q->records, &q->records_n));
     TRY(ignore_malformed_error(read_defaults_for_missing_contract_terms(root, q)));
+    TRY(ignore_malformed_error(read_basis(root, &q->basis)));
     const struct loan_json_cursor suit = reader_for_object_field(root, "suit");
     if (suit.node == NULL) return GZ_OK;
     struct loan_claim_saved_with_draft_suit *earlier =
         arena_alloc(root->refusals->arena, sizeof *earlier);
     out->suit = earlier;
-    return earlier == NULL ? GZ_MEMORY : read_claim_saved_with_draft(&suit, earlier);
+    if (earlier == NULL) return GZ_MEMORY;
+    TRY(read_claim_saved_with_draft(&suit, earlier));
+    if (q->basis.rule == LOAN_BASIS_BOOKS)
+        q->basis = (struct loan_basis){LOAN_BASIS_OF_SUIT, earlier->balances,
+                                       (int32_t)date_to_days(earlier->day)};
+    return GZ_OK;
 }
 
 static enum gz_err parse_loan_input_json(struct bytes text, struct json_input_errors *refusals,

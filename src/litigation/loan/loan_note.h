@@ -1,6 +1,7 @@
 /* A loan note (借据) as derived from its records (docs/dev/claims.md). Days are counted since
  * 1970-01-01, money is in fen, and rates are in 10⁻¹². Pure. */
 #pragma once
+#include "litigation/loan/book_balance.h"
 #include "litigation/loan_claim_calculation_input.h"
 #include "litigation/value_timeline.h"
 #include "litigation/loan/parsed_loan_record.h"
@@ -87,7 +88,7 @@ struct loan_note {
      * by the one that would claim it now. */
     bool                     is_due_by_complaint;
     int32_t                  overdue_since; /* the day on which the loan note fell into default */
-    int32_t                  written_off_on;
+    int32_t                  written_off_on, sold_on;
     bool                     is_sold; /* assigned to another creditor, and not assigned back */
 
     bool                   is_sued;
@@ -98,14 +99,16 @@ struct loan_note {
     /* The number of instalments in the claim's schedule, including those not yet due. */
     size_t                 instalments_n;
     struct bytes repayment_method; /* the repayment method, in the wording of the court's form */
-    const struct loan_entry       *balance; /* its newest balance record, or NULL */
-    struct bank_balance_comparison bank_balances;
+    const struct loan_entry       *balance;       /* the balance record that counts, or NULL */
+    struct bank_balance_comparison bank_balances; /* on the books, only beside a history */
+    struct note_books             *books;         /* NULL unless the claim starts from `balance` */
 };
 
 static inline int64_t loan_sums_total(struct loan_sums s)
 {
     return s.principal + s.interest + s.penalty + s.compound;
 }
+int32_t          loan_note_all_due_day(const struct loan_note *n); /* by maturity or acceleration */
 /* Whether a balance of the bank's that includes the newest repayment was compared with ours. */
 bool             loan_note_has_current_balance(const struct loan_note *n);
 /* Returns a repayment record's principal, interest, penalty interest and compound interest. */

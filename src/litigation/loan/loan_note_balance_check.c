@@ -3,12 +3,13 @@
 #include <stdlib.h>
 
 #include "litigation/loan/loan_calculation_state.h"
+#include "litigation/loan/note_basis.h"
 
 /* The extra days of penalty interest that a banking system typically charges if it fails to move a
  * due date from a weekend or holiday to the next working day. */
 enum { REST_DAYS_USUAL = 3 };
 
-static const struct loan_entry *find_last_repayment_with_balance(const struct loan_note *n)
+const struct loan_entry *note_last_repayment_with_balance(const struct loan_note *n)
 {
     for (size_t i = n->payments_n; i-- > 0;)
         if (loan_entry_has_field(n->payments[i], LOAN_BALANCE))
@@ -16,21 +17,11 @@ static const struct loan_entry *find_last_repayment_with_balance(const struct lo
     return NULL;
 }
 
-/* Of two for one day, the later record counts. */
-static const struct loan_entry *find_newest_balance_record(const struct loan_calculation *c,
-                                                           const struct loan_note        *n)
-{
-    const struct parsed_loan_record_list *all = &c->entries_by_kind[LOAN_KIND_BALANCE];
-    for (size_t i = all->n; i-- > 0;)
-        if (loan_entry_applies_to_note(all->list[i], n) && all->list[i]->day <= c->day)
-            return all->list[i];
-    return NULL;
-}
-
 bool loan_note_has_current_balance(const struct loan_note *n)
 {
     const struct loan_entry *e = n->bank_balances.statement;
     const struct loan_entry *last = n->payments_n == 0 ? NULL : n->payments[n->payments_n - 1];
+    if (n->books != NULL) return true;
     if (e == NULL || e->kind != LOAN_KIND_BALANCE) return e != NULL && e == last;
     return last == NULL || last->day <= e->day;
 }
@@ -40,7 +31,7 @@ bool loan_note_has_current_balance(const struct loan_note *n)
 static int64_t interest_accrued_not_yet_due(const struct loan_note *n, int32_t day)
 {
     int32_t from = n->drawn_on;
-    if (day >= n->moved_maturity || day >= n->accelerated_on) return 0;
+    if (n->books != NULL || day >= loan_note_all_due_day(n)) return 0;
     for (size_t i = 0; i < n->rows_n && n->rows[i].due <= day; i++)
         if (n->rows[i].interest > 0) from = n->rows[i].due;
     return note_interest_between_days(&n->bearing_principal, &n->rates, from, day + 1, n->day_base);
@@ -57,6 +48,13 @@ static int64_t penalty_tolerance_for_non_working_days(const struct loan_calculat
                                          (exact)RATE_WHOLE * n->day_base);
 }
 
+int64_t note_interest_tolerance(const struct loan_calculation *c, const struct loan_note *n,
+                                int32_t day, int64_t principal)
+{
+    return LOAN_LITTLE_FEN + penalty_tolerance_for_non_working_days(c, n, principal) +
+           interest_accrued_not_yet_due(n, day);
+}
+
 /* --- what the records give for a day ---------------------------------------------------------- */
 
 /* The claim reaches back only to the beginning of the present default. */
@@ -65,8 +63,8 @@ static bool is_covered_by_claim(const struct loan_note *n, int32_t day)
     return n->is_sued && day >= n->overdue_since && day >= n->drawn_on;
 }
 
-static enum gz_err calculate_balance(struct loan_calculation *c, const struct loan_note *n,
-                                     int32_t day, struct loan_sums *out)
+enum gz_err note_balance_on_day(struct loan_calculation *c, const struct loan_note *n, int32_t day,
+                                struct loan_sums *out)
 {
     if (is_covered_by_claim(n, day)) return note_recalculate_claim_to_cutoff(c, n, day + 1, out);
     *out = (struct loan_sums){.principal = n->drawn - value_timeline_value_on_day(&n->repaid, day),
@@ -133,7 +131,7 @@ static enum gz_err find_least_interest_gap(struct loan_calculation *c, struct lo
     const bool                      is_of_today = b->statement->day > b->as_of;
     const int32_t                   other_day = is_of_today ? b->as_of + 1 : b->as_of - 1;
     struct loan_sums                then;
-    TRY(calculate_balance(c, n, other_day, &then));
+    TRY(note_balance_on_day(c, n, other_day, &then));
     const int64_t other = interest_as_stated(b->statement, then);
     const int64_t readings[] = {b->our_interest, other,
                                 b->our_interest - interest_accrued_not_yet_due(n, b->as_of),
@@ -194,7 +192,7 @@ static enum gz_err compare_with_statement(struct loan_calculation *c, struct loa
     const int32_t                   stated_day = loan_entry_day(e, LOAN_BALANCE_AS_OF);
     const int32_t                   day = stated_day < c->day ? stated_day : c->day - 1;
     struct loan_sums                ours;
-    TRY(calculate_balance(c, n, day, &ours));
+    TRY(note_balance_on_day(c, n, day, &ours));
     if (e == n->balance) deduct_uncounted_repayments(c, n, &ours);
     *b = (struct bank_balance_comparison){.statement = e,
                                           .as_of = day,
@@ -221,8 +219,7 @@ static bool is_comparable(const struct loan_note *n, const struct loan_entry *ba
 /* A later repayment that states only the principal cannot show that interest was paid. */
 enum gz_err note_compare_with_bank_balances(struct loan_calculation *c, struct loan_note *n)
 {
-    const struct loan_entry *repayment = find_last_repayment_with_balance(n);
-    n->balance = find_newest_balance_record(c, n);
+    const struct loan_entry *repayment = note_last_repayment_with_balance(n);
     if (!is_comparable(n, n->balance))
         return repayment == NULL ? GZ_OK : compare_with_statement(c, n, repayment);
     const bool is_outdated =

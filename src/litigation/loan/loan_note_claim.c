@@ -1,5 +1,6 @@
 /* Builds the claim calculation's input (loan_claim_calculation.h) for a note in default, and
  * decides whether to sue on the note. */
+#include "litigation/loan/note_basis.h"
 #include "litigation/loan_claim_calculation.h"
 #include "litigation/loan/loan_calculation_state.h"
 #include "litigation/loan/loan_note_penalty.h"
@@ -57,6 +58,12 @@ static enum gz_err list_claim_rate_changes(struct loan_calculation *c, struct lo
             date_of_days(n->rates.periods[i].first_day), n->rates.periods[i].value};
     n->claim_input.rate_steps = steps;
     return GZ_OK;
+}
+
+enum gz_err note_set_claim_terms(struct loan_calculation *c, struct loan_note *n, int32_t from)
+{
+    set_claim_contract_terms(c, n, from);
+    return list_claim_rate_changes(c, n, from);
 }
 
 static enum gz_err list_interest_due_days(struct loan_calculation *c, struct loan_note *n,
@@ -165,7 +172,7 @@ static enum gz_err check_claim_size_limits(struct loan_calculation      *c,
         c->too_large = "一笔借据逾期未还的超过400期，不能自动计算：请改由人工办理";
     if (note->rate_steps_n > CLAIM_RATE_STEPS_MAX)
         c->too_large = "一笔借据逾期后的利率调整超过400次，不能自动计算：请改由人工办理";
-    if (note->payments_n > CLAIM_PAYMENTS_MAX)
+    if (note->payments_n > CLAIM_PAYMENTS_MAX || note->split_payments_n > CLAIM_PAYMENTS_MAX)
         c->too_large = "一笔借据逾期后的还款超过1000天次，不能自动计算：请改由人工办理";
     return c->too_large == NULL ? GZ_OK : GZ_LIMIT;
 }
@@ -173,12 +180,10 @@ static enum gz_err check_claim_size_limits(struct loan_calculation      *c,
 static enum gz_err build_note_claim_input(struct loan_calculation *c, struct loan_note *n)
 {
     const int32_t from = find_first_unpaid_interest_day(n);
-    set_claim_contract_terms(c, n, from);
-    TRY(list_claim_rate_changes(c, n, from));
+    TRY(note_set_claim_terms(c, n, from));
     TRY(list_interest_due_days(c, n, from));
     TRY(list_claim_instalments(c, n));
-    TRY(list_payments_since_default(c, n, from));
-    return check_claim_size_limits(c, &n->claim_input);
+    return list_payments_since_default(c, n, from);
 }
 
 /* --- calculating the claim -------------------------------------------------------------------- */
@@ -195,6 +200,9 @@ static enum gz_err calculate_claim_on_note(struct loan_calculation *c, struct cl
     const struct claim_input in = {.notes_n = 1, .notes = &note, .cutoff = date_of_days(cutoff)};
     while (note.payments_n > 0 && date_to_days(note.payments[note.payments_n - 1].date) >= cutoff)
         note.payments_n--;
+    while (note.split_payments_n > 0 &&
+           date_to_days(note.split_payments[note.split_payments_n - 1].date) >= cutoff)
+        note.split_payments_n--;
     TRY(claim_calculate(&in, &refusals, &r));
     if (r.total > INT64_MAX / LOAN_NOTES_MAX) return GZ_MALFORMED;
     *out = (struct loan_sums){(int64_t)r.principal, (int64_t)r.interest, (int64_t)r.penalty,
@@ -213,30 +221,23 @@ enum gz_err note_recalculate_claim_to_cutoff(struct loan_calculation *c, const s
 static bool claim_reaches_minimum_to_sue(const struct loan_note *n)
 {
     const struct loan_entry *newest = n->payments_n == 0 ? NULL : n->payments[n->payments_n - 1];
-    const bool is_settled_in_books = newest != NULL && n->written_off_on == LOAN_NEVER &&
+    const bool               is_settled_in_books = newest != NULL && n->books == NULL &&
+                                     n->written_off_on == LOAN_NEVER &&
                                      loan_entry_has_field(newest, LOAN_BALANCE) &&
                                      loan_entry_numeric_value(newest, LOAN_BALANCE) == 0;
     return loan_sums_total(n->claimed) >=
            (is_settled_in_books ? REST_OF_SETTLED_FEN : LOAN_LITTLE_FEN);
 }
 
-enum gz_err note_calculate_claim(struct loan_calculation *c, struct loan_note *n)
+enum gz_err note_decide_on_claim(struct loan_calculation *c, struct loan_note *n)
 {
-    unsigned warnings = 0;
-    if (n->overdue_since == LOAN_NEVER) return GZ_OK;
-    const int64_t principal =
-        n->drawn - value_timeline_value_on_day(&n->repaid, n->overdue_since - 1);
-    n->claim_input = claim_note_defaults;
-    n->claim_input.principal = money_of_fen(principal);
-    loan_note_penalty_set_terms(c, n);
-    if (principal <= LOAN_LITTLE_FEN) {
-        c->is_undecided = true;
-        LOAN_REPORT(c, ONLY_INTEREST, .note = n, .message_args = {n->no});
-        return GZ_OK;
-    }
-    TRY(build_note_claim_input(c, n));
+    /* A balance of the calculation's own day includes that day's interest. */
+    const int32_t from = (int32_t)date_to_days(n->claim_input.interest_from);
+    const int32_t cutoff = n->books != NULL && from > c->day ? from : c->day;
+    unsigned      warnings = 0;
+    TRY(check_claim_size_limits(c, &n->claim_input));
     const enum gz_err e =
-        calculate_claim_on_note(c, n->claim_input, c->day, &n->claimed, &warnings);
+        calculate_claim_on_note(c, n->claim_input, cutoff, &n->claimed, &warnings);
     /* The loan note's data is inconsistent, such as a maturity before the drawdown. */
     if (e == GZ_MALFORMED) {
         c->is_undecided = true;
@@ -249,4 +250,21 @@ enum gz_err note_calculate_claim(struct loan_calculation *c, struct loan_note *n
     n->is_due_by_complaint = true;
     LOAN_REPORT(c, NOT_DUE, 0);
     return GZ_OK;
+}
+
+enum gz_err note_calculate_claim(struct loan_calculation *c, struct loan_note *n)
+{
+    if (n->overdue_since == LOAN_NEVER) return GZ_OK;
+    const int64_t principal =
+        n->drawn - value_timeline_value_on_day(&n->repaid, n->overdue_since - 1);
+    n->claim_input = claim_note_defaults;
+    n->claim_input.principal = money_of_fen(principal);
+    loan_note_penalty_set_terms(c, n);
+    if (principal <= LOAN_LITTLE_FEN) {
+        c->is_undecided = true;
+        LOAN_REPORT(c, ONLY_INTEREST, .note = n, .message_args = {n->no});
+        return GZ_OK;
+    }
+    TRY(build_note_claim_input(c, n));
+    return note_decide_on_claim(c, n);
 }

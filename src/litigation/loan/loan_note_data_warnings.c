@@ -130,16 +130,18 @@ static bool are_default_or_maturity_dates_shifted(const struct loan_note *n)
 
 void note_report_data_warnings(struct loan_calculation *c, const struct loan_note *n)
 {
+    if (is_maturity_postponed(c, n))
+        LOAN_REPORT(c, EXTENDED_WITHOUT_PLAN, .note = n, .message_args = {n->no});
+    report_payments_by_guarantor(c, n);
+    if (n->books != NULL) return; /* The others concern a plan and a history. */
     if (repayment_record_seems_missing(n))
         report_problem_with_default_date(c, SCREENING_LOAN_GAP, n);
     if (default_began_with_small_unpaid_interest(n))
         report_problem_with_default_date(c, SCREENING_LOAN_INTEREST_SHORT, n);
-    if (is_maturity_postponed(c, n))
-        LOAN_REPORT(c, EXTENDED_WITHOUT_PLAN, .note = n, .message_args = {n->no});
+
     if (!loan_entry_has_field(&c->contract, LOAN_REST_DAYS) &&
         are_default_or_maturity_dates_shifted(n))
         LOAN_REPORT(c, REST_DAY, .note = n);
     report_missing_prime_rate_reset(c, n);
     if (n->remainder == NULL) report_conflicting_default_day(c, n);
-    report_payments_by_guarantor(c, n);
 }

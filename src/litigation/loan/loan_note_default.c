@@ -4,6 +4,7 @@
 
 #include "litigation/loan/loan_calculation_state.h"
 #include "litigation/loan/loan_remainder.h"
+#include "litigation/loan/note_basis.h"
 #include "litigation/working_day_calendar.h"
 
 /* Moves each due day by the grace days, and off rest days unless the contract excludes that.
@@ -74,10 +75,11 @@ static void find_acceleration(struct loan_calculation *c, struct loan_note *n)
 
 /* Finds the latest delivered payment reminder since the default date. Earlier reminders concerned
  * arrears that were paid. */
-static void find_reminder_since_default(struct loan_calculation *c, struct loan_note *n)
+void note_find_reminder_since_default(struct loan_calculation *c, struct loan_note *n)
 {
     const struct parsed_loan_record_list *notices = &c->entries_by_kind[LOAN_KIND_NOTICE];
     int32_t                               last = n->overdue_since;
+    n->reminder = NULL;
     for (size_t i = 0; i < notices->n; i++) {
         const struct loan_entry *e = notices->list[i];
         const int32_t            day =
@@ -149,12 +151,18 @@ static void update_arrears_for_day(struct arrears_calculation_state *w, int32_t 
 struct note_arrears note_arrears_on_day(const struct loan_note *n, int32_t accelerated_on,
                                         int32_t day)
 {
+    if (n->books != NULL) return note_books_arrears_on_day(n, day);
     struct arrears_calculation_state w = {
         .note = n, .accelerated_on = accelerated_on, .now = {.since = LOAN_NEVER}};
     for (int32_t next = next_due_or_payment_day(&w); next <= day;
          next = next_due_or_payment_day(&w))
         update_arrears_for_day(&w, next);
     return w.now;
+}
+
+int32_t loan_note_all_due_day(const struct loan_note *n)
+{
+    return n->accelerated_on < n->moved_maturity ? n->accelerated_on : n->moved_maturity;
 }
 
 bool loan_note_was_overdue(const struct loan_note *n, int32_t day)
@@ -167,7 +175,7 @@ void note_find_default(struct loan_calculation *c, struct loan_note *n)
     add_grace_days_and_skip_holidays(c, n);
     find_acceleration(c, n);
     n->overdue_since = note_arrears_on_day(n, n->accelerated_on, c->day - 1).since;
-    find_reminder_since_default(c, n);
+    note_find_reminder_since_default(c, n);
     if (n->accelerated_on != LOAN_NEVER &&
         (note_arrears_on_day(n, LOAN_NEVER, n->accelerated_on).since == LOAN_NEVER ||
          note_arrears_on_day(n, LOAN_NEVER, c->day - 1).since == LOAN_NEVER))

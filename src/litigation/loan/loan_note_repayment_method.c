@@ -104,7 +104,8 @@ enum gz_err note_infer_repayment_method(struct loan_calculation *c, struct loan_
     const struct repayment_method_as_shown_in_complaint recorded =
         repayment_method_from_bank_text(note_recorded_repayment_method(c, n));
     const char *planned = NULL;
-    if (n->plans_n > 0 && !bytes_eq(recorded.court_form_label, BYTES_LIT(REPAID_AT_WILL)))
+    if (n->books == NULL && n->plans_n > 0 &&
+        !bytes_eq(recorded.court_form_label, BYTES_LIT(REPAID_AT_WILL)))
         TRY(infer_repayment_method_from_plans(c, n, &recorded, &planned));
     n->repayment_method = planned == NULL ? recorded.court_form_label : bytes_str(planned);
     if (recorded.is_known && !bytes_eq(n->repayment_method, recorded.court_form_label))

@@ -6,7 +6,15 @@
 #include "litigation/loan_chain.h"
 #include "litigation/working_day_calendar.h"
 
-enum loan_field_type { AS_TEXT, AS_MONEY, AS_RATE, AS_DATE, AS_NUMBER_OF_DAYS, AS_DAYS_PER_YEAR };
+enum loan_field_type {
+    AS_TEXT,
+    AS_MONEY,
+    AS_RATE,
+    AS_DATE,
+    AS_NUMBER_OF_DAYS,
+    AS_DAYS_OVERDUE,
+    AS_DAYS_PER_YEAR
+};
 
 static const struct {
     struct bytes         name;
@@ -21,6 +29,7 @@ static const struct {
     FIELD(BALANCE_AS_OF, "balance.as_of", AS_DATE),
     FIELD(BALANCE_COMPOUND, "balance.compound", AS_MONEY),
     FIELD(BALANCE_INTEREST, "balance.interest", AS_MONEY),
+    FIELD(BALANCE_OVERDUE, "balance.overdue", AS_MONEY),
     FIELD(BALANCE_PENALTY, "balance.penalty", AS_MONEY),
     FIELD(BORROWER_CREDIT_CODE, "borrower.credit_code", AS_TEXT),
     FIELD(BORROWER_ID_NUMBER, "borrower.id_number", AS_TEXT),
@@ -40,11 +49,13 @@ static const struct {
     FIELD(ID_NUMBER, "id_number", AS_TEXT),
     FIELD(INSTALMENT, "instalment", AS_TEXT),
     FIELD(INTEREST, "interest", AS_MONEY),
+    FIELD(INTEREST_COMPLETE, "interest_complete", AS_TEXT),
     FIELD(INTEREST_DAY, "interest_day", AS_NUMBER_OF_DAYS),
     FIELD(NAME, "name", AS_TEXT),
     FIELD(NOTE_NO, "note_no", AS_TEXT),
     FIELD(NOTICE_KIND, "notice_kind", AS_TEXT),
     FIELD(OCCURRED_AT, "occurred_at", AS_DATE),
+    FIELD(OVERDUE_DAYS, "overdue_days", AS_DAYS_OVERDUE),
     FIELD(OVERDUE_SINCE, "overdue_since", AS_DATE),
     FIELD(PARTY_NAME, "party.name", AS_TEXT),
     FIELD(PARTY_NUMBER, "party.id_number", AS_TEXT),
@@ -103,7 +114,9 @@ const struct loan_record_kind_schema loan_kinds[LOAN_KINDS] = {
     [LOAN_KIND_STATUS] = {"loan.status", BIT(OCCURRED_AT) | BIT(STATUS),
                           BIT(NOTE_NO) | BIT(PARTY_NAME) | BIT(PARTY_NUMBER)},
     [LOAN_KIND_BALANCE] = {"loan.balance", BIT(OCCURRED_AT) | BIT(NOTE_NO) | BIT(BALANCE),
-                           BIT(BALANCE_INTEREST) | BIT(BALANCE_PENALTY) | BIT(BALANCE_COMPOUND)},
+                           BIT(BALANCE_INTEREST) | BIT(BALANCE_PENALTY) | BIT(BALANCE_COMPOUND) |
+                               BIT(BALANCE_OVERDUE) | BIT(OVERDUE_SINCE) | BIT(OVERDUE_DAYS) |
+                               BIT(INTEREST_COMPLETE)},
     [LOAN_KIND_CORRECTION] = {"evidence.correction", BIT(CORRECTS) | BIT(FIELD), BIT(VALUE)},
 };
 
@@ -171,6 +184,10 @@ bool loan_field_decode(enum loan_field field, struct bytes text, int64_t *out)
         is_read =
             loan_parse_beijing_date(text, &day) == GZ_OK && input_date_is_in_accepted_years(day);
         *out = is_read ? date_to_days(day) : 0;
+        break;
+    case AS_DAYS_OVERDUE:
+        is_read = text_to_u64(text, LOAN_OVERDUE_DAYS_MAX, &days) == GZ_OK;
+        *out = (int64_t)days;
         break;
     case AS_NUMBER_OF_DAYS:
     case AS_DAYS_PER_YEAR:

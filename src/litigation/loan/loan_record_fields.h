@@ -26,6 +26,7 @@ enum loan_field {
     LOAN_BALANCE_AS_OF,
     LOAN_BALANCE_COMPOUND,
     LOAN_BALANCE_INTEREST,
+    LOAN_BALANCE_OVERDUE,
     LOAN_BALANCE_PENALTY,
     LOAN_BORROWER_CREDIT_CODE,
     LOAN_BORROWER_ID_NUMBER,
@@ -45,11 +46,13 @@ enum loan_field {
     LOAN_ID_NUMBER,
     LOAN_INSTALMENT,
     LOAN_INTEREST,
+    LOAN_INTEREST_COMPLETE,
     LOAN_INTEREST_DAY,
     LOAN_NAME,
     LOAN_NOTE_NO,
     LOAN_NOTICE_KIND,
     LOAN_OCCURRED_AT,
+    LOAN_OVERDUE_DAYS,
     LOAN_OVERDUE_SINCE,
     LOAN_PARTY_NAME,
     LOAN_PARTY_NUMBER,
@@ -73,6 +76,7 @@ enum loan_field {
     LOAN_VALUE,
     LOAN_FIELDS_N, /* the number of fields; also stands for any field not listed here */
 };
+enum { LOAN_OVERDUE_DAYS_MAX = 20000 };
 #define LOAN_FIELD_BIT(field) (UINT64_C(1) << (field))
 
 struct loan_record_kind_schema {

@@ -37,6 +37,16 @@ static void hash_json_string(struct hasher *h, const char *prefix, struct bytes 
     hash_text(h, "\"");
 }
 
+/* A court on an older release ignores these fields, and must get the same digest. */
+static bool is_unknown_to_older_courts(const struct loan_entry *e, enum loan_field field)
+{
+    const uint64_t of_balance =
+        LOAN_FIELD_BIT(LOAN_BALANCE_OVERDUE) | LOAN_FIELD_BIT(LOAN_OVERDUE_SINCE) |
+        LOAN_FIELD_BIT(LOAN_OVERDUE_DAYS) | LOAN_FIELD_BIT(LOAN_INTEREST_COMPLETE);
+    if (e->kind == LOAN_KIND_BALANCE) return (of_balance & LOAN_FIELD_BIT(field)) != 0;
+    return field == LOAN_PARTY_NUMBER;
+}
+
 static void hash_loan_record_as_json(struct hasher *h, const struct loan_entry *e)
 {
     const char *join = "";
@@ -48,9 +58,7 @@ static void hash_loan_record_as_json(struct hasher *h, const struct loan_entry *
          left != 0; left &= left - 1) {
         const enum loan_field field = (enum loan_field)__builtin_ctzll(left);
         const struct bytes    text = loan_entry_text(e, field);
-        /* The party's identity number is left out of the digest. Courts on an older software
-         * version ignore that field, and must get the same digest. */
-        if (text.n == 0 || field == LOAN_PARTY_NUMBER) continue;
+        if (text.n == 0 || is_unknown_to_older_courts(e, field)) continue;
         hash_json_string(h, join, bytes_str(loan_field_name(field)));
         hash_json_string(h, ":", text);
         join = ",";

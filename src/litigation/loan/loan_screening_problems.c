@@ -4,12 +4,13 @@
 
 #include "base/chinese_date.h"
 #include "litigation/loan/loan_calculation_state.h"
+#include "litigation/loan/note_basis.h"
 
 struct screening_problem_list_node {
-    const struct screening_problem_list_node *previous;
-    size_t                                    index;
-    enum screening_finding_code               code;
-    struct reported_screening_problem         problem;
+    struct screening_problem_list_node *previous;
+    size_t                              index;
+    enum screening_finding_code         code;
+    struct reported_screening_problem   problem;
 };
 
 void loan_report_screening_problem(struct loan_calculation *c, enum screening_finding_code code,
@@ -20,6 +21,29 @@ void loan_report_screening_problem(struct loan_calculation *c, enum screening_fi
     if (report == NULL) return;
     *report = (struct screening_problem_list_node){c->reports, c->reports_n++, code, *problem};
     c->reports = report;
+}
+
+bool loan_problems_include(const struct loan_calculation *c, size_t first, loan_problem_test test,
+                           const struct loan_note *n)
+{
+    for (const struct screening_problem_list_node *t = c->reports; t != NULL && t->index >= first;
+         t = t->previous)
+        if (test(n, t->code, t->problem.record)) return true;
+    return false;
+}
+
+void loan_problems_withdraw(struct loan_calculation *c, size_t first, loan_problem_test test,
+                            const struct loan_note *n)
+{
+    for (struct screening_problem_list_node **at = &c->reports;
+         *at != NULL && (*at)->index >= first;) {
+        const bool is_withdrawn = test(n, (*at)->code, (*at)->problem.record);
+        c->reports_n -= is_withdrawn;
+        if (is_withdrawn) *at = (*at)->previous;
+        else at = &(*at)->previous;
+    }
+    struct screening_problem_list_node *t = c->reports;
+    for (size_t index = c->reports_n; index-- > first; t = t->previous) t->index = index;
 }
 
 /* --- formatting message texts ----------------------------------------------------------------- */

@@ -49,7 +49,7 @@ static void find_changes_of_rate_and_principal(const struct loan_note       *n,
 bool plan_difference_find(const struct loan_note *n, const struct claim_table_row *row,
                           struct plan_difference *out)
 {
-    if (row->kind != STEP_INTEREST || n->plans_n == 0) return false;
+    if (row->kind != STEP_INTEREST || n->plans_n == 0 || n->books != NULL) return false;
     const int64_t          from = date_to_days(row->from), to = date_to_days(row->to);
     struct plan_difference d = {0};
     int32_t                due = 0;

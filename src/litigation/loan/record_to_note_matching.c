@@ -45,7 +45,8 @@ static enum gz_err create_note_from_drawdown(struct loan_calculation *c, struct 
                                 .drawn_on = e->day,
                                 .accelerated_on = LOAN_NEVER,
                                 .overdue_since = LOAN_NEVER,
-                                .written_off_on = LOAN_NEVER};
+                                .written_off_on = LOAN_NEVER,
+                                .sold_on = LOAN_NEVER};
     if (is_duplicate_drawdown(c, &n)) {
         e->use = LOAN_USE_DUPLICATE;
         LOAN_REPORT(c, SAME_DRAWDOWN, .record = e);

@@ -62,7 +62,7 @@ static const char *page_says(struct sued *x, const char *path)
 
 static bool is_resplit_offered(struct sued *x)
 {
-    return strcmp(page_says(x, "additions/9/key"), "resplit") == 0;
+    return strcmp(page_says(x, "additions/10/key"), "resplit") == 0;
 }
 
 /* On 2024-07-03 the note owes 940.00 of interest and 30 days' penalty interest of 15.00. */

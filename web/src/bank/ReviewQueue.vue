@@ -117,7 +117,7 @@ const buildReviewGroups = (
       items: motionsToWorklistItems(motionList?.motions),
     },
     buildDraftGroup(CLOSE, drafts?.close),
-    { name: '转让、核销', items: all.filter(({ waiver }) => waiver.is_status) },
+    { name: '转让、核销、余额', items: all.filter(({ waiver }) => waiver.is_status) },
     {
       name: waiverList?.has_more ? '放弃办理（仅列出最早的部分）' : '放弃办理',
       items: all.filter(({ waiver }) => !waiver.is_status),

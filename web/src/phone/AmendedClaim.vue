@@ -1,16 +1,17 @@
 <script setup lang="ts">
 import { longDate, monthDay, formatYuan } from '../common/format'
 import { NoBreak } from '../common/NoBreak'
-import { PART_NAMES, type SuitStatus } from './display-text'
+import { partNames, type SuitStatus } from './display-text'
 
 /** Shows the bank's amendments to its claim, once the court has received them. */
 defineProps<{ standing: SuitStatus }>()
 
 const describeAmendedAmounts = ({ parts }: SuitStatus['amendments'][number]): string => {
   if (!parts) return ''
-  const sums = PART_NAMES.filter(([key]) => parts[key] !== '0.00').map(
-    ([key, name]) => `${name} ${formatYuan(parts[key])} 元`,
-  )
+  const names = partNames({ is_lump: parts.penalty === '0.00' && parts.compound === '0.00' })
+  const sums = names
+    .filter(([key]) => parts[key] !== '0.00')
+    .map(([key, name]) => `${name} ${formatYuan(parts[key])} 元`)
   return `${sums.join('，')}${parts.until ? `，算到 ${longDate(parts.until)}` : ''}。`
 }
 </script>

@@ -22,6 +22,7 @@ const closeDialog = () => (lacksDialogElement ? emit('close') : sheet.value?.clo
 
 const NAMES: [kind: string, name: string][] = [
   ['principal', '没还的本金'],
+  ['books', '银行账上没还的利息'],
   ['interest', '到期前的利息'],
   ['penalty', '到期后的利息（罚息）'],
   ['compound', '利息的利息（复利）'],

@@ -61,7 +61,11 @@ const loanStatusBadge = (
   if (loan.judged || /^(judgment|mediation|enforced|freed|collateral_first)/.test(loan.pay_ground))
     return { tone: 'wait', word: '法院已有结果' }
   if (loan.pay_ground === 'settled') return { tone: 'wait', word: '没有要还的' }
-  if (loan.overdue_days > 0) return { tone: 'bad', word: `逾期 ${loan.overdue_days} 天` }
+  if (loan.overdue_days > 0)
+    return {
+      tone: 'bad',
+      word: loan.lacks_default_day ? '已经逾期' : `逾期 ${loan.overdue_days} 天`,
+    }
   if (!loan.reaches_today) return { tone: 'wait', word: '记录还不全，请咨询支行' }
   if (!loan.is_drawn) return { tone: 'wait', word: '还没有用款' }
   if (loan.left === '0.00') return { tone: 'ok', word: '本金已经还清' }

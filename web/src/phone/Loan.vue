@@ -11,7 +11,7 @@ import MediationInstalments from './MediationInstalments.vue'
 import { buildPaymentSummary } from './payment-text'
 import PaymentSummary from './PaymentSummary.vue'
 import LoadingOrError from './LoadingOrError.vue'
-import { PART_NAMES, shouldShowPrincipal } from './display-text'
+import { partNames, shouldShowPrincipal } from './display-text'
 
 const id = String(useRoute().params.loan)
 const {
@@ -45,7 +45,7 @@ const isGuarantor = computed(() => /^(guarantor|pledger)$/.test(loan.value?.role
 const payments = computed(() => sortByDate(loan.value?.payments).reverse())
 const owed = computed(() => (loan.value?.pay?.amount ? loan.value.owed : undefined))
 const owedParts = computed(() =>
-  PART_NAMES.flatMap(([key, name]) => {
+  partNames(loan.value?.books).flatMap(([key, name]) => {
     const sum = key === 'costs' ? undefined : owed.value?.today[key]
     return sum && sum !== '0.00' ? [{ name: key === 'principal' ? '到期的本金' : name, sum }] : []
   }),
@@ -85,7 +85,9 @@ const nothingDueText = computed((): string | undefined => {
         <li>
           <p class="small">
             {{
-              loan.overdue_days ? `已经逾期 ${loan.overdue_days} 天。` : ''
+              loan.overdue_days && !loan.lacks_default_day
+                ? `已经逾期 ${loan.overdue_days} 天。`
+                : ''
             }}这些是已经到期的本金和利息，一共 {{ formatYuan(owed.today.total) }} 元，明天是
             {{ formatYuan(owed.tomorrow) }} 元。{{
               loan.pay?.kind === 'whole' &&
@@ -97,6 +99,9 @@ const nothingDueText = computed((): string | undefined => {
           </p>
         </li>
       </ul>
+      <p v-if="loan.books" class="body small">
+        金额从银行 {{ longDate(loan.books.on) }}的账面余额算起。
+      </p>
       <RouterLink v-if="loan.suit" class="link line" :to="`/suits/${loan.suit}`">
         <span
           >查看诉讼详情<i v-if="loan.standing?.may_answer" class="small"

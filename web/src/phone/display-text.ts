@@ -1,4 +1,4 @@
-import { daysBetween, monthDay, formatYuan } from '../common/format'
+import { daysBetween, longDate, monthDay, formatYuan } from '../common/format'
 import type { components } from '../api/phone'
 
 type Schemas = components['schemas']
@@ -96,13 +96,19 @@ export const describeWhoIsSued = (s: Pick<CustomerSuitSummary, 'role' | 'debtor'
   return `起诉了${s.debtor}，也起诉了您（担保人）`
 }
 
-export const PART_NAMES = [
+const PART_NAMES = [
   ['principal', '没还的本金'],
   ['interest', '到期前的利息'],
   ['penalty', '到期后的利息（罚息）'],
   ['compound', '利息的利息（复利）'],
   ['costs', '追讨欠款的费用'],
 ] as const
+
+/** The parts' names if the bank's books give all interest as one sum. */
+export const partNames = (books?: { is_lump: boolean }) =>
+  PART_NAMES.map(
+    ([key, name]) => [key, books?.is_lump && key === 'interest' ? '没还的利息' : name] as const,
+  )
 
 const explainClaimedPrincipal = (c: Claim): string => {
   const unclaimed = yuanToFen(c.drawn) - yuanToFen(c.repaid) - yuanToFen(c.principal)
@@ -143,7 +149,10 @@ export const itemizeClaim = (c: Claim): { name: string; sum: string; why: string
     compound: '没有按时付的利息又产生的利息。',
     costs: '律师费等，合同约定由借款人承担。',
   }
-  const all = PART_NAMES.map(([key, name]) => ({ name, sum: c[key], why: why[key] }))
+  if (c.books)
+    for (const key of ['interest', 'penalty', 'compound'] as const)
+      why[key] = `按银行 ${longDate(c.books.on)}的账面余额，以后的按合同计算。`
+  const all = partNames(c.books).map(([key, name]) => ({ name, sum: c[key], why: why[key] }))
   return all.filter((part) => part.sum !== '0.00')
 }
 

@@ -140,7 +140,7 @@ part('a complaint is drafted, approved, downloaded and handed in', async () => {
   await menu(officer, '诉讼案件')
   await sees(officer, '共 6 件')
   await officer.getByLabel('全选当前列出的可起草的贷款').check()
-  await sees(officer, '已选 4 件')
+  await sees(officer, '已选 5 件')
   await tap(officer, '取消选择')
   await officer.getByRole('row', { name: BORROWER }).getByRole('checkbox').check()
   await checkStep(officer, 'loans')

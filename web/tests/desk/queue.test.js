@@ -175,7 +175,7 @@ test('own text and a reason for going on stand first, and are marked in the pape
   )
   const note_no = (await suitOf(reference)).suit.notes[0].no
   const occurred_at = new Date(Date.now() - 3 * 86400e3).toISOString()
-  const sums = { principal: '100.00', interest: '0.00', penalty: '0.00', balance: '9000.00' }
+  const sums = { principal: '100.00', interest: '0.00', penalty: '0.00', balance: '9000000.00' }
   const fields = { contract_no, note_no, occurred_at, ...sums }
   const item = {
     event_number: 'HK-1',

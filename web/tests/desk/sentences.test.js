@@ -325,10 +325,10 @@ const ROWS = [
   },
   {
     key: 'balance',
-    spoil: (loan) => loan.set('loan.repayment', { balance: '90000.00' }),
+    spoil: (loan) => loan.set('loan.repayment', { balance: '900000.00' }),
     says: '账面尚欠本金',
-    mend: (here) => explain(here, '核心系统把一笔暂收款记成了本金'),
-    paper: '暂收款记成了本金',
+    mend: (here) => explain(here, '核心系统把一笔垫款记成了本金'),
+    paper: '垫款记成了本金',
   },
   {
     key: 'bankrupt',

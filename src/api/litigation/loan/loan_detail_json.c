@@ -30,6 +30,8 @@ static json_t *loan_state_json(const struct customer_loan_summary *m, struct dat
 {
     const int64_t days = date_to_days(today) - date_to_days(m->overdue_since);
     const char   *display_text = "记录不全，无法判断", *tone = "wait";
+    if (m->lacks_default_day)
+        return json_pack("{s:s, s:s}", "state", "已逾期，天数不详", "tone", "bad");
     if (m->overdue_since.year != 0 && days > 0)
         return json_pack("{s:o, s:s}", "state", json_sprintf("逾期 %lld 天", (long long)days),
                          "tone", "bad");
@@ -299,8 +301,8 @@ static json_t *unreviewed_loan_statuses_json(struct db *db, const struct loan_fa
     if (manual_entries_read(db, f, &entries) != GZ_OK) return NULL;
     json_t *list = json_array();
     POOL_EACH(entry, entries)
-        if (entry->loan_status != NULL && entry->state == ENTERED_AWAITS_REVIEW)
-            json_array_append_new(list, json_string(entry->loan_status));
+        if (entry->requested_record != NULL && entry->state == ENTERED_AWAITS_REVIEW)
+            json_array_append_new(list, json_string(entry->requested_record));
     return list;
 }
 

@@ -456,12 +456,12 @@ json_t *actions_on_manually_entered_event_json(const struct deadline_action_cont
         .key = "take_back", .name = "撤销", .says = "原记录保留，不再计入期限。"};
     const bool waits = entry->state == ENTERED_AWAITS_REVIEW;
     json_t    *actions = json_array();
-    const bool is_status = entry->loan_status != NULL;
+    const bool is_status = entry->requested_record != NULL;
     if (!waits && (is_status || entry->state != ENTERED_IN_FORCE)) return actions;
     if (waits && account_role_allows(o->who, ACT_SUIT_CONFIRM) &&
         strcmp(entry->entered_by, o->who->name) != 0) {
         struct ui_action_button consent = confirm;
-        if (is_status) consent.says = "同意后即登记该贷款状态并存证，不可删除。";
+        if (is_status) consent.says = "同意后即登记并存证，不可删除。";
         add_button_for_manually_entered_event(consent, entry, actions);
         add_button_for_manually_entered_event(back, entry, actions);
         return actions;

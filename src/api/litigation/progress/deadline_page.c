@@ -84,7 +84,7 @@ static enum gz_err get_deadlines_if_withdrawn(void *ctx, struct page_call *call,
 
 static const struct deadline_action_handler {
     /* `success_message` is shown after the action succeeds. `loan_status_message` replaces it if
-     * the action concerns a loan's sale or write-off. */
+     * the action concerns a loan's sale, write-off or typed balance. */
     const char *action_name, *success_message, *loan_status_message;
     enum gz_err (*run)(struct deadline_action_request *x);
 } days_steps[] = {
@@ -93,9 +93,8 @@ static const struct deadline_action_handler {
     {"asked", "已记录。", NULL, record_deadline_inquiry_to_court},
     {"name_party", "已指明当事人，期限已重新计算。", NULL, assign_party_to_ambiguous_record},
     {"waive", "已提交复核。同意前本项照常提醒。", NULL, request_waiver_of_right},
-    {"confirm", "已同意，本项不再提醒。", "已同意，贷款状态已登记。",
-     approve_waiver_or_loan_status_change},
-    {"send_back", "已退回，本项照常提醒。", "已退回，贷款状态不变。",
+    {"confirm", "已同意，本项不再提醒。", "已同意，已登记。", approve_waiver_or_loan_status_change},
+    {"send_back", "已退回，本项照常提醒。", "已退回，贷款记录不变。",
      reject_waiver_or_loan_status_change},
     {"prefer", "已改按本行的登记计算。", NULL, let_manual_entry_override_court_docket},
     {"assign", "已划分，欠款和期限已重新计算。", NULL, ledger_assignment_record},
@@ -131,7 +130,7 @@ static enum gz_err post_deadline_action(void *ctx, struct page_call *call, json_
     c.l->on_new_records(c.l->ctx);
     const struct manual_entry *about =
         loan_deadlines_find_manual_entry(&c.loan, json_member_str(x.entry, "about"));
-    const bool is_status = about != NULL && about->loan_status != NULL;
+    const bool is_status = about != NULL && about->requested_record != NULL;
     *answer = json_pack("{s:s, s:s, s:O*}", "says",
                         is_status ? step->loan_status_message : step->success_message, "record",
                         x.record, "suit", json_object_get(x.entry, "suit"));

@@ -168,7 +168,7 @@ json_t *deadline_waiver_json(struct db *db, const struct deadline_action_context
                              const struct manual_entry *entry)
 {
     const struct loan_history *history = o->loan->history;
-    const bool                 is_status = entry->loan_status != NULL;
+    const bool                 is_status = entry->requested_record != NULL;
     const struct deadline     *row = is_status ? NULL : find_waived_deadline(&o->loan->rows, entry);
     const struct optional_amount owed = debt_total_owed_on_day(history, NULL, history->day);
     return json_pack("{s:s, s:s, s:o*, s:o, s:o*, s:b}", "loan", o->loan->facts.matter, "borrower",

@@ -6,6 +6,7 @@
 #include "api/litigation/suit/suit_correction_buttons.h"
 #include "api/ui_action_button.h"
 #include "app/litigation/suit/answers_to_suit_draft_problems.h"
+#include "app/loan/books_claim.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
@@ -308,6 +309,19 @@ void draft_problem_add_explain_button(const char *problem_key, const char *audie
                                     .extra_body_fields = json_pack("{s:s}", "demand", problem_key),
                                     .name = previous_text == NULL ? "不修改，说明理由" : "修改理由",
                                     .fields = why});
+}
+
+void draft_problem_add_books_button(const char *problem_key, json_t *actions)
+{
+    append_action_json(
+        actions,
+        &(struct ui_action_button){
+            .key = "explain",
+            .extra_body_fields =
+                json_pack("{s:s, s:s}", "demand", problem_key, "why", BOOKS_CLAIM_CHOICE),
+            .name = BOOKS_CLAIM_CHOICE,
+            .says = "起诉状请求账面的本金和欠息，此后的利息按合同计算。余额日以前的利息不再重算。",
+            .fields = (const struct form_field[]){{0}}});
 }
 
 void draft_problem_add_declare_due_button(const char *problem_key, json_t *actions)

@@ -52,6 +52,8 @@ void draft_problem_add_explain_button(const char *problem_key, const char *audie
 /* Appends the button with which staff answer the stop `not_due`. It stores a reason, as the button
  * above does. */
 void draft_problem_add_declare_due_button(const char *problem_key, json_t *actions);
+/* Appends the button 按账面余额起诉, which stores those words as the reason. */
+void draft_problem_add_books_button(const char *problem_key, json_t *actions);
 /* Appends the action 放弃起诉 (abandon the suit). */
 void draft_problem_add_abandon_suit_button(bool is_primary_button, json_t *actions);
 

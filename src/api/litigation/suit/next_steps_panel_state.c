@@ -1,6 +1,7 @@
 #include "api/litigation/suit/next_steps_panel_state.h"
 
 #include "app/litigation/draft/draft_forecast.h"
+#include "app/loan/books_claim.h"
 #include "base/beijing.h"
 #include "host/json_ref.h"
 
@@ -48,6 +49,20 @@ static void copy_check_overrides_to_new_draft(struct next_steps_panel_state *n)
     screening_results_override(&n->screening_today.findings, n->screening_overrides);
 }
 
+/* Whether the old draft's choice of the books answers a stop of the new one. */
+static bool needs_earlier_choice_of_books(const struct next_steps_panel_state *n)
+{
+    if (n->view->row.id == 0 ||
+        screening_results_find(&n->view->problems.findings, SCREENING_LOAN_BOOKS) == NULL)
+        return false;
+    POOL_EACH(f, n->screening_today.findings)
+        if (f->offers_books && f->level == SCREENING_STOP &&
+            !screening_find_override_reason(&n->open_items, &n->screening_today.findings, f->id)
+                 .is_given)
+            return true;
+    return false;
+}
+
 /* Checks whether the bank could sue on the loan today. It is a quick preview: unlike real drafting
  * (suit_draft_prepare), it never waits and records nothing. */
 static enum gz_err screen_loan_for_new_draft(struct next_steps_panel_state *n)
@@ -55,10 +70,18 @@ static enum gz_err screen_loan_for_new_draft(struct next_steps_panel_state *n)
     DEFER(buf_fini) struct buf          why = {0};
     const struct litigation_context    *l = n->l;
     struct screened_loan               *s = &n->screening_today;
-    const struct loan_screening_request asked = {bytes_str(n->view->facts.matter),
-                                                 date_in_beijing(n->call->now),
-                                                 .loaded_suit = &n->view->loaded};
+    const struct loan_screening_request asked = {
+        bytes_str(n->view->facts.matter), date_in_beijing(n->call->now),
+        .loaded_suit = &n->view->loaded, .override_reasons = n->screening_overrides};
     TRY(loan_screen_for_suit(l, &asked, s, &why));
+    if (needs_earlier_choice_of_books(n)) {
+        TRY(json_put(n->screening_overrides,
+                     screening_finding_definition_of(SCREENING_LOAN_BALANCE)->code,
+                     json_string(BOOKS_CLAIM_CHOICE)));
+        screened_loan_fini(s);
+        *s = (struct screened_loan){0};
+        TRY(loan_screen_for_suit(l, &asked, s, &why));
+    }
     TRY(draft_forecast_add(l, n->call->now, s));
     screening_apply_stored_overrides(&n->open_items, &s->findings);
     copy_check_overrides_to_new_draft(n);

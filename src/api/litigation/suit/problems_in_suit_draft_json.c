@@ -187,6 +187,7 @@ static void add_row_for_failed_pre_suit_check(struct next_steps_panel_state *n, 
     if (decision == NULL && !call.takes_effect_tomorrow)
         (void)draft_problem_add_fix_buttons(&p, screening_finding_definition_of(f->id)->ui_actions,
                                             actions);
+    if (is_todays && f->offers_books) draft_problem_add_books_button(p.problem_key, actions);
     const bool is_not_due = f->id == SCREENING_LOAN_NOT_DUE;
     if (is_todays && is_not_due && decision == NULL) {
         if (!call.takes_effect_tomorrow)

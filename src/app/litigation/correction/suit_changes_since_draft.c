@@ -16,6 +16,7 @@
 #include "app/litigation/suit/compose_suit.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/litigation/suit/rebuild_suit_from_filing.h"
+#include "app/loan/books_claim.h"
 #include "base/beijing.h"
 #include "base/heap_cleanup.h"
 #include "base/refusal.h"
@@ -80,8 +81,8 @@ static bool is_repayment_that_reduces_debt(const struct loan_entry *e)
            (e->use == LOAN_USE_COUNTS || e->use == LOAN_USE_AFTER_CALCULATION_DATE);
 }
 
-/* Returns the day after the last repayment, or `earliest` if that is later. A claim calculated as
- * of that day includes every repayment. */
+/* Returns the day after the last repayment or counted balance, or `earliest` if that is later. A
+ * claim calculated as of that day includes them all. */
 static struct date day_after_last_repayment(const struct loan_calc_result *calculation,
                                             struct date                    earliest)
 {
@@ -89,6 +90,8 @@ static struct date day_after_last_repayment(const struct loan_calc_result *calcu
     for (const struct loan_entry *e = calculation->entries;
          e < calculation->entries + calculation->entries_n; e++)
         if (is_repayment_that_reduces_debt(e) && e->day >= day) day = e->day + 1;
+    const int32_t books_on = days_since_1970_or_zero(books_claim_summarise(calculation).day);
+    if (books_on >= day) day = books_on + 1;
     return date_of_days(day);
 }
 
@@ -104,6 +107,7 @@ static enum gz_err load_loan_snapshot_as_of_record(const struct suit_change_dete
     TRY(loan_facts_read_up_to_record(l->bank, l->db, bytes_str(x->matter.handle), seq,
                                      &out->facts));
     TRY(remainder_suit_narrow_facts(l, x->suit, x->suit->row->reference, x->today, &out->facts));
+    TRY(books_claim_keep_basis(x->draft, &out->facts));
     const struct interest_rules terms = suit_settings_interest_rules(l->settings, &out->facts);
     TRY(loan_claim_calculate(&out->facts, terms, x->today, &out->claim_today));
     enum gz_err e = loan_claim_calculate_and_encode_json(

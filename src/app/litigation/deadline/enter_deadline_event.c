@@ -487,11 +487,13 @@ enum gz_err revoke_manual_loan_event(struct deadline_action_request *x)
     if (old->kind == EVENT_FILED && has_other_entries_for_filed_suit(x->deadlines, old))
         return refuse(x->why, GZ_CONFLICT,
                       "本案仍登记有后续事项：请先撤销后续事项；仅填写有误的，请更正");
-    if (old->loan_status != NULL && old->state != ENTERED_AWAITS_REVIEW)
+    if (old->requested_record != NULL && old->state != ENTERED_AWAITS_REVIEW)
         return refuse(x->why, GZ_CONFLICT,
-                      "该状态已复核生效：请更正“贷款状态”记录，或补录债权转回");
+                      old->form == &typed_balance_form
+                          ? "该余额已复核生效：请重新录入"
+                          : "该状态已复核生效：请更正“贷款状态”记录，或补录债权转回");
     step.revoked = old;
-    if (old->kind != EVENT_WAIVED && old->loan_status == NULL)
+    if (old->kind != EVENT_WAIVED && old->requested_record == NULL)
         return record_staff_action_on_deadline(x, step);
     TRY(waiver_request_get(x->context.db, bytes_str(old->record), &step.waiver));
     step.next_waiver_state = WAIVER_WITHDRAWN;
@@ -506,7 +508,7 @@ static enum gz_err review_loan_sale_or_write_off(struct deadline_action_request 
 {
     const bool is_confirmed = step.next_waiver_state == WAIVER_CONFIRMED;
     DEFER(json_unref)
-    json_t *fields = json_pack("{s:s, s:o, s:O*, s:O*}", "status", asked->loan_status,
+    json_t *fields = json_pack("{s:s, s:o, s:O*, s:O*}", "status", asked->requested_record,
                                "occurred_at", json_of_date(asked->on), "party.name",
                                json_object_get(asked->field_values, "buyer"), "notified_on",
                                json_object_get(asked->field_values, "until"));
@@ -516,6 +518,23 @@ static enum gz_err review_loan_sale_or_write_off(struct deadline_action_request 
     step.audit_action = is_confirmed ? "loan_status_confirmed" : "loan_status_sent_back";
     step.title = is_confirmed ? "复核同意变更贷款状态" : "复核不同意变更贷款状态";
     step.extra_record = is_confirmed ? &status : NULL;
+    return record_staff_action_on_deadline(x, step);
+}
+
+static enum gz_err review_typed_balance(struct deadline_action_request *x,
+                                        const struct manual_entry      *asked,
+                                        struct deadline_action_to_store step)
+{
+    const bool                      is_confirmed = step.next_waiver_state == WAIVER_CONFIRMED;
+    DEFER(json_unref) json_t       *fields = json_deep_copy(asked->field_values);
+    const struct manual_loan_record balance = {
+        .loan_id = x->deadlines->facts.matter_id, .kind = "loan.balance", .fields = fields};
+    if (json_object_set_new(fields, "occurred_at", json_of_date(asked->on)) != 0) return GZ_MEMORY;
+    json_object_del(fields, "event");
+    json_object_del(fields, "on");
+    step.audit_action = is_confirmed ? "loan_status_confirmed" : "loan_status_sent_back";
+    step.title = is_confirmed ? "复核同意账面余额" : "复核不同意账面余额";
+    step.extra_record = is_confirmed ? &balance : NULL;
     return record_staff_action_on_deadline(x, step);
 }
 
@@ -534,8 +553,10 @@ static enum gz_err review_waiver_or_loan_status_change(
         return refuse(x->why, GZ_DENIED, "本人提出的申请须由另一人复核");
     if (action_to_record.next_waiver_state == WAIVER_RETURNED) TRY(require_reason_in_entry(x));
     action_to_record.waiver.state = WAIVER_PENDING;
-    return asked->loan_status != NULL ? review_loan_sale_or_write_off(x, asked, action_to_record)
-                                      : record_staff_action_on_deadline(x, action_to_record);
+    if (asked->form == &typed_balance_form) return review_typed_balance(x, asked, action_to_record);
+    return asked->requested_record != NULL
+               ? review_loan_sale_or_write_off(x, asked, action_to_record)
+               : record_staff_action_on_deadline(x, action_to_record);
 }
 
 enum gz_err approve_waiver_or_loan_status_change(struct deadline_action_request *x)
@@ -560,14 +581,15 @@ enum gz_err request_loan_status_change(struct deadline_action_request *x)
 {
     const int32_t today = days_since_1970_or_zero(x->deadlines->today);
     TRY(manual_entry_parse(x->deadlines->history, x->input, &x->entry, x->why));
-    const char *status = manual_entry_sold_or_written_off_status(x->entry);
+    const char *status = manual_entry_requested_record(x->entry);
     assert(status != NULL);
     if (days_since_1970_or_zero(json_member_date(x->entry, "on")) > today)
         return refuse(x->why, GZ_MALFORMED, "“发生日”晚于今日：请在实际发生后登记");
     if (days_since_1970_or_zero(json_member_date(x->entry, "until")) > today)
         return refuse(x->why, GZ_MALFORMED, "“转让通知送达日”晚于今日：请在送达后补填");
     POOL_EACH(other, x->deadlines->manual_entries)
-        if (other->loan_status == status && other->state == ENTERED_AWAITS_REVIEW)
+        if (other->requested_record == status && other->state == ENTERED_AWAITS_REVIEW &&
+            other->form != &typed_balance_form)
             return refuse(x->why, GZ_CONFLICT, "该状态已提交复核：请等待复核，或先撤销");
     return record_staff_action_on_deadline(
         x, (struct deadline_action_to_store){.audit_action = "loan_status_asked",

@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "app/litigation/draft/choice_of_basis.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -64,6 +65,7 @@ static enum gz_err add_loan_screening_result(const struct loan_claim            
         TRY(json_append(
             one->records,
             json_of_bytes(loan_claim_source_record_of_entry(c, found->records[i])->id)));
+    TRY(choice_of_basis_describe(c, found, f));
     if (found->note != NULL) one->note = pool_copy_string(&f->pool, found->note->no);
     return one->records == NULL ? GZ_MEMORY : pool_check_for_failed_allocation(&f->pool);
 }
@@ -137,7 +139,8 @@ enum gz_err suit_add_differences_from_bank_books(const struct loan_claim        
     DEFER(json_unref) json_t *list = json_array();
     for (size_t i = 0; suit != NULL && i < c->calculation.notes_n; i++) {
         const struct loan_note *n = &c->calculation.notes[i];
-        const char *reason = n->is_sued ? reason_for_suing_despite_balance_gap(f, n) : NULL;
+        const char             *reason =
+            n->is_sued && n->books == NULL ? reason_for_suing_despite_balance_gap(f, n) : NULL;
         if (reason != NULL &&
             json_array_append_new(list, loan_note_balance_in_books_json(n, reason)) != 0)
             return GZ_MEMORY;

@@ -23,6 +23,7 @@ void generated_exhibit_fini(struct generated_exhibit *e)
     buf_fini(&e->pdf);
     buf_fini(&e->interest_terms);
     buf_fini(&e->remainder);
+    buf_fini(&e->basis);
 }
 
 /* Supplies the exhibit's PDF to the parser of submitted records (json_item_read), as if the PDF
@@ -58,6 +59,7 @@ static char *build_record_json_for_exhibit(const struct loan_facts *f, const cha
     if (e->interest_terms.n > 0)
         json_object_set_new(fields, "terms", json_of_bytes(buf_bytes(&e->interest_terms)));
     json_member_set(fields, "remainder", buf_bytes(&e->remainder));
+    json_member_set(fields, "basis", buf_bytes(&e->basis));
     DEFER(json_unref)
     json_t *item = JSON_OBJECT_OF(
         PUT("event_number", event), PUT("source", f->source), PUT("kind", "case.exhibit"),

@@ -14,6 +14,7 @@ struct generated_exhibit {
     size_t       records_n;     /* the total number of source records */
     struct buf
         interest_terms; /* for an interest calculation: the lender's terms that were used; owned */
+    struct buf basis;   /* for an interest calculation: loan_basis_encode's text; owned */
     struct buf remainder; /* for an interest calculation: loan_remainder_encode's text; owned */
     char       id[ENTRY_ID_SIZE + 1]; /* the exhibit's evidence number, once recorded */
 };

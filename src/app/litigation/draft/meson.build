@@ -16,6 +16,7 @@ app_sources += files(
   'record_printout.c',
   'remainder_suit.c',
   'suit_omissions.c',
+  'choice_of_basis.c',
   'screen_imported_loan.c',
   'screen_loan_for_suit.c',
   'passed_screening_rules.c',

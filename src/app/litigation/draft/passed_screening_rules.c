@@ -12,7 +12,9 @@ static unsigned data_available_for_loan_note_checks(const struct screened_loan *
     for (size_t i = 0; i < s->claim.calculation.notes_n; i++) {
         const struct loan_note *n = &s->claim.calculation.notes[i];
         if (!n->is_sued) continue;
-        if (!loan_note_has_current_balance(n)) basis &= ~(unsigned)BASIS_BALANCES;
+        /* On the books, nothing was compared with them. */
+        if (n->books != NULL || !loan_note_has_current_balance(n))
+            basis &= ~(unsigned)BASIS_BALANCES;
         if (n->reminder != NULL || n->accelerated_on != LOAN_NEVER) basis |= BASIS_NOTICE;
     }
     return basis;

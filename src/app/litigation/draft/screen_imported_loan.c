@@ -26,6 +26,7 @@ static enum gz_err screen_terms_from_note(struct screened_loan *s)
  * reports the note's repayments vouches for them itself. */
 static bool rests_on_balance(const struct loan_note *n)
 {
+    if (n->is_sued && n->books != NULL) return true;
     if (!n->is_sued || !loan_entry_is_imported(n->drawdown) || n->balance == NULL) return false;
     for (size_t i = 0; i < n->payments_n; i++)
         if (!n->payments[i]->record->is_typed) return false;
@@ -68,6 +69,22 @@ static enum gz_err screen_notes_without_balance(struct screened_loan *s)
     return GZ_OK;
 }
 
+/* Without any repayment, the records would claim all that was drawn. */
+static bool has_only_written_off_balance(const struct loan_note *n)
+{
+    return rests_on_balance(n) && n->balance->day >= n->written_off_on && n->payments_n == 0;
+}
+
+static enum gz_err screen_written_off_notes(struct screened_loan *s)
+{
+    const struct loan_calc_result *a = &s->claim.calculation;
+    for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++)
+        if (has_only_written_off_balance(n))
+            return screening_results_add(&s->findings, SCREENING_SCREEN_BALANCE_WRITTEN_OFF,
+                                         &n->no);
+    return GZ_OK;
+}
+
 static bool is_imported_note(const struct loan_calc_result *a, const char *number)
 {
     for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++)
@@ -95,5 +112,6 @@ enum gz_err screen_imported_loan(struct screened_loan *s)
     TRY(advise_on_missing_plans(s));
     TRY(screen_terms_from_note(s));
     TRY(screen_notes_without_balance(s));
+    TRY(screen_written_off_notes(s));
     return screen_day_of_balance(s);
 }

@@ -7,6 +7,7 @@
 #include "app/litigation/collected/load_robot_and_scan_data.h"
 #include "app/litigation/collected/match_scan_to_party.h"
 #include "app/litigation/deadline/screen_suit_for_expired_rights.h"
+#include "app/litigation/draft/choice_of_basis.h"
 #include "app/litigation/draft/remainder_suit.h"
 #include "app/litigation/draft/screen_for_adverse_evidence.h"
 #include "app/litigation/draft/screen_contract_signature.h"
@@ -39,11 +40,9 @@ void screened_loan_fini(struct screened_loan *s)
 
 /* Adds a blocking screening result if staff have recorded that the loan is pursued by another
  * route, such as arbitration. */
-static enum gz_err screen_for_other_debt_recovery_route(const struct litigation_context *l,
-                                                        struct screened_loan            *s)
+static enum gz_err screen_for_other_debt_recovery_route(const json_t         *answers,
+                                                        struct screened_loan *s)
 {
-    DEFER(json_unref) json_t *answers = NULL;
-    TRY(read_answers_to_suit_draft_problems(l, s->facts.matter_id, &answers));
     const struct bytes action = json_member_bytes(json_object_get(answers, OPEN_ITEM_END), "did");
     return action.n == 0 ? GZ_OK
                          : screening_results_add(&s->findings, SCREENING_SCREEN_ENDED, &action);
@@ -172,7 +171,8 @@ static enum gz_err screen_oversized_loan(const struct litigation_context     *l,
 
 static enum gz_err calculate_claim_for_screening(const struct litigation_context     *l,
                                                  const struct loan_screening_request *request,
-                                                 struct screened_loan *s, struct buf *why)
+                                                 const json_t *answers, struct screened_loan *s,
+                                                 struct buf *why)
 {
     const struct date today = request->today;
     const json_t     *answered = json_object_get(request->typed_fields, "costs");
@@ -182,9 +182,16 @@ static enum gz_err calculate_claim_for_screening(const struct litigation_context
     if (costs == NULL) return GZ_MEMORY;
     TRY(remainder_suit_narrow_facts(l, request->loaded_suit, "", today, &s->facts));
     loan_claim_drop_judged_costs(&s->facts, costs);
-    const enum gz_err e = loan_claim_calculate_and_encode_json(
-        &s->facts, suit_settings_interest_rules(l->settings, &s->facts), today, costs, &s->claim,
-        why);
+    const struct interest_rules rules = suit_settings_interest_rules(l->settings, &s->facts);
+    enum gz_err                 e =
+        loan_claim_calculate_and_encode_json(&s->facts, rules, today, costs, &s->claim, why);
+    if (e == GZ_OK)
+        s->facts.basis.rule =
+            choice_of_basis_find(&s->claim.calculation, request->override_reasons, answers);
+    if (s->facts.basis.rule != LOAN_BASIS_USUAL) {
+        loan_claim_fini(&s->claim);
+        e = loan_claim_calculate_and_encode_json(&s->facts, rules, today, costs, &s->claim, why);
+    }
     s->is_too_large = e == GZ_LIMIT;
     return is_error_in_loan_data(e)
                ? add_error_as_screening_result(s, SCREENING_SCREEN_RECORDS, why)
@@ -229,11 +236,13 @@ enum gz_err loan_screen_facts(const struct litigation_context     *l,
                               const struct loan_screening_request *asked, struct screened_loan *s,
                               struct buf *why)
 {
-    TRY(screen_for_other_debt_recovery_route(l, s));
+    DEFER(json_unref) json_t *answers = NULL;
+    TRY(read_answers_to_suit_draft_problems(l, s->facts.matter_id, &answers));
+    TRY(screen_for_other_debt_recovery_route(answers, s));
     TRY(add_screening_result_with_count(s, SCREENING_SCREEN_UNPUBLISHED,
                                         s->facts.rows.unpublished));
     TRY(suit_manual_edits_read(l->bank, l->db, s->facts.matter_id, &s->manual_edits));
-    TRY(calculate_claim_for_screening(l, asked, s, why));
+    TRY(calculate_claim_for_screening(l, asked, answers, s, why));
     DEFER(json_unref) json_t *collected = NULL;
     TRY(loan_collected_data_read(l, &s->facts, &collected));
     if (s->claim.notes_n > 0) {

@@ -28,6 +28,7 @@ struct loan_screening_request {
     /* Fields of the suit that staff have typed in for this call, or NULL. */
     const json_t       *typed_fields;
     struct loaded_suit *loaded_suit; /* the loan's suit if the caller has loaded it, or NULL */
+    const json_t *override_reasons;  /* They can choose the basis (choice_of_basis.h), or NULL. */
 };
 /* Checks whether the bank can sue on the loan. If nothing is overdue, the loan is too large or its
  * records contradict one another, *out has a blocking screening result and no suit. GZ_MISSING:

@@ -14,6 +14,7 @@
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/litigation/screening_results.h"
+#include "app/loan/books_claim.h"
 #include "app/loan/loan_paper.h"
 #include "app/loan/party_named_in_record.h"
 #include "app/loan/verify_evidence.h"
@@ -49,6 +50,11 @@ void suit_evidence_list_free(struct suit_evidence_list **l)
     pool_fini(&(*l)->labels);
     free(*l);
     *l = NULL;
+}
+
+static bool is_on_books(const struct evidence_selection_context *x)
+{
+    return books_claim_summarise(&x->claim->calculation).day.year != 0;
 }
 
 /* --- adding items to the evidence ------------------------------------------------------------- */
@@ -251,6 +257,7 @@ static enum gz_err render_loan_statement(struct evidence_selection_context *x,
     v.form = form;
     v.matter = bytes_str(x->f->matter);
     v.is_for_suit = true;
+    v.may_lack_repayments = is_on_books(x);
     const enum gz_err e = voucher_pdf(x->l->fonts, &v, pdf);
     free(rows);
     return e;
@@ -423,6 +430,17 @@ static enum gz_err add_consents_to_evidence(struct evidence_selection_context *x
     x->out->doubtful_consents_n = b.doubtful_n;
     link.exhibit = e;
     return add_evidence_item(x, link);
+}
+
+/* On the books, an empty statement would suggest that nothing was ever repaid. */
+static enum gz_err add_repayments_to_evidence(struct evidence_selection_context *x)
+{
+    const bool has_statement =
+        !is_on_books(x) || loan_newest_record_of_kind(x->f, "loan.repayment", 0) != NULL;
+    if (has_statement)
+        TRY(add_loan_statement_to_evidence(x, "repayment", "还款明细", VOUCHER_REPAYMENTS));
+    return add_imported_papers(x, (struct suit_evidence_item){.kind = "repayment"},
+                               LOAN_PAPER_REPAYMENTS, (struct bytes){0});
 }
 
 static enum gz_err add_contracts_to_evidence(struct evidence_selection_context *x)
@@ -606,7 +624,8 @@ static enum gz_err render_interest_table(struct evidence_selection_context *x, c
     struct paper                                table;
     TRY(suit_parse(bytes_str(text), &suit));
     TRY(suit_build_document_content(suit, PAPER_INTEREST, &table));
-    table.foot = BYTES_LIT("本表为起诉制作，依据的是合同、放款、还款等各自固定的记录。");
+    if (!is_on_books(x))
+        table.foot = BYTES_LIT("本表为起诉制作，依据的是合同、放款、还款等各自固定的记录。");
     return court_document_render_pdf(x->l->fonts, &table, pdf);
 }
 
@@ -626,7 +645,9 @@ static enum gz_err add_interest_calculation_to_evidence(struct evidence_selectio
     explicit_bzero(text, strlen(text));
     free(text);
     if (drawn != GZ_OK) return drawn == GZ_MALFORMED ? GZ_OK : drawn;
-    TRY(start_exhibit_citing_records_of_kinds(x, CALCULATION_TITLE, kinds, &e));
+    TRY(start_exhibit_citing_records_of_kinds(
+        x, is_on_books(x) ? BOOKS_CLAIM_TITLE : CALCULATION_TITLE, kinds, &e));
+    TRY(loan_basis_encode(&x->claim->calculation, &e->basis));
     TRY(loan_claim_list_fallback_interest_terms(x->claim, &e->interest_terms));
     if (x->claim->input.remainder != NULL)
         TRY(loan_remainder_encode(x->claim->input.remainder, &e->remainder));
@@ -666,7 +687,7 @@ enum gz_err evidence_select_for_suit(const struct litigation_context *litigation
     TRY(add_identity_checks_to_evidence(&x));
     TRY(add_contracts_to_evidence(&x));
     TRY(add_loan_statement_to_evidence(&x, "drawdown", "借据及放款记录", VOUCHER_NOTE));
-    TRY(add_loan_statement_to_evidence(&x, "repayment", "还款明细", VOUCHER_REPAYMENTS));
+    TRY(add_repayments_to_evidence(&x));
     TRY(add_delivered_notices_to_evidence(&x));
     TRY(add_evidence_chosen_by_staff(&x));
     TRY(add_interest_calculation_to_evidence(&x));

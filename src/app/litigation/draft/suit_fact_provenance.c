@@ -353,7 +353,8 @@ static json_t *balance_comparison_json(const struct loan_facts *f, const struct 
         else since++, repaid_fen += loan_sums_of_repayment(e).principal;
     }
     if (known == NULL) known = stated;
-    if (known == NULL || (since > 0 && n->bank_balances.statement == NULL)) return json_null();
+    if (n->books != NULL || known == NULL || (since > 0 && n->bank_balances.statement == NULL))
+        return json_null();
     const struct voucher_record *r = loan_claim_source_record_of_entry(c, known);
     const struct bytes           as_of = loan_field_value(f, r, "balance.as_of");
     const struct bytes           principal = json_member_bytes(claimed, "principal");

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/loan/books_claim.h"
 #include "base/beijing.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
@@ -143,7 +144,9 @@ static json_t *amended_claim_amounts(const json_t *elements)
     if (json_member_is(elements, "principal", "")) return json_null();
     json_t *parts = json_pack("{s:o}", "until", json_field_as_date(elements, "interest_until"));
     for (size_t i = 0; i < COUNT_OF(names); i++) {
-        const char *sum = json_member_str(elements, names[i][1]);
+        const bool is_lump =
+            strcmp(names[i][0], "interest") == 0 && books_claim_is_filed_as_lump(elements);
+        const char *sum = json_member_str(elements, is_lump ? "interest" : names[i][1]);
         json_object_set_new(parts, names[i][0], json_string(sum[0] == 0 ? "0.00" : sum));
     }
     return parts;

@@ -160,7 +160,8 @@ static enum gz_err screen_loan_after_records_cosigned(const struct litigation_co
 {
     struct newest_loan_record           newest;
     const struct loan_screening_request asked = {
-        r->loan, date_in_beijing(now), r->is_contract_number, .typed_fields = r->typed_fields};
+        r->loan, date_in_beijing(now), r->is_contract_number, .typed_fields = r->typed_fields,
+        .override_reasons = r->override_reasons};
     TRY(loan_screen_for_suit(l, &asked, out, why));
     if (out->facts.rows.unpublished == 0 || publish_stop_why(l->bank, l->db) != NULL) return GZ_OK;
     TRY(newest_loan_record_received_by_time(l->db, out->facts.matter_id, INT64_MAX, &newest));

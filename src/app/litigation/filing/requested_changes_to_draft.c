@@ -7,6 +7,7 @@
 #include "app/form/input_form.h"
 #include "app/litigation/correction/suit_changes_since_draft.h"
 #include "app/litigation/draft/remainder_suit.h"
+#include "app/litigation/suit/answers_to_suit_draft_problems.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
@@ -378,11 +379,6 @@ json_t *edits_not_answering_any_request(const struct draft_change_requests *d, c
 }
 
 /* --- storing and applying staff's reasons for overriding screening results -------------------- */
-
-json_t *screening_override_storage_key(enum screening_finding_code id)
-{
-    return json_sprintf("finding/%s", screening_finding_definition_of(id)->code);
-}
 
 json_t *screening_join_texts_of_results_with_code(const struct screening_results *findings,
                                                   enum screening_finding_code     id)

@@ -70,10 +70,8 @@ bool    is_draft_outdated_by_staff_answers(const struct draft_change_requests *d
 json_t *edits_not_answering_any_request(const struct draft_change_requests *d, const struct suit *s,
                                         const json_t *changes);
 
-/* Staff may override a screening result by giving a reason. The functions below return, as new JSON
- * strings, the key under which that reason is stored and the current text of the results with this
- * code. An override lapses when that text changes. */
-json_t *screening_override_storage_key(enum screening_finding_code id);
+/* Returns, as a new JSON string, the current text of the results with this code. An override
+ * lapses when that text changes. */
 json_t *screening_join_texts_of_results_with_code(const struct screening_results *findings,
                                                   enum screening_finding_code     id);
 /* Returns the reason that staff gave for overriding this screening result. The result is zeroed if

@@ -2,6 +2,7 @@
 
 #include "base/wiped_buf.h"
 #include "document/court_document_pdf.h"
+#include "litigation/suit_claim_amounts.h"
 
 #define TEXT(b) (int)(b).n, (const char *)(b).p
 
@@ -11,13 +12,23 @@ void upload_checklist_fini(struct upload_checklist *c)
     buf_fini(&c->files);
 }
 
+/* A claim on the books has no history of its own that shows how the balance came about. */
+static bool lacks_statement_of_core_system(const struct suit_facts *f)
+{
+    const struct suit_exhibit *e = f->evidence.first;
+    for (size_t i = 0; i < f->evidence.n; i++)
+        if (bytes_eq(e[i].kind, BYTES_LIT("repayment")) && !e[i].is_made) return false;
+    return f->derived->on_books != NULL;
+}
+
 /* LAW 最高人民法院关于人民法院登记立案若干问题的规定#6
  * LAW 民诉解释#88
  * The bank's settings have no place for its own people's papers, so these are always listed. */
-static enum gz_err list_papers_to_add(const struct upload_checklist *c,
-                                      const struct suit_plaintiff *plaintiff, struct buf *out)
+static enum gz_err list_papers_to_add(const struct upload_checklist *c, const struct suit_facts *f,
+                                      struct buf *out)
 {
-    const struct suit_person *agents = plaintiff->agents.first;
+    const struct suit_plaintiff *plaintiff = f->plaintiff;
+    const struct suit_person    *agents = plaintiff->agents.first;
     TRY(buf_add_str(out, "一、尚需补充\n"));
     if (!c->has_licence)
         TRY(buf_add_str(out, "□ 本行营业执照复印件（在“设置”中上传后自动附入）\n"));
@@ -28,6 +39,10 @@ static enum gz_err list_papers_to_add(const struct upload_checklist *c,
     for (size_t i = 0; i < plaintiff->agents.n; i++)
         TRY(buf_addf(out, "□ 代理人%.*s的身份证复印件和劳动关系证明；律师为执业证和所函\n",
                      TEXT(agents[i].name)));
+    if (lacks_statement_of_core_system(f))
+        TRY(buf_add_str(
+            out,
+            "□ 核心系统的还款明细，加盖公章（导入名为“合同编号 还款明细”的扫描件后自动附入）\n"));
     TRY(buf_add_str(out, "□ 金融许可证复印件（法院要求的）\n"));
     return buf_add(out, buf_bytes(&c->remarks));
 }
@@ -64,7 +79,7 @@ enum gz_err upload_checklist_write(const struct upload_checklist *c, struct font
     const struct suit_facts         *f = parsed_suit_get_facts(documents->parsed);
     TRY(buf_addf(&text, "案件%s第%llu版，提交%.*s。本页不交法院。\n", documents->suit->reference,
                  (unsigned long long)documents->suit->version, TEXT(f->court)));
-    TRY(list_papers_to_add(c, f->plaintiff, &text));
+    TRY(list_papers_to_add(c, f, &text));
     TRY(list_documents_to_seal(documents, &text));
     TRY(list_documents_to_sign(documents, &text));
     TRY(buf_add_str(&text, "四、提交的文件\n"));

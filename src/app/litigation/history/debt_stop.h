@@ -37,6 +37,7 @@ enum debt_stop_cause {
     STOP_WAIVER = 25,         /* the books have a waiver (减免) that the debt has not deducted */
     STOP_WAIVER_CHANGED = 26, /* a deducted waiver was corrected or reversed since */
     STOP_CASE_SHARE = 27,     /* the loan's share of its case's money is in doubt (shared_case.h) */
+    STOP_BOOKS = 28,          /* a newer balance shows money that no record explains */
     STOP_CAUSES
 };
 struct debt_stop {

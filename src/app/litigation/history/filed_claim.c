@@ -10,6 +10,7 @@
 #include "app/litigation/suit/loan_obligations.h"
 #include "app/litigation/suit/filing_encryption.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
+#include "app/loan/books_claim.h"
 #include "app/record/loan_text_encryption.h"
 #include "app/litigation/history/entered_suit.h"
 #include "app/litigation/suit/suit_versions.h"
@@ -56,6 +57,9 @@ static const char *const calculated_sums[] = {"principal", "interest", "penalty"
                                               "costs"};
 static const char *const filed_sums[] = {"principal", "term_interest", "penalty_interest",
                                          "compound_interest", "costs"};
+
+static const char *const lump_sums[] = {"principal", "interest", "penalty_interest",
+                                        "compound_interest", "costs"};
 
 static void read_sums(const json_t *object, const char *const *members, struct awarded_sums *out)
 {
@@ -137,6 +141,11 @@ static void read_term_of_claim(const json_t *suit, struct filed_claim *out)
     }
     out->overdue_from = first_overdue > end_of_term ? first_overdue : end_of_term;
     if (first_overdue != 0 && first_overdue < end_of_term) out->loan_rate = -1;
+    if (books_claim_all_due_day(suit) == 0) return;
+    /* The books do not say from when interest is unpaid, or what was paid before their day. */
+    out->overdue_from = books_claim_all_due_day(suit);
+    out->unpaid_from = 0;
+    out->has_paid_interest = true;
 }
 
 static enum gz_err read_claimed_collateral(const json_t *suit, struct memory_pool *pool,
@@ -206,7 +215,8 @@ static bool read_sums_of_filing(const json_t *filing_data, uint64_t seen_seq,
     const json_t     *elements = json_object_get(filing_data, "elements");
     const struct date until = json_member_date(elements, "interest_until");
     if (json_object_get(elements, "principal") == NULL) return false;
-    read_sums(elements, filed_sums, &current_claim->sums);
+    read_sums(elements, books_claim_is_filed_as_lump(elements) ? lump_sums : filed_sums,
+              &current_claim->sums);
     current_claim->total = awarded_sums_total(current_claim->sums);
     if (until.year != 0) current_claim->interest_until = until;
     current_claim->has_unread_amendment = false;
@@ -326,6 +336,7 @@ static enum gz_err recalculate_claim(const struct litigation_context *l, struct 
     TRY(loan_history_read_records(l, s->row->matter_id, &f));
     TRY(loan_facts_set_remainder(&f, judgment_remainder_terms(history)));
     TRY(due_by_complaint_apply(history, &f));
+    TRY(books_claim_keep_basis(suit, &f));
     enum gz_err e =
         loan_claim_calculate(&f, suit_settings_interest_rules(l->settings, &f), cutoff, &c);
     for (size_t i = 0; i < c.calculation.notes_n; i++)

@@ -174,13 +174,14 @@ static enum gz_err add_events_derived_from_records(const struct litigation_conte
 }
 
 /* Returns the title of the first blocking screening result that makes the loan's amounts
- * unreliable, or "" if there is none. Four results block a suit but do not affect the amounts, and
- * are ignored: principal not yet due, a repayment today, a party's death, and a party's
- * bankruptcy. */
+ * unreliable, or "" if there is none. These block a suit but do not affect the amounts: the choice
+ * of the books, a default that is not proved, principal not yet due, a repayment today, and a
+ * party's death or bankruptcy. */
 static const char *find_reason_loan_amounts_are_unreliable(const struct loan_calc_result *a)
 {
     for (const struct loan_screening_result *x = a->findings; x < a->findings + a->findings_n; x++)
         if (screening_finding_definition_of(x->code)->level == SCREENING_STOP &&
+            !loan_basis_is_question(x) && x->code != SCREENING_LOAN_BOOKS_ACCRUED &&
             x->code != SCREENING_LOAN_NOT_DUE && x->code != SCREENING_LOAN_PAID_TODAY &&
             x->code != SCREENING_LOAN_PARTY_GONE && x->code != SCREENING_LOAN_PARTY_BANKRUPT)
             return screening_finding_definition_of(x->code)->title;
@@ -193,6 +194,7 @@ static int64_t fen_repaid_on_last_day_of_claim(const struct loan_calc_result *a,
                                                const struct loan_note        *n)
 {
     int64_t sum = 0;
+    if (n->books != NULL && n->books->balance.day == date_to_days(a->day) - 1) return 0;
     for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++)
         if (e->kind == LOAN_KIND_REPAYMENT && e->use == LOAN_USE_COUNTS && e->note == n &&
             e->day == date_to_days(a->day) - 1)

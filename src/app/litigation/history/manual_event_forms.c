@@ -93,6 +93,10 @@ static const struct manual_entry_form status_forms[] = {
     {"sold", "债权转让", "on=发生日 buyer? until?=转让通知送达日", NULL, false},
     {"written_off", "核销", "on=发生日", NULL, false},
 };
+/* Its keys are the fields of the loan.balance record that is created when a reviewer agrees. */
+const struct manual_entry_form typed_balance_form = {
+    "book_balance", "账面余额", "on=余额日 note_no balance balance.interest balance.penalty?"
+    " balance.compound? balance.overdue? overdue_since? interest_complete", NULL, false};
 static const struct manual_entry_form review_forms[] = {
     [REVIEW_PREFERS_MANUAL_ENTRY] = {"preferred", "以本行登记为准", "on suit?", NULL, true},
     [REVIEW_VERIFIED] = {"verified", "复核确认手工登记", "on suit?", NULL, false},
@@ -150,6 +154,16 @@ const struct manual_entry_field entered_members[] = {
      .is_informational = true},
     {PAPER_REASON_KEY, PAPER_REASON_KEY, PAPER_REASON_LABEL, .type = ENTERED_TEXT,
      .is_informational = true},
+        {"note_no", "books.note_no", "借据", .type = ENTERED_TEXT, .is_informational = true},
+    {"balance", "books.principal", "本金余额", .type = ENTERED_TEXT, .is_informational = true},
+    {"balance.interest", "books.interest", "欠息", .type = ENTERED_TEXT, .is_informational = true},
+    {"balance.penalty", "books.penalty", "罚息", .type = ENTERED_TEXT, .is_informational = true},
+    {"balance.compound", "books.compound", "复利", .type = ENTERED_TEXT, .is_informational = true},
+    {"balance.overdue", "books.overdue", "逾期本金", .type = ENTERED_TEXT, .is_informational = true},
+    {"overdue_since", "books.overdue_since", "首次逾期日", .type = ENTERED_DATE,
+     .is_informational = true},
+    {"interest_complete", "books.complete", "欠息是否完整", .type = ENTERED_TEXT,
+     .is_informational = true},
     /* No form has this one. The program reads it from the proof. */
     {PAPER_SAYS_KEY, PAPER_SAYS_KEY, "文书所载的二审结果", .type = ENTERED_TEXT,
      .is_informational = true},
@@ -168,7 +182,7 @@ const struct manual_entry_form *manual_entry_form_of_event(const char *event)
         if (strcmp(status_forms[i].event, event) == 0) return &status_forms[i];
     for (size_t i = REVIEW_PREFERS_MANUAL_ENTRY; i < COUNT_OF(review_forms); i++)
         if (strcmp(review_forms[i].event, event) == 0) return &review_forms[i];
-    return NULL;
+    return strcmp(typed_balance_form.event, event) == 0 ? &typed_balance_form : NULL;
 }
 
 const struct manual_entry_form *manual_entry_form_to_resolve_discrepancy(
@@ -192,11 +206,13 @@ const struct manual_entry_form *review_form_for_sale_or_write_off(struct bytes s
     return NULL;
 }
 
-const char *manual_entry_sold_or_written_off_status(const json_t *entry)
+const char *manual_entry_requested_record(const json_t *entry)
 {
+    const struct manual_entry_form *form =
+        manual_entry_form_of_event(json_member_str(entry, "event"));
     for (size_t i = 0; i < COUNT_OF(status_forms); i++)
-        if (json_member_is(entry, "event", status_forms[i].event)) return status_forms[i].title;
-    return NULL;
+        if (form == &status_forms[i]) return form->title;
+    return form == &typed_balance_form ? form->title : NULL;
 }
 
 static const struct manual_entry_field *find_field_definition(struct bytes key)

@@ -32,9 +32,10 @@ const struct manual_entry_form       *manual_entry_form_of_event(const char *eve
 /* Returns the form that asks a reviewer to confirm a sale or write-off, or NULL if this value of
  * loan.status needs no review. */
 const struct manual_entry_form       *review_form_for_sale_or_write_off(struct bytes status);
-/* Returns the loan status (sold or written off) that a manual entry requests, or NULL if the entry
- * is of another kind. */
-const char                           *manual_entry_sold_or_written_off_status(const json_t *entry);
+extern const struct manual_entry_form typed_balance_form;
+/* Returns what a manual entry asks a reviewer to record: a loan status, or the title of
+ * typed_balance_form. NULL if the entry is of another kind. */
+const char                           *manual_entry_requested_record(const json_t *entry);
 
 /* The kinds of answer that a reviewer can give to a flagged discrepancy
  * (discrepancies_to_verify.h). Such an answer is stored as a manual entry, and can be revoked like

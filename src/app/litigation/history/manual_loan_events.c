@@ -56,7 +56,7 @@ static struct manual_entry decode_manual_entry_record(const struct voucher_recor
     struct manual_entry e = {
         .form = manual_entry_form_of_event(json_member_str(members, "event")),
         .kind = loan_event_kind_from_name(event),
-        .loan_status = manual_entry_sold_or_written_off_status(members),
+        .requested_record = manual_entry_requested_record(members),
         .on = json_member_date(members, "on"),
         .record = record,
         .first_record = record,
@@ -158,7 +158,8 @@ enum gz_err manual_entries_read(struct db *db, const struct loan_facts *f,
         if (is_manual_entry_record(f, &f->rows.records[i]))
             TRY(add_record_to_manual_entries(&f->rows.records[i], &list));
     POOL_EACH(e, list)
-        if (e->kind == EVENT_WAIVED || e->loan_status != NULL) TRY(load_waiver_review_state(db, e));
+        if (e->kind == EVENT_WAIVED || e->requested_record != NULL)
+            TRY(load_waiver_review_state(db, e));
     *out = list;
     list = (struct manual_entries){0};
     return GZ_OK;
@@ -412,7 +413,7 @@ enum gz_err manual_entries_add_to_history(struct db *db, const struct loan_facts
         if ((!waits && e->state != ENTERED_IN_FORCE) || is_court_fee_entry(e)) continue;
         if (entered_service_is_publication(e->kind, e->field_values)) continue;
         if (e->review != REVIEW_NONE) add_reviewer_answer_to_history(e, history);
-        else if (e->loan_status == NULL) TRY(add_manual_entry_to_history(e, history));
+        else if (e->requested_record == NULL) TRY(add_manual_entry_to_history(e, history));
         else if (waits) history->unreviewed_on = e->on;
     }
     /* These come later, because their period depends on a domicile that may be entered later. */

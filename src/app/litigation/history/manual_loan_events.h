@@ -17,9 +17,9 @@ enum manual_entry_state {
 };
 /* One event that staff have entered manually. An absent text is "". */
 struct manual_entry {
-    const struct manual_entry_form *form;
-    enum loan_event_kind            kind;
-    const char *loan_status; /* the loan status that the entry requests, or NULL */
+    const struct manual_entry_form  *form;
+    enum loan_event_kind             kind;
+    const char                      *requested_record; /* see manual_entry_requested_record */
     enum discrepancy_resolution_kind review;
     enum manual_entry_state          state;
     struct date                      on; /* absent if it is unknown (unknown_days.h) */

@@ -10,6 +10,7 @@
 #include "base/wiped_buf.h"
 #include "litigation/judged/duplicate_payment.h"
 #include "litigation/lenient_text_compare.h"
+#include "litigation/loan/book_balance.h"
 #include "litigation/loan/repeated_repayment.h"
 #include "litigation/namesake_party_labels.h"
 #include "store/litigation/newest_loan_record.h"
@@ -47,6 +48,14 @@ static enum gz_err add_unreleased_stop(const struct doubt_search *x, struct debt
     stop.upgraded_on = date_in_beijing((struct time){.s = upgraded_ms / 1000});
     debt_stop_add(x->history, x->suit, stop);
     return GZ_OK;
+}
+
+static bool is_before_start_of_debt(const struct doubt_search *x, int32_t day)
+{
+    const struct judged_debt_inputs *judged = &x->suit->judged;
+    const int32_t                    counted =
+        judged->balance != NULL ? judged->balance->restart.day : judged->terms.deducted_until;
+    return day <= counted || day < x->scope->since_day;
 }
 
 /* --- a transfer and a repayment --------------------------------------------------------------- */
@@ -167,11 +176,8 @@ static bool was_doubted_by_releases(const struct doubt_search *x, const struct l
 
 static enum gz_err stop_for_repayment(const struct doubt_search *x, const struct loan_entry *e)
 {
-    const struct judged_debt_inputs *judged = &x->suit->judged;
-    const struct voucher_record     *r = record_of_entry(x, e);
-    const int32_t                    counted =
-        judged->balance != NULL ? judged->balance->restart.day : judged->terms.deducted_until;
-    if (e->day <= counted || e->day < x->scope->since_day) return GZ_OK;
+    const struct voucher_record *r = record_of_entry(x, e);
+    if (is_before_start_of_debt(x, e->day)) return GZ_OK;
     const struct loan_entry *twin = earlier_record_of_same_money(x, e);
     if (twin == NULL && !fits_nothing(x, e)) return GZ_OK;
     const struct debt_stop stop = {
@@ -266,6 +272,99 @@ static enum gz_err stop_for_waiver(const struct doubt_search *x, const struct lo
     return add_unreleased_stop(x, stop, news->received_ms);
 }
 
+/* --- newer balances --------------------------------------------------------------------------- */
+
+static bool is_balance_for_suit(const struct doubt_search *x, const struct loan_entry *e)
+{
+    return e->kind == LOAN_KIND_BALANCE && entry_counts(e) && e->note != NULL &&
+           is_entry_for_claimed_loan_note(x->scope, e) && e->day < e->note->written_off_on &&
+           e->day < e->note->sold_on;
+}
+
+/* Returns the note's newest balance up to a day, or NULL. */
+static const struct loan_entry *find_balance(const struct doubt_search *x,
+                                             const struct loan_note *note, int32_t until)
+{
+    const struct loan_calc_result *a = x->scope->calculation;
+    const struct loan_entry       *found = NULL;
+    for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++)
+        if (is_balance_for_suit(x, e) && e->note == note && e->day <= until &&
+            (found == NULL || book_balance_supersedes(e, found)))
+            found = e;
+    return found;
+}
+
+/* Returns by how much the principal or the total fell, beyond the repayments and waivers. */
+static int64_t unrecorded_fall(const struct doubt_search *x, const struct loan_entry *before,
+                               const struct loan_entry *after)
+{
+    const struct loan_calc_result *a = x->scope->calculation;
+    const struct book_balance then = book_balance_decode(before), now = book_balance_decode(after);
+    const int64_t less_interest = book_balance_interest(&then) - book_balance_interest(&now);
+    int64_t       fall = then.principal - now.principal;
+    if (then.is_whole && now.is_whole && less_interest > 0) fall += less_interest;
+    for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++)
+        if (e->kind == LOAN_KIND_REPAYMENT && entry_counts(e) && e->note == after->note &&
+            e->day > then.day && e->day <= now.day)
+            fall -= entry_fen(e);
+    return fall;
+}
+
+/* Returns the transfers that the books may have taken between two days, without a repayment. */
+static int64_t unbooked_transfers(const struct doubt_search *x, int32_t after, int32_t until)
+{
+    int64_t sum = 0;
+    POOL_EACH(m, x->suit->received_payments)
+        if (date_to_days(m->on) + SAME_DAYS_AFTER > after &&
+            date_to_days(m->on) - SAME_DAYS_BEFORE <= until)
+            sum += m->amount - fen_of_payment_in_bank_books(m);
+    return sum;
+}
+
+static enum gz_err stop_for_balance(const struct doubt_search *x, const struct loan_entry *e,
+                                    int64_t unexplained)
+{
+    DEFER(wiped_buf_fini) struct buf detail = {0};
+    const struct voucher_record     *r = record_of_entry(x, e);
+    TRY(money_add_grouped(money_of_fen(unexplained), &detail));
+    TRY(buf_add_str(
+        &detail,
+        " 元没有对应的回款。请登记回款或核定余额；仅调整账面的，请复核人确认不影响欠款。"));
+    TRY(buf_add_byte(&detail, 0));
+    const struct debt_stop stop = {STOP_BOOKS, date_of_days(e->day),
+                                   pool_copy_string(&x->history->pool, r->id),
+                                   .detail = (const char *)detail.p};
+    return add_unreleased_stop(x, stop, r->received_ms);
+}
+
+/* Compares each balance with the one before it. A transfer explains only one fall. */
+static enum gz_err stop_for_balances(const struct doubt_search *x)
+{
+    const struct loan_calc_result *a = x->scope->calculation;
+    int32_t                        first_day = INT32_MAX, last_day = INT32_MIN;
+    int64_t                        transferred = 0;
+    for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++) {
+        if (!is_balance_for_suit(x, e) || is_before_start_of_debt(x, e->day)) continue;
+        const struct loan_entry *before = find_balance(x, e->note, e->day - 1);
+        if (before == NULL || e != find_balance(x, e->note, e->day)) continue;
+        if (before->day < first_day) first_day = before->day;
+        if (e->day > last_day) last_day = e->day;
+        const int64_t fall = unrecorded_fall(x, before, e);
+        if (fall <= 0) continue;
+        const int64_t spare = unbooked_transfers(x, first_day, last_day) - transferred;
+        transferred += fall < spare ? fall : spare;
+        if (fall - spare > LOAN_LITTLE_FEN) TRY(stop_for_balance(x, e, fall - spare));
+    }
+    return GZ_OK;
+}
+
+/* --- all doubts ------------------------------------------------------------------------------- */
+
+static bool may_only_clear_books(const struct debt_stop *stop)
+{
+    return stop->cause == STOP_WAIVER || stop->cause == STOP_BOOKS;
+}
+
 /* Whoever has paid in full after a waiver may have paid too much, so that stop stays. */
 enum gz_err money_doubts_spare_ended_debt(const struct loan_history *h,
                                           struct suit_in_history    *suit)
@@ -273,13 +372,14 @@ enum gz_err money_doubts_spare_ended_debt(const struct loan_history *h,
     struct debt_stops *stops = &suit->judged.stops;
     struct loan_debt   debt;
     size_t             kept = 0;
-    if (!debt_stop_has_cause(suit, STOP_WAIVER)) return GZ_OK;
+    if (!debt_stop_has_cause(suit, STOP_WAIVER) && !debt_stop_has_cause(suit, STOP_BOOKS))
+        return GZ_OK;
     const enum gz_err e = stopped_debt_ignoring_stops(h, suit->reference, h->day, &debt);
     if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
     POOL_EACH(stop, *stops) {
         const bool has_ended =
             debt.is_plan_fulfilled || debt.sums.paid_on <= date_to_days(stop->since);
-        if (stop->cause != STOP_WAIVER || !has_ended) stops->all[kept++] = *stop;
+        if (!may_only_clear_books(stop) || !has_ended) stops->all[kept++] = *stop;
     }
     stops->n = kept;
     return GZ_OK;
@@ -296,5 +396,6 @@ enum gz_err money_doubts_stop_sum(struct db *db, const struct suit_repayment_fil
         TRY(stop_for_repayment(&x, e));
         if (is_waiver_for_suit(&x, e)) TRY(stop_for_waiver(&x, e));
     }
+    TRY(stop_for_balances(&x));
     return money_doubts_spare_ended_debt(h, suit);
 }

@@ -70,6 +70,10 @@ static void add_findings(const struct screening_results *findings, struct import
         const char *text = one->id == SCREENING_PAPER_MISSING ? one->reason : one->title;
         if (one->level == SCREENING_STOP) add_sentence(item, &item->stops, text);
         if (one->level == SCREENING_NOTICE) add_sentence(item, &item->notices, text);
+        if (one->id == SCREENING_LOAN_BOOKS)
+            add_sentence(item, &item->notices, "欠款从账面余额起算");
+        if (one->id == SCREENING_LOAN_TERMS_MISSING)
+            add_sentence(item, &item->notices, one->reason);
         if (one->id == SCREENING_LOAN_NO_PLAN) add_sentence(item, &item->notices, one->remedy);
     }
 }

@@ -102,8 +102,14 @@ static struct note_row decode_note_row(struct imported_loan *loan, struct import
     if (is_before(n.balance_on, n.lent_on))
         FAULT(LOANS_BALANCE_DAY, "早于放款日：请核对这两个日期");
     if (is_before(loan->today, n.balance_on)) FAULT(LOANS_BALANCE_DAY, "晚于今日：请核对");
-    if (n.lent >= 0 && n.principal > n.lent)
-        FAULT(LOANS_PRINCIPAL, "多于放款金额：请核对金额和单位");
+    if (n.principal >= 0 && fen_in(at, LOANS_OVERDUE) > n.principal)
+        FAULT(LOANS_OVERDUE, "多于本金余额：请核对金额和单位");
+    if (is_before(day_in(at, LOANS_OVERDUE_SINCE), n.lent_on))
+        FAULT(LOANS_OVERDUE_SINCE, "早于放款日：请核对这两个日期");
+    if (is_before(n.balance_on, day_in(at, LOANS_OVERDUE_SINCE)))
+        FAULT(LOANS_OVERDUE_SINCE, "晚于余额基准日：请核对这两个日期");
+    if (is_before(loan->today, day_in(at, LOANS_WRITTEN_OFF)))
+        FAULT(LOANS_WRITTEN_OFF, "晚于今日：请核对");
     if (HAS(LOANS_LIMIT) && n.lent > fen_in(at, LOANS_LIMIT))
         FAULT(LOANS_LIMIT, "少于放款金额：请核对金额和单位");
     if (n.rate > RATE_PERCENT_MAX * RATE_PER_CENT)
@@ -129,6 +135,7 @@ static const struct imported_column contract_columns[] = {
     {LOANS_REST_DAYS, "rest_days"},
     {LOANS_TEMPLATE_VERSION, "template_version"},
     {LOANS_CURRENCY, "currency"},
+    {LOANS_RATE_TYPE, "rate_type"},
     {0}};
 static const struct imported_column note_columns[] = {{COLUMN_NOTE, "note_no"},
                                                       {LOANS_LENT, "occurred_on"},
@@ -137,13 +144,17 @@ static const struct imported_column note_columns[] = {{COLUMN_NOTE, "note_no"},
                                                       {LOANS_DUE, "term.end"},
                                                       {LOANS_METHOD, "repayment_method"},
                                                       {0}};
-static const struct imported_column balance_columns[] = {{COLUMN_NOTE, "note_no"},
-                                                         {LOANS_BALANCE_DAY, "occurred_on"},
-                                                         {LOANS_PRINCIPAL, "balance"},
-                                                         {LOANS_INTEREST, "balance.interest"},
-                                                         {LOANS_PENALTY, "balance.penalty"},
-                                                         {LOANS_COMPOUND, "balance.compound"},
-                                                         {0}};
+static const struct imported_column balance_columns[] = {
+    {COLUMN_NOTE, "note_no"},
+    {LOANS_BALANCE_DAY, "occurred_on"},
+    {LOANS_PRINCIPAL, "balance"},
+    {LOANS_INTEREST, "balance.interest"},
+    {LOANS_PENALTY, "balance.penalty"},
+    {LOANS_COMPOUND, "balance.compound"},
+    {LOANS_OVERDUE, "balance.overdue"},
+    {LOANS_OVERDUE_SINCE, "overdue_since"},
+    {LOANS_INTEREST_COMPLETE, "interest_complete"},
+    {0}};
 
 static bool is_of_rows_note(const struct imported_entry *e, struct import_place at)
 {
@@ -180,8 +191,34 @@ static void read_interest_day(struct imported_entry *note, struct import_place a
 static void set_aside_incomplete_balance(struct import_place at)
 {
     if (HAS(LOANS_BALANCE_DAY) && HAS(LOANS_PRINCIPAL)) return;
-    for (size_t column = LOANS_PRINCIPAL; column <= LOANS_COMPOUND; column++)
+    for (size_t column = LOANS_PRINCIPAL; column <= LOANS_OVERDUE_DAYS; column++)
         at.row->cells[column].set_aside = HAS(LOANS_PRINCIPAL) ? "余额基准日不详" : "本金余额不详";
+}
+
+static void read_overdue_days(struct imported_entry *balance, struct import_place at)
+{
+    const int days = only_number_in(TEXT(LOANS_OVERDUE_DAYS));
+    if (!HAS(LOANS_OVERDUE_DAYS)) return;
+    if (days < 0) FAULT(LOANS_OVERDUE_DAYS, "无法识别：请只写天数，如 90");
+    else
+        imported_entry_set(balance,
+                           (struct imported_value){"overdue_days",
+                                                   imported_entry_format(balance->item, "%d", days),
+                                                   at, LOANS_OVERDUE_DAYS, VALUE_STATED});
+}
+
+static void read_write_off(struct imported_loan *loan, struct import_place at)
+{
+    static const struct imported_column columns[] = {
+        {COLUMN_NOTE, "note_no"}, {LOANS_WRITTEN_OFF, "occurred_on"}, {0}};
+    if (!HAS(LOANS_WRITTEN_OFF)) return;
+    const char *title = imported_entry_format(loan->item, "借据%s的核销", TEXT(COLUMN_NOTE));
+    struct imported_entry *e = find_or_add_for_note(
+        &loan->write_offs, (struct imported_entry){"loan.status", title, loan->item, .place = at});
+    if (e == NULL) return;
+    imported_entry_copy_cells(e, at, columns, 0);
+    imported_entry_set(
+        e, (struct imported_value){"status", "核销", at, LOANS_WRITTEN_OFF, VALUE_STATED});
 }
 
 static void read_note(struct imported_loan *loan, struct import_place at)
@@ -203,6 +240,8 @@ static void read_note(struct imported_loan *loan, struct import_place at)
     imported_entry_copy_cells(balance, at, balance_columns, 0);
     set_aside_incomplete_balance(at);
     read_interest_day(note, at);
+    read_overdue_days(balance, at);
+    read_write_off(loan, at);
 }
 
 /* --- the contract ----------------------------------------------------------------------------- */

@@ -12,7 +12,7 @@ struct imported_loan {
     struct imported_entry  *contract; /* NULL: it has only plans, repayments or scans */
     /* The main borrower is the first party. A provider has an entry for each thing. Each
      * note has its balance at the same index. */
-    struct imported_entries parties, notes, balances, instalments, repayments;
+    struct imported_entries parties, notes, balances, write_offs, instalments, repayments;
     struct imported_memos   memos;
 };
 

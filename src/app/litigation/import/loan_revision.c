@@ -355,6 +355,18 @@ static enum gz_err revise_balance(struct loan_revision *r, struct imported_entry
         r, e, FORMAT("本金 %s 元，欠息 %s 元", TEXT(e, "balance"), TEXT(e, "balance.interest")));
 }
 
+static enum gz_err revise_write_off(struct loan_revision *r, struct imported_entry *e)
+{
+    for (size_t i = 0; i < r->notes.n && i < r->loan->notes.n; i++)
+        if (r->loan->notes.all[i]->place.row == e->place.row)
+            set_note_number(e, r->notes.all[i].number);
+    UNMATCHED_EACH(s, r, "loan.status")
+        if (loan_revision_is_of_note(r, s, TEXT(e, "note_no")) &&
+            strcmp(STORED(s, "status"), "核销") == 0)
+            return loan_revision_compare(r, e, s);
+    return loan_revision_add(r, e, TEXT(e, "occurred_on"));
+}
+
 static bool is_same_instalment(const struct loan_revision *r, const struct voucher_record *s,
                                const struct imported_entry *e)
 {
@@ -432,6 +444,7 @@ enum gz_err loan_revision_make(struct loan_revision *r, const struct loan_group 
     TRY(loan_revision_of_repayments(r));
     for (size_t i = 0; i < r->loan->balances.n; i++)
         TRY(revise_balance(r, r->loan->balances.all[i], &r->notes.all[i]));
+    POOL_EACH(e, r->loan->write_offs) TRY(revise_write_off(r, *e));
     TRY(loan_revision_of_scans(r, group));
     report_refused_values(r);
     return pool_check_for_failed_allocation(&r->item->pool);

@@ -130,8 +130,9 @@ static const struct {
     enum loan_paper    paper;
     const char *const *words;
 } wordings[] = {
+    {LOAN_PAPER_REPAYMENTS, WORDS("还款明细", "还款流水", "还款记录")},
     {LOAN_PAPERS, WORDS("催收", "通知", "回执", "判决", "裁定", "调解", "征信", "授权", "流水",
-                        "申请", "展期", "补充协议", "结婚证", "户口", "还款计划", "还款明细")},
+                        "申请", "展期", "补充协议", "结婚证", "户口", "还款计划")},
     {LOAN_PAPER_IDENTITY, WORDS("身份证", "执照", "护照", "通行证", "证件")},
     {LOAN_PAPER_CONTRACT, WORDS("借款合同", "贷款合同", "授信合同", "借款协议", "贷款协议")},
     {LOAN_PAPER_SECURITY, WORDS("抵押", "质押", "他项", "不动产", "登记证", "房产证")},

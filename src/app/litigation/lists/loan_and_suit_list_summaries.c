@@ -18,6 +18,7 @@
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/suit/amended_claim_total.h"
 #include "app/litigation/suit/suit_content_encryption.h"
+#include "app/loan/books_claim.h"
 #include "app/loan/loan_access_scope.h"
 #include "app/loan/conflicting_borrowers.h"
 #include "app/record/loan_text_encryption.h"
@@ -128,6 +129,28 @@ static enum gz_err set_first_limitation_or_guarantee_expiry(json_t              
 
 /* --- building a loan's summary for list pages ------------------------------------------------- */
 
+/* Marks a loan that can be drafted once the books are chosen, and perhaps declared due. */
+static void set_offer_of_books(json_t *row, const struct screening_results *f)
+{
+    size_t offers_n = 0;
+    POOL_EACH(one, *f) offers_n += one->level == SCREENING_STOP && one->offers_books;
+    const bool is_running = screening_results_find(f, SCREENING_LOAN_NOT_DUE) != NULL;
+    if (offers_n > 0 && offers_n + is_running == f->blocking_n)
+        json_object_set_new(row, "offers_books", json_string(is_running ? "not_due" : "due"));
+}
+
+/* A complaint on the books ends with their day, but the list shows the debt of today. */
+static void set_debt_from_books(json_t *row, const struct loan_claim *c)
+{
+    const struct books_claim books = books_claim_summarise(&c->calculation);
+    if (books.day.year == 0) return;
+    json_object_set_new(row, "total",
+                        json_of_money(money_of_fen(loan_claim_total(c) + books.unclaimed)));
+    json_object_set_new(row, "books_on", json_of_date(books.day));
+    if (books.is_estimate) json_object_set_new(row, "is_estimate", json_true());
+    if (books.lacks_default_day) json_object_del(row, "overdue_since");
+}
+
 /* Sets the list row's field "result" to the screening verdict, and "reason" to the first blocking
  * problem, or else the first warning. Exception: if a document is missing while some scan is
  * unconfirmed, unread or misread, "reason" names that scan, since it may be the missing
@@ -144,6 +167,7 @@ static void set_screening_verdict(json_t *row, const struct screening_results *f
                                                         : "ready"));
     if (f->blocking_n == 1 && screening_results_find(f, SCREENING_LOAN_NOT_DUE) != NULL)
         json_object_set_new(row, "may_declare_due", json_true());
+    set_offer_of_books(row, f);
     POOL_EACH(one, *f) {
         if (one->level != level) continue;
         const bool is_on_scan = scans != NULL && one->id == SCREENING_PAPER_MISSING;
@@ -179,6 +203,7 @@ enum gz_err build_list_summary_of_screened_loan(const struct litigation_context 
         suit_copy_summary_fields(row, s->suit);
         json_object_set(row, "overdue_since", json_object_get(s->suit, "overdue_since"));
     }
+    set_debt_from_books(row, &s->claim);
     TRY(set_first_limitation_or_guarantee_expiry(row, history, today));
     json_object_set_new(row, "id", json_string(s->facts.matter));
     screened_loan_add_contract_and_borrower_json(s, row);

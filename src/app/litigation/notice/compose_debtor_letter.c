@@ -12,6 +12,7 @@
 #include "app/litigation/suit/compose_suit.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/litigation/suit/suit_selection.h"
+#include "app/loan/books_claim.h"
 #include "app/loan/conflicting_borrowers.h"
 #include "app/loan/party_named_in_record.h"
 #include "app/loan/terms_from_note.h"
@@ -360,6 +361,17 @@ static enum gz_err set_amounts_from_judgment(const struct loan_history *h,
 
 /* Sets a letter's amounts from the debt under the loan contract. `notes` receives the list of loan
  * note numbers, and *out points into that text. */
+static void adapt_amounts_to_books(struct books_claim books, struct loan_sums owed,
+                                   struct debtor_letter_values *out)
+{
+    out->books_on = books.day;
+    out->is_lump = books.is_lump;
+    out->is_estimate = books.is_estimate;
+    out->reserves_interest = !books.is_complete;
+    if (books.is_lump) out->interest = money_of_fen(loan_sums_total(owed) - owed.principal);
+    if (books.lacks_default_day) out->overdue_since = (struct date){0};
+}
+
 static enum gz_err set_amounts_from_contract(const struct loan_claim *c, const struct loan_debt *d,
                                              struct buf *notes, struct debtor_letter_values *out)
 {
@@ -376,7 +388,7 @@ static enum gz_err set_amounts_from_contract(const struct loan_claim *c, const s
         TRY(buf_add(notes, n->no));
     }
     out->notes = buf_bytes(notes);
-    out->last = date_of_days(date_to_days(a->day) - 1);
+    out->last = date_of_days(date_to_days(a->claim.cutoff) - 1);
     if (since != LOAN_NEVER) out->overdue_since = date_of_days(since);
     if (are_all_called && c->notes_n == a->notes_n) out->called_on = date_of_days(called);
     out->principal = money_of_fen(d->contract_debt.principal);
@@ -386,6 +398,7 @@ static enum gz_err set_amounts_from_contract(const struct loan_claim *c, const s
     out->costs = money_of_fen(d->sums.balances[OWED_COSTS]);
     out->total = money_of_fen(d->sums.total);
     out->paid_today = money_of_fen(loan_sums_total(a->claimed) - loan_sums_total(d->contract_debt));
+    adapt_amounts_to_books(books_claim_summarise(a), d->contract_debt, out);
     return GZ_OK;
 }
 

@@ -75,3 +75,15 @@ enum gz_err store_answer_to_suit_draft_problem(const struct litigation_context *
     TRY(audit_add(l->db, &a));
     return db_commit(l->db);
 }
+
+json_t *screening_override_storage_key(enum screening_finding_code id)
+{
+    return json_sprintf("finding/%s", screening_finding_definition_of(id)->code);
+}
+
+const char *screening_override_last_reason(const json_t *answers, enum screening_finding_code id)
+{
+    DEFER(json_unref) json_t *key = screening_override_storage_key(id);
+    return key == NULL ? ""
+                       : json_member_str(json_object_get(answers, json_string_value(key)), "why");
+}

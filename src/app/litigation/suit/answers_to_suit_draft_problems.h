@@ -5,6 +5,7 @@
 
 #include "app/litigation/litigation_context.h"
 #include "base/time.h"
+#include "litigation/prefiling_screening_results.h"
 #include "store/people/user_account.h"
 
 /* The key of the staff decision not to sue on the loan through this system. It is stored among
@@ -22,3 +23,8 @@ enum gz_err read_answers_to_suit_draft_problems(const struct litigation_context 
 enum gz_err store_answer_to_suit_draft_problem(const struct litigation_context *l,
                                                const struct account *by, int64_t matter_id,
                                                const json_t *answer, struct time now);
+/* Returns the key under which the reason for overriding a screening result is stored, as a new
+ * reference. */
+json_t     *screening_override_storage_key(enum screening_finding_code id);
+/* Returns the stored reason for a screening result even if the result has changed since, or "". */
+const char *screening_override_last_reason(const json_t *answers, enum screening_finding_code id);

@@ -10,6 +10,7 @@
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/litigation/suit/suit_parties_from_records.h"
 #include "app/litigation/suit/suit_selection.h"
+#include "app/loan/books_claim.h"
 #include "base/refusal.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
@@ -68,9 +69,9 @@ static enum gz_err merge_or_add_entered_defendant(const struct loan_facts *f, js
  * it. */
 static bool is_suit_field_filled_automatically(const char *member)
 {
-    static const char *const members[] = {"notes",       "claim",   "result",  "overdue_since",
-                                          "reminded_on", "books",   "annexes", "plan_differences",
-                                          "signers",     "reserved"};
+    static const char *const members[] = {"notes",       "claim",    "result",  "overdue_since",
+                                          "reminded_on", "books",    "annexes", "plan_differences",
+                                          "signers",     "reserved", "basis"};
     for (size_t i = 0; i < COUNT_OF(members); i++)
         if (strcmp(member, members[i]) == 0) return true;
     return false;
@@ -151,7 +152,8 @@ static enum gz_err fill_gaps_from_draft(const struct loan_facts *f, const json_t
  * books may have applied more of a late payment to principal than the claim's calculation does. The
  * calculated principal is used if the bank has stated a current balance, or if the books agree
  * apart from rounding. Otherwise the booked principal is used. */
-static enum gz_err append_loan_note_to_suit(json_t *list, const struct loan_note *n)
+static enum gz_err append_loan_note_to_suit(json_t *list, const struct loan_calc_result *a,
+                                            const struct loan_note *n)
 {
     const int64_t    judged = n->remainder == NULL ? 0 : n->remainder->awarded;
     struct loan_sums paid = n->paid_before;
@@ -164,14 +166,17 @@ static enum gz_err append_loan_note_to_suit(json_t *list, const struct loan_note
     const bool    is_as_counted = n->remainder != NULL || is_unsplit ||
                                loan_note_has_current_balance(n) ||
                                llabs(counted - paid.principal) <= LOAN_LITTLE_FEN;
-    const int64_t principal = is_as_counted ? counted : paid.principal;
-    const int64_t interest = loan_sums_total(paid) - principal;
+    const int64_t principal = !is_as_counted ? paid.principal : counted > 0 ? counted : 0;
+    /* The books also show principal whose repayment is not recorded. */
+    const int64_t interest =
+        loan_sums_total(paid) - (n->books != NULL ? paid.principal : principal);
     json_t *note = json_pack("{s:s%, s:o, s:o, s:{s:o, s:o}}", "no", n->no.p, n->no.n, "drawn_on",
                              json_of_date(date_of_days(n->drawn_on)), "amount",
                              json_of_money(money_of_fen(n->drawn)), "paid", "principal",
                              json_of_money(money_of_fen(principal)), "interest",
                              json_of_money(money_of_fen(interest > 0 ? interest : 0)));
     json_object_set_new(note, "due_on", json_of_date(date_of_days(n->maturity)));
+    if (n->books != NULL) json_object_set_new(note, "balance", books_claim_encode_balance(a, n));
     if (judged > 0) json_object_set_new(note, "judged", json_of_money(money_of_fen(judged)));
     if (n->is_due_by_complaint) json_object_set_new(note, "due_by_complaint", json_true());
     return json_append(list, note);
@@ -185,7 +190,7 @@ static enum gz_err set_suit_loan_notes(json_t *suit, const struct loan_calc_resu
     json_object_set_new(suit, "notes", notes);
     for (size_t i = 0; i < a->notes_n; i++) {
         if (!a->notes[i].is_sued) continue;
-        TRY(append_loan_note_to_suit(notes, &a->notes[i]));
+        TRY(append_loan_note_to_suit(notes, a, &a->notes[i]));
         if (a->notes[i].overdue_since < since) since = a->notes[i].overdue_since;
     }
     if (since != LOAN_NEVER)
@@ -195,6 +200,15 @@ static enum gz_err set_suit_loan_notes(json_t *suit, const struct loan_calc_resu
             suit, "reminded_on",
             json_of_date(date_of_days(loan_entry_day(reminder, LOAN_DELIVERED_AT))));
     return GZ_OK;
+}
+
+static enum gz_err set_suit_claim(json_t *suit, const struct loan_claim *claim)
+{
+    DEFER(json_unref) json_t *input = NULL, *result = NULL;
+    TRY(loan_claim_encode_for_complaint(claim, &input, &result));
+    json_object_set(suit, "claim", input);
+    json_object_set(suit, "result", result);
+    return books_claim_add_basis(&claim->calculation, suit);
 }
 
 /* Sets the contract's amount and end date as amended by supplementary agreements, and the repayment
@@ -346,8 +360,7 @@ enum gz_err suit_compose(const struct loan_facts *f, const struct loan_claim *cl
     set_amended_contract_terms(json_object_get(suit, "contract"), &claim->calculation);
     set_default_guarantee_titles(suit);
     TRY(set_suit_loan_notes(suit, &claim->calculation));
-    json_object_set(suit, "claim", claim->input_json);
-    json_object_set(suit, "result", claim->result_json);
+    TRY(set_suit_claim(suit, claim));
     json_object_set_new(suit, "evidence", json_array());
     TRY(merge_sources(f, settings, collected, input, suit, why));
     mark_guarantees_included_in_loan_contract(suit);

@@ -26,6 +26,7 @@ static const struct {
     {"term_from", "contract", "from"},
     {"term_until", "contract", "to"},
     {"principal", "result", "principal"},
+    {"interest", "result", "interest"}, /* all interest, unless the filing has its parts */
     {"term_interest", "result", "interest"},
     {"penalty_interest", "result", "penalty"},
     {"compound_interest", "result", "compound"},

@@ -42,6 +42,11 @@ const unusual = computed(() => loadedDraft.value && summariseDraftChanges(loaded
 const notices = computed(
   () => loadedDraft.value?.page.findings.filter((f) => f.grade === 'notice') ?? [],
 )
+const basis = computed(() => [
+  ...new Set(
+    loadedDraft.value?.page.findings.filter((f) => f.code === 'books').map((f) => f.reason),
+  ),
+])
 /** The changes that the reviewer or the court requested, with the drafter's answers. */
 const requestedChanges = computed(() =>
   (loadedDraft.value?.page.now?.demands ?? [])
@@ -105,6 +110,7 @@ useKeyboardShortcuts({
             <span
               >{{ filingKindLabel(draft) }}，起诉金额 {{ formatYuanOrUnknown(draft.total) }}</span
             >
+            <span v-for="line in basis" :key="line">{{ line }}</span>
             <span>{{ draft.court }}</span>
             <span>{{ draft.drafted_by }}起草，第 {{ draft.version }} 版</span>
             <OpenGrievanceLink :loan="loadedDraft?.page.id" />

@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { longDate, monthDay, formatYuan } from '../../common/format'
+import { sumAmounts } from '../suits/rows'
 import { compareWithBookedPrincipal, lastInterestDay } from './balance-comparison'
 import { formulaOfStep } from './figure-origin'
 import type { SuitPageData, ClaimCalculationStep } from './types'
@@ -33,6 +34,7 @@ const parts = computed(() => {
   if (!r) return []
   const one = props.page.suit?.notes?.length === 1
   const paid = note?.paid?.principal ?? '0.00'
+  const isLump = props.page.suit?.notes?.some((each) => each.balance?.is_lump)
   return [
     {
       name: '尚欠本金',
@@ -40,15 +42,30 @@ const parts = computed(() => {
       says:
         one && note ? `借款 ${formatYuan(note.amount)}，已还 ${formatYuan(paid)}` : '各笔借据合计',
     },
-    { name: '期内利息', value: r.interest, says: '到期前未付清的利息' },
-    { name: '罚息', value: r.penalty, says: rate ? `逾期后按年利率 ${rate}%` : '逾期后的利息' },
-    { name: '复利', value: r.compound, says: '对未按期支付的利息计收的利息' },
+    ...(isLump
+      ? [
+          {
+            name: '利息',
+            value: sumAmounts([r.interest, r.penalty, r.compound]),
+            says: '账面未分列罚息、复利',
+          },
+        ]
+      : [
+          { name: '期内利息', value: r.interest, says: '到期前未付清的利息' },
+          {
+            name: '罚息',
+            value: r.penalty,
+            says: rate ? `逾期后按年利率 ${rate}%` : '逾期后的利息',
+          },
+          { name: '复利', value: r.compound, says: '对未按期支付的利息计收的利息' },
+        ]),
     ...(r.costs === '0.00' ? [] : [{ name: '费用', value: r.costs, says: '有凭证的律师费等' }]),
   ]
 })
 
 const GROUPS: [ClaimCalculationStep['kind'], string][] = [
   ['principal', '本金'],
+  ['books', '账面欠息'],
   ['interest', '期内利息'],
   ['penalty', '罚息'],
   ['compound', '复利'],
@@ -74,7 +91,7 @@ const PAID: Record<string, string> = {
   principal: '本金',
 }
 const describeCostOrPaymentStep = (step: ClaimCalculationStep): string => {
-  if (step.kind === 'cost') return step.name ?? ''
+  if (step.kind === 'cost' || step.kind === 'books') return step.name ?? ''
   if (step.kind !== 'payment') return ''
   const paid = Object.entries(step.split ?? {}).filter(([, amount]) => amount !== '0.00')
   return '抵充' + paid.map(([name, amount]) => `${PAID[name]} ${formatYuan(amount)}`).join('、')
@@ -177,7 +194,8 @@ const termsOfStep = (step: ClaimCalculationStep) =>
         </table>
       </div>
       <p class="foot note">
-        计息算头不算尾；多行合计的，求和后四舍五入到分。<template v-if="result.effective_rate"
+        计息算头不算尾；多行合计的，求和后四舍五入到分。<template
+          v-if="result.effective_rate && !page.suit?.basis"
           >全部息费折合年利率 {{ result.effective_rate }}%{{
             result.limit_24?.cut === '0.00' ? '，未超过 24%' : ''
           }}。</template

@@ -20,6 +20,16 @@ export const compareWithBookedPrincipal = (
   page: SuitPageData,
 ): { tone: Tone; word: string; notes: string[] } => {
   const { balances } = page
+  const starts = page.suit?.notes?.flatMap((note) => note.balance ?? []) ?? []
+  if (starts.length)
+    return {
+      tone: 'wait',
+      word: `按 ${[...new Set(starts.map((one) => longDate(one.as_of)))].join('、')}账面余额起诉`,
+      notes: [
+        '此前的利息以本行账面为准，未经重算',
+        ...(starts.every((one) => one.is_complete) ? [] : ['账面未列入的利息，起诉状保留另行主张']),
+      ],
+    }
   // The booked balance may predate a repayment. A difference from such a balance counts only if the
   // pre-suit check reported it, because that check allows for later repayments.
   const finding = page.findings.find((f) => f.code === 'balance')

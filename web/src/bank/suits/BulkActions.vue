@@ -10,7 +10,13 @@ import type { RobotCollectionRequest } from '../robots/collection-request'
 import BulkHandIn from './BulkHandIn.vue'
 import DownloadPackages from './DownloadPackages.vue'
 import { drafting } from './drafting'
-import { DECLARE_DUE, describeAmountTotal, type ListedLoan, type SuitListRow } from './rows'
+import {
+  DECLARE_DUE,
+  SUE_ON_BOOKS,
+  describeAmountTotal,
+  type ListedLoan,
+  type SuitListRow,
+} from './rows'
 
 /**
  * The bar with bulk actions for the chosen loans or suits, and afterwards their results. `hidden`
@@ -32,7 +38,16 @@ const keys = computed(() => props.chosen.map((row) => row.key))
 const loans = computed(() => props.chosen.flatMap((row) => row.loan ?? []))
 const draftable = computed(() => loans.value.filter((loan) => loan.result !== 'stop'))
 const notDue = computed(() => loans.value.filter((loan) => loan.may_declare_due))
-const stopped = computed(() => loans.value.length - draftable.value.length - notDue.value.length)
+const onBooks = computed(() => loans.value.filter((loan) => loan.offers_books))
+const declaresDue = computed(() => onBooks.value.some((loan) => loan.offers_books === 'not_due'))
+const draftOnBooks = () =>
+  emit('draft', onBooks.value, {
+    balance: SUE_ON_BOOKS,
+    ...(declaresDue.value && { not_due: DECLARE_DUE }),
+  })
+const stopped = computed(
+  () => loans.value.length - draftable.value.length - notDue.value.length - onBooks.value.length,
+)
 const sum = computed(() => describeAmountTotal(props.chosen.map((row) => row.total)))
 const hasApproved = computed(() => props.chosen.some((row) => row.suit?.state === 'approved'))
 const outcome = ref('')
@@ -117,6 +132,7 @@ const clearDraftingResults = () => (drafting.results = [])
         v-if="hidden"
         >，其中 {{ hidden }} 件不在当前条件内</i
       ><i v-if="notDue.length">，{{ notDue.length }} 件有本金尚未到期</i
+      ><i v-if="onBooks.length">，{{ onBooks.length }} 件的记录不能解释账面余额</i
       ><i v-if="stopped">，{{ stopped }} 件暂不能起诉</i></span
     >
     <el-button
@@ -131,6 +147,10 @@ const clearDraftingResults = () => (drafting.results = [])
       :disabled="!draftable.length"
       @click="emit('draft', draftable)"
       >{{ notDue.length ? `仅生成已到期的 ${draftable.length} 件` : '生成起诉材料' }}</el-button
+    >
+    <el-button v-if="onBooks.length" @click="draftOnBooks"
+      >{{ SUE_ON_BOOKS }}{{ declaresDue ? '并宣布提前到期' : '' }}，生成
+      {{ onBooks.length }} 件</el-button
     >
     <DraftLetterButton v-if="chosen.length <= MAX_LOANS_PER_LINK" :loans="keys" />
     <span v-else class="note">起草通知每次最多 {{ MAX_LOANS_PER_LINK }} 件</span>

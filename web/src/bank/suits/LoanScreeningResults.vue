@@ -8,9 +8,10 @@ import { useLoad } from '../../common/use-load'
 import { hasPermission } from '../../common/session'
 import { bank } from '../api-client'
 import { drafting } from './drafting'
-import { DECLARE_DUE } from './rows'
+import { DECLARE_DUE, SUE_ON_BOOKS } from './rows'
 
 const DUE_CHAPTER = 'due.html'
+const BOOKS_CHAPTER = 'books.html'
 
 /**
  * A loan's screening results: each problem with its meaning and remedy, then the checks that passed
@@ -44,6 +45,23 @@ const decisions = computed<Record<string, string>>(() =>
 const isReady = computed(() =>
   stops.value.every((finding) => decisions.value[finding.code]?.trim()),
 )
+const offersBooks = computed(() => stops.value.some((finding) => finding.offers_books))
+const isReadyForBooks = computed(() =>
+  stops.value.every((finding) => finding.offers_books || decisions.value[finding.code]?.trim()),
+)
+/** The claim starts from the books unasked, but a reason can keep the records. */
+const mayKeepRecords = computed(
+  () =>
+    !stops.value.length &&
+    hasPermission('suit.draft') &&
+    screeningResultsOfGrade('fixed').some(
+      (finding) => finding.code === 'books' && finding.can_decide,
+    ),
+)
+const keepRecords = () => {
+  const why = reasons.balance!
+  emit('draft', { balance: why, books_gap: why, books_less: why })
+}
 /** The rules that could not run, grouped by reason. */
 const unchecked = computed(() => {
   const names = new Map<string, string[]>()
@@ -92,7 +110,15 @@ const unchecked = computed(() => {
             @click="emit('draft', decisions)"
             >{{ isNotDue ? DECLARE_DUE : '说明理由' }}，生成起诉材料</el-button
           >
-          <HelpLink v-if="isNotDue" :chapter="DUE_CHAPTER" />
+          <el-button
+            v-if="offersBooks"
+            size="small"
+            :disabled="!isReadyForBooks || drafting.isRunning"
+            @click="emit('draft', { ...decisions, balance: SUE_ON_BOOKS })"
+            >{{ SUE_ON_BOOKS }}{{ isNotDue ? '并宣布提前到期' : '' }}</el-button
+          >
+          <HelpLink v-if="offersBooks" :chapter="BOOKS_CHAPTER" />
+          <HelpLink v-else-if="isNotDue" :chapter="DUE_CHAPTER" />
         </li>
       </ul>
       <ul class="passed">
@@ -106,6 +132,21 @@ const unchecked = computed(() => {
         </li>
         <li v-for="says in fixed" :key="says">
           <span class="note">无需处理</span><span>{{ says }}</span>
+        </li>
+        <li v-if="mayKeepRecords">
+          <el-button
+            size="small"
+            :disabled="!reasons.balance?.trim() || drafting.isRunning"
+            @click="keepRecords"
+            >改按记录</el-button
+          >
+          <el-input
+            v-model="reasons.balance"
+            size="small"
+            maxlength="200"
+            placeholder="按还款记录起诉的理由（复核人可见）"
+            aria-label="按还款记录起诉的理由"
+          />
         </li>
         <li v-for="[why, names] in unchecked" :key="why">
           <StatusBadge tone="wait" plain>未检查</StatusBadge

@@ -63,6 +63,9 @@ type Deadline = { on: string; name: string; isOfCourt?: boolean }
 /** The second remedy of the stop `not_due`. It is also the reason given for many loans at once. */
 export const DECLARE_DUE = '以起诉状宣布提前到期'
 
+/** As the reason for a stop that offers it, this lets the claim start from the bank's balance. */
+export const SUE_ON_BOOKS = '按账面余额起诉'
+
 const RESULTS: Record<ListedLoan['result'], SuitListRow['state']> = {
   ready: { word: '可起诉', tone: 'ok' },
   attention: { word: '待处理', tone: 'warn' },
@@ -92,6 +95,9 @@ const amountCellForSuit = (suit: ListedSuit): Pick<SuitListRow, 'total' | 'total
     ? amountCellForDebt(suit.owed)
     : { total: suit.total, totalLabel: suit.total && (suit.filed ? '起诉时' : '起草时') }
 
+const labelOfBooks = (loan: ListedLoan) =>
+  loan.books_on && (loan.is_estimate ? '按账面估算' : '按账面起算')
+
 const deadline = (name: string, on?: string | null) => (on ? { on, name } : undefined)
 const expiryOf = ({ expiry }: ListedLoan | ListedSuit) =>
   deadline(expiry?.guarantor ? '保证期间' : '诉讼时效', expiry?.on)
@@ -101,7 +107,9 @@ const loanToListRow = (loan: ListedLoan): SuitListRow => ({
   loan,
   borrower: loan.borrower,
   contractNo: loan.contract_no,
-  ...(loan.owed ? amountCellForDebt(loan.owed) : { total: loan.total }),
+  ...(loan.owed
+    ? amountCellForDebt(loan.owed)
+    : { total: loan.total, totalLabel: labelOfBooks(loan) }),
   branch: loan.sub_branch,
   since: loan.overdue_since,
   court: loan.court,
@@ -203,8 +211,22 @@ const markCasesOfTodos = (
   }
 }
 
+/** A loan that its sub-branch's later sheet lacks may have been settled since. */
+const markLoansLeftOut = (rows: SuitListRow[]) => {
+  const newest = new Map<string, string>()
+  for (const { branch, loan } of rows)
+    if (loan?.books_on && loan.books_on > (newest.get(branch) ?? ''))
+      newest.set(branch, loan.books_on)
+  for (const row of rows) {
+    const day = newest.get(row.branch) ?? ''
+    if (row.loan?.books_on && row.loan.books_on < day && row.loan.result !== 'stop')
+      row.reason = `没有 ${day} 的余额，请核实是否已结清`
+  }
+}
+
 export const joinRows = (answers: ListAnswers): SuitListRow[] => {
   const rows = new Map(answers.list?.loans.map((loan) => [loan.id, loanToListRow(loan)]))
+  markLoansLeftOut([...rows.values()])
   for (const suit of answers.list?.suits ?? []) rows.set(suit.reference, suitToListRow(suit))
   /** Another answer may be newer than the list, and may have a suit that the list still lacks. */
   const update = (reference: string, news: Partial<ListedSuit>, more: Partial<SuitListRow>) => {

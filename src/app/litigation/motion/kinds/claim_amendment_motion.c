@@ -8,6 +8,7 @@
 #include "app/litigation/motion/kinds/defendant_contact_changes.h"
 #include "app/litigation/motion/kinds/motion_document_json.h"
 #include "app/litigation/motion/kinds/unsubmitted_evidence.h"
+#include "app/loan/books_claim.h"
 #include "base/refusal.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
@@ -22,11 +23,15 @@ static const struct form_field reason_field = {
  * display label. */
 static const struct {
     const char *element, *name;
-} sums[] = {{"principal", "本金"},
-            {"term_interest", "期内利息"},
-            {"penalty_interest", "罚息"},
-            {"compound_interest", "复利"},
-            {"costs", "实现债权的费用"}};
+} sums[] = {{"principal", "本金"},         {"interest", "利息合计"},
+            {"term_interest", "期内利息"}, {"penalty_interest", "罚息"},
+            {"compound_interest", "复利"}, {"costs", "实现债权的费用"}};
+
+/* A claim has its interest in one sum if the books do not divide it. */
+static bool is_total_of_stated_parts(const json_t *elements, size_t sum)
+{
+    return strcmp(sums[sum].element, "interest") == 0 && !books_claim_is_filed_as_lump(elements);
+}
 
 /* --- recalculating the claim as of today ------------------------------------------------------ */
 
@@ -127,7 +132,8 @@ static const char *claim_difference_code(const json_t *before, const json_t *aft
     const json_t            *b = json_object_get(after, "elements");
     if (have_defendants_changed(before, after)) return "party";
     for (size_t i = 0; i < COUNT_OF(sums); i++)
-        if (llabs(money_fen(json_member_money(a, sums[i].element)) -
+        if (!is_total_of_stated_parts(b, i) &&
+            llabs(money_fen(json_member_money(a, sums[i].element)) -
                   money_fen(json_member_money(b, sums[i].element))) > LOAN_LITTLE_FEN)
             return strcmp(sums[i].element, "costs") == 0 ? "other"
                    : principal_and_interest_paid_fen(b) > principal_and_interest_paid_fen(a)
@@ -138,6 +144,14 @@ static const char *claim_difference_code(const json_t *before, const json_t *aft
     return NULL;
 }
 
+/* Money that only a newer balance shows counts as repaid on that balance's day. */
+static int32_t last_day_of_money(const struct loan_note *n)
+{
+    const int32_t paid = n->payments_n == 0 ? 0 : n->payments[n->payments_n - 1]->day;
+    const int32_t shown = n->books != NULL && n->books->unexplained > 0 ? n->books->balance.day : 0;
+    return paid > shown ? paid : shown;
+}
+
 /* Returns whether a loan note in the suit had a repayment on or after `day`. The notes are taken
  * from the claim that the court has, because a recalculated claim omits notes that are paid off. */
 static bool has_payment_since(const struct motion_builder *d, const struct recalculated_suit *r,
@@ -145,7 +159,7 @@ static bool has_payment_since(const struct motion_builder *d, const struct recal
 {
     const struct loan_calc_result *a = &r->claim.calculation;
     for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++)
-        if (n->payments_n > 0 && n->payments[n->payments_n - 1]->day >= date_to_days(day) &&
+        if (last_day_of_money(n) >= date_to_days(day) &&
             court_case_file_claims_loan_note(&d->file, n->no))
             return true;
     return false;
@@ -245,6 +259,7 @@ static void add_amendment_figures_for_review(struct motion_builder *d, const jso
     add_amount_change_for_review(d, "标的总额", json_member_money(d->file.claim, "amount"),
                                  json_member_money(filing_json, "amount"));
     for (size_t i = 0; i < COUNT_OF(sums); i++) {
+        if (is_total_of_stated_parts(b, i)) continue;
         const struct money before = json_member_money(a, sums[i].element);
         const struct money after = json_member_money(b, sums[i].element);
         if (money_fen(before) + money_fen(after) > 0)
@@ -380,6 +395,7 @@ static enum gz_err add_amendment_documents(struct motion_builder          *d,
     json_object_set_new(facts, "requests", split_lines(json_member_bytes(elements, "claims_text")));
     if (!r->only_costs_remain)
         json_object_set(facts, "counted_until", json_object_get(elements, "interest_until"));
+    json_object_set(facts, "basis", json_object_get(r->suit, "basis"));
     json_object_set(facts, "amount", json_object_get(filing_json, "amount"));
     if (!json_equal(json_object_get(filing_json, "amount"),
                     json_object_get(d->file.claim, "amount")))

@@ -183,8 +183,10 @@ enum gz_err motion_document_from_template(const char *template_name, const json_
     DEFER(template_arena_fini) struct arena arena = {.p = malloc(FORM_MEMORY), .cap = FORM_MEMORY};
     const json_t                           *bank = json_object_get(facts, "plaintiff");
     const struct suit_person                head = legal_representative_of(bank);
-    const struct suit_plaintiff plaintiff = plaintiff_from_participant_json(bank, &head);
-    struct suit_facts suit = {.court = json_member_bytes(facts, "court"), .plaintiff = &plaintiff};
+    const struct suit_plaintiff   plaintiff = plaintiff_from_participant_json(bank, &head);
+    struct suit_facts             suit = {.court = json_member_bytes(facts, "court"),
+                                          .basis = json_member_bytes(facts, "basis"),
+                                          .plaintiff = &plaintiff};
     struct motion_template_values asked = {0};
     struct paper                  p;
     if (arena.p == NULL) return GZ_MEMORY;

@@ -12,6 +12,7 @@
 #include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/suit/compose_suit.h"
 #include "app/litigation/suit/suit_manual_edits.h"
+#include "app/loan/books_claim.h"
 #include "base/refusal.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
@@ -198,6 +199,7 @@ static enum gz_err recalculate_filed_claim(struct motion_builder *d, struct date
     if (e == GZ_OK)
         e = loan_facts_set_remainder(&r->facts, judgment_remainder_terms(d->context->history));
     if (e == GZ_OK) e = due_by_complaint_apply(d->context->history, &r->facts);
+    if (e == GZ_OK) e = books_claim_keep_basis(d->file.sent, &r->facts);
     if (e == GZ_OK)
         e = loan_claim_calculate(&r->facts, suit_settings_interest_rules(l->settings, &r->facts),
                                  cutoff, &r->claim);

@@ -6,6 +6,7 @@
 #include "app/litigation/motion/kinds/motion_document_json.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "app/litigation/suit/suit_evidence_list.h"
+#include "app/loan/books_claim.h"
 #include "app/loan/verify_evidence.h"
 #include "base/refusal.h"
 #include "base/text.h"
@@ -41,7 +42,7 @@ static enum gz_err find_records_needing_no_submission(const struct court_case_fi
         if (note.n > 0 && !court_case_file_claims_loan_note(file, note))
             json_object_setn_new(*out, (const char *)r->id.p, r->id.n, json_true());
         if (!record_set_contains(file->filed_evidence, r->id) ||
-            bytes_eq(loan_field_value(f, r, "title"), BYTES_LIT(CALCULATION_TITLE)))
+            books_claim_is_calculation_title(loan_field_value(f, r, "title")))
             continue;
         TRY(cited_records_find(f, r, &cited));
         for (size_t i = 0; i < cited.n; i++)

@@ -1,0 +1,353 @@
+/* Chooses between a note's records and its balances, by the input's rule. */
+#include "litigation/loan/loan_remainder.h"
+#include "litigation/loan/note_basis.h"
+
+#include <stdlib.h>
+
+/* --- imported records that lack terms --------------------------------------------------------- */
+
+static bool has_only_readable_fields(const struct loan_entry *e)
+{
+    int64_t number;
+    for (enum loan_field field = 0; field < LOAN_FIELDS_N; field++)
+        if (loan_entry_has_field(e, field) &&
+            !loan_field_decode(field, loan_entry_text(e, field), &number))
+            return false;
+    return e->kind == LOAN_KIND_CONTRACT || loan_entry_has_field(e, LOAN_NOTE_NO);
+}
+
+/* A record without its own day is placed on the first day by which it is known to have existed. */
+static void admit_record(struct loan_entry *e, int32_t first_balance_day)
+{
+    const int32_t end =
+        loan_entry_has_field(e, LOAN_TERM_END) ? loan_entry_day(e, LOAN_TERM_END) : LOAN_NEVER;
+    e->use = LOAN_USE_COUNTS;
+    if (e->day == 0) e->day = loan_entry_day(e, LOAN_TERM_START);
+    if (e->day == 0) e->day = end < first_balance_day ? end : first_balance_day;
+}
+
+void note_basis_admit_incomplete_terms(struct loan_calculation *c)
+{
+    struct loan_entry *const end = c->entries + c->input->records_n;
+    int32_t                  first = LOAN_NEVER;
+    if (c->input->basis.rule == LOAN_BASIS_RECORDS) return;
+    for (const struct loan_entry *e = c->entries; e < end; e++)
+        if (e->kind == LOAN_KIND_BALANCE && e->use == LOAN_USE_COUNTS && e->day < first)
+            first = e->day;
+    for (struct loan_entry *e = c->entries; first != LOAN_NEVER && e < end; e++) {
+        const bool has_terms = e->kind == LOAN_KIND_CONTRACT || e->kind == LOAN_KIND_DRAWDOWN;
+        if (has_terms && e->use == LOAN_USE_UNREADABLE && loan_entry_is_imported(e) &&
+            has_only_readable_fields(e))
+            admit_record(e, first);
+    }
+}
+
+static const struct {
+    enum loan_field field;
+    const char     *label;
+} needed_terms[] = {{LOAN_AMOUNT, "放款金额"},
+                    {LOAN_OCCURRED_AT, "放款日"},
+                    {LOAN_TERM_END, "到期日"},
+                    {LOAN_RATE, "年利率（欠款暂不计息）"}};
+
+static bool lacks_terms(const struct loan_note *n)
+{
+    for (size_t i = 0; i < COUNT_OF(needed_terms); i++)
+        if (!loan_entry_has_field(n->drawdown, needed_terms[i].field)) return true;
+    return false;
+}
+
+static enum gz_err list_gaps(const struct loan_note *n, struct buf *out)
+{
+    for (size_t i = 0; i < COUNT_OF(needed_terms); i++)
+        if (!loan_entry_has_field(n->drawdown, needed_terms[i].field))
+            TRY(buf_add_all(out, out->n > 0 ? "、" : "", needed_terms[i].label));
+    if (n->books == NULL || n->books->balance.is_whole) return GZ_OK;
+    return buf_add_all(out, out->n > 0 ? "、" : "", "欠息");
+}
+
+static void report_gaps(struct loan_calculation *c, const struct loan_note *n)
+{
+    if (n->books == NULL ? !lacks_terms(n) : n->overdue_since == LOAN_NEVER) return;
+    const struct bytes gaps = loan_move_scratch_text_to_arena(c, list_gaps(n, c->scratch));
+    if (gaps.n > 0)
+        LOAN_REPORT(c, TERMS_MISSING, .note = n, .record = n->drawdown,
+                    .message_args = {n->no, gaps});
+}
+
+/* --- finding balances ------------------------------------------------------------------------- */
+
+enum balance_need { ANY_BALANCE, WHOLE_BALANCE };
+
+/* The books of a note that is written off or sold no longer show what can be claimed. */
+static int32_t last_day_of_books(const struct loan_calculation *c, const struct loan_note *n)
+{
+    const int32_t end = n->written_off_on < n->sold_on ? n->written_off_on : n->sold_on;
+    return end <= c->day ? end - 1 : c->day;
+}
+
+/* Returns the newest balance up to a day, or NULL. */
+static const struct loan_entry *find_balance(const struct loan_calculation *c,
+                                             const struct loan_note *n, int32_t until,
+                                             enum balance_need need)
+{
+    const struct parsed_loan_record_list *all = &c->entries_by_kind[LOAN_KIND_BALANCE];
+    const struct loan_entry              *found = NULL;
+    for (size_t i = 0; i < all->n && all->list[i]->day <= until; i++) {
+        const struct loan_entry *e = all->list[i];
+        if (!loan_entry_applies_to_note(e, n)) continue;
+        if (need == WHOLE_BALANCE && !book_balance_decode(e).is_whole) continue;
+        if (found == NULL || book_balance_supersedes(e, found)) found = e;
+    }
+    return found;
+}
+
+/* Returns the balance with which the records are compared. */
+static const struct loan_entry *find_balance_to_compare(const struct loan_calculation *c,
+                                                        const struct loan_note        *n)
+{
+    const struct loan_basis basis = c->input->basis;
+    int32_t                 until = last_day_of_books(c, n);
+    if (basis.rule == LOAN_BASIS_RECORDS) return find_balance(c, n, c->day, ANY_BALANCE);
+    if (basis.rule == LOAN_BASIS_OF_SUIT && basis.cutoff <= until) until = basis.cutoff - 1;
+    const struct loan_entry *e = find_balance(c, n, until, ANY_BALANCE);
+    return e != NULL || basis.rule == LOAN_BASIS_OF_SUIT ? e
+                                                         : find_balance(c, n, c->day, ANY_BALANCE);
+}
+
+/* Returns the newest balance from which the note can start. An imported note has nothing else, so
+ * its principal alone serves to list it. */
+static const struct loan_entry *find_start(const struct loan_calculation *c,
+                                           const struct loan_note        *n)
+{
+    return find_balance(c, n, last_day_of_books(c, n),
+                        loan_entry_is_imported(n->drawdown) ? ANY_BALANCE : WHOLE_BALANCE);
+}
+
+/* --- starting from a balance ------------------------------------------------------------------ */
+
+/* The state of the calculation before one note's steps, and what its records gave. */
+struct basis_choice {
+    struct loan_calculation *c;
+    struct loan_note        *n;
+    size_t                   first_problem;
+    bool                     was_undecided, is_calculable;
+};
+
+static bool is_doubt_about_repayment(enum screening_finding_code code)
+{
+    return code == SCREENING_LOAN_TRANSACTION || code == SCREENING_LOAN_TWIN ||
+           code == SCREENING_LOAN_TYPED_TWIN || code == SCREENING_LOAN_REVERSAL ||
+           code == SCREENING_LOAN_REVERSED || code == SCREENING_LOAN_SAME_PAYMENT;
+}
+
+/* Whether the problem concerns a plan or history that the claim does not use, or is one that the
+ * calculation from the balance finds anew. */
+static bool is_outdated_by_books(const struct loan_note *n, enum screening_finding_code code,
+                                 const struct loan_entry *record)
+{
+    if (book_balance_is_disputed_by(code)) return !n->books->awaits_choice;
+    if (is_doubt_about_repayment(code)) return record->day <= n->books->balance.day;
+    return code != SCREENING_LOAN_EXTENDED && code != SCREENING_LOAN_CALLED_OFF;
+}
+
+static enum gz_err start_from_balance(const struct basis_choice *x, const struct loan_entry *e,
+                                      struct note_books books)
+{
+    struct loan_calculation *c = x->c;
+    struct loan_note        *n = x->n;
+    n->books = arena_alloc(c->arena, sizeof *n->books);
+    if (n->books == NULL) return GZ_MEMORY;
+    books.balance = book_balance_decode(e);
+    *n->books = books;
+    n->balance = e;
+    loan_problems_withdraw(c, x->first_problem, is_outdated_by_books, n);
+    c->is_undecided = x->was_undecided;
+    c->too_large = NULL;
+    return note_books_calculate(c, n);
+}
+
+/* --- the usual choice ------------------------------------------------------------------------- */
+
+static bool prevents_calculation(const struct loan_note *n, enum screening_finding_code code,
+                                 const struct loan_entry *record)
+{
+    return code == SCREENING_LOAN_NO_PLAN || code == SCREENING_LOAN_PLAN_SUM ||
+           code == SCREENING_LOAN_RATE || (code == SCREENING_LOAN_RECORD && record == n->drawdown);
+}
+
+static bool records_miss_default(const struct loan_note *n, const struct loan_entry *start)
+{
+    const struct book_balance b = book_balance_decode(start);
+    const bool shows_default = b.overdue_principal > 0 || b.overdue_since != BOOK_BALANCE_UNKNOWN;
+    const bool is_current = n->payments_n == 0 || n->payments[n->payments_n - 1]->day <= b.day;
+    return shows_default && is_current && b.principal > 0 && n->overdue_since == LOAN_NEVER;
+}
+
+static bool has_repayment_until(const struct loan_note *n, int32_t day)
+{
+    return n->payments_n > 0 && n->payments[0]->day <= day;
+}
+
+/* A balance may omit the interest that is not yet due, and so can hide one repayment of interest.
+ * One whose interest is complete omits nothing. */
+static enum gz_err find_hidden_repayment(const struct basis_choice *x,
+                                         const struct loan_entry *start, bool *is_found)
+{
+    const struct book_balance b = book_balance_decode(start);
+    struct loan_sums          ours;
+    *is_found = false;
+    if (!b.is_complete || has_repayment_until(x->n, b.day) ||
+        !loan_entry_is_imported(x->n->drawdown))
+        return GZ_OK;
+    TRY(note_balance_on_day(x->c, x->n, b.day, &ours));
+    *is_found = loan_sums_total(ours) - b.principal - book_balance_interest(&b) > LOAN_LITTLE_FEN;
+    return GZ_OK;
+}
+
+static bool has_history(const struct basis_choice *x, int32_t day)
+{
+    const struct loan_note *n = x->n;
+    return x->is_calculable && has_repayment_until(n, day) && n->bank_balances.statement != NULL;
+}
+
+/* A history that is off by more than 1 % puts the books in doubt too. */
+static void report_difference_from_history(struct loan_calculation *c, const struct loan_note *n)
+{
+    enum { PER_CENT = 100 };
+    const struct bank_balance_comparison *b = &n->bank_balances;
+    const int64_t books = b->principal + b->interest, ours = b->our_principal + b->our_interest;
+    if (n->is_sued && llabs(books - ours) * PER_CENT > books)
+        LOAN_REPORT(c, BOOKS_DIFFER, .note = n,
+                    .message_args = {n->no, loan_format_yuan(c, books), loan_format_yuan(c, ours)});
+}
+
+static enum gz_err start_from_books(const struct basis_choice *x, const struct loan_entry *start)
+{
+    struct loan_note                     *n = x->n;
+    const struct bank_balance_comparison *b = &n->bank_balances;
+    const struct note_books books = {.awaits_choice = x->c->input->basis.rule == LOAN_BASIS_USUAL &&
+                                                      !loan_entry_is_imported(n->drawdown),
+                                     .may_keep_records =
+                                         x->is_calculable && n->is_sued &&
+                                         b->our_principal - b->principal <= LOAN_LITTLE_FEN};
+    if (!has_history(x, start->day)) n->bank_balances = (struct bank_balance_comparison){0};
+    TRY(start_from_balance(x, start, books));
+    if (!books.awaits_choice) report_difference_from_history(x->c, n);
+    return GZ_OK;
+}
+
+/* --- keeping the basis of a suit -------------------------------------------------------------- */
+
+/* Finds the money in a newer balance that the recorded repayments do not explain. Interest may be
+ * higher, because the suit then claims less. `before` is the previous balance, or NULL. */
+static enum gz_err find_unexplained_money(const struct basis_choice *x,
+                                          const struct loan_entry   *before,
+                                          const struct book_balance *b, int64_t *out)
+{
+    const struct loan_note *n = x->n;
+    struct loan_sums        ours;
+    TRY(note_balance_on_day(x->c, n, b->day, &ours));
+    const int64_t less_principal = ours.principal - b->principal;
+    const int64_t less_interest = loan_sums_total(ours) - ours.principal - book_balance_interest(b);
+    int64_t       fall = 0;
+    if (before != NULL && b->is_whole) {
+        const struct book_balance then = book_balance_decode(before);
+        fall =
+            then.principal + book_balance_interest(&then) - b->principal - book_balance_interest(b);
+        for (size_t i = 0; i < n->payments_n; i++)
+            if (n->payments[i]->day > then.day && n->payments[i]->day <= b->day)
+                fall -= loan_sums_total(loan_sums_of_repayment(n->payments[i]));
+    }
+    const bool is_principal_changed =
+        (n->books != NULL ? llabs(less_principal) : less_principal) > LOAN_LITTLE_FEN;
+    const bool is_interest_short =
+        b->is_whole && b->is_complete &&
+        less_interest > note_interest_tolerance(x->c, n, b->day, ours.principal);
+    *out = (is_principal_changed ? llabs(less_principal) : 0) +
+           (is_interest_short ? less_interest : 0);
+    if (fall > LOAN_LITTLE_FEN && fall > *out) *out = fall;
+    return GZ_OK;
+}
+
+static enum gz_err follow_newer_balances(const struct basis_choice *x, int32_t after)
+{
+    const struct parsed_loan_record_list *all = &x->c->entries_by_kind[LOAN_KIND_BALANCE];
+    struct loan_note                     *n = x->n;
+    const struct loan_entry              *before = n->balance;
+    int64_t                               unexplained = 0;
+    for (size_t i = 0; i < all->n && all->list[i]->day <= last_day_of_books(x->c, n); i++) {
+        const struct loan_entry *e = all->list[i];
+        if (e->day <= after || e != find_balance(x->c, n, e->day, ANY_BALANCE)) continue;
+        const struct book_balance b = book_balance_decode(e);
+        int64_t                   money;
+        TRY(find_unexplained_money(x, before, &b, &money));
+        before = e;
+        if (money == 0) continue;
+        if (n->is_sued) unexplained += money;
+        n->bank_balances = (struct bank_balance_comparison){0};
+        TRY(start_from_balance(x, e, (struct note_books){.unexplained = unexplained}));
+    }
+    return GZ_OK;
+}
+
+/* Returns the balance from which a suit's note starts, or NULL for its records. If a correction
+ * has moved the suit's balance to another day, the newest one takes its place. */
+static const struct loan_entry *find_start_of_suit(const struct basis_choice *x)
+{
+    const int32_t day = loan_basis_balance_day(x->c->input->basis.balances, x->n->normalised_no);
+    if (day == 0) return x->is_calculable ? NULL : find_start(x->c, x->n);
+    const struct loan_entry *e = find_balance(x->c, x->n, day, ANY_BALANCE);
+    const bool counts = e != NULL && e->day == day && day <= last_day_of_books(x->c, x->n);
+    return counts ? e : find_start(x->c, x->n);
+}
+
+static enum gz_err keep_basis_of_suit(const struct basis_choice *x)
+{
+    const struct loan_entry *start = find_start_of_suit(x);
+    if (start == NULL) return follow_newer_balances(x, x->c->input->basis.cutoff - 1);
+    x->n->bank_balances = (struct bank_balance_comparison){0};
+    TRY(start_from_balance(x, start, (struct note_books){0}));
+    return follow_newer_balances(x, start->day);
+}
+
+/* --- calculating a note ----------------------------------------------------------------------- */
+
+static enum gz_err calculate_from_records(struct loan_calculation *c, struct loan_note *n)
+{
+    TRY(note_load_repayments(c, n));
+    TRY(note_load_repayment_plans(c, n));
+    TRY(loan_remainder_apply(c, n));
+    TRY(note_compute_interest(c, n));
+    note_find_default(c, n);
+    TRY(note_calculate_claim(c, n));
+    return n->balance == NULL ? GZ_OK : note_compare_with_bank_balances(c, n);
+}
+
+static enum gz_err choose_basis(struct basis_choice *x, enum gz_err from_records)
+{
+    struct loan_calculation *c = x->c;
+    struct loan_note        *n = x->n;
+    const bool               has_steps_run =
+        from_records == GZ_OK || (from_records == GZ_LIMIT && n->rates.n > 0);
+    if (!has_steps_run || c->input->basis.rule == LOAN_BASIS_RECORDS || n->remainder != NULL)
+        return from_records;
+    const struct loan_entry *start = find_start(c, n);
+    if (start == NULL) return from_records;
+    x->is_calculable = from_records == GZ_OK && !lacks_terms(n) &&
+                       !loan_problems_include(c, x->first_problem, prevents_calculation, n);
+    if (c->input->basis.rule == LOAN_BASIS_OF_SUIT) return keep_basis_of_suit(x);
+    bool needs_books =
+        !x->is_calculable || n->bank_balances.is_unexplained || records_miss_default(n, start);
+    if (!needs_books) TRY(find_hidden_repayment(x, start, &needs_books));
+    return needs_books ? start_from_books(x, start) : GZ_OK;
+}
+
+enum gz_err note_basis_calculate(struct loan_calculation *c, struct loan_note *n)
+{
+    struct basis_choice x = {c, n, c->reports_n, .was_undecided = c->is_undecided};
+    n->balance = find_balance_to_compare(c, n);
+    TRY(choose_basis(&x, calculate_from_records(c, n)));
+    report_gaps(c, n);
+    return GZ_OK;
+}

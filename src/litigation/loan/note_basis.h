@@ -1,0 +1,40 @@
+/* The steps that calculate one note on its basis (loan_basis.h). Private to this folder. Pure. */
+#pragma once
+#include "litigation/loan/loan_calculation_state.h"
+
+/* Lets an imported contract or drawdown count although it lacks terms, if the loan has a balance to
+ * start from. Call it before the entries are indexed. */
+void        note_basis_admit_incomplete_terms(struct loan_calculation *c);
+/* Finds the note's default and claim, from its records or from a balance. It compares the records
+ * with the books only if the note has a balance record. */
+enum gz_err note_basis_calculate(struct loan_calculation *c, struct loan_note *n);
+
+/* Replaces the note's default and claim by those that follow from n->books. Its repayments, plans
+ * and rates are loaded already. */
+enum gz_err         note_books_calculate(struct loan_calculation *c, struct loan_note *n);
+struct note_arrears note_books_arrears_on_day(const struct loan_note *n, int32_t day);
+
+/* --- the parts of the calculation from records that both bases use ---------------------------- */
+
+/* Sets the terms and rates in n->claim_input, for a claim whose interest begins on `from`. */
+enum gz_err note_set_claim_terms(struct loan_calculation *c, struct loan_note *n, int32_t from);
+/* Calculates n->claim_input, and decides whether to sue on the note. */
+enum gz_err note_decide_on_claim(struct loan_calculation *c, struct loan_note *n);
+void        note_find_reminder_since_default(struct loan_calculation *c, struct loan_note *n);
+/* Calculates what the note owes at the end of `day`, and by how much the books' interest may differ
+ * from that. */
+enum gz_err note_balance_on_day(struct loan_calculation *c, const struct loan_note *n, int32_t day,
+                                struct loan_sums *out);
+int64_t     note_interest_tolerance(const struct loan_calculation *c, const struct loan_note *n,
+                                    int32_t day, int64_t principal);
+/* Returns the newest repayment that states the principal left, or NULL. */
+const struct loan_entry *note_last_repayment_with_balance(const struct loan_note *n);
+
+/* Whether a problem that was reported after the first `first` ones passes the test. The other
+ * function withdraws those of them that pass it. */
+typedef bool (*loan_problem_test)(const struct loan_note *n, enum screening_finding_code code,
+                                  const struct loan_entry *record);
+bool loan_problems_include(const struct loan_calculation *c, size_t first, loan_problem_test test,
+                           const struct loan_note *n);
+void loan_problems_withdraw(struct loan_calculation *c, size_t first, loan_problem_test test,
+                            const struct loan_note *n);
