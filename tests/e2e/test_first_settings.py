@@ -158,7 +158,10 @@ def check_complaints(bank):
         stops = [one for one in draft["findings"] if one["level"] == "停止"]
         if not check(f"{number} is drafted", draft["outcome"] == "drafted" and not stops, draft):
             continue
-        suit = bank.ask("yu", "show", draft["reference"])[1]["suit"]
+        shown = bank.ask("yu", "show", draft["reference"])[1]
+        suit = shown["suit"]
+        check("the reviewer is told that it has no agent",
+              "不委托诉讼代理人" in str(shown["to_confirm"]), shown["to_confirm"])
         told = (suit["court"], suit["plaintiff"]["name"], suit["plaintiff"]["head"]["name"],
                 suit["contract"]["place"])
         check("with its court, and the bank's name, new head and place of signing",

@@ -97,17 +97,6 @@ static json_t *answers_to_form(const json_t *settings, const struct settings_for
     return values;
 }
 
-static bool has_any_answer(json_t *values)
-{
-    const char *path;
-    json_t     *value;
-    json_object_foreach(values, path, value) {
-        const struct bytes text = form_trim_whitespace(json_string_bytes(value));
-        if (text.n > 0 && !bytes_eq(text, BYTES_LIT(SETTING_UNSET))) return true;
-    }
-    return false;
-}
-
 static enum gz_err check_all_answers(const json_t                         *settings,
                                      const struct settings_change_request *c, struct buf *why)
 {
@@ -155,7 +144,6 @@ enum gz_err first_settings_save(const struct litigation_context      *l,
         DEFER(json_unref) json_t      *values = answers_to_form(l->settings, form, c);
         DEFER(json_unref) json_t      *names = names_for_form(form, c->scope_names);
         struct settings_change_request one = *c;
-        if (!form->is_needed && !has_any_answer(values)) continue;
         one.form = form;
         one.values = values;
         one.scope_names = names;
