@@ -2,6 +2,14 @@
  * instrumented. The linker puts these functions in front of Jansson's (meson.build). */
 #include <jansson.h>
 
+/* Tests preload a clock, which then comes before the sanitizer in the link order. Only `make asan`
+ * turns on the search for leaks, because it knows those of other projects' libraries. */
+const char *guard_options(void) __asm__("__asan_default_options");
+const char *guard_options(void)
+{
+    return "verify_asan_link_order=0:detect_leaks=0";
+}
+
 static const json_t *touched(const json_t *value)
 {
     if (value != NULL) (void)*(const volatile json_type *)&value->type;

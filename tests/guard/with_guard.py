@@ -9,12 +9,9 @@ from pathlib import Path
 
 with tempfile.TemporaryDirectory(prefix="guzheng-guard-") as folder:
     os.chmod(folder, 0o1777)  # Some scripts run the program as another user.
-    # Tests preload a clock, which then comes before the sanitizer in the link order. Only
-    # `make asan` looks for leaks, because it knows those of other projects' libraries.
-    options = ["verify_asan_link_order=0", f"detect_leaks={int('LSAN_OPTIONS' in os.environ)}",
-               f"log_path={folder}/report"]
+    options = f"{os.environ.get('ASAN_OPTIONS', '')}:log_path={folder}/report"
     status = subprocess.call([sys.executable, *sys.argv[1:]],
-                             env={**os.environ, "ASAN_OPTIONS": ":".join(options)})
+                             env={**os.environ, "ASAN_OPTIONS": options})
     reports = [path.read_text(errors="replace") for path in Path(folder).iterdir()]
 
 errors = [report for report in reports if "ERROR: " in report]
