@@ -1,8 +1,10 @@
 #!/usr/bin/python3
 """A bank has one sheet of balances and no history. It lists its loans, writes to their borrowers,
 sues, and follows the suits through newer balances. All people are invented."""
+import io
 import json
 import subprocess
+import zipfile
 from datetime import date, timedelta
 from decimal import Decimal
 
@@ -209,6 +211,25 @@ def check_typed_balance(bank, loan):
           not loan.stops(not_due="宣布") and loan.page()["total"] == "439000.00", loan.page())
 
 
+def check_filing(bank, loan):
+    def checklist():
+        assert bank.ask("feng", "approve", loan.reference, "--confirm")[0] == 0
+        package = loan.ask(f"suits/{loan.reference}/package", {"file_mb": 20})
+        with zipfile.ZipFile(io.BytesIO(package)) as z:
+            return "".join(pdf_text(z.read(name)) for name in z.namelist() if "清单" in name)
+
+    check("the checklist asks for the core system's statement", "核心系统的还款明细" in checklist())
+    bank.approve(bank.upload(files={f"{loan.contract}还款明细.pdf": scan("还款明细")})[0])
+    assert not loan.stops(not_due="宣布")
+    check("and a scan supplies it",
+          "核心系统的还款明细" not in checklist() and "还款明细" in loan.paper("evidence"))
+    until(lambda: bank.ask("yu", "file", loan.reference), lambda answer: answer[0] == 0)
+    page = until(lambda: bank.clerk.send(f"filings/ccb.sd/{loan.reference}")[1],
+                 lambda page: page.get("records", {}).get("result") in ("whole", "withheld"))
+    check("the court finds no other sum",
+          "differs" not in {one["result"] for one in page["checks"]}, page["checks"])
+
+
 def check_newer_balances(bank, loan):
     loan.hand_in()
     loan.import_balance(15, "150000.00", "8100.00")
@@ -270,6 +291,7 @@ def main():
         check_papers(bank, loans[AMENDED], loans[RUNNING])
         check_pushed_loan(loans[PUSHED])
         check_typed_balance(bank, loans[RUNNING])
+        check_filing(bank, loans[RUNNING])
         check_newer_balances(bank, loans[AMENDED])
         check_judged_debt(bank, loans[JUDGED])
         check_enforcement(bank, loans[JUDGED])

@@ -95,6 +95,16 @@ test('a row of 待办事项 lists exactly its cases, each once and with that ite
   expect(joinRows({ list, steps, todos })[1].step.to).toBe('/first')
 })
 
+test('a loan that the later sheet of its sub-branch lacks is questioned', () => {
+  const loans = [
+    { ...loan, id: 'old', books_on: '2026-01-31' },
+    { ...loan, id: 'new', books_on: '2026-02-28' },
+    { ...loan, id: 'elsewhere', books_on: '2026-01-31', sub_branch: '西区' },
+  ]
+  const questioned = joinRows({ list: { loans, suits: [] } }).filter((row) => row.reason)
+  expect(questioned.map((row) => row.key)).toEqual(['old'])
+})
+
 test('a case in enforcement is among the filings only for its batch', () => {
   const filing = { cases: [{ ...suit, stage: 'concluded', batch: '甲' }] }
   expect(found({ view: 'filing' }, { filing })).toEqual([])

@@ -1,4 +1,4 @@
-/* A preview says what the lists will say, and the bank's balance stops what does not explain it. */
+/* A preview says what the lists will say, and how the records compare with the balance. */
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/loan_debt.h"
 #include "app/litigation/import/import_fixture.h"
@@ -87,6 +87,11 @@ static bool reports_difference(const struct import_item *item)
     return false;
 }
 
+static bool starts_from_balance(const struct import_item *item)
+{
+    return has_sentence_with(item->notices, "从账面余额起算");
+}
+
 static void a_preview_records_nothing_and_equals_the_list(void **state)
 {
     struct sued                                     *x = *state;
@@ -125,7 +130,7 @@ static void a_planned_scan_counts_as_evidence(void **state)
     assert_listed_as_previewed(x, &without);
 }
 
-static void forgotten_repayments_stop_until_they_are_imported(void **state)
+static void the_balance_counts_until_the_repayments_are_imported(void **state)
 {
     struct sued                                     *x = *state;
     DEFER(import_records_fini) struct import_records list = start_list(x);
@@ -134,14 +139,13 @@ static void forgotten_repayments_stop_until_they_are_imported(void **state)
     plan_note(&list, NOTE);
     plan_balance(&list, NOTE, "2024-12-31", "100000.00", "3520.00");
     DEFER(item_fini) struct import_item first = calculate_outcome(x, &list);
-    assert_sum(first.debt_on_balance_day, 10413000);
-    assert_true(has_sentence_with(first.stops, "欠息少于计算"));
-    assert_true(has_sentence_with(first.notices, balance_cause_advice(BALANCE_NO_REPAYMENTS)));
+    assert_true(starts_from_balance(&first));
+    assert_false(has_sentence_with(first.stops, "欠息") || reports_difference(&first));
     assert_listed_as_previewed(x, &list);
 
     plan_interest_paid(&list, NOTE);
     DEFER(item_fini) struct import_item second = calculate_outcome(x, &list);
-    assert_false(has_sentence_with(second.stops, "欠息"));
+    assert_false(has_sentence_with(second.stops, "欠息") || starts_from_balance(&second));
     assert_listed_as_previewed(x, &list);
 }
 
@@ -156,10 +160,10 @@ static void the_newest_balance_counts_and_can_be_corrected(void **state)
     plan_balance(&list, NOTE, "2025-01-10", "90000.00", "3670.00");
     plan_balance(&list, NOTE, "2024-11-30", "100000.00", "3055.00");
     DEFER(item_fini) struct import_item lower = calculate_outcome(x, &list);
-    assert_true(has_sentence_with(lower.stops, "余额与欠款计算不一致"));
+    assert_true(starts_from_balance(&lower) && has_sentence_with(lower.notices, "相差较大"));
     NEVER_SAYS("即与账面余额相符",
                assert_false(has_sentence_with(lower.notices, "即与账面余额相符")));
-    assert_true(has_sentence_with(lower.notices, balance_cause_advice(BALANCE_MISSING_REPAYMENTS)));
+
     write_list(x, &list);
 
     assert_ok(import_records_read_facts(&list, x->l.db, &stored, &why));
@@ -169,22 +173,23 @@ static void the_newest_balance_counts_and_can_be_corrected(void **state)
     DEFER(item_fini) struct import_item mended = calculate_outcome(x, &list);
     assert_sum(mended.bank_balance, 10367000);
     assert_sum(mended.debt_on_balance_day, 10367000);
-    assert_false(has_sentence_with(mended.stops, "余额"));
+    assert_false(starts_from_balance(&mended));
     assert_listed_as_previewed(x, &list);
 }
 
 static void a_difference_gets_its_likely_cause(void **state)
 {
     static const struct {
-        const char        *unknown_term, *interest, *stop;
+        const char        *unknown_term, *interest;
+        bool               is_on_books;
         enum balance_cause cause;
-    } cases[] = {{"purpose", "3505.00", NULL, BALANCE_NOT_YET_DUE},
-                 {"rest_days", "3520.00", NULL, BALANCE_REST_DAYS},
-                 {"compound_rule", "3520.00", NULL, BALANCE_SIMPLE_INTEREST},
-                 {"purpose", "3540.00", NULL, BALANCE_UNEXPLAINED},
-                 {"purpose", "9000.00", "欠息多于计算", BALANCE_UNEXPLAINED},
-                 {"purpose", "1000.00", "欠息少于计算", BALANCE_MISSING_REPAYMENTS},
-                 {"purpose", "310.00", NULL, BALANCE_AGREES}}; /* without penalty interest */
+    } cases[] = {{"purpose", "3505.00", false, BALANCE_NOT_YET_DUE},
+                 {"rest_days", "3520.00", false, BALANCE_REST_DAYS},
+                 {"compound_rule", "3520.00", false, BALANCE_SIMPLE_INTEREST},
+                 {"purpose", "3540.00", false, BALANCE_UNEXPLAINED},
+                 {"purpose", "9000.00", true, BALANCE_AGREES},
+                 {"purpose", "1000.00", true, BALANCE_AGREES},
+                 {"purpose", "310.00", false, BALANCE_AGREES}}; /* without penalty interest */
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         DEFER(import_records_fini) struct import_records list = start_list(*state);
         plan_contract(&list, IMPORT_FIELDS(cases[i].unknown_term, ""));
@@ -195,9 +200,7 @@ static void a_difference_gets_its_likely_cause(void **state)
         if (cases[i].cause == BALANCE_AGREES) assert_false(reports_difference(&item));
         else if (!has_sentence_with(item.notices, balance_cause_advice(cases[i].cause)))
             fail_msg("case %zu", i);
-        assert_int_equal(
-            has_sentence_with(item.stops, cases[i].stop == NULL ? "欠息" : cases[i].stop),
-            cases[i].stop != NULL);
+        assert_int_equal(starts_from_balance(&item), cases[i].is_on_books);
     }
 }
 
@@ -289,7 +292,7 @@ int main(int argc, char **argv)
     const struct CMUnitTest tests[] = {
         SUED_TEST(a_preview_records_nothing_and_equals_the_list),
         SUED_TEST(a_planned_scan_counts_as_evidence),
-        SUED_TEST(forgotten_repayments_stop_until_they_are_imported),
+        SUED_TEST(the_balance_counts_until_the_repayments_are_imported),
         SUED_TEST(the_newest_balance_counts_and_can_be_corrected),
         SUED_TEST(a_difference_gets_its_likely_cause),
         SUED_TEST(books_may_differ_by_two_terms_at_once),
