@@ -199,7 +199,7 @@ static enum gz_err allocate_one_payment(struct claim_loan_note_accounts *b,
 /* --- a payment that states its split ---------------------------------------------------------- */
 
 /* The books may know of interest that the claim lacks, so what is left of the stated interest is no
- * excess and pays no principal. */
+ * excess and pays no principal. What is left of the stated principal pays interest. */
 static enum gz_err apply_split_payment(struct claim_loan_note_accounts  *b,
                                        const struct claim_split_payment *payment, int32_t day,
                                        struct claim_interest_account *a)
@@ -222,6 +222,7 @@ static enum gz_err apply_split_payment(struct claim_loan_note_accounts  *b,
     pay_balances_in_order(&p, v, &(struct ordered_balances_to_pay){2, {INTEREST_GROUP, ACCRUED}});
     p.unallocated = money_fen(payment->principal);
     pay_balances_in_order(&p, v, &(struct ordered_balances_to_pay){2, {OVERDUE, NOT_DUE}});
+    pay_balances_in_order(&p, v, &(struct ordered_balances_to_pay){2, {INTEREST_GROUP, ACCRUED}});
     b->overpaid += p.unallocated;
     return record_payment_share_per_loan_note(b, allocations, payment->date);
 }

@@ -123,6 +123,9 @@ def has_all(what, text, *words, without=()):
 
 def import_sheet(bank):
     sheets = {LOANS: list(ROWS.values())}
+    _, items = bank.upload({LOANS: [ROWS[AMENDED] | {"逾期天数": "2000"}]})
+    check("more overdue days than the loan has are refused",
+          "早于放款日" in str(items[AMENDED]["faults"]), items)
     one, items = bank.upload(sheets, scans(sheets))
     check("the preview says where the debt starts",
           "账面余额起算" in str(items[AMENDED]["notices"]) and not items[AMENDED]["stops"], items)
@@ -243,6 +246,11 @@ def check_newer_balances(bank, loan):
             without=["利息计算表"])
     motions.act(bank.officer, motion, "counter", on=str(day(0)), proof=SCAN)
     check("and ends the task", until(lambda: not loan.has_task_of_change()))
+    loan.import_balance(5, "160000.00", "300.00")
+    until(loan.has_task_of_change)
+    motion = motions.draft(bank.officer, loan.reference, "amendment")
+    text = "".join(pdf_text(loan.ask(f"{motions.motion_api_path(motion)}/papers/1")).split())
+    has_all("a higher balance is a correction", text, "160,300.00", "更正", without=["归还了"])
 
 
 def check_judged_debt(bank, loan):

@@ -37,7 +37,9 @@ json_t *books_claim_encode_balance(const struct loan_calc_result *a, const struc
                                  !loan_entry_text_is(a->contract, LOAN_RATE_TYPE, "固定利率");
     return JSON_OBJECT_OF(
         PUT("as_of", date_of_days(b->day)), PUT("principal", money_of_fen(b->principal)),
-        PUT_IF(b->overdue_principal > 0, "overdue_principal", money_of_fen(b->overdue_principal)),
+        PUT_IF(b->overdue_principal > 0 &&
+                   (b->overdue_principal < b->principal || !n->is_due_by_complaint),
+               "overdue_principal", money_of_fen(b->overdue_principal)),
         PUT_IF(n->books->is_default_day_known, "default_on", date_of_days(n->overdue_since)),
         PUT("is_lump", b->is_lump), PUT("is_complete", b->is_complete),
         PUT("is_rate_current", is_rate_current));

@@ -112,7 +112,7 @@ static void add_loan_note_to_summary(const struct loan_calc_result *a, const str
     if (n->books != NULL) {
         keep_earlier_date(&out->books_on, n->books->balance.day);
         out->is_lump |= n->books->balance.is_lump;
-        out->lacks_default_day |= !n->books->is_default_day_known;
+        out->lacks_default_day |= n->overdue_since != LOAN_NEVER && !n->books->is_default_day_known;
     }
     if (a->default_status == LOAN_IN_DEFAULT)
         keep_earlier_date(&out->overdue_since, n->overdue_since);

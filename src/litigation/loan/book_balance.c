@@ -12,6 +12,7 @@ struct book_balance book_balance_decode(const struct loan_entry *e)
 {
     const bool has_interest = loan_entry_has_field(e, LOAN_BALANCE_INTEREST);
     const bool has_penalty = loan_entry_has_field(e, LOAN_BALANCE_PENALTY);
+    const bool is_complete = loan_entry_text_is(e, LOAN_INTEREST_COMPLETE, "是");
     return (struct book_balance){
         .entry = e,
         .day = e->day,
@@ -23,9 +24,9 @@ struct book_balance book_balance_decode(const struct loan_entry *e)
                                  ? loan_entry_numeric_value(e, LOAN_BALANCE_OVERDUE)
                                  : BOOK_BALANCE_UNKNOWN,
         .overdue_since = first_overdue_day(e),
-        .is_whole = has_interest || has_penalty,
+        .is_whole = has_interest || (has_penalty && is_complete),
         .is_lump = !has_penalty,
-        .is_complete = loan_entry_text_is(e, LOAN_INTEREST_COMPLETE, "是"),
+        .is_complete = is_complete,
         .denies_arrears = loan_entry_has_field(e, LOAN_OVERDUE_DAYS) &&
                           loan_entry_numeric_value(e, LOAN_OVERDUE_DAYS) == 0};
 }

@@ -50,14 +50,20 @@ static bool is_same_screening_result(const struct loan_screening_result         
     return true;
 }
 
+static bool has_money_after_balance(const struct loan_note *n)
+{
+    return n->books->unexplained != 0 ||
+           (n->payments_n > 0 && n->payments[n->payments_n - 1]->day > n->books->balance.day);
+}
+
 bool loan_problem_newly_blocks_filing(const struct loan_screening_result            *result,
                                       const struct loan_claim_saved_with_draft_suit *at_drafting)
 {
     if (screening_finding_definition_of(result->code)->level != SCREENING_STOP ||
         result->code == SCREENING_LOAN_SETTLED || result->code == SCREENING_LOAN_PAID_TODAY)
         return false;
-    /* The suit's own balance has passed this test, and a newer one cannot undo the default. */
-    if (result->code == SCREENING_LOAN_BOOKS_ACCRUED && result->note->books->unexplained > 0)
+    /* The suit's own balance has passed this test, and later money is a change of its own. */
+    if (result->code == SCREENING_LOAN_BOOKS_ACCRUED && has_money_after_balance(result->note))
         return false;
     for (size_t i = 0; i < at_drafting->findings_n; i++)
         if (is_same_screening_result(result, &at_drafting->findings[i])) return false;
@@ -88,13 +94,20 @@ static int64_t sum_repayments_since_day(const struct loan_calc_result *now, int6
 {
     int64_t sum = 0;
     for (const struct loan_note *n = now->notes; n < now->notes + now->notes_n; n++)
-        if (n->books != NULL) sum += n->books->unexplained;
+        if (n->books != NULL && n->books->unexplained > 0) sum += n->books->unexplained;
     for (const struct loan_entry *e = now->entries; e < now->entries + now->entries_n; e++)
         if (e->kind == LOAN_KIND_REPAYMENT && e->note != NULL && e->day >= day &&
             !is_in_balance_of_suit(e) &&
             (e->use == LOAN_USE_COUNTS || e->use == LOAN_USE_AFTER_CALCULATION_DATE))
             sum += loan_sums_total(loan_sums_of_repayment(e));
     return sum;
+}
+
+static bool has_balance_risen(const struct loan_calc_result *now)
+{
+    for (const struct loan_note *n = now->notes; n < now->notes + now->notes_n; n++)
+        if (n->books != NULL && n->books->unexplained < 0) return true;
+    return false;
 }
 
 static bool sums_differ(struct loan_sums a, struct loan_sums b)
@@ -146,7 +159,8 @@ enum gz_err loan_find_changes_since_suit_was_drafted(
             if (loan_problem_newly_blocks_filing(&now->findings[i], suit))
                 s.change_kinds |= LOAN_CHANGE_NEWLY_BLOCKED;
         if (!has_same_parties(now, suit)) s.change_kinds |= LOAN_CHANGE_PARTIES;
-        if (!s.has_recalculated || sums_differ(s.recalculated, s.at_drafting))
+        if (!s.has_recalculated || sums_differ(s.recalculated, s.at_drafting) ||
+            has_balance_risen(now))
             s.change_kinds |= LOAN_CHANGE_AMOUNTS;
         if (loan_changes_have_material_payments(&s, 0)) s.change_kinds |= LOAN_CHANGE_REPAID;
     }

@@ -115,13 +115,14 @@ static const struct loan_entry *find_balance_to_compare(const struct loan_calcul
                                                          : find_balance(c, n, c->day, ANY_BALANCE);
 }
 
-/* Returns the newest balance from which the note can start. An imported note has nothing else, so
- * its principal alone serves to list it. */
+/* Returns the newest whole balance, or NULL. An imported note has nothing else, so without one its
+ * principal alone serves to list it. */
 static const struct loan_entry *find_start(const struct loan_calculation *c,
                                            const struct loan_note        *n)
 {
-    return find_balance(c, n, last_day_of_books(c, n),
-                        loan_entry_is_imported(n->drawdown) ? ANY_BALANCE : WHOLE_BALANCE);
+    const struct loan_entry *whole = find_balance(c, n, last_day_of_books(c, n), WHOLE_BALANCE);
+    if (whole != NULL || !loan_entry_is_imported(n->drawdown)) return whole;
+    return find_balance(c, n, last_day_of_books(c, n), ANY_BALANCE);
 }
 
 /* --- starting from a balance ------------------------------------------------------------------ */
@@ -190,16 +191,17 @@ static bool has_repayment_until(const struct loan_note *n, int32_t day)
 }
 
 /* A balance may omit the interest that is not yet due, and so can hide one repayment of interest.
- * One whose interest is complete omits nothing. */
+ * One whose interest is complete omits nothing, and one without interest can hide them all. */
 static enum gz_err find_hidden_repayment(const struct basis_choice *x,
                                          const struct loan_entry *start, bool *is_found)
 {
     const struct book_balance b = book_balance_decode(start);
     struct loan_sums          ours;
     *is_found = false;
-    if (!b.is_complete || has_repayment_until(x->n, b.day) ||
-        !loan_entry_is_imported(x->n->drawdown))
+    if (has_repayment_until(x->n, x->n->balance->day) || !loan_entry_is_imported(x->n->drawdown))
         return GZ_OK;
+    *is_found = x->n->is_sued && !book_balance_decode(x->n->balance).is_whole;
+    if (*is_found || !b.is_complete) return GZ_OK;
     TRY(note_balance_on_day(x->c, x->n, b.day, &ours));
     *is_found = loan_sums_total(ours) - b.principal - book_balance_interest(&b) > LOAN_LITTLE_FEN;
     return GZ_OK;
@@ -240,7 +242,8 @@ static enum gz_err start_from_books(const struct basis_choice *x, const struct l
 /* --- keeping the basis of a suit -------------------------------------------------------------- */
 
 /* Finds the money in a newer balance that the recorded repayments do not explain. Interest may be
- * higher, because the suit then claims less. `before` is the previous balance, or NULL. */
+ * higher, because the suit then claims less. A rise of the principal is negative.
+ * `before` is the previous balance, or NULL. */
 static enum gz_err find_unexplained_money(const struct basis_choice *x,
                                           const struct loan_entry   *before,
                                           const struct book_balance *b, int64_t *out)
@@ -251,7 +254,7 @@ static enum gz_err find_unexplained_money(const struct basis_choice *x,
     const int64_t less_principal = ours.principal - b->principal;
     const int64_t less_interest = loan_sums_total(ours) - ours.principal - book_balance_interest(b);
     int64_t       fall = 0;
-    if (before != NULL && b->is_whole) {
+    if (before != NULL) {
         const struct book_balance then = book_balance_decode(before);
         fall =
             then.principal + book_balance_interest(&then) - b->principal - book_balance_interest(b);
@@ -262,11 +265,11 @@ static enum gz_err find_unexplained_money(const struct basis_choice *x,
     const bool is_principal_changed =
         (n->books != NULL ? llabs(less_principal) : less_principal) > LOAN_LITTLE_FEN;
     const bool is_interest_short =
-        b->is_whole && b->is_complete &&
-        less_interest > note_interest_tolerance(x->c, n, b->day, ours.principal);
+        b->is_complete && less_interest > note_interest_tolerance(x->c, n, b->day, ours.principal);
     *out = (is_principal_changed ? llabs(less_principal) : 0) +
            (is_interest_short ? less_interest : 0);
     if (fall > LOAN_LITTLE_FEN && fall > *out) *out = fall;
+    if (is_principal_changed && less_principal < 0) *out = less_principal;
     return GZ_OK;
 }
 
@@ -278,7 +281,7 @@ static enum gz_err follow_newer_balances(const struct basis_choice *x, int32_t a
     int64_t                               unexplained = 0;
     for (size_t i = 0; i < all->n && all->list[i]->day <= last_day_of_books(x->c, n); i++) {
         const struct loan_entry *e = all->list[i];
-        if (e->day <= after || e != find_balance(x->c, n, e->day, ANY_BALANCE)) continue;
+        if (e->day <= after || e != find_balance(x->c, n, e->day, WHOLE_BALANCE)) continue;
         const struct book_balance b = book_balance_decode(e);
         int64_t                   money;
         TRY(find_unexplained_money(x, before, &b, &money));
@@ -288,7 +291,14 @@ static enum gz_err follow_newer_balances(const struct basis_choice *x, int32_t a
         n->bank_balances = (struct bank_balance_comparison){0};
         TRY(start_from_balance(x, e, (struct note_books){.unexplained = unexplained}));
     }
-    return GZ_OK;
+    /* No claim can start from a principal alone, so that is only compared. */
+    const struct loan_entry *newest =
+        find_balance(x->c, n, last_day_of_books(x->c, n), ANY_BALANCE);
+    if (n->books != NULL || newest == NULL || newest->day <= after ||
+        book_balance_decode(newest).is_whole)
+        return GZ_OK;
+    n->balance = newest;
+    return note_compare_with_bank_balances(x->c, n);
 }
 
 /* Returns the balance from which a suit's note starts, or NULL for its records. If a correction
@@ -333,10 +343,11 @@ static enum gz_err choose_basis(struct basis_choice *x, enum gz_err from_records
     if (!has_steps_run || c->input->basis.rule == LOAN_BASIS_RECORDS || n->remainder != NULL)
         return from_records;
     const struct loan_entry *start = find_start(c, n);
-    if (start == NULL) return from_records;
     x->is_calculable = from_records == GZ_OK && !lacks_terms(n) &&
                        !loan_problems_include(c, x->first_problem, prevents_calculation, n);
-    if (c->input->basis.rule == LOAN_BASIS_OF_SUIT) return keep_basis_of_suit(x);
+    if (c->input->basis.rule == LOAN_BASIS_OF_SUIT && (start != NULL || x->is_calculable))
+        return keep_basis_of_suit(x);
+    if (start == NULL) return from_records;
     bool needs_books =
         !x->is_calculable || n->bank_balances.is_unexplained || records_miss_default(n, start);
     if (!needs_books) TRY(find_hidden_repayment(x, start, &needs_books));

@@ -41,11 +41,17 @@ static bool repays_principal_at_end(const struct loan_calculation *c, const stru
 
 /* --- the default ------------------------------------------------------------------------------ */
 
-static int64_t overdue_principal_at_least(const struct book_balance *b)
+/* Some books call the whole loan overdue once an instalment is. Only maturity or an acceleration
+ * makes it so. */
+static bool is_overdue_part_known(const struct loan_note *n)
 {
-    return b->overdue_principal < 0              ? 0
-           : b->overdue_principal < b->principal ? b->overdue_principal
-                                                 : b->principal;
+    const struct book_balance *b = &n->books->balance;
+    return b->overdue_principal != BOOK_BALANCE_UNKNOWN && b->overdue_principal < b->principal;
+}
+
+static int64_t overdue_principal_at_least(const struct loan_note *n)
+{
+    return is_overdue_part_known(n) ? n->books->balance.overdue_principal : 0;
 }
 
 static struct loan_sums repaid_after_balance(const struct loan_note *n, int32_t until)
@@ -70,14 +76,18 @@ static bool shows_arrears(const struct book_balance *b)
     return states_arrears(b) || (!b->denies_arrears && b->interest > LOAN_LITTLE_FEN);
 }
 
+static bool are_stated_arrears_paid_by(const struct loan_note *n, int32_t day)
+{
+    const int64_t paid = loan_sums_total(repaid_after_balance(n, day));
+    return paid > 0 && paid + LOAN_LITTLE_FEN >= overdue_principal_at_least(n) +
+                                                     book_balance_interest(&n->books->balance);
+}
+
 /* After one more period, further instalments have fallen due, of which the balance says nothing. */
 static bool are_arrears_made_up(const struct loan_calculation *c, const struct loan_note *n)
 {
-    const struct book_balance *b = &n->books->balance;
-    const int64_t              paid =
-        loan_sums_total(repaid_after_balance(n, b->day + interest_period_days(c, n)));
-    return !n->books->is_estimate && paid > 0 &&
-           paid + LOAN_LITTLE_FEN >= overdue_principal_at_least(b) + book_balance_interest(b);
+    return !n->books->is_estimate &&
+           are_stated_arrears_paid_by(n, n->books->balance.day + interest_period_days(c, n));
 }
 
 /* Nothing is missed before the first due day that the note's plan or interest day gives. */
@@ -85,6 +95,12 @@ static int32_t first_possible_due_day(const struct loan_calculation *c, const st
 {
     const bool has_due_days = n->rows_n > 1 || bytes_eq(method_of(c, n), BYTES_LIT(REPAID_AT_ONCE));
     return has_due_days ? n->rows[0].due : n->drawn_on + 1;
+}
+
+/* A note in instalments, or an accelerated one, has usually been in default since earlier. */
+static bool defaults_at_maturity(const struct loan_calculation *c, const struct loan_note *n)
+{
+    return n->overdue_since == n->moved_maturity && repays_principal_at_end(c, n);
 }
 
 static void find_default(struct loan_calculation *c, struct loan_note *n)
@@ -95,17 +111,19 @@ static void find_default(struct loan_calculation *c, struct loan_note *n)
     const bool                 is_owed = b->principal + book_balance_interest(b) > LOAN_LITTLE_FEN;
     const bool                 is_all_due = is_owed && (all_due <= b->day || all_due < c->day);
     const bool                 is_stated = b->overdue_since != BOOK_BALANCE_UNKNOWN;
-    books->is_estimate = all_due > b->day && b->overdue_principal == BOOK_BALANCE_UNKNOWN &&
-                         !repays_principal_at_end(c, n);
+    books->is_estimate =
+        all_due > b->day && !is_overdue_part_known(n) && !repays_principal_at_end(c, n);
     const bool is_behind = shows_arrears(b) && (all_due <= b->day || !are_arrears_made_up(c, n));
     n->overdue_since = is_all_due ? all_due : LOAN_NEVER;
-    books->earliest_default_day = n->overdue_since;
-    books->is_default_day_known = !is_behind || is_stated || all_due <= b->day;
-    if (!is_behind) return;
     const int32_t latest = is_stated && b->overdue_since < b->day ? b->overdue_since : b->day;
-    if (latest < n->overdue_since) n->overdue_since = latest > n->drawn_on ? latest : n->drawn_on;
+    if (is_behind && latest < n->overdue_since)
+        n->overdue_since = latest > n->drawn_on ? latest : n->drawn_on;
+    books->is_default_day_known =
+        n->overdue_since > b->day || is_stated || defaults_at_maturity(c, n);
     const int32_t first = first_possible_due_day(c, n);
-    books->earliest_default_day = !is_stated && first < n->overdue_since ? first : n->overdue_since;
+    const bool    may_be_earlier =
+        !is_stated && n->overdue_since <= b->day && first < n->overdue_since;
+    books->earliest_default_day = may_be_earlier ? first : n->overdue_since;
 }
 
 struct note_arrears note_books_arrears_on_day(const struct loan_note *n, int32_t day)
@@ -114,7 +132,7 @@ struct note_arrears note_books_arrears_on_day(const struct loan_note *n, int32_t
     const int32_t              all_due = loan_note_all_due_day(n);
     const int64_t              left = n->drawn - value_timeline_value_on_day(&n->repaid, day);
     const int64_t              overdue =
-        day >= all_due ? left : overdue_principal_at_least(b) - (b->principal - left);
+        day >= all_due ? left : overdue_principal_at_least(n) - (b->principal - left);
     const int64_t interest = b->interest - repaid_after_balance(n, day).interest;
     const int32_t since =
         n->overdue_since == LOAN_NEVER && left > LOAN_LITTLE_FEN ? all_due : n->overdue_since;
@@ -188,10 +206,10 @@ static enum gz_err build_claim_input(struct loan_calculation *c, struct loan_not
     if (!b->is_lump) q->compound_from = first_day_of_compounding(c, n);
     if (n->books->is_default_day_known) q->overdue_since = date_of_days(n->overdue_since);
     *overdue =
-        (struct claim_instalment){q->interest_from, money_of_fen(overdue_principal_at_least(b))};
+        (struct claim_instalment){q->interest_from, money_of_fen(overdue_principal_at_least(n))};
     q->schedule = overdue;
     n->instalments_n = q->schedule_n =
-        loan_note_all_due_day(n) > b->day && overdue_principal_at_least(b) > 0;
+        loan_note_all_due_day(n) > b->day && overdue_principal_at_least(n) > 0;
     return list_later_payments(c, n);
 }
 
@@ -247,6 +265,37 @@ static void set_split_of_unsplit_repayment(struct loan_calculation *c, const str
     }
 }
 
+static int64_t interest_for_days(const struct loan_note *n, int64_t principal, int64_t rate,
+                                 int32_t days)
+{
+    return (int64_t)divide_round_half_up((exact)principal * rate * days,
+                                         (exact)RATE_WHOLE * n->day_base);
+}
+
+/* Returns the most interest that everything drawn could have borne up to a day. */
+static int64_t most_interest_until(const struct loan_note *n, int32_t day)
+{
+    const int64_t rate = claim_penalty_rate(&n->claim_input, n->claim_input.annual_rate);
+    return interest_for_days(n, n->drawn, rate, day + 1 - n->drawn_on);
+}
+
+/* A later repayment may pay interest that an incomplete balance omits, but no more than could have
+ * accrued. Otherwise its split or the balance is wrong, and the surplus would be claimed again. */
+static void report_surplus_of_interest(struct loan_calculation *c, const struct loan_note *n,
+                                       const struct claim_result *r)
+{
+    const struct book_balance *b = &n->books->balance;
+    int64_t surplus = loan_sums_total(repaid_after_balance(n, c->day)) - (int64_t)r->overpaid;
+    for (const struct payment_share_of_note *p = r->payment_shares; p != NULL; p = p->next)
+        surplus -= (int64_t)(p->split.principal + p->split.interest + p->split.penalty +
+                             p->split.compound);
+    const int64_t omitted =
+        b->is_complete ? 0 : most_interest_until(n, b->day) - book_balance_interest(b);
+    const int64_t tolerance = note_interest_tolerance(c, n, b->day, b->principal);
+    if (n->is_sued && surplus > tolerance && surplus > omitted)
+        LOAN_REPORT(c, RECORD, .note = n, .record = n->payments[n->payments_n - 1]);
+}
+
 /* Continues the repaid principal after the balance's day, as the claim has allocated it. */
 static enum gz_err follow_later_payments(struct loan_calculation *c, struct loan_note *n)
 {
@@ -263,6 +312,7 @@ static enum gz_err follow_later_payments(struct loan_calculation *c, struct loan
         set_repaid(n, (int32_t)date_to_days(p->date), repaid += (int64_t)p->split.principal);
         set_split_of_unsplit_repayment(c, n, p);
     }
+    report_surplus_of_interest(c, n, &r);
     return GZ_OK;
 }
 
@@ -277,13 +327,6 @@ static void follow_payments_as_recorded(struct loan_note *n)
 }
 
 /* --- what stops a suit on the books ----------------------------------------------------------- */
-
-static int64_t interest_for_days(const struct loan_note *n, int64_t principal, int64_t rate,
-                                 int32_t days)
-{
-    return (int64_t)divide_round_half_up((exact)principal * rate * days,
-                                         (exact)RATE_WHOLE * n->day_base);
-}
 
 static void report_impossible_principal(struct loan_calculation *c, const struct loan_note *n)
 {
@@ -300,9 +343,8 @@ static void report_impossible_principal(struct loan_calculation *c, const struct
 static void report_implausible_interest(struct loan_calculation *c, const struct loan_note *n)
 {
     const struct book_balance *b = &n->books->balance;
-    const int64_t rate = claim_penalty_rate(&n->claim_input, n->claim_input.annual_rate);
-    const int64_t most = interest_for_days(n, n->drawn, rate, b->day + 1 - n->drawn_on);
-    const bool    is_known = loan_entry_has_field(n->drawdown, LOAN_AMOUNT) &&
+    const int64_t              most = most_interest_until(n, b->day);
+    const bool                 is_known = loan_entry_has_field(n->drawdown, LOAN_AMOUNT) &&
                           loan_entry_has_field(n->drawdown, LOAN_OCCURRED_AT) &&
                           loan_entry_has_field(n->drawdown, LOAN_RATE);
     if (is_known && book_balance_interest(b) > most + LOAN_LITTLE_FEN)
@@ -311,25 +353,67 @@ static void report_implausible_interest(struct loan_calculation *c, const struct
                                      loan_format_yuan(c, most)});
 }
 
-/* Interest that has only accrued is no breach, and so no ground to declare the loan due. */
+static void report_impossible_arrears(struct loan_calculation *c, const struct loan_note *n)
+{
+    const struct book_balance *b = &n->books->balance;
+    const bool                 precedes_drawdown = b->overdue_since != BOOK_BALANCE_UNKNOWN &&
+                                   b->overdue_since < n->drawn_on &&
+                                   loan_entry_has_field(n->drawdown, LOAN_OCCURRED_AT);
+    if (precedes_drawdown || b->overdue_principal > b->principal)
+        LOAN_REPORT(c, RECORD, .note = n, .record = b->entry);
+}
+
+static void report_acceleration_without_arrears(struct loan_calculation *c,
+                                                const struct loan_note  *n)
+{
+    const struct book_balance *b = &n->books->balance;
+    if (n->accelerated_on == LOAN_NEVER) return;
+    const bool began_later = b->overdue_since >= n->accelerated_on;
+    const bool were_paid = n->accelerated_on > b->day && are_stated_arrears_paid_by(n, c->day);
+    if (!shows_arrears(b) || began_later || were_paid)
+        LOAN_REPORT(c, CALLED_WITHOUT_ARREARS, .note = n);
+}
+
+/* Interest that has only accrued is no breach, and so no ground to declare the loan due. Nor are
+ * arrears that have been paid since. */
 static void report_unproved_default(struct loan_calculation *c, const struct loan_note *n)
 {
     const struct book_balance *b = &n->books->balance;
     const int64_t              period =
         interest_for_days(n, b->principal, n->claim_input.annual_rate, interest_period_days(c, n));
     const bool has_matured = n->moved_maturity <= b->day;
-    if (!has_matured && shows_arrears(b) && !states_arrears(b) && b->interest <= period)
+    const bool may_be_accrued =
+        !has_matured && shows_arrears(b) && !states_arrears(b) && b->interest <= period;
+    const bool may_be_made_up =
+        loan_note_all_due_day(n) >= c->day && are_stated_arrears_paid_by(n, c->day);
+    if (may_be_accrued || may_be_made_up)
         LOAN_REPORT(c, BOOKS_ACCRUED, .note = n, .record = b->entry,
                     .message_args = {loan_format_yuan(c, b->interest)});
 }
 
-/* A later repayment that states less principal than is claimed shows that others are missing. */
+/* Returns the last record after the note's balance that states only the principal, or NULL. */
+static const struct loan_entry *find_later_principal(const struct loan_calculation *c,
+                                                     const struct loan_note        *n)
+{
+    const struct parsed_loan_record_list *all = &c->entries_by_kind[LOAN_KIND_BALANCE];
+    const struct loan_entry              *last = note_last_repayment_with_balance(n);
+    for (size_t i = 0; i < all->n; i++) {
+        const struct loan_entry *e = all->list[i];
+        const bool               counts = loan_entry_applies_to_note(e, n) && e->day <= c->day &&
+                            e->day < n->written_off_on && e->day < n->sold_on;
+        if (counts && (last == NULL || e->day >= last->day)) last = e;
+    }
+    if (last == NULL || last->day <= n->books->balance.day) return NULL;
+    return last->kind == LOAN_KIND_BALANCE && book_balance_decode(last).is_whole ? NULL : last;
+}
+
+/* A later record that states less principal than is claimed shows that repayments are missing. */
 static enum gz_err report_lower_later_principal(struct loan_calculation *c,
                                                 const struct loan_note  *n)
 {
-    const struct loan_entry *e = note_last_repayment_with_balance(n);
+    const struct loan_entry *e = find_later_principal(c, n);
     struct loan_sums         ours;
-    if (e == NULL || e->day <= n->books->balance.day) return GZ_OK;
+    if (e == NULL) return GZ_OK;
     TRY(note_balance_on_day(c, n, e->day, &ours));
     const int64_t stated = loan_entry_numeric_value(e, LOAN_BALANCE);
     n->books->is_above_later_principal = ours.principal - stated > LOAN_LITTLE_FEN;
@@ -356,6 +440,8 @@ static enum gz_err report_problems(struct loan_calculation *c, const struct loan
     const struct book_balance *b = &n->books->balance;
     report_impossible_principal(c, n);
     report_implausible_interest(c, n);
+    report_impossible_arrears(c, n);
+    report_acceleration_without_arrears(c, n);
     report_unproved_default(c, n);
     report_repayment_of_today(c, n);
     LOAN_REPORT(c, BOOKS, .note = n, .record = b->entry,

@@ -228,6 +228,76 @@ static void a_later_repayment_that_states_less_principal_stops_the_suit(void **s
         loan_find_screening_result(&l.result, SCREENING_LOAN_BALANCE)));
 }
 
+static void a_later_principal_alone_is_only_compared(void **state)
+{
+    (void)state;
+    static const enum loan_basis_rule rules[] = {LOAN_BASIS_BOOKS, LOAN_BASIS_OF_SUIT};
+    for (size_t i = 0; i < 2 * COUNT_OF(rules); i++) {
+        LOAN(l, i % 2 == 0 ? SHEET : CORE);
+        l.basis =
+            (struct loan_basis){rules[i / 2], BYTES_LIT("2026-12-31#1"), (int32_t)DAY(2027, 1, 1)};
+        lend_matured_loan(&l);
+        BALANCE(&l, "2027-01-02", "150000.00", "balance.penalty", "1.00");
+        assert_int_equal(calculate(&l), 15810000);
+        assert_int_equal(count_stops_and_reminders(&l), 0);
+        BALANCE(&l, "2027-01-03", "100000.00", "overdue_days", "264");
+        calculate(&l);
+        assert_true(FOUND(&l, BALANCE) && l.result.notes->books->is_above_later_principal);
+    }
+}
+
+static void a_suit_on_the_records_is_stopped_by_a_lower_principal_alone(void **state)
+{
+    (void)state;
+    LOAN(l, CORE);
+    lend(&l, "36000.00", "2025-04-25", "利随本清");
+    l.basis = (struct loan_basis){LOAN_BASIS_OF_SUIT, .cutoff = (int32_t)DAY(2027, 1, 1)};
+    BALANCE(&l, "2027-01-03", "30000.00", "overdue_days", "618");
+    calculate(&l);
+    assert_true(FOUND(&l, BALANCE) && l.result.notes->books == NULL);
+}
+
+static void a_sheet_without_interest_or_history_claims_none(void **state)
+{
+    (void)state;
+    LOAN(l, SHEET);
+    lend(&l, "200000.00", "2026-04-14", "按月付息到期还本");
+    BALANCE(&l, "2026-12-31", "200000.00", "overdue_days", "262");
+    calculate(&l);
+    assert_true(FOUND(&l, TERMS_MISSING));
+}
+
+static void no_part_of_a_split_repayment_vanishes(void **state)
+{
+    (void)state;
+    LOAN(l, SHEET);
+    lend_matured_loan(&l);
+    REPAY(&l, "2027-01-04", "interest", "8010.00");
+    calculate(&l);
+    assert_int_equal(count_stops_and_reminders(&l), 0);
+    REPAY(&l, "2027-01-04", "interest", "41990.00");
+    calculate(&l);
+    assert_true(FOUND(&l, RECORD));
+    l.n -= 2;
+    REPAY(&l, "2027-01-04", "principal", "160000.00");
+    assert_int_equal(calculate(&l), 0);
+}
+
+static void impossible_arrears_stop_the_suit(void **state)
+{
+    (void)state;
+    static const char *const wrong[][2] = {{"balance.overdue", "150000.01"},
+                                           {"overdue_days", "2000"}};
+    for (size_t i = 0; i < COUNT_OF(wrong); i++) {
+        LOAN(l, CORE);
+        lend(&l, "200000.00", "2026-04-14", "按月付息到期还本");
+        BALANCE(&l, "2026-12-31", "150000.00", "balance.interest", "7875.00", wrong[i][0],
+                wrong[i][1]);
+        calculate(&l);
+        assert_true(FOUND(&l, RECORD));
+    }
+}
+
 /* --- the basis -------------------------------------------------------------------------------- */
 
 static void a_source_systems_note_keeps_its_stop_until_the_books_are_chosen(void **state)
@@ -335,6 +405,69 @@ static void the_complaint_counts_through_a_later_acceleration(void **state)
     assert_int_equal(claimed.penalty, 10800);
 }
 
+static void books_cannot_make_a_running_loan_due(void **state)
+{
+    (void)state;
+    LOAN(l, SHEET);
+    lend_in_instalments(&l);
+    BALANCE(&l, "2026-12-31", "430000.00", "balance.interest", "100.00", "balance.overdue",
+            "430000.00");
+    assert_int_equal(calculate(&l), 43010000 + 5 * 8600);
+    assert_true(FOUND(&l, NOT_DUE) && !FOUND(&l, BOOKS_ACCRUED) &&
+                l.result.notes->books->is_estimate);
+}
+
+static bool is_acceleration_doubted(const char *day, const char *field, const char *value,
+                                    const char *paid)
+{
+    LOAN(l, SHEET);
+    lend_in_instalments(&l);
+    BALANCE(&l, "2026-11-30", "430000.00", "balance.interest", "9000.00", field, value);
+    ADD(&l, "loan.notice", "occurred_on", day, "notice_kind", "宣布提前到期", "delivery", "已送达");
+    REPAY(&l, "2026-12-05", "unsplit", paid);
+    calculate(&l);
+    return FOUND(&l, CALLED_WITHOUT_ARREARS);
+}
+
+static void an_acceleration_needs_arrears(void **state)
+{
+    (void)state;
+    assert_false(is_acceleration_doubted("2026-10-01", "overdue_since", "2026-08-15", "9000.00"));
+    assert_true(is_acceleration_doubted("2026-10-01", "overdue_since", "2026-11-15", "5.00"));
+    assert_true(is_acceleration_doubted("2026-10-01", "overdue_days", "0", "5.00"));
+    assert_false(is_acceleration_doubted("2026-12-20", "overdue_days", "90", "5.00"));
+    assert_true(is_acceleration_doubted("2026-12-20", "overdue_days", "90", "9000.00"));
+}
+
+static void arrears_that_were_paid_since_prove_no_default(void **state)
+{
+    (void)state;
+    LOAN(l, SHEET);
+    lend_in_instalments(&l);
+    BALANCE(&l, "2026-11-30", "430000.00", "balance.interest", "2700.00", "overdue_days", "5");
+    REPAY(&l, "2026-12-04", "unsplit", "100.00");
+    calculate(&l);
+    assert_false(FOUND(&l, BOOKS_ACCRUED));
+    REPAY(&l, "2026-12-05", "unsplit", "102600.00");
+    calculate(&l);
+    assert_true(FOUND(&l, BOOKS_ACCRUED) && l.result.default_status == LOAN_IN_DEFAULT);
+}
+
+static void only_a_loan_repaid_at_its_end_defaults_at_maturity(void **state)
+{
+    (void)state;
+    LOAN(at_end, SHEET);
+    LOAN(in_parts, SHEET);
+    lend_matured_loan(&at_end);
+    lend(&in_parts, "200000.00", "2026-04-14", "等额本息");
+    BALANCE(&in_parts, "2026-12-31", "190000.00", "balance.interest", "0.00");
+    calculate(&at_end);
+    calculate(&in_parts);
+    assert_true(at_end.result.notes->books->is_default_day_known);
+    assert_false(in_parts.result.notes->books->is_default_day_known);
+    assert_int_equal(day_of_event(&in_parts, EVENT_MISSED), DAY(2025, 4, 16));
+}
+
 /* --- a newer balance -------------------------------------------------------------------------- */
 
 static unsigned changes_after_newer_balance(struct sample_loan *l, const char *principal,
@@ -347,8 +480,8 @@ static unsigned changes_after_newer_balance(struct sample_loan *l, const char *p
     l->basis = (struct loan_basis){LOAN_BASIS_OF_SUIT, BYTES_LIT("2026-12-31#1"),
                                    (int32_t)DAY(2027, 1, 1)};
     l->day = (struct date){2027, 2, 2};
-    BALANCE(l, "2027-01-31", principal, "balance.penalty", penalty, "interest_complete",
-            is_complete);
+    BALANCE(l, "2027-01-31", principal, "balance.interest", "0.00", "balance.penalty", penalty,
+            "interest_complete", is_complete);
     calculate(l);
     const struct loan_calc_input q = input_of(l);
     assert_ok(loan_find_changes_since_suit_was_drafted(&q, &l->result, &suit, &since, &why));
@@ -369,6 +502,8 @@ static void a_newer_balance_changes_a_suit_only_by_unexplained_money(void **stat
                      LOAN_CHANGE_REPAID);
     assert_int_equal(changes_after_newer_balance(&l, "150000.00", "7000.00", "否"),
                      LOAN_CHANGE_REPAID);
+    assert_int_equal(changes_after_newer_balance(&l, "160000.00", "9270.00", "否"),
+                     LOAN_CHANGE_AMOUNTS);
     assert_int_equal(changes_after_newer_balance(&l, "149000.00", "9270.00", "否"),
                      LOAN_CHANGE_REPAID);
     assert_int_equal(changes_after_newer_balance(&l, "140000.00", "0.00", "是"),
@@ -504,6 +639,15 @@ int main(void)
         cmocka_unit_test(one_periods_interest_proves_no_default),
         cmocka_unit_test(the_complaint_counts_through_a_later_acceleration),
         cmocka_unit_test(a_newer_balance_changes_a_suit_only_by_unexplained_money),
+        cmocka_unit_test(a_later_principal_alone_is_only_compared),
+        cmocka_unit_test(a_suit_on_the_records_is_stopped_by_a_lower_principal_alone),
+        cmocka_unit_test(a_sheet_without_interest_or_history_claims_none),
+        cmocka_unit_test(no_part_of_a_split_repayment_vanishes),
+        cmocka_unit_test(impossible_arrears_stop_the_suit),
+        cmocka_unit_test(books_cannot_make_a_running_loan_due),
+        cmocka_unit_test(an_acceleration_needs_arrears),
+        cmocka_unit_test(arrears_that_were_paid_since_prove_no_default),
+        cmocka_unit_test(only_a_loan_repaid_at_its_end_defaults_at_maturity),
         cmocka_unit_test(a_balance_gives_its_historys_debt_or_less),
     };
     RUN_TESTS(tests);

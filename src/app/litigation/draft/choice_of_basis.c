@@ -51,11 +51,24 @@ static enum gz_err replace_remedy(struct screening_results *f, const char *remed
     return GZ_OK;
 }
 
+static bool has_repayment_after_balance(const struct loan_note *n)
+{
+    return n->payments_n > 0 && n->payments[n->payments_n - 1]->day > n->books->balance.day;
+}
+
 enum gz_err choice_of_basis_describe(const struct loan_claim            *c,
                                      const struct loan_screening_result *found,
                                      struct screening_results           *f)
 {
     struct screening_result *one = screening_results_last_added(f);
+    if (found->code == SCREENING_LOAN_RECORD && found->note != NULL && found->note->books != NULL) {
+        one->reason = "账面余额与所列的逾期本金、逾期起日或其后还款的本息拆分不符";
+        return replace_remedy(f, "更正记录，或录入最近的账面余额");
+    }
+    if (found->code == SCREENING_LOAN_BOOKS_ACCRUED && has_repayment_after_balance(found->note)) {
+        one->reason = "扣除余额日以后的还款，账面不能说明仍在逾期";
+        return replace_remedy(f, "录入最近的账面余额；确在逾期的，说明理由");
+    }
     if (found->code == SCREENING_LOAN_BOOKS)
         one->can_override = loan_basis_may_keep_records(&c->calculation);
     if (loan_basis_claims_repaid_principal(found)) {

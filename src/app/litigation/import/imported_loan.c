@@ -199,7 +199,11 @@ static void read_overdue_days(struct imported_entry *balance, struct import_plac
 {
     const int days = only_number_in(TEXT(LOANS_OVERDUE_DAYS));
     if (!HAS(LOANS_OVERDUE_DAYS)) return;
+    const struct date lent_on = day_in(at, LOANS_LENT), balance_on = day_in(at, LOANS_BALANCE_DAY);
+    const bool        has_both_days = lent_on.year != 0 && balance_on.year != 0;
     if (days < 0) FAULT(LOANS_OVERDUE_DAYS, "无法识别：请只写天数，如 90");
+    else if (has_both_days && days > date_to_days(balance_on) - date_to_days(lent_on) + 1)
+        FAULT(LOANS_OVERDUE_DAYS, "推算的逾期起日早于放款日：请核对");
     else
         imported_entry_set(balance,
                            (struct imported_value){"overdue_days",

@@ -165,6 +165,15 @@ static bool has_payment_since(const struct motion_builder *d, const struct recal
     return false;
 }
 
+static bool has_balance_risen_since(const struct loan_calc_result *a, struct date day)
+{
+    for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++)
+        if (n->books != NULL && n->books->unexplained < 0 &&
+            n->books->balance.day >= date_to_days(day))
+            return true;
+    return false;
+}
+
 /* Sets *reason to a code for why the claim has changed, or to NULL if it has not. Interest accrued
  * since filing does not count, because the claim already asks for it. To exclude that interest, the
  * claim is recalculated as of the filed claim's cutoff date. */
@@ -177,6 +186,8 @@ static enum gz_err find_amendment_reason(struct motion_builder          *d,
     struct date   cutoff = d->day, last;
     if (date_decode(json_member_bytes(elements, "interest_until"), &last) == GZ_OK)
         cutoff = date_of_days(date_to_days(last) + 1);
+    *reason = "recount";
+    if (has_balance_risen_since(&now->claim.calculation, cutoff)) return GZ_OK;
     *reason = now->only_costs_remain ? "cleared" : "paid";
     if (has_payment_since(d, now, cutoff)) return GZ_OK;
     TRY(suit_recalculate_until(d, cutoff, &then));
