@@ -8,6 +8,7 @@
 #include "litigation/lenient_text_compare.h"
 #include "litigation/loan/loan_note.h"
 #include "litigation/memory_pool.h"
+#include "litigation/person_identity.h"
 #include "litigation/suit_field_schema.h"
 
 /* A record of the kind that is being matched. "Reported" means by anything but an import. */
@@ -55,12 +56,6 @@ static enum number_match compare_numbers(const struct matching *m, const struct 
     const struct bytes one = text_of(m, a, field), other = text_of(m, b, field);
     if (one.n == 0 || other.n == 0) return NOT_COMPARABLE;
     return id_numbers_match(one, other) ? AGREE : DIFFER;
-}
-
-static bool have_one_name(const struct matching *m, const struct candidate *a,
-                          const struct candidate *b, const char *field)
-{
-    return texts_compare_leniently(text_of(m, a, field), text_of(m, b, field)) != TEXTS_DIFFER;
 }
 
 static bool are_of_one_note(const struct matching *m, const struct candidate *a,
@@ -115,13 +110,17 @@ static void prefer_reported(struct matching *m, struct candidate *imported,
 
 /* --- contracts and parties -------------------------------------------------------------------- */
 
-/* A firm stays the same when its head changes. */
-static bool have_one_borrower(const struct matching *m, const struct candidate *a,
-                              const struct candidate *b)
+static struct person_identity borrower_of(const struct matching *m, const struct candidate *c)
 {
-    enum number_match numbers = compare_numbers(m, a, b, "borrower.credit_code");
-    if (numbers == NOT_COMPARABLE) numbers = compare_numbers(m, a, b, "borrower.id_number");
-    return numbers == NOT_COMPARABLE ? have_one_name(m, a, b, "borrower.name") : numbers == AGREE;
+    return (struct person_identity){text_of(m, c, "borrower.name"),
+                                    text_of(m, c, "borrower.id_number"),
+                                    text_of(m, c, "borrower.credit_code")};
+}
+
+static struct person_identity party_of(const struct matching *m, const struct candidate *c)
+{
+    return (struct person_identity){text_of(m, c, "name"), text_of(m, c, "id_number"),
+                                    text_of(m, c, "credit_code")};
 }
 
 /* What was signed after the imported contract had begun is a supplementary agreement. */
@@ -131,7 +130,8 @@ static bool are_one_contract(const struct matching *m, const struct candidate *i
     const int64_t signed_on = number_of(m, reported, LOAN_OCCURRED_AT);
     const bool    is_later = signed_on > number_of(m, imported, LOAN_OCCURRED_AT) &&
                           signed_on > number_of(m, imported, LOAN_TERM_START);
-    return !is_later && have_one_borrower(m, imported, reported);
+    return !is_later && person_identity_compare(borrower_of(m, imported),
+                                                borrower_of(m, reported)) != PERSONS_DIFFER;
 }
 
 static bool is_main_borrower(const struct matching *m, const struct candidate *c)
@@ -148,15 +148,13 @@ static bool are_one_party(const struct matching *m, const struct candidate *impo
 {
     const bool         are_main = is_main_borrower(m, imported) && is_main_borrower(m, reported);
     const struct bytes collateral = text_of(m, imported, "security.object");
-    const enum number_match code = compare_numbers(m, imported, reported, "credit_code");
-    const enum number_match id = compare_numbers(m, imported, reported, "id_number");
     if (!are_main && !bytes_eq(text_of(m, imported, "role"), text_of(m, reported, "role")))
         return false;
     if (collateral.n > 0 && !bytes_eq(collateral, text_of(m, reported, "security.object")))
         return false;
-    if (code != NOT_COMPARABLE) return code == AGREE;
-    if (id == DIFFER) return false;
-    return (id == AGREE && are_main) || have_one_name(m, imported, reported, "name");
+    const enum person_match match =
+        person_identity_compare(party_of(m, imported), party_of(m, reported));
+    return match == PERSONS_SAME || (match == PERSONS_UNKNOWN && are_main);
 }
 
 /* --- drawdowns -------------------------------------------------------------------------------- */

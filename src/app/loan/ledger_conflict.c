@@ -8,7 +8,7 @@
 #include "base/folded_number.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
-#include "litigation/lenient_text_compare.h"
+#include "litigation/person_identity.h"
 
 #define EACH_RECORD(r, f)                                                                          \
     for (const struct voucher_record *r = (f)->rows.records;                                       \
@@ -16,11 +16,8 @@
 
 /* --- comparing persons with the ledger -------------------------------------------------------- */
 
-struct identity {
-    struct bytes name, id_number, credit_code;
-};
-
-static struct identity identity_in(const struct loan_facts *f, const struct voucher_record *r)
+static struct person_identity identity_in(const struct loan_facts     *f,
+                                          const struct voucher_record *r)
 {
     static const char *const fields[][3] = {
         {"borrower.name", "borrower.id_number", "borrower.credit_code"},
@@ -29,20 +26,19 @@ static struct identity identity_in(const struct loan_facts *f, const struct vouc
     const size_t row = bytes_eq(r->kind, BYTES_LIT("loan.contract")) ? 0
                        : bytes_eq(r->kind, BYTES_LIT("loan.party"))  ? 1
                                                                      : 2;
-    return (struct identity){loan_field_value(f, r, fields[row][0]),
-                             loan_field_value(f, r, fields[row][1]),
-                             loan_field_value(f, r, fields[row][2])};
+    return (struct person_identity){loan_field_value(f, r, fields[row][0]),
+                                    loan_field_value(f, r, fields[row][1]),
+                                    loan_field_value(f, r, fields[row][2])};
 }
 
-/* Numbers decide where both sides have one of the same type. Only then do names not count. */
-static bool is_same_person(const json_t *in_ledger, struct identity who)
+/* A doubt makes nobody another borrower, unless the record does not even name him. */
+static bool may_be_party(const json_t *in_ledger, struct person_identity who)
 {
-    const struct bytes id = json_member_bytes(in_ledger, "id_number");
-    const struct bytes code = json_member_bytes(in_ledger, "credit_code");
-    if (id.n > 0 && who.id_number.n > 0) return id_numbers_match(id, who.id_number);
-    if (code.n > 0 && who.credit_code.n > 0) return id_numbers_match(code, who.credit_code);
-    return who.name.n > 0 &&
-           texts_compare_leniently(who.name, json_member_bytes(in_ledger, "name")) != TEXTS_DIFFER;
+    const enum person_match match = person_identity_compare(
+        who, (struct person_identity){json_member_bytes(in_ledger, "name"),
+                                      json_member_bytes(in_ledger, "id_number"),
+                                      json_member_bytes(in_ledger, "credit_code")});
+    return match == PERSONS_SAME || (match == PERSONS_UNKNOWN && who.name.n > 0);
 }
 
 /* `role` is NULL for any party. */
@@ -51,7 +47,7 @@ static bool ledger_names(const struct ledger_conflict *c, const char *role,
 {
     JSON_EACH(party, c->parties)
         if ((role == NULL || json_member_is(party, "role", role)) &&
-            is_same_person(party, identity_in(c->facts, r)))
+            may_be_party(party, identity_in(c->facts, r)))
             return true;
     return false;
 }
@@ -116,7 +112,7 @@ static struct question_key key_of(const char *front, struct bytes number)
 
 static struct question_key borrower_key(const struct loan_facts *f, const struct voucher_record *r)
 {
-    const struct identity who = identity_in(f, r);
+    const struct person_identity who = identity_in(f, r);
     return key_of("borrower", who.id_number.n > 0 ? who.id_number : who.credit_code);
 }
 

@@ -11,6 +11,7 @@
 #include "app/litigation/history/stopped_debt.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/record/entered_source.h"
+#include "litigation/person_identity.h"
 
 #define ON_ENFORCEMENT_COURSE (ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED))
 
@@ -66,8 +67,9 @@ const char *shared_case_author(const struct loan_history *h, const char *referen
 
 bool shared_case_is_same_party(const struct party_in_history *a, const struct party_in_history *b)
 {
-    const bool lacks_number = strcmp(a->key, a->name) == 0 || strcmp(b->key, b->name) == 0;
-    return strcmp(lacks_number ? a->name : a->key, lacks_number ? b->name : b->key) == 0;
+    return person_identity_compare(person_identity_of(bytes_str(a->name), bytes_str(a->key)),
+                                   person_identity_of(bytes_str(b->name), bytes_str(b->key))) ==
+           PERSONS_SAME;
 }
 
 bool shared_case_has_common_party(const struct case_loan *a, const struct case_loan *b)

@@ -10,6 +10,7 @@
 #include "document/imported_record.h"
 #include "host/json_path.h"
 #include "litigation/lenient_text_compare.h"
+#include "litigation/person_identity.h"
 
 #define TEXT(e, field) imported_entry_text(e, field)
 
@@ -74,22 +75,44 @@ static bool has_role(const struct loan_revision *r, const struct voucher_record 
     return loan_revision_has_or_had(r, s, "role", TEXT(e, "role"));
 }
 
+/* A sheet may repeat a name or a number that staff have corrected since. */
+static enum person_match compare_with_record(const struct loan_revision  *r,
+                                             const struct voucher_record *s,
+                                             struct person_identity       who)
+{
+    const enum person_match now = person_identity_compare(
+        who, (struct person_identity){loan_field_value(r->stored, s, "name"),
+                                      loan_field_value(r->stored, s, "id_number"),
+                                      loan_field_value(r->stored, s, "credit_code")});
+    const enum person_match at_first = person_identity_compare(
+        who, (struct person_identity){voucher_recorded(s, BYTES_LIT("name")),
+                                      voucher_recorded(s, BYTES_LIT("id_number")),
+                                      voucher_recorded(s, BYTES_LIT("credit_code"))});
+    return now > at_first ? now : at_first;
+}
+
 /* The passes of the search. A looser one sees only what the stricter ones have left. */
-enum party_likeness { SAME_NUMBER_AND_THING, SAME_NAME_AND_THING, SAME_NUMBER, PARTY_LIKENESSES };
+enum party_likeness {
+    SAME_PERSON_AND_THING,
+    SAME_NAME_AND_THING, /* the row corrects the number */
+    POSSIBLE_PERSON_AND_THING,
+    POSSIBLE_PERSON,
+    PARTY_LIKENESSES
+};
 
 static bool is_alike(const struct loan_revision *r, const struct voucher_record *s,
                      const struct imported_entry *e, enum party_likeness likeness)
 {
-    const char *number = imported_loan_party_number(e), *thing = TEXT(e, "security.object");
-    const bool  has_number = loan_revision_has_or_had(r, s, "credit_code", number) ||
-                            loan_revision_has_or_had(r, s, "id_number", number);
-    const bool lacks_thing =
+    struct person_identity who = {bytes_str(TEXT(e, "name")), bytes_str(TEXT(e, "id_number")),
+                                  bytes_str(TEXT(e, "credit_code"))};
+    const char            *thing = TEXT(e, "security.object");
+    const bool             lacks_thing =
         thing[0] == 0 || loan_field_value(r->stored, s, "security.object").n == 0;
     const bool has_thing = lacks_thing || loan_revision_has_or_had(r, s, "security.object", thing);
-    if (!has_role(r, s, e)) return false;
-    if (likeness == SAME_NUMBER_AND_THING) return has_number && has_thing;
-    if (likeness == SAME_NUMBER) return has_number;
-    return has_thing && loan_revision_has_or_had(r, s, "name", TEXT(e, "name"));
+    if (!has_role(r, s, e) || (!has_thing && likeness != POSSIBLE_PERSON)) return false;
+    if (likeness == SAME_NAME_AND_THING) who = (struct person_identity){.name = who.name};
+    const enum person_match match = compare_with_record(r, s, who);
+    return likeness < POSSIBLE_PERSON_AND_THING ? match == PERSONS_SAME : match != PERSONS_DIFFER;
 }
 
 static const struct voucher_record *match_party(struct loan_revision        *r,

@@ -12,6 +12,7 @@
 #include "host/json_ref.h"
 #include "litigation/json_value_parsers.h"
 #include "litigation/lenient_text_compare.h"
+#include "litigation/person_identity.h"
 
 const char *const loan_obligations_roles[GROUNDS] = {"borrower", "guarantor", "owner"};
 
@@ -52,9 +53,10 @@ bool loan_obligations_is_succeeded(const struct loan_obligations *o, const struc
 bool loan_obligations_is_record_of(const struct loan_facts *f, const struct voucher_record *r,
                                    const struct loan_person *p)
 {
-    return record_is_current_and_of_kind(f, r, "loan.party") &&
-           (id_numbers_match(party_id_or_credit_code(f, r), bytes_str(p->key)) ||
-            bytes_eq(loan_field_value(f, r, "name"), bytes_str(p->key)));
+    if (!record_is_current_and_of_kind(f, r, "loan.party")) return false;
+    return person_identity_compare(
+               person_identity_of(loan_field_value(f, r, "name"), party_id_or_credit_code(f, r)),
+               person_identity_of(bytes_str(p->name), bytes_str(p->key))) == PERSONS_SAME;
 }
 
 /* --- persons ---------------------------------------------------------------------------------- */

@@ -9,6 +9,7 @@
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "litigation/person_identity.h"
 
 void enforcement_claim_fini(struct enforcement_claim *c)
 {
@@ -176,13 +177,10 @@ static enum gz_err add_requests_of_loan(struct joined_claims *x, const struct mo
     return buf_add(&x->rates, buf_bytes(&rates));
 }
 
-/* One loan may know a person's identity number, and another only his name. */
-static bool are_same_person(const struct enforcement_claim *a, size_t i,
-                            const struct enforcement_claim *b, size_t k)
+static struct person_identity identity_of_respondent(const struct enforcement_claim *c, size_t i)
 {
-    const json_t *one = json_array_get(a->numbers, i), *other = json_array_get(b->numbers, k);
-    if (json_string_length(one) > 0 && json_string_length(other) > 0) return json_equal(one, other);
-    return json_equal(json_array_get(a->names, i), json_array_get(b->names, k));
+    return person_identity_of(json_string_bytes(json_array_get(c->names, i)),
+                              json_string_bytes(json_array_get(c->numbers, i)));
 }
 
 static enum gz_err add_respondent(struct enforcement_claim       *whole,
@@ -190,7 +188,8 @@ static enum gz_err add_respondent(struct enforcement_claim       *whole,
 {
     json_t *respondent = json_array_get(own->respondents, i);
     for (size_t k = 0; k < json_array_size(whole->respondents); k++)
-        if (are_same_person(own, i, whole, k))
+        if (person_identity_compare(identity_of_respondent(own, i),
+                                    identity_of_respondent(whole, k)) == PERSONS_SAME)
             return json_object_update_missing(json_array_get(whole->respondents, k), respondent) ==
                            0
                        ? GZ_OK
