@@ -192,9 +192,11 @@ static enum gz_err parse_date_field(struct form_value *v)
 
 static enum gz_err parse_time_of_day_field(struct form_value *v)
 {
-    char t[FIGURES_SIZE];
-    if (count_digits(normalise_typed_text(v->text, "", t)) != 2 || t[2] != ':' ||
-        count_digits(t + 3) != 2 || t[5] != 0 || strcmp(t, "24") > 0 || t[3] > '5')
+    char        padded[FIGURES_SIZE + 1] = "0";
+    const char *t =
+        count_digits(normalise_typed_text(v->text, "", padded + 1)) == 1 ? padded : padded + 1;
+    if (count_digits(t) != 2 || t[2] != ':' || count_digits(t + 3) != 2 || t[5] != 0 ||
+        strcmp(t, "24") > 0 || t[3] > '5')
         return form_reject_value(v, "格式应为 09:00");
     return form_set_value(v, json_string(t));
 }
