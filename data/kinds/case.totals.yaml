@@ -13,4 +13,6 @@ fields:
   - {name: claimed, label: 起诉金额, type: money, class: C2, mask: hidden, store: business, required: false}
   - {name: recovered, label: 此前已收回, type: money, class: C2, mask: hidden, store: business, required: false}
   - {name: recovered_until, label: 已收回金额的截至日, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}
+  - {name: in_year, label: 本年收回, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: in_year_until, label: 本年收回的截至日, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}
   - {name: occurred_at, label: 登记时间, type: time, class: C2, mask: none, store: business, required: true}

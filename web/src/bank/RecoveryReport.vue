@@ -28,6 +28,7 @@ import {
   STOPPED,
   ADJUSTMENTS,
   IN_KIND,
+  LEDGER,
   buildFigureCells,
   figureToExportColumn,
   linkToFigureEvents,
@@ -71,20 +72,21 @@ const today = computed(() => session.value!.today)
 const period = computed(
   () => report.value && `${longDate(report.value.from)}至${longDate(report.value.to)}`,
 )
-const title = computed(() =>
-  report.value ? `期间收回 ${formatRecoveryFigure(report.value.total, 'all_cash')} 元` : '清收报表',
-)
+const title = computed(() => {
+  const total = report.value?.total
+  if (!total) return '清收报表'
+  if (total.unknown_cash && !total.all_cash) return '期间收回不详'
+  return `期间收回${total.unknown_cash ? '至少' : ''} ${formatRecoveryFigure(total, 'all_cash')} 元`
+})
 const columnHeadersFor = (figures: RecoveryFigureKey[]) =>
   figures.map((figure) => ({ name: FIGURE_LABELS[figure] }))
 
-const SO_FAR: RecoveryFigureKey[] = [
-  'all_cash',
-  'all_principal',
-  'filed',
-  'decided',
-  'awarded',
-  'net_fees',
-]
+const soFarColumns = computed(() =>
+  withoutUnusedColumns(
+    ['all_cash', 'unknown_cash', 'all_principal', 'filed', 'decided', 'awarded', 'net_fees'],
+    { ...report.value!.month_so_far, ...report.value!.year_so_far },
+  ),
+)
 const soFar = computed(() => {
   const { to, month_so_far, year_so_far } = report.value!
   return [
@@ -92,10 +94,20 @@ const soFar = computed(() => {
     { name: `${to.slice(0, 4)}年累计`, days: yearToDatePeriod(to), figures: year_so_far },
   ].map(({ name, days, figures }) => ({
     name,
-    cells: buildFigureCells(figures, SO_FAR, (figure) => linkToFigureEvents(days, figure)),
+    cells: buildFigureCells(figures, soFarColumns.value, (figure) =>
+      linkToFigureEvents(days, figure),
+    ),
   }))
 })
 
+/** A month can be unknown although its year is known. */
+const seen = computed((): RecoveryReportRow['figures'] =>
+  Object.assign(
+    {},
+    ...(report.value?.[grouping.value] ?? []).map((row) => row.figures),
+    report.value?.total,
+  ),
+)
 const tables = computed((): { name: string; says: string; figures: RecoveryFigureKey[] }[] => {
   const { stopped, raised, lowered, in_kind } = report.value?.total ?? {}
   if (grouping.value === 'stage')
@@ -108,7 +120,11 @@ const tables = computed((): { name: string; says: string; figures: RecoveryFigur
     ]
   const isOfOfficers = grouping.value === 'officer'
   return [
-    { name: '现金收回', says: '全部逾期贷款，按到账当日的状态分列', figures: CASH },
+    {
+      name: '现金收回',
+      says: '全部逾期贷款，按到账当日的状态分列',
+      figures: [...CASH, ...withoutUnusedColumns(LEDGER, seen.value)],
+    },
     {
       name: '诉讼案件回款',
       says: isOfOfficers ? '计入到账当日的经办人' : '按到账日统计，含已核销的案件',
@@ -127,7 +143,7 @@ const tables = computed((): { name: string; says: string; figures: RecoveryFigur
 const shown = computed(() =>
   tables.value.map((table) => ({
     ...table,
-    figures: withoutUnusedColumns(table.figures, report.value!.total),
+    figures: withoutUnusedColumns(table.figures, seen.value),
   })),
 )
 const columns = computed<ExportColumn<RecoveryReportRow>[]>(() => [
@@ -173,7 +189,7 @@ const columns = computed<ExportColumn<RecoveryReportRow>[]>(() => [
     <section class="panel so-far">
       <FigureTable
         :head="`截至${monthDay(report.to)}`"
-        :columns="columnHeadersFor(SO_FAR)"
+        :columns="columnHeadersFor(soFarColumns)"
         :rows="soFar"
         label="当月和当年"
       />
@@ -183,6 +199,9 @@ const columns = computed<ExportColumn<RecoveryReportRow>[]>(() => [
         >另有
         {{ formatRecoveryFigure(report.total, 'undated_fees') }} 元诉讼费的缴费日期不明</RouterLink
       >，未计入任何期间。
+    </p>
+    <p v-if="seen.unknown_cash || seen.ledger_cash" class="note">
+      导入前各月的收回不详。台账收回是前后两份台账的累计收回之差，不含已登记的回款；“本年收回”中月份不详的只计入全年。
     </p>
     <p v-if="report.unrated" class="note">
       {{ report.unrated }}

@@ -1,7 +1,11 @@
 // The rates, unknown sums and usual periods of the recovery report.
 import { expect, test } from 'vitest'
-import { formatPercentage } from '../../src/bank/reports/suit-report'
-import { formatRecoveryFigure, presetReportPeriods } from '../../src/bank/reports/recovery-report'
+import { RESULTS, formatColumnValue, formatPercentage } from '../../src/bank/reports/suit-report'
+import {
+  figureToExportColumn,
+  formatRecoveryFigure,
+  presetReportPeriods,
+} from '../../src/bank/reports/recovery-report'
 import { monthlyCashBars, openDebtBars, rowsOfBars } from '../../src/bank/reports/report-bars'
 
 test('a rate has two decimals and is rounded half up', () => {
@@ -15,6 +19,25 @@ test('a sum whose amounts are all unknown is not shown as zero', () => {
   expect(formatRecoveryFigure({ decided: 2, unentered: 2 }, 'awarded')).toBe('—')
   expect(formatRecoveryFigure({ filed: 1 }, 'claimed')).toBe('—')
   expect(formatRecoveryFigure({ decided: 2, unentered: 1 }, 'awarded')).toBe('0.00')
+})
+
+test('cash from before an import is unknown on the page and in the export', () => {
+  const [, exported] = figureToExportColumn('all_cash')
+  expect(exported({ figures: { unknown_cash: 3 } })).toBe('不详')
+  expect(formatRecoveryFigure({ unknown_cash: 3 }, 'all_cash')).toBe('不详')
+  expect(formatRecoveryFigure({ unknown_cash: 3, all_cash: '1000.00' }, 'all_cash')).toBe(
+    '1,000.00',
+  )
+  expect(formatRecoveryFigure({ ledger_cash: '5.00' }, 'all_principal')).toBe('不详')
+  expect(formatRecoveryFigure({}, 'all_cash')).toBe('0.00')
+  const recovered = RESULTS.find(({ figure }) => figure === 'recovered')
+  expect(formatColumnValue({ recovered: '0.00', unknown_cash: 1 }, recovered)).toBe('不详')
+  const months = { monthly_cash: ['7.00', '0.00', '0.00'], is_month_unknown: [true, true, false] }
+  expect(monthlyCashBars({ to: '2027-01-15', ...months }).series[0].amounts.slice(0, 3)).toEqual([
+    '7.00',
+    undefined,
+    '0.00',
+  ])
 })
 
 const lines = (bars) =>

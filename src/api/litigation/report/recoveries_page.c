@@ -112,8 +112,12 @@ static enum gz_err get_recoveries(void *ctx, struct page_call *call, json_t **an
         TRY(json_put(json, axis_names[axis], recovery_report_rows_json(report.lines[axis])));
     json_t *cash = json_array();
     TRY(json_put(json, "monthly_cash", cash));
-    for (int i = 0; i < 12 + r.period.to.month; i++)
+    json_t *unknown = json_array();
+    TRY(json_put(json, "is_month_unknown", unknown));
+    for (int i = 0; i < 12 + r.period.to.month; i++) {
         TRY(json_append(cash, json_string(format_fen_as_yuan(report.monthly_cash[i]).text)));
+        TRY(json_append(unknown, json_boolean(report.is_month_unknown[i])));
+    }
     *answer = json_incref(json);
     return GZ_OK;
 }

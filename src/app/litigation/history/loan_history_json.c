@@ -91,6 +91,7 @@ static const struct json_field_to_member_mapping suit_members[] = {
     OWN(suit_in_history, totals.claimed, SUM), OWN(suit_in_history, totals.recovered, SUM),
     OWN(suit_in_history, totals.recovered_until, DATE),
     OWN(suit_in_history, totals.written_off_on, DATE),
+    OWN(suit_in_history, totals.ledger.unknown_until, DATE),
     OWN(suit_in_history, judged.is_upholding_contradicted, FLAG),
     OWN(suit_in_history, costs, NUMBER), OWN(suit_in_history, payment_code, TEXT),
     OWN(suit_in_history, fee_sent.covered, NUMBER), OWN(suit_in_history, fee_sent.on, DATE),
@@ -212,6 +213,8 @@ static json_t *encode_suit(const struct suit_in_history *s)
     ENCODE_LIST(&s->fee_entered, other_fees, payment_members, json, failed);
     ENCODE_LIST(&s->fee_entered, refunds, payment_members, json, failed);
     ENCODE_LIST(&s->judged, stops, stop_members, json, failed);
+    ENCODE_LIST(&s->totals.ledger, rises, payment_members, json, failed);
+    ENCODE_LIST(&s->totals.ledger, year_rests, payment_members, json, failed);
     ENCODE_LIST(&s->judged, adjustments, adjustment_members, json, failed);
     return failed != 0 ? NULL : encode_mapped_members_as_json(suit_members, s, json_incref(json));
 }
@@ -342,6 +345,8 @@ static void decode_cached_suit(const json_t *cached, struct loan_history *h,
     suit->judgment_json = json_incref(json_object_get(cached, "judged"));
     restore_judgment_details_from_json(h, suit);
     DECODE_LIST(h, &suit->judged, stops, stop_members, cached);
+    DECODE_LIST(h, &suit->totals.ledger, rises, payment_members, cached);
+    DECODE_LIST(h, &suit->totals.ledger, year_rests, payment_members, cached);
     DECODE_LIST(h, &suit->judged, adjustments, adjustment_members, cached);
     POOL_EACH(stop, suit->judged.stops)
         if (stop->cause >= STOP_CAUSES) stop->cause = STOP_MARKED; /* from a newer release */

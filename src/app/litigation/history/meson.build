@@ -29,6 +29,7 @@ app_sources += files(
   'money_received_for_suit.c',
   'loan_debt.c',
   'loan_history.c',
+  'ledger_cash.c',
   'liable_parties_and_collateral.c',
   'repayment_settlement_store.c',
   'flag_payments_to_verify.c',

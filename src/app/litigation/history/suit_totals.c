@@ -1,6 +1,8 @@
 #include "app/litigation/history/suit_totals.h"
 
 #include "app/litigation/history/loan_history.h"
+#include "base/beijing.h"
+#include "document/imported_record.h"
 #include "litigation/suit_draft_state.h"
 
 static struct optional_amount read_amount_field(const struct loan_facts     *f,
@@ -21,15 +23,59 @@ static void read_totals_record(const struct loan_facts *f, const struct voucher_
         out->recovered.is_known = false;
 }
 
+/* The fields of a sum and of its day. */
+static const char *const        in_all_fields[] = {"recovered", "recovered_until"},
+                         *const in_year_fields[] = {"in_year", "in_year_until"};
+
+static void add_stated_total(const struct loan_facts *f, const struct voucher_record *r,
+                             const char *const *fields, struct stated_totals *list,
+                             struct memory_pool *pool)
+{
+    const struct optional_amount total = read_amount_field(f, r, fields[0]);
+    struct date                  day;
+    if (!total.is_known || date_decode(loan_field_value(f, r, fields[1]), &day) != GZ_OK) return;
+    const struct dated_sum     sum = {days_since_1970_or_zero(day), money_fen(total.sum)};
+    const struct stated_total *last = list->n == 0 ? NULL : &list->all[list->n - 1];
+    /* A record repeats the sums that it does not change. */
+    if (last != NULL && last->sum.day == sum.day && last->sum.amount == sum.amount) return;
+    ledger_cash_add_total(list, (struct stated_total){sum, !voucher_is_imported(r)}, pool);
+}
+
+static void add_cash(struct suit_recovered_payments receipts, struct dated_sums *list,
+                     struct memory_pool *pool)
+{
+    POOL_EACH(receipt, receipts) {
+        const struct dated_sum paid = {days_since_1970_or_zero(receipt->on),
+                                       payment_breakdown_total(receipt->parts)};
+        if (!receipt->is_in_kind) POOL_APPEND(pool, *list, &paid);
+    }
+}
+
+static void read_totals_of_suit(const struct loan_facts *f, struct loan_history *h,
+                                struct suit_in_history *suit)
+{
+    struct ledger_cash_input in = {0};
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        const struct voucher_record *r = &f->rows.records[i];
+        if (!bytes_equal_c_string(loan_field_value(f, r, "suit"), suit->reference)) continue;
+        if (in.imported_on == 0 && voucher_is_imported(r))
+            in.imported_on =
+                days_since_1970_or_zero(date_in_beijing((struct time){.s = r->received_ms / 1000}));
+        if (!record_is_current_and_of_kind(f, r, TOTALS_KIND)) continue;
+        read_totals_record(f, r, &suit->totals);
+        add_stated_total(f, r, in_all_fields, &in.in_all, &h->pool);
+        add_stated_total(f, r, in_year_fields, &in.in_year, &h->pool);
+    }
+    if (in.imported_on == 0) return;
+    add_cash(h->unsued_receipts, &in.payments, &h->pool);
+    POOL_EACH(any, h->suits) add_cash(any->receipts, &in.payments, &h->pool);
+    suit->totals.ledger = ledger_cash_calculate(&in, &h->pool);
+}
+
 void suit_totals_add_to_history(const struct loan_facts *f, struct loan_history *h)
 {
     POOL_EACH(suit, h->suits)
-        for (size_t i = 0; suit->is_entered && i < f->rows.records_n; i++) {
-            const struct voucher_record *r = &f->rows.records[i];
-            if (record_is_current_and_of_kind(f, r, TOTALS_KIND) &&
-                bytes_equal_c_string(loan_field_value(f, r, "suit"), suit->reference))
-                read_totals_record(f, r, &suit->totals);
-        }
+        if (suit->is_entered) read_totals_of_suit(f, h, suit);
 }
 
 int64_t suit_totals_cash_until(const struct suit_in_history *suit, struct date until)

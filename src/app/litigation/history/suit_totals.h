@@ -1,7 +1,7 @@
 /* What a suit that was not drafted here had claimed and recovered, as staff or their sheet state it
- * in the newest record of the kind case.totals. These totals change no debt, and are no cash of any
- * month. */
+ * in the newest record of the kind case.totals. These totals change no debt. */
 #pragma once
+#include "app/litigation/history/ledger_cash.h"
 #include "app/loan/loan_facts_from_records.h"
 #include "litigation/docket_to_loan_events.h"
 
@@ -11,6 +11,7 @@ struct suit_totals {
     struct optional_amount claimed;
     struct optional_amount recovered; /* from the filing up to and including `recovered_until` */
     struct date            recovered_until;
+    struct ledger_cash     ledger;
     /* Any suit's write-off (核销), from its loan's status. add_recovered_payments_to_history sets
      * both. The day is absent if none is recorded, and the evidence number is not cached. */
     struct date            written_off_on;

@@ -100,6 +100,8 @@ enum gz_err suit_figures_calculate(const struct loan_history *h, const struct su
     if (suit_last_event_of_kinds(h, reference, ON(SUPPLEMENT_DUE)) != NULL)
         values[SUIT_FIGURE_SUPPLEMENTED] = 1;
     values[SUIT_FIGURE_RECOVERED] = figure_or_absent_if_not_positive(suit_recovered_fen(suit));
+    if (suit->totals.ledger.unknown_until.year != 0 || suit->totals.ledger.rises.n > 0)
+        values[SUIT_FIGURE_UNKNOWN_CASH] = 1;
     values[SUIT_FIGURE_FEES] = figure_or_absent_if_not_positive(out->fee.paid);
     values[SUIT_FIGURE_REFUNDS] =
         figure_or_absent_if_not_positive(suit_figures_expected_refund(out, -1));

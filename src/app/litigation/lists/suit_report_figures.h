@@ -13,6 +13,7 @@ enum figure_unit { FIGURE_IN_SUITS, FIGURE_IN_FEN, FIGURE_IN_DAYS };
     X(SUITS, "suits", SUITS)                                                                       \
     X(UNPRICED, "unpriced", SUITS)                                                                 \
     X(UNRATED, "unrated", SUITS)                                                                   \
+    X(UNKNOWN_CASH, "unknown_cash", SUITS)                                                         \
     X(SUPPLEMENTED, "supplemented", SUITS)                                                         \
     X(DECIDED, "decided", SUITS)                                                                   \
     X(CLAIMED, "claimed", FEN)                                                                     \

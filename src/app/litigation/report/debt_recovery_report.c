@@ -1,5 +1,6 @@
 #include "app/litigation/report/debt_recovery_report.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -23,16 +24,31 @@ static struct report_group_key_and_name report_group_for_suit_stage(enum suit_st
     return (struct report_group_key_and_name){w.code, w.label};
 }
 
-/* The report has columns for the reporting period, for all time up to the period's end, and for
- * today. Returns a bit mask of the columns in which an event dated `on` counts. An undated event
- * counts only for today. */
-static unsigned column_date_ranges_containing_day(struct date on, struct report_period period)
+/* Returns the days of a month that lie within the period. */
+static struct report_period month_within(int month, struct report_period period)
 {
-    if (on.year == 0) return 1u << SPAN_TODAY;
-    if (days_since_1970_or_zero(on) > days_since_1970_or_zero(period.to)) return 0;
-    return 1u << SPAN_UNTIL |
-           (days_since_1970_or_zero(on) >= days_since_1970_or_zero(period.from) ? 1u << SPAN_PERIOD
-                                                                                : 0);
+    const struct date next = {(month + 1) / 12, (month + 1) % 12 + 1, 1};
+    if (month > months_since_year_zero(period.from))
+        period.from = (struct date){month / 12, month % 12 + 1, 1};
+    if (month < months_since_year_zero(period.to)) period.to = date_of_days(date_to_days(next) - 1);
+    return period;
+}
+
+static bool spans_several_days(const struct debt_recovery_event *e)
+{
+    return e->kind == RECOVERY_OF_YEAR_REST || e->kind == RECOVERY_OF_UNKNOWN_CASH;
+}
+
+/* The report has columns for the reporting period, for all time up to the period's end, and for
+ * today. Returns a bit mask of the columns in which an event counts. An undated event counts only
+ * for today. */
+static unsigned spans_of_event(const struct debt_recovery_event *e, struct report_period period)
+{
+    if (e->on.year == 0) return 1u << SPAN_TODAY;
+    const unsigned in_period = recovery_event_is_in_period(e, period) ? 1u << SPAN_PERIOD : 0;
+    if (spans_several_days(e)) return in_period;
+    if (days_since_1970_or_zero(e->on) > days_since_1970_or_zero(period.to)) return 0;
+    return 1u << SPAN_UNTIL | in_period;
 }
 
 static void accumulate_recovery_figures(const struct debt_recovery_report_figures *f,
@@ -91,17 +107,40 @@ static enum gz_err add_figures_to_report_line(struct report_accumulator         
     return GZ_OK;
 }
 
+/* Such an event can count in many months, or in a year and in none of its months. */
+static void add_long_event_to_months(struct report_accumulator                 *x,
+                                     const struct debt_recovery_event          *e,
+                                     const struct debt_recovery_report_figures *f)
+{
+    const struct date          to = x->period.to;
+    const struct report_period charted = {{to.year - 1, 1, 1}, to};
+    const int first = months_since_year_zero(x->period.from), last = months_since_year_zero(to);
+    const unsigned span = 1u << SPAN_PERIOD;
+    for (int month = first; month <= last && month <= months_since_year_zero(e->on); month++)
+        if (recovery_event_is_in_period(e, month_within(month, x->period)))
+            accumulate_recovery_figures(f, span, &x->months[month - first + 1]);
+    for (int i = 0, month = months_since_year_zero(charted.from); month <= last; i++, month++) {
+        if (!recovery_event_is_in_period(e, month_within(month, charted))) continue;
+        x->out->monthly_cash[i] += f->values[RECOVERY_ALL_CASH];
+        x->out->is_month_unknown[i] |= e->kind == RECOVERY_OF_UNKNOWN_CASH;
+        if (month == last) accumulate_recovery_figures(f, span, &x->out->month_so_far);
+    }
+    if (recovery_event_is_in_period(e, (struct report_period){{to.year, 1, 1}, to}))
+        accumulate_recovery_figures(f, span, &x->out->year_so_far);
+}
+
 static enum gz_err add_event_to_report(void *ctx, const struct debt_recovery_event *e)
 {
-    struct report_accumulator *x = ctx;
-    const struct suit_figures *suit = &e->suit->figures;
-    const unsigned             spans = column_date_ranges_containing_day(e->on, x->period);
+    struct report_accumulator                *x = ctx;
+    const struct suit_figures                *suit = &e->suit->figures;
+    const unsigned                            spans = spans_of_event(e, x->period);
     const struct debt_recovery_report_figures f = report_figures_of_recovery_event(e);
     accumulate_recovery_figures(&f, spans, &x->out->total);
     if (e->kind == RECOVERY_OF_OPEN_SUIT)
         accumulate_recovery_figures(
             &f, spans,
             &x->stages[suit->detail == DETAIL_FEE_SENT ? STAGE_FEE : suit->stage][suit->detail]);
+    if (spans_several_days(e)) add_long_event_to_months(x, e, &f);
     if ((spans & 1u << SPAN_UNTIL) != 0) {
         const int month =
             (spans & 1u << SPAN_PERIOD) == 0
@@ -175,12 +214,24 @@ struct events_behind_report_cell_collector {
     struct recovery_event_list *out;
 };
 
-static bool is_event_in_report_line(const struct debt_recovery_event *e,
-                                    enum recovery_report_grouping grouping, const char *group_key)
+static bool is_event_in_month(const struct debt_recovery_event *e, struct report_period period,
+                              const char *key)
+{
+    if (!spans_several_days(e)) return e->on.year != 0 && strcmp(month_key(e->on).text, key) == 0;
+    char        text[DATE_TEXT_SIZE];
+    struct date first;
+    (void)snprintf(text, sizeof text, "%.7s-01", key);
+    if (date_decode(bytes_str(text), &first) != GZ_OK) return false;
+    return recovery_event_is_in_period(e, month_within(months_since_year_zero(first), period));
+}
+
+static bool is_event_in_report_line(const struct debt_recovery_event  *e,
+                                    const struct recovery_report_cell *cell)
 {
     const struct suit_figures *suit = &e->suit->figures;
-    switch (grouping) {
-    case RECOVERY_BY_MONTH: return e->on.year != 0 && strcmp(month_key(e->on).text, group_key) == 0;
+    const char                *group_key = cell->group_key;
+    switch (cell->grouping) {
+    case RECOVERY_BY_MONTH: return is_event_in_month(e, cell->period, group_key);
     case RECOVERY_BY_BRANCH: return strcmp(e->suit->groups[REPORT_BRANCH].key, group_key) == 0;
     case RECOVERY_BY_OFFICER: return strcmp(e->officer.key, group_key) == 0;
     case RECOVERY_BY_STAGE:
@@ -195,10 +246,10 @@ static enum gz_err collect_event_if_in_report_cell(void *ctx, const struct debt_
     const struct events_behind_report_cell_collector *x = ctx;
     const unsigned span = 1u << recovery_figure_definitions[x->cell.figure].span;
     const struct debt_recovery_report_figures f = report_figures_of_recovery_event(e);
-    if (f.values[x->cell.figure] == 0 ||
-        (column_date_ranges_containing_day(e->on, x->cell.period) & span) == 0 ||
-        !is_event_in_report_line(e, x->cell.grouping, x->cell.group_key))
-        return GZ_OK;
+    /* A month can be unknown although its year is known. */
+    const bool needs_only_month = spans_several_days(e) && x->cell.grouping == RECOVERY_BY_MONTH;
+    if (f.values[x->cell.figure] == 0 || !is_event_in_report_line(e, &x->cell)) return GZ_OK;
+    if (!needs_only_month && (spans_of_event(e, x->cell.period) & span) == 0) return GZ_OK;
     accumulate_recovery_figures(&f, span, &x->out->total);
     POOL_APPEND(x->pool, *x->out, e);
     return pool_check_for_failed_allocation(x->pool);

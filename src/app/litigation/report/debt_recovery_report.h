@@ -30,11 +30,12 @@ struct recovery_report {
     /* The fen of cash in each month, from January of the year before that one to the period's end.
      */
     int64_t                             monthly_cash[24];
+    bool is_month_unknown[24]; /* Some suit's cash of that month is unknown. */
     /* The report's rows, grouped by month, stage, officer and so on. Months and stages are in their
      * natural order, and no month is skipped. A month's recovery rate is as of the month's end.
      * Rows for officers have no recovery rate, because a suit may change hands between filing and
      * payment. */
-    struct recovery_report_lines        lines[RECOVERY_GROUPINGS_N];
+    struct recovery_report_lines lines[RECOVERY_GROUPINGS_N];
 };
 /* Builds the report on recovered debts. The period should not reach past today, because each of its
  * months gets a line. */

@@ -49,6 +49,51 @@ static void count_open_suit(const struct suit_report_entry      *entry,
     f->values[RECOVERY_OWED_PRINCIPAL] = zero_if_absent(suit->open_principal);
 }
 
+static void count_ledger_cash(const struct debt_recovery_event    *e,
+                              struct debt_recovery_report_figures *f)
+{
+    const struct date written_off = e->suit->written_off_on;
+    const bool        is_written_off =
+        written_off.year != 0 && date_to_days(written_off) <= date_to_days(e->on);
+    f->values[RECOVERY_ALL_CASH] = f->values[RECOVERY_LEDGER_CASH] = e->amount;
+    f->values[is_written_off ? RECOVERY_WRITTEN_OFF_CASH : RECOVERY_SUED_CASH] = e->amount;
+    if (e->kind == RECOVERY_OF_YEAR_REST) f->values[RECOVERY_YEAR_CASH] = e->amount;
+}
+
+static int32_t first_day_of_year(struct date day)
+{
+    return days_since_1970_or_zero((struct date){day.year, 1, 1});
+}
+
+static bool covers_year_until(struct report_period period, struct date day)
+{
+    return days_since_1970_or_zero(period.from) <= first_day_of_year(day) &&
+           days_since_1970_or_zero(period.to) >= days_since_1970_or_zero(day);
+}
+
+/* 本年收回 makes the whole year known, and also its months if it has nothing beyond them. */
+static bool has_unknown_cash(const struct suit_report_entry *s, struct report_period period)
+{
+    const struct date until = s->ledger.unknown_until;
+    int32_t           last = days_since_1970_or_zero(until);
+    POOL_EACH(rest, s->ledger.year_rests) {
+        const struct date day = date_of_days(rest->day);
+        if (day.year == until.year && (rest->amount == 0 || covers_year_until(period, day)))
+            last = first_day_of_year(day) - 1;
+    }
+    if (last > days_since_1970_or_zero(period.to)) last = days_since_1970_or_zero(period.to);
+    return days_since_1970_or_zero(period.from) <= last &&
+           days_since_1970_or_zero(s->figures.filed_on) <= last;
+}
+
+bool recovery_event_is_in_period(const struct debt_recovery_event *e, struct report_period period)
+{
+    const int32_t day = days_since_1970_or_zero(e->on);
+    if (e->kind == RECOVERY_OF_UNKNOWN_CASH) return has_unknown_cash(e->suit, period);
+    if (e->kind == RECOVERY_OF_YEAR_REST) return covers_year_until(period, e->on);
+    return day >= days_since_1970_or_zero(period.from) && day <= days_since_1970_or_zero(period.to);
+}
+
 struct debt_recovery_report_figures report_figures_of_recovery_event(
     const struct debt_recovery_event *e)
 {
@@ -68,6 +113,9 @@ struct debt_recovery_report_figures report_figures_of_recovery_event(
                  : is_sued                  ? RECOVERY_SUED_CASH
                                             : RECOVERY_UNSUED_CASH] = f.values[RECOVERY_ALL_CASH];
         break;
+    case RECOVERY_OF_LEDGER_RISE:
+    case RECOVERY_OF_YEAR_REST: count_ledger_cash(e, &f); break;
+    case RECOVERY_OF_UNKNOWN_CASH: f.values[RECOVERY_UNKNOWN_CASH] = 1; break;
     case RECOVERY_OF_PROPERTY:
         f.values[RECOVERY_IN_KIND] = payment_breakdown_total(e->receipt->parts);
         f.values[RECOVERY_IN_KIND_PRINCIPAL] = e->receipt->parts.principal;
@@ -91,12 +139,12 @@ struct debt_recovery_report_figures report_figures_of_recovery_event(
         f.values[RECOVERY_AWARDED] = zero_if_absent(suit->values[SUIT_FIGURE_AWARDED]);
         break;
     case RECOVERY_OF_FEE:
-        f.values[e->on.year == 0 ? RECOVERY_UNDATED_FEES : RECOVERY_FEES] = e->fee;
+        f.values[e->on.year == 0 ? RECOVERY_UNDATED_FEES : RECOVERY_FEES] = e->amount;
         break;
-    case RECOVERY_OF_OTHER_FEE: f.values[RECOVERY_OTHER_FEES] = e->fee; break;
+    case RECOVERY_OF_OTHER_FEE: f.values[RECOVERY_OTHER_FEES] = e->amount; break;
     case RECOVERY_OF_REFUND:
-        f.values[RECOVERY_REFUNDED] = e->fee;
-        f.values[RECOVERY_UNPRICED_REFUNDS] = e->fee == 0;
+        f.values[RECOVERY_REFUNDED] = e->amount;
+        f.values[RECOVERY_UNPRICED_REFUNDS] = e->amount == 0;
         break;
     case RECOVERY_OF_ADJUSTMENT:
         if (e->adjustment > 0) f.values[RECOVERY_RAISED] = e->adjustment;
@@ -139,12 +187,12 @@ static enum gz_err visit_recovery_event(const struct recovery_event_visit_contex
     return x->visit(x->ctx, &e);
 }
 
-static enum gz_err visit_fees(const struct recovery_event_visit_context *x,
-                              enum debt_recovery_event_kind kind, struct dated_sums fees)
+static enum gz_err visit_sums(const struct recovery_event_visit_context *x,
+                              enum debt_recovery_event_kind kind, struct dated_sums sums)
 {
-    POOL_EACH(one, fees)
+    POOL_EACH(one, sums)
         TRY(visit_recovery_event(x, (struct debt_recovery_event){kind, .on = date_of_days(one->day),
-                                                                 .fee = one->amount}));
+                                                                 .amount = one->amount}));
     return GZ_OK;
 }
 
@@ -152,13 +200,13 @@ static enum gz_err visit_court_fee_events(const struct recovery_event_visit_cont
 {
     int64_t rest = x->suit->figures.fee.paid;
     POOL_EACH(paid, x->suit->fee_payments) rest -= paid->amount;
-    TRY(visit_fees(x, RECOVERY_OF_FEE, x->suit->fee_payments));
-    TRY(visit_fees(x, RECOVERY_OF_OTHER_FEE, x->suit->other_fees));
-    TRY(visit_fees(x, RECOVERY_OF_REFUND, x->suit->refunds));
+    TRY(visit_sums(x, RECOVERY_OF_FEE, x->suit->fee_payments));
+    TRY(visit_sums(x, RECOVERY_OF_OTHER_FEE, x->suit->other_fees));
+    TRY(visit_sums(x, RECOVERY_OF_REFUND, x->suit->refunds));
     if (rest <= 0) return GZ_OK;
     return visit_recovery_event(x, (struct debt_recovery_event){RECOVERY_OF_FEE,
                                                                 .on = x->suit->figures.fee_paid_on,
-                                                                .fee = rest});
+                                                                .amount = rest});
 }
 
 /* A new suit takes the unpaid rest out of the rate's base, which must have been put in first. */
@@ -177,7 +225,8 @@ static enum gz_err visit_suit_recovery_events(const struct recovery_event_visit_
         {RECOVERY_OF_FILING, .on = f->filed_on},
         {RECOVERY_OF_TOTALS, .on = f->rated_from},
         {RECOVERY_OF_NEW_SUIT, .on = day_when_new_suit_changes_rate(f)},
-        {RECOVERY_OF_DECISION, .on = f->decided_on}};
+        {RECOVERY_OF_DECISION, .on = f->decided_on},
+        {RECOVERY_OF_UNKNOWN_CASH, .on = x->suit->ledger.unknown_until}};
     for (size_t i = 0; i < COUNT_OF(steps); i++)
         if (steps[i].on.year != 0) TRY(visit_recovery_event(x, steps[i]));
     POOL_EACH(r, x->suit->receipts)
@@ -188,6 +237,8 @@ static enum gz_err visit_suit_recovery_events(const struct recovery_event_visit_
         TRY(visit_recovery_event(x, (struct debt_recovery_event){RECOVERY_OF_ADJUSTMENT,
                                                                  .on = date_of_days(a->day),
                                                                  .adjustment = a->amount}));
+    TRY(visit_sums(x, RECOVERY_OF_LEDGER_RISE, x->suit->ledger.rises));
+    TRY(visit_sums(x, RECOVERY_OF_YEAR_REST, x->suit->ledger.year_rests));
     if (f->is_open)
         TRY(visit_recovery_event(x, (struct debt_recovery_event){.kind = RECOVERY_OF_OPEN_SUIT}));
     return visit_court_fee_events(x);

@@ -23,6 +23,9 @@
     X(UNSUED_CASH, "unsued_cash", FEN, PERIOD)                                                     \
     X(SUED_CASH, "sued_cash", FEN, PERIOD)                                                         \
     X(WRITTEN_OFF_CASH, "written_off_cash", FEN, PERIOD)                                           \
+    X(LEDGER_CASH, "ledger_cash", FEN, PERIOD)                                                     \
+    X(YEAR_CASH, "year_cash", FEN, PERIOD)                                                         \
+    X(UNKNOWN_CASH, "unknown_cash", SUITS, PERIOD)                                                 \
     X(IN_KIND, "in_kind", FEN, PERIOD)                                                             \
     X(IN_KIND_PRINCIPAL, "in_kind_principal", FEN, PERIOD)                                         \
     X(FILED, "filed", SUITS, PERIOD)                                                               \
@@ -65,6 +68,9 @@ struct debt_recovery_report_figures {
 
 enum debt_recovery_event_kind {
     RECOVERY_OF_RECEIPT,
+    RECOVERY_OF_LEDGER_RISE, /* This and the next two come from ledger_cash.h. */
+    RECOVERY_OF_YEAR_REST,
+    RECOVERY_OF_UNKNOWN_CASH,
     RECOVERY_OF_PROPERTY,
     RECOVERY_OF_FILING,
     RECOVERY_OF_NEW_SUIT, /* the bank sued again for the unpaid rest of the debt */
@@ -84,11 +90,15 @@ struct debt_recovery_event {
     struct report_group_key_and_name officer; /* the suit's officer on the day of the event */
     const struct suit_recovered_payment
            *receipt;    /* only for RECOVERY_OF_RECEIPT and RECOVERY_OF_PROPERTY */
-    int64_t fee;        /* the fee paid or refunded, in fen; 0 if unknown */
+    int64_t amount;     /* a fee, a refund or a ledger's cash, in fen; 0 if unknown */
     int64_t adjustment; /* in fen, with its sign; only for RECOVERY_OF_ADJUSTMENT */
 };
 struct debt_recovery_report_figures report_figures_of_recovery_event(
     const struct debt_recovery_event *e);
+
+/* Whether a dated event counts in a period. A year's rest needs the year from its first day, and
+ * unknown cash only one day in common. */
+bool recovery_event_is_in_period(const struct debt_recovery_event *e, struct report_period period);
 
 struct recovery_report_input {
     /* The suits to report on, which must have been read together with their payments. The report

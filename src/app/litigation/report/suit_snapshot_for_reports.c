@@ -60,6 +60,11 @@ static void copy_receipts_and_fee_payments(const struct suit_report_figures_with
     POOL_EACH(one, from->fee_entered.other_fees) POOL_APPEND(&to->pool, s->other_fees, one);
     POOL_EACH(one, from->fee_entered.refunds) POOL_APPEND(&to->pool, s->refunds, one);
     POOL_EACH(one, from->judged.adjustments) POOL_APPEND(&to->pool, s->adjustments, one);
+    POOL_EACH(one, from->totals.ledger.rises) POOL_APPEND(&to->pool, s->ledger.rises, one);
+    POOL_EACH(one, from->totals.ledger.year_rests)
+        POOL_APPEND(&to->pool, s->ledger.year_rests, one);
+    s->ledger.unknown_until = from->totals.ledger.unknown_until;
+    s->written_off_on = from->totals.written_off_on;
 }
 
 static void note_open_case(const struct suit_report_figures_with_history *m,

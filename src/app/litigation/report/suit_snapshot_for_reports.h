@@ -46,6 +46,8 @@ struct suit_report_entry {
     struct dated_sums       fee_payments; /* the court fee payments that staff have entered */
     struct dated_sums       other_fees, refunds;
     struct debt_adjustments adjustments; /* copied with the payments */
+    struct ledger_cash      ledger;      /* likewise */
+    struct date             written_off_on;
     /* Set with the payments. Of a case's open loans, only one is in each count. */
     struct open_case_counts counts;
     const char             *case_key; /* NULL unless the suit is open and shares its case */

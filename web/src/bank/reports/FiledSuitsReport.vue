@@ -22,6 +22,7 @@ import {
   toExportColumn,
   sortedReportRows,
   formatPercentage,
+  isCashUnknown,
   buildSuitReportTable,
   RATE_BASE,
   linkToFigureSuits,
@@ -62,6 +63,7 @@ const title = computed(() => {
   } = report.value?.total ?? {}
   const share = formatPercentage(priced_recovered, rate_base)
   if (!suits) return '诉讼报表'
+  if (isCashUnknown(report.value!.total)) return share ? `收回率 ${share}%` : '收回金额不详'
   const words = priced_recovered === recovered && rate_base === claimed ? '占起诉金额的' : '收回率'
   return `已收回 ${formatYuan(recovered)} 元${share === undefined ? '' : `，${words} ${share}%`}`
 })
@@ -109,6 +111,9 @@ const columns = computed<ExportColumn<SuitReportRow>[]>(() => [
         v-else-if="report.total.rate_base !== report.total.claimed"
         :to="linkToFigureSuits(report, 'rate_base')"
         >再次起诉的债权在收回率中只计一次</RouterLink
+      >
+      <span v-if="report.total.unknown_cash"
+        >{{ report.total.unknown_cash }} 件导入案件的“收回”只含逐笔登记的回款。</span
       >
       <span v-if="report.total.recovered_before"
         >收回率另含此前已收回的 {{ formatYuan(report.total.recovered_before) }} 元。</span

@@ -57,9 +57,20 @@ const RECEIPTS: EventListLayout = {
   openedByFigures: ['receipts', ...PARTS],
   sumColumns: PARTS,
 }
-const ALL_RECEIPTS = { ...RECEIPTS, openedByFigures: CASH, sumColumns: CASH }
+const ALL_RECEIPTS: EventListLayout = {
+  ...RECEIPTS,
+  openedByFigures: [...CASH, 'ledger_cash', 'year_cash'],
+  sumColumns: [...CASH, 'ledger_cash', 'year_cash'],
+}
 const LISTS: EventListLayout[] = [
   ALL_RECEIPTS,
+  {
+    name: '收回不详的案件',
+    countUnit: '件',
+    dateHeader: '不详至',
+    openedByFigures: ['unknown_cash'],
+    sumColumns: ['all_cash'],
+  },
   {
     name: '起诉明细',
     countUnit: '件',
@@ -141,7 +152,7 @@ const DAY: ExportColumn<EventOrTotalRow>[] = list.dateHeader
   ? [[list.dateHeader, (row) => row.on, 'date']]
   : []
 const OF_RECEIPT: ExportColumn<EventOrTotalRow>[] = [
-  ['款项类型', (row) => row.receipt?.way],
+  ['款项类型', (row) => row.receipt?.way ?? (row.suit && '台账收回')],
   ['付款人', (row) => row.receipt?.payer],
   ['抵充依据', paymentAllocationBasis],
   ['核心交易流水号', (row) => row.receipt?.number],
@@ -225,6 +236,7 @@ const COLUMNS: ExportColumn<EventOrTotalRow>[] = [
               按{{ paymentAllocationBasis(row) }}抵充
             </p>
           </td>
+          <td v-else-if="isOfReceipts">台账收回</td>
           <td v-else-if="row.progress" class="nowrap">
             <StatusBadge :tone="row.progress.tone" plain>{{
               caseStageLabel(row.progress)

@@ -4,6 +4,7 @@ import type { ExportColumn } from '../../common/list-export'
 import {
   withDisplayNames,
   formatPercentage,
+  UNKNOWN,
   type FigureTableRow,
   type ReportPeriod,
 } from './suit-report'
@@ -25,6 +26,9 @@ export const FIGURE_LABELS: Record<RecoveryFigureKey, string> = {
   sued_cash: '已诉（元）',
   written_off_cash: '已核销（元）',
   all_principal: '收回本金（元）',
+  ledger_cash: '其中台账收回（元）',
+  year_cash: '其中月份不详（元）',
+  unknown_cash: '收回不详（件）',
   cash: '收回（元）',
   principal: '本金（元）',
   interest: '利息（元）',
@@ -70,6 +74,7 @@ export const CASH: RecoveryFigureKey[] = [
   'written_off_cash',
   'all_principal',
 ]
+export const LEDGER: RecoveryFigureKey[] = ['ledger_cash', 'year_cash', 'unknown_cash']
 export const FEES: RecoveryFigureKey[] = [
   'fees',
   'other_fees',
@@ -84,6 +89,7 @@ export const IN_KIND: RecoveryFigureKey[] = ['in_kind', 'in_kind_principal']
 export const ADJUSTMENTS: RecoveryFigureKey[] = ['raised', 'lowered']
 
 const COUNTS: RecoveryFigureKey[] = [
+  'unknown_cash',
   'unpriced_refunds',
   'stopped',
   'receipts',
@@ -104,6 +110,14 @@ const EVENT_COUNTS_BY_SUM: Partial<
   owed: ['uncounted', 'open'],
   owed_principal: ['uncounted', 'open'],
 }
+const SPLIT_CASH: RecoveryFigureKey[] = ['all_principal', 'principal', 'interest', 'costs']
+const WHOLE_CASH: RecoveryFigureKey[] = ['all_cash', 'sued_cash', 'written_off_cash', 'cash']
+/** Cash from before an import is unknown, and so is the split of what only a ledger shows. */
+const mayLackCash = (figures: RecoveryFigures, figure: RecoveryFigureKey) =>
+  SPLIT_CASH.includes(figure)
+    ? figures.unknown_cash || figures.ledger_cash
+    : WHOLE_CASH.includes(figure) && figures.unknown_cash
+
 export const recoveryFigureValue = (
   figures: RecoveryFigures,
   figure: RecoveryFigureKey,
@@ -114,6 +128,7 @@ export const recoveryFigureValue = (
   // A filed suit lacks a claimed amount only if it was drafted outside this system. The amount is
   // then unknown, not zero.
   if (figure === 'claimed' && figures.filed) return figures.claimed
+  if (mayLackCash(figures, figure)) return figures[figure] ?? UNKNOWN
   return figures[figure] ?? (COUNTS.includes(figure) ? 0 : '0.00')
 }
 export const formatRecoveryFigure = (
@@ -121,7 +136,9 @@ export const formatRecoveryFigure = (
   figure: RecoveryFigureKey,
 ): string => {
   const value = recoveryFigureValue(figures, figure) ?? '—'
-  return typeof value === 'string' && value !== '—' ? formatYuan(value) : String(value)
+  return typeof value === 'string' && !['—', UNKNOWN].includes(value)
+    ? formatYuan(value)
+    : String(value)
 }
 export const figureToExportColumn = (
   figure: RecoveryFigureKey,
@@ -138,7 +155,9 @@ export const withoutUnusedColumns = (
   figures.filter(
     (figure) =>
       figure in total ||
-      !['excess', 'unsplit', 'unentered', 'uncounted', 'unpriced_refunds'].includes(figure),
+      !['excess', 'unsplit', 'unentered', 'uncounted', 'unpriced_refunds', ...LEDGER].includes(
+        figure,
+      ),
   )
 
 /**

@@ -9,10 +9,19 @@ export interface Bars {
   isLying?: boolean
 }
 
-/** Months before the first cash have no sum, because the bank may not have used the system yet. */
-export const monthlyCashBars = ({ to, monthly_cash: cash }: RecoveryReportData): Bars => {
+/**
+ * Months before the first cash have no sum, because the bank may not have used the system yet. Nor
+ * has a month whose only cash is unknown.
+ */
+export const monthlyCashBars = ({
+  to,
+  monthly_cash: cash,
+  is_month_unknown: unknown,
+}: RecoveryReportData): Bars => {
   const names = Array.from({ length: 12 }, (_, i) => `${i + 1}月`)
-  const known = cash.map((sum, i) => (cash.slice(0, i + 1).some(Number) ? sum : undefined))
+  const known = cash.map((sum, i) =>
+    cash.slice(unknown?.[i] ? i : 0, i + 1).some(Number) ? sum : undefined,
+  )
   const series = [0, 1].map((year) => ({
     name: `${+to.slice(0, 4) - 1 + year}年`,
     amounts: names.map((_, month) => known[year * 12 + month]),

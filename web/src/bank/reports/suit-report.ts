@@ -9,6 +9,8 @@ export type SuitFigureKey = keyof SuitReportFigures
 export type SuitReportRow = ApiSchemas['ReportLine']
 export type SuitReport = ApiSchemas['SuitReport']
 
+export const UNKNOWN = '不详'
+
 export interface ReportPeriod {
   from: string
   to: string
@@ -71,11 +73,17 @@ export const formatPercentage = (part: unknown, whole: unknown): string | undefi
   const [own = 0, all = 0] = [part, whole].map((amount) => Math.round(Number(amount ?? 0) * 100))
   return all ? (Math.round((own * 10_000) / all) / 100).toFixed(2) : undefined
 }
-const columnValue = (figures: SuitReportFigures, { figure, shareOf }: ReportColumn) =>
-  shareOf ? formatPercentage(figures[figure], figures[shareOf]) : figures[figure]
+export const isCashUnknown = ({ recovered, unknown_cash }: SuitReportFigures): boolean =>
+  !!unknown_cash && !Number(recovered)
+const columnValue = (figures: SuitReportFigures, { figure, shareOf }: ReportColumn) => {
+  if (shareOf) return formatPercentage(figures[figure], figures[shareOf])
+  return figure === 'recovered' && isCashUnknown(figures) ? UNKNOWN : figures[figure]
+}
 export const formatColumnValue = (figures: SuitReportFigures, column: ReportColumn): string => {
   const value = columnValue(figures, column) ?? '—'
-  return column.type && value !== '—' ? formatYuan(String(value)) : String(value)
+  return column.type && value !== '—' && value !== UNKNOWN
+    ? formatYuan(String(value))
+    : String(value)
 }
 /**
  * Whether any suits contribute to a figure, so that it can link to them. A figure of zero has no
