@@ -16,6 +16,7 @@ fields:
   - {name: payee.account, label: 收款账号, type: account, class: C2, mask: card, required: true}
   - {name: rate, label: 年利率, type: rate, class: C2, mask: none, store: business, required: true}
   - {name: term.end, label: 到期日, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: true}
+  - {name: term.first_end, label: 原到期日, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}   # 展期前的到期日；不早于到期日的，视为未展期
   - {name: currency, label: 币种, type: enum, choices: [人民币], class: C1, mask: none, required: false}
   - {name: applied_at, label: 支用申请时间, type: time, class: C2, mask: none, store: business, required: false}
   - {name: approved_at, label: 审批时间, type: time, class: C2, mask: none, store: business, required: false}

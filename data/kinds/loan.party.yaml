@@ -32,6 +32,7 @@ fields:
   - {name: guarantee.each, label: 保证期间分期计算, type: enum, choices: [是, 否], class: C1, mask: none, required: false}
   - {name: guarantee.max, label: 最高债权额, type: money, positive: true, class: C2, mask: hidden, store: business, required: false}
   - {name: guarantee.title, label: 保证合同名称, type: text, max: 64, class: C1, mask: none, required: false}
+  - {name: guarantee.extended_to, label: 保证人书面同意展期至, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}
   - {name: guarantee.signed_on, label: 保证合同签订日, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}
   - {name: security.object, label: 担保物, type: text, max: 256, class: C2, mask: hidden, required: false}   # 抵押人、出质人：每件担保物、每名所有人一条记录
   - {name: security.signed_on, label: 担保合同签订日, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}

@@ -68,7 +68,7 @@ struct suit_collateral_item {
 };
 struct suit_note {
     struct bytes at, no;
-    struct date  drawn_on, due_on /* as agreed, before grace days and rest days */;
+    struct date  drawn_on, first_due_on /* if extended */, due_on /* before grace and rest days */;
     struct money amount, judged /* the principal that an earlier judgment has awarded */;
     bool         due_by_complaint; /* by this complaint, or by one served on `accelerated_on` */
     const struct suit_paid {

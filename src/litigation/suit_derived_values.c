@@ -68,10 +68,11 @@ static bool notes_have_same_interest_rates(const struct suit_claim_note *a,
 static bool has_note_with_own_term(const struct suit_facts *s)
 {
     const struct suit_note *notes = s->notes.first;
-    for (size_t i = 0; i < s->notes.n; i++)
-        if (notes[i].due_on.year != 0 &&
-            date_to_days(notes[i].due_on) != date_to_days(s->contract->to))
-            return true;
+    for (size_t i = 0; i < s->notes.n; i++) {
+        if (notes[i].due_on.year == 0) continue;
+        if (notes[i].first_due_on.year != 0) return true;
+        if (date_to_days(notes[i].due_on) != date_to_days(s->contract->to)) return true;
+    }
     return false;
 }
 

@@ -322,6 +322,7 @@ static const struct suit_field_schema  note_facts[] = {
      NEEDED(note, TEXT, no, "借据编号"),
      NEEDED(note, DATE, drawn_on, "借据发放日"),
      OPTIONAL(note, DATE, due_on, "借据到期日"),
+     OPTIONAL(note, DATE, first_due_on, "借据原到期日"),
      NEEDED(note, MONEY, amount, "借据金额", .flags = FACT_ABOVE_ZERO),
      NEEDED(note, GROUP, paid, "借据已还金额", .group = &paid_group),
      OPTIONAL(note, MONEY, judged, "前案判决的本金"),

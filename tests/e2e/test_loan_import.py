@@ -183,7 +183,7 @@ def check_second_import(bank):
     twins = [{"借据号": "JJ7001", "入账日期": str(date.today() - timedelta(1)),
               "实还金额": "50"}] * 2
     changed = repayments_of("XD-105")
-    changed[0]["实还金额"] = "1.00"
+    changed.append(changed[0] | {"实还金额": "1.00"})
     sheets = {LOANS: rows_of("XD-105", **{"投放（万元）": "31", "押品": "某处房产",
                                           "产权人": "阮青川"}),
               REPAID: [*twins, *changed]}
@@ -192,9 +192,9 @@ def check_second_import(bank):
           items["XD-101"])
     check("but no balance vouches for them", "可能重复" in str(items["XD-101"]["stops"]),
           items["XD-101"])
-    check("the note, the contract that follows it, a repayment and a security are changed",
+    check("the note and its contract are changed, and a repayment and a security added",
           sorted(changes(items["XD-105"])) == [
-              ("", "某处房产", False), (repayments_of("XD-105")[0]["实还金额"], "1.00", False),
+              ("", "1.00 元", False), ("", "某处房产", False),
               *[("300000.00", "310000.00", False)] * 2], items["XD-105"])
     bank.approve(one)
     _, items = bank.upload(sheets)

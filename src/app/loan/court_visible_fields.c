@@ -19,7 +19,8 @@ static const struct {
                       "from_note"},
     {"loan.party", "name role id_number credit_code address service_address phone person.name "
                    "enterprise.name"},
-    {"loan.drawdown", "note_no amount rate term.end repayment_method interest_day payee.name"},
+    {"loan.drawdown", "note_no amount rate term.end term.first_end repayment_method interest_day "
+                      "payee.name"},
     {"loan.repayment_plan", "note_no instalment due_date principal interest plan_version"},
     {"loan.repayment", "note_no principal interest penalty compound balance balance.interest "
                        "balance.penalty balance.compound balance.as_of channel transaction_no "

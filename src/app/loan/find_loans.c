@@ -10,6 +10,7 @@
 #include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
+#include "litigation/lenient_text_compare.h"
 #include "store/db/db_bulk.h"
 #include "store/evidence/joined_matter.h"
 #include "store/evidence/matter.h"
@@ -244,6 +245,27 @@ enum gz_err loan_search_index_update_if_writable(const struct bank *bank, struct
     const enum gz_err e = loan_search_index_update(bank, db, is_behind);
     if (e != GZ_BUSY && e != GZ_IO) return e;
     *is_behind = true;
+    return GZ_OK;
+}
+
+enum gz_err loan_search_undo_correction(const struct bank *bank, struct db *db,
+                                        struct bytes contract_no, struct buf *out)
+{
+    DEFER(wiped_buf_fini) struct buf key = {0};
+    int64_t                          ids[FIND_LOANS_MAX];
+    size_t                           n = 0;
+    TRY(normalise_for_index(contract_no, &key));
+    TRY(loan_index_find(db, lookup_hash_sought(bank, buf_bytes(&key)), ids, COUNT_OF(ids), &n));
+    for (size_t i = 0; i < n; i++) {
+        DEFER(loan_facts_fini) struct loan_facts f = {0};
+        const enum gz_err e = read_searchable_loan_records(bank, db, ids[i], &f);
+        if (e == GZ_MISSING) continue;
+        TRY(e);
+        const struct voucher_record *contract = loan_contract_or_ledger(&f);
+        if (contract != NULL &&
+            id_numbers_match(loan_field_value(&f, contract, "contract_no"), contract_no))
+            return buf_add(out, voucher_recorded(contract, BYTES_LIT("contract_no")));
+    }
     return GZ_OK;
 }
 

@@ -40,6 +40,11 @@ struct loan_search {
 enum gz_err loans_find(const struct loan_search *s, struct bytes text, bool *has_more,
                        struct buf *why);
 
+/* A loan stays under the number that was first recorded. If a correction has given a loan this
+ * contract number, this appends the first one. It checks nobody's access. */
+enum gz_err loan_search_undo_correction(const struct bank *bank, struct db *db,
+                                        struct bytes contract_no, struct buf *out);
+
 /* Indexes the next few loans that have new records. *is_behind: more loans may be waiting. */
 enum gz_err loan_search_index_update(const struct bank *bank, struct db *db, bool *is_behind);
 /* Like loan_search_index_update, for read-only requests. If the database cannot be written at the

@@ -32,6 +32,7 @@ struct debt_calculation_step {
     struct debt_interest_periods interest_periods;
     int32_t                      day; /* the date, if the step is a payment or restart */
     int64_t                      split[OWED_BALANCES]; /* what a payment takes off each balance */
+    int64_t kept_delay_interest; /* what a restart leaves beside its own sums */
 };
 /* The steps of a debt's calculation. The awarded sums and the steps add up to the debt's total. {0}
  * is an empty list. */

@@ -6,9 +6,17 @@
 
 enum restart_interest { RESTART_AS_JUDGED, RESTART_AT_NAMED_RATE, RESTART_WITHOUT_INTEREST };
 
+/* What a balance says of the delay interest up to its day. */
+enum restart_delay {
+    RESTART_DELAY_STATED,
+    RESTART_DELAY_UNKNOWN,   /* none was given, which is not zero */
+    RESTART_DELAY_AS_COUNTED /* none was given, so what has been counted until then stays */
+};
+
 struct debt_restart {
     int32_t               day;
     int64_t               balances[OWED_BALANCES];
+    enum restart_delay    delay_sum;
     enum restart_interest interest;
     struct judgment_rate  rate;          /* on the principal, for RESTART_AT_NAMED_RATE */
     struct judgment_rate  compound_rate; /* likewise on OWED_INTEREST */

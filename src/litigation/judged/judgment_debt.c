@@ -272,8 +272,16 @@ static void restart_terms(struct debt_calculation_state    *w,
     t->on_interest = (struct interest_stages){&w->restarted_stages[1], 1};
 }
 
-/* Replaces the debt with each confirmed balance up to `day`. A balance cannot contain the penalty
- * for a deadline that was missed only afterwards, so that penalty stays. */
+/* A balance cannot contain the penalty for a deadline that was missed only afterwards. */
+static bool outlasts_restart(const struct debt_calculation_state *w, const struct debt_restart *r,
+                             size_t component)
+{
+    if (component == OWED_DELAY_INTEREST) return r->delay_sum == RESTART_DELAY_AS_COUNTED;
+    return component == OWED_LATE_PENALTY && w->first_missed_day >= r->day &&
+           r->balances[component] == 0;
+}
+
+/* Replaces the debt with each confirmed balance up to `day`. */
 static void restart_until_day(struct debt_calculation_state *w, const struct judgment_debt_terms *t,
                               int32_t day)
 {
@@ -281,9 +289,10 @@ static void restart_until_day(struct debt_calculation_state *w, const struct jud
         const struct debt_restart   *r = &t->restarts.all[w->restarts_done++];
         struct debt_calculation_step step = {DEBT_STEP_RESTART, .day = r->day};
         accrue_interest_until_day(w, r->day);
+        if (r->delay_sum == RESTART_DELAY_AS_COUNTED)
+            step.kept_delay_interest = w->debt.balances[OWED_DELAY_INTEREST];
         for (size_t i = 0; i < OWED_BALANCES; i++) {
-            const bool stays =
-                i == OWED_LATE_PENALTY && w->first_missed_day >= r->day && r->balances[i] == 0;
+            const bool stays = outlasts_restart(w, r, i);
             step.split[i] = stays ? 0 : r->balances[i] - w->debt.balances[i];
             w->debt.balances[i] += step.split[i];
         }

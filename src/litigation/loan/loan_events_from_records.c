@@ -101,7 +101,10 @@ static int32_t add_drawdown_and_maturity_events(struct loan_event_derivation_sta
                                                 const struct loan_note             *n)
 {
     int32_t maturity = n->plans_n > 0 ? maturity_under_plan(n, 0) : n->maturity, from = n->drawn_on;
-    ADD_DERIVED(x, LENT, n, .on = n->drawn_on, .until = maturity);
+    const int32_t first = loan_note_first_maturity(n);
+    ADD_DERIVED(x, LENT, n, .on = n->drawn_on, .until = first < maturity ? first : maturity);
+    /* Its day is unknown. A later one might cancel an acceleration. */
+    if (first < maturity) ADD_DERIVED(x, EXTENDED, n, .on = n->drawn_on, .until = maturity);
     for (size_t i = 1; i < n->plans_n; i++) {
         const int32_t day = n->plans[i].day > from ? n->plans[i].day : from;
         const int32_t planned = maturity_under_plan(n, i);
@@ -255,7 +258,8 @@ static void add_events_of_uncalculable_loan_note(struct loan_event_derivation_st
                                                  struct bytes                        note_number)
 {
     const int32_t          end = (int32_t)loan_entry_numeric_value(e, LOAN_TERM_END);
-    const struct loan_note n = {.no = note_number,
+    const struct loan_note n = {.drawdown = e->kind == LOAN_KIND_DRAWDOWN ? e : NULL,
+                                .no = note_number,
                                 .normalised_no =
                                     loan_normalise_document_number(x->calculation, note_number),
                                 .drawn_on = e->day > 0 ? e->day : end,

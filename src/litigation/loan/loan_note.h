@@ -109,6 +109,8 @@ static inline int64_t loan_sums_total(struct loan_sums s)
     return s.principal + s.interest + s.penalty + s.compound;
 }
 int32_t          loan_note_all_due_day(const struct loan_note *n); /* by maturity or acceleration */
+/* Returns the maturity before an extension that the drawdown states, or LOAN_NEVER. */
+int32_t          loan_note_first_maturity(const struct loan_note *n);
 /* Whether a balance of the bank's that includes the newest repayment was compared with ours. */
 bool             loan_note_has_current_balance(const struct loan_note *n);
 /* Returns a repayment record's principal, interest, penalty interest and compound interest. */

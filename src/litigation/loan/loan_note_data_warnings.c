@@ -108,7 +108,8 @@ static bool is_maturity_postponed(const struct loan_calculation *c, const struct
 {
     for (size_t i = 0; i < c->postponed_ends_n; i++)
         if (c->postponed_ends[i] == n->maturity) return true;
-    return false;
+    return loan_note_first_maturity(n) != LOAN_NEVER &&
+           n->maturity < loan_entry_day(n->drawdown, LOAN_TERM_END);
 }
 
 static void report_payments_by_guarantor(struct loan_calculation *c, const struct loan_note *n)

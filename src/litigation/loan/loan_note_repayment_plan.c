@@ -225,6 +225,14 @@ static enum gz_err list_interest_days(struct loan_calculation *c, struct loan_no
 
 /* --- a note's schedule ------------------------------------------------------------------------ */
 
+int32_t loan_note_first_maturity(const struct loan_note *n)
+{
+    if (n->drawdown == NULL || !loan_entry_has_field(n->drawdown, LOAN_TERM_FIRST_END))
+        return LOAN_NEVER;
+    const int32_t first = loan_entry_day(n->drawdown, LOAN_TERM_FIRST_END);
+    return first < loan_entry_day(n->drawdown, LOAN_TERM_END) ? first : LOAN_NEVER;
+}
+
 /* Sets the note's maturity. Principal that no plan covers is due on that day. */
 static void set_note_maturity(struct loan_calculation *c, struct loan_note *n)
 {
@@ -240,7 +248,7 @@ static void set_note_maturity(struct loan_calculation *c, struct loan_note *n)
             repayment_method_from_bank_text(note_recorded_repayment_method(c, n)).court_form_label,
             BYTES_LIT(REPAID_AT_ONCE)))
         LOAN_REPORT(c, NO_PLAN, .note = n, .message_args = {n->no});
-    if (n->maturity > end)
+    if (n->maturity > end || n->maturity > loan_note_first_maturity(n))
         LOAN_REPORT(c, EXTENDED, .note = n,
                     .message_args = {n->no, loan_format_day(c, n->maturity)});
     append_or_merge_instalment(

@@ -73,6 +73,7 @@ static const struct {
     FIELD(SERVICE_ADDRESS, "service_address", AS_TEXT),
     FIELD(STATUS, "status", AS_TEXT),
     FIELD(TERM_END, "term.end", AS_DATE),
+    FIELD(TERM_FIRST_END, "term.first_end", AS_DATE),
     FIELD(TERM_START, "term.start", AS_DATE),
     FIELD(TRANSACTION_NO, "transaction_no", AS_TEXT),
     FIELD(UNSPLIT, "unsplit", AS_MONEY),
@@ -95,7 +96,7 @@ const struct loan_record_kind_schema loan_kinds[LOAN_KINDS] = {
     [LOAN_KIND_DRAWDOWN] = {"loan.drawdown",
                             BIT(OCCURRED_AT) | BIT(NOTE_NO) | BIT(AMOUNT) | BIT(RATE) |
                                 BIT(TERM_END),
-                            BIT(REPAYMENT_METHOD) | BIT(INTEREST_DAY)},
+                            BIT(REPAYMENT_METHOD) | BIT(INTEREST_DAY) | BIT(TERM_FIRST_END)},
     [LOAN_KIND_PLAN] = {"loan.repayment_plan",
                         BIT(OCCURRED_AT) | BIT(NOTE_NO) | BIT(INSTALMENT) | BIT(DUE_DATE) |
                             BIT(PRINCIPAL) | BIT(INTEREST),

@@ -61,8 +61,8 @@ struct confirmed_balance confirmed_balance_of_entry(const struct suit_in_history
         r->balances[i] = balance_fen(entry, confirmed_balance_components[i].key);
         b.total += r->balances[i];
     }
-    b.lacks_delay_interest =
-        balance_text(entry, confirmed_balance_components[OWED_DELAY_INTEREST].key)[0] == 0;
+    if (balance_text(entry, confirmed_balance_components[OWED_DELAY_INTEREST].key)[0] == 0)
+        r->delay_sum = RESTART_DELAY_UNKNOWN;
     find_gaps_of_ledger(&b);
     b.is_unreadable =
         r->interest == RESTART_AT_NAMED_RATE &&
@@ -156,6 +156,14 @@ struct operative_part *confirmed_balance_stand_in(struct loan_history          *
     return p;
 }
 
+/* Few ledgers have delay interest, and an empty cell erases nothing. A balance of zero still ends
+ * the debt. */
+static bool keeps_counted_delay_interest(const struct confirmed_balance *b)
+{
+    return b->restart.delay_sum == RESTART_DELAY_UNKNOWN && b->total > 0 &&
+           strcmp(b->entry->entered.reason, BALANCE_FROM_SHEET) == 0;
+}
+
 void confirmed_balance_apply_all(struct loan_history *h, struct suit_in_history *suit)
 {
     struct debt_restarts *restarts = &suit->judged.terms.restarts;
@@ -167,6 +175,8 @@ void confirmed_balance_apply_all(struct loan_history *h, struct suit_in_history 
         if (b->approval == NULL || b->restart.day < confirmed_balance_first_day(h, suit)) continue;
         while (restarts->n > 0 && restarts->all[restarts->n - 1].day >= b->restart.day)
             restarts->n--;
+        if (restarts->n > 0 && keeps_counted_delay_interest(b))
+            b->restart.delay_sum = RESTART_DELAY_AS_COUNTED;
         POOL_APPEND(&h->pool, *restarts, &b->restart);
         suit->judged.balance = b;
         suit->judged.is_unreadable |= b->is_unreadable;

@@ -18,13 +18,13 @@ struct confirmed_balance {
     const struct judgment_entry *entry, *approval;
     struct debt_restart          restart;
     const char                  *rate_text, *compound_text;
-    bool                         is_unreadable;        /* a named rate cannot be parsed */
-    bool                         lacks_delay_interest; /* none was given, which is not zero */
+    bool                         is_unreadable; /* a named rate cannot be parsed */
     /* A ledger left these open. What is unknown does not run, and the bank reserves it. */
     bool                         lacks_rate, lacks_compound_rate, lacks_rule_of_delay;
     int64_t                      total;
 };
 #define BALANCE_NO_COMPOUND "不计"
+#define BALANCE_FROM_SHEET  "依据本行案件台账" /* the reason of an imported balance */
 /* Decodes an entry of the kind ENTRY_IS_BALANCE. The result borrows from the entry and the suit. */
 struct confirmed_balance     confirmed_balance_of_entry(const struct suit_in_history *suit,
                                                         const struct judgment_entry  *entry);

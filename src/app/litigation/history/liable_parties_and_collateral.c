@@ -158,6 +158,18 @@ static const struct loan_obligation *guarantee_to_watch(const struct loan_obliga
                                                : loan_obligations_find(o, p, GROUND_GUARANTOR);
 }
 
+static struct date find_consent_to_extension(const struct loan_facts  *f,
+                                             const struct loan_person *p)
+{
+    struct date until;
+    for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
+         r++)
+        if (loan_obligations_is_record_of(f, r, p) &&
+            date_decode(loan_field_value(f, r, "guarantee.extended_to"), &until) == GZ_OK)
+            return until;
+    return (struct date){0};
+}
+
 static void add_person_as_party(const struct party_and_collateral_collector *x,
                                 const struct loan_person                    *p)
 {
@@ -165,6 +177,7 @@ static void add_person_as_party(const struct party_and_collateral_collector *x,
     const struct loan_obligation *promise = guarantee_to_watch(x->obligations, p);
     if (party.key[0] == 0 || find_party(x->history, party.key) != NULL) return;
     if (promise != NULL) add_guarantee_events(x, &promise->guarantee, party.key);
+    if (promise != NULL) party.consented_until = find_consent_to_extension(x->facts, p);
     if (promise != NULL && party.is_guarantor) {
         party.mode = promise->guarantee.mode;
         party.max_guarantee_fen = promise->guarantee.max_fen;

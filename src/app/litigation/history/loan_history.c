@@ -151,6 +151,11 @@ static void add_event_derived_from_records(const struct loan_facts         *f,
                            .party = bytes_str(party),
                            .is_delivered = t->kind == EVENT_DEMAND && t->is_delivered};
     if (t->until != 0) e.until = date_of_days(t->until);
+    POOL_EACH(one, h->parties) {
+        const struct bytes key = bytes_str(one->key);
+        if (t->kind == EVENT_EXTENDED && days_since_1970_or_zero(one->consented_until) >= t->until)
+            POOL_APPEND(&h->pool, e.parties, &key);
+    }
     loan_event_list_add(&h->events, e);
 }
 

@@ -14,6 +14,8 @@ struct party_in_history {
     /* The guarantee's maximum amount in fen, or 0 if it has none. The field is not stored in the
      * history's cache. */
     int64_t                               max_guarantee_fen;
+    /* The latest maturity to which a guarantor has consented in writing. It is not cached. */
+    struct date                           consented_until;
     /* The day of the last demand for payment to this party, if its delivery is unproved. */
     struct date                           unproved_on;
     /* The day of the party's death or deregistration. It is set only once a suit about the loan is

@@ -3,20 +3,32 @@
 #include "app/litigation/history/confirmed_balance.h"
 #include "base/chinese_date.h"
 
-/* No delay interest precedes the last day for payment. LAW 法释〔2014〕8号#2 */
-static bool may_precede_balance(const struct confirmed_balance *b, const struct loan_debt *d)
+/* Returns the balance from which the delay interest has been counted without a break. */
+static const struct debt_restart *start_of_count(const struct suit_in_history *suit)
 {
+    const struct debt_restarts *all = &suit->judged.terms.restarts;
+    const struct debt_restart  *r = &all->all[all->n - 1];
+    while (r->delay_sum == RESTART_DELAY_AS_COUNTED) r--;
+    return r;
+}
+
+/* No delay interest precedes the last day for payment. LAW 法释〔2014〕8号#2 */
+static bool may_precede_balance(const struct suit_in_history *suit, const struct loan_debt *d)
+{
+    const struct confirmed_balance *b = suit->judged.balance;
     if (b == NULL || b->total == 0) return false;
     if (d->is_plan_fulfilled && d->sums.total == 0) return false; /* The plan waives the rest. */
-    if (!b->lacks_delay_interest || !b->restart.has_delay) return false;
-    return d->is_in_force && days_since_1970_or_zero(d->pay_by) < b->restart.day;
+    const struct debt_restart *start = start_of_count(suit);
+    if (start->delay_sum == RESTART_DELAY_STATED || !b->restart.has_delay) return false;
+    return d->is_in_force && days_since_1970_or_zero(d->pay_by) < start->day;
 }
 
 struct date omitted_delay_last_day(const struct suit_in_history *suit, const struct loan_debt *d)
 {
-    const struct confirmed_balance *b = suit->judged.balance;
     if (d->is_delay_deferred) return d->overdue_by;
-    return may_precede_balance(b, d) ? date_of_days(b->restart.day) : (struct date){0};
+    if (!may_precede_balance(suit, d)) return (struct date){0};
+    const struct date start = date_of_days(start_of_count(suit)->day);
+    return days_since_1970_or_zero(d->overdue_by) > date_to_days(start) ? d->overdue_by : start;
 }
 
 static bool lacks_rule_of_delay(const struct suit_in_history *suit)
@@ -26,8 +38,7 @@ static bool lacks_rule_of_delay(const struct suit_in_history *suit)
 
 bool omitted_delay_is_statutory(const struct suit_in_history *suit, const struct loan_debt *d)
 {
-    return d->is_delay_deferred || may_precede_balance(suit->judged.balance, d) ||
-           lacks_rule_of_delay(suit);
+    return d->is_delay_deferred || may_precede_balance(suit, d) || lacks_rule_of_delay(suit);
 }
 
 bool omitted_delay_lacks_rate(const struct suit_in_history *suit)

@@ -58,10 +58,13 @@ static const struct sheet_column columns[CASE_COLUMNS] = {
     [COL_PAY_BY] = {"pay_by", "履行期限届满日", FIELD_DATE, 0, "2023-06-05",
         "履行期限 履行期届满日 履行截止日"},
     [COL_PAPER] = {"paper", "结案方式", FIELD_TEXT, COLUMN_EMPTY_IS_NONE, "判决",
-        "文书类型 裁判方式", .advice = "判决、调解或仲裁，未结案的留空",
+        "文书类型 裁判方式", .advice = "判决、调解、仲裁、撤诉或驳回起诉，未结案的留空",
         .words = SHEET_WORDS({"judgment", "判决 判决书 民事判决书 判决结案"},
                              {"settlement", "调解 调解书 民事调解书 调解结案"},
                              {"arbitration", "仲裁 仲裁裁决 仲裁裁决书 裁决 裁决书"},
+                             {"withdrawn", "撤诉 已撤诉 准许撤诉 准予撤诉 撤回起诉 撤诉结案"},
+                             {"deemed_withdrawn", "按撤诉处理 视为撤诉"},
+                             {"dismissed", "驳回起诉 裁定驳回 裁定驳回起诉"},
                              {"", "未结案 审理中"})},
     [COL_APPEAL_RESULT] = {"appeal_result", "二审结果", FIELD_TEXT,
         COLUMN_WEIGHTY | COLUMN_EMPTY_IS_NONE, NULL, "二审裁判结果 二审判决结果",
@@ -118,6 +121,12 @@ static const struct sheet_column columns[CASE_COLUMNS] = {
     [COL_WRITTEN_OFF] = {"written_off_on", "核销日", FIELD_DATE, COLUMN_LENIENT, NULL,
         "核销日期 核销时间"},
     [COL_MEMO] = {"memo", "备注", FIELD_TEXT, COLUMN_LENIENT | COLUMN_FREE_TEXT},
+    [COL_RECOVERED_IN_YEAR] = {"recovered_in_year", "本年收回", FIELD_MONEY,
+        COLUMN_LENIENT | COLUMN_NONE_IS_ZERO, NULL,
+        "本年累计收回 本年已收回 本年回款 本年清收 本年现金清收 当年收回 今年收回"},
+    [COL_HEARING] = {"hearing_on", "开庭日期", FIELD_DATE, COLUMN_LENIENT, NULL,
+        "开庭日 开庭时间 下次开庭日期"},
+    [COL_HEARING_HOUR] = {"hearing_hour", "开庭时刻", FIELD_TEXT, COLUMN_LENIENT, NULL, "开庭时间"},
 };
 /* clang-format on */
 

@@ -47,6 +47,9 @@ enum case_column {
     COL_RECOVERED,
     COL_WRITTEN_OFF,
     COL_MEMO,
+    COL_RECOVERED_IN_YEAR,
+    COL_HEARING,
+    COL_HEARING_HOUR,
     CASE_COLUMNS
 };
 extern const struct sheet_kind case_sheet_kind;

@@ -118,7 +118,7 @@ static const char *kind_in_name(const char *asset)
 static void drop_freezes_without_kind(const struct gap_search *x)
 {
     size_t kept_n = 0;
-    if (GIVEN(COL_ASSETS)[0] == 0)
+    if (x->row->cells[COL_ASSETS].n == 0)
         set_aside(x, COL_FROZEN, COL_FROZEN_UNTIL, "查封财产不详：查封只存为备注，不提醒续封。");
     POOL_EACH(f, x->given->freezes) {
         const bool is_stored =
@@ -132,6 +132,12 @@ static void drop_freezes_without_kind(const struct gap_search *x)
         set_aside(x, COL_ASSETS, COL_FROZEN_UNTIL,
                   "财产种类不详：该项查封只存为备注，不提醒续封，请导入后登记。");
     x->given->freezes.n = kept_n;
+}
+
+void case_gap_set_aside_freezes(struct imported_case *given, struct stored_case *stored,
+                                struct import_row *row)
+{
+    drop_freezes_without_kind(&(struct gap_search){given, stored, row});
 }
 
 void case_gap_set_aside(struct imported_case *given, struct stored_case *stored,

@@ -7,3 +7,6 @@
  * is already there, whose values fill gaps too, or NULL. */
 void case_gap_set_aside(struct imported_case *given, struct stored_case *stored,
                         struct import_row *row);
+/* Does the same for a further row, whose freezes have just been added to the case. */
+void case_gap_set_aside_freezes(struct imported_case *given, struct stored_case *stored,
+                                struct import_row *row);

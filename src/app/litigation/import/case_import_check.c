@@ -1,6 +1,5 @@
 #include "app/litigation/import/case_import_check.h"
 
-#include "app/evidence/enter_record_by_hand.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/import/case_export.h"
 #include "app/litigation/import/case_gap.h"
@@ -8,7 +7,6 @@
 #include "app/litigation/import/case_number_check.h"
 #include "app/litigation/import/case_rules.h"
 #include "app/loan/loan_access_scope.h"
-#include "app/record/loan_number.h"
 #include "base/beijing.h"
 #include "base/folded_number.h"
 #include "host/json_ref.h"
@@ -33,30 +31,47 @@ static enum gz_err find_exported_reference(struct db *db, struct case_row *row)
     return GZ_OK;
 }
 
+/* A sheet of freezes has a row for each asset, and may repeat the case's other cells. */
+static bool only_adds_freezes(const struct import_row *row, const struct import_row *first)
+{
+    for (size_t column = COL_CONTRACT + 1; column < CASE_COLUMNS; column++) {
+        const char *own = row->cells[column].written, *known = first->cells[column].written;
+        if (own == NULL || (column >= COL_ASSETS && column <= COL_FROZEN_UNTIL)) continue;
+        if (column != COL_MEMO && (known == NULL || strcmp(own, known) != 0)) return false;
+    }
+    return row->cells[COL_ASSETS].n > 0;
+}
+
 /* An export has a row for each of a loan's suits. */
 static enum gz_err add_row(struct case_import_check *x, struct import_place place,
-                           json_t *line_by_contract)
+                           json_t *index_by_contract)
 {
     DEFER(buf_fini) struct buf key = {0};
     struct case_row            row = {place, .reference = ""};
-    int                        line;
+    int                        index;
     if (!x->source->only_adds) TRY(find_exported_reference(x->source->l->db, &row));
     TRY(folded_number_add(bytes_str(import_row_text(place.row, COL_CONTRACT)), &key));
     TRY(buf_add_all(&key, " ", row.reference));
-    const char *name = pool_copy_string(&x->pool, buf_bytes(&key));
-    if (json_unpack(line_by_contract, "{s:i}", name, &line) == 0) row.duplicate_of = (unsigned)line;
-    else TRY(json_put(line_by_contract, name, json_integer(place.row->line)));
+    const char      *name = pool_copy_string(&x->pool, buf_bytes(&key));
+    struct case_row *first =
+        json_unpack(index_by_contract, "{s:i}", name, &index) == 0 ? &x->rows.all[index] : NULL;
+    if (first != NULL && !x->source->only_adds && only_adds_freezes(place.row, first->place.row)) {
+        POOL_APPEND(&x->pool, first->further, &place);
+        return pool_check_for_failed_allocation(&x->pool);
+    }
+    if (first != NULL) row.duplicate_of = first->place.row->line;
+    else TRY(json_put(index_by_contract, name, json_integer((json_int_t)x->rows.n)));
     POOL_APPEND(&x->pool, x->rows, &row);
-    return GZ_OK;
+    return pool_check_for_failed_allocation(&x->pool);
 }
 
 enum gz_err case_import_check_open(struct case_import_check *x, const struct import_source *source)
 {
-    DEFER(json_unref) json_t *line_by_contract = json_object();
+    DEFER(json_unref) json_t *index_by_contract = json_object();
     x->source = source;
     x->rows_by_number = json_object();
     for (struct import_sheet *s = source->sheets; s < source->sheets + source->sheets_n; s++)
-        POOL_EACH(row, s->rows) TRY(add_row(x, (struct import_place){s, row}, line_by_contract));
+        POOL_EACH(row, s->rows) TRY(add_row(x, (struct import_place){s, row}, index_by_contract));
     TRY(case_number_check_rows(x));
     TRY(pool_check_for_failed_allocation(&x->pool));
     TRY(known_branches_init(&x->branches, permission_requester_unit(&source->permit)));
@@ -134,11 +149,10 @@ static void find_officer(const struct case_import_check *x, struct checked_case 
 static enum gz_err read_loan(const struct case_import_check *x, struct checked_case *c)
 {
     const struct litigation_context *l = x->source->l;
-    const char                      *contract = import_row_text(c->row->place.row, COL_CONTRACT);
     int64_t                          loan_id;
+    c->recorded_no = import_row_text(c->row->place.row, COL_CONTRACT);
     if (c->row->place.row->cells[COL_CONTRACT].n != 1) return GZ_OK;
-    enum gz_err e = loan_number_search(l->bank, l->db, BYTES_LIT(ENTERED_SOURCE),
-                                       bytes_str(contract), &loan_id);
+    enum gz_err e = import_records_find_loan(l->bank, l->db, &c->pool, &c->recorded_no, &loan_id);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     e = loan_branch_of(l->bank, l->db, loan_id, &c->lent_by);
     if (e == GZ_OK) e = stored_case_read_loan(&c->stored, l, loan_id, c->given.today);
@@ -320,27 +334,49 @@ static void withhold_memos(struct checked_case *c, struct import_change *changes
     c->memos.n = kept_n;
 }
 
+static bool is_kept_as_memo(const struct checked_case *c, const struct import_cell *cell,
+                            size_t column)
+{
+    if (cell->written == NULL) return false;
+    if (cell->set_aside != NULL) return true;
+    if (column == COL_MEMO) return cell->n > 0;
+    return (CASE_VALUE(column) & c->given.unused & CASE_HEARING_VALUES) != 0 && cell->n > 0;
+}
+
+static void collect_memos_of_row(struct checked_case *c, struct import_place place,
+                                 struct import_item *item)
+{
+    for (size_t column = 0; column < CASE_COLUMNS; column++)
+        if (is_kept_as_memo(c, &place.row->cells[column], column))
+            imported_memos_add(&c->memos, item, import_sheet_label(place.sheet, column),
+                               place.row->cells[column].written);
+    imported_memos_add(&c->memos, item, "仲裁", c->given.arbitration);
+    POOL_EACH(text, place.row->texts)
+        if (c->row->reference[0] == 0 || strcmp(text->label, EXPORTED_REFERENCE) != 0)
+            imported_memos_add(&c->memos, item, case_export_memo_label(text->label), text->text);
+}
+
 static enum gz_err collect_memos(const struct case_import_check *x, struct checked_case *c,
                                  struct import_item *item)
 {
-    const struct import_place place = c->row->place;
-    for (size_t column = 0; column < CASE_COLUMNS; column++) {
-        const struct import_cell *cell = &place.row->cells[column];
-        if (cell->written != NULL &&
-            (cell->set_aside != NULL || (column == COL_MEMO && HAS(column))))
-            imported_memos_add(&c->memos, item, import_sheet_label(place.sheet, column),
-                               cell->written);
-    }
-    imported_memos_add(&c->memos, item, "仲裁", c->given.arbitration);
-    POOL_EACH(text, place.row->texts)
-        if (text->text != c->row->reference)
-            imported_memos_add(&c->memos, item, case_export_memo_label(text->label), text->text);
+    POOL_EACH(place, item->rows) collect_memos_of_row(c, *place, item);
     if (c->stored.history == NULL) return GZ_OK;
     const size_t first = item->changes.n;
     TRY(imported_memos_compare(&c->memos, item, x->source->l, c->stored.loan_id));
     if (c->revision.stored == NULL) item->changes.n = first;
     else if (c->memos.n > 0) withhold_memos(c, &item->changes.all[first]);
     return GZ_OK;
+}
+
+static void add_freezes_of_further_rows(struct checked_case *c, struct stored_case *stored,
+                                        struct import_item *item)
+{
+    POOL_EACH(place, c->row->further) {
+        imported_case_add_freezes(&c->given, place->row);
+        case_gap_set_aside_freezes(&c->given, stored, place->row);
+        const char *cause = place->row->cells[COL_ASSETS].set_aside;
+        if (cause != NULL) add_notice(item, cause);
+    }
 }
 
 enum gz_err case_import_check_row(struct case_import_check *x, struct checked_case *c,
@@ -361,6 +397,7 @@ enum gz_err case_import_check_row(struct case_import_check *x, struct checked_ca
         return GZ_OK;
     }
     case_gap_set_aside(&c->given, is_compared ? &c->stored : NULL, c->row->place.row);
+    add_freezes_of_further_rows(c, is_compared ? &c->stored : NULL, item);
     TRY(is_compared ? compare_case(x, c, item) : check_new_case(x, c, item));
     if (is_compared || c->existing == NULL) TRY(collect_memos(x, c, item));
     if (is_compared) item->verdict = import_comparison_verdict(item);

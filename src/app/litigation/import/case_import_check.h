@@ -15,6 +15,11 @@ struct case_row {
     unsigned            duplicate_of; /* the line of an earlier row with its contract, or 0 */
     /* The totals, and the court, that another row with one of its case numbers states too. */
     case_value_set      repeated;
+    /* The later rows of its contract that only add freezes. They are part of this row's item. */
+    struct {
+        struct import_place *all;
+        size_t               n;
+    } further;
 };
 struct case_import_check {
     const struct import_source   *source;
@@ -39,8 +44,9 @@ struct checked_case {
     struct case_revision   revision;
     struct imported_memos  memos;
     struct loan_branch     lent_by;
-    const struct account  *officer;  /* the new one, or NULL */
-    const char            *existing; /* the number or reference of the loan's suit, or NULL */
+    const struct account  *officer;     /* the new one, or NULL */
+    const char            *recorded_no; /* the contract number under which its records go */
+    const char            *existing;    /* the number or reference of the loan's suit, or NULL */
 };
 /* Sets the item's verdict and changes. Faults go into c->given. Call it outside a
  * transaction. */

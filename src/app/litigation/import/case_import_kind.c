@@ -59,7 +59,7 @@ static enum gz_err list_records(const struct import_item *item, const struct imp
                    (long long)w->import_id, row->serial);
     if (c->revision.stored != NULL)
         memcpy(out->reference, c->stored.row.reference, sizeof out->reference);
-    out->list = (struct import_records){w->bank, w->now, TEXT(COL_CONTRACT),
+    out->list = (struct import_records){w->bank, w->now, c->recorded_no,
                                         .author = w->author == NULL ? "" : w->author->name};
     const struct imported_origin origin = {
         out->reference, out->reason, w->reviewer == NULL ? "" : w->reviewer->name, &c->lent_by};
@@ -180,6 +180,8 @@ static void describe_case(struct import_item *item, const json_t *same_number)
         date_decode(bytes_str(revised.values[COL_BALANCE_DAY]), &item->balance_on) == GZ_OK)
         item->bank_balance = (struct import_sum){true, money_of_fen(balance)};
     if (item->verdict != IMPORT_NEW && item->verdict != IMPORT_CHANGED) return;
+    /* A later balance keeps the delay interest that was counted, so an empty cell is no gap. */
+    if (c->stored.balance != NULL) revised.values[COL_DELAY_INTEREST] = "0";
     DEFER(json_unref) json_t *gaps = describe_gaps(&revised), *unread = describe_cells_set_aside(c);
     JSON_EACH(sentence, gaps) add_notice(item, sentence);
     JSON_EACH(sentence, unread) add_notice(item, sentence);
@@ -215,6 +217,7 @@ static enum gz_err check_case(void *state, size_t index, enum import_purpose pur
     c->row = &x->rows.all[index];
     const struct import_place place = c->row->place;
     POOL_APPEND(&item->pool, item->rows, &place);
+    POOL_EACH(further, c->row->further) POOL_APPEND(&item->pool, item->rows, further);
     TRY(case_import_check_row(x, c, item));
     item->lent_by = c->lent_by;
     item->contract_no = TEXT(COL_CONTRACT);

@@ -83,7 +83,7 @@ enum gz_err case_number_check_rows(struct case_import_check *x)
     DEFER(json_unref) json_t *first_rows = json_object();
     POOL_EACH(own, x->rows) {
         TRY(note_under_all_numbers(x, own, COL_COURT, first_rows));
-        for (size_t total = COL_CLAIMED; total <= COL_RECOVERED; total++)
+        CASE_VALUE_EACH(total, CASE_TOTALS)
             if (strpbrk(import_row_text(own->place.row, total), "123456789") != NULL)
                 TRY(note_under_all_numbers(x, own, total, first_rows));
     }
@@ -118,12 +118,12 @@ static enum gz_err find_totals_of_other_loans(const struct case_import_check *x,
 enum gz_err case_number_check_totals(const struct case_import_check *x, struct checked_case *c)
 {
     case_value_set fresh = 0, repeated = c->row->repeated;
-    for (size_t total = COL_CLAIMED; total <= COL_RECOVERED; total++)
+    CASE_VALUE_EACH(total, CASE_TOTALS)
         if (imported_case_is_above_zero(&c->given, total) &&
             import_comparison_of(TEXT(total), stored_case_value(&c->stored, total)) != VALUE_EQUAL)
             fresh |= CASE_VALUE(total);
     if (fresh != 0) TRY(find_totals_of_other_loans(x, c, &repeated));
-    for (size_t total = COL_CLAIMED; total <= COL_RECOVERED; total++) {
+    CASE_VALUE_EACH(total, CASE_TOTALS) {
         if (!(fresh & repeated & CASE_VALUE(total))) continue;
         import_sheet_set_aside(c->row->place.sheet, c->row->place.row, total, REPEATED);
         TEXT(total) = "";

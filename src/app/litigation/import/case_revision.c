@@ -5,9 +5,6 @@
 
 #define GIVEN(value)    x->given->values[value]
 #define IN_FORCE(value) x->stored->in_force.values[value]
-#define CASE_VALUE_EACH(value, set)                                                                \
-    for (size_t value = 0; (value) < CASE_VALUES; (value)++)                                       \
-        if ((set)&CASE_VALUE(value))
 
 #define ENFORCEMENT_DAYS CASE_VALUE_RANGE(COL_APPLIED, COL_ENDED)
 #define BALANCE_SUMS     CASE_VALUE_RANGE(COL_PRINCIPAL, COL_COSTS)
@@ -30,6 +27,8 @@ static const case_value_set groups[] = {
     CASE_BALANCE_VALUES,
     CASE_VALUE(COL_CLAIMED),
     CASE_VALUE(COL_RECOVERED),
+    CASE_VALUE(COL_RECOVERED_IN_YEAR),
+    CASE_HEARING_VALUES,
     CASE_VALUE(COL_WRITTEN_OFF)};
 
 struct value_comparison {
@@ -144,6 +143,26 @@ static void compare_enforcements(struct value_comparison *x)
         GIVEN(COL_END) = "";
 }
 
+/* A hearing that is over stays beside the next one, and replaces no later one. */
+static void compare_hearings(struct value_comparison *x)
+{
+    const struct iso_date_text today = iso_date_text_of(x->given->today);
+    const char                *given = GIVEN(COL_HEARING), *stored = IN_FORCE(COL_HEARING);
+    if (given[0] == 0 || stored[0] == 0) return;
+    if (strcmp(given, stored) > 0 && strcmp(stored, today.text) < 0)
+        stored_case_end_hearing(x->stored);
+    if (strcmp(given, stored) < 0 && strcmp(given, today.text) < 0)
+        GIVEN(COL_HEARING) = GIVEN(COL_HEARING_HOUR) = "";
+}
+
+/* The sum begins anew with each year. */
+static void compare_years_of_recovered_sums(struct value_comparison *x, const char *day)
+{
+    const char *until = x->stored->in_year_until;
+    if (strcmp(day, until) < 0) GIVEN(COL_RECOVERED_IN_YEAR) = "";
+    else if (strncmp(day, until, strlen("2026")) != 0) IN_FORCE(COL_RECOVERED_IN_YEAR) = "";
+}
+
 static bool is_later_balance(const struct value_comparison *x)
 {
     return strcmp(GIVEN(COL_BALANCE_DAY), IN_FORCE(COL_BALANCE_DAY)) > 0;
@@ -230,6 +249,7 @@ static struct imported_case apply_values(const struct value_comparison *x, case_
     struct imported_case c = imported_case_empty(x->given->pool, x->given->today);
     memcpy(c.values, x->stored->in_force.values, sizeof c.values);
     if (changed & CASE_VALUE(COL_BALANCE_DAY)) changed |= BALANCE_SUMS;
+    if (changed & CASE_VALUE(COL_HEARING)) changed |= CASE_HEARING_VALUES;
     CASE_VALUE_EACH(value, changed) c.values[value] = GIVEN(value);
     if (!imported_case_has_ended_enforcement(&c) && !(changed & CASE_VALUE(COL_ENDED)))
         c.values[COL_ENDED] = "";
@@ -237,12 +257,12 @@ static struct imported_case apply_values(const struct value_comparison *x, case_
 }
 
 /* A later balance states every sum anew. A sum that it left blank could be neither carried on nor
- * taken for zero. */
+ * taken for zero. Only delay interest is counted on (confirmed_balance.h). */
 static void check_new_balance(const struct value_comparison *x, struct imported_case *c)
 {
     if (GIVEN(COL_BALANCE_DAY)[0] == 0)
         imported_case_fault(c, COL_BALANCE_DAY, "未填写：修改余额或利率的，请写明基准日");
-    CASE_VALUE_EACH(sum, is_later_balance(x) ? BALANCE_SUMS : 0)
+    CASE_VALUE_EACH(sum, is_later_balance(x) ? BALANCE_SUMS & ~CASE_VALUE(COL_DELAY_INTEREST) : 0)
         if (GIVEN(sum)[0] == 0 && imported_case_is_above_zero(&x->stored->in_force, sum))
             imported_case_fault(c, sum,
                                 "未填写：此前的余额有此项，请填写新基准日的金额，没有的填 0");
@@ -294,6 +314,13 @@ static void list_differences(const struct value_comparison *x)
             (struct import_change){.before = IN_FORCE(value), GIVEN(value), x->conflicts[value]});
 }
 
+static size_t count_routine_changes(const struct value_comparison *x, case_value_set changed)
+{
+    if (IN_FORCE(COL_BALANCE_DAY)[0] == 0 || !is_later_balance(x)) return 0;
+    if (import_comparison_is_higher(GIVEN(COL_PRINCIPAL), IN_FORCE(COL_PRINCIPAL))) return 0;
+    return (size_t)__builtin_popcountll(changed & CASE_VALUE_RANGE(COL_BALANCE_DAY, COL_COSTS));
+}
+
 static void warn_of_void_balance(const struct value_comparison *x, const struct case_revision *r)
 {
     const case_value_set decisions = CASE_VALUE(COL_DECIDED) | CASE_VALUE(COL_APPEAL_DECIDED);
@@ -301,7 +328,8 @@ static void warn_of_void_balance(const struct value_comparison *x, const struct 
     bool                 is_void = false;
     CASE_VALUE_EACH(decided, r->changed & decisions)
         is_void |= day[0] != 0 && strcmp(day, r->revised.values[decided]) < 0;
-    if (is_void) add_notice(x, "裁判晚于余额基准日，原余额不再适用：请填写裁判之后的余额。");
+    if (is_void && !imported_case_is_dropped(&r->revised))
+        add_notice(x, "裁判晚于余额基准日，原余额不再适用：请填写裁判之后的余额。");
 }
 
 static void warn_of_revoked_end(const struct value_comparison *x, const struct case_revision *r)
@@ -320,11 +348,14 @@ struct case_revision case_revision_of_stored(struct imported_case *given, struct
     if (suit_reference_is_imported(s->row.reference)) compare_enforcements(&x);
     struct case_revision r = {s, .recovered_until = day_of_recovered_sum(given),
                               .is_row_outdated = x.is_row_outdated};
+    compare_hearings(&x);
+    compare_years_of_recovered_sums(&x, r.recovered_until);
     forget_earlier_sums(&x);
     find_conflicts(&x);
     withhold_dependent_changes(&x);
     list_differences(&x);
     r.changed = accepted_values(&x);
+    item->routine_changes_n = count_routine_changes(&x, r.changed);
     r.revised = check_changes(&x, r.changed);
     POOL_EACH(fault, r.revised.faults)
         imported_case_fault(given, fault->column, "%s", fault->cause);

@@ -117,6 +117,8 @@ static void check_results(struct imported_case *c)
 {
     if (HAS(COL_ENDED) && HAS(COL_END) && !imported_case_has_ended_enforcement(c))
         FAULT(COL_ENDED, "执行尚未结束：请留空；因和解而终结执行的，“执行结果”请填“终结执行”");
+    if (imported_case_is_dropped(c) && (imported_case_is_final(c) || HAS(COL_APPEAL_RESULT)))
+        FAULT(COL_PAPER, "已撤诉或驳回起诉，但填有生效、二审或执行的内容：请核对");
     if (imported_case_is_settlement(c) && HAS(COL_APPEAL_RESULT))
         FAULT(COL_PAPER, "调解书不能上诉：此列请填一审的结案方式");
 }
@@ -139,7 +141,7 @@ static void check_balance(struct imported_case *c)
     for (size_t sum = COL_PRINCIPAL; sum <= COL_COSTS; sum++)
         if (strcmp(TEXT(COL_END), "执行完毕") == 0 && ABOVE_ZERO(sum))
             FAULT(COL_END, "已执行完毕，但仍有余额：请核对");
-    if (!HAS(COL_PRINCIPAL)) return;
+    if (!HAS(COL_PRINCIPAL) || imported_case_is_dropped(c)) return;
     require_order(c, HAS(COL_DECIDED) ? COL_DECIDED : COL_EFFECTIVE, COL_BALANCE_DAY);
     require_order(c, COL_APPEAL_DECIDED, COL_BALANCE_DAY);
 }

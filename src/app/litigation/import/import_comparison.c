@@ -28,6 +28,14 @@ enum import_difference import_comparison_of(const char *given, struct import_val
     return stored[0] == 0 ? VALUE_ADDED : VALUE_CHANGED;
 }
 
+bool import_comparison_is_higher(const char *given, const char *in_force)
+{
+    struct money now, before;
+    return money_decode(bytes_str(given), &now) == GZ_OK &&
+           money_decode(bytes_str(in_force), &before) == GZ_OK &&
+           money_fen(now) > money_fen(before);
+}
+
 const char *import_comparison_conflict(enum import_setter setter)
 {
     return setter == SET_BY_FEED ? "以来源系统或法院的记录为准，不覆盖：有误的请其更正"
@@ -54,6 +62,11 @@ enum import_verdict import_comparison_verdict(const struct import_item *item)
     POOL_EACH(change, item->changes)
         if (change->conflict == NULL) return IMPORT_CHANGED;
     return item->changes.n > 0 ? IMPORT_CONFLICT : IMPORT_EQUAL;
+}
+
+bool import_comparison_is_routine(const struct import_item *item)
+{
+    return item->verdict == IMPORT_CHANGED && item->routine_changes_n == item->changes.n;
 }
 
 /* A correction has the source of the record that it corrects, so only its system tells who made

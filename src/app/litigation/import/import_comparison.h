@@ -20,6 +20,8 @@ enum import_difference { VALUE_EQUAL, VALUE_ADDED, VALUE_CHANGED, VALUE_IN_CONFL
 
 /* An empty cell is equal to anything, so it erases nothing. Decimals compare by their worth. */
 enum import_difference import_comparison_of(const char *given, struct import_value in_force);
+/* Whether both texts are sums, and the given one is the higher. */
+bool                   import_comparison_is_higher(const char *given, const char *in_force);
 /* Compares, and appends any difference to the item's changes. It copies the texts. */
 enum import_difference import_comparison_note(struct import_item *item, const char *label,
                                               const char *given, struct import_value in_force);
@@ -27,6 +29,8 @@ enum import_difference import_comparison_note(struct import_item *item, const ch
 const char            *import_comparison_conflict(enum import_setter setter);
 /* Returns what the changes make of an item that is already there: equal, changed or conflict. */
 enum import_verdict    import_comparison_verdict(const struct import_item *item);
+/* Whether a later day's balance is all that the item brings. */
+bool                   import_comparison_is_routine(const struct import_item *item);
 
 /* Who made a record, which may be a correction or NULL. */
 enum import_setter  import_comparison_setter(const struct voucher_record *r);

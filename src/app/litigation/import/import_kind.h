@@ -69,6 +69,7 @@ struct import_item {
     struct { struct import_place *all; size_t n; }  rows;
     struct { struct import_fact *all; size_t n; }   facts; /* a few, such as 案号 or 扫描件 */
     struct { struct import_change *all; size_t n; } changes;
+    size_t routine_changes_n; /* those of them that only bring the balance of a later day */
 
     struct import_sum debt_today, debt_on_balance_day, bank_balance;
     struct date       balance_on, deadline_on;

@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "app/litigation/import/import_comparison.h"
 #include "app/litigation/import/sheet_export.h"
 #include "app/litigation/import/sheet_survey.h"
 #include "base/wiped_buf.h"
@@ -106,6 +107,7 @@ static json_t *encode_item(const struct import_item *item, json_t *faults)
                                                       PUT_IF_ANY("conflict", change->conflict)));
 #define PUT_SUM(name, sum) PUT_IF((sum).is_known, name, (sum).amount)
     return JSON_OBJECT_OF(PUT("verdict", verdict_names[item->verdict]),
+                          PUT_IF(import_comparison_is_routine(item), "is_routine", (bool)true),
                           PUT_IF(first != NULL, "sheet", first->sheet->name),
                           PUT_IF(first != NULL, "line", first->row->line),
                           PUT("contract_no", text_or_empty(item->contract_no)),

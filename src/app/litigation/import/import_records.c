@@ -3,11 +3,13 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "app/loan/find_loans.h"
 #include "app/loan/loan_facts_from_records.h"
 #include "app/record/corrected_field.h"
 #include "app/record/correction_target.h"
 #include "app/record/derived_values.h"
 #include "app/record/entered_source.h"
+#include "app/record/loan_number.h"
 #include "app/record/make_record.h"
 #include "base/beijing.h"
 #include "base/heap_cleanup.h"
@@ -307,6 +309,20 @@ enum gz_err import_records_write(const struct import_records *list, struct db *d
     POOL_EACH(p, *list) TRY(write_record(list, p, db, now, &matter, &answer));
     TRY(matter_session_keep(db, &matter));
     return joined_matter_loan(db, matter.matter.id, loan_id);
+}
+
+enum gz_err import_records_find_loan(const struct bank *bank, struct db *db,
+                                     struct memory_pool *pool, const char **number,
+                                     int64_t *loan_id)
+{
+    DEFER(wiped_buf_fini) struct buf first = {0};
+    const struct bytes               source = BYTES_LIT(ENTERED_SOURCE);
+    const enum gz_err e = loan_number_search(bank, db, source, bytes_str(*number), loan_id);
+    if (e != GZ_MISSING) return e;
+    TRY(loan_search_undo_correction(bank, db, bytes_str(*number), &first));
+    if (first.n == 0) return GZ_MISSING;
+    *number = pool_copy_string(pool, buf_bytes(&first));
+    return loan_number_search(bank, db, source, buf_bytes(&first), loan_id);
 }
 
 enum gz_err import_records_read_facts(const struct import_records *list, struct db *db,

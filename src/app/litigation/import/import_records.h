@@ -66,6 +66,12 @@ enum gz_err import_records_correct(struct import_records *list, const struct imp
 enum gz_err import_records_write(const struct import_records *list, struct db *db, struct time now,
                                  int64_t *loan_id);
 
+/* Finds the loan that has this contract number, even by a correction. It sets *number to the one
+ * under which further records reach that loan, in `pool`. GZ_MISSING: there is no such loan. */
+enum gz_err import_records_find_loan(const struct bank *bank, struct db *db,
+                                     struct memory_pool *pool, const char **number,
+                                     int64_t *loan_id);
+
 struct loan_facts;
 /* Reads the loan's stored records, if it has any, followed by the list's as if they were written
  * and published. The result points into the list. Fails as loan_facts_read does, except with

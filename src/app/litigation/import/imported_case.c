@@ -10,6 +10,7 @@
 #include "base/folded_number.h"
 #include "base/wiped_buf.h"
 #include "base/words.h"
+#include "litigation/suit_field_schema.h"
 
 #define FAULT(...)          imported_case_fault(c, __VA_ARGS__)
 #define HAS(value)          imported_case_has(c, value)
@@ -59,6 +60,12 @@ bool imported_case_lacks_rule_of_delay(const struct imported_case *c)
     return is_agreed && !HAS(COL_DELAY);
 }
 
+bool imported_case_is_dropped(const struct imported_case *c)
+{
+    return spaced_list_contains_word(BYTES_LIT("withdrawn deemed_withdrawn dismissed"),
+                                     bytes_str(c->values[COL_PAPER]));
+}
+
 bool imported_case_is_enforced(const struct imported_case *c)
 {
     return HAS(COL_APPLIED) || HAS(COL_ENFORCED) || HAS(COL_END) || HAS(COL_ENFORCEMENT_NUMBERS);
@@ -77,6 +84,7 @@ bool imported_case_is_final(const struct imported_case *c)
 
 bool imported_case_is_decided(const struct imported_case *c)
 {
+    if (imported_case_is_dropped(c)) return false;
     return imported_case_is_final(c) || HAS(COL_DECIDED) || HAS(COL_PAPER);
 }
 
@@ -158,14 +166,14 @@ static void decode_parties(struct imported_case *c, const struct import_row *row
     }
 }
 
-static void decode_freezes(struct imported_case *c, const struct import_row *row)
+void imported_case_add_freezes(struct imported_case *c, const struct import_row *row)
 {
     if (row->cells[COL_ASSETS].n == 0) return;
     require_one_each(c, row, COL_ASSETS, COL_ASSET_KINDS);
     require_one_each(c, row, COL_ASSETS, COL_FROZEN_UNTIL);
     if (row->cells[COL_FROZEN].n > 1) require_one_each(c, row, COL_ASSETS, COL_FROZEN);
     for (size_t i = 0; i < row->cells[COL_ASSETS].n; i++) {
-        struct imported_freeze f = {.replaced_record = "", .place = i + 1};
+        struct imported_freeze f = {.replaced_record = "", .place = c->freezes.n + 1};
         for (size_t field = 0; field < FREEZE_FIELDS; field++)
             f.of[field] = import_row_value(row, COL_ASSETS + field, i);
         bool is_unclear = f.of[FREEZE_ASSET][0] == 0;
@@ -277,6 +285,55 @@ static void decode_arbitration(struct imported_case *c)
         FAULT(COL_EFFECTIVE, "未填写：仲裁案件请在裁决或调解书生效后导入");
 }
 
+/* The day on which a ruling took effect matters to nothing. */
+static void decode_ruling(struct imported_case *c)
+{
+    if (!imported_case_is_dropped(c)) return;
+    if (!HAS(COL_DECIDED)) c->values[COL_DECIDED] = c->values[COL_EFFECTIVE];
+    c->values[COL_EFFECTIVE] = "";
+}
+
+/* Returns the first time of day in a text such as 9:00 or 下午2点半 as 09:00 or 14:30, or "". A
+ * spreadsheet writes midnight for a day without a time. */
+static const char *find_hour(struct memory_pool *pool, const char *text)
+{
+    enum { NOON = 12, HOURS = 24, MINUTES = 60 };
+    static const char *const marks[] = {":", "：", "点", "时"};
+    char                     hour[sizeof "09:00"];
+    for (struct bytes rest = bytes_str(text); rest.n > 0;) {
+        int h, m = 0;
+        if (ascii_take_digits(&rest, 4, &h) == 0) {
+            rest = bytes_slice(rest, 1, rest.n);
+            continue;
+        }
+        for (size_t i = 0; i < COUNT_OF(marks); i++) {
+            if (!bytes_starts(rest, bytes_str(marks[i]))) continue;
+            rest = bytes_slice(rest, strlen(marks[i]), rest.n);
+            if (ascii_take_digits(&rest, 2, &m) == 0)
+                m = bytes_starts(rest, BYTES_LIT("半")) ? MINUTES / 2 : 0;
+            if (h < NOON && CONTAINS(text, "下午", "PM")) h += NOON;
+            if (h <= 0 || h >= HOURS || m < 0 || m >= MINUTES) return "";
+            (void)snprintf(hour, sizeof hour, "%02d:%02d", h, m);
+            return pool_copy_string(pool, bytes_str(hour));
+        }
+    }
+    return "";
+}
+
+/* A ledger keeps the day of a hearing that a decision has made needless. */
+static void decode_hearing(struct imported_case *c, const struct import_row *row)
+{
+    const bool  is_on_appeal = HAS(CASE_APPEAL_NUMBER) && !HAS(COL_APPEAL_RESULT);
+    const bool  is_tried = imported_case_is_dropped(c) || imported_case_is_decided(c);
+    const char *hour = find_hour(c->pool, c->values[COL_HEARING_HOUR]);
+    if (is_tried && !is_on_appeal) c->values[COL_HEARING] = "";
+    if (HAS(COL_HEARING) && hour[0] == 0)
+        hour = find_hour(c->pool, row->cells[COL_HEARING].written);
+    c->values[COL_HEARING_HOUR] = HAS(COL_HEARING) ? hour : "";
+    CASE_VALUE_EACH(column, CASE_HEARING_VALUES)
+        if (!HAS(column)) c->unused |= CASE_VALUE(column);
+}
+
 void imported_case_decode(struct imported_case *c, const struct import_row *row,
                           const struct imported_case *in_force)
 {
@@ -290,5 +347,7 @@ void imported_case_decode(struct imported_case *c, const struct import_row *row,
     decode_parties(c, row, true);
     decode_numbers(c, row, in_force);
     decode_arbitration(c);
-    decode_freezes(c, row);
+    decode_ruling(c);
+    decode_hearing(c, row);
+    imported_case_add_freezes(c, row);
 }

@@ -11,7 +11,14 @@ enum { CASE_APPEAL_NUMBER = CASE_COLUMNS, CASE_VALUES };
 typedef uint64_t case_value_set;
 #define CASE_VALUE(value)             ((case_value_set)1 << (value))
 #define CASE_VALUE_RANGE(first, last) (2 * CASE_VALUE(last) - CASE_VALUE(first))
-#define CASE_BALANCE_VALUES           CASE_VALUE_RANGE(COL_BALANCE_DAY, COL_DELAY)
+#define CASE_HEARING_VALUES           CASE_VALUE_RANGE(COL_HEARING, COL_HEARING_HOUR)
+/* The sums that reports add up (suit_totals.h). */
+#define CASE_TOTALS                                                                                \
+    (CASE_VALUE_RANGE(COL_CLAIMED, COL_RECOVERED) | CASE_VALUE(COL_RECOVERED_IN_YEAR))
+#define CASE_VALUE_EACH(value, set)                                                                \
+    for (size_t value = 0; (value) < CASE_VALUES; (value)++)                                       \
+        if ((set)&CASE_VALUE(value))
+#define CASE_BALANCE_VALUES CASE_VALUE_RANGE(COL_BALANCE_DAY, COL_DELAY)
 
 /* The results of an enforcement that do not end it. */
 #define END_RUNNING "执行中"
@@ -46,6 +53,7 @@ struct imported_case {
     struct { const char **all; size_t n; }            numbers; /* all that the row gives */
     struct { struct imported_fault *all; size_t n; }  faults;
     case_value_set      wrong; /* the columns that have a fault, here or from the reader */
+    case_value_set      unused; /* the columns whose cells can only be kept as memos */
 };
 /* clang-format on */
 
@@ -54,6 +62,8 @@ struct imported_case imported_case_empty(struct memory_pool *pool, struct date t
  * that `in_force` has keeps its spelling, however odd. `in_force` may be NULL. */
 void                 imported_case_decode(struct imported_case *c, const struct import_row *row,
                                           const struct imported_case *in_force);
+/* Adds the freezes of a row. imported_case_decode does that for its own. */
+void imported_case_add_freezes(struct imported_case *c, const struct import_row *row);
 /* Notes the first fault of a column. */
 __attribute__((format(printf, 3, 4))) void imported_case_fault(struct imported_case *c,
                                                                size_t column, const char *format,
@@ -68,6 +78,8 @@ bool        imported_case_is_settlement(const struct imported_case *c);
 /* A judgment bears delay interest by law. A settlement may have put its own penalty in its place.
  */
 bool        imported_case_lacks_rule_of_delay(const struct imported_case *c);
+/* Whether it was withdrawn or dismissed. COL_PAPER then has the event, and COL_DECIDED its day. */
+bool        imported_case_is_dropped(const struct imported_case *c);
 bool        imported_case_is_enforced(const struct imported_case *c);
 bool        imported_case_has_ended_enforcement(const struct imported_case *c);
 bool        imported_case_is_final(const struct imported_case *c);

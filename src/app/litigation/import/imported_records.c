@@ -101,15 +101,14 @@ static enum gz_err add_step(struct case_writer *w, enum imported_step step,
 {
     const struct imported_step_shape *shape = &imported_steps[step];
     DEFER(imported_event_fini)
-    struct imported_event e = {shape->event, shape->day == CASE_VALUES ? "" : TEXT(shape->day),
+    struct imported_event e = {imported_steps_event(w->c, step),
+                               shape->day == CASE_VALUES ? "" : TEXT(shape->day),
                                .replaced = replaced};
     add_fields_of_values(w, shape->fields, &e.fields);
     if (step == IMPORTED_FILING) TRY(add_defendants(w, &e));
-    if (step == IMPORTED_DECISION && imported_case_is_settlement(w->c)) {
-        e.event = SETTLEMENT_EVENT;
-        if (replaced == NULL || replaced->kind == EVENT_DECIDED)
-            add_field(&e.fields, "party", "bank");
-    }
+    if (strcmp(e.event, SETTLEMENT_EVENT) == 0 &&
+        (replaced == NULL || replaced->kind != EVENT_SETTLEMENT_SERVED))
+        add_field(&e.fields, "party", "bank");
     if (step == IMPORTED_APPEAL) {
         e.day = pool_copy_string(
             w->c->pool, bytes_str(replaced == NULL ? "" : iso_date_text_of(replaced->on).text));
@@ -200,7 +199,7 @@ static enum gz_err add_balance(const struct case_writer *w)
                             : confirmed_balance_delay_labels[true];
     TRY(add_record(w, JUDGMENT_KIND, fields.all,
                    IMPORT_FIELDS("event", "balance", "title", "余额核定", "suit", reference,
-                                 "reason", "依据本行案件台账", "runs", runs, "rate_text", rate,
+                                 "reason", BALANCE_FROM_SHEET, "runs", runs, "rate_text", rate,
                                  "compound_rate", compound, "delay", delay)));
     return add_record(w, JUDGMENT_KIND,
                       IMPORT_FIELDS("event", "balance_approved", "title", "批准余额核定", "suit",
@@ -224,7 +223,8 @@ static enum gz_err stop_sum_for_agreement(const struct case_writer *w)
 static enum gz_err add_totals(const struct case_writer *w)
 {
     const char *until = w->r->recovered_until;
-    if (!(w->r->changed & CASE_VALUE_RANGE(COL_CLAIMED, COL_RECOVERED))) return GZ_OK;
+    const bool  has_year = (w->r->changed & CASE_VALUE(COL_RECOVERED_IN_YEAR)) != 0;
+    if (!(w->r->changed & CASE_TOTALS)) return GZ_OK;
     if (!(w->r->changed & CASE_VALUE(COL_RECOVERED)))
         until = w->stored == NULL ? ""
                                   : import_comparison_field(&w->stored->facts, w->stored->totals,
@@ -232,7 +232,9 @@ static enum gz_err add_totals(const struct case_writer *w)
                                         .text;
     return add_record(w, TOTALS_KIND,
                       IMPORT_FIELDS("suit", w->origin->reference, "claimed", TEXT(COL_CLAIMED),
-                                    "recovered", TEXT(COL_RECOVERED), "recovered_until", until),
+                                    "recovered", TEXT(COL_RECOVERED), "recovered_until", until,
+                                    "in_year", has_year ? TEXT(COL_RECOVERED_IN_YEAR) : "",
+                                    "in_year_until", has_year ? w->r->recovered_until : ""),
                       NULL);
 }
 

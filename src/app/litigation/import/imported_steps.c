@@ -11,6 +11,8 @@ const struct imported_step_shape imported_steps[IMPORTED_STEPS] = {
     [IMPORTED_APPEAL_RESULT] = {"appeal_decided", COL_APPEAL_DECIDED,
                                 {{"result", COL_APPEAL_RESULT}, {"case_no", CASE_APPEAL_NUMBER}}},
     [IMPORTED_EFFECT] = {"effective", COL_EFFECTIVE, {{"until", COL_PAY_BY}}},
+    [IMPORTED_HEARING] = {"hearing", CASE_VALUES,
+                          {{"until", COL_HEARING}, {"hour", COL_HEARING_HOUR}}},
     [IMPORTED_APPLICATION] = {"enforcement", .day = COL_APPLIED},
     [IMPORTED_ENFORCEMENT_NUMBER] = {"enforcement_numbered", COL_ENFORCED,
                                      {{"case_no", COL_ENFORCEMENT_NUMBERS}}},
@@ -27,6 +29,13 @@ static bool is_appeal_pending(const struct imported_case *c)
     return HAS(CASE_APPEAL_NUMBER) && !HAS(COL_APPEAL_RESULT) && !HAS(COL_APPEAL_DECIDED);
 }
 
+const char *imported_steps_event(const struct imported_case *c, enum imported_step step)
+{
+    if (step != IMPORTED_DECISION) return imported_steps[step].event;
+    if (imported_case_is_dropped(c)) return c->values[COL_PAPER];
+    return imported_case_is_settlement(c) ? SETTLEMENT_EVENT : imported_steps[step].event;
+}
+
 bool imported_steps_include(const struct imported_case *c, enum imported_step step)
 {
     switch (step) {
@@ -37,6 +46,7 @@ bool imported_steps_include(const struct imported_case *c, enum imported_step st
     case IMPORTED_APPEAL: return is_appeal_pending(c);
     case IMPORTED_APPEAL_RESULT: return HAS(COL_APPEAL_DECIDED);
     case IMPORTED_EFFECT: return imported_case_is_decided(c) && !is_appeal_pending(c);
+    case IMPORTED_HEARING: return HAS(COL_HEARING);
     case IMPORTED_APPLICATION: return imported_case_is_enforced(c);
     case IMPORTED_ENFORCEMENT_NUMBER: return HAS(COL_ENFORCEMENT_NUMBERS);
     case IMPORTED_ENFORCEMENT_END: return imported_case_has_ended_enforcement(c);

@@ -11,6 +11,7 @@ enum imported_step {
     IMPORTED_APPEAL,
     IMPORTED_APPEAL_RESULT,
     IMPORTED_EFFECT,
+    IMPORTED_HEARING, /* the one to come, which may be the appeal's */
     IMPORTED_APPLICATION,
     IMPORTED_ENFORCEMENT_NUMBER,
     IMPORTED_ENFORCEMENT_END,
@@ -36,6 +37,8 @@ extern const struct imported_step_shape {
 /* The day and the sums of a balance (case.judgment). */
 extern const struct imported_field imported_steps_balance[];
 
+/* The event of the step's entry in this case. */
+const char    *imported_steps_event(const struct imported_case *c, enum imported_step step);
 /* Whether the case's values show that this step has happened. */
 bool           imported_steps_include(const struct imported_case *c, enum imported_step step);
 /* The values that the step's entry has in this case, also in its event or its reason. */

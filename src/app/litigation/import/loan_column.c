@@ -45,7 +45,7 @@ static const struct sheet_column loans[LOANS_COLUMNS] = {
         "放款日期 放款时间 发放日 发放日期 起息日 起息日期 借款日期 出账日期 借据起始日 "
         "借据生效日期 生效日期"},
     [LOANS_DUE] = {"due_on", "到期日", FIELD_DATE, ASKED, "2026-03-05",
-        "借据到期日 借据到期日期 到期日期 贷款到期日 止息日 止期"},
+        "借据到期日 借据到期日期 到期日期 贷款到期日 止息日 止期 展期到期日 展期后到期日"},
     [LOANS_RATE] = {"rate", "年利率", FIELD_RATE, ASKED, "6%",
         "借据利率 利率 执行利率 执行年利率 贷款利率 月利率 执行月利率"},
     [LOANS_METHOD] = {"method", "还款方式", FIELD_TEXT, ASKED, "按月付息到期还本",
@@ -192,6 +192,10 @@ static const struct sheet_column loans[LOANS_COLUMNS] = {
         "债权确定日"},
     [LOANS_BALANCE_SCOPE] = {"balance_scope", "余额口径", FIELD_TEXT, 0, NULL,
         .words = SHEET_WORDS({"借据", "每笔借据各自的余额 借据 按借据"})},
+    [LOANS_FIRST_DUE] = {"first_due_on", "原到期日", FIELD_DATE, 0, NULL,
+        "原到期日期 原借据到期日 原合同到期日 原定到期日 原始到期日 展期前到期日 首次到期日"},
+    [LOANS_EXTENDED] = {"extended", "是否展期", FIELD_TEXT, 0, NULL, "展期标志 展期标识",
+        .words = SHEET_WORDS({"是", "是 展期 已展期 Y"}, {"否", "否 未展期 非展期 N"})},
 };
 
 static const struct sheet_column plans[PLANS_COLUMNS] = {

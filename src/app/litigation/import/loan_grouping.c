@@ -2,12 +2,11 @@
 
 #include <stdlib.h>
 
+#include "app/litigation/import/import_records.h"
 #include "app/litigation/import/import_sheet.h"
 #include "app/litigation/import/loan_column.h"
 #include "app/loan/find_loans.h"
 #include "app/loan/loan_access_scope.h"
-#include "app/record/entered_source.h"
-#include "app/record/loan_number.h"
 #include "base/beijing.h"
 #include "base/folded_number.h"
 #include "base/wiped_buf.h"
@@ -277,7 +276,8 @@ static enum gz_err is_contract_number(void *ctx, struct bytes text, bool *out)
     TRY(look_up(g->by_contract, text, &loans));
     *out = json_array_size(loans) > 0;
     if (*out) return GZ_OK;
-    enum gz_err e = loan_number_search(l->bank, l->db, BYTES_LIT(ENTERED_SOURCE), text, &id);
+    const char *number = pool_copy_string(&g->pool, text);
+    enum gz_err e = import_records_find_loan(l->bank, l->db, &g->pool, &number, &id);
     if (e == GZ_OK) e = loan_check_user_access(l->bank, l->db, &g->source->permit, id);
     *out = e == GZ_OK;
     return e == GZ_MISSING ? GZ_OK : e;

@@ -82,7 +82,11 @@ static enum gz_err read_stored_loan(const struct loan_import *x, struct loan_pla
 {
     const struct litigation_context *l = x->source->l;
     const char                      *why;
-    enum gz_err e = import_records_read_facts(&p->records, l->db, &p->stored, &why);
+    int64_t                          loan_id;
+    enum gz_err                      e =
+        import_records_find_loan(l->bank, l->db, &item->pool, &p->records.contract_no, &loan_id);
+    if (e == GZ_OK || e == GZ_MISSING)
+        e = import_records_read_facts(&p->records, l->db, &p->stored, &why);
     const struct voucher_record *contract = e == GZ_OK ? loan_contract_or_ledger(&p->stored) : NULL;
     if (contract != NULL) e = loan_branch_of(l->bank, l->db, p->stored.matter_id, &item->lent_by);
     if (e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
@@ -96,7 +100,7 @@ static enum gz_err read_stored_loan(const struct loan_import *x, struct loan_pla
         refuse_loan(item, "没有该合同：请核对编号，或与“贷款”表一并导入");
     if (contract == NULL) return GZ_OK;
     p->records.contract_no =
-        pool_copy_string(&item->pool, loan_field_value(&p->stored, contract, "contract_no"));
+        pool_copy_string(&item->pool, voucher_recorded(contract, BYTES_LIT("contract_no")));
     if (item->borrower == NULL)
         item->borrower =
             pool_copy_string(&item->pool, loan_field_value(&p->stored, contract, "borrower.name"));

@@ -9,6 +9,8 @@
 #include "base/folded_number.h"
 #include "base/wiped_buf.h"
 #include "document/imported_record.h"
+#include "litigation/fen_amounts_and_rates.h"
+#include "litigation/json_value_parsers.h"
 #include "litigation/loan/loan_record_fields.h"
 #include "litigation/repayment_method_wording.h"
 #include "litigation/security_wording.h"
@@ -145,16 +147,22 @@ static enum gz_err compare_value(struct loan_revision *r, const struct imported_
         r->records, &(struct import_correction){s, v->field, v->text, "依据再次导入的表格", e});
 }
 
-enum gz_err loan_revision_compare(struct loan_revision *r, const struct imported_entry *e,
-                                  const struct voucher_record *s)
+enum gz_err loan_revision_compare_values(struct loan_revision *r, const struct imported_entry *e,
+                                         const struct voucher_record *s)
 {
-    loan_revision_match(r, s);
     POOL_EACH(v, e->values) {
         const bool is_key = strcmp(v->field, "note_no") == 0;
         if (v->use == VALUE_STATED && !is_key && strcmp(v->field, REPAYMENT_TOTAL) != 0)
             TRY(compare_value(r, e, s, v));
     }
     return GZ_OK;
+}
+
+enum gz_err loan_revision_compare(struct loan_revision *r, const struct imported_entry *e,
+                                  const struct voucher_record *s)
+{
+    loan_revision_match(r, s);
+    return loan_revision_compare_values(r, e, s);
 }
 
 /* --- notes ------------------------------------------------------------------------------------ */
@@ -254,7 +262,7 @@ static enum gz_err revise_notes(struct loan_revision *r)
 {
     POOL_EACH(note, r->notes) {
         if (note->entry == NULL) continue;
-        struct imported_entry *e = r->loan->notes.all[note - r->notes.all];
+        struct imported_entry *e = note->entry;
         if (note->stored != NULL) {
             TRY(loan_revision_compare(r, e, note->stored));
             continue;
@@ -277,25 +285,39 @@ static bool follows_its_note(const struct loan_revision *r, const struct voucher
     if (STORED(contract, v->field)[0] == 0) return true;
     if (!terms_from_note_is_unconfirmed(r->stored, contract, v->field)) return false;
     if (r->notes.n != r->loan->notes.n) return false;
-    POOL_EACH(note, r->notes)
-        if (note->entry != NULL && note->entry->place.row == v->place.row)
-            return import_comparison_field(r->stored, note->stored, field, pool).setter ==
-                       SET_BY_IMPORT &&
-                   strcmp(STORED(note->stored, field), STORED(contract, v->field)) == 0;
+    POOL_EACH(note, r->notes) {
+        if (note->entry == NULL || note->entry->place.row != v->place.row) continue;
+        const struct imported_value *own = imported_entry_find(note->entry, field);
+        if (own == NULL || own->use != VALUE_STATED) return false;
+        return import_comparison_field(r->stored, note->stored, field, pool).setter ==
+                   SET_BY_IMPORT &&
+               strcmp(STORED(note->stored, field), STORED(contract, v->field)) == 0;
+    }
     return false;
 }
 
-/* The row's penalty rate belongs to the row's rate, which may not be the contract's. */
+static int64_t rate_of(const char *text)
+{
+    int64_t rate;
+    return input_rate_decode(bytes_str(text), &rate) ? rate : 0;
+}
+
+/* The row's penalty rate belongs to the row's rate, which may not be the contract's. One with the
+ * contract's surcharge needs no remark, because the calculation lets it follow the rate. */
 static void pass_over_penalty_of_other_rate(struct loan_revision        *r,
                                             const struct voucher_record *contract)
 {
     struct imported_value       *penalty = imported_entry_find(r->loan->contract, "penalty_rate");
     const struct imported_value *rate = imported_entry_find(r->loan->contract, "rate");
-    const struct import_value    stored = {STORED(contract, "rate"), SET_BY_IMPORT};
     if (penalty == NULL || rate == NULL || rate->use == VALUE_STATED) return;
-    if (import_comparison_of(rate->text, stored) == VALUE_EQUAL) return;
+    const int64_t now = rate_of(rate->text), agreed = rate_of(STORED(contract, "rate"));
+    if (now == agreed) return;
     penalty->use = VALUE_AT_FIRST;
-    imported_entry_notice(r->item, "本行的利率与已有合同的不同，罚息利率未作比较：请对照合同核对");
+    const exact gap = (exact)rate_of(penalty->text) * agreed -
+                      (exact)rate_of(STORED(contract, "penalty_rate")) * now;
+    if ((gap < 0 ? -gap : gap) > (exact)RATE_PER_CENT / 50 * agreed)
+        imported_entry_notice(r->item,
+                              "本行的利率与已有合同的不同，罚息利率未作比较：请对照合同核对");
 }
 
 /* Lists the terms that neither this sheet nor an earlier one has stated. `stored` may be NULL. */
@@ -321,6 +343,7 @@ static enum gz_err revise_contract(struct loan_revision *r)
     const struct voucher_record *s = loan_newest_record_of_kind(r->stored, "loan.contract", 0);
     if (e == NULL) return GZ_OK;
     list_terms_from_note(r, s);
+    loan_revision_keep_agreed_term(r, s);
     if (s == NULL) return loan_revision_add(r, e, FORMAT("%s 元", TEXT(e, "amount")));
     POOL_EACH(v, e->values)
         if (v->use == VALUE_FROM_NOTE && follows_its_note(r, s, v)) v->use = VALUE_STATED;
@@ -330,16 +353,34 @@ static enum gz_err revise_contract(struct loan_revision *r)
 
 /* --- balances and plans ----------------------------------------------------------------------- */
 
+const struct voucher_record *loan_revision_newest_balance(const struct loan_revision *r,
+                                                          const struct revised_note  *note)
+{
+    const struct voucher_record *newest = NULL;
+    UNMATCHED_EACH(s, r, BALANCE_KIND)
+        if (loan_revision_is_of_note(r, s, note->number) &&
+            (newest == NULL || strcmp(STORED(s, "occurred_on"), STORED(newest, "occurred_on")) > 0))
+            newest = s;
+    return newest;
+}
+
 /* The balance's day dates the whole sheet. */
 static bool has_later_balance(const struct loan_revision *r)
 {
-    for (size_t i = 0; i < r->loan->balances.n && i < r->notes.n; i++)
-        UNMATCHED_EACH(s, r, BALANCE_KIND)
-            if (TEXT(r->loan->balances.all[i], "occurred_on")[0] != 0 &&
-                loan_revision_is_of_note(r, s, r->notes.all[i].number) &&
-                strcmp(STORED(s, "occurred_on"), TEXT(r->loan->balances.all[i], "occurred_on")) > 0)
-                return true;
+    for (size_t i = 0; i < r->loan->balances.n && i < r->notes.n; i++) {
+        const struct voucher_record *s = loan_revision_newest_balance(r, &r->notes.all[i]);
+        const char                  *day = TEXT(r->loan->balances.all[i], "occurred_on");
+        if (s != NULL && day[0] != 0 && strcmp(STORED(s, "occurred_on"), day) > 0) return true;
+    }
     return false;
+}
+
+static bool is_routine_balance(const struct loan_revision *r, const struct imported_entry *e,
+                               const struct revised_note *note)
+{
+    const struct voucher_record *last = loan_revision_newest_balance(r, note);
+    return last != NULL && !r->is_outdated &&
+           !import_comparison_is_higher(TEXT(e, "balance"), STORED(last, "balance"));
 }
 
 static enum gz_err revise_balance(struct loan_revision *r, struct imported_entry *e,
@@ -351,6 +392,7 @@ static enum gz_err revise_balance(struct loan_revision *r, struct imported_entry
         if (loan_revision_is_of_note(r, s, note->number) &&
             loan_revision_has_or_had(r, s, "occurred_on", TEXT(e, "occurred_on")))
             return loan_revision_compare(r, e, s);
+    r->item->routine_changes_n += is_routine_balance(r, e, note);
     return loan_revision_add(
         r, e, FORMAT("本金 %s 元，欠息 %s 元", TEXT(e, "balance"), TEXT(e, "balance.interest")));
 }
@@ -437,6 +479,7 @@ enum gz_err loan_revision_make(struct loan_revision *r, const struct loan_group 
         imported_entry_notice(
             r->item, "已有基准日更晚的余额，欠款仍按它核对：其日期有误的，请在贷款详情页更正");
     TRY(pool_check_for_failed_allocation(&r->item->pool));
+    TRY(loan_revision_of_terms(r));
     TRY(revise_contract(r));
     TRY(loan_revision_of_parties(r));
     TRY(revise_notes(r));

@@ -11,8 +11,9 @@
 /* A note that the loan will have. */
 struct revised_note {
     const char                  *number, *lent_on; /* in force after the import */
-    const struct imported_entry *entry;            /* NULL: no row states it */
+    struct imported_entry       *entry;            /* NULL: no row states it */
     const struct voucher_record *stored;           /* NULL: it is new */
+    const char                  *first_due_on;     /* NULL unless its row concerns an extension */
 };
 struct loan_revision {
     struct imported_loan    *loan;
@@ -34,6 +35,9 @@ enum gz_err loan_revision_make(struct loan_revision *r, const struct loan_group 
 
 /* --- for its parts, which have files of their own --------------------------------------------- */
 
+enum gz_err loan_revision_of_terms(struct loan_revision *r);
+/* Keeps an extended note's maturity out of the contract's term. `contract` may be NULL. */
+void loan_revision_keep_agreed_term(struct loan_revision *r, const struct voucher_record *contract);
 enum gz_err loan_revision_of_parties(struct loan_revision *r);
 enum gz_err loan_revision_of_repayments(struct loan_revision *r);
 enum gz_err loan_revision_of_scans(struct loan_revision *r, const struct loan_group *group);
@@ -54,13 +58,19 @@ bool        loan_revision_has_or_had(const struct loan_revision *r, const struct
 /* Gives the entry the number of its note, and returns that note. Without one it notes a fault. */
 const struct revised_note *loan_revision_find_note(struct loan_revision  *r,
                                                    struct imported_entry *e);
-bool        loan_revision_is_of_note(const struct loan_revision *r, const struct voucher_record *s,
-                                     const char *number);
+bool loan_revision_is_of_note(const struct loan_revision *r, const struct voucher_record *s,
+                              const char *number);
+/* Returns the note's stored balance of the latest day, or NULL. */
+const struct voucher_record *loan_revision_newest_balance(const struct loan_revision *r,
+                                                          const struct revised_note  *note);
 /* Returns how the preview names a field of the entry. */
 const char *loan_revision_label(const struct loan_revision *r, const struct imported_entry *e,
                                 const char *field);
 /* `summary` is what the preview shows of the new record. */
 enum gz_err loan_revision_add(struct loan_revision *r, const struct imported_entry *e,
                               const char *summary);
+/* Only the second marks the record as matched. */
+enum gz_err loan_revision_compare_values(struct loan_revision *r, const struct imported_entry *e,
+                                         const struct voucher_record *s);
 enum gz_err loan_revision_compare(struct loan_revision *r, const struct imported_entry *e,
                                   const struct voucher_record *s);

@@ -69,13 +69,13 @@ static struct stored_total total_of_record(const struct loan_revision  *r,
 
 /* --- pairing ---------------------------------------------------------------------------------- */
 
-/* The passes of the search. A looser one sees only what the stricter ones have left. */
+/* The passes of the search. A looser one sees only what the stricter ones have left. One agreeing
+ * value is never enough: a day has several payments, and sums and numbers recur. */
 enum payment_likeness {
+    SAME_NUMBER_DAY_AND_SUM,
+    SAME_NUMBER_AND_DAY,
     SAME_NUMBER_AND_SUM,
-    SAME_NUMBER,
-    SAME_DAY_AND_SUM,
-    SAME_DAY,
-    SAME_SUM, /* only an import's own record, whose day the row corrects */
+    SAME_DAY_AND_SUM, /* unless each has a number of its own */
     PAYMENT_LIKENESSES
 };
 
@@ -99,22 +99,21 @@ static bool is_alike(const struct loan_revision *r, const struct repayment_pair 
     const char *number = TEXT(p->row, "transaction_no"), *day = TEXT(p->row, "occurred_on");
     const bool  is_reversal = TEXT(p->row, "reverses")[0] != 0;
     if (is_reversal != (loan_field_value(r->stored, s, "reverses").n > 0)) return false;
-    if (likeness <= SAME_NUMBER)
-        return number[0] != 0 && loan_revision_has_or_had(r, s, "transaction_no", number) &&
-               (likeness == SAME_NUMBER || has_sum(r, s, p->total));
-    if (number[0] != 0 && loan_field_value(r->stored, s, "transaction_no").n > 0) return false;
-    if (likeness == SAME_SUM && !voucher_is_imported(s)) return false;
-    if (likeness != SAME_SUM && !loan_revision_has_or_had(r, s, "occurred_on", day)) return false;
-    return likeness == SAME_DAY || has_sum(r, s, p->total);
+    const bool has_number = loan_revision_has_or_had(r, s, "transaction_no", number);
+    const bool are_both_numbered =
+        number[0] != 0 && loan_field_value(r->stored, s, "transaction_no").n > 0;
+    if (likeness == SAME_DAY_AND_SUM ? are_both_numbered : !has_number) return false;
+    if (likeness != SAME_NUMBER_AND_SUM && !loan_revision_has_or_had(r, s, "occurred_on", day))
+        return false;
+    return likeness == SAME_NUMBER_AND_DAY || has_sum(r, s, p->total);
 }
 
-static void find_partner(struct loan_revision *r, const struct repayment_pairs *pairs,
-                         struct repayment_pair *p, enum payment_likeness likeness)
+static void find_partner(struct loan_revision *r, struct repayment_pair *p,
+                         enum payment_likeness likeness)
 {
     UNMATCHED_EACH(s, r, "loan.repayment") {
         if (!is_alike(r, p, s, likeness)) continue;
         if (!loan_revision_is_of_note(r, s, TEXT(p->row, "note_no"))) continue;
-        if (likeness == SAME_SUM && !is_covered(r, pairs, s)) continue;
         p->stored = s;
         loan_revision_match(r, s);
         return;
@@ -219,7 +218,7 @@ enum gz_err loan_revision_of_repayments(struct loan_revision *r)
     TRY(pass_over_superseded_payments(r));
     for (enum payment_likeness likeness = 0; likeness < PAYMENT_LIKENESSES; likeness++)
         POOL_EACH(p, pairs)
-            if (p->stored == NULL) find_partner(r, &pairs, p, likeness);
+            if (p->stored == NULL) find_partner(r, p, likeness);
     POOL_EACH(p, pairs) TRY(p->stored == NULL ? add_repayment(r, p) : correct_repayment(r, p));
     UNMATCHED_EACH(s, r, "loan.repayment")
         if (voucher_is_imported(s) && is_covered(r, &pairs, s) && total_of_record(r, s).now > 0)

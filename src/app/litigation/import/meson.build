@@ -38,6 +38,7 @@ app_sources += files(
   'loan_revision_parties.c',
   'loan_revision_repayments.c',
   'loan_revision_scans.c',
+  'loan_revision_terms.c',
   'repayment_reversal.c',
   'scan_name.c',
   'sheet_answer.c',

@@ -64,7 +64,9 @@ const char *stored_case_entry_field(const struct stored_case *s, const struct ma
                                     const char *field)
 {
     if (field == day_field) return copy_day(s, e->on);
-    if (field == paper_field) return e->kind == EVENT_DECIDED ? "judgment" : "settlement";
+    if (field == paper_field && e->kind == EVENT_DECIDED) return "judgment";
+    if (field == paper_field)
+        return e->kind == EVENT_SETTLEMENT_SERVED ? "settlement" : e->form->event;
     return recorded_text(s, record_of(s, e->record), field);
 }
 
@@ -127,15 +129,28 @@ static void read_value_of_step(struct stored_case *s, const struct manual_entry 
     if (!is_in_force(e)) s->in_force.values[value] = "";
 }
 
+/* Returns the settlement, withdrawal or dismissal, or else `revoked_decision`. A court may have
+ * reopened a dismissed suit. */
+static const struct manual_entry *find_other_end_of_trial(
+    const struct stored_case *s, const struct manual_entry *revoked_decision)
+{
+    static const char *const events[] = {SETTLEMENT_EVENT, "withdrawn", "deemed_withdrawn",
+                                         "dismissed"};
+    const bool has_ended = suit_event_ending_without_judgment(s->history, s->row.reference) != NULL;
+    const struct manual_entry *found = revoked_decision;
+    for (size_t i = 0; i < COUNT_OF(events) && !is_in_force(found); i++) {
+        const struct manual_entry *e = find_latest_entry(s, events[i], NULL);
+        if (e != NULL && (i == 0 || has_ended || !is_in_force(e))) found = e;
+    }
+    return found;
+}
+
 static void read_step(struct stored_case *s, enum imported_step step,
                       const struct manual_entry *after)
 {
     const struct imported_step_shape *shape = &imported_steps[step];
     const struct manual_entry        *e = find_latest_entry(s, shape->event, after);
-    if (step == IMPORTED_DECISION && !is_in_force(e)) {
-        const struct manual_entry *settled = find_latest_entry(s, SETTLEMENT_EVENT, NULL);
-        if (settled != NULL) e = settled;
-    }
+    if (step == IMPORTED_DECISION && !is_in_force(e)) e = find_other_end_of_trial(s, e);
     if (e == NULL) return;
     if (is_in_force(e)) s->steps[step] = e;
     read_value_of_step(s, e, shape->day, day_field);
@@ -214,6 +229,13 @@ void stored_case_end_enforcement(struct stored_case *s)
                 set_stored_value(s, value, (struct import_value){"", SET_BY_NOBODY});
         s->steps[step] = NULL;
     }
+}
+
+void stored_case_end_hearing(struct stored_case *s)
+{
+    CASE_VALUE_EACH(value, CASE_HEARING_VALUES)
+        set_stored_value(s, value, (struct import_value){"", SET_BY_NOBODY});
+    s->steps[IMPORTED_HEARING] = NULL;
 }
 
 static void read_steps(struct stored_case *s)
@@ -392,12 +414,18 @@ static void read_totals(struct stored_case *s)
     static const struct imported_field sums[] = {{"claimed", COL_CLAIMED},
                                                  {"recovered", COL_RECOVERED}};
     const struct loan_facts           *f = &s->facts;
+    s->in_year_until = "";
     for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
          r++) {
         if (!record_is_current_and_of_kind(f, r, TOTALS_KIND) ||
             !bytes_equal_c_string(loan_field_value(f, r, "suit"), s->row.reference))
             continue;
         s->totals = r;
+        const struct import_value in_year = import_comparison_field(f, r, "in_year", &s->pool);
+        if (in_year.text[0] != 0) {
+            set_stored_value(s, COL_RECOVERED_IN_YEAR, in_year);
+            s->in_year_until = import_comparison_field(f, r, "in_year_until", &s->pool).text;
+        }
         for (size_t i = 0; i < COUNT_OF(sums); i++) {
             struct import_value now = import_comparison_field(f, r, sums[i].name, &s->pool);
             if (now.setter == SET_BY_NOBODY) now.setter = import_comparison_setter(r);

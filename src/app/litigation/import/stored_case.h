@@ -44,6 +44,7 @@ struct stored_case {
     bool        is_balance_special; /* a row cannot state it, or one awaits its reviewer */
     const char *revoked_balance_day; /* the latest that staff have revoked, or "" */
     const char *imported_balance_day; /* of the last balance that an import gave, or "" */
+    const char *in_year_until;        /* the day of COL_RECOVERED_IN_YEAR, or "" */
 };
 /* clang-format on */
 void stored_case_fini(struct stored_case *s); /* Wipes and frees. Use with DEFER. */
@@ -55,6 +56,8 @@ enum gz_err stored_case_read_suit(struct stored_case *s, const struct litigation
                                   const char *reference);
 /* Turns the ended enforcement into an earlier one, so that a resumed one can be added. */
 void        stored_case_end_enforcement(struct stored_case *s);
+/* Likewise makes room for another hearing. */
+void        stored_case_end_hearing(struct stored_case *s);
 
 static inline struct import_value stored_case_value(const struct stored_case *s, size_t value)
 {

@@ -230,6 +230,8 @@ static enum gz_err add_balance_rows(struct calculation_sheet *s, const struct mo
             s, (struct calculation_sheet_row){"核定调整", step->day,
                                               .formula = bytes_str(b.entry->entered.reason),
                                               .amount = step->amount}));
+    b.restart.balances[OWED_DELAY_INTEREST] += step->kept_delay_interest;
+    b.total += step->kept_delay_interest;
     TRY(describe_balances("其中", b.restart.balances, &parts));
     TRY(buf_add_str(&parts, parts.n > 0 ? "；" : ""));
     TRY(confirmed_balance_name_authors(d->context->l->db, &b, &parts));
