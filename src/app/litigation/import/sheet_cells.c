@@ -289,7 +289,7 @@ static enum gz_err read_value(const struct cell_reading *c, struct bytes written
         FAULT(sheet_layout_copy_text(c->sheet->pool, bytes_str(wrong)));
         text.n = 0;
     }
-    if (text.n == 0) check_sign(c, written);
+    if (text.n == 0) check_sign(c, form_trim_whitespace(written));
     const char *value = c->cell->written;
     if (!bytes_eq(text, bytes_str(value))) value = pool_copy_string(c->sheet->pool, text);
     if (text.n > 0 && (c->column->words != NULL || c->column->names != NAMES_NONE))

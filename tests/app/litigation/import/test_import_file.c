@@ -474,6 +474,8 @@ static void an_ordinary_export_is_read(void **state)
 {
     READING(r);
     (void)state;
+    read_text(&r, HEAD ",担保人\n" ROW ", / \n", "{}");
+    expect_no_fault(&r);
     r.is_of_loans = true;
     read_text(&r,
               "合同编号,还款日期,还款金额\nHT-1,2026-01-21 21:05:33,310.00\n"
