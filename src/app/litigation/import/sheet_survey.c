@@ -307,7 +307,7 @@ static enum gz_err encode_reading(const struct import_sheet *s, json_t **out)
     const struct sheet_layout *l = s->layout;
     struct batch_text          text = l->text;
     struct saved_head          head;
-    struct mapping_column      columns[IMPORT_COLUMNS_MAX];
+    struct mapping_column      columns[IMPORT_COLUMNS_MAX] = {0};
     (void)snprintf(text.sheet.name, sizeof text.sheet.name, "%s",
                    l->text.sheet.name[0] == 0 || strlen(s->name) > WORKBOOK_NAME_MAX ? ""
                                                                                      : s->name);
