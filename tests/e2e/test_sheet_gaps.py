@@ -129,7 +129,12 @@ def check_loans(desk):
     for name, stop in (("借款人证件号码", "身份证号码"), ("余额基准日", "缺少账面余额")):
         stops = items[f"G{lacking.index(name)}"]["stops"]
         check(f"without {name} the draft is stopped", stop in str(stops), stops)
-    again = items_of(desk.upload(rows))
+    unrated = items[f"G{lacking.index('年利率')}"]
+    check("a balance without a rate stands still, and says so",
+          unrated.get("debt_today") == "157875.00" and unrated["stops"], unrated)
+    one = desk.upload(rows)
+    check("the page asks whether the interest is complete", "欠息是否完整" in one.questions())
+    again = items_of(one)
     check("the same gaps change nothing", {one["verdict"] for one in again.values()} == {"equal"},
           [one for one in again.values() if one["verdict"] != "equal"])
     filled = desk.carry_out(desk.upload([loan(f"G{n}") for n in range(len(lacking))]))

@@ -41,7 +41,8 @@ static const struct question {
     {"loans", "rate", .if_unknown = "余额不续计利息"},
     {"loans", "penalty_surcharge", "", .unless = "penalty_rate"},
     {"loans", BALANCE_DAY, .if_unknown = "余额只存为备注"},
-    {"loans", "interest_complete", "起诉状保留其余利息", .with = "interest"},
+    {"loans", "interest_complete", "起诉状保留其余利息。完整指含表外欠息和罚息，计至基准日",
+     .with = "interest"},
     {"loans", "balance_scope", "几笔借据余额相同的合同不导入", .applies = equal_balances_exist},
     {"loans", "guarantee_mode", "补齐后才能起草", .with = "guarantors"},
     {"loans", "guarantee_months", "补齐后才能起草", .with = "guarantors"}};
