@@ -68,11 +68,16 @@ test('the first upload is imported whole', async () => {
   await submitAndApprove('已导入 12 项')
 })
 
-test("next month's file needs no choice", async () => {
+test("next month's file needs no choice, and its routine balances are one line", async () => {
   await upload('下月台账.csv')
   await sees(officer, '沿用上次的回答')
   assert.equal(await officer.getByLabel('填写余额基准日').inputValue(), LATER)
   await tap(officer, '预览导入结果')
   await sees(officer, /可导入案件 12 件$/)
+  await sees(officer, /\d+ 件只有新基准日的余额/)
+  assert.equal(await preview.getByText('TZ-002').count(), 0)
+  await checkPage(officer, 'ledger-next-month')
+  await tap(preview, '展开')
+  await sees(preview, 'TZ-002')
   await submitAndApprove('已导入 12 项（其中变更 12 项）')
 })
