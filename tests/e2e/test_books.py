@@ -86,6 +86,10 @@ class Loan:
         return "".join(subprocess.run([PROGRAM, "papers", kind], input=suit, text=True,
                                       capture_output=True, check=True).stdout.split())
 
+    def letter(self):
+        [one] = self.ask("notices/write", {"loans": [self.id], "kind": "demand"})["letters"]
+        return json.dumps(self.ask(f"notices/{one['number']}"), ensure_ascii=False)
+
     def import_balance(self, ago, principal, interest):
         column = "欠罚息" if ROWS[self.contract]["欠罚息"] else "表内外挂账"
         self.bank.approve(self.bank.upload({LOANS: [ROWS[self.contract] | {
@@ -151,11 +155,11 @@ def check_list(loans):
           "balance_written_off" in loans[CLEARED].stops())
 
 
-def check_letter_and_phone(bank, loan):
-    [letter] = loan.ask("notices/write", {"loans": [loan.id], "kind": "demand"})["letters"]
-    has_all("a letter calculates on from the balance",
-            json.dumps(loan.ask(f"notices/{letter['number']}"), ensure_ascii=False),
+def check_letter_and_phone(bank, loan, running):
+    has_all("a letter calculates on from the balance", loan.letter(),
             "150,000.00", "账面", written(day(20)))
+    has_all("and gives no figure for a part that is unknown", running.letter(),
+            "含尚未到期的部分", without=["元尚未到期"])
     phone = DefendantPhone(bank, bank.port, ROWS[loan.contract]["证件号"])
     page = until(lambda: phone.ask("home")["loans"]) and phone.ask(f"loans/{loan.id}")
     check("so does the phone", page["books"]["on"] == str(day(20))
@@ -295,7 +299,7 @@ def main():
         bank = Bank(chain)
         loans = import_sheet(bank)
         check_list(loans)
-        check_letter_and_phone(bank, loans[AMENDED])
+        check_letter_and_phone(bank, loans[AMENDED], loans[RUNNING])
         check_papers(bank, loans[AMENDED], loans[RUNNING])
         check_pushed_loan(loans[PUSHED])
         check_typed_balance(bank, loans[RUNNING])
