@@ -16,6 +16,7 @@ static const struct {
     [COURT_CAN_TAKE_SMALL_FILES] = {"small_files", NULL},
     [COURT_CAN_TAKE_AWARD_ELEMENTS] = {"award_elements", NULL},
     [COURT_CAN_READ_DUE_BY_COMPLAINT] = {"due_by_complaint", NULL},
+    [COURT_CAN_READ_BOOKS] = {"books", NULL},
 };
 static_assert(COUNT_OF(capabilities) == COURT_CAPABILITIES, "each capability has a row");
 static_assert(COURT_CAPABILITIES <= 32, "a set has a bit for each capability");

@@ -22,6 +22,8 @@ enum court_capability {
     COURT_CAN_TAKE_AWARD_ELEMENTS,
     /* The court accepts the elements about a complaint that declares the loan due. */
     COURT_CAN_READ_DUE_BY_COMPLAINT,
+    /* The court repeats a calculation that starts from the bank's books. */
+    COURT_CAN_READ_BOOKS,
     COURT_CAPABILITIES,
 };
 /* The limits of POST /v1/files: the most files in one request, and the most bytes in each. */

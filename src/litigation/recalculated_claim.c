@@ -26,6 +26,15 @@ bool recalculated_claim_is_reduced(const struct recalculated_claim *f)
     return f->total_as_of_claim < f->claimed.total || f->repaid_later > 0;
 }
 
+struct claim_payment_split recalculated_claim_printed_parts(const struct recalculated_claim *f,
+                                                            struct claim_payment_split       parts)
+{
+    if (!f->is_lump) return parts;
+    return (struct claim_payment_split){.costs = parts.costs,
+                                        .interest = parts.interest + parts.penalty + parts.compound,
+                                        .principal = parts.principal};
+}
+
 fen claim_payment_split_total(struct claim_payment_split s)
 {
     return s.principal + s.interest + s.penalty + s.compound + s.costs;
@@ -79,7 +88,10 @@ static void apply_judge_rates_to_note(const struct claim_recalculation_state *r,
         note->penalty_rate = r->facts->penalty_rate;
         note->penalty_surcharge = CLAIM_RATE_NONE;
     }
-    if (r->facts->refuses_compound) note->compound_mode = COMPOUND_NONE;
+    if (r->facts->refuses_compound) {
+        note->compound_mode = COMPOUND_NONE;
+        note->books_compound = (struct money){0};
+    }
     r->out->is_penalty_assumed |=
         note->penalty_rate == CLAIM_RATE_NONE && note->penalty_surcharge == CLAIM_RATE_NONE;
 }
@@ -108,6 +120,9 @@ static void add_note_days_to_result(const struct claim_loan_note *note,
         date_is_before(note->interest_from, out->first_unpaid_day))
         out->first_unpaid_day = note->interest_from;
     out->accelerated_on = later_date(out->accelerated_on, note->accelerated_on);
+    if (!note->from_books) return;
+    out->books_on = later_date(out->books_on, add_days(note->interest_from, -1));
+    out->is_lump |= note->compound_from.year == 0;
 }
 
 static enum gz_err apply_judge_findings_to_loan_notes(struct claim_recalculation_state *r,
@@ -183,6 +198,50 @@ static void move_interest_cutoff_past_later_repayments(struct claim_recalculatio
 
 /* --- calculating the amount that the court awards to the plaintiff ---------------------------- */
 
+/* Returns a new array with the `n` items of `list`, and `item` after them. */
+static const void *copy_with_item(struct arena *arena, const void *list, size_t n, const void *item,
+                                  size_t size)
+{
+    uint8_t *copy = arena_array(arena, n + 1, size);
+    if (copy == NULL) return NULL;
+    if (n > 0) memcpy(copy, list, n * size);
+    memcpy(copy + n * size, item, size);
+    return copy;
+}
+
+static enum gz_err add_booked_repayment(const struct booked_repayment *b, struct arena *arena,
+                                        struct claim_loan_note *note)
+{
+    const int64_t stated = money_fen(b->stated.principal) + money_fen(b->stated.interest) +
+                           money_fen(b->stated.penalty) + money_fen(b->stated.compound);
+    const struct claim_payment rest = {b->paid.date,
+                                       money_of_fen(money_fen(b->paid.amount) - stated)};
+    if (stated > 0) {
+        note->split_payments = copy_with_item(arena, note->split_payments, note->split_payments_n++,
+                                              &b->stated, sizeof b->stated);
+        if (note->split_payments == NULL) return GZ_MEMORY;
+    }
+    if (money_fen(rest.amount) <= 0) return GZ_OK;
+    note->payments = copy_with_item(arena, note->payments, note->payments_n++, &rest, sizeof rest);
+    return note->payments == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+/* Returns the record of a found repayment, or NULL. No record is returned twice. */
+static const struct booked_repayment *take_booked_repayment(struct booked_repayments booked,
+                                                            struct claim_payment     paid,
+                                                            bool                    *is_taken)
+{
+    for (size_t i = 0; i < booked.n; i++) {
+        const struct claim_payment own = booked.all[i].paid;
+        if (is_taken[i] || date_to_days(own.date) != date_to_days(paid.date) ||
+            money_cmp(own.amount, paid.amount) != 0)
+            continue;
+        is_taken[i] = true;
+        return &booked.all[i];
+    }
+    return NULL;
+}
+
 static enum gz_err calculate_debt_up_to_cutoff(const struct claim_recalculation_state *r,
                                                struct date cutoff, struct json_input_errors *errors,
                                                struct claim_result *out)
@@ -190,12 +249,20 @@ static enum gz_err calculate_debt_up_to_cutoff(const struct claim_recalculation_
     struct claim_input   *in = arena_alloc(errors->arena, sizeof *in);
     struct claim_payment *all =
         arena_array(errors->arena, r->in.payments_n + r->facts->repayments_n + 1, sizeof *all);
-    if (in == NULL || all == NULL) return GZ_MEMORY;
+    struct claim_loan_note *notes = arena_array(errors->arena, r->in.notes_n, sizeof *notes);
+    bool *is_taken = arena_array(errors->arena, r->facts->booked.n + 1, sizeof *is_taken);
+    if (in == NULL || all == NULL || notes == NULL || is_taken == NULL) return GZ_MEMORY;
+    memset(is_taken, 0, r->facts->booked.n * sizeof *is_taken);
     *in = r->in;
+    in->notes = memcpy(notes, r->in.notes, r->in.notes_n * sizeof *notes);
     for (size_t i = 0; i < in->payments_n; i++) all[i] = in->payments[i];
-    for (size_t i = 0; i < r->facts->repayments_n; i++)
-        if (date_is_before(r->facts->repayments[i].date, cutoff))
-            all[in->payments_n++] = r->facts->repayments[i];
+    for (size_t i = 0; i < r->facts->repayments_n; i++) {
+        const struct claim_payment paid = r->facts->repayments[i];
+        if (!date_is_before(paid.date, cutoff)) continue;
+        const struct booked_repayment *b = take_booked_repayment(r->facts->booked, paid, is_taken);
+        if (b == NULL) all[in->payments_n++] = paid;
+        else TRY(add_booked_repayment(b, errors->arena, &notes[b->note]));
+    }
     in->payments = all;
     in->cutoff = cutoff;
     return claim_calculate(in, errors, out);

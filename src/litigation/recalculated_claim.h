@@ -3,11 +3,24 @@
 #include "litigation/loan_claim_calculation.h"
 
 enum { TYPED_REPAYMENTS_MAX = 20, FOUND_REPAYMENTS_MAX = 420 };
+#define BOOKS_UNCHECKED_WORDS "以原告账面余额为基础，此前的利息未经复算"
 
 enum loan_acceleration_ruling {
     ACCELERATION_AS_CLAIMED,
     ACCELERATION_MOVED,
     ACCELERATION_REJECTED
+};
+
+/* A recorded repayment on a note that starts from the bank's books. It goes to that note and keeps
+ * the parts that it states. Only the rest follows the contract's order. */
+struct booked_repayment {
+    struct claim_payment       paid;
+    size_t                     note; /* its index in the claim */
+    struct claim_split_payment stated;
+};
+struct booked_repayments {
+    struct booked_repayment *all;
+    size_t                   n;
 };
 
 /* The judge's findings of fact that change a claim; {0} changes nothing. A rate that the judge has
@@ -17,6 +30,7 @@ struct judge_findings_of_fact {
      * `adopted_n` that the judge accepted from the loan's records. */
     struct claim_payment          repayments[FOUND_REPAYMENTS_MAX];
     size_t                        repayments_n, adopted_n;
+    struct booked_repayments      booked; /* Borrowed. Only those among `repayments` count. */
     bool                          has_rate, has_penalty_rate, has_costs, refuses_compound;
     int64_t                       rate, penalty_rate; /* in 10⁻¹² */
     struct money                  costs;
@@ -36,10 +50,9 @@ struct judge_findings_of_fact {
 struct claimed_sums {
     struct claim_payment_split parts;
     fen                        total;
-    bool interest_includes_penalties; /* the claimed interest includes penalty and compound interest
-                                       */
-    bool claims_interest_until_paid;  /* interest is claimed until payment */
-    int64_t penalty_rate;             /* the highest penalty rate claimed; 0: unknown */
+    bool    interest_includes_penalties; /* it includes penalty and compound interest */
+    bool    claims_interest_until_paid;  /* interest is claimed until payment */
+    int64_t penalty_rate;                /* the highest penalty rate claimed; 0: unknown */
 };
 
 enum claim_recalculation_obstacle {
@@ -73,14 +86,15 @@ struct recalculated_claim {
     fen                        total_as_of_claim;
     /* The amount claimed as penalty interest but awarded as ordinary or compound interest. */
     fen                        converted_penalty;
-    /* The total repaid after the complaint's calculation date. It is deducted from the award only
-     * if the recalculation met no obstacle. */
+    /* The total repaid after the complaint's last day; deducted only if there is no obstacle. */
     fen                        repaid_later;
 
     struct date accelerated_on;     /* the latest acceleration date applied; year 0: none */
     struct date all_due_on;         /* the first day on which any loan note is due in full */
     bool        has_open_term;      /* a ruling on the loan's acceleration could change the award */
     bool        is_penalty_assumed; /* neither the contract nor the judge gives the penalty rate */
+    struct date books_on; /* the newest balance from which a note starts; year 0: there is none */
+    bool        is_lump;  /* such a balance gives its interest as one sum */
     struct buf  memory;
 };
 void recalculated_claim_fini(struct recalculated_claim *f); /* Frees the result's memory. */
@@ -95,9 +109,11 @@ enum gz_err claim_recalculate_with_findings(struct bytes                        
                                             const struct claimed_sums           *claimed,
                                             const struct judge_findings_of_fact *facts,
                                             struct recalculated_claim           *out);
-/* Whether the recalculation gives the plaintiff less than the claimed sum and the interest on
- * it. */
+/* Whether the plaintiff gets less than the claimed sum and the interest on it. */
 bool        recalculated_claim_is_reduced(const struct recalculated_claim *f);
 
 fen                        claim_payment_split_total(struct claim_payment_split s);
 struct claim_payment_split claim_result_amounts_by_component(const struct claim_result *r);
+/* Returns the amounts as papers print them: with all interest in one sum, if the books give one. */
+struct claim_payment_split recalculated_claim_printed_parts(const struct recalculated_claim *f,
+                                                            struct claim_payment_split       parts);

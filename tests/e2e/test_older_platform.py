@@ -5,33 +5,14 @@ import json
 import urllib.request
 
 from support.bank.case_commands import PASSWORDS, CaseCommands, run_with_stdin
-from support.consortium import Checks, Consortium, free_ports, run
+from support.consortium import Checks, Consortium, run
 from support.court.court_services import CourtServices
+from support.court.rules_gateway import RulesGateway
 from support.page_client import PageClient
-from support.robots.faulty_proxy import FaultyProxy
 from support.waiting import is_listening, until
 
 check = Checks()
 WARNING = "版本较旧"
-
-
-class Gateway(FaultyProxy):
-    """Passes everything on to the platform, but serves `rules` in place of the platform's."""
-
-    def __init__(self, to_port):
-        self.rules = None
-        super().__init__(free_ports(1), to_port)
-
-    def forward_with_fault(self, asked, port):
-        if asked.path != "/v1/policy":
-            super().forward_with_fault(asked, port)
-            return
-        content = json.dumps(self.rules).encode()
-        asked.send_response(200)
-        asked.send_header("Content-Type", "application/json")
-        asked.send_header("Content-Length", str(len(content)))
-        asked.end_headers()
-        asked.wfile.write(content)
 
 
 def oldest_of(rules):
@@ -42,7 +23,7 @@ def oldest_of(rules):
 
 
 def main():
-    with Consortium() as chain, Gateway(chain.base_port + 5) as gateway:
+    with Consortium() as chain, RulesGateway(chain.base_port + 5) as gateway:
         courts, desk = CourtServices(chain, 0), CaseCommands(chain)
         desk.branch = "云汀分行"
         platform = f"http://127.0.0.1:{chain.base_port + 5}"

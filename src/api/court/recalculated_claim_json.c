@@ -31,8 +31,10 @@ static json_t *recalculated_claim_json(const struct recalculated_claim *from_rec
         PUT("from", from_findings->first_unpaid_day), PUT("until", from_findings->counted_until),
         PUT("claimed_until", from_findings->claimed_until),
         PUT("recorded",
-            claim_breakdown_json(claim_result_amounts_by_component(&from_records->calculated))),
-        PUT("found", claim_breakdown_json(from_findings->awarded)),
+            claim_breakdown_json(recalculated_claim_printed_parts(
+                from_records, claim_result_amounts_by_component(&from_records->calculated)))),
+        PUT("found", claim_breakdown_json(
+                         recalculated_claim_printed_parts(from_findings, from_findings->awarded))),
         PUT_IF_ANY("below_claim",
                    positive_fen_as_yuan_json(from_findings->claimed.total - from_findings->total)),
         PUT_IF_ANY("above_claim",
@@ -43,6 +45,8 @@ static json_t *recalculated_claim_json(const struct recalculated_claim *from_rec
                    positive_fen_as_yuan_json(from_findings->repaid_later)),
         PUT_IF_ANY("overpaid", positive_fen_as_yuan_json(from_findings->calculated.overpaid)),
         PUT_IF_ANY("accelerated_on", json_of_date_unless_unset(from_findings->accelerated_on)),
+        PUT_IF_ANY("books_on", json_of_date_unless_unset(from_findings->books_on)),
+        PUT_IF(from_findings->is_lump, "is_lump", json_true()),
         PUT("is_penalty_assumed", from_findings->is_penalty_assumed));
 }
 

@@ -88,7 +88,7 @@ enum gz_err suit_with_problems_json(const struct litigation_context *l, struct l
     TRY(json_put(answer, "findings", screening_results_json(&problems->findings)));
     json_object_set(answer, "suit", suit);
     TRY(add_loan_changes_since_draft_to_json(&problems->changes, answer));
-    if (l->has_court) TRY(add_court_capability_warnings(l->db, answer));
+    if (l->has_court) TRY(add_court_capability_warnings(l->db, suit, answer));
     TRY(add_status_of_sending_records_to_court(l, s, answer));
     *out = json_incref(answer);
     return GZ_OK;

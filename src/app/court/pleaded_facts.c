@@ -1,5 +1,7 @@
 #include "app/court/pleaded_facts.h"
 
+#include "app/court/filing_content.h"
+#include "app/loan/books_claim.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/award_elements.h"
@@ -110,4 +112,11 @@ struct date pleaded_facts_notice_day(const json_t *elements)
         reconcile_loan_fact(elements, AWARD_ELEMENT_NOTICE_DAY,
                             complaint_prose_notice_day(json_member_str(elements, "facts_text")));
     return day < 0 ? (struct date){0} : date_of_days(day);
+}
+
+bool pleaded_facts_are_on_books(const struct filing_content *filing)
+{
+    POOL_EACH(item, filing->evidence)
+        if (strstr(item->name, BOOKS_CLAIM_TITLE) != NULL) return true;
+    return false;
 }

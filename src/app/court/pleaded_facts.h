@@ -14,3 +14,6 @@ enum pleaded_heirship pleaded_facts_heirship(const struct filed_suit_defendant_v
 int                   pleaded_facts_day_base(const json_t *elements);
 /* Returns the day on which the acceleration notice arrived. Its year is 0 if it is unread. */
 struct date           pleaded_facts_notice_day(const json_t *elements);
+/* Whether the plaintiff files a statement of its books (欠款明细) as the ground of its sums. */
+struct filing_content;
+bool pleaded_facts_are_on_books(const struct filing_content *filing);

@@ -92,6 +92,23 @@ static struct loan_basis basis_of_disclosed_exhibit(const struct voucher *record
                                days_since_1970_or_zero(cutoff)};
 }
 
+static enum gz_err add_books_to_claim(const struct loan_calc_result *a, json_t *claim)
+{
+    DEFER(json_unref) json_t *notes = json_array();
+    int64_t                   unexplained = 0;
+    if (books_claim_summarise(a).day.year == 0) return GZ_OK;
+    for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++) {
+        if (n->books != NULL) unexplained += n->books->unexplained;
+        if (!n->is_sued) continue;
+        TRY(json_append(notes,
+                        JSON_OBJECT_OF(PUT("no", n->normalised_no),
+                                       PUT_IF_ANY("balance", books_claim_encode_balance(a, n)))));
+    }
+    TRY(json_put(claim, "claimed_notes", json_incref(notes)));
+    TRY(json_put(claim, "unexplained", json_of_money(money_of_fen(unexplained))));
+    return books_claim_add_basis(a, claim);
+}
+
 enum gz_err claim_from_disclosed_records(const struct voucher *records, struct date cutoff,
                                          struct date served_on, json_t *costs, json_t **out)
 {
@@ -128,6 +145,7 @@ enum gz_err claim_from_disclosed_records(const struct voucher *records, struct d
         TRY(json_put(claim.result_json, "is_surcharge_stated", json_true()));
     if (loan_find_screening_result(&claim.calculation, SCREENING_LOAN_PENALTY_UNKNOWN) != NULL)
         TRY(json_put(claim.result_json, "lacks_penalty_rate", json_true()));
+    TRY(add_books_to_claim(&claim.calculation, claim.result_json));
     *out = json_incref(claim.result_json);
     return GZ_OK;
 }
@@ -140,4 +158,39 @@ bool claim_from_disclosed_uses_stated_surcharge(const json_t *claim)
 bool claim_from_disclosed_lacks_penalty_rate(const json_t *claim)
 {
     return json_is_true(json_object_get(claim, "lacks_penalty_rate"));
+}
+
+struct disclosed_books claim_from_disclosed_books(const json_t         *claim,
+                                                  const struct voucher *records)
+{
+    struct disclosed_books out = {
+        .balances = claim != NULL ? json_member_bytes(claim, "basis")
+                                  : claim_from_disclosed_exhibit_field(records, "basis"),
+        .unexplained = json_member_money(claim, "unexplained")};
+    for (struct bytes rest = out.balances; rest.n > 0;) {
+        const size_t end = bytes_find(rest, ' ');
+        struct date  day;
+        if (date_decode(bytes_slice(rest, 0, bytes_find(rest, '#')), &day) == GZ_OK &&
+            date_to_days(day) > days_since_1970_or_zero(out.day))
+            out.day = day;
+        rest = bytes_slice(rest, end + (end < rest.n), rest.n);
+    }
+    JSON_EACH(note, json_object_get(claim, "claimed_notes")) {
+        const json_t *balance = json_object_get(note, "balance");
+        out.reserves_interest |= balance != NULL && !json_member_bool(balance, "is_complete");
+        out.has_current_rate |= json_member_bool(balance, "is_rate_current");
+    }
+    return out;
+}
+
+enum gz_err claim_from_disclosed_find_note(const json_t *claim, struct bytes normalised_no,
+                                           size_t *out)
+{
+    const json_t *notes = json_object_get(claim, "claimed_notes");
+    for (size_t i = 0; i < json_array_size(notes); i++) {
+        if (!bytes_eq(json_member_bytes(json_array_get(notes, i), "no"), normalised_no)) continue;
+        *out = i;
+        return GZ_OK;
+    }
+    return GZ_MISSING;
 }

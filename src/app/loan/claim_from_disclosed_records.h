@@ -14,7 +14,7 @@
  * GZ_MALFORMED: the costs are invalid, or a record hides a needed field. */
 enum gz_err  claim_from_disclosed_records(const struct voucher *records, struct date cutoff,
                                           struct date served_on, json_t *costs, json_t **out);
-/* Returns a field of the newest interest calculation exhibit (利息计算表) among the records. */
+/* Returns a field of the newest calculation exhibit (利息计算表 or 欠款明细) among the records. */
 struct bytes claim_from_disclosed_exhibit_field(const struct voucher *v, const char *field);
 /* Whether the penalty interest in `claim` (may be NULL) rests on the surcharge that the calculation
  * exhibit states, which is only the plaintiff's word. */
@@ -22,3 +22,17 @@ bool         claim_from_disclosed_uses_stated_surcharge(const json_t *claim);
 /* Whether nothing gives or lets one assume the penalty rate, so that `claim` (may be NULL) counts
  * only the contract's rate. */
 bool         claim_from_disclosed_lacks_penalty_rate(const json_t *claim);
+
+/* What a court knows of the balances from which a claim starts. */
+struct disclosed_books {
+    struct bytes balances; /* the text of loan_basis_encode; borrowed */
+    struct date  day;      /* of the newest one; absent if all notes start from their records */
+    bool         reserves_interest, has_current_rate; /* as in struct suit_on_books */
+    struct money unexplained;                         /* as in struct note_books */
+};
+/* Reads them from `claim`. If that is NULL, the exhibit among `records` gives only their days. */
+struct disclosed_books claim_from_disclosed_books(const json_t         *claim,
+                                                  const struct voucher *records);
+/* Finds a note's index in `claim` (may be NULL). GZ_MISSING: the note is not claimed. */
+enum gz_err claim_from_disclosed_find_note(const json_t *claim, struct bytes normalised_no,
+                                           size_t *out);

@@ -122,6 +122,10 @@ static enum gz_err add_remarks_on_rate_and_maturity(const struct recalculated_cl
     if (facts->has_penalty_rate)
         TRY(buf_add_all(out, "罚息年利率按认定的",
                         rate_format_as_percent(facts->penalty_rate, rate), "%计算。\n"));
+    const bool is_adjusted =
+        facts->has_rate || facts->has_penalty_rate || facts->acceleration == ACCELERATION_MOVED;
+    if (is_adjusted && claim->books_on.year != 0)
+        TRY(buf_add_str(out, "认定的利率和到期日只用于账面余额日以后。\n"));
     if (claim->is_penalty_assumed) TRY(buf_add_str(out, "罚息利率暂按合同利率上浮50%计算。\n"));
     if (facts->refuses_compound) TRY(buf_add_str(out, "复利不予支持。\n"));
     if (claim->accelerated_on.year != 0)
@@ -165,6 +169,7 @@ static enum gz_err write_interest_sheet_footer(const struct recalculated_claim *
 {
     DEFER(buf_fini) struct buf text = {0};
     TRY(buf_add_str(&text, "本表依据原告提交并通过核验的记录计算。\n"));
+    if (claim->books_on.year != 0) TRY(buf_add_str(&text, BOOKS_UNCHECKED_WORDS "。\n"));
     TRY(add_remarks_on_extra_repayments(claim, &text));
     TRY(add_remarks_on_rate_and_maturity(claim, &text));
     TRY(explain_penalty_awarded_as_interest(claim, &text));

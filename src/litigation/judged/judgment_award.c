@@ -29,8 +29,26 @@ static int compare_liability_with_claimed(const struct award_defendant *p)
 
 /* --- reasons why no amount can be awarded ----------------------------------------------------- */
 
+/* A balance does not tell which instalments fall due after its day. Without the acceleration, the
+ * principal that is due is known only on that day, and only if the balance states it. */
+static bool is_due_principal_unknown(const struct recalculated_claim *claim)
+{
+    const struct claim_result *r = &claim->calculated;
+    if (claim->facts.acceleration != ACCELERATION_REJECTED) return false;
+    for (size_t i = 0; i < r->notes_n; i++) {
+        const struct claim_loan_note *note = &r->input->notes[i];
+        const bool is_stated = note->schedule_n > 0 && date_to_days(claim->counted_until) <
+                                                           date_to_days(note->interest_from);
+        if (note->from_books && !is_stated && r->notes[i].principal > r->notes[i].overdue_principal)
+            return true;
+    }
+    return false;
+}
+
 static const char *explain_why_claim_cannot_be_calculated(const struct recalculated_claim *claim)
 {
+    if (is_due_principal_unknown(claim))
+        return "原告按账面余额起诉，系统无法确定已到期的本金。请责令原告说明，或自行拟写判项。";
     if (claim->claimed.total <= 0 ||
         claim_payment_split_total(claim->claimed.parts) != claim->claimed.total)
         return "起诉状的标的总额不等于本金、利息和费用之和。请责令原告明确各项请求。";
@@ -88,7 +106,15 @@ static const char *explain_why_claim_was_not_recalculated(const struct award_dec
 static bool explain_why_no_award_amount(const struct award_decision_input *c,
                                         char                               out[AWARD_NO_SUM_SIZE])
 {
-    if (c->claim != NULL && c->claim->obstacle == OBSTACLE_EARLIER_REPAYMENT) {
+    const bool is_earlier = c->claim != NULL && c->claim->obstacle == OBSTACLE_EARLIER_REPAYMENT;
+    if (is_earlier && c->claim->books_on.year != 0) {
+        (void)snprintf(out, AWARD_NO_SUM_SIZE,
+                       "认定的还款不晚于账面余额日（%s），系统无法判断账面是否已经计入。"
+                       "请责令原告提交还款明细，或自行拟写判项。",
+                       date_in_chinese(c->claim->books_on).text);
+        return true;
+    }
+    if (is_earlier) {
         (void)snprintf(out, AWARD_NO_SUM_SIZE,
                        "认定的还款早于欠息起算日（%s），可能改变逾期日期。"
                        "请责令原告计入该笔还款后重新提交利息计算表。",
@@ -209,6 +235,7 @@ void award_compute_amounts_and_fee(const struct award_decision_input *c, struct 
     out->defendants_fee =
         divide_round_half_up(out->fee * claim->total_as_of_claim, claim->claimed.total);
     add_all_continuing_interest_to_award(claim, out);
+    out->amounts_by_component = recalculated_claim_printed_parts(claim, claim->awarded);
 }
 
 /* --- converting the award into a judgment's orders -------------------------------------------- */

@@ -1,4 +1,6 @@
 /* Calculates a note's default and claim from its balance in the bank's books. */
+#include "litigation/loan/note_books.h"
+
 #include "litigation/json_value_parsers.h"
 #include "litigation/loan_claim_calculation.h"
 #include "litigation/repayment_method_wording.h"
@@ -153,6 +155,14 @@ static int64_t stated_part(const struct loan_entry *e, enum loan_field part)
                : 0;
 }
 
+struct claim_split_payment note_books_stated_split(const struct loan_entry *e)
+{
+    return (struct claim_split_payment){
+        date_of_days(e->day), money_of_fen(stated_part(e, LOAN_PRINCIPAL)),
+        money_of_fen(stated_part(e, LOAN_INTEREST)), money_of_fen(stated_part(e, LOAN_PENALTY)),
+        money_of_fen(stated_part(e, LOAN_COMPOUND))};
+}
+
 static enum gz_err list_later_payments(struct loan_calculation *c, struct loan_note *n)
 {
     struct claim_loan_note     *q = &n->claim_input;
@@ -169,10 +179,7 @@ static enum gz_err list_later_payments(struct loan_calculation *c, struct loan_n
             unsplit[q->payments_n++] =
                 (struct claim_payment){date_of_days(e->day), money_of_fen(rest)};
         if (rest == loan_sums_total(loan_sums_of_repayment(e))) continue;
-        split[q->split_payments_n++] = (struct claim_split_payment){
-            date_of_days(e->day), money_of_fen(stated_part(e, LOAN_PRINCIPAL)),
-            money_of_fen(stated_part(e, LOAN_INTEREST)), money_of_fen(stated_part(e, LOAN_PENALTY)),
-            money_of_fen(stated_part(e, LOAN_COMPOUND))};
+        split[q->split_payments_n++] = note_books_stated_split(e);
     }
     return GZ_OK;
 }

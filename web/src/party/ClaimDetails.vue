@@ -44,11 +44,14 @@ const parts = computed(() => {
           claim.until && `，算到 ${longDate(claim.until)}`
         }}。您觉得不对，请在答复里告诉法院。
       </p>
-      <p v-if="claim.principal_paid && claim.interest_paid" class="quote">
+      <p v-if="claim.principal_paid" class="quote">
         <small>银行说已经还过</small
         ><NoBreak
-          >本金 {{ formatYuan(claim.principal_paid) }} 元，利息
-          {{ formatYuan(claim.interest_paid) }} 元</NoBreak
+          >本金 {{ formatYuan(claim.principal_paid) }} 元，{{
+            claim.interest_paid
+              ? `利息 ${formatYuan(claim.interest_paid)} 元`
+              : '利息以还款记录为准'
+          }}</NoBreak
         >
       </p>
     </div>

@@ -42,6 +42,8 @@ export const describeRecords = (records: NonNullable<Schemas['ServedSuit']['reco
       withheld: '有的记录银行没有给法院看内容，可能漏算了还款。',
       stale: `银行没有交最近的记录，${day}以后的还款法院查不出来。`,
     }[records.result]
+  if (records.books_on)
+    return `银行按 ${longDate(records.books_on)}账上的余额起诉。这天和以前的还款、利息，法院没有核对。`
   if (records.uncovered.length) return '有一段时间银行没有记录，法院查不出那时有没有漏掉还款。'
   if (records.repayments.length || records.uncounted?.some((one) => one.needs_ruling))
     return '银行的记录里，有起诉状没有算上的还款。'

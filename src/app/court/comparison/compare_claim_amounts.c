@@ -5,8 +5,9 @@
 #include "app/court/comparison/complaint_evidence_comparison.h"
 #include "app/court/money_amount_in_text.h"
 #include "app/court/filing_json_helpers.h"
-#include "app/loan/claim_from_disclosed_records.h"
+#include "app/loan/books_claim.h"
 #include "app/pleaded_declaration.h"
+#include "base/chinese_date.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/json_value_parsers.h"
@@ -19,6 +20,11 @@ static int64_t sum_claimed_amounts_in_fen(const struct complaint_comparison_cont
                                           const char                                *element)
 {
     return sum_numbered_fields_in_fen(json_object_get(c->filing_json, "elements"), element);
+}
+
+static bool is_on_books(const struct complaint_comparison_context *c)
+{
+    return c->books.day.year != 0;
 }
 
 /* --- selecting the records that concern this suit --------------------------------------------- */
@@ -256,6 +262,8 @@ static enum gz_err compare_claimed_amount(const struct complaint_comparison_cont
     (void)snprintf(message, sizeof message, "比%s%s %.*s 元",
                    s->record == NULL ? s->source_label : "证据",
                    filed > s->proved_fen ? "多" : "少", (int)gap.n, (const char *)gap.p);
+    /* The books are only the plaintiff's word, so agreeing with them earns no match. */
+    if (filed == s->proved_fen && s->record == NULL && is_on_books(c)) return GZ_OK;
     row.result = filed == s->proved_fen ? COMPARISON_MATCHES : COMPARISON_DIFFERS;
     row.message = filed == s->proved_fen ? NULL : message;
     row.source_label =
@@ -318,8 +326,8 @@ static enum gz_err compare_principal(const struct complaint_comparison_context *
         .source_label = "本院重算",
         .unchecked_message = "未读取到全部放款、还款记录，未重算",
         .proved_fen = recalculated_amount_in_fen(c->recalculated_claim, "principal")};
-    if (c->recalculated_claim == NULL && drawdown != NULL && repayment != NULL && repaid >= 0 &&
-        drawn >= repaid) {
+    const bool has_history = !is_on_books(c) && drawdown != NULL && repayment != NULL;
+    if (c->recalculated_claim == NULL && has_history && repaid >= 0 && drawn >= repaid) {
         s.source_label = "放款减去还款";
         s.proved_fen = drawn - repaid;
         s.record = repayment;
@@ -327,9 +335,16 @@ static enum gz_err compare_principal(const struct complaint_comparison_context *
     return compare_claimed_amount(c, &s);
 }
 
+static int64_t all_interest_in_fen(const json_t *claim)
+{
+    return recalculated_amount_in_fen(claim, "interest") +
+           recalculated_amount_in_fen(claim, "penalty") +
+           recalculated_amount_in_fen(claim, "compound");
+}
+
 /* Compares the three kinds of interest. If the contract's penalty rate is not disclosed, the
  * calculation assumes the usual rate or the one that the plaintiff states, so penalty and compound
- * interest stay unchecked. */
+ * interest stay unchecked. A claim on the books can only differ, so it is always compared. */
 static enum gz_err compare_interest(const struct complaint_comparison_context *c)
 {
     static const struct {
@@ -345,9 +360,17 @@ static enum gz_err compare_interest(const struct complaint_comparison_context *c
             c, &(struct complaint_field_comparison){
                    .label = "利息、罚息、复利",
                    .json_pointer = "/elements/interest",
-                   .message = "所提交的记录或要素不足，未重算，请查阅利息计算表"});
+                   .message = is_on_books(c) ? "所提交的记录或要素不足，未重算，请查阅欠款明细"
+                                             : "所提交的记录或要素不足，未重算，请查阅利息计算表"});
+    if (is_on_books(c) && books_claim_is_filed_as_lump(c->elements))
+        return compare_claimed_amount(
+            c, &(struct claimed_amount_comparison){.label = "利息",
+                                                   .complaint_field = "interest",
+                                                   .source_label = "本院重算",
+                                                   .proved_fen =
+                                                       all_interest_in_fen(c->recalculated_claim)});
     for (size_t i = 0; i < COUNT_OF(parts); i++) {
-        const bool is_proved = knows_rate || !parts[i].has_penalty_rate;
+        const bool is_proved = knows_rate || !parts[i].has_penalty_rate || is_on_books(c);
         TRY(compare_claimed_amount(
             c, &(struct claimed_amount_comparison){
                    .label = parts[i].label,
@@ -359,6 +382,56 @@ static enum gz_err compare_interest(const struct complaint_comparison_context *c
                                  : -1}));
     }
     return GZ_OK;
+}
+
+/* Says that the calculation starts from the books, and shows its sum beside the complaint's. */
+static enum gz_err report_start_from_books(const struct complaint_comparison_context *c)
+{
+    const int64_t principal = sum_claimed_amounts_in_fen(c, "principal"),
+                  interest = sum_claimed_amounts_in_fen(c, "interest");
+    const int64_t own = recalculated_amount_in_fen(c->recalculated_claim, "principal") +
+                        all_interest_in_fen(c->recalculated_claim);
+    char                              texts[2][MONEY_TEXT_SIZE];
+    struct complaint_field_comparison row = {
+        .label = "本金和利息",
+        .json_pointer = "/elements/principal",
+        .message = BOOKS_UNCHECKED_WORDS,
+        .source_label = "本院从账面余额起算",
+        .proved = bytes_str(money_encode(money_of_fen(own), texts[0]))};
+    if (principal >= 0 && interest >= 0)
+        row.filed = bytes_str(money_encode(money_of_fen(principal + interest), texts[1]));
+    return comparison_append_check(c, &row);
+}
+
+/* Money that only a newer balance shows has no repayment record that the judge could adopt. The
+ * calculation is therefore repeated up to the day of the newest records. */
+static enum gz_err report_newer_balance(const struct complaint_comparison_context *c,
+                                        const struct voucher                      *rows)
+{
+    DEFER(json_unref) json_t  *claim = NULL;
+    DEFER(buf_fini) struct buf message = {0};
+    const struct date          as_of = c->loan_records->completeness.as_of;
+    if (as_of.year == 0 || date_to_days(as_of) <= date_to_days(c->books.day)) return GZ_OK;
+    const enum gz_err e =
+        c->recalculate(rows, date_of_days(date_to_days(as_of) + 1),
+                       pleaded_declaration_read(c->elements).served_on, NULL, &claim);
+    if (e == GZ_MEMORY) return e;
+    const struct disclosed_books now = claim_from_disclosed_books(claim, rows);
+    if (e == GZ_MISSING) {
+        TRY(buf_add_str(&message, "按原告此后的记录已算不出欠款，请向原告核实"));
+    } else if (money_cmp(now.unexplained, c->books.unexplained) > 0) {
+        TRY(buf_add_all(&message, "原告", date_in_chinese(now.day).text, "的账面余额另有"));
+        TRY(money_add_grouped(
+            money_of_fen(money_fen(now.unexplained) - money_fen(c->books.unexplained)), &message));
+        TRY(buf_add_str(&message, "元的变动没有对应的还款记录，重算未予计入，请向原告核实"));
+    } else return GZ_OK;
+    TRY(buf_add_byte(&message, 0));
+    c->review->has_newer_balance = true;
+    return comparison_append_check(
+        c, &(struct complaint_field_comparison){.label = "此后的账面余额",
+                                                .json_pointer = "/elements/principal",
+                                                .result = COMPARISON_DOUBTFUL,
+                                                .message = (const char *)message.p});
 }
 
 /* Compares the claimed amounts with the court's own calculation. A suit on several contracts is not
@@ -374,8 +447,14 @@ enum gz_err comparison_check_claim_amounts(struct complaint_comparison_context *
     if (!suit_has_one_contract(c)) used.records_n = 0;
     if (used.records_n > 0 && (is_continuous || exhibits_include_all_records_cited_in_claim(c)))
         TRY(recalculate_claim(c, &used));
+    c->books = claim_from_disclosed_books(c->recalculated_claim, &rows.in_evidence);
+    c->review->books_on = c->books.day;
     TRY(compare_principal(c, &used));
     TRY(compare_interest(c));
+    if (is_on_books(c) && c->recalculated_claim != NULL) {
+        TRY(report_start_from_books(c));
+        TRY(report_newer_balance(c, &used));
+    }
     TRY(report_earlier_judgment(c, &used));
     return comparison_check_repayments(c, &rows);
 }

@@ -8,11 +8,13 @@
 #include "app/loan/loan_claim_calculation.h"
 #include "host/json_type_conversions.h"
 #include "litigation/json_value_parsers.h"
+#include "litigation/loan/note_books.h"
 
 /* --- listing the repayments that reduce the debt ---------------------------------------------- */
 
 struct credited_repayment {
     const struct voucher_record *record;
+    const struct loan_entry     *entry;
     struct claim_payment         paid;
     /* True once this repayment has been found both in the filed evidence and in the bank's full
      * loan records */
@@ -51,7 +53,7 @@ static enum gz_err list_repayments_that_reduce_debt(const struct voucher       *
         out->has_unreadable |= entry->use == LOAN_USE_UNREADABLE;
         if (entry->use != LOAN_USE_COUNTS) continue;
         const struct credited_repayment one = {
-            loan_claim_source_record_of_entry(sorted, entry),
+            loan_claim_source_record_of_entry(sorted, entry), entry,
             .paid = {date_of_days(entry->day),
                      money_of_fen(loan_sums_total(loan_sums_of_repayment(entry)))}};
         POOL_APPEND(pool, *out, &one);
@@ -138,6 +140,14 @@ static void extend_unrecorded_periods_to_first_due_date(
                                                  date_of_days(date_to_days(first) + 1));
 }
 
+/* Returns the day of the balance from which the repayment's note starts, or 0. */
+static int32_t balance_day_of_note(const struct complaint_comparison_context *c,
+                                   const struct credited_repayment           *payment)
+{
+    const struct loan_note *note = payment->entry->note;
+    return note == NULL ? 0 : loan_basis_balance_day(c->books.balances, note->normalised_no);
+}
+
 /* Classifies a repayment as deducted in the complaint, omitted from it, or made after the
  * complaint's cutoff date. To avoid a false accusation, it counts as omitted only if:
  * - the court's own recalculation does not confirm the claimed sum (an amendment may bring new
@@ -148,6 +158,8 @@ static enum repayment_relation_to_claim classify_repayment_against_claim(
     int64_t cutoff_day, struct repayment_review *review)
 {
     const bool is_continuous = verdict_says_loan_records_have_no_gap(review->completeness.verdict);
+    const bool is_in_balance = payment->entry->day <= balance_day_of_note(c, payment);
+    if (is_in_balance) return REPAYMENT_IN_COMPLAINT;
     if (date_to_days(payment->paid.date) > cutoff_day && (is_continuous || !payment->is_matched))
         return REPAYMENT_LATER;
     if (payment->is_matched ||
@@ -165,6 +177,16 @@ static const struct bank_records_proved_by_evidence *known_records(
     return c->loan_records->counted.rows.records_n > 0 ? &c->loan_records->counted : c->evidence;
 }
 
+static void add_booked_repayment(const struct complaint_comparison_context *c,
+                                 const struct credited_repayment *p, struct repayment_review *out)
+{
+    struct booked_repayment one = {p->paid, .stated = note_books_stated_split(p->entry)};
+    if (balance_day_of_note(c, p) != 0 &&
+        claim_from_disclosed_find_note(c->recalculated_claim, p->entry->note->normalised_no,
+                                       &one.note) == GZ_OK)
+        POOL_APPEND(&out->pool, out->booked, &one);
+}
+
 static void add_repayment_to_review(const struct complaint_comparison_context *c,
                                     const struct credited_repayment *p, int64_t cutoff_day,
                                     struct repayment_review *out)
@@ -177,9 +199,10 @@ static void add_repayment_to_review(const struct complaint_comparison_context *c
     if (one.relation == REPAYMENT_IN_COMPLAINT ||
         (one.relation == REPAYMENT_OMITTED && out->is_recalculated))
         one.ruling = REPAYMENT_COUNTED;
+    else add_booked_repayment(c, p, out);
     /* A recalculation from the evidence alone lacks what a correction has added. */
     const int64_t rest = money_fen(p->paid.amount) - money_fen(p->cited_amount);
-    if (p->is_matched && rest > 0 &&
+    if (p->is_matched && rest > 0 && p->entry->day > balance_day_of_note(c, p) &&
         !verdict_says_loan_records_have_no_gap(out->completeness.verdict)) {
         one.paid.amount = p->cited_amount;
         POOL_APPEND(&out->pool, out->repayments, &one);
@@ -261,8 +284,7 @@ enum gz_err comparison_check_repayments(const struct complaint_comparison_contex
         row.result = COMPARISON_DIFFERS;
     } else if (repayment_review_has_uncounted(c->review)) {
         row.result = COMPARISON_DOUBTFUL;
-    } else if (loan_records_are_proved_complete(&c->review->completeness) &&
-               !c->review->has_unexplained) {
+    } else if (repayment_review_is_complete(c->review) && !c->review->has_unexplained) {
         row.result = COMPARISON_MATCHES;
         row.source_label = "法院自有的链上副本";
     }

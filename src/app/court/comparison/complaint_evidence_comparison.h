@@ -4,6 +4,7 @@
 #pragma once
 #include "app/court/comparison/repayment_review.h"
 #include "app/court/records/sued_loan_records.h"
+#include "app/loan/claim_from_disclosed_records.h"
 
 struct complaint_comparison_context {
     const json_t                                    *filing_json, *elements;
@@ -14,6 +15,7 @@ struct complaint_comparison_context {
     claim_recalculator                               recalculate;
     /* the claim as the court has recalculated it; NULL if it has not */
     json_t                                          *recalculated_claim;
+    struct disclosed_books                           books;
     json_t                                          *checks;
     struct repayment_review                         *review;
 };

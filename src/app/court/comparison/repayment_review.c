@@ -74,6 +74,11 @@ bool repayment_review_contradicts_complaint(const struct repayment_review *r)
            recorded_repayments_total(&r->repayments, REPAYMENT_OMITTED).n > 0;
 }
 
+bool repayment_review_is_complete(const struct repayment_review *r)
+{
+    return loan_records_are_proved_complete(&r->completeness) && r->books_on.year == 0;
+}
+
 /* --- describing the repayment review in words ------------------------------------------------- */
 
 static enum gz_err append_repayment_total_of_one_kind(const struct repayment_review   *r,
@@ -101,6 +106,9 @@ static enum gz_err append_over_or_underclaimed_amount(const struct repayment_rev
 enum gz_err repayment_review_describe_summary(const struct repayment_review *r, struct buf *out)
 {
     TRY(loan_records_completeness_append_text(&r->completeness, out));
+    if (r->books_on.year != 0)
+        TRY(buf_add_all(out, "；原告按账面余额起诉，", date_in_chinese(r->books_on).text,
+                        "及此前的还款未经核对"));
     if (r->has_unreadable) TRY(buf_add_str(out, "；有还款记录无法读取，未能重算"));
     TRY(append_repayment_total_of_one_kind(r, REPAYMENT_OMITTED, out));
     TRY(append_over_or_underclaimed_amount(r, out));
@@ -171,6 +179,7 @@ enum gz_err repayment_review_describe_in_full(const struct repayment_review *r, 
 enum gz_err repayment_review_describe_doubts(const struct repayment_review *r, struct buf *out)
 {
     const struct loan_records_completeness *s = &r->completeness;
+    if (r->books_on.year != 0) TRY(buf_add_str(out, "账面余额是否已计入此前的全部还款。\n"));
     if (s->verdict == CHAIN_NONE) return buf_add_str(out, "原告提交的记录以外是否另有还款。\n");
     if (verdict_says_loan_records_are_faulty(s->verdict))
         TRY(buf_add_str(out, "已列出的还款是否就是原告存证的全部还款，是否已被冲正或更正。\n"));
@@ -242,9 +251,10 @@ json_t *repayment_review_json(const struct repayment_review *r)
         PUT("result", completeness_verdict_name(s->verdict)),
         PUT("words", buf_bytes(&completeness_text)), PUT("summary", buf_bytes(&summary)),
         PUT("is_green",
-            (bool)(loan_records_are_proved_complete(s) && !repayment_review_has_uncounted(r))),
+            (bool)(repayment_review_is_complete(r) && !repayment_review_has_uncounted(r))),
         PUT("is_mismatch", repayment_review_contradicts_complaint(r)),
         PUT_IF(s->verdict == CHAIN_CONTRADICTED, "remark", RESTORE_REMARK),
+        PUT_IF_ANY("books_on", json_of_date_unless_unset(r->books_on)),
         PUT_IF_ANY("as_of", json_of_date_unless_unset(s->as_of)), PUT("entries", s->entries_n),
         PUT("other_entries", s->non_claim_entries_n), PUT("uncovered", json_array()),
         PUT_IF(s->periods_n > 0, "uncovered_words", UNCOVERED_WORDS), PUT("unproved", json_array()),

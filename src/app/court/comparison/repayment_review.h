@@ -21,16 +21,20 @@ struct repayment_review {
     /* The court is still taking this loan's records, and they are missing or stale. Only the
      * judge's award sets it. */
     bool                             is_overdue;
-    bool               has_unreadable; /* true if a repayment's values cannot be read */
+    bool                     has_unreadable; /* true if a repayment's values cannot be read */
     /* True if, for some repayment, the evidence does not show whether the complaint has counted
      * it. */
-    bool               has_unexplained;
+    bool                     has_unexplained;
     /* Whether the two sums below are set. Each is principal plus interest up to the complaint's
      * cutoff date: `claimed` as the complaint states it, `recalculated` from all the loan's
      * records. */
-    bool               is_recalculated;
-    struct money       claimed, recalculated;
-    struct memory_pool pool;
+    bool                     is_recalculated;
+    struct money             claimed, recalculated;
+    /* The newest balance from which the claim starts; year 0: there is none. */
+    struct date              books_on;
+    struct booked_repayments booked; /* those after a balance that the recalculation lacks */
+    bool                     has_newer_balance; /* one shows money that no repayment explains */
+    struct memory_pool       pool;
 };
 void repayment_review_fini(struct repayment_review *r); /* Frees its contents. Use with DEFER. */
 
@@ -50,6 +54,8 @@ bool                      repayment_review_has_uncounted(const struct repayment_
  * - the claim exceeds the court's recalculation, and it is unclear which repayments were
  * deducted. */
 bool repayment_review_contradicts_complaint(const struct repayment_review *r);
+/* Whether the records rule out an omitted repayment. Those of a claim on the books never do. */
+bool repayment_review_is_complete(const struct repayment_review *r);
 
 /* Appends a sentence with the review's result, the total of the repayments that the complaint
  * omits, and the total of those made after its cutoff date. */

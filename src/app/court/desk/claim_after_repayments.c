@@ -8,8 +8,8 @@ static enum gz_err deduct_recorded_repayments(const struct case_award_calculatio
                                               int32_t last_day, struct remaining_claim *out)
 {
     DEFER(recalculated_claim_fini) struct recalculated_claim rest = {0};
-    struct judge_findings_of_fact                            facts = {0};
-    size_t                                                   n = 0;
+    struct judge_findings_of_fact facts = {.booked = a->compared.repayment_review.booked};
+    size_t                        n = 0;
     POOL_EACH(r, a->compared.repayment_review.repayments) {
         struct repayment_total *total = &out->totals[r->relation];
         if (r->relation == REPAYMENT_IN_COMPLAINT || r->ruling == REPAYMENT_DECLINED ||
@@ -34,7 +34,7 @@ static enum gz_err deduct_recorded_repayments(const struct case_award_calculatio
     /* Keep the original claim if part of the principal is not due yet. A recalculation would drop
      * that part, although a settlement may include it. */
     out->is_deducted = rest.obstacle == OBSTACLE_NONE && rest.not_due.principal == 0;
-    out->remaining_amounts = rest.awarded;
+    out->remaining_amounts = recalculated_claim_printed_parts(&rest, rest.awarded);
     out->counted_until = rest.counted_until;
     return GZ_OK;
 }

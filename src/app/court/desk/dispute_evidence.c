@@ -217,9 +217,12 @@ json_t *dispute_proof_summary_json(const struct case_dispute *c, const struct di
                                                                               : TOPIC_GUARANTEE))
             describe_signer_identity_check(e, d, out);
     }
-    if ((issue_is_about_dispute_topic(issue, TOPIC_REPAYMENT) ||
-         issue_is_about_dispute_topic(issue, TOPIC_SUM)) &&
-        verdict_says_loan_records_have_no_gap(records->completeness.verdict))
+    const bool is_about_money = issue_is_about_dispute_topic(issue, TOPIC_REPAYMENT) ||
+                                issue_is_about_dispute_topic(issue, TOPIC_SUM);
+    if (is_about_money && records->books_on.year != 0)
+        ADD_PHRASE(out.unproved, "%s的账面余额是否正确（此前的还款和利息未经复算）",
+                   date_in_chinese(records->books_on).text);
+    if (is_about_money && verdict_says_loan_records_have_no_gap(records->completeness.verdict))
         describe_what_loan_records_prove(records, out);
     else
         ADD_PHRASE(out.unproved, "%s",

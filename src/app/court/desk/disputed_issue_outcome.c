@@ -13,6 +13,7 @@
 #include "litigation/lenient_text_compare.h"
 
 enum { PLACE_SIZE = 64, ELEMENTS_MAX = 5 };
+#define NEWER_BALANCE_REMARK "原告此后的账面余额有变动，重算未予计入，请向原告核实"
 
 static struct issue_outcome undecided_outcome(const char *remark)
 {
@@ -138,6 +139,8 @@ static const char *reason_records_are_doubtful(const struct inputs_for_deciding_
 {
     if (topic == TOPIC_SUM && has_uncounted_repayment(b, REPAYMENT_UNDECIDED))
         return "有还款尚待采纳或不予采纳，见" RECORDS_TITLE;
+    if ((topic == TOPIC_SUM || topic == TOPIC_REPAYMENT) && b->repayment_review->has_newer_balance)
+        return NEWER_BALANCE_REMARK;
     if (topic != TOPIC_REPAYMENT) return NULL;
     if (repayment_review_contradicts_complaint(b->repayment_review))
         return "原告的全部记录有问题或与起诉状不符，见" RECORDS_TITLE;
@@ -154,6 +157,8 @@ static const char *reason_to_recheck_judges_finding(const struct inputs_for_deci
         (repayment_review_contradicts_complaint(b->repayment_review) ||
          has_uncounted_repayment(b, REPAYMENT_ADOPTED)))
         return "原告的全部记录有问题或与起诉状不符，请核对本项认定";
+    if (issue_is_about_dispute_topic(topic, TOPIC_SUM) && b->repayment_review->has_newer_balance)
+        return NEWER_BALANCE_REMARK;
     for (size_t i = 0; i < b->evidence->exhibits_n; i++)
         if (dispute_exhibit_concerns_issue(&b->evidence->exhibits[i], topic) &&
             is_exhibit_rejected(b, &b->evidence->exhibits[i]))
@@ -213,8 +218,17 @@ static const struct {
     [TOPIC_TERM] = {{"term_until", "early_maturity"}, {NULL}},
     [TOPIC_RATE] = {{"annual_rate", "penalty_rate"}, {NULL}},
     [TOPIC_REPAYMENT] = {{"principal"}, {"principal_paid"}},
-    [TOPIC_SUM] = {{"term_interest", "penalty_interest", "compound_interest", "principal"}, {NULL}},
+    [TOPIC_SUM] = {{"term_interest", "penalty_interest", "compound_interest", "principal"},
+                   {"interest"}},
 };
+
+/* Whether the court has repeated the figures of this topic from the plaintiff's books. */
+static bool rests_on_books(const struct inputs_for_deciding_issues *b,
+                           enum loan_dispute_topic                  topic)
+{
+    return (topic == TOPIC_REPAYMENT || topic == TOPIC_SUM) && b->claim != NULL &&
+           b->claim->books_on.year != 0;
+}
 
 static const char *reason_complaint_fields_are_unconfirmed(
     const struct inputs_for_deciding_issues *b, enum loan_dispute_topic topic)
@@ -235,7 +249,7 @@ static const char *reason_complaint_fields_are_unconfirmed(
             party_differs_from_evidence(b->comparisons, &c->court_case.defendants[i]))
             worst = COMPARED_DIFFERS;
     if (worst == COMPARED_DIFFERS) return "起诉状与证据不符或存疑，见核对结果";
-    return worst == COMPARED_MATCHES ? NULL : "系统未能与证据核对";
+    return worst == COMPARED_MATCHES || rests_on_books(b, topic) ? NULL : "系统未能与证据核对";
 }
 
 /* --- proposing a finding on each disputed subject, such as the interest rate ------------------ */
@@ -320,7 +334,13 @@ static struct issue_outcome propose_disputed_issue_outcome(
         return undecided_outcome("利息、罚息和复利合计超过年利率24%，须由法官审查");
     if (topic == TOPIC_SUM && b->claim == NULL) return undecided_outcome("无法重算");
     if (topic == TOPIC_SUM && recalculated_claim_is_reduced(b->claim))
-        return (struct issue_outcome){OUTCOME_PROPOSED, RESULT_PARTLY, .remark = "按重算的金额"};
+        return (struct issue_outcome){OUTCOME_PROPOSED, RESULT_PARTLY,
+                                      .remark = rests_on_books(b, topic)
+                                                    ? "按重算的金额；" BOOKS_UNCHECKED_WORDS
+                                                    : "按重算的金额"};
+    if (rests_on_books(b, topic))
+        return (struct issue_outcome){OUTCOME_PROPOSED, RESULT_PROVED,
+                                      .remark = "被告未提出异议；" BOOKS_UNCHECKED_WORDS};
     if (topic == TOPIC_TERM && b->claim != NULL && b->claim->facts.served_on.year != 0)
         return (struct issue_outcome){OUTCOME_PROPOSED, RESULT_PROVED,
                                       .remark = "起诉状宣布提前到期，按其送达借款人之日到期计算"};

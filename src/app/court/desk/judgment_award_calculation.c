@@ -82,6 +82,7 @@ static enum gz_err recalculate_claim(struct case_award_calculation *a)
     struct recorded_repayments   *recorded = &a->compared.repayment_review.repayments;
     struct judge_findings_of_fact facts =
         findings_to_calculation_inputs(a->dispute, &a->findings, recorded);
+    facts.booked = a->compared.repayment_review.booked;
     if (pleaded_declaration_read(a->dispute->court_case.decoded.filing.elements).is_made_now)
         facts.served_on = complaint_service_on_borrower(a->dispute);
     if (a->compared.recalculated_claim == NULL || recorded_repayments_are_doubled(recorded))

@@ -61,6 +61,15 @@ struct drafted_findings {
     struct bytes             recourse, termination, other;
     struct suit_struct_array open; /* List of struct draft_list_item: the open questions. */
 };
+struct drafted_balance {
+    struct date  on;
+    struct money principal, interest;
+    bool         is_partial; /* it does not cover all claimed notes */
+};
+struct drafted_books {
+    struct suit_struct_array balances; /* one for each day */
+    bool                     is_lump, reserves_interest, has_current_rate;
+};
 struct judgment_facts {
     const struct judgment_pleadings *trial;
     const struct drafted_findings   *found;
@@ -68,6 +77,7 @@ struct judgment_facts {
     struct suit_struct_array         reasons, defendants, things;
     /* List of struct draft_list_item: parties with their appeal periods. */
     struct suit_struct_array         appeals;
+    const struct drafted_books      *books; /* NULL unless the claim starts from the books */
     struct bytes                     orders;
     bool                             is_anybody_liable, lacks_domicile;
 };
@@ -148,11 +158,24 @@ static const struct suit_field_schema appeal_facts[] = {
     DRAFT_FACT(draft_list_item, TEXT, what), DRAFT_FACT(draft_list_item, NUMERAL, number)};
 static const struct suit_object_schema appeal_group = DRAFT_GROUP(draft_list_item, appeal_facts);
 
+#define BALANCE(...) DRAFT_FACT(drafted_balance, __VA_ARGS__)
+static const struct suit_field_schema balance_facts[] = {
+    BALANCE(DATE, on), BALANCE(MONEY, principal), BALANCE(MONEY, interest),
+    BALANCE(TRUTH, is_partial)};
+static const struct suit_object_schema balance_group = DRAFT_GROUP(drafted_balance, balance_facts);
+
+#define BOOKS(...) DRAFT_FACT(drafted_books, __VA_ARGS__)
+static const struct suit_field_schema books_facts[] = {
+    BOOKS(LIST, balances, .group = &balance_group), BOOKS(TRUTH, is_lump),
+    BOOKS(TRUTH, reserves_interest), BOOKS(TRUTH, has_current_rate)};
+static const struct suit_object_schema books_group = DRAFT_GROUP(drafted_books, books_facts);
+
 #define JUDGED(...) DRAFT_FACT(judgment_facts, __VA_ARGS__)
 static const struct suit_field_schema judgment_fact_list[] = {
     JUDGED(GROUP, trial, .group = &judgment_pleadings_group),
     JUDGED(GROUP, found, .group = &findings_group),
     JUDGED(GROUP, owed, .group = &sums_group),
+    JUDGED(GROUP, books, .group = &books_group),
     JUDGED(LIST, reasons, .group = &reason_group),
     JUDGED(LIST, defendants, .group = &defendant_group),
     JUDGED(LIST, things, .group = &collateral_schema),
@@ -356,8 +379,8 @@ static struct drafted_sums build_awarded_sums_for_draft(const struct proposed_ju
                      .excess = money_from_fen_amount(claim_payment_split_total(claim->excess)),
                      .until = date_of_days(j->operative_part.counted_until),
                      .is_reduced = recalculated_claim_is_reduced(claim),
-                     .has_penalty = sums.penalty > 0,
-                     .has_compound = sums.compound > 0,
+                     .has_penalty = j->award.award.total > 0 && claim->awarded.penalty > 0,
+                     .has_compound = j->award.award.total > 0 && claim->awarded.compound > 0,
     };
     POOL_EACH(a, j->operative_part.periods) {
         out.is_over_limit |= a->rate.fixed_rate > highest;
@@ -365,6 +388,41 @@ static struct drafted_sums build_awarded_sums_for_draft(const struct proposed_ju
         out.has_compound |= a->base_kind == ACCRUES_ON_INTEREST;
     }
     return out;
+}
+
+/* Adds up the balances of one day, as the plaintiff has stated them. */
+static struct drafted_balance sum_balances_of_day(const struct claim_input *in, int64_t day)
+{
+    int64_t principal = 0, interest = 0;
+    size_t  n = 0;
+    for (const struct claim_loan_note *note = in->notes; note < in->notes + in->notes_n; note++) {
+        if (!note->from_books || date_to_days(note->interest_from) != day + 1) continue;
+        principal += money_fen(note->principal);
+        interest += money_fen(note->books_interest) + money_fen(note->books_penalty) +
+                    money_fen(note->books_compound);
+        n++;
+    }
+    return (struct drafted_balance){date_of_days(day), money_of_fen(principal),
+                                    money_of_fen(interest), n < in->notes_n};
+}
+
+static enum gz_err build_books_for_draft(const struct case_award_calculation *a,
+                                         struct memory_pool *pool, struct drafted_books *out)
+{
+    DEFER(recalculated_claim_fini) struct recalculated_claim stated = {0};
+    const struct disclosed_books                             books =
+        claim_from_disclosed_books(a->compared.recalculated_claim, NULL);
+    TRY(claim_recalculate_with_findings(buf_bytes(&a->calculation_input), &a->claim.claimed,
+                                        &(struct judge_findings_of_fact){0}, &stated));
+    *out = (struct drafted_books){.is_lump = stated.is_lump,
+                                  .reserves_interest = books.reserves_interest,
+                                  .has_current_rate = books.has_current_rate};
+    for (int64_t day = date_to_days(stated.first_unpaid_day) - 1;
+         day <= date_to_days(stated.books_on); day++) {
+        const struct drafted_balance one = sum_balances_of_day(stated.calculated.input, day);
+        if (money_fen(one.principal) > 0) DRAFT_APPEND(pool, out->balances, &one);
+    }
+    return GZ_OK;
 }
 
 /* Groups the parties by the length of their appeal period. The list stays empty if all have the
@@ -474,6 +532,11 @@ enum gz_err judgment_draft_write_signed(const struct proposed_judgment *j,
     const struct drafted_findings found = build_findings_for_draft(j, &pool);
     const struct drafted_sums     owed = build_awarded_sums_for_draft(j);
     struct judgment_facts         f = {&trial, &found, &owed, .orders = buf_bytes(&orders)};
+    struct drafted_books          books;
+    if (j->award.claim.books_on.year != 0) {
+        TRY(build_books_for_draft(&j->award, &pool, &books));
+        f.books = &books;
+    }
     if (signing != NULL) TRY(check_signing_day(j, trial.hearing_on, signing->on, why));
     *is_final = signing != NULL && is_trial_over(j);
     /* A loan cannot fall due by a notice that arrives later. */

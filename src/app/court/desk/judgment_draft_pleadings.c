@@ -344,6 +344,7 @@ struct judgment_pleadings judgment_pleadings_collect(const struct case_award_cal
             (struct draft_list_item){.what = draft_sanitise_line(pool, item->name)});
     add_evidence_check_results_to_draft(&a->evidence, pool, &out);
     add_grounds_for_admitting_evidence(a, pool, &out);
-    if (loan_records_are_proved_complete(records)) out.records_until = records->as_of;
+    if (repayment_review_is_complete(&a->compared.repayment_review))
+        out.records_until = records->as_of;
     return out;
 }

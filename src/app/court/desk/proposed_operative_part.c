@@ -66,7 +66,8 @@ static void propose_borrowers_as_liable(const struct decoded_suit  *c,
     }
 }
 
-/* Interest that is claimed as one lump sum counts as penalty interest, which bears none itself. */
+/* Interest that is claimed as one lump sum counts as penalty interest, which bears none itself. The
+ * one sum of a bank's books keeps its name. */
 bool operative_part_claimed(const struct decoded_suit *c, struct paper_claim *out)
 {
     const struct filing_content *line = &c->filing;
@@ -79,7 +80,8 @@ bool operative_part_claimed(const struct decoded_suit *c, struct paper_claim *ou
                                 .costs = claimed_amount_in_fen(line, "costs")};
     const bool          names_sums = awarded_sums_total(sums) > 0;
     if (sums.interest + sums.penalty + sums.compound == 0)
-        sums.penalty = claimed_amount_in_fen(line, "interest");
+        *(pleaded_facts_are_on_books(line) ? &sums.interest : &sums.penalty) =
+            claimed_amount_in_fen(line, "interest");
     (void)input_date_decode(json_member_bytes(line->elements, "interest_until"), &until);
     *out = (struct paper_claim){sums, days_since_1970_or_zero(until),
                                 pleaded_facts_day_base(line->elements), -1, .compound_rate = -1};

@@ -1,6 +1,7 @@
 #include "app/litigation/filing/court_api_capabilities.h"
 
 #include "app/litigation/filing/court_filing_rules.h"
+#include "app/loan/books_claim.h"
 #include "app/plaintiff_response_to_defendant.h"
 #include "host/alarm.h"
 #include "host/json_ref.h"
@@ -72,7 +73,11 @@ bool alarm_on_missing_court_capabilities(struct court_capabilities known)
     return n > 0;
 }
 
-enum gz_err add_court_capability_warnings(struct db *db, json_t *response_json)
+static const char books_warning[] =
+    "法院受理平台版本较旧，不能从账面余额起算：法院的核对结果可能显示金额不符或未重算。"
+    "仍可提交；请向法院说明本案按账面余额起诉，金额以《欠款明细》为准。";
+
+enum gz_err add_court_capability_warnings(struct db *db, const json_t *suit, json_t *response_json)
 {
     DEFER(json_unref) json_t *warnings = json_array();
     struct court_capabilities known;
@@ -82,6 +87,9 @@ enum gz_err add_court_capability_warnings(struct db *db, json_t *response_json)
         if (lacks_capability_needing_warning(known, c) &&
             json_array_append_new(warnings, json_string(court_capability_missing_warning(c))) != 0)
             return GZ_MEMORY;
+    const bool is_on_books = books_claim_all_due_day(suit) != 0;
+    if (is_on_books && !court_capabilities_have(known, COURT_CAN_READ_BOOKS))
+        TRY(json_append(warnings, json_string(books_warning)));
     if (json_array_size(warnings) == 0) return GZ_OK;
     return json_object_set(response_json, "court_warnings", warnings) == 0 ? GZ_OK : GZ_MEMORY;
 }

@@ -21,5 +21,5 @@ enum gz_err court_api_has_capability(struct db *db, enum court_capability c, boo
  * warning text, and clears it for the others. Returns true if any alarm is raised. */
 bool        alarm_on_missing_court_capabilities(struct court_capabilities known);
 /* If the court's API lacks capabilities that reviewers must be warned about, adds the warnings to
- * the JSON response as the list "court_warnings". */
-enum gz_err add_court_capability_warnings(struct db *db, json_t *response_json);
+ * the JSON response as the list "court_warnings". `suit` is the one to be filed, or NULL. */
+enum gz_err add_court_capability_warnings(struct db *db, const json_t *suit, json_t *response_json);

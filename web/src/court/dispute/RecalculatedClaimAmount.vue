@@ -27,6 +27,11 @@ const STAGES = {
   closed: '本案尚未立案或已终结，不能作出认定。',
 }
 const sum = computed(() => props.dispute.sum.result)
+const parts = computed(() =>
+  (Object.keys(PARTS) as (keyof typeof PARTS)[]).filter(
+    (part) => !sum.value?.is_lump || (part !== 'penalty' && part !== 'compound'),
+  ),
+)
 const isAdjusted = computed(() => sum.value?.found.total !== sum.value?.recorded.total)
 const SUM_ISSUE = 'topic-6'
 const isSumUpheld = computed(() =>
@@ -79,16 +84,22 @@ const { isSending, refusal, attempt } = useFormSubmission()
           </tr>
         </thead>
         <tbody>
-          <tr v-for="(word, part) in PARTS" :key="part">
-            <th scope="row">{{ word }}</th>
+          <tr v-for="part in parts" :key="part">
+            <th scope="row">{{ PARTS[part] }}</th>
             <td class="right">{{ formatYuan(sum.recorded[part]) }}</td>
             <td v-if="isAdjusted" class="right">{{ formatYuan(sum.found[part]) }}</td>
           </tr>
         </tbody>
       </table>
+      <p v-if="sum.books_on" class="note">
+        以原告{{
+          longDate(sum.books_on)
+        }}的账面余额为基础，此前的利息未经复算，也不随认定的利率或到期日调整。
+      </p>
       <p class="note">
-        欠息自{{ longDate(sum.from) }}起算，截至{{ longDate(sum.until) }}。<template
-          v-if="sum.accelerated_on"
+        {{ sum.books_on ? '计息' : `欠息自${longDate(sum.from)}起算，` }}截至{{
+          longDate(sum.until)
+        }}。<template v-if="sum.accelerated_on"
           >按{{ longDate(sum.accelerated_on) }}提前到期计算。</template
         >费用未经系统核对。
       </p>
