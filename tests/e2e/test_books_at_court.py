@@ -236,8 +236,6 @@ def check_findings(life, suit):
     check("the award runs through service and the repayment, which keeps its split",
           (found["principal"], found["interest"], found["total"])
           == (str(PRINCIPAL), str(INTEREST), str(PRINCIPAL + INTEREST)), page["sum"])
-    check("without a first overdue day, silent periods count from the balance's",
-          life.review(suit)["records"]["uncovered"], life.review(suit)["records"])
     check("the proposals say what they rest on",
           all(UNCHECKED in page[key]["remark"] and "proposal" in page[key]
               and "账面余额是否正确" in str(page[key]["verification"])

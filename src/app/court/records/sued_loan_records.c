@@ -2,7 +2,6 @@
 
 #include "app/court/filing/decoded_suit.h"
 #include "app/court/filing_json_helpers.h"
-#include "app/court/pleaded_facts.h"
 #include "app/court/records/verified_loan_log_entries.h"
 #include "app/decoded_filing_status.h"
 #include "app/verify/known_kinds.h"
@@ -33,16 +32,14 @@ static struct date last_day_to_submit_records(const struct court_case_progress *
 }
 
 /* Returns the earliest date from which the complaint says that the loan is overdue. The year is 0
- * if the complaint names none. A claim on the books is overdue on its last counted day at least. */
+ * if the complaint names none. */
 static struct date earliest_claimed_overdue_date(const struct filing_content *filing)
 {
     struct date first = {0}, day;
     const char *name;
     json_t     *value;
-    const bool  is_on_books = pleaded_facts_are_on_books(filing);
     json_object_foreach(filing->elements, name, value)
-        if ((is_field_or_numbered_variant(name, "overdue_from") ||
-             (is_on_books && strcmp(name, "interest_until") == 0)) &&
+        if (is_field_or_numbered_variant(name, "overdue_from") &&
             input_date_decode(json_string_bytes(value), &day) &&
             (first.year == 0 || date_to_days(day) < date_to_days(first)))
             first = day;
