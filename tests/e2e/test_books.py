@@ -180,6 +180,8 @@ def check_papers(bank, due, running):
     check("a running loan is declared due", not running.stops(not_due="宣布"))
     has_all("its complaint reserves what the books may omit", running.paper("complaint"),
             "449,496.63", "提前到期", "另行主张", without=["利息（含罚息、复利）"])
+    has_all("it gives no figure for the principal that is not yet due", running.paper("complaint"),
+            "其中尚未到期的部分", "宣布尚未到期的借款提前到期", "以本金441,806.52元为基数")
 
 
 def check_pushed_loan(loan):
