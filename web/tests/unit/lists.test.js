@@ -132,6 +132,15 @@ const rowsOf = (suits, loans = []) => {
   return joinRows({ list: { loans, suits: all } })
 }
 
+test('a debt that starts from a balance says so', () => {
+  const loan = { result: 'ready', owed: { total: '158100.00' } }
+  const loans = [
+    { ...loan, id: 'a', books_on: '2026-02-28' },
+    { ...loan, id: 'b' },
+  ]
+  expect(rowsOf([], loans).map((row) => row.totalLabel)).toEqual(['按账面起算', undefined])
+})
+
 test('a total names the stopped, unknown and sold debts that it leaves out', () => {
   const rows = rowsOf([
     { owed: { total: '251451.32', is_estimate: true, remainder: { principal: '7.00' } } },

@@ -95,8 +95,11 @@ const amountCellForSuit = (suit: ListedSuit): Pick<SuitListRow, 'total' | 'total
     ? amountCellForDebt(suit.owed)
     : { total: suit.total, totalLabel: suit.total && (suit.filed ? '起诉时' : '起草时') }
 
-const labelOfBooks = (loan: ListedLoan) =>
-  loan.books_on && (loan.is_estimate ? '按账面估算' : '按账面起算')
+const amountCellForLoan = (loan: ListedLoan): Pick<SuitListRow, 'total' | 'totalLabel'> => {
+  const cell = loan.owed ? amountCellForDebt(loan.owed) : undefined
+  const labelOfBooks = loan.books_on && (loan.is_estimate ? '按账面估算' : '按账面起算')
+  return { total: cell ? cell.total : loan.total, totalLabel: cell?.totalLabel ?? labelOfBooks }
+}
 
 const deadline = (name: string, on?: string | null) => (on ? { on, name } : undefined)
 const expiryOf = ({ expiry }: ListedLoan | ListedSuit) =>
@@ -107,9 +110,7 @@ const loanToListRow = (loan: ListedLoan): SuitListRow => ({
   loan,
   borrower: loan.borrower,
   contractNo: loan.contract_no,
-  ...(loan.owed
-    ? amountCellForDebt(loan.owed)
-    : { total: loan.total, totalLabel: labelOfBooks(loan) }),
+  ...amountCellForLoan(loan),
   branch: loan.sub_branch,
   since: loan.overdue_since,
   court: loan.court,
