@@ -1,7 +1,7 @@
 #!/usr/bin/python3
-"""The first hour of a bank alone, in a browser: from an empty folder to an enforcement application,
-with no edited file and no restart. `test_first_hour.py package` plays it on the program of the
-Debian package."""
+"""The first hour of a bank alone, in a browser: from an empty folder and one sheet of balances to
+thirty filed suits and an enforcement application, with no edited file and no restart.
+`test_first_hour.py package` plays it on the program of the Debian package."""
 import json
 import os
 import sys
@@ -11,17 +11,20 @@ from datetime import date
 from pathlib import Path
 from types import SimpleNamespace
 
-from support.alone import BANK, FIRST_SETTINGS, PASSWORD, Alone
+from support.alone import BANK, FIRST_SETTINGS, OFFICER, PASSWORD, Alone
 from support.bank.staff_ui import run_browser_test
 from support.clock import WITH_FAKETIME
 from support.consortium import PROGRAM, Checks
 from support.court.judgment_files import make_court_pdf
 from support.install.debian_package import unpack_program
+from support.loans.balance_sheet import make_loans, make_scans
+from support.suits.motions import BankStaffClient
 from support.suits.settlements import pdf_text
 
-from old_loans import as_workbook, as_zip, old_loans, scans
+from old_loans import as_workbook, as_zip
 
-BORROWER = "岑望舒"
+LOANS = make_loans(30)
+BORROWER = LOANS[0].row["用信主体"]
 JUDGMENT = [
     "云汀市青棠区人民法院", "民事判决书", "（2027）鲁9902民初7号", "判决如下：",
     f"一、限被告{BORROWER}于本判决生效后三日内归还原告本金200000元及利息2200元；",
@@ -31,16 +34,42 @@ JUDGMENT = [
 check = Checks()
 
 
-def write_papers(place):
-    """The bank numbers no contract texts, and has a word of its own for a way of repaying."""
-    sheets = old_loans(date.today())
-    for row in sheets["不良清单"]:
-        del row["合同模板"], row["合同版本"]
-        row["偿还方式"] = row["偿还方式"].replace("先息后本", "息月清本尾清")
-    (place / "不良贷款.xlsx").write_bytes(as_workbook(sheets))
-    (place / "影像.zip").write_bytes(as_zip(scans(sheets)))
+def write_papers(place, loans):
+    rows = [loan.row for loan in loans]
+    (place / "不良贷款.xlsx").write_bytes(as_workbook({"不良清单": rows}))
+    (place / "影像.zip").write_bytes(as_zip(make_scans(rows)))
     (place / "判决书.pdf").write_bytes(make_court_pdf(JUDGMENT))
     (place / "通知.pdf").write_bytes(make_court_pdf(["生效证明"]))
+
+
+def yuan(fen):
+    return f"{fen // 100:,}.{fen % 100:02}元"
+
+
+def words_of_books(loan):
+    """What a complaint must say if it claims the row, and nothing else."""
+    day, row = date.fromisoformat(loan.row["数据日期"]), loan.row
+    return [f"截至{day.year}年{day.month}月{day.day}日，尚欠本金{yuan(loan.principal)}",
+            yuan(loan.interest), yuan(loan.principal + loan.interest),
+            *(row[name] for name in ("用信主体", "担保人", "押品") if name in row),
+            *(f"{name[1:]}{yuan(int(row[name].replace('.', '')))}" for name in ("欠罚息", "欠复利")
+              if row.get(name, "0.00") != "0.00")]
+
+
+def check_complaints(officer, loans):
+    suits = {one["contract_no"]: one for one in officer.must_send("suits")["suits"]}
+    wrong = {}
+    for loan in loans:
+        suit = suits[loan.row["协议号"]]
+        papers = officer.must_send(f"suits/{suit['reference']}/papers")["papers"]
+        text = json.dumps(papers[0]["paper"], ensure_ascii=False)
+        lacking = [words for words in words_of_books(loan) if words not in text]
+        is_running = loan.row["止息日"] > loan.row["数据日期"]
+        if lacking or ("宣布提前到期" in text) != is_running or "另行主张" in text:
+            wrong[loan.row["协议号"]] = lacking or text
+    check("each complaint claims its row to the fen, and declares a running loan due", not wrong,
+          wrong)
+    check("all suits are handed in", all(one.get("is_at_counter") for one in suits.values()), suits)
 
 
 def check_filing_papers(path):
@@ -54,14 +83,17 @@ def check_filing_papers(path):
     check("the agent of the first settings has a power of attorney", any(
         "授权委托书" in text and FIRST_SETTINGS["代理人一身份证号"] in text
         for text in texts.values()), list(texts))
+    check("the package has the statement of the debt, and no interest table",
+          any("欠款明细" in name for name in texts) and "利息计算表" not in "".join(texts.values()),
+          list(texts))
     whole = "".join(texts.values())
     check("the papers say that nobody has witnessed the records",
           "本行自行存证，未经第三方见证" in whole and "法院已共签" not in whole, list(texts))
-    check("no paper names a core system", "核心系统" not in whole,
-          [name for name, text in texts.items() if "核心系统" in text])
+    naming = [name for name, text in texts.items() if "核心系统" in text and "核对清单" not in name]
+    check("no paper for the court names a core system", not naming, naming)
     evidence = next(text for name, text in texts.items() if "04_证据目录" in name)
     first_page, _, rest = evidence.partition("第1页，共")
-    check("the five exhibits, the notes and the seal are listed on one page",
+    check("the exhibits, the notes and the seal are listed on one page",
           "由原告事后" in first_page and rest.startswith("1页"), first_page)
 
 
@@ -69,7 +101,7 @@ def main():
     with tempfile.TemporaryDirectory() as name:
         place = Path(name)
         program = unpack_program(place) if sys.argv[1:] == ["package"] else PROGRAM
-        write_papers(place)
+        write_papers(place, LOANS)
         # The script lets the court's weeks pass by writing to this file.
         (place / "clock").write_text("+0")
         with Alone(place, program) as bank:
@@ -79,9 +111,10 @@ def main():
             world = SimpleNamespace(environment={
                 "BANK": f"http://127.0.0.1:{bank.port}", "FOLDER": name, "BORROWER": BORROWER,
                 "ONE_TIME": json.dumps(bank.one_time), "PASSWORD": PASSWORD,
-                "SETTINGS": json.dumps(FIRST_SETTINGS)})
+                "SETTINGS": json.dumps(FIRST_SETTINGS), "LOANS": str(len(LOANS))})
             if check("the hour is played to its end", run_browser_test(world, "first_hour", []),
                      bank.log.read_text()[-3000:]):
+                check_complaints(BankStaffClient(bank.port, OFFICER, PASSWORD), LOANS)
                 check_filing_papers(place / "立案材料.zip")
     check.finish()
 

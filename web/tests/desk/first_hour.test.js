@@ -10,7 +10,9 @@ import { BANK, FOLDER, checkPage, closeBrowser, openBrowser } from '../world.js'
 import { openPage, sendNow, signIn } from '../world.js'
 
 const { BORROWER, ONE_TIME, PASSWORD, SETTINGS, SHOTS } = process.env
+const LOANS = Number(process.env.LOANS)
 const DAYS_AT_COURT = 60
+const MANY_MS = 300_000
 const browser = await openBrowser()
 after(() => closeBrowser(browser))
 
@@ -92,8 +94,14 @@ part('both replace their passwords, and the empty list leads to the settings', a
 })
 
 const COLUMNS = { 用信主体: '借款人', '投放（万元）': '放款金额', 表内外挂账: '欠息' }
+const ANSWERS = {
+  合同金额: 'column:投放（万元）',
+  合同起始日: 'column:起息日',
+  合同到期日: 'column:止息日',
+  欠息是否完整: 'value:是',
+}
 
-part('a workbook in the words of the bank is assigned and previewed with its scans', async () => {
+part('a sheet of balances in the words of the bank is previewed with its scans', async () => {
   await tap(officer, '打开导入')
   await sees(officer, '将表格和扫描件拖至此处')
   await checkStep(officer, 'import-empty')
@@ -103,12 +111,14 @@ part('a workbook in the words of the bank is assigned and previewed with its sca
   await checkStep(officer, 'import-guessed')
   for (const [heading, field] of Object.entries(COLUMNS))
     await officer.getByLabel(`“${heading}”导入为`).selectOption({ label: field })
+  for (const [field, value] of Object.entries(ANSWERS))
+    await officer.getByLabel(`选择${field}`).selectOption(value)
   await officer.getByLabel('“息月清本尾清”导入为').selectOption({ label: '按月付息到期还本' })
   await sees(officer, '列金额或利率待核对')
   assert.doesNotMatch(await officer.getByLabel('“逾期加收比例”的单位').innerText(), /利率/)
   for (const box of await officer.getByRole('checkbox', { name: '已核对' }).all()) await box.check()
   await tap(officer, '预览导入结果')
-  await sees(officer, '可导入贷款 6 笔')
+  await sees(officer, `可导入贷款 ${LOANS} 笔`)
   await sees(officer, /扫描件 (\d+) 份，\1 份已对应/)
   await checkStep(officer, 'import-preview')
   await tap(officer, '提交复核')
@@ -126,7 +136,7 @@ part('the second person approves the import, and the loans are backed up', async
   await tap(reviewer, '批准导入')
   await checkStep(reviewer, 'import-review')
   await reviewer.locator('main button[type=submit]').click()
-  await sees(reviewer, '已导入 6 项')
+  await sees(reviewer, `已导入 ${LOANS} 项`)
   await checkStep(reviewer, 'import-done')
   await hasSteps(officer, ['完成首次备份', '保管恢复密钥'])
   renameSync(`${FOLDER}/bank/recovery-keys`, `${FOLDER}/safe`)
@@ -136,29 +146,46 @@ part('the second person approves the import, and the loans are backed up', async
   await checkStep(officer, 'steps-done')
 })
 
-part('a complaint is drafted, approved, downloaded and handed in', async () => {
+part('all complaints are drafted at once, and no reason is typed', async () => {
   await menu(officer, '诉讼案件')
-  await sees(officer, '共 6 件')
+  await sees(officer, `共 ${LOANS} 件`)
   await officer.getByLabel('全选当前列出的可起草的贷款').check()
-  await sees(officer, '已选 5 件')
-  await tap(officer, '取消选择')
-  await officer.getByRole('row', { name: BORROWER }).getByRole('checkbox').check()
+  await sees(officer, `已选 ${LOANS} 件`)
   await checkStep(officer, 'loans')
-  await tap(officer, '生成起诉材料')
+  await tap(officer, `以起诉状宣布提前到期，生成 ${LOANS} 件`)
   const drafted = region(officer, '生成起诉材料')
-  await sees(drafted, '已生成 1 件')
+  await drafted.getByText('已生成').waitFor({ timeout: MANY_MS })
+  await sees(drafted, `已生成 ${LOANS} 件`)
   await checkStep(officer, 'drafted')
-  await drafted.getByRole('link').first().click()
+  await drafted.getByRole('listitem').filter({ hasText: BORROWER }).getByRole('link').click()
   await officer.waitForURL('**/suits/*')
   suit = officer.url().split('?')[0]
+})
 
+const reviews = async () => (await reviewer.request.get(`${BANK}/api/reviews`)).json()
+
+part('the reviewer reads the spot checks, and approves the others at once', async () => {
+  const { close } = await until(async () => {
+    const queue = await reviews()
+    return queue.close.n + queue.usual.n === LOANS && queue
+  })
+  const marks = close.rows.flatMap((row) => row.marks).join()
+  assert.match(marks, /^((greatest|chance),?)+$/, 'no draft has a reminder')
   await menu(reviewer, '复核')
-  const approve = reviewer.getByRole('button', { name: /批准/ }).first()
-  await approve.waitFor()
   await sees(reviewer, '只按文件名对应')
-  assert.doesNotMatch(await approve.innerText(), /提醒/)
+  await sees(reviewer, /按.*账面余额起诉/)
   await checkStep(reviewer, 'review')
-  await sendNow(reviewer, () => approve.click())
+  for (let left = close.n - 1; left >= 0; left--) {
+    await sendNow(reviewer, () => tap(reviewer, /批准 A$/))
+    await until(async () => (await reviews()).close.n === left)
+  }
+  await tap(reviewer, `批准这 ${LOANS - close.n} 件`)
+  await checkStep(reviewer, 'review-together')
+  await sendNow(reviewer, () => fill(reviewer, {}))
+  await until(async () => !(await reviews()).usual.n, 'the approvals', MANY_MS)
+})
+
+part('one suit is downloaded and handed in, and then all the others', async () => {
   await reloadUntil(officer, officer.getByRole('button', { name: '下载立案材料' }))
   await checkStep(officer, 'approved')
   const saved = officer.waitForEvent('download')
@@ -169,6 +196,18 @@ part('a complaint is drafted, approved, downloaded and handed in', async () => {
   await fill(officer, { 法院收件日: day(0) })
   await officer.getByRole('button', { name: '登记已提交' }).first().waitFor({ state: 'detached' })
   await checkStep(officer, 'handed-in')
+
+  await officer.goto(`${BANK}/suits`)
+  await sees(officer, `共 ${LOANS} 件`)
+  await officer.getByLabel('全选当前列出的案件').check()
+  await officer.getByLabel(`选择${BORROWER}一案`).uncheck()
+  const chosen = region(officer, '批量移交')
+  await tap(chosen, '下载立案材料')
+  await chosen.getByText(`已下载 ${LOANS - 1} 件`).waitFor({ timeout: MANY_MS })
+  await tap(chosen, '登记已提交')
+  await fill(chosen, { 法院收件日: day(0) })
+  await sees(officer, `已登记 ${LOANS - 1} 件`)
+  await checkStep(officer, 'all-handed-in')
 })
 
 const enter = async (name, values) => {
