@@ -20,6 +20,7 @@
 #   CONTESTED=0     no defendant answers. Otherwise the court's page for defendants takes the tenth
 #                   port, or any free one, and a simulated identity service takes a free port
 #   DECIDED=0       without the two earlier suits, of which one is judged and one settled in court
+#   BOOKS=0         without the loan that is imported with its balance and no history
 #   COLLECT=N       the robot collects the facts of only N of the six loans that are left
 #   ONCE=1          ends with the status of the main job; else it stays until Ctrl-C
 #   LANG=zh_CN.UTF-8  Chinese in place of English; LC_ALL and LC_MESSAGES take precedence
@@ -589,10 +590,18 @@ take_overdue() {
     for day in "$folder"/overdue/*/; do take "${day%/}"; done
 }
 
+import_balance() {
+    [ "${BOOKS:-1}" != 0 ] && [ ! -f "$folder/balance.taken" ] || return 0
+    "$home/tools/demo/import_balance.py" "$program" "$folder" $((base_port + 7)) ||
+        fail "无法导入只有余额的贷款" "cannot import the loan that has only a balance"
+    touch "$folder/balance.taken"
+}
+
 load() {
     begin_step "载入其余贷款的批量文件" "Loading the batch files of the other loans"
     drawn batch
     take "$folder/batch"
+    import_balance
     end_step
 }
 

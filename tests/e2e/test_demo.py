@@ -171,6 +171,21 @@ def check_decided(check, folder, port):
           == Decimal(debt["given"]["principal"]) - Decimal(debt["came_in"][0]["principal"]), debt)
 
 
+def check_books(check, folder, port):
+    passwords = dict(map(str.split, (folder / "accounts").read_text("utf-8").splitlines()))
+    officer = PageClient(port + 7)
+    officer.start_session(user="yu", password=passwords["yu"])
+    [loan] = until(lambda: [one for one in officer.call("GET", "suits")[1]["loans"]
+                            if one.get("books_on")])
+    request = {"loans": [loan["id"]], "decisions": {"not_due": "以起诉状宣布提前到期"}}
+    [draft] = until(lambda: officer.call("POST", "drafts", request)[1]["drafts"],
+                    lambda drafts: not drafts[0].get("waits"))
+    page = officer.call("GET", f"suits/{draft.get('reference', loan['id'])}")[1]
+    stops = [one for one in page["findings"] if one["grade"] == "stop"]
+    check("the imported loan is sued on its balance",
+          page.get("total") == "449496.63" and not stops, (draft, stops))
+
+
 def check_draft(check, judge, case, contest):
     for one in contest["issues"] + contest["liabilities"]:
         if one["is_open"]:
@@ -262,6 +277,7 @@ def check_second_start(check, folder, environment):
                 check_screen(check, folder, said, "账号 yu，密码")
                 check_contested(check, folder, int(environment["BASE_PORT"]))
                 check_decided(check, folder, int(environment["BASE_PORT"]))
+                check_books(check, folder, int(environment["BASE_PORT"]))
                 check_signed_push(check, folder / "guide.txt", int(environment["BASE_PORT"]))
         finally:
             demo.terminate()

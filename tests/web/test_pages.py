@@ -38,7 +38,7 @@ def choose_scripts(arguments):
 def start(folder, names):
     env = {**os.environ, "GUZHENG": PROGRAM, "LOANS": "6", "BASE_PORT": str(free_ports(30)),
            "FOLDER": str(folder / "demo"), "CONTESTED": "0",
-           "DECIDED": "1" if names == ["roles"] else "0"}
+           **dict.fromkeys(("DECIDED", "BOOKS"), "1" if names == ["roles"] else "0")}
     behaviour = json.loads((ROOT / "sandbox/demonstration.json").read_bytes())
     behaviour["settings"]["manual_requests"] = ["withdrawal"]  # a script's judge rules on them
     if names == ["roles"]:  # the other scripts look at cases between two steps of the court

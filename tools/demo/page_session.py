@@ -64,10 +64,13 @@ class Site:
                          "application/x-www-form-urlencoded").decode()
 
     def upload(self, path: str, slot: str, file: bytes, /, **body: Any) -> None:
+        self.upload_files(path, {slot: file}, **body)
+
+    def upload_files(self, path: str, files: dict[str, bytes], /, **body: Any) -> None:
         content = b"".join(
             f'--{BOUNDARY}\r\nContent-Disposition: form-data; name="{name}"\r\n\r\n'.encode()
             + part + b"\r\n"
-            for name, part in (("event", json.dumps(body).encode()), (slot, file)))
+            for name, part in (("event", json.dumps(body).encode()), *files.items()))
         self.send(f"with-files/{path}", content + f"--{BOUNDARY}--\r\n".encode(),
                   f"multipart/form-data; boundary={BOUNDARY}")
 
