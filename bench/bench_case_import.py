@@ -6,7 +6,11 @@ bank of bench_pages.py, while its staff work. These have no peer.
 The same banks preview a workbook of as many loans, each with twelve rows of plan and repayments.
 The peer is LibreOffice, which only opens that workbook and saves its sheets as CSV.
 
+Two further banks preview, import and list these loans: one with their histories, and one from the
+sheet of balances alone, which must be no slower. The argument `balances` runs only this comparison.
+
     GUZHENG=build/guzheng bench/bench_case_import.py [CASES [SUITS [PAGES [PLANS]]]]
+    GUZHENG=build/guzheng bench/bench_case_import.py balances [LOANS]
 """
 import shutil
 import subprocess
@@ -16,7 +20,7 @@ from datetime import date, timedelta
 from pathlib import Path
 from typing import Any
 
-from support.bank.sheet_import import SheetImport
+from support.bank.sheet_import import SheetImport, approve, review
 from support.bank.suit_corrections import BankWithWebUi
 from support.consortium import Consortium
 from support.loans.claim_examples import BankWithoutLoans
@@ -72,7 +76,7 @@ def measure_idle(cases: int) -> float:
     return seconds
 
 
-def make_workbook(loans: int) -> bytes:
+def make_loan_sheets(loans: int) -> Sheets:
     """Each loan has matured, and its balance is of the day of its last payment."""
     sheets: Sheets = {"贷款": [], "还款计划": [], "还款": []}
     for n in range(loans):
@@ -95,7 +99,11 @@ def make_workbook(loans: int) -> bytes:
         sheets["还款"] += [of_loan | {"还款日期": str(due), "还本金额": yuan(principal),
                                       "还息金额": yuan(interest)}
                            for due, principal, interest in plan[:PAID]]
-    return bytes(as_workbook(sheets))
+    return sheets
+
+
+def make_workbook(loans: int) -> bytes:
+    return bytes(as_workbook(make_loan_sheets(loans)))
 
 
 def preview_loans(desk: Any, workbook: bytes, loans: int) -> float:
@@ -140,7 +148,47 @@ def measure_loans_idle(loans: int) -> float:
     return spent_ms
 
 
+def are_loans_listed(desk: Any, loans: int) -> bool:
+    page = desk.get_page("suits")
+    return not page["left"] and sum("total" in one for one in page["loans"]) == loans
+
+
+def import_loans(sheets: Sheets) -> tuple[float, float]:
+    """Returns the milliseconds of the preview, and from the approval until all debts are listed."""
+    workbook, loans = as_workbook(sheets), len(sheets["贷款"])
+    with Consortium() as chain:
+        desk = BankWithoutLoans(chain)
+        begin = time.monotonic()
+        upload = SheetImport(desk.pages["yu"], {"贷款.xlsx": workbook})
+        assert upload.preview()["counts"]["new"] == loans
+        previewed = time.monotonic()
+        draft = review(desk.pages["feng"], upload.submit())
+        approved = time.monotonic()
+        approve(desk.pages["feng"], draft)
+        wait_until(lambda: desk.get_page("case-imports")["imports"][0]["state"] == "done", 0.25)
+        wait_until(lambda: are_loans_listed(desk, loans), 0.25)
+        listed = time.monotonic()
+        on_books = sum("books_on" in one for one in desk.get_page("suits")["loans"])
+        assert on_books == (0 if "还款" in sheets else loans), on_books
+        desk.court.close()
+    return (previewed - begin) * 1000, (listed - approved) * 1000
+
+
+def compare_balances(loans: int) -> None:
+    head(f"{loans} loans with balances only", "histories")
+    sheets = make_loan_sheets(loans)
+    day = str(date.today() - timedelta(1))
+    balances = [one | {"余额基准日": day, "欠息": "2500.00"} for one in sheets["贷款"]]
+    for work, mine, theirs in zip(("previewed, ms", "imported and listed, ms"),
+                                  import_loans({"贷款": balances}), import_loans(sheets),
+                                  strict=True):
+        row(work, mine, theirs, "at most 1 x")
+
+
 def main() -> None:
+    if sys.argv[1:2] == ["balances"]:
+        compare_balances(int(sys.argv[2]) if sys.argv[2:] else SIZES[0])
+        return
     cases, suits, pages, plans = [*map(int, sys.argv[1:]), *SIZES[len(sys.argv) - 1:]]
     head(f"import of cases and loans; ms of {pages} pages, {suits} suits", "LibreOffice")
     tenth, whole = measure_idle(cases // 10), measure_idle(cases)
@@ -156,6 +204,7 @@ def main() -> None:
             row(f"busy bank: {cases} loans previewed, ms", preview_loans(desk, workbook, cases), 0,
                 "at most 60000")
             measure(desk, sheet, f"busy bank: {cases} cases")
+    compare_balances(cases)
 
 
 if __name__ == "__main__":
