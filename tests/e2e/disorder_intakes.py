@@ -1,8 +1,12 @@
 """The lives of test_disorder.py whose loan comes from the bank's sheets. The core system pushes it
 as well before, or only after the suit is filed, or never. The payment during the suit may come both
-ways too. The twin's loan is only pushed, and rule 12 compares the two."""
+ways too. The sheets have the whole history, a part of it or only the balance, and a newer balance
+may follow. The twin's loan is only pushed, and rule 12 compares the two."""
+import re
+
 from support.bank.sheet_import import SheetImport
 from support.loans.scripted_loan import SCAN
+from support.suits.settlements import pdf_text
 from support.waiting import until
 from support.year.borrower import days
 
@@ -10,15 +14,20 @@ from disorder_lives import DECIDED, MEDIATED, SERVED, START, noise
 from disorder_routes import RouteChoosingHands, RoutedLife
 from loans import percent
 from old_cases import as_csv
-from suit_year_loan import yuan
+from suit_year_hands import offered
+from suit_year_loan import fen_of, yuan
 
 INTAKES_FROM = 6001  # the number of the first of these lives
 PUSHED_BEFORE, PUSHED_LATER = "pushed before", "pushed later"
+BALANCE_ONLY, REPAYMENT_MISSING = "balance only", "repayment missing"
 INTAKES_COVERING = [{"guarantor", PUSHED_LATER, "payment imported", "reported late"},
+                    {"guarantor", BALANCE_ONLY, "newer balance", "reported late"},
                     {"unsplit"},
                     {"guarantor", PUSHED_BEFORE, "payment imported", "unnumbered"},
-                    {PUSHED_LATER, "no note number", "unsplit", "unnumbered"}]
-OF_INTAKES = ["guarantor", "payment imported", "reported late", "unsplit", "unnumbered"]
+                    {PUSHED_LATER, "no note number", "unsplit", "unnumbered"},
+                    {REPAYMENT_MISSING, PUSHED_LATER, "payment imported"}]
+OF_INTAKES = ["guarantor", "payment imported", "reported late", "unsplit", "unnumbered",
+              "newer balance"]
 PARTS = {"还本金额": "principal", "还息金额": "interest", "罚息金额": "penalty",
          "复利金额": "compound"}
 
@@ -36,12 +45,15 @@ class IntakeLife(RoutedLife):
         if place < len(INTAKES_COVERING):
             return "routes", INTAKES_COVERING[place]
         return "routes", {rng.choice([PUSHED_BEFORE, PUSHED_LATER, "never pushed"]),
+                          rng.choice([BALANCE_ONLY, REPAYMENT_MISSING, "whole history"]),
                           *(one for one in OF_INTAKES if rng.random() < 0.5)}
 
     def tell_story(self, parties, rng):
         """The imported payment precedes one that is reported late, and follows any other."""
         imported = noise("import_payment", MEDIATED, "1", on=SERVED)
+        newer = [noise("import_balance", MEDIATED, on=SERVED), noise("try_amendment", MEDIATED)]
         return [*[imported] * ("payment imported" in self.disorders),
+                *newer * ("newer balance" in self.disorders),
                 noise("recalculate", DECIDED), *super().tell_story(parties, rng)]
 
     @property
@@ -51,17 +63,37 @@ class IntakeLife(RoutedLife):
         return super().cash + (self.amount_of("1") if is_only_imported else 0)
 
     @property
+    def lacks_history(self):
+        return bool(self.disorders & {BALANCE_ONLY, REPAYMENT_MISSING})
+
+    @property
+    def is_on_books(self):
+        return self.lacks_history or "newer balance" in self.disorders
+
+    @property
+    def books_after_payment(self):
+        return self.books([(SERVED, self.amount_of("1"))])
+
+    @property
     def note_in_sheets(self):
         return "" if "no note number" in self.disorders else self.note_number
 
     def values_of(self, kind):
         return [one.values for one in self.in_sheets if one.kind == kind]
 
+    def balance_cells(self, books, day):
+        """The books at the end of the day. Only a loan without its history needs the parts."""
+        *interest, principal = books.due(day + days(1))
+        cells = {"余额基准日": day, "本金余额": yuan(principal), "欠息": yuan(sum(interest))}
+        if not self.is_on_books:
+            return cells
+        return cells | dict(zip(("欠息", "欠罚息", "欠复利"), map(yuan, interest), strict=True)) | {
+            "欠息是否完整": "是", "首次逾期日": self.note.maturity}
+
     def loan_row(self):
         loan, [contract] = self.loan, self.values_of("loan.contract")
         party, guarantor = loan.party, loan.guarantor
         is_person = party.person.name == party.name
-        *interest, principal = self.note.due(START)
         row = {"合同编号": loan.number, "借据编号": self.note_in_sheets, "借款人": party.name,
                "借款人证件号码": party.person.id_number if is_person else party.credit_code,
                "借款人住所": party.address, "借款人电话": party.phone, "经办支行": loan.sub_branch,
@@ -70,8 +102,8 @@ class IntakeLife(RoutedLife):
                "合同到期日": contract["term.end"],
                "到期日": self.note.maturity, "年利率": f"{percent(loan.rate)}%",
                "还款方式": loan.method, "罚息年利率": f"{percent(loan.penalty_rate)}%",
-               "余额基准日": START - days(1), "本金余额": yuan(principal),
-               "欠息": yuan(sum(interest)), "担保方式": "保证" if guarantor else "信用",
+               **self.balance_cells(self.books([]), START - days(1)),
+               "担保方式": "保证" if guarantor else "信用",
                "合同文本编号": contract["template_id"], "是否计收复利": "计收",
                "合同文本版本": contract["template_version"], "计息年天数": loan.base,
                "节假日顺延": "不顺延"}
@@ -85,6 +117,8 @@ class IntakeLife(RoutedLife):
         return row
 
     def plan_rows(self):
+        if BALANCE_ONLY in self.disorders:
+            return []
         return [{"合同编号": self.loan.number, "期次": one["instalment"],
                  "应还日期": one["due_date"], "应还本金": one["principal"],
                  "应还利息": one["interest"]} for one in self.values_of("loan.repayment_plan")]
@@ -97,8 +131,9 @@ class IntakeLife(RoutedLife):
                 "交易流水号": "" if "unnumbered" in self.disorders else booked["transaction_no"]}
 
     def repayment_rows(self):
-        return [self.repayment_row(one["occurred_at"][:10], one)
+        rows = [self.repayment_row(one["occurred_at"][:10], one)
                 for one in self.values_of("loan.repayment")]
+        return [] if BALANCE_ONLY in self.disorders else rows[REPAYMENT_MISSING in self.disorders:]
 
 
 def make_intake_lives(numbers, seed, others):
@@ -121,7 +156,7 @@ class IntakeHands(RouteChoosingHands):
     def import_sheets(self, sheets, scans=None):
         with self.one_upload:
             upload = SheetImport(self.officer, {f"{name}.csv": as_sheet(rows)
-                                                for name, rows in sheets.items()}, scans)
+                                                for name, rows in sheets.items() if rows}, scans)
             preview = upload.preview()
             assert not preview["counts"]["wrong"], preview
             if preview["can_go_ahead"]:
@@ -141,6 +176,30 @@ class IntakeHands(RouteChoosingHands):
             for life in late:
                 life.diary.events += life.in_sheets
             self.world.submit_nightly_batch(late, today)
+
+    def file(self, life, one):
+        yield from super().file(life, one)
+        claim = self.officer.ask(f"suits/{life.suit.reference}")["suit"]["result"]
+        life.papers["complaint"] = fen_of(claim["principal"]), life.note.principal
+
+    def import_balance(self, life, one):
+        self.import_sheets({"贷款": [life.loan_row()
+                                   | life.balance_cells(life.books_after_payment, one.on)]})
+
+    def try_amendment(self, life, _one):
+        """The officer reads the draft and drops it, so the suit stays that of its twin."""
+        route = f"suits/{life.suit.reference}/motions"
+        [offer] = [one for one in self.officer.ask(route)["offers"] if one["kind"] == "amendment"]
+        assert "act" in offer, offer
+        self.office.act(route, offer["act"])
+        motion = self.officer.ask(route)["motions"][0]
+        route += f"/{motion['reference']}"
+        text = pdf_text(self.officer.ask(f"{route}/papers/1"))
+        [claimed, *_] = re.findall(r"本金([\d,.]+)元", text)
+        life.papers["amendment"] = (fen_of(claimed.replace(",", "")),
+                                    life.books_after_payment.principal)
+        self.office.act(route, offered(motion, "drop"),
+                        {"version": motion["version"], "reason": "暂不变更"})
 
     def import_payment(self, life, one):
         booked, _ = self.booking(life, one.about)

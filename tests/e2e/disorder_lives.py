@@ -373,7 +373,8 @@ class Life(SuedLoan):
     is_at_court = True  # its suit is on the courts' platform
     unreported_principal = 0  # repaid according to a ledger, and so not under the suit
     cash_before_import = 0  # which the case page shows, but no report counts for the suit
-    rules = range(1, 12)  # those that its account can check
+    is_on_books = False  # its claim starts from a balance, whose interest is rounded already
+    rules = (*range(1, 12), 14)  # those that its account can check
     matures_on = MATURITY
 
     def __init__(self, number, seed, *, is_twin=False):
@@ -396,6 +397,7 @@ class Life(SuedLoan):
             self.add_namesake()
         self.simulate_until(START)
         self.told, self.today, self.memory = [], START, Memory()
+        self.papers = {}  # {paper: (its principal, that of the newest balance when it was drafted)}
         self.plan = self.agree_plan() if "plan" in self.story or self.is_mediation else None
 
     @property

@@ -23,7 +23,7 @@ PAID_SHARE = 4  # a quarter of the principal
 
 
 class RoutedLife(Life):
-    rules = (12,)
+    rules = (12, 14)
 
     def draw_story(self, rng):
         place = self.number - ROUTES_FROM

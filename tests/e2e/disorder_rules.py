@@ -14,6 +14,7 @@ NOTHING_TO_ASK = {"running", "kept", "awaiting", "paid"}
 # No number or equal amount matches any of these with another.
 PAYMENTS = {"pay", "transfer", "pay_at_counter", "transfer_part", "pay_agreed", "value_car",
             "pay_early"}
+ROUNDING_FEN = 2  # A balance rounds the penalty and the compound interest once more.
 
 
 class Fault(NamedTuple):
@@ -323,10 +324,16 @@ def bound_to_no_route(facts):
             "the task to tell the court": any(code == "changed" for _, code, _ in facts.tasks)}
 
 
-def same_on_every_route(facts, twin_facts):
+def same_on_every_route(life, facts, twin_facts):
     own, right = bound_to_no_route(facts), bound_to_no_route(twin_facts)
+
+    def is_same(what):
+        if life.is_on_books and what.startswith("the debt") and what in own.keys() & right.keys():
+            return abs(own[what] - right[what]) <= ROUNDING_FEN
+        return own.get(what) == right.get(what)
+
     return [Fault(12, what, "differs from its ordinary twin", own.get(what), right.get(what))
-            for what in sorted(own.keys() | right.keys()) if own.get(what) != right.get(what)]
+            for what in sorted(own.keys() | right.keys()) if not is_same(what)]
 
 
 # --- 13. A blank day delays no last day, advances no enforcement, and marks a sum it changes ------
@@ -353,17 +360,27 @@ def blanks_cost_nothing(facts, twin_facts):
             yield page, "another debt, without a mark", yuan(fen), yuan(right)
 
 
+# --- 14. No paper claims more principal than the newest balance when it was drafted ---------------
+
+def principal_within_books(life, _facts):
+    for paper, (claimed, booked) in life.papers.items():
+        if claimed > booked:
+            yield paper, "claims more principal than the books", yuan(claimed), yuan(booked)
+
+
 def faults_beside_twin(life, facts, twin_facts):
     if 13 in life.rules:
         return [Fault(13, *found) for found in blanks_cost_nothing(facts, twin_facts)]
-    return (same_on_every_route if 12 in life.rules else same_as_in_order)(facts, twin_facts)
+    if 12 in life.rules:
+        return same_on_every_route(life, facts, twin_facts)
+    return same_as_in_order(facts, twin_facts)
 
 
 RULES = {1: [same_debt, same_orders, same_plan, same_days, one_line, same_guarantee_periods],
          2: [green_is_paid], 4: [no_demand, fee_asked_once], 5: [deadlines_shown],
          6: [tasks_follow_reasons, named_tasks_follow], 7: [papers_kept_back],
          8: [cash_is_payments], 9: [principal_adds_up], 10: [payment_costs_nothing],
-         11: [stopped_sum_withheld]}
+         11: [stopped_sum_withheld], 14: [principal_within_books]}
 
 
 def faults_of(life, facts):

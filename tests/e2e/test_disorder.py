@@ -9,7 +9,8 @@ order. A failure prints its rule, its seed and the steps so far, and the run goe
 disorder_money.py adds further lives, which are numbered from 1001, and disorder_appeals.py those
 from 2001. Those of disorder_imports.py, from 3001, run only with more --lives than the default.
 Those of disorder_routes.py, from 4001, draw a route to court, and those of disorder_blanks.py, from
-5001, the days that their ledger lacks. Those of disorder_intakes.py, from 6001, import their loan.
+5001, the days that their ledger lacks. Those of disorder_intakes.py, from 6001, import their loan,
+with or without its history.
 
 To add a kind of news, give it a step in a life, a method of Hands, and its effect on the account.
 """
@@ -57,7 +58,7 @@ def main():
                                *range(IMPORTS_FROM, IMPORTS_FROM + imported),
                                *range(ROUTES_FROM, ROUTES_FROM + routed),
                                *range(BLANKS_FROM, BLANKS_FROM + blanked),
-                               *range(INTAKES_FROM, INTAKES_FROM + 1 + options.lives // 12)]
+                               *range(INTAKES_FROM, INTAKES_FROM + 2 + options.lives // 12)]
     lives = make_lives([n for n in numbers if n < MONEY_FROM], options.seed)
     lives += [make_money_life(n, options.seed) for n in numbers if MONEY_FROM <= n < APPEALS_FROM]
     lives += [make_appealed_life(n, options.seed) for n in numbers
@@ -71,7 +72,7 @@ def main():
     lives += make_intake_lives([n for n in numbers if n >= INTAKES_FROM], options.seed, lives)
     # The validator would take most of a long run's time, and the short run has the same routes.
     schemas.Api.is_checking = len(lives) <= len(COVERING + MONEY_COVERING + APPEALS_COVERING
-                                                + ROUTES_COVERING + BLANKS_COVERING) + 1
+                                                + ROUTES_COVERING + BLANKS_COVERING) + 2
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     set_simulated_date(START - days(1))
     with Consortium() as chain:
