@@ -124,7 +124,8 @@ def check_first_import(bank):
               "XD-101": True, "XD-102": False, "XD-103": False, "XD-104": False, "XD-105": True,
               "XD-106": False}, items)
     bank.approve(one)
-    check("balances and punctual repayments are no recovered cash", not bank.recoveries()["total"])
+    check("balances and punctual repayments are no recovered cash",
+          set(bank.recoveries()["total"]) <= {"unknown_cash"})
     check("a loan without its scans lacks evidence", set(bank.stops("XD-101")) == {"proof"})
     check("a mere mention of a mortgage stops the draft, as do the contract's unknown terms",
           sorted(bank.stops("XD-105")) == ["records", "security"])
@@ -276,7 +277,8 @@ def check_cash_and_messages(bank):
     bank.approve(bank.upload({REPAID: [paid]})[0])
     cash = [until(lambda: bank.recoveries(f"&to={day}")["total"].get("unsued_cash")),
             bank.recoveries(f"&to={day.replace(day=1) - timedelta(1)}")["total"]]
-    check("a repayment of arrears counts in its own month", cash == ["321.00", {}], cash)
+    check("a repayment of arrears counts in its own month",
+          cash[0] == "321.00" and set(cash[1]) <= {"unknown_cash"}, cash)
     check("no customer gets a message",
           bank.chain.databases["bank"].sql("SELECT count(*) FROM customer_message") == [(0,)])
 

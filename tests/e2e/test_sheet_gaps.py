@@ -74,7 +74,8 @@ def check_cases(desk):
         "KIND": {"查封财产": "槐安路房产；一批货", "财产种类": ""},
         "PAID": {"执行结果": "执行完毕", "本金": "0", "利息": "0", "诉讼费": "1197"},
         "END": {"执行结束日": str(DAY)}, "APPEAL": {"二审结果": "维持原判"},
-        "RESULT": {"二审裁判日": str(TODAY - timedelta(560))}}
+        "RESULT": {"二审裁判日": str(TODAY - timedelta(560))},
+        "NUMBER": {"案号": "（2025）鲁9902民初77号；（2025）鲁99民终7号"}}
     rows = [case(n, contract, **cells) for n, (contract, cells) in enumerate(gaps.items())]
     rows.append({"合同编号": "BARE", "借款人": "石青禾", "案号": "【2024】鲁9902民初9号"})
     items = desk.carry_out(desk.upload(rows))
@@ -100,6 +101,11 @@ def check_cases(desk):
           "加倍部分债务利息尚未核算" in desk.application("SETTLED"))
     check("an unknown court stops the application",
           "法院未登记" in str(desk.page("COURT", "motions")))
+    stopped = [one for one in ("WHOLE", "APPEAL", "NUMBER")
+               if "裁判日不详" in str(desk.page(one, "motions"))]
+    check("so does an appeal without its day", stopped == ["APPEAL", "NUMBER"], stopped)
+    judged = str(desk.page("RESULT", "judged"))
+    check("an appeal without its result is not lost", "'is_second': True" in judged, judged)
     check("an undated balance is a memo", "100000" in str(desk.page("DAY", "memos")))
     days = str(desk.page("KIND", "days"))
     check("a freeze whose name tells its kind is watched",
@@ -112,6 +118,65 @@ def check_cases(desk):
                                          if contract in ("RATE", "DAY", "COURT")]))
     check("a later file fills them", {one["debt_today"] for one in filled.values()} == {"101100.00"}
           and "法院未登记" not in str(desk.page("COURT", "motions")), filled)
+    dated = rows[list(gaps).index("APPEAL")]
+    desk.carry_out(desk.upload([dated | {"二审裁判日": dated["生效日"]}]))
+    text = desk.application("APPEAL")
+    check("and the appeal's day", "二审" in text, text)
+
+
+def check_titles(desk):
+    for title, day in (("2026年1-11月清收台账", None), ("2026年1月1日至11月30日", None),
+                       ("2020年1月1日以来的案件", None), ("2026.1.1-2026.9.30", "2026-09-30")):
+        text = f"{title}\n合同编号,借款人,本金\nA,石青禾,5\n"
+        asked = SheetImport(desk.officer, {"0.csv": text.encode()}).questions()["余额基准日"]
+        check(f"the title {title} proposes {day}", (asked.get("value") or None) == day, asked)
+
+
+def check_cash(desk):
+    def months(figure):
+        report = desk.reviewer.must_send("reports/recoveries?from=2026-01-01")
+        return {line["key"]: line["figures"][figure] for line in report["month"]
+                if figure in line["figures"]}
+
+    def pending(day, total):
+        return [{"合同编号": "CASH", "借款人": "石青禾", "起诉日": "2026-01-05", "余额基准日": day,
+                 "累计收回": total}]
+
+    desk.carry_out(desk.upload([loan("UNSUED")]))
+    check("an unsued loan with only a balance has unknown cash from its default on",
+          list(until(lambda: months("unknown_cash"))) == [f"2026-{n:02}" for n in range(4, 13)])
+    desk.carry_out(desk.upload(pending("2026-07-31", "1000")))
+    desk.carry_out(desk.upload(pending("2026-09-30", "5000")))
+    rises = until(lambda: months("ledger_cash"))
+    check("a day without a principal still dates the rise", rises == {"2026-09": "4000.00"}, rises)
+    late = items_of(desk.upload(pending("2026-08-31", "2000")))["CASH"]
+    check("and an older file does not take it back", late["verdict"] == "equal", late)
+
+
+def check_extensions(desk):
+    def guarantee(contract):
+        found = desk.officer.must_send("loans/find", {"text": contract})["loans"][0]["id"]
+        rows = desk.officer.must_send(f"suits/{found}/days")["rows"]
+        return next((row["last"], row["state"]) for row in rows if row["code"] == "guarantee")
+
+    def row(contract, **cells):
+        return loan(contract, 保证人="闻竹君", 保证人证件号码=NUMBERS["闻竹君"], 保证方式="连带",
+                    保证期间="六个月", 到期日="2026-10-14") | cells
+
+    unknown = row("EXT-1", 是否展期="是")
+    items = desk.carry_out(desk.upload([unknown, row("EXT-2", 放款日="2025-04-16")]))
+    check("an unknown first maturity stops the draft, and the guarantor's day may have passed",
+          [no for no, item in items.items() if "要素不全" in str(item["stops"])] == ["EXT-1"]
+          and guarantee("EXT-1") == ("2025-10-15", "doubtful"), (items, guarantee("EXT-1")))
+    for again in (unknown, row("EXT-1")):
+        check("the same gap changes nothing",
+              items_of(desk.upload([again]))["EXT-1"]["verdict"] == "equal")
+    items = desk.carry_out(desk.upload([
+        unknown | {"原到期日": "2026-07-14"},
+        row("EXT-2", 放款日="2025-04-16", 到期日="2026-07-14", 余额基准日="2026-05-31")]))
+    ends = [guarantee(no)[0] for no in ("EXT-1", "EXT-2")]
+    check("a later file supplies it, and so does an older one that comes late",
+          ends == ["2027-01-14"] * 2 and "要素不全" not in str(items), (ends, items))
 
 
 def loan(contract, **cells):
@@ -171,7 +236,10 @@ def main():
     with tempfile.TemporaryDirectory() as place, Alone(place) as bank:
         bank.start()
         desk = Desk(bank)
+        check_cash(desk)
+        check_titles(desk)
         check_cases(desk)
+        check_extensions(desk)
         check_loans(desk)
         check_reversals(desk)
     check.finish()

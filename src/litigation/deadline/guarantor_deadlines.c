@@ -14,6 +14,8 @@ struct guarantor_history {
     const struct past_event *guarantee;
     /* For each loan note, the maturity that binds this guarantor. */
     int32_t                 *maturity_by_note;
+    /* The same, or the extended maturity where the first one is unknown. */
+    int32_t                 *latest_maturity_by_note;
     int32_t                  last_maturity;
     struct party_defendant_status
         *defendant_status_by_suit; /* for each suit, whether the guarantor is a defendant */
@@ -38,19 +40,32 @@ struct summary_of_suits_within_guarantee_period {
     uint32_t                    pending_suit, pending_vs_guarantor;
 };
 
+/* The earliest possible day, the drawdown's, then stands for it. */
+static bool is_first_maturity_unknown(const struct loan_timeline *c,
+                                      const struct past_event    *extension)
+{
+    for (const struct past_event *e = c->events; e < extension; e++)
+        if (e->kind == EVENT_LENT && e->note == extension->note && e->on == extension->on)
+            return e->until <= e->on;
+    return false;
+}
+
 /* Collects the maturities and suits that concern the guarantor. LAW 民法典#695: an extension
  * without the guarantor's consent does not move the guarantee period. */
 static void collect_guarantor_history(const struct loan_timeline *c, struct guarantor_history *g)
 {
     const uint32_t party = g->guarantee->party;
-    for (size_t i = 0; i < c->notes.n; i++) g->maturity_by_note[c->notes.ids[i]] = NO_DAY;
+    for (size_t i = 0; i < c->notes.n; i++)
+        g->maturity_by_note[c->notes.ids[i]] = g->latest_maturity_by_note[c->notes.ids[i]] = NO_DAY;
     for (const struct past_event *e = c->events; e < c->events + c->events_n; e++)
         if (e->kind == EVENT_LENT ||
             (e->kind == EVENT_EXTENDED && entity_id_set_has(e->parties, party)))
-            g->maturity_by_note[e->note] = e->until;
+            g->maturity_by_note[e->note] = g->latest_maturity_by_note[e->note] = e->until;
+        else if (e->kind == EVENT_EXTENDED && is_first_maturity_unknown(c, e))
+            g->latest_maturity_by_note[e->note] = later_day(e->until, g->maturity_by_note[e->note]);
     g->last_maturity = 0;
     for (size_t i = 0; i < c->notes.n; i++)
-        g->last_maturity = later_day(g->last_maturity, g->maturity_by_note[c->notes.ids[i]]);
+        g->last_maturity = later_day(g->last_maturity, g->latest_maturity_by_note[c->notes.ids[i]]);
     for (size_t i = 0; i < c->suits.n; i++)
         g->defendant_status_by_suit[c->suits.ids[i]] =
             defendant_status_of_party_in_suit(timeline_suit_by_id(c, c->suits.ids[i]), party);
@@ -67,7 +82,8 @@ static struct guarantee_period_for_loan_note compute_guarantee_period(
 
     const int     months = terms->period_length > 0 ? terms->period_length
                                                     : deadline_rules[LAST_DAY_GUARANTEE].months[0];
-    const int32_t due = terms->has_max_amount ? g->last_maturity : g->maturity_by_note[n->id];
+    const int32_t due =
+        terms->has_max_amount ? g->last_maturity : g->latest_maturity_by_note[n->id];
     struct guarantee_period_for_loan_note s = {
         .timeline = c, .guarantor = g, .party = terms->party, .note = n->id};
     s.start = earlier_day(n->accelerated_on, g->maturity_by_note[n->id]);
@@ -234,9 +250,12 @@ enum gz_err guarantor_deadlines_add(struct loan_timeline *c)
 {
     struct guarantor_history g = {
         .maturity_by_note = arena_array(c->arena, c->names_n, sizeof *g.maturity_by_note),
+        .latest_maturity_by_note = arena_array(c->arena, c->names_n, sizeof *g.maturity_by_note),
         .defendant_status_by_suit =
             arena_array(c->arena, c->names_n, sizeof *g.defendant_status_by_suit)};
-    if (g.maturity_by_note == NULL || g.defendant_status_by_suit == NULL) return GZ_MEMORY;
+    if (g.maturity_by_note == NULL || g.latest_maturity_by_note == NULL ||
+        g.defendant_status_by_suit == NULL)
+        return GZ_MEMORY;
     for (size_t i = 0; i < c->guarantors.n && c->defaulted_notes.n > 0; i++) {
         g.guarantee = c->entities[c->guarantors.ids[i]].guarantee;
         collect_guarantor_history(c, &g);

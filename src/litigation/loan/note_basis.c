@@ -57,18 +57,29 @@ static bool lacks_terms(const struct loan_note *n)
     return false;
 }
 
+/* An import stores the drawdown's day for an extension whose first maturity is unknown. */
+static bool lacks_first_maturity(const struct loan_note *n)
+{
+    return loan_note_first_maturity(n) <= n->drawn_on &&
+           loan_entry_has_field(n->drawdown, LOAN_OCCURRED_AT);
+}
+
 static enum gz_err list_gaps(const struct loan_note *n, struct buf *out)
 {
     for (size_t i = 0; i < COUNT_OF(needed_terms); i++)
         if (!loan_entry_has_field(n->drawdown, needed_terms[i].field))
             TRY(buf_add_all(out, out->n > 0 ? "、" : "", needed_terms[i].label));
+    if (lacks_first_maturity(n))
+        TRY(buf_add_all(out, out->n > 0 ? "、" : "",
+                        "原到期日（暂记为放款日，保证期间可能已届满）"));
     if (n->books == NULL || n->books->balance.is_whole) return GZ_OK;
     return buf_add_all(out, out->n > 0 ? "、" : "", "欠息");
 }
 
 static void report_gaps(struct loan_calculation *c, const struct loan_note *n)
 {
-    if (n->books == NULL ? !lacks_terms(n) : n->overdue_since == LOAN_NEVER) return;
+    const bool has_gap = lacks_terms(n) || lacks_first_maturity(n);
+    if (n->books == NULL ? !has_gap : n->overdue_since == LOAN_NEVER) return;
     const struct bytes gaps = loan_move_scratch_text_to_arena(c, list_gaps(n, c->scratch));
     if (gaps.n > 0)
         LOAN_REPORT(c, TERMS_MISSING, .note = n, .record = n->drawdown,

@@ -434,7 +434,8 @@ static void read_form_field(struct form *form, const struct manual_form_field_sp
         choices[i] = (struct form_choice){m->choice_labels[i], m->choice_codes[i]};
     f.key = m->key;
     f.label = spec->label;
-    f.is_optional = spec->is_optional;
+    /* A sheet may tell of an appeal's decision without its result. */
+    f.is_optional = spec->is_optional || (form->is_stored && strcmp(m->key, "result") == 0);
     f.choices = choices;
     form_read_field(form, &f);
 }

@@ -29,7 +29,7 @@ bool unknown_days_is_remark(const struct loan_event *event)
 {
     if (!is_undated(event)) return false;
     if (event->kind == EVENT_PRESERVED) return event->until.year == 0;
-    return loan_event_kind_is_in(event, ON_DECISION | ON(EFFECTIVE));
+    return loan_event_kind_is_in(event, ON_DECISION | ON(APPEAL_DECIDED) | ON(EFFECTIVE));
 }
 
 /* The import enters the steps in their order, and a correction takes its entry's place. */
@@ -187,6 +187,12 @@ static bool lacks_day_of_effect(const struct loan_history *h, const char *suit)
     return LAST(ON_ENFORCING) != NULL && LAST(ON(DECISION_SERVED) | ON(FINAL_SERVED)) == NULL;
 }
 
+static bool lacks_day_of_appeal_decision(const struct loan_history *h, const char *suit)
+{
+    return find_undated_step(h, suit, ON(APPEAL_DECIDED)) != NULL &&
+           LAST(ON(APPEAL_DECIDED)) == NULL;
+}
+
 /* An operative part has its own days (unknown_days_lack_time_to_pay). */
 static bool lacks_period_without_orders(const struct loan_history *h, const char *suit)
 {
@@ -235,6 +241,7 @@ unsigned unknown_days_of(const struct loan_history *h, const char *suit)
     const bool is_decided = (days & UNKNOWN_EFFECT) || LAST(ON(EFFECTIVE)) != NULL ||
                             unknown_days_hide_decision(h, suit);
     if (is_decided && LAST(ON_DECISION) == NULL) days |= UNKNOWN_DECISION;
+    if (lacks_day_of_appeal_decision(h, suit)) days |= UNKNOWN_DECISION;
     if (lacks_period_without_orders(h, suit)) days |= UNKNOWN_PAY_BY;
     if (is_undated(LAST(ON(ENFORCEMENT)))) days |= UNKNOWN_APPLICATION;
     if (is_undated(step) && step->kind == EVENT_ENFORCEMENT_ENDED) days |= UNKNOWN_END;

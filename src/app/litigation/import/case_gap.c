@@ -84,17 +84,20 @@ static void drop_unusable_compound_rate(const struct gap_search *x)
 
 /* --- steps and freezes ------------------------------------------------------------------------ */
 
-static void drop_steps_without_their_pair(const struct gap_search *x)
+static void drop_end_without_result(const struct gap_search *x)
 {
     if (is_unknown(x, COL_END))
         set_aside(x, COL_ENDED, COL_ENDED, "执行结果不详：执行结束日只存为备注，请导入后登记。");
+}
+
+/* The appeal is entered all the same, so that the first judgment never passes for the last. */
+static void warn_of_undated_appeal(const struct gap_search *x)
+{
+    const char *cause = "二审裁判日不详：补齐后才能起草执行申请书；撤回上诉的，请撤销该条登记。";
     if (!is_unknown(x, COL_APPEAL_DECIDED)) return;
-    const bool  has_ended = GIVEN(COL_APPEAL_RESULT)[0] != 0 || imported_case_is_final(x->given);
-    const char *cause = "二审裁判日不详：二审只存为备注，申请执行之前请登记二审结果。";
-    set_aside(x, COL_APPEAL_RESULT, COL_APPEAL_RESULT, cause);
-    if (!has_ended || GIVEN(CASE_APPEAL_NUMBER)[0] == 0) return;
-    x->row->cells[COL_NUMBERS].set_aside = cause;
-    GIVEN(CASE_APPEAL_NUMBER) = "";
+    if (GIVEN(COL_APPEAL_RESULT)[0] != 0) x->row->cells[COL_APPEAL_RESULT].set_aside = cause;
+    else if (GIVEN(CASE_APPEAL_NUMBER)[0] != 0 && imported_case_is_final(x->given))
+        x->row->cells[COL_NUMBERS].set_aside = cause;
 }
 
 /* Returns the kind whose word the asset's name ends with, as 槐安路房产 does, or "". */
@@ -147,6 +150,7 @@ void case_gap_set_aside(struct imported_case *given, struct stored_case *stored,
     drop_fees_of_paid_case(&x);
     drop_incomplete_balance(&x);
     drop_unusable_compound_rate(&x);
-    drop_steps_without_their_pair(&x);
+    drop_end_without_result(&x);
+    warn_of_undated_appeal(&x);
     drop_freezes_without_kind(&x);
 }

@@ -2,6 +2,7 @@
 
 #include "app/litigation/import/case_list_revision.h"
 #include "app/litigation/import/case_rules.h"
+#include "app/litigation/import/import_sheet.h"
 
 #define GIVEN(value)    x->given->values[value]
 #define IN_FORCE(value) x->stored->in_force.values[value]
@@ -50,6 +51,15 @@ static const char *day_of_recovered_sum(const struct imported_case *given)
 {
     if (imported_case_has(given, COL_BALANCE_DAY)) return given->values[COL_BALANCE_DAY];
     return pool_copy_string(given->pool, bytes_str(iso_date_text_of(given->today).text));
+}
+
+/* A day without a principal dates no balance (case_gap.h), but it does date that total. */
+static const char *day_of_revised_sum(const struct value_comparison *x)
+{
+    const char *latest = day_of_recovered_sum(x->given);
+    if (x->item->rows.n == 0) return latest;
+    const char *stated = import_row_text(x->item->rows.all->row, COL_BALANCE_DAY);
+    return stated[0] != 0 && strcmp(stated, latest) < 0 ? stated : latest;
 }
 
 struct case_revision case_revision_of_new(const struct imported_case *given)
@@ -168,15 +178,17 @@ static bool is_later_balance(const struct value_comparison *x)
     return strcmp(GIVEN(COL_BALANCE_DAY), IN_FORCE(COL_BALANCE_DAY)) > 0;
 }
 
-static void forget_earlier_sums(struct value_comparison *x)
+static void forget_earlier_sums(struct value_comparison *x, const char *recovered_until)
 {
     const struct stored_case *s = x->stored;
     const char               *day = GIVEN(COL_BALANCE_DAY);
-    if (day[0] == 0) return;
-    const bool  is_earlier = strcmp(day, IN_FORCE(COL_BALANCE_DAY)) < 0;
+    const bool is_earlier = day[0] != 0 && strcmp(day, IN_FORCE(COL_BALANCE_DAY)) < 0;
+    const bool is_lower_without_balance =
+        day[0] == 0 && import_comparison_is_higher(IN_FORCE(COL_RECOVERED), GIVEN(COL_RECOVERED));
     const char *until =
         import_comparison_field(&s->facts, s->totals, "recovered_until", x->given->pool).text;
-    if (is_earlier && strcmp(day, until) < 0) GIVEN(COL_RECOVERED) = "";
+    if ((is_earlier || is_lower_without_balance) && strcmp(recovered_until, until) < 0)
+        GIVEN(COL_RECOVERED) = "";
     if (!is_earlier) return;
     CASE_VALUE_EACH(value, CASE_BALANCE_VALUES) GIVEN(value) = "";
     add_notice(
@@ -346,11 +358,11 @@ struct case_revision case_revision_of_stored(struct imported_case *given, struct
     struct value_comparison x = {given, s, .item = item};
     x.is_row_outdated = is_row_outdated(&x);
     if (suit_reference_is_imported(s->row.reference)) compare_enforcements(&x);
-    struct case_revision r = {s, .recovered_until = day_of_recovered_sum(given),
+    struct case_revision r = {s, .recovered_until = day_of_revised_sum(&x),
                               .is_row_outdated = x.is_row_outdated};
     compare_hearings(&x);
     compare_years_of_recovered_sums(&x, r.recovered_until);
-    forget_earlier_sums(&x);
+    forget_earlier_sums(&x, r.recovered_until);
     find_conflicts(&x);
     withhold_dependent_changes(&x);
     list_differences(&x);

@@ -85,6 +85,7 @@ bool imported_case_is_final(const struct imported_case *c)
 bool imported_case_is_decided(const struct imported_case *c)
 {
     if (imported_case_is_dropped(c)) return false;
+    if (HAS(COL_APPEAL_RESULT) || HAS(COL_APPEAL_DECIDED)) return true;
     return imported_case_is_final(c) || HAS(COL_DECIDED) || HAS(COL_PAPER);
 }
 

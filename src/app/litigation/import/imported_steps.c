@@ -24,9 +24,15 @@ const struct imported_field imported_steps_balance[] = {
     {"costs", COL_COSTS}, {0}};
 /* clang-format on */
 
+static bool has_appeal_ended(const struct imported_case *c)
+{
+    if (HAS(COL_APPEAL_RESULT) || HAS(COL_APPEAL_DECIDED)) return true;
+    return HAS(CASE_APPEAL_NUMBER) && imported_case_is_final(c);
+}
+
 static bool is_appeal_pending(const struct imported_case *c)
 {
-    return HAS(CASE_APPEAL_NUMBER) && !HAS(COL_APPEAL_RESULT) && !HAS(COL_APPEAL_DECIDED);
+    return HAS(CASE_APPEAL_NUMBER) && !has_appeal_ended(c);
 }
 
 const char *imported_steps_event(const struct imported_case *c, enum imported_step step)
@@ -44,7 +50,7 @@ bool imported_steps_include(const struct imported_case *c, enum imported_step st
         return HAS(COL_ACCEPTED) || HAS(COL_NUMBERS) || imported_case_is_decided(c);
     case IMPORTED_DECISION: return HAS(COL_DECIDED) || HAS(COL_PAPER) || HAS(CASE_APPEAL_NUMBER);
     case IMPORTED_APPEAL: return is_appeal_pending(c);
-    case IMPORTED_APPEAL_RESULT: return HAS(COL_APPEAL_DECIDED);
+    case IMPORTED_APPEAL_RESULT: return has_appeal_ended(c);
     case IMPORTED_EFFECT: return imported_case_is_decided(c) && !is_appeal_pending(c);
     case IMPORTED_HEARING: return HAS(COL_HEARING);
     case IMPORTED_APPLICATION: return imported_case_is_enforced(c);

@@ -83,16 +83,24 @@ static enum gz_err revise_rate(struct loan_revision *r, const struct revised_not
 
 /* --- the maturity ----------------------------------------------------------------------------- */
 
-static const char *first_maturity_of_record(const struct loan_revision  *r,
-                                            const struct voucher_record *s)
+/* An unknown first maturity is stored as its earliest possible day, the drawdown's. That stops the
+ * draft (note_basis.c), and makes the guarantor's last day doubtful (guarantor_deadlines.c). */
+static bool lacks_first_maturity(const struct loan_revision *r, const struct voucher_record *s)
 {
-    const char *first = STORED(s, FIRST_END), *end = STORED(s, "term.end");
-    return is_before(first, end) ? first : end;
+    return s != NULL && STORED(s, FIRST_END)[0] != 0 &&
+           loan_revision_has_or_had(r, s, "occurred_on", STORED(s, FIRST_END));
 }
 
 static bool is_record_extended(const struct loan_revision *r, const struct voucher_record *s)
 {
-    return s != NULL && is_before(STORED(s, FIRST_END), STORED(s, "term.end"));
+    return s != NULL && is_before(STORED(s, FIRST_END), STORED(s, "term.end")) &&
+           !lacks_first_maturity(r, s);
+}
+
+static const char *first_maturity_of_record(const struct loan_revision  *r,
+                                            const struct voucher_record *s)
+{
+    return STORED(s, is_record_extended(r, s) ? FIRST_END : "term.end");
 }
 
 /* A conflict postpones nothing. */
@@ -117,7 +125,7 @@ static const char *first_maturity_of_row(const struct loan_revision *r,
                            "不在放款日和到期日之间：“到期日”请填写展期后的日期");
     if (stated[0] != 0) return stated;
     if (strcmp(import_row_text(at.row, LOANS_EXTENDED), "否") == 0) return due;
-    if (!is_postponed_by_row(r, note)) return "";
+    if (!is_postponed_by_row(r, note) || lacks_first_maturity(r, note->stored)) return "";
     imported_entry_notice(r->item,
                           "到期日延后的视为展期：此前填错的，请将“原到期日”更正为现到期日");
     return first_maturity_of_record(r, note->stored);
@@ -137,22 +145,45 @@ static bool keeps_earlier_maturity(const struct loan_revision *r, const struct r
     return true;
 }
 
+/* An older file may come after the one that has the extended day. A day that was corrected is no
+ * such news. */
+static bool is_row_from_before_extension(const struct loan_revision *r,
+                                         const struct revised_note  *note)
+{
+    const struct voucher_record *s = note->stored;
+    const char                  *due = TEXT(note->entry, "term.end");
+    if (s == NULL || !r->is_outdated || STORED(s, FIRST_END)[0] != 0) return false;
+    return is_before(due, STORED(s, "term.end")) &&
+           !loan_revision_has_or_had(r, s, "term.end", due);
+}
+
 /* LAW 民法典#695: a guarantor's period runs from the first maturity, so that day is kept. */
 static void revise_maturity(struct loan_revision *r, struct revised_note *note)
 {
     const char *first = first_maturity_of_row(r, note);
     const bool  was_extended = is_record_extended(r, note->stored);
+    const bool  was_unknown = lacks_first_maturity(r, note->stored);
+    if (is_row_from_before_extension(r, note)) {
+        set_value(note->entry, FIRST_END, first[0] != 0 ? first : TEXT(note->entry, "term.end"),
+                  LOANS_DUE);
+        imported_entry_notice(
+            r->item, "旧表的到期日更早，视为此后已展期：有误的，请将“原到期日”更正为现到期日");
+        return;
+    }
     if (first[0] == 0 || keeps_earlier_maturity(r, note, first))
         first = was_extended ? STORED(note->stored, FIRST_END) : "";
     const bool is_extended = is_before(first, TEXT(note->entry, "term.end"));
-    if (is_extended || was_extended) {
+    if (is_extended || was_extended || (was_unknown && first[0] != 0)) {
         set_value(note->entry, FIRST_END, first, LOANS_FIRST_DUE);
         note->first_due_on = first;
     }
-    if (is_extended || strcmp(import_row_text(note->entry->place.row, LOANS_EXTENDED), "是") != 0)
-        return;
+    const bool says_extended =
+        strcmp(import_row_text(note->entry->place.row, LOANS_EXTENDED), "是") == 0;
+    if (is_extended || !(says_extended || (was_unknown && first[0] == 0))) return;
+    if (first[0] == 0) set_value(note->entry, FIRST_END, note->lent_on, LOANS_EXTENDED);
     imported_entry_notice(r->item, "已展期而原到期日不详：保证期间可能早已届满，请补填“原到期日”");
-    imported_memos_add(&r->loan->memos, r->item, "是否展期", "是，原到期日不详");
+    if (note->lent_on[0] == 0)
+        imported_memos_add(&r->loan->memos, r->item, "是否展期", "是，原到期日不详");
 }
 
 /* A credit line with several notes has a term of its own. */

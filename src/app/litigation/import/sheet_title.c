@@ -25,20 +25,30 @@ static bool take_any(struct bytes *text, const char *const *words)
     return false;
 }
 
+static bool follows_first_day_of_period(struct bytes rest)
+{
+    while (take_any(&rest, WORDS("日", " "))) continue;
+    return take_any(&rest, WORDS("至", "到", "起", "以来", "以后", "-", "－", "—", "~", "～"));
+}
+
 /* Reads 2026年11月30日, 2026-11-30, 20261130 or 2026年11月末 at the start of the text. */
 static bool read_day(struct bytes text, struct date *out)
 {
     *out = (struct date){0};
     if (ascii_take_digits(&text, 4, &out->year) != 4 || out->year < FIRST_YEAR) return false;
-    const size_t digits_min = take_any(&text, WORDS("年", "-", "/", ".")) ? 1 : 2;
+    const char   mark[] = {text.n > 0 ? (char)text.p[0] : 0, 0};
+    const bool   is_in_words = take_any(&text, WORDS("年"));
+    const size_t digits_min = is_in_words || take_any(&text, WORDS("-", "/", ".")) ? 1 : 2;
     if (ascii_take_digits(&text, 2, &out->month) < digits_min) return false;
     if (take_any(&text, WORDS("月末", "月底"))) {
         for (out->day = 31; out->day > 28 && !date_is_real(*out);) out->day--;
         return date_is_real(*out);
     }
-    if (digits_min == 1 && !take_any(&text, WORDS("月", "-", "/", "."))) return false;
+    /* 2026年1-11月 and 2026.1-11 are eleven months. */
+    if (digits_min == 1 && !take_any(&text, WORDS(is_in_words ? "月" : mark))) return false;
     if (ascii_take_digits(&text, 2, &out->day) < digits_min) return false;
-    return date_is_real(*out) && (text.n == 0 || !ascii_is_digit(text.p[0]));
+    if (text.n > 0 && ascii_is_digit(text.p[0])) return false;
+    return date_is_real(*out) && !follows_first_day_of_period(text);
 }
 
 /* The day on which a sheet was made says nothing about its figures. */

@@ -494,9 +494,9 @@ enum gz_err deadline_cache_each_unsued(struct deadline_cache           *b,
     TRY(lock_and_refresh(b, date_to_days(today), 1, UNTIL_DONE_MS, &has_more));
     for (size_t i = 0; i < b->n; i++) {
         const struct cached_loan *h = b->loans[i];
-        if (h->history->unsued_receipts.n == 0 ||
-            (who != NULL && !loan_branch_is_in_user_scope(who, &h->lent_by)))
-            continue;
+        bool                      has_cash = h->history->unsued_receipts.n > 0;
+        POOL_EACH(remark, h->history->remarks) has_cash |= remark->kind == EVENT_PAID;
+        if (!has_cash || (who != NULL && !loan_branch_is_in_user_scope(who, &h->lent_by))) continue;
         const struct suit_in_history *empty = loan_history_suit_by_reference(h->history, "");
         TRY(visit(ctx, &(struct suit_report_figures_with_history){h->history, empty, &h->lent_by,
                                                                   .figures = &none}));

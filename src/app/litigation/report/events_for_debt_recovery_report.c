@@ -82,8 +82,9 @@ static bool has_unknown_cash(const struct suit_report_entry *s, struct report_pe
             last = first_day_of_year(day) - 1;
     }
     if (last > days_since_1970_or_zero(period.to)) last = days_since_1970_or_zero(period.to);
-    return days_since_1970_or_zero(period.from) <= last &&
-           days_since_1970_or_zero(s->figures.filed_on) <= last;
+    const int32_t first =
+        s->reference[0] == 0 ? s->figures.filed_day : days_since_1970_or_zero(s->figures.filed_on);
+    return days_since_1970_or_zero(period.from) <= last && first <= last;
 }
 
 bool recovery_event_is_in_period(const struct debt_recovery_event *e, struct report_period period)

@@ -40,6 +40,17 @@ static struct report_group_key_and_name report_group_for_sub_branch(struct suit_
     return group;
 }
 
+/* The remark comes from suit_totals.c. Unsued cash begins with the first default, as a suit's does
+ * with its filing. */
+static void copy_unknown_unsued_cash(const struct loan_history *h, struct suit_report_entry *s)
+{
+    POOL_EACH(remark, h->remarks) {
+        if (remark->kind != EVENT_PAID) continue;
+        s->figures.filed_day = loan_event_days_since_1970(remark);
+        s->ledger.unknown_until = remark->until;
+    }
+}
+
 static void copy_receipts_and_fee_payments(const struct suit_report_figures_with_history *m,
                                            struct suit_report_snapshot                   *to,
                                            struct suit_report_entry                      *s)
@@ -64,6 +75,7 @@ static void copy_receipts_and_fee_payments(const struct suit_report_figures_with
     POOL_EACH(one, from->totals.ledger.year_rests)
         POOL_APPEND(&to->pool, s->ledger.year_rests, one);
     s->ledger.unknown_until = from->totals.ledger.unknown_until;
+    if (s->reference[0] == 0) copy_unknown_unsued_cash(m->history, s);
     s->written_off_on = from->totals.written_off_on;
 }
 

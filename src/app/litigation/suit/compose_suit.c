@@ -177,7 +177,7 @@ static enum gz_err append_loan_note_to_suit(json_t *list, const struct loan_calc
                              json_of_money(money_of_fen(interest > 0 ? interest : 0)));
     json_object_set_new(note, "due_on", json_of_date(date_of_days(n->maturity)));
     if (n->books != NULL) json_object_set_new(note, "balance", books_claim_encode_balance(a, n));
-    if (loan_note_first_maturity(n) < n->maturity)
+    if (loan_note_first_maturity(n) < n->maturity && loan_note_first_maturity(n) > n->drawn_on)
         json_object_set_new(note, "first_due_on",
                             json_of_date(date_of_days(loan_note_first_maturity(n))));
     if (judged > 0) json_object_set_new(note, "judged", json_of_money(money_of_fen(judged)));
