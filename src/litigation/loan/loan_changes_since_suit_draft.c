@@ -110,6 +110,19 @@ static bool has_balance_risen(const struct loan_calc_result *now)
     return false;
 }
 
+/* Earlier versions let a reason claim principal that the books show as repaid. */
+static bool was_drafted_above_books(const struct loan_calc_input                  *q,
+                                    const struct loan_calc_result                 *now,
+                                    const struct loan_claim_saved_with_draft_suit *suit)
+{
+    if (q->basis.rule != LOAN_BASIS_OF_SUIT) return false;
+    for (const struct loan_screening_result *f = now->findings; f < now->findings + now->findings_n;
+         f++)
+        if (loan_basis_claims_repaid_principal(f) && !loan_problem_newly_blocks_filing(f, suit))
+            return true;
+    return false;
+}
+
 static bool sums_differ(struct loan_sums a, struct loan_sums b)
 {
     return llabs(a.principal - b.principal) + llabs(a.interest - b.interest) +
@@ -164,6 +177,7 @@ enum gz_err loan_find_changes_since_suit_was_drafted(
             s.change_kinds |= LOAN_CHANGE_AMOUNTS;
         if (loan_changes_have_material_payments(&s, 0)) s.change_kinds |= LOAN_CHANGE_REPAID;
     }
+    if (was_drafted_above_books(q, now, suit)) s.change_kinds |= LOAN_CHANGE_AMOUNTS;
     *out = s;
     return GZ_OK;
 }

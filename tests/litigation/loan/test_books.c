@@ -489,6 +489,37 @@ static unsigned changes_after_newer_balance(struct sample_loan *l, const char *p
     return since.change_kinds;
 }
 
+static unsigned changes_of_suit_with_reason(const char *principal, const char *interest,
+                                            enum screening_finding_code code)
+{
+    LOAN(l, CORE);
+    lend(&l, "36000.00", "2025-04-25", "利随本清");
+    BALANCE(&l, "2026-12-31", principal, "balance.interest", interest);
+    l.basis = (struct loan_basis){LOAN_BASIS_OF_SUIT, .cutoff = (int32_t)DAY(2027, 1, 6)};
+    calculate(&l);
+    const struct loan_screening_result *stop = loan_find_screening_result(&l.result, code);
+    assert_non_null(stop);
+    const struct screening_result_in_draft_suit answered = {
+        bytes_str(screening_finding_definition_of(code)->code), stop->note->no, 1,
+        &stop->records[0]->record->event_id};
+    const struct loan_claim_saved_with_draft_suit suit = {l.day, l.result.records_digest,
+                                                          .claimed = l.result.claimed,
+                                                          .findings_n = 1, .findings = &answered};
+    const struct loan_calc_input                  q = input_of(&l);
+    struct loan_changes_since_suit_draft          since;
+    const char                                   *why;
+    assert_ok(loan_find_changes_since_suit_was_drafted(&q, &l.result, &suit, &since, &why));
+    return since.change_kinds;
+}
+
+static void an_old_draft_that_claims_repaid_principal_is_outdated(void **state)
+{
+    (void)state;
+    assert_int_equal(changes_of_suit_with_reason("30000.00", "900.00", SCREENING_LOAN_BALANCE),
+                     LOAN_CHANGE_AMOUNTS);
+    assert_int_equal(changes_of_suit_with_reason("36000.00", "9.00", SCREENING_LOAN_BOOKS_LESS), 0);
+}
+
 static void a_newer_balance_changes_a_suit_only_by_unexplained_money(void **state)
 {
     (void)state;
@@ -638,6 +669,7 @@ int main(void)
         cmocka_unit_test(a_running_loan_with_unpaid_interest_is_listed_and_can_be_declared_due),
         cmocka_unit_test(one_periods_interest_proves_no_default),
         cmocka_unit_test(the_complaint_counts_through_a_later_acceleration),
+        cmocka_unit_test(an_old_draft_that_claims_repaid_principal_is_outdated),
         cmocka_unit_test(a_newer_balance_changes_a_suit_only_by_unexplained_money),
         cmocka_unit_test(a_later_principal_alone_is_only_compared),
         cmocka_unit_test(a_suit_on_the_records_is_stopped_by_a_lower_principal_alone),
