@@ -9,6 +9,7 @@ from datetime import date, timedelta
 from decimal import Decimal
 
 from support.bank.case_commands import PASSWORDS
+from support.bank.importing_bank import LOANS, ImportingBank
 from support.consortium import PROGRAM, Checks, Consortium
 from support.evidence_client import Api
 from support.suits import motions
@@ -16,9 +17,8 @@ from support.suits.defendant_phone_checks import DefendantPhone
 from support.suits.settlements import pdf_text
 from support.waiting import is_listening, until
 from support.year.simulation import set_simulated_date
-from test_loan_import import LOANS, SHEETS, Bank
 
-from old_loans import NUMBERS, address, scan, scans
+from old_loans import NUMBERS, address, old_loans, scan, scans
 
 check = Checks()
 SCAN = scan("凭证")
@@ -35,7 +35,7 @@ def written(on):
 
 def row(contract, borrower, **cells):
     """The books of twenty days ago, for a loan that fell due 280 days ago."""
-    return SHEETS[LOANS][0] | {
+    return old_loans(date.today())[LOANS][0] | {
         "协议号": contract, "借据号": f"J-{contract}", "用信主体": borrower,
         "证件号": NUMBERS[borrower], "联系地址": address(borrower), "签约日": str(day(645)),
         "起息日": str(day(645)), "额度起始日": str(day(645)), "止息日": str(day(280)),
@@ -145,6 +145,11 @@ def check_list(loans):
     check("a running loan's debt is an estimate, and its first overdue day is not invented",
           running["is_estimate"] and running["may_declare_due"] and "overdue_since" not in running,
           running)
+    marked = {contract: [row["code"] for row in loan.ask(f"suits/{loan.id}/days")["rows"]
+                         if row.get("is_earliest")]
+              for contract, loan in loans.items() if contract in (RUNNING, AMENDED)}
+    check("so a deadline that runs from it is marked as the earliest possible",
+          "call" in marked[RUNNING] and marked[AMENDED] == [], marked)
     check("a loan with a wrong principal is listed too",
           until(loans[TYPO].listed)["result"] == "stop")
     check("no reason lifts its stop", "books_over" in loans[TYPO].stops(books_over="无误"))
@@ -298,7 +303,7 @@ def check_enforcement(bank, loan):
 
 def main():
     with Consortium() as chain:
-        bank = Bank(chain)
+        bank = ImportingBank(chain)
         loans = import_sheet(bank)
         check_list(loans)
         check_letter_and_phone(bank, loans[AMENDED], loans[RUNNING])

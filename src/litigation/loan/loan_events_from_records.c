@@ -168,13 +168,21 @@ static int32_t find_bank_stated_payoff_day(struct loan_calculation *c, const str
 
 /* Adds the events for a loan note's missed payment and its full repayment. An amount due today is
  * not missed yet. */
+/* Returns the latest possible day of a default that the books do not date, or else 0. */
+static int32_t latest_day_of_undated_default(const struct loan_note *n, int32_t earliest)
+{
+    return n->books != NULL && earliest < n->overdue_since ? n->overdue_since : 0;
+}
+
 static void add_default_and_payoff_events(struct loan_event_derivation_state *x,
                                           const struct loan_note *n, int32_t missed_on,
                                           int32_t repaid_on)
 {
     const int32_t recorded = find_bank_stated_payoff_day(x->calculation, n);
     const int32_t settled_on = recorded < repaid_on ? recorded : repaid_on;
-    if (missed_on < x->today && missed_on <= settled_on) ADD_DERIVED(x, MISSED, n, .on = missed_on);
+    if (missed_on < x->today && missed_on <= settled_on)
+        ADD_DERIVED(x, MISSED, n, .on = missed_on,
+                    .until = latest_day_of_undated_default(n, missed_on));
     if (missed_on != LOAN_NEVER) move_next_check_day_earlier(x, missed_on + 1);
     if (settled_on != LOAN_NEVER) ADD_DERIVED(x, SETTLED, n, .on = settled_on);
 }

@@ -197,6 +197,17 @@ static bool follows_undated_enforcement(const struct loan_history *h, const stru
     return false;
 }
 
+/* A default that the books do not date lies between the event's day and its `until`. */
+static bool starts_at_undated_default(const struct loan_history *h, const struct deadline *row)
+{
+    POOL_EACH(e, h->events)
+        if (e->kind == EVENT_MISSED && e->until.year != 0 &&
+            bytes_equal_c_string(e->note, row->note) &&
+            loan_event_days_since_1970(e) == days_since_1970_or_zero(row->from))
+            return true;
+    return false;
+}
+
 /* No right counts as lost before a filing whose day is unknown. */
 static bool may_have_been_sued_in_time(const struct loan_history *h, struct date day,
                                        const struct deadline *row)
@@ -235,7 +246,8 @@ static bool revise_row(const struct loan_history *h, struct date day, struct dea
     if (row->code == LAST_DAY_RETRIAL && (days & UNKNOWN_EFFECT))
         return revise_retrial_period(h, day, row);
     if (row->code == LAST_DAY_RENEW) revise_renewal(h, day, row);
-    if (follows_undated_enforcement(h, row)) mark_as_earliest(day, row);
+    if (follows_undated_enforcement(h, row) || starts_at_undated_default(h, row))
+        mark_as_earliest(day, row);
     return !may_have_been_sued_in_time(h, day, row);
 }
 
