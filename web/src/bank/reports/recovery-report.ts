@@ -111,7 +111,13 @@ const EVENT_COUNTS_BY_SUM: Partial<
   owed_principal: ['uncounted', 'open'],
 }
 const SPLIT_CASH: RecoveryFigureKey[] = ['all_principal', 'principal', 'interest', 'costs']
-const WHOLE_CASH: RecoveryFigureKey[] = ['all_cash', 'sued_cash', 'written_off_cash', 'cash']
+const WHOLE_CASH: RecoveryFigureKey[] = [
+  'all_cash',
+  'sued_cash',
+  'unsued_cash',
+  'written_off_cash',
+  'cash',
+]
 /** Cash from before an import is unknown, and so is the split of what only a ledger shows. */
 const mayLackCash = (figures: RecoveryFigures, figure: RecoveryFigureKey) =>
   SPLIT_CASH.includes(figure)
