@@ -9,7 +9,6 @@ from pathlib import Path
 from support.time_authority import TimeAuthority
 
 TOOL = sys.argv[1]
-NOW = int(time.time()) + 60
 failed = 0
 FOLDER = Path(tempfile.mkdtemp(prefix="guzheng-timestamps-"))
 TEXT = FOLDER / "text"
@@ -31,7 +30,8 @@ def query(suite):
 def ask(answer, suite, roots, *, text=TEXT, now=None, mode="check"):
     path = FOLDER / "answer"
     path.write_bytes(answer)
-    done = subprocess.run([TOOL, mode, suite, text, path, roots, str(now or NOW)], check=False,
+    now = now or int(time.time()) + 60
+    done = subprocess.run([TOOL, mode, suite, text, path, roots, str(now)], check=False,
                           capture_output=True, text=True, timeout=110)
     return done.stdout.strip() if done.returncode == 0 else done
 

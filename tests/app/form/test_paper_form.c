@@ -399,8 +399,9 @@ static void open_changed(struct desk *d, struct standing_orders *standing, const
     d->paper.reading = &standing->reading;
     d->paper.standing = standing;
     d->paper.amended = first;
+    json_t *proposed = paper_form_propose(&d->paper); /* It reads the earlier values. */
     json_decref(d->known);
-    d->definition.initial_values = d->known = paper_form_propose(&d->paper);
+    d->definition.initial_values = d->known = proposed;
     d->paper.amended = NULL;
 }
 
