@@ -4,6 +4,7 @@
 #include "app/loan/books_claim.h"
 #include "base/beijing.h"
 #include "host/json_ref.h"
+#include "host/json_type_conversions.h"
 
 void next_steps_panel_fini(struct next_steps_panel_state *n)
 {

@@ -36,7 +36,7 @@ static bool read_day(struct bytes text, struct date *out)
 {
     *out = (struct date){0};
     if (ascii_take_digits(&text, 4, &out->year) != 4 || out->year < FIRST_YEAR) return false;
-    const char   mark[] = {text.n > 0 ? (char)text.p[0] : 0, 0};
+    const char   mark[] = {(char)(text.n > 0 ? text.p[0] : 0), 0};
     const bool   is_in_words = take_any(&text, WORDS("年"));
     const size_t digits_min = is_in_words || take_any(&text, WORDS("-", "/", ".")) ? 1 : 2;
     if (ascii_take_digits(&text, 2, &out->month) < digits_min) return false;
