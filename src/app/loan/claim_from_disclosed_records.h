@@ -4,6 +4,7 @@
 #include <jansson.h>
 
 #include "base/date.h"
+#include "base/money.h"
 #include "document/voucher.h"
 
 /* Calculates the claim from disclosed records, up to the day before `cutoff`. `costs` is a JSON

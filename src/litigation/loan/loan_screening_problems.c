@@ -43,7 +43,8 @@ void loan_problems_withdraw(struct loan_calculation *c, size_t first, loan_probl
         else at = &(*at)->previous;
     }
     struct screening_problem_list_node *t = c->reports;
-    for (size_t index = c->reports_n; index-- > first; t = t->previous) t->index = index;
+    for (size_t index = c->reports_n; t != NULL && index-- > first; t = t->previous)
+        t->index = index;
 }
 
 /* --- formatting message texts ----------------------------------------------------------------- */
