@@ -14,6 +14,7 @@ const MANUALS = {
   judgments: '判决和回款',
   'case-import': '导入贷款和案件',
   'loan-import': '贷款表和扫描件',
+  books: '按账面余额起诉',
   lists: '排序和合计',
   memos: '备注和核销',
   'personal-data': '客户信息',

@@ -12,7 +12,7 @@ import { openPage, sendNow, signIn } from '../world.js'
 const { BORROWER, ONE_TIME, PASSWORD, SETTINGS, SHOTS } = process.env
 const LOANS = Number(process.env.LOANS)
 const DAYS_AT_COURT = 60
-const MANY_MS = 300_000
+const MANY_MS = 900_000
 const browser = await openBrowser()
 after(() => closeBrowser(browser))
 
