@@ -60,7 +60,9 @@ export const playCourtSide = (loan, register) => {
   test('the judge sees an amendment beside his own recalculation, and grants it', async () => {
     ;[judge, clerk] = await Promise.all([staff('judge', '傅嘉懿'), staff('clerk', '钟衡')])
     await register(loan)
-    const paid = { principal: '20000.00', interest: '0.00', penalty: '0.00', balance: '80000.00' }
+    // The contract's order pays all interest first, so only this split leaves the stated balance.
+    const interest = { interest: '2200.00', penalty: '922.05' }
+    const paid = { principal: '20000.00', ...interest, balance: '80000.00' }
     const occurred_at = new Date(Date.now() - 1000).toISOString()
     loan.add('loan.repayment', { note_no: loan.note, ...paid, occurred_at })
     await push([loan])
