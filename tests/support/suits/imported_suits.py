@@ -1,0 +1,87 @@
+"""A bank that imports its loans from a workbook, and a court that has joined it."""
+from types import SimpleNamespace
+
+from support.bank.sheet_import import SheetImport
+from support.consortium import free_ports
+from support.court.judgment_pdfs import docx_paragraphs
+from support.loans.scripted_loan import CourtStaffClient, StaffClient
+from support.suits.lived_suit import JUDGE, Life
+from support.waiting import until
+from support.year.simulation import YearSimulation, append_lines
+
+from old_loans import UNKNOWN_HEADINGS, as_workbook, as_zip, scans
+
+
+class ImportedSuits(Life):
+    """The bank files through `gateway`, if one is given."""
+
+    def __init__(self, chain, today, gateway=None):
+        self.chain, self.world, self.court_port = chain, YearSimulation(chain, []), free_ports(1)
+        bank, platform = self.world.bank, self.world.high / "platform.yaml"
+        append_lines(platform, f"pages_port: {self.court_port}")
+        if gateway:
+            url = "court_url: http://127.0.0.1"
+            bank.write_text(bank.read_text().replace(f"{url}:{chain.base_port + 5}",
+                                                     f"{url}:{gateway.port}"))
+        self.loans, self.people = [], []
+        self.go_to(today)
+        self.officer, self.reviewer = (StaffClient(self.world.port, bank, role, role)
+                                       for role in ("officer", "reviewer"))
+        self.clerk = CourtStaffClient(self.court_port, platform, "clerk", "clerk", "鲁9902")
+        self.judge = CourtStaffClient(self.court_port, platform, "judge", "judge", "鲁9902",
+                                      person=JUDGE)
+        self.people = [self.officer, self.reviewer, self.clerk, self.judge]
+        for one in self.people:
+            one.sign_in()
+
+    def submit(self):
+        self.chain.wait_for_jobs()
+
+    def import_sheets(self, sheets, *, with_scans=True):
+        one = SheetImport(self.officer, {"贷款.xlsx": as_workbook(sheets)},
+                          {"影像.zip": as_zip(scans(sheets))} if with_scans else None)
+        for column in one.columns():
+            if UNKNOWN_HEADINGS.get(column["heading"], column["use"]) != column["use"]:
+                one.assign(column["heading"], UNKNOWN_HEADINGS[column["heading"]])
+        one.preview()
+        done = one.carry_out(self.reviewer)
+        assert done["state"] == "done" and done["refused"] == 0, done
+        self.submit()
+
+    def find_loan(self, row):
+        [found] = self.officer.ask("loans/find", {"text": row["协议号"]})["loans"]
+        return found["id"]
+
+    def draft(self, row):
+        said = self.officer.ask(f"suits/{self.find_loan(row)}/draft",
+                                {"decisions": {"not_due": "宣布"}})
+        assert said["outcome"] == "drafted", said
+        return said["reference"]
+
+    def review(self, suit):
+        return self.clerk.ask(f"filings/ccb.sd/{suit}")
+
+    def checks(self, suit):
+        return {one["what"]: one for one in self.review(suit)["checks"]}
+
+    def accept(self, suit, heard_on):
+        """Registers the suit and sets its hearing, but serves nobody."""
+        self.clerk.ask(f"filings/ccb.sd/{suit}/acts", {"act": "accept"})
+        until(lambda: self.clerk.ask("counts")["approved"] == 0)
+        for step in ({"code": "assigned", "judge": JUDGE}, {"code": "fee_paid"},
+                     {"code": "hearing", "on": str(heard_on), "time": "09:00", "room": "第一法庭"}):
+            self.clerk.ask(f"cases/ccb.sd/{suit}/docket", step)
+
+    def contest(self, suit):
+        page = self.judge.ask(f"cases/ccb.sd/{suit}/contest")
+        return page | {one["key"]: one for one in page["issues"]}
+
+    def find(self, suit, act, **members):
+        self.judge.ask(f"cases/ccb.sd/{suit}/findings", {"act": act, **members})
+        return self.contest(suit)
+
+    def judgment(self, suit):
+        return "\n".join(docx_paragraphs(self.judge.ask(f"cases/ccb.sd/{suit}/judgment.docx")))
+
+    def bank_staff(self):
+        return [SimpleNamespace(must_send=one.ask) for one in (self.officer, self.reviewer)]
