@@ -55,16 +55,32 @@ struct identifier_list pleaded_declaration_list_notes(const json_t *suit, struct
     return numbers;
 }
 
+/* A service keeps its effect if the defendant is dropped afterwards. */
+static bool counts_as_debtor(const struct declaration_addressee *one)
+{
+    return one->is_debtor && (one->is_party || one->served_day != 0);
+}
+
+/* Whether all debtors whom the complaint names had been served by this day. */
+static bool had_fallen_due(struct declaration_addressees list, int32_t day)
+{
+    bool has_debtor = false;
+    POOL_EACH(one, list) {
+        if (!one->is_debtor || one->joined_day != 0) continue;
+        if (one->served_day == 0 || one->served_day > day) return false;
+        has_debtor = true;
+    }
+    return has_debtor;
+}
+
 /* If no defendant is known to be a debtor, any of them may have succeeded the borrower. */
 bool pleaded_declaration_must_reach(struct declaration_addressees       list,
                                     const struct declaration_addressee *one)
 {
-    bool has_debtor = false;
-    POOL_EACH(other, list) {
-        if (other->is_borrower && (other->is_party || other->served_day != 0)) return other == one;
-        has_debtor |= other->is_party && other->is_debtor;
-    }
-    return one->is_party && (one->is_debtor || !has_debtor);
+    if (one->joined_day != 0 && had_fallen_due(list, one->joined_day)) return false;
+    POOL_EACH(other, list)
+        if (counts_as_debtor(other)) return counts_as_debtor(one);
+    return one->is_party;
 }
 
 struct date pleaded_declaration_service_day(struct declaration_addressees list)

@@ -18,17 +18,18 @@ struct identifier_list pleaded_declaration_list_notes(const json_t *suit, struct
 
 /* One who is or was a defendant in a suit whose complaint declares the loan due. */
 struct declaration_addressee {
-    bool    is_borrower; /* the one whom the contract names first */
-    bool    is_party;    /* he has not been dropped from the suit */
-    bool    is_debtor;   /* he is sued for the loan itself, even if he has also secured it */
-    int32_t served_day;  /* of the first service on him, from 1970; 0: he has not been served */
+    bool    is_party;   /* he has not been dropped from the suit */
+    bool    is_debtor;  /* he is sued for the loan itself, even if he has also secured it */
+    int32_t served_day; /* of the first service on him, from 1970; 0: he has not been served */
+    int32_t joined_day; /* on which he was added to the suit; 0: the complaint names him */
 };
 struct declaration_addressees {
     struct declaration_addressee *all;
     size_t                        n;
 };
-/* Whether the loan falls due only once this one of `list` is served. That is the borrower, or else
- * all debtors who are sued in his place, such as his heirs. LAW 民法典#565 */
+/* Whether the loan falls due only once this one of `list` is served. That holds for every debtor
+ * who is sued, such as each borrower or heir, since the last service claims least.
+ * LAW 民法典#565 */
 bool        pleaded_declaration_must_reach(struct declaration_addressees       list,
                                            const struct declaration_addressee *one);
 /* Returns the day by which all of those were served. The day is absent until then. */

@@ -11,10 +11,21 @@ static bool date_is_present(struct date d)
     return d.year != 0;
 }
 
+bool fixing_has_checked_basis(const struct fixing *f)
+{
+    return f->basis.is_checked && f->basis.records > 0;
+}
+
+static int64_t longest_delay_of_sources(const struct fixing *f)
+{
+    const bool may_be_undated = f->is_imported && f->basis.days == 0;
+    return fixing_has_checked_basis(f) && !may_be_undated ? f->basis.days : -1;
+}
+
 int64_t fixing_days(const struct fixing *f)
 {
     if (!date_is_present(f->fixed)) return -1;
-    if (f->is_made) return f->basis.is_checked && f->basis.records > 0 ? f->basis.days : -1;
+    if (f->is_made) return longest_delay_of_sources(f);
     return date_is_present(f->happened) ? date_to_days(f->fixed) - date_to_days(f->happened) : -1;
 }
 
@@ -22,8 +33,9 @@ void add_source_record_to_delay_statistics(struct fixing *document, const struct
 {
     const int64_t days = fixing_days(record);
     document->basis.records++;
+    document->is_imported |= record->is_imported;
     if (days < 0) {
-        document->basis.is_checked = false;
+        document->basis.is_checked &= record->is_imported;
         return;
     }
     document->basis.at_once += days == 0;
@@ -41,6 +53,7 @@ bool recording_delay_is_late(const struct fixing *dates)
 const char *recording_delay_status_colour(const struct fixing *dates)
 {
     const int64_t days = fixing_days(dates);
+    if (dates->is_imported && date_is_present(dates->fixed)) return "warn";
     if (days == 0) return dates->is_self_signed ? "wait" : "ok";
     const bool lacks_day = days < 0 && date_is_present(dates->fixed) && !dates->is_made;
     return lacks_day || recording_delay_is_late(dates) ? "warn" : "wait";
@@ -50,8 +63,9 @@ const char *recording_delay_short_label(const struct fixing *dates, char out[DEL
 {
     const int64_t days = fixing_days(dates);
     if (!date_is_present(dates->fixed)) return "未存证";
+    if (dates->is_made && !fixing_has_checked_basis(dates)) return "原始记录未核对";
+    if (dates->is_imported) return dates->is_made ? "含导入的记录" : "事后导入";
     if (dates->is_self_signed && days == 0) return "自行存证";
-    if (dates->is_made && days < 0) return "原始记录未核对";
     if (dates->is_made) return days == 0 ? "原始记录当日存证" : "原始记录存在延迟存证";
     if (!date_is_present(dates->happened)) return "发生时间未载明";
     if (days < 0) return "发生日期存疑";
@@ -66,7 +80,10 @@ static enum gz_err describe_recording_delay_of_sources(const struct fixing *date
     const unsigned long long all = dates->basis.records, late = all - dates->basis.at_once;
     TRY(buf_add_str(out, "为起诉制作，"));
     TRY(date_append_in_chinese(dates->fixed, out));
-    if (days < 0) return buf_add_str(out, "存证。所依据的原始记录未核对。");
+    if (!fixing_has_checked_basis(dates)) return buf_add_str(out, "存证。所依据的原始记录未核对。");
+    if (dates->is_imported)
+        return buf_addf(out, "存证。所依据的 %llu 条记录含事后导入的记录；无法证明存证前是否改动。",
+                        all);
     if (days == 0) return buf_addf(out, "存证。所依据的 %llu 条原始记录均于发生当日存证。", all);
     return buf_addf(out,
                     "存证。所依据的 %llu 条原始记录中，%llu 条延迟存证，最长延迟 %lld 天；"

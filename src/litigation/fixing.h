@@ -22,8 +22,12 @@ struct fixing {
      * longest delay of those records. */
     bool        is_made;
     bool        is_self_signed; /* `fixed` is only the bank's own statement. */
+    /* An import has made the record, or one of the document's source records, from a person's
+     * sheets or scans. Such evidence is never called timely. */
+    bool        is_imported;
     struct {
-        bool        is_checked; /* every source record was verified and has both dates */
+        /* Every source record was verified, and has both dates unless it is imported. */
+        bool        is_checked;
         uint64_t    records, at_once;
         struct date since; /* when the first of the document's source records was recorded */
         int64_t     days;  /* the longest recording delay of any source record */
@@ -34,8 +38,10 @@ struct fixing {
  * time of day counts from that moment, so that a record is called late only if it certainly is. */
 struct time fixing_latest_time(struct date day);
 /* Adds the recording delay of one source record to the statistics of the document that was
- * generated from it. If the record's delay is unknown, the document is marked as unchecked. */
+ * generated from it. If the record's delay is unknown, the document is marked as unchecked,
+ * unless the record is imported: a sheet need not say when a plan was made. */
 void    add_source_record_to_delay_statistics(struct fixing *document, const struct fixing *record);
+bool    fixing_has_checked_basis(const struct fixing *f);
 /* Returns the recording delay in days, or a negative number if it is unknown. For a document made
  * for the suit, this is the longest delay of its source records. */
 int64_t fixing_days(const struct fixing *f);

@@ -6,28 +6,21 @@ import json
 from datetime import date, timedelta
 from decimal import ROUND_HALF_UP, Decimal
 from time import time as unix_time
-from types import SimpleNamespace
 
-from support.bank.sheet_import import SheetImport
-from support.consortium import Checks, Consortium, free_ports
-from support.court.judgment_pdfs import docx_paragraphs, text_to_pdf
+from support.consortium import Checks, Consortium
+from support.court.judgment_pdfs import text_to_pdf
 from support.court.rules_gateway import RulesGateway
 from support.defendant_portal import DefendantPortal
 from support.evidence_client import Api
-from support.loans.scripted_loan import CourtStaffClient, StaffClient
 from support.suits import motions
-from support.suits.lived_suit import JUDGE, POLICY, Life
+from support.suits.imported_suits import ImportedSuits
+from support.suits.lived_suit import POLICY
 from support.suits.settlements import pdf_text
 from support.waiting import until
-from support.year.simulation import (
-    YearSimulation,
-    append_lines,
-    set_simulated_date,
-    simulated_unix_time,
-)
+from support.year.simulation import set_simulated_date, simulated_unix_time
 
 from documents import TEMPLATE_VERSION, TEMPLATES
-from old_loans import NUMBERS, UNKNOWN_HEADINGS, address, as_workbook, as_zip, scans
+from old_loans import NUMBERS, address
 from parties import OWNER
 
 check = Checks()
@@ -69,44 +62,9 @@ ITEMISED = row("XD-902", "岑望舒", **MATURED, 表内外挂账="900.00", 欠�
 MISTYPED = row("XD-903", "闻竹君", **MATURED)
 
 
-class Suits(Life):
-    def __init__(self, chain, gateway):
-        self.chain, self.world, port = chain, YearSimulation(chain, []), free_ports(1)
-        bank, platform = self.world.bank, self.world.high / "platform.yaml"
-        append_lines(platform, f"pages_port: {port}")
-        url = "court_url: http://127.0.0.1"
-        bank.write_text(bank.read_text().replace(f"{url}:{chain.base_port + 5}",
-                                                 f"{url}:{gateway.port}"))
-        self.loans, self.people = [], []
-        self.go_to(FILED)
-        self.officer, self.reviewer = (StaffClient(self.world.port, bank, role, role)
-                                       for role in ("officer", "reviewer"))
-        self.clerk = CourtStaffClient(port, platform, "clerk", "clerk", "鲁9902")
-        self.judge = CourtStaffClient(port, platform, "judge", "judge", "鲁9902", person=JUDGE)
-        self.people = [self.officer, self.reviewer, self.clerk, self.judge]
-        for one in self.people:
-            one.sign_in()
-
-    def submit(self):
-        self.chain.wait_for_jobs()
-
+class Suits(ImportedSuits):
     def import_rows(self, *rows):
-        sheets = {"不良清单": list(rows)}
-        one = SheetImport(self.officer, {"贷款.xlsx": as_workbook(sheets)},
-                          {"影像.zip": as_zip(scans(sheets))} if self.today == FILED else None)
-        for column in one.columns():
-            if UNKNOWN_HEADINGS.get(column["heading"], column["use"]) != column["use"]:
-                one.assign(column["heading"], UNKNOWN_HEADINGS[column["heading"]])
-        one.preview()
-        done = one.carry_out(self.reviewer)
-        assert done["state"] == "done" and done["refused"] == 0, done
-        self.submit()
-
-    def draft(self, loan):
-        [found] = self.officer.ask("loans/find", {"text": loan["协议号"]})["loans"]
-        said = self.officer.ask(f"suits/{found['id']}/draft", {"decisions": {"not_due": "宣布"}})
-        assert said["outcome"] == "drafted", said
-        return said["reference"]
+        self.import_sheets({"不良清单": list(rows)}, with_scans=self.today == FILED)
 
     def repay(self, loan, on, principal, paid_interest):
         status, _, answer = Api(self.chain).post({
@@ -115,26 +73,6 @@ class Suits(Life):
                 "contract_no": loan["协议号"], "note_no": loan["借据号"], "occurred_on": str(on),
                 "principal": principal, "interest": paid_interest, "penalty": "0.00"}})
         assert status < 300, answer
-
-    def review(self, suit):
-        return self.clerk.ask(f"filings/ccb.sd/{suit}")
-
-    def checks(self, suit):
-        return {one["what"]: one for one in self.review(suit)["checks"]}
-
-    def contest(self, suit):
-        page = self.judge.ask(f"cases/ccb.sd/{suit}/contest")
-        return page | {one["key"]: one for one in page["issues"]}
-
-    def find(self, suit, act, **members):
-        self.judge.ask(f"cases/ccb.sd/{suit}/findings", {"act": act, **members})
-        return self.contest(suit)
-
-    def judgment(self, suit):
-        return "\n".join(docx_paragraphs(self.judge.ask(f"cases/ccb.sd/{suit}/judgment.docx")))
-
-    def bank_staff(self):
-        return [SimpleNamespace(must_send=one.ask) for one in (self.officer, self.reviewer)]
 
 
 def has_all(what, text, *words, without=()):
@@ -159,16 +97,11 @@ def check_review(life, suit, total):
           and not {"本金", "利息", "期内利息", "罚息", "复利"} & set(rows)
           and rows["还款记录完整性"]["result"] == "unchecked"
           and not page["records"]["is_green"] and not page["records"]["is_mismatch"], rows)
+    sheet = next(one for one in page["documents"] if one["slot"] == "interest_table")
+    check("the statement has its own name in the file",
+          sheet["label"] == "欠款明细" and "欠款明细" in sheet["name"], sheet)
     has_all("the complaint shows no unknown figure", json.dumps(page, ensure_ascii=False),
             "已还利息：以还款记录为准", without=["不详元", "不详天"])
-
-
-def register(life, suit):
-    life.clerk.ask(f"filings/ccb.sd/{suit}/acts", {"act": "accept"})
-    until(lambda: life.clerk.ask("counts")["approved"] == 0)
-    for step in ({"code": "assigned", "judge": JUDGE}, {"code": "fee_paid"},
-                 {"code": "hearing", "on": str(HEARD), "time": "09:00", "room": "第一法庭"}):
-        life.clerk.ask(f"cases/ccb.sd/{suit}/docket", step)
 
 
 def visit(life, portal, suit):
@@ -285,7 +218,7 @@ def main():
         gateway.rules = json.loads(POLICY.read_text()) | {
             "capabilities": ["day_fields", "award_elements", "due_by_complaint"]}
         portal = DefendantPortal(chain)
-        life = Suits(chain, gateway)
+        life = Suits(chain, FILED, gateway)
         life.import_rows(RUNNING, ITEMISED, MISTYPED)
         suits = [life.draft(one) for one in (RUNNING, ITEMISED, MISTYPED)]
         running, itemised, mistyped = suits
@@ -299,7 +232,7 @@ def main():
         check_review(life, running, "449496.63")
         check_review(life, itemised, "158800.00")
         for suit in suits:
-            register(life, suit)
+            life.accept(suit, HEARD)
 
         life.go_to(HEARD - timedelta(1))
         for suit in suits:

@@ -245,6 +245,12 @@ def grant_at_counter(counter, through_service):
     totals = [grant_as_filed(counter, periods) for periods in ("本金 合同 合同 合同", dated)]
     check("the contract's rate lasts until service, also after sums that end before it",
           totals[0] == totals[1], totals)
+    for start, is_less in (SERVED, False), (HEARD, True):
+        grant_as_filed(counter, f"本金 合同 合同 4.35%\n本金 {start} 合同 6.525%\n"
+                                f"利息 {FILED} 合同 6.525%")
+        debt = counter.ask(f"suits/{counter.suit}/judged")["debt"]
+        check(f"the penalty rate from {start} is {'a partial' if is_less else 'a full'} win",
+              debt["is_less"] == is_less, debt)
 
 
 def grant_as_filed(counter, periods):

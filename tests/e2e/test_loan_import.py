@@ -81,7 +81,8 @@ def check_complaints(bank):
         check(f"the papers of {contract} have its facts", not lacking, (lacking, text))
         check("no imported paper counts as recorded at once", "当日存证" not in text, text)
     page = bank.officer.must_send(f"loans/{bank.loan_id('XD-101')}/records")
-    check("the loan's page says what its records prove", "导入以后" in page["imported"])
+    check("the loan's page names the import, and promises nothing from its day",
+          page["imported"].endswith("事后从表格或扫描件导入"))
     paper = bank.records("XD-101", "loan.paper")[0]["id"]
     printed = bank.officer.must_send(f"loans/{bank.loan_id('XD-101')}/print",
                                      {"records": paper})

@@ -23,6 +23,7 @@ static struct fixing fixing_of(const json_t *of)
 {
     const json_t *basis = json_object_get(of, "basis");
     struct fixing f = {day_of(of, "happened"), day_of(of, "fixed"), .is_made = basis != NULL};
+    f.is_imported = json_is_true(json_object_get(of, "is_imported"));
     f.basis.is_checked = json_is_true(json_object_get(basis, "checked"));
     f.basis.records = (uint64_t)json_integer_value(json_object_get(basis, "records"));
     f.basis.at_once = (uint64_t)json_integer_value(json_object_get(basis, "at_once"));
@@ -69,7 +70,7 @@ static void a_paper_is_as_late_as_its_latest_record(void **state)
     assert_string_equal(recording_delay_short_label(&paper, words), "原始记录当日存证");
     assert_int_equal(paper.basis.since.month, 6);
 
-    struct fixing late = paper, silent = paper;
+    struct fixing late = paper, silent = paper, imported = paper;
     add_source_record_to_delay_statistics(&late,
                                           &(struct fixing){.happened = june, .fixed = december});
     /* One of three records was fixed half a year late. */
@@ -80,6 +81,12 @@ static void a_paper_is_as_late_as_its_latest_record(void **state)
     /* One record does not disclose its day. */
     NEVER_SAYS("原始记录当日存证",
                assert_string_equal(recording_delay_short_label(&silent, words), "原始记录未核对"));
+    /* An imported plan has no day either, but it was checked. */
+    add_source_record_to_delay_statistics(&imported,
+                                          &(struct fixing){.fixed = june, .is_imported = true});
+    NEVER_SAYS("原始记录当日存证",
+               assert_string_equal(recording_delay_short_label(&imported, words), "含导入的记录"));
+    assert_true(fixing_days(&imported) < 0);
 }
 
 static void few_records_are_cited_by_number(void **state)

@@ -20,6 +20,8 @@
 #include "app/court/filing/docket_recovery_after_restore.h"
 #include "app/court/party/verification_report_pdf.h"
 #include "app/court/cases_lost_in_restore.h"
+#include "app/court/pleaded_facts.h"
+#include "app/loan/books_claim.h"
 #include "base/beijing.h"
 #include "base/text.h"
 #include "document/paper_head.h"
@@ -93,14 +95,21 @@ static json_t *filed_evidence_json(const struct filing_review_context *l)
     return list;
 }
 
+static const char *label_of_slot(const struct filing_review_context *l, const char *slot)
+{
+    const bool is_statement =
+        strcmp(slot, "interest_table") == 0 && pleaded_facts_are_on_books(&l->decoded_suit.filing);
+    return is_statement ? BOOKS_CLAIM_TITLE
+                        : label_of_code_in_acceptance_rules(l->filing_rules, slot);
+}
+
 static json_t *filed_documents_json(const struct filing_review_context *l)
 {
     json_t *list = json_array();
     POOL_EACH(one, l->decoded_suit.filing.documents)
         (void)json_array_append_new(
             list, JSON_OBJECT_OF(PUT("slot", one->document_type),
-                                 PUT("label", label_of_code_in_acceptance_rules(
-                                                  l->filing_rules, one->document_type)),
+                                 PUT("label", label_of_slot(l, one->document_type)),
                                  PUT("name", one->name), PUT("sm3", one->sm3)));
     return list;
 }

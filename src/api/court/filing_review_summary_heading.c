@@ -9,6 +9,7 @@
 enum heading_problem_kind {
     HEADING_MISMATCH,
     HEADING_SUPPLEMENT_MISSING,
+    HEADING_IMPORTED,
     HEADING_RECORDED_VERY_LATE,
     HEADING_DELAY_UNKNOWN,
     HEADING_RECORDED_LATE,
@@ -26,7 +27,8 @@ static void count_evidence_problems(const json_t *evidence, size_t counts[HEADIN
         counts[HEADING_NO_CERTIFICATE] += r.result == GATE_UNCERTIFIED;
         counts[HEADING_VERIFICATION_PENDING] += r.result == GATE_PENDING;
         if (r.result != GATE_MATCHES && r.result != GATE_LATE) continue;
-        if (r.is_late) counts[HEADING_RECORDED_VERY_LATE]++;
+        if (r.is_imported) counts[HEADING_IMPORTED]++;
+        else if (r.is_late) counts[HEADING_RECORDED_VERY_LATE]++;
         else if (r.is_doubtful) counts[HEADING_DELAY_UNKNOWN]++;
         else if (r.result == GATE_LATE) counts[HEADING_RECORDED_LATE]++;
     }
@@ -47,6 +49,7 @@ json_t *review_heading_json(const struct review_checklist *checks, const json_t 
     static const char *const labels[HEADING_PROBLEM_KINDS] = {
         [HEADING_MISMATCH] = "处不符",
         [HEADING_SUPPLEMENT_MISSING] = "项补正未提交",
+        [HEADING_IMPORTED] = "份证据涉及事后导入",
         [HEADING_RECORDED_VERY_LATE] = "份证据存证明显延迟",
         [HEADING_DELAY_UNKNOWN] = "份证据存证间隔不明",
         [HEADING_RECORDED_LATE] = "份证据存证较晚",

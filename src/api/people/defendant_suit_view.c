@@ -6,6 +6,9 @@
 #include "app/litigation/filing/documents_served_on_defendant.h"
 #include "app/litigation/history/due_by_complaint.h"
 #include "app/litigation/history/judgment_remainder.h"
+#include "app/litigation/history/suit_judgment_state.h"
+#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/suit/loan_obligations.h"
 #include "app/litigation/suit/suit_evidence_list.h"
 #include "app/loan/books_claim.h"
 #include "app/loan/loan_claim_calculation.h"
@@ -302,6 +305,59 @@ static bool settlement_awaits_defendant_reply(const struct suit_served_on_defend
     return false;
 }
 
+/* Returns the suit while it can still burden the customer, or else NULL. */
+static const struct suit_in_history *find_live_suit(const struct customer_loan_with_suit *p)
+{
+    const char *reference = p->served.reference;
+    if (p->history == NULL || p->served.party_status.stage == PARTY_DROPPED ||
+        suit_event_ending_without_judgment(p->history, reference) != NULL)
+        return NULL;
+    const struct suit_in_history *suit = loan_history_suit_by_reference(p->history, reference);
+    return suit == NULL || suit->paid_on.year != 0 ? NULL : suit;
+}
+
+/* Returns NULL unless the complaint declares the loan due. A decision may find otherwise. */
+static json_t *declaration_json(const struct customer_loan_with_suit *p)
+{
+    const struct suit_in_history *suit = find_live_suit(p);
+    if (suit == NULL || suit->declaration.notes.n == 0 || p->served.party_status.is_decided)
+        return NULL;
+    const struct date due_on = due_by_complaint_service_day(p->history, suit->reference);
+    return JSON_OBJECT_OF(PUT_IF(due_on.year != 0, "due_on", due_on));
+}
+
+/* Returns the served decision's order on an item of the collateral, or NULL if that is unknown. */
+static const struct collateral_priority *find_priority(const struct customer_loan_with_suit *p,
+                                                       const struct suit_in_history *suit, int item)
+{
+    if (!p->served.party_status.may_see_decision || suit->part == NULL ||
+        suit_judgment_is_in_doubt(suit))
+        return NULL;
+    POOL_EACH(one, suit->part->priorities)
+        if (one->item == item) return one;
+    return NULL;
+}
+
+/* Returns what the bank asks to have sold, unless the court has refused it; NULL if that leaves
+ * nothing. */
+static json_t *collateral_json(const struct customer_loan_with_suit *p)
+{
+    const struct suit_in_history *suit = find_live_suit(p);
+    if (suit == NULL) return NULL;
+    DEFER(json_unref) json_t *things = json_array();
+    int                       item = 0;
+    bool                      is_granted = true;
+    JSON_EACH(asset, json_object_get(p->served.suit, "collateral")) {
+        const struct collateral_priority *order = find_priority(p, suit, ++item);
+        if (order != NULL && !order->is_granted) continue;
+        is_granted &= order != NULL;
+        json_array_append_new(things,
+                              json_string(loan_obligations_decode_collateral(asset).object));
+    }
+    if (json_array_size(things) == 0) return NULL;
+    return JSON_OBJECT_OF(PUT("things", json_incref(things)), PUT("is_granted", is_granted));
+}
+
 enum gz_err customer_app_suit_json(const struct customer_app_request    *s,
                                    const struct customer_loan_with_suit *p, json_t **answer)
 {
@@ -329,6 +385,8 @@ enum gz_err customer_app_suit_json(const struct customer_app_request    *s,
         PUT("standing", customer_app_suit_status_json(p)),
         PUT("court_news", customer_app_court_sync_status_json(&p->freshness)),
         PUT("guarantee", customer_app_guarantee_json(p)),
+        PUT_IF_ANY("declaration", declaration_json(p)),
+        PUT_IF_ANY("collateral", collateral_json(p)),
         PUT("has_decision_paper", served_decision_has_document(v)),
         PUT_IF(may_settle, "settlement", p->facts.matter), PUT_IF(may_settle, "has_plan", has_plan),
         PUT_IF(settlement_awaits_defendant_reply(v), "awaits_reply", json_true()));

@@ -4,19 +4,18 @@
 #include "base/beijing.h"
 #include "core/self_signed.h"
 #include "host/json_type_conversions.h"
+#include "litigation/import_source.h"
 
 bool is_record_kind_suit_exhibit(struct bytes kind)
 {
     return bytes_eq(kind, BYTES_LIT("case.exhibit"));
 }
 
-/* Returns true if a lawsuit's exhibit is an existing document that staff uploaded, rather than one
- * generated from evidence records. */
-static bool is_exhibit_citing_no_evidence_records(const struct verify_report *r)
+static bool discloses(const struct verify_report *r, const char *name, const char *json)
 {
     for (size_t i = 0; i < r->disclosures_n; i++)
-        if (bytes_eq(r->disclosures[i].name, BYTES_LIT("records_n")))
-            return bytes_eq(r->disclosures[i].value, BYTES_LIT("\"0\""));
+        if (bytes_eq(r->disclosures[i].name, bytes_str(name)))
+            return bytes_eq(r->disclosures[i].value, bytes_str(json));
     return false;
 }
 
@@ -30,8 +29,9 @@ struct fixing report_fixing(const struct verify_report *r)
     if (!r->has_entry || (!is_proven && verify_stated_time(r) == 0)) return f;
     if (is_proven)
         f.fixed = date_in_beijing((struct time){(int64_t)verify_time_shown(r, r->proven_time), 0});
-    f.is_made =
-        is_record_kind_suit_exhibit(r->entry.kind) && !is_exhibit_citing_no_evidence_records(r);
+    /* An exhibit that cites no records is an existing document, which staff have uploaded. */
+    f.is_made = is_record_kind_suit_exhibit(r->entry.kind) && !discloses(r, "records_n", "\"0\"");
+    f.is_imported = discloses(r, "source_system", "\"" IMPORT_SOURCE_SYSTEM "\"");
     if (r->has_occurred_at && !f.is_made && r->occurred_at.s < (int64_t)year_9999_s)
         f.happened = date_in_beijing(r->occurred_at);
     struct date day;
@@ -47,19 +47,21 @@ json_t *recording_delay_to_json(const struct fixing *f)
         basis = json_pack("{s:o*, s:I, s:I, s:I, s:b}", "since",
                           json_of_date_unless_unset(f->basis.since), "records",
                           (json_int_t)f->basis.records, "at_once", (json_int_t)f->basis.at_once,
-                          "days", (json_int_t)f->basis.days, "checked", fixing_days(f) >= 0);
-    return json_pack("{s:o*, s:o*, s:o*, s:s, s:s, s:b, s:o*}", "happened",
-                     json_of_date_unless_unset(f->happened), "fixed",
-                     json_of_date_unless_unset(f->fixed), "basis", basis, "short",
-                     recording_delay_short_label(f, label), "tone",
-                     recording_delay_status_colour(f), "is_late", recording_delay_is_late(f),
-                     "is_self_signed", f->is_self_signed ? json_true() : NULL);
+                          "days", (json_int_t)f->basis.days, "checked",
+                          f->fixed.year != 0 && fixing_has_checked_basis(f));
+    return json_pack(
+        "{s:o*, s:o*, s:o*, s:s, s:s, s:b, s:o*, s:o*}", "happened",
+        json_of_date_unless_unset(f->happened), "fixed", json_of_date_unless_unset(f->fixed),
+        "basis", basis, "short", recording_delay_short_label(f, label), "tone",
+        recording_delay_status_colour(f), "is_late", recording_delay_is_late(f), "is_self_signed",
+        f->is_self_signed ? json_true() : NULL, "is_imported", f->is_imported ? json_true() : NULL);
 }
 
 struct fixing recording_delay_from_json(const json_t *json)
 {
     const json_t *basis = json_object_get(json, "basis");
-    struct fixing f = {.is_made = basis != NULL};
+    struct fixing f = {.is_made = basis != NULL,
+                       .is_imported = json_member_bool(json, "is_imported")};
     (void)!date_decode(json_member_bytes(json, "happened"), &f.happened);
     (void)!date_decode(json_member_bytes(json, "fixed"), &f.fixed);
     (void)!date_decode(json_member_bytes(basis, "since"), &f.basis.since);

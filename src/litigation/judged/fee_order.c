@@ -48,9 +48,9 @@ struct fee_order fee_order_of(const struct operative_part *p, enum liability own
     if (p->further_orders[0] != 0 && paper_differs_on_fee(p->differences))
         return (struct fee_order){.payee = FEE_PAYEE_UNKNOWN};
     if (p->sums.fee == 0 || !bears_fee(p, own)) return (struct fee_order){0};
-    /* Of a fee with two payees, the bank's part is paid with the debt. */
     struct fee_order fee = {p->is_fee_paid_to_plaintiff ? FEE_PAYEE_BANK : FEE_PAYEE_COURT,
-                            .amount_fen = p->sums.fee - p->fee_part_to_plaintiff};
+                            .amount_fen = p->sums.fee - p->fee_part_to_plaintiff,
+                            .to_bank_fen = p->fee_part_to_plaintiff};
     if (fee.payee == FEE_PAYEE_BANK || !has_printed_period(p)) return fee;
     fee.days = FEE_DAYS;
     if (effective_on.year != 0)

@@ -12,9 +12,10 @@ enum fee_payee {
 };
 struct fee_order {
     enum fee_payee payee;
-    int64_t        amount_fen; /* for all defendants together */
-    int            days;       /* from the decision's effect; 0: the paper may set another period */
-    struct date    by;         /* The year is 0 without `days`, and before the effect. */
+    int64_t        amount_fen;  /* for all defendants together */
+    int64_t        to_bank_fen; /* what they pay with the debt, if the court gets `amount_fen` */
+    int            days; /* from the decision's effect; 0: the paper may set another period */
+    struct date    by;   /* The year is 0 without `days`, and before the effect. */
 };
 /* `effective_on` has the year 0 while the decision is not in force. */
 struct fee_order fee_order_of(const struct operative_part *p, enum liability own,

@@ -192,12 +192,39 @@ static void a_declaration_is_read_from_its_elements_or_its_sentence(void **state
     }
 }
 
+static void the_last_debtor_served_makes_the_loan_due(void **state)
+{
+    /* Each has: is a party, is a debtor, the day of service, the day of joining. */
+    struct {
+        struct declaration_addressee all[3];
+        int32_t                      day;
+    } rows[] = {
+        /* Two borrowers, and a guarantor who does not count. */
+        {{{true, true, 10, 0}, {true, true, 40, 0}, {true, false, 50, 0}}, 40},
+        {{{true, true, 10, 0}, {true, true, 0, 0}}, 0},
+        /* The second is dropped before his service, and then his heir is joined. */
+        {{{true, true, 10, 0}, {false, true, 0, 0}}, 10},
+        {{{true, true, 10, 0}, {false, true, 0, 0}, {true, true, 30, 20}}, 30},
+        /* An heir who is joined after the borrower's service changes nothing. */
+        {{{false, true, 10, 0}, {true, true, 0, 20}}, 10},
+        /* A second borrower is joined before the first is served. */
+        {{{true, true, 25, 0}, {true, true, 30, 20}}, 30},
+    };
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(rows); i++) {
+        const struct declaration_addressees list = {rows[i].all, COUNT_OF(rows[i].all)};
+        assert_int_equal(days_since_1970_or_zero(pleaded_declaration_service_day(list)),
+                         rows[i].day);
+    }
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_elements_survive_any_wording),
         cmocka_unit_test(the_sentences_alone_give_the_same_facts),
         cmocka_unit_test(a_declaration_is_read_from_its_elements_or_its_sentence),
+        cmocka_unit_test(the_last_debtor_served_makes_the_loan_due),
         cmocka_unit_test(an_element_that_contradicts_the_sentence_is_unread),
         cmocka_unit_test(an_upgrade_alone_is_no_supplement),
         cmocka_unit_test(doubtful_wording_is_never_guessed),

@@ -15,6 +15,8 @@ export interface EvidenceRecordingDates {
   fixed?: string
   /** `fixed` is only the bank's own statement. */
   is_self_signed?: boolean
+  /** The record, or one of a document's source records, was imported from sheets or scans. */
+  is_imported?: boolean
   /**
    * Set only for a document that the bank generated for a lawsuit from earlier records. It
    * summarises those source records, including their longest recording delay.
@@ -26,15 +28,20 @@ export const SELF_SIGNED_LABEL = '本行自行存证，未经第三方见证'
 
 /** A delay of up to this many days is normal, because of nightly batches and weekends. */
 const LATE_DAYS = 3
+const IMPORT_SOURCE_SYSTEM = '台账导入'
 const UNPROVED = '；无法证明存证前是否改动。'
+
+const lacksCheckedBasis = ({ basis }: EvidenceRecordingDates): boolean =>
+  !!basis && !(basis.checked && basis.records > 0)
 
 /**
  * Returns the days from an event to the recording of its evidence, or a negative number if unknown.
  * For a document generated for a lawsuit, returns the longest delay among its source records.
  */
 export const recordingDelayDays = (dates: EvidenceRecordingDates): number => {
-  if (!dates.fixed) return -1
-  if (dates.basis) return dates.basis.checked && dates.basis.records > 0 ? dates.basis.days : -1
+  if (!dates.fixed || lacksCheckedBasis(dates)) return -1
+  const mayBeUndated = dates.is_imported && dates.basis?.days === 0
+  if (dates.basis) return mayBeUndated ? -1 : dates.basis.days
   return dates.happened ? daysBetween(dates.happened, dates.fixed) : -1
 }
 /** Whether the evidence was recorded unusually late. */
@@ -43,13 +50,10 @@ export const isRecordedLate = (dates: EvidenceRecordingDates): boolean =>
 
 const recordingDelayLabel = (dates: EvidenceRecordingDates, delayDays: number): string => {
   if (!dates.fixed) return '未存证'
+  if (lacksCheckedBasis(dates)) return '原始记录未核对'
+  if (dates.is_imported) return dates.basis ? '含导入的记录' : '事后导入'
   if (dates.is_self_signed && delayDays === 0) return '自行存证'
-  if (dates.basis)
-    return delayDays < 0
-      ? '原始记录未核对'
-      : delayDays === 0
-        ? '原始记录当日存证'
-        : '原始记录存在延迟存证'
+  if (dates.basis) return delayDays === 0 ? '原始记录当日存证' : '原始记录存在延迟存证'
   if (!dates.happened) return '发生时间未载明'
   return delayDays < 0 ? '发生日期存疑' : delayDays === 0 ? '当日存证' : `延迟 ${delayDays} 天存证`
 }
@@ -64,15 +68,15 @@ export const recordingDelayBadge = (
   const days = recordingDelayDays(dates)
   const lacksDay = days < 0 && dates.fixed && !dates.basis
   const isPrompt = days === 0 && !dates.is_self_signed
-  const tone = isPrompt ? 'ok' : lacksDay || isRecordedLate(dates) ? 'warn' : 'wait'
+  const isDoubtful = lacksDay || isRecordedLate(dates) || (dates.is_imported && dates.fixed)
+  const tone = isDoubtful ? 'warn' : isPrompt ? 'ok' : 'wait'
   return { tone, short: recordingDelayLabel(dates, days) }
 }
 
-const describeSourceRecordDelay = (
-  basis: NonNullable<EvidenceRecordingDates['basis']>,
-  delayDays: number,
-): string => {
-  if (delayDays < 0) return '所依据的原始记录未核对。'
+const describeSourceRecordDelay = (dates: EvidenceRecordingDates, delayDays: number): string => {
+  const { basis } = dates
+  if (!basis || lacksCheckedBasis(dates)) return '所依据的原始记录未核对。'
+  if (dates.is_imported) return `所依据的 ${basis.records} 条记录含事后导入的记录${UNPROVED}`
   const all = `所依据的 ${basis.records} 条原始记录`
   if (delayDays === 0) return `${all}均于发生当日存证。`
   const late = basis.records - basis.at_once
@@ -83,7 +87,7 @@ const describeDates = (dates: EvidenceRecordingDates): string => {
   if (!dates.fixed) return '该材料未存证，其形成时间和是否改动需以其他方式证明。'
   const days = recordingDelayDays(dates)
   if (dates.basis)
-    return `为起诉制作，${longDate(dates.fixed)}存证。${describeSourceRecordDelay(dates.basis, days)}`
+    return `为起诉制作，${longDate(dates.fixed)}存证。${describeSourceRecordDelay(dates, days)}`
   if (!dates.happened) return `发生时间未载明。${longDate(dates.fixed)}存证${UNPROVED}`
   if (days < 0) return `所载发生日期晚于存证日期。${longDate(dates.fixed)}存证${UNPROVED}`
   if (days === 0) return `${longDate(dates.happened)}形成，当日存证。`
@@ -120,9 +124,10 @@ export const recordingDatesFromReport = ({
   if (entry?.kind === 'case.exhibit')
     return { fixed, basis: { records: 0, at_once: 0, days: 0, checked: false } }
   const { occurred_at: at, occurred_on: on } = disclosed
-  if (typeof at === 'string') return { fixed, happened: dayInBeijing(Date.parse(at)) }
+  const is_imported = disclosed.source_system === IMPORT_SOURCE_SYSTEM || undefined
+  if (typeof at === 'string') return { fixed, is_imported, happened: dayInBeijing(Date.parse(at)) }
   const isDay = typeof on === 'string' && /^\d{4}-\d\d-\d\d$/.test(on) && !isNaN(Date.parse(on))
-  return { fixed, happened: isDay ? on : undefined }
+  return { fixed, is_imported, happened: isDay ? on : undefined }
 }
 
 /** Returns the date range, including today, that all evidence timelines in a list share. */

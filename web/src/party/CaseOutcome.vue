@@ -18,7 +18,9 @@ const further = computed(() => judgment.value?.further_orders)
 const correction = computed(() => explainCorrection(judgment.value?.papers))
 const mayHaveToPay = computed(() => {
   const { operative, court_fee } = judgment.value ?? {}
-  return !operative || !ordersNoPayment(operative) || court_fee?.payee === 'bank'
+  return (
+    !operative || !ordersNoPayment(operative) || court_fee?.payee === 'bank' || !!court_fee?.to_bank
+  )
 })
 const paperName = computed(() => judgment.value?.word.replace(/书?$/, '书') ?? '')
 const title = computed(() => {

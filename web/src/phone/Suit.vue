@@ -8,6 +8,7 @@ import { useLoad } from '../common/use-load'
 import { session } from '../common/session'
 import AmendedClaim from './AmendedClaim.vue'
 import { getEvidenceCheckResult } from './evidence-check-results'
+import { describeCollateral, describeDeclaration } from './claim-text'
 import { phone } from './client'
 import EvidenceBadge from './EvidenceBadge.vue'
 import OpenFileButton from './OpenFileButton.vue'
@@ -47,6 +48,12 @@ const isOpen = computed(() => !!suit.value && isUndecided(suit.value.standing))
 const withClaim = computed(
   () => !!suit.value && !suit.value.standing.has_decision && suit.value.pay_ground !== 'plan_kept',
 )
+const otherClaims = computed(() => {
+  const s = suit.value
+  return s
+    ? [describeDeclaration(s), describeCollateral(s, s.standing.has_decision)].filter(Boolean)
+    : []
+})
 const withSteps = ref(false)
 const withAll = ref(false)
 
@@ -112,6 +119,9 @@ const printPage = () => window.print()
     </section>
     <section class="card head">
       <SuitStageSummary :facts="suitWithDebtorName(suit)" />
+      <p v-for="says in otherClaims" :key="says" class="claimed">
+        <NoBreak>{{ says }}</NoBreak>
+      </p>
       <p v-if="!suit.court_news.is_current" class="partial" role="status">
         <b>现在查不到新消息。</b><StaleCourtStatusNote :news="suit.court_news" />
       </p>
@@ -212,7 +222,10 @@ const printPage = () => window.print()
     <section v-if="withClaim" class="card">
       <h2>
         {{
-          isOpen && !suit.standing.amendments.length && !isUnderRepaymentPlan(suit)
+          isOpen &&
+          !suit.declaration &&
+          !suit.standing.amendments.length &&
+          !isUnderRepaymentPlan(suit)
             ? '这笔钱是怎么算的'
             : '银行起诉要求还的钱'
         }}
@@ -315,7 +328,8 @@ const printPage = () => window.print()
 .head .stage {
   padding: 14px 16px 6px;
 }
-.head .partial {
+.head .partial,
+.claimed {
   margin: 6px 16px;
 }
 .respond {

@@ -14,9 +14,15 @@ export const describeCourtFee = (fee: CourtFee, today: string): [string, string]
   if (!fee.amount) return ['诉讼费，请看法院的文书', '要不要交、交给谁、哪天交，都写在文书的后面。']
   const sum = `诉讼费 ${formatYuan(fee.amount)} 元`
   if (fee.payee === 'bank')
-    return [`${sum}，付给银行`, '和欠款一起付，期限相同。被告一方一共付这么多，不用另外交给法院。']
+    return [
+      `${sum}，付给银行`,
+      '和欠款一起付，期限相同。被告一方一共付这么多。文书另外写了交给法院的，还要照文书交。',
+    ]
+  const toBank = fee.to_bank
+    ? `还有诉讼费 ${formatYuan(fee.to_bank)} 元付给银行，和欠款一起付。`
+    : ''
   return [
     `另有${sum}，交给法院\n${describeLastDay(fee, today)}`,
-    '被告一方一共交这么多，交过的不用再交。不要转到还款的账户，怎么交请拨 12368 问法院。',
+    `被告一方一共交这么多，交过的不用再交。不要转到还款的账户，怎么交请拨 12368 问法院。${toBank}`,
   ]
 }

@@ -1,8 +1,10 @@
 /* Compares the defendants with the business licences, identity cards and contract in the
  * evidence. */
 #include <stdio.h>
+#include <string.h>
 
 #include "app/court/comparison/complaint_evidence_comparison.h"
+#include "app/court/defendant_details_in_complaint.h"
 #include "app/court/filing_json_helpers.h"
 #include "app/court/filing/filing_review_checklist.h"
 #include "host/json_type_conversions.h"
@@ -200,6 +202,20 @@ static bool is_pleaded_as_guarantor(const struct complaint_comparison_context *c
     return false;
 }
 
+/* Says why a defendant is sued who is neither the contract's borrower nor a guarantor. Only the
+ * signed papers show that, and the program does not read them. */
+static const char *describe_pleaded_ground(const struct complaint_comparison_context *c,
+                                           size_t                                     party_index)
+{
+    const struct filed_suit_defendant_view suit = {.filing_json = c->filing_json,
+                                                   .defendant_position = (int)party_index + 1};
+    const char                            *role = filed_suit_defendant_role(&suit);
+    if (strcmp(role, "borrower") == 0) return "起诉状称其为共同借款人，请查阅借款合同的签名";
+    if (filed_suit_defendant_is_heir(&suit)) return "起诉状称其为继承人，请查阅继承的证明";
+    if (strcmp(role, "owner") == 0) return "起诉状称其为抵押人或出质人，请查阅担保合同的签名";
+    return "未从借款合同中读取到其为借款人或保证人，未核对";
+}
+
 /* Compares a guarantor in the complaint with the loan contract. He is flagged as doubtful if the
  * contract names somebody else, but not if it names nobody: the guarantee may be a separate
  * document, which the program does not read. */
@@ -219,7 +235,7 @@ static enum gz_err compare_guarantor(const struct complaint_comparison_context *
     (void)snprintf(check_label, sizeof check_label, "%s（%s）",
                    is_pleaded ? "保证人姓名" : "列为被告的依据", label);
     (void)snprintf(place, sizeof place, "/participants/%zu/name", party_index);
-    if (!is_pleaded) row.message = "未从借款合同中读取到其为借款人或保证人，未核对";
+    if (!is_pleaded) row.message = describe_pleaded_ground(c, party_index);
     if (names.n == 0 || (!is_pleaded && !names_include_party(names, party)))
         return comparison_append_check(c, &row);
     row.message = NULL;

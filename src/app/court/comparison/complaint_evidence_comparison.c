@@ -4,6 +4,7 @@
 
 #include "app/court/filing_json_helpers.h"
 #include "base/folded_number.h"
+#include "document/imported_record.h"
 #include "host/json_object_builder.h"
 #include "litigation/lenient_text_compare.h"
 
@@ -12,7 +13,7 @@ enum { WITH_SIZE = 256 };
 /* Writes a label for the evidence that a value was compared with, such as
  * "银行记录的字段：借款合同，证据 4" (the bank's recorded fields: loan contract, exhibit 4).
  * Nothing compares those fields with the exhibit's own text. The label says if the evidence was
- * recorded late, because a record proves a value only from the time of recording. */
+ * imported or recorded late, because a record proves a value only from the time of recording. */
 static void write_label_of_compared_evidence(const struct complaint_comparison_context *c,
                                              const struct complaint_field_comparison   *row,
                                              char out[WITH_SIZE])
@@ -21,11 +22,12 @@ static void write_label_of_compared_evidence(const struct complaint_comparison_c
     if (row->record == NULL) return;
     const struct evidence_source_of_record *o =
         proved_record_find_evidence_source(c->evidence, row->record);
+    const char *timing = o->is_late ? "，存证明显延迟" : "";
     (void)snprintf(out, WITH_SIZE, "银行记录的字段：%s%s，证据 %lld%s",
                    row->source_label == NULL ? json_member_str(o->record, "kind_label")
                                              : row->source_label,
                    row->record->corrected_by.n > 0 ? "（有更正）" : "", (long long)o->item_number,
-                   o->is_late ? "，存证明显延迟" : "");
+                   voucher_is_imported(row->record) ? "，事后导入" : timing);
 }
 
 enum gz_err comparison_append_check(const struct complaint_comparison_context *c,

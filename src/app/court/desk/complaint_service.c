@@ -22,15 +22,11 @@ static int32_t first_service_on(const struct case_dispute *c, const struct case_
     return d->is_served ? (int32_t)last_nameless : 0;
 }
 
-/* The complaint names the contract's borrower first, before any who have borrowed with him. */
-static bool is_first_borrower(const struct case_dispute *c, const struct case_defendant *d)
+static int32_t joined_on(const struct case_dispute *c, const struct case_defendant *d)
 {
-    const struct filed_suit_defendant_view suit =
-        case_data_for_defence_form(&c->court_case, d->position);
-    const char  *names = filed_suit_element(&suit, "borrower"), *end = strstr(names, "、");
-    const size_t n = end == NULL ? strlen(names) : (size_t)(end - names);
-    return n == strlen(d->name) && memcmp(names, d->name, n) == 0 &&
-           defendant_has_role(c, d, "borrower");
+    const struct docket_entry *e = docket_find_last_entry(
+        &c->court_case.decoded.status.progress.docket, DOCKET_BIT(JOINED), d->position);
+    return e == NULL ? 0 : days_since_1970_or_zero(docket_entry_event_date(e));
 }
 
 /* A guarantor who has succeeded the borrower keeps his role in the elements, so only the claims
@@ -55,9 +51,11 @@ static struct declaration_addressees list_addressees(const struct case_dispute *
     struct declaration_addressees list = {0};
     for (size_t i = 0; i < c->court_case.defendants_n; i++) {
         const struct case_defendant       *d = &c->court_case.defendants[i];
-        const struct declaration_addressee one = {is_first_borrower(c, d),
-                                                  dispute_defendant_is_still_party(c, d),
-                                                  is_sued_as_debtor(c, d), first_service_on(c, d)};
+        const struct declaration_addressee one = {
+            .is_party = dispute_defendant_is_still_party(c, d),
+            .is_debtor = defendant_has_role(c, d, "borrower") || is_sued_as_debtor(c, d),
+            .served_day = first_service_on(c, d),
+            .joined_day = joined_on(c, d)};
         POOL_APPEND(pool, list, &one);
     }
     return pool->has_failed ? (struct declaration_addressees){0} : list;

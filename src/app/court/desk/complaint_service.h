@@ -3,8 +3,7 @@
 #pragma once
 #include "app/court/desk/case_disputed_issues.h"
 
-/* Whether this defendant must be served for that. It is the contract's borrower, or else all who
- * are sued in his place. */
+/* Whether this defendant must be served for that. */
 bool        complaint_service_needs(const struct case_dispute *c, const struct case_defendant *d);
 /* Returns the day by which all of those were first served. The day is absent until then. */
 struct date complaint_service_on_borrower(const struct case_dispute *c);

@@ -292,6 +292,18 @@ static struct issue_outcome derive_loan_security_outcome(const struct inputs_for
     return (struct issue_outcome){OUTCOME_PROPOSED, result, .remark = "随保证人的责任承担确定"};
 }
 
+static const char *reason_declaration_awaits_service(const struct case_dispute *c)
+{
+    size_t addressees = 0;
+    if (!pleaded_declaration_read(c->court_case.decoded.filing.elements).is_made_now ||
+        complaint_service_on_borrower(c).year != 0)
+        return NULL;
+    for (size_t i = 0; i < c->court_case.defendants_n; i++)
+        addressees += complaint_service_needs(c, &c->court_case.defendants[i]);
+    return addressees > 1 ? "起诉状宣布提前到期，尚未送达全部借款人"
+                          : "起诉状宣布提前到期，尚未送达借款人";
+}
+
 static const char *reason_judge_must_review_loan_term(const struct inputs_for_deciding_issues *b)
 {
     const struct recalculated_claim *claim = b->claim;
@@ -299,7 +311,6 @@ static const char *reason_judge_must_review_loan_term(const struct inputs_for_de
     const struct pleaded_declaration declared = pleaded_declaration_read(elements);
     const int32_t                    pleaded = days_since_1970_or_zero(declared.served_on),
                   served = days_since_1970_or_zero(complaint_service_on_borrower(b->dispute));
-    if (declared.is_made_now && served == 0) return "起诉状宣布提前到期，尚未送达借款人";
     if (pleaded != 0 && pleaded != served)
         return "原告所称起诉状副本的送达日期不见于本案的送达记录";
     if (claim != NULL && claim->not_due.principal > 0) return "请求中含未到期的本金";
@@ -326,7 +337,8 @@ static struct issue_outcome propose_disputed_issue_outcome(
     if (topic == TOPIC_COSTS)
         return issue->rows_n == 0 ? (struct issue_outcome){.source = OUTCOME_NOT_NEEDED}
                                   : undecided_outcome("费用和其他请求须由法官审查");
-    doubt = reason_records_are_doubtful(b, topic);
+    if (topic == TOPIC_TERM) doubt = reason_declaration_awaits_service(b->dispute);
+    if (doubt == NULL) doubt = reason_records_are_doubtful(b, topic);
     if (doubt == NULL) doubt = reason_complaint_fields_are_unconfirmed(b, topic);
     if (doubt == NULL && topic == TOPIC_TERM) doubt = reason_judge_must_review_loan_term(b);
     if (doubt != NULL) return undecided_outcome(doubt);

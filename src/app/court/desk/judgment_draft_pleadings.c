@@ -51,10 +51,11 @@ static const struct suit_field_schema pleading_facts[] = {
     PLEADED(LIST, unverified, .group = &draft_list_item_group),
     PLEADED(LIST, challenged, .group = &draft_list_item_group),
     PLEADED(NUMBER, admitted_n),
+    PLEADED(NUMBER, imported_n),
     PLEADED(NUMBER, late_n),
+    PLEADED(NUMBER, undated_n),
     PLEADED(TRUTH, has_unread_objection),
     PLEADED(TRUTH, are_all_absent),
-    PLEADED(TRUTH, is_corroborated),
     PLEADED(DATE, records_until),
     PLEADED(TRUTH, lacks_records),
     PLEADED(TEXT, acceleration_clause),
@@ -235,8 +236,17 @@ static bool has_unread_objection(const struct case_with_defendants *c)
     return false;
 }
 
+static void count_admitted_exhibit(const struct fixing *f, struct judgment_pleadings *out)
+{
+    out->admitted_n++;
+    if (f->is_imported) out->imported_n++;
+    else if (recording_delay_is_late(f)) out->late_n++;
+    else if (fixing_days(f) < 0) out->undated_n++;
+}
+
 /* The chain shows nothing about the time before an item was recorded, so the court must say why it
- * admits the item. LAW 人民法院在线诉讼规则#16, LAW 人民法院在线诉讼规则#18 */
+ * admits the item. Only the judge can find that items corroborate each other.
+ * LAW 人民法院在线诉讼规则#16, LAW 人民法院在线诉讼规则#18 */
 static void add_grounds_for_admitting_evidence(const struct case_award_calculation *a,
                                                struct memory_pool                  *pool,
                                                struct judgment_pleadings           *out)
@@ -249,8 +259,7 @@ static void add_grounds_for_admitting_evidence(const struct case_award_calculati
             append_draft_list_item(pool, &out->challenged,
                                    (struct draft_list_item){.number = (uint64_t)x->number});
         } else if (evidence_result_proves_unaltered(x->result)) {
-            out->admitted_n++;
-            out->late_n += recording_delay_is_late(&x->recording_delay);
+            count_admitted_exhibit(&x->recording_delay, out);
         }
     }
     out->has_unread_objection = has_unread_objection(&c->court_case);
@@ -261,9 +270,6 @@ static void add_grounds_for_admitting_evidence(const struct case_award_calculati
             out->are_all_absent &=
                 draft_party_attendance(&c->court_case, d->position) == RESULT_NOT_PRESENT;
     }
-    out->is_corroborated = out->admitted_n > 1 && out->unverified.n == 0;
-    for (const struct disputed_issue *issue = c->issues; issue < c->issues + c->issues_n; issue++)
-        out->is_corroborated &= !is_issue_in_doubt(a, issue);
 }
 
 /* Takes a clause's number from the filing's element or the contract's verified record. If they
@@ -293,14 +299,16 @@ static void add_served_parties(const struct case_dispute *c, struct memory_pool 
                                struct suit_struct_array *out)
 {
     const struct filed_suit_defendant_view suit = case_data_for_defence_form(&c->court_case, 0);
+    bool                                   has_other = false;
     for (size_t i = 0; i < c->court_case.defendants_n; i++) {
         const struct case_defendant *d = &c->court_case.defendants[i];
-        const bool is_only_borrower = strcmp(filed_suit_element(&suit, "borrower"), d->name) == 0;
-        if (is_only_borrower || !complaint_service_needs(c, d)) continue;
+        if (!complaint_service_needs(c, d)) continue;
+        has_other |= strcmp(filed_suit_element(&suit, "borrower"), d->name) != 0;
         append_draft_list_item(
             pool, out,
             (struct draft_list_item){.what = draft_party_label(pool, &c->court_case, d->position)});
     }
+    if (!has_other) out->n = 0;
 }
 
 /* A day of service that the plaintiff states counts only if the court finds the term as claimed. */

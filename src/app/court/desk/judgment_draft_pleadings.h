@@ -29,11 +29,11 @@ struct judgment_pleadings {
     struct suit_struct_array exhibits, unverified;
     /* The exhibits that a defendant or the judge doubts. Each has a finding of its own. */
     struct suit_struct_array challenged;
-    /* The verified exhibits without an objection, and those of them that were recorded late. */
-    uint64_t                 admitted_n, late_n;
+    /* The verified exhibits without an objection. Of those, each that is not shown to be timely is
+     * either imported, or recorded late, or has an unknown delay. */
+    uint64_t                 admitted_n, imported_n, late_n, undated_n;
     bool                     has_unread_objection; /* It is on paper, or in the case system. */
     bool                     are_all_absent;       /* No defendant has attended. */
-    bool                     is_corroborated;      /* All are verified, and no issue is in doubt. */
     /* The day up to which the loan's records are proved complete; year 0: they are not. */
     struct date              records_until;
     bool lacks_records; /* The plaintiff has not delivered them, or not kept them current. */

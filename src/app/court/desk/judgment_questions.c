@@ -51,7 +51,7 @@ static const struct form_field fields[] = {
     [QUESTION_PRESERVATION_FEE] = {"fee_preservation", "保全费", TYPED_MONEY, .may_be_zero = true,
                                    .hint = FEE_HINT},
     [QUESTION_PUBLICATION_FEE] = {"fee_publication", "公告费", TYPED_MONEY, .may_be_zero = true,
-                                  .hint = FEE_HINT},
+                                  .hint = "被告负担的部分径付原告。" FEE_HINT},
 };
 
 /* Takes ownership of `text`. */

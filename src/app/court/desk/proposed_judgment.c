@@ -270,7 +270,8 @@ static bool was_published(const struct docket *docket)
     return false;
 }
 
-/* The parties share 保全费 and 公告费 as they share 受理费. */
+/* The parties share 保全费 and 公告费 as they share 受理费. The plaintiff has paid 公告费 to the
+ * newspaper, so the court neither collects nor refunds it. LAW 诉讼费用交纳办法#12 */
 static void decide_further_fees(struct proposed_judgment               *j,
                                 const struct filed_suit_defendant_view *suit)
 {
@@ -285,6 +286,9 @@ static void decide_further_fees(struct proposed_judgment               *j,
     p->fee_total += p->preservation_fee + p->publication_fee;
     p->sums.fee =
         (int64_t)divide_round_half_up((fen)p->fee_total * p->sums.fee, j->award.award.fee);
+    const int64_t publication_share = (int64_t)divide_round_half_up(
+        (fen)p->publication_fee * j->defendants_court_fee, j->award.award.fee);
+    if (!p->is_fee_paid_to_plaintiff) operative_part_set_fee_to_plaintiff(p, publication_share);
 }
 
 /* --- deriving the judgment's operative part from the award ------------------------------------ */

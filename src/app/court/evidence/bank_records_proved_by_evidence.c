@@ -4,6 +4,7 @@
 
 #include "app/loan/imported_twin.h"
 #include "app/verify/known_kinds.h"
+#include "app/verify/report_fixing.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
@@ -45,7 +46,10 @@ static void add_record_with_its_evidence_number(const json_t *item, const json_t
     if (i == p->rows.records_n || (record == item && !o->is_evidence_item)) {
         o->is_evidence_item = record == item;
         o->item_number = number;
-        o->is_late = json_member_bool(recording_delay, "is_late");
+        /* A cited record has its own days, even if its exhibit's delay is unknown. */
+        const struct fixing of_item = recording_delay_from_json(recording_delay),
+                            own = recording_delay_from_json(record);
+        o->is_late = recording_delay_is_late(&of_item) || recording_delay_is_late(&own);
         set_record(record, record == item ? recording_delay : record, o);
     }
     if (record == item && json_member_is(item, "file", "file/2"))

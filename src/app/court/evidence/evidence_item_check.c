@@ -73,10 +73,10 @@ static json_t *cited_record_json(const struct verified_certificate *c)
     const struct fixing f = report_fixing(&c->report);
     DEFER(json_unref)
     json_t *days = evidence_result_proves_unaltered(c->result) ? recording_delay_to_json(&f) : NULL;
-    json_t *record =
-        json_pack("{s:s, s:o*, s:O*, s:O*}", "result", evidence_result_name(c->result), "id",
-                  certified_record_id_json(c), "happened", json_object_get(days, "happened"),
-                  "fixed", json_object_get(days, "fixed"));
+    json_t *record = json_pack(
+        "{s:s, s:o*, s:O*, s:O*, s:o*}", "result", evidence_result_name(c->result), "id",
+        certified_record_id_json(c), "happened", json_object_get(days, "happened"), "fixed",
+        json_object_get(days, "fixed"), "is_imported", f.is_imported ? json_true() : NULL);
     (void)json_object_update_new(record, record_shown_in_certificate_json(c));
     return record;
 }
@@ -111,9 +111,8 @@ static void add_cited_record_to_delay_statistics(const json_t                  *
     const json_t *event = is_correction ? find_record_by_field(item->records, "id",
                                                                json_object_get(record, "corrects"))
                                         : record;
-    struct fixing f = {0};
-    (void)!date_decode(json_string_member_bytes(event, "happened"), &f.happened);
-    (void)!date_decode(json_string_member_bytes(record, "fixed"), &f.fixed);
+    struct fixing f = recording_delay_from_json(record);
+    f.happened = recording_delay_from_json(event).happened;
     add_source_record_to_delay_statistics(&item->recording_delay, &f);
     if (is_correction && fixing_days(&f) > 0 && item->result < GATE_LATE) item->result = GATE_LATE;
 }

@@ -1,5 +1,6 @@
 #include "app/court/evidence/evidence_verification_report.h"
 
+#include "app/court/evidence/evidence_verification_results.h"
 #include "base/beijing.h"
 #include "base/chinese_date.h"
 #include "base/text.h"
@@ -210,17 +211,22 @@ enum gz_err evidence_report_append_summary(const json_t *results, const char *se
                                            struct buf *out)
 {
     const size_t n = json_array_size(results);
-    size_t       proved = 0, late = 0;
+    size_t       proved = 0, late = 0, imported = 0;
     for (size_t i = 0; i < n; i++) {
-        const json_t *row = json_array_get(results, i);
-        proved += evidence_result_proves_unaltered(verification_result_from_json(row));
-        late += json_member_bool(json_object_get(row, "fixing"), "is_late");
+        const struct evidence_result r = evidence_result_decode(json_array_get(results, i));
+        proved += evidence_result_proves_unaltered(r.result);
+        imported += r.is_imported;
+        late += r.is_late && !r.is_imported;
     }
     if (n == 0) return buf_add_str(out, "0 份证据。");
     if (proved == n) TRY(buf_addf(out, "%zu 份证据，存证后均未改动。", n));
     else TRY(buf_addf(out, "%zu 份证据，其中 %zu 份无法证明是存证时的文件。", n, n - proved));
-    if (late == 0) return GZ_OK;
-    return buf_addf(out, "%s%zu 份证据存证明显延迟；无法证明存证前是否改动。", separator, late);
+    if (late + imported == 0) return GZ_OK;
+    TRY(buf_add_str(out, separator));
+    if (imported > 0)
+        TRY(buf_addf(out, "%zu 份证据涉及事后导入%s", imported, late > 0 ? "，" : ""));
+    if (late > 0) TRY(buf_addf(out, "%zu 份证据存证明显延迟", late));
+    return buf_add_str(out, "；无法证明存证前是否改动。");
 }
 
 /* Appends the summary for the judge: whether anything was altered, and each item that is not proved

@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "app/verify/report_fixing.h"
 #include "host/json_type_conversions.h"
 
 struct evidence_result evidence_result_decode(const json_t *stored)
@@ -15,6 +16,8 @@ struct evidence_result evidence_result_decode(const json_t *stored)
                                 .recording_delay = recording_delay,
                                 .recording_delay_text = json_member_str(recording_delay, "short"),
                                 .is_late = json_member_bool(recording_delay, "is_late"),
+                                .is_imported =
+                                    recording_delay_from_json(recording_delay).is_imported,
                                 .is_timely = strcmp(tone, "ok") == 0,
                                 .is_doubtful = strcmp(tone, "warn") == 0};
     r.is_known = evidence_result_parse(r.code, &r.result) == GZ_OK;

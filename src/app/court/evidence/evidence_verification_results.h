@@ -20,7 +20,8 @@ struct evidence_result {
     bool          is_timely, is_doubtful;
     /* The item was recorded on the chain long after the event that it documents */
     bool          is_late;
-    bool          is_known; /* the stored result code is one that this program knows */
+    bool          is_imported; /* as in struct fixing */
+    bool          is_known;    /* the stored result code is one that this program knows */
 };
 /* Decodes the verification result of one item of evidence from its JSON. `stored` may be NULL. */
 struct evidence_result evidence_result_decode(const json_t *stored);

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "app/court/defendant_details_in_complaint.h"
 #include "app/court/evidence/evidence_verifier.h"
 #include "app/court/filing_json_helpers.h"
 #include "app/court/cases_lost_in_restore.h"
@@ -227,6 +228,51 @@ static enum gz_err add_row_checking_that_amounts_add_up(
     return add_checklist_row(r, &p);
 }
 
+static enum gz_err add_collateral_row(const struct checklist_builder     *r,
+                                      const struct filed_collateral_item *item)
+{
+    static const char *const labels[] = {[SECURITY_UNSPECIFIED] = "担保物登记",
+                                         [SECURITY_MORTGAGE] = "抵押登记",
+                                         [SECURITY_PLEDGE] = "质物交付或出质登记"};
+    const char              *left = "登记证明、是否本人签署，均未核对";
+    if (strcmp(item->registration, "无") == 0) left = "起诉状称未办理登记，担保物权是否设立未核对";
+    if (strcmp(item->registration, "预告") == 0) left = "起诉状称仅有预告登记，登记证明未核对";
+    return add_checklist_row(r, &(struct checklist_row){.group = "请求",
+                                                        .label = labels[item->kind],
+                                                        .value = item->asset,
+                                                        .json_pointer = "/elements/security_claim",
+                                                        .left_to_check = left});
+}
+
+static bool pleads_guarantor(json_t *elements)
+{
+    const char *name;
+    json_t     *value;
+    json_object_foreach(elements, name, value)
+        if (is_field_or_numbered_variant(name, "guarantor") && json_string_length(value) > 0)
+            return true;
+    return false;
+}
+
+/* A claim for security that names no collateral is taken for a guarantee. */
+static enum gz_err add_security_rows(const struct checklist_builder *r)
+{
+    const struct filed_suit_defendant_view suit = {.filing_json = r->in->filing->stored};
+    const char *security = json_member_str(r->in->filing->elements, "security_claim");
+    struct filed_collateral_item item;
+    size_t                       items_n = 0;
+    if (security[0] == 0) return GZ_OK;
+    for (; filed_suit_collateral_item_at(&suit, items_n, &item); items_n++)
+        TRY(add_collateral_row(r, &item));
+    if (items_n > 0 && !pleads_guarantor(r->in->filing->elements)) return GZ_OK;
+    return add_checklist_row(
+        r, &(struct checklist_row){.group = "请求",
+                                   .label = "担保责任",
+                                   .value = security,
+                                   .json_pointer = "/elements/security_claim",
+                                   .left_to_check = "保证期间是否届满、是否本人签署，均未核对"});
+}
+
 static enum gz_err add_claim_amount_rows(const struct checklist_builder *r)
 {
     static const struct rule_that_amounts_must_add_up interest = {
@@ -250,14 +296,7 @@ static enum gz_err add_claim_amount_rows(const struct checklist_builder *r)
                                                          .left_to_check = "未与证据核对"}));
     TRY(add_row_checking_that_amounts_add_up(r, &interest, json_member_str(elements, "interest")));
     TRY(add_row_checking_that_amounts_add_up(r, &amount, r->in->filing->amount));
-    const char *security = json_member_str(elements, "security_claim");
-    if (security[0] == 0) return GZ_OK;
-    return add_checklist_row(
-        r, &(struct checklist_row){.group = "请求",
-                                   .label = "担保责任",
-                                   .value = security,
-                                   .json_pointer = "/elements/security_claim",
-                                   .left_to_check = "保证期间是否届满、是否本人签署，均未核对"});
+    return add_security_rows(r);
 }
 
 /* --- checking jurisdiction and required documents --------------------------------------------- */
@@ -361,7 +400,25 @@ static enum checklist_row_severity severity_of_verification(enum evidence_verifi
     return evidence_result_blocks_filing(g) ? POINT_BAD : POINT_WARN;
 }
 
-/* Adds a checklist row for each doubtful item of evidence. Items that are unaltered and were
+/* One row stands for all imported items. */
+static enum gz_err add_row_for_imported_evidence(const struct checklist_builder *r)
+{
+    size_t n = 0;
+    char   count[48], at[48];
+    POOL_EACH(found, *r->in->results)
+        if (found->is_imported && n++ == 0)
+            (void)snprintf(at, sizeof at, "/evidence/%lld", (long long)found->number);
+    if (n == 0 || r->lists_automatic_checks) return GZ_OK;
+    (void)snprintf(count, sizeof count, "%zu 份", n);
+    return add_checklist_row(r, &(struct checklist_row){.group = "证据",
+                                                        .label = "导入的证据",
+                                                        .value = count,
+                                                        .severity = POINT_WARN,
+                                                        .message = "原告事后从表格或扫描件导入",
+                                                        .json_pointer = at});
+}
+
+/* Adds a checklist row for each other doubtful item of evidence. Items that are unaltered and were
  * recorded promptly get none; the review page lists them with the evidence. */
 static enum gz_err add_doubtful_evidence_rows(const struct checklist_builder *r)
 {
@@ -370,7 +427,7 @@ static enum gz_err add_doubtful_evidence_rows(const struct checklist_builder *r)
         const struct filed_evidence_item       *item =
             filing_content_evidence_item(r->in->filing, found->number);
         char label[48], at[48];
-        if (!found->is_known) continue;
+        if (!found->is_known || (found->is_imported && g <= GATE_LATE)) continue;
         const bool is_doubtful = g <= GATE_LATE && found->is_doubtful;
         const bool hinders = evidence_result_blocks_filing(g);
         if ((g == GATE_MATCHES && !is_doubtful) || (r->lists_automatic_checks && !hinders))
@@ -388,7 +445,7 @@ static enum gz_err add_doubtful_evidence_rows(const struct checklist_builder *r)
                    .reason = hinders ? "evidence_differs" : NULL,
                    .result = hinders ? POINT_DIFFERS : POINT_NOT_COMPARED}));
     }
-    return GZ_OK;
+    return add_row_for_imported_evidence(r);
 }
 
 /* --- warnings from comparing the filing with its evidence and other suits --------------------- */

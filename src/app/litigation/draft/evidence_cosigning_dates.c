@@ -14,7 +14,7 @@ static struct fixing event_and_cosigning_dates(const struct bank *bank, const st
 {
     const bool is_correction = bytes_eq(r->kind, BYTES_LIT("evidence.correction"));
     const struct voucher_record *event = is_correction ? voucher_corrected_record(&f->rows, r) : r;
-    struct fixing                days = {0};
+    struct fixing                days = {.is_imported = voucher_is_imported(r)};
     struct kept_checkpoint       kept;
     if (log_service_checkpoint_covering(bank->log, r->index, NULL, &kept) == GZ_OK) {
         days.fixed = date_in_beijing((struct time){(int64_t)kept.quorum_time, 0});
@@ -41,9 +41,7 @@ enum gz_err evidence_event_and_cosigning_dates(const struct bank *bank, const st
                            .basis.is_checked = cited.is_complete};
     for (size_t i = 0; i < cited.n; i++) {
         const struct fixing days = event_and_cosigning_dates(bank, f, cited.rows[i]);
-        /* An imported plan may be undated. It is late, as its drawdown shows. */
-        if (days.happened.year == 0 && voucher_is_imported(cited.rows[i])) out->basis.records++;
-        else add_source_record_to_delay_statistics(out, &days);
+        add_source_record_to_delay_statistics(out, &days);
     }
     return GZ_OK;
 }

@@ -7,6 +7,7 @@
 #include "app/litigation/filing/document_seal_status.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "app/litigation/suit/suit_evidence_list.h"
+#include "app/loan/books_claim.h"
 #include "app/loan/verify_evidence.h"
 #include "base/content_type.h"
 #include "host/json_ref.h"
@@ -93,19 +94,32 @@ static const struct {
     {"supplement", "other", "补正说明"},
 };
 
+struct package_of_suit {
+    struct filing_package *package;
+    bool                   is_on_books;
+};
+
+static struct package_of_suit package_of(const struct parsed_suit *s, struct filing_package *p)
+{
+    return (struct package_of_suit){p, parsed_suit_get_facts(s)->basis.n > 0};
+}
+
 /* Adds a generated document to the filing package under the court's category for it. A further
  * copy, such as "authority-2.pdf", gets the same category. */
 static enum gz_err add_generated_suit_document(void *ctx, const char *file_name, struct bytes pdf)
 {
-    struct filing_package *p = ctx;
-    char                   name[128];
-    const size_t           number = json_array_size(json_object_get(p->filing, "documents")) + 1;
+    const struct package_of_suit *of = ctx;
+    struct filing_package        *p = of->package;
+    char                          name[128];
+    const size_t number = json_array_size(json_object_get(p->filing, "documents")) + 1;
     for (size_t i = 0; i < COUNT_OF(slots); i++) {
         const size_t n = strlen(slots[i].file);
         if (strncmp(file_name, slots[i].file, n) != 0 ||
             (file_name[n] != '.' && file_name[n] != '-'))
             continue;
-        (void)snprintf(name, sizeof name, "%02zu_%s.pdf", number, slots[i].name);
+        const bool is_statement = of->is_on_books && strcmp(slots[i].file, "interest") == 0;
+        (void)snprintf(name, sizeof name, "%02zu_%s.pdf", number,
+                       is_statement ? BOOKS_CLAIM_TITLE : slots[i].name);
         return filing_package_add_document(p, slots[i].slot, name, pdf);
     }
     assert(!"each paper has its slot");
@@ -305,7 +319,8 @@ enum gz_err filing_package_outline(const struct litigation_context *l, struct pa
     struct filing_package p = {.filing = new_suit_filing("S", court_code)};
     struct paper          list;
     TRY(add_suit_fields(l, s, f, p.filing));
-    TRY(suit_for_each_document_content(s, add_placeholder_document, &p));
+    struct package_of_suit of = package_of(s, &p);
+    TRY(suit_for_each_document_content(s, add_placeholder_document, &of));
     TRY(suit_build_document_content(s, PAPER_EVIDENCE, &list));
     for (size_t i = 0; i < parsed_suit_get_facts(s)->evidence.n && i < list.rows_n; i++)
         TRY(append_to_json_array(
@@ -326,7 +341,8 @@ enum gz_err filing_package_build_for_suit(const struct litigation_context *l, st
     TRY(loan_facts_read_contract(l->bank, l->db, false, bytes_str(loan.handle), &contract));
     p.filing = new_suit_filing(stored->reference, court_code);
     TRY(add_suit_fields(l, s, &contract, p.filing));
-    TRY(suit_for_each_sealed_or_plain_pdf(l, stored, add_generated_suit_document, &p));
+    struct package_of_suit of = package_of(s, &p);
+    TRY(suit_for_each_sealed_or_plain_pdf(l, stored, add_generated_suit_document, &of));
     TRY(add_suit_exhibits_to_package(l, s, &p));
     *out = p;
     p = (struct filing_package){0};

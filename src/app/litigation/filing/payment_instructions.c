@@ -158,8 +158,11 @@ static enum gz_err gather_facts_for_payment_due(const struct loan_as_seen_by_deb
     const struct suit_in_history       *held =
         suit == NULL ? NULL : loan_history_suit_by_reference(h, suit);
     c->plan = h->plan.standing;
-    c->is_served = is_served_with_suit(l, suit) && at->stage != PARTY_DROPPED;
     c->is_decided = held != NULL && is_suit_decided(h, held);
+    /* Until the last borrower is served, the complaint has made nothing due. Those who have it
+     * then owe what the others owe. */
+    const bool is_claim_undue = held != NULL && held->declaration.awaits_service && !c->is_decided;
+    c->is_served = is_served_with_suit(l, suit) && at->stage != PARTY_DROPPED && !is_claim_undue;
     TRY(loan_debt_on_day(
         h, (struct debt_suit_and_party_filter){.suit = c->is_served || c->is_decided ? suit : NULL},
         h->day, &c->debt));
@@ -205,9 +208,12 @@ static struct fee_order find_fee_order(const struct loan_as_seen_by_debtor *l, c
         (sent != NULL && held->court_part->differs_since.year != 0))
         return (struct fee_order){.payee = is_over ? FEE_PAYEE_NONE : FEE_PAYEE_UNKNOWN};
     struct operative_part part = is_direct ? *held->part : *sent;
-    if (!is_direct && held->court_part->fee_payable_to_court > 0) {
-        part.sums.fee = held->court_part->fee_payable_to_court;
-        part.is_fee_paid_to_plaintiff = false;
+    const int64_t         to_court = sent == NULL ? 0 : held->court_part->fee_payable_to_court;
+    if (to_court > 0) {
+        const int64_t to_bank = is_over ? 0 : part.sums.fee;
+        part = *sent;
+        part.sums.fee = to_court + to_bank;
+        operative_part_set_fee_to_plaintiff(&part, to_bank);
     }
     if (part.is_fee_paid_to_plaintiff && is_over) return (struct fee_order){0};
     return fee_order_of(&part, heaviest_liability(&part, history_party_keys_of_person(l, suit)),

@@ -185,6 +185,15 @@ static bool awaits_service_of_complaint(const struct loan_history *h)
     return false;
 }
 
+static enum gz_err explain_awaited_service(const struct loan_history *h, struct buf *out)
+{
+    size_t debtors = 0;
+    POOL_EACH(party, h->parties) debtors += !party->is_guarantor && !party->is_owner;
+    return buf_add_all(out, "起诉状已宣布提前到期，送达借款人的日期尚未登记",
+                       debtors > 1 ? "（有几人的，以最后送达的为准）" : "",
+                       "：未到期的本金暂按合同利率计息，保证期间暂自起诉之日起算。");
+}
+
 static enum gz_err explain_unknown_days(const struct loan_history *h, const char *suit,
                                         const struct loan_debt *d, struct buf *out)
 {
@@ -215,8 +224,7 @@ static enum gz_err explain_debt(const struct loan_history *h, const struct loan_
     if (suit != NULL && loan_history_suit_by_reference(h, suit)->judged.balance != NULL)
         TRY(buf_add_str(out, "余额已经核定，从核定的余额起算。"));
     if (loan_sums_total(d->contract_debt) > 0 && awaits_service_of_complaint(h))
-        TRY(buf_add_str(out, "起诉状已宣布提前到期，送达借款人的日期尚未登记："
-                             "未到期的本金暂按合同利率计息，保证期间暂自起诉之日起算。"));
+        TRY(explain_awaited_service(h, out));
     TRY(debt_describe_remainder(find_open_remainder(h, NULL), out));
     if (h->plan.standing.state == INSTALMENT_PLAN_RUNNING)
         TRY(buf_add_str(out, "和解方案履行中，此为违约后的应还金额。"));

@@ -8,11 +8,12 @@
 
 /* --- finding the day of service --------------------------------------------------------------- */
 
-static int32_t first_service_on(const struct loan_history *h, const char *suit, const char *party)
+static int32_t first_day_of(const struct loan_history *h, enum loan_event_kind kind,
+                            const char *suit, const char *party)
 {
     int32_t first = LOAN_NEVER;
     POOL_EACH(e, h->events)
-        if (e->kind == EVENT_SERVED && bytes_equal_c_string(e->suit, suit) &&
+        if (e->kind == kind && bytes_equal_c_string(e->suit, suit) &&
             bytes_equal_c_string(e->party, party) && loan_event_days_since_1970(e) < first)
             first = loan_event_days_since_1970(e);
     return first == LOAN_NEVER ? 0 : first;
@@ -24,12 +25,15 @@ struct date due_by_complaint_service_day(const struct loan_history *h, const cha
     struct declaration_addressees       list = {0};
     const char                         *borrower = loan_history_borrower_key(h);
     POOL_EACH(party, h->parties) {
+        const bool is_borrower = borrower != NULL && strcmp(party->key, borrower) == 0;
         const struct declaration_addressee one = {
-            .is_borrower = borrower != NULL && strcmp(party->key, borrower) == 0,
             .is_party = suit_has_current_defendant(h, suit, party->key),
-            .is_debtor = !party->is_guarantor && !party->is_owner,
-            .served_day = first_service_on(h, suit, party->key)};
-        POOL_APPEND(&pool, list, &one);
+            .is_debtor = is_borrower || (!party->is_guarantor && !party->is_owner),
+            .served_day = first_day_of(h, EVENT_SERVED, suit, party->key),
+            .joined_day = first_day_of(h, EVENT_JOINED, suit, party->key)};
+        const bool was_sued = one.is_party || one.served_day != 0 ||
+                              first_day_of(h, EVENT_DROPPED, suit, party->key) != 0;
+        if (was_sued) POOL_APPEND(&pool, list, &one);
     }
     const struct loan_event *end = suit_event_ending_without_judgment(h, suit);
     const struct date        day = pleaded_declaration_service_day(list);

@@ -99,6 +99,27 @@ static void read_start_of_claim(const json_t *notes, struct filed_claim *out)
     }
 }
 
+static void lower_to_rate_of(const json_t *terms, int64_t *lowest)
+{
+    int64_t rate;
+    if (rate_parse_percent(json_member_bytes(terms, "annual_rate"), &rate) == GZ_OK &&
+        (*lowest == 0 || rate < *lowest))
+        *lowest = rate;
+}
+
+static void read_declaration(const struct loan_history *history, const char *reference,
+                             const json_t *complaint, struct filed_claim *out)
+{
+    if (loan_history_suit_by_reference(history, reference)->declaration.notes.n == 0) return;
+    const struct date served_on = due_by_complaint_service_day(history, reference);
+    out->penalty_from = served_on.year == 0 ? LOAN_NEVER : days_since_1970_or_zero(served_on);
+    JSON_EACH(note, json_path_get(complaint, "claim/notes")) {
+        lower_to_rate_of(note, &out->lowest_rate);
+        JSON_EACH(step, json_path_get(note, "rate_steps"))
+            lower_to_rate_of(step, &out->lowest_rate);
+    }
+}
+
 static void add_repayment(struct dated_sum paid, struct memory_pool *pool, struct dated_sums *list)
 {
     POOL_APPEND(pool, *list, &paid);
@@ -312,6 +333,8 @@ enum gz_err filed_claim_read(const struct litigation_context *l, struct loaded_s
     const json_t *complaint = filed.is_unknown ? NULL : suit;
     read_claimed_sums(complaint, out);
     read_term_of_claim(complaint, out);
+    read_declaration(history, s->row->reference, complaint, out);
+    out->is_on_books = books_claim_all_due_day(complaint) != 0;
     read_payments_of_claim(complaint, pool, out);
     TRY(read_claimed_collateral(suit, pool, out));
     struct filed_claim_reader x = {l, s->row, out};
@@ -361,13 +384,11 @@ enum gz_err filed_claim_count_through_service(const struct litigation_context *l
                                               const struct loan_history       *history,
                                               struct filed_claim              *claim)
 {
-    const char *reference = s->row->reference;
-    if (loan_history_suit_by_reference(history, reference)->declaration.notes.n == 0) return GZ_OK;
-    const int32_t served =
-        days_since_1970_or_zero(due_by_complaint_service_day(history, reference));
+    const int32_t served = claim->penalty_from;
+    if (served == 0) return GZ_OK;
     const int32_t claimed = days_since_1970_or_zero(claim->interest_until);
     claim->penalty_rate[0] = claim->compound_rate[0] = 0;
-    if (served == 0 || claim->lacks_complaint) return GZ_OK;
+    if (served == LOAN_NEVER || claim->lacks_complaint) return GZ_OK;
     return recalculate_claim(l, s, history, date_of_days((served > claimed ? served : claimed) + 1),
                              claim);
 }

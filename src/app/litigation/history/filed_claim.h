@@ -20,6 +20,11 @@ struct filed_claim {
     /* The contract's annual rates of penalty interest and compound interest, in percent; "" if
      * unknown. Each is an average over the loan notes, weighted by the amounts owed. */
     char                penalty_rate[RATE_TEXT_SIZE], compound_rate[RATE_TEXT_SIZE];
+    /* If the complaint declares the loan due, it claims the penalty rate only from this day of its
+     * service, and at least `lowest_rate` before. LOAN_NEVER: the day is unknown; 0: from the
+     * start. */
+    int32_t             penalty_from;
+    int64_t             lowest_rate;
     /* These five members are as in struct contract_interest. */
     int32_t             unpaid_from, overdue_from;
     int64_t             loan_rate;
@@ -39,6 +44,7 @@ struct filed_claim {
     uint64_t                amended_seq;
     /* Staff added a claim in their own words, which no operative part can be compared with. */
     bool                    has_own_claims;
+    bool                    is_on_books;
     const char             *plaintiff; /* its name; "" if unknown */
     struct {
         struct sued_party *all; /* the parties who are still sued */

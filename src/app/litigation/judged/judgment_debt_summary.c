@@ -113,10 +113,17 @@ static bool is_awarded_rate_below_claimed(const struct filed_claim    *claim,
     const int32_t first = (p->counted_until != 0 ? p->counted_until
                                                  : days_since_1970_or_zero(claim->interest_until)) +
                           1;
-    bool is_below = interest_stages_rate_on(stages, first).fixed_rate < claimed;
-    POOL_EACH(stage, stages)
-        is_below |= stage->rate.term != LPR_NONE ||
-                    (stage->from > first && stage->rate.fixed_rate < claimed);
+    const int32_t due = base_kind == ACCRUES_ON_PRINCIPAL && claim->penalty_from > first
+                            ? claim->penalty_from
+                            : first;
+    bool          is_below = interest_stages_rate_on(stages, due).fixed_rate < claimed;
+    if (due > first)
+        is_below |= interest_stages_rate_on(stages, first).fixed_rate < claim->lowest_rate;
+    POOL_EACH(stage, stages) {
+        const int64_t least = stage->from < due ? claim->lowest_rate : claimed;
+        is_below |=
+            stage->rate.term != LPR_NONE || (stage->from > first && stage->rate.fixed_rate < least);
+    }
     return is_below;
 }
 
@@ -149,7 +156,12 @@ static bool lacks_interest_up_to_cutoff(const struct filed_claim    *claim,
     if (claim->interest_until.year == 0 || days <= 0 ||
         rate_parse_percent(bytes_str(claim->penalty_rate), &rate) != GZ_OK)
         return false;
-    const exact least = (exact)claim->sums.principal * rate * days / ((exact)365 * PPM * PPM) - 100;
+    int64_t penalty_days = (int64_t)p->counted_until + 1 - claim->penalty_from;
+    if (penalty_days > days) penalty_days = days;
+    if (penalty_days < 0) penalty_days = 0;
+    const exact rates =
+        (exact)claim->lowest_rate * (days - penalty_days) + (exact)rate * penalty_days;
+    const exact least = claim->sums.principal * rates / ((exact)365 * PPM * PPM) - 100;
     return awarded_sums_total(p->sums) - p->sums.costs - (claim->total - claim->sums.costs) < least;
 }
 

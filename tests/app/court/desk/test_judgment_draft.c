@@ -289,6 +289,7 @@ static void the_answers_fill_the_operative_part(void **state)
     assert_true(operative_part_find_liable_party(p, 4)->is_principal_limit);
     assert_true(p->day_base == 365 && p->terminates_contract && p->priorities.all->is_granted);
     assert_true(p->preservation_fee == 200000 && p->publication_fee == 26000);
+    assert_int_equal(operative_part_fee_to_plaintiff(p), 13000); /* their half of 公告费 */
     assert_true(p->fee_total == 819167 && p->sums.fee == 409584 && p->is_collateral_first);
     assert_non_null(strstr(p->other, "被告李芳交还证书；注销登记"));
     assert_ok(answer_questions("'recourse':'不分先后'", &d.judgment));
@@ -324,6 +325,37 @@ static void a_guarantor_who_inherits_is_served_in_the_borrowers_place(void **sta
         list_issues(&t, &d);
         assert_int_equal(complaint_service_on_borrower(&d.contest).day, rows[i].day);
     }
+}
+
+static void an_exhibit_is_timely_only_if_that_is_shown(void **state)
+{
+    const struct date   signed_on = {2025, 2, 10}, later = {2026, 4, 20};
+    const struct fixing delays[] = {
+        {.happened = signed_on, .fixed = signed_on},
+        {.happened = signed_on, .fixed = later},
+        {.fixed = later},
+        {.fixed = later, .is_made = true},
+        {.happened = later, .fixed = later, .is_imported = true},
+    };
+
+    struct dispute_exhibit             exhibits[COUNT_OF(delays)];
+    DEFER(drafted_fini) struct drafted d = {0};
+    DEFER(buf_fini) struct buf         file = {0}, why = {0};
+    (void)state;
+    draft_judgment((struct trial){0}, &d);
+    for (size_t i = 0; i < COUNT_OF(exhibits); i++)
+        exhibits[i] =
+            (struct dispute_exhibit){.result = GATE_MATCHES, .recording_delay = delays[i]};
+    d.judgment.award.evidence =
+        (struct dispute_evidence){.exhibits = exhibits, .exhibits_n = COUNT_OF(exhibits)};
+    assert_ok(judgment_draft_write(&d.judgment, &file, &why));
+    d.judgment.award.evidence = (struct dispute_evidence){0};
+    d.text.n = 0;
+    read_docx(buf_bytes(&file), &d.text);
+    ASSERT_SAYS(&d,
+                "其中1项的全部或部分内容系原告事后从表格或扫描件导入，1项系事后存证，"
+                "2项不能确认系及时存证，存证不能证明其此前的状态",
+                "!相互印证");
 }
 
 static void each_owner_of_one_house_answers_once_and_for_his_share(void **state)
@@ -363,6 +395,7 @@ int main(void)
         cmocka_unit_test(an_open_question_grants_nothing),
         cmocka_unit_test(the_answers_fill_the_operative_part),
         cmocka_unit_test(a_guarantor_who_inherits_is_served_in_the_borrowers_place),
+        cmocka_unit_test(an_exhibit_is_timely_only_if_that_is_shown),
         cmocka_unit_test(each_owner_of_one_house_answers_once_and_for_his_share),
     };
     RUN_TESTS(tests);

@@ -43,6 +43,7 @@ const items = computed(() =>
     fixing: isEvidenceUnaltered(e.result) ? e.fixing : undefined,
   })),
 )
+const importedCount = computed(() => items.value.filter((item) => item.fixing?.is_imported).length)
 const axis = computed(() =>
   timelineDateRange(
     items.value.map((item) => item.fixing),
@@ -80,6 +81,12 @@ const reportLineIndentLevel = (line: string) => Math.min(3, line.search(/\S/) / 
       >下载全部材料和证书</a
     >
   </p>
+  <p v-if="importedCount" class="imported">
+    {{
+      importedCount
+    }}
+    份证据系原告事后从表格或扫描件导入，或依据导入的记录制作。存证不能证明其此前的状态，真实性须结合原件、原始账目审查。
+  </p>
   <ol v-if="filing.evidence.length">
     <li
       v-for="{ e, mark, fixing } in items"
@@ -94,7 +101,10 @@ const reportLineIndentLevel = (line: string) => Math.min(3, line.search(/\S/) / 
         <p v-if="e.proves">原告所称证明目的：{{ e.proves }}</p>
       </div>
       <StatusBadge :tone="mark.tone" plain>{{ mark.short }}</StatusBadge>
-      <div v-if="fixing" class="when">
+      <p v-if="fixing?.is_imported" class="when">
+        {{ formatDateOrFallback(fixing.fixed, '') }}存证
+      </p>
+      <div v-else-if="fixing" class="when">
         <RecordingTimeline :of="fixing" v-bind="axis" />
         <p v-if="!fixing.basis || mark.tone === 'ok'" class="days">
           <span>{{
@@ -134,7 +144,9 @@ const reportLineIndentLevel = (line: string) => Math.min(3, line.search(/\S/) / 
     </li>
   </ol>
   <div class="limit note">
-    <p>粗线：可证明未改动的期间。点线：无法证明的期间。细线：原始记录存证后的期间。</p>
+    <p v-if="importedCount < items.length">
+      粗线：可证明未改动的期间。点线：无法证明的期间。细线：原始记录存证后的期间。
+    </p>
     <p>“一致”仅表示存证后未改动，依据本院自有的链上副本核对。真实性、合法性、关联性由法庭认定。</p>
     <p>{{ filing.ledger_form }}</p>
     <template v-if="filing.unproved">
@@ -150,6 +162,13 @@ const reportLineIndentLevel = (line: string) => Math.min(3, line.search(/\S/) / 
 }
 .how {
   padding: 10px 14px;
+}
+.imported {
+  padding: 0 14px 10px;
+  border-bottom: 1px solid var(--line);
+  color: var(--warn);
+  font-size: 13px;
+  line-height: 1.5;
 }
 li {
   display: grid;

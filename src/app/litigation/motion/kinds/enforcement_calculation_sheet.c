@@ -142,13 +142,16 @@ static enum gz_err add_rows_for_awarded_sums(struct calculation_sheet           
 }
 
 /* The decision names no sum of this interest, so the rows say who calculated it. */
-static enum gz_err add_rows_for_calculated_sums(struct calculation_sheet    *s,
-                                                const struct operative_part *part)
+static enum gz_err add_rows_for_calculated_sums(struct calculation_sheet           *s,
+                                                const struct judgment_debt_summary *debt)
 {
+    const struct operative_part       *part = debt->operative_part;
     const struct labelled_awarded_sums items = label_awarded_sums(part->calculated);
     DEFER(buf_fini) struct buf         source = {0};
     TRY(append_prefixed_date("申请人按合同计算至", part->claim_counted_until,
-                             "，算式见起诉时的《利息计算表》", &source));
+                             debt->claim.is_on_books ? "，见起诉时的《欠款明细》"
+                                                     : "，算式见起诉时的《利息计算表》",
+                             &source));
     for (size_t i = 0; i < COUNT_OF(items.all); i++)
         TRY(add_sheet_row(s, (struct calculation_sheet_row){items.all[i].name,
                                                             .formula = buf_bytes(&source),
@@ -304,7 +307,7 @@ enum gz_err enforcement_sheet_make(const struct motion_builder *d, int64_t reque
     const char              *number = json_member_str(d->file.parties, "case_number");
     TRY(stopped_debt_list_steps(d->context->history, d->context->suit->reference, d->day, &steps));
     if (!d->debt.operative_part->is_stand_in) TRY(add_rows_for_awarded_sums(&s, &d->debt));
-    TRY(add_rows_for_calculated_sums(&s, d->debt.operative_part));
+    TRY(add_rows_for_calculated_sums(&s, &d->debt));
     POOL_EACH(step, steps)
         TRY(step->kind == DEBT_STEP_RESTART ? add_balance_rows(&s, d, step)
                                             : add_calculation_step_row(&s, step));
