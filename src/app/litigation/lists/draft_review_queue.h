@@ -25,7 +25,8 @@ enum {
     X(3, REASON, "reason")                                                                         \
     X(4, NOTICE, "notice")                                                                         \
     X(5, GREATEST, "greatest")                                                                     \
-    X(6, CHANCE, "chance")
+    X(6, CHANCE, "chance")                                                                         \
+    X(8, LEFT_OUT, "left_out") /* set by the list cache (sheet_days.h) */
 
 enum reason_to_review_draft_closely {
 #define REVIEW_MARK_ENUM(bit, constant, name) REVIEW_##constant = 1 << (bit),

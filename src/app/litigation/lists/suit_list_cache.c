@@ -5,8 +5,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/lists/draft_review_queue.h"
 #include "app/litigation/lists/filed_case_list_row.h"
 #include "app/litigation/lists/loan_and_suit_list_summaries.h"
+#include "app/litigation/lists/sheet_days.h"
 #include "app/loan/loan_access_scope.h"
 #include "host/host.h"
 #include "host/json_member.h"
@@ -47,12 +49,14 @@ struct loan_list_row {
     char        *row_json; /* the row's JSON fields; NULL: nothing to list */
     char         id[ENTRY_MATTER_SIZE + 1];
     struct owner_branch_of_list_row owner;
+    struct sheet_days               sheet;
 };
 struct suit_list_row {
     /* True if the cached suit has to be rebuilt, and its branch looked up again. */
     bool                            is_stale;
     struct cached_suit              cached;
     struct owner_branch_of_list_row owner;
+    struct sheet_days               sheet;
 };
 
 struct suit_list_cache {
@@ -150,7 +154,7 @@ static void unlock_list_cache(pthread_mutex_t **lock)
 /* Appends a loan's row to the cached list, or marks the loan as removed if `row` is NULL.
  * sort_and_deduplicate_loans later drops the loan's previous row. */
 static enum gz_err append_listed_loan(struct suit_list_cache *b, const struct cached_list_entry *o,
-                                      const json_t *row)
+                                      const json_t *row, struct sheet_days sheet)
 {
     if (b->loans_n == b->loans_cap) {
         const size_t          cap = b->loans_cap == 0 ? 1024 : 2 * b->loans_cap;
@@ -165,6 +169,7 @@ static enum gz_err append_listed_loan(struct suit_list_cache *b, const struct ca
                               .log_position = o->change_number,
                               .first_expiry_day = ends.year == 0 ? INT64_MAX : date_to_days(ends),
                               .is_stale = true,
+                              .sheet = sheet,
                               .row_json = row == NULL ? NULL : json_dump_without_braces(row)};
     if (row != NULL && l.row_json == NULL) return GZ_MEMORY;
     (void)snprintf(l.id, sizeof l.id, "%s", json_member_str(row, "id"));
@@ -273,10 +278,12 @@ static enum gz_err load_list_summary_into_cache(void *ctx, const struct cached_l
     DEFER(json_unref) json_t *row = e == GZ_OK ? opened : NULL;
     /* List summaries stored by earlier releases have the field "lender", which is unused. */
     json_object_del(row, "lender");
-    if (o->suit_id == 0) TRY(append_listed_loan(b, o, row));
+    const struct sheet_days sheet = sheet_days_take(row);
+    if (o->suit_id == 0) TRY(append_listed_loan(b, o, row, sheet));
     else {
         TRY(mark_suit_stale(b, o->suit_id, &s));
         TRY(cached_suit_set_list_summary(s, row));
+        b->suits[o->suit_id]->sheet = sheet;
     }
     b->overview_log_position = o->change_number;
     return GZ_OK;
@@ -479,6 +486,25 @@ static enum gz_err rebuild_loan_if_stale(void *ctx, size_t i)
     return GZ_OK;
 }
 
+/* The mark depends on other loans, so no stored summary has it. */
+static enum gz_err mark_drafts_left_out(struct suit_list_cache *b)
+{
+    DEFER(buf_fini) struct buf latest = {0};
+    for (const struct loan_list_row *l = b->loans; l < b->loans + b->loans_n; l++)
+        TRY(sheet_days_note(&latest, &l->owner.lent_by, l->sheet));
+    for (size_t i = 0; i < b->suits_n; i++)
+        if (b->suits[i] != NULL)
+            TRY(sheet_days_note(&latest, &b->suits[i]->owner.lent_by, b->suits[i]->sheet));
+    for (size_t i = 0; i < b->suits_n; i++) {
+        struct suit_list_row *s = b->suits[i];
+        if (s == NULL || s->cached.review.version == 0) continue;
+        s->cached.review.review_reasons &= ~(unsigned)REVIEW_LEFT_OUT;
+        if (sheet_days_are_left_out(&latest, &s->owner.lent_by, s->sheet))
+            s->cached.review.review_reasons |= REVIEW_LEFT_OUT;
+    }
+    return GZ_OK;
+}
+
 static enum gz_err rebuild_stale_rows(struct suit_list_cache *b)
 {
     enum { TOGETHER = 200 };
@@ -499,6 +525,7 @@ static enum gz_err rebuild_stale_rows(struct suit_list_cache *b)
         struct loan_list_row *l = find_cached_loan_row(b, s->cached.metadata.matter_id);
         if (l != NULL && is_drafted_and_not_dropped(&s->cached)) l->is_sued = true;
     }
+    TRY(mark_drafts_left_out(b));
     b->has_stale = false;
     b->load_count++;
     return GZ_OK;
@@ -732,6 +759,7 @@ enum gz_err suit_list_cache_loan_row(struct suit_list_cache          *b,
     if (o.encrypted_entry.n == 0) return GZ_MISSING;
     TRY(list_summary_decrypt(b->bank, b->db, &o, out, &detail));
     json_object_del(*out, "lender");
+    (void)sheet_days_take(*out);
     return json_object_update(*out, detail) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
