@@ -201,7 +201,7 @@ const columns = computed<ExportColumn<RecoveryReportRow>[]>(() => [
       >，未计入任何期间。
     </p>
     <p v-if="seen.unknown_cash || seen.ledger_cash" class="note">
-      导入前各月的收回不详。台账收回是前后两份台账的累计收回之差，不含已登记的回款；“本年收回”中月份不详的只计入全年。
+      导入前和最近一份台账之后的收回不详。台账收回是前后两份台账的累计收回之差，不含已登记的回款；“本年收回”中月份不详的只计入全年。
     </p>
     <p v-if="report.unrated" class="note">
       {{ report.unrated }}

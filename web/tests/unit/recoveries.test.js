@@ -29,6 +29,7 @@ test('cash from before an import is unknown on the page and in the export', () =
     '1,000.00',
   )
   expect(formatRecoveryFigure({ ledger_cash: '5.00' }, 'all_principal')).toBe('不详')
+  expect(formatRecoveryFigure({ unknown_cash: 3 }, 'ledger_cash')).toBe('不详')
   expect(formatRecoveryFigure({}, 'all_cash')).toBe('0.00')
   const recovered = RESULTS.find(({ figure }) => figure === 'recovered')
   expect(formatColumnValue({ recovered: '0.00', unknown_cash: 1 }, recovered)).toBe('不详')

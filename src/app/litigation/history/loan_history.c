@@ -10,6 +10,7 @@
 #include "app/litigation/history/enforcement_measure.h"
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/operative_part_from_court.h"
+#include "app/litigation/history/unknown_cash.h"
 #include "app/litigation/history/docket_to_history_events.h"
 #include "app/litigation/history/manual_loan_events.h"
 #include "app/litigation/history/other_borrower.h"
@@ -398,6 +399,7 @@ static enum gz_err run_history_pass(const struct litigation_context *l, const st
     if (judgment_remainder_release_after_plan(h)) TRY(recalculate_remainder(f, *q, h));
     TRY(add_recovered_payments_to_history(f, q, a, h));
     suit_totals_add_to_history(f, h);
+    unknown_cash_add_to_history(f, a, h);
     TRY(enforcement_agreement_follow(f, h));
     TRY(enforcement_measure_expect_money(h));
     TRY(debt_stop_finish_history(h));

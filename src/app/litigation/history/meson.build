@@ -48,6 +48,7 @@ app_sources += files(
   'void_entries.c',
   'suit_recovered_payment.c',
   'suit_totals.c',
+  'unknown_cash.c',
   'unknown_days.c',
   'day_range.c',
   'omitted_delay.c',

@@ -75,49 +75,8 @@ static void read_totals_of_suit(const struct loan_facts *f, struct loan_history 
     suit->totals.ledger = ledger_cash_calculate(&in, &h->pool);
 }
 
-/* Returns the last day whose repayments are unknown, because sheets have brought the loan with its
- * balances alone. Otherwise returns 0. */
-static int32_t last_day_without_repayments(const struct loan_facts *f)
-{
-    int32_t imported_on = 0, balanced_on = 0;
-    for (size_t i = 0; i < f->rows.records_n; i++) {
-        const struct voucher_record *r = &f->rows.records[i];
-        struct date                  day;
-        if (!voucher_is_imported(r)) continue;
-        if (record_is_current_and_of_kind(f, r, "loan.repayment")) return 0;
-        if (imported_on == 0 && record_is_current_and_of_kind(f, r, "loan.drawdown"))
-            imported_on = day_of_import(r);
-        if (record_is_current_and_of_kind(f, r, "loan.balance") &&
-            date_decode(loan_field_value(f, r, "occurred_on"), &day) == GZ_OK &&
-            days_since_1970_or_zero(day) > balanced_on)
-            balanced_on = days_since_1970_or_zero(day);
-    }
-    if (imported_on == 0) return 0;
-    return balanced_on >= imported_on ? balanced_on : imported_on - 1;
-}
-
-/* Such payments are a remark that spans their days, from the first default on. Its code matches no
- * deadline. An imported suit tells of its own unknown cash. */
-static void add_unknown_unsued_cash(const struct loan_facts *f, struct loan_history *h)
-{
-    int32_t since = 0;
-    POOL_EACH(suit, h->suits)
-        if (suit_reference_is_imported(suit->reference)) return;
-    POOL_EACH(e, h->events) {
-        const int32_t day = loan_event_days_since_1970(e);
-        if (e->kind == EVENT_MISSED && (since == 0 || day < since)) since = day;
-    }
-    const int32_t until = since == 0 ? 0 : last_day_without_repayments(f);
-    if (since == 0 || until < since) return;
-    loan_event_list_add(&h->remarks, (struct loan_event){.kind = EVENT_PAID,
-                                                         .on = date_of_days(since),
-                                                         .code = BYTES_LIT("unknown_cash"),
-                                                         .until = date_of_days(until)});
-}
-
 void suit_totals_add_to_history(const struct loan_facts *f, struct loan_history *h)
 {
-    add_unknown_unsued_cash(f, h);
     POOL_EACH(suit, h->suits)
         if (suit->is_entered) read_totals_of_suit(f, h, suit);
 }

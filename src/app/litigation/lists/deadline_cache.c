@@ -495,7 +495,8 @@ enum gz_err deadline_cache_each_unsued(struct deadline_cache           *b,
     for (size_t i = 0; i < b->n; i++) {
         const struct cached_loan *h = b->loans[i];
         bool                      has_cash = h->history->unsued_receipts.n > 0;
-        POOL_EACH(remark, h->history->remarks) has_cash |= remark->kind == EVENT_PAID;
+        POOL_EACH(remark, h->history->remarks)
+            has_cash |= remark->kind == EVENT_PAID && remark->suit.n == 0;
         if (!has_cash || (who != NULL && !loan_branch_is_in_user_scope(who, &h->lent_by))) continue;
         const struct suit_in_history *empty = loan_history_suit_by_reference(h->history, "");
         TRY(visit(ctx, &(struct suit_report_figures_with_history){h->history, empty, &h->lent_by,

@@ -116,7 +116,7 @@ static void add_long_event_to_months(struct report_accumulator                 *
     const struct report_period charted = {{to.year - 1, 1, 1}, to};
     const int first = months_since_year_zero(x->period.from), last = months_since_year_zero(to);
     const unsigned span = 1u << SPAN_PERIOD;
-    for (int month = first; month <= last && month <= months_since_year_zero(e->on); month++)
+    for (int month = first; month <= last; month++)
         if (recovery_event_is_in_period(e, month_within(month, x->period)))
             accumulate_recovery_figures(f, span, &x->months[month - first + 1]);
     for (int i = 0, month = months_since_year_zero(charted.from); month <= last; i++, month++) {

@@ -72,7 +72,8 @@ static bool covers_year_until(struct report_period period, struct date day)
 }
 
 /* 本年收回 makes the whole year known, and also its months if it has nothing beyond them. */
-static bool has_unknown_cash(const struct suit_report_entry *s, struct report_period period)
+static bool has_cash_from_before_import(const struct suit_report_entry *s,
+                                        struct report_period            period)
 {
     const struct date until = s->ledger.unknown_until;
     int32_t           last = days_since_1970_or_zero(until);
@@ -82,9 +83,19 @@ static bool has_unknown_cash(const struct suit_report_entry *s, struct report_pe
             last = first_day_of_year(day) - 1;
     }
     if (last > days_since_1970_or_zero(period.to)) last = days_since_1970_or_zero(period.to);
-    const int32_t first =
-        s->reference[0] == 0 ? s->figures.filed_day : days_since_1970_or_zero(s->figures.filed_on);
-    return days_since_1970_or_zero(period.from) <= last && first <= last;
+    return until.year != 0 && days_since_1970_or_zero(period.from) <= last &&
+           days_since_1970_or_zero(s->figures.filed_on) <= last;
+}
+
+static bool has_unknown_cash(const struct suit_report_entry *s, struct report_period period)
+{
+    POOL_EACH(span, s->untold) {
+        const bool has_ended = span->to.year != 0 && days_since_1970_or_zero(span->to) <
+                                                         days_since_1970_or_zero(period.from);
+        if (!has_ended && days_since_1970_or_zero(span->from) <= days_since_1970_or_zero(period.to))
+            return true;
+    }
+    return has_cash_from_before_import(s, period);
 }
 
 bool recovery_event_is_in_period(const struct debt_recovery_event *e, struct report_period period)
@@ -227,7 +238,8 @@ static enum gz_err visit_suit_recovery_events(const struct recovery_event_visit_
         {RECOVERY_OF_TOTALS, .on = f->rated_from},
         {RECOVERY_OF_NEW_SUIT, .on = day_when_new_suit_changes_rate(f)},
         {RECOVERY_OF_DECISION, .on = f->decided_on},
-        {RECOVERY_OF_UNKNOWN_CASH, .on = x->suit->ledger.unknown_until}};
+        {RECOVERY_OF_UNKNOWN_CASH,
+         .on = x->suit->untold.n > 0 ? x->suit->untold.all->from : x->suit->ledger.unknown_until}};
     for (size_t i = 0; i < COUNT_OF(steps); i++)
         if (steps[i].on.year != 0) TRY(visit_recovery_event(x, steps[i]));
     POOL_EACH(r, x->suit->receipts)

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/history/unknown_cash.h"
 #include "app/litigation/history/unknown_days.h"
 
 void suit_report_snapshot_fini(struct suit_report_snapshot *s)
@@ -40,14 +41,14 @@ static struct report_group_key_and_name report_group_for_sub_branch(struct suit_
     return group;
 }
 
-/* The remark comes from suit_totals.c. Unsued cash begins with the first default, as a suit's does
- * with its filing. */
-static void copy_unknown_unsued_cash(const struct loan_history *h, struct suit_report_entry *s)
+static void copy_spans_of_unknown_cash(const struct loan_history *h, struct memory_pool *pool,
+                                       struct suit_report_entry *s)
 {
     POOL_EACH(remark, h->remarks) {
-        if (remark->kind != EVENT_PAID) continue;
-        s->figures.filed_day = loan_event_days_since_1970(remark);
-        s->ledger.unknown_until = remark->until;
+        if (remark->kind != EVENT_PAID || !bytes_equal_c_string(remark->suit, s->reference))
+            continue;
+        if (s->figures.is_open || !bytes_equal_c_string(remark->code, UNKNOWN_CASH_AWAITED))
+            POOL_APPEND(pool, s->untold, (&(struct report_period){remark->on, remark->until}));
     }
 }
 
@@ -75,7 +76,7 @@ static void copy_receipts_and_fee_payments(const struct suit_report_figures_with
     POOL_EACH(one, from->totals.ledger.year_rests)
         POOL_APPEND(&to->pool, s->ledger.year_rests, one);
     s->ledger.unknown_until = from->totals.ledger.unknown_until;
-    if (s->reference[0] == 0) copy_unknown_unsued_cash(m->history, s);
+    copy_spans_of_unknown_cash(m->history, &to->pool, s);
     s->written_off_on = from->totals.written_off_on;
 }
 

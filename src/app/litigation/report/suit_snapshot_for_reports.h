@@ -47,6 +47,10 @@ struct suit_report_entry {
     struct dated_sums       other_fees, refunds;
     struct debt_adjustments adjustments; /* copied with the payments */
     struct ledger_cash      ledger;      /* likewise */
+    struct {
+        struct report_period *all; /* `to` is absent if it has no end */
+        size_t                n;
+    } untold; /* likewise: the spans of history/unknown_cash.h */
     struct date             written_off_on;
     /* Set with the payments. Of a case's open loans, only one is in each count. */
     struct open_case_counts counts;

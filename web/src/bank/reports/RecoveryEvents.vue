@@ -67,7 +67,6 @@ const LISTS: EventListLayout[] = [
   {
     name: '收回不详的案件',
     countUnit: '件',
-    dateHeader: '不详至',
     openedByFigures: ['unknown_cash'],
     sumColumns: ['all_cash'],
   },
@@ -242,6 +241,7 @@ const COLUMNS: ExportColumn<EventOrTotalRow>[] = [
               caseStageLabel(row.progress)
             }}</StatusBadge>
           </td>
+          <td v-else />
           <td
             v-for="sum in withoutUnusedColumns(list.sumColumns, data.total)"
             :key="sum"

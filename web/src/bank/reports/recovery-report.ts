@@ -116,6 +116,7 @@ const WHOLE_CASH: RecoveryFigureKey[] = [
   'sued_cash',
   'unsued_cash',
   'written_off_cash',
+  'ledger_cash',
   'cash',
 ]
 /** Cash from before an import is unknown, and so is the split of what only a ledger shows. */

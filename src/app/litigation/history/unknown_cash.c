@@ -1,0 +1,179 @@
+#include "app/litigation/history/unknown_cash.h"
+
+#include "base/beijing.h"
+#include "document/imported_record.h"
+#include "litigation/suit_draft_state.h"
+
+#define UNTOLD "unknown_cash"
+#define NO_END INT32_MAX
+
+struct day_span {
+    int32_t first, last;
+};
+
+/* Its code matches no deadline. */
+static void add_span(struct loan_history *h, const char *suit, const char *code,
+                     struct day_span days)
+{
+    if (days.last < days.first) return;
+    struct loan_event remark = {.kind = EVENT_PAID,
+                                .on = date_of_days(days.first),
+                                .suit = bytes_str(suit),
+                                .code = bytes_str(code)};
+    if (days.last != NO_END) remark.until = date_of_days(days.last);
+    loan_event_list_add(&h->remarks, remark);
+}
+
+static int32_t later_of(int32_t a, int32_t b)
+{
+    return a > b ? a : b;
+}
+
+static int32_t day_of_import(const struct voucher_record *r)
+{
+    return days_since_1970_or_zero(date_in_beijing((struct time){.s = r->received_ms / 1000}));
+}
+
+static int32_t day_in(const struct loan_facts *f, const struct voucher_record *r, const char *field)
+{
+    struct date day;
+    return date_decode(loan_field_value(f, r, field), &day) == GZ_OK ? days_since_1970_or_zero(day)
+                                                                     : 0;
+}
+
+/* --- before a suit ---------------------------------------------------------------------------- */
+
+/* Returns the day of the first such event, or 0. */
+static int32_t first_day_of(const struct loan_history *h, loan_event_set kinds)
+{
+    int32_t first = 0;
+    POOL_EACH(e, h->events) {
+        const int32_t day = loan_event_days_since_1970(e);
+        if (loan_event_kind_is_in(e, kinds) && (first == 0 || day < first)) first = day;
+    }
+    return first;
+}
+
+static int32_t day_of_first_imported_note(const struct loan_facts *f)
+{
+    for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
+         r++)
+        if (voucher_is_imported(r) && record_is_current_and_of_kind(f, r, "loan.drawdown"))
+            return day_of_import(r);
+    return 0;
+}
+
+/* Only a balance that the repayments explain shows that none is missing. */
+static int32_t last_day_of_whole_history(const struct loan_note *n)
+{
+    return n->books == NULL && n->balance != NULL && n->payments_n > 0 ? n->balance->day : 0;
+}
+
+static bool has_reported_repayment(const struct loan_note *n)
+{
+    for (size_t i = 0; i < n->payments_n; i++)
+        if (!n->payments[i]->record->is_typed) return true;
+    return false;
+}
+
+static bool shows_nothing_owed(const struct loan_entry *balance)
+{
+    return balance != NULL && loan_entry_numeric_value(balance, LOAN_BALANCE) == 0 &&
+           loan_entry_numeric_value(balance, LOAN_BALANCE_INTEREST) == 0;
+}
+
+/* Nobody types an unsued loan's repayments, so they stay unknown until the next sheet. */
+static struct day_span untold_days_of_note(const struct loan_note *n, int32_t imported_on,
+                                           int32_t filed_on)
+{
+    const int32_t   balanced_on = n->balance == NULL ? 0 : n->balance->day;
+    struct day_span days = {last_day_of_whole_history(n) + 1, NO_END};
+    if (shows_nothing_owed(n->balance)) days.last = balanced_on;
+    else if (has_reported_repayment(n)) days.last = later_of(balanced_on, imported_on - 1);
+    else if (n->is_sold) days.last = n->sold_on;
+    else if (filed_on != 0) days.last = later_of(balanced_on, filed_on - 1);
+    return days;
+}
+
+/* An imported suit tells of its loan's cash. */
+static void add_unsued_spans(const struct loan_facts *f, const struct loan_calc_result *a,
+                             struct loan_history *h)
+{
+    const int32_t default_on = first_day_of(h, ON(MISSED));
+    POOL_EACH(suit, h->suits)
+        if (suit_reference_is_imported(suit->reference)) return;
+    const int32_t imported_on = default_on == 0 ? 0 : day_of_first_imported_note(f);
+    for (size_t i = 0; imported_on != 0 && i < a->notes_n; i++) {
+        struct day_span days =
+            untold_days_of_note(&a->notes[i], imported_on, first_day_of(h, ON(FILED)));
+        days.first = later_of(days.first, default_on);
+        add_span(h, "", UNTOLD, days);
+    }
+}
+
+/* --- an imported suit ------------------------------------------------------------------------- */
+
+struct sheets_of_suit {
+    int32_t         imported_on, last_imported_on; /* the first sheet, and the latest one */
+    struct day_span days;                          /* to which the sheets count */
+    int32_t         first_total_on, typed_total_on;
+};
+
+static void note_sheet(struct sheets_of_suit *s, const struct voucher_record *r, int32_t day)
+{
+    if (day == 0) return;
+    if (s->days.first == 0) s->days.first = day;
+    if (day <= s->days.last) return;
+    s->days.last = day;
+    s->last_imported_on = day_of_import(r);
+}
+
+static struct sheets_of_suit read_sheets(const struct loan_facts *f, const char *suit)
+{
+    struct sheets_of_suit s = {0};
+    for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
+         r++) {
+        if (!bytes_equal_c_string(loan_field_value(f, r, "suit"), suit)) continue;
+        const int32_t total_on =
+            record_is_current_and_of_kind(f, r, TOTALS_KIND)
+                ? later_of(day_in(f, r, "recovered_until"), day_in(f, r, "in_year_until"))
+                : 0;
+        if (!voucher_is_imported(r)) {
+            s.typed_total_on = later_of(s.typed_total_on, total_on);
+            continue;
+        }
+        if (s.imported_on == 0) s.imported_on = day_of_import(r);
+        if (s.first_total_on == 0) s.first_total_on = total_on;
+        const bool is_balance = bytes_equal_c_string(loan_field_value(f, r, "event"), "balance");
+        note_sheet(&s, r, is_balance ? day_in(f, r, "day") : total_on);
+    }
+    return s;
+}
+
+/* After a sole sheet, staff record the payments here. A second one shows that the bank goes on
+ * keeping them in its ledger, until staff type a later total. */
+static int32_t last_awaited_day(const struct sheets_of_suit *s)
+{
+    if (s->typed_total_on > s->days.last) return s->typed_total_on;
+    return s->days.first < s->days.last ? NO_END : s->last_imported_on - 1;
+}
+
+static void add_spans_of_suit(const struct loan_facts *f, struct loan_history *h, const char *suit)
+{
+    const struct sheets_of_suit s = read_sheets(f, suit);
+    if (s.days.last == 0) return;
+    if (s.first_total_on != s.days.first && s.days.first < s.days.last)
+        add_span(h, suit, UNTOLD,
+                 (struct day_span){s.imported_on,
+                                   s.first_total_on != 0 ? s.first_total_on : s.days.last});
+    const int32_t first = s.first_total_on != 0 ? s.days.last + 1 : s.imported_on;
+    add_span(h, suit, UNKNOWN_CASH_AWAITED, (struct day_span){first, last_awaited_day(&s)});
+}
+
+void unknown_cash_add_to_history(const struct loan_facts *f, const struct loan_calc_result *a,
+                                 struct loan_history *h)
+{
+    add_unsued_spans(f, a, h);
+    POOL_EACH(suit, h->suits)
+        if (suit->is_entered) add_spans_of_suit(f, h, suit->reference);
+}

@@ -1,0 +1,11 @@
+/* The days for which sheets leave a loan's cash untold, apart from those before a suit's first
+ * sheet (ledger_cash.h). Each span is a remark of the kind EVENT_PAID, from `on` to `until`. It has
+ * no end if `until` is absent, and concerns the unsued cash if it names no suit. */
+#pragma once
+#include "app/litigation/history/loan_history.h"
+
+/* The code of a span that follows a suit's last sheet. It counts only while the suit is open. */
+#define UNKNOWN_CASH_AWAITED "awaited_cash"
+
+void unknown_cash_add_to_history(const struct loan_facts *f, const struct loan_calc_result *a,
+                                 struct loan_history *h);
