@@ -48,7 +48,7 @@ struct suit_stage_wording suit_stage_wording(enum suit_stage stage);
 /* Labels that replace the stage's: money is on its way, or delay interest is reserved. */
 #define DETAIL_AWAITING_MONEY_WORDS "执行完毕，款项待到账"
 #define DETAIL_FEE_SENT_WORDS       "已付待到账"
-#define DETAIL_RESERVED_WORDS       "已清偿，加倍利息未核算"
+#define DETAIL_RESERVED_WORDS       "已清偿，部分利息未核算"
 enum suit_substage { DETAIL_NONE, DETAIL_AWAITING_MONEY, DETAIL_FEE_SENT, DETAIL_RESERVED };
 enum { STAGE_DETAILS_N = DETAIL_RESERVED + 1 };
 /* The code is NULL for DETAIL_NONE, and the colour is NULL if the stage's own holds. */

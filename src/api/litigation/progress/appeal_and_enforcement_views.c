@@ -276,10 +276,10 @@ void post_judgment_fill_enforcement_stage(const struct post_judgment_context *o,
         post_judgment_stage_add_labelled_row(stage, "执行案号", json_string(number));
     if (debt->is_paid && !loan_event_has_choice_value(step, ENFORCEMENT_END_PAID) &&
         omitted_delay_exists(debt->suit, &debt->calculated)) {
-        post_judgment_stage_set_status(stage, "warn", "已清偿，加倍利息未核算", NULL);
+        post_judgment_stage_set_status(stage, "warn", DETAIL_RESERVED_WORDS, NULL);
         post_judgment_stage_add_text(
-            stage,
-            json_string("结案或解除查封之前，请核定含加倍利息的余额；没有或不再主张的填 0。"));
+            stage, json_sprintf("结案或解除查封之前，请核定含%s的余额；没有或不再主张的填 0。",
+                                omitted_delay_name(debt->suit, &debt->calculated)));
         return;
     }
     if (debt->is_paid) {

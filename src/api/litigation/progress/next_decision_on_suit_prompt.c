@@ -169,8 +169,10 @@ static json_t *prompt_for_outlook_json(const struct loan_deadlines  *loan,
     if (stage == STAGE_PAID &&
         loan_debt_on_day(loan->history, scope, loan->today, &debt) == GZ_OK &&
         omitted_delay_exists(suit, &debt))
-        return json_pack("{s:s, s:s, s:b}", "title", "已计入的欠款已付清，加倍利息未核算", "says",
-                         "请核定含加倍利息的余额；没有或不再主张的填 0。", "is_waiting", true);
+        return json_pack("{s:s++, s:s++, s:b}", "title", "已计入的欠款已付清，",
+                         omitted_delay_name(suit, &debt), "未核算", "says", "请核定含",
+                         omitted_delay_name(suit, &debt), "的余额；没有或不再主张的填 0。",
+                         "is_waiting", true);
     return json_pack("{s:s, s:s, s:b}", "title", outlooks[stage].title, "says",
                      outlooks[stage].message, "is_waiting", true);
 }

@@ -52,6 +52,12 @@ bool omitted_delay_exists(const struct suit_in_history *suit, const struct loan_
     return omitted_delay_is_statutory(suit, d) || omitted_delay_lacks_rate(suit);
 }
 
+const char *omitted_delay_name(const struct suit_in_history *suit, const struct loan_debt *d)
+{
+    if (!omitted_delay_lacks_rate(suit)) return "加倍利息";
+    return omitted_delay_is_statutory(suit, d) ? "后续利息和加倍利息" : "后续利息";
+}
+
 static enum gz_err name_interest_without_rate(const struct confirmed_balance *b, struct buf *out)
 {
     return buf_add_all(out, date_in_chinese(date_of_days(b->restart.day)).text, "起的",

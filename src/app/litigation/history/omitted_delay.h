@@ -8,6 +8,8 @@
 bool omitted_delay_exists(const struct suit_in_history *suit, const struct loan_debt *d);
 bool omitted_delay_is_statutory(const struct suit_in_history *suit, const struct loan_debt *d);
 bool omitted_delay_lacks_rate(const struct suit_in_history *suit);
+/* Returns what to call the interest that is left out: 加倍利息, 后续利息 or both. */
+const char *omitted_delay_name(const struct suit_in_history *suit, const struct loan_debt *d);
 /* Returns the last day whose delay interest is left out. It is absent if there is no such day, or
  * if none of that interest is counted yet. */
 struct date omitted_delay_last_day(const struct suit_in_history *suit, const struct loan_debt *d);

@@ -229,6 +229,8 @@ static const char *ask_for_justification(const struct loan_data_for_letters *loa
 static const char *why_paid_judgment_needs_no_letter(const struct loan_history *h, const char *suit,
                                                      const struct loan_debt *d)
 {
+    if (omitted_delay_lacks_rate(loan_history_suit_by_reference(h, suit)))
+        return "已计入的欠款已付清，后续利息未核算：如需催收，请先核定含后续利息的余额";
     return omitted_delay_exists(loan_history_suit_by_reference(h, suit), d)
                ? "已计入的欠款已付清，加倍利息未核算：如需催收，请先核定含加倍利息的余额"
                : "按裁判文书已无欠款，无需起草通知";

@@ -535,7 +535,7 @@ static void a_paid_balance_does_not_settle_the_delay_interest_that_it_left_blank
     record_repayment(d.sued.loan, "2025-06-21", "50000.00", "70.00", "");
     assert_int_equal(payment_shown_to_borrower(&d).kind, PAY_UNKNOWN);
     assert_false(is_payoff_shown_to_borrower(&d));
-    assert_true(page_shows(&d, "已清偿，加倍利息未核算") && is_reserved_in_list(&d));
+    assert_true(page_shows(&d, "已清偿，部分利息未核算") && is_reserved_in_list(&d));
     assert_false(page_shows(&d, "无需申请") || letter_says(&d, NOTICE_ROW_LETTER, "已无欠款"));
     assert_false(is_badge_green(&d));
     confirm_balance(&d, ZERO_DELAY);
