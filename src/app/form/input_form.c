@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/form/court_hour.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "document/font.h"
@@ -198,7 +199,8 @@ static enum gz_err parse_time_of_day_field(struct form_value *v)
     if (count_digits(t) != 2 || t[2] != ':' || count_digits(t + 3) != 2 || t[5] != 0 ||
         strcmp(t, "24") > 0 || t[3] > '5')
         return form_reject_value(v, "格式应为 09:00");
-    return form_set_value(v, json_string(t));
+    if (t != padded) return form_set_value(v, json_string(t));
+    return form_set_value(v, json_sprintf("%02d%s", court_hour_of_clock(t[1] - '0'), t + 2));
 }
 
 /* Rejects a comma or space before fewer than three digits, since it may be meant as the decimal

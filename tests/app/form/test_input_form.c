@@ -39,6 +39,8 @@ static void each_type_takes_what_people_type(void **state)
                  {TYPED_ANY_DAY, "2026-02-30", NULL},
                  {TYPED_ANY_DAY, "1989-12-31", NULL},
                  {TYPED_HOUR, "２３：５９", "23:59"},
+                 {TYPED_HOUR, "2:30", "14:30"},
+                 {TYPED_HOUR, "7:30", "07:30"},
                  {TYPED_HOUR, "24:00", NULL},
                  {TYPED_HOUR, "09:60", NULL},
                  {TYPED_WHOLE, "０３６", "36"},

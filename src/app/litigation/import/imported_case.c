@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/form/court_hour.h"
 #include "base/ascii.h"
 #include "base/check_digit.h"
 #include "base/folded_number.h"
@@ -298,7 +299,7 @@ static void decode_ruling(struct imported_case *c)
  * spreadsheet writes midnight for a day without a time. */
 static const char *find_hour(struct memory_pool *pool, const char *text)
 {
-    enum { NOON = 12, HOURS = 24, MINUTES = 60 };
+    enum { HOURS = 24, MINUTES = 60 };
     static const char *const marks[] = {":", "：", "点", "时"};
     char                     hour[sizeof "09:00"];
     for (struct bytes rest = bytes_str(text); rest.n > 0;) {
@@ -312,7 +313,7 @@ static const char *find_hour(struct memory_pool *pool, const char *text)
             rest = bytes_slice(rest, strlen(marks[i]), rest.n);
             if (ascii_take_digits(&rest, 2, &m) == 0)
                 m = bytes_starts(rest, BYTES_LIT("半")) ? MINUTES / 2 : 0;
-            if (h < NOON && CONTAINS(text, "下午", "PM")) h += NOON;
+            h = court_hour_of_clock(h);
             if (h <= 0 || h >= HOURS || m < 0 || m >= MINUTES) return "";
             (void)snprintf(hour, sizeof hour, "%02d:%02d", h, m);
             return pool_copy_string(pool, bytes_str(hour));
