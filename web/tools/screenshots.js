@@ -165,7 +165,7 @@ const takeImports = async () => {
   await officer.locator('main select').first().waitFor()
   for (const box of await officer.locator('main input[type=checkbox]').all()) await box.check()
   await officer.locator('main .next button').click()
-  await take('case-import', officer, [CASE_NUMBER])
+  await take('case-import', officer, [/TZ-\d+/])
 }
 
 const takeDrafting = async (filed, returned) => {
