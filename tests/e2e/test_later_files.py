@@ -175,6 +175,21 @@ def check_extensions(bank):
           "约定期限：2025年6月10日起至2026年6月10日止" in text
           and "原定于2026年6月10日到期，后展期至2026年9月10日" in text
           and "extended" in [one["code"] for one in drafted["findings"]], (text, drafted))
+    check_draft_left_out(bank, drafted["reference"], stated)
+
+
+def check_draft_left_out(bank, reference, row):
+    """Other loans of the sub-branch have come with a later balance."""
+    def marks():
+        bank.chain.wait_for_jobs()
+        queue = bank.reviewer.must_send("reviews")
+        return next(one["marks"] for one in queue["close"]["rows"] + queue["usual"]["rows"]
+                    if one["reference"] == reference)
+
+    check("a draft whose loan a later file lacks needs a close review", "left_out" in marks())
+    bank.carry_out({"贷款": [row | {"余额基准日": "2026-10-31", "欠罚息": "780"}]})
+    bank.carry_out({"贷款": [loan("HT-9", 经办支行="", 余额基准日="2026-11-30")]})
+    check("until its balance comes, whatever other sub-branches send", "left_out" not in marks())
 
 
 def check_corrected_number(bank):
@@ -202,13 +217,16 @@ def check_course_of_cases(bank):
             case(2, PENDING, 开庭日期="2026-12-02"),
             case(3, PENDING, **tomorrow, 结案方式="撤诉"),
             case(4, PENDING, 结案方式="驳回起诉", 裁判日="2026-12-28"),
-            case(5, PENDING, **tomorrow, 开庭时间="下午2点半")]
+            case(5, PENDING, **tomorrow, 开庭时间="下午2点半"),
+            case(7, PENDING, **tomorrow, 开庭时间="2:30"),
+            case(8, PENDING, **tomorrow, 开庭时间="上午9:30至下午")]
     bank.carry_out({"案件台账": rows})
     suits = bank.suits
     check("a coming hearing is a deadline, unless the suit has ended",
           [hearings(n) for n in (1, 2, 3, 5)]
           == [[("2026-12-31", "09:00")], [], [], [("2026-12-31", "14:30")]],
           [hearings(n) for n in (1, 2, 3, 5)])
+    check("no court sits at night", [hearings(n)[0][1] for n in (7, 8)] == ["14:30", "09:30"])
     check("a withdrawal and a dismissal end the suit, and the ruling can be appealed",
           "裁定准许撤诉" in page(3) and not bank.deadlines("AJ-3", "trial")
           and bank.deadlines("AJ-1", "trial") and bank.deadlines("AJ-4", "refusal"), page(3))
@@ -268,7 +286,8 @@ def check_ledger_of_judged_cases(bank):
           and months["2026-11"]["sued_cash"] == "9000.00" and year["is_month_unknown"][21]
           and not year["is_month_unknown"][11], year)
     check("the year's column counts for the whole year alone",
-          cash(year["total"]) == cash(year["year_so_far"]) == ["28000.00", "20000.00", others + 3]
+          cash(year["total"]) == cash(year["year_so_far"]) == ["28000.00", "20000.00", others + 4]
+          and cash(report("2026-01-01", "2026-11-30")["total"])[2] == others + 3
           and cash(report("2026-02-01", "2026-12-30")["total"]) == ["8000.00", None, others + 4],
           year)
     listed = bank.reviewer.must_send(

@@ -1,5 +1,6 @@
 #!/usr/bin/python3
 """A gap in a sheet refuses no row, and stops only what depends on it. All people are invented."""
+import re
 import tempfile
 from datetime import date, timedelta
 
@@ -153,6 +154,40 @@ def check_cash(desk):
     check("and an older file does not take it back", late["verdict"] == "equal", late)
 
 
+def check_unknown_months(desk):
+    def unknown(contract):
+        """The months are those of this year, and January of the next."""
+        def has(key):
+            return contract in str(desk.reviewer.must_send(
+                "reports/recoveries/events?from=2026-01-01&to=2027-01-31&figure=unknown_cash"
+                f"&by=month&key={key}"))
+        return [n for n in range(1, 14) if has(f"2026-{n:02}" if n < 13 else "2027-01")]
+
+    def ledger(contract, day, total, **cells):
+        return {"合同编号": contract, "借款人": "石青禾", "起诉日": "2026-06-05", "余额基准日": day,
+                "本金": "9000", "累计收回": total} | cells
+
+    explained = loan("M-WHOLE", 罚息上浮幅度="50%", 是否计收复利="不计收", 余额基准日="2026-06-30",
+                     本金余额="200000", 欠息="13560", 欠罚息="4680")
+    desk.carry_out(desk.upload([loan("M-PART"), explained], [
+        {"合同编号": no, "还款日期": "2026-04-14", "还息金额": "1000"}
+        for no in ("M-PART", "M-WHOLE")]))
+    desk.carry_out(desk.upload([
+        ledger(no, "2026-07-31", total)
+        for no, total in (("M-ONCE", "0"), ("M-TWICE", "100"), ("M-BARE", ""))]))
+    desk.carry_out(desk.upload([ledger("M-TWICE", "2026-09-30", "100"),
+                                ledger("M-BARE", "2026-09-30", "", 本金="8000")]))
+    until(lambda: desk.suit("M-BARE")["owed"]["total"] == "8000.00")
+    until(lambda: not desk.reviewer.must_send("reports/recoveries").get("left"))
+    for name, contract, months in (
+            ("one repayment makes no month known", "M-PART", range(4, 14)),
+            ("repayments that explain a balance do, up to its day", "M-WHOLE", range(7, 14)),
+            ("the months between a sheet and its import are unknown", "M-ONCE", range(8, 13)),
+            ("and all after the last of several", "M-TWICE", [6, 7, 10, 11, 12, 13]),
+            ("balances without totals tell no cash", "M-BARE", range(6, 14))):
+        check(name, unknown(contract) == list(months), unknown(contract))
+
+
 def check_extensions(desk):
     def guarantee(contract):
         found = desk.officer.must_send("loans/find", {"text": contract})["loans"][0]["id"]
@@ -177,6 +212,18 @@ def check_extensions(desk):
     ends = [guarantee(no)[0] for no in ("EXT-1", "EXT-2")]
     check("a later file supplies it, and so does an older one that comes late",
           ends == ["2027-01-14"] * 2 and "要素不全" not in str(items), (ends, items))
+    undated = [row("EXT-3", 是否展期="是", 放款日="", 合同签订日="2025-04-10"),
+               row("EXT-4", 是否展期="是", 放款日="")]
+    desk.carry_out(desk.upload(undated))
+    ends = [guarantee(no) for no in ("EXT-3", "EXT-4")]
+    check("without the drawdown's day, the earliest possible day counts",
+          ends == [("2025-10-10", "doubtful"), ("1990-07-01", "doubtful")], ends)
+    again = items_of(desk.upload(undated))
+    check("which a second upload keeps", {one["verdict"] for one in again.values()} == {"equal"},
+          again)
+    desk.carry_out(desk.upload([row("EXT-3", 原到期日="2026-07-14"), row("EXT-4")]))
+    ends = [guarantee(no)[0] for no in ("EXT-3", "EXT-4")]
+    check("and later days replace", ends == ["2027-01-14", "2025-10-15"], ends)
 
 
 def loan(contract, **cells):
@@ -199,6 +246,9 @@ def check_loans(desk):
           unrated.get("debt_today") == "157875.00" and unrated["stops"], unrated)
     one = desk.upload(rows)
     check("the page asks whether the interest is complete", "欠息是否完整" in one.questions())
+    check("and warns that the draft needs a penalty rate",
+          "才能起草" in one.questions()["罚息上浮幅度"]["if_unknown"]
+          and "罚息" in str(items["G0"]["stops"]), items["G0"])
     again = items_of(one)
     check("the same gaps change nothing", {one["verdict"] for one in again.values()} == {"equal"},
           [one for one in again.values() if one["verdict"] != "equal"])
@@ -232,6 +282,109 @@ def check_reversals(desk):
           later["R2"]["debt_today"] == items["R1"]["debt_today"], later)
 
 
+def check_files_of_payments(desk):
+    """Each loan gets its files one after another. A row is a day in December, a sum and a number.
+    It must end up owing as much as the loan that has only the payments that remain."""
+    paid, numbered, undone = (2, "310", ""), (2, "310", "7"), (3, "-310", "")
+    stories = {
+        "ZERO": (0, []), "ONE": (1, [[paid]]), "TWO": (2, [[paid, paid]]),
+        "LOST-NUMBER": (0, [[numbered], [paid, undone]]),
+        "NEW-NUMBER": (0, [[paid, undone], [numbered]]),
+        "NEW-NUMBERS": (1, [[paid, undone], [numbered, (3, "-310", "8"), (2, "310", "9")]]),
+        "ALONE": (0, [[numbered], [undone]]), "ALONE-BARE": (0, [[paid], [undone]]),
+        "OWN-NUMBER": (0, [[numbered], [(3, "-310", "7")]]),
+        "ONE-OF-TWO": (1, [[paid, paid], [undone], [paid, paid, undone]]),
+        "BOTH": (0, [[paid, paid], [undone], [(4, "-310", "")]]),
+        "REBOOKED": (1, [[paid, (2, "-310", "")], [paid, (2, "-310", ""), paid]]),
+        "OLD-FILE": (0, [[numbered, undone], [paid]]),
+        "GROWING": (2, [[paid], [paid, paid], [numbered]])}
+    desk.carry_out(desk.upload([loan(no, 罚息上浮幅度="50%") for no in stories]))
+    for n in range(3):
+        rows = [{"合同编号": no, "还款日期": f"2026-12-0{day}", "还款金额": total, "流水号": number}
+                for no, (_, files) in stories.items() for file in files[n:n + 1]
+                for day, total, number in file]
+        desk.carry_out(desk.upload(rows))
+        again = items_of(desk.upload(rows))
+        check("the same payments change nothing",
+              {one["verdict"] for one in again.values()} == {"equal"},
+              [one for one in again.values() if one["verdict"] != "equal"])
+    items = items_of(desk.upload([loan(no, 罚息上浮幅度="50%") for no in stories]))
+    owed = [items[no]["debt_today"] for no in ("ZERO", "ONE", "TWO")]
+    assert len(set(owed)) == 3, owed
+    for no, (left, _) in stories.items():
+        check(f"{no} has {left} payments", items[no]["debt_today"] == owed[left]
+              and "冲正" not in str(items[no]["stops"]), items[no])
+    twice = {"合同编号": "ALONE", "还款日期": "2026-12-09", "还款金额": "-310"}
+    item = items_of(desk.upload([twice]))
+    check("a payment is reversed only once", "找不到所冲正" in str(item["ALONE"]["faults"]), item)
+
+
+def check_sums(desk):
+    def row(n, inside, outside):
+        cells = loan(f"S{n}", 表内欠息=inside, **{"表外欠息（万元）": outside})
+        del cells["欠息"]
+        return cells
+
+    cells = [("100", "0.5"), ("", "0.5"), ("100", "/"), ("1.2万", "无"), ("100", "不详"),
+             ("100", "-0.005"), ("/", "")]
+    items = items_of(desk.upload([row(n, *two) for n, two in enumerate(cells)]))
+    sums = [one.get("bank_balance") for one in items.values()]
+    check("each addend has its own unit, and an unknown one gives no sum",
+          sums == ["155100.00", "155000.00", "150100.00", "162000.00", None, None, "150000.00"]
+          and "欠息" in str(items["S6"]["notices"]), items)
+
+
+def check_answers(desk):
+    def answered(row, **answers):
+        one = desk.upload([row])
+        sheet = one.survey["sheets"][0]
+        fields = next(kind for kind in one.survey["kinds"] if kind["value"] == sheet["kind"])
+        keys = {field["label"]: field["value"] for field in fields["fields"]}
+        for label, value in answers.items():
+            if label not in one.questions():
+                one.survey["sheets"][0]["questions"].append({"field": keys[label], "label": label})
+            one.answer(label, value)
+        return one
+
+    def remembered(row, **answers):
+        desk.carry_out(answered(row, **answers))
+        return {label for label, one in desk.upload([row]).questions().items() if one.get("value")}
+
+    row = loan("K1", 逾期天数="230.0")
+    del row["借款人证件号码"], row["年利率"]
+    for label, value, is_refused in (
+            ("借款人证件号码", NUMBERS["岑望舒"], True), ("罚息上浮幅度", "1.5", True),
+            ("罚息上浮幅度", "5%", False), ("罚息上浮幅度", "50", False)):
+        asked = answered(row, **{label: value}).questions()[label]
+        check(f"the answer {value} is refused: {is_refused}", ("fault" in asked) == is_refused)
+    kept = remembered(row, 年利率="7.2%", 是否展期="否", 欠罚息="0")
+    kept |= remembered({"还款日期": "2026-12-02", "还款金额": "5", "还款类型": "还款"},
+                       合同编号="K1")
+    check("only the terms of a product are remembered for the next file", kept == {"年利率"}, kept)
+    found = desk.officer.must_send("loans/find", {"text": "K1"})["loans"][0]["id"]
+    note = next(one for one in desk.officer.must_send(f"loans/{found}/records")["records"]
+                if one["kind"] == "loan.drawdown")
+    desk.officer.must_send(f"loans/{found}/events", {
+        "act": "correct", "record": note["id"], "field": "rate", "value": "6", "reason": "原件"})
+    item = items_of(desk.upload([row | {"余额基准日": str(DAY + timedelta(9))}]))["K1"]
+    check("one rate for the whole file does not undo a correction by staff",
+          "调为" not in str(item["changes"]) and "不覆盖" in str(item["changes"]), item)
+
+
+def check_paid_without_rate(desk):
+    desk.carry_out(desk.upload([case(20, "NO-RATE", 年利率=""), case(
+        21, "ENDED", 年利率="", 加倍利息="", 此后的加倍利息="", 执行结果="执行完毕",
+        本金="0", 利息="0")]))
+    desk.officer.must_send(f"suits/{desk.suit('NO-RATE')['reference']}/judged", {
+        "act": "transfer", "on": str(TODAY), "amount": "100600", "way": "法院执行款"})
+    until(lambda: desk.suit("NO-RATE")["progress"]["code"] == "paid")
+    said = [str([desk.suit(no), desk.page(no, "judged"), desk.page(no, "days")])
+            for no in ("NO-RATE", "ENDED")]
+    check("a paid case without a rate lacks interest, and no delay interest",
+          "利息未核算" in said[0] and "未核算" not in said[1]
+          and not re.search("加倍利息未核算|含加倍利息的余额", said[0]), said)
+
+
 def main():
     with tempfile.TemporaryDirectory() as place, Alone(place) as bank:
         bank.start()
@@ -242,6 +395,11 @@ def main():
         check_extensions(desk)
         check_loans(desk)
         check_reversals(desk)
+        check_files_of_payments(desk)
+        check_sums(desk)
+        check_answers(desk)
+        check_paid_without_rate(desk)
+        check_unknown_months(desk)
     check.finish()
 
 

@@ -57,7 +57,7 @@ static bool lacks_terms(const struct loan_note *n)
     return false;
 }
 
-/* An import stores the drawdown's day for an extension whose first maturity is unknown. */
+/* An import stores the earliest possible day for an extension's unknown first maturity. */
 static bool lacks_first_maturity(const struct loan_note *n)
 {
     return loan_note_first_maturity(n) <= n->drawn_on &&

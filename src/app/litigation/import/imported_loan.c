@@ -46,14 +46,16 @@ static bool is_before(struct date a, struct date b)
     return a.year != 0 && b.year != 0 && date_to_days(a) < date_to_days(b);
 }
 
-/* Returns the one number in a text such as 每月21日 or 第3期, or -1. */
+/* Returns the one number in a text such as 每月21日, 第3期 or 90.0, or -1. */
 static int only_number_in(const char *cell)
 {
     enum { DIGITS_MAX = 4 };
     struct bytes text = bytes_str(cell + strcspn(cell, "0123456789"));
     int          number;
     if (ascii_take_digits(&text, DIGITS_MAX, &number) == 0) return -1;
-    return strpbrk((const char *)text.p, "0123456789") == NULL ? number : -1;
+    const char *rest = (const char *)text.p;
+    if (rest[0] == '.') rest += 1 + strspn(rest + 1, "0");
+    return strpbrk(rest, "0123456789") == NULL ? number : -1;
 }
 
 struct note_row {
@@ -397,8 +399,11 @@ static void read_repayment(struct imported_loan *loan, struct import_place at)
     if (total < 0 && !at.row->is_wrong) FAULT(REPAID_TOTAL, "未填写：请填写总额，或本金和利息");
     if (total < parts) FAULT(REPAID_TOTAL, "少于本行各项之和：请核对");
     if (is_before(loan->today, day_in(at, REPAID_DAY))) FAULT(REPAID_DAY, "晚于今日：请核对");
+    if (repayment_reversal_is_mixed(at.row))
+        FAULT(REPAID_TOTAL, "金额有正有负：请把冲正和还款分两行填写");
     if (total <= 0) return;
-    const char *title = imported_entry_format(loan->item, "%s 的还款", TEXT(REPAID_DAY));
+    const char            *title = imported_entry_format(loan->item, "%s 的%s", TEXT(REPAID_DAY),
+                                              repayment_reversal_is_row(at.row) ? "冲正" : "还款");
     struct imported_entry *e =
         imported_entry_add(&loan->repayments, (struct imported_entry){"loan.repayment", title,
                                                                       loan->item, .place = at});
@@ -475,7 +480,6 @@ enum gz_err imported_loan_read(struct imported_loan *loan)
         has_wrong_row |= at->row->is_wrong;
     }
     equal_balances_refuse_unconfirmed(loan->item);
-    if (!has_wrong_row) repayment_reversal_pair_all(loan);
     TRY(pool_check_for_failed_allocation(&loan->item->pool));
     if (has_wrong_row) return GZ_OK;
     if (rows.n > 0 && loan->parties.n > 0) complete_contract(loan, rows);

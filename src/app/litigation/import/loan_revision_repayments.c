@@ -6,6 +6,7 @@
 #include "app/litigation/import/import_sheet.h"
 #include "app/litigation/import/loan_column.h"
 #include "app/litigation/import/loan_revision.h"
+#include "app/litigation/import/repayment_reversal.h"
 #include "app/loan/loan_claim_calculation.h"
 #include "document/imported_record.h"
 
@@ -14,17 +15,6 @@
 
 static const char *const parts[] = {"principal", "interest", "penalty", "compound", "unsplit"};
 enum { STATED_PARTS = COUNT_OF(parts) - 1 };
-
-struct repayment_pair {
-    struct imported_entry       *row;
-    int64_t                      total;
-    const struct voucher_record *stored;
-};
-struct repayment_pairs {
-    struct repayment_pair *all;
-    size_t                 n;
-    const char            *first_day, *last_day;
-};
 
 /* --- sums ------------------------------------------------------------------------------------- */
 
@@ -80,11 +70,16 @@ enum payment_likeness {
 };
 
 /* A sheet speaks only for the days that it covers. An earlier equal instalment is another one. */
-static bool is_covered(const struct loan_revision *r, const struct repayment_pairs *pairs,
-                       const struct voucher_record *s)
+static bool is_covered(const struct loan_revision *r, const struct voucher_record *s)
 {
     const char *day = loan_revision_text(r, s, "occurred_on");
-    return strcmp(pairs->first_day, day) <= 0 && strcmp(day, pairs->last_day) <= 0;
+    bool        has_earlier = false, has_later = false;
+    POOL_EACH(e, r->loan->repayments) {
+        const int order = strcmp(TEXT(*e, "occurred_on"), day);
+        has_earlier |= order <= 0;
+        has_later |= order >= 0;
+    }
+    return has_earlier && has_later;
 }
 
 static bool has_sum(const struct loan_revision *r, const struct voucher_record *s, int64_t total)
@@ -97,11 +92,10 @@ static bool is_alike(const struct loan_revision *r, const struct repayment_pair 
                      const struct voucher_record *s, enum payment_likeness likeness)
 {
     const char *number = TEXT(p->row, "transaction_no"), *day = TEXT(p->row, "occurred_on");
-    const bool  is_reversal = TEXT(p->row, "reverses")[0] != 0;
+    const bool  is_reversal = repayment_reversal_is_row(p->row->place.row);
     if (is_reversal != (loan_field_value(r->stored, s, "reverses").n > 0)) return false;
     const bool has_number = loan_revision_has_or_had(r, s, "transaction_no", number);
-    const bool are_both_numbered =
-        number[0] != 0 && loan_field_value(r->stored, s, "transaction_no").n > 0;
+    const bool are_both_numbered = number[0] != 0 && repayment_reversal_has_real_number(r, s);
     if (likeness == SAME_DAY_AND_SUM ? are_both_numbered : !has_number) return false;
     if (likeness != SAME_NUMBER_AND_SUM && !loan_revision_has_or_had(r, s, "occurred_on", day))
         return false;
@@ -204,24 +198,28 @@ static void list_rows(struct loan_revision *r, struct repayment_pairs *pairs)
         if (strcmp(day, note->lent_on) < 0)
             import_sheet_fault((*e)->place.sheet, (*e)->place.row, REPAID_DAY,
                                "早于放款日：请核对日期和借据编号");
-        if (pairs->n == 0 || strcmp(day, pairs->first_day) < 0) pairs->first_day = day;
-        if (pairs->n == 0 || strcmp(day, pairs->last_day) > 0) pairs->last_day = day;
-        POOL_APPEND(&r->item->pool, *pairs, (&(struct repayment_pair){*e, total_of_row(*e), NULL}));
+        POOL_APPEND(&r->item->pool, *pairs,
+                    (&(struct repayment_pair){*e, .total = total_of_row(*e)}));
     }
 }
 
 enum gz_err loan_revision_of_repayments(struct loan_revision *r)
 {
-    struct repayment_pairs pairs = {.first_day = "", .last_day = ""};
+    struct repayment_pairs pairs = {0};
     list_rows(r, &pairs);
     if (pairs.n == 0) return GZ_OK;
     TRY(pass_over_superseded_payments(r));
     for (enum payment_likeness likeness = 0; likeness < PAYMENT_LIKENESSES; likeness++)
         POOL_EACH(p, pairs)
             if (p->stored == NULL) find_partner(r, p, likeness);
-    POOL_EACH(p, pairs) TRY(p->stored == NULL ? add_repayment(r, p) : correct_repayment(r, p));
     UNMATCHED_EACH(s, r, "loan.repayment")
-        if (voucher_is_imported(s) && is_covered(r, &pairs, s) && total_of_record(r, s).now > 0)
+        POOL_APPEND(&r->item->pool, pairs,
+                    (&(struct repayment_pair){.total = total_of_record(r, s).now, .stored = s}));
+    TRY(repayment_reversal_pair_all(r, pairs));
+    POOL_EACH(p, pairs)
+        if (p->row != NULL) TRY(p->stored == NULL ? add_repayment(r, p) : correct_repayment(r, p));
+    UNMATCHED_EACH(s, r, "loan.repayment")
+        if (voucher_is_imported(s) && is_covered(r, s) && total_of_record(r, s).now > 0)
             imported_entry_notice(
                 r->item,
                 FORMAT(

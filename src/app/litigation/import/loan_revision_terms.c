@@ -6,12 +6,14 @@
 #include "app/litigation/import/import_sheet.h"
 #include "app/litigation/import/loan_column.h"
 #include "app/litigation/import/loan_revision.h"
+#include "app/litigation/import/sheet_answer.h"
 #include "app/loan/terms_from_note.h"
 
 #define TEXT(e, field)   imported_entry_text(e, field)
 #define STORED(s, field) loan_revision_text(r, s, field)
 #define FORMAT(...)      imported_entry_format(r->item, __VA_ARGS__)
 #define FIRST_END        "term.first_end"
+#define EARLIEST_DAY     "1990-01-01" /* that a record accepts */
 
 static bool is_before(const char *day, const char *other)
 {
@@ -42,7 +44,14 @@ static const struct voucher_record *find_rate_in_force(const struct loan_revisio
     return found;
 }
 
-/* A source system reports the changes of its own rates. */
+static bool has_one_rate_for_all_rows(const struct revised_note *note)
+{
+    const struct field_answer *a = sheet_answer_find(note->entry->place.sheet, LOANS_RATE);
+    return a != NULL && a->column == NULL;
+}
+
+/* A source system reports the changes of its own rates. Staff know one loan's rate better than an
+ * answer for the whole sheet does. */
 static bool is_new_rate(const struct loan_revision *r, const struct revised_note *note,
                         const struct voucher_record *s, const char *day)
 {
@@ -50,6 +59,7 @@ static bool is_new_rate(const struct loan_revision *r, const struct revised_note
         import_comparison_field(r->stored, s, "rate", &r->item->pool);
     const struct voucher_record *balance = loan_revision_newest_balance(r, note);
     if (in_force.text[0] == 0 || in_force.setter == SET_BY_FEED) return false;
+    if (in_force.setter == SET_BY_STAFF && has_one_rate_for_all_rows(note)) return false;
     if (import_comparison_of(TEXT(note->entry, "rate"), in_force) == VALUE_EQUAL) return false;
     if (strcmp(day, s == note->stored ? note->lent_on : STORED(s, "from")) <= 0) return false;
     return balance == NULL || is_before(STORED(balance, "occurred_on"), day);
@@ -83,12 +93,30 @@ static enum gz_err revise_rate(struct loan_revision *r, const struct revised_not
 
 /* --- the maturity ----------------------------------------------------------------------------- */
 
-/* An unknown first maturity is stored as its earliest possible day, the drawdown's. That stops the
- * draft (note_basis.c), and makes the guarantor's last day doubtful (guarantor_deadlines.c). */
+/* An unknown first maturity is stored as its earliest possible day. That stops the draft
+ * (note_basis.c), and makes the guarantor's last day doubtful (guarantor_deadlines.c). */
+static const char *earliest_first_maturity(const struct loan_revision *r,
+                                           const struct revised_note  *note)
+{
+    const char *const days[] = {
+        note->lent_on, note->stored == NULL ? "" : STORED(note->stored, "occurred_on"),
+        TEXT(r->loan->contract, "term.start"), TEXT(r->loan->contract, "occurred_on")};
+    for (size_t i = 0; i < COUNT_OF(days); i++)
+        if (days[i][0] != 0) return days[i];
+    return EARLIEST_DAY;
+}
+
 static bool lacks_first_maturity(const struct loan_revision *r, const struct voucher_record *s)
 {
-    return s != NULL && STORED(s, FIRST_END)[0] != 0 &&
-           loan_revision_has_or_had(r, s, "occurred_on", STORED(s, FIRST_END));
+    const char *first = s == NULL ? "" : STORED(s, FIRST_END);
+    if (first[0] == 0) return false;
+    const struct voucher_record *contract =
+        loan_newest_record_of_kind(r->stored, "loan.contract", 0);
+    const bool is_day_of_contract =
+        contract != NULL && (loan_revision_has_or_had(r, contract, "term.start", first) ||
+                             loan_revision_has_or_had(r, contract, "occurred_on", first));
+    return is_day_of_contract || loan_revision_has_or_had(r, s, "occurred_on", first) ||
+           strcmp(first, EARLIEST_DAY) == 0;
 }
 
 static bool is_record_extended(const struct loan_revision *r, const struct voucher_record *s)
@@ -180,10 +208,9 @@ static void revise_maturity(struct loan_revision *r, struct revised_note *note)
     const bool says_extended =
         strcmp(import_row_text(note->entry->place.row, LOANS_EXTENDED), "是") == 0;
     if (is_extended || !(says_extended || (was_unknown && first[0] == 0))) return;
-    if (first[0] == 0) set_value(note->entry, FIRST_END, note->lent_on, LOANS_EXTENDED);
+    if (first[0] == 0)
+        set_value(note->entry, FIRST_END, earliest_first_maturity(r, note), LOANS_EXTENDED);
     imported_entry_notice(r->item, "已展期而原到期日不详：保证期间可能早已届满，请补填“原到期日”");
-    if (note->lent_on[0] == 0)
-        imported_memos_add(&r->loan->memos, r->item, "是否展期", "是，原到期日不详");
 }
 
 /* A credit line with several notes has a term of its own. */

@@ -1,9 +1,26 @@
 /* Finds the payment that a reversal cancels, if its row does not name it. */
 #pragma once
-#include "app/litigation/import/imported_loan.h"
+#include "app/litigation/import/loan_revision.h"
 
-/* Whether a row of repayments says 冲正 or has a negative amount. */
-bool repayment_reversal_is_row(const struct import_row *row);
-/* Gives each such entry the field `reverses`: the number of the latest equal payment of its note
- * among the loan's rows. A reversal without one gets a fault. */
-void repayment_reversal_pair_all(struct imported_loan *loan);
+/* A row of repayments, and the record that it repeats. Either may be NULL. */
+struct repayment_pair {
+    struct imported_entry       *row;
+    int64_t                      total;
+    const struct voucher_record *stored;
+    const char                  *name; /* made up by this import for want of a number, or NULL */
+};
+struct repayment_pairs {
+    struct repayment_pair *all;
+    size_t                 n;
+};
+
+/* Whether the row says 冲正, names what it reverses, or has a negative amount. */
+bool        repayment_reversal_is_row(const struct import_row *row);
+/* Whether the row has both negative and positive amounts. */
+bool        repayment_reversal_is_mixed(const struct import_row *row);
+/* Whether a stored payment has a number that no import has made up for its reversal. */
+bool        repayment_reversal_has_real_number(const struct loan_revision  *r,
+                                               const struct voucher_record *s);
+/* Gives each new reversal the field `reverses`: the number of its note's latest equal payment, in
+ * this file or an earlier one. A reversal without one gets a fault. */
+enum gz_err repayment_reversal_pair_all(struct loan_revision *r, struct repayment_pairs pairs);

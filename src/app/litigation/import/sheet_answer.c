@@ -5,6 +5,7 @@
 #include "app/litigation/import/sheet_cells.h"
 #include "app/litigation/import/sheet_title.h"
 #include "base/wiped_buf.h"
+#include "base/words.h"
 #include "litigation/suit_field_schema.h"
 
 #define BALANCE_DAY "balance_on"
@@ -39,7 +40,7 @@ static const struct question {
     {"loans", "method", .if_unknown = "补齐后才能起草"},
     {"loans", "principal", .if_unknown = "补齐后才能起草"},
     {"loans", "rate", .if_unknown = "余额不续计利息"},
-    {"loans", "penalty_surcharge", "", .unless = "penalty_rate"},
+    {"loans", "penalty_surcharge", "补齐后才能起草", .unless = "penalty_rate"},
     {"loans", BALANCE_DAY, .if_unknown = "余额只存为备注"},
     {"loans", "interest_complete", "起诉状保留其余利息。完整指含表外欠息和罚息，计至基准日",
      .with = "interest"},
@@ -106,6 +107,13 @@ static const char *take_shared_column(const struct import_sheet *s, struct field
     return a->column != NULL ? NULL : "不能使用所选的列：请另选一列";
 }
 
+/* 0.5 may mean half more, and 1.5 that many times. A column has a unit to tell, but no answer. */
+static bool is_unclear_proportion(const struct sheet_column *c, const char *typed)
+{
+    return (c->traits & COLUMN_PROPORTION) != 0 && strcmp(typed, "0") != 0 &&
+           strspn(typed, "0123456789") < 2 && !words_any_in(bytes_str(typed), WORDS("%", "％"));
+}
+
 static enum gz_err take_value(struct import_sheet *s, struct field_answer *a)
 {
     DEFER(wiped_buf_fini) struct buf memory = {0};
@@ -116,11 +124,15 @@ static enum gz_err take_value(struct import_sheet *s, struct field_answer *a)
     if (r.row.cells == NULL) return GZ_MEMORY;
     TRY(sheet_cells_read_answer(&r, a->field, bytes_str(a->choice.value)));
     s->file->faults.n = faults_n; /* They are the answer's, and no row's. */
-    const struct import_cell *cell = &r.row.cells[a->field];
-    const bool                is_amount = s->kind->columns[a->field].type == FIELD_MONEY;
+    const struct import_cell  *cell = &r.row.cells[a->field];
+    const struct sheet_column *column = &s->kind->columns[a->field];
     if (r.row.faults.n > 0) a->fault = r.row.faults.all->cause;
     else if (cell->set_aside != NULL) a->fault = cell->set_aside;
-    else if (is_amount && cell->n > 0 && strcmp(cell->all[0], "0.00") != 0)
+    else if (cell->n > 0 && (column->traits & COLUMN_IDENTITIES) != 0)
+        a->fault = "各人的号码不同：请选择所在的列，或导入后补填";
+    else if (cell->n > 0 && is_unclear_proportion(column, a->choice.value))
+        a->fault = "请写百分数：按1.5倍计收的写 50%";
+    else if (column->type == FIELD_MONEY && cell->n > 0 && strcmp(cell->all[0], "0.00") != 0)
         a->fault = "各行的金额不同：请选择所在的列，均为零的填 0";
     else a->value = *cell;
     return GZ_OK;
@@ -153,13 +165,18 @@ static enum gz_err add_answer(struct import_sheet *s, struct field_choice choice
     return pool_check_for_failed_allocation(s->pool);
 }
 
-/* Last month's day must never date this month's figures. */
-static bool holds_for_next_file(const struct import_sheet *s, const struct field_choice *choice)
+/* Only what a bank's loans have in common. Another file with the same headings has other days,
+ * sums, persons and events, and may be another contract's statement. */
+static bool holds_for_next_file(const struct field_choice *choice)
 {
-    const size_t field = find_field(s->kind, choice->field);
-    if (field == UNDECIDED) return false;
+    static const char lasting[] =
+        "sub_branch officer court guarantees yearly_rate compound_rate delay rate rate_type "
+        "penalty_rate penalty_surcharge method interest_day interest_complete balance_scope "
+        "template_id template_version compound_rule allocation day_base rest_days currency "
+        "guarantee_mode guarantee_months guarantee_title";
     return choice->column[0] != 0 ||
-           (choice->value[0] != 0 && s->kind->columns[field].type != FIELD_DATE);
+           (choice->value[0] != 0 &&
+            spaced_list_contains_word(bytes_str(lasting), bytes_str(choice->field)));
 }
 
 enum gz_err sheet_answer_settle_all(struct import_sheet *s)
@@ -171,7 +188,7 @@ enum gz_err sheet_answer_settle_all(struct import_sheet *s)
         POOL_EACH(choice, chosen->fields) TRY(add_answer(s, *choice, BY_CHOICE));
     if (earlier != NULL)
         POOL_EACH(choice, earlier->fields)
-            if (holds_for_next_file(s, choice)) TRY(add_answer(s, *choice, BY_MEMORY));
+            if (holds_for_next_file(choice)) TRY(add_answer(s, *choice, BY_MEMORY));
     /* An upload that a release stored has no answers, and must read as its submitter saw it. */
     if (s->file->reading->source.remembered != NULL && has_field(s, "principal"))
         TRY(sheet_title_find_day(s, &day));

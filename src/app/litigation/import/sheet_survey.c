@@ -110,6 +110,7 @@ static enum gz_err add_answer_options(const struct sheet_column *c,
 /* The bank need not have listed a court, but its officers and sub-branches must be known. */
 static bool takes_typed_text(const struct sheet_column *c)
 {
+    if ((c->traits & COLUMN_IDENTITIES) != 0) return false;
     return c->words == NULL && (c->names == NAMES_NONE || c->names == NAMES_COURTS);
 }
 
