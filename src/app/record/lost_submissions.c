@@ -181,5 +181,10 @@ enum gz_err lost_submissions_requeue_from(const struct bank *bank, struct db *db
     if (!log_service_is_mirror(bank->log) || is_cosigned) return GZ_OK;
     const enum gz_err e = outbox_get_index(db, expected_seq, &tail.first_index);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    uint64_t published_size = 0;
+    TRY(lag_published_size(db, &published_size));
+    const bool is_unpublished = tail.first_index >= published_size;
+    const bool is_refilling = chain_size(log_service_chain(bank->log)) < published_size;
+    if (is_witnessed_log(bank) && is_unpublished && is_refilling) return GZ_BUSY;
     return requeue_lost_tail(bank, db, &tail, is_requeued);
 }

@@ -10,6 +10,7 @@
  * quorum has covered, because other entries may now have the indexes of the lost ones. */
 enum gz_err lost_submissions_recover(const struct bank *bank, struct db *db);
 /* Requeues when a remote log has answered that it expects the earlier number expected_seq.
- * *is_requeued is false if a lost unpublished tail does not explain that answer. */
+ * *is_requeued is false if a lost unpublished tail does not explain that answer. GZ_BUSY:
+ * the mirror must refill first, as after a restore. */
 enum gz_err lost_submissions_requeue_from(const struct bank *bank, struct db *db,
                                           uint64_t expected_seq, bool *is_requeued);

@@ -263,8 +263,11 @@ static enum gz_err refused(const struct bank *bank, struct db *db, struct wave *
 static enum gz_err resend_or_stop(const struct bank *bank, struct db *db, const struct wave *w,
                                   const char *why, enum publish_outcome *out)
 {
-    bool is_requeued = false;
-    TRY(lost_submissions_requeue_from(bank, db, w->answers[0].expected, &is_requeued));
+    bool              is_requeued = false;
+    const enum gz_err e =
+        lost_submissions_requeue_from(bank, db, w->answers[0].expected, &is_requeued);
+    if (e == GZ_BUSY) return GZ_OK; /* later */
+    TRY(e);
     return is_requeued ? GZ_OK : stop(why, w->list[0].seq, out);
 }
 

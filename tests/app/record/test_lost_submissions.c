@@ -1,5 +1,6 @@
 /* The bank's own log comes back from a backup without submissions that it had answered. */
 #include "app/log_fixture.h"
+#include "app/record/lost_submissions.h"
 #include "app/record/publish_outbox.h"
 #include "app/relation_fixture.h"
 #include "core/submission.h"
@@ -172,6 +173,31 @@ static void so_does_a_submission_of_another_copy_of_the_bank(void **state)
     assert_int_equal(chain_size(chain()), 3);
 }
 
+/* The sender is a court's platform here. Its restored mirror is empty, and records 1 and 2 are
+ * published. */
+static void a_mirror_that_refills_puts_off_the_resending(void **state)
+{
+    struct bank_fixture                         *f = *state;
+    DEFER(log_service_close) struct log_service *mirror = NULL;
+    DEFER(buf_fini) struct buf                   why = {0};
+    bool                                         is_requeued = true;
+    assert_ok(db_begin(f->db));
+    assert_ok(record_mark_published(f->db, 2, 1795600000000));
+    assert_ok(db_commit(f->db));
+    assert_ok(folder_make(fixture_path(f, "mirror"), 0700));
+    const struct log_options o = {.folder = fixture_path(f, "mirror"),
+                                  .genesis = buf_bytes(&fixture_log.genesis),
+                                  .node_url = "none",
+                                  .only_reads = true};
+    assert_ok(log_service_open(&o, &mirror, &why));
+    f->bank.log = mirror;
+    assert_err(lost_submissions_requeue_from(&f->bank, f->db, 2, &is_requeued), GZ_BUSY);
+    /* No waiting brings back a published submission that the log lacks. */
+    assert_ok(lost_submissions_requeue_from(&f->bank, f->db, 1, &is_requeued));
+    assert_false(is_requeued);
+    f->bank.log = fixture_log.log;
+}
+
 #define CASE(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
 
 int main(void)
@@ -182,6 +208,7 @@ int main(void)
         CASE(a_correction_follows_its_target_to_the_new_index),
         CASE(a_log_that_has_lost_published_entries_stops_the_publishing),
         CASE(so_does_a_submission_of_another_copy_of_the_bank),
+        CASE(a_mirror_that_refills_puts_off_the_resending),
         cmocka_unit_test_setup_teardown(so_does_a_submission_of_another_copy_of_the_bank,
                                         set_up_alone, tear_down),
     };
