@@ -1,9 +1,10 @@
 #!/usr/bin/python3
 """The audit log reaches a log server through rsyslog, with the configuration of the role and the
-manual, also if rsyslog is killed while the log server is away."""
+manual, also if rsyslog is killed or stopped while the log server is away."""
 import json
 import re
 import shlex
+import signal
 import socket
 import subprocess
 from contextlib import contextmanager
@@ -47,19 +48,19 @@ def write_rules(folder, port):
 
 
 @contextmanager
-def rsyslog_until_killed(folder):
+def running_rsyslog(folder, ending=signal.SIGKILL):
     with subprocess.Popen(["/usr/sbin/rsyslogd", "-n", "-iNONE", "-f",
                            folder / "rsyslog.conf"]) as daemon:
         try:
             yield
         finally:
-            daemon.kill()
+            daemon.send_signal(ending)
 
 
 @contextmanager
 def log_server(folder, port):
     """Starts rsyslog, and gives the messages that it forwards."""
-    with socket.create_server(("127.0.0.1", port)) as server, rsyslog_until_killed(folder):
+    with socket.create_server(("127.0.0.1", port)) as server, running_rsyslog(folder):
         server.settimeout(120)
         with server.accept()[0] as link:
             link.settimeout(120)
@@ -73,11 +74,12 @@ def is_queued_on_disk(folder, number):
     return state.exists() and f"+iQueueSize:2:{len(str(number))}:{number}:" in state.read_text()
 
 
-def read_through(messages, last):
-    found = [next(messages)]
-    while found[-1]["n"] < last:
+def read_through(messages, last, earlier=()):
+    """A stopped rsyslog queues the lines at hand anew, which changes their order."""
+    found = list(earlier)
+    while not {one["n"] for one in found} >= set(range(1, last + 1)):
         found.append(next(messages))
-    return found
+    return sorted(found, key=lambda one: one["n"])
 
 
 def main():
@@ -100,19 +102,22 @@ def main():
               role_installs(chain.folder, "") and not role_installs(chain.folder, 'tls="on"'))
         log_port = free_ports(1)
         write_rules(chain.folder, log_port)
-        with rsyslog_until_killed(chain.folder):
+        with running_rsyslog(chain.folder):
             check("the alarm ends by itself", until(lambda: not has_alarm()))
+            until(lambda: is_queued_on_disk(chain.folder, len(read_audit_entries(database))))
+        with running_rsyslog(chain.folder, signal.SIGTERM):
+            add_staff_account(config, "he", "何雨", "officer", "云汀分行", PASSWORD)
             until(lambda: is_queued_on_disk(chain.folder, len(read_audit_entries(database))))
         with log_server(chain.folder, log_port) as messages:
             sent = read_through(messages, len(stored))
             chain.stop("bank")
             add_staff_account(config, "cao", "曹文博", "officer", "云汀分行", PASSWORD)
             chain.start("bank")
-            sent += read_through(messages, len(read_audit_entries(database)))
+            sent = read_through(messages, len(read_audit_entries(database)), sent)
             chain.stop("bank")
             with open_sqlite(database) as db:
                 lines = db.execute("SELECT id, lower(hex(hash)) FROM audit_line").fetchall()
-            check("each line arrives once, across outages, a kill and a restart",
+            check("each line arrives once, across outages, a kill, a stop and a restart",
                   [(one["n"], one["hash"]) for one in sent] == sorted(lines), sent)
             check("a message says who did what",
                   ("yu", "查看案件") in [(one.get("by"), one.get("name")) for one in sent], sent)
