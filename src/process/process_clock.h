@@ -7,3 +7,7 @@
 
 enum gz_err process_open_clock(const struct config *c, const struct policy *policy,
                                struct witness_clock_check **out);
+/* The same for a bank. If it began alone, an absent court does not stop its records. */
+struct process_genesis;
+enum gz_err process_open_bank_clock(const struct config *c, const struct process_genesis *g,
+                                    struct witness_clock_check **out);

@@ -29,7 +29,7 @@ struct peer {
 };
 struct witness_clock_check {
     enum witness_clock how;
-    bool               is_unchecked;
+    bool               is_unchecked, allows_silence;
     struct peer       *peers;
     size_t             peers_n;
     pthread_mutex_t    lock; /* all below, and what is known of the peers */
@@ -124,11 +124,11 @@ static enum witness_clock_state judge_clock(struct witness_clock_check *c)
     pthread_mutex_lock(&c->lock);
     const bool is_recent =
         c->asked_at_ms != 0 && clock_monotonic_ms() - c->asked_at_ms < ROUND_GOOD_MS;
-    const bool has_answers = count_answers(c) > 0 && is_recent;
+    const bool is_checked = is_recent && (count_answers(c) > 0 || c->allows_silence);
     const bool is_far = is_far_off(c);
     pthread_mutex_unlock(&c->lock);
     if (is_far) return WITNESS_CLOCK_FAR;
-    return has_answers ? WITNESS_CLOCK_TRUSTED : WITNESS_CLOCK_UNANSWERED;
+    return is_checked ? WITNESS_CLOCK_TRUSTED : WITNESS_CLOCK_UNANSWERED;
 }
 
 /* Where no peer answers, nothing says that the clock is wrong. */
@@ -182,6 +182,11 @@ enum gz_err unchecked_clock_open(struct witness_clock_check **out)
     TRY(witness_clock_open(WITNESS_CLOCK_KERNEL, NULL, 0, out));
     (*out)->is_unchecked = true;
     return GZ_OK;
+}
+
+void unchecked_clock_allow_silence(struct witness_clock_check *c)
+{
+    c->allows_silence = true;
 }
 
 void witness_clock_close(struct witness_clock_check **c)
